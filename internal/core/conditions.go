@@ -52,7 +52,7 @@ var toldBy = map[string]string{alarmNoSpace: SpaceAvailable, alarmCorrupt: Degra
 func (v *view) raisedAlarm() string {
 	for _, alarm := range []string{alarmCorrupt, alarmNoSpace} {
 		for _, m := range v.members {
-			if m.status != nil && (slices.Contains(m.status.Alarms, alarm) || slices.Contains(m.status.ClusterAlarms, alarm)) {
+			if slices.Contains(m.status.Alarms, alarm) || slices.Contains(m.status.ClusterAlarms, alarm) {
 				return alarm
 			}
 		}

@@ -211,7 +211,7 @@ func (v *view) outvoted(m *memberView) bool { return slices.Contains(v.data.outv
 
 // isCorrupt is whether the data of a member is wrong, or etcd says so, which may blame whoever differs from a leader that is wrong itself.
 func (v *view) isCorrupt(m *memberView) bool {
-	if m.status == nil || !m.status.Answered {
+	if !m.status.Answered {
 		return false
 	}
 	return v.outvoted(m) || slices.Contains(m.status.Alarms, alarmCorrupt) && len(v.data.outvoted) == 0

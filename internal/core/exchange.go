@@ -30,7 +30,7 @@ func (v *view) exchangeReason(m *memberView) string {
 	if slices.Contains(v.Cluster.Spec.Replace, m.Name) {
 		return "its replacement was asked for"
 	}
-	if slices.ContainsFunc(m.Volumes, func(volume Volume) bool { return !tooSmall(m, volume).IsZero() }) {
+	if slices.ContainsFunc(m.Volumes, func(volume Volume) bool { return !ShrinkRefused(m.Name, volume, m.status.DBSize).IsZero() }) {
 		// The database would not fit on the smaller volume of a new member.
 		return ""
 	}
@@ -55,7 +55,7 @@ func (v *view) mustExchange(m *memberView) bool {
 	if m.outOfReach() {
 		return true
 	}
-	return m.serves && v.exchangeReason(m) != "" && m.status != nil && minorOf(m.status.Version) == minorOf(v.Cluster.Spec.Version)
+	return m.serves && v.exchangeReason(m) != "" && minorOf(m.status.Version) == minorOf(v.Cluster.Spec.Version)
 }
 
 // outOfReach is whether the next pod of a member finds no node that reaches its volumes.

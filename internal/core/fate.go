@@ -31,7 +31,7 @@ const (
 )
 
 func (v *view) fateOf(m *memberView) fate {
-	answers := m.status != nil && m.status.Answered && m.problem.Reason != ReasonClusterIDMismatch
+	answers := m.status.Answered && m.problem.Reason != ReasonClusterIDMismatch
 	silent := m.Node.Gone && !m.Node.Since.IsZero() && !m.Node.OutOfService
 	switch {
 	// On a node that does not answer etcd may run on, although Kubernetes has lost its volume, or its claim was deleted.
@@ -73,7 +73,7 @@ func (m *memberView) hasLostVolume() bool {
 func (v *view) hasVote(m *memberView) (votes, known bool) {
 	before, _ := v.Cluster.Recorded.member(m.Name)
 	switch {
-	case m.status != nil && m.status.Answered && m.problem.Reason != ReasonClusterIDMismatch:
+	case m.status.Answered && m.problem.Reason != ReasonClusterIDMismatch:
 		return !m.status.Learner, true
 	case before.Role != "":
 		return before.Role != RoleLearner, true

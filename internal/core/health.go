@@ -7,16 +7,16 @@ import (
 
 // assessHealth works out whether a member is healthy, and if not, why.
 func (v *view) assessHealth(m *memberView) {
-	s := m.status
 	m.problem = v.memberProblem(m)
 	m.healthy = m.problem.IsZero()
 	m.serves = m.healthy || m.problem.Reason == ReasonAlarmRaised && !v.isCorrupt(m)
 	m.starting = isStartupReason(m.problem.Reason) && (v.waking() || !m.marked() && !v.everAnswered(m.Name) && !v.overdue(m.Name))
-	if s == nil || !s.Answered || v.clusterID != "" && s.ClusterID != v.clusterID {
+	s := m.status
+	if !s.Answered || v.clusterID != "" && s.ClusterID != v.clusterID {
 		return
 	}
 	m.leads = s.LeaderID != "" && s.LeaderID == s.ID && !m.wrongMember
-	m.lag, m.caughtUp = v.Etcd.lag(*s)
+	m.lag, m.caughtUp = v.Etcd.lag(s)
 }
 
 // caughtUpEntries is how many raft entries a member may be behind and still count as caught up. Members are asked

@@ -49,11 +49,11 @@ type lostMajority struct {
 func (v *view) lostMajority() lostMajority {
 	lost := lostMajority{starting: true}
 	for _, m := range v.members {
-		if before, _ := v.Cluster.Recorded.member(m.Name); before.Role == RoleLearner || m.status != nil && m.status.Learner {
+		if before, _ := v.Cluster.Recorded.member(m.Name); before.Role == RoleLearner || m.status.Learner {
 			continue // It has no vote.
 		}
 		lost.voters++
-		if m.status != nil && m.status.Answered && m.problem.Reason != ReasonClusterIDMismatch {
+		if m.status.Answered && m.problem.Reason != ReasonClusterIDMismatch {
 			lost.left = append(lost.left, m.Name)
 			continue
 		}

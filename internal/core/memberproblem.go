@@ -10,7 +10,7 @@ import (
 // memberProblem says why a member is not healthy, or nothing if it is.
 func (v *view) memberProblem(m *memberView) Problem {
 	s := m.status
-	if s == nil || !s.Answered {
+	if !s.Answered {
 		return v.absenceProblem(m)
 	}
 	switch {
@@ -79,9 +79,9 @@ func (v *view) absenceProblem(m *memberView) Problem {
 		return v.podProblem(m)
 	case !m.Pod.Running:
 		return Problem{ReasonMemberDown, fmt.Sprintf("pod of member %s is starting", m.Name)}
-	case m.status != nil && m.status.Refused:
+	case m.status.Refused:
 		return Problem{ReasonLoginRefused, loginRefusedMessage(m)}
-	case m.status != nil && m.status.Error != "":
+	case m.status.Error != "":
 		message := fmt.Sprintf("member %s does not answer: %s", m.Name, m.status.Error)
 		if v.takesPart(m) || v.leaderHears(m) {
 			message += ", but it serves: the leader is connected with it"

@@ -38,9 +38,6 @@ func (v *view) idOf(m *memberView) string {
 	if before, _ := v.Cluster.Recorded.member(m.Name); before.ID != "" {
 		return before.ID
 	}
-	if m.status == nil {
-		return ""
-	}
 	return m.status.ID
 }
 

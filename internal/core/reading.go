@@ -80,5 +80,5 @@ func (v *view) readingOf(m *memberView) *Reading {
 
 // answersForUs is whether a member answers, and is the one of this cluster that it is taken for.
 func (v *view) answersForUs(m *memberView) bool {
-	return m.status != nil && m.status.Answered && !m.wrongMember && (v.clusterID == "" || m.status.ClusterID == v.clusterID)
+	return m.status.Answered && !m.wrongMember && (v.clusterID == "" || m.status.ClusterID == v.clusterID)
 }

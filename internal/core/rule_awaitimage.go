@@ -44,7 +44,7 @@ func (v *view) otherPatch() string {
 // upToDate are the members that answer and were made for the present spec.
 func (v *view) upToDate() (members []*memberView) {
 	for _, m := range v.members {
-		if m.status != nil && m.status.Answered && m.Pod.Exists && !m.Pod.Deleting && m.Pod.MemberHash == v.Cluster.Spec.MemberHash {
+		if m.status.Answered && m.Pod.Exists && !m.Pod.Deleting && m.Pod.MemberHash == v.Cluster.Spec.MemberHash {
 			members = append(members, m)
 		}
 	}

@@ -175,7 +175,7 @@ func (v *view) defragmentsNext(m *memberView) bool {
 	if v.Cluster.Spec.Size == 0 {
 		return false
 	}
-	if m.status == nil || !m.status.Answered {
+	if !m.status.Answered {
 		return m.Workload.Defragments
 	}
 	return v.defragmentationDue(m) != "" && !v.lacksRoom(m)

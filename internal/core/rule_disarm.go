@@ -12,7 +12,7 @@ const spacePercent = 90
 // hold the same data. An alarm outlives its cause, and as long as one is raised, etcd refuses the writes of all.
 func disarm(v *view, p *plan) bool {
 	for _, m := range v.members {
-		if m.status == nil || !m.serves || !v.Etcd.List.Known || v.leader() == nil {
+		if !m.serves || !v.Etcd.List.Known || v.leader() == nil {
 			continue
 		}
 		for i, id := range m.status.AlarmIDs {

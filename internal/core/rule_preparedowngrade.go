@@ -98,7 +98,7 @@ func (v *view) mayGoBack() bool {
 // that minor then, or there would never be a leader again.
 func (v *view) downgradeTarget() string {
 	for _, m := range v.members {
-		says := m.serves || v.leader() == nil && m.status != nil && m.status.Answered && m.status.ClusterID == v.clusterID
+		says := m.serves || v.leader() == nil && m.status.Answered && m.status.ClusterID == v.clusterID
 		if says && m.status.DowngradeTarget != "" {
 			return minorOf(m.status.DowngradeTarget)
 		}
@@ -116,7 +116,7 @@ func (v *view) mayBeDowngrading() bool {
 // newerData names a member whose data is not yet in the format of the target.
 func (v *view) newerData(target string) string {
 	for _, m := range v.members {
-		if m.status != nil && m.status.StorageVersion != "" && minorOf(m.status.StorageVersion) != target {
+		if m.status.StorageVersion != "" && minorOf(m.status.StorageVersion) != target {
 			return fmt.Sprintf("the data of member %s is still of %s", m.Name, minorOf(m.status.StorageVersion))
 		}
 	}

@@ -178,7 +178,7 @@ func (v *view) givesUpMajority() (at time.Time, leaveBehind []string, waits stri
 // reachesOne is whether a member takes connections whose node answers. Of the others that proves nothing: where there is a service mesh, its proxy beside the
 // operator takes the connections to all of them.
 func (v *view) reachesOne() bool {
-	return slices.ContainsFunc(v.members, func(m *memberView) bool { return m.status != nil && m.status.Listens && v.fateOf(m) == fateDown })
+	return slices.ContainsFunc(v.members, func(m *memberView) bool { return m.status.Listens && v.fateOf(m) == fateDown })
 }
 
 // givesUpVolumes is from when on a backup takes the place of what members have, or why it does not. A volume that is empty, although its claim says that it

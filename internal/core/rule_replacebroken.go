@@ -39,7 +39,6 @@ func (v *view) irreparable(m *memberView) Problem {
 	if m.listed == nil || m.serves || v.Cluster.Spec.Size == 0 {
 		return Problem{}
 	}
-	s := m.status
 	switch {
 	case v.outvoted(m):
 		return Problem{ReasonDataDiffers, "its data is wrong: " + v.data.who}
@@ -49,7 +48,7 @@ func (v *view) irreparable(m *memberView) Problem {
 		return Problem{ReasonDataCorrupt, "its data is corrupt, it has raised the alarm CORRUPT"}
 	case slices.Contains(v.Cluster.Spec.Replace, m.Name) && (m.listed.Learner || v.unhealthyFor(m) >= silentGracePeriod):
 		return Problem{ReasonReplacementAsked, "its replacement was asked for"}
-	case s != nil && s.Answered && !m.hasOtherData():
+	case m.status.Answered && !m.hasOtherData():
 		// A member that answers has its data.
 		return Problem{}
 	case v.dataIsLost(m, v.failingFor(m)):
@@ -115,7 +114,7 @@ func (m *memberView) hasOtherData() bool {
 
 // tellReplacement adds to the problem of a member when it is replaced for that, as long as this has to last first.
 func (v *view) tellReplacement(m *memberView) {
-	failing, without := v.failingFor(m), m.status == nil || !m.status.Answered || m.hasOtherData()
+	failing, without := v.failingFor(m), !m.status.Answered || m.hasOtherData()
 	if m.listed == nil || !without || v.Cluster.Spec.Size == 0 || v.dataIsLost(m, failing) || !v.dataIsLost(m, corruptGracePeriod) || v.removalBlockedBy(m) != "" {
 		return
 	}

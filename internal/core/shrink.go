@@ -6,19 +6,12 @@ import "fmt"
 func (v *view) shrinkRefused() Problem {
 	for _, m := range v.members {
 		for _, volume := range m.Volumes {
-			if problem := tooSmall(m, volume); !problem.IsZero() {
+			if problem := ShrinkRefused(m.Name, volume, m.status.DBSize); !problem.IsZero() {
 				return problem
 			}
 		}
 	}
 	return Problem{}
-}
-
-func tooSmall(m *memberView, volume Volume) Problem {
-	if m.status == nil {
-		return Problem{}
-	}
-	return ShrinkRefused(m.Name, volume, m.status.DBSize)
 }
 
 // ShrinkRefused says that the smaller volume that is wanted would not hold a member's database with its log and a snapshot, or nothing

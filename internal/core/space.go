@@ -61,7 +61,7 @@ func (v *view) spaceAvailable(p plan, largest []KeyPrefix) Condition {
 // fullest is the member whose database is nearest to its quota, with the percentage of that; nil if none is known.
 func (v *view) fullest() (fullest *memberView, percent int) {
 	for _, m := range v.members {
-		if m.status == nil || !m.status.Answered || m.Pod.Quota <= 0 {
+		if !m.status.Answered || m.Pod.Quota <= 0 {
 			continue
 		}
 		if taken := int(m.status.DBSize * 100 / m.Pod.Quota); fullest == nil || taken > percent {
@@ -73,7 +73,7 @@ func (v *view) fullest() (fullest *memberView, percent int) {
 
 // lacksSize is whether it is not known of every member how full its database is.
 func (v *view) lacksSize() bool {
-	return slices.ContainsFunc(v.members, func(m *memberView) bool { return m.status == nil || !m.status.Answered || m.Pod.Quota <= 0 })
+	return slices.ContainsFunc(v.members, func(m *memberView) bool { return !m.status.Answered || m.Pod.Quota <= 0 })
 }
 
 // howToGetSpace is what helps most.
@@ -105,9 +105,7 @@ func nameLargest(largest []KeyPrefix) string {
 // largestDatabase is the size of the largest database that a member reports, in steps as the status has them.
 func (v *view) largestDatabase() (largest int64) {
 	for _, m := range v.members {
-		if m.status != nil && m.status.Answered {
-			largest = max(largest, roundUp(m.status.DBSize))
-		}
+		largest = max(largest, roundUp(m.status.DBSize))
 	}
 	return largest
 }

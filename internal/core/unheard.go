@@ -39,7 +39,7 @@ func (v *view) heard(without string) int {
 
 // answers is whether a member answers and knows a leader.
 func (m *memberView) answers() bool {
-	return m.status != nil && m.status.Answered && m.status.LeaderID != ""
+	return m.status.Answered && m.status.LeaderID != ""
 }
 
 // takesPart is whether the leader is connected with a member, as far as it was asked.

@@ -45,7 +45,7 @@ func (v *view) checksPeers(m *memberView) bool {
 		// Its controller tells that it has seen the StatefulSet when it has made the pod, or could not.
 		return !m.Workload.Observed
 	}
-	return !m.Pod.Started && !m.Pod.Deleting && (m.status == nil || !m.status.Answered) && v.Now.Sub(m.Pod.Created).Abs() < joinCheckLimit
+	return !m.Pod.Started && !m.Pod.Deleting && !m.status.Answered && v.Now.Sub(m.Pod.Created).Abs() < joinCheckLimit
 }
 
 // mayMake is whether the StatefulSet of a member that has none may be made now.

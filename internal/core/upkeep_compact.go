@@ -145,9 +145,7 @@ func (v *view) historyReport(p plan) HistoryReport {
 // largestInUse is how much is in use of the fullest database, in steps as the status has them.
 func (v *view) largestInUse() (largest int64) {
 	for _, m := range v.members {
-		if m.status != nil && m.status.Answered {
-			largest = max(largest, roundUp(m.status.DBSizeInUse))
-		}
+		largest = max(largest, roundUp(m.status.DBSizeInUse))
 	}
 	return largest
 }

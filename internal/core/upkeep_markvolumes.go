@@ -47,7 +47,7 @@ func (v *view) keeps(m *memberView, volume Volume) bool {
 // seenRunning is whether etcd lists the member as started, or it is a learner with all data, and the member itself says that it is
 // part of the cluster. Its volumes hold the cluster's data then.
 func (v *view) seenRunning(m *memberView) bool {
-	return (m.listedStarted() || m.isCaughtUpLearner()) && m.status != nil && m.status.Answered && m.status.ClusterID == v.clusterID
+	return (m.listedStarted() || m.isCaughtUpLearner()) && m.status.Answered && m.status.ClusterID == v.clusterID
 }
 
 // markable is whether a volume may be marked, given whether its member was seen running.

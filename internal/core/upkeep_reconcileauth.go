@@ -110,7 +110,7 @@ func (v *view) unmanagedAuthCondition() Condition {
 // loginRefused is why etcd does not let the operator in.
 func (v *view) loginRefused() string {
 	for _, m := range v.members {
-		if m.status != nil && m.status.Refused && !v.Etcd.List.Known {
+		if m.status.Refused && !v.Etcd.List.Known {
 			return loginRefusedMessage(m)
 		}
 	}

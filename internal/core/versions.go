@@ -19,7 +19,7 @@ type knownVersions struct {
 func (v *view) knownVersions() knownVersions {
 	var r knownVersions
 	for _, m := range v.members {
-		if m.status != nil && m.status.Answered && (v.clusterID == "" || m.status.ClusterID == v.clusterID) {
+		if m.status.Answered && (v.clusterID == "" || m.status.ClusterID == v.clusterID) {
 			known := len(r.answered)
 			if r.answered = appendVersion(r.answered, m.status.Version); len(r.answered) == known {
 				r.unknown = m.status.Version
@@ -68,7 +68,7 @@ func (v *view) unfinishedUpgrade() string {
 		return ""
 	}
 	for _, m := range v.members {
-		if m.status == nil || !m.status.Answered || m.status.StorageVersion == "" {
+		if !m.status.Answered || m.status.StorageVersion == "" {
 			continue
 		}
 		runs, errRuns := semver.StrictNewVersion(m.status.Version)

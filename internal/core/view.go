@@ -31,7 +31,8 @@ type view struct {
 // memberView is a member with what follows for it.
 type memberView struct {
 	Member
-	status *MemberStatus
+	// status is what it says; empty if it was not asked. listed is its entry in etcd's list; nil without one.
+	status MemberStatus
 	listed *ListedMember
 	// wrongMember is whether another member answers at its address, with the data of that one.
 	wrongMember bool
@@ -129,8 +130,7 @@ func (v *view) nameListed() {
 // joinEtcd connects what Kubernetes has with what etcd said: by the member that was asked, by the peer URL that it was
 // added with, and by member ID.
 func (v *view) joinEtcd() {
-	for i := range v.Etcd.Statuses {
-		s := &v.Etcd.Statuses[i]
+	for _, s := range v.Etcd.Statuses {
 		if m := v.byName[s.Member]; m != nil {
 			m.status = s
 		}
@@ -142,7 +142,7 @@ func (v *view) joinEtcd() {
 			continue
 		}
 		m.listed = l
-		if m.wrongMember = m.status != nil && m.status.Answered && m.status.ID != l.ID; !m.wrongMember {
+		if m.wrongMember = m.status.Answered && m.status.ID != l.ID; !m.wrongMember {
 			v.byID[l.ID] = m
 		}
 	}
