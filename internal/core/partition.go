@@ -73,25 +73,23 @@ func (v *view) findPartition() {
 		}
 	}
 	p.from = map[string][]string{}
-	sides, clean := [][]string{}, true
-	for i, name := range running {
-		side := slices.IndexFunc(sides, func(side []string) bool { return !v.apart(side[0], name) })
-		if side < 0 {
-			side, sides = len(sides), append(sides, nil)
+	var sides [][]string // Those of one side are cut off from the same others.
+	for _, name := range running {
+		p.from[name] = slices.DeleteFunc(slices.Clone(running), func(other string) bool { return !v.apart(name, other) })
+		i := slices.IndexFunc(sides, func(side []string) bool { return slices.Equal(p.from[side[0]], p.from[name]) })
+		if i < 0 {
+			i, sides = len(sides), append(sides, nil)
 		}
-		for _, other := range running[:i] {
-			apart := v.apart(name, other)
-			if apart {
-				p.from[name], p.from[other] = append(p.from[name], other), append(p.from[other], name)
-			}
-			clean = clean && apart != slices.Contains(sides[side], other) && (apart || !v.lacks(name, other) && !v.lacks(other, name))
-		}
-		sides[side] = append(sides[side], name)
+		sides[i] = append(sides[i], name)
 	}
-	if p.text = v.describePairs(running); clean && len(sides) > 1 {
-		slices.SortStableFunc(sides, func(a, b []string) int { return len(b) - len(a) })
-		p.text = v.describeSides(sides)
+	reachesOthers := func(side []string) bool { return len(side)+len(p.from[side[0]]) < len(running) }
+	isOneWay := func(cut Cut) bool { return slices.Contains(running, cut.From) && !v.apart(cut.From, cut.To) }
+	if len(sides) < 2 || slices.ContainsFunc(sides, reachesOthers) || slices.ContainsFunc(p.cuts, isOneWay) {
+		p.text = v.describePairs(running)
+		return
 	}
+	slices.SortStableFunc(sides, func(a, b []string) int { return len(b) - len(a) })
+	p.text = v.describeSides(sides)
 }
 
 // lacks is whether a member says that it does not reach another one.
