@@ -406,7 +406,7 @@ func minorsApart(newer, older string) int64 {
 
 // goesBackWhenReady: one member that answers, and runs the older minor still, proves that the cluster's version has not moved.
 func goesBackWhenReady(o core.Observation, d core.Decision) bool {
-	want, answered, told, ready := o.Cluster.Spec.Version, 0, false, true
+	want, answered, told, toldOnce, ready := o.Cluster.Spec.Version, 0, false, false, true
 	for _, m := range o.Members {
 		s := statusOf(o, m.Name)
 		ours := slices.ContainsFunc(d.Report.Members, func(r core.MemberReport) bool { return r.Name == m.Name })
@@ -416,7 +416,8 @@ func goesBackWhenReady(o core.Observation, d core.Decision) bool {
 		if answered++; minorsApart(s.Version, want) <= 0 {
 			return true
 		}
-		told = told || s.LeaderID != "" && s.DowngradeTarget != "" && minorsApart(s.DowngradeTarget, want) == 0
+		goesBack := s.DowngradeTarget != "" && minorsApart(s.DowngradeTarget, want) == 0
+		told, toldOnce = told || goesBack && s.LeaderID != "", toldOnce || goesBack
 		ready = ready && (s.StorageVersion == "" || minorsApart(s.StorageVersion, want) == 0)
 	}
 	if answered == 0 || told && ready {
@@ -427,7 +428,9 @@ func goesBackWhenReady(o core.Observation, d core.Decision) bool {
 		case core.RestartMember:
 			return false
 		case core.ApplyMember:
-			if w := memberOf(o, step.Member).Workload; w.MemberHash != o.Cluster.Spec.MemberHash && !step.Stopped {
+			w := memberOf(o, step.Member).Workload
+			neededForLeader := toldOnce && ready && d.Report.Leader == "" && (!w.Exists() || w.Stopped)
+			if w.MemberHash != o.Cluster.Spec.MemberHash && !step.Stopped && !neededForLeader {
 				return false
 			}
 		}

@@ -80,7 +80,22 @@ func (v *view) downgradeRefused(lowest *semver.Version) Problem {
 
 // mayGoBack is whether members may start with the version that is wanted: it is not older than all that run, or etcd is
 // ready for it. Versions that are only remembered can forbid it, but never allow it. Founders that have not formed the cluster yet have no data of a later minor.
-func (v *view) mayGoBack() bool {
+func (v *view) mayGoBack() bool { return v.mayGoBackIfTold(v.downgradeTarget()) }
+
+// mayStartBack is the same for members that have no StatefulSet, or a stopped one. Without a leader no member serves, so the word of any that answers has to do:
+// else there would never be a leader again. It may be outdated, so no member that runs is restarted for it.
+func (v *view) mayStartBack() bool {
+	told := v.downgradeTarget()
+	for _, m := range v.members {
+		if told == "" && v.leader() == nil && v.answersForUs(m) && m.status.DowngradeTarget != "" {
+			told = minorOf(m.status.DowngradeTarget)
+		}
+	}
+	return v.mayGoBackIfTold(told)
+}
+
+// mayGoBackIfTold is [view.mayGoBack], given the minor that etcd has been told to go back to.
+func (v *view) mayGoBackIfTold(told string) bool {
 	target, err := semver.StrictNewVersion(v.Cluster.Spec.Version)
 	r := v.knownVersions()
 	proven, _ := extremes(r.answered)
@@ -91,15 +106,13 @@ func (v *view) mayGoBack() bool {
 		return true
 	}
 	wanted := minorOf(v.Cluster.Spec.Version)
-	return v.downgradeTarget() == wanted && v.newerData(wanted) == ""
+	return told == wanted && v.newerData(wanted) == ""
 }
 
-// downgradeTarget is the minor that etcd has been told to go back to. Without a leader no member serves, and any that answers says it: others are made with
-// that minor then, or there would never be a leader again.
+// downgradeTarget is the minor that etcd has been told to go back to.
 func (v *view) downgradeTarget() string {
 	for _, m := range v.members {
-		says := m.serves || v.leader() == nil && m.status.Answered && m.status.ClusterID == v.clusterID
-		if says && m.status.DowngradeTarget != "" {
+		if m.serves && m.status.DowngradeTarget != "" {
 			return minorOf(m.status.DowngradeTarget)
 		}
 	}

@@ -17,7 +17,7 @@ func (v *view) applyMembers() []Action {
 	for _, m := range v.members {
 		stopped := m.Workload.Exists() && m.Workload.Stopped && v.Cluster.Spec.Size > 0
 		switch {
-		case v.leftBehind(m), stopped && !v.mayGoBack():
+		case v.leftBehind(m), stopped && !v.mayStartBack():
 		case stopped, m.Workload.State == Missing && v.mayMake(m):
 			if starts := v.apply(m); starts.Start != StartSealed || !asking {
 				actions = append(actions, starts)
@@ -51,7 +51,7 @@ func (v *view) checksPeers(m *memberView) bool {
 // mayMake is whether the StatefulSet of a member that has none may be made now.
 func (v *view) mayMake(m *memberView) bool {
 	switch start := v.startOf(m); {
-	case v.clusterID != "" && (!v.versionRefused().IsZero() || !v.mayGoBack()):
+	case v.clusterID != "" && (!v.versionRefused().IsZero() || !v.mayStartBack()):
 		// A version that is refused reaches no member, not even one that is made again.
 		return false
 	case m.listed != nil && m.listed.Learner && len(v.Etcd.List.Members) > v.targetSize():
