@@ -26,7 +26,7 @@ func rendered(t *testing.T, file string) *appsv1.StatefulSet {
 	if err := yaml.UnmarshalStrict([]byte(member), set); err != nil {
 		t.Fatal(err)
 	}
-	now := metav1.Now().Rfc3339Copy()
+	now := metav1.Unix(1_900_000_000, 0)
 	set.UID, set.ResourceVersion, set.Generation, set.CreationTimestamp, set.DeletionTimestamp = "7f3c", "42", 3, now, &now
 	set.OwnerReferences, set.Finalizers = []metav1.OwnerReference{{Kind: "EtcdCluster", Name: "demo"}}, []string{"example.org/hold"}
 	return set
