@@ -11,9 +11,10 @@ COPY . .
 ARG TARGETOS
 ARG TARGETARCH
 ARG VERSION=dev
+# gRPC's pages of traces are never served. Their templates could call any method, so the linker would keep all: a fifth of the operator, also in memory.
 RUN --mount=type=cache,target=/go/pkg/mod --mount=type=cache,target=/root/.cache/go-build \
     CGO_ENABLED=0 GOOS=$TARGETOS GOARCH=$TARGETARCH \
-    go build -trimpath -ldflags "-s -w -X main.version=$VERSION" -o /out/ ./cmd/etcd-operator ./cmd/etcd-agent
+    go build -trimpath -tags grpcnotrace -ldflags "-s -w -X main.version=$VERSION" -o /out/ ./cmd/etcd-operator ./cmd/etcd-agent
 
 FROM gcr.io/distroless/static-debian12:nonroot
 COPY --from=build /out/etcd-operator /out/etcd-agent /usr/local/bin/

@@ -150,7 +150,8 @@ wait
 started=$SECONDS
 for module in "$@"; do
   if [[ $module == operator ]]; then
-    compile "$root" -ldflags "-s -w -X main.version=$version" -o "$bin/" ./cmd/... || die "building the operator failed; the message is above"
+    # The Dockerfile says what the tag is for.
+    compile "$root" -tags grpcnotrace -ldflags "-s -w -X main.version=$version" -o "$bin/" ./cmd/... || die "building the operator failed; the message is above"
   else
     build_module "$module"
   fi
