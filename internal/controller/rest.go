@@ -107,7 +107,7 @@ func (r *resting) remember(cluster *v1alpha1.EtcdCluster, observed observe.Obser
 	clusters := len(r.looks) + 1
 	look := &lookedAt{
 		Rest: core.Rest{Since: observed.Now, LookedAt: observed.Now, AtMost: decision.RestsAmong(clusters, rand.Float64()), Statuses: observed.Etcd.Statuses}, counts: true,
-		version: cluster.ResourceVersion, generation: cluster.Generation, news: news, next: decision.AsksAmong(clusters),
+		version: cluster.ResourceVersion, generation: cluster.Generation, news: news, next: decision.AsksAmong(clusters, before != nil && before.WasQuiet(observed.Etcd.Statuses)),
 	}
 	if before != nil && before.news == news && before.generation == cluster.Generation {
 		look.Since = before.Since

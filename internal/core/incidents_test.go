@@ -131,7 +131,7 @@ func TestNobodyAnswersForLong(t *testing.T) {
 		so   []string
 		next time.Duration
 	}{
-		{[]string{"answer demo-0..2 silent"}, 15 * time.Second},
+		{[]string{"answer demo-0..2 silent"}, 30 * time.Second},
 		{[]string{"answer demo-1 silent"}, 5 * time.Second},
 		{[]string{"node demo-1..2 gone", "pod demo-1..2 down", "etcd leaderless"}, 5 * time.Second},
 	} {

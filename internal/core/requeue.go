@@ -42,7 +42,7 @@ func (v *view) requeueAfter(p plan) time.Duration {
 		if silent < lookOftenFor && !v.failsAgain(m) {
 			return requeueBlocked
 		}
-		next = max(next, min(silent/8, requeueSilent))
+		next = max(next, min(silent/4, requeueSilent))
 	}
 	if v.compactsSoon() {
 		return requeueBlocked // Within a quarter of a minute clients can write a good part of a small quota.

@@ -21,10 +21,11 @@ const (
 )
 
 // Meanwhile it asks the members how they are: of more than 250 clusters some 17 in a second, but each at least once in a minute. Within that time clients can fill a
-// good part of a small quota.
+// good part of a small quota. A quiet cluster, to which no client writes, is asked half as often: each question takes a TLS handshake.
 const (
-	askForEach = 60 * time.Millisecond
-	askOfMany  = time.Minute
+	askForEach  = 60 * time.Millisecond
+	askOfMany   = time.Minute
+	quietFactor = 2
 )
 
 // soonExpired is how long a certificate is valid at least for a cluster to rest longer than half a minute. One that lives for ten minutes is renewed when a
@@ -47,11 +48,15 @@ func (d Decision) RestsAmong(clusters int, chance float64) time.Duration {
 }
 
 // AsksAmong is how soon the members of a settled cluster are asked again if the operator has so many. It is 0 if there is nobody to ask.
-func (d Decision) AsksAmong(clusters int) time.Duration {
+func (d Decision) AsksAmong(clusters int, quiet bool) time.Duration {
 	if d.RequeueAfter == 0 {
 		return 0
 	}
-	return max(d.RequeueAfter, min(time.Duration(clusters)*askForEach, askOfMany))
+	every := min(time.Duration(clusters)*askForEach, askOfMany)
+	if quiet && d.RestsFor >= longestRest {
+		every *= quietFactor
+	}
+	return max(d.RequeueAfter, every)
 }
 
 // Rest is what the operator remembers of a cluster that has settled, see [Decision.RestsFor].
@@ -66,6 +71,13 @@ type Rest struct {
 
 // IsLong is whether a cluster rests for long. One that looks after users, say, is looked at again within half a minute.
 func (r Rest) IsLong() bool { return r.AtMost >= longestRest }
+
+// WasQuiet is whether no client has written to a cluster since the last look, by what its members say at the next one.
+func (r Rest) WasQuiet(statuses []MemberStatus) bool {
+	return !slices.ContainsFunc(r.Statuses, func(before MemberStatus) bool {
+		return slices.ContainsFunc(statuses, func(s MemberStatus) bool { return s.Revision != before.Revision })
+	})
+}
 
 // Asks are the members that are asked while the cluster rests if there are many clusters, as they were then: the leader alone, if it rests for long. The leader has
 // all alarms, and stops leading when the majority is lost. Readiness probes tell of the others, and Kubernetes of nodes that are lost.

@@ -194,12 +194,33 @@ func TestRestsGrowWithTheNumberOfClusters(t *testing.T) {
 // TestMembersOfManyClustersAreAskedLessOften: a database can fill up meanwhile, so it is a minute at most.
 func TestMembersOfManyClustersAreAskedLessOften(t *testing.T) {
 	for clusters, want := range map[int]time.Duration{1: 15 * time.Second, 250: 15 * time.Second, 500: 30 * time.Second, 5000: time.Minute} {
-		if got := (core.Decision{RequeueAfter: 15 * time.Second}).AsksAmong(clusters); got != want {
+		if got := (core.Decision{RequeueAfter: 15 * time.Second}).AsksAmong(clusters, false); got != want {
 			t.Errorf("of %d clusters each is asked every %s, want %s", clusters, got, want)
 		}
 	}
-	if got := (core.Decision{}).AsksAmong(1000); got != 0 {
+	if got := (core.Decision{}).AsksAmong(1000, true); got != 0 {
 		t.Errorf("a cluster that sleeps is asked every %s", got)
+	}
+}
+
+// TestQuietClustersAreAskedHalfAsOften, unless the operator has few, or has to set back within a minute what others change of their users.
+func TestQuietClustersAreAskedHalfAsOften(t *testing.T) {
+	rest := core.Rest{Statuses: []core.MemberStatus{{Member: "demo-1", Revision: 7}}}
+	for _, c := range []struct {
+		clusters    int
+		revision    int64
+		rests, want time.Duration
+	}{
+		{1000, 7, 2 * time.Minute, 2 * time.Minute},
+		{1000, 8, 2 * time.Minute, time.Minute},
+		{1000, 7, 30 * time.Second, time.Minute},
+		{250, 7, 2 * time.Minute, 30 * time.Second},
+		{125, 7, 2 * time.Minute, 15 * time.Second},
+	} {
+		quiet := rest.WasQuiet([]core.MemberStatus{{Member: "demo-0", Revision: c.revision}, {Member: "demo-1", Revision: 7}})
+		if got := (core.Decision{RequeueAfter: 15 * time.Second, RestsFor: c.rests}).AsksAmong(c.clusters, quiet); got != c.want {
+			t.Errorf("one of %d clusters that rests for %s, and has gone from revision 7 to %d, is asked every %s, want %s", c.clusters, c.rests, c.revision, got, c.want)
+		}
 	}
 }
 

@@ -86,10 +86,14 @@ func TestBenchScale(t *testing.T) {
 		s.must(order("/silence?cluster=" + s.name(i) + "/etcd"))
 	}
 	s.figure("silent.clusters", float64(silent), "clusters")
-	time.Sleep(150 * time.Second) // For two minutes the operator looks at them often.
+	time.Sleep(270 * time.Second) // The operator takes up to two minutes to notice, and for two more it looks at them often.
 	s.idle("silent")
 	s.react(silent)
 	s.restart()
+	s.worse("memory.mb", "memory.mb")
+	s.worse("memory.own.mb", "memory.own.mb")
+	s.worse("reads.per.second", "reads.per.second")
+	s.worse("writes.idle", "writes")
 	s.must(bench.WriteResults("scale", s.figures))
 }
 
@@ -103,6 +107,17 @@ func (s *scale) must(err error) {
 func (s *scale) figure(name string, value float64, unit string) {
 	s.figures = append(s.figures, bench.Figure{Name: name, Value: value, Unit: unit})
 	fmt.Printf("  %-24s %10.3f %s\n", name, value, unit)
+}
+
+// worse adds the worse of a figure's two values under a name: that while all clusters answer, and that while some are silent.
+func (s *scale) worse(name, of string) {
+	var worst bench.Figure
+	for _, f := range s.figures {
+		if (f.Name == "idle."+of || f.Name == "silent."+of) && f.Value >= worst.Value {
+			worst = f
+		}
+	}
+	s.figure(name, worst.Value, worst.Unit)
 }
 
 func (*scale) name(i int) string { return fmt.Sprintf("tenant-%04d", i) }
