@@ -98,6 +98,11 @@ func (r *resting) remember(cluster *v1alpha1.EtcdCluster, observed observe.Obser
 	defer r.mutex.Unlock()
 	before := r.looks[name]
 	delete(r.looks, name)
+	many := len(r.looks) >= manyClusters
+	if many && decision.IsLongSilent() && len(observed.Endpoints) > 0 {
+		// Each watch would begin a TLS handshake again and again, and wait with it in memory. One is enough to hear when the silence ends.
+		return observed.Endpoints[:1], observed.Endpoints[1:]
+	}
 	if decision.RestsFor == 0 || r.news[name] != news {
 		return observed.Endpoints, nil
 	}
@@ -112,7 +117,6 @@ func (r *resting) remember(cluster *v1alpha1.EtcdCluster, observed observe.Obser
 	if before != nil && before.news == news && before.generation == cluster.Generation {
 		look.Since = before.Since
 	}
-	many := len(r.looks) >= manyClusters
 	if many {
 		look.Statuses = look.Asks()
 	}

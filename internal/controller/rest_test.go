@@ -19,6 +19,7 @@ import (
 func TestWhoIsWatchedAtRest(t *testing.T) {
 	r, cluster := &resting{}, &v1alpha1.EtcdCluster{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "demo", ResourceVersion: "1", Generation: 1}}
 	name, began := client.ObjectKeyFromObject(cluster), time.Date(2030, 1, 1, 12, 0, 0, 0, time.UTC)
+	next := 15 * time.Second
 	look := func(what string, after, rests time.Duration, want ...string) {
 		t.Helper()
 		var seen observe.Observed
@@ -27,7 +28,7 @@ func TestWhoIsWatchedAtRest(t *testing.T) {
 			seen.Endpoints = append(seen.Endpoints, etcd.Endpoint{Member: member})
 			seen.Etcd.Statuses = append(seen.Etcd.Statuses, core.MemberStatus{Member: member, Answered: true, ID: member, LeaderID: "demo-1"})
 		}
-		watched, others := r.remember(cluster, seen, core.Decision{RestsFor: rests}, r.heard(name))
+		watched, others := r.remember(cluster, seen, core.Decision{RestsFor: rests, RequeueAfter: next}, r.heard(name))
 		var names []string
 		for _, endpoint := range watched {
 			names = append(names, endpoint.Member)
@@ -49,4 +50,8 @@ func TestWhoIsWatchedAtRest(t *testing.T) {
 	}
 	look("it looks after users", time.Minute, 30*time.Second, all...)
 	look("something is to be done", 2*time.Minute, 0, all...)
+	next = time.Minute
+	look("no member has answered for minutes", 6*time.Minute, 0, "demo-0")
+	clear(r.looks)
+	look("the same, and there are few clusters", 7*time.Minute, 0, all...)
 }

@@ -50,6 +50,9 @@ func (v *view) requeueAfter(p plan) time.Duration {
 	return next
 }
 
+// IsLongSilent is whether no member has answered for minutes. Nothing else has the operator look less often than at a settled cluster.
+func (d Decision) IsLongSilent() bool { return d.RequeueAfter > requeueSettled }
+
 // failsAgain is whether a member fails again and again: there is nothing new to be seen by looking often.
 func (v *view) failsAgain(m *memberView) bool {
 	return slices.ContainsFunc(v.Cluster.Recorded.Incidents, func(i Incident) bool {
