@@ -9,6 +9,7 @@ import (
 
 	"github.com/klauspost/compress/s2"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
@@ -41,6 +42,30 @@ type serialized interface {
 type packer struct {
 	mutex sync.Mutex
 	kinds map[reflect.Type]*packedKind
+	// labels are those of the last objects, by their text.
+	labels map[string]map[string]string
+}
+
+// mostLabels is how many different sets of labels a packer remembers. Then it begins anew: it does not hear of objects that are deleted.
+const mostLabels = 256
+
+// sharedLabels is a copy of labels that all objects with the same ones have in common. Several objects of each cluster do, and those of all clusters of one name.
+func (p *packer) sharedLabels(own map[string]string) map[string]string {
+	text := labels.Set(own).String()
+	p.mutex.Lock()
+	defer p.mutex.Unlock()
+	if shared := p.labels[text]; shared != nil {
+		return shared
+	}
+	if p.labels == nil || len(p.labels) >= mostLabels {
+		p.labels = map[string]map[string]string{}
+	}
+	shared := map[string]string{}
+	for label, value := range own {
+		shared[unique.Make(label).Value()] = unique.Make(value).Value()
+	}
+	p.labels[text] = shared
+	return shared
 }
 
 // kind is that of an object, which is the first one if there has been none.
@@ -73,11 +98,8 @@ func (p *packer) transform(object any) (any, error) {
 	}
 	small := &packed{kind: p.kind(whole, text), ObjectMeta: metav1.ObjectMeta{
 		Namespace: whole.GetNamespace(), Name: whole.GetName(), UID: whole.GetUID(), ResourceVersion: whole.GetResourceVersion(), Generation: whole.GetGeneration(),
-		CreationTimestamp: whole.GetCreationTimestamp(), DeletionTimestamp: whole.GetDeletionTimestamp(), Labels: map[string]string{},
+		CreationTimestamp: whole.GetCreationTimestamp(), DeletionTimestamp: whole.GetDeletionTimestamp(), Labels: p.sharedLabels(whole.GetLabels()),
 	}}
-	for label, value := range whole.GetLabels() {
-		small.Labels[unique.Make(label).Value()] = unique.Make(value).Value()
-	}
 	small.text = bytes.Clone(small.kind.first.Encode(nil, text)) // The encoder returns a slice with room for more than the whole object.
 	return small, nil
 }

@@ -2,6 +2,8 @@ package controller
 
 import (
 	"os"
+	"reflect"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -30,6 +32,27 @@ func rendered(t *testing.T, file string) *appsv1.StatefulSet {
 	set.UID, set.ResourceVersion, set.Generation, set.CreationTimestamp, set.DeletionTimestamp = "7f3c", "42", 3, now, &now
 	set.OwnerReferences, set.Finalizers = []metav1.OwnerReference{{Kind: "EtcdCluster", Name: "demo"}}, []string{"example.org/hold"}
 	return set
+}
+
+// TestObjectsShareTheirLabels, if they have the same ones, and the packer keeps none for ever.
+func TestObjectsShareTheirLabels(t *testing.T) {
+	var p packer
+	of := func(cluster string) uintptr {
+		shared := p.sharedLabels(map[string]string{"app": "etcd", "cluster": cluster})
+		if len(shared) != 2 || shared["cluster"] != cluster {
+			t.Fatalf("objects of %s have the labels %v", cluster, shared)
+		}
+		return reflect.ValueOf(shared).Pointer()
+	}
+	if first, other := of("a"), of("b"); of("a") != first || other == first {
+		t.Error("objects share their labels with the wrong ones")
+	}
+	for n := range 3 * mostLabels {
+		of(strconv.Itoa(n))
+	}
+	if len(p.labels) > mostLabels {
+		t.Errorf("%d sets of labels are remembered", len(p.labels))
+	}
 }
 
 // TestCachesPackObjects: who hears of an object, or reads it, learns all that it said, and it takes a fraction of the memory.
