@@ -55,15 +55,11 @@ type Reconciler struct {
 	Observer *observe.Observer
 	Actor    *act.Actor
 	Events   events.EventRecorder
-	// places, if there are any, bound how many rounds work at the same time.
-	places places
 }
 
 // Reconcile does one round. The status is written before the steps are taken, with the resource version that was read. So it says what is
 // about to happen even if the operator ends amid a step, and a round that was decided from an old spec or status ends there.
 func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Result, error) {
-	r.places.take()
-	defer r.places.leave()
 	round, err := r.Loop(ctx, r, request.NamespacedName)
 	if err != nil {
 		return ctrl.Result{}, err

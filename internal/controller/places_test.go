@@ -2,11 +2,14 @@ package controller
 
 import (
 	"context"
+	"sync"
 	"testing"
+	"testing/synctest"
 	"time"
 
-	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/controller/priorityqueue"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/act"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
@@ -59,34 +62,70 @@ func TestSilentMembersHoldUpNobody(t *testing.T) {
 }
 
 func silentMembersHoldUpNobody(t *testing.T, members mute, only places, ask func(context.Context)) {
-	worked := make(chan string, 2)
-	r := &Reconciler{places: only}
-	r.Loop = func(ctx context.Context, _ *Reconciler, name client.ObjectKey) (*Round, error) {
-		if name.Name == "silent" {
-			ask(ctx)
+	queue, worked := work(t, only, func(name string) {
+		if name == "silent" {
+			ask(t.Context())
 		}
-		worked <- name.Name
-		return &Round{}, nil
-	}
-	round := func(name string) {
-		if _, err := r.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKey{Name: name}}); err != nil {
-			t.Error(err)
-		}
-	}
-	go round("silent")
+	})
+	queue.Add(named("silent"))
 	<-members.asked
-	ended := make(chan struct{})
-	go func() {
-		round("other")
-		close(ended)
-	}()
+	queue.Add(named("other"))
 	select {
-	case <-ended:
+	case first := <-worked:
+		members.answer <- struct{}{}
+		if second := <-worked; first != "other" || second != "silent" {
+			t.Errorf("%s was done before %s", first, second)
+		}
 	case <-time.After(5 * time.Second):
 		t.Fatal("a round waits for members of another cluster")
 	}
-	members.answer <- struct{}{}
-	if first, second := <-worked, <-worked; first != "other" || second != "silent" {
-		t.Errorf("%s was done before %s", first, second)
+}
+
+// TestRoundsStayQueuedUntilThereIsAPlace: a round that comes late and is urgent goes before those that wait, although there are idle workers for all.
+func TestRoundsStayQueuedUntilThereIsAPlace(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		only := make(places, 1)
+		queue := only.newQueue("", nil).(*placedQueue)
+		defer queue.ShutDown()
+		only.take()
+		queue.AddWithOpts(priorityqueue.AddOpts{Priority: new(priorityOfNew)}, named("new"))
+		next := make(chan string)
+		go func() {
+			cluster, _, _ := queue.GetWithPriority()
+			next <- cluster.Name
+		}()
+		synctest.Wait()
+		queue.Add(named("running"))
+		synctest.Wait()
+		only.leave()
+		if first := <-next; first != "running" || len(only) != 1 {
+			t.Errorf("the round of %s begins first, and %d places are taken", first, len(only))
+		}
+	})
+}
+
+func named(name string) reconcile.Request {
+	return reconcile.Request{NamespacedName: client.ObjectKey{Name: name}}
+}
+
+// work has two workers do rounds, as those of a controller do. worked names the clusters whose rounds are done.
+func work(t *testing.T, in places, round func(name string)) (queue *placedQueue, worked chan string) {
+	queue, worked = in.newQueue("", nil).(*placedQueue), make(chan string, 2)
+	var workers sync.WaitGroup
+	for range 2 {
+		workers.Go(func() {
+			for cluster, _, over := queue.GetWithPriority(); !over; cluster, _, over = queue.GetWithPriority() {
+				round(cluster.Name)
+				worked <- cluster.Name
+				queue.Done(cluster)
+			}
+		})
 	}
+	t.Cleanup(func() {
+		queue.ShutDown()
+		if !t.Failed() { // Else a round may wait for ever.
+			workers.Wait()
+		}
+	})
+	return queue, worked
 }

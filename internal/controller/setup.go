@@ -97,18 +97,18 @@ func Add(mgr ctrl.Manager, options Options) error {
 		{"notifications", told.Loop, told.watch},
 		{"agentpod", AgentPod, watchAgentPods},
 	} {
-		workers, reconciler := options.Concurrency, options.reconciler(mgr, pool, l.loop)
+		reconciler, running := options.reconciler(mgr, pool, l.loop), controller.Options{
+			MaxConcurrentReconciles: options.Concurrency,
+			RateLimiter:             workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](50*time.Millisecond, longestBackoff),
+		}
 		if l.name == clustersLoop {
-			workers *= waitingRounds
-			reconciler.places = make(places, max(options.Concurrency, 1))
-			reconciler.Observer.Etcd = leavesPlace{reconciler.Observer.Etcd, reconciler.places}
-			reconciler.Actor.Etcd = actsWithoutPlace{reconciler.Actor.Etcd, reconciler.places}
+			working := make(places, max(options.Concurrency, 1))
+			running.MaxConcurrentReconciles, running.NewQueue = options.Concurrency*waitingRounds, working.newQueue
+			reconciler.Observer.Etcd = leavesPlace{reconciler.Observer.Etcd, working}
+			reconciler.Actor.Etcd = actsWithoutPlace{reconciler.Actor.Etcd, working}
 			reconciler.Observer.Hashing.Tell = heard
 		}
-		b := ctrl.NewControllerManagedBy(mgr).Named(l.name).WithOptions(controller.Options{
-			MaxConcurrentReconciles: workers,
-			RateLimiter:             workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](50*time.Millisecond, longestBackoff),
-		})
+		b := ctrl.NewControllerManagedBy(mgr).Named(l.name).WithOptions(running)
 		l.watch(b, from)
 		if err := b.Complete(reconciler); err != nil {
 			return fmt.Errorf("adding the controller %s: %w", l.name, err)
