@@ -21,7 +21,7 @@ const lingeringPeriod = 15 * time.Second
 // other one, and a schedule would wait for ever.
 func AgentPod(ctx context.Context, r *Reconciler, name client.ObjectKey) (*Round, error) {
 	pod := &corev1.Pod{}
-	if found, err := observe.Read(ctx, r.Observer.Live, name, pod); !found || err != nil || !observe.Lingers(pod) {
+	if found, err := r.readOwn(ctx, r.Observer.Live, name, pod); !found || err != nil || !observe.Lingers(pod) {
 		return &Round{}, err
 	}
 	if left := lingeringPeriod - r.Observer.Now().Sub(observe.FailedAt(pod)); left > 0 {

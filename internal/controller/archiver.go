@@ -34,7 +34,7 @@ const archiverGracePeriod = time.Minute
 // Archiver has an archiver run for each cluster whose changes are to be stored, and tells whether it keeps up.
 func Archiver(ctx context.Context, r *Reconciler, name client.ObjectKey) (*Round, error) {
 	cluster := &v1alpha1.EtcdCluster{}
-	found, err := observe.Read(ctx, r.Client, name, cluster)
+	found, err := r.readOwn(ctx, r.Client, name, cluster)
 	if err != nil {
 		return nil, err
 	}

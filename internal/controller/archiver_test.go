@@ -49,7 +49,7 @@ func newArchiving(t *testing.T) *archiving {
 func (a *archiving) restart() {
 	a.reconciler = &controller.Reconciler{
 		Loop: controller.Archiver, Client: a, Actor: &act.Actor{Client: a, Live: a}, Events: a.recorder,
-		Observer: &observe.Observer{Live: a, Agents: render.Agents{Image: "etcd-operator:1"}, Domain: "cluster.local", Now: func() time.Time { return a.now }},
+		Observer: &observe.Observer{Cache: a, Live: a, Agents: render.Agents{Image: "etcd-operator:1"}, Domain: "cluster.local", Now: func() time.Time { return a.now }},
 	}
 }
 

@@ -28,7 +28,7 @@ const scheduleFieldManager = render.FieldManager + "-schedule"
 // BackupSchedule makes EtcdBackups of clusters when their schedule says so, and deletes those that retention does not keep.
 func BackupSchedule(ctx context.Context, r *Reconciler, name client.ObjectKey) (*Round, error) {
 	cluster := &v1alpha1.EtcdCluster{}
-	found, err := observe.Read(ctx, r.Client, name, cluster)
+	found, err := r.readOwn(ctx, r.Client, name, cluster)
 	if err != nil {
 		return nil, err
 	}

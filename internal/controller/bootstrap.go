@@ -27,7 +27,7 @@ const bootstrapLooksAgain = 5 * time.Second
 // If volumes of an earlier cluster of the name exist, it makes neither: the cluster uses those.
 func Bootstrap(ctx context.Context, r *Reconciler, name client.ObjectKey) (*Round, error) {
 	cluster := &v1alpha1.EtcdCluster{}
-	if found, err := observe.Read(ctx, r.Client, name, cluster); !found || err != nil {
+	if found, err := r.readOwn(ctx, r.Client, name, cluster); !found || err != nil {
 		return &Round{}, err
 	}
 	built := render.Cluster{EtcdCluster: cluster}

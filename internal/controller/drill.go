@@ -73,7 +73,7 @@ func drillRound(cluster *v1alpha1.EtcdCluster, report drills.Report, events []co
 // API server then: an old status would have a drill begun twice.
 func hasDrills(ctx context.Context, r *Reconciler, name client.ObjectKey, cluster *v1alpha1.EtcdCluster) (bool, error) {
 	cached := &v1alpha1.EtcdCluster{}
-	if found, err := observe.Read(ctx, r.Client, name, cached); !found || err != nil {
+	if found, err := r.readOwn(ctx, r.Client, name, cached); !found || err != nil {
 		return false, err
 	}
 	if !cached.DeletionTimestamp.IsZero() || render.IsDrill(cached) {

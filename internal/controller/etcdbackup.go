@@ -26,7 +26,7 @@ import (
 func Backup(ctx context.Context, r *Reconciler, name client.ObjectKey) (*Round, error) {
 	backup := &v1alpha1.EtcdBackup{}
 	// Read from the API server: an old status would have things done twice.
-	if found, err := observe.Read(ctx, r.Observer.Live, name, backup); !found || err != nil {
+	if found, err := r.readOwn(ctx, r.Observer.Live, name, backup); !found || err != nil {
 		return &Round{}, err
 	}
 	observed, err := r.Observer.ObserveBackup(ctx, backup)

@@ -50,14 +50,14 @@ type Clusters struct {
 // Loop is that loop.
 func (c *Clusters) Loop(ctx context.Context, r *Reconciler, name client.ObjectKey) (*Round, error) {
 	cluster, news := &v1alpha1.EtcdCluster{}, c.resting.heard(name)
-	found, err := observe.Read(ctx, r.Client, name, cluster)
+	found, err := r.readOwn(ctx, r.Client, name, cluster)
 	if err != nil {
 		return nil, err
 	}
 	if !found {
 		c.forget(name)
 		r.Observer.Forget(name)
-		return &Round{}, nil
+		return r.sayOtherOperator(ctx, name)
 	}
 	version := cluster.ResourceVersion
 	if old, ok := c.superseded.Load(name); ok && old == version {

@@ -13,7 +13,6 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/metrics"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/status"
 )
@@ -28,7 +27,7 @@ type Restores struct {
 func (rs *Restores) Loop(ctx context.Context, r *Reconciler, name client.ObjectKey) (*Round, error) {
 	restore := &v1alpha1.EtcdRestore{}
 	// Read from the API server: an old status would have things done twice.
-	found, err := observe.Read(ctx, r.Observer.Live, name, restore)
+	found, err := r.readOwn(ctx, r.Observer.Live, name, restore)
 	if err != nil {
 		return nil, err
 	}

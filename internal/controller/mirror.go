@@ -35,7 +35,7 @@ const (
 // Mirror has a mirror run for each cluster that repeats the changes of an etcd outside, and ends it at the cut-over.
 func Mirror(ctx context.Context, r *Reconciler, name client.ObjectKey) (*Round, error) {
 	cluster := &v1alpha1.EtcdCluster{}
-	found, err := observe.Read(ctx, r.Client, name, cluster)
+	found, err := r.readOwn(ctx, r.Client, name, cluster)
 	if err != nil {
 		return nil, err
 	}

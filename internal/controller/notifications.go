@@ -55,7 +55,7 @@ func receiverOf(cluster *v1alpha1.EtcdCluster) string {
 // Loop is that loop.
 func (n *Notifications) Loop(ctx context.Context, r *Reconciler, name client.ObjectKey) (*Round, error) {
 	cluster := &v1alpha1.EtcdCluster{}
-	found, err := observe.Read(ctx, r.Client, name, cluster)
+	found, err := r.readOwn(ctx, r.Client, name, cluster)
 	if err != nil {
 		return nil, err
 	}

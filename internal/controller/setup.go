@@ -24,6 +24,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/act"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/notify"
@@ -85,17 +86,20 @@ func Add(mgr ctrl.Manager, options Options) error {
 		loop Loop
 		// watch names the objects whose changes start a round.
 		watch func(*builder.Builder, sources)
+		// kind is that of the objects that rounds are about, and cache has them.
+		kind  client.ObjectList
+		cache client.Reader
 	}{
-		{clustersLoop, clusters.Loop, clusters.watch},
-		{"etcdbackup", Backup, watchBackups},
-		{"backupschedule", BackupSchedule, watchBackupSchedules},
-		{"etcdrestore", (&Restores{}).Loop, watchRestores},
-		{"bootstrap", Bootstrap, watchBootstraps},
-		{"archiver", Archiver, watchArchivers},
-		{"mirror", Mirror, watchMirrors},
-		{"drill", Drill, watchDrills},
-		{"notifications", told.Loop, told.watch},
-		{"agentpod", AgentPod, watchAgentPods},
+		{clustersLoop, clusters.Loop, clusters.watch, &v1alpha1.EtcdClusterList{}, from.reader},
+		{"etcdbackup", Backup, watchBackups, &v1alpha1.EtcdBackupList{}, from.reader},
+		{"backupschedule", BackupSchedule, watchBackupSchedules, &v1alpha1.EtcdClusterList{}, from.reader},
+		{"etcdrestore", (&Restores{}).Loop, watchRestores, &v1alpha1.EtcdRestoreList{}, from.reader},
+		{"bootstrap", Bootstrap, watchBootstraps, &v1alpha1.EtcdClusterList{}, from.reader},
+		{"archiver", Archiver, watchArchivers, &v1alpha1.EtcdClusterList{}, from.reader},
+		{"mirror", Mirror, watchMirrors, &v1alpha1.EtcdClusterList{}, from.reader},
+		{"drill", Drill, watchDrills, &v1alpha1.EtcdClusterList{}, from.reader},
+		{"notifications", told.Loop, told.watch, &v1alpha1.EtcdClusterList{}, from.reader},
+		{"agentpod", AgentPod, watchAgentPods, &corev1.PodList{}, from.agents},
 	} {
 		reconciler, running := options.reconciler(mgr, pool, l.loop), controller.Options{
 			MaxConcurrentReconciles: options.Concurrency,
@@ -110,6 +114,7 @@ func Add(mgr ctrl.Manager, options Options) error {
 		}
 		b := ctrl.NewControllerManagedBy(mgr).Named(l.name).WithOptions(running)
 		l.watch(b, from)
+		watchShares(b, l.cache, l.kind)
 		if err := b.Complete(reconciler); err != nil {
 			return fmt.Errorf("adding the controller %s: %w", l.name, err)
 		}

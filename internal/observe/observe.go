@@ -81,6 +81,8 @@ type Observer struct {
 	templateSizes sync.Map
 	// clock remembers since when there has been a look at anything.
 	clock steadyClock
+	// clocksOfShares do the same for each namespace that has been another operator's, by its name.
+	clocksOfShares sync.Map
 	// authStates remembers what there was of passwords, by the cluster's UID. To forget it only means to read and to ask again.
 	authStates sync.Map
 	// revisions remember when each cluster had which, by its UID. To forget them only means not to know for how long a member is behind.
@@ -134,7 +136,7 @@ func (o *Observer) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (
 	}
 	c, recorded, now, steady := o.cluster(cluster), lastReport(cluster), o.Now(), time.Now()
 	observed := Observed{Render: c, Hashing: &o.Hashing}
-	observed.Now, observed.WatchedSince = now.Truncate(time.Second), o.clock.steadySince(now, steady)
+	observed.Now, observed.WatchedSince = now.Truncate(time.Second), o.watchedSince(cluster.Namespace, now, steady)
 	observed.Cluster = core.Cluster{
 		Namespace: cluster.Namespace, Name: cluster.Name, UID: string(cluster.UID),
 		Generation: cluster.Generation, Made: cluster.CreationTimestamp.Time, Deleting: !cluster.DeletionTimestamp.IsZero(), Recorded: recorded,

@@ -17,6 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
 )
 
 const (
@@ -46,6 +47,20 @@ func check(t *testing.T, answer admission.Response, want string) {
 	t.Helper()
 	if answer.Allowed != (want == "") || answer.Result.Message != want {
 		t.Errorf("allowed %v\ngot  %q\nwant %q", answer.Allowed, answer.Result.Message, want)
+	}
+}
+
+// TestRestoresOfAnotherOperator: to this webhook the other operator is just somebody, and its restores could not stop a cluster.
+func TestRestoresOfAnotherOperator(t *testing.T) {
+	stops := request(t, restored(), restored(heldBy, "undo"))
+	stops.Namespace = "default"
+	for holder, allowed := range map[string]bool{"others": true, "operators": false} {
+		share := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: observe.ShareConfigMap}, Data: map[string]string{"operatorNamespace": holder}}
+		w := reviewer(t, interceptor.Funcs{}, share)
+		w.Observer.Operator.Namespace = "operators"
+		if answer := w.Clusters().Handle(t.Context(), stops); answer.Allowed != allowed {
+			t.Errorf("the operator in namespace %s has the cluster: allowed %v, %q", holder, answer.Allowed, answer.Result.Message)
+		}
 	}
 }
 

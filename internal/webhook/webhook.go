@@ -73,7 +73,7 @@ func (w Webhook) Add(mgr ctrl.Manager) error {
 func (w Webhook) Clusters() *admission.Webhook {
 	clusters := clusterValidator{w}
 	validator := admission.WithValidator[*v1alpha1.EtcdCluster](w.Scheme, clusters)
-	return allowOnFailure(func(ctx context.Context, request admission.Request) admission.Response {
+	return allowOnFailure(w.inOwnNamespaces(func(ctx context.Context, request admission.Request) admission.Response {
 		if request.SubResource != "scale" {
 			return validator.Handler.Handle(ctx, request)
 		}
@@ -82,13 +82,23 @@ func (w Webhook) Clusters() *admission.Webhook {
 			return admission.Errored(http.StatusBadRequest, fmt.Errorf("reading the Scale of EtcdCluster %s/%s: %w", request.Namespace, request.Name, err))
 		}
 		return clusters.scaled(ctx, client.ObjectKey{Namespace: request.Namespace, Name: request.Name}, scale.Spec.Replicas)
-	})
+	}))
 }
 
 // Restores reviews EtcdRestores.
 func (w Webhook) Restores() *admission.Webhook {
 	validator := admission.WithValidator[*v1alpha1.EtcdRestore](w.Scheme, restoreValidator{w})
-	return allowOnFailure(validator.Handler.Handle)
+	return allowOnFailure(w.inOwnNamespaces(validator.Handler.Handle))
+}
+
+// inOwnNamespaces lets all requests through in the namespaces of other operators. It would otherwise refuse the notes that their restores keep on EtcdClusters.
+func (w Webhook) inOwnNamespaces(handle admission.HandlerFunc) admission.HandlerFunc {
+	return func(ctx context.Context, request admission.Request) admission.Response {
+		if other, err := w.Observer.OtherOperator(ctx, request.Namespace); err == nil && other != "" {
+			return admission.Allowed("")
+		}
+		return handle(ctx, request)
+	}
 }
 
 // allowOnFailure is a handler that lets a request through if it fails itself. failurePolicy covers only webhooks that do not answer, not

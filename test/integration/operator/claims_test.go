@@ -20,6 +20,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -39,7 +40,7 @@ func (s *scene) left() []string {
 			s.Fatal(err)
 		}
 		_ = meta.EachListItem(list, func(item runtime.Object) error {
-			if name := item.(client.Object).GetName(); name != "kube-root-ca.crt" {
+			if name := item.(client.Object).GetName(); name != "kube-root-ca.crt" && name != observe.ShareConfigMap {
 				kind, _ := strings.CutPrefix(fmt.Sprintf("%T", item), "*v1.")
 				names = append(names, kind+" "+name)
 			}
