@@ -82,7 +82,8 @@ func (o *Observer) volume(ctx context.Context, c render.Cluster, claim *corev1.P
 // copyOf is the EtcdCluster with a UID, in whatever namespace; empty if there is none that the operator knows of.
 func (o *Observer) copyOf(ctx context.Context, uid string) (string, error) {
 	var all v1alpha1.EtcdClusterList
-	if err := o.Cache.List(ctx, &all); err != nil && !apierrors.IsForbidden(err) {
+	// There may be a thousand, and this is asked for each claim at each look. They are only read.
+	if err := o.Cache.List(ctx, &all, client.UnsafeDisableDeepCopy); err != nil && !apierrors.IsForbidden(err) {
 		return "", fmt.Errorf("listing the EtcdClusters of which claims may be copies: %w", err)
 	}
 	i := slices.IndexFunc(all.Items, func(other v1alpha1.EtcdCluster) bool { return string(other.UID) == uid })
