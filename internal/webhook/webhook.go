@@ -91,13 +91,18 @@ func (w Webhook) Restores() *admission.Webhook {
 	return allowOnFailure(w.inOwnNamespaces(validator.Handler.Handle))
 }
 
-// inOwnNamespaces lets all requests through in the namespaces of other operators. It would otherwise refuse the notes that their restores keep on EtcdClusters.
+// inOwnNamespaces refuses nothing in the namespaces of other operators: their restores keep notes on EtcdClusters, which this webhook lets only its own operator
+// change. It asks whose the namespace is only before a refusal, so other answers do not take longer.
 func (w Webhook) inOwnNamespaces(handle admission.HandlerFunc) admission.HandlerFunc {
 	return func(ctx context.Context, request admission.Request) admission.Response {
+		answer := handle(ctx, request)
+		if answer.Allowed {
+			return answer
+		}
 		if other, err := w.Observer.OtherOperator(ctx, request.Namespace); err == nil && other != "" {
 			return admission.Allowed("")
 		}
-		return handle(ctx, request)
+		return answer
 	}
 }
 
