@@ -109,9 +109,9 @@ func (r *resting) remember(cluster *v1alpha1.EtcdCluster, observed observe.Obser
 	if r.looks == nil {
 		r.looks = map[client.ObjectKey]*lookedAt{}
 	}
-	clusters := len(r.looks) + 1
+	clusters, chance := len(r.looks)+1, rand.Float64() //nolint:gosec // It only spreads looks over time.
 	look := &lookedAt{
-		Rest: core.Rest{Since: observed.Now, LookedAt: observed.Now, AtMost: decision.RestsAmong(clusters, rand.Float64()), Statuses: observed.Etcd.Statuses}, counts: true,
+		Rest: core.Rest{Since: observed.Now, LookedAt: observed.Now, AtMost: decision.RestsAmong(clusters, chance), Statuses: observed.Etcd.Statuses}, counts: true,
 		version: cluster.ResourceVersion, generation: cluster.Generation, news: news, next: decision.AsksAmong(clusters, before != nil && before.WasQuiet(observed.Etcd.Statuses)),
 	}
 	if before != nil && before.news == news && before.generation == cluster.Generation {

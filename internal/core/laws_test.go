@@ -255,7 +255,7 @@ func TestLaws(t *testing.T) {
 		observations = number(text)
 	}
 	happened := map[string]int{}
-	for seed := range uint64(observations) { //nolint:gosec // It is a small number.
+	for seed := range uint64(observations) {
 		o := imagine(seed)
 		d := core.Decide(o)
 		if !reflect.DeepEqual(o, imagine(seed)) {

@@ -92,8 +92,8 @@ func (r Rest) Asks() []MemberStatus {
 // Lasts is whether there is nothing to decide anew, by what the members say at a moment. The longer nothing has happened, the longer that is so: whoever
 // has just changed something may change more. With many clusters each of these rests is longer, too, or the operator would look at new ones most of the time.
 func (r Rest) Lasts(now time.Time, statuses []MemberStatus) bool {
-	longer := max(r.AtMost/longestRest, 1)
-	age, longest := now.Sub(r.LookedAt), min(max(r.LookedAt.Sub(r.Since), requeueSettled)*longer, r.AtMost)
+	times := max(int(r.AtMost/longestRest), 1)
+	age, longest := now.Sub(r.LookedAt), min(max(r.LookedAt.Sub(r.Since), requeueSettled)*time.Duration(times), r.AtMost)
 	if age < 0 || age > longest || len(statuses) != len(r.Statuses) || !(Etcd{Statuses: statuses}).Agrees() {
 		return false
 	}

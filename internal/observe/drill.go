@@ -52,7 +52,8 @@ func (o *Observer) ObserveDrill(ctx context.Context, cluster *v1alpha1.EtcdClust
 	built := o.cluster(cluster)
 	now := o.Now()
 	observed := ObservedDrill{Render: built, Observation: drills.Observation{
-		Now: now, WatchedSince: o.watchedSince(cluster.Namespace, now, time.Now()), Cluster: cluster.Name, Name: render.DrillName(cluster.Name), Since: cluster.CreationTimestamp.Time,
+		Now: now, WatchedSince: o.watchedSince(cluster.Namespace, now, time.Now()),
+		Cluster: cluster.Name, Name: render.DrillName(cluster.Name), Since: cluster.CreationTimestamp.Time,
 		Size: databaseSize(built), Blocked: drillsBlockedBy(built), Recorded: status.DrillsReport(cluster),
 	}}
 	if b := cluster.Spec.Backup; b != nil && b.Drill != nil {

@@ -37,7 +37,8 @@ func (o *Observer) ObserveRestore(ctx context.Context, restore *v1alpha1.EtcdRes
 	now := o.Now()
 	observed := ObservedRestore{Jobs: map[restores.AgentKey]types.UID{}}
 	observed.Observation = restores.Observation{
-		Now: now, WatchedSince: o.watchedSince(restore.Namespace, now, time.Now()), Name: restore.Name, Generation: restore.Generation, Deleting: !restore.DeletionTimestamp.IsZero(),
+		Now: now, WatchedSince: o.watchedSince(restore.Namespace, now, time.Now()),
+		Name: restore.Name, Generation: restore.Generation, Deleting: !restore.DeletionTimestamp.IsZero(),
 		HasFinalizer: controllerutil.ContainsFinalizer(restore, render.Finalizer),
 		Completion:   restores.Completion(restore.Spec.Completion), SafetyWanted: restore.Spec.SafetyBackup != v1alpha1.SafetySkip,
 		Claims: map[string]restores.Claim{}, Agents: map[restores.AgentKey]restores.Agent{}, Recorded: status.RestoreReport(restore),
