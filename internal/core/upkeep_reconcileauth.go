@@ -164,7 +164,7 @@ func firstSteps(steps []AuthStep) []AuthStep {
 
 func (a *authPlan) summary(auth Auth) string {
 	declared := slices.DeleteFunc(slices.Clone(auth.Users), func(u AuthUser) bool { return isOwn(u.Name) })
-	message := fmt.Sprintf("etcd asks clients who they are, and has the declared users (%d) and roles (%d)", len(declared), len(auth.Roles))
+	message := fmt.Sprintf("etcd asks clients who they are: %d users and %d roles are as declared", len(declared), len(auth.Roles))
 	if len(a.undeclared) > 0 {
 		message += "; not declared, and left alone: " + strings.Join(a.undeclared[:min(len(a.undeclared), 10)], ", ")
 	}
