@@ -173,7 +173,7 @@ check_shares() {
     fi
     [[ $answer == *"$1 exists and cannot be imported"* ]] || die "the refusal does not say why: $answer"
   }
-  refused 'Lease "etcd-operator" in namespace "team-b"' --namespace late --set 'watchNamespaces={default,team-b}'
+  refused 'ConfigMap "etcd-operator.etcd.etcd.io" in namespace "team-b"' --namespace late --set 'watchNamespaces={default,team-b}'
   refused 'Role "etcd-operator-leader-election" in namespace "cluster-wide"' --namespace cluster-wide --set 'watchNamespaces={default}'
   holder=$(kubectl --namespace team-a get lease etcd-operator --output jsonpath='{.spec.holderIdentity}')
   [[ $holder == namespaced/namespaced-etcd-operator ]] || die "the operator of team-a is said to be '$holder'"
