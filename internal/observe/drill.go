@@ -57,7 +57,7 @@ func (o *Observer) ObserveDrill(ctx context.Context, cluster *v1alpha1.EtcdClust
 		Size: databaseSize(built), Blocked: drillsBlockedBy(built), Recorded: status.DrillsReport(cluster),
 	}}
 	if b := cluster.Spec.Backup; b != nil && b.Drill != nil {
-		observed.Spec = &drills.Spec{Schedule: string(b.Drill.Schedule), TimeZone: string(b.Drill.TimeZone), Suspended: b.Suspend}
+		observed.Spec = &drills.Spec{Schedule: b.Drill.Schedule, TimeZone: b.Drill.TimeZone, Suspended: b.Suspend}
 	}
 	if err := o.drill(ctx, built, &observed); err != nil || observed.Live != nil || observed.Spec == nil {
 		return observed, err

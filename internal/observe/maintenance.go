@@ -60,7 +60,7 @@ func maintenance(cluster *v1alpha1.EtcdCluster, next render.Cluster, now time.Ti
 
 // windowOpen is whether a window is open, or why nobody knows.
 func windowOpen(window v1alpha1.MaintenanceWindow, now time.Time) (bool, core.Problem) {
-	opens, err := schedule.Parse(windowField, string(window.Schedule), string(window.TimeZone))
+	opens, err := schedule.Parse(windowField, window.Schedule, window.TimeZone)
 	if err != nil {
 		return false, core.Problem{Reason: core.ReasonWindowInvalid, Message: err.Error()}
 	}

@@ -18,7 +18,7 @@ func Schedule(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup, now tim
 	o := schedule.Observation{
 		Now: now, Cluster: cluster.Name, UID: string(cluster.UID), Since: cluster.CreationTimestamp.Time,
 		Spec: schedule.Spec{
-			Schedule: string(spec.Schedule), TimeZone: string(spec.TimeZone), Suspended: spec.Suspend,
+			Schedule: spec.Schedule, TimeZone: spec.TimeZone, Suspended: spec.Suspend,
 			VerifyEvery: map[v1alpha1.VerificationMode]int{v1alpha1.VerifyAlways: 1, v1alpha1.VerifySampled: int(spec.Verification.Every)}[spec.Verification.Mode],
 			Retention: schedule.Retention{
 				Last: int(spec.Retention.KeepLast), Daily: int(spec.Retention.KeepDaily), Weekly: int(spec.Retention.KeepWeekly),

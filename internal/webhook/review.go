@@ -85,7 +85,7 @@ func (w Webhook) reviewSpec(ctx context.Context, before, wanted *v1alpha1.EtcdCl
 }
 
 func (r *review) reviewSchedule(field string, wanted v1alpha1.CronSchedule, zone v1alpha1.TimeZone) {
-	if _, err := schedule.Parse(field, string(wanted), string(zone)); err != nil {
+	if _, err := schedule.Parse(field, wanted, zone); err != nil {
 		r.refuse(err.Error())
 	}
 }
