@@ -11,7 +11,6 @@ export PATH := $(CURDIR)/build/bin:$(PATH)
 
 GO_PACKAGES := ./api/... ./cmd/... ./internal/... ./test/...
 TEST_TAGS := integration e2e bench
-SHELL_SCRIPTS = $(shell find hack .ci -name '*.sh' -o -path .ci/run)
 
 ##@ Start here
 
@@ -32,7 +31,11 @@ local-down: ## Remove the local Kubernetes, also after an unclean stop.
 ##@ Test
 
 .PHONY: test
-test: ## Run all tests and check the coverage.
+test: ## Run every test that needs neither root nor a cluster.
+	@hack/test.sh unit definitions sim
+
+.PHONY: test-all
+test-all: ## Run these, the integration and end-to-end tests, and check the coverage (needs root).
 	@hack/test.sh unit definitions integration coverage e2e sim
 
 .PHONY: test-unit
@@ -135,15 +138,8 @@ vet: ## Run go vet, with each build tag.
 	@for tag in $(TEST_TAGS); do echo "go vet -tags $$tag ./test/..."; go vet -tags $$tag ./test/...; done
 
 .PHONY: lint
-lint: ## Lint the Go code, the shell scripts and the chart.
-	@hack/build.sh tools/lint local
-	golangci-lint run
-	cd hack/local && golangci-lint run
-	cd hack/cert-manager && golangci-lint run
-	cd hack/definitions && golangci-lint run
-	cd hack/olm-bundle && golangci-lint run
-	shellcheck --external-sources $(SHELL_SCRIPTS)
-	helm lint --strict charts/etcd-operator
+lint: ## Lint new Go code, the shell scripts and the chart.
+	@hack/lint.sh
 
 .PHONY: verify-chart
 verify-chart: ## Install, upgrade and remove the chart on a real kube-apiserver, and check its permissions.

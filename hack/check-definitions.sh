@@ -34,7 +34,7 @@ rendered() {
 }
 
 require_go
-"$root/hack/build.sh" local
+build_helm
 
 declare -A files
 for file in "$code"/*.mod; do

@@ -63,6 +63,13 @@ require_go() {
     die "Go is $version at $(command -v go); install Go 1.26 or newer"
 }
 
+# build_helm builds only Helm, for checks that do not need the rest of the local cluster.
+build_helm() {
+  [[ -x $bin/helm ]] && return
+  say "building helm"
+  go -C "$root/hack/local" build -ldflags "-s -w $(tr '\n' ' ' <"$root/hack/local/ldflags")" -o "$bin/" helm.sh/helm/v4/cmd/helm
+}
+
 # require_commands COMMAND=HINT...: names everything that is missing at once.
 require_commands() {
   local pair missing=0

@@ -3,8 +3,8 @@
 #
 #   hack/test.sh [unit] [sim] [integration] [e2e] [definitions] [coverage]
 #
-# "coverage" checks the merged coverage of the unit and integration tests of the same run. One kind failing does
-# not keep the others from running. GOTESTFLAGS are added to every `go test`, e.g. GOTESTFLAGS=-race;
+# "coverage" checks the merged coverage of the last unit and integration tests that collected it: those of the same run, or of one
+# with COVERAGE=1. One kind failing does not keep the others from running. GOTESTFLAGS are added to every `go test`, e.g. GOTESTFLAGS=-race;
 # TEST_TIMEOUT is how long each may take, 60m if left out.
 set -euo pipefail
 
@@ -12,6 +12,9 @@ set -euo pipefail
 source "$(dirname "${BASH_SOURCE[0]}")/cluster.sh"
 
 read -r -a flags <<<"${GOTESTFLAGS:-}"
+# The race detector needs cgo. Third-party binaries are still built without it.
+cgo=$CGO_ENABLED
+[[ " ${flags[*]} " != *" -race "* ]] || cgo=1
 measured=./api/...,./internal/...,./cmd/...
 
 # go_test KIND PACKAGES ARGUMENT...: plain `go test` output on the screen, events for the summary in build/test. A failed test runs
@@ -19,7 +22,7 @@ measured=./api/...,./internal/...,./cmd/...
 go_test() {
   local kind=$1 packages=$2
   shift 2
-  gotestsum --format standard-quiet --hide-summary skipped --jsonfile "build/test/$kind.jsonl" \
+  CGO_ENABLED=$cgo gotestsum --format standard-quiet --jsonfile "build/test/$kind.jsonl" \
     --rerun-fails=2 --rerun-fails-max-failures=5 --packages "$packages" -- \
     -timeout "${TEST_TIMEOUT:-60m}" "${flags[@]}" "$@"
 }
@@ -44,15 +47,23 @@ other_stores() {
     say "minio, seaweedfs and rclone could not be installed: backups are not tried with them"
 }
 
+# build_azurite installs the Azure emulator where there is npm. Its tests are skipped elsewhere.
+build_azurite() {
+  if command -v npm >/dev/null; then
+    hack/build.sh azurite
+  else
+    say "npm is not installed: skipping the tests of Azure Blob Storage"
+  fi
+}
+
 run() {
   case $1 in
     unit)
       other_stores
-      { command -v npm >/dev/null || hack/local/install-packages.sh nodejs npm; } &&
-        hack/build.sh etcd/3.5 etcd/3.6 etcd/3.7 versitygw fake-gcs-server azurite &&
+      build_helm && build_azurite && hack/build.sh etcd/3.5 etcd/3.6 etcd/3.7 versitygw fake-gcs-server &&
         # The first six take longest. Last in the order of their names, one of them would run on while nothing else is left.
         covered unit "./internal/mirror ./internal/archive ./internal/backup ./internal/agent ./internal/etcd ./internal/observe
-          ./api/... ./internal/... ./cmd/... ./test/history/... ./test/live/... ./test/repository/... ./test/summary/... ./test/e2e/..." \
+          ./api/... ./internal/... ./cmd/... ./test/compatibility ./test/history/... ./test/live/... ./test/repository/... ./test/summary/... ./test/e2e/..." \
           -p 5 # Many wait for a real etcd most of the time: two packages at once, as many as there are processors, take two thirds longer.
       ;;
     sim) go_test sim ./test/sim/... ;;
@@ -70,9 +81,11 @@ cd "$root"
 require_go
 [[ $# -gt 0 ]] || die "no kind given; use: hack/test.sh [unit] [sim] [integration] [e2e] [definitions] [coverage]"
 coverage=no
+[[ -z ${COVERAGE:-} ]] || coverage=yes
 for kind in "$@"; do
   case $kind in
-    unit | sim | integration | definitions) ;;
+    unit | sim | definitions) ;;
+    integration) [[ $EUID == 0 ]] || die "the integration tests create network namespaces and need root; run as root, or run: make test" ;;
     e2e) cluster_require ;;
     coverage) coverage=yes ;;
     *) die "there is no kind of tests '$kind'; there are unit, sim, integration, e2e, definitions and coverage" ;;

@@ -28,6 +28,9 @@ jobs:
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          # The linter compares with an earlier commit.
+          fetch-depth: 0
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
         with:
           go-version: ${{ env.GO }}
@@ -100,7 +103,7 @@ jobs:
       - run: make test-unit
         env:
           GOTESTFLAGS: -race
-      - run: make test-sim
+      - run: make test-sim test-definitions
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         if: always()
         with:
@@ -121,10 +124,10 @@ jobs:
           path: .cache/programs
           key: programs-${{ runner.os }}-${{ hashFiles('hack/build.sh', 'go.mod', 'hack/**/go.mod', 'hack/**/go.sum') }}
           restore-keys: programs-${{ runner.os }}-
-      - name: Prometheus and strace, for the tests of alerts and dashboards
-        run: sudo apt-get update -q && sudo apt-get install -q --yes --no-install-recommends prometheus strace
-      - run: make coverage
-      - run: make verify-chart
+      - name: Prometheus, Alertmanager and strace, for the monitoring tests
+        run: sudo apt-get update -q && sudo apt-get install -q --yes --no-install-recommends prometheus prometheus-alertmanager strace
+      - name: Tests and chart, as root because they create network namespaces
+        run: sudo env "PATH=$PATH" "ETCD_OPERATOR_CACHE=$ETCD_OPERATOR_CACHE" GOFLAGS=-buildvcs=false make coverage verify-chart
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         if: always()
         with:

@@ -1,0 +1,33 @@
+#!/usr/bin/env bash
+# Lints the Go code that is new since LINT_BASE, tests included, and all shell scripts and the chart. Older Go code is not linted.
+set -euo pipefail
+
+# shellcheck source=hack/lib.sh
+source "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
+
+base=${LINT_BASE:-3669cea}
+
+cd "$root"
+require_go
+require_commands "shellcheck=install the package shellcheck"
+git cat-file -e "$base^{commit}" 2>/dev/null || die "commit $base is not in this clone; run: git fetch --unshallow"
+hack/build.sh tools/lint
+
+# Only changed packages are loaded: one of the helper modules imports all of Kubernetes.
+declare -A packages=()
+while read -r directory; do
+  module=$directory
+  until [[ -f $module/go.mod ]]; do module=$(dirname "$module"); done
+  packages[$module]+=" $root/$directory"
+done < <({ git diff --name-only --diff-filter=d "$base" -- '*.go'; git ls-files --others --exclude-standard -- '*.go'; } | xargs -r dirname | sort -u)
+
+for module in "${!packages[@]}"; do
+  say "golangci-lint in $module"
+  read -r -a directories <<<"${packages[$module]}"
+  (cd "$module" && golangci-lint run --timeout 0 --new-from-rev "$base" "${directories[@]}")
+done
+
+say "shellcheck and helm lint"
+find hack .ci \( -name '*.sh' -o -path .ci/run \) -print0 | xargs -0 shellcheck --external-sources
+build_helm
+helm lint --strict charts/etcd-operator
