@@ -78,7 +78,8 @@ cluster_up() {
   case $PROVIDER in
     local)
       timed "local Kubernetes, $((3 + ${FAULT_NODES:-0})) nodes" \
-        "$bin/local-cluster" up ${FAULT_NODES:+--nodes $((3 + FAULT_NODES))} ${IP_FAMILY:+--ip-family "$IP_FAMILY"}
+        "$bin/local-cluster" up ${FAULT_NODES:+--nodes $((3 + FAULT_NODES))} ${IP_FAMILY:+--ip-family "$IP_FAMILY"} \
+        ${DNS_CACHE_SECONDS:+--dns-cache-seconds "$DNS_CACHE_SECONDS"}
       if [[ ${FAULT_NODES:-} ]]; then
         local nodes
         mapfile -t nodes < <(seq -f 'node-%g' 4 $((3 + FAULT_NODES)))

@@ -27,6 +27,9 @@ func (a *Actor) addMember(ctx context.Context, o observe.Observed, step core.Add
 	if _, err := a.checkMemberList(ctx, o, step.ExpectedIDs); err != nil {
 		return err
 	}
+	if err := a.prepareMemberService(ctx, o.Render, step.Member); err != nil {
+		return err
+	}
 	return a.callMember(o, step.Via, func(address string) error {
 		if step.EndDowngrade {
 			if err := a.Etcd.CancelDowngrade(ctx, address); err != nil {
@@ -35,6 +38,23 @@ func (a *Actor) addMember(ctx context.Context, o observe.Observed, step core.Add
 		}
 		return a.Etcd.AddLearner(ctx, address, o.Render.PeerURL(step.Member))
 	})
+}
+
+// prepareMemberService creates the Service of a new member and leaves adding the member to the next reconcile. The other members look up its name
+// as soon as etcd lists it, and DNS would cache the name as missing.
+func (a *Actor) prepareMemberService(ctx context.Context, c render.Cluster, member string) error {
+	if !c.MemberServices.Enabled {
+		return nil
+	}
+	live := &corev1.Service{}
+	exists, err := observe.Read(ctx, a.Live, client.ObjectKey{Namespace: c.Namespace, Name: member}, live)
+	if err != nil || exists && metav1.IsControlledBy(live, c.EtcdCluster) && live.DeletionTimestamp == nil {
+		return err
+	}
+	if err := a.apply(ctx, c, c.MemberService(member)); err != nil {
+		return err
+	}
+	return &StaleError{What: fmt.Sprintf("Service %s was just created", member)}
 }
 
 // checkNamesFree makes certain that nothing bears the names of what a new member is to have.

@@ -385,3 +385,17 @@ func TestFlushBeforeRestart(t *testing.T) {
 		t.Errorf("%v, asked %v", err, l.asked)
 	}
 }
+
+// The other members look up the name of a new member at once, and DNS caches a missing name.
+func TestAddMember_CreatesItsServiceFirst(t *testing.T) {
+	s, l, o := newServer(t), three(), observed()
+	o.Render.MemberServices.Enabled = true
+	service := &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "demo-3"}}
+	if _, err := s.doFor(o, l, addThree); !isStale(err) || len(l.asked) > 0 || !s.exists(t, service) {
+		t.Fatalf("first attempt: %v, etcd calls %v, writes %v", err, l.asked, s.writes)
+	}
+	want := []string{"AddLearner http://10.0.0.1:2379 http://demo-3.default.svc.cluster.local:2382"}
+	if _, err := s.doFor(o, l, addThree); err != nil || !slices.Equal(l.asked, want) {
+		t.Errorf("second attempt: %v, etcd calls %v", err, l.asked)
+	}
+}

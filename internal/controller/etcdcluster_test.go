@@ -27,7 +27,7 @@ func TestFirstPass(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if len(s.writes) != 5 || s.writes[0] != "report demo" || s.writes[4] != "apply demo-0" {
+	if len(s.writes) != 6 || s.writes[0] != "report demo" || s.writes[5] != "apply demo-0" {
 		t.Errorf("written: %v", s.writes)
 	}
 	status := s.cluster().Status
@@ -204,6 +204,9 @@ func TestClaimsThatNobodyMayDelete(t *testing.T) {
 	if _, err := s.reconcile(); !errors.Is(err, errBroken) {
 		t.Fatalf("the claim is not deleted: %v", err)
 	}
+	if _, err := s.reconcile(); err != nil || !slices.Contains(s.writes, "apply service/demo-2") {
+		t.Fatalf("written %v: %v", s.writes, err)
+	}
 	if _, err := s.reconcile(); err != nil || !slices.Equal(s.etcd.added, []string{peerURL("demo-2")}) {
 		t.Fatalf("added %v: %v", s.etcd.added, err)
 	}
@@ -276,6 +279,7 @@ func TestPutOff(t *testing.T) {
 	if err := s.Update(t.Context(), cluster); err != nil {
 		t.Fatal(err)
 	}
+	_, _ = s.reconcile() // Creates the Service of the new member.
 	s.told()
 	s.etcd.refuses = true
 	for range 3 {

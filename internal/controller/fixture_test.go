@@ -143,7 +143,12 @@ func newSituation(t *testing.T, objects ...client.Object) *situation {
 				return c.Create(ctx, object, options...)
 			},
 			Apply: func(ctx context.Context, c client.WithWatch, object runtime.ApplyConfiguration, options ...client.ApplyOption) error {
-				if err := s.note("apply", object.(client.Object).GetName()); err != nil {
+				applied := object.(client.Object)
+				name := applied.GetName()
+				if applied.GetObjectKind().GroupVersionKind().Kind == "Service" && applied.GetLabels()[render.LabelMember] != "" {
+					name = "service/" + name // The member's StatefulSet has the same name.
+				}
+				if err := s.note("apply", name); err != nil {
 					return err
 				}
 				return c.Apply(ctx, object, options...)
@@ -259,7 +264,7 @@ func demo() *v1alpha1.EtcdCluster {
 
 // peerURL is that of a member.
 func peerURL(member string) string {
-	return render.Cluster{EtcdCluster: demo(), Domain: "cluster.local"}.PeerURL(member)
+	return render.Cluster{EtcdCluster: demo(), Domain: "cluster.local", MemberServices: render.MemberServices{Enabled: true}}.PeerURL(member)
 }
 
 // run makes the pod of the only member run on its volume, and etcd answer.

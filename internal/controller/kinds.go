@@ -26,7 +26,7 @@ var ownedKinds = []ownedKind{
 	{&appsv1.StatefulSet{}, render.LabelCluster, "get list watch create patch delete"},
 	{&corev1.Pod{}, render.LabelCluster, "get list watch patch delete"},
 	{&corev1.PersistentVolumeClaim{}, render.LabelCluster, "get list watch create patch delete"},
-	{&corev1.Service{}, render.LabelCluster, "get list watch create patch"},
+	{&corev1.Service{}, render.LabelCluster, "get list watch create patch delete"},
 	{&corev1.ConfigMap{}, render.LabelCluster, "get list watch create patch delete"},
 	{&policyv1.PodDisruptionBudget{}, render.LabelCluster, "get list watch create patch delete"},
 	{&networkingv1.NetworkPolicy{}, render.LabelCluster, "get list watch create patch delete"},

@@ -39,7 +39,7 @@ func (a ApplyObject) Describe() Description {
 	return Description{Step: "ApplyObject", Text: a.Kind + " " + a.Name, Supporting: true, Optional: optional}
 }
 
-// DeleteObject deletes the disruption budget of a cluster that has one voter by now, or a NetworkPolicy that is not wanted any more.
+// DeleteObject deletes a PodDisruptionBudget, NetworkPolicy or member Service that the cluster no longer needs.
 type DeleteObject struct{ Kind, Name string }
 
 // Describe implements [Action].

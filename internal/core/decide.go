@@ -97,6 +97,7 @@ func decide(v *view) plan {
 		promote,          // Make a learner that has caught up a voter.
 		awaitImage,       // Give no other member an image that is of another minor than it is said to be.
 		prepareDowngrade, // Tell etcd of a downgrade before any member goes back.
+		leaveServices,    // Switch peer URLs to the DNS names of the pods before an external CA issues the peer certificate.
 		rollOut,          // Bring the members to the spec, one after the other, the leader last.
 		movePeers,        // Have etcd list the URLs at which members reach each other once TLS is turned on or off.
 		scale,            // Add or remove a member until there are as many as the spec asks for.

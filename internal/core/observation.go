@@ -367,6 +367,8 @@ type Etcd struct {
 	Connected Connected
 	// Readings are what the members' metrics said when they were last read.
 	Readings []Reading
+	// Disconnected are the pairs of voters that have not connected since one of them started.
+	Disconnected []Cut
 	// Doubtful is whether a member may not reach another one: their metrics are read again soon.
 	Doubtful bool
 }

@@ -30,7 +30,7 @@ func (v *view) requeueAfter(p plan) time.Duration {
 		return requeueBlocked
 	case slices.ContainsFunc(p.actions, func(a Action) bool { return a.Describe().Unwatched }):
 		return requeueSoon
-	case len(p.actions) > 0 || !p.doing.IsZero():
+	case len(p.actions) > 0 || !p.doing.IsZero() || len(v.Etcd.Disconnected) > 0:
 		return v.busyInterval()
 	}
 	next := requeueSettled

@@ -13,8 +13,29 @@ func movePeers(v *view, p *plan) bool {
 		return false
 	}
 	p.doing = Problem{ReasonCertificates, fmt.Sprintf("members are to be reached at %s; next: %s", scheme(m.listed.WantedPeerURL), m.Name)}
-	p.actions = append(p.actions, MovePeerURL{Member: m.Name, ID: m.listed.ID, URL: m.listed.WantedPeerURL, Via: v.leader().Name, ExpectedIDs: v.listedIDs()})
+	p.actions = append(p.actions, v.movePeerURL(m))
 	return true
+}
+
+// leaveServices switches a peer URL from the member's Service to the DNS name of its pod, because an external peer certificate covers only the
+// latter. It runs before the rolling update that makes the members trust the new CA, so the current certificate still covers both names.
+func leaveServices(v *view, p *plan) bool {
+	for _, m := range v.members {
+		if l := m.listed; l == nil || l.Learner || l.WantedPeerURL == "" || scheme(l.WantedPeerURL) != scheme(l.PeerURL) {
+			continue
+		}
+		if v.waitsFor() != "" || v.leader() == nil {
+			return false
+		}
+		p.doing = Problem{ReasonCertificates, fmt.Sprintf("Changing the peer URL of %s to %s for the new peer certificate", m.Name, m.listed.WantedPeerURL)}
+		p.actions = append(p.actions, v.movePeerURL(m))
+		return true
+	}
+	return false
+}
+
+func (v *view) movePeerURL(m *memberView) MovePeerURL {
+	return MovePeerURL{Member: m.Name, ID: m.listed.ID, URL: m.listed.WantedPeerURL, Via: v.leader().Name, ExpectedIDs: v.listedIDs()}
 }
 
 // toMove is the first member that is to be reached at another URL.

@@ -24,6 +24,11 @@ func (v *view) waitsFor() string {
 			leaders[m.status.LeaderID] = true
 		}
 	}
+	for _, pair := range v.Etcd.Disconnected {
+		if a, b := v.byName[pair.From], v.byName[pair.To]; a != nil && b != nil && a.serves && b.serves {
+			reasons = append(reasons, fmt.Sprintf("members %s and %s are not connected yet", pair.From, pair.To))
+		}
+	}
 	if len(leaders) > 1 {
 		reasons = append(reasons, "the members do not agree yet on who leads")
 	}

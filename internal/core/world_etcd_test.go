@@ -59,7 +59,7 @@ func (w *world) observe() core.Observation {
 	}
 	o := w.Observation
 	o.Members = slices.Clone(w.Members)
-	o.Etcd = core.Etcd{}
+	o.Etcd = core.Etcd{Disconnected: w.disconnected}
 	for i, m := range o.Members {
 		if !m.Pod.Running {
 			continue

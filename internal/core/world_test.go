@@ -24,6 +24,8 @@ type world struct {
 	listHidden bool
 	// leaderMute: the leader does not say whom it is connected with.
 	leaderMute bool
+	// disconnected are the pairs of voters that have not connected yet.
+	disconnected []core.Cut
 	// list is etcd's member list, in the order in which members were added. It is formed with the founders as soon as
 	// there is a leader.
 	list   []*entry
@@ -377,7 +379,7 @@ func (w *world) tellRestore(text string) {
 }
 
 func (w *world) tellEtcd(words []string) {
-	w.listHidden, w.leaderMute = false, false
+	w.listHidden, w.leaderMute, w.disconnected = false, false, nil
 	for _, word := range words {
 		key, value, _ := strings.Cut(word, "=")
 		switch key {
@@ -389,6 +391,9 @@ func (w *world) tellEtcd(words []string) {
 			w.listHidden = true
 		case "mute":
 			w.leaderMute = true
+		case "disconnected":
+			from, to, _ := strings.Cut(value, ",")
+			w.disconnected = append(w.disconnected, core.Cut{From: from, To: to})
 		case "downgrades-to":
 			w.downgrade = value
 		case "downgrade-done":

@@ -28,6 +28,7 @@ import (
 func (o *Observer) planes(ctx context.Context, c render.Cluster, held clusterObjects, recorded core.Report) ([]certificates.Plane, error) {
 	reader := o.certificates(c)
 	c.PeersBoth = peersBoth(c, held, core.MemberList{})
+	c.MemberServices.Required = held.requireServiceNames()
 	now := secured{c.Generation, c.Annotations, c.PeersBoth, map[core.PlaneName]certificates.Usage{}}
 	for _, name := range []core.PlaneName{core.PlaneClient, core.PlanePeer} {
 		now.usages[name] = UsageOf(name, held.pods, held.workloads)

@@ -22,6 +22,7 @@ type clusterObjects struct {
 	pods      []corev1.Pod
 	claims    []corev1.PersistentVolumeClaim
 	configs   []corev1.ConfigMap
+	services  []corev1.Service
 }
 
 // inKubernetes is everything that Kubernetes has of a cluster and that is needed to reach its members.
@@ -62,12 +63,17 @@ func (o *Observer) readObjects(ctx context.Context, c render.Cluster) (clusterOb
 	if err := listOurs(ctx, o.Cache, c, "ConfigMaps", &configs); err != nil {
 		return clusterObjects{}, err
 	}
+	var services corev1.ServiceList
+	if err := listOurs(ctx, o.Cache, c, "Services", &services); err != nil {
+		return clusterObjects{}, err
+	}
 	// Anyone can set a label. So a member's object needs its name as well, and a pod its owner. Pods whose StatefulSet is gone count: they
 	// are in the way of the next one.
 	held := clusterObjects{
 		workloads: slices.DeleteFunc(workloads, func(w appsv1.StatefulSet) bool { return !isMember(c, w.Name) }),
 		pods:      slices.DeleteFunc(pods, func(p corev1.Pod) bool { return !IsMemberPod(c, &p) }),
 		configs:   configs.Items,
+		services:  slices.DeleteFunc(services.Items, func(s corev1.Service) bool { return !isMember(c, s.Name) }),
 	}
 	if c.Status.ClusterID == "" && len(held.workloads) < int(*c.Spec.Size) {
 		// A cluster may be founded next, beside whatever the cache does not show.

@@ -19,6 +19,7 @@ import (
 // TestObjects: every supporting object in each of its states.
 func TestObjects(t *testing.T) {
 	s := newSituation()
+	s.cluster.Status.ClusterID = "c1" // A new cluster would also get member Services.
 	wanted := s.render().Objects()
 	config, peer, clients, budget := &corev1.ConfigMap{}, &corev1.Service{}, &corev1.Service{}, &policyv1.PodDisruptionBudget{}
 	for i, live := range []client.Object{config, peer, clients, budget} {

@@ -103,6 +103,8 @@ type Observer struct {
 	problems sync.Map
 	// objectStates remember how objects compared with what is wanted, by the cluster's UID. To forget them only means to compare again.
 	objectStates sync.Map
+	// connectedStarts identifies, by cluster UID, the member processes that were last seen connected to each other.
+	connectedStarts sync.Map
 	// archives remember what archivers have said, by the names of clusters.
 	archives sync.Map
 	// archiversBehind remember since when archivers were seen not to keep up, by the cluster's name. To forget it makes people be told later.
@@ -162,10 +164,12 @@ func (o *Observer) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (
 	observed.Cluster.Spec.DeferredChanges, observed.Cluster.Spec.Maintenance = deferred, maintenance(cluster, next, now)
 	observed.Cluster.Spec.MaxLearners = held.maxLearners(next)
 	observed.Planes = o.checkNewestInUse(ctx, next, held.planes, observed.Endpoints)
-	if observed.Objects, err = o.objects(ctx, next); err != nil {
+	if observed.Members, err = o.members(ctx, next, held.clusterObjects, observed.Etcd); err != nil {
 		return Observed{}, err
 	}
-	if observed.Members, err = o.members(ctx, next, held.clusterObjects, observed.Etcd); err != nil {
+	observed.Etcd.Disconnected = o.disconnectedVoters(ctx, observed)
+	observed.Render.Reconnecting = len(observed.Etcd.Disconnected) > 0
+	if observed.Objects, err = o.objects(ctx, observed.Render); err != nil {
 		return Observed{}, err
 	}
 	o.timeProblems(cluster.UID, observed.Members, now, steady)
@@ -206,6 +210,7 @@ func (o *Observer) forget(uid any) {
 	o.Hashing.end(uid)
 	for _, remembered := range []*sync.Map{
 		&o.authStates, &o.revisions, &o.comparisons, &o.largest, &o.certificateReaders, &o.ownCredentials, &o.metrics, &o.problems, &o.objectStates,
+		&o.connectedStarts,
 	} {
 		remembered.Delete(uid)
 	}
@@ -245,6 +250,7 @@ func (o *Observer) askEtcd(ctx context.Context, c render.Cluster, held inKuberne
 	for i := range list.Members {
 		list.Members[i].Name = c.MemberOf(list.Members[i].PeerURL)
 	}
+	c.MemberServices.Enabled = usesMemberServices(c, held.workloads, held.claims)
 	setWantedPeerURLs(c, list)
 	observed.Auth, observed.Passwords = o.readAuth(ctx, observed.Cluster.Recorded, held.auth, *observed), held.auth.passwords
 	return nil

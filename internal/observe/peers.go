@@ -16,7 +16,7 @@ import (
 func peersBoth(c render.Cluster, held clusterObjects, list core.MemberList) bool {
 	wanted := c.WantedPeers()
 	if list.Known {
-		return slices.ContainsFunc(list.Members, func(l core.ListedMember) bool { return l.Name != "" && wantedPeerURL(c, l) != "" })
+		return slices.ContainsFunc(list.Members, func(l core.ListedMember) bool { return l.Name != "" && changesScheme(c, l) })
 	}
 	has := map[string]bool{}
 	for i := range held.workloads {
@@ -34,12 +34,16 @@ func peersBoth(c render.Cluster, held clusterObjects, list core.MemberList) bool
 
 // wantedPeerURL is the peer URL that a member is to have if that is another one.
 func wantedPeerURL(c render.Cluster, l core.ListedMember) string {
-	wanted := c.WantedPeerURL(l.Name)
-	scheme, _, _ := strings.Cut(wanted, "://")
-	if strings.HasPrefix(l.PeerURL, scheme+"://") {
-		return ""
+	if changesScheme(c, l) || c.IsServiceURL(l.Name, l.PeerURL) && !c.SupportsMemberServices() {
+		return c.WantedPeerURL(l.Name)
 	}
-	return wanted
+	return ""
+}
+
+// changesScheme reports whether peer TLS is being turned on or off for a member.
+func changesScheme(c render.Cluster, l core.ListedMember) bool {
+	scheme, _, _ := strings.Cut(c.WantedPeerURL(l.Name), "://")
+	return !strings.HasPrefix(l.PeerURL, scheme+"://")
 }
 
 func setWantedPeerURLs(c render.Cluster, list core.MemberList) {

@@ -28,7 +28,9 @@ func (o *Observer) restoredCluster(ctx context.Context, built *render.Restore, o
 	if err != nil {
 		return err
 	}
-	built.Cluster = o.cluster(cluster)
+	if built.Cluster, err = o.withMemberAddresses(ctx, o.cluster(cluster)); err != nil {
+		return err
+	}
 	observed.Bump = built.BumpRevision()
 	if observed.Cluster, err = o.clusterToRestore(ctx, built.Cluster); err != nil {
 		return err

@@ -21,6 +21,7 @@ func target(c render.Cluster, recorded core.Report, held inKubernetes, etcd core
 		VolumeSize: smallestVolume(c, recorded.ClusterID, held.claims), Database: largestDatabase(etcd),
 		Voters:    voters(int(*c.Spec.Size), recorded, etcd),
 		PeersBoth: peersBoth(c, held.clusterObjects, etcd.List), PeerURLs: peerURLs(held.workloads, etcd.List),
+		MemberServices:  memberServices(c, recorded, held.clusterObjects, etcd.List),
 		MemberPodsApart: !c.SelectsAsOthers() && !slices.ContainsFunc(held.workloads, func(w appsv1.StatefulSet) bool { return render.IsCalledAsOthers(&w) }),
 	}
 	next.Trust = trust(next, held.planes)

@@ -51,6 +51,7 @@ func newMembers(cluster *v1alpha1.EtcdCluster, pods []corev1.Pod) *members {
 		figures: map[string]core.Figures{}, away: map[string]string{}, pods: map[string]types.UID{}, users: usersOf(cluster),
 	}
 	m.names.PeersBoth = slices.ContainsFunc(pods, func(pod corev1.Pod) bool { return render.PeersOf(pod.Spec) != m.names.WantedPeers() })
+	m.names.MemberServices.Enabled = slices.ContainsFunc(pods, func(pod corev1.Pod) bool { return m.names.AdvertisesService(memberOf(&pod), pod.Spec) })
 	for i := range pods {
 		m.pods[memberOf(&pods[i])] = pods[i].UID
 	}

@@ -140,9 +140,9 @@ ChangeAuth: user etcd-operator is added, user etcd-operator gets role root, user
 		"TLS": {change: encrypted, want: `MakeAuthority: client certificates
 MakeAuthority: peer certificates
 ` + rolled + `
-MovePeerURL: member demo-0 is reached by others at https://demo-0-0.demo-peer.default.svc.cluster.local:2380
-MovePeerURL: member demo-1 is reached by others at https://demo-1-0.demo-peer.default.svc.cluster.local:2380
-MovePeerURL: member demo-2 is reached by others at https://demo-2-0.demo-peer.default.svc.cluster.local:2380
+MovePeerURL: member demo-0 is reached by others at https://demo-0.default.svc.cluster.local:2380
+MovePeerURL: member demo-1 is reached by others at https://demo-1.default.svc.cluster.local:2380
+MovePeerURL: member demo-2 is reached by others at https://demo-2.default.svc.cluster.local:2380
 RestartMember: member demo-0 restarts with its new template
 RestartMember: member demo-2 restarts with its new template
 MoveLeader: leadership moved from demo-1 to demo-0

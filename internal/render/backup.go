@@ -252,7 +252,7 @@ func (a *Agent) addSource(source *v1alpha1.ExternalEtcd) {
 func (c Cluster) addMemberAccess(agent *Agent) {
 	for _, m := range c.Status.Members {
 		if isWrong := m.Reason == string(core.ReasonDataDiffers) && m.Revision > 0; m.Role != core.RoleLearner && !isWrong {
-			agent.Task.Members = append(agent.Task.Members, task.Member{Name: m.Name, URL: c.ClientURL(m.Name)})
+			agent.Task.Members = append(agent.Task.Members, task.Member{Name: m.Name, URL: c.PublishedClientURL(m.Name)})
 		}
 	}
 	if c.talksTLS(core.PlaneClient) {

@@ -67,7 +67,11 @@ type Certificate struct {
 // Certificates are those that a plane is to have. The first one is that of the members.
 func (c Cluster) Certificates(plane core.PlaneName) []Certificate {
 	if plane == core.PlanePeer {
-		return c.withSources(plane, c.peerCertificate())
+		certificate := c.peerCertificate()
+		if c.MemberServices.Required {
+			certificate.Needs.DNSNames = append(slices.Clone(certificate.Needs.DNSNames), c.serviceWildcard())
+		}
+		return c.withSources(plane, certificate)
 	}
 	life := c.Spec.Security.TLS.Certificates.Duration.Duration
 	certificates := []Certificate{c.serverCertificate()}
@@ -89,6 +93,7 @@ func (c Cluster) peerCertificate() Certificate {
 	for _, domain := range []string{"svc." + c.Domain, "svc"} {
 		names = append(names, fmt.Sprintf("*.%s.%s.%s", c.PeerService(), c.Namespace, domain))
 	}
+	names = append(names, c.serviceWildcard())
 	life := c.Spec.Security.TLS.Certificates.Duration.Duration
 	return Certificate{
 		Secret:  c.peerSecret(),

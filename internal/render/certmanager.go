@@ -84,7 +84,10 @@ func (c Cluster) Requests(plane core.PlaneName, certificates []Certificate) (req
 		}
 		var names, addresses []any
 		for _, name := range wanted.Request.DNSNames {
-			names = append(names, name)
+			// A shared issuer must not vouch for every Service of the namespace.
+			if name != c.serviceWildcard() {
+				names = append(names, name)
+			}
 		}
 		for _, address := range wanted.Request.IPAddresses {
 			addresses = append(addresses, address.String())

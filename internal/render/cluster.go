@@ -33,6 +33,10 @@ type Cluster struct {
 	// behind: clients would write to two databases. In clusters whose pods are called so already they stay that way, since people may select them by it, too,
 	// and so does the spec of a cluster that was written for an earlier release, see [Cluster.SelectsAsOthers].
 	MemberPodsApart bool
+	// MemberServices are the Services of single members.
+	MemberServices MemberServices
+	// Reconnecting reports whether a voter has started and is not connected to all others yet.
+	Reconnecting bool
 	// Trust are the certificates that members trust, by plane.
 	Trust map[core.PlaneName]string
 }

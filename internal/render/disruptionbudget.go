@@ -12,7 +12,12 @@ import (
 // are: during an election, or if probes are slow, none is ready, and all may vote. A cluster that has not been formed has no data to lose, and
 // may never be ready, as with a wrong setting. A single member has no budget. Their nodes would be impossible to drain.
 func (c Cluster) disruptionBudget() *policyv1.PodDisruptionBudget {
-	quorum := intstr.FromInt32(int32(core.Quorum(c.Voters))) //nolint:gosec // At most 9 voters.
+	needed := core.Quorum(c.Voters)
+	if c.Reconnecting && !c.MemberServices.Enabled {
+		// A restarted pod is ready as soon as it reaches the leader, while DNS may still hide it from the other members.
+		needed = c.Voters
+	}
+	quorum := intstr.FromInt32(int32(needed)) //nolint:gosec // At most 9 voters.
 	unready := policyv1.IfHealthyBudget
 	if c.Status.ClusterID == "" {
 		unready = policyv1.AlwaysAllow

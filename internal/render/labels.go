@@ -79,6 +79,8 @@ const (
 	AnnotationAskedClass = "etcd.etcd.io/asked-class"
 	// AnnotationPeers is, on a claim, how the members of its cluster talk to each other. Without it they talk plain TCP.
 	AnnotationPeers = "etcd.etcd.io/peers"
+	// AnnotationMemberService marks a PVC whose member was created with the address of its Service.
+	AnnotationMemberService = "etcd.etcd.io/member-service"
 	// AnnotationSince36 is, on a claim, the raft index that the cluster had when its member was first seen to run etcd 3.6 or
 	// later on it.
 	AnnotationSince36 = "etcd.etcd.io/since-3.6"

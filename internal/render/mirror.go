@@ -45,7 +45,7 @@ func (c Cluster) mirrorAgent(agents Agents, kind task.Kind, name string) Agent {
 	if len(agent.Task.Members) == 0 {
 		// It is there before they serve: leases would expire that nobody renews.
 		for _, name := range c.FirstMembers() {
-			agent.Task.Members = append(agent.Task.Members, task.Member{Name: name, URL: c.ClientURL(name)})
+			agent.Task.Members = append(agent.Task.Members, task.Member{Name: name, URL: c.PublishedClientURL(name)})
 		}
 	}
 	agent.addSource(c.Spec.Bootstrap.Source)

@@ -56,7 +56,7 @@ func HasSource(claim *corev1.PersistentVolumeClaim) bool {
 	return claim.Spec.DataSource != nil || claim.Spec.DataSourceRef != nil
 }
 
-// Host is the DNS name of a member.
+// Host is the DNS name of a member's pod.
 func (c Cluster) Host(member string) string {
 	return fmt.Sprintf("%s.%s.%s.svc.%s", PodName(member), c.PeerService(), c.Namespace, c.Domain)
 }
@@ -79,10 +79,14 @@ func (c Cluster) WantedPeerURL(member string) string {
 }
 
 func (c Cluster) peerURL(member string, encrypted bool) string {
-	if encrypted {
-		return fmt.Sprintf("https://%s:%d", c.Host(member), PeerPort)
+	host := c.Host(member)
+	if c.MemberServices.Enabled {
+		host = c.serviceHost(member)
 	}
-	return fmt.Sprintf("http://%s:%d", c.Host(member), PlainPeerPort)
+	if encrypted {
+		return fmt.Sprintf("https://%s:%d", host, PeerPort)
+	}
+	return fmt.Sprintf("http://%s:%d", host, PlainPeerPort)
 }
 
 // MemberOf is the member that has a peer URL; empty if that is none of ours. The DNS domain does not count: it may have
@@ -90,6 +94,9 @@ func (c Cluster) peerURL(member string, encrypted bool) string {
 func (c Cluster) MemberOf(peerURL string) string {
 	_, host, _ := strings.Cut(peerURL, "://")
 	pod, rest, _ := strings.Cut(host, ".")
+	if _, ours := c.Ordinal(pod); ours && c.IsServiceURL(pod, peerURL) {
+		return pod
+	}
 	member := strings.TrimSuffix(pod, "-0")
 	if _, ours := c.Ordinal(member); !ours || pod != PodName(member) || !strings.HasPrefix(rest, c.PeerService()+"."+c.Namespace+".svc") {
 		return ""
@@ -99,7 +106,11 @@ func (c Cluster) MemberOf(peerURL string) string {
 
 // ClientURL is where clients reach a member.
 func (c Cluster) ClientURL(member string) string {
-	return fmt.Sprintf("%s://%s:%d", c.clientScheme(), c.Host(member), ClientPort)
+	host := c.Host(member)
+	if c.MemberServices.Enabled && !c.hasSource(core.PlaneClient) {
+		host = c.serviceHost(member)
+	}
+	return fmt.Sprintf("%s://%s:%d", c.clientScheme(), host, ClientPort)
 }
 
 // Endpoints are the client URLs to publish: that of the Service, then those of the members.

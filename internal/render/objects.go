@@ -10,6 +10,9 @@ import (
 // Objects are the supporting objects of a cluster, in the order in which they are applied.
 func (c Cluster) Objects() []client.Object {
 	objects := []client.Object{c.configMap(), c.peerService(), c.clientService()}
+	for _, member := range c.MemberServices.Wanted {
+		objects = append(objects, c.MemberService(member))
+	}
 	if len(c.Planes()) > 0 {
 		objects = append(objects, c.trust())
 	}
@@ -30,6 +33,9 @@ func (c Cluster) Obsolete() []client.Object {
 	}
 	if !c.isolated() {
 		objects = append(objects, c.networkPolicy())
+	}
+	for _, member := range c.MemberServices.Unused {
+		objects = append(objects, c.MemberService(member))
 	}
 	return objects
 }

@@ -31,11 +31,17 @@ func (c Cluster) peerService() *corev1.Service {
 		},
 	}
 	service.Spec.Ports = append(service.Spec.Ports, c.discoveryPorts()...)
-	if client := c.Spec.Services.Client; len(client.IPFamilies) > 0 || ptr.Deref(client.IPFamilyPolicy, corev1.IPFamilyPolicySingleStack) != corev1.IPFamilyPolicySingleStack {
-		// Clients reach single members as well, whose names then lead to all of their addresses. This is never refused.
-		service.Spec.IPFamilyPolicy = ptr.To(corev1.IPFamilyPolicyPreferDualStack)
-	}
+	service.Spec.IPFamilyPolicy = c.memberIPFamilyPolicy()
 	return service
+}
+
+// memberIPFamilyPolicy gives members addresses of all IP families if the client Service asks for a particular one. The API server never rejects it.
+func (c Cluster) memberIPFamilyPolicy() *corev1.IPFamilyPolicy {
+	client := c.Spec.Services.Client
+	if len(client.IPFamilies) == 0 && ptr.Deref(client.IPFamilyPolicy, corev1.IPFamilyPolicySingleStack) == corev1.IPFamilyPolicySingleStack {
+		return nil
+	}
+	return new(corev1.IPFamilyPolicyPreferDualStack)
 }
 
 // discoveryPorts have the names that --discovery-srv of etcd and etcdctl looks for (client/pkg/srv/srv.go of etcd). Of a Service without an

@@ -191,6 +191,9 @@ func (c Cluster) claim(volume string, member core.ApplyMember, size *resource.Qu
 	if class != nil {
 		notes[AnnotationAskedClass] = *class
 	}
+	if c.MemberServices.Enabled {
+		notes[AnnotationMemberService] = member.Member
+	}
 	return corev1.PersistentVolumeClaim{
 		ObjectMeta: metav1.ObjectMeta{Name: volume, Labels: labels, OwnerReferences: owners, Annotations: notes},
 		Spec: corev1.PersistentVolumeClaimSpec{

@@ -45,6 +45,9 @@ type operation struct {
 // gapLimit is how long clients of a smooth operation may be without a successful write.
 const gapLimit = 250 * time.Millisecond
 
+// memberGapLimit is how long a running member may accept no writes during a smooth operation.
+const memberGapLimit = time.Second
+
 func (o operation) target() string {
 	var parts []string
 	if o.limit != nil {
@@ -72,6 +75,11 @@ func (o operation) missedBy(m measured) []string {
 		}
 		if f.LongestGap >= gapLimit {
 			missed = append(missed, fmt.Sprintf("gap of %d ms (%s)", f.LongestGap.Milliseconds(), name))
+		}
+	}
+	for _, member := range slices.Sorted(maps.Keys(m.memberGaps)) {
+		if gap := m.memberGaps[member]; gap > memberGapLimit {
+			missed = append(missed, fmt.Sprintf("gap of %d ms at member %s", gap.Milliseconds(), member))
 		}
 	}
 	if m.result.Elections > 1 {

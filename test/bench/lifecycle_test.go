@@ -4,6 +4,7 @@ package bench
 
 import (
 	"fmt"
+	"maps"
 	"os"
 	"slices"
 	"strconv"
@@ -31,6 +32,8 @@ type measured struct {
 	took   time.Duration
 	floors floors
 	result history.Result
+	// memberGaps is the longest time without a write at each running member. It is measured for smooth operations.
+	memberGaps map[string]time.Duration
 	// ran is whether it came to its end.
 	ran bool
 }
@@ -138,6 +141,10 @@ func (s *stage) measure(o operation, m *measured) {
 		return
 	}
 	s.workload = s.StartWorkload(s.name, history.Options{Heartbeat: heartbeat})
+	var gaps *live.MemberGaps
+	if o.smooth {
+		gaps = s.StartMemberGaps(s.name, 5*heartbeat)
+	}
 	time.Sleep(leadIn)
 	var seen *timeline
 	if wantsTimeline() {
@@ -150,6 +157,9 @@ func (s *stage) measure(o operation, m *measured) {
 		fmt.Printf("\n%s, %.2f s:\n%s", o.name, m.took.Seconds(), seen.finish())
 	}
 	time.Sleep(leadOut)
+	if gaps != nil {
+		m.memberGaps = gaps.Stop()
+	}
 	m.result = s.workload.Finish()
 	m.ran = !s.T.Failed()
 	s.size = o.to
@@ -159,6 +169,7 @@ func (s *stage) measure(o operation, m *measured) {
 func report(t *testing.T, samples map[string][]measured, skipped map[string]string) {
 	t.Helper()
 	var figures []Figure
+	var memberGap time.Duration
 	fmt.Printf("\n| operation | duration | floor | ratio | longest gap (Service / members) | failed writes (Service / members) | leader changes | target | met |\n")
 	fmt.Println("| --- | --- | --- | --- | --- | --- | --- | --- | --- |")
 	for _, o := range operations {
@@ -175,11 +186,18 @@ func report(t *testing.T, samples map[string][]measured, skipped map[string]stri
 		}
 		fmt.Println(row.markdown())
 		figures = append(figures, row.figures()...)
+		for _, gap := range row.memberGaps {
+			memberGap = max(memberGap, gap)
+		}
 		if len(row.missed) > 0 {
 			t.Errorf("%s: %s", o.name, strings.Join(row.missed, ", "))
 		}
 	}
 	fmt.Println()
+	if memberGap > 0 {
+		fmt.Printf("longest write gap at a running member: %d ms\n", memberGap.Milliseconds())
+		figures = append(figures, Figure{Name: "gap.member", Value: memberGap.Seconds(), Unit: "s"})
+	}
 	if err := WriteResults("lifecycle", figures); err != nil {
 		t.Fatal(err)
 	}
@@ -196,10 +214,12 @@ type summary struct {
 	elections int
 	stall     time.Duration
 	missed    []string
+	// memberGaps is the longest gap of each member.
+	memberGaps map[string]time.Duration
 }
 
 func newSummary(o operation, samples []measured) summary {
-	row := summary{operation: o, gaps: map[string]time.Duration{}, failed: map[string]int{}}
+	row := summary{operation: o, gaps: map[string]time.Duration{}, failed: map[string]int{}, memberGaps: map[string]time.Duration{}}
 	for _, m := range samples {
 		if !m.ran {
 			row.missed = append(row.missed, "it failed")
@@ -213,6 +233,9 @@ func newSummary(o operation, samples []measured) summary {
 		for name, f := range m.result.Clients {
 			row.gaps[name] = max(row.gaps[name], f.LongestGap)
 			row.failed[name] += f.Failed
+		}
+		for member, gap := range m.memberGaps {
+			row.memberGaps[member] = max(row.memberGaps[member], gap)
 		}
 		row.elections = max(row.elections, m.result.Elections)
 		row.stall = max(row.stall, m.result.Stall)
@@ -257,6 +280,9 @@ func (r summary) figures() []Figure {
 		figures = append(figures,
 			Figure{Name: name + ".leader-changes", Value: float64(r.elections), Unit: "count"},
 			Figure{Name: name + ".writer-late", Value: r.stall.Seconds(), Unit: "s"})
+	}
+	for _, member := range slices.Sorted(maps.Keys(r.memberGaps)) {
+		figures = append(figures, Figure{Name: name + ".gap." + member, Value: r.memberGaps[member].Seconds(), Unit: "s"})
 	}
 	return append(figures, Figure{Name: name + ".targets-missed", Value: float64(len(r.missed)), Unit: "count"})
 }

@@ -14,6 +14,7 @@ import (
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/resource"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
@@ -134,6 +135,26 @@ var _ = Describe("A cluster in use", Label("life"), func() {
 		l.WaitReplaced("demo", l.workload.Client(), leader, id, 4*patience)
 		l.finish(3)
 		Expect(l.MustMembers(l.workload.Client())).NotTo(HaveKey(leader))
+	})
+
+	It("stays reachable at its first endpoints after all members are replaced", func() {
+		k := live.Connect(GinkgoTB())
+		k.RequireLocal("cluster DNS")
+		k.MustCreate(k.Cluster("demo", 1))
+		endpoints := k.WaitSettled("demo", patience).Status.Endpoints
+		etcd, err := k.Etcd(context.Background(), "demo-client", endpoints...)
+		Expect(err).NotTo(HaveOccurred())
+		DeferCleanup(etcd.Close)
+		id := k.MustMembers(etcd)["demo-0"]
+		k.Annotate("demo", "etcd.etcd.io/replace-members", "demo-0")
+		k.WaitReplaced("demo", etcd, "demo-0", id, 2*patience)
+		k.Eventually("the Service of the removed member is deleted", patience, func(ctx context.Context) error {
+			if err := k.Get(ctx, objectKey(k.Namespace, "demo-0"), &corev1.Service{}); !apierrors.IsNotFound(err) {
+				return errors.Join(errors.New("it still exists"), err)
+			}
+			return nil
+		})
+		k.WaitWrites(etcd, patience)
 	})
 
 	It("restarts its members one by one for a changed setting", Label("quick"), func() {

@@ -246,9 +246,12 @@ func (k *Kubernetes) MoveLeader(etcd *clientv3.Client, to string) {
 }
 
 func (k *Kubernetes) moveFrom(ctx context.Context, leader []string, target uint64) error {
-	// https://demo-0-0.demo-peer.default.svc…
-	_, peers, _ := strings.Cut(leader[0], ".")
-	cluster, _, _ := strings.Cut(peers, "-peer.")
+	// https://demo-0.default.svc… or https://demo-0-0.demo-peer.default.svc…
+	host, rest, _ := strings.Cut(leader[0][strings.Index(leader[0], "://")+len("://"):], ".")
+	cluster, _, isPod := strings.Cut(rest, "-peer."+k.Namespace+".")
+	if !isPod {
+		cluster = host[:strings.LastIndex(host, "-")]
+	}
 	alone, err := k.etcd(ctx, cluster+"-client", clientv3.Config{Endpoints: leader})
 	if err != nil {
 		return err

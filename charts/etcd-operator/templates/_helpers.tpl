@@ -168,7 +168,7 @@ namespaceSelector:
 # Lead clients to members, and members to each other.
 - apiGroups: [""]
   resources: [services]
-  verbs: [get, list, watch, create, patch]
+  verbs: [get, list, watch, create, patch, delete]
 # Keep members' settings and the authorities that they trust.
 - apiGroups: [""]
   resources: [configmaps]

@@ -76,6 +76,9 @@ func upCommand(c *cluster.Cluster) *cobra.Command {
 					return err
 				}
 			}
+			if c.DNSCacheSeconds < 1 || c.DNSCacheSeconds > 3600 {
+				return fmt.Errorf("--dns-cache-seconds is %d; it must be between 1 and 3600", c.DNSCacheSeconds)
+			}
 			var err error
 			if c.Bin, err = filepath.Abs(c.Bin); err != nil {
 				return fmt.Errorf("finding the directory of --bin %q: %w", c.Bin, err)
@@ -85,6 +88,7 @@ func upCommand(c *cluster.Cluster) *cobra.Command {
 	}
 	command.Flags().IntVar(&nodes, "nodes", nodes, "how many nodes to start")
 	command.Flags().StringVar(&family, "ip-family", family, "addresses of nodes, pods and Services: ipv4, ipv6 or dual")
+	command.Flags().IntVar(&c.DNSCacheSeconds, "dns-cache-seconds", 30, "how long CoreDNS caches answers; a running cluster keeps its value")
 	command.Flags().StringVar(&c.Bin, "bin", besideThisProgram(), "directory of the Kubernetes, etcd and CoreDNS programs")
 	return command
 }

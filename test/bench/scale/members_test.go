@@ -69,7 +69,7 @@ func newStand() *stand {
 	etcdserverpb.RegisterWatchServer(s.server, s)
 	etcdserverpb.RegisterAuthServer(s.server, s)
 	go func() { _ = s.server.Serve(s.grpc) }()
-	metrics := &http.Server{Handler: http.HandlerFunc(serveMetrics), ReadHeaderTimeout: time.Minute}
+	metrics := &http.Server{Handler: http.HandlerFunc(s.serveMetrics), ReadHeaderTimeout: time.Minute}
 	go func() { _ = metrics.Serve(s.http) }()
 	return s
 }
@@ -275,7 +275,14 @@ func (s *stand) Watch(stream etcdserverpb.Watch_WatchServer) error {
 // metricsOfOthers are as many lines as etcd has that the operator does not need.
 var metricsOfOthers = strings.Repeat("grpc_server_handled_total{grpc_code=\"Aborted\",grpc_method=\"Alarm\",grpc_service=\"etcdserverpb.Maintenance\",grpc_type=\"unary\"} 0\n", 1300)
 
-func serveMetrics(w http.ResponseWriter, _ *http.Request) {
+func (s *stand) serveMetrics(w http.ResponseWriter, r *http.Request) {
+	host, _, _ := net.SplitHostPort(r.Context().Value(http.LocalAddrContextKey).(net.Addr).String())
+	s.mutex.RLock()
+	m := s.members[host]
+	s.mutex.RUnlock()
+	for _, other := range m.members {
+		_, _ = fmt.Fprintf(w, "etcd_network_active_peers{Local=\"%x\",Remote=\"%x\"} 1\n", m.id, other.id)
+	}
 	_, _ = fmt.Fprint(w, metricsOfOthers, "etcd_disk_wal_fsync_duration_seconds_bucket{le=\"0.001\"} 9\netcd_disk_wal_fsync_duration_seconds_bucket{le=\"+Inf\"} 9\n",
 		"etcd_disk_backend_commit_duration_seconds_bucket{le=\"0.001\"} 9\netcd_disk_backend_commit_duration_seconds_bucket{le=\"+Inf\"} 9\n")
 }

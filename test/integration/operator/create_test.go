@@ -110,7 +110,7 @@ func (s *scene) checkStatus(cluster *v1alpha1.EtcdCluster) {
 	}
 	endpoints := []string{fmt.Sprintf("https://demo-client.%s.svc.cluster.local:2379", s.namespace)}
 	for n := range size {
-		endpoints = append(endpoints, fmt.Sprintf("https://demo-%d-0.demo-peer.%s.svc.cluster.local:2379", n, s.namespace))
+		endpoints = append(endpoints, fmt.Sprintf("https://demo-%d.%s.svc.cluster.local:2379", n, s.namespace))
 	}
 	if !slices.Equal(status.Endpoints, endpoints) {
 		s.Errorf("the endpoints are %v, not %v", status.Endpoints, endpoints)

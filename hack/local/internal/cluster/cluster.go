@@ -34,6 +34,8 @@ type Cluster struct {
 	Nodes int
 	// IPFamily is IPv4, IPv6 or DualStack.
 	IPFamily string
+	// DNSCacheSeconds is how long CoreDNS caches answers in a cluster that Up creates.
+	DNSCacheSeconds int
 	// Program is this very program, which also serves as the provisioner and as the proxy.
 	Program string
 	// Output is where progress goes.

@@ -29,8 +29,8 @@ rules:
 - level: None
 `
 
-// corefile answers names of the cluster, which it never caches as missing: a new member of a StatefulSet has
-// to be found at once. There is no other name server to ask, so any other name does not exist.
+// corefile answers the names of the cluster and caches the answers, negative ones too, as many production clusters do.
+// There is no other name server to ask, so any other name does not exist.
 //
 //nolint:dupword // The template is for any class and any type of question.
 const corefile = `cluster.local:53 in-addr.arpa:53 ip6.arpa:53 {
@@ -41,10 +41,11 @@ const corefile = `cluster.local:53 in-addr.arpa:53 ip6.arpa:53 {
     kubernetes cluster.local in-addr.arpa ip6.arpa {
         kubeconfig %[2]s
         pods insecure
-        ttl 1
+        ttl %[5]d
     }
-    cache 1 {
-        disable denial
+    cache %[5]d {
+        success 9984 %[5]d 0
+        denial 9984 %[5]d 0
     }
 }
 .:53 {
@@ -66,7 +67,8 @@ func (c *Cluster) auditLog() string { return c.path("logs", "audit.log") }
 func (c *Cluster) writeControlPlaneFiles() error {
 	files := map[string]string{
 		"audit-policy.yaml": auditPolicy,
-		"Corefile":          fmt.Sprintf(corefile, c.families()[0].controlPlane, c.kubeconfigFor("coredns"), c.atControlPlane("8080"), c.atControlPlane(dnsReadyPort)),
+		"Corefile": fmt.Sprintf(corefile, c.families()[0].controlPlane, c.kubeconfigFor("coredns"),
+			c.atControlPlane("8080"), c.atControlPlane(dnsReadyPort), c.DNSCacheSeconds),
 		// For pods with dnsPolicy Default, and without the search domains of this machine.
 		"resolv.conf": "nameserver " + c.families()[0].controlPlane + "\n",
 	}

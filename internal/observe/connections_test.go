@@ -1,0 +1,74 @@
+package observe_test
+
+import (
+	"context"
+	"slices"
+	"testing"
+	"time"
+
+	policyv1 "k8s.io/api/policy/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/etcd"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+)
+
+// connections is an etcd whose members report the given peers.
+type connections struct {
+	*members
+	peers map[string][]string
+}
+
+func (c connections) Peers(_ context.Context, endpoint etcd.Endpoint) ([]string, error) {
+	return c.peers[endpoint.Member], nil
+}
+
+func TestDisconnectedVoters(t *testing.T) {
+	viaLeader := map[string][]string{"demo-0": {"demo-2"}, "demo-1": {"demo-2"}, "demo-2": {"demo-0", "demo-1"}}
+	oneWay := map[string][]string{"demo-1": {"demo-0"}, "demo-2": {"demo-0", "demo-1"}}
+	for name, c := range map[string]struct {
+		started      time.Duration
+		peers        []map[string][]string
+		want         []core.Cut
+		minAvailable int
+	}{
+		"followers reach only the leader": {time.Minute, []map[string][]string{viaLeader}, []core.Cut{{From: "demo-0", To: "demo-1"}}, 3},
+		"one direction is enough":         {time.Minute, []map[string][]string{viaLeader, oneWay}, nil, 2},
+		"checked once for each start":     {time.Minute, []map[string][]string{oneWay, nil}, nil, 2},
+		"no recent start":                 {time.Hour, []map[string][]string{nil}, nil, 2},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newSituation()
+			var listed []core.ListedMember
+			for _, member := range []string{"demo-0", "demo-1", "demo-2"} {
+				pod, set := s.pod(member), s.workload(t, member)
+				pod.OwnerReferences[0].UID = set.UID
+				pod.Status.ContainerStatuses[1].State.Running.StartedAt = metav1.NewTime(now.Add(-c.started))
+				s.add(pod, set)
+				listed = append(listed, core.ListedMember{ID: member, PeerURL: s.render().PeerURL(member)})
+				s.etcd.answer.Statuses = append(s.etcd.answer.Statuses, core.MemberStatus{Member: member, ID: member, Answered: true, LeaderID: "demo-2"})
+			}
+			s.lists(listed...)
+			reader := s.client(t)
+			o := observe.Observer{Cache: reader, Live: reader, Domain: "cluster.local", Now: func() time.Time { return now }}
+			var observed observe.Observed
+			for _, peers := range c.peers {
+				o.Etcd = connections{&s.etcd, peers}
+				var err error
+				if observed, err = o.Observe(t.Context(), s.cluster); err != nil {
+					t.Fatal(err)
+				}
+			}
+			minAvailable := 0
+			for _, object := range observed.Render.Objects() {
+				if budget, ok := object.(*policyv1.PodDisruptionBudget); ok {
+					minAvailable = budget.Spec.MinAvailable.IntValue()
+				}
+			}
+			if !slices.Equal(observed.Etcd.Disconnected, c.want) || minAvailable != c.minAvailable {
+				t.Errorf("disconnected %v, minAvailable %d; want %v and %d", observed.Etcd.Disconnected, minAvailable, c.want, c.minAvailable)
+			}
+		})
+	}
+}
