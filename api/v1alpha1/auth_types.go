@@ -43,6 +43,35 @@ type AuthSpec struct {
 	// +kubebuilder:validation:MaxItems=100
 	// +optional
 	Users []AuthUser `json:"users,omitempty"`
+
+	// Tokens configures the tokens that etcd issues for password logins. A change triggers a rolling update.
+	// +optional
+	Tokens AuthTokens `json:"tokens,omitzero"`
+}
+
+// AuthTokenType is the type of token that etcd issues.
+//
+// +kubebuilder:validation:Enum=JWT;Simple
+type AuthTokenType string
+
+// Token types.
+const (
+	// AuthTokenJWT is a signed token that stays valid when members restart.
+	AuthTokenJWT AuthTokenType = "JWT"
+	// AuthTokenSimple is a token that members keep in memory and lose when they restart.
+	AuthTokenSimple AuthTokenType = "Simple"
+)
+
+// AuthTokens configures login tokens.
+type AuthTokens struct {
+	// Type is JWT or Simple. If unset, a cluster created with authentication or users gets JWT, and a running cluster keeps its type.
+	// +optional
+	Type AuthTokenType `json:"type,omitempty"`
+
+	// KeyVersion rotates the JWT signing key when it changes, which revokes all tokens.
+	// +kubebuilder:validation:Minimum=0
+	// +optional
+	KeyVersion int32 `json:"keyVersion,omitempty"`
 }
 
 // AuthSecret names a Secret of the same namespace with a password under the key password.

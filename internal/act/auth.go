@@ -15,6 +15,9 @@ const passwordBytes = 32
 
 // writeAuthSecret writes one of the operator's own Secrets of passwords. A password that is there is kept.
 func (a *Actor) writeAuthSecret(ctx context.Context, c render.Cluster, step core.WriteAuthSecret) error {
+	if step.Name == c.TokenKeySecretName() {
+		return a.writeTokenKeys(ctx, c)
+	}
 	before, problem, err := observe.ReadAuthSecret(ctx, a.Live, c, step.Name)
 	switch {
 	case err != nil:
@@ -26,11 +29,31 @@ func (a *Actor) writeAuthSecret(ctx context.Context, c render.Cluster, step core
 	}
 	password := observe.Password(before)
 	if password == "" {
-		random := make([]byte, passwordBytes)
-		_, _ = rand.Read(random) // It never fails.
-		password = base64.RawURLEncoding.EncodeToString(random)
+		password = randomSecret()
 	}
 	return a.writeSecret(ctx, c.AuthSecret(step.Name, password), before)
+}
+
+// writeTokenKeys generates a JWT signing key if none matches the spec, and removes old keys that no member mounts.
+func (a *Actor) writeTokenKeys(ctx context.Context, c render.Cluster) error {
+	keys, err := observe.ReadTokenKeys(ctx, a.Live, c)
+	if err != nil {
+		return err
+	}
+	if keys.SecretDue == "" {
+		return &StaleError{What: "Secret " + c.TokenKeySecretName() + " or the members have changed"}
+	}
+	if c.CurrentTokenKey(keys.Needed) == "" {
+		key := []byte(randomSecret())
+		keys.Needed[c.TokenKeyName(key)] = key
+	}
+	return a.writeSecret(ctx, c.TokenKeySecret(keys.Needed), keys.Secret)
+}
+
+func randomSecret() string {
+	random := make([]byte, passwordBytes)
+	_, _ = rand.Read(random) // It never fails.
+	return base64.RawURLEncoding.EncodeToString(random)
 }
 
 // changeAuth makes changes of users and roles one after the other, if these are still as they were when it was decided. Should it

@@ -141,3 +141,25 @@ func TestAUserThatCannotBeAddedHoldsNothingUp(t *testing.T) {
 		t.Errorf("%v, %v", ended, err)
 	}
 }
+
+func TestTokenKey_RotationKeepsMountedKeys(t *testing.T) {
+	o := observed()
+	tokens := &o.Render.Spec.Security.Auth.Tokens
+	tokens.Type = v1alpha1.AuthTokenJWT
+	mounted := o.Render.TokenKeyName([]byte("mounted"))
+	o.Render.TokenKey = mounted
+	s := newServer(t, o.Render.StatefulSet(core.ApplyMember{Member: "demo-0"}),
+		o.Render.TokenKeySecret(map[string][]byte{mounted: []byte("mounted"), "unused": []byte("old")}))
+	tokens.KeyVersion++
+	write := core.WriteAuthSecret{Name: "demo-token-key"}
+	if err := s.as(o, three(), write); err != nil {
+		t.Fatal(err)
+	}
+	keys := s.authSecret(t, write.Name).Data
+	if current := o.Render.CurrentTokenKey(keys); len(keys) != 2 || string(keys[mounted]) != "mounted" || len(keys[current]) < 32 {
+		t.Errorf("the Secret has %q; the current key is %q", keys, current)
+	}
+	if err := s.as(o, three(), write); !isStale(err) {
+		t.Errorf("the second write returned %v", err)
+	}
+}

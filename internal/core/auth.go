@@ -28,6 +28,18 @@ type Auth struct {
 	SecretsDue []string
 	// Problem is what cannot be done as asked.
 	Problem Problem
+	// Tokens is independent of Wanted, so that enabling or disabling authentication restarts no member.
+	Tokens Tokens
+}
+
+// Tokens is the state of the JWT signing key. It is empty with simple tokens.
+type Tokens struct {
+	JWT bool
+	// AwaitsFirstKey reports that the cluster has neither members nor a key.
+	AwaitsFirstKey bool
+	// SecretDue is the name of the key's Secret if it must be written, and Problem is why it cannot be.
+	SecretDue string
+	Problem   Problem
 }
 
 // AuthStore is what etcd says of its users and roles.

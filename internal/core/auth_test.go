@@ -548,3 +548,18 @@ func TestUsersAreRemovedWhateverElseIsWaitedFor(t *testing.T) {
 		t.Error("the user is not removed")
 	}
 }
+
+func TestTokenKey_OnlyANewClusterWaitsForIt(t *testing.T) {
+	for _, first := range []bool{true, false} {
+		o := declared().observe()
+		o.Auth.Tokens = core.Tokens{JWT: true, SecretDue: "demo-token-key", AwaitsFirstKey: first}
+		actions := core.Decide(o).Actions
+		writes := slices.ContainsFunc(actions, func(a core.Action) bool {
+			write, is := a.(core.WriteAuthSecret)
+			return is && write.Name == "demo-token-key"
+		})
+		if !writes || (len(actions) == 1) != first {
+			t.Errorf("first key: %t; actions: %+v", first, actions)
+		}
+	}
+}

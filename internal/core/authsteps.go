@@ -2,7 +2,7 @@ package core
 
 import "fmt"
 
-// WriteAuthSecret makes a Secret with a password of root or of the operator, or lets it go with the cluster or stay.
+// WriteAuthSecret creates or updates a Secret with the password of root or the operator, or with the JWT signing key.
 type WriteAuthSecret struct{ Name string }
 
 // Describe implements [Action].

@@ -58,6 +58,7 @@ func decide(v *view) plan {
 		earlierVolumes,     // Found no cluster over the data of an earlier one.
 		hibernate,          // Stop all members if the size is 0, or while a restore replaces their data.
 		certificates,       // Wait for certificates without which no member can start.
+		tokenKey,           // Store the JWT signing key before the first member starts.
 	} {
 		if p, shut := gate(v); shut {
 			return p

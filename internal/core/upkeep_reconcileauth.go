@@ -19,6 +19,7 @@ type authPlan struct {
 	steps     []AuthStep
 	report    AuthReport
 	condition Condition
+	tokens    Tokens
 	// untried is whether there are users whose password has yet to be tried.
 	untried bool
 	// undeclared are the users and roles that nobody asked for and the operator did not make.
@@ -30,7 +31,8 @@ type authPlan struct {
 func (v *view) reconcileAuth(p *plan) {
 	old := v.Cluster.Recorded.Auth
 	known, _ := v.Cluster.Recorded.condition(AuthReady)
-	p.auth = &authPlan{report: old, condition: known}
+	p.auth = &authPlan{report: old, condition: known, tokens: v.Auth.Tokens}
+	p.actions = append(p.actions, v.Auth.Tokens.write()...)
 	switch refused := v.loginRefused(); {
 	case !v.Auth.Wanted && !old.Managed:
 		p.auth.condition = v.unmanagedAuthCondition()
@@ -62,9 +64,15 @@ func (v *view) authMember() *memberView {
 
 // addToPlan has the plan say what is being done about users and roles, or is in the way, if it says nothing else.
 func (a *authPlan) addToPlan(p *plan) {
-	c := Problem{a.condition.Reason, a.condition.Message}
+	if a.condition.Status == False {
+		p.reportAuth(Problem{a.condition.Reason, a.condition.Message})
+	}
+	a.tokens.report(p)
+}
+
+// reportAuth records work in progress or an obstacle, unless the plan already has one.
+func (p *plan) reportAuth(c Problem) {
 	switch {
-	case a.condition.Status != False:
 	case isAuthProgress(c.Reason):
 		if p.doing.IsZero() {
 			p.doing = c
@@ -165,6 +173,9 @@ func firstSteps(steps []AuthStep) []AuthStep {
 func (a *authPlan) summary(auth Auth) string {
 	declared := slices.DeleteFunc(slices.Clone(auth.Users), func(u AuthUser) bool { return isOwn(u.Name) })
 	message := fmt.Sprintf("etcd asks clients who they are: %d users and %d roles are as declared", len(declared), len(auth.Roles))
+	if !auth.Tokens.JWT && slices.ContainsFunc(declared, func(u AuthUser) bool { return u.Login == LoginPassword }) {
+		message += "; clients lose their simple tokens when a member restarts, unless spec.security.auth.tokens.type is JWT"
+	}
 	if len(a.undeclared) > 0 {
 		message += "; not declared, and left alone: " + strings.Join(a.undeclared[:min(len(a.undeclared), 10)], ", ")
 	}

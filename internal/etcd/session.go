@@ -1,7 +1,10 @@
 package etcd
 
 import (
+	"cmp"
 	"context"
+	"maps"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -24,6 +27,7 @@ type UserPassword struct{ User, Password string }
 
 // session is that of one login with the members of one cluster. A token that one voter gives is good for all members, since it
 // goes through the raft log: also for learners, which give none. A member that has started since may not know it.
+// While a rolling update changes the token type or the JWT signing key, members reject each other's tokens and need their own.
 type session struct {
 	login *Login
 
@@ -35,12 +39,30 @@ type session struct {
 	token     string
 	// user is the one of the login's that the token is for.
 	user int
+	// overrides are the tokens for members that reject the shared one, by address.
+	overrides map[string]string
 }
 
 func (s *session) current() string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.token
+}
+
+// tokenFor returns the token to send to a member.
+func (s *session) tokenFor(address string) string {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return cmp.Or(s.overrides[address], s.token)
+}
+
+// dropOverride discards a member's own token if it is the rejected one.
+func (s *session) dropOverride(address, rejected string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.overrides[address] == rejected {
+		delete(s.overrides, address)
+	}
 }
 
 // setLogins makes the pool log in as the endpoints say from now on. A session stays if its login is the same.
@@ -60,11 +82,12 @@ func (p *Pool) setLogins(endpoints []Endpoint) {
 		}
 		s := known[endpoint.Login.Version]
 		if s == nil {
-			s = &session{login: endpoint.Login}
+			s = &session{login: endpoint.Login, overrides: map[string]string{}}
 			known[endpoint.Login.Version] = s
 		}
 		s.mu.Lock()
 		s.addresses = all
+		maps.DeleteFunc(s.overrides, func(address, _ string) bool { return !slices.Contains(all, address) })
 		s.mu.Unlock()
 		p.sessions[endpoint.Address] = s
 	}
@@ -79,7 +102,7 @@ func (p *Pool) session(address string) *session {
 // token is that of the session with an address; empty if there is none.
 func (p *Pool) token(address string) string {
 	if s := p.session(address); s != nil {
-		return s.current()
+		return s.tokenFor(address)
 	}
 	return ""
 }
@@ -89,6 +112,7 @@ func (p *Pool) refresh(ctx context.Context, address, stale string) {
 	if s := p.session(address); s != nil {
 		ctx, cancel := context.WithTimeout(ctx, callTimeout)
 		defer cancel()
+		s.dropOverride(address, stale)
 		_ = p.logIn(ctx, s, stale, false)
 	}
 }
@@ -125,11 +149,12 @@ func (p *Pool) loggedIn(ctx context.Context, address string, call func() error) 
 	if s == nil {
 		return call()
 	}
-	token := s.current()
+	token := s.tokenFor(address)
 	err := call()
 	if !isAboutLogin(err) {
 		return err
 	}
+	s.dropOverride(address, token)
 	if err := p.logIn(ctx, s, token, errorContains(err, deniedText)); err != nil {
 		return err
 	}
@@ -137,8 +162,11 @@ func (p *Pool) loggedIn(ctx context.Context, address string, call func() error) 
 	// before the one that the token is in (https://github.com/etcd-io/etcd/issues/18437).
 	for wait := shortestWait; ; wait *= 2 {
 		err = call()
-		if !errorContains(err, invalidTokenText) || wait > longestWait {
+		if !isTokenRejected(err) {
 			return err
+		}
+		if wait > longestWait {
+			return p.withOwnToken(ctx, s, address, call, err)
 		}
 		select {
 		case <-ctx.Done():
@@ -146,6 +174,26 @@ func (p *Pool) loggedIn(ctx context.Context, address string, call func() error) 
 		case <-time.After(wait):
 		}
 	}
+}
+
+// withOwnToken retries a call with a token from the member itself. A learner issues none, so the other members' tokens are tried next.
+func (p *Pool) withOwnToken(ctx context.Context, s *session, address string, call func() error, rejected error) error {
+	s.mu.Lock()
+	others, user := slices.DeleteFunc(slices.Clone(s.addresses), func(other string) bool { return other == address }), s.user
+	s.mu.Unlock()
+	for _, issuer := range slices.Insert(others, 0, address) {
+		token, _, err := p.tryLogins(ctx, s.login.Users, user, issuer)
+		if err != nil {
+			continue
+		}
+		s.mu.Lock()
+		s.overrides[address] = token
+		s.mu.Unlock()
+		if err := call(); !isTokenRejected(err) {
+			return err
+		}
+	}
+	return rejected
 }
 
 // For how long a member is given to hear of a token before it is asked again: at first, and at last.
@@ -158,6 +206,7 @@ const (
 const (
 	noUserText       = "user name is empty"
 	invalidTokenText = "invalid auth token"
+	oldRevisionText  = "revision of auth store is old"
 	deniedText       = "permission denied"
 	loginFailedText  = "authentication failed"
 	userMissingText  = "user name not found"
@@ -167,13 +216,18 @@ func errorContains(err error, text string) bool {
 	return err != nil && strings.Contains(err.Error(), text)
 }
 
+// isTokenRejected reports whether a new token would help. etcd rejects a JWT that was issued before the last change to users or roles.
+func isTokenRejected(err error) bool {
+	return errorContains(err, invalidTokenText) || errorContains(err, oldRevisionText)
+}
+
 func isAboutLogin(err error) bool {
-	return errorContains(err, noUserText) || errorContains(err, invalidTokenText) || errorContains(err, deniedText) || errorContains(err, userMissingText)
+	return errorContains(err, noUserText) || isTokenRejected(err) || errorContains(err, deniedText) || errorContains(err, userMissingText)
 }
 
 // isRefused is whether a member does not let the operator in, whatever it waits for.
 func isRefused(err error) bool {
-	return isAboutLogin(err) && !errorContains(err, invalidTokenText) || errorContains(err, loginFailedText)
+	return isAboutLogin(err) && !isTokenRejected(err) || errorContains(err, loginFailedText)
 }
 
 // logIn gets another token than the one that is no good: for another user if this one may not do what was asked for.

@@ -35,6 +35,8 @@ type authState struct {
 	core.Auth
 	// passwords are those that Secrets have, by user.
 	passwords map[string]string
+	// tokenKey is the name of the JWT signing key for pod templates.
+	tokenKey string
 	// login is how the operator logs in; nil if it has no password.
 	login *etcd.Login
 	// secrets are those of others that were read, by name, and versions those of all that were.
@@ -48,8 +50,22 @@ type authState struct {
 	provenAt uint64
 }
 
-// readAuthState reads the Secrets of passwords, if etcd asks clients who they are, or is to, or did so when it was last seen.
-func (o *Observer) readAuthState(ctx context.Context, c render.Cluster, recorded core.Report) (*authState, error) {
+// readAuthState reads the Secrets with the JWT signing key and the passwords.
+func (o *Observer) readAuthState(ctx context.Context, c render.Cluster, held clusterObjects, recorded core.Report) (*authState, error) {
+	keys, err := readTokenKeys(ctx, o.Live, c, held.podSpecs(c))
+	if err != nil {
+		return nil, err
+	}
+	a, err := o.readPasswords(ctx, c, recorded)
+	if err != nil {
+		return nil, err
+	}
+	a.Tokens, a.tokenKey = keys.Tokens, keys.next
+	return a, nil
+}
+
+// readPasswords reads the Secrets of passwords, if etcd asks clients who they are, or is to, or did so when it was last seen.
+func (o *Observer) readPasswords(ctx context.Context, c render.Cluster, recorded core.Report) (*authState, error) {
 	a := &authState{Auth: core.Auth{Wanted: c.WantsAuth()}, passwords: map[string]string{}, secrets: map[string]*corev1.Secret{}, generation: c.Generation, readAt: o.Now()}
 	if !a.Wanted && !recorded.Auth.Managed {
 		if slices.ContainsFunc(recorded.Conditions, func(r core.Condition) bool { return r.Type == core.AuthReady }) {
@@ -76,7 +92,7 @@ func (o *Observer) readAuthState(ctx context.Context, c render.Cluster, recorded
 	for i := range a.Users {
 		_, a.Users[i].Password = a.passwords[a.Users[i].Name]
 	}
-	a.Hash = hashOf(a.Users, a.Roles, recorded.ClusterID, a.versions)
+	a.Hash = hashOf(a.Users, a.Roles, recorded.ClusterID, a.versions, c.Spec.Security.Auth.Tokens.Type)
 	if looked {
 		a.remember(before)
 	}

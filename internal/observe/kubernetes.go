@@ -46,7 +46,7 @@ func (o *Observer) readKubernetes(ctx context.Context, c render.Cluster) (held i
 	if held.planes, err = o.planes(ctx, c, held.clusterObjects, recorded); err != nil {
 		return held, err
 	}
-	held.auth, err = o.readAuthState(ctx, c, recorded)
+	held.auth, err = o.readAuthState(ctx, c, held.clusterObjects, recorded)
 	return held, err
 }
 

@@ -24,7 +24,7 @@ func target(c render.Cluster, recorded core.Report, held inKubernetes, etcd core
 		MemberServices:  memberServices(c, recorded, held.clusterObjects, etcd.List),
 		MemberPodsApart: !c.SelectsAsOthers() && !slices.ContainsFunc(held.workloads, func(w appsv1.StatefulSet) bool { return render.IsCalledAsOthers(&w) }),
 	}
-	next.Trust = trust(next, held.planes)
+	next.Trust, next.TokenKey = trust(next, held.planes), held.auth.tokenKey
 	if version := core.NextVersion(c.Spec.Version, runningVersions(c, recorded, held.clusterObjects, etcd)); version != c.Spec.Version {
 		next.EtcdCluster = c.DeepCopy()
 		next.Spec.Version, next.Spec.Image = version, imageOf(version, held.clusterObjects, etcd)

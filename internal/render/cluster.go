@@ -39,6 +39,8 @@ type Cluster struct {
 	Reconnecting bool
 	// Trust are the certificates that members trust, by plane.
 	Trust map[core.PlaneName]string
+	// TokenKey is the name of the JWT signing key in its Secret. It is empty with simple tokens.
+	TokenKey string
 }
 
 // StoppedFor is the EtcdRestore for which the cluster is stopped; empty if there is none.

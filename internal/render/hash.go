@@ -88,7 +88,8 @@ func (c Cluster) podHash(pod v1alpha1.PodSpec, quota string) string {
 		Quota    string                          `json:"quota,omitempty"`
 		TLS      string                          `json:"tls,omitempty"`
 		Minor    string                          `json:"minor,omitempty"`
-	}{c.Image(), c.Spec.Config, c.Spec.PodTemplate.Metadata, pod, quota, c.tlsHash(), minor})
+		TokenKey string                          `json:"tokenKey,omitempty"`
+	}{c.Image(), c.Spec.Config, c.Spec.PodTemplate.Metadata, pod, quota, c.tlsHash(), minor, c.TokenKey})
 }
 
 // StorageHash stands for everything that the user asked of a member's volumes.

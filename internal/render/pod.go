@@ -188,8 +188,8 @@ func (c Cluster) extraMounts() []corev1.VolumeMount {
 		mounts = append(mounts, corev1.VolumeMount{Name: WALVolume, MountPath: walMount})
 	}
 	_, certificates := c.tlsVolumes()
-	mounts = append(mounts, certificates...)
-	return append(mounts, c.Spec.PodTemplate.Spec.VolumeMounts...)
+	_, tokenKey := c.tokenKeyVolumes()
+	return slices.Concat(mounts, certificates, tokenKey, c.Spec.PodTemplate.Spec.VolumeMounts)
 }
 
 func (c Cluster) volumes() []corev1.Volume {
@@ -200,8 +200,8 @@ func (c Cluster) volumes() []corev1.Volume {
 		}})
 	}
 	certificates, _ := c.tlsVolumes()
-	volumes = append(volumes, certificates...)
-	return append(volumes, c.AddedVolumes()...)
+	tokenKey, _ := c.tokenKeyVolumes()
+	return slices.Concat(volumes, certificates, tokenKey, c.AddedVolumes())
 }
 
 // AddedVolumes are those that the spec adds to the pods.

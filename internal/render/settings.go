@@ -42,6 +42,9 @@ func (c Cluster) settings() map[string]string {
 	if c.minor() == "3.6" {
 		flags["snapshot-count"] = strconv.Itoa(snapshotCount)
 	}
+	if c.TokenKey != "" {
+		flags["auth-token"] = c.tokenSetting()
+	}
 	for name, value := range c.Spec.Config {
 		if !c.knows(name) || name == "max-learners" && c.MaxLearners() < learnersAtOnce {
 			continue // See [LearnersOf].

@@ -112,6 +112,8 @@ spec:
       expression: >-
         oldObject == null || oldObject.type == 'kubernetes.io/basic-auth' && has(oldObject.metadata.labels)
         && 'etcd.etcd.io/cluster' in oldObject.metadata.labels
+    - name: tokenKey
+      expression: object.type == 'Opaque' && object.metadata.name.endsWith('-token-key')
     # The certificate of the webhook belongs to no object.
     - name: webhook
       expression: >-
@@ -120,7 +122,7 @@ spec:
   validations:
     - expression: "request.operation != 'DELETE'"
       message: the etcd operator deletes no Secrets
-    - expression: request.operation == 'DELETE' || variables.webhook || variables.password || object.type == 'kubernetes.io/tls' && variables.controlled
+    - expression: request.operation == 'DELETE' || variables.webhook || variables.password || (object.type == 'kubernetes.io/tls' || variables.tokenKey) && variables.controlled
       message: the etcd operator writes Secrets of EtcdClusters only, with certificates, and with the passwords of root and its own
     - expression: request.operation == 'DELETE' || variables.webhook || variables.wasControlled || variables.wasPassword
       message: the etcd operator changes Secrets of EtcdClusters only

@@ -12,8 +12,10 @@ import (
 	"testing"
 	"time"
 
+	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.uber.org/zap"
+	"google.golang.org/grpc/metadata"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -479,4 +481,58 @@ func TestAuthOutlivesVersionsAndSleep(t *testing.T) {
 	s.secures("all is as declared after the sleep")
 	s.holds("key", "value")
 	s.checkUsers(false)
+}
+
+// TestAuth_TokensSurviveRestartsUntilKeyRotation switches a running cluster from simple tokens to JWTs and then rotates the key.
+func TestAuth_TokensSurviveRestartsUntilKeyRotation(t *testing.T) {
+	t.Parallel()
+	s := newScene(t)
+	s.become(rootLogin)
+	s.operate()
+	s.running(1, authOn, tokens(v1alpha1.AuthTokens{Type: v1alpha1.AuthTokenSimple}))
+	s.secures("authentication is enabled")
+	s.says("AuthReady", "AuthEnabled", "spec.security.auth.tokens.type")
+	restart := func(change func(*v1alpha1.EtcdClusterSpec)) {
+		before := s.pods()
+		s.change(change)
+		s.rolled(before)
+		s.secures("the rolling update is complete")
+	}
+	restart(tokens(v1alpha1.AuthTokens{Type: v1alpha1.AuthTokenJWT}))
+	token := s.token("app", "the app's")
+	restart(settings("77"))
+	if err := s.putWithToken(token); err != nil {
+		t.Errorf("after a restart: %v", err)
+	}
+	restart(tokens(v1alpha1.AuthTokens{KeyVersion: 1}))
+	if err := s.putWithToken(token); !errors.Is(err, rpctypes.ErrInvalidAuthToken) {
+		t.Errorf("after the key rotation: %v", err)
+	}
+	if secret, err := s.secret("demo-token-key"); err != nil || len(secret.Data) != 1 {
+		t.Errorf("the Secret has %d keys, want 1: %v", len(secret.Data), err)
+	}
+}
+
+func tokens(wanted v1alpha1.AuthTokens) func(*v1alpha1.EtcdClusterSpec) {
+	return func(spec *v1alpha1.EtcdClusterSpec) { spec.Security.Auth.Tokens = wanted }
+}
+
+// token logs in and returns the token.
+func (s *scene) token(user, password string) string {
+	s.Helper()
+	ctx, cancel := context.WithTimeout(s.Context(), patience)
+	defer cancel()
+	answer, err := s.byCertificate("demo-client-tls").Authenticate(ctx, user, password)
+	if err != nil {
+		s.Fatal(err)
+	}
+	return answer.Token
+}
+
+// putWithToken writes a key as a client that never logs in again.
+func (s *scene) putWithToken(token string) error {
+	ctx, cancel := context.WithTimeout(metadata.AppendToOutgoingContext(s.Context(), rpctypes.TokenFieldNameGRPC, token), 10*time.Second)
+	defer cancel()
+	_, err := s.byCertificate("demo-client-tls").Put(ctx, "written/by-token", "value")
+	return err
 }

@@ -30,6 +30,7 @@ func many(count int, format string) string {
 var authRefusals = []refusal{
 	{name: "an unknown mode", spec: "security: {auth: {mode: Required}}", want: []string{"spec.security.auth.mode", `"Required"`, `"Disabled", "Enabled"`}},
 	{name: "a mode as a switch", spec: "security: {auth: {mode: true}}", want: []string{"spec.security.auth.mode"}},
+	{name: "an unknown token type", spec: auth("tokens: {type: jwt}"), want: []string{"spec.security.auth.tokens.type", `"JWT", "Simple"`}},
 	{name: "a password in the spec", spec: auth("users: [{name: app, password: secret}]"), want: []string{`unknown field "spec.security.auth.users[0].password"`}},
 	{name: "a Secret of root's without a name", spec: auth("rootSecret: {}"), want: []string{"spec.security.auth.rootSecret.name", "Required"}},
 	{name: "a Secret of root's with a key", spec: auth("rootSecret: {name: a, key: b}"), want: []string{`unknown field "spec.security.auth.rootSecret.key"`}},
