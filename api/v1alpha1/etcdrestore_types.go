@@ -316,6 +316,10 @@ type EtcdRestoreStatus struct {
 	// +optional
 	RaisedTo int64 `json:"raisedTo,omitempty"`
 
+	// RaftIndex is the value that the raft index is raised above, so that clients with an earlier simple token do not hang. 0 leaves it unchanged.
+	// +optional
+	RaftIndex int64 `json:"raftIndex,omitempty"`
+
 	// EarlierRevision is the last revision of what the cluster had, if all members stopped with the same. Only then its revisions can be
 	// raised if it is brought back.
 	// +optional

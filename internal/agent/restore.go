@@ -18,6 +18,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/archive"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/backup"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/backup/store"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/survivor"
 )
 
 // target is the volume that a task is about.
@@ -108,6 +109,9 @@ func (a Agent) fill(ctx context.Context, s store.Store, t task.Task) (task.Resul
 	if err := backup.Swap(ctx, target); err != nil {
 		return task.Result{}, err
 	}
+	if err := survivor.RaiseIndex(target.Data, target.WAL, t.Restore.RaftIndex); err != nil {
+		return task.Result{}, err
+	}
 	content, err := backup.DigestFile(filepath.Clean(target.Data))
 	if err != nil {
 		return task.Result{}, err
@@ -127,7 +131,10 @@ func (a Agent) fill(ctx context.Context, s store.Store, t task.Task) (task.Resul
 // rollBack gives a volume back what it had, at a later revision if clients have seen later ones since.
 func (a Agent) rollBack(ctx context.Context, t task.Task) error {
 	target := a.target(t)
-	if err := backup.RollBack(ctx, target); err != nil || target.RaiseTo == 0 {
+	if err := backup.RollBack(ctx, target); err != nil {
+		return err
+	}
+	if err := survivor.RaiseIndex(target.Data, target.WAL, t.Restore.RaftIndex); err != nil || target.RaiseTo == 0 {
 		return err
 	}
 	return backup.RaiseRevision(target)

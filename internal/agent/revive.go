@@ -54,6 +54,9 @@ func (a Agent) revive(ctx context.Context, t task.Task) (task.Result, error) {
 	if err != nil {
 		return task.Result{}, classifyError(err)
 	}
+	if err := survivor.RaiseIndex(target.Data, target.WAL, t.Restore.RaftIndex); err != nil {
+		return task.Result{}, err
+	}
 	content, err := backup.DigestFile(filepath.Clean(target.Data))
 	if err != nil {
 		return task.Result{}, err

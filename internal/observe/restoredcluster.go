@@ -81,6 +81,9 @@ func (o *Observer) clusterToRestore(ctx context.Context, c render.Cluster) (rest
 	if seen.AwaitsFirstData, err = o.AwaitsFirstData(ctx, c); err != nil {
 		return seen, err
 	}
+	if seen.SimpleTokens, err = o.usesSimpleTokens(ctx, c); err != nil {
+		return seen, err
+	}
 	for i := range status.Members {
 		m := &status.Members[i]
 		seen.Members = append(seen.Members, m.Name)

@@ -85,3 +85,12 @@ func (h clusterObjects) podSpecs(c render.Cluster) (specs []corev1.PodSpec) {
 	}
 	return specs
 }
+
+// usesSimpleTokens reports whether clients of the cluster get simple tokens when they log in.
+func (o *Observer) usesSimpleTokens(ctx context.Context, c render.Cluster) (bool, error) {
+	if !c.WantsAuth() {
+		return false, nil
+	}
+	members, err := memberPodSpecs(ctx, o.Live, c)
+	return !c.WantsJWT(members), err
+}

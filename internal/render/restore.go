@@ -126,7 +126,7 @@ func (r Restore) Agent(key restores.AgentKey, member string) Agent {
 	agent.Owner.BlockOwnerDeletion = nil // Nobody waits for a Job.
 	agent.Task = task.Task{Kind: task.Kind(key.Kind), OperatorVersion: r.Agents.Version, Restore: &task.Restore{
 		ID: string(r.UID), Member: member, InitialCluster: r.PeerURLs, WAL: r.SeparateWAL[member], BumpRevision: uint64(max(r.BumpRevision(), 0)),
-		RaiseTo: r.Status.RaisedTo,
+		RaiseTo: r.Status.RaisedTo, RaftIndex: uint64(max(r.Status.RaftIndex, 0)),
 	}}
 	agent.Task.Cluster = task.Cluster{Namespace: r.Namespace, Name: r.Cluster.Name, UID: string(r.Cluster.UID)}
 	if key.Kind == restores.Compare {

@@ -25,34 +25,40 @@ func appendCommitted(folder string, changes [][]byte) (last uint64, err error) {
 	if _, err := file.Seek(log.end.offset, io.SeekStart); err != nil {
 		return 0, err
 	}
-	to := bufio.NewWriterSize(file, 1<<20)
-	last, crc := log.last.Index, log.end.crc
-	write := func(kind uint64, data []byte) error {
-		crc = crc32.Update(crc, castagnoli, data)
-		record := appendNumber(appendNumber(nil, 1, kind), 2, uint64(crc))
-		record = protowire.AppendBytes(protowire.AppendTag(record, 3, protowire.BytesType), data)
-		frame := uint64(len(record))
-		if padding := (8 - len(record)%8) % 8; padding > 0 {
-			frame |= uint64(0x80|padding) << 56 //nolint:gosec // It is below 8.
-			record = append(record, make([]byte, padding)...)
-		}
-		if _, err := to.Write(binary.LittleEndian.AppendUint64(nil, frame)); err != nil {
-			return err
-		}
-		_, err := to.Write(record)
-		return err
-	}
+	w := recordWriter{to: bufio.NewWriterSize(file, 1<<20), crc: log.end.crc}
+	last = log.last.Index
 	for _, change := range changes {
 		last++
-		data := appendNumber(appendNumber(appendNumber(nil, 1, 0), 2, log.last.Term), 3, last)
-		if err := write(entryRecord, protowire.AppendBytes(protowire.AppendTag(data, 4, protowire.BytesType), change)); err != nil {
-			return 0, err
-		}
+		w.writeEntry(entry{position: position{Term: log.last.Term, Index: last}, data: change})
 	}
-	if err := write(stateRecord, appendNumber(appendNumber(appendNumber(nil, 1, log.term), 2, 0), 3, last)); err != nil {
-		return 0, err
+	w.writeState(log.term, 0, last)
+	return last, w.to.Flush()
+}
+
+// recordWriter writes WAL records. Write errors are returned by the buffer's Flush.
+type recordWriter struct {
+	to  *bufio.Writer
+	crc uint32
+}
+
+func (w *recordWriter) write(kind uint64, data []byte) {
+	w.crc = crc32.Update(w.crc, castagnoli, data)
+	record := appendBytes(appendNumber(appendNumber(nil, 1, kind), 2, uint64(w.crc)), 3, data)
+	frame := uint64(len(record))
+	if padding := (8 - len(record)%8) % 8; padding > 0 {
+		frame |= uint64(0x80|padding) << 56 //nolint:gosec // It is below 8.
+		record = append(record, make([]byte, padding)...)
 	}
-	return last, to.Flush()
+	_, _ = w.to.Write(binary.LittleEndian.AppendUint64(nil, frame))
+	_, _ = w.to.Write(record)
+}
+
+func (w *recordWriter) writeEntry(e entry) {
+	w.write(entryRecord, appendBytes(appendNumber(appendNumber(appendNumber(nil, 1, e.kind), 2, e.Term), 3, e.Index), 4, e.data))
+}
+
+func (w *recordWriter) writeState(term, vote, commit uint64) {
+	w.write(stateRecord, appendNumber(appendNumber(appendNumber(nil, 1, term), 2, vote), 3, commit))
 }
 
 // appendNumber adds a field to a message.

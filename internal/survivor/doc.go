@@ -1,4 +1,5 @@
-// Package survivor goes on with the data of one member when its cluster has lost its majority for good.
+// Package survivor goes on with the data of one member when its cluster has lost its majority for good. Because it reads and writes etcd's WAL, it
+// also has [RaiseIndex], which restores and rollbacks use.
 //
 // # Why it is safe
 //

@@ -47,6 +47,8 @@ type raftLog struct {
 	// term is the last that the member took part in, and commit the last index that it had noted as committed.
 	term, commit   uint64
 	last, snapshot position
+	// vote is the member that it voted for in that term.
+	vote uint64
 	// beyond are the entries after a given index.
 	beyond []entry
 	// torn is whether the last record was not written in full, and damage what is wrong before the end.
@@ -204,7 +206,7 @@ func (l *raftLog) add(kind uint64, data []byte, after uint64) error {
 	case metadataRecord:
 		l.member, l.cluster = numbers[1], numbers[2]
 	case stateRecord:
-		l.term, l.commit = numbers[1], numbers[3]
+		l.term, l.vote, l.commit = numbers[1], numbers[2], numbers[3]
 	case snapshotRecord:
 		l.snapshot = position{Term: numbers[2], Index: numbers[1]}
 		switch {

@@ -21,6 +21,8 @@ type Restore struct {
 	// BumpRevision is by how much the revision is raised at least, and RaiseTo the lowest that it may have then.
 	BumpRevision uint64 `json:"bumpRevision,omitempty"`
 	RaiseTo      int64  `json:"raiseTo,omitempty"`
+	// RaftIndex is the value that the raft index is raised above; 0 leaves it unchanged.
+	RaftIndex uint64 `json:"raftIndex,omitempty"`
 	// Revision, Moment or Latest is what to recover to, by what was archived; with none of them it is the backup itself. With Latest, Check finds out what
 	// revision that is. If it has found none, nothing is archived since the cluster was given its data, and Fill gives it the same once more.
 	Revision int64     `json:"revision,omitempty"`

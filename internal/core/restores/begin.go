@@ -36,6 +36,7 @@ func (o Observation) beginChanges(d *Decision) {
 	switch {
 	case o.Cluster.AwaitsFirstData:
 		d.Report.RaisedTo = o.unseenRevision()
+		o.recordAuth(&d.Report)
 		o.report(d, Filling, ReasonRestoring, "the volumes are filled")
 	case o.SafetyWanted && o.Survivor == nil:
 		o.report(d, BackingUp, ReasonRestoring, "a safety backup is made")

@@ -93,6 +93,8 @@ type Cluster struct {
 	Deleting bool
 	Paused   bool
 	InMemory bool
+	// SimpleTokens reports whether clients get simple tokens when they log in.
+	SimpleTokens bool
 	// AwaitsFirstData is whether it waits for its first data.
 	AwaitsFirstData bool
 	// StoppedFor is the EtcdRestore for which its members are stopped, and Restored etcd's ID of the data that it was last given; [core.Unsettled] if it waits for

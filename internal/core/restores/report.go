@@ -40,6 +40,8 @@ type Report struct {
 	Digest         string
 	// RaisedTo is the revision that the data is raised to that volumes are given, or given back; 0 if it stays as it is.
 	RaisedTo int64
+	// RaftIndex is the same for the raft index.
+	RaftIndex int64
 	// EarlierRevision is the last revision of what the cluster had, if all members stopped with the same keys; else 0.
 	EarlierRevision int64
 	// Read is how much the agents have read that check or fill, of Total, in bytes, and ProgressedAt when that last grew, or since when members start or volumes are

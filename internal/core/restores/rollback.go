@@ -95,6 +95,7 @@ func (o Observation) writtenSince() string {
 func (o Observation) beginRollBack(d *Decision, why string) {
 	d.Actions, d.RequeueAfter = nil, stepInterval
 	d.Report.Verdict, d.Report.RaisedTo = why, o.rollBackRevision()
+	d.Report.RaftIndex = o.rollBackIndex()
 	next := "the cluster is given back what it had"
 	if o.hadNoData() {
 		next = "the cluster is to wait for its first data again"

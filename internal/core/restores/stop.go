@@ -64,6 +64,7 @@ func (o Observation) recordCluster(r *Report) {
 		o.divide(r)
 	}
 	r.RaisedTo = max(o.Recorded.RaisedTo, o.unseenRevision())
+	o.recordAuth(r)
 }
 
 // stopAgain waits while volumes are filled and members may run: a StatefulSet has changed, or somebody has let them start, in which case they
