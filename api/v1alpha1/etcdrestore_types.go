@@ -320,6 +320,10 @@ type EtcdRestoreStatus struct {
 	// +optional
 	RaftIndex int64 `json:"raftIndex,omitempty"`
 
+	// DropsRemovedUsers reports that users and roles removed from the cluster's spec since the backup are not restored.
+	// +optional
+	DropsRemovedUsers bool `json:"dropsRemovedUsers,omitempty"`
+
 	// EarlierRevision is the last revision of what the cluster had, if all members stopped with the same. Only then its revisions can be
 	// raised if it is brought back.
 	// +optional

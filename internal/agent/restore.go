@@ -83,6 +83,9 @@ func (a Agent) checkRoom(t task.Task, base backup.Manifest, added int64) error {
 // fill gives a volume the data of a backup, up to a revision or a moment if that is asked for, and puts it in place.
 func (a Agent) fill(ctx context.Context, s store.Store, t task.Task) (task.Result, error) {
 	target := a.target(t)
+	if t.Restore != nil {
+		target.Declared = (*backup.Declared)(t.Restore.Declared)
+	}
 	earlier, frozen, baseName := int64(0), false, ""
 	err := a.withRestoreSource(ctx, s, t, func(from *restoreSource) (err error) {
 		defer a.reportProgress(ctx, from.store.read.Load, from.size())()

@@ -47,6 +47,8 @@ type Target struct {
 	RaiseTo      int64
 	// DisableAuth turns authentication off in what is restored, for a cluster that is to ask nobody.
 	DisableAuth bool
+	// Declared, if set, are the users and roles in the current spec. Those removed from the spec since the backup are not restored.
+	Declared *Declared
 	// Etcdutl is the program of the minor that the cluster will have.
 	Etcdutl string
 	// Prepare, if there is one, may change the database after it was downloaded and checked. Added is how many bytes that adds, at least.
@@ -97,10 +99,17 @@ type Source struct {
 // after an error, and after it was killed: what is prepared already is recognized, and what is unfinished is made anew. Before, it
 // removes what earlier restores have left, which takes space.
 func Fill(ctx context.Context, s store.Store, m Manifest, identities string, t Target) error {
+	removed, err := t.Declared.removedSince(m)
+	if err != nil {
+		return err
+	}
 	return FillFrom(ctx, Source{
 		Name: fmt.Sprintf("the backup %q", m.Name), ID: m.Cluster.folder(m.Name), SHA256: m.Snapshot.SHA256, Size: m.Snapshot.Size,
 		Write: func(ctx context.Context, path string, progress func(done int64)) error {
-			return downloadDatabase(ctx, s, m, identities, path, progress)
+			if err := downloadDatabase(ctx, s, m, identities, path, progress); err != nil {
+				return err
+			}
+			return deleteUsersAndRoles(path, removed)
 		},
 	}, t)
 }

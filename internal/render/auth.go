@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/task"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
 )
 
@@ -88,6 +89,18 @@ func (c Cluster) certificateUsers() (names []string) {
 		}
 	}
 	slices.Sort(names)
+	return names
+}
+
+// declaredNames lists the users and roles in the spec for a restore.
+func (c Cluster) declaredNames() *task.Declared {
+	names := &task.Declared{Cluster: c.Name}
+	for _, user := range c.Spec.Security.Auth.Users {
+		names.Users = append(names.Users, string(user.Name))
+	}
+	for _, role := range c.Spec.Security.Auth.Roles {
+		names.Roles = append(names.Roles, string(role.Name))
+	}
 	return names
 }
 

@@ -257,6 +257,9 @@ func (r Restore) addFillInputs(agent *Agent) {
 		r.addStoreInputs(agent)
 	}
 	agent.Task.Restore.First, agent.Task.Restore.DisableAuth = r.Status.EarlierClusterID == "", !r.Cluster.WantsAuth()
+	if r.Status.DropsRemovedUsers {
+		agent.Task.Restore.Declared = r.Cluster.declaredNames()
+	}
 	agent.EtcdImage = r.Cluster.ImageOf(r.Version())
 	if named := agent.Spec.Repository; named != "" {
 		agent.EtcdImage = named + ":v" + r.Version()

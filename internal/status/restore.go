@@ -21,7 +21,7 @@ func RestoreReport(restore *v1alpha1.EtcdRestore) restores.Report {
 		NoSurvivor: status.NoSurvivor, Loss: status.Loss, LastRevision: status.LastRevision,
 		EarlierID: status.EarlierClusterID, ClusterID: status.ClusterID, SafetyBackup: status.SafetyBackup,
 		Target: status.TargetRevision, RaisedTo: status.RaisedTo, EarlierRevision: status.EarlierRevision, Revision: status.Revision, Keys: status.Keys, Digest: status.Digest,
-		RaftIndex:    status.RaftIndex,
+		RaftIndex: status.RaftIndex, DropsRemovedUsers: status.DropsRemovedUsers,
 		ProgressedAt: timeOf(status.ProgressedAt), StartedAt: timeOf(status.StartedAt), StoppedAt: timeOf(status.StoppedAt),
 		ForgottenAt: timeOf(status.ForgottenAt), AvailableAt: timeOf(status.AvailableAt), CompletedAt: timeOf(status.CompletedAt), Readiness: readReadiness(status.Conditions),
 	}
@@ -60,7 +60,7 @@ func Restore(report restores.Report) v1alpha1.EtcdRestoreStatus {
 		NoSurvivor: report.NoSurvivor, Loss: report.Loss, LastRevision: report.LastRevision,
 		EarlierClusterID: report.EarlierID, ClusterID: report.ClusterID, SafetyBackup: report.SafetyBackup,
 		TargetRevision: report.Target, RaisedTo: report.RaisedTo, EarlierRevision: report.EarlierRevision, Revision: report.Revision, Keys: report.Keys, Digest: report.Digest,
-		RaftIndex:    report.RaftIndex,
+		RaftIndex: report.RaftIndex, DropsRemovedUsers: report.DropsRemovedUsers,
 		ProgressedAt: timeTo(report.ProgressedAt), StartedAt: timeTo(report.StartedAt), StoppedAt: timeTo(report.StoppedAt),
 		ForgottenAt: timeTo(report.ForgottenAt), AvailableAt: timeTo(report.AvailableAt), CompletedAt: timeTo(report.CompletedAt),
 	}

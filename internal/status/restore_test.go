@@ -21,7 +21,7 @@ func TestRestoreStatusIsReadAsItIsWritten(t *testing.T) {
 		Target: 41, Revision: 42, Keys: 7, Digest: "d", Read: 7 << 20, Total: 9 << 20, StartedAt: at, StoppedAt: at, AvailableAt: at, CompletedAt: at,
 		Condition: core.Condition{Type: restores.Complete, Status: core.True, Reason: restores.ReasonCompleted, Message: "all is there", Since: at},
 		Readiness: []core.Condition{{Type: core.Ready, Status: core.True, Reason: restores.ReasonCompleted, Message: "all is there", Since: at}},
-		Verdict:   "it has other keys", NotCompared: "it was compacted", RaftIndex: 43,
+		Verdict:   "it has other keys", NotCompared: "it was compacted", RaftIndex: 43, DropsRemovedUsers: true,
 	}
 	restore := &v1alpha1.EtcdRestore{Status: status.Restore(report)}
 	if diff := cmp.Diff(report, status.RestoreReport(restore)); diff != "" {

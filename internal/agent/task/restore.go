@@ -18,6 +18,8 @@ type Restore struct {
 	WAL bool `json:"wal,omitempty"`
 	// DisableAuth is whether the cluster asks nobody who is there, whatever the one did that was backed up.
 	DisableAuth bool `json:"letEverybodyIn,omitempty"`
+	// Declared, if set, keeps users and roles that were removed from the spec since the backup from being restored.
+	Declared *Declared `json:"declared,omitempty"`
 	// BumpRevision is by how much the revision is raised at least, and RaiseTo the lowest that it may have then.
 	BumpRevision uint64 `json:"bumpRevision,omitempty"`
 	RaiseTo      int64  `json:"raiseTo,omitempty"`
@@ -36,6 +38,13 @@ type Restore struct {
 	AcceptDamage bool `json:"acceptDamage,omitempty"`
 	// Expected is what the cluster is to have.
 	Expected *Content `json:"expected,omitempty"`
+}
+
+// Declared lists the users and roles in the cluster's current spec.
+type Declared struct {
+	Cluster string   `json:"cluster"`
+	Users   []string `json:"users,omitempty"`
+	Roles   []string `json:"roles,omitempty"`
 }
 
 // Origin is where the data of a cluster comes from. By it the latest of that is told from what a restore has replaced.

@@ -3,6 +3,7 @@ package restores
 // recordAuth records how agents adapt the restored data to authentication. The decision is stored before the first volume is written,
 // so that all members get the same data even if the operator is upgraded during the restore.
 func (o Observation) recordAuth(r *Report) {
+	r.DropsRemovedUsers = true
 	if o.Cluster.SimpleTokens {
 		r.RaftIndex = max(o.Recorded.RaftIndex, o.unseenIndex(r.RaisedTo))
 	}

@@ -42,6 +42,8 @@ type Report struct {
 	RaisedTo int64
 	// RaftIndex is the same for the raft index.
 	RaftIndex int64
+	// DropsRemovedUsers is false if an earlier release began to write the volumes.
+	DropsRemovedUsers bool
 	// EarlierRevision is the last revision of what the cluster had, if all members stopped with the same keys; else 0.
 	EarlierRevision int64
 	// Read is how much the agents have read that check or fill, of Total, in bytes, and ProgressedAt when that last grew, or since when members start or volumes are

@@ -536,3 +536,49 @@ func (s *scene) putWithToken(token string) error {
 	_, err := s.byCertificate("demo-client-tls").Put(ctx, "written/by-token", "value")
 	return err
 }
+
+// TestAuth_RestoreKeepsClientsWorkingAndRemovedUsersOut restores and rolls back a cluster with simple tokens.
+func TestAuth_RestoreKeepsClientsWorkingAndRemovedUsersOut(t *testing.T) {
+	t.Parallel()
+	s := newScene(t)
+	s.become(rootLogin)
+	s.operate()
+	store := s.store()
+	s.running(1, authOn, tokens(v1alpha1.AuthTokens{Type: v1alpha1.AuthTokenSimple}), func(spec *v1alpha1.EtcdClusterSpec) {
+		spec.Backup = &v1alpha1.BackupSpec{Store: store}
+	})
+	s.secures("authentication is enabled")
+	s.sealed()
+	s.backup("good")
+	s.becomes("good", "Completed", "Complete", metav1.ConditionTrue)
+	s.change(func(spec *v1alpha1.EtcdClusterSpec) {
+		spec.Security.Auth.Users = []v1alpha1.AuthUser{withPassword("app", "writer")}
+	})
+	s.takes("admin", "the admin's", false)
+	s.secures("the user admin is removed")
+	for range 100 {
+		s.put("key", "raises the raft index")
+	}
+
+	token := s.token("app", "the app's")
+	s.restore("undo", "good", func(spec *v1alpha1.EtcdRestoreSpec) {
+		spec.Completion, spec.SafetyBackup = v1alpha1.CompleteManually, v1alpha1.SafetySkip
+	})
+	s.restoreIs("undo", "Restored")
+	s.secures("the restored cluster has its users")
+	if err := s.putWithToken(token); !errors.Is(err, rpctypes.ErrInvalidAuthToken) {
+		t.Errorf("after the restore: %v", err)
+	}
+	if _, err := s.as("admin", "the admin's"); !errors.Is(err, rpctypes.ErrAuthFailed) {
+		t.Errorf("logging in as the removed user: %v", err)
+	}
+
+	token = s.token("app", "the app's")
+	s.changeRestore("undo", v1alpha1.CompleteByRollBack)
+	s.restoreIs("undo", "RolledBack")
+	s.secures("the earlier data is back")
+	s.holds("key", "raises the raft index")
+	if err := s.putWithToken(token); !errors.Is(err, rpctypes.ErrInvalidAuthToken) {
+		t.Errorf("after the rollback: %v", err)
+	}
+}
