@@ -28,6 +28,8 @@ type Auth struct {
 	SecretsDue []string
 	// Problem is what cannot be done as asked.
 	Problem Problem
+	// TrailingNewlines names the users whose password ends in a newline, with their Secrets.
+	TrailingNewlines []string
 	// Tokens is independent of Wanted, so that enabling or disabling authentication restarts no member.
 	Tokens Tokens
 }

@@ -563,3 +563,20 @@ func TestTokenKey_OnlyANewClusterWaitsForIt(t *testing.T) {
 		}
 	}
 }
+
+func TestPasswordNewline_WarnsWithoutBlocking(t *testing.T) {
+	a := declared()
+	a.settle(t, 1000)
+	a.secrets["app"] = "secret\n"
+	a.round(t, 1000)
+	o := a.observe()
+	o.Auth.TrailingNewlines = []string{"user app (Secret app-password)"}
+	d := core.Decide(o)
+	a.recorded = d.Report
+	if got := a.said(); got.Status != core.True || got.Reason != core.ReasonPasswordNewline || !strings.Contains(got.Message, "newline for user app (Secret app-password)") {
+		t.Errorf("got %+v", got)
+	}
+	if !slices.ContainsFunc(d.Events, func(e core.Event) bool { return e.Warning && e.Reason == core.ReasonPasswordNewline }) {
+		t.Errorf("no warning among %+v", d.Events)
+	}
+}

@@ -153,7 +153,17 @@ func (v *view) changeAuth(p *plan) {
 	case v.Auth.Store.Read && v.Auth.Store.Enabled:
 		a.report.Revision, a.report.Hash = v.Auth.Store.Revision, v.Auth.Hash
 		a.setCondition(True, ReasonAuthEnabled, a.summary(v.Auth))
+		a.warnOfNewlines(v.Auth.TrailingNewlines)
 	}
+}
+
+// warnOfNewlines puts a warning in front of the summary. The condition stays True: clients that read the same Secret log in with the newline.
+func (a *authPlan) warnOfNewlines(users []string) {
+	if len(users) == 0 {
+		return
+	}
+	a.setCondition(True, ReasonPasswordNewline, fmt.Sprintf("The password ends in a newline for %s, so logins without it fail. If that is unintended, remove it from the Secret; %s",
+		strings.Join(users[:min(len(users), 5)], ", "), a.condition.Message))
 }
 
 // firstSteps are those that are taken before the next look.

@@ -1,6 +1,7 @@
 package observe
 
 import (
+	"bytes"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
@@ -170,6 +171,9 @@ func (a *authState) addPassword(user string, secret *corev1.Secret, key string) 
 		return false
 	}
 	a.passwords[user] = string(password)
+	if bytes.HasSuffix(password, []byte("\n")) {
+		a.TrailingNewlines = append(a.TrailingNewlines, fmt.Sprintf("user %s (Secret %s)", user, secret.Name))
+	}
 	return true
 }
 

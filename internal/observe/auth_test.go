@@ -266,3 +266,15 @@ func TestAProvenPasswordIsNotTriedAgain(t *testing.T) {
 	}
 	look(map[string]core.Proof{"root": core.ProofRefused})
 }
+
+func TestPasswordNewline_IsReportedAndKept(t *testing.T) {
+	s := asking(t)
+	s.add(s.secret("demo-root", "r\r\n"), s.secret("demo-operator-auth", "o"), word("app", "word", "a\n"))
+	observed := s.observe(t)
+	if got, want := observed.Auth.TrailingNewlines, []string{"user root (Secret demo-root)", "user app (Secret app)"}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+	if got := observed.Passwords["app"]; got != "a\n" {
+		t.Errorf("the password is %q", got)
+	}
+}

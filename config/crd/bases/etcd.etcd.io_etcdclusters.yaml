@@ -3288,6 +3288,25 @@ spec:
                         required:
                         - name
                         type: object
+                      tokens:
+                        description: Tokens configures the tokens that etcd issues
+                          for password logins. A change triggers a rolling update.
+                        properties:
+                          keyVersion:
+                            description: KeyVersion rotates the JWT signing key when
+                              it changes, which revokes all tokens.
+                            format: int32
+                            minimum: 0
+                            type: integer
+                          type:
+                            description: Type is JWT or Simple. If unset, a cluster
+                              created with authentication or users gets JWT, and a
+                              running cluster keeps its type.
+                            enum:
+                            - JWT
+                            - Simple
+                            type: string
+                        type: object
                       users:
                         description: Users besides root.
                         items:

@@ -534,6 +534,10 @@ spec:
                   revisions and leases.
                 maxLength: 64
                 type: string
+              dropsRemovedUsers:
+                description: DropsRemovedUsers reports that users and roles removed
+                  from the cluster's spec since the backup are not restored.
+                type: boolean
               earlierClusterID:
                 description: EarlierClusterID and ClusterID are etcd's IDs of the
                   cluster before and after.
@@ -654,6 +658,12 @@ spec:
                   it is when these began, and in BackingUp and Stopping since when something is in the way.
                 format: date-time
                 type: string
+              raftIndex:
+                description: RaftIndex is the value that the raft index is raised
+                  above, so that clients with an earlier simple token do not hang.
+                  0 leaves it unchanged.
+                format: int64
+                type: integer
               raisedTo:
                 description: 'RaisedTo is the revision that the data on the volumes
                   is raised to: above all that clients of the cluster have seen. 0
