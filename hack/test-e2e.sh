@@ -11,6 +11,10 @@ source "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 cd "$root"
 require_go
 hack/build.sh tools/test cert-manager
+# Patroni runs on this machine, beside the local cluster. Without these packages its spec is skipped.
+if [[ ${PROVIDER:-local} == local ]] && ((EUID == 0)) && command -v apt-get >/dev/null; then
+  hack/local/install-packages.sh patroni python3-etcd postgresql
+fi
 progress=build/test/e2e-progress.txt
 mkdir -p build/test
 : >"$progress"

@@ -38,10 +38,19 @@ fi
 # Debian starts a containerd service of its own, which the local cluster does not use: this file, which is
 # Debian's way to say so, keeps services from being started meanwhile.
 policy=/usr/sbin/policy-rc.d
+temporary=()
+trap 'rm -f "${temporary[@]}"' EXIT
 if [[ ! -e $policy ]]; then
-  trap 'rm -f "$policy"' EXIT
+  temporary+=("$policy")
   printf '#!/bin/sh\nexit 101\n' >"$policy"
   chmod 755 "$policy"
+fi
+# PostgreSQL's package would also create a database, which would start at the next boot.
+if [[ " ${missing[*]} " == *" postgresql "* ]]; then
+  no_database=/etc/postgresql-common/createcluster.d/etcd-operator-tests.conf
+  temporary+=("$no_database")
+  mkdir -p "$(dirname "$no_database")"
+  echo 'create_main_cluster = false' >"$no_database"
 fi
 
 log=$(mktemp)

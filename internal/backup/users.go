@@ -24,7 +24,7 @@ type Declared struct {
 }
 
 // removedSince returns the users and roles that the spec had at the time of the backup and no longer has. The spec of a cluster with
-// another name says nothing about what was removed.
+// another name does not show what was removed.
 func (now *Declared) removedSince(m Manifest) (removed Declared, err error) {
 	if now == nil || now.Cluster != m.Cluster.Name || len(m.Spec) == 0 {
 		return removed, nil

@@ -573,10 +573,10 @@ func TestPasswordNewline_WarnsWithoutBlocking(t *testing.T) {
 	o.Auth.TrailingNewlines = []string{"user app (Secret app-password)"}
 	d := core.Decide(o)
 	a.recorded = d.Report
-	if got := a.said(); got.Status != core.True || got.Reason != core.ReasonPasswordNewline || !strings.Contains(got.Message, "newline for user app (Secret app-password)") {
+	if got := a.said(); got.Status != core.True || got.Reason != core.ReasonTrailingNewline || !strings.Contains(got.Message, "newline for user app (Secret app-password)") {
 		t.Errorf("got %+v", got)
 	}
-	if !slices.ContainsFunc(d.Events, func(e core.Event) bool { return e.Warning && e.Reason == core.ReasonPasswordNewline }) {
+	if !slices.ContainsFunc(d.Events, func(e core.Event) bool { return e.Warning && e.Reason == core.ReasonTrailingNewline }) {
 		t.Errorf("no warning among %+v", d.Events)
 	}
 }

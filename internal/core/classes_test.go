@@ -16,7 +16,7 @@ var harmless = []core.Reason{
 	core.ReasonQuorumServes, core.ReasonAllHealthy, core.ReasonValid, core.ReasonAuthEnabled, core.ReasonMemberHealthy, core.ReasonLeaderChanged,
 	core.ReasonReplacementAsked, core.ReasonSpace, core.ReasonDefragmented,
 	// The next ones are told of by AlarmRaised, and by an event alone.
-	core.ReasonFull, core.ReasonNotDefragmented, core.ReasonPasswordNewline,
+	core.ReasonFull, core.ReasonNotDefragmented, core.ReasonTrailingNewline,
 }
 
 // reasons are those of a group of constants in reasons.go.

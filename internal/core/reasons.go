@@ -66,7 +66,7 @@ const (
 	// All is well with users and roles.
 	ReasonAuthEnabled Reason = "AuthEnabled"
 	// Users and roles are as declared, but a password ends in a newline, which clients must send too. If that is unintended, remove it from the Secret.
-	ReasonPasswordNewline Reason = "PasswordEndsInNewline"
+	ReasonTrailingNewline Reason = "PasswordEndsInNewline"
 	// The databases have space.
 	ReasonSpace Reason = "EnoughSpace"
 	// An event: a member has defragmented its database. The message says what that has brought.

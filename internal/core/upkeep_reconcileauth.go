@@ -162,7 +162,7 @@ func (a *authPlan) warnOfNewlines(users []string) {
 	if len(users) == 0 {
 		return
 	}
-	a.setCondition(True, ReasonPasswordNewline, fmt.Sprintf("The password ends in a newline for %s, so logins without it fail. If that is unintended, remove it from the Secret; %s",
+	a.setCondition(True, ReasonTrailingNewline, fmt.Sprintf("The password ends in a newline for %s, so logins without it fail. If that is unintended, remove it from the Secret; %s",
 		strings.Join(users[:min(len(users), 5)], ", "), a.condition.Message))
 }
 

@@ -17,9 +17,9 @@ import (
 // etcd reads its JWT signing key only at startup. A key's name in the Secret is derived from its content, and a pod mounts one key by
 // name. A new key therefore changes the member hash, and a pod cannot start with a stale key from the kubelet's cache.
 const (
-	tokenKeyVolume = "etcd-token-key"          //nolint:gosec // A volume name.
-	tokenKeyMount  = "/var/lib/etcd-token-key" //nolint:gosec // A path.
-	tokenKeyFile   = "key"
+	signingKeyVolume = "etcd-token-key"
+	signingKeyMount  = "/var/lib/etcd-token-key"
+	signingKeyFile   = "key"
 )
 
 // defaultTokenTTL is one year, in seconds. Unlike a simple token, a JWT expires even while it is in use, and some clients do not log
@@ -71,7 +71,7 @@ func (c Cluster) WantsJWT(members []corev1.PodSpec) bool {
 func TokenKeysOf(pods []corev1.PodSpec) (names []string) {
 	for _, pod := range pods {
 		for _, volume := range pod.Volumes {
-			if from := volume.Secret; volume.Name == tokenKeyVolume && from != nil && len(from.Items) == 1 {
+			if from := volume.Secret; volume.Name == signingKeyVolume && from != nil && len(from.Items) == 1 {
 				names = append(names, from.Items[0].Key)
 			}
 		}
@@ -83,7 +83,7 @@ func TokenKeysOf(pods []corev1.PodSpec) (names []string) {
 // CPU time to each request. etcd itself applies auth-token-ttl only to simple tokens.
 func (c Cluster) tokenSetting() string {
 	ttl := cmp.Or(strings.TrimLeft(string(c.Spec.Config["auth-token-ttl"]), "0"), defaultTokenTTL)
-	return fmt.Sprintf("jwt,sign-method=HS256,priv-key=%s/%s,ttl=%ss", tokenKeyMount, tokenKeyFile, ttl)
+	return fmt.Sprintf("jwt,sign-method=HS256,priv-key=%s/%s,ttl=%ss", signingKeyMount, signingKeyFile, ttl)
 }
 
 // tokenKeyVolumes returns the volume with the signing key and its mount, or nothing with simple tokens.
@@ -92,8 +92,8 @@ func (c Cluster) tokenKeyVolumes() ([]corev1.Volume, []corev1.VolumeMount) {
 		return nil, nil
 	}
 	source := &corev1.SecretVolumeSource{
-		SecretName: c.TokenKeySecretName(), Items: []corev1.KeyToPath{{Key: c.TokenKey, Path: tokenKeyFile}}, DefaultMode: ptr.To[int32](0o440),
+		SecretName: c.TokenKeySecretName(), Items: []corev1.KeyToPath{{Key: c.TokenKey, Path: signingKeyFile}}, DefaultMode: ptr.To[int32](0o440),
 	}
-	return []corev1.Volume{{Name: tokenKeyVolume, VolumeSource: corev1.VolumeSource{Secret: source}}},
-		[]corev1.VolumeMount{{Name: tokenKeyVolume, MountPath: tokenKeyMount, ReadOnly: true}}
+	return []corev1.Volume{{Name: signingKeyVolume, VolumeSource: corev1.VolumeSource{Secret: source}}},
+		[]corev1.VolumeMount{{Name: signingKeyVolume, MountPath: signingKeyMount, ReadOnly: true}}
 }

@@ -581,4 +581,7 @@ func TestAuth_RestoreKeepsClientsWorkingAndRemovedUsersOut(t *testing.T) {
 	if err := s.putWithToken(token); !errors.Is(err, rpctypes.ErrInvalidAuthToken) {
 		t.Errorf("after the rollback: %v", err)
 	}
+	s.change(size(3))
+	s.tidy(longPatience)
+	s.secures("members have joined at the raised index")
 }

@@ -1,0 +1,79 @@
+//go:build e2e
+
+package e2e
+
+import (
+	"os"
+	"regexp"
+	"strings"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/yaml"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/live"
+)
+
+// patroniExample returns the EtcdCluster and the Patroni configuration from the documentation.
+func patroniExample() (cluster v1alpha1.EtcdCluster, config string) {
+	GinkgoHelper()
+	page, err := os.ReadFile("../../docs/users.md")
+	Expect(err).NotTo(HaveOccurred())
+	_, section, _ := strings.Cut(string(page), "\n## Patroni\n")
+	blocks := regexp.MustCompile("(?s)```yaml\n(.*?)```").FindAllStringSubmatch(section, 2)
+	Expect(blocks).To(HaveLen(2))
+	Expect(yaml.UnmarshalStrict([]byte(blocks[0][1]), &cluster)).To(Succeed())
+	return cluster, blocks[1][1]
+}
+
+var _ = Describe("Patroni with PostgreSQL", Label("auth"), func() {
+	It("keeps its primary through a rolling update, a replacement and scaling, and recovers after a restore", longest, func() {
+		k := live.Connect(GinkgoTB())
+		k.RequirePatroni()
+		example, config := patroniExample()
+		k.MustCreate(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: k.Namespace, Name: "patroni-etcd"}, StringData: map[string]string{"password": "choose-your-own"}})
+		cluster := k.Cluster("demo", 3)
+		cluster.Spec.Security = example.Spec.Security
+		k.MustCreate(cluster)
+		b := backups{k, k.StartObjectStore(resource.MustParse("128Mi"))}
+		k.WaitCondition("demo", "AuthReady", "AuthEnabled", patience)
+		k.WaitSettled("demo", patience)
+		patroni := k.StartPatroni(strings.ReplaceAll(config, ".default.svc", "."+k.Namespace+".svc"), "demo-login-tls")
+		started := patroni.WaitPrimary(patience)
+		k.MustBackUp("early", "demo", b.store.Bucket("all"), func(s *v1alpha1.EtcdBackupSpec) { s.Verification = v1alpha1.VerifyNever })
+		k.WaitBackup("early", "Complete", "Stored", patience)
+		settle := func() { k.WaitSettled("demo", 2*patience) }
+
+		By("restarting all members")
+		k.Change("demo", func(s *v1alpha1.EtcdClusterSpec) { s.Config = map[string]v1alpha1.ConfigValue{"max-txn-ops": "256"} })
+		settle()
+		Expect(patroni.WaitPrimary(patience)).To(Equal(started), "PostgreSQL was restarted")
+
+		By("replacing a member")
+		k.Annotate("demo", "etcd.etcd.io/replace-members", "demo-0")
+		Eventually(func() map[string]corev1.Pod { return k.Pods("demo") }, 2*patience, "500ms").ShouldNot(HaveKey("demo-0-0"))
+		settle()
+
+		By("scaling out and in")
+		for _, size := range []int32{5, 3} {
+			k.Change("demo", func(s *v1alpha1.EtcdClusterSpec) { s.Size = &size })
+			settle()
+		}
+		Expect(patroni.WaitPrimary(patience)).To(Equal(started), "PostgreSQL was restarted")
+		Expect(strings.ToLower(patroni.Log())).NotTo(ContainSubstring("demot"))
+
+		By("restoring a backup")
+		k.MustCreate(&v1alpha1.EtcdRestore{
+			ObjectMeta: metav1.ObjectMeta{Namespace: k.Namespace, Name: "undo"},
+			Spec: v1alpha1.EtcdRestoreSpec{
+				ClusterRef: v1alpha1.ClusterReference{Name: "demo"}, BackupRef: v1alpha1.BackupReference{Name: "early"}, SafetyBackup: v1alpha1.SafetySkip,
+			},
+		})
+		b.restored("undo")
+		patroni.WaitPrimary(patience)
+	})
+})

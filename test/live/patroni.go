@@ -1,0 +1,155 @@
+package live
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"os/user"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"syscall"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+)
+
+const (
+	patroniBinary = "/usr/bin/patroni"
+	// Patroni runs in the network namespace of the local cluster's control plane, where Services and the cluster's DNS are reachable.
+	controlPlaneNetwork = "etcd-local-control-plane"
+	clusterResolvConf   = "/var/lib/etcd-operator-local/resolv.conf"
+	postgresPort        = "25432"
+	// patroniTLSMount is where configurations expect the client certificate.
+	patroniTLSMount = "/etc/etcd-tls"
+	// leaderLogLine is logged after each cycle in which Patroni has renewed its leader lock in etcd.
+	leaderLogLine = "the leader with the lock"
+)
+
+// postgresConfig is the part of Patroni's configuration that has nothing to do with etcd. No other node uses the connect addresses.
+const postgresConfig = `
+scope: pg
+name: pg-0
+restapi: {listen: "127.0.0.1:28008", connect_address: "pg-0.invalid:28008"}
+bootstrap: {dcs: {}, initdb: [no-sync], pg_hba: ["local all all trust", "host all all 127.0.0.1/32 trust", "host replication all 127.0.0.1/32 trust"]}
+postgresql:
+  listen: 127.0.0.1:%[3]s
+  connect_address: pg-0.invalid:%[3]s
+  data_dir: %[1]s/data
+  bin_dir: %[2]s
+  pgpass: %[1]s/pgpass
+  parameters: {unix_socket_directories: "%[1]s", shared_buffers: 16MB, fsync: "off"}
+  authentication: {superuser: {username: postgres, password: test}, replication: {username: replicator, password: test}}
+`
+
+// Patroni is the distribution's Patroni with one PostgreSQL server, running on the test machine.
+type Patroni struct {
+	kubernetes  *Kubernetes
+	dir, binDir string
+}
+
+// RequirePatroni skips the test if Patroni cannot run.
+func (k *Kubernetes) RequirePatroni() {
+	k.T.Helper()
+	k.RequireLocal("running Patroni against Services")
+	if _, err := os.Stat(patroniBinary); err != nil || postgresBinDir() == "" || os.Geteuid() != 0 {
+		k.T.Skip("Patroni needs root and the Debian packages patroni, python3-etcd and postgresql, which hack/test-e2e.sh installs")
+	}
+}
+
+func postgresBinDir() string {
+	found, _ := filepath.Glob("/usr/lib/postgresql/*/bin/initdb")
+	if len(found) == 0 {
+		return ""
+	}
+	return filepath.Dir(found[len(found)-1])
+}
+
+// StartPatroni starts Patroni with the etcd3 section of its configuration and the certificate from a Secret. It stops when the test ends.
+func (k *Kubernetes) StartPatroni(etcdConfig, tlsSecret string) *Patroni {
+	k.T.Helper()
+	dir, err := os.MkdirTemp("", "patroni-") // The postgres user cannot enter T.TempDir.
+	if err != nil {
+		k.T.Fatal(err)
+	}
+	k.T.Cleanup(func() { _ = os.RemoveAll(dir) })
+	p := &Patroni{kubernetes: k, dir: dir, binDir: postgresBinDir()}
+	if err := p.writeFiles(etcdConfig, tlsSecret); err != nil {
+		k.T.Fatal(err)
+	}
+	log, err := os.Create(filepath.Join(dir, "log"))
+	if err != nil {
+		k.T.Fatal(err)
+	}
+	defer log.Close()
+	// ip netns exec creates a mount namespace, so the bind mount is private. Each command replaces the one before it, so the pid is Patroni's.
+	process := exec.Command("ip", "netns", "exec", controlPlaneNetwork, "sh", "-c", `mount --bind "$0" /etc/resolv.conf && exec "$@"`, clusterResolvConf,
+		"setpriv", "--reuid=postgres", "--regid=postgres", "--clear-groups", "--pdeathsig=TERM", patroniBinary, "patroni.yml")
+	process.Dir, process.Stdout, process.Stderr = dir, log, log
+	process.Env = []string{"PATH=" + os.Getenv("PATH"), "HOME=" + dir}
+	if err := process.Start(); err != nil {
+		k.T.Fatal(err)
+	}
+	k.T.Cleanup(func() { p.stop(process) })
+	return p
+}
+
+func (p *Patroni) writeFiles(etcdConfig, tlsSecret string) error {
+	var secret corev1.Secret
+	if err := p.kubernetes.Get(context.Background(), key(p.kubernetes.Namespace, tlsSecret), &secret); err != nil {
+		return err
+	}
+	owner, err := user.Lookup("postgres")
+	if err != nil {
+		return err
+	}
+	uid, _ := strconv.Atoi(owner.Uid)
+	files := secret.Data
+	files["patroni.yml"] = fmt.Appendf([]byte(strings.ReplaceAll(etcdConfig, patroniTLSMount, p.dir)), postgresConfig, p.dir, p.binDir, postgresPort)
+	for name, content := range files {
+		path := filepath.Join(p.dir, name)
+		err = errors.Join(err, os.WriteFile(path, content, 0o600), os.Chown(path, uid, -1))
+	}
+	return errors.Join(err, os.Chown(p.dir, uid, -1))
+}
+
+func (p *Patroni) stop(process *exec.Cmd) {
+	_ = process.Process.Signal(syscall.SIGTERM)
+	kill := time.AfterFunc(30*time.Second, func() { _ = process.Process.Kill() })
+	defer kill.Stop()
+	_ = process.Wait()
+	// PostgreSQL outlives a Patroni that was killed.
+	_ = exec.Command("setpriv", "--reuid=postgres", "--regid=postgres", "--clear-groups",
+		filepath.Join(p.binDir, "pg_ctl"), "stop", "--mode=immediate", "--pgdata="+filepath.Join(p.dir, "data")).Run()
+	if p.kubernetes.T.Failed() {
+		p.kubernetes.T.Logf("Patroni's log:\n%s", p.Log())
+	}
+}
+
+// Log returns the output of Patroni and PostgreSQL.
+func (p *Patroni) Log() string {
+	content, _ := os.ReadFile(filepath.Join(p.dir, "log"))
+	return string(content)
+}
+
+// WaitPrimary waits until Patroni renews its leader lock and PostgreSQL accepts a write. It returns PostgreSQL's start time, which
+// changes with a demotion.
+func (p *Patroni) WaitPrimary(timeout time.Duration) (started string) {
+	p.kubernetes.T.Helper()
+	renewals := strings.Count(p.Log(), leaderLogLine)
+	p.kubernetes.Eventually("Patroni has a writable primary", timeout, func(ctx context.Context) error {
+		if strings.Count(p.Log(), leaderLogLine) == renewals {
+			return errors.New("the leader lock was not renewed")
+		}
+		output, err := exec.CommandContext(ctx, filepath.Join(p.binDir, "psql"), "--no-psqlrc", "--quiet", "--tuples-only", "--set=ON_ERROR_STOP=1",
+			"--host="+p.dir, "--port="+postgresPort, "--username=postgres",
+			"--command=CREATE TABLE probe (); DROP TABLE probe", "--command=SELECT pg_postmaster_start_time()").CombinedOutput()
+		if started = strings.TrimSpace(string(output)); err != nil {
+			return fmt.Errorf("%w: %s", err, started)
+		}
+		return nil
+	})
+	return started
+}
