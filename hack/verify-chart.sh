@@ -147,6 +147,7 @@ check_operator_permissions() {
   may "$account" "$namespace" yes get,list,watch,patch,delete pods
   may "$account" "$namespace" yes create pods/eviction
   may "$account" "$namespace" yes patch pods/resize
+  may "$account" "$namespace" yes patch pods/ephemeralcontainers
   may "$account" "$namespace" no create,update pods
   may "$account" "$namespace" yes get,list,watch,create,patch,delete persistentvolumeclaims
   may "$account" "$namespace" yes get,list,watch,create,patch,delete etcdbackups.etcd.etcd.io

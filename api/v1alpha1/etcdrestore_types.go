@@ -243,7 +243,7 @@ type EtcdRestoreStatus struct {
 	// +optional
 	Progress *RestoreProgress `json:"progress,omitempty"`
 
-	// ProgressedAt is when that last grew. If volumes are not filled for too long after it, the restore is rolled back. In the phases Starting and RollingBack
+	// ProgressedAt is when that last grew. If volumes are not filled for too long after it, the restore is rolled back. In the phases Starting, Confirming and RollingBack
 	// it is when these began, and in BackingUp and Stopping since when something is in the way.
 	// +optional
 	ProgressedAt *metav1.Time `json:"progressedAt,omitempty"`

@@ -234,5 +234,28 @@ func (a *Actor) startRestoreAgent(ctx context.Context, o observe.ObservedRestore
 	case moves && !cluster.AwaitsFirstData() && cluster.StoppedFor() != o.Render.Name:
 		return &StaleError{What: fmt.Sprintf("EtcdCluster %s is not held by this restore", cluster.Name)}
 	}
-	return a.startAgent(ctx, o.Render.Agent(step.AgentKey, step.Member))
+	agent := o.Render.Agent(step.AgentKey, step.Member)
+	if container := o.InPod[step.Member]; step.Kind == restores.Confirm && container != "" {
+		return a.startAgentInPod(ctx, agent, render.PodName(step.Member), container)
+	}
+	return a.startAgent(ctx, agent)
+}
+
+// startAgentInPod adds an agent to a member's pod as an ephemeral container. This does not restart the member.
+func (a *Actor) startAgentInPod(ctx context.Context, agent render.Agent, pod, name string) error {
+	container, err := agent.EphemeralContainer(name)
+	if err != nil {
+		return err
+	}
+	before := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: agent.Namespace, Name: pod}}
+	after := before.DeepCopy()
+	after.Spec.EphemeralContainers = []corev1.EphemeralContainer{container}
+	err = a.Client.SubResource("ephemeralcontainers").Patch(ctx, after, client.StrategicMergeFrom(before), client.FieldOwner(render.FieldManager))
+	switch {
+	case apierrors.IsNotFound(err):
+		return &StaleError{What: fmt.Sprintf("pod %s is gone", pod)}
+	case err != nil:
+		return fmt.Errorf("adding ephemeral container %s to pod %s/%s: %w", name, agent.Namespace, pod, err)
+	}
+	return nil
 }

@@ -42,8 +42,8 @@ func (a Agent) target(t task.Task) backup.Target {
 
 var errNoRestore = errors.New("the task does not say what is to be restored: its image and the operator are of different versions")
 
-// check reads all that fill will need through, and tells what the last change is that is archived, if that is wanted. Given a member, it looks
-// first whether its volume has room.
+// check reads all that fill will need through, and tells what the last change is that is archived, if that is wanted. Given a member, it first
+// checks that the data can fit on its volume.
 func (a Agent) check(ctx context.Context, s store.Store, t task.Task) (task.Result, error) {
 	checked := &task.Checked{}
 	err := a.withRestoreSource(ctx, s, t, func(from *restoreSource) error {
@@ -74,7 +74,7 @@ func (a Agent) checkRoom(t task.Task, base backup.Manifest, added int64) error {
 	}
 	target := a.target(t)
 	target.Added = added
-	if err := backup.CheckVolume(base, target); err != nil {
+	if err := backup.CheckTarget(base, target, t.Restore.FreeSpace); err != nil {
 		return &FinalError{Err: err} // A person has to make room, and then another restore.
 	}
 	return nil

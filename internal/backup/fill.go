@@ -240,18 +240,6 @@ func (t Target) progress(stage string, done, total int64) {
 	}
 }
 
-// CheckVolume refuses a volume that cannot be filled: etcd's program has to be there, and room. It only looks, since the member runs meanwhile: the volume may be
-// mounted read-only, and its files be kept from other pods by SELinux.
-func CheckVolume(m Manifest, t Target) error {
-	if err := t.check(); err != nil {
-		return err
-	}
-	if _, err := os.Stat(t.Etcdutl); err != nil {
-		return fmt.Errorf("the image has no etcdutl, by which data directories are made: %w; use etcd's own, or one with all of its programs", err)
-	}
-	return t.checkSpace(m.Snapshot.Size)
-}
-
 // checkSpace refuses a volume that is too small, before anything is downloaded. Fill removes the remains of earlier restores, so
 // they count as free.
 func (t Target) checkSpace(database int64) error {

@@ -1,7 +1,6 @@
 package backup_test
 
 import (
-	"errors"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
@@ -114,47 +113,5 @@ func TestLeftoversOfOtherRestores(t *testing.T) {
 	must(backup.RollBack(t.Context(), fifth))
 	if got := tree(t, of.Data, of.WAL); got != before {
 		t.Errorf("the volume has %s instead of %s", got, before)
-	}
-}
-
-// Before a restore, an agent only looks whether there is room: the member runs, and the agent can only read its volume. Files that the restore
-// will remove count as free.
-func TestAVolumeIsOnlyLookedAt(t *testing.T) {
-	of := targets(t, t.TempDir())[2]
-	of.Restore = uid("1")
-	mount := filepath.Dir(of.Data)
-	left := filepath.Join(mount, "restore-"+uid("2"))
-	if err := errors.Join(os.WriteFile(of.Etcdutl, nil, 0o600), os.Mkdir(left, 0o700), os.WriteFile(filepath.Join(left, "database"), nil, 0o600)); err != nil {
-		t.Fatal(err)
-	}
-	// More than any disk has that tests run on. The file has no blocks.
-	const size = 8 << 40
-	if err := os.Truncate(filepath.Join(left, "database"), size); err != nil {
-		t.Skipf("there are no files of this size: %v", err)
-	}
-	must := func(err error) {
-		t.Helper()
-		if err != nil {
-			t.Fatal(err)
-		}
-	}
-	must(os.Chmod(mount, 0o500))
-	t.Cleanup(func() { must(os.Chmod(mount, 0o700)) })
-	of.Added = size / 2
-	if err := backup.CheckVolume(backup.Manifest{}, of); err != nil {
-		t.Errorf("there is room once it is removed: %v", err)
-	}
-	if got := beside(t, of); got != filepath.Base(left) {
-		t.Errorf("beside the data there are %q", got)
-	}
-	of.Added = 2 * size
-	if err := backup.CheckVolume(backup.Manifest{}, of); err == nil || !strings.Contains(err.Error(), "enlarge the volume") {
-		t.Errorf("there is no such space: %v", err)
-	}
-	// SELinux may keep the files of another pod from being read.
-	must(os.Chmod(mount, 0o300))
-	of.Added = 0
-	if err := backup.CheckVolume(backup.Manifest{}, of); err != nil {
-		t.Errorf("nothing but the free space is needed: %v", err)
 	}
 }

@@ -28,6 +28,23 @@ func checkNode(folder, what string, data int64) error {
 	return nil
 }
 
+// CheckTarget refuses a restore that is certain to fail, without access to the volume: the image lacks etcdutl, or the data needs more than
+// free bytes. Free is an upper bound, or 0 if unknown. Fill checks the actual free space.
+func CheckTarget(m Manifest, t Target, free int64) error {
+	if err := t.check(); err != nil {
+		return err
+	}
+	if _, err := os.Stat(t.Etcdutl); err != nil {
+		return fmt.Errorf("the image has no etcdutl, which creates data directories: %w; use the official etcd image, or one with all its binaries", err)
+	}
+	data := m.Snapshot.Size + t.Added
+	if needed := data + data/growth + margin; free > 0 && free < needed {
+		return fmt.Errorf("the volume has at most %d MiB free, and %d MiB are needed: %d MiB for the data, a tenth of that to grow, and %d MiB for the WAL; %w",
+			free>>20, needed>>20, data>>20, margin>>20, ErrNoRoom)
+	}
+	return nil
+}
+
 // unpackedSize is how long a file is at least, once it is unpacked.
 func unpackedSize(ctx context.Context, s store.Store, name string) (int64, error) {
 	file, err := s.Stat(ctx, name)

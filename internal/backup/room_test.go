@@ -71,3 +71,18 @@ func TestAnImportWithoutRoom(t *testing.T) {
 		}
 	}
 }
+
+// The check before a restore has no access to the volume, only an upper bound for its free space.
+func TestCheckTarget_RefusesDataThatCannotFit(t *testing.T) {
+	target := targets(t, t.TempDir())[0]
+	target.Data, target.Added = "/not/mounted/data", 100<<20
+	if err := os.WriteFile(target.Etcdutl, nil, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	m := backup.Manifest{Snapshot: backup.Snapshot{Size: 900 << 20}}
+	for free, refused := range map[int64]bool{0: false, 1227 << 20: true, 1228 << 20: false} {
+		if err := backup.CheckTarget(m, target, free); errors.Is(err, backup.ErrNoRoom) != refused || !refused && err != nil {
+			t.Errorf("with %d MiB free: %v", free>>20, err)
+		}
+	}
+}

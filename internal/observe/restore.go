@@ -26,6 +26,8 @@ type ObservedRestore struct {
 	Render render.Restore
 	// Jobs are the UIDs of the Jobs that there are.
 	Jobs map[restores.AgentKey]types.UID
+	// InPod has, for each member whose Confirm agent runs in its own pod, the name of the next ephemeral container.
+	InPod map[string]string
 	// Endpoints are the members that are about to stop.
 	Endpoints []etcd.Endpoint
 }
@@ -33,7 +35,7 @@ type ObservedRestore struct {
 // ObserveRestore reads everything about an EtcdRestore. The object is to be read live, and everything here that tells whether members run
 // is read live, too: if data were moved beneath a running member, it would be lost.
 func (o *Observer) ObserveRestore(ctx context.Context, restore *v1alpha1.EtcdRestore) (ObservedRestore, error) {
-	built := render.Restore{EtcdRestore: restore, Agents: o.Agents, SeparateWAL: map[string]bool{}, PeerURLs: map[string]string{}}
+	built := render.Restore{EtcdRestore: restore, Agents: o.Agents, SeparateWAL: map[string]bool{}, PeerURLs: map[string]string{}, FreeSpace: map[string]int64{}}
 	now := o.Now()
 	observed := ObservedRestore{Jobs: map[restores.AgentKey]types.UID{}}
 	observed.Observation = restores.Observation{

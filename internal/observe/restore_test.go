@@ -336,27 +336,24 @@ func TestWhetherMembersHaveStopped(t *testing.T) {
 	}
 }
 
-// Agents that look at volumes, or delete what is on them, follow the pods that have them mounted, and share their level of SELinux.
-func TestWhereVolumesAreMounted(t *testing.T) {
-	pod := func(member, node, level string, phase corev1.PodPhase) *corev1.Pod {
+// Check agents run on the nodes of the members' pods.
+func TestScheduledMembers(t *testing.T) {
+	pod := func(member, node string, phase corev1.PodPhase) *corev1.Pod {
 		pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{
 			Namespace: "default", Name: member + "-0", Labels: map[string]string{render.LabelCluster: "demo", render.LabelMember: member},
 			OwnerReferences: []metav1.OwnerReference{{APIVersion: "apps/v1", Kind: "StatefulSet", Name: member, Controller: new(true)}},
 		}}
 		pod.Spec.NodeName, pod.Status.Phase = node, phase
-		if level != "" {
-			pod.Spec.SecurityContext = &corev1.PodSecurityContext{SELinuxOptions: &corev1.SELinuxOptions{Level: level}}
-		}
 		return pod
 	}
 	s := backedUp().add(
-		pod("demo-0", "n0", "", corev1.PodRunning), pod("demo-1", "n1", "s0:c1,c2", corev1.PodRunning), pod("demo-2", "", "", corev1.PodPending), pod("demo-3", "n3", "", corev1.PodFailed))
+		pod("demo-0", "n0", corev1.PodRunning), pod("demo-1", "n1", corev1.PodRunning), pod("demo-2", "", corev1.PodPending), pod("demo-3", "n3", corev1.PodFailed))
 	for phase, want := range map[v1alpha1.RestorePhase]map[string]bool{
-		restores.Checking: {"demo-0": true, "demo-1": true}, restores.Confirming: {"demo-0": true, "demo-1": true}, restores.Filling: nil,
+		restores.Checking: {"demo-0": true, "demo-1": true}, restores.Filling: nil,
 	} {
 		built := s.restore(t, aRestore(func(r *v1alpha1.EtcdRestore) { r.Status.Phase = phase })).Render
-		if !maps.Equal(built.Scheduled, want) || built.Levels["demo-0"] != "" || want != nil && built.Levels["demo-1"] != "s0:c1,c2" {
-			t.Errorf("%s: %v with the levels %v, want %v", phase, built.Scheduled, built.Levels, want)
+		if !maps.Equal(built.Scheduled, want) {
+			t.Errorf("%s: %v, want %v", phase, built.Scheduled, want)
 		}
 	}
 }

@@ -59,7 +59,7 @@ func (o *Observer) restoreAgents(ctx context.Context, restore *v1alpha1.EtcdRest
 		}
 	}
 	o.progress(ctx, addresses, observed.Agents)
-	return nil
+	return o.confirmAgents(ctx, observed)
 }
 
 // restoreAgent is what a Job means to a restore.

@@ -44,7 +44,7 @@ func (o *Observer) restoredCluster(ctx context.Context, built *render.Restore, o
 	if err := o.beforeStop(ctx, built.Cluster, observed); err != nil {
 		return err
 	}
-	if phase := observed.Recorded.Phase; phase == restores.Checking || phase == restores.Confirming {
+	if observed.Recorded.Phase == restores.Checking {
 		return o.scheduled(ctx, built)
 	}
 	return nil
@@ -176,25 +176,35 @@ func (o *Observer) aboutToStop(ctx context.Context, c render.Cluster) []etcd.End
 	return fresh.endpoints(c, held)
 }
 
-// scheduled finds the members whose pods have a node: their volumes are mounted there, and can be nowhere else.
+// scheduled finds the members whose pods have a node.
 func (o *Observer) scheduled(ctx context.Context, built *render.Restore) error {
 	c := built.Cluster
 	pods, err := Pods(ctx, o.Live, c)
 	if err != nil {
 		return err
 	}
-	built.Scheduled, built.Levels = map[string]bool{}, map[string]string{}
+	built.Scheduled = map[string]bool{}
 	for i := range pods {
-		pod := &pods[i]
-		if !IsMemberPod(c, pod) || pod.Spec.NodeName == "" || ended(pod) {
-			continue
-		}
-		built.Scheduled[memberOf(pod)] = true
-		if security := pod.Spec.SecurityContext; security != nil && security.SELinuxOptions != nil {
-			built.Levels[memberOf(pod)] = security.SELinuxOptions.Level
+		if pod := &pods[i]; IsMemberPod(c, pod) && pod.Spec.NodeName != "" && !ended(pod) {
+			built.Scheduled[memberOf(pod)] = true
 		}
 	}
 	return nil
+}
+
+// maxFreeSpace is the capacity of a member's data PVC less its database; 0 if that is unknown. It is only used to avoid a useless outage, so it
+// is also 0 for an unavailable cluster: some volumes hold more than their capacity, and the Fill agent measures the actual free space.
+func maxFreeSpace(c render.Cluster, member string, claim *corev1.PersistentVolumeClaim) int64 {
+	free := claim.Status.Capacity.Storage().Value()
+	if free == 0 || !meta.IsStatusConditionTrue(c.Status.Conditions, core.Available) {
+		return 0
+	}
+	for i := range c.Status.Members {
+		if m := &c.Status.Members[i]; m.Name == member && m.DBSize != nil {
+			free -= m.DBSize.Value()
+		}
+	}
+	return max(free, 1)
 }
 
 // ended is whether nothing of a pod will run any more.
@@ -272,6 +282,7 @@ func (o *Observer) claimsToRestore(ctx context.Context, built render.Restore, ob
 			built.SeparateWAL[member] = true
 		} else {
 			built.PeerURLs[member] = built.Cluster.PeerURLAfterRestore(member, claim)
+			built.FreeSpace[member] = maxFreeSpace(built.Cluster, member, claim)
 		}
 		known.Terminating = known.Terminating || claim.DeletionTimestamp != nil
 		says := claim.Annotations[render.AnnotationRemoved] == render.Removed

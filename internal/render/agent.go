@@ -59,12 +59,8 @@ type Agent struct {
 
 // MemberVolumes are the volumes of a member, and what a pod has to be like that works on them.
 type MemberVolumes struct {
-	// Data and WAL are the claims; WAL is empty if the log has no volume of its own.
+	// Data and WAL are the PVCs. WAL is empty if it has no volume of its own; both are empty for an agent that runs beside the member.
 	Data, WAL string
-	// ReadOnly is for an agent that only looks while the member runs. For a claim that can be written to, the kubelet has the container runtime
-	// relabel all files on nodes with SELinux, for the pod that starts last: the member could no longer read its own. A mount that is read-only
-	// does not keep it from that, a claim that is does.
-	ReadOnly bool
 	// LooksOnly is for an agent that only looks while no member runs. Its mount is read-only, but the claim is not: after a crash, a file system has to be
 	// mended before it can be read.
 	LooksOnly bool
@@ -210,6 +206,20 @@ func (a Agent) pod(order string) corev1.PodSpec {
 	return pod
 }
 
+// EphemeralContainer runs the task inside the pod of the member whose volumes it works on, and shares that pod's mounts. Many CSI drivers
+// refuse to mount a volume for a second pod.
+func (a Agent) EphemeralContainer(name string) (corev1.EphemeralContainer, error) {
+	a.Spec = v1alpha1.AgentSpec{} // It configures pods and access to the store.
+	order, err := a.taskJSON()
+	if err != nil {
+		return corev1.EphemeralContainer{}, err
+	}
+	container := a.pod(order).Containers[0]
+	// An ephemeral container cannot have resources. The image is usually on the node already, and the pod may lack the pull secret for it.
+	container.Name, container.Resources, container.ImagePullPolicy = name, corev1.ResourceRequirements{}, corev1.PullIfNotPresent
+	return corev1.EphemeralContainer{EphemeralContainerCommon: corev1.EphemeralContainerCommon(container)}, nil
+}
+
 func emptyDir(name string) corev1.Volume {
 	return corev1.Volume{Name: name, VolumeSource: corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}}}
 }
@@ -272,19 +282,19 @@ func (a Agent) volumes() (volumes []corev1.Volume, mounts []corev1.VolumeMount) 
 		}}})
 		mounts = append(mounts, corev1.VolumeMount{Name: "store-token", MountPath: task.StoreToken, ReadOnly: true})
 	}
-	claim := func(volume, name, path string, readOnly, looksOnly bool) {
+	claim := func(volume, name, path string, readOnly bool) {
 		if name == "" {
 			return
 		}
 		volumes = append(volumes, corev1.Volume{Name: volume, VolumeSource: corev1.VolumeSource{
-			PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: name, ReadOnly: readOnly},
+			PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: name},
 		}})
-		mounts = append(mounts, corev1.VolumeMount{Name: volume, MountPath: path, ReadOnly: readOnly || looksOnly})
+		mounts = append(mounts, corev1.VolumeMount{Name: volume, MountPath: path, ReadOnly: readOnly})
 	}
-	claim("store", store.Claim, task.Volume, false, false)
+	claim("store", store.Claim, task.Volume, false)
 	if v := a.Volumes; v != nil {
-		claim(DataVolume, v.Data, task.Data, v.ReadOnly, v.LooksOnly)
-		claim(WALVolume, v.WAL, task.WAL, v.ReadOnly, v.LooksOnly)
+		claim(DataVolume, v.Data, task.Data, v.LooksOnly)
+		claim(WALVolume, v.WAL, task.WAL, v.LooksOnly)
 	}
 	return volumes, mounts
 }

@@ -27,10 +27,10 @@ type Restore struct {
 	SeparateWAL map[string]bool
 	// PeerURLs are the members' peer URLs.
 	PeerURLs map[string]string
-	// Scheduled are the members whose pods have a node. Their volumes can be mounted there only.
+	// Scheduled are the members whose pods have a node.
 	Scheduled map[string]bool
-	// Levels are the SELinux levels that these pods were given in their spec; for the others the container runtime chooses one.
-	Levels map[string]string
+	// FreeSpace is an upper bound for the free bytes on each member's data volume, where one is known.
+	FreeSpace map[string]int64
 }
 
 // longestSaved is how long the name of an EtcdRestore may be if that of its safety backup begins with it: an EtcdBackup has 52 characters at most.
@@ -148,21 +148,17 @@ func (r Restore) Agent(key restores.AgentKey, member string) Agent {
 		r.addFillInputs(&agent)
 	case restores.Check:
 		if !r.Scheduled[member] {
-			// The member's pod could not start while another one has its volumes: only the backup is read.
+			// There is no node to check: only the backup is read.
 			agent.Task.Restore.Member, agent.Volumes = "", nil
 			r.addStoreInputs(&agent)
 			return agent
 		}
-		// As the agent that will fill the volume, but while the member runs.
+		// Like the Fill agent, but without the volumes: the running member has them mounted.
 		agent.Spec.Tolerations = r.Cluster.Spec.PodTemplate.Spec.Tolerations
 		r.addFillInputs(&agent)
-		agent.Volumes.Affinity, agent.Volumes.Spread, agent.Volumes.ReadOnly = r.sameNodeAffinity(member), nil, true
-	case restores.Confirm:
-		agent.Volumes.Affinity = r.sameNodeAffinity(member)
-		if r.Scheduled[member] {
-			agent.Volumes.Security = shared(agent.Volumes.Security, r.Levels[member])
-		}
-	case restores.RollBack, restores.Compare:
+		agent.Volumes = &MemberVolumes{Security: agent.Volumes.Security, Affinity: r.sameNodeAffinity(member)}
+		agent.Task.Restore.FreeSpace = r.FreeSpace[member]
+	case restores.Confirm, restores.RollBack, restores.Compare:
 	}
 	return agent
 }
@@ -181,22 +177,10 @@ func (r Restore) addMemberVolumes(agent *Agent, member string) {
 	}
 }
 
-// shared is the security context of a pod that writes to the volume of a member that runs. On nodes with SELinux the container runtime relabels
-// the files of a volume for the pod that starts last, and a member could no longer read its own. So the pod has the level of the member's. If
-// the runtime has chosen that, nobody knows it; then the files get s0, which pods of all levels can read and write.
-func shared(want *corev1.PodSecurityContext, level string) *corev1.PodSecurityContext {
-	security := &corev1.PodSecurityContext{}
-	if want != nil {
-		security = want.DeepCopy()
-	}
-	setDefault(&security.SELinuxOptions, corev1.SELinuxOptions{})
-	security.SELinuxOptions.Level = level
-	if level == "" {
-		security.SELinuxOptions.Level = "s0"
-		// Else a kubelet that mounts volumes with a label would not mount one for two pods of different levels.
-		security.SELinuxChangePolicy = ptr.To(corev1.SELinuxChangePolicyRecursive)
-	}
-	return security
+// ConfirmContainer is the name of the ephemeral container that deletes a member's previous data. Ephemeral containers are never restarted,
+// so each attempt has its own.
+func (r Restore) ConfirmContainer(attempt int) string {
+	return "confirm-" + hash(r.UID) + "-" + strconv.Itoa(attempt)
 }
 
 func (r Restore) agentSpec() v1alpha1.AgentSpec {
@@ -281,12 +265,8 @@ func (r Restore) addFillInputs(agent *Agent) {
 	}
 }
 
-// sameNodeAffinity is the affinity of a pod that has to be on the node of a member's: a volume is mounted on one node only. A member whose pod has no
-// node keeps its volume nowhere.
+// sameNodeAffinity places a pod on the node of a member.
 func (r Restore) sameNodeAffinity(member string) *corev1.Affinity {
-	if !r.Scheduled[member] {
-		return nil
-	}
 	return &corev1.Affinity{PodAffinity: &corev1.PodAffinity{RequiredDuringSchedulingIgnoredDuringExecution: []corev1.PodAffinityTerm{
 		{TopologyKey: corev1.LabelHostname, LabelSelector: &metav1.LabelSelector{MatchLabels: map[string]string{
 			LabelCluster: r.Cluster.Name, LabelMember: member,

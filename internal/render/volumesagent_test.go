@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/equality"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
@@ -19,7 +18,7 @@ func TestAgentsFollowVolumes(t *testing.T) {
 	template.NodeSelector, template.Tolerations = map[string]v1alpha1.LabelValue{"disk": "local"}, []corev1.Toleration{{Key: "etcd"}}
 	for _, scheduled := range []bool{true, false} {
 		restore.Scheduled = map[string]bool{"demo-1": scheduled}
-		for kind, beside := range map[restores.Kind]bool{restores.Check: true, restores.Fill: false, restores.RollBack: false, restores.Confirm: true} {
+		for kind, beside := range map[restores.Kind]bool{restores.Check: true, restores.Fill: false, restores.RollBack: false, restores.Confirm: false} {
 			job, err := restore.Agent(restores.AgentKey{Kind: kind, Index: 1}, "demo-1").Job()
 			if err != nil {
 				t.Fatal(err)
@@ -58,57 +57,37 @@ func TestRollBackNeedsNoStore(t *testing.T) {
 	}
 }
 
-// An agent that reads the volume of a running member gets a read-only claim. Otherwise the runtime would relabel the member's files on nodes with
-// SELinux (kubelet, makeMounts: only volumes that are not read-only are relabelled, whatever their mounts are).
-func TestARunningMembersVolumeIsNotRelabelled(t *testing.T) {
+// Many CSI drivers refuse to mount a volume for a second pod, even read-only.
+func TestCheckAgent_MountsNoMemberVolume(t *testing.T) {
 	restore := restored(fullBackup())
-	restore.Scheduled, restore.SeparateWAL = map[string]bool{"demo-1": true}, map[string]bool{"demo-1": true}
-	for kind, readOnly := range map[restores.Kind]bool{restores.Check: true, restores.Fill: false, restores.RollBack: false, restores.Confirm: false} {
-		job, err := restore.Agent(restores.AgentKey{Kind: kind, Index: 1}, "demo-1").Job()
-		if err != nil {
-			t.Fatal(err)
+	restore.SeparateWAL, restore.FreeSpace = map[string]bool{"demo-1": true}, map[string]int64{"demo-1": 1 << 30}
+	agent := restore.Agent(restores.AgentKey{Kind: restores.Check, Index: 1}, "demo-1")
+	job, err := agent.Job()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, volume := range job.Spec.Template.Spec.Volumes {
+		if claim := volume.PersistentVolumeClaim; claim != nil && strings.HasSuffix(claim.ClaimName, "-demo-1-0") {
+			t.Errorf("it mounts PVC %s", claim.ClaimName)
 		}
-		claims := 0
-		for _, volume := range job.Spec.Template.Spec.Volumes {
-			claim := volume.PersistentVolumeClaim
-			if claim == nil || !strings.HasSuffix(claim.ClaimName, "-demo-1-0") {
-				continue
-			}
-			if claims++; claim.ReadOnly != readOnly {
-				t.Errorf("%s has claim %s read-only: %v", kind, claim.ClaimName, claim.ReadOnly)
-			}
-		}
-		if claims != 2 {
-			t.Errorf("%s has %d volumes of the member", kind, claims)
-		}
+	}
+	if free := agent.Task.Restore.FreeSpace; free != 1<<30 {
+		t.Errorf("its task has %d bytes of free space", free)
 	}
 }
 
-// An agent that deletes a running member's earlier data has to write to its volume, which the runtime then relabels for the agent. The agent
-// gets a label that the member can read as well, or the member would lose its files.
-func TestARunningMemberCanReadARelabelledVolume(t *testing.T) {
-	for name, c := range map[string]struct {
-		scheduled              bool
-		running, wanted, level string
-		policy                 *corev1.PodSELinuxChangePolicy
-	}{
-		"no level":            {true, "", "", "s0", new(corev1.SELinuxChangePolicyRecursive)},
-		"a level since":       {true, "", "s0:c1,c2", "s0", new(corev1.SELinuxChangePolicyRecursive)},
-		"a level of its own":  {true, "s0:c1,c2", "s0:c1,c2", "s0:c1,c2", nil},
-		"one of admission":    {true, "s0:c3,c4", "", "s0:c3,c4", nil},
-		"the member does not": {false, "", "s0:c1,c2", "s0:c1,c2", nil},
-	} {
-		restore := restored(fullBackup())
-		restore.Scheduled, restore.Levels = map[string]bool{"demo-1": c.scheduled}, map[string]string{"demo-1": c.running}
-		wanted := &corev1.PodSecurityContext{RunAsUser: new(int64(1234)), SELinuxOptions: &corev1.SELinuxOptions{Level: c.wanted}}
-		restore.Cluster.Spec.PodTemplate.Spec.SecurityContext = wanted
-		job, err := restore.Agent(restores.AgentKey{Kind: restores.Confirm, Index: 1}, "demo-1").Job()
-		if err != nil {
-			t.Fatal(err)
-		}
-		got := job.Spec.Template.Spec.SecurityContext
-		if got.SELinuxOptions.Level != c.level || !equality.Semantic.DeepEqual(got.SELinuxChangePolicy, c.policy) || *got.RunAsUser != 1234 || wanted.SELinuxOptions.Level != c.wanted {
-			t.Errorf("%s: %+v with %v, want level %s with %v", name, got.SELinuxOptions, got.SELinuxChangePolicy, c.level, c.policy)
-		}
+// The API server rejects an ephemeral container that has resources, or that mounts a volume which the pod lacks.
+func TestConfirmAgent_FitsIntoMemberPod(t *testing.T) {
+	restore := restored(fullBackup())
+	restore.SeparateWAL["demo-1"] = true
+	container, err := restore.Agent(restores.AgentKey{Kind: restores.Confirm}, "demo-1").EphemeralContainer("confirm")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if mounts := container.VolumeMounts; len(mounts) != 2 || mounts[0].Name != "data" || mounts[1].Name != "wal" || mounts[0].ReadOnly {
+		t.Errorf("it mounts %+v", mounts)
+	}
+	if len(container.Resources.Requests)+len(container.Resources.Limits) > 0 || len(container.Env) != 1 {
+		t.Errorf("it has resources %+v and variables %+v", container.Resources, container.Env)
 	}
 }

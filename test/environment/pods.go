@@ -39,12 +39,14 @@ type podWorker struct {
 	kill  chan struct{} // closed when the grace period is over
 
 	folders map[string]string // of volumes
+	mounted []types.UID       // the data volumes that it has mounted, by PVC; guarded by the agent's mutex
 
 	mutex          sync.Mutex
 	network        *podNetwork
 	inputsStale    bool // a ConfigMap or Secret changed
 	initContainers []*containerRun
 	containers     []*containerRun
+	ephemeral      []*containerRun
 
 	pod     *corev1.Pod // as it was when it came to the node
 	writing sync.Mutex
@@ -125,9 +127,10 @@ func (w *podWorker) run() {
 	ended := make(chan struct{})
 	goroutines.Go(func() {
 		defer close(ended)
+		defer w.unmountDataVolumes()
 		w.runContainers()
 	})
-	w.attend(ended)
+	w.attend(ended, &goroutines)
 	w.finish()
 }
 
@@ -197,7 +200,7 @@ func (w *podWorker) runContainers() {
 }
 
 // attend watches over the pod until its containers have ended and it is to be deleted, or it is gone.
-func (w *podWorker) attend(ended <-chan struct{}) {
+func (w *podWorker) attend(ended <-chan struct{}, goroutines *sync.WaitGroup) {
 	var deadline <-chan time.Time
 	var allowed time.Duration
 	stopping := false
@@ -223,6 +226,7 @@ func (w *podWorker) attend(ended <-chan struct{}) {
 			}
 		default:
 			w.refreshVolumes(pod)
+			w.startEphemeralContainers(pod, goroutines)
 		}
 		wake, over := w.wake, ended
 		if !stopping && w.context.Err() == nil {
@@ -316,9 +320,13 @@ func (w *podWorker) writeStatus() {
 	after := before.DeepCopy()
 	w.mutex.Lock()
 	initStatuses, statuses := snapshot(w.initContainers), snapshot(w.containers)
+	ephemeralStatuses := snapshot(w.ephemeral)
 	w.mutex.Unlock()
 	reportResources(pod, statuses)
 	after.Status = podStatus(before, w.network.address.String(), initStatuses, statuses)
+	if len(ephemeralStatuses) > 0 {
+		after.Status.EphemeralContainerStatuses = ephemeralStatuses
+	}
 	if equality.Semantic.DeepEqual(before.Status, after.Status) {
 		return
 	}

@@ -7,11 +7,13 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"syscall"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
 )
@@ -54,6 +56,9 @@ func (w *podWorker) mountVolumes(ctx context.Context, inputs podInputs) (map[str
 			if err != nil {
 				return nil, fmt.Errorf("persistentvolumeclaim %q not found", source.ClaimName)
 			}
+			if err := w.mountExclusively(ctx, claim); err != nil {
+				return nil, err
+			}
 			folder = w.agent.volumeFolder(claim.UID)
 		} else if err := os.MkdirAll(folder, 0o777); err != nil {
 			return nil, err
@@ -64,6 +69,51 @@ func (w *podWorker) mountVolumes(ctx context.Context, inputs podInputs) (map[str
 		folders[volume.Name] = folder
 	}
 	return folders, w.writeVolumes(ctx, inputs, folders)
+}
+
+// memberLabel marks the PVCs of etcd members.
+const memberLabel = "etcd.etcd.io/member"
+
+// mountExclusively refuses a member's volume that another running pod has mounted, as OpenEBS LVM and ReadWriteOncePod do. Like a
+// kubelet, it reports that in a FailedMount event.
+func (w *podWorker) mountExclusively(ctx context.Context, claim *corev1.PersistentVolumeClaim) error {
+	if claim.Labels[memberLabel] == "" {
+		return nil
+	}
+	holder := w.acquire(claim.UID)
+	if holder == "" {
+		return nil
+	}
+	refusal := fmt.Errorf("MountVolume.SetUp failed for volume %q : the device is already mounted by pod %s", claim.Spec.VolumeName, holder)
+	now := metav1.Now()
+	_, err := w.agent.client.CoreV1().Events(w.namespace).Create(ctx, &corev1.Event{
+		ObjectMeta:     metav1.ObjectMeta{GenerateName: w.name + "."},
+		InvolvedObject: corev1.ObjectReference{APIVersion: "v1", Kind: "Pod", Namespace: w.namespace, Name: w.name, UID: w.uid},
+		Type:           corev1.EventTypeWarning, Reason: "FailedMount", Message: refusal.Error(), FirstTimestamp: now, LastTimestamp: now,
+	}, metav1.CreateOptions{})
+	return errors.Join(refusal, err)
+}
+
+// acquire records that the pod has mounted the volume of a PVC. If another pod has, it returns that pod's name instead.
+func (w *podWorker) acquire(claim types.UID) (holder string) {
+	w.agent.mutex.Lock()
+	defer w.agent.mutex.Unlock()
+	for _, other := range w.agent.workers {
+		if other != w && slices.Contains(other.mounted, claim) {
+			return other.name
+		}
+	}
+	if !slices.Contains(w.mounted, claim) {
+		w.mounted = append(w.mounted, claim)
+	}
+	return ""
+}
+
+// unmountDataVolumes releases the pod's data volumes once its containers have ended.
+func (w *podWorker) unmountDataVolumes() {
+	w.agent.mutex.Lock()
+	defer w.agent.mutex.Unlock()
+	w.mounted = nil
 }
 
 // writeVolumes brings the files of ConfigMap, Secret, downward API and projected volumes up to date.

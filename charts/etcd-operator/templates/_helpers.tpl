@@ -161,6 +161,10 @@ namespaceSelector:
 - apiGroups: [""]
   resources: [pods/resize]
   verbs: [patch]
+# Delete a member's previous data after a restore, without mounting its volume a second time.
+- apiGroups: [""]
+  resources: [pods/ephemeralcontainers]
+  verbs: [patch]
 # Create the volumes that a restore fills; note whose data a volume holds; grow volumes; delete those of removed members.
 - apiGroups: [""]
   resources: [persistentvolumeclaims]

@@ -16,6 +16,8 @@ type Restore struct {
 	InitialCluster map[string]string `json:"initialCluster,omitempty"`
 	// WAL is whether the log is on a volume of its own.
 	WAL bool `json:"wal,omitempty"`
+	// FreeSpace is an upper bound for the free bytes on the member's data volume, which Check cannot mount; 0 if it is unknown.
+	FreeSpace int64 `json:"freeSpace,omitempty"`
 	// DisableAuth is whether the cluster asks nobody who is there, whatever the one did that was backed up.
 	DisableAuth bool `json:"letEverybodyIn,omitempty"`
 	// Declared, if set, keeps users and roles that were removed from the spec since the backup from being restored.

@@ -55,7 +55,7 @@ type LeaveClaims struct{ Member string }
 // TakeBackClaims lets a member run again that was left behind.
 type TakeBackClaims struct{ Member string }
 
-// StartAgent makes a Job, for the whole cluster or for one member.
+// StartAgent creates a Job, for the whole cluster or for one member. The Confirm agent of a running member is an ephemeral container instead.
 type StartAgent struct {
 	AgentKey
 	Member string

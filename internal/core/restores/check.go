@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// check has an agent on the node of each member read all that is to be restored, and look for room on its volume. It runs as the agent will
+// check has an agent on the node of each member read all that is to be restored, and check that it can fit on its volume. It runs as the agent will
 // that fills the volume: a quota, a taint, an image that cannot be pulled or a store that only some nodes reach show while the cluster serves.
 func (o Observation) check(d *Decision) {
 	d.RequeueAfter = waitingInterval

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
 )
 
 // awaitCompletion waits until the earlier data of the cluster may be deleted.
@@ -21,16 +23,34 @@ func (o Observation) awaitCompletion(d *Decision) {
 	d.RequeueAfter = immediately
 }
 
-// confirm has agents delete the earlier data of the cluster.
+// confirm has agents delete the earlier data of the cluster. That only frees space, whereas the pinned spec keeps the cluster from growing back
+// to its size and blocks the next restore. So the restore completes after confirmLimit even if some data is left.
 func (o Observation) confirm(d *Decision) {
 	done, trouble := o.onEachVolume(d, Confirm)
-	if done {
+	switch began := o.Recorded.ProgressedAt; {
+	case done:
 		d.Report.CompletedAt = o.Now
 		o.finish(d, Completed, ReasonCompleted, o.content())
-		return
+	case !began.IsZero() && o.lastsFor(began) >= confirmLimit:
+		left := o.withRefusal(strings.TrimSuffix(fmt.Sprintf("the previous data could not be deleted from %s, and uses disk space until you replace the member; %s",
+			strings.Join(o.unconfirmed(), ", "), trouble), "; "))
+		d.Actions, d.Report.CompletedAt = nil, o.Now
+		d.Events = append(d.Events, core.Event{Warning: true, Reason: ReasonCompleted, Message: left})
+		o.finish(d, Completed, ReasonCompleted, o.content()+"; "+left)
+	default:
+		d.RequeueAfter = stepInterval // Ephemeral containers are not watched.
+		o.report(d, Confirming, ReasonRestored, strings.TrimSuffix(o.content()+"; what it had is deleted; "+trouble, "; "))
 	}
-	d.RequeueAfter = waitingInterval
-	o.report(d, Confirming, ReasonRestored, strings.TrimSuffix(o.content()+"; what it had is deleted; "+trouble, "; "))
+}
+
+// unconfirmed are the members whose previous data has not been deleted yet.
+func (o Observation) unconfirmed() (members []string) {
+	for i, member := range o.Recorded.Members {
+		if agent := o.Agents[AgentKey{Confirm, i}]; (!agent.Ended || agent.Failed) && !o.doesWithout(Confirm, member) && !o.Claims[member].Missing {
+			members = append(members, member)
+		}
+	}
+	return members
 }
 
 // cleanUp removes the agents of a restore that is over, lets the spec of the cluster count again, and lets the EtcdRestore be deleted. A comparison

@@ -28,10 +28,10 @@ func Decide(o Observation) Decision {
 	o.progress(&d.Report)
 	d.Report.Readiness = o.readiness(d.Report)
 	if before := o.Recorded.Condition; before.Reason != d.Report.Condition.Reason || before.Status != d.Report.Condition.Status || o.Recorded.Phase != d.Report.Phase {
-		d.Events = []core.Event{{
+		d.Events = append(d.Events, core.Event{
 			Warning: slices.Contains([]core.Reason{ReasonRefused, ReasonFailed, ReasonBlocked, ReasonRollingBack}, d.Report.Condition.Reason),
 			Reason:  d.Report.Condition.Reason, Message: d.Report.Condition.Message,
-		}}
+		})
 	}
 	return *d
 }

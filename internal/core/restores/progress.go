@@ -17,6 +17,8 @@ const (
 	blockedAfter = time.Minute
 	// rollBackLimit is how long it takes to give a cluster back what it had, if nothing is in the way: members stop, and folders are renamed.
 	rollBackLimit = 3 * time.Minute
+	// confirmLimit is how long a restore tries to delete the previous data.
+	confirmLimit = 3 * time.Minute
 )
 
 // progress records how much of the backup the agents have read, and when that last grew. All volumes are filled with the same.
@@ -26,7 +28,7 @@ func (o Observation) progress(r *Report) {
 	case Checking:
 		kind, agents = Check, int64(len(o.checkedFor()))
 	case Filling:
-	case Starting, RollingBack: // Nobody is served meanwhile, so that it matters when it began.
+	case Starting, RollingBack, Confirming: // Their time limits count from the start of the phase.
 		if r.Read, r.Total = 0, 0; r.Phase != o.Recorded.Phase || r.ProgressedAt.IsZero() {
 			r.ProgressedAt = o.Now
 		}

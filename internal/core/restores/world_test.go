@@ -116,7 +116,7 @@ func (w *world) settleCluster() {
 		c.ClusterID = c.Restored
 	}
 	w.serve()
-	if _, aside := w.aside[w.Cluster.Members[0]]; aside && c.PinnedFor != w.Name {
+	if _, aside := w.aside[w.Cluster.Members[0]]; aside && c.PinnedFor != w.Name && w.Recorded.Phase != Completed {
 		w.Errorf("what the restore rests on is carried out in %s", w.Recorded.Phase)
 	}
 	for member, data := range w.volumes {

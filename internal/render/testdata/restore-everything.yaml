@@ -3,7 +3,7 @@ apiVersion: batch/v1
 kind: Job
 metadata:
   annotations:
-    etcd.etcd.io/applied-hash: 205c9ffaa7
+    etcd.etcd.io/applied-hash: cfe458a0dd
   labels:
     app.kubernetes.io/instance: undo
     app.kubernetes.io/managed-by: etcd-operator
@@ -82,12 +82,6 @@ spec:
         - mountPath: /etc/etcd-agent/store-ca
           name: store-ca
           readOnly: true
-        - mountPath: /var/lib/etcd
-          name: data
-          readOnly: true
-        - mountPath: /var/lib/etcd-wal
-          name: wal
-          readOnly: true
         - mountPath: /var/lib/etcd-agent/bin
           name: program
         - mountPath: /var/lib/etcd-agent/scratch
@@ -148,14 +142,6 @@ spec:
         secret:
           defaultMode: 288
           secretName: s3-ca
-      - name: data
-        persistentVolumeClaim:
-          claimName: data-demo-1-0
-          readOnly: true
-      - name: wal
-        persistentVolumeClaim:
-          claimName: wal-demo-1-0
-          readOnly: true
       - emptyDir: {}
         name: program
       - emptyDir: {}
@@ -444,7 +430,7 @@ apiVersion: batch/v1
 kind: Job
 metadata:
   annotations:
-    etcd.etcd.io/applied-hash: 2c74efcdef
+    etcd.etcd.io/applied-hash: ed307a9861
   labels:
     app.kubernetes.io/instance: undo
     app.kubernetes.io/managed-by: etcd-operator
@@ -482,14 +468,6 @@ spec:
         etcd.etcd.io/agent-for: undo
         etcd.etcd.io/agent-of: demo
     spec:
-      affinity:
-        podAffinity:
-          requiredDuringSchedulingIgnoredDuringExecution:
-          - labelSelector:
-              matchLabels:
-                etcd.etcd.io/cluster: demo
-                etcd.etcd.io/member: demo-1
-            topologyKey: kubernetes.io/hostname
       automountServiceAccountToken: false
       containers:
       - command:
@@ -530,9 +508,6 @@ spec:
         runAsGroup: 65532
         runAsNonRoot: true
         runAsUser: 1000
-        seLinuxChangePolicy: Recursive
-        seLinuxOptions:
-          level: s0
         seccompProfile:
           type: RuntimeDefault
         supplementalGroups:

@@ -3,7 +3,7 @@ apiVersion: batch/v1
 kind: Job
 metadata:
   annotations:
-    etcd.etcd.io/applied-hash: 06d4c807a5
+    etcd.etcd.io/applied-hash: bbc68f4754
   labels:
     app.kubernetes.io/instance: undo
     app.kubernetes.io/managed-by: etcd-operator
@@ -74,9 +74,6 @@ spec:
         volumeMounts:
         - mountPath: /var/lib/etcd-agent/store
           name: store
-        - mountPath: /var/lib/etcd
-          name: data
-          readOnly: true
         - mountPath: /var/lib/etcd-agent/bin
           name: program
         - mountPath: /var/lib/etcd-agent/scratch
@@ -116,10 +113,6 @@ spec:
       - name: store
         persistentVolumeClaim:
           claimName: backups
-      - name: data
-        persistentVolumeClaim:
-          claimName: data-demo-1-0
-          readOnly: true
       - emptyDir: {}
         name: program
       - emptyDir: {}
@@ -343,7 +336,7 @@ apiVersion: batch/v1
 kind: Job
 metadata:
   annotations:
-    etcd.etcd.io/applied-hash: 8598c14f09
+    etcd.etcd.io/applied-hash: a86f9a1ef0
   labels:
     app.kubernetes.io/instance: undo
     app.kubernetes.io/managed-by: etcd-operator
@@ -381,14 +374,6 @@ spec:
         etcd.etcd.io/agent-for: undo
         etcd.etcd.io/agent-of: demo
     spec:
-      affinity:
-        podAffinity:
-          requiredDuringSchedulingIgnoredDuringExecution:
-          - labelSelector:
-              matchLabels:
-                etcd.etcd.io/cluster: demo
-                etcd.etcd.io/member: demo-1
-            topologyKey: kubernetes.io/hostname
       automountServiceAccountToken: false
       containers:
       - command:
@@ -423,9 +408,6 @@ spec:
         runAsGroup: 65532
         runAsNonRoot: true
         runAsUser: 65532
-        seLinuxChangePolicy: Recursive
-        seLinuxOptions:
-          level: s0
         seccompProfile:
           type: RuntimeDefault
       volumes:

@@ -1,0 +1,69 @@
+package observe
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
+)
+
+// confirmAttempts limits the ephemeral containers that a restore adds to one pod: they cannot be removed.
+const confirmAttempts = 3
+
+// confirmAgents reads the Confirm agents that run as ephemeral containers in the members' pods. A Job is used only for the volumes of a
+// member that has no pod and will get none, because it was removed or the cluster hibernates.
+func (o *Observer) confirmAgents(ctx context.Context, observed *ObservedRestore) error {
+	c := observed.Render.Cluster
+	if observed.Recorded.Phase != restores.Confirming || c.EtcdCluster == nil {
+		return nil
+	}
+	pods, err := Pods(ctx, o.Live, c)
+	if err != nil {
+		return err
+	}
+	observed.InPod = map[string]string{}
+	for i, member := range observed.Recorded.Members {
+		key := restores.AgentKey{Kind: restores.Confirm, Index: i}
+		at := slices.IndexFunc(pods, func(pod corev1.Pod) bool { return IsMemberPod(c, &pod) && memberOf(&pod) == member })
+		switch job := observed.Agents[key]; {
+		case at < 0 && (observed.Claims[member].LeftBehind || ptr.Deref(c.Spec.Size, 0) == 0):
+		case job.Exists && !job.Foreign:
+			// An earlier release created it, or the member has started since. Unless it already runs, it may never get the volume.
+			job.Outdated = true
+			observed.Agents[key] = job
+		case at < 0 || pods[at].Spec.NodeName == "" || pods[at].DeletionTimestamp != nil || ended(&pods[at]):
+			observed.Agents[key] = restores.Agent{Exists: true, Message: fmt.Sprintf("pod %s is not running", render.PodName(member))}
+		default:
+			observed.Agents[key], observed.InPod[member] = confirmAgent(observed.Render, &pods[at])
+		}
+	}
+	return nil
+}
+
+// confirmAgent is the state of the last attempt in a pod. If another attempt is due, the agent does not exist, and next names its container.
+func confirmAgent(r render.Restore, pod *corev1.Pod) (agent restores.Agent, next string) {
+	for attempt := range confirmAttempts {
+		name := r.ConfirmContainer(attempt)
+		if !slices.ContainsFunc(pod.Spec.EphemeralContainers, func(c corev1.EphemeralContainer) bool { return c.Name == name }) {
+			return restores.Agent{}, name
+		}
+		status, statuses := &corev1.ContainerStatus{}, pod.Status.EphemeralContainerStatuses
+		if i := slices.IndexFunc(statuses, func(s corev1.ContainerStatus) bool { return s.Name == name }); i >= 0 {
+			status = &statuses[i]
+		}
+		switch end := status.State.Terminated; {
+		case end == nil:
+			return restores.Agent{Exists: true, Running: status.State.Running != nil, Message: waitingProblem(pod.Name, status).Message}, ""
+		case end.ExitCode == 0:
+			return restores.Agent{Exists: true, Ended: true}, ""
+		default:
+			agent = restores.Agent{Exists: true, Message: whyFailed(end)}
+		}
+	}
+	return agent, ""
+}
