@@ -276,6 +276,17 @@ type EtcdRestoreStatus struct {
 	// +optional
 	LeftBehind []string `json:"leftBehind,omitempty"`
 
+	// LostMembers became unreachable during the restore, which continued with the majority. The operator replaces them.
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=16
+	// +kubebuilder:validation:items:MaxLength=63
+	// +optional
+	LostMembers []string `json:"lostMembers,omitempty"`
+
+	// EarlierLearners is the number of learners that the cluster had when it stopped.
+	// +optional
+	EarlierLearners int32 `json:"earlierLearners,omitempty"`
+
 	// NewMember is the member that the restore has made, since all others are left behind.
 	// +kubebuilder:validation:MaxLength=63
 	// +optional

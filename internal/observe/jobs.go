@@ -44,6 +44,8 @@ type job struct {
 	evictions int
 	// lostOn is the node of a pod that was to have ended long ago; empty if there is none.
 	lostOn string
+	// node is that of the pod that runs, or is about to; empty if there is none.
+	node string
 }
 
 // job reads a Job of an owner. Due is whether it is about to be made, if there is none.
@@ -173,6 +175,7 @@ func (j *job) readPods(pods []corev1.Pod) {
 	}
 	if ended == nil {
 		if !j.ended {
+			j.node = last.Spec.NodeName
 			j.message = cmp.Or(agentProblem(last).Message, whyTriedAgain(pods, last))
 		}
 		began := beganAt(last)

@@ -27,6 +27,18 @@ func mayBeNew(kind, next restores.Kind) bool {
 	return kind == next || next == restores.RollBack && kind == restores.Fill
 }
 
+// nextAgents is the kind of agents that the current phase starts.
+func (o *ObservedRestore) nextAgents() restores.Kind {
+	next := map[string]restores.Kind{
+		restores.Checking: restores.Check, restores.Filling: restores.Fill,
+		restores.Comparing: restores.Compare, restores.Confirming: restores.Confirm, restores.RollingBack: restores.RollBack,
+	}[o.Recorded.Phase]
+	if o.Survivor != nil && next == restores.Fill && len(o.Recorded.Survivors) == 0 {
+		return restores.Examine
+	}
+	return next
+}
+
 // restoreAgents reads the Jobs.
 func (o *Observer) restoreAgents(ctx context.Context, restore *v1alpha1.EtcdRestore, observed *ObservedRestore) error {
 	keys := []restores.AgentKey{{Kind: restores.Compare}}
@@ -35,13 +47,7 @@ func (o *Observer) restoreAgents(ctx context.Context, restore *v1alpha1.EtcdRest
 			keys = append(keys, restores.AgentKey{Kind: kind, Index: i})
 		}
 	}
-	next := map[string]restores.Kind{
-		restores.Checking: restores.Check, restores.Filling: restores.Fill,
-		restores.Comparing: restores.Compare, restores.Confirming: restores.Confirm, restores.RollingBack: restores.RollBack,
-	}[observed.Recorded.Phase]
-	if observed.Survivor != nil && next == restores.Fill && len(observed.Recorded.Survivors) == 0 {
-		next = restores.Examine
-	}
+	next := observed.nextAgents()
 	addresses := map[restores.AgentKey]string{}
 	for _, key := range keys {
 		j, err := o.job(ctx, client.ObjectKey{Namespace: restore.Namespace, Name: restores.JobName(restore.Name, key)}, restore.UID, mayBeNew(key.Kind, next))
@@ -57,9 +63,28 @@ func (o *Observer) restoreAgents(ctx context.Context, restore *v1alpha1.EtcdRest
 		if j.address != "" && key.Kind == next && (next == restores.Check || next == restores.Fill) {
 			addresses[key] = j.address
 		}
+		if err := o.placeAgent(ctx, observed, key, j.node); err != nil {
+			return err
+		}
 	}
 	o.progress(ctx, addresses, observed.Agents)
 	return o.confirmAgents(ctx, observed)
+}
+
+// placeAgent records an unreachable node under an agent that changes a member's volume. A network volume has no node affinity that would
+// show this, and it stays attached to that node.
+func (o *Observer) placeAgent(ctx context.Context, observed *ObservedRestore, key restores.AgentKey, name string) error {
+	members := observed.Recorded.Members
+	if name == "" || observed.Places == nil || key.Index >= len(members) || key.Kind != restores.Fill && key.Kind != restores.RollBack {
+		return nil
+	}
+	node, err := o.nodeByName(ctx, name)
+	if node.Gone && !isGoneForGood(node) { // Otherwise Kubernetes deletes the pod, and the Job creates another.
+		place := observed.Places[members[key.Index]]
+		place.Silent = node.Name
+		observed.Places[members[key.Index]] = place
+	}
+	return err
 }
 
 // restoreAgent is what a Job means to a restore.

@@ -99,3 +99,19 @@ func TestOutdatedAgentsOfARollBack(t *testing.T) {
 	key := restores.AgentKey{Kind: restores.RollBack}
 	outdatedByTolerations(t, restore, key, "undo-rollback-0")
 }
+
+// A network volume is not tied to a node, so only the agent's pod shows that its node is down.
+func TestFillAgent_OnUnreachableNode(t *testing.T) {
+	for ready, want := range map[corev1.ConditionStatus]string{corev1.ConditionTrue: "", corev1.ConditionUnknown: "n1"} {
+		job := ownJob("undo-fill-1", "EtcdRestore", "r1")
+		pod, node := podOf(job, "a", time.Minute, -1, ""), &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "n1"}}
+		pod.Spec.NodeName = node.Name
+		node.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, Status: ready, LastTransitionTime: metav1.NewTime(now)}}
+		o := backedUp().add(job, pod, node).restore(t, aRestore(func(r *v1alpha1.EtcdRestore) {
+			r.Status.Phase, r.Status.Members = restores.Filling, []string{"demo-0", "demo-1"}
+		}))
+		if got := o.Places["demo-1"].Silent; got != want {
+			t.Errorf("Ready=%s: the unreachable node is %q", ready, got)
+		}
+	}
+}

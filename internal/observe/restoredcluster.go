@@ -62,7 +62,8 @@ func (o *Observer) beforeStop(ctx context.Context, c render.Cluster, observed *O
 	if revives {
 		observed.Cluster.QuorumAnswers = o.Etcd.Observe(ctx, observed.Endpoints).List.Known
 	}
-	if observed.Cluster.AwaitsFirstData || slices.Contains([]string{restores.BackingUp, restores.Starting, restores.Comparing, restores.Restored}, phase) || restores.Over(phase) {
+	noVolumes := observed.Cluster.AwaitsFirstData && phase != restores.Filling
+	if noVolumes || slices.Contains([]string{restores.BackingUp, restores.Starting, restores.Comparing, restores.Restored}, phase) || restores.Over(phase) {
 		return nil
 	}
 	return o.places(ctx, c, observed)

@@ -18,6 +18,7 @@ func RestoreReport(restore *v1alpha1.EtcdRestore) restores.Report {
 	report := restores.Report{
 		ObservedGeneration: status.ObservedGeneration, Phase: string(status.Phase), Verdict: status.Verdict, NotCompared: status.NotCompared,
 		ClusterUID: status.ClusterUID, Members: status.Members, LeftBehind: status.LeftBehind, NewMember: status.NewMember,
+		Lost: status.LostMembers, EarlierLearners: int(status.EarlierLearners),
 		NoSurvivor: status.NoSurvivor, Loss: status.Loss, LastRevision: status.LastRevision,
 		EarlierID: status.EarlierClusterID, ClusterID: status.ClusterID, SafetyBackup: status.SafetyBackup,
 		Target: status.TargetRevision, RaisedTo: status.RaisedTo, EarlierRevision: status.EarlierRevision, Revision: status.Revision, Keys: status.Keys, Digest: status.Digest,
@@ -57,6 +58,7 @@ func Restore(report restores.Report) v1alpha1.EtcdRestoreStatus {
 	status := v1alpha1.EtcdRestoreStatus{
 		ObservedGeneration: report.ObservedGeneration, Phase: v1alpha1.RestorePhase(report.Phase), Verdict: report.Verdict, NotCompared: core.Brief(report.NotCompared),
 		ClusterUID: report.ClusterUID, Members: report.Members, LeftBehind: report.LeftBehind, NewMember: report.NewMember,
+		LostMembers: report.Lost, EarlierLearners: int32(report.EarlierLearners), //nolint:gosec // At most 16 members.
 		NoSurvivor: report.NoSurvivor, Loss: report.Loss, LastRevision: report.LastRevision,
 		EarlierClusterID: report.EarlierID, ClusterID: report.ClusterID, SafetyBackup: report.SafetyBackup,
 		TargetRevision: report.Target, RaisedTo: report.RaisedTo, EarlierRevision: report.EarlierRevision, Revision: report.Revision, Keys: report.Keys, Digest: report.Digest,

@@ -205,7 +205,7 @@ func partition(_ *World, s *State, m int, _ *Pass) bool {
 
 func loseNode(_ *World, s *State, m int, _ *Pass) bool {
 	member := &s.Live.Members[m]
-	could := member.Node == Present && member.Pod.Exists && member.Claim.Bound
+	could := member.Node == Present && (member.Pod.Exists || s.hasAgent(m)) && member.Claim.Bound
 	if could {
 		member.Node = Gone
 	}

@@ -286,6 +286,8 @@ func (w *World) checkRemove(s *State, m int, p *Pass) {
 	asked := p.seen.Replace.has(m) || w.misfit(&p.seen, &member.Claim) != ""
 	// A node that is back by now had been away for long enough.
 	gone := member.Node == GoneLong || p.stale && s.Seen.Members[m].Node == GoneLong && !s.serves(m)
+	// A restore does not wait for a node.
+	gone = gone || s.Restore.givenUp().has(m)
 	// A learner whose pod was to have stopped may never come back, and nothing is lost with it.
 	stranded := s.Learners.has(m) && member.Pod.Deleting && member.Node != Present
 	switch {

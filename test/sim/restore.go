@@ -20,6 +20,8 @@ type Restore struct {
 	Phase uint8
 	// Members are those whose volumes it fills, LeftBehind those that the cluster goes on without, and Named those of them that the user has named.
 	Members, LeftBehind, Named Set
+	// Lost are the members that it has given up, because their nodes were gone.
+	Lost Set
 	// Survives is whether the cluster is to go on with the data of a member, and Taken whether that is settled. Examined are those to choose from.
 	Survives, Taken bool
 	Examined        Set
@@ -55,6 +57,9 @@ var phases = [...]string{
 }
 
 func (r *Restore) phase() string { return phases[r.Phase] }
+
+// givenUp are the members that it continues without: the lost ones, and those that the user has named since it began.
+func (r *Restore) givenUp() Set { return r.Lost | r.Named&r.Members }
 
 // firstRestored is above every incarnation: clusters whose data restores bring are numbered from it.
 const firstRestored = 16
@@ -298,6 +303,9 @@ func (s *State) comesBack(id uint8) {
 
 // checkSwap checks that no member runs while the volume of one is given other data.
 func (s *State) checkSwap(m int, p *Pass) {
+	if s.Restore.givenUp().has(m) {
+		return // Nothing may start on this volume again: OneData checks that.
+	}
 	for other := range s.members() {
 		if s.Live.Members[other].Pod.Phase == Running {
 			p.broke(SwapsAlone, "the data of %s is moved while %s runs", memberName(m), memberName(other))
@@ -312,7 +320,7 @@ func (s *State) checkResumes(m int, p *Pass) {
 		data, id := s.Live.Members[other].Claim, s.Restore.brings()
 		_, _, filling := s.works(other, fills)
 		_, _, undoing := s.works(other, rollsBack)
-		if filling && data.Data != id || undoing && (data.Data == id || data.Aside.Data != 0) {
+		if (other == m || !s.Restore.givenUp().has(other)) && (filling && data.Data != id || undoing && (data.Data == id || data.Aside.Data != 0)) {
 			p.broke(SwapsAlone, "%s starts while an agent works at the volume of %s", memberName(m), memberName(other))
 		}
 	}
@@ -341,14 +349,32 @@ func (s *State) checkOneData(p *Pass) {
 	}
 }
 
+// checkMinorityLoss checks that a restore does not keep the cluster down because a minority of its nodes is gone.
+func (s *State) checkMinorityLoss(p *Pass) {
+	r, left := &s.Restore, 0
+	for m := range s.members() {
+		if (r.Members &^ r.Lost &^ s.away()).has(m) && s.Live.Members[m].Claim.Exists {
+			left++
+		}
+	}
+	held := r.Earlier != 0 && s.Live.Cluster.Holder != 0 || r.phase() == restores.Filling
+	if held && !r.Survives && left > (r.Members|r.LeftBehind).size()/2 {
+		p.broke(GivesBack, "restore %d is %s for ever, although only a minority of the nodes is gone", r.Number, r.phase())
+	}
+}
+
 // checkRestored checks what has become of a restore when nothing happens any more.
 func (w *World) checkRestored(s *State, v *verdict, p *Pass) {
 	r, c := &s.Restore, s.Live.Cluster.asRestored()
 	phase := r.phase()
-	if r.Number == 0 || c.Deleting || c.Paused || s.leftToUser() || w.anyGone(s) || w.blockedByVolumes(s, v) {
+	if r.Number == 0 || c.Deleting || c.Paused || s.leftToUser() || w.blockedByVolumes(s, v) {
 		return
 	}
 	withheld := r.Earlier == 0 && phase == restores.Comparing && r.Differs
+	if w.anyGone(s) {
+		s.checkMinorityLoss(p)
+		return
+	}
 	if c.PinnedSpec.By != 0 && (!r.Exists || restores.Over(phase)) {
 		p.broke(GivesBack, "what the spec asks for waits for ever: restore %d is %s", c.PinnedSpec.By, phase)
 	}
@@ -384,7 +410,7 @@ func (w *World) checkRestored(s *State, v *verdict, p *Pass) {
 		p.broke(GivesBack, "%s, but the cluster runs with the data of %d and not of %d", want, s.Formed, data)
 	}
 	for m := range s.members() {
-		if aside := s.Live.Members[m].Claim.Aside.Data; aside != 0 && (phase == restores.Completed || phase == restores.RolledBack) && r.Members.has(m) {
+		if aside := s.Live.Members[m].Claim.Aside.Data; aside != 0 && (phase == restores.Completed || phase == restores.RolledBack) && (r.Members &^ r.Lost).has(m) {
 			p.broke(GivesBack, "%s, but data of cluster %d is still aside on the volume of %s", want, aside, memberName(m))
 		}
 	}

@@ -35,7 +35,7 @@ type Aside struct {
 // works is whether an agent of a kind can work at the volume of a member.
 func (s *State) works(m, kind int) (*Job, *Claim, bool) {
 	job, claim := &s.Nodes[m].Jobs[kind], &s.Live.Members[m].Claim
-	away := s.Restore.Survives && s.Live.Members[m].Node != Present
+	away := s.Live.Members[m].Node != Present
 	return job, claim, job.works() && claim.Exists && claim.Bound && !claim.Deleting && !away
 }
 

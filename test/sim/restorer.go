@@ -109,6 +109,7 @@ func (w *World) observeRestore(s *State) restores.Observation {
 			ObservedGeneration: 1, Phase: r.phase(), Members: spelled(r.Members), LeftBehind: spelled(r.LeftBehind), EarlierID: clusterID(r.Earlier), ClusterID: clusterID(r.ID), ClusterUID: clusterUID(r.Of),
 		},
 	}
+	o.Recorded.Lost = spelled(r.Lost)
 	if r.Held {
 		o.Recorded.StoppedAt = now
 	}
@@ -201,6 +202,7 @@ func clusterUID(incarnation uint8) string {
 // reported is the EtcdRestore with another status.
 func (r Restore) reported(report restores.Report) Restore {
 	r.Phase, r.Members, r.LeftBehind = uint8(slices.Index(phases[:], report.Phase)), mask(report.Members), mask(report.LeftBehind)
+	r.Lost = mask(report.Lost)
 	if r.Taken = len(report.Survivors) > 0; r.Survives && !r.Taken {
 		r.Examined = r.Members
 	}

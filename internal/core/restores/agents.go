@@ -71,7 +71,8 @@ func (o Observation) removeAgents(d *Decision, kind Kind) (left bool) {
 		case !agent.Terminating:
 			d.Actions = append(d.Actions, RemoveAgent{key})
 		}
-		left = left || agent.LostOn == "" || !o.mayLinger(i)
+		lost := i < len(o.Recorded.Members) && o.isLost(o.Recorded.Members[i]) // Nothing uses its volume again.
+		left = left || !lost && (agent.LostOn == "" || !o.mayLinger(i))
 	}
 	return left
 }

@@ -33,6 +33,8 @@ func (o Observation) start(d *Decision) {
 		}
 		o.report(d, Starting, ReasonRestoring, waits)
 		return
+	case o.loseMembers(d, o.lostWhileStarting()):
+		return
 	case filling:
 		o.report(d, Starting, ReasonRestoring, "the cluster serves; waiting until the agents that filled its volumes are gone")
 		d.RequeueAfter = stepInterval
@@ -142,5 +144,5 @@ func (o Observation) content() string {
 	if o.Survivor != nil && len(r.Members) == 1 {
 		return fmt.Sprintf("the cluster goes on at revision %d with the %s that %s had at its last revision %d; %s%s", r.Revision, core.Keys(r.Keys), r.Members[0], r.LastRevision, r.Loss, late)
 	}
-	return fmt.Sprintf("the cluster has %s at revision %d, as its volumes were filled%s%s", core.Keys(r.Keys), r.Revision, o.together(), late)
+	return fmt.Sprintf("the cluster has %s at revision %d, as its volumes were filled%s%s%s", core.Keys(r.Keys), r.Revision, o.together(), o.lostNote(), late)
 }

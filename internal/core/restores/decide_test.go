@@ -140,7 +140,7 @@ func TestNotesThatAreTakenAwayWhileItWaits(t *testing.T) {
 	}
 	w = newWorld(t, func(o *Observation) { o.Completion = Manual })
 	w.ends(Restored, after)
-	w.Completion, w.Places = RollBackNow, map[string]Place{"demo-1": {Doomed: true}}
+	w.Completion, w.Places = RollBackNow, map[string]Place{"demo-1": {Doomed: true}, "demo-2": {Doomed: true}}
 	w.ends(RollingBack, after)
 	if d := replaced(w); d.Report.Phase != RollingBack || !slices.Equal(d.Actions, back) {
 		t.Errorf("a member whose data would go: %+v", d)

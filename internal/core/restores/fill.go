@@ -9,7 +9,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
 )
 
-// fill has agents fill all volumes at the same time. Members may start only when all volumes are filled with the same.
+// fill has agents fill all volumes at the same time. Members may start only when all volumes, except those of lost members, have the same data.
 func (o Observation) fill(d *Decision) {
 	d.RequeueAfter = waitingInterval
 	if !o.Cluster.AwaitsFirstData && (o.Cluster.StoppedFor != o.Name || !o.Cluster.Stopped) {
@@ -23,6 +23,9 @@ func (o Observation) fill(d *Decision) {
 	if o.markDataUnconfirmed(d, "") || o.leaveBehind(d) {
 		o.report(d, Filling, ReasonRestoring, "the volumes are filled")
 		d.RequeueAfter = immediately
+		return
+	}
+	if o.loseMembers(d, o.lostWhileFilling()) {
 		return
 	}
 	filled, lacks, failed := o.fillEach(d)
@@ -64,6 +67,7 @@ func (o Observation) fillEach(d *Decision) (filled []Filled, lacks, failed []str
 		key, claim := AgentKey{Fill, i}, o.Claims[member]
 		agent := o.Agents[key]
 		switch {
+		case o.isLost(member):
 		case claim.Terminating:
 			lacks = append(lacks, fmt.Sprintf("the claims of %s are being deleted", member))
 		case claim.Missing:
@@ -127,8 +131,8 @@ func (o Observation) confirmData(d *Decision, id string) bool {
 	d.RequeueAfter = stepInterval
 	for _, member := range o.Recorded.Members {
 		claim := o.Claims[member]
-		if rollsBack && (member == o.Recorded.NewMember || o.doesWithout(RollBack, member)) {
-			// It is no member of the earlier cluster, or lacks that one's data.
+		if o.isLost(member) || rollsBack && (member == o.Recorded.NewMember || o.doesWithout(RollBack, member)) {
+			// It lacks the data, or is no member of the earlier cluster.
 			if !claim.Missing && !claim.LeftBehind {
 				d.Actions, marked = append(d.Actions, LeaveClaims{member}), false
 			}

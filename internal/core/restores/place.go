@@ -32,7 +32,7 @@ type Place struct {
 func (o Observation) divide(r *Report) {
 	r.Members, r.LeftBehind, r.NewMember = nil, nil, ""
 	for _, member := range o.Cluster.Members {
-		if o.isGivenUp(member) {
+		if o.isGivenUp(member) && !o.isLost(member) {
 			r.LeftBehind = append(r.LeftBehind, member)
 		} else {
 			r.Members = append(r.Members, member)
@@ -64,7 +64,7 @@ func (o Observation) silentMembers() string {
 	node := ""
 	for _, member := range o.Cluster.Members {
 		// On a node that does not answer etcd may run on, although Kubernetes has lost its volume.
-		if place := o.Places[member]; place.Silent != "" && !slices.Contains(o.LeaveBehind, member) {
+		if place := o.Places[member]; place.Silent != "" && !slices.Contains(o.LeaveBehind, member) && !o.isLost(member) {
 			who, node = append(who, fmt.Sprintf("%s on node %s", member, place.Silent)), place.Silent
 		}
 	}
@@ -112,7 +112,7 @@ func (o Observation) doomedData() string {
 func (o Observation) abandonPods(d *Decision) {
 	for _, member := range slices.SortedFunc(maps.Keys(o.Places), core.CompareNames) {
 		place := o.Places[member]
-		if given := slices.Contains(o.LeaveBehind, member) || place.Lost != "" && place.Silent == ""; place.Overdue && (place.Removed || given) {
+		if given := slices.Contains(o.LeaveBehind, member) || place.Lost != "" && place.Silent == ""; place.Overdue && (place.Removed || given || o.isLost(member)) {
 			d.Actions = append(d.Actions, AbandonPod{member})
 		}
 	}
@@ -140,9 +140,9 @@ func (o Observation) takeBack(d *Decision) (marked bool) {
 }
 
 // doesWithout is whether agents of a kind have nothing to do on the volumes of a member. Data that nobody can reach need not be deleted. But without its
-// earlier data a member may be missed, so that only a person can say that the cluster is to go back without it.
+// earlier data a member may be missed, so a rollback skips it only if it is lost, or the user says so.
 func (o Observation) doesWithout(kind Kind, member string) bool {
-	return slices.Contains(o.LeaveBehind, member) || kind == Confirm && o.Places[member].Lost != ""
+	return slices.Contains(o.LeaveBehind, member) || o.isLost(member) || kind == Confirm && o.Places[member].Lost != ""
 }
 
 // missedBack says which members would be missed if the cluster was given back what it had: nobody can reach their volumes, or these go with their pods. It is

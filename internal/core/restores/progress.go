@@ -23,7 +23,7 @@ const (
 
 // progress records how much of the backup the agents have read, and when that last grew. All volumes are filled with the same.
 func (o Observation) progress(r *Report) {
-	kind, agents := Fill, int64(len(r.Members))
+	kind, agents := Fill, int64(len(r.Members)-len(r.Lost))
 	switch r.Phase {
 	case Checking:
 		kind, agents = Check, int64(len(o.checkedFor()))
@@ -118,9 +118,9 @@ func (o Observation) idleSince(kind Kind) time.Time {
 
 // fillLimit is for how long nothing may come of filling volumes.
 func (o Observation) fillLimit() time.Duration {
-	for i := range o.Recorded.Members {
+	for i, member := range o.Recorded.Members {
 		agent := o.Agents[AgentKey{Fill, i}]
-		if !agent.Ended && (!agent.Running || agent.Read < agent.Total) {
+		if !o.isLost(member) && !agent.Ended && (!agent.Running || agent.Read < agent.Total) {
 			return idleLimit
 		}
 	}

@@ -54,6 +54,7 @@ func TestFillingThatDoesNotGetOn(t *testing.T) {
 		w := stuck(t, Filling, Fill, c.as)
 		if c.as.Ended {
 			w.Agents[AgentKey{Fill, 1}] = Agent{Exists: true, Message: "cannot be scheduled"}
+			w.Agents[AgentKey{Fill, 2}] = w.Agents[AgentKey{Fill, 1}]
 		}
 		waited := w.decides(2 * time.Hour)
 		if w.Recorded.Phase != RollingBack || waited < c.after || waited > c.after+time.Minute {

@@ -24,6 +24,10 @@ type Report struct {
 	// Members are those whose volumes are filled, and LeftBehind those that the cluster goes on without. NewMember is the only one if all are left behind.
 	Members, LeftBehind []string
 	NewMember           string
+	// Lost are the members that the restore gave up after the cluster was told to stop. They remain in Members.
+	Lost []string
+	// EarlierLearners is how many members had no vote when the cluster stopped.
+	EarlierLearners int
 	// Survivors is what members had if the cluster goes on with the data of one of them, and Loss which writes that may have cost.
 	Survivors []Survivor
 	Loss      string
@@ -122,6 +126,8 @@ const (
 	ReasonRestoring core.Reason = "Restoring"
 	// An agent does not run, the API server refuses what the restore needs, or a roll-back does not get on: see docs/restore.md#when-it-goes-wrong.
 	ReasonBlocked core.Reason = "RestoreBlocked"
+	// An event: the restore continues without a member whose node or volume is unreachable. The operator replaces the member.
+	ReasonMemberLost core.Reason = "MemberLost"
 	// The cluster has the data of the backup. The message says whether the operator waits for your `spec.completion`.
 	ReasonRestored core.Reason = "Restored"
 	// The cluster has the data of the backup, and what it had before is deleted.

@@ -1,6 +1,10 @@
 package restores
 
-import "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+import (
+	"slices"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+)
 
 // unseenRevision is a revision above every one that clients of the cluster may have seen, whatever was restored before: the time in
 // microseconds, as no etcd writes a million revisions a second. So nothing has to be remembered, and nothing that is lost can make it too
@@ -21,13 +25,16 @@ func (o Observation) earlierRevision() int64 {
 	if len(o.Recorded.LeftBehind) > 0 {
 		return 0
 	}
-	earlier := o.Agents[AgentKey{Fill, 0}].Earlier
-	for i := range o.Recorded.Members {
-		if o.Agents[AgentKey{Fill, i}].Earlier != earlier {
-			return 0
+	var earlier []int64
+	for i, member := range o.Recorded.Members {
+		if !o.isLost(member) { // It never runs again.
+			earlier = append(earlier, o.Agents[AgentKey{Fill, i}].Earlier)
 		}
 	}
-	return earlier
+	if earlier = slices.Compact(earlier); len(earlier) != 1 {
+		return 0
+	}
+	return earlier[0]
 }
 
 // rollBackRevision is the revision that the earlier data is raised to when the cluster is given it back; 0 if it stays as it was. It can be
@@ -60,5 +67,5 @@ func (o Observation) untouched() bool {
 			return false
 		}
 	}
-	return !o.served() && o.Cluster.data() == o.Recorded.EarlierID && len(o.Recorded.Members) > 0
+	return !o.served() && o.Cluster.data() == o.Recorded.EarlierID && len(o.Recorded.Members) > 0 && len(o.Recorded.Lost) == 0
 }

@@ -28,7 +28,9 @@ func (o Observation) rollBack(d *Decision, why string) {
 	switch {
 	case o.Cluster.Restored == o.Recorded.EarlierID && o.Cluster.StoppedFor != o.Name && !o.holdsOther():
 		d.Report.CompletedAt = o.Now
-		o.finish(d, RolledBack, ReasonRolledBack, o.Recorded.judged("the cluster has what it had"+o.writtenSince()+o.notRaised()))
+		o.finish(d, RolledBack, ReasonRolledBack, o.Recorded.judged("the cluster has what it had"+o.writtenSince()+o.notRaised()+o.lostNote()))
+		return
+	case !o.untouched() && o.loseMembers(d, o.lostWhileRollingBack()):
 		return
 	case o.runsRestored() && cmp.Or(o.silentMembers(), o.missedBack()) != "":
 		// It could not start again until a person has decided. So it serves on as it is.

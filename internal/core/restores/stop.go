@@ -22,6 +22,7 @@ func (o Observation) stop(d *Decision) {
 		}
 		o.report(d, Filling, ReasonRestoring, "the volumes are filled")
 		d.RequeueAfter = immediately
+	case o.loseMembers(d, o.lostWhileStopping()):
 	case !o.Recorded.StoppedAt.IsZero() && o.lastsFor(o.Recorded.StoppedAt) >= idleLimit:
 		o.rollBack(d, fmt.Sprintf("the members have not stopped for %s: %s", idleLimit, o.whoRuns()))
 	default:
@@ -62,6 +63,7 @@ func (o Observation) stopCluster(d *Decision) {
 func (o Observation) recordCluster(r *Report) {
 	if c := o.Cluster; len(c.Members) > 0 && c.ClusterID == o.Recorded.EarlierID {
 		o.divide(r)
+		r.EarlierLearners = c.Learners
 	}
 	r.RaisedTo = max(o.Recorded.RaisedTo, o.unseenRevision())
 	o.recordAuth(r)

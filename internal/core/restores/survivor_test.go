@@ -263,21 +263,21 @@ func TestABackupWithoutSomeVolumes(t *testing.T) {
 	}
 }
 
-// A node is lost before the cluster is given back what it had. Only a person can say that it is to go back without the member, and until then it serves.
+// Two of three nodes are lost before a rollback. Only the user can decide to roll back without them, and until then the cluster keeps running.
 func TestRollBackWithoutAVolume(t *testing.T) {
 	for says, place := range map[string]Place{
 		"demo-1: its node is gone; bring the node back, or name the member in spec.leaveBehind to go back without it": {Lost: "its node is gone"},
 		"demo-1: somebody deleted its claims, and what it had goes as soon as its pod stops; name the member":         {Doomed: true},
-		"demo-1 on node worker-1; bring the nodes back":                                                               {Silent: "worker-1"},
+		"demo-2 on node worker-1; bring the nodes back":                                                               {Silent: "worker-1"},
 	} {
 		w := newWorld(t, func(o *Observation) { o.Completion = Manual })
 		w.ends(Restored, after)
-		w.Completion, w.Places = RollBackNow, map[string]Place{"demo-1": place}
+		w.Completion, w.Places = RollBackNow, map[string]Place{"demo-1": place, "demo-2": place}
 		w.ends(RollingBack, after, "the members run on until all can be given back what they had", says)
 		if !w.running {
 			t.Errorf("no member runs: %+v", w.Recorded)
 		}
-		w.LeaveBehind = []string{"demo-1"}
+		w.LeaveBehind = []string{"demo-1", "demo-2"}
 		for w.Recorded.Phase != RolledBack {
 			w.step()
 		}
@@ -322,11 +322,11 @@ func TestConfirmedWithoutAVolume(t *testing.T) {
 	w.ends(Completed, after)
 }
 
-// A node dies under an agent that fills a volume. The cluster is given back what it had as soon as somebody says that it may do without that member.
+// Two nodes die under Fill agents. The cluster is rolled back as soon as the user names those members.
 func TestANodeThatDiesUnderAnAgent(t *testing.T) {
 	fill := AgentKey{Fill, 1}
 	w := newWorld(t, nil)
-	w.dead = map[AgentKey]string{fill: "worker-1"}
+	w.dead = map[AgentKey]string{fill: "worker-1", {Fill, 2}: "worker-2"}
 	for !w.Agents[fill].Exists {
 		w.step()
 	}
@@ -335,7 +335,7 @@ func TestANodeThatDiesUnderAnAgent(t *testing.T) {
 	if want := "waiting until the agents that fill volumes are gone; demo-1: node worker-1 does not answer; bring the node back, or name the member in spec.leaveBehind"; w.Recorded.Phase != RollingBack || !strings.Contains(w.Recorded.Condition.Message, want) {
 		t.Errorf("%+v", w.Recorded)
 	}
-	w.LeaveBehind = []string{"demo-1"}
+	w.LeaveBehind = []string{"demo-1", "demo-2"}
 	for range 20 {
 		w.step()
 	}

@@ -115,6 +115,38 @@ func TestRestoreInPlace(t *testing.T) {
 	s.holds("key-0", "after")
 }
 
+// A node dies before its member's volume is restored. The other two members start without it, and the operator replaces it.
+func TestRestore_ContinuesAfterNodeLoss(t *testing.T) {
+	t.Parallel()
+	s := newScene(t)
+	store := s.store()
+	_, place := s.pool(4)
+	o := s.operate()
+	s.running(3, place)
+	s.sealed()
+	s.put("key", "saved")
+	s.backup("seed", func(spec *v1alpha1.EtcdBackupSpec) { spec.Store, spec.Verification = &store, v1alpha1.VerifyNever })
+	s.becomes("seed", "Completed", "Complete", metav1.ConditionTrue)
+	s.put("key", "overwritten")
+	node := s.pods()["demo-0-0"].Spec.NodeName
+	o.stop()
+	s.stopsIn("Filling", func() string { return phaseOfRestore(s, "undo") }, func() {
+		s.restore("undo", "seed", func(spec *v1alpha1.EtcdRestoreSpec) { spec.SafetyBackup = v1alpha1.SafetySkip })
+	})
+	if err := env.StopNode(t.Context(), node); err != nil {
+		t.Fatal(err)
+	}
+	s.operate()
+	if restored := s.restoreIs("undo", "Completed", "continued without demo-0"); !slices.Equal(restored.Status.LostMembers, []string{"demo-0"}) {
+		t.Errorf("%+v", restored.Status)
+	}
+	s.complete()
+	if members := s.members(); len(members) != 3 || slices.Contains(members, "demo-0") {
+		t.Errorf("the members are %v", members)
+	}
+	s.holds("key", "saved")
+}
+
 // kubectl replace takes away what the operator has noted on an object. Who confirms a restore in that way keeps what clients have written since.
 func TestARestoreThatIsReplaced(t *testing.T) {
 	t.Parallel()

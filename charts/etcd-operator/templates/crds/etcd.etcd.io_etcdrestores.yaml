@@ -543,6 +543,11 @@ spec:
                   cluster before and after.
                 maxLength: 32
                 type: string
+              earlierLearners:
+                description: EarlierLearners is the number of learners that the cluster
+                  had when it stopped.
+                format: int32
+                type: integer
               earlierRevision:
                 description: |-
                   EarlierRevision is the last revision of what the cluster had, if all members stopped with the same. Only then its revisions can be
@@ -579,6 +584,15 @@ spec:
                   are left behind, as far as that is known.
                 maxLength: 4096
                 type: string
+              lostMembers:
+                description: LostMembers became unreachable during the restore, which
+                  continued with the majority. The operator replaces them.
+                items:
+                  maxLength: 63
+                  type: string
+                maxItems: 16
+                type: array
+                x-kubernetes-list-type: atomic
               members:
                 description: Members are those whose volumes are filled.
                 items:
@@ -654,7 +668,7 @@ spec:
                 type: object
               progressedAt:
                 description: |-
-                  ProgressedAt is when that last grew. If volumes are not filled for too long after it, the restore is rolled back. In the phases Starting and RollingBack
+                  ProgressedAt is when that last grew. If volumes are not filled for too long after it, the restore is rolled back. In the phases Starting, Confirming and RollingBack
                   it is when these began, and in BackingUp and Stopping since when something is in the way.
                 format: date-time
                 type: string
