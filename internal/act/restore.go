@@ -227,7 +227,7 @@ func (a *Actor) startRestoreAgent(ctx context.Context, o observe.ObservedRestore
 	if _, err := observe.Read(ctx, a.Live, client.ObjectKeyFromObject(o.Render.Cluster.EtcdCluster), cluster.EtcdCluster); err != nil {
 		return err
 	}
-	moves := step.Kind == restores.Fill || step.Kind == restores.RollBack || step.Kind == restores.Examine
+	moves := step.Kind == restores.Fill || step.Kind == restores.RollBack || step.Kind == restores.Examine || step.Kind == restores.Bind
 	switch {
 	case cluster.UID != o.Render.Cluster.UID:
 		return &StaleError{What: fmt.Sprintf("EtcdCluster %s is another one", o.Render.Cluster.Name)}

@@ -78,6 +78,9 @@ func (a Agent) do(ctx context.Context, t task.Task) (task.Result, error) {
 		return task.Result{}, a.rollBack(ctx, t)
 	case task.Confirm:
 		return task.Result{}, backup.Confirm(a.target(t))
+	case task.Bind:
+		<-ctx.Done()
+		return task.Result{}, nil
 	case task.Examine:
 		return a.examine(t)
 	case task.Revive:

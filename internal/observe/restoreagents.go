@@ -24,7 +24,7 @@ func (o *ObservedRestore) isOutdated(key restores.AgentKey, hash string) bool {
 // mayBeNew is whether an agent of a kind may have been made a moment ago, so that the cache does not show it yet. Beside one that fills a volume, nothing may be
 // given back there.
 func mayBeNew(kind, next restores.Kind) bool {
-	return kind == next || next == restores.RollBack && kind == restores.Fill
+	return kind == next || next == restores.RollBack && kind == restores.Fill || next == restores.Fill && kind == restores.Bind
 }
 
 // nextAgents is the kind of agents that the current phase starts.
@@ -43,7 +43,7 @@ func (o *ObservedRestore) nextAgents() restores.Kind {
 func (o *Observer) restoreAgents(ctx context.Context, restore *v1alpha1.EtcdRestore, observed *ObservedRestore) error {
 	keys := []restores.AgentKey{{Kind: restores.Compare}}
 	for i := range len(observed.Recorded.Members) + len(observed.Recorded.LeftBehind) {
-		for _, kind := range []restores.Kind{restores.Check, restores.Examine, restores.Fill, restores.RollBack, restores.Confirm} {
+		for _, kind := range []restores.Kind{restores.Check, restores.Examine, restores.Bind, restores.Fill, restores.RollBack, restores.Confirm} {
 			keys = append(keys, restores.AgentKey{Kind: kind, Index: i})
 		}
 	}
@@ -58,7 +58,7 @@ func (o *Observer) restoreAgents(ctx context.Context, restore *v1alpha1.EtcdRest
 			continue
 		}
 		seen := restoreAgent(j)
-		seen.Outdated = key.Kind == next && observed.isOutdated(key, j.hash)
+		seen.Outdated = (key.Kind == next || key.Kind == restores.Bind) && observed.isOutdated(key, j.hash)
 		observed.Agents[key], observed.Jobs[key] = seen, j.uid
 		if j.address != "" && key.Kind == next && (next == restores.Check || next == restores.Fill) {
 			addresses[key] = j.address

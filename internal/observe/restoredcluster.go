@@ -76,7 +76,7 @@ func (o *Observer) clusterToRestore(ctx context.Context, c render.Cluster) (rest
 		Exists: true, UID: string(c.UID), Deleting: !c.DeletionTimestamp.IsZero(), Paused: c.Spec.Paused, InMemory: c.Spec.Storage.Medium == v1alpha1.StorageMediumMemory,
 		StoppedFor: c.StoppedFor(), PinnedFor: c.PinnedFor(), Restored: c.RestoredClusterID(), ClusterID: status.ClusterID,
 		Available:   meta.IsStatusConditionTrue(status.Conditions, core.Available),
-		DataDiffers: status.DataCheck != nil && status.DataCheck.Differs, Revision: c.RestoredRevision(),
+		DataDiffers: status.DataCheck != nil && status.DataCheck.Differs, Revision: c.RestoredRevision(), RequiresPlacement: c.RequiresPlacement(),
 	}
 	var err error
 	if seen.AwaitsFirstData, err = o.AwaitsFirstData(ctx, c); err != nil {
@@ -285,6 +285,7 @@ func (o *Observer) claimsToRestore(ctx context.Context, built render.Restore, ob
 			built.PeerURLs[member] = built.Cluster.PeerURLAfterRestore(member, claim)
 			built.FreeSpace[member] = maxFreeSpace(built.Cluster, member, claim)
 		}
+		known.Unbound = known.Unbound || claim.Status.Phase == corev1.ClaimPending
 		known.Terminating = known.Terminating || claim.DeletionTimestamp != nil
 		says := claim.Annotations[render.AnnotationRemoved] == render.Removed
 		known.LeftBehind, left = known.LeftBehind && says, left || says

@@ -69,6 +69,8 @@ type MemberVolumes struct {
 	// Affinity and Spread say on which nodes the pod may be.
 	Affinity *corev1.Affinity
 	Spread   []corev1.TopologySpreadConstraint
+	// SchedulerName and PriorityClassName are the member's, for a pod that may be the first to use its PVCs.
+	SchedulerName, PriorityClassName string
 }
 
 // Job builds it.
@@ -201,6 +203,7 @@ func (a Agent) pod(order string) corev1.PodSpec {
 	}
 	if v := a.Volumes; v != nil {
 		pod.SecurityContext, pod.Affinity, pod.TopologySpreadConstraints = podSecurity(v.Security), v.Affinity, v.Spread
+		pod.SchedulerName, pod.PriorityClassName = v.SchedulerName, v.PriorityClassName
 	}
 	pod.Containers = []corev1.Container{container}
 	return pod

@@ -142,10 +142,12 @@ func (r Restore) Agent(key restores.AgentKey, member string) Agent {
 	switch key.Kind {
 	case restores.Examine:
 		agent.Volumes.LooksOnly = true
+	case restores.Bind:
+		agent.Volumes.LooksOnly = true
+		r.placeLikeMember(&agent, member, true)
 	case restores.Fill:
-		// The volume may be made for this pod, where it runs: on a node that only agents tolerate, the member could never start.
-		agent.Spec.Tolerations = r.Cluster.Spec.PodTemplate.Spec.Tolerations
 		r.addFillInputs(&agent)
+		r.placeLikeMember(&agent, member, false)
 	case restores.Check:
 		if !r.Scheduled[member] {
 			// There is no node to check: only the backup is read.
@@ -232,8 +234,7 @@ func (r Restore) addStoreInputs(agent *Agent) {
 	}
 }
 
-// addFillInputs adds what an agent needs that fills a volume: the backup, unless it goes on with what is there, and a node that no other member's is on, if
-// it has yet to get one.
+// addFillInputs adds what a Fill agent needs: the etcd image and, unless it recovers a survivor, the backup.
 func (r Restore) addFillInputs(agent *Agent) {
 	if survivor := r.Spec.Survivor; survivor != nil {
 		agent.Task.Kind, agent.Task.Restore.AcceptDamage = task.Revive, survivor.AcceptDamage
@@ -249,20 +250,6 @@ func (r Restore) addFillInputs(agent *Agent) {
 		agent.EtcdImage = named + ":v" + r.Version()
 	}
 	agent.EtcdImage = Mirrored(r.Agents.Registry, agent.EtcdImage)
-	others := &metav1.LabelSelector{MatchLabels: map[string]string{LabelAgentFor: r.Name}}
-	agent.Volumes.Affinity = &corev1.Affinity{PodAntiAffinity: &corev1.PodAntiAffinity{
-		PreferredDuringSchedulingIgnoredDuringExecution: []corev1.WeightedPodAffinityTerm{
-			{Weight: 100, PodAffinityTerm: corev1.PodAffinityTerm{TopologyKey: corev1.LabelHostname, LabelSelector: others}},
-		},
-	}}
-	if wanted := r.Cluster.Spec.PodTemplate.Spec.Affinity; wanted != nil {
-		agent.Volumes.Affinity.NodeAffinity = wanted.NodeAffinity
-	}
-	for _, key := range []string{corev1.LabelTopologyZone, corev1.LabelHostname} {
-		agent.Volumes.Spread = append(agent.Volumes.Spread, corev1.TopologySpreadConstraint{
-			MaxSkew: 1, TopologyKey: key, WhenUnsatisfiable: corev1.ScheduleAnyway, LabelSelector: others,
-		})
-	}
 }
 
 // sameNodeAffinity places a pod on the node of a member.

@@ -33,6 +33,8 @@ const (
 	Examine Kind = "Examine"
 	// Revive makes a member the only one of a new cluster, with all that it has, and moves aside what it had.
 	Revive Kind = "Revive"
+	// Bind idles until it is told to end. Its pod only exists so that the scheduler chooses a node for a member's new volumes.
+	Bind Kind = "Bind"
 	// Fill gives a member's volume the data of a backup, and moves aside what it had.
 	Fill Kind = "Fill"
 	// RollBack gives a member's volume back what it had.

@@ -66,7 +66,7 @@ func (o Observation) removeAgents(d *Decision, kind Kind) (left bool) {
 		switch {
 		case !agent.Exists || agent.Foreign:
 			continue
-		case agent.isStranded() && (kind == Check || kind == Examine):
+		case agent.isStranded() && (kind == Check || kind == Examine || kind == Bind):
 			d.Actions = append(d.Actions, AbandonAgent{key})
 		case !agent.Terminating:
 			d.Actions = append(d.Actions, RemoveAgent{key})

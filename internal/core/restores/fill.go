@@ -25,7 +25,7 @@ func (o Observation) fill(d *Decision) {
 		d.RequeueAfter = immediately
 		return
 	}
-	if o.loseMembers(d, o.lostWhileFilling()) {
+	if o.bindVolumes(d) || o.loseMembers(d, o.lostWhileFilling()) {
 		return
 	}
 	filled, lacks, failed := o.fillEach(d)

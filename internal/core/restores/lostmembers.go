@@ -30,9 +30,13 @@ func (o Observation) loseMembers(d *Decision, members []string) bool {
 	case len(o.Cluster.Members) > 0 && !o.keepsMajority(o.Cluster.Members, o.Cluster.Learners, members):
 		return false // Members may have been replaced since the volumes were restored.
 	}
-	d.Report.Lost, d.RequeueAfter = slices.Concat(r.Lost, members), immediately
-	d.Events = append(d.Events, core.Event{Warning: true, Reason: ReasonMemberLost, Message: lostMessage(members)})
+	o.recordLost(d, members)
 	return true
+}
+
+func (o Observation) recordLost(d *Decision, members []string) {
+	d.Report.Lost, d.RequeueAfter = slices.Concat(o.Recorded.Lost, members), immediately
+	d.Events = append(d.Events, core.Event{Warning: true, Reason: ReasonMemberLost, Message: lostMessage(members)})
 }
 
 // keepsMajority reports whether a majority of the voters remains without the lost members. It assumes that all learners are among the rest.

@@ -16,6 +16,7 @@ type Kind string
 const (
 	Check    Kind = "Check"
 	Examine  Kind = "Examine"
+	Bind     Kind = "Bind"
 	Fill     Kind = "Fill"
 	RollBack Kind = "RollBack"
 	Confirm  Kind = "Confirm"
@@ -95,6 +96,8 @@ type Cluster struct {
 	InMemory bool
 	// SimpleTokens reports whether clients get simple tokens when they log in.
 	SimpleTokens bool
+	// RequiresPlacement reports whether its members have required pod affinity, anti-affinity or topology spread constraints.
+	RequiresPlacement bool
 	// AwaitsFirstData is whether it waits for its first data.
 	AwaitsFirstData bool
 	// StoppedFor is the EtcdRestore for which its members are stopped, and Restored etcd's ID of the data that it was last given; [core.Unsettled] if it waits for
@@ -154,6 +157,8 @@ type Claim struct {
 	// Missing is whether one of them does not exist, or in a roll-back was made since the restore, so that it has nothing to be brought back. Terminating is
 	// whether one is being deleted.
 	Missing, Terminating bool
+	// Unbound reports whether one of them has no volume yet.
+	Unbound bool
 	// ClusterID is the mark that all of them bear; empty if they differ.
 	ClusterID string
 	// LeftBehind is whether they say that their member never runs on them again, and LeftInPart whether only one of them does: an operator was stopped

@@ -42,7 +42,7 @@ func (o Observation) rollBack(d *Decision, why string) {
 		d.RequeueAfter = waitingInterval
 		say(HeldBy(o.Cluster.StoppedFor))
 		return
-	case o.removeAgents(d, Examine):
+	case o.removeAgents(d, Examine), o.removeAgents(d, Bind):
 		say("waiting until the agents that look at volumes are gone")
 		return
 	case o.untouched():

@@ -40,6 +40,8 @@ type world struct {
 	left               map[string]string
 	// dead are the nodes that do not answer any more, by the agent that is there.
 	dead map[AgentKey]string
+	// unschedulable are the members for which no node fits.
+	unschedulable []string
 	// stumbles is whether the operator is stopped each time between the two claims of a member that it marks as left behind, or takes back.
 	stumbles bool
 }
@@ -168,7 +170,7 @@ func (w *world) do(action Action) {
 			w.Cluster.AwaitsFirstData, w.Cluster.ClusterID = true, ""
 		}
 	case MakeClaims:
-		w.Claims[a.Member] = Claim{}
+		w.Claims[a.Member] = Claim{Unbound: w.Cluster.RequiresPlacement}
 		w.volumes[a.Member] = ""
 	case MarkClaims:
 		w.Claims[a.Member] = Claim{ClusterID: a.ClusterID}
@@ -201,6 +203,9 @@ func (w *world) do(action Action) {
 		if w.running && (a.Kind == Fill || a.Kind == RollBack || a.Kind == Examine) {
 			w.Errorf("%s is started while members run", a.Kind)
 		}
+		if a.Kind == Fill && (w.Claims[a.Member].Unbound || w.Agents[AgentKey{Bind, a.Index}].Exists) {
+			w.Errorf("the Fill agent of %s starts before its volume is bound and unmounted", a.Member)
+		}
 		w.Agents[a.AgentKey] = Agent{Exists: true}
 	case AbandonAgent:
 		delete(w.dead, a.AgentKey)
@@ -219,6 +224,10 @@ func (w *world) work() {
 	w.Helper()
 	for key, agent := range w.Agents {
 		if agent.Ended || agent.Foreign || w.dead[key] != "" {
+			continue
+		}
+		if key.Kind == Bind {
+			w.bind(key)
 			continue
 		}
 		agent.Ended = true
@@ -262,7 +271,7 @@ func (w *world) work() {
 			}
 		case Confirm:
 			delete(w.aside, member)
-		case Compare:
+		case Compare, Bind:
 		}
 		w.Agents[key] = agent
 	}

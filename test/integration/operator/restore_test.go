@@ -294,6 +294,32 @@ func TestBootstrapFromBackup(t *testing.T) {
 	s.holds("key-19", "before")
 }
 
+// Members must be on different nodes, and the third node arrives late. The third volume waits for it instead of sharing a node.
+func TestBootstrap_PlacesVolumesLikeMembers(t *testing.T) {
+	t.Parallel()
+	s := newScene(t)
+	s.operate()
+	s.seeded(1)
+	old := s.cluster()
+	s.delete(old)
+	s.gone(old)
+	s.nothingLeft("PersistentVolumeClaim backups")
+	nodes, place := s.pool(3)
+	if err := env.StopNode(t.Context(), nodes[2]); err != nil {
+		t.Fatal(err)
+	}
+	s.create(s.demo(3, place, func(spec *v1alpha1.EtcdClusterSpec) {
+		spec.Bootstrap = &v1alpha1.BootstrapSpec{BackupRef: &v1alpha1.BackupReference{Name: "seed"}}
+	}))
+	s.restoreIs("demo-bootstrap", "Filling", "are bound", "didn't match pod anti-affinity rules")
+	if err := env.StartNode(t.Context(), nodes[2]); err != nil {
+		t.Fatal(err)
+	}
+	s.restoreIs("demo-bootstrap", "Completed")
+	s.settled()
+	s.holds("key-0", "before")
+}
+
 // A quota lets no Job be made. The restore says so within a minute, and so does the cluster that waits for it; it goes on when the quota is raised.
 func TestARestoreThatAQuotaRefuses(t *testing.T) {
 	t.Parallel()
