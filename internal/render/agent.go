@@ -53,6 +53,8 @@ type Agent struct {
 	SourceTLSSecret, SourceLoginSecret string
 	// Keys is how many keys the etcd has that it starts.
 	Keys int64
+	// Database is the size of the database that it keeps in its emptyDir volume; nil if there is none, or the size is unknown.
+	Database *resource.Quantity
 	// Volumes are those of a member that it works on; nil without.
 	Volumes *MemberVolumes
 }
@@ -230,7 +232,26 @@ func emptyDir(name string) corev1.Volume {
 // agentMemory is how many bytes an agent needs, whatever the size of the data. If it starts an etcd, this needs memoryOfKey more for each key, for its index.
 const agentMemory, memoryOfKey = 128 << 20, 512
 
+// scratchOverhead is the ephemeral storage that an agent needs beside the database: etcd's WAL, the agent's binary and logs.
+const scratchOverhead = 512 << 20
+
+// resources adds a request for ephemeral storage, unless the spec has a request or limit for it. Without one the scheduler may choose a
+// node with a full disk, and GKE Autopilot evicts the pod at 1Gi.
 func (a Agent) resources() corev1.ResourceRequirements {
+	resources := a.computeResources()
+	_, requested := resources.Requests[corev1.ResourceEphemeralStorage]
+	_, limited := resources.Limits[corev1.ResourceEphemeralStorage]
+	if a.Database == nil || requested || limited {
+		return resources
+	}
+	size := a.Database.Value()
+	requests := corev1.ResourceList{corev1.ResourceEphemeralStorage: *resource.NewQuantity((size+size/10+scratchOverhead)>>20<<20, resource.BinarySI)}
+	maps.Copy(requests, resources.Requests)
+	resources.Requests = requests
+	return resources
+}
+
+func (a Agent) computeResources() corev1.ResourceRequirements {
 	if a.Spec.Resources != nil {
 		return *a.Spec.Resources
 	}

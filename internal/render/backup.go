@@ -196,7 +196,7 @@ func (b Backup) Agent(kind backups.Kind) Agent {
 			agent.EtcdImage = b.etcdImage(file.Version) // An etcd is started on the file, and backed up.
 		}
 	case backups.Verify:
-		agent.EtcdImage, agent.Keys = b.etcdImage(b.Status.Version), b.Status.Keys
+		agent.EtcdImage, agent.Keys, agent.Database = b.etcdImage(b.Status.Version), b.Status.Keys, b.Status.SnapshotSize
 		if b.Status.Encryption != nil {
 			agent.IdentitySecrets = b.Identities(Cluster{})
 		}
