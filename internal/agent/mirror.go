@@ -14,12 +14,8 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/mirror"
 )
 
-const (
-	// mirrorLag is how far a mirror that is ready lags at most.
-	mirrorLag = 5 * time.Second
-	// connectEvery is how often it is tried to log in. It must not take long: meanwhile no one keeps the target's leases alive.
-	connectEvery = time.Second
-)
+// connectEvery is how often it is tried to log in. It must not take long: meanwhile no one keeps the target's leases alive.
+const connectEvery = time.Second
 
 // mirror repeats on members what the source does, until the context ends, or what was mounted for it has changed.
 func (a Agent) mirror(ctx context.Context, t task.Task) error {
@@ -164,9 +160,9 @@ func (r *mirrorRunner) ready(now time.Time) error {
 	switch {
 	case status.Current.IsZero():
 		return errors.Join(errors.New("it does not follow the source yet"), status.Err)
-	case status.Lag(now) > mirrorLag:
+	case status.Lag(now) > task.MirrorLag:
 		return errors.Join(fmt.Errorf("it lags by %s, and %s are allowed: the cluster is at revision %d, and the source at %d",
-			status.Lag(now).Round(time.Millisecond), mirrorLag, status.Revision, status.SourceRevision), status.Err)
+			status.Lag(now).Round(time.Millisecond), task.MirrorLag, status.Revision, status.SourceRevision), status.Err)
 	}
 	return nil
 }

@@ -6,10 +6,12 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
@@ -57,7 +59,7 @@ func Mirror(ctx context.Context, r *Reconciler, name client.ObjectKey) (*Round, 
 	cutsOver := wantsCutOver && built.PinnedFor() == ""
 	switch {
 	case !built.WantsMirror():
-		return r.withoutMirror(built, live, agent), nil
+		return r.withoutMirror(ctx, built, live, agent)
 	case cutsOver && agent.Content != nil:
 		return r.admitClients(ctx, built, live, *agent.Content)
 	case live != nil && live.DeletionTimestamp != nil:
@@ -89,26 +91,40 @@ func Mirror(ctx context.Context, r *Reconciler, name client.ObjectKey) (*Round, 
 }
 
 // withoutMirror ends the agents of a cluster that does not mirror, or cannot yet.
-func (r *Reconciler) withoutMirror(built render.Cluster, live *appsv1.Deployment, agent observe.CutOver) *Round {
+func (r *Reconciler) withoutMirror(ctx context.Context, built render.Cluster, live *appsv1.Deployment, agent observe.CutOver) (*Round, error) {
 	metrics.Mirror(built.Namespace, built.Name, nil)
 	round := &Round{}
 	switch {
+	case built.HasCutOver() && meta.IsStatusConditionFalse(built.Status.Conditions, core.Mirrored):
+		blocked, err := r.Observer.ClientsBlocked(ctx, built)
+		if err != nil {
+			return nil, err
+		}
+		compared, _, _ := strings.Cut(meta.FindStatusCondition(built.Status.Conditions, core.Mirrored).Message, "; ")
+		if round = mirrored(built, core.ReasonCutOver, compared+"; clients can connect", 0); blocked != "" {
+			round = mirrored(built, core.ReasonOpeningService, compared+"; "+blocked, mirrorLooksAgain)
+		}
 	case !built.Mirrors() && meta.IsStatusConditionFalse(built.Status.Conditions, core.Mirrored):
 		round = withoutCondition(built.EtcdCluster, mirrorFieldManager, core.Mirrored) // A person has ended it, without a comparison.
 	case built.Mirrors() && built.DeletionTimestamp.IsZero():
 		round = mirrored(built, core.ReasonMirrorWaits, "the cluster has not got its first data yet, or is stopped", 0)
 	}
 	round.Steps = append(r.removeMirror(live), r.removeCutOver(built, agent)...)
-	if _, noted := built.Annotations[render.AnnotationMirrors]; noted && meta.IsStatusConditionTrue(built.Status.Conditions, core.Mirrored) {
+	if _, noted := built.Annotations[render.AnnotationMirrors]; noted && built.HasCutOver() {
 		round.Steps = append(round.Steps, func(ctx context.Context) error { return r.Actor.EndMirror(ctx, built) })
 	}
-	return round
+	return round, nil
 }
 
 // checkMirror tells whether the mirror keeps up.
 func (r *Reconciler) checkMirror(ctx context.Context, built render.Cluster, live *appsv1.Deployment, follows bool) (*Round, error) {
-	if follows {
-		return mirrored(built, core.ReasonMirrorFollows, "all that spec.bootstrap.source does is repeated; to end that and let clients in, stop the clients of the source, and set spec.bootstrap.mirror to CutOver", 0), nil
+	switch restore := built.PinnedFor(); {
+	case follows && restore != "":
+		return mirrored(built, core.ReasonMirrorAwaitsRestore, fmt.Sprintf(
+			"not ready for cut-over until EtcdRestore %s has completed: keep the clients of the source running; the mirror lags by at most %s", restore, task.MirrorLag), 0), nil
+	case follows:
+		return mirrored(built, core.ReasonMirrorFollows, fmt.Sprintf(
+			"ready for cut-over, the mirror lags by at most %s: stop the clients of the source, then set spec.bootstrap.mirror to CutOver", task.MirrorLag), 0), nil
 	}
 	problem, err := r.Observer.MirrorProblem(ctx, built)
 	if err != nil {
@@ -182,8 +198,8 @@ func (r *Reconciler) admitClients(ctx context.Context, built render.Cluster, liv
 			"the cluster has all that spec.bootstrap.source had, but its mirror may still write: %s. Bring the node back or, if the machine is off, delete the pod with --force. Keep the clients of the source stopped: what they write from now on is lost", lost), mirrorLooksAgain), nil
 	}
 	// The condition is written first: without its note the cluster does not mirror, and nobody would write it later.
-	round := mirrored(built, core.ReasonCutOver, fmt.Sprintf(
-		"the cluster has all %d keys that spec.bootstrap.source had at revision %d, and they were compared: clients are let in", has.Keys, has.Revision), 0)
+	round := mirrored(built, core.ReasonOpeningService, fmt.Sprintf(
+		"verified all %d keys that spec.bootstrap.source had at revision %d; opening Service %s", has.Keys, has.Revision, built.ClientService()), mirrorEnds)
 	round.Steps = []Step{func(ctx context.Context) error { return r.Actor.EndMirror(ctx, built) }}
 	return round, nil
 }
@@ -203,5 +219,5 @@ func mirrored(built render.Cluster, reason core.Reason, message string, again ti
 
 // watchMirrors also has changes of the status start rounds: it says which members there are to write to.
 func watchMirrors(b *builder.Builder, _ sources) {
-	b.For(&v1alpha1.EtcdCluster{}).Owns(&appsv1.Deployment{}).Owns(&batchv1.Job{})
+	b.For(&v1alpha1.EtcdCluster{}).Owns(&appsv1.Deployment{}).Owns(&batchv1.Job{}).Owns(&corev1.Service{})
 }

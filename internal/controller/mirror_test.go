@@ -12,6 +12,7 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -139,7 +140,7 @@ func TestMirrorFollows(t *testing.T) {
 	m.says("False NotFollowing", "the source has compacted revisions")
 	m.follows()
 	m.look()
-	m.says("False Following", "set spec.bootstrap.mirror to CutOver")
+	m.says("False Following", "ready for cut-over", "at most 5s", "set spec.bootstrap.mirror to CutOver")
 	m.told()
 	if m.look(); len(m.writes) > 0 || m.told() != "" {
 		t.Errorf("it is told again, or done: %v", m.writes)
@@ -150,6 +151,20 @@ func TestMirrorFollows(t *testing.T) {
 	if m.has("demo-mirror", &appsv1.Deployment{}) {
 		t.Error("a mirror runs during a restore")
 	}
+}
+
+// A cut-over waits for the first restore. Clients that were stopped earlier would be down for that long.
+func TestMirror_NotReadyForCutOverDuringRestore(t *testing.T) {
+	m := newMirroring(t, func(c *v1alpha1.EtcdCluster) {
+		c.Annotations[render.AnnotationPinnedSpec] = `{"restore":"demo-bootstrap"}`
+	})
+	m.look()
+	m.follows()
+	m.look()
+	m.says("False WaitingForRestore", "EtcdRestore demo-bootstrap", "keep the clients of the source running")
+	m.change(func(c *v1alpha1.EtcdCluster) { delete(c.Annotations, render.AnnotationPinnedSpec) })
+	m.look()
+	m.says("False Following")
 }
 
 // If the mirror cannot be made, the condition says why.
@@ -195,12 +210,31 @@ func TestCutOver(t *testing.T) {
 	if err := m.Delete(context.Background(), mirror); err != nil {
 		t.Fatal(err)
 	}
+	service := &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "demo-client"}}
+	service.Spec.Selector = map[string]string{render.AnnotationMirrors: "ended"}
+	if err := m.Create(t.Context(), service); err != nil {
+		t.Fatal(err)
+	}
 	m.look()
-	m.says("True CutOver", "all 3 keys", "revision 7")
+	m.says("False OpeningService")
 	if m.cluster().Annotations[render.AnnotationMirrors] != "" {
 		t.Error("clients are kept away")
 	}
 	m.look()
+	m.says("False OpeningService", "waiting for Service demo-client")
+	service.Spec.Selector = nil
+	if err := m.Update(t.Context(), service); err != nil {
+		t.Fatal(err)
+	}
+	m.look()
+	m.says("False OpeningService", "waiting for the cluster to be available")
+	cluster := m.cluster()
+	meta.SetStatusCondition(&cluster.Status.Conditions, metav1.Condition{Type: "Available", Status: metav1.ConditionTrue, Reason: "Quorum"})
+	if err := m.Status().Update(t.Context(), cluster); err != nil {
+		t.Fatal(err)
+	}
+	m.look()
+	m.says("True CutOver", "all 3 keys", "revision 7")
 	if m.has("demo-cutover", job) {
 		t.Error("the Job stays")
 	}

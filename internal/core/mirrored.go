@@ -10,7 +10,9 @@ const (
 const (
 	// The cluster has not got its first data yet, or is stopped.
 	ReasonMirrorWaits Reason = "WaitingForData"
-	// The mirror repeats all changes of the source.
+	// The mirror repeats all changes of the source, but a cut-over would have to wait for an EtcdRestore. Keep the clients of the source running.
+	ReasonMirrorAwaitsRestore Reason = "WaitingForRestore"
+	// The mirror repeats all changes of the source, and the cluster is ready for the cut-over.
 	ReasonMirrorFollows Reason = "Following"
 	// The mirror does not keep up: read the message.
 	ReasonMirrorLags Reason = "NotFollowing"
@@ -18,6 +20,8 @@ const (
 	ReasonCuttingOver Reason = "CuttingOver"
 	// The cut-over failed, and the operator tries again: read the message.
 	ReasonCutOverFailed Reason = "CutOverFailed"
+	// The cluster has all data of the source and the mirror has ended, but the client Service does not lead to a healthy member yet.
+	ReasonOpeningService Reason = "OpeningService"
 	// The cluster has all data of the source, and admits clients.
 	ReasonCutOver Reason = "CutOver"
 )

@@ -8,11 +8,13 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/task"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -48,6 +50,21 @@ func (o *Observer) CutOver(ctx context.Context, c render.Cluster) (CutOver, erro
 		seen.Message = "what the agent found out is lost with its pod"
 	}
 	return seen, nil
+}
+
+// ClientsBlocked is why clients cannot reach a cluster that has cut over; empty if they can.
+func (o *Observer) ClientsBlocked(ctx context.Context, c render.Cluster) (string, error) {
+	service := &corev1.Service{}
+	exists, err := Read(ctx, o.Live, client.ObjectKey{Namespace: c.Namespace, Name: c.ClientService()}, service)
+	switch {
+	case err != nil:
+		return "", err
+	case !exists || service.Spec.Selector[render.AnnotationMirrors] != "":
+		return fmt.Sprintf("waiting for Service %s to select the members", c.ClientService()), nil
+	case !meta.IsStatusConditionTrue(c.Status.Conditions, core.Available):
+		return "waiting for the cluster to be available", nil
+	}
+	return "", nil
 }
 
 // followers are the pods of a cluster's mirror, or of its archiver.

@@ -3,6 +3,7 @@ package render
 import (
 	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/task"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
@@ -21,7 +22,13 @@ func CutOverName(cluster string) string { return cluster + "-cutover" }
 // saved before puts the annotation back.
 func (c Cluster) Mirrors() bool {
 	_, noted := c.Annotations[AnnotationMirrors]
-	return noted && c.Spec.Bootstrap != nil && c.Spec.Bootstrap.Source != nil && !meta.IsStatusConditionTrue(c.Status.Conditions, core.Mirrored)
+	return noted && c.Spec.Bootstrap != nil && c.Spec.Bootstrap.Source != nil && !c.HasCutOver()
+}
+
+// HasCutOver reports whether the status records that the mirror has ended with all data of the source.
+func (c Cluster) HasCutOver() bool {
+	mirrored := meta.FindStatusCondition(c.Status.Conditions, core.Mirrored)
+	return mirrored != nil && (mirrored.Status == metav1.ConditionTrue || mirrored.Reason == string(core.ReasonOpeningService))
 }
 
 // WantsMirror is whether the mirror is to run: it needs a cluster that has its first data, and serves.

@@ -138,6 +138,9 @@ func TestImportWithAMirror(t *testing.T) {
 	}
 	s.create(s.demo(3, byDefault, beginsWith(source, s.store(), v1alpha1.MirrorFollow)))
 	s.mirrored("Following")
+	if phase := phaseOfRestore(s, "demo-bootstrap"); phase != "Completed" {
+		t.Errorf("ready for cut-over while the first restore is %s", phase)
+	}
 	if in := s.letsIn(); in != 0 {
 		t.Errorf("clients are sent to %d members", in)
 	}
@@ -157,6 +160,10 @@ func TestImportWithAMirror(t *testing.T) {
 	want := s.digest(old)
 	s.change(func(spec *v1alpha1.EtcdClusterSpec) { spec.Bootstrap.Mirror = v1alpha1.MirrorCutOver })
 	took := s.mirrored("CutOver")
+	service := &corev1.Service{}
+	if s.get("demo-client", service); service.Spec.Selector["etcd.etcd.io/mirrors"] != "" {
+		t.Error("Mirrored is true while the Service selects no member")
+	}
 	took += s.eventually("clients are let in", patience, func() error {
 		if in := s.letsIn(); in != 3 {
 			return fmt.Errorf("they are sent to %d members", in)
