@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	batchv1 "k8s.io/api/batch/v1"
@@ -91,6 +92,9 @@ func (o *Observer) job(ctx context.Context, name client.ObjectKey, owner types.U
 			seen.message = refused
 		}
 	}
+	if i := slices.IndexFunc(pods.Items, isActive); i >= 0 && !seen.ended {
+		seen.message = cmp.Or(o.agentMountProblem(ctx, &pods.Items[i]), seen.message)
+	}
 	return seen, nil
 }
 
@@ -125,6 +129,29 @@ func (o *Observer) refusedPod(ctx context.Context, live *batchv1.Job, since time
 		return ""
 	}
 	return fmt.Sprintf("Job %s gets no pod: %s", live.Name, plainly.WithoutPod(said[0]))
+}
+
+// agentMountProblem is why the volumes of an agent's pod cannot be attached or mounted; empty if they can. Kubernetes reports that only in
+// events, which remain after the problem is solved.
+func (o *Observer) agentMountProblem(ctx context.Context, pod *corev1.Pod) string {
+	mounted := slices.ContainsFunc(slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses), func(c corev1.ContainerStatus) bool {
+		return c.State.Waiting == nil || !waitingProblem(pod.Name, &c).IsZero()
+	})
+	if mounted || pod.Spec.NodeName == "" || o.Now().Sub(pod.CreationTimestamp.Time) < mountGracePeriod {
+		return ""
+	}
+	var events []corev1.Event
+	for _, reason := range []string{"FailedAttachVolume", "FailedMount"} {
+		events = append(events, o.events(ctx, pod.Namespace, string(pod.UID), reason, corev1.EventTypeWarning, warningsLast)...)
+	}
+	if len(events) == 0 {
+		return ""
+	}
+	slices.SortStableFunc(events, func(a, b corev1.Event) int { return lastSeen(&b).Compare(lastSeen(&a)) })
+	// The kubelet's summary only says that it timed out.
+	cause := slices.IndexFunc(events, func(e corev1.Event) bool { return !strings.HasPrefix(e.Message, "Unable to attach or mount volumes") })
+	event := &events[max(cause, 0)]
+	return fmt.Sprintf("pod %s: %s: %s", pod.Name, event.Reason, shorten(event.Message))
 }
 
 // findJob finds a Job; nil if there is none. The cache has those of agents only, and is late: whether a name is free is asked live.

@@ -1,6 +1,7 @@
 package observe
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"time"
@@ -154,8 +155,8 @@ func (o *Observer) followerProblem(ctx context.Context, c render.Cluster, app st
 				}
 			}
 		}
-		if problem := agentProblem(pod); problem.Message != "" {
-			return problem.Message, nil
+		if problem := cmp.Or(agentProblem(pod).Message, o.agentMountProblem(ctx, pod)); problem != "" {
+			return problem, nil
 		}
 	}
 	return "", nil

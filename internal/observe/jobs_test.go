@@ -1,0 +1,41 @@
+package observe_test
+
+import (
+	"testing"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
+)
+
+func TestAgent_ReportsVolumeEvents(t *testing.T) {
+	attach := warning("attach", "p1", "FailedAttachVolume", "InvalidVolume.NotFound", 2*time.Minute)
+	mount := warning("mount", "p1", "FailedMount", "device is already mounted", time.Minute)
+	timeout := warning("timeout", "p1", "FailedMount", "Unable to attach or mount volumes: timed out", time.Second)
+	creating := corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: "ContainerCreating"}}
+	for name, c := range map[string]struct {
+		events []client.Object
+		state  corev1.ContainerState
+		want   string
+	}{
+		"no event":            {nil, creating, ""},
+		"deleted disk":        {[]client.Object{attach, timeout}, creating, "pod a: FailedAttachVolume: InvalidVolume.NotFound"},
+		"attached since":      {[]client.Object{attach, mount}, creating, "pod a: FailedMount: device is already mounted"},
+		"only the summary":    {[]client.Object{timeout}, creating, "pod a: FailedMount: Unable to attach or mount volumes: timed out"},
+		"mounted and running": {[]client.Object{mount}, corev1.ContainerState{Running: &corev1.ContainerStateRunning{}}, ""},
+	} {
+		job := ownJob("undo-fill-0", "EtcdRestore", "r1")
+		pod := podOf(job, "a", 5*time.Minute, -1, "")
+		pod.UID, pod.Spec.NodeName, pod.Status.ContainerStatuses = "p1", "n0", []corev1.ContainerStatus{{Name: render.AgentContainer, State: c.state}}
+		o := backedUp().add(job, pod).add(c.events...).restore(t, aRestore(func(r *v1alpha1.EtcdRestore) {
+			r.Status.Phase, r.Status.Members = restores.Filling, []string{"demo-0"}
+		}))
+		if got := o.Agents[restores.AgentKey{Kind: restores.Fill}].Message; got != c.want {
+			t.Errorf("%s: %q, want %q", name, got, c.want)
+		}
+	}
+}
