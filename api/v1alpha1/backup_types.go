@@ -166,3 +166,23 @@ type ContinuousBackup struct {
 	// +optional
 	BaseEvery metav1.Duration `json:"baseEvery,omitzero"`
 }
+
+// ArchiveStatus is how far the continuous archive is known to reach, as last reported by the archiver.
+type ArchiveStatus struct {
+	// ClusterID is the ID of the etcd cluster whose revisions are archived.
+	// +kubebuilder:validation:MaxLength=32
+	// +optional
+	ClusterID string `json:"clusterID,omitempty"`
+
+	// Revision is the last revision in the store.
+	// +optional
+	Revision int64 `json:"revision,omitempty"`
+
+	// CompleteUntil is the time before which all acknowledged writes are in the store.
+	// +optional
+	CompleteUntil *metav1.Time `json:"completeUntil,omitempty"`
+
+	// ObservedAt is when the archiver reported this.
+	// +optional
+	ObservedAt *metav1.Time `json:"observedAt,omitempty"`
+}

@@ -228,6 +228,10 @@ type EtcdBackupStatus struct {
 	// +optional
 	VerifiedAt *metav1.Time `json:"verifiedAt,omitempty"`
 
+	// CheckedAt is when the operator last checked whether the backup is still in the store.
+	// +optional
+	CheckedAt *metav1.Time `json:"checkedAt,omitempty"`
+
 	// VerificationTook is how long the trial took from the first byte read to the comparison: about what a restore takes.
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=32

@@ -111,6 +111,10 @@ type EtcdClusterStatus struct {
 	// +optional
 	Backup *BackupStatus `json:"backup,omitempty"`
 
+	// Archive is how far the continuous archive is known to reach.
+	// +optional
+	Archive *ArchiveStatus `json:"archive,omitempty"`
+
 	// Incidents are the last 20 failures, the newest first.
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=20

@@ -259,7 +259,7 @@ type EtcdRestoreStatus struct {
 	// +optional
 	NoSurvivor bool `json:"noSurvivor,omitempty"`
 
-	// Loss says which writes may be lost with the members that are left behind, as far as that is known.
+	// Loss describes the writes that a recovery from quorum loss discards, as far as they are known.
 	// +kubebuilder:validation:MaxLength=4096
 	// +optional
 	Loss string `json:"loss,omitempty"`

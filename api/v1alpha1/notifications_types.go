@@ -4,7 +4,7 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 // NotificationFormat is what a receiver of notifications reads.
 //
-// +kubebuilder:validation:Enum=Alertmanager;Slack
+// +kubebuilder:validation:Enum=Alertmanager;Slack;AlertmanagerAPI
 type NotificationFormat string
 
 // Formats of notifications.
@@ -13,6 +13,8 @@ const (
 	FormatAlertmanager NotificationFormat = "Alertmanager"
 	// FormatSlack is a text, as chat tools take it that are compatible with Slack.
 	FormatSlack NotificationFormat = "Slack"
+	// FormatAlertmanagerAPI is the list of alerts that an Alertmanager accepts at /api/v2/alerts.
+	FormatAlertmanagerAPI NotificationFormat = "AlertmanagerAPI"
 )
 
 // NotificationsSpec is whom the operator tells of incidents.
@@ -25,8 +27,8 @@ type NotificationsSpec struct {
 	// +optional
 	CASecret *SecretName `json:"caSecret,omitempty"`
 
-	// Format is Alertmanager (the JSON that Prometheus' Alertmanager sends to webhooks, version 4) or Slack (a text, for Slack, Mattermost
-	// and others).
+	// Format is Alertmanager (the JSON that Prometheus' Alertmanager sends to webhooks, version 4), AlertmanagerAPI (for an Alertmanager
+	// as the receiver) or Slack (a text, for Slack, Mattermost and others).
 	// +kubebuilder:default=Alertmanager
 	// +optional
 	Format NotificationFormat `json:"format,omitempty"`
@@ -94,4 +96,14 @@ type ToldIncident struct {
 	// At is when that was.
 	// +optional
 	At *metav1.Time `json:"at,omitempty"`
+
+	// AlertName is the alertname label, which stays the same while the alert fires.
+	// +kubebuilder:validation:MaxLength=64
+	// +optional
+	AlertName string `json:"alertName,omitempty"`
+
+	// Members is the members label, which also stays the same.
+	// +kubebuilder:validation:MaxLength=2048
+	// +optional
+	Members string `json:"members,omitempty"`
 }

@@ -268,9 +268,10 @@ func TestAnArchiveWithAGap(t *testing.T) {
 	client, url := etcd(t)
 	a := newArchiver(t, url)
 	a.start(t)
-	a.stored(t, put(t, client, "first"))
-	if said := a.archived(t); said != (task.Archived{}) {
-		t.Errorf("an archive that is whole has a gap: %+v", said)
+	first := put(t, client, "first")
+	a.stored(t, first)
+	if said := a.archived(t); !said.GapFrom.IsZero() || said.Why != "" || said.Revision != first || said.EtcdID == "" || said.Until.IsZero() {
+		t.Errorf("a complete archive up to revision %d reports %+v", first, said)
 	}
 	a.end()
 	a.ends(t)
@@ -493,4 +494,20 @@ func TestArchiveWithoutSettings(t *testing.T) {
 	if final, is := err.(*agent.FinalError); !is || !strings.Contains(final.Error(), "does not say how to archive") { //nolint:errorlint // It is not wrapped.
 		t.Errorf("it is %v", err)
 	}
+}
+
+// Without etcd, received revisions are stored at once: the next flush may be minutes away, and a restore may need them earlier.
+func TestArchive_FlushesWhenEtcdStops(t *testing.T) {
+	member := etcdtest.Run(t, "3.6", etcdtest.Settings{})
+	a := newArchiver(t, member.Endpoint)
+	a.task.Archive.FlushInterval = 5 * time.Minute
+	put(t, member.Client, "first")
+	a.start(t)
+	a.archived(t)
+	last := put(t, member.Client, "last")
+	<-member.Client.Watch(t.Context(), "last", clientv3.WithRev(last)) // By now etcd has sent it to the archiver, too.
+	member.Stop(t)
+	a.stored(t, last)
+	a.end()
+	a.ends(t)
 }

@@ -34,7 +34,7 @@ func (g *gapFinder) note(found archive.Gap) bool {
 	return g.certain
 }
 
-// answer tells of the last gap, as far as that is known, and why the archiver had to begin anew, if it did.
+// answer reports how far the archive reaches, its last gap, and why the archiver had to start a new history, if it did.
 func (g *gapFinder) answer(status func() archive.Status) http.HandlerFunc {
 	return func(w http.ResponseWriter, _ *http.Request) {
 		g.mutex.Lock()
@@ -44,8 +44,9 @@ func (g *gapFinder) answer(status func() archive.Status) http.HandlerFunc {
 			http.Error(w, "it is not known yet whether the archive has a gap", http.StatusServiceUnavailable)
 			return
 		}
-		said := task.Archived{GapFrom: found.From, GapUntil: found.Until}
-		if broken := status().Broken; broken != nil && !found.From.IsZero() {
+		now := status()
+		said := task.Archived{EtcdID: now.EtcdID, Revision: now.Revision, Until: now.Current, GapFrom: found.From, GapUntil: found.Until}
+		if broken := now.Broken; broken != nil && !found.From.IsZero() {
 			said.Why = broken.Error()
 		}
 		_ = json.NewEncoder(w).Encode(said)

@@ -64,6 +64,8 @@ func (o Options) withDefaults() Options {
 type Status struct {
 	// History and Base are what is continued: the name of the history, and of the last backup that is a base of it.
 	History, Base string
+	// EtcdID is the ID of the etcd cluster that the history belongs to.
+	EtcdID string
 	// Revision is the last one on the store, and Current the moment of which it is certain that all that was acknowledged before is
 	// on the store. With an archiver that keeps up, it is never much longer ago than FlushEvery, also if there is nothing new.
 	Revision int64

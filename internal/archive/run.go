@@ -184,6 +184,8 @@ func (r *run) setProblem(kind problemKind, err error) {
 func (r *run) reopenLater(err error) {
 	r.stream.Close()
 	r.stream, r.pending = nil, pending{}
+	// The cluster may have lost its quorum. Store the received revisions now, since a restore may need them before the next flush.
+	r.flushDue = r.batch != nil
 	r.reopen = time.After(r.streamWait.step())
 	r.setProblem(problemWatching, fmt.Errorf("watching the cluster %s/%s from revision %d: %w", r.cluster.Namespace, r.cluster.Name, r.position.revision, err))
 }
@@ -289,7 +291,7 @@ func (r *run) publish() {
 		return
 	}
 	r.a.note(func(s *Status) {
-		s.History, s.Base, s.Revision, s.Current = r.history, r.base.backup, r.flushed, r.current
+		s.History, s.Base, s.EtcdID, s.Revision, s.Current = r.history, r.base.backup, r.cluster.EtcdID, r.flushed, r.current
 	})
 }
 

@@ -28,6 +28,9 @@ import (
 // archiverFieldManager writes that condition.
 const archiverFieldManager = render.FieldManager + "-archiver"
 
+// archiveProgressFieldManager writes status.archive, which outlives the condition while a restore or hibernation stops the archiver.
+const archiveProgressFieldManager = render.FieldManager + "-archive-progress"
+
 // archiverGracePeriod is how long an archiver may not keep up before people are told.
 const archiverGracePeriod = time.Minute
 
@@ -58,6 +61,9 @@ func Archiver(ctx context.Context, r *Reconciler, name client.ObjectKey) (*Round
 		}
 		if live != nil {
 			round.Steps = []Step{func(ctx context.Context) error { return r.Actor.RemoveFollower(ctx, live) }}
+		}
+		if !built.Archives() {
+			round.Steps = append(round.Steps, r.recordArchiveProgress(cluster, nil))
 		}
 		return round, nil
 	}
@@ -90,20 +96,43 @@ func (r *Reconciler) follower(seen *Round, apply Step, refused func(why string) 
 	return &Round{Steps: append([]Step{first}, seen.Steps...), RequeueAfter: seen.RequeueAfter}
 }
 
-// checkArchiver tells whether an archiver keeps up. Short breaks are not reported, but a pod that is refused is.
+// recordArchiveProgress returns a step that writes status.archive if it has changed.
+func (r *Reconciler) recordArchiveProgress(cluster *v1alpha1.EtcdCluster, progress *v1alpha1.ArchiveStatus) Step {
+	type part struct {
+		Archive *v1alpha1.ArchiveStatus `json:"archive,omitempty"`
+	}
+	return func(ctx context.Context) error {
+		return r.report(ctx, &Round{Object: cluster, Writer: archiveProgressFieldManager, Status: &part{progress}, Recorded: &part{cluster.Status.Archive}})
+	}
+}
+
+// checkArchiver reports whether an archiver keeps up, and what it has stored. It also queries an archiver that is not ready, as none is without a quorum.
 func (r *Reconciler) checkArchiver(ctx context.Context, cluster *v1alpha1.EtcdCluster, live *appsv1.Deployment) (*Round, error) {
 	follows := live != nil && live.Status.ReadyReplicas > 0
 	metrics.Archiver(cluster.Namespace, cluster.Name, &follows)
 	behind := r.Observer.ArchiverBehindFor(client.ObjectKeyFromObject(cluster), follows)
-	if follows {
-		said, err := r.Observer.ArchiveOf(ctx, render.Cluster{EtcdCluster: cluster}, live)
-		round := following(cluster, said)
-		round.RequeueAfter = said.Counts
-		return round, err
-	}
 	if live == nil {
 		return &Round{RequeueAfter: archiverGracePeriod}, nil
 	}
+	answer, err := r.Observer.ArchiveOf(ctx, render.Cluster{EtcdCluster: cluster}, live)
+	if err != nil {
+		return nil, err
+	}
+	var round *Round
+	if follows {
+		round = following(cluster, answer)
+	} else if round, err = r.lagging(ctx, cluster, live, behind); err != nil {
+		return nil, err
+	}
+	if round.RequeueAfter == 0 || answer.Counts > 0 && answer.Counts < round.RequeueAfter {
+		round.RequeueAfter = answer.Counts
+	}
+	round.Steps = append(round.Steps, r.recordArchiveProgress(cluster, answer.Status(cluster)))
+	return round, nil
+}
+
+// lagging reports an archiver that is not ready. Short interruptions are not reported, but a refused pod is.
+func (r *Reconciler) lagging(ctx context.Context, cluster *v1alpha1.EtcdCluster, live *appsv1.Deployment, behind time.Duration) (*Round, error) {
 	if refused := refusedPod(live); refused != "" {
 		return archived(cluster, status.ReasonArchiverNotReady, fmt.Sprintf("changes are not stored: Deployment %s gets no pod: %s", live.Name, refused)), nil
 	}

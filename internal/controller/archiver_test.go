@@ -315,3 +315,54 @@ func TestGapsInAnArchiveAreReported(t *testing.T) {
 		}
 	}
 }
+
+// answers gives the archiver a pod that answers with the current value of said.
+func (a *archiving) answers(said *task.Archived) {
+	a.t.Helper()
+	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "x", Labels: a.deployment().Spec.Template.Labels}, Status: corev1.PodStatus{PodIP: "10.0.0.7"}}
+	if err := a.Create(a.t.Context(), pod); err != nil {
+		a.t.Fatal(err)
+	}
+	a.reconciler.Observer.Archived = func(context.Context, string) (task.Archived, error) { return *said, nil }
+}
+
+func TestArchiver_RecordsProgressDuringQuorumLoss(t *testing.T) {
+	a := newArchiving(t)
+	a.look()
+	a.is(1)
+	said := task.Archived{EtcdID: "c1", Revision: 95, Until: a.now.Add(-time.Second)}
+	a.answers(&said)
+	recorded := func(revision int64, observedAt time.Time) {
+		t.Helper()
+		if got := a.cluster().Status.Archive; got == nil || got.Revision != revision || !got.CompleteUntil.Time.Equal(said.Until) || !got.ObservedAt.Time.Equal(observedAt) {
+			t.Errorf("status.archive is %+v, want revision %d observed at %s", got, revision, observedAt)
+		}
+	}
+	a.look()
+	recorded(95, a.now)
+
+	// The archiver is queried at once, and its unchanged answer is recorded once as confirmed.
+	cluster := a.cluster()
+	cluster.Status.QuorumLostSince = &metav1.Time{Time: a.now}
+	if err := a.Status().Update(t.Context(), cluster); err != nil {
+		t.Fatal(err)
+	}
+	a.now = a.now.Add(time.Second)
+	again := a.look()
+	recorded(95, a.now)
+	a.now = a.now.Add(again)
+	if a.look(); again != 5*time.Second || len(a.writes) > 0 {
+		t.Errorf("queried again after %s, with the writes %v", again, a.writes)
+	}
+
+	// A last upload counts although the pod is no longer ready.
+	a.is(0)
+	said.Revision = 98
+	a.look()
+	recorded(98, a.now)
+
+	a.change(func(c *v1alpha1.EtcdCluster) { c.Spec.Backup.Continuous = nil })
+	if a.look(); a.cluster().Status.Archive != nil {
+		t.Error("status.archive remains without an archive")
+	}
+}

@@ -19,12 +19,47 @@ type Stored struct {
 	// VerifiedBackup is the newest of those that were restored on trial, and VerifiedAt when it was whole; empty if there is none.
 	VerifiedBackup string
 	VerifiedAt     time.Time
+	// BackupRevision and VerifiedRevision are the revisions of these two backups, or 0 if they predate a restore.
+	BackupRevision, VerifiedRevision int64
 	// Archived is whether changes are archived continuously, and ArchiveBehindSince since when they may not be; zero if they are.
 	Archived           bool
 	ArchiveBehindSince time.Time
+	// ArchiveRevision is the last revision known to be archived, or 0. All writes acknowledged before ArchiveUntil are archived. ArchiveFinal reports
+	// whether the archiver confirmed both after the quorum was lost; otherwise the archive may reach further.
+	ArchiveRevision int64
+	ArchiveUntil    time.Time
+	ArchiveFinal    bool
 	// Given is the EtcdBackup whose data the last restore gave the cluster; empty if there was none. Backups from before that restore do not have the latest data.
 	Given string
 }
+
+// ArchiveReaches reports whether to restore the archive rather than a backup alone. In doubt it is the archive: a restore refuses an archive that ends
+// before the backup, whereas the backup alone would silently drop archived writes.
+func (s Stored) ArchiveReaches(backupRevision int64, backupAt time.Time) bool {
+	switch {
+	case !s.Archived:
+		return false
+	case s.ArchiveRevision > 0 && s.ArchiveRevision >= backupRevision:
+		return true
+	case s.ArchiveFinal:
+		return false
+	}
+	return s.ArchiveBehindSince.IsZero() || backupAt.Before(s.ArchiveBehindSince)
+}
+
+// archiveExtent describes what the archive is known to contain.
+func (s Stored) archiveExtent() string {
+	switch {
+	case s.ArchiveRevision == 0:
+		return "last revision unknown"
+	case s.ArchiveFinal:
+		return fmt.Sprintf("revision %d, complete until %s", s.ArchiveRevision, moment(s.ArchiveUntil))
+	}
+	return fmt.Sprintf("revision %d or later, complete until at least %s", s.ArchiveRevision, moment(s.ArchiveUntil))
+}
+
+// revision returns the highest revision that the offered restore is known to reach, or 0.
+func (s Stored) revision() int64 { return max(s.BackupRevision, s.ArchiveRevision) }
 
 // replaced says why there may be backups that are not restored without a person; empty if that is not so.
 func (s Stored) replaced() string {
@@ -146,11 +181,22 @@ func (v *view) waysOut(lost lostMajority) []string {
 	if missing <= 0 || lost.starting || v.Cluster.Spec.InMemory {
 		return ways
 	}
-	restore, survivor := v.restoreWay(), v.survivorWay(lost)
-	if v.archivedToTheEnd() {
+	restore, survivor := v.restoreWay(lost), v.survivorWay(lost)
+	// The survivor wins a tie, since its WAL may have entries that it has not applied. So does a member whose revision is unknown.
+	if _, revision := v.bestSurvivor(lost); len(lost.back) == 0 && v.Stored.revision() > revision {
 		return slices.Concat(ways, restore, survivor)
 	}
 	return slices.Concat(ways, survivor, restore)
+}
+
+// bestSurvivor returns the responding member with the highest revision, or "" if none responds.
+func (v *view) bestSurvivor(lost lostMajority) (member string, revision int64) {
+	for _, name := range lost.left {
+		if its := v.byName[name].status.Revision; its > revision {
+			member, revision = name, its
+		}
+	}
+	return member, revision
 }
 
 // survivorWay says how to go on with the data of a member that is left, or may be reached, and what is known of those that answer.
@@ -158,11 +204,13 @@ func (v *view) survivorWay(lost lostMajority) []string {
 	if len(lost.left)+len(lost.back) == 0 {
 		return nil
 	}
-	known, latest := "", int64(0)
-	for _, name := range lost.left {
-		if revision := v.byName[name].status.Revision; revision > latest {
-			known, latest = fmt.Sprintf(" (%s answers with revision %d)", name, revision), revision
-		}
+	known := ""
+	switch member, revision := v.bestSurvivor(lost); {
+	case member == "":
+	case revision < v.Stored.revision():
+		known = fmt.Sprintf(" (%s answers with revision %d, but the store has revision %d)", member, revision, v.Stored.revision())
+	default:
+		known = fmt.Sprintf(" (%s answers with revision %d)", member, revision)
 	}
 	return []string{fmt.Sprintf("To lose only writes that no remaining member has, go on with the one that has the latest log%s: %s", known, v.applies("s", `"survivor":{}`))}
 }
@@ -176,44 +224,32 @@ func (v *view) applies(kind, source string) string {
 		v.Cluster.Namespace, v.Cluster.Name, kind, v.unavailableSince().UTC().Format("01021504"), v.Cluster.Name, source)
 }
 
-// archivedToTheEnd is whether the continuous archive has all but the last seconds before the cluster ceased to serve.
-func (v *view) archivedToTheEnd() bool {
+// restoreWay describes what the newest backup or the archive contains, what restoring it loses, and how to restore it.
+func (v *view) restoreWay(lost lostMajority) []string {
 	s := v.Stored
-	return s.Backup != "" && s.Archived && (s.ArchiveBehindSince.IsZero() || !s.ArchiveBehindSince.Before(v.unavailableSince()))
-}
-
-// archivedUntil is to about which moment the continuous archive reaches, if there is one.
-func (v *view) archivedUntil() time.Time {
-	until := v.unavailableSince()
-	if behind := v.Stored.ArchiveBehindSince; !behind.IsZero() && behind.Before(until) {
-		return behind
-	}
-	return until
-}
-
-// restoreWay says how old the newest backup or archive is, and how to restore it.
-func (v *view) restoreWay() []string {
-	s, until := v.Stored, v.archivedUntil()
 	switch {
 	case !s.Known:
 		return nil
 	case s.Backup == "" && s.Archived:
 		of := fmt.Sprintf("--namespace %s --cluster %s", v.Cluster.Namespace, v.Cluster.Name)
-		return []string{fmt.Sprintf("To restore the continuous archive, which reaches to about %s, make one of its backups known, by which it is found. The command that restores it then stands here: "+
-			"kubectl etcd backups list %s; kubectl etcd backups adopt PATH --as last %s", moment(until), of, of)}
+		return []string{fmt.Sprintf("To restore the continuous archive (%s), first adopt one of its backups. The restore command then appears here: "+
+			"kubectl etcd backups list %s; kubectl etcd backups adopt PATH --as last %s", s.archiveExtent(), of, of)}
 	case s.Backup == "":
 		return []string{"There is no EtcdBackup of this EtcdCluster that can be restored" + s.replaced() + "."}
 	}
-	latest, from := "", fmt.Sprintf("EtcdBackup %s of %s", s.Backup, moment(s.BackupAt))
+	latest, from, final := "", fmt.Sprintf("EtcdBackup %s of %s", s.Backup, moment(s.BackupAt)), true
 	switch {
-	case s.Archived && until.After(s.BackupAt):
-		latest = `,"latest":true`
-		from = "the continuous archive, which reaches to about " + moment(until)
+	case s.ArchiveReaches(s.BackupRevision, s.BackupAt):
+		latest, from, final = `,"latest":true`, fmt.Sprintf("the continuous archive (%s)", s.archiveExtent()), s.ArchiveFinal
 	case !s.Verified:
 		from += ", which was not restored on trial"
 	}
+	loses := ""
+	if member, revision := v.bestSurvivor(lost); final && s.revision() > 0 && revision > s.revision() {
+		loses = fmt.Sprintf(", including revisions %d to %d that %s still has", s.revision()+1, revision, member)
+	}
 	restore := v.applies("b", `"backupRef":{"name":"`+s.Backup+`"}`+latest+`,"safetyBackup":"Skip"`)
-	return []string{fmt.Sprintf("To restore %s, and lose all writes since: %s", from, restore)}
+	return []string{fmt.Sprintf("To restore %s, and lose all writes since%s: %s", from, loses, restore)}
 }
 
 // unavailableSince is since when the cluster is reported not to serve.

@@ -272,7 +272,7 @@ func (v *view) nextRestore() (next *BeginRestore, why string) {
 	case s.VerifiedBackup == "":
 		return nil, "no member is left whose data can be read, and no EtcdBackup was restored on trial" + s.replaced()
 	}
-	next.Name, next.Backup, next.Latest = v.restoreName(FromBackup), s.VerifiedBackup, s.Archived && v.archivedUntil().After(s.VerifiedAt)
+	next.Name, next.Backup, next.Latest = v.restoreName(FromBackup), s.VerifiedBackup, s.ArchiveReaches(s.VerifiedRevision, s.VerifiedAt)
 	next.NoneReadable = !tried.NoSurvivor
 	return next, ""
 }

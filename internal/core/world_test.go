@@ -347,6 +347,12 @@ func (w *world) tellStored(words []string) {
 			w.Stored.Given = value
 		case "archive":
 			w.Stored.Archived = true
+		case "backup-revision":
+			w.Stored.BackupRevision, _ = strconv.ParseInt(value, 10, 64)
+			w.Stored.VerifiedRevision = w.Stored.BackupRevision
+		case "archive-revision", "archive-final":
+			w.Stored.Archived, w.Stored.ArchiveUntil, w.Stored.ArchiveFinal = true, w.Now, key == "archive-final"
+			w.Stored.ArchiveRevision, _ = strconv.ParseInt(value, 10, 64)
 		case "archive-behind":
 			w.Stored.Archived, w.Stored.ArchiveBehindSince = true, w.Now
 		default:

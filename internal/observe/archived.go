@@ -5,8 +5,10 @@ import (
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/task"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
@@ -39,15 +41,18 @@ type ArchiveAnswer struct {
 	at time.Time
 	// version is that of its Deployment, which changes when another pod takes its place.
 	version string
+	// quorumLost reports whether the cluster had lost its quorum at that time.
+	quorumLost bool
 }
 
 // ArchiveOf is what the archiver of a cluster says of its archive. The status of a cluster changes all the time, and starts rounds: the archiver is asked
-// again after a while, or when its Deployment has changed.
+// again after a while, when its Deployment has changed, and when the quorum is lost or regained.
 func (o *Observer) ArchiveOf(ctx context.Context, c render.Cluster, live *appsv1.Deployment) (ArchiveAnswer, error) {
 	name := client.ObjectKeyFromObject(c.EtcdCluster)
 	found, _ := o.archives.Load(name)
 	last, ok := found.(ArchiveAnswer)
-	ok = ok && last.version == live.ResourceVersion
+	quorumLost := c.Status.QuorumLostSince != nil
+	ok = ok && last.version == live.ResourceVersion && last.quorumLost == quorumLost
 	if ok && o.Now().Sub(last.at).Abs() < last.Counts || o.Archived == nil {
 		return last, nil
 	}
@@ -55,7 +60,7 @@ func (o *Observer) ArchiveOf(ctx context.Context, c render.Cluster, live *appsv1
 	if err != nil {
 		return ArchiveAnswer{}, err
 	}
-	now := ArchiveAnswer{at: o.Now(), version: live.ResourceVersion, Counts: firstArchiverTry}
+	now := ArchiveAnswer{at: o.Now(), version: live.ResourceVersion, quorumLost: quorumLost, Counts: firstArchiverTry}
 	if ok && !last.Known {
 		now.Counts = min(2*last.Counts, archiverAsked)
 	}
@@ -66,6 +71,31 @@ func (o *Observer) ArchiveOf(ctx context.Context, c render.Cluster, live *appsv1
 			}
 		}
 	}
+	if quorumLost && now.Known {
+		now.Counts = firstArchiverTry // The recovery options depend on the answer, and a last upload may still be in progress.
+	}
 	o.archives.Store(name, now)
 	return now, nil
+}
+
+// Status returns status.archive of a cluster after this answer. An archiver that does not answer leaves the recorded progress in place.
+func (a ArchiveAnswer) Status(cluster *v1alpha1.EtcdCluster) *v1alpha1.ArchiveStatus {
+	recorded := cluster.Status.Archive
+	if !a.Known || a.Revision == 0 {
+		return recorded
+	}
+	next := &v1alpha1.ArchiveStatus{
+		ClusterID: a.EtcdID, Revision: a.Revision,
+		CompleteUntil: new(metav1.NewTime(a.Until).Rfc3339Copy()), ObservedAt: new(metav1.NewTime(a.at).Rfc3339Copy()),
+	}
+	same := recorded != nil && recorded.ClusterID == next.ClusterID && recorded.Revision == next.Revision && recorded.CompleteUntil.Equal(next.CompleteUntil)
+	if same && (!a.quorumLost || observedSinceQuorumLoss(cluster)) {
+		return recorded
+	}
+	return next
+}
+
+// observedSinceQuorumLoss reports whether status.archive was confirmed after the quorum was lost. An older value is only a lower bound.
+func observedSinceQuorumLoss(cluster *v1alpha1.EtcdCluster) bool {
+	return cluster.Status.Archive != nil && cluster.Status.QuorumLostSince.Before(cluster.Status.Archive.ObservedAt)
 }

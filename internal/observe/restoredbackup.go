@@ -35,6 +35,9 @@ func (o *Observer) backupToRestore(ctx context.Context, built *render.Restore, o
 	}
 	recorded := status.BackupReport(backup)
 	observed.TrialTook = recorded.Took
+	if observed.Cluster.QuorumLost {
+		observed.Reach = restoreReach(built)
+	}
 	complete, verified := recorded.Condition(backups.Complete), recorded.Condition(backups.Verified)
 	refuse := func(format string, values ...any) {
 		observed.Refused = core.Problem{Reason: restores.ReasonRefused, Message: fmt.Sprintf("EtcdBackup %s ", name) + fmt.Sprintf(format, values...)}
@@ -61,6 +64,20 @@ func (o *Observer) backupToRestore(ctx context.Context, built *render.Restore, o
 		observed.Backup = o.storeProblem(ctx, built.Backup, built.Identities())
 	}
 	return o.oneNodeClaim(ctx, built, observed)
+}
+
+// restoreReach compares the revision that a restore asks for with the revisions of the members in the cluster's status.
+func restoreReach(built *render.Restore) restores.Reach {
+	reach := restores.Reach{Revision: built.Spec.Revision}
+	if !built.ReadsArchive() {
+		reach.Revision = comparableRevision(built.Cluster.EtcdCluster, built.Backup.EtcdBackup)
+	}
+	for _, m := range built.Cluster.Status.Members {
+		if m.Revision > reach.SurvivorRevision && m.Reason != string(core.ReasonClusterIDMismatch) {
+			reach.Survivor, reach.SurvivorRevision = m.Name, m.Revision
+		}
+	}
+	return reach
 }
 
 // archiveHasMoved is whether the continuous archive of the cluster that a backup was made of is in another store by now. Beside the backup it ends where it moved.

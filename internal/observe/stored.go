@@ -35,8 +35,11 @@ func (o *Observer) stored(ctx context.Context, cluster *v1alpha1.EtcdCluster) co
 			stored.ArchiveBehindSince = archived.LastTransitionTime.Time
 		}
 	}
+	if progress := status.ArchiveProgress(cluster); progress != nil && stored.Archived {
+		stored.ArchiveRevision, stored.ArchiveUntil, stored.ArchiveFinal = progress.Revision, progress.CompleteUntil.Time, observedSinceQuorumLoss(cluster)
+	}
 	reaches := func(b *v1alpha1.EtcdBackup) bool {
-		return stored.Archived && (stored.ArchiveBehindSince.IsZero() || b.Status.CompletedAt.Time.Before(stored.ArchiveBehindSince))
+		return stored.ArchiveReaches(comparableRevision(cluster, b), b.Status.CompletedAt.Time)
 	}
 	latest := func(of []v1alpha1.EtcdBackup) *v1alpha1.EtcdBackup {
 		found, beside := status.LatestBackup(cluster, of), status.BesideArchive(cluster, of)
@@ -50,14 +53,22 @@ func (o *Observer) stored(ctx context.Context, cluster *v1alpha1.EtcdCluster) co
 	}
 	tried := status.TriedBackups(cluster, made.Items)
 	if found := latest(made.Items); found != nil {
-		stored.Backup, stored.BackupAt = found.Name, found.Status.CompletedAt.Time
+		stored.Backup, stored.BackupAt, stored.BackupRevision = found.Name, found.Status.CompletedAt.Time, comparableRevision(cluster, found)
 		stored.Verified = slices.ContainsFunc(tried, func(b v1alpha1.EtcdBackup) bool { return b.Name == found.Name })
 	}
 	if found := latest(tried); found != nil {
-		stored.VerifiedBackup, stored.VerifiedAt = found.Name, found.Status.CompletedAt.Time
+		stored.VerifiedBackup, stored.VerifiedAt, stored.VerifiedRevision = found.Name, found.Status.CompletedAt.Time, comparableRevision(cluster, found)
 	}
 	stored.Given = render.Cluster{EtcdCluster: cluster}.Origin().Backup
 	return stored
+}
+
+// comparableRevision returns the revision of a backup, or 0 if it was taken before a restore, which renumbers revisions.
+func comparableRevision(cluster *v1alpha1.EtcdCluster, b *v1alpha1.EtcdBackup) int64 {
+	if b.Status.ClusterID != cluster.Status.ClusterID {
+		return 0
+	}
+	return b.Status.Revision
 }
 
 // restoresInto are the EtcdRestores into a cluster that is to help itself when it loses its majority.

@@ -165,3 +165,24 @@ func TestRestoresOfACluster(t *testing.T) {
 		t.Errorf("restores are looked up for nothing: %+v", got)
 	}
 }
+
+func TestStored_UsesReportedArchiveProgress(t *testing.T) {
+	at := func(ago time.Duration) *metav1.Time { return &metav1.Time{Time: now.Add(-ago).Truncate(time.Second)} }
+	for name, c := range map[string]struct {
+		archive  v1alpha1.ArchiveStatus
+		revision int64
+		final    bool
+	}{
+		"reported before the loss":  {v1alpha1.ArchiveStatus{ClusterID: "c1", ObservedAt: at(time.Hour)}, 95, false},
+		"reported after the loss":   {v1alpha1.ArchiveStatus{ClusterID: "c1", ObservedAt: at(0)}, 95, true},
+		"reported before a restore": {v1alpha1.ArchiveStatus{ClusterID: "c0", ObservedAt: at(0)}, 0, false},
+	} {
+		s := newSituation()
+		c.archive.Revision, c.archive.CompleteUntil = 95, at(time.Hour)
+		s.cluster.Status.ClusterID, s.cluster.Status.QuorumLostSince, s.cluster.Status.Archive = "c1", at(time.Minute), &c.archive
+		s.cluster.Status.Conditions = []metav1.Condition{{Type: "Archived", Status: metav1.ConditionTrue, Reason: "ArchiverFollows"}}
+		if got := s.observe(t).Stored; got.ArchiveRevision != c.revision || got.ArchiveFinal != c.final {
+			t.Errorf("%s: %+v", name, got)
+		}
+	}
+}

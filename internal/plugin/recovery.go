@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"time"
 
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/duration"
 
@@ -23,17 +22,16 @@ type recovery struct {
 	MeasuredAt *metav1.Time     `json:"measuredAt,omitempty"`
 }
 
-// recoveryOf reads it from what the operator has written. Only a backup that was restored counts, on trial or in earnest, and an archive that has all changes.
+// recoveryOf reads it from what the operator has written. Only a backup that was restored counts, on trial or in earnest, and what the archiver has reported as stored.
 func recoveryOf(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup, now time.Time) recovery {
 	var known recovery
 	tried := status.TriedBackups(cluster, made)
 	if latest := status.LatestBackup(cluster, tried); latest != nil {
 		known.Point, known.From = latest.Status.CompletedAt, "EtcdBackup "+latest.Name
 	}
-	backup := cluster.Spec.Backup
-	if status.BesideArchive(cluster, tried) != nil && backup != nil && backup.Continuous != nil && meta.IsStatusConditionTrue(cluster.Status.Conditions, status.Archived) {
-		flushed := metav1.NewTime(now.Add(-backup.Continuous.FlushInterval.Duration))
-		known.Point, known.From = &flushed, "the continuous archive"
+	progress := status.ArchiveProgress(cluster)
+	if progress != nil && status.BesideArchive(cluster, tried) != nil && (known.Point == nil || known.Point.Before(progress.CompleteUntil)) {
+		known.Point, known.From = progress.CompleteUntil, "the continuous archive"
 	}
 	if (render.Cluster{EtcdCluster: cluster}).Mirrors() { // Clients write there.
 		known.Point, known.From = &metav1.Time{Time: now}, "the etcd that it mirrors"

@@ -125,7 +125,7 @@ func TestQuestions(t *testing.T) {
 	}
 }
 
-// What a restore brings back is never guessed: an archive counts only if it has all changes, and began with a backup that was tried.
+// What a restore brings back is never guessed: an archive counts only as far as it is known to be stored, and if it began with a backup that was tried.
 func TestRecovery(t *testing.T) {
 	now := time.Now()
 	cluster := clusterOf("demo", 3)
@@ -137,25 +137,29 @@ func TestRecovery(t *testing.T) {
 	tried.Status.Store, tried.Status.Conditions = &v1alpha1.BackupStore{}, []metav1.Condition{{Type: backups.Complete, Status: "True"}, {Type: backups.Verified, Status: "True"}}
 	untried := *tried.DeepCopy()
 	untried.Status.Conditions[1].Status = "Unknown"
+	until := func(age time.Duration) *v1alpha1.ArchiveStatus {
+		return &v1alpha1.ArchiveStatus{ClusterID: cluster.Status.ClusterID, Revision: 7, CompleteUntil: &metav1.Time{Time: now.Add(-age)}}
+	}
 	for _, c := range []struct {
-		made     []v1alpha1.EtcdBackup
-		archived metav1.ConditionStatus
-		want     string
+		made    []v1alpha1.EtcdBackup
+		archive *v1alpha1.ArchiveStatus
+		want    string
 	}{
-		{nil, "True", "everything: there is no backup that was restored on trial"},
-		{[]v1alpha1.EtcdBackup{untried}, "True", "everything: there is no backup that was restored on trial"},
-		{[]v1alpha1.EtcdBackup{tried}, "False", "at most the last 60m, by EtcdBackup b"},
-		{[]v1alpha1.EtcdBackup{untried, tried}, "True", "at most the last 10s, by the continuous archive"},
+		{nil, until(time.Second), "everything: there is no backup that was restored on trial"},
+		{[]v1alpha1.EtcdBackup{untried}, until(time.Second), "everything: there is no backup that was restored on trial"},
+		{[]v1alpha1.EtcdBackup{tried}, nil, "at most the last 60m, by EtcdBackup b"},
+		{[]v1alpha1.EtcdBackup{tried}, until(2 * time.Hour), "at most the last 60m, by EtcdBackup b"},
+		{[]v1alpha1.EtcdBackup{untried, tried}, until(40 * time.Second), "at most the last 40s, by the continuous archive"},
 	} {
-		cluster.Status.Conditions[0].Status = c.archived
+		cluster.Status.Archive = c.archive
 		if known := recoveryOf(cluster, c.made, now); known.loss(now) != c.want || known.outage(now) != "not known: no drill has measured it" {
 			t.Errorf("%s, %s, want %s", known.loss(now), known.outage(now), c.want)
 		}
 	}
 	// A revision was restored since. No backup has just that, but the archive goes on.
 	cluster.Status.ClusterID, cluster.Annotations = "c2", map[string]string{render.AnnotationOrigin: `{"clusterIDs":["c2"],"backup":"b","path":"default/demo/uid-1/b","revision":7}`}
-	for archived, want := range map[metav1.ConditionStatus]string{"True": "at most the last 10s, by the continuous archive", "False": "everything: there is no backup that was restored on trial"} {
-		cluster.Status.Conditions[0].Status = archived
+	for id, want := range map[string]string{"c2": "at most the last 40s, by the continuous archive", "c1": "everything: there is no backup that was restored on trial"} {
+		cluster.Status.Archive.ClusterID = id
 		if known := recoveryOf(cluster, []v1alpha1.EtcdBackup{tried}, now); known.loss(now) != want {
 			t.Errorf("since a restore: %s, want %s", known.loss(now), want)
 		}

@@ -1,6 +1,9 @@
 package status
 
-import "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+import (
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+)
 
 // Conditions of an EtcdCluster.
 const (
@@ -20,3 +23,13 @@ const (
 	// kept any more.
 	ReasonArchiveHasGap core.Reason = "ArchiveHasGap"
 )
+
+// ArchiveProgress returns how far the archive of the cluster's current data is known to reach, or nil if that is unknown. Progress from before a restore
+// describes replaced data.
+func ArchiveProgress(cluster *v1alpha1.EtcdCluster) *v1alpha1.ArchiveStatus {
+	progress := cluster.Status.Archive
+	if progress == nil || progress.CompleteUntil == nil || progress.ClusterID != cluster.Status.ClusterID {
+		return nil
+	}
+	return progress
+}

@@ -1099,6 +1099,11 @@ spec:
                         || t.value == '''') : (has(t.key) && t.key != '''')) && (!has(t.tolerationSeconds)
                         || (has(t.effect) && t.effect == ''NoExecute'')))'
                 type: object
+              checkedAt:
+                description: CheckedAt is when the operator last checked whether the
+                  backup is still in the store.
+                format: date-time
+                type: string
               clusterID:
                 description: ClusterID is etcd's ID of the cluster, in hexadecimal.
                 maxLength: 32

@@ -1440,11 +1440,12 @@ spec:
                   format:
                     default: Alertmanager
                     description: |-
-                      Format is Alertmanager (the JSON that Prometheus' Alertmanager sends to webhooks, version 4) or Slack (a text, for Slack, Mattermost
-                      and others).
+                      Format is Alertmanager (the JSON that Prometheus' Alertmanager sends to webhooks, version 4), AlertmanagerAPI (for an Alertmanager
+                      as the receiver) or Slack (a text, for Slack, Mattermost and others).
                     enum:
                     - Alertmanager
                     - Slack
+                    - AlertmanagerAPI
                     type: string
                   minSeverity:
                     default: warning
@@ -4704,6 +4705,29 @@ spec:
 
               Until the operator writes it, observedGeneration is -1, so that deployment tools wait.
             properties:
+              archive:
+                description: Archive is how far the continuous archive is known to
+                  reach.
+                properties:
+                  clusterID:
+                    description: ClusterID is the ID of the etcd cluster whose revisions
+                      are archived.
+                    maxLength: 32
+                    type: string
+                  completeUntil:
+                    description: CompleteUntil is the time before which all acknowledged
+                      writes are in the store.
+                    format: date-time
+                    type: string
+                  observedAt:
+                    description: ObservedAt is when the archiver reported this.
+                    format: date-time
+                    type: string
+                  revision:
+                    description: Revision is the last revision in the store.
+                    format: int64
+                    type: integer
+                type: object
               auth:
                 description: Auth is what the operator has made of etcd's authentication.
                   It is there while that is on or is being changed.
@@ -5262,6 +5286,11 @@ spec:
                       description: ToldIncident is an incident that the receiver of
                         notifications was told of.
                       properties:
+                        alertName:
+                          description: AlertName is the alertname label, which stays
+                            the same while the alert fires.
+                          maxLength: 64
+                          type: string
                         at:
                           description: At is when that was.
                           format: date-time
@@ -5270,6 +5299,11 @@ spec:
                           description: Incident is its number.
                           format: int32
                           type: integer
+                        members:
+                          description: Members is the members label, which also stays
+                            the same.
+                          maxLength: 2048
+                          type: string
                         state:
                           description: 'State is what the last notification said of
                             it: firing or resolved.'

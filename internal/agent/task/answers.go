@@ -21,6 +21,10 @@ const ArchivedPath = "/archived"
 
 // Archived is which moments can be restored: all but those of the last gap, and of earlier ones.
 type Archived struct {
+	// Revision is the last revision of the etcd cluster EtcdID in the store. All writes acknowledged before Until are stored.
+	EtcdID   string    `json:"etcdID,omitempty"`
+	Revision int64     `json:"revision,omitempty"`
+	Until    time.Time `json:"until,omitzero"`
 	// GapFrom and GapUntil are when the last gap began and ended; zero if there is none.
 	GapFrom  time.Time `json:"gapFrom,omitzero"`
 	GapUntil time.Time `json:"gapUntil,omitzero"`

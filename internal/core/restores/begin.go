@@ -1,6 +1,7 @@
 package restores
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -30,9 +31,36 @@ func (o Observation) begin(d *Decision) {
 	o.beginChanges(d)
 }
 
+// Reach compares the data that a restore brings with the data of the surviving members.
+type Reach struct {
+	// Revision is the revision that the spec asks for, or 0 if only the archive can tell.
+	Revision int64
+	// Survivor is the member with the highest revision, SurvivorRevision. It is empty unless the quorum is lost and a member responds.
+	Survivor         string
+	SurvivorRevision int64
+}
+
+// loss describes the writes that a survivor has and the restored data lacks. Target is the last archived revision, if the check has resolved spec.latest.
+func (r Reach) loss(target int64) string {
+	switch end := cmp.Or(target, r.Revision); {
+	case r.Survivor == "" || end >= r.SurvivorRevision:
+		return ""
+	case end == 0:
+		return fmt.Sprintf("writes may be lost: member %s had revision %d, and the restored data may end earlier", r.Survivor, r.SurvivorRevision)
+	default:
+		return fmt.Sprintf("writes are lost: member %s had revision %d, but the restored data ends at revision %d", r.Survivor, r.SurvivorRevision, end)
+	}
+}
+
+// withLoss appends the known loss of writes to a message.
+func (r Report) withLoss(message string) string {
+	return strings.TrimSuffix(message+"; "+r.Loss, "; ")
+}
+
 // beginChanges goes on to the first phase that changes something: the checks are done.
 func (o Observation) beginChanges(d *Decision) {
 	d.RequeueAfter = immediately
+	d.Report.Loss = o.Reach.loss(d.Report.Target)
 	switch {
 	case o.Cluster.AwaitsFirstData:
 		d.Report.RaisedTo = o.unseenRevision()
@@ -41,7 +69,7 @@ func (o Observation) beginChanges(d *Decision) {
 	case o.SafetyWanted && o.Survivor == nil:
 		o.report(d, BackingUp, ReasonRestoring, "a safety backup is made")
 	default:
-		o.report(d, Stopping, ReasonRestoring, "the members stop")
+		o.report(d, Stopping, ReasonRestoring, d.Report.withLoss("the members stop"))
 	}
 }
 

@@ -175,3 +175,26 @@ func TestAnotherRestoreWasFirst(t *testing.T) {
 	}
 	w.ends(Failed, "cccc", "nothing was touched", "make it again")
 }
+
+func TestRestore_ReportsLostWritesBeforeConfirmation(t *testing.T) {
+	for name, c := range map[string]struct {
+		revision, target int64
+		want             string
+	}{
+		"an older backup":          {90, 0, "writes are lost: member demo-2 had revision 100, but the restored data ends at revision 90"},
+		"an archive that has less": {0, 97, "writes are lost: member demo-2 had revision 100, but the restored data ends at revision 97"},
+		"an archive that has all":  {0, 100, ""},
+		"a point in time":          {0, 0, "writes may be lost: member demo-2 had revision 100, and the restored data may end earlier"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, func(o *Observation) {
+				o.Completion, o.SafetyWanted, o.Reach = Manual, false, Reach{Revision: c.revision, Survivor: "demo-2", SurvivorRevision: 100}
+			})
+			w.target = c.target
+			w.settle()
+			if r := w.Recorded; r.Phase != Restored || r.Loss != c.want || !strings.Contains(r.Condition.Message, c.want) || c.want != "" && !w.said(Stopping, "the members stop; "+c.want) {
+				t.Errorf("phase %s, loss %q, message %q; want the loss %q", r.Phase, r.Loss, r.Condition.Message, c.want)
+			}
+		})
+	}
+}

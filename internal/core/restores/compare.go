@@ -144,5 +144,5 @@ func (o Observation) content() string {
 	if o.Survivor != nil && len(r.Members) == 1 {
 		return fmt.Sprintf("the cluster goes on at revision %d with the %s that %s had at its last revision %d; %s%s", r.Revision, core.Keys(r.Keys), r.Members[0], r.LastRevision, r.Loss, late)
 	}
-	return fmt.Sprintf("the cluster has %s at revision %d, as its volumes were filled%s%s%s", core.Keys(r.Keys), r.Revision, o.together(), o.lostNote(), late)
+	return r.withLoss(fmt.Sprintf("the cluster has %s at revision %d, as its volumes were filled%s%s%s", core.Keys(r.Keys), r.Revision, o.together(), o.lostNote(), late))
 }

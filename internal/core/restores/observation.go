@@ -69,6 +69,8 @@ type Observation struct {
 	Refused core.Problem
 	// BackupDiffers is why the backup is known by now not to be what its cluster had: its trial may end long after the restore has begun.
 	BackupDiffers string
+	// Reach compares what is restored with what the members still have after a quorum loss.
+	Reach Reach
 	// TrialTook is how long the trial of the backup took, if there was one: about what it takes to fill a volume.
 	TrialTook time.Duration
 	// OneNodeClaim is the claim of the backup's store if only one node at a time can mount it, and several volumes are to be made; else it is empty.

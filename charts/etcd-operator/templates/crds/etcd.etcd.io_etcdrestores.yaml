@@ -580,8 +580,8 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               loss:
-                description: Loss says which writes may be lost with the members that
-                  are left behind, as far as that is known.
+                description: Loss describes the writes that a recovery from quorum
+                  loss discards, as far as they are known.
                 maxLength: 4096
                 type: string
               lostMembers:
