@@ -24,6 +24,19 @@ tests:
                 etcdbackups --namespace a --selector etcd.etcd.io/scheduled-for=demo. Put that right and make one by hand, or wait for the next.
               runbook_url: https://github.com/etcd-k8s-operator/etcd-k8s-operator/blob/VERSION/docs/alerts.md#etcdbackupfailed
       - {eval_time: 4m, alertname: EtcdBackupFailed, exp_alerts: []}
+  - name: a missing backup fires for a day, and a loss in the archive for an hour
+    interval: 4m
+    input_series:
+      - {series: 'etcd_operator_backup_missing_since_timestamp_seconds{pod="operator", namespace="a", cluster="demo", backup="nightly"}', values: "0x400"}
+      - {series: 'etcd_archiver_data_losses_total{pod="archiver", namespace="b", cluster="demo"}', values: "0 0 1x398"}
+      - {series: 'etcd_archiver_data_losses_total{pod="archiver", namespace="c", cluster="demo"}', values: "0x400"}
+    promql_expr_test:
+      - expr: ALERTS{alertname="EtcdBackupDataMissing", alertstate="firing"}
+        eval_time: 10m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="EtcdBackupDataMissing", alertstate="firing", severity="critical", namespace="a", cluster="demo"}', value: 1}
+          - {labels: 'ALERTS{alertname="EtcdBackupDataMissing", alertstate="firing", severity="critical", namespace="b", cluster="demo"}', value: 1}
+      - {expr: 'ALERTS{alertname="EtcdBackupDataMissing", alertstate="firing"}', eval_time: 25h, exp_samples: []}
   - name: one that is overdue has an hour left to be made, and one that is not due says nothing
     interval: 2m
     input_series:

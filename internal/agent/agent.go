@@ -110,6 +110,8 @@ func (a Agent) doWithStore(ctx context.Context, t task.Task) (task.Result, error
 	case task.Inspect:
 		m, err := load(ctx, s, t)
 		return result(m, err)
+	case task.Probe:
+		return probe(ctx, s, t)
 	case task.Verify:
 		return a.verify(ctx, s, t)
 	case task.Delete:

@@ -62,7 +62,7 @@ func (a Agent) archive(ctx context.Context, s store.Store, t task.Task) error {
 		client, err = a.members(t).connectAll(ctx)
 		return client, err
 	}
-	r := archiver{agent: a, task: t, store: s, gaps: &gapFinder{}}
+	r := archiver{agent: a, task: t, store: s, gaps: &gapFinder{keepFor: t.Archive.KeepFor}}
 	r.follow, err = archive.New(connect, s, archive.Options{
 		Cluster: cluster(t), Recipients: t.Recipients, Operator: t.OperatorVersion, Base: r.base, Reach: r.reach,
 		FlushEvery: t.Archive.FlushInterval, FlushBytes: t.Archive.SegmentSize, BaseAge: t.Archive.BaseEvery,
@@ -87,6 +87,7 @@ func (r archiver) run(ctx context.Context, mounted []byte) error {
 	var working sync.WaitGroup
 	defer working.Wait()
 	working.Go(func() { r.follow.Follow(ctx) })
+	working.Go(func() { r.probeStore(ctx) })
 	working.Go(func() {
 		r.tendStore(ctx)
 		cancel()

@@ -23,6 +23,17 @@ type gapFinder struct {
 	// last is what the last look has found, and certain whether the one before has found the same.
 	last            archive.Gap
 	looked, certain bool
+	// lost is what a probe last found missing, at lostAt. It is reported until the lost data would have expired, after keepFor.
+	lost    string
+	lostAt  time.Time
+	keepFor time.Duration
+}
+
+// noteLoss records that a probe has found data missing.
+func (g *gapFinder) noteLoss(at time.Time, cause error) {
+	g.mutex.Lock()
+	defer g.mutex.Unlock()
+	g.lostAt, g.lost = at, cause.Error()
 }
 
 // note notes what a look has found, and is whether that is certain.
@@ -38,7 +49,7 @@ func (g *gapFinder) note(found archive.Gap) bool {
 func (g *gapFinder) answer(status func() archive.Status) http.HandlerFunc {
 	return func(w http.ResponseWriter, _ *http.Request) {
 		g.mutex.Lock()
-		found, certain := g.last, g.certain
+		found, certain, lost, lostAt := g.last, g.certain, g.lost, g.lostAt
 		g.mutex.Unlock()
 		if !certain || found.IsOpen() { // For an open one the archiver ends at once.
 			http.Error(w, "it is not known yet whether the archive has a gap", http.StatusServiceUnavailable)
@@ -48,6 +59,12 @@ func (g *gapFinder) answer(status func() archive.Status) http.HandlerFunc {
 		said := task.Archived{EtcdID: now.EtcdID, Revision: now.Revision, Until: now.Current, GapFrom: found.From, GapUntil: found.Until}
 		if broken := now.Broken; broken != nil && !found.From.IsZero() {
 			said.Why = broken.Error()
+		}
+		if now.Missing != nil {
+			said.Missing = now.Missing.Error()
+		}
+		if time.Since(lostAt) < g.keepFor {
+			said.LostAt, said.Lost = lostAt, lost
 		}
 		_ = json.NewEncoder(w).Encode(said)
 	}

@@ -20,6 +20,7 @@ type archiverMetrics struct {
 	*statusServer[archive.Status]
 	maxLag time.Duration
 	breaks prometheus.Counter
+	losses prometheus.Counter
 	last   archive.Status
 	// begun is told when the archiver has begun another history, or goes on with one.
 	begun chan struct{}
@@ -35,6 +36,7 @@ func newArchiverMetrics(t task.Task, status func() archive.Status) *archiverMetr
 	s.counter("segments_total", "Segments stored since the archiver was started.", func(s archive.Status) float64 { return float64(s.Segments) })
 	s.counter("bytes_total", "Bytes of segments stored since the archiver was started, without those of backups.", func(s archive.Status) float64 { return float64(s.Bytes) })
 	s.breaks = s.counted("breaks_total", "How often the archive could not be continued, so that the archiver began another history with another backup.")
+	s.losses = s.counted("data_losses_total", "How often the archiver found its base backup or its last segment missing from the store.")
 	return s
 }
 
@@ -63,6 +65,8 @@ func (s *archiverMetrics) ready(now time.Time) error {
 	switch {
 	case status.Current.IsZero():
 		return errors.Join(errors.New("it does not follow the cluster yet"), status.Err)
+	case status.Missing != nil:
+		return errors.Join(fmt.Errorf("the store has lost archived data: %w", status.Missing), status.Err)
 	case status.Lag(now) > s.maxLag:
 		return errors.Join(fmt.Errorf("it lags by %s, and %s are allowed", status.Lag(now).Round(time.Millisecond), s.maxLag), status.Err)
 	}

@@ -76,6 +76,8 @@ type Status struct {
 	Bytes    int64
 	// Err is the error that keeps it from archiving; nil again as soon as it archives. Broken is why it began this history; nil for the first.
 	Err, Broken error
+	// Missing is set while Revision cannot be restored because the store has lost data. See [Archiver.Probe].
+	Missing error
 }
 
 // Lag is how much would be lost if the cluster were lost now.
@@ -118,6 +120,8 @@ type Archiver struct {
 	mutex    sync.Mutex
 	status   Status
 	problems map[problemKind]error
+	// probed are the marker of the current base and the last segment with changes since then, if any.
+	probed [2]string
 }
 
 // RenewBase has another base made at once.

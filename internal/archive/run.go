@@ -291,6 +291,9 @@ func (r *run) publish() {
 		return
 	}
 	r.a.note(func(s *Status) {
+		if s.Base != r.base.backup {
+			s.Missing, r.a.probed = nil, [2]string{r.base.object}
+		}
 		s.History, s.Base, s.EtcdID, s.Revision, s.Current = r.history, r.base.backup, r.cluster.EtcdID, r.flushed, r.current
 	})
 }
@@ -327,6 +330,9 @@ func (r *run) uploaded(u uploaded) error {
 	r.lastMessage = now
 	r.a.note(func(s *Status) {
 		s.Flushed, s.Segments, s.Bytes = now, s.Segments+1, s.Bytes+u.size
+		if !u.batch.empty() { // An empty segment is deleted by the next upload.
+			r.a.probed[1] = u.object
+		}
 	})
 	r.resolveAnswers()
 	if r.nextBase != nil {

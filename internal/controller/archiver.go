@@ -119,10 +119,17 @@ func (r *Reconciler) checkArchiver(ctx context.Context, cluster *v1alpha1.EtcdCl
 		return nil, err
 	}
 	var round *Round
-	if follows {
+	switch before := meta.FindStatusCondition(cluster.Status.Conditions, status.Archived); {
+	case answer.Missing != "":
+		round = archived(cluster, status.ReasonArchiveDataMissing, core.Brief("The archive cannot be restored until it has a new base backup: "+answer.Missing))
+	case follows:
 		round = following(cluster, answer)
-	} else if round, err = r.lagging(ctx, cluster, live, behind); err != nil {
-		return nil, err
+	case !answer.Known && before != nil && before.Reason == string(status.ReasonArchiveDataMissing):
+		round = &Round{} // An unreachable archiver does not bring the data back.
+	default:
+		if round, err = r.lagging(ctx, cluster, live, behind); err != nil {
+			return nil, err
+		}
 	}
 	if round.RequeueAfter == 0 || answer.Counts > 0 && answer.Counts < round.RequeueAfter {
 		round.RequeueAfter = answer.Counts
@@ -160,6 +167,10 @@ func following(cluster *v1alpha1.EtcdCluster, said observe.ArchiveAnswer) *Round
 	hadGap := before.Reason == string(status.ReasonArchiveHasGap)
 	gap := fmt.Sprintf("all changes are stored, but no moment between %s and %s can be restored, only those before and after",
 		said.GapFrom.UTC().Format(time.RFC3339), said.GapUntil.UTC().Format(time.RFC3339))
+	if !said.LostAt.IsZero() && !said.LostAt.Before(said.GapUntil) {
+		gap = fmt.Sprintf("All changes are stored, but the store lost data, so points in time before %s may not be restorable", said.LostAt.UTC().Format(time.RFC3339))
+		said.GapFrom, said.Why = said.LostAt, said.Lost
+	}
 	switch {
 	case hadGap && (!said.Known || strings.HasPrefix(before.Message, gap)):
 		return archived(cluster, status.ReasonArchiveHasGap, before.Message) // An archiver that was started again does not know why.
@@ -195,7 +206,7 @@ func archived(cluster *v1alpha1.EtcdCluster, reason core.Reason, message string)
 		is = metav1.ConditionTrue
 	}
 	condition := metav1.Condition{Type: status.Archived, Status: is, Reason: string(reason), Message: message}
-	return withCondition(cluster, archiverFieldManager, condition, reason == status.ReasonArchiverNotReady || reason == status.ReasonArchiveHasGap)
+	return withCondition(cluster, archiverFieldManager, condition, reason != status.ReasonArchiverFollows && reason != status.ReasonArchiverStarts)
 }
 
 // ownDeployment reads the Deployment of a name; nil if there is none, or if it is not the cluster's.

@@ -366,3 +366,28 @@ func TestArchiver_RecordsProgressDuringQuorumLoss(t *testing.T) {
 		t.Error("status.archive remains without an archive")
 	}
 }
+
+func TestArchiver_ReportsMissingData(t *testing.T) {
+	a := newArchiving(t)
+	a.look()
+	a.is(1)
+	said := task.Archived{EtcdID: "c1", Revision: 95, Until: a.now}
+	a.answers(&said)
+	a.look()
+
+	said.Missing, said.Lost, said.LostAt = "no such object", "no such object", a.now
+	a.is(0)
+	again := a.look()
+	a.says("False", "ArchiveDataMissing")
+	if told := a.told(); !strings.Contains(told, "Warning ArchiveDataMissing") || a.cluster().Status.Archive != nil {
+		t.Errorf("events %q, status.archive %+v", told, a.cluster().Status.Archive)
+	}
+
+	said.Missing, a.now = "", a.now.Add(again)
+	a.is(1)
+	a.look()
+	const want = "True ArchiveHasGap: All changes are stored, but the store lost data, so points in time before 2030-01-01T12:00:00Z may not be restorable: no such object"
+	if got := a.condition("Archived"); got != want || a.cluster().Status.Archive == nil {
+		t.Errorf("with a new base: %q, status.archive %+v", got, a.cluster().Status.Archive)
+	}
+}

@@ -17,6 +17,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/backups"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/metrics"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/status"
@@ -27,6 +28,9 @@ func Backup(ctx context.Context, r *Reconciler, name client.ObjectKey) (*Round, 
 	backup := &v1alpha1.EtcdBackup{}
 	// Read from the API server: an old status would have things done twice.
 	if found, err := r.readOwn(ctx, r.Observer.Live, name, backup); !found || err != nil {
+		if err == nil {
+			metrics.BackupMissing(name.Namespace, name.Name, "", backups.Report{})
+		}
 		return &Round{}, err
 	}
 	observed, err := r.Observer.ObserveBackup(ctx, backup)
@@ -34,6 +38,7 @@ func Backup(ctx context.Context, r *Reconciler, name client.ObjectKey) (*Round, 
 		return nil, err
 	}
 	decision := backups.Decide(observed.Observation)
+	metrics.BackupMissing(name.Namespace, name.Name, backup.Spec.ClusterRef.Name, decision.Report)
 	written := status.Backup(observed.Render, decision.Report)
 	return &Round{
 		Object: backup, Status: &written, Recorded: &backup.Status, Events: decision.Events, RequeueAfter: decision.RequeueAfter,
@@ -63,6 +68,9 @@ func watchBackups(b *builder.Builder, from sources) {
 	b.For(&v1alpha1.EtcdBackup{}, builder.WithPredicates(changesOfHeld())).
 		Owns(&batchv1.Job{}).
 		Watches(&v1alpha1.EtcdCluster{}, from.backupsOf(), builder.WithPredicates(concernsBackups())).
+		Watches(&v1alpha1.EtcdCluster{}, from.recoveryPoints(), builder.WithPredicates(changesRecoveryPoints())).
+		Watches(&v1alpha1.EtcdBackup{}, from.recoveryPoints(), builder.WithPredicates(changesRecoveryPoints())).
+		Watches(&v1alpha1.EtcdRestore{}, handler.EnqueueRequestsFromMapFunc(backupOfFailedRestore)).
 		WatchesRawSource(from.agentsEnd())
 }
 

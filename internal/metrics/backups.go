@@ -42,9 +42,24 @@ var restoreFailed = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 	Help: "1 if an EtcdRestore has failed, or was rolled back without being asked to; else 0. Until the EtcdRestore is deleted.",
 }, []string{"namespace", "cluster", "restore"})
 
+// backupMissing has one value for each EtcdBackup whose data is missing.
+var backupMissing = prometheus.NewGaugeVec(prometheus.GaugeOpts{
+	Name: "etcd_operator_backup_missing_since_timestamp_seconds",
+	Help: "When an EtcdBackup was found missing from its store. Only while it is missing.",
+}, []string{"namespace", "cluster", "backup"})
+
+// BackupMissing publishes whether the data of an EtcdBackup is missing. An empty report removes the series.
+func BackupMissing(namespace, name, cluster string, report backups.Report) {
+	if report.Missing() {
+		backupMissing.WithLabelValues(namespace, cluster, name).Set(float64(report.Condition(backups.Verified).Since.Unix()))
+		return
+	}
+	backupMissing.DeletePartialMatch(prometheus.Labels{"namespace": namespace, "backup": name})
+}
+
 func init() {
 	register(backupGauges)
-	metrics.Registry.MustRegister(restoreFailed)
+	metrics.Registry.MustRegister(restoreFailed, backupMissing)
 }
 
 // Backups publishes what has become of the scheduled backups of a cluster, and what comes next.
@@ -89,6 +104,9 @@ func notableBackups(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup) (
 		complete := meta.IsStatusConditionTrue(b.Status.Conditions, backups.Complete)
 		if (complete || b.Status.Phase == backups.PhaseFailed) && (newest == nil || newest.CreationTimestamp.Before(&b.CreationTimestamp)) {
 			newest = b
+		}
+		if c := meta.FindStatusCondition(b.Status.Conditions, backups.Verified); c != nil && c.Reason == string(backups.ReasonDataMissing) {
+			continue
 		}
 		if at := b.Status.VerifiedAt; at != nil && (verified == nil || verified.Status.VerifiedAt.Before(at)) {
 			verified = b

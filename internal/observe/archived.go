@@ -71,8 +71,8 @@ func (o *Observer) ArchiveOf(ctx context.Context, c render.Cluster, live *appsv1
 			}
 		}
 	}
-	if quorumLost && now.Known {
-		now.Counts = firstArchiverTry // The recovery options depend on the answer, and a last upload may still be in progress.
+	if quorumLost && now.Known || now.Missing != "" {
+		now.Counts = firstArchiverTry // The recovery options depend on the answer, and an upload in progress may change it.
 	}
 	o.archives.Store(name, now)
 	return now, nil
@@ -81,7 +81,10 @@ func (o *Observer) ArchiveOf(ctx context.Context, c render.Cluster, live *appsv1
 // Status returns status.archive of a cluster after this answer. An archiver that does not answer leaves the recorded progress in place.
 func (a ArchiveAnswer) Status(cluster *v1alpha1.EtcdCluster) *v1alpha1.ArchiveStatus {
 	recorded := cluster.Status.Archive
-	if !a.Known || a.Revision == 0 {
+	switch {
+	case a.Missing != "":
+		return nil
+	case !a.Known || a.Revision == 0:
 		return recorded
 	}
 	next := &v1alpha1.ArchiveStatus{

@@ -100,7 +100,8 @@ func (o *Observer) ObserveBackup(ctx context.Context, backup *v1alpha1.EtcdBacku
 		observed.File = backup.Spec.Snapshot.File
 	}
 	if !observed.Deleting || !observed.HasFinalizer {
-		return observed, nil
+		err = o.probeTriggers(ctx, &observed)
+		return observed, err
 	}
 	if observed.ReadBy, err = o.readBy(ctx, backup); err != nil {
 		return observed, err
@@ -184,6 +185,7 @@ func due(o backups.Observation, kind backups.Kind) bool {
 		return o.Deleting
 	case backups.Verify:
 		return !o.Deleting && complete
+	case backups.Probe: // A second probe is harmless, and the API server refuses its name.
 	case backups.Backup, backups.Inspect:
 		return !complete && o.Adopted == (kind == backups.Inspect)
 	}
@@ -318,6 +320,7 @@ func backupAgent(j job) backups.Agent {
 		// One that has ended has no need of its node, until its Job is to go: that waits for the pod.
 		Lost:    j.lostOn != "" && (!j.ended || j.terminating),
 		Message: j.message, Differs: j.result.Differs, Retained: j.result.Retained, Unstored: j.unstored,
+		Present: j.result.Present, Missing: j.result.Missing,
 	}
 	if j.result.Backup != nil {
 		stored := backups.Stored(*j.result.Backup)

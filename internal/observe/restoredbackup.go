@@ -47,7 +47,7 @@ func (o *Observer) backupToRestore(ctx context.Context, built *render.Restore, o
 		refuse("is being deleted: choose another one")
 	case recorded.Phase == backups.PhaseFailed:
 		refuse("has failed: choose another one (%s)", complete.Message)
-	case verified.Status == core.False:
+	case verified.Status == core.False && !recorded.Missing(): // Missing data may be back, and an archive does not need it. The agents find out.
 		refuse("is not what the cluster had: choose another one (%s)", verified.Message)
 		if !built.ReadsArchive() { // Else the archive may have another base.
 			observed.BackupDiffers = observed.Refused.Message

@@ -57,7 +57,7 @@ func ScheduledBackup(b *v1alpha1.EtcdBackup) schedule.Backup {
 		Failed: recorded.Phase == backups.PhaseFailed, VerifyAsked: b.Spec.Verification != v1alpha1.VerifyNever,
 		Verified: verified.Status == core.True, VerificationFailed: verified.Status == core.False,
 		Kept: kept(b), Deleting: !b.DeletionTimestamp.IsZero(), Stuck: recorded.Condition(backups.Complete).Reason == backups.ReasonDeletionFailed, Trouble: recorded.Trouble(),
-		Doubtful: verified.Reason == backups.ReasonDoubtful,
+		Doubtful: verified.Reason == backups.ReasonDoubtful, Missing: recorded.Missing(),
 	}
 	if path := strings.Split(recorded.Path, "/"); len(path) > 2 {
 		seen.Cluster = path[2]

@@ -29,6 +29,8 @@ func (o *Observer) stored(ctx context.Context, cluster *v1alpha1.EtcdCluster) co
 		if b := cluster.Spec.Backup; b != nil && b.Continuous != nil {
 			return core.Stored{} // It may have archived for months, until a restore stopped the members. A backup alone would lack all since.
 		}
+	case archived.Reason == string(status.ReasonArchiveDataMissing):
+		// Only backups can be restored.
 	default:
 		stored.Archived = true
 		if archived.Status != metav1.ConditionTrue {

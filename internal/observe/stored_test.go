@@ -166,6 +166,15 @@ func TestRestoresOfACluster(t *testing.T) {
 	}
 }
 
+func TestStored_IgnoresAnArchiveWithMissingData(t *testing.T) {
+	s := newSituation()
+	s.cluster.Spec.Backup = &v1alpha1.BackupSpec{Continuous: &v1alpha1.ContinuousBackup{}}
+	s.cluster.Status.Conditions = []metav1.Condition{{Type: "Archived", Status: metav1.ConditionFalse, Reason: "ArchiveDataMissing"}}
+	if got := s.observe(t).Stored; !got.Known || got.Archived {
+		t.Errorf("%+v", got)
+	}
+}
+
 func TestStored_UsesReportedArchiveProgress(t *testing.T) {
 	at := func(ago time.Duration) *metav1.Time { return &metav1.Time{Time: now.Add(-ago).Truncate(time.Second)} }
 	for name, c := range map[string]struct {

@@ -200,7 +200,7 @@ func (b Backup) Agent(kind backups.Kind) Agent {
 		if b.Status.Encryption != nil {
 			agent.IdentitySecrets = b.Identities(Cluster{})
 		}
-	case backups.Inspect, backups.Delete:
+	case backups.Inspect, backups.Probe, backups.Delete:
 	}
 	return agent
 }

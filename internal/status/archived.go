@@ -7,7 +7,7 @@ import (
 
 // Conditions of an EtcdCluster.
 const (
-	// `True`: the archive has all changes. `False`: it is behind. See docs/continuous.md.
+	// `True`: the archive has all changes. `False`: it is lagging, or the store has lost it. See docs/continuous.md.
 	Archived = "Archived"
 )
 
@@ -17,6 +17,8 @@ const (
 	ReasonArchiverStarts core.Reason = "ArchiverStarts"
 	// The archiver has been behind for a minute, or cannot run as the spec asks: read the message.
 	ReasonArchiverNotReady core.Reason = "ArchiverNotReady"
+	// The store has lost data that is needed to restore the archive. The archiver takes a new base backup as soon as the cluster is available.
+	ReasonArchiveDataMissing core.Reason = "ArchiveDataMissing"
 	// The archiver keeps up.
 	ReasonArchiverFollows core.Reason = "ArchiverFollows"
 	// The archiver keeps up, but the archive has a gap: the message says which moments cannot be restored. It says so until nothing from before the gap is

@@ -21,7 +21,7 @@ func BackupReport(backup *v1alpha1.EtcdBackup) backups.Report {
 	status := &backup.Status
 	report := backups.Report{
 		ObservedGeneration: status.ObservedGeneration, Phase: string(status.Phase), Path: status.Path,
-		StartedAt: timeOf(status.StartedAt), VerifiedAt: timeOf(status.VerifiedAt), Readiness: readReadiness(status.Conditions),
+		StartedAt: timeOf(status.StartedAt), VerifiedAt: timeOf(status.VerifiedAt), CheckedAt: timeOf(status.CheckedAt), Readiness: readReadiness(status.Conditions),
 	}
 	if status.VerificationTook != nil {
 		report.Took = status.VerificationTook.Duration
@@ -48,7 +48,7 @@ func BackupReport(backup *v1alpha1.EtcdBackup) backups.Report {
 func Backup(b render.Backup, report backups.Report) v1alpha1.EtcdBackupStatus {
 	status := v1alpha1.EtcdBackupStatus{
 		ObservedGeneration: report.ObservedGeneration, Phase: v1alpha1.BackupPhase(report.Phase), Path: report.Path,
-		StartedAt: timeTo(report.StartedAt), VerifiedAt: timeTo(report.VerifiedAt),
+		StartedAt: timeTo(report.StartedAt), VerifiedAt: timeTo(report.VerifiedAt), CheckedAt: timeTo(report.CheckedAt),
 	}
 	if report.Path != "" {
 		status.Store = b.Store().DeepCopy()
@@ -122,6 +122,20 @@ func TriedBackups(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup) []v
 	return slices.DeleteFunc(slices.Clone(made), func(b v1alpha1.EtcdBackup) bool {
 		return b.Name != given && !meta.IsStatusConditionTrue(b.Status.Conditions, backups.Verified)
 	})
+}
+
+// RecoveryPoints returns the names of the backups that the RPO and a recovery from quorum loss rely on: the latest one, and the latest verified one. A
+// hibernated cluster has none, so that no pods run for it.
+func RecoveryPoints(cluster *v1alpha1.EtcdCluster, all []v1alpha1.EtcdBackup) (names []string) {
+	if size := cluster.Spec.Size; size != nil && *size == 0 {
+		return nil
+	}
+	for _, candidates := range [][]v1alpha1.EtcdBackup{all, TriedBackups(cluster, all)} {
+		if b := LatestBackup(cluster, candidates); b != nil && !slices.Contains(names, b.Name) {
+			names = append(names, b.Name)
+		}
+	}
+	return names
 }
 
 // isMadeOf is whether a backup was made of this EtcdCluster, and not of an earlier one of the name.

@@ -210,6 +210,14 @@ spec:
             summary: A scheduled backup of an etcd cluster is not good
             description: {{ `'The newest scheduled backup of {{ $labels.namespace }}/{{ $labels.cluster }} has failed, or is not what the cluster had. Its conditions say why: kubectl describe etcdbackups --namespace {{ $labels.namespace }} --selector etcd.etcd.io/scheduled-for={{ $labels.cluster }}. Put that right and make one by hand, or wait for the next.'` }}
             runbook_url: {{ $runbook }}#etcdbackupfailed
+        - alert: EtcdBackupDataMissing
+          expr: count by (namespace, cluster) (time() - etcd_operator_backup_missing_since_timestamp_seconds < 86400 or increase(etcd_archiver_data_losses_total[1h]) > 0)
+          labels:
+            severity: critical
+          annotations:
+            summary: The store has lost backups of an etcd cluster
+            description: {{ `'A backup or a part of the continuous archive of {{ $labels.namespace }}/{{ $labels.cluster }} is no longer in the store. Take a new backup, then find out what deleted the data, such as a lifecycle rule.'` }}
+            runbook_url: {{ $runbook }}#etcdbackupdatamissing
         - alert: EtcdBackupOverdue
           expr: time() > max by (namespace, cluster) (etcd_operator_scheduled_backup_overdue_timestamp_seconds) unless on (namespace, cluster) etcd_operator_cluster_size == 0
           for: 1h

@@ -30,4 +30,9 @@ type Archived struct {
 	GapUntil time.Time `json:"gapUntil,omitzero"`
 	// Why is why there is that gap, if this archiver knows it.
 	Why string `json:"why,omitempty"`
+	// Missing is set while the store lacks data that is needed to restore Revision.
+	Missing string `json:"missing,omitempty"`
+	// LostAt is when this archiver last found data missing from the store, and Lost what that was. Earlier points in time may not be restorable.
+	LostAt time.Time `json:"lostAt,omitzero"`
+	Lost   string    `json:"lost,omitempty"`
 }

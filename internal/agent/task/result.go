@@ -20,6 +20,10 @@ type Result struct {
 	Retained bool `json:"retained,omitempty"`
 	// Compacted is whether it failed since what is to be compared was compacted meanwhile.
 	Compacted bool `json:"compacted,omitempty"`
+	// Missing is the store's error if a probe has found that the backup is gone.
+	Missing string `json:"missing,omitempty"`
+	// Present reports that a probe has found the backup.
+	Present bool `json:"present,omitempty"`
 	// Unstored is whether it failed to make a backup, and has written nothing to the store.
 	Unstored bool     `json:"unstored,omitempty"`
 	Backup   *Stored  `json:"backup,omitempty"`
@@ -95,7 +99,7 @@ const longestProblem = 600
 
 // Encode is the result as a termination message.
 func (r Result) Encode() []byte {
-	r.Problem = shorten(r.Problem)
+	r.Problem, r.Missing = shorten(r.Problem), shorten(r.Missing)
 	if s := r.Survivor; s != nil {
 		short := *s
 		short.LogDamage, short.DatabaseDamage = shorten(s.LogDamage), shorten(s.DatabaseDamage)

@@ -21,6 +21,8 @@ const (
 	Import Kind = "Import"
 	// Inspect reads what there is of a backup.
 	Inspect Kind = "Inspect"
+	// Probe checks that a backup is still in the store.
+	Probe Kind = "Probe"
 	// Verify restores a backup on trial.
 	Verify Kind = "Verify"
 	// Delete removes a backup from the store.

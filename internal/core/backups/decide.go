@@ -39,9 +39,10 @@ func Decide(o Observation) Decision {
 		o.storeBackup(d)
 	default:
 		o.verify(d)
+		o.probe(d)
 	}
 	d.Report.Readiness = d.Report.readiness(o.Now)
-	d.Events = changeEvents(o.Recorded, d.Report)
+	d.Events = append(d.Events, changeEvents(o.Recorded, d.Report)...)
 	return *d
 }
 

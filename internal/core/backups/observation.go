@@ -16,11 +16,12 @@ const (
 	Backup  Kind = "Backup"
 	Inspect Kind = "Inspect"
 	Verify  Kind = "Verify"
+	Probe   Kind = "Probe"
 	Delete  Kind = "Delete"
 )
 
 // Kinds are all of them.
-var Kinds = []Kind{Backup, Inspect, Verify, Delete}
+var Kinds = []Kind{Backup, Inspect, Verify, Probe, Delete}
 
 // Observation is all that a decision is made from.
 type Observation struct {
@@ -54,6 +55,10 @@ type Observation struct {
 	Path string
 	// Doubt is why it may have wrong data although it is what its member had; empty if nothing says so.
 	Doubt string
+	// RecoveryPoint reports whether the recovery of its cluster relies on this backup, so that it is probed periodically.
+	RecoveryPoint bool
+	// SuspectSince is when a restore from it last failed or, for a recovery point, another backup of the cluster was found missing. Either triggers a probe.
+	SuspectSince time.Time
 	// Encrypted is whether a private key is needed to read it, and Readable whether there is one.
 	Encrypted, Readable bool
 	// Replaced is whether there is another EtcdCluster of the name since it was begun.
@@ -92,4 +97,7 @@ type Agent struct {
 	// Stored and Took are what it found out; nil and 0 if that cannot be read any more.
 	Stored *Stored
 	Took   time.Duration
+	// Present reports that a probe has found the backup, and Missing is the store's error if the backup is gone.
+	Present bool
+	Missing string
 }

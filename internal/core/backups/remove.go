@@ -37,7 +37,7 @@ func (o Observation) sayDeleting(d *Decision, reason core.Reason, message string
 
 // endWork ends the agents that work with the backup. It is whether there are any.
 func (o Observation) endWork(d *Decision) (working bool) {
-	for _, kind := range []Kind{Backup, Inspect, Verify} {
+	for _, kind := range []Kind{Backup, Inspect, Verify, Probe} {
 		if agent := o.Agents[kind]; agent.Exists && !agent.Foreign {
 			working = true
 			switch {

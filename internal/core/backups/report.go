@@ -35,6 +35,8 @@ type Report struct {
 	Stored     *Stored
 	VerifiedAt time.Time
 	Took       time.Duration
+	// CheckedAt is when the last probe ended.
+	CheckedAt time.Time
 }
 
 // Conditions of an EtcdBackup.
@@ -70,6 +72,10 @@ const (
 	ReasonVerified core.Reason = "Restored"
 	// The trial restored other data than the cluster had: do not rely on this backup.
 	ReasonDiffers core.Reason = "ContentDiffers"
+	// The backup is no longer in the store: take a new one. If the data returns, the operator verifies it again. See docs/backup.md#missing-backups.
+	ReasonDataMissing core.Reason = "DataMissing"
+	// An event only: the operator could not check whether the backup is still in the store. It tries again in five minutes.
+	ReasonProbeFailed core.Reason = "StoreCheckFailed"
 	// The backup was taken of a member whose data was found to be wrong later: rather restore another one. See docs/backup.md#doubtful-backups.
 	ReasonDoubtful core.Reason = "MemberWasWrong"
 	// The trial failed, which says nothing about the backup: read the message. The operator tries again when you change the spec, such
@@ -145,6 +151,8 @@ func (r Report) Refused(now time.Time, kind Kind, message string) (Report, []cor
 		condition, status = Verified, core.Unknown
 	case Delete:
 		status = cmp.Or(r.Condition(Complete).Status, core.False)
+	case Probe:
+		return r.probeFailed(now, message)
 	case Backup, Inspect:
 	}
 	r.setCondition(now, condition, status, core.Problem{Reason: ReasonBlocked, Message: message})

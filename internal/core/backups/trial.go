@@ -65,7 +65,7 @@ func (o Observation) skipTrial(d *Decision) bool {
 // of agents.
 func (o Observation) isConcluded() bool {
 	before := o.Recorded.Condition(Verified)
-	return before.Status == core.True || before.Reason == ReasonDiffers || before.Reason == ReasonDoubtful ||
+	return before.Status == core.True || before.Reason == ReasonDiffers || before.Reason == ReasonDoubtful || before.Reason == ReasonDataMissing ||
 		before.Reason == ReasonNotTried && o.Recorded.ObservedGeneration == o.Generation && (!o.Agents[Verify].Outdated || o.awaitsTurn())
 }
 

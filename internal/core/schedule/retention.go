@@ -81,6 +81,11 @@ func (o Observation) surplusAmong() (names []string) {
 	for name, keep := range o.Spec.Retention.keeps(certain, o.Spec.TimeZone, o.Now) {
 		kept[name] = kept[name] || keep
 	}
+	// A missing backup replaces no other, but it is not deleted early either: the store may only be mounted or configured wrongly.
+	missing := slices.DeleteFunc(slices.Clone(bad), func(b Backup) bool { return !b.Missing })
+	for name, keep := range o.Spec.Retention.keeps(newestFirst(slices.Concat(good, missing)), o.Spec.TimeZone, o.Now) {
+		kept[name] = kept[name] || keep
+	}
 	keepFirst(kept, certain, func(Backup) bool { return true })
 	keepFirst(kept, good, func(Backup) bool { return true })
 	keepFirst(kept, good, func(b Backup) bool { return b.Verified })

@@ -43,6 +43,8 @@ type Backup struct {
 	VerifyAsked, Verified, VerificationFailed bool
 	// Doubtful is whether it was taken of a member whose data was found to be wrong later.
 	Doubtful bool
+	// Missing reports whether its data was found missing from the store. VerificationFailed is then set, too.
+	Missing bool
 	// Kept is whether a person wants it to stay, and Used whether a restore reads it, or is about to.
 	Kept, Used bool
 	// Deleting is whether it is being deleted, and Stuck whether the operator could not remove its data, and tries that again later.

@@ -463,3 +463,17 @@ func FuzzSchedule(f *testing.F) {
 		}
 	})
 }
+
+func TestRetention_MissingBackupsReplaceNoneAndExpireNormally(t *testing.T) {
+	o := Observation{Now: at("2026-03-10 04:00"), Spec: Spec{Retention: Retention{Last: 5}}}
+	for day := 1; day <= 9; day++ {
+		b := done(fmt.Sprint(day), fmt.Sprintf("2026-03-%02d 03:00", day))
+		if day > 3 {
+			b.Verified, b.VerificationFailed, b.Missing = false, true, true
+		}
+		o.Backups = append(o.Backups, b)
+	}
+	if got := o.surplus(); !slices.Equal(got, []string{"4"}) {
+		t.Errorf("deletes %v, want only the missing backup beyond keepLast", got)
+	}
+}

@@ -250,3 +250,39 @@ func TestArchiverAfterARestore(t *testing.T) {
 		t.Errorf("revision %d is that of the history %s, and was %s", late, again.History, before.History)
 	}
 }
+
+// The store is emptied. A failed restore marks its backup, the older backup follows, and the archive gets a new base.
+func TestEmptiedStore(t *testing.T) {
+	t.Parallel()
+	s := newScene(t)
+	s.operate()
+	if _, err := buildOperator(); err != nil {
+		t.Fatal(err)
+	}
+	at := s.store()
+	s.running(1, continuous(at))
+	s.backup("older", func(spec *v1alpha1.EtcdBackupSpec) { spec.Verification = v1alpha1.VerifyNever })
+	s.becomes("older", "Completed", "Complete", metav1.ConditionTrue)
+	s.backup("newest")
+	s.becomes("newest", "Completed", "Verified", metav1.ConditionTrue)
+	s.eventually("status.archive is recorded", patience, func() error {
+		if status := s.cluster().Status; status.Archive == nil || status.Archive.ClusterID != status.ClusterID {
+			return fmt.Errorf("it is %+v", status.Archive)
+		}
+		return nil
+	})
+	from, c := s.archiveOf(at)
+	objects, err := from.List(t.Context(), c.Folder()+"/")
+	for _, object := range objects {
+		err = errors.Join(err, from.Delete(t.Context(), object.Name))
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	s.restore("undo", "newest")
+	s.restoreIs("undo", "Failed")
+	s.becomes("newest", "Completed", "Verified", metav1.ConditionFalse, "no longer in the store")
+	s.becomes("older", "Completed", "Verified", metav1.ConditionFalse, "no longer in the store")
+	s.put("after", "the loss")
+	s.recovers(from, s.archived(from, c, s.revision()))
+}

@@ -1,0 +1,50 @@
+package agent
+
+import (
+	"context"
+	"errors"
+	"log"
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/task"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/backup"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/backup/store"
+)
+
+// An archiver probes its store every probeFlushes flush intervals, and at least every maxProbeInterval.
+const (
+	probeFlushes     = 12
+	maxProbeInterval = time.Minute
+)
+
+// probe checks that a backup is still in the store. The Job does not retry, because the next probe follows in a few minutes.
+func probe(ctx context.Context, s store.Store, t task.Task) (task.Result, error) {
+	switch err := backup.Present(ctx, s, cluster(t), t.Name); {
+	case errors.Is(err, store.ErrNotFound):
+		return task.Result{Missing: err.Error()}, nil
+	case err != nil:
+		return task.Result{}, &FinalError{Err: err}
+	}
+	return task.Result{Present: true}, nil
+}
+
+// probeStore checks periodically that the archive is still in the store, until the context ends.
+func (r archiver) probeStore(ctx context.Context) {
+	ticker := time.NewTicker(min(probeFlushes*r.task.Archive.FlushInterval, maxProbeInterval))
+	defer ticker.Stop()
+	reported := ""
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case <-ticker.C:
+		}
+		base := r.follow.Status().Base
+		if err := r.follow.Probe(ctx); err != nil && base != reported {
+			reported = base
+			log.Print("etcd-agent: the store has lost archived data, taking a new base backup: ", err)
+			r.metrics.losses.Inc()
+			r.gaps.noteLoss(time.Now(), err)
+		}
+	}
+}

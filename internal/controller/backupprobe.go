@@ -1,0 +1,63 @@
+package controller
+
+import (
+	"context"
+
+	"k8s.io/apimachinery/pkg/api/equality"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/status"
+)
+
+// changesRecoveryPoints passes the changes of an EtcdCluster or EtcdBackup after which the cluster may rely on other backups. Those are not being probed
+// yet, so no reconcile is scheduled for them.
+func changesRecoveryPoints() predicate.Predicate {
+	relevant := func(object client.Object) any {
+		switch o := object.(type) {
+		case *v1alpha1.EtcdCluster:
+			return []any{o.Spec.Size, o.Status.ClusterID, o.Annotations}
+		case *v1alpha1.EtcdBackup:
+			return []any{o.Status.Conditions, o.DeletionTimestamp}
+		}
+		return nil
+	}
+	return predicate.Funcs{
+		CreateFunc: func(event.CreateEvent) bool { return false },
+		UpdateFunc: func(e event.UpdateEvent) bool {
+			return !equality.Semantic.DeepEqual(relevant(e.ObjectOld), relevant(e.ObjectNew))
+		},
+	}
+}
+
+// recoveryPoints enqueues the backups that a cluster relies on, given the EtcdCluster or one of its EtcdBackups.
+func (s sources) recoveryPoints() handler.EventHandler {
+	return handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, object client.Object) (requests []reconcile.Request) {
+		key, cluster := client.ObjectKeyFromObject(object), &v1alpha1.EtcdCluster{}
+		if backup, is := object.(*v1alpha1.EtcdBackup); is {
+			key.Name = backup.Spec.ClusterRef.Name
+		}
+		if err := s.reader.Get(ctx, key, cluster); err != nil {
+			return nil
+		}
+		all, _ := observe.CachedBackups(ctx, s.reader, key.Namespace) // It only fails before the cache has synced, and all backups are reconciled then.
+		for _, name := range status.RecoveryPoints(cluster, all) {
+			requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKey{Namespace: key.Namespace, Name: name}})
+		}
+		return requests
+	})
+}
+
+// backupOfFailedRestore enqueues the backup of a failed restore, whose data may be missing.
+func backupOfFailedRestore(_ context.Context, object client.Object) []reconcile.Request {
+	restore, is := object.(*v1alpha1.EtcdRestore)
+	if !is || restore.Spec.BackupRef.Name == "" || observe.RestoreFailedAt(restore).IsZero() {
+		return nil
+	}
+	return []reconcile.Request{{NamespacedName: client.ObjectKey{Namespace: restore.Namespace, Name: restore.Spec.BackupRef.Name}}}
+}
