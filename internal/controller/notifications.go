@@ -67,6 +67,7 @@ func (n *Notifications) Loop(ctx context.Context, r *Reconciler, name client.Obj
 	observation := notifications.Observation{
 		Now: r.Observer.Now().Truncate(time.Second), MinSeverity: core.Severity(cluster.Spec.Notifications.MinSeverity),
 		Incidents: status.ClusterReport(cluster).Incidents, Recorded: status.NotificationsReport(cluster),
+		Resend: cluster.Spec.Notifications.Format == v1alpha1.FormatAlertmanagerAPI,
 	}
 	var same bool
 	if observation.Sent, same = n.sentTo(cluster); !same {
@@ -112,12 +113,18 @@ func (n *Notifications) letter(r *Reconciler, cluster *v1alpha1.EtcdCluster, mes
 		Namespace: cluster.Namespace, Name: cluster.Name, UID: string(cluster.UID), Paused: cluster.Spec.Paused,
 		Healing: cluster.Spec.Healing.MemberUnhealthyAfter.Duration.String(), Version: n.Version,
 	}
-	body, err := notify.Alertmanager(about, message.Incidents, now)
-	if spec.Format == v1alpha1.FormatSlack {
+	var body []byte
+	var err error
+	switch spec.Format {
+	case v1alpha1.FormatSlack:
 		body, err = notify.Slack(about, message.Incidents)
+	case v1alpha1.FormatAlertmanagerAPI:
+		body, err = notify.AlertmanagerAPI(about, message.Alerts, now)
+	default:
+		body, err = notify.Alertmanager(about, message.Alerts, now)
 	}
 	return notify.Letter{
-		Body: body,
+		Body: body, ForAPI: spec.Format == v1alpha1.FormatAlertmanagerAPI,
 		Receiver: func(ctx context.Context) (notify.Receiver, error) {
 			return observe.Receiver(ctx, r.Observer.Live, cluster.Namespace, spec)
 		},

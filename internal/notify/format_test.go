@@ -10,6 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/notifications"
 )
 
 var (
@@ -26,23 +27,23 @@ const pages = "https://github.com/etcd-k8s-operator/etcd-k8s-operator/blob/v0.1.
 
 // TestAlertmanager: what Alertmanager itself sends has these fields (template.Data and webhook.Message of github.com/prometheus/alertmanager).
 func TestAlertmanager(t *testing.T) {
-	body, err := Alertmanager(subject, []core.Incident{lost, over}, noon)
+	body, err := Alertmanager(subject, alertsOf(lost, over), noon)
 	group := map[string]any{"namespace": "prod", "cluster": "demo"}
 	want := map[string]any{
 		"version": "4", "groupKey": `{}:{cluster="demo", namespace="prod"}`, "truncatedAlerts": 0.0, "status": "firing", "receiver": "etcd-operator",
 		"groupLabels": group, "commonLabels": group, "commonAnnotations": map[string]any{}, "externalURL": strings.TrimSuffix(pages, "#"),
 		"alerts": []any{
 			map[string]any{
-				"status": "firing", "startsAt": "2030-01-01T12:00:00Z", "endsAt": "0001-01-01T00:00:00Z", "generatorURL": pages + "node", "fingerprint": fingerprint(subject, 3),
-				"labels": map[string]any{"alertname": "NodeGone", "namespace": "prod", "cluster": "demo", "class": "node", "severity": "warning", "members": "demo-1"},
+				"status": "firing", "startsAt": "2030-01-01T12:00:00Z", "endsAt": "0001-01-01T00:00:00Z", "generatorURL": pages + "node", "fingerprint": "e6cb8bd8f88263b4",
+				"labels": map[string]any{"alertname": "NodeGone", "namespace": "prod", "cluster": "demo", "class": "node", "severity": "warning", "members": "demo-1", "incident": "3"},
 				"annotations": map[string]any{
 					"summary": "WARNING: etcd cluster prod/demo: NodeGone (demo-1)", "runbook_url": pages + "node",
 					"description": "node a of member demo-1 is gone. The operator replaces the member if the others are a majority that serves, after 10m0s.",
 				},
 			},
 			map[string]any{
-				"status": "resolved", "startsAt": "2030-01-01T11:00:00Z", "endsAt": "2030-01-01T12:00:00Z", "generatorURL": pages + "process", "fingerprint": fingerprint(subject, 2),
-				"labels": map[string]any{"alertname": "QuorumLost", "namespace": "prod", "cluster": "demo", "class": "process", "severity": "critical", "members": "demo-0,demo-1"},
+				"status": "resolved", "startsAt": "2030-01-01T11:00:00Z", "endsAt": "2030-01-01T12:00:00Z", "generatorURL": pages + "process", "fingerprint": "18931ce239aaa287",
+				"labels": map[string]any{"alertname": "QuorumLost", "namespace": "prod", "cluster": "demo", "class": "process", "severity": "critical", "members": "demo-0,demo-1", "incident": "2"},
 				"annotations": map[string]any{
 					"summary": "OVER: etcd cluster prod/demo: QuorumLost (demo-0, demo-1)", "runbook_url": pages + "process",
 					"description": "no quorum. It has come 2 times. Restarts by Kubernetes meanwhile: 1. It was over after 1h0m0s. The volumes have grown. The cluster took no writes for 1m30s.",
@@ -53,13 +54,27 @@ func TestAlertmanager(t *testing.T) {
 	if diff := cmp.Diff(want, decoded(t, body, err)); diff != "" {
 		t.Error(diff)
 	}
-	if body, err = Alertmanager(subject, []core.Incident{over}, noon); decoded(t, body, err)["status"] != "resolved" {
+	if body, err = Alertmanager(subject, alertsOf(over), noon); decoded(t, body, err)["status"] != "resolved" {
 		t.Error("all is over, and it is not said")
 	}
 	body, err = Alertmanager(subject, nil, noon)
 	greeting := decoded(t, body, err)
 	if greeting["status"] != "resolved" || !strings.Contains(string(body), "Notifications of the etcd cluster prod/demo arrive here.") || strings.Contains(string(body), "null") {
 		t.Errorf("%s", body)
+	}
+}
+
+func alertsOf(incidents ...core.Incident) (all []notifications.Alert) {
+	for _, i := range incidents {
+		all = append(all, notifications.Alert{Incident: i, Labels: notifications.LabelsOf(i)})
+	}
+	return all
+}
+
+// A receiver can only resolve an alert from before an operator upgrade if it keeps its identity.
+func TestAlertmanager_KeepsTheIdentityOfLegacyAlerts(t *testing.T) {
+	if a := subject.alert(notifications.Alert{Incident: lost}); a.Fingerprint != "a05c004658d38df5" || a.Labels["incident"] != "" || a.Labels["members"] != "demo-1" {
+		t.Errorf("%+v", a)
 	}
 }
 

@@ -53,6 +53,8 @@ type Letter struct {
 	// Receiver reads to whom it goes. Its errors are told, so that they must have nothing of the URL.
 	Receiver func(context.Context) (Receiver, error)
 	Body     []byte
+	// ForAPI reports whether the body is for an Alertmanager's API.
+	ForAPI bool
 	// Ended is called when it has arrived, or has failed for the reason given.
 	Ended func(problem string)
 }
@@ -104,10 +106,24 @@ func (s *Sender) send(ctx context.Context, l Letter) (problem string) {
 }
 
 // statusError is an answer other than a success.
-type statusError int
+type statusError struct {
+	code int
+	hint string
+}
 
 func (e statusError) Error() string {
-	return strings.TrimSpace(fmt.Sprintf("the webhook answers %d %s", int(e), http.StatusText(int(e))))
+	return strings.TrimSpace(fmt.Sprintf("the webhook answers %d %s", e.code, http.StatusText(e.code))) + e.hint
+}
+
+// hint explains an HTTP status that is probably caused by a format that does not match the URL.
+func (l Letter) hint(to *url.URL, code int) string {
+	switch api := strings.HasSuffix(to.Path, "/api/v2/alerts"); {
+	case api && !l.ForAPI && code == http.StatusBadRequest:
+		return ": to send to an Alertmanager, set spec.notifications.format to AlertmanagerAPI"
+	case !api && l.ForAPI:
+		return ": the URL of an Alertmanager must end in /api/v2/alerts"
+	}
+	return ""
 }
 
 // receiverError is that it is not known to whom a letter goes.
@@ -144,7 +160,7 @@ func (l Letter) deliver(ctx context.Context, limit time.Duration) error {
 	// Some servers take a request for broken off if nobody reads what they say.
 	_, _ = io.CopyN(io.Discard, answer.Body, 64<<10)
 	if answer.StatusCode < 200 || answer.StatusCode > 299 {
-		return statusError(answer.StatusCode)
+		return statusError{answer.StatusCode, l.hint(to.URL, answer.StatusCode)}
 	}
 	return nil
 }

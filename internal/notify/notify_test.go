@@ -166,7 +166,7 @@ func TestProblems(t *testing.T) {
 		"the webhook does not answer within 10s":                                    &url.Error{Op: "Post", URL: "https://a/" + token, Err: context.DeadlineExceeded},
 		"the name of the webhook's host is not known":                               &url.Error{Op: "Post", URL: "https://a/" + token, Err: &net.DNSError{Err: "no such host", Name: "a"}},
 		"the webhook has a link-local address, to which the operator sends nothing": &url.Error{Op: "Post", URL: "https://a/" + token, Err: &net.OpError{Op: "dial", Err: errLinkLocal}},
-		"the webhook answers 299":                                                   statusError(299),
+		"the webhook answers 299":                                                   statusError{code: 299},
 	} {
 		if got := problemOf(err); got != want {
 			t.Errorf("%q, want %q", got, want)

@@ -5,6 +5,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/notifications"
 )
 
@@ -19,6 +20,7 @@ func NotificationsReport(cluster *v1alpha1.EtcdCluster) notifications.Report {
 		for _, told := range n.Told {
 			report.Told = append(report.Told, notifications.Told{
 				Incident: int(told.Incident), Over: told.State == v1alpha1.NotificationResolved, At: timeOf(told.At),
+				Labels: notifications.Labels{Reason: core.Reason(told.AlertName), Members: told.Members},
 			})
 		}
 	}
@@ -44,6 +46,7 @@ func Notifications(report notifications.Report, generation int64) NotificationsS
 		}
 		status.Notifications.Told = append(status.Notifications.Told, v1alpha1.ToldIncident{
 			Incident: int32(told.Incident), State: state, At: timeTo(told.At), //nolint:gosec // It counts failures.
+			AlertName: string(told.Labels.Reason), Members: told.Labels.Members,
 		})
 	}
 	return status

@@ -18,7 +18,7 @@ import (
 func TestNotificationsAreReadAsTheyAreWritten(t *testing.T) {
 	at := time.Date(2030, 1, 1, 12, 0, 0, 0, time.UTC)
 	report := notifications.Report{
-		Started: at, Told: []notifications.Told{{Incident: 2, At: at}, {Incident: 1, Over: true, At: at}},
+		Started: at, Told: []notifications.Told{{Incident: 2, At: at, Labels: notifications.Labels{Reason: core.ReasonNodeGone, Members: "demo-0"}}, {Incident: 1, Over: true, At: at}},
 		Condition: core.Condition{Type: notifications.Notified, Status: core.True, Reason: notifications.ReasonArrived, Message: "m", Since: at},
 	}
 	written := status.Notifications(report, 3)

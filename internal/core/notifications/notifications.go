@@ -20,6 +20,8 @@ const (
 	// the one before.
 	firstPause   = 30 * time.Second
 	longestPause = 10 * time.Minute
+	// resendInterval is how often firing alerts are sent again to a receiver that needs it.
+	resendInterval = time.Minute
 )
 
 // Observation is all that a decision is made from.
@@ -27,6 +29,8 @@ type Observation struct {
 	Now time.Time
 	// MinSeverity is the least severity that is told.
 	MinSeverity core.Severity
+	// Resend reports whether the receiver needs firing alerts repeated. An Alertmanager lets them expire, and forgets them when it restarts.
+	Resend bool
 	// Incidents are those of the cluster.
 	Incidents []core.Incident
 	// Recorded is the report that was last written.
@@ -50,6 +54,8 @@ type Told struct {
 	// Over is whether it was told that the incident is over.
 	Over bool
 	At   time.Time
+	// Labels are those of its alert. They are empty if an earlier release sent it.
+	Labels Labels
 }
 
 // Sent is what has become of messages.
@@ -84,13 +90,21 @@ const (
 type Message struct {
 	// Incidents are those that there is something new of. Without any, the message says that notifications arrive.
 	Incidents []core.Incident
+	// Alerts is the whole alert group: all alerts that fire, and those that this message resolves.
+	Alerts []Alert
 }
 
 // Told is what the receiver knows once it has the message.
 func (m Message) Told(at time.Time) []Told {
 	var all []Told
 	for _, i := range m.Incidents {
-		all = append(all, Told{Incident: i.Number, Over: !i.Lasts(), At: at})
+		told := Told{Incident: i.Number, Over: !i.Lasts(), At: at}
+		for _, a := range m.Alerts {
+			if a.Incident.Number == i.Number && a.Incident.Lasts() {
+				told.Labels = a.Labels
+			}
+		}
+		all = append(all, told)
 	}
 	return all
 }
@@ -129,15 +143,22 @@ func Decide(o Observation) Decision {
 			d.wakeAfter(wait)
 		}
 	}
+	alerts := o.alerts(d.Report, due)
 	if len(due) == 0 && d.Report.Condition.Status == core.True {
-		return d
+		if !o.Resend || len(alerts) == 0 {
+			return d
+		}
+		if wait := resendInterval - o.since(o.Sent.LastAt); wait > 0 {
+			d.wakeAfter(wait)
+			return d
+		}
 	}
 	if pause := o.Sent.pause() - o.since(o.Sent.LastAt); !o.Sent.LastAt.IsZero() && pause > 0 {
 		d.RequeueAfter = 0
 		d.wakeAfter(min(pause, longestPause))
 		return d
 	}
-	d.Message = &Message{Incidents: due}
+	d.Message = &Message{Incidents: due, Alerts: alerts}
 	return d
 }
 
@@ -198,6 +219,9 @@ func (o Observation) news(r Report, i core.Incident) (wait time.Duration, news b
 		return 0, false
 	}
 	if i.Lasts() {
+		if firing && r.Told[n].Labels.escalated(i) {
+			return 0, true
+		}
 		if i.Repeats() {
 			return 0, !firing
 		}

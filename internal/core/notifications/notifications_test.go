@@ -20,6 +20,8 @@ type receiver struct {
 	// heard is what has arrived, and when.
 	heard []string
 	tries int
+	// last is the last message that has arrived.
+	last Message
 }
 
 func newReceiver(t *testing.T) *receiver {
@@ -58,6 +60,7 @@ func (r *receiver) send(m Message) {
 		return
 	}
 	r.Sent.Failures, r.Sent.Told = 0, append(m.Told(r.Now), r.Sent.Told...)
+	r.last = m
 	var said []string
 	for _, i := range m.Incidents {
 		state := "lasts"

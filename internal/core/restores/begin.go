@@ -33,7 +33,7 @@ func (o Observation) begin(d *Decision) {
 
 // Reach compares the data that a restore brings with the data of the surviving members.
 type Reach struct {
-	// Revision is the revision that the spec asks for, or 0 if only the archive can tell.
+	// Revision is the requested revision, or 0 if it depends on the archive.
 	Revision int64
 	// Survivor is the member with the highest revision, SurvivorRevision. It is empty unless the quorum is lost and a member responds.
 	Survivor         string

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"strings"
 	"syscall"
 	"testing"
 	"time"
@@ -285,4 +286,37 @@ func TestEmptiedStore(t *testing.T) {
 	s.becomes("older", "Completed", "Verified", metav1.ConditionFalse, "no longer in the store")
 	s.put("after", "the loss")
 	s.recovers(from, s.archived(from, c, s.revision()))
+}
+
+// The archive is flushed rarely, and the quorum is lost. The survivor is offered first, and restoring an older backup reports the lost writes.
+func TestQuorumLoss_ReportsWhatIsStored(t *testing.T) {
+	t.Parallel()
+	s := newScene(t)
+	s.spread(3, continuous(s.store()), func(spec *v1alpha1.EtcdClusterSpec) { spec.Backup.Continuous.FlushInterval.Duration = 5 * time.Minute })
+	s.keepsUp()
+	s.backup("older")
+	s.becomes("older", "Completed", "Verified", metav1.ConditionTrue)
+	s.put("after", "the backup")
+	last, members, pods := s.revision(), s.members(), s.pods()
+	s.eventually("the survivor has the write", patience, func() error {
+		if has := s.member(members[0]).Header.Revision; has != last {
+			return fmt.Errorf("it has revision %d", has)
+		}
+		return nil
+	})
+	for _, member := range members[1:] {
+		if err := env.RemoveNode(t.Context(), pods[member+"-0"].Spec.NodeName); err != nil {
+			t.Fatal(err)
+		}
+	}
+	s.forget(members[1:])
+	s.says("Available", "QuorumLost", fmt.Sprintf("To restore the continuous archive (revision %d, complete until", last))
+	message := meta.FindStatusCondition(s.cluster().Status.Conditions, "Available").Message
+	if survivor := strings.Index(message, `"survivor"`); survivor < 0 || survivor > strings.Index(message, `"latest"`) {
+		t.Errorf("the survivor is not the first option: %s", message)
+	}
+	s.restore("back", "older", func(spec *v1alpha1.EtcdRestoreSpec) {
+		spec.SafetyBackup, spec.Completion = v1alpha1.SafetySkip, v1alpha1.CompleteManually
+	})
+	s.restoreIs("back", "Restored", fmt.Sprintf("writes are lost: member %s had revision %d", members[0], last))
 }
