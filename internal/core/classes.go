@@ -96,6 +96,8 @@ var troubles = map[Reason]Trouble{
 	ReasonRestoreBlocked:    {Class: ClassData, Severity: SeverityWarning},
 	ReasonRestoreFailed:     {Class: ClassData, Severity: SeverityCritical},
 
+	ReasonRemovalUnconfirmed: {Class: ClassData, Severity: SeverityCritical},
+
 	ReasonCertificateNotValid: {Class: ClassTime, Severity: SeverityWarning},
 	ReasonCertificateExpiring: {Class: ClassCertificates, Severity: SeverityCritical, Remedy: "renews the certificate as soon as it can"},
 	ReasonSourceNotReady:      {Class: ClassCertificates, Severity: SeverityWarning, Remedy: "goes on with the present certificates"},

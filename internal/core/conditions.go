@@ -82,6 +82,9 @@ func (v *view) degraded(p plan) Condition {
 			c.Reason, why = cmp.Or(c.Reason, problem.Reason), append(why, problem.Message)
 		}
 	}
+	if dropped := v.unconfirmedRemovalProblem(); dropped != p.blocked {
+		add(dropped) // An earlier gate, such as a pause, must not hide it.
+	}
 	add(p.blocked)
 	add(v.failedStep(p))
 	add(v.partitionProblem())

@@ -59,6 +59,7 @@ func decide(v *view) plan {
 		hibernate,          // Stop all members if the size is 0, or while a restore replaces their data.
 		certificates,       // Wait for certificates without which no member can start.
 		tokenKey,           // Store the JWT signing key before the first member starts.
+		unconfirmedRemoval, // Delete nothing if voters were dropped from the member list without a majority.
 	} {
 		if p, shut := gate(v); shut {
 			return p

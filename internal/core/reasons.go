@@ -138,6 +138,9 @@ const (
 	ReasonPodRefused Reason = "PodRefused"
 	// etcd lists a member that the operator did not add: remove it, see docs/troubleshooting.md#a-foreign-member-is-listed.
 	ReasonForeignMember Reason = "ForeignMember"
+	// Voters were dropped from etcd's member list without a majority, and writes may be missing. Their PVCs are kept: see
+	// docs/troubleshooting.md#members-were-dropped.
+	ReasonRemovalUnconfirmed Reason = "RemovalUnconfirmed"
 	// etcd raised `NOSPACE` or `CORRUPT`, and refuses writes: clear the alarm, see docs/troubleshooting.md#an-alarm-is-raised.
 	ReasonAlarmRaised Reason = "AlarmRaised"
 	// A database has reached 80 % of its quota: the message says what helps, see docs/maintenance.md#when-the-database-fills.

@@ -41,7 +41,7 @@ func (v *view) unmarked(m *memberView) []Volume {
 // know why. The operator records that before it removes the member: afterwards nothing tells it any more.
 func (v *view) keeps(m *memberView, volume Volume) bool {
 	differs := m.listed != nil && !m.listed.Learner && (v.isCorrupt(m) || m.problem.Reason == ReasonDataDiffers)
-	return differs || m.hasOtherData() || volume.Kept && !m.healthy
+	return differs || m.hasOtherData() || volume.Kept && !m.healthy || !v.unconfirmedRemovalProblem().IsZero()
 }
 
 // seenRunning is whether etcd lists the member as started, or it is a learner with all data, and the member itself says that it is

@@ -233,6 +233,11 @@ func (w *World) excused(s *State, v *verdict) bool {
 	if s.known().Lost || s.leftToUser() || s.Live.Cluster.awaitsFirstData() || w.blockedByVolumes(s, v) || w.ClassMissing && s.Live.Cluster.Storage.Class == 0 {
 		return true
 	}
+	if v.degraded.Reason == core.ReasonRemovalUnconfirmed && s.Voters.size() == 1 && (w.Topics&Deletions != 0 || s.unretired() == 1) {
+		// The user has to confirm manual removals that leave no majority. The simulated status does not record that the operator removes one of two
+		// voters, so the same applies if the size is raised at that moment.
+		return true
+	}
 	for m := range s.members() {
 		workload := &s.Live.Members[m].Workload
 		if w.ClassMissing && workload.Exists && workload.Storage != s.Live.Cluster.Storage {
@@ -240,4 +245,14 @@ func (w *World) excused(s *State, v *verdict) bool {
 		}
 	}
 	return false
+}
+
+// unretired counts the removed members whose PVCs have the cluster's data and are not marked as removed.
+func (s *State) unretired() (count int) {
+	for m := range s.members() {
+		if claim := &s.Live.Members[m].Claim; claim.Exists && claim.Marked == s.Formed && !claim.Removed && !s.list().has(m) {
+			count++
+		}
+	}
+	return count
 }
