@@ -173,6 +173,8 @@ func (a *Actor) do(ctx context.Context, o observe.Observed, action core.Action) 
 			}
 		}
 		return a.applyMember(ctx, o, step)
+	case core.RevertMember:
+		return a.revertMember(ctx, o.Render, step)
 	case core.SealPod:
 		return a.sealPod(ctx, o.Render, step)
 	case core.MarkVolumes:
@@ -274,6 +276,10 @@ func (a *Actor) apply(ctx context.Context, c render.Cluster, object client.Objec
 		}
 	}
 	if err := a.mayApplyAgain(applied, live); err != nil {
+		return err
+	}
+	if err := a.prepareApply(ctx, live, applied); err != nil {
+		a.notWritten(live)
 		return err
 	}
 	sent := applied.DeepCopy() // The client puts the answer in its place.

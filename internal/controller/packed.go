@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 	"reflect"
+	"slices"
 	"sync"
 	"unique"
 
@@ -14,6 +15,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
 // packed is how the caches hold an object of a kind of Kubernetes' own: by what it has that the first one of its kind had not. The objects of all clusters
@@ -82,15 +85,22 @@ func (p *packer) kind(object serialized, text []byte) *packedKind {
 	return p.kinds[of]
 }
 
-// transform is for caches. It leaves out managed fields, which nobody reads.
+// transform is for caches. Of the managed fields it keeps only those that show an edit of an object that the operator applies.
 func (p *packer) transform(object any) (any, error) {
 	if _, done := object.(*packed); done {
 		return object, nil
+	}
+	var edits []metav1.ManagedFieldsEntry
+	if applied, is := object.(serialized); is && applied.GetAnnotations()[render.AnnotationAppliedHash] != "" {
+		edits = slices.DeleteFunc(slices.Clone(applied.GetManagedFields()), func(entry metav1.ManagedFieldsEntry) bool { return !render.IsForeignEdit(entry) })
 	}
 	object, err := cache.TransformStripManagedFields()(object)
 	whole, is := object.(serialized)
 	if err != nil || !is {
 		return object, err
+	}
+	if len(edits) > 0 {
+		whole.SetManagedFields(edits)
 	}
 	text, err := whole.Marshal()
 	if err != nil {

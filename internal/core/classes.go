@@ -105,6 +105,7 @@ var troubles = map[Reason]Trouble{
 
 	ReasonMemberRemoved:        {Class: ClassConfiguration, Severity: SeverityWarning, Remedy: "clears away what is left of the member, and adds another"},
 	ReasonForeignMember:        {Class: ClassConfiguration, Severity: SeverityWarning},
+	ReasonPeerURLChanged:       {Class: ClassConfiguration, Severity: SeverityWarning},
 	ReasonImagePullFailed:      {Class: ClassConfiguration, Severity: SeverityWarning},
 	ReasonVersionDiffers:       {Class: ClassConfiguration, Severity: SeverityWarning},
 	ReasonContainerConfig:      {Class: ClassConfiguration, Severity: SeverityWarning},

@@ -82,9 +82,7 @@ func (v *view) degraded(p plan) Condition {
 			c.Reason, why = cmp.Or(c.Reason, problem.Reason), append(why, problem.Message)
 		}
 	}
-	if dropped := v.unconfirmedRemovalProblem(); dropped != p.blocked {
-		add(dropped) // An earlier gate, such as a pause, must not hide it.
-	}
+	add(unlessBlocking(p, v.unconfirmedRemovalProblem())) // An earlier gate, such as a pause, must not hide it.
 	add(p.blocked)
 	add(v.failedStep(p))
 	add(v.partitionProblem())
@@ -102,9 +100,8 @@ func (v *view) degraded(p plan) Condition {
 	if foreign := v.foreignMember(); foreign != "" {
 		add(Problem{ReasonForeignMember, foreign})
 	}
-	if deleted := v.deletedClaims(); p.blocked.Reason != deleted.Reason {
-		add(deleted)
-	}
+	add(v.changedPeerURL())
+	add(unlessBlocking(p, v.deletedClaims()))
 	if alarm := v.raisedAlarm(); alarm != "" && len(why) == 0 && v.Cluster.FrozenFor == "" && !v.clearsForGone(p) {
 		message := fmt.Sprintf("the alarm %s is raised", alarm)
 		if alarm == alarmCorrupt {
@@ -126,6 +123,14 @@ func (v *view) degraded(p plan) Condition {
 	}
 	c.Message = strings.Join(why, "; ")
 	return c
+}
+
+// unlessBlocking returns a problem unless the plan already reports it.
+func unlessBlocking(p plan, problem Problem) Problem {
+	if problem.Reason == p.blocked.Reason {
+		return Problem{}
+	}
+	return problem
 }
 
 // clearsForGone is whether an alarm is cleared that says nothing of any member: a restore raises one for none, and a member that is removed leaves its own.

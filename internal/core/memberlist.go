@@ -1,6 +1,9 @@
 package core
 
-import "slices"
+import (
+	"fmt"
+	"slices"
+)
 
 // findMembers tells the members of the cluster from what is left of others. etcd's member list decides. If it cannot be read, members are those
 // that are recorded, and all that have a StatefulSet: that is made only after its member was added to the list. After a restore a StatefulSet
@@ -104,4 +107,15 @@ func (v *view) madeBesideOurs(volume Volume) bool {
 // ours is whether a volume was made for this EtcdCluster object, or was taken over by it.
 func (v *view) ours(volume Volume) bool {
 	return volume.OwnerUID == v.Cluster.UID && (volume.lacksClusterID() || volume.ClusterID == v.clusterID)
+}
+
+// changedPeerURL reports a member whose peer URL was changed in etcd. etcd refuses a new member whose initial cluster differs from the member list.
+func (v *view) changedPeerURL() Problem {
+	if len(v.changedPeerURLs) == 0 {
+		return Problem{}
+	}
+	l := v.changedPeerURLs[0]
+	return Problem{ReasonPeerURLChanged, fmt.Sprintf(
+		"the peer URL of member %s was changed to %s, so new members cannot join. Run: etcdctl member update %s --peer-urls=URL, with the --initial-advertise-peer-urls of its pod",
+		l.Name, l.PeerURL, l.ID)}
 }

@@ -239,6 +239,8 @@ type Workload struct {
 	Defragments bool
 	// EtcdCompacts is whether its etcd was told to remove history by itself.
 	EtcdCompacts bool
+	// HasAdditions reports whether other clients have added fields to it.
+	HasAdditions bool
 	// Problem is why its pod could not be made.
 	Problem Problem
 }

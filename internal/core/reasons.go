@@ -138,6 +138,8 @@ const (
 	ReasonPodRefused Reason = "PodRefused"
 	// etcd lists a member that the operator did not add: remove it, see docs/troubleshooting.md#a-foreign-member-is-listed.
 	ReasonForeignMember Reason = "ForeignMember"
+	// A member's peer URL was changed with `etcdctl member update`, so new members cannot join: set it back, as the message says.
+	ReasonPeerURLChanged Reason = "PeerURLChanged"
 	// Voters were dropped from etcd's member list without a majority, and writes may be missing. Their PVCs are kept: see
 	// docs/troubleshooting.md#members-were-dropped.
 	ReasonRemovalUnconfirmed Reason = "RemovalUnconfirmed"

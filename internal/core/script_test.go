@@ -255,6 +255,8 @@ func (w *world) describeChange(action core.Action) string {
 			text += ", keeping " + strings.Join(step.Kept, " ")
 		}
 		return text
+	case core.RevertMember:
+		return " " + step.Member
 	case core.DeleteMember:
 		return " " + step.Member
 	case core.RetireVolumes:

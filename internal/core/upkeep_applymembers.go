@@ -26,11 +26,22 @@ func (v *view) applyMembers() []Action {
 		case m.Workload.State == Missing:
 		case m.Workload.MemberHash != v.Cluster.Spec.MemberHash:
 			// Applying would bring in what the rollout has not come to yet.
+			if m.Workload.HasAdditions {
+				actions = append(actions, RevertMember{Member: m.Name})
+			}
 		case m.Workload.State == Drifted, m.Workload.State == Current && (v.sealsNow(m) || m.Workload.Defragments != v.defragmentsNext(m)):
 			actions = append(actions, v.apply(m))
 		}
 	}
 	return actions
+}
+
+// RevertMember removes the fields that other clients have added to the StatefulSet of a member that waits for a rolling update.
+type RevertMember struct{ Member string }
+
+// Describe implements [Action].
+func (a RevertMember) Describe() Description {
+	return Description{Step: "RevertMember", Text: "StatefulSet " + a.Member, Optional: true}
 }
 
 // joinCheckLimit is how long the start of a member holds others back.

@@ -24,6 +24,8 @@ type view struct {
 	earlierMembersRun bool
 	// partition is how the network between the members is cut.
 	partition partition
+	// changedPeerURLs are the listed members whose peer URL is not one that the operator assigns.
+	changedPeerURLs []ListedMember
 	// allRefused is whether to decide as if nothing could be deleted, see [refused].
 	allRefused bool
 }
@@ -114,6 +116,7 @@ func (v *view) nameListed() {
 	slices.SortFunc(v.Etcd.List.Members, func(a, b ListedMember) int { return strings.Compare(a.ID, b.ID) })
 	for i := range v.Etcd.List.Members {
 		l := &v.Etcd.List.Members[i]
+		unknownURL := l.Name == ""
 		for _, s := range v.Etcd.Statuses {
 			if l.Name == "" && s.Answered && s.ID == l.ID {
 				l.Name = s.Member
@@ -123,6 +126,9 @@ func (v *view) nameListed() {
 			if l.Name == "" && m.ID == l.ID {
 				l.Name = m.Name
 			}
+		}
+		if unknownURL && l.Name != "" {
+			v.changedPeerURLs = append(v.changedPeerURLs, *l)
 		}
 	}
 }

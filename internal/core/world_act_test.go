@@ -51,6 +51,8 @@ func (w *world) actOnMember(action core.Action) bool {
 	case core.ResizeMember:
 		m := w.member(step.Member)
 		m.Pod.MemberHash, m.Pod.RestartHash = w.Cluster.Spec.MemberHash, w.Cluster.Spec.RestartHash
+	case core.RevertMember:
+		w.member(step.Member).Workload.HasAdditions = false
 	case core.SealPod:
 		w.member(step.Member).Pod.Start = core.StartSealed
 	case core.EndDefragmentation:

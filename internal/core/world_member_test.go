@@ -117,6 +117,8 @@ func (w *world) tellWorkload(m *core.Member, word string) {
 		m.Workload.Start = core.StartBootstrap
 	case "joins":
 		m.Workload.Start, m.Workload.InitialCluster = core.StartJoin, strings.Split(value, ",")
+	case "additions":
+		m.Workload.HasAdditions = true
 	case "awake":
 		m.Workload.Stopped = false
 	case "etcd-compacts":

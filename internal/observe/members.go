@@ -119,7 +119,7 @@ func compareTemplate(observed *core.Pod, pod *corev1.Pod, workload *appsv1.State
 	asked, err := time.Parse(time.RFC3339, wish)
 	// The time alone does not tell: it is by the clock of who asked, and one that is ahead would have the new pod restarted as well.
 	fulfilled := newest || pod.Annotations[annotationRestarted] == wish || !pod.CreationTimestamp.Time.Before(asked)
-	if err == nil && !fulfilled && !asked.After(now) && now.Sub(asked) < restartsWithin {
+	if err == nil && !fulfilled && !asked.After(now) && now.Sub(asked) < restartsWithin || hasRevertedEdits(pod, workload) {
 		observed.MemberHash, observed.RestartHash = "", ""
 	}
 }
@@ -146,11 +146,15 @@ func (o *Observer) workload(c render.Cluster, live *appsv1.StatefulSet, unpulled
 	if err != nil {
 		return w, err
 	}
-	w.State = state
+	edits, err := workloadEdits(live, wanted)
+	if err != nil {
+		return w, err
+	}
+	w.State, w.HasAdditions = state, len(edits.Added) > 0
 	// Another hash means that the spec, or the operator, has changed since it was applied; that alone is no drift:
 	// it reaches the member when it is rolled, or if it has nothing to run.
 	scaled := live.Spec.Replicas != nil && *live.Spec.Replicas != *wanted.Spec.Replicas
-	if w.State == core.Drifted && !scaled && !unpulled && live.Annotations[render.AnnotationAppliedHash] != hash {
+	if w.State == core.Drifted && !scaled && !unpulled && len(edits.Paths()) == 0 && live.Annotations[render.AnnotationAppliedHash] != hash {
 		w.State = core.Current
 	}
 	return w, nil

@@ -227,7 +227,7 @@ func (p *play) carryOut(ctx context.Context, observed observe.Observed, actions 
 }
 
 // details are steps that nobody would notice.
-var details = []string{"ApplyObject", "DeleteObject", "DeleteConfig", "MarkVolumes", "RetireVolumes", "SealPod", "EndDefragmentation"}
+var details = []string{"ApplyObject", "RevertMember", "DeleteObject", "DeleteConfig", "MarkVolumes", "RetireVolumes", "SealPod", "EndDefragmentation"}
 
 // describe says what a step does. That a StatefulSet is applied means something only if its member has yet to run, or is stopped.
 func describe(action core.Action, members []core.Member) Step {

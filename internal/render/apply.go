@@ -81,10 +81,13 @@ func prune(content map[string]any) {
 
 // IsApplied is whether a live object still has everything that was applied: nothing of ours was changed by others (the
 // live object has our fields), and nothing of it is to be taken away (the hash is that of what we would apply now). Fields that an
-// admission policy changed at that moment hold as well.
+// admission policy changed at that moment hold as well. An object with [Edits] is not applied.
 func IsApplied(live client.Object, applied *unstructured.Unstructured) (bool, error) {
 	if live.GetAnnotations()[AnnotationAppliedHash] != applied.GetAnnotations()[AnnotationAppliedHash] {
 		return false, nil
+	}
+	if edits, err := FindEdits(live, applied); err != nil || len(edits.Paths()) > 0 {
+		return false, err
 	}
 	admitted, err := AdmittedHash(live, applied)
 	return err == nil && (admitted == "" || admitted == live.GetAnnotations()[AnnotationAdmittedHash]), err
@@ -202,6 +205,9 @@ func containsItems(live, wanted []any) bool {
 
 // Difference is the first field that a live object has otherwise than it was applied, such as spec.replicas.
 func Difference(live client.Object, applied *unstructured.Unstructured) string {
+	if edits, _ := FindEdits(live, applied); len(edits.Paths()) > 0 {
+		return edits.Paths()[0]
+	}
 	content, wanted, err := toCompare(live, applied)
 	if err != nil {
 		return ""

@@ -3,6 +3,7 @@
 package operator
 
 import (
+	"context"
 	"fmt"
 	"testing"
 	"time"
@@ -15,6 +16,9 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
 // TestDeletedObjectsComeBack: and no member restarts for it, unless it is the member's own.
@@ -99,6 +103,21 @@ func TestEditedObjectsAreRestored(t *testing.T) {
 		{"the arguments of a StatefulSet", set, "demo-0", func() {
 			set.Spec.Template.Spec.Containers[0].Args = append(set.Spec.Template.Spec.Containers[0].Args[1:], "--force-new-cluster")
 		}},
+		{"a variable and a node selector added to a StatefulSet", set, "demo-0", func() {
+			pod := &set.Spec.Template.Spec
+			pod.Containers[0].Env = append(pod.Containers[0].Env, corev1.EnvVar{Name: "ETCD_FORCE_NEW_CLUSTER", Value: "true"})
+			pod.NodeSelector = map[string]string{"example.com/disk": "none"}
+		}},
+		{"a container added to a StatefulSet", set, "demo-2", func() {
+			set.Spec.Template.Spec.Containers = append(set.Spec.Template.Spec.Containers, corev1.Container{Name: "debug", Image: "debug"})
+		}},
+		{"a default of a StatefulSet", set, "demo-2", func() {
+			set.Spec.PersistentVolumeClaimRetentionPolicy.WhenScaled = appsv1.DeletePersistentVolumeClaimRetentionPolicyType
+		}},
+		{"externalIPs added to the client Service", service, "demo-client", func() { service.Spec.ExternalIPs = []string{"192.0.2.1"} }},
+		{"the only port of the client Service", service, "demo-client", func() { service.Spec.Ports[0].Port = 1234 }},
+		{"the type of the client Service", service, "demo-client", func() { service.Spec.Type = corev1.ServiceTypeNodePort }},
+		{"maxUnavailable instead of minAvailable", budget, "demo", func() { budget.Spec.MinAvailable, budget.Spec.MaxUnavailable = nil, new(intstr.FromInt32(3)) }},
 		{"the replicas of a StatefulSet", set, "demo-1", func() { set.Spec.Replicas = ptr.To(int32(2)) }},
 		{"the labels of a StatefulSet", set, "demo-2", func() { set.Labels["app.kubernetes.io/instance"] = "other" }},
 	} {
@@ -175,4 +194,63 @@ func TestANameThatIsTaken(t *testing.T) {
 	t.Logf("settled %v after the foreign Service was deleted", time.Since(started).Round(time.Millisecond))
 	s.sealed()
 	s.checkOneCluster()
+}
+
+// TestForcedMember_KeepsAcknowledgedWrites starts one member with force-new-cluster while the operator cannot revert it, and then follows the manual
+// back to the other two.
+func TestForcedMember_KeepsAcknowledgedWrites(t *testing.T) {
+	t.Parallel()
+	s := newScene(t)
+	s.operate()
+	s.running(3)
+	s.sealed()
+	pause := func(paused bool) { s.change(func(spec *v1alpha1.EtcdClusterSpec) { spec.Paused = paused }) }
+	editZero := func(change func(*appsv1.StatefulSet)) {
+		s.eventually("StatefulSet demo-0 is edited", patience, func() error {
+			set := &appsv1.StatefulSet{}
+			s.get("demo-0", set)
+			change(set)
+			return env.Client.Update(t.Context(), set, client.FieldOwner("a-person"))
+		})
+	}
+	stopZero := func() {
+		pause(true)
+		s.says("Progressing", "Paused")
+		editZero(func(set *appsv1.StatefulSet) { set.Spec.Replicas = new(int32(0)) })
+		s.gone(&corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: s.namespace, Name: "demo-0-0"}})
+	}
+	forced := s.member("demo-0").Header.MemberId
+	stopZero()
+	s.put("key", "acknowledged")
+	editZero(func(set *appsv1.StatefulSet) {
+		etcd := &set.Spec.Template.Spec.Containers[0]
+		set.Spec.Replicas, etcd.Env = new(int32(1)), append(etcd.Env, corev1.EnvVar{Name: "ETCD_FORCE_NEW_CLUSTER", Value: "true"})
+	})
+	s.says("Degraded", "RemovalUnconfirmed", "demo-1 and demo-2")
+	pause(false)
+	s.eventually("all PVCs are marked as kept", patience, func() error {
+		for _, claim := range s.claims() {
+			if claim.Annotations[render.AnnotationKept] == "" {
+				return fmt.Errorf("%s is not", claim.Name)
+			}
+		}
+		return nil
+	})
+
+	stopZero()
+	s.eventually("demo-0 is removed from the other two", patience, func() error {
+		connection, err := s.try([]string{s.endpoint("demo-1")})
+		if err != nil {
+			return err
+		}
+		defer connection.Close()
+		ctx, cancel := context.WithTimeout(t.Context(), 2*time.Second)
+		defer cancel()
+		_, err = connection.MemberRemove(ctx, forced)
+		return err
+	})
+	pause(false)
+	s.tidy(patience)
+	s.holds("key", "acknowledged")
+	s.get("data-demo-0-0", &corev1.PersistentVolumeClaim{})
 }
