@@ -283,6 +283,9 @@ func (a *Actor) apply(ctx context.Context, c render.Cluster, object client.Objec
 		return err
 	}
 	sent := applied.DeepCopy() // The client puts the answer in its place.
+	if err := render.ClearServiceAccount(applied, live); err != nil {
+		return err
+	}
 	err = a.serverSideApply(ctx, applied)
 	if service, ok := live.(*corev1.Service); ok && apierrors.IsInvalid(err) && service.UID != "" {
 		if a.replacePorts(ctx, service, object) == nil { // Else there was another reason to refuse it.

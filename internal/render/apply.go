@@ -1,6 +1,7 @@
 package render
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 	"reflect"
@@ -148,6 +149,26 @@ func KeepStorage(applied *unstructured.Unstructured, live *appsv1.StatefulSet) e
 	annotations[AnnotationStorageHash] = live.Annotations[AnnotationStorageHash]
 	applied.SetAnnotations(annotations)
 	return nil
+}
+
+// ClearServiceAccount makes an apply remove the ServiceAccount of a live pod template if the applied one has none. Omitting serviceAccountName is not
+// enough: the API server copies it to the deprecated field serviceAccount, which no manager owns, and back.
+func ClearServiceAccount(applied *unstructured.Unstructured, live client.Object) error {
+	var has string
+	switch live := live.(type) {
+	case *appsv1.StatefulSet:
+		has = live.Spec.Template.Spec.ServiceAccountName
+	case *appsv1.Deployment:
+		has = live.Spec.Template.Spec.ServiceAccountName
+	}
+	wants, _, err := unstructured.NestedString(applied.Object, "spec", "template", "spec", "serviceAccountName")
+	if err != nil || has == "" || wants != "" {
+		return err
+	}
+	return errors.Join(
+		unstructured.SetNestedField(applied.Object, "", "spec", "template", "spec", "serviceAccountName"),
+		unstructured.SetNestedField(applied.Object, "", "spec", "template", "spec", "serviceAccount"),
+	)
 }
 
 // atomic are fields of which the API server takes all or nothing from whoever applies them. Selectors and rules must be just as they
