@@ -173,6 +173,8 @@ func (a *Actor) do(ctx context.Context, o observe.Observed, action core.Action) 
 			}
 		}
 		return a.applyMember(ctx, o, step)
+	case core.AdoptObject:
+		return a.adoptObject(ctx, o.Render, step)
 	case core.RevertMember:
 		return a.revertMember(ctx, o.Render, step)
 	case core.SealPod:
@@ -257,7 +259,7 @@ func (a *Actor) apply(ctx context.Context, c render.Cluster, object client.Objec
 	if err != nil {
 		return err
 	}
-	switch exists, err := observe.Read(ctx, a.Live, client.ObjectKeyFromObject(object), live); {
+	switch exists, err := a.readAndAdopt(ctx, c, client.ObjectKeyFromObject(object), live); {
 	case err != nil:
 		return err
 	case !exists:

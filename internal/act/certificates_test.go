@@ -47,7 +47,11 @@ func (s *server) usage(t *testing.T, o observe.Observed, name core.PlaneName) ce
 	if err := s.List(t.Context(), &pods, client.InNamespace(o.Render.Namespace)); err != nil {
 		t.Fatal(err)
 	}
-	return observe.UsageOf(name, pods.Items, nil)
+	workloads, err := observe.Workloads(t.Context(), s, o.Render)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return observe.UsageOf(name, pods.Items, workloads)
 }
 
 func (s *server) plane(t *testing.T, o observe.Observed, name core.PlaneName) certificates.Plane {
@@ -481,6 +485,11 @@ func TestSecretsFromBeforeTheCluster(t *testing.T) {
 	s := newServer(t, secret)
 	if plane := s.plane(t, o, core.PlaneClient); plane.Problem.Reason != core.ReasonNameTaken || plane.Trust != core.TrustMissing {
 		t.Errorf("%+v", plane.Plane)
+	}
+	// The Secret of a cluster that has members is adopted, even if they are stopped.
+	s = newServer(t, secret, o.Render.StatefulSet(core.ApplyMember{Member: "demo-0", Start: core.StartSealed, Stopped: true}))
+	if plane := s.plane(t, o, core.PlaneClient); !plane.Problem.IsZero() || len(plane.Orphans) != 1 {
+		t.Errorf("orphans %v: %+v", plane.Orphans, plane.Plane)
 	}
 }
 

@@ -17,6 +17,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/pki"
@@ -40,6 +41,8 @@ type Found struct {
 type Usage struct {
 	// Any is whether there are members that do, or will as soon as their pods are made.
 	Any bool
+	// Stopped reports whether there are stopped members that will use TLS when they start.
+	Stopped bool
 	// Trust are the ConfigMaps with the authorities that the members with pods trust.
 	Trust []string
 	// Tokens name the EtcdClusters that they were made for.
@@ -63,6 +66,8 @@ type Plane struct {
 	Trusted pki.Bundle
 	// Secrets are those of the certificates that are wanted, by name.
 	Secrets map[string]*corev1.Secret
+	// Orphans are the names of the plane's Secrets that the cluster has to adopt.
+	Orphans []string
 	// Requested is whether cert-manager has been asked for certificates. Apply and Withdraw are the requests that have to be applied
 	// and deleted, so that it is asked for just what is wanted.
 	Requested       bool
@@ -143,11 +148,15 @@ func (p *Plane) take(secret *corev1.Secret) *corev1.Secret {
 	case secret == nil, metav1.IsControlledBy(secret, p.cluster.EtcdCluster):
 	case p.cluster.IsOfEarlier(secret):
 		p.EarlierLeaving = true
+	case p.cluster.IsOrphan(secret) && (p.Usage.Any || p.Usage.Stopped): // A new cluster never starts with a CA that someone has put there.
+		p.Orphans = append(p.Orphans, secret.Name)
+	case p.Usage.Any:
+		p.Problem = core.Problem{Reason: core.ReasonNameTaken, Message: fmt.Sprintf(
+			"Secret %s does not belong to this cluster, but running members may need it; to have it adopted, remove its owner and label it %s",
+			secret.Name, labels.Set(p.cluster.KeptLabels()))}
 	default:
 		p.Problem = core.Problem{Reason: core.ReasonNameTaken, Message: fmt.Sprintf("Secret %s exists but does not belong to this cluster; delete or rename it", secret.Name)}
-		if !p.Usage.Any {
-			return nil // It counts only for members that run with it.
-		}
+		return nil // It counts only for members that run with it.
 	}
 	return secret
 }
@@ -303,7 +312,7 @@ func (p *Plane) AwaitedCertificate() *x509.Certificate {
 
 // IsSettled is whether nothing of the plane has to be made or changed.
 func (p *Plane) IsSettled() bool {
-	return p.Problem.IsZero() && p.Source.IsZero() && !p.EarlierLeaving && p.LostSecrets == "" && !p.isChanging() && p.RequestsDue == ""
+	return p.Problem.IsZero() && p.Source.IsZero() && !p.EarlierLeaving && p.LostSecrets == "" && !p.isChanging() && p.RequestsDue == "" && len(p.Orphans) == 0
 }
 
 // isChanging is whether members do not yet have the certificates that are wanted, with the authorities that they are to trust.

@@ -53,6 +53,7 @@ func decide(v *view) plan {
 		deleting,           // Leave a cluster that is being deleted to Kubernetes' garbage collector.
 		paused,             // Leave a cluster alone while spec.paused is true.
 		neverStarted,       // Make nothing for a cluster that was created with size 0.
+		adoptOrphans,       // Adopt the objects of this cluster that have no owner.
 		earlierMembers,     // Wait until the members of an earlier cluster of this name are gone.
 		awaitBootstrapData, // Wait for the data of the backup with which the cluster begins.
 		earlierVolumes,     // Found no cluster over the data of an earlier one.

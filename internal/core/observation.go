@@ -172,10 +172,12 @@ const (
 	Terminating
 	// Obsolete objects are ours and should not exist any more.
 	Obsolete
+	// Orphaned objects have our name and labels, and no owner.
+	Orphaned
 )
 
 // Exists is whether an object is there and ours.
-func (s ObjectState) Exists() bool { return s == Current || s == Drifted }
+func (s ObjectState) Exists() bool { return s == Current || s == Drifted || s == Orphaned }
 
 // StaleConfig is a configuration that no member refers to any more.
 type StaleConfig struct {

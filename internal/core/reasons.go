@@ -43,6 +43,8 @@ const (
 	ReasonChangingAuth Reason = "ChangingAuth"
 	// Waits until objects of a removed member, or of an earlier cluster of this name, are deleted. If it lasts: see who still uses the claim.
 	ReasonCleaningUp Reason = "CleaningUp"
+	// Adopts objects that have the cluster's labels and no owner, for example after `kubectl delete --cascade=orphan`.
+	ReasonAdopting Reason = "Adopting"
 	// Waits for an EtcdRestore, which the message names.
 	ReasonRestoring Reason = "Restoring"
 	// Changes nothing: all is as the spec says.
@@ -169,8 +171,7 @@ const (
 	ReasonLoginRefused Reason = "LoginRefused"
 	// Someone else turned authentication on: set `spec.security.auth.mode` to `Enabled`.
 	ReasonAuthNotManaged Reason = "AuthNotManaged"
-	// An object that the cluster needs exists and is not its own: delete it, or choose another name for the cluster. If a copy of the namespace was put back,
-	// see docs/disaster-recovery.md#copies-of-a-namespace.
+	// An object that the cluster needs exists and is not its own: choose another name for the cluster, or delete the object if nothing uses it.
 	ReasonNameTaken Reason = "NameTaken"
 	// Claims of an earlier cluster of this name, or copies of another cluster's, are in the way: delete them and their data to start empty, or give
 	// them back the labels and annotations that they had.

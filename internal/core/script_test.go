@@ -255,6 +255,8 @@ func (w *world) describeChange(action core.Action) string {
 			text += ", keeping " + strings.Join(step.Kept, " ")
 		}
 		return text
+	case core.AdoptObject:
+		return " " + step.Kind + "/" + step.Name
 	case core.RevertMember:
 		return " " + step.Member
 	case core.DeleteMember:

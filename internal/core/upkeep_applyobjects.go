@@ -11,7 +11,7 @@ func (v *view) applyObjects() []Action {
 			actions = append(actions, ApplyObject{Kind: object.Kind, Name: object.Name})
 		case Obsolete:
 			actions = append(actions, DeleteObject{Kind: object.Kind, Name: object.Name})
-		case Current, Foreign, Terminating:
+		case Current, Foreign, Terminating, Orphaned:
 		}
 	}
 	return actions

@@ -28,6 +28,12 @@ func (w *world) actOnObject(action core.Action) bool {
 	switch step := action.(type) {
 	case core.ApplyObject:
 		w.tellObject("object", []string{step.Kind + "/" + step.Name, "current"})
+	case core.AdoptObject:
+		if step.Kind == "StatefulSet" {
+			w.member(step.Name).Workload.State = core.Current
+		} else {
+			w.tellObject("object", []string{step.Kind + "/" + step.Name, "current"})
+		}
 	case core.DeleteObject:
 		w.Objects = slices.DeleteFunc(w.Objects, func(o core.Object) bool { return o.Kind == step.Kind && o.Name == step.Name })
 	case core.BeginRestore:

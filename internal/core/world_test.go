@@ -277,7 +277,7 @@ func (w *world) tellCluster(words []string) {
 
 var objectStates = map[string]core.ObjectState{
 	"missing": core.Missing, "current": core.Current, "drifted": core.Drifted, "foreign": core.Foreign, "leaving": core.Terminating,
-	"surplus": core.Obsolete,
+	"surplus": core.Obsolete, "orphaned": core.Orphaned,
 }
 
 func (w *world) tellObject(subject string, words []string) {

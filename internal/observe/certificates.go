@@ -143,6 +143,8 @@ func UsageOf(plane core.PlaneName, pods []corev1.Pod, workloads []appsv1.Statefu
 		if template := workloads[i].Spec.Template.Spec; ptr.Deref(workloads[i].Spec.Replicas, 1) > 0 && talks(template) {
 			usage.Any = true
 			usage.Tokens = append(usage.Tokens, render.TokenOf(template))
+		} else if talks(template) {
+			usage.Stopped = true
 		}
 	}
 	slices.Sort(usage.Trust)

@@ -154,7 +154,8 @@ func (o *Observer) workload(c render.Cluster, live *appsv1.StatefulSet, unpulled
 	// Another hash means that the spec, or the operator, has changed since it was applied; that alone is no drift:
 	// it reaches the member when it is rolled, or if it has nothing to run.
 	scaled := live.Spec.Replicas != nil && *live.Spec.Replicas != *wanted.Spec.Replicas
-	if w.State == core.Drifted && !scaled && !unpulled && len(edits.Paths()) == 0 && live.Annotations[render.AnnotationAppliedHash] != hash {
+	adopted := w.Start == core.StartSealed && render.TokenOf(live.Spec.Template.Spec) != c.Token()
+	if w.State == core.Drifted && !scaled && !adopted && !unpulled && len(edits.Paths()) == 0 && live.Annotations[render.AnnotationAppliedHash] != hash {
 		w.State = core.Current
 	}
 	return w, nil

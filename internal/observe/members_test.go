@@ -188,7 +188,10 @@ func TestWorkloads(t *testing.T) {
 		"scaled, and of another release": {func(_ *situation, w *appsv1.StatefulSet) {
 			w.Spec.Replicas, w.Annotations[render.AnnotationAppliedHash] = new(int32(0)), "other"
 		}, func(w core.Workload) bool { return w.State == core.Drifted }},
-		"of someone else":       {func(_ *situation, w *appsv1.StatefulSet) { w.OwnerReferences = nil }, func(w core.Workload) bool { return w.State == core.Foreign }},
+		"of someone else": {func(_ *situation, w *appsv1.StatefulSet) {
+			w.OwnerReferences[0].Kind, w.OwnerReferences[0].UID = "Other", "other"
+		}, func(w core.Workload) bool { return w.State == core.Foreign }},
+		"without an owner":      {func(_ *situation, w *appsv1.StatefulSet) { w.OwnerReferences = nil }, func(w core.Workload) bool { return w.State == core.Orphaned }},
 		"of an earlier cluster": {func(_ *situation, w *appsv1.StatefulSet) { w.OwnerReferences[0].UID = "uid-0" }, func(w core.Workload) bool { return w.State == core.Terminating }},
 		"on its way out": {func(_ *situation, w *appsv1.StatefulSet) {
 			w.DeletionTimestamp, w.Finalizers = &metav1.Time{Time: now}, []string{"f/f"}

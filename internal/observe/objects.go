@@ -46,11 +46,31 @@ func (o *Observer) addObsolete(ctx context.Context, c render.Cluster, objects []
 		if err != nil {
 			return nil, err
 		}
-		if exists && metav1.IsControlledBy(live, c.EtcdCluster) && live.GetDeletionTimestamp() == nil {
+		switch {
+		case !exists || live.GetDeletionTimestamp() != nil:
+		case metav1.IsControlledBy(live, c.EtcdCluster):
 			objects = append(objects, core.Object{Kind: kind, Name: live.GetName(), State: core.Obsolete})
+		case c.IsOrphan(live):
+			objects = append(objects, core.Object{Kind: kind, Name: live.GetName(), State: core.Orphaned})
 		}
 	}
 	return objects, nil
+}
+
+// orphans returns the orphans that [Observer.objects] does not read: Secrets with certificates, and ConfigMaps with earlier settings.
+func orphans(c render.Cluster, held inKubernetes) (objects []core.Object) {
+	for i := range held.planes {
+		for _, name := range held.planes[i].Orphans {
+			objects = append(objects, core.Object{Kind: "Secret", Name: name, State: core.Orphaned})
+		}
+	}
+	for i := range held.configs {
+		config := &held.configs[i]
+		if c.IsOrphan(config) && config.DeletionTimestamp == nil && c.IsConfigName(config.Name) && config.Name != c.ConfigMap() && config.Name != c.TrustConfigMap() {
+			objects = append(objects, core.Object{Kind: "ConfigMap", Name: config.Name, State: core.Orphaned})
+		}
+	}
+	return objects
 }
 
 // stateOf compares one live object with what would be applied.
@@ -62,6 +82,8 @@ func stateOf(c render.Cluster, live client.Object, applied *unstructured.Unstruc
 		return core.Foreign, nil
 	case live.GetDeletionTimestamp() != nil:
 		return core.Terminating, nil
+	case c.IsOrphan(live):
+		return core.Orphaned, nil
 	}
 	holds, err := render.IsApplied(live, applied)
 	if err != nil {
@@ -73,9 +95,9 @@ func stateOf(c render.Cluster, live client.Object, applied *unstructured.Unstruc
 	return core.Current, nil
 }
 
-// IsForeign is whether an object belongs neither to the cluster nor to an earlier one of its name.
+// IsForeign is whether an object belongs neither to the cluster nor to an earlier one of its name, and cannot be adopted.
 func IsForeign(live client.Object, c render.Cluster) bool {
-	return !metav1.IsControlledBy(live, c.EtcdCluster) && !c.IsOfEarlier(live)
+	return !metav1.IsControlledBy(live, c.EtcdCluster) && !c.IsOfEarlier(live) && !c.IsOrphan(live)
 }
 
 // staleConfigs are the configurations that neither the spec nor any member refers to.

@@ -45,6 +45,8 @@ func TestObjects(t *testing.T) {
 	clients.OwnerReferences = nil
 	budget.DeletionTimestamp, budget.Finalizers = &metav1.Time{Time: now}, []string{"example.com/wait"}
 	s.objects = []client.Object{config, peer, clients, budget}
+	expect(core.Current, core.Drifted, core.Orphaned, core.Terminating)
+	clients.Labels = nil
 	expect(core.Current, core.Drifted, core.Foreign, core.Terminating)
 }
 
@@ -100,6 +102,8 @@ func TestNetworkPolicy(t *testing.T) {
 	network.Mode = v1alpha1.NetworkPolicyEnabled
 	expect("on its way out and wanted again", core.Terminating)
 	policy.DeletionTimestamp, policy.Finalizers, policy.OwnerReferences = nil, nil, nil
+	expect("without an owner", core.Orphaned)
+	policy.Labels = nil
 	expect("someone else's", core.Foreign)
 	network.Mode = v1alpha1.NetworkPolicyDisabled
 	expectNone("someone else's that is in nobody's way")

@@ -172,6 +172,7 @@ func (o *Observer) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (
 	if observed.Objects, err = o.objects(ctx, observed.Render); err != nil {
 		return Observed{}, err
 	}
+	observed.Objects = append(observed.Objects, orphans(next, held)...)
 	o.timeProblems(cluster.UID, observed.Members, now, steady)
 	observed.StaleConfigs = staleConfigs(next, held.clusterObjects)
 	o.readMetrics(ctx, cluster.UID, &observed)

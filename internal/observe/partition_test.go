@@ -36,7 +36,14 @@ func (r realMembers) Observe(ctx context.Context, endpoints []etcd.Endpoint) cor
 	for i := range endpoints {
 		endpoints[i] = r.endpoint(endpoints[i])
 	}
-	return r.Pool.Observe(ctx, endpoints)
+	observed := r.Pool.Observe(ctx, endpoints)
+	for i, l := range observed.List.Members {
+		// The test's members listen on local ports, which the operator would report as changed peer URLs.
+		if j := slices.IndexFunc(observed.Statuses, func(s core.MemberStatus) bool { return s.ID == l.ID }); j >= 0 {
+			observed.List.Members[i].PeerURL = newSituation().render().PeerURL(observed.Statuses[j].Member)
+		}
+	}
+	return observed
 }
 
 func (r realMembers) Metrics(ctx context.Context, endpoint etcd.Endpoint) (etcd.Metrics, error) {

@@ -169,7 +169,7 @@ func TestSurplusBudget(t *testing.T) {
 		t.Errorf("%v", got)
 	}
 	for name, change := range map[string]func(s *situation, b *policyv1.PodDisruptionBudget){
-		"someone else's": func(_ *situation, b *policyv1.PodDisruptionBudget) { b.OwnerReferences = nil },
+		"someone else's": func(_ *situation, b *policyv1.PodDisruptionBudget) { b.OwnerReferences, b.Labels = nil, nil },
 		"an earlier cluster's": func(_ *situation, b *policyv1.PodDisruptionBudget) {
 			b.OwnerReferences[0].UID = "uid-0"
 		},
