@@ -191,7 +191,7 @@ func TestASourceThatGivesNothingMore(t *testing.T) {
 	for _, c := range d.Report.Conditions {
 		switch {
 		case c.Type == core.CertificatesValid && (c.Status != core.False || c.Reason != core.ReasonSourceNotReady || c.Message != "client: until 2026-05-01T00:00:00Z (Secret b); Secret a does not exist"),
-			c.Type == core.Degraded && c.Status != core.False:
+			c.Type == core.Degraded && c.Reason != core.ReasonSourceNotReady:
 			t.Errorf("%v", c)
 		}
 	}

@@ -112,8 +112,8 @@ func (v *view) degraded(p plan) Condition {
 			why = append(why, "whose data is wrong is not known yet: "+v.Compared.Error)
 		}
 	}
-	for _, passed := range v.passedLimits() {
-		add(passed)
+	for _, problem := range slices.Concat(v.certificateProblems(p), v.passedLimits()) {
+		add(problem)
 	}
 	if before, _ := v.Cluster.Recorded.condition(Degraded); len(why) == 0 && v.tooEarly(before) {
 		return before
@@ -123,6 +123,17 @@ func (v *view) degraded(p plan) Condition {
 	}
 	c.Message = strings.Join(why, "; ")
 	return c
+}
+
+// certificateProblems returns what keeps the TLS settings of the spec from taking effect while members run with the certificates that they have.
+func (v *view) certificateProblems(p plan) (problems []Problem) {
+	if p.fixedPhase == PhaseHibernated || p.fixedPhase == PhaseRestoring {
+		return nil
+	}
+	for _, plane := range v.Planes {
+		problems = append(problems, unlessBlocking(p, plane.Problem), unlessBlocking(p, plane.Source))
+	}
+	return problems
 }
 
 // unlessBlocking returns a problem unless the plan already reports it.

@@ -1,6 +1,9 @@
 package core
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
 // Conditions of every object. They say the same as the others, in the words that deployment tools know.
 const (
@@ -67,7 +70,7 @@ func (v *view) readiness(r Report) []Condition {
 		}
 	case progress.Reason == ReasonHibernated && available.Reason == ReasonHibernated:
 		ready.Status = True
-	case progress.Reason == ReasonPaused && available.Status == False:
+	case progress.Reason == ReasonPaused && (available.Status == False || v.hasPendingChanges()):
 		stalled = true
 	case progress.Reason == ReasonHibernated, progress.Reason == ReasonRestoring:
 	case progress.Status == True && (progress.Reason != ReasonCertificates || !v.waitsForClients()): // Clients may take days to trust another authority.
@@ -75,6 +78,14 @@ func (v *view) readiness(r Report) []Condition {
 		ready = available
 	}
 	return Readiness(v.Cluster.Recorded.Readiness, v.Now, ready, stalled)
+}
+
+// hasPendingChanges reports whether the members differ from the spec in their number, their pods or their volumes.
+func (v *view) hasPendingChanges() bool {
+	spec := v.Cluster.Spec
+	return len(v.members) != spec.Size || spec.Version != spec.FinalVersion || len(v.exchanges()) > 0 || slices.ContainsFunc(v.members, func(m *memberView) bool {
+		return m.outdated(spec.MemberHash) || slices.ContainsFunc(m.Volumes, Volume.shouldGrow)
+	})
 }
 
 // unreadyFor is for how long the cluster has been reported as not ready.

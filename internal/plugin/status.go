@@ -237,7 +237,11 @@ func (s *summary) answers() []string {
 	}
 	for _, q := range questions {
 		known[q.condition] = true
-		if c := meta.FindStatusCondition(s.Conditions, q.condition); c != nil {
+		switch c := meta.FindStatusCondition(s.Conditions, q.condition); {
+		case c == nil:
+		case c.Type == core.Degraded && c.Status == metav1.ConditionFalse && s.caveat() != "":
+			lines = append(lines, q.question+"\t"+s.caveat())
+		default:
 			answer(q.question, c)
 		}
 	}
@@ -247,6 +251,18 @@ func (s *summary) answers() []string {
 		}
 	}
 	return lines
+}
+
+// caveat returns what the user has to know although Degraded is false, as it is while the operator restarts or replaces a member.
+func (s *summary) caveat() string {
+	var healthy, size int
+	if _, err := fmt.Sscanf(s.Ready, "%d/%d", &healthy, &size); err == nil && healthy < size {
+		return fmt.Sprintf("only %d of %d members are healthy; see the next step", healthy, size)
+	}
+	if _, found := s.trouble(); found {
+		return "yes: see the other conditions"
+	}
+	return ""
 }
 
 // indent puts the lines of a message below each other: it may have a command to copy in each.

@@ -188,3 +188,19 @@ func TestWhatToDo(t *testing.T) {
 		t.Errorf("%v\n%s", err, got)
 	}
 }
+
+func TestStatus_DoesNotDenyProblems(t *testing.T) {
+	for _, test := range []struct{ ready, certificates, want string }{
+		{"3/3", "Valid", "no: nothing is wrong"},
+		{"2/3", "Valid", "only 2 of 3 members are healthy"},
+		{"3/3", "CertificateExpiring", "yes: see the other conditions"},
+	} {
+		demo := clusterOf("demo", 3)
+		demo.Status.Ready, demo.Status.Conditions = test.ready, []metav1.Condition{
+			{Type: "Degraded", Status: "False", Message: "nothing is wrong"}, {Type: "CertificatesValid", Reason: test.certificates},
+		}
+		if got, err := run(t, kubeWith(t, demo), "status demo"); err != nil || !strings.Contains(got, test.want) {
+			t.Errorf("want %q (%v):\n%s", test.want, err, got)
+		}
+	}
+}

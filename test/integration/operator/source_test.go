@@ -233,7 +233,7 @@ func TestCertificatesOfOnesOwn(t *testing.T) {
 		}
 		return nil
 	})
-	s.tidy(longPatience)
+	s.says("Ready", "CertificateSourceNotReady", "Secret given-server")
 	second.fill()
 	s.eventually("it is right again", patience, func() error {
 		if valid := meta.FindStatusCondition(s.cluster().Status.Conditions, core.CertificatesValid); valid.Status != metav1.ConditionTrue {
