@@ -30,19 +30,29 @@ func (v *view) exchangeReason(m *memberView) string {
 	if slices.Contains(v.Cluster.Spec.Replace, m.Name) {
 		return "its replacement was asked for"
 	}
-	if slices.ContainsFunc(m.Volumes, func(volume Volume) bool { return !ShrinkRefused(m.Name, volume, m.status.DBSize).IsZero() }) {
+	if slices.ContainsFunc(v.sizedVolumes(m), func(volume Volume) bool { return !ShrinkRefused(m.Name, volume, m.status.DBSize).IsZero() }) {
 		// The database would not fit on the smaller volume of a new member.
 		return ""
 	}
 	if v.Cluster.Spec.InMemory && m.Workload.Exists() && m.outdated(v.Cluster.Spec.MemberHash) && !v.resizable(m) && !v.runsLaterMinor(m) {
 		return "it keeps its data in memory and would lose it by a restart"
 	}
-	for _, volume := range m.Volumes {
+	for _, volume := range v.sizedVolumes(m) {
 		if volume.Mismatch != "" && !volume.Deleting {
 			return volume.Mismatch
 		}
 	}
 	return ""
+}
+
+// sizedVolumes returns a member's PVCs, or its volume in memory if the spec asks for another size. The size of an emptyDir cannot change in place.
+func (v *view) sizedVolumes(m *memberView) []Volume {
+	has, wanted := m.Pod.MemorySize, v.Cluster.Spec.MemorySize
+	// A member that was created for this spec may have another size from an admission policy, which its replacement would get too.
+	if has == 0 || has == wanted || m.Workload.StorageHash == v.Cluster.Spec.StorageHash {
+		return m.Volumes
+	}
+	return []Volume{{Size: has, WantedSize: wanted, Mismatch: fmt.Sprintf("its volume in memory has %d MiB, and spec.storage.size is %d MiB", has>>20, wanted>>20)}}
 }
 
 // mustExchange is whether a member is replaced by a new one instead of being restarted. If the minor changes, it is restarted first all the same, unless that

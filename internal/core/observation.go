@@ -139,6 +139,8 @@ type Spec struct {
 	KeepRemovedVolumes bool
 	// InMemory is whether members lose their data with their pod.
 	InMemory bool
+	// MemorySize is the size of their data volume then, in bytes.
+	MemorySize int64
 	// Peers is how members are to talk to each other next.
 	Peers  PeerMode
 	Paused bool
@@ -284,6 +286,8 @@ type Pod struct {
 	Defragments bool
 	// Quota is that of its etcd, in bytes; 0 if it is not known.
 	Quota int64
+	// MemorySize is the size of its data volume in bytes if that is in memory, and 0 otherwise.
+	MemorySize int64
 	// Problem is why it does not run.
 	Problem Problem
 	// ProblemSince is when the operator first saw it with a problem for this reason since it was last ready; zero if that is not known.

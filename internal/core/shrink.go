@@ -5,7 +5,7 @@ import "fmt"
 // shrinkRefused says which volumes would be too small.
 func (v *view) shrinkRefused() Problem {
 	for _, m := range v.members {
-		for _, volume := range m.Volumes {
+		for _, volume := range v.sizedVolumes(m) {
 			if problem := ShrinkRefused(m.Name, volume, m.status.DBSize); !problem.IsZero() {
 				return problem
 			}

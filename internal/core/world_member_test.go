@@ -184,6 +184,7 @@ func (w *world) tellPod(m *core.Member, word string) {
 			m.Pod = core.Pod{
 				Exists: true, UID: fmt.Sprintf("pod-%d", w.pods), Created: w.Now, Start: m.Workload.Start,
 				MemberHash: m.Workload.MemberHash, RestartHash: restartHash(m.Workload.MemberHash), Defragments: m.Workload.Defragments,
+				MemorySize: w.Cluster.Spec.MemorySize,
 			}
 			w.answers[m.Name].version = w.Cluster.Spec.Version
 			if template := w.templates[m.Name]; template != "" {

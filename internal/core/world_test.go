@@ -239,6 +239,8 @@ func (w *world) tellCluster(words []string) {
 			c.Deleting = true
 		case "in-memory":
 			c.Spec.InMemory = true
+		case "memory-size":
+			c.Spec.MemorySize = int64(number(value)) << 20
 		case "max-learners":
 			c.Spec.MaxLearners = number(value)
 		case "compared-every":

@@ -330,6 +330,7 @@ func spec(cluster *v1alpha1.EtcdCluster, built render.Cluster, members []string)
 		QuorumLossAfter:    cluster.Spec.Healing.QuorumLossAfter.Duration,
 		KeepRemovedVolumes: cluster.Spec.Storage.Retention.WhenScaled == v1alpha1.RetentionRetain,
 		InMemory:           cluster.Spec.Storage.Medium == v1alpha1.StorageMediumMemory,
+		MemorySize:         built.MemorySize(),
 		Peers:              built.Peers(),
 		Paused:             cluster.Spec.Paused, Selector: labels.SelectorFromSet(built.Selector()).String(),
 		Endpoints: built.Endpoints(members),

@@ -22,6 +22,7 @@ func ObservePod(pod *corev1.Pod) core.Pod {
 		RestartHash: pod.Annotations[render.AnnotationRestartHash],
 		Problem:     podProblem(pod),
 		Resizing:    resizing(pod),
+		MemorySize:  render.MemorySizeOf(pod),
 	}
 	observed.Start, observed.StartFixed = render.PodStart(pod)
 	_, observed.Defragments = pod.Annotations[render.AnnotationDefragments]
