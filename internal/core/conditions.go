@@ -119,10 +119,20 @@ func (v *view) degraded(p plan) Condition {
 		return before
 	}
 	if len(why) == 0 {
-		return Condition{Type: Degraded, Status: False, Reason: ReasonAllHealthy, Message: "nothing is wrong"}
+		return Condition{Type: Degraded, Status: False, Reason: ReasonAllHealthy, Message: "nothing is wrong" + v.unusedVolumesHint()}
 	}
 	c.Message = strings.Join(why, "; ")
 	return c
+}
+
+// unusedVolumesHint names the PVCs that a scaled StatefulSet has left behind. The operator deletes only the PVCs of removed members.
+func (v *view) unusedVolumesHint() string {
+	const mostNamed = 10
+	if len(v.UnusedVolumes) == 0 {
+		return ""
+	}
+	return fmt.Sprintf(" with the members, but scaling a StatefulSet has left unused PVCs. Run: kubectl --namespace %s delete pvc %s",
+		v.Cluster.Namespace, strings.Join(v.UnusedVolumes[:min(len(v.UnusedVolumes), mostNamed)], " "))
 }
 
 // certificateProblems returns what keeps the TLS settings of the spec from taking effect while members run with the certificates that they have.

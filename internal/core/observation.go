@@ -16,6 +16,8 @@ type Observation struct {
 	Objects []Object
 	// StaleConfigs are configurations of the cluster that no member refers to any more.
 	StaleConfigs []StaleConfig
+	// UnusedVolumes are the names of the PVCs that were created when a member's StatefulSet was scaled beyond one replica.
+	UnusedVolumes []string
 	// Members is every member that Kubernetes has anything of, in the order of their ordinals.
 	Members []Member
 	// Planes are the planes that talk TLS, or are to.

@@ -23,6 +23,8 @@ type clusterObjects struct {
 	claims    []corev1.PersistentVolumeClaim
 	configs   []corev1.ConfigMap
 	services  []corev1.Service
+	// unusedClaims are the names of the PVCs of further replicas.
+	unusedClaims []string
 }
 
 // inKubernetes is everything that Kubernetes has of a cluster and that is needed to reach its members.
@@ -79,7 +81,7 @@ func (o *Observer) readObjects(ctx context.Context, c render.Cluster) (clusterOb
 		// A cluster may be founded next, beside whatever the cache does not show.
 		held.claims, err = NamedClaims(ctx, o.Live, c)
 	} else {
-		held.claims, err = claims(ctx, o.Cache, c)
+		held.claims, held.unusedClaims, err = labeledClaims(ctx, o.Cache, c)
 	}
 	return held, err
 }
@@ -129,9 +131,8 @@ func Pods(ctx context.Context, reader client.Reader, c render.Cluster) ([]corev1
 
 // claims are those of the members, and of members that were removed.
 func claims(ctx context.Context, reader client.Reader, c render.Cluster) ([]corev1.PersistentVolumeClaim, error) {
-	var found corev1.PersistentVolumeClaimList
-	err := listOurs(ctx, reader, c, "claims", &found)
-	return slices.DeleteFunc(found.Items, func(p corev1.PersistentVolumeClaim) bool { return !isMemberClaim(c, &p) }), err
+	ofMembers, _, err := labeledClaims(ctx, reader, c)
+	return ofMembers, err
 }
 
 // NamedClaims are all claims that members of a cluster would use, by their names alone. Some may lack the labels by which the cache

@@ -174,7 +174,7 @@ func (o *Observer) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (
 	}
 	observed.Objects = append(observed.Objects, orphans(next, held)...)
 	o.timeProblems(cluster.UID, observed.Members, now, steady)
-	observed.StaleConfigs = staleConfigs(next, held.clusterObjects)
+	observed.StaleConfigs, observed.UnusedVolumes = staleConfigs(next, held.clusterObjects), held.unusedClaims
 	o.readMetrics(ctx, cluster.UID, &observed)
 	o.measureLag(cluster.UID, &observed.Etcd, time.Now())
 	observed.Compared = o.compared(ctx, observed)

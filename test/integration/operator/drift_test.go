@@ -12,6 +12,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -137,6 +138,9 @@ func TestEditedObjectsAreRestored(t *testing.T) {
 			return nil
 		})
 		t.Logf("%s was set right after %v", edit.what, took.Round(time.Millisecond))
+	}
+	if !apierrors.IsNotFound(env.Client.Get(t.Context(), s.key("data-demo-1-1"), &corev1.PersistentVolumeClaim{})) { // The operator may have been faster.
+		s.says("Degraded", "AllMembersHealthy", "delete pvc data-demo-1-1")
 	}
 	h.forget("Pod demo-1-1", "PersistentVolumeClaim data-demo-1-1") // of the second replica
 	if err := h.once(); err != nil {

@@ -1,0 +1,27 @@
+package observe_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+)
+
+func TestUnusedPVCs_AreNamedInTheStatus(t *testing.T) {
+	s := newSituation()
+	s.cluster.Status.ClusterID = "c1"
+	for _, name := range []string{"data-demo-0-0", "wal-demo-0-1", "data-demo-0-1", "data-demo-0-0-copy"} {
+		claim := s.claim("demo-0")
+		claim.Name = name
+		s.add(claim)
+	}
+	observed := s.observe(t)
+	observed.Members, observed.Cluster.Spec.Size = nil, 0 // Nothing else is to be reported.
+	conditions := core.Decide(observed.Observation).Report.Conditions
+	if !slices.ContainsFunc(conditions, func(c core.Condition) bool {
+		return c.Type == core.Degraded && c.Status == core.False && strings.HasSuffix(c.Message, "kubectl --namespace default delete pvc data-demo-0-1 wal-demo-0-1")
+	}) {
+		t.Errorf("the conditions are %v", conditions)
+	}
+}
