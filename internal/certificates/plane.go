@@ -150,6 +150,12 @@ func (p *Plane) take(secret *corev1.Secret) *corev1.Secret {
 		p.EarlierLeaving = true
 	case p.cluster.IsOrphan(secret) && (p.Usage.Any || p.Usage.Stopped): // A new cluster never starts with a CA that someone has put there.
 		p.Orphans = append(p.Orphans, secret.Name)
+	case slices.Contains(slices.Concat(SourceNames(p.cluster, core.PlaneClient), SourceNames(p.cluster, core.PlanePeer)), secret.Name):
+		p.Problem = core.Problem{Reason: core.ReasonNameTaken, Message: fmt.Sprintf(
+			"spec.security.tls names Secret %s as a source, but the operator writes a Secret with that name; give yours another name", secret.Name)}
+		if !p.Usage.Any {
+			return nil
+		}
 	case p.Usage.Any:
 		p.Problem = core.Problem{Reason: core.ReasonNameTaken, Message: fmt.Sprintf(
 			"Secret %s does not belong to this cluster, but running members may need it; to have it adopted, remove its owner and label it %s",

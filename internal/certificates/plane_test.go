@@ -220,3 +220,15 @@ func TestAnotherDomain(t *testing.T) {
 		}
 	}
 }
+
+func TestSourceWithAReservedName_IsExplained(t *testing.T) {
+	c := secured()
+	name := c.Certificates(core.PlanePeer)[0].Secret
+	c.Spec.Security.TLS.Peer.Source = &v1alpha1.PeerCertificateSource{Secrets: &v1alpha1.PeerCertificateSecrets{Member: v1alpha1.CertificateSecret{Name: name}}}
+	found := certificates.Found{Secrets: map[string]*corev1.Secret{name: {ObjectMeta: metav1.ObjectMeta{Name: name}}}}
+	plane, err := certificates.Examine(c, core.PlanePeer, found, time.Now())
+	want := "spec.security.tls names Secret " + name + " as a source, but the operator writes a Secret with that name; give yours another name"
+	if err != nil || plane.Problem.Message != want {
+		t.Errorf("%+v (%v)", plane.Problem, err)
+	}
+}

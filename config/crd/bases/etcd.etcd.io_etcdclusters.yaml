@@ -5402,6 +5402,32 @@ spec:
             && (!has(self.spec.bootstrap.latest) || self.spec.bootstrap.latest ==
             oldSelf.value().spec.bootstrap.latest) && has(self.spec.bootstrap.mirror)
             == has(oldSelf.value().spec.bootstrap.mirror)'
+        - fieldPath: .spec.security.tls.client.source.secrets
+          message: 'spec.security.tls.client.source.secrets must not name <cluster>-server-tls,
+            <cluster>-operator-tls or <cluster>-client-ca: the operator writes Secrets
+            with these names; give yours another name'
+          messageExpression: '''spec.security.tls.client.source.secrets must not name
+            %s-server-tls, %s-operator-tls or %s-client-ca: the operator writes Secrets
+            with these names; give yours another name''.format([self.metadata.name,
+            self.metadata.name, self.metadata.name])'
+          optionalOldSelf: true
+          rule: '!self.spec.?security.?tls.?client.?source.?secrets.hasValue() ||
+            ![self.spec.security.tls.client.source.secrets.server.name, self.spec.security.tls.client.source.secrets.operator.name].exists(n,
+            n in [self.metadata.name + ''-server-tls'', self.metadata.name + ''-operator-tls'',
+            self.metadata.name + ''-client-ca'']) || oldSelf.hasValue() && oldSelf.value().spec.?security.?tls.?client.?source.?secrets.hasValue()
+            && oldSelf.value().spec.security.tls.client.source.secrets == self.spec.security.tls.client.source.secrets'
+        - fieldPath: .spec.security.tls.peer.source.secrets
+          message: 'spec.security.tls.peer.source.secrets must not name <cluster>-peer-tls
+            or <cluster>-peer-ca: the operator writes Secrets with these names; give
+            yours another name'
+          messageExpression: '''spec.security.tls.peer.source.secrets must not name
+            %s-peer-tls or %s-peer-ca: the operator writes Secrets with these names;
+            give yours another name''.format([self.metadata.name, self.metadata.name])'
+          optionalOldSelf: true
+          rule: '!self.spec.?security.?tls.?peer.?source.?secrets.hasValue() || ![self.spec.security.tls.peer.source.secrets.member.name].exists(n,
+            n in [self.metadata.name + ''-peer-tls'', self.metadata.name + ''-peer-ca''])
+            || oldSelf.hasValue() && oldSelf.value().spec.?security.?tls.?peer.?source.?secrets.hasValue()
+            && oldSelf.value().spec.security.tls.peer.source.secrets == self.spec.security.tls.peer.source.secrets'
     served: true
     storage: true
     subresources:

@@ -35,6 +35,18 @@ var certificateRefusals = []refusal{
 	{name: "minutes of cert-manager's", spec: "security: {tls: {certificates: {duration: 59m}, client: {source: {certManager: {issuerRef: {name: a}}}}}}", want: []string{"spec.security.tls", "duration must be at least 1h with cert-manager"}},
 	{name: "minutes of cert-manager's for members", spec: "security: {tls: {certificates: {duration: 59m}, peer: {source: {certManager: {issuerRef: {name: a}}}}}}", want: []string{"duration must be at least 1h with cert-manager"}},
 
+	{
+		name: "a Secret for clients with a name that the operator uses", objectName: "own",
+		spec: "security: {tls: {client: {source: {secrets: {server: {name: own-server-tls}, operator: {name: b}}}}}}",
+		want: []string{"spec.security.tls.client.source.secrets must not name own-server-tls", "give yours another name"},
+	},
+	{
+		name: "a change to a Secret for peers with a name that the operator uses", objectName: "own-peers",
+		from: "security: {tls: {peer: {source: {secrets: {member: {name: a}}}}}}",
+		spec: "security: {tls: {peer: {source: {secrets: {member: {name: own-peers-peer-tls}}}}}}",
+		want: []string{"spec.security.tls.peer.source.secrets must not name own-peers-peer-tls"},
+	},
+
 	overlap("2d", "must be a duration of hours, minutes and seconds from 0s to 720h"),
 	overlap("-1h", "must be a duration"),
 	overlap("721h", "is 721h", "from 0s to 720h"),
