@@ -97,7 +97,7 @@ func (o *Observer) nodesWith(ctx context.Context, label, value string) (node *co
 		return common, false, nil
 	}
 	one := &nodes.Items[0]
-	if label == corev1.LabelHostname || value == one.Name {
+	if nodeKey.MatchString(label) || value == one.Name {
 		return one, true, nil
 	}
 	if zone, known := one.Labels[corev1.LabelTopologyZone]; known && strings.HasSuffix(label, "/zone") {

@@ -3,6 +3,7 @@ package observe
 import (
 	"context"
 	"fmt"
+	"regexp"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
@@ -104,27 +105,88 @@ func (o *Observer) allGone(ctx context.Context, terms []corev1.NodeSelectorTerm)
 	return gone, nil
 }
 
-// nodeOf is a node that a term fits. A term speaks of labels: a node may be called otherwise than its host. If no node has them, a host
-// is gone; of anything else, as of a zone, there may be another node soon.
+// nodeOf returns a node that matches a term of a volume's node affinity. If none matches and the term names single nodes, they were deleted. A wider
+// topology, such as a zone, may get another node soon.
 func (o *Observer) nodeOf(ctx context.Context, term corev1.NodeSelectorTerm) (core.Node, error) {
-	selector, none := labels.NewSelector(), core.Node{}
+	selector := labels.NewSelector()
 	for _, r := range term.MatchExpressions {
 		requirement, _ := labels.NewRequirement(r.Key, selection.In, r.Values)
 		if requirement == nil || r.Operator != corev1.NodeSelectorOpIn {
 			return core.Node{}, nil
 		}
 		selector = selector.Add(*requirement)
-		if r.Key == corev1.LabelHostname {
-			none = core.Node{Name: r.Values[0], Gone: true}
-		}
 	}
 	if selector.Empty() || len(term.MatchFields) > 0 {
 		return core.Node{}, nil
 	}
-	node, err := o.nodeThat(ctx, client.MatchingLabelsSelector{Selector: selector}, none)
-	// A machine that is off takes only its own volumes with it. One of a zone can be reached from the next node there.
-	node.OutOfService = node.OutOfService && slices.ContainsFunc(term.MatchExpressions, func(r corev1.NodeSelectorRequirement) bool {
-		return len(r.Values) == 1 && (r.Key == corev1.LabelHostname || r.Values[0] == node.Name)
-	})
-	return node, err
+	node, err := o.nodeThat(ctx, client.MatchingLabelsSelector{Selector: selector}, core.Node{Gone: true})
+	if err != nil || !isGoneForGood(node) {
+		return node, err
+	}
+	pin, err := o.nodePin(ctx, term, node.Name)
+	switch {
+	case err != nil:
+		return core.Node{}, err
+	case node.Name != "":
+		// A machine that is off takes only its own volumes with it. A zonal volume can be attached to another node.
+		node.OutOfService = node.OutOfService && len(pin.Values) == 1
+		return node, nil
+	case pin.Key == "":
+		return core.Node{}, nil
+	}
+	return o.unlabeledNode(ctx, pin)
+}
+
+// nodePin returns the requirement of a term that names single nodes, or an empty one. matched is the name of a node that matches the term, if any.
+func (o *Observer) nodePin(ctx context.Context, term corev1.NodeSelectorTerm, matched string) (corev1.NodeSelectorRequirement, error) {
+	for _, r := range term.MatchExpressions {
+		if r.Key == corev1.LabelHostname || matched != "" && r.Values[0] == matched {
+			return r, nil
+		}
+	}
+	for _, r := range term.MatchExpressions {
+		if pins, err := o.identifiesNodes(ctx, r.Key); pins || err != nil {
+			return r, err
+		}
+	}
+	return corev1.NodeSelectorRequirement{}, nil
+}
+
+// nodeKey matches the topology keys of node-local CSI drivers, such as openebs.io/nodename, openebs.io/nodeid and topology.topolvm.io/node.
+var nodeKey = regexp.MustCompile(`(?i)(^|[/.])(node|host)[-_]?(name|id)?$`)
+
+// sampledNodes is how many nodes are read to classify a topology key.
+const sampledNodes = 50
+
+// identifiesNodes reports whether each value of a topology key stands for a single node: no two nodes share a value, and either the key's name says so or
+// every node has its own name as the value. Distinct values alone prove nothing, because a zone or a rack may have only one node.
+func (o *Observer) identifiesNodes(ctx context.Context, key string) (bool, error) {
+	var nodes corev1.NodeList
+	if err := o.Live.List(ctx, &nodes, client.HasLabels{key}, client.Limit(sampledNodes)); err != nil {
+		return false, fmt.Errorf("listing the nodes with the label %s: %w", key, err)
+	}
+	seen, ownNames := map[string]bool{}, len(nodes.Items) > 0
+	for i := range nodes.Items {
+		node := &nodes.Items[i]
+		value := node.Labels[key]
+		if seen[value] {
+			return false, nil
+		}
+		seen[value] = true
+		ownNames = ownNames && (value == node.Name || value == node.Labels[corev1.LabelHostname])
+	}
+	return ownNames || nodeKey.MatchString(key), nil
+}
+
+// unlabeledNode returns the node that a requirement names although no node has the label. Usually it was deleted. But a node that has registered again
+// lacks a driver's label until the driver starts there, and still has the data.
+func (o *Observer) unlabeledNode(ctx context.Context, pin corev1.NodeSelectorRequirement) (core.Node, error) {
+	if pin.Key != corev1.LabelHostname {
+		for _, name := range pin.Values {
+			if node, err := o.nodeByName(ctx, name); err != nil || !isGoneForGood(node) {
+				return node, err
+			}
+		}
+	}
+	return core.Node{Name: pin.Values[0], Gone: true}, nil
 }

@@ -119,7 +119,7 @@ func TestNodeOfAVolume(t *testing.T) {
 		"and is gone":                                {[]client.Object{volume("demo-0", in(corev1.LabelHostname, "h1")), labeled(away, map[string]string{corev1.LabelHostname: "h1"})}, core.Node{Name: "n1", Gone: true, Since: since}},
 		"another node is called as its host":         {[]client.Object{volume("demo-0", in(corev1.LabelHostname, "n2")), labeled(back, map[string]string{corev1.LabelHostname: "h2"})}, core.Node{Name: "n2", Gone: true}},
 		"a driver has a label of its own":            {[]client.Object{volume("demo-0", in("driver.example/node", "d1")), labeled(away, map[string]string{"driver.example/node": "d1"})}, core.Node{Name: "n1", Gone: true, Since: since}},
-		"and nobody knows if it may come back":       {[]client.Object{volume("demo-0", in("driver.example/node", "d1"))}, core.Node{}},
+		"and nobody knows if it may come back":       {[]client.Object{volume("demo-0", in("driver.example/rack", "d1"))}, core.Node{}},
 		"it can be reached everywhere":               {[]client.Object{volume("demo-0"), away}, core.Node{}},
 		"nobody knows from where":                    {[]client.Object{away}, core.Node{}},
 		"another member's is gone":                   {[]client.Object{volume("demo-1", in(corev1.LabelHostname, "n1")), volume("demo-0"), away}, core.Node{}},
@@ -144,6 +144,45 @@ func TestNodeOfAVolume(t *testing.T) {
 	s.breaks(&corev1.PersistentVolume{}, errOnFire)
 	if got := s.member(t, "demo-0").Node; got.Gone {
 		t.Errorf("although the volume cannot be read: %+v", got)
+	}
+}
+
+// TestNodeLocalVolume_AnyTopologyKey: a volume is lost with its node whatever the driver calls the topology key, and never with a zone or a rack.
+func TestNodeLocalVolume_AnyTopologyKey(t *testing.T) {
+	const nodeName, nodeID, machine, zone = "openebs.io/nodename", "openebs.io/nodeid", "csi.example/machine", "topology.gke.io/zone"
+	ready := func(name, key, value string) client.Object {
+		return labeled(node(name, corev1.ConditionTrue, since), map[string]string{key: value})
+	}
+	off := func(key, value string) client.Object {
+		n := labeled(node("n1", corev1.ConditionUnknown, since), map[string]string{key: value})
+		n.Spec.Taints = []corev1.Taint{{Key: corev1.TaintNodeOutOfService, Effect: corev1.TaintEffectNoExecute}}
+		return n
+	}
+	inZoneOnNode := corev1.NodeSelectorTerm{MatchExpressions: append(in(zone, "a").MatchExpressions, in(nodeName, "n1").MatchExpressions...)}
+	for name, test := range map[string]struct {
+		affinity corev1.NodeSelectorTerm
+		nodes    []client.Object
+		want     core.Node
+	}{
+		"deleted node, by name":          {in(nodeName, "n1"), []client.Object{ready("n2", nodeName, "n2")}, core.Node{Name: "n1", Gone: true}},
+		"deleted node, by ID":            {in(nodeID, "id-1"), []client.Object{ready("n2", nodeID, "id-2")}, core.Node{Name: "id-1", Gone: true}},
+		"deleted last node":              {in("topology.topolvm.io/node", "n1"), nil, core.Node{Name: "n1", Gone: true}},
+		"deleted node, by unknown key":   {in(machine, "n1"), []client.Object{ready("n2", machine, "n2")}, core.Node{Name: "n1", Gone: true}},
+		"deleted node, and its zone":     {inZoneOnNode, []client.Object{ready("n2", zone, "a")}, core.Node{Name: "n1", Gone: true}},
+		"node out of service, by ID":     {in(nodeID, "id-1"), []client.Object{off(nodeID, "id-1")}, core.Node{Name: "n1", Gone: true, Since: since, OutOfService: true}},
+		"node is back, driver is not":    {in(nodeName, "n1"), []client.Object{node("n1", corev1.ConditionTrue, since)}, core.Node{}},
+		"another node took over the ID":  {in(nodeID, "id-1"), []client.Object{ready("n9", nodeID, "id-1")}, core.Node{}},
+		"nodes share values of the key":  {in(nodeID, "id-1"), []client.Object{ready("n2", nodeID, "id-2"), ready("n3", nodeID, "id-2")}, core.Node{}},
+		"empty zone, one node per zone":  {in(zone, "a"), []client.Object{ready("n2", zone, "b"), ready("n3", zone, "c")}, core.Node{}},
+		"zone's only node is turned off": {in(zone, "a"), []client.Object{off(zone, "a")}, core.Node{Name: "n1", Gone: true, Since: since}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newSituation(test.nodes...)
+			got := s.add(volume("demo-0", test.affinity), s.unready("demo-0", ""), s.claim("demo-0")).member(t, "demo-0").Node
+			if got.Name != test.want.Name || got.Gone != test.want.Gone || !got.Since.Equal(test.want.Since) || got.OutOfService != test.want.OutOfService {
+				t.Errorf("%+v, want %+v", got, test.want)
+			}
+		})
 	}
 }
 
