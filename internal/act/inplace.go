@@ -23,6 +23,7 @@ func (a *Actor) expandVolumes(ctx context.Context, c render.Cluster, step core.E
 		err := a.patchClaim(ctx, c, volume, func(claim *corev1.PersistentVolumeClaim) {
 			if claim.Spec.Resources.Requests.Storage().Cmp(*size) < 0 {
 				claim.Spec.Resources.Requests[corev1.ResourceStorage] = *size
+				claim.Annotations[render.AnnotationExpandedTo] = size.String()
 			}
 			if asked := c.VolumeSizeOf(claim.Name); asked != nil {
 				claim.Annotations[render.AnnotationAskedSize] = asked.String()

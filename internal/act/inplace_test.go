@@ -52,6 +52,11 @@ func TestExpandVolumes(t *testing.T) {
 			t.Errorf("data %s, wal %s", data, wal)
 		}
 	}
+	for name, want := range map[string]string{"data-demo-0-0": "2Gi", "wal-demo-0-0": ""} {
+		if pvc := claim(name); !s.exists(t, pvc) || pvc.Annotations[render.AnnotationExpandedTo] != want {
+			t.Errorf("PVC %s has the annotations %v, want an expansion to %q", name, pvc.Annotations, want)
+		}
+	}
 	again := sized("data-demo-0-0", "1Gi")
 	again.UID = "made-again"
 	s = newServer(t, again)

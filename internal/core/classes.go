@@ -88,6 +88,9 @@ var troubles = map[Reason]Trouble{
 	ReasonVolumePending: {Class: ClassVolume, Severity: SeverityWarning},
 	ReasonNoRoom:        {Class: ClassVolume, Severity: SeverityWarning},
 
+	ReasonAttachFailed:    {Class: ClassVolume, Severity: SeverityWarning},
+	ReasonExpansionFailed: {Class: ClassVolume, Severity: SeverityWarning},
+
 	ReasonDataCorrupt:       {Class: ClassData, Severity: SeverityWarning, Remedy: replaces, After: corruptGracePeriod},
 	ReasonDataDiffers:       {Class: ClassData, Severity: SeverityCritical, Remedy: "replaces the member if at least two others agree", After: corruptGracePeriod},
 	ReasonClusterIDMismatch: {Class: ClassData, Severity: SeverityWarning, Remedy: replaces, After: corruptGracePeriod},

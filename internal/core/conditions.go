@@ -97,6 +97,7 @@ func (v *view) degraded(p plan) Condition {
 			add(m.problem)
 		}
 	}
+	add(v.expansionFailure())
 	if foreign := v.foreignMember(); foreign != "" {
 		add(Problem{ReasonForeignMember, foreign})
 	}

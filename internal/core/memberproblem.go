@@ -108,5 +108,9 @@ func (v *view) podProblem(m *memberView) Problem {
 	if empty && m.Workload.Start == StartSealed {
 		return Problem{ReasonVolumeLost, fmt.Sprintf("member %s does not start on an empty volume: it was part of the cluster, so its data is lost (%s)", m.Name, m.Pod.Problem.Message)}
 	}
-	return m.Pod.Problem
+	problem := m.Pod.Problem
+	if problem.Reason == ReasonAttachFailed {
+		problem.Message += fmt.Sprintf(". If the disk is lost, run: kubectl etcd replace %s %s", v.Cluster.Name, m.Name)
+	}
+	return problem
 }

@@ -341,6 +341,8 @@ type Volume struct {
 	Expandable bool
 	// Growing is whether the volume has not yet become as large as its claim asks for.
 	Growing bool
+	// Expansion is the state of the expansion while Growing is true.
+	Expansion Expansion
 	// Mismatch is why the volume cannot become what the spec asks for, e.g. one of another class; empty if it can.
 	Mismatch string
 	// OutOfReach are the labels of the nodes that reach it, if the spec asks for none of them: the next pod of its member would find no node. It is empty if

@@ -27,14 +27,7 @@ func (v *view) underWay() Problem {
 			return Problem{ReasonCleaningUp, fmt.Sprintf("member %s was removed from the cluster; what is left of it waits until the member list is clear", m.Name)}
 		}
 	}
-	for _, m := range v.members {
-		for _, volume := range m.Volumes {
-			if volume.Growing || volume.shouldGrow() && v.ours(volume) {
-				return Problem{ReasonExpanding, fmt.Sprintf("claim %s grows to %d MiB", volume.Name, max(volume.Size, volume.WantedSize)>>20)}
-			}
-		}
-	}
-	return Problem{}
+	return v.expansionProgress()
 }
 
 // besides is what is done while members are on their way back, for the reason for which they are away. By this the next round knows that they are not lost.

@@ -133,6 +133,10 @@ const (
 	ReasonClaimDeleted Reason = "ClaimDeleted"
 	// A claim gets no volume: mend the provisioner. `kubectl describe persistentvolumeclaim` has its words.
 	ReasonVolumePending Reason = "VolumePending"
+	// A volume cannot be attached to the member's node. The message has the driver's error. If the disk was deleted, replace the member.
+	ReasonAttachFailed Reason = "VolumeAttachFailed"
+	// A volume cannot be expanded. The message has the driver's error: see docs/storage.md#when-an-expansion-does-not-finish.
+	ReasonExpansionFailed Reason = "VolumeExpansionFailed"
 	// A ResourceQuota of the namespace refuses the pod: the message says what it lacks. Raise the quota, give members the requests and limits that it asks for
 	// (docs/pods.md), or make one for their priority class (docs/production.md).
 	ReasonQuotaExceeded Reason = "QuotaExceeded"

@@ -74,7 +74,7 @@ func (v *view) irreparable(m *memberView) Problem {
 func (v *view) outgrewVolume(m *memberView) bool {
 	full := m.problem.Reason == ReasonDiskFull && !m.Pod.Defragments && v.failingFor(m) >= corruptGracePeriod
 	return full && slices.ContainsFunc(m.Volumes, func(volume Volume) bool {
-		return volume.Mismatch != "" && volume.Size < volume.WantedSize && !volume.Expandable
+		return volume.Mismatch != "" && (volume.Size < volume.WantedSize && !volume.Expandable || volume.Expansion.NeedsDetach())
 	})
 }
 

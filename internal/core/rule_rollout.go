@@ -76,7 +76,7 @@ func (v *view) restarting(m *memberView) bool {
 // nextOutdated picks the next member and its next step. Learners may be restarted at any time: they have no vote. Where no
 // voter can be spared, the number of members is seen to first.
 func (v *view) nextOutdated(p *plan, pending []*memberView) bool {
-	p.doing = Problem{ReasonRollingOut, fmt.Sprintf("%d of %d members are to be brought up to date", len(pending), len(v.members))}
+	p.doing = Problem{ReasonRollingOut, fmt.Sprintf("%d of %d members are to be brought up to date", len(pending), len(v.members)) + v.remountNote()}
 	if v.Cluster.Spec.Version != v.Cluster.Spec.FinalVersion {
 		p.doing.Message += fmt.Sprintf(" with %s, on the way to %s", v.Cluster.Spec.Version, v.Cluster.Spec.FinalVersion)
 	}

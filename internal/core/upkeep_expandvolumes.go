@@ -2,6 +2,7 @@ package core
 
 // expandVolumes lets volumes grow in place. No pod restarts by that: the volume's driver, and the kubelet, enlarge the file
 // system under the running member (https://kubernetes.io/docs/concepts/storage/persistent-volumes/#expanding-persistent-volumes-claims).
+// For drivers that cannot do that, see expansion.go.
 func (v *view) expandVolumes() []Action {
 	var actions []Action
 	for _, m := range v.members {

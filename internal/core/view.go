@@ -75,6 +75,7 @@ func newView(o Observation) *view {
 	}
 	v.founders = v.findFounders()
 	v.findMembers()
+	v.markRemounts()
 	v.joinEtcd()
 	v.data = v.judgeData()
 	for _, m := range v.members {

@@ -271,6 +271,8 @@ func (w *world) tellVolume(m *core.Member, word string) {
 			v.WantedSize = int64(number(value)) << 30
 		case "expandable":
 			v.Expandable = value != "false"
+		case "expansion":
+			w.tellExpansion(v, value)
 		case "out-of-reach":
 			v.OutOfReach = "zone=a"
 		case "fits":

@@ -145,6 +145,30 @@ func (o *Observer) mountProblem(ctx context.Context, pod *corev1.Pod, container 
 			return core.Problem{Reason: core.ReasonMemberDown, Message: fmt.Sprintf("pod %s: the volume of claim %s cannot be mounted: %s", pod.Name, claim.Name, said)}
 		}
 	}
+	return o.attachProblem(ctx, pod, claims, recent)
+}
+
+// attachProblem reports a volume that cannot be attached to the pod's node. The attach/detach controller reports that only in events.
+func (o *Observer) attachProblem(ctx context.Context, pod *corev1.Pod, claims []corev1.PersistentVolumeClaim, recent time.Duration) core.Problem {
+	failed := o.events(ctx, pod.Namespace, string(pod.UID), "FailedAttachVolume", corev1.EventTypeWarning, recent)
+	if len(failed) == 0 {
+		return core.Problem{}
+	}
+	attached := o.events(ctx, pod.Namespace, string(pod.UID), "SuccessfulAttachVolume", corev1.EventTypeNormal, recent)
+	for i := range claims {
+		about := func(event corev1.Event) bool {
+			return strings.Contains(event.Message, strconv.Quote(claims[i].Spec.VolumeName))
+		}
+		failure, success := slices.IndexFunc(failed, about), slices.IndexFunc(attached, about)
+		if claims[i].Spec.VolumeName == "" || failure < 0 || success >= 0 && !lastSeen(&attached[success]).Before(lastSeen(&failed[failure])) {
+			continue
+		}
+		reason := core.ReasonAttachFailed
+		if !strings.HasPrefix(failed[failure].Message, "AttachVolume.") {
+			reason = core.ReasonMemberDown // The volume is still attached to the previous node, which is normal when a pod moves.
+		}
+		return core.Problem{Reason: reason, Message: fmt.Sprintf("pod %s: PVC %s cannot be attached: %s", pod.Name, claims[i].Name, shorten(failed[failure].Message))}
+	}
 	return core.Problem{}
 }
 

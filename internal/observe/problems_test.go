@@ -224,6 +224,43 @@ func TestWhyAVolumeIsNotMounted(t *testing.T) {
 	}
 }
 
+// TestAttachFailure_IsReported uses the events of the attach/detach controller.
+func TestAttachFailure_IsReported(t *testing.T) {
+	const uid, prefix = "pod-of-demo-0", "pod demo-0-0: PVC data-demo-0-0 cannot be attached: "
+	const deleted = `AttachVolume.Attach failed for volume "pv-demo-0" : rpc error: code = NotFound desc = Volume not found`
+	const moving = `Multi-Attach error for volume "pv-demo-0" Volume is already exclusively attached to one node and can't be attached to another`
+	failed := func(message string) client.Object {
+		return warning("failed", uid, "FailedAttachVolume", message, time.Minute)
+	}
+	attached := func(volume string, ago time.Duration) client.Object {
+		event := warning("attached", uid, "SuccessfulAttachVolume", `AttachVolume.Attach succeeded for volume "`+volume+`" `, ago)
+		event.Type = corev1.EventTypeNormal
+		return event
+	}
+	timeout := warning("timeout", uid, "FailedMount", "Unable to attach or mount volumes: unmounted volumes=[data]", time.Second)
+	reported := core.Problem{Reason: core.ReasonAttachFailed, Message: prefix + deleted}
+	for name, test := range map[string]struct {
+		events []client.Object
+		want   core.Problem
+	}{
+		"the disk was deleted":        {[]client.Object{failed(deleted), timeout}, reported},
+		"it waits for a detach":       {[]client.Object{failed(moving)}, core.Problem{Reason: core.ReasonMemberDown, Message: prefix + moving}},
+		"a retry succeeded":           {[]client.Object{failed(deleted), attached("pv-demo-0", time.Second)}, core.Problem{}},
+		"only the WAL was attached":   {[]client.Object{failed(deleted), attached("pv-wal", time.Second)}, reported},
+		"it was attached before that": {[]client.Object{failed(deleted), attached("pv-demo-0", 2*time.Minute)}, reported},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newSituation(test.events...)
+			pod := s.pod("demo-0")
+			pod.CreationTimestamp, pod.Status.Conditions = metav1.NewTime(now.Add(-time.Hour)), nil
+			setContainer(pod, waiting("ContainerCreating", ""))
+			if got := s.add(pod, s.claim("demo-0")).member(t, "demo-0").Pod.Problem; got != test.want {
+				t.Errorf("got  %v\nwant %v", got, test.want)
+			}
+		})
+	}
+}
+
 // TestVolumesMountedSince: after a restart of its node, a pod says how its container ended. What the kubelet said before that one ran is over.
 func TestVolumesMountedSince(t *testing.T) {
 	const gone = `MountVolume.NewMounter initialization failed for volume "pv-demo-0" : path "/mnt/disks/1" does not exist`

@@ -70,8 +70,14 @@ func (o *Observer) volume(ctx context.Context, c render.Cluster, claim *corev1.P
 		if v.Removed {
 			return v, nil // Nobody changes it any more. There may be many, and each would have the API server asked at each look.
 		}
+		if v.Growing {
+			v.Expansion = o.expansion(ctx, claim)
+		}
 		if err := o.compareVolume(ctx, c, claim, &v, database, placed); err != nil {
 			return v, err
+		}
+		if v.Mismatch == "" && v.Expansion.NeedsDetach() {
+			v.Mismatch = fmt.Sprintf("the driver of PVC %s cannot expand a volume that is in use", claim.Name)
 		}
 	case !v.Deleting:
 		v.Problem = o.claimProblem(ctx, claim)

@@ -75,6 +75,8 @@ const (
 	AnnotationVersion = "etcd.etcd.io/version"
 	// AnnotationAskedSize is, on a claim, the size in the spec when its volume was made, or was last made to grow.
 	AnnotationAskedSize = "etcd.etcd.io/asked-size"
+	// AnnotationExpandedTo is, on a PVC, the size that the operator last requested for an expansion.
+	AnnotationExpandedTo = "etcd.etcd.io/expanded-to"
 	// AnnotationAskedClass is, on a claim, the StorageClass that the spec asked for when it was made. An admission policy may have given it another one.
 	AnnotationAskedClass = "etcd.etcd.io/asked-class"
 	// AnnotationPeers is, on a claim, how the members of its cluster talk to each other. Without it they talk plain TCP.

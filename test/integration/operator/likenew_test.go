@@ -24,7 +24,7 @@ var memberName = regexp.MustCompile(`\bdemo-([0-9]+)\b`)
 // historyLine is a line of JSON with an annotation that tells how an object came about.
 var historyLine = regexp.MustCompile(`(?m)^ *"(` + strings.Join([]string{
 	render.AnnotationInitialCluster, render.AnnotationBootstrapMembers, render.AnnotationFoundedBy, render.AnnotationReplaceMembers,
-	render.AnnotationStorageHash, render.AnnotationAskedSize, render.AnnotationAskedClass,
+	render.AnnotationStorageHash, render.AnnotationAskedSize, render.AnnotationAskedClass, render.AnnotationExpandedTo,
 }, "|") + `)":.*\n`)
 
 // likeNew is the snapshot of the scene without its history: members are called by their rank, and who founded the cluster,
