@@ -241,6 +241,8 @@ check_webhook() {
     --set crds.install=false,rbac.userRoles=false,webhook.timeoutSeconds=4 >/dev/null
   answer=$(kubectl get validatingwebhookconfiguration $name --output jsonpath='{.webhooks[0].timeoutSeconds} {.webhooks[0].clientConfig.caBundle}')
   [[ $answer == "4 $trust" ]] || die "helm upgrade has changed whom to trust for the webhook: $answer"
+  answer=$(kubectl get validatingwebhookconfiguration $name issued-etcd-operator --output jsonpath='{.items[*].metadata.annotations.admissions\.enforcer/disabled}')
+  [[ $answer == "true true" ]] || die "AKS would rewrite the webhook's namespaceSelector: admissions.enforcer/disabled is '$answer'"
   answer=$(kubectl get validatingwebhookconfiguration issued-etcd-operator --output jsonpath='{.metadata.annotations.cert-manager\.io/inject-ca-from}')
   [[ $answer == issued/hook ]] || die "cert-manager is told to inject the authorities of '$answer'"
   if answer=$(helm template "$chart" --set webhook.enabled=true,webhook.certManager.certificate=hook 2>&1); then

@@ -21,8 +21,10 @@ metadata:
   name: {{ include "etcd-operator.clusterName" . }}
   labels:
     {{- include "etcd-operator.labels" . | nindent 4 }}
-  {{- if not $own }}
   annotations:
+    # Otherwise AKS rewrites namespaceSelector and owns the field, and the next server-side apply by Helm conflicts.
+    admissions.enforcer/disabled: "true"
+  {{- if not $own }}
     cert-manager.io/inject-ca-from: {{ .Release.Namespace }}/{{ .Values.webhook.certManager.certificate }}
   {{- end }}
 webhooks:
