@@ -350,6 +350,17 @@ tests:
         eval_time: 7m
         exp_samples:
           - {labels: 'ALERTS{alertname="EtcdMirrorDown", alertstate="firing", severity="warning", namespace="a", cluster="demo"}', value: 1}
+  - name: a majority on one node that lasts, and one that is fixed in time
+    interval: 1m
+    input_series:
+      - {series: 'etcd_operator_cluster_condition{pod="operator", namespace="a", cluster="demo", type="MembersSpread", status="False"}', values: "0 1x40"}
+      - {series: 'etcd_operator_cluster_condition{pod="operator", namespace="b", cluster="demo", type="MembersSpread", status="False"}', values: "0 1x20 0x20"}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertname="EtcdMembersNotSpread", alertstate="firing"}', eval_time: 30m, exp_samples: []}
+      - expr: ALERTS{alertname="EtcdMembersNotSpread", alertstate="firing"}
+        eval_time: 32m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="EtcdMembersNotSpread", alertstate="firing", severity="warning", namespace="a", cluster="demo"}', value: 1}
   - name: notifications that do not arrive, and some that did not while the webhook was restarted
     interval: 1m
     input_series:

@@ -61,6 +61,8 @@ type ApplyMember struct {
 	Start  StartMode
 	// InitialCluster is the static initial cluster of a member that founds it, or the member list that one joins.
 	InitialCluster []string
+	// Departing are the members that the scheduler ignores when it places one that joins.
+	Departing []string
 	// Stopped members have no pod: the cluster is hibernated.
 	Stopped bool
 	// MustExist: the StatefulSet was there, so that it is not made anew if it is gone meanwhile.

@@ -15,6 +15,8 @@ import (
 var harmless = []core.Reason{
 	core.ReasonQuorumServes, core.ReasonAllHealthy, core.ReasonValid, core.ReasonAuthEnabled, core.ReasonMemberHealthy, core.ReasonLeaderChanged,
 	core.ReasonReplacementAsked, core.ReasonSpace, core.ReasonDefragmented,
+	// These describe a risk, not a failure, and open no incident.
+	core.ReasonSpread, core.ReasonMajorityOnOneNode, core.ReasonMajorityInOneZone,
 	// The next ones are told of by AlarmRaised, and by an event alone.
 	core.ReasonFull, core.ReasonNotDefragmented, core.ReasonTrailingNewline,
 }

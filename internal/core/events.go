@@ -106,7 +106,7 @@ func (c Condition) deservesEvent(old Report) bool {
 
 // isBad is whether a condition is something to warn of.
 func (c Condition) isBad() bool {
-	return c.Type == Degraded && c.Status == True || (c.Type == CertificatesValid || c.Type == SpaceAvailable) && c.Status == False ||
+	return c.Type == Degraded && c.Status == True || (c.Type == CertificatesValid || c.Type == SpaceAvailable || c.Type == MembersSpread) && c.Status == False ||
 		c.Type == AuthReady && (c.Status == False && !isAuthProgress(c.Reason) || c.Reason == ReasonTrailingNewline) ||
 		c.Type == Available && c.Status != True && c.Reason != ReasonHibernated && c.Reason != ReasonRestoring
 }

@@ -70,6 +70,7 @@ func (v *view) report(p plan) Report {
 		r.setCondition(c, old, v.Now)
 	}
 	v.reportSpace(p, &r)
+	v.reportSpread(&r)
 	r.Phase, r.Readiness = v.phase(r, p), v.readiness(r)
 	r.Incidents = trackIncidents(old, r, v.Cluster.Spec.Size, v.Now)
 	return r.keepFigures(old, v.Now)

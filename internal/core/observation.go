@@ -20,6 +20,8 @@ type Observation struct {
 	UnusedVolumes []string
 	// Members is every member that Kubernetes has anything of, in the order of their ordinals.
 	Members []Member
+	// Placement is where the members run. It is for the report only.
+	Placement Placement
 	// Planes are the planes that talk TLS, or are to.
 	Planes []Plane
 	// Etcd is what etcd itself said.

@@ -71,6 +71,12 @@ const (
 	ReasonTrailingNewline Reason = "PasswordEndsInNewline"
 	// The databases have space.
 	ReasonSpace Reason = "EnoughSpace"
+	// No node or zone has a majority of the members, as far as there are enough of them.
+	ReasonSpread Reason = "WellSpread"
+	// The failure of one node would lose the quorum. Replace the member that the message names: see docs/pods.md#nodes-and-zones.
+	ReasonMajorityOnOneNode Reason = "MajorityOnOneNode"
+	// The failure of one zone would lose the quorum: as with `MajorityOnOneNode`.
+	ReasonMajorityInOneZone Reason = "MajorityInOneZone"
 	// An event: a member has defragmented its database. The message says what that has brought.
 	ReasonDefragmented Reason = "Defragmented"
 	// An event: a member serves again.

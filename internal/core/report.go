@@ -58,6 +58,9 @@ const (
 	// `True`: the databases have space. `False`: one has reached 80 % of its quota; at 100 % etcd refuses writes. The message says what to do: see
 	// docs/maintenance.md.
 	SpaceAvailable = "SpaceAvailable"
+	// `False`: one node or zone has a majority of the members, although three or more are available. It does not affect `Ready`. Absent with fewer than
+	// three members or nodes, or if the operator may not list nodes: see docs/pods.md#nodes-and-zones.
+	MembersSpread = "MembersSpread"
 )
 
 // ConditionStatus is the status of a condition.

@@ -126,7 +126,7 @@ func (v *view) restsFor(p plan, r Report) time.Duration {
 	serves := p.fixedPhase == "" && v.Etcd.List.Known && v.Etcd.Agrees() && !v.Etcd.Doubtful && v.requeueAfter(p) == requeueSettled &&
 		!slices.ContainsFunc(v.members, func(m *memberView) bool { return !m.healthy })
 	wrong := slices.ContainsFunc(r.Conditions, func(c Condition) bool {
-		return c.isBad() && c.Reason != ReasonSlowDisk && c.Reason != ReasonClockDiffers // These two may last, and are measured every few minutes only.
+		return c.isBad() && c.Type != MembersSpread && c.Reason != ReasonSlowDisk && c.Reason != ReasonClockDiffers // These may last, and are measured every few minutes only.
 	})
 	switch {
 	case len(p.actions) > 0, !p.blocked.IsZero(), wrong, !stopped && !serves:

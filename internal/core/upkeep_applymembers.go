@@ -115,6 +115,9 @@ func (v *view) apply(m *memberView) ApplyMember {
 	case apply.Start == StartJoin:
 		apply.InitialCluster = v.listedNames()
 	}
+	if apply.Start == StartJoin {
+		apply.Departing = v.departing(m)
+	}
 	return apply
 }
 

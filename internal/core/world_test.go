@@ -186,6 +186,8 @@ func (w *world) tell(line string) {
 		w.tellStored(strings.Fields(rest))
 	case "cut":
 		w.tellCut(strings.Fields(rest))
+	case "placement":
+		w.tellPlacement(strings.Fields(rest))
 	case "watched":
 		w.WatchedSince = w.Now
 	case "restore":

@@ -16,7 +16,7 @@ import (
 // (https://github.com/container-storage-interface/spec/blob/master/spec.md#controllerexpandvolume-errors).
 const inUseError = "code = FailedPrecondition"
 
-// resizeEventsAfter is how long an expansion runs before its warning events count. The resizer also reports update conflicts, which it retries at once.
+// resizeEventsAfter is how long an expansion runs before its warning events count. The resizer also reports update conflicts, which it retries immediately.
 const resizeEventsAfter = time.Minute
 
 // expansion reads how the expansion of a PVC is going.

@@ -158,7 +158,7 @@ var nodeKey = regexp.MustCompile(`(?i)(^|[/.])(node|host)[-_]?(name|id)?$`)
 // sampledNodes is how many nodes are read to classify a topology key.
 const sampledNodes = 50
 
-// identifiesNodes reports whether each value of a topology key stands for a single node: no two nodes share a value, and either the key's name says so or
+// identifiesNodes reports whether each value of a topology key stands for a single node: no two nodes share a value, and either the key's name indicates it or
 // every node has its own name as the value. Distinct values alone prove nothing, because a zone or a rack may have only one node.
 func (o *Observer) identifiesNodes(ctx context.Context, key string) (bool, error) {
 	var nodes corev1.NodeList

@@ -75,6 +75,8 @@ type Observer struct {
 	// Hashing has members compared while rounds go on.
 	Hashing Hashing
 
+	// nodeList caches the nodes for all clusters.
+	nodeList nodeList
 	// volumeNodes remembers the nodes that volumes can be reached from.
 	volumeNodes sync.Map
 	// templateSizes remember, by the UIDs of claims, the sizes in the templates that they were made from.
@@ -174,6 +176,7 @@ func (o *Observer) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (
 	}
 	observed.Objects = append(observed.Objects, orphans(next, held)...)
 	o.timeProblems(cluster.UID, observed.Members, now, steady)
+	observed.Placement = o.placement(ctx, next, held.pods)
 	observed.StaleConfigs, observed.UnusedVolumes = staleConfigs(next, held.clusterObjects), held.unusedClaims
 	o.readMetrics(ctx, cluster.UID, &observed)
 	o.measureLag(cluster.UID, &observed.Etcd, time.Now())

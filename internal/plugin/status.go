@@ -34,6 +34,7 @@ var questions = []struct{ condition, question string }{
 	{core.CertificatesValid, "Certificates are valid"},
 	{core.AuthReady, "Users are as declared"},
 	{core.SpaceAvailable, "Databases have space"},
+	{core.MembersSpread, "Members are spread"},
 	{schedule.BackedUp, "Last backup is stored"},
 	{status.Archived, "All changes are archived"},
 	{core.Mirrored, "All data is mirrored"},

@@ -42,7 +42,7 @@ func (c Cluster) podTemplate(member core.ApplyMember) corev1.PodTemplateSpec {
 	maps.Copy(annotations, plain(c.Spec.PodTemplate.Metadata.Annotations))
 	return corev1.PodTemplateSpec{
 		ObjectMeta: metav1.ObjectMeta{Labels: labels, Annotations: annotations},
-		Spec:       c.podSpec(member),
+		Spec:       ignoringMembers(c.podSpec(member), member.Departing),
 	}
 }
 

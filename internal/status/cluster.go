@@ -36,7 +36,7 @@ func ClusterReport(cluster *v1alpha1.EtcdCluster) core.Report {
 	readMaintenance(status.Maintenance, &report)
 	for _, c := range status.Conditions {
 		// Others may keep conditions of their own here.
-		if !slices.Contains([]string{core.Available, core.Progressing, core.Degraded, core.CertificatesValid, core.AuthReady, core.SpaceAvailable}, c.Type) {
+		if !slices.Contains([]string{core.Available, core.Progressing, core.Degraded, core.CertificatesValid, core.AuthReady, core.SpaceAvailable, core.MembersSpread}, c.Type) {
 			continue
 		}
 		report.Conditions = append(report.Conditions, readCondition(c))

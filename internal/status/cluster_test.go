@@ -26,6 +26,7 @@ func fullReport() core.Report {
 			{Type: core.CertificatesValid, Status: core.True, Reason: core.ReasonValid, Message: "m4", Since: at},
 			{Type: core.AuthReady, Status: core.True, Reason: core.ReasonAuthEnabled, Message: "m5", Since: at},
 			{Type: core.SpaceAvailable, Status: core.False, Reason: core.ReasonFilling, Message: "m6", Since: at},
+			{Type: core.MembersSpread, Status: core.False, Reason: core.ReasonMajorityOnOneNode, Message: "m7", Since: at},
 		},
 		Readiness: []core.Condition{
 			{Type: core.Ready, Status: core.False, Reason: core.ReasonNotAnswering, Message: "m3", Since: at},

@@ -217,7 +217,7 @@ namespaceSelector:
 - apiGroups: [storage.k8s.io]
   resources: [storageclasses]
   verbs: [get, list]
-# See whether a member's node is gone.
+# See whether a member's node is gone, and how members are spread over nodes and zones.
 - apiGroups: [""]
   resources: [nodes]
   verbs: [list]

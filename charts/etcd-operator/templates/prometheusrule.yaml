@@ -115,6 +115,15 @@ spec:
             summary: An etcd cluster lacks a node
             description: {{ `'For 20 minutes a member of {{ $labels.namespace }}/{{ $labels.cluster }} has had no node, and it was not replaced. Bring the node back, or make room on another one. The condition Degraded of the EtcdCluster names both, and what the operator waits for.'` }}
             runbook_url: {{ $runbook }}#etcdnodelost
+        - alert: EtcdMembersNotSpread
+          expr: max by (namespace, cluster) (etcd_operator_cluster_condition{type="MembersSpread", status="False"}) == 1
+          for: 30m
+          labels:
+            severity: warning
+          annotations:
+            summary: One node or zone has a majority of an etcd cluster's members
+            description: {{ `'The failure of one node or zone would lose the quorum of {{ $labels.namespace }}/{{ $labels.cluster }}, although more are available. The condition MembersSpread names the member to replace.'` }}
+            runbook_url: {{ $runbook }}#etcdmembersnotspread
         - alert: EtcdNetworkCut
           expr: sum by (namespace, cluster) (etcd_operator_incidents_open{class="network"}) > 0
           for: 10m

@@ -5,6 +5,7 @@ package operator
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -42,7 +43,9 @@ func (s *scene) snapshot() map[string]string {
 	status := cluster.Status
 	var conditions []string
 	for _, c := range status.Conditions {
-		conditions = append(conditions, fmt.Sprintf("%s=%s %s", c.Type, c.Status, c.Reason))
+		if c.Type != "MembersSpread" { // It depends on the nodes that the pods got.
+			conditions = append(conditions, fmt.Sprintf("%s=%s %s", c.Type, c.Status, c.Reason))
+		}
 	}
 	snapshot["status"] = identities.Replace(fmt.Sprint(status.Phase, conditions, status.BootstrapMembers, status.Version, status.MemberCount, status.Ready, status.Endpoints, status.Selector))
 	return snapshot
@@ -62,6 +65,9 @@ func essence(object client.Object) string {
 		return err.Error()
 	}
 	delete(content, "status")
+	if _, isPod := object.(*corev1.Pod); isPod {
+		dropDepartingMembers(content)
+	}
 	metadata := content["metadata"].(map[string]any)
 	for _, name := range []string{"managedFields", "resourceVersion", "uid", "creationTimestamp", "generation", "generateName", "finalizers"} {
 		delete(metadata, name)
@@ -95,6 +101,26 @@ func essence(object client.Object) string {
 		return err.Error()
 	}
 	return string(data)
+}
+
+// dropDepartingMembers removes from all selectors the members that the scheduler ignored when it placed a pod.
+func dropDepartingMembers(value any) {
+	switch typed := value.(type) {
+	case []any:
+		for _, item := range typed {
+			dropDepartingMembers(item)
+		}
+	case map[string]any:
+		if expressions, ok := typed["matchExpressions"].([]any); ok {
+			expressions = slices.DeleteFunc(expressions, func(e any) bool { return e.(map[string]any)["key"] == render.LabelMember })
+			if typed["matchExpressions"] = expressions; len(expressions) == 0 {
+				delete(typed, "matchExpressions")
+			}
+		}
+		for _, item := range typed {
+			dropDepartingMembers(item)
+		}
+	}
 }
 
 // ends waits until the cluster is as another one was in the end.

@@ -1,0 +1,70 @@
+package observe_test
+
+import (
+	"reflect"
+	"testing"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+)
+
+func zonedNode(name, zone, pool string, taints ...corev1.Taint) *corev1.Node {
+	n := labeled(node(name, corev1.ConditionTrue, since), map[string]string{corev1.LabelTopologyZone: zone, "pool": pool})
+	n.Spec.Taints = taints
+	return n
+}
+
+func (s *situation) podOn(member, node string) *corev1.Pod {
+	pod := s.pod(member)
+	pod.Spec.NodeName = node
+	return pod
+}
+
+func TestPlacement_CountsOnlyUsableNodes(t *testing.T) {
+	occupied, cordoned := zonedNode("occupied", "a", "etcd"), zonedNode("cordoned", "c", "etcd")
+	occupied.Spec.Unschedulable, cordoned.Spec.Unschedulable = true, true
+	s := newSituation(occupied, cordoned, zonedNode("free", "a", "etcd"), zonedNode("other-pool", "d", "web"),
+		zonedNode("tolerated", "b", "etcd", corev1.Taint{Key: "etcd", Effect: corev1.TaintEffectNoSchedule}),
+		zonedNode("tainted", "e", "etcd", corev1.Taint{Key: "gpu", Effect: corev1.TaintEffectNoSchedule}))
+	s.cluster.Spec.PodTemplate.Spec.NodeSelector = map[string]v1alpha1.LabelValue{"pool": "etcd"}
+	s.cluster.Spec.PodTemplate.Spec.Tolerations = []corev1.Toleration{{Key: "etcd", Operator: corev1.TolerationOpExists}}
+	s.add(s.podOn("demo-0", "occupied"), s.unready("demo-1", ""))
+	want := core.Placement{Members: map[string]core.Location{"demo-0": {Node: "occupied", Zone: "a"}}, Nodes: 3, Zones: 2}
+	if got := s.observe(t).Placement; !reflect.DeepEqual(got, want) {
+		t.Errorf("got %+v, want %+v", got, want)
+	}
+	s.breaks(&corev1.NodeList{}, errOnFire)
+	if got := s.observe(t).Placement; len(got.Members) > 0 || got.Nodes > 0 {
+		t.Errorf("got %+v although nodes cannot be listed", got)
+	}
+}
+
+func TestPlacement_ListsNodesRarely(t *testing.T) {
+	s := newSituation(zonedNode("n1", "a", ""))
+	api, at := s.add(s.podOn("demo-0", "n1")).client(t), now
+	o := observe.Observer{Cache: api, Live: api, Etcd: &s.etcd, Domain: "cluster.local", Now: func() time.Time { return at }}
+	expect := func(after time.Duration, nodes int, why string) {
+		t.Helper()
+		at = at.Add(after)
+		if got, err := o.Observe(t.Context(), s.cluster); err != nil || got.Placement.Nodes != nodes {
+			t.Errorf("%s: %d nodes, want %d: %v", why, got.Placement.Nodes, nodes, err)
+		}
+	}
+	must := func(err error) {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	expect(0, 1, "first list")
+	must(api.Create(t.Context(), zonedNode("n2", "b", "")))
+	expect(4*time.Minute, 1, "the list is cached")
+	expect(time.Minute, 2, "the list has expired")
+	must(api.Create(t.Context(), zonedNode("n3", "c", "")))
+	must(api.Create(t.Context(), s.podOn("demo-1", "n3")))
+	expect(10*time.Second, 3, "a member runs on a new node")
+}
