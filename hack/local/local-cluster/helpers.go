@@ -12,14 +12,16 @@ import (
 // provisionerCommand runs as a process of the cluster.
 func provisionerCommand() *cobra.Command {
 	var kubeconfig, volumes string
+	var kubelets map[string]string
 	command := &cobra.Command{
 		Use: "provisioner", Hidden: true, Args: cobra.NoArgs, Short: "Make, resize and remove volumes",
 		RunE: func(command *cobra.Command, _ []string) error {
-			return storage.Run(command.Context(), kubeconfig, volumes)
+			return storage.Run(command.Context(), kubeconfig, volumes, kubelets)
 		},
 	}
 	command.Flags().StringVar(&kubeconfig, "kubeconfig", "", "kubeconfig of the cluster")
 	command.Flags().StringVar(&volumes, "volumes", "", "directory of all volumes")
+	command.Flags().StringToStringVar(&kubelets, "kubelets", nil, "root directory of each node's kubelet, as NODE=PATH")
 	return command
 }
 

@@ -148,7 +148,7 @@ func (c *Cluster) controllers() []process {
 			kubeconfig("kube-scheduler"), "--bind-address=127.0.0.1", "--leader-elect=false"),
 		controlPlane("coredns", orderControlPlane, filepath.Join(c.Bin, "coredns"), "-conf", c.path("Corefile")),
 		controlPlane("provisioner", orderControlPlane, c.Program, "provisioner",
-			kubeconfig("provisioner"), "--volumes="+c.path("volumes")),
+			kubeconfig("provisioner"), "--volumes="+c.path("volumes"), "--kubelets="+c.kubeletDirectories()),
 	}
 }
 

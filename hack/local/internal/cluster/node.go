@@ -155,6 +155,15 @@ func (c *Cluster) kubelet(n node) process {
 	}}
 }
 
+// kubeletDirectories lists each node's kubelet directory as NODE=PATH. The provisioner registers its CSI drivers there.
+func (c *Cluster) kubeletDirectories() string {
+	var pairs []string
+	for _, n := range c.nodes() {
+		pairs = append(pairs, n.name+"="+c.nodePath(n, "kubelet"))
+	}
+	return strings.Join(pairs, ",")
+}
+
 // deviceSocket is where every kubelet listens for device plugins, whatever its directories are.
 const deviceSocket = "/var/lib/kubelet/device-plugins/kubelet.sock"
 

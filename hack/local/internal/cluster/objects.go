@@ -10,7 +10,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	discoveryv1 "k8s.io/api/discovery/v1"
-	storagev1 "k8s.io/api/storage/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/kubernetes"
@@ -18,13 +17,19 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/hack/local/internal/storage"
 )
 
-// applyObjects makes the few objects that a new cluster has: the default StorageClass and the DNS Service.
+// applyObjects makes the few objects that a new cluster has: the CSI drivers, the StorageClasses and the DNS Service.
 func (c *Cluster) applyObjects(ctx context.Context, client kubernetes.Interface) error {
-	_, err := client.StorageV1().StorageClasses().Create(ctx, storageClass(), metav1.CreateOptions{})
-	if err != nil && !apierrors.IsAlreadyExists(err) {
-		return fmt.Errorf("making the default StorageClass: %w", err)
+	for _, driver := range storage.Drivers() {
+		if _, err := client.StorageV1().CSIDrivers().Create(ctx, driver, metav1.CreateOptions{}); err != nil && !apierrors.IsAlreadyExists(err) {
+			return fmt.Errorf("creating CSIDriver %s: %w", driver.Name, err)
+		}
 	}
-	_, err = client.CoreV1().Services(metav1.NamespaceSystem).Create(ctx, c.dnsServiceObject(), metav1.CreateOptions{})
+	for _, class := range storage.Classes() {
+		if _, err := client.StorageV1().StorageClasses().Create(ctx, class, metav1.CreateOptions{}); err != nil && !apierrors.IsAlreadyExists(err) {
+			return fmt.Errorf("creating StorageClass %s: %w", class.Name, err)
+		}
+	}
+	_, err := client.CoreV1().Services(metav1.NamespaceSystem).Create(ctx, c.dnsServiceObject(), metav1.CreateOptions{})
 	if err != nil && !apierrors.IsAlreadyExists(err) {
 		return fmt.Errorf("making the DNS Service: %w", err)
 	}
@@ -34,18 +39,6 @@ func (c *Cluster) applyObjects(ctx context.Context, client kubernetes.Interface)
 		return fmt.Errorf("making the endpoints of the DNS Service: %w", err)
 	}
 	return nil
-}
-
-func storageClass() *storagev1.StorageClass {
-	return &storagev1.StorageClass{
-		ObjectMeta: metav1.ObjectMeta{
-			Name: "standard", Annotations: map[string]string{"storageclass.kubernetes.io/is-default-class": "true"},
-		},
-		Provisioner:          storage.ProvisionerName,
-		ReclaimPolicy:        new(corev1.PersistentVolumeReclaimDelete),
-		VolumeBindingMode:    new(storagev1.VolumeBindingWaitForFirstConsumer),
-		AllowVolumeExpansion: new(true),
-	}
 }
 
 // The name server is a process and no pod, so its Service has no selector and its endpoints are written here.

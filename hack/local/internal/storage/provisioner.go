@@ -1,5 +1,5 @@
-// Package storage is the cluster's dynamic volume provisioner: a volume is a folder of the node that the
-// scheduler chose.
+// Package storage is the cluster's dynamic volume provisioner: a volume is a directory that belongs to a node or a
+// zone. It also simulates CSI drivers, see [Classes].
 package storage
 
 import (
@@ -8,14 +8,10 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/client-go/informers"
 	"k8s.io/client-go/kubernetes"
-	"k8s.io/client-go/tools/clientcmd"
-	"k8s.io/client-go/util/workqueue"
 	"sigs.k8s.io/sig-storage-lib-external-provisioner/v13/controller"
 )
 
@@ -23,59 +19,27 @@ import (
 const ProvisionerName = "etcd-operator.local/folder"
 
 // folders makes and removes the folders below root.
-type folders struct{ root string }
-
-// Run provisions, removes and resizes volumes until the context ends.
-func Run(ctx context.Context, kubeconfig, root string) error {
-	config, err := clientcmd.BuildConfigFromFlags("", kubeconfig)
-	if err != nil {
-		return fmt.Errorf("reading kubeconfig %q: %w", kubeconfig, err)
-	}
-	// A test that creates many claims at once must not wait for the default of five requests a second.
-	config.QPS, config.Burst = 100, 200
-	client, err := kubernetes.NewForConfig(config)
-	if err != nil {
-		return fmt.Errorf("making a client from kubeconfig %q: %w", kubeconfig, err)
-	}
-	factory := informers.NewSharedInformerFactory(client, 0)
-	resizer, err := newResizer(client, factory)
-	if err != nil {
-		return err
-	}
-	factory.Start(ctx.Done())
-	go resizer.run(ctx)
-	provisioner := controller.NewProvisionController(ctx, client, ProvisionerName, &folders{root: root},
-		controller.LeaderElection(false),
-		// The library retries after 15 s by default; a folder that could not be made is worth a sooner try.
-		controller.RateLimiter(
-			workqueue.NewTypedItemExponentialFailureRateLimiter[string](50*time.Millisecond, 5*time.Second)),
-		controller.ExponentialBackOffOnError(true),
-		controller.FailedProvisionThreshold(0),
-		controller.FailedDeleteThreshold(0),
-		controller.CreateProvisionedPVInterval(100*time.Millisecond),
-		controller.Threadiness(8),
-	)
-	provisioner.Run(ctx)
-	return nil
+type folders struct {
+	root   string
+	client kubernetes.Interface
 }
 
 // Provision makes the folder of a new volume.
 func (f *folders) Provision(
-	_ context.Context, options controller.ProvisionOptions,
+	ctx context.Context, options controller.ProvisionOptions,
 ) (*corev1.PersistentVolume, controller.ProvisioningState, error) {
 	fail := func(format string, arguments ...any) (*corev1.PersistentVolume, controller.ProvisioningState, error) {
 		return nil, controller.ProvisioningFinished, fmt.Errorf(format, arguments...)
 	}
-	node := options.SelectedNodeName
-	if node == "" {
-		return fail("claim %s/%s has no selected node: its StorageClass %q needs WaitForFirstConsumer",
-			options.PVC.Namespace, options.PVC.Name, options.StorageClass.Name)
+	at, err := f.locate(ctx, options)
+	if err != nil {
+		return fail("placing the volume of PVC %s/%s: %w", options.PVC.Namespace, options.PVC.Name, err)
 	}
 	if mode := options.PVC.Spec.VolumeMode; mode != nil && *mode == corev1.PersistentVolumeBlock {
 		return fail("claim %s/%s asks for a block volume; %s makes file systems only",
 			options.PVC.Namespace, options.PVC.Name, ProvisionerName)
 	}
-	path := filepath.Join(f.root, node, options.PVName)
+	path := filepath.Join(f.root, at.name, options.PVName)
 	if err := os.MkdirAll(path, 0o777); err != nil {
 		return fail("making the folder of volume %s: %w", options.PVName, err)
 	}
@@ -83,11 +47,15 @@ func (f *folders) Provision(
 	if err := os.Chmod(path, 0o777); err != nil {
 		return fail("opening the folder of volume %s to all users: %w", options.PVName, err)
 	}
-	return volume(options, node, path), controller.ProvisioningFinished, nil
+	return volume(options, at, path), controller.ProvisioningFinished, nil
 }
 
-// volume describes a folder as a volume of kind local, for which the kubelet applies a pod's fsGroup.
-func volume(options controller.ProvisionOptions, node, path string) *corev1.PersistentVolume {
+// volume describes a directory as a CSI volume or a local one. For both, the kubelet applies a pod's fsGroup.
+func volume(options controller.ProvisionOptions, at location, path string) *corev1.PersistentVolume {
+	source, parameters := corev1.PersistentVolumeSource{Local: &corev1.LocalVolumeSource{Path: path}}, options.StorageClass.Parameters
+	if driver := parameters[parameterDriver]; driver != "" {
+		source = corev1.PersistentVolumeSource{CSI: &corev1.CSIPersistentVolumeSource{Driver: driver, VolumeHandle: path, VolumeAttributes: parameters}}
+	}
 	return &corev1.PersistentVolume{
 		ObjectMeta: metav1.ObjectMeta{Name: options.PVName},
 		Spec: corev1.PersistentVolumeSpec{
@@ -97,11 +65,11 @@ func volume(options controller.ProvisionOptions, node, path string) *corev1.Pers
 			Capacity: corev1.ResourceList{
 				corev1.ResourceStorage: options.PVC.Spec.Resources.Requests[corev1.ResourceStorage],
 			},
-			PersistentVolumeSource: corev1.PersistentVolumeSource{Local: &corev1.LocalVolumeSource{Path: path}},
+			PersistentVolumeSource: source,
 			NodeAffinity: &corev1.VolumeNodeAffinity{Required: &corev1.NodeSelector{
 				NodeSelectorTerms: []corev1.NodeSelectorTerm{{
 					MatchExpressions: []corev1.NodeSelectorRequirement{{
-						Key: corev1.LabelHostname, Operator: corev1.NodeSelectorOpIn, Values: []string{node},
+						Key: at.label, Operator: corev1.NodeSelectorOpIn, Values: []string{at.value},
 					}},
 				}},
 			}},
@@ -111,16 +79,31 @@ func volume(options controller.ProvisionOptions, node, path string) *corev1.Pers
 
 // Delete removes the folder of a released volume.
 func (f *folders) Delete(_ context.Context, volume *corev1.PersistentVolume) error {
-	if volume.Spec.Local == nil {
-		return fmt.Errorf("volume %s is not of kind local: it was not made by %s", volume.Name, ProvisionerName)
-	}
-	path := filepath.Clean(volume.Spec.Local.Path)
-	// The path comes from an object that users can write: never remove anything outside.
-	if relative, err := filepath.Rel(f.root, path); err != nil || strings.Count(relative, "/") != 1 || strings.HasPrefix(relative, "..") {
-		return fmt.Errorf("volume %s has the path %q, which is not a folder NODE/VOLUME below %s: remove the volume by hand", volume.Name, path, f.root)
+	path := directoryOf(volume)
+	if err := f.checkDirectory(path); err != nil {
+		return fmt.Errorf("volume %s: %w: remove the volume by hand", volume.Name, err)
 	}
 	if err := os.RemoveAll(path); err != nil {
 		return fmt.Errorf("removing the folder of volume %s: %w", volume.Name, err)
+	}
+	return nil
+}
+
+// directoryOf returns the directory of a volume; empty if the volume is of another type.
+func directoryOf(volume *corev1.PersistentVolume) string {
+	switch {
+	case volume.Spec.Local != nil:
+		return filepath.Clean(volume.Spec.Local.Path)
+	case volume.Spec.CSI != nil:
+		return filepath.Clean(volume.Spec.CSI.VolumeHandle)
+	}
+	return ""
+}
+
+// checkDirectory refuses a path that is not a volume's directory. Paths come from objects that users can write.
+func (f *folders) checkDirectory(path string) error {
+	if relative, err := filepath.Rel(f.root, path); err != nil || strings.Count(relative, "/") != 1 || strings.HasPrefix(relative, "..") {
+		return fmt.Errorf("the path %q is not a directory LOCATION/VOLUME below %s", path, f.root)
 	}
 	return nil
 }

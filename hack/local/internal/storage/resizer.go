@@ -2,54 +2,28 @@ package storage
 
 import (
 	"context"
-	"encoding/json"
+	"errors"
 	"fmt"
-	"time"
+	"slices"
 
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
 	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/client-go/informers"
 	"k8s.io/client-go/kubernetes"
 	corelisters "k8s.io/client-go/listers/core/v1"
 	"k8s.io/client-go/tools/cache"
-	"k8s.io/client-go/util/workqueue"
-	"k8s.io/klog/v2"
 )
 
 // provisionedByAnnotation is where Kubernetes notes which provisioner a volume came from.
 const provisionedByAnnotation = "pv.kubernetes.io/provisioned-by"
 
-// resizer grants claims that ask for more: a folder has no size, so only the objects change.
+// resizer expands volumes. A directory has no size, so only the objects change. For CSI volumes it writes the status that the CSI external-resizer
+// writes, and the kubelet finishes the expansion.
 type resizer struct {
-	client  kubernetes.Interface
-	claims  corelisters.PersistentVolumeClaimLister
-	volumes corelisters.PersistentVolumeLister
-	synced  []cache.InformerSynced
-	queue   workqueue.TypedRateLimitingInterface[cache.ObjectName]
-}
-
-func newResizer(client kubernetes.Interface, factory informers.SharedInformerFactory) (*resizer, error) {
-	claims, volumes := factory.Core().V1().PersistentVolumeClaims(), factory.Core().V1().PersistentVolumes()
-	r := &resizer{
-		client: client, claims: claims.Lister(), volumes: volumes.Lister(),
-		synced: []cache.InformerSynced{claims.Informer().HasSynced, volumes.Informer().HasSynced},
-		queue: workqueue.NewTypedRateLimitingQueue(
-			workqueue.NewTypedItemExponentialFailureRateLimiter[cache.ObjectName](50*time.Millisecond, 5*time.Second)),
-	}
-	enqueue := func(object any) {
-		if claim, ok := object.(*corev1.PersistentVolumeClaim); ok && wantsMore(claim) {
-			r.queue.Add(cache.MetaObjectToName(claim))
-		}
-	}
-	if _, err := claims.Informer().AddEventHandler(cache.ResourceEventHandlerFuncs{
-		AddFunc: enqueue, UpdateFunc: func(_, changed any) { enqueue(changed) },
-	}); err != nil {
-		return nil, fmt.Errorf("watching claims: %w", err)
-	}
-	return r, nil
+	client kubernetes.Interface
+	claims corelisters.PersistentVolumeClaimLister
 }
 
 // wantsMore says whether a bound claim asks for more than it has.
@@ -61,71 +35,74 @@ func wantsMore(claim *corev1.PersistentVolumeClaim) bool {
 	return known && claim.Spec.Resources.Requests.Storage().Cmp(has) > 0
 }
 
-func (r *resizer) run(ctx context.Context) {
-	if !cache.WaitForCacheSync(ctx.Done(), r.synced...) {
-		return
-	}
-	go func() {
-		<-ctx.Done()
-		r.queue.ShutDown()
-	}()
-	for {
-		key, ended := r.queue.Get()
-		if ended {
-			return
-		}
-		if err := r.resize(ctx, key); err != nil {
-			klog.FromContext(ctx).Error(err, "resizing failed and is tried again", "claim", key)
-			r.queue.AddRateLimited(key)
-		} else {
-			r.queue.Forget(key)
-		}
-		r.queue.Done(key)
-	}
-}
-
 // resize raises the volume's capacity first and the claim's second, so that a claim never shows more than
 // its volume has.
-func (r *resizer) resize(ctx context.Context, key cache.ObjectName) error {
+func (r resizer) resize(ctx context.Context, key cache.ObjectName) error {
 	claim, err := r.claims.PersistentVolumeClaims(key.Namespace).Get(key.Name)
-	if apierrors.IsNotFound(err) || (err == nil && !wantsMore(claim)) {
-		return nil
+	if err != nil || !wantsMore(claim) || hasCondition(claim, corev1.PersistentVolumeClaimFileSystemResizePending) {
+		return ignoreNotFound(err)
 	}
-	if err != nil {
-		return fmt.Errorf("reading claim %s: %w", key, err)
+	volume, err := r.client.CoreV1().PersistentVolumes().Get(ctx, claim.Spec.VolumeName, metav1.GetOptions{})
+	if err != nil || volume.Annotations[provisionedByAnnotation] != ProvisionerName {
+		return err
 	}
-	volume, err := r.volumes.Get(claim.Spec.VolumeName)
-	if err != nil {
-		return fmt.Errorf("reading volume %q of claim %s: %w", claim.Spec.VolumeName, key, err)
-	}
-	if volume.Annotations[provisionedByAnnotation] != ProvisionerName {
-		return nil
-	}
+	claim = claim.DeepCopy()
 	wanted := claim.Spec.Resources.Requests[corev1.ResourceStorage]
+	if volume.Spec.CSI != nil && volume.Spec.CSI.VolumeAttributes[parameterExpansion] == expandDetached {
+		if err := r.refuseWhileInUse(ctx, claim, wanted); err != nil {
+			return err
+		}
+	}
 	if volume.Spec.Capacity.Storage().Cmp(wanted) < 0 {
-		if _, err := r.client.CoreV1().PersistentVolumes().Patch(ctx, volume.Name, types.MergePatchType,
-			capacityPatch("spec", wanted), metav1.PatchOptions{}); err != nil {
+		volume.Spec.Capacity[corev1.ResourceStorage] = wanted
+		if _, err := r.client.CoreV1().PersistentVolumes().Update(ctx, volume, metav1.UpdateOptions{}); err != nil {
 			return fmt.Errorf("raising the capacity of volume %s to %s: %w", volume.Name, wanted.String(), err)
 		}
 	}
-	if _, err := r.client.CoreV1().PersistentVolumeClaims(key.Namespace).Patch(ctx, key.Name, types.MergePatchType,
-		capacityPatch("status", wanted), metav1.PatchOptions{}, "status"); err != nil {
-		return fmt.Errorf("raising the capacity of claim %s to %s: %w", key, wanted.String(), err)
+	if volume.Spec.CSI != nil {
+		return r.report(ctx, claim, wanted, corev1.PersistentVolumeClaimNodeResizePending,
+			corev1.PersistentVolumeClaimFileSystemResizePending, "Waiting for user to (re-)start a pod to finish file system resize of volume on node.")
 	}
-	return nil
+	claim.Status.Capacity[corev1.ResourceStorage], claim.Status.Conditions = wanted, nil
+	_, err = r.client.CoreV1().PersistentVolumeClaims(key.Namespace).UpdateStatus(ctx, claim, metav1.UpdateOptions{})
+	return err
 }
 
-// capacityPatch sets the storage capacity in an object's spec or status, and with the status it clears the
-// conditions of a resize, which is over.
-func capacityPatch(part string, size resource.Quantity) []byte {
-	fields := map[string]any{"capacity": map[string]string{string(corev1.ResourceStorage): size.String()}}
-	if part == "status" {
-		fields["conditions"] = nil
-	}
-	patch, err := json.Marshal(map[string]any{part: fields})
+// refuseWhileInUse reports and returns the driver's error while a pod uses a PVC.
+func (r resizer) refuseWhileInUse(ctx context.Context, claim *corev1.PersistentVolumeClaim, wanted resource.Quantity) error {
+	pods, err := r.client.CoreV1().Pods(claim.Namespace).List(ctx, metav1.ListOptions{})
 	if err != nil {
-		// Maps of strings always marshal.
-		panic(err)
+		return fmt.Errorf("listing the pods of namespace %s: %w", claim.Namespace, err)
 	}
-	return patch
+	inUse := slices.ContainsFunc(pods.Items, func(pod corev1.Pod) bool {
+		return pod.Status.Phase != corev1.PodSucceeded && pod.Status.Phase != corev1.PodFailed && slices.ContainsFunc(pod.Spec.Volumes, func(v corev1.Volume) bool {
+			return v.PersistentVolumeClaim != nil && v.PersistentVolumeClaim.ClaimName == claim.Name
+		})
+	})
+	if !inUse {
+		return nil
+	}
+	refusal := status.Error(codes.FailedPrecondition, "the disk cannot be expanded while it is attached")
+	return errors.Join(refusal, r.report(ctx, claim, wanted, corev1.PersistentVolumeClaimControllerResizeInProgress,
+		corev1.PersistentVolumeClaimControllerResizeError, "failed to expand pvc with "+refusal.Error()))
+}
+
+// report records the step of an expansion on a PVC, and adds a condition.
+func (r resizer) report(
+	ctx context.Context, claim *corev1.PersistentVolumeClaim, wanted resource.Quantity,
+	step corev1.ClaimResourceStatus, condition corev1.PersistentVolumeClaimConditionType, message string,
+) error {
+	if hasCondition(claim, condition) {
+		return nil
+	}
+	claim.Status.AllocatedResources = corev1.ResourceList{corev1.ResourceStorage: wanted}
+	claim.Status.AllocatedResourceStatuses = map[corev1.ResourceName]corev1.ClaimResourceStatus{corev1.ResourceStorage: step}
+	claim.Status.Conditions = append(claim.Status.Conditions,
+		corev1.PersistentVolumeClaimCondition{Type: condition, Status: corev1.ConditionTrue, LastTransitionTime: metav1.Now(), Message: message})
+	_, err := r.client.CoreV1().PersistentVolumeClaims(claim.Namespace).UpdateStatus(ctx, claim, metav1.UpdateOptions{})
+	return err
+}
+
+func hasCondition(claim *corev1.PersistentVolumeClaim, kind corev1.PersistentVolumeClaimConditionType) bool {
+	return slices.ContainsFunc(claim.Status.Conditions, func(c corev1.PersistentVolumeClaimCondition) bool { return c.Type == kind })
 }

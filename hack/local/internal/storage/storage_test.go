@@ -54,3 +54,12 @@ func TestWantsMore(t *testing.T) {
 		t.Error("a claim that has enough, or none, is resized")
 	}
 }
+
+func TestImmediateBinding_SpreadsOnlyOneStatefulSet(t *testing.T) {
+	if first, second := zoneIndex("data-web-0"), zoneIndex("data-web-1"); second != first+1 {
+		t.Errorf("pods of one StatefulSet get the zones %d and %d, want consecutive ones", first, second)
+	}
+	if first, second := zoneIndex("data-demo-1-0"), zoneIndex("wal-other-1-0"); first != second {
+		t.Errorf("members with the same number get the zones %d and %d, want the same", first, second)
+	}
+}
