@@ -496,7 +496,7 @@ func (in *BackupSpec) DeepCopyInto(out *BackupSpec) {
 	if in.Drill != nil {
 		in, out := &in.Drill, &out.Drill
 		*out = new(BackupDrill)
-		**out = **in
+		(*in).DeepCopyInto(*out)
 	}
 	if in.Continuous != nil {
 		in, out := &in.Continuous, &out.Continuous
@@ -930,7 +930,7 @@ func (in *DefragmentationSpec) DeepCopyInto(out *DefragmentationSpec) {
 	if in.Window != nil {
 		in, out := &in.Window, &out.Window
 		*out = new(MaintenanceWindow)
-		**out = **in
+		(*in).DeepCopyInto(*out)
 	}
 }
 

@@ -43,7 +43,7 @@ const (
 	ReasonChangingAuth Reason = "ChangingAuth"
 	// Waits until objects of a removed member, or of an earlier cluster of this name, are deleted. If it lasts: see who still uses the claim.
 	ReasonCleaningUp Reason = "CleaningUp"
-	// Adopts objects that have the cluster's labels and no owner, for example after `kubectl delete --cascade=orphan`.
+	// Adopts objects that have the cluster's labels and no owner, for example after a deletion with `--cascade=orphan`.
 	ReasonAdopting Reason = "Adopting"
 	// Waits for an EtcdRestore, which the message names.
 	ReasonRestoring Reason = "Restoring"

@@ -340,6 +340,102 @@ apiVersion: batch/v1
 kind: Job
 metadata:
   annotations:
+    etcd.etcd.io/applied-hash: 1dbc680476
+  labels:
+    app.kubernetes.io/instance: nightly
+    app.kubernetes.io/managed-by: etcd-operator
+    app.kubernetes.io/name: etcd-agent
+    etcd.etcd.io/agent-for: nightly
+    etcd.etcd.io/agent-of: demo
+  name: nightly-probe
+  namespace: default
+  ownerReferences:
+  - apiVersion: etcd.etcd.io/v1alpha1
+    controller: true
+    kind: EtcdBackup
+    name: nightly
+    uid: 0d8f7a6b-5c4d-4e3f
+spec:
+  backoffLimit: 5
+  podFailurePolicy:
+    rules:
+    - action: FailJob
+      onExitCodes:
+        containerName: agent
+        operator: In
+        values:
+        - 3
+    - action: Ignore
+      onPodConditions:
+      - status: "True"
+        type: DisruptionTarget
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/instance: nightly
+        app.kubernetes.io/managed-by: etcd-operator
+        app.kubernetes.io/name: etcd-agent
+        etcd.etcd.io/agent-for: nightly
+        etcd.etcd.io/agent-of: demo
+    spec:
+      automountServiceAccountToken: false
+      containers:
+      - command:
+        - /usr/local/bin/etcd-agent
+        - run
+        env:
+        - name: ETCD_AGENT_TASK
+          value: '{"kind":"Probe","operatorVersion":"1","store":{"s3":{"endpoint":"https://s3.example.com","region":"eu-central-1","bucket":"etcd\u0024","prefix":"prod","pathStyle":true,"encryption":"aws:kms","kmsKey":"key"},"credentials":true,"ca":true,"login":"the
+            credentials of Secret s3, which store.s3.credentialsSecret names"},"cluster":{"namespace":"default","name":"demo","uid":"uid-1"},"name":"nightly-0d8f7a6b5c4d"}'
+        image: etcd-operator:1
+        name: agent
+        resources:
+          limits:
+            memory: 256Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
+        terminationMessagePath: /run/etcd-agent/result
+        terminationMessagePolicy: FallbackToLogsOnError
+        volumeMounts:
+        - mountPath: /etc/etcd-agent/store-credentials
+          name: store-credentials
+          readOnly: true
+        - mountPath: /etc/etcd-agent/store-ca
+          name: store-ca
+          readOnly: true
+      enableServiceLinks: false
+      imagePullSecrets:
+      - name: registry
+      nodeSelector:
+        pool: backup
+      restartPolicy: Never
+      securityContext:
+        fsGroup: 65532
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 65532
+        runAsNonRoot: true
+        runAsUser: 65532
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: backup
+      volumes:
+      - name: store-credentials
+        secret:
+          defaultMode: 288
+          secretName: s3
+      - name: store-ca
+        secret:
+          defaultMode: 288
+          secretName: s3-ca
+---
+apiVersion: batch/v1
+kind: Job
+metadata:
+  annotations:
     etcd.etcd.io/applied-hash: e7389299d2
   labels:
     app.kubernetes.io/instance: nightly

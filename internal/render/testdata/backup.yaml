@@ -278,6 +278,88 @@ apiVersion: batch/v1
 kind: Job
 metadata:
   annotations:
+    etcd.etcd.io/applied-hash: ec6e21a467
+  labels:
+    app.kubernetes.io/instance: nightly
+    app.kubernetes.io/managed-by: etcd-operator
+    app.kubernetes.io/name: etcd-agent
+    etcd.etcd.io/agent-for: nightly
+    etcd.etcd.io/agent-of: demo
+  name: nightly-probe
+  namespace: default
+  ownerReferences:
+  - apiVersion: etcd.etcd.io/v1alpha1
+    controller: true
+    kind: EtcdBackup
+    name: nightly
+    uid: 0d8f7a6b-5c4d-4e3f
+spec:
+  backoffLimit: 5
+  podFailurePolicy:
+    rules:
+    - action: FailJob
+      onExitCodes:
+        containerName: agent
+        operator: In
+        values:
+        - 3
+    - action: Ignore
+      onPodConditions:
+      - status: "True"
+        type: DisruptionTarget
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/instance: nightly
+        app.kubernetes.io/managed-by: etcd-operator
+        app.kubernetes.io/name: etcd-agent
+        etcd.etcd.io/agent-for: nightly
+        etcd.etcd.io/agent-of: demo
+    spec:
+      automountServiceAccountToken: false
+      containers:
+      - command:
+        - /usr/local/bin/etcd-agent
+        - run
+        env:
+        - name: ETCD_AGENT_TASK
+          value: '{"kind":"Probe","operatorVersion":"1","store":{"folder":"etcd"},"cluster":{"namespace":"default","name":"demo","uid":"uid-1"},"name":"nightly-0d8f7a6b5c4d"}'
+        image: etcd-operator:1
+        name: agent
+        resources:
+          requests:
+            cpu: 100m
+            memory: 128Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
+        terminationMessagePath: /run/etcd-agent/result
+        terminationMessagePolicy: FallbackToLogsOnError
+        volumeMounts:
+        - mountPath: /var/lib/etcd-agent/store
+          name: store
+      enableServiceLinks: false
+      restartPolicy: Never
+      securityContext:
+        fsGroup: 65532
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 65532
+        runAsNonRoot: true
+        runAsUser: 65532
+        seccompProfile:
+          type: RuntimeDefault
+      volumes:
+      - name: store
+        persistentVolumeClaim:
+          claimName: backups
+---
+apiVersion: batch/v1
+kind: Job
+metadata:
+  annotations:
     etcd.etcd.io/applied-hash: bce9cc8348
   labels:
     app.kubernetes.io/instance: nightly

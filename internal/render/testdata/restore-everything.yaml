@@ -151,7 +151,7 @@ apiVersion: batch/v1
 kind: Job
 metadata:
   annotations:
-    etcd.etcd.io/applied-hash: b572678c52
+    etcd.etcd.io/applied-hash: 131508c228
   labels:
     app.kubernetes.io/instance: undo
     app.kubernetes.io/managed-by: etcd-operator
@@ -198,14 +198,6 @@ spec:
                 operator: In
                 values:
                 - nvme
-        podAntiAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-          - podAffinityTerm:
-              labelSelector:
-                matchLabels:
-                  etcd.etcd.io/agent-for: undo
-              topologyKey: kubernetes.io/hostname
-            weight: 100
       automountServiceAccountToken: false
       containers:
       - command:
@@ -219,8 +211,8 @@ spec:
         name: agent
         resources:
           requests:
-            cpu: 100m
-            memory: 128Mi
+            cpu: "2"
+            memory: 4Gi
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
@@ -259,8 +251,8 @@ spec:
         name: program
         resources:
           requests:
-            cpu: 100m
-            memory: 128Mi
+            cpu: "2"
+            memory: 4Gi
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
@@ -273,7 +265,9 @@ spec:
           name: program
       nodeSelector:
         pool: etcd
+      priorityClassName: system-cluster-critical
       restartPolicy: Never
+      schedulerName: my-scheduler
       securityContext:
         fsGroup: 65532
         fsGroupChangePolicy: OnRootMismatch
@@ -293,15 +287,10 @@ spec:
       topologySpreadConstraints:
       - labelSelector:
           matchLabels:
+            app.kubernetes.io/name: etcd-agent
             etcd.etcd.io/agent-for: undo
-        maxSkew: 1
+        maxSkew: 2
         topologyKey: topology.kubernetes.io/zone
-        whenUnsatisfiable: ScheduleAnyway
-      - labelSelector:
-          matchLabels:
-            etcd.etcd.io/agent-for: undo
-        maxSkew: 1
-        topologyKey: kubernetes.io/hostname
         whenUnsatisfiable: ScheduleAnyway
       volumes:
       - name: identity

@@ -87,7 +87,7 @@ apiVersion: batch/v1
 kind: Job
 metadata:
   annotations:
-    etcd.etcd.io/applied-hash: 5a38f4a1a0
+    etcd.etcd.io/applied-hash: f0a8fb7867
   labels:
     app.kubernetes.io/instance: undo
     app.kubernetes.io/managed-by: etcd-operator
@@ -131,6 +131,7 @@ spec:
           - podAffinityTerm:
               labelSelector:
                 matchLabels:
+                  app.kubernetes.io/name: etcd-agent
                   etcd.etcd.io/agent-for: undo
               topologyKey: kubernetes.io/hostname
             weight: 100
@@ -198,12 +199,14 @@ spec:
       topologySpreadConstraints:
       - labelSelector:
           matchLabels:
+            app.kubernetes.io/name: etcd-agent
             etcd.etcd.io/agent-for: undo
         maxSkew: 1
         topologyKey: topology.kubernetes.io/zone
         whenUnsatisfiable: ScheduleAnyway
       - labelSelector:
           matchLabels:
+            app.kubernetes.io/name: etcd-agent
             etcd.etcd.io/agent-for: undo
         maxSkew: 1
         topologyKey: kubernetes.io/hostname

@@ -122,7 +122,7 @@ apiVersion: batch/v1
 kind: Job
 metadata:
   annotations:
-    etcd.etcd.io/applied-hash: 3410b85b9d
+    etcd.etcd.io/applied-hash: 09186f7f6f
   labels:
     app.kubernetes.io/instance: undo
     app.kubernetes.io/managed-by: etcd-operator
@@ -166,6 +166,7 @@ spec:
           - podAffinityTerm:
               labelSelector:
                 matchLabels:
+                  app.kubernetes.io/name: etcd-agent
                   etcd.etcd.io/agent-for: undo
               topologyKey: kubernetes.io/hostname
             weight: 100
@@ -234,12 +235,14 @@ spec:
       topologySpreadConstraints:
       - labelSelector:
           matchLabels:
+            app.kubernetes.io/name: etcd-agent
             etcd.etcd.io/agent-for: undo
         maxSkew: 1
         topologyKey: topology.kubernetes.io/zone
         whenUnsatisfiable: ScheduleAnyway
       - labelSelector:
           matchLabels:
+            app.kubernetes.io/name: etcd-agent
             etcd.etcd.io/agent-for: undo
         maxSkew: 1
         topologyKey: kubernetes.io/hostname
