@@ -7,8 +7,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
-
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
 )
 
 // RequiresPlacement reports whether a member's node has to meet requirements that depend on other pods.
@@ -31,9 +29,11 @@ func isRequired(c corev1.TopologySpreadConstraint) bool {
 // provisioned where it runs. Requirements that depend on other pods apply only if required is set. Once volumes are bound, they could only
 // keep the agent from running.
 func (r Restore) placeLikeMember(agent *Agent, member string, required bool) {
-	template := r.Cluster.podTemplate(core.ApplyMember{Member: member})
-	pod := template.Spec.DeepCopy()
-	s := standIn{member: template.Labels, agents: &metav1.LabelSelector{MatchLabels: map[string]string{LabelAgentFor: r.Name, LabelApp: "etcd-agent"}}}
+	template := r.Cluster.Spec.PodTemplate
+	pod := template.Spec
+	pod.Affinity, pod.TopologySpreadConstraints = r.Cluster.affinity().DeepCopy(), r.Cluster.spread()
+	s := standIn{member: labels.Merge(plain(template.Metadata.Labels), r.Cluster.MemberLabels(member))}
+	s.agents = &metav1.LabelSelector{MatchLabels: map[string]string{LabelAgentFor: r.Name, LabelApp: "etcd-agent"}}
 	if a := pod.Affinity; a != nil && a.PodAffinity != nil {
 		near := a.PodAffinity
 		s.translatePreferred(near.PreferredDuringSchedulingIgnoredDuringExecution)
