@@ -45,7 +45,7 @@ type job struct {
 	evictions int
 	// lostOn is the node of a pod that was to have ended long ago; empty if there is none.
 	lostOn string
-	// node is that of the pod that runs, or is about to; empty if there is none.
+	// node is the node of its active pod; empty if there is none.
 	node string
 }
 

@@ -61,7 +61,7 @@ type Agent struct {
 
 // MemberVolumes are the volumes of a member, and what a pod has to be like that works on them.
 type MemberVolumes struct {
-	// Data and WAL are the PVCs. WAL is empty if it has no volume of its own; both are empty for an agent that runs beside the member.
+	// Data and WAL are the PVCs. WAL is empty if it has no volume of its own; both are empty for an agent that only shares the member's node.
 	Data, WAL string
 	// LooksOnly is for an agent that only looks while no member runs. Its mount is read-only, but the claim is not: after a crash, a file system has to be
 	// mended before it can be read.
@@ -232,7 +232,7 @@ func emptyDir(name string) corev1.Volume {
 // agentMemory is how many bytes an agent needs, whatever the size of the data. If it starts an etcd, this needs memoryOfKey more for each key, for its index.
 const agentMemory, memoryOfKey = 128 << 20, 512
 
-// scratchOverhead is the ephemeral storage that an agent needs beside the database: etcd's WAL, the agent's binary and logs.
+// scratchOverhead is the ephemeral storage that an agent needs in addition to the database: etcd's WAL, the agent's binary and logs.
 const scratchOverhead = 512 << 20
 
 // resources adds a request for ephemeral storage, unless the spec has a request or limit for it. Without one the scheduler may choose a

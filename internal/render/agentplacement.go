@@ -86,7 +86,7 @@ func (s standIn) translatePreferred(terms []corev1.WeightedPodAffinityTerm) {
 	}
 }
 
-// translateRequired returns no terms unless they apply. An anti-affinity term is kept beside its translation: it may also select the members
+// translateRequired returns no terms unless they apply. An anti-affinity term is kept in addition to its translation: it may also select the members
 // of other clusters.
 func (s standIn) translateRequired(terms []corev1.PodAffinityTerm, apply, anti bool) (translated []corev1.PodAffinityTerm) {
 	if !apply {

@@ -77,6 +77,14 @@ func TestNodeLoss_WhileMembersStop(t *testing.T) {
 	}
 }
 
+func TestNodeLoss_WhileNewClusterIsRolledBack(t *testing.T) {
+	w := newCluster(t)
+	w.Completion = Manual
+	w.ends(Restored, after)
+	w.Completion, w.Places, w.pods = RollBackNow, map[string]Place{"demo-2": {Silent: "worker"}}, []string{"demo-2"}
+	w.ends(Failed, after, "the cluster waits for its first data")
+}
+
 func TestNodeLoss_BeforeRollback(t *testing.T) {
 	for _, place := range []Place{{Lost: "its node is gone"}, {Silent: "worker"}, {Doomed: true}} {
 		w := newWorld(t, func(o *Observation) { o.Completion = Manual })

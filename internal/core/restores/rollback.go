@@ -58,6 +58,11 @@ func (o Observation) rollBack(d *Decision, why string) {
 		say(o.awaitedStop())
 		return
 	}
+	o.rollBackVolumes(d, say)
+}
+
+// rollBackVolumes puts the previous data back while no member runs, and then starts the members.
+func (o Observation) rollBackVolumes(d *Decision, say func(string)) {
 	if o.removeAgents(d, Fill) {
 		say(strings.TrimSuffix("waiting until the agents that fill volumes are gone; "+o.missedBack(), "; "))
 		return
@@ -117,7 +122,9 @@ func (o Observation) awaitFirstData(d *Decision, say func(string)) {
 	case c.StoppedFor != o.Name:
 		d.RequeueAfter = waitingInterval
 		say(HeldBy(c.StoppedFor))
+	case o.loseMembers(d, o.lostWhileStopping()):
 	case !c.Stopped:
+		o.abandonPods(d)
 		say("waiting until all members have stopped")
 	case o.markDataUnconfirmed(d, ""):
 		say("the volumes are nobody's")
