@@ -167,12 +167,7 @@ func (a *Actor) do(ctx context.Context, o observe.Observed, action core.Action) 
 	case core.ApplyObject:
 		return a.applyObject(ctx, o.Render, step)
 	case core.ApplyMember:
-		if step.FlushLog > 0 {
-			if err := a.flushLog(ctx, o, step.Member, step.FlushLog); err != nil {
-				return err
-			}
-		}
-		return a.applyMember(ctx, o, step)
+		return a.flushAndApplyMember(ctx, o, step)
 	case core.AdoptObject:
 		return a.adoptObject(ctx, o.Render, step)
 	case core.RevertMember:
@@ -277,11 +272,7 @@ func (a *Actor) apply(ctx context.Context, c render.Cluster, object client.Objec
 			}
 		}
 	}
-	if err := a.mayApplyAgain(applied, live); err != nil {
-		return err
-	}
 	if err := a.prepareApply(ctx, live, applied); err != nil {
-		a.notWritten(live)
 		return err
 	}
 	sent := applied.DeepCopy() // The client puts the answer in its place.

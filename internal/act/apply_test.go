@@ -17,6 +17,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/act"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -225,5 +226,50 @@ func TestMadeAgainOnItsVolumes(t *testing.T) {
 				t.Errorf("a volume for the log: %t, and it looks there: %t", has, looks)
 			}
 		})
+	}
+}
+
+// editedByHand is an API server whose Get reports that kubectl manages the given fields of every object.
+type editedByHand struct {
+	*server
+	fields string
+}
+
+func (s editedByHand) Get(ctx context.Context, key client.ObjectKey, object client.Object, options ...client.GetOption) error {
+	err := s.server.Get(ctx, key, object, options...)
+	if err == nil {
+		object.SetManagedFields([]metav1.ManagedFieldsEntry{{
+			Manager: "kubectl", Operation: metav1.ManagedFieldsOperationUpdate, APIVersion: "apps/v1", FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(s.fields),
+		}})
+	}
+	return err
+}
+
+func (s editedByHand) do(t *testing.T, o observe.Observed, action core.Action) {
+	t.Helper()
+	actor := act.Actor{Client: s.server, Live: s, Etcd: three()}
+	if err := actor.Do(t.Context(), o, []core.Action{action}, func(core.Action, error) {}); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func TestRevertMember_KeepsTheOldTemplate(t *testing.T) {
+	set, o := madeZero(core.StartSealed), observed()
+	image := set.Spec.Template.Spec.Containers[0].Image
+	set.Spec.Template.Spec.NodeSelector, o.Render.Spec.Version = map[string]string{"disk": "none"}, "3.7.3"
+	s := editedByHand{newServer(t, set), `{"f:spec":{"f:template":{"f:spec":{"f:nodeSelector":{}}}}}`}
+	s.do(t, o, core.RevertMember{Member: "demo-0"})
+	if s.exists(t, set); len(set.Spec.Template.Spec.NodeSelector) > 0 || set.Spec.Template.Spec.Containers[0].Image != image {
+		t.Errorf("the template is %+v", set.Spec.Template.Spec)
+	}
+}
+
+func TestReplacedConfigMap_IsCreatedAgain(t *testing.T) {
+	config := observed().Render.Objects()[0].(*corev1.ConfigMap)
+	config.Data["ETCD_FORCE_NEW_CLUSTER"] = "true"
+	s := editedByHand{newServer(t, config), `{"f:data":{"f:ETCD_FORCE_NEW_CLUSTER":{}}}`}
+	s.do(t, observed(), core.ApplyObject{Kind: "ConfigMap", Name: config.Name})
+	if !s.exists(t, config) || config.Data["ETCD_FORCE_NEW_CLUSTER"] != "" {
+		t.Errorf("after %v, the data is %v", s.writes, config.Data)
 	}
 }

@@ -18,8 +18,20 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
-// prepareApply removes from a live object what server-side apply would leave in place. It runs before the apply, which may start a pod.
+// prepareApply checks that an object may be applied now, and reverts its edits first, because the apply may start a pod.
 func (a *Actor) prepareApply(ctx context.Context, live client.Object, applied *unstructured.Unstructured) error {
+	if err := a.mayApplyAgain(applied, live); err != nil {
+		return err
+	}
+	err := a.revertEdits(ctx, live, applied)
+	if err != nil {
+		a.notWritten(live)
+	}
+	return err
+}
+
+// revertEdits removes from a live object what server-side apply would leave in place.
+func (a *Actor) revertEdits(ctx context.Context, live client.Object, applied *unstructured.Unstructured) error {
 	edits, err := render.FindEdits(live, applied)
 	if err != nil {
 		return err

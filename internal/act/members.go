@@ -19,6 +19,16 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
+// flushAndApplyMember applies a member's StatefulSet, after flushing the raft log if the step asks for that.
+func (a *Actor) flushAndApplyMember(ctx context.Context, o observe.Observed, step core.ApplyMember) error {
+	if step.FlushLog > 0 {
+		if err := a.flushLog(ctx, o, step.Member, step.FlushLog); err != nil {
+			return err
+		}
+	}
+	return a.applyMember(ctx, o, step)
+}
+
 // applyMember applies the StatefulSet of a member. One that the decision saw is not made again if it is gone by now. Members are
 // stopped only if none is to run still, and none is let run whose data a restore is about to replace: its etcd would write into
 // what is moved away beneath it.
