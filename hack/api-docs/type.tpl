@@ -27,6 +27,7 @@
 {{- if eq (toString .Kind) "3" }}map of {{ template "shape" .ValueType }}
 {{- else if eq (toString .Kind) "5" }}list of {{ template "shape" .UnderlyingType }}
 {{- else if eq (toString .Kind) "4" }}{{ template "shape" .UnderlyingType }}
+{{- else if has .Name (list "CronSchedule" "TimeZone") }}string{{/* The generator does not resolve Go type aliases. */}}
 {{- else if and .IsAlias (not (and .EnumValues (index .EnumValues 0).Doc)) }}{{ template "shape" .UnderlyingType }}
 {{- else }}{{ markdownRenderTypeLink . }}{{ end -}}
 {{- end -}}
