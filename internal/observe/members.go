@@ -17,7 +17,7 @@ import (
 )
 
 // members puts together everything that belongs to each member.
-func (o *Observer) members(ctx context.Context, c render.Cluster, held clusterObjects, etcd core.Etcd) ([]core.Member, error) {
+func (o *Observer) members(ctx context.Context, c render.Cluster, held clusterObjects, etcd core.Etcd, watchedSince time.Time) ([]core.Member, error) {
 	byName := map[string]*core.Member{}
 	member := func(name string) *core.Member {
 		if byName[name] == nil {
@@ -52,7 +52,7 @@ func (o *Observer) members(ctx context.Context, c render.Cluster, held clusterOb
 		newest := ""
 		if i := slices.IndexFunc(held.workloads, func(w appsv1.StatefulSet) bool { return w.Name == memberOf(pod) }); i >= 0 {
 			newest = held.workloads[i].Status.UpdateRevision
-			compareTemplate(&m.Pod, pod, &held.workloads[i], o.Now())
+			compareTemplate(&m.Pod, pod, &held.workloads[i], o.Now(), watchedSince)
 		}
 		m.Pod.MemberHash, m.Pod.RestartHash = current(m.Pod.MemberHash, m.Pod.RestartHash)
 		placed[m.Name] = pod.Spec.NodeName != "" && m.Pod.MemberHash == wantedHash
@@ -109,7 +109,7 @@ const restartsWithin = 24 * time.Hour
 
 // compareTemplate finds out what the annotations of a pod do not say. An admission policy may have removed them: then the pod has what the template of its
 // StatefulSet asks for, if it was made from that. And it is outdated if somebody has asked for a restart since it was made.
-func compareTemplate(observed *core.Pod, pod *corev1.Pod, workload *appsv1.StatefulSet, now time.Time) {
+func compareTemplate(observed *core.Pod, pod *corev1.Pod, workload *appsv1.StatefulSet, now, watchedSince time.Time) {
 	template, revision := workload.Spec.Template.Annotations, workload.Status.UpdateRevision
 	newest := revision != "" && pod.Labels[appsv1.ControllerRevisionHashLabelKey] == revision
 	if observed.MemberHash == "" && newest {
@@ -119,7 +119,7 @@ func compareTemplate(observed *core.Pod, pod *corev1.Pod, workload *appsv1.State
 	asked, err := time.Parse(time.RFC3339, wish)
 	// The time alone does not tell: it is by the clock of who asked, and one that is ahead would have the new pod restarted as well.
 	fulfilled := newest || pod.Annotations[annotationRestarted] == wish || !pod.CreationTimestamp.Time.Before(asked)
-	if err == nil && !fulfilled && !asked.After(now) && now.Sub(asked) < restartsWithin || hasRevertedEdits(pod, workload) {
+	if err == nil && !fulfilled && !asked.After(now) && now.Sub(asked) < restartsWithin || hasRevertedEdits(pod, workload, watchedSince) {
 		observed.MemberHash, observed.RestartHash = "", ""
 	}
 }

@@ -166,7 +166,7 @@ func (o *Observer) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (
 	observed.Cluster.Spec.DeferredChanges, observed.Cluster.Spec.Maintenance = deferred, maintenance(cluster, next, now)
 	observed.Cluster.Spec.MaxLearners = held.maxLearners(next)
 	observed.Planes = o.checkNewestInUse(ctx, next, held.planes, observed.Endpoints)
-	if observed.Members, err = o.members(ctx, next, held.clusterObjects, observed.Etcd); err != nil {
+	if observed.Members, err = o.members(ctx, next, held.clusterObjects, observed.Etcd, observed.WatchedSince); err != nil {
 		return Observed{}, err
 	}
 	observed.Etcd.Disconnected = o.disconnectedVoters(ctx, observed)
