@@ -39,6 +39,7 @@ var (
 	// gauges are in the order in which they are looked at. Others are 1.
 	gauges = []gauge{
 		{regexp.MustCompile(`(expiry|overdue|next)_timestamp_seconds$`), float64(time.Now().AddDate(0, 1, 0).Unix()), 1},
+		{regexp.MustCompile(`missing_since_timestamp_seconds$`), 1, float64(time.Now().Unix())},
 		{regexp.MustCompile(`timestamp_seconds$`), float64(time.Now().Unix()), 1},
 		{regexp.MustCompile(`_ready$|_follows$|_arrive$`), 1, 0},
 		{regexp.MustCompile(`lag_target_seconds$`), 10, 10},
@@ -47,7 +48,7 @@ var (
 		{regexp.MustCompile(`_failing$|_failed$|_open$|_unreached_peers$|_paused$|_unconfirmed$`), 0, 1},
 	}
 	// troubles are counters that stand still while all is well. Others grow.
-	troubles = regexp.MustCompile(`(failures|changes|errors|breaks|incidents)_total$`)
+	troubles = regexp.MustCompile(`(failures|changes|errors|breaks|incidents|losses)_total$`)
 	// adverse are conditions that are False while all is well.
 	adverse = regexp.MustCompile(`type="(Degraded|Progressing)"`)
 )
