@@ -13,7 +13,8 @@ require_go
 hack/build.sh tools/test cert-manager
 # Patroni runs on this machine, beside the local cluster. Without these packages its spec is skipped.
 if [[ ${PROVIDER:-local} == local ]] && ((EUID == 0)) && command -v apt-get >/dev/null; then
-  hack/local/install-packages.sh patroni python3-etcd postgresql
+  # urllib3 only recommends python3-idna, but needs it for TLS.
+  hack/local/install-packages.sh patroni python3-etcd python3-idna postgresql
 fi
 progress=build/test/e2e-progress.txt
 mkdir -p build/test

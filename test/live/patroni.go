@@ -55,7 +55,7 @@ func (k *Kubernetes) RequirePatroni() {
 	k.T.Helper()
 	k.RequireLocal("running Patroni against Services")
 	if _, err := os.Stat(patroniBinary); err != nil || postgresBinDir() == "" || os.Geteuid() != 0 {
-		k.T.Skip("Patroni needs root and the Debian packages patroni, python3-etcd and postgresql, which hack/test-e2e.sh installs")
+		k.T.Skip("Patroni needs root and the Debian packages patroni, python3-etcd, python3-idna and postgresql, which hack/test-e2e.sh installs")
 	}
 }
 
