@@ -52,6 +52,8 @@ var _ = Describe("Patroni with PostgreSQL", Label("auth"), func() {
 		k.Change("demo", func(s *v1alpha1.EtcdClusterSpec) { s.Config = map[string]v1alpha1.ConfigValue{"max-txn-ops": "256"} })
 		settle()
 		Expect(patroni.WaitPrimary(patience)).To(Equal(started), "PostgreSQL was restarted")
+		// Whether a lost token demotes the primary depends on which of Patroni's requests fails first.
+		Expect(strings.Count(patroni.Log(), "Trying to authenticate")).To(Equal(1), "Patroni had to log in again")
 
 		By("replacing a member")
 		k.Annotate("demo", "etcd.etcd.io/replace-members", "demo-0")
