@@ -152,6 +152,7 @@ security:
     users:
     - {name: App_1@example.com, roles: [app, nothing], passwordSecret: {name: app, key: word}}
     - {name: web.example.com, roles: [app, root]}
+    tokens: {type: JWT, keyVersion: 2}
   networkPolicy:
     mode: Enabled
     clients:
@@ -479,7 +480,7 @@ func TestEveryFieldIsUsed(t *testing.T) {
 	}
 	for _, part := range []any{
 		spec, spec.Storage, *spec.Storage.WAL, *spec.Storage.AutoGrow, spec.Storage.Retention, spec.Healing, spec.PodTemplate, spec.PodTemplate.Metadata,
-		spec.PodTemplate.Spec, spec.Services.Client, spec.Security, spec.Security.TLS, spec.Security.TLS.Client, spec.Security.TLS.Peer, spec.Security.TLS.Certificates, spec.Security.Auth, spec.Security.Auth.Users[0],
+		spec.PodTemplate.Spec, spec.Services.Client, spec.Security, spec.Security.TLS, spec.Security.TLS.Client, spec.Security.TLS.Peer, spec.Security.TLS.Certificates, spec.Security.Auth, spec.Security.Auth.Tokens, spec.Security.Auth.Users[0],
 		spec.Security.Auth.Roles[0], spec.Security.NetworkPolicy, *spec.Security.NetworkPolicy.Clients[0].PodSelector,
 		spec.Security.NetworkPolicy.Clients[0].PodSelector.MatchExpressions[0], *spec.Security.NetworkPolicy.Clients[1].IPBlock,
 		*spec.Backup, spec.Backup.Store, *spec.Backup.Store.S3, *spec.Backup.Encryption, *spec.Backup.Agent, spec.Backup.Verification, spec.Backup.Retention,
