@@ -40,6 +40,8 @@ var ownPods = render.Operator{Namespace: "etcd-operator-system", Labels: map[str
 
 // operatorOptions say how an operator differs from the usual one.
 type operatorOptions struct {
+	// installedIn is the namespace that the operator runs in, if it is not the default.
+	installedIn string
 	// namespaces that it works in; nil means that of the scene.
 	namespaces []string
 	// writes, if set, see each of its writes.
@@ -92,6 +94,9 @@ func (s *scene) operateWith(options operatorOptions) *operator {
 	own := controller.Options{
 		Domain: "cluster.local", Operator: ownPods, Agents: render.Agents{Image: "etcd-operator:test", Version: "test"}, Concurrency: 4, Now: options.now,
 		Namespaces: options.namespaces,
+	}
+	if options.installedIn != "" {
+		own.Operator.Namespace = options.installedIn
 	}
 	if options.writes != nil {
 		own.WrapEtcd = options.writes.wrapEtcd

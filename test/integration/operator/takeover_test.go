@@ -18,6 +18,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
 )
 
 // releases has a folder for each earlier release, with what it has left. In recording is a cluster that it ran.
@@ -111,7 +112,12 @@ func (s *scene) isTakenOver(release string) {
 		return nil
 	})
 	lives, templates := s.readyPods(), s.templates()
-	o := s.operate()
+	// An upgraded operator runs in the same namespace as before. Since 3669cea, the chart records that namespace.
+	share := &corev1.ConfigMap{}
+	if _, err := observe.Read(s.Context(), env.Client, s.key(observe.ShareConfigMap), share); err != nil {
+		s.Fatal(err)
+	}
+	o := s.operateWith(operatorOptions{installedIn: share.Data["operatorNamespace"]})
 	s.eventually("the operator has come to the archiver, whose image is its own", patience, func() error {
 		if image := s.archiver().Spec.Template.Spec.Containers[0].Image; image != "etcd-operator:test" {
 			return fmt.Errorf("it is that of %s", image)
