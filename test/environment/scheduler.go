@@ -228,12 +228,12 @@ func violatesAntiAffinity(pod *corev1.Pod, node *corev1.Node, nodes []*corev1.No
 	return false
 }
 
-// placementScore is lower for better nodes: few pods of the same owner in the zone, then on the node, then few pods at all.
+// placementScore is lower for better nodes: few pods of the same owner or spread constraint in the zone, then on the node, then few pods at all.
 func placementScore(pod *corev1.Pod, node *corev1.Node, nodes []*corev1.Node, placed map[string][]*corev1.Pod) []int {
 	owner := metav1.GetControllerOf(pod)
 	siblings := func(node string) (count int) {
 		for _, other := range placed[node] {
-			if otherOwner := metav1.GetControllerOf(other); owner != nil && otherOwner != nil && owner.UID == otherOwner.UID {
+			if otherOwner := metav1.GetControllerOf(other); owner != nil && otherOwner != nil && owner.UID == otherOwner.UID || spreadsFrom(pod, other) {
 				count++
 			}
 		}
@@ -246,6 +246,14 @@ func placementScore(pod *corev1.Pod, node *corev1.Node, nodes []*corev1.Node, pl
 		}
 	}
 	return []int{inZone, siblings(node.Name), len(placed[node.Name])}
+}
+
+// spreadsFrom reports whether one of a pod's topology spread constraints counts another pod.
+func spreadsFrom(pod, other *corev1.Pod) bool {
+	return other.Namespace == pod.Namespace && slices.ContainsFunc(pod.Spec.TopologySpreadConstraints, func(constraint corev1.TopologySpreadConstraint) bool {
+		selector, err := metav1.LabelSelectorAsSelector(constraint.LabelSelector)
+		return err == nil && selector.Matches(labels.Set(other.Labels))
+	})
 }
 
 // reportUnschedulable writes the condition that the scheduler writes.
