@@ -236,8 +236,9 @@ func hold(n int) (w *writes, release func()) {
 
 // TestAnOperatorThatWasPaused: an operator stops in its tracks right before a write, and loses its lease. Another one ends what
 // it has begun, and a further change, too; then the first one goes on where it was, and both are at work. Its late write is
-// refused, or does no harm. SWEEP=full tries every write.
+// refused, or does no harm. It tries every write.
 func TestAnOperatorThatWasPaused(t *testing.T) {
+	skipUnlessSweep(t)
 	t.Parallel()
 	stories := append([]sweep{}, sweeps[:3]...)
 	stories = append(stories, sweep{name: "roll", size: 3, stages: []stage{

@@ -124,8 +124,12 @@ func (s *scene) leftBehind(members []string, cluster string) {
 
 // The machines of most members are gone for good, with their volumes. The cluster goes on with the data of the member that has the latest log, has every write
 // that was acknowledged, and grows to its size again. Of two that are left, the other one never runs again.
-func TestASurvivorOfThree(t *testing.T)   { survives(t, 3) }
-func TestTwoSurvivorsOfFive(t *testing.T) { survives(t, 5) }
+func TestASurvivorOfThree(t *testing.T) { survives(t, 3) }
+
+func TestTwoSurvivorsOfFive(t *testing.T) {
+	skipUnlessSweep(t)
+	survives(t, 5)
+}
 
 func survives(t *testing.T, size int32) {
 	t.Parallel()
@@ -150,7 +154,11 @@ func survives(t *testing.T, size int32) {
 // The same without a person: spec.healing.quorumLoss asks the operator to go on by itself. It does so with the data of a member also if it may restore a
 // backup: that lacks what was written since.
 func TestAClusterThatGoesOnByItself(t *testing.T) { savesItself(t, 3, v1alpha1.QuorumLossFromSurvivor) }
-func TestFiveThatGoOnByThemselves(t *testing.T)   { savesItself(t, 5, v1alpha1.QuorumLossFromBackup) }
+
+func TestFiveThatGoOnByThemselves(t *testing.T) {
+	skipUnlessSweep(t)
+	savesItself(t, 5, v1alpha1.QuorumLossFromBackup)
+}
 
 func savesItself(t *testing.T, size int32, policy v1alpha1.QuorumLossPolicy) {
 	t.Parallel()

@@ -277,6 +277,14 @@ func (s *scene) endures(f fault, n int, stage stage, like map[string]string) (st
 // fullSweep is whether everything is to be tried: each fault at each write, reports among them.
 func fullSweep() bool { return os.Getenv("SWEEP") == "full" }
 
+// skipUnlessSweep skips a slow variant of another test unless make test-sweeps runs it.
+func skipUnlessSweep(t *testing.T) {
+	t.Helper()
+	if !fullSweep() {
+		t.Skip("a slow variant; SWEEP=full runs it")
+	}
+}
+
 // taken is whether the n-th of many cases alike is part of a default run, which takes one of so many.
 func taken(n, oneOf int) bool { return fullSweep() || n%oneOf == 0 }
 

@@ -143,6 +143,7 @@ func (s *scene) makeable(knob *specs.Node, value any, content *unstructured.Unst
 // drawn from it something is accepted, for each field that a walk is to change. What is accepted can be made. The cluster has a
 // NetworkPolicy, so that its peers are made into something.
 func TestDrawnSpecs(t *testing.T) {
+	skipUnlessSweep(t)
 	t.Parallel()
 	s := newScene(t)
 	cluster := s.demo(3, fixedQuota)
