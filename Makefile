@@ -55,8 +55,8 @@ test-definitions: ## Check the chart's definitions with the oldest and the newes
 	@hack/test.sh definitions
 
 .PHONY: test-sweeps
-test-sweeps: ## Run the simulator with more states, and integration tests with every fault at every write (hours).
-	@SIM_STATES=500000 SWEEP=full CRASH_SWEEP_EVERY=1 TEST_TIMEOUT=12h hack/test.sh sim integration
+test-sweeps: ## Run the simulator with more states, integration tests with every fault at every write, and all slow variants (hours).
+	@SIM_STATES=500000 SWEEP=full CRASH_SWEEP_EVERY=1 TEST_TIMEOUT=12h hack/test.sh sim integration e2e
 
 .PHONY: test-e2e
 test-e2e: ## Run the end-to-end tests on the local cluster (PROVIDER=kind: on kind; KEEP=1: keep it).

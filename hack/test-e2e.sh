@@ -16,6 +16,9 @@ if [[ ${PROVIDER:-local} == local ]] && ((EUID == 0)) && command -v apt-get >/de
   # urllib3 only recommends python3-idna, but needs it for TLS.
   hack/local/install-packages.sh patroni python3-etcd python3-idna postgresql
 fi
+# Slow variants run only with SWEEP=full, or if a --label-filter argument replaces this one.
+filter='!sweep'
+[[ ${SWEEP:-} != full ]] || filter=
 progress=build/test/e2e-progress.txt
 mkdir -p build/test
 : >"$progress"
@@ -25,4 +28,4 @@ export GOGC=${GOGC:-400}
 tail -f --pid=$$ "$progress" &
 FAULT_NODES=3 OBJECT_STORE=1 CONTROL_PLANE=1 ETCD_MINORS="3.5 3.6 3.7" exec hack/with-cluster.sh ginkgo --tags e2e --procs 4 --randomize-all --flake-attempts 3 \
   --timeout 90m --poll-progress-after 10m --poll-progress-interval 5m --succinct --no-color --silence-skips --fail-on-empty \
-  --output-dir build/results --junit-report e2e-junit.xml "$@" ./test/e2e
+  --output-dir build/results --junit-report e2e-junit.xml --label-filter "$filter" "$@" ./test/e2e

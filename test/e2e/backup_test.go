@@ -208,7 +208,7 @@ var _ = Describe("A backup", Label("backup"), func() {
 		b.WaitBackup("gone", "Complete", "BackupFailed", patience, "without its manifest it is no backup")
 	})
 
-	It("is neither lost nor made twice when the operator is killed", func() {
+	It("is neither lost nor made twice when the operator is killed", sweep, func() {
 		b := beginBackups()
 		b.MustBackUp("begun", "demo", b.store.Bucket("begun"))
 		b.Eventually("an agent is started", patience, func(ctx context.Context) error {
@@ -254,7 +254,7 @@ var _ = Describe("A backup", Label("backup"), func() {
 		}
 	})
 
-	It("waits for a store that is full", func() {
+	It("waits for a store that is full", sweep, func() {
 		b := beginBackups()
 		empty := b.store.Fill()
 		b.MustBackUp("squeezed", "demo", b.store.Bucket("squeezed"))

@@ -33,7 +33,7 @@ var _ = Describe("A cluster in use", Label("faults"), func() {
 		l.finish(3)
 	},
 		Entry("and was the leader", true),
-		Entry("and was a follower", false),
+		Entry("and was a follower", sweep, false),
 	)
 
 	It("replaces a member whose log is corrupt", long, func() {
@@ -65,8 +65,8 @@ var _ = Describe("A cluster in use", Label("faults"), func() {
 		l.WantValue("demo", l.anyPod(), "marker", "value-that-is-right")
 		l.wantNoAlarm()
 	},
-		Entry("that is found when it starts", long, func(l *life, member string) { l.restart(member) }),
-		Entry("that is found after a compaction", long, (*life).compactUntilFound),
+		Entry("that is found when it starts", sweep, long, func(l *life, member string) { l.restart(member) }),
+		Entry("that is found after a compaction", sweep, long, (*life).compactUntilFound),
 	)
 })
 

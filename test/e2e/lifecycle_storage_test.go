@@ -99,7 +99,7 @@ var _ = Describe("A cluster in use", Label("storage"), func() {
 	})
 
 	// The database fills more than half of the quota, so that the volumes grow by half, and then no more.
-	It("expands its volumes by itself when they fill up", func() {
+	It("expands its volumes by itself when they fill up", sweep, func() {
 		l := beginLife(3, func(s *v1alpha1.EtcdClusterSpec) {
 			size := resource.MustParse("64Mi")
 			s.Storage.Size = &size
@@ -119,7 +119,7 @@ var _ = Describe("A cluster in use", Label("storage"), func() {
 		l.untouched(pods)
 	})
 
-	It("moves to another storage class", long, func() {
+	It("moves to another storage class", sweep, long, func() {
 		l := beginLife(3, nil)
 		other := "other-" + l.Namespace
 		makeStorageClass(l.Kubernetes, other)
@@ -136,7 +136,7 @@ var _ = Describe("A cluster in use", Label("storage"), func() {
 		l.finish(3)
 	})
 
-	It("moves its log to volumes of their own", long, func() {
+	It("moves its log to volumes of their own", sweep, long, func() {
 		l := beginLife(3, nil)
 		size := resource.MustParse("512Mi")
 		l.Change("demo", func(s *v1alpha1.EtcdClusterSpec) { s.Storage.WAL = &v1alpha1.WALStorage{Size: &size} })

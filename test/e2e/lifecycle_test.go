@@ -116,7 +116,7 @@ var _ = Describe("A cluster in use", Label("life"), func() {
 	})
 
 	// The member that does not run goes first, whatever its number.
-	It("loses the member that does not run when it is scaled in", func() {
+	It("loses the member that does not run when it is scaled in", sweep, func() {
 		l := beginLife(5, nil)
 		member, _ := l.member(false)
 		Expect(live.CorruptLog(l.DataFolder(member))).To(Succeed())
@@ -216,7 +216,7 @@ var _ = Describe("A cluster in use", Label("life"), func() {
 	})
 
 	// Between two members a roll can be held for as long as anybody wants.
-	It("can be paused between the restarts of two members", func() {
+	It("can be paused between the restarts of two members", sweep, func() {
 		l := beginLife(3, nil)
 		before := l.Pods("demo")
 		l.Change("demo", func(s *v1alpha1.EtcdClusterSpec) {

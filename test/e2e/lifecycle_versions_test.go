@@ -97,7 +97,7 @@ var _ = Describe("A cluster in use", Label("versions"), func() {
 	})
 
 	// Going back before the cluster version has moved: one member runs the new minor when the spec is put back.
-	It("goes back to its version in the middle of an upgrade", func() {
+	It("goes back to its version in the middle of an upgrade", sweep, func() {
 		l := beginLifeAt("3.6.16", "3.7.3")
 		l.Change("demo", func(s *v1alpha1.EtcdClusterSpec) { s.Version = "3.7.3" })
 		l.Eventually("one member runs 3.7", 2*patience, func(ctx context.Context) error {

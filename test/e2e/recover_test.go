@@ -98,13 +98,13 @@ var badSpecs = []TableEntry{
 		spoil:  func(s *v1alpha1.EtcdClusterSpec) { s.Repository = "registry.invalid/etcd" },
 		reason: "ImagePullFailed", words: []string{"registry.invalid/etcd"}, ready: 2,
 	}),
-	Entry("that has a node selector that fits no node", badSpec{
+	Entry("that has a node selector that fits no node", sweep, badSpec{
 		spoil: func(s *v1alpha1.EtcdClusterSpec) {
 			s.PodTemplate.Spec.NodeSelector = map[string]v1alpha1.LabelValue{"no-such": "node"}
 		},
 		reason: "Unschedulable", words: []string{"-0 cannot be scheduled"}, ready: 3,
 	}),
-	Entry("that asks for more memory than any node has", badSpec{
+	Entry("that asks for more memory than any node has", sweep, badSpec{
 		spoil: func(s *v1alpha1.EtcdClusterSpec) {
 			s.PodTemplate.Spec.Resources = &corev1.ResourceRequirements{Requests: corev1.ResourceList{corev1.ResourceMemory: resource.MustParse("64Ti")}}
 		},

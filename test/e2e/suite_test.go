@@ -27,6 +27,9 @@ const (
 	longest = SpecPriority(2)
 )
 
+// sweep marks a slow variant of another spec or of an integration test. Only make test-sweeps runs it.
+var sweep = Label("sweep")
+
 func TestEndToEnd(t *testing.T) {
 	RegisterFailHandler(Fail)
 	RunSpecs(t, "End to end")

@@ -33,7 +33,7 @@ var _ = Describe("A cluster in use", Label("tls"), func() {
 			l.authoritiesAreOthers(before, changed...)
 			GinkgoWriter.Printf("from the other source to its own authorities: %s\n", l.finish(3))
 		},
-		Entry("cert-manager", long, (*life).certManager, "demo-client-ca", "demo-peer-ca"),
+		Entry("cert-manager", sweep, long, (*life).certManager, "demo-client-ca", "demo-peer-ca"),
 		Entry("Secrets between members", long, (*life).givenMember, "demo-peer-ca"),
 	)
 })
