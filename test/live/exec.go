@@ -91,10 +91,13 @@ func (k *Kubernetes) Put(cluster, pod, key, value string) {
 	})
 }
 
+// dnsCache is how long the name of a recreated Service may still resolve to its previous address.
+const dnsCache = 30 * time.Second
+
 // WantValue reads a key through the client Service and fails the test if it has another value.
 func (k *Kubernetes) WantValue(cluster, pod, key, value string) {
 	k.T.Helper()
-	k.Eventually("reading "+key, 15*time.Second, func(ctx context.Context) error {
+	k.Eventually("reading "+key, dnsCache+15*time.Second, func(ctx context.Context) error {
 		got, err := k.Etcdctl(ctx, cluster, pod, "get", "--print-value-only", key)
 		if err == nil && strings.TrimSpace(got) != value {
 			k.T.Fatalf("key %s is %q, want %q: an acknowledged write is lost", key, strings.TrimSpace(got), value)
