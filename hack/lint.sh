@@ -21,13 +21,15 @@ while read -r directory; do
   packages[$module]+=" $root/$directory"
 done < <({ git diff --name-only --diff-filter=d "$base" -- '*.go'; git ls-files --others --exclude-standard -- '*.go'; } | xargs -r dirname | sort -u)
 
+failed=0
 for module in "${!packages[@]}"; do
   say "golangci-lint in $module"
   read -r -a directories <<<"${packages[$module]}"
-  (cd "$module" && golangci-lint run --timeout 0 --new-from-rev "$base" "${directories[@]}")
+  (cd "$module" && golangci-lint run --timeout 0 --new-from-rev "$base" "${directories[@]}") || failed=1
 done
 
 say "shellcheck and helm lint"
 find hack .ci \( -name '*.sh' -o -path .ci/run \) -print0 | xargs -0 shellcheck --external-sources
 build_helm
 helm lint --strict charts/etcd-operator
+exit $failed

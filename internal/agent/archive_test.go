@@ -505,7 +505,7 @@ func TestArchive_FlushesWhenEtcdStops(t *testing.T) {
 	a.start(t)
 	a.archived(t)
 	last := put(t, member.Client, "last")
-	<-member.Client.Watch(t.Context(), "last", clientv3.WithRev(last)) // By now etcd has sent it to the archiver, too.
+	<-member.Watch(t.Context(), "last", clientv3.WithRev(last)) // By now etcd has sent it to the archiver, too.
 	member.Stop(t)
 	a.stored(t, last)
 	a.end()

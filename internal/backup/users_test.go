@@ -26,9 +26,13 @@ func TestFill_DropsUsersAndRolesRemovedFromSpec(t *testing.T) {
 		}
 	}
 	request := source.request("one")
-	request.Spec, _ = json.Marshal(v1alpha1.EtcdClusterSpec{Security: v1alpha1.SecuritySpec{Auth: v1alpha1.AuthSpec{
+	spec, err := json.Marshal(v1alpha1.EtcdClusterSpec{Security: v1alpha1.SecuritySpec{Auth: v1alpha1.AuthSpec{
 		Mode: v1alpha1.AuthEnabled, Users: []v1alpha1.AuthUser{{Name: "kept"}, {Name: "removed"}}, Roles: []v1alpha1.AuthRole{{Name: "kept"}, {Name: "removed"}},
 	}}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	request.Spec = spec
 	made := take(t, s, request)
 	for cluster, want := range map[string]string{
 		made.Cluster.Name: "users [kept undeclared], roles [kept undeclared], granted [kept]",

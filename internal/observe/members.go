@@ -80,14 +80,18 @@ func (o *Observer) members(ctx context.Context, c render.Cluster, held clusterOb
 		m := member(name)
 		m.Volumes = append(m.Volumes, volume)
 	}
-	var members []core.Member
+	return o.sortedMembers(ctx, c, byName), nil
+}
+
+// sortedMembers adds what can only be checked once all objects of a member are known, and returns the members in the order of their names.
+func (o *Observer) sortedMembers(ctx context.Context, c render.Cluster, byName map[string]*core.Member) (members []core.Member) {
 	for _, name := range slices.Sorted(maps.Keys(byName)) {
 		m := byName[name]
 		compareVolumeCount(c, m)
 		o.explainMissingPod(ctx, c, m)
 		members = append(members, *m)
 	}
-	return members, nil
+	return members
 }
 
 // unpulledOf are the members whose images cannot be pulled. They get what the operator would make of them by now: it may have been told of another

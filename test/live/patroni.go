@@ -29,6 +29,8 @@ const (
 )
 
 // postgresConfig is the part of Patroni's configuration that has nothing to do with etcd. No other node uses the connect addresses.
+//
+//nolint:dupword // In pg_hba, the first all is the database and the second the user.
 const postgresConfig = `
 scope: pg
 name: pg-0
