@@ -321,7 +321,7 @@ require_commands "openssl=install the Debian package openssl"
 timed "programs" hack/build.sh local etcd/3.6
 timed "kube-apiserver" start_apiserver
 install_foreign_kinds
-for namespace in team-{a..d}; do kubectl create namespace $namespace >/dev/null; done
+for namespace in team-{a..d}; do kubectl create namespace "$namespace" >/dev/null; done
 
 say "installs"
 install cluster-wide
