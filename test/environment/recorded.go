@@ -9,6 +9,7 @@ import (
 	"os/exec"
 	"path"
 	"path/filepath"
+	"sync"
 	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
@@ -82,9 +83,14 @@ func belongs(object *unstructured.Unstructured, namespace string) bool {
 		object.GetKind() == "StorageClass" && object.GetName() != StorageClass
 }
 
+// replaying serializes replays, because each extracts its objects to the same file.
+var replaying sync.Mutex
+
 // Replay puts what was recorded back as it was, with the same UIDs, as if the API server's etcd had been restored from a backup: its nodes
 // start all pods again. The namespace has to be there.
 func (e *Environment) Replay(ctx context.Context, file string) (err error) {
+	replaying.Lock()
+	defer replaying.Unlock()
 	if err := tar(ctx, "--extract", "--gzip", "--file="+file, "--directory="+e.folder); err != nil {
 		return err
 	}
