@@ -233,7 +233,7 @@ func (w *World) excused(s *State, v *verdict) bool {
 	if s.known().Lost || s.leftToUser() || s.Live.Cluster.awaitsFirstData() || w.blockedByVolumes(s, v) || w.ClassMissing && s.Live.Cluster.Storage.Class == 0 {
 		return true
 	}
-	if v.degraded.Reason == core.ReasonRemovalUnconfirmed && s.Voters.size() == 1 && (w.Topics&Deletions != 0 || s.unretired() == 1) {
+	if v.degraded.Reason == core.ReasonRemovalUnconfirmed && s.Voters.size() == 1 && (w.Topics == 0 || w.Topics&Deletions != 0 || s.unretired() == 1) {
 		// The user has to confirm manual removals that leave no majority. The simulated status does not record that the operator removes one of two
 		// voters, so the same applies if the size is raised at that moment.
 		return true
