@@ -68,8 +68,7 @@ func (o *Observer) readAll(ctx context.Context, observed *Observed) map[string]e
 	read, mutex := map[string]etcd.Metrics{}, sync.Mutex{}
 	var reading together.Group
 	for _, endpoint := range observed.Endpoints {
-		answers := func(s core.MemberStatus) bool { return s.Member == endpoint.Member && s.Answered }
-		if !slices.ContainsFunc(observed.Etcd.Statuses, answers) {
+		if !responds(observed.Etcd, endpoint.Member) {
 			continue
 		}
 		reading.Go(func() {
