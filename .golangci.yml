@@ -87,11 +87,11 @@ linters:
             - "**/api/**"
             - "**/internal/{act,certificates,controller,core,etcd,metrics,notify,observe,pki,plainly,render,status,together,webhook}/**"
           deny:
-            - pkg: github.com/etcd-k8s-operator/etcd-k8s-operator/internal/backup
+            - pkg: github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot
               desc: the manager does not hold the clients of stores; agents make backups
-            - pkg: github.com/etcd-k8s-operator/etcd-k8s-operator/internal/archive
+            - pkg: github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/archive
               desc: as above
-            - pkg: github.com/etcd-k8s-operator/etcd-k8s-operator/internal/mirror
+            - pkg: github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/mirror
               desc: as above
         everywhere:
           list-mode: lax

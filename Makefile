@@ -95,7 +95,7 @@ bench-recovery: ## Time how long clients cannot write when members are lost, by 
 .PHONY: bench-backup
 bench-backup: ## Time backups of a small cluster and of 1 GB, a restore of that, what clients notice of them, and archives (BENCH_ROUNDS=3).
 	@OBJECT_STORE=1 hack/with-cluster.sh go test -tags bench ./test/bench -run TestBenchBackup -v -count 1 -timeout 60m
-	@go test ./internal/archive -run TestArchivingCost -cost -bench Replay -v -count 1
+	@go test ./internal/agent/archive -run TestArchivingCost -cost -bench Replay -v -count 1
 
 GB ?= 1
 .PHONY: bench-large

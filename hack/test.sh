@@ -62,14 +62,15 @@ run() {
       other_stores
       build_helm && build_azurite && hack/build.sh etcd/3.5 etcd/3.6 etcd/3.7 versitygw fake-gcs-server &&
         # The first six take longest. Last in the order of their names, one of them would run on while nothing else is left.
-        covered unit "./internal/mirror ./internal/archive ./internal/backup ./internal/agent ./internal/etcd ./internal/observe
-          ./api/... ./internal/... ./cmd/... ./test/compatibility ./test/history/... ./test/live/... ./test/repository/... ./test/summary/... ./test/e2e/..." \
+        covered unit "./internal/agent/mirror ./internal/agent/archive ./internal/agent/snapshot ./internal/agent ./internal/etcd ./internal/observe
+          ./api/... ./internal/... ./cmd/... ./test/compatibility ./test/docs ./test/fixture/... ./test/e2e/...
+          ./test/internal/history ./test/internal/live ./test/internal/specs ./test/internal/summary" \
           -p 5 # Many wait for a real etcd most of the time: two packages at once, as many as there are processors, take two thirds longer.
       ;;
     sim) go_test sim ./test/sim/... ;;
     integration)
       hack/build.sh local etcd/3.5 etcd/3.6 etcd/3.7 cert-manager mixin &&
-        covered integration "./test/integration/... ./test/environment/..." -tags integration
+        covered integration "./test/integration/... ./test/internal/environment/..." -tags integration
       ;;
     e2e) hack/test-e2e.sh "${flags[@]}" ;;
     definitions) hack/check-definitions.sh ;;
@@ -135,7 +136,7 @@ for kind in "$@"; do
 done
 
 say "Summary"
-summarized=$(go run ./test/summary build/test) || failed=1
+summarized=$(go run ./test/internal/summary build/test) || failed=1
 printf '%s\n' "$summarized" | head -n -1
 read -r passed _ failures _ < <(tail -n 1 <<<"$summarized")
 # What failed to build or to start has no test to count, but it is a failure.

@@ -1,5 +1,5 @@
 // Command etcd-agent is the operator's hand at the data: it makes, reads, tries and removes backups in pods of its own. It knows
-// no Kubernetes; see internal/agent/task for how it is told what to do.
+// no Kubernetes; see internal/task for how it is told what to do.
 //
 //	etcd-agent run             does the task of the environment
 //	etcd-agent install FILE    copies the program itself to FILE
@@ -17,8 +17,8 @@ import (
 	"syscall"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/task"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plainly"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 func main() { os.Exit(execute(os.Args[1:])) }

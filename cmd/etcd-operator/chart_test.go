@@ -11,7 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/yaml"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/repository"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/repository"
 )
 
 // TestImagesOfTheChart: one value says where all images come from, also if another chart includes this one and says it for all. The manager knows the flags.

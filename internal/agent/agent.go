@@ -15,10 +15,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/task"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/archive"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/backup"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/backup/store"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/archive"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // FinalError is one that would come again, however often the task is tried.
@@ -37,7 +37,7 @@ func (e *FinalError) Unwrap() error { return e.Err }
 
 // Unstored is whether a task that failed was to make a backup, and the store has nothing of it.
 func Unstored(kind task.Kind, err error) bool {
-	return (kind == task.Backup || kind == task.Import) && !errors.Is(err, backup.ErrBegun)
+	return (kind == task.Backup || kind == task.Import) && !errors.Is(err, snapshot.ErrBegun)
 }
 
 // Agent does one task.
@@ -53,7 +53,7 @@ type Agent struct {
 // Do carries out a task.
 func (a Agent) Do(ctx context.Context, t task.Task) (task.Result, error) {
 	done, err := survive(t.Kind, func() (task.Result, error) { return a.do(ctx, t) })
-	if errors.Is(err, store.ErrDenied) && t.Store.Login != "" {
+	if errors.Is(err, objectstore.ErrDenied) && t.Store.Login != "" {
 		err = fmt.Errorf("the store refuses %s: %w", t.Store.Login, err)
 	}
 	return done, err
@@ -77,7 +77,7 @@ func (a Agent) do(ctx context.Context, t task.Task) (task.Result, error) {
 	case task.RollBack:
 		return task.Result{}, a.rollBack(ctx, t)
 	case task.Confirm:
-		return task.Result{}, backup.Confirm(a.target(t))
+		return task.Result{}, snapshot.Confirm(a.target(t))
 	case task.Bind:
 		<-ctx.Done()
 		return task.Result{}, nil
@@ -131,8 +131,8 @@ func (a Agent) doWithStore(ctx context.Context, t task.Task) (task.Result, error
 
 // remove removes a backup, and what was left of others of its cluster that were never finished. If removing those fails, only
 // the log says so, and the next deletion tries again.
-func (a Agent) remove(ctx context.Context, s store.Store, t task.Task) error {
-	if err := backup.Delete(ctx, s, cluster(t), t.Name); errors.Is(err, store.ErrRetained) {
+func (a Agent) remove(ctx context.Context, s objectstore.Store, t task.Task) error {
+	if err := snapshot.Delete(ctx, s, cluster(t), t.Name); errors.Is(err, objectstore.ErrRetained) {
 		return &FinalError{Err: err, Retained: true}
 	} else if err != nil {
 		return err
@@ -158,33 +158,33 @@ func (a Agent) program(name string) string {
 	return usual
 }
 
-func cluster(t task.Task) backup.Cluster {
-	return backup.Cluster{Namespace: t.Cluster.Namespace, Name: t.Cluster.Name, UID: t.Cluster.UID}
+func cluster(t task.Task) snapshot.Cluster {
+	return snapshot.Cluster{Namespace: t.Cluster.Namespace, Name: t.Cluster.Name, UID: t.Cluster.UID}
 }
 
 // load reads the manifest. Only the store's own failures are worth another try.
-func load(ctx context.Context, s store.Store, t task.Task) (backup.Manifest, error) {
-	m, err := backup.Load(ctx, s, cluster(t), t.Name)
+func load(ctx context.Context, s objectstore.Store, t task.Task) (snapshot.Manifest, error) {
+	m, err := snapshot.Load(ctx, s, cluster(t), t.Name)
 	return m, classifyError(err)
 }
 
 // classifyError tells what would come again from what is worth another try.
 func classifyError(err error) error {
-	var differs *backup.DiffersError
+	var differs *snapshot.DiffersError
 	switch {
-	case errors.Is(err, archive.ErrUnrecoverable), errors.Is(err, store.ErrCold):
+	case errors.Is(err, archive.ErrUnrecoverable), errors.Is(err, objectstore.ErrCold):
 		return &FinalError{Err: err}
-	case errors.As(err, &differs), errors.Is(err, backup.ErrNoBackup), errors.Is(err, backup.ErrUnusable):
+	case errors.As(err, &differs), errors.Is(err, snapshot.ErrNoBackup), errors.Is(err, snapshot.ErrUnusable):
 		return &FinalError{Err: err, Differs: true}
-	case errors.Is(err, backup.ErrNoRoom):
+	case errors.Is(err, snapshot.ErrNoRoom):
 		return &FinalError{Err: fmt.Errorf("%w by spec.storage of the EtcdCluster", err)}
-	case errors.Is(err, backup.ErrIdentity):
+	case errors.Is(err, snapshot.ErrIdentity):
 		return &FinalError{Err: fmt.Errorf("%w; name the Secret that has it in spec.encryption.identitySecret of the EtcdBackup", err)}
 	}
 	return err
 }
 
-func (a Agent) verify(ctx context.Context, s store.Store, t task.Task) (task.Result, error) {
+func (a Agent) verify(ctx context.Context, s objectstore.Store, t task.Task) (task.Result, error) {
 	m, err := load(ctx, s, t)
 	if err != nil {
 		return task.Result{}, err
@@ -198,7 +198,7 @@ func (a Agent) verify(ctx context.Context, s store.Store, t task.Task) (task.Res
 		return task.Result{}, fmt.Errorf("the folder for the trial: %w", err)
 	}
 	defer func() { _ = os.RemoveAll(folder) }()
-	verified, err := backup.Verify(ctx, s, m, identities, backup.Scratch{
+	verified, err := snapshot.Verify(ctx, s, m, identities, snapshot.Scratch{
 		Folder: folder, Etcd: a.program("etcd"), Etcdutl: a.program("etcdutl"),
 	})
 	done, err := result(m, classifyError(err))
@@ -220,7 +220,7 @@ func (a Agent) identities(t task.Task) (string, error) {
 	var all strings.Builder
 	for _, file := range files {
 		content, failed := os.ReadFile(filepath.Clean(file))
-		if err = errors.Join(err, failed); len(files) > 1 && !backup.HasIdentity(string(content)) {
+		if err = errors.Join(err, failed); len(files) > 1 && !snapshot.HasIdentity(string(content)) {
 			continue // Another one may do.
 		}
 		all.Write(content)
@@ -232,7 +232,7 @@ func (a Agent) identities(t task.Task) (string, error) {
 	return all.String(), nil
 }
 
-func result(m backup.Manifest, err error) (task.Result, error) {
+func result(m snapshot.Manifest, err error) (task.Result, error) {
 	if err != nil {
 		return task.Result{}, err
 	}
@@ -240,7 +240,7 @@ func result(m backup.Manifest, err error) (task.Result, error) {
 	return task.Result{Backup: &stored}, nil
 }
 
-func describe(m backup.Manifest) task.Stored {
+func describe(m snapshot.Manifest) task.Stored {
 	return task.Stored{
 		Began: m.Begun, Ended: m.Ended, Member: m.Member.Name, Version: m.Member.Version, ClusterID: m.Cluster.EtcdID,
 		Revision: m.State.Revision, Keys: m.State.Keys, Hash: m.State.Hash, Size: m.Snapshot.Size, StoredSize: m.Stored.Size,

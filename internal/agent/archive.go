@@ -18,10 +18,10 @@ import (
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/task"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/archive"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/backup"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/backup/store"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/archive"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 const (
@@ -35,7 +35,7 @@ const (
 type archiver struct {
 	agent   Agent
 	task    task.Task
-	store   store.Store
+	store   objectstore.Store
 	follow  *archive.Archiver
 	metrics *archiverMetrics
 	gaps    *gapFinder
@@ -43,7 +43,7 @@ type archiver struct {
 
 // archive stores all changes of a cluster until the context ends, or what was mounted for it has changed: then the pod's container
 // is started again, and reads that anew.
-func (a Agent) archive(ctx context.Context, s store.Store, t task.Task) error {
+func (a Agent) archive(ctx context.Context, s objectstore.Store, t task.Task) error {
 	if t.Archive == nil {
 		return &FinalError{Err: errors.New("the task does not say how to archive: its image and the operator are of different versions")}
 	}
@@ -146,13 +146,13 @@ func (r archiver) reach(ctx context.Context) error {
 }
 
 // base makes a backup that recoveries can begin with.
-func (r archiver) base(ctx context.Context) (backup.Manifest, error) {
+func (r archiver) base(ctx context.Context) (snapshot.Manifest, error) {
 	member, client, err := r.agent.members(r.task).choose(ctx)
 	if err != nil {
-		return backup.Manifest{}, err
+		return snapshot.Manifest{}, err
 	}
 	defer func() { _ = client.Close() }()
-	return backup.Take(ctx, r.store, backup.Request{
+	return snapshot.Take(ctx, r.store, snapshot.Request{
 		Name: fmt.Sprintf("base-%019d", time.Now().UnixNano()), Cluster: cluster(r.task), Member: member.Name, Endpoint: member.URL, Client: client,
 		Recipients: r.task.Recipients, Operator: r.task.OperatorVersion, Spec: r.task.Spec,
 	})
@@ -199,15 +199,15 @@ func (r archiver) renewBase(ctx context.Context) {
 	if err != nil {
 		return
 	}
-	last, err := backup.Load(ctx, r.store, cluster(r.task), r.follow.Status().Base)
+	last, err := snapshot.Load(ctx, r.store, cluster(r.task), r.follow.Status().Base)
 	if err == nil {
 		_, err = r.store.Stat(ctx, last.Stored.Object)
 	}
 	if err == nil {
 		err = last.CheckVersion(runs.Version)
 	}
-	var differs *backup.DiffersError
-	if errors.Is(err, store.ErrNotFound) || errors.Is(err, backup.ErrUnusable) || errors.As(err, &differs) {
+	var differs *snapshot.DiffersError
+	if errors.Is(err, objectstore.ErrNotFound) || errors.Is(err, snapshot.ErrUnusable) || errors.As(err, &differs) {
 		log.Print("etcd-agent: another backup is made for the archive: ", err)
 		r.follow.RenewBase()
 	}
@@ -231,17 +231,17 @@ func (r archiver) pruneAndTell(ctx context.Context, now time.Time) (again time.D
 // to keep.
 func (r archiver) prune(ctx context.Context, now time.Time) (retained int, err error) {
 	c := cluster(r.task)
-	last, err := backup.LastStored(ctx, r.store, c, now)
+	last, err := snapshot.LastStored(ctx, r.store, c, now)
 	if err != nil {
 		return 0, err
 	}
-	keepFrom, abandoned := last.Add(-r.task.Archive.KeepFor), last.Add(-backup.AbandonedAfter)
+	keepFrom, abandoned := last.Add(-r.task.Archive.KeepFor), last.Add(-snapshot.AbandonedAfter)
 	pruned, err := archive.Prune(ctx, r.store, c, keepFrom)
 	if err != nil {
 		return 0, err
 	}
 	retained = pruned.Retained
-	own, err := backup.List(ctx, r.store, path.Join(c.Folder(), "base-"))
+	own, err := snapshot.List(ctx, r.store, path.Join(c.Folder(), "base-"))
 	if err != nil {
 		return retained, err
 	}
@@ -258,8 +258,8 @@ func (r archiver) prune(ctx context.Context, now time.Time) (retained int, err e
 		if !task.IsBase(name) || slices.Contains(bases, name) || b.Err != nil || !b.Manifest.Ended.Before(before) {
 			continue
 		}
-		switch err := backup.Delete(ctx, r.store, c, name); {
-		case errors.Is(err, store.ErrRetained):
+		switch err := snapshot.Delete(ctx, r.store, c, name); {
+		case errors.Is(err, objectstore.ErrRetained):
 			retained++
 		case err != nil:
 			return retained, err
@@ -269,8 +269,8 @@ func (r archiver) prune(ctx context.Context, now time.Time) (retained int, err e
 }
 
 // tidy removes what agents that were killed have left of backups of a cluster.
-func tidy(ctx context.Context, s store.Store, c backup.Cluster, now time.Time) error {
-	removed, err := backup.RemoveUnfinished(ctx, s, c, now)
+func tidy(ctx context.Context, s objectstore.Store, c snapshot.Cluster, now time.Time) error {
+	removed, err := snapshot.RemoveUnfinished(ctx, s, c, now)
 	if removed > 0 {
 		log.Printf("etcd-agent: %d uploads were removed that are more than a day old and were never finished", removed)
 	}

@@ -21,15 +21,15 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/task"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/archive"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/backup"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/backup/store"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/etcdtest"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/loopback"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/archive"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/loopback"
 )
 
-var owner = backup.Cluster{Namespace: "default", Name: "demo", UID: "1b4e28ba"}
+var owner = snapshot.Cluster{Namespace: "default", Name: "demo", UID: "1b4e28ba"}
 
 // etcd starts a member that is alone in its cluster.
 func etcd(t *testing.T) (*clientv3.Client, string) {
@@ -55,7 +55,7 @@ func put(t *testing.T, client *clientv3.Client, key string) int64 {
 type archiver struct {
 	agent.Agent
 	task  task.Task
-	store store.Store
+	store objectstore.Store
 	ended chan error
 	end   context.CancelFunc
 }
@@ -68,7 +68,7 @@ func newArchiver(t *testing.T, url string) *archiver {
 			t.Fatal(err)
 		}
 	}
-	s, err := store.NewVolume(filepath.Join(root, task.Volume, folder))
+	s, err := objectstore.NewVolume(filepath.Join(root, task.Volume, folder))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -169,7 +169,7 @@ func (a *archiver) bases(t *testing.T) []string {
 // ownBackups are the backups that are in the store.
 func (a *archiver) ownBackups(t *testing.T) (names []string) {
 	t.Helper()
-	all, err := backup.List(t.Context(), a.store, owner.Folder()+"/")
+	all, err := snapshot.List(t.Context(), a.store, owner.Folder()+"/")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -182,29 +182,29 @@ func (a *archiver) ownBackups(t *testing.T) (names []string) {
 // comesBack recovers a revision as a restore does, and compares it with what the cluster had.
 func (a *archiver) comesBack(t *testing.T, client *clientv3.Client, revision int64) {
 	t.Helper()
-	want, err := backup.DigestCluster(t.Context(), client, revision)
+	want, err := snapshot.DigestCluster(t.Context(), client, revision)
 	if err != nil {
 		t.Fatal(err)
 	}
-	plan, err := archive.Plan(t.Context(), a.store, owner, archive.Target{Revision: revision}, backup.Check)
+	plan, err := archive.Plan(t.Context(), a.store, owner, archive.Target{Revision: revision}, snapshot.Check)
 	if err != nil {
 		t.Fatal(err)
 	}
 	data := filepath.Join(t.TempDir(), "data")
-	target := backup.Target{
+	target := snapshot.Target{
 		Restore: "r", Data: data, Member: "demo-0", InitialCluster: map[string][]string{"demo-0": {"http://127.0.0.1:1"}}, Token: "t", Etcdutl: etcdtest.Programs(t, "3.6") + "/etcdutl",
 		Prepare: func(ctx context.Context, snapshot string) error {
 			_, err := archive.Replay(ctx, a.store, plan, "", snapshot)
 			return err
 		},
 	}
-	if err := backup.Fill(t.Context(), a.store, plan.Base, "", target); err != nil {
+	if err := snapshot.Fill(t.Context(), a.store, plan.Base, "", target); err != nil {
 		t.Fatal(err)
 	}
-	if err := backup.Swap(t.Context(), target); err != nil {
+	if err := snapshot.Swap(t.Context(), target); err != nil {
 		t.Fatal(err)
 	}
-	got, err := backup.DigestFile(data)
+	got, err := snapshot.DigestFile(data)
 	if err != nil || got != want {
 		t.Errorf("revision %d comes back as %+v and was %+v: %v", revision, got, want, err)
 	}
@@ -378,7 +378,7 @@ func TestArchiveWhoseBaseIsLost(t *testing.T) {
 	a := newArchiver(t, url)
 	a.start(t)
 	eventually(t, "there is a base", func() bool { return len(a.bases(t)) == 1 })
-	lost, err := backup.Load(t.Context(), a.store, owner, a.bases(t)[0])
+	lost, err := snapshot.Load(t.Context(), a.store, owner, a.bases(t)[0])
 	if err == nil {
 		err = a.store.Delete(t.Context(), lost.Stored.Object)
 	}
@@ -480,7 +480,7 @@ func (a *archiver) leave(t *testing.T, name string, age time.Duration) string {
 func (a *archiver) has(t *testing.T, object string) bool {
 	t.Helper()
 	_, err := a.store.Stat(t.Context(), object)
-	if err != nil && !errors.Is(err, store.ErrNotFound) {
+	if err != nil && !errors.Is(err, objectstore.ErrNotFound) {
 		t.Fatal(err)
 	}
 	return err == nil

@@ -7,8 +7,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/task"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/archive"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/archive"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // lookAgain is when a store is listed once more that seems to lack something. A list is not of one moment: of what is stored meanwhile it may have a part.

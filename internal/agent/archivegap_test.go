@@ -12,8 +12,8 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/task"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/backup/store"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // An archiver ends if its store has lost changes after the last base: started again, it makes another one. Until it follows the cluster it is just doing that.
@@ -29,7 +29,7 @@ func TestAnArchiverWhoseStoreLosesChanges(t *testing.T) {
 		"the last is lost": {"11-13 14-14", true, false}, // What comes next tells.
 	} {
 		t.Run(name, func(t *testing.T) {
-			s, err := store.NewVolume(t.TempDir())
+			s, err := objectstore.NewVolume(t.TempDir())
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -64,11 +64,11 @@ func TestAnArchiverWhoseStoreLosesChanges(t *testing.T) {
 
 // away is a store that cannot be listed.
 type away struct {
-	store.Store
+	objectstore.Store
 	asked int
 }
 
-func (a *away) List(context.Context, string) ([]store.Object, error) {
+func (a *away) List(context.Context, string) ([]objectstore.Object, error) {
 	a.asked++
 	return nil, errors.New("slow down")
 }
@@ -89,14 +89,14 @@ func TestAnArchiverWhoseStoreCannotBeListed(t *testing.T) {
 }
 
 // keeping is a store that was told to keep what it has.
-type keeping struct{ store.Store }
+type keeping struct{ objectstore.Store }
 
-func (keeping) Delete(context.Context, string) error { return store.ErrRetained }
+func (keeping) Delete(context.Context, string) error { return objectstore.ErrRetained }
 
 // Whether what a store was told to keep may go by now is asked once a day: it may be thousands of objects.
 func TestAnArchiverWhoseStoreKeepsObjects(t *testing.T) {
 	folder := t.TempDir()
-	s, err := store.NewVolume(folder)
+	s, err := objectstore.NewVolume(folder)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -110,7 +110,7 @@ func TestAnArchiverWhoseStoreKeepsObjects(t *testing.T) {
 		}
 	}
 	for _, c := range []struct {
-		store store.Store
+		store objectstore.Store
 		again time.Duration
 	}{{keeping{s}, 24 * time.Hour}, {s, time.Hour}} {
 		r := archiver{task: of, store: c.store, metrics: newArchiverMetrics(of, nil)}

@@ -8,8 +8,8 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/task"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/archive"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/archive"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // usualLagIntervals is how many flush intervals an archiver lags at most while nothing is in the way: one is collected while another is stored.

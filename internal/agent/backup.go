@@ -12,16 +12,16 @@ import (
 	"go.etcd.io/etcd/api/v3/etcdserverpb"
 	clientv3 "go.etcd.io/etcd/client/v3"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/task"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/backup"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/backup/store"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // gcPercent is by how many percent the heap of an agent that makes a backup grows before Go collects garbage. The heap is mostly buffers: with
 // Go's 100 the process would take twice their size, and more than the 64 MiB that it may have.
 const gcPercent = 50
 
-func (a Agent) backup(ctx context.Context, s store.Store, t task.Task) (task.Result, error) {
+func (a Agent) backup(ctx context.Context, s objectstore.Store, t task.Task) (task.Result, error) {
 	defer debug.SetGCPercent(debug.SetGCPercent(gcPercent))
 	from := a.members(t)
 	if t.Source != nil {
@@ -32,7 +32,7 @@ func (a Agent) backup(ctx context.Context, s store.Store, t task.Task) (task.Res
 		return task.Result{}, err
 	}
 	defer func() { _ = client.Close() }()
-	return result(backup.Take(ctx, s, backup.Request{
+	return result(snapshot.Take(ctx, s, snapshot.Request{
 		Name: t.Name, Cluster: cluster(t), Member: member.Name, Endpoint: member.URL, Client: client,
 		Recipients: t.Recipients, Operator: t.OperatorVersion, Spec: t.Spec,
 	}))

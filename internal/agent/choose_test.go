@@ -17,8 +17,8 @@ import (
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/task"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/backup"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // fakeMember says how it is, and answers a linearizable read only if it does not lag.
@@ -145,7 +145,7 @@ func TestDamagedData(t *testing.T) {
 		t.Fatal(err)
 	}
 	if err := db.Update(func(tx *bbolt.Tx) error {
-		keys, err := tx.CreateBucket(backup.KeyBucket)
+		keys, err := tx.CreateBucket(snapshot.KeyBucket)
 		for n := 0; n < 2000 && err == nil; n++ {
 			err = keys.Put([]byte{byte(n >> 8), byte(n), 16: '_'}, []byte(strings.Repeat("x", 100)))
 		}
@@ -168,7 +168,7 @@ func TestDamagedData(t *testing.T) {
 		t.Fatal(err)
 	}
 	_, err = survive(task.Verify, func() (task.Result, error) {
-		_, err := backup.DigestFile(data)
+		_, err := snapshot.DigestFile(data)
 		return task.Result{}, err
 	})
 	var final *FinalError

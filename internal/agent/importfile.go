@@ -6,13 +6,13 @@ import (
 	"fmt"
 	"os"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/task"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/backup"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/backup/store"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // importFile makes a backup of a snapshot that is a file in the store.
-func (a Agent) importFile(ctx context.Context, s store.Store, t task.Task) (task.Result, error) {
+func (a Agent) importFile(ctx context.Context, s objectstore.Store, t task.Task) (task.Result, error) {
 	if t.Snapshot == nil {
 		return task.Result{}, &FinalError{Err: errors.New("the task names no file: its image and the operator are of different versions")}
 	}
@@ -21,11 +21,11 @@ func (a Agent) importFile(ctx context.Context, s store.Store, t task.Task) (task
 		return task.Result{}, fmt.Errorf("the folder for the import: %w", err)
 	}
 	defer func() { _ = os.RemoveAll(folder) }()
-	m, err := backup.TakeFile(ctx, s, backup.File{Name: t.Snapshot.File, Version: t.Snapshot.Version}, backup.Request{
+	m, err := snapshot.TakeFile(ctx, s, snapshot.File{Name: t.Snapshot.File, Version: t.Snapshot.Version}, snapshot.Request{
 		Name: t.Name, Cluster: cluster(t), Recipients: t.Recipients, Operator: t.OperatorVersion,
-	}, backup.Scratch{Folder: folder, Etcd: a.program("etcd"), Etcdutl: a.program("etcdutl")})
-	var missing *backup.DiffersError
-	if errors.Is(err, backup.ErrFile) || errors.As(err, &missing) {
+	}, snapshot.Scratch{Folder: folder, Etcd: a.program("etcd"), Etcdutl: a.program("etcdutl")})
+	var missing *snapshot.DiffersError
+	if errors.Is(err, snapshot.ErrFile) || errors.As(err, &missing) {
 		err = &FinalError{Err: err}
 	}
 	return result(m, err)

@@ -4,15 +4,15 @@ import (
 	"context"
 	"encoding/json"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/task"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/archive"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/backup"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/backup/store"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/archive"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // list tells all backups whose paths begin with the name of the task, and how far the archives of their clusters reach.
-func (a Agent) list(ctx context.Context, s store.Store, t task.Task) error {
-	all, err := backup.List(ctx, s, t.Name)
+func (a Agent) list(ctx context.Context, s objectstore.Store, t task.Task) error {
+	all, err := snapshot.List(ctx, s, t.Name)
 	if err != nil {
 		return err
 	}
@@ -21,7 +21,7 @@ func (a Agent) list(ctx context.Context, s store.Store, t task.Task) error {
 		count++
 		return out.Encode(found)
 	}
-	seen := map[backup.Cluster]bool{}
+	seen := map[snapshot.Cluster]bool{}
 	for _, found := range all {
 		described := &task.FoundBackup{Path: found.Path, Stored: describe(found.Manifest)}
 		if found.Err != nil {
@@ -31,7 +31,7 @@ func (a Agent) list(ctx context.Context, s store.Store, t task.Task) error {
 			return err
 		}
 		// Bases are backups as well: there is no archive without one.
-		c, _, err := backup.ParsePath(found.Path)
+		c, _, err := snapshot.ParsePath(found.Path)
 		if err != nil || seen[c] {
 			continue
 		}

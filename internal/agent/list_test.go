@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/task"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // The list of a store has its backups and the reach of its archives. Its last line says that it is complete.

@@ -10,8 +10,8 @@ import (
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/task"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/mirror"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/mirror"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // connectEvery is how often it is tried to log in. It must not take long: meanwhile no one keeps the target's leases alive.

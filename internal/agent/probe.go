@@ -6,9 +6,9 @@ import (
 	"log"
 	"time"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/task"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/backup"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/backup/store"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // An archiver probes its store every probeFlushes flush intervals, and at least every maxProbeInterval.
@@ -18,9 +18,9 @@ const (
 )
 
 // probe checks that a backup is still in the store. The Job does not retry, because the next probe follows in a few minutes.
-func probe(ctx context.Context, s store.Store, t task.Task) (task.Result, error) {
-	switch err := backup.Present(ctx, s, cluster(t), t.Name); {
-	case errors.Is(err, store.ErrNotFound):
+func probe(ctx context.Context, s objectstore.Store, t task.Task) (task.Result, error) {
+	switch err := snapshot.Present(ctx, s, cluster(t), t.Name); {
+	case errors.Is(err, objectstore.ErrNotFound):
 		return task.Result{Missing: err.Error()}, nil
 	case err != nil:
 		return task.Result{}, &FinalError{Err: err}

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/task"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/backup"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/etcdtest"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
 )
 
 // lose deletes the cluster's objects whose names contain a text.
@@ -83,7 +83,7 @@ func TestProbe_FindsMissingObjects(t *testing.T) {
 	if result := do(task.Probe); !result.Present || result.Missing != "" {
 		t.Errorf("a complete backup: %+v", result)
 	}
-	m, err := backup.Load(t.Context(), a.store, owner, "nightly")
+	m, err := snapshot.Load(t.Context(), a.store, owner, "nightly")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -9,8 +9,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/task"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/backup/store"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // tellEvery is after what time the log says again how far an agent is.
@@ -18,7 +18,7 @@ const tellEvery = 5 * time.Second
 
 // metered is a store that knows how much was read from it.
 type metered struct {
-	store.Store
+	objectstore.Store
 	read atomic.Int64
 }
 

@@ -8,14 +8,14 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/task"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/backup/store"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/loopback"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/loopback"
 )
 
 // whole is a store whose only object is a text.
 type whole struct {
-	store.Store
+	objectstore.Store
 	text string
 }
 

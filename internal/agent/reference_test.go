@@ -6,8 +6,8 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/task"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/reference"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/reference"
 )
 
 // TestMetricsReference: the documentation has a table of what archivers and mirrors measure, and alerts ask for no other metrics of archivers.

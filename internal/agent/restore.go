@@ -14,19 +14,19 @@ import (
 
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/task"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/archive"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/backup"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/backup/store"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/survivor"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/archive"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/survivor"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // target is the volume that a task is about.
-func (a Agent) target(t task.Task) backup.Target {
+func (a Agent) target(t task.Task) snapshot.Target {
 	if t.Restore == nil {
-		return backup.Target{}
+		return snapshot.Target{}
 	}
-	target := backup.Target{
+	target := snapshot.Target{
 		Restore: t.Restore.ID, First: t.Restore.First, Data: a.path(task.Data, "data"), Member: t.Restore.Member, InitialCluster: map[string][]string{},
 		// The cluster is another one than before, and than any that another restore makes.
 		Token: t.Restore.ID, BumpRevision: t.Restore.BumpRevision, RaiseTo: t.Restore.RaiseTo, DisableAuth: t.Restore.DisableAuth, Etcdutl: a.program("etcdutl"),
@@ -44,14 +44,14 @@ var errNoRestore = errors.New("the task does not say what is to be restored: its
 
 // check reads all that fill will need through, and tells what the last change is that is archived, if that is wanted. Given a member, it first
 // checks that the data can fit on its volume.
-func (a Agent) check(ctx context.Context, s store.Store, t task.Task) (task.Result, error) {
+func (a Agent) check(ctx context.Context, s objectstore.Store, t task.Task) (task.Result, error) {
 	checked := &task.Checked{}
 	err := a.withRestoreSource(ctx, s, t, func(from *restoreSource) error {
 		defer a.reportProgress(ctx, from.store.read.Load, from.size())()
 		if err := a.checkRoom(t, from.base, 0); err != nil {
 			return err
 		}
-		if err := backup.Read(ctx, from.store, from.base, from.identities, io.Discard); err != nil || from.since == nil {
+		if err := snapshot.Read(ctx, from.store, from.base, from.identities, io.Discard); err != nil || from.since == nil {
 			return err
 		}
 		from.baseIsGood = true
@@ -68,23 +68,23 @@ func (a Agent) check(ctx context.Context, s store.Store, t task.Task) (task.Resu
 }
 
 // checkRoom refuses a volume without room for a backup, and for what is added to that. Without a member there is no volume yet.
-func (a Agent) checkRoom(t task.Task, base backup.Manifest, added int64) error {
+func (a Agent) checkRoom(t task.Task, base snapshot.Manifest, added int64) error {
 	if t.Restore.Member == "" {
 		return nil
 	}
 	target := a.target(t)
 	target.Added = added
-	if err := backup.CheckTarget(base, target, t.Restore.FreeSpace); err != nil {
+	if err := snapshot.CheckTarget(base, target, t.Restore.FreeSpace); err != nil {
 		return &FinalError{Err: err} // A person has to make room, and then another restore.
 	}
 	return nil
 }
 
 // fill gives a volume the data of a backup, up to a revision or a moment if that is asked for, and puts it in place.
-func (a Agent) fill(ctx context.Context, s store.Store, t task.Task) (task.Result, error) {
+func (a Agent) fill(ctx context.Context, s objectstore.Store, t task.Task) (task.Result, error) {
 	target := a.target(t)
 	if t.Restore != nil {
-		target.Declared = (*backup.Declared)(t.Restore.Declared)
+		target.Declared = (*snapshot.Declared)(t.Restore.Declared)
 	}
 	earlier, frozen, baseName := int64(0), false, ""
 	err := a.withRestoreSource(ctx, s, t, func(from *restoreSource) (err error) {
@@ -104,18 +104,18 @@ func (a Agent) fill(ctx context.Context, s store.Store, t task.Task) (task.Resul
 			earlier, frozen = 0, false
 		}
 		// Filled and swapped before, and not reported: then there is nothing left of it to fill.
-		return backup.Fill(ctx, from.store, from.base, from.identities, target)
+		return snapshot.Fill(ctx, from.store, from.base, from.identities, target)
 	})
 	if err != nil {
 		return task.Result{}, err
 	}
-	if err := backup.Swap(ctx, target); err != nil {
+	if err := snapshot.Swap(ctx, target); err != nil {
 		return task.Result{}, err
 	}
 	if err := survivor.RaiseIndex(target.Data, target.WAL, t.Restore.RaftIndex); err != nil {
 		return task.Result{}, err
 	}
-	content, err := backup.DigestFile(filepath.Clean(target.Data))
+	content, err := snapshot.DigestFile(filepath.Clean(target.Data))
 	if err != nil {
 		return task.Result{}, err
 	}
@@ -134,19 +134,19 @@ func (a Agent) fill(ctx context.Context, s store.Store, t task.Task) (task.Resul
 // rollBack gives a volume back what it had, at a later revision if clients have seen later ones since.
 func (a Agent) rollBack(ctx context.Context, t task.Task) error {
 	target := a.target(t)
-	if err := backup.RollBack(ctx, target); err != nil {
+	if err := snapshot.RollBack(ctx, target); err != nil {
 		return err
 	}
 	if err := survivor.RaiseIndex(target.Data, target.WAL, t.Restore.RaftIndex); err != nil || target.RaiseTo == 0 {
 		return err
 	}
-	return backup.RaiseRevision(target)
+	return snapshot.RaiseRevision(target)
 }
 
 // restoreSource is what a restore reads: a backup, and what was archived since if that is added to it.
 type restoreSource struct {
 	store      *metered
-	base       backup.Manifest
+	base       snapshot.Manifest
 	since      *archive.Recovery
 	identities string
 	// baseIsGood is whether the base was read through, and is what it ought to be.
@@ -163,7 +163,7 @@ func (r restoreSource) size() int64 {
 
 // withRestoreSource finds what a task is to restore, and has it used. If the base of an archive proves to be damaged, an earlier one is used: so each
 // is read only once, which may take an hour.
-func (a Agent) withRestoreSource(ctx context.Context, s store.Store, t task.Task, use func(*restoreSource) error) error {
+func (a Agent) withRestoreSource(ctx context.Context, s objectstore.Store, t task.Task, use func(*restoreSource) error) error {
 	if t.Restore == nil {
 		return &FinalError{Err: errNoRestore}
 	}
@@ -179,14 +179,14 @@ func (a Agent) withRestoreSource(ctx context.Context, s store.Store, t task.Task
 			return classifyError(err)
 		}
 		err = use(from)
-		var differs *backup.DiffersError
+		var differs *snapshot.DiffersError
 		switch {
 		case from.since == nil || from.baseIsGood:
 			return classifyError(err)
 		case errors.As(err, &differs):
 			damaged[from.base.Name] = differs
-		case errors.Is(err, backup.ErrFilled): // By an earlier try, which found this base damaged.
-			damaged[from.base.Name] = &backup.DiffersError{Err: err}
+		case errors.Is(err, snapshot.ErrFilled): // By an earlier try, which found this base damaged.
+			damaged[from.base.Name] = &snapshot.DiffersError{Err: err}
 		default:
 			return classifyError(err)
 		}
@@ -195,9 +195,9 @@ func (a Agent) withRestoreSource(ctx context.Context, s store.Store, t task.Task
 
 // base is the backup to begin with. With a revision or a moment to recover to, it is the last one before that is not known to be damaged, and the
 // recovery says what was archived since.
-func base(ctx context.Context, s store.Store, t task.Task, damaged map[string]error) (backup.Manifest, *archive.Recovery, error) {
+func base(ctx context.Context, s objectstore.Store, t task.Task, damaged map[string]error) (snapshot.Manifest, *archive.Recovery, error) {
 	plan := func(target archive.Target) (archive.Recovery, error) {
-		return archive.Plan(ctx, s, cluster(t), target, func(_ context.Context, _ store.Store, m backup.Manifest) error {
+		return archive.Plan(ctx, s, cluster(t), target, func(_ context.Context, _ objectstore.Store, m snapshot.Manifest) error {
 			return cmp.Or(damaged[m.Name], m.CheckVersion(t.Restore.EtcdVersion))
 		})
 	}
@@ -223,7 +223,7 @@ func base(ctx context.Context, s store.Store, t task.Task, damaged map[string]er
 		return m, since, err
 	}
 	if err != nil {
-		return backup.Manifest{}, nil, err
+		return snapshot.Manifest{}, nil, err
 	}
 	for _, passed := range recovery.SkippedBases {
 		log.Printf("etcd-agent: an earlier base is taken: %s", passed)
@@ -236,18 +236,18 @@ type planner func(archive.Target) (archive.Recovery, error)
 
 // latest is the last change that is archived of what the cluster has, and not of what an earlier restore has replaced. Without any since that restore, the error is
 // [archive.ErrNoHistory]. It is refused if the backup that is named beside the archive has more.
-func latest(ctx context.Context, s store.Store, t task.Task, plan planner) (archive.Recovery, error) {
+func latest(ctx context.Context, s objectstore.Store, t task.Task, plan planner) (archive.Recovery, error) {
 	origin := t.Restore.Origin
 	recovery, err := lastOf(origin, plan)
 	if err != nil && !errors.Is(err, archive.ErrNoHistory) {
 		return archive.Recovery{}, err
 	}
-	named, lost := backup.Load(ctx, s, cluster(t), t.Name)
+	named, lost := snapshot.Load(ctx, s, cluster(t), t.Name)
 	if given := err != nil && origin.Path == path.Join(cluster(t).Folder(), t.Name); lost == nil && !given { // Else it is what is restored.
 		lost = outdated(named, recovery, origin.ClusterIDs, time.Now())
 	}
 	// One that is gone is no longer needed.
-	if lost != nil && !errors.Is(lost, backup.ErrNoBackup) {
+	if lost != nil && !errors.Is(lost, snapshot.ErrNoBackup) {
 		return archive.Recovery{}, lost
 	}
 	if err != nil {
@@ -293,7 +293,7 @@ const archivedWithin = 5 * time.Minute
 
 // outdated refuses an archive that ends before the backup which is named beside it was made: the latest that there is would be lost. IDs are those that etcd has
 // had for the cluster, the present one first. A recovery without a base says that nothing is archived of them.
-func outdated(named backup.Manifest, archived archive.Recovery, ids []string, now time.Time) error {
+func outdated(named snapshot.Manifest, archived archive.Recovery, ids []string, now time.Time) error {
 	age := func(id string) int {
 		if n := slices.Index(ids, id); n >= 0 {
 			return n
@@ -330,7 +330,7 @@ func (a Agent) compare(ctx context.Context, t task.Task) (task.Result, error) {
 	}
 	defer func() { _ = client.Close() }()
 	want := *t.Restore.Expected
-	has, err := backup.DigestCluster(ctx, client, want.Revision)
+	has, err := snapshot.DigestCluster(ctx, client, want.Revision)
 	if errors.Is(err, rpctypes.ErrCompacted) {
 		return task.Result{}, &FinalError{Err: err, Compacted: true}
 	}

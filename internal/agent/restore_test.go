@@ -11,23 +11,23 @@ import (
 	"testing"
 	"time"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/task"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/archive"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/backup"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/backup/store"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/archive"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // An archive that ends before the backup was made is not the latest that there is, and may only be late.
 func TestAnArchiveThatIsBehindABackup(t *testing.T) {
 	now := time.Now()
-	made := func(etcd string, revision int64, ago time.Duration) (m backup.Manifest) {
+	made := func(etcd string, revision int64, ago time.Duration) (m snapshot.Manifest) {
 		m.Name, m.Cluster.EtcdID, m.State.Revision = "named", etcd, revision
 		m.Begun, m.Ended = now.Add(-ago-time.Second), now.Add(-ago)
 		return m
 	}
 	archived := archive.Recovery{Base: made("c1", 10, time.Hour), Last: 20}
 	for name, c := range map[string]struct {
-		named          backup.Manifest
+		named          snapshot.Manifest
 		refused, final bool
 	}{
 		"all of it is archived":                  {made("c1", 20, 10*time.Minute), false, false},
@@ -45,11 +45,11 @@ func TestAnArchiveThatIsBehindABackup(t *testing.T) {
 
 // The latest is what the cluster has, and not what a restore has replaced. The archive has the revisions 10 to 20 of the cluster c1, and then 50 to 60 of c2.
 func TestTheLatestIsWhatTheClusterHas(t *testing.T) {
-	s, err := store.NewVolume(t.TempDir())
+	s, err := objectstore.NewVolume(t.TempDir())
 	if err != nil {
 		t.Fatal(err)
 	}
-	owner := backup.Cluster{Namespace: "default", Name: "demo", UID: "1"}
+	owner := snapshot.Cluster{Namespace: "default", Name: "demo", UID: "1"}
 	put := func(object string, content []byte) {
 		if err := s.Put(t.Context(), path.Join(owner.Folder(), object), strings.NewReader(string(content))); err != nil {
 			t.Fatal(err)
@@ -60,9 +60,9 @@ func TestTheLatestIsWhatTheClusterHas(t *testing.T) {
 	}
 	version := "3.6.16"
 	made := func(name, id string, revision int64) {
-		m := backup.Manifest{
-			Format: backup.Format, Name: name, Cluster: owner, State: backup.State{Revision: revision, LastRevision: revision}, Snapshot: backup.Snapshot{Size: 1},
-			Stored: backup.Stored{Size: 1, Compression: backup.Zstd, Object: path.Join(owner.Folder(), name, "snapshot-1")},
+		m := snapshot.Manifest{
+			Format: snapshot.Format, Name: name, Cluster: owner, State: snapshot.State{Revision: revision, LastRevision: revision}, Snapshot: snapshot.Snapshot{Size: 1},
+			Stored: snapshot.Stored{Size: 1, Compression: snapshot.Zstd, Object: path.Join(owner.Folder(), name, "snapshot-1")},
 		}
 		m.Cluster.EtcdID, m.Member.Version = id, version
 		content, err := json.Marshal(m)
@@ -143,9 +143,9 @@ func TestTheLatestIsWhatTheClusterHas(t *testing.T) {
 func TestAVolumeWithoutRoom(t *testing.T) {
 	a, owner := Agent{Root: t.TempDir(), Listen: "127.0.0.1:0"}, task.Cluster{Namespace: "default", Name: "demo", UID: "1"}
 	folder := path.Join(owner.Namespace, owner.Name, owner.UID, "big")
-	large := backup.Manifest{
-		Format: backup.Format, Name: "big", Cluster: backup.Cluster{Namespace: "default", Name: "demo", UID: "1"}, State: backup.State{Revision: 1, LastRevision: 1},
-		Snapshot: backup.Snapshot{Size: 1 << 50}, Stored: backup.Stored{Size: 1, Compression: backup.Zstd, Object: folder + "/snapshot-1"},
+	large := snapshot.Manifest{
+		Format: snapshot.Format, Name: "big", Cluster: snapshot.Cluster{Namespace: "default", Name: "demo", UID: "1"}, State: snapshot.State{Revision: 1, LastRevision: 1},
+		Snapshot: snapshot.Snapshot{Size: 1 << 50}, Stored: snapshot.Stored{Size: 1, Compression: snapshot.Zstd, Object: folder + "/snapshot-1"},
 	}
 	content, err := json.Marshal(large)
 	if err != nil {

@@ -14,11 +14,11 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/task"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/archive"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/backup"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/etcdtest"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/objectstore"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/archive"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/storetest"
 )
 
 // Without a base that is what was stored, nothing is restored to a revision: no volume is touched, and another try would be in vain.
@@ -30,7 +30,7 @@ func TestARestoreRefusesADamagedBase(t *testing.T) {
 	a.stored(t, last)
 	a.end()
 	a.ends(t)
-	made, err := backup.Load(t.Context(), a.store, owner, a.bases(t)[0])
+	made, err := snapshot.Load(t.Context(), a.store, owner, a.bases(t)[0])
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -65,7 +65,7 @@ func TestARestorePassesOverADamagedBase(t *testing.T) {
 	a.stored(t, last)
 	a.end()
 	a.ends(t)
-	plan, err := archive.Plan(t.Context(), a.store, owner, archive.Target{Revision: last}, backup.Check)
+	plan, err := archive.Plan(t.Context(), a.store, owner, archive.Target{Revision: last}, snapshot.Check)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -147,7 +147,7 @@ func TestRestoreChecksItsSource(t *testing.T) {
 	if _, said := asks(task.Restore{Revision: last + 1}); !strings.Contains(said, "it is not archived") {
 		t.Error(said)
 	}
-	plan, err := archive.Plan(t.Context(), a.store, owner, archive.Target{}, backup.Check)
+	plan, err := archive.Plan(t.Context(), a.store, owner, archive.Target{}, snapshot.Check)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -161,7 +161,7 @@ func TestRestoreChecksItsSource(t *testing.T) {
 	if _, said := asks(task.Restore{Latest: true}); !strings.Contains(said, "cannot be used: its content has") {
 		t.Error(said)
 	}
-	made, err := backup.Load(t.Context(), a.store, owner, check.Name)
+	made, err := snapshot.Load(t.Context(), a.store, owner, check.Name)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -179,10 +179,10 @@ func TestRestoreChecksItsSource(t *testing.T) {
 func TestARestoreReadsItsBaseOnce(t *testing.T) {
 	client, url := etcd(t)
 	a := newArchiver(t, url)
-	proxy := objectstore.NewProxy(t, objectstore.Start(t, "", ""))
-	t.Setenv("AWS_ACCESS_KEY_ID", objectstore.AccessKey)
-	t.Setenv("AWS_SECRET_ACCESS_KEY", objectstore.SecretKey)
-	a.task.Store = task.Store{S3: &task.S3{Endpoint: proxy.URL, Region: objectstore.Region, Bucket: objectstore.Bucket, PathStyle: true}}
+	proxy := storetest.NewProxy(t, storetest.Start(t, "", ""))
+	t.Setenv("AWS_ACCESS_KEY_ID", storetest.AccessKey)
+	t.Setenv("AWS_SECRET_ACCESS_KEY", storetest.SecretKey)
+	a.task.Store = task.Store{S3: &task.S3{Endpoint: proxy.URL, Region: storetest.Region, Bucket: storetest.Bucket, PathStyle: true}}
 	a.start(t)
 	last := put(t, client, "last")
 	a.stored(t, last)
@@ -191,11 +191,11 @@ func TestARestoreReadsItsBaseOnce(t *testing.T) {
 	a.hasPrograms(t)
 	for _, kind := range []task.Kind{task.Check, task.Fill} {
 		var reads atomic.Int32
-		proxy.Tell(func(r *http.Request) objectstore.Fault {
+		proxy.Tell(func(r *http.Request) storetest.Fault {
 			if r.Method == http.MethodGet && strings.Contains(r.URL.Path, "/snapshot-") {
 				reads.Add(1)
 			}
-			return objectstore.Fault{}
+			return storetest.Fault{}
 		})
 		asked := a.task
 		asked.Kind = kind

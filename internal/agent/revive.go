@@ -6,9 +6,9 @@ import (
 	"path/filepath"
 	"sync/atomic"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/task"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/backup"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/survivor"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/survivor"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // examine tells what a member has on its volumes. What is damaged there is told as well, and no error.
@@ -42,7 +42,7 @@ func (a Agent) revive(ctx context.Context, t task.Task) (task.Result, error) {
 	target := a.target(t)
 	var copied atomic.Int64
 	target.Progress = func(stage string, done, _ int64) {
-		if stage == backup.StageDownload {
+		if stage == snapshot.StageDownload {
 			copied.Store(done)
 		}
 	}
@@ -57,7 +57,7 @@ func (a Agent) revive(ctx context.Context, t task.Task) (task.Result, error) {
 	if err := survivor.RaiseIndex(target.Data, target.WAL, t.Restore.RaftIndex); err != nil {
 		return task.Result{}, err
 	}
-	content, err := backup.DigestFile(filepath.Clean(target.Data))
+	content, err := snapshot.DigestFile(filepath.Clean(target.Data))
 	if err != nil {
 		return task.Result{}, err
 	}

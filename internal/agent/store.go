@@ -4,16 +4,16 @@ import (
 	"fmt"
 	"os"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/task"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/backup/store"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // store opens the store of a task. An error in its description is final: another try would meet it again.
-func (a Agent) store(s task.Store) (store.Store, error) {
+func (a Agent) store(s task.Store) (objectstore.Store, error) {
 	if s.Folder != nil {
 		return a.volume(*s.Folder)
 	}
-	access := store.Access{TokenFile: a.path(task.StoreToken, task.KeyToken)}
+	access := objectstore.Access{TokenFile: a.path(task.StoreToken, task.KeyToken)}
 	if s.Credentials {
 		access.CredentialsFolder = a.path(task.StoreCredentials)
 	}
@@ -23,7 +23,7 @@ func (a Agent) store(s task.Store) (store.Store, error) {
 			return nil, fmt.Errorf("the CA of the store: %w", err)
 		}
 	}
-	opened, err := store.Open(s, access)
+	opened, err := objectstore.Open(s, access)
 	if err != nil {
 		return nil, &FinalError{Err: err}
 	}
@@ -31,14 +31,14 @@ func (a Agent) store(s task.Store) (store.Store, error) {
 }
 
 // volume opens a folder of the store's volume, and makes it if the volume is there.
-func (a Agent) volume(folder string) (store.Store, error) {
-	if _, err := store.NewVolume(a.path(task.Volume)); err != nil {
+func (a Agent) volume(folder string) (objectstore.Store, error) {
+	if _, err := objectstore.NewVolume(a.path(task.Volume)); err != nil {
 		return nil, err
 	}
 	if err := os.MkdirAll(a.path(task.Volume, folder), 0o750); err != nil {
 		return nil, fmt.Errorf("the folder %q of the volume for backups: %w", folder, err)
 	}
-	opened, err := store.NewVolume(a.path(task.Volume, folder))
+	opened, err := objectstore.NewVolume(a.path(task.Volume, folder))
 	if err != nil {
 		return nil, err
 	}

@@ -9,7 +9,7 @@ import (
 	"github.com/cockroachdb/datadriven"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/kstatus"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/kstatus"
 )
 
 // TestScripts runs the scenarios in testdata. Each is a situation, told step by step:

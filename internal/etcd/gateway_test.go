@@ -18,7 +18,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/pki"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/etcdtest"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
 )
 
 // TestCertificatesForHTTP: once etcd asks clients who they are, its HTTP gateway refuses each certificate with the name of a user. The one for clients that

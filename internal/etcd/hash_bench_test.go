@@ -13,7 +13,7 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/etcd"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/etcdtest"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
 )
 
 // BenchmarkHashes has a member hash its data, 1 GB in values of 2 kB if HASHED_MB says nothing else, and tells for how long a client's writes and

@@ -20,7 +20,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/loopback"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/loopback"
 )
 
 // startLimit is how long a member may take to come up on a busy machine.

@@ -10,7 +10,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	ctrlmetrics "sigs.k8s.io/controller-runtime/pkg/metrics"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/reference"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/reference"
 )
 
 // read is a file of the repository.

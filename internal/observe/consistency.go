@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/task"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/etcd"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // For how long the outcome of a comparison counts while the same members can be asked. While the alarm CORRUPT is raised they serve nobody anyway.

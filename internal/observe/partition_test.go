@@ -12,7 +12,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/etcdtest"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
 )
 
 // realMembers are real etcds that answer for the pods of a situation.

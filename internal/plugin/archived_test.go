@@ -17,8 +17,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/task"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/backups"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // archivedCluster is a Kubernetes with a cluster that has an archive, and backups, in a store that agents list.

@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/task"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // Store is what the operator knows of a store for backups, whatever its kind.

@@ -14,9 +14,9 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/backup"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/history"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/live"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/history"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/live"
 )
 
 // backupLimit bounds one backup with its trial, and a restore.
@@ -140,7 +140,7 @@ func (b *backupBench) backUpOnce(name string, remove bool) times {
 }
 
 // complete makes a backup.
-func (b *backupBench) complete(name string, changes ...func(*v1alpha1.EtcdBackupSpec)) backup.Manifest {
+func (b *backupBench) complete(name string, changes ...func(*v1alpha1.EtcdBackupSpec)) snapshot.Manifest {
 	b.T.Helper()
 	b.MustBackUp(name, "demo", b.store.Bucket(name), changes...)
 	return b.store.Manifest(name, b.WaitBackup(name, "Complete", "Stored", backupLimit).Status.Path)

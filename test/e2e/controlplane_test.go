@@ -24,7 +24,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/live"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/live"
 )
 
 // recordsInUse is how many ConfigMaps are written to, one after the other.

@@ -12,9 +12,9 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/backup"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/history"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/live"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/history"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/live"
 )
 
 var _ = Describe("A new cluster", Label("import"), func() {
@@ -64,13 +64,13 @@ var _ = Describe("A new cluster", Label("import"), func() {
 })
 
 // digest is all that an etcd has.
-func (b backups) digest(etcd *clientv3.Client) backup.Content {
+func (b backups) digest(etcd *clientv3.Client) snapshot.Content {
 	GinkgoHelper()
 	ctx, cancel := context.WithTimeout(context.Background(), patience)
 	defer cancel()
 	now, err := etcd.Get(ctx, "x")
 	Expect(err).NotTo(HaveOccurred())
-	has, err := backup.DigestCluster(ctx, etcd, now.Header.Revision)
+	has, err := snapshot.DigestCluster(ctx, etcd, now.Header.Revision)
 	Expect(err).NotTo(HaveOccurred())
 	return has
 }

@@ -18,8 +18,8 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/history"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/live"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/history"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/live"
 )
 
 // gently is how clients write and read beside other tests: what they see is checked here, how fast they are is measured by the benchmarks.

@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/live"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/live"
 )
 
 // patroniExample returns the EtcdCluster and the Patroni configuration from the documentation.

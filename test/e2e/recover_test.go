@@ -14,7 +14,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/live"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/live"
 )
 
 var _ = Describe("A running cluster", Label("recover"), func() {

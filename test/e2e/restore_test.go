@@ -18,7 +18,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/live"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/live"
 )
 
 // untilStored is how long the archiver may take until a change is on the store. It stores what there is every second, and has to share the

@@ -12,8 +12,8 @@ import (
 	"go.etcd.io/etcd/api/v3/mvccpb"
 	"google.golang.org/protobuf/proto"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/backup"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/etcdtest"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
 )
 
 // checksumSize is how long etcd's checksum at the end of a snapshot is.
@@ -28,22 +28,22 @@ func makeData(t *testing.T, minor, peer, folder string, keys int64, valueSize in
 	if _, err := empty.Put(t.Context(), "first", ""); err != nil {
 		t.Fatal(err)
 	}
-	last, snapshot := empty.Revision(t), empty.Snapshot(t)
+	last, snap := empty.Revision(t), empty.Snapshot(t)
 	empty.Kill()
-	size, err := os.Stat(snapshot)
+	size, err := os.Stat(snap)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := os.Truncate(snapshot, size.Size()-checksumSize); err != nil {
+	if err := os.Truncate(snap, size.Size()-checksumSize); err != nil {
 		t.Fatal(err)
 	}
 	database := filepath.Join(folder, "database")
-	if err := os.Rename(snapshot, database); err != nil {
+	if err := os.Rename(snap, database); err != nil {
 		t.Fatal(err)
 	}
 	addKeys(t, database, last, keys, valueSize)
 	data = filepath.Join(folder, "data")
-	err = backup.MakeData(t.Context(), etcdtest.Programs(t, minor)+"/etcdutl", database, data,
+	err = snapshot.MakeData(t.Context(), etcdtest.Programs(t, minor)+"/etcdutl", database, data,
 		"--name=alone", "--initial-cluster=alone="+peer, "--initial-advertise-peer-urls="+peer)
 	if err != nil {
 		t.Fatal(err)
@@ -54,14 +54,14 @@ func makeData(t *testing.T, minor, peer, folder string, keys int64, valueSize in
 // addKeys adds keys after the last revision, each written once. Half of each value can be compressed.
 func addKeys(t *testing.T, database string, last, keys int64, valueSize int) {
 	t.Helper()
-	db, err := backup.OpenDatabase(database)
+	db, err := snapshot.OpenDatabase(database)
 	if err != nil {
 		t.Fatal(err)
 	}
 	source, value := rand.NewChaCha8([32]byte{3}), make([]byte, valueSize)
 	for written := int64(0); written < keys; {
 		err := db.Update(func(tx *bbolt.Tx) error {
-			rows := tx.Bucket(backup.KeyBucket)
+			rows := tx.Bucket(snapshot.KeyBucket)
 			rows.FillPercent = 0.9
 			for bytes := 0; bytes < 16<<20 && written < keys; bytes += valueSize {
 				written++

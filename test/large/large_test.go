@@ -21,11 +21,11 @@ import (
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/task"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/pki"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/etcdtest"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/loopback"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/objectstore"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/loopback"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/storetest"
 )
 
 var (
@@ -80,11 +80,11 @@ func newBench(t *testing.T) *bench {
 	client := b.certify()
 	b.asked = task.Task{
 		Cluster: task.Cluster{Namespace: "default", Name: "demo", UID: "1"}, Name: "large", TLS: true,
-		Store: task.Store{CA: true, S3: &task.S3{Region: objectstore.Region, Bucket: objectstore.Bucket, PathStyle: true}},
+		Store: task.Store{CA: true, S3: &task.S3{Region: storetest.Region, Bucket: storetest.Bucket, PathStyle: true}},
 	}
-	t.Setenv("AWS_ACCESS_KEY_ID", objectstore.AccessKey)
-	t.Setenv("AWS_SECRET_ACCESS_KEY", objectstore.SecretKey)
-	b.asked.Store.S3.Endpoint = objectstore.Start(t, b.certificates+"/tls.crt", b.certificates+"/tls.key").URL
+	t.Setenv("AWS_ACCESS_KEY_ID", storetest.AccessKey)
+	t.Setenv("AWS_SECRET_ACCESS_KEY", storetest.SecretKey)
+	b.asked.Store.S3.Endpoint = storetest.Start(t, b.certificates+"/tls.crt", b.certificates+"/tls.key").URL
 	if *onVolume {
 		b.asked.Store = task.Store{Folder: new(string)}
 	}

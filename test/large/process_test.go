@@ -18,7 +18,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/task"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // Variables by which the test's program knows that it is to be an agent: the folder where its files are, where it tells its progress, and

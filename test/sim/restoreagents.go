@@ -39,7 +39,7 @@ func (s *State) works(m, kind int) (*Job, *Claim, bool) {
 	return job, claim, job.works() && claim.Exists && claim.Bound && !claim.Deleting && !away
 }
 
-// fillVolume is internal/backup's Swap, one rename after the other. What was prepared is prepared at any time.
+// fillVolume is internal/agent/snapshot's Swap, one rename after the other. What was prepared is prepared at any time.
 func fillVolume(_ *World, s *State, m int, p *Pass) bool {
 	job, claim, can := s.works(m, fills)
 	if !can {
@@ -73,7 +73,7 @@ func fillVolume(_ *World, s *State, m int, p *Pass) bool {
 	return true
 }
 
-// giveBackVolume is internal/backup's RollBack.
+// giveBackVolume is internal/agent/snapshot's RollBack.
 func giveBackVolume(_ *World, s *State, m int, p *Pass) bool {
 	job, claim, can := s.works(m, rollsBack)
 	if !can {
@@ -96,7 +96,7 @@ func giveBackVolume(_ *World, s *State, m int, p *Pass) bool {
 	return true
 }
 
-// forgetVolume is internal/backup's Confirm.
+// forgetVolume is internal/agent/snapshot's Confirm.
 func forgetVolume(_ *World, s *State, m int, p *Pass) bool {
 	job, claim, can := s.works(m, confirms)
 	if !can {

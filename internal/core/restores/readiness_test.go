@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/kstatus"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/kstatus"
 )
 
 // TestReadiness: what deployment tools make of a restore.

@@ -19,8 +19,8 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/environment"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/repository"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/repository"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/environment"
 )
 
 const (

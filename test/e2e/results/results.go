@@ -12,7 +12,7 @@ import (
 	"github.com/onsi/ginkgo/v2/types"
 )
 
-// Write writes e2e.jsonl into a folder. It has the specs as `go test -json` has tests, which is what test/summary reads.
+// Write writes e2e.jsonl into a folder. It has the specs as `go test -json` has tests, which is what test/internal/summary reads.
 func Write(folder string, report types.Report) error {
 	var lines bytes.Buffer
 	encoder := json.NewEncoder(&lines)

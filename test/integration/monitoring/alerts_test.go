@@ -15,7 +15,7 @@ import (
 
 	"sigs.k8s.io/yaml"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/repository"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/repository"
 )
 
 const chart = "../../../charts/etcd-operator"

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/etcd"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/etcdtest"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
 )
 
 var cost = flag.Bool("cost", false, "measure what watching costs a member, which takes two minutes")

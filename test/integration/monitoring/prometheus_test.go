@@ -15,9 +15,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/etcdtest"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/loopback"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/repository"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/loopback"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/repository"
 )
 
 // patience is for busy machines.

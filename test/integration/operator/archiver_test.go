@@ -20,9 +20,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/archive"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/backup"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/backup/store"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/archive"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
 )
 
 // continuous has all changes stored, every second.
@@ -83,31 +83,31 @@ func (s *scene) archivesNoMore() {
 }
 
 // archiveOf is the cluster as it is called in the store, which is opened from outside.
-func (s *scene) archiveOf(at v1alpha1.BackupStore) (store.Store, backup.Cluster) {
+func (s *scene) archiveOf(at v1alpha1.BackupStore) (objectstore.Store, snapshot.Cluster) {
 	s.Helper()
 	claim := &corev1.PersistentVolumeClaim{}
 	s.get(at.Volume.ClaimName, claim)
-	opened, err := store.NewVolume(filepath.Join(env.VolumeFolder(claim), string(at.Volume.Path)))
+	opened, err := objectstore.NewVolume(filepath.Join(env.VolumeFolder(claim), string(at.Volume.Path)))
 	if err != nil {
 		s.Fatal(err)
 	}
-	return opened, backup.Cluster{Namespace: s.namespace, Name: "demo", UID: string(s.cluster().UID)}
+	return opened, snapshot.Cluster{Namespace: s.namespace, Name: "demo", UID: string(s.cluster().UID)}
 }
 
 // archived waits until a revision is on the store, and is how it is recovered.
-func (s *scene) archived(from store.Store, c backup.Cluster, revision int64) (plan archive.Recovery) {
+func (s *scene) archived(from objectstore.Store, c snapshot.Cluster, revision int64) (plan archive.Recovery) {
 	s.Helper()
 	s.eventually(fmt.Sprintf("revision %d is archived", revision), patience, func() (err error) {
-		plan, err = archive.Plan(s.Context(), from, c, archive.Target{Revision: revision}, backup.Check)
+		plan, err = archive.Plan(s.Context(), from, c, archive.Target{Revision: revision}, snapshot.Check)
 		return err
 	})
 	return plan
 }
 
 // recovers brings a revision back from the store, and compares it with what the cluster had at it.
-func (s *scene) recovers(from store.Store, plan archive.Recovery) {
+func (s *scene) recovers(from objectstore.Store, plan archive.Recovery) {
 	s.Helper()
-	want, err := backup.DigestCluster(s.Context(), s.connect(), plan.Target.Revision)
+	want, err := snapshot.DigestCluster(s.Context(), s.connect(), plan.Target.Revision)
 	if err != nil {
 		s.Fatal(err)
 	}
@@ -115,7 +115,7 @@ func (s *scene) recovers(from store.Store, plan archive.Recovery) {
 	if err != nil {
 		s.Fatal(err)
 	}
-	target := backup.Target{
+	target := snapshot.Target{
 		Restore: "r", Token: "t", Data: filepath.Join(s.TempDir(), "data"), Member: "demo-0", Etcdutl: programs + "/etcdutl",
 		InitialCluster: map[string][]string{"demo-0": {"http://127.0.0.1:1"}},
 		Prepare: func(ctx context.Context, snapshot string) error {
@@ -123,10 +123,10 @@ func (s *scene) recovers(from store.Store, plan archive.Recovery) {
 			return err
 		},
 	}
-	if err := errors.Join(backup.Fill(s.Context(), from, plan.Base, "", target), backup.Swap(s.Context(), target)); err != nil {
+	if err := errors.Join(snapshot.Fill(s.Context(), from, plan.Base, "", target), snapshot.Swap(s.Context(), target)); err != nil {
 		s.Fatal(err)
 	}
-	if got, err := backup.DigestFile(target.Data); err != nil || got != want {
+	if got, err := snapshot.DigestFile(target.Data); err != nil || got != want {
 		s.Errorf("recovered is %+v, and the cluster had %+v: %v", got, want, err)
 	}
 }

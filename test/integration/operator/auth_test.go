@@ -21,7 +21,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/application"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/application"
 )
 
 // login is a user with its password.

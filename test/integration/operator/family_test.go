@@ -10,7 +10,7 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/environment"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/environment"
 )
 
 // TestWithoutIPv4 runs two tests once more where there is no IPv4: a cluster with TLS is backed up, and one loses a member. Their cluster is that of another

@@ -11,7 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/environment"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/environment"
 )
 
 // ofKubernetes is an image as Kubernetes' makers call theirs, and stable one that does not say that it has etcd 3.7.

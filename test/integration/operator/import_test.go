@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/backup"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
 )
 
 // outside makes an etcd that the cluster of the scene knows nothing of, and is a connection to it.
@@ -76,13 +76,13 @@ func (s *scene) letsIn() (members int) {
 }
 
 // digest is all that an etcd has.
-func (s *scene) digest(connection *clientv3.Client) backup.Content {
+func (s *scene) digest(connection *clientv3.Client) snapshot.Content {
 	s.Helper()
 	now, err := connection.Get(s.Context(), "x")
 	if err != nil {
 		s.Fatal(err)
 	}
-	has, err := backup.DigestCluster(s.Context(), connection, now.Header.Revision)
+	has, err := snapshot.DigestCluster(s.Context(), connection, now.Header.Revision)
 	if err != nil {
 		s.Fatal(err)
 	}

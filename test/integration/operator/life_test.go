@@ -21,7 +21,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/environment"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/environment"
 )
 
 // longPatience is for what takes some time by itself: half a minute of certainty that data is corrupt, or several

@@ -17,7 +17,7 @@ import (
 	"github.com/go-logr/logr"
 	ctrllog "sigs.k8s.io/controller-runtime/pkg/log"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/environment"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/environment"
 )
 
 // atOnce is how many tests run at the same time: they wait more than they compute.

@@ -13,7 +13,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/environment"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/environment"
 )
 
 const (

@@ -26,7 +26,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/pki"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/application"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/application"
 )
 
 // secured asks for TLS on both planes. Clients follow at once when authorities change.

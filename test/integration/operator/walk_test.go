@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/integration/specs"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/specs"
 )
 
 // walkPatience is for several changes that each exchange or upgrade all members.

@@ -22,8 +22,8 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/environment"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/integration/specs"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/environment"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/specs"
 )
 
 // knobs are what changes are made to, from the definition.

@@ -1,0 +1,63 @@
+package archive
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
+)
+
+// Stretch is a part of a cluster's life that any revision and any moment of can be recovered.
+type Stretch struct {
+	First, Last int64
+	From, Until time.Time
+	// Missing is how many revisions are missing after it, before others are archived.
+	Missing int64
+}
+
+// String says from where to where it reaches, and what is missing after it.
+func (s Stretch) String() string {
+	said := fmt.Sprintf("revision %d (%s) to %d (%s)", s.First, s.From.Format(time.RFC3339Nano), s.Last, s.Until.Format(time.RFC3339Nano))
+	if s.Missing != 0 {
+		said += fmt.Sprintf(", after which the revisions %d to %d are missing", s.Last+1, s.Last+s.Missing)
+	}
+	return said
+}
+
+// Stretches tells what is archived of a cluster, the oldest first, by the names of what there is: nothing is read.
+func Stretches(ctx context.Context, s objectstore.Store, c snapshot.Cluster) ([]Stretch, error) {
+	all, err := list(ctx, s, c)
+	return stretchesOf(all), err
+}
+
+func stretchesOf(all []history) (stretches []Stretch) {
+	for _, h := range all {
+		for n, b := range h.bases {
+			c := h.chain(b)
+			if n == 0 || b.revision > stretches[len(stretches)-1].Last {
+				stretches = append(stretches, Stretch{First: b.lastRevision, From: b.ended})
+			}
+			s := &stretches[len(stretches)-1]
+			s.Last, s.Until, s.Missing = c.last, c.until, 0
+			if c.next != 0 {
+				s.Missing = c.next - c.last - 1
+			}
+		}
+	}
+	return stretches
+}
+
+// available says what can be chosen.
+func available(all []history) string {
+	var said []string
+	for _, stretch := range stretchesOf(all) {
+		said = append(said, stretch.String())
+	}
+	if len(said) == 0 {
+		return "nothing"
+	}
+	return strings.Join(said, ", and ")
+}

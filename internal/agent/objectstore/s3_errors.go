@@ -1,0 +1,57 @@
+package objectstore
+
+import (
+	"crypto/x509"
+	"errors"
+	"fmt"
+	"net"
+	"net/http"
+	"net/url"
+	"strings"
+
+	"github.com/minio/minio-go/v7"
+	"github.com/minio/minio-go/v7/pkg/s3utils"
+)
+
+// failed says what could not be done, and what to do about it.
+func (s *S3) failed(doing, name string, err error) error {
+	if err == nil {
+		return nil
+	}
+	var answer minio.ErrorResponse
+	_ = errors.As(err, &answer)
+	switch {
+	case errors.Is(err, ErrRetained):
+	case answer.Code == minio.NoSuchKey:
+		err = ErrNotFound
+	case answer.Code == minio.PreconditionFailed:
+		err = ErrExists
+	case answer.Region != "" && answer.Region != s.options.Region && answer.StatusCode <= http.StatusBadRequest:
+		err = fmt.Errorf("the bucket is in the region %s, and the store's region is %s: correct that (%w)", answer.Region, s.options.Region, err)
+	case answer.Code == minio.InvalidObjectState:
+		err = fmt.Errorf("%w (%w)", ErrCold, err)
+	case denies(answer.StatusCode), strings.HasPrefix(answer.Code, "KMS."): // The key may be disabled by which the bucket has encrypted it.
+		err = fmt.Errorf("%w (%w)", ErrDenied, err)
+	case answer.StatusCode == http.StatusBadRequest && !s.secure:
+		err = fmt.Errorf("%w: if the server talks TLS, endpoint has to begin with https://", err)
+	case s.wantsPathStyle(answer.Code, err):
+		err = fmt.Errorf("the server does not know the bucket by a host name of its own: set pathStyle to true, as most servers other than Amazon's need, and see that the bucket exists (%w)", err)
+	}
+	return fmt.Errorf("%s %q in %s: %w", doing, name, s, err)
+}
+
+// wantsPathStyle is whether a request has most likely failed since the bucket stood in the host's name: nobody knows that name, the server's certificate is not
+// for it, or the server has looked for another bucket.
+func (s *S3) wantsPathStyle(code string, err error) bool {
+	var unknown *net.DNSError
+	var unproven x509.HostnameError
+	own := s.options.Bucket + "."
+	switch {
+	case errors.As(err, &unknown):
+		return unknown.IsNotFound && strings.HasPrefix(unknown.Name, own)
+	case errors.As(err, &unproven):
+		return strings.HasPrefix(unproven.Host, own)
+	}
+	endpoint, failed := url.Parse(s.options.Endpoint)
+	return code == minio.NoSuchBucket && !s.options.PathStyle && failed == nil && !s3utils.IsAmazonEndpoint(*endpoint)
+}

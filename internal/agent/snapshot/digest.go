@@ -1,0 +1,111 @@
+package snapshot
+
+import (
+	"crypto/sha256"
+	"encoding/binary"
+	"encoding/hex"
+	"fmt"
+	"hash"
+	"hash/maphash"
+	"time"
+
+	"go.etcd.io/bbolt"
+	"go.etcd.io/etcd/api/v3/mvccpb"
+)
+
+// Content stands for all keys of a cluster at a revision: with values, versions, revisions and leases.
+type Content struct {
+	Revision int64
+	Keys     int64
+	// Digest does not depend on the order of the keys: it is the sum of their hashes.
+	Digest string
+}
+
+// digest adds up hashes of keys.
+type digest struct {
+	keys int64
+	sum  [sha256.Size]byte
+	// hash and scratch are used again for each key: there may be millions.
+	hash    hash.Hash
+	scratch []byte
+}
+
+func newDigest() *digest { return &digest{hash: sha256.New()} }
+
+// add adds a key, with all that belongs to it.
+func (d *digest) add(kv *mvccpb.KeyValue) {
+	d.scratch = binary.BigEndian.AppendUint64(d.scratch[:0], uint64(len(kv.Key)))
+	d.scratch = append(d.scratch, kv.Key...)
+	for _, n := range [...]int64{kv.CreateRevision, kv.ModRevision, kv.Version, kv.Lease} {
+		d.scratch = binary.BigEndian.AppendUint64(d.scratch, uint64(n)) //nolint:gosec // Only the bits count.
+	}
+	d.hash.Reset()
+	_, _ = d.hash.Write(d.scratch)
+	_, _ = d.hash.Write(kv.Value)
+	d.scratch = d.hash.Sum(d.scratch[:0])
+	for i, b := range d.scratch {
+		d.sum[i] ^= b
+	}
+	d.keys++
+}
+
+func (d *digest) content(revision int64) Content {
+	return Content{Revision: revision, Keys: d.keys, Digest: hex.EncodeToString(d.sum[:])}
+}
+
+// DigestFile tells what is in etcd's database of a data directory, which no etcd may have open. Its memory grows with the keys that were changed since
+// etcd has last compacted: up to 50 bytes for each.
+func DigestFile(data string) (Content, error) {
+	path := databaseOf(data)
+	db, err := bbolt.Open(path, 0o600, &bbolt.Options{ReadOnly: true, Timeout: time.Second})
+	if err != nil {
+		return Content{}, fmt.Errorf("the database %s cannot be read: %w", path, err)
+	}
+	defer func() { _ = db.Close() }()
+	ReadAround(db)
+	var found Content
+	err = db.View(func(tx *bbolt.Tx) error {
+		found, err = digestRows(tx)
+		return err
+	})
+	if err != nil {
+		return Content{}, fmt.Errorf("the database %s: %w", path, err)
+	}
+	return found, nil
+}
+
+// digestRows goes through the rows of the keys. They are in the order of revisions: the first that is met from the end is what became of a key.
+func digestRows(tx *bbolt.Tx) (Content, error) {
+	d, last := newDigest(), int64(0)
+	var compacted int64
+	if meta := tx.Bucket(metaBucket); meta != nil {
+		compacted = RevisionOf(meta.Get(finishedCompactKey))
+	}
+	seed, changed := maphash.MakeSeed(), map[uint64]struct{}{}
+	rows := tx.Bucket(KeyBucket).Cursor()
+	var kv mvccpb.KeyValue
+	for name, row := rows.Last(); name != nil; name, row = rows.Prev() {
+		// See [RowName].
+		if len(name) < 17 {
+			return Content{}, fmt.Errorf("it has a row called %x, which is no revision", name)
+		}
+		if err := ReadRow(row, &kv); err != nil {
+			return Content{}, fmt.Errorf("it has a row %x that is no key: %w", name, err)
+		}
+		revision, deleted := RevisionOf(name), len(name) > 17
+		last = max(last, revision)
+		key := maphash.Bytes(seed, kv.Key)
+		if _, newer := changed[key]; newer {
+			continue
+		}
+		// A key has an earlier row only if that was not compacted. Before the first version there is at most a deletion, which is remembered itself.
+		if revision > compacted && (deleted || kv.Version > 1) {
+			changed[key] = struct{}{}
+		}
+		// By a row without a key etcdutl raises the revision.
+		if !deleted && len(kv.Key) > 0 {
+			d.add(&kv)
+		}
+	}
+	return d.content(last), nil
+}

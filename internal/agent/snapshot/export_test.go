@@ -1,0 +1,4 @@
+package snapshot
+
+// Unfinished is for the tests beside.
+var Unfinished = unfinished

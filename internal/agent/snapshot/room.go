@@ -1,0 +1,104 @@
+package snapshot
+
+import (
+	"context"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"github.com/klauspost/compress/zstd"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
+)
+
+// checkNode refuses a scratch folder that has no room for an etcd with so much data. Members may be on the same disk: it must not get full.
+func checkNode(folder, what string, data int64) error {
+	free, err := freeSpace(folder)
+	if err != nil {
+		return err
+	}
+	if needed := data + margin; free < needed {
+		return fmt.Errorf("the disk of the node has %d MiB free, and %s needs %d MiB: make room there, or choose another node by nodeSelector of the agent",
+			free>>20, what, needed>>20)
+	}
+	return nil
+}
+
+// CheckTarget refuses a restore that is certain to fail, without access to the volume: the image lacks etcdutl, or the data needs more than
+// free bytes. Free is an upper bound, or 0 if unknown. Fill checks the actual free space.
+func CheckTarget(m Manifest, t Target, free int64) error {
+	if err := t.check(); err != nil {
+		return err
+	}
+	if _, err := os.Stat(t.Etcdutl); err != nil {
+		return fmt.Errorf("the image has no etcdutl, which creates data directories: %w; use the official etcd image, or one with all its binaries", err)
+	}
+	data := m.Snapshot.Size + t.Added
+	if needed := data + data/growth + margin; free > 0 && free < needed {
+		return fmt.Errorf("the volume has at most %d MiB free, and %d MiB are needed: %d MiB for the data, a tenth of that to grow, and %d MiB for the WAL; %w",
+			free>>20, needed>>20, data>>20, margin>>20, ErrNoRoom)
+	}
+	return nil
+}
+
+// unpackedSize is how long a file is at least, once it is unpacked.
+func unpackedSize(ctx context.Context, s objectstore.Store, name string) (int64, error) {
+	file, err := s.Stat(ctx, name)
+	if err != nil {
+		return 0, err
+	}
+	begins, err := piece(ctx, s, name, 0, min(file.Size, zstd.HeaderMaxSize))
+	if err != nil {
+		return 0, err
+	}
+	switch {
+	case strings.HasPrefix(string(begins), gzipMagic) && file.Size > 4:
+		// The length of its last part, without what is above 4 GiB (https://www.rfc-editor.org/rfc/rfc1952).
+		ends, err := piece(ctx, s, name, file.Size-4, 4)
+		if err != nil {
+			return 0, err
+		}
+		return max(file.Size, int64(binary.LittleEndian.Uint32(ends))), nil
+	case strings.HasPrefix(string(begins), zstdMagic):
+		var header zstd.Header
+		if header.Decode(begins) == nil && header.HasFCS && header.FrameContentSize < 1<<62 {
+			return max(file.Size, int64(header.FrameContentSize)), nil
+		}
+	}
+	return file.Size, nil
+}
+
+// piece reads some bytes of an object.
+func piece(ctx context.Context, s objectstore.Store, name string, offset, length int64) ([]byte, error) {
+	body, err := s.Get(ctx, name, offset)
+	if err != nil {
+		return nil, err
+	}
+	content := make([]byte, length)
+	_, err = io.ReadFull(body, content)
+	return content, errors.Join(err, body.Close())
+}
+
+// careful writes to a file, and stops before its disk is full.
+type careful struct {
+	to   *os.File
+	what string
+	left int64
+}
+
+// lookEach is how much is written between two looks at the disk.
+const lookEach = 8 << 20
+
+func (c *careful) Write(p []byte) (int, error) {
+	if c.left -= int64(len(p)); c.left < 0 {
+		c.left = lookEach
+		if err := checkNode(filepath.Dir(c.to.Name()), c.what, lookEach); err != nil {
+			return 0, err
+		}
+	}
+	return c.to.Write(p)
+}

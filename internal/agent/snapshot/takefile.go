@@ -1,0 +1,223 @@
+package snapshot
+
+import (
+	"bufio"
+	"cmp"
+	"compress/flate"
+	"compress/gzip"
+	"context"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"github.com/klauspost/compress/zstd"
+	"go.etcd.io/bbolt"
+	clientv3 "go.etcd.io/etcd/client/v3"
+	"go.uber.org/zap"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/loopback"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
+)
+
+// File is a snapshot that etcdctl or etcdutl has written, or a copy of a member's database.
+type File struct {
+	// Name is that in the store, and Version that of the etcd that it was made of.
+	Name, Version string
+}
+
+// ErrFile says that no backup can be made of a file, however often that is tried.
+var ErrFile = errors.New("it cannot be imported")
+
+// TakeFile makes a backup of a file in the same store, which stays as it is. An etcd is started on the data, and backed up like any other: so the
+// backup has all that others have. The scratch folder is left for whoever wants to see.
+func TakeFile(ctx context.Context, s objectstore.Store, from File, r Request, scratch Scratch) (Manifest, error) {
+	if existing, err := Load(ctx, s, r.Cluster, r.Name); err == nil || !errors.Is(err, ErrNoBackup) {
+		return existing, err
+	}
+	failed := func(err error) (Manifest, error) {
+		return Manifest{}, fmt.Errorf("the file %q in %s: %w", from.Name, s, err)
+	}
+	// One that is not there, or cannot be read, is told of below.
+	if size, err := unpackedSize(ctx, s, from.Name); err == nil {
+		if err := checkNode(scratch.Folder, importing, size); err != nil {
+			return failed(err)
+		}
+	}
+	database := filepath.Join(scratch.Folder, "database")
+	whole, err := fetchSnapshot(ctx, s, from.Name, database)
+	if err != nil {
+		return failed(err)
+	}
+	if err := checkDatabase(database, from.Version, whole); err != nil {
+		return failed(err)
+	}
+	clientAddress, release, err := loopback.Reserve()
+	if err != nil {
+		return Manifest{}, err
+	}
+	defer release()
+	peerAddress, release, err := loopback.Reserve()
+	if err != nil {
+		return Manifest{}, err
+	}
+	defer release()
+	endpoint, peer, data := "http://"+clientAddress, "http://"+peerAddress, filepath.Join(scratch.Folder, "data")
+	// Users stay in the data, but nobody is asked for a password. A cluster that wants that turns it on again.
+	restoration := restoration{
+		etcdutl: scratch.Etcdutl, arguments: []string{"--name", "scratch", "--initial-cluster", "scratch=" + peer, "--initial-advertise-peer-urls", peer}, disableAuth: true,
+	}
+	if err := restoration.run(ctx, database, data); err != nil {
+		return failed(fmt.Errorf("%w: etcdutl cannot restore it: %w", ErrFile, err))
+	}
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	there, err := os.Stat(databaseOf(data))
+	if err != nil {
+		return failed(err)
+	}
+	limit := scratchLimit(there.Size())
+	running, end, err := start(ctx, scratch.Etcd, data, endpoint, peer, limit)
+	if err != nil {
+		return failed(err)
+	}
+	defer end()
+	client, err := clientv3.New(clientv3.Config{Endpoints: []string{endpoint}, Logger: zap.NewNop(), Context: running, DialTimeout: limit})
+	if err != nil {
+		return Manifest{}, err
+	}
+	defer func() { _ = client.Close() }()
+	// It answers once it leads, and has applied all that it has.
+	if _, err := client.Get(running, "\x00"); err != nil {
+		return failed(cmp.Or(context.Cause(running), err))
+	}
+	r.Member, r.Endpoint, r.Client = path.Base(from.Name), endpoint, client
+	r.Member = r.Member[:min(len(r.Member), 63)]
+	m, err := Take(running, s, r)
+	if err != nil && context.Cause(running) != nil {
+		return failed(context.Cause(running))
+	}
+	return m, err
+}
+
+// fetchSnapshot brings the database of a snapshot to a file. It may be compressed. It is whole if etcd's checksum at its end says so; one that was
+// copied from a member has none.
+func fetchSnapshot(ctx context.Context, s objectstore.Store, name, to string) (whole bool, err error) {
+	download := &download{ctx: ctx, store: s, object: name}
+	defer download.close()
+	plain, err := unpack(download)
+	if err != nil {
+		return false, download.firstError(fmt.Errorf("%w: %w", ErrFile, err))
+	}
+	file, err := newFile(to)
+	if err != nil {
+		return false, err
+	}
+	defer func() { err = errors.Join(err, file.Close()) }()
+	target := &sink{to: &careful{to: file, what: importing}, left: 1 << 62}
+	snapshot := newVerifyingReader(plain)
+	_, err = io.Copy(target, snapshot)
+	switch copied := snapshot.size%512 == 0 && snapshot.size > 0; {
+	case target.err != nil:
+		return false, fmt.Errorf("writing it: %w", target.err)
+	case errors.Is(err, errTrailer) && copied:
+		return false, nil
+	case err != nil && download.err != nil:
+		return false, download.err
+	case err != nil:
+		return false, fmt.Errorf("%w: %w", ErrFile, err)
+	}
+	return true, file.Truncate(snapshot.size - checksumSize)
+}
+
+// checksumSize is how long etcd's checksum at the end of a snapshot is.
+const checksumSize = 32
+
+// importing is what needs room on the disk of a node.
+const importing = "the import of the file"
+
+// gzipMagic, zstdMagic and zipMagic are the first bytes of files that gzip, zstd and zip have compressed.
+const gzipMagic, zstdMagic, zipMagic = "\x1f\x8b", "\x28\xb5\x2f\xfd", "PK\x03\x04"
+
+// unpack reads what is compressed by gzip, zstd or zip, or is not.
+func unpack(from io.Reader) (io.Reader, error) {
+	buffered := bufio.NewReader(from)
+	begins, err := buffered.Peek(4)
+	if err != nil && !errors.Is(err, io.EOF) {
+		return nil, err
+	}
+	switch {
+	case strings.HasPrefix(string(begins), gzipMagic):
+		return gzip.NewReader(buffered)
+	case string(begins) == zstdMagic:
+		return zstd.NewReader(buffered, zstd.WithDecoderConcurrency(1))
+	case string(begins) == zipMagic:
+		return unzip(buffered)
+	}
+	return buffered, nil
+}
+
+// unzip reads the first file of a zip archive: K3s and RKE2 compress each snapshot to one. The file follows upon a header of 30 bytes, its name and an
+// extra field (https://pkware.cachefly.net/webdocs/casestudies/APPNOTE.TXT, 4.3.7).
+func unzip(from *bufio.Reader) (io.Reader, error) {
+	header := make([]byte, 30)
+	if _, err := io.ReadFull(from, header); err != nil {
+		return nil, err
+	}
+	number := func(at int) int { return int(binary.LittleEndian.Uint16(header[at:])) }
+	const encrypted, deflated = 1, 8
+	if number(6)&encrypted != 0 || number(8) != deflated {
+		return nil, errors.New("it is a zip archive whose first file is encrypted, a folder, or packed in an unusual way: unpack it, or compress the snapshot by gzip")
+	}
+	_, err := from.Discard(number(26) + number(28))
+	return flate.NewReader(from), err
+}
+
+// checkDatabase refuses what is no database of etcd, or was made of another version than is said. If it is not known to be whole, it is looked through.
+func checkDatabase(file, version string, whole bool) error {
+	db, err := bbolt.Open(file, 0o600, &bbolt.Options{ReadOnly: true, Timeout: time.Second})
+	if err != nil {
+		return fmt.Errorf("%w: it is no snapshot of etcd: %w", ErrFile, err)
+	}
+	defer func() { _ = db.Close() }()
+	there, err := os.Stat(file)
+	if err != nil {
+		return err
+	}
+	return db.View(func(tx *bbolt.Tx) error {
+		if there.Size() < tx.Size() {
+			// To read what is not there would end the agent.
+			return fmt.Errorf("%w: it is cut off: its database has %d bytes, and there are %d", ErrFile, tx.Size(), there.Size())
+		}
+		if !whole {
+			ReadAround(db)
+			var damaged error
+			for damage := range tx.Check() { // All of them: it does not end before.
+				damaged = cmp.Or(damaged, damage)
+			}
+			if damaged != nil {
+				return fmt.Errorf("%w: its database is damaged: %w", ErrFile, damaged)
+			}
+		}
+		cluster := tx.Bucket([]byte("cluster"))
+		if cluster == nil || tx.Bucket(KeyBucket) == nil {
+			return fmt.Errorf("%w: it is no snapshot of etcd", ErrFile)
+		}
+		// The version of the whole cluster, as 3.5.0: its minor.
+		if ran := string(cluster.Get([]byte("clusterVersion"))); ran != "" && minorOf(ran) != minorOf(version) {
+			return fmt.Errorf("%w: it was made of etcd %s, not of %s: make another EtcdBackup with the right spec.snapshot.version", ErrFile, minorOf(ran), version)
+		}
+		return nil
+	})
+}
+
+// minorOf is 3.5 of 3.5.21.
+func minorOf(version string) string {
+	parts := strings.SplitN(version, ".", 3)
+	return strings.Join(parts[:min(len(parts), 2)], ".")
+}

@@ -1,4 +1,0 @@
-package backup
-
-// Unfinished is for the tests beside.
-var Unfinished = unfinished

@@ -1,0 +1,22 @@
+package docs
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/reference"
+)
+
+// TestTroublesReference: the documentation has the class and the severity of each reason that means trouble, and what the operator does about it.
+func TestTroublesReference(t *testing.T) {
+	rows := [][]string{{"reason", "class", "severity", "the operator"}}
+	for _, group := range []string{"reasons of how the cluster is", "reasons of problems that wait for people"} {
+		for _, reason := range constants(t, "internal/core/reasons.go", group) {
+			if trouble, is := core.TroubleOf(core.Reason(strings.Trim(reason[0], "`"))); is {
+				rows = append(rows, []string{reason[0], string(trouble.Class), string(trouble.Severity), trouble.Response("`spec.healing.memberUnhealthyAfter`")})
+			}
+		}
+	}
+	reference.Check(t, "docs/incidents.md", "failures by their reason", rows)
+}
