@@ -245,7 +245,7 @@ func (a *Actor) othersServe(ctx context.Context, o observe.Observed, live core.E
 		other := o.Render.MemberOf(l.PeerURL)
 		serves := running[render.PodName(other)] && (l.ID == leader.ID || slices.Contains(connected, l.ID))
 		if !l.Learner && l.ID != id && !serves {
-			return &PostponedError{Err: fmt.Errorf("%s; it is restarted once member %s serves, too", core.ServesUnheard(member, leader.Member), other)}
+			return &PostponedError{Err: fmt.Errorf("%s; it is restarted once member %s serves, too", connectedToLeader(member, leader.Member), other)}
 		}
 	}
 	return nil

@@ -120,7 +120,7 @@ func (a *Actor) removeMember(ctx context.Context, o observe.Observed, step core.
 func (a *Actor) checkNotServing(ctx context.Context, o observe.Observed, live core.Etcd, member, id string) error {
 	leader, connected, err := a.connected(ctx, o, live, member, id)
 	if err == nil && slices.Contains(connected, id) {
-		return &PostponedError{Err: errors.New(core.ServesUnheard(member, leader.Member))}
+		return &PostponedError{Err: errors.New(connectedToLeader(member, leader.Member))}
 	}
 	return err
 }
@@ -325,4 +325,9 @@ func (a *Actor) deleteVolumes(ctx context.Context, o observe.Observed, step core
 		}
 	}
 	return nil
+}
+
+// connectedToLeader is the message for a member that the operator cannot reach but the leader can.
+func connectedToLeader(member, leader string) string {
+	return core.BlockerMessage(core.Blocker{Reason: core.ConnectedToLeader, Member: member, Other: leader})
 }

@@ -26,14 +26,6 @@ func (r ActiveRestore) problem() Problem {
 	return Problem{}
 }
 
-// withMessage adds what the EtcdRestore says of itself.
-func (r ActiveRestore) withMessage(message string) string {
-	if r.Message == "" {
-		return message
-	}
-	return message + "; it says: " + r.Message
-}
-
 // longestRestore is for how long a restore may keep a cluster from serving before people are called.
 const longestRestore = time.Hour
 

@@ -132,13 +132,23 @@ func (a MovePeerURL) Describe() Description {
 
 // writeCertificates does the next step for each plane that has one.
 func (v *view) writeCertificates() (p plan) {
+	writes, doing := v.certificateWrites()
+	for _, write := range writes {
+		p.actions = append(p.actions, write)
+	}
+	p.doing = delegated(doing)
+	return p
+}
+
+// certificateWrites returns the next step for client TLS and for peer TLS, if there is one, and describes the last of them.
+func (v *view) certificateWrites() (writes []WriteCertificates, doing Problem) {
 	for _, plane := range v.Planes {
 		if change, why := v.certificateChange(plane); change != "" {
-			p.actions = append(p.actions, WriteCertificates{Plane: plane.Name, Version: plane.Version, Change: change})
-			p.doing = Problem{ReasonCertificates, fmt.Sprintf("%s certificates: %s", plane.Name, why)}
+			writes = append(writes, WriteCertificates{Plane: plane.Name, Version: plane.Version, Change: change})
+			doing = Problem{ReasonCertificates, fmt.Sprintf("%s certificates: %s", plane.Name, why)}
 		}
 	}
-	return p
+	return writes, doing
 }
 
 func (v *view) certificateChange(plane Plane) (CertificateChange, string) {

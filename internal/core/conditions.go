@@ -16,7 +16,7 @@ func (v *view) available(r Report, p plan) Condition {
 	switch {
 	case v.asleep(p):
 		asleep := v.whyStopped()
-		c.Reason, c.Message = asleep.Reason, asleep.Message
+		c.Reason, c.Message = asleep.Reason, ProgressMessage(asleep)
 	case v.clusterID == "":
 		c.Reason, c.Message = ReasonCreating, "the cluster has not been formed yet"
 	case v.Etcd.List.Known && v.Cluster.FrozenFor != "":
@@ -60,12 +60,13 @@ func (v *view) raisedAlarm() string {
 	return ""
 }
 
-func progressing(p plan) Condition {
+func (v *view) progressing(p plan) Condition {
+	message := ProgressMessage(p.doing) + v.postponedMessage(p)
 	switch {
 	case p.fixedPhase != "":
-		return Condition{Type: Progressing, Status: False, Reason: p.doing.Reason, Message: p.doing.Message}
+		return Condition{Type: Progressing, Status: False, Reason: p.doing.Reason, Message: message}
 	case !p.doing.IsZero():
-		return Condition{Type: Progressing, Status: True, Reason: p.doing.Reason, Message: p.doing.Message}
+		return Condition{Type: Progressing, Status: True, Reason: p.doing.Reason, Message: message}
 	case !p.blocked.IsZero():
 		return Condition{Type: Progressing, Status: False, Reason: p.blocked.Reason, Message: p.blocked.Message}
 	}
@@ -98,8 +99,8 @@ func (v *view) degraded(p plan) Condition {
 		}
 	}
 	add(v.expansionFailure())
-	if foreign := v.foreignMember(); foreign != "" {
-		add(Problem{ReasonForeignMember, foreign})
+	if foreign := v.foreignMember(); !foreign.IsZero() {
+		add(Problem{ReasonForeignMember, BlockerMessage(foreign)})
 	}
 	add(v.changedPeerURL())
 	add(unlessBlocking(p, v.deletedClaims()))
@@ -192,7 +193,7 @@ const postponedGracePeriod = 10 * time.Second
 
 // postponedMessage says why the next step has been refused for long. One that was set aside does not hold up the others.
 func (v *view) postponedMessage(p plan) string {
-	since, aside := v.Failure.PostponedSince, p.refused.failure == v.Failure && p.doing != p.refused.doing
+	since, aside := v.Failure.PostponedSince, p.refused.failure == v.Failure && !p.refused.reported
 	if !v.retriesFailure(p) || since.IsZero() || v.Now.Sub(since) < postponedGracePeriod || aside {
 		return ""
 	}

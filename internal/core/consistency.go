@@ -75,7 +75,7 @@ func ComparesData(o Observation) DueComparison {
 	v := newView(o)
 	v.allRefused = true // Nobody may ever delete the claim of a removed member.
 	p := decide(v)
-	if resting := p.isIdle() && v.waitsForNodes() == ""; p.fixedPhase != "" || cause == Regular && !resting {
+	if resting := p.isIdle() && len(v.waitsForNodes()) == 0; p.fixedPhase != "" || cause == Regular && !resting {
 		return DueComparison{}
 	}
 	due := DueComparison{Cause: cause}
@@ -237,9 +237,6 @@ func (v *view) undecidedData() Problem {
 	}
 	return Problem{ReasonDataDiffers, message}
 }
-
-// waitsForData is why nothing is taken from a member while nobody knows whose data is right: each may be the one that decides it.
-const waitsForData = "members hold different data, and nobody knows yet whose is right"
 
 // doubtsData is whether members may hold different data, and it is not settled whose is right. To settle it, the operator may need the history that they remember.
 func (v *view) doubtsData() bool {

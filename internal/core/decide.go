@@ -6,7 +6,7 @@ import "time"
 type plan struct {
 	actions []Action
 	// doing says what is being done or waited for; empty means nothing is.
-	doing Problem
+	doing Progress
 	// blocked says what is in the way; the user has to act.
 	blocked Problem
 	// fixedPhase is the phase of a cluster whose members are left alone, or stopped; empty for all others.
@@ -24,6 +24,25 @@ type plan struct {
 // table.
 func Decide(o Observation) Decision {
 	v := newView(o)
+	p := planFor(v)
+	report := v.report(p)
+	return Decision{
+		Actions:      p.actions,
+		Report:       report,
+		Events:       v.events(report),
+		Cuts:         v.partition.cuts,
+		RequeueAfter: v.requeueAfter(p),
+		RestsFor:     v.restsFor(p, report),
+		Meanwhile:    p.meanwhile,
+		Refused:      p.refused.failure,
+	}
+}
+
+// planFor applies the rules to a cluster. It also adds the time of a planned replacement to the problem of that member.
+func planFor(v *view) plan {
+	for _, m := range v.members {
+		v.tellReplacement(m)
+	}
 	p := decide(v)
 	if v.waking() && !v.Etcd.List.Known && p.fixedPhase == "" && !p.doing.IsZero() && p.doing.Reason != ReasonWaking {
 		// The members were stopped on purpose, and are still starting. If the status told of another change alone, the next round would take them for lost, and
@@ -31,19 +50,9 @@ func Decide(o Observation) Decision {
 		p.doing = v.besides(p.doing)
 	}
 	if untouched := p.fixedPhase == PhaseDeleting || p.fixedPhase == PhasePaused; p.blocked.IsZero() && !untouched {
-		p.blocked = o.Cluster.Spec.DeferredChanges
+		p.blocked = v.Cluster.Spec.DeferredChanges
 	}
-	report := v.report(p)
-	return Decision{
-		Actions:      p.actions,
-		Report:       report,
-		Events:       append(changeEvents(o.Cluster.Recorded, report), v.defragmentationEvents(report)...),
-		Cuts:         v.partition.cuts,
-		RequeueAfter: v.requeueAfter(p),
-		RestsFor:     v.restsFor(p, report),
-		Meanwhile:    p.meanwhile,
-		Refused:      p.refused.failure,
-	}
+	return p
 }
 
 // decide asks all rules in their order. Each stands in a file of its name: gate_*.go, upkeep_*.go or rule_*.go.
@@ -82,7 +91,8 @@ func decide(v *view) plan {
 	} {
 		p.actions = append(p.actions, upkeep(v)...)
 	}
-	v.reconcileAuth(&p)
+	p.auth = v.reconcileAuth()
+	p.actions = append(p.actions, p.auth.actions...)
 	if p.blocked.IsZero() {
 		p.blocked = v.undecidedData()
 	}
@@ -118,7 +128,10 @@ func decide(v *view) plan {
 	}
 	p.tryRefused()
 	p.note = v.otherPatch() + v.neverMembers()
-	p.auth.addToPlan(&p)
+	if c := p.auth.condition; c.Status == False {
+		p.reportAuth(Problem{c.Reason, c.Message})
+	}
+	p.reportAuth(v.Auth.Tokens.report())
 	if p.doing.IsZero() {
 		p.doing = certificates.doing
 	}

@@ -6,6 +6,11 @@ import (
 	"strings"
 )
 
+// events returns the events for the change from the recorded report to a new one.
+func (v *view) events(report Report) []Event {
+	return append(changeEvents(v.Cluster.Recorded, report), v.defragmentationEvents(report)...)
+}
+
 // changeEvents tells what changed from one report to the next, for a person to read.
 func changeEvents(old, now Report) []Event {
 	events := conditionEvents(old, now)

@@ -95,11 +95,3 @@ func (v *view) nextToExchange(exchanges []exchange) *memberView {
 	}
 	return exchanges[0].member
 }
-
-// ExchangeProblem tells that members are exchanged for new ones, and why.
-func ExchangeProblem(count int, first, why string) Problem {
-	if count == 1 {
-		return Problem{ReasonExchanging, fmt.Sprintf("member %s is exchanged for a new one: %s", first, why)}
-	}
-	return Problem{ReasonExchanging, fmt.Sprintf("%d members are exchanged one by one, %s first: %s", count, first, why)}
-}

@@ -56,30 +56,21 @@ func (v *view) markRemounts() {
 	}
 }
 
-// remountNote is added to the progress of a rolling update that finishes a volume expansion.
-func (v *view) remountNote() string {
-	if slices.ContainsFunc(v.members, v.needsRemount) {
-		return " to finish an offline volume expansion"
-	}
-	return ""
-}
-
 // expansionProgress reports the first volume that is still being expanded.
-func (v *view) expansionProgress() Problem {
+func (v *view) expansionProgress() Progress {
 	for _, m := range v.members {
 		for _, volume := range m.Volumes {
 			underWay := volume.Growing && v.expansionStuck(m, volume) == ""
 			if !underWay && (!volume.shouldGrow() || !v.ours(volume)) {
 				continue
 			}
-			message := fmt.Sprintf("claim %s grows to %d MiB", volume.Name, max(volume.Size, volume.WantedSize)>>20)
-			if at := volume.Expansion.restartAt(m.Pod); !at.IsZero() {
-				message += fmt.Sprintf("; member %s will be restarted at %s unless the file system is resized online", m.Name, moment(at))
+			return Progress{
+				Reason: ReasonExpanding, Activity: ExpandingVolume, Member: m.Name, Name: volume.Name,
+				Size: max(volume.Size, volume.WantedSize), At: volume.Expansion.restartAt(m.Pod),
 			}
-			return Problem{ReasonExpanding, message}
 		}
 	}
-	return Problem{}
+	return Progress{}
 }
 
 // expansionFailure reports the first volume whose expansion cannot finish without the user.

@@ -1,9 +1,6 @@
 package core
 
-import (
-	"fmt"
-	"slices"
-)
+import "slices"
 
 // fate is what is known of a member while there is no quorum.
 //
@@ -83,19 +80,19 @@ func (v *view) hasVote(m *memberView) (votes, known bool) {
 }
 
 // someoneServes says who has a leader, or had one a moment ago: whoever answers, also if nobody knows yet that it is a member.
-func (v *view) someoneServes() string {
+func (v *view) someoneServes() Blocker {
 	for _, m := range v.Members {
 		leads := func(s MemberStatus) bool {
 			return s.Member == m.Name && s.Answered && s.LeaderID != "" && s.ClusterID == v.clusterID
 		}
 		switch {
 		case m.Pod.Ready:
-			return fmt.Sprintf("the kubelet says that the pod of %s is ready, so that it may serve with others", m.Name)
+			return Blocker{Reason: PodReady, Member: m.Name}
 		case slices.ContainsFunc(v.Etcd.Statuses, leads):
-			return fmt.Sprintf("%s knows a leader", m.Name)
+			return Blocker{Reason: MemberHasLeader, Member: m.Name}
 		}
 	}
-	return ""
+	return Blocker{}
 }
 
 // isHeardOf is whether another member has just received something of a member.

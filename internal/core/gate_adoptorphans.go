@@ -1,7 +1,5 @@
 package core
 
-import "fmt"
-
 // AdoptObject makes the EtcdCluster the owner of an object that has its labels and no owner, which restarts nothing.
 type AdoptObject struct{ Kind, Name string }
 
@@ -32,6 +30,6 @@ func adoptOrphans(v *view) (plan, bool) {
 		p.actions = actions
 		return p, true
 	}
-	doing := Problem{ReasonAdopting, fmt.Sprintf("adopting objects of this cluster that have no owner: %d left, including %s", len(actions), actions[0].Describe().Text)}
+	doing := Progress{Reason: ReasonAdopting, Activity: Adopting, Count: len(actions), Name: actions[0].Describe().Text}
 	return plan{actions: actions, doing: v.besides(doing)}, true
 }

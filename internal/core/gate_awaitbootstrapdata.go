@@ -1,9 +1,6 @@
 package core
 
-import (
-	"fmt"
-	"slices"
-)
+import "slices"
 
 // awaitBootstrapData: a cluster that begins with the data of a backup is never founded. Until a restore has put that data on its volumes,
 // only the objects that members will need are made.
@@ -15,10 +12,10 @@ func awaitBootstrapData(v *view) (plan, bool) {
 	if shut {
 		return written, true
 	}
-	doing := fmt.Sprintf("waiting for the data of EtcdBackup %s, with which it begins by spec.bootstrap", v.Cluster.Spec.Bootstrap)
+	doing := Progress{Reason: ReasonRestoring, Activity: AwaitingBootstrapData, Name: v.Cluster.Spec.Bootstrap, Cause: v.Cluster.ActiveRestore.Message}
 	return plan{
 		fixedPhase: PhaseRestoring, actions: append(written.actions, v.applyObjects()...),
-		doing: Problem{ReasonRestoring, v.Cluster.ActiveRestore.withMessage(doing)}, blocked: v.Cluster.ActiveRestore.problem(),
+		doing: doing, blocked: v.Cluster.ActiveRestore.problem(),
 	}, true
 }
 

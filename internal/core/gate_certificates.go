@@ -16,7 +16,7 @@ func certificates(v *view) (plan, bool) {
 		needed := plane.Trust == TrustMissing || plane.CertificateMissing
 		switch {
 		case plane.EarlierLeaving:
-			return plan{doing: Problem{ReasonCleaningUp, "waiting until the members and the certificates of an earlier cluster of this name are gone"}}, true
+			return plan{doing: Progress{Reason: ReasonCleaningUp, Activity: AwaitingOldCertificates}}, true
 		case plane.LostSecrets != "":
 			return plan{blocked: plane.lostProblem()}, true
 		case !plane.Problem.IsZero() && needed:

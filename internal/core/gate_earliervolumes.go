@@ -39,13 +39,13 @@ func earlierVolumes(v *view) (plan, bool) {
 	}
 	switch {
 	case len(leaving) > 0:
-		return plan{doing: Problem{ReasonCleaningUp, "waiting until the claims of an earlier cluster are deleted: " + strings.Join(leaving, ", ")}}, true
+		return plan{doing: Progress{Reason: ReasonCleaningUp, Activity: AwaitingOldPVCs, Name: strings.Join(leaving, ", ")}}, true
 	case len(unlabeled) > 0:
 		return plan{blocked: Problem{ReasonDataVolumesExist, fmt.Sprintf("the claims %s have the names of this cluster's volumes, but not its labels, and may hold data: give them back the labels and annotations that they had to use the data, delete them to start empty, or choose another name for the cluster", strings.Join(unlabeled, ", "))}}, true
 	case len(data) > 0:
 		return plan{blocked: Problem{ReasonDataVolumesExist, fmt.Sprintf("the claims %s belong to an earlier cluster named %s, and do not say that they hold one cluster's data: delete them to start empty, or choose another name", strings.Join(data, ", "), v.Cluster.Name)}}, true
 	case len(unused.actions) > 0:
-		unused.doing = Problem{ReasonCleaningUp, "claims of an earlier cluster that never had a volume are deleted"}
+		unused.doing = Progress{Reason: ReasonCleaningUp, Activity: DeletingUnboundPVCs}
 		return unused, true
 	}
 	return plan{}, false

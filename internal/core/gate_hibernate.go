@@ -26,7 +26,7 @@ func hibernate(v *view) (plan, bool) {
 	}
 	p := v.stoppedPlan()
 	if away := v.outOfReach(); !away.IsZero() && spec.Restore == "" {
-		p.doing.Message += "; when it wakes, members will wait for nodes: " + away.Message
+		p.doing.Cause = away.Message
 	}
 	p.actions = v.markVolumes()
 	for _, m := range slices.Concat(v.members, v.leftovers) {
@@ -52,15 +52,15 @@ func (v *view) stoppedPlan() plan {
 	if v.Cluster.Spec.Restore == "" {
 		return plan{fixedPhase: PhaseHibernated, doing: doing}
 	}
-	doing.Message = v.Cluster.ActiveRestore.withMessage(doing.Message)
+	doing.Cause = v.Cluster.ActiveRestore.Message
 	return plan{fixedPhase: PhaseRestoring, doing: doing, blocked: v.Cluster.ActiveRestore.problem()}
 }
 
 // whyStopped is why no member is to run. It does not say what an EtcdRestore says of itself: that repeats what Available says, and both would grow with
 // every look.
-func (v *view) whyStopped() Problem {
+func (v *view) whyStopped() Progress {
 	if holder := v.Cluster.Spec.Restore; holder != "" {
-		return Problem{ReasonRestoring, fmt.Sprintf("EtcdRestore %s gives the cluster other data: no member runs until it is there", holder)}
+		return Progress{Reason: ReasonRestoring, Activity: StoppedForRestore, Name: holder}
 	}
-	return Problem{ReasonHibernated, "spec.size is 0: no member runs"}
+	return Progress{Reason: ReasonHibernated, Activity: Hibernated}
 }

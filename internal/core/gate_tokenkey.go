@@ -6,7 +6,7 @@ func tokenKey(v *view) (p plan, shut bool) {
 		return p, false
 	}
 	p.actions = v.Auth.Tokens.write()
-	v.Auth.Tokens.report(&p)
+	p.reportAuth(v.Auth.Tokens.report())
 	return p, true
 }
 
@@ -18,12 +18,10 @@ func (t Tokens) write() []Action {
 	return []Action{WriteAuthSecret{Name: t.SecretDue}}
 }
 
-// report adds pending work on the signing key to the plan, unless the plan already reports something else.
-func (t Tokens) report(p *plan) {
-	switch {
-	case t.SecretDue != "":
-		p.reportAuth(Problem{ReasonChangingAuth, "Updating the JWT signing key in Secret " + t.SecretDue})
-	case !t.Problem.IsZero():
-		p.reportAuth(t.Problem)
+// report returns the pending work on the signing key, or the problem that prevents it.
+func (t Tokens) report() Problem {
+	if t.SecretDue != "" {
+		return Problem{ReasonChangingAuth, "Updating the JWT signing key in Secret " + t.SecretDue}
 	}
+	return t.Problem
 }

@@ -31,7 +31,7 @@ func unconfirmedRemoval(v *view) (plan, bool) {
 		p.actions = slices.Concat(keep, v.markVolumes(), v.applyMembers(), p.actions)
 		return p, true
 	case len(keep) > 0:
-		return plan{actions: keep, doing: Problem{ReasonCleaningUp, "marking the PVCs of the removed members as kept"}}, true
+		return plan{actions: keep, doing: Progress{Reason: ReasonCleaningUp, Activity: KeepingPVCs}}, true
 	}
 	return plan{}, false
 }
@@ -55,7 +55,7 @@ func (v *view) unconfirmedRemovalProblem() Problem {
 // the PVCs instead of the status, which follows the member list. The operator's own removals do not add up, because [cleanUp] marks the PVCs of one
 // removed member before the next member is removed.
 func (v *view) droppedVoters() []*memberView {
-	if !v.Etcd.List.Known || v.foreignMember() != "" {
+	if !v.Etcd.List.Known || !v.foreignMember().IsZero() {
 		return nil
 	}
 	var dropped []*memberView

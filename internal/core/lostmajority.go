@@ -62,11 +62,11 @@ func (s Stored) archiveExtent() string {
 func (s Stored) revision() int64 { return max(s.BackupRevision, s.ArchiveRevision) }
 
 // replaced says why there may be backups that are not restored without a person; empty if that is not so.
-func (s Stored) replaced() string {
-	if s.Given == "" {
+func replaced(given string) string {
+	if given == "" {
 		return ""
 	}
-	return fmt.Sprintf("; an EtcdRestore gave the cluster the data of EtcdBackup %s, and others from before may have what that replaced: choose one yourself", s.Given)
+	return fmt.Sprintf("; an EtcdRestore gave the cluster the data of EtcdBackup %s, and others from before may have what that replaced: choose one yourself", given)
 }
 
 // lostMajority is who is left of a cluster without a quorum.
@@ -156,8 +156,8 @@ func (v *view) quorumLostMessage() string {
 		first += ". Gone for good: " + strings.Join(lost.gone, "; ")
 	}
 	lines := []string{first}
-	if _, says := v.quorumLossPlan(); says != "" {
-		lines = append(lines, says)
+	if r := v.quorumRecovery(); r.Restore != nil || !r.Blocker.IsZero() {
+		lines = append(lines, recoveryMessage(v.Cluster.Spec.QuorumLoss, r))
 	}
 	return strings.Join(append(lines, v.waysOut(lost)...), "\n")
 }
@@ -235,7 +235,7 @@ func (v *view) restoreWay(lost lostMajority) []string {
 		return []string{fmt.Sprintf("To restore the continuous archive (%s), first adopt one of its backups. The restore command then appears here: "+
 			"kubectl etcd backups list %s; kubectl etcd backups adopt PATH --as last %s", s.archiveExtent(), of, of)}
 	case s.Backup == "":
-		return []string{"There is no EtcdBackup of this EtcdCluster that can be restored" + s.replaced() + "."}
+		return []string{"There is no EtcdBackup of this EtcdCluster that can be restored" + replaced(s.Given) + "."}
 	}
 	latest, from, final := "", fmt.Sprintf("EtcdBackup %s of %s", s.Backup, moment(s.BackupAt)), true
 	switch {

@@ -45,8 +45,7 @@ func (v *view) report(p plan) Report {
 	}
 	r.Version = lowestVersion(r.Members)
 	r.Ready = fmt.Sprintf("%d/%d", r.ReadyMembers, v.Cluster.Spec.Size)
-	p.doing.Message += v.postponedMessage(p)
-	availability, progress, degradation := v.available(r, p), progressing(p), v.degraded(p)
+	availability, progress, degradation := v.available(r, p), v.progressing(p), v.degraded(p)
 	switch {
 	case progress.Reason != ReasonSettled:
 	case availability.Reason == ReasonQuorumLost:
@@ -81,7 +80,7 @@ func (v *view) lastReport(p plan) Report {
 	old := v.Cluster.Recorded
 	r := old
 	r.Conditions = slices.DeleteFunc(slices.Clone(old.Conditions), func(c Condition) bool { return c.Type == Progressing })
-	r.setCondition(progressing(p), old, v.Now)
+	r.setCondition(v.progressing(p), old, v.Now)
 	r.Phase, r.ObservedGeneration, r.Readiness = PhaseDeleting, v.Cluster.Generation, v.readiness(r)
 	return r
 }

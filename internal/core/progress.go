@@ -1,63 +1,62 @@
 package core
 
-import (
-	"cmp"
-	"fmt"
-	"slices"
-)
+import "slices"
 
 // underWay says what goes on although the operator has nothing to do for it.
-func (v *view) underWay() Problem {
+func (v *view) underWay() Progress {
 	if spec := v.Cluster.Spec; spec.Version != spec.FinalVersion && spec.FinalVersion != "" {
-		return Problem{ReasonRollingOut, fmt.Sprintf("the cluster runs %s on the way to %s; waiting: %s", spec.Version, spec.FinalVersion, cmp.Or(v.waitsFor(), v.foreignMember()))}
+		waiting := v.waitsFor()
+		if len(waiting) == 0 {
+			waiting = v.foreignMember().list()
+		}
+		return Progress{Reason: ReasonRollingOut, Activity: BetweenVersions, Version: spec.Version, FinalVersion: spec.FinalVersion, Waiting: waiting}
 	}
 	if rotating := v.rotationProgress(); !rotating.IsZero() {
-		return rotating
+		return delegated(rotating)
 	}
 	if m := v.toMove(); m != nil {
-		return Problem{ReasonCertificates, fmt.Sprintf("members are to be reached at %s; waiting: %s", scheme(m.listed.WantedPeerURL), v.waitsFor())}
+		return Progress{Reason: ReasonCertificates, Activity: ChangingPeerScheme, Name: scheme(m.listed.WantedPeerURL), Waiting: v.waitsFor()}
 	}
 	for _, m := range v.members {
 		if m.Pod.Resizing != "" {
-			return Problem{ReasonRollingOut, v.resizes(m)}
+			return Progress{Reason: ReasonRollingOut, Activity: ResizingPod, Member: m.Name, Cause: m.Pod.Resizing}
 		}
 	}
 	for _, m := range v.leftovers {
 		if m.Workload.Exists() {
-			return Problem{ReasonCleaningUp, fmt.Sprintf("member %s was removed from the cluster; what is left of it waits until the member list is clear", m.Name)}
+			return Progress{Reason: ReasonCleaningUp, Activity: AwaitingCleanup, Member: m.Name}
 		}
 	}
 	return v.expansionProgress()
 }
 
 // besides is what is done while members are on their way back, for the reason for which they are away. By this the next round knows that they are not lost.
-func (v *view) besides(doing Problem) Problem {
+func (v *view) besides(doing Progress) Progress {
 	before, _ := v.Cluster.Recorded.condition(Progressing)
 	if v.waking() {
-		return Problem{ReasonWaking, v.creationProgress().Message + "; " + doing.Message}
-	} else if m := v.restartedFor(ReasonRollingOut, ReasonDowngrading, ReasonDefragmenting); m != nil {
-		return Problem{before.Reason, fmt.Sprintf("%s; waiting: %s", doing.Message, m.problem.Message)}
+		waking := v.creationProgress()
+		waking.Also = &doing
+		return waking
+	}
+	if m := v.restartedFor(ReasonRollingOut, ReasonDowngrading, ReasonDefragmenting); m != nil {
+		doing.Reason, doing.Waiting = before.Reason, unhealthy(m).list()
 	}
 	return doing
 }
 
 // creationProgress says that members are being made, and why one of them does not start, if there is a problem.
-func (v *view) creationProgress() Problem {
-	reason, message := ReasonCreating, fmt.Sprintf("%d members are being made", len(v.members))
-	switch only := len(v.members) == 1; {
-	case v.waking() && only:
-		reason, message = ReasonWaking, "the member starts again"
-	case v.waking():
-		reason, message = ReasonWaking, fmt.Sprintf("%d members start again", len(v.members))
-	case only:
-		message = "the member is being made"
+func (v *view) creationProgress() Progress {
+	doing := Progress{Reason: ReasonCreating, Activity: CreatingMembers, Count: len(v.members)}
+	if v.waking() {
+		doing.Reason, doing.Activity = ReasonWaking, StartingMembers
 	}
 	for _, m := range v.members {
 		if !m.healthy && !isStartupReason(m.problem.Reason) {
-			return Problem{reason, message + "; waiting: " + m.problem.Message}
+			doing.Waiting = unhealthy(m).list()
+			break
 		}
 	}
-	return Problem{reason, message}
+	return doing
 }
 
 // lacksMember is whether a member that should exist has no StatefulSet.

@@ -1,9 +1,6 @@
 package core
 
-import (
-	"fmt"
-	"slices"
-)
+import "slices"
 
 // Quorum is the number of voters that must agree: more than half
 // (https://etcd.io/docs/v3.6/faq/#what-is-failure-tolerance).
@@ -91,14 +88,4 @@ func (v *view) listedIDs() []string {
 	}
 	slices.Sort(ids)
 	return ids
-}
-
-// foreignMember tells of a member in etcd's list that is none of ours.
-func (v *view) foreignMember() string {
-	for _, l := range v.Etcd.List.Members {
-		if l.Name == "" {
-			return fmt.Sprintf("etcd lists the member %s (%s), which the operator did not add: remove it with etcdctl member remove; no member is added or removed before", l.ID, l.PeerURL)
-		}
-	}
-	return ""
 }

@@ -4,20 +4,22 @@ package core
 // No member is to stay broken or missing for that, so that all other steps come first.
 type refused struct {
 	step  Action
-	doing Problem
+	doing Progress
+	// reported is true if doing became the progress of the plan, because nothing else is in progress.
+	reported bool
 	// failure is how it has failed.
 	failure Failure
 }
 
 // deletes adds a step by which something is deleted. If such a step has failed, it is set aside, and others come first.
-func (v *view) deletes(p *plan, step Action, doing Problem) bool {
+func (v *view) deletes(p *plan, step Action, doing Progress) bool {
 	failure := v.refusalOf(step.Describe().Step)
 	if failure.Step == "" && !v.allRefused {
 		p.actions, p.doing = append(p.actions, step), v.besides(doing)
 		return true
 	}
 	if p.refused.step == nil {
-		p.refused = refused{step, doing, failure}
+		p.refused = refused{step: step, doing: doing, failure: failure}
 	}
 	return false
 }
@@ -39,14 +41,14 @@ func (p *plan) tryRefused() {
 	}
 	p.actions = append(p.actions, p.refused.step)
 	if p.doing.IsZero() {
-		p.doing = p.refused.doing
+		p.doing, p.refused.reported = p.refused.doing, true
 	}
 }
 
 // isIdle is whether nothing is left to do, but for what was set aside.
 func (p *plan) isIdle() bool {
 	if p.refused.step != nil {
-		return len(p.actions) == 1 && p.doing == p.refused.doing
+		return len(p.actions) == 1 && p.refused.reported
 	}
 	return len(p.actions) == 0 && p.doing.IsZero()
 }

@@ -1,37 +1,34 @@
 package core
 
-import (
-	"fmt"
-	"slices"
-)
+import "slices"
 
 // removalBlockedBy is the one guard of every removal, and says what is missing. The members that stay, serve and are caught up have to be a
 // quorum of the voters that there will be. A silent member stays as long as it may be one that serves: if the quorum needs a voter that
 // the operator does not hear, or if the leader is connected with it.
-func (v *view) removalBlockedBy(m *memberView) string {
+func (v *view) removalBlockedBy(m *memberView) Blocker {
 	switch {
 	case !v.Etcd.List.Known:
-		return "the member list could not be read linearizably"
+		return Blocker{Reason: MemberListUnknown}
 	case v.leader() == nil:
-		return "the leader is not known"
+		return Blocker{Reason: LeaderUnknown}
 	case m.listed.Learner:
-		return ""
+		return Blocker{}
 	case v.voters() < 2:
-		return "it is the only voter: nobody else has the data"
+		return Blocker{Reason: OnlyVoter, Member: m.Name}
 	case v.data.undecided && !v.othersCanJudge(m):
-		return waitsForData
+		return Blocker{Reason: DataUndecided}
 	}
 	staying, after := v.servingWithout(m.Name), v.voters()-1
 	if staying < Quorum(after) {
-		return fmt.Sprintf("without member %s only %d of %d voters would serve and be caught up, which is no quorum", m.Name, staying, after)
+		return Blocker{Reason: RemovalLosesQuorum, Member: m.Name, Count: staying, Total: after}
 	}
 	if v.voters() <= v.Cluster.Spec.Size && !v.isCorrupt(m) && v.hasUnheardVoter() {
-		return fmt.Sprintf("a quorum of the %d voters serves, and fewer answer the operator: it may be member %s, so that another one joins first", v.voters(), m.Name)
+		return Blocker{Reason: UnreachableVoter, Member: m.Name, Total: v.voters()}
 	}
 	if v.heard(m.Name) < v.othersNeeded(m) {
 		return v.servesYet(m)
 	}
-	return ""
+	return Blocker{}
 }
 
 // othersNeeded is how many other voters have to serve before a voter that serves is removed: as many as the spec asks for. A member with
@@ -71,9 +68,8 @@ func (v *view) remove(p *plan, m *memberView) {
 // whose claim was deleted, else the youngest that does not lead. It says whether that is done, or has to wait.
 func (v *view) scaleIn(p *plan, exchanges []exchange) bool {
 	next := v.nextToRemove(exchanges)
-	p.doing.Message += "; next: " + next.Name
-	if waiting := v.removalBlockedBy(next); waiting != "" {
-		p.doing.Message += "; waiting: " + waiting
+	p.doing.Next = next.Name
+	if p.doing.Waiting = v.removalBlockedBy(next).list(); len(p.doing.Waiting) > 0 {
 		return false
 	}
 	v.remove(p, next)

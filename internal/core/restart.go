@@ -1,9 +1,6 @@
 package core
 
-import (
-	"fmt"
-	"slices"
-)
+import "slices"
 
 // mayRestart is the one guard of every restart. The others have to serve on without the member; or it does not run at all; or no member serves
 // anyway, which the kubelets have to confirm. A single member is restarted although none serves on, since the user asked for it. One whose volume
@@ -23,14 +20,14 @@ func (v *view) mayRestart(m *memberView) bool {
 }
 
 // restartBlockedBy says why a member may not be restarted; nothing if it may.
-func (v *view) restartBlockedBy(m *memberView) string {
+func (v *view) restartBlockedBy(m *memberView) Blocker {
 	switch {
 	case v.mayRestart(m):
-		return ""
+		return Blocker{}
 	case m.losesVolume():
-		return fmt.Sprintf("a claim of member %s was deleted, and its data would go with its pod", m.Name)
+		return Blocker{Reason: RestartLosesData, Member: m.Name}
 	}
-	return fmt.Sprintf("without member %s there would be no quorum of members that serve and are caught up", m.Name)
+	return Blocker{Reason: RestartLosesQuorum, Member: m.Name}
 }
 
 // alone is whether the cluster has this one member only.
@@ -82,9 +79,9 @@ func (v *view) moveLeader(p *plan, from *memberView) {
 		}
 	}
 	if to == nil {
-		p.doing.Message += fmt.Sprintf("; waiting: no voter that serves can take the leadership from %s", from.Name)
+		p.doing.Waiting = []Blocker{{Reason: NoLeaderCandidate, Member: from.Name}}
 		return
 	}
-	p.doing = Problem{ReasonLeaderMoving, fmt.Sprintf("leadership moves from %s to %s, which is up to date", from.Name, to.Name)}
+	p.doing = Progress{Reason: ReasonLeaderMoving, Activity: MovingLeader, Member: from.Name, Name: to.Name}
 	p.actions = append(p.actions, MoveLeader{From: from.Name, FromID: from.status.ID, To: to.Name, ToID: to.listed.ID})
 }

@@ -1,7 +1,5 @@
 package core
 
-import "fmt"
-
 // cleanUp deletes what Kubernetes still has of members that etcd does not list any more. First their claims are marked, so that no member ever
 // runs on them again; then their StatefulSets go; then the claims, unless they are to be kept. As long as a restore may be rolled back, all
 // claims stay, since the data that the cluster had before may be on them.
@@ -22,7 +20,7 @@ func cleanUp(v *view, p *plan) bool {
 			}
 		}
 		switch {
-		case v.leader() == nil || v.foreignMember() != "":
+		case v.leader() == nil || !v.foreignMember().IsZero():
 			// The member in etcd's list that the operator does not know might be this one.
 			return false
 		case len(unretired) > 0:
@@ -34,7 +32,7 @@ func cleanUp(v *view, p *plan) bool {
 		default:
 			continue
 		}
-		if v.deletes(p, next, Problem{ReasonCleaningUp, fmt.Sprintf("member %s was removed from the cluster; what is left of it is deleted", m.Name)}) {
+		if v.deletes(p, next, Progress{Reason: ReasonCleaningUp, Activity: CleaningUp, Member: m.Name}) {
 			return true
 		}
 	}

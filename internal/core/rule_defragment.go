@@ -21,7 +21,7 @@ const (
 // before it serves: its clients go to the others, while those of a member that is told to do it by a call would have to wait for it.
 func defragment(v *view, p *plan) bool {
 	if m := v.defragmenting(); m != nil {
-		p.doing = Problem{ReasonDefragmenting, fmt.Sprintf("member %s defragments its database before it serves; waiting: %s", m.Name, m.problem.Message)}
+		p.doing = Progress{Reason: ReasonDefragmenting, Activity: DefragmentingMember, Member: m.Name, Waiting: unhealthy(m).list()}
 		return true
 	}
 	if problem := v.Cluster.Spec.Maintenance.WindowProblem; p.blocked.IsZero() {
@@ -31,17 +31,16 @@ func defragment(v *view, p *plan) bool {
 	if next == nil {
 		return false
 	}
-	p.doing = Problem{ReasonDefragmenting, fmt.Sprintf("%d of %d members are to defragment their database: %s", due, len(v.members), why)}
+	p.doing = Progress{Reason: ReasonDefragmenting, Activity: Defragmenting, Count: due, Total: len(v.members), Cause: why}
 	waiting := v.waitsForOthers(next)
 	switch {
-	case waiting != "":
+	case len(waiting) > 0:
 	case v.Backup != "":
-		waiting = fmt.Sprintf("EtcdBackup %s is being made", v.Backup)
+		waiting = []Blocker{{Reason: BackupRunning, Other: v.Backup}}
 	default:
-		waiting = v.restartBlockedBy(next)
+		waiting = v.restartBlockedBy(next).list()
 	}
-	if waiting != "" {
-		p.doing.Message += "; waiting: " + waiting
+	if p.doing.Waiting = waiting; len(waiting) > 0 {
 		return true
 	}
 	switch {

@@ -1,9 +1,6 @@
 package core
 
-import (
-	"fmt"
-	"slices"
-)
+import "slices"
 
 // spacePercent is how much of its quota a database may have for the alarm NOSPACE to be cleared: it would be raised again at once.
 const spacePercent = 90
@@ -22,13 +19,13 @@ func disarm(v *view, p *plan) bool {
 			case cleared.Alarm == alarmNoSpace && v.raisedAlarm() == alarmCorrupt:
 				continue // etcd 3.5 would forget that data is corrupt, and accept writes.
 			case id != nobody && listed < 0:
-				p.doing = Problem{ReasonDisarming, fmt.Sprintf("the alarm %s of member %s is cleared: the member has been removed", cleared.Alarm, id)}
+				p.doing = Progress{Reason: ReasonDisarming, Activity: ClearingStaleAlarm, Name: cleared.Alarm, Member: id}
 			case cleared.Alarm == alarmCorrupt && v.isUnfounded(id):
 				cleared.IfAllAgree = true
-				p.doing = Problem{ReasonDisarming, "the alarm CORRUPT is cleared: all members hold the same data"}
+				p.doing = Progress{Reason: ReasonDisarming, Activity: ClearingCorruptAlarm}
 			case cleared.Alarm == alarmNoSpace && listed >= 0 && v.allHaveSpace():
 				cleared.Member = v.Etcd.List.Members[listed].Name
-				p.doing = Problem{ReasonDisarming, fmt.Sprintf("the alarm %s of member %s is cleared: all databases have space again", cleared.Alarm, cleared.Member)}
+				p.doing = Progress{Reason: ReasonDisarming, Activity: ClearingSpaceAlarm, Name: cleared.Alarm, Member: cleared.Member}
 			default:
 				continue
 			}

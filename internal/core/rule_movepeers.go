@@ -1,18 +1,15 @@
 package core
 
-import (
-	"fmt"
-	"strings"
-)
+import "strings"
 
 // movePeers makes etcd list where members are to be reached, one member after the other, once all of them listen there and
 // can dial it. Until then members may come and go: those that are new are reached as all are that have not been moved.
 func movePeers(v *view, p *plan) bool {
 	m := v.toMove()
-	if m == nil || v.waitsFor() != "" || !v.allUpToDate() || v.leader() == nil {
+	if m == nil || len(v.waitsFor()) > 0 || !v.allUpToDate() || v.leader() == nil {
 		return false
 	}
-	p.doing = Problem{ReasonCertificates, fmt.Sprintf("members are to be reached at %s; next: %s", scheme(m.listed.WantedPeerURL), m.Name)}
+	p.doing = Progress{Reason: ReasonCertificates, Activity: ChangingPeerScheme, Name: scheme(m.listed.WantedPeerURL), Next: m.Name}
 	p.actions = append(p.actions, v.movePeerURL(m))
 	return true
 }
@@ -24,10 +21,10 @@ func leaveServices(v *view, p *plan) bool {
 		if l := m.listed; l == nil || l.Learner || l.WantedPeerURL == "" || scheme(l.WantedPeerURL) != scheme(l.PeerURL) {
 			continue
 		}
-		if v.waitsFor() != "" || v.leader() == nil {
+		if len(v.waitsFor()) > 0 || v.leader() == nil {
 			return false
 		}
-		p.doing = Problem{ReasonCertificates, fmt.Sprintf("Changing the peer URL of %s to %s for the new peer certificate", m.Name, m.listed.WantedPeerURL)}
+		p.doing = Progress{Reason: ReasonCertificates, Activity: ChangingPeerURL, Member: m.Name, Name: m.listed.WantedPeerURL}
 		p.actions = append(p.actions, v.movePeerURL(m))
 		return true
 	}
@@ -50,5 +47,5 @@ func (v *view) toMove() *memberView {
 
 func scheme(url string) string {
 	name, _, _ := strings.Cut(url, "://")
-	return name + " URLs"
+	return name
 }

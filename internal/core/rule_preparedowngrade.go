@@ -1,7 +1,6 @@
 package core
 
 import (
-	"cmp"
 	"fmt"
 	"strings"
 
@@ -25,7 +24,7 @@ func prepareDowngrade(v *view, p *plan) bool {
 		asked = ""
 	}
 	if asked != "" && asked != target {
-		p.doing = Problem{ReasonDowngrading, v.cancelMessage(asked)}
+		p.doing = v.cancelProgress(asked)
 		p.actions = append(p.actions, CancelDowngrade{Via: leader.Name})
 		return true
 	}
@@ -33,32 +32,34 @@ func prepareDowngrade(v *view, p *plan) bool {
 		return false
 	}
 	if refused := v.downgradeRefused(lowest); !refused.IsZero() {
-		p.blocked, p.doing = refused, Problem{}
+		p.blocked, p.doing = refused, Progress{}
 		return true
 	}
-	waiting := cmp.Or(v.foreignMember(), v.waitsForNodes())
+	waiting := v.foreignMember().list()
+	if len(waiting) == 0 {
+		waiting = v.waitsForNodes()
+	}
 	if asked == target {
 		// etcd knows, and brings its data back to the older format.
-		if waiting = v.newerData(target); waiting == "" {
+		if waiting = v.newerData(target).list(); len(waiting) == 0 {
 			return false
 		}
 	}
-	p.doing = Problem{ReasonDowngrading, fmt.Sprintf("the cluster goes back to %s", target)}
-	if waiting != "" {
-		p.doing.Message += "; waiting: " + waiting
+	p.doing = Progress{Reason: ReasonDowngrading, Activity: Downgrading, Version: target, Waiting: waiting}
+	if len(waiting) > 0 {
 		return true
 	}
 	p.actions = append(p.actions, EnableDowngrade{Target: target, Via: leader.Name})
 	return true
 }
 
-// cancelMessage says why a downgrade that etcd was told of is canceled.
-func (v *view) cancelMessage(asked string) string {
+// cancelProgress says why a downgrade that etcd was told of is canceled.
+func (v *view) cancelProgress(asked string) Progress {
 	spec := v.Cluster.Spec
 	if spec.FinalVersion != spec.Version && minorOf(spec.FinalVersion) == asked {
-		return fmt.Sprintf("the downgrade to %s is canceled for now: first all members have to be there, with %s", asked, spec.Version)
+		return Progress{Reason: ReasonDowngrading, Activity: PostponingDowngrade, Name: asked, Version: spec.Version}
 	}
-	return fmt.Sprintf("the downgrade to %s is canceled: spec.version is %s", asked, spec.FinalVersion)
+	return Progress{Reason: ReasonDowngrading, Activity: CancelingDowngrade, Name: asked, FinalVersion: spec.FinalVersion}
 }
 
 // downgradeRefused says why members that all run a later minor can never go back, or nothing if they can. Those in memory would have to be exchanged, since
@@ -106,7 +107,7 @@ func (v *view) mayGoBackIfTold(told string) bool {
 		return true
 	}
 	wanted := minorOf(v.Cluster.Spec.Version)
-	return told == wanted && v.newerData(wanted) == ""
+	return told == wanted && v.newerData(wanted).IsZero()
 }
 
 // downgradeTarget is the minor that etcd has been told to go back to.
@@ -127,11 +128,11 @@ func (v *view) mayBeDowngrading() bool {
 }
 
 // newerData names a member whose data is not yet in the format of the target.
-func (v *view) newerData(target string) string {
+func (v *view) newerData(target string) Blocker {
 	for _, m := range v.members {
 		if m.status.StorageVersion != "" && minorOf(m.status.StorageVersion) != target {
-			return fmt.Sprintf("the data of member %s is still of %s", m.Name, minorOf(m.status.StorageVersion))
+			return Blocker{Reason: StorageTooNew, Member: m.Name, StorageVersion: minorOf(m.status.StorageVersion)}
 		}
 	}
-	return ""
+	return Blocker{}
 }

@@ -1,9 +1,6 @@
 package core
 
-import (
-	"fmt"
-	"time"
-)
+import "time"
 
 // promote makes a learner a voter once it has caught up. It is sealed first, and so is its pod: from then on its vote
 // counts, and it must not be able to start over on an empty volume. If a policy lets nobody change pods, the next one is made sealed.
@@ -23,11 +20,11 @@ func promote(v *view, p *plan) bool {
 			if !v.cannotBeSealed(m) {
 				continue
 			}
-			p.doing = Problem{ReasonJoining, fmt.Sprintf("member %s has caught up; its pod is made again, since it cannot be sealed as it is", m.Name)}
+			p.doing = Progress{Reason: ReasonJoining, Activity: RestartingLearner, Member: m.Name}
 			p.actions = append(p.actions, v.restart(m))
 			return true
 		}
-		p.doing = Problem{ReasonJoining, fmt.Sprintf("member %s has caught up and becomes a voter", m.Name)}
+		p.doing = Progress{Reason: ReasonJoining, Activity: Promoting, Member: m.Name}
 		p.actions = append(p.actions, PromoteMember{
 			Member: m.Name, ID: m.listed.ID, Via: v.leader().Name, ExpectedIDs: v.listedIDs(), Needs: Quorum(voters+1) - 1,
 		})

@@ -1,9 +1,6 @@
 package core
 
-import (
-	"fmt"
-	"slices"
-)
+import "slices"
 
 // recreate: a member that waits for volumes as they should not be is deleted and made again. None of its claims ever had a
 // volume behind it, so there is nothing to lose; a claim cannot be changed.
@@ -12,7 +9,7 @@ func recreate(v *view, p *plan) bool {
 		if !m.waitsForOtherStorage(v.Cluster.Spec.StorageHash) || !v.neverRan(m) {
 			continue
 		}
-		doing := Problem{ReasonRecreating, fmt.Sprintf("member %s is made again: its claims have no volume yet and spec.storage has changed", m.Name)}
+		doing := Progress{Reason: ReasonRecreating, Activity: RecreatingMember, Member: m.Name}
 		if v.deletes(p, RecreateMember{Member: m.Name, WorkloadUID: m.Workload.UID, Volumes: m.Volumes}, doing) {
 			return true
 		}

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 )
 
@@ -24,45 +23,46 @@ const quorumLossGracePeriod = time.Minute
 // regainQuorum makes an EtcdRestore by which the cluster goes on without the majority that it has lost, if the spec asks for that. Acknowledged writes may be
 // lost by it, so that nothing is done as long as anything is unknown that matters: see [fate].
 func regainQuorum(v *view, p *plan) bool {
-	step, _ := v.quorumLossPlan()
-	if step == nil {
+	r := v.quorumRecovery()
+	if r.Restore == nil || !r.Blocker.IsZero() || v.Now.Before(r.At) {
 		return false
 	}
-	p.doing = Problem{ReasonRegainingQuorum, step.Describe().Text}
-	p.actions = []Action{*step} // Alone: a member that cannot be mended must not keep the cluster from going on.
+	p.doing = Progress{Reason: ReasonRegainingQuorum, Activity: RecoveringQuorum, Name: r.Restore.Name, Cause: r.Restore.Describe().Text}
+	p.actions = []Action{*r.Restore} // Alone: a member that cannot be mended must not keep the cluster from going on.
 	return true
 }
 
-// quorumLossPlan is what is due by now about a lost majority, if anything is, and what the status says of it.
-func (v *view) quorumLossPlan() (due *BeginRestore, says string) {
+// Recovery is the automatic recovery from a quorum loss. It is empty if the spec requests none, or if the cluster may have a quorum.
+type Recovery struct {
+	// Restore is the next restore to try; nil if there is none.
+	Restore *BeginRestore
+	// Blocker is why there is none, or why it has to wait. Without a blocker, it starts at the time At.
+	Blocker Blocker
+	At      time.Time
+}
+
+// quorumRecovery plans the automatic recovery from a quorum loss.
+func (v *view) quorumRecovery() Recovery {
 	spec := v.Cluster.Spec
 	wanted := spec.QuorumLoss == FromSurvivor || spec.QuorumLoss == FromBackup
 	if !wanted || spec.InMemory || spec.Paused || v.Cluster.Deleting || spec.Size == 0 || v.clusterID == "" || v.Etcd.List.Known || v.mayServe() || !v.Restores.Known {
-		return nil, ""
+		return Recovery{}
 	}
-	by := fmt.Sprintf("By spec.healing.quorumLoss (%s) the operator ", spec.QuorumLoss)
-	if others := v.otherRestores(); others != "" {
-		return nil, by + others
+	if others := v.otherRestores(); !others.IsZero() {
+		return Recovery{Blocker: others}
 	}
 	if !v.outOfReach().IsZero() {
-		return nil, by + "does nothing while spec.podTemplate.spec keeps volumes out of reach: their members come back once it asks for the earlier nodes"
+		return Recovery{Blocker: Blocker{Reason: VolumesOutOfReach}}
 	}
-	next, why := v.nextRestore()
-	if next == nil {
-		return nil, by + "does nothing more: " + why
+	var r Recovery
+	if r.Restore, r.Blocker = v.nextRestore(); r.Restore == nil {
+		return r
 	}
-	at, leaveBehind, waits := v.givesUpMajority()
-	if waits == "" && next.Backup != "" {
-		at, waits = v.givesUpVolumes(at)
+	r.At, r.Restore.LeaveBehind, r.Blocker = v.givesUpMajority()
+	if r.Blocker.IsZero() && r.Restore.Backup != "" {
+		r.At, r.Blocker = v.givesUpVolumes(r.At)
 	}
-	if waits != "" {
-		return nil, by + "would go on with " + next.source() + ", but waits: " + waits
-	}
-	next.LeaveBehind = leaveBehind
-	if !v.Now.Before(at) {
-		due = next
-	}
-	return due, fmt.Sprintf("%sacts at %s, unless the majority is back by then: it goes on with %s", by, moment(at), next.source())
+	return r
 }
 
 // quorumLostSince is since when too few members serve, for the report. It stays while a restore stops the members: if that fails, the loss is still the same.
@@ -112,16 +112,16 @@ type fates struct {
 }
 
 // sumUpFates looks at each member. Or it says what is not known of one, for which nothing may be given up.
-func (v *view) sumUpFates(since time.Time) (f fates, unknown string) {
+func (v *view) sumUpFates(since time.Time) (f fates, unknown Blocker) {
 	f = fates{names: map[fate][]string{}, votes: map[fate]int{}, silentSince: since, noNodeUntil: since}
 	for _, m := range v.members {
 		vote, known := v.hasVote(m)
 		of := v.fateOf(m)
 		switch {
 		case !known:
-			return f, fmt.Sprintf("nobody knows whether %s has a vote, which the status does not say", m.Name)
+			return f, Blocker{Reason: RoleUnknown, Member: m.Name}
 		case (of == fateSilent || of == fateGone) && v.isHeardOf(m):
-			return f, fmt.Sprintf("%s runs, although it does not answer: another member hears of it", m.Name)
+			return f, Blocker{Reason: SeenByPeer, Member: m.Name}
 		case of == fateSilent && m.Node.Since.After(f.silentSince):
 			f.silentSince = m.Node.Since
 		case of == fateGone && m.Node.Gone && !m.Node.OutOfService && !m.hasLostVolume():
@@ -137,42 +137,42 @@ func (v *view) sumUpFates(since time.Time) (f fates, unknown string) {
 			f.votes[of]++
 		}
 	}
-	return f, ""
+	return f, Blocker{}
 }
 
 // givesUpMajority is from when on the cluster goes on without its majority, and which members it leaves behind although nobody knows whether they run. Or
 // it says what is not known, or has to pass, before that.
-func (v *view) givesUpMajority() (at time.Time, leaveBehind []string, waits string) {
+func (v *view) givesUpMajority() (at time.Time, leaveBehind []string, waits Blocker) {
 	at = v.watchedLossSince()
-	if serves := v.someoneServes(); serves != "" {
+	if serves := v.someoneServes(); !serves.IsZero() {
 		return at, nil, serves
 	}
 	if had := v.Cluster.Recorded.MemberCount; had > len(v.members) {
-		return at, nil, fmt.Sprintf("etcd had %d members, and nobody knows whether those run that the operator did not add", had)
+		return at, nil, Blocker{Reason: UnmanagedMembers, Total: had}
 	}
 	f, unknown := v.sumUpFates(at)
-	if unknown != "" {
+	if !unknown.IsZero() {
 		return at, nil, unknown
 	}
 	left := f.votes[fateAnswers] + f.votes[fateDown] + f.votes[fateSilent] + f.votes[fateMoves]
 	hopeless, silent, after := left < Quorum(left+f.votes[fateGone]), f.names[fateSilent], v.Cluster.Spec.QuorumLossAfter
 	switch {
 	case left+f.votes[fateGone] == 0:
-		return at, nil, "nobody knows who the members are"
+		return at, nil, Blocker{Reason: MembersUnknown}
 	case len(f.names[fateMoves]) > 0:
-		return at, nil, fmt.Sprintf("Kubernetes has yet to make the pods of %s on other nodes", strings.Join(f.names[fateMoves], ", "))
+		return at, nil, Blocker{Reason: PodsRescheduling, Members: f.names[fateMoves]}
 	case hopeless && len(silent) == 0:
-		return latest(at.Add(quorumLossGracePeriod), f.noNodeUntil), nil, ""
+		return latest(at.Add(quorumLossGracePeriod), f.noNodeUntil), nil, Blocker{}
 	case after == 0 && hopeless:
-		return at, nil, fmt.Sprintf("nobody knows whether %s still runs, whose node does not answer; spec.healing.quorumLossAfter would say when it is given up", strings.Join(silent, ", "))
+		return at, nil, Blocker{Reason: NodesUnreachable, Members: silent}
 	case after == 0 && len(f.doubtful) > 0:
-		return at, nil, fmt.Sprintf("the data of %s may come back, as when a volume is mounted wrongly; spec.healing.quorumLossAfter would say when it is given up", strings.Join(f.doubtful, ", "))
+		return at, nil, Blocker{Reason: DataMayReturn, Members: f.doubtful}
 	case after == 0:
-		return at, nil, "enough members can come back; spec.healing.quorumLossAfter would say when they are given up"
+		return at, nil, Blocker{Reason: MajorityMayReturn}
 	case !hopeless && f.votes[fateAnswers] == 0 && !v.reachesOne():
-		return at, nil, "no member can be reached, so that the operator may be the one that is cut off"
+		return at, nil, Blocker{Reason: OperatorMayBeCutOff}
 	}
-	return latest(f.silentSince.Add(after), f.noNodeUntil), silent, ""
+	return latest(f.silentSince.Add(after), f.noNodeUntil), silent, Blocker{}
 }
 
 // reachesOne is whether a member takes connections whose node answers. Of the others that proves nothing: where there is a service mesh, its proxy beside the
@@ -184,7 +184,7 @@ func (v *view) reachesOne() bool {
 // givesUpVolumes is from when on a backup takes the place of what members have, or why it does not. A volume that is empty, although its claim says that it
 // has data, may only lack its disk: what was restored to it would be gone as soon as that is back. After an EtcdRestore that was rolled back it takes members a
 // moment to find out what they lack, and longer if their volumes have to be attached first.
-func (v *view) givesUpVolumes(at time.Time) (from time.Time, waits string) {
+func (v *view) givesUpVolumes(at time.Time) (from time.Time, waits Blocker) {
 	from = latest(at, v.tried(FromSurvivor).RolledBackAt.Add(quorumLossGracePeriod))
 	var empty, start []string
 	for _, m := range v.members {
@@ -198,13 +198,13 @@ func (v *view) givesUpVolumes(at time.Time) (from time.Time, waits string) {
 	}
 	switch after := v.Cluster.Spec.QuorumLossAfter; {
 	case len(empty)+len(start) == 0:
-		return from, ""
+		return from, Blocker{}
 	case after > 0:
-		return latest(from, v.watchedLossSince().Add(after)), ""
+		return latest(from, v.watchedLossSince().Add(after)), Blocker{}
 	case len(empty) == 0:
-		return from, fmt.Sprintf("%s has yet to start, and to say what is wrong with its data; spec.healing.quorumLossAfter would say when it is given up", strings.Join(start, ", "))
+		return from, Blocker{Reason: MembersNotStarted, Members: start}
 	}
-	return from, fmt.Sprintf("the volume of %s is empty although its claim says that it has data, as when its disk is not mounted; spec.healing.quorumLossAfter would say when it is given up", strings.Join(empty, ", "))
+	return from, Blocker{Reason: VolumesMayBeUnmounted, Members: empty}
 }
 
 func latest(a, b time.Time) time.Time {
@@ -218,23 +218,23 @@ func latest(a, b time.Time) time.Time {
 const takenBackWithin = time.Hour
 
 // otherRestores is why the operator leaves everything to an EtcdRestore that there is, or to the person who has made one since the loss.
-func (v *view) otherRestores() string {
+func (v *view) otherRestores() Blocker {
 	for _, r := range v.Restores.All {
 		own := r.Name == v.restoreName(FromSurvivor) || r.Name == v.restoreName(FromBackup)
 		switch {
 		case !r.Over:
-			return fmt.Sprintf("waits for EtcdRestore %s, which is not over", r.Name)
+			return Blocker{Reason: RestoreRunning, Other: r.Name}
 		case !own && !r.Made.Before(v.lossBegan()):
-			return fmt.Sprintf("does nothing more: somebody has made EtcdRestore %s since the majority was lost", r.Name)
+			return Blocker{Reason: RestoreByUser, Other: r.Name}
 		case !own && !r.RolledBackAt.IsZero() && !r.RolledBackAt.Before(v.lossBegan().Add(-takenBackWithin)):
 			// The cluster served in between, so that this looks like another loss. The next restore would end like the last one, time and again.
-			return fmt.Sprintf("does nothing more: EtcdRestore %s was rolled back at %s; delete it to have the operator try again", r.Name, moment(r.RolledBackAt))
+			return Blocker{Reason: RestoreRolledBack, Other: r.Name, At: r.RolledBackAt}
 		}
 	}
 	if by := v.Cluster.Spec.PinnedFor; by != "" {
-		return fmt.Sprintf("waits for EtcdRestore %s, which can still be rolled back", by)
+		return Blocker{Reason: RestoreUnconfirmed, Other: by}
 	}
-	return ""
+	return Blocker{}
 }
 
 // restoreName is the name of the EtcdRestore that goes on from a source after this loss. An operator that decides again finds the same name. It has 50
@@ -245,7 +245,7 @@ func (v *view) restoreName(from QuorumLossPolicy) string {
 }
 
 // nextRestore is the next way to go on, or why there is none. Each is tried once.
-func (v *view) nextRestore() (next *BeginRestore, why string) {
+func (v *view) nextRestore() (next *BeginRestore, why Blocker) {
 	next = &BeginRestore{LostSince: v.lossBegan()}
 	readable := false
 	for _, m := range v.members {
@@ -256,11 +256,11 @@ func (v *view) nextRestore() (next *BeginRestore, why string) {
 	switch onlyBackup := !readable || tried.NoSurvivor; {
 	case !onlyBackup && tried.Name == "":
 		next.Name = v.restoreName(FromSurvivor)
-		return next, ""
+		return next, Blocker{}
 	case !onlyBackup:
 		return nil, tried.failed()
 	case v.Cluster.Spec.QuorumLoss != FromBackup:
-		return nil, "no member is left whose data can be read"
+		return nil, Blocker{Reason: NoSurvivor}
 	}
 	if before := v.tried(FromBackup); before.Name != "" {
 		return nil, before.failed()
@@ -268,13 +268,13 @@ func (v *view) nextRestore() (next *BeginRestore, why string) {
 	s := v.Stored
 	switch {
 	case !s.Known:
-		return nil, "it is not known yet how far the continuous archive reaches"
+		return nil, Blocker{Reason: ArchiveUnknown}
 	case s.VerifiedBackup == "":
-		return nil, "no member is left whose data can be read, and no EtcdBackup was restored on trial" + s.replaced()
+		return nil, Blocker{Reason: NoVerifiedBackup, Other: s.Given}
 	}
 	next.Name, next.Backup, next.Latest = v.restoreName(FromBackup), s.VerifiedBackup, s.ArchiveReaches(s.VerifiedRevision, s.VerifiedAt)
 	next.NoneReadable = !tried.NoSurvivor
-	return next, ""
+	return next, Blocker{}
 }
 
 // tried is the EtcdRestore that the operator has made for this loss; empty if it has not.
@@ -285,7 +285,7 @@ func (v *view) tried(from QuorumLossPolicy) RestoreSeen {
 	return RestoreSeen{}
 }
 
-// failed says that a restore has not helped, and how it is made again.
-func (r RestoreSeen) failed() string {
-	return fmt.Sprintf("EtcdRestore %s has not helped (%s); delete it to have the operator try again", r.Name, r.Message)
+// failed is the blocker for an automatic restore that has not recovered the quorum.
+func (r RestoreSeen) failed() Blocker {
+	return Blocker{Reason: RecoveryFailed, Other: r.Name, Cause: r.Message}
 }

@@ -1,18 +1,16 @@
 package core
 
-import "fmt"
-
 // removeUnneeded removes members that are not wanted any more and that a rollout would otherwise wait for: those that have not
 // joined yet, and those that do not serve. One that is being restarted for a change is back in a moment, and not to be removed for that.
 func removeUnneeded(v *view, p *plan) bool {
 	exchanges := v.exchanges()
 	count := len(v.Etcd.List.Members)
-	if !v.Etcd.List.Known || v.Cluster.Spec.Size == 0 || v.foreignMember() != "" {
+	if !v.Etcd.List.Known || v.Cluster.Spec.Size == 0 || !v.foreignMember().IsZero() {
 		return false
 	}
 	if m := v.stuckLearner(); m != nil && v.leader() != nil {
 		p.doing = v.scalingProgress(count, exchanges)
-		p.doing.Message += fmt.Sprintf("; next: %s, which cannot join as it is", m.Name)
+		p.doing.Next, p.doing.NextCannotJoin = m.Name, true
 		v.remove(p, m)
 		return true
 	}

@@ -22,10 +22,9 @@ func replaceBroken(v *view, p *plan) bool {
 		if why.IsZero() {
 			continue
 		}
-		p.doing = Problem{ReasonReplacing, fmt.Sprintf("member %s is replaced: %s", m.Name, why.Message)}
-		if waiting := v.removalBlockedBy(m); waiting != "" {
+		p.doing = Progress{Reason: ReasonReplacing, Activity: ReplacingBroken, Member: m.Name, Cause: why.Message, Waiting: v.removalBlockedBy(m).list()}
+		if len(p.doing.Waiting) > 0 {
 			// Another rule may mend the reason for which this has to wait.
-			p.doing.Message += "; waiting: " + waiting
 			continue
 		}
 		v.remove(p, m)
@@ -115,7 +114,7 @@ func (m *memberView) hasOtherData() bool {
 // tellReplacement adds to the problem of a member when it is replaced for that, as long as this has to last first.
 func (v *view) tellReplacement(m *memberView) {
 	failing, without := v.failingFor(m), !m.status.Answered || m.hasOtherData()
-	if m.listed == nil || !without || v.Cluster.Spec.Size == 0 || v.dataIsLost(m, failing) || !v.dataIsLost(m, corruptGracePeriod) || v.removalBlockedBy(m) != "" {
+	if m.listed == nil || !without || v.Cluster.Spec.Size == 0 || v.dataIsLost(m, failing) || !v.dataIsLost(m, corruptGracePeriod) || !v.removalBlockedBy(m).IsZero() {
 		return
 	}
 	m.problem.Message += fmt.Sprintf("; if that lasts, the member is replaced at %s", v.Now.Add(corruptGracePeriod-failing).UTC().Format(time.RFC3339))

@@ -2,7 +2,6 @@ package core
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"time"
 
@@ -20,7 +19,7 @@ func rollOut(v *view, p *plan) bool {
 	}
 	if len(pending) == 0 {
 		if m := v.restartedFor(ReasonRollingOut, ReasonDowngrading); m != nil {
-			p.doing = Problem{ReasonRollingOut, fmt.Sprintf("every member is brought up to date; waiting: %s", m.problem.Message)}
+			p.doing = Progress{Reason: ReasonRollingOut, Activity: FinishingUpdate, Waiting: unhealthy(m).list()}
 			return true
 		}
 		return false
@@ -34,7 +33,7 @@ func rollOut(v *view, p *plan) bool {
 		return false
 	}
 	if !v.mayGoBack() {
-		p.doing = Problem{ReasonDowngrading, fmt.Sprintf("the cluster goes back to %s; waiting until etcd can be told so", v.Cluster.Spec.Version)}
+		p.doing = Progress{Reason: ReasonDowngrading, Activity: AwaitingDowngrade, Version: v.Cluster.Spec.Version}
 		return true
 	}
 	return v.nextOutdated(p, pending)
@@ -76,9 +75,9 @@ func (v *view) restarting(m *memberView) bool {
 // nextOutdated picks the next member and its next step. Learners may be restarted at any time: they have no vote. Where no
 // voter can be spared, the number of members is seen to first.
 func (v *view) nextOutdated(p *plan, pending []*memberView) bool {
-	p.doing = Problem{ReasonRollingOut, fmt.Sprintf("%d of %d members are to be brought up to date", len(pending), len(v.members)) + v.remountNote()}
-	if v.Cluster.Spec.Version != v.Cluster.Spec.FinalVersion {
-		p.doing.Message += fmt.Sprintf(" with %s, on the way to %s", v.Cluster.Spec.Version, v.Cluster.Spec.FinalVersion)
+	p.doing = Progress{
+		Reason: ReasonRollingOut, Activity: RollingUpdate, Count: len(pending), Total: len(v.members),
+		Version: v.Cluster.Spec.Version, FinalVersion: v.Cluster.Spec.FinalVersion, Remount: slices.ContainsFunc(v.members, v.needsRemount),
 	}
 	for _, m := range pending {
 		if v.sparable(m) && v.mayRestart(m) && !v.spreadsBadTemplate(m) && !v.returnsWithOtherMinor(m) && v.bringUpToDate(p, m) {
@@ -86,12 +85,10 @@ func (v *view) nextOutdated(p *plan, pending []*memberView) bool {
 		}
 	}
 	next := slices.MinFunc(pending, func(a, b *memberView) int { return cmp.Compare(a.turn(), b.turn()) })
-	if waiting := v.waitsForOthers(next); waiting != "" {
-		p.doing.Message += "; waiting: " + waiting
+	if p.doing.Waiting = v.waitsForOthers(next); len(p.doing.Waiting) > 0 {
 		return true
 	}
-	if waiting := v.restartBlockedBy(next); waiting != "" {
-		p.doing.Message += "; waiting: " + waiting
+	if p.doing.Waiting = v.restartBlockedBy(next).list(); len(p.doing.Waiting) > 0 {
 		return false
 	}
 	v.bringUpToDate(p, next)
@@ -165,7 +162,6 @@ func (v *view) spreadsBadTemplate(m *memberView) bool {
 // nothing; then, for a leader, the leadership; then its pod, once the StatefulSet controller has seen the new template.
 func (v *view) bringUpToDate(p *plan, m *memberView) bool {
 	want := v.Cluster.Spec.MemberHash
-	next := fmt.Sprintf("; next: %s", m.Name)
 	switch {
 	case m.Workload.MemberHash != want:
 		apply := v.apply(m)
@@ -181,7 +177,7 @@ func (v *view) bringUpToDate(p *plan, m *memberView) bool {
 	default:
 		p.actions = append(p.actions, v.restart(m))
 	}
-	p.doing.Message += next
+	p.doing.Next = m.Name
 	return true
 }
 

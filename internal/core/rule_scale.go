@@ -1,9 +1,6 @@
 package core
 
-import (
-	"fmt"
-	"slices"
-)
+import "slices"
 
 // scale brings the number of members to what the spec asks, one step at a time.
 func scale(v *view, p *plan) bool {
@@ -15,11 +12,11 @@ func scale(v *view, p *plan) bool {
 	if !v.Etcd.List.Known {
 		if count := v.Cluster.Recorded.MemberCount; count > 0 && count != size {
 			p.doing = v.scalingProgress(count, exchanges)
-			p.doing.Message += "; waiting: the member list could not be read linearizably"
+			p.doing.Waiting = []Blocker{{Reason: MemberListUnknown}}
 		}
 		return false
 	}
-	if v.foreignMember() != "" {
+	if !v.foreignMember().IsZero() {
 		return false
 	}
 	if p.blocked.IsZero() {
@@ -55,7 +52,7 @@ func (v *view) scaleOut(p *plan, exchanging bool) {
 			learners++
 		}
 		if m.wrongMember || !m.hasStarted() {
-			p.doing.Message += "; " + v.joinProgress(m)
+			p.doing.Also = new(joinProgress(m))
 			return
 		}
 	}
@@ -66,23 +63,23 @@ func (v *view) scaleOut(p *plan, exchanging bool) {
 	refused := v.versionRefused()
 	switch {
 	case v.leader() == nil:
-		p.doing.Message += "; waiting: the leader is not known"
+		p.doing.Waiting = []Blocker{{Reason: LeaderUnknown}}
 	case !refused.IsZero():
 		p.blocked = refused
 	case !v.mayGoBack():
-		p.doing.Message += "; waiting until etcd can be told of the downgrade"
+		p.doing.Waiting = []Blocker{{Reason: DowngradeNotEnabled}}
 	case learners >= max(v.Cluster.Spec.MaxLearners, 1):
-		p.doing.Message += "; waiting: as many members are joining as etcd allows"
+		p.doing.Waiting = []Blocker{{Reason: TooManyLearners}}
 	case serving < Quorum(voters+1) && voters > 1:
-		p.doing.Message += fmt.Sprintf("; waiting: only %d of %d voters serve, and a new member must not be needed for the quorum; %s", serving, voters, v.unhealthyVoters())
+		p.doing.Waiting = append([]Blocker{{Reason: TooFewVoters, Count: serving, Total: voters}}, v.unhealthyVoters()...)
 	case v.data.undecided:
 		// It would copy the leader's data, and then vote for it.
-		p.doing.Message += "; waiting: " + waitsForData
-	case exchanging && v.waitsFor() != "":
-		p.doing.Message += "; waiting: " + v.waitsFor()
+		p.doing.Waiting = []Blocker{{Reason: DataUndecided}}
+	case exchanging && len(v.waitsFor()) > 0:
+		p.doing.Waiting = v.waitsFor()
 	default:
 		name := v.newName()
-		p.doing.Message += "; next: " + name
+		p.doing.Next = name
 		p.actions = append(p.actions, AddMember{Member: name, Via: v.leader().Name, ExpectedIDs: v.listedIDs(), EndDowngrade: v.mayBeDowngrading()})
 	}
 }
@@ -97,52 +94,42 @@ func (m *memberView) hasStarted() bool {
 
 // removeExchanged removes a member that is exchanged once the one more has joined: one that is away anyway first, the leader last.
 func (v *view) removeExchanged(p *plan, exchanges []exchange) {
-	next, waiting := v.nextToExchange(exchanges), ""
+	next := v.nextToExchange(exchanges)
 	if i := slices.IndexFunc(exchanges, func(e exchange) bool { return !e.member.serves }); i >= 0 && v.voters() == len(v.Etcd.List.Members) {
 		next = exchanges[i].member
 	} else {
-		waiting = v.waitsFor()
+		p.doing.Waiting = v.waitsFor()
 	}
-	if waiting == "" {
-		waiting = v.removalBlockedBy(next)
+	if len(p.doing.Waiting) == 0 {
+		p.doing.Waiting = v.removalBlockedBy(next).list()
 	}
-	if waiting != "" {
-		p.doing.Message += "; waiting: " + waiting
-		return
+	if len(p.doing.Waiting) == 0 {
+		v.remove(p, next)
 	}
-	v.remove(p, next)
 }
 
-func (v *view) scalingProgress(count int, exchanges []exchange) Problem {
+func (v *view) scalingProgress(count int, exchanges []exchange) Progress {
 	size := v.Cluster.Spec.Size
 	switch {
 	case len(exchanges) > 0:
-		return ExchangeProblem(len(exchanges), v.nextToExchange(exchanges).Name, exchanges[0].why)
+		return Progress{Reason: ReasonExchanging, Activity: ReplacingMembers, Count: len(exchanges), Member: v.nextToExchange(exchanges).Name, Cause: exchanges[0].why}
 	case count > size:
-		return Problem{ReasonScalingIn, fmt.Sprintf("%d members become %d", count, size)}
-	case count == 1:
-		return Problem{ReasonScalingOut, fmt.Sprintf("1 member becomes %d", size)}
+		return Progress{Reason: ReasonScalingIn, Activity: Scaling, Count: count, Total: size}
 	}
-	return Problem{ReasonScalingOut, fmt.Sprintf("%d members become %d", count, size)}
+	return Progress{Reason: ReasonScalingOut, Activity: Scaling, Count: count, Total: size}
 }
 
 // joining says what is waited for while members join although nothing else is to be done.
 func (v *view) joining(p *plan) bool {
 	for _, m := range v.members {
 		if m.listed != nil && m.listed.Learner {
-			p.doing = Problem{ReasonJoining, v.joinProgress(m)}
+			p.doing = joinProgress(m)
 			return true
 		}
 	}
 	return false
 }
 
-func (v *view) joinProgress(m *memberView) string {
-	switch {
-	case !m.serves:
-		return fmt.Sprintf("member %s joins: %s", m.Name, m.problem.Message)
-	case !m.caughtUp:
-		return fmt.Sprintf("member %s joins and is catching up", m.Name)
-	}
-	return fmt.Sprintf("member %s joins", m.Name)
+func joinProgress(m *memberView) Progress {
+	return Progress{Reason: ReasonJoining, Activity: Joining, Member: m.Name, Waiting: joinBlocker(m).list()}
 }

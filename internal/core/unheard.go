@@ -1,9 +1,6 @@
 package core
 
-import (
-	"fmt"
-	"slices"
-)
+import "slices"
 
 // AsksLeader is the leader, if it has to be asked whom it is connected with before anything is decided: a voter is about to be removed
 // that may serve although the operator does not hear it. A cluster whose voters all answer costs no question.
@@ -48,19 +45,14 @@ func (v *view) takesPart(m *memberView) bool {
 }
 
 // servesYet says how it is known that a voter serves that is to be removed for not serving; nothing if it does not serve.
-func (v *view) servesYet(m *memberView) string {
+func (v *view) servesYet(m *memberView) Blocker {
 	switch connected := v.Etcd.Connected; {
 	case m.answers() && !m.wrongMember && m.status.ClusterID == v.clusterID:
-		return fmt.Sprintf("member %s serves, and not all others do", m.Name)
+		return Blocker{Reason: StillServing, Member: m.Name}
 	case connected.Error != "":
-		return fmt.Sprintf("whether member %s serves is not known: %s", m.Name, connected.Error)
+		return Blocker{Reason: ServingUnknown, Member: m.Name, Cause: connected.Error}
 	case v.takesPart(m):
-		return ServesUnheard(m.Name, v.leader().Name)
+		return Blocker{Reason: ConnectedToLeader, Member: m.Name, Other: v.leader().Name}
 	}
-	return ""
-}
-
-// ServesUnheard tells that a member serves although the operator does not hear it.
-func ServesUnheard(member, leader string) string {
-	return fmt.Sprintf("member %s does not answer the operator, but it serves: %s, which leads, is connected with it", member, leader)
+	return Blocker{}
 }

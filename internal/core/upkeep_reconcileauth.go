@@ -19,7 +19,7 @@ type authPlan struct {
 	steps     []AuthStep
 	report    AuthReport
 	condition Condition
-	tokens    Tokens
+	actions   []Action
 	// untried is whether there are users whose password has yet to be tried.
 	untried bool
 	// undeclared are the users and roles that nobody asked for and the operator did not make.
@@ -28,26 +28,26 @@ type authPlan struct {
 
 // reconcileAuth brings etcd's users and roles to what is asked for. It goes on whatever else is waited for: who is to lose access
 // must not keep it because a member does not start.
-func (v *view) reconcileAuth(p *plan) {
+func (v *view) reconcileAuth() *authPlan {
 	old := v.Cluster.Recorded.Auth
 	known, _ := v.Cluster.Recorded.condition(AuthReady)
-	p.auth = &authPlan{report: old, condition: known, tokens: v.Auth.Tokens}
-	p.actions = append(p.actions, v.Auth.Tokens.write()...)
+	a := &authPlan{report: old, condition: known, actions: v.Auth.Tokens.write()}
 	switch refused := v.loginRefused(); {
 	case !v.Auth.Wanted && !old.Managed:
-		p.auth.condition = v.unmanagedAuthCondition()
+		a.condition = v.unmanagedAuthCondition()
 	case refused != "":
-		p.auth.setCondition(False, ReasonLoginRefused, refused)
+		a.setCondition(False, ReasonLoginRefused, refused)
 	case len(v.Auth.SecretsDue) > 0:
 		for _, name := range v.Auth.SecretsDue {
-			p.actions = append(p.actions, WriteAuthSecret{Name: name})
+			a.actions = append(a.actions, WriteAuthSecret{Name: name})
 		}
-		p.auth.setCondition(False, ReasonChangingAuth, "Secrets with passwords are written, which keep a password that is there: "+strings.Join(v.Auth.SecretsDue, ", "))
+		a.setCondition(False, ReasonChangingAuth, "Secrets with passwords are written, which keep a password that is there: "+strings.Join(v.Auth.SecretsDue, ", "))
 	case !v.Auth.Known && !old.Settled(v.Auth.Wanted, v.Auth.Hash):
-		p.auth.setCondition(False, ReasonChangingAuth, "waiting until etcd says which users and roles it has"+withColon(v.Auth.Error))
+		a.setCondition(False, ReasonChangingAuth, "waiting until etcd says which users and roles it has"+withColon(v.Auth.Error))
 	case v.Auth.Known && v.authMember() != nil:
-		v.changeAuth(p)
+		v.changeAuth(a)
 	}
+	return a
 }
 
 // authMember is the member that is asked for changes: one that serves, a follower if there is one, since passwords are hashed by the member that
@@ -62,20 +62,13 @@ func (v *view) authMember() *memberView {
 	return asked
 }
 
-// addToPlan has the plan say what is being done about users and roles, or is in the way, if it says nothing else.
-func (a *authPlan) addToPlan(p *plan) {
-	if a.condition.Status == False {
-		p.reportAuth(Problem{a.condition.Reason, a.condition.Message})
-	}
-	a.tokens.report(p)
-}
-
 // reportAuth records work in progress or an obstacle, unless the plan already has one.
 func (p *plan) reportAuth(c Problem) {
 	switch {
+	case c.IsZero():
 	case isAuthProgress(c.Reason):
 		if p.doing.IsZero() {
-			p.doing = c
+			p.doing = delegated(c)
 		}
 	case c.Reason != ReasonAuthNotManaged && p.blocked.IsZero():
 		p.blocked = c
@@ -129,8 +122,7 @@ func loginRefusedMessage(m *memberView) string {
 	return fmt.Sprintf("member %s does not let the operator in: %s; put root's password into the Secret that spec.security.auth.rootSecret names", m.Name, m.status.Error)
 }
 
-func (v *view) changeAuth(p *plan) {
-	a := p.auth
+func (v *view) changeAuth(a *authPlan) {
 	switch {
 	case !v.Auth.Wanted && (v.Auth.Store.Enabled || v.Auth.Store.Read):
 		a.disable(v.Auth.Store)
@@ -139,7 +131,7 @@ func (v *view) changeAuth(p *plan) {
 	}
 	if len(a.steps) > 0 {
 		a.steps = firstSteps(a.steps)
-		p.actions = append(p.actions, ChangeAuth{Via: v.authMember().Name, Enabled: v.Auth.Store.Enabled, Revision: v.Auth.Store.Revision, Steps: a.steps})
+		a.actions = append(a.actions, ChangeAuth{Via: v.authMember().Name, Enabled: v.Auth.Store.Enabled, Revision: v.Auth.Store.Revision, Steps: a.steps})
 		a.setCondition(False, ReasonChangingAuth, describeSteps(a.steps))
 		return
 	}

@@ -1,7 +1,6 @@
 package core
 
 import (
-	"fmt"
 	"strconv"
 
 	"github.com/Masterminds/semver/v3"
@@ -62,10 +61,10 @@ func (v *view) runsLaterMinor(m *memberView) bool {
 // unfinishedUpgrade names what the last upgrade still waits for before the next minor may follow: etcd moves its cluster
 // version, and with it the version of the data, some seconds after the last member has moved, and only while all of them
 // run (https://etcd.io/docs/v3.6/upgrades/upgrade_3_6/).
-func (v *view) unfinishedUpgrade() string {
+func (v *view) unfinishedUpgrade() Blocker {
 	target, err := semver.StrictNewVersion(v.Cluster.Spec.Version)
 	if err != nil {
-		return ""
+		return Blocker{}
 	}
 	for _, m := range v.members {
 		if !m.status.Answered || m.status.StorageVersion == "" {
@@ -74,10 +73,10 @@ func (v *view) unfinishedUpgrade() string {
 		runs, errRuns := semver.StrictNewVersion(m.status.Version)
 		stored, errStored := semver.StrictNewVersion(m.status.StorageVersion)
 		if errRuns == nil && errStored == nil && target.Minor() > runs.Minor() && stored.Minor() < runs.Minor() {
-			return fmt.Sprintf("the upgrade to %d.%d is not finished on member %s, its data is still of %d.%d", runs.Major(), runs.Minor(), m.Name, stored.Major(), stored.Minor())
+			return Blocker{Reason: UpgradeUnfinished, Member: m.Name, Version: minorOf(m.status.Version), StorageVersion: minorOf(m.status.StorageVersion)}
 		}
 	}
-	return ""
+	return Blocker{}
 }
 
 // extremes are the lowest and the highest of some versions.

@@ -81,9 +81,6 @@ func newView(o Observation) *view {
 	for _, m := range v.members {
 		v.assessHealth(m)
 	}
-	for _, m := range v.members {
-		v.tellReplacement(m)
-	}
 	v.findPartition()
 	return v
 }

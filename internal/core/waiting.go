@@ -1,24 +1,18 @@
 package core
 
-import (
-	"fmt"
-	"strings"
-)
-
-// waitsFor says what has to be mended before a member that serves is touched.
-func (v *view) waitsFor() string {
-	var reasons []string
+// waitsFor returns what has to be resolved before a healthy member may be disrupted.
+func (v *view) waitsFor() (blockers []Blocker) {
 	leaders := map[string]bool{}
 	for _, m := range v.members {
 		switch {
 		case !m.serves:
-			reasons = append(reasons, m.problem.Message)
+			blockers = append(blockers, unhealthy(m))
 		case m.leaves():
-			reasons = append(reasons, fmt.Sprintf("pod of member %s is stopping", m.Name))
+			blockers = append(blockers, Blocker{Reason: PodStopping, Member: m.Name})
 		case !m.caughtUp:
-			reasons = append(reasons, fmt.Sprintf("member %s is catching up", m.Name))
+			blockers = append(blockers, Blocker{Reason: MemberLagging, Member: m.Name})
 		case m.listed != nil && m.listed.Learner:
-			reasons = append(reasons, v.joinProgress(m))
+			blockers = append(blockers, joinBlocker(m))
 		}
 		if m.serves {
 			leaders[m.status.LeaderID] = true
@@ -26,60 +20,76 @@ func (v *view) waitsFor() string {
 	}
 	for _, pair := range v.Etcd.Disconnected {
 		if a, b := v.byName[pair.From], v.byName[pair.To]; a != nil && b != nil && a.serves && b.serves {
-			reasons = append(reasons, fmt.Sprintf("members %s and %s are not connected yet", pair.From, pair.To))
+			blockers = append(blockers, Blocker{Reason: PeersDisconnected, Member: pair.From, Other: pair.To})
 		}
 	}
 	if len(leaders) > 1 {
-		reasons = append(reasons, "the members do not agree yet on who leads")
+		blockers = append(blockers, Blocker{Reason: LeaderDisputed})
 	}
 	if v.data.undecided {
-		reasons = append(reasons, waitsForData)
+		blockers = append(blockers, Blocker{Reason: DataUndecided})
 	}
 	if !v.Etcd.List.Known {
-		reasons = append(reasons, "the member list could not be read linearizably")
+		blockers = append(blockers, Blocker{Reason: MemberListUnknown})
 	}
-	if unfinished := v.unfinishedUpgrade(); unfinished != "" {
-		reasons = append(reasons, unfinished)
-	}
-	return strings.Join(reasons, "; ")
+	return append(blockers, v.unfinishedUpgrade().list()...)
 }
 
-// waitsForNodes says what has to be mended before members that serve are restarted or change their version: besides, that a pod was
-// to have stopped. It will, at whatever moment its kubelet answers again.
-func (v *view) waitsForNodes() string {
-	waiting := v.waitsFor()
+// waitsForNodes also waits for a pod that is overdue to stop, before healthy members are restarted or change their version. That pod stops
+// whenever its kubelet responds again.
+func (v *view) waitsForNodes() []Blocker {
+	blockers := v.waitsFor()
 	for _, m := range v.members {
-		if m.Pod.Overdue && waiting == "" {
-			waiting = fmt.Sprintf("member %s serves, but its pod was to have stopped: node %s does not answer", m.Name, m.Node.Name)
+		if m.Pod.Overdue && len(blockers) == 0 {
+			blockers = []Blocker{{Reason: NodeUnreachable, Member: m.Name, Other: m.Node.Name}}
 		}
 	}
-	return waiting
+	return blockers
 }
 
-// waitsForOthers says what has to be mended before a member that serves is brought up to date: so little memory that etcd ends
-// must not reach the next one. Changes that are not wanted any more are not waited for.
-func (v *view) waitsForOthers(next *memberView) string {
-	waiting := v.waitsForNodes()
+// waitsForOthers also waits for the in-place resize of another member before a healthy member is updated, so that a memory limit that is too
+// low does not reach the next one. It ignores a resize that the spec no longer requests.
+func (v *view) waitsForOthers(next *memberView) []Blocker {
+	blockers := v.waitsForNodes()
 	for _, m := range v.members {
-		if m != next && m.Pod.Resizing != "" && !m.outdated(v.Cluster.Spec.MemberHash) && waiting == "" {
-			waiting = v.resizes(m)
+		if m != next && m.Pod.Resizing != "" && !m.outdated(v.Cluster.Spec.MemberHash) && len(blockers) == 0 {
+			blockers = []Blocker{{Reason: ResizeInProgress, Member: m.Name, Cause: m.Pod.Resizing}}
 		}
 	}
-	return waiting
+	return blockers
 }
 
-// resizes says what the change of a member's CPU and memory waits for.
-func (v *view) resizes(m *memberView) string {
-	return fmt.Sprintf("CPU and memory of member %s are changed: %s", m.Name, m.Pod.Resizing)
-}
-
-// unhealthyVoters says what is wrong with the voters that do not serve.
-func (v *view) unhealthyVoters() string {
-	var why []string
+// unhealthyVoters returns a blocker for each listed member that does not serve.
+func (v *view) unhealthyVoters() (blockers []Blocker) {
 	for _, m := range v.members {
 		if m.listed != nil && !m.serves {
-			why = append(why, m.problem.Message)
+			blockers = append(blockers, unhealthy(m))
 		}
 	}
-	return strings.Join(why, "; ")
+	return blockers
+}
+
+func unhealthy(m *memberView) Blocker {
+	return Blocker{Reason: MemberUnhealthy, Member: m.Name, Cause: m.problem.Message}
+}
+
+// joinBlocker returns what a member that is joining waits for.
+func joinBlocker(m *memberView) Blocker {
+	switch {
+	case !m.serves:
+		return Blocker{Reason: LearnerUnhealthy, Member: m.Name, Cause: m.problem.Message}
+	case !m.caughtUp:
+		return Blocker{Reason: LearnerLagging, Member: m.Name}
+	}
+	return Blocker{Reason: LearnerUnpromoted, Member: m.Name}
+}
+
+// foreignMember returns a blocker if etcd lists a member that the operator did not add.
+func (v *view) foreignMember() Blocker {
+	for _, l := range v.Etcd.List.Members {
+		if l.Name == "" {
+			return Blocker{Reason: UnknownMember, Member: l.ID, Other: l.PeerURL}
+		}
+	}
+	return Blocker{}
 }

@@ -166,6 +166,7 @@ func (w Webhook) reviewVolumes(ctx context.Context, c render.Cluster, recorded c
 		}
 	}
 	if count > 0 {
-		r.warn(core.ExchangeProblem(count, first, why))
+		replacing := core.Progress{Activity: core.ReplacingMembers, Count: count, Member: first, Cause: why}
+		r.warn(core.Problem{Reason: core.ReasonExchanging, Message: core.ProgressMessage(replacing)})
 	}
 }
