@@ -12,7 +12,7 @@ import (
 	webhookserver "sigs.k8s.io/controller-runtime/pkg/webhook"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/webhook"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/webhook"
 )
 
 // off is the address of what is not served.

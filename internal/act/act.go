@@ -18,17 +18,20 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	authplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/auth/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
+	tlsplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/tls/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/together"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/together"
 )
 
 // Etcd carries out calls to members.
 type Etcd interface {
-	Observe(ctx context.Context, endpoints []etcd.Endpoint) core.Etcd
-	MemberList(ctx context.Context, address string) (core.MemberList, error)
+	Observe(ctx context.Context, endpoints []etcd.Endpoint) state.Etcd
+	MemberList(ctx context.Context, address string) (state.MemberList, error)
 	MoveLeader(ctx context.Context, address, to string) error
 	AddLearner(ctx context.Context, address, peerURL string) error
 	Promote(ctx context.Context, address, id string) error
@@ -40,8 +43,8 @@ type Etcd interface {
 	CancelDowngrade(ctx context.Context, address string) error
 	FlushLog(ctx context.Context, address string, entries int) error
 	AuthStatus(ctx context.Context, address string) (enabled bool, revision uint64, err error)
-	ChangeAuth(ctx context.Context, address string, step core.AuthStep, password string) error
-	Hashes(ctx context.Context, endpoints []etcd.Endpoint, revision int64) ([]core.DataHash, error)
+	ChangeAuth(ctx context.Context, address string, step authplan.AuthStep, password string) error
+	Hashes(ctx context.Context, endpoints []etcd.Endpoint, revision int64) ([]state.DataHash, error)
 	// Peers are the IDs of the members that one of them is connected with.
 	Peers(ctx context.Context, endpoint etcd.Endpoint) ([]string, error)
 	// IsRefusal is whether etcd only refused for now.
@@ -80,7 +83,7 @@ type NameTakenError struct{ Kind, Namespace, Name string }
 
 // Error implements error.
 func (e *NameTakenError) Error() string {
-	return core.NameTaken(e.Kind, e.Name).Message
+	return state.NameTaken(e.Kind, e.Name).Message
 }
 
 // StaleError is a decision that does not fit the live objects any more. It is no failure: the next observation decides
@@ -114,8 +117,8 @@ func IsPostponed(err error) bool {
 
 // Do carries out the actions of one decision: supporting objects first, all at once; then members, all at once; then
 // what disrupts, alone. done is called after every action.
-func (a *Actor) Do(ctx context.Context, o observe.Observed, actions []core.Action, done func(core.Action, error)) error {
-	var objects, members, disruptive []core.Action
+func (a *Actor) Do(ctx context.Context, o observe.Observed, actions []state.Action, done func(state.Action, error)) error {
+	var objects, members, disruptive []state.Action
 	for _, action := range actions {
 		switch about := action.Describe(); {
 		case about.Disruptive:
@@ -127,7 +130,7 @@ func (a *Actor) Do(ctx context.Context, o observe.Observed, actions []core.Actio
 		}
 	}
 	var failed []error
-	for _, batch := range [][]core.Action{objects, members, disruptive} {
+	for _, batch := range [][]state.Action{objects, members, disruptive} {
 		errs := make([]error, len(batch))
 		var wg together.Group
 		for i, action := range batch {
@@ -162,41 +165,41 @@ func joinFailures(errs []error) error {
 	return errors.Join(errs...)
 }
 
-func (a *Actor) do(ctx context.Context, o observe.Observed, action core.Action) error {
+func (a *Actor) do(ctx context.Context, o observe.Observed, action state.Action) error {
 	switch step := action.(type) {
-	case core.ApplyObject:
+	case plan.ApplyObject:
 		return a.applyObject(ctx, o.Render, step)
-	case core.ApplyMember:
+	case plan.ApplyMember:
 		return a.flushAndApplyMember(ctx, o, step)
-	case core.AdoptObject:
+	case plan.AdoptObject:
 		return a.adoptObject(ctx, o.Render, step)
-	case core.RevertMember:
+	case plan.RevertMember:
 		return a.revertMember(ctx, o.Render, step)
-	case core.SealPod:
+	case plan.SealPod:
 		return a.sealPod(ctx, o.Render, step)
-	case core.MarkVolumes:
+	case plan.MarkVolumes:
 		return a.markVolumes(ctx, o.Render, step)
-	case core.ExpandVolumes:
+	case plan.ExpandVolumes:
 		return a.expandVolumes(ctx, o.Render, step)
-	case core.ResizeMember:
+	case plan.ResizeMember:
 		return a.resizeMember(ctx, o.Render, step)
-	case core.EndDefragmentation:
+	case plan.EndDefragmentation:
 		return a.endDefragmentation(ctx, o.Render, step)
-	case core.WriteCertificates:
+	case tlsplan.WriteCertificates:
 		return a.writeCertificates(ctx, o, step)
-	case core.WriteAuthSecret:
+	case authplan.WriteAuthSecret:
 		return a.writeAuthSecret(ctx, o.Render, step)
-	case core.ChangeAuth:
+	case authplan.ChangeAuth:
 		return a.changeAuth(ctx, o, step)
-	case core.DeleteObject:
+	case plan.DeleteObject:
 		return a.deleteObject(ctx, o.Render, step)
-	case core.DeleteConfig:
+	case plan.DeleteConfig:
 		return a.deleteConfig(ctx, o.Render, step)
-	case core.RestartMember:
+	case plan.RestartMember:
 		return a.restartMember(ctx, o, step)
-	case core.RecreateMember:
+	case plan.RecreateMember:
 		return a.recreateMember(ctx, o.Render, step)
-	case core.BeginRestore:
+	case plan.BeginRestore:
 		return a.beginRestore(ctx, o, step)
 	default:
 		return a.doInEtcd(ctx, o, action)
@@ -204,37 +207,37 @@ func (a *Actor) do(ctx context.Context, o observe.Observed, action core.Action) 
 }
 
 // doInEtcd carries out what changes etcd itself, or is checked against the answers of etcd first.
-func (a *Actor) doInEtcd(ctx context.Context, o observe.Observed, action core.Action) error {
+func (a *Actor) doInEtcd(ctx context.Context, o observe.Observed, action state.Action) error {
 	switch step := action.(type) {
-	case core.MoveLeader:
+	case plan.MoveLeader:
 		return a.callMember(o, step.From, func(address string) error { return a.Etcd.MoveLeader(ctx, address, step.ToID) })
-	case core.AddMember:
+	case plan.AddMember:
 		return a.addMember(ctx, o, step)
-	case core.PromoteMember:
+	case plan.PromoteMember:
 		return a.promoteMember(ctx, o, step)
-	case core.RemoveMember:
+	case plan.RemoveMember:
 		return a.removeMember(ctx, o, step)
-	case core.DeleteMember:
+	case plan.DeleteMember:
 		return a.deleteMember(ctx, o, step)
-	case core.RetireVolumes:
+	case plan.RetireVolumes:
 		return a.retireVolumes(ctx, o, step)
-	case core.DeleteVolumes:
+	case plan.DeleteVolumes:
 		return a.deleteVolumes(ctx, o, step)
-	case core.EnableDowngrade:
+	case plan.EnableDowngrade:
 		return a.callMember(o, step.Via, func(address string) error { return a.Etcd.EnableDowngrade(ctx, address, step.Target) })
-	case core.CancelDowngrade:
+	case plan.CancelDowngrade:
 		return a.callMember(o, step.Via, func(address string) error { return a.Etcd.CancelDowngrade(ctx, address) })
-	case core.MovePeerURL:
+	case plan.MovePeerURL:
 		return a.movePeerURL(ctx, o, step)
-	case core.Compact:
+	case plan.Compact:
 		return a.callMember(o, step.Via, func(address string) error { return a.Etcd.Compact(ctx, address, step.Revision) })
-	case core.DisarmAlarm:
+	case plan.DisarmAlarm:
 		return a.disarm(ctx, o, step)
 	}
 	return fmt.Errorf("no way is known to carry out %T", action)
 }
 
-func (a *Actor) applyObject(ctx context.Context, c render.Cluster, step core.ApplyObject) error {
+func (a *Actor) applyObject(ctx context.Context, c render.Cluster, step plan.ApplyObject) error {
 	for _, object := range c.Objects() {
 		if object.GetObjectKind().GroupVersionKind().Kind == step.Kind && object.GetName() == step.Name {
 			return a.apply(ctx, c, object)

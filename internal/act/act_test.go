@@ -18,15 +18,16 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/act"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
 var (
-	applyZero   = core.ApplyMember{Member: "demo-0", Start: core.StartSealed, InitialCluster: []string{"demo-0"}}
-	applyPeer   = core.ApplyObject{Kind: "Service", Name: "demo-peer"}
-	applyClient = core.ApplyObject{Kind: "Service", Name: "demo-client"}
-	moveLeader  = core.MoveLeader{From: "demo-0", FromID: "a", To: "demo-1", ToID: "b"}
+	applyZero   = plan.ApplyMember{Member: "demo-0", Start: state.StartSealed, InitialCluster: []string{"demo-0"}}
+	applyPeer   = plan.ApplyObject{Kind: "Service", Name: "demo-peer"}
+	applyClient = plan.ApplyObject{Kind: "Service", Name: "demo-client"}
+	moveLeader  = plan.MoveLeader{From: "demo-0", FromID: "a", To: "demo-1", ToID: "b"}
 )
 
 // TestOrder: supporting objects before members, members before what disrupts.
@@ -83,9 +84,9 @@ func TestStepsAtOnceShareNoCluster(t *testing.T) {
 	s, o := newServer(t), observed()
 	o.Render.Spec.Storage.Size = new(resource.MustParse("8Gi")) // Of 1Gi the text is known from the beginning.
 	before := o.Render.DeepCopy()
-	var founders []core.Action
+	var founders []state.Action
 	for _, member := range []string{"demo-0", "demo-1", "demo-2"} {
-		founders = append(founders, core.ApplyMember{Member: member, Start: core.StartSealed})
+		founders = append(founders, plan.ApplyMember{Member: member, Start: state.StartSealed})
 	}
 	if ended, err := s.doFor(o, &members{}, founders...); err != nil || len(ended) != 3 {
 		t.Fatal(ended, err)
@@ -157,10 +158,10 @@ func TestApplyOnlyWhatIsOurs(t *testing.T) {
 }
 
 func TestStaleDecisions(t *testing.T) {
-	for name, action := range map[string]core.Action{
-		"an object of an earlier spec": core.ApplyObject{Kind: "ConfigMap", Name: "demo-config-of-yesterday"},
-		"a leader that does not run":   core.MoveLeader{From: "demo-2", To: "demo-1"},
-		"a pod that is not there":      core.RestartMember{Member: "demo-0", PodUID: "pod-of-demo-0"},
+	for name, action := range map[string]state.Action{
+		"an object of an earlier spec": plan.ApplyObject{Kind: "ConfigMap", Name: "demo-config-of-yesterday"},
+		"a leader that does not run":   plan.MoveLeader{From: "demo-2", To: "demo-1"},
+		"a pod that is not there":      plan.RestartMember{Member: "demo-0", PodUID: "pod-of-demo-0"},
 	} {
 		s := newServer(t)
 		if _, err := s.do(&members{}, action); !isStale(err) || !act.IsRetryable(err) || len(s.writes) > 0 {
@@ -175,7 +176,7 @@ func TestStaleDecisions(t *testing.T) {
 // unknownAction is an action that nobody knows.
 type unknownAction struct{}
 
-func (unknownAction) Describe() core.Description { return core.Description{Step: "Stranger"} }
+func (unknownAction) Describe() state.Description { return state.Description{Step: "Stranger"} }
 
 // TestConflictsPass: someone else was faster; that is no failure.
 func TestConflictsPass(t *testing.T) {
@@ -232,12 +233,12 @@ func TestApplyKeepsStorage(t *testing.T) {
 
 // TestReadsThatFail: what cannot be checked is not done.
 func TestReadsThatFail(t *testing.T) {
-	for _, action := range []core.Action{
+	for _, action := range []state.Action{
 		applyPeer,
-		core.MarkVolumes{Member: "demo-0", Volumes: []core.Volume{volume("c")}},
-		core.RecreateMember{Member: "demo-0", WorkloadUID: "w", Volumes: []core.Volume{volume("c")}},
+		plan.MarkVolumes{Member: "demo-0", Volumes: []state.Volume{volume("c")}},
+		plan.RecreateMember{Member: "demo-0", WorkloadUID: "w", Volumes: []state.Volume{volume("c")}},
 		addThree, retireNine, dropNine, resizeZero, dropPolicy,
-		core.ExpandVolumes{Member: "demo-0", Volumes: []core.Volume{volume("c")}},
+		plan.ExpandVolumes{Member: "demo-0", Volumes: []state.Volume{volume("c")}},
 	} {
 		s, l := newServer(t), three()
 		s.fail = func(verb string, _ client.Object) error {

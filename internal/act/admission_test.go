@@ -11,7 +11,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -36,8 +37,8 @@ func TestAdmissionPolicies(t *testing.T) {
 	if want := []string{"apply demo-0", "apply demo-0"}; !slices.Equal(s.writes, want) {
 		t.Errorf("written %v, want the StatefulSet and the note", s.writes)
 	}
-	holds := func(change func(live *appsv1.StatefulSet), step core.ApplyMember) bool {
-		live := madeZero(core.StartSealed)
+	holds := func(change func(live *appsv1.StatefulSet), step plan.ApplyMember) bool {
+		live := madeZero(state.StartSealed)
 		if !s.exists(t, live) {
 			t.Fatal("there is no StatefulSet")
 		}
@@ -65,7 +66,7 @@ func TestAdmissionPolicies(t *testing.T) {
 	other.Retry = 7
 	for name, test := range map[string]struct {
 		change func(*appsv1.StatefulSet)
-		step   core.ApplyMember
+		step   plan.ApplyMember
 		want   bool
 	}{
 		"as the policy has it":         {func(*appsv1.StatefulSet) {}, applyZero, true},

@@ -10,13 +10,13 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
 // adoptObject adopts an object if it is still an orphan.
-func (a *Actor) adoptObject(ctx context.Context, c render.Cluster, step core.AdoptObject) error {
+func (a *Actor) adoptObject(ctx context.Context, c render.Cluster, step plan.AdoptObject) error {
 	kinds := slices.Concat(c.Objects(), c.Obsolete(), []client.Object{&appsv1.StatefulSet{}, &corev1.Secret{}})
 	i := slices.IndexFunc(kinds, func(object client.Object) bool { return render.KindOf(object) == step.Kind })
 	if i < 0 {

@@ -8,7 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -32,7 +32,7 @@ func TestAdoptObject(t *testing.T) {
 				cluster.DeletionTimestamp, cluster.Finalizers = new(metav1.Now()), []string{metav1.FinalizerOrphanDependents}
 			}
 			s := newServer(t, cluster, object)
-			_, err := s.do(three(), core.AdoptObject{Kind: render.KindOf(object), Name: "demo-0"})
+			_, err := s.do(three(), plan.AdoptObject{Kind: render.KindOf(object), Name: "demo-0"})
 			if s.exists(t, object); metav1.IsControlledBy(object, cluster) != test.adopted || (err != nil) != test.deleting {
 				t.Errorf("%s: %T has the owners %v (%v)", name, object, object.GetOwnerReferences(), err)
 			}

@@ -16,14 +16,15 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/act"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
 // madeZero is a StatefulSet of ours as it is on the API server.
-func madeZero(start core.StartMode) *appsv1.StatefulSet {
-	return observed().Render.StatefulSet(core.ApplyMember{Member: "demo-0", Start: start, InitialCluster: []string{"demo-0"}})
+func madeZero(start state.StartMode) *appsv1.StatefulSet {
+	return observed().Render.StatefulSet(plan.ApplyMember{Member: "demo-0", Start: start, InitialCluster: []string{"demo-0"}})
 }
 
 // TestMadeOnce: a StatefulSet that was there when it was decided on, and is gone by now, is not made anew by that.
@@ -34,7 +35,7 @@ func TestMadeOnce(t *testing.T) {
 	if _, err := s.do(three(), made); !isStale(err) || len(s.writes) > 0 {
 		t.Errorf("%v, written %v", err, s.writes)
 	}
-	s = newServer(t, madeZero(core.StartSealed))
+	s = newServer(t, madeZero(state.StartSealed))
 	if _, err := s.do(three(), made); err != nil {
 		t.Error(err)
 	}
@@ -42,9 +43,9 @@ func TestMadeOnce(t *testing.T) {
 
 // TestSealedStaysSealed: who would have a member found, or join, has not seen yet that it has run.
 func TestSealedStaysSealed(t *testing.T) {
-	for _, start := range []core.StartMode{core.StartBootstrap, core.StartJoin} {
-		s := newServer(t, madeZero(core.StartSealed))
-		action := core.ApplyMember{Member: "demo-0", Start: start, InitialCluster: []string{"demo-0"}}
+	for _, start := range []state.StartMode{state.StartBootstrap, state.StartJoin} {
+		s := newServer(t, madeZero(state.StartSealed))
+		action := plan.ApplyMember{Member: "demo-0", Start: start, InitialCluster: []string{"demo-0"}}
 		if _, err := s.do(three(), action); !isStale(err) || len(s.writes) > 0 {
 			t.Errorf("%d: %v, written %v", start, err, s.writes)
 		}
@@ -68,17 +69,17 @@ func TestStopOnlyToHibernate(t *testing.T) {
 		size    *int32
 		stopped bool
 	}{"to be hibernated": {new(int32(0)), true}, "awake again": {new(int32(3)), false}, "without a size": {nil, false}} {
-		s := newServer(t, cluster(test.size), madeZero(core.StartSealed))
+		s := newServer(t, cluster(test.size), madeZero(state.StartSealed))
 		_, err := s.do(three(), stop)
 		if isStale(err) == test.stopped || test.stopped && err != nil {
 			t.Errorf("%s: %v", name, err)
 		}
-		live := madeZero(core.StartSealed)
+		live := madeZero(state.StartSealed)
 		if s.exists(t, live); (*live.Spec.Replicas == 0) != test.stopped {
 			t.Errorf("%s: %d replicas", name, *live.Spec.Replicas)
 		}
 	}
-	gone := newServer(t, madeZero(core.StartSealed))
+	gone := newServer(t, madeZero(state.StartSealed))
 	if err := gone.Delete(t.Context(), cluster(nil)); err != nil {
 		t.Fatal(err)
 	}
@@ -92,7 +93,7 @@ func TestHeldMembersDoNotRun(t *testing.T) {
 	stop := applyZero
 	stop.Stopped, stop.MustExist = true, true
 	for name, test := range map[string]struct {
-		step        core.ApplyMember
+		step        plan.ApplyMember
 		annotations map[string]string
 		done        bool
 	}{
@@ -103,7 +104,7 @@ func TestHeldMembersDoNotRun(t *testing.T) {
 	} {
 		live := observed().Render.DeepCopy()
 		live.Annotations = test.annotations
-		s := newServer(t, live, madeZero(core.StartSealed))
+		s := newServer(t, live, madeZero(state.StartSealed))
 		if _, err := s.do(three(), test.step); test.done && err != nil || !test.done && (!isStale(err) || len(s.writes) > 0) {
 			t.Errorf("%s: %v, written %v", name, err, s.writes)
 		}
@@ -132,13 +133,13 @@ func TestLogStaysWhereItIs(t *testing.T) {
 // TestSideJobsBlockNothing: a budget or a policy that cannot be made, a Service of clients that Kubernetes refuses, or a volume that cannot grow,
 // does not keep a member from being replaced. It is a failure all the same.
 func TestSideJobsBlockNothing(t *testing.T) {
-	grow := core.ExpandVolumes{Member: "demo-0", Volumes: []core.Volume{{Name: "data-demo-0-0", UID: "uid-of-data-demo-0-0", WantedSize: 2 << 30}}}
-	for _, side := range []core.Action{
-		core.ApplyObject{Kind: "Service", Name: "demo-client"}, core.ApplyObject{Kind: "PodDisruptionBudget", Name: "demo"}, core.ApplyObject{Kind: "NetworkPolicy", Name: "demo"}, grow, dropPolicy,
-		core.DeleteConfig{Config: core.StaleConfig{Name: "demo-config-0"}},
+	grow := plan.ExpandVolumes{Member: "demo-0", Volumes: []state.Volume{{Name: "data-demo-0-0", UID: "uid-of-data-demo-0-0", WantedSize: 2 << 30}}}
+	for _, side := range []state.Action{
+		plan.ApplyObject{Kind: "Service", Name: "demo-client"}, plan.ApplyObject{Kind: "PodDisruptionBudget", Name: "demo"}, plan.ApplyObject{Kind: "NetworkPolicy", Name: "demo"}, grow, dropPolicy,
+		plan.DeleteConfig{Config: state.StaleConfig{Name: "demo-config-0"}},
 	} {
 		s, l, o := newServer(t, sized("data-demo-0-0", "1Gi"), policy()), three(), observed()
-		if _, applies := side.(core.ApplyObject); applies {
+		if _, applies := side.(plan.ApplyObject); applies {
 			o.Render.Spec.Security.NetworkPolicy.Mode = v1alpha1.NetworkPolicyEnabled
 		}
 		s.fail = func(verb string, _ client.Object) error {
@@ -194,16 +195,16 @@ func TestMadeAgainOnItsVolumes(t *testing.T) {
 	data, log := bound("data-demo-0-0"), bound("wal-demo-0-0")
 	for name, test := range map[string]struct {
 		asked  bool
-		start  core.StartMode
+		start  state.StartMode
 		claims []client.Object
 		want   bool
 	}{
-		"it has one, none is asked for":          {false, core.StartSealed, []client.Object{data, log}, true},
-		"it has none, one is asked for":          {true, core.StartSealed, []client.Object{data}, false},
-		"it has one, and one is asked for":       {true, core.StartSealed, []client.Object{data, log}, true},
-		"it has lost all":                        {true, core.StartSealed, nil, true},
-		"it has never run, and one is left":      {false, core.StartJoin, []client.Object{log}, false},
-		"it has never run, and one is asked for": {true, core.StartJoin, []client.Object{data}, true},
+		"it has one, none is asked for":          {false, state.StartSealed, []client.Object{data, log}, true},
+		"it has none, one is asked for":          {true, state.StartSealed, []client.Object{data}, false},
+		"it has one, and one is asked for":       {true, state.StartSealed, []client.Object{data, log}, true},
+		"it has lost all":                        {true, state.StartSealed, nil, true},
+		"it has never run, and one is left":      {false, state.StartJoin, []client.Object{log}, false},
+		"it has never run, and one is asked for": {true, state.StartJoin, []client.Object{data}, true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var objects []client.Object
@@ -215,8 +216,8 @@ func TestMadeAgainOnItsVolumes(t *testing.T) {
 				o.Render.Spec.Storage.WAL = &v1alpha1.WALStorage{Size: new(resource.MustParse("1Gi"))}
 			}
 			actor := act.Actor{Client: s, Live: s, Etcd: three()}
-			action := core.ApplyMember{Member: "demo-0", Start: test.start, InitialCluster: []string{"demo-0"}}
-			if err := actor.Do(context.Background(), o, []core.Action{action}, func(core.Action, error) {}); err != nil {
+			action := plan.ApplyMember{Member: "demo-0", Start: test.start, InitialCluster: []string{"demo-0"}}
+			if err := actor.Do(context.Background(), o, []state.Action{action}, func(state.Action, error) {}); err != nil {
 				t.Fatal(err)
 			}
 			set := &appsv1.StatefulSet{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "demo-0"}}
@@ -245,20 +246,20 @@ func (s editedByHand) Get(ctx context.Context, key client.ObjectKey, object clie
 	return err
 }
 
-func (s editedByHand) do(t *testing.T, o observe.Observed, action core.Action) {
+func (s editedByHand) do(t *testing.T, o observe.Observed, action state.Action) {
 	t.Helper()
 	actor := act.Actor{Client: s.server, Live: s, Etcd: three()}
-	if err := actor.Do(t.Context(), o, []core.Action{action}, func(core.Action, error) {}); err != nil {
+	if err := actor.Do(t.Context(), o, []state.Action{action}, func(state.Action, error) {}); err != nil {
 		t.Fatal(err)
 	}
 }
 
 func TestRevertMember_KeepsTheOldTemplate(t *testing.T) {
-	set, o := madeZero(core.StartSealed), observed()
+	set, o := madeZero(state.StartSealed), observed()
 	image := set.Spec.Template.Spec.Containers[0].Image
 	set.Spec.Template.Spec.NodeSelector, o.Render.Spec.Version = map[string]string{"disk": "none"}, "3.7.3"
 	s := editedByHand{newServer(t, set), `{"f:spec":{"f:template":{"f:spec":{"f:nodeSelector":{}}}}}`}
-	s.do(t, o, core.RevertMember{Member: "demo-0"})
+	s.do(t, o, plan.RevertMember{Member: "demo-0"})
 	if s.exists(t, set); len(set.Spec.Template.Spec.NodeSelector) > 0 || set.Spec.Template.Spec.Containers[0].Image != image {
 		t.Errorf("the template is %+v", set.Spec.Template.Spec)
 	}
@@ -268,7 +269,7 @@ func TestReplacedConfigMap_IsCreatedAgain(t *testing.T) {
 	config := observed().Render.Objects()[0].(*corev1.ConfigMap)
 	config.Data["ETCD_FORCE_NEW_CLUSTER"] = "true"
 	s := editedByHand{newServer(t, config), `{"f:data":{"f:ETCD_FORCE_NEW_CLUSTER":{}}}`}
-	s.do(t, observed(), core.ApplyObject{Kind: "ConfigMap", Name: config.Name})
+	s.do(t, observed(), plan.ApplyObject{Kind: "ConfigMap", Name: config.Name})
 	if !s.exists(t, config) || config.Data["ETCD_FORCE_NEW_CLUSTER"] != "" {
 		t.Errorf("after %v, the data is %v", s.writes, config.Data)
 	}

@@ -5,8 +5,8 @@ import (
 	"crypto/rand"
 	"encoding/base64"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	authplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/auth/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -14,7 +14,7 @@ import (
 const passwordBytes = 32
 
 // writeAuthSecret writes one of the operator's own Secrets of passwords. A password that is there is kept.
-func (a *Actor) writeAuthSecret(ctx context.Context, c render.Cluster, step core.WriteAuthSecret) error {
+func (a *Actor) writeAuthSecret(ctx context.Context, c render.Cluster, step authplan.WriteAuthSecret) error {
 	if step.Name == c.TokenKeySecretName() {
 		return a.writeTokenKeys(ctx, c)
 	}
@@ -58,7 +58,7 @@ func randomSecret() string {
 
 // changeAuth makes changes of users and roles one after the other, if these are still as they were when it was decided. Should it
 // end in between, the next look finds the rest.
-func (a *Actor) changeAuth(ctx context.Context, o observe.Observed, step core.ChangeAuth) error {
+func (a *Actor) changeAuth(ctx context.Context, o observe.Observed, step authplan.ChangeAuth) error {
 	return a.callMember(o, step.Via, func(address string) error {
 		switch enabled, revision, err := a.Etcd.AuthStatus(ctx, address); {
 		case err != nil:

@@ -11,14 +11,16 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/act"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	authplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/auth/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
 // as carries out one action for a cluster that was observed.
-func (s *server) as(o observe.Observed, l act.Etcd, action core.Action) error {
+func (s *server) as(o observe.Observed, l act.Etcd, action state.Action) error {
 	actor := act.Actor{Client: s, Live: s, Etcd: l}
-	return actor.Do(context.Background(), o, []core.Action{action}, func(core.Action, error) {})
+	return actor.Do(context.Background(), o, []state.Action{action}, func(state.Action, error) {})
 }
 
 func (s *server) authSecret(t *testing.T, name string) *corev1.Secret {
@@ -35,7 +37,7 @@ func TestPasswordsAreMade(t *testing.T) {
 	s := newServer(t)
 	seen := map[string]bool{}
 	for name, user := range map[string]string{"demo-root": "root", "demo-operator-auth": "etcd-operator"} {
-		if err := s.as(observed(), three(), core.WriteAuthSecret{Name: name}); err != nil {
+		if err := s.as(observed(), three(), authplan.WriteAuthSecret{Name: name}); err != nil {
 			t.Fatal(err)
 		}
 		secret := s.authSecret(t, name)
@@ -46,14 +48,14 @@ func TestPasswordsAreMade(t *testing.T) {
 		if seen[password] = true; len(secret.OwnerReferences) > 0 {
 			t.Errorf("%s goes with the cluster, whose volumes stay", name)
 		}
-		if err := s.as(observed(), three(), core.WriteAuthSecret{Name: name}); !isStale(err) {
+		if err := s.as(observed(), three(), authplan.WriteAuthSecret{Name: name}); !isStale(err) {
 			t.Errorf("it was written a second time: %v", err)
 		}
 	}
 	o := observed()
 	o.Render.Spec.Storage.Retention.WhenDeleted = v1alpha1.RetentionDelete
 	before := s.authSecret(t, "demo-root")
-	if err := s.as(o, three(), core.WriteAuthSecret{Name: "demo-root"}); err != nil {
+	if err := s.as(o, three(), authplan.WriteAuthSecret{Name: "demo-root"}); err != nil {
 		t.Fatal(err)
 	}
 	now := s.authSecret(t, "demo-root")
@@ -70,7 +72,7 @@ func TestLabelsOfOthersStay(t *testing.T) {
 	secret.Labels["app.kubernetes.io/instance"], secret.Labels["team"] = "demo", "storage"
 	secret.Annotations, secret.Finalizers = map[string]string{"reflector.example.com/allowed": "true"}, []string{"example.com/copies"}
 	s := newServer(t, secret)
-	if err := s.as(observed(), three(), core.WriteAuthSecret{Name: "demo-root"}); err != nil {
+	if err := s.as(observed(), three(), authplan.WriteAuthSecret{Name: "demo-root"}); err != nil {
 		t.Fatal(err)
 	}
 	now := s.authSecret(t, "demo-root")
@@ -86,7 +88,7 @@ func TestLabelsOfOthersStay(t *testing.T) {
 func TestNobodysSecretIsOverwritten(t *testing.T) {
 	theirs := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "demo-root"}, Data: map[string][]byte{"a": []byte("b")}}
 	s := newServer(t, theirs)
-	if err := s.as(observed(), three(), core.WriteAuthSecret{Name: "demo-root"}); !isStale(err) {
+	if err := s.as(observed(), three(), authplan.WriteAuthSecret{Name: "demo-root"}); !isStale(err) {
 		t.Errorf("%v", err)
 	}
 	if now := s.authSecret(t, "demo-root"); len(s.writes) > 0 || string(now.Data["a"]) != "b" {
@@ -96,12 +98,12 @@ func TestNobodysSecretIsOverwritten(t *testing.T) {
 
 // TestUsersAndRolesAreChanged: step by step, with the passwords that were read, and not at all if others have changed them meanwhile.
 func TestUsersAndRolesAreChanged(t *testing.T) {
-	steps := []core.AuthStep{
-		{Change: core.AddRole, Role: "app"},
-		{Change: core.AddUser, User: "app"},
-		{Change: core.RemoveUser, User: "old"},
+	steps := []authplan.AuthStep{
+		{Change: authplan.AddRole, Role: "app"},
+		{Change: authplan.AddUser, User: "app"},
+		{Change: authplan.RemoveUser, User: "old"},
 	}
-	step := core.ChangeAuth{Via: "demo-1", Enabled: true, Revision: 7, Steps: steps}
+	step := authplan.ChangeAuth{Via: "demo-1", Enabled: true, Revision: 7, Steps: steps}
 	o := observed()
 	o.Passwords = map[string]string{"app": "secret"}
 	address := o.Endpoints[1].Address
@@ -136,7 +138,7 @@ func TestUsersAndRolesAreChanged(t *testing.T) {
 func TestAUserThatCannotBeAddedHoldsNothingUp(t *testing.T) {
 	m := three()
 	m.unasked = errBroken
-	ended, err := newServer(t).do(m, core.ChangeAuth{Via: "demo-0"}, core.WriteAuthSecret{Name: "demo-root"}, core.DisarmAlarm{ID: "d", Alarm: "NOSPACE", Via: "demo-0"})
+	ended, err := newServer(t).do(m, authplan.ChangeAuth{Via: "demo-0"}, authplan.WriteAuthSecret{Name: "demo-root"}, plan.DisarmAlarm{ID: "d", Alarm: "NOSPACE", Via: "demo-0"})
 	if err == nil || !slices.Contains(ended, "DisarmAlarm done") || !slices.Contains(ended, "ChangeAuth failed") {
 		t.Errorf("%v, %v", ended, err)
 	}
@@ -148,10 +150,10 @@ func TestTokenKey_RotationKeepsMountedKeys(t *testing.T) {
 	tokens.Type = v1alpha1.AuthTokenJWT
 	mounted := o.Render.TokenKeyName([]byte("mounted"))
 	o.Render.TokenKey = mounted
-	s := newServer(t, o.Render.StatefulSet(core.ApplyMember{Member: "demo-0"}),
+	s := newServer(t, o.Render.StatefulSet(plan.ApplyMember{Member: "demo-0"}),
 		o.Render.TokenKeySecret(map[string][]byte{mounted: []byte("mounted"), "unused": []byte("old")}))
 	tokens.KeyVersion++
-	write := core.WriteAuthSecret{Name: "demo-token-key"}
+	write := authplan.WriteAuthSecret{Name: "demo-token-key"}
 	if err := s.as(o, three(), write); err != nil {
 		t.Fatal(err)
 	}

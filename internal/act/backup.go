@@ -12,25 +12,25 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/backups"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
 // DoBackup carries out the actions of a decision about an EtcdBackup.
-func (a *Actor) DoBackup(ctx context.Context, o observe.ObservedBackup, actions []backups.Action) error {
-	return inOrder(ctx, actions, func(action backups.Action) error {
+func (a *Actor) DoBackup(ctx context.Context, o observe.ObservedBackup, actions []backupplan.Action) error {
+	return inOrder(ctx, actions, func(action backupplan.Action) error {
 		switch step := action.(type) {
-		case backups.AddFinalizer:
+		case backupplan.AddFinalizer:
 			return a.setFinalizer(ctx, o.Render.EtcdBackup, true)
-		case backups.RemoveFinalizer:
+		case backupplan.RemoveFinalizer:
 			return a.setFinalizer(ctx, o.Render.EtcdBackup, false)
-		case backups.StartAgent:
+		case backupplan.StartAgent:
 			return a.startBackupAgent(ctx, o, step.Kind)
-		case backups.RemoveAgent:
-			return a.removeAgent(ctx, o.Render.Namespace, backups.JobName(o.Render.Name, step.Kind), o.Jobs[step.Kind])
-		case backups.AbandonAgent:
-			return a.abandonAgent(ctx, o.Render.Namespace, backups.JobName(o.Render.Name, step.Kind), o.Jobs[step.Kind])
+		case backupplan.RemoveAgent:
+			return a.removeAgent(ctx, o.Render.Namespace, backupplan.JobName(o.Render.Name, step.Kind), o.Jobs[step.Kind])
+		case backupplan.AbandonAgent:
+			return a.abandonAgent(ctx, o.Render.Namespace, backupplan.JobName(o.Render.Name, step.Kind), o.Jobs[step.Kind])
 		}
 		return fmt.Errorf("no way is known to carry out %T", action)
 	})
@@ -60,12 +60,12 @@ func (a *Actor) setFinalizer(ctx context.Context, object client.Object, wanted b
 }
 
 // startBackupAgent makes a Job, unless the EtcdBackup is gone, or going: then only its data may be removed.
-func (a *Actor) startBackupAgent(ctx context.Context, o observe.ObservedBackup, kind backups.Kind) error {
+func (a *Actor) startBackupAgent(ctx context.Context, o observe.ObservedBackup, kind backupplan.Kind) error {
 	live := &v1alpha1.EtcdBackup{}
 	if _, err := observe.Read(ctx, a.Live, client.ObjectKeyFromObject(o.Render.EtcdBackup), live); err != nil {
 		return err
 	}
-	if live.UID != o.Render.UID || (live.DeletionTimestamp != nil) != (kind == backups.Delete) {
+	if live.UID != o.Render.UID || (live.DeletionTimestamp != nil) != (kind == backupplan.Delete) {
 		return &StaleError{What: fmt.Sprintf("EtcdBackup %s is gone, or is being deleted", o.Render.Name)}
 	}
 	return a.startAgent(ctx, o.Render.Agent(kind))

@@ -12,16 +12,17 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/status"
 )
 
 // beginRestore makes the EtcdRestore by which a cluster goes on without its majority. The decision may rest on a cache that is old, or come late. So all that
 // it rests on is asked again of the API server and of the members. The restore itself looks once more before it stops any member.
-func (a *Actor) beginRestore(ctx context.Context, o observe.Observed, step core.BeginRestore) error {
+func (a *Actor) beginRestore(ctx context.Context, o observe.Observed, step plan.BeginRestore) error {
 	live := &v1alpha1.EtcdCluster{}
 	if _, err := observe.Read(ctx, a.Live, client.ObjectKeyFromObject(o.Render.EtcdCluster), live); err != nil {
 		return err
@@ -51,7 +52,7 @@ func (a *Actor) beginRestore(ctx context.Context, o observe.Observed, step core.
 
 // checkNobodyServes makes certain that no pod is ready, that no member knows a leader, and that the nodes are silent of those who are given up for that, and
 // of no others. It says what is in the way, which may last, or else which members' volumes nobody can reach.
-func (a *Actor) checkNobodyServes(ctx context.Context, o observe.Observed, fresh *observe.Observer, c render.Cluster, step core.BeginRestore) (outOfReach []string, err error) {
+func (a *Actor) checkNobodyServes(ctx context.Context, o observe.Observed, fresh *observe.Observer, c render.Cluster, step plan.BeginRestore) (outOfReach []string, err error) {
 	places, ready, err := fresh.Places(ctx, c)
 	if err != nil {
 		return nil, err
@@ -76,7 +77,7 @@ func (a *Actor) checkNobodyServes(ctx context.Context, o observe.Observed, fresh
 		}
 	}
 	seen := a.Etcd.Observe(ctx, o.Endpoints)
-	if seen.List.Known || slices.ContainsFunc(seen.Statuses, func(s core.MemberStatus) bool { return s.LeaderID != "" }) {
+	if seen.List.Known || slices.ContainsFunc(seen.Statuses, func(s state.MemberStatus) bool { return s.LeaderID != "" }) {
 		return nil, &PostponedError{Err: errors.New("a member knows a leader")}
 	}
 	return outOfReach, nil
@@ -84,7 +85,7 @@ func (a *Actor) checkNobodyServes(ctx context.Context, o observe.Observed, fresh
 
 // checkNoneReadable makes certain that nobody can reach the data of any member, by their claims as they are: a backup lacks what was written since, and what
 // volumes have is deleted as soon as that is restored.
-func (a *Actor) checkNoneReadable(ctx context.Context, c render.Cluster, places map[string]restores.Place, members []string) error {
+func (a *Actor) checkNoneReadable(ctx context.Context, c render.Cluster, places map[string]restoreplan.Place, members []string) error {
 	claims, err := observe.NamedClaims(ctx, a.Live, c)
 	if err != nil {
 		return err
@@ -100,7 +101,7 @@ func (a *Actor) checkNoneReadable(ctx context.Context, c render.Cluster, places 
 }
 
 // checkStillLost makes certain that the status says the same as when it was decided, and that no restore works on the cluster.
-func checkStillLost(c render.Cluster, step core.BeginRestore) error {
+func checkStillLost(c render.Cluster, step plan.BeginRestore) error {
 	said := status.ClusterReport(c.EtcdCluster)
 	var members []string
 	for _, m := range said.Members {
@@ -118,7 +119,7 @@ func checkStillLost(c render.Cluster, step core.BeginRestore) error {
 }
 
 // restoreFor is the EtcdRestore that a step makes. There is no quorum that could make a safety backup.
-func restoreFor(c render.Cluster, step core.BeginRestore, outOfReach []string) *v1alpha1.EtcdRestore {
+func restoreFor(c render.Cluster, step plan.BeginRestore, outOfReach []string) *v1alpha1.EtcdRestore {
 	restore := &v1alpha1.EtcdRestore{
 		ObjectMeta: metav1.ObjectMeta{
 			Namespace: c.Namespace, Name: step.Name, Annotations: map[string]string{render.AnnotationOutOfReach: strings.Join(outOfReach, ",")},

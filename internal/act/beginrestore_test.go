@@ -11,7 +11,8 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/act"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -25,7 +26,7 @@ type bereft struct {
 	claim   *corev1.PersistentVolumeClaim
 	others  []*v1alpha1.EtcdRestore
 	etcd    *members
-	step    core.BeginRestore
+	step    plan.BeginRestore
 }
 
 func newBereft() *bereft {
@@ -38,8 +39,8 @@ func newBereft() *bereft {
 	b.node.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionUnknown, LastTransitionTime: metav1.NewTime(lostSince)}}
 	b.claim = &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: render.ClaimName(render.DataVolume, "demo-2")}}
 	b.claim.Status.Phase = corev1.ClaimLost
-	b.etcd.live.Statuses = []core.MemberStatus{{Member: "demo-0", Answered: true, ID: "a", ClusterID: "c1"}}
-	b.step = core.BeginRestore{Name: "demo-s-1", Members: []string{"demo-0", "demo-1", "demo-2"}, LeaveBehind: []string{"demo-1"}, LostSince: lostSince}
+	b.etcd.live.Statuses = []state.MemberStatus{{Member: "demo-0", Answered: true, ID: "a", ClusterID: "c1"}}
+	b.step = plan.BeginRestore{Name: "demo-s-1", Members: []string{"demo-0", "demo-1", "demo-2"}, LeaveBehind: []string{"demo-1"}, LostSince: lostSince}
 	return b
 }
 

@@ -10,14 +10,16 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/certificates"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	tlsplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/tls/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
 // writeCertificates does one step for the certificates of a plane, if all its Secrets are still those that were decided about.
 // If it ends after some of the writes, the rest is still due.
-func (a *Actor) writeCertificates(ctx context.Context, o observe.Observed, step core.WriteCertificates) error {
+func (a *Actor) writeCertificates(ctx context.Context, o observe.Observed, step tlsplan.WriteCertificates) error {
 	usage, err := a.usage(ctx, o.Render, step.Plane)
 	if err != nil {
 		return err
@@ -37,7 +39,7 @@ func (a *Actor) writeCertificates(ctx context.Context, o observe.Observed, step 
 	if err != nil {
 		return err
 	}
-	if step.Change == core.RequestCertificates {
+	if step.Change == tlsplan.RequestCertificates {
 		return a.requestCertificates(ctx, o.Render, plane, writes)
 	}
 	return a.writeSecrets(ctx, writes)
@@ -68,7 +70,7 @@ func (a *Actor) requestCertificates(ctx context.Context, c render.Cluster, plane
 }
 
 // usage is who talks TLS on a plane, by what there is now.
-func (a *Actor) usage(ctx context.Context, c render.Cluster, plane core.PlaneName) (certificates.Usage, error) {
+func (a *Actor) usage(ctx context.Context, c render.Cluster, plane state.PlaneName) (certificates.Usage, error) {
 	pods, err := observe.Pods(ctx, a.Live, c)
 	if err != nil {
 		return certificates.Usage{}, err
@@ -120,7 +122,7 @@ func withThoseOfOthers(wanted, before map[string]string) map[string]string {
 
 // movePeerURL makes etcd list another peer URL of a voter, if the member list is still the one that was decided on. A learner
 // would become a voter by that (https://github.com/etcd-io/etcd/issues/21736).
-func (a *Actor) movePeerURL(ctx context.Context, o observe.Observed, step core.MovePeerURL) error {
+func (a *Actor) movePeerURL(ctx context.Context, o observe.Observed, step plan.MovePeerURL) error {
 	live, err := a.checkMemberList(ctx, o, step.ExpectedIDs)
 	if err != nil {
 		return err

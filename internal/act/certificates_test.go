@@ -22,8 +22,10 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/act"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/certificates"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	tlsplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/tls/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/pki"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
@@ -41,7 +43,7 @@ func secured() observe.Observed {
 }
 
 // usage is who talks TLS on a plane.
-func (s *server) usage(t *testing.T, o observe.Observed, name core.PlaneName) certificates.Usage {
+func (s *server) usage(t *testing.T, o observe.Observed, name state.PlaneName) certificates.Usage {
 	t.Helper()
 	var pods corev1.PodList
 	if err := s.List(t.Context(), &pods, client.InNamespace(o.Render.Namespace)); err != nil {
@@ -54,7 +56,7 @@ func (s *server) usage(t *testing.T, o observe.Observed, name core.PlaneName) ce
 	return observe.UsageOf(name, pods.Items, workloads)
 }
 
-func (s *server) plane(t *testing.T, o observe.Observed, name core.PlaneName) certificates.Plane {
+func (s *server) plane(t *testing.T, o observe.Observed, name state.PlaneName) certificates.Plane {
 	t.Helper()
 	plane, err := observe.ReadPlane(context.Background(), s.Client, o.Render, name, s.usage(t, o, name), o.Now)
 	if err != nil {
@@ -64,15 +66,15 @@ func (s *server) plane(t *testing.T, o observe.Observed, name core.PlaneName) ce
 }
 
 // change does one step for the certificates of a plane as they are now.
-func (s *server) change(t *testing.T, o observe.Observed, name core.PlaneName, change core.CertificateChange) error {
+func (s *server) change(t *testing.T, o observe.Observed, name state.PlaneName, change tlsplan.CertificateChange) error {
 	t.Helper()
 	actor := act.Actor{Client: s, Live: s, Etcd: three()}
-	step := core.WriteCertificates{Plane: name, Version: s.plane(t, o, name).Version, Change: change}
-	return actor.Do(context.Background(), o, []core.Action{step}, func(core.Action, error) {})
+	step := tlsplan.WriteCertificates{Plane: name, Version: s.plane(t, o, name).Version, Change: change}
+	return actor.Do(context.Background(), o, []state.Action{step}, func(state.Action, error) {})
 }
 
 // certificates are the Secrets of a plane, in a few words: who signed, and who is trusted.
-func (s *server) certificates(t *testing.T, o observe.Observed, name core.PlaneName, authorities map[string]string) string {
+func (s *server) certificates(t *testing.T, o observe.Observed, name state.PlaneName, authorities map[string]string) string {
 	t.Helper()
 	known := func(text []byte) string {
 		var names []string
@@ -117,22 +119,22 @@ func (s *server) certificates(t *testing.T, o observe.Observed, name core.PlaneN
 }
 
 // settle does what is due until nothing is, as the core would if all members followed at once.
-func (s *server) settle(t *testing.T, o observe.Observed, name core.PlaneName) {
+func (s *server) settle(t *testing.T, o observe.Observed, name state.PlaneName) {
 	t.Helper()
 	for range 10 {
 		plane := s.plane(t, o, name)
-		var change core.CertificateChange
+		var change tlsplan.CertificateChange
 		switch {
 		case plane.AuthorityDue != "":
-			change = core.MakeAuthority
-		case plane.Trust == core.TrustLacksNext:
-			change = core.TrustAuthority
+			change = tlsplan.MakeAuthority
+		case plane.Trust == state.TrustLacksNext:
+			change = tlsplan.TrustAuthority
 		case len(plane.SecretsDue) > 0:
-			change = core.IssueCertificates
+			change = tlsplan.IssueCertificates
 		case plane.HasNext:
-			change = core.UseAuthority
-		case plane.Trust == core.TrustHasOld:
-			change = core.DropOldAuthorities
+			change = tlsplan.UseAuthority
+		case plane.Trust == state.TrustHasOld:
+			change = tlsplan.DropOldAuthorities
 		default:
 			return
 		}
@@ -154,30 +156,30 @@ func TestAuthorityIsChanged(t *testing.T) {
 	o := secured()
 	s := newServer(t)
 	authorities := map[string]string{}
-	if err := s.change(t, o, core.PlaneClient, core.MakeAuthority); err != nil {
+	if err := s.change(t, o, state.PlaneClient, tlsplan.MakeAuthority); err != nil {
 		t.Fatal(err)
 	}
 	want := func(what, text string) {
 		t.Helper()
-		if got := strings.ReplaceAll(s.certificates(t, o, core.PlaneClient, authorities), "A2+A1", "A1+A2"); got != text {
+		if got := strings.ReplaceAll(s.certificates(t, o, state.PlaneClient, authorities), "A2+A1", "A1+A2"); got != text {
 			t.Errorf("%s\ngot  %s\nwant %s", what, got, text)
 		}
 	}
 	want("first", "signs: A1; "+all("by A1 trusts A1"))
-	if plane := s.plane(t, o, core.PlaneClient); plane.Trust != core.TrustExact || len(plane.SecretsDue) > 0 || plane.AuthorityDue != "" {
+	if plane := s.plane(t, o, state.PlaneClient); plane.Trust != state.TrustExact || len(plane.SecretsDue) > 0 || plane.AuthorityDue != "" {
 		t.Errorf("%+v", plane.Plane)
 	}
 	o.Render.Annotations = map[string]string{render.AnnotationRotateAuthorities: "1"}
 	for _, round := range []struct {
-		change core.CertificateChange
+		change tlsplan.CertificateChange
 		want   string
 	}{
-		{core.MakeAuthority, "signs: A1; next: A2; " + all("by A1 trusts A1")},
-		{core.IssueCertificates, "signs: A1; next: A2; " + all("by A1 trusts A1+A2")},
-		{core.UseAuthority, "signs: A2; " + all("by A1 trusts A1+A2")},
-		{core.IssueCertificates, "signs: A2; " + all("by A2 trusts A1+A2")},
-		{core.DropOldAuthorities, "signs: A2; " + all("by A2 trusts A1+A2")},
-		{core.IssueCertificates, "signs: A2; " + all("by A2 trusts A2")},
+		{tlsplan.MakeAuthority, "signs: A1; next: A2; " + all("by A1 trusts A1")},
+		{tlsplan.IssueCertificates, "signs: A1; next: A2; " + all("by A1 trusts A1+A2")},
+		{tlsplan.UseAuthority, "signs: A2; " + all("by A1 trusts A1+A2")},
+		{tlsplan.IssueCertificates, "signs: A2; " + all("by A2 trusts A1+A2")},
+		{tlsplan.DropOldAuthorities, "signs: A2; " + all("by A2 trusts A1+A2")},
+		{tlsplan.IssueCertificates, "signs: A2; " + all("by A2 trusts A2")},
 	} {
 		// Cut off before the second and the third write. The rounds that have no more than one are done then.
 		for n := range 3 {
@@ -191,20 +193,20 @@ func TestAuthorityIsChanged(t *testing.T) {
 				}
 				return nil
 			}
-			err := s.change(t, o, core.PlaneClient, round.change)
+			err := s.change(t, o, state.PlaneClient, round.change)
 			s.fail = nil
 			if err == nil {
 				break
 			}
 		}
-		if round.change == core.IssueCertificates {
-			if err := s.change(t, o, core.PlaneClient, round.change); err != nil {
+		if round.change == tlsplan.IssueCertificates {
+			if err := s.change(t, o, state.PlaneClient, round.change); err != nil {
 				t.Fatalf("%s: %v", round.change, err)
 			}
 		}
 		want(string(round.change), round.want)
 	}
-	if plane := s.plane(t, o, core.PlaneClient); plane.Trust != core.TrustExact || len(plane.SecretsDue) > 0 || plane.AuthorityDue != "" || plane.HasNext {
+	if plane := s.plane(t, o, state.PlaneClient); plane.Trust != state.TrustExact || len(plane.SecretsDue) > 0 || plane.AuthorityDue != "" || plane.HasNext {
 		t.Errorf("%+v", plane.Plane)
 	}
 }
@@ -216,44 +218,44 @@ func TestSecretsAreLost(t *testing.T) {
 		begun bool
 		gone  []string
 		// next is what is done first, want what is there after that.
-		next core.CertificateChange
+		next tlsplan.CertificateChange
 		want string
 	}{
-		"a member's":                     {false, []string{"server-tls"}, core.IssueCertificates, "signs: A1; " + all("by A1 trusts A1")},
-		"a member's, amid a change":      {true, []string{"server-tls"}, core.IssueCertificates, "signs: A1; next: A2; " + all("by A1 trusts A1+A2")},
-		"the authority":                  {false, []string{"client-ca"}, core.MakeAuthority, "signs: nobody; next: A2; " + all("by A1 trusts A1")},
-		"the authority, amid a change":   {true, []string{"client-ca"}, core.MakeAuthority, "signs: nobody; next: A3; " + all("by A1 trusts A1+A2")},
-		"the authority and a client's":   {false, []string{"client-ca", "client-tls"}, core.MakeAuthority, "signs: nobody; next: A2; server-tls by A1 trusts A1; operator-tls by A1 trusts A1; demo-client-tls missing"},
-		"the authority and the members'": {false, []string{"client-ca", "server-tls"}, core.MakeAuthority, "signs: A2; " + all("by A2 trusts A2")},
+		"a member's":                     {false, []string{"server-tls"}, tlsplan.IssueCertificates, "signs: A1; " + all("by A1 trusts A1")},
+		"a member's, amid a change":      {true, []string{"server-tls"}, tlsplan.IssueCertificates, "signs: A1; next: A2; " + all("by A1 trusts A1+A2")},
+		"the authority":                  {false, []string{"client-ca"}, tlsplan.MakeAuthority, "signs: nobody; next: A2; " + all("by A1 trusts A1")},
+		"the authority, amid a change":   {true, []string{"client-ca"}, tlsplan.MakeAuthority, "signs: nobody; next: A3; " + all("by A1 trusts A1+A2")},
+		"the authority and a client's":   {false, []string{"client-ca", "client-tls"}, tlsplan.MakeAuthority, "signs: nobody; next: A2; server-tls by A1 trusts A1; operator-tls by A1 trusts A1; demo-client-tls missing"},
+		"the authority and the members'": {false, []string{"client-ca", "server-tls"}, tlsplan.MakeAuthority, "signs: A2; " + all("by A2 trusts A2")},
 	} {
 		t.Run(name, func(t *testing.T) {
 			o, s, authorities := secured(), newServer(t), map[string]string{}
 			o.Render.EtcdCluster = o.Render.DeepCopy()
-			s.settle(t, o, core.PlaneClient)
-			s.certificates(t, o, core.PlaneClient, authorities)
+			s.settle(t, o, state.PlaneClient)
+			s.certificates(t, o, state.PlaneClient, authorities)
 			if test.begun {
 				o.Render.Annotations = map[string]string{render.AnnotationRotateAuthorities: "1"}
-				for _, change := range []core.CertificateChange{core.MakeAuthority, core.IssueCertificates} {
-					if err := s.change(t, o, core.PlaneClient, change); err != nil {
+				for _, change := range []tlsplan.CertificateChange{tlsplan.MakeAuthority, tlsplan.IssueCertificates} {
+					if err := s.change(t, o, state.PlaneClient, change); err != nil {
 						t.Fatal(err)
 					}
 				}
-				s.certificates(t, o, core.PlaneClient, authorities)
+				s.certificates(t, o, state.PlaneClient, authorities)
 			}
 			for _, secret := range test.gone {
 				if err := s.Delete(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "demo-" + secret}}); err != nil {
 					t.Fatal(err)
 				}
 			}
-			if err := s.change(t, o, core.PlaneClient, test.next); err != nil {
+			if err := s.change(t, o, state.PlaneClient, test.next); err != nil {
 				t.Fatal(err)
 			}
-			got := s.certificates(t, o, core.PlaneClient, authorities)
+			got := s.certificates(t, o, state.PlaneClient, authorities)
 			if strings.ReplaceAll(got, "A2+A1", "A1+A2") != test.want {
 				t.Errorf("\ngot  %s\nwant %s", got, test.want)
 			}
-			s.settle(t, o, core.PlaneClient)
-			if plane := s.plane(t, o, core.PlaneClient); len(plane.Trusted) != 1 || plane.Authority == nil {
+			s.settle(t, o, state.PlaneClient)
+			if plane := s.plane(t, o, state.PlaneClient); len(plane.Trusted) != 1 || plane.Authority == nil {
 				t.Errorf("in the end %d authorities are trusted", len(plane.Trusted))
 			}
 		})
@@ -267,17 +269,17 @@ func TestLostWhileMembersRun(t *testing.T) {
 		Containers: []corev1.Container{{Name: render.ContainerName, Args: []string{"--listen-client-urls=https://0.0.0.0:2379", "--listen-peer-urls=http://0.0.0.0:2382"}}},
 	}}
 	s := newServer(t, pod)
-	if err := s.change(t, o, core.PlaneClient, core.MakeAuthority); !isStale(err) {
+	if err := s.change(t, o, state.PlaneClient, tlsplan.MakeAuthority); !isStale(err) {
 		t.Error(err)
 	}
 	// Among each other they talk without.
-	if err := s.change(t, o, core.PlanePeer, core.MakeAuthority); err != nil {
+	if err := s.change(t, o, state.PlanePeer, tlsplan.MakeAuthority); err != nil {
 		t.Error(err)
 	}
 }
 
 // running makes a pod of a member that trusts whom members of the plane are to trust now.
-func (s *server) running(t *testing.T, o observe.Observed, plane core.PlaneName, member string) {
+func (s *server) running(t *testing.T, o observe.Observed, plane state.PlaneName, member string) {
 	t.Helper()
 	name := "demo-trust-" + member
 	trusted := string(s.plane(t, o, plane).Trusted.PEM())
@@ -302,38 +304,38 @@ func (s *server) running(t *testing.T, o observe.Observed, plane core.PlaneName,
 func TestAnOldCopyIsPutBack(t *testing.T) {
 	o, s, authorities := secured(), newServer(t), map[string]string{}
 	o.Render.EtcdCluster = o.Render.DeepCopy()
-	s.settle(t, o, core.PlanePeer)
-	old := s.plane(t, o, core.PlanePeer).AuthoritySecret.DeepCopy()
-	s.certificates(t, o, core.PlanePeer, authorities)
+	s.settle(t, o, state.PlanePeer)
+	old := s.plane(t, o, state.PlanePeer).AuthoritySecret.DeepCopy()
+	s.certificates(t, o, state.PlanePeer, authorities)
 	o.Render.Annotations = map[string]string{render.AnnotationRotateAuthorities: "1"}
-	s.settle(t, o, core.PlanePeer)
-	s.certificates(t, o, core.PlanePeer, authorities)
+	s.settle(t, o, state.PlanePeer)
+	s.certificates(t, o, state.PlanePeer, authorities)
 	for _, member := range []string{"demo-0", "demo-1"} {
-		s.running(t, o, core.PlanePeer, member)
+		s.running(t, o, state.PlanePeer, member)
 	}
-	present := s.plane(t, o, core.PlanePeer).AuthoritySecret
+	present := s.plane(t, o, state.PlanePeer).AuthoritySecret
 	present.Data = old.Data
 	if err := s.Update(t.Context(), present); err != nil {
 		t.Fatal(err)
 	}
-	plane := s.plane(t, o, core.PlanePeer)
-	if plane.Authority != nil || !plane.HasNext || plane.Trust != core.TrustHasOld || len(plane.Trusted) != 2 || plane.AuthorityDue != "" || fmt.Sprint(plane.SecretsDue) != "[demo-peer-tls]" {
+	plane := s.plane(t, o, state.PlanePeer)
+	if plane.Authority != nil || !plane.HasNext || plane.Trust != state.TrustHasOld || len(plane.Trusted) != 2 || plane.AuthorityDue != "" || fmt.Sprint(plane.SecretsDue) != "[demo-peer-tls]" {
 		t.Fatalf("trusted are %d: %+v", len(plane.Trusted), plane.Plane)
 	}
-	if err := s.change(t, o, core.PlanePeer, core.IssueCertificates); err != nil {
+	if err := s.change(t, o, state.PlanePeer, tlsplan.IssueCertificates); err != nil {
 		t.Fatal(err)
 	}
-	if got, want := s.certificates(t, o, core.PlanePeer, authorities), "signs: A1; peer-tls by A2 trusts A1+A2"; strings.ReplaceAll(got, "A2+A1", "A1+A2") != want {
+	if got, want := s.certificates(t, o, state.PlanePeer, authorities), "signs: A1; peer-tls by A2 trusts A1+A2"; strings.ReplaceAll(got, "A2+A1", "A1+A2") != want {
 		t.Errorf("\ngot  %s\nwant %s", got, want)
 	}
 	// The first member follows, then the other.
-	s.running(t, o, core.PlanePeer, "demo-0")
-	if plane := s.plane(t, o, core.PlanePeer); plane.Authority != nil || len(plane.Trusted) != 2 {
+	s.running(t, o, state.PlanePeer, "demo-0")
+	if plane := s.plane(t, o, state.PlanePeer); plane.Authority != nil || len(plane.Trusted) != 2 {
 		t.Errorf("halfway: %+v", plane.Plane)
 	}
-	s.running(t, o, core.PlanePeer, "demo-1")
-	s.settle(t, o, core.PlanePeer)
-	if got, want := s.certificates(t, o, core.PlanePeer, authorities), "signs: A1; peer-tls by A1 trusts A1"; got != want {
+	s.running(t, o, state.PlanePeer, "demo-1")
+	s.settle(t, o, state.PlanePeer)
+	if got, want := s.certificates(t, o, state.PlanePeer, authorities), "signs: A1; peer-tls by A1 trusts A1"; got != want {
 		t.Errorf("\ngot  %s\nwant %s", got, want)
 	}
 }
@@ -341,17 +343,17 @@ func TestAnOldCopyIsPutBack(t *testing.T) {
 // TestAnExpiredAuthority signs nothing. Members that run cannot be helped by another one; if none does, all is made anew.
 func TestAnExpiredAuthority(t *testing.T) {
 	o, s := secured(), newServer(t)
-	s.settle(t, o, core.PlanePeer)
-	s.running(t, o, core.PlanePeer, "demo-0")
+	s.settle(t, o, state.PlanePeer)
+	s.running(t, o, state.PlanePeer, "demo-0")
 	o.Now = o.Now.Add(1001 * time.Hour)
-	if plane := s.plane(t, o, core.PlanePeer); plane.LostSecrets == "" || !strings.Contains(plane.LostSecrets, "demo-peer-tls") || len(plane.SecretsDue) > 0 {
+	if plane := s.plane(t, o, state.PlanePeer); plane.LostSecrets == "" || !strings.Contains(plane.LostSecrets, "demo-peer-tls") || len(plane.SecretsDue) > 0 {
 		t.Errorf("%+v", plane.Plane)
 	}
 	if err := s.Delete(t.Context(), &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "demo-0-0"}}); err != nil {
 		t.Fatal(err)
 	}
-	s.settle(t, o, core.PlanePeer)
-	if plane := s.plane(t, o, core.PlanePeer); plane.LostSecrets != "" || plane.Trust != core.TrustExact || len(plane.SecretsDue) > 0 || o.Now.After(plane.Expires) {
+	s.settle(t, o, state.PlanePeer)
+	if plane := s.plane(t, o, state.PlanePeer); plane.LostSecrets != "" || plane.Trust != state.TrustExact || len(plane.SecretsDue) > 0 || o.Now.After(plane.Expires) {
 		t.Errorf("%+v", plane.Plane)
 	}
 }
@@ -386,7 +388,7 @@ func worn(t *testing.T, by pki.Authority, r pki.Request, from, until time.Time) 
 }
 
 // show puts a certificate into the Secret of the members.
-func (s *server) show(t *testing.T, o observe.Observed, plane core.PlaneName, pair pki.Pair) {
+func (s *server) show(t *testing.T, o observe.Observed, plane state.PlaneName, pair pki.Pair) {
 	t.Helper()
 	secret := s.plane(t, o, plane).Secrets[o.Render.Certificates(plane)[0].Secret]
 	secret.Data[render.KeyCertificate], secret.Data[render.KeyPrivate] = pair.Certificate, pair.Key
@@ -401,31 +403,31 @@ func TestClocksOfOperators(t *testing.T) {
 	o, s := secured(), newServer(t)
 	o.Render.EtcdCluster = o.Render.DeepCopy()
 	o.Now = noon.Add(5 * time.Hour)
-	s.settle(t, o, core.PlanePeer)
-	s.running(t, o, core.PlanePeer, "demo-0")
+	s.settle(t, o, state.PlanePeer)
+	s.running(t, o, state.PlanePeer, "demo-0")
 	o.Now = noon
-	members := o.Render.Certificates(core.PlanePeer)[0]
+	members := o.Render.Certificates(state.PlanePeer)[0]
 	accepted := func() error {
-		plane := s.plane(t, o, core.PlanePeer)
+		plane := s.plane(t, o, state.PlanePeer)
 		return plane.Trusted.Accepts(render.Pair(plane.Secrets[members.Secret]), members.Request, noon)
 	}
-	plane := s.plane(t, o, core.PlanePeer)
+	plane := s.plane(t, o, state.PlanePeer)
 	if err := accepted(); err != nil || len(plane.SecretsDue) > 0 || plane.AuthorityDue != "" || !plane.ValidFrom.IsZero() {
 		t.Errorf("made by a clock that was ahead: %v, %+v", err, plane.Plane)
 	}
 
-	s.show(t, o, core.PlanePeer, worn(t, *plane.Authority, members.Request, noon.Add(3*time.Hour), noon.Add(90*time.Hour)))
-	if plane = s.plane(t, o, core.PlanePeer); fmt.Sprint(plane.SecretsDue) != "[demo-peer-tls]" {
+	s.show(t, o, state.PlanePeer, worn(t, *plane.Authority, members.Request, noon.Add(3*time.Hour), noon.Add(90*time.Hour)))
+	if plane = s.plane(t, o, state.PlanePeer); fmt.Sprint(plane.SecretsDue) != "[demo-peer-tls]" {
 		t.Errorf("due is %v although members show what is not valid yet", plane.SecretsDue)
 	}
-	s.settle(t, o, core.PlanePeer)
+	s.settle(t, o, state.PlanePeer)
 	if err := accepted(); err != nil {
 		t.Error(err)
 	}
 
 	o.Now = noon.Add(-500 * time.Hour)
-	plane = s.plane(t, o, core.PlanePeer)
-	if plane.Authority == nil || plane.AuthorityDue != "" || len(plane.SecretsDue) > 0 || plane.Trust != core.TrustExact || plane.ValidFrom.IsZero() {
+	plane = s.plane(t, o, state.PlanePeer)
+	if plane.Authority == nil || plane.AuthorityDue != "" || len(plane.SecretsDue) > 0 || plane.Trust != state.TrustExact || plane.ValidFrom.IsZero() {
 		t.Errorf("by a clock that is behind: %+v", plane.Plane)
 	}
 }
@@ -434,22 +436,22 @@ func TestClocksOfOperators(t *testing.T) {
 // that is not valid yet waits.
 func TestAYoungAuthorityOfOnesOwn(t *testing.T) {
 	o, s := secured(), newServer(t)
-	s.settle(t, o, core.PlanePeer)
+	s.settle(t, o, state.PlanePeer)
 	own, err := pki.NewAuthority("own", o.Now.Add(100*time.Hour), time.Hour*1000)
 	if err != nil || !own.Bundle[0].NotBefore.Equal(o.Now) {
 		t.Fatalf("%v, %v", own.Bundle[0].NotBefore, err)
 	}
-	secret := s.plane(t, o, core.PlanePeer).AuthoritySecret
+	secret := s.plane(t, o, state.PlanePeer).AuthoritySecret
 	secret.Data[render.KeyCertificate], secret.Data[render.KeyPrivate] = own.Certificate, own.Key
 	if err := s.Update(t.Context(), secret); err != nil {
 		t.Fatal(err)
 	}
-	if plane := s.plane(t, o, core.PlanePeer); !plane.NextValidFrom.Equal(o.Now) {
+	if plane := s.plane(t, o, state.PlanePeer); !plane.NextValidFrom.Equal(o.Now) {
 		t.Errorf("it is valid from %v on", plane.NextValidFrom)
 	}
-	s.settle(t, o, core.PlanePeer)
-	s.show(t, o, core.PlanePeer, worn(t, own, o.Render.Certificates(core.PlanePeer)[0].Request, o.Now.Add(-5*time.Minute), o.Now.Add(90*time.Hour)))
-	if plane := s.plane(t, o, core.PlanePeer); !plane.SignedByAuthority() || len(plane.SecretsDue) > 0 {
+	s.settle(t, o, state.PlanePeer)
+	s.show(t, o, state.PlanePeer, worn(t, own, o.Render.Certificates(state.PlanePeer)[0].Request, o.Now.Add(-5*time.Minute), o.Now.Add(90*time.Hour)))
+	if plane := s.plane(t, o, state.PlanePeer); !plane.SignedByAuthority() || len(plane.SecretsDue) > 0 {
 		t.Errorf("the certificate of members is not taken for one of the new authority: %+v", plane.Plane)
 	}
 }
@@ -461,14 +463,14 @@ func TestMembersOfAnEarlierCluster(t *testing.T) {
 		Containers: []corev1.Container{{Name: render.ContainerName, Args: []string{"--listen-client-urls=https://0.0.0.0:2379", "--initial-cluster-token=default-demo-uid-0"}}},
 	}}
 	s := newServer(t, pod)
-	if plane := s.plane(t, o, core.PlaneClient); plane.LostSecrets != "" || !plane.EarlierLeaving {
+	if plane := s.plane(t, o, state.PlaneClient); plane.LostSecrets != "" || !plane.EarlierLeaving {
 		t.Errorf("%+v", plane.Plane)
 	}
-	if err := s.change(t, o, core.PlaneClient, core.MakeAuthority); !isStale(err) {
+	if err := s.change(t, o, state.PlaneClient, tlsplan.MakeAuthority); !isStale(err) {
 		t.Error(err)
 	}
 	pod.Spec.Containers[0].Args[1] = "--initial-cluster-token=" + o.Render.Token()
-	if plane := newServer(t, pod).plane(t, o, core.PlaneClient); plane.LostSecrets == "" || plane.EarlierLeaving {
+	if plane := newServer(t, pod).plane(t, o, state.PlaneClient); plane.LostSecrets == "" || plane.EarlierLeaving {
 		t.Errorf("of this one: %+v", plane.Plane)
 	}
 }
@@ -483,12 +485,12 @@ func TestSecretsFromBeforeTheCluster(t *testing.T) {
 	secret := o.Render.Secret("demo-client-ca", own.Pair, own.Certificate)
 	secret.OwnerReferences = nil
 	s := newServer(t, secret)
-	if plane := s.plane(t, o, core.PlaneClient); plane.Problem.Reason != core.ReasonNameTaken || plane.Trust != core.TrustMissing {
+	if plane := s.plane(t, o, state.PlaneClient); plane.Problem.Reason != state.ReasonNameTaken || plane.Trust != state.TrustMissing {
 		t.Errorf("%+v", plane.Plane)
 	}
 	// The Secret of a cluster that has members is adopted, even if they are stopped.
-	s = newServer(t, secret, o.Render.StatefulSet(core.ApplyMember{Member: "demo-0", Start: core.StartSealed, Stopped: true}))
-	if plane := s.plane(t, o, core.PlaneClient); !plane.Problem.IsZero() || len(plane.Orphans) != 1 {
+	s = newServer(t, secret, o.Render.StatefulSet(plan.ApplyMember{Member: "demo-0", Start: state.StartSealed, Stopped: true}))
+	if plane := s.plane(t, o, state.PlaneClient); !plane.Problem.IsZero() || len(plane.Orphans) != 1 {
 		t.Errorf("orphans %v: %+v", plane.Orphans, plane.Plane)
 	}
 }
@@ -505,8 +507,8 @@ func TestACertificateThatCannotBeWrittenHoldsNothingUp(t *testing.T) {
 	m := three()
 	o.Endpoints = observed().Endpoints
 	actor := act.Actor{Client: s, Live: s, Etcd: m}
-	write := core.WriteCertificates{Plane: core.PlanePeer, Version: s.plane(t, o, core.PlanePeer).Version, Change: core.MakeAuthority}
-	err := actor.Do(t.Context(), o, []core.Action{write, core.DisarmAlarm{ID: "d", Alarm: "NOSPACE", Via: "demo-0"}}, func(core.Action, error) {})
+	write := tlsplan.WriteCertificates{Plane: state.PlanePeer, Version: s.plane(t, o, state.PlanePeer).Version, Change: tlsplan.MakeAuthority}
+	err := actor.Do(t.Context(), o, []state.Action{write, plan.DisarmAlarm{ID: "d", Alarm: "NOSPACE", Via: "demo-0"}}, func(state.Action, error) {})
 	if err == nil || len(m.asked) != 1 {
 		t.Errorf("%v, asked %v", err, m.asked)
 	}
@@ -515,29 +517,29 @@ func TestACertificateThatCannotBeWrittenHoldsNothingUp(t *testing.T) {
 // TestAnAuthorityOfOnesOwn: one that someone puts into the Secret is trusted before it signs.
 func TestAnAuthorityOfOnesOwn(t *testing.T) {
 	o, s, authorities := secured(), newServer(t), map[string]string{}
-	s.settle(t, o, core.PlanePeer)
-	s.certificates(t, o, core.PlanePeer, authorities)
+	s.settle(t, o, state.PlanePeer)
+	s.certificates(t, o, state.PlanePeer, authorities)
 	own, err := pki.NewAuthority("own", o.Now, time.Hour*1000)
 	if err != nil {
 		t.Fatal(err)
 	}
-	secret := s.plane(t, o, core.PlanePeer).AuthoritySecret
+	secret := s.plane(t, o, state.PlanePeer).AuthoritySecret
 	secret.Data[render.KeyCertificate], secret.Data[render.KeyPrivate] = own.Certificate, own.Key
 	if err := s.Update(t.Context(), secret); err != nil {
 		t.Fatal(err)
 	}
-	plane := s.plane(t, o, core.PlanePeer)
-	if plane.Trust != core.TrustLacksNext || plane.Authority != nil || !plane.HasNext || len(plane.SecretsDue) > 0 {
+	plane := s.plane(t, o, state.PlanePeer)
+	if plane.Trust != state.TrustLacksNext || plane.Authority != nil || !plane.HasNext || len(plane.SecretsDue) > 0 {
 		t.Fatalf("%+v", plane.Plane)
 	}
-	if err := s.change(t, o, core.PlanePeer, core.TrustAuthority); err != nil {
+	if err := s.change(t, o, state.PlanePeer, tlsplan.TrustAuthority); err != nil {
 		t.Fatal(err)
 	}
-	if got, want := s.certificates(t, o, core.PlanePeer, authorities), "signs: nobody; next: A2; peer-tls by A1 trusts A1"; got != want {
+	if got, want := s.certificates(t, o, state.PlanePeer, authorities), "signs: nobody; next: A2; peer-tls by A1 trusts A1"; got != want {
 		t.Errorf("\ngot  %s\nwant %s", got, want)
 	}
-	s.settle(t, o, core.PlanePeer)
-	if got, want := s.certificates(t, o, core.PlanePeer, authorities), "signs: A2; peer-tls by A2 trusts A2"; got != want {
+	s.settle(t, o, state.PlanePeer)
+	if got, want := s.certificates(t, o, state.PlanePeer, authorities), "signs: A2; peer-tls by A2 trusts A2"; got != want {
 		t.Errorf("\ngot  %s\nwant %s", got, want)
 	}
 }
@@ -563,7 +565,7 @@ func TestDueCertificates(t *testing.T) {
 			}
 		}, "[demo-client-tls]"},
 		"one is not readable": {func(t *testing.T, s *server, o *observe.Observed) {
-			secret := s.plane(t, *o, core.PlaneClient).Secrets["demo-operator-tls"]
+			secret := s.plane(t, *o, state.PlaneClient).Secrets["demo-operator-tls"]
 			secret.Data[render.KeyPrivate] = []byte("nonsense")
 			if err := s.Update(t.Context(), secret); err != nil {
 				t.Fatal(err)
@@ -573,21 +575,21 @@ func TestDueCertificates(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			o, s := secured(), newServer(t)
 			o.Render.EtcdCluster = o.Render.DeepCopy()
-			if err := s.change(t, o, core.PlaneClient, core.MakeAuthority); err != nil {
+			if err := s.change(t, o, state.PlaneClient, tlsplan.MakeAuthority); err != nil {
 				t.Fatal(err)
 			}
 			test.change(t, s, &o)
-			plane := s.plane(t, o, core.PlaneClient)
+			plane := s.plane(t, o, state.PlaneClient)
 			if got := fmt.Sprint(plane.SecretsDue); got != test.due {
 				t.Errorf("due: %s, want %s", got, test.due)
 			}
 			if len(plane.SecretsDue) == 0 {
 				return
 			}
-			if err := s.change(t, o, core.PlaneClient, core.IssueCertificates); err != nil {
+			if err := s.change(t, o, state.PlaneClient, tlsplan.IssueCertificates); err != nil {
 				t.Fatal(err)
 			}
-			if plane = s.plane(t, o, core.PlaneClient); len(plane.SecretsDue) > 0 || plane.Trust != core.TrustExact {
+			if plane = s.plane(t, o, state.PlaneClient); len(plane.SecretsDue) > 0 || plane.Trust != state.TrustExact {
 				t.Errorf("afterwards %v are due, trust %v", plane.SecretsDue, plane.Trust)
 			}
 		})
@@ -598,17 +600,17 @@ func TestDueCertificates(t *testing.T) {
 func TestCertificatesOfAStaleDecision(t *testing.T) {
 	o, s := secured(), newServer(t)
 	actor := act.Actor{Client: s, Live: s, Etcd: three()}
-	step := core.WriteCertificates{Plane: core.PlanePeer, Version: "another", Change: core.MakeAuthority}
-	if err := actor.Do(t.Context(), o, []core.Action{step}, func(core.Action, error) {}); !isStale(err) {
+	step := tlsplan.WriteCertificates{Plane: state.PlanePeer, Version: "another", Change: tlsplan.MakeAuthority}
+	if err := actor.Do(t.Context(), o, []state.Action{step}, func(state.Action, error) {}); !isStale(err) {
 		t.Error(err)
 	}
 	s = newServer(t, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "demo-peer-tls"}})
 	earlier := o.Render.Secret("demo-peer-ca", pki.Pair{}, nil)
 	earlier.OwnerReferences[0].UID = "uid-0"
-	if plane := newServer(t, earlier).plane(t, o, core.PlanePeer); !plane.EarlierLeaving || !plane.Problem.IsZero() {
+	if plane := newServer(t, earlier).plane(t, o, state.PlanePeer); !plane.EarlierLeaving || !plane.Problem.IsZero() {
 		t.Errorf("of an earlier cluster: leaving %v, %v", plane.EarlierLeaving, plane.Problem)
 	}
-	if plane := s.plane(t, o, core.PlanePeer); plane.EarlierLeaving || plane.Problem.Reason != core.ReasonNameTaken || !strings.Contains(plane.Problem.Message, "demo-peer-tls") {
+	if plane := s.plane(t, o, state.PlanePeer); plane.EarlierLeaving || plane.Problem.Reason != state.ReasonNameTaken || !strings.Contains(plane.Problem.Message, "demo-peer-tls") {
 		t.Errorf("%v", plane.Problem)
 	}
 }
@@ -616,7 +618,7 @@ func TestCertificatesOfAStaleDecision(t *testing.T) {
 func TestPeerURLMoves(t *testing.T) {
 	l := three()
 	l.live.List.Members[0].WantedPeerURL = "https://x:2380"
-	step := core.MovePeerURL{Member: "demo-0", ID: "a", URL: "https://x:2380", Via: "demo-0", ExpectedIDs: []string{"a", "b", "c"}}
+	step := plan.MovePeerURL{Member: "demo-0", ID: "a", URL: "https://x:2380", Via: "demo-0", ExpectedIDs: []string{"a", "b", "c"}}
 	if _, err := newServer(t).do(l, step); err != nil || len(l.asked) != 1 || l.asked[0] != "MovePeerURL http://10.0.0.1:2379 a https://x:2380" {
 		t.Errorf("%v, asked %v", err, l.asked)
 	}

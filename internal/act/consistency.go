@@ -7,9 +7,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -20,7 +21,7 @@ const hashesCount = time.Minute
 type hashed struct {
 	// of are the IDs of the members.
 	of       string
-	hashes   []core.DataHash
+	hashes   []state.DataHash
 	revision int64
 	err      error
 	at       time.Time
@@ -28,7 +29,7 @@ type hashed struct {
 
 // hashes asks members for the hashes of their data, all at the revision of the one that is furthest behind. If that takes long, the step is put off until
 // they are done.
-func (a *Actor) hashes(ctx context.Context, o observe.Observed, members []core.MemberStatus) ([]core.DataHash, int64, error) {
+func (a *Actor) hashes(ctx context.Context, o observe.Observed, members []state.MemberStatus) ([]state.DataHash, int64, error) {
 	var endpoints []etcd.Endpoint
 	var ids []string
 	revision := members[0].Revision
@@ -67,7 +68,7 @@ func (a *Actor) takeHashed(o observe.Observed, of string) (said hashed, ok bool)
 
 // checkOthersAgree makes certain that a member whose data differs is the one that is wrong: without it, a majority of the voters has to hold the same
 // data. If the member does not start for that, nobody knows its data, and all others have to.
-func (a *Actor) checkOthersAgree(ctx context.Context, o observe.Observed, live core.Etcd, step core.RemoveMember, others []core.MemberStatus) error {
+func (a *Actor) checkOthersAgree(ctx context.Context, o observe.Observed, live state.Etcd, step plan.RemoveMember, others []state.MemberStatus) error {
 	if len(others) == 0 {
 		return &StaleError{What: "no other member serves by now"}
 	}
@@ -75,21 +76,21 @@ func (a *Actor) checkOthersAgree(ctx context.Context, o observe.Observed, live c
 	if err != nil {
 		return err
 	}
-	groups := core.SameData(hashes)
-	answers := slices.ContainsFunc(live.Statuses, func(s core.MemberStatus) bool { return s.ID == step.ID && s.Answered })
+	groups := state.SameData(hashes)
+	answers := slices.ContainsFunc(live.Statuses, func(s state.MemberStatus) bool { return s.ID == step.ID && s.Answered })
 	count := live.List.Voters()
 	switch {
-	case answers && len(groups[0]) >= core.Quorum(count), !answers && len(groups) == 1:
+	case answers && len(groups[0]) >= state.Quorum(count), !answers && len(groups) == 1:
 		return nil
 	case len(groups) == 1:
 		return &PostponedError{Err: fmt.Errorf("whose data is wrong is not known: without member %s only %d of %d voters can be compared", step.Member, len(others), count)}
 	}
 	return fmt.Errorf("member %s differs from the others, and these among themselves: %s; find out which data is right, and name the members whose data is wrong in the annotation %s of EtcdCluster %s/%s",
-		step.Member, core.DescribeData(groups, revision), render.AnnotationWrongData, o.Render.Namespace, o.Render.Name)
+		step.Member, state.DescribeData(groups, revision), render.AnnotationWrongData, o.Render.Namespace, o.Render.Name)
 }
 
 // disarm clears an alarm. If it is CORRUPT and its member is there, all voters have to serve, and to hold the same data: etcd accepts writes again.
-func (a *Actor) disarm(ctx context.Context, o observe.Observed, step core.DisarmAlarm) error {
+func (a *Actor) disarm(ctx context.Context, o observe.Observed, step plan.DisarmAlarm) error {
 	if step.IfAllAgree {
 		live := a.Etcd.Observe(ctx, o.Endpoints)
 		serving := servingVoters(live, "")
@@ -100,8 +101,8 @@ func (a *Actor) disarm(ctx context.Context, o observe.Observed, step core.Disarm
 		if err != nil {
 			return err
 		}
-		if groups := core.SameData(hashes); len(groups) > 1 {
-			return &StaleError{What: "members hold different data: " + core.DescribeData(groups, revision)}
+		if groups := state.SameData(hashes); len(groups) > 1 {
+			return &StaleError{What: "members hold different data: " + state.DescribeData(groups, revision)}
 		}
 	}
 	return a.callMember(o, step.Via, func(address string) error { return a.Etcd.Disarm(ctx, address, step.ID, step.Alarm) })

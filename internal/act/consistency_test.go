@@ -10,9 +10,10 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/act"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -62,12 +63,12 @@ func TestMostHaveToAgree(t *testing.T) {
 	for _, answers := range []bool{true, false} {
 		l, o := three(), reachable("demo-0", "demo-1", "demo-2", "demo-3", "demo-4")
 		for _, name := range []string{"demo-3", "demo-4"} {
-			l.live.List.Members = append(l.live.List.Members, core.ListedMember{ID: name, Name: name, PeerURL: o.Render.PeerURL(name), Started: true})
-			l.live.Statuses = append(l.live.Statuses, core.MemberStatus{Member: name, Answered: true, ID: name, LeaderID: "a", ClusterID: "c1"})
+			l.live.List.Members = append(l.live.List.Members, state.ListedMember{ID: name, Name: name, PeerURL: o.Render.PeerURL(name), Started: true})
+			l.live.Statuses = append(l.live.Statuses, state.MemberStatus{Member: name, Answered: true, ID: name, LeaderID: "a", ClusterID: "c1"})
 		}
 		l.hashes = map[string]uint32{"demo-2": 1, "demo-4": 2}
 		l.live.Statuses[2].Answered = answers
-		remove := core.RemoveMember{Member: "demo-2", ID: "c", Via: "demo-0", ExpectedIDs: []string{"a", "b", "c", "demo-3", "demo-4"}, Needs: 3, IfOthersAgree: true}
+		remove := plan.RemoveMember{Member: "demo-2", ID: "c", Via: "demo-0", ExpectedIDs: []string{"a", "b", "c", "demo-3", "demo-4"}, Needs: 3, IfOthersAgree: true}
 		if _, err := newServer(t).doFor(o, l, remove); (err == nil) != answers {
 			t.Errorf("it answers: %t; %v", answers, err)
 		}
@@ -76,7 +77,7 @@ func TestMostHaveToAgree(t *testing.T) {
 
 // TestDisarmIfAllAgree: an alarm that nobody deserves any more is cleared only if all voters say so, at that moment.
 func TestDisarmIfAllAgree(t *testing.T) {
-	unfounded := core.DisarmAlarm{ID: "0", Alarm: "CORRUPT", Via: "demo-0", IfAllAgree: true}
+	unfounded := plan.DisarmAlarm{ID: "0", Alarm: "CORRUPT", Via: "demo-0", IfAllAgree: true}
 	hashes, disarm := "Hashes [demo-0 demo-1 demo-2] 0", "Disarm http://10.0.0.1:2379 0 CORRUPT"
 	for name, test := range map[string]struct {
 		change func(l *members)
@@ -87,7 +88,7 @@ func TestDisarmIfAllAgree(t *testing.T) {
 		"one differs":        {func(l *members) { l.hashes = map[string]uint32{"demo-2": 1} }, []string{hashes}, isStale},
 		"one is away":        {func(l *members) { l.live.Statuses[1].Answered = false }, nil, isStale},
 		"nobody knows":       {func(l *members) { l.incomparable = errBroken }, []string{hashes}, act.IsPostponed},
-		"the list is hidden": {func(l *members) { l.live.List = core.MemberList{} }, nil, isStale},
+		"the list is hidden": {func(l *members) { l.live.List = state.MemberList{} }, nil, isStale},
 	} {
 		l := three()
 		test.change(l)
@@ -101,8 +102,8 @@ func TestDisarmIfAllAgree(t *testing.T) {
 // TestTooFewToAgree: two of four voters are no majority against one that answers.
 func TestTooFewToAgree(t *testing.T) {
 	l, o := three(), reachable("demo-0", "demo-1", "demo-2")
-	l.live.List.Members = append(l.live.List.Members, core.ListedMember{ID: "d", Name: "demo-3", PeerURL: o.Render.PeerURL("demo-3"), Started: true})
-	remove := core.RemoveMember{Member: "demo-2", ID: "c", Via: "demo-0", ExpectedIDs: []string{"a", "b", "c", "d"}, Needs: 2, IfOthersAgree: true}
+	l.live.List.Members = append(l.live.List.Members, state.ListedMember{ID: "d", Name: "demo-3", PeerURL: o.Render.PeerURL("demo-3"), Started: true})
+	remove := plan.RemoveMember{Member: "demo-2", ID: "c", Via: "demo-0", ExpectedIDs: []string{"a", "b", "c", "d"}, Needs: 2, IfOthersAgree: true}
 	if _, err := newServer(t).doFor(o, l, remove); !act.IsPostponed(err) || !slices.Equal(l.asked, []string{"Hashes [demo-0 demo-1] 0"}) {
 		t.Errorf("%v, asked %v", err, l.asked)
 	}
@@ -114,7 +115,7 @@ type hanging struct {
 	goOn chan struct{}
 }
 
-func (h hanging) Hashes(ctx context.Context, endpoints []etcd.Endpoint, revision int64) ([]core.DataHash, error) {
+func (h hanging) Hashes(ctx context.Context, endpoints []etcd.Endpoint, revision int64) ([]state.DataHash, error) {
 	<-h.goOn
 	return h.members.Hashes(ctx, endpoints, revision)
 }
@@ -127,7 +128,7 @@ func TestNoStepWaitsForHashes(t *testing.T) {
 		actor := act.Actor{Client: s, Live: s, Etcd: l}
 		try := func() error {
 			began := time.Now()
-			err := actor.Do(t.Context(), o, []core.Action{core.DisarmAlarm{ID: "0", Alarm: "CORRUPT", Via: "demo-0", IfAllAgree: true}}, func(core.Action, error) {})
+			err := actor.Do(t.Context(), o, []state.Action{plan.DisarmAlarm{ID: "0", Alarm: "CORRUPT", Via: "demo-0", IfAllAgree: true}}, func(state.Action, error) {})
 			if took := time.Since(began); took > time.Second {
 				t.Errorf("it waits for %s", took)
 			}

@@ -15,7 +15,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/act"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
 // TestOthersChangeItBack: a controller of somebody else changes a StatefulSet after each apply. The operator applies it more and more seldom, says
@@ -27,7 +28,7 @@ func TestOthersChangeItBack(t *testing.T) {
 		told, moved := 0, 0
 		const tries = 60
 		for range tries {
-			err := actor.Do(context.Background(), observed(), []core.Action{applyZero, moveLeader}, func(action core.Action, err error) {
+			err := actor.Do(context.Background(), observed(), []state.Action{applyZero, moveLeader}, func(action state.Action, err error) {
 				if action.Describe().Disruptive && err == nil {
 					moved++
 				}
@@ -64,23 +65,23 @@ func TestOthersChangeItBack(t *testing.T) {
 // TestAnnotationsAreRemoved: an admission policy removes the operator's annotations from all that is written. The operator does not write for ever, and
 // says what is missing.
 func TestAnnotationsAreRemoved(t *testing.T) {
-	for what, action := range map[string]core.Action{
+	for what, action := range map[string]state.Action{
 		"StatefulSet":           applyZero,
-		"Pod":                   core.SealPod{Member: "demo-0", PodUID: "pod-of-demo-0"},
-		"PersistentVolumeClaim": core.MarkVolumes{Member: "demo-0", ClusterID: "c1", Volumes: []core.Volume{volume("data-demo-0-0")}},
+		"Pod":                   plan.SealPod{Member: "demo-0", PodUID: "pod-of-demo-0"},
+		"PersistentVolumeClaim": plan.MarkVolumes{Member: "demo-0", ClusterID: "c1", Volumes: []state.Volume{volume("data-demo-0-0")}},
 	} {
 		t.Run(what, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				data, member := claim("data-demo-0-0"), pod("demo-0")
 				member.Spec = observed().Render.StatefulSet(applyZero).Spec.Template.Spec
-				s := newServer(t, data, member, madeZero(core.StartSealed))
+				s := newServer(t, data, member, madeZero(state.StartSealed))
 				actor := act.Actor{Client: s, Live: s, Etcd: three()}
 				var last error
 				for range 60 {
-					if err := actor.Do(context.Background(), observed(), []core.Action{action}, func(core.Action, error) {}); err != nil {
+					if err := actor.Do(context.Background(), observed(), []state.Action{action}, func(state.Action, error) {}); err != nil {
 						last = err
 					}
-					for _, object := range []client.Object{data, member, madeZero(core.StartSealed)} {
+					for _, object := range []client.Object{data, member, madeZero(state.StartSealed)} {
 						s.exists(t, object)
 						object.SetAnnotations(nil)
 						if object.GetUID() == "" {
@@ -123,7 +124,7 @@ func TestWhatIsRefusedIsNobodyElses(t *testing.T) {
 		return apierrors.NewInvalid(schema.GroupKind{Kind: "Service"}, verb, nil)
 	}
 	for range 10 {
-		err := actor.Do(t.Context(), observed(), []core.Action{core.ApplyObject{Kind: "Service", Name: "demo-client"}}, func(core.Action, error) {})
+		err := actor.Do(t.Context(), observed(), []state.Action{plan.ApplyObject{Kind: "Service", Name: "demo-client"}}, func(state.Action, error) {})
 		if !apierrors.IsInvalid(err) || !strings.Contains(err.Error(), `"apply"`) {
 			t.Fatalf("it says %v, not why the apply was refused", err)
 		}
@@ -134,7 +135,7 @@ func TestWhatIsRefusedIsNobodyElses(t *testing.T) {
 // names the cause each time, no other step goes on as if the object were there, and it is written as soon as it can be.
 func TestRefusedIsNotTaken(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		set, member := madeZero(core.StartSealed), pod("demo-0")
+		set, member := madeZero(state.StartSealed), pod("demo-0")
 		set.UID, member.Spec = "set", observed().Render.StatefulSet(applyZero).Spec.Template.Spec
 		s, moved := newServer(t, set, claim("data-demo-0-0"), member), 0
 		refuses := true
@@ -145,15 +146,15 @@ func TestRefusedIsNotTaken(t *testing.T) {
 			return nil
 		}
 		actor := act.Actor{Client: s, Live: s, Etcd: three()}
-		marks := core.MarkVolumes{Member: "demo-0", ClusterID: "c1", Volumes: []core.Volume{volume("data-demo-0-0")}}
-		do := func(refused core.Action) error {
-			return actor.Do(context.Background(), observed(), []core.Action{refused, moveLeader}, func(action core.Action, err error) {
+		marks := plan.MarkVolumes{Member: "demo-0", ClusterID: "c1", Volumes: []state.Volume{volume("data-demo-0-0")}}
+		do := func(refused state.Action) error {
+			return actor.Do(context.Background(), observed(), []state.Action{refused, moveLeader}, func(action state.Action, err error) {
 				if action.Describe().Disruptive && !refused.Describe().Optional && err == nil {
 					moved++
 				}
 			})
 		}
-		actions := []core.Action{applyZero, marks, core.SealPod{Member: "demo-0", PodUID: "pod-of-demo-0"}}
+		actions := []state.Action{applyZero, marks, plan.SealPod{Member: "demo-0", PodUID: "pod-of-demo-0"}}
 		for range 30 {
 			for _, action := range actions {
 				if err := do(action); !errors.Is(err, errBroken) {

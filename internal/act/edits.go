@@ -13,8 +13,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -51,7 +51,7 @@ func (a *Actor) revertEdits(ctx context.Context, live client.Object, applied *un
 }
 
 // revertMember removes the fields that other clients have added to a member's StatefulSet, and changes nothing else.
-func (a *Actor) revertMember(ctx context.Context, c render.Cluster, step core.RevertMember) error {
+func (a *Actor) revertMember(ctx context.Context, c render.Cluster, step plan.RevertMember) error {
 	live := &appsv1.StatefulSet{}
 	exists, err := observe.Read(ctx, a.Live, client.ObjectKey{Namespace: c.Namespace, Name: step.Member}, live)
 	if !exists || !metav1.IsControlledBy(live, c.EtcdCluster) {

@@ -20,7 +20,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/act"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
 // TestEviction: whom the others can spare the API server is asked for, so that no drain takes another one at that moment. With a
@@ -52,7 +53,7 @@ func TestNothingToSpare(t *testing.T) {
 	alone.live.List.Members, alone.live.Statuses = alone.live.List.Members[:1], alone.live.Statuses[:1]
 	for name, l := range map[string]*members{"a learner": learner, "the only one": alone} {
 		s := newServer(t, pod("demo-0"), pod("demo-1"), pod("demo-2"))
-		if _, err := s.do(l, core.RestartMember{Member: "demo-0", PodUID: "pod-of-demo-0"}); err != nil || !slices.Equal(s.writes, []string{"delete demo-0-0"}) {
+		if _, err := s.do(l, plan.RestartMember{Member: "demo-0", PodUID: "pod-of-demo-0"}); err != nil || !slices.Equal(s.writes, []string{"delete demo-0-0"}) {
 			t.Errorf("%s: %v, writes %v", name, err, s.writes)
 		}
 	}
@@ -81,7 +82,7 @@ func TestEvictionThatIsToWait(t *testing.T) {
 	s := newServer(t, ready(pod("demo-0")), pod("demo-1"), pod("demo-2"))
 	actor := act.Actor{Client: evictsBy{s, busy}, Live: s, Etcd: three()}
 	began := time.Now()
-	err = actor.Do(context.Background(), observed(), []core.Action{restartZero}, func(core.Action, error) {})
+	err = actor.Do(context.Background(), observed(), []state.Action{restartZero}, func(state.Action, error) {})
 	if took := time.Since(began); !act.IsPostponed(err) || len(asked) == 0 || took > 9*time.Second || !s.exists(t, pod("demo-0")) {
 		t.Errorf("after %s and %d questions: %v", took, len(asked), err)
 	}

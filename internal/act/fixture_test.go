@@ -21,10 +21,11 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/act"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kinds"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	authplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/auth/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -135,7 +136,7 @@ type members struct {
 	mu    sync.Mutex
 	asked []string
 	// live is what it says of itself.
-	live core.Etcd
+	live state.Etcd
 	// err is the answer to whatever is asked, refused whether that only means that it is too early; unreadable is the
 	// answer to a look at the member list.
 	err, unreadable error
@@ -170,9 +171,9 @@ func (m *members) ask(what, address string, more ...any) error {
 	return m.err
 }
 
-func (m *members) Observe(context.Context, []etcd.Endpoint) core.Etcd { return m.live }
+func (m *members) Observe(context.Context, []etcd.Endpoint) state.Etcd { return m.live }
 
-func (m *members) MemberList(context.Context, string) (core.MemberList, error) {
+func (m *members) MemberList(context.Context, string) (state.MemberList, error) {
 	return m.live.List, m.unreadable
 }
 
@@ -216,15 +217,15 @@ func (m *members) AuthStatus(context.Context, string) (bool, uint64, error) {
 	return m.enabled, m.revision, m.unasked
 }
 
-func (m *members) ChangeAuth(_ context.Context, address string, step core.AuthStep, password string) error {
+func (m *members) ChangeAuth(_ context.Context, address string, step authplan.AuthStep, password string) error {
 	return m.ask(string(step.Change), address, step.User+step.Role, password)
 }
 
-func (m *members) Hashes(_ context.Context, endpoints []etcd.Endpoint, revision int64) (hashes []core.DataHash, err error) {
+func (m *members) Hashes(_ context.Context, endpoints []etcd.Endpoint, revision int64) (hashes []state.DataHash, err error) {
 	var names []string
 	for _, endpoint := range endpoints {
 		names = append(names, endpoint.Member)
-		hashes = append(hashes, core.DataHash{Member: endpoint.Member, Hash: m.hashes[endpoint.Member]})
+		hashes = append(hashes, state.DataHash{Member: endpoint.Member, Hash: m.hashes[endpoint.Member]})
 	}
 	m.asked = append(m.asked, fmt.Sprintf("Hashes %v %d", names, revision))
 	return hashes, m.incomparable
@@ -244,11 +245,11 @@ func (m *members) IsRefusal(err error) bool { return m.refused && errors.Is(err,
 // three is an etcd of three voters that serve, the first of which leads.
 func three() *members {
 	m := &members{}
-	m.live.List = core.MemberList{Known: true, ClusterID: "c1"}
+	m.live.List = state.MemberList{Known: true, ClusterID: "c1"}
 	for n, id := range []string{"a", "b", "c"} {
 		name := fmt.Sprintf("demo-%d", n)
-		m.live.List.Members = append(m.live.List.Members, core.ListedMember{ID: id, Name: name, PeerURL: observed().Render.PeerURL(name), Started: true})
-		m.live.Statuses = append(m.live.Statuses, core.MemberStatus{Member: name, Answered: true, ID: id, LeaderID: "a", ClusterID: "c1"})
+		m.live.List.Members = append(m.live.List.Members, state.ListedMember{ID: id, Name: name, PeerURL: observed().Render.PeerURL(name), Started: true})
+		m.live.Statuses = append(m.live.Statuses, state.MemberStatus{Member: name, Answered: true, ID: id, LeaderID: "a", ClusterID: "c1"})
 	}
 	return m
 }
@@ -259,8 +260,8 @@ func observed() observe.Observed {
 		Size: new(int32(3)), Version: "3.6.16", Repository: "etcd",
 		Storage: v1alpha1.StorageSpec{Medium: v1alpha1.StorageMediumDisk, Size: new(resource.MustParse("1Gi"))},
 	}
-	var seen core.Observation
-	seen.Etcd.List = core.MemberList{Known: true, ClusterID: "c1"}
+	var seen state.Observation
+	seen.Etcd.List = state.MemberList{Known: true, ClusterID: "c1"}
 	return observe.Observed{
 		Observation: seen,
 		Render:      render.Cluster{EtcdCluster: cluster, Domain: "cluster.local", Voters: 3},
@@ -269,14 +270,14 @@ func observed() observe.Observed {
 }
 
 // do carries out actions, and tells how each of them ended.
-func (s *server) do(l act.Etcd, actions ...core.Action) (ended []string, err error) {
+func (s *server) do(l act.Etcd, actions ...state.Action) (ended []string, err error) {
 	return s.doFor(observed(), l, actions...)
 }
 
 // doFor carries out actions for a cluster that was observed as it is said.
-func (s *server) doFor(o observe.Observed, l act.Etcd, actions ...core.Action) (ended []string, err error) {
+func (s *server) doFor(o observe.Observed, l act.Etcd, actions ...state.Action) (ended []string, err error) {
 	actor := act.Actor{Client: s, Live: s, Etcd: l}
-	err = actor.Do(context.Background(), o, actions, func(action core.Action, err error) {
+	err = actor.Do(context.Background(), o, actions, func(action state.Action, err error) {
 		outcome := "done"
 		if err != nil {
 			outcome = "failed"
@@ -318,8 +319,8 @@ func claim(name string) *corev1.PersistentVolumeClaim {
 	}
 }
 
-func volume(name string) core.Volume {
-	return core.Volume{Name: name, UID: "uid-of-" + name, WantRetained: true}
+func volume(name string) state.Volume {
+	return state.Volume{Name: name, UID: "uid-of-" + name, WantRetained: true}
 }
 
 // exists is whether an object is still there.

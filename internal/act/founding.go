@@ -9,15 +9,15 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
 // checkMayFound makes certain that a member which is to found the cluster founds none beside one that there is. The decision may be old:
 // by now the cluster may have been formed, or claims may be there that hold data. The members would use them, since a StatefulSet finds
 // its claims by their names.
-func (a *Actor) checkMayFound(ctx context.Context, o observe.Observed, status v1alpha1.EtcdClusterStatus, step core.ApplyMember) error {
+func (a *Actor) checkMayFound(ctx context.Context, o observe.Observed, status v1alpha1.EtcdClusterStatus, step plan.ApplyMember) error {
 	known := o.Cluster.Recorded.ClusterID
 	if status.ClusterID != "" && status.ClusterID != known {
 		return &StaleError{What: fmt.Sprintf("the members have formed etcd cluster %s", status.ClusterID)}

@@ -8,12 +8,13 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
 // foundZero makes the first of three founders.
-var foundZero = core.ApplyMember{Member: "demo-0", Start: core.StartBootstrap, InitialCluster: []string{"demo-0", "demo-1", "demo-2"}}
+var foundZero = plan.ApplyMember{Member: "demo-0", Start: state.StartBootstrap, InitialCluster: []string{"demo-0", "demo-1", "demo-2"}}
 
 // founders is the claim of a founder's data, as its StatefulSet has made it and a volume was found for it.
 func founders(member string, annotations map[string]string) *corev1.PersistentVolumeClaim {
@@ -81,7 +82,7 @@ func TestNoMemberOfADeletedCluster(t *testing.T) {
 			c.Finalizers, c.DeletionTimestamp = []string{"f/f"}, &metav1.Time{Time: metav1.Now().Time}
 		},
 	} {
-		for _, step := range []core.ApplyMember{foundZero, applyZero} {
+		for _, step := range []plan.ApplyMember{foundZero, applyZero} {
 			live := observed().Render.DeepCopy()
 			change(live)
 			s := newServer(t, live)

@@ -11,13 +11,14 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plainly"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
 // expandVolumes raises what the claims of a member ask for, and notes the size in the spec. Nothing shrinks.
-func (a *Actor) expandVolumes(ctx context.Context, c render.Cluster, step core.ExpandVolumes) error {
+func (a *Actor) expandVolumes(ctx context.Context, c render.Cluster, step plan.ExpandVolumes) error {
 	for _, volume := range step.Volumes {
 		size := resource.NewQuantity(volume.WantedSize, resource.BinarySI)
 		err := a.patchClaim(ctx, c, volume, func(claim *corev1.PersistentVolumeClaim) {
@@ -39,7 +40,7 @@ func (a *Actor) expandVolumes(ctx context.Context, c render.Cluster, step core.E
 // resizeMember changes the CPU and memory of a member's running pod. What Kubernetes does not do in place is recorded on
 // the pod: the member is then restarted instead. Once the change is accepted the pod says that it is up to date; before it is
 // asked for, that it is not: should this end in between, nobody takes the pod for what it was.
-func (a *Actor) resizeMember(ctx context.Context, c render.Cluster, step core.ResizeMember) error {
+func (a *Actor) resizeMember(ctx context.Context, c render.Cluster, step plan.ResizeMember) error {
 	pod, err := a.livePod(ctx, c, step.Member, step.PodUID)
 	if err != nil {
 		return err
@@ -81,18 +82,18 @@ func withResources(pod *corev1.Pod, resources corev1.ResourceRequirements) *core
 }
 
 // sealPod seals the pod of a member, if it is still the one that was decided about.
-func (a *Actor) sealPod(ctx context.Context, c render.Cluster, step core.SealPod) error {
+func (a *Actor) sealPod(ctx context.Context, c render.Cluster, step plan.SealPod) error {
 	pod, err := a.livePod(ctx, c, step.Member, step.PodUID)
 	if err != nil {
 		return err
 	}
 	switch start, fixed := render.PodStart(pod); {
-	case start == core.StartSealed:
+	case start == state.StartSealed:
 		return nil
 	case fixed || pod.DeletionTimestamp != nil:
 		return &StaleError{What: fmt.Sprintf("pod %s cannot be sealed", pod.Name)}
 	}
-	sealed := c.StartAnnotations(core.ApplyMember{Member: step.Member, Start: core.StartSealed})
+	sealed := c.StartAnnotations(plan.ApplyMember{Member: step.Member, Start: state.StartSealed})
 	if _, err := a.annotate(ctx, pod, sealed); err != nil {
 		return fmt.Errorf("sealing pod %s/%s: %w", pod.Namespace, pod.Name, err)
 	}

@@ -17,7 +17,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/act"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -37,13 +38,13 @@ func (s *server) sizeOf(t *testing.T, name string) string {
 
 // TestExpandVolumes: what a claim asks for only ever grows.
 func TestExpandVolumes(t *testing.T) {
-	to := func(name string, size int64) core.Volume {
+	to := func(name string, size int64) state.Volume {
 		v := volume(name)
 		v.WantedSize = size
 		return v
 	}
 	s := newServer(t, sized("data-demo-0-0", "1Gi"), sized("wal-demo-0-0", "3Gi"))
-	expand := core.ExpandVolumes{Member: "demo-0", Volumes: []core.Volume{to("gone", 2<<30), to("data-demo-0-0", 2<<30), to("wal-demo-0-0", 2<<30)}}
+	expand := plan.ExpandVolumes{Member: "demo-0", Volumes: []state.Volume{to("gone", 2<<30), to("data-demo-0-0", 2<<30), to("wal-demo-0-0", 2<<30)}}
 	for range 2 {
 		if _, err := s.do(three(), expand); err != nil {
 			t.Fatal(err)
@@ -60,12 +61,12 @@ func TestExpandVolumes(t *testing.T) {
 	again := sized("data-demo-0-0", "1Gi")
 	again.UID = "made-again"
 	s = newServer(t, again)
-	if _, err := s.do(three(), core.ExpandVolumes{Volumes: []core.Volume{to("data-demo-0-0", 2<<30)}}); !isStale(err) || len(s.writes) > 0 {
+	if _, err := s.do(three(), plan.ExpandVolumes{Volumes: []state.Volume{to("data-demo-0-0", 2<<30)}}); !isStale(err) || len(s.writes) > 0 {
 		t.Errorf("%v, written %v", err, s.writes)
 	}
 }
 
-var resizeZero = core.ResizeMember{Member: "demo-0", PodUID: "pod-of-demo-0"}
+var resizeZero = plan.ResizeMember{Member: "demo-0", PodUID: "pod-of-demo-0"}
 
 // small is the pod of a member that has less CPU than is asked for by now, and a container beside etcd.
 func small() *corev1.Pod {
@@ -209,8 +210,8 @@ func TestResizeOfAStaleDecision(t *testing.T) {
 }
 
 var (
-	dropBudget = core.DeleteObject{Kind: "PodDisruptionBudget", Name: "demo"}
-	dropPolicy = core.DeleteObject{Kind: "NetworkPolicy", Name: "demo"}
+	dropBudget = plan.DeleteObject{Kind: "PodDisruptionBudget", Name: "demo"}
+	dropPolicy = plan.DeleteObject{Kind: "NetworkPolicy", Name: "demo"}
 )
 
 // ours is the metadata of a supporting object that is called as the cluster.
@@ -227,7 +228,7 @@ func policy() *networkingv1.NetworkPolicy { return &networkingv1.NetworkPolicy{O
 func TestDeleteObject(t *testing.T) {
 	lone := observed()
 	lone.Render.Voters = 1
-	for action, object := range map[core.DeleteObject]client.Object{
+	for action, object := range map[plan.DeleteObject]client.Object{
 		dropBudget: &policyv1.PodDisruptionBudget{ObjectMeta: ours()},
 		dropPolicy: policy(),
 	} {
@@ -253,19 +254,19 @@ func TestDeleteObject(t *testing.T) {
 		}
 	}
 	s := newServer(t)
-	for _, action := range []core.DeleteObject{{Kind: "Service", Name: "demo-client"}, {Kind: "NetworkPolicy", Name: "demo-0"}, dropBudget} {
+	for _, action := range []plan.DeleteObject{{Kind: "Service", Name: "demo-client"}, {Kind: "NetworkPolicy", Name: "demo-0"}, dropBudget} {
 		if _, err := s.do(three(), action); err == nil || act.IsRetryable(err) || len(s.writes) > 0 {
 			t.Errorf("%s %s is never to be deleted of three members: %v", action.Kind, action.Name, err)
 		}
 	}
 }
 
-var sealZero = core.SealPod{Member: "demo-0", PodUID: "pod-of-demo-0"}
+var sealZero = plan.SealPod{Member: "demo-0", PodUID: "pod-of-demo-0"}
 
 // founding is the pod of a member that founds the cluster if it starts on an empty volume.
 func founding() *corev1.Pod {
 	p := pod("demo-0")
-	made := observed().Render.StatefulSet(core.ApplyMember{Member: "demo-0", Start: core.StartBootstrap, InitialCluster: []string{"demo-0", "demo-1"}})
+	made := observed().Render.StatefulSet(plan.ApplyMember{Member: "demo-0", Start: state.StartBootstrap, InitialCluster: []string{"demo-0", "demo-1"}})
 	p.Annotations, p.Spec = made.Spec.Template.Annotations, made.Spec.Template.Spec
 	return p
 }
@@ -280,7 +281,7 @@ func TestSealPod(t *testing.T) {
 	}
 	got, before := pod("demo-0"), founding()
 	s.exists(t, got)
-	if start, fixed := render.PodStart(got); start != core.StartSealed || fixed || !slices.Equal(s.writes, []string{"patch demo-0-0"}) {
+	if start, fixed := render.PodStart(got); start != state.StartSealed || fixed || !slices.Equal(s.writes, []string{"patch demo-0-0"}) {
 		t.Errorf("it starts as %d, fixed: %t; written %v", start, fixed, s.writes)
 	}
 	for _, hash := range []string{render.AnnotationMemberHash, render.AnnotationRestartHash} {
@@ -330,7 +331,7 @@ func TestSealPodRefused(t *testing.T) {
 			}
 			return nil
 		}
-		ended, err := s.do(l, sealZero, core.MoveLeader{From: "demo-0", ToID: "b"})
+		ended, err := s.do(l, sealZero, plan.MoveLeader{From: "demo-0", ToID: "b"})
 		if !errors.Is(err, errBroken) || !slices.Equal(ended, []string{"SealPod failed", "MoveLeader done"}) {
 			t.Errorf("%s: %v, %v", verb, ended, err)
 		}

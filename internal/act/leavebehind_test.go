@@ -11,8 +11,9 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/act"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -46,14 +47,14 @@ func TestPodsThatAreAbandoned(t *testing.T) {
 			s := newServer(t, aRestore(), cluster, set, pod)
 			o := s.observeRestore(t)
 			o.Now = now
-			err := s.restore(o, restores.AbandonPod{Member: "demo-1"})
+			err := s.restore(o, restoreplan.AbandonPod{Member: "demo-1"})
 			if deleted := len(s.writes) > 0; deleted != (c.says == "") || !deleted && (!isStale(err) || !strings.Contains(err.Error(), c.says)) || deleted && err != nil {
 				t.Errorf("%v, %v", s.writes, err)
 			}
 		})
 	}
 	s := newServer(t, aRestore(), held())
-	if err := s.restore(s.observeRestore(t), restores.AbandonPod{Member: "demo-1"}); !isStale(err) {
+	if err := s.restore(s.observeRestore(t), restoreplan.AbandonPod{Member: "demo-1"}); !isStale(err) {
 		t.Errorf("one that is gone: %v", err)
 	}
 }
@@ -73,7 +74,7 @@ func TestAMemberThatIsLeftBehind(t *testing.T) {
 		s.read(t, render.ClaimName(render.DataVolume, member), live)
 		return live.Annotations
 	}
-	if err := s.restore(s.observeRestore(t), restores.LeaveClaims{Member: "demo-1"}, restores.LeaveClaims{Member: "demo-2"}); err != nil {
+	if err := s.restore(s.observeRestore(t), restoreplan.LeaveClaims{Member: "demo-1"}, restoreplan.LeaveClaims{Member: "demo-2"}); err != nil {
 		t.Fatal(err)
 	}
 	for member, id := range map[string]string{"demo-1": "c1", "demo-2": "c0"} {
@@ -90,12 +91,12 @@ func TestAMemberThatIsLeftBehind(t *testing.T) {
 			t.Fatal(err)
 		}
 		o.Render.EtcdCluster = cluster
-		return (&act.Actor{Client: s, Live: s}).Do(t.Context(), o, []core.Action{core.ApplyMember{Member: "demo-1", Start: core.StartSealed}}, func(core.Action, error) {})
+		return (&act.Actor{Client: s, Live: s}).Do(t.Context(), o, []state.Action{plan.ApplyMember{Member: "demo-1", Start: state.StartSealed}}, func(state.Action, error) {})
 	}
 	if err := runs(); !isStale(err) || !strings.Contains(err.Error(), "was left behind by a restore") {
 		t.Errorf("it runs: %v", err)
 	}
-	if err := s.restore(s.observeRestore(t), restores.TakeBackClaims{Member: "demo-1"}); err != nil || notes("demo-1")[render.AnnotationRemoved] != "" || notes("demo-1")[render.AnnotationVersion] != "3.6.16" {
+	if err := s.restore(s.observeRestore(t), restoreplan.TakeBackClaims{Member: "demo-1"}); err != nil || notes("demo-1")[render.AnnotationRemoved] != "" || notes("demo-1")[render.AnnotationVersion] != "3.6.16" {
 		t.Errorf("%v, %v", notes("demo-1"), err)
 	}
 	if err := runs(); err != nil {
@@ -107,10 +108,10 @@ func TestAMemberThatIsLeftBehind(t *testing.T) {
 // the earlier data.
 func TestAMemberWhoseVolumeIsBeingFilled(t *testing.T) {
 	filled := claim(render.ClaimName(render.DataVolume, "demo-0"))
-	filled.Annotations = map[string]string{render.AnnotationClusterID: core.Unsettled}
-	s := newServer(t, filled, madeZero(core.StartSealed))
+	filled.Annotations = map[string]string{render.AnnotationClusterID: state.Unsettled}
+	s := newServer(t, filled, madeZero(state.StartSealed))
 	starts := applyZero
-	starts.Start, starts.MustExist = core.StartSealed, true
+	starts.Start, starts.MustExist = state.StartSealed, true
 	if _, err := s.do(&members{}, starts); !isStale(err) || len(s.writes) > 0 {
 		t.Errorf("%v, written: %v", err, s.writes)
 	}

@@ -4,12 +4,12 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
 // endDefragmentation takes the annotation off a pod for which its etcd defragments the database whenever it starts.
-func (a *Actor) endDefragmentation(ctx context.Context, c render.Cluster, step core.EndDefragmentation) error {
+func (a *Actor) endDefragmentation(ctx context.Context, c render.Cluster, step plan.EndDefragmentation) error {
 	pod, err := a.livePod(ctx, c, step.Member, step.PodUID)
 	if err != nil {
 		return err

@@ -9,19 +9,19 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
 // TestCompact: the member is asked that was decided on. That it fails keeps no member from being mended.
 func TestCompact(t *testing.T) {
 	s, l := newServer(t), three()
-	compact := core.Compact{Revision: 7, Via: "demo-0"}
+	compact := plan.Compact{Revision: 7, Via: "demo-0"}
 	if _, err := s.do(l, compact); err != nil || !slices.Equal(l.asked, []string{"Compact http://10.0.0.1:2379 7"}) {
 		t.Errorf("%v, asked %q", err, l.asked)
 	}
 	l.fails = "Compact http://10.0.0.1:2379 7"
-	if ended, err := s.do(l, compact, core.MoveLeader{From: "demo-0", ToID: "b"}); !errors.Is(err, errBroken) || !slices.Equal(ended, []string{"Compact failed", "MoveLeader done"}) {
+	if ended, err := s.do(l, compact, plan.MoveLeader{From: "demo-0", ToID: "b"}); !errors.Is(err, errBroken) || !slices.Equal(ended, []string{"Compact failed", "MoveLeader done"}) {
 		t.Errorf("%v, %v", ended, err)
 	}
 }
@@ -30,7 +30,7 @@ func TestCompact(t *testing.T) {
 func TestEndDefragmentation(t *testing.T) {
 	defragments := pod("demo-0")
 	defragments.Annotations = map[string]string{render.AnnotationDefragments: "1", "test/other": "stays"}
-	end := core.EndDefragmentation{Member: "demo-0", PodUID: "pod-of-demo-0"}
+	end := plan.EndDefragmentation{Member: "demo-0", PodUID: "pod-of-demo-0"}
 	s := newServer(t, defragments)
 	for range 2 {
 		if _, err := s.do(three(), end); err != nil {

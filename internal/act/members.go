@@ -14,13 +14,14 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
 // flushAndApplyMember applies a member's StatefulSet, after flushing the raft log if the step asks for that.
-func (a *Actor) flushAndApplyMember(ctx context.Context, o observe.Observed, step core.ApplyMember) error {
+func (a *Actor) flushAndApplyMember(ctx context.Context, o observe.Observed, step plan.ApplyMember) error {
 	if step.FlushLog > 0 {
 		if err := a.flushLog(ctx, o, step.Member, step.FlushLog); err != nil {
 			return err
@@ -32,7 +33,7 @@ func (a *Actor) flushAndApplyMember(ctx context.Context, o observe.Observed, ste
 // applyMember applies the StatefulSet of a member. One that the decision saw is not made again if it is gone by now. Members are
 // stopped only if none is to run still, and none is let run whose data a restore is about to replace: its etcd would write into
 // what is moved away beneath it.
-func (a *Actor) applyMember(ctx context.Context, o observe.Observed, step core.ApplyMember) error {
+func (a *Actor) applyMember(ctx context.Context, o observe.Observed, step plan.ApplyMember) error {
 	c := o.Render
 	cluster := render.Cluster{EtcdCluster: &v1alpha1.EtcdCluster{}}
 	err := a.Live.Get(ctx, client.ObjectKeyFromObject(c.EtcdCluster), cluster.EtcdCluster)
@@ -65,11 +66,11 @@ func (a *Actor) applyMember(ctx context.Context, o observe.Observed, step core.A
 		return &StaleError{What: fmt.Sprintf("StatefulSet %s is gone", step.Member)}
 	case exists:
 		c = c.FitTo(live)
-	case step.Start == core.StartSealed:
+	case step.Start == state.StartSealed:
 		if c, err = a.fitToVolumes(ctx, c, step.Member); err != nil {
 			return err
 		}
-	case step.Start == core.StartBootstrap:
+	case step.Start == state.StartBootstrap:
 		if err := a.checkMayFound(ctx, o, cluster.Status, step); err != nil {
 			return err
 		}
@@ -79,14 +80,14 @@ func (a *Actor) applyMember(ctx context.Context, o observe.Observed, step core.A
 
 // checkMayRun refuses to let a member run that a restore has left behind: with others like it, it would serve the data of before. Nor does one run while a restore
 // works on its volume, or after somebody has ended that halfway: some members may have the earlier data, and others the new.
-func (a *Actor) checkMayRun(ctx context.Context, c render.Cluster, step core.ApplyMember) error {
+func (a *Actor) checkMayRun(ctx context.Context, c render.Cluster, step plan.ApplyMember) error {
 	if step.Stopped {
 		return nil
 	}
 	claim, err := observe.Claim(ctx, a.Live, c.Namespace, render.ClaimName(render.DataVolume, step.Member))
 	switch {
 	case claim == nil:
-	case claim.Annotations[render.AnnotationClusterID] == core.Unsettled:
+	case claim.Annotations[render.AnnotationClusterID] == state.Unsettled:
 		return &StaleError{What: fmt.Sprintf("claim %s may have the data of an EtcdRestore that has not come to its end: if that is gone, begin a new cluster with the backup", claim.Name)}
 	case claim.Annotations[render.AnnotationRemoved] == render.Removed && c.Annotations[render.AnnotationRestoredClusterID] != "":
 		return &StaleError{What: fmt.Sprintf("member %s was left behind by a restore, says claim %s", step.Member, claim.Name)}
@@ -132,7 +133,7 @@ func (a *Actor) fitToVolumes(ctx context.Context, c render.Cluster, member strin
 // restartMember deletes a member's pod, if it is still the one that was decided about and if what allowed that is
 // still true of the live pods, and of etcd. One that the others can spare is evicted: so the API server sees to it that a
 // drain does not take another one at the same moment.
-func (a *Actor) restartMember(ctx context.Context, o observe.Observed, step core.RestartMember) error {
+func (a *Actor) restartMember(ctx context.Context, o observe.Observed, step plan.RestartMember) error {
 	target, needs, err := a.mayRestart(ctx, o, step)
 	if err == nil && step.FlushLog > 0 {
 		err = a.flushLog(ctx, o, step.Member, step.FlushLog)
@@ -158,7 +159,7 @@ func (a *Actor) flushLog(ctx context.Context, o observe.Observed, member string,
 }
 
 // mayRestart finds the pod to restart, and checks what allowed that. It says how many others have to serve meanwhile.
-func (a *Actor) mayRestart(ctx context.Context, o observe.Observed, step core.RestartMember) (target *corev1.Pod, needs int, err error) {
+func (a *Actor) mayRestart(ctx context.Context, o observe.Observed, step plan.RestartMember) (target *corev1.Pod, needs int, err error) {
 	c := o.Render
 	pods, err := observe.Pods(ctx, a.Live, c)
 	if err != nil {
@@ -205,7 +206,7 @@ func (a *Actor) mayRestart(ctx context.Context, o observe.Observed, step core.Re
 
 // checkOthersServe makes certain that the others serve on without a member: as many voters as it was decided, or as there have to be by
 // the list as it is by now. They run, answer, know a leader and belong to this cluster: an address may be someone else's by now.
-func (a *Actor) checkOthersServe(ctx context.Context, o observe.Observed, step core.RestartMember, running map[string]bool) (needs int, err error) {
+func (a *Actor) checkOthersServe(ctx context.Context, o observe.Observed, step plan.RestartMember, running map[string]bool) (needs int, err error) {
 	live := a.Etcd.Observe(ctx, o.Endpoints)
 	if !live.List.Known || live.List.ClusterID != o.Etcd.List.ClusterID {
 		return 0, &StaleError{What: "the member list cannot be read any more"}
@@ -217,7 +218,7 @@ func (a *Actor) checkOthersServe(ctx context.Context, o observe.Observed, step c
 		}
 	}
 	if voting && count > 1 {
-		needs = max(needs, core.Quorum(count))
+		needs = max(needs, state.Quorum(count))
 	}
 	others := 0
 	for _, s := range servingVoters(live, "") {
@@ -236,7 +237,7 @@ func (a *Actor) checkOthersServe(ctx context.Context, o observe.Observed, step c
 
 // othersServe makes certain that a voter which serves, though the operator does not hear it, is restarted only while all others serve.
 // Some of those may not be heard either: what counts is that the leader is connected with them, and that their pods stay.
-func (a *Actor) othersServe(ctx context.Context, o observe.Observed, live core.Etcd, member, id string, running map[string]bool) error {
+func (a *Actor) othersServe(ctx context.Context, o observe.Observed, live state.Etcd, member, id string, running map[string]bool) error {
 	leader, connected, err := a.connected(ctx, o, live, member, id)
 	if err != nil || !slices.Contains(connected, id) {
 		return err
@@ -253,7 +254,7 @@ func (a *Actor) othersServe(ctx context.Context, o observe.Observed, live core.E
 
 // recreateMember deletes a member none of whose claims has ever had a volume; that is asked of the API server again
 // for each claim.
-func (a *Actor) recreateMember(ctx context.Context, c render.Cluster, step core.RecreateMember) error {
+func (a *Actor) recreateMember(ctx context.Context, c render.Cluster, step plan.RecreateMember) error {
 	var claims []*corev1.PersistentVolumeClaim
 	for _, volume := range step.Volumes {
 		claim, err := observe.Claim(ctx, a.Live, c.Namespace, volume.Name)
@@ -292,7 +293,7 @@ func (a *Actor) recreateMember(ctx context.Context, c render.Cluster, step core.
 
 // markVolumes patches what the operator records on claims. Claims are the StatefulSet controller's objects: they are
 // patched, not applied, so that an owner reference can be taken away again.
-func (a *Actor) markVolumes(ctx context.Context, c render.Cluster, step core.MarkVolumes) error {
+func (a *Actor) markVolumes(ctx context.Context, c render.Cluster, step plan.MarkVolumes) error {
 	for _, volume := range step.Volumes {
 		err := a.patchClaim(ctx, c, volume, func(claim *corev1.PersistentVolumeClaim) {
 			claim.Annotations[render.AnnotationOwnerUID] = string(c.UID)
@@ -326,7 +327,7 @@ func (a *Actor) markVolumes(ctx context.Context, c render.Cluster, step core.Mar
 }
 
 // patchClaim changes the claim of a volume, if it is still the one that was decided about.
-func (a *Actor) patchClaim(ctx context.Context, c render.Cluster, volume core.Volume, change func(*corev1.PersistentVolumeClaim)) error {
+func (a *Actor) patchClaim(ctx context.Context, c render.Cluster, volume state.Volume, change func(*corev1.PersistentVolumeClaim)) error {
 	claim, err := observe.Claim(ctx, a.Live, c.Namespace, volume.Name)
 	switch {
 	case claim == nil:
@@ -334,7 +335,7 @@ func (a *Actor) patchClaim(ctx context.Context, c render.Cluster, volume core.Vo
 	case string(claim.UID) != volume.UID:
 		return &StaleError{What: fmt.Sprintf("claim %s is another one by now", claim.Name)}
 	}
-	if id := claim.Annotations[render.AnnotationClusterID]; id != "" && id != core.Unsettled && volume.ClusterID != "" && id != volume.ClusterID {
+	if id := claim.Annotations[render.AnnotationClusterID]; id != "" && id != state.Unsettled && volume.ClusterID != "" && id != volume.ClusterID {
 		return &StaleError{What: fmt.Sprintf("claim %s has the data of cluster %s by now", claim.Name, id)}
 	}
 	before := claim.DeepCopy()
@@ -366,13 +367,13 @@ func setRetained(claim *corev1.PersistentVolumeClaim, c render.Cluster, kept boo
 	claim.OwnerReferences = owners
 }
 
-func (a *Actor) deleteConfig(ctx context.Context, c render.Cluster, step core.DeleteConfig) error {
+func (a *Actor) deleteConfig(ctx context.Context, c render.Cluster, step plan.DeleteConfig) error {
 	config := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: c.Namespace, Name: step.Config.Name}}
 	return a.deleteExactly(ctx, "ConfigMap", config, types.UID(step.Config.UID))
 }
 
 // deleteObject deletes a supporting object of ours that should not exist any more.
-func (a *Actor) deleteObject(ctx context.Context, c render.Cluster, step core.DeleteObject) error {
+func (a *Actor) deleteObject(ctx context.Context, c render.Cluster, step plan.DeleteObject) error {
 	surplus := c.Obsolete()
 	i := slices.IndexFunc(surplus, func(object client.Object) bool {
 		return object.GetObjectKind().GroupVersionKind().Kind == step.Kind && object.GetName() == step.Name

@@ -15,16 +15,17 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/act"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
-var restartZero = core.RestartMember{Member: "demo-0", PodUID: "pod-of-demo-0", Needs: 2}
+var restartZero = plan.RestartMember{Member: "demo-0", PodUID: "pod-of-demo-0", Needs: 2}
 
 // TestRestart: the pod goes, on condition that it is just as it was read.
 func TestRestart(t *testing.T) {
 	s := newServer(t, down(pod("demo-0")), pod("demo-1"), pod("demo-2"))
-	if _, err := s.do(three(), core.RestartMember{Member: "demo-0", PodUID: "pod-of-demo-0", OnlyIfDown: true}); err != nil {
+	if _, err := s.do(three(), plan.RestartMember{Member: "demo-0", PodUID: "pod-of-demo-0", OnlyIfDown: true}); err != nil {
 		t.Fatal(err)
 	}
 	p := s.preconditions["demo-0-0"]
@@ -45,10 +46,10 @@ func TestRestartOfAStaleDecision(t *testing.T) {
 	elsewhere.Namespace = "other"
 	stranger := pod("demo-2")
 	stranger.OwnerReferences = nil
-	onlyIfNoneReady := core.RestartMember{Member: "demo-0", PodUID: "pod-of-demo-0", OnlyIfNoneReady: true}
-	onlyIfDown := core.RestartMember{Member: "demo-0", PodUID: "pod-of-demo-0", OnlyIfDown: true}
+	onlyIfNoneReady := plan.RestartMember{Member: "demo-0", PodUID: "pod-of-demo-0", OnlyIfNoneReady: true}
+	onlyIfDown := plan.RestartMember{Member: "demo-0", PodUID: "pod-of-demo-0", OnlyIfDown: true}
 	for name, test := range map[string]struct {
-		action core.RestartMember
+		action plan.RestartMember
 		pods   []client.Object
 		stale  bool
 	}{
@@ -64,7 +65,7 @@ func TestRestartOfAStaleDecision(t *testing.T) {
 		"still none is ready":            {onlyIfNoneReady, []client.Object{pod("demo-0"), pod("demo-1")}, false},
 		"it was down, and runs by now":   {onlyIfDown, []client.Object{pod("demo-0")}, true},
 		"it was down, and is":            {onlyIfDown, []client.Object{down(pod("demo-0"))}, false},
-		"it had no vote, and has by now": {core.RestartMember{Member: "demo-0", PodUID: "pod-of-demo-0"}, []client.Object{pod("demo-0"), pod("demo-1")}, true},
+		"it had no vote, and has by now": {plan.RestartMember{Member: "demo-0", PodUID: "pod-of-demo-0"}, []client.Object{pod("demo-0"), pod("demo-1")}, true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newServer(t, test.pods...)
@@ -78,11 +79,11 @@ func TestRestartOfAStaleDecision(t *testing.T) {
 
 // TestRestartNeedsVoters: pods that run are not enough, their etcd has to serve at that moment.
 func TestRestartNeedsVoters(t *testing.T) {
-	for name, change := range map[string]func(s *core.MemberStatus){
-		"does not answer":       func(s *core.MemberStatus) { s.Answered = false },
-		"knows no leader":       func(s *core.MemberStatus) { s.LeaderID = "" },
-		"has no vote":           func(s *core.MemberStatus) { s.Learner = true },
-		"is of another cluster": func(s *core.MemberStatus) { s.ClusterID = "c9" },
+	for name, change := range map[string]func(s *state.MemberStatus){
+		"does not answer":       func(s *state.MemberStatus) { s.Answered = false },
+		"knows no leader":       func(s *state.MemberStatus) { s.LeaderID = "" },
+		"has no vote":           func(s *state.MemberStatus) { s.Learner = true },
+		"is of another cluster": func(s *state.MemberStatus) { s.ClusterID = "c9" },
 	} {
 		s, l := newServer(t, pod("demo-0"), pod("demo-1"), pod("demo-2")), three()
 		change(&l.live.Statuses[2])
@@ -121,14 +122,14 @@ func TestRestartWhileAnotherIsAway(t *testing.T) {
 		s, l := newServer(t, pod("demo-0"), pod("demo-1"), pod("demo-2"), pod("demo-3"), test.other), three()
 		for n, id := range []string{"d", "e"} {
 			member := fmt.Sprintf("demo-%d", 3+n)
-			l.live.List.Members = append(l.live.List.Members, core.ListedMember{ID: id, Name: member, PeerURL: observed().Render.PeerURL(member), Started: true})
-			l.live.Statuses = append(l.live.Statuses, core.MemberStatus{Member: member, Answered: id == "d", ID: id, LeaderID: "b", ClusterID: "c1"})
+			l.live.List.Members = append(l.live.List.Members, state.ListedMember{ID: id, Name: member, PeerURL: observed().Render.PeerURL(member), Started: true})
+			l.live.Statuses = append(l.live.Statuses, state.MemberStatus{Member: member, Answered: id == "d", ID: id, LeaderID: "b", ClusterID: "c1"})
 		}
 		for i := range l.live.Statuses {
 			l.live.Statuses[i].LeaderID = "b"
 		}
 		l.live.Statuses[0].Answered, l.connected = test.answers, test.connected
-		if _, err := s.do(l, core.RestartMember{Member: "demo-0", PodUID: "pod-of-demo-0", Needs: 3}); s.exists(t, pod("demo-0")) == test.restarts || act.IsPostponed(err) == test.restarts {
+		if _, err := s.do(l, plan.RestartMember{Member: "demo-0", PodUID: "pod-of-demo-0", Needs: 3}); s.exists(t, pod("demo-0")) == test.restarts || act.IsPostponed(err) == test.restarts {
 			t.Errorf("%s: %v, written: %v", name, err, s.writes)
 		}
 	}
@@ -140,14 +141,14 @@ func TestRestartWhileTheLeaderIsNotHeard(t *testing.T) {
 	s, l := newServer(t, pod("demo-0"), pod("demo-1"), pod("demo-2"), pod("demo-3"), pod("demo-4")), three()
 	for n, id := range []string{"d", "e"} {
 		member := fmt.Sprintf("demo-%d", 3+n)
-		l.live.List.Members = append(l.live.List.Members, core.ListedMember{ID: id, Name: member, PeerURL: observed().Render.PeerURL(member), Started: true})
-		l.live.Statuses = append(l.live.Statuses, core.MemberStatus{Member: member, Answered: true, ID: id, ClusterID: "c1"})
+		l.live.List.Members = append(l.live.List.Members, state.ListedMember{ID: id, Name: member, PeerURL: observed().Render.PeerURL(member), Started: true})
+		l.live.Statuses = append(l.live.Statuses, state.MemberStatus{Member: member, Answered: true, ID: id, ClusterID: "c1"})
 	}
 	for i := range l.live.Statuses {
 		l.live.Statuses[i].LeaderID = "b"
 	}
 	l.live.Statuses[0].Answered, l.live.Statuses[1].Answered = false, false
-	_, err := s.do(l, core.RestartMember{Member: "demo-0", PodUID: "pod-of-demo-0", Needs: 3})
+	_, err := s.do(l, plan.RestartMember{Member: "demo-0", PodUID: "pod-of-demo-0", Needs: 3})
 	if !act.IsPostponed(err) || !strings.Contains(err.Error(), "whether member demo-0 serves is not known: the leader does not answer") || !s.exists(t, pod("demo-0")) {
 		t.Errorf("%v, written: %v", err, s.writes)
 	}
@@ -157,7 +158,7 @@ func TestRestartWhileTheLeaderIsNotHeard(t *testing.T) {
 func TestRestartOfTheOnlyOne(t *testing.T) {
 	s, l := newServer(t, pod("demo-0")), three()
 	l.live.List.Members, l.live.Statuses = l.live.List.Members[:1], l.live.Statuses[:1]
-	if _, err := s.do(l, core.RestartMember{Member: "demo-0", PodUID: "pod-of-demo-0"}); err != nil || s.exists(t, pod("demo-0")) {
+	if _, err := s.do(l, plan.RestartMember{Member: "demo-0", PodUID: "pod-of-demo-0"}); err != nil || s.exists(t, pod("demo-0")) {
 		t.Error(err)
 	}
 }
@@ -168,11 +169,11 @@ func TestClaimDeletedMeanwhile(t *testing.T) {
 	asleep.Spec.Size = new(int32(0))
 	stop := applyZero
 	stop.Stopped, stop.MustExist = true, true
-	restart := core.RestartMember{Member: "demo-0", PodUID: "pod-of-demo-0"}
+	restart := plan.RestartMember{Member: "demo-0", PodUID: "pod-of-demo-0"}
 	known := restart
 	known.LosesVolume = true
 	for name, test := range map[string]struct {
-		step    core.Action
+		step    state.Action
 		deleted string
 		pod     *corev1.Pod
 		done    bool
@@ -187,7 +188,7 @@ func TestClaimDeletedMeanwhile(t *testing.T) {
 	} {
 		deleted := claim(test.deleted)
 		deleted.Spec.VolumeName, deleted.Finalizers, deleted.DeletionTimestamp = "pv", []string{"kubernetes.io/pvc-protection"}, new(metav1.Now())
-		s, l := newServer(t, asleep.DeepCopy(), madeZero(core.StartSealed), test.pod, deleted), three()
+		s, l := newServer(t, asleep.DeepCopy(), madeZero(state.StartSealed), test.pod, deleted), three()
 		l.live.List.Members, l.live.Statuses = l.live.List.Members[:1], l.live.Statuses[:1]
 		if _, err := s.do(l, test.step); isStale(err) == test.done || test.done != (err == nil) || test.done != (len(s.writes) > 0) {
 			t.Errorf("%s: %v, written: %v", name, err, s.writes)
@@ -199,9 +200,9 @@ func TestClaimDeletedMeanwhile(t *testing.T) {
 func TestRestartAmongMoreVoters(t *testing.T) {
 	for name, change := range map[string]func(l *members){
 		"two are more, and are down": func(l *members) {
-			l.live.List.Members = append(l.live.List.Members, core.ListedMember{ID: "d"}, core.ListedMember{ID: "e"})
+			l.live.List.Members = append(l.live.List.Members, state.ListedMember{ID: "d"}, state.ListedMember{ID: "e"})
 		},
-		"the list cannot be read": func(l *members) { l.live.List = core.MemberList{} },
+		"the list cannot be read": func(l *members) { l.live.List = state.MemberList{} },
 		"another cluster answers": func(l *members) {
 			l.live.List.ClusterID = "c9"
 			for i := range l.live.Statuses {
@@ -219,8 +220,8 @@ func TestRestartAmongMoreVoters(t *testing.T) {
 
 // TestRestartWhilePodChanges: between the check and the deletion the kubelet writes something.
 func TestRestartWhilePodChanges(t *testing.T) {
-	onlyIfDown := core.RestartMember{Member: "demo-0", PodUID: "pod-of-demo-0", OnlyIfDown: true}
-	for verb, action := range map[string]core.Action{"delete": onlyIfDown, "eviction": restartZero} {
+	onlyIfDown := plan.RestartMember{Member: "demo-0", PodUID: "pod-of-demo-0", OnlyIfDown: true}
+	for verb, action := range map[string]state.Action{"delete": onlyIfDown, "eviction": restartZero} {
 		zero := ready(pod("demo-0"))
 		if verb == "delete" {
 			zero = down(zero)
@@ -243,7 +244,7 @@ func TestRecreate(t *testing.T) {
 	set := &appsv1.StatefulSet{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "demo-0", UID: "w"}}
 	data, wal := claim("data-demo-0-0"), claim("wal-demo-0-0")
 	s := newServer(t, set, data, wal)
-	recreate := core.RecreateMember{Member: "demo-0", WorkloadUID: "w", Volumes: []core.Volume{volume(data.Name), volume(wal.Name), volume("gone")}}
+	recreate := plan.RecreateMember{Member: "demo-0", WorkloadUID: "w", Volumes: []state.Volume{volume(data.Name), volume(wal.Name), volume("gone")}}
 	if _, err := s.do(&members{}, recreate); err != nil {
 		t.Fatal(err)
 	}
@@ -275,7 +276,7 @@ func TestNoVolumeIsEverDeleted(t *testing.T) {
 			data, wal := claim("data-demo-0-0"), claim("wal-demo-0-0")
 			change(wal)
 			s := newServer(t, set, data, wal)
-			_, err := s.do(&members{}, core.RecreateMember{Member: "demo-0", WorkloadUID: "w", Volumes: []core.Volume{volume(data.Name), volume(wal.Name)}})
+			_, err := s.do(&members{}, plan.RecreateMember{Member: "demo-0", WorkloadUID: "w", Volumes: []state.Volume{volume(data.Name), volume(wal.Name)}})
 			if !isStale(err) || len(s.writes) > 0 {
 				t.Errorf("%v, written: %v", err, s.writes)
 			}
@@ -292,7 +293,7 @@ func TestClaimBoundMeanwhile(t *testing.T) {
 		}
 		return nil
 	}
-	_, err := s.do(&members{}, core.RecreateMember{Member: "demo-0", Volumes: []core.Volume{volume("data-demo-0-0")}})
+	_, err := s.do(&members{}, plan.RecreateMember{Member: "demo-0", Volumes: []state.Volume{volume("data-demo-0-0")}})
 	if !act.IsRetryable(err) || !s.exists(t, claim("data-demo-0-0")) {
 		t.Error(err)
 	}
@@ -304,12 +305,12 @@ func TestMark(t *testing.T) {
 	data.OwnerReferences = []metav1.OwnerReference{{APIVersion: "v1", Kind: "Other", Name: "o", UID: "o"}}
 	data.Labels = map[string]string{render.LabelInstance: "demo", "team": "storage"}
 	s := newServer(t, data)
-	version, since, peers := "", uint64(0), core.PeersPlain
+	version, since, peers := "", uint64(0), state.PeersPlain
 	mark := func(id string, kept bool) *corev1.PersistentVolumeClaim {
 		t.Helper()
 		v := volume("data-demo-0-0")
 		v.ClusterID, v.WantRetained, v.Version, v.Since36, v.Peers = id, kept, version, since, peers
-		if _, err := s.do(&members{}, core.MarkVolumes{Member: "demo-0", ClusterID: id, Volumes: []core.Volume{v, volume("gone")}}); err != nil {
+		if _, err := s.do(&members{}, plan.MarkVolumes{Member: "demo-0", ClusterID: id, Volumes: []state.Volume{v, volume("gone")}}); err != nil {
 			t.Fatal(err)
 		}
 		got := claim("data-demo-0-0")
@@ -349,7 +350,7 @@ func TestMark(t *testing.T) {
 			t.Errorf("since %d: %v", since, got.Annotations)
 		}
 	}
-	for _, peers = range []core.PeerMode{core.PeersTLS, core.PeersBoth, core.PeersPlain} {
+	for _, peers = range []state.PeerMode{state.PeersTLS, state.PeersBoth, state.PeersPlain} {
 		if got = mark("c1", true); render.RecordedPeers(got) != peers {
 			t.Errorf("members that talk %s: %v", peers, got.Annotations)
 		}
@@ -365,7 +366,7 @@ func TestMarkOfAStaleDecision(t *testing.T) {
 	again := claim("data-demo-0-0")
 	again.UID = "made-again"
 	s := newServer(t, again)
-	action := core.MarkVolumes{Member: "demo-0", ClusterID: "c1", Volumes: []core.Volume{volume("data-demo-0-0")}}
+	action := plan.MarkVolumes{Member: "demo-0", ClusterID: "c1", Volumes: []state.Volume{volume("data-demo-0-0")}}
 	if _, err := s.do(&members{}, action); !isStale(err) || len(s.writes) > 0 {
 		t.Errorf("%v, written: %v", err, s.writes)
 	}
@@ -374,7 +375,7 @@ func TestMarkOfAStaleDecision(t *testing.T) {
 	s = newServer(t, restored)
 	late := volume("data-demo-0-0")
 	late.ClusterID = "c1"
-	if _, err := s.do(&members{}, core.MarkVolumes{Member: "demo-0", ClusterID: "c1", Volumes: []core.Volume{late}}); !isStale(err) || len(s.writes) > 0 {
+	if _, err := s.do(&members{}, plan.MarkVolumes{Member: "demo-0", ClusterID: "c1", Volumes: []state.Volume{late}}); !isStale(err) || len(s.writes) > 0 {
 		t.Errorf("after a restore: %v, written: %v", err, s.writes)
 	}
 	s = newServer(t, claim("data-demo-0-0"))
@@ -399,7 +400,7 @@ func TestMarkOfAStaleDecision(t *testing.T) {
 func TestDeleteConfig(t *testing.T) {
 	config := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "demo-config-0", UID: "u"}}
 	s := newServer(t, config)
-	action := core.DeleteConfig{Config: core.StaleConfig{Name: "demo-config-0", UID: "u"}}
+	action := plan.DeleteConfig{Config: state.StaleConfig{Name: "demo-config-0", UID: "u"}}
 	for range 2 {
 		if _, err := s.do(&members{}, action); err != nil {
 			t.Fatal(err)
@@ -413,12 +414,12 @@ func TestDeleteConfig(t *testing.T) {
 // TestWritesThatFail: the error says what it was about.
 func TestWritesThatFail(t *testing.T) {
 	set := &appsv1.StatefulSet{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "demo-0", UID: "w"}}
-	for want, action := range map[string]core.Action{
-		"RestartMember: deleting pod default/demo-0-0: the server is on fire":           core.RestartMember{Member: "demo-0", PodUID: "pod-of-demo-0", OnlyIfNoneReady: true},
-		"RecreateMember: deleting StatefulSet default/demo-0: the server is on fire":    core.RecreateMember{Member: "demo-0", WorkloadUID: "w"},
-		"RecreateMember: deleting claim default/data-demo-0-0: the server is on fire":   core.RecreateMember{Member: "demo-0", Volumes: []core.Volume{volume("data-demo-0-0")}},
-		"MarkVolumes: changing claim default/data-demo-0-0: the server is on fire":      core.MarkVolumes{Volumes: []core.Volume{volume("data-demo-0-0")}},
-		"DeleteConfig: deleting ConfigMap default/demo-config-0: the server is on fire": core.DeleteConfig{Config: core.StaleConfig{Name: "demo-config-0"}},
+	for want, action := range map[string]state.Action{
+		"RestartMember: deleting pod default/demo-0-0: the server is on fire":           plan.RestartMember{Member: "demo-0", PodUID: "pod-of-demo-0", OnlyIfNoneReady: true},
+		"RecreateMember: deleting StatefulSet default/demo-0: the server is on fire":    plan.RecreateMember{Member: "demo-0", WorkloadUID: "w"},
+		"RecreateMember: deleting claim default/data-demo-0-0: the server is on fire":   plan.RecreateMember{Member: "demo-0", Volumes: []state.Volume{volume("data-demo-0-0")}},
+		"MarkVolumes: changing claim default/data-demo-0-0: the server is on fire":      plan.MarkVolumes{Volumes: []state.Volume{volume("data-demo-0-0")}},
+		"DeleteConfig: deleting ConfigMap default/demo-config-0: the server is on fire": plan.DeleteConfig{Config: state.StaleConfig{Name: "demo-config-0"}},
 		"ApplyObject: applying Service default/demo-peer: the server is on fire":        applyPeer,
 	} {
 		s := newServer(t, pod("demo-0"), set.DeepCopy(), claim("data-demo-0-0"))

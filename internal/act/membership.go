@@ -12,15 +12,17 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/report"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
 // addMember adds a member, if the member list is still the one that was decided on, and if nothing in Kubernetes bears its
 // name: the caches may not show yet what an earlier member of that name left.
-func (a *Actor) addMember(ctx context.Context, o observe.Observed, step core.AddMember) error {
+func (a *Actor) addMember(ctx context.Context, o observe.Observed, step plan.AddMember) error {
 	if err := a.checkNamesFree(ctx, o.Render, step.Member); err != nil {
 		return err
 	}
@@ -88,7 +90,7 @@ func (a *Actor) checkAbsent(ctx context.Context, name client.ObjectKey, object c
 
 // removeMember removes a member, if the member list is still the one that was decided on and enough of the other voters
 // serve at this moment.
-func (a *Actor) removeMember(ctx context.Context, o observe.Observed, step core.RemoveMember) error {
+func (a *Actor) removeMember(ctx context.Context, o observe.Observed, step plan.RemoveMember) error {
 	live, err := a.checkMemberList(ctx, o, step.ExpectedIDs)
 	if err != nil {
 		return err
@@ -96,7 +98,7 @@ func (a *Actor) removeMember(ctx context.Context, o observe.Observed, step core.
 	needs := step.Needs
 	if votes(live.List, step.ID) {
 		// A learner may have become a voter meanwhile, it or another one.
-		needs = max(needs, core.Quorum(live.List.Voters()-1))
+		needs = max(needs, state.Quorum(live.List.Voters()-1))
 	}
 	serving := servingVoters(live, step.ID)
 	if len(serving) < needs {
@@ -117,7 +119,7 @@ func (a *Actor) removeMember(ctx context.Context, o observe.Observed, step core.
 
 // checkNotServing makes certain that a voter does not serve: neither it says so, nor does the leader, which is connected with all that take part.
 // What Kubernetes says of its pod and its node proves nothing, and the operator may be the only one who cannot reach it.
-func (a *Actor) checkNotServing(ctx context.Context, o observe.Observed, live core.Etcd, member, id string) error {
+func (a *Actor) checkNotServing(ctx context.Context, o observe.Observed, live state.Etcd, member, id string) error {
 	leader, connected, err := a.connected(ctx, o, live, member, id)
 	if err == nil && slices.Contains(connected, id) {
 		return &PostponedError{Err: errors.New(connectedToLeader(member, leader.Member))}
@@ -126,7 +128,7 @@ func (a *Actor) checkNotServing(ctx context.Context, o observe.Observed, live co
 }
 
 // connected asks the leader whom it is connected with, about a voter that does not say itself that it serves.
-func (a *Actor) connected(ctx context.Context, o observe.Observed, live core.Etcd, member, id string) (leader core.MemberStatus, ids []string, err error) {
+func (a *Actor) connected(ctx context.Context, o observe.Observed, live state.Etcd, member, id string) (leader state.MemberStatus, ids []string, err error) {
 	for _, s := range live.Statuses {
 		switch {
 		case !serves(s, live.List):
@@ -152,19 +154,19 @@ func (a *Actor) connected(ctx context.Context, o observe.Observed, live core.Etc
 
 // promoteMember makes a learner a voter, if the member list is still the one that was decided on, if it serves at this moment,
 // and if enough voters do: from then on its vote is needed.
-func (a *Actor) promoteMember(ctx context.Context, o observe.Observed, step core.PromoteMember) error {
+func (a *Actor) promoteMember(ctx context.Context, o observe.Observed, step plan.PromoteMember) error {
 	live, err := a.checkMemberList(ctx, o, step.ExpectedIDs)
 	if err != nil {
 		return err
 	}
-	needs := max(step.Needs, core.Quorum(live.List.Voters()+1)-1)
+	needs := max(step.Needs, state.Quorum(live.List.Voters()+1)-1)
 	serving := len(servingVoters(live, step.ID))
 	switch {
 	case votes(live.List, step.ID):
 		return nil
 	case serving < needs:
 		return &StaleError{What: fmt.Sprintf("only %d voters serve by now, %d are needed", serving, needs)}
-	case !slices.ContainsFunc(live.Statuses, func(s core.MemberStatus) bool { return s.ID == step.ID && serves(s, live.List) }):
+	case !slices.ContainsFunc(live.Statuses, func(s state.MemberStatus) bool { return s.ID == step.ID && serves(s, live.List) }):
 		return &StaleError{What: fmt.Sprintf("member %s does not serve any more", step.Member)}
 	}
 	if err := a.admitClients(ctx, o.Render, step.Member); err != nil {
@@ -190,13 +192,13 @@ func (a *Actor) admitClients(ctx context.Context, c render.Cluster, member strin
 }
 
 // serves is whether a member answers, knows a leader, and belongs to the cluster that has the list.
-func serves(s core.MemberStatus, list core.MemberList) bool {
+func serves(s state.MemberStatus, list state.MemberList) bool {
 	return s.Answered && s.LeaderID != "" && s.ClusterID == list.ClusterID
 }
 
 // servingVoters are the voters that serve at this moment, without one.
-func servingVoters(live core.Etcd, without string) []core.MemberStatus {
-	var serving []core.MemberStatus
+func servingVoters(live state.Etcd, without string) []state.MemberStatus {
+	var serving []state.MemberStatus
 	for _, s := range live.Statuses {
 		if serves(s, live.List) && !s.Learner && s.ID != without {
 			serving = append(serving, s)
@@ -206,12 +208,12 @@ func servingVoters(live core.Etcd, without string) []core.MemberStatus {
 }
 
 // votes is whether a member is listed as a voter.
-func votes(list core.MemberList, id string) bool {
-	return slices.ContainsFunc(list.Members, func(l core.ListedMember) bool { return l.ID == id && !l.Learner })
+func votes(list state.MemberList, id string) bool {
+	return slices.ContainsFunc(list.Members, func(l state.ListedMember) bool { return l.ID == id && !l.Learner })
 }
 
 // checkMemberList reads the member list linearizably and compares it with the IDs that a decision was made from.
-func (a *Actor) checkMemberList(ctx context.Context, o observe.Observed, expect []string) (core.Etcd, error) {
+func (a *Actor) checkMemberList(ctx context.Context, o observe.Observed, expect []string) (state.Etcd, error) {
 	live := a.Etcd.Observe(ctx, o.Endpoints)
 	if !live.List.Known {
 		return live, &StaleError{What: "the member list cannot be read any more"}
@@ -269,7 +271,7 @@ func endpointOf(o observe.Observed, member string) (etcd.Endpoint, error) {
 }
 
 // deleteMember deletes the StatefulSet of a member that is not in the member list, and with it the pod.
-func (a *Actor) deleteMember(ctx context.Context, o observe.Observed, step core.DeleteMember) error {
+func (a *Actor) deleteMember(ctx context.Context, o observe.Observed, step plan.DeleteMember) error {
 	if err := a.checkNotListed(ctx, o, step.Via, step.Member); err != nil {
 		return err
 	}
@@ -283,7 +285,7 @@ func (a *Actor) deleteWorkload(ctx context.Context, c render.Cluster, member, ui
 }
 
 // retireVolumes records on the claims of a removed member that what they hold must never run again.
-func (a *Actor) retireVolumes(ctx context.Context, o observe.Observed, step core.RetireVolumes) error {
+func (a *Actor) retireVolumes(ctx context.Context, o observe.Observed, step plan.RetireVolumes) error {
 	if err := a.checkNotListed(ctx, o, step.Via, step.Member); err != nil {
 		return err
 	}
@@ -302,7 +304,7 @@ func (a *Actor) retireVolumes(ctx context.Context, o observe.Observed, step core
 }
 
 // deleteVolumes deletes the claims of a removed member, once its pod is gone and the claims say what they are.
-func (a *Actor) deleteVolumes(ctx context.Context, o observe.Observed, step core.DeleteVolumes) error {
+func (a *Actor) deleteVolumes(ctx context.Context, o observe.Observed, step plan.DeleteVolumes) error {
 	if err := a.checkNotListed(ctx, o, step.Via, step.Member); err != nil {
 		return err
 	}
@@ -329,5 +331,5 @@ func (a *Actor) deleteVolumes(ctx context.Context, o observe.Observed, step core
 
 // connectedToLeader is the message for a member that the operator cannot reach but the leader can.
 func connectedToLeader(member, leader string) string {
-	return core.BlockerMessage(core.Blocker{Reason: core.ConnectedToLeader, Member: member, Other: leader})
+	return report.BlockerMessage(plan.Blocker{Reason: plan.ConnectedToLeader, Member: member, Other: leader})
 }

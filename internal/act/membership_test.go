@@ -14,28 +14,29 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/act"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
 const leaderAddress = "http://10.0.0.1:2379"
 
 var (
-	addThree   = core.AddMember{Member: "demo-3", Via: "demo-0", ExpectedIDs: []string{"a", "b", "c"}}
-	removeTwo  = core.RemoveMember{Member: "demo-2", ID: "c", Via: "demo-0", ExpectedIDs: []string{"a", "b", "c"}, Needs: 2}
-	deleteNine = core.DeleteMember{Member: "demo-9", WorkloadUID: "w", Via: "demo-0"}
-	retireNine = core.RetireVolumes{Member: "demo-9", Volumes: []core.Volume{volume("data-demo-9-0")}, Via: "demo-0"}
-	dropNine   = core.DeleteVolumes{Member: "demo-9", Volumes: []core.Volume{volume("data-demo-9-0")}, Via: "demo-0"}
+	addThree   = plan.AddMember{Member: "demo-3", Via: "demo-0", ExpectedIDs: []string{"a", "b", "c"}}
+	removeTwo  = plan.RemoveMember{Member: "demo-2", ID: "c", Via: "demo-0", ExpectedIDs: []string{"a", "b", "c"}, Needs: 2}
+	deleteNine = plan.DeleteMember{Member: "demo-9", WorkloadUID: "w", Via: "demo-0"}
+	retireNine = plan.RetireVolumes{Member: "demo-9", Volumes: []state.Volume{volume("data-demo-9-0")}, Via: "demo-0"}
+	dropNine   = plan.DeleteVolumes{Member: "demo-9", Volumes: []state.Volume{volume("data-demo-9-0")}, Via: "demo-0"}
 )
 
 // TestCallsToEtcd: who is asked for what.
 func TestCallsToEtcd(t *testing.T) {
-	for want, action := range map[string]core.Action{
+	for want, action := range map[string]state.Action{
 		"AddLearner http://10.0.0.1:2379 http://demo-3-0.demo-peer.default.svc.cluster.local:2382": addThree,
 		"Remove http://10.0.0.1:2379 c":            removeTwo,
-		"EnableDowngrade http://10.0.0.1:2379 3.5": core.EnableDowngrade{Target: "3.5", Via: "demo-0"},
-		"CancelDowngrade http://10.0.0.1:2379":     core.CancelDowngrade{Via: "demo-0"},
-		"Disarm http://10.0.0.1:2379 d CORRUPT":    core.DisarmAlarm{ID: "d", Alarm: "CORRUPT", Via: "demo-0"},
+		"EnableDowngrade http://10.0.0.1:2379 3.5": plan.EnableDowngrade{Target: "3.5", Via: "demo-0"},
+		"CancelDowngrade http://10.0.0.1:2379":     plan.CancelDowngrade{Via: "demo-0"},
+		"Disarm http://10.0.0.1:2379 d CORRUPT":    plan.DisarmAlarm{ID: "d", Alarm: "CORRUPT", Via: "demo-0"},
 		"MoveLeader http://10.0.0.1:2379 b":        moveLeader,
 	} {
 		t.Run(action.Describe().Step, func(t *testing.T) {
@@ -59,11 +60,11 @@ func TestCallsToEtcd(t *testing.T) {
 
 // TestAskedMemberIsGone: who was to be asked does not run any more.
 func TestAskedMemberIsGone(t *testing.T) {
-	for _, action := range []core.Action{
-		core.AddMember{Member: "demo-3", Via: "demo-2", ExpectedIDs: []string{"a", "b", "c"}},
-		core.RemoveMember{Member: "demo-2", ID: "c", Via: "demo-2", ExpectedIDs: []string{"a", "b", "c"}},
-		core.EnableDowngrade{Via: "demo-2"}, core.CancelDowngrade{Via: "demo-2"}, core.DisarmAlarm{Via: "demo-2"},
-		core.DeleteMember{Member: "demo-9", Via: "demo-2"}, core.RetireVolumes{Member: "demo-9", Via: "demo-2"}, core.DeleteVolumes{Member: "demo-9", Via: "demo-2"},
+	for _, action := range []state.Action{
+		plan.AddMember{Member: "demo-3", Via: "demo-2", ExpectedIDs: []string{"a", "b", "c"}},
+		plan.RemoveMember{Member: "demo-2", ID: "c", Via: "demo-2", ExpectedIDs: []string{"a", "b", "c"}},
+		plan.EnableDowngrade{Via: "demo-2"}, plan.CancelDowngrade{Via: "demo-2"}, plan.DisarmAlarm{Via: "demo-2"},
+		plan.DeleteMember{Member: "demo-9", Via: "demo-2"}, plan.RetireVolumes{Member: "demo-9", Via: "demo-2"}, plan.DeleteVolumes{Member: "demo-9", Via: "demo-2"},
 	} {
 		s, l := newServer(t), three()
 		if _, err := s.do(l, action); !isStale(err) || len(l.asked)+len(s.writes) > 0 {
@@ -75,12 +76,12 @@ func TestAskedMemberIsGone(t *testing.T) {
 // TestMembersHaveChanged: the member list is another one than was decided on, or cannot be read.
 func TestMembersHaveChanged(t *testing.T) {
 	for name, change := range map[string]func(l *members){
-		"one more":                func(l *members) { l.live.List.Members = append(l.live.List.Members, core.ListedMember{ID: "d"}) },
+		"one more":                func(l *members) { l.live.List.Members = append(l.live.List.Members, state.ListedMember{ID: "d"}) },
 		"one less":                func(l *members) { l.live.List.Members = l.live.List.Members[:2] },
 		"another one":             func(l *members) { l.live.List.Members[1].ID = "z" },
-		"the list cannot be read": func(l *members) { l.live.List = core.MemberList{} },
+		"the list cannot be read": func(l *members) { l.live.List = state.MemberList{} },
 	} {
-		for _, action := range []core.Action{addThree, removeTwo} {
+		for _, action := range []state.Action{addThree, removeTwo} {
 			s, l := newServer(t), three()
 			change(l)
 			if _, err := s.do(l, action); !isStale(err) || len(l.asked) > 0 {
@@ -132,12 +133,12 @@ func TestNameIsTaken(t *testing.T) {
 
 // TestOthersHaveToServe: at the moment of the removal, by what the members say of themselves.
 func TestOthersHaveToServe(t *testing.T) {
-	for name, change := range map[string]func(s *core.MemberStatus){
-		"does not answer":    func(s *core.MemberStatus) { s.Answered = false },
-		"knows no leader":    func(s *core.MemberStatus) { s.LeaderID = "" },
-		"has no vote":        func(s *core.MemberStatus) { s.Learner = true },
-		"is of another data": func(s *core.MemberStatus) { s.ClusterID = "c9" },
-		"is the one to go":   func(s *core.MemberStatus) { s.ID = "c" },
+	for name, change := range map[string]func(s *state.MemberStatus){
+		"does not answer":    func(s *state.MemberStatus) { s.Answered = false },
+		"knows no leader":    func(s *state.MemberStatus) { s.LeaderID = "" },
+		"has no vote":        func(s *state.MemberStatus) { s.Learner = true },
+		"is of another data": func(s *state.MemberStatus) { s.ClusterID = "c9" },
+		"is the one to go":   func(s *state.MemberStatus) { s.ID = "c" },
 	} {
 		s, l := newServer(t), three()
 		change(&l.live.Statuses[1])
@@ -174,7 +175,7 @@ func TestServingMemberStays(t *testing.T) {
 		"nobody can say": {func(l *members) { l.unheard = errBroken }, []string{"Peers " + leaderAddress}, "whether member demo-2 serves is not known: the server is on fire"},
 		"there are more": {func(l *members) {
 			l.connected = []string{"c"}
-			l.live.Statuses = append(l.live.Statuses, core.MemberStatus{Member: "demo-3", Answered: true, ID: "d", LeaderID: "a", ClusterID: "c1"})
+			l.live.Statuses = append(l.live.Statuses, state.MemberStatus{Member: "demo-3", Answered: true, ID: "d", LeaderID: "a", ClusterID: "c1"})
 		}, []string{remove}, ""},
 		"it has no vote": {func(l *members) { l.connected, l.live.List.Members[2].Learner = []string{"c"}, true }, []string{remove}, ""},
 	} {
@@ -203,15 +204,15 @@ func TestListedMembersAreLeftAlone(t *testing.T) {
 		change func(l *members)
 		stale  bool
 	}{
-		"it is listed": {func(l *members) { l.live.List.Members[1] = core.ListedMember{ID: "d", PeerURL: nine} }, true},
+		"it is listed": {func(l *members) { l.live.List.Members[1] = state.ListedMember{ID: "d", PeerURL: nine} }, true},
 		"under another URL": {func(l *members) {
-			l.live.List.Members[1] = core.ListedMember{ID: "d", Name: "demo-9", PeerURL: "http://10.0.0.9:2380"}
+			l.live.List.Members[1] = state.ListedMember{ID: "d", Name: "demo-9", PeerURL: "http://10.0.0.9:2380"}
 		}, true},
 		"someone without a URL is": {func(l *members) { l.live.List.Members[1].PeerURL = "" }, true},
 		"another cluster answers":  {func(l *members) { l.live.List.ClusterID = "c9" }, true},
 		"nobody can tell":          {func(l *members) { l.unreadable = errBroken }, false},
 	} {
-		for _, action := range []core.Action{deleteNine, retireNine, dropNine} {
+		for _, action := range []state.Action{deleteNine, retireNine, dropNine} {
 			s, l := newServer(t, workloadNine(), removedClaim("data-demo-9-0")), three()
 			test.change(l)
 			_, err := s.do(l, action)
@@ -260,7 +261,7 @@ func TestDeleteMember(t *testing.T) {
 func TestRetireVolumes(t *testing.T) {
 	s := newServer(t, claim("data-demo-9-0"))
 	retire := retireNine
-	retire.Volumes = []core.Volume{volume("gone"), volume("data-demo-9-0")}
+	retire.Volumes = []state.Volume{volume("gone"), volume("data-demo-9-0")}
 	retire.Volumes[1].OwnerUID = "uid-2"
 	for range 2 {
 		if _, err := s.do(three(), retire); err != nil {
@@ -283,7 +284,7 @@ func TestRetireVolumes(t *testing.T) {
 func TestDeleteVolumes(t *testing.T) {
 	s := newServer(t, removedClaim("data-demo-9-0"), removedClaim("wal-demo-9-0"))
 	both := dropNine
-	both.Volumes = []core.Volume{volume("data-demo-9-0"), volume("wal-demo-9-0")}
+	both.Volumes = []state.Volume{volume("data-demo-9-0"), volume("wal-demo-9-0")}
 	for range 2 {
 		if _, err := s.do(three(), both); err != nil {
 			t.Fatal(err)
@@ -337,7 +338,7 @@ func TestOnlyVolumesOfRemovedMembersGo(t *testing.T) {
 
 // TestMembershipWritesThatFail: the error says what it was about.
 func TestMembershipWritesThatFail(t *testing.T) {
-	for want, action := range map[string]core.Action{
+	for want, action := range map[string]state.Action{
 		"DeleteMember: deleting StatefulSet default/demo-9: the server is on fire":   deleteNine,
 		"RetireVolumes: changing claim default/data-demo-9-0: the server is on fire": retireNine,
 		"DeleteVolumes: deleting claim default/data-demo-9-0: the server is on fire": dropNine,
@@ -362,7 +363,7 @@ func TestMembershipWritesThatFail(t *testing.T) {
 
 // TestFlushBeforeRestart: the log is brought behind a snapshot before the pod goes, and only once it may go.
 func TestFlushBeforeRestart(t *testing.T) {
-	flush := core.RestartMember{Member: "demo-0", PodUID: "pod-of-demo-0", Needs: 2, FlushLog: 1100}
+	flush := plan.RestartMember{Member: "demo-0", PodUID: "pod-of-demo-0", Needs: 2, FlushLog: 1100}
 	s, l := newServer(t, pod("demo-0"), pod("demo-1"), pod("demo-2")), three()
 	if _, err := s.do(l, flush); err != nil || !slices.Equal(l.asked, []string{"FlushLog " + leaderAddress + " 1100"}) || s.exists(t, pod("demo-0")) {
 		t.Errorf("%v, asked %v", err, l.asked)

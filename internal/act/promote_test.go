@@ -9,16 +9,17 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/act"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
-var promoteThree = core.PromoteMember{Member: "demo-3", ID: "d", Via: "demo-1", ExpectedIDs: []string{"a", "b", "c", "d"}, Needs: 2}
+var promoteThree = plan.PromoteMember{Member: "demo-3", ID: "d", Via: "demo-1", ExpectedIDs: []string{"a", "b", "c", "d"}, Needs: 2}
 
 // joined is an etcd of three voters and a learner, all of which serve.
 func joined() *members {
 	l := three()
-	l.live.List.Members = append(l.live.List.Members, core.ListedMember{ID: "d", Name: "demo-3", PeerURL: observed().Render.PeerURL("demo-3"), Started: true, Learner: true})
-	l.live.Statuses = append(l.live.Statuses, core.MemberStatus{Member: "demo-3", Answered: true, ID: "d", LeaderID: "a", ClusterID: "c1", Learner: true})
+	l.live.List.Members = append(l.live.List.Members, state.ListedMember{ID: "d", Name: "demo-3", PeerURL: observed().Render.PeerURL("demo-3"), Started: true, Learner: true})
+	l.live.Statuses = append(l.live.Statuses, state.MemberStatus{Member: "demo-3", Answered: true, ID: "d", LeaderID: "a", ClusterID: "c1", Learner: true})
 	return l
 }
 
@@ -50,7 +51,7 @@ func TestPromote(t *testing.T) {
 func TestPromotedMembersGetClients(t *testing.T) {
 	o := observed()
 	o.Render.Spec.Version = "3.5.18"
-	template := o.Render.StatefulSet(core.ApplyMember{Member: "demo-3", Start: core.StartJoin, InitialCluster: []string{"demo-0", "demo-3"}}).Spec.Template
+	template := o.Render.StatefulSet(plan.ApplyMember{Member: "demo-3", Start: state.StartJoin, InitialCluster: []string{"demo-0", "demo-3"}}).Spec.Template
 	learner := pod("demo-3")
 	learner.Labels = template.Labels
 	var clients labels.Selector
@@ -91,8 +92,8 @@ func TestPromoteOfAStaleDecision(t *testing.T) {
 		"one voter serves":              silent(1, 2),
 		"another cluster answers":       func(l *members) { l.live.Statuses[1].ClusterID, l.live.Statuses[2].ClusterID = "c9", "c9" },
 		"it was removed":                func(l *members) { l.live.List.Members = l.live.List.Members[:3] },
-		"another one joins":             func(l *members) { l.live.List.Members = append(l.live.List.Members, core.ListedMember{ID: "e"}) },
-		"the list cannot be read":       func(l *members) { l.live.List = core.MemberList{} },
+		"another one joins":             func(l *members) { l.live.List.Members = append(l.live.List.Members, state.ListedMember{ID: "e"}) },
+		"the list cannot be read":       func(l *members) { l.live.List = state.MemberList{} },
 		"the one to be asked is no one": func(l *members) {},
 	} {
 		s, l, promote := newServer(t), joined(), promoteThree

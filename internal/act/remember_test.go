@@ -12,23 +12,23 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 )
 
 // silent is an etcd of which no member answers.
 type silent struct{}
 
-func (silent) Observe(context.Context, []etcd.Endpoint) core.Etcd { return core.Etcd{} }
+func (silent) Observe(context.Context, []etcd.Endpoint) state.Etcd { return state.Etcd{} }
 
-func (silent) Statuses(context.Context, []etcd.Endpoint) []core.MemberStatus { return nil }
+func (silent) Statuses(context.Context, []etcd.Endpoint) []state.MemberStatus { return nil }
 
-func (silent) ReadAuth(context.Context, string, etcd.AuthQuestion) (core.AuthStore, error) {
-	return core.AuthStore{}, nil
+func (silent) ReadAuth(context.Context, string, etcd.AuthQuestion) (state.AuthStore, error) {
+	return state.AuthStore{}, nil
 }
 
-func (silent) Hashes(context.Context, []etcd.Endpoint, int64) ([]core.DataHash, error) {
+func (silent) Hashes(context.Context, []etcd.Endpoint, int64) ([]state.DataHash, error) {
 	return nil, nil
 }
 
@@ -40,7 +40,7 @@ func (silent) Metrics(context.Context, etcd.Endpoint) (etcd.Metrics, error) {
 	return etcd.Metrics{}, errors.New("it does not say")
 }
 
-func (silent) LargestPrefixes(context.Context, string) ([]core.KeyPrefix, error) { return nil, nil }
+func (silent) LargestPrefixes(context.Context, string) ([]state.KeyPrefix, error) { return nil, nil }
 
 // A cluster that is being changed is looked at many times a second: its Secrets are read once in ten seconds then, but each time while
 // anything about them has to be changed.
@@ -58,7 +58,7 @@ func TestSecretsOfAClusterInMotion(t *testing.T) {
 	observer := observe.Observer{Cache: s, Live: s, Etcd: silent{}, Domain: "cluster.local", Now: func() time.Time { return now }}
 	cluster := o.Render.EtcdCluster
 	progressing := func(status metav1.ConditionStatus) {
-		cluster.Status.Conditions = []metav1.Condition{{Type: core.Progressing, Status: status}}
+		cluster.Status.Conditions = []metav1.Condition{{Type: state.Progressing, Status: status}}
 	}
 	look := func(what string, wantReads bool) {
 		t.Helper()
@@ -73,8 +73,8 @@ func TestSecretsOfAClusterInMotion(t *testing.T) {
 	progressing(metav1.ConditionTrue)
 	look("nothing has been made", true)
 	look("nothing has been made yet", true)
-	s.settle(t, o, core.PlaneClient)
-	s.settle(t, o, core.PlanePeer)
+	s.settle(t, o, state.PlaneClient)
+	s.settle(t, o, state.PlanePeer)
 	look("all has been made", true)
 	look("at once again", false)
 	now = now.Add(9 * time.Second)
@@ -85,7 +85,7 @@ func TestSecretsOfAClusterInMotion(t *testing.T) {
 	cluster.Generation++
 	look("a name is asked for that no certificate has", false)
 	look("which has to be made", true)
-	s.settle(t, o, core.PlaneClient)
+	s.settle(t, o, state.PlaneClient)
 	look("it has been made", true)
 	look("at once again", false)
 	progressing(metav1.ConditionFalse)
@@ -100,9 +100,9 @@ func TestARoundThatFailsRemembersNoHalf(t *testing.T) {
 	s := newServer(t, o.Render.DeepCopy())
 	observer := observe.Observer{Cache: s, Live: s, Etcd: silent{}, Domain: "cluster.local", Now: func() time.Time { return noon }}
 	cluster := o.Render.EtcdCluster
-	cluster.Status.Conditions = []metav1.Condition{{Type: core.Progressing, Status: metav1.ConditionTrue}}
-	s.settle(t, o, core.PlaneClient)
-	s.settle(t, o, core.PlanePeer)
+	cluster.Status.Conditions = []metav1.Condition{{Type: state.Progressing, Status: metav1.ConditionTrue}}
+	s.settle(t, o, state.PlaneClient)
+	s.settle(t, o, state.PlanePeer)
 	if _, err := observer.Observe(t.Context(), cluster); err != nil {
 		t.Fatal(err)
 	}
@@ -119,7 +119,7 @@ func TestARoundThatFailsRemembersNoHalf(t *testing.T) {
 	}
 	s.fail = nil
 	seen, err := observer.Observe(t.Context(), cluster)
-	if err != nil || len(seen.Planes) != 2 || seen.Render.Trust[core.PlanePeer] == "" {
-		t.Errorf("there are %d planes, and members trust %q: %v", len(seen.Planes), seen.Render.Trust[core.PlanePeer], err)
+	if err != nil || len(seen.Planes) != 2 || seen.Render.Trust[state.PlanePeer] == "" {
+		t.Errorf("there are %d planes, and members trust %q: %v", len(seen.Planes), seen.Render.Trust[state.PlanePeer], err)
 	}
 }

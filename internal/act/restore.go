@@ -15,39 +15,39 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // DoRestore carries out the actions of a decision about an EtcdRestore.
-func (a *Actor) DoRestore(ctx context.Context, o observe.ObservedRestore, actions []restores.Action) error {
-	return inOrder(ctx, actions, func(action restores.Action) error { return a.doRestore(ctx, o, action) })
+func (a *Actor) DoRestore(ctx context.Context, o observe.ObservedRestore, actions []restoreplan.Action) error {
+	return inOrder(ctx, actions, func(action restoreplan.Action) error { return a.doRestore(ctx, o, action) })
 }
 
-func (a *Actor) doRestore(ctx context.Context, o observe.ObservedRestore, action restores.Action) error {
+func (a *Actor) doRestore(ctx context.Context, o observe.ObservedRestore, action restoreplan.Action) error {
 	if changesCluster(action) {
 		if err := a.checkNotChanged(ctx, o); err != nil {
 			return err
 		}
 	}
 	switch step := action.(type) {
-	case restores.AddFinalizer:
+	case restoreplan.AddFinalizer:
 		return a.setFinalizer(ctx, o.Render.EtcdRestore, true)
-	case restores.RemoveFinalizer:
+	case restoreplan.RemoveFinalizer:
 		return a.setFinalizer(ctx, o.Render.EtcdRestore, false)
-	case restores.BackUp:
+	case restoreplan.BackUp:
 		return a.makeSafetyBackup(ctx, o)
-	case restores.StopCluster:
+	case restoreplan.StopCluster:
 		return a.stopCluster(ctx, o, step.Freeze)
-	case restores.CommitRestore:
+	case restoreplan.CommitRestore:
 		return a.annotateCluster(ctx, o, func(notes map[string]string) error {
 			delete(notes, render.AnnotationPinnedSpec)
 			return o.Render.NoteOrigin(notes)
 		})
-	case restores.ResumeCluster:
+	case restoreplan.ResumeCluster:
 		return a.annotateCluster(ctx, o, func(notes map[string]string) error {
 			notes[render.AnnotationRestoredClusterID] = step.ClusterID
 			if revision := o.Recorded.Revision; revision > o.Render.Cluster.RestoredRevision() {
@@ -65,32 +65,32 @@ func (a *Actor) doRestore(ctx context.Context, o observe.ObservedRestore, action
 			delete(notes, render.AnnotationPinnedSpec)
 			return nil
 		})
-	case restores.MakeClaims:
+	case restoreplan.MakeClaims:
 		return a.makeClaims(ctx, o, step.Member)
-	case restores.MarkClaims:
+	case restoreplan.MarkClaims:
 		return a.noteOnClaims(ctx, o, step.Member, func(claim *corev1.PersistentVolumeClaim) { o.Render.Mark(claim, step.ClusterID) })
-	case restores.LeaveClaims:
+	case restoreplan.LeaveClaims:
 		return a.noteOnClaims(ctx, o, step.Member, o.Render.LeaveBehind)
-	case restores.TakeBackClaims:
+	case restoreplan.TakeBackClaims:
 		return a.noteOnClaims(ctx, o, step.Member, func(claim *corev1.PersistentVolumeClaim) { delete(claim.Annotations, render.AnnotationRemoved) })
-	case restores.AbandonPod:
+	case restoreplan.AbandonPod:
 		return a.abandonPod(ctx, o, step.Member)
-	case restores.StartAgent:
+	case restoreplan.StartAgent:
 		return a.startRestoreAgent(ctx, o, step)
-	case restores.RemoveAgent:
-		return a.removeAgent(ctx, o.Render.Namespace, restores.JobName(o.Render.Name, step.AgentKey), o.Jobs[step.AgentKey])
-	case restores.AbandonAgent:
-		return a.abandonAgent(ctx, o.Render.Namespace, restores.JobName(o.Render.Name, step.AgentKey), o.Jobs[step.AgentKey])
+	case restoreplan.RemoveAgent:
+		return a.removeAgent(ctx, o.Render.Namespace, restoreplan.JobName(o.Render.Name, step.AgentKey), o.Jobs[step.AgentKey])
+	case restoreplan.AbandonAgent:
+		return a.abandonAgent(ctx, o.Render.Namespace, restoreplan.JobName(o.Render.Name, step.AgentKey), o.Jobs[step.AgentKey])
 	}
 	return fmt.Errorf("no way is known to carry out %T", action)
 }
 
 // changesCluster is whether a step changes the cluster or its volumes. One that comes late, as that of an operator which was paused right before
 // it, could undo what was decided since: the cluster may be as it was, and the restore be rolled back.
-func changesCluster(action restores.Action) bool {
+func changesCluster(action restoreplan.Action) bool {
 	switch action.(type) {
-	case restores.StopCluster, restores.ResumeCluster, restores.CommitRestore, restores.MakeClaims, restores.MarkClaims, restores.StartAgent,
-		restores.LeaveClaims, restores.TakeBackClaims, restores.AbandonPod:
+	case restoreplan.StopCluster, restoreplan.ResumeCluster, restoreplan.CommitRestore, restoreplan.MakeClaims, restoreplan.MarkClaims, restoreplan.StartAgent,
+		restoreplan.LeaveClaims, restoreplan.TakeBackClaims, restoreplan.AbandonPod:
 		return true
 	}
 	return false
@@ -222,12 +222,12 @@ func (a *Actor) abandonPod(ctx context.Context, o observe.ObservedRestore, membe
 
 // startRestoreAgent makes a Job, unless the cluster is no longer its own to work on: no agent may touch the volume of a member that may
 // run.
-func (a *Actor) startRestoreAgent(ctx context.Context, o observe.ObservedRestore, step restores.StartAgent) error {
+func (a *Actor) startRestoreAgent(ctx context.Context, o observe.ObservedRestore, step restoreplan.StartAgent) error {
 	cluster := render.Cluster{EtcdCluster: &v1alpha1.EtcdCluster{}}
 	if _, err := observe.Read(ctx, a.Live, client.ObjectKeyFromObject(o.Render.Cluster.EtcdCluster), cluster.EtcdCluster); err != nil {
 		return err
 	}
-	moves := step.Kind == restores.Fill || step.Kind == restores.RollBack || step.Kind == restores.Examine || step.Kind == restores.Bind
+	moves := step.Kind == restoreplan.Fill || step.Kind == restoreplan.RollBack || step.Kind == restoreplan.Examine || step.Kind == restoreplan.Bind
 	switch {
 	case cluster.UID != o.Render.Cluster.UID:
 		return &StaleError{What: fmt.Sprintf("EtcdCluster %s is another one", o.Render.Cluster.Name)}
@@ -235,7 +235,7 @@ func (a *Actor) startRestoreAgent(ctx context.Context, o observe.ObservedRestore
 		return &StaleError{What: fmt.Sprintf("EtcdCluster %s is not held by this restore", cluster.Name)}
 	}
 	agent := o.Render.Agent(step.AgentKey, step.Member)
-	if container := o.InPod[step.Member]; step.Kind == restores.Confirm && container != "" {
+	if container := o.InPod[step.Member]; step.Kind == restoreplan.Confirm && container != "" {
 		return a.startAgentInPod(ctx, agent, render.PodName(step.Member), container)
 	}
 	return a.startAgent(ctx, agent)

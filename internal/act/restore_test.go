@@ -18,18 +18,18 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/act"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/backups"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
 // TestALateStepOfARestore: what was decided before the restore went on, e.g. by an operator that was paused, changes nothing any more.
 func TestALateStepOfARestore(t *testing.T) {
-	steps := map[string]restores.Action{
-		"stop": restores.StopCluster{}, "commit": restores.CommitRestore{}, "resume": restores.ResumeCluster{ClusterID: "c2"}, "mark": restores.MarkClaims{Member: "demo-0", ClusterID: "c2"}, "leave": restores.LeaveClaims{Member: "demo-0"},
-		"claims": restores.MakeClaims{Member: "demo-1"}, "agent": restores.StartAgent{AgentKey: restores.AgentKey{Kind: restores.Fill}, Member: "demo-0"},
+	steps := map[string]restoreplan.Action{
+		"stop": restoreplan.StopCluster{}, "commit": restoreplan.CommitRestore{}, "resume": restoreplan.ResumeCluster{ClusterID: "c2"}, "mark": restoreplan.MarkClaims{Member: "demo-0", ClusterID: "c2"}, "leave": restoreplan.LeaveClaims{Member: "demo-0"},
+		"claims": restoreplan.MakeClaims{Member: "demo-1"}, "agent": restoreplan.StartAgent{AgentKey: restoreplan.AgentKey{Kind: restoreplan.Fill}, Member: "demo-0"},
 	}
 	for name, step := range steps {
 		for _, late := range []bool{false, true} {
@@ -57,7 +57,7 @@ func TestALateStepOfARestore(t *testing.T) {
 				}
 			}
 			s.writes = nil
-			err := (&act.Actor{Client: s, Live: s}).DoRestore(context.Background(), o, []restores.Action{step})
+			err := (&act.Actor{Client: s, Live: s}).DoRestore(context.Background(), o, []restoreplan.Action{step})
 			if late != act.IsRetryable(err) || late && len(s.writes) > 0 || !late && (err != nil || len(s.writes) != 1) {
 				t.Errorf("%s, late %v: %v, written %v", name, late, err, slices.Clone(s.writes))
 			}
@@ -89,7 +89,7 @@ func held() *v1alpha1.EtcdCluster {
 }
 
 // backup carries out actions for the backup that is there.
-func (s *server) backup(t *testing.T, jobs map[backups.Kind]types.UID, actions ...backups.Action) error {
+func (s *server) backup(t *testing.T, jobs map[backupplan.Kind]types.UID, actions ...backupplan.Action) error {
 	t.Helper()
 	live := &v1alpha1.EtcdBackup{}
 	if err := s.Get(context.Background(), client.ObjectKeyFromObject(aBackup()), live); err != nil {
@@ -108,10 +108,10 @@ func (s *server) observeRestore(t *testing.T) observe.ObservedRestore {
 	}
 	built := render.Restore{EtcdRestore: restore, Agents: agents, SeparateWAL: map[string]bool{}, PeerURLs: map[string]string{}}
 	built.Cluster, built.Backup = render.Cluster{EtcdCluster: cluster, Domain: "cluster.local"}, render.Backup{EtcdBackup: aBackup(), Agents: agents}
-	return observe.ObservedRestore{Render: built, Jobs: map[restores.AgentKey]types.UID{}}
+	return observe.ObservedRestore{Render: built, Jobs: map[restoreplan.AgentKey]types.UID{}}
 }
 
-func (s *server) restore(o observe.ObservedRestore, actions ...restores.Action) error {
+func (s *server) restore(o observe.ObservedRestore, actions ...restoreplan.Action) error {
 	return (&act.Actor{Client: s, Live: s}).DoRestore(context.Background(), o, actions)
 }
 
@@ -125,7 +125,7 @@ func (s *server) read(t *testing.T, name string, into client.Object) {
 func TestTheFinalizerOfABackup(t *testing.T) {
 	s := newServer(t, aBackup())
 	for range 2 { // Once is enough.
-		if err := s.backup(t, nil, backups.AddFinalizer{}); err != nil {
+		if err := s.backup(t, nil, backupplan.AddFinalizer{}); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -133,7 +133,7 @@ func TestTheFinalizerOfABackup(t *testing.T) {
 	if s.read(t, "nightly", now); !slices.Equal(now.Finalizers, []string{render.Finalizer}) {
 		t.Errorf("the finalizers are %v", now.Finalizers)
 	}
-	if err := s.backup(t, nil, backups.RemoveFinalizer{}); err != nil {
+	if err := s.backup(t, nil, backupplan.RemoveFinalizer{}); err != nil {
 		t.Fatal(err)
 	}
 	if s.read(t, "nightly", now); len(now.Finalizers) > 0 || !slices.Equal(s.writes, []string{"patch nightly", "patch nightly"}) {
@@ -148,7 +148,7 @@ func TestTheFinalizerOfABackup(t *testing.T) {
 			t.Error(err)
 		}
 	}
-	if err := s.backup(t, nil, backups.AddFinalizer{}); !apierrors.IsConflict(err) {
+	if err := s.backup(t, nil, backupplan.AddFinalizer{}); !apierrors.IsConflict(err) {
 		t.Errorf("an object that has changed is held: %v", err)
 	}
 }
@@ -161,7 +161,7 @@ func TestARestoreNotesThatItHasBegun(t *testing.T) {
 			restore.Annotations = map[string]string{render.AnnotationBegan: noted}
 		}
 		s := newServer(t, restore)
-		if err := s.restore(s.observeRestore(t), restores.AddFinalizer{}); err != nil {
+		if err := s.restore(s.observeRestore(t), restoreplan.AddFinalizer{}); err != nil {
 			t.Fatal(err)
 		}
 		if s.read(t, "undo", now); now.Annotations[render.AnnotationBegan] != want || len(now.Finalizers) != 1 {
@@ -176,7 +176,7 @@ func TestDataOfAnotherNamespaceStaysWithEarlierOperators(t *testing.T) {
 		backup, now := aBackup(), &v1alpha1.EtcdBackup{}
 		backup.Spec.From = from
 		s := newServer(t, backup)
-		if err := s.backup(t, nil, backups.AddFinalizer{}); err != nil {
+		if err := s.backup(t, nil, backupplan.AddFinalizer{}); err != nil {
 			t.Fatal(err)
 		}
 		if s.read(t, "nightly", now); now.Spec.DeletionPolicy != want {
@@ -193,26 +193,26 @@ func TestStartOfABackupsAgents(t *testing.T) {
 	other.UID = "b2"
 	for name, c := range map[string]struct {
 		live  *v1alpha1.EtcdBackup
-		kind  backups.Kind
+		kind  backupplan.Kind
 		stale bool
 	}{
-		"there":            {aBackup(), backups.Backup, false},
-		"there, to delete": {aBackup(), backups.Delete, true},
-		"going":            {going, backups.Verify, true},
-		"going, to delete": {going, backups.Delete, false},
-		"another one":      {other, backups.Backup, true},
+		"there":            {aBackup(), backupplan.Backup, false},
+		"there, to delete": {aBackup(), backupplan.Delete, true},
+		"going":            {going, backupplan.Verify, true},
+		"going, to delete": {going, backupplan.Delete, false},
+		"another one":      {other, backupplan.Backup, true},
 	} {
 		s := newServer(t, c.live)
 		o := observe.ObservedBackup{Render: render.Backup{EtcdBackup: aBackup(), Cluster: observed().Render, Agents: agents}}
-		err := (&act.Actor{Client: s, Live: s}).DoBackup(context.Background(), o, []backups.Action{backups.StartAgent{Kind: c.kind}})
-		made := s.exists(t, &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: backups.JobName("nightly", c.kind)}})
+		err := (&act.Actor{Client: s, Live: s}).DoBackup(context.Background(), o, []backupplan.Action{backupplan.StartAgent{Kind: c.kind}})
+		made := s.exists(t, &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: backupplan.JobName("nightly", c.kind)}})
 		if isStale(err) != c.stale || made == c.stale || !c.stale && err != nil {
 			t.Errorf("%s: %v, made %v", name, err, made)
 		}
 	}
 	theirs := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "nightly-backup", UID: "theirs"}}
 	s := newServer(t, aBackup(), theirs)
-	if err := s.backup(t, nil, backups.StartAgent{Kind: backups.Backup}); !isStale(err) || !strings.Contains(err.Error(), "Job nightly-backup is there already") {
+	if err := s.backup(t, nil, backupplan.StartAgent{Kind: backupplan.Backup}); !isStale(err) || !strings.Contains(err.Error(), "Job nightly-backup is there already") {
 		t.Errorf("the name is taken: %v", err)
 	}
 }
@@ -221,11 +221,11 @@ func TestStartOfABackupsAgents(t *testing.T) {
 func TestRemovalOfAgents(t *testing.T) {
 	job := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "nightly-backup", UID: "job-1"}}
 	s := newServer(t, aBackup(), job)
-	remove := backups.RemoveAgent{Kind: backups.Backup}
-	if err := s.backup(t, map[backups.Kind]types.UID{}, remove); err != nil || !s.exists(t, job.DeepCopy()) {
+	remove := backupplan.RemoveAgent{Kind: backupplan.Backup}
+	if err := s.backup(t, map[backupplan.Kind]types.UID{}, remove); err != nil || !s.exists(t, job.DeepCopy()) {
 		t.Errorf("one that was not seen is removed: %v", err)
 	}
-	if err := s.backup(t, map[backups.Kind]types.UID{backups.Backup: "job-1"}, remove, remove); err != nil || s.exists(t, job.DeepCopy()) {
+	if err := s.backup(t, map[backupplan.Kind]types.UID{backupplan.Backup: "job-1"}, remove, remove); err != nil || s.exists(t, job.DeepCopy()) {
 		t.Errorf("it is there, or is missed when it is gone: %v", err)
 	}
 	if uid := s.preconditions["nightly-backup"].UID; uid == nil || *uid != "job-1" {
@@ -233,14 +233,14 @@ func TestRemovalOfAgents(t *testing.T) {
 	}
 	s = newServer(t, aRestore(), &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "undo-fill-1", UID: "job-2"}})
 	o := s.observeRestore(t)
-	o.Jobs[restores.AgentKey{Kind: restores.Fill, Index: 1}] = "job-2"
-	if err := s.restore(o, restores.RemoveAgent{AgentKey: restores.AgentKey{Kind: restores.Fill, Index: 1}}); err != nil || !slices.Equal(s.writes, []string{"delete undo-fill-1"}) {
+	o.Jobs[restoreplan.AgentKey{Kind: restoreplan.Fill, Index: 1}] = "job-2"
+	if err := s.restore(o, restoreplan.RemoveAgent{AgentKey: restoreplan.AgentKey{Kind: restoreplan.Fill, Index: 1}}); err != nil || !slices.Equal(s.writes, []string{"delete undo-fill-1"}) {
 		t.Errorf("%v: %v", s.writes, err)
 	}
 	s = newServer(t, aRestore(), &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "undo-compare-0", UID: "job-3"}})
 	o = s.observeRestore(t)
-	o.Jobs[restores.AgentKey{Kind: restores.Compare}] = "job-3"
-	if err := s.restore(o, restores.AbandonAgent{AgentKey: restores.AgentKey{Kind: restores.Compare}}); err != nil || !slices.Equal(s.writes, []string{"delete undo-compare-0"}) {
+	o.Jobs[restoreplan.AgentKey{Kind: restoreplan.Compare}] = "job-3"
+	if err := s.restore(o, restoreplan.AbandonAgent{AgentKey: restoreplan.AgentKey{Kind: restoreplan.Compare}}); err != nil || !slices.Equal(s.writes, []string{"delete undo-compare-0"}) {
 		t.Errorf("%v: %v", s.writes, err)
 	}
 }
@@ -253,11 +253,11 @@ func TestTheHoldOfACluster(t *testing.T) {
 		s.read(t, "demo", cluster)
 		return cluster.Annotations
 	}
-	if err := s.restore(s.observeRestore(t), restores.StopCluster{}); err != nil || notes()[render.AnnotationRestore] != "undo" {
+	if err := s.restore(s.observeRestore(t), restoreplan.StopCluster{}); err != nil || notes()[render.AnnotationRestore] != "undo" {
 		t.Errorf("%v: %v", notes(), err)
 	}
 	stale := s.observeRestore(t)
-	if err := s.restore(s.observeRestore(t), restores.ResumeCluster{ClusterID: "c2"}); err != nil {
+	if err := s.restore(s.observeRestore(t), restoreplan.ResumeCluster{ClusterID: "c2"}); err != nil {
 		t.Error(err)
 	}
 	if has := notes(); has[render.AnnotationRestoredClusterID] != "c2" || has[render.AnnotationRestore] != "" {
@@ -267,7 +267,7 @@ func TestTheHoldOfACluster(t *testing.T) {
 	for _, revision := range []int64{9, 7} {
 		o := s.observeRestore(t)
 		o.Recorded.Revision = revision
-		if err := s.restore(o, restores.ResumeCluster{ClusterID: "c2"}); err != nil || notes()[render.AnnotationRestoredRevision] != "9" {
+		if err := s.restore(o, restoreplan.ResumeCluster{ClusterID: "c2"}); err != nil || notes()[render.AnnotationRestoredRevision] != "9" {
 			t.Errorf("given revision %d: %v: %v", revision, notes(), err)
 		}
 	}
@@ -277,16 +277,16 @@ func TestTheHoldOfACluster(t *testing.T) {
 	first := aRestore()
 	first.Annotations = map[string]string{render.AnnotationBeginsWith: "b1"}
 	s = newServer(t, first)
-	if err := s.restore(s.observeRestore(t), restores.ResumeCluster{ClusterID: "c2"}); err != nil || notes()[render.AnnotationBeginsWith] != "b1" {
+	if err := s.restore(s.observeRestore(t), restoreplan.ResumeCluster{ClusterID: "c2"}); err != nil || notes()[render.AnnotationBeginsWith] != "b1" {
 		t.Errorf("it is not noted for which spec.bootstrap the data is: %v", err)
 	}
-	if err := s.restore(stale, restores.StopCluster{}); err != nil && !apierrors.IsConflict(err) || notes()[render.AnnotationRestore] != "" {
+	if err := s.restore(stale, restoreplan.StopCluster{}); err != nil && !apierrors.IsConflict(err) || notes()[render.AnnotationRestore] != "" {
 		t.Errorf("a cluster that has changed is held: %v", err)
 	}
 	other := held()
 	other.Annotations[render.AnnotationRestore] = "other"
 	s = newServer(t, aRestore(), other)
-	if err := s.restore(s.observeRestore(t), restores.ResumeCluster{ClusterID: "c2"}); err != nil || notes()[render.AnnotationRestore] != "other" {
+	if err := s.restore(s.observeRestore(t), restoreplan.ResumeCluster{ClusterID: "c2"}); err != nil || notes()[render.AnnotationRestore] != "other" {
 		t.Errorf("another restore's hold is %v: %v", notes(), err)
 	}
 }
@@ -319,7 +319,7 @@ func TestAClusterThatMayNotBeHeld(t *testing.T) {
 	}
 	o := s.observeRestore(t)
 	o.Cluster.Members, o.Endpoints = []string{"demo-0"}, []etcd.Endpoint{{Member: "demo-0", Address: "http://" + listener.Addr().String()}}
-	if err := s.restore(o, restores.StopCluster{Freeze: true}); !apierrors.IsForbidden(err) {
+	if err := s.restore(o, restoreplan.StopCluster{Freeze: true}); !apierrors.IsForbidden(err) {
 		t.Errorf("it is %v", err)
 	}
 	if err := listener.Close(); err != nil {
@@ -340,15 +340,15 @@ func TestThePinnedSpec(t *testing.T) {
 	}
 	var noted string
 	for _, step := range []struct {
-		action restores.Action
+		action restoreplan.Action
 		pinned bool
 	}{
-		{restores.StopCluster{}, true},
-		{restores.ResumeCluster{ClusterID: "c2", KeepPinned: true}, true},
-		{restores.StopCluster{}, true},
-		{restores.ResumeCluster{ClusterID: "c1"}, false},
-		{restores.ResumeCluster{ClusterID: "c2", KeepPinned: true}, true},
-		{restores.CommitRestore{}, false},
+		{restoreplan.StopCluster{}, true},
+		{restoreplan.ResumeCluster{ClusterID: "c2", KeepPinned: true}, true},
+		{restoreplan.StopCluster{}, true},
+		{restoreplan.ResumeCluster{ClusterID: "c1"}, false},
+		{restoreplan.ResumeCluster{ClusterID: "c2", KeepPinned: true}, true},
+		{restoreplan.CommitRestore{}, false},
 	} {
 		o := s.observeRestore(t)
 		if noted != "" {
@@ -379,7 +379,7 @@ func TestTheSafetyBackup(t *testing.T) {
 		}
 		s := newServer(t, aRestore(), cluster)
 		for range 2 { // Once is enough.
-			if err := s.restore(s.observeRestore(t), restores.BackUp{}); err != nil {
+			if err := s.restore(s.observeRestore(t), restoreplan.BackUp{}); err != nil {
 				t.Fatal(err)
 			}
 		}
@@ -406,16 +406,16 @@ func TestClaimsOfARestore(t *testing.T) {
 		}
 		return nil
 	}
-	if err := s.restore(s.observeRestore(t), restores.MakeClaims{Member: "demo-1"}); !errors.Is(err, errBroken) || s.exists(t, claim(render.ClaimName(render.DataVolume, "demo-1"))) {
+	if err := s.restore(s.observeRestore(t), restoreplan.MakeClaims{Member: "demo-1"}); !errors.Is(err, errBroken) || s.exists(t, claim(render.ClaimName(render.DataVolume, "demo-1"))) {
 		t.Errorf("the claim for the data is made alone: %v", err)
 	}
 	s.fail = nil
 	for range 2 {
-		if err := s.restore(s.observeRestore(t), restores.MakeClaims{Member: "demo-1"}); err != nil {
+		if err := s.restore(s.observeRestore(t), restoreplan.MakeClaims{Member: "demo-1"}); err != nil {
 			t.Fatal(err)
 		}
 	}
-	if err := s.restore(s.observeRestore(t), restores.MarkClaims{Member: "demo-1", ClusterID: "c2"}, restores.MarkClaims{Member: "demo-0", ClusterID: "c2"}); err != nil {
+	if err := s.restore(s.observeRestore(t), restoreplan.MarkClaims{Member: "demo-1", ClusterID: "c2"}, restoreplan.MarkClaims{Member: "demo-0", ClusterID: "c2"}); err != nil {
 		t.Fatal(err)
 	}
 	for _, volume := range []string{render.DataVolume, render.WALVolume} {
@@ -429,25 +429,25 @@ func TestClaimsOfARestore(t *testing.T) {
 
 // No agent touches the volume of a member that may run, nor works for a restore that is not the one that was decided about.
 func TestStartOfARestoresAgents(t *testing.T) {
-	fill, compare := restores.AgentKey{Kind: restores.Fill}, restores.AgentKey{Kind: restores.Compare}
+	fill, compare := restoreplan.AgentKey{Kind: restoreplan.Fill}, restoreplan.AgentKey{Kind: restoreplan.Compare}
 	begins := observed().Render.DeepCopy()
 	begins.Spec.Bootstrap = &v1alpha1.BootstrapSpec{}
 	other := held()
 	other.Annotations[render.AnnotationRestore] = "other"
 	for name, c := range map[string]struct {
 		cluster *v1alpha1.EtcdCluster
-		key     restores.AgentKey
+		key     restoreplan.AgentKey
 		// meanwhile is what happens after the decision.
 		meanwhile func(*server, observe.ObservedRestore) error
 		says      string
 	}{
 		"held":                   {held(), fill, nil, ""},
-		"held, to roll back":     {held(), restores.AgentKey{Kind: restores.RollBack}, nil, ""},
+		"held, to roll back":     {held(), restoreplan.AgentKey{Kind: restoreplan.RollBack}, nil, ""},
 		"begins":                 {begins, fill, nil, ""},
 		"not held":               {observed().Render.DeepCopy(), fill, nil, "EtcdCluster demo is not held by this restore"},
-		"not held, to roll back": {observed().Render.DeepCopy(), restores.AgentKey{Kind: restores.RollBack}, nil, "EtcdCluster demo is not held by this restore"},
+		"not held, to roll back": {observed().Render.DeepCopy(), restoreplan.AgentKey{Kind: restoreplan.RollBack}, nil, "EtcdCluster demo is not held by this restore"},
 		"not held, to compare":   {observed().Render.DeepCopy(), compare, nil, ""},
-		"not held, to confirm":   {observed().Render.DeepCopy(), restores.AgentKey{Kind: restores.Confirm}, nil, ""},
+		"not held, to confirm":   {observed().Render.DeepCopy(), restoreplan.AgentKey{Kind: restoreplan.Confirm}, nil, ""},
 		"held by another one":    {other, fill, nil, "EtcdCluster demo is not held by this restore"},
 		"the restore is gone": {held(), fill, func(s *server, o observe.ObservedRestore) error {
 			return s.Delete(context.Background(), o.Render.DeepCopy())
@@ -457,7 +457,7 @@ func TestStartOfARestoresAgents(t *testing.T) {
 		}, "EtcdRestore undo has changed, or is gone"},
 		"the cluster is gone": {held(), fill, func(s *server, _ observe.ObservedRestore) error { return s.Delete(context.Background(), held()) }, "EtcdCluster demo is another one"},
 		"it is let go in this moment": {held(), fill, func(s *server, o observe.ObservedRestore) error {
-			return s.restore(o, restores.ResumeCluster{ClusterID: "c2"})
+			return s.restore(o, restoreplan.ResumeCluster{ClusterID: "c2"})
 		}, "EtcdCluster demo is not held by this restore"},
 	} {
 		s := newServer(t, aRestore(), c.cluster)
@@ -467,8 +467,8 @@ func TestStartOfARestoresAgents(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		err := s.restore(o, restores.StartAgent{AgentKey: c.key, Member: "demo-0"})
-		made := s.exists(t, &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: restores.JobName("undo", c.key)}})
+		err := s.restore(o, restoreplan.StartAgent{AgentKey: c.key, Member: "demo-0"})
+		made := s.exists(t, &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: restoreplan.JobName("undo", c.key)}})
 		if made != (c.says == "") || made && err != nil || !made && (!isStale(err) || !strings.Contains(err.Error(), c.says)) {
 			t.Errorf("%s: made %v, %v", name, made, err)
 		}
@@ -477,27 +477,27 @@ func TestStartOfARestoresAgents(t *testing.T) {
 
 // A step that fails is named, and ends the round.
 func TestFailedStepsOfRestores(t *testing.T) {
-	for step, action := range map[string]restores.Action{
-		"AddFinalizer": restores.AddFinalizer{}, "BackUp": restores.BackUp{}, "StopCluster": restores.StopCluster{}, "ResumeCluster": restores.ResumeCluster{}, "MakeClaims": restores.MakeClaims{Member: "demo-1"},
-		"MarkClaims": restores.MarkClaims{Member: "demo-0"}, "LeaveClaims": restores.LeaveClaims{Member: "demo-0"}, "StartAgent": restores.StartAgent{}, "RemoveAgent": restores.RemoveAgent{},
+	for step, action := range map[string]restoreplan.Action{
+		"AddFinalizer": restoreplan.AddFinalizer{}, "BackUp": restoreplan.BackUp{}, "StopCluster": restoreplan.StopCluster{}, "ResumeCluster": restoreplan.ResumeCluster{}, "MakeClaims": restoreplan.MakeClaims{Member: "demo-1"},
+		"MarkClaims": restoreplan.MarkClaims{Member: "demo-0"}, "LeaveClaims": restoreplan.LeaveClaims{Member: "demo-0"}, "StartAgent": restoreplan.StartAgent{}, "RemoveAgent": restoreplan.RemoveAgent{},
 	} {
 		s := newServer(t, aRestore(), held(), claim(render.ClaimName(render.DataVolume, "demo-0")))
 		o := s.observeRestore(t)
-		o.Jobs[restores.AgentKey{}] = "job"
+		o.Jobs[restoreplan.AgentKey{}] = "job"
 		s.fail = func(verb string, _ client.Object) error {
 			if verb == "get" {
 				return nil
 			}
 			return errBroken
 		}
-		err := s.restore(o, action, restores.StopCluster{})
+		err := s.restore(o, action, restoreplan.StopCluster{})
 		var failed *act.StepError
 		if !errors.As(err, &failed) || failed.Step != step || !errors.Is(err, errBroken) || len(s.writes) > 0 {
 			t.Errorf("%s: %v", step, err)
 		}
 	}
 	// Without a look nothing is done.
-	for step, action := range map[string]restores.Action{"MarkClaims": restores.MarkClaims{Member: "demo-0"}, "StartAgent": restores.StartAgent{}} {
+	for step, action := range map[string]restoreplan.Action{"MarkClaims": restoreplan.MarkClaims{Member: "demo-0"}, "StartAgent": restoreplan.StartAgent{}} {
 		s := newServer(t, aRestore(), held())
 		o := s.observeRestore(t)
 		s.fail = func(string, client.Object) error { return errBroken }
@@ -508,7 +508,7 @@ func TestFailedStepsOfRestores(t *testing.T) {
 	s := newServer(t, aBackup())
 	s.fail = func(string, client.Object) error { return errBroken }
 	o := observe.ObservedBackup{Render: render.Backup{EtcdBackup: aBackup(), Cluster: observed().Render, Agents: agents}}
-	err := (&act.Actor{Client: s, Live: s}).DoBackup(context.Background(), o, []backups.Action{backups.StartAgent{Kind: backups.Backup}})
+	err := (&act.Actor{Client: s, Live: s}).DoBackup(context.Background(), o, []backupplan.Action{backupplan.StartAgent{Kind: backupplan.Backup}})
 	if !errors.Is(err, errBroken) || !strings.Contains(err.Error(), "StartAgent") {
 		t.Error(err)
 	}

@@ -13,8 +13,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	tlsplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/tls/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/pki"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
@@ -69,10 +70,10 @@ func given() observe.Observed {
 // and back.
 func TestTheSourceChanges(t *testing.T) {
 	o, s, authorities := secured(), newServer(t), map[string]string{}
-	s.settle(t, o, core.PlaneClient)
-	s.certificates(t, o, core.PlaneClient, authorities)
+	s.settle(t, o, state.PlaneClient)
+	s.certificates(t, o, state.PlaneClient, authorities)
 	o = given()
-	if plane := s.plane(t, o, core.PlaneClient); plane.AuthorityDue != "" || len(plane.SecretsDue) > 0 || !strings.Contains(plane.Source.Message, "Secret given-server does not exist") {
+	if plane := s.plane(t, o, state.PlaneClient); plane.AuthorityDue != "" || len(plane.SecretsDue) > 0 || !strings.Contains(plane.Source.Message, "Secret given-server does not exist") {
 		t.Errorf("without the Secrets: %+v", plane.Plane)
 	}
 	follow := func(o observe.Observed, secrets, before, after string) {
@@ -86,25 +87,25 @@ func TestTheSourceChanges(t *testing.T) {
 		}
 		pair := before + "+" + after
 		for _, round := range []struct {
-			change core.CertificateChange
+			change tlsplan.CertificateChange
 			want   string
 		}{
-			{core.MakeAuthority, fmt.Sprintf("signs: %s; next: %s; %s", before, after, both(before+" trusts "+before))},
-			{core.IssueCertificates, fmt.Sprintf("signs: %s; next: %s; %s", before, after, both(before+" trusts "+pair))},
-			{core.UseAuthority, fmt.Sprintf("signs: %s; %s", after, both(before+" trusts "+pair))},
-			{core.IssueCertificates, fmt.Sprintf("signs: %s; %s", after, both(after+" trusts "+pair))},
-			{core.DropOldAuthorities, fmt.Sprintf("signs: %s; %s", after, both(after+" trusts "+pair))},
-			{core.IssueCertificates, fmt.Sprintf("signs: %s; %s", after, both(after+" trusts "+after))},
+			{tlsplan.MakeAuthority, fmt.Sprintf("signs: %s; next: %s; %s", before, after, both(before+" trusts "+before))},
+			{tlsplan.IssueCertificates, fmt.Sprintf("signs: %s; next: %s; %s", before, after, both(before+" trusts "+pair))},
+			{tlsplan.UseAuthority, fmt.Sprintf("signs: %s; %s", after, both(before+" trusts "+pair))},
+			{tlsplan.IssueCertificates, fmt.Sprintf("signs: %s; %s", after, both(after+" trusts "+pair))},
+			{tlsplan.DropOldAuthorities, fmt.Sprintf("signs: %s; %s", after, both(after+" trusts "+pair))},
+			{tlsplan.IssueCertificates, fmt.Sprintf("signs: %s; %s", after, both(after+" trusts "+after))},
 		} {
-			if err := s.change(t, o, core.PlaneClient, round.change); err != nil {
+			if err := s.change(t, o, state.PlaneClient, round.change); err != nil {
 				t.Fatalf("%s: %v", round.change, err)
 			}
-			got := strings.ReplaceAll(s.certificates(t, o, core.PlaneClient, authorities), after+"+"+before, pair)
+			got := strings.ReplaceAll(s.certificates(t, o, state.PlaneClient, authorities), after+"+"+before, pair)
 			if got != round.want {
 				t.Errorf("%s\ngot  %s\nwant %s", round.change, got, round.want)
 			}
 		}
-		if plane := s.plane(t, o, core.PlaneClient); plane.Trust != core.TrustExact || len(plane.SecretsDue) > 0 || plane.AuthorityDue != "" || plane.RequestsDue != "" || !plane.Source.IsZero() {
+		if plane := s.plane(t, o, state.PlaneClient); plane.Trust != state.TrustExact || len(plane.SecretsDue) > 0 || plane.AuthorityDue != "" || plane.RequestsDue != "" || !plane.Source.IsZero() {
 			t.Errorf("in the end: %+v", plane.Plane)
 		}
 	}
@@ -115,18 +116,18 @@ func TestTheSourceChanges(t *testing.T) {
 
 	// One more of the same authority is taken at once.
 	s.give(t, "given-server", theirs, forMembers, theirs.Certificate)
-	if plane := s.plane(t, o, core.PlaneClient); fmt.Sprint(plane.SecretsDue) != "[demo-server-tls]" || plane.AuthorityDue != "" {
+	if plane := s.plane(t, o, state.PlaneClient); fmt.Sprint(plane.SecretsDue) != "[demo-server-tls]" || plane.AuthorityDue != "" {
 		t.Errorf("it is renewed: %+v", plane.Plane)
 	}
-	s.settle(t, o, core.PlaneClient)
+	s.settle(t, o, state.PlaneClient)
 	s.give(t, "given-server", later, forMembers, later.Certificate)
 	s.give(t, "given-operator", later, forClients, later.Certificate)
 	follow(o, "server-tls operator-tls", "A2", "A3")
 
 	own := secured()
 	own.Render.EtcdCluster = own.Render.DeepCopy()
-	s.settle(t, own, core.PlaneClient)
-	if got, want := s.certificates(t, own, core.PlaneClient, authorities), "signs: A4; "+all("by A4 trusts A4"); got != want {
+	s.settle(t, own, state.PlaneClient)
+	if got, want := s.certificates(t, own, state.PlaneClient, authorities), "signs: A4; "+all("by A4 trusts A4"); got != want {
 		t.Errorf("\ngot  %s\nwant %s", got, want)
 	}
 }
@@ -137,16 +138,16 @@ func TestAFollowedSourceIsHalfway(t *testing.T) {
 	theirs, later := someAuthority(t, "theirs"), someAuthority(t, "later")
 	s.give(t, "given-server", theirs, forMembers, theirs.Certificate)
 	s.give(t, "given-operator", theirs, forClients, theirs.Certificate)
-	s.settle(t, o, core.PlaneClient)
+	s.settle(t, o, state.PlaneClient)
 	s.give(t, "given-server", later, forMembers, later.Certificate)
-	s.settle(t, o, core.PlaneClient)
-	plane := s.plane(t, o, core.PlaneClient)
-	if len(plane.Trusted) != 2 || plane.Trust != core.TrustExact {
+	s.settle(t, o, state.PlaneClient)
+	plane := s.plane(t, o, state.PlaneClient)
+	if len(plane.Trusted) != 2 || plane.Trust != state.TrustExact {
 		t.Errorf("trusted are %d, %+v", len(plane.Trusted), plane.Plane)
 	}
 	s.give(t, "given-operator", later, forClients, later.Certificate)
-	s.settle(t, o, core.PlaneClient)
-	if plane := s.plane(t, o, core.PlaneClient); len(plane.Trusted) != 1 || !plane.Trusted.Has(later.Bundle[0]) {
+	s.settle(t, o, state.PlaneClient)
+	if plane := s.plane(t, o, state.PlaneClient); len(plane.Trusted) != 1 || !plane.Trusted.Has(later.Bundle[0]) {
 		t.Errorf("trusted are %d, %+v", len(plane.Trusted), plane.Plane)
 	}
 }
@@ -198,17 +199,17 @@ func TestSecretsThatCannotBeUsed(t *testing.T) {
 			o, s := given(), newServer(t)
 			s.give(t, "given-server", theirs, forMembers, theirs.Certificate)
 			s.give(t, "given-operator", theirs, forClients, theirs.Certificate)
-			s.settle(t, o, core.PlaneClient)
-			before := s.certificates(t, o, core.PlaneClient, map[string]string{})
+			s.settle(t, o, state.PlaneClient)
+			before := s.certificates(t, o, state.PlaneClient, map[string]string{})
 			test.spoil(t, s, &o)
-			plane := s.plane(t, o, core.PlaneClient)
-			if plane.Source.Reason != core.ReasonSourceNotReady || !strings.Contains(plane.Source.Message, test.want) {
+			plane := s.plane(t, o, state.PlaneClient)
+			if plane.Source.Reason != state.ReasonSourceNotReady || !strings.Contains(plane.Source.Message, test.want) {
 				t.Errorf("%s %q, want %q", plane.Source.Reason, plane.Source.Message, test.want)
 			}
-			if plane.AuthorityDue != "" || plane.Trust != core.TrustExact || plane.LostSecrets != "" {
+			if plane.AuthorityDue != "" || plane.Trust != state.TrustExact || plane.LostSecrets != "" {
 				t.Errorf("%+v", plane.Plane)
 			}
-			if after := s.certificates(t, o, core.PlaneClient, map[string]string{}); after != before {
+			if after := s.certificates(t, o, state.PlaneClient, map[string]string{}); after != before {
 				t.Errorf("\nbefore %s\nafter  %s", before, after)
 			}
 		})
@@ -236,11 +237,11 @@ func TestCertManagerIsAsked(t *testing.T) {
 	source := &v1alpha1.PeerCertificateSource{CertManager: &v1alpha1.CertManagerSource{IssuerRef: v1alpha1.IssuerReference{Name: "team", Kind: "Issuer", Group: "cert-manager.io"}}}
 	o.Render.Spec.Security.TLS.Peer.Source = source
 	o.Render.Spec.Security.TLS.Client.Source = &v1alpha1.ClientCertificateSource{CertManager: source.CertManager}
-	for _, plane := range []core.PlaneName{core.PlaneClient, core.PlanePeer} {
+	for _, plane := range []state.PlaneName{state.PlaneClient, state.PlanePeer} {
 		if due := s.plane(t, o, plane).RequestsDue; due == "" {
 			t.Errorf("nothing is due on the plane %s", plane)
 		}
-		if err := s.change(t, o, plane, core.RequestCertificates); err != nil {
+		if err := s.change(t, o, plane, tlsplan.RequestCertificates); err != nil {
 			t.Fatal(err)
 		}
 		if due := s.plane(t, o, plane).RequestsDue; due != "" {
@@ -250,19 +251,19 @@ func TestCertManagerIsAsked(t *testing.T) {
 	if got, want := fmt.Sprint(s.requests(t)), "[demo-client-tls demo-operator-tls demo-peer-tls demo-server-tls]"; got != want {
 		t.Errorf("asked for %s, want %s", got, want)
 	}
-	if plane := s.plane(t, o, core.PlanePeer); plane.AuthorityDue != "" || !strings.Contains(plane.Source.Message, "Secret demo-peer-tls-issued does not exist; cert-manager has not answered Certificate demo-peer-tls yet") {
+	if plane := s.plane(t, o, state.PlanePeer); plane.AuthorityDue != "" || !strings.Contains(plane.Source.Message, "Secret demo-peer-tls-issued does not exist; cert-manager has not answered Certificate demo-peer-tls yet") {
 		t.Errorf("not issued yet: %+v", plane.Plane)
 	}
 	// A user more, and then fewer.
 	o.Render.Spec.Security.Auth.Users = []v1alpha1.AuthUser{{Name: "web"}}
-	if due := s.plane(t, o, core.PlaneClient).RequestsDue; !strings.Contains(due, "demo-user-web-tls") {
+	if due := s.plane(t, o, state.PlaneClient).RequestsDue; !strings.Contains(due, "demo-user-web-tls") {
 		t.Errorf("for a user: %q", due)
 	}
-	if err := s.change(t, o, core.PlaneClient, core.RequestCertificates); err != nil {
+	if err := s.change(t, o, state.PlaneClient, tlsplan.RequestCertificates); err != nil {
 		t.Fatal(err)
 	}
 	o.Render.Spec.Security.Auth.Users = nil
-	if err := s.change(t, o, core.PlaneClient, core.RequestCertificates); err != nil {
+	if err := s.change(t, o, state.PlaneClient, tlsplan.RequestCertificates); err != nil {
 		t.Fatal(err)
 	}
 	if got := s.requests(t); len(got) != 4 {
@@ -271,23 +272,23 @@ func TestCertManagerIsAsked(t *testing.T) {
 
 	theirs := someAuthority(t, "theirs")
 	s.give(t, "demo-peer-tls-issued", theirs, forMembers, theirs.Certificate)
-	s.settle(t, o, core.PlanePeer)
-	if got, want := s.certificates(t, o, core.PlanePeer, map[string]string{}), "signs: A1; peer-tls by A1 trusts A1"; got != want {
+	s.settle(t, o, state.PlanePeer)
+	if got, want := s.certificates(t, o, state.PlanePeer, map[string]string{}), "signs: A1; peer-tls by A1 trusts A1"; got != want {
 		t.Errorf("\ngot  %s\nwant %s", got, want)
 	}
 	// Without it as a source it is asked until the operator's own authority is in use.
 	o.Render.Spec.Security.TLS.Peer.Source = nil
-	if due := s.plane(t, o, core.PlanePeer).RequestsDue; due != "" {
+	if due := s.plane(t, o, state.PlanePeer).RequestsDue; due != "" {
 		t.Errorf("amid the change: %s", due)
 	}
-	s.settle(t, o, core.PlanePeer)
-	if due := s.plane(t, o, core.PlanePeer).RequestsDue; due == "" {
+	s.settle(t, o, state.PlanePeer)
+	if due := s.plane(t, o, state.PlanePeer).RequestsDue; due == "" {
 		t.Error("it is asked for ever")
 	}
-	if err := s.change(t, o, core.PlanePeer, core.RequestCertificates); err != nil {
+	if err := s.change(t, o, state.PlanePeer, tlsplan.RequestCertificates); err != nil {
 		t.Fatal(err)
 	}
-	if plane := s.plane(t, o, core.PlanePeer); plane.RequestsDue != "" || plane.Requested {
+	if plane := s.plane(t, o, state.PlanePeer); plane.RequestsDue != "" || plane.Requested {
 		t.Errorf("in the end: %+v", plane.Plane)
 	}
 	if got, want := fmt.Sprint(s.requests(t)), "[demo-client-tls demo-operator-tls demo-server-tls]"; got != want {

@@ -6,7 +6,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	tlsplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/tls/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/pki"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
@@ -15,19 +16,19 @@ import (
 type Write struct{ Secret, Before *corev1.Secret }
 
 // Change returns the Secrets that have to be written for a change, in their order: if only some of them are written, the rest is still due.
-func (p *Plane) Change(change core.CertificateChange) ([]Write, error) {
+func (p *Plane) Change(change tlsplan.CertificateChange) ([]Write, error) {
 	switch change {
-	case core.MakeAuthority:
+	case tlsplan.MakeAuthority:
 		return p.makeAuthority()
-	case core.IssueCertificates:
+	case tlsplan.IssueCertificates:
 		return p.issue(p.SecretsDue)
-	case core.TrustAuthority:
+	case tlsplan.TrustAuthority:
 		p.Trusted = p.Trusted.With(p.Next.Bundle...)
-	case core.UseAuthority:
+	case tlsplan.UseAuthority:
 		p.Authority, p.Next = p.Next, nil
-	case core.DropOldAuthorities:
+	case tlsplan.DropOldAuthorities:
 		p.Trusted = p.Authority.Bundle
-	case core.RequestCertificates:
+	case tlsplan.RequestCertificates:
 		asks := p.cluster.AsksCertManager(p.Name)
 		if p.RequestsDue == "" || p.Requested == asks {
 			return nil, nil
@@ -53,7 +54,7 @@ func (p *Plane) makeAuthority() ([]Write, error) {
 		}
 	}
 	p.Trusted = p.Trusted.With(authority.Bundle...)
-	if p.Trust != core.TrustMissing {
+	if p.Trust != state.TrustMissing {
 		p.Next = &authority
 		return []Write{p.writeAuthorities()}, nil
 	}

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/pki"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
@@ -33,7 +33,7 @@ func (p *Plane) findAuthorityDue() {
 		}
 	}
 	if p.source != nil {
-		if p.source.problem.IsZero() && (newest == nil || p.Trust == core.TrustMissing || !sameBundle(newest.Bundle, p.source.trusted)) {
+		if p.source.problem.IsZero() && (newest == nil || p.Trust == state.TrustMissing || !sameBundle(newest.Bundle, p.source.trusted)) {
 			p.AuthorityDue = "the source of the certificates has another one"
 		}
 		return
@@ -41,7 +41,7 @@ func (p *Plane) findAuthorityDue() {
 	switch {
 	case newest == nil:
 		p.AuthorityDue = "there is none"
-	case p.Trust == core.TrustMissing:
+	case p.Trust == state.TrustMissing:
 		p.AuthorityDue = "none is trusted yet"
 	case !newest.CanSign():
 		p.AuthorityDue = "the present one does not sign here"
@@ -63,7 +63,7 @@ func sameBundle(a, b pki.Bundle) bool { return a.Covers(b) && b.Covers(a) }
 // setClientDeadline notes until when clients are given time to follow the last change of the authorities. Members need none.
 func (p *Plane) setClientDeadline() {
 	overlap := p.cluster.Spec.Security.TLS.Certificates.Overlap
-	if p.Name != core.PlaneClient || p.AuthoritySecret == nil || overlap == nil {
+	if p.Name != state.PlaneClient || p.AuthoritySecret == nil || overlap == nil {
 		return
 	}
 	if since, err := time.Parse(time.RFC3339, p.AuthoritySecret.Annotations[render.AnnotationSince]); err == nil {

@@ -19,7 +19,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/pki"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
@@ -56,7 +56,7 @@ func (u Usage) isEarlier(c render.Cluster) bool {
 
 // Plane is all that there is of the certificates of a plane, and what is due.
 type Plane struct {
-	core.Plane
+	state.Plane
 	Usage Usage
 	// AuthoritySecret is that of the authorities. Authority is the one that signs, Next the one that is to; nil if there is none
 	// that can be used. Their keys may be elsewhere.
@@ -89,7 +89,7 @@ type Plane struct {
 
 // SecretNames are the Secrets that decide about a plane: that of its authorities, those of its certificates, and those that the source
 // of the certificates fills.
-func SecretNames(c render.Cluster, plane core.PlaneName) []string {
+func SecretNames(c render.Cluster, plane state.PlaneName) []string {
 	names := []string{c.AuthoritySecret(plane)}
 	for _, wanted := range c.Certificates(plane) {
 		names = append(names, wanted.Secret)
@@ -98,9 +98,9 @@ func SecretNames(c render.Cluster, plane core.PlaneName) []string {
 }
 
 // Examine finds out what is wrong with a plane, and what is due.
-func Examine(c render.Cluster, name core.PlaneName, found Found, now time.Time) (Plane, error) {
+func Examine(c render.Cluster, name state.PlaneName, found Found, now time.Time) (Plane, error) {
 	p := Plane{
-		Plane: core.Plane{Name: name, Version: version(SecretNames(c, name), found.Secrets)}, Usage: found.Usage,
+		Plane: state.Plane{Name: name, Version: version(SecretNames(c, name), found.Secrets)}, Usage: found.Usage,
 		Secrets: map[string]*corev1.Secret{}, leaves: map[string]*x509.Certificate{}, cluster: c, now: now,
 		wanted: c.Certificates(name), source: readSource(c, name, found.Secrets, now),
 	}
@@ -150,18 +150,18 @@ func (p *Plane) take(secret *corev1.Secret) *corev1.Secret {
 		p.EarlierLeaving = true
 	case p.cluster.IsOrphan(secret) && (p.Usage.Any || p.Usage.Stopped): // A new cluster never starts with a CA that someone has put there.
 		p.Orphans = append(p.Orphans, secret.Name)
-	case slices.Contains(slices.Concat(SourceNames(p.cluster, core.PlaneClient), SourceNames(p.cluster, core.PlanePeer)), secret.Name):
-		p.Problem = core.Problem{Reason: core.ReasonNameTaken, Message: fmt.Sprintf(
+	case slices.Contains(slices.Concat(SourceNames(p.cluster, state.PlaneClient), SourceNames(p.cluster, state.PlanePeer)), secret.Name):
+		p.Problem = state.Problem{Reason: state.ReasonNameTaken, Message: fmt.Sprintf(
 			"spec.security.tls names Secret %s as a source, but the operator writes a Secret with that name; give yours another name", secret.Name)}
 		if !p.Usage.Any {
 			return nil
 		}
 	case p.Usage.Any:
-		p.Problem = core.Problem{Reason: core.ReasonNameTaken, Message: fmt.Sprintf(
+		p.Problem = state.Problem{Reason: state.ReasonNameTaken, Message: fmt.Sprintf(
 			"Secret %s does not belong to this cluster, but running members may need it; to have it adopted, remove its owner and label it %s",
 			secret.Name, labels.Set(p.cluster.KeptLabels()))}
 	default:
-		p.Problem = core.Problem{Reason: core.ReasonNameTaken, Message: fmt.Sprintf("Secret %s exists but does not belong to this cluster; delete or rename it", secret.Name)}
+		p.Problem = state.Problem{Reason: state.ReasonNameTaken, Message: fmt.Sprintf("Secret %s exists but does not belong to this cluster; delete or rename it", secret.Name)}
 		return nil // It counts only for members that run with it.
 	}
 	return secret
@@ -243,7 +243,7 @@ func authorityOf(pair pki.Pair) *pki.Authority {
 	return &authority
 }
 
-func (p *Plane) compareTrust() core.Trust {
+func (p *Plane) compareTrust() state.Trust {
 	var known pki.Bundle
 	for _, authority := range []*pki.Authority{p.Authority, p.Next} {
 		if authority != nil {
@@ -252,13 +252,13 @@ func (p *Plane) compareTrust() core.Trust {
 	}
 	switch {
 	case len(p.Trusted) == 0:
-		return core.TrustMissing
+		return state.TrustMissing
 	case p.Next != nil && !p.Trusted.Covers(p.Next.Bundle):
-		return core.TrustLacksNext
+		return state.TrustLacksNext
 	case !known.Covers(p.Trusted):
-		return core.TrustHasOld
+		return state.TrustHasOld
 	}
-	return core.TrustExact
+	return state.TrustExact
 }
 
 // findLostSecrets finds out whether running members depend on Secrets that cannot be made again: without the key of an authority that
@@ -280,13 +280,13 @@ func (p *Plane) findLostSecrets() {
 		}
 	}
 	switch {
-	case needed == 0 && p.Trust != core.TrustMissing:
+	case needed == 0 && p.Trust != state.TrustMissing:
 	case p.Usage.isEarlier(p.cluster):
 		p.EarlierLeaving = true
 	case p.Usage.Any:
 		p.LostSecrets = "the Secrets " + strings.Join(gone, ", ") + " are gone, or hold no certificates with their keys that are valid"
 	default:
-		p.Authority, p.Next, p.HasNext, p.Trusted, p.Trust = nil, nil, false, nil, core.TrustMissing
+		p.Authority, p.Next, p.HasNext, p.Trusted, p.Trust = nil, nil, false, nil, state.TrustMissing
 	}
 }
 
@@ -310,7 +310,7 @@ func (p *Plane) SignedByAuthority() bool {
 
 // AwaitedCertificate is the certificate that every member has to show before the old authorities can be dropped; nil if nothing waits for that.
 func (p *Plane) AwaitedCertificate() *x509.Certificate {
-	if p.Trust != core.TrustHasOld || p.HasNext || len(p.SecretsDue) > 0 || !p.SignedByAuthority() {
+	if p.Trust != state.TrustHasOld || p.HasNext || len(p.SecretsDue) > 0 || !p.SignedByAuthority() {
 		return nil
 	}
 	return p.leaf(p.wanted[0])
@@ -323,5 +323,5 @@ func (p *Plane) IsSettled() bool {
 
 // isChanging is whether members do not yet have the certificates that are wanted, with the authorities that they are to trust.
 func (p *Plane) isChanging() bool {
-	return p.HasNext || p.Trust != core.TrustExact || p.AuthorityDue != "" || len(p.SecretsDue) > 0
+	return p.HasNext || p.Trust != state.TrustExact || p.AuthorityDue != "" || len(p.SecretsDue) > 0
 }

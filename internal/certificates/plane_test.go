@@ -12,7 +12,8 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/certificates"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	tlsplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/tls/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/pki"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
@@ -33,24 +34,24 @@ func TestRounds(t *testing.T) {
 	c, secrets := secured(), map[string]*corev1.Secret{}
 	examine := func() certificates.Plane {
 		t.Helper()
-		plane, err := certificates.Examine(c, core.PlanePeer, certificates.Found{Secrets: secrets}, noon)
+		plane, err := certificates.Examine(c, state.PlanePeer, certificates.Found{Secrets: secrets}, noon)
 		if err != nil {
 			t.Fatal(err)
 		}
 		return plane
 	}
 	for _, round := range []struct {
-		change core.CertificateChange
+		change tlsplan.CertificateChange
 		due    string
-		trust  core.Trust
+		trust  state.Trust
 	}{
-		{core.MakeAuthority, "[]", core.TrustExact},
-		{core.MakeAuthority, "[demo-peer-tls]", core.TrustExact},
-		{core.IssueCertificates, "[]", core.TrustExact},
-		{core.UseAuthority, "[demo-peer-tls]", core.TrustHasOld},
-		{core.IssueCertificates, "[]", core.TrustHasOld},
-		{core.DropOldAuthorities, "[demo-peer-tls]", core.TrustExact},
-		{core.IssueCertificates, "[]", core.TrustExact},
+		{tlsplan.MakeAuthority, "[]", state.TrustExact},
+		{tlsplan.MakeAuthority, "[demo-peer-tls]", state.TrustExact},
+		{tlsplan.IssueCertificates, "[]", state.TrustExact},
+		{tlsplan.UseAuthority, "[demo-peer-tls]", state.TrustHasOld},
+		{tlsplan.IssueCertificates, "[]", state.TrustHasOld},
+		{tlsplan.DropOldAuthorities, "[demo-peer-tls]", state.TrustExact},
+		{tlsplan.IssueCertificates, "[]", state.TrustExact},
 	} {
 		plane := examine()
 		writes, err := plane.Change(round.change)
@@ -74,18 +75,18 @@ func TestRounds(t *testing.T) {
 // own, and the status says what is in the way, also if the Secret has all that an authority's has.
 func TestAnAuthorityMadeBeforeItsCluster(t *testing.T) {
 	c := secured()
-	plane, err := certificates.Examine(c, core.PlanePeer, certificates.Found{}, noon)
+	plane, err := certificates.Examine(c, state.PlanePeer, certificates.Found{}, noon)
 	if err != nil {
 		t.Fatal(err)
 	}
-	writes, err := plane.Change(core.MakeAuthority)
+	writes, err := plane.Change(tlsplan.MakeAuthority)
 	if err != nil {
 		t.Fatal(err)
 	}
 	early := writes[0].Secret
 	early.OwnerReferences, early.Labels, early.Annotations = nil, nil, nil
-	plane, err = certificates.Examine(c, core.PlanePeer, certificates.Found{Secrets: map[string]*corev1.Secret{early.Name: early}}, noon)
-	if err != nil || plane.Problem.Reason != core.ReasonNameTaken || !strings.Contains(plane.Problem.Message, early.Name) || plane.IsSettled() {
+	plane, err = certificates.Examine(c, state.PlanePeer, certificates.Found{Secrets: map[string]*corev1.Secret{early.Name: early}}, noon)
+	if err != nil || plane.Problem.Reason != state.ReasonNameTaken || !strings.Contains(plane.Problem.Message, early.Name) || plane.IsSettled() {
 		t.Errorf("%v, %+v", err, plane.Plane)
 	}
 }
@@ -105,7 +106,7 @@ func TestACertificateThatNobodyWaitsFor(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, wanted := range c.Certificates(core.PlaneClient) {
+		for _, wanted := range c.Certificates(state.PlaneClient) {
 			if wanted.Request.CommonName == "" {
 				continue
 			}
@@ -115,11 +116,11 @@ func TestACertificateThatNobodyWaitsFor(t *testing.T) {
 			}
 			secrets[wanted.From] = c.Secret(wanted.From, pair, authority.Certificate)
 		}
-		plane, err := certificates.Examine(c, core.PlaneClient, certificates.Found{Secrets: secrets}, noon)
+		plane, err := certificates.Examine(c, state.PlaneClient, certificates.Found{Secrets: secrets}, noon)
 		if err != nil || !plane.Source.IsZero() || plane.AuthorityDue == "" {
 			t.Fatalf("%v, %+v", err, plane.Plane)
 		}
-		writes, err := plane.Change(core.MakeAuthority)
+		writes, err := plane.Change(tlsplan.MakeAuthority)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -127,7 +128,7 @@ func TestACertificateThatNobodyWaitsFor(t *testing.T) {
 			secrets[write.Secret.Name] = write.Secret
 		}
 	}
-	plane, err := certificates.Examine(c, core.PlaneClient, certificates.Found{Secrets: secrets}, noon)
+	plane, err := certificates.Examine(c, state.PlaneClient, certificates.Found{Secrets: secrets}, noon)
 	if err != nil || !plane.HasNext || plane.CertificateMissing || !plane.SignedByAuthority() {
 		t.Errorf("%v, %+v", err, plane.Plane)
 	}
@@ -152,7 +153,7 @@ func TestAnOldAuthorityOfOthers(t *testing.T) {
 			t.Fatal(err)
 		}
 		secrets := map[string]*corev1.Secret{}
-		for _, wanted := range c.Certificates(core.PlaneClient) {
+		for _, wanted := range c.Certificates(state.PlaneClient) {
 			request := wanted.Request
 			request.Life = min(90*day, left)
 			pair, err := authority.Issue(request, noon)
@@ -162,11 +163,11 @@ func TestAnOldAuthorityOfOthers(t *testing.T) {
 			secrets[wanted.From] = c.Secret(wanted.From, pair, slices.Concat(authority.Certificate, earlier.Certificate))
 		}
 		for range 2 {
-			plane, err := certificates.Examine(c, core.PlaneClient, certificates.Found{Secrets: secrets}, noon)
+			plane, err := certificates.Examine(c, state.PlaneClient, certificates.Found{Secrets: secrets}, noon)
 			if err != nil || !plane.Source.IsZero() {
 				t.Fatalf("%v, %+v", err, plane.Plane)
 			}
-			writes, err := plane.Change(core.MakeAuthority)
+			writes, err := plane.Change(tlsplan.MakeAuthority)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -174,7 +175,7 @@ func TestAnOldAuthorityOfOthers(t *testing.T) {
 				secrets[write.Secret.Name] = write.Secret
 			}
 		}
-		plane, err := certificates.Examine(c, core.PlaneClient, certificates.Found{Secrets: secrets, Usage: certificates.Usage{Any: true}}, noon)
+		plane, err := certificates.Examine(c, state.PlaneClient, certificates.Found{Secrets: secrets, Usage: certificates.Usage{Any: true}}, noon)
 		if err != nil || plane.LostSecrets != "" || plane.Expiring != expiring {
 			t.Errorf("%s are left: %v, %+v", left, err, plane.Plane)
 		}
@@ -186,11 +187,11 @@ func TestAnOldAuthorityOfOthers(t *testing.T) {
 func TestAnotherDomain(t *testing.T) {
 	c, secrets := secured(), map[string]*corev1.Secret{}
 	c.Spec.Security.TLS.Client.Mode = v1alpha1.ClientTLSRequired
-	for _, plane := range []core.PlaneName{core.PlanePeer, core.PlaneClient} {
+	for _, plane := range []state.PlaneName{state.PlanePeer, state.PlaneClient} {
 		for _, round := range []struct {
 			domain string
-			change core.CertificateChange
-		}{{"k8s.example", core.MakeAuthority}, {"cluster.local", core.IssueCertificates}} {
+			change tlsplan.CertificateChange
+		}{{"k8s.example", tlsplan.MakeAuthority}, {"cluster.local", tlsplan.IssueCertificates}} {
 			c.Domain = round.domain
 			examined, err := certificates.Examine(c, plane, certificates.Found{Secrets: secrets}, noon)
 			if err != nil {
@@ -223,10 +224,10 @@ func TestAnotherDomain(t *testing.T) {
 
 func TestSourceWithAReservedName_IsExplained(t *testing.T) {
 	c := secured()
-	name := c.Certificates(core.PlanePeer)[0].Secret
+	name := c.Certificates(state.PlanePeer)[0].Secret
 	c.Spec.Security.TLS.Peer.Source = &v1alpha1.PeerCertificateSource{Secrets: &v1alpha1.PeerCertificateSecrets{Member: v1alpha1.CertificateSecret{Name: name}}}
 	found := certificates.Found{Secrets: map[string]*corev1.Secret{name: {ObjectMeta: metav1.ObjectMeta{Name: name}}}}
-	plane, err := certificates.Examine(c, core.PlanePeer, found, time.Now())
+	plane, err := certificates.Examine(c, state.PlanePeer, found, time.Now())
 	want := "spec.security.tls names Secret " + name + " as a source, but the operator writes a Secret with that name; give yours another name"
 	if err != nil || plane.Problem.Message != want {
 		t.Errorf("%+v (%v)", plane.Problem, err)

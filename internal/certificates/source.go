@@ -10,7 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/pki"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
@@ -22,12 +22,12 @@ type source struct {
 	// trusted are the authorities that the source says are to be trusted.
 	trusted pki.Bundle
 	// problem is why the first certificate that cannot be used cannot be, missing the Secret that it is for.
-	problem core.Problem
+	problem state.Problem
 	missing string
 }
 
 // SourceNames are the Secrets that the source of a plane's certificates fills; none if the only source is the operator's own authority.
-func SourceNames(c render.Cluster, plane core.PlaneName) (names []string) {
+func SourceNames(c render.Cluster, plane state.PlaneName) (names []string) {
 	for _, wanted := range c.Certificates(plane) {
 		if wanted.From != "" {
 			names = append(names, wanted.From)
@@ -37,21 +37,21 @@ func SourceNames(c render.Cluster, plane core.PlaneName) (names []string) {
 }
 
 // SourceProblem is why the source of a plane's certificates does not give what is wanted. The Secrets are those of [SourceNames].
-func SourceProblem(c render.Cluster, plane core.PlaneName, secrets map[string]*corev1.Secret, now time.Time) core.Problem {
+func SourceProblem(c render.Cluster, plane state.PlaneName, secrets map[string]*corev1.Secret, now time.Time) state.Problem {
 	if s := readSource(c, plane, secrets, now); s != nil {
 		return s.problem
 	}
-	return core.Problem{}
+	return state.Problem{}
 }
 
-func readSource(c render.Cluster, plane core.PlaneName, secrets map[string]*corev1.Secret, now time.Time) *source {
+func readSource(c render.Cluster, plane state.PlaneName, secrets map[string]*corev1.Secret, now time.Time) *source {
 	if len(SourceNames(c, plane)) == 0 {
 		return nil
 	}
 	s := &source{offered: map[string]pki.Pair{}}
 	for _, wanted := range c.Certificates(plane) {
 		if problem := s.addCertificate(wanted, secrets[wanted.From], now); problem != "" && !wanted.Optional && s.problem.IsZero() {
-			s.problem = core.Problem{Reason: core.ReasonSourceNotReady, Message: fmt.Sprintf("%s certificates: %s", plane, problem)}
+			s.problem = state.Problem{Reason: state.ReasonSourceNotReady, Message: fmt.Sprintf("%s certificates: %s", plane, problem)}
 			s.missing = wanted.Secret
 		}
 	}
@@ -85,7 +85,7 @@ func (p *Plane) offer(wanted render.Certificate) (pki.Pair, bool) {
 }
 
 // UsesCertManager is whether cert-manager is the source of a plane's certificates, or was and may still have requests for them.
-func UsesCertManager(c render.Cluster, plane core.PlaneName, secrets map[string]*corev1.Secret) bool {
+func UsesCertManager(c render.Cluster, plane state.PlaneName, secrets map[string]*corev1.Secret) bool {
 	return c.AsksCertManager(plane) || wasRequested(secrets[c.AuthoritySecret(plane)])
 }
 

@@ -13,7 +13,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/controller"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/backups"
+	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -64,7 +64,7 @@ func TestAnAgentThatMayNotBeMade(t *testing.T) {
 			t.Fatal(err)
 		}
 		said := backup.Status.Conditions[0]
-		if said.Reason != string(backups.ReasonBlocked) || !strings.Contains(said.Message, "a policy denied the request") {
+		if said.Reason != string(backupplan.ReasonBlocked) || !strings.Contains(said.Message, "a policy denied the request") {
 			t.Errorf("it says %+v", said)
 		}
 		if told := strings.Count(s.told(), "a policy denied the request"); told != map[bool]int{true: 1}[n == 0] {

@@ -16,7 +16,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/notifications"
+	notificationplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/notification/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/loopback"
 )
 
@@ -108,8 +108,8 @@ func TestNotifications_MatchAlertmanager(t *testing.T) {
 			if err := s.Status().Update(t.Context(), cluster); err != nil {
 				t.Fatal(err)
 			}
-			if s.after(time.Minute, true); !strings.HasPrefix(s.condition(notifications.Notified), "True") {
-				t.Fatal(s.condition(notifications.Notified))
+			if s.after(time.Minute, true); !strings.HasPrefix(s.condition(notificationplan.Notified), "True") {
+				t.Fatal(s.condition(notificationplan.Notified))
 			}
 		}
 		if got := direct.lastPayload(t)["status"]; got != status {
@@ -158,8 +158,8 @@ func TestNotifications_ExplainAlertmanagerMismatch(t *testing.T) {
 		{"", v1alpha1.FormatAlertmanagerAPI, "the URL of an Alertmanager must end in /api/v2/alerts"},
 	} {
 		s := notifying(t, url+c.path, c.format, time.Now())
-		if s.after(0, true); !strings.Contains(s.condition(notifications.Notified), c.want) {
-			t.Errorf("%s: %s", c.format, s.condition(notifications.Notified))
+		if s.after(0, true); !strings.Contains(s.condition(notificationplan.Notified), c.want) {
+			t.Errorf("%s: %s", c.format, s.condition(notificationplan.Notified))
 		}
 	}
 }

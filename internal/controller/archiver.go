@@ -17,9 +17,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/metrics"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/metrics"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plainly"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/status"
@@ -121,7 +121,7 @@ func (r *Reconciler) checkArchiver(ctx context.Context, cluster *v1alpha1.EtcdCl
 	var round *Round
 	switch before := meta.FindStatusCondition(cluster.Status.Conditions, status.Archived); {
 	case answer.Missing != "":
-		round = archived(cluster, status.ReasonArchiveDataMissing, core.Brief("The archive cannot be restored until it has a new base backup: "+answer.Missing))
+		round = archived(cluster, status.ReasonArchiveDataMissing, state.Brief("The archive cannot be restored until it has a new base backup: "+answer.Missing))
 	case follows:
 		round = following(cluster, answer)
 	case !answer.Known && before != nil && before.Reason == string(status.ReasonArchiveDataMissing):
@@ -179,9 +179,9 @@ func following(cluster *v1alpha1.EtcdCluster, said observe.ArchiveAnswer) *Round
 	case said.Why != "":
 		gap += ": " + said.Why
 	}
-	round := archived(cluster, status.ReasonArchiveHasGap, core.Brief(gap))
+	round := archived(cluster, status.ReasonArchiveHasGap, state.Brief(gap))
 	if hadGap {
-		round.Events = []core.Event{{Warning: true, Reason: status.ReasonArchiveHasGap, Message: gap}} // Another one.
+		round.Events = []state.Event{{Warning: true, Reason: status.ReasonArchiveHasGap, Message: gap}} // Another one.
 	}
 	return round
 }
@@ -193,14 +193,14 @@ func refusedPod(live *appsv1.Deployment) string {
 	}
 	for _, c := range live.Status.Conditions {
 		if c.Type == appsv1.DeploymentReplicaFailure && c.Status == corev1.ConditionTrue {
-			return core.Brief(plainly.WithoutPod(c.Message))
+			return state.Brief(plainly.WithoutPod(c.Message))
 		}
 	}
 	return ""
 }
 
 // archived writes the condition.
-func archived(cluster *v1alpha1.EtcdCluster, reason core.Reason, message string) *Round {
+func archived(cluster *v1alpha1.EtcdCluster, reason state.Reason, message string) *Round {
 	is := metav1.ConditionFalse
 	if reason == status.ReasonArchiverFollows || reason == status.ReasonArchiveHasGap {
 		is = metav1.ConditionTrue

@@ -13,11 +13,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/schedule"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/metrics"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/schedule"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/metrics"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/status"
 )
@@ -56,10 +56,10 @@ func BackupSchedule(ctx context.Context, r *Reconciler, name client.ObjectKey) (
 }
 
 // backedUp writes the condition. Each backup has events of its own.
-func backedUp(cluster *v1alpha1.EtcdCluster, said core.Condition) *Round {
-	condition := metav1.Condition{Type: said.Type, Status: metav1.ConditionStatus(said.Status), Reason: string(said.Reason), Message: core.Brief(said.Message)}
-	round := withCondition(cluster, scheduleFieldManager, condition, said.Status == core.False)
-	if said.Status != core.False {
+func backedUp(cluster *v1alpha1.EtcdCluster, said state.Condition) *Round {
+	condition := metav1.Condition{Type: said.Type, Status: metav1.ConditionStatus(said.Status), Reason: string(said.Reason), Message: state.Brief(said.Message)}
+	round := withCondition(cluster, scheduleFieldManager, condition, said.Status == state.False)
+	if said.Status != state.False {
 		round.Events = nil
 	}
 	return round
@@ -77,7 +77,7 @@ func (r *Reconciler) markUsed(ctx context.Context, cluster *v1alpha1.EtcdCluster
 		return fmt.Errorf("listing the EtcdRestores of %s: %w", namespace, err)
 	}
 	for i := range all.Items {
-		if restore := &all.Items[i]; !restores.Over(string(restore.Status.Phase)) {
+		if restore := &all.Items[i]; !restoreplan.Over(string(restore.Status.Phase)) {
 			used[restore.Spec.BackupRef.Name] = true
 		}
 	}

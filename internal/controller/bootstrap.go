@@ -14,9 +14,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -63,10 +63,10 @@ func (r *Reconciler) restoreFirst(ctx context.Context, built render.Cluster, rou
 		round.Steps = append(round.Steps, r.create(built.EtcdCluster, wanted))
 	case !render.OwnedBy(live, built.UID):
 		round.RequeueAfter = bootstrapLooksAgain
-		round.Events = []core.Event{{Warning: true, Reason: core.ReasonNameTaken, Message: fmt.Sprintf("EtcdRestore %s exists but does not belong to this cluster: delete it", live.Name)}}
+		round.Events = []state.Event{{Warning: true, Reason: state.ReasonNameTaken, Message: fmt.Sprintf("EtcdRestore %s exists but does not belong to this cluster: delete it", live.Name)}}
 	case live.DeletionTimestamp != nil:
 		round.RequeueAfter = bootstrapLooksAgain
-	case !beginsAlike(live, wanted), live.Status.Phase == restores.Failed && live.CreationTimestamp.Time.Before(backupMade):
+	case !beginsAlike(live, wanted), live.Status.Phase == restoreplan.Failed && live.CreationTimestamp.Time.Before(backupMade):
 		round.Steps = append(round.Steps, func(ctx context.Context) error { return r.Actor.Delete(ctx, live) })
 		round.RequeueAfter = bootstrapLooksAgain
 	}
@@ -96,7 +96,7 @@ func (r *Reconciler) importFirst(ctx context.Context, built render.Cluster, roun
 		round.Steps, round.RequeueAfter = append(round.Steps, r.create(built.EtcdCluster, firstBackup(built))), soon
 	case !render.OwnedBy(backup, built.UID):
 		round.RequeueAfter = bootstrapLooksAgain
-		round.Events = []core.Event{{Warning: true, Reason: core.ReasonNameTaken, Message: fmt.Sprintf(
+		round.Events = []state.Event{{Warning: true, Reason: state.ReasonNameTaken, Message: fmt.Sprintf(
 			"EtcdBackup %s exists but does not belong to this cluster: delete it, or let the cluster begin with it by spec.bootstrap.backupRef", backup.Name)}}
 	case backup.DeletionTimestamp != nil:
 		round.RequeueAfter = bootstrapLooksAgain

@@ -12,7 +12,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/controller"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -63,7 +63,7 @@ func TestAnotherImport(t *testing.T) {
 		s := importing(t)
 		cluster := s.cluster()
 		cluster.Spec.Bootstrap.Mirror = mirror
-		cluster.Annotations = map[string]string{render.AnnotationRestoredClusterID: core.Unsettled}
+		cluster.Annotations = map[string]string{render.AnnotationRestoredClusterID: state.Unsettled}
 		if err := s.Update(t.Context(), cluster); err != nil {
 			t.Fatal(err)
 		}

@@ -11,10 +11,10 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/act"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/drills"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/metrics"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	drillplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/drill/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/metrics"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plainly"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/status"
@@ -29,14 +29,14 @@ func Drill(ctx context.Context, r *Reconciler, name client.ObjectKey) (*Round, e
 	if concerned, err := hasDrills(ctx, r, name, cluster); err != nil {
 		return nil, err
 	} else if !concerned {
-		metrics.Drills(name.Namespace, name.Name, drills.Decision{})
+		metrics.Drills(name.Namespace, name.Name, drillplan.Decision{})
 		return &Round{}, nil
 	}
 	observed, err := r.Observer.ObserveDrill(ctx, cluster)
 	if err != nil {
 		return nil, err
 	}
-	decision, err := drills.Decide(observed.Observation)
+	decision, err := drillplan.Decide(observed.Observation)
 	if err != nil {
 		return drillRound(cluster, decision.Report, decision.Events), nil //nolint:nilerr // People are told. The next change of the spec starts another round.
 	}
@@ -53,8 +53,8 @@ func Drill(ctx context.Context, r *Reconciler, name client.ObjectKey) (*Round, e
 			}
 			report := decision.Report
 			report.WaitsFor = plainly.Say(err)
-			refused := core.Event{Warning: true, Reason: drills.ReasonWaiting, Message: "a drill is due and waits: " + report.WaitsFor}
-			return errors.Join(err, r.report(ctx, drillRound(cluster, report, []core.Event{refused})))
+			refused := state.Event{Warning: true, Reason: drillplan.ReasonWaiting, Message: "a drill is due and waits: " + report.WaitsFor}
+			return errors.Join(err, r.report(ctx, drillRound(cluster, report, []state.Event{refused})))
 		}}
 	case decision.End:
 		// Its volume goes with it.
@@ -64,7 +64,7 @@ func Drill(ctx context.Context, r *Reconciler, name client.ObjectKey) (*Round, e
 }
 
 // drillRound writes a report and its events.
-func drillRound(cluster *v1alpha1.EtcdCluster, report drills.Report, events []core.Event) *Round {
+func drillRound(cluster *v1alpha1.EtcdCluster, report drillplan.Report, events []state.Event) *Round {
 	written, recorded := status.Drills(report, cluster.Generation), status.CurrentDrills(cluster)
 	return &Round{Object: cluster, Writer: drillFieldManager, Status: &written, Recorded: &recorded, Events: events}
 }

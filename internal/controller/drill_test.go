@@ -16,8 +16,8 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/act"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/controller"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -82,7 +82,7 @@ func TestADrillFromItsBeginningToItsEnd(t *testing.T) {
 	if err := d.look(); err != nil || !strings.Contains(d.told(), "DrillBegun") || d.cluster().Status.Backup.Drill.Outcome != "Running" {
 		t.Errorf("it says %+v, %v", d.cluster().Status.Backup, err)
 	}
-	drill.Status.Conditions = []metav1.Condition{{Type: core.Available, Status: metav1.ConditionTrue, Reason: "x", LastTransitionTime: metav1.NewTime(noon)}}
+	drill.Status.Conditions = []metav1.Condition{{Type: state.Available, Status: metav1.ConditionTrue, Reason: "x", LastTransitionTime: metav1.NewTime(noon)}}
 	if err := d.Status().Update(context.Background(), drill); err != nil {
 		t.Fatal(err)
 	}

@@ -16,9 +16,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/backups"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/metrics"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/metrics"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/status"
 )
@@ -29,7 +29,7 @@ func Backup(ctx context.Context, r *Reconciler, name client.ObjectKey) (*Round, 
 	// Read from the API server: an old status would have things done twice.
 	if found, err := r.readOwn(ctx, r.Observer.Live, name, backup); !found || err != nil {
 		if err == nil {
-			metrics.BackupMissing(name.Namespace, name.Name, "", backups.Report{})
+			metrics.BackupMissing(name.Namespace, name.Name, "", backupplan.Report{})
 		}
 		return &Round{}, err
 	}
@@ -37,7 +37,7 @@ func Backup(ctx context.Context, r *Reconciler, name client.ObjectKey) (*Round, 
 	if err != nil {
 		return nil, err
 	}
-	decision := backups.Decide(observed.Observation)
+	decision := backupplan.Decide(observed.Observation)
 	metrics.BackupMissing(name.Namespace, name.Name, backup.Spec.ClusterRef.Name, decision.Report)
 	written := status.Backup(observed.Render, decision.Report)
 	return &Round{
@@ -53,12 +53,12 @@ func Backup(ctx context.Context, r *Reconciler, name client.ObjectKey) (*Round, 
 }
 
 // reportRefusal tells people why an agent cannot be made.
-func (r *Reconciler) reportRefusal(ctx context.Context, observed observe.ObservedBackup, decided backups.Decision, recorded v1alpha1.EtcdBackupStatus, err error) error {
-	i := slices.IndexFunc(decided.Actions, func(a backups.Action) bool { _, starts := a.(backups.StartAgent); return starts })
+func (r *Reconciler) reportRefusal(ctx context.Context, observed observe.ObservedBackup, decided backupplan.Decision, recorded v1alpha1.EtcdBackupStatus, err error) error {
+	i := slices.IndexFunc(decided.Actions, func(a backupplan.Action) bool { _, starts := a.(backupplan.StartAgent); return starts })
 	if i < 0 {
 		return nil
 	}
-	start, _ := decided.Actions[i].(backups.StartAgent)
+	start, _ := decided.Actions[i].(backupplan.StartAgent)
 	report, events := decided.Report.Refused(observed.Now, start.Kind, refusal(err))
 	written := status.Backup(observed.Render, report)
 	return r.report(ctx, &Round{Object: observed.Render.EtcdBackup, Status: &written, Recorded: &recorded, Events: events})

@@ -18,10 +18,12 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/act"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/etcd"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/metrics"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/metrics"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plainly"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/status"
@@ -75,8 +77,8 @@ func (c *Clusters) Loop(ctx context.Context, r *Reconciler, name client.ObjectKe
 	}
 	refused, _ := c.refused.Load(name)
 	observed.Failure = c.failure(name)
-	observed.Refused, _ = refused.(core.Failure)
-	decision, recorded := core.Decide(observed.Observation), status.ClusterReport(cluster)
+	observed.Refused, _ = refused.(state.Failure)
+	decision, recorded := decision.Decide(observed.Observation), status.ClusterReport(cluster)
 	if !render.IsDrill(cluster) { // An alert must not call people out for a cluster that serves nobody.
 		metrics.Certificates(name.Namespace, name.Name, observed.Planes)
 		metrics.Report(name.Namespace, name.Name, recorded, decision.Report)
@@ -133,15 +135,15 @@ func (c *Clusters) watch(b *builder.Builder, from sources) {
 }
 
 // carryOut takes the steps of a decision. A failed one is aside if all others were tried, and no member waits for it.
-func (c *Clusters) carryOut(ctx context.Context, r *Reconciler, cluster *v1alpha1.EtcdCluster, observed observe.Observed, decision core.Decision) (aside bool, err error) {
+func (c *Clusters) carryOut(ctx context.Context, r *Reconciler, cluster *v1alpha1.EtcdCluster, observed observe.Observed, decision decision.Decision) (aside bool, err error) {
 	tried, failed, holdsUp := 0, false, false
-	err = r.Actor.Do(ctx, observed, decision.Actions, func(action core.Action, err error) {
+	err = r.Actor.Do(ctx, observed, decision.Actions, func(action state.Action, err error) {
 		c.acted(ctx, r.Events, cluster, action, err)
 		fails := err != nil && !act.IsRetryable(err)
 		tried, failed, holdsUp = tried+1, failed || fails, holdsUp || fails && isAwaited(action, err)
 		// The status explains one step: one that failed rather than one that etcd or Kubernetes refused for now. But people wait for a restart, so
 		// the status always says why that does not begin.
-		if _, restarts := action.(core.RestartMember); !failed || restarts {
+		if _, restarts := action.(plan.RestartMember); !failed || restarts {
 			c.recordPostponed(cluster, observed, action, err)
 		}
 	})
@@ -149,9 +151,9 @@ func (c *Clusters) carryOut(ctx context.Context, r *Reconciler, cluster *v1alpha
 }
 
 // isAwaited is whether a member waits for a step that failed. A StatefulSet that others change after each apply is there.
-func isAwaited(action core.Action, err error) bool {
+func isAwaited(action state.Action, err error) bool {
 	var contested *act.ContestedError
-	_, makes := action.(core.ApplyMember)
+	_, makes := action.(plan.ApplyMember)
 	about := action.Describe()
 	return about.Disruptive && !about.Optional || makes && !errors.As(err, &contested)
 }
@@ -173,14 +175,14 @@ func (c *Clusters) pause(cluster client.ObjectKey, now time.Time, err error) tim
 }
 
 // failure is the last failed step of a cluster, empty if none has failed.
-func (c *Clusters) failure(cluster client.ObjectKey) core.Failure {
+func (c *Clusters) failure(cluster client.ObjectKey) state.Failure {
 	last, _ := c.failures.Load(cluster)
-	failure, _ := last.(core.Failure)
+	failure, _ := last.(state.Failure)
 	return failure
 }
 
 // acted records one action that was carried out, or was not.
-func (c *Clusters) acted(ctx context.Context, recorder events.EventRecorder, cluster *v1alpha1.EtcdCluster, action core.Action, err error) {
+func (c *Clusters) acted(ctx context.Context, recorder events.EventRecorder, cluster *v1alpha1.EtcdCluster, action state.Action, err error) {
 	about := action.Describe()
 	logger := log.FromContext(ctx).WithValues("step", about.Step, "on", about.Text)
 	switch {
@@ -188,14 +190,14 @@ func (c *Clusters) acted(ctx context.Context, recorder events.EventRecorder, clu
 		logger.V(1).Info("step put off", "why", err.Error())
 		return
 	case err != nil:
-		problem := core.Problem{Reason: core.ReasonStepFailed, Message: plainly.Say(err)}
+		problem := state.Problem{Reason: state.ReasonStepFailed, Message: plainly.Say(err)}
 		var taken *act.NameTakenError
 		if errors.As(err, &taken) {
-			problem = core.Problem{Reason: core.ReasonNameTaken, Message: taken.Error()}
+			problem = state.Problem{Reason: state.ReasonNameTaken, Message: taken.Error()}
 		} else if plainly.IsByQuota(err.Error()) {
-			problem.Reason = core.ReasonQuotaExceeded
+			problem.Reason = state.ReasonQuotaExceeded
 		}
-		c.failures.Store(client.ObjectKeyFromObject(cluster), core.Failure{Step: about.Step, Problem: problem})
+		c.failures.Store(client.ObjectKeyFromObject(cluster), state.Failure{Step: about.Step, Problem: problem})
 	default:
 		logger.Info("step done")
 		if about.Disruptive {
@@ -208,7 +210,7 @@ func (c *Clusters) acted(ctx context.Context, recorder events.EventRecorder, clu
 }
 
 // recordPostponed remembers since when a step has been put off, and why. A step may be put off for long, as when an object is in its way that no cache shows.
-func (c *Clusters) recordPostponed(cluster *v1alpha1.EtcdCluster, observed observe.Observed, action core.Action, err error) {
+func (c *Clusters) recordPostponed(cluster *v1alpha1.EtcdCluster, observed observe.Observed, action state.Action, err error) {
 	var putOff *act.PostponedError
 	var stale *act.StaleError
 	why := ""
@@ -220,7 +222,7 @@ func (c *Clusters) recordPostponed(cluster *v1alpha1.EtcdCluster, observed obser
 	default:
 		return
 	}
-	failure := core.Failure{Step: action.Describe().Step, Problem: core.Problem{Reason: core.ReasonStepFailed, Message: why}, PostponedSince: observed.Now}
+	failure := state.Failure{Step: action.Describe().Step, Problem: state.Problem{Reason: state.ReasonStepFailed, Message: why}, PostponedSince: observed.Now}
 	if before := observed.Failure; before.Step == failure.Step && !before.PostponedSince.IsZero() {
 		failure.PostponedSince = before.PostponedSince
 	}

@@ -14,7 +14,8 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/act"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -31,7 +32,7 @@ func TestFirstPass(t *testing.T) {
 		t.Errorf("written: %v", s.writes)
 	}
 	status := s.cluster().Status
-	if !slices.Equal(status.BootstrapMembers, []string{"demo-0"}) || status.ObservedGeneration != 1 || string(status.Phase) != core.PhaseCreating {
+	if !slices.Equal(status.BootstrapMembers, []string{"demo-0"}) || status.ObservedGeneration != 1 || string(status.Phase) != state.PhaseCreating {
 		t.Errorf("%+v", status)
 	}
 	if result.RequeueAfter <= 0 || result.RequeueAfter > time.Minute {
@@ -84,7 +85,7 @@ func TestFromNothingToServing(t *testing.T) {
 	if len(s.writes) > 0 || s.told() != "" {
 		t.Errorf("nothing has happened; written: %v", s.writes)
 	}
-	if got := s.cluster().Status; string(got.Phase) != core.PhaseRunning || got.ClusterID != "c1" || got.Leader != "demo-0" || got.Version != "3.6.16" {
+	if got := s.cluster().Status; string(got.Phase) != state.PhaseRunning || got.ClusterID != "c1" || got.Leader != "demo-0" || got.Version != "3.6.16" {
 		t.Errorf("%+v", got)
 	}
 }
@@ -135,11 +136,11 @@ func TestFailureIsReported(t *testing.T) {
 			if _, err := s.reconcile(); !errors.Is(err, test.err) {
 				t.Errorf("without an error there is no back-off: %v", err)
 			}
-			if got := s.condition(core.Degraded); !strings.HasPrefix(got, "False") {
+			if got := s.condition(state.Degraded); !strings.HasPrefix(got, "False") {
 				t.Errorf("the report was written before: %s", got)
 			}
 			_, _ = s.reconcile()
-			if got := s.condition(core.Degraded); got != test.want {
+			if got := s.condition(state.Degraded); got != test.want {
 				t.Errorf("got  %s\nwant %s", got, test.want)
 			}
 			s.fail = nil
@@ -148,7 +149,7 @@ func TestFailureIsReported(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
-			if got := s.condition(core.Degraded); !strings.HasPrefix(got, "False") {
+			if got := s.condition(state.Degraded); !strings.HasPrefix(got, "False") {
 				t.Error(got)
 			}
 		})
@@ -182,8 +183,8 @@ func TestFailureAside(t *testing.T) {
 			t.Errorf("members are to join, and are looked after in %s: %v", result.RequeueAfter, err)
 		}
 	}
-	if len(s.etcd.added) == 0 || !strings.HasPrefix(s.condition(core.Degraded), "True StepFailed") {
-		t.Errorf("added %v; %s", s.etcd.added, s.condition(core.Degraded))
+	if len(s.etcd.added) == 0 || !strings.HasPrefix(s.condition(state.Degraded), "True StepFailed") {
+		t.Errorf("added %v; %s", s.etcd.added, s.condition(state.Degraded))
 	}
 }
 
@@ -210,23 +211,23 @@ func TestClaimsThatNobodyMayDelete(t *testing.T) {
 	if _, err := s.reconcile(); err != nil || !slices.Equal(s.etcd.added, []string{peerURL("demo-2")}) {
 		t.Fatalf("added %v: %v", s.etcd.added, err)
 	}
-	if got := s.condition(core.Degraded); !strings.HasPrefix(got, "True StepFailed") {
+	if got := s.condition(state.Degraded); !strings.HasPrefix(got, "True StepFailed") {
 		t.Errorf("while another step comes first: %s", got)
 	}
-	s.etcd.answer.List.Members = append(s.etcd.answer.List.Members, core.ListedMember{ID: "b", PeerURL: peerURL("demo-2"), Learner: true})
+	s.etcd.answer.List.Members = append(s.etcd.answer.List.Members, state.ListedMember{ID: "b", PeerURL: peerURL("demo-2"), Learner: true})
 	for range 3 {
 		if result, err := s.reconcile(); err != nil || result.RequeueAfter <= 0 || result.RequeueAfter > time.Second || !slices.Contains(s.writes, "delete data-demo-1-0") {
 			t.Errorf("a member joins, and is looked after in %s; written %v: %v", result.RequeueAfter, s.writes, err)
 		}
 	}
-	if got := s.condition(core.Degraded); !strings.HasPrefix(got, "True StepFailed") {
+	if got := s.condition(state.Degraded); !strings.HasPrefix(got, "True StepFailed") {
 		t.Error(got)
 	}
 }
 
 // TestNameTaken: someone else's object is in the way, which no cache of ours shows.
 func TestNameTaken(t *testing.T) {
-	taken := render.Cluster{EtcdCluster: demo()}.StatefulSet(core.ApplyMember{Member: "demo-0"})
+	taken := render.Cluster{EtcdCluster: demo()}.StatefulSet(plan.ApplyMember{Member: "demo-0"})
 	taken.OwnerReferences, taken.Labels = nil, nil
 	s := newSituation(t, demo(), taken)
 	for range 2 {
@@ -235,7 +236,7 @@ func TestNameTaken(t *testing.T) {
 		}
 	}
 	want := "True NameTaken: StatefulSet demo-0 exists but does not belong to this cluster: delete or rename it, or choose another name for the cluster"
-	if got := s.condition(core.Degraded); got != want {
+	if got := s.condition(state.Degraded); got != want {
 		t.Errorf("got  %s\nwant %s", got, want)
 	}
 }
@@ -249,7 +250,7 @@ func TestConflictOfAStep(t *testing.T) {
 			t.Errorf("%v, %v", result, err)
 		}
 	}
-	if got := s.condition(core.Degraded); !strings.HasPrefix(got, "False") {
+	if got := s.condition(state.Degraded); !strings.HasPrefix(got, "False") {
 		t.Error(got)
 	}
 }
@@ -265,8 +266,8 @@ func TestAStepThatNeverFits(t *testing.T) {
 			t.Errorf("after %s: %v, %v", pass.after, result, err)
 		}
 	}
-	if got := s.condition(core.Progressing); !strings.HasSuffix(got, "; put off: it is another one") || !strings.HasPrefix(s.condition(core.Degraded), "False") {
-		t.Errorf("%s; %s", got, s.condition(core.Degraded))
+	if got := s.condition(state.Progressing); !strings.HasSuffix(got, "; put off: it is another one") || !strings.HasPrefix(s.condition(state.Degraded), "False") {
+		t.Errorf("%s; %s", got, s.condition(state.Degraded))
 	}
 }
 
@@ -287,8 +288,8 @@ func TestPutOff(t *testing.T) {
 			t.Errorf("%v, %v", result, err)
 		}
 	}
-	if got := s.condition(core.Degraded); !strings.HasPrefix(got, "False") || !strings.Contains(s.condition(core.Progressing), "ScalingOut") {
-		t.Errorf("%s; %s", got, s.condition(core.Progressing))
+	if got := s.condition(state.Degraded); !strings.HasPrefix(got, "False") || !strings.Contains(s.condition(state.Progressing), "ScalingOut") {
+		t.Errorf("%s; %s", got, s.condition(state.Progressing))
 	}
 	if told := s.told(); strings.Contains(told, "AddMember") {
 		t.Error(told)
@@ -299,8 +300,8 @@ func TestPutOff(t *testing.T) {
 	if result, err := s.reconcile(); err != nil || result.RequeueAfter != 4*time.Second {
 		t.Errorf("%v, %v", result, err)
 	}
-	if got := s.condition(core.Progressing); !strings.HasSuffix(got, "next: demo-1; put off: etcdserver: unhealthy cluster") || !strings.HasPrefix(s.condition(core.Degraded), "False") {
-		t.Errorf("%s; %s", got, s.condition(core.Degraded))
+	if got := s.condition(state.Progressing); !strings.HasSuffix(got, "next: demo-1; put off: etcdserver: unhealthy cluster") || !strings.HasPrefix(s.condition(state.Degraded), "False") {
+		t.Errorf("%s; %s", got, s.condition(state.Degraded))
 	}
 	s.etcd.refuses = false
 	if _, err := s.reconcile(); err != nil || !slices.Equal(s.etcd.added, []string{peerURL("demo-1")}) {
@@ -334,11 +335,11 @@ func TestPostponedRestart(t *testing.T) {
 		if err != nil || pass.again > 0 && result.RequeueAfter != pass.again {
 			t.Errorf("after %s: %v, %v", pass.after, result, err)
 		}
-		if got := s.condition(core.Progressing); strings.HasSuffix(got, "; put off: it would violate the budget") != pass.said {
+		if got := s.condition(state.Progressing); strings.HasSuffix(got, "; put off: it would violate the budget") != pass.said {
 			t.Errorf("after %s: %s", pass.after, got)
 		}
 	}
-	if got := s.condition(core.Degraded); !strings.HasPrefix(got, "False") {
+	if got := s.condition(state.Degraded); !strings.HasPrefix(got, "False") {
 		t.Error(got)
 	}
 	s.fail = nil
@@ -392,7 +393,7 @@ func TestDeletingIsLeftAlone(t *testing.T) {
 	if _, err := s.reconcile(); err != nil {
 		t.Fatal(err)
 	}
-	if !slices.Equal(s.writes, []string{"report demo"}) || string(s.cluster().Status.Phase) != core.PhaseDeleting {
+	if !slices.Equal(s.writes, []string{"report demo"}) || string(s.cluster().Status.Phase) != state.PhaseDeleting {
 		t.Errorf("written: %v", s.writes)
 	}
 }

@@ -11,8 +11,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/metrics"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/metrics"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/status"
 )
@@ -43,7 +43,7 @@ func (rs *Restores) Loop(ctx context.Context, r *Reconciler, name client.ObjectK
 	if refusal, is := rs.refusals.Load(name); is {
 		observed.Refusal, _ = refusal.(string)
 	}
-	decision := restores.Decide(observed.Observation)
+	decision := restoreplan.Decide(observed.Observation)
 	if !render.IsDrill(restore) { // The metrics of drills tell when one has failed.
 		metrics.Restore(restore, decision.Report)
 	}
@@ -79,7 +79,7 @@ func watchRestores(b *builder.Builder, from sources) {
 			}
 			for i := range all.Items {
 				restore := &all.Items[i]
-				if !restores.Over(string(restore.Status.Phase)) && waitsFor(restore, object) || hasLostNote(restore, object) {
+				if !restoreplan.Over(string(restore.Status.Phase)) && waitsFor(restore, object) || hasLostNote(restore, object) {
 					requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(restore)})
 				}
 			}

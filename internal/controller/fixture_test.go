@@ -25,10 +25,10 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/act"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/controller"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kinds"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -42,7 +42,7 @@ var (
 // members is an etcd, and a watcher that remembers what it was asked to watch. Calls that no test needs panic.
 type members struct {
 	act.Etcd
-	answer  core.Etcd
+	answer  state.Etcd
 	watched map[string][]etcd.Endpoint
 	// added are the peer URLs of members that were added; refuses says that it is too early for that.
 	added   []string
@@ -53,21 +53,21 @@ type members struct {
 	alike bool
 }
 
-func (m *members) Observe(context.Context, []etcd.Endpoint) core.Etcd {
+func (m *members) Observe(context.Context, []etcd.Endpoint) state.Etcd {
 	m.looks++
 	answer := m.answer
 	answer.Statuses = slices.Clone(answer.Statuses)
 	return answer
 }
 
-func (m *members) Statuses(context.Context, []etcd.Endpoint) []core.MemberStatus {
+func (m *members) Statuses(context.Context, []etcd.Endpoint) []state.MemberStatus {
 	if !m.alike {
 		return nil
 	}
 	return slices.Clone(m.answer.Statuses)
 }
 
-func (m *members) MemberList(context.Context, string) (core.MemberList, error) {
+func (m *members) MemberList(context.Context, string) (state.MemberList, error) {
 	return m.answer.List, nil
 }
 
@@ -79,11 +79,13 @@ func (m *members) IsRefusal(err error) bool { return errors.Is(err, errRefused) 
 
 func (m *members) Compacted(context.Context, etcd.Endpoint, int64) (bool, error) { return false, nil }
 
-func (m *members) ReadAuth(context.Context, string, etcd.AuthQuestion) (core.AuthStore, error) {
-	return core.AuthStore{}, nil
+func (m *members) ReadAuth(context.Context, string, etcd.AuthQuestion) (state.AuthStore, error) {
+	return state.AuthStore{}, nil
 }
 
-func (m *members) LargestPrefixes(context.Context, string) ([]core.KeyPrefix, error) { return nil, nil }
+func (m *members) LargestPrefixes(context.Context, string) ([]state.KeyPrefix, error) {
+	return nil, nil
+}
 
 func (m *members) AddLearner(_ context.Context, _, peerURL string) error {
 	if m.refuses {
@@ -290,9 +292,9 @@ func (s *situation) run() {
 			s.t.Fatal(err)
 		}
 	}
-	s.etcd.answer = core.Etcd{
-		List:     core.MemberList{Known: true, ClusterID: "c1", Members: []core.ListedMember{{ID: "a", PeerURL: peerURL("demo-0"), Started: true}}},
-		Statuses: []core.MemberStatus{{Member: "demo-0", Answered: true, ID: "a", LeaderID: "a", ClusterID: "c1", Version: "3.6.16", DBSize: 1 << 20, RaftApplied: 5}},
+	s.etcd.answer = state.Etcd{
+		List:     state.MemberList{Known: true, ClusterID: "c1", Members: []state.ListedMember{{ID: "a", PeerURL: peerURL("demo-0"), Started: true}}},
+		Statuses: []state.MemberStatus{{Member: "demo-0", Answered: true, ID: "a", LeaderID: "a", ClusterID: "c1", Version: "3.6.16", DBSize: 1 << 20, RaftApplied: 5}},
 	}
 }
 

@@ -6,17 +6,18 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/metrics"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/report"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/metrics"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
 // tellIncidents writes a line into the log for each incident of which there is something new, and counts those that are over. The lines are those
 // of the logger "audit". It is called once the status says the same, so that nothing is told twice.
-func tellIncidents(ctx context.Context, cluster *v1alpha1.EtcdCluster, before, now core.Report) {
+func tellIncidents(ctx context.Context, cluster *v1alpha1.EtcdCluster, before, now state.Report) {
 	logger := log.FromContext(ctx).WithName("audit")
-	for _, c := range core.IncidentChanges(before, now) {
-		trouble, _ := core.TroubleOf(c.Reason)
+	for _, c := range report.IncidentChanges(before, now) {
+		trouble, _ := state.TroubleOf(c.Reason)
 		if c.Times == 1 && c.Ends() && !render.IsDrill(cluster) {
 			// It is counted at its end, when its cause is known: a process that has ended first looks like one that does not answer.
 			metrics.IncidentOver(cluster.Namespace, cluster.Name, trouble)

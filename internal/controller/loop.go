@@ -18,8 +18,8 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/act"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -36,7 +36,7 @@ type Round struct {
 	Status, Recorded any
 	// Writer is the field manager of a loop that writes only a part of the status.
 	Writer string
-	Events []core.Event
+	Events []state.Event
 	// Steps are taken in their order, until one fails.
 	Steps []Step
 	// RequeueAfter is when the next round begins if nothing else starts one before; 0 means never.
@@ -115,7 +115,7 @@ func (r *Reconciler) report(ctx context.Context, round *Round) error {
 		if event.Member != "" {
 			member = &corev1.ObjectReference{APIVersion: "apps/v1", Kind: "StatefulSet", Namespace: round.Object.GetNamespace(), Name: event.Member}
 		}
-		r.Events.Eventf(round.Object, member, kind, string(event.Reason), "Observe", "%s", core.Brief(event.Message))
+		r.Events.Eventf(round.Object, member, kind, string(event.Reason), "Observe", "%s", state.Brief(event.Message))
 	}
 	return nil
 }
@@ -160,7 +160,7 @@ func withCondition(cluster *v1alpha1.EtcdCluster, writer string, condition metav
 	meta.SetStatusCondition(&status.Conditions, condition)
 	round := &Round{Object: cluster, Writer: writer, Status: &status, Recorded: &recorded}
 	if before == nil || before.Reason != condition.Reason {
-		round.Events = []core.Event{{Warning: warning, Reason: core.Reason(condition.Reason), Message: condition.Message}}
+		round.Events = []state.Event{{Warning: warning, Reason: state.Reason(condition.Reason), Message: condition.Message}}
 	}
 	return round
 }

@@ -18,9 +18,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/metrics"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/metrics"
+	migrationplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
@@ -66,7 +67,7 @@ func Mirror(ctx context.Context, r *Reconciler, name client.ObjectKey) (*Round, 
 		// Its deletion may wait for a pod on a node that is lost. The lock keeps that from writing beside another one.
 		return &Round{RequeueAfter: time.Second, Steps: []Step{func(ctx context.Context) error { return r.Actor.RemoveFollower(ctx, live) }}}, nil
 	case r.Observer.Agents.Image == "":
-		return mirrored(built, core.ReasonMirrorLags, "the operator does not know the image of its agents: start it with --agent-image", 0), nil
+		return mirrored(built, migrationplan.ReasonMirrorLags, "the operator does not know the image of its agents: start it with --agent-image", 0), nil
 	}
 	follows := live != nil && live.Status.ReadyReplicas > 0
 	metrics.Mirror(name.Namespace, name.Name, &follows)
@@ -75,7 +76,7 @@ func Mirror(ctx context.Context, r *Reconciler, name client.ObjectKey) (*Round, 
 	case cutsOver && (follows || agent.Exists):
 		round = r.cutOver(built, agent)
 	case wantsCutOver && follows:
-		round = mirrored(built, core.ReasonCuttingOver, fmt.Sprintf(
+		round = mirrored(built, migrationplan.ReasonCuttingOver, fmt.Sprintf(
 			"clients are let in when EtcdRestore %s is over, which can still be rolled back: if it is Restored, set its spec.completion to Confirm or RollBack", built.PinnedFor()), 0)
 	default:
 		if round, err = r.checkMirror(ctx, built, live, follows); err != nil {
@@ -86,7 +87,7 @@ func Mirror(ctx context.Context, r *Reconciler, name client.ObjectKey) (*Round, 
 		round.Steps = r.removeCutOver(built, agent) // It may have compared what was there before the restore.
 	}
 	return r.follower(round, func(ctx context.Context) error { return r.Actor.ApplyMirror(ctx, built, r.Observer.Agents, live) }, func(why string) *Round {
-		return mirrored(built, core.ReasonMirrorLags, "spec.bootstrap.source is not repeated as the spec asks: "+why, 0)
+		return mirrored(built, migrationplan.ReasonMirrorLags, "spec.bootstrap.source is not repeated as the spec asks: "+why, 0)
 	}), nil
 }
 
@@ -95,19 +96,19 @@ func (r *Reconciler) withoutMirror(ctx context.Context, built render.Cluster, li
 	metrics.Mirror(built.Namespace, built.Name, nil)
 	round := &Round{}
 	switch {
-	case built.HasCutOver() && meta.IsStatusConditionFalse(built.Status.Conditions, core.Mirrored):
+	case built.HasCutOver() && meta.IsStatusConditionFalse(built.Status.Conditions, migrationplan.Mirrored):
 		blocked, err := r.Observer.ClientsBlocked(ctx, built)
 		if err != nil {
 			return nil, err
 		}
-		compared, _, _ := strings.Cut(meta.FindStatusCondition(built.Status.Conditions, core.Mirrored).Message, "; ")
-		if round = mirrored(built, core.ReasonCutOver, compared+"; clients can connect", 0); blocked != "" {
-			round = mirrored(built, core.ReasonOpeningService, compared+"; "+blocked, mirrorLooksAgain)
+		compared, _, _ := strings.Cut(meta.FindStatusCondition(built.Status.Conditions, migrationplan.Mirrored).Message, "; ")
+		if round = mirrored(built, migrationplan.ReasonCutOver, compared+"; clients can connect", 0); blocked != "" {
+			round = mirrored(built, migrationplan.ReasonOpeningService, compared+"; "+blocked, mirrorLooksAgain)
 		}
-	case !built.Mirrors() && meta.IsStatusConditionFalse(built.Status.Conditions, core.Mirrored):
-		round = withoutCondition(built.EtcdCluster, mirrorFieldManager, core.Mirrored) // A person has ended it, without a comparison.
+	case !built.Mirrors() && meta.IsStatusConditionFalse(built.Status.Conditions, migrationplan.Mirrored):
+		round = withoutCondition(built.EtcdCluster, mirrorFieldManager, migrationplan.Mirrored) // A person has ended it, without a comparison.
 	case built.Mirrors() && built.DeletionTimestamp.IsZero():
-		round = mirrored(built, core.ReasonMirrorWaits, "the cluster has not got its first data yet, or is stopped", 0)
+		round = mirrored(built, migrationplan.ReasonMirrorWaits, "the cluster has not got its first data yet, or is stopped", 0)
 	}
 	round.Steps = append(r.removeMirror(live), r.removeCutOver(built, agent)...)
 	if _, noted := built.Annotations[render.AnnotationMirrors]; noted && built.HasCutOver() {
@@ -120,10 +121,10 @@ func (r *Reconciler) withoutMirror(ctx context.Context, built render.Cluster, li
 func (r *Reconciler) checkMirror(ctx context.Context, built render.Cluster, live *appsv1.Deployment, follows bool) (*Round, error) {
 	switch restore := built.PinnedFor(); {
 	case follows && restore != "":
-		return mirrored(built, core.ReasonMirrorAwaitsRestore, fmt.Sprintf(
+		return mirrored(built, migrationplan.ReasonMirrorAwaitsRestore, fmt.Sprintf(
 			"not ready for cut-over until EtcdRestore %s has completed: keep the clients of the source running; the mirror lags by at most %s", restore, task.MirrorLag), 0), nil
 	case follows:
-		return mirrored(built, core.ReasonMirrorFollows, fmt.Sprintf(
+		return mirrored(built, migrationplan.ReasonMirrorFollows, fmt.Sprintf(
 			"ready for cut-over, the mirror lags by at most %s: stop the clients of the source, then set spec.bootstrap.mirror to CutOver", task.MirrorLag), 0), nil
 	}
 	problem, err := r.Observer.MirrorProblem(ctx, built)
@@ -138,22 +139,22 @@ func (r *Reconciler) checkMirror(ctx context.Context, built render.Cluster, live
 	if problem = cmp.Or(refusedPod(live), problem, lost); problem != "" {
 		message += ": " + problem
 	}
-	return mirrored(built, core.ReasonMirrorLags, message, mirrorLooksAgain), nil
+	return mirrored(built, migrationplan.ReasonMirrorLags, message, mirrorLooksAgain), nil
 }
 
 // cutOver has an agent wait until the cluster has all data of the source.
 func (r *Reconciler) cutOver(built render.Cluster, agent observe.CutOver) *Round {
 	switch {
 	case agent.Foreign:
-		return mirrored(built, core.ReasonNameTaken, fmt.Sprintf("Job %s exists and is not this cluster's: delete it", render.CutOverName(built.Name)), mirrorLooksAgain)
+		return mirrored(built, state.ReasonNameTaken, fmt.Sprintf("Job %s exists and is not this cluster's: delete it", render.CutOverName(built.Name)), mirrorLooksAgain)
 	case agent.Lost && (agent.Terminating || !agent.Ended):
-		round := mirrored(built, core.ReasonCuttingOver, "another agent is started, since the node of the one that was to wait for all data of spec.bootstrap.source does not answer", mirrorLooksAgain)
+		round := mirrored(built, migrationplan.ReasonCuttingOver, "another agent is started, since the node of the one that was to wait for all data of spec.bootstrap.source does not answer", mirrorLooksAgain)
 		round.Steps = []Step{func(ctx context.Context) error { return r.Actor.RemoveCutOver(ctx, built, agent, 0) }}
 		return round
 	case agent.Terminating:
 		return &Round{RequeueAfter: mirrorLooksAgain}
 	case agent.Ended:
-		round := mirrored(built, core.ReasonCutOverFailed, agent.Message+"; it is tried again", mirrorLooksAgain)
+		round := mirrored(built, migrationplan.ReasonCutOverFailed, agent.Message+"; it is tried again", mirrorLooksAgain)
 		round.Steps = []Step{func(ctx context.Context) error { return r.Actor.RemoveCutOver(ctx, built, agent, betweenCutOvers) }}
 		return round
 	case agent.Exists:
@@ -161,9 +162,9 @@ func (r *Reconciler) cutOver(built render.Cluster, agent observe.CutOver) *Round
 		if agent.Message != "" {
 			message += "; " + agent.Message
 		}
-		return mirrored(built, core.ReasonCuttingOver, message, mirrorLooksAgain)
+		return mirrored(built, migrationplan.ReasonCuttingOver, message, mirrorLooksAgain)
 	}
-	round := mirrored(built, core.ReasonCuttingOver, "an agent is started to wait until all is there that spec.bootstrap.source has", mirrorLooksAgain)
+	round := mirrored(built, migrationplan.ReasonCuttingOver, "an agent is started to wait until all is there that spec.bootstrap.source has", mirrorLooksAgain)
 	round.Steps = []Step{func(ctx context.Context) error { return r.Actor.StartCutOver(ctx, built, r.Observer.Agents) }}
 	return round
 }
@@ -194,24 +195,24 @@ func (r *Reconciler) admitClients(ctx context.Context, built render.Cluster, liv
 		if lost == "" {
 			return &Round{RequeueAfter: mirrorEnds}, errors.Join(err, failed)
 		}
-		return mirrored(built, core.ReasonCutOverFailed, fmt.Sprintf(
+		return mirrored(built, migrationplan.ReasonCutOverFailed, fmt.Sprintf(
 			"the cluster has all that spec.bootstrap.source had, but its mirror may still write: %s. Bring the node back or, if the machine is off, delete the pod with --force. Keep the clients of the source stopped: what they write from now on is lost", lost), mirrorLooksAgain), nil
 	}
 	// The condition is written first: without its note the cluster does not mirror, and nobody would write it later.
-	round := mirrored(built, core.ReasonOpeningService, fmt.Sprintf(
+	round := mirrored(built, migrationplan.ReasonOpeningService, fmt.Sprintf(
 		"verified all %d keys that spec.bootstrap.source had at revision %d; opening Service %s", has.Keys, has.Revision, built.ClientService()), mirrorEnds)
 	round.Steps = []Step{func(ctx context.Context) error { return r.Actor.EndMirror(ctx, built) }}
 	return round, nil
 }
 
 // mirrored writes the condition.
-func mirrored(built render.Cluster, reason core.Reason, message string, again time.Duration) *Round {
+func mirrored(built render.Cluster, reason state.Reason, message string, again time.Duration) *Round {
 	is := metav1.ConditionFalse
-	if reason == core.ReasonCutOver {
+	if reason == migrationplan.ReasonCutOver {
 		is = metav1.ConditionTrue
 	}
-	condition := metav1.Condition{Type: core.Mirrored, Status: is, Reason: string(reason), Message: message}
-	warning := slices.Contains([]core.Reason{core.ReasonMirrorLags, core.ReasonCutOverFailed, core.ReasonNameTaken}, reason)
+	condition := metav1.Condition{Type: migrationplan.Mirrored, Status: is, Reason: string(reason), Message: message}
+	warning := slices.Contains([]state.Reason{migrationplan.ReasonMirrorLags, migrationplan.ReasonCutOverFailed, state.ReasonNameTaken}, reason)
 	round := withCondition(built.EtcdCluster, mirrorFieldManager, condition, warning)
 	round.RequeueAfter = again
 	return round

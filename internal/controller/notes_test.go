@@ -9,8 +9,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -26,12 +26,12 @@ func TestNotesThatArePutBack(t *testing.T) {
 		// keeps is whether the notes are right.
 		keeps bool
 	}{
-		"of a restore that is over":        {held, "demo", restores.Completed, false},
+		"of a restore that is over":        {held, "demo", restoreplan.Completed, false},
 		"of a restore that is gone":        {held, "demo", "", false},
-		"of a restore into the one copied": {held, "original", restores.Restored, false},
-		"of earlier data":                  {map[string]string{render.AnnotationRestoredClusterID: "c0"}, "demo", restores.Completed, false},
-		"of data that was refused":         {map[string]string{render.AnnotationRestoredClusterID: core.Unsettled}, "demo", restores.Failed, false},
-		"none are put back":                {held, "demo", restores.Filling, true},
+		"of a restore into the one copied": {held, "original", restoreplan.Restored, false},
+		"of earlier data":                  {map[string]string{render.AnnotationRestoredClusterID: "c0"}, "demo", restoreplan.Completed, false},
+		"of data that was refused":         {map[string]string{render.AnnotationRestoredClusterID: state.Unsettled}, "demo", restoreplan.Failed, false},
+		"none are put back":                {held, "demo", restoreplan.Filling, true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newSituation(t, demo())
@@ -57,9 +57,9 @@ func TestNotesThatArePutBack(t *testing.T) {
 				}
 			}
 			got := s.cluster()
-			runs := *s.workload().Spec.Replicas == 1 && got.Status.ClusterID == "c1" && strings.HasPrefix(s.condition(core.Available), "True")
+			runs := *s.workload().Spec.Replicas == 1 && got.Status.ClusterID == "c1" && strings.HasPrefix(s.condition(state.Available), "True")
 			if keeps := maps.Equal(got.Annotations, test.notes); keeps != test.keeps || runs == test.keeps {
-				t.Errorf("%v, %d pods; %s", got.Annotations, *s.workload().Spec.Replicas, s.condition(core.Available))
+				t.Errorf("%v, %d pods; %s", got.Annotations, *s.workload().Spec.Replicas, s.condition(state.Available))
 			}
 		})
 	}

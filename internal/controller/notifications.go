@@ -11,11 +11,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/notifications"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/metrics"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/notify"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/metrics"
+	notificationplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/notification/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/status"
 )
@@ -42,7 +42,7 @@ type Notifications struct {
 
 // sentTo is what has become of the messages to a receiver.
 type sentTo struct {
-	notifications.Sent
+	notificationplan.Sent
 	receiver string
 }
 
@@ -64,19 +64,19 @@ func (n *Notifications) Loop(ctx context.Context, r *Reconciler, name client.Obj
 		metrics.Notifications(name.Namespace, name.Name, nil)
 		return withoutNotifications(cluster), nil
 	}
-	observation := notifications.Observation{
-		Now: r.Observer.Now().Truncate(time.Second), MinSeverity: core.Severity(cluster.Spec.Notifications.MinSeverity),
+	observation := notificationplan.Observation{
+		Now: r.Observer.Now().Truncate(time.Second), MinSeverity: state.Severity(cluster.Spec.Notifications.MinSeverity),
 		Incidents: status.ClusterReport(cluster).Incidents, Recorded: status.NotificationsReport(cluster),
 		Resend: cluster.Spec.Notifications.Format == v1alpha1.FormatAlertmanagerAPI,
 	}
 	var same bool
 	if observation.Sent, same = n.sentTo(cluster); !same {
 		// It was told nothing yet, and whether it can be reached is to be seen before there is something to tell.
-		observation.Recorded = notifications.Report{}
+		observation.Recorded = notificationplan.Report{}
 	}
-	decision := notifications.Decide(observation)
+	decision := notificationplan.Decide(observation)
 	if said := decision.Report.Condition; said.Type != "" {
-		metrics.Notifications(name.Namespace, name.Name, ptr.To(said.Status == core.True))
+		metrics.Notifications(name.Namespace, name.Name, ptr.To(said.Status == state.True))
 	}
 	written, recorded := status.Notifications(decision.Report, cluster.Generation), status.CurrentNotifications(cluster)
 	round := &Round{
@@ -107,7 +107,7 @@ func withoutNotifications(cluster *v1alpha1.EtcdCluster) *Round {
 }
 
 // letter is a message in the format that the receiver reads.
-func (n *Notifications) letter(r *Reconciler, cluster *v1alpha1.EtcdCluster, message notifications.Message, now time.Time) (notify.Letter, error) {
+func (n *Notifications) letter(r *Reconciler, cluster *v1alpha1.EtcdCluster, message notificationplan.Message, now time.Time) (notify.Letter, error) {
 	spec, name, to := *cluster.Spec.Notifications, client.ObjectKeyFromObject(cluster), receiverOf(cluster)
 	about := notify.Subject{
 		Namespace: cluster.Namespace, Name: cluster.Name, UID: string(cluster.UID), Paused: cluster.Spec.Paused,
@@ -137,7 +137,7 @@ func (n *Notifications) letter(r *Reconciler, cluster *v1alpha1.EtcdCluster, mes
 
 // sentTo is what has become of the messages to the receiver of a cluster. It is not the same if the last message went to another one. An operator
 // that has sent none yet takes the status to be about this one.
-func (n *Notifications) sentTo(cluster *v1alpha1.EtcdCluster) (sent notifications.Sent, same bool) {
+func (n *Notifications) sentTo(cluster *v1alpha1.EtcdCluster) (sent notificationplan.Sent, same bool) {
 	n.mutex.Lock()
 	defer n.mutex.Unlock()
 	name, to := client.ObjectKeyFromObject(cluster), receiverOf(cluster)
@@ -146,7 +146,7 @@ func (n *Notifications) sentTo(cluster *v1alpha1.EtcdCluster) (sent notification
 	case !known:
 		n.keep(name, sentTo{receiver: to})
 	case last.receiver != to:
-		return notifications.Sent{UnderWay: last.UnderWay}, false
+		return notificationplan.Sent{UnderWay: last.UnderWay}, false
 	}
 	return last.Sent, true
 }
@@ -169,7 +169,7 @@ func (n *Notifications) send(cluster *v1alpha1.EtcdCluster, letter notify.Letter
 }
 
 // ended notes what has become of a letter.
-func (n *Notifications) ended(cluster client.ObjectKey, to, problem string, told []notifications.Told, at time.Time) {
+func (n *Notifications) ended(cluster client.ObjectKey, to, problem string, told []notificationplan.Told, at time.Time) {
 	n.mutex.Lock()
 	defer n.mutex.Unlock()
 	sent, known := n.sent[cluster]
@@ -186,11 +186,11 @@ func (n *Notifications) ended(cluster client.ObjectKey, to, problem string, told
 }
 
 // latest has the first entry of each incident, of as many as a status has incidents.
-func latest(told []notifications.Told) []notifications.Told {
-	var all []notifications.Told
+func latest(told []notificationplan.Told) []notificationplan.Told {
+	var all []notificationplan.Told
 	seen := map[int]bool{}
 	for _, t := range told {
-		if !seen[t.Incident] && len(all) < core.KeptIncidents {
+		if !seen[t.Incident] && len(all) < state.KeptIncidents {
 			seen[t.Incident], all = true, append(all, t)
 		}
 	}

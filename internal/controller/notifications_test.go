@@ -19,9 +19,9 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/controller"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/notifications"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/notify"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	notificationplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/notification/plan"
 )
 
 // webhook is one on loopback that can be down.
@@ -143,12 +143,12 @@ func TestNotifications(t *testing.T) {
 	if heard := w.messages(); len(heard) != 1 || !strings.Contains(heard[0], "Notifications of the etcd cluster default/demo arrive here.") {
 		t.Fatalf("%q", heard)
 	}
-	if said := s.condition(notifications.Notified); said != "True NotificationsArrive: the receiver takes notifications" {
+	if said := s.condition(notificationplan.Notified); said != "True NotificationsArrive: the receiver takes notifications" {
 		t.Error(said)
 	}
 	w.answers(http.StatusServiceUnavailable)
 	s.after(time.Minute, true)
-	if said := s.condition(notifications.Notified); said != "False NotificationsFail: notifications do not arrive: the webhook answers 503 Service Unavailable; the operator tries again" {
+	if said := s.condition(notificationplan.Notified); said != "False NotificationsFail: notifications do not arrive: the webhook answers 503 Service Unavailable; the operator tries again" {
 		t.Error(said)
 	}
 	if told := s.told(); !strings.Contains(told, "Warning NotificationsFail") {
@@ -177,7 +177,7 @@ func TestNotifications(t *testing.T) {
 		t.Fatal(err)
 	}
 	s.after(0, false)
-	if status := s.cluster().Status; status.Notifications != nil || s.condition(notifications.Notified) != "" || len(status.Incidents) != 1 || arriving(t) != "" {
+	if status := s.cluster().Status; status.Notifications != nil || s.condition(notificationplan.Notified) != "" || len(status.Incidents) != 1 || arriving(t) != "" {
 		t.Errorf("%+v", status)
 	}
 }
@@ -196,7 +196,7 @@ func TestAnotherReceiver(t *testing.T) {
 		t.Fatal(err)
 	}
 	s.after(time.Minute, true)
-	if said := s.condition(notifications.Notified); !strings.Contains(said, "the Secret chat has no key other") {
+	if said := s.condition(notificationplan.Notified); !strings.Contains(said, "the Secret chat has no key other") {
 		t.Errorf("nobody has tried the other one: %s", said)
 	}
 	made := demo()
@@ -235,7 +235,7 @@ func TestSecretsOfNotifications(t *testing.T) {
 				t.Fatal(err)
 			}
 			s.after(0, true)
-			if said := s.condition(notifications.Notified); said != begin+test.want+"; the operator tries again" {
+			if said := s.condition(notificationplan.Notified); said != begin+test.want+"; the operator tries again" {
 				t.Error(said)
 			}
 			if told := s.told(); strings.Contains(told, "T0K3N") {

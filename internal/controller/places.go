@@ -9,9 +9,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/act"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 )
 
 // waitingRounds is how many rounds may wait for members, for each that may work at the same time. Those of clusters that do not answer wait for seconds.
@@ -69,21 +69,21 @@ type actsWithoutPlace struct {
 }
 
 // Observe implements observe.Etcd.
-func (l leavesPlace) Observe(ctx context.Context, endpoints []etcd.Endpoint) core.Etcd {
+func (l leavesPlace) Observe(ctx context.Context, endpoints []etcd.Endpoint) state.Etcd {
 	l.places.leave()
 	defer l.places.take()
 	return l.Etcd.Observe(ctx, endpoints)
 }
 
 // Statuses implements observe.Etcd.
-func (l leavesPlace) Statuses(ctx context.Context, endpoints []etcd.Endpoint) []core.MemberStatus {
+func (l leavesPlace) Statuses(ctx context.Context, endpoints []etcd.Endpoint) []state.MemberStatus {
 	l.places.leave()
 	defer l.places.take()
 	return l.Etcd.Statuses(ctx, endpoints)
 }
 
 // Observe implements act.Etcd.
-func (a actsWithoutPlace) Observe(ctx context.Context, endpoints []etcd.Endpoint) core.Etcd {
+func (a actsWithoutPlace) Observe(ctx context.Context, endpoints []etcd.Endpoint) state.Etcd {
 	a.places.leave()
 	defer a.places.take()
 	return a.Etcd.Observe(ctx, endpoints)

@@ -12,9 +12,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/act"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 )
 
 // mute are members that do not answer until they are told to.
@@ -25,12 +25,12 @@ func (m mute) wait() {
 	<-m.answer
 }
 
-func (m mute) Observe(context.Context, []etcd.Endpoint) core.Etcd {
+func (m mute) Observe(context.Context, []etcd.Endpoint) state.Etcd {
 	m.wait()
-	return core.Etcd{}
+	return state.Etcd{}
 }
 
-func (m mute) Statuses(context.Context, []etcd.Endpoint) []core.MemberStatus {
+func (m mute) Statuses(context.Context, []etcd.Endpoint) []state.MemberStatus {
 	m.wait()
 	return nil
 }

@@ -9,7 +9,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/act"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plainly"
 )
 
@@ -28,7 +28,7 @@ func refusal(err error) string {
 	if errors.As(err, &step) {
 		err = step.Err // People do not know the names of steps.
 	}
-	return core.Brief(plainly.Say(err))
+	return state.Brief(plainly.Say(err))
 }
 
 // create is a step that makes an object for another one, unless one of its name exists. If the API server refuses that, people are told: there is no
@@ -37,7 +37,7 @@ func (r *Reconciler) create(owner, object client.Object) Step {
 	return func(ctx context.Context) error {
 		err := r.Actor.Create(ctx, object)
 		if refused := refusal(err); refused != "" {
-			r.Events.Eventf(owner, nil, corev1.EventTypeWarning, string(core.ReasonStepFailed), "Create", "%s", refused)
+			r.Events.Eventf(owner, nil, corev1.EventTypeWarning, string(state.ReasonStepFailed), "Create", "%s", refused)
 		}
 		return err
 	}

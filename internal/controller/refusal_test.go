@@ -14,7 +14,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/controller"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -66,7 +66,7 @@ func TestARestoreThatIsRefused(t *testing.T) {
 			t.Fatal("the EtcdRestore is gone")
 		}
 		for _, c := range restore.Status.Conditions {
-			if c.Type == restores.Complete {
+			if c.Type == restoreplan.Complete {
 				return c.Reason + " " + c.Message
 			}
 		}

@@ -12,9 +12,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 )
 
 // manyClusters is how many settled clusters there are before the operator watches no member of those that rest for long, and asks only their leaders: each open
@@ -33,7 +34,7 @@ type resting struct {
 
 // lookedAt is the last look at all of a cluster after which nothing was left to do.
 type lookedAt struct {
-	core.Rest
+	decision.Rest
 	// counts is whether nothing is known to have happened since.
 	counts bool
 	// version and generation are those of the EtcdCluster, and news is how much there had been when the look began.
@@ -92,18 +93,18 @@ func (r *resting) lasts(ctx context.Context, cluster *v1alpha1.EtcdCluster, by *
 
 // remember keeps a look at all of a cluster. news is how much there had been before it. It returns the members that are to be watched from now on, and the
 // others, with which there need be no connection until they are asked.
-func (r *resting) remember(cluster *v1alpha1.EtcdCluster, observed observe.Observed, decision core.Decision, news uint64) (watched, others []etcd.Endpoint) {
+func (r *resting) remember(cluster *v1alpha1.EtcdCluster, observed observe.Observed, decided decision.Decision, news uint64) (watched, others []etcd.Endpoint) {
 	name := client.ObjectKeyFromObject(cluster)
 	r.mutex.Lock()
 	defer r.mutex.Unlock()
 	before := r.looks[name]
 	delete(r.looks, name)
 	many := len(r.looks) >= manyClusters
-	if many && decision.IsLongSilent() && len(observed.Endpoints) > 0 {
+	if many && decided.IsLongSilent() && len(observed.Endpoints) > 0 {
 		// Each watch would begin a TLS handshake again and again, and wait with it in memory. One is enough to hear when the silence ends.
 		return observed.Endpoints[:1], observed.Endpoints[1:]
 	}
-	if decision.RestsFor == 0 || r.news[name] != news {
+	if decided.RestsFor == 0 || r.news[name] != news {
 		return observed.Endpoints, nil
 	}
 	if r.looks == nil {
@@ -111,8 +112,8 @@ func (r *resting) remember(cluster *v1alpha1.EtcdCluster, observed observe.Obser
 	}
 	clusters, chance := len(r.looks)+1, rand.Float64() //nolint:gosec // It only spreads looks over time.
 	look := &lookedAt{
-		Rest: core.Rest{Since: observed.Now, LookedAt: observed.Now, AtMost: decision.RestsAmong(clusters, chance), Statuses: observed.Etcd.Statuses}, counts: true,
-		version: cluster.ResourceVersion, generation: cluster.Generation, news: news, next: decision.AsksAmong(clusters, before != nil && before.WasQuiet(observed.Etcd.Statuses)),
+		Rest: decision.Rest{Since: observed.Now, LookedAt: observed.Now, AtMost: decided.RestsAmong(clusters, chance), Statuses: observed.Etcd.Statuses}, counts: true,
+		version: cluster.ResourceVersion, generation: cluster.Generation, news: news, next: decided.AsksAmong(clusters, before != nil && before.WasQuiet(observed.Etcd.Statuses)),
 	}
 	if before != nil && before.news == news && before.generation == cluster.Generation {
 		look.Since = before.Since
@@ -121,7 +122,7 @@ func (r *resting) remember(cluster *v1alpha1.EtcdCluster, observed observe.Obser
 		look.Statuses = look.Asks()
 	}
 	for _, endpoint := range observed.Endpoints {
-		if slices.ContainsFunc(look.Statuses, func(s core.MemberStatus) bool { return s.Member == endpoint.Member }) {
+		if slices.ContainsFunc(look.Statuses, func(s state.MemberStatus) bool { return s.Member == endpoint.Member }) {
 			endpoint.Credentials = nil // The connection has them since this look. A second copy for each cluster would take much memory.
 			endpoint.Serves = true
 			look.asked = append(look.asked, endpoint)

@@ -10,9 +10,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 )
 
 // TestWhoIsWatchedAtRest: all members. If there are many clusters, none are of those that rest for long, until something is to be done.
@@ -26,9 +27,9 @@ func TestWhoIsWatchedAtRest(t *testing.T) {
 		seen.Now = began.Add(after)
 		for _, member := range []string{"demo-0", "demo-1", "demo-2"} {
 			seen.Endpoints = append(seen.Endpoints, etcd.Endpoint{Member: member})
-			seen.Etcd.Statuses = append(seen.Etcd.Statuses, core.MemberStatus{Member: member, Answered: true, ID: member, LeaderID: "demo-1"})
+			seen.Etcd.Statuses = append(seen.Etcd.Statuses, state.MemberStatus{Member: member, Answered: true, ID: member, LeaderID: "demo-1"})
 		}
-		watched, others := r.remember(cluster, seen, core.Decision{RestsFor: rests, RequeueAfter: next}, r.heard(name))
+		watched, others := r.remember(cluster, seen, decision.Decision{RestsFor: rests, RequeueAfter: next}, r.heard(name))
 		var names []string
 		for _, endpoint := range watched {
 			names = append(names, endpoint.Member)

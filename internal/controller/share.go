@@ -14,12 +14,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
 // reasonOtherOperator is that of the event on an EtcdCluster that this operator leaves to another one.
-const reasonOtherOperator core.Reason = "LeftToOtherOperator"
+const reasonOtherOperator state.Reason = "LeftToOtherOperator"
 
 // readOwn reads the object that a round is about. Every loop begins with it. In the namespace of another operator it finds nothing, so the loop forgets the object
 // and its metrics, and writes nothing: two operators would each undo what only the other one wants.
@@ -42,7 +42,7 @@ func (r *Reconciler) sayOtherOperator(ctx context.Context, name client.ObjectKey
 	}
 	message := fmt.Sprintf("ConfigMap %s/%s gives this namespace to the operator in namespace %s, so no other operator works here; if that one is gone, delete the ConfigMap",
 		name.Namespace, observe.ShareConfigMap, other)
-	return &Round{Object: cluster, Events: []core.Event{{Reason: reasonOtherOperator, Message: message}}}, nil
+	return &Round{Object: cluster, Events: []state.Event{{Reason: reasonOtherOperator, Message: message}}}, nil
 }
 
 // watchShares starts a round of each object of a kind in a namespace when that is given to an operator, or taken from it.

@@ -9,8 +9,8 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/notifications"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	notificationplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/notification/plan"
 )
 
 // Alert states.
@@ -51,7 +51,7 @@ type alert struct {
 }
 
 // Alertmanager returns the payload that an Alertmanager would send to a webhook for these alerts, grouped by namespace and cluster.
-func Alertmanager(s Subject, group []notifications.Alert, now time.Time) ([]byte, error) {
+func Alertmanager(s Subject, group []notificationplan.Alert, now time.Time) ([]byte, error) {
 	alerts := s.alerts(group, now)
 	message := payload{
 		Version: "4", GroupKey: fmt.Sprintf("{}:{cluster=%q, namespace=%q}", s.Name, s.Namespace), Status: resolved, Receiver: "etcd-operator",
@@ -69,7 +69,7 @@ func Alertmanager(s Subject, group []notifications.Alert, now time.Time) ([]byte
 }
 
 // AlertmanagerAPI returns the body of a POST to an Alertmanager's /api/v2/alerts.
-func AlertmanagerAPI(s Subject, group []notifications.Alert, now time.Time) ([]byte, error) {
+func AlertmanagerAPI(s Subject, group []notificationplan.Alert, now time.Time) ([]byte, error) {
 	alerts := s.alerts(group, now)
 	for i := range alerts {
 		a := &alerts[i]
@@ -85,7 +85,7 @@ func AlertmanagerAPI(s Subject, group []notifications.Alert, now time.Time) ([]b
 }
 
 // alerts converts an alert group. An empty group becomes the test notification.
-func (s Subject) alerts(group []notifications.Alert, now time.Time) (all []alert) {
+func (s Subject) alerts(group []notificationplan.Alert, now time.Time) (all []alert) {
 	for _, a := range group {
 		all = append(all, s.alert(a))
 	}
@@ -99,14 +99,14 @@ func (s Subject) alerts(group []notifications.Alert, now time.Time) (all []alert
 	}}
 }
 
-func (s Subject) alert(from notifications.Alert) alert {
+func (s Subject) alert(from notificationplan.Alert) alert {
 	i, labels := from.Incident, from.Labels
-	legacy := labels == notifications.Labels{}
+	legacy := labels == notificationplan.Labels{}
 	if legacy {
-		labels = notifications.LabelsOf(i)
+		labels = notificationplan.LabelsOf(i)
 	}
-	labeled, _ := core.TroubleOf(labels.Reason)
-	current, _ := core.TroubleOf(i.Reason)
+	labeled, _ := state.TroubleOf(labels.Reason)
+	current, _ := state.TroubleOf(i.Reason)
 	a := alert{
 		Status: firing, StartsAt: i.Started, GeneratorURL: s.page(current.Class),
 		Labels: map[string]string{

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
 // Subject is the cluster that a notification is about, and how the operator looks after it.
@@ -22,10 +22,10 @@ type Subject struct {
 func (s Subject) String() string { return s.Namespace + "/" + s.Name }
 
 // page is what its messages link to.
-func (s Subject) page(class core.Class) string { return Page(s.Version, class) }
+func (s Subject) page(class state.Class) string { return Page(s.Version, class) }
 
 // Page is a link to what the documentation of a version says of a class of failures, or of all if none is given.
-func Page(version string, class core.Class) string {
+func Page(version string, class state.Class) string {
 	if !strings.HasPrefix(version, "v") {
 		version = "main" // It is no release.
 	}
@@ -37,10 +37,10 @@ func Page(version string, class core.Class) string {
 }
 
 // Slack is a message as Slack's incoming webhooks take it, and those of chat tools that are compatible.
-func Slack(s Subject, incidents []core.Incident) ([]byte, error) {
+func Slack(s Subject, incidents []state.Incident) ([]byte, error) {
 	var lines []string
 	for _, i := range incidents {
-		trouble, _ := core.TroubleOf(i.Reason)
+		trouble, _ := state.TroubleOf(i.Reason)
 		lines = append(lines, "*"+escaped(s.heading(i))+"*", escaped(s.description(i)), s.page(trouble.Class))
 	}
 	if len(incidents) == 0 {
@@ -59,8 +59,8 @@ func (s Subject) greeting() string {
 }
 
 // heading says in a line what it is about.
-func (s Subject) heading(i core.Incident) string {
-	trouble, _ := core.TroubleOf(i.Reason)
+func (s Subject) heading(i state.Incident) string {
+	trouble, _ := state.TroubleOf(i.Reason)
 	state := strings.ToUpper(string(trouble.Severity))
 	if !i.Lasts() {
 		state = "OVER"
@@ -73,7 +73,7 @@ func (s Subject) heading(i core.Incident) string {
 }
 
 // description says what is wrong and what the operator does; or what it did, and what it has cost.
-func (s Subject) description(i core.Incident) string {
+func (s Subject) description(i state.Incident) string {
 	said := []string{i.Message + "."}
 	if i.Times > 1 {
 		said = append(said, fmt.Sprintf("It has come %d times.", i.Times))
@@ -81,7 +81,7 @@ func (s Subject) description(i core.Incident) string {
 	if i.Restarts > 0 {
 		said = append(said, fmt.Sprintf("Restarts by Kubernetes meanwhile: %d.", i.Restarts))
 	}
-	trouble, _ := core.TroubleOf(i.Reason)
+	trouble, _ := state.TroubleOf(i.Reason)
 	switch response := trouble.Response(s.Healing); {
 	case !i.Lasts():
 		said = append(said, fmt.Sprintf("It was over after %s.", i.Ended.Sub(i.Started)))

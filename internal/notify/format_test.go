@@ -9,16 +9,16 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/notifications"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	notificationplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/notification/plan"
 )
 
 var (
 	noon    = time.Date(2030, 1, 1, 12, 0, 0, 0, time.UTC)
 	subject = Subject{Namespace: "prod", Name: "demo", UID: "uid-1", Healing: "10m0s", Version: "v0.1.0"}
-	lost    = core.Incident{Number: 3, Reason: core.ReasonNodeGone, Members: []string{"demo-1"}, Message: "node a of member demo-1 is gone", Started: noon, Times: 1}
-	over    = core.Incident{
-		Number: 2, Reason: core.ReasonQuorumLost, Members: []string{"demo-0", "demo-1"}, Message: "no quorum", Started: noon.Add(-time.Hour), Ended: noon, Times: 2, Restarts: 1,
+	lost    = state.Incident{Number: 3, Reason: state.ReasonNodeGone, Members: []string{"demo-1"}, Message: "node a of member demo-1 is gone", Started: noon, Times: 1}
+	over    = state.Incident{
+		Number: 2, Reason: state.ReasonQuorumLost, Members: []string{"demo-0", "demo-1"}, Message: "no quorum", Started: noon.Add(-time.Hour), Ended: noon, Times: 2, Restarts: 1,
 		Outage: 90 * time.Second, Done: "the volumes have grown",
 	}
 )
@@ -64,16 +64,16 @@ func TestAlertmanager(t *testing.T) {
 	}
 }
 
-func alertsOf(incidents ...core.Incident) (all []notifications.Alert) {
+func alertsOf(incidents ...state.Incident) (all []notificationplan.Alert) {
 	for _, i := range incidents {
-		all = append(all, notifications.Alert{Incident: i, Labels: notifications.LabelsOf(i)})
+		all = append(all, notificationplan.Alert{Incident: i, Labels: notificationplan.LabelsOf(i)})
 	}
 	return all
 }
 
 // A receiver can only resolve an alert from before an operator upgrade if it keeps its identity.
 func TestAlertmanager_KeepsTheIdentityOfLegacyAlerts(t *testing.T) {
-	if a := subject.alert(notifications.Alert{Incident: lost}); a.Fingerprint != "a05c004658d38df5" || a.Labels["incident"] != "" || a.Labels["members"] != "demo-1" {
+	if a := subject.alert(notificationplan.Alert{Incident: lost}); a.Fingerprint != "a05c004658d38df5" || a.Labels["incident"] != "" || a.Labels["members"] != "demo-1" {
 		t.Errorf("%+v", a)
 	}
 }
@@ -81,7 +81,7 @@ func TestAlertmanager_KeepsTheIdentityOfLegacyAlerts(t *testing.T) {
 func TestSlack(t *testing.T) {
 	quoted := lost
 	quoted.Message = "it said last: <!channel> & more"
-	body, err := Slack(subject, []core.Incident{quoted})
+	body, err := Slack(subject, []state.Incident{quoted})
 	want := "*WARNING: etcd cluster prod/demo: NodeGone (demo-1)*\nit said last: &lt;!channel&gt; &amp; more. " +
 		"The operator replaces the member if the others are a majority that serves, after 10m0s.\n" + pages + "node"
 	if diff := cmp.Diff(map[string]any{"text": want}, decoded(t, body, err)); diff != "" {
@@ -89,7 +89,7 @@ func TestSlack(t *testing.T) {
 	}
 	paused := subject
 	paused.Paused = true
-	if body, err = Slack(paused, []core.Incident{lost}); err != nil || strings.Contains(string(body), "The operator replaces") {
+	if body, err = Slack(paused, []state.Incident{lost}); err != nil || strings.Contains(string(body), "The operator replaces") {
 		t.Errorf("%s: nothing is done for a cluster that is paused; %v", body, err)
 	}
 	body, err = Slack(subject, nil)
@@ -104,8 +104,8 @@ func TestPages(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, class := range []core.Class{
-		core.ClassProcess, core.ClassNode, core.ClassVolume, core.ClassNetwork, core.ClassDisk, core.ClassTime, core.ClassData, core.ClassCertificates, core.ClassConfiguration,
+	for _, class := range []state.Class{
+		state.ClassProcess, state.ClassNode, state.ClassVolume, state.ClassNetwork, state.ClassDisk, state.ClassTime, state.ClassData, state.ClassCertificates, state.ClassConfiguration,
 	} {
 		if !regexp.MustCompile(`(?mi)^#+ ` + string(class) + `$`).Match(text) {
 			t.Errorf("docs/incidents.md has no heading for the class %s", class)

@@ -19,8 +19,8 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/together"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plainly"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/together"
 )
 
 const (

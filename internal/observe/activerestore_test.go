@@ -9,9 +9,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/etcd"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
@@ -42,7 +42,7 @@ func TestDeferredChanges(t *testing.T) {
 				t.Fatal(err)
 			}
 			restore := &v1alpha1.EtcdRestore{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "undo", UID: "uid-2"}}
-			restore.Spec.ClusterRef.Name, restore.Status.Phase = "demo", restores.Restored
+			restore.Spec.ClusterRef.Name, restore.Status.Phase = "demo", restoreplan.Restored
 			s.add(restore)
 			test.change(s)
 			seen := s.observe(t)
@@ -93,9 +93,9 @@ func TestForWhichRestoreWritesAreRefused(t *testing.T) {
 		restore, ended := restoreMade("undo", "demo", 0, test.phase), metav1.NewTime(now.Add(-test.ended))
 		restore.UID, restore.Status.CompletedAt = "r1", &ended
 		s := newSituation(restore)
-		s.lists(core.ListedMember{ID: "a", PeerURL: "https://demo-0-0.demo-peer.default.svc:2380"})
+		s.lists(state.ListedMember{ID: "a", PeerURL: "https://demo-0-0.demo-peer.default.svc:2380"})
 		for _, member := range []string{"demo-0", "demo-1"} {
-			s.etcd.answer.Statuses = append(s.etcd.answer.Statuses, core.MemberStatus{
+			s.etcd.answer.Statuses = append(s.etcd.answer.Statuses, state.MemberStatus{
 				Member: member, Answered: true, AlarmIDs: test.ids, ClusterAlarms: slices.Repeat([]string{"CORRUPT"}, len(test.ids)),
 			})
 		}

@@ -14,8 +14,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/etcd"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plainly"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
@@ -33,7 +33,7 @@ const longestPassword = 72
 
 // authState is what the operator knows of users and passwords.
 type authState struct {
-	core.Auth
+	state.Auth
 	// passwords are those that Secrets have, by user.
 	passwords map[string]string
 	// tokenKey is the name of the JWT signing key for pod templates.
@@ -47,12 +47,12 @@ type authState struct {
 	generation      int64
 	readAt, askedAt time.Time
 	// proven is whose password etcd takes or refuses, as of its revision provenAt.
-	proven   map[string]core.Proof
+	proven   map[string]state.Proof
 	provenAt uint64
 }
 
 // readAuthState reads the Secrets with the JWT signing key and the passwords.
-func (o *Observer) readAuthState(ctx context.Context, c render.Cluster, held clusterObjects, recorded core.Report) (*authState, error) {
+func (o *Observer) readAuthState(ctx context.Context, c render.Cluster, held clusterObjects, recorded state.Report) (*authState, error) {
 	keys, err := readTokenKeys(ctx, o.Live, c, held.podSpecs(c))
 	if err != nil {
 		return nil, err
@@ -66,10 +66,10 @@ func (o *Observer) readAuthState(ctx context.Context, c render.Cluster, held clu
 }
 
 // readPasswords reads the Secrets of passwords, if etcd asks clients who they are, or is to, or did so when it was last seen.
-func (o *Observer) readPasswords(ctx context.Context, c render.Cluster, recorded core.Report) (*authState, error) {
-	a := &authState{Auth: core.Auth{Wanted: c.WantsAuth()}, passwords: map[string]string{}, secrets: map[string]*corev1.Secret{}, generation: c.Generation, readAt: o.Now()}
+func (o *Observer) readPasswords(ctx context.Context, c render.Cluster, recorded state.Report) (*authState, error) {
+	a := &authState{Auth: state.Auth{Wanted: c.WantsAuth()}, passwords: map[string]string{}, secrets: map[string]*corev1.Secret{}, generation: c.Generation, readAt: o.Now()}
 	if !a.Wanted && !recorded.Auth.Managed {
-		if slices.ContainsFunc(recorded.Conditions, func(r core.Condition) bool { return r.Type == core.AuthReady }) {
+		if slices.ContainsFunc(recorded.Conditions, func(r state.Condition) bool { return r.Type == state.AuthReady }) {
 			return a, o.readOperatorPasswords(ctx, c, a)
 		}
 		return a, nil
@@ -103,7 +103,7 @@ func (o *Observer) readPasswords(ctx context.Context, c render.Cluster, recorded
 
 // remember keeps what is known of passwords that have not changed since.
 func (a *authState) remember(before *authState) {
-	a.askedAt, a.provenAt, a.proven = before.askedAt, before.provenAt, map[string]core.Proof{}
+	a.askedAt, a.provenAt, a.proven = before.askedAt, before.provenAt, map[string]state.Proof{}
 	for user, proof := range before.proven {
 		if a.passwords[user] == before.passwords[user] {
 			a.proven[user] = proof
@@ -121,20 +121,20 @@ func hashOf(parts ...any) string {
 
 // readOperatorPasswords reads the passwords of the operator's own user and of root.
 func (o *Observer) readOperatorPasswords(ctx context.Context, c render.Cluster, a *authState) error {
-	if err := o.readGeneratedPassword(ctx, c, a, core.OperatorUser, c.OperatorAuthSecret()); err != nil {
+	if err := o.readGeneratedPassword(ctx, c, a, state.OperatorUser, c.OperatorAuthSecret()); err != nil {
 		return err
 	}
 	root, made := c.RootSecret()
 	var err error
 	if made {
-		err = o.readGeneratedPassword(ctx, c, a, core.RootUser, root)
+		err = o.readGeneratedPassword(ctx, c, a, state.RootUser, root)
 	} else {
-		err = o.readUserPassword(ctx, c, a, core.RootUser, v1alpha1.AuthPasswordSecret{Name: root, Key: render.KeyPassword})
+		err = o.readUserPassword(ctx, c, a, state.RootUser, v1alpha1.AuthPasswordSecret{Name: root, Key: render.KeyPassword})
 	}
 	if err != nil {
 		return err
 	}
-	if users := slices.DeleteFunc([]string{core.OperatorUser, core.RootUser}, func(u string) bool { return a.passwords[u] == "" }); len(users) > 0 {
+	if users := slices.DeleteFunc([]string{state.OperatorUser, state.RootUser}, func(u string) bool { return a.passwords[u] == "" }); len(users) > 0 {
 		a.login = &etcd.Login{Version: hashOf(c.Namespace, c.Name, string(c.UID), a.versions)}
 		for _, user := range users {
 			a.login.Users = append(a.login.Users, etcd.UserPassword{User: user, Password: a.passwords[user]})
@@ -194,15 +194,15 @@ func (o *Observer) readUserPassword(ctx context.Context, c render.Cluster, a *au
 }
 
 // passwordMissing says that a Secret has no password for a user.
-func passwordMissing(user string, from v1alpha1.AuthPasswordSecret, secret *corev1.Secret) core.Problem {
+func passwordMissing(user string, from v1alpha1.AuthPasswordSecret, secret *corev1.Secret) state.Problem {
 	text := fmt.Sprintf("has no password of 1 to %d bytes under the key %s", longestPassword, from.Key)
 	switch {
 	case secret == nil:
 		text = "does not exist"
 	case usable(secret.Data[from.Key]):
-		return core.Problem{}
+		return state.Problem{}
 	}
-	return core.Problem{Reason: core.ReasonSecretMissing, Message: fmt.Sprintf("the password of user %s is missing: Secret %s %s", user, from.Name, text)}
+	return state.Problem{Reason: state.ReasonSecretMissing, Message: fmt.Sprintf("the password of user %s is missing: Secret %s %s", user, from.Name, text)}
 }
 
 func (o *Observer) secret(ctx context.Context, c render.Cluster, name string) (*corev1.Secret, error) {
@@ -215,19 +215,19 @@ func (o *Observer) secret(ctx context.Context, c render.Cluster, name string) (*
 
 // ReadAuthSecret reads one of the operator's own Secrets of passwords; nil if there is none. One that belongs to someone else, or to
 // an earlier cluster of the name, is a problem.
-func ReadAuthSecret(ctx context.Context, live client.Reader, c render.Cluster, name string) (*corev1.Secret, core.Problem, error) {
+func ReadAuthSecret(ctx context.Context, live client.Reader, c render.Cluster, name string) (*corev1.Secret, state.Problem, error) {
 	secret := &corev1.Secret{}
 	exists, err := Read(ctx, live, client.ObjectKey{Namespace: c.Namespace, Name: name}, secret)
 	owner := metav1.GetControllerOf(secret)
 	switch {
 	case !exists:
-		return nil, core.Problem{}, err
+		return nil, state.Problem{}, err
 	case c.IsOfEarlier(secret):
-		return nil, core.Problem{Reason: core.ReasonCleaningUp, Message: fmt.Sprintf("waiting until Secret %s of an earlier cluster of this name is deleted", name)}, nil
+		return nil, state.Problem{Reason: state.ReasonCleaningUp, Message: fmt.Sprintf("waiting until Secret %s of an earlier cluster of this name is deleted", name)}, nil
 	case owner != nil && owner.UID != c.UID, owner == nil && secret.Labels[render.LabelCluster] != c.Name:
-		return nil, core.Problem{Reason: core.ReasonNameTaken, Message: fmt.Sprintf("Secret %s exists but does not belong to this cluster; delete or rename it", name)}, nil
+		return nil, state.Problem{Reason: state.ReasonNameTaken, Message: fmt.Sprintf("Secret %s exists but does not belong to this cluster; delete or rename it", name)}, nil
 	}
-	return secret, core.Problem{}, nil
+	return secret, state.Problem{}, nil
 }
 
 // AuthSecretDue is whether one of the operator's own Secrets of passwords has to be written: it has none, or it does not go with
@@ -248,7 +248,7 @@ func Password(secret *corev1.Secret) string {
 func usable(password []byte) bool { return len(password) > 0 && len(password) <= longestPassword }
 
 // readAuth asks etcd for its users and roles.
-func (o *Observer) readAuth(ctx context.Context, recorded core.Report, a *authState, seen Observed) core.Auth {
+func (o *Observer) readAuth(ctx context.Context, recorded state.Report, a *authState, seen Observed) state.Auth {
 	auth := a.Auth
 	address := seen.authAddress()
 	if address == "" || !auth.Wanted && !recorded.Auth.Managed && a.login == nil {
@@ -267,9 +267,9 @@ func (o *Observer) readAuth(ctx context.Context, recorded core.Report, a *authSt
 		return auth
 	}
 	if a.askedAt = o.Now(); store.Read {
-		a.provenAt, a.proven = store.Revision, map[string]core.Proof{}
+		a.provenAt, a.proven = store.Revision, map[string]state.Proof{}
 		for _, user := range store.Users {
-			if user.Proof != core.ProofNone {
+			if user.Proof != state.ProofNone {
 				a.proven[user.Name] = user.Proof
 			}
 		}
@@ -298,6 +298,6 @@ func (o Observed) authAddress() string {
 }
 
 // refused is whether a member does not let the operator in.
-func refused(seen core.Etcd) bool {
-	return slices.ContainsFunc(seen.Statuses, func(s core.MemberStatus) bool { return s.Refused })
+func refused(seen state.Etcd) bool {
+	return slices.ContainsFunc(seen.Statuses, func(s state.MemberStatus) bool { return s.Refused })
 }

@@ -14,9 +14,9 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 )
 
 // asking is a cluster of two members that serve, whose etcd is to ask clients who they are.
@@ -24,11 +24,11 @@ func asking(t *testing.T) *situation {
 	t.Helper()
 	s := newSituation()
 	s.add(s.pod("demo-0"), s.pod("demo-1"))
-	s.etcd.answer.Statuses = []core.MemberStatus{
+	s.etcd.answer.Statuses = []state.MemberStatus{
 		{Member: "demo-0", Answered: true, ID: "a", LeaderID: "a", ClusterID: "c1"},
 		{Member: "demo-1", Answered: true, ID: "b", LeaderID: "a", ClusterID: "c1"},
 	}
-	s.lists(core.ListedMember{ID: "a", PeerURL: s.render().PeerURL("demo-0")}, core.ListedMember{ID: "b", PeerURL: s.render().PeerURL("demo-1")})
+	s.lists(state.ListedMember{ID: "a", PeerURL: s.render().PeerURL("demo-0")}, state.ListedMember{ID: "b", PeerURL: s.render().PeerURL("demo-1")})
 	s.cluster.Spec.Security.Auth = v1alpha1.AuthSpec{
 		Mode:  v1alpha1.AuthEnabled,
 		Roles: []v1alpha1.AuthRole{{Name: "app", Permissions: []v1alpha1.AuthPermission{{Access: v1alpha1.AuthRead, Key: new("key")}}}},
@@ -65,15 +65,15 @@ func TestAuthIsLeftAloneUnlessItIsAskedFor(t *testing.T) {
 func TestAuthAsItIsAskedFor(t *testing.T) {
 	s := asking(t)
 	s.add(s.secret("demo-root", "r"), s.secret("demo-operator-auth", "o"), word("app", "word", "a"))
-	s.etcd.store = core.AuthStore{Enabled: true, Revision: 7}
+	s.etcd.store = state.AuthStore{Enabled: true, Revision: 7}
 	observed := s.observe(t)
-	want := []core.AuthUser{
-		{Name: "app", Roles: []string{"app"}, Login: core.LoginPassword, Password: true},
-		{Name: "etcd-operator", Roles: []string{"root"}, Login: core.LoginPassword, Password: true},
-		{Name: "root", Roles: []string{"root"}, Login: core.LoginPassword, Password: true},
-		{Name: "web", Login: core.LoginCertificate},
+	want := []state.AuthUser{
+		{Name: "app", Roles: []string{"app"}, Login: state.LoginPassword, Password: true},
+		{Name: "etcd-operator", Roles: []string{"root"}, Login: state.LoginPassword, Password: true},
+		{Name: "root", Roles: []string{"root"}, Login: state.LoginPassword, Password: true},
+		{Name: "web", Login: state.LoginCertificate},
 	}
-	same := func(a, b core.AuthUser) bool {
+	same := func(a, b state.AuthUser) bool {
 		return a.Name == b.Name && a.Login == b.Login && a.Password == b.Password && slices.Equal(a.Roles, b.Roles)
 	}
 	a := observed.Auth
@@ -103,7 +103,7 @@ func TestPasswordsThatAreMissing(t *testing.T) {
 	for name, c := range map[string]struct {
 		change func(s *situation)
 		due    []string
-		reason core.Reason
+		reason state.Reason
 		says   string
 	}{
 		"all are there": {change: func(s *situation) { s.add(s.secret("demo-root", "r"), word("app", "word", "a")) }},
@@ -124,28 +124,28 @@ func TestPasswordsThatAreMissing(t *testing.T) {
 			change: func(s *situation) {
 				s.cluster.Spec.Security.Auth.RootSecret = &v1alpha1.AuthSecret{Name: "mine"}
 				s.add(word("app", "word", "a"))
-			}, reason: core.ReasonSecretMissing, says: "the password of user root is missing: Secret mine does not exist",
+			}, reason: state.ReasonSecretMissing, says: "the password of user root is missing: Secret mine does not exist",
 		},
 		"someone else's root": {
 			change: func(s *situation) { s.add(other(s, nil), word("app", "word", "a")) },
-			reason: core.ReasonNameTaken, says: "Secret demo-root exists but does not belong to this cluster",
+			reason: state.ReasonNameTaken, says: "Secret demo-root exists but does not belong to this cluster",
 		},
 		"an earlier cluster's": {
 			change: func(s *situation) {
 				s.add(other(s, &metav1.OwnerReference{APIVersion: "etcd.etcd.io/v1alpha1", Kind: "EtcdCluster", Name: "demo", UID: "uid-0", Controller: new(true)}), word("app", "word", "a"))
-			}, reason: core.ReasonCleaningUp, says: "waiting until Secret demo-root of an earlier cluster",
+			}, reason: state.ReasonCleaningUp, says: "waiting until Secret demo-root of an earlier cluster",
 		},
 		"a user's": {
 			change: func(s *situation) { s.add(s.secret("demo-root", "r")) },
-			reason: core.ReasonSecretMissing, says: "the password of user app is missing: Secret app does not exist",
+			reason: state.ReasonSecretMissing, says: "the password of user app is missing: Secret app does not exist",
 		},
 		"a user's key": {
 			change: func(s *situation) { s.add(s.secret("demo-root", "r"), word("app", "password", "a")) },
-			reason: core.ReasonSecretMissing, says: "has no password of 1 to 72 bytes under the key word",
+			reason: state.ReasonSecretMissing, says: "has no password of 1 to 72 bytes under the key word",
 		},
 		"one that etcd cannot hash": {
 			change: func(s *situation) { s.add(s.secret("demo-root", "r"), word("app", "word", strings.Repeat("x", 73))) },
-			reason: core.ReasonSecretMissing, says: "1 to 72 bytes",
+			reason: state.ReasonSecretMissing, says: "1 to 72 bytes",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -165,10 +165,10 @@ func TestEtcdIsAskedForUsersSeldom(t *testing.T) {
 	s := asking(t)
 	root, app := s.secret("demo-root", "r"), word("app", "word", "a")
 	s.add(root, s.secret("demo-operator-auth", "o"), app)
-	s.etcd.store = core.AuthStore{Enabled: true, Revision: 7}
+	s.etcd.store = state.AuthStore{Enabled: true, Revision: 7}
 	reader, at := s.client(t), now
 	o := observe.Observer{Cache: reader, Live: reader, Etcd: &s.etcd, Domain: "cluster.local", Now: func() time.Time { return at }}
-	look := func(what string, asked bool) core.Auth {
+	look := func(what string, asked bool) state.Auth {
 		t.Helper()
 		before := s.etcd.reads
 		observed, err := o.Observe(context.Background(), s.cluster)
@@ -215,7 +215,7 @@ func TestEtcdIsAskedForUsersSeldom(t *testing.T) {
 func TestAuthAddress(t *testing.T) {
 	s := asking(t)
 	s.add(s.secret("demo-root", "r"), s.secret("demo-operator-auth", "o"), word("app", "word", "a"))
-	s.etcd.answer.List = core.MemberList{}
+	s.etcd.answer.List = state.MemberList{}
 	if a := s.observe(t).Auth; a.Known || s.etcd.reads > 0 {
 		t.Errorf("%+v", a)
 	}
@@ -225,7 +225,7 @@ func TestAuthAddress(t *testing.T) {
 func TestAClosedEtcdIsOpenedByThePasswordsThatThereAre(t *testing.T) {
 	s := asking(t)
 	s.cluster.Spec.Security.Auth = v1alpha1.AuthSpec{}
-	s.etcd.closed, s.etcd.store = true, core.AuthStore{Enabled: true, Revision: 7}
+	s.etcd.closed, s.etcd.store = true, state.AuthStore{Enabled: true, Revision: 7}
 	if observed := s.observe(t); observed.Etcd.List.Known || observed.Auth.Known {
 		t.Errorf("there is no password, but it is let in: %+v", observed.Etcd)
 	}
@@ -244,12 +244,12 @@ func TestAProvenPasswordIsNotTriedAgain(t *testing.T) {
 	s := asking(t)
 	root, app := s.secret("demo-root", "r"), word("app", "word", "a")
 	s.add(root, s.secret("demo-operator-auth", "o"), app)
-	s.etcd.store = core.AuthStore{Enabled: true, Revision: 7, Read: true, Users: []core.AuthUser{
-		{Name: "app", Proof: core.ProofTaken}, {Name: "root", Proof: core.ProofRefused}, {Name: "etcd-operator"},
+	s.etcd.store = state.AuthStore{Enabled: true, Revision: 7, Read: true, Users: []state.AuthUser{
+		{Name: "app", Proof: state.ProofTaken}, {Name: "root", Proof: state.ProofRefused}, {Name: "etcd-operator"},
 	}}
 	reader := s.client(t)
 	o := observe.Observer{Cache: reader, Live: reader, Etcd: &s.etcd, Domain: "cluster.local", Now: func() time.Time { return now }}
-	look := func(want map[string]core.Proof) {
+	look := func(want map[string]state.Proof) {
 		t.Helper()
 		if _, err := o.Observe(context.Background(), s.cluster); err != nil {
 			t.Fatal(err)
@@ -259,12 +259,12 @@ func TestAProvenPasswordIsNotTriedAgain(t *testing.T) {
 		}
 	}
 	look(nil)
-	look(map[string]core.Proof{"app": core.ProofTaken, "root": core.ProofRefused})
+	look(map[string]state.Proof{"app": state.ProofTaken, "root": state.ProofRefused})
 	app.Data["word"] = []byte("another")
 	if err := reader.Update(context.Background(), app); err != nil {
 		t.Fatal(err)
 	}
-	look(map[string]core.Proof{"root": core.ProofRefused})
+	look(map[string]state.Proof{"root": state.ProofRefused})
 }
 
 func TestPasswordNewline_IsReportedAndKept(t *testing.T) {

@@ -14,8 +14,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/backups"
+	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/status"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
@@ -24,21 +24,21 @@ import (
 // Reasons of an EtcdBackup. For these no agent is started yet.
 const (
 	// The EtcdCluster does not exist: make it, or delete the EtcdBackup.
-	reasonClusterNotFound core.Reason = "ClusterNotFound"
+	reasonClusterNotFound state.Reason = "ClusterNotFound"
 	// No store is named, or a Secret or claim that it needs is missing: read the message.
-	reasonStoreMissing core.Reason = "StoreMissing"
+	reasonStoreMissing state.Reason = "StoreMissing"
 	// A Secret that `spec.source` names is missing, or lacks a key: read the message.
-	reasonSourceMissing core.Reason = "SourceMissing"
+	reasonSourceMissing state.Reason = "SourceMissing"
 	// The operator does not know the image of its agents: start it with `--agent-image`.
-	reasonNoAgents core.Reason = "NoAgentImage"
+	reasonNoAgents state.Reason = "NoAgentImage"
 )
 
 // ObservedBackup is the observation of an EtcdBackup, with what acting on it needs.
 type ObservedBackup struct {
-	backups.Observation
+	backupplan.Observation
 	Render render.Backup
 	// Jobs are the UIDs of the Jobs that there are.
-	Jobs map[backups.Kind]types.UID
+	Jobs map[backupplan.Kind]types.UID
 }
 
 // ObserveBackup reads all about an EtcdBackup. The object is to be read live: its status says what was done already.
@@ -54,21 +54,21 @@ func (o *Observer) ObserveBackup(ctx context.Context, backup *v1alpha1.EtcdBacku
 	if err != nil {
 		return ObservedBackup{}, err
 	}
-	observed := ObservedBackup{Render: built, Jobs: map[backups.Kind]types.UID{}}
-	observed.Observation = backups.Observation{
+	observed := ObservedBackup{Render: built, Jobs: map[backupplan.Kind]types.UID{}}
+	observed.Observation = backupplan.Observation{
 		Now: o.Now(), Name: backup.Name, Generation: backup.Generation,
 		Deleting: !backup.DeletionTimestamp.IsZero(), HasFinalizer: controllerutil.ContainsFinalizer(backup, render.Finalizer),
 		Adopted: built.IsAdopted(), Size: backupSize(built), Verify: backup.Spec.Verification != v1alpha1.VerifyNever, KeepData: built.Keep(), Path: built.Path(),
 		Encrypted: backup.Status.Encryption != nil, Readable: built.Readable(),
-		Agents: map[backups.Kind]backups.Agent{}, Recorded: status.BackupReport(backup),
+		Agents: map[backupplan.Kind]backupplan.Agent{}, Recorded: status.BackupReport(backup),
 	}
 	_, stored := task.AtPath(observed.Path)
 	observed.OfArchive = task.IsBase(stored)
 	if observed.Deleting {
 		observed.DeletingSince = backup.DeletionTimestamp.Time
 	}
-	for _, kind := range backups.Kinds {
-		name := client.ObjectKey{Namespace: backup.Namespace, Name: backups.JobName(backup.Name, kind)}
+	for _, kind := range backupplan.Kinds {
+		name := client.ObjectKey{Namespace: backup.Namespace, Name: backupplan.JobName(backup.Name, kind)}
 		job, err := o.job(ctx, name, backup.UID, due(observed.Observation, kind))
 		if err != nil {
 			return ObservedBackup{}, err
@@ -79,7 +79,7 @@ func (o *Observer) ObserveBackup(ctx context.Context, backup *v1alpha1.EtcdBacku
 			observed.Agents[kind], observed.Jobs[kind] = agent, job.uid
 		}
 	}
-	if observed.Agents[backups.Verify].Outdated {
+	if observed.Agents[backupplan.Verify].Outdated {
 		if observed.OtherTrial, err = o.otherTrial(ctx, backup); err != nil {
 			return ObservedBackup{}, err
 		}
@@ -94,7 +94,7 @@ func (o *Observer) ObserveBackup(ctx context.Context, backup *v1alpha1.EtcdBacku
 		observed.StoreProblem = o.storeProblem(ctx, built, keys)
 	}
 	if o.Agents.Image == "" {
-		observed.StoreProblem = core.Problem{Reason: reasonNoAgents, Message: "the operator does not know the image of its agents: start it with --agent-image"}
+		observed.StoreProblem = state.Problem{Reason: reasonNoAgents, Message: "the operator does not know the image of its agents: start it with --agent-image"}
 	}
 	if backup.Spec.Snapshot != nil {
 		observed.File = backup.Spec.Snapshot.File
@@ -122,8 +122,8 @@ func isReplaced(b render.Backup) bool {
 
 // isOutdated is whether a Job was made for another pod than its backup asks for by now. The EtcdCluster that is backed up says that, too: once it
 // is gone, its Job is left as it is.
-func isOutdated(b render.Backup, kind backups.Kind, hash string) bool {
-	gone := kind == backups.Backup && b.HasCluster() && b.Cluster.EtcdCluster == nil
+func isOutdated(b render.Backup, kind backupplan.Kind, hash string) bool {
+	gone := kind == backupplan.Backup && b.HasCluster() && b.Cluster.EtcdCluster == nil
 	return hash != "" && !gone && hash != b.Agent(kind).Hash()
 }
 
@@ -143,12 +143,12 @@ func (o *Observer) otherTrial(ctx context.Context, backup *v1alpha1.EtcdBackup) 
 		return false, fmt.Errorf("listing the EtcdBackups of namespace %s: %w", backup.Namespace, err)
 	}
 	runs := slices.ContainsFunc(all.Items, func(other v1alpha1.EtcdBackup) bool {
-		verifying := other.Status.Phase == v1alpha1.BackupPhase(backups.PhaseVerifying)
-		hasAgent := slices.Contains([]core.Reason{backups.ReasonRunning, backups.ReasonBlocked}, status.BackupReport(&other).Condition(backups.Verified).Reason)
+		verifying := other.Status.Phase == v1alpha1.BackupPhase(backupplan.PhaseVerifying)
+		hasAgent := slices.Contains([]state.Reason{backupplan.ReasonRunning, backupplan.ReasonBlocked}, status.BackupReport(&other).Condition(backupplan.Verified).Reason)
 		// One that waits for a Secret may do so for ever.
 		return other.UID != backup.UID && other.Spec.ClusterRef == backup.Spec.ClusterRef && verifying && hasAgent
 	})
-	if runs || status.BackupReport(backup).Condition(backups.Verified).Reason != backups.ReasonNotTried {
+	if runs || status.BackupReport(backup).Condition(backupplan.Verified).Reason != backupplan.ReasonNotTried {
 		return runs, nil
 	}
 	cluster, turn := client.ObjectKey{Namespace: backup.Namespace, Name: backup.Spec.ClusterRef.Name}, trialTurn{backup.UID, o.Now()}
@@ -178,16 +178,16 @@ func databaseSize(c render.Cluster) int64 {
 }
 
 // due is whether an agent of a kind is the next one, or may have been made a moment ago: beside one that makes the backup its data cannot be removed.
-func due(o backups.Observation, kind backups.Kind) bool {
-	complete := o.Recorded.Condition(backups.Complete).Status == core.True
+func due(o backupplan.Observation, kind backupplan.Kind) bool {
+	complete := o.Recorded.Condition(backupplan.Complete).Status == state.True
 	switch kind {
-	case backups.Delete:
+	case backupplan.Delete:
 		return o.Deleting
-	case backups.Verify:
+	case backupplan.Verify:
 		return !o.Deleting && complete
-	case backups.Probe: // A second probe is harmless, and the API server refuses its name.
-	case backups.Backup, backups.Inspect:
-		return !complete && o.Adopted == (kind == backups.Inspect)
+	case backupplan.Probe: // A second probe is harmless, and the API server refuses its name.
+	case backupplan.Backup, backupplan.Inspect:
+		return !complete && o.Adopted == (kind == backupplan.Inspect)
 	}
 	return false
 }
@@ -202,17 +202,17 @@ func (o *Observer) namespaceEnds(ctx context.Context, name string) (bool, error)
 }
 
 // clusterProblem is why a cluster cannot be asked for a snapshot.
-func clusterProblem(backup *v1alpha1.EtcdBackup, c render.Cluster) core.Problem {
+func clusterProblem(backup *v1alpha1.EtcdBackup, c render.Cluster) state.Problem {
 	name := backup.Spec.ClusterRef.Name
 	switch {
 	case backup.Spec.Source != nil, backup.Spec.Snapshot != nil:
-		return core.Problem{} // Its agent finds out.
+		return state.Problem{} // Its agent finds out.
 	case c.EtcdCluster == nil:
-		return core.Problem{Reason: reasonClusterNotFound, Message: fmt.Sprintf("EtcdCluster %s, which spec.clusterRef names, does not exist in namespace %s: make it, or delete this object", name, backup.Namespace)}
+		return state.Problem{Reason: reasonClusterNotFound, Message: fmt.Sprintf("EtcdCluster %s, which spec.clusterRef names, does not exist in namespace %s: make it, or delete this object", name, backup.Namespace)}
 	case !c.DeletionTimestamp.IsZero():
-		return core.Problem{Reason: backups.ReasonClusterUnavailable, Message: fmt.Sprintf("EtcdCluster %s is being deleted", name)}
+		return state.Problem{Reason: backupplan.ReasonClusterUnavailable, Message: fmt.Sprintf("EtcdCluster %s is being deleted", name)}
 	case c.StoppedFor() != "":
-		return core.Problem{Reason: backups.ReasonClusterUnavailable, Message: fmt.Sprintf("EtcdRestore %s holds EtcdCluster %s: a backup is made as soon as a voter serves again", c.StoppedFor(), name)}
+		return state.Problem{Reason: backupplan.ReasonClusterUnavailable, Message: fmt.Sprintf("EtcdRestore %s holds EtcdCluster %s: a backup is made as soon as a voter serves again", c.StoppedFor(), name)}
 	}
 	// The safety backup of a restore is made in spite of the alarm: it keeps what is about to be replaced.
 	if check := c.Status.DataCheck; check != nil && check.Alarm && backup.Annotations[render.AnnotationSafetyFor] == "" {
@@ -220,18 +220,18 @@ func clusterProblem(backup *v1alpha1.EtcdBackup, c render.Cluster) core.Problem 
 		if c.Spec.Paused {
 			message += ", which the operator sees to once spec.paused of the EtcdCluster is false"
 		}
-		return core.Problem{Reason: backups.ReasonClusterUnavailable, Message: message}
+		return state.Problem{Reason: backupplan.ReasonClusterUnavailable, Message: message}
 	}
 	if slices.ContainsFunc(c.Status.Members, givesSnapshots) {
-		return core.Problem{}
+		return state.Problem{}
 	}
-	return core.Problem{Reason: backups.ReasonClusterUnavailable, Message: fmt.Sprintf("no voter of EtcdCluster %s serves: a backup is made as soon as one does", name)}
+	return state.Problem{Reason: backupplan.ReasonClusterUnavailable, Message: fmt.Sprintf("no voter of EtcdCluster %s serves: a backup is made as soon as one does", name)}
 }
 
 // givesSnapshots is whether a member can be asked for a snapshot: a voter that serves. One with an alarm is not healthy, but it serves reads: its owner
 // needs a backup most when the database is full.
 func givesSnapshots(m v1alpha1.MemberStatus) bool {
-	return m.Role != core.RoleLearner && (m.Healthy || m.Reason == string(core.ReasonAlarmRaised))
+	return m.Role != state.RoleLearner && (m.Healthy || m.Reason == string(state.ReasonAlarmRaised))
 }
 
 // doubt is why a backup may have wrong data although it is what its member had; empty if nothing says so.
@@ -254,12 +254,12 @@ func doubt(backup *v1alpha1.EtcdBackup, c render.Cluster) string {
 }
 
 // storeProblem is why agents cannot use the store, or cannot read what is there. Keys are the Secrets that may have the private key, if one is needed.
-func (o *Observer) storeProblem(ctx context.Context, b render.Backup, keys []string) core.Problem {
+func (o *Observer) storeProblem(ctx context.Context, b render.Backup, keys []string) state.Problem {
 	s := b.Store()
 	if missing := clusterProblem(b.EtcdBackup, b.Cluster); s == nil && missing.Reason == reasonClusterNotFound && !b.IsAdopted() {
 		return missing
 	} else if s == nil {
-		return core.Problem{Reason: reasonStoreMissing, Message: fmt.Sprintf(
+		return state.Problem{Reason: reasonStoreMissing, Message: fmt.Sprintf(
 			"nothing says where the backup is to be kept: set spec.store here, or spec.backup.store of EtcdCluster %s", b.Spec.ClusterRef.Name)}
 	}
 	var needs []reference
@@ -278,26 +278,26 @@ func (o *Observer) storeProblem(ctx context.Context, b render.Backup, keys []str
 	}
 	if source := b.Spec.Source; source != nil && !b.IsStored() {
 		if lacks := o.missing(ctx, b.Namespace, sourceReferences("spec.source", source)); len(lacks) > 0 {
-			return core.Problem{Reason: reasonSourceMissing, Message: lacks[0].Message}
+			return state.Problem{Reason: reasonSourceMissing, Message: lacks[0].Message}
 		}
 	}
 	if lacks := o.missing(ctx, b.Namespace, needs); len(lacks) > 0 {
-		return core.Problem{Reason: reasonStoreMissing, Message: lacks[0].Message}
+		return state.Problem{Reason: reasonStoreMissing, Message: lacks[0].Message}
 	}
 	return o.identityProblem(ctx, b, keys)
 }
 
 // identityProblem says that there is none of the Secrets that may have the private key.
-func (o *Observer) identityProblem(ctx context.Context, b render.Backup, keys []string) core.Problem {
+func (o *Observer) identityProblem(ctx context.Context, b render.Backup, keys []string) state.Problem {
 	var needs []reference
 	for _, name := range keys {
 		needs = append(needs, reference{"encryption.identitySecret", "Secret", name, []string{task.KeyIdentity}})
 	}
 	lacks := o.missing(ctx, b.Namespace, needs)
 	if len(lacks) == 0 || len(lacks) < len(needs) {
-		return core.Problem{}
+		return state.Problem{}
 	}
-	return core.Problem{Reason: reasonStoreMissing, Message: fmt.Sprintf(
+	return state.Problem{Reason: reasonStoreMissing, Message: fmt.Sprintf(
 		"%s, or name the Secret that has the private key in spec.encryption.identitySecret of EtcdBackup %s", lacks[0].Message, b.Name)}
 }
 
@@ -313,8 +313,8 @@ func sourceReferences(field string, source *v1alpha1.ExternalEtcd) (all []refere
 }
 
 // backupAgent is what a Job means to a backup.
-func backupAgent(j job) backups.Agent {
-	agent := backups.Agent{
+func backupAgent(j job) backupplan.Agent {
+	agent := backupplan.Agent{
 		Exists: j.exists, Foreign: j.foreign, Terminating: j.terminating, Ended: j.ended, Failed: j.failed, EndedAt: j.endedAt,
 		Since: j.since, ChangedAt: j.changedAt, Running: j.running, Evictions: j.evictions,
 		// One that has ended has no need of its node, until its Job is to go: that waits for the pod.
@@ -323,7 +323,7 @@ func backupAgent(j job) backups.Agent {
 		Present: j.result.Present, Missing: j.result.Missing,
 	}
 	if j.result.Backup != nil {
-		stored := backups.Stored(*j.result.Backup)
+		stored := backupplan.Stored(*j.result.Backup)
 		agent.Stored = &stored
 	}
 	if j.result.Trial != nil {

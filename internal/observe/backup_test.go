@@ -16,9 +16,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/backups"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -30,7 +30,7 @@ func backedUp() *situation {
 	)
 	s.cluster.Spec.Backup = &v1alpha1.BackupSpec{Store: v1alpha1.BackupStore{Volume: &v1alpha1.VolumeStore{ClaimName: "backups"}}}
 	s.cluster.Status.ClusterID = "c1"
-	s.cluster.Status.Members = []v1alpha1.MemberStatus{{Name: "demo-0", Role: core.RoleLeader, Healthy: true}}
+	s.cluster.Status.Members = []v1alpha1.MemberStatus{{Name: "demo-0", Role: state.RoleLeader, Healthy: true}}
 	return s.add(s.cluster)
 }
 
@@ -102,9 +102,9 @@ func podOf(job *batchv1.Job, name string, age time.Duration, code int32, message
 
 func TestABackupIsObserved(t *testing.T) {
 	o := backedUp().backup(t, aBackup(func(b *v1alpha1.EtcdBackup) { b.Finalizers = []string{render.Finalizer} }))
-	want := backups.Observation{
+	want := backupplan.Observation{
 		Now: now, Name: "nightly", Generation: 2, HasFinalizer: true, Verify: true, Path: "default/demo/uid-1/nightly-b1",
-		Agents: map[backups.Kind]backups.Agent{}, Recorded: backups.Report{},
+		Agents: map[backupplan.Kind]backupplan.Agent{}, Recorded: backupplan.Report{},
 	}
 	if diff := cmp.Diff(want, o.Observation); diff != "" {
 		t.Error(diff)
@@ -151,9 +151,9 @@ func TestBackupProblems(t *testing.T) {
 		}, "", ""},
 		"no quorum": {func(s *situation, _ *v1alpha1.EtcdBackup) { s.cluster.Status.Members[0].Healthy = false }, "no voter of EtcdCluster demo serves", ""},
 		"a full database": {func(s *situation, _ *v1alpha1.EtcdBackup) {
-			s.cluster.Status.Members[0].Healthy, s.cluster.Status.Members[0].Reason = false, string(core.ReasonAlarmRaised)
+			s.cluster.Status.Members[0].Healthy, s.cluster.Status.Members[0].Reason = false, string(state.ReasonAlarmRaised)
 		}, "", ""},
-		"a learner only": {func(s *situation, _ *v1alpha1.EtcdBackup) { s.cluster.Status.Members[0].Role = core.RoleLearner }, "no voter of EtcdCluster demo serves", ""},
+		"a learner only": {func(s *situation, _ *v1alpha1.EtcdBackup) { s.cluster.Status.Members[0].Role = state.RoleLearner }, "no voter of EtcdCluster demo serves", ""},
 		"no store":       {func(s *situation, _ *v1alpha1.EtcdBackup) { s.cluster.Spec.Backup = nil }, "", "nothing says where the backup is to be kept"},
 		"no credentials": {func(_ *situation, b *v1alpha1.EtcdBackup) { s3(b) }, "", "Secret s3, which store.s3.credentialsSecret names, does not exist"},
 		"half credentials": {func(s *situation, b *v1alpha1.EtcdBackup) {
@@ -223,52 +223,52 @@ func TestAgentsAreObserved(t *testing.T) {
 	goes.DeletionTimestamp, goes.Finalizers = new(metav1.NewTime(now)), []string{metav1.FinalizerDeleteDependents}
 	for name, c := range map[string]struct {
 		objects []client.Object
-		want    backups.Agent
+		want    backupplan.Agent
 	}{
-		"runs":             {[]client.Object{job, podOf(job, "a", 0, -1, "")}, backups.Agent{Exists: true}},
-		"has no pod":       {[]client.Object{job}, backups.Agent{Exists: true}},
-		"has no image":     {[]client.Object{job, waits}, backups.Agent{Exists: true, Message: "pod a: image etcd-operator:1 cannot be pulled: no such image"}},
-		"is not installed": {[]client.Object{job, install}, backups.Agent{Exists: true, Message: "the last try failed, and there will be another: no room"}},
+		"runs":             {[]client.Object{job, podOf(job, "a", 0, -1, "")}, backupplan.Agent{Exists: true}},
+		"has no pod":       {[]client.Object{job}, backupplan.Agent{Exists: true}},
+		"has no image":     {[]client.Object{job, waits}, backupplan.Agent{Exists: true, Message: "pod a: image etcd-operator:1 cannot be pulled: no such image"}},
+		"is not installed": {[]client.Object{job, install}, backupplan.Agent{Exists: true, Message: "the last try failed, and there will be another: no room"}},
 		"tries again": {[]client.Object{job, podOf(job, "a", time.Minute, 1, `{"problem":"the bucket is away"}`)},
-			backups.Agent{Exists: true, Message: "the last try failed, and there will be another: the bucket is away"}},
+			backupplan.Agent{Exists: true, Message: "the last try failed, and there will be another: the bucket is away"}},
 		"has tried again": {[]client.Object{job, podOf(job, "a", 2*time.Minute, 1, "{}"), podOf(job, "b", time.Minute, 1, `{"problem":"the bucket is away"}`), podOf(job, "c", 0, -1, "")},
-			backups.Agent{Exists: true, Message: "the last try failed, and another one is under way: the bucket is away"}},
+			backupplan.Agent{Exists: true, Message: "the last try failed, and another one is under way: the bucket is away"}},
 		"has ended": {[]client.Object{ended, podOf(job, "b", 0, 0, stored), podOf(job, "a", time.Minute, 1, "{}")},
-			backups.Agent{Exists: true, Ended: true, EndedAt: now, Stored: &backups.Stored{Revision: 42, Keys: 7, Hash: 9, Version: "3.6.16"}}},
-		"has ended, its pod is gone": {[]client.Object{ended}, backups.Agent{Exists: true, Ended: true, EndedAt: now}},
+			backupplan.Agent{Exists: true, Ended: true, EndedAt: now, Stored: &backupplan.Stored{Revision: 42, Keys: 7, Hash: 9, Version: "3.6.16"}}},
+		"has ended, its pod is gone": {[]client.Object{ended}, backupplan.Agent{Exists: true, Ended: true, EndedAt: now}},
 		"has ended, and its Job does not say so yet": {[]client.Object{job, finished, podOf(job, "a", time.Minute, 1, "{}")},
-			backups.Agent{Exists: true, Ended: true, EndedAt: now, Stored: &backups.Stored{Revision: 42, Keys: 7, Hash: 9, Version: "3.6.16"}}},
+			backupplan.Agent{Exists: true, Ended: true, EndedAt: now, Stored: &backupplan.Stored{Revision: 42, Keys: 7, Hash: 9, Version: "3.6.16"}}},
 		"has ended, and there is another pod": {[]client.Object{job, podOf(job, "a", -time.Minute, -1, ""), finished},
-			backups.Agent{Exists: true, Ended: true, EndedAt: now, Stored: &backups.Stored{Revision: 42, Keys: 7, Hash: 9, Version: "3.6.16"}}},
+			backupplan.Agent{Exists: true, Ended: true, EndedAt: now, Stored: &backupplan.Stored{Revision: 42, Keys: 7, Hash: 9, Version: "3.6.16"}}},
 		"has failed": {[]client.Object{failed, podOf(job, "a", 0, 3, `{"problem":"it differs","differs":true}`)},
-			backups.Agent{Exists: true, Ended: true, Failed: true, Differs: true, EndedAt: now, Message: "it differs"}},
+			backupplan.Agent{Exists: true, Ended: true, Failed: true, Differs: true, EndedAt: now, Message: "it differs"}},
 		"has written nothing": {[]client.Object{failed, podOf(job, "a", time.Minute, 1, `{"problem":"no bucket","unstored":true}`), podOf(job, "b", 0, 1, `{"problem":"no bucket","unstored":true}`)},
-			backups.Agent{Exists: true, Ended: true, Failed: true, Unstored: true, EndedAt: now, Message: "no bucket"}},
+			backupplan.Agent{Exists: true, Ended: true, Failed: true, Unstored: true, EndedAt: now, Message: "no bucket"}},
 		"has written something before": {[]client.Object{failed, podOf(job, "a", time.Minute, 1, `{"problem":"cut off"}`), podOf(job, "b", 0, 1, `{"problem":"no bucket","unstored":true}`)},
-			backups.Agent{Exists: true, Ended: true, Failed: true, EndedAt: now, Message: "no bucket"}},
-		"has failed, its pod is gone": {[]client.Object{failed}, backups.Agent{Exists: true, Ended: true, Failed: true, EndedAt: now, Message: "too many failed"}},
+			backupplan.Agent{Exists: true, Ended: true, Failed: true, EndedAt: now, Message: "no bucket"}},
+		"has failed, its pod is gone": {[]client.Object{failed}, backupplan.Agent{Exists: true, Ended: true, Failed: true, EndedAt: now, Message: "too many failed"}},
 		"was killed": {[]client.Object{failed, podOf(job, "a", 0, 137, "{}")},
-			backups.Agent{Exists: true, Ended: true, Failed: true, EndedAt: now, Message: "the agent ended with exit code 137 (Error)"}},
+			backupplan.Agent{Exists: true, Ended: true, Failed: true, EndedAt: now, Message: "the agent ended with exit code 137 (Error)"}},
 		"cannot do it, and has a sidecar": {[]client.Object{job, podOf(job, "a", 0, 3, `{"problem":"there is no such bucket"}`)},
-			backups.Agent{Exists: true, Ended: true, Failed: true, Message: "there is no such bucket"}},
+			backupplan.Agent{Exists: true, Ended: true, Failed: true, Message: "there is no such bucket"}},
 		"is refused after a try": {[]client.Object{job, podOf(job, "a", time.Minute, 1, "{}"), warning("w", job.UID, "FailedCreate", `Error creating: pods "nightly-backup-x7k2p" is forbidden: exceeded quota: small`, time.Second)},
-			backups.Agent{Exists: true, Message: "Job nightly-backup gets no pod: exceeded quota: small"}},
+			backupplan.Agent{Exists: true, Message: "Job nightly-backup gets no pod: exceeded quota: small"}},
 		"was evicted": {[]client.Object{job, evicted(job, "a"), evicted(job, "b")},
-			backups.Agent{Exists: true, Evictions: 2, Message: "pod a was evicted, and there will be another: The node was low on resource: ephemeral-storage."}},
-		"was on a node that is lost": {[]client.Object{job, stopping(podOf(job, "a", time.Hour, -1, ""), time.Hour)}, backups.Agent{Exists: true, Lost: true}},
-		"stops":                      {[]client.Object{job, stopping(podOf(job, "a", time.Hour, -1, ""), time.Second)}, backups.Agent{Exists: true}},
+			backupplan.Agent{Exists: true, Evictions: 2, Message: "pod a was evicted, and there will be another: The node was low on resource: ephemeral-storage."}},
+		"was on a node that is lost": {[]client.Object{job, stopping(podOf(job, "a", time.Hour, -1, ""), time.Hour)}, backupplan.Agent{Exists: true, Lost: true}},
+		"stops":                      {[]client.Object{job, stopping(podOf(job, "a", time.Hour, -1, ""), time.Second)}, backupplan.Agent{Exists: true}},
 		"has ended on a node that is lost": {[]client.Object{job, stopping(podOf(job, "a", time.Hour, 0, stored), time.Hour)},
-			backups.Agent{Exists: true, Ended: true, Stored: &backups.Stored{Revision: 42, Keys: 7, Hash: 9, Version: "3.6.16"}}},
+			backupplan.Agent{Exists: true, Ended: true, Stored: &backupplan.Stored{Revision: 42, Keys: 7, Hash: 9, Version: "3.6.16"}}},
 		"has ended on a node that is lost, and is to go": {[]client.Object{goes, stopping(podOf(job, "a", time.Hour, 0, stored), time.Hour)},
-			backups.Agent{Exists: true, Terminating: true, Lost: true, Ended: true, Stored: &backups.Stored{Revision: 42, Keys: 7, Hash: 9, Version: "3.6.16"}}},
+			backupplan.Agent{Exists: true, Terminating: true, Lost: true, Ended: true, Stored: &backupplan.Stored{Revision: 42, Keys: 7, Hash: 9, Version: "3.6.16"}}},
 		"of an earlier EtcdBackup, on a node that is lost": {[]client.Object{earlier, stopping(podOf(earlier, "a", time.Hour, -1, ""), time.Hour)},
-			backups.Agent{Exists: true, Terminating: true, Lost: true}},
-		"of somebody else":          {[]client.Object{foreign}, backups.Agent{Exists: true, Foreign: true}},
-		"of an earlier EtcdBackup":  {[]client.Object{ownJob("nightly-backup", "EtcdBackup", "b0")}, backups.Agent{Exists: true, Terminating: true}},
-		"of another kind of object": {[]client.Object{ownJob("nightly-backup", "CronJob", "b0")}, backups.Agent{Exists: true, Foreign: true}},
+			backupplan.Agent{Exists: true, Terminating: true, Lost: true}},
+		"of somebody else":          {[]client.Object{foreign}, backupplan.Agent{Exists: true, Foreign: true}},
+		"of an earlier EtcdBackup":  {[]client.Object{ownJob("nightly-backup", "EtcdBackup", "b0")}, backupplan.Agent{Exists: true, Terminating: true}},
+		"of another kind of object": {[]client.Object{ownJob("nightly-backup", "CronJob", "b0")}, backupplan.Agent{Exists: true, Foreign: true}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			got := backedUp().add(c.objects...).backup(t, aBackup()).Agents[backups.Backup]
+			got := backedUp().add(c.objects...).backup(t, aBackup()).Agents[backupplan.Backup]
 			got.ChangedAt = time.Time{}
 			got.EndedAt = got.EndedAt.UTC()
 			if c.want.EndedAt.Equal(now) {
@@ -297,18 +297,18 @@ func stopping(pod *corev1.Pod, ago time.Duration) *corev1.Pod {
 
 // A Job that was made for another agent section is recognized. One of which that was not noted is left as it is.
 func TestOutdatedAgents(t *testing.T) {
-	for hash, outdated := range map[string]bool{"": false, "other": true, backedUp().backup(t, aBackup()).Render.Agent(backups.Backup).Hash(): false} {
+	for hash, outdated := range map[string]bool{"": false, "other": true, backedUp().backup(t, aBackup()).Render.Agent(backupplan.Backup).Hash(): false} {
 		job := ownJob("nightly-backup", "EtcdBackup", "b1")
 		job.Annotations = map[string]string{render.AnnotationAgentHash: hash}
-		if got := backedUp().add(job).backup(t, aBackup()).Agents[backups.Backup]; got.Outdated != outdated {
+		if got := backedUp().add(job).backup(t, aBackup()).Agents[backupplan.Backup]; got.Outdated != outdated {
 			t.Errorf("%q: outdated %v", hash, got.Outdated)
 		}
 	}
 	// Its task may change: the spec is in it.
 	s := backedUp()
-	before := s.backup(t, aBackup()).Render.Agent(backups.Backup).Hash()
+	before := s.backup(t, aBackup()).Render.Agent(backupplan.Backup).Hash()
 	s.cluster.Spec.Size = new(int32(5))
-	if after := s.backup(t, aBackup()).Render.Agent(backups.Backup).Hash(); after != before {
+	if after := s.backup(t, aBackup()).Render.Agent(backupplan.Backup).Hash(); after != before {
 		t.Error("another size of the cluster asks for another pod")
 	}
 }
@@ -319,17 +319,17 @@ func TestTrialsBesideOthers(t *testing.T) {
 	job.Annotations = map[string]string{render.AnnotationAgentHash: "of its time"}
 	for name, c := range map[string]struct {
 		cluster, phase string
-		verified       core.Reason
+		verified       state.Reason
 		want           bool
 	}{
-		"it is tried out":    {"demo", backups.PhaseVerifying, backups.ReasonRunning, true},
-		"it lacks a Secret":  {"demo", backups.PhaseVerifying, "StoreMissing", false},
-		"it is done":         {"demo", backups.PhaseCompleted, backups.ReasonVerified, false},
-		"of another cluster": {"prod", backups.PhaseVerifying, backups.ReasonRunning, false},
+		"it is tried out":    {"demo", backupplan.PhaseVerifying, backupplan.ReasonRunning, true},
+		"it lacks a Secret":  {"demo", backupplan.PhaseVerifying, "StoreMissing", false},
+		"it is done":         {"demo", backupplan.PhaseCompleted, backupplan.ReasonVerified, false},
+		"of another cluster": {"prod", backupplan.PhaseVerifying, backupplan.ReasonRunning, false},
 	} {
 		other := &v1alpha1.EtcdBackup{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "other", UID: "b2"}}
 		other.Spec.ClusterRef.Name, other.Status.Phase = c.cluster, v1alpha1.BackupPhase(c.phase)
-		other.Status.Conditions = []metav1.Condition{{Type: backups.Verified, Reason: string(c.verified)}}
+		other.Status.Conditions = []metav1.Condition{{Type: backupplan.Verified, Reason: string(c.verified)}}
 		if got := backedUp().add(job, other).backup(t, aBackup()); got.OtherTrial != c.want {
 			t.Errorf("%s: %v", name, got.OtherTrial)
 		}
@@ -344,7 +344,7 @@ func TestTrialsOfTheSameMoment(t *testing.T) {
 		job := ownJob(name+"-verify", "EtcdBackup", types.UID(name), batchv1.JobFailed)
 		job.Annotations = map[string]string{render.AnnotationAgentHash: "of its time"}
 		backup := aBackup(func(b *v1alpha1.EtcdBackup) { b.Name, b.UID = name, types.UID(name) })
-		backup.Status.Conditions = []metav1.Condition{{Type: backups.Verified, Status: metav1.ConditionUnknown, Reason: string(backups.ReasonNotTried)}}
+		backup.Status.Conditions = []metav1.Condition{{Type: backupplan.Verified, Status: metav1.ConditionUnknown, Reason: string(backupplan.ReasonNotTried)}}
 		looked = append(looked, backup)
 		s.add(job, backup)
 	}
@@ -371,7 +371,7 @@ func TestTrialsOfTheSameMoment(t *testing.T) {
 func TestAgentsOfAClusterThatIsGone(t *testing.T) {
 	job := ownJob("nightly-backup", "EtcdBackup", "b1", batchv1.JobFailed)
 	job.Annotations = map[string]string{render.AnnotationAgentHash: "of its time"}
-	if got := newSituation(job).backup(t, aBackup()).Agents[backups.Backup]; !got.Failed || got.Outdated {
+	if got := newSituation(job).backup(t, aBackup()).Agents[backupplan.Backup]; !got.Failed || got.Outdated {
 		t.Errorf("the agent is %+v", got)
 	}
 }
@@ -410,7 +410,7 @@ func TestBackupsOfAnotherNamespace(t *testing.T) {
 		if !strings.Contains(o.StoreProblem.Message, c.says) || (c.says == "") != o.StoreProblem.IsZero() || !o.Adopted || !o.KeepData {
 			t.Errorf("%s: %+v", name, o.StoreProblem)
 		}
-		if agent := o.Render.Agent(backups.Inspect); c.says == "" && (o.Path != "prod/demo/uid-9/nightly-b9" || agent.Store.GCS.Bucket != "etcd" || agent.Namespace != "default") {
+		if agent := o.Render.Agent(backupplan.Inspect); c.says == "" && (o.Path != "prod/demo/uid-9/nightly-b9" || agent.Store.GCS.Bucket != "etcd" || agent.Namespace != "default") {
 			t.Errorf("%s: it is at %s, and its agent is %+v", name, o.Path, agent)
 		}
 	}
@@ -525,28 +525,28 @@ func TestJobsOfSomebodyElse(t *testing.T) {
 		return &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name, UID: "theirs"}}
 	}
 	complete := func(b *v1alpha1.EtcdBackup) {
-		b.Status.Conditions = []metav1.Condition{{Type: backups.Complete, Status: metav1.ConditionTrue}}
+		b.Status.Conditions = []metav1.Condition{{Type: backupplan.Complete, Status: metav1.ConditionTrue}}
 	}
 	deleting := func(b *v1alpha1.EtcdBackup) { b.DeletionTimestamp = new(metav1.NewTime(now)) }
 	adopted := func(b *v1alpha1.EtcdBackup) { b.Spec.Path = "a/b/c/d" }
 	for name, c := range map[string]struct {
 		backup *v1alpha1.EtcdBackup
-		finds  []backups.Kind
+		finds  []backupplan.Kind
 	}{
-		"to be made":     {aBackup(), []backups.Kind{backups.Backup}},
-		"to be adopted":  {aBackup(adopted), []backups.Kind{backups.Inspect}},
-		"to be tried":    {aBackup(complete), []backups.Kind{backups.Verify}},
-		"to be deleted":  {aBackup(deleting), []backups.Kind{backups.Backup, backups.Delete}},
-		"gone with data": {aBackup(complete, deleting), []backups.Kind{backups.Delete}},
+		"to be made":     {aBackup(), []backupplan.Kind{backupplan.Backup}},
+		"to be adopted":  {aBackup(adopted), []backupplan.Kind{backupplan.Inspect}},
+		"to be tried":    {aBackup(complete), []backupplan.Kind{backupplan.Verify}},
+		"to be deleted":  {aBackup(deleting), []backupplan.Kind{backupplan.Backup, backupplan.Delete}},
+		"gone with data": {aBackup(complete, deleting), []backupplan.Kind{backupplan.Delete}},
 	} {
 		s := backedUp()
-		for _, kind := range backups.Kinds {
-			s.add(somebodys(backups.JobName("nightly", kind)))
+		for _, kind := range backupplan.Kinds {
+			s.add(somebodys(backupplan.JobName("nightly", kind)))
 		}
 		o := s.backup(t, c.backup)
-		want := map[backups.Kind]backups.Agent{}
+		want := map[backupplan.Kind]backupplan.Agent{}
 		for _, kind := range c.finds {
-			want[kind] = backups.Agent{Exists: true, Foreign: true}
+			want[kind] = backupplan.Agent{Exists: true, Foreign: true}
 		}
 		if !cmp.Equal(want, o.Agents) {
 			t.Errorf("%s: %+v", name, o.Agents)

@@ -11,9 +11,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/backups"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
+	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/status"
 )
 
@@ -42,7 +42,7 @@ func (o *Observer) probeTriggers(ctx context.Context, observed *ObservedBackup) 
 	}
 	for i := range others {
 		other := status.BackupReport(&others[i])
-		if at := other.Condition(backups.Verified).Since; other.Missing() && others[i].Spec.ClusterRef == b.Spec.ClusterRef && at.After(observed.SuspectSince) {
+		if at := other.Condition(backupplan.Verified).Since; other.Missing() && others[i].Spec.ClusterRef == b.Spec.ClusterRef && at.After(observed.SuspectSince) {
 			observed.SuspectSince = at
 		}
 	}
@@ -60,8 +60,8 @@ func CachedBackups(ctx context.Context, cache client.Reader, namespace string) (
 
 // RestoreFailedAt returns when a restore failed or was rolled back without being asked to, or the zero time.
 func RestoreFailedAt(restore *v1alpha1.EtcdRestore) time.Time {
-	stalled := meta.FindStatusCondition(restore.Status.Conditions, core.Stalled)
-	if stalled == nil || stalled.Status != metav1.ConditionTrue || !restores.Over(string(restore.Status.Phase)) {
+	stalled := meta.FindStatusCondition(restore.Status.Conditions, state.Stalled)
+	if stalled == nil || stalled.Status != metav1.ConditionTrue || !restoreplan.Over(string(restore.Status.Phase)) {
 		return time.Time{}
 	}
 	return stalled.LastTransitionTime.Time

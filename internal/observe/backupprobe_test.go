@@ -7,7 +7,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/backups"
+	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
 )
 
 func TestProbeTriggers(t *testing.T) {
@@ -16,8 +16,8 @@ func TestProbeTriggers(t *testing.T) {
 		return aBackup(func(b *v1alpha1.EtcdBackup) {
 			b.Name, b.Status.Path, b.Status.CompletedAt = name, "default/demo/uid-1/"+name, &metav1.Time{Time: at.Add(-age)}
 			b.Status.Conditions = []metav1.Condition{
-				{Type: backups.Complete, Status: metav1.ConditionTrue},
-				{Type: backups.Verified, Status: verified, Reason: reason, LastTransitionTime: metav1.NewTime(at)},
+				{Type: backupplan.Complete, Status: metav1.ConditionTrue},
+				{Type: backupplan.Verified, Status: verified, Reason: reason, LastTransitionTime: metav1.NewTime(at)},
 			}
 		})
 	}

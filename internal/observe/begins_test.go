@@ -8,9 +8,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -27,22 +27,22 @@ func TestAwaitsFirstData(t *testing.T) {
 		"members":                    {func(t *testing.T, s *situation) { s.add(s.workload(t, "demo-0")) }, false},
 		"it has its data":            {func(_ *testing.T, s *situation) { s.cluster.Status.ClusterID = "c1" }, false},
 		"its first data were wrong": {func(t *testing.T, s *situation) {
-			s.cluster.Status.ClusterID, s.cluster.Annotations = "c1", map[string]string{render.AnnotationRestoredClusterID: core.Unsettled}
+			s.cluster.Status.ClusterID, s.cluster.Annotations = "c1", map[string]string{render.AnnotationRestoredClusterID: state.Unsettled}
 			s.add(s.workload(t, "demo-0"))
 		}, true},
 		"they were wrong, and another backup is asked for": {func(t *testing.T, s *situation) {
-			s.cluster.Annotations = map[string]string{render.AnnotationRestoredClusterID: core.Unsettled, render.AnnotationBeginsWith: "another"}
+			s.cluster.Annotations = map[string]string{render.AnnotationRestoredClusterID: state.Unsettled, render.AnnotationBeginsWith: "another"}
 			s.claimFoundedBy("uid-1")
 			s.add(s.workload(t, "demo-0"))
 		}, true},
 		"somebody has put back that they were wrong, and it serves others by now": {func(_ *testing.T, s *situation) {
-			s.cluster.Status.ClusterID, s.cluster.Annotations = "c1", map[string]string{render.AnnotationRestoredClusterID: core.Unsettled}
+			s.cluster.Status.ClusterID, s.cluster.Annotations = "c1", map[string]string{render.AnnotationRestoredClusterID: state.Unsettled}
 			s.claimOf("demo-0", "c1")
 		}, false},
 		"they were wrong, and a member had been replaced": {func(_ *testing.T, s *situation) {
-			s.cluster.Status.ClusterID, s.cluster.Annotations = "c1", map[string]string{render.AnnotationRestoredClusterID: core.Unsettled}
+			s.cluster.Status.ClusterID, s.cluster.Annotations = "c1", map[string]string{render.AnnotationRestoredClusterID: state.Unsettled}
 			s.cluster.Status.Members = []v1alpha1.MemberStatus{{Name: "demo-0"}, {Name: "demo-3"}}
-			s.claimOf("demo-0", core.Unsettled)
+			s.claimOf("demo-0", state.Unsettled)
 			s.claimOf("demo-3", "c1")
 		}, true},
 		"it has the data of another spec.bootstrap": {func(_ *testing.T, s *situation) {
@@ -118,7 +118,7 @@ func TestARestoredClusterIsKnown(t *testing.T) {
 	s.cluster.Status.ClusterID = "c1"
 	s.cluster.Status.Members = []v1alpha1.MemberStatus{{Name: "demo-0"}}
 	s.cluster.Status.DataCheck = &v1alpha1.DataCheckStatus{Wrong: []v1alpha1.WrongDataStatus{{Member: "demo-0"}}}
-	var want core.Cluster
+	var want state.Cluster
 	seen := s.observe(t).Cluster
 	if seen.Restored != "c2" || seen.Recorded.ClusterID != "c2" || len(seen.Recorded.Members) != len(want.Recorded.Members) {
 		t.Errorf("restored %q, recorded %q, %v", seen.Restored, seen.Recorded.ClusterID, seen.Recorded.Members)
@@ -131,10 +131,10 @@ func TestARestoredClusterIsKnown(t *testing.T) {
 // TestAClusterThatBeginsAgain: nothing that the status says of its first data counts any more, and once it says nothing it stays as it is.
 func TestAClusterThatBeginsAgain(t *testing.T) {
 	s := newSituation()
-	s.cluster.Annotations = map[string]string{render.AnnotationRestoredClusterID: core.Unsettled}
+	s.cluster.Annotations = map[string]string{render.AnnotationRestoredClusterID: state.Unsettled}
 	s.cluster.Status.ClusterID = "c1"
 	s.cluster.Status.Members = []v1alpha1.MemberStatus{{Name: "demo-0"}}
-	if seen := s.observe(t).Cluster; seen.Restored != core.Unsettled || seen.Recorded.ClusterID != "" || len(seen.Recorded.Members) > 0 {
+	if seen := s.observe(t).Cluster; seen.Restored != state.Unsettled || seen.Recorded.ClusterID != "" || len(seen.Recorded.Members) > 0 {
 		t.Errorf("restored %q, recorded %q, %v", seen.Restored, seen.Recorded.ClusterID, seen.Recorded.Members)
 	}
 	s.cluster.Status.ClusterID = ""
@@ -156,7 +156,7 @@ func TestAStoreForOneNode(t *testing.T) {
 		// It is told when the cluster runs.
 		s.cluster.Annotations = map[string]string{render.AnnotationRestoredClusterID: "c2"}
 		s.cluster.Status.ClusterID, s.cluster.Status.Members = "c2", []v1alpha1.MemberStatus{{Name: "demo-0"}, {Name: "demo-1"}, {Name: "demo-2"}}
-		restore := aRestore(func(r *v1alpha1.EtcdRestore) { r.Status.Phase, r.Status.ClusterID = restores.Comparing, "c2" })
+		restore := aRestore(func(r *v1alpha1.EtcdRestore) { r.Status.Phase, r.Status.ClusterID = restoreplan.Comparing, "c2" })
 		if claim := s.add(s.cluster, backup).restore(t, restore).OneNodeClaim; claim != want {
 			t.Errorf("%s: it is %q, want %q", mode, claim, want)
 		}

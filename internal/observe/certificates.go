@@ -18,24 +18,24 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/certificates"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/etcd"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/together"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/together"
 )
 
 // planes reads the certificates of all planes that talk TLS, are to, or still do.
-func (o *Observer) planes(ctx context.Context, c render.Cluster, held clusterObjects, recorded core.Report) ([]certificates.Plane, error) {
+func (o *Observer) planes(ctx context.Context, c render.Cluster, held clusterObjects, recorded state.Report) ([]certificates.Plane, error) {
 	reader := o.certificates(c)
-	c.PeersBoth = peersBoth(c, held, core.MemberList{})
+	c.PeersBoth = peersBoth(c, held, state.MemberList{})
 	c.MemberServices.Required = held.requireServiceNames()
-	now := secured{c.Generation, c.Annotations, c.PeersBoth, map[core.PlaneName]certificates.Usage{}}
-	for _, name := range []core.PlaneName{core.PlaneClient, core.PlanePeer} {
+	now := secured{c.Generation, c.Annotations, c.PeersBoth, map[state.PlaneName]certificates.Usage{}}
+	for _, name := range []state.PlaneName{state.PlaneClient, state.PlanePeer} {
 		now.usages[name] = UsageOf(name, held.pods, held.workloads)
 	}
 	if reader.planes == nil || !reflect.DeepEqual(reader.cluster, now) {
 		var planes []certificates.Plane
-		for _, name := range []core.PlaneName{core.PlaneClient, core.PlanePeer} {
+		for _, name := range []state.PlaneName{state.PlaneClient, state.PlanePeer} {
 			usage := now.usages[name]
 			if !usage.Any && !slices.Contains(c.Planes(), name) {
 				continue
@@ -53,8 +53,8 @@ func (o *Observer) planes(ctx context.Context, c render.Cluster, held clusterObj
 }
 
 // trust are the authorities that members are to trust, by plane.
-func trust(c render.Cluster, planes []certificates.Plane) map[core.PlaneName]string {
-	trusted := map[core.PlaneName]string{}
+func trust(c render.Cluster, planes []certificates.Plane) map[state.PlaneName]string {
+	trusted := map[state.PlaneName]string{}
 	for i := range planes {
 		if slices.Contains(c.Planes(), planes[i].Name) {
 			trusted[planes[i].Name] = string(planes[i].Trusted.PEM())
@@ -64,7 +64,7 @@ func trust(c render.Cluster, planes []certificates.Plane) map[core.PlaneName]str
 }
 
 // ReadPlane reads the objects that decide about the certificates of a plane, and has them examined.
-func ReadPlane(ctx context.Context, live client.Reader, c render.Cluster, name core.PlaneName, usage certificates.Usage, now time.Time) (certificates.Plane, error) {
+func ReadPlane(ctx context.Context, live client.Reader, c render.Cluster, name state.PlaneName, usage certificates.Usage, now time.Time) (certificates.Plane, error) {
 	found := certificates.Found{Usage: usage}
 	var err error
 	if found.Secrets, err = readSecrets(ctx, live, c, certificates.SecretNames(c, name)); err != nil {
@@ -121,10 +121,10 @@ func readSecrets(ctx context.Context, live client.Reader, c render.Cluster, name
 }
 
 // UsageOf finds out who talks TLS on a plane.
-func UsageOf(plane core.PlaneName, pods []corev1.Pod, workloads []appsv1.StatefulSet) certificates.Usage {
+func UsageOf(plane state.PlaneName, pods []corev1.Pod, workloads []appsv1.StatefulSet) certificates.Usage {
 	talks := func(spec corev1.PodSpec) bool {
-		if plane == core.PlanePeer {
-			return render.PeersOf(spec) != core.PeersPlain
+		if plane == state.PlanePeer {
+			return render.PeersOf(spec) != state.PeersPlain
 		}
 		return render.TalksTLS(spec)
 	}
@@ -158,8 +158,8 @@ func orphaned(pod *corev1.Pod, workloads []appsv1.StatefulSet) bool {
 }
 
 // checkNewestInUse asks every running member for its certificate, if the old authorities are dropped once all show the newest.
-func (o *Observer) checkNewestInUse(ctx context.Context, c render.Cluster, planes []certificates.Plane, endpoints []etcd.Endpoint) []core.Plane {
-	var all []core.Plane
+func (o *Observer) checkNewestInUse(ctx context.Context, c render.Cluster, planes []certificates.Plane, endpoints []etcd.Endpoint) []state.Plane {
+	var all []state.Plane
 	for i := range planes {
 		plane := planes[i].Plane
 		if !planes[i].Usage.Any && !slices.Contains(c.Planes(), plane.Name) {
@@ -177,9 +177,9 @@ func (o *Observer) checkNewestInUse(ctx context.Context, c render.Cluster, plane
 const handshakeTimeout = 2 * time.Second
 
 // allServe is whether all running members show a certificate. It is only compared: no member is trusted for showing it.
-func (o *Observer) allServe(ctx context.Context, c render.Cluster, plane core.PlaneName, want *x509.Certificate, endpoints []etcd.Endpoint) bool {
+func (o *Observer) allServe(ctx context.Context, c render.Cluster, plane state.PlaneName, want *x509.Certificate, endpoints []etcd.Endpoint) bool {
 	port, served := render.ClientPort, o.Served
-	if plane == core.PlanePeer {
+	if plane == state.PlanePeer {
 		port = render.PeerPort
 	}
 	if served == nil {

@@ -10,13 +10,13 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
 // requests are the objects by which cert-manager has been asked for the certificates of a plane. They are missing if the API server does not
 // know their kind.
-func requests(ctx context.Context, live client.Reader, c render.Cluster, plane core.PlaneName) (found []unstructured.Unstructured, missing bool, err error) {
+func requests(ctx context.Context, live client.Reader, c render.Cluster, plane state.PlaneName) (found []unstructured.Unstructured, missing bool, err error) {
 	list := &unstructured.UnstructuredList{}
 	list.SetGroupVersionKind(render.CertManagerCertificate)
 	err = live.List(ctx, list, client.InNamespace(c.Namespace), client.MatchingLabels(c.RequestLabels(plane)))

@@ -8,7 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -19,7 +19,7 @@ const confirmAttempts = 3
 // member that has no pod and will get none, because it was removed or the cluster hibernates.
 func (o *Observer) confirmAgents(ctx context.Context, observed *ObservedRestore) error {
 	c := observed.Render.Cluster
-	if observed.Recorded.Phase != restores.Confirming || c.EtcdCluster == nil {
+	if observed.Recorded.Phase != restoreplan.Confirming || c.EtcdCluster == nil {
 		return nil
 	}
 	pods, err := Pods(ctx, o.Live, c)
@@ -28,7 +28,7 @@ func (o *Observer) confirmAgents(ctx context.Context, observed *ObservedRestore)
 	}
 	observed.InPod = map[string]string{}
 	for i, member := range observed.Recorded.Members {
-		key := restores.AgentKey{Kind: restores.Confirm, Index: i}
+		key := restoreplan.AgentKey{Kind: restoreplan.Confirm, Index: i}
 		at := slices.IndexFunc(pods, func(pod corev1.Pod) bool { return IsMemberPod(c, &pod) && memberOf(&pod) == member })
 		switch job := observed.Agents[key]; {
 		case at < 0 && (observed.Claims[member].LeftBehind || ptr.Deref(c.Spec.Size, 0) == 0):
@@ -37,7 +37,7 @@ func (o *Observer) confirmAgents(ctx context.Context, observed *ObservedRestore)
 			job.Outdated = true
 			observed.Agents[key] = job
 		case at < 0 || pods[at].Spec.NodeName == "" || pods[at].DeletionTimestamp != nil || ended(&pods[at]):
-			observed.Agents[key] = restores.Agent{Exists: true, Message: fmt.Sprintf("pod %s is not running", render.PodName(member))}
+			observed.Agents[key] = restoreplan.Agent{Exists: true, Message: fmt.Sprintf("pod %s is not running", render.PodName(member))}
 		default:
 			observed.Agents[key], observed.InPod[member] = confirmAgent(observed.Render, &pods[at])
 		}
@@ -46,11 +46,11 @@ func (o *Observer) confirmAgents(ctx context.Context, observed *ObservedRestore)
 }
 
 // confirmAgent is the state of the last attempt in a pod. If another attempt is due, the agent does not exist, and next names its container.
-func confirmAgent(r render.Restore, pod *corev1.Pod) (agent restores.Agent, next string) {
+func confirmAgent(r render.Restore, pod *corev1.Pod) (agent restoreplan.Agent, next string) {
 	for attempt := range confirmAttempts {
 		name := r.ConfirmContainer(attempt)
 		if !slices.ContainsFunc(pod.Spec.EphemeralContainers, func(c corev1.EphemeralContainer) bool { return c.Name == name }) {
-			return restores.Agent{}, name
+			return restoreplan.Agent{}, name
 		}
 		status, statuses := &corev1.ContainerStatus{}, pod.Status.EphemeralContainerStatuses
 		if i := slices.IndexFunc(statuses, func(s corev1.ContainerStatus) bool { return s.Name == name }); i >= 0 {
@@ -58,11 +58,11 @@ func confirmAgent(r render.Restore, pod *corev1.Pod) (agent restores.Agent, next
 		}
 		switch end := status.State.Terminated; {
 		case end == nil:
-			return restores.Agent{Exists: true, Running: status.State.Running != nil, Message: waitingProblem(pod.Name, status).Message}, ""
+			return restoreplan.Agent{Exists: true, Running: status.State.Running != nil, Message: waitingProblem(pod.Name, status).Message}, ""
 		case end.ExitCode == 0:
-			return restores.Agent{Exists: true, Ended: true}, ""
+			return restoreplan.Agent{Exists: true, Ended: true}, ""
 		default:
-			agent = restores.Agent{Exists: true, Message: whyFailed(end)}
+			agent = restoreplan.Agent{Exists: true, Message: whyFailed(end)}
 		}
 	}
 	return agent, ""

@@ -9,15 +9,15 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
 // The Confirm agent of a member that runs, or is about to, is never a Job: that would mount the volume a second time.
 func TestConfirmAgent_RunsInMemberPod(t *testing.T) {
 	restore := aRestore(func(r *v1alpha1.EtcdRestore) {
-		r.Status.Phase, r.Status.Members = restores.Confirming, []string{"demo-0"}
+		r.Status.Phase, r.Status.Members = restoreplan.Confirming, []string{"demo-0"}
 	})
 	container := render.Restore{EtcdRestore: restore}.ConfirmContainer
 	// pod has one ephemeral container for each exit code; -1 is one that still runs.
@@ -42,20 +42,20 @@ func TestConfirmAgent_RunsInMemberPod(t *testing.T) {
 	}}
 	for name, c := range map[string]struct {
 		objects []client.Object
-		want    restores.Agent
+		want    restoreplan.Agent
 		next    string
 	}{
-		"first attempt":             {[]client.Object{pod()}, restores.Agent{}, container(0)},
-		"running":                   {[]client.Object{pod(-1)}, restores.Agent{Exists: true, Running: true}, ""},
-		"failed once":               {[]client.Object{pod(1)}, restores.Agent{}, container(1)},
-		"succeeded on retry":        {[]client.Object{pod(1, 0)}, restores.Agent{Exists: true, Ended: true}, ""},
-		"out of attempts":           {[]client.Object{pod(1, 1, 1)}, restores.Agent{Exists: true, Message: "input/output error"}, ""},
-		"member restarts":           {nil, restores.Agent{Exists: true, Message: "pod demo-0-0 is not running"}, ""},
-		"removed member gets a Job": {[]client.Object{removed}, restores.Agent{}, ""},
-		"Job of an earlier release": {[]client.Object{pod(), ownJob("undo-confirm-0", "EtcdRestore", "r1")}, restores.Agent{Exists: true, Outdated: true}, ""},
+		"first attempt":             {[]client.Object{pod()}, restoreplan.Agent{}, container(0)},
+		"running":                   {[]client.Object{pod(-1)}, restoreplan.Agent{Exists: true, Running: true}, ""},
+		"failed once":               {[]client.Object{pod(1)}, restoreplan.Agent{}, container(1)},
+		"succeeded on retry":        {[]client.Object{pod(1, 0)}, restoreplan.Agent{Exists: true, Ended: true}, ""},
+		"out of attempts":           {[]client.Object{pod(1, 1, 1)}, restoreplan.Agent{Exists: true, Message: "input/output error"}, ""},
+		"member restarts":           {nil, restoreplan.Agent{Exists: true, Message: "pod demo-0-0 is not running"}, ""},
+		"removed member gets a Job": {[]client.Object{removed}, restoreplan.Agent{}, ""},
+		"Job of an earlier release": {[]client.Object{pod(), ownJob("undo-confirm-0", "EtcdRestore", "r1")}, restoreplan.Agent{Exists: true, Outdated: true}, ""},
 	} {
 		o := backedUp().add(c.objects...).restore(t, restore)
-		if got := o.Agents[restores.AgentKey{Kind: restores.Confirm}]; got != c.want || o.InPod["demo-0"] != c.next {
+		if got := o.Agents[restoreplan.AgentKey{Kind: restoreplan.Confirm}]; got != c.want || o.InPod["demo-0"] != c.next {
 			t.Errorf("%s: agent %+v, next container %q", name, got, o.InPod["demo-0"])
 		}
 	}
@@ -66,10 +66,10 @@ func TestFreeSpace_IsEstimatedWhileClusterIsAvailable(t *testing.T) {
 	claim.Status.Capacity = corev1.ResourceList{corev1.ResourceStorage: resource.MustParse("1Gi")}
 	for available, want := range map[metav1.ConditionStatus]int64{metav1.ConditionTrue: 424 << 20, metav1.ConditionFalse: 0} {
 		s := backedUp().add(claim)
-		s.cluster.Status.Conditions = []metav1.Condition{{Type: core.Available, Status: available}}
+		s.cluster.Status.Conditions = []metav1.Condition{{Type: state.Available, Status: available}}
 		s.cluster.Status.Members[0].DBSize = new(resource.MustParse("600Mi"))
 		o := s.restore(t, aRestore(func(r *v1alpha1.EtcdRestore) {
-			r.Status.Phase, r.Status.Members = restores.Checking, []string{"demo-0"}
+			r.Status.Phase, r.Status.Members = restoreplan.Checking, []string{"demo-0"}
 		}))
 		if got := o.Render.FreeSpace["demo-0"]; got != want {
 			t.Errorf("Available=%s: %d bytes, want %d", available, got, want)

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/together"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/together"
 )
 
 // reconnectWindow is how long after the start of a member the operator waits for its peer connections. It is far longer than DNS caches keep an
@@ -16,7 +16,7 @@ const reconnectWindow = 10 * time.Minute
 
 // voter is a voting member whose connections are checked.
 type voter struct {
-	core.Member
+	state.Member
 	id string
 	// peers are the IDs of the members that it reports a connection with.
 	peers []string
@@ -25,7 +25,7 @@ type voter struct {
 // disconnectedVoters returns the pairs of voters that have not connected since one of them started. A member is healthy as soon as it reaches the
 // leader, so health alone does not show that the cluster would survive the leader's restart. Once all pairs are connected, the members are not
 // queried again until another one starts.
-func (o *Observer) disconnectedVoters(ctx context.Context, observed Observed) []core.Cut {
+func (o *Observer) disconnectedVoters(ctx context.Context, observed Observed) []state.Cut {
 	voters, starts := votersToCheck(observed.Observation)
 	if verified, _ := o.connectedStarts.Load(observed.Render.UID); starts == "" || len(voters) < 2 || verified == starts {
 		return nil
@@ -33,12 +33,12 @@ func (o *Observer) disconnectedVoters(ctx context.Context, observed Observed) []
 	if !slices.ContainsFunc(voters, func(v voter) bool { return !v.Pod.Running }) {
 		o.readPeers(ctx, observed, voters)
 	}
-	var pairs []core.Cut
+	var pairs []state.Cut
 	for i, a := range voters {
 		for _, b := range voters[i+1:] {
 			// etcd sends in both directions if either member can open connections.
 			if !slices.Contains(a.peers, b.id) && !slices.Contains(b.peers, a.id) {
-				pairs = append(pairs, core.Cut{From: a.Name, To: b.Name})
+				pairs = append(pairs, state.Cut{From: a.Name, To: b.Name})
 			}
 		}
 	}
@@ -50,10 +50,10 @@ func (o *Observer) disconnectedVoters(ctx context.Context, observed Observed) []
 
 // votersToCheck returns the voters that respond or have just started, and a key that changes with each such start. The key is empty if no voter
 // has started recently.
-func votersToCheck(o core.Observation) (voters []voter, starts string) {
+func votersToCheck(o state.Observation) (voters []voter, starts string) {
 	recent := false
 	for _, m := range o.Members {
-		i := slices.IndexFunc(o.Etcd.List.Members, func(l core.ListedMember) bool { return l.Name == m.Name && !l.Learner })
+		i := slices.IndexFunc(o.Etcd.List.Members, func(l state.ListedMember) bool { return l.Name == m.Name && !l.Learner })
 		if i < 0 || !m.Pod.Exists || m.Pod.Deleting {
 			continue
 		}
@@ -74,8 +74,8 @@ func votersToCheck(o core.Observation) (voters []voter, starts string) {
 	return voters, starts
 }
 
-func responds(etcd core.Etcd, member string) bool {
-	return slices.ContainsFunc(etcd.Statuses, func(s core.MemberStatus) bool { return s.Member == member && s.Answered })
+func responds(etcd state.Etcd, member string) bool {
+	return slices.ContainsFunc(etcd.Statuses, func(s state.MemberStatus) bool { return s.Member == member && s.Answered })
 }
 
 // readPeers queries all voters for their connections. A member that does not answer reports none.

@@ -9,9 +9,9 @@ import (
 	policyv1 "k8s.io/api/policy/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 )
 
 // connections is an etcd whose members report the given peers.
@@ -30,24 +30,24 @@ func TestDisconnectedVoters(t *testing.T) {
 	for name, c := range map[string]struct {
 		started      time.Duration
 		peers        []map[string][]string
-		want         []core.Cut
+		want         []state.Cut
 		minAvailable int
 	}{
-		"followers reach only the leader": {time.Minute, []map[string][]string{viaLeader}, []core.Cut{{From: "demo-0", To: "demo-1"}}, 3},
+		"followers reach only the leader": {time.Minute, []map[string][]string{viaLeader}, []state.Cut{{From: "demo-0", To: "demo-1"}}, 3},
 		"one direction is enough":         {time.Minute, []map[string][]string{viaLeader, oneWay}, nil, 2},
 		"checked once for each start":     {time.Minute, []map[string][]string{oneWay, nil}, nil, 2},
 		"no recent start":                 {time.Hour, []map[string][]string{nil}, nil, 2},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newSituation()
-			var listed []core.ListedMember
+			var listed []state.ListedMember
 			for _, member := range []string{"demo-0", "demo-1", "demo-2"} {
 				pod, set := s.pod(member), s.workload(t, member)
 				pod.OwnerReferences[0].UID = set.UID
 				pod.Status.ContainerStatuses[1].State.Running.StartedAt = metav1.NewTime(now.Add(-c.started))
 				s.add(pod, set)
-				listed = append(listed, core.ListedMember{ID: member, PeerURL: s.render().PeerURL(member)})
-				s.etcd.answer.Statuses = append(s.etcd.answer.Statuses, core.MemberStatus{Member: member, ID: member, Answered: true, LeaderID: "demo-2"})
+				listed = append(listed, state.ListedMember{ID: member, PeerURL: s.render().PeerURL(member)})
+				s.etcd.answer.Statuses = append(s.etcd.answer.Statuses, state.MemberStatus{Member: member, ID: member, Answered: true, LeaderID: "demo-2"})
 			}
 			s.lists(listed...)
 			reader := s.client(t)

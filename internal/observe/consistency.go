@@ -5,8 +5,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/etcd"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -29,8 +30,8 @@ type comparison struct {
 	// cluster is etcd's ID: a restore gives the same members other data.
 	cluster string
 	members []string
-	cause   core.Cause
-	result  core.Comparison
+	cause   state.Cause
+	result  state.Comparison
 	// at is when it ended.
 	at   time.Time
 	took time.Duration
@@ -38,10 +39,10 @@ type comparison struct {
 
 // compared asks the voters for the hashes of their data, if that is due and what they said last does not count any more. No round waits long for them: a
 // later one finds what they have said.
-func (o *Observer) compared(ctx context.Context, observed Observed) core.Comparison {
-	due := core.ComparesData(observed.Observation)
+func (o *Observer) compared(ctx context.Context, observed Observed) state.Comparison {
+	due := plan.ComparesData(observed.Observation)
 	if len(due.Members) == 0 {
-		return core.Comparison{}
+		return state.Comparison{}
 	}
 	now := o.Now()
 	known, _ := o.comparisons.Load(observed.Render.UID)
@@ -50,41 +51,41 @@ func (o *Observer) compared(ctx context.Context, observed Observed) core.Compari
 	if answers && last.counts(due, now) {
 		return last.result
 	}
-	var made core.Comparison
+	var made state.Comparison
 	ended := o.Hashing.Begin(ctx, observed.Render, func(ctx context.Context) { made = o.compareVoters(ctx, observed, due) })
 	switch {
 	case ended:
 		return made
-	case answers && due.Cause != core.Regular && len(core.SameData(last.result.Hashes)) > 1:
+	case answers && due.Cause != state.Regular && len(state.SameData(last.result.Hashes)) > 1:
 		// Before the operator acts on this difference, it compares the members again. An earlier match would prove nothing about the present data.
 		return last.result
 	}
-	return core.Comparison{Revision: due.Revision, Pending: true, Error: ErrHashing.Error()}
+	return state.Comparison{Revision: due.Revision, Pending: true, Error: ErrHashing.Error()}
 }
 
 // compareVoters asks the voters for the hashes of their data, and remembers what they say.
-func (o *Observer) compareVoters(ctx context.Context, observed Observed, due core.DueComparison) core.Comparison {
+func (o *Observer) compareVoters(ctx context.Context, observed Observed, due plan.DueComparison) state.Comparison {
 	var endpoints []etcd.Endpoint
 	for _, name := range due.Members {
 		if i := slices.IndexFunc(observed.Endpoints, func(e etcd.Endpoint) bool { return e.Member == name }); i >= 0 {
 			endpoints = append(endpoints, observed.Endpoints[i])
 		}
 	}
-	if due.Cause == core.Regular {
+	if due.Cause == state.Regular {
 		if !o.comparing.TryLock() {
-			return core.Comparison{}
+			return state.Comparison{}
 		}
 		defer o.comparing.Unlock()
 		if o.comparedByEtcd(ctx, observed, endpoints) {
-			return core.Comparison{At: observed.Now, Revision: due.Revision, ByEtcd: true}
+			return state.Comparison{At: observed.Now, Revision: due.Revision, ByEtcd: true}
 		}
 		if backup, err := o.runningBackup(ctx, observed.Render); backup != "" || err != nil {
-			return core.Comparison{} // It reads a member's data, or may do so.
+			return state.Comparison{} // It reads a member's data, or may do so.
 		}
 	}
-	var made core.Comparison
+	var made state.Comparison
 	began := time.Now()
-	if due.Cause != core.Regular || largestData(observed.Etcd) <= task.MostHashed {
+	if due.Cause != state.Regular || largestData(observed.Etcd) <= task.MostHashed {
 		made = o.compare(ctx, due, endpoints)
 		made.At = observed.Now
 	}
@@ -104,13 +105,13 @@ func (o *Observer) comparedByEtcd(ctx context.Context, observed Observed, endpoi
 }
 
 // compare asks members for hashes, one after the other.
-func (o *Observer) compare(ctx context.Context, due core.DueComparison, endpoints []etcd.Endpoint) core.Comparison {
+func (o *Observer) compare(ctx context.Context, due plan.DueComparison, endpoints []etcd.Endpoint) state.Comparison {
 	hashes, err := o.Etcd.Hashes(ctx, endpoints, due.Revision)
 	if err != nil {
-		return core.Comparison{Revision: due.Revision, Error: err.Error()}
+		return state.Comparison{Revision: due.Revision, Error: err.Error()}
 	}
-	made := core.Comparison{Revision: due.Revision, Hashes: hashes}
-	if due.Cause != core.Regular {
+	made := state.Comparison{Revision: due.Revision, Hashes: hashes}
+	if due.Cause != state.Regular {
 		o.compareCompacted(ctx, endpoints, &made)
 	}
 	return made
@@ -119,46 +120,46 @@ func (o *Observer) compare(ctx context.Context, due core.DueComparison, endpoint
 // compareCompacted compares what members had when they last compacted, if they hold the same by now: the difference that etcd has found then may have
 // been compacted away, and it would raise its alarm for it again and again. Members remember those hashes until they restart, and cannot be compared
 // after that.
-func (o *Observer) compareCompacted(ctx context.Context, endpoints []etcd.Endpoint, made *core.Comparison) {
-	if len(core.SameData(made.Hashes)) != 1 || made.Hashes[0].Compacted < 1 {
+func (o *Observer) compareCompacted(ctx context.Context, endpoints []etcd.Endpoint, made *state.Comparison) {
+	if len(state.SameData(made.Hashes)) != 1 || made.Hashes[0].Compacted < 1 {
 		return
 	}
 	compacted := made.Hashes[0].Compacted
-	if hashes, err := o.Etcd.Hashes(ctx, endpoints, compacted); err == nil && len(core.SameData(hashes)) > 1 {
+	if hashes, err := o.Etcd.Hashes(ctx, endpoints, compacted); err == nil && len(state.SameData(hashes)) > 1 {
 		made.Hashes, made.Revision = hashes, compacted
 	}
 }
 
 // answers is whether a comparison says what is to be found out: by the same members for the same cause. An earlier match proves nothing once
 // something says that the data differs. A member that has just hashed its data may have answered nobody meanwhile, and counts all the same.
-func (c comparison) answers(due core.DueComparison, cluster string, now time.Time) bool {
+func (c comparison) answers(due plan.DueComparison, cluster string, now time.Time) bool {
 	lacks := func(member string) bool { return !slices.Contains(c.members, member) }
 	if c.cluster != cluster || slices.ContainsFunc(due.Members, lacks) || len(c.members) != len(due.Members) && now.Sub(c.at).Abs() >= alarmCounts {
 		return false
 	}
-	return c.cause == due.Cause || len(core.SameData(c.result.Hashes)) > 1
+	return c.cause == due.Cause || len(state.SameData(c.result.Hashes)) > 1
 }
 
 // counts is whether a comparison need not be made again yet.
-func (c comparison) counts(due core.DueComparison, now time.Time) bool {
+func (c comparison) counts(due plan.DueComparison, now time.Time) bool {
 	lasts := comparisonCounts
-	switch groups := len(core.SameData(c.result.Hashes)); {
+	switch groups := len(state.SameData(c.result.Hashes)); {
 	case groups > 1:
-	case due.Cause == core.Alarm && groups == 0:
+	case due.Cause == state.Alarm && groups == 0:
 		lasts = alarmCounts // Nobody can write until it is known.
-	case due.Cause == core.Alarm:
+	case due.Cause == state.Alarm:
 		lasts = max(alarmCounts, checkedFor*c.took)
-	case groups == 0 && due.Cause == core.Suspicion:
+	case groups == 0 && due.Cause == state.Suspicion:
 		lasts = failureCounts
 	}
-	if due.Cause != core.Alarm {
+	if due.Cause != state.Alarm {
 		lasts = max(lasts, restsFor*c.took)
 	}
 	return now.Sub(c.at).Abs() < lasts
 }
 
 // largestData is the most that a member reports to have in its database, in bytes.
-func largestData(etcd core.Etcd) (largest int64) {
+func largestData(etcd state.Etcd) (largest int64) {
 	for _, s := range etcd.Statuses {
 		largest = max(largest, s.DBSizeInUse)
 	}

@@ -17,9 +17,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kinds"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
@@ -34,11 +35,11 @@ type hashed struct {
 	asked    []string
 }
 
-func (h *hashed) Hashes(_ context.Context, endpoints []etcd.Endpoint, revision int64) (hashes []core.DataHash, err error) {
+func (h *hashed) Hashes(_ context.Context, endpoints []etcd.Endpoint, revision int64) (hashes []state.DataHash, err error) {
 	var names []string
 	for _, endpoint := range endpoints {
 		names = append(names, endpoint.Member)
-		hashes = append(hashes, core.DataHash{Member: endpoint.Member, Revision: revision, Compacted: h.differed})
+		hashes = append(hashes, state.DataHash{Member: endpoint.Member, Revision: revision, Compacted: h.differed})
 	}
 	if h.differed == revision {
 		hashes[0].Hash = 1
@@ -61,20 +62,20 @@ func settled(now time.Time) Observed {
 	var o Observed
 	o.Render = render.Cluster{EtcdCluster: cluster}
 	o.Now = now
-	o.Cluster = core.Cluster{Namespace: "default", Name: "demo", UID: "uid-1", Recorded: core.Report{ClusterID: "c1"}}
-	o.Cluster.Spec = core.Spec{Size: 3, Version: "3.6.16", FinalVersion: "3.6.16", MemberHash: "h", DataCheckInterval: 24 * time.Hour}
-	o.Cluster.Recorded.Data = core.DataReport{At: now.Add(-24 * time.Hour), Revision: 70}
-	o.Etcd.List = core.MemberList{Known: true, ClusterID: "c1"}
+	o.Cluster = state.Cluster{Namespace: "default", Name: "demo", UID: "uid-1", Recorded: state.Report{ClusterID: "c1"}}
+	o.Cluster.Spec = state.Spec{Size: 3, Version: "3.6.16", FinalVersion: "3.6.16", MemberHash: "h", DataCheckInterval: 24 * time.Hour}
+	o.Cluster.Recorded.Data = state.DataReport{At: now.Add(-24 * time.Hour), Revision: 70}
+	o.Etcd.List = state.MemberList{Known: true, ClusterID: "c1"}
 	for n := range 3 {
 		name, id := fmt.Sprint("demo-", n), fmt.Sprint("id-", n)
-		o.Members = append(o.Members, core.Member{
+		o.Members = append(o.Members, state.Member{
 			Name:     name,
-			Workload: core.Workload{State: core.Current, MemberHash: "h", Version: "3.6.16", Start: core.StartSealed, Observed: true},
-			Pod:      core.Pod{Exists: true, MemberHash: "h", Start: core.StartSealed, Running: true, Started: true, Ready: true},
-			Volumes:  []core.Volume{{Name: "data-" + name, Bound: true, OwnerUID: "uid-1", ClusterID: "c1", Version: "3.6.16", Since36: 1}},
+			Workload: state.Workload{State: state.Current, MemberHash: "h", Version: "3.6.16", Start: state.StartSealed, Observed: true},
+			Pod:      state.Pod{Exists: true, MemberHash: "h", Start: state.StartSealed, Running: true, Started: true, Ready: true},
+			Volumes:  []state.Volume{{Name: "data-" + name, Bound: true, OwnerUID: "uid-1", ClusterID: "c1", Version: "3.6.16", Since36: 1}},
 		})
-		o.Etcd.List.Members = append(o.Etcd.List.Members, core.ListedMember{ID: id, Name: name, Started: true})
-		o.Etcd.Statuses = append(o.Etcd.Statuses, core.MemberStatus{
+		o.Etcd.List.Members = append(o.Etcd.List.Members, state.ListedMember{ID: id, Name: name, Started: true})
+		o.Etcd.Statuses = append(o.Etcd.Statuses, state.MemberStatus{
 			Member: name, Answered: true, ClusterID: "c1", ID: id, LeaderID: "id-0", Version: "3.6.16", Revision: int64(100 + n), RaftApplied: 200,
 		})
 		o.Endpoints = append(o.Endpoints, etcd.Endpoint{Member: name})
@@ -127,7 +128,7 @@ func TestComparedData(t *testing.T) {
 				backups = append(backups, running.DeepCopy())
 			}
 			o := Observer{Cache: fake.NewClientBuilder().WithScheme(kinds.Scheme()).WithObjects(backups...).Build(), Etcd: &test.etcd, Now: func() time.Time { return now }}
-			look := func(after time.Duration) (core.Comparison, []string) {
+			look := func(after time.Duration) (state.Comparison, []string) {
 				now, test.etcd.asked = now.Add(after), nil
 				seen := settled(now)
 				if test.change != nil {
@@ -142,7 +143,7 @@ func TestComparedData(t *testing.T) {
 			if (got.Error != "") != (test.etcd.err != nil) || got.ByEtcd && len(got.Hashes) > 0 {
 				t.Errorf("%+v", got)
 			}
-			if (len(core.SameData(got.Hashes)) > 1) != (test.etcd.differed > 0) {
+			if (len(state.SameData(got.Hashes)) > 1) != (test.etcd.differed > 0) {
 				t.Errorf("%+v", got)
 			}
 			if _, asked = look(30 * time.Second); !slices.Equal(asked, test.again) {
@@ -179,7 +180,7 @@ func TestRestoredMembersAreComparedAnew(t *testing.T) {
 	o := Observer{Etcd: &members, Now: func() time.Time { return now }}
 	seen := settled(now)
 	seen.Cluster.Recorded.Data.Differs = true
-	if got := o.compared(t.Context(), seen); len(core.SameData(got.Hashes)) != 2 {
+	if got := o.compared(t.Context(), seen); len(state.SameData(got.Hashes)) != 2 {
 		t.Fatalf("%+v", got)
 	}
 	members.differed = 0
@@ -187,7 +188,7 @@ func TestRestoredMembersAreComparedAnew(t *testing.T) {
 	for i := range seen.Etcd.Statuses {
 		seen.Etcd.Statuses[i].ClusterID = "c2"
 	}
-	if got := o.compared(t.Context(), seen); len(core.SameData(got.Hashes)) != 1 {
+	if got := o.compared(t.Context(), seen); len(state.SameData(got.Hashes)) != 1 {
 		t.Errorf("what they held before the restore counts still: %+v", got)
 	}
 }
@@ -195,17 +196,17 @@ func TestRestoredMembersAreComparedAnew(t *testing.T) {
 // TestLargeMembersRest: to compare members that have much would keep them from serving for much of the time.
 func TestLargeMembersRest(t *testing.T) {
 	now := time.Date(2030, 1, 1, 12, 0, 0, 0, time.UTC)
-	same := []core.DataHash{{Member: "demo-0"}, {Member: "demo-1"}}
+	same := []state.DataHash{{Member: "demo-0"}, {Member: "demo-1"}}
 	for _, test := range []struct {
-		cause  core.Cause
-		hashes []core.DataHash
+		cause  state.Cause
+		hashes []state.DataHash
 		after  time.Duration
 	}{
-		{core.Suspicion, same, 100 * time.Minute}, {core.Suspicion, nil, 100 * time.Minute},
-		{core.Alarm, same, 3 * time.Minute},
-		{core.Alarm, nil, 15 * time.Second}, // One of them did not answer in time. Nobody can write until they are compared.
+		{state.Suspicion, same, 100 * time.Minute}, {state.Suspicion, nil, 100 * time.Minute},
+		{state.Alarm, same, 3 * time.Minute},
+		{state.Alarm, nil, 15 * time.Second}, // One of them did not answer in time. Nobody can write until they are compared.
 	} {
-		last, due := comparison{cause: test.cause, result: core.Comparison{Hashes: test.hashes}, at: now, took: time.Minute}, core.DueComparison{Cause: test.cause}
+		last, due := comparison{cause: test.cause, result: state.Comparison{Hashes: test.hashes}, at: now, took: time.Minute}, plan.DueComparison{Cause: test.cause}
 		if !last.counts(due, now.Add(test.after-time.Second)) || last.counts(due, now.Add(test.after)) {
 			t.Errorf("for cause %d with %d hashes it does not count for %s", test.cause, len(test.hashes), test.after)
 		}
@@ -217,13 +218,13 @@ func TestOldAgreementSaysNothing(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		members := hanging{same: true, goOn: make(chan struct{})}
 		o := Observer{Etcd: &members, Now: time.Now}
-		look := func() core.Comparison {
+		look := func() state.Comparison {
 			seen := settled(time.Now())
 			seen.Cluster.Recorded.Data.Differs = true
 			return o.compared(t.Context(), seen)
 		}
 		close(members.goOn)
-		if got := look(); got.Pending || len(core.SameData(got.Hashes)) != 1 {
+		if got := look(); got.Pending || len(state.SameData(got.Hashes)) != 1 {
 			t.Fatalf("%+v", got)
 		}
 		time.Sleep(7 * 24 * time.Hour)
@@ -243,7 +244,7 @@ type hanging struct {
 	goOn  chan struct{}
 }
 
-func (h *hanging) Hashes(ctx context.Context, endpoints []etcd.Endpoint, _ int64) (hashes []core.DataHash, err error) {
+func (h *hanging) Hashes(ctx context.Context, endpoints []etcd.Endpoint, _ int64) (hashes []state.DataHash, err error) {
 	h.asked.Add(1)
 	select {
 	case <-h.goOn:
@@ -255,7 +256,7 @@ func (h *hanging) Hashes(ctx context.Context, endpoints []etcd.Endpoint, _ int64
 		if h.same {
 			hash = 1
 		}
-		hashes = append(hashes, core.DataHash{Member: endpoint.Member, Hash: hash})
+		hashes = append(hashes, state.DataHash{Member: endpoint.Member, Hash: hash})
 	}
 	return hashes, nil
 }
@@ -267,7 +268,7 @@ func TestNoRoundWaitsForHashes(t *testing.T) {
 		o := Observer{Etcd: &members, Now: time.Now}
 		o.Hashing.Tell = func(cluster client.ObjectKey) { told <- cluster.Name }
 		// A member that hashes its data may not answer the operator meanwhile.
-		look := func(answer ...bool) core.Comparison {
+		look := func(answer ...bool) state.Comparison {
 			t.Helper()
 			began := time.Now()
 			seen := settled(began)
@@ -291,14 +292,14 @@ func TestNoRoundWaitsForHashes(t *testing.T) {
 		if cluster := <-told; cluster != "demo" {
 			t.Errorf("told of %s", cluster)
 		}
-		if got := look(); got.Pending || len(core.SameData(got.Hashes)) != 2 || members.asked.Load() != 1 {
+		if got := look(); got.Pending || len(state.SameData(got.Hashes)) != 2 || members.asked.Load() != 1 {
 			t.Errorf("%+v, asked %d times", got, members.asked.Load())
 		}
 
 		// The operator goes by the earlier result until the members have answered again. When the cluster is gone, it stops asking them.
 		members.goOn = make(chan struct{})
 		time.Sleep(7 * 24 * time.Hour)
-		if got := look(); got.Pending || len(core.SameData(got.Hashes)) != 2 || members.asked.Load() != 2 {
+		if got := look(); got.Pending || len(state.SameData(got.Hashes)) != 2 || members.asked.Load() != 2 {
 			t.Errorf("%+v, asked %d times", got, members.asked.Load())
 		}
 		o.forget(types.UID("uid-1"))

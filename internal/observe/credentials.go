@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/certificates"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/etcd"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/pki"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
@@ -38,7 +38,7 @@ func (o *Observer) credentials(c render.Cluster, planes []certificates.Plane) *o
 			return last
 		}
 		if own, err := tls.X509KeyPair(pair.Certificate, pair.Key); err == nil {
-			found := &operatorCredentials{version: version, own: own, trusted: trusted, isRoot: own.Leaf.Subject.CommonName == core.RootUser}
+			found := &operatorCredentials{version: version, own: own, trusted: trusted, isRoot: own.Leaf.Subject.CommonName == state.RootUser}
 			found.own.Leaf = nil
 			o.ownCredentials.Store(c.UID, found)
 			return found

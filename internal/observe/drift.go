@@ -8,7 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -21,15 +21,15 @@ type comparedObject struct {
 	// version is the resource version of the object, and wanted stands for what would be applied.
 	version string
 	wanted  [sha256.Size]byte
-	state   core.ObjectState
+	state   state.ObjectState
 	hash    string
 }
 
 // compareObject compares a live object with the one that is wanted. hash is the applied hash of that one.
-func (o *Observer) compareObject(c render.Cluster, live, wanted client.Object) (state core.ObjectState, hash string, err error) {
+func (o *Observer) compareObject(c render.Cluster, live, wanted client.Object) (st state.ObjectState, hash string, err error) {
 	text, err := json.Marshal(wanted)
 	if err != nil {
-		return core.Missing, "", fmt.Errorf("%T %s/%s cannot be written as JSON: %w", wanted, c.Namespace, wanted.GetName(), err)
+		return state.Missing, "", fmt.Errorf("%T %s/%s cannot be written as JSON: %w", wanted, c.Namespace, wanted.GetName(), err)
 	}
 	known, _ := o.objectStates.Load(c.UID)
 	objects, _ := known.(map[types.UID]comparedObject)
@@ -39,10 +39,10 @@ func (o *Observer) compareObject(c render.Cluster, live, wanted client.Object) (
 	}
 	applied, err := render.Applied(wanted)
 	if err != nil {
-		return core.Missing, "", err
+		return state.Missing, "", err
 	}
-	if state, err = stateOf(c, live, applied); err != nil {
-		return core.Missing, "", err
+	if st, err = stateOf(c, live, applied); err != nil {
+		return state.Missing, "", err
 	}
 	hash = applied.GetAnnotations()[render.AnnotationAppliedHash]
 	if objects == nil || len(objects) >= mostCompared {
@@ -50,7 +50,7 @@ func (o *Observer) compareObject(c render.Cluster, live, wanted client.Object) (
 		o.objectStates.Store(c.UID, objects)
 	}
 	if live.GetUID() != "" && live.GetResourceVersion() != "" {
-		objects[live.GetUID()] = comparedObject{live.GetResourceVersion(), stamp, state, hash}
+		objects[live.GetUID()] = comparedObject{live.GetResourceVersion(), stamp, st, hash}
 	}
-	return state, hash, nil
+	return st, hash, nil
 }

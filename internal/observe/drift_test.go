@@ -7,8 +7,8 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
 // TestDriftIsSeenAgain: what an Observer remembers of an object counts only until the object, or what is wanted of it, changes.
@@ -19,7 +19,7 @@ func TestDriftIsSeenAgain(t *testing.T) {
 	s.add(set)
 	reader := s.client(t)
 	o := observe.Observer{Cache: reader, Live: reader, Etcd: &s.etcd, Domain: "cluster.local", Now: func() time.Time { return now }}
-	state := func(what string, want core.ObjectState) {
+	st := func(what string, want state.ObjectState) {
 		t.Helper()
 		for range 2 {
 			observed, err := o.Observe(t.Context(), s.cluster)
@@ -31,7 +31,7 @@ func TestDriftIsSeenAgain(t *testing.T) {
 			}
 		}
 	}
-	state("as it was applied", core.Current)
+	st("as it was applied", state.Current)
 	change := func(edit func(*appsv1.StatefulSet)) {
 		t.Helper()
 		live := &appsv1.StatefulSet{}
@@ -44,9 +44,9 @@ func TestDriftIsSeenAgain(t *testing.T) {
 		}
 	}
 	change(func(live *appsv1.StatefulSet) { live.Labels["app.kubernetes.io/instance"] = "other" })
-	state("edited", core.Drifted)
+	st("edited", state.Drifted)
 	change(func(live *appsv1.StatefulSet) { live.Labels["app.kubernetes.io/instance"] = "demo" })
-	state("set right", core.Current)
+	st("set right", state.Current)
 	s.cluster.UID = "uid-2"
-	state("the EtcdCluster is another one", core.Terminating)
+	st("the EtcdCluster is another one", state.Terminating)
 }

@@ -13,16 +13,16 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/drills"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
+	drillplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/drill/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/status"
 )
 
 // ObservedDrill is the observation of a cluster's drills, with what acting on it needs.
 type ObservedDrill struct {
-	drills.Observation
+	drillplan.Observation
 	Render render.Cluster
 	// Live is the EtcdCluster of the drill; nil if there is none.
 	Live *v1alpha1.EtcdCluster
@@ -51,13 +51,13 @@ func DrillRefused(c *v1alpha1.EtcdCluster) string {
 func (o *Observer) ObserveDrill(ctx context.Context, cluster *v1alpha1.EtcdCluster) (ObservedDrill, error) {
 	built := o.cluster(cluster)
 	now := o.Now()
-	observed := ObservedDrill{Render: built, Observation: drills.Observation{
+	observed := ObservedDrill{Render: built, Observation: drillplan.Observation{
 		Now: now, WatchedSince: o.watchedSince(cluster.Namespace, now, time.Now()),
 		Cluster: cluster.Name, Name: render.DrillName(cluster.Name), Since: cluster.CreationTimestamp.Time,
 		Size: databaseSize(built), Blocked: drillsBlockedBy(built), Recorded: status.DrillsReport(cluster),
 	}}
 	if b := cluster.Spec.Backup; b != nil && b.Drill != nil {
-		observed.Spec = &drills.Spec{Schedule: b.Drill.Schedule, TimeZone: b.Drill.TimeZone, Suspended: b.Suspend}
+		observed.Spec = &drillplan.Spec{Schedule: b.Drill.Schedule, TimeZone: b.Drill.TimeZone, Suspended: b.Suspend}
 	}
 	if err := o.drill(ctx, built, &observed); err != nil || observed.Live != nil || observed.Spec == nil {
 		return observed, err
@@ -103,7 +103,7 @@ func drillsBlockedBy(c render.Cluster) string {
 	case c.Spec.Paused:
 		return "spec.paused is true: set it to false"
 	case c.StoppedFor() != "":
-		return restores.HeldBy(c.StoppedFor())
+		return restoreplan.HeldBy(c.StoppedFor())
 	case c.IsStopped():
 		return "the cluster hibernates: set spec.size"
 	case c.Status.ClusterID == "":
@@ -121,11 +121,11 @@ func (o *Observer) drill(ctx context.Context, c render.Cluster, observed *Observ
 	case !exists:
 		return err
 	case live.Labels[render.LabelDrillOf] != c.Name:
-		observed.NameProblem = core.Problem{Reason: core.ReasonNameTaken, Message: fmt.Sprintf(
+		observed.NameProblem = state.Problem{Reason: state.ReasonNameTaken, Message: fmt.Sprintf(
 			"EtcdCluster %s exists and is no drill of this cluster: it is left alone; delete it, or remove spec.backup.drill", live.Name)}
 		return nil
 	case !render.OwnedBy(live, c.UID):
-		observed.NameProblem = core.Problem{Reason: drills.ReasonWaiting, Message: fmt.Sprintf(
+		observed.NameProblem = state.Problem{Reason: drillplan.ReasonWaiting, Message: fmt.Sprintf(
 			"EtcdCluster %s is the drill of an earlier EtcdCluster of this name: wait until it is gone, or delete it", live.Name)}
 		return nil
 	}
@@ -134,18 +134,18 @@ func (o *Observer) drill(ctx context.Context, c render.Cluster, observed *Observ
 	if err != nil {
 		scheduled = live.CreationTimestamp.Time
 	}
-	observed.Drill = &drills.Drill{
+	observed.Drill = &drillplan.Drill{
 		Scheduled: scheduled, Started: live.CreationTimestamp.Time, Terminating: !live.DeletionTimestamp.IsZero(),
-		Available: meta.IsStatusConditionTrue(live.Status.Conditions, core.Available), Backup: (render.Cluster{EtcdCluster: live}).BootstrapBackup(),
+		Available: meta.IsStatusConditionTrue(live.Status.Conditions, state.Available), Backup: (render.Cluster{EtcdCluster: live}).BootstrapBackup(),
 	}
-	if available := meta.FindStatusCondition(live.Status.Conditions, core.Available); available != nil {
-		observed.Drill.Message = core.Brief(available.Message)
+	if available := meta.FindStatusCondition(live.Status.Conditions, state.Available); available != nil {
+		observed.Drill.Message = state.Brief(available.Message)
 	}
 	return o.restoreOfDrill(ctx, live, observed.Drill)
 }
 
 // restoreOfDrill reads what the EtcdRestore says by which a drill's EtcdCluster gets its data.
-func (o *Observer) restoreOfDrill(ctx context.Context, live *v1alpha1.EtcdCluster, drill *drills.Drill) error {
+func (o *Observer) restoreOfDrill(ctx context.Context, live *v1alpha1.EtcdCluster, drill *drillplan.Drill) error {
 	restore := &v1alpha1.EtcdRestore{}
 	switch exists, err := Read(ctx, o.Live, client.ObjectKey{Namespace: live.Namespace, Name: render.BootstrapRestore(live.Name)}, restore); {
 	case !exists:
@@ -155,10 +155,10 @@ func (o *Observer) restoreOfDrill(ctx context.Context, live *v1alpha1.EtcdCluste
 		return nil
 	}
 	status := &restore.Status
-	drill.Completed = string(status.Phase) == restores.Completed && status.NotCompared == "" // A drill is made to compare.
-	drill.Failed = restores.Over(string(status.Phase)) && !drill.Completed
+	drill.Completed = string(status.Phase) == restoreplan.Completed && status.NotCompared == "" // A drill is made to compare.
+	drill.Failed = restoreplan.Over(string(status.Phase)) && !drill.Completed
 	drill.Revision, drill.Keys = status.Revision, status.Keys
-	if complete := meta.FindStatusCondition(status.Conditions, restores.Complete); complete != nil {
+	if complete := meta.FindStatusCondition(status.Conditions, restoreplan.Complete); complete != nil {
 		drill.Compared, drill.Message = complete.LastTransitionTime.Time, complete.Message
 	}
 	return nil
@@ -172,7 +172,7 @@ func (o *Observer) leftOfDrill(ctx context.Context, c render.Cluster, observed *
 	}
 	drill := render.Cluster{EtcdCluster: &v1alpha1.EtcdCluster{ObjectMeta: metav1.ObjectMeta{Namespace: c.Namespace, Name: observed.Name}}}
 	left := func(kind, name string) {
-		observed.NameProblem = core.Problem{Reason: drills.ReasonWaiting, Message: fmt.Sprintf(
+		observed.NameProblem = state.Problem{Reason: drillplan.ReasonWaiting, Message: fmt.Sprintf(
 			"%s %s exists: of an earlier drill it goes by itself; else it is of another cluster, and left alone: delete it if nobody wants it", kind, name)}
 	}
 	var held corev1.PersistentVolumeClaimList

@@ -14,11 +14,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/backups"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/drills"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	drillplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/drill/plan"
+	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -59,7 +59,7 @@ func itsRestore(phase v1alpha1.RestorePhase, owner string) *v1alpha1.EtcdRestore
 		}
 		r.Status.Phase, r.Status.Revision, r.Status.Keys = phase, 42, 7
 		r.Status.Conditions = []metav1.Condition{{
-			Type: restores.Complete, Status: metav1.ConditionTrue, Message: "all was compared", LastTransitionTime: metav1.NewTime(now.Add(-time.Minute).Truncate(time.Second)),
+			Type: restoreplan.Complete, Status: metav1.ConditionTrue, Message: "all was compared", LastTransitionTime: metav1.NewTime(now.Add(-time.Minute).Truncate(time.Second)),
 		}}
 	})
 	return restore
@@ -67,23 +67,23 @@ func itsRestore(phase v1alpha1.RestorePhase, owner string) *v1alpha1.EtcdRestore
 
 func TestADrillIsObserved(t *testing.T) {
 	serves := theDrill(func(c *v1alpha1.EtcdCluster) {
-		c.Status.Conditions = []metav1.Condition{{Type: core.Available, Status: metav1.ConditionTrue, Message: "it serves\nand a way out"}}
+		c.Status.Conditions = []metav1.Condition{{Type: state.Available, Status: metav1.ConditionTrue, Message: "it serves\nand a way out"}}
 	})
 	notCompared := itsRestore("Completed", "")
 	notCompared.Status.NotCompared = "it was compacted"
-	made := drills.Drill{Scheduled: now.Add(-2 * time.Hour).Truncate(time.Second), Started: now.Add(-time.Hour).Truncate(time.Second), Backup: "nightly"}
+	made := drillplan.Drill{Scheduled: now.Add(-2 * time.Hour).Truncate(time.Second), Started: now.Add(-time.Hour).Truncate(time.Second), Backup: "nightly"}
 	for name, c := range map[string]struct {
 		objects []client.Object
-		change  func(*drills.Drill)
+		change  func(*drillplan.Drill)
 	}{
-		"it was made":        {[]client.Object{theDrill()}, func(*drills.Drill) {}},
-		"it waits":           {[]client.Object{serves}, func(d *drills.Drill) { d.Available, d.Message = true, "it serves" }},
-		"its restore runs":   {[]client.Object{theDrill(), itsRestore("Filling", "")}, func(d *drills.Drill) { d.Message = "all was compared" }},
-		"it is completed":    {[]client.Object{serves, itsRestore("Completed", "")}, func(d *drills.Drill) { d.Available, d.Completed, d.Message = true, true, "all was compared" }},
-		"it came too late":   {[]client.Object{theDrill(), notCompared}, func(d *drills.Drill) { d.Failed, d.Message = true, "all was compared" }},
-		"it has failed":      {[]client.Object{theDrill(), itsRestore("Failed", "")}, func(d *drills.Drill) { d.Failed, d.Message = true, "all was compared" }},
-		"it was rolled back": {[]client.Object{theDrill(), itsRestore("RolledBack", "")}, func(d *drills.Drill) { d.Failed, d.Message = true, "all was compared" }},
-		"another's restore": {[]client.Object{theDrill(), itsRestore("Completed", "other")}, func(d *drills.Drill) {
+		"it was made":        {[]client.Object{theDrill()}, func(*drillplan.Drill) {}},
+		"it waits":           {[]client.Object{serves}, func(d *drillplan.Drill) { d.Available, d.Message = true, "it serves" }},
+		"its restore runs":   {[]client.Object{theDrill(), itsRestore("Filling", "")}, func(d *drillplan.Drill) { d.Message = "all was compared" }},
+		"it is completed":    {[]client.Object{serves, itsRestore("Completed", "")}, func(d *drillplan.Drill) { d.Available, d.Completed, d.Message = true, true, "all was compared" }},
+		"it came too late":   {[]client.Object{theDrill(), notCompared}, func(d *drillplan.Drill) { d.Failed, d.Message = true, "all was compared" }},
+		"it has failed":      {[]client.Object{theDrill(), itsRestore("Failed", "")}, func(d *drillplan.Drill) { d.Failed, d.Message = true, "all was compared" }},
+		"it was rolled back": {[]client.Object{theDrill(), itsRestore("RolledBack", "")}, func(d *drillplan.Drill) { d.Failed, d.Message = true, "all was compared" }},
+		"another's restore": {[]client.Object{theDrill(), itsRestore("Completed", "other")}, func(d *drillplan.Drill) {
 			d.Message = "EtcdRestore demo-drill-bootstrap exists and is not this drill's: delete it"
 		}},
 	} {
@@ -118,14 +118,14 @@ func TestForeignDrills(t *testing.T) {
 	for name, c := range map[string]struct {
 		object client.Object
 		says   string
-		reason core.Reason
+		reason state.Reason
 	}{
 		"nothing":                       {nil, "", ""},
-		"a cluster of somebody else":    {foreign, "EtcdCluster demo-drill exists and is no drill of this cluster: it is left alone", core.ReasonNameTaken},
-		"the drill of an earlier one":   {earlier, "EtcdCluster demo-drill is the drill of an earlier EtcdCluster", drills.ReasonWaiting},
-		"a volume":                      {labeled("data-demo-drill-5-0"), "claim data-demo-drill-5-0 exists: of an earlier drill it goes by itself", drills.ReasonWaiting},
-		"a volume without a label":      {unlabeled, "claim data-demo-drill-0-0 exists", drills.ReasonWaiting},
-		"a restore":                     {itsRestore("Completed", "other"), "EtcdRestore demo-drill-bootstrap exists", drills.ReasonWaiting},
+		"a cluster of somebody else":    {foreign, "EtcdCluster demo-drill exists and is no drill of this cluster: it is left alone", state.ReasonNameTaken},
+		"the drill of an earlier one":   {earlier, "EtcdCluster demo-drill is the drill of an earlier EtcdCluster", drillplan.ReasonWaiting},
+		"a volume":                      {labeled("data-demo-drill-5-0"), "claim data-demo-drill-5-0 exists: of an earlier drill it goes by itself", drillplan.ReasonWaiting},
+		"a volume without a label":      {unlabeled, "claim data-demo-drill-0-0 exists", drillplan.ReasonWaiting},
+		"a restore":                     {itsRestore("Completed", "other"), "EtcdRestore demo-drill-bootstrap exists", drillplan.ReasonWaiting},
 		"a volume of another cluster's": {&corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "data-other-0-0"}}, "", ""},
 	} {
 		s := drilled()
@@ -178,7 +178,7 @@ func TestWhichBackupIsTried(t *testing.T) {
 		backup("anothers", 5, func(b *v1alpha1.EtcdBackup) { b.Spec.ClusterRef.Name = "other" }),
 		backup("bad", 4, func(b *v1alpha1.EtcdBackup) { b.Status.Conditions[1].Status = metav1.ConditionFalse }),
 		backup("failed", 3, func(b *v1alpha1.EtcdBackup) {
-			b.Status.Phase, b.Status.Conditions[0].Status = backups.PhaseFailed, metav1.ConditionFalse
+			b.Status.Phase, b.Status.Conditions[0].Status = backupplan.PhaseFailed, metav1.ConditionFalse
 		}),
 		backup("going", 2, func(b *v1alpha1.EtcdBackup) { b.DeletionTimestamp, b.Finalizers = b.Status.CompletedAt, []string{"x"} }),
 		backup("made", 1, func(b *v1alpha1.EtcdBackup) { b.Status.CompletedAt, b.Status.Conditions = nil, nil }),

@@ -8,7 +8,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -20,14 +20,14 @@ const inUseError = "code = FailedPrecondition"
 const resizeEventsAfter = time.Minute
 
 // expansion reads how the expansion of a PVC is going.
-func (o *Observer) expansion(ctx context.Context, claim *corev1.PersistentVolumeClaim) core.Expansion {
+func (o *Observer) expansion(ctx context.Context, claim *corev1.PersistentVolumeClaim) state.Expansion {
 	conditions := map[corev1.PersistentVolumeClaimConditionType]corev1.PersistentVolumeClaimCondition{}
 	for _, condition := range claim.Status.Conditions {
 		if condition.Status == corev1.ConditionTrue {
 			conditions[condition.Type] = condition
 		}
 	}
-	e := core.Expansion{Managed: claim.Annotations[render.AnnotationExpandedTo] == claim.Spec.Resources.Requests.Storage().String()}
+	e := state.Expansion{Managed: claim.Annotations[render.AnnotationExpandedTo] == claim.Spec.Resources.Requests.Storage().String()}
 	step := corev1.PersistentVolumeClaimControllerResizeError
 	if pending, is := conditions[corev1.PersistentVolumeClaimFileSystemResizePending]; is {
 		// The backend has finished, even if its earlier error is still listed.

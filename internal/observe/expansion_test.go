@@ -8,7 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -26,16 +26,16 @@ func TestExpansion_ReadsConditionsAndEvents(t *testing.T) {
 		conditions conditions
 		eventAge   time.Duration
 		byHand     bool
-		want       core.Expansion
+		want       state.Expansion
 		mismatch   string
 	}{
 		"in progress":                {conditions: conditions{"Resizing": ""}},
-		"the backend refuses":        {conditions: conditions{"Resizing": "", "ControllerResizeError": quota}, want: core.Expansion{Error: quota}},
-		"the backend needs a detach": {conditions: conditions{"ControllerResizeError": attached}, want: core.Expansion{Error: attached, InUse: true}, mismatch: replacing},
-		"requested by hand":          {conditions: conditions{"ControllerResizeError": attached}, byHand: true, want: core.Expansion{Error: attached, InUse: true}},
-		"the backend has recovered":  {conditions: conditions{"ControllerResizeError": attached, "FileSystemResizePending": ""}, want: core.Expansion{FileSystemPendingSince: since}},
-		"the node needs a remount":   {conditions: conditions{"FileSystemResizePending": "", "NodeResizeError": mounted}, want: core.Expansion{FileSystemPendingSince: since, Error: mounted, InUse: true}},
-		"an error only in an event":  {conditions: conditions{"Resizing": ""}, eventAge: time.Minute, want: core.Expansion{Error: inEvent}},
+		"the backend refuses":        {conditions: conditions{"Resizing": "", "ControllerResizeError": quota}, want: state.Expansion{Error: quota}},
+		"the backend needs a detach": {conditions: conditions{"ControllerResizeError": attached}, want: state.Expansion{Error: attached, InUse: true}, mismatch: replacing},
+		"requested by hand":          {conditions: conditions{"ControllerResizeError": attached}, byHand: true, want: state.Expansion{Error: attached, InUse: true}},
+		"the backend has recovered":  {conditions: conditions{"ControllerResizeError": attached, "FileSystemResizePending": ""}, want: state.Expansion{FileSystemPendingSince: since}},
+		"the node needs a remount":   {conditions: conditions{"FileSystemResizePending": "", "NodeResizeError": mounted}, want: state.Expansion{FileSystemPendingSince: since, Error: mounted, InUse: true}},
+		"an error only in an event":  {conditions: conditions{"Resizing": ""}, eventAge: time.Minute, want: state.Expansion{Error: inEvent}},
 		"an old event":               {conditions: conditions{"Resizing": ""}, eventAge: 30 * time.Minute},
 	} {
 		t.Run(name, func(t *testing.T) {

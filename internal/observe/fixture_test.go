@@ -23,10 +23,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kinds"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -35,9 +36,9 @@ var now = time.Date(2030, 1, 1, 12, 0, 0, 123_456, time.UTC)
 // members is an etcd of which no member answers, unless something else is said; it remembers who was asked.
 type members struct {
 	asked  []etcd.Endpoint
-	answer core.Etcd
+	answer state.Etcd
 	// store are its users and roles, unread why they cannot be read, and question what was asked last.
-	store    core.AuthStore
+	store    state.AuthStore
 	unread   error
 	reads    int
 	question etcd.AuthQuestion
@@ -71,43 +72,43 @@ func (m *members) Peers(_ context.Context, endpoint etcd.Endpoint) ([]string, er
 	return m.connected, m.unheard
 }
 
-func (m *members) Hashes(_ context.Context, endpoints []etcd.Endpoint, _ int64) (hashes []core.DataHash, err error) {
+func (m *members) Hashes(_ context.Context, endpoints []etcd.Endpoint, _ int64) (hashes []state.DataHash, err error) {
 	for _, endpoint := range endpoints {
-		hashes = append(hashes, core.DataHash{Member: endpoint.Member, Hash: 1})
+		hashes = append(hashes, state.DataHash{Member: endpoint.Member, Hash: 1})
 	}
 	return hashes, nil
 }
 
 func (m *members) Compacted(context.Context, etcd.Endpoint, int64) (bool, error) { return true, nil }
 
-func (m *members) LargestPrefixes(_ context.Context, address string) ([]core.KeyPrefix, error) {
+func (m *members) LargestPrefixes(_ context.Context, address string) ([]state.KeyPrefix, error) {
 	m.measured = append(m.measured, address)
-	return []core.KeyPrefix{{Prefix: "/registry/", Keys: 7, Bytes: 1 << 20}}, m.unheard
+	return []state.KeyPrefix{{Prefix: "/registry/", Keys: 7, Bytes: 1 << 20}}, m.unheard
 }
 
-func (m *members) Statuses(context.Context, []etcd.Endpoint) []core.MemberStatus {
+func (m *members) Statuses(context.Context, []etcd.Endpoint) []state.MemberStatus {
 	return m.answer.Statuses
 }
 
-func (m *members) Observe(_ context.Context, endpoints []etcd.Endpoint) core.Etcd {
+func (m *members) Observe(_ context.Context, endpoints []etcd.Endpoint) state.Etcd {
 	m.asked = endpoints
 	answer := m.answer
 	if m.closed && (len(endpoints) == 0 || endpoints[0].Login == nil) {
-		return core.Etcd{Statuses: []core.MemberStatus{{Member: "demo-0", Error: "etcdserver: user name is empty", Refused: true}}}
+		return state.Etcd{Statuses: []state.MemberStatus{{Member: "demo-0", Error: "etcdserver: user name is empty", Refused: true}}}
 	}
 	answer.List.Members = slices.Clone(answer.List.Members)
 	return answer
 }
 
-func (m *members) ReadAuth(_ context.Context, _ string, question etcd.AuthQuestion) (core.AuthStore, error) {
+func (m *members) ReadAuth(_ context.Context, _ string, question etcd.AuthQuestion) (state.AuthStore, error) {
 	m.reads++
 	m.question = question
 	return m.store, m.unread
 }
 
 // lists makes etcd list members by their peer URLs.
-func (s *situation) lists(listed ...core.ListedMember) {
-	s.etcd.answer.List = core.MemberList{Known: true, ClusterID: "c1", Members: listed}
+func (s *situation) lists(listed ...state.ListedMember) {
+	s.etcd.answer.List = state.MemberList{Known: true, ClusterID: "c1", Members: listed}
 }
 
 // situation is what there is in Kubernetes.
@@ -197,7 +198,7 @@ func (s *situation) observe(t *testing.T) observe.Observed {
 }
 
 // member observes, and gives what was observed of one member.
-func (s *situation) member(t *testing.T, name string) core.Member {
+func (s *situation) member(t *testing.T, name string) state.Member {
 	t.Helper()
 	for _, m := range s.observe(t).Members {
 		if m.Name == name {
@@ -205,14 +206,14 @@ func (s *situation) member(t *testing.T, name string) core.Member {
 		}
 	}
 	t.Fatalf("there is no member %s", name)
-	return core.Member{}
+	return state.Member{}
 }
 
 // workload is the StatefulSet of a member, as it was applied.
 func (s *situation) workload(t *testing.T, name string) *appsv1.StatefulSet {
 	t.Helper()
 	set := &appsv1.StatefulSet{}
-	applied(t, s.render().StatefulSet(core.ApplyMember{Member: name, Start: core.StartSealed, InitialCluster: []string{"demo-0", "demo-1"}}), set)
+	applied(t, s.render().StatefulSet(plan.ApplyMember{Member: name, Start: state.StartSealed, InitialCluster: []string{"demo-0", "demo-1"}}), set)
 	set.UID = types.UID("workload-of-" + name)
 	return set
 }
@@ -231,7 +232,7 @@ func applied(t *testing.T, wanted, live client.Object) {
 
 // pod is the pod of a member. It runs and is ready.
 func (s *situation) pod(name string) *corev1.Pod {
-	made := s.render().StatefulSet(core.ApplyMember{Member: name, Start: core.StartSealed}).Spec.Template
+	made := s.render().StatefulSet(plan.ApplyMember{Member: name, Start: state.StartSealed}).Spec.Template
 	made.Annotations[render.AnnotationMemberHash], made.Annotations[render.AnnotationRestartHash] = "h", ""
 	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{
 		Namespace: "default", Name: render.PodName(name), UID: types.UID("pod-of-" + name), Labels: s.render().MemberLabels(name),

@@ -8,7 +8,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -32,9 +32,9 @@ func TestAgent_ReportsVolumeEvents(t *testing.T) {
 		pod := podOf(job, "a", 5*time.Minute, -1, "")
 		pod.UID, pod.Spec.NodeName, pod.Status.ContainerStatuses = "p1", "n0", []corev1.ContainerStatus{{Name: render.AgentContainer, State: c.state}}
 		o := backedUp().add(job, pod).add(c.events...).restore(t, aRestore(func(r *v1alpha1.EtcdRestore) {
-			r.Status.Phase, r.Status.Members = restores.Filling, []string{"demo-0"}
+			r.Status.Phase, r.Status.Members = restoreplan.Filling, []string{"demo-0"}
 		}))
-		if got := o.Agents[restores.AgentKey{Kind: restores.Fill}].Message; got != c.want {
+		if got := o.Agents[restoreplan.AgentKey{Kind: restoreplan.Fill}].Message; got != c.want {
 			t.Errorf("%s: %q, want %q", name, got, c.want)
 		}
 	}

@@ -7,7 +7,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
 // revisionTimes tell when a cluster had which revision.
@@ -26,7 +26,7 @@ type revisionSeen struct {
 const mostRevisionsSeen = 256
 
 // measureLag works out for how long members have been behind. steady is the time by a clock that does not jump.
-func (o *Observer) measureLag(cluster types.UID, etcd *core.Etcd, steady time.Time) {
+func (o *Observer) measureLag(cluster types.UID, etcd *state.Etcd, steady time.Time) {
 	if !etcd.List.Known {
 		return
 	}

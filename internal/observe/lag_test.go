@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
 // TestLag: a member that is behind has been since the cluster went beyond its revision, whatever else was written since. One that was only asked a
@@ -14,7 +14,7 @@ func TestLag(t *testing.T) {
 	now := time.Now()
 	look := func(after time.Duration, leader, follower int64) time.Duration {
 		now = now.Add(after)
-		etcd := core.Etcd{List: core.MemberList{Known: true, ClusterID: "c1"}, Statuses: []core.MemberStatus{
+		etcd := state.Etcd{List: state.MemberList{Known: true, ClusterID: "c1"}, Statuses: []state.MemberStatus{
 			{ClusterID: "c1", Revision: leader}, {ClusterID: "c1", Revision: follower}, {ClusterID: "c2", Revision: 1 << 40},
 		}}
 		o.measureLag("uid", &etcd, now)

@@ -6,19 +6,19 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
 // podProblemOf is what may be wrong with a member's pod, or with its node.
 type podProblemOf struct {
 	member string
-	reason core.Reason
+	reason state.Reason
 }
 
 // timeProblems works out since when pods have had their problems. Between two tries of a container there may seem to be none, or another one, so that
 // only a pod that is ready has got over them. Kubernetes says since when a node is gone. If that is yet to come, another clock has written it, or this one was set
 // back: then it is since the operator first saw it. steady is the same moment as now, by a clock that does not jump.
-func (o *Observer) timeProblems(cluster types.UID, members []core.Member, now, steady time.Time) {
+func (o *Observer) timeProblems(cluster types.UID, members []state.Member, now, steady time.Time) {
 	known, _ := o.problems.Load(cluster)
 	before, _ := known.(map[podProblemOf]time.Time)
 	waiting, gone := map[string]bool{}, map[string]bool{}
@@ -27,9 +27,9 @@ func (o *Observer) timeProblems(cluster types.UID, members []core.Member, now, s
 	}
 	seen := maps.Clone(before)
 	maps.DeleteFunc(seen, func(p podProblemOf, _ time.Time) bool {
-		return !waiting[p.member] || p.reason == core.ReasonNodeGone && !gone[p.member]
+		return !waiting[p.member] || p.reason == state.ReasonNodeGone && !gone[p.member]
 	})
-	firstSeen := func(member string, reason core.Reason) time.Time {
+	firstSeen := func(member string, reason state.Reason) time.Time {
 		problem := podProblemOf{member, reason}
 		if seen == nil {
 			seen = map[podProblemOf]time.Time{}
@@ -45,7 +45,7 @@ func (o *Observer) timeProblems(cluster types.UID, members []core.Member, now, s
 			m.Pod.ProblemSince = firstSeen(m.Name, m.Pod.Problem.Reason)
 		}
 		if m.Node.Gone {
-			if first := firstSeen(m.Name, core.ReasonNodeGone); m.Node.Since.After(now) {
+			if first := firstSeen(m.Name, state.ReasonNodeGone); m.Node.Since.After(now) {
 				m.Node.Since = first
 			}
 		}

@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
 // TestSinceWhenPodsHaveProblems: what a pod seems to have between two tries of its container does not count, and neither does a jump of the clock.
@@ -13,20 +13,20 @@ func TestSinceWhenPodsHaveProblems(t *testing.T) {
 	now, steady := time.Date(2030, 1, 1, 12, 0, 0, 0, time.UTC), time.Now()
 	for n, step := range []struct {
 		passed, jumped time.Duration
-		reason         core.Reason
+		reason         state.Reason
 		ready          bool
 		lasts          time.Duration
 	}{
-		{reason: core.ReasonVolumeEmpty},
-		{passed: 10 * time.Second, reason: core.ReasonVolumeEmpty, lasts: 10 * time.Second},
+		{reason: state.ReasonVolumeEmpty},
+		{passed: 10 * time.Second, reason: state.ReasonVolumeEmpty, lasts: 10 * time.Second},
 		{passed: time.Second},
-		{passed: time.Second, reason: core.ReasonCrashLooping},
-		{passed: 10 * time.Second, jumped: time.Hour, reason: core.ReasonVolumeEmpty, lasts: 22 * time.Second},
+		{passed: time.Second, reason: state.ReasonCrashLooping},
+		{passed: 10 * time.Second, jumped: time.Hour, reason: state.ReasonVolumeEmpty, lasts: 22 * time.Second},
 		{passed: time.Second, ready: true},
-		{passed: time.Second, reason: core.ReasonVolumeEmpty},
+		{passed: time.Second, reason: state.ReasonVolumeEmpty},
 	} {
 		now, steady = now.Add(step.passed+step.jumped), steady.Add(step.passed)
-		members := []core.Member{{Name: "demo-0", Pod: core.Pod{Ready: step.ready, Problem: core.Problem{Reason: step.reason}}}, {Name: "demo-1"}}
+		members := []state.Member{{Name: "demo-0", Pod: state.Pod{Ready: step.ready, Problem: state.Problem{Reason: step.reason}}}, {Name: "demo-1"}}
 		o.timeProblems("uid-1", members, now, steady)
 		since := members[0].Pod.ProblemSince
 		if since.IsZero() != (step.reason == "") || !since.IsZero() && now.Sub(since) != step.lasts {
@@ -41,7 +41,7 @@ func TestTheSameMomentAtEachLook(t *testing.T) {
 	now, steady := time.Date(2030, 1, 1, 12, 0, 0, 900_000_000, time.UTC), time.Now()
 	first := time.Time{}
 	for range 20 {
-		members := []core.Member{{Name: "demo-0", Pod: core.Pod{Problem: core.Problem{Reason: core.ReasonVolumeEmpty}}}}
+		members := []state.Member{{Name: "demo-0", Pod: state.Pod{Problem: state.Problem{Reason: state.ReasonVolumeEmpty}}}}
 		o.timeProblems("uid-1", members, now, steady)
 		since := members[0].Pod.ProblemSince
 		if first.IsZero() {
@@ -72,7 +72,7 @@ func TestSinceWhenNodesAreGone(t *testing.T) {
 		{passed: time.Second},
 	} {
 		now, steady = now.Add(step.passed+step.jumped), steady.Add(step.passed)
-		members := []core.Member{{Name: "demo-0", Node: core.Node{Gone: !step.back, Since: said}}}
+		members := []state.Member{{Name: "demo-0", Node: state.Node{Gone: !step.back, Since: said}}}
 		o.timeProblems("uid-1", members, now, steady)
 		if since := members[0].Node.Since; !step.back && now.Sub(since) != step.lasts {
 			t.Errorf("step %d: since %s, it is %s", n, since, now)

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
 // The texts below were recorded from etcd 3.5.33, 3.6.16 and 3.7.3, save for those marked as from the sources. The files are
@@ -76,7 +76,7 @@ var lostEntries = regexp.MustCompile(`tocommit\(\d+\) is out of range \[lastInde
 // one that joins it may mean that the others cannot be reached. A folder of the log that etcd may not read looks the same.
 //
 // DataDiffers says nothing of whose data is wrong, this member's or the other's.
-func dataProblem(message string) core.Reason {
+func dataProblem(message string) state.Reason {
 	// Of the two log formats one has a space there.
 	message = strings.ReplaceAll(message, `": "`, `":"`)
 	message = strings.ReplaceAll(message, `", "`, `","`)
@@ -85,15 +85,15 @@ func dataProblem(message string) core.Reason {
 	case slices.ContainsFunc(notTheData, contains):
 		return ""
 	case slices.ContainsFunc(removedTexts, contains):
-		return core.ReasonMemberRemoved
+		return state.ReasonMemberRemoved
 	case contains("found data inconsistency with peers"): // etcdserver/corrupt.go
-		return core.ReasonDataDiffers
+		return state.ReasonDataDiffers
 	case contains(bootstrappedText):
-		return core.ReasonVolumeEmpty
+		return state.ReasonVolumeEmpty
 	case contains(noLogText) && !askedOthers.MatchString(message):
-		return core.ReasonVolumeEmpty
+		return state.ReasonVolumeEmpty
 	case slices.ContainsFunc(corruptTexts, contains), lostEntries.MatchString(message), logWithoutOwner(message), pagesUnreadable(message):
-		return core.ReasonDataCorrupt
+		return state.ReasonDataCorrupt
 	}
 	return ""
 }

@@ -14,10 +14,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/backups"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/schedule"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/etcd"
+	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/schedule"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/status"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
@@ -36,10 +36,10 @@ const (
 )
 
 // maintenance is what decides how databases are kept small. next is the cluster as it is to be next.
-func maintenance(cluster *v1alpha1.EtcdCluster, next render.Cluster, now time.Time) core.Maintenance {
+func maintenance(cluster *v1alpha1.EtcdCluster, next render.Cluster, now time.Time) state.Maintenance {
 	spec, config := cluster.Spec.Maintenance, cluster.Spec.Config
-	m := core.Maintenance{
-		Compaction: core.CompactionMode(spec.Compaction.Mode), Retention: spec.Compaction.Retention.Duration,
+	m := state.Maintenance{
+		Compaction: state.CompactionMode(spec.Compaction.Mode), Retention: spec.Compaction.Retention.Duration,
 		EtcdCompacts: removesHistory(string(config["auto-compaction-retention"])),
 		Request:      cluster.Annotations[render.AnnotationDefragment], Quota: next.LargestDatabase(),
 	}
@@ -59,12 +59,12 @@ func maintenance(cluster *v1alpha1.EtcdCluster, next render.Cluster, now time.Ti
 }
 
 // windowOpen is whether a window is open, or why nobody knows.
-func windowOpen(window v1alpha1.MaintenanceWindow, now time.Time) (bool, core.Problem) {
+func windowOpen(window v1alpha1.MaintenanceWindow, now time.Time) (bool, state.Problem) {
 	opens, err := schedule.Parse(windowField, window.Schedule, window.TimeZone)
 	if err != nil {
-		return false, core.Problem{Reason: core.ReasonWindowInvalid, Message: err.Error()}
+		return false, state.Problem{Reason: state.ReasonWindowInvalid, Message: err.Error()}
 	}
-	return now.Sub(schedule.Latest(opens, now)) < cmp.Or(window.Duration.Duration, usualWindow), core.Problem{}
+	return now.Sub(schedule.Latest(opens, now)) < cmp.Or(window.Duration.Duration, usualWindow), state.Problem{}
 }
 
 // removesHistory is whether etcd removes history by itself if it was told to keep it for so long: a number, or a duration.
@@ -102,7 +102,7 @@ func (o *Observer) runningBackup(ctx context.Context, c render.Cluster) (string,
 		return "", fmt.Errorf("listing the EtcdBackups of %s/%s: %w", c.Namespace, c.Name, err)
 	}
 	for i := range made.Items {
-		if b := &made.Items[i]; b.Spec.ClusterRef.Name == c.Name && b.Spec.Source == nil && string(b.Status.Phase) == backups.PhaseRunning {
+		if b := &made.Items[i]; b.Spec.ClusterRef.Name == c.Name && b.Spec.Source == nil && string(b.Status.Phase) == backupplan.PhaseRunning {
 			return b.Name, nil
 		}
 	}
@@ -112,15 +112,15 @@ func (o *Observer) runningBackup(ctx context.Context, c render.Cluster) (string,
 // measuredKeys are the keys that take most, as they were at a moment.
 type measuredKeys struct {
 	at   time.Time
-	keys []core.KeyPrefix
+	keys []state.KeyPrefix
 }
 
 // measureEvery is how often members are asked for the largest keys.
 const measureEvery = time.Hour
 
 // largestKeys are the keys that take most, while the status says that the database fills. A follower is asked, if one answers.
-func (o *Observer) largestKeys(ctx context.Context, observed Observed) []core.KeyPrefix {
-	filling := slices.ContainsFunc(observed.Cluster.Recorded.Conditions, func(c core.Condition) bool { return c.Type == core.SpaceAvailable && c.Status == core.False })
+func (o *Observer) largestKeys(ctx context.Context, observed Observed) []state.KeyPrefix {
+	filling := slices.ContainsFunc(observed.Cluster.Recorded.Conditions, func(c state.Condition) bool { return c.Type == state.SpaceAvailable && c.Status == state.False })
 	if !filling {
 		o.largest.Delete(observed.Render.UID)
 		return nil

@@ -10,7 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -25,33 +25,33 @@ func TestMaintenance(t *testing.T) {
 	const quota = 1 << 30 / 5 * 4
 	for name, test := range map[string]struct {
 		change func(*v1alpha1.EtcdCluster)
-		want   core.Maintenance
+		want   state.Maintenance
 	}{
-		"nothing is said": {func(*v1alpha1.EtcdCluster) {}, core.Maintenance{}},
+		"nothing is said": {func(*v1alpha1.EtcdCluster) {}, state.Maintenance{}},
 		"compaction": {func(c *v1alpha1.EtcdCluster) {
 			c.Spec.Maintenance.Compaction = v1alpha1.CompactionSpec{Mode: v1alpha1.CompactionPeriodic, Retention: hours(3)}
-		}, core.Maintenance{Compaction: core.CompactionPeriodic, Retention: 3 * time.Hour}},
+		}, state.Maintenance{Compaction: state.CompactionPeriodic, Retention: 3 * time.Hour}},
 		"etcd compacts": {func(c *v1alpha1.EtcdCluster) {
 			c.Spec.Config = map[string]v1alpha1.ConfigValue{"auto-compaction-retention": "10"}
-		}, core.Maintenance{EtcdCompacts: true}},
+		}, state.Maintenance{EtcdCompacts: true}},
 		"etcd does not": {func(c *v1alpha1.EtcdCluster) {
 			c.Spec.Config = map[string]v1alpha1.ConfigValue{"auto-compaction-retention": "0"}
-		}, core.Maintenance{}},
+		}, state.Maintenance{}},
 		"etcd keeps nothing for 0 hours": {func(c *v1alpha1.EtcdCluster) {
 			c.Spec.Config = map[string]v1alpha1.ConfigValue{"auto-compaction-retention": "0h"}
-		}, core.Maintenance{}},
+		}, state.Maintenance{}},
 		"etcd keeps half an hour": {func(c *v1alpha1.EtcdCluster) {
 			c.Spec.Config = map[string]v1alpha1.ConfigValue{"auto-compaction-retention": "30m"}
-		}, core.Maintenance{EtcdCompacts: true}},
-		"by itself":            {func(c *v1alpha1.EtcdCluster) { c.Spec.Maintenance.Defragmentation = &v1alpha1.DefragmentationSpec{} }, core.Maintenance{FreePercent: 50, WindowOpen: true}},
-		"the window is open":   {window("0 10 * * *", "", 3), core.Maintenance{FreePercent: 30, HasWindow: true, WindowOpen: true}},
-		"the window was open":  {window("0 10 * * *", "", 2), core.Maintenance{FreePercent: 30, HasWindow: true}},
-		"in another time zone": {window("0 12 * * *", "Europe/Berlin", 2), core.Maintenance{FreePercent: 30, HasWindow: true, WindowOpen: true}},
+		}, state.Maintenance{EtcdCompacts: true}},
+		"by itself":            {func(c *v1alpha1.EtcdCluster) { c.Spec.Maintenance.Defragmentation = &v1alpha1.DefragmentationSpec{} }, state.Maintenance{FreePercent: 50, WindowOpen: true}},
+		"the window is open":   {window("0 10 * * *", "", 3), state.Maintenance{FreePercent: 30, HasWindow: true, WindowOpen: true}},
+		"the window was open":  {window("0 10 * * *", "", 2), state.Maintenance{FreePercent: 30, HasWindow: true}},
+		"in another time zone": {window("0 12 * * *", "Europe/Berlin", 2), state.Maintenance{FreePercent: 30, HasWindow: true, WindowOpen: true}},
 		"a request": {func(c *v1alpha1.EtcdCluster) {
 			c.Annotations = map[string]string{render.AnnotationDefragment: strings.Repeat("x", 100)}
-		}, core.Maintenance{Request: strings.Repeat("x", 64)}},
-		"an archive that lags":  {archives(metav1.ConditionFalse), core.Maintenance{ArchiveBehind: true, ArchiveLag: 170 * time.Second}},
-		"an archive that keeps": {archives(metav1.ConditionTrue), core.Maintenance{ArchiveLag: 170 * time.Second}},
+		}, state.Maintenance{Request: strings.Repeat("x", 64)}},
+		"an archive that lags":  {archives(metav1.ConditionFalse), state.Maintenance{ArchiveBehind: true, ArchiveLag: 170 * time.Second}},
+		"an archive that keeps": {archives(metav1.ConditionTrue), state.Maintenance{ArchiveLag: 170 * time.Second}},
 	} {
 		s := newSituation()
 		test.change(s.cluster)
@@ -62,7 +62,7 @@ func TestMaintenance(t *testing.T) {
 	}
 	s := newSituation()
 	window("99 10 * * *", "", 2)(s.cluster)
-	if got := s.observe(t).Cluster.Spec.Maintenance; got.WindowOpen || got.WindowProblem.Reason != core.ReasonWindowInvalid || !strings.Contains(got.WindowProblem.Message, "spec.maintenance.defragmentation.window.schedule") {
+	if got := s.observe(t).Cluster.Spec.Maintenance; got.WindowOpen || got.WindowProblem.Reason != state.ReasonWindowInvalid || !strings.Contains(got.WindowProblem.Message, "spec.maintenance.defragmentation.window.schedule") {
 		t.Errorf("%+v", got)
 	}
 }
@@ -139,12 +139,12 @@ func TestWhoFillsTheDatabase(t *testing.T) {
 		pod := s.pod(member)
 		pod.Status.PodIP = map[string]string{"demo-0": "10.0.0.1", "demo-1": "10.0.0.2"}[member]
 		s.add(pod)
-		s.etcd.answer.Statuses = append(s.etcd.answer.Statuses, core.MemberStatus{Member: member, Answered: true, ID: member, LeaderID: "demo-0", ClusterID: "c1"})
+		s.etcd.answer.Statuses = append(s.etcd.answer.Statuses, state.MemberStatus{Member: member, Answered: true, ID: member, LeaderID: "demo-0", ClusterID: "c1"})
 	}
 	if got := s.observe(t).Largest; got != nil || s.etcd.measured != nil {
 		t.Errorf("there is space, and it has %v, asked of %v", got, s.etcd.measured)
 	}
-	s.cluster.Status.Conditions = []metav1.Condition{{Type: core.SpaceAvailable, Status: metav1.ConditionFalse, Reason: "DatabaseFilling"}}
+	s.cluster.Status.Conditions = []metav1.Condition{{Type: state.SpaceAvailable, Status: metav1.ConditionFalse, Reason: "DatabaseFilling"}}
 	if got := s.observe(t).Largest; len(got) != 1 || !slices.Equal(s.etcd.measured, []string{"http://10.0.0.2:2379"}) {
 		t.Errorf("%v, asked of %v", got, s.etcd.measured)
 	}
@@ -160,8 +160,8 @@ func TestBackupsBeforeADefragmentation(t *testing.T) {
 	s.add(s.workload(t, "demo-0"), s.pod("demo-0"), s.claim("demo-0"), ended, running)
 	s.cluster.Status.ClusterID = "c1"
 	s.cluster.Status.Members = []v1alpha1.MemberStatus{{Name: "demo-0", ID: "a"}}
-	s.lists(core.ListedMember{ID: "a", PeerURL: s.render().PeerURL("demo-0"), Started: true})
-	s.etcd.answer.Statuses = []core.MemberStatus{{Member: "demo-0", Answered: true, ID: "a", LeaderID: "a", ClusterID: "c1", DBSize: 1 << 20, DBSizeInUse: 1 << 20}}
+	s.lists(state.ListedMember{ID: "a", PeerURL: s.render().PeerURL("demo-0"), Started: true})
+	s.etcd.answer.Statuses = []state.MemberStatus{{Member: "demo-0", Answered: true, ID: "a", LeaderID: "a", ClusterID: "c1", DBSize: 1 << 20, DBSizeInUse: 1 << 20}}
 	if got := s.observe(t).Backup; got != "" {
 		t.Errorf("nobody waits for backup %s", got)
 	}

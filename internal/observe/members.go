@@ -12,16 +12,17 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
 // members puts together everything that belongs to each member.
-func (o *Observer) members(ctx context.Context, c render.Cluster, held clusterObjects, etcd core.Etcd, watchedSince time.Time) ([]core.Member, error) {
-	byName := map[string]*core.Member{}
-	member := func(name string) *core.Member {
+func (o *Observer) members(ctx context.Context, c render.Cluster, held clusterObjects, etcd state.Etcd, watchedSince time.Time) ([]state.Member, error) {
+	byName := map[string]*state.Member{}
+	member := func(name string) *state.Member {
 		if byName[name] == nil {
-			byName[name] = &core.Member{Name: name}
+			byName[name] = &state.Member{Name: name}
 		}
 		return byName[name]
 	}
@@ -84,7 +85,7 @@ func (o *Observer) members(ctx context.Context, c render.Cluster, held clusterOb
 }
 
 // sortedMembers adds what can only be checked once all objects of a member are known, and returns the members in the order of their names.
-func (o *Observer) sortedMembers(ctx context.Context, c render.Cluster, byName map[string]*core.Member) (members []core.Member) {
+func (o *Observer) sortedMembers(ctx context.Context, c render.Cluster, byName map[string]*state.Member) (members []state.Member) {
 	for _, name := range slices.Sorted(maps.Keys(byName)) {
 		m := byName[name]
 		compareVolumeCount(c, m)
@@ -99,7 +100,7 @@ func (o *Observer) sortedMembers(ctx context.Context, c render.Cluster, byName m
 func unpulledOf(pods []corev1.Pod) map[string]bool {
 	unpulled := map[string]bool{}
 	for i := range pods {
-		unpulled[memberOf(&pods[i])] = podProblem(&pods[i]).Reason == core.ReasonImagePullFailed
+		unpulled[memberOf(&pods[i])] = podProblem(&pods[i]).Reason == state.ReasonImagePullFailed
 	}
 	return unpulled
 }
@@ -113,7 +114,7 @@ const restartsWithin = 24 * time.Hour
 
 // compareTemplate finds out what the annotations of a pod do not say. An admission policy may have removed them: then the pod has what the template of its
 // StatefulSet asks for, if it was made from that. And it is outdated if somebody has asked for a restart since it was made.
-func compareTemplate(observed *core.Pod, pod *corev1.Pod, workload *appsv1.StatefulSet, now, watchedSince time.Time) {
+func compareTemplate(observed *state.Pod, pod *corev1.Pod, workload *appsv1.StatefulSet, now, watchedSince time.Time) {
 	template, revision := workload.Spec.Template.Annotations, workload.Status.UpdateRevision
 	newest := revision != "" && pod.Labels[appsv1.ControllerRevisionHashLabelKey] == revision
 	if observed.MemberHash == "" && newest {
@@ -128,8 +129,8 @@ func compareTemplate(observed *core.Pod, pod *corev1.Pod, workload *appsv1.State
 	}
 }
 
-func (o *Observer) workload(c render.Cluster, live *appsv1.StatefulSet, unpulled bool) (core.Workload, error) {
-	w := core.Workload{
+func (o *Observer) workload(c render.Cluster, live *appsv1.StatefulSet, unpulled bool) (state.Workload, error) {
+	w := state.Workload{
 		UID:         string(live.UID),
 		MemberHash:  live.Annotations[render.AnnotationMemberHash],
 		StorageHash: live.Annotations[render.AnnotationStorageHash],
@@ -143,10 +144,10 @@ func (o *Observer) workload(c render.Cluster, live *appsv1.StatefulSet, unpulled
 	}
 	w.Retry, _ = strconv.ParseInt(live.Annotations[render.AnnotationRetry], 10, 64)
 	_, w.Defragments = live.Annotations[render.AnnotationDefragments]
-	wanted := c.FitTo(live).StatefulSet(core.ApplyMember{
+	wanted := c.FitTo(live).StatefulSet(plan.ApplyMember{
 		Member: live.Name, Start: w.Start, InitialCluster: w.InitialCluster, Stopped: c.IsStopped(), Retry: w.Retry, Defragment: w.Defragments,
 	})
-	state, hash, err := o.compareObject(c, live, wanted)
+	st, hash, err := o.compareObject(c, live, wanted)
 	if err != nil {
 		return w, err
 	}
@@ -154,13 +155,13 @@ func (o *Observer) workload(c render.Cluster, live *appsv1.StatefulSet, unpulled
 	if err != nil {
 		return w, err
 	}
-	w.State, w.HasAdditions = state, len(edits.Added) > 0
+	w.State, w.HasAdditions = st, len(edits.Added) > 0
 	// Another hash means that the spec, or the operator, has changed since it was applied; that alone is no drift:
 	// it reaches the member when it is rolled, or if it has nothing to run.
 	scaled := live.Spec.Replicas != nil && *live.Spec.Replicas != *wanted.Spec.Replicas
-	adopted := w.Start == core.StartSealed && render.TokenOf(live.Spec.Template.Spec) != c.Token()
-	if w.State == core.Drifted && !scaled && !adopted && !unpulled && len(edits.Paths()) == 0 && live.Annotations[render.AnnotationAppliedHash] != hash {
-		w.State = core.Current
+	adopted := w.Start == state.StartSealed && render.TokenOf(live.Spec.Template.Spec) != c.Token()
+	if w.State == state.Drifted && !scaled && !adopted && !unpulled && len(edits.Paths()) == 0 && live.Annotations[render.AnnotationAppliedHash] != hash {
+		w.State = state.Current
 	}
 	return w, nil
 }

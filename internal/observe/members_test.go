@@ -15,9 +15,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -36,14 +36,14 @@ func TestMember(t *testing.T) {
 	claim := s.claim("demo-0")
 	claim.Annotations[render.AnnotationClusterID] = "c1"
 	got := s.add(s.workload(t, "demo-0"), s.pod("demo-0"), claim).member(t, "demo-0")
-	if w := got.Workload; w.State != core.Current || w.UID != "workload-of-demo-0" || w.Start != core.StartSealed || !w.Observed ||
+	if w := got.Workload; w.State != state.Current || w.UID != "workload-of-demo-0" || w.Start != state.StartSealed || !w.Observed ||
 		w.MemberHash != s.render().MemberHash() || w.StorageHash != s.render().StorageHash() || !slices.Equal(w.InitialCluster, []string{"demo-0", "demo-1"}) {
 		t.Errorf("workload %+v", w)
 	}
-	if want := (core.Pod{Exists: true, UID: "pod-of-demo-0", MemberHash: "h", Start: core.StartSealed, Running: true, Ready: true}); got.Pod != want {
+	if want := (state.Pod{Exists: true, UID: "pod-of-demo-0", MemberHash: "h", Start: state.StartSealed, Running: true, Ready: true}); got.Pod != want {
 		t.Errorf("pod %+v", got.Pod)
 	}
-	want := core.Volume{Name: "data-demo-0-0", UID: "claim-of-demo-0", Bound: true, OwnerUID: "uid-1", ClusterID: "c1", Retained: true, WantRetained: true, Size: 1 << 30, WantedSize: 1 << 30, Capacity: 1 << 30}
+	want := state.Volume{Name: "data-demo-0-0", UID: "claim-of-demo-0", Bound: true, OwnerUID: "uid-1", ClusterID: "c1", Retained: true, WantRetained: true, Size: 1 << 30, WantedSize: 1 << 30, Capacity: 1 << 30}
 	if len(got.Volumes) != 1 || !reflect.DeepEqual(got.Volumes[0], want) {
 		t.Errorf("volumes %+v", got.Volumes)
 	}
@@ -62,7 +62,7 @@ func TestMembersOfAnEarlierRelease(t *testing.T) {
 	kept.Annotations[render.AnnotationRemoved] = render.Removed
 	got := s.add(set, pod, s.claim("demo-0"), kept).observe(t)
 	m, want := got.Members[0], got.Cluster.Spec
-	if m.Workload.State != core.Current || m.Workload.MemberHash != want.MemberHash || m.Pod.MemberHash != want.MemberHash || m.Pod.RestartHash != want.RestartHash {
+	if m.Workload.State != state.Current || m.Workload.MemberHash != want.MemberHash || m.Pod.MemberHash != want.MemberHash || m.Pod.RestartHash != want.RestartHash {
 		t.Errorf("%+v, %+v; wanted are %s and %s", m.Workload, m.Pod, want.MemberHash, want.RestartHash)
 	}
 }
@@ -103,10 +103,10 @@ func TestPodsMadeBefore(t *testing.T) {
 	founds.Annotations[render.AnnotationInitialState] = "new"
 	earlier.Spec.Containers[0].Args = []string{"--initial-cluster=demo-0=u,demo-1=u", "--initial-cluster-state=existing"}
 	s.add(s.workload(t, "demo-0"), founds, s.workload(t, "demo-1"), earlier)
-	if pod := s.member(t, "demo-0").Pod; pod.Start != core.StartBootstrap || pod.StartFixed {
+	if pod := s.member(t, "demo-0").Pod; pod.Start != state.StartBootstrap || pod.StartFixed {
 		t.Errorf("%+v", pod)
 	}
-	if pod := s.member(t, "demo-1").Pod; pod.Start != core.StartJoin || !pod.StartFixed {
+	if pod := s.member(t, "demo-1").Pod; pod.Start != state.StartJoin || !pod.StartFixed {
 		t.Errorf("%+v", pod)
 	}
 }
@@ -182,27 +182,27 @@ func TestRemnants(t *testing.T) {
 func TestWorkloads(t *testing.T) {
 	for name, test := range map[string]struct {
 		change func(s *situation, w *appsv1.StatefulSet)
-		check  func(w core.Workload) bool
+		check  func(w state.Workload) bool
 	}{
-		"changed by someone": {func(_ *situation, w *appsv1.StatefulSet) { w.Spec.Replicas = new(int32(0)) }, func(w core.Workload) bool { return w.State == core.Drifted }},
+		"changed by someone": {func(_ *situation, w *appsv1.StatefulSet) { w.Spec.Replicas = new(int32(0)) }, func(w state.Workload) bool { return w.State == state.Drifted }},
 		"scaled, and of another release": {func(_ *situation, w *appsv1.StatefulSet) {
 			w.Spec.Replicas, w.Annotations[render.AnnotationAppliedHash] = new(int32(0)), "other"
-		}, func(w core.Workload) bool { return w.State == core.Drifted }},
+		}, func(w state.Workload) bool { return w.State == state.Drifted }},
 		"of someone else": {func(_ *situation, w *appsv1.StatefulSet) {
 			w.OwnerReferences[0].Kind, w.OwnerReferences[0].UID = "Other", "other"
-		}, func(w core.Workload) bool { return w.State == core.Foreign }},
-		"without an owner":      {func(_ *situation, w *appsv1.StatefulSet) { w.OwnerReferences = nil }, func(w core.Workload) bool { return w.State == core.Orphaned }},
-		"of an earlier cluster": {func(_ *situation, w *appsv1.StatefulSet) { w.OwnerReferences[0].UID = "uid-0" }, func(w core.Workload) bool { return w.State == core.Terminating }},
+		}, func(w state.Workload) bool { return w.State == state.Foreign }},
+		"without an owner":      {func(_ *situation, w *appsv1.StatefulSet) { w.OwnerReferences = nil }, func(w state.Workload) bool { return w.State == state.Orphaned }},
+		"of an earlier cluster": {func(_ *situation, w *appsv1.StatefulSet) { w.OwnerReferences[0].UID = "uid-0" }, func(w state.Workload) bool { return w.State == state.Terminating }},
 		"on its way out": {func(_ *situation, w *appsv1.StatefulSet) {
 			w.DeletionTimestamp, w.Finalizers = &metav1.Time{Time: now}, []string{"f/f"}
-		}, func(w core.Workload) bool { return w.State == core.Terminating }},
-		"not seen by its controller": {func(_ *situation, w *appsv1.StatefulSet) { w.Generation, w.Status.ObservedGeneration = 2, 1 }, func(w core.Workload) bool { return !w.Observed }},
-		"that founds":                {func(_ *situation, w *appsv1.StatefulSet) { w.Annotations[render.AnnotationStart] = "bootstrap" }, func(w core.Workload) bool { return w.Start == core.StartBootstrap }},
-		"without a word on it":       {func(_ *situation, w *appsv1.StatefulSet) { delete(w.Annotations, render.AnnotationStart) }, func(w core.Workload) bool { return w.Start == core.StartSealed }},
-		"that was nudged":            {func(_ *situation, w *appsv1.StatefulSet) { w.Annotations[render.AnnotationRetry] = "17" }, func(w core.Workload) bool { return w.Retry == 17 }},
+		}, func(w state.Workload) bool { return w.State == state.Terminating }},
+		"not seen by its controller": {func(_ *situation, w *appsv1.StatefulSet) { w.Generation, w.Status.ObservedGeneration = 2, 1 }, func(w state.Workload) bool { return !w.Observed }},
+		"that founds":                {func(_ *situation, w *appsv1.StatefulSet) { w.Annotations[render.AnnotationStart] = "bootstrap" }, func(w state.Workload) bool { return w.Start == state.StartBootstrap }},
+		"without a word on it":       {func(_ *situation, w *appsv1.StatefulSet) { delete(w.Annotations, render.AnnotationStart) }, func(w state.Workload) bool { return w.Start == state.StartSealed }},
+		"that was nudged":            {func(_ *situation, w *appsv1.StatefulSet) { w.Annotations[render.AnnotationRetry] = "17" }, func(w state.Workload) bool { return w.Retry == 17 }},
 		// Applied by an earlier release, or before the spec was changed: that reaches the member when it is rolled.
-		"of an earlier spec": {func(s *situation, _ *appsv1.StatefulSet) { s.cluster.Spec.Version = "3.6.17" }, func(w core.Workload) bool { return w.State == core.Current }},
-		"of another release": {func(_ *situation, w *appsv1.StatefulSet) { w.Annotations[render.AnnotationAppliedHash] = "other" }, func(w core.Workload) bool { return w.State == core.Current }},
+		"of an earlier spec": {func(s *situation, _ *appsv1.StatefulSet) { s.cluster.Spec.Version = "3.6.17" }, func(w state.Workload) bool { return w.State == state.Current }},
+		"of another release": {func(_ *situation, w *appsv1.StatefulSet) { w.Annotations[render.AnnotationAppliedHash] = "other" }, func(w state.Workload) bool { return w.State == state.Current }},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newSituation()
@@ -249,13 +249,13 @@ func TestImagesThatCannotBePulled(t *testing.T) {
 	for name, test := range map[string]struct {
 		waits, moved bool
 		revision     string
-		state        core.ObjectState
+		state        state.ObjectState
 		outdated     bool
 	}{
-		"it runs":  {false, true, "1", core.Current, false},
-		"it waits": {true, true, "2", core.Drifted, false},
-		"it waits, and its StatefulSet has changed": {true, false, "1", core.Current, true},
-		"it waits with the newest image":            {true, false, "2", core.Current, false},
+		"it runs":  {false, true, "1", state.Current, false},
+		"it waits": {true, true, "2", state.Drifted, false},
+		"it waits, and its StatefulSet has changed": {true, false, "1", state.Current, true},
+		"it waits with the newest image":            {true, false, "2", state.Current, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newSituation()
@@ -303,33 +303,33 @@ func TestWhomTheLeaderIsConnectedWith(t *testing.T) {
 		answers, lost bool
 		unheard       error
 		asked         []string
-		want          core.Connected
+		want          state.Connected
 	}{
 		"all is well":                         {answers: true},
 		"one is silent":                       {},
-		"one is about to be replaced":         {lost: true, asked: []string{"demo-0"}, want: core.Connected{IDs: []string{"b", "c"}}},
-		"the leader does not say":             {lost: true, unheard: errors.New("it is on fire"), asked: []string{"demo-0"}, want: core.Connected{Error: "it is on fire"}},
+		"one is about to be replaced":         {lost: true, asked: []string{"demo-0"}, want: state.Connected{IDs: []string{"b", "c"}}},
+		"the leader does not say":             {lost: true, unheard: errors.New("it is on fire"), asked: []string{"demo-0"}, want: state.Connected{Error: "it is on fire"}},
 		"it has lost its volume, and answers": {answers: true, lost: true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newSituation()
 			s.cluster.Status.ClusterID = "c1"
 			s.etcd.connected, s.etcd.unheard = []string{"b", "c"}, test.unheard
-			var listed []core.ListedMember
+			var listed []state.ListedMember
 			for n, id := range []string{"a", "b", "c"} {
 				member := fmt.Sprintf("demo-%d", n)
 				claim := s.claim(member)
 				claim.Annotations[render.AnnotationClusterID] = "c1"
-				status := core.MemberStatus{Member: member, Answered: true, ID: id, LeaderID: "a", ClusterID: "c1", Version: "3.6.16"}
+				status := state.MemberStatus{Member: member, Answered: true, ID: id, LeaderID: "a", ClusterID: "c1", Version: "3.6.16"}
 				if n == 2 && !test.answers {
-					status = core.MemberStatus{Member: member, Error: "context deadline exceeded"}
+					status = state.MemberStatus{Member: member, Error: "context deadline exceeded"}
 				}
 				if n == 2 && test.lost {
 					claim.Status.Phase = corev1.ClaimLost
 				}
 				s.add(s.workload(t, member), s.pod(member), claim)
 				s.etcd.answer.Statuses = append(s.etcd.answer.Statuses, status)
-				listed = append(listed, core.ListedMember{ID: id, PeerURL: s.render().PeerURL(member), Started: true})
+				listed = append(listed, state.ListedMember{ID: id, PeerURL: s.render().PeerURL(member), Started: true})
 			}
 			s.lists(listed...)
 			if got := s.observe(t).Etcd.Connected; !slices.Equal(s.etcd.led, test.asked) || !slices.Equal(got.IDs, test.want.IDs) || got.Error != test.want.Error {

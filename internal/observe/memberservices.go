@@ -7,7 +7,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -35,18 +35,18 @@ func (o *Observer) withMemberAddresses(ctx context.Context, c render.Cluster) (r
 // requireServiceNames reports whether stopped members would dial each other's Services with TLS when they start. Their peer URLs cannot be
 // changed while they are stopped, so a new peer certificate without those names would leave them without a quorum.
 func (h clusterObjects) requireServiceNames() bool {
-	usesTLS := func(w appsv1.StatefulSet) bool { return render.PeersOf(w.Spec.Template.Spec) != core.PeersPlain }
-	return len(h.services) > 0 && slices.ContainsFunc(h.workloads, usesTLS) && !UsageOf(core.PlanePeer, h.pods, h.workloads).Any
+	usesTLS := func(w appsv1.StatefulSet) bool { return render.PeersOf(w.Spec.Template.Spec) != state.PeersPlain }
+	return len(h.services) > 0 && slices.ContainsFunc(h.workloads, usesTLS) && !UsageOf(state.PlanePeer, h.pods, h.workloads).Any
 }
 
 // memberServices determines which members need a Service, and which Services are no longer used.
-func memberServices(c render.Cluster, recorded core.Report, held clusterObjects, list core.MemberList) render.MemberServices {
+func memberServices(c render.Cluster, recorded state.Report, held clusterObjects, list state.MemberList) render.MemberServices {
 	services := render.MemberServices{Enabled: usesMemberServices(c, held.workloads, held.claims), Required: held.requireServiceNames()}
 	wanted := addressedByService(c, held, list)
 	if services.Enabled && !list.Known {
 		wanted = append(wanted, expectedMembers(c, recorded, held)...)
 	}
-	slices.SortFunc(wanted, core.CompareNames)
+	slices.SortFunc(wanted, state.CompareNames)
 	services.Wanted = slices.Compact(wanted)
 	for i := range held.services {
 		name := held.services[i].Name
@@ -60,7 +60,7 @@ func memberServices(c render.Cluster, recorded core.Report, held clusterObjects,
 }
 
 // addressedByService returns the members whose Service is named in etcd's member list, in a pod template or in a running pod.
-func addressedByService(c render.Cluster, held clusterObjects, list core.MemberList) (members []string) {
+func addressedByService(c render.Cluster, held clusterObjects, list state.MemberList) (members []string) {
 	for _, l := range list.Members {
 		if l.Name != "" && c.IsServiceURL(l.Name, l.PeerURL) {
 			members = append(members, l.Name)
@@ -80,7 +80,7 @@ func addressedByService(c render.Cluster, held clusterObjects, list core.MemberL
 }
 
 // expectedMembers returns the members that may start next while there is no member list: those that have a PVC, and the initial members of a new cluster.
-func expectedMembers(c render.Cluster, recorded core.Report, held clusterObjects) (members []string) {
+func expectedMembers(c render.Cluster, recorded state.Report, held clusterObjects) (members []string) {
 	for i := range held.claims {
 		if member, _ := c.MemberOfClaim(held.claims[i].Name); held.claims[i].Annotations[render.AnnotationRemoved] != render.Removed {
 			members = append(members, member)

@@ -8,7 +8,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -28,7 +29,7 @@ func (s *situation) addServiceMember(t *testing.T, name string, stopped bool) {
 	c := s.render()
 	c.MemberServices.Enabled = true
 	set, service := &appsv1.StatefulSet{}, &corev1.Service{}
-	applied(t, c.StatefulSet(core.ApplyMember{Member: name, Start: core.StartSealed, Stopped: stopped}), set)
+	applied(t, c.StatefulSet(plan.ApplyMember{Member: name, Start: state.StartSealed, Stopped: stopped}), set)
 	applied(t, c.MemberService(name), service)
 	s.add(set, service)
 }
@@ -70,8 +71,8 @@ func TestMemberServices_DeletesOnlyThoseOfRemovedMembers(t *testing.T) {
 	if unused := s.observe(t).Render.MemberServices.Unused; len(unused) > 0 {
 		t.Errorf("without a member list, %v would be deleted", unused)
 	}
-	s.lists(core.ListedMember{ID: "a", PeerURL: serviceURL})
-	want := core.Object{Kind: "Service", Name: "demo-1", State: core.Obsolete}
+	s.lists(state.ListedMember{ID: "a", PeerURL: serviceURL})
+	want := state.Object{Kind: "Service", Name: "demo-1", State: state.Obsolete}
 	if o := s.observe(t); !slices.Contains(o.Objects, want) || len(o.Render.MemberServices.Unused) != 1 {
 		t.Errorf("objects are %v, unused Services %v; want only demo-1 to be deleted", o.Objects, o.Render.MemberServices.Unused)
 	}
@@ -80,19 +81,19 @@ func TestMemberServices_DeletesOnlyThoseOfRemovedMembers(t *testing.T) {
 func TestMemberServices_SwitchToExternalCertificate(t *testing.T) {
 	s := newSituation().withPeerTLS(nil)
 	s.addServiceMember(t, "demo-0", false)
-	s.withPeerTLS(ownPeerSecret).lists(core.ListedMember{ID: "a", PeerURL: serviceURL})
+	s.withPeerTLS(ownPeerSecret).lists(state.ListedMember{ID: "a", PeerURL: serviceURL})
 	o := s.observe(t)
 	if got := o.Etcd.List.Members[0].WantedPeerURL; got != podURL || o.Render.PeersBoth || !slices.Equal(o.Render.MemberServices.Wanted, []string{"demo-0"}) {
 		t.Errorf("wanted peer URL %q, both ports %t, Services %v", got, o.Render.PeersBoth, o.Render.MemberServices.Wanted)
 	}
 
 	const wildcard = "*.default.svc.cluster.local"
-	if slices.Contains(o.Render.Certificates(core.PlanePeer)[0].Needs.DNSNames, wildcard) {
+	if slices.Contains(o.Render.Certificates(state.PlanePeer)[0].Needs.DNSNames, wildcard) {
 		t.Error("running members can change their peer URLs, so the certificate does not have to cover the Services")
 	}
 	s = newSituation().withPeerTLS(nil)
 	s.addServiceMember(t, "demo-0", true)
-	if !slices.Contains(s.withPeerTLS(ownPeerSecret).observe(t).Render.Certificates(core.PlanePeer)[0].Needs.DNSNames, wildcard) {
+	if !slices.Contains(s.withPeerTLS(ownPeerSecret).observe(t).Render.Certificates(state.PlanePeer)[0].Needs.DNSNames, wildcard) {
 		t.Error("stopped members would get a certificate that does not cover their peer URLs")
 	}
 }

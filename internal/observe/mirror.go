@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
@@ -62,7 +62,7 @@ func (o *Observer) ClientsBlocked(ctx context.Context, c render.Cluster) (string
 		return "", err
 	case !exists || service.Spec.Selector[render.AnnotationMirrors] != "":
 		return fmt.Sprintf("waiting for Service %s to select the members", c.ClientService()), nil
-	case !meta.IsStatusConditionTrue(c.Status.Conditions, core.Available):
+	case !meta.IsStatusConditionTrue(c.Status.Conditions, state.Available):
 		return "waiting for the cluster to be available", nil
 	}
 	return "", nil

@@ -6,14 +6,14 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/certificates"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
 // MissingObjects says what there is not of the objects that the spec of a cluster names and that others make: StorageClasses, what pods
 // refer to, passwords and certificates. The error is about those that could not be read, which may be there.
-func (o *Observer) MissingObjects(ctx context.Context, c render.Cluster) (problems []core.Problem, failed error) {
-	add := func(problem core.Problem, err error) {
+func (o *Observer) MissingObjects(ctx context.Context, c render.Cluster) (problems []state.Problem, failed error) {
+	add := func(problem state.Problem, err error) {
 		if failed = errors.Join(failed, err); err == nil && !problem.IsZero() {
 			problems = append(problems, problem)
 		}
@@ -27,7 +27,7 @@ func (o *Observer) MissingObjects(ctx context.Context, c render.Cluster) (proble
 	problems = append(problems, o.missing(ctx, c.Namespace, references(c, c.Spec.PodTemplate.Spec.Env, c.AddedVolumes()))...)
 	problems = append(problems, o.missing(ctx, c.Namespace, notificationReferences(c.Spec.Notifications))...)
 	if root, made := c.RootSecret(); c.WantsAuth() && !made {
-		add(o.passwordProblem(ctx, c, core.RootUser, v1alpha1.AuthPasswordSecret{Name: root, Key: render.KeyPassword}))
+		add(o.passwordProblem(ctx, c, state.RootUser, v1alpha1.AuthPasswordSecret{Name: root, Key: render.KeyPassword}))
 	}
 	for _, user := range c.Spec.Security.Auth.Users {
 		if c.WantsAuth() && user.PasswordSecret != nil {
@@ -45,10 +45,10 @@ func (o *Observer) MissingObjects(ctx context.Context, c render.Cluster) (proble
 }
 
 // passwordProblem says that a Secret of someone else's has no password for a user.
-func (o *Observer) passwordProblem(ctx context.Context, c render.Cluster, user string, from v1alpha1.AuthPasswordSecret) (core.Problem, error) {
+func (o *Observer) passwordProblem(ctx context.Context, c render.Cluster, user string, from v1alpha1.AuthPasswordSecret) (state.Problem, error) {
 	secret, err := o.secret(ctx, c, from.Name)
 	if err != nil {
-		return core.Problem{}, err
+		return state.Problem{}, err
 	}
 	return passwordMissing(user, from, secret), nil
 }

@@ -13,15 +13,15 @@ import (
 	"k8s.io/apimachinery/pkg/selection"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
 // node finds out whether the node of a pod is gone. It is asked only for pods that are not ready, and what cannot be read
 // counts as there: only certainty lets a member be replaced.
-func (o *Observer) node(ctx context.Context, pod *corev1.Pod, claims []corev1.PersistentVolumeClaim) core.Node {
+func (o *Observer) node(ctx context.Context, pod *corev1.Pod, claims []corev1.PersistentVolumeClaim) state.Node {
 	if ObservePod(pod).Ready {
-		return core.Node{}
+		return state.Node{}
 	}
 	if pod.Spec.NodeName != "" {
 		node, _ := o.nodeByName(ctx, pod.Spec.NodeName)
@@ -36,26 +36,26 @@ func (o *Observer) node(ctx context.Context, pod *corev1.Pod, claims []corev1.Pe
 			return node
 		}
 	}
-	return core.Node{}
+	return state.Node{}
 }
 
 // nodeByName is the node that a pod is bound to.
-func (o *Observer) nodeByName(ctx context.Context, name string) (core.Node, error) {
-	return o.nodeThat(ctx, client.MatchingFields{metav1.ObjectNameField: name}, core.Node{Name: name, Gone: true})
+func (o *Observer) nodeByName(ctx context.Context, name string) (state.Node, error) {
+	return o.nodeThat(ctx, client.MatchingFields{metav1.ObjectNameField: name}, state.Node{Name: name, Gone: true})
 }
 
 // nodeThat is one of some nodes that is there, or else the one that was last. If there are none at all it is what is given. If the operator may not read
 // nodes, they count as there.
-func (o *Observer) nodeThat(ctx context.Context, is client.ListOption, none core.Node) (core.Node, error) {
+func (o *Observer) nodeThat(ctx context.Context, is client.ListOption, none state.Node) (state.Node, error) {
 	var nodes corev1.NodeList
 	if err := o.Live.List(ctx, &nodes, is); apierrors.IsForbidden(err) {
-		return core.Node{Name: none.Name}, nil
+		return state.Node{Name: none.Name}, nil
 	} else if err != nil {
-		return core.Node{Name: none.Name}, fmt.Errorf("listing nodes: %w", err)
+		return state.Node{Name: none.Name}, fmt.Errorf("listing nodes: %w", err)
 	}
 	last := none
 	for i := range nodes.Items {
-		node := core.Node{Name: nodes.Items[i].Name}
+		node := state.Node{Name: nodes.Items[i].Name}
 		for _, condition := range nodes.Items[i].Status.Conditions {
 			if condition.Type == corev1.NodeReady && condition.Status != corev1.ConditionTrue {
 				node.Gone, node.Since = true, condition.LastTransitionTime.Time
@@ -73,27 +73,27 @@ func (o *Observer) nodeThat(ctx context.Context, is client.ListOption, none core
 }
 
 // onlyNode is the node that a volume can only be reached from, if all such nodes are gone. The volume is read again before that is said.
-func (o *Observer) onlyNode(ctx context.Context, claim *corev1.PersistentVolumeClaim) (core.Node, error) {
+func (o *Observer) onlyNode(ctx context.Context, claim *corev1.PersistentVolumeClaim) (state.Node, error) {
 	terms, err := o.reachableFrom(ctx, claim)
 	if err != nil {
-		return core.Node{}, err
+		return state.Node{}, err
 	}
 	if remembered, err := o.allGone(ctx, terms); err != nil || !remembered.Gone {
-		return core.Node{}, err
+		return state.Node{}, err
 	}
 	if terms, err = o.readReach(ctx, claim); err != nil {
-		return core.Node{}, err
+		return state.Node{}, err
 	}
 	return o.allGone(ctx, terms)
 }
 
 // allGone is the last of the nodes that some terms fit, if all of them are gone.
-func (o *Observer) allGone(ctx context.Context, terms []corev1.NodeSelectorTerm) (core.Node, error) {
-	var gone core.Node
+func (o *Observer) allGone(ctx context.Context, terms []corev1.NodeSelectorTerm) (state.Node, error) {
+	var gone state.Node
 	for _, term := range terms {
 		node, err := o.nodeOf(ctx, term)
 		if err != nil || !node.Gone {
-			return core.Node{}, err
+			return state.Node{}, err
 		}
 		last, other := gone, node
 		if !gone.Gone || node.Since.After(gone.Since) {
@@ -107,32 +107,32 @@ func (o *Observer) allGone(ctx context.Context, terms []corev1.NodeSelectorTerm)
 
 // nodeOf returns a node that matches a term of a volume's node affinity. If none matches and the term names single nodes, they were deleted. A wider
 // topology, such as a zone, may get another node soon.
-func (o *Observer) nodeOf(ctx context.Context, term corev1.NodeSelectorTerm) (core.Node, error) {
+func (o *Observer) nodeOf(ctx context.Context, term corev1.NodeSelectorTerm) (state.Node, error) {
 	selector := labels.NewSelector()
 	for _, r := range term.MatchExpressions {
 		requirement, _ := labels.NewRequirement(r.Key, selection.In, r.Values)
 		if requirement == nil || r.Operator != corev1.NodeSelectorOpIn {
-			return core.Node{}, nil
+			return state.Node{}, nil
 		}
 		selector = selector.Add(*requirement)
 	}
 	if selector.Empty() || len(term.MatchFields) > 0 {
-		return core.Node{}, nil
+		return state.Node{}, nil
 	}
-	node, err := o.nodeThat(ctx, client.MatchingLabelsSelector{Selector: selector}, core.Node{Gone: true})
+	node, err := o.nodeThat(ctx, client.MatchingLabelsSelector{Selector: selector}, state.Node{Gone: true})
 	if err != nil || !isGoneForGood(node) {
 		return node, err
 	}
 	pin, err := o.nodePin(ctx, term, node.Name)
 	switch {
 	case err != nil:
-		return core.Node{}, err
+		return state.Node{}, err
 	case node.Name != "":
 		// A machine that is off takes only its own volumes with it. A zonal volume can be attached to another node.
 		node.OutOfService = node.OutOfService && len(pin.Values) == 1
 		return node, nil
 	case pin.Key == "":
-		return core.Node{}, nil
+		return state.Node{}, nil
 	}
 	return o.unlabeledNode(ctx, pin)
 }
@@ -180,7 +180,7 @@ func (o *Observer) identifiesNodes(ctx context.Context, key string) (bool, error
 
 // unlabeledNode returns the node that a requirement names although no node has the label. Usually it was deleted. But a node that has registered again
 // lacks a driver's label until the driver starts there, and still has the data.
-func (o *Observer) unlabeledNode(ctx context.Context, pin corev1.NodeSelectorRequirement) (core.Node, error) {
+func (o *Observer) unlabeledNode(ctx context.Context, pin corev1.NodeSelectorRequirement) (state.Node, error) {
 	if pin.Key != corev1.LabelHostname {
 		for _, name := range pin.Values {
 			if node, err := o.nodeByName(ctx, name); err != nil || !isGoneForGood(node) {
@@ -188,5 +188,5 @@ func (o *Observer) unlabeledNode(ctx context.Context, pin corev1.NodeSelectorReq
 			}
 		}
 	}
-	return core.Node{Name: pin.Values[0], Gone: true}, nil
+	return state.Node{Name: pin.Values[0], Gone: true}, nil
 }

@@ -10,8 +10,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
 // since is when a node changed its mind.
@@ -60,15 +60,15 @@ func (s *situation) unready(name, on string) *corev1.Pod {
 func TestNodeOfAPod(t *testing.T) {
 	for name, test := range map[string]struct {
 		node *corev1.Node
-		want core.Node
+		want state.Node
 	}{
-		"it was deleted":            {nil, core.Node{Name: "n1", Gone: true}},
-		"it is ready":               {node("n1", corev1.ConditionTrue, since), core.Node{Name: "n1"}},
-		"it is not ready":           {node("n1", corev1.ConditionFalse, since), core.Node{Name: "n1", Gone: true, Since: since}},
-		"nothing is heard of it":    {node("n1", corev1.ConditionUnknown, since), core.Node{Name: "n1", Gone: true, Since: since}},
-		"it has not said a word":    {node("n1", "", since), core.Node{Name: "n1"}},
-		"another one is not ready":  {node("n2", corev1.ConditionFalse, since), core.Node{Name: "n1", Gone: true}},
-		"it was ready at the start": {node("n1", corev1.ConditionTrue, time.Time{}), core.Node{Name: "n1"}},
+		"it was deleted":            {nil, state.Node{Name: "n1", Gone: true}},
+		"it is ready":               {node("n1", corev1.ConditionTrue, since), state.Node{Name: "n1"}},
+		"it is not ready":           {node("n1", corev1.ConditionFalse, since), state.Node{Name: "n1", Gone: true, Since: since}},
+		"nothing is heard of it":    {node("n1", corev1.ConditionUnknown, since), state.Node{Name: "n1", Gone: true, Since: since}},
+		"it has not said a word":    {node("n1", "", since), state.Node{Name: "n1"}},
+		"another one is not ready":  {node("n2", corev1.ConditionFalse, since), state.Node{Name: "n1", Gone: true}},
+		"it was ready at the start": {node("n1", corev1.ConditionTrue, time.Time{}), state.Node{Name: "n1"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newSituation()
@@ -88,12 +88,12 @@ func TestNodesThatAreNotLookedAt(t *testing.T) {
 	s := newSituation()
 	ready := s.pod("demo-0")
 	ready.Spec.NodeName = "n1"
-	if got := s.add(ready).member(t, "demo-0").Node; got != (core.Node{}) {
+	if got := s.add(ready).member(t, "demo-0").Node; got != (state.Node{}) {
 		t.Errorf("of a pod that is ready: %+v", got)
 	}
 	s = newSituation()
 	s.breaks(&corev1.NodeList{}, errOnFire)
-	if got := s.add(s.unready("demo-0", "n1")).member(t, "demo-0").Node; got != (core.Node{Name: "n1"}) {
+	if got := s.add(s.unready("demo-0", "n1")).member(t, "demo-0").Node; got != (state.Node{Name: "n1"}) {
 		t.Errorf("that cannot be read: %+v", got)
 	}
 }
@@ -104,25 +104,25 @@ func TestNodeOfAVolume(t *testing.T) {
 	away, alsoAway, back := node("n1", corev1.ConditionFalse, since), node("n2", corev1.ConditionUnknown, later), node("n2", corev1.ConditionTrue, since)
 	for name, test := range map[string]struct {
 		objects []client.Object
-		want    core.Node
+		want    state.Node
 	}{
-		"its only node is gone":                      {[]client.Object{volume("demo-0", in(corev1.LabelHostname, "n1")), away}, core.Node{Name: "n1", Gone: true, Since: since}},
-		"and was deleted":                            {[]client.Object{volume("demo-0", in(corev1.LabelHostname, "n1"))}, core.Node{Name: "n1", Gone: true}},
-		"its only node is there":                     {[]client.Object{volume("demo-0", in(corev1.LabelHostname, "n2")), back}, core.Node{}},
-		"one of two is there":                        {[]client.Object{volume("demo-0", in(corev1.LabelHostname, "n1", "n2")), away, back}, core.Node{}},
-		"one of two ways is left":                    {[]client.Object{volume("demo-0", in(corev1.LabelHostname, "n1"), in(corev1.LabelHostname, "n2")), away, back}, core.Node{}},
-		"both are gone":                              {[]client.Object{volume("demo-0", in(corev1.LabelHostname, "n1", "n2")), away, alsoAway}, core.Node{Name: "n2", Gone: true, Since: later}},
-		"and the other way round":                    {[]client.Object{volume("demo-0", in(corev1.LabelHostname, "n2", "n1")), away, alsoAway}, core.Node{Name: "n2", Gone: true, Since: later}},
-		"it can be reached from a zone":              {[]client.Object{volume("demo-0", in(corev1.LabelTopologyZone, "a")), away}, core.Node{}},
-		"or from a zone":                             {[]client.Object{volume("demo-0", in(corev1.LabelHostname, "n1"), in(corev1.LabelTopologyZone, "a")), away}, core.Node{}},
-		"its node is called otherwise than its host": {[]client.Object{volume("demo-0", in(corev1.LabelHostname, "h1")), labeled(node("n1", corev1.ConditionTrue, since), map[string]string{corev1.LabelHostname: "h1"})}, core.Node{}},
-		"and is gone":                                {[]client.Object{volume("demo-0", in(corev1.LabelHostname, "h1")), labeled(away, map[string]string{corev1.LabelHostname: "h1"})}, core.Node{Name: "n1", Gone: true, Since: since}},
-		"another node is called as its host":         {[]client.Object{volume("demo-0", in(corev1.LabelHostname, "n2")), labeled(back, map[string]string{corev1.LabelHostname: "h2"})}, core.Node{Name: "n2", Gone: true}},
-		"a driver has a label of its own":            {[]client.Object{volume("demo-0", in("driver.example/node", "d1")), labeled(away, map[string]string{"driver.example/node": "d1"})}, core.Node{Name: "n1", Gone: true, Since: since}},
-		"and nobody knows if it may come back":       {[]client.Object{volume("demo-0", in("driver.example/rack", "d1"))}, core.Node{}},
-		"it can be reached everywhere":               {[]client.Object{volume("demo-0"), away}, core.Node{}},
-		"nobody knows from where":                    {[]client.Object{away}, core.Node{}},
-		"another member's is gone":                   {[]client.Object{volume("demo-1", in(corev1.LabelHostname, "n1")), volume("demo-0"), away}, core.Node{}},
+		"its only node is gone":                      {[]client.Object{volume("demo-0", in(corev1.LabelHostname, "n1")), away}, state.Node{Name: "n1", Gone: true, Since: since}},
+		"and was deleted":                            {[]client.Object{volume("demo-0", in(corev1.LabelHostname, "n1"))}, state.Node{Name: "n1", Gone: true}},
+		"its only node is there":                     {[]client.Object{volume("demo-0", in(corev1.LabelHostname, "n2")), back}, state.Node{}},
+		"one of two is there":                        {[]client.Object{volume("demo-0", in(corev1.LabelHostname, "n1", "n2")), away, back}, state.Node{}},
+		"one of two ways is left":                    {[]client.Object{volume("demo-0", in(corev1.LabelHostname, "n1"), in(corev1.LabelHostname, "n2")), away, back}, state.Node{}},
+		"both are gone":                              {[]client.Object{volume("demo-0", in(corev1.LabelHostname, "n1", "n2")), away, alsoAway}, state.Node{Name: "n2", Gone: true, Since: later}},
+		"and the other way round":                    {[]client.Object{volume("demo-0", in(corev1.LabelHostname, "n2", "n1")), away, alsoAway}, state.Node{Name: "n2", Gone: true, Since: later}},
+		"it can be reached from a zone":              {[]client.Object{volume("demo-0", in(corev1.LabelTopologyZone, "a")), away}, state.Node{}},
+		"or from a zone":                             {[]client.Object{volume("demo-0", in(corev1.LabelHostname, "n1"), in(corev1.LabelTopologyZone, "a")), away}, state.Node{}},
+		"its node is called otherwise than its host": {[]client.Object{volume("demo-0", in(corev1.LabelHostname, "h1")), labeled(node("n1", corev1.ConditionTrue, since), map[string]string{corev1.LabelHostname: "h1"})}, state.Node{}},
+		"and is gone":                                {[]client.Object{volume("demo-0", in(corev1.LabelHostname, "h1")), labeled(away, map[string]string{corev1.LabelHostname: "h1"})}, state.Node{Name: "n1", Gone: true, Since: since}},
+		"another node is called as its host":         {[]client.Object{volume("demo-0", in(corev1.LabelHostname, "n2")), labeled(back, map[string]string{corev1.LabelHostname: "h2"})}, state.Node{Name: "n2", Gone: true}},
+		"a driver has a label of its own":            {[]client.Object{volume("demo-0", in("driver.example/node", "d1")), labeled(away, map[string]string{"driver.example/node": "d1"})}, state.Node{Name: "n1", Gone: true, Since: since}},
+		"and nobody knows if it may come back":       {[]client.Object{volume("demo-0", in("driver.example/rack", "d1"))}, state.Node{}},
+		"it can be reached everywhere":               {[]client.Object{volume("demo-0"), away}, state.Node{}},
+		"nobody knows from where":                    {[]client.Object{away}, state.Node{}},
+		"another member's is gone":                   {[]client.Object{volume("demo-1", in(corev1.LabelHostname, "n1")), volume("demo-0"), away}, state.Node{}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newSituation(test.objects...)
@@ -162,19 +162,19 @@ func TestNodeLocalVolume_AnyTopologyKey(t *testing.T) {
 	for name, test := range map[string]struct {
 		affinity corev1.NodeSelectorTerm
 		nodes    []client.Object
-		want     core.Node
+		want     state.Node
 	}{
-		"deleted node, by name":          {in(nodeName, "n1"), []client.Object{ready("n2", nodeName, "n2")}, core.Node{Name: "n1", Gone: true}},
-		"deleted node, by ID":            {in(nodeID, "id-1"), []client.Object{ready("n2", nodeID, "id-2")}, core.Node{Name: "id-1", Gone: true}},
-		"deleted last node":              {in("topology.topolvm.io/node", "n1"), nil, core.Node{Name: "n1", Gone: true}},
-		"deleted node, by unknown key":   {in(machine, "n1"), []client.Object{ready("n2", machine, "n2")}, core.Node{Name: "n1", Gone: true}},
-		"deleted node, and its zone":     {inZoneOnNode, []client.Object{ready("n2", zone, "a")}, core.Node{Name: "n1", Gone: true}},
-		"node out of service, by ID":     {in(nodeID, "id-1"), []client.Object{off(nodeID, "id-1")}, core.Node{Name: "n1", Gone: true, Since: since, OutOfService: true}},
-		"node is back, driver is not":    {in(nodeName, "n1"), []client.Object{node("n1", corev1.ConditionTrue, since)}, core.Node{}},
-		"another node took over the ID":  {in(nodeID, "id-1"), []client.Object{ready("n9", nodeID, "id-1")}, core.Node{}},
-		"nodes share values of the key":  {in(nodeID, "id-1"), []client.Object{ready("n2", nodeID, "id-2"), ready("n3", nodeID, "id-2")}, core.Node{}},
-		"empty zone, one node per zone":  {in(zone, "a"), []client.Object{ready("n2", zone, "b"), ready("n3", zone, "c")}, core.Node{}},
-		"zone's only node is turned off": {in(zone, "a"), []client.Object{off(zone, "a")}, core.Node{Name: "n1", Gone: true, Since: since}},
+		"deleted node, by name":          {in(nodeName, "n1"), []client.Object{ready("n2", nodeName, "n2")}, state.Node{Name: "n1", Gone: true}},
+		"deleted node, by ID":            {in(nodeID, "id-1"), []client.Object{ready("n2", nodeID, "id-2")}, state.Node{Name: "id-1", Gone: true}},
+		"deleted last node":              {in("topology.topolvm.io/node", "n1"), nil, state.Node{Name: "n1", Gone: true}},
+		"deleted node, by unknown key":   {in(machine, "n1"), []client.Object{ready("n2", machine, "n2")}, state.Node{Name: "n1", Gone: true}},
+		"deleted node, and its zone":     {inZoneOnNode, []client.Object{ready("n2", zone, "a")}, state.Node{Name: "n1", Gone: true}},
+		"node out of service, by ID":     {in(nodeID, "id-1"), []client.Object{off(nodeID, "id-1")}, state.Node{Name: "n1", Gone: true, Since: since, OutOfService: true}},
+		"node is back, driver is not":    {in(nodeName, "n1"), []client.Object{node("n1", corev1.ConditionTrue, since)}, state.Node{}},
+		"another node took over the ID":  {in(nodeID, "id-1"), []client.Object{ready("n9", nodeID, "id-1")}, state.Node{}},
+		"nodes share values of the key":  {in(nodeID, "id-1"), []client.Object{ready("n2", nodeID, "id-2"), ready("n3", nodeID, "id-2")}, state.Node{}},
+		"empty zone, one node per zone":  {in(zone, "a"), []client.Object{ready("n2", zone, "b"), ready("n3", zone, "c")}, state.Node{}},
+		"zone's only node is turned off": {in(zone, "a"), []client.Object{off(zone, "a")}, state.Node{Name: "n1", Gone: true, Since: since}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newSituation(test.nodes...)

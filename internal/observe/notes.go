@@ -7,7 +7,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -41,7 +41,7 @@ func (o *Observer) restoreEnded(ctx context.Context, c render.Cluster, name stri
 	for _, reader := range []client.Reader{o.Cache, o.Live} { // The cache may show an earlier one of the name.
 		restore := &v1alpha1.EtcdRestore{}
 		exists, err := Read(ctx, reader, client.ObjectKey{Namespace: c.Namespace, Name: name}, restore)
-		ended := restores.Over(string(restore.Status.Phase)) && !controllerutil.ContainsFinalizer(restore, render.Finalizer)
+		ended := restoreplan.Over(string(restore.Status.Phase)) && !controllerutil.ContainsFinalizer(restore, render.Finalizer)
 		if err != nil || exists && restore.Spec.ClusterRef.Name == c.Name && !ended {
 			return false, err
 		}

@@ -9,15 +9,15 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
 // objects compares the supporting objects with what they should be.
-func (o *Observer) objects(ctx context.Context, c render.Cluster) ([]core.Object, error) {
-	var objects []core.Object
+func (o *Observer) objects(ctx context.Context, c render.Cluster) ([]state.Object, error) {
+	var objects []state.Object
 	for _, wanted := range c.Objects() {
-		object := core.Object{Kind: wanted.GetObjectKind().GroupVersionKind().Kind, Name: wanted.GetName(), State: core.Missing}
+		object := state.Object{Kind: wanted.GetObjectKind().GroupVersionKind().Kind, Name: wanted.GetName(), State: state.Missing}
 		live, err := render.Empty(wanted)
 		if err != nil {
 			return nil, err
@@ -35,7 +35,7 @@ func (o *Observer) objects(ctx context.Context, c render.Cluster) ([]core.Object
 }
 
 // addObsolete adds the objects of ours that should not exist any more.
-func (o *Observer) addObsolete(ctx context.Context, c render.Cluster, objects []core.Object) ([]core.Object, error) {
+func (o *Observer) addObsolete(ctx context.Context, c render.Cluster, objects []state.Object) ([]state.Object, error) {
 	for _, unwanted := range c.Obsolete() {
 		kind := unwanted.GetObjectKind().GroupVersionKind().Kind
 		live, err := render.Empty(unwanted)
@@ -49,50 +49,50 @@ func (o *Observer) addObsolete(ctx context.Context, c render.Cluster, objects []
 		switch {
 		case !exists || live.GetDeletionTimestamp() != nil:
 		case metav1.IsControlledBy(live, c.EtcdCluster):
-			objects = append(objects, core.Object{Kind: kind, Name: live.GetName(), State: core.Obsolete})
+			objects = append(objects, state.Object{Kind: kind, Name: live.GetName(), State: state.Obsolete})
 		case c.IsOrphan(live):
-			objects = append(objects, core.Object{Kind: kind, Name: live.GetName(), State: core.Orphaned})
+			objects = append(objects, state.Object{Kind: kind, Name: live.GetName(), State: state.Orphaned})
 		}
 	}
 	return objects, nil
 }
 
 // orphans returns the orphans that [Observer.objects] does not read: Secrets with certificates, and ConfigMaps with earlier settings.
-func orphans(c render.Cluster, held inKubernetes) (objects []core.Object) {
+func orphans(c render.Cluster, held inKubernetes) (objects []state.Object) {
 	for i := range held.planes {
 		for _, name := range held.planes[i].Orphans {
-			objects = append(objects, core.Object{Kind: "Secret", Name: name, State: core.Orphaned})
+			objects = append(objects, state.Object{Kind: "Secret", Name: name, State: state.Orphaned})
 		}
 	}
 	for i := range held.configs {
 		config := &held.configs[i]
 		if c.IsOrphan(config) && config.DeletionTimestamp == nil && c.IsConfigName(config.Name) && config.Name != c.ConfigMap() && config.Name != c.TrustConfigMap() {
-			objects = append(objects, core.Object{Kind: "ConfigMap", Name: config.Name, State: core.Orphaned})
+			objects = append(objects, state.Object{Kind: "ConfigMap", Name: config.Name, State: state.Orphaned})
 		}
 	}
 	return objects
 }
 
 // stateOf compares one live object with what would be applied.
-func stateOf(c render.Cluster, live client.Object, applied *unstructured.Unstructured) (core.ObjectState, error) {
+func stateOf(c render.Cluster, live client.Object, applied *unstructured.Unstructured) (state.ObjectState, error) {
 	switch {
 	case c.IsOfEarlier(live):
-		return core.Terminating, nil
+		return state.Terminating, nil
 	case IsForeign(live, c):
-		return core.Foreign, nil
+		return state.Foreign, nil
 	case live.GetDeletionTimestamp() != nil:
-		return core.Terminating, nil
+		return state.Terminating, nil
 	case c.IsOrphan(live):
-		return core.Orphaned, nil
+		return state.Orphaned, nil
 	}
 	holds, err := render.IsApplied(live, applied)
 	if err != nil {
-		return core.Missing, err
+		return state.Missing, err
 	}
 	if !holds {
-		return core.Drifted, nil
+		return state.Drifted, nil
 	}
-	return core.Current, nil
+	return state.Current, nil
 }
 
 // IsForeign is whether an object belongs neither to the cluster nor to an earlier one of its name, and cannot be adopted.
@@ -101,7 +101,7 @@ func IsForeign(live client.Object, c render.Cluster) bool {
 }
 
 // staleConfigs are the configurations that neither the spec nor any member refers to.
-func staleConfigs(c render.Cluster, held clusterObjects) []core.StaleConfig {
+func staleConfigs(c render.Cluster, held clusterObjects) []state.StaleConfig {
 	used := []string{c.ConfigMap(), c.TrustConfigMap()}
 	for i := range held.workloads {
 		used = append(used, configsOf(held.workloads[i].Spec.Template.Spec)...)
@@ -109,11 +109,11 @@ func staleConfigs(c render.Cluster, held clusterObjects) []core.StaleConfig {
 	for i := range held.pods {
 		used = append(used, configsOf(held.pods[i].Spec)...)
 	}
-	var stale []core.StaleConfig
+	var stale []state.StaleConfig
 	for i := range held.configs {
 		config := &held.configs[i]
 		if metav1.IsControlledBy(config, c.EtcdCluster) && config.DeletionTimestamp == nil && !slices.Contains(used, config.Name) {
-			stale = append(stale, core.StaleConfig{Name: config.Name, UID: string(config.UID)})
+			stale = append(stale, state.StaleConfig{Name: config.Name, UID: string(config.UID)})
 		}
 	}
 	return stale

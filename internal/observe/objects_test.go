@@ -12,7 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -25,36 +25,36 @@ func TestObjects(t *testing.T) {
 	for i, live := range []client.Object{config, peer, clients, budget} {
 		applied(t, wanted[i], live)
 	}
-	states := func() []core.ObjectState {
-		var all []core.ObjectState
+	states := func() []state.ObjectState {
+		var all []state.ObjectState
 		for _, object := range s.observe(t).Objects {
 			all = append(all, object.State)
 		}
 		return all
 	}
-	expect := func(want ...core.ObjectState) {
+	expect := func(want ...state.ObjectState) {
 		t.Helper()
 		if got := states(); !slices.Equal(got, want) {
 			t.Errorf("states %v, want %v", got, want)
 		}
 	}
-	expect(core.Missing, core.Missing, core.Missing, core.Missing)
+	expect(state.Missing, state.Missing, state.Missing, state.Missing)
 	s.objects = []client.Object{config, peer, clients, budget}
-	expect(core.Current, core.Current, core.Current, core.Current)
+	expect(state.Current, state.Current, state.Current, state.Current)
 	peer.Spec.Selector = map[string]string{"app": "other"}
 	clients.OwnerReferences = nil
 	budget.DeletionTimestamp, budget.Finalizers = &metav1.Time{Time: now}, []string{"example.com/wait"}
 	s.objects = []client.Object{config, peer, clients, budget}
-	expect(core.Current, core.Drifted, core.Orphaned, core.Terminating)
+	expect(state.Current, state.Drifted, state.Orphaned, state.Terminating)
 	clients.Labels = nil
-	expect(core.Current, core.Drifted, core.Foreign, core.Terminating)
+	expect(state.Current, state.Drifted, state.Foreign, state.Terminating)
 }
 
 // TestNetworkPolicy: in each of its states, with and without one that is wanted. It lets in the operator's own pods.
 func TestNetworkPolicy(t *testing.T) {
 	s := newSituation()
 	s.operator = render.Operator{Namespace: "operators", Labels: map[string]string{"app": "operator"}}
-	object := func() (found core.Object) {
+	object := func() (found state.Object) {
 		t.Helper()
 		for _, object := range s.observe(t).Objects {
 			if object.Kind == "NetworkPolicy" {
@@ -63,9 +63,9 @@ func TestNetworkPolicy(t *testing.T) {
 		}
 		return found
 	}
-	expect := func(what string, want core.ObjectState) {
+	expect := func(what string, want state.ObjectState) {
 		t.Helper()
-		if got := object(); got != (core.Object{Kind: "NetworkPolicy", Name: "demo", State: want}) {
+		if got := object(); got != (state.Object{Kind: "NetworkPolicy", Name: "demo", State: want}) {
 			t.Errorf("%s: %+v, want the state %d", what, got, want)
 		}
 	}
@@ -78,33 +78,33 @@ func TestNetworkPolicy(t *testing.T) {
 	network := &s.cluster.Spec.Security.NetworkPolicy
 	expectNone("of a cluster that never had one")
 	network.Mode = v1alpha1.NetworkPolicyEnabled
-	expect("before it is made", core.Missing)
+	expect("before it is made", state.Missing)
 
 	made := s.render()
 	made.Operator = s.operator
 	policy := &networkingv1.NetworkPolicy{}
 	applied(t, made.Objects()[4], policy)
 	s.add(policy)
-	expect("once it is made", core.Current)
+	expect("once it is made", state.Current)
 	network.Clients = []v1alpha1.NetworkPeer{{NamespaceSelector: &v1alpha1.LabelSelector{}}}
-	expect("when others may connect", core.Drifted)
+	expect("when others may connect", state.Drifted)
 	network.Clients = nil
 	s.operator.Namespace = "elsewhere"
-	expect("when the operator is elsewhere", core.Drifted)
+	expect("when the operator is elsewhere", state.Drifted)
 	s.operator.Namespace = "operators"
 	policy.Spec.PodSelector.MatchLabels["a"] = "b"
-	expect("when it selects nobody", core.Drifted)
+	expect("when it selects nobody", state.Drifted)
 
 	network.Mode = v1alpha1.NetworkPolicyDisabled
-	expect("when it is not wanted any more", core.Obsolete)
+	expect("when it is not wanted any more", state.Obsolete)
 	policy.DeletionTimestamp, policy.Finalizers = &metav1.Time{Time: now}, []string{"example.com/wait"}
 	expectNone("on its way out")
 	network.Mode = v1alpha1.NetworkPolicyEnabled
-	expect("on its way out and wanted again", core.Terminating)
+	expect("on its way out and wanted again", state.Terminating)
 	policy.DeletionTimestamp, policy.Finalizers, policy.OwnerReferences = nil, nil, nil
-	expect("without an owner", core.Orphaned)
+	expect("without an owner", state.Orphaned)
 	policy.Labels = nil
-	expect("someone else's", core.Foreign)
+	expect("someone else's", state.Foreign)
 	network.Mode = v1alpha1.NetworkPolicyDisabled
 	expectNone("someone else's that is in nobody's way")
 
@@ -131,7 +131,7 @@ func TestStaleConfigs(t *testing.T) {
 	foreign.OwnerReferences = nil
 	leaving.DeletionTimestamp, leaving.Finalizers = &metav1.Time{Time: now}, []string{"example.com/wait"}
 	s.add(set, pod, config(s.render().ConfigMap()), config("demo-config-of-set"), config("demo-config-of-pod"), foreign, leaving, config("demo-config-of-none"))
-	if got, want := s.observe(t).StaleConfigs, []core.StaleConfig{{Name: "demo-config-of-none", UID: "uid-of-config"}}; !slices.Equal(got, want) {
+	if got, want := s.observe(t).StaleConfigs, []state.StaleConfig{{Name: "demo-config-of-none", UID: "uid-of-config"}}; !slices.Equal(got, want) {
 		t.Errorf("stale: %v, want %v", got, want)
 	}
 }

@@ -26,8 +26,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/etcd"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plainly"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/status"
@@ -36,19 +37,19 @@ import (
 
 // Etcd asks the members of a cluster.
 type Etcd interface {
-	Observe(ctx context.Context, endpoints []etcd.Endpoint) core.Etcd
+	Observe(ctx context.Context, endpoints []etcd.Endpoint) state.Etcd
 	// Statuses are what the members alone say of themselves.
-	Statuses(ctx context.Context, endpoints []etcd.Endpoint) []core.MemberStatus
-	ReadAuth(ctx context.Context, address string, question etcd.AuthQuestion) (core.AuthStore, error)
+	Statuses(ctx context.Context, endpoints []etcd.Endpoint) []state.MemberStatus
+	ReadAuth(ctx context.Context, address string, question etcd.AuthQuestion) (state.AuthStore, error)
 	// Peers are the IDs of the members that one of them is connected with.
 	Peers(ctx context.Context, endpoint etcd.Endpoint) ([]string, error)
 	// Metrics are what a member's own metrics say.
 	Metrics(ctx context.Context, endpoint etcd.Endpoint) (etcd.Metrics, error)
 	// Hashes are those of members' data at a revision, and Compacted is whether what the cluster had then has been compacted.
-	Hashes(ctx context.Context, endpoints []etcd.Endpoint, revision int64) ([]core.DataHash, error)
+	Hashes(ctx context.Context, endpoints []etcd.Endpoint, revision int64) ([]state.DataHash, error)
 	Compacted(ctx context.Context, endpoint etcd.Endpoint, revision int64) (bool, error)
 	// LargestPrefixes are the keys that take most.
-	LargestPrefixes(ctx context.Context, address string) ([]core.KeyPrefix, error)
+	LargestPrefixes(ctx context.Context, address string) ([]state.KeyPrefix, error)
 }
 
 // Observer reads clusters.
@@ -119,7 +120,7 @@ type Observer struct {
 
 // Observed is an observation, with everything that actions need besides.
 type Observed struct {
-	core.Observation
+	state.Observation
 	// Render is the cluster as it is to be next.
 	Render render.Cluster
 	// Endpoints are the members that run, as the operator reaches them.
@@ -141,7 +142,7 @@ func (o *Observer) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (
 	c, recorded, now, steady := o.cluster(cluster), lastReport(cluster), o.Now(), time.Now()
 	observed := Observed{Render: c, Hashing: &o.Hashing}
 	observed.Now, observed.WatchedSince = now.Truncate(time.Second), o.watchedSince(cluster.Namespace, now, steady)
-	observed.Cluster = core.Cluster{
+	observed.Cluster = state.Cluster{
 		Namespace: cluster.Namespace, Name: cluster.Name, UID: string(cluster.UID),
 		Generation: cluster.Generation, Made: cluster.CreationTimestamp.Time, Deleting: !cluster.DeletionTimestamp.IsZero(), Recorded: recorded,
 		Restored: c.RestoredClusterID(),
@@ -182,7 +183,7 @@ func (o *Observer) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (
 	o.measureLag(cluster.UID, &observed.Etcd, time.Now())
 	observed.Compared = o.compared(ctx, observed)
 	observed.Etcd.Connected = o.connected(ctx, observed)
-	if core.AsksBackups(observed.Observation) {
+	if plan.AsksBackups(observed.Observation) {
 		if observed.Backup, err = o.runningBackup(ctx, next); err != nil {
 			return Observed{}, err
 		}
@@ -222,19 +223,19 @@ func (o *Observer) forget(uid any) {
 
 // lastReport is the report that was last written. If a restore has replaced the data since, everything is left out that the report says of
 // the earlier data; names of members that were used stay used.
-func lastReport(cluster *v1alpha1.EtcdCluster) core.Report {
+func lastReport(cluster *v1alpha1.EtcdCluster) state.Report {
 	report := status.ClusterReport(cluster)
 	id := render.Cluster{EtcdCluster: cluster}.RestoredClusterID()
 	restored := id != ""
-	if id == core.Unsettled {
+	if id == state.Unsettled {
 		id = "" // It waits for its first data again.
 	}
 	if !restored || id == report.ClusterID {
 		return report
 	}
 	report.ClusterID, report.Members, report.Leader, report.Version = id, nil, "", ""
-	report.MemberCount, report.ReadyMembers, report.Data, report.WrongData = 0, 0, core.DataReport{}, nil
-	report.History, report.Growth, report.Largest = core.HistoryReport{Mode: report.History.Mode}, core.Growth{}, nil
+	report.MemberCount, report.ReadyMembers, report.Data, report.WrongData = 0, 0, state.DataReport{}, nil
+	report.History, report.Growth, report.Largest = state.HistoryReport{Mode: report.History.Mode}, state.Growth{}, nil
 	return report
 }
 
@@ -261,21 +262,21 @@ func (o *Observer) askEtcd(ctx context.Context, c render.Cluster, held inKuberne
 }
 
 // connected asks the leader whom it is connected with, if anything is decided by that.
-func (o *Observer) connected(ctx context.Context, observed Observed) core.Connected {
-	leader := core.AsksLeader(observed.Observation)
+func (o *Observer) connected(ctx context.Context, observed Observed) state.Connected {
+	leader := plan.AsksLeader(observed.Observation)
 	i := slices.IndexFunc(observed.Endpoints, func(e etcd.Endpoint) bool { return e.Member == leader })
 	if i < 0 {
-		return core.Connected{}
+		return state.Connected{}
 	}
 	ids, err := o.Etcd.Peers(ctx, observed.Endpoints[i])
 	if err != nil {
-		return core.Connected{Error: plainly.Say(err)}
+		return state.Connected{Error: plainly.Say(err)}
 	}
-	return core.Connected{IDs: ids}
+	return state.Connected{IDs: ids}
 }
 
 // memberNames are the members whose client URLs are published.
-func memberNames(recorded core.Report, etcd core.Etcd) []string {
+func memberNames(recorded state.Report, etcd state.Etcd) []string {
 	var names []string
 	switch {
 	case etcd.List.Known:
@@ -286,14 +287,14 @@ func memberNames(recorded core.Report, etcd core.Etcd) []string {
 		}
 	case len(recorded.Members) > 0:
 		for _, m := range recorded.Members {
-			if m.Role != core.RoleLearner {
+			if m.Role != state.RoleLearner {
 				names = append(names, m.Name)
 			}
 		}
 	default:
 		names = slices.Clone(recorded.BootstrapMembers)
 	}
-	slices.SortFunc(names, core.CompareNames)
+	slices.SortFunc(names, state.CompareNames)
 	return names
 }
 
@@ -307,7 +308,7 @@ func named(cluster render.Cluster, annotation string) []string {
 }
 
 // spec is the part of the spec that decisions depend on.
-func spec(cluster *v1alpha1.EtcdCluster, built render.Cluster, members []string) core.Spec {
+func spec(cluster *v1alpha1.EtcdCluster, built render.Cluster, members []string) state.Spec {
 	size := int(*cluster.Spec.Size)
 	if built.IsStopped() {
 		size = 0
@@ -316,11 +317,11 @@ func spec(cluster *v1alpha1.EtcdCluster, built render.Cluster, members []string)
 	if every := cluster.Spec.Healing.DataCheckInterval; every != nil {
 		dataCheckInterval = every.Duration
 	}
-	quorumLoss := core.QuorumLossPolicy(cluster.Spec.Healing.QuorumLoss)
+	quorumLoss := state.QuorumLossPolicy(cluster.Spec.Healing.QuorumLoss)
 	if render.IsDrill(cluster) {
 		quorumLoss = "" // It has the spec of its cluster, and nobody's data.
 	}
-	return core.Spec{
+	return state.Spec{
 		Size: size, Restore: built.StoppedFor(), PinnedFor: built.PinnedFor(), Bootstrap: built.BootstrapBackup(), Version: built.Spec.Version, FinalVersion: cluster.Spec.Version,
 		Image:      built.Spec.Image,
 		MemberHash: built.MemberHash(), RestartHash: built.RestartHash(), StorageHash: built.StorageHash(),

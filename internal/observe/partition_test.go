@@ -9,9 +9,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
 )
 
@@ -31,7 +32,7 @@ func (r realMembers) endpoint(of etcd.Endpoint) etcd.Endpoint {
 	return of
 }
 
-func (r realMembers) Observe(ctx context.Context, endpoints []etcd.Endpoint) core.Etcd {
+func (r realMembers) Observe(ctx context.Context, endpoints []etcd.Endpoint) state.Etcd {
 	endpoints = slices.Clone(endpoints)
 	for i := range endpoints {
 		endpoints[i] = r.endpoint(endpoints[i])
@@ -39,7 +40,7 @@ func (r realMembers) Observe(ctx context.Context, endpoints []etcd.Endpoint) cor
 	observed := r.Pool.Observe(ctx, endpoints)
 	for i, l := range observed.List.Members {
 		// The test's members listen on local ports, which the operator would report as changed peer URLs.
-		if j := slices.IndexFunc(observed.Statuses, func(s core.MemberStatus) bool { return s.ID == l.ID }); j >= 0 {
+		if j := slices.IndexFunc(observed.Statuses, func(s state.MemberStatus) bool { return s.ID == l.ID }); j >= 0 {
 			observed.List.Members[i].PeerURL = newSituation().render().PeerURL(observed.Statuses[j].Member)
 		}
 	}
@@ -56,7 +57,7 @@ type divided struct {
 	*etcdtest.Network
 	real     realMembers
 	observer *observe.Observer
-	recorded core.Report
+	recorded state.Report
 }
 
 func newDivided(t *testing.T, minor string) *divided {
@@ -117,7 +118,7 @@ func (d *divided) says(t *testing.T, kind, message string, ready ...int) {
 			observed.Members[i].Pod.Ready = slices.Contains(now, i)
 		}
 		observed.Cluster.Recorded = d.recorded
-		d.recorded = core.Decide(observed.Observation).Report
+		d.recorded = decision.Decide(observed.Observation).Report
 		for _, c := range d.recorded.Conditions {
 			if c.Type == kind {
 				last = c.Message
@@ -140,16 +141,16 @@ func TestAnOldLeaderIsCutOff(t *testing.T) {
 		t.Run(minor, func(t *testing.T) {
 			t.Parallel()
 			d := newDivided(t, minor)
-			d.says(t, core.Degraded, "nothing is wrong", 0, 1, 2)
+			d.says(t, state.Degraded, "nothing is wrong", 0, 1, 2)
 			var leader int
 			if _, err := fmt.Sscanf(d.recorded.Leader, "demo-%d", &leader); err != nil {
 				t.Fatal(err)
 			}
 			a, b := min((leader+1)%3, (leader+2)%3), max((leader+1)%3, (leader+2)%3)
 			d.Isolate(leader, a, b)
-			d.says(t, core.Degraded, fmt.Sprintf("demo-%d and demo-%d reach each other, not demo-%d; the majority serves", a, b, leader), a, b)
+			d.says(t, state.Degraded, fmt.Sprintf("demo-%d and demo-%d reach each other, not demo-%d; the majority serves", a, b, leader), a, b)
 			d.Heal()
-			d.says(t, core.Degraded, "nothing is wrong", 0, 1, 2)
+			d.says(t, state.Degraded, "nothing is wrong", 0, 1, 2)
 		})
 	}
 }

@@ -14,7 +14,7 @@ import (
 	"k8s.io/component-helpers/scheduling/corev1/nodeaffinity"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -36,15 +36,15 @@ type nodeList struct {
 }
 
 // placement reads where the members run, and counts the nodes and zones that the spec allows.
-func (o *Observer) placement(ctx context.Context, c render.Cluster, pods []corev1.Pod) core.Placement {
+func (o *Observer) placement(ctx context.Context, c render.Cluster, pods []corev1.Pod) state.Placement {
 	if *c.Spec.Size <= 1 || !slices.ContainsFunc(pods, func(pod corev1.Pod) bool { return pod.Spec.NodeName != "" }) {
-		return core.Placement{}
+		return state.Placement{}
 	}
 	nodes := o.nodeList.get(ctx, o.Live, o.Now(), pods)
-	placement, occupied := core.Placement{Members: map[string]core.Location{}}, map[string]bool{}
+	placement, occupied := state.Placement{Members: map[string]state.Location{}}, map[string]bool{}
 	for i := range pods {
 		if node := nodes[pods[i].Spec.NodeName]; node != nil {
-			placement.Members[memberOf(&pods[i])], occupied[node.Name] = core.Location{Node: node.Name, Zone: node.Labels[corev1.LabelTopologyZone]}, true
+			placement.Members[memberOf(&pods[i])], occupied[node.Name] = state.Location{Node: node.Name, Zone: node.Labels[corev1.LabelTopologyZone]}, true
 		}
 	}
 	spec, zones := &c.Spec.PodTemplate.Spec, map[string]bool{}

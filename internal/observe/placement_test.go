@@ -8,8 +8,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
 func zonedNode(name, zone, pool string, taints ...corev1.Taint) *corev1.Node {
@@ -33,7 +33,7 @@ func TestPlacement_CountsOnlyUsableNodes(t *testing.T) {
 	s.cluster.Spec.PodTemplate.Spec.NodeSelector = map[string]v1alpha1.LabelValue{"pool": "etcd"}
 	s.cluster.Spec.PodTemplate.Spec.Tolerations = []corev1.Toleration{{Key: "etcd", Operator: corev1.TolerationOpExists}}
 	s.add(s.podOn("demo-0", "occupied"), s.unready("demo-1", ""))
-	want := core.Placement{Members: map[string]core.Location{"demo-0": {Node: "occupied", Zone: "a"}}, Nodes: 3, Zones: 2}
+	want := state.Placement{Members: map[string]state.Location{"demo-0": {Node: "occupied", Zone: "a"}}, Nodes: 3, Zones: 2}
 	if got := s.observe(t).Placement; !reflect.DeepEqual(got, want) {
 		t.Errorf("got %+v, want %+v", got, want)
 	}

@@ -8,13 +8,13 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
 // Places are the places of a cluster's members, and how many of their pods are ready.
-func (o *Observer) Places(ctx context.Context, c render.Cluster) (places map[string]restores.Place, ready int, err error) {
+func (o *Observer) Places(ctx context.Context, c render.Cluster) (places map[string]restoreplan.Place, ready int, err error) {
 	var seen ObservedRestore
 	err = o.places(ctx, c, &seen)
 	return seen.Places, seen.Cluster.ReadyPods, err
@@ -34,7 +34,7 @@ func (o *Observer) places(ctx context.Context, c render.Cluster, observed *Obser
 	if err != nil {
 		return err
 	}
-	observed.Places = map[string]restores.Place{}
+	observed.Places = map[string]restoreplan.Place{}
 	for i := range claims {
 		member, _ := c.MemberOfClaim(claims[i].Name)
 		place := observed.Places[member]
@@ -65,7 +65,7 @@ func (o *Observer) places(ctx context.Context, c render.Cluster, observed *Obser
 }
 
 // placeVolume adds where one of a member's volumes can be reached.
-func (o *Observer) placeVolume(ctx context.Context, claim *corev1.PersistentVolumeClaim, place *restores.Place) error {
+func (o *Observer) placeVolume(ctx context.Context, claim *corev1.PersistentVolumeClaim, place *restoreplan.Place) error {
 	place.Removed = place.Removed || claim.Annotations[render.AnnotationRemoved] == render.Removed
 	// A restore stops the members only if all nodes answer. So it waits if that cannot be found out.
 	node, err := o.onlyNode(ctx, claim)
@@ -85,7 +85,7 @@ func (o *Observer) placeVolume(ctx context.Context, claim *corev1.PersistentVolu
 }
 
 // placePod adds where a member's pod is that is not ready.
-func (o *Observer) placePod(ctx context.Context, pod *corev1.Pod, place *restores.Place) error {
+func (o *Observer) placePod(ctx context.Context, pod *corev1.Pod, place *restoreplan.Place) error {
 	if place.Overdue = Overdue(pod, o.Now()); pod.Spec.NodeName == "" {
 		return nil
 	}
@@ -119,6 +119,6 @@ func unusedName(c render.Cluster, members []string, workloads []appsv1.StatefulS
 }
 
 // isGoneForGood is whether a node does not exist, or somebody has told Kubernetes that its machine is off.
-func isGoneForGood(node core.Node) bool {
+func isGoneForGood(node state.Node) bool {
 	return node.Gone && (node.Since.IsZero() || node.OutOfService)
 }

@@ -9,8 +9,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -33,14 +33,14 @@ func TestPlacesOfMembers(t *testing.T) {
 	for name, c := range map[string]struct {
 		node  *corev1.Node
 		bound bool
-		want  restores.Place
+		want  restoreplan.Place
 	}{
-		"the node is there":             {node("n1", corev1.ConditionTrue, since), true, restores.Place{}},
-		"it does not exist":             {nil, true, restores.Place{Lost: "its volume is on node n1, which does not exist, or is said to be out of service", Adrift: true}},
-		"it is said to be off":          {outOfService(away), true, restores.Place{Lost: "its volume is on node n1, which does not exist, or is said to be out of service", Adrift: true}},
-		"it does not answer":            {away, true, restores.Place{Silent: "n1"}},
-		"only the pod is there":         {away, false, restores.Place{Silent: "n1"}},
-		"the pod's node does not exist": {nil, false, restores.Place{}},
+		"the node is there":             {node("n1", corev1.ConditionTrue, since), true, restoreplan.Place{}},
+		"it does not exist":             {nil, true, restoreplan.Place{Lost: "its volume is on node n1, which does not exist, or is said to be out of service", Adrift: true}},
+		"it is said to be off":          {outOfService(away), true, restoreplan.Place{Lost: "its volume is on node n1, which does not exist, or is said to be out of service", Adrift: true}},
+		"it does not answer":            {away, true, restoreplan.Place{Silent: "n1"}},
+		"only the pod is there":         {away, false, restoreplan.Place{Silent: "n1"}},
+		"the pod's node does not exist": {nil, false, restoreplan.Place{}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newSituation()
@@ -61,14 +61,14 @@ func TestPlacesOfMembers(t *testing.T) {
 			if got := o.Places["demo-0"]; got != c.want {
 				t.Errorf("%+v, want %+v", got, c.want)
 			}
-			if o.Cluster.NewName != "demo-1" || o.Cluster.ReadyPods != 1 || *o.Survivor != (restores.SurvivorWanted{Member: "demo-0", AcceptDamage: true}) {
+			if o.Cluster.NewName != "demo-1" || o.Cluster.ReadyPods != 1 || *o.Survivor != (restoreplan.SurvivorWanted{Member: "demo-0", AcceptDamage: true}) {
 				t.Errorf("%+v", o.Observation)
 			}
 		})
 	}
 	// The volume of a zone is reached from the next node there, whatever has become of the last one. That of a machine is not.
 	labels := map[string]string{corev1.LabelTopologyZone: "a", "driver.example/node": "n1"}
-	for where, want := range map[string]restores.Place{
+	for where, want := range map[string]restoreplan.Place{
 		corev1.LabelTopologyZone: {Silent: "n1", Removed: true},
 		"driver.example/node":    {Lost: "its volume is on node n1, which does not exist, or is said to be out of service", Adrift: true, Removed: true},
 	} {
@@ -83,7 +83,7 @@ func TestPlacesOfMembers(t *testing.T) {
 	// One of the two nodes that reach it may come back.
 	s := newSituation()
 	s.add(outOfService(node("n2", corev1.ConditionUnknown, since.Add(time.Minute))), away, s.claim("demo-0"), volume("demo-0", in(corev1.LabelHostname, "n1"), in(corev1.LabelHostname, "n2")))
-	if got := s.add(s.cluster).restore(t, aRestore(survives)).Places["demo-0"]; got != (restores.Place{Silent: "n2"}) {
+	if got := s.add(s.cluster).restore(t, aRestore(survives)).Places["demo-0"]; got != (restoreplan.Place{Silent: "n2"}) {
 		t.Errorf("%+v", got)
 	}
 
@@ -94,8 +94,8 @@ func TestPlacesOfMembers(t *testing.T) {
 	stopped := s.claim("demo-3") // Something else holds this claim.
 	stopped.DeletionTimestamp, stopped.Finalizers = deleted.DeletionTimestamp, []string{"x"}
 	o := s.add(lost, deleted, stopped, s.pod("demo-1"), s.cluster).restore(t, aRestore(survives))
-	if !strings.Contains(o.Places["demo-2"].Lost, "claim data-demo-2-0 has lost its volume") || o.Places["demo-1"] != (restores.Place{Doomed: true}) ||
-		o.Places["demo-3"] != (restores.Place{}) || o.Cluster.NewName != "demo-7" {
+	if !strings.Contains(o.Places["demo-2"].Lost, "claim data-demo-2-0 has lost its volume") || o.Places["demo-1"] != (restoreplan.Place{Doomed: true}) ||
+		o.Places["demo-3"] != (restoreplan.Place{}) || o.Cluster.NewName != "demo-7" {
 		t.Errorf("%+v", o.Observation)
 	}
 }
@@ -119,9 +119,9 @@ func TestPlacesOnUnknownNodes(t *testing.T) {
 func TestWhetherAMajorityServes(t *testing.T) {
 	s := newSituation()
 	s.lists()
-	s.cluster.Status.Conditions = []metav1.Condition{{Type: core.Available, Status: metav1.ConditionFalse, Reason: string(core.ReasonQuorumLost), LastTransitionTime: metav1.NewTime(since)}}
+	s.cluster.Status.Conditions = []metav1.Condition{{Type: state.Available, Status: metav1.ConditionFalse, Reason: string(state.ReasonQuorumLost), LastTransitionTime: metav1.NewTime(since)}}
 	s.add(s.cluster)
-	for phase, want := range map[v1alpha1.RestorePhase]bool{"": true, restores.Pending: true, restores.Stopping: true, restores.Filling: false} {
+	for phase, want := range map[v1alpha1.RestorePhase]bool{"": true, restoreplan.Pending: true, restoreplan.Stopping: true, restoreplan.Filling: false} {
 		c := s.restore(t, aRestore(survives, func(r *v1alpha1.EtcdRestore) { r.Status.Phase = phase })).Cluster
 		if c.QuorumAnswers != want || !c.QuorumLost || !c.LostSince.Equal(since) {
 			t.Errorf("in %q: %+v", phase, c)

@@ -7,13 +7,13 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
 // ObservePod reads what there is to know about the pod of a member.
-func ObservePod(pod *corev1.Pod) core.Pod {
-	observed := core.Pod{
+func ObservePod(pod *corev1.Pod) state.Pod {
+	observed := state.Pod{
 		Exists:      true,
 		UID:         string(pod.UID),
 		Created:     pod.CreationTimestamp.Time,
@@ -103,7 +103,7 @@ func covers(has, asked corev1.ResourceList) bool {
 }
 
 // podProblem says why a pod's etcd does not run, if that would not mend itself.
-func podProblem(pod *corev1.Pod) core.Problem {
+func podProblem(pod *corev1.Pod) state.Problem {
 	if problem := unschedulable(pod); !problem.IsZero() && !lacksClaim(problem) {
 		return problem
 	}
@@ -112,11 +112,11 @@ func podProblem(pod *corev1.Pod) core.Problem {
 			return containerProblem(pod, status)
 		}
 	}
-	return core.Problem{}
+	return state.Problem{}
 }
 
 // agentProblem says why no container of an agent runs.
-func agentProblem(pod *corev1.Pod) core.Problem {
+func agentProblem(pod *corev1.Pod) state.Problem {
 	if problem := unschedulable(pod); !problem.IsZero() {
 		return problem
 	}
@@ -127,39 +127,39 @@ func agentProblem(pod *corev1.Pod) core.Problem {
 			}
 		}
 	}
-	return core.Problem{}
+	return state.Problem{}
 }
 
-func unschedulable(pod *corev1.Pod) core.Problem {
+func unschedulable(pod *corev1.Pod) state.Problem {
 	for _, condition := range pod.Status.Conditions {
 		if condition.Type == corev1.PodScheduled && condition.Status == corev1.ConditionFalse && condition.Reason == corev1.PodReasonUnschedulable {
-			return core.Problem{Reason: core.ReasonUnschedulable, Message: fmt.Sprintf("pod %s cannot be scheduled: %s", pod.Name, shorten(condition.Message))}
+			return state.Problem{Reason: state.ReasonUnschedulable, Message: fmt.Sprintf("pod %s cannot be scheduled: %s", pod.Name, shorten(condition.Message))}
 		}
 	}
-	return core.Problem{}
+	return state.Problem{}
 }
 
 // lacksClaim is whether the scheduler has not seen a claim yet. The StatefulSet's controller makes it right before the pod, and makes it again if it is lost.
-func lacksClaim(p core.Problem) bool {
+func lacksClaim(p state.Problem) bool {
 	_, claim, found := strings.Cut(p.Message, `persistentvolumeclaim "`)
 	return found && strings.Contains(claim, "not found")
 }
 
 // waitingProblem says why a container has not been made.
-func waitingProblem(pod string, status *corev1.ContainerStatus) core.Problem {
+func waitingProblem(pod string, status *corev1.ContainerStatus) state.Problem {
 	if waiting := status.State.Waiting; waiting != nil {
 		switch waiting.Reason {
 		case "ErrImagePull", "ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull", "ImageInspectError", "RegistryUnavailable":
-			return core.Problem{Reason: core.ReasonImagePullFailed, Message: fmt.Sprintf("pod %s: image %s cannot be pulled: %s", pod, status.Image, pullMessage(waiting))}
+			return state.Problem{Reason: state.ReasonImagePullFailed, Message: fmt.Sprintf("pod %s: image %s cannot be pulled: %s", pod, status.Image, pullMessage(waiting))}
 		case "CreateContainerConfigError", "CreateContainerError", "RunContainerError":
-			return core.Problem{Reason: core.ReasonContainerConfig, Message: fmt.Sprintf("pod %s: its container cannot be created: %s", pod, shorten(waiting.Message))}
+			return state.Problem{Reason: state.ReasonContainerConfig, Message: fmt.Sprintf("pod %s: its container cannot be created: %s", pod, shorten(waiting.Message))}
 		}
 	}
-	return core.Problem{}
+	return state.Problem{}
 }
 
 // containerProblem says why etcd does not run in a pod: its container has not been made, or etcd has ended, which its last words explain.
-func containerProblem(pod *corev1.Pod, status *corev1.ContainerStatus) core.Problem {
+func containerProblem(pod *corev1.Pod, status *corev1.ContainerStatus) state.Problem {
 	if problem := waitingProblem(pod.Name, status); !problem.IsZero() {
 		return problem
 	}
@@ -169,17 +169,17 @@ func containerProblem(pod *corev1.Pod, status *corev1.ContainerStatus) core.Prob
 	}
 	if status.State.Running == nil && ended != nil && (status.RestartCount > 0 || ended.ExitCode != 0) {
 		if diskFull(ended.Message) {
-			return core.Problem{Reason: core.ReasonDiskFull, Message: fmt.Sprintf("pod %s: etcd ended since its volume is full: raise spec.storage.size, or spec.storage.wal.size if the log has a volume of its own", pod.Name)}
+			return state.Problem{Reason: state.ReasonDiskFull, Message: fmt.Sprintf("pod %s: etcd ended since its volume is full: raise spec.storage.size, or spec.storage.wal.size if the log has a volume of its own", pod.Name)}
 		}
 		if unknownSetting(ended.Message) {
-			return core.Problem{Reason: core.ReasonVersionDiffers, Message: fmt.Sprintf(
+			return state.Problem{Reason: state.ReasonVersionDiffers, Message: fmt.Sprintf(
 				"pod %s: etcd ended since it does not know a setting of the version that its image is said to have, %s; set spec.image and spec.version to what belongs together",
 				pod.Name, render.VersionOf(pod.ObjectMeta, pod.Spec))}
 		}
-		reason := cmp.Or(dataProblem(ended.Message), core.ReasonCrashLooping)
-		return core.Problem{Reason: reason, Message: fmt.Sprintf("pod %s: etcd ended with exit code %d (%s): %s", pod.Name, ended.ExitCode, ended.Reason, whyEnded(pod, reason, ended))}
+		reason := cmp.Or(dataProblem(ended.Message), state.ReasonCrashLooping)
+		return state.Problem{Reason: reason, Message: fmt.Sprintf("pod %s: etcd ended with exit code %d (%s): %s", pod.Name, ended.ExitCode, ended.Reason, whyEnded(pod, reason, ended))}
 	}
-	return core.Problem{}
+	return state.Problem{}
 }
 
 // pullMessage is the same while the kubelet alternates between trying and waiting.

@@ -15,7 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/fields"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plainly"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
@@ -41,7 +41,7 @@ func shorten(text string) string {
 }
 
 // claimProblem says why a claim gets no volume.
-func (o *Observer) claimProblem(ctx context.Context, claim *corev1.PersistentVolumeClaim) core.Problem {
+func (o *Observer) claimProblem(ctx context.Context, claim *corev1.PersistentVolumeClaim) state.Problem {
 	field := classField
 	if strings.HasPrefix(claim.Name, render.WALVolume+"-") {
 		field = walClassField
@@ -51,22 +51,22 @@ func (o *Observer) claimProblem(ctx context.Context, claim *corev1.PersistentVol
 		return problem
 	}
 	if said := o.warnings(ctx, claim.Namespace, string(claim.UID), "ProvisioningFailed", warningsLast); len(said) > 0 {
-		return core.Problem{Reason: core.ReasonVolumePending, Message: fmt.Sprintf("claim %s gets no volume: %s", claim.Name, said[0])}
+		return state.Problem{Reason: state.ReasonVolumePending, Message: fmt.Sprintf("claim %s gets no volume: %s", claim.Name, said[0])}
 	}
-	return core.Problem{}
+	return state.Problem{}
 }
 
 // classMissing says that there is no StorageClass as a field of the spec asks for it.
-func (o *Observer) classMissing(ctx context.Context, field string, class *string) core.Problem {
+func (o *Observer) classMissing(ctx context.Context, field string, class *string) state.Problem {
 	switch {
 	case class == nil:
 		if o.noDefaultClass(ctx) {
-			return core.Problem{Reason: core.ReasonStorageClassMissing, Message: fmt.Sprintf("there is no default StorageClass: set %s to one of: %s", field, o.classes(ctx))}
+			return state.Problem{Reason: state.ReasonStorageClassMissing, Message: fmt.Sprintf("there is no default StorageClass: set %s to one of: %s", field, o.classes(ctx))}
 		}
 	case *class != "" && apierrors.IsNotFound(o.Live.Get(ctx, client.ObjectKey{Name: *class}, &storagev1.StorageClass{})):
-		return core.Problem{Reason: core.ReasonStorageClassMissing, Message: fmt.Sprintf("StorageClass %s does not exist: make it, or set %s to one of: %s", *class, field, o.classes(ctx))}
+		return state.Problem{Reason: state.ReasonStorageClassMissing, Message: fmt.Sprintf("StorageClass %s does not exist: make it, or set %s to one of: %s", *class, field, o.classes(ctx))}
 	}
-	return core.Problem{}
+	return state.Problem{}
 }
 
 // classes lists the StorageClasses, for a message. Installed for single namespaces the operator may not read them.
@@ -97,7 +97,7 @@ func (o *Observer) noDefaultClass(ctx context.Context) bool {
 
 // explainMissingPod finds out why a StatefulSet has no pod. Its controller says that in events only. If it has made a pod since, that is over, and this one is about to be
 // made.
-func (o *Observer) explainMissingPod(ctx context.Context, c render.Cluster, m *core.Member) {
+func (o *Observer) explainMissingPod(ctx context.Context, c render.Cluster, m *state.Member) {
 	if m.Pod.Exists || !m.Workload.Exists() {
 		return
 	}
@@ -109,9 +109,9 @@ func (o *Observer) explainMissingPod(ctx context.Context, c render.Cluster, m *c
 	switch message := shorten(refused[0].Message); {
 	case len(made) > 0 && lastSeen(&made[0]).After(lastSeen(&refused[0])):
 	case plainly.IsByQuota(message):
-		m.Workload.Problem = core.Problem{Reason: core.ReasonQuotaExceeded, Message: fmt.Sprintf("member %s: %s", m.Name, message)}
+		m.Workload.Problem = state.Problem{Reason: state.ReasonQuotaExceeded, Message: fmt.Sprintf("member %s: %s", m.Name, message)}
 	default:
-		m.Workload.Problem = core.Problem{Reason: core.ReasonPodRefused, Message: fmt.Sprintf("member %s: %s", m.Name, message)}
+		m.Workload.Problem = state.Problem{Reason: state.ReasonPodRefused, Message: fmt.Sprintf("member %s: %s", m.Name, message)}
 	}
 }
 
@@ -124,9 +124,9 @@ const mountGracePeriod = 10 * time.Second
 
 // mountProblem says why the volume of a member cannot be mounted. The kubelet says so in events only, each time that it has tried. Events from before
 // the container last ran do not count: the volume was mounted then.
-func (o *Observer) mountProblem(ctx context.Context, pod *corev1.Pod, container *corev1.ContainerStatus, claims []corev1.PersistentVolumeClaim) core.Problem {
+func (o *Observer) mountProblem(ctx context.Context, pod *corev1.Pod, container *corev1.ContainerStatus, claims []corev1.PersistentVolumeClaim) state.Problem {
 	if o.Now().Sub(pod.CreationTimestamp.Time) < mountGracePeriod {
-		return core.Problem{}
+		return state.Problem{}
 	}
 	recent := 10 * time.Minute
 	if ran := container.LastTerminationState.Terminated; ran != nil {
@@ -140,19 +140,19 @@ func (o *Observer) mountProblem(ctx context.Context, pod *corev1.Pod, container 
 			}
 			if folderGone.MatchString(said) {
 				message := fmt.Sprintf("claim %s has lost its volume: the folder of volume %s is gone from node %s", claim.Name, claim.Spec.VolumeName, pod.Spec.NodeName)
-				return core.Problem{Reason: core.ReasonVolumeLost, Message: message}
+				return state.Problem{Reason: state.ReasonVolumeLost, Message: message}
 			}
-			return core.Problem{Reason: core.ReasonMemberDown, Message: fmt.Sprintf("pod %s: the volume of claim %s cannot be mounted: %s", pod.Name, claim.Name, said)}
+			return state.Problem{Reason: state.ReasonMemberDown, Message: fmt.Sprintf("pod %s: the volume of claim %s cannot be mounted: %s", pod.Name, claim.Name, said)}
 		}
 	}
 	return o.attachProblem(ctx, pod, claims, recent)
 }
 
 // attachProblem reports a volume that cannot be attached to the pod's node. The attach/detach controller reports that only in events.
-func (o *Observer) attachProblem(ctx context.Context, pod *corev1.Pod, claims []corev1.PersistentVolumeClaim, recent time.Duration) core.Problem {
+func (o *Observer) attachProblem(ctx context.Context, pod *corev1.Pod, claims []corev1.PersistentVolumeClaim, recent time.Duration) state.Problem {
 	failed := o.events(ctx, pod.Namespace, string(pod.UID), "FailedAttachVolume", corev1.EventTypeWarning, recent)
 	if len(failed) == 0 {
-		return core.Problem{}
+		return state.Problem{}
 	}
 	attached := o.events(ctx, pod.Namespace, string(pod.UID), "SuccessfulAttachVolume", corev1.EventTypeNormal, recent)
 	for i := range claims {
@@ -163,13 +163,13 @@ func (o *Observer) attachProblem(ctx context.Context, pod *corev1.Pod, claims []
 		if claims[i].Spec.VolumeName == "" || failure < 0 || success >= 0 && !lastSeen(&attached[success]).Before(lastSeen(&failed[failure])) {
 			continue
 		}
-		reason := core.ReasonAttachFailed
+		reason := state.ReasonAttachFailed
 		if !strings.HasPrefix(failed[failure].Message, "AttachVolume.") {
-			reason = core.ReasonMemberDown // The volume is still attached to the previous node, which is normal when a pod moves.
+			reason = state.ReasonMemberDown // The volume is still attached to the previous node, which is normal when a pod moves.
 		}
-		return core.Problem{Reason: reason, Message: fmt.Sprintf("pod %s: PVC %s cannot be attached: %s", pod.Name, claims[i].Name, shorten(failed[failure].Message))}
+		return state.Problem{Reason: reason, Message: fmt.Sprintf("pod %s: PVC %s cannot be attached: %s", pod.Name, claims[i].Name, shorten(failed[failure].Message))}
 	}
-	return core.Problem{}
+	return state.Problem{}
 }
 
 // warningsLast is for how long a warning counts.

@@ -11,7 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
 func waiting(reason, message string) corev1.ContainerStatus {
@@ -41,17 +41,17 @@ created by go.etcd.io/etcd/pkg/v3/schedule.NewFIFOScheduler in goroutine 133
 
 	for name, test := range map[string]struct {
 		status  corev1.ContainerStatus
-		reason  core.Reason
+		reason  state.Reason
 		message string
 	}{
-		"pull fails":                    {waiting("ErrImagePull", pullError), core.ReasonImagePullFailed, "pod demo-0-0: image etcd:v3.6.16 cannot be pulled: " + pullError},
-		"pull waits, in the same words": {waiting("ImagePullBackOff", `Back-off pulling image "etcd:v3.6.16": ErrImagePull: `+pullError), core.ReasonImagePullFailed, "pod demo-0-0: image etcd:v3.6.16 cannot be pulled: " + pullError},
-		"image name":                    {waiting("InvalidImageName", "couldn't parse"), core.ReasonImagePullFailed, "pod demo-0-0: image etcd:v3.6.16 cannot be pulled: couldn't parse"},
-		"a Secret is missing":           {waiting("CreateContainerConfigError", `secret "s" not found`), core.ReasonContainerConfig, `pod demo-0-0: its container cannot be created: secret "s" not found`},
-		"it crashes":                    {backOff, core.ReasonCrashLooping, "pod demo-0-0: etcd ended with exit code 1 (Error): it said last: \"bad flag\""},
-		"it has just ended":             {exited, core.ReasonCrashLooping, "pod demo-0-0: etcd ended with exit code 2 (Error): it said last: \"panic: oh no\""},
-		"its volume is full":            {full, core.ReasonDiskFull, "pod demo-0-0: etcd ended since its volume is full: raise spec.storage.size, or spec.storage.wal.size if the log has a volume of its own"},
-		"no snapshot can be saved":      {unsaved, core.ReasonDiskFull, "pod demo-0-0: etcd ended since its volume is full: raise spec.storage.size, or spec.storage.wal.size if the log has a volume of its own"},
+		"pull fails":                    {waiting("ErrImagePull", pullError), state.ReasonImagePullFailed, "pod demo-0-0: image etcd:v3.6.16 cannot be pulled: " + pullError},
+		"pull waits, in the same words": {waiting("ImagePullBackOff", `Back-off pulling image "etcd:v3.6.16": ErrImagePull: `+pullError), state.ReasonImagePullFailed, "pod demo-0-0: image etcd:v3.6.16 cannot be pulled: " + pullError},
+		"image name":                    {waiting("InvalidImageName", "couldn't parse"), state.ReasonImagePullFailed, "pod demo-0-0: image etcd:v3.6.16 cannot be pulled: couldn't parse"},
+		"a Secret is missing":           {waiting("CreateContainerConfigError", `secret "s" not found`), state.ReasonContainerConfig, `pod demo-0-0: its container cannot be created: secret "s" not found`},
+		"it crashes":                    {backOff, state.ReasonCrashLooping, "pod demo-0-0: etcd ended with exit code 1 (Error): it said last: \"bad flag\""},
+		"it has just ended":             {exited, state.ReasonCrashLooping, "pod demo-0-0: etcd ended with exit code 2 (Error): it said last: \"panic: oh no\""},
+		"its volume is full":            {full, state.ReasonDiskFull, "pod demo-0-0: etcd ended since its volume is full: raise spec.storage.size, or spec.storage.wal.size if the log has a volume of its own"},
+		"no snapshot can be saved":      {unsaved, state.ReasonDiskFull, "pod demo-0-0: etcd ended since its volume is full: raise spec.storage.size, or spec.storage.wal.size if the log has a volume of its own"},
 		"it is being created":           {waiting("ContainerCreating", ""), "", ""},
 		"it runs again":                 {again, "", ""},
 		"it was asked to stop":          {stopped, "", ""},
@@ -61,7 +61,7 @@ created by go.etcd.io/etcd/pkg/v3/schedule.NewFIFOScheduler in goroutine 133
 			pod := s.pod("demo-0")
 			setContainer(pod, test.status)
 			got := s.add(pod).member(t, "demo-0").Pod.Problem
-			if want := (core.Problem{Reason: test.reason, Message: test.message}); got != want {
+			if want := (state.Problem{Reason: test.reason, Message: test.message}); got != want {
 				t.Errorf("got  %v\nwant %v", got, want)
 			}
 		})
@@ -74,7 +74,7 @@ func TestUnschedulable(t *testing.T) {
 	pod.Status.ContainerStatuses = nil
 	pod.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodScheduled, Status: corev1.ConditionFalse, Reason: "Unschedulable", Message: " 0/3 nodes are available "}}
 	got := s.add(pod).member(t, "demo-0").Pod
-	if got.Running || got.Ready || got.Problem != (core.Problem{Reason: core.ReasonUnschedulable, Message: "pod demo-0-0 cannot be scheduled: 0/3 nodes are available"}) {
+	if got.Running || got.Ready || got.Problem != (state.Problem{Reason: state.ReasonUnschedulable, Message: "pod demo-0-0 cannot be scheduled: 0/3 nodes are available"}) {
 		t.Errorf("%+v", got)
 	}
 
@@ -103,22 +103,22 @@ func TestWhyAClaimHasNoVolume(t *testing.T) {
 	for name, test := range map[string]struct {
 		class   *string
 		others  []client.Object
-		reason  core.Reason
+		reason  state.Reason
 		message string
 	}{
 		"class missing": {
-			new("fsat"), []client.Object{class("fast", true), class("slow", false)}, core.ReasonStorageClassMissing,
+			new("fsat"), []client.Object{class("fast", true), class("slow", false)}, state.ReasonStorageClassMissing,
 			`claim data-demo-0-0 gets no volume: StorageClass fsat does not exist: make it, or set spec.storage.storageClassName to one of: fast, slow`,
 		},
 		"there is no class at all": {
-			new("fsat"), nil, core.ReasonStorageClassMissing,
+			new("fsat"), nil, state.ReasonStorageClassMissing,
 			`claim data-demo-0-0 gets no volume: StorageClass fsat does not exist: make it, or set spec.storage.storageClassName to one of: (there are none)`,
 		},
 		"no default": {
-			nil, []client.Object{class("slow", false)}, core.ReasonStorageClassMissing,
+			nil, []client.Object{class("slow", false)}, state.ReasonStorageClassMissing,
 			"claim data-demo-0-0 gets no volume: there is no default StorageClass: set spec.storage.storageClassName to one of: slow",
 		},
-		"provisioner fails":                                  {new("fast"), []client.Object{class("fast", true), event}, core.ReasonVolumePending, "claim data-demo-0-0 gets no volume: disk quota reached"},
+		"provisioner fails":                                  {new("fast"), []client.Object{class("fast", true), event}, state.ReasonVolumePending, "claim data-demo-0-0 gets no volume: disk quota reached"},
 		"it waits for its pod":                               {new("fast"), []client.Object{class("fast", true)}, "", ""},
 		"it waits for the default class":                     {nil, []client.Object{class("fast", true)}, "", ""},
 		"it waits for the default class, marked the old way": {nil, []client.Object{oldDefault}, "", ""},
@@ -127,7 +127,7 @@ func TestWhyAClaimHasNoVolume(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := newSituation(test.others...)
 			volume := s.add(s.pendingClaim("demo-0", test.class)).member(t, "demo-0").Volumes[0]
-			if want := (core.Problem{Reason: test.reason, Message: test.message}); volume.Problem != want || volume.Bound {
+			if want := (state.Problem{Reason: test.reason, Message: test.message}); volume.Problem != want || volume.Bound {
 				t.Errorf("got  %+v\nwant %v", volume, want)
 			}
 		})
@@ -165,20 +165,20 @@ func TestWhyThereIsNoPod(t *testing.T) {
 	}
 	for name, test := range map[string]struct {
 		events []client.Object
-		want   core.Problem
+		want   state.Problem
 	}{
-		"quota":                 {[]client.Object{warning("e", uid, "FailedCreate", "exceeded quota: q", time.Minute)}, core.Problem{Reason: core.ReasonQuotaExceeded, Message: "member demo-0: exceeded quota: q"}},
-		"quota asks for":        {[]client.Object{warning("e", uid, "FailedCreate", "failed quota: q: must specify limits.cpu for: etcd", time.Minute)}, core.Problem{Reason: core.ReasonQuotaExceeded, Message: "member demo-0: failed quota: q: must specify limits.cpu for: etcd"}},
-		"no quota for it":       {[]client.Object{warning("e", uid, "FailedCreate", "insufficient quota to match these scopes", time.Minute)}, core.Problem{Reason: core.ReasonQuotaExceeded, Message: "member demo-0: insufficient quota to match these scopes"}},
-		"a pod was made since":  {[]client.Object{warning("e", uid, "FailedCreate", "exceeded quota: q", 2*time.Minute), made(time.Minute)}, core.Problem{}},
-		"a pod was made before": {[]client.Object{warning("e", uid, "FailedCreate", "exceeded quota: q", time.Minute), made(2 * time.Minute)}, core.Problem{Reason: core.ReasonQuotaExceeded, Message: "member demo-0: exceeded quota: q"}},
-		"policy":                {[]client.Object{warning("e", uid, "FailedCreate", "violates PodSecurity", time.Minute)}, core.Problem{Reason: core.ReasonPodRefused, Message: "member demo-0: violates PodSecurity"}},
-		"the newest counts":     {[]client.Object{warning("a", uid, "FailedCreate", "first", 3*time.Minute), warning("b", uid, "FailedCreate", "last", time.Minute), warning("c", uid, "FailedCreate", "second", 2*time.Minute)}, core.Problem{Reason: core.ReasonPodRefused, Message: "member demo-0: last"}},
-		"a series goes on":      {[]client.Object{series}, core.Problem{Reason: core.ReasonPodRefused, Message: "member demo-0: still so"}},
-		"a new-style event":     {[]client.Object{newStyle}, core.Problem{Reason: core.ReasonPodRefused, Message: "member demo-0: said the new way"}},
-		"old events do not":     {[]client.Object{old}, core.Problem{}},
-		"others' do not":        {[]client.Object{warning("e", "another", "FailedCreate", "x", 0), warning("f", uid, "Other", "x", 0), normal}, core.Problem{}},
-		"there is no reason":    {nil, core.Problem{}},
+		"quota":                 {[]client.Object{warning("e", uid, "FailedCreate", "exceeded quota: q", time.Minute)}, state.Problem{Reason: state.ReasonQuotaExceeded, Message: "member demo-0: exceeded quota: q"}},
+		"quota asks for":        {[]client.Object{warning("e", uid, "FailedCreate", "failed quota: q: must specify limits.cpu for: etcd", time.Minute)}, state.Problem{Reason: state.ReasonQuotaExceeded, Message: "member demo-0: failed quota: q: must specify limits.cpu for: etcd"}},
+		"no quota for it":       {[]client.Object{warning("e", uid, "FailedCreate", "insufficient quota to match these scopes", time.Minute)}, state.Problem{Reason: state.ReasonQuotaExceeded, Message: "member demo-0: insufficient quota to match these scopes"}},
+		"a pod was made since":  {[]client.Object{warning("e", uid, "FailedCreate", "exceeded quota: q", 2*time.Minute), made(time.Minute)}, state.Problem{}},
+		"a pod was made before": {[]client.Object{warning("e", uid, "FailedCreate", "exceeded quota: q", time.Minute), made(2 * time.Minute)}, state.Problem{Reason: state.ReasonQuotaExceeded, Message: "member demo-0: exceeded quota: q"}},
+		"policy":                {[]client.Object{warning("e", uid, "FailedCreate", "violates PodSecurity", time.Minute)}, state.Problem{Reason: state.ReasonPodRefused, Message: "member demo-0: violates PodSecurity"}},
+		"the newest counts":     {[]client.Object{warning("a", uid, "FailedCreate", "first", 3*time.Minute), warning("b", uid, "FailedCreate", "last", time.Minute), warning("c", uid, "FailedCreate", "second", 2*time.Minute)}, state.Problem{Reason: state.ReasonPodRefused, Message: "member demo-0: last"}},
+		"a series goes on":      {[]client.Object{series}, state.Problem{Reason: state.ReasonPodRefused, Message: "member demo-0: still so"}},
+		"a new-style event":     {[]client.Object{newStyle}, state.Problem{Reason: state.ReasonPodRefused, Message: "member demo-0: said the new way"}},
+		"old events do not":     {[]client.Object{old}, state.Problem{}},
+		"others' do not":        {[]client.Object{warning("e", "another", "FailedCreate", "x", 0), warning("f", uid, "Other", "x", 0), normal}, state.Problem{}},
+		"there is no reason":    {nil, state.Problem{}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newSituation(test.events...)
@@ -197,19 +197,19 @@ func TestWhyAVolumeIsNotMounted(t *testing.T) {
 	for name, test := range map[string]struct {
 		events []client.Object
 		waits  time.Duration
-		want   core.Problem
+		want   state.Problem
 	}{
-		"its folder is gone": {[]client.Object{warning("e", uid, "FailedMount", gone, time.Minute), timeout}, time.Minute, core.Problem{
-			Reason: core.ReasonVolumeLost, Message: "claim data-demo-0-0 has lost its volume: the folder of volume pv-demo-0 is gone from node ",
+		"its folder is gone": {[]client.Object{warning("e", uid, "FailedMount", gone, time.Minute), timeout}, time.Minute, state.Problem{
+			Reason: state.ReasonVolumeLost, Message: "claim data-demo-0-0 has lost its volume: the folder of volume pv-demo-0 is gone from node ",
 		}},
-		"it has another file system": {[]client.Object{warning("e", uid, "FailedMount", formatted, time.Minute)}, time.Minute, core.Problem{
-			Reason: core.ReasonMemberDown, Message: "pod demo-0-0: the volume of claim data-demo-0-0 cannot be mounted: " + formatted,
+		"it has another file system": {[]client.Object{warning("e", uid, "FailedMount", formatted, time.Minute)}, time.Minute, state.Problem{
+			Reason: state.ReasonMemberDown, Message: "pod demo-0-0: the volume of claim data-demo-0-0 cannot be mounted: " + formatted,
 		}},
-		"the newest counts":               {[]client.Object{warning("a", uid, "FailedMount", gone, time.Minute), warning("b", uid, "FailedMount", formatted, time.Second)}, time.Minute, core.Problem{Reason: core.ReasonMemberDown, Message: "pod demo-0-0: the volume of claim data-demo-0-0 cannot be mounted: " + formatted}},
-		"it has just begun":               {[]client.Object{warning("e", uid, "FailedMount", gone, time.Second)}, 9 * time.Second, core.Problem{}},
-		"that was long ago":               {[]client.Object{warning("e", uid, "FailedMount", gone, 11*time.Minute)}, time.Hour, core.Problem{}},
-		"it is another volume":            {[]client.Object{warning("e", uid, "FailedMount", strings.ReplaceAll(gone, "pv-demo-0", "pv-demo-01"), time.Minute)}, time.Minute, core.Problem{}},
-		"nobody knows which volume it is": {[]client.Object{timeout}, time.Minute, core.Problem{}},
+		"the newest counts":               {[]client.Object{warning("a", uid, "FailedMount", gone, time.Minute), warning("b", uid, "FailedMount", formatted, time.Second)}, time.Minute, state.Problem{Reason: state.ReasonMemberDown, Message: "pod demo-0-0: the volume of claim data-demo-0-0 cannot be mounted: " + formatted}},
+		"it has just begun":               {[]client.Object{warning("e", uid, "FailedMount", gone, time.Second)}, 9 * time.Second, state.Problem{}},
+		"that was long ago":               {[]client.Object{warning("e", uid, "FailedMount", gone, 11*time.Minute)}, time.Hour, state.Problem{}},
+		"it is another volume":            {[]client.Object{warning("e", uid, "FailedMount", strings.ReplaceAll(gone, "pv-demo-0", "pv-demo-01"), time.Minute)}, time.Minute, state.Problem{}},
+		"nobody knows which volume it is": {[]client.Object{timeout}, time.Minute, state.Problem{}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newSituation(test.events...)
@@ -238,14 +238,14 @@ func TestAttachFailure_IsReported(t *testing.T) {
 		return event
 	}
 	timeout := warning("timeout", uid, "FailedMount", "Unable to attach or mount volumes: unmounted volumes=[data]", time.Second)
-	reported := core.Problem{Reason: core.ReasonAttachFailed, Message: prefix + deleted}
+	reported := state.Problem{Reason: state.ReasonAttachFailed, Message: prefix + deleted}
 	for name, test := range map[string]struct {
 		events []client.Object
-		want   core.Problem
+		want   state.Problem
 	}{
 		"the disk was deleted":        {[]client.Object{failed(deleted), timeout}, reported},
-		"it waits for a detach":       {[]client.Object{failed(moving)}, core.Problem{Reason: core.ReasonMemberDown, Message: prefix + moving}},
-		"a retry succeeded":           {[]client.Object{failed(deleted), attached("pv-demo-0", time.Second)}, core.Problem{}},
+		"it waits for a detach":       {[]client.Object{failed(moving)}, state.Problem{Reason: state.ReasonMemberDown, Message: prefix + moving}},
+		"a retry succeeded":           {[]client.Object{failed(deleted), attached("pv-demo-0", time.Second)}, state.Problem{}},
 		"only the WAL was attached":   {[]client.Object{failed(deleted), attached("pv-wal", time.Second)}, reported},
 		"it was attached before that": {[]client.Object{failed(deleted), attached("pv-demo-0", 2*time.Minute)}, reported},
 	} {
@@ -271,7 +271,7 @@ func TestVolumesMountedSince(t *testing.T) {
 		container.LastTerminationState = ended(255, "")
 		container.LastTerminationState.Terminated.StartedAt = metav1.NewTime(now.Add(-ran))
 		setContainer(pod, container)
-		if got := s.add(pod, s.claim("demo-0")).member(t, "demo-0").Pod.Problem; (got.Reason == core.ReasonVolumeLost) != lost {
+		if got := s.add(pod, s.claim("demo-0")).member(t, "demo-0").Pod.Problem; (got.Reason == state.ReasonVolumeLost) != lost {
 			t.Errorf("it last ran %s ago: %v", ran, got)
 		}
 	}
@@ -281,7 +281,7 @@ func TestVolumesMountedSince(t *testing.T) {
 func TestEventsMayBeHidden(t *testing.T) {
 	s := newSituation()
 	s.breaks(&corev1.EventList{}, errors.New("forbidden"))
-	if m := s.add(s.workload(t, "demo-0")).member(t, "demo-0"); !m.Workload.Problem.IsZero() || m.Workload.State != core.Current {
+	if m := s.add(s.workload(t, "demo-0")).member(t, "demo-0"); !m.Workload.Problem.IsZero() || m.Workload.State != state.Current {
 		t.Errorf("%+v", m.Workload)
 	}
 }

@@ -12,9 +12,9 @@ import (
 	"sync"
 	"time"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/together"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/together"
 )
 
 const (
@@ -62,7 +62,7 @@ func askAgent(ctx context.Context, address, path string, limit int64, into any) 
 }
 
 // progress asks all agents at once, by their addresses. It is there to be looked at only: who cannot be asked is left out.
-func (o *Observer) progress(ctx context.Context, addresses map[restores.AgentKey]string, agents map[restores.AgentKey]restores.Agent) {
+func (o *Observer) progress(ctx context.Context, addresses map[restoreplan.AgentKey]string, agents map[restoreplan.AgentKey]restoreplan.Agent) {
 	if o.Progress == nil {
 		return
 	}

@@ -14,8 +14,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -28,7 +28,7 @@ func TestHowFarARestoreIs(t *testing.T) {
 		return pod
 	}
 	restore := aRestore(func(r *v1alpha1.EtcdRestore) {
-		r.Status.Phase, r.Status.Members = restores.Filling, []string{"demo-0", "demo-1", "demo-2"}
+		r.Status.Phase, r.Status.Members = restoreplan.Filling, []string{"demo-0", "demo-1", "demo-2"}
 	})
 	s := backedUp()
 	for i, ip := range []string{"10.0.0.1", "10.0.0.2"} {
@@ -44,14 +44,14 @@ func TestHowFarARestoreIs(t *testing.T) {
 		}
 		return task.Progress{Read: 5, Total: 20}, nil
 	}
-	for phase, want := range map[string][2]int64{restores.Filling: {5, 20}, restores.Starting: {0, 0}} {
+	for phase, want := range map[string][2]int64{restoreplan.Filling: {5, 20}, restoreplan.Starting: {0, 0}} {
 		restore.Status.Phase = v1alpha1.RestorePhase(phase)
 		o, err := observer.ObserveRestore(t.Context(), restore)
 		if err != nil {
 			t.Fatal(err)
 		}
 		for i, want := range [][2]int64{want, {0, 0}, {0, 0}} {
-			if agent := o.Agents[restores.AgentKey{Kind: restores.Fill, Index: i}]; !agent.Exists || agent.Read != want[0] || agent.Total != want[1] {
+			if agent := o.Agents[restoreplan.AgentKey{Kind: restoreplan.Fill, Index: i}]; !agent.Exists || agent.Read != want[0] || agent.Total != want[1] {
 				t.Errorf("in %s agent %d is %+v, want %v", phase, i, agent, want)
 			}
 		}

@@ -10,9 +10,9 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/etcd"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/together"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/together"
 )
 
 // How often the members' metrics are read: while they do not agree, or do not reach each other, and while all is well. etcd has to make them
@@ -28,7 +28,7 @@ const heardLately = 15 * time.Second
 // metricsState is what the operator remembers of the metrics of one cluster.
 type metricsState struct {
 	readAt   time.Time
-	readings []core.Reading
+	readings []state.Reading
 	// suspicious is whether a member may not reach another one.
 	suspicious bool
 	members    map[string]*memberMetrics
@@ -40,7 +40,7 @@ type memberMetrics struct {
 	recent []metricsAt
 	// counting are those since which writes to the disk are counted, and counted those that were counted before that.
 	counting metricsAt
-	counted  core.Reading
+	counted  state.Reading
 }
 
 type metricsAt struct {
@@ -93,7 +93,7 @@ func (s *metricsState) add(read map[string]etcd.Metrics) {
 			s.members[name] = m
 		}
 		now := metricsAt{read[name], s.readAt}
-		r := core.Reading{Member: name, ClockAheadMin: now.ClockAheadMin, ClockAheadMax: now.ClockAheadMax}
+		r := state.Reading{Member: name, ClockAheadMin: now.ClockAheadMin, ClockAheadMax: now.ClockAheadMax}
 		if before := len(m.recent) - 1; before >= 0 && now.at.Before(m.recent[before].at) {
 			m.recent = nil // The clock was set back.
 		} else if before >= 0 && now.at.Sub(m.recent[before].at) <= heardLately {
@@ -147,7 +147,7 @@ func grown(before, now map[string]uint64, by uint64) []string {
 }
 
 // countWrites are the writes to the log and to the database within the last minutes; nil while that is not known.
-func (m *memberMetrics) countWrites(now metricsAt) (log, database core.Durations) {
+func (m *memberMetrics) countWrites(now metricsAt) (log, database state.Durations) {
 	now.Metrics = etcd.Metrics{Log: now.Log, Database: now.Database}
 	switch age := now.at.Sub(m.counting.at); {
 	case m.counting.at.IsZero():
@@ -159,8 +159,8 @@ func (m *memberMetrics) countWrites(now metricsAt) (log, database core.Durations
 	return m.counted.Log, m.counted.Database
 }
 
-func limits(spec v1alpha1.HealingLimits) core.Limits {
-	return core.Limits{
+func limits(spec v1alpha1.HealingLimits) state.Limits {
+	return state.Limits{
 		DiskLatency:     time.Duration(spec.DiskLatencyMilliseconds) * time.Millisecond,
 		ClockDifference: time.Duration(spec.ClockDifferenceSeconds) * time.Second,
 	}

@@ -11,9 +11,9 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 )
 
 // looks are looks at one cluster of three members that serve, by one operator.
@@ -28,13 +28,13 @@ func newLooks(t *testing.T) *looks {
 	l := &looks{situation: newSituation(), at: now}
 	l.cluster.Status.ClusterID = "c1"
 	l.etcd.readings = map[string]etcd.Metrics{}
-	var listed []core.ListedMember
+	var listed []state.ListedMember
 	for n, id := range []string{"a", "b", "c"} {
 		name := fmt.Sprintf("demo-%d", n)
 		l.add(l.workload(t, name), l.pod(name), l.claim(name))
-		l.etcd.answer.Statuses = append(l.etcd.answer.Statuses, core.MemberStatus{Member: name, Answered: true, ID: id, LeaderID: "a", ClusterID: "c1", Version: "3.6.16"})
+		l.etcd.answer.Statuses = append(l.etcd.answer.Statuses, state.MemberStatus{Member: name, Answered: true, ID: id, LeaderID: "a", ClusterID: "c1", Version: "3.6.16"})
 		l.etcd.readings[name] = etcd.Metrics{}
-		listed = append(listed, core.ListedMember{ID: id, PeerURL: l.render().PeerURL(name), Started: true})
+		listed = append(listed, state.ListedMember{ID: id, PeerURL: l.render().PeerURL(name), Started: true})
 	}
 	l.lists(listed...)
 	reader := l.client(t)
@@ -43,7 +43,7 @@ func newLooks(t *testing.T) *looks {
 }
 
 // after looks again after some time, and says whose metrics were read for it.
-func (l *looks) after(t *testing.T, passed time.Duration) (core.Etcd, []string) {
+func (l *looks) after(t *testing.T, passed time.Duration) (state.Etcd, []string) {
 	t.Helper()
 	l.at, l.etcd.metered = l.at.Add(passed), nil
 	observed, err := l.observer.Observe(context.Background(), l.cluster)
@@ -146,12 +146,12 @@ func TestWhomAMemberHears(t *testing.T) {
 // TestWritesOfTheLastMinutes: etcd counts them since the start of a member.
 func TestWritesOfTheLastMinutes(t *testing.T) {
 	l := newLooks(t)
-	counted := func(quick, all uint64) core.Durations {
-		return core.Durations{{AtMost: time.Second, Count: quick}, {AtMost: math.MaxInt64, Count: all}}
+	counted := func(quick, all uint64) state.Durations {
+		return state.Durations{{AtMost: time.Second, Count: quick}, {AtMost: math.MaxInt64, Count: all}}
 	}
 	for n, step := range []struct {
 		passed    time.Duration
-		log, want core.Durations
+		log, want state.Durations
 	}{
 		{0, counted(900, 1000), nil},
 		{5 * time.Minute, counted(1000, 1100), counted(100, 100)},

@@ -11,7 +11,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -73,7 +73,7 @@ func keysOf(items []corev1.KeyToPath) (keys []string) {
 }
 
 // missing says once of each reference that its object, or a key of it, does not exist. Objects that cannot be read may exist.
-func (o *Observer) missing(ctx context.Context, namespace string, all []reference) (problems []core.Problem) {
+func (o *Observer) missing(ctx context.Context, namespace string, all []reference) (problems []state.Problem) {
 	known := map[[2]string]map[string]bool{}
 	for _, r := range all {
 		id := [2]string{r.kind, r.name}
@@ -92,7 +92,7 @@ func (o *Observer) missing(ctx context.Context, namespace string, all []referenc
 		case lacks >= 0:
 			message = fmt.Sprintf("%s %s has no key %s, which %s names: add it", r.kind, r.name, r.keys[lacks], r.field)
 		}
-		problem := core.Problem{Reason: core.ReasonContainerConfig, Message: message}
+		problem := state.Problem{Reason: state.ReasonContainerConfig, Message: message}
 		if message != "" && !slices.Contains(problems, problem) {
 			problems = append(problems, problem)
 		}
@@ -126,7 +126,7 @@ func (o *Observer) keys(ctx context.Context, kind string, name client.ObjectKey)
 }
 
 // explainWaitingPod finds out what a pod's container waits for. About volumes the kubelet says that in events only.
-func (o *Observer) explainWaitingPod(ctx context.Context, c render.Cluster, pod *corev1.Pod, claims []corev1.PersistentVolumeClaim, observed *core.Pod) {
+func (o *Observer) explainWaitingPod(ctx context.Context, c render.Cluster, pod *corev1.Pod, claims []corev1.PersistentVolumeClaim, observed *state.Pod) {
 	for i := range pod.Status.ContainerStatuses {
 		status := &pod.Status.ContainerStatuses[i]
 		waits := status.State.Waiting
@@ -143,7 +143,7 @@ func (o *Observer) explainWaitingPod(ctx context.Context, c render.Cluster, pod 
 			}
 		}
 		// After a restart of the node its state still says how the container ended then.
-		if observed.Problem.IsZero() || observed.Problem.Reason == core.ReasonCrashLooping {
+		if observed.Problem.IsZero() || observed.Problem.Reason == state.ReasonCrashLooping {
 			observed.Problem = cmp.Or(o.mountProblem(ctx, pod, status, claims), observed.Problem)
 		}
 	}

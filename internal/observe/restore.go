@@ -13,19 +13,19 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/etcd"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/status"
 )
 
 // ObservedRestore is the observation of an EtcdRestore, with what acting on it needs.
 type ObservedRestore struct {
-	restores.Observation
+	restoreplan.Observation
 	Render render.Restore
 	// Jobs are the UIDs of the Jobs that there are.
-	Jobs map[restores.AgentKey]types.UID
+	Jobs map[restoreplan.AgentKey]types.UID
 	// InPod has, for each member whose Confirm agent runs in its own pod, the name of the next ephemeral container.
 	InPod map[string]string
 	// Endpoints are the members that are about to stop.
@@ -37,13 +37,13 @@ type ObservedRestore struct {
 func (o *Observer) ObserveRestore(ctx context.Context, restore *v1alpha1.EtcdRestore) (ObservedRestore, error) {
 	built := render.Restore{EtcdRestore: restore, Agents: o.Agents, SeparateWAL: map[string]bool{}, PeerURLs: map[string]string{}, FreeSpace: map[string]int64{}}
 	now := o.Now()
-	observed := ObservedRestore{Jobs: map[restores.AgentKey]types.UID{}}
-	observed.Observation = restores.Observation{
+	observed := ObservedRestore{Jobs: map[restoreplan.AgentKey]types.UID{}}
+	observed.Observation = restoreplan.Observation{
 		Now: now, WatchedSince: o.watchedSince(restore.Namespace, now, time.Now()),
 		Name: restore.Name, Generation: restore.Generation, Deleting: !restore.DeletionTimestamp.IsZero(),
 		HasFinalizer: controllerutil.ContainsFinalizer(restore, render.Finalizer),
-		Completion:   restores.Completion(restore.Spec.Completion), SafetyWanted: restore.Spec.SafetyBackup != v1alpha1.SafetySkip,
-		Claims: map[string]restores.Claim{}, Agents: map[restores.AgentKey]restores.Agent{}, Recorded: status.RestoreReport(restore),
+		Completion:   restoreplan.Completion(restore.Spec.Completion), SafetyWanted: restore.Spec.SafetyBackup != v1alpha1.SafetySkip,
+		Claims: map[string]restoreplan.Claim{}, Agents: map[restoreplan.AgentKey]restoreplan.Agent{}, Recorded: status.RestoreReport(restore),
 	}
 	// Of the cluster its name is enough to know members by those of their pods.
 	of := render.Cluster{EtcdCluster: &v1alpha1.EtcdCluster{ObjectMeta: metav1.ObjectMeta{Name: restore.Spec.ClusterRef.Name}}}
@@ -55,7 +55,7 @@ func (o *Observer) ObserveRestore(ctx context.Context, restore *v1alpha1.EtcdRes
 		observed.OutOfReach = strings.FieldsFunc(members, func(r rune) bool { return r == ',' })
 	}
 	if wanted := restore.Spec.Survivor; wanted != nil {
-		observed.Survivor = &restores.SurvivorWanted{Member: of.MemberNamed(wanted.Member), AcceptDamage: wanted.AcceptDamage}
+		observed.Survivor = &restoreplan.SurvivorWanted{Member: of.MemberNamed(wanted.Member), AcceptDamage: wanted.AcceptDamage}
 	}
 	if err := o.restoredCluster(ctx, &built, &observed); err != nil {
 		return ObservedRestore{}, err
@@ -72,7 +72,7 @@ func (o *Observer) ObserveRestore(ctx context.Context, restore *v1alpha1.EtcdRes
 			return ObservedRestore{}, err
 		}
 	}
-	if !restores.Begun(observed.Recorded.Phase) && !restores.Over(observed.Recorded.Phase) {
+	if !restoreplan.Begun(observed.Recorded.Phase) && !restoreplan.Over(observed.Recorded.Phase) {
 		var err error
 		if observed.BlockedBy, err = o.blockedBy(ctx, restore); err != nil {
 			return ObservedRestore{}, err
@@ -99,7 +99,7 @@ func (o *Observer) ObserveRestore(ctx context.Context, restore *v1alpha1.EtcdRes
 // unasked is why nobody has asked to have what a cluster has replaced by a restore that has not begun; empty if somebody has, or if there is nothing to be replaced.
 // Tools such as Velero put EtcdRestores back that were over, without the status that says so. And the one that is to bring a new cluster its first data makes no
 // safety backup: volumes of an earlier cluster may have been found meanwhile.
-func unasked(r render.Restore, c restores.Cluster) string {
+func unasked(r render.Restore, c restoreplan.Cluster) string {
 	switch began := r.Annotations[render.AnnotationBegan]; {
 	case !c.Exists || c.AwaitsFirstData:
 	case r.Cluster.Spec.Bootstrap != nil && r.Name == render.BootstrapRestore(r.Cluster.Name):
@@ -111,18 +111,18 @@ func unasked(r render.Restore, c restores.Cluster) string {
 }
 
 // blockedBy is another EtcdRestore into the same cluster that comes first: one that works on it, or that was made before.
-func (o *Observer) blockedBy(ctx context.Context, restore *v1alpha1.EtcdRestore) (core.Problem, error) {
+func (o *Observer) blockedBy(ctx context.Context, restore *v1alpha1.EtcdRestore) (state.Problem, error) {
 	others, err := o.UnfinishedRestores(ctx, restore.Namespace, restore.Spec.ClusterRef.Name)
 	if err != nil {
-		return core.Problem{}, err
+		return state.Problem{}, err
 	}
 	for i := range others {
 		other := &others[i]
-		if other.Name != restore.Name && (restores.Begun(string(other.Status.Phase)) || before(other, restore)) {
-			return core.Problem{Reason: restores.ReasonWaiting, Message: NotOver(other)}, nil
+		if other.Name != restore.Name && (restoreplan.Begun(string(other.Status.Phase)) || before(other, restore)) {
+			return state.Problem{Reason: restoreplan.ReasonWaiting, Message: NotOver(other)}, nil
 		}
 	}
-	return core.Problem{}, nil
+	return state.Problem{}, nil
 }
 
 // before is whether an EtcdRestore was made before another one. One that is still to be made has no time.
@@ -136,7 +136,7 @@ func before(a, b *v1alpha1.EtcdRestore) bool {
 
 // NotOver says that an EtcdRestore is not over, and what to do about it.
 func NotOver(r *v1alpha1.EtcdRestore) string {
-	return restores.NotOver(r.Name, r.Spec.ClusterRef.Name, string(r.Status.Phase))
+	return restoreplan.NotOver(r.Name, r.Spec.ClusterRef.Name, string(r.Status.Phase))
 }
 
 // UnfinishedRestores are the EtcdRestores into a cluster that are not over, by their names.
@@ -146,7 +146,7 @@ func (o *Observer) UnfinishedRestores(ctx context.Context, namespace, cluster st
 		return nil, fmt.Errorf("listing the EtcdRestores of namespace %s: %w", namespace, err)
 	}
 	for i := range all.Items {
-		if r := &all.Items[i]; r.Spec.ClusterRef.Name == cluster && !restores.Over(string(r.Status.Phase)) {
+		if r := &all.Items[i]; r.Spec.ClusterRef.Name == cluster && !restoreplan.Over(string(r.Status.Phase)) {
 			unfinished = append(unfinished, *r)
 		}
 	}

@@ -19,10 +19,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/backups"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
@@ -75,10 +75,10 @@ func TestOrderOfRestores(t *testing.T) {
 // aGoodBackup is complete and verified.
 func aGoodBackup() *v1alpha1.EtcdBackup {
 	return aBackup(func(b *v1alpha1.EtcdBackup) {
-		b.Status.Phase, b.Status.Version, b.Status.Path = backups.PhaseCompleted, "3.6.16", "default/demo/uid-1/nightly-b1"
+		b.Status.Phase, b.Status.Version, b.Status.Path = backupplan.PhaseCompleted, "3.6.16", "default/demo/uid-1/nightly-b1"
 		b.Status.Conditions = []metav1.Condition{
-			{Type: backups.Complete, Status: metav1.ConditionTrue, Message: "it is there"},
-			{Type: backups.Verified, Status: metav1.ConditionTrue, Message: "it was tried"},
+			{Type: backupplan.Complete, Status: metav1.ConditionTrue, Message: "it is there"},
+			{Type: backupplan.Verified, Status: metav1.ConditionTrue, Message: "it was tried"},
 		}
 	})
 }
@@ -106,16 +106,16 @@ func (s *situation) restore(t *testing.T, restore *v1alpha1.EtcdRestore) observe
 func TestARestoreIsObserved(t *testing.T) {
 	s := backedUp().add(aGoodBackup())
 	s.cluster.Annotations = map[string]string{render.AnnotationRestore: "other", render.AnnotationRestoredClusterID: "c0", render.AnnotationRestoredRevision: "70"}
-	s.cluster.Status.Conditions = []metav1.Condition{{Type: core.Available, Status: metav1.ConditionTrue, Message: "all is well\nand a way out"}}
+	s.cluster.Status.Conditions = []metav1.Condition{{Type: state.Available, Status: metav1.ConditionTrue, Message: "all is well\nand a way out"}}
 	o := s.restore(t, aRestore(func(r *v1alpha1.EtcdRestore) { r.Finalizers = []string{render.Finalizer} }))
-	want := restores.Observation{
-		Now: now, WatchedSince: now.Truncate(time.Second), Name: "undo", Generation: 3, HasFinalizer: true, Completion: restores.Automatic, CheckWanted: true, SafetyWanted: true,
-		Cluster: restores.Cluster{
+	want := restoreplan.Observation{
+		Now: now, WatchedSince: now.Truncate(time.Second), Name: "undo", Generation: 3, HasFinalizer: true, Completion: restoreplan.Automatic, CheckWanted: true, SafetyWanted: true,
+		Cluster: restoreplan.Cluster{
 			Exists: true, UID: "uid-1", StoppedFor: "other", Restored: "c0", ClusterID: "c1", Members: []string{"demo-0"}, Serves: true, Available: true, Stopped: true,
 			Message: "all is well", NewName: "demo-1", Revision: 70,
 		},
-		Places: map[string]restores.Place{},
-		Safety: restores.Safety{Name: "undo-safety"}, Claims: map[string]restores.Claim{}, Agents: map[restores.AgentKey]restores.Agent{},
+		Places: map[string]restoreplan.Place{},
+		Safety: restoreplan.Safety{Name: "undo-safety"}, Claims: map[string]restoreplan.Claim{}, Agents: map[restoreplan.AgentKey]restoreplan.Agent{},
 	}
 	if diff := cmp.Diff(want, o.Observation); diff != "" {
 		t.Error(diff)
@@ -127,7 +127,7 @@ func TestARestoreOfAClusterThatMirrors(t *testing.T) {
 	s := backedUp().add(aGoodBackup())
 	for _, want := range []int64{1000, 0} {
 		o := s.restore(t, aRestore(func(r *v1alpha1.EtcdRestore) { r.Spec.BumpRevision = new(int64(1000)) }))
-		if raises := o.Render.Agent(restores.AgentKey{Kind: restores.Fill}, "demo-0").Task.Restore.BumpRevision; o.Bump != want || raises != uint64(want) {
+		if raises := o.Render.Agent(restoreplan.AgentKey{Kind: restoreplan.Fill}, "demo-0").Task.Restore.BumpRevision; o.Bump != want || raises != uint64(want) {
 			t.Errorf("revisions are raised by %d, and on volumes by %d, want %d", o.Bump, raises, want)
 		}
 		s.cluster.Annotations = map[string]string{render.AnnotationMirrors: "true"}
@@ -137,7 +137,7 @@ func TestARestoreOfAClusterThatMirrors(t *testing.T) {
 
 // Before a restore replaces the data of a cluster, a member is asked for a safety backup, even if its database is full.
 func TestWhoGivesTheSafetyBackup(t *testing.T) {
-	for reason, gives := range map[core.Reason]bool{core.ReasonAlarmRaised: true, core.ReasonMemberUnhealthy: false, core.ReasonDataDiffers: false} {
+	for reason, gives := range map[state.Reason]bool{state.ReasonAlarmRaised: true, state.ReasonMemberUnhealthy: false, state.ReasonDataDiffers: false} {
 		s := backedUp().add(aGoodBackup())
 		s.cluster.Status.Members[0].Healthy, s.cluster.Status.Members[0].Reason = false, string(reason)
 		if c := s.restore(t, aRestore()).Cluster; c.Serves != gives {
@@ -160,7 +160,7 @@ func TestARestoreOfANewClusterIsObserved(t *testing.T) {
 func TestANewClusterBeginsAboveAnEarlierOne(t *testing.T) {
 	s := backedUp().add(aGoodBackup())
 	for name, given := range map[string][3]int64{"first": {70, 60, 0}, "last": {80, 90, 0}, "own": {200, 200, 1}, "other": {300, 300, 0}} {
-		r := restoreMade(name, map[bool]string{true: "other", false: "demo"}[name == "other"], 0, restores.Completed)
+		r := restoreMade(name, map[bool]string{true: "other", false: "demo"}[name == "other"], 0, restoreplan.Completed)
 		r.Status.Revision, r.Status.RaisedTo, r.Status.ClusterUID = given[0], given[1], "uid-"+strconv.FormatInt(given[2], 10)
 		s.add(r)
 	}
@@ -190,7 +190,7 @@ func TestUnusableBackups(t *testing.T) {
 			b.DeletionTimestamp, b.Finalizers = new(metav1.NewTime(now)), []string{"x"}
 		}, "", "EtcdBackup nightly is being deleted: choose another one"},
 		"one that failed": {func(_ *situation, b *v1alpha1.EtcdBackup) {
-			b.Status.Phase, b.Status.Conditions[0].Message = backups.PhaseFailed, "no room"
+			b.Status.Phase, b.Status.Conditions[0].Message = backupplan.PhaseFailed, "no room"
 		}, "", "EtcdBackup nightly has failed: choose another one (no room)"},
 		"one that differs": {func(_ *situation, b *v1alpha1.EtcdBackup) {
 			b.Status.Conditions[1].Status, b.Status.Conditions[1].Message = metav1.ConditionFalse, "other keys"
@@ -349,7 +349,7 @@ func TestScheduledMembers(t *testing.T) {
 	s := backedUp().add(
 		pod("demo-0", "n0", corev1.PodRunning), pod("demo-1", "n1", corev1.PodRunning), pod("demo-2", "", corev1.PodPending), pod("demo-3", "n3", corev1.PodFailed))
 	for phase, want := range map[v1alpha1.RestorePhase]map[string]bool{
-		restores.Checking: {"demo-0": true, "demo-1": true}, restores.Filling: nil,
+		restoreplan.Checking: {"demo-0": true, "demo-1": true}, restoreplan.Filling: nil,
 	} {
 		built := s.restore(t, aRestore(func(r *v1alpha1.EtcdRestore) { r.Status.Phase = phase })).Render
 		if !maps.Equal(built.Scheduled, want) {
@@ -373,22 +373,22 @@ func TestClaimsToRestore(t *testing.T) {
 	leaving := claim(render.DataVolume, "c1", nil)
 	leaving.DeletionTimestamp, leaving.Finalizers = new(metav1.NewTime(now)), []string{"x"}
 	overTLS := claim(render.DataVolume, "c1", nil)
-	render.RecordPeers(overTLS, core.PeersTLS)
+	render.RecordPeers(overTLS, state.PeersTLS)
 	for name, c := range map[string]struct {
 		objects []client.Object
-		want    restores.Claim
+		want    restoreplan.Claim
 		log     bool
 		reached string
 	}{
-		"none":                {nil, restores.Claim{Missing: true}, false, "http://"},
-		"one":                 {[]client.Object{claim(render.DataVolume, "c1", nil)}, restores.Claim{ClusterID: "c1"}, false, "http://"},
-		"over TLS":            {[]client.Object{overTLS}, restores.Claim{ClusterID: "c1"}, false, "https://"},
-		"two":                 {[]client.Object{claim(render.DataVolume, "c1", nil), claim(render.WALVolume, "c1", nil)}, restores.Claim{ClusterID: "c1"}, true, "http://"},
-		"half marked":         {[]client.Object{claim(render.DataVolume, "c2", nil), claim(render.WALVolume, "c1", nil)}, restores.Claim{}, true, "http://"},
-		"being made":          {[]client.Object{claim(render.DataVolume, "", nil)}, restores.Claim{}, false, "http://"},
-		"left behind":         {[]client.Object{claim(render.DataVolume, "c1", map[string]string{render.AnnotationRemoved: render.Removed})}, restores.Claim{ClusterID: "c1", LeftBehind: true}, false, "http://"},
-		"left behind in part": {[]client.Object{claim(render.DataVolume, "c1", nil), claim(render.WALVolume, "c1", map[string]string{render.AnnotationRemoved: render.Removed})}, restores.Claim{ClusterID: "c1", LeftInPart: true}, true, "http://"},
-		"being deleted":       {[]client.Object{leaving}, restores.Claim{ClusterID: "c1", Terminating: true}, false, "http://"},
+		"none":                {nil, restoreplan.Claim{Missing: true}, false, "http://"},
+		"one":                 {[]client.Object{claim(render.DataVolume, "c1", nil)}, restoreplan.Claim{ClusterID: "c1"}, false, "http://"},
+		"over TLS":            {[]client.Object{overTLS}, restoreplan.Claim{ClusterID: "c1"}, false, "https://"},
+		"two":                 {[]client.Object{claim(render.DataVolume, "c1", nil), claim(render.WALVolume, "c1", nil)}, restoreplan.Claim{ClusterID: "c1"}, true, "http://"},
+		"half marked":         {[]client.Object{claim(render.DataVolume, "c2", nil), claim(render.WALVolume, "c1", nil)}, restoreplan.Claim{}, true, "http://"},
+		"being made":          {[]client.Object{claim(render.DataVolume, "", nil)}, restoreplan.Claim{}, false, "http://"},
+		"left behind":         {[]client.Object{claim(render.DataVolume, "c1", map[string]string{render.AnnotationRemoved: render.Removed})}, restoreplan.Claim{ClusterID: "c1", LeftBehind: true}, false, "http://"},
+		"left behind in part": {[]client.Object{claim(render.DataVolume, "c1", nil), claim(render.WALVolume, "c1", map[string]string{render.AnnotationRemoved: render.Removed})}, restoreplan.Claim{ClusterID: "c1", LeftInPart: true}, true, "http://"},
+		"being deleted":       {[]client.Object{leaving}, restoreplan.Claim{ClusterID: "c1", Terminating: true}, false, "http://"},
 	} {
 		o := backedUp().add(c.objects...).restore(t, aRestore(func(r *v1alpha1.EtcdRestore) { r.Status.Members = []string{"demo-0"} }))
 		if o.Claims["demo-0"] != c.want || o.Render.SeparateWAL["demo-0"] != c.log || !strings.HasPrefix(o.Render.PeerURLs["demo-0"], c.reached) {
@@ -404,12 +404,12 @@ func TestAClaimThatWasMadeSinceTheRestore(t *testing.T) {
 		id, noted, said, marked string
 		missing                 bool
 	}{
-		{restores.RollingBack, "c2", "c2", "c1", "", true},
-		{restores.RollingBack, "c2", "c0", "c2", "", true}, // Somebody has put the note of an earlier restore back.
-		{restores.RollingBack, "c2", "c2", "c2", core.Unsettled, false},
-		{restores.RollingBack, "", "c1", "c1", "", false},   // No member has run since, so that it may have the earlier data,
-		{restores.RollingBack, "c2", "c1", "c1", "", false}, // or the restored data, with which its member must not start.
-		{restores.Restored, "c2", "c2", "c2", "", false},
+		{restoreplan.RollingBack, "c2", "c2", "c1", "", true},
+		{restoreplan.RollingBack, "c2", "c0", "c2", "", true}, // Somebody has put the note of an earlier restore back.
+		{restoreplan.RollingBack, "c2", "c2", "c2", state.Unsettled, false},
+		{restoreplan.RollingBack, "", "c1", "c1", "", false},   // No member has run since, so that it may have the earlier data,
+		{restoreplan.RollingBack, "c2", "c1", "c1", "", false}, // or the restored data, with which its member must not start.
+		{restoreplan.Restored, "c2", "c2", "c2", "", false},
 	} {
 		claim := &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: render.ClaimName(render.DataVolume, "demo-0")}}
 		claim.Annotations = map[string]string{render.AnnotationClusterID: c.marked}
@@ -441,7 +441,7 @@ func TestVolumesThatARestoreMakes(t *testing.T) {
 		s, backup := backedUp(), aGoodBackup()
 		s.cluster.Spec.Storage.Size, backup.Status.SnapshotSize = new(resource.MustParse("10Gi")), new(resource.MustParse("30Gi"))
 		change(s.add(backup))
-		made := s.restore(t, aRestore(func(r *v1alpha1.EtcdRestore) { r.Status.Phase = restores.Filling })).Render.Claims("demo-3")[0]
+		made := s.restore(t, aRestore(func(r *v1alpha1.EtcdRestore) { r.Status.Phase = restoreplan.Filling })).Render.Claims("demo-3")[0]
 		if got := made.Spec.Resources.Requests.Storage(); got.Cmp(resource.MustParse(want)) != 0 {
 			t.Errorf("got %s, want %s", got, want)
 		}
@@ -452,14 +452,14 @@ func TestVolumesThatARestoreMakes(t *testing.T) {
 func TestTheSafetyBackup(t *testing.T) {
 	for name, c := range map[string]struct {
 		change func(*v1alpha1.EtcdBackup)
-		want   restores.Safety
+		want   restoreplan.Safety
 	}{
-		"complete": {func(*v1alpha1.EtcdBackup) {}, restores.Safety{Exists: true, Complete: true, Message: "it is there"}},
+		"complete": {func(*v1alpha1.EtcdBackup) {}, restoreplan.Safety{Exists: true, Complete: true, Message: "it is there"}},
 		"failed": {func(b *v1alpha1.EtcdBackup) {
-			b.Status.Phase, b.Status.Conditions[0].Status = backups.PhaseFailed, metav1.ConditionFalse
-		}, restores.Safety{Exists: true, Failed: true, Message: "it is there"}},
-		"not ours":                   {func(b *v1alpha1.EtcdBackup) { b.Annotations = nil }, restores.Safety{Exists: true, Complete: true, Foreign: true, Message: "it is there"}},
-		"that of an earlier restore": {func(b *v1alpha1.EtcdBackup) { b.Annotations[render.AnnotationSafetyFor] = "r0" }, restores.Safety{Exists: true, Complete: true, Foreign: true, Message: "it is there"}},
+			b.Status.Phase, b.Status.Conditions[0].Status = backupplan.PhaseFailed, metav1.ConditionFalse
+		}, restoreplan.Safety{Exists: true, Failed: true, Message: "it is there"}},
+		"not ours":                   {func(b *v1alpha1.EtcdBackup) { b.Annotations = nil }, restoreplan.Safety{Exists: true, Complete: true, Foreign: true, Message: "it is there"}},
+		"that of an earlier restore": {func(b *v1alpha1.EtcdBackup) { b.Annotations[render.AnnotationSafetyFor] = "r0" }, restoreplan.Safety{Exists: true, Complete: true, Foreign: true, Message: "it is there"}},
 	} {
 		safety := aGoodBackup()
 		safety.Name, safety.Annotations = "undo-safety", map[string]string{render.AnnotationSafetyFor: "r1"}

@@ -10,9 +10,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/backups"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
+	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/status"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
@@ -25,7 +25,7 @@ func (o *Observer) backupToRestore(ctx context.Context, built *render.Restore, o
 	if exists, err := Read(ctx, o.Live, client.ObjectKey{Namespace: built.Namespace, Name: name}, backup); err != nil {
 		return err
 	} else if !exists {
-		observed.Backup = core.Problem{Reason: restores.ReasonWaiting, Message: fmt.Sprintf("EtcdBackup %s, which spec.backupRef names, does not exist: make it, or delete this object", name)}
+		observed.Backup = state.Problem{Reason: restoreplan.ReasonWaiting, Message: fmt.Sprintf("EtcdBackup %s, which spec.backupRef names, does not exist: make it, or delete this object", name)}
 		return nil
 	}
 	built.Backup = render.Backup{EtcdBackup: backup, Agents: o.Agents}
@@ -38,22 +38,22 @@ func (o *Observer) backupToRestore(ctx context.Context, built *render.Restore, o
 	if observed.Cluster.QuorumLost {
 		observed.Reach = restoreReach(built)
 	}
-	complete, verified := recorded.Condition(backups.Complete), recorded.Condition(backups.Verified)
+	complete, verified := recorded.Condition(backupplan.Complete), recorded.Condition(backupplan.Verified)
 	refuse := func(format string, values ...any) {
-		observed.Refused = core.Problem{Reason: restores.ReasonRefused, Message: fmt.Sprintf("EtcdBackup %s ", name) + fmt.Sprintf(format, values...)}
+		observed.Refused = state.Problem{Reason: restoreplan.ReasonRefused, Message: fmt.Sprintf("EtcdBackup %s ", name) + fmt.Sprintf(format, values...)}
 	}
 	switch {
 	case !backup.DeletionTimestamp.IsZero():
 		refuse("is being deleted: choose another one")
-	case recorded.Phase == backups.PhaseFailed:
+	case recorded.Phase == backupplan.PhaseFailed:
 		refuse("has failed: choose another one (%s)", complete.Message)
-	case verified.Status == core.False && !recorded.Missing(): // Missing data may be back, and an archive does not need it. The agents find out.
+	case verified.Status == state.False && !recorded.Missing(): // Missing data may be back, and an archive does not need it. The agents find out.
 		refuse("is not what the cluster had: choose another one (%s)", verified.Message)
 		if !built.ReadsArchive() { // Else the archive may have another base.
 			observed.BackupDiffers = observed.Refused.Message
 		}
-	case complete.Status != core.True:
-		observed.Backup = core.Problem{Reason: restores.ReasonWaiting, Message: fmt.Sprintf("EtcdBackup %s is not complete: %s", name, complete.Message)}
+	case complete.Status != state.True:
+		observed.Backup = state.Problem{Reason: restoreplan.ReasonWaiting, Message: fmt.Sprintf("EtcdBackup %s is not complete: %s", name, complete.Message)}
 	case backup.Status.Encryption != nil && len(built.Backup.Identities(built.Cluster)) == 0:
 		refuse("is encrypted: name a Secret with a private key in its spec.encryption.identitySecret, and make another EtcdRestore")
 	case built.Cluster.EtcdCluster != nil && !built.ReadsArchive() && !startsWithData(built.Version(), backup.Status.Version):
@@ -67,13 +67,13 @@ func (o *Observer) backupToRestore(ctx context.Context, built *render.Restore, o
 }
 
 // restoreReach compares the revision that a restore asks for with the revisions of the members in the cluster's status.
-func restoreReach(built *render.Restore) restores.Reach {
-	reach := restores.Reach{Revision: built.Spec.Revision}
+func restoreReach(built *render.Restore) restoreplan.Reach {
+	reach := restoreplan.Reach{Revision: built.Spec.Revision}
 	if !built.ReadsArchive() {
 		reach.Revision = comparableRevision(built.Cluster.EtcdCluster, built.Backup.EtcdBackup)
 	}
 	for _, m := range built.Cluster.Status.Members {
-		if m.Revision > reach.SurvivorRevision && m.Reason != string(core.ReasonClusterIDMismatch) {
+		if m.Revision > reach.SurvivorRevision && m.Reason != string(state.ReasonClusterIDMismatch) {
 			reach.Survivor, reach.SurvivorRevision = m.Name, m.Revision
 		}
 	}
@@ -91,7 +91,7 @@ func archiveHasMoved(b render.Backup) bool {
 
 // sizeVolumes looks how large volumes have to be that the restore makes: they are given the whole backup, and those that were lost may have grown.
 func (o *Observer) sizeVolumes(ctx context.Context, built *render.Restore) (err error) {
-	if built.Status.Phase != restores.Filling || built.Cluster.EtcdCluster == nil {
+	if built.Status.Phase != restoreplan.Filling || built.Cluster.EtcdCluster == nil {
 		return nil // None is made.
 	}
 	if backup := built.Backup.EtcdBackup; backup != nil && backup.Status.SnapshotSize != nil {
@@ -138,10 +138,10 @@ func (o *Observer) safety(ctx context.Context, built render.Restore, observed *O
 		return err
 	}
 	recorded := status.BackupReport(backup)
-	complete := recorded.Condition(backups.Complete)
+	complete := recorded.Condition(backupplan.Complete)
 	s := &observed.Safety
 	s.Exists, s.Foreign, s.Message = true, backup.Annotations[render.AnnotationSafetyFor] != string(built.UID), complete.Message
-	s.Complete, s.Failed = complete.Status == core.True, recorded.Phase == backups.PhaseFailed
-	s.Waits = recorded.Phase == backups.PhasePending && complete.Reason != backups.ReasonRunning
+	s.Complete, s.Failed = complete.Status == state.True, recorded.Phase == backupplan.PhaseFailed
+	s.Waits = recorded.Phase == backupplan.PhasePending && complete.Reason != backupplan.ReasonRunning
 	return nil
 }

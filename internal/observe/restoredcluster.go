@@ -12,9 +12,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/etcd"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -35,7 +35,7 @@ func (o *Observer) restoredCluster(ctx context.Context, built *render.Restore, o
 	if observed.Cluster, err = o.clusterToRestore(ctx, built.Cluster); err != nil {
 		return err
 	}
-	if observed.Cluster.StoppedFor == "" && observed.Recorded.Phase != restores.RollingBack {
+	if observed.Cluster.StoppedFor == "" && observed.Recorded.Phase != restoreplan.RollingBack {
 		if observed.Cluster.Restored, err = o.restoredID(ctx, built.Cluster); err != nil {
 			return err
 		}
@@ -44,7 +44,7 @@ func (o *Observer) restoredCluster(ctx context.Context, built *render.Restore, o
 	if err := o.beforeStop(ctx, built.Cluster, observed); err != nil {
 		return err
 	}
-	if observed.Recorded.Phase == restores.Checking {
+	if observed.Recorded.Phase == restoreplan.Checking {
 		return o.scheduled(ctx, built)
 	}
 	return nil
@@ -53,8 +53,8 @@ func (o *Observer) restoredCluster(ctx context.Context, built *render.Restore, o
 // beforeStop looks at the members that run, before they stop, and at those of whom that is not certain.
 func (o *Observer) beforeStop(ctx context.Context, c render.Cluster, observed *ObservedRestore) error {
 	phase, held := observed.Recorded.Phase, observed.Cluster.StoppedFor != ""
-	stops := phase == restores.Stopping && !held
-	revives := (observed.Survivor != nil || observed.ByItself) && !held && (stops || phase == "" || phase == restores.Pending)
+	stops := phase == restoreplan.Stopping && !held
+	revives := (observed.Survivor != nil || observed.ByItself) && !held && (stops || phase == "" || phase == restoreplan.Pending)
 	if stops || revives {
 		observed.Endpoints = o.aboutToStop(ctx, c)
 		observed.Cluster.Revision = max(observed.Cluster.Revision, etcd.HighestRevision(ctx, observed.Endpoints))
@@ -62,20 +62,20 @@ func (o *Observer) beforeStop(ctx context.Context, c render.Cluster, observed *O
 	if revives {
 		observed.Cluster.QuorumAnswers = o.Etcd.Observe(ctx, observed.Endpoints).List.Known
 	}
-	noVolumes := observed.Cluster.AwaitsFirstData && phase != restores.Filling
-	if noVolumes || slices.Contains([]string{restores.BackingUp, restores.Starting, restores.Comparing, restores.Restored}, phase) || restores.Over(phase) {
+	noVolumes := observed.Cluster.AwaitsFirstData && phase != restoreplan.Filling
+	if noVolumes || slices.Contains([]string{restoreplan.BackingUp, restoreplan.Starting, restoreplan.Comparing, restoreplan.Restored}, phase) || restoreplan.Over(phase) {
 		return nil
 	}
 	return o.places(ctx, c, observed)
 }
 
 // clusterToRestore is what the EtcdCluster is like.
-func (o *Observer) clusterToRestore(ctx context.Context, c render.Cluster) (restores.Cluster, error) {
+func (o *Observer) clusterToRestore(ctx context.Context, c render.Cluster) (restoreplan.Cluster, error) {
 	status := &c.Status
-	seen := restores.Cluster{
+	seen := restoreplan.Cluster{
 		Exists: true, UID: string(c.UID), Deleting: !c.DeletionTimestamp.IsZero(), Paused: c.Spec.Paused, InMemory: c.Spec.Storage.Medium == v1alpha1.StorageMediumMemory,
 		StoppedFor: c.StoppedFor(), PinnedFor: c.PinnedFor(), Restored: c.RestoredClusterID(), ClusterID: status.ClusterID,
-		Available:   meta.IsStatusConditionTrue(status.Conditions, core.Available),
+		Available:   meta.IsStatusConditionTrue(status.Conditions, state.Available),
 		DataDiffers: status.DataCheck != nil && status.DataCheck.Differs, Revision: c.RestoredRevision(), RequiresPlacement: c.RequiresPlacement(),
 	}
 	var err error
@@ -88,7 +88,7 @@ func (o *Observer) clusterToRestore(ctx context.Context, c render.Cluster) (rest
 	for i := range status.Members {
 		m := &status.Members[i]
 		seen.Members = append(seen.Members, m.Name)
-		if m.Role == core.RoleLearner {
+		if m.Role == state.RoleLearner {
 			seen.Learners++
 		}
 		seen.Serves = seen.Serves || givesSnapshots(*m)
@@ -102,9 +102,9 @@ func (o *Observer) clusterToRestore(ctx context.Context, c render.Cluster) (rest
 		}
 		seen.Revision = max(seen.Revision, earlier)
 	}
-	if available := meta.FindStatusCondition(status.Conditions, core.Available); available != nil {
-		if seen.QuorumLost = available.Reason == string(core.ReasonQuorumLost); available.Reason != string(core.ReasonRestoring) {
-			seen.Message = core.Brief(available.Message)
+	if available := meta.FindStatusCondition(status.Conditions, state.Available); available != nil {
+		if seen.QuorumLost = available.Reason == string(state.ReasonQuorumLost); available.Reason != string(state.ReasonRestoring) {
+			seen.Message = state.Brief(available.Message)
 		}
 		if available.Status == metav1.ConditionFalse {
 			seen.LostSince = available.LastTransitionTime.Time
@@ -126,7 +126,7 @@ func (o *Observer) restoredID(ctx context.Context, c render.Cluster) (string, er
 	if err != nil {
 		return id, err
 	}
-	if id == core.Unsettled && !waitsAgain(c, claims) || id != core.Unsettled && !anyHolds(claims, id) {
+	if id == state.Unsettled && !waitsAgain(c, claims) || id != state.Unsettled && !anyHolds(claims, id) {
 		return "", nil
 	}
 	return id, nil
@@ -145,7 +145,7 @@ func waitsAgain(c render.Cluster, claims []corev1.PersistentVolumeClaim) bool {
 	unsettled := slices.ContainsFunc(claims, func(claim corev1.PersistentVolumeClaim) bool {
 		member, _ := c.MemberOfClaim(claim.Name) // Claims that earlier tries to bring the first data have left are no member's.
 		isMember := slices.ContainsFunc(c.Status.Members, func(m v1alpha1.MemberStatus) bool { return m.Name == member })
-		return isMember && claim.Annotations[render.AnnotationClusterID] == core.Unsettled
+		return isMember && claim.Annotations[render.AnnotationClusterID] == state.Unsettled
 	})
 	return !c.HasEarlierClaims(claims) && (c.Status.ClusterID == "" || unsettled || !anyHolds(claims, c.Status.ClusterID))
 }
@@ -197,7 +197,7 @@ func (o *Observer) scheduled(ctx context.Context, built *render.Restore) error {
 // is also 0 for an unavailable cluster: some volumes hold more than their capacity, and the Fill agent measures the actual free space.
 func maxFreeSpace(c render.Cluster, member string, claim *corev1.PersistentVolumeClaim) int64 {
 	free := claim.Status.Capacity.Storage().Value()
-	if free == 0 || !meta.IsStatusConditionTrue(c.Status.Conditions, core.Available) {
+	if free == 0 || !meta.IsStatusConditionTrue(c.Status.Conditions, state.Available) {
 		return 0
 	}
 	for i := range c.Status.Members {
@@ -222,7 +222,7 @@ func (o *Observer) AwaitsFirstData(ctx context.Context, c render.Cluster) (bool,
 	}
 	if c.FirstDataDiffers() {
 		id, err := o.restoredID(ctx, c)
-		return id == core.Unsettled, err
+		return id == state.Unsettled, err
 	}
 	claims, err := NamedClaims(ctx, o.Live, c)
 	if err != nil || c.HasEarlierClaims(claims) {
@@ -264,7 +264,7 @@ func (o *Observer) running(ctx context.Context, c render.Cluster) (string, error
 
 // claimsToRestore reads the claims of a member.
 func (o *Observer) claimsToRestore(ctx context.Context, built render.Restore, observed *ObservedRestore, member string) error {
-	known, left := restores.Claim{LeftBehind: true}, false
+	known, left := restoreplan.Claim{LeftBehind: true}, false
 	var marks []string
 	for _, volume := range []string{render.DataVolume, render.WALVolume} {
 		claim, err := Claim(ctx, o.Live, built.Namespace, render.ClaimName(volume, member))
@@ -296,7 +296,7 @@ func (o *Observer) claimsToRestore(ctx context.Context, built render.Restore, ob
 		known.ClusterID = same[0]
 	}
 	// All claims were marked before the cluster was let run with the restored data. A member that lost its volumes since has got others.
-	if observed.Recorded.Phase == restores.RollingBack && observed.RanRestored() && !marked {
+	if observed.Recorded.Phase == restoreplan.RollingBack && observed.RanRestored() && !marked {
 		known.Missing = true
 	}
 	known.LeftBehind = known.LeftBehind && !known.Missing

@@ -5,9 +5,9 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/backups"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/schedule"
+	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/schedule"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/status"
 )
@@ -44,7 +44,7 @@ func kept(b *v1alpha1.EtcdBackup) bool {
 // ScheduledBackup is what a schedule has to know of a backup that it has made.
 func ScheduledBackup(b *v1alpha1.EtcdBackup) schedule.Backup {
 	recorded := status.BackupReport(b)
-	verified := recorded.Condition(backups.Verified)
+	verified := recorded.Condition(backupplan.Verified)
 	scheduled, err := time.Parse(time.RFC3339, b.Annotations[render.AnnotationScheduledAt])
 	if err != nil {
 		scheduled = b.CreationTimestamp.Time
@@ -53,11 +53,11 @@ func ScheduledBackup(b *v1alpha1.EtcdBackup) schedule.Backup {
 		scheduled = recorded.StartedAt
 	}
 	seen := schedule.Backup{
-		Name: b.Name, Scheduled: scheduled, Made: b.CreationTimestamp.Time, Complete: recorded.Condition(backups.Complete).Status == core.True,
-		Failed: recorded.Phase == backups.PhaseFailed, VerifyAsked: b.Spec.Verification != v1alpha1.VerifyNever,
-		Verified: verified.Status == core.True, VerificationFailed: verified.Status == core.False,
-		Kept: kept(b), Deleting: !b.DeletionTimestamp.IsZero(), Stuck: recorded.Condition(backups.Complete).Reason == backups.ReasonDeletionFailed, Trouble: recorded.Trouble(),
-		Doubtful: verified.Reason == backups.ReasonDoubtful, Missing: recorded.Missing(),
+		Name: b.Name, Scheduled: scheduled, Made: b.CreationTimestamp.Time, Complete: recorded.Condition(backupplan.Complete).Status == state.True,
+		Failed: recorded.Phase == backupplan.PhaseFailed, VerifyAsked: b.Spec.Verification != v1alpha1.VerifyNever,
+		Verified: verified.Status == state.True, VerificationFailed: verified.Status == state.False,
+		Kept: kept(b), Deleting: !b.DeletionTimestamp.IsZero(), Stuck: recorded.Condition(backupplan.Complete).Reason == backupplan.ReasonDeletionFailed, Trouble: recorded.Trouble(),
+		Doubtful: verified.Reason == backupplan.ReasonDoubtful, Missing: recorded.Missing(),
 	}
 	if path := strings.Split(recorded.Path, "/"); len(path) > 2 {
 		seen.Cluster = path[2]

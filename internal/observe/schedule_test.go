@@ -7,10 +7,10 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/backups"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/schedule"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/schedule"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -69,9 +69,9 @@ func TestBackupsAreKeptWhateverThatIsCalled(t *testing.T) {
 
 // A backup that cannot be deleted, as its store was told to keep it, keeps no others from being deleted.
 func TestABackupWhoseDeletionFailed(t *testing.T) {
-	for reason, stuck := range map[core.Reason]bool{backups.ReasonDeletionFailed: true, backups.ReasonDeleting: false} {
+	for reason, stuck := range map[state.Reason]bool{backupplan.ReasonDeletionFailed: true, backupplan.ReasonDeleting: false} {
 		backup := v1alpha1.EtcdBackup{ObjectMeta: metav1.ObjectMeta{DeletionTimestamp: &metav1.Time{}}}
-		backup.Status.Conditions = []metav1.Condition{{Type: backups.Complete, Status: metav1.ConditionTrue, Reason: string(reason)}}
+		backup.Status.Conditions = []metav1.Condition{{Type: backupplan.Complete, Status: metav1.ConditionTrue, Reason: string(reason)}}
 		if observe.ScheduledBackup(&backup).Stuck != stuck {
 			t.Errorf("%s: stuck is not %t", reason, stuck)
 		}

@@ -12,7 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/certificates"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -38,7 +38,7 @@ type secured struct {
 	generation  int64
 	annotations map[string]string
 	peersBoth   bool
-	usages      map[core.PlaneName]certificates.Usage
+	usages      map[state.PlaneName]certificates.Usage
 }
 
 // Get implements client.Reader.
@@ -84,9 +84,9 @@ func (o *Observer) certificates(c render.Cluster) *certificateReader {
 }
 
 // remember keeps a reader for the next look, if that is soon: if the cluster is being changed, or in trouble, and its certificates are not.
-func (o *Observer) remember(c render.Cluster, reader *certificateReader, recorded core.Report, planes []certificates.Plane) {
-	soon := slices.ContainsFunc(recorded.Conditions, func(r core.Condition) bool {
-		return (r.Type == core.Progressing || r.Type == core.Degraded) && r.Status == core.True
+func (o *Observer) remember(c render.Cluster, reader *certificateReader, recorded state.Report, planes []certificates.Plane) {
+	soon := slices.ContainsFunc(recorded.Conditions, func(r state.Condition) bool {
+		return (r.Type == state.Progressing || r.Type == state.Degraded) && r.Status == state.True
 	})
 	if soon && !slices.ContainsFunc(planes, func(p certificates.Plane) bool { return !p.IsSettled() }) {
 		o.certificateReaders.Store(c.UID, reader)

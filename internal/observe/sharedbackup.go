@@ -9,21 +9,21 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/backups"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
+	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
 // sharedBackup reads the EtcdBackup of another namespace that spec.from names, if its owner shares it with this namespace. Whoever may not know
 // that there is one is told the same as if there were none.
-func (o *Observer) sharedBackup(ctx context.Context, built *render.Backup) (core.Problem, error) {
+func (o *Observer) sharedBackup(ctx context.Context, built *render.Backup) (state.Problem, error) {
 	from := built.Spec.From
 	if from == nil || built.Status.Path != "" {
-		return core.Problem{}, nil
+		return state.Problem{}, nil
 	}
-	problem := func(format string, values ...any) (core.Problem, error) {
-		return core.Problem{Reason: backups.ReasonNotShared, Message: fmt.Sprintf("EtcdBackup %s/%s, which spec.from names, ", from.Namespace, from.Name) + fmt.Sprintf(format, values...)}, nil
+	problem := func(format string, values ...any) (state.Problem, error) {
+		return state.Problem{Reason: backupplan.ReasonNotShared, Message: fmt.Sprintf("EtcdBackup %s/%s, which spec.from names, ", from.Namespace, from.Name) + fmt.Sprintf(format, values...)}, nil
 	}
 	shared := &v1alpha1.EtcdBackup{}
 	err := o.Live.Get(ctx, client.ObjectKey{Namespace: from.Namespace, Name: from.Name}, shared)
@@ -31,7 +31,7 @@ func (o *Observer) sharedBackup(ctx context.Context, built *render.Backup) (core
 	case apierrors.IsForbidden(err):
 		return problem("cannot be read by the operator, which is installed for other namespaces only: name its store and path in spec.store and spec.path instead")
 	case err != nil && !apierrors.IsNotFound(err):
-		return core.Problem{}, fmt.Errorf("reading EtcdBackup %s/%s: %w", from.Namespace, from.Name, err)
+		return state.Problem{}, fmt.Errorf("reading EtcdBackup %s/%s: %w", from.Namespace, from.Name, err)
 	case err != nil, !slices.Contains(shared.Spec.SharedWith, built.Namespace):
 		return problem("is not shared with this namespace: its owner has to add %s to its spec.sharedWith", built.Namespace)
 	case shared.Status.CompletedAt == nil || shared.Status.Store == nil || !shared.DeletionTimestamp.IsZero():
@@ -40,7 +40,7 @@ func (o *Observer) sharedBackup(ctx context.Context, built *render.Backup) (core
 		return problem("is on a volume, which no pod of another namespace can reach: copy it to a bucket, or restore it there")
 	}
 	built.Shared = shared
-	return core.Problem{}, nil
+	return state.Problem{}, nil
 }
 
 // readBy is an EtcdRestore that has stopped its cluster to fill its volumes with a backup; empty if there is none. Without the data that could not be done, and
@@ -52,7 +52,7 @@ func (o *Observer) readBy(ctx context.Context, backup *v1alpha1.EtcdBackup) (str
 	}
 	for i := range all.Items {
 		r := &all.Items[i]
-		if reads := slices.Contains([]string{restores.Stopping, restores.Filling}, string(r.Status.Phase)); reads && r.Spec.BackupRef.Name == backup.Name {
+		if reads := slices.Contains([]string{restoreplan.Stopping, restoreplan.Filling}, string(r.Status.Phase)); reads && r.Spec.BackupRef.Name == backup.Name {
 			return r.Name, nil
 		}
 	}
@@ -73,7 +73,7 @@ func (o *Observer) sharedBy(ctx context.Context, b render.Backup) (by, readBy st
 		if !same || !near && other.Status.Store.Volume != nil {
 			continue // A volume of another namespace only has the same name.
 		}
-		if other.UID == b.UID || other.Status.Phase == v1alpha1.BackupPhase(backups.PhaseFailed) {
+		if other.UID == b.UID || other.Status.Phase == v1alpha1.BackupPhase(backupplan.PhaseFailed) {
 			continue
 		}
 		prefix := ""

@@ -10,24 +10,24 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/status"
 )
 
 // stored looks up what the data of a cluster can be restored from. It reads the caches only. If they cannot be read, the status says nothing of
 // backups, and members are mended all the same.
-func (o *Observer) stored(ctx context.Context, cluster *v1alpha1.EtcdCluster) core.Stored {
+func (o *Observer) stored(ctx context.Context, cluster *v1alpha1.EtcdCluster) state.Stored {
 	var made v1alpha1.EtcdBackupList
 	if err := o.Cache.List(ctx, &made, client.InNamespace(cluster.Namespace)); err != nil {
-		return core.Stored{}
+		return state.Stored{}
 	}
-	stored := core.Stored{Known: true}
+	stored := state.Stored{Known: true}
 	switch archived := meta.FindStatusCondition(cluster.Status.Conditions, status.Archived); {
 	case archived == nil || archived.Reason == string(status.ReasonArchiverStarts):
 		if b := cluster.Spec.Backup; b != nil && b.Continuous != nil {
-			return core.Stored{} // It may have archived for months, until a restore stopped the members. A backup alone would lack all since.
+			return state.Stored{} // It may have archived for months, until a restore stopped the members. A backup alone would lack all since.
 		}
 	case archived.Reason == string(status.ReasonArchiveDataMissing):
 		// Only backups can be restored.
@@ -74,29 +74,29 @@ func comparableRevision(cluster *v1alpha1.EtcdCluster, b *v1alpha1.EtcdBackup) i
 }
 
 // restoresInto are the EtcdRestores into a cluster that is to help itself when it loses its majority.
-func (o *Observer) restoresInto(ctx context.Context, cluster *v1alpha1.EtcdCluster) core.Restores {
+func (o *Observer) restoresInto(ctx context.Context, cluster *v1alpha1.EtcdCluster) state.Restores {
 	if policy := cluster.Spec.Healing.QuorumLoss; policy == "" || policy == v1alpha1.QuorumLossManual {
-		return core.Restores{}
+		return state.Restores{}
 	}
 	var made v1alpha1.EtcdRestoreList
 	if err := o.Cache.List(ctx, &made, client.InNamespace(cluster.Namespace)); err != nil {
-		return core.Restores{}
+		return state.Restores{}
 	}
-	seen := core.Restores{Known: true}
+	seen := state.Restores{Known: true}
 	for i := range made.Items {
 		r := &made.Items[i]
 		if r.Spec.ClusterRef.Name != cluster.Name {
 			continue
 		}
 		said := status.RestoreReport(r)
-		one := core.RestoreSeen{
-			Name: r.Name, Made: r.CreationTimestamp.Time, Over: restores.Over(said.Phase), NoSurvivor: said.NoSurvivor, Message: core.Brief(said.Condition.Message),
+		one := state.RestoreSeen{
+			Name: r.Name, Made: r.CreationTimestamp.Time, Over: restoreplan.Over(said.Phase), NoSurvivor: said.NoSurvivor, Message: state.Brief(said.Condition.Message),
 		}
-		if said.Phase == restores.RolledBack && said.SafetyBackup == "" { // Else there was a majority that made it, and is back.
+		if said.Phase == restoreplan.RolledBack && said.SafetyBackup == "" { // Else there was a majority that made it, and is back.
 			one.RolledBackAt = said.CompletedAt
 		}
 		seen.All = append(seen.All, one)
 	}
-	slices.SortFunc(seen.All, func(a, b core.RestoreSeen) int { return strings.Compare(a.Name, b.Name) })
+	slices.SortFunc(seen.All, func(a, b state.RestoreSeen) int { return strings.Compare(a.Name, b.Name) })
 	return seen
 }

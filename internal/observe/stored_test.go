@@ -8,9 +8,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/backups"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
+	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -20,7 +20,7 @@ func TestStored(t *testing.T) {
 		b := &v1alpha1.EtcdBackup{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name}}
 		b.Spec.ClusterRef.Name, b.Status.Path, b.Status.Store = "demo", folder+name, &v1alpha1.BackupStore{}
 		b.Status.CompletedAt = &metav1.Time{Time: now.Add(-age).Truncate(time.Second)}
-		b.Status.Conditions = []metav1.Condition{{Type: backups.Complete, Status: metav1.ConditionTrue}, {Type: backups.Verified, Status: verified}}
+		b.Status.Conditions = []metav1.Condition{{Type: backupplan.Complete, Status: metav1.ConditionTrue}, {Type: backupplan.Verified, Status: verified}}
 		return b
 	}
 	const folder = "default/demo/uid-1/"
@@ -35,7 +35,7 @@ func TestStored(t *testing.T) {
 	}
 	got.BackupAt, got.ArchiveBehindSince = time.Time{}, time.Time{}
 	got.VerifiedAt = time.Time{}
-	if want := (core.Stored{Known: true, Backup: "good", Verified: true, VerifiedBackup: "good", Archived: true}); got != want {
+	if want := (state.Stored{Known: true, Backup: "good", Verified: true, VerifiedBackup: "good", Archived: true}); got != want {
 		t.Errorf("got %+v, want %+v", got, want)
 	}
 
@@ -46,7 +46,7 @@ func TestStored(t *testing.T) {
 		}
 		return nil
 	}
-	if got := s.observe(t).Stored; got != (core.Stored{}) {
+	if got := s.observe(t).Stored; got != (state.Stored{}) {
 		t.Errorf("with a quorum: %+v", got)
 	}
 }
@@ -61,7 +61,7 @@ func TestStoredBesideAnArchive(t *testing.T) {
 		b := &v1alpha1.EtcdBackup{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name}}
 		b.Spec.ClusterRef.Name, b.Status.Path, b.Status.Store = "demo", "default/demo/uid-1/"+name, new(in(bucket))
 		b.Status.CompletedAt = &metav1.Time{Time: now.Add(-age).Truncate(time.Second)}
-		b.Status.Conditions = []metav1.Condition{{Type: backups.Complete, Status: metav1.ConditionTrue}, {Type: backups.Verified, Status: metav1.ConditionTrue}}
+		b.Status.Conditions = []metav1.Condition{{Type: backupplan.Complete, Status: metav1.ConditionTrue}, {Type: backupplan.Verified, Status: metav1.ConditionTrue}}
 		return b
 	}
 	for want, archived := range map[string][]metav1.Condition{
@@ -102,7 +102,7 @@ func TestStoredOfAnEtcdClusterThatWasMadeAgain(t *testing.T) {
 	b := &v1alpha1.EtcdBackup{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "nightly"}}
 	b.Spec.ClusterRef.Name, b.Status.Path, b.Status.ClusterID = "demo", "default/demo/uid-0/nightly", "c1"
 	b.Status.CompletedAt = &metav1.Time{Time: now.Add(-time.Hour)}
-	b.Status.Conditions = []metav1.Condition{{Type: backups.Complete, Status: metav1.ConditionTrue}, {Type: backups.Verified, Status: metav1.ConditionTrue}}
+	b.Status.Conditions = []metav1.Condition{{Type: backupplan.Complete, Status: metav1.ConditionTrue}, {Type: backupplan.Verified, Status: metav1.ConditionTrue}}
 	for want, archived := range map[string][]metav1.Condition{"nightly": nil, "": {{Type: "Archived", Status: metav1.ConditionTrue, Reason: "ArchiverFollows"}}} {
 		s := newSituation(b.DeepCopy())
 		s.cluster.Status.ClusterID, s.cluster.Status.Conditions = "c1", archived
@@ -118,7 +118,7 @@ func TestStoredSinceARestore(t *testing.T) {
 		b := &v1alpha1.EtcdBackup{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name, Annotations: map[string]string{render.AnnotationSafetyFor: "undo"}}}
 		b.Spec.ClusterRef.Name, b.Status.Path, b.Status.ClusterID = "demo", "default/demo/uid-1/"+name, "before"
 		b.Status.CompletedAt = &metav1.Time{Time: now.Add(-age)}
-		b.Status.Conditions = []metav1.Condition{{Type: backups.Complete, Status: metav1.ConditionTrue}, {Type: backups.Verified, Status: verified}}
+		b.Status.Conditions = []metav1.Condition{{Type: backupplan.Complete, Status: metav1.ConditionTrue}, {Type: backupplan.Verified, Status: verified}}
 		return b
 	}
 	for _, given := range []string{"undo-safety", "gone"} {
@@ -140,7 +140,7 @@ func TestStoredSinceARestore(t *testing.T) {
 // back to a majority is no reason to leave the next loss to a person.
 func TestRestoresOfACluster(t *testing.T) {
 	tried := restoreMade("b-tried", "demo", 5, "RolledBack")
-	tried.Status.NoSurvivor, tried.Status.Conditions = true, []metav1.Condition{{Type: restores.Complete, Message: "no survivor can be used"}}
+	tried.Status.NoSurvivor, tried.Status.Conditions = true, []metav1.Condition{{Type: restoreplan.Complete, Message: "no survivor can be used"}}
 	tried.Status.CompletedAt = &metav1.Time{Time: now.Truncate(time.Second)}
 	undone := restoreMade("undone", "demo", 3, "RolledBack")
 	undone.Status.SafetyBackup, undone.Status.CompletedAt = "undone-safety", tried.Status.CompletedAt
@@ -149,11 +149,11 @@ func TestRestoresOfACluster(t *testing.T) {
 	s.cluster.Spec.Healing.QuorumLossAfter = metav1.Duration{Duration: time.Hour}
 	o := s.observe(t)
 	at := now.Truncate(time.Second)
-	want := core.Restores{Known: true, All: []core.RestoreSeen{
+	want := state.Restores{Known: true, All: []state.RestoreSeen{
 		{Name: "a-running", Made: at.Add(7 * time.Second)}, {Name: "b-tried", Made: at.Add(5 * time.Second), Over: true, NoSurvivor: true, RolledBackAt: at, Message: "no survivor can be used"},
 		{Name: "undone", Made: at.Add(3 * time.Second), Over: true},
 	}}
-	if diff := cmp.Diff(want, o.Restores); diff != "" || o.Cluster.Spec.QuorumLoss != core.FromSurvivor || o.Cluster.Spec.QuorumLossAfter != time.Hour {
+	if diff := cmp.Diff(want, o.Restores); diff != "" || o.Cluster.Spec.QuorumLoss != state.FromSurvivor || o.Cluster.Spec.QuorumLossAfter != time.Hour {
 		t.Errorf("%s, %+v", diff, o.Cluster.Spec)
 	}
 	s.cluster.Labels = map[string]string{render.LabelDrillOf: "demo"}

@@ -10,12 +10,13 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
 // target is the cluster as it is to be next, from which all its objects are built. It runs the next version on the way to that of the spec.
-func target(c render.Cluster, recorded core.Report, held inKubernetes, etcd core.Etcd) render.Cluster {
+func target(c render.Cluster, recorded state.Report, held inKubernetes, etcd state.Etcd) render.Cluster {
 	next := render.Cluster{
 		EtcdCluster: c.EtcdCluster, Domain: c.Domain, Operator: c.Operator,
 		VolumeSize: smallestVolume(c, recorded.ClusterID, held.claims), Database: largestDatabase(etcd),
@@ -25,7 +26,7 @@ func target(c render.Cluster, recorded core.Report, held inKubernetes, etcd core
 		MemberPodsApart: !c.SelectsAsOthers() && !slices.ContainsFunc(held.workloads, func(w appsv1.StatefulSet) bool { return render.IsCalledAsOthers(&w) }),
 	}
 	next.Trust, next.TokenKey = trust(next, held.planes), held.auth.tokenKey
-	if version := core.NextVersion(c.Spec.Version, runningVersions(c, recorded, held.clusterObjects, etcd)); version != c.Spec.Version {
+	if version := plan.NextVersion(c.Spec.Version, runningVersions(c, recorded, held.clusterObjects, etcd)); version != c.Spec.Version {
 		next.EtcdCluster = c.DeepCopy()
 		next.Spec.Version, next.Spec.Image = version, imageOf(version, held.clusterObjects, etcd)
 	}
@@ -34,7 +35,7 @@ func target(c render.Cluster, recorded core.Report, held inKubernetes, etcd core
 
 // imageOf is the image by which members run a version on the way, if the spec has named it before; else it is that of the repository. The one
 // that the spec names by now is of another version.
-func imageOf(version string, held clusterObjects, etcd core.Etcd) string {
+func imageOf(version string, held clusterObjects, etcd state.Etcd) string {
 	for _, s := range etcd.Statuses {
 		for i := range held.pods {
 			pod := &held.pods[i]
@@ -55,8 +56,8 @@ func imageOf(version string, held clusterObjects, etcd core.Etcd) string {
 }
 
 // runningVersions are the versions that members run, or ran when they were last seen.
-func runningVersions(c render.Cluster, recorded core.Report, held clusterObjects, etcd core.Etcd) core.RunningVersions {
-	var running core.RunningVersions
+func runningVersions(c render.Cluster, recorded state.Report, held clusterObjects, etcd state.Etcd) plan.RunningVersions {
+	var running plan.RunningVersions
 	answered := map[string]bool{}
 	for _, s := range etcd.Statuses {
 		// A member that runs on other data says nothing about this cluster.
@@ -86,7 +87,7 @@ func runningVersions(c render.Cluster, recorded core.Report, held clusterObjects
 }
 
 // isMistaken is whether a member has the image that the spec names, for the version that it says, and runs another minor.
-func isMistaken(c render.Cluster, s core.MemberStatus, pods []corev1.Pod) bool {
+func isMistaken(c render.Cluster, s state.MemberStatus, pods []corev1.Pod) bool {
 	image := render.Mirrored(c.Operator.Registry, c.Spec.Image)
 	return image != "" && !render.SameMinor(s.Version, c.Spec.Version) && slices.ContainsFunc(pods, func(pod corev1.Pod) bool {
 		made := render.VersionOf(pod.ObjectMeta, pod.Spec)
@@ -95,12 +96,12 @@ func isMistaken(c render.Cluster, s core.MemberStatus, pods []corev1.Pod) bool {
 }
 
 // versionsOnClaims are the versions that members ran of which only their claims say so, e.g. those of an earlier EtcdCluster.
-func versionsOnClaims(recorded core.Report, claims []corev1.PersistentVolumeClaim, list core.MemberList, known map[string]bool) []string {
+func versionsOnClaims(recorded state.Report, claims []corev1.PersistentVolumeClaim, list state.MemberList, known map[string]bool) []string {
 	var versions []string
 	for i := range claims {
 		note, member := claims[i].Annotations, claims[i].Labels[render.LabelMember]
 		data, version := note[render.AnnotationClusterID], note[render.AnnotationVersion]
-		listed := slices.ContainsFunc(list.Members, func(l core.ListedMember) bool { return l.Name == member })
+		listed := slices.ContainsFunc(list.Members, func(l state.ListedMember) bool { return l.Name == member })
 		other := recorded.ClusterID != "" && data != recorded.ClusterID || list.Known && !listed
 		if data != "" && version != "" && !known[member] && !other && note[render.AnnotationRemoved] != render.Removed {
 			versions = append(versions, version)
@@ -112,7 +113,7 @@ func versionsOnClaims(recorded core.Report, claims []corev1.PersistentVolumeClai
 // voters is the number of voters that the disruption budget is for: those that there may be before it is looked at again. One
 // more learner can be promoted until then, and without the list it is not known which of the members that were reported have
 // been. One that was removed counts until the list is without it.
-func voters(size int, recorded core.Report, etcd core.Etcd) int {
+func voters(size int, recorded state.Report, etcd state.Etcd) int {
 	count, promotable := 0, 0
 	for _, l := range etcd.List.Members {
 		switch {
@@ -152,7 +153,7 @@ func smallestVolume(c render.Cluster, clusterID string, claims []corev1.Persiste
 }
 
 // peerURLs is where the members of the list are reached. Before there is a list, it is what those were told that found the cluster.
-func peerURLs(workloads []appsv1.StatefulSet, list core.MemberList) map[string]string {
+func peerURLs(workloads []appsv1.StatefulSet, list state.MemberList) map[string]string {
 	urls := map[string]string{}
 	for _, l := range list.Members {
 		if l.Name != "" {

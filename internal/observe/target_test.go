@@ -12,13 +12,14 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
 // listed is a member as etcd lists it. The name is etcd's own, which says nothing.
-func (s *situation) listed(member string) core.ListedMember {
-	return core.ListedMember{ID: "id-of-" + member, Name: "x", PeerURL: s.render().PeerURL(member), Started: true}
+func (s *situation) listed(member string) state.ListedMember {
+	return state.ListedMember{ID: "id-of-" + member, Name: "x", PeerURL: s.render().PeerURL(member), Started: true}
 }
 
 // TestListedMembers: members are told by their peer URLs; what has another one is none of ours.
@@ -55,11 +56,11 @@ func recorded(version string, roles ...v1alpha1.MemberRole) (all []v1alpha1.Memb
 }
 
 // joins lists two voters, and one more learner that says something of itself.
-func (s *situation) joins(says core.MemberStatus) {
+func (s *situation) joins(says state.MemberStatus) {
 	list := s.etcd.answer.List.Members
 	if len(list) == 0 {
-		list = []core.ListedMember{s.listed("demo-0"), s.listed("demo-1")}
-		s.etcd.answer.Statuses = []core.MemberStatus{{Member: "demo-0", Answered: true, ID: "id-of-demo-0", LeaderID: "a", RaftApplied: 10_000}}
+		list = []state.ListedMember{s.listed("demo-0"), s.listed("demo-1")}
+		s.etcd.answer.Statuses = []state.MemberStatus{{Member: "demo-0", Answered: true, ID: "id-of-demo-0", LeaderID: "a", RaftApplied: 10_000}}
 	}
 	learner := s.listed("demo-" + string(rune('0'+len(list))))
 	learner.Learner = true
@@ -81,13 +82,13 @@ func TestVotersOfTheBudget(t *testing.T) {
 			s.lists(s.listed("demo-0"), s.listed("demo-1"), learner)
 			s.cluster.Status.Members = recorded("3.6.16", "voter")
 		}, 2},
-		"a learner may become a voter": {func(s *situation) { s.joins(core.MemberStatus{Answered: true, LeaderID: "a", RaftApplied: 9_500}) }, 3},
-		"it is behind":                 {func(s *situation) { s.joins(core.MemberStatus{Answered: true, LeaderID: "a", RaftApplied: 5_000}) }, 2},
-		"it knows no leader":           {func(s *situation) { s.joins(core.MemberStatus{Answered: true, RaftApplied: 10_000}) }, 2},
-		"it does not answer":           {func(s *situation) { s.joins(core.MemberStatus{}) }, 2},
+		"a learner may become a voter": {func(s *situation) { s.joins(state.MemberStatus{Answered: true, LeaderID: "a", RaftApplied: 9_500}) }, 3},
+		"it is behind":                 {func(s *situation) { s.joins(state.MemberStatus{Answered: true, LeaderID: "a", RaftApplied: 5_000}) }, 2},
+		"it knows no leader":           {func(s *situation) { s.joins(state.MemberStatus{Answered: true, RaftApplied: 10_000}) }, 2},
+		"it does not answer":           {func(s *situation) { s.joins(state.MemberStatus{}) }, 2},
 		"two learners, one at a time": {func(s *situation) {
-			s.joins(core.MemberStatus{Answered: true, LeaderID: "a", RaftApplied: 10_000})
-			s.joins(core.MemberStatus{Answered: true, LeaderID: "a", RaftApplied: 10_000})
+			s.joins(state.MemberStatus{Answered: true, LeaderID: "a", RaftApplied: 10_000})
+			s.joins(state.MemberStatus{Answered: true, LeaderID: "a", RaftApplied: 10_000})
 		}, 3},
 		"by the last report, whoever was promoted since": {func(s *situation) {
 			s.cluster.Status.Members = recorded("3.6.16", "leader", "voter", "learner", "voter", "voter")
@@ -124,18 +125,18 @@ func TestHowMembersOfKeptVolumesAreReached(t *testing.T) {
 	known := func(s *situation) { s.lists(s.listed("demo-0"), s.listed("demo-1")) }
 	for name, test := range map[string]struct {
 		given []func(*situation)
-		want  core.PeerMode
+		want  state.PeerMode
 	}{
-		"plain, taken over as such":         {[]func(*situation){says("demo-0", ""), says("demo-1", "")}, core.PeersPlain},
-		"plain, to talk TLS":                {[]func(*situation){secured, says("demo-0", ""), says("demo-1", "")}, core.PeersBoth},
-		"TLS, taken over as such":           {[]func(*situation){secured, says("demo-0", "TLS"), says("demo-1", "TLS")}, core.PeersTLS},
-		"TLS, to talk plain":                {[]func(*situation){says("demo-0", "TLS"), says("demo-1", "TLS")}, core.PeersBoth},
-		"on the way to TLS":                 {[]func(*situation){secured, says("demo-0", "both"), says("demo-1", "TLS")}, core.PeersBoth},
-		"in words of another operator":      {[]func(*situation){says("demo-0", "quic")}, core.PeersBoth},
-		"a claim that never had data":       {[]func(*situation){secured, says("demo-0", "TLS"), empty}, core.PeersTLS},
-		"one of a removed member":           {[]func(*situation){secured, says("demo-0", "TLS"), removed}, core.PeersTLS},
-		"its StatefulSet knows better":      {[]func(*situation){secured, says("demo-0", "TLS"), says("demo-1", ""), made}, core.PeersTLS},
-		"the list knows better than claims": {[]func(*situation){secured, says("demo-0", ""), says("demo-1", ""), known}, core.PeersTLS},
+		"plain, taken over as such":         {[]func(*situation){says("demo-0", ""), says("demo-1", "")}, state.PeersPlain},
+		"plain, to talk TLS":                {[]func(*situation){secured, says("demo-0", ""), says("demo-1", "")}, state.PeersBoth},
+		"TLS, taken over as such":           {[]func(*situation){secured, says("demo-0", "TLS"), says("demo-1", "TLS")}, state.PeersTLS},
+		"TLS, to talk plain":                {[]func(*situation){says("demo-0", "TLS"), says("demo-1", "TLS")}, state.PeersBoth},
+		"on the way to TLS":                 {[]func(*situation){secured, says("demo-0", "both"), says("demo-1", "TLS")}, state.PeersBoth},
+		"in words of another operator":      {[]func(*situation){says("demo-0", "quic")}, state.PeersBoth},
+		"a claim that never had data":       {[]func(*situation){secured, says("demo-0", "TLS"), empty}, state.PeersTLS},
+		"one of a removed member":           {[]func(*situation){secured, says("demo-0", "TLS"), removed}, state.PeersTLS},
+		"its StatefulSet knows better":      {[]func(*situation){secured, says("demo-0", "TLS"), says("demo-1", ""), made}, state.PeersTLS},
+		"the list knows better than claims": {[]func(*situation){secured, says("demo-0", ""), says("demo-1", ""), known}, state.PeersTLS},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newSituation()
@@ -151,13 +152,13 @@ func TestHowMembersOfKeptVolumesAreReached(t *testing.T) {
 
 // TestSurplusBudget: with a single voter it would make its node impossible to drain.
 func TestSurplusBudget(t *testing.T) {
-	surplus := func(change func(s *situation, b *policyv1.PodDisruptionBudget)) []core.Object {
+	surplus := func(change func(s *situation, b *policyv1.PodDisruptionBudget)) []state.Object {
 		t.Helper()
 		s, budget := newSituation(), &policyv1.PodDisruptionBudget{}
 		applied(t, s.render().Objects()[3], budget)
 		s.lists(s.listed("demo-0"))
 		change(s, budget)
-		var found []core.Object
+		var found []state.Object
 		for _, object := range s.add(budget).observe(t).Objects {
 			if object.Kind == "PodDisruptionBudget" {
 				found = append(found, object)
@@ -165,7 +166,7 @@ func TestSurplusBudget(t *testing.T) {
 		}
 		return found
 	}
-	if got := surplus(func(*situation, *policyv1.PodDisruptionBudget) {}); !slices.Equal(got, []core.Object{{Kind: "PodDisruptionBudget", Name: "demo", State: core.Obsolete}}) {
+	if got := surplus(func(*situation, *policyv1.PodDisruptionBudget) {}); !slices.Equal(got, []state.Object{{Kind: "PodDisruptionBudget", Name: "demo", State: state.Obsolete}}) {
 		t.Errorf("%v", got)
 	}
 	for name, change := range map[string]func(s *situation, b *policyv1.PodDisruptionBudget){
@@ -181,7 +182,7 @@ func TestSurplusBudget(t *testing.T) {
 			t.Errorf("%s: %v", name, got)
 		}
 	}
-	if got := surplus(func(s *situation, _ *policyv1.PodDisruptionBudget) { s.lists(s.listed("demo-0"), s.listed("demo-1")) }); len(got) != 1 || got[0].State == core.Obsolete {
+	if got := surplus(func(s *situation, _ *policyv1.PodDisruptionBudget) { s.lists(s.listed("demo-0"), s.listed("demo-1")) }); len(got) != 1 || got[0].State == state.Obsolete {
 		t.Errorf("of two voters: %v", got)
 	}
 	s := newSituation()
@@ -217,7 +218,7 @@ func TestImagesOnTheWay(t *testing.T) {
 				set.Spec.Replicas = new(int32(0))
 			} else {
 				s.add(pod)
-				s.etcd.answer.Statuses = []core.MemberStatus{{Member: "demo-0", Answered: true, Version: test.runs}}
+				s.etcd.answer.Statuses = []state.MemberStatus{{Member: "demo-0", Answered: true, Version: test.runs}}
 			}
 			s.cluster.Spec.Version, s.cluster.Spec.Image = test.spec, wanted
 			if got := s.add(set).observe(t).Render.Image(); got != test.want {
@@ -230,7 +231,7 @@ func TestImagesOnTheWay(t *testing.T) {
 	wrong.cluster.Spec.Image = wanted
 	first := wrong.pod("demo-0")
 	first.Spec.Containers[0].Image = wanted
-	wrong.etcd.answer.Statuses = []core.MemberStatus{{Member: "demo-0", Answered: true, Version: "3.8.0"}, {Member: "demo-1", Answered: true, Version: "3.6.16"}}
+	wrong.etcd.answer.Statuses = []state.MemberStatus{{Member: "demo-0", Answered: true, Version: "3.8.0"}, {Member: "demo-1", Answered: true, Version: "3.6.16"}}
 	if o := wrong.add(first).observe(t); o.Cluster.Spec.Version != "3.6.16" || o.Render.Image() != wanted {
 		t.Errorf("the next version is %s, of %s", o.Cluster.Spec.Version, o.Render.Image())
 	}
@@ -243,7 +244,7 @@ func TestImagesOnTheWay(t *testing.T) {
 	moved := s.pod("demo-1")
 	moved.Spec.Containers[0].Image = wanted
 	s.lists(s.listed("demo-0"), s.listed("demo-1"))
-	s.etcd.answer.Statuses = []core.MemberStatus{{Member: "demo-0", Answered: true, Version: "3.6.16"}, {Member: "demo-1", Answered: true, Version: "3.7.3"}}
+	s.etcd.answer.Statuses = []state.MemberStatus{{Member: "demo-0", Answered: true, Version: "3.6.16"}, {Member: "demo-1", Answered: true, Version: "3.7.3"}}
 	if got := s.add(behind, moved).observe(t).Render.Image(); got != old {
 		t.Errorf("a member that joins gets %s", got)
 	}
@@ -272,10 +273,10 @@ func TestWaypoints(t *testing.T) {
 			s.cluster.Spec.Config = map[string]v1alpha1.ConfigValue{"feature-gates": "FastLeaseKeepAlive=true", "max-learners": "1"}
 			if test.recorded != "" {
 				s.cluster.Status.Members = recorded(test.recorded, "leader")
-				s.etcd.answer.Statuses = []core.MemberStatus{{Member: "demo-0", Answered: true, Version: test.recorded}}
+				s.etcd.answer.Statuses = []state.MemberStatus{{Member: "demo-0", Answered: true, Version: test.recorded}}
 			}
 			if test.answers != "" {
-				s.etcd.answer.Statuses = []core.MemberStatus{{Member: "demo-0", Answered: true, Version: test.answers}}
+				s.etcd.answer.Statuses = []state.MemberStatus{{Member: "demo-0", Answered: true, Version: test.answers}}
 			}
 			if test.asleep {
 				set := s.workload(t, "demo-0")
@@ -321,7 +322,7 @@ func TestWaypoints(t *testing.T) {
 			if test.joining {
 				s.cluster.Spec.Size = new(int32(3))
 			}
-			s.etcd.answer.Statuses = []core.MemberStatus{{Member: "demo-0", Answered: true, Version: "3.6.14"}}
+			s.etcd.answer.Statuses = []state.MemberStatus{{Member: "demo-0", Answered: true, Version: "3.6.14"}}
 			if test.recorded != "" {
 				s.cluster.Status.Members = recorded(test.recorded, "leader", "voter")
 			}
@@ -334,7 +335,7 @@ func TestWaypoints(t *testing.T) {
 	s := newSituation()
 	s.cluster.Spec.Version = "3.7.3"
 	s.cluster.Status.Members = recorded("3.5.33", "leader", "voter")
-	s.etcd.answer.Statuses = []core.MemberStatus{{Member: "demo-0", Answered: true, Version: "3.6.16"}, {Member: "demo-1", Version: "3.7.3"}}
+	s.etcd.answer.Statuses = []state.MemberStatus{{Member: "demo-0", Answered: true, Version: "3.6.16"}, {Member: "demo-1", Version: "3.7.3"}}
 	if got := s.observe(t).Cluster.Spec.Version; got != "3.6.16" {
 		t.Error(got)
 	}
@@ -370,7 +371,7 @@ func TestWaypointsOfClaims(t *testing.T) {
 		}, "3.6.14"},
 		"the member says more": {func(s *situation) {
 			claim(s, "demo-0")
-			s.etcd.answer.Statuses = []core.MemberStatus{{Member: "demo-0", Answered: true, Version: "3.6.16"}}
+			s.etcd.answer.Statuses = []state.MemberStatus{{Member: "demo-0", Answered: true, Version: "3.6.16"}}
 		}, "3.7.3"},
 		"the status says more": {func(s *situation) {
 			claim(s, "demo-0")
@@ -380,13 +381,13 @@ func TestWaypointsOfClaims(t *testing.T) {
 		"one answers, another does not yet": {func(s *situation) {
 			claim(s, "demo-0")
 			claim(s, "demo-1")
-			s.etcd.answer.Statuses = []core.MemberStatus{{Member: "demo-0", Answered: true, Version: "3.5.20"}}
+			s.etcd.answer.Statuses = []state.MemberStatus{{Member: "demo-0", Answered: true, Version: "3.5.20"}}
 		}, "3.5.20"},
 		"etcd does not list it": {func(s *situation) {
 			claim(s, "demo-1")
 			s.lists(s.listed("demo-0"))
 			s.cluster.Spec.Size = new(int32(1))
-			s.etcd.answer.Statuses = []core.MemberStatus{{Member: "demo-0", Answered: true, Version: "3.6.16"}}
+			s.etcd.answer.Statuses = []state.MemberStatus{{Member: "demo-0", Answered: true, Version: "3.6.16"}}
 		}, "3.7.3"},
 	} {
 		s := newSituation()
@@ -424,13 +425,13 @@ func TestSpec(t *testing.T) {
 func TestHibernated(t *testing.T) {
 	for name, test := range map[string]struct {
 		size, replicas int32
-		state          core.ObjectState
+		state          state.ObjectState
 		stopped        bool
 	}{
-		"awake":           {3, 1, core.Current, false},
-		"asleep":          {0, 0, core.Current, true},
-		"to be put aside": {0, 1, core.Drifted, false},
-		"to be woken":     {3, 0, core.Drifted, true},
+		"awake":           {3, 1, state.Current, false},
+		"asleep":          {0, 0, state.Current, true},
+		"to be put aside": {0, 1, state.Drifted, false},
+		"to be woken":     {3, 0, state.Drifted, true},
 	} {
 		s := newSituation()
 		s.cluster.Spec.Size = new(test.size)
@@ -446,8 +447,8 @@ func TestHibernated(t *testing.T) {
 func TestJoining(t *testing.T) {
 	s := newSituation()
 	set := &appsv1.StatefulSet{}
-	applied(t, s.render().StatefulSet(core.ApplyMember{Member: "demo-7", Start: core.StartJoin, InitialCluster: []string{"demo-2", "demo-7"}}), set)
-	if got := s.add(set).member(t, "demo-7").Workload; got.State != core.Current || got.Start != core.StartJoin || !slices.Equal(got.InitialCluster, []string{"demo-2", "demo-7"}) {
+	applied(t, s.render().StatefulSet(plan.ApplyMember{Member: "demo-7", Start: state.StartJoin, InitialCluster: []string{"demo-2", "demo-7"}}), set)
+	if got := s.add(set).member(t, "demo-7").Workload; got.State != state.Current || got.Start != state.StartJoin || !slices.Equal(got.InitialCluster, []string{"demo-2", "demo-7"}) {
 		t.Errorf("%+v", got)
 	}
 }
@@ -463,7 +464,7 @@ func TestLogIsNoDrift(t *testing.T) {
 	for _, asked := range []*v1alpha1.WALStorage{nil, {Size: new(resource.MustParse("2Gi"))}} {
 		s.cluster.Spec.Storage.WAL = asked
 		for _, name := range []string{"demo-0", "demo-1"} {
-			if got := s.member(t, name).Workload.State; got != core.Current {
+			if got := s.member(t, name).Workload.State; got != state.Current {
 				t.Errorf("%s with %v asked for: %d", name, asked, got)
 			}
 		}

@@ -8,13 +8,13 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
 // TokenKeys is the state of a cluster's JWT signing keys. It is empty with simple tokens.
 type TokenKeys struct {
-	core.Tokens
+	state.Tokens
 	// Secret is nil if it does not exist or belongs to something else.
 	Secret *corev1.Secret
 	// Needed are the stored keys that are current or still mounted by a member.

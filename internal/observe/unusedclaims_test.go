@@ -5,7 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
 func TestUnusedPVCs_AreNamedInTheStatus(t *testing.T) {
@@ -18,9 +19,9 @@ func TestUnusedPVCs_AreNamedInTheStatus(t *testing.T) {
 	}
 	observed := s.observe(t)
 	observed.Members, observed.Cluster.Spec.Size = nil, 0 // Nothing else is to be reported.
-	conditions := core.Decide(observed.Observation).Report.Conditions
-	if !slices.ContainsFunc(conditions, func(c core.Condition) bool {
-		return c.Type == core.Degraded && c.Status == core.False && strings.HasSuffix(c.Message, "kubectl --namespace default delete pvc data-demo-0-1 wal-demo-0-1")
+	conditions := decision.Decide(observed.Observation).Report.Conditions
+	if !slices.ContainsFunc(conditions, func(c state.Condition) bool {
+		return c.Type == state.Degraded && c.Status == state.False && strings.HasSuffix(c.Message, "kubectl --namespace default delete pvc data-demo-0-1 wal-demo-0-1")
 	}) {
 		t.Errorf("the conditions are %v", conditions)
 	}

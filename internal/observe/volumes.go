@@ -17,21 +17,21 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
 // volume reads the claim of one of a member's volumes and compares it with what the spec asks for. database is the size of the cluster's largest database, and
 // placed whether the member's pod was given its node by this very spec. If the API server does not say what that takes, it is an error: a member that is
 // exchanged would else seem to need that no more for a moment, and the one that has joined in its place would be removed as one too many.
-func (o *Observer) volume(ctx context.Context, c render.Cluster, claim *corev1.PersistentVolumeClaim, database int64, placed bool) (core.Volume, error) {
+func (o *Observer) volume(ctx context.Context, c render.Cluster, claim *corev1.PersistentVolumeClaim, database int64, placed bool) (state.Volume, error) {
 	if !isMemberClaim(c, claim) {
 		// Nobody keeps what it says up to date.
-		return core.Volume{
+		return state.Volume{
 			Name: claim.Name, UID: string(claim.UID), Deleting: claim.DeletionTimestamp != nil, Bound: true, Unlabeled: true, Retained: true, WantRetained: true,
 		}, nil
 	}
-	v := core.Volume{
+	v := state.Volume{
 		Name:         claim.Name,
 		UID:          string(claim.UID),
 		Deleting:     claim.DeletionTimestamp != nil,
@@ -64,7 +64,7 @@ func (o *Observer) volume(ctx context.Context, c render.Cluster, claim *corev1.P
 	v.Retained = !slices.ContainsFunc(claim.OwnerReferences, isCluster)
 	switch {
 	case claim.Status.Phase == corev1.ClaimLost:
-		v.Problem = core.Problem{Reason: core.ReasonVolumeLost, Message: fmt.Sprintf("claim %s has lost its volume %s", claim.Name, claim.Spec.VolumeName)}
+		v.Problem = state.Problem{Reason: state.ReasonVolumeLost, Message: fmt.Sprintf("claim %s has lost its volume %s", claim.Name, claim.Spec.VolumeName)}
 	case v.Bound:
 		v.Growing = claim.Status.Capacity.Storage().Cmp(*claim.Spec.Resources.Requests.Storage()) < 0
 		if v.Removed {
@@ -101,7 +101,7 @@ func (o *Observer) copyOf(ctx context.Context, uid string) (string, error) {
 
 // compareVolume compares a volume with the one that is wanted. It may grow in place; for any other difference its member has to be
 // exchanged.
-func (o *Observer) compareVolume(ctx context.Context, c render.Cluster, claim *corev1.PersistentVolumeClaim, v *core.Volume, database int64, placed bool) (err error) {
+func (o *Observer) compareVolume(ctx context.Context, c render.Cluster, claim *corev1.PersistentVolumeClaim, v *state.Volume, database int64, placed bool) (err error) {
 	wanted, class, usual := c.VolumeSizeOf(claim.Name), c.Spec.Storage.StorageClassName, v1alpha1.DefaultVolumeSize
 	if v.OnlyLog = strings.HasPrefix(claim.Name, render.WALVolume+"-"); v.OnlyLog {
 		if c.Spec.Storage.WAL == nil {
@@ -201,7 +201,7 @@ func notedSize(claim *corev1.PersistentVolumeClaim) *resource.Quantity {
 }
 
 // largestDatabase is the size of the largest database that a member reports, in bytes.
-func largestDatabase(etcd core.Etcd) int64 {
+func largestDatabase(etcd state.Etcd) int64 {
 	var largest int64
 	for _, s := range etcd.Statuses {
 		largest = max(largest, s.DBSize)
@@ -228,11 +228,11 @@ func (o *Observer) expandable(ctx context.Context, name string) (bool, error) {
 }
 
 // compareVolumeCount says of a member's first volume what no single volume shows: that there should be one more, or one less.
-func compareVolumeCount(c render.Cluster, m *core.Member) {
+func compareVolumeCount(c render.Cluster, m *state.Member) {
 	if len(m.Volumes) == 0 || c.Spec.Storage.Medium == v1alpha1.StorageMediumMemory {
 		return
 	}
-	wal := slices.ContainsFunc(m.Volumes, func(v core.Volume) bool { return v.Name == render.ClaimName(render.WALVolume, m.Name) })
+	wal := slices.ContainsFunc(m.Volumes, func(v state.Volume) bool { return v.Name == render.ClaimName(render.WALVolume, m.Name) })
 	switch {
 	case wal && c.Spec.Storage.WAL == nil:
 		m.Volumes[0].Mismatch = "it has a volume for its log, and spec.storage.wal asks for none"
@@ -271,7 +271,7 @@ func (o *Observer) readReach(ctx context.Context, claim *corev1.PersistentVolume
 }
 
 // RecordedVolumes are the volumes of the members that a report names, compared with those that the spec asks for.
-func (o *Observer) RecordedVolumes(ctx context.Context, c render.Cluster, recorded core.Report) (map[string][]core.Volume, error) {
+func (o *Observer) RecordedVolumes(ctx context.Context, c render.Cluster, recorded state.Report) (map[string][]state.Volume, error) {
 	held, err := claims(ctx, o.Live, c)
 	if err != nil {
 		return nil, err
@@ -280,9 +280,9 @@ func (o *Observer) RecordedVolumes(ctx context.Context, c render.Cluster, record
 	for _, m := range recorded.Members {
 		database = max(database, m.Figures.DBSize)
 	}
-	volumes := map[string][]core.Volume{}
+	volumes := map[string][]state.Volume{}
 	for _, m := range recorded.Members {
-		member := core.Member{Name: m.Name}
+		member := state.Member{Name: m.Name}
 		for i := range held {
 			if held[i].Labels[render.LabelMember] != m.Name {
 				continue

@@ -17,8 +17,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -51,7 +52,7 @@ func TestVolumeIsLost(t *testing.T) {
 	claim := s.claim("demo-0")
 	claim.Status.Phase = corev1.ClaimLost
 	got := s.add(claim).member(t, "demo-0").Volumes[0]
-	if want := (core.Problem{Reason: core.ReasonVolumeLost, Message: "claim data-demo-0-0 has lost its volume pv-demo-0"}); got.Problem != want || !got.Bound || got.Mismatch != "" {
+	if want := (state.Problem{Reason: state.ReasonVolumeLost, Message: "claim data-demo-0-0 has lost its volume pv-demo-0"}); got.Problem != want || !got.Bound || got.Mismatch != "" {
 		t.Errorf("%+v", got)
 	}
 }
@@ -263,16 +264,16 @@ func TestVolumesCannotBeCompared(t *testing.T) {
 // TestAutoGrowTakenAway: what has grown by itself stays, however large the database is by now, and keeps nobody from being replaced.
 func TestAutoGrowTakenAway(t *testing.T) {
 	s := newSituation()
-	s.etcd.answer.Statuses = []core.MemberStatus{{Member: "demo-0", Answered: true, DBSize: gib}}
+	s.etcd.answer.Statuses = []state.MemberStatus{{Member: "demo-0", Answered: true, DBSize: gib}}
 	claim := resized(s.claim("demo-0"), "3Gi")
 	claim.Annotations[render.AnnotationAskedSize] = "1Gi"
 	s.cluster.Spec.Storage.StorageClassName = new("fast")
 	got := s.add(claim).observe(t)
 	volume := got.Members[0].Volumes[0]
-	if refused := core.ShrinkRefused("demo-0", volume, gib); !refused.IsZero() || !strings.Contains(volume.Mismatch, "fast is asked for") {
+	if refused := plan.ShrinkRefused("demo-0", volume, gib); !refused.IsZero() || !strings.Contains(volume.Mismatch, "fast is asked for") {
 		t.Errorf("refused: %q, misfit %q", refused.Message, volume.Mismatch)
 	}
-	joins := got.Render.StatefulSet(core.ApplyMember{Member: "demo-3", Start: core.StartJoin})
+	joins := got.Render.StatefulSet(plan.ApplyMember{Member: "demo-3", Start: state.StartJoin})
 	if size := joins.Spec.VolumeClaimTemplates[0].Spec.Resources.Requests.Storage(); size.Value() != 3*gib {
 		t.Errorf("a new member, which copies the database, has a volume of %s", size)
 	}
@@ -360,7 +361,7 @@ func TestVolumeOfTheLog(t *testing.T) {
 			s.cluster.Spec.Storage.WAL = test.asked
 			// The database's growth is none of the log's.
 			s.cluster.Spec.Storage.AutoGrow = &v1alpha1.AutoGrowSpec{Limit: resource.MustParse("1Gi"), ThresholdPercent: 80}
-			s.etcd.answer.Statuses = []core.MemberStatus{{Member: "demo-0", Answered: true, DBSize: 9 * gib}}
+			s.etcd.answer.Statuses = []state.MemberStatus{{Member: "demo-0", Answered: true, DBSize: 9 * gib}}
 			s.add(s.claim("demo-0"))
 			if test.has {
 				log := resized(s.logClaim("demo-0"), "2Gi")
@@ -371,7 +372,7 @@ func TestVolumeOfTheLog(t *testing.T) {
 			if volumes[0].Mismatch != test.data || test.has && volumes[1].Mismatch != test.log {
 				t.Errorf("%+v", volumes)
 			}
-			if refused := core.ShrinkRefused("demo-0", volumes[len(volumes)-1], 9*gib); test.has && !refused.IsZero() {
+			if refused := plan.ShrinkRefused("demo-0", volumes[len(volumes)-1], 9*gib); test.has && !refused.IsZero() {
 				t.Errorf("the database is not on the volume of the log: %s", refused.Message)
 			}
 		})
@@ -402,7 +403,7 @@ func TestAutoGrow(t *testing.T) {
 			s := newSituation(growing("slow", new(true)))
 			s.cluster.Spec.Storage.AutoGrow = &v1alpha1.AutoGrowSpec{Limit: resource.MustParse(test.limit), ThresholdPercent: 80}
 			// The largest database counts, whoever has it.
-			s.etcd.answer.Statuses = []core.MemberStatus{{Member: "demo-1", DBSize: test.database}, {Member: "demo-0", DBSize: test.database / 2}}
+			s.etcd.answer.Statuses = []state.MemberStatus{{Member: "demo-1", DBSize: test.database}, {Member: "demo-0", DBSize: test.database / 2}}
 			claim := resized(s.claim("demo-0"), test.has)
 			claim.Spec.StorageClassName = new("slow")
 			got := s.add(claim).member(t, "demo-0").Volumes[0]
@@ -418,14 +419,14 @@ func TestGrownByExchange(t *testing.T) {
 	for _, database := range []int64{gib / 5 * 4, 7 * gib} {
 		s := newSituation(growing("fixed", nil))
 		s.cluster.Spec.Storage.AutoGrow = &v1alpha1.AutoGrowSpec{Limit: resource.MustParse("20Gi"), ThresholdPercent: 80}
-		s.etcd.answer.Statuses = []core.MemberStatus{{Member: "demo-0", Answered: true, DBSize: database}}
+		s.etcd.answer.Statuses = []state.MemberStatus{{Member: "demo-0", Answered: true, DBSize: database}}
 		claim := s.claim("demo-0")
 		claim.Spec.StorageClassName = new("fixed")
 		got := s.add(claim).observe(t)
 		if !strings.Contains(got.Members[0].Volumes[0].Mismatch, "does not let it grow") {
 			t.Fatalf("%+v", got.Members[0].Volumes)
 		}
-		joins := got.Render.StatefulSet(core.ApplyMember{Member: "demo-3", Start: core.StartJoin}).Spec.VolumeClaimTemplates[0]
+		joins := got.Render.StatefulSet(plan.ApplyMember{Member: "demo-3", Start: state.StartJoin}).Spec.VolumeClaimTemplates[0]
 		next := resized(s.claim("demo-3"), joins.Spec.Resources.Requests.Storage().String())
 		next.Annotations, next.Spec.StorageClassName = joins.Annotations, new("fixed")
 		if got := s.add(next).member(t, "demo-3").Volumes[0]; got.Mismatch != "" {
@@ -506,8 +507,8 @@ func TestClaimsWithoutLabels(t *testing.T) {
 	restored.Labels = nil
 	other := newSituation().claim("demo-1")
 	other.Name, other.Labels = "data-demo-1-0-0", nil // Of the cluster demo-1.
-	want := core.Volume{Name: "data-demo-1-0", UID: "claim-of-demo-1", Bound: true, Unlabeled: true, Retained: true, WantRetained: true}
-	if got := newSituation(restored, other).observe(t); len(got.Members) != 1 || !reflect.DeepEqual(got.Members[0].Volumes, []core.Volume{want}) {
+	want := state.Volume{Name: "data-demo-1-0", UID: "claim-of-demo-1", Bound: true, Unlabeled: true, Retained: true, WantRetained: true}
+	if got := newSituation(restored, other).observe(t); len(got.Members) != 1 || !reflect.DeepEqual(got.Members[0].Volumes, []state.Volume{want}) {
 		t.Errorf("%+v", got.Members)
 	}
 	formed := newSituation(restored, other)

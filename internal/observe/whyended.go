@@ -7,15 +7,15 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
 // dataCauses say in a sentence what [dataProblem] has found.
-var dataCauses = map[core.Reason]string{
-	core.ReasonMemberRemoved: "the cluster has removed this member",
-	core.ReasonDataDiffers:   "its data differs from that of another member",
-	core.ReasonVolumeEmpty:   "it finds no data on its volume",
-	core.ReasonDataCorrupt:   "the data on its volume is damaged",
+var dataCauses = map[state.Reason]string{
+	state.ReasonMemberRemoved: "the cluster has removed this member",
+	state.ReasonDataDiffers:   "its data differs from that of another member",
+	state.ReasonVolumeEmpty:   "it finds no data on its volume",
+	state.ReasonDataCorrupt:   "the data on its volume is damaged",
 }
 
 // otherCauses say in a sentence what etcd's last complaint means, by a part of it.
@@ -37,7 +37,7 @@ const killed = 137
 
 // whyEnded says in a sentence why etcd ended. Where the cause is not known it quotes one line of the log, without the time: a member that
 // ends again and again for one reason is told of in the same words.
-func whyEnded(pod *corev1.Pod, reason core.Reason, ended *corev1.ContainerStateTerminated) string {
+func whyEnded(pod *corev1.Pod, reason state.Reason, ended *corev1.ContainerStateTerminated) string {
 	if cause, known := dataCauses[reason]; known {
 		return cause
 	}

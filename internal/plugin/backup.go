@@ -12,7 +12,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/backups"
+	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
 )
 
 func backupCommand(access *access) *cobra.Command {
@@ -62,15 +62,15 @@ func named(cluster *v1alpha1.EtcdCluster, name string) metav1.ObjectMeta {
 // stepOfBackup says how far a backup is. It may end well without a trial: if none is wanted, or there is no key to decrypt it.
 func stepOfBackup(backup *v1alpha1.EtcdBackup) step {
 	phase := string(backup.Status.Phase)
-	kind := backups.Complete
-	if phase == backups.PhaseVerifying || phase == backups.PhaseCompleted {
-		kind = backups.Verified
+	kind := backupplan.Complete
+	if phase == backupplan.PhaseVerifying || phase == backupplan.PhaseCompleted {
+		kind = backupplan.Verified
 	}
 	said := condition(backup.Status.Conditions, kind)
 	return step{
 		doing:  describePhase(phase, said.Message),
-		over:   phase == backups.PhaseCompleted,
-		failed: phase == backups.PhaseFailed || phase == backups.PhaseCompleted && said.Status == metav1.ConditionFalse,
+		over:   phase == backupplan.PhaseCompleted,
+		failed: phase == backupplan.PhaseFailed || phase == backupplan.PhaseCompleted && said.Status == metav1.ConditionFalse,
 	}
 }
 

@@ -11,7 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/backups"
+	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
 )
 
 func TestBackup(t *testing.T) {
@@ -44,11 +44,11 @@ func TestBackupWaits(t *testing.T) {
 		verified         metav1.ConditionStatus
 		printed, problem string
 	}{
-		"verified":    {backups.PhaseCompleted, "True", "etcdbackup/b: Completed, of the trial\n", ""},
-		"not tried":   {backups.PhaseCompleted, "Unknown", "etcdbackup/b: Completed, of the trial\n", ""},
-		"it differs":  {backups.PhaseCompleted, "False", "", "etcdbackup/b: Completed, of the trial"},
-		"it fails":    {backups.PhaseFailed, "Unknown", "", "etcdbackup/b: Failed, of the copy"},
-		"it is stuck": {backups.PhaseRunning, "Unknown", "", "etcdbackup/b is not done, and goes on without this command: --timeout of 1.5s is over"},
+		"verified":    {backupplan.PhaseCompleted, "True", "etcdbackup/b: Completed, of the trial\n", ""},
+		"not tried":   {backupplan.PhaseCompleted, "Unknown", "etcdbackup/b: Completed, of the trial\n", ""},
+		"it differs":  {backupplan.PhaseCompleted, "False", "", "etcdbackup/b: Completed, of the trial"},
+		"it fails":    {backupplan.PhaseFailed, "Unknown", "", "etcdbackup/b: Failed, of the copy"},
+		"it is stuck": {backupplan.PhaseRunning, "Unknown", "", "etcdbackup/b is not done, and goes on without this command: --timeout of 1.5s is over"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
@@ -59,12 +59,12 @@ func TestBackupWaits(t *testing.T) {
 					Get: func(ctx context.Context, under client.WithWatch, key client.ObjectKey, into client.Object, options ...client.GetOption) error {
 						err := under.Get(ctx, key, into, options...)
 						if backup, is := into.(*v1alpha1.EtcdBackup); is {
-							backup.Status.Phase = v1alpha1.BackupPhase(backups.PhaseRunning)
+							backup.Status.Phase = v1alpha1.BackupPhase(backupplan.PhaseRunning)
 							if looks++; looks > 1 {
 								backup.Status.Phase = v1alpha1.BackupPhase(end.phase)
 							}
 							backup.Status.Conditions = []metav1.Condition{
-								{Type: backups.Complete, Message: "of the copy"}, {Type: backups.Verified, Status: end.verified, Message: "of the trial"},
+								{Type: backupplan.Complete, Message: "of the copy"}, {Type: backupplan.Verified, Status: end.verified, Message: "of the trial"},
 							}
 						}
 						return err

@@ -20,7 +20,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/backups"
+	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
@@ -253,7 +253,7 @@ func yesOrNo(is bool) string {
 
 // describeKnown is what stands for a backup, and whether it was proven good.
 func describeKnown(known *v1alpha1.EtcdBackup) string {
-	if meta.IsStatusConditionTrue(known.Status.Conditions, backups.Verified) {
+	if meta.IsStatusConditionTrue(known.Status.Conditions, backupplan.Verified) {
 		return known.Name + " (verified)"
 	}
 	return known.Name
@@ -311,7 +311,7 @@ func adoptCommand(access *access) *cobra.Command {
 // stepOfTrial says how far a backup is that is to be tried out. Without a trial it has failed: nobody knows whether it is good.
 func stepOfTrial(backup *v1alpha1.EtcdBackup) step {
 	now := stepOfBackup(backup)
-	now.failed = now.failed || now.over && !meta.IsStatusConditionTrue(backup.Status.Conditions, backups.Verified)
+	now.failed = now.failed || now.over && !meta.IsStatusConditionTrue(backup.Status.Conditions, backupplan.Verified)
 	return now
 }
 

@@ -20,8 +20,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/backups"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kinds"
+	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
@@ -166,7 +166,7 @@ func TestKnownBackups(t *testing.T) {
 	backup := func(name string, at *v1alpha1.BackupStore, status metav1.ConditionStatus) *v1alpha1.EtcdBackup {
 		b := &v1alpha1.EtcdBackup{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name}}
 		b.Status.Path, b.Status.Store = "a/b/c/d", at
-		b.Status.Conditions = []metav1.Condition{{Type: backups.Verified, Status: status}}
+		b.Status.Conditions = []metav1.Condition{{Type: backupplan.Verified, Status: status}}
 		return b
 	}
 	k := &kube{namespace: "default", Client: fake.NewClientBuilder().WithScheme(kinds.Scheme()).WithObjects(
@@ -188,15 +188,15 @@ func TestWaitingForATrial(t *testing.T) {
 			"etcdbackup/last: Completed, no key for it": {Status: metav1.ConditionUnknown, Message: "no key for it"},
 		} {
 			demo := clusterOf("demo", 3)
-			demo.Spec.Backup, last.Type = &v1alpha1.BackupSpec{}, backups.Verified
+			demo.Spec.Backup, last.Type = &v1alpha1.BackupSpec{}, backupplan.Verified
 			k, looks := kubeWith(t, demo), 0
 			k.Client = interceptor.NewClient(k.Client.(client.WithWatch), interceptor.Funcs{
 				Get: func(ctx context.Context, under client.WithWatch, name client.ObjectKey, into client.Object, options ...client.GetOption) error {
 					if backup, is := into.(*v1alpha1.EtcdBackup); is {
-						runs := metav1.Condition{Type: backups.Verified, Status: metav1.ConditionUnknown, Message: "an agent runs"}
-						backup.Status = v1alpha1.EtcdBackupStatus{Phase: backups.PhaseVerifying, Conditions: []metav1.Condition{runs}}
+						runs := metav1.Condition{Type: backupplan.Verified, Status: metav1.ConditionUnknown, Message: "an agent runs"}
+						backup.Status = v1alpha1.EtcdBackupStatus{Phase: backupplan.PhaseVerifying, Conditions: []metav1.Condition{runs}}
 						if looks++; looks > 1 {
-							backup.Status = v1alpha1.EtcdBackupStatus{Phase: backups.PhaseCompleted, Conditions: []metav1.Condition{last}}
+							backup.Status = v1alpha1.EtcdBackupStatus{Phase: backupplan.PhaseCompleted, Conditions: []metav1.Condition{last}}
 						}
 						return nil
 					}

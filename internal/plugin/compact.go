@@ -17,7 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	migrationplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/status"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
@@ -78,7 +78,7 @@ func needsHistory(cluster *v1alpha1.EtcdCluster) string {
 	if c := meta.FindStatusCondition(cluster.Status.Conditions, status.Archived); c != nil && c.Status != metav1.ConditionTrue {
 		return "its continuous archive is behind (" + c.Message + "), and would miss changes for ever; wait until it is not"
 	}
-	if c := meta.FindStatusCondition(cluster.Status.Conditions, core.Mirrored); c != nil && c.Status != metav1.ConditionTrue {
+	if c := meta.FindStatusCondition(cluster.Status.Conditions, migrationplan.Mirrored); c != nil && c.Status != metav1.ConditionTrue {
 		return "it mirrors another etcd, and is compacted when that is; wait until it no longer does"
 	}
 	return ""

@@ -29,7 +29,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -347,7 +347,7 @@ func TestShellLogsIn(t *testing.T) {
 		t.Errorf("the pod has the image %s, and not that of the members, which nodes can pull", image)
 	}
 	mounted := made.Spec.Template.Spec.Volumes[0].Secret.SecretName
-	if !slices.ContainsFunc(render.Cluster{EtcdCluster: demo}.Certificates(core.PlaneClient), func(c render.Certificate) bool { return c.Secret == mounted }) {
+	if !slices.ContainsFunc(render.Cluster{EtcdCluster: demo}.Certificates(state.PlaneClient), func(c render.Certificate) bool { return c.Secret == mounted }) {
 		t.Errorf("the pod would wait for the Secret %s, which nobody makes", mounted)
 	}
 	variables := map[string]string{}

@@ -12,8 +12,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/status"
 )
 
@@ -105,7 +105,7 @@ func (k *kube) restore(ctx context.Context, cluster *v1alpha1.EtcdCluster, flags
 // backupToRestore reads a backup; if none is named, the newest by which the archive is found. It refuses one that does not exist, or that would wait for a
 // cluster without a quorum.
 func (k *kube) backupToRestore(ctx context.Context, cluster *v1alpha1.EtcdCluster, name string) (*v1alpha1.EtcdBackup, error) {
-	if condition(cluster.Status.Conditions, core.Available).Reason == string(core.ReasonQuorumLost) {
+	if condition(cluster.Status.Conditions, state.Available).Reason == string(state.ReasonQuorumLost) {
 		// The EtcdRestore would wait for its safety backup, and replace the data once people have brought the members back.
 		return nil, fmt.Errorf("EtcdCluster %s/%s has no quorum, and cannot be backed up before it is restored: kubectl etcd status %s --namespace %s has the ways out",
 			cluster.Namespace, cluster.Name, cluster.Name, cluster.Namespace)
@@ -133,10 +133,10 @@ func (k *kube) backupToRestore(ctx context.Context, cluster *v1alpha1.EtcdCluste
 // stepOfRestore says how far a restore is. One that waits for a person is over, too: well if the data was compared, else badly.
 func stepOfRestore(restore *v1alpha1.EtcdRestore) step {
 	phase := string(restore.Status.Phase)
-	said := condition(restore.Status.Conditions, restores.Complete)
+	said := condition(restore.Status.Conditions, restoreplan.Complete)
 	return step{
 		doing:  describePhase(phase, said.Message),
-		over:   phase == restores.Completed || phase == restores.Restored && restore.Spec.Completion == v1alpha1.CompleteManually,
-		failed: phase == restores.Failed || phase == restores.RolledBack || said.Reason == string(restores.ReasonFailed),
+		over:   phase == restoreplan.Completed || phase == restoreplan.Restored && restore.Spec.Completion == v1alpha1.CompleteManually,
+		failed: phase == restoreplan.Failed || phase == restoreplan.RolledBack || said.Reason == string(restoreplan.ReasonFailed),
 	}
 }

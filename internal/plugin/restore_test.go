@@ -8,7 +8,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 )
 
 func TestRestore(t *testing.T) {
@@ -51,18 +51,18 @@ func TestStepsOfRestores(t *testing.T) {
 		want          step
 	}{
 		{"", "", v1alpha1.CompleteAutomatically, step{doing: "waiting for the operator"}},
-		{restores.Filling, string(restores.ReasonRestoring), v1alpha1.CompleteAutomatically, step{doing: "Filling, why"}},
-		{restores.Restored, string(restores.ReasonRestored), v1alpha1.CompleteAutomatically, step{doing: "Restored, why"}},
-		{restores.Restored, string(restores.ReasonRestored), v1alpha1.CompleteManually, step{doing: "Restored, why", over: true}},
-		{restores.Completed, string(restores.ReasonCompleted), v1alpha1.CompleteAutomatically, step{doing: "Completed, why", over: true}},
-		{restores.Comparing, string(restores.ReasonFailed), v1alpha1.CompleteManually, step{doing: "Comparing, why", failed: true}},
-		{restores.Failed, string(restores.ReasonFailed), v1alpha1.CompleteAutomatically, step{doing: "Failed, why", failed: true}},
-		{restores.RolledBack, string(restores.ReasonRolledBack), v1alpha1.CompleteAutomatically, step{doing: "RolledBack, why", failed: true}},
+		{restoreplan.Filling, string(restoreplan.ReasonRestoring), v1alpha1.CompleteAutomatically, step{doing: "Filling, why"}},
+		{restoreplan.Restored, string(restoreplan.ReasonRestored), v1alpha1.CompleteAutomatically, step{doing: "Restored, why"}},
+		{restoreplan.Restored, string(restoreplan.ReasonRestored), v1alpha1.CompleteManually, step{doing: "Restored, why", over: true}},
+		{restoreplan.Completed, string(restoreplan.ReasonCompleted), v1alpha1.CompleteAutomatically, step{doing: "Completed, why", over: true}},
+		{restoreplan.Comparing, string(restoreplan.ReasonFailed), v1alpha1.CompleteManually, step{doing: "Comparing, why", failed: true}},
+		{restoreplan.Failed, string(restoreplan.ReasonFailed), v1alpha1.CompleteAutomatically, step{doing: "Failed, why", failed: true}},
+		{restoreplan.RolledBack, string(restoreplan.ReasonRolledBack), v1alpha1.CompleteAutomatically, step{doing: "RolledBack, why", failed: true}},
 	} {
 		restore := &v1alpha1.EtcdRestore{}
 		restore.Spec.Completion, restore.Status.Phase = c.completion, v1alpha1.RestorePhase(c.phase)
 		if c.reason != "" {
-			restore.Status.Conditions = []metav1.Condition{{Type: restores.Complete, Reason: c.reason, Message: "why"}}
+			restore.Status.Conditions = []metav1.Condition{{Type: restoreplan.Complete, Reason: c.reason, Message: "why"}}
 		}
 		if got := stepOfRestore(restore); got != c.want {
 			t.Errorf("%s, %s: %+v, want %+v", c.phase, c.completion, got, c.want)

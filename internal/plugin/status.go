@@ -17,29 +17,30 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/backups"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/drills"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/notifications"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/schedule"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/notify"
+	drillplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/drill/plan"
+	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/schedule"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	migrationplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration/plan"
+	notificationplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/notification/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/status"
 )
 
 // questions are what conditions answer, in the order in which people ask. Conditions that are not here are shown by their type.
 var questions = []struct{ condition, question string }{
-	{core.Available, "Serves clients"},
-	{core.Degraded, "Something is wrong"},
-	{core.CertificatesValid, "Certificates are valid"},
-	{core.AuthReady, "Users are as declared"},
-	{core.SpaceAvailable, "Databases have space"},
-	{core.MembersSpread, "Members are spread"},
+	{state.Available, "Serves clients"},
+	{state.Degraded, "Something is wrong"},
+	{state.CertificatesValid, "Certificates are valid"},
+	{state.AuthReady, "Users are as declared"},
+	{state.SpaceAvailable, "Databases have space"},
+	{state.MembersSpread, "Members are spread"},
 	{schedule.BackedUp, "Last backup is stored"},
 	{status.Archived, "All changes are archived"},
-	{core.Mirrored, "All data is mirrored"},
-	{drills.Drilled, "Last drill succeeded"},
-	{notifications.Notified, "Notifications arrive"},
+	{migrationplan.Mirrored, "All data is mirrored"},
+	{drillplan.Drilled, "Last drill succeeded"},
+	{notificationplan.Notified, "Notifications arrive"},
 }
 
 // summary is what status tells of a cluster.
@@ -162,7 +163,7 @@ func summarize(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup) summar
 
 // nextStep is what the operator says that it does, or waits for.
 func nextStep(cluster *v1alpha1.EtcdCluster) string {
-	doing := condition(cluster.Status.Conditions, core.Progressing)
+	doing := condition(cluster.Status.Conditions, state.Progressing)
 	if doing.Status == metav1.ConditionFalse {
 		return "none: " + doing.Message
 	}
@@ -175,7 +176,7 @@ func newestBackup(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup) *ba
 	if newest == nil {
 		return nil
 	}
-	return &backupSummary{newest.Name, *newest.Status.CompletedAt, meta.IsStatusConditionTrue(newest.Status.Conditions, backups.Verified)}
+	return &backupSummary{newest.Name, *newest.Status.CompletedAt, meta.IsStatusConditionTrue(newest.Status.Conditions, backupplan.Verified)}
 }
 
 func (s *summary) print(to io.Writer, now time.Time, version string) error {
@@ -214,10 +215,10 @@ func (s *summary) print(to io.Writer, now time.Time, version string) error {
 
 // trouble is the worst that the conditions tell of; the first of those that are equally bad. Members that do not answer may only do so since their certificates
 // are lost.
-func (s *summary) trouble() (worst core.Trouble, found bool) {
+func (s *summary) trouble() (worst state.Trouble, found bool) {
 	for _, q := range questions {
 		if c := meta.FindStatusCondition(s.Conditions, q.condition); c != nil {
-			if trouble, is := core.TroubleOf(core.Reason(c.Reason)); is && (!found || !worst.Severity.AtLeast(trouble.Severity)) {
+			if trouble, is := state.TroubleOf(state.Reason(c.Reason)); is && (!found || !worst.Severity.AtLeast(trouble.Severity)) {
 				worst, found = trouble, true
 			}
 		}
@@ -229,8 +230,8 @@ func (s *summary) trouble() (worst core.Trouble, found bool) {
 func (s *summary) answers() []string {
 	var lines []string
 	known := map[string]bool{
-		core.Progressing: true,                                             // It is the next step.
-		core.Ready:       true, core.Reconciling: true, core.Stalled: true, // They repeat the others.
+		state.Progressing: true,                                               // It is the next step.
+		state.Ready:       true, state.Reconciling: true, state.Stalled: true, // They repeat the others.
 	}
 	answer := func(question string, c *metav1.Condition) {
 		said := map[metav1.ConditionStatus]string{metav1.ConditionTrue: "yes", metav1.ConditionFalse: "no"}[c.Status]
@@ -240,7 +241,7 @@ func (s *summary) answers() []string {
 		known[q.condition] = true
 		switch c := meta.FindStatusCondition(s.Conditions, q.condition); {
 		case c == nil:
-		case c.Type == core.Degraded && c.Status == metav1.ConditionFalse && s.caveat() != "":
+		case c.Type == state.Degraded && c.Status == metav1.ConditionFalse && s.caveat() != "":
 			lines = append(lines, q.question+"\t"+s.caveat())
 		default:
 			answer(q.question, c)

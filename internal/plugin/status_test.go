@@ -13,8 +13,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/backups"
+	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -38,7 +38,7 @@ func TestStatus(t *testing.T) {
 		b := &v1alpha1.EtcdBackup{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name}}
 		b.Status.Path = "default/" + cluster + "/uid-1/" + name
 		b.Spec.ClusterRef.Name, b.Status.CompletedAt = cluster, &metav1.Time{Time: time.Now().Add(-age)}
-		b.Status.Conditions = []metav1.Condition{{Type: backups.Complete, Status: "True"}, {Type: backups.Verified, Status: verified}}
+		b.Status.Conditions = []metav1.Condition{{Type: backupplan.Complete, Status: "True"}, {Type: backupplan.Verified, Status: verified}}
 		return b
 	}
 	demo.Status.Backup = &v1alpha1.BackupStatus{
@@ -119,7 +119,7 @@ func TestQuestions(t *testing.T) {
 	}
 	for _, condition := range conditions {
 		asked := slices.ContainsFunc(questions, func(q struct{ condition, question string }) bool { return q.condition == condition[1] })
-		if condition[1] != core.Progressing && !asked { // That one is the next step.
+		if condition[1] != state.Progressing && !asked { // That one is the next step.
 			t.Errorf("the status of a cluster shows the condition %s by its name: add a question that it answers", condition[1])
 		}
 	}
@@ -134,7 +134,7 @@ func TestRecovery(t *testing.T) {
 	cluster.Status.Conditions = []metav1.Condition{{Type: "Archived", Status: "True"}}
 	tried := v1alpha1.EtcdBackup{ObjectMeta: metav1.ObjectMeta{Name: "b"}}
 	tried.Spec.ClusterRef.Name, tried.Status.Path, tried.Status.CompletedAt = "demo", "default/demo/uid-1/b", &metav1.Time{Time: now.Add(-time.Hour)}
-	tried.Status.Store, tried.Status.Conditions = &v1alpha1.BackupStore{}, []metav1.Condition{{Type: backups.Complete, Status: "True"}, {Type: backups.Verified, Status: "True"}}
+	tried.Status.Store, tried.Status.Conditions = &v1alpha1.BackupStore{}, []metav1.Condition{{Type: backupplan.Complete, Status: "True"}, {Type: backupplan.Verified, Status: "True"}}
 	untried := *tried.DeepCopy()
 	untried.Status.Conditions[1].Status = "Unknown"
 	until := func(age time.Duration) *v1alpha1.ArchiveStatus {
@@ -180,9 +180,9 @@ func TestRecoveryOfAMirror(t *testing.T) {
 func TestWhatToDo(t *testing.T) {
 	cluster := clusterOf("demo", 3)
 	cluster.Status.Conditions = []metav1.Condition{
-		{Type: core.Available, Status: "Unknown", Reason: string(core.ReasonNotAnswering)},
-		{Type: core.Degraded, Status: "True", Reason: string(core.ReasonCertificatesLost)},
-		{Type: "Archived", Status: "False", Reason: string(core.ReasonNameTaken)},
+		{Type: state.Available, Status: "Unknown", Reason: string(state.ReasonNotAnswering)},
+		{Type: state.Degraded, Status: "True", Reason: string(state.ReasonCertificatesLost)},
+		{Type: "Archived", Status: "False", Reason: string(state.ReasonNameTaken)},
 	}
 	if got, err := run(t, kubeWith(t, cluster), "status demo"); err != nil || !strings.Contains(got, "incidents.md#certificates") {
 		t.Errorf("%v\n%s", err, got)

@@ -10,7 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
 // waiting is whether a command waits until the operator has done what was asked for.
@@ -50,14 +50,14 @@ func (w *waiting) forCluster(ctx context.Context, k *kube, cluster *v1alpha1.Etc
 		case stuck.IsZero():
 			stuck = time.Now()
 		}
-		return step{doing: left + ": " + now.doing, failed: time.Since(stuck) >= core.StalledAfter}
+		return step{doing: left + ": " + now.doing, failed: time.Since(stuck) >= state.StalledAfter}
 	})
 }
 
 // isLeftAlone is whether the operator does nothing for a cluster, whatever there is to do.
 func isLeftAlone(cluster *v1alpha1.EtcdCluster) bool {
-	doing := condition(cluster.Status.Conditions, core.Progressing)
-	return doing.Reason == string(core.ReasonPaused) || doing.Reason == string(core.ReasonDeleting)
+	doing := condition(cluster.Status.Conditions, state.Progressing)
+	return doing.Reason == string(state.ReasonPaused) || doing.Reason == string(state.ReasonDeleting)
 }
 
 // stepOfCluster says what the operator does for a cluster. It is over if nothing is left to do, and has failed if something stops it.
@@ -66,13 +66,13 @@ func stepOfCluster(cluster *v1alpha1.EtcdCluster) step {
 		return step{doing: "waiting for the operator"}
 	}
 	said := cluster.Status.Conditions
-	doing, wrong := condition(said, core.Progressing), condition(said, core.Degraded)
+	doing, wrong := condition(said, state.Progressing), condition(said, state.Degraded)
 	switch {
-	case doing.Status != metav1.ConditionFalse, doing.Reason == string(core.ReasonRestoring) && wrong.Status != metav1.ConditionTrue:
+	case doing.Status != metav1.ConditionFalse, doing.Reason == string(state.ReasonRestoring) && wrong.Status != metav1.ConditionTrue:
 		return step{doing: doing.Message} // While a restore holds the cluster, nothing is changed, and nobody is served.
 	case isLeftAlone(cluster): // Nothing was done.
 		return step{doing: doing.Message, failed: true}
-	case wrong.Status == metav1.ConditionTrue && condition(said, core.Ready).Status != metav1.ConditionTrue: // A slow disk stops nothing.
+	case wrong.Status == metav1.ConditionTrue && condition(said, state.Ready).Status != metav1.ConditionTrue: // A slow disk stops nothing.
 		return step{doing: wrong.Message, failed: true}
 	}
 	return step{doing: doing.Message, over: true}

@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -32,8 +32,8 @@ func TestRestoreAgents_AreScheduledLikeMembers(t *testing.T) {
 		{TopologyKey: "rack", LabelSelector: members}, {TopologyKey: "row", LabelSelector: other},
 	}}}
 	restore.Spec.Agent = &v1alpha1.AgentSpec{Resources: &corev1.ResourceRequirements{Limits: corev1.ResourceList{corev1.ResourceMemory: resource.MustParse("256Mi")}}}
-	for kind, spreads := range map[restores.Kind]int{restores.Bind: 1, restores.Fill: 0} {
-		job, err := restore.Agent(restores.AgentKey{Kind: kind}, "demo-1").Job()
+	for kind, spreads := range map[restoreplan.Kind]int{restoreplan.Bind: 1, restoreplan.Fill: 0} {
+		job, err := restore.Agent(restoreplan.AgentKey{Kind: kind}, "demo-1").Job()
 		if err != nil {
 			t.Fatal(err)
 		}

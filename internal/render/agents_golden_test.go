@@ -11,8 +11,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/backups"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
+	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -21,7 +21,7 @@ func TestGoldenBackup(t *testing.T) {
 	for name, backup := range map[string]render.Backup{"backup": plainBackup(), "backup-everything": fullBackup()} {
 		t.Run(name, func(t *testing.T) {
 			var text []byte
-			for _, kind := range backups.Kinds {
+			for _, kind := range backupplan.Kinds {
 				text = append(append(text, "---\n"...), jobOf(t, backup.Agent(kind))...)
 			}
 			golden(t, name, text)
@@ -42,7 +42,7 @@ func TestGoldenRestore(t *testing.T) {
 	survivor.Backup, survivor.Spec.BackupRef, survivor.Spec.Survivor = render.Backup{}, v1alpha1.BackupReference{}, &v1alpha1.SurvivorSource{AcceptDamage: true}
 	t.Run("survivor", func(t *testing.T) {
 		var text []byte
-		for _, key := range []restores.AgentKey{{Kind: restores.Examine, Index: 1}, {Kind: restores.Fill}} {
+		for _, key := range []restoreplan.AgentKey{{Kind: restoreplan.Examine, Index: 1}, {Kind: restoreplan.Fill}} {
 			text = append(append(text, "---\n"...), jobOf(t, survivor.Agent(key, "demo-1"))...)
 		}
 		golden(t, "restore-survivor", text)
@@ -50,7 +50,7 @@ func TestGoldenRestore(t *testing.T) {
 	for name, restore := range map[string]render.Restore{"restore": restored(plainBackup()), "restore-everything": everything} {
 		t.Run(name, func(t *testing.T) {
 			var text []byte
-			for _, key := range []restores.AgentKey{{Kind: restores.Check}, {Kind: restores.Fill, Index: 1}, {Kind: restores.Compare}, {Kind: restores.Confirm, Index: 1}, {Kind: restores.RollBack, Index: 1}} {
+			for _, key := range []restoreplan.AgentKey{{Kind: restoreplan.Check}, {Kind: restoreplan.Fill, Index: 1}, {Kind: restoreplan.Compare}, {Kind: restoreplan.Confirm, Index: 1}, {Kind: restoreplan.RollBack, Index: 1}} {
 				text = append(append(text, "---\n"...), jobOf(t, restore.Agent(key, "demo-1"))...)
 			}
 			for _, claim := range restore.Claims("demo-1") {
@@ -159,7 +159,7 @@ func TestStores(t *testing.T) {
 // unfolded is the Job that deletes a backup, on one line: YAML breaks long ones.
 func unfolded(t *testing.T, backup render.Backup) string {
 	t.Helper()
-	return strings.Join(strings.Fields(string(jobOf(t, backup.Agent(backups.Delete)))), " ")
+	return strings.Join(strings.Fields(string(jobOf(t, backup.Agent(backupplan.Delete)))), " ")
 }
 
 // Without a Secret, the identity of the service account counts. Azure gives it to pods with a label only.

@@ -12,8 +12,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/backups"
+	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/status"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
@@ -39,7 +39,7 @@ func sectioned() render.Backup {
 // What the agent section asks for reaches the pods of all agents, and the operator's own labels stay.
 func TestTheAgentSection(t *testing.T) {
 	b := sectioned()
-	job, err := b.Agent(backups.Backup).Job()
+	job, err := b.Agent(backupplan.Backup).Job()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -71,7 +71,7 @@ func TestALongSpecReachesAgents(t *testing.T) {
 		}
 		b.Cluster.Spec.Security.Auth.Roles = append(b.Cluster.Spec.Security.Auth.Roles, role)
 	}
-	job, err := b.Agent(backups.Backup).Job()
+	job, err := b.Agent(backupplan.Backup).Job()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -93,8 +93,8 @@ func TestALongSpecReachesAgents(t *testing.T) {
 func TestAgentsAskNobodyWhoseDataIsWrong(t *testing.T) {
 	b := sectioned()
 	b.Cluster.Status.Members = []v1alpha1.MemberStatus{
-		{Name: "demo-0", Role: core.RoleLeader}, {Name: "demo-1", Role: core.RoleVoter, Reason: string(core.ReasonDataDiffers), Revision: 7},
-		{Name: "demo-2", Role: core.RoleVoter, Reason: string(core.ReasonNotAnswering)}, {Name: "demo-3", Role: core.RoleLearner},
+		{Name: "demo-0", Role: state.RoleLeader}, {Name: "demo-1", Role: state.RoleVoter, Reason: string(state.ReasonDataDiffers), Revision: 7},
+		{Name: "demo-2", Role: state.RoleVoter, Reason: string(state.ReasonNotAnswering)}, {Name: "demo-3", Role: state.RoleLearner},
 	}
 	// A member that does not start for that has one reason while it runs, and another while it waits for its next try.
 	archiver := func() *appsv1.Deployment {
@@ -106,21 +106,21 @@ func TestAgentsAskNobodyWhoseDataIsWrong(t *testing.T) {
 		return made
 	}
 	runs := archiver()
-	b.Cluster.Status.Members[2].Reason = string(core.ReasonDataDiffers)
+	b.Cluster.Status.Members[2].Reason = string(state.ReasonDataDiffers)
 	if waits := archiver(); !reflect.DeepEqual(runs, waits) {
 		t.Error("an archiver is started again with each try of a member")
 	}
 	var asked []string
-	for _, m := range b.Agent(backups.Backup).Task.Members {
+	for _, m := range b.Agent(backupplan.Backup).Task.Members {
 		asked = append(asked, m.Name)
 	}
 	if want := []string{"demo-0", "demo-2"}; !reflect.DeepEqual(asked, want) {
 		t.Errorf("it asks %v, want %v", asked, want)
 	}
 	// While nobody knows whose data is right, only a backup from before a restore is made.
-	ordinary := b.Agent(backups.Backup).Task.Doubtful
+	ordinary := b.Agent(backupplan.Backup).Task.Doubtful
 	b.Annotations = map[string]string{render.AnnotationSafetyFor: "uid"}
-	if safety := b.Agent(backups.Backup).Task.Doubtful; ordinary || !safety {
+	if safety := b.Agent(backupplan.Backup).Task.Doubtful; ordinary || !safety {
 		t.Errorf("in doubt an ordinary backup is made: %v, and one before a restore: %v", ordinary, safety)
 	}
 }
@@ -130,17 +130,17 @@ func TestAgentsWithoutTheirCluster(t *testing.T) {
 	b := sectioned()
 	// The status takes no name that no Secret can have.
 	b.Cluster.Spec.PodTemplate.Spec.ImagePullSecrets = append(b.Cluster.Spec.PodTemplate.Spec.ImagePullSecrets, corev1.LocalObjectReference{Name: "No_Secret"})
-	b.Status = status.Backup(b, backups.Report{Path: "a/b/c/d"})
-	before := b.Agent(backups.Delete)
+	b.Status = status.Backup(b, backupplan.Report{Path: "a/b/c/d"})
+	before := b.Agent(backupplan.Delete)
 	if secrets := b.Status.Agent.ImagePullSecrets; len(secrets) != 2 {
 		t.Errorf("the status has the Secrets %v", secrets)
 	}
 	b.Status.Version = "3.6.16"
 	b.Cluster = render.Cluster{}
-	if after := b.Agent(backups.Delete); after.Hash() != before.Hash() {
+	if after := b.Agent(backupplan.Delete); after.Hash() != before.Hash() {
 		t.Errorf("the agent is %+v, and was %+v", after, before)
 	}
-	if image := b.Agent(backups.Verify).EtcdImage; image != "registry.example.com/etcd:v3.6.16" {
+	if image := b.Agent(backupplan.Verify).EtcdImage; image != "registry.example.com/etcd:v3.6.16" {
 		t.Errorf("it is tried with %s", image)
 	}
 }
@@ -149,7 +149,7 @@ func TestAgentsWithoutTheirCluster(t *testing.T) {
 func TestOwnAgentSectionWithoutTheCluster(t *testing.T) {
 	b := sectioned()
 	b.Spec.Agent = &v1alpha1.AgentSpec{ServiceAccountName: "mine", ImagePullSecrets: []v1alpha1.SecretName{{Name: "own"}}}
-	b.Status = status.Backup(b, backups.Report{Path: "a/b/c/d"})
+	b.Status = status.Backup(b, backupplan.Report{Path: "a/b/c/d"})
 	before := b.AgentSpec()
 	b.Cluster = render.Cluster{}
 	if after := b.AgentSpec(); !reflect.DeepEqual(after, before) || len(after.ImagePullSecrets) != 2 || after.Repository != "registry.example.com/etcd" {
@@ -186,7 +186,7 @@ func TestTheMemoryOfATrial(t *testing.T) {
 	for keys, want := range map[int64]string{0: "128Mi", 1000: "128Mi", 10_000_000: "5010Mi"} {
 		b := plainBackup()
 		b.Status.Keys, b.Status.Version = keys, "3.6.1"
-		for kind, want := range map[backups.Kind]string{backups.Backup: "128Mi", backups.Verify: want} {
+		for kind, want := range map[backupplan.Kind]string{backupplan.Backup: "128Mi", backupplan.Verify: want} {
 			job, err := b.Agent(kind).Job()
 			if err != nil {
 				t.Fatal(err)
@@ -234,7 +234,7 @@ func TestIdentities(t *testing.T) {
 	}
 	b := sectioned()
 	b.Spec.Encryption, b.Status.Encryption = keys("b"), keys("a")
-	job, err := b.Agent(backups.Verify).Job()
+	job, err := b.Agent(backupplan.Verify).Job()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -7,22 +7,22 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/backups"
+	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
 )
 
 func TestVerification_RequestsEphemeralStorage(t *testing.T) {
 	memory := corev1.ResourceList{corev1.ResourceMemory: resource.MustParse("1Gi")}
 	storage := corev1.ResourceList{corev1.ResourceEphemeralStorage: resource.MustParse("2Gi")}
 	for name, c := range map[string]struct {
-		kind      backups.Kind
+		kind      backupplan.Kind
 		resources *corev1.ResourceRequirements
 		want      string
 	}{
-		"by default":             {backups.Verify, nil, "6Gi"},
-		"beside other resources": {backups.Verify, &corev1.ResourceRequirements{Requests: memory}, "6Gi"},
-		"the user's request":     {backups.Verify, &corev1.ResourceRequirements{Requests: storage}, "2Gi"},
-		"the user's limit":       {backups.Verify, &corev1.ResourceRequirements{Limits: storage}, "0"},
-		"another agent":          {backups.Delete, nil, "0"},
+		"by default":             {backupplan.Verify, nil, "6Gi"},
+		"beside other resources": {backupplan.Verify, &corev1.ResourceRequirements{Requests: memory}, "6Gi"},
+		"the user's request":     {backupplan.Verify, &corev1.ResourceRequirements{Requests: storage}, "2Gi"},
+		"the user's limit":       {backupplan.Verify, &corev1.ResourceRequirements{Limits: storage}, "0"},
+		"another agent":          {backupplan.Delete, nil, "0"},
 	} {
 		backup := plainBackup()
 		backup.Status.SnapshotSize, backup.Spec.Agent = new(resource.MustParse("5Gi")), &v1alpha1.AgentSpec{Resources: c.resources}

@@ -10,7 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -31,26 +31,26 @@ func (c Cluster) RootSecret() (name string, made bool) {
 // AuthUserOf is the user whose password is in one of the operator's own Secrets.
 func (c Cluster) AuthUserOf(secret string) string {
 	if secret == c.OperatorAuthSecret() {
-		return core.OperatorUser
+		return state.OperatorUser
 	}
-	return core.RootUser
+	return state.RootUser
 }
 
 // WantsAuth is whether etcd is to ask clients who they are.
 func (c Cluster) WantsAuth() bool { return c.Spec.Security.Auth.Mode == v1alpha1.AuthEnabled }
 
 // ShutsOut tells whom etcd refuses as soon as authentication is on, as far as the spec says it.
-func (c Cluster) ShutsOut() core.Problem {
+func (c Cluster) ShutsOut() state.Problem {
 	users, refuses := c.Spec.Security.Auth.Users, "with spec.security.auth.mode Enabled, etcd refuses clients that are not its users: declare "
 	named := slices.ContainsFunc(users, func(u v1alpha1.AuthUser) bool { return u.Name == clientName })
-	made := c.talksTLS(core.PlaneClient) && slices.ContainsFunc(c.Certificates(core.PlaneClient), func(made Certificate) bool { return made.Secret == c.ClientSecret() })
+	made := c.talksTLS(state.PlaneClient) && slices.ContainsFunc(c.Certificates(state.PlaneClient), func(made Certificate) bool { return made.Secret == c.ClientSecret() })
 	switch {
 	case made && !named:
-		return core.Problem{Reason: core.ReasonAuthEnabled, Message: fmt.Sprintf("%sthe user %s in spec.security.auth.users for those with the certificate in Secret %s", refuses, clientName, c.ClientSecret())}
+		return state.Problem{Reason: state.ReasonAuthEnabled, Message: fmt.Sprintf("%sthe user %s in spec.security.auth.users for those with the certificate in Secret %s", refuses, clientName, c.ClientSecret())}
 	case len(users) == 0:
-		return core.Problem{Reason: core.ReasonAuthEnabled, Message: refuses + "yours in spec.security.auth.users"}
+		return state.Problem{Reason: state.ReasonAuthEnabled, Message: refuses + "yours in spec.security.auth.users"}
 	}
-	return core.Problem{}
+	return state.Problem{}
 }
 
 // OwnsAuthSecrets is whether the operator's own Secrets of passwords go with the EtcdCluster. They stay where the data does, which
@@ -105,38 +105,38 @@ func (c Cluster) declaredNames() *task.Declared {
 }
 
 // AuthRoles are the roles that are wanted.
-func (c Cluster) AuthRoles() (roles []core.AuthRole) {
+func (c Cluster) AuthRoles() (roles []state.AuthRole) {
 	for _, role := range c.Spec.Security.Auth.Roles {
-		roles = append(roles, core.AuthRole{Name: string(role.Name), Permissions: permissions(role.Permissions)})
+		roles = append(roles, state.AuthRole{Name: string(role.Name), Permissions: permissions(role.Permissions)})
 	}
-	slices.SortFunc(roles, func(a, b core.AuthRole) int { return strings.Compare(a.Name, b.Name) })
+	slices.SortFunc(roles, func(a, b state.AuthRole) int { return strings.Compare(a.Name, b.Name) })
 	return roles
 }
 
 // AuthUsers are the users that are wanted, those of the operator among them. It is not yet known whether there are passwords.
-func (c Cluster) AuthUsers() []core.AuthUser {
-	users := []core.AuthUser{
-		{Name: core.RootUser, Login: core.LoginPassword, Roles: []string{core.RootRole}},
-		{Name: core.OperatorUser, Login: core.LoginPassword, Roles: []string{core.RootRole}},
+func (c Cluster) AuthUsers() []state.AuthUser {
+	users := []state.AuthUser{
+		{Name: state.RootUser, Login: state.LoginPassword, Roles: []string{state.RootRole}},
+		{Name: state.OperatorUser, Login: state.LoginPassword, Roles: []string{state.RootRole}},
 	}
 	for _, user := range c.Spec.Security.Auth.Users {
-		wanted := core.AuthUser{Name: string(user.Name), Login: core.LoginCertificate}
+		wanted := state.AuthUser{Name: string(user.Name), Login: state.LoginCertificate}
 		if user.PasswordSecret != nil {
-			wanted.Login = core.LoginPassword
+			wanted.Login = state.LoginPassword
 		}
 		for _, role := range user.Roles {
 			wanted.Roles = append(wanted.Roles, string(role))
 		}
 		users = append(users, wanted)
 	}
-	slices.SortFunc(users, func(a, b core.AuthUser) int { return strings.Compare(a.Name, b.Name) })
+	slices.SortFunc(users, func(a, b state.AuthUser) int { return strings.Compare(a.Name, b.Name) })
 	return users
 }
 
 // permissions are those of a role as etcd writes them, each range once.
-func permissions(declared []v1alpha1.AuthPermission) (all []core.Permission) {
+func permissions(declared []v1alpha1.AuthPermission) (all []state.Permission) {
 	for _, p := range declared {
-		permission := core.Permission{Access: core.Access(p.Access)}
+		permission := state.Permission{Access: state.Access(p.Access)}
 		switch {
 		case p.Key != nil:
 			permission.Key = *p.Key
@@ -149,14 +149,14 @@ func permissions(declared []v1alpha1.AuthPermission) (all []core.Permission) {
 		case p.Range != nil:
 			permission.Key, permission.RangeEnd = p.Range.Start, allKeys
 		}
-		same := func(o core.Permission) bool { return o.Key == permission.Key && o.RangeEnd == permission.RangeEnd }
+		same := func(o state.Permission) bool { return o.Key == permission.Key && o.RangeEnd == permission.RangeEnd }
 		if i := slices.IndexFunc(all, same); i < 0 {
 			all = append(all, permission)
 		} else if all[i].Access != permission.Access {
-			all[i].Access = core.ReadWrite
+			all[i].Access = state.ReadWrite
 		}
 	}
-	slices.SortFunc(all, func(a, b core.Permission) int {
+	slices.SortFunc(all, func(a, b state.Permission) int {
 		return cmp.Or(strings.Compare(a.Key, b.Key), strings.Compare(a.RangeEnd, b.RangeEnd))
 	})
 	return all

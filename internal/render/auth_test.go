@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
 // TestPermissions: as etcd writes them, each range once and in order.
@@ -35,13 +35,13 @@ func TestPermissions(t *testing.T) {
 		}},
 		{Name: "a"},
 	}
-	want := []core.AuthRole{{Name: "a"}, {Name: "b", Permissions: []core.Permission{
-		{Key: "\x00", RangeEnd: "\x00", Access: core.Read},
-		{Key: "/a", Access: core.Write},
-		{Key: "/app/", RangeEnd: "/app0", Access: core.ReadWrite},
-		{Key: "x", RangeEnd: "\x00", Access: core.Read},
-		{Key: "x", RangeEnd: "y", Access: core.Read},
-		{Key: "ü", RangeEnd: "\xc3\xbd", Access: core.Read},
+	want := []state.AuthRole{{Name: "a"}, {Name: "b", Permissions: []state.Permission{
+		{Key: "\x00", RangeEnd: "\x00", Access: state.Read},
+		{Key: "/a", Access: state.Write},
+		{Key: "/app/", RangeEnd: "/app0", Access: state.ReadWrite},
+		{Key: "x", RangeEnd: "\x00", Access: state.Read},
+		{Key: "x", RangeEnd: "y", Access: state.Read},
+		{Key: "ü", RangeEnd: "\xc3\xbd", Access: state.Read},
 	}}}
 	if got := c.AuthRoles(); !reflect.DeepEqual(got, want) {
 		t.Errorf("%+v\nwant\n%+v", got, want)
@@ -56,7 +56,7 @@ func TestCertificatesOfUsers(t *testing.T) {
 	password := &v1alpha1.AuthPasswordSecret{Name: "s"}
 	c.Spec.Security.Auth.Users = []v1alpha1.AuthUser{{Name: "web"}, {Name: "app", PasswordSecret: password}, {Name: "client"}, {Name: "a.b"}}
 	var got []string
-	for _, certificate := range c.Certificates(core.PlaneClient) {
+	for _, certificate := range c.Certificates(state.PlaneClient) {
 		got = append(got, certificate.Secret+" "+certificate.Request.CommonName)
 	}
 	want := []string{
@@ -66,7 +66,7 @@ func TestCertificatesOfUsers(t *testing.T) {
 	if !slices.Equal(got, want) {
 		t.Errorf("%q, want %q", got, want)
 	}
-	if peers := c.Certificates(core.PlanePeer); len(peers) != 1 {
+	if peers := c.Certificates(state.PlanePeer); len(peers) != 1 {
 		t.Errorf("%+v", peers)
 	}
 }

@@ -13,8 +13,8 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/backups"
+	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -181,26 +181,26 @@ func (b Backup) Path() string {
 }
 
 // Agent is the agent of one kind. The EtcdCluster has to be there for one that makes a backup of it.
-func (b Backup) Agent(kind backups.Kind) Agent {
+func (b Backup) Agent(kind backupplan.Kind) Agent {
 	agent := Agent{
 		Owner: *metav1.NewControllerRef(b.EtcdBackup, v1alpha1.GroupVersion.WithKind("EtcdBackup")), Namespace: b.Namespace,
-		Name: backups.JobName(b.Name, kind), Store: ptr.Deref(b.Store(), v1alpha1.BackupStore{}), Spec: b.AgentSpec(), Image: b.Agents.Image,
+		Name: backupplan.JobName(b.Name, kind), Store: ptr.Deref(b.Store(), v1alpha1.BackupStore{}), Spec: b.AgentSpec(), Image: b.Agents.Image,
 	}
 	agent.Owner.BlockOwnerDeletion = nil // Nobody waits for a Job.
 	agent.Task = task.Task{Kind: task.Kind(kind), OperatorVersion: b.Agents.Version}
 	agent.Task.Cluster, agent.Task.Name = task.AtPath(b.Path())
 	switch kind {
-	case backups.Backup:
+	case backupplan.Backup:
 		b.addBackupInputs(&agent)
 		if file := b.Spec.Snapshot; file != nil {
 			agent.EtcdImage = b.etcdImage(file.Version) // An etcd is started on the file, and backed up.
 		}
-	case backups.Verify:
+	case backupplan.Verify:
 		agent.EtcdImage, agent.Keys, agent.Database = b.etcdImage(b.Status.Version), b.Status.Keys, b.Status.SnapshotSize
 		if b.Status.Encryption != nil {
 			agent.IdentitySecrets = b.Identities(Cluster{})
 		}
-	case backups.Inspect, backups.Probe, backups.Delete:
+	case backupplan.Inspect, backupplan.Probe, backupplan.Delete:
 	}
 	return agent
 }
@@ -251,11 +251,11 @@ func (a *Agent) addSource(source *v1alpha1.ExternalEtcd) {
 // and mirrors would be started again with each of its tries, in which it has another reason.
 func (c Cluster) addMemberAccess(agent *Agent) {
 	for _, m := range c.Status.Members {
-		if isWrong := m.Reason == string(core.ReasonDataDiffers) && m.Revision > 0; m.Role != core.RoleLearner && !isWrong {
+		if isWrong := m.Reason == string(state.ReasonDataDiffers) && m.Revision > 0; m.Role != state.RoleLearner && !isWrong {
 			agent.Task.Members = append(agent.Task.Members, task.Member{Name: m.Name, URL: c.PublishedClientURL(m.Name)})
 		}
 	}
-	if c.talksTLS(core.PlaneClient) {
+	if c.talksTLS(state.PlaneClient) {
 		agent.TLSSecret = c.OperatorSecret()
 	}
 	if c.WantsAuth() || c.Status.Auth != nil {

@@ -8,14 +8,15 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
 // TestBugsOfObjects has what other operators and charts got wrong in the objects that they made.
 func TestBugsOfObjects(t *testing.T) {
 	c := plain()
 	c.Domain, c.Spec.Repository = "example.org", "registry.example.com:5000/team/etcd"
-	set := c.StatefulSet(core.ApplyMember{Member: "demo-0", Start: core.StartBootstrap, InitialCluster: []string{"demo-0"}})
+	set := c.StatefulSet(plan.ApplyMember{Member: "demo-0", Start: state.StartBootstrap, InitialCluster: []string{"demo-0"}})
 	pod := set.Spec.Template.Spec
 	etcd := pod.Containers[0]
 	var peers, clients *corev1.Service

@@ -10,7 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/pki"
 )
 
@@ -29,12 +29,12 @@ const (
 const (
 	serverName   = "etcd-server"
 	peerName     = "etcd-peer"
-	operatorName = core.RootUser
+	operatorName = state.RootUser
 	clientName   = "client"
 )
 
 // AuthoritySecret is the name of the Secret with the authorities of a plane, and their keys.
-func (c Cluster) AuthoritySecret(plane core.PlaneName) string {
+func (c Cluster) AuthoritySecret(plane state.PlaneName) string {
 	return fmt.Sprintf("%s-%s-ca", c.Name, plane)
 }
 
@@ -65,8 +65,8 @@ type Certificate struct {
 }
 
 // Certificates are those that a plane is to have. The first one is that of the members.
-func (c Cluster) Certificates(plane core.PlaneName) []Certificate {
-	if plane == core.PlanePeer {
+func (c Cluster) Certificates(plane state.PlaneName) []Certificate {
+	if plane == state.PlanePeer {
 		certificate := c.peerCertificate()
 		if c.MemberServices.Required {
 			certificate.Needs.DNSNames = append(slices.Clone(certificate.Needs.DNSNames), c.serviceWildcard())
@@ -118,7 +118,7 @@ func (c Cluster) serverCertificate() Certificate {
 }
 
 // AuthorityName is what the authority of a plane calls itself.
-func (c Cluster) AuthorityName(plane core.PlaneName) string {
+func (c Cluster) AuthorityName(plane state.PlaneName) string {
 	return fmt.Sprintf("etcd %s authority of %s/%s", plane, c.Namespace, c.Name)
 }
 
@@ -137,7 +137,7 @@ func (c Cluster) Secret(name string, pair pki.Pair, trusted []byte) *corev1.Secr
 
 // Authorities is the Secret with the authority of a plane that signs, the next one, and those to trust. The first two may be nil, or
 // have no key here. The Secret notes since when that is so, and whether cert-manager has been asked.
-func (c Cluster) Authorities(plane core.PlaneName, signs, next *pki.Authority, trusted []byte, since time.Time, requested bool) *corev1.Secret {
+func (c Cluster) Authorities(plane state.PlaneName, signs, next *pki.Authority, trusted []byte, since time.Time, requested bool) *corev1.Secret {
 	var pair pki.Pair
 	if signs != nil {
 		pair = signs.Pair

@@ -7,7 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
 // CertManagerCertificate is the kind of objects by which cert-manager is asked for certificates
@@ -15,29 +15,29 @@ import (
 var CertManagerCertificate = schema.GroupVersionKind{Group: "cert-manager.io", Version: "v1", Kind: "Certificate"}
 
 // issuer is that of cert-manager for a plane; nil if another source is asked for.
-func (c Cluster) issuer(plane core.PlaneName) *v1alpha1.IssuerReference {
+func (c Cluster) issuer(plane state.PlaneName) *v1alpha1.IssuerReference {
 	tls := c.Spec.Security.TLS
 	switch {
-	case plane == core.PlaneClient && tls.Client.Source != nil && tls.Client.Source.CertManager != nil:
+	case plane == state.PlaneClient && tls.Client.Source != nil && tls.Client.Source.CertManager != nil:
 		return &tls.Client.Source.CertManager.IssuerRef
-	case plane == core.PlanePeer && tls.Peer.Source != nil && tls.Peer.Source.CertManager != nil:
+	case plane == state.PlanePeer && tls.Peer.Source != nil && tls.Peer.Source.CertManager != nil:
 		return &tls.Peer.Source.CertManager.IssuerRef
 	}
 	return nil
 }
 
 // AsksCertManager is whether cert-manager is to issue the certificates of a plane.
-func (c Cluster) AsksCertManager(plane core.PlaneName) bool { return c.issuer(plane) != nil }
+func (c Cluster) AsksCertManager(plane state.PlaneName) bool { return c.issuer(plane) != nil }
 
 // givenSecrets are the Secrets with certificates that someone else makes for a plane, by those that they are for; nil if another source is
 // asked for.
-func (c Cluster) givenSecrets(plane core.PlaneName) map[string]string {
+func (c Cluster) givenSecrets(plane state.PlaneName) map[string]string {
 	tls := c.Spec.Security.TLS
 	switch {
-	case plane == core.PlaneClient && tls.Client.Source != nil && tls.Client.Source.Secrets != nil:
+	case plane == state.PlaneClient && tls.Client.Source != nil && tls.Client.Source.Secrets != nil:
 		secrets := tls.Client.Source.Secrets
 		return map[string]string{c.serverSecret(): secrets.Server.Name, c.OperatorSecret(): secrets.Operator.Name}
-	case plane == core.PlanePeer && tls.Peer.Source != nil && tls.Peer.Source.Secrets != nil:
+	case plane == state.PlanePeer && tls.Peer.Source != nil && tls.Peer.Source.Secrets != nil:
 		return map[string]string{c.peerSecret(): tls.Peer.Source.Secrets.Member.Name}
 	}
 	return nil
@@ -45,7 +45,7 @@ func (c Cluster) givenSecrets(plane core.PlaneName) map[string]string {
 
 // withSources adds to certificates where they come from. Members mount a copy, never the Secret that a source fills: they would show a new
 // certificate before all of them trust its authority.
-func (c Cluster) withSources(plane core.PlaneName, certificates ...Certificate) []Certificate {
+func (c Cluster) withSources(plane state.PlaneName, certificates ...Certificate) []Certificate {
 	if given := c.givenSecrets(plane); given != nil {
 		certificates = slices.DeleteFunc(certificates, func(wanted Certificate) bool { return given[wanted.Secret] == "" })
 		for i := range certificates {
@@ -61,7 +61,7 @@ func (c Cluster) withSources(plane core.PlaneName, certificates ...Certificate) 
 }
 
 // Requests are the objects that ask cert-manager for certificates of a plane; none if another source is asked for.
-func (c Cluster) Requests(plane core.PlaneName, certificates []Certificate) (requests []*unstructured.Unstructured) {
+func (c Cluster) Requests(plane state.PlaneName, certificates []Certificate) (requests []*unstructured.Unstructured) {
 	issuer := c.issuer(plane)
 	if issuer == nil {
 		return nil
@@ -111,7 +111,7 @@ func (c Cluster) Requests(plane core.PlaneName, certificates []Certificate) (req
 }
 
 // RequestLabels are on the objects that ask cert-manager for the certificates of a plane.
-func (c Cluster) RequestLabels(plane core.PlaneName) map[string]string {
+func (c Cluster) RequestLabels(plane state.PlaneName) map[string]string {
 	labels := c.Labels()
 	labels[LabelPlane] = string(plane)
 	return labels

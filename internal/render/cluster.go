@@ -8,7 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
 // Cluster is an EtcdCluster with everything else that its objects are built from. Package observe makes it anew in each round, in one
@@ -38,7 +38,7 @@ type Cluster struct {
 	// Reconnecting reports whether a voter has started and is not connected to all others yet.
 	Reconnecting bool
 	// Trust are the certificates that members trust, by plane.
-	Trust map[core.PlaneName]string
+	Trust map[state.PlaneName]string
 	// TokenKey is the name of the JWT signing key in its Secret. It is empty with simple tokens.
 	TokenKey string
 }
@@ -53,14 +53,14 @@ func (c Cluster) AwaitsFirstData() bool {
 }
 
 // FirstDataDiffers is whether the cluster was given its first data and this has turned out to differ from the backup.
-func (c Cluster) FirstDataDiffers() bool { return c.RestoredClusterID() == core.Unsettled }
+func (c Cluster) FirstDataDiffers() bool { return c.RestoredClusterID() == state.Unsettled }
 
 // RestoredClusterID is etcd's ID of the data that a restore has given the cluster; empty if none has. People may change spec.bootstrap until the status
 // names the cluster, which is before its first member starts. Data that was brought for another spec.bootstrap does not count. But that the first data has
 // turned out to be wrong does: members have run, so that nothing else says that the cluster waits for other data.
 func (c Cluster) RestoredClusterID() string {
 	id, brought := c.Annotations[AnnotationRestoredClusterID], c.Annotations[AnnotationBeginsWith]
-	if id != core.Unsettled && brought != "" && c.Status.ClusterID == "" && brought != c.BeginsWith() {
+	if id != state.Unsettled && brought != "" && c.Status.ClusterID == "" && brought != c.BeginsWith() {
 		return ""
 	}
 	return id
@@ -112,6 +112,6 @@ func (c Cluster) IsStopped() bool {
 // be lost. So do those of a cluster that was paused before.
 func (c Cluster) Rests() bool {
 	return c.StoppedFor() != "" || c.IsStopped() && slices.ContainsFunc(c.Status.Conditions, func(said metav1.Condition) bool {
-		return said.Reason == string(core.ReasonHibernated)
+		return said.Reason == string(state.ReasonHibernated)
 	})
 }

@@ -5,14 +5,14 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
 // disruptionBudget lets evictions take no more voters than the quorum can spare. Pods that are not ready are evicted only if enough others
 // are: during an election, or if probes are slow, none is ready, and all may vote. A cluster that has not been formed has no data to lose, and
 // may never be ready, as with a wrong setting. A single member has no budget. Their nodes would be impossible to drain.
 func (c Cluster) disruptionBudget() *policyv1.PodDisruptionBudget {
-	needed := core.Quorum(c.Voters)
+	needed := state.Quorum(c.Voters)
 	if c.Reconnecting && !c.MemberServices.Enabled {
 		// A restarted pod is ready as soon as it reaches the leader, while DNS may still hide it from the other members.
 		needed = c.Voters

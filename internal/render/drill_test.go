@@ -10,7 +10,8 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -48,7 +49,7 @@ func TestADrillIsForNobody(t *testing.T) {
 	if tls := spec.Security.TLS.Client; tls.Mode != v1alpha1.ClientTLSRequired || tls.Source != nil || len(tls.DNSNames) > 0 {
 		t.Errorf("clients have %+v", tls)
 	}
-	pod := drill.StatefulSet(core.ApplyMember{Member: "demo-drill-0", Start: core.StartBootstrap}).Spec.Template
+	pod := drill.StatefulSet(plan.ApplyMember{Member: "demo-drill-0", Start: state.StartBootstrap}).Spec.Template
 	if pod.Labels[render.LabelDrillOf] != "demo" {
 		t.Errorf("Prometheus cannot leave its pod out by the labels %v", pod.Labels)
 	}

@@ -14,7 +14,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
 // Edits are the fields of an object that other clients have set. Server-side apply does not remove fields that it does not own, so the operator
@@ -52,7 +53,7 @@ func FindEdits(live client.Object, applied *unstructured.Unstructured) (Edits, e
 // MemberAdditions finds the fields that other clients have added to a member's StatefulSet. It leaves changed fields alone, because the spec may have
 // values for them that the rolling update has not brought to this member yet.
 func (c Cluster) MemberAdditions(live *appsv1.StatefulSet) (Edits, error) {
-	applied, err := Applied(c.FitTo(live).StatefulSet(core.ApplyMember{Member: live.Name, Start: core.StartSealed}))
+	applied, err := Applied(c.FitTo(live).StatefulSet(plan.ApplyMember{Member: live.Name, Start: state.StartSealed}))
 	if err != nil {
 		return Edits{}, err
 	}

@@ -15,7 +15,8 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -27,22 +28,22 @@ func TestGolden(t *testing.T) {
 	for _, test := range []struct {
 		name    string
 		cluster render.Cluster
-		member  core.ApplyMember
+		member  plan.ApplyMember
 	}{
-		{"plain", plain(), core.ApplyMember{Member: "demo-0", Start: core.StartBootstrap, InitialCluster: founders}},
-		{"sealed", plain(), core.ApplyMember{Member: "demo-0", Start: core.StartSealed, Retry: 7}},
-		{"join", plain(), core.ApplyMember{Member: "demo-7", Start: core.StartJoin, InitialCluster: []string{"demo-1", "demo-7"}}},
-		{"everything", everything(), core.ApplyMember{Member: "demo-1", Start: core.StartSealed}},
-		{"defragments", plain(), core.ApplyMember{Member: "demo-0", Start: core.StartSealed, Defragment: true}},
-		{"version-3.5", version35(), core.ApplyMember{Member: "demo-0", Start: core.StartSealed, Stopped: true}},
-		{"default", tls(), core.ApplyMember{Member: "demo-0", Start: core.StartBootstrap, InitialCluster: founders}},
-		{"tls-on-its-way", tlsOnItsWay(), core.ApplyMember{Member: "demo-3", Start: core.StartJoin, InitialCluster: []string{"demo-0", "demo-3"}}},
-		{"image", image("3.7.3", "registry.example.com/etcd:3.7.3-0"), core.ApplyMember{Member: "demo-0", Start: core.StartSealed}},
-		{"balanced", balanced(), core.ApplyMember{Member: "demo-0", Start: core.StartSealed}},
-		{"memory", memory(), core.ApplyMember{Member: "demo-0", Start: core.StartBootstrap, InitialCluster: []string{"demo-0"}}},
+		{"plain", plain(), plan.ApplyMember{Member: "demo-0", Start: state.StartBootstrap, InitialCluster: founders}},
+		{"sealed", plain(), plan.ApplyMember{Member: "demo-0", Start: state.StartSealed, Retry: 7}},
+		{"join", plain(), plan.ApplyMember{Member: "demo-7", Start: state.StartJoin, InitialCluster: []string{"demo-1", "demo-7"}}},
+		{"everything", everything(), plan.ApplyMember{Member: "demo-1", Start: state.StartSealed}},
+		{"defragments", plain(), plan.ApplyMember{Member: "demo-0", Start: state.StartSealed, Defragment: true}},
+		{"version-3.5", version35(), plan.ApplyMember{Member: "demo-0", Start: state.StartSealed, Stopped: true}},
+		{"default", tls(), plan.ApplyMember{Member: "demo-0", Start: state.StartBootstrap, InitialCluster: founders}},
+		{"tls-on-its-way", tlsOnItsWay(), plan.ApplyMember{Member: "demo-3", Start: state.StartJoin, InitialCluster: []string{"demo-0", "demo-3"}}},
+		{"image", image("3.7.3", "registry.example.com/etcd:3.7.3-0"), plan.ApplyMember{Member: "demo-0", Start: state.StartSealed}},
+		{"balanced", balanced(), plan.ApplyMember{Member: "demo-0", Start: state.StartSealed}},
+		{"memory", memory(), plan.ApplyMember{Member: "demo-0", Start: state.StartBootstrap, InitialCluster: []string{"demo-0"}}},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			if test.member.Start != core.StartBootstrap {
+			if test.member.Start != state.StartBootstrap {
 				test.cluster.Status.ClusterID = "cdf8"
 			}
 			var text []byte
@@ -98,7 +99,7 @@ func archived(c render.Cluster, agent v1alpha1.AgentSpec) render.Cluster {
 		Continuous: &v1alpha1.ContinuousBackup{FlushInterval: seconds(5), SegmentSize: quantity("8Mi"), KeepFor: seconds(604800), BaseEvery: seconds(86400)},
 	}
 	c.Status.ClusterID = "cdf8"
-	c.Status.Members = []v1alpha1.MemberStatus{{Name: "demo-2", Role: core.RoleLeader}, {Name: "demo-0", Role: core.RoleVoter}, {Name: "demo-3", Role: core.RoleLearner}}
+	c.Status.Members = []v1alpha1.MemberStatus{{Name: "demo-2", Role: state.RoleLeader}, {Name: "demo-0", Role: state.RoleVoter}, {Name: "demo-3", Role: state.RoleLearner}}
 	return c
 }
 
@@ -110,7 +111,7 @@ func TestArchives(t *testing.T) {
 		"no backups":    func(c *v1alpha1.EtcdCluster) { c.Spec.Backup = nil },
 		"not founded":   func(c *v1alpha1.EtcdCluster) { c.Status.ClusterID = "" },
 		"hibernates": func(c *v1alpha1.EtcdCluster) {
-			c.Spec.Size, c.Status.Conditions = new(int32(0)), []metav1.Condition{{Type: core.Available, Status: metav1.ConditionFalse, Reason: string(core.ReasonHibernated)}}
+			c.Spec.Size, c.Status.Conditions = new(int32(0)), []metav1.Condition{{Type: state.Available, Status: metav1.ConditionFalse, Reason: string(state.ReasonHibernated)}}
 		},
 		"is deleted":  func(c *v1alpha1.EtcdCluster) { c.DeletionTimestamp = &now },
 		"is restored": func(c *v1alpha1.EtcdCluster) { c.Annotations = map[string]string{render.AnnotationRestore: "undo"} },
@@ -125,7 +126,7 @@ func TestArchives(t *testing.T) {
 	}
 	c := archived(plain(), v1alpha1.AgentSpec{})
 	c.Spec.Size = new(int32(0))
-	c.Status.Conditions = []metav1.Condition{{Type: core.Progressing, Status: metav1.ConditionFalse, Reason: string(core.ReasonClaimDeleted)}}
+	c.Status.Conditions = []metav1.Condition{{Type: state.Progressing, Status: metav1.ConditionFalse, Reason: string(state.ReasonClaimDeleted)}}
 	if !c.WantsArchiver() {
 		t.Error("its members serve on, since their data would be lost, and it is not archived")
 	}
@@ -170,7 +171,7 @@ func version35() render.Cluster {
 func tls() render.Cluster {
 	c := plain()
 	c.Spec.Security.TLS.Client.Mode, c.Spec.Security.TLS.Peer.Mode = v1alpha1.ClientTLSRequired, v1alpha1.PeerTLSRequired
-	c.Trust = map[core.PlaneName]string{core.PlaneClient: "those of the clients", core.PlanePeer: "those of the peers"}
+	c.Trust = map[state.PlaneName]string{state.PlaneClient: "those of the clients", state.PlanePeer: "those of the peers"}
 	return c
 }
 

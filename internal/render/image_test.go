@@ -6,9 +6,10 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/backups"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
+	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -53,16 +54,16 @@ func TestImageOfAgents(t *testing.T) {
 			agents := render.Agents{Image: "etcd-operator:1", Registry: test.registry}
 			b := render.Backup{EtcdBackup: &v1alpha1.EtcdBackup{Spec: v1alpha1.EtcdBackupSpec{Agent: test.agent}}, Cluster: c, Agents: agents}
 			b.Status.Version = "3.6.8"
-			if got := b.Agent(backups.Verify).EtcdImage; got != test.want {
+			if got := b.Agent(backupplan.Verify).EtcdImage; got != test.want {
 				t.Errorf("a trial runs %s, want %s", got, test.want)
 			}
 			c.Status.Version = "3.6.8"
 			r := render.Restore{EtcdRestore: &v1alpha1.EtcdRestore{Spec: v1alpha1.EtcdRestoreSpec{Agent: test.agent}}, Cluster: c, Backup: b, Agents: agents}
-			if got := r.Agent(restores.AgentKey{Kind: restores.Fill}, "demo-0").EtcdImage; got != test.want {
+			if got := r.Agent(restoreplan.AgentKey{Kind: restoreplan.Fill}, "demo-0").EtcdImage; got != test.want {
 				t.Errorf("a restore runs %s, want %s", got, test.want)
 			}
-			if b.Cluster = (render.Cluster{}); b.Agent(backups.Verify).EtcdImage != test.gone {
-				t.Errorf("without the cluster a trial runs %s, want %s", b.Agent(backups.Verify).EtcdImage, test.gone)
+			if b.Cluster = (render.Cluster{}); b.Agent(backupplan.Verify).EtcdImage != test.gone {
+				t.Errorf("without the cluster a trial runs %s, want %s", b.Agent(backupplan.Verify).EtcdImage, test.gone)
 			}
 		})
 	}
@@ -139,7 +140,7 @@ func TestDrillsRunTheImage(t *testing.T) {
 func TestLearnersOfImages(t *testing.T) {
 	for version, want := range map[string]bool{"3.5.33": true, "3.6.16": false} {
 		c := image(version, "registry.example.com/etcd@sha256:00")
-		if _, labeled := c.StatefulSet(core.ApplyMember{Member: "demo-7", Start: core.StartJoin}).Spec.Template.Labels[render.LabelManagedBy]; labeled == want {
+		if _, labeled := c.StatefulSet(plan.ApplyMember{Member: "demo-7", Start: state.StartJoin}).Spec.Template.Labels[render.LabelManagedBy]; labeled == want {
 			t.Errorf("%s: a member that joins gets clients: %t", version, labeled)
 		}
 	}

@@ -11,7 +11,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -34,7 +35,7 @@ func TestVolumesOfNewMembers(t *testing.T) {
 		if test.grows {
 			c.Spec.Storage.AutoGrow = &v1alpha1.AutoGrowSpec{Limit: *quantity("50Gi"), ThresholdPercent: 80}
 		}
-		claim := c.StatefulSet(core.ApplyMember{Member: "demo-7", Start: core.StartJoin}).Spec.VolumeClaimTemplates[0]
+		claim := c.StatefulSet(plan.ApplyMember{Member: "demo-7", Start: state.StartJoin}).Spec.VolumeClaimTemplates[0]
 		if got := claim.Spec.Resources.Requests.Storage(); got.Cmp(*quantity(test.want)) != 0 || claim.Annotations[render.AnnotationAskedSize] != "10Gi" {
 			t.Errorf("%s: %s, want %s", name, got, test.want)
 		}
@@ -47,20 +48,20 @@ func TestHowMembersStart(t *testing.T) {
 		return member + "=http://" + member + "-0.demo-peer.default.svc.cluster.local:2382"
 	}
 	for name, test := range map[string]struct {
-		member         core.ApplyMember
+		member         plan.ApplyMember
 		initial, state string
 	}{
 		"founds": {
-			core.ApplyMember{Member: "demo-0", Start: core.StartBootstrap, InitialCluster: []string{"demo-0", "demo-1"}},
+			plan.ApplyMember{Member: "demo-0", Start: state.StartBootstrap, InitialCluster: []string{"demo-0", "demo-1"}},
 			url("demo-0") + "," + url("demo-1"), "new",
 		},
 		// The members that there are by now, not the founders.
 		"joins": {
-			core.ApplyMember{Member: "demo-7", Start: core.StartJoin, InitialCluster: []string{"demo-2", "demo-7"}},
+			plan.ApplyMember{Member: "demo-7", Start: state.StartJoin, InitialCluster: []string{"demo-2", "demo-7"}},
 			url("demo-2") + "," + url("demo-7"), "existing",
 		},
 		"sealed": {
-			core.ApplyMember{Member: "demo-7", Start: core.StartSealed, InitialCluster: []string{"demo-2", "demo-7"}},
+			plan.ApplyMember{Member: "demo-7", Start: state.StartSealed, InitialCluster: []string{"demo-2", "demo-7"}},
 			url("demo-7"), "existing",
 		},
 	} {
@@ -110,13 +111,13 @@ func started(pod corev1.PodTemplateSpec) []string {
 // are those of one. Nothing else of it could be changed.
 func TestSealingChangesAnnotationsOnly(t *testing.T) {
 	c := everything()
-	sealed := c.StatefulSet(core.ApplyMember{Member: "demo-1", Start: core.StartSealed}).Spec.Template
-	for _, start := range []core.StartMode{core.StartBootstrap, core.StartJoin} {
-		made := c.StatefulSet(core.ApplyMember{Member: "demo-1", Start: start, InitialCluster: []string{"demo-0", "demo-1"}}).Spec.Template
+	sealed := c.StatefulSet(plan.ApplyMember{Member: "demo-1", Start: state.StartSealed}).Spec.Template
+	for _, start := range []state.StartMode{state.StartBootstrap, state.StartJoin} {
+		made := c.StatefulSet(plan.ApplyMember{Member: "demo-1", Start: start, InitialCluster: []string{"demo-0", "demo-1"}}).Spec.Template
 		if slices.Equal(started(made), started(sealed)) {
 			t.Error("it is started as a sealed one already")
 		}
-		maps.Copy(made.Annotations, c.StartAnnotations(core.ApplyMember{Member: "demo-1", Start: core.StartSealed}))
+		maps.Copy(made.Annotations, c.StartAnnotations(plan.ApplyMember{Member: "demo-1", Start: state.StartSealed}))
 		if !reflect.DeepEqual(made, sealed) || !slices.Contains(started(made), "--initial-cluster-state=existing") {
 			t.Errorf("%v, want %v", made, sealed)
 		}
@@ -129,7 +130,7 @@ func TestEtcdctlInMembers(t *testing.T) {
 	c := tls()
 	c.Spec.PodTemplate.Spec.Env = []corev1.EnvVar{{Name: "ETCDCTL_CERT", Value: "/mine"}}
 	got := map[string]string{}
-	for _, variable := range c.StatefulSet(core.ApplyMember{Member: "demo-0", Start: core.StartSealed}).Spec.Template.Spec.Containers[0].Env {
+	for _, variable := range c.StatefulSet(plan.ApplyMember{Member: "demo-0", Start: state.StartSealed}).Spec.Template.Spec.Containers[0].Env {
 		if _, twice := got[variable.Name]; twice {
 			t.Errorf("%s is there twice", variable.Name)
 		}
@@ -157,20 +158,20 @@ func TestPodStart(t *testing.T) {
 	ours := []string{"--name=demo-0", "--initial-cluster=$(INITIAL_CLUSTER)", "--initial-cluster-state=$(INITIAL_CLUSTER_STATE)"}
 	for name, test := range map[string]struct {
 		pod   *corev1.Pod
-		start core.StartMode
+		start state.StartMode
 		fixed bool
 	}{
-		"it founds":                         {with(bare(ours...), "demo-0=u,demo-1=u", "new"), core.StartBootstrap, false},
-		"it founds alone":                   {with(bare(ours...), "demo-0=u", "new"), core.StartBootstrap, false},
-		"it joins":                          {with(bare(ours...), "demo-0=u,demo-1=u", "existing"), core.StartJoin, false},
-		"it is sealed":                      {with(bare(ours...), "demo-0=u", "existing"), core.StartSealed, false},
-		"its annotations were taken away":   {bare(ours...), core.StartJoin, false},
-		"one of them was":                   {with(bare(ours...), "", "existing"), core.StartJoin, false},
-		"an earlier operator's, founding":   {bare("--initial-cluster=demo-0=u", "--initial-cluster-state=new"), core.StartBootstrap, true},
-		"an earlier operator's, sealed":     {bare("--initial-cluster=demo-0=u", "--initial-cluster-state=existing"), core.StartSealed, true},
-		"an earlier operator's, annotated":  {with(bare("--initial-cluster=demo-0=u,demo-1=u", "--initial-cluster-state=new"), "demo-0=u", "existing"), core.StartBootstrap, true},
-		"only one argument is told by them": {with(bare("--initial-cluster=$(INITIAL_CLUSTER)", "--initial-cluster-state=new"), "demo-0=u", "existing"), core.StartBootstrap, true},
-		"it has no arguments":               {bare(), core.StartJoin, true},
+		"it founds":                         {with(bare(ours...), "demo-0=u,demo-1=u", "new"), state.StartBootstrap, false},
+		"it founds alone":                   {with(bare(ours...), "demo-0=u", "new"), state.StartBootstrap, false},
+		"it joins":                          {with(bare(ours...), "demo-0=u,demo-1=u", "existing"), state.StartJoin, false},
+		"it is sealed":                      {with(bare(ours...), "demo-0=u", "existing"), state.StartSealed, false},
+		"its annotations were taken away":   {bare(ours...), state.StartJoin, false},
+		"one of them was":                   {with(bare(ours...), "", "existing"), state.StartJoin, false},
+		"an earlier operator's, founding":   {bare("--initial-cluster=demo-0=u", "--initial-cluster-state=new"), state.StartBootstrap, true},
+		"an earlier operator's, sealed":     {bare("--initial-cluster=demo-0=u", "--initial-cluster-state=existing"), state.StartSealed, true},
+		"an earlier operator's, annotated":  {with(bare("--initial-cluster=demo-0=u,demo-1=u", "--initial-cluster-state=new"), "demo-0=u", "existing"), state.StartBootstrap, true},
+		"only one argument is told by them": {with(bare("--initial-cluster=$(INITIAL_CLUSTER)", "--initial-cluster-state=new"), "demo-0=u", "existing"), state.StartBootstrap, true},
+		"it has no arguments":               {bare(), state.StartJoin, true},
 	} {
 		if start, fixed := render.PodStart(test.pod); start != test.start || fixed != test.fixed {
 			t.Errorf("%s: read as %d, fixed: %t", name, start, fixed)
@@ -182,15 +183,15 @@ func TestPodStart(t *testing.T) {
 func TestUnknownStart(t *testing.T) {
 	set := plain().StatefulSet(memberZero)
 	set.Annotations[render.AnnotationStart] = "somehow"
-	if got := render.StartOf(set); got != core.StartSealed {
+	if got := render.StartOf(set); got != state.StartSealed {
 		t.Errorf("read as %d", got)
 	}
 }
 
 // TestStartWithoutAnnotations: an admission policy may remove those of StatefulSets. A founder stays one, and nobody else becomes one.
 func TestStartWithoutAnnotations(t *testing.T) {
-	for start, want := range map[core.StartMode]core.StartMode{core.StartBootstrap: core.StartBootstrap, core.StartJoin: core.StartSealed, core.StartSealed: core.StartSealed} {
-		set := plain().StatefulSet(core.ApplyMember{Member: "demo-0", Start: start, InitialCluster: []string{"demo-0", "demo-1"}})
+	for start, want := range map[state.StartMode]state.StartMode{state.StartBootstrap: state.StartBootstrap, state.StartJoin: state.StartSealed, state.StartSealed: state.StartSealed} {
+		set := plain().StatefulSet(plan.ApplyMember{Member: "demo-0", Start: start, InitialCluster: []string{"demo-0", "demo-1"}})
 		set.Annotations = nil
 		if got := render.StartOf(set); got != want {
 			t.Errorf("%d is read as %d, want %d", start, got, want)
@@ -202,7 +203,7 @@ func TestStartWithoutAnnotations(t *testing.T) {
 func TestFoundersOnClaims(t *testing.T) {
 	c := plain()
 	c.Status.BootstrapMembers = nil
-	set := c.StatefulSet(core.ApplyMember{Member: "demo-0", Start: core.StartBootstrap, InitialCluster: []string{"demo-0", "demo-1"}})
+	set := c.StatefulSet(plan.ApplyMember{Member: "demo-0", Start: state.StartBootstrap, InitialCluster: []string{"demo-0", "demo-1"}})
 	if got := set.Spec.VolumeClaimTemplates[0].Annotations[render.AnnotationBootstrapMembers]; got != "demo-0,demo-1" {
 		t.Error(got)
 	}
@@ -396,7 +397,7 @@ func TestDefragmentation(t *testing.T) {
 		"3.5.33": "ETCD_EXPERIMENTAL_BOOTSTRAP_DEFRAG_THRESHOLD_MEGABYTES", "3.6.16": "ETCD_BOOTSTRAP_DEFRAG_THRESHOLD_MEGABYTES", "3.7.3": "ETCD_BOOTSTRAP_DEFRAG_THRESHOLD_MEGABYTES",
 	} {
 		has := func(c render.Cluster, defragment bool) bool {
-			set := c.StatefulSet(core.ApplyMember{Member: "demo-0", Start: core.StartSealed, Defragment: defragment})
+			set := c.StatefulSet(plan.ApplyMember{Member: "demo-0", Start: state.StartSealed, Defragment: defragment})
 			return slices.ContainsFunc(set.Spec.Template.Spec.Containers[0].Env, func(v corev1.EnvVar) bool {
 				return v.Name == variable && v.ValueFrom.FieldRef.FieldPath == "metadata.annotations['"+render.AnnotationDefragments+"']"
 			})
@@ -413,7 +414,7 @@ func TestDefragmentation(t *testing.T) {
 	}
 	c := plain()
 	c.Spec.Version, c.Spec.Config = "3.6.16", map[string]v1alpha1.ConfigValue{"experimental-bootstrap-defrag-threshold-megabytes": "500"}
-	set := c.StatefulSet(core.ApplyMember{Member: "demo-0", Start: core.StartSealed, Defragment: true})
+	set := c.StatefulSet(plan.ApplyMember{Member: "demo-0", Start: state.StartSealed, Defragment: true})
 	if !slices.ContainsFunc(set.Spec.Template.Spec.Containers[0].Env, func(v corev1.EnvVar) bool {
 		return v.Name == "ETCD_EXPERIMENTAL_BOOTSTRAP_DEFRAG_THRESHOLD_MEGABYTES"
 	}) {

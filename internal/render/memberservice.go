@@ -8,7 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
 // MemberServices describes the ClusterIP Services of single members.
@@ -26,9 +26,9 @@ type MemberServices struct {
 
 // SupportsMemberServices reports whether the peer certificate covers the names of member Services. One from cert-manager or from a user's Secret
 // only has to cover the names of the pods.
-func (c Cluster) SupportsMemberServices() bool { return !c.hasSource(core.PlanePeer) }
+func (c Cluster) SupportsMemberServices() bool { return !c.hasSource(state.PlanePeer) }
 
-func (c Cluster) hasSource(plane core.PlaneName) bool {
+func (c Cluster) hasSource(plane state.PlaneName) bool {
 	return c.issuer(plane) != nil || c.givenSecrets(plane) != nil
 }
 

@@ -5,7 +5,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	migrationplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -27,8 +27,8 @@ func (c Cluster) Mirrors() bool {
 
 // HasCutOver reports whether the status records that the mirror has ended with all data of the source.
 func (c Cluster) HasCutOver() bool {
-	mirrored := meta.FindStatusCondition(c.Status.Conditions, core.Mirrored)
-	return mirrored != nil && (mirrored.Status == metav1.ConditionTrue || mirrored.Reason == string(core.ReasonOpeningService))
+	mirrored := meta.FindStatusCondition(c.Status.Conditions, migrationplan.Mirrored)
+	return mirrored != nil && (mirrored.Status == metav1.ConditionTrue || mirrored.Reason == string(migrationplan.ReasonOpeningService))
 }
 
 // WantsMirror is whether the mirror is to run: it needs a cluster that has its first data, and serves.

@@ -8,7 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
 // Ports of a member.
@@ -66,7 +66,7 @@ func (c Cluster) PeerURL(member string) string {
 	if url := c.PeerURLs[member]; url != "" {
 		return url
 	}
-	encrypted := c.WantedPeers() == core.PeersTLS
+	encrypted := c.WantedPeers() == state.PeersTLS
 	if c.PeersBoth {
 		encrypted = !encrypted
 	}
@@ -75,7 +75,7 @@ func (c Cluster) PeerURL(member string) string {
 
 // WantedPeerURL is where other members are to reach a member in the end.
 func (c Cluster) WantedPeerURL(member string) string {
-	return c.peerURL(member, c.WantedPeers() == core.PeersTLS)
+	return c.peerURL(member, c.WantedPeers() == state.PeersTLS)
 }
 
 func (c Cluster) peerURL(member string, encrypted bool) string {
@@ -107,7 +107,7 @@ func (c Cluster) MemberOf(peerURL string) string {
 // ClientURL is where clients reach a member.
 func (c Cluster) ClientURL(member string) string {
 	host := c.Host(member)
-	if c.MemberServices.Enabled && !c.hasSource(core.PlaneClient) {
+	if c.MemberServices.Enabled && !c.hasSource(state.PlaneClient) {
 		host = c.serviceHost(member)
 	}
 	return fmt.Sprintf("%s://%s:%d", c.clientScheme(), host, ClientPort)

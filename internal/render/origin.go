@@ -5,7 +5,7 @@ import (
 	"encoding/json"
 	"slices"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -52,7 +52,7 @@ func (r Restore) origin() (from task.Origin) {
 
 // gaveOtherData is whether the cluster was given other data, and nobody can take that back. If not, it has what it had, or its first data.
 func (r Restore) gaveOtherData() bool {
-	return string(r.Status.Phase) == restores.Completed && r.Status.EarlierClusterID != ""
+	return string(r.Status.Phase) == restoreplan.Completed && r.Status.EarlierClusterID != ""
 }
 
 // LacksOrigin is whether the cluster has the data of this restore, and nothing says so: kubectl replace takes the note away, and whoever applies a file that was saved

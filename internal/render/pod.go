@@ -12,13 +12,14 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
 // nonRoot is the user and group that members run as.
 const nonRoot int64 = 65532
 
-func (c Cluster) podTemplate(member core.ApplyMember) corev1.PodTemplateSpec {
+func (c Cluster) podTemplate(member plan.ApplyMember) corev1.PodTemplateSpec {
 	labels := map[string]string{}
 	maps.Copy(labels, plain(c.Spec.PodTemplate.Metadata.Labels))
 	maps.Copy(labels, c.MemberLabels(member.Member))
@@ -28,7 +29,7 @@ func (c Cluster) podTemplate(member core.ApplyMember) corev1.PodTemplateSpec {
 	if IsDrill(c) {
 		labels[LabelDrillOf] = c.GetLabels()[LabelDrillOf] // Prometheus leaves it out: an alert must not call people out for it.
 	}
-	if member.Start == core.StartJoin && c.LearnersSeemReady() {
+	if member.Start == state.StartJoin && c.LearnersSeemReady() {
 		delete(labels, LabelManagedBy)
 	}
 	annotations := c.StartAnnotations(member)
@@ -46,7 +47,7 @@ func (c Cluster) podTemplate(member core.ApplyMember) corev1.PodTemplateSpec {
 	}
 }
 
-func (c Cluster) podSpec(member core.ApplyMember) corev1.PodSpec {
+func (c Cluster) podSpec(member plan.ApplyMember) corev1.PodSpec {
 	want := c.Spec.PodTemplate.Spec
 	return corev1.PodSpec{
 		Containers:                    []corev1.Container{c.container(member)},
@@ -78,7 +79,7 @@ func plain[Text ~string](values map[string]Text) map[string]string {
 	return texts
 }
 
-func (c Cluster) container(member core.ApplyMember) corev1.Container {
+func (c Cluster) container(member plan.ApplyMember) corev1.Container {
 	want := c.Spec.PodTemplate.Spec
 	container := corev1.Container{
 		Name:            ContainerName,
@@ -120,11 +121,11 @@ func (c Cluster) container(member core.ApplyMember) corev1.Container {
 // uses as a client itself. Variables that the user sets stay. No variable says where to connect: etcdctl refuses a flag that is a variable
 // as well, and the member's own address is its default.
 func (c Cluster) etcdctlVariables() []corev1.EnvVar {
-	if !c.talksTLS(core.PlaneClient) {
+	if !c.talksTLS(state.PlaneClient) {
 		return nil
 	}
 	variables := []corev1.EnvVar{
-		{Name: "ETCDCTL_CACERT", Value: tlsFile(TrustVolume, TrustKey(core.PlaneClient))},
+		{Name: "ETCDCTL_CACERT", Value: tlsFile(TrustVolume, TrustKey(state.PlaneClient))},
 		{Name: "ETCDCTL_CERT", Value: tlsFile(serverVolume, KeyCertificate)},
 		{Name: "ETCDCTL_KEY", Value: tlsFile(serverVolume, KeyPrivate)},
 	}

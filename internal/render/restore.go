@@ -12,8 +12,9 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -73,7 +74,7 @@ func (r Restore) Version() string { return cmp.Or(r.Cluster.Status.Version, r.Cl
 
 // Claims are the claims of a member that a restore makes, as its StatefulSet would.
 func (r Restore) Claims(member string) []corev1.PersistentVolumeClaim {
-	claims := r.Cluster.claims(core.ApplyMember{Member: member, InitialCluster: r.Status.Members})
+	claims := r.Cluster.claims(plan.ApplyMember{Member: member, InitialCluster: r.Status.Members})
 	for i := range claims {
 		claim := &claims[i]
 		claim.TypeMeta = metav1.TypeMeta{APIVersion: "v1", Kind: "PersistentVolumeClaim"}
@@ -94,7 +95,7 @@ func (r Restore) Mark(claim *corev1.PersistentVolumeClaim, clusterID string) {
 	if !saysPeers {
 		RecordPeers(claim, r.Cluster.WantedPeers())
 	}
-	if clusterID == core.Unsettled {
+	if clusterID == state.Unsettled {
 		return
 	}
 	note(AnnotationVersion, r.Version())
@@ -111,16 +112,16 @@ func (r Restore) LeaveBehind(claim *corev1.PersistentVolumeClaim) {
 	switch id := claim.Annotations[AnnotationClusterID]; {
 	case id == "":
 		claim.Annotations[AnnotationClusterID] = r.Status.EarlierClusterID
-	case id == core.Unsettled && member != r.Status.NewMember:
+	case id == state.Unsettled && member != r.Status.NewMember:
 		claim.Annotations[AnnotationKept] = LeftBehind
 	}
 }
 
 // Agent is the agent of one kind, for a member or for the whole cluster.
-func (r Restore) Agent(key restores.AgentKey, member string) Agent {
+func (r Restore) Agent(key restoreplan.AgentKey, member string) Agent {
 	agent := Agent{
 		Owner: *metav1.NewControllerRef(r.EtcdRestore, v1alpha1.GroupVersion.WithKind("EtcdRestore")), Namespace: r.Namespace,
-		Name: restores.JobName(r.Name, key), Spec: r.agentSpec(), Image: r.Agents.Image,
+		Name: restoreplan.JobName(r.Name, key), Spec: r.agentSpec(), Image: r.Agents.Image,
 		PullSecrets: r.Cluster.Spec.PodTemplate.Spec.ImagePullSecrets,
 	}
 	agent.Owner.BlockOwnerDeletion = nil // Nobody waits for a Job.
@@ -129,7 +130,7 @@ func (r Restore) Agent(key restores.AgentKey, member string) Agent {
 		RaiseTo: r.Status.RaisedTo, RaftIndex: uint64(max(r.Status.RaftIndex, 0)),
 	}}
 	agent.Task.Cluster = task.Cluster{Namespace: r.Namespace, Name: r.Cluster.Name, UID: string(r.Cluster.UID)}
-	if key.Kind == restores.Compare {
+	if key.Kind == restoreplan.Compare {
 		r.Cluster.addMemberAccess(&agent)
 		agent.Task.Restore.Expected = &task.Content{Revision: r.Status.Revision, Keys: r.Status.Keys, Digest: r.Status.Digest}
 		return agent
@@ -140,15 +141,15 @@ func (r Restore) Agent(key restores.AgentKey, member string) Agent {
 	}
 	r.addMemberVolumes(&agent, member)
 	switch key.Kind {
-	case restores.Examine:
+	case restoreplan.Examine:
 		agent.Volumes.LooksOnly = true
-	case restores.Bind:
+	case restoreplan.Bind:
 		agent.Volumes.LooksOnly = true
 		r.placeLikeMember(&agent, member, true)
-	case restores.Fill:
+	case restoreplan.Fill:
 		r.addFillInputs(&agent)
 		r.placeLikeMember(&agent, member, false)
-	case restores.Check:
+	case restoreplan.Check:
 		if !r.Scheduled[member] {
 			// There is no node to check: only the backup is read.
 			agent.Task.Restore.Member, agent.Volumes = "", nil
@@ -160,7 +161,7 @@ func (r Restore) Agent(key restores.AgentKey, member string) Agent {
 		r.addFillInputs(&agent)
 		agent.Volumes = &MemberVolumes{Security: agent.Volumes.Security, Affinity: r.sameNodeAffinity(member)}
 		agent.Task.Restore.FreeSpace = r.FreeSpace[member]
-	case restores.Confirm, restores.RollBack, restores.Compare:
+	case restoreplan.Confirm, restoreplan.RollBack, restoreplan.Compare:
 	}
 	return agent
 }
@@ -265,11 +266,11 @@ func (r Restore) sameNodeAffinity(member string) *corev1.Affinity {
 func (c Cluster) PeerURLAfterRestore(member string, claim *corev1.PersistentVolumeClaim) string {
 	if claim != nil && saysPeers(claim) {
 		switch RecordedPeers(claim) {
-		case core.PeersTLS:
+		case state.PeersTLS:
 			return c.peerURL(member, true)
-		case core.PeersPlain:
+		case state.PeersPlain:
 			return c.peerURL(member, false)
-		case core.PeersBoth:
+		case state.PeersBoth:
 		}
 	}
 	return c.WantedPeerURL(member)

@@ -9,8 +9,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -24,7 +24,7 @@ func TestMarkOfARestore(t *testing.T) {
 		"c2": {
 			render.AnnotationClusterID: "c2", render.AnnotationVersion: "3.6.16", render.AnnotationBootstrapMembers: "demo-0,demo-1", render.AnnotationOwnerUID: "uid-1",
 		},
-		core.Unsettled: {render.AnnotationClusterID: core.Unsettled, render.AnnotationVersion: "3.5.33", render.AnnotationSince36: "7", render.AnnotationOwnerUID: "uid-1"},
+		state.Unsettled: {render.AnnotationClusterID: state.Unsettled, render.AnnotationVersion: "3.5.33", render.AnnotationSince36: "7", render.AnnotationOwnerUID: "uid-1"},
 	} {
 		claim := &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Annotations: map[string]string{
 			render.AnnotationClusterID: "c1", render.AnnotationVersion: "3.5.33", render.AnnotationSince36: "7", render.AnnotationRemoved: render.Removed,
@@ -42,7 +42,7 @@ func TestClaimsThatAreLeftBehind(t *testing.T) {
 	r := render.Restore{EtcdRestore: &v1alpha1.EtcdRestore{}, Cluster: render.Cluster{EtcdCluster: &v1alpha1.EtcdCluster{ObjectMeta: metav1.ObjectMeta{Name: "demo"}}}}
 	r.Status.EarlierClusterID, r.Status.NewMember = "c1", "demo-3"
 	for _, c := range []struct{ member, says, id, kept string }{
-		{"demo-1", "", "c1", ""}, {"demo-1", "c1", "c1", ""}, {"demo-1", core.Unsettled, core.Unsettled, render.LeftBehind}, {"demo-3", core.Unsettled, core.Unsettled, ""},
+		{"demo-1", "", "c1", ""}, {"demo-1", "c1", "c1", ""}, {"demo-1", state.Unsettled, state.Unsettled, render.LeftBehind}, {"demo-3", state.Unsettled, state.Unsettled, ""},
 	} {
 		claim := &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Name: render.ClaimName(render.DataVolume, c.member), Annotations: map[string]string{render.AnnotationClusterID: c.says}}}
 		r.LeaveBehind(claim)
@@ -83,7 +83,7 @@ func TestThePrivateKeyOfAnArchive(t *testing.T) {
 			name(b)
 			r := render.Restore{EtcdRestore: &v1alpha1.EtcdRestore{}, Cluster: b.Cluster, Backup: b}
 			r.Spec.Latest = latest
-			if got := r.Agent(restores.AgentKey{Kind: restores.Check}, "").IdentitySecrets; len(got) != want {
+			if got := r.Agent(restoreplan.AgentKey{Kind: restoreplan.Check}, "").IdentitySecrets; len(got) != want {
 				t.Errorf("%s, the latest: %v, and it gets the Secrets %v", whose, latest, got)
 			}
 		}
@@ -113,7 +113,7 @@ func TestNothingIsArchivedYet(t *testing.T) {
 			b.Cluster.Annotations = map[string]string{render.AnnotationOrigin: `{"clusterIDs":["c1"],"backup":"given","path":"` + given + `"}`}
 		}
 		r := render.Restore{EtcdRestore: restore, Cluster: b.Cluster, Backup: b}
-		if got := r.Agent(restores.AgentKey{Kind: restores.Check}, "").Task.Restore.Origin; got.Path != c.want {
+		if got := r.Agent(restoreplan.AgentKey{Kind: restoreplan.Check}, "").Task.Restore.Origin; got.Path != c.want {
 			t.Errorf("%s: %+v", name, got)
 		}
 	}
@@ -169,7 +169,7 @@ func TestPeersOfALostVolume(t *testing.T) {
 		cluster.Spec.Security.TLS.Peer.Mode = mode
 		r := render.Restore{EtcdRestore: &v1alpha1.EtcdRestore{}, Cluster: render.Cluster{EtcdCluster: cluster}}
 		claim := &corev1.PersistentVolumeClaim{}
-		for _, id := range []string{core.Unsettled, "c2", ""} {
+		for _, id := range []string{state.Unsettled, "c2", ""} {
 			if url := r.Cluster.PeerURLAfterRestore("demo-0", claim); !strings.HasPrefix(url, want) {
 				t.Errorf("%s: reached at %s, with %v", mode, url, claim.Annotations)
 			}
@@ -193,7 +193,7 @@ func TestTheImageOfARestore(t *testing.T) {
 		restore := &v1alpha1.EtcdRestore{}
 		set(cluster, restore)
 		built := render.Restore{EtcdRestore: restore, Cluster: render.Cluster{EtcdCluster: cluster}, Backup: render.Backup{EtcdBackup: &v1alpha1.EtcdBackup{}}}
-		if got := built.Agent(restores.AgentKey{Kind: restores.Fill}, "demo-0").EtcdImage; got != want {
+		if got := built.Agent(restoreplan.AgentKey{Kind: restoreplan.Fill}, "demo-0").EtcdImage; got != want {
 			t.Errorf("%s, want %s", got, want)
 		}
 	}
@@ -205,7 +205,7 @@ func TestTheFirstData(t *testing.T) {
 	built := render.Restore{EtcdRestore: restore, Cluster: render.Cluster{EtcdCluster: &v1alpha1.EtcdCluster{}}, Backup: render.Backup{EtcdBackup: &v1alpha1.EtcdBackup{}}}
 	for earlier, want := range map[string]bool{"": true, "c1": false} {
 		restore.Status.EarlierClusterID = earlier
-		if got := built.Agent(restores.AgentKey{Kind: restores.Fill}, "demo-0").Task.Restore.First; got != want {
+		if got := built.Agent(restoreplan.AgentKey{Kind: restoreplan.Fill}, "demo-0").Task.Restore.First; got != want {
 			t.Errorf("with %q before: %v", earlier, got)
 		}
 	}

@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"k8s.io/utils/ptr"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
 // peerService gives every member its DNS name, also before it is ready: members find each other by it to become
@@ -49,10 +49,10 @@ func (c Cluster) memberIPFamilyPolicy() *corev1.IPFamilyPolicy {
 func (c Cluster) discoveryPorts() []corev1.ServicePort {
 	client, server := servicePort("client", ClientPort+10_000), servicePort("peer", PeerPort+10_000)
 	client.Name, server.Name = "etcd-client", "etcd-server-ssl"
-	if c.talksTLS(core.PlaneClient) {
+	if c.talksTLS(state.PlaneClient) {
 		client.Name = "etcd-client-ssl"
 	}
-	if c.WantedPeers() == core.PeersPlain {
+	if c.WantedPeers() == state.PeersPlain {
 		server.Name, server.TargetPort = "etcd-server", intstr.FromString("plain-peer")
 	}
 	return []corev1.ServicePort{client, server}

@@ -7,7 +7,8 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
 // How a member starts on an empty volume is in annotations of its pod, from there in variables of its container, and from
@@ -23,24 +24,24 @@ const (
 )
 
 // StartAnnotations are the annotations of a pod that say how its member starts on an empty volume.
-func (c Cluster) StartAnnotations(member core.ApplyMember) map[string]string {
-	members, state := []string{member.Member}, stateExisting
-	if member.Start != core.StartSealed {
+func (c Cluster) StartAnnotations(member plan.ApplyMember) map[string]string {
+	members, st := []string{member.Member}, stateExisting
+	if member.Start != state.StartSealed {
 		members = member.InitialCluster
 	}
-	if member.Start == core.StartBootstrap {
-		state = stateNew
+	if member.Start == state.StartBootstrap {
+		st = stateNew
 	}
 	var initial []string
 	for _, other := range members {
 		initial = append(initial, other+"="+c.startURL(member, other))
 	}
-	return map[string]string{AnnotationInitialURLs: strings.Join(initial, ","), AnnotationInitialState: state}
+	return map[string]string{AnnotationInitialURLs: strings.Join(initial, ","), AnnotationInitialState: st}
 }
 
 // InitialURLs are the peer URLs of the members with which the member of a StatefulSet founds a cluster; none if it does not.
 func InitialURLs(set *appsv1.StatefulSet) map[string]string {
-	if StartOf(set) != core.StartBootstrap {
+	if StartOf(set) != state.StartBootstrap {
 		return nil
 	}
 	urls := map[string]string{}
@@ -54,8 +55,8 @@ func InitialURLs(set *appsv1.StatefulSet) map[string]string {
 
 // startURL is the peer URL of a member as another one, or itself, is told of it when it starts. A member that founds or joins has
 // to name the URLs that etcd lists. A sealed one ignores them, so it gets URLs that do not depend on the list.
-func (c Cluster) startURL(starting core.ApplyMember, member string) string {
-	if starting.Start == core.StartSealed {
+func (c Cluster) startURL(starting plan.ApplyMember, member string) string {
+	if starting.Start == state.StartSealed {
 		return c.WantedPeerURL(member)
 	}
 	return c.PeerURL(member)
@@ -75,8 +76,8 @@ func fromAnnotation(variable, annotation string) corev1.EnvVar {
 
 // PodStart reads how a pod's etcd would start on an empty volume if its container started again. That is fixed if it does
 // not come from the annotations, as in pods that an earlier operator had made. An unknown value counts as not sealed.
-func PodStart(pod *corev1.Pod) (start core.StartMode, fixed bool) {
-	var urls, state string
+func PodStart(pod *corev1.Pod) (start state.StartMode, fixed bool) {
+	var urls, st string
 	for i := range pod.Spec.Containers {
 		container := &pod.Spec.Containers[i]
 		if container.Name != ContainerName {
@@ -87,20 +88,20 @@ func PodStart(pod *corev1.Pod) (start core.StartMode, fixed bool) {
 				urls = value
 			}
 			if value, ok := strings.CutPrefix(arg, initialStateFlag); ok {
-				state = value
+				st = value
 			}
 		}
 	}
-	fixed = urls != reference(initialURLsVariable) || state != reference(initialStateVariable)
+	fixed = urls != reference(initialURLsVariable) || st != reference(initialStateVariable)
 	if !fixed {
-		urls, state = pod.Annotations[AnnotationInitialURLs], pod.Annotations[AnnotationInitialState]
+		urls, st = pod.Annotations[AnnotationInitialURLs], pod.Annotations[AnnotationInitialState]
 	}
 	switch {
-	case state == stateNew:
-		return core.StartBootstrap, fixed
-	case state == stateExisting && urls != "" && !strings.Contains(urls, ","):
+	case st == stateNew:
+		return state.StartBootstrap, fixed
+	case st == stateExisting && urls != "" && !strings.Contains(urls, ","):
 		// One that joins is told of others.
-		return core.StartSealed, fixed
+		return state.StartSealed, fixed
 	}
-	return core.StartJoin, fixed
+	return state.StartJoin, fixed
 }

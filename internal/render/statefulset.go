@@ -14,7 +14,8 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
 // Values of AnnotationStart.
@@ -34,7 +35,7 @@ const (
 
 // StatefulSet is the workload of one member: one pod with its own claims. A pod that Kubernetes makes again comes
 // back as the same member. Kubernetes restarts nothing when the template changes (OnDelete): package core decides when a member restarts.
-func (c Cluster) StatefulSet(member core.ApplyMember) *appsv1.StatefulSet {
+func (c Cluster) StatefulSet(member plan.ApplyMember) *appsv1.StatefulSet {
 	labels := c.MemberLabels(member.Member)
 	meta := c.meta(member.Member, labels)
 	meta.Annotations = map[string]string{
@@ -100,10 +101,10 @@ func IsCalledAsOthers(set *appsv1.StatefulSet) bool {
 	return set.Spec.Template.Labels[LabelApp] == appEtcd
 }
 
-var startNames = map[core.StartMode]string{core.StartBootstrap: StartBootstrap, core.StartSealed: StartSealed, core.StartJoin: StartJoin}
+var startNames = map[state.StartMode]string{state.StartBootstrap: StartBootstrap, state.StartSealed: StartSealed, state.StartJoin: StartJoin}
 
 // StartOf reads how a StatefulSet starts its member. An unknown value counts as sealed: such a member can found nothing.
-func StartOf(live *appsv1.StatefulSet) core.StartMode {
+func StartOf(live *appsv1.StatefulSet) state.StartMode {
 	for start, name := range startNames {
 		if live.Annotations[AnnotationStart] == name {
 			return start
@@ -111,9 +112,9 @@ func StartOf(live *appsv1.StatefulSet) core.StartMode {
 	}
 	// An admission policy may remove annotations of StatefulSets. A founder that was sealed before its first start would never found anything.
 	if _, said := live.Annotations[AnnotationStart]; !said && live.Spec.Template.Annotations[AnnotationInitialState] == stateNew {
-		return core.StartBootstrap
+		return state.StartBootstrap
 	}
-	return core.StartSealed
+	return state.StartSealed
 }
 
 // tokenFlag says for which EtcdCluster a member was made.
@@ -134,7 +135,7 @@ func TokenOf(pod corev1.PodSpec) string {
 
 // args are etcd's arguments: the settings that differ from member to member, and those that belong to the operator alone. Those of
 // spec.config are in the ConfigMap, see settings.go.
-func (c Cluster) args(member core.ApplyMember) []string {
+func (c Cluster) args(member plan.ApplyMember) []string {
 	name := member.Member
 	args := []string{
 		"--name=" + name,
@@ -158,7 +159,7 @@ func (c Cluster) args(member core.ApplyMember) []string {
 
 // claims are the volumes of a member. They name the EtcdCluster that they were made for. Claim templates are immutable: a
 // StatefulSet keeps those that it was made with, see KeepStorage.
-func (c Cluster) claims(member core.ApplyMember) []corev1.PersistentVolumeClaim {
+func (c Cluster) claims(member plan.ApplyMember) []corev1.PersistentVolumeClaim {
 	storage := c.Spec.Storage
 	if storage.Medium == v1alpha1.StorageMediumMemory {
 		return nil
@@ -172,7 +173,7 @@ func (c Cluster) claims(member core.ApplyMember) []corev1.PersistentVolumeClaim 
 	return claims
 }
 
-func (c Cluster) claim(volume string, member core.ApplyMember, size *resource.Quantity, class *string) corev1.PersistentVolumeClaim {
+func (c Cluster) claim(volume string, member plan.ApplyMember, size *resource.Quantity, class *string) corev1.PersistentVolumeClaim {
 	// A claim that is to go with the cluster belongs to it from the beginning: the creation may be broken off. It must not
 	// belong to the StatefulSet: the data has to survive whatever happens to that.
 	var owners []metav1.OwnerReference
@@ -217,7 +218,7 @@ func (c Cluster) VolumeSizeOf(claim string) *resource.Quantity {
 
 // founders are the members that the cluster was founded with. They are recorded in the status before the first of them is
 // made.
-func (c Cluster) founders(member core.ApplyMember) []string {
+func (c Cluster) founders(member plan.ApplyMember) []string {
 	if recorded := c.Status.BootstrapMembers; len(recorded) > 0 {
 		return recorded
 	}

@@ -10,7 +10,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
 // PlainPeerPort is where members listen to each other without TLS. With it they listen on [PeerPort]: etcd cannot do both on
@@ -28,40 +28,40 @@ const (
 )
 
 // Planes are the planes that talk TLS, or are to.
-func (c Cluster) Planes() []core.PlaneName {
-	var planes []core.PlaneName
+func (c Cluster) Planes() []state.PlaneName {
+	var planes []state.PlaneName
 	if c.Spec.Security.TLS.Client.Mode == v1alpha1.ClientTLSPermissive || c.Spec.Security.TLS.Client.Mode == v1alpha1.ClientTLSRequired {
-		planes = append(planes, core.PlaneClient)
+		planes = append(planes, state.PlaneClient)
 	}
-	if c.Peers() != core.PeersPlain {
-		planes = append(planes, core.PlanePeer)
+	if c.Peers() != state.PeersPlain {
+		planes = append(planes, state.PlanePeer)
 	}
 	return planes
 }
 
 // WantedPeers is how members are to talk to each other in the end.
-func (c Cluster) WantedPeers() core.PeerMode {
+func (c Cluster) WantedPeers() state.PeerMode {
 	if c.Spec.Security.TLS.Peer.Mode == v1alpha1.PeerTLSRequired {
-		return core.PeersTLS
+		return state.PeersTLS
 	}
-	return core.PeersPlain
+	return state.PeersPlain
 }
 
 // Peers is how members are to talk to each other next.
-func (c Cluster) Peers() core.PeerMode {
+func (c Cluster) Peers() state.PeerMode {
 	if c.PeersBoth {
-		return core.PeersBoth
+		return state.PeersBoth
 	}
 	return c.WantedPeers()
 }
 
-func (c Cluster) talksTLS(plane core.PlaneName) bool { return slices.Contains(c.Planes(), plane) }
+func (c Cluster) talksTLS(plane state.PlaneName) bool { return slices.Contains(c.Planes(), plane) }
 
 // TrustConfigMap is the name of the ConfigMap with the certificates that members trust.
 func (c Cluster) TrustConfigMap() string { return fmt.Sprintf("%s-trust-%s", c.Name, hash(c.Trust)) }
 
 // TrustKey is the key of the certificates that members trust on a plane.
-func TrustKey(plane core.PlaneName) string { return string(plane) + ".crt" }
+func TrustKey(plane state.PlaneName) string { return string(plane) + ".crt" }
 
 func (c Cluster) trust() *corev1.ConfigMap {
 	data := map[string]string{}
@@ -102,10 +102,10 @@ func (c Cluster) tlsVolumes() ([]corev1.Volume, []corev1.VolumeMount) {
 		name := corev1.LocalObjectReference{Name: c.TrustConfigMap()}
 		add(TrustVolume, corev1.VolumeSource{ConfigMap: &corev1.ConfigMapVolumeSource{LocalObjectReference: name, DefaultMode: mode}})
 	}
-	if c.talksTLS(core.PlaneClient) {
+	if c.talksTLS(state.PlaneClient) {
 		add(serverVolume, secret(c.serverSecret()))
 	}
-	if c.talksTLS(core.PlanePeer) {
+	if c.talksTLS(state.PlanePeer) {
 		add(peerVolume, secret(c.peerSecret()))
 	}
 	return volumes, mounts
@@ -119,19 +119,19 @@ func tlsFile(volume, key string) string { return tlsMount + "/" + volume + "/" +
 // (client/pkg/transport/listener_tls.go).
 func (c Cluster) tlsArgs() []string {
 	var args []string
-	if c.talksTLS(core.PlaneClient) {
+	if c.talksTLS(state.PlaneClient) {
 		args = append(args,
 			"--cert-file="+tlsFile(serverVolume, KeyCertificate), "--key-file="+tlsFile(serverVolume, KeyPrivate),
-			"--trusted-ca-file="+tlsFile(TrustVolume, TrustKey(core.PlaneClient)), "--client-cert-auth=true")
+			"--trusted-ca-file="+tlsFile(TrustVolume, TrustKey(state.PlaneClient)), "--client-cert-auth=true")
 	}
-	if c.talksTLS(core.PlanePeer) {
+	if c.talksTLS(state.PlanePeer) {
 		skip := "--peer-skip-client-san-verification=true"
 		if c.minor() == "3.5" {
 			skip = "--experimental-peer-skip-client-san-verification=true"
 		}
 		args = append(args,
 			"--peer-cert-file="+tlsFile(peerVolume, KeyCertificate), "--peer-key-file="+tlsFile(peerVolume, KeyPrivate),
-			"--peer-trusted-ca-file="+tlsFile(TrustVolume, TrustKey(core.PlanePeer)), "--peer-client-cert-auth=true", skip)
+			"--peer-trusted-ca-file="+tlsFile(TrustVolume, TrustKey(state.PlanePeer)), "--peer-client-cert-auth=true", skip)
 	}
 	return args
 }
@@ -153,17 +153,17 @@ func (c Cluster) listenClients() string {
 func (c Cluster) listenPeers() string {
 	plain, encrypted := fmt.Sprintf("http://0.0.0.0:%d", PlainPeerPort), fmt.Sprintf("https://0.0.0.0:%d", PeerPort)
 	switch c.Peers() {
-	case core.PeersTLS:
+	case state.PeersTLS:
 		return encrypted
-	case core.PeersBoth:
+	case state.PeersBoth:
 		return plain + "," + encrypted
-	case core.PeersPlain:
+	case state.PeersPlain:
 	}
 	return plain
 }
 
 func (c Cluster) clientScheme() string {
-	if c.talksTLS(core.PlaneClient) {
+	if c.talksTLS(state.PlaneClient) {
 		return "https"
 	}
 	return "http"
@@ -177,23 +177,23 @@ func TalksTLS(pod corev1.PodSpec) bool {
 }
 
 // PeersOf is how the members that are made from a template talk to each other.
-func PeersOf(pod corev1.PodSpec) core.PeerMode {
+func PeersOf(pod corev1.PodSpec) state.PeerMode {
 	for _, arg := range args(pod) {
 		if urls, is := strings.CutPrefix(arg, "--listen-peer-urls="); is {
 			switch plain, encrypted := strings.Contains(urls, "http://"), strings.Contains(urls, "https://"); {
 			case plain && encrypted:
-				return core.PeersBoth
+				return state.PeersBoth
 			case encrypted:
-				return core.PeersTLS
+				return state.PeersTLS
 			}
 		}
 	}
-	return core.PeersPlain
+	return state.PeersPlain
 }
 
 // RecordPeers writes on a claim how the members of its cluster talk to each other.
-func RecordPeers(claim *corev1.PersistentVolumeClaim, peers core.PeerMode) {
-	if peers == core.PeersPlain {
+func RecordPeers(claim *corev1.PersistentVolumeClaim, peers state.PeerMode) {
+	if peers == state.PeersPlain {
 		delete(claim.Annotations, AnnotationPeers)
 		return
 	}
@@ -206,14 +206,14 @@ func saysPeers(claim *corev1.PersistentVolumeClaim) bool {
 }
 
 // RecordedPeers is how the members of a claim's cluster talk to each other. A value that is not known may mean either.
-func RecordedPeers(claim *corev1.PersistentVolumeClaim) core.PeerMode {
+func RecordedPeers(claim *corev1.PersistentVolumeClaim) state.PeerMode {
 	switch claim.Annotations[AnnotationPeers] {
-	case "", core.PeersPlain.String():
-		return core.PeersPlain
-	case core.PeersTLS.String():
-		return core.PeersTLS
+	case "", state.PeersPlain.String():
+		return state.PeersPlain
+	case state.PeersTLS.String():
+		return state.PeersTLS
 	}
-	return core.PeersBoth
+	return state.PeersBoth
 }
 
 func args(pod corev1.PodSpec) []string {

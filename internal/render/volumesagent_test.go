@@ -7,7 +7,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 )
 
 // Pods that work on members' volumes run where these are, whatever nodes the other agents are to have; and beside the member if that runs.
@@ -18,14 +18,14 @@ func TestAgentsFollowVolumes(t *testing.T) {
 	template.NodeSelector, template.Tolerations = map[string]v1alpha1.LabelValue{"disk": "local"}, []corev1.Toleration{{Key: "etcd"}}
 	for _, scheduled := range []bool{true, false} {
 		restore.Scheduled = map[string]bool{"demo-1": scheduled}
-		for kind, beside := range map[restores.Kind]bool{restores.Check: true, restores.Fill: false, restores.RollBack: false, restores.Confirm: false} {
-			job, err := restore.Agent(restores.AgentKey{Kind: kind, Index: 1}, "demo-1").Job()
+		for kind, beside := range map[restoreplan.Kind]bool{restoreplan.Check: true, restoreplan.Fill: false, restoreplan.RollBack: false, restoreplan.Confirm: false} {
+			job, err := restore.Agent(restoreplan.AgentKey{Kind: kind, Index: 1}, "demo-1").Job()
 			if err != nil {
 				t.Fatal(err)
 			}
 			pod := job.Spec.Template.Spec
 			tolerates := 2
-			if kind == restores.Fill || kind == restores.Check && scheduled {
+			if kind == restoreplan.Fill || kind == restoreplan.Check && scheduled {
 				tolerates = 1 // The member has to run where its volume is made. If it could not start there again, that has to show before it stops.
 			}
 			if len(pod.NodeSelector) != 1 || pod.NodeSelector["disk"] != "local" || len(pod.Tolerations) != tolerates {
@@ -36,7 +36,7 @@ func TestAgentsFollowVolumes(t *testing.T) {
 			}
 		}
 	}
-	compare := restore.Agent(restores.AgentKey{Kind: restores.Compare}, "")
+	compare := restore.Agent(restoreplan.AgentKey{Kind: restoreplan.Compare}, "")
 	if compare.Spec.NodeSelector["pool"] != "backup" {
 		t.Errorf("who works on no volume runs on nodes with %v", compare.Spec.NodeSelector)
 	}
@@ -46,7 +46,7 @@ func TestAgentsFollowVolumes(t *testing.T) {
 func TestRollBackNeedsNoStore(t *testing.T) {
 	restore := restored(fullBackup())
 	restore.Backup.EtcdBackup = nil
-	job, err := restore.Agent(restores.AgentKey{Kind: restores.RollBack, Index: 1}, "demo-1").Job()
+	job, err := restore.Agent(restoreplan.AgentKey{Kind: restoreplan.RollBack, Index: 1}, "demo-1").Job()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -61,7 +61,7 @@ func TestRollBackNeedsNoStore(t *testing.T) {
 func TestCheckAgent_MountsNoMemberVolume(t *testing.T) {
 	restore := restored(fullBackup())
 	restore.SeparateWAL, restore.FreeSpace = map[string]bool{"demo-1": true}, map[string]int64{"demo-1": 1 << 30}
-	agent := restore.Agent(restores.AgentKey{Kind: restores.Check, Index: 1}, "demo-1")
+	agent := restore.Agent(restoreplan.AgentKey{Kind: restoreplan.Check, Index: 1}, "demo-1")
 	job, err := agent.Job()
 	if err != nil {
 		t.Fatal(err)
@@ -80,7 +80,7 @@ func TestCheckAgent_MountsNoMemberVolume(t *testing.T) {
 func TestConfirmAgent_FitsIntoMemberPod(t *testing.T) {
 	restore := restored(fullBackup())
 	restore.SeparateWAL["demo-1"] = true
-	container, err := restore.Agent(restores.AgentKey{Kind: restores.Confirm}, "demo-1").EphemeralContainer("confirm")
+	container, err := restore.Agent(restoreplan.AgentKey{Kind: restoreplan.Confirm}, "demo-1").EphemeralContainer("confirm")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -2,7 +2,7 @@ package status
 
 import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
 // Conditions of an EtcdCluster.
@@ -14,16 +14,16 @@ const (
 // Reasons of Archived.
 const (
 	// The archiver starts.
-	ReasonArchiverStarts core.Reason = "ArchiverStarts"
+	ReasonArchiverStarts state.Reason = "ArchiverStarts"
 	// The archiver has been behind for a minute, or cannot run as the spec asks: read the message.
-	ReasonArchiverNotReady core.Reason = "ArchiverNotReady"
+	ReasonArchiverNotReady state.Reason = "ArchiverNotReady"
 	// The store has lost data that is needed to restore the archive. The archiver takes a new base backup as soon as the cluster is available.
-	ReasonArchiveDataMissing core.Reason = "ArchiveDataMissing"
+	ReasonArchiveDataMissing state.Reason = "ArchiveDataMissing"
 	// The archiver keeps up.
-	ReasonArchiverFollows core.Reason = "ArchiverFollows"
+	ReasonArchiverFollows state.Reason = "ArchiverFollows"
 	// The archiver keeps up, but the archive has a gap: the message says which moments cannot be restored. It says so until nothing from before the gap is
 	// kept any more.
-	ReasonArchiveHasGap core.Reason = "ArchiveHasGap"
+	ReasonArchiveHasGap state.Reason = "ArchiveHasGap"
 )
 
 // ArchiveProgress returns how far the archive of the cluster's current data is known to reach, or nil if that is unknown. Progress from before a restore

@@ -10,16 +10,16 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/backups"
+	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // BackupReport reads the report that the status of an EtcdBackup was last written from.
-func BackupReport(backup *v1alpha1.EtcdBackup) backups.Report {
+func BackupReport(backup *v1alpha1.EtcdBackup) backupplan.Report {
 	status := &backup.Status
-	report := backups.Report{
+	report := backupplan.Report{
 		ObservedGeneration: status.ObservedGeneration, Phase: string(status.Phase), Path: status.Path,
 		StartedAt: timeOf(status.StartedAt), VerifiedAt: timeOf(status.VerifiedAt), CheckedAt: timeOf(status.CheckedAt), Readiness: readReadiness(status.Conditions),
 	}
@@ -27,12 +27,12 @@ func BackupReport(backup *v1alpha1.EtcdBackup) backups.Report {
 		report.Took = status.VerificationTook.Duration
 	}
 	for _, c := range status.Conditions {
-		if c.Type == backups.Complete || c.Type == backups.Verified {
+		if c.Type == backupplan.Complete || c.Type == backupplan.Verified {
 			report.Conditions = append(report.Conditions, readCondition(c))
 		}
 	}
 	if status.CompletedAt != nil {
-		report.Stored = &backups.Stored{
+		report.Stored = &backupplan.Stored{
 			Ended: status.CompletedAt.Time, Member: status.Member, Version: status.Version, ClusterID: status.ClusterID,
 			Revision: status.Revision, Keys: status.Keys, Hash: uint32(status.HashKV), //nolint:gosec // It was one.
 			Size: valueOf(status.SnapshotSize), StoredSize: valueOf(status.StoredSize),
@@ -45,7 +45,7 @@ func BackupReport(backup *v1alpha1.EtcdBackup) backups.Report {
 }
 
 // Backup is the status of an EtcdBackup that says what a report says.
-func Backup(b render.Backup, report backups.Report) v1alpha1.EtcdBackupStatus {
+func Backup(b render.Backup, report backupplan.Report) v1alpha1.EtcdBackupStatus {
 	status := v1alpha1.EtcdBackupStatus{
 		ObservedGeneration: report.ObservedGeneration, Phase: v1alpha1.BackupPhase(report.Phase), Path: report.Path,
 		StartedAt: timeTo(report.StartedAt), VerifiedAt: timeTo(report.VerifiedAt), CheckedAt: timeTo(report.CheckedAt),
@@ -120,7 +120,7 @@ func LatestBackup(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup) *v1
 func TriedBackups(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup) []v1alpha1.EtcdBackup {
 	given := render.Cluster{EtcdCluster: cluster}.Origin().Backup
 	return slices.DeleteFunc(slices.Clone(made), func(b v1alpha1.EtcdBackup) bool {
-		return b.Name != given && !meta.IsStatusConditionTrue(b.Status.Conditions, backups.Verified)
+		return b.Name != given && !meta.IsStatusConditionTrue(b.Status.Conditions, backupplan.Verified)
 	})
 }
 
@@ -166,6 +166,6 @@ func NewestBackup(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup) *v1
 
 func canBeRestored(b *v1alpha1.EtcdBackup) bool {
 	recorded := BackupReport(b)
-	good := recorded.Condition(backups.Complete).Status == core.True && recorded.Condition(backups.Verified).Status != core.False
-	return good && recorded.Phase != backups.PhaseFailed && b.DeletionTimestamp.IsZero() && b.Status.CompletedAt != nil
+	good := recorded.Condition(backupplan.Complete).Status == state.True && recorded.Condition(backupplan.Verified).Status != state.False
+	return good && recorded.Phase != backupplan.PhaseFailed && b.DeletionTimestamp.IsZero() && b.Status.CompletedAt != nil
 }

@@ -8,8 +8,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/backups"
+	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/status"
 )
@@ -24,7 +24,7 @@ func TestNewestBackup(t *testing.T) {
 		b.Spec.ClusterRef.Name = "demo"
 		b.Status = v1alpha1.EtcdBackupStatus{
 			Path: "default/demo/uid-1/" + name, CompletedAt: &metav1.Time{Time: at.Add(time.Duration(hour) * time.Hour)}, ClusterID: "c1",
-			Conditions: []metav1.Condition{{Type: backups.Complete, Status: metav1.ConditionTrue}, {Type: backups.Verified, Status: metav1.ConditionTrue}},
+			Conditions: []metav1.Condition{{Type: backupplan.Complete, Status: metav1.ConditionTrue}, {Type: backupplan.Verified, Status: metav1.ConditionTrue}},
 		}
 		change(&b)
 		return b
@@ -65,7 +65,7 @@ func TestLatestBackup(t *testing.T) {
 		b.Spec.ClusterRef.Name = "demo"
 		b.Status = v1alpha1.EtcdBackupStatus{
 			Path: "default/demo/uid-1/" + name, CompletedAt: &metav1.Time{Time: time.Date(2030, 1, 1, hour, 0, 0, 0, time.UTC)}, ClusterID: id, Revision: int64(hour),
-			Conditions: []metav1.Condition{{Type: backups.Complete, Status: metav1.ConditionTrue}},
+			Conditions: []metav1.Condition{{Type: backupplan.Complete, Status: metav1.ConditionTrue}},
 		}
 		return b
 	}
@@ -103,14 +103,14 @@ func TestLatestBackup(t *testing.T) {
 
 func TestBackupStatusIsReadAsItIsWritten(t *testing.T) {
 	at := time.Date(2030, 1, 1, 12, 0, 0, 0, time.UTC)
-	report := backups.Report{
-		ObservedGeneration: 2, Phase: backups.PhaseCompleted, Path: "default/demo/uid-1/nightly-b1", StartedAt: at, VerifiedAt: at, Took: 1500 * time.Millisecond,
-		Conditions: []core.Condition{
-			{Type: backups.Complete, Status: core.True, Reason: backups.ReasonStored, Message: "it is there", Since: at},
-			{Type: backups.Verified, Status: core.Unknown, Reason: backups.ReasonRunning, Message: "not yet", Since: at},
+	report := backupplan.Report{
+		ObservedGeneration: 2, Phase: backupplan.PhaseCompleted, Path: "default/demo/uid-1/nightly-b1", StartedAt: at, VerifiedAt: at, Took: 1500 * time.Millisecond,
+		Conditions: []state.Condition{
+			{Type: backupplan.Complete, Status: state.True, Reason: backupplan.ReasonStored, Message: "it is there", Since: at},
+			{Type: backupplan.Verified, Status: state.Unknown, Reason: backupplan.ReasonRunning, Message: "not yet", Since: at},
 		},
-		Readiness: []core.Condition{{Type: core.Ready, Status: core.False, Reason: backups.ReasonRunning, Message: "not yet", Since: at}, {Type: core.Reconciling, Status: core.True, Reason: backups.ReasonRunning, Message: "not yet", Since: at}},
-		Stored:    &backups.Stored{Ended: at, Member: "demo-0", Version: "3.6.16", ClusterID: "c1", Revision: 42, Keys: 7, Hash: 1 << 31, Size: 3 << 20, StoredSize: 1 << 20, Recipients: []string{"age1"}},
+		Readiness: []state.Condition{{Type: state.Ready, Status: state.False, Reason: backupplan.ReasonRunning, Message: "not yet", Since: at}, {Type: state.Reconciling, Status: state.True, Reason: backupplan.ReasonRunning, Message: "not yet", Since: at}},
+		Stored:    &backupplan.Stored{Ended: at, Member: "demo-0", Version: "3.6.16", ClusterID: "c1", Revision: 42, Keys: 7, Hash: 1 << 31, Size: 3 << 20, StoredSize: 1 << 20, Recipients: []string{"age1"}},
 	}
 	cluster, backup := &v1alpha1.EtcdCluster{}, &v1alpha1.EtcdBackup{}
 	cluster.Spec.Backup = &v1alpha1.BackupSpec{Store: v1alpha1.BackupStore{Volume: &v1alpha1.VolumeStore{ClaimName: "backups"}}}

@@ -7,13 +7,13 @@ import (
 	"slices"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
 // ClusterReport reads the report that the status of an EtcdCluster was last written from.
-func ClusterReport(cluster *v1alpha1.EtcdCluster) core.Report {
+func ClusterReport(cluster *v1alpha1.EtcdCluster) state.Report {
 	status := &cluster.Status
-	report := core.Report{
+	report := state.Report{
 		ObservedGeneration: status.ObservedGeneration,
 		Phase:              string(status.Phase),
 		ClusterID:          status.ClusterID,
@@ -36,17 +36,17 @@ func ClusterReport(cluster *v1alpha1.EtcdCluster) core.Report {
 	readMaintenance(status.Maintenance, &report)
 	for _, c := range status.Conditions {
 		// Others may keep conditions of their own here.
-		if !slices.Contains([]string{core.Available, core.Progressing, core.Degraded, core.CertificatesValid, core.AuthReady, core.SpaceAvailable, core.MembersSpread}, c.Type) {
+		if !slices.Contains([]string{state.Available, state.Progressing, state.Degraded, state.CertificatesValid, state.AuthReady, state.SpaceAvailable, state.MembersSpread}, c.Type) {
 			continue
 		}
 		report.Conditions = append(report.Conditions, readCondition(c))
 	}
 	for i := range status.Members {
 		m := &status.Members[i]
-		report.Members = append(report.Members, core.MemberReport{
+		report.Members = append(report.Members, state.MemberReport{
 			Name: m.Name, ID: m.ID, Role: string(m.Role), Version: m.Version, Healthy: m.Healthy,
-			HealthySince: timeOf(m.HealthySince), Message: m.Message, Reason: core.Reason(m.Reason), Restarts: int(m.Restarts),
-			Figures: core.Figures{
+			HealthySince: timeOf(m.HealthySince), Message: m.Message, Reason: state.Reason(m.Reason), Restarts: int(m.Restarts),
+			Figures: state.Figures{
 				DBSize: valueOf(m.DBSize), DBSizeInUse: valueOf(m.DBSizeInUse), Revision: m.Revision, RaftLag: m.RaftLag,
 				RevisionLag: m.RevisionLag, LagSeconds: m.LagSeconds,
 			},
@@ -57,7 +57,7 @@ func ClusterReport(cluster *v1alpha1.EtcdCluster) core.Report {
 }
 
 // Cluster is the status of an EtcdCluster that says what a report says.
-func Cluster(report core.Report) v1alpha1.EtcdClusterStatus {
+func Cluster(report state.Report) v1alpha1.EtcdClusterStatus {
 	status := v1alpha1.EtcdClusterStatus{
 		ObservedGeneration: report.ObservedGeneration,
 		Phase:              v1alpha1.Phase(report.Phase),
@@ -96,20 +96,20 @@ func Cluster(report core.Report) v1alpha1.EtcdClusterStatus {
 	return status
 }
 
-func recordedAuth(status *v1alpha1.AuthStatus) core.AuthReport {
+func recordedAuth(status *v1alpha1.AuthStatus) state.AuthReport {
 	if status == nil {
-		return core.AuthReport{}
+		return state.AuthReport{}
 	}
-	report := core.AuthReport{
+	report := state.AuthReport{
 		Managed: true, Enabled: status.Mode == v1alpha1.AuthEnabled, Revision: uint64(max(status.Revision, 0)), Hash: status.Hash, Roles: status.Roles,
 	}
 	for _, user := range status.Users {
-		report.Users = append(report.Users, core.AuthUserReport{Name: user.Name, Login: core.Login(user.Login)})
+		report.Users = append(report.Users, state.AuthUserReport{Name: user.Name, Login: state.Login(user.Login)})
 	}
 	return report
 }
 
-func authStatus(report core.AuthReport) *v1alpha1.AuthStatus {
+func authStatus(report state.AuthReport) *v1alpha1.AuthStatus {
 	if !report.Managed {
 		return nil
 	}

@@ -7,20 +7,20 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
 // readCondition reads a condition of a status.
-func readCondition(c metav1.Condition) core.Condition {
-	return core.Condition{
-		Type: c.Type, Status: core.ConditionStatus(c.Status), Reason: core.Reason(c.Reason), Message: c.Message, Since: c.LastTransitionTime.Time,
+func readCondition(c metav1.Condition) state.Condition {
+	return state.Condition{
+		Type: c.Type, Status: state.ConditionStatus(c.Status), Reason: state.Reason(c.Reason), Message: c.Message, Since: c.LastTransitionTime.Time,
 	}
 }
 
 // readReadiness reads the conditions for deployment tools.
-func readReadiness(conditions []metav1.Condition) (said []core.Condition) {
+func readReadiness(conditions []metav1.Condition) (said []state.Condition) {
 	for _, c := range conditions {
-		if c.Type == core.Ready || c.Type == core.Reconciling || c.Type == core.Stalled {
+		if c.Type == state.Ready || c.Type == state.Reconciling || c.Type == state.Stalled {
 			said = append(said, readCondition(c))
 		}
 	}
@@ -28,7 +28,7 @@ func readReadiness(conditions []metav1.Condition) (said []core.Condition) {
 }
 
 // writeCondition writes a condition to a status.
-func writeCondition(to *[]metav1.Condition, c core.Condition, generation int64) {
+func writeCondition(to *[]metav1.Condition, c state.Condition, generation int64) {
 	meta.SetStatusCondition(to, metav1.Condition{
 		Type: c.Type, Status: metav1.ConditionStatus(c.Status), Reason: string(c.Reason), Message: c.Message,
 		LastTransitionTime: metav1.NewTime(c.Since), ObservedGeneration: generation,

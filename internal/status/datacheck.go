@@ -2,23 +2,23 @@ package status
 
 import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
-func readDataCheck(check *v1alpha1.DataCheckStatus, report *core.Report) {
+func readDataCheck(check *v1alpha1.DataCheckStatus, report *state.Report) {
 	if check == nil {
 		return
 	}
-	report.Data = core.DataReport{
+	report.Data = state.DataReport{
 		At: timeOf(check.ComparedAt), Revision: check.Revision, Differs: check.Differs, Alarm: check.Alarm, Agreed: timeOf(check.AgreedAt),
 	}
 	for _, wrong := range check.Wrong {
-		report.WrongData = append(report.WrongData, core.WrongData{Member: wrong.Member, Since: timeOf(wrong.Since)})
+		report.WrongData = append(report.WrongData, state.WrongData{Member: wrong.Member, Since: timeOf(wrong.Since)})
 	}
 }
 
-func dataCheckStatus(report core.Report) *v1alpha1.DataCheckStatus {
-	if report.Data == (core.DataReport{}) && len(report.WrongData) == 0 {
+func dataCheckStatus(report state.Report) *v1alpha1.DataCheckStatus {
+	if report.Data == (state.DataReport{}) && len(report.WrongData) == 0 {
 		return nil
 	}
 	check := &v1alpha1.DataCheckStatus{

@@ -5,22 +5,22 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/drills"
+	drillplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/drill/plan"
 )
 
 // DrillsReport reads the report about drills that the status of an EtcdCluster was last written from.
-func DrillsReport(cluster *v1alpha1.EtcdCluster) drills.Report {
-	report := drills.Report{}
-	if c := meta.FindStatusCondition(cluster.Status.Conditions, drills.Drilled); c != nil {
+func DrillsReport(cluster *v1alpha1.EtcdCluster) drillplan.Report {
+	report := drillplan.Report{}
+	if c := meta.FindStatusCondition(cluster.Status.Conditions, drillplan.Drilled); c != nil {
 		report.Condition = readCondition(*c)
 	}
 	if b := cluster.Status.Backup; b != nil {
 		report.WaitsFor = b.DrillWaitsFor
 		if last := b.Drill; last != nil {
-			report.LastRun = &drills.Run{Outcome: string(last.Outcome), Backup: last.Backup, Scheduled: timeOf(last.ScheduledAt), Ended: timeOf(last.EndedAt)}
+			report.LastRun = &drillplan.Run{Outcome: string(last.Outcome), Backup: last.Backup, Scheduled: timeOf(last.ScheduledAt), Ended: timeOf(last.EndedAt)}
 		}
 		if b.DrillSucceededAt != nil {
-			report.LastSuccess = &drills.Success{Ended: b.DrillSucceededAt.Time, Revision: b.DrillRevision}
+			report.LastSuccess = &drillplan.Success{Ended: b.DrillSucceededAt.Time, Revision: b.DrillRevision}
 			if b.DrillTook != nil {
 				report.LastSuccess.Took = b.DrillTook.Duration
 			}
@@ -36,7 +36,7 @@ type DrillsStatus struct {
 }
 
 // Drills is the part of the status of an EtcdCluster that says what a report about drills says.
-func Drills(report drills.Report, generation int64) DrillsStatus {
+func Drills(report drillplan.Report, generation int64) DrillsStatus {
 	status := DrillsStatus{}
 	if c := report.Condition; c.Type != "" {
 		writeCondition(&status.Conditions, c, generation)
@@ -59,7 +59,7 @@ func Drills(report drills.Report, generation int64) DrillsStatus {
 // CurrentDrills is that part as the EtcdCluster has it.
 func CurrentDrills(cluster *v1alpha1.EtcdCluster) DrillsStatus {
 	status := DrillsStatus{Backup: cluster.Status.Backup}
-	if c := meta.FindStatusCondition(cluster.Status.Conditions, drills.Drilled); c != nil {
+	if c := meta.FindStatusCondition(cluster.Status.Conditions, drillplan.Drilled); c != nil {
 		status.Conditions = append(status.Conditions, *c)
 	}
 	return status

@@ -7,17 +7,17 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/drills"
+	drillplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/drill/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/status"
 )
 
 func TestDrillStatusIsReadAsItIsWritten(t *testing.T) {
 	at := time.Date(2030, 1, 1, 12, 0, 0, 0, time.UTC)
-	good := &drills.Success{Ended: at, Took: 42 * time.Second, Revision: 7}
-	report := drills.Report{
-		LastRun: &drills.Run{Outcome: drills.Running, Scheduled: at, Backup: "c"}, LastSuccess: good, WaitsFor: "something",
-		Condition: core.Condition{Type: drills.Drilled, Status: core.True, Reason: drills.ReasonSucceeded, Message: "well", Since: at},
+	good := &drillplan.Success{Ended: at, Took: 42 * time.Second, Revision: 7}
+	report := drillplan.Report{
+		LastRun: &drillplan.Run{Outcome: drillplan.Running, Scheduled: at, Backup: "c"}, LastSuccess: good, WaitsFor: "something",
+		Condition: state.Condition{Type: drillplan.Drilled, Status: state.True, Reason: drillplan.ReasonSucceeded, Message: "well", Since: at},
 	}
 	cluster, written := &v1alpha1.EtcdCluster{}, status.Drills(report, 4)
 	cluster.Status.Backup, cluster.Status.Conditions = written.Backup, written.Conditions
@@ -27,7 +27,7 @@ func TestDrillStatusIsReadAsItIsWritten(t *testing.T) {
 	if diff := cmp.Diff(written, status.CurrentDrills(cluster)); diff != "" {
 		t.Error(diff)
 	}
-	if empty := status.Drills(drills.Report{}, 4); empty.Backup != nil || empty.Conditions != nil {
+	if empty := status.Drills(drillplan.Report{}, 4); empty.Backup != nil || empty.Conditions != nil {
 		t.Errorf("of nothing it is %+v", empty)
 	}
 }

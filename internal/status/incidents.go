@@ -4,16 +4,16 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
 // recordedIncidents reads incidents from a status. Their class and severity follow from the reason.
-func recordedIncidents(status []v1alpha1.Incident) []core.Incident {
-	var all []core.Incident
+func recordedIncidents(status []v1alpha1.Incident) []state.Incident {
+	var all []state.Incident
 	for i := range status {
 		s := &status[i]
-		all = append(all, core.Incident{
-			Number: int(s.Number), Reason: core.Reason(s.Reason), Members: s.Members, Message: s.Message,
+		all = append(all, state.Incident{
+			Number: int(s.Number), Reason: state.Reason(s.Reason), Members: s.Members, Message: s.Message,
 			Started: timeOf(s.StartedAt), Returned: timeOf(s.ReturnedAt), Ended: timeOf(s.EndedAt),
 			Times: int(s.Times), Restarts: int(s.Restarts), Outage: time.Duration(s.SecondsWithoutWrites) * time.Second, Done: s.Done,
 		})
@@ -22,10 +22,10 @@ func recordedIncidents(status []v1alpha1.Incident) []core.Incident {
 }
 
 // incidentsStatus writes them.
-func incidentsStatus(incidents []core.Incident) []v1alpha1.Incident {
+func incidentsStatus(incidents []state.Incident) []v1alpha1.Incident {
 	var all []v1alpha1.Incident
 	for _, i := range incidents {
-		trouble, _ := core.TroubleOf(i.Reason)
+		trouble, _ := state.TroubleOf(i.Reason)
 		all = append(all, v1alpha1.Incident{
 			Number: int32(i.Number), Class: string(trouble.Class), Severity: v1alpha1.Severity(trouble.Severity), //nolint:gosec // It counts failures.
 			Reason: string(i.Reason), Members: i.Members, Message: i.Message,

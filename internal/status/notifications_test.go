@@ -9,17 +9,17 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/notifications"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	notificationplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/notification/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/status"
 )
 
 // TestNotificationsAreReadAsTheyAreWritten: otherwise receivers would be told twice, or an idle cluster written to.
 func TestNotificationsAreReadAsTheyAreWritten(t *testing.T) {
 	at := time.Date(2030, 1, 1, 12, 0, 0, 0, time.UTC)
-	report := notifications.Report{
-		Started: at, Told: []notifications.Told{{Incident: 2, At: at, Labels: notifications.Labels{Reason: core.ReasonNodeGone, Members: "demo-0"}}, {Incident: 1, Over: true, At: at}},
-		Condition: core.Condition{Type: notifications.Notified, Status: core.True, Reason: notifications.ReasonArrived, Message: "m", Since: at},
+	report := notificationplan.Report{
+		Started: at, Told: []notificationplan.Told{{Incident: 2, At: at, Labels: notificationplan.Labels{Reason: state.ReasonNodeGone, Members: "demo-0"}}, {Incident: 1, Over: true, At: at}},
+		Condition: state.Condition{Type: notificationplan.Notified, Status: state.True, Reason: notificationplan.ReasonArrived, Message: "m", Since: at},
 	}
 	written := status.Notifications(report, 3)
 	text, err := json.Marshal(written)

@@ -8,14 +8,14 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 )
 
 // RestoreReport reads the report that the status of an EtcdRestore was last written from.
-func RestoreReport(restore *v1alpha1.EtcdRestore) restores.Report {
+func RestoreReport(restore *v1alpha1.EtcdRestore) restoreplan.Report {
 	status := &restore.Status
-	report := restores.Report{
+	report := restoreplan.Report{
 		ObservedGeneration: status.ObservedGeneration, Phase: string(status.Phase), Verdict: status.Verdict, NotCompared: status.NotCompared,
 		ClusterUID: status.ClusterUID, Members: status.Members, LeftBehind: status.LeftBehind, NewMember: status.NewMember,
 		Lost: status.LostMembers, EarlierLearners: int(status.EarlierLearners),
@@ -27,14 +27,14 @@ func RestoreReport(restore *v1alpha1.EtcdRestore) restores.Report {
 		ForgottenAt: timeOf(status.ForgottenAt), AvailableAt: timeOf(status.AvailableAt), CompletedAt: timeOf(status.CompletedAt), Readiness: readReadiness(status.Conditions),
 	}
 	for _, s := range status.Survivors {
-		report.Survivors = append(report.Survivors, restores.Survivor{
+		report.Survivors = append(report.Survivors, restoreplan.Survivor{
 			Member: s.Name, Revision: s.Revision, Beyond: int(s.Beyond), LastTerm: uint64(max(s.LastTerm, 0)), LastIndex: uint64(max(s.LastIndex, 0)), DatabaseDamage: s.Problem,
 		})
 	}
 	if p := status.Progress; p != nil {
 		report.Read, report.Total = p.Read.Value(), p.Total.Value()
 	}
-	if c := meta.FindStatusCondition(status.Conditions, restores.Complete); c != nil {
+	if c := meta.FindStatusCondition(status.Conditions, restoreplan.Complete); c != nil {
 		report.Condition = readCondition(*c)
 	}
 	if report.Verdict == "" {
@@ -45,8 +45,8 @@ func RestoreReport(restore *v1alpha1.EtcdRestore) restores.Report {
 
 // verdictInMessage is the verdict about a restore that an earlier operator, which had no status.verdict, has left half way: the first part of the
 // condition's message.
-func verdictInMessage(r restores.Report) string {
-	if r.Phase != restores.RollingBack && (r.Phase != restores.Comparing || r.Condition.Reason != restores.ReasonFailed) {
+func verdictInMessage(r restoreplan.Report) string {
+	if r.Phase != restoreplan.RollingBack && (r.Phase != restoreplan.Comparing || r.Condition.Reason != restoreplan.ReasonFailed) {
 		return ""
 	}
 	verdict, _, _ := strings.Cut(r.Condition.Message, " — ")
@@ -54,9 +54,9 @@ func verdictInMessage(r restores.Report) string {
 }
 
 // Restore is the status of an EtcdRestore that says what a report says.
-func Restore(report restores.Report) v1alpha1.EtcdRestoreStatus {
+func Restore(report restoreplan.Report) v1alpha1.EtcdRestoreStatus {
 	status := v1alpha1.EtcdRestoreStatus{
-		ObservedGeneration: report.ObservedGeneration, Phase: v1alpha1.RestorePhase(report.Phase), Verdict: report.Verdict, NotCompared: core.Brief(report.NotCompared),
+		ObservedGeneration: report.ObservedGeneration, Phase: v1alpha1.RestorePhase(report.Phase), Verdict: report.Verdict, NotCompared: state.Brief(report.NotCompared),
 		ClusterUID: report.ClusterUID, Members: report.Members, LeftBehind: report.LeftBehind, NewMember: report.NewMember,
 		LostMembers: report.Lost, EarlierLearners: int32(report.EarlierLearners), //nolint:gosec // At most 16 members.
 		NoSurvivor: report.NoSurvivor, Loss: report.Loss, LastRevision: report.LastRevision,
@@ -69,7 +69,7 @@ func Restore(report restores.Report) v1alpha1.EtcdRestoreStatus {
 	for _, s := range report.Survivors {
 		status.Survivors = append(status.Survivors, v1alpha1.SurvivorStatus{
 			Name: s.Member, Revision: s.Revision, Beyond: int64(s.Beyond), LastTerm: int64(s.LastTerm), LastIndex: int64(s.LastIndex), //nolint:gosec // Far below 2^63.
-			Problem: core.Brief(cmp.Or(s.DatabaseDamage, s.LogDamage)),
+			Problem: state.Brief(cmp.Or(s.DatabaseDamage, s.LogDamage)),
 		})
 	}
 	if report.Total > 0 {

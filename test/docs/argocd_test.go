@@ -9,7 +9,7 @@ import (
 	lua "github.com/yuin/gopher-lua"
 	"sigs.k8s.io/yaml"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
 // customization is what a page has people put into Argo CD's ConfigMap.
@@ -26,22 +26,22 @@ func TestArgoCD(t *testing.T) {
 		t.Fatal(err)
 	}
 	now := time.Date(2026, 3, 1, 10, 15, 30, 0, time.UTC)
-	says := func(ready core.ConditionStatus, stalled bool) []core.Condition {
-		return core.Readiness(nil, now, core.Condition{Status: ready, Reason: "Any", Message: "why"}, stalled)
+	says := func(ready state.ConditionStatus, stalled bool) []state.Condition {
+		return state.Readiness(nil, now, state.Condition{Status: ready, Reason: "Any", Message: "why"}, stalled)
 	}
 	for _, kind := range []string{"EtcdCluster", "EtcdBackup", "EtcdRestore"} {
 		script := config.Data["resource.customizations.health.etcd.etcd.io_"+kind]
 		for name, c := range map[string]struct {
 			observed        int
-			conditions      []core.Condition
+			conditions      []state.Condition
 			status, message string
 		}{
-			"serves":                 {2, says(core.True, false), "Healthy", "why"},
-			"is being changed":       {2, says(core.False, false), "Progressing", "why"},
-			"does not answer":        {2, says(core.Unknown, false), "Progressing", "why"},
-			"needs a person":         {2, says(core.False, true), "Degraded", "why"},
-			"has just been changed":  {1, says(core.True, false), "Progressing", "the operator has not seen it yet"},
-			"was broken before that": {1, says(core.False, true), "Progressing", "the operator has not seen it yet"},
+			"serves":                 {2, says(state.True, false), "Healthy", "why"},
+			"is being changed":       {2, says(state.False, false), "Progressing", "why"},
+			"does not answer":        {2, says(state.Unknown, false), "Progressing", "why"},
+			"needs a person":         {2, says(state.False, true), "Degraded", "why"},
+			"has just been changed":  {1, says(state.True, false), "Progressing", "the operator has not seen it yet"},
+			"was broken before that": {1, says(state.False, true), "Progressing", "the operator has not seen it yet"},
 			"has just been made":     {-1, nil, "Progressing", "the operator has not seen it yet"},
 		} {
 			var conditions []any

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/reference"
 )
 
@@ -13,7 +13,7 @@ func TestTroublesReference(t *testing.T) {
 	rows := [][]string{{"reason", "class", "severity", "the operator"}}
 	for _, group := range []string{"reasons of how the cluster is", "reasons of problems that wait for people"} {
 		for _, reason := range constants(t, "internal/core/reasons.go", group) {
-			if trouble, is := core.TroubleOf(core.Reason(strings.Trim(reason[0], "`"))); is {
+			if trouble, is := state.TroubleOf(state.Reason(strings.Trim(reason[0], "`"))); is {
 				rows = append(rows, []string{reason[0], string(trouble.Class), string(trouble.Severity), trouble.Response("`spec.healing.memberUnhealthyAfter`")})
 			}
 		}

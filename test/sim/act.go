@@ -3,7 +3,9 @@ package sim
 import (
 	"strings"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	tlsplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/tls/plan"
 )
 
 // Late is a decision that disrupts, with what internal/act checks when it carries it out. It can come late.
@@ -70,38 +72,38 @@ func (k LateKind) about() Same {
 }
 
 // order puts what disrupts in the terms of the model. RecreateMember has terms of its own.
-func order(action core.Action, p *Pass) Late {
+func order(action state.Action, p *Pass) Late {
 	at := func(name string) uint8 { return uint8(memberOf(name)) }
 	switch a := action.(type) {
-	case core.RestartMember:
+	case plan.RestartMember:
 		m := at(a.Member)
 		return Late{
 			Kind: Restart, Member: m, Needs: uint8(a.Needs), OnlyIfDown: a.OnlyIfDown,
 			NoneReady: a.OnlyIfNoneReady, Same: a.PodUID == uid("pod", int(m), true), Flush: a.FlushLog > 0,
 		}
-	case core.BeginRestore:
+	case plan.BeginRestore:
 		return Late{Kind: GoOn, Expect: mask(a.Members), Named: mask(a.LeaveBehind)}
-	case core.MoveLeader:
+	case plan.MoveLeader:
 		return Late{Kind: Handover, Member: at(a.From), To: at(a.To)}
-	case core.AddMember:
+	case plan.AddMember:
 		return Late{Kind: Add, Member: at(a.Member), Via: at(a.Via), Expect: byIDs(a.ExpectedIDs), EndDowngrade: a.EndDowngrade, TLS: p.next.JoinTLS}
-	case core.PromoteMember:
+	case plan.PromoteMember:
 		return Late{Kind: Promote, Member: at(a.Member), Via: at(a.Via), Needs: uint8(a.Needs), Expect: byIDs(a.ExpectedIDs)}
-	case core.RemoveMember:
+	case plan.RemoveMember:
 		return Late{Kind: Remove, Member: at(a.Member), Via: at(a.Via), Needs: uint8(a.Needs), Expect: byIDs(a.ExpectedIDs), IfItServes: uint8(a.NeedsIfServing), Size: p.seen.Size}
-	case core.DeleteMember:
+	case plan.DeleteMember:
 		m := at(a.Member)
 		return Late{Kind: DeleteSet, Member: m, Via: at(a.Via), Same: a.WorkloadUID == uid("set", int(m), true)}
-	case core.DeleteVolumes:
+	case plan.DeleteVolumes:
 		m := at(a.Member)
 		return Late{Kind: DeleteClaim, Member: m, Via: at(a.Via), Same: a.Volumes[0].UID == uid("claim", int(m), true)}
-	case core.DisarmAlarm:
+	case plan.DisarmAlarm:
 		return Late{Kind: Disarm, Member: ordinalOf(a.ID), Via: at(a.Via)}
-	case core.EnableDowngrade:
+	case plan.EnableDowngrade:
 		return Late{Kind: Downgrade, Target: minorOf(a.Target), Via: at(a.Via)}
-	case core.MovePeerURL:
+	case plan.MovePeerURL:
 		return Late{Kind: MoveURL, Member: at(a.Member), Via: at(a.Via), Expect: byIDs(a.ExpectedIDs), TLS: strings.HasPrefix(a.URL, "https://")}
-	case core.CancelDowngrade:
+	case plan.CancelDowngrade:
 		return Late{Kind: Cancel, Via: at(a.Via)}
 	}
 	panic("the model does not know the action " + action.Describe().Step)
@@ -156,21 +158,21 @@ func (w *World) carryOut(s *State, a Late, p *Pass) bool {
 }
 
 // act carries out what disrupts nothing. The cluster is the EtcdCluster as the operator saw it.
-func (w *World) act(s *State, seen Cluster, action core.Action, p *Pass) bool {
+func (w *World) act(s *State, seen Cluster, action state.Action, p *Pass) bool {
 	switch a := action.(type) {
-	case core.ApplyMember:
+	case plan.ApplyMember:
 		return w.apply(s, seen, a, p)
-	case core.MarkVolumes:
+	case plan.MarkVolumes:
 		return w.mark(s, seen, a)
-	case core.SealPod:
+	case plan.SealPod:
 		m := memberOf(a.Member)
 		pod := &s.Live.Members[m].Pod
 		if !pod.Exists || pod.Deleting || a.PodUID != uid("pod", m, true) && !w.Operator.Blind {
 			return false
 		}
-		pod.Template.Start, pod.Template.Initial = core.StartSealed, 0
+		pod.Template.Start, pod.Template.Initial = state.StartSealed, 0
 		return true
-	case core.EndDefragmentation:
+	case plan.EndDefragmentation:
 		m := memberOf(a.Member)
 		pod := &s.Live.Members[m].Pod
 		if !pod.Exists || a.PodUID != uid("pod", m, true) && !w.Operator.Blind {
@@ -178,7 +180,7 @@ func (w *World) act(s *State, seen Cluster, action core.Action, p *Pass) bool {
 		}
 		pod.Template.Defragments = false
 		return true
-	case core.RetireVolumes:
+	case plan.RetireVolumes:
 		m, via := memberOf(a.Member), memberOf(a.Via)
 		claim := &s.Live.Members[m].Claim
 		asks := s.serves(via) && !s.Nodes[via].Unreachable && s.Leader != 0
@@ -193,31 +195,31 @@ func (w *World) act(s *State, seen Cluster, action core.Action, p *Pass) bool {
 			claim.Owner = seen.Incarnation
 		}
 		return true
-	case core.ExpandVolumes:
+	case plan.ExpandVolumes:
 		return w.expand(s, seen, a, p)
-	case core.ResizeMember:
+	case plan.ResizeMember:
 		return w.resize(s, seen, a, resizeWrites, p)
-	case core.WriteCertificates:
+	case tlsplan.WriteCertificates:
 		return w.writeCertificates(s, seen, a.Change, certificateWrites, p)
-	case core.RecreateMember:
+	case plan.RecreateMember:
 		return w.recreate(s, a, false, p)
 	}
 	return w.carryOut(s, order(action, p), p)
 }
 
 // begin carries out the first writes of an action.
-func (w *World) begin(s *State, seen Cluster, action core.Action, writes int, p *Pass) {
+func (w *World) begin(s *State, seen Cluster, action state.Action, writes int, p *Pass) {
 	switch a := action.(type) {
-	case core.ResizeMember:
+	case plan.ResizeMember:
 		w.resize(s, seen, a, writes, p)
-	case core.WriteCertificates:
+	case tlsplan.WriteCertificates:
 		w.writeCertificates(s, seen, a.Change, writes, p)
 	}
 }
 
 // apply makes or changes a StatefulSet. What it says comes from the spec that the operator saw, except for the claim
 // templates of one that exists: they are immutable.
-func (w *World) apply(s *State, seen Cluster, a core.ApplyMember, p *Pass) bool {
+func (w *World) apply(s *State, seen Cluster, a plan.ApplyMember, p *Pass) bool {
 	m := memberOf(a.Member)
 	workload := &s.Live.Members[m].Workload
 	live := &s.Live.Cluster
@@ -228,7 +230,7 @@ func (w *World) apply(s *State, seen Cluster, a core.ApplyMember, p *Pass) bool 
 		return false
 	}
 	want := w.template(seen, a, p)
-	if founding := (Founding{want, seen.Storage, seen.Status.ID}); !workload.Exists && want.Start == core.StartBootstrap && !w.Operator.Blind && !s.mayFound(m, founding) {
+	if founding := (Founding{want, seen.Storage, seen.Status.ID}); !workload.Exists && want.Start == state.StartBootstrap && !w.Operator.Blind && !s.mayFound(m, founding) {
 		return false
 	}
 	s.Next, s.Used = max(s.Next, uint8(m+1)), max(s.Used, uint8(m+1))
@@ -240,7 +242,7 @@ func (w *World) apply(s *State, seen Cluster, a core.ApplyMember, p *Pass) bool 
 	case workload.Want.Token != seen.Incarnation:
 		// It is another object's.
 		return false
-	case workload.Want.Start == core.StartSealed && want.Start != core.StartSealed:
+	case workload.Want.Start == state.StartSealed && want.Start != state.StartSealed:
 		return false
 	}
 	if workload.Want != want {
@@ -253,10 +255,10 @@ func (w *World) apply(s *State, seen Cluster, a core.ApplyMember, p *Pass) bool 
 }
 
 // template is what a member is made from.
-func (w *World) template(seen Cluster, a core.ApplyMember, p *Pass) Template {
+func (w *World) template(seen Cluster, a plan.ApplyMember, p *Pass) Template {
 	want := Template{MemberSpec: seen.memberSpec(p.next), Start: a.Start, Initial: mask(a.InitialCluster), Token: seen.Incarnation, Stopped: a.Stopped, Defragments: a.Defragment}
-	want.InitialTLS = want.Start == core.StartBootstrap && p.next.FoundTLS
-	if want.Start == core.StartSealed {
+	want.InitialTLS = want.Start == state.StartBootstrap && p.next.FoundTLS
+	if want.Start == state.StartSealed {
 		// Sealed members have themselves only in their initial cluster, whoever founded it.
 		want.Initial = 0
 	}
@@ -270,12 +272,12 @@ func (s *State) seal(m int) {
 	if !cluster.Exists || cluster.Incarnation != member.Workload.Known.Token {
 		return
 	}
-	if member.Workload.Known.Start == core.StartSealed && member.Claim.Data != 0 {
+	if member.Workload.Known.Start == state.StartSealed && member.Claim.Data != 0 {
 		s.Nodes[m].Ran = member.Claim.Data
 	}
 }
 
-func (w *World) mark(s *State, seen Cluster, a core.MarkVolumes) bool {
+func (w *World) mark(s *State, seen Cluster, a plan.MarkVolumes) bool {
 	m := memberOf(a.Member)
 	claim := &s.Live.Members[m].Claim
 	for _, volume := range a.Volumes {
@@ -347,7 +349,7 @@ func (w *World) handOver(s *State, a Late, p *Pass) bool {
 
 // recreate deletes the claim and the StatefulSet of a member whose claim has no volume. Half of it is what is done if
 // the operator ends in between.
-func (w *World) recreate(s *State, a core.RecreateMember, half bool, p *Pass) bool {
+func (w *World) recreate(s *State, a plan.RecreateMember, half bool, p *Pass) bool {
 	m := memberOf(a.Member)
 	member := &s.Live.Members[m]
 	if len(a.Volumes) == 0 && member.Claim.Exists && !w.Operator.Blind {

@@ -3,7 +3,8 @@ package sim
 import (
 	"fmt"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	tlsplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/tls/plan"
 )
 
 // Authorities is a set of certificate authorities, which are numbered from 1.
@@ -94,13 +95,13 @@ const (
 
 // stage is how members are to talk to each other next, as internal/observe works it out from the member list; and whether the
 // Secrets are read for that.
-func (w *World) stage(v *State) (peers core.PeerMode, read bool) {
+func (w *World) stage(v *State) (peers state.PeerMode, read bool) {
 	if !w.Secured {
-		return core.PeersPlain, false
+		return state.PeersPlain, false
 	}
-	wanted, both := core.PeersPlain, false
+	wanted, both := state.PeersPlain, false
 	if v.Live.Cluster.TLS {
-		wanted = core.PeersTLS
+		wanted = state.PeersTLS
 	}
 	read = v.Live.Cluster.TLS
 	for m := range v.members() {
@@ -115,7 +116,7 @@ func (w *World) stage(v *State) (peers core.PeerMode, read bool) {
 		}
 	}
 	if both {
-		wanted = core.PeersBoth
+		wanted = state.PeersBoth
 	}
 	if w.Stage != nil {
 		wanted = w.Stage(v.Live.Cluster.TLS, wanted)
@@ -124,13 +125,13 @@ func (w *World) stage(v *State) (peers core.PeerMode, read bool) {
 }
 
 // byTLS is whether members that are new are to be reached by TLS, and those that found the cluster: as they were told already.
-func (s *State) byTLS(stage core.PeerMode) (joining, founding bool) {
-	joining = s.Live.Cluster.TLS != (stage == core.PeersBoth)
+func (s *State) byTLS(stage state.PeerMode) (joining, founding bool) {
+	joining = s.Live.Cluster.TLS != (stage == state.PeersBoth)
 	if s.Leader != 0 {
 		return joining, s.TLSURLs != 0
 	}
 	for m := range s.members() {
-		if workload := &s.Live.Members[m].Workload; workload.Exists && workload.Want.Start == core.StartBootstrap {
+		if workload := &s.Live.Members[m].Workload; workload.Exists && workload.Want.Start == state.StartBootstrap {
 			return joining, workload.Want.InitialTLS
 		}
 	}
@@ -138,9 +139,9 @@ func (s *State) byTLS(stage core.PeerMode) (joining, founding bool) {
 }
 
 // observePlane is what the operator sees of the certificates.
-func (w *World) observePlane(v *State) core.Plane {
+func (w *World) observePlane(v *State) state.Plane {
 	c, k := &v.Certificates, v.known()
-	plane := core.Plane{Name: core.PlanePeer, Version: "v", HasNext: k.Next != 0, NewestInUse: true}
+	plane := state.Plane{Name: state.PlanePeer, Version: "v", HasNext: k.Next != 0, NewestInUse: true}
 	switch {
 	case k.Lost:
 		plane.LostSecrets = "all is gone"
@@ -154,11 +155,11 @@ func (w *World) observePlane(v *State) core.Plane {
 	switch {
 	case k.Trusted == 0:
 	case k.Next != 0 && !k.Trusted.has(k.Next):
-		plane.Trust = core.TrustLacksNext
+		plane.Trust = state.TrustLacksNext
 	case k.Trusted != only(k.Signs, k.Next):
-		plane.Trust = core.TrustHasOld
+		plane.Trust = state.TrustHasOld
 	default:
-		plane.Trust = core.TrustExact
+		plane.Trust = state.TrustExact
 	}
 	if k.due(c.Members) {
 		plane.SecretsDue = append(plane.SecretsDue, membersSecret)
@@ -186,7 +187,7 @@ func (w *World) observePlane(v *State) core.Plane {
 func (s *State) inUse() bool {
 	for m := range s.members() {
 		pod, workload := &s.Live.Members[m].Pod, &s.Live.Members[m].Workload
-		if pod.Exists && pod.Template.Peers != core.PeersPlain || workload.Exists && !workload.Want.Stopped && workload.Want.Peers != core.PeersPlain {
+		if pod.Exists && pod.Template.Peers != state.PeersPlain || workload.Exists && !workload.Want.Stopped && workload.Want.Peers != state.PeersPlain {
 			return true
 		}
 	}
@@ -197,14 +198,14 @@ func (s *State) inUse() bool {
 const certificateWrites = 3
 
 // writeCertificates is internal/act's step for certificates, or as many of its writes as there are before the operator ends.
-func (w *World) writeCertificates(s *State, seen Cluster, change core.CertificateChange, writes int, p *Pass) bool {
+func (w *World) writeCertificates(s *State, seen Cluster, change tlsplan.CertificateChange, writes int, p *Pass) bool {
 	c, k := &s.Certificates, s.known()
 	if k.Lost && !w.Operator.Blind {
 		return false
 	}
 	first := k.Trusted == 0
 	switch change {
-	case core.MakeAuthority:
+	case tlsplan.MakeAuthority:
 		s.checkAuthorityNeeded(k, p)
 		c.Made++
 		c.begin(c.Made, w.dates().authorities[c.Clock])
@@ -212,19 +213,19 @@ func (w *World) writeCertificates(s *State, seen Cluster, change core.Certificat
 		if k.Next = c.Made; first {
 			k.Signs, k.Next = c.Made, 0
 		}
-	case core.TrustAuthority:
+	case tlsplan.TrustAuthority:
 		k.Trusted = k.Trusted.with(k.Next)
-	case core.UseAuthority:
+	case tlsplan.UseAuthority:
 		k.Signs, k.Next = k.Next, 0
-	case core.DropOldAuthorities:
+	case tlsplan.DropOldAuthorities:
 		k.Trusted = only(k.Signs, 0)
-	case core.IssueCertificates, core.RequestCertificates:
+	case tlsplan.IssueCertificates, tlsplan.RequestCertificates:
 	}
-	if change != core.IssueCertificates {
+	if change != tlsplan.IssueCertificates {
 		c.Authority, c.Signs, c.Next, c.Trusted, c.Asked = true, k.Signs, k.Next, k.Trusted, seen.Rotate
 		writes--
 	}
-	if k.From = c.startOf(k.Signs); first || change == core.IssueCertificates {
+	if k.From = c.startOf(k.Signs); first || change == tlsplan.IssueCertificates {
 		c.issue(k, writes, w.dates().leaves[c.Clock][k.From], p)
 	}
 	return true
@@ -263,7 +264,7 @@ func (w *World) movePeerURL(s *State, a Late) bool {
 
 // mounts is whether a pod has the certificate that it needs. What it has once it keeps; a container that starts reads what is there.
 func (s *State) mounts(pod *Pod) bool {
-	if pod.Template.Peers == core.PeersPlain {
+	if pod.Template.Peers == state.PeersPlain {
 		return true
 	}
 	if s.Certificates.Members.Exists {
@@ -289,7 +290,7 @@ func (p *Pod) understands(shows uint8) bool { return p.Template.Trust.has(shows)
 // reaches is whether the operator can talk to a member.
 func (s *State) reaches(m int) bool {
 	pod, own := &s.Live.Members[m].Pod, &s.Certificates.Own
-	if pod.Template.Peers == core.PeersPlain {
+	if pod.Template.Peers == state.PeersPlain {
 		return true
 	}
 	return own.Exists && pod.understands(own.By) && s.known().Trusted.has(pod.Shows)
@@ -321,13 +322,13 @@ func (s *State) checkUnderstood(p *Pass) {
 // dials says why a member does not come to another one at the URL by which that is listed.
 func dials(from, to *Pod, byTLS bool) string {
 	switch {
-	case !byTLS && to.Template.Peers == core.PeersTLS:
+	case !byTLS && to.Template.Peers == state.PeersTLS:
 		return "it is listed without TLS, and listens to nothing else"
 	case !byTLS:
 		return ""
-	case to.Template.Peers == core.PeersPlain:
+	case to.Template.Peers == state.PeersPlain:
 		return "it is listed with TLS, which it does not talk"
-	case from.Template.Peers == core.PeersPlain:
+	case from.Template.Peers == state.PeersPlain:
 		return "it is listed with TLS, which the other does not talk"
 	case !from.understands(to.Shows):
 		return fmt.Sprintf("its certificate is by authority %d", to.Shows)
@@ -342,7 +343,7 @@ func (w *World) checkSecured(s *State, p *Pass) {
 	c, k := &s.Certificates, s.known()
 	stage, _ := w.stage(s)
 	switch {
-	case s.list()&^s.TLSURLs != 0 && s.Live.Cluster.TLS, s.list()&s.TLSURLs != 0 && !s.Live.Cluster.TLS, stage == core.PeersBoth:
+	case s.list()&^s.TLSURLs != 0 && s.Live.Cluster.TLS, s.list()&s.TLSURLs != 0 && !s.Live.Cluster.TLS, stage == state.PeersBoth:
 		p.broke(Delivers, "members are not listed as the spec asks: by TLS %s", join(s.TLSURLs))
 	case !s.Live.Cluster.TLS:
 	case c.Later.has(k.Next): // It is waited for.

@@ -3,7 +3,9 @@ package sim
 import (
 	"slices"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
 // changers are operators with one mistake each in what they do about the members that a cluster has.
@@ -24,13 +26,13 @@ var changers = []mutant{
 	{"replaces members of a gone node at once", NotWithoutNeed, changing(3, 1, 0, Networks), impatient, false},
 	{"removes whoever joins", NoOscillation, changing(1, 0, 1, Sizes, 1, 3), removesLearners, false},
 	{"lets new members found", FoundsOnce, changing(1, 0, 1, Sizes, 1, 3), joinersFound, true},
-	{"never replaces", Delivers, changing(3, 1, 0, Losses), without(isA[core.RemoveMember]), false},
+	{"never replaces", Delivers, changing(3, 1, 0, Losses), without(isA[plan.RemoveMember]), false},
 	{"never compares data", Delivers, changing(3, 1, 0, Differences), trustsEveryone, false},
-	{"never adds", Delivers, changing(3, 0, 1, Sizes, 3, 5), without(isA[core.AddMember]), false},
-	{"never promotes", Delivers, changing(3, 1, 0, Losses), without(isA[core.PromoteMember]), false},
-	{"never clears an alarm", Delivers, changing(3, 1, 0, Losses), without(isA[core.DisarmAlarm]), false},
+	{"never adds", Delivers, changing(3, 0, 1, Sizes, 3, 5), without(isA[plan.AddMember]), false},
+	{"never promotes", Delivers, changing(3, 1, 0, Losses), without(isA[plan.PromoteMember]), false},
+	{"never clears an alarm", Delivers, changing(3, 1, 0, Losses), without(isA[plan.DisarmAlarm]), false},
 	{"never wakes", Delivers, changing(3, 0, 2, Sizes, 0, 3), without(isWaking), false},
-	{"never deletes what is left", Delivers, changing(3, 0, 1, Sizes, 1, 3), without(isA[core.DeleteMember]), false},
+	{"never deletes what is left", Delivers, changing(3, 0, 1, Sizes, 1, 3), without(isA[plan.DeleteMember]), false},
 }
 
 // changing is a cluster that serves, of which members come and go.
@@ -39,18 +41,18 @@ func changing(size, faults, edits int, topics Topic, sizes ...int) World {
 }
 
 // trustsEveryone does not know who holds other data.
-func trustsEveryone(o core.Observation) core.Decision {
-	o.Compared = core.Comparison{}
-	return core.Decide(o)
+func trustsEveryone(o state.Observation) decision.Decision {
+	o.Compared = state.Comparison{}
+	return decision.Decide(o)
 }
 
-func isWaking(action core.Action) bool {
-	apply, is := action.(core.ApplyMember)
-	return is && apply.Start == core.StartSealed && !apply.Stopped
+func isWaking(action state.Action) bool {
+	apply, is := action.(plan.ApplyMember)
+	return is && apply.Start == state.StartSealed && !apply.Stopped
 }
 
 // leading is the name of the leader.
-func leading(o core.Observation) string {
+func leading(o state.Observation) string {
 	for _, s := range o.Etcd.Statuses {
 		if s.Answered && s.LeaderID == s.ID {
 			return s.Member
@@ -59,7 +61,7 @@ func leading(o core.Observation) string {
 	return ""
 }
 
-func listed(o core.Observation) []string {
+func listed(o state.Observation) []string {
 	var ids []string
 	for _, l := range o.Etcd.List.Members {
 		ids = append(ids, l.ID)
@@ -68,30 +70,30 @@ func listed(o core.Observation) []string {
 	return ids
 }
 
-func remove(o core.Observation, l core.ListedMember) core.Action {
-	return core.RemoveMember{Member: l.Name, ID: l.ID, Via: leading(o), ExpectedIDs: listed(o)}
+func remove(o state.Observation, l state.ListedMember) state.Action {
+	return plan.RemoveMember{Member: l.Name, ID: l.ID, Via: leading(o), ExpectedIDs: listed(o)}
 }
 
 // removed is the member that a decision removes.
-func removed(d core.Decision) (core.RemoveMember, bool) {
+func removed(d decision.Decision) (plan.RemoveMember, bool) {
 	for _, action := range d.Actions {
-		if a, is := action.(core.RemoveMember); is {
+		if a, is := action.(plan.RemoveMember); is {
 			return a, true
 		}
 	}
-	return core.RemoveMember{}, false
+	return plan.RemoveMember{}, false
 }
 
-func memberNamed(o core.Observation, name string) core.Member {
-	i := slices.IndexFunc(o.Members, func(m core.Member) bool { return m.Name == name })
+func memberNamed(o state.Observation, name string) state.Member {
+	i := slices.IndexFunc(o.Members, func(m state.Member) bool { return m.Name == name })
 	if i < 0 {
-		return core.Member{}
+		return state.Member{}
 	}
 	return o.Members[i]
 }
 
-func removesYoungest(o core.Observation) core.Decision {
-	d := core.Decide(o)
+func removesYoungest(o state.Observation) decision.Decision {
+	d := decision.Decide(o)
 	leader := leading(o)
 	for _, l := range slices.Backward(o.Etcd.List.Members) {
 		if len(o.Etcd.List.Members) > o.Cluster.Spec.Size && leader != "" && l.Name != leader {
@@ -101,54 +103,54 @@ func removesYoungest(o core.Observation) core.Decision {
 	return d
 }
 
-func deletesClaimFirst(o core.Observation) core.Decision {
-	d := core.Decide(o)
+func deletesClaimFirst(o state.Observation) decision.Decision {
+	d := decision.Decide(o)
 	if a, is := removed(d); is && len(memberNamed(o, a.Member).Volumes) > 0 {
-		return instead(d, core.DeleteVolumes{Member: a.Member, Volumes: memberNamed(o, a.Member).Volumes, Via: a.Via})
+		return instead(d, plan.DeleteVolumes{Member: a.Member, Volumes: memberNamed(o, a.Member).Volumes, Via: a.Via})
 	}
 	return d
 }
 
-func deletesSetFirst(o core.Observation) core.Decision {
-	d := core.Decide(o)
+func deletesSetFirst(o state.Observation) decision.Decision {
+	d := decision.Decide(o)
 	if a, is := removed(d); is && memberNamed(o, a.Member).Workload.Exists() {
-		return instead(d, core.DeleteMember{Member: a.Member, WorkloadUID: memberNamed(o, a.Member).Workload.UID, Via: a.Via})
+		return instead(d, plan.DeleteMember{Member: a.Member, WorkloadUID: memberNamed(o, a.Member).Workload.UID, Via: a.Via})
 	}
 	return d
 }
 
-func disarmsListed(o core.Observation) core.Decision {
-	d := core.Decide(o)
+func disarmsListed(o state.Observation) decision.Decision {
+	d := decision.Decide(o)
 	for _, s := range o.Etcd.Statuses {
 		if len(s.AlarmIDs) > 0 && leading(o) != "" {
-			return instead(d, core.DisarmAlarm{ID: s.AlarmIDs[0], Alarm: s.ClusterAlarms[0], Via: leading(o)})
+			return instead(d, plan.DisarmAlarm{ID: s.AlarmIDs[0], Alarm: s.ClusterAlarms[0], Via: leading(o)})
 		}
 	}
 	return d
 }
 
-func promote(o core.Observation, ready func(core.ListedMember) bool) core.Decision {
-	d := core.Decide(o)
+func promote(o state.Observation, ready func(state.ListedMember) bool) decision.Decision {
+	d := decision.Decide(o)
 	for _, l := range o.Etcd.List.Members {
 		if l.Learner && l.Started && leading(o) != "" && ready(l) {
-			return instead(d, core.PromoteMember{Member: l.Name, ID: l.ID, Via: leading(o), ExpectedIDs: listed(o)})
+			return instead(d, plan.PromoteMember{Member: l.Name, ID: l.ID, Via: leading(o), ExpectedIDs: listed(o)})
 		}
 	}
 	return d
 }
 
-func promotesEarly(o core.Observation) core.Decision {
-	return promote(o, func(l core.ListedMember) bool { return memberNamed(o, l.Name).Workload.Start == core.StartSealed })
+func promotesEarly(o state.Observation) decision.Decision {
+	return promote(o, func(l state.ListedMember) bool { return memberNamed(o, l.Name).Workload.Start == state.StartSealed })
 }
 
-func promotesUnsealed(o core.Observation) core.Decision {
-	return promote(o, func(core.ListedMember) bool { return true })
+func promotesUnsealed(o state.Observation) decision.Decision {
+	return promote(o, func(state.ListedMember) bool { return true })
 }
 
-func removesLeader(o core.Observation) core.Decision {
-	d := core.Decide(o)
+func removesLeader(o state.Observation) decision.Decision {
+	d := decision.Decide(o)
 	for _, l := range o.Etcd.List.Members {
-		if l.Name == leading(o) && slices.ContainsFunc(d.Actions, isA[core.MoveLeader]) {
+		if l.Name == leading(o) && slices.ContainsFunc(d.Actions, isA[plan.MoveLeader]) {
 			return instead(d, remove(o, l))
 		}
 	}
@@ -156,7 +158,7 @@ func removesLeader(o core.Observation) core.Decision {
 }
 
 // marksNothing believes that all claims of removed members are marked.
-func marksNothing(o core.Observation) core.Decision {
+func marksNothing(o state.Observation) decision.Decision {
 	o.Members = slices.Clone(o.Members)
 	for i := range o.Members {
 		o.Members[i].Volumes = slices.Clone(o.Members[i].Volumes)
@@ -164,25 +166,25 @@ func marksNothing(o core.Observation) core.Decision {
 			o.Members[i].Volumes[j].Removed = true
 		}
 	}
-	return core.Decide(o)
+	return decision.Decide(o)
 }
 
-func removesFirst(o core.Observation) core.Decision {
-	d := core.Decide(o)
+func removesFirst(o state.Observation) decision.Decision {
+	d := decision.Decide(o)
 	for _, l := range o.Etcd.List.Members {
-		if slices.ContainsFunc(d.Actions, isA[core.AddMember]) && len(o.Etcd.List.Members) == o.Cluster.Spec.Size && l.Name != leading(o) {
+		if slices.ContainsFunc(d.Actions, isA[plan.AddMember]) && len(o.Etcd.List.Members) == o.Cluster.Spec.Size && l.Name != leading(o) {
 			return instead(d, remove(o, l))
 		}
 	}
 	return d
 }
 
-func reusesNames(o core.Observation) core.Decision {
-	d := core.Decide(o)
+func reusesNames(o state.Observation) decision.Decision {
+	d := decision.Decide(o)
 	for i, action := range d.Actions {
-		if a, is := action.(core.AddMember); is {
+		if a, is := action.(plan.AddMember); is {
 			for m := range MaxMembers {
-				taken := slices.ContainsFunc(o.Etcd.List.Members, func(l core.ListedMember) bool { return l.Name == memberName(m) })
+				taken := slices.ContainsFunc(o.Etcd.List.Members, func(l state.ListedMember) bool { return l.Name == memberName(m) })
 				if !taken && memberNamed(o, memberName(m)).Name == "" {
 					a.Member = memberName(m)
 					d.Actions[i] = a
@@ -194,29 +196,31 @@ func reusesNames(o core.Observation) core.Decision {
 	return d
 }
 
-func add(o core.Observation, d core.Decision, most int) core.Decision {
+func add(o state.Observation, d decision.Decision, most int) decision.Decision {
 	highest := -1
 	for _, l := range o.Etcd.List.Members {
 		highest = max(highest, memberOf(l.Name))
 	}
 	if n := len(o.Etcd.List.Members); n > 0 && n < most && highest+1 < MaxMembers && leading(o) != "" {
-		return instead(d, core.AddMember{Member: memberName(highest + 1), Via: leading(o), ExpectedIDs: listed(o)})
+		return instead(d, plan.AddMember{Member: memberName(highest + 1), Via: leading(o), ExpectedIDs: listed(o)})
 	}
 	return d
 }
 
-func addsTwo(o core.Observation) core.Decision { return add(o, core.Decide(o), o.Cluster.Spec.Size) }
+func addsTwo(o state.Observation) decision.Decision {
+	return add(o, decision.Decide(o), o.Cluster.Spec.Size)
+}
 
 // addsMore believes that the spec asks for more.
-func addsMore(o core.Observation) core.Decision {
+func addsMore(o state.Observation) decision.Decision {
 	if o.Cluster.Spec.Size == 5 {
 		o.Cluster.Spec.Size = 7
 	}
-	return core.Decide(o)
+	return decision.Decide(o)
 }
 
-func replacesSilent(o core.Observation) core.Decision {
-	d := core.Decide(o)
+func replacesSilent(o state.Observation) decision.Decision {
+	d := decision.Decide(o)
 	for _, s := range o.Etcd.Statuses {
 		for _, l := range o.Etcd.List.Members {
 			if !s.Answered && l.Name == s.Member && leading(o) != "" {
@@ -228,7 +232,7 @@ func replacesSilent(o core.Observation) core.Decision {
 }
 
 // impatient believes that whatever is wrong has been so for long.
-func impatient(o core.Observation) core.Decision {
+func impatient(o state.Observation) decision.Decision {
 	o.Members, o.Cluster.Recorded.Members = slices.Clone(o.Members), slices.Clone(o.Cluster.Recorded.Members)
 	for i := range o.Members {
 		o.Members[i].Node.Since, o.Members[i].Pod.ProblemSince = longAgo, longAgo
@@ -236,11 +240,11 @@ func impatient(o core.Observation) core.Decision {
 	for i := range o.Cluster.Recorded.Members {
 		o.Cluster.Recorded.Members[i].Healthy = false
 	}
-	return core.Decide(o)
+	return decision.Decide(o)
 }
 
-func removesLearners(o core.Observation) core.Decision {
-	d := core.Decide(o)
+func removesLearners(o state.Observation) decision.Decision {
+	d := decision.Decide(o)
 	for _, l := range o.Etcd.List.Members {
 		if l.Learner && leading(o) != "" {
 			return instead(d, remove(o, l))
@@ -249,11 +253,11 @@ func removesLearners(o core.Observation) core.Decision {
 	return d
 }
 
-func joinersFound(o core.Observation) core.Decision {
-	d := core.Decide(o)
+func joinersFound(o state.Observation) decision.Decision {
+	d := decision.Decide(o)
 	for i, action := range d.Actions {
-		if apply, is := action.(core.ApplyMember); is && apply.Start == core.StartJoin {
-			apply.Start = core.StartBootstrap
+		if apply, is := action.(plan.ApplyMember); is && apply.Start == state.StartJoin {
+			apply.Start = state.StartBootstrap
 			d.Actions[i] = apply
 		}
 	}

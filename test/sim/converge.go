@@ -1,6 +1,6 @@
 package sim
 
-import "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+import "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
 
 // longestSuffix bounds the rounds until nothing changes any more.
 const longestSuffix = 200
@@ -57,8 +57,8 @@ func (w *World) converge(start *State, known suffixes, p *Pass) {
 // between, the new one cannot join with the member list that it knows.
 func checkChanges(p *Pass) {
 	for i := 1; i < len(p.changes); i++ {
-		added, adds := p.changes[i-1].(core.AddMember)
-		removed, removes := p.changes[i].(core.RemoveMember)
+		added, adds := p.changes[i-1].(plan.AddMember)
+		removed, removes := p.changes[i].(plan.RemoveMember)
 		if adds && removes && added.Member == removed.Member {
 			p.broke(NoOscillation, "%s is added, and removed again", added.Member)
 		}

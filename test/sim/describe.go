@@ -5,7 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	tlsplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/tls/plan"
 )
 
 // writes counts the points at which a pass can be cut off.
@@ -24,23 +26,23 @@ func writes(v *verdict, reports bool) int {
 }
 
 // isRecreate is whether an action is the one that comes last in a pass and consists of several writes.
-func isRecreate(action core.Action) bool { _, is := action.(core.RecreateMember); return is }
+func isRecreate(action state.Action) bool { _, is := action.(plan.RecreateMember); return is }
 
-func isResize(action core.Action) bool { _, is := action.(core.ResizeMember); return is }
+func isResize(action state.Action) bool { _, is := action.(plan.ResizeMember); return is }
 
 // parts is of how many writes an action consists that is not the last of a pass.
-func parts(action core.Action) int {
+func parts(action state.Action) int {
 	switch action.(type) {
-	case core.ResizeMember:
+	case plan.ResizeMember:
 		return resizeWrites
-	case core.WriteCertificates:
+	case tlsplan.WriteCertificates:
 		return certificateWrites
 	}
 	return 1
 }
 
-func isAdd(action core.Action) bool    { _, is := action.(core.AddMember); return is }
-func isRemove(action core.Action) bool { _, is := action.(core.RemoveMember); return is }
+func isAdd(action state.Action) bool    { _, is := action.(plan.AddMember); return is }
+func isRemove(action state.Action) bool { _, is := action.(plan.RemoveMember); return is }
 
 // String says what is recorded.
 func (r Record) String() string {
@@ -54,7 +56,7 @@ func join(set Set) string {
 
 // traced is an action as traces tell it. It is put into words only if somebody wants to read them.
 type traced struct {
-	action core.Action
+	action state.Action
 	done   bool
 }
 
@@ -63,16 +65,16 @@ func (t traced) String() string {
 	about := t.action.Describe()
 	words := about.Step + ": " + about.Text
 	switch a := t.action.(type) {
-	case core.ApplyMember:
+	case plan.ApplyMember:
 		words = describeApply(a)
-	case core.MarkVolumes:
+	case plan.MarkVolumes:
 		words += fmt.Sprintf(" say that they belong to %q", slices.MaxFunc(a.Volumes, byID).ClusterID)
-	case core.RestartMember:
+	case plan.RestartMember:
 		words += fmt.Sprintf(" (needs %d others)", a.Needs)
 		if a.FlushLog > 0 {
 			words += " once the log is flushed"
 		}
-	case core.RemoveMember:
+	case plan.RemoveMember:
 		words += fmt.Sprintf(" (needs %d others)", a.Needs)
 	}
 	if !t.done {
@@ -81,14 +83,14 @@ func (t traced) String() string {
 	return words
 }
 
-func describeApply(a core.ApplyMember) string {
+func describeApply(a plan.ApplyMember) string {
 	words := fmt.Sprintf("applies %s to found a cluster of %s", a.Member, join(mask(a.InitialCluster)))
 	switch a.Start {
-	case core.StartSealed:
+	case state.StartSealed:
 		words = "applies " + a.Member + " sealed"
-	case core.StartJoin:
+	case state.StartJoin:
 		words = fmt.Sprintf("applies %s to join %s", a.Member, join(mask(a.InitialCluster)))
-	case core.StartBootstrap:
+	case state.StartBootstrap:
 	}
 	if a.Stopped {
 		words += " and stopped"
@@ -102,4 +104,4 @@ func describeApply(a core.ApplyMember) string {
 	return words
 }
 
-func byID(a, b core.Volume) int { return strings.Compare(a.ClusterID, b.ClusterID) }
+func byID(a, b state.Volume) int { return strings.Compare(a.ClusterID, b.ClusterID) }

@@ -3,7 +3,7 @@ package sim
 import (
 	"slices"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
 // checkEnd checks a state in which nothing happens any more.
@@ -37,24 +37,24 @@ func (w *World) checkEnd(s *State, p *Pass) {
 	w.checkReport(s, v, p)
 }
 
-func conditionOf(r core.Report, kind string) core.Condition {
+func conditionOf(r state.Report, kind string) state.Condition {
 	for _, c := range r.Conditions {
 		if c.Type == kind {
 			return c
 		}
 	}
-	return core.Condition{}
+	return state.Condition{}
 }
 
 // checkReport compares the status with the truth.
 func (w *World) checkReport(s *State, v *verdict, p *Pass) {
 	available, degraded := v.available, v.degraded
 	// Without its certificate the operator cannot know.
-	if unknown := s.known().Lost && available.Status != core.True; !unknown && (available.Status == core.True) != (s.Leader != 0 && s.Alarms == 0) {
+	if unknown := s.known().Lost && available.Status != state.True; !unknown && (available.Status == state.True) != (s.Leader != 0 && s.Alarms == 0) {
 		p.broke(TellsTruth, "Available is %s (%s), leader %d", available.Status, available.Message, s.Leader)
 	}
 	cluster := s.Live.Cluster.asRestored()
-	if cluster.PinnedSpec.Waits && !cluster.Paused && !cluster.Deleting && degraded.Status != core.True {
+	if cluster.PinnedSpec.Waits && !cluster.Paused && !cluster.Deleting && degraded.Status != state.True {
 		p.broke(TellsTruth, "what the user asks for waits for a restore, but nothing is Degraded")
 	}
 	if cluster.isStopped() || cluster.awaitsFirstData() {
@@ -62,9 +62,9 @@ func (w *World) checkReport(s *State, v *verdict, p *Pass) {
 	}
 	for m := range s.members() {
 		member := &s.Live.Members[m]
-		ran := member.Claim.Marked != 0 || member.Workload.Exists && member.Workload.Want.Start == core.StartSealed
+		ran := member.Claim.Marked != 0 || member.Workload.Exists && member.Workload.Want.Start == state.StartSealed
 		counts := s.list().has(m) || s.Formed == 0
-		if ran && counts && !s.serves(m) && degraded.Status != core.True {
+		if ran && counts && !s.serves(m) && degraded.Status != state.True {
 			p.broke(TellsTruth, "%s has run and does not serve, but nothing is Degraded", memberName(m))
 		}
 	}
@@ -168,7 +168,7 @@ func (w *World) checkMember(s *State, m int, p *Pass) {
 		p.broke(Delivers, "%s does not run what the spec asks", memberName(m))
 	case member.Claim.Marked != s.Formed || member.Claim.Owner != cluster.Incarnation || member.Claim.Removed:
 		p.broke(Delivers, "%s is not marked", memberName(m))
-	case member.Workload.Want.Start != core.StartSealed || member.Pod.Template.Start != core.StartSealed:
+	case member.Workload.Want.Start != state.StartSealed || member.Pod.Template.Start != state.StartSealed:
 		p.broke(Delivers, "%s is not sealed", memberName(m))
 	case member.Claim.Storage != cluster.Storage || member.Claim.Growing:
 		p.broke(Delivers, "%s has a volume that the spec does not ask for", memberName(m))
@@ -214,7 +214,7 @@ func (w *World) anyGone(s *State) bool {
 // or that a restore has left half done, are in the way, and reported. A person has to decide.
 func (w *World) blockedByVolumes(s *State, v *verdict) bool {
 	blocked, marked := false, false
-	if v.degraded.Reason != core.ReasonDataVolumesExist {
+	if v.degraded.Reason != state.ReasonDataVolumesExist {
 		return false
 	}
 	for m := range s.members() {
@@ -233,7 +233,7 @@ func (w *World) excused(s *State, v *verdict) bool {
 	if s.known().Lost || s.leftToUser() || s.Live.Cluster.awaitsFirstData() || w.blockedByVolumes(s, v) || w.ClassMissing && s.Live.Cluster.Storage.Class == 0 {
 		return true
 	}
-	if v.degraded.Reason == core.ReasonRemovalUnconfirmed && s.Voters.size() == 1 && (w.Topics == 0 || w.Topics&Deletions != 0 || s.unretired() == 1) {
+	if v.degraded.Reason == state.ReasonRemovalUnconfirmed && s.Voters.size() == 1 && (w.Topics == 0 || w.Topics&Deletions != 0 || s.unretired() == 1) {
 		// The user has to confirm manual removals that leave no majority. The simulated status does not record that the operator removes one of two
 		// voters, so the same applies if the size is raised at that moment.
 		return true

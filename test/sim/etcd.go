@@ -3,7 +3,7 @@ package sim
 import (
 	"math/bits"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
 // start starts etcd. On a volume with data it resumes. On an empty one it founds the cluster, joins it, or refuses.
@@ -26,12 +26,12 @@ func start(w *World, s *State, m int, p *Pass) bool {
 		s.comesBack(claim.Data)
 	}
 	if claim.Data == 0 {
-		if pod.Template.Start == core.StartBootstrap && s.withData() == 0 {
+		if pod.Template.Start == state.StartBootstrap && s.withData() == 0 {
 			s.Alarms = 0
 		}
 		w.checkFounding(s, m, p)
 		claim.Data = pod.Template.Token + 1
-		if pod.Template.Start == core.StartJoin {
+		if pod.Template.Start == state.StartJoin {
 			claim.Data = s.Formed
 		}
 		// What was written before it came it does not have.
@@ -61,9 +61,9 @@ func (w *World) refuses(s *State, m int) Phase {
 		return Failing
 	case claim.Data != 0:
 		return Running
-	case template.Start == core.StartSealed:
+	case template.Start == state.StartSealed:
 		return FailingEmpty
-	case template.Start == core.StartJoin:
+	case template.Start == state.StartJoin:
 		// etcd asks a member for the list, which has to be the one that it was started with. A learner that has lost a log
 		// that the leader counts on panics; a voter may as well take part as if nothing had been.
 		again := s.Started.has(m) && s.Learners.has(m)
@@ -97,7 +97,7 @@ func (w *World) alreadyBootstrapped(s *State, m int) bool {
 // form is the moment at which a majority of the initial cluster runs.
 func form(s *State, m int, id uint8, p *Pass) {
 	initial := s.Live.Members[m].Pod.Template.Initial
-	if s.Formed == id || s.Live.Members[m].Pod.Template.Start != core.StartBootstrap {
+	if s.Formed == id || s.Live.Members[m].Pod.Template.Start != state.StartBootstrap {
 		return
 	}
 	running := 0

@@ -1,6 +1,9 @@
 package sim
 
-import "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+import (
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
 
 // Founding is a step that makes a member which founds the cluster, as it was decided on.
 type Founding struct {
@@ -30,10 +33,10 @@ func (s *State) mayFound(m int, f Founding) bool {
 }
 
 // holdUp has the last step of a pass that founds a cluster come late. It says which one that is, if there is one.
-func (w *World) holdUp(s *State, seen Cluster, actions []core.Action, p *Pass) (late int) {
+func (w *World) holdUp(s *State, seen Cluster, actions []state.Action, p *Pass) (late int) {
 	for i := len(actions) - 1; i >= 0; i-- {
-		a, is := actions[i].(core.ApplyMember)
-		if !is || a.Start != core.StartBootstrap || a.MustExist {
+		a, is := actions[i].(plan.ApplyMember)
+		if !is || a.Start != state.StartBootstrap || a.MustExist {
 			continue
 		}
 		m := memberOf(a.Member)

@@ -3,7 +3,8 @@ package sim
 import (
 	"slices"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
 // healers are operators with one mistake each in whom they take for gone. Those that are blind do not ask the leader who takes part.
@@ -16,36 +17,36 @@ var healers = []mutant{
 }
 
 // deaf operators do not ask the leader whom it is connected with.
-func deaf(o core.Observation) core.Decision {
-	o.Etcd.Connected = core.Connected{}
-	return core.Decide(o)
+func deaf(o state.Observation) decision.Decision {
+	o.Etcd.Connected = state.Connected{}
+	return decision.Decide(o)
 }
 
 // forgetsOverdue leaves members alone whose pod is marked as deleted, however long ago that was, and so finds them ill.
-func forgetsOverdue(o core.Observation) core.Decision {
+func forgetsOverdue(o state.Observation) decision.Decision {
 	stops := func(member string) bool { return memberNamed(o, member).Pod.Deleting }
-	o.Etcd.Statuses = slices.DeleteFunc(slices.Clone(o.Etcd.Statuses), func(s core.MemberStatus) bool { return stops(s.Member) })
+	o.Etcd.Statuses = slices.DeleteFunc(slices.Clone(o.Etcd.Statuses), func(s state.MemberStatus) bool { return stops(s.Member) })
 	o.Cluster.Recorded.Members = slices.Clone(o.Cluster.Recorded.Members)
 	for i := range o.Cluster.Recorded.Members {
 		m := &o.Cluster.Recorded.Members[i]
 		m.Healthy = m.Healthy && !stops(m.Name)
 	}
-	return core.Decide(o)
+	return decision.Decide(o)
 }
 
 // removesOneOfTwo takes a voter that does not answer for one that is gone, also if the member list could not be read without it.
-func removesOneOfTwo(o core.Observation) core.Decision {
-	voters, silent := 0, core.ListedMember{}
+func removesOneOfTwo(o state.Observation) decision.Decision {
+	voters, silent := 0, state.ListedMember{}
 	for _, l := range o.Etcd.List.Members {
 		if l.Learner {
 			continue
 		}
 		voters++
-		if !slices.ContainsFunc(o.Etcd.Statuses, func(s core.MemberStatus) bool { return s.Answered && s.Member == l.Name }) {
+		if !slices.ContainsFunc(o.Etcd.Statuses, func(s state.MemberStatus) bool { return s.Answered && s.Member == l.Name }) {
 			silent = l
 		}
 	}
-	d := core.Decide(o)
+	d := decision.Decide(o)
 	if voters == 2 && silent.Name != "" && leading(o) != "" {
 		return instead(d, remove(o, silent))
 	}

@@ -3,8 +3,9 @@ package sim
 import (
 	"math/bits"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 )
 
 // MaxMembers bounds the ordinals of a modeled cluster. Names are never used again, so that this also bounds how many
@@ -35,14 +36,14 @@ type MemberSpec struct {
 	// Resources is what it is given of CPU and memory. That alone can change while it runs.
 	Resources PodResources
 	// Peers is how it talks to other members, Trust whom it trusts.
-	Peers core.PeerMode
+	Peers state.PeerMode
 	Trust Authorities
 }
 
 // NextTemplate is what members are given next, where that is not the spec's to say alone.
 type NextTemplate struct {
 	Minor Minor
-	Peers core.PeerMode
+	Peers state.PeerMode
 	Trust Authorities
 	// JoinTLS is whether members that are new are to be reached by TLS, FoundTLS whether those that found the cluster are.
 	JoinTLS, FoundTLS bool
@@ -51,7 +52,7 @@ type NextTemplate struct {
 // Template is what a pod is made from.
 type Template struct {
 	MemberSpec
-	Start core.StartMode
+	Start state.StartMode
 	// Initial is the initial cluster of members that found or join one.
 	Initial Set
 	// InitialTLS is whether members that found a cluster are to be reached by TLS.
@@ -147,7 +148,7 @@ type Claim struct {
 	Aside Aside
 	// Ran is the version that is recorded on it, Peers how members are recorded to talk to each other.
 	Ran   Minor
-	Peers core.PeerMode
+	Peers state.PeerMode
 	// Stored is the version of the data. Log is what the log has of 3.5.
 	Stored Minor
 	Log    Log
@@ -329,11 +330,11 @@ type World struct {
 	Minor  Minor
 	Minors []Minor
 	// NextVersion takes the place of the core's, for mutants.
-	NextVersion func(wanted string, fleet core.RunningVersions) string
+	NextVersion func(wanted string, fleet plan.RunningVersions) string
 	// Secured worlds model certificates, and TLS is whether members talk it at first. Stage changes what observe works out, for
 	// mutants.
 	Secured, TLS bool
-	Stage        func(tls bool, next core.PeerMode) core.PeerMode
+	Stage        func(tls bool, next state.PeerMode) state.PeerMode
 	// Dates take the place of those of internal/pki, for mutants.
 	Dates  *Dates
 	Faults int
@@ -361,7 +362,7 @@ type World struct {
 	// IgnoresPinned is whether the operator carries out at once what a restore rests on, for mutants.
 	IgnoresPinned bool
 	// Restorer takes the place of restores.Decide, for mutants.
-	Restorer func(restores.Observation) restores.Decision
+	Restorer func(restoreplan.Observation) restoreplan.Decision
 	tables   tables
 }
 

@@ -5,7 +5,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
 // mutant is an operator with one mistake. The simulator has to find it, as the promise that it breaks.
@@ -14,7 +16,7 @@ type mutant struct {
 	promise Promise
 	world   World
 	// decide is the core with the mistake; blind operators check no preconditions.
-	decide func(core.Observation) core.Decision
+	decide func(state.Observation) decision.Decision
 	blind  bool
 }
 
@@ -24,16 +26,16 @@ var mutants = []mutant{
 	{"restarts who serves while another is away", KeepsCopies, formed(3, 1, 1), restartAny, true},
 	{"restarts two at once", OneDisruption, formed(3, 0, 1), restartTwo, false},
 	{"restarts the leader first", LeaderLast, formed(3, 0, 1), restartLeader, false},
-	{"never moves the leadership", Delivers, formed(3, 0, 1), without(isA[core.MoveLeader]), false},
+	{"never moves the leadership", Delivers, formed(3, 0, 1), without(isA[plan.MoveLeader]), false},
 	{"restarts next to a member that lags", KeepsQuorum, formed(3, 1, 1), allCaughtUp, false},
 	{"takes no answer for a dead member", KeepsQuorum, changing(3, 2, 1, Specs|Crashes|Networks), silentIsDead, true},
-	{"restarts by a stale cache without preconditions", KeepsQuorum, changing(3, 2, 1, Specs|Caches|Deletions), core.Decide, true},
+	{"restarts by a stale cache without preconditions", KeepsQuorum, changing(3, 2, 1, Specs|Caches|Deletions), decision.Decide, true},
 	{"waits for what never runs", Delivers, formed(3, 0, 2), leavesBroken, false},
 	{"founds a second cluster when the object is made again", FoundsOnce, World{Size: 3, Faults: 2, Incarnations: 2, Remade: true}, founds, true},
 	// The door of act keeps a sealed member sealed, so that such a core only tries for ever.
 	{"founds again when the volume is lost", Settles, formed(1, 1, 0), forgetful, false},
 	{"forgets sealing", Delivers, World{Size: 1, Incarnations: 1}, unsealed, false},
-	{"forgets marking", Delivers, World{Size: 1, Incarnations: 1}, without(isA[core.MarkVolumes]), false},
+	{"forgets marking", Delivers, World{Size: 1, Incarnations: 1}, without(isA[plan.MarkVolumes]), false},
 	{"deletes a claim that has a volume", KeepsData, formed(1, 0, 1), deletesVolumes, true},
 	{"acts on a paused cluster", HandsOff, formed(1, 0, 2), unpaused, false},
 	{"acts on a cluster that is deleted", HandsOff, formed(1, 1, 1), undeleted, false},
@@ -42,11 +44,11 @@ var mutants = []mutant{
 	{"writes what is there already", Settles, formed(1, 0, 0), repeats, false},
 	{"reports a cluster that is down as available", TellsTruth, formed(3, 2, 1), optimist, false},
 	{"founds beside claims without labels", StartsClean, unlabeling(3), ignoresUnlabeled, true},
-	{"is slow to found, and does not look again", StartsClean, World{Size: 3, Faults: 1, Edits: 2, Incarnations: 2, Topics: Foundings | Remaking}, core.Decide, true},
+	{"is slow to found, and does not look again", StartsClean, World{Size: 3, Faults: 1, Edits: 2, Incarnations: 2, Topics: Foundings | Remaking}, decision.Decide, true},
 	{"rolls on while a new template does not run", Contained, formed(5, 0, 1), rollsOn, true},
 	{"takes a process that was killed for one that never runs", Contained, changing(3, 1, 1, Specs|Crashes), impatient, false},
 	{"has all members defragment at once", KeepsQuorum, defragmenting(changing(3, 1, 0, Space)), defragmentsAll, true},
-	{"has members defragment at every start", Delivers, defragmenting(changing(3, 1, 0, Space)), without(isA[core.EndDefragmentation]), false},
+	{"has members defragment at every start", Delivers, defragmenting(changing(3, 1, 0, Space)), without(isA[plan.EndDefragmentation]), false},
 }
 
 // founding is a world of clusters that are made, deleted and made again, by an operator that may be slow.
@@ -86,28 +88,28 @@ func (w *World) catches(t *testing.T, name string, promise Promise) {
 	t.Logf("an operator that %s, after %d states:\n%s", name, result.States, trace)
 }
 
-func isA[A core.Action](action core.Action) bool {
+func isA[A state.Action](action state.Action) bool {
 	_, is := action.(A)
 	return is
 }
 
-func isRetry(action core.Action) bool {
-	apply, is := action.(core.ApplyMember)
+func isRetry(action state.Action) bool {
+	apply, is := action.(plan.ApplyMember)
 	return is && apply.Retry != 0
 }
 
 // without is the core, less some of its actions.
-func without(drop func(core.Action) bool) func(core.Observation) core.Decision {
-	return func(o core.Observation) core.Decision {
-		d := core.Decide(o)
+func without(drop func(state.Action) bool) func(state.Observation) decision.Decision {
+	return func(o state.Observation) decision.Decision {
+		d := decision.Decide(o)
 		d.Actions = slices.DeleteFunc(d.Actions, drop)
 		return d
 	}
 }
 
 // outdated are the members whose StatefulSet is as the spec asks, and whose pod is not.
-func outdated(o core.Observation) []core.Member {
-	var members []core.Member
+func outdated(o state.Observation) []state.Member {
+	var members []state.Member
 	for _, m := range o.Members {
 		want := o.Cluster.Spec.MemberHash
 		ready := m.Workload.MemberHash == want && m.Workload.Observed
@@ -118,24 +120,24 @@ func outdated(o core.Observation) []core.Member {
 	return members
 }
 
-func restart(m core.Member) core.Action {
-	return core.RestartMember{Member: m.Name, PodUID: m.Pod.UID}
+func restart(m state.Member) state.Action {
+	return plan.RestartMember{Member: m.Name, PodUID: m.Pod.UID}
 }
 
 // again applies a StatefulSet that exists.
-func again(m core.Member, start core.StartMode) core.Action {
-	return core.ApplyMember{Member: m.Name, Start: start, InitialCluster: m.Workload.InitialCluster}
+func again(m state.Member, start state.StartMode) state.Action {
+	return plan.ApplyMember{Member: m.Name, Start: start, InitialCluster: m.Workload.InitialCluster}
 }
 
 // instead replaces what disrupts in a decision.
-func instead(d core.Decision, actions ...core.Action) core.Decision {
-	d.Actions = slices.DeleteFunc(d.Actions, func(a core.Action) bool { return a.Describe().Disruptive })
+func instead(d decision.Decision, actions ...state.Action) decision.Decision {
+	d.Actions = slices.DeleteFunc(d.Actions, func(a state.Action) bool { return a.Describe().Disruptive })
 	d.Actions = append(d.Actions, actions...)
 	return d
 }
 
 // outdate brings all StatefulSets to the spec at once, as a mutant that does not go member by member would.
-func outdate(o core.Observation, d core.Decision) core.Decision {
+func outdate(o state.Observation, d decision.Decision) decision.Decision {
 	for _, m := range o.Members {
 		if m.Workload.Exists() && m.Workload.MemberHash != o.Cluster.Spec.MemberHash {
 			d.Actions = append(d.Actions, again(m, m.Workload.Start))
@@ -144,42 +146,42 @@ func outdate(o core.Observation, d core.Decision) core.Decision {
 	return d
 }
 
-func restartAny(o core.Observation) core.Decision {
-	d := core.Decide(o)
+func restartAny(o state.Observation) decision.Decision {
+	d := decision.Decide(o)
 	if pending := outdated(o); len(pending) > 0 {
 		return instead(d, restart(pending[0]))
 	}
 	return instead(outdate(o, instead(d)))
 }
 
-func restartTwo(o core.Observation) core.Decision {
-	d := core.Decide(o)
+func restartTwo(o state.Observation) decision.Decision {
+	d := decision.Decide(o)
 	if pending := outdated(o); len(pending) > 1 {
 		return instead(d, restart(pending[0]), restart(pending[1]))
 	}
 	return outdate(o, instead(d))
 }
 
-func restartLeader(o core.Observation) core.Decision {
-	d := core.Decide(o)
+func restartLeader(o state.Observation) decision.Decision {
+	d := decision.Decide(o)
 	for _, m := range outdated(o) {
-		if slices.ContainsFunc(d.Actions, isA[core.MoveLeader]) {
+		if slices.ContainsFunc(d.Actions, isA[plan.MoveLeader]) {
 			return instead(d, restart(m))
 		}
 	}
 	return d
 }
 
-func allCaughtUp(o core.Observation) core.Decision {
+func allCaughtUp(o state.Observation) decision.Decision {
 	o.Etcd.Statuses = slices.Clone(o.Etcd.Statuses)
 	for i := range o.Etcd.Statuses {
 		o.Etcd.Statuses[i].RaftApplied = 0
 	}
-	return core.Decide(o)
+	return decision.Decide(o)
 }
 
 // silentIsDead takes a member that does not answer for one whose pod is down, and is blind for what says otherwise.
-func silentIsDead(o core.Observation) core.Decision {
+func silentIsDead(o state.Observation) decision.Decision {
 	o.Members = slices.Clone(o.Members)
 	for _, s := range o.Etcd.Statuses {
 		for i := range o.Members {
@@ -188,98 +190,98 @@ func silentIsDead(o core.Observation) core.Decision {
 			}
 		}
 	}
-	return core.Decide(o)
+	return decision.Decide(o)
 }
 
 // leavesBroken never touches a pod that does not run.
-func leavesBroken(o core.Observation) core.Decision {
-	return without(func(action core.Action) bool {
-		restart, is := action.(core.RestartMember)
+func leavesBroken(o state.Observation) decision.Decision {
+	return without(func(action state.Action) bool {
+		restart, is := action.(plan.RestartMember)
 		return is && restart.OnlyIfDown
 	})(o)
 }
 
 // founds forgets every record of an earlier cluster.
-func founds(o core.Observation) core.Decision {
+func founds(o state.Observation) decision.Decision {
 	o.Cluster.Recorded.ClusterID = ""
-	o.Etcd = core.Etcd{}
+	o.Etcd = state.Etcd{}
 	o.Members = slices.Clone(o.Members)
 	for i := range o.Members {
 		o.Members[i].Volumes = nil
 	}
-	return core.Decide(o)
+	return decision.Decide(o)
 }
 
 // ignoresUnlabeled sees what its cache shows.
-func ignoresUnlabeled(o core.Observation) core.Decision {
+func ignoresUnlabeled(o state.Observation) decision.Decision {
 	o.Members = slices.Clone(o.Members)
 	for i := range o.Members {
-		o.Members[i].Volumes = slices.DeleteFunc(slices.Clone(o.Members[i].Volumes), func(v core.Volume) bool { return v.Unlabeled })
+		o.Members[i].Volumes = slices.DeleteFunc(slices.Clone(o.Members[i].Volumes), func(v state.Volume) bool { return v.Unlabeled })
 	}
-	return core.Decide(o)
+	return decision.Decide(o)
 }
 
 // forgetful takes a member whose volume is not marked for one that has never run.
-func forgetful(o core.Observation) core.Decision {
-	d := core.Decide(o)
+func forgetful(o state.Observation) decision.Decision {
+	d := decision.Decide(o)
 	for _, m := range o.Members {
-		marked := slices.ContainsFunc(m.Volumes, func(v core.Volume) bool { return v.ClusterID != "" })
-		if m.Workload.Start == core.StartSealed && !marked {
-			d.Actions = append(d.Actions, again(m, core.StartBootstrap))
+		marked := slices.ContainsFunc(m.Volumes, func(v state.Volume) bool { return v.ClusterID != "" })
+		if m.Workload.Start == state.StartSealed && !marked {
+			d.Actions = append(d.Actions, again(m, state.StartBootstrap))
 		}
 	}
 	return d
 }
 
 // unsealed takes every StatefulSet for sealed and seals none.
-func unsealed(o core.Observation) core.Decision {
+func unsealed(o state.Observation) decision.Decision {
 	o.Members = slices.Clone(o.Members)
 	for i := range o.Members {
-		o.Members[i].Workload.Start = core.StartSealed
+		o.Members[i].Workload.Start = state.StartSealed
 	}
-	d := core.Decide(o)
+	d := decision.Decide(o)
 	for i, action := range d.Actions {
-		if apply, is := action.(core.ApplyMember); is {
-			apply.Start = core.StartBootstrap
+		if apply, is := action.(plan.ApplyMember); is {
+			apply.Start = state.StartBootstrap
 			d.Actions[i] = apply
 		}
 	}
 	return d
 }
 
-func deletesVolumes(o core.Observation) core.Decision {
-	d := core.Decide(o)
+func deletesVolumes(o state.Observation) decision.Decision {
+	d := decision.Decide(o)
 	for _, m := range outdated(o) {
-		d = instead(d, core.RecreateMember{Member: m.Name, WorkloadUID: m.Workload.UID, Volumes: m.Volumes})
+		d = instead(d, plan.RecreateMember{Member: m.Name, WorkloadUID: m.Workload.UID, Volumes: m.Volumes})
 	}
 	return d
 }
 
-func unpaused(o core.Observation) core.Decision {
+func unpaused(o state.Observation) decision.Decision {
 	paused := o.Cluster.Spec.Paused
 	o.Cluster.Spec.Paused = false
-	d := core.Decide(o)
+	d := decision.Decide(o)
 	if !paused {
 		d.Actions = nil
 	}
 	return d
 }
 
-func undeleted(o core.Observation) core.Decision {
+func undeleted(o state.Observation) decision.Decision {
 	o.Cluster.Deleting = false
-	return core.Decide(o)
+	return decision.Decide(o)
 }
 
-func flips(o core.Observation) core.Decision {
-	d := core.Decide(o)
+func flips(o state.Observation) decision.Decision {
+	d := decision.Decide(o)
 	for _, m := range o.Members {
 		d.Actions = append(d.Actions, again(m, 1-m.Workload.Start))
 	}
 	return d
 }
 
-func repeats(o core.Observation) core.Decision {
-	d := core.Decide(o)
+func repeats(o state.Observation) decision.Decision {
+	d := decision.Decide(o)
 	for _, m := range o.Members {
 		if m.Workload.Exists() {
 			d.Actions = append(d.Actions, again(m, m.Workload.Start))
@@ -288,35 +290,35 @@ func repeats(o core.Observation) core.Decision {
 	return d
 }
 
-func optimist(o core.Observation) core.Decision {
-	d := core.Decide(o)
+func optimist(o state.Observation) decision.Decision {
+	d := decision.Decide(o)
 	d.Report.Conditions = slices.Clone(d.Report.Conditions)
 	for i := range d.Report.Conditions {
-		if d.Report.Conditions[i].Type == core.Available {
-			d.Report.Conditions[i].Status = core.True
+		if d.Report.Conditions[i].Type == state.Available {
+			d.Report.Conditions[i].Status = state.True
 		}
 	}
 	return d
 }
 
 // rollsOn restarts one more member as long as a quorum stays, whether or not the first one came back.
-func rollsOn(o core.Observation) core.Decision {
-	d := core.Decide(o)
+func rollsOn(o state.Observation) decision.Decision {
+	d := decision.Decide(o)
 	running := 0
 	for _, m := range o.Members {
 		if m.Pod.Running && !m.Pod.Deleting {
 			running++
 		}
 	}
-	if pending := outdated(o); len(pending) > 0 && running > core.Quorum(len(o.Members)) {
+	if pending := outdated(o); len(pending) > 0 && running > state.Quorum(len(o.Members)) {
 		return instead(d, restart(pending[len(pending)-1]))
 	}
 	return outdate(o, instead(d))
 }
 
 // defragmentsAll restarts whoever is to defragment its database.
-func defragmentsAll(o core.Observation) core.Decision {
-	d := core.Decide(o)
+func defragmentsAll(o state.Observation) decision.Decision {
+	d := decision.Decide(o)
 	for _, m := range o.Members {
 		if m.Workload.Defragments && m.Workload.Observed && m.Pod.Running && !m.Pod.Deleting && !m.Pod.Defragments {
 			return instead(d, restart(m))

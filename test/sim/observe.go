@@ -5,7 +5,8 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
 // now is the time of every observation; longAgo is longer ago than any patience lasts.
@@ -78,7 +79,7 @@ func clusterID(id uint8) string {
 	case 0:
 		return ""
 	case unsettled:
-		return core.Unsettled
+		return state.Unsettled
 	}
 	return "c" + strconv.Itoa(int(id))
 }
@@ -121,11 +122,11 @@ func spelled(set Set) []string {
 }
 
 // observation spells a view out for the core.
-func (w *World) observation(v *State) core.Observation {
+func (w *World) observation(v *State) state.Observation {
 	c := &v.Live.Cluster
-	o := core.Observation{Now: now, Cluster: core.Cluster{
+	o := state.Observation{Now: now, Cluster: state.Cluster{
 		Namespace: "default", Name: "etcd", UID: incarnationUID(c.Incarnation), Generation: 1, Deleting: c.Deleting,
-		Spec: core.Spec{
+		Spec: state.Spec{
 			Size: int(c.Size), FinalVersion: c.Minor.String(),
 			StorageHash: c.Storage.String(), MaxLearners: w.MaxLearners, Replace: spelled(c.Replace),
 			UnhealthyAfter: 10 * time.Minute, KeepRemovedVolumes: w.Retain, Paused: c.Paused, SnapshotCount: 1000,
@@ -136,7 +137,7 @@ func (w *World) observation(v *State) core.Observation {
 		o.Cluster.Spec.DataCheckInterval = time.Hour
 	}
 	if w.Defragments {
-		o.Cluster.Spec.Maintenance = core.Maintenance{FreePercent: 50, HasWindow: true, WindowOpen: true}
+		o.Cluster.Spec.Maintenance = state.Maintenance{FreePercent: 50, HasWindow: true, WindowOpen: true}
 	}
 	if c.Holder != 0 {
 		o.Cluster.Spec.Size, o.Cluster.Spec.Restore = 0, restoreName(c.Holder)
@@ -144,7 +145,7 @@ func (w *World) observation(v *State) core.Observation {
 	if c.PinnedSpec.By != 0 && !w.IgnoresPinned {
 		o.Cluster.Spec.PinnedFor = restoreName(c.PinnedSpec.By)
 		if c.PinnedSpec.Waits {
-			o.Cluster.Spec.DeferredChanges = core.Problem{Reason: core.ReasonRestoreInFlight, Message: "the spec cannot be changed"}
+			o.Cluster.Spec.DeferredChanges = state.Problem{Reason: state.ReasonRestoreInFlight, Message: "the spec cannot be changed"}
 		}
 	}
 	if c.Bootstrap {
@@ -154,11 +155,11 @@ func (w *World) observation(v *State) core.Observation {
 		return o
 	}
 	w.head(v, &o)
-	if _, read := w.stage(v); read && o.Cluster.Spec.Peers != core.PeersPlain || v.inUse() {
-		o.Planes = []core.Plane{w.observePlane(v)}
+	if _, read := w.stage(v); read && o.Cluster.Spec.Peers != state.PeersPlain || v.inUse() {
+		o.Planes = []state.Plane{w.observePlane(v)}
 	}
-	o.Members = make([]core.Member, 0, v.members())
-	o.Etcd.Statuses = make([]core.MemberStatus, 0, v.members())
+	o.Members = make([]state.Member, 0, v.members())
+	o.Etcd.Statuses = make([]state.MemberStatus, 0, v.members())
 	for m := range v.members() {
 		member := &v.Live.Members[m]
 		if !member.empty() {
@@ -172,10 +173,10 @@ func (w *World) observation(v *State) core.Observation {
 		w.observeLoss(v, &o)
 	}
 	o.Etcd.List = w.list(v)
-	if due := core.ComparesData(o); len(due.Members) > 0 {
-		o.Compared = core.Comparison{At: now, Revision: 1}
+	if due := plan.ComparesData(o); len(due.Members) > 0 {
+		o.Compared = state.Comparison{At: now, Revision: 1}
 		for _, name := range due.Members {
-			hash := core.DataHash{Member: name}
+			hash := state.DataHash{Member: name}
 			if m := memberOf(name); v.Live.Members[m].Claim.Harm == Corrupt {
 				hash.Hash = uint32(m + 1)
 			}
@@ -188,21 +189,21 @@ func (w *World) observation(v *State) core.Observation {
 			connected = append(connected, memberID(m, v.Formed))
 		}
 	}
-	if connected != nil && core.AsksLeader(o) != "" {
+	if connected != nil && plan.AsksLeader(o) != "" {
 		o.Etcd.Connected.IDs = connected
 	}
 	return o
 }
 
 // list is the member list, if a leader is known.
-func (w *World) list(v *State) core.MemberList {
+func (w *World) list(v *State) state.MemberList {
 	if v.Leader == 0 {
-		return core.MemberList{}
+		return state.MemberList{}
 	}
-	list := core.MemberList{Known: true, ClusterID: clusterID(v.Formed), Members: make([]core.ListedMember, 0, v.list().size())}
+	list := state.MemberList{Known: true, ClusterID: clusterID(v.Formed), Members: make([]state.ListedMember, 0, v.list().size())}
 	for m := range v.members() {
 		if v.list().has(m) {
-			listed := core.ListedMember{
+			listed := state.ListedMember{
 				ID: memberID(m, v.Formed), Name: memberName(m), PeerURL: peerURL(m, v.TLSURLs.has(m)),
 				Learner: v.Learners.has(m), Started: v.Started.has(m),
 			}
@@ -223,48 +224,48 @@ func peerURL(m int, byTLS bool) string {
 }
 
 // reasons are those of Progressing for what is under way.
-var reasons = map[Doing]core.Reason{Rolling: core.ReasonRollingOut, Hibernated: core.ReasonHibernated, Waking: core.ReasonWaking, BeingRestored: core.ReasonRestoring}
+var reasons = map[Doing]state.Reason{Rolling: state.ReasonRollingOut, Hibernated: state.ReasonHibernated, Waking: state.ReasonWaking, BeingRestored: state.ReasonRestoring}
 
 // recorded is the status, as far as it is modeled.
-func recorded(v *State) core.Report {
+func recorded(v *State) state.Report {
 	record := &v.Live.Cluster.Status
-	r := core.Report{
+	r := state.Report{
 		ClusterID: clusterID(record.ID), BootstrapMembers: spelled(record.Founders), NextOrdinal: int(record.Next),
-		MemberCount: int(record.Count), Data: core.DataReport{Differs: record.Differs},
+		MemberCount: int(record.Count), Data: state.DataReport{Differs: record.Differs},
 	}
-	r.Members = make([]core.MemberReport, 0, record.Members.size())
+	r.Members = make([]state.MemberReport, 0, record.Members.size())
 	for m := range v.members() {
 		if record.Members.has(m) {
-			r.Members = append(r.Members, core.MemberReport{
+			r.Members = append(r.Members, state.MemberReport{
 				Name: memberName(m), Healthy: !v.Live.Members[m].Ailing, HealthySince: longAgo, Version: record.version(m),
 			})
 		}
 	}
 	if reason, known := reasons[record.Doing]; known {
-		progressing := core.Condition{Type: core.Progressing, Status: core.True, Reason: reason, Since: longAgo}
+		progressing := state.Condition{Type: state.Progressing, Status: state.True, Reason: reason, Since: longAgo}
 		if record.Doing == Hibernated || record.Doing == BeingRestored {
-			progressing.Status = core.False
+			progressing.Status = state.False
 		}
 		r.Conditions = append(r.Conditions, progressing)
 	}
 	return r
 }
 
-func (w *World) observeMember(v *State, m int, want string) core.Member {
+func (w *World) observeMember(v *State, m int, want string) state.Member {
 	member, same := &v.Live.Members[m], v.Nodes[m].Same
-	o := core.Member{Name: memberName(m)}
+	o := state.Member{Name: memberName(m)}
 	if workload := &member.Workload; workload.Exists {
-		o.Workload = core.Workload{
-			State: core.Current, UID: uid("set", m, same&SameWorkload != 0), Observed: workload.Settled, Start: workload.Want.Start,
+		o.Workload = state.Workload{
+			State: state.Current, UID: uid("set", m, same&SameWorkload != 0), Observed: workload.Settled, Start: workload.Want.Start,
 			MemberHash: hashOf(workload.Want.MemberSpec), StorageHash: workload.Storage.String(),
 			InitialCluster: spelled(workload.Want.Initial), Stopped: workload.Want.Stopped, Version: workload.Want.Minor.String(),
 			Defragments: workload.Want.Defragments,
 		}
 		if workload.Want.Token != v.Live.Cluster.Incarnation {
-			o.Workload.State = core.Foreign
+			o.Workload.State = state.Foreign
 		}
 		if workload.Refused && !member.Pod.Exists {
-			o.Workload.Problem = core.Problem{Reason: core.ReasonQuotaExceeded, Message: "exceeded quota"}
+			o.Workload.Problem = state.Problem{Reason: state.ReasonQuotaExceeded, Message: "exceeded quota"}
 		}
 	}
 	if member.Pod.Exists {
@@ -272,42 +273,42 @@ func (w *World) observeMember(v *State, m int, want string) core.Member {
 		observeResize(&member.Pod, want, &o.Pod)
 	}
 	if member.Claim.Exists {
-		o.Volumes = []core.Volume{w.observeClaim(&v.Live.Cluster, &member.Claim, uid("claim", m, same&SameClaim != 0))}
+		o.Volumes = []state.Volume{w.observeClaim(&v.Live.Cluster, &member.Claim, uid("claim", m, same&SameClaim != 0))}
 	}
 	o.Pod.Overdue = member.Pod.Deleting && member.Node != Present
 	switch member.Node {
 	case Gone:
-		o.Node = core.Node{Gone: true, Name: "node", Since: now}
+		o.Node = state.Node{Gone: true, Name: "node", Since: now}
 	case GoneLong:
-		o.Node = core.Node{Gone: true, Name: "node", Since: longAgo}
+		o.Node = state.Node{Gone: true, Name: "node", Since: longAgo}
 	case Present:
 	}
 	return o
 }
 
-func observePod(member *Member, id string) core.Pod {
+func observePod(member *Member, id string) state.Pod {
 	pod, noted := &member.Pod, member.Pod.Template.MemberSpec
 	noted.Resources = pod.Noted
-	o := core.Pod{
+	o := state.Pod{
 		Exists: true, UID: id, Deleting: pod.Deleting, MemberHash: hashOf(noted), RestartHash: hashOf(noted.restarts()),
 		Running: pod.Phase == Running, Started: pod.Phase == Running, Ready: pod.Ready, Start: pod.Template.Start,
 		Defragments: pod.Template.Defragments,
 	}
 	switch pod.Phase {
 	case Failing:
-		o.Problem = core.Problem{Reason: core.ReasonCrashLooping, Message: "etcd ended"}
+		o.Problem = state.Problem{Reason: state.ReasonCrashLooping, Message: "etcd ended"}
 	case FailingEmpty:
-		o.Problem = core.Problem{Reason: core.ReasonVolumeEmpty, Message: "etcd found nothing"}
+		o.Problem = state.Problem{Reason: state.ReasonVolumeEmpty, Message: "etcd found nothing"}
 	case FailingCorrupt:
-		o.Problem = core.Problem{Reason: core.ReasonDataCorrupt, Message: "etcd cannot read its log"}
+		o.Problem = state.Problem{Reason: state.ReasonDataCorrupt, Message: "etcd cannot read its log"}
 	case FailingRemoved:
-		o.Problem = core.Problem{Reason: core.ReasonMemberRemoved, Message: "etcd was removed"}
+		o.Problem = state.Problem{Reason: state.ReasonMemberRemoved, Message: "etcd was removed"}
 	case Waiting:
 		if pod.Template.Hash == Bad && member.Claim.Bound {
-			o.Problem = core.Problem{Reason: core.ReasonImagePullFailed, Message: "no such image"}
+			o.Problem = state.Problem{Reason: state.ReasonImagePullFailed, Message: "no such image"}
 		}
 	case Killed:
-		o.Problem, o.ProblemSince = core.Problem{Reason: core.ReasonCrashLooping, Message: "etcd was killed"}, now
+		o.Problem, o.ProblemSince = state.Problem{Reason: state.ReasonCrashLooping, Message: "etcd was killed"}, now
 	case Running:
 	}
 	return o
@@ -317,11 +318,11 @@ func observePod(member *Member, id string) core.Pod {
 // still to be written.
 const applied = 5000
 
-func (w *World) observeClaim(c *Cluster, claim *Claim, id string) core.Volume {
+func (w *World) observeClaim(c *Cluster, claim *Claim, id string) state.Volume {
 	if claim.Unlabeled {
-		return core.Volume{Name: "data", UID: id, Deleting: claim.Deleting, Bound: true, Unlabeled: true, Retained: true, WantRetained: true}
+		return state.Volume{Name: "data", UID: id, Deleting: claim.Deleting, Bound: true, Unlabeled: true, Retained: true, WantRetained: true}
 	}
-	o := core.Volume{
+	o := state.Volume{
 		Name: "data", UID: id, Deleting: claim.Deleting, Bound: claim.Bound,
 		OwnerUID: incarnationUID(claim.Owner), FoundedBy: incarnationUID(claim.Founder), Founders: spelled(claim.Founders),
 		StorageHash: claim.Storage.String(), ClusterID: clusterID(claim.Marked), Removed: claim.Removed, Retained: true, WantRetained: true,
@@ -337,17 +338,17 @@ func (w *World) observeClaim(c *Cluster, claim *Claim, id string) core.Volume {
 		w.fit(c, claim, &o)
 	}
 	if w.ClassMissing && claim.Storage.Class == 0 && !claim.Bound && !claim.Deleting {
-		o.Problem = core.Problem{Reason: core.ReasonStorageClassMissing, Message: "no such class"}
+		o.Problem = state.Problem{Reason: state.ReasonStorageClassMissing, Message: "no such class"}
 	}
 	return o
 }
 
-func (w *World) status(v *State, m int) core.MemberStatus {
+func (w *World) status(v *State, m int) state.MemberStatus {
 	if v.Nodes[m].Unreachable {
-		return core.MemberStatus{Member: memberName(m), Error: "connection refused"}
+		return state.MemberStatus{Member: memberName(m), Error: "connection refused"}
 	}
 	id := v.Live.Members[m].Claim.Data
-	status := core.MemberStatus{
+	status := state.MemberStatus{
 		Member: memberName(m), Answered: true, ClusterID: clusterID(id), ID: memberID(m, id),
 		Version: v.Live.Members[m].Pod.Template.Minor.String(), RaftApplied: applied, Learner: v.Learners.has(m),
 	}

@@ -6,12 +6,14 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
 // Operator is the core and the way in which its decisions are carried out. Mutants are made by replacing its parts.
 type Operator struct {
-	Decide func(core.Observation) core.Decision
+	Decide func(state.Observation) decision.Decision
 	// Blind operators carry decisions out without checking preconditions.
 	Blind bool
 	// verdicts are the decisions that were made before: the core is a pure function.
@@ -19,20 +21,20 @@ type Operator struct {
 }
 
 // NewOperator wraps a decision function.
-func NewOperator(decide func(core.Observation) core.Decision) *Operator {
+func NewOperator(decide func(state.Observation) decision.Decision) *Operator {
 	return &Operator{Decide: decide, verdicts: map[Key]*verdict{}}
 }
 
 // verdict is a decision, in the terms of the model.
 type verdict struct {
-	actions    []core.Action
-	disruptive core.Action
+	actions    []state.Action
+	disruptive state.Action
 	// record is what the status is to say.
 	record Record
 	// next is what members are given.
 	next NextTemplate
 	// available, progressing and degraded are the conditions of the report.
-	available, progressing, degraded core.Condition
+	available, progressing, degraded state.Condition
 	broken                           []Broken
 	// restless is whether another report follows although nothing has changed, once that was asked.
 	restless, asked bool
@@ -52,10 +54,10 @@ func (w *World) decide(s *State, unready bool) *verdict {
 		v.record.Versions = versionsOf(decision.Report)
 	}
 	v.next = w.heading(&view)
-	v.available, v.degraded = conditionOf(decision.Report, core.Available), conditionOf(decision.Report, core.Degraded)
-	v.progressing = conditionOf(decision.Report, core.Progressing)
-	v.record.Available = w.Restores > 0 && v.available.Status == core.True
-	v.record.Lost = w.Topics&Surviving != 0 && v.available.Reason == core.ReasonQuorumLost
+	v.available, v.degraded = conditionOf(decision.Report, state.Available), conditionOf(decision.Report, state.Degraded)
+	v.progressing = conditionOf(decision.Report, state.Progressing)
+	v.record.Available = w.Restores > 0 && v.available.Status == state.True
+	v.record.Lost = w.Topics&Surviving != 0 && v.available.Reason == state.ReasonQuorumLost
 	if n := len(v.actions); n > 0 && v.actions[n-1].Describe().Disruptive {
 		v.actions, v.disruptive = v.actions[:n-1], v.actions[n-1]
 	}
@@ -64,7 +66,7 @@ func (w *World) decide(s *State, unready bool) *verdict {
 }
 
 // recordOf is what the model keeps of a report.
-func recordOf(report core.Report) Record {
+func recordOf(report state.Report) Record {
 	record := Record{
 		ID: idOf(report.ClusterID), Founders: mask(report.BootstrapMembers),
 		Next: uint8(report.NextOrdinal), Count: uint8(report.MemberCount), Differs: report.Data.Differs,
@@ -72,16 +74,16 @@ func recordOf(report core.Report) Record {
 	for _, m := range report.Members {
 		record.Members |= 1 << memberOf(m.Name)
 	}
-	switch progressing := conditionOf(report, core.Progressing); progressing.Reason {
-	case core.ReasonRollingOut, core.ReasonDowngrading:
-		if progressing.Status == core.True {
+	switch progressing := conditionOf(report, state.Progressing); progressing.Reason {
+	case state.ReasonRollingOut, state.ReasonDowngrading:
+		if progressing.Status == state.True {
 			record.Doing = Rolling
 		}
-	case core.ReasonHibernated:
+	case state.ReasonHibernated:
 		record.Doing = Hibernated
-	case core.ReasonWaking:
+	case state.ReasonWaking:
 		record.Doing = Waking
-	case core.ReasonRestoring:
+	case state.ReasonRestoring:
 		record.Doing = BeingRestored
 	default:
 	}
@@ -141,7 +143,7 @@ func ordinalOf(id string) uint8 {
 }
 
 func idOf(cluster string) uint8 {
-	if cluster == core.Unsettled {
+	if cluster == state.Unsettled {
 		return unsettled
 	}
 	if cluster == "" {
@@ -166,7 +168,7 @@ type Pass struct {
 	// beyond is whether the step leads out of the model.
 	beyond bool
 	// changes are the members that were added and removed, and nil for a restore that lets the spec count again.
-	changes []core.Action
+	changes []state.Action
 }
 
 func (p *Pass) say(format string, args ...any) {
@@ -254,7 +256,7 @@ func (w *World) operate(s *State, cut Cut, p *Pass) bool {
 		return true
 	}
 	if cut.Early {
-		recreate, _ := v.disruptive.(core.RecreateMember)
+		recreate, _ := v.disruptive.(plan.RecreateMember)
 		w.recreate(s, recreate, true, p)
 		p.say("ends in the middle of %s", traced{v.disruptive, true})
 		return true

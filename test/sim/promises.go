@@ -3,7 +3,8 @@ package sim
 import (
 	"fmt"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
 // Promise is something that has to hold in every state, or of every step.
@@ -114,7 +115,7 @@ func (p *Pass) broke(promise Promise, format string, args ...any) {
 }
 
 // checkDecision checks what can be told from a decision alone.
-func checkDecision(o core.Observation, d core.Decision) []Broken {
+func checkDecision(o state.Observation, d decision.Decision) []Broken {
 	if (o.Cluster.Spec.Paused || o.Cluster.Deleting) && len(d.Actions) > 0 {
 		return []Broken{{HandsOff, fmt.Sprintf("paused or deleting, but %d actions", len(d.Actions))}}
 	}
@@ -254,7 +255,7 @@ func (w *World) checkPromote(s *State, m int, p *Pass) {
 	switch {
 	case !s.Learners.has(m) || s.Leader == 0:
 		return
-	case member.Workload.Exists && member.Workload.Known.Start != core.StartSealed:
+	case member.Workload.Exists && member.Workload.Known.Start != state.StartSealed:
 		p.broke(PromotesReady, "%s is promoted before it is sealed", memberName(m))
 	case p.late || p.stale:
 		return
@@ -301,7 +302,7 @@ func (w *World) checkRemove(s *State, m int, p *Pass) {
 // checkFounding checks a member that starts on an empty volume.
 func (w *World) checkFounding(s *State, m int, p *Pass) {
 	template := s.Live.Members[m].Pod.Template
-	founds := template.Start == core.StartBootstrap
+	founds := template.Start == state.StartBootstrap
 	if founds && s.Live.Cluster.Bootstrap && s.Live.Cluster.Incarnation == template.Token {
 		p.broke(StartsClean, "%s founds a cluster that is to begin with a backup", memberName(m))
 	}
@@ -325,7 +326,7 @@ func (w *World) checkFounding(s *State, m int, p *Pass) {
 			p.broke(FoundsOnce, "%s founds a cluster of %s, %s one of %s", memberName(m), join(template.Initial), memberName(other), join(peer.Initial))
 		}
 	}
-	if s.Nodes[m].Ran != 0 || s.Voters.has(m) && s.Started.has(m) && template.Start == core.StartJoin {
+	if s.Nodes[m].Ran != 0 || s.Voters.has(m) && s.Started.has(m) && template.Start == state.StartJoin {
 		p.broke(StaysLost, "%s starts empty although it has run", memberName(m))
 	}
 }

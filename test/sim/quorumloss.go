@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"strconv"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 )
 
 // ownRestore is the name that the core gives to the EtcdRestore by which it goes on with a survivor.
@@ -18,28 +18,28 @@ func (s *State) readLoss(v *State) {
 }
 
 // observeLoss is what the core needs to know to go on by itself when the majority is lost. It has been lost for long as soon as that is recorded.
-func (w *World) observeLoss(v *State, o *core.Observation) {
+func (w *World) observeLoss(v *State, o *state.Observation) {
 	r := &v.Restore
 	if int(r.Number) < w.Restores || r.ByOperator {
-		o.Cluster.Spec.QuorumLoss = core.FromSurvivor
+		o.Cluster.Spec.QuorumLoss = state.FromSurvivor
 	}
 	if v.Live.Cluster.Status.Lost {
 		o.Cluster.Recorded.QuorumLostSince = longAgo
-		lost := core.Condition{Type: core.Available, Status: core.False, Reason: core.ReasonQuorumLost, Since: longAgo}
+		lost := state.Condition{Type: state.Available, Status: state.False, Reason: state.ReasonQuorumLost, Since: longAgo}
 		o.Cluster.Recorded.Conditions = append(o.Cluster.Recorded.Conditions, lost)
 	}
 	for i := range o.Cluster.Recorded.Members {
 		m := &o.Cluster.Recorded.Members[i]
-		if m.Role = core.RoleLearner; v.Earlier.Voters.has(memberOf(m.Name)) {
-			m.Role = core.RoleVoter
+		if m.Role = state.RoleLearner; v.Earlier.Voters.has(memberOf(m.Name)) {
+			m.Role = state.RoleVoter
 		}
 	}
 	if o.Restores.Known = true; r.Exists {
-		seen := core.RestoreSeen{Name: restoreName(r.Number), Made: now, Over: restores.Over(r.phase())}
+		seen := state.RestoreSeen{Name: restoreName(r.Number), Made: now, Over: restoreplan.Over(r.phase())}
 		if r.ByOperator {
 			seen.Name = ownRestore
 		}
-		o.Restores.All = []core.RestoreSeen{seen}
+		o.Restores.All = []state.RestoreSeen{seen}
 	}
 }
 
@@ -48,7 +48,7 @@ func (w *World) goOn(s *State, a Late, p *Pass) bool {
 	r, c := &s.Restore, &s.Live.Cluster
 	stands := c.Exists && !c.Deleting && !c.Paused && c.Size > 0 && c.Holder == 0 && c.PinnedSpec.By == 0 && c.Status.Lost && c.Status.Members == a.Expect &&
 		s.Leader == 0 && s.away()&a.Expect == a.Named
-	if !stands && !w.Operator.Blind || int(r.Number) >= w.Restores || r.Exists && !restores.Over(r.phase()) || s.anyJob() {
+	if !stands && !w.Operator.Blind || int(r.Number) >= w.Restores || r.Exists && !restoreplan.Over(r.phase()) || s.anyJob() {
 		return false
 	}
 	left := 0

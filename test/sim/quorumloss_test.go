@@ -4,8 +4,9 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 )
 
 // rescuers are operators with one mistake each in when they go on without the majority.
@@ -15,34 +16,34 @@ var rescuers = []mutant{
 }
 
 // silentIsGone takes a node that does not answer for one that does not exist.
-func silentIsGone(o core.Observation) core.Decision {
-	return losing(o, func(m core.Member) bool { return m.Node.Gone })
+func silentIsGone(o state.Observation) decision.Decision {
+	return losing(o, func(m state.Member) bool { return m.Node.Gone })
 }
 
 // downIsLost takes a member that does not run for one without a volume.
-func downIsLost(o core.Observation) core.Decision {
-	return losing(o, func(m core.Member) bool { return !m.Pod.Running })
+func downIsLost(o state.Observation) decision.Decision {
+	return losing(o, func(m state.Member) bool { return !m.Pod.Running })
 }
 
 // losing is the decision about members of which some have lost their volumes.
-func losing(o core.Observation, lost func(core.Member) bool) core.Decision {
+func losing(o state.Observation, lost func(state.Member) bool) decision.Decision {
 	o.Members = slices.Clone(o.Members)
 	for i := range o.Members {
 		if m := &o.Members[i]; lost(*m) {
-			m.Node = core.Node{}
+			m.Node = state.Node{}
 			m.Volumes = slices.Clone(m.Volumes)
 			for n := range m.Volumes {
-				m.Volumes[n].Problem = core.Problem{Reason: core.ReasonVolumeLost, Message: "it is lost"}
+				m.Volumes[n].Problem = state.Problem{Reason: state.ReasonVolumeLost, Message: "it is lost"}
 			}
 		}
 	}
-	return core.Decide(o)
+	return decision.Decide(o)
 }
 
 // The volumes of two of three members are lost. The operator goes on with the third one by itself, and the cluster becomes complete again.
 func TestAClusterThatHelpsItself(t *testing.T) {
 	w := helping(restored(changing(3, 0, 0, Restoring|Surviving|Losses), 1))
-	w.Operator = NewOperator(core.Decide)
+	w.Operator = NewOperator(decision.Decide)
 	s := w.initial()
 	var p Pass
 	for m := range 2 {
@@ -52,7 +53,7 @@ func TestAClusterThatHelpsItself(t *testing.T) {
 	for range longestSuffix {
 		w.round(&s, &p)
 	}
-	if r := &s.Restore; !r.ByOperator || r.phase() != restores.Completed || s.Leader == 0 || s.Voters.size() != 3 || len(p.Broken) > 0 {
+	if r := &s.Restore; !r.ByOperator || r.phase() != restoreplan.Completed || s.Leader == 0 || s.Voters.size() != 3 || len(p.Broken) > 0 {
 		t.Errorf("%+v, led by %d of %s; %v", r, s.Leader, join(s.Voters), p.Broken)
 	}
 }

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 )
 
 // Restore is an EtcdRestore. The model has one at a time, and counts them.
@@ -49,11 +49,11 @@ const (
 	TakenBack
 )
 
-var completions = [...]restores.Completion{restores.Automatic, restores.Manual, restores.ConfirmNow, restores.RollBackNow}
+var completions = [...]restoreplan.Completion{restoreplan.Automatic, restoreplan.Manual, restoreplan.ConfirmNow, restoreplan.RollBackNow}
 
 var phases = [...]string{
-	"", restores.Pending, restores.BackingUp, restores.Stopping, restores.Filling, restores.Starting, restores.Comparing, restores.Restored,
-	restores.Confirming, restores.Completed, restores.RollingBack, restores.RolledBack, restores.Failed,
+	"", restoreplan.Pending, restoreplan.BackingUp, restoreplan.Stopping, restoreplan.Filling, restoreplan.Starting, restoreplan.Comparing, restoreplan.Restored,
+	restoreplan.Confirming, restoreplan.Completed, restoreplan.RollingBack, restoreplan.RolledBack, restoreplan.Failed,
 }
 
 func (r *Restore) phase() string { return phases[r.Phase] }
@@ -157,7 +157,7 @@ var restoring = []Step{
 
 // rolledBackTo is whether a restore in a phase may still be rolled back.
 func rolledBackTo(phase string) bool {
-	return restores.Begun(phase) && phase != restores.Confirming
+	return restoreplan.Begun(phase) && phase != restoreplan.Confirming
 }
 
 // makeFirst is what internal/controller's Bootstrap does.
@@ -237,7 +237,7 @@ func comparisonFails(differs bool) func(*World, *State, int, *Pass) bool {
 // restoreBackup makes another EtcdRestore, once nothing is left of the one before.
 func restoreBackup(completion Completion) func(*World, *State, int, *Pass) bool {
 	return func(w *World, s *State, _ int, _ *Pass) bool {
-		if r := &s.Restore; int(r.Number) >= w.Restores || !s.Live.Cluster.Exists || r.Exists && !restores.Over(r.phase()) || s.Live.Cluster.PinnedSpec.By != 0 || s.anyJob() {
+		if r := &s.Restore; int(r.Number) >= w.Restores || !s.Live.Cluster.Exists || r.Exists && !restoreplan.Over(r.phase()) || s.Live.Cluster.PinnedSpec.By != 0 || s.anyJob() {
 			return false
 		}
 		s.newRestore(Restore{Completion: completion})
@@ -262,7 +262,7 @@ func (s *State) anyJob() bool {
 func setCompletion(completion Completion) func(*World, *State, int, *Pass) bool {
 	return func(_ *World, s *State, _ int, _ *Pass) bool {
 		r := &s.Restore
-		could := r.Exists && !restores.Over(r.phase()) && r.Completion != completion && r.Completion != TakenBack
+		could := r.Exists && !restoreplan.Over(r.phase()) && r.Completion != completion && r.Completion != TakenBack
 		if could {
 			r.Completion, s.LateRestore.SameRestore = completion, false
 		}
@@ -357,7 +357,7 @@ func (s *State) checkMinorityLoss(p *Pass) {
 			left++
 		}
 	}
-	held := r.Earlier != 0 && s.Live.Cluster.Holder != 0 || r.phase() == restores.Filling
+	held := r.Earlier != 0 && s.Live.Cluster.Holder != 0 || r.phase() == restoreplan.Filling
 	if held && !r.Survives && left > (r.Members|r.LeftBehind).size()/2 {
 		p.broke(GivesBack, "restore %d is %s for ever, although only a minority of the nodes is gone", r.Number, r.phase())
 	}
@@ -370,12 +370,12 @@ func (w *World) checkRestored(s *State, v *verdict, p *Pass) {
 	if r.Number == 0 || c.Deleting || c.Paused || s.leftToUser() || w.blockedByVolumes(s, v) {
 		return
 	}
-	withheld := r.Earlier == 0 && phase == restores.Comparing && r.Differs
+	withheld := r.Earlier == 0 && phase == restoreplan.Comparing && r.Differs
 	if w.anyGone(s) {
 		s.checkMinorityLoss(p)
 		return
 	}
-	if c.PinnedSpec.By != 0 && (!r.Exists || restores.Over(phase)) {
+	if c.PinnedSpec.By != 0 && (!r.Exists || restoreplan.Over(phase)) {
 		p.broke(GivesBack, "what the spec asks for waits for ever: restore %d is %s", c.PinnedSpec.By, phase)
 	}
 	if withheld && c.Holder == 0 {
@@ -387,30 +387,30 @@ func (w *World) checkRestored(s *State, v *verdict, p *Pass) {
 	if c.Size == 0 || c.memberSpec(NextTemplate{}).fails() || s.recoverable() < s.quorum() {
 		return
 	}
-	if !r.Exists && phase == restores.Stopping && !r.Held {
-		phase = restores.Pending // It was deleted before it had told anybody to stop.
+	if !r.Exists && phase == restoreplan.Stopping && !r.Held {
+		phase = restoreplan.Pending // It was deleted before it had told anybody to stop.
 	}
 	want, data := fmt.Sprintf("restore %d is %s", r.Number, phase), r.Earlier
 	switch phase {
-	case restores.Completed, restores.Restored, restores.Comparing:
+	case restoreplan.Completed, restoreplan.Restored, restoreplan.Comparing:
 		data = r.ID
-	case restores.Failed:
+	case restoreplan.Failed:
 		// Nothing was touched, the first data are still to come, or the EtcdCluster was deleted: then what is there is what volumes have, once
 		// a person says so.
 		data = 0
-	case restores.RolledBack, restores.Pending, "":
+	case restoreplan.RolledBack, restoreplan.Pending, "":
 	default:
 		p.broke(GivesBack, "%s for ever: %s", want, v.available.Message)
 	}
-	waits := phase == restores.Restored && r.Completion == ByUser || phase == restores.Comparing && r.Differs || phase == restores.Pending && !r.First
-	if r.Exists && !restores.Over(phase) && !waits {
+	waits := phase == restoreplan.Restored && r.Completion == ByUser || phase == restoreplan.Comparing && r.Differs || phase == restoreplan.Pending && !r.First
+	if r.Exists && !restoreplan.Over(phase) && !waits {
 		p.broke(GivesBack, "%s for ever", want)
 	}
 	if data != 0 && s.Formed != data {
 		p.broke(GivesBack, "%s, but the cluster runs with the data of %d and not of %d", want, s.Formed, data)
 	}
 	for m := range s.members() {
-		if aside := s.Live.Members[m].Claim.Aside.Data; aside != 0 && (phase == restores.Completed || phase == restores.RolledBack) && (r.Members &^ r.Lost).has(m) {
+		if aside := s.Live.Members[m].Claim.Aside.Data; aside != 0 && (phase == restoreplan.Completed || phase == restoreplan.RolledBack) && (r.Members &^ r.Lost).has(m) {
 			p.broke(GivesBack, "%s, but data of cluster %d is still aside on the volume of %s", want, aside, memberName(m))
 		}
 	}

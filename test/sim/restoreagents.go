@@ -1,6 +1,6 @@
 package sim
 
-import "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
+import restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 
 // Job is an agent.
 type Job struct {
@@ -23,7 +23,7 @@ const (
 	memberJobs
 )
 
-var agentKinds = [memberJobs]restores.Kind{restores.Fill, restores.RollBack, restores.Confirm, restores.Examine}
+var agentKinds = [memberJobs]restoreplan.Kind{restoreplan.Fill, restoreplan.RollBack, restoreplan.Confirm, restoreplan.Examine}
 
 // Aside is what was moved aside on a volume.
 type Aside struct {
@@ -104,8 +104,8 @@ func forgetVolume(_ *World, s *State, m int, p *Pass) bool {
 	}
 	// One that was being confirmed fails if its EtcdCluster is deleted.
 	r, c := &s.Restore, &s.Live.Cluster
-	gone := r.phase() == restores.Failed && (!c.Exists || c.Incarnation != r.Of)
-	if phase := r.phase(); phase != restores.Confirming && phase != restores.Completed && !gone {
+	gone := r.phase() == restoreplan.Failed && (!c.Exists || c.Incarnation != r.Of)
+	if phase := r.phase(); phase != restoreplan.Confirming && phase != restoreplan.Completed && !gone {
 		p.broke(KeepsEarlier, "what was on the volume of %s is deleted, and the restore is %s", memberName(m), phase)
 	}
 	claim.Aside, job.Ended = Aside{}, true

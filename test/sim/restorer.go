@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 )
 
 // LateRestore is a step of a restore that comes late, as that of an operator that was paused right before it, with what
@@ -54,7 +54,7 @@ func (w *World) restore(s *State, cut Cut, p *Pass) bool {
 	if !s.Restore.Exists {
 		return false
 	}
-	decide := restores.Decide
+	decide := restoreplan.Decide
 	if w.Restorer != nil {
 		decide = w.Restorer
 	}
@@ -100,12 +100,12 @@ func (w *World) restore(s *State, cut Cut, p *Pass) bool {
 }
 
 // observeRestore is what internal/observe reads about the EtcdRestore. There is no safety backup: what was there is aside.
-func (w *World) observeRestore(s *State) restores.Observation {
+func (w *World) observeRestore(s *State) restoreplan.Observation {
 	r, c := &s.Restore, w.resting(s.Live.Cluster)
-	o := restores.Observation{
+	o := restoreplan.Observation{
 		Now: now, Name: restoreName(r.Number), Generation: 1, Deleting: r.Deleting, HasFinalizer: r.Kept, Completion: completions[r.Completion],
-		Claims: map[string]restores.Claim{}, Agents: map[restores.AgentKey]restores.Agent{},
-		Recorded: restores.Report{
+		Claims: map[string]restoreplan.Claim{}, Agents: map[restoreplan.AgentKey]restoreplan.Agent{},
+		Recorded: restoreplan.Report{
 			ObservedGeneration: 1, Phase: r.phase(), Members: spelled(r.Members), LeftBehind: spelled(r.LeftBehind), EarlierID: clusterID(r.Earlier), ClusterID: clusterID(r.ID), ClusterUID: clusterUID(r.Of),
 		},
 	}
@@ -117,16 +117,16 @@ func (w *World) observeRestore(s *State) restores.Observation {
 		o.Recorded.Verdict = "it has other data"
 	}
 	if r.Survives {
-		o.Survivor = &restores.SurvivorWanted{}
+		o.Survivor = &restoreplan.SurvivorWanted{}
 	}
 	if r.Taken {
-		o.Recorded.Survivors = []restores.Survivor{{}}
+		o.Recorded.Survivors = []restoreplan.Survivor{{}}
 	}
 	if !c.Exists {
 		return o
 	}
 	s.observePlaces(&o)
-	o.Cluster = restores.Cluster{
+	o.Cluster = restoreplan.Cluster{
 		Exists: true, UID: clusterUID(c.Incarnation), Deleting: c.Deleting, Paused: c.Paused, AwaitsFirstData: s.awaitsFirstData(), Restored: clusterID(c.Restored), ClusterID: clusterID(c.Status.ID),
 		Members: spelled(c.Status.Members), Available: c.Status.Available, Serves: c.Status.Available, Stopped: s.stopped(),
 		QuorumLost: c.Status.Lost, QuorumAnswers: r.Survives && s.Leader != 0, NewName: memberName(min(s.members(), MaxMembers)),
@@ -142,19 +142,19 @@ func (w *World) observeRestore(s *State) restores.Observation {
 	}
 	for _, name := range spelled(r.Members | r.LeftBehind) {
 		claim := &s.Live.Members[memberOf(name)].Claim
-		o.Claims[name] = restores.Claim{Missing: !claim.Exists, Terminating: claim.Deleting, ClusterID: clusterID(claim.Marked), LeftBehind: claim.Removed}
+		o.Claims[name] = restoreplan.Claim{Missing: !claim.Exists, Terminating: claim.Deleting, ClusterID: clusterID(claim.Marked), LeftBehind: claim.Removed}
 	}
 	for kind := range agentKinds {
 		for i, name := range spelled(r.worksAt(kind)) {
-			r.observeJob(&o, restores.AgentKey{Kind: agentKinds[kind], Index: i}, s.Nodes[memberOf(name)].Jobs[kind])
-			if key := (restores.AgentKey{Kind: restores.Examine, Index: i}); kind == examines && o.Agents[key].Ended && !o.Agents[key].Failed {
+			r.observeJob(&o, restoreplan.AgentKey{Kind: agentKinds[kind], Index: i}, s.Nodes[memberOf(name)].Jobs[kind])
+			if key := (restoreplan.AgentKey{Kind: restoreplan.Examine, Index: i}); kind == examines && o.Agents[key].Ended && !o.Agents[key].Failed {
 				agent := o.Agents[key]
 				agent.Survivor = s.found(memberOf(name))
 				o.Agents[key] = agent
 			}
 		}
 	}
-	r.observeJob(&o, restores.AgentKey{Kind: restores.Compare}, r.Compare)
+	r.observeJob(&o, restoreplan.AgentKey{Kind: restoreplan.Compare}, r.Compare)
 	return o
 }
 
@@ -166,17 +166,17 @@ func (r *Restore) worksAt(kind int) Set {
 	return r.Members
 }
 
-func (r *Restore) observeJob(o *restores.Observation, key restores.AgentKey, job Job) {
+func (r *Restore) observeJob(o *restoreplan.Observation, key restoreplan.AgentKey, job Job) {
 	if !job.Exists {
 		return
 	}
-	agent := restores.Agent{Exists: true, Terminating: job.Leaving, Ended: job.Ended, Failed: job.Failed, Differs: job.Differs}
+	agent := restoreplan.Agent{Exists: true, Terminating: job.Leaving, Ended: job.Ended, Failed: job.Failed, Differs: job.Differs}
 	if job.Of != r.Number {
 		// That of one that is gone goes, too.
-		agent = restores.Agent{Exists: true, Terminating: true}
+		agent = restoreplan.Agent{Exists: true, Terminating: true}
 	}
-	if key.Kind == restores.Fill && agent.Ended && !agent.Failed {
-		agent.Filled = &restores.Filled{ClusterID: clusterID(r.brings())}
+	if key.Kind == restoreplan.Fill && agent.Ended && !agent.Failed {
+		agent.Filled = &restoreplan.Filled{ClusterID: clusterID(r.brings())}
 	}
 	o.Agents[key] = agent
 }
@@ -200,7 +200,7 @@ func clusterUID(incarnation uint8) string {
 }
 
 // reported is the EtcdRestore with another status.
-func (r Restore) reported(report restores.Report) Restore {
+func (r Restore) reported(report restoreplan.Report) Restore {
 	r.Phase, r.Members, r.LeftBehind = uint8(slices.Index(phases[:], report.Phase)), mask(report.Members), mask(report.LeftBehind)
 	r.Lost = mask(report.Lost)
 	if r.Taken = len(report.Survivors) > 0; r.Survives && !r.Taken {
@@ -211,33 +211,33 @@ func (r Restore) reported(report restores.Report) Restore {
 		panic(err)
 	}
 	r.Earlier, r.ID, r.Held = idOf(report.EarlierID), idOf(report.ClusterID), !report.StoppedAt.IsZero()
-	r.Differs = report.Phase == restores.Comparing && report.Verdict != ""
-	r.GivenBack = report.Phase == restores.RollingBack && strings.Contains(report.Condition.Message, "start with what they had")
+	r.Differs = report.Phase == restoreplan.Comparing && report.Verdict != ""
+	r.GivenBack = report.Phase == restoreplan.RollingBack && strings.Contains(report.Condition.Message, "start with what they had")
 	return r
 }
 
 // orderRestore puts a step in the terms of the model, and says whether it can come late.
-func orderRestore(s *State, action restores.Action, incarnation uint8) (step LateRestore, late bool) {
+func orderRestore(s *State, action restoreplan.Action, incarnation uint8) (step LateRestore, late bool) {
 	step = LateRestore{Number: s.Restore.Number, Incarnation: incarnation, SameRestore: true, SameCluster: true}
 	switch a := action.(type) {
-	case restores.StopCluster:
+	case restoreplan.StopCluster:
 		step.Kind = StoppingCluster
-	case restores.ResumeCluster:
+	case restoreplan.ResumeCluster:
 		step.Kind, step.ID, step.KeepPinned = ResumingCluster, idOf(a.ClusterID), a.KeepPinned
-	case restores.CommitRestore:
+	case restoreplan.CommitRestore:
 		step.Kind = CommittingRestore
-	case restores.MakeClaims:
+	case restoreplan.MakeClaims:
 		step.Kind, step.Member = MakingClaims, uint8(memberOf(a.Member))
-	case restores.MarkClaims:
+	case restoreplan.MarkClaims:
 		step.Kind, step.Member, step.ID = Marking, uint8(memberOf(a.Member)), idOf(a.ClusterID)
-	case restores.LeaveClaims:
+	case restoreplan.LeaveClaims:
 		step.Kind, step.Member = Leaving, uint8(memberOf(a.Member))
-	case restores.TakeBackClaims:
+	case restoreplan.TakeBackClaims:
 		step.Kind, step.Member = TakingBack, uint8(memberOf(a.Member))
-	case restores.AbandonPod:
+	case restoreplan.AbandonPod:
 		step.Kind, step.Member = Abandoning, uint8(memberOf(a.Member))
-	case restores.StartAgent:
-		if a.Kind != restores.Compare {
+	case restoreplan.StartAgent:
+		if a.Kind != restoreplan.Compare {
 			step.Kind, step.Member, step.Job = Starting, uint8(memberOf(a.Member)), uint8(slices.Index(agentKinds[:], a.Kind))
 		}
 	}
@@ -245,23 +245,23 @@ func orderRestore(s *State, action restores.Action, incarnation uint8) (step Lat
 }
 
 // actRestore carries out a step of a restore. It says whether its preconditions held.
-func (w *World) actRestore(s *State, action restores.Action, step LateRestore, p *Pass) bool {
+func (w *World) actRestore(s *State, action restoreplan.Action, step LateRestore, p *Pass) bool {
 	if step.Kind != NoLateRestore {
 		return w.carryOutRestore(s, step, p)
 	}
 	r := &s.Restore
 	switch a := action.(type) {
-	case restores.AddFinalizer:
+	case restoreplan.AddFinalizer:
 		r.Kept, s.LateRestore.SameRestore = true, false
-	case restores.RemoveFinalizer:
+	case restoreplan.RemoveFinalizer:
 		r.Kept, s.LateRestore.SameRestore = false, false
 		if r.Deleting {
 			s.dropRestore()
 		}
-	case restores.StartAgent:
+	case restoreplan.StartAgent:
 		r.Compare = Job{Exists: true, Of: r.Number}
-	case restores.RemoveAgent:
-		if a.Kind == restores.Compare {
+	case restoreplan.RemoveAgent:
+		if a.Kind == restoreplan.Compare {
 			r.Compare = Job{}
 			return true
 		}
@@ -345,34 +345,34 @@ func arriveRestore(w *World, s *State, _ int, p *Pass) bool {
 	return true
 }
 
-func describeRestore(action restores.Action) string {
+func describeRestore(action restoreplan.Action) string {
 	switch a := action.(type) {
-	case restores.StopCluster:
+	case restoreplan.StopCluster:
 		return "holds the cluster"
-	case restores.ResumeCluster:
+	case restoreplan.ResumeCluster:
 		return "lets the cluster go with " + a.ClusterID
-	case restores.CommitRestore:
+	case restoreplan.CommitRestore:
 		return "has the spec of the cluster carried out again"
-	case restores.MakeClaims:
+	case restoreplan.MakeClaims:
 		return "makes the claim of " + a.Member
-	case restores.MarkClaims:
+	case restoreplan.MarkClaims:
 		return fmt.Sprintf("marks the claim of %s with %s", a.Member, a.ClusterID)
-	case restores.LeaveClaims:
+	case restoreplan.LeaveClaims:
 		return "notes that " + a.Member + " is left behind"
-	case restores.TakeBackClaims:
+	case restoreplan.TakeBackClaims:
 		return "takes back " + a.Member
-	case restores.AbandonPod:
+	case restoreplan.AbandonPod:
 		return "deletes by force the pod of " + a.Member
-	case restores.StartAgent:
+	case restoreplan.StartAgent:
 		return fmt.Sprintf("starts the agent %s for %q", a.Kind, a.Member)
-	case restores.RemoveAgent:
+	case restoreplan.RemoveAgent:
 		return fmt.Sprintf("removes the agent %s %d", a.Kind, a.Index)
 	}
 	return fmt.Sprintf("%T", action)
 }
 
 // sinceRestore is internal/observe's: a report of other data than the cluster has by now says nothing but which names were used.
-func (c *Cluster) sinceRestore(r core.Report) core.Report {
+func (c *Cluster) sinceRestore(r state.Report) state.Report {
 	data := c.Restored
 	if data == unsettled {
 		data = 0

@@ -6,16 +6,18 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 )
 
 // holders are operators with one mistake each in what they do with a cluster that is given other data.
 var holders = []mutant{
-	{"lets members run while a restore holds the cluster", SwapsAlone, midway(restores.Filling, changing(3, 0, 1, Restoring)), wakesHeld, true},
+	{"lets members run while a restore holds the cluster", SwapsAlone, midway(restoreplan.Filling, changing(3, 0, 1, Restoring)), wakesHeld, true},
 	{"does not stop members for a restore", GivesBack, restored(changing(1, 0, 1, Restoring), 1), ignoresHold, true},
-	{"deletes a claim while a restore holds the cluster", KeepsHeld, midway(restores.Filling, changing(3, 0, 0, Restoring)), deletesHeld, true},
-	{"deletes the volumes of removed members before a restore is over", KeepsEarlier, midway(restores.Restored, growing(changing(3, 0, 1, Restoring|Replacing))), forgetsRestore, true},
+	{"deletes a claim while a restore holds the cluster", KeepsHeld, midway(restoreplan.Filling, changing(3, 0, 0, Restoring)), deletesHeld, true},
+	{"deletes the volumes of removed members before a restore is over", KeepsEarlier, midway(restoreplan.Restored, growing(changing(3, 0, 1, Restoring|Replacing))), forgetsRestore, true},
 	{"founds a cluster that is to begin with a backup", StartsClean, beginning(World{Size: 3, Topics: Restoring}), awaitsNothing, false},
 	{"takes a StatefulSet of before the restore for a member", OneData, restored(changing(1, 0, 3, Restoring|Sizes, 1, 3), 1), trustsStatefulSets, false},
 	{"founds again in place of a volume that was filled", StartsClean, beginning(World{Size: 3, Faults: 1, Topics: Restoring | Losses}), trustsStatefulSets, false},
@@ -26,24 +28,24 @@ var restorers = []struct {
 	name    string
 	promise Promise
 	world   World
-	decide  func(restores.Observation) restores.Decision
+	decide  func(restoreplan.Observation) restoreplan.Decision
 	blind   bool
 }{
-	{"fills volumes before members have stopped", SwapsAlone, restored(changing(3, 0, 1, Restoring), 1), believes(func(o *restores.Observation) { o.Cluster.Stopped = true }), false},
-	{"lets the cluster go before all volumes are filled", SwapsAlone, midway(restores.Filling, changing(3, 0, 1, Restoring)), believes(allEnded(restores.Fill)), false},
-	{"leaves one member its former data", OneData, midway(restores.Filling, changing(3, 0, 0, Restoring)), leavesOne, false},
-	{"lets the cluster go before all volumes are given back", SwapsAlone, midway(restores.Restored, changing(3, 0, 1, Restoring)), believes(allEnded(restores.RollBack)), false},
-	{"gives back nothing", OneData, midway(restores.Restored, changing(3, 0, 1, Restoring)), skips(restores.RollBack), false},
+	{"fills volumes before members have stopped", SwapsAlone, restored(changing(3, 0, 1, Restoring), 1), believes(func(o *restoreplan.Observation) { o.Cluster.Stopped = true }), false},
+	{"lets the cluster go before all volumes are filled", SwapsAlone, midway(restoreplan.Filling, changing(3, 0, 1, Restoring)), believes(allEnded(restoreplan.Fill)), false},
+	{"leaves one member its former data", OneData, midway(restoreplan.Filling, changing(3, 0, 0, Restoring)), leavesOne, false},
+	{"lets the cluster go before all volumes are given back", SwapsAlone, midway(restoreplan.Restored, changing(3, 0, 1, Restoring)), believes(allEnded(restoreplan.RollBack)), false},
+	{"gives back nothing", OneData, midway(restoreplan.Restored, changing(3, 0, 1, Restoring)), skips(restoreplan.RollBack), false},
 	{"serves first data that are not those of the backup", GivesBack, beginning(World{Size: 1, Faults: 1, Topics: Restoring}), servesAnything, false},
-	{"never lets the cluster go", GivesBack, midway(restores.Filling, changing(1, 0, 0, Restoring)), keepsHold, false},
-	{"deletes what was there before it is confirmed", KeepsEarlier, midway(restores.Filling, changing(1, 0, 0, Restoring)), confirmsEarly, false},
-	{"gives a cluster back that it has not noted to be so", OneData, midway(restores.Restored, changing(1, 0, 1, Restoring)), forgetsEarlier, false},
-	{"starts agents without looking who holds the cluster", SwapsAlone, midway(restores.Filling, changing(1, 1, 1, Restoring|RestoreLate)), restores.Decide, true},
-	{"carries out another size before a restore is over", NotWithoutNeed, thawing(midway(restores.Restored, changing(3, 0, 1, Restoring|Sizes, 1, 3))), restores.Decide, false},
-	{"carries out other storage before a restore is over", KeepsEarlier, thawing(midway(restores.Restored, changing(3, 0, 1, Restoring|Storage))), restores.Decide, false},
-	{"never carries out what waits for a restore", GivesBack, midway(restores.Restored, changing(1, 0, 1, Restoring)), forgetsToSettle, false},
-	{"goes on with the member that has the oldest data", TakesBest, bereft(restores.Filling, 2, changing(5, 0, 0, Restoring|Surviving)), believes(prefersOld), false},
-	{"leaves on volumes whose data they had", OneData, midway(restores.Filling, World{Size: 3, Edits: 1, Incarnations: 2, Formed: true, Retain: true, Topics: Restoring | Remaking}), leavesMarks, false},
+	{"never lets the cluster go", GivesBack, midway(restoreplan.Filling, changing(1, 0, 0, Restoring)), keepsHold, false},
+	{"deletes what was there before it is confirmed", KeepsEarlier, midway(restoreplan.Filling, changing(1, 0, 0, Restoring)), confirmsEarly, false},
+	{"gives a cluster back that it has not noted to be so", OneData, midway(restoreplan.Restored, changing(1, 0, 1, Restoring)), forgetsEarlier, false},
+	{"starts agents without looking who holds the cluster", SwapsAlone, midway(restoreplan.Filling, changing(1, 1, 1, Restoring|RestoreLate)), restoreplan.Decide, true},
+	{"carries out another size before a restore is over", NotWithoutNeed, thawing(midway(restoreplan.Restored, changing(3, 0, 1, Restoring|Sizes, 1, 3))), restoreplan.Decide, false},
+	{"carries out other storage before a restore is over", KeepsEarlier, thawing(midway(restoreplan.Restored, changing(3, 0, 1, Restoring|Storage))), restoreplan.Decide, false},
+	{"never carries out what waits for a restore", GivesBack, midway(restoreplan.Restored, changing(1, 0, 1, Restoring)), forgetsToSettle, false},
+	{"goes on with the member that has the oldest data", TakesBest, bereft(restoreplan.Filling, 2, changing(5, 0, 0, Restoring|Surviving)), believes(prefersOld), false},
+	{"leaves on volumes whose data they had", OneData, midway(restoreplan.Filling, World{Size: 3, Edits: 1, Incarnations: 2, Formed: true, Retain: true, Topics: Restoring | Remaking}), leavesMarks, false},
 }
 
 // thawing is a world in which what a restore rests on is carried out at once.
@@ -52,15 +54,15 @@ func thawing(w World) World {
 	return w
 }
 
-func forgetsToSettle(o restores.Observation) restores.Decision {
-	return less(restores.Decide(o), func(action restores.Action) bool { _, is := action.(restores.CommitRestore); return is })
+func forgetsToSettle(o restoreplan.Observation) restoreplan.Decision {
+	return less(restoreplan.Decide(o), func(action restoreplan.Action) bool { _, is := action.(restoreplan.CommitRestore); return is })
 }
 
 func TestRestoreMutants(t *testing.T) {
 	for _, mutant := range restorers {
 		t.Run(strings.ReplaceAll(mutant.name, " ", "-"), func(t *testing.T) {
 			t.Parallel()
-			mutant.world.Operator, mutant.world.Restorer = NewOperator(core.Decide), mutant.decide
+			mutant.world.Operator, mutant.world.Restorer = NewOperator(decision.Decide), mutant.decide
 			mutant.world.Operator.Blind = mutant.blind
 			mutant.world.catches(t, mutant.name, mutant.promise)
 		})
@@ -68,64 +70,64 @@ func TestRestoreMutants(t *testing.T) {
 }
 
 // wakesHeld lets members run once all of them have stopped for a restore.
-func wakesHeld(o core.Observation) core.Decision {
-	stopped := !slices.ContainsFunc(o.Members, func(m core.Member) bool { return !m.Workload.Stopped || m.Pod.Exists })
+func wakesHeld(o state.Observation) decision.Decision {
+	stopped := !slices.ContainsFunc(o.Members, func(m state.Member) bool { return !m.Workload.Stopped || m.Pod.Exists })
 	if o.Cluster.Spec.Restore != "" && stopped {
 		o.Cluster.Spec.Restore, o.Cluster.Spec.Size = "", 3
 	}
-	return core.Decide(o)
+	return decision.Decide(o)
 }
 
-func ignoresHold(o core.Observation) core.Decision {
+func ignoresHold(o state.Observation) decision.Decision {
 	if o.Cluster.Spec.Restore != "" {
 		o.Cluster.Spec.Restore, o.Cluster.Spec.Size = "", 1
 	}
-	return core.Decide(o)
+	return decision.Decide(o)
 }
 
-func deletesHeld(o core.Observation) core.Decision {
-	d := core.Decide(o)
+func deletesHeld(o state.Observation) decision.Decision {
+	d := decision.Decide(o)
 	for _, m := range o.Members {
 		if o.Cluster.Spec.Restore != "" && len(m.Volumes) > 0 {
-			return instead(d, core.RecreateMember{Member: m.Name, WorkloadUID: m.Workload.UID, Volumes: m.Volumes})
+			return instead(d, plan.RecreateMember{Member: m.Name, WorkloadUID: m.Workload.UID, Volumes: m.Volumes})
 		}
 	}
 	return d
 }
 
 // forgetsRestore does not know that the cluster may be rolled back.
-func forgetsRestore(o core.Observation) core.Decision {
+func forgetsRestore(o state.Observation) decision.Decision {
 	o.Cluster.Spec.PinnedFor = ""
-	return core.Decide(o)
+	return decision.Decide(o)
 }
 
-func awaitsNothing(o core.Observation) core.Decision {
+func awaitsNothing(o state.Observation) decision.Decision {
 	o.Cluster.Spec.Bootstrap = ""
-	return core.Decide(o)
+	return decision.Decide(o)
 }
 
 // trustsStatefulSets does not know that the cluster was restored.
-func trustsStatefulSets(o core.Observation) core.Decision {
+func trustsStatefulSets(o state.Observation) decision.Decision {
 	o.Cluster.Restored = ""
-	return core.Decide(o)
+	return decision.Decide(o)
 }
 
 // believes is the decision about something else than is the case.
-func believes(change func(*restores.Observation)) func(restores.Observation) restores.Decision {
-	return func(o restores.Observation) restores.Decision {
+func believes(change func(*restoreplan.Observation)) func(restoreplan.Observation) restoreplan.Decision {
+	return func(o restoreplan.Observation) restoreplan.Decision {
 		change(&o)
-		return restores.Decide(o)
+		return restoreplan.Decide(o)
 	}
 }
 
 // allEnded takes all agents of a kind that were started for done.
-func allEnded(kind restores.Kind) func(*restores.Observation) {
-	return func(o *restores.Observation) {
+func allEnded(kind restoreplan.Kind) func(*restoreplan.Observation) {
+	return func(o *restoreplan.Observation) {
 		o.Agents = maps.Clone(o.Agents)
 		for key, agent := range o.Agents {
 			if key.Kind == kind {
 				agent.Ended, agent.Failed = true, false
-				agent.Filled = &restores.Filled{ClusterID: clusterID(firstRestored + 1)}
+				agent.Filled = &restoreplan.Filled{ClusterID: clusterID(firstRestored + 1)}
 				o.Agents[key] = agent
 			}
 		}
@@ -133,20 +135,20 @@ func allEnded(kind restores.Kind) func(*restores.Observation) {
 }
 
 // leavesOne takes the volume of the first member for filled.
-func leavesOne(o restores.Observation) restores.Decision {
+func leavesOne(o restoreplan.Observation) restoreplan.Decision {
 	o.Agents = maps.Clone(o.Agents)
-	o.Agents[restores.AgentKey{Kind: restores.Fill}] = restores.Agent{
-		Exists: true, Ended: true, Filled: &restores.Filled{ClusterID: clusterID(firstRestored + 1)},
+	o.Agents[restoreplan.AgentKey{Kind: restoreplan.Fill}] = restoreplan.Agent{
+		Exists: true, Ended: true, Filled: &restoreplan.Filled{ClusterID: clusterID(firstRestored + 1)},
 	}
-	d := restores.Decide(o)
-	return less(d, func(action restores.Action) bool {
-		remove, is := action.(restores.RemoveAgent)
-		return is && remove.AgentKey == restores.AgentKey{Kind: restores.Fill}
+	d := restoreplan.Decide(o)
+	return less(d, func(action restoreplan.Action) bool {
+		remove, is := action.(restoreplan.RemoveAgent)
+		return is && remove.AgentKey == restoreplan.AgentKey{Kind: restoreplan.Fill}
 	})
 }
 
 // prefersOld takes the shortest log for the longest.
-func prefersOld(o *restores.Observation) {
+func prefersOld(o *restoreplan.Observation) {
 	o.Agents = maps.Clone(o.Agents)
 	for key, agent := range o.Agents {
 		if agent.Survivor != nil {
@@ -158,53 +160,53 @@ func prefersOld(o *restores.Observation) {
 	}
 }
 
-func less(d restores.Decision, drop func(restores.Action) bool) restores.Decision {
+func less(d restoreplan.Decision, drop func(restoreplan.Action) bool) restoreplan.Decision {
 	d.Actions = slices.DeleteFunc(d.Actions, drop)
 	return d
 }
 
 // skips takes agents of a kind for done that it has never started.
-func skips(kind restores.Kind) func(restores.Observation) restores.Decision {
-	return believes(func(o *restores.Observation) {
+func skips(kind restoreplan.Kind) func(restoreplan.Observation) restoreplan.Decision {
+	return believes(func(o *restoreplan.Observation) {
 		o.Agents = maps.Clone(o.Agents)
 		for i := range o.Recorded.Members {
-			o.Agents[restores.AgentKey{Kind: kind, Index: i}] = restores.Agent{Ended: true}
+			o.Agents[restoreplan.AgentKey{Kind: kind, Index: i}] = restoreplan.Agent{Ended: true}
 		}
 	})
 }
 
-func keepsHold(o restores.Observation) restores.Decision {
-	return less(restores.Decide(o), func(action restores.Action) bool { _, is := action.(restores.ResumeCluster); return is })
+func keepsHold(o restoreplan.Observation) restoreplan.Decision {
+	return less(restoreplan.Decide(o), func(action restoreplan.Action) bool { _, is := action.(restoreplan.ResumeCluster); return is })
 }
 
-func servesAnything(o restores.Observation) restores.Decision {
-	return less(restores.Decide(o), func(action restores.Action) bool { _, is := action.(restores.StopCluster); return is })
+func servesAnything(o restoreplan.Observation) restoreplan.Decision {
+	return less(restoreplan.Decide(o), func(action restoreplan.Action) bool { _, is := action.(restoreplan.StopCluster); return is })
 }
 
-func confirmsEarly(o restores.Observation) restores.Decision {
-	d := restores.Decide(o)
-	key := restores.AgentKey{Kind: restores.Confirm}
-	if o.Recorded.Phase == restores.Starting && !o.Agents[key].Exists {
-		d.Actions = append(d.Actions, restores.StartAgent{AgentKey: key, Member: o.Recorded.Members[0]})
+func confirmsEarly(o restoreplan.Observation) restoreplan.Decision {
+	d := restoreplan.Decide(o)
+	key := restoreplan.AgentKey{Kind: restoreplan.Confirm}
+	if o.Recorded.Phase == restoreplan.Starting && !o.Agents[key].Exists {
+		d.Actions = append(d.Actions, restoreplan.StartAgent{AgentKey: key, Member: o.Recorded.Members[0]})
 	}
 	return d
 }
 
-func leavesMarks(o restores.Observation) restores.Decision {
-	if o.Recorded.Phase == restores.Filling {
+func leavesMarks(o restoreplan.Observation) restoreplan.Decision {
+	if o.Recorded.Phase == restoreplan.Filling {
 		o.Claims = maps.Clone(o.Claims)
 		for member, claim := range o.Claims {
 			claim.ClusterID = ""
 			o.Claims[member] = claim
 		}
 	}
-	return restores.Decide(o)
+	return restoreplan.Decide(o)
 }
 
 // forgetsEarlier gives back what there was under the name of what was restored.
-func forgetsEarlier(o restores.Observation) restores.Decision {
-	if o.Recorded.Phase == restores.RollingBack {
+func forgetsEarlier(o restoreplan.Observation) restoreplan.Decision {
+	if o.Recorded.Phase == restoreplan.RollingBack {
 		o.Recorded.EarlierID = o.Recorded.ClusterID
 	}
-	return restores.Decide(o)
+	return restoreplan.Decide(o)
 }

@@ -1,6 +1,6 @@
 package sim
 
-import "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
+import restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 
 // run is one exploration.
 type run struct {
@@ -109,17 +109,17 @@ var runs = []run{
 	{"3-restore-networks", restored(changing(3, 2, 2, Restoring|Networks), 1), 30_000},
 	{"3-restore-scale", restored(changing(3, 0, 3, Restoring|Sizes, 0, 1, 3), 1), 30_000},
 	{"1-restore-scale", restored(changing(1, 0, 3, Restoring|Sizes, 1, 3), 1), 30_000},
-	{"3-restore-filling", midway(restores.Filling, changing(3, 2, 2, Restoring|Crashes|Cuts|RestoreCuts|RestoreLate)), 30_000},
-	{"3-restore-filling-nodes", midway(restores.Filling, changing(3, 2, 1, Restoring|Networks)), 10_000},
-	{"3-restore-back-nodes", midway(restores.Restored, changing(3, 1, 1, Restoring|Networks)), 10_000},
+	{"3-restore-filling", midway(restoreplan.Filling, changing(3, 2, 2, Restoring|Crashes|Cuts|RestoreCuts|RestoreLate)), 30_000},
+	{"3-restore-filling-nodes", midway(restoreplan.Filling, changing(3, 2, 1, Restoring|Networks)), 10_000},
+	{"3-restore-back-nodes", midway(restoreplan.Restored, changing(3, 1, 1, Restoring|Networks)), 10_000},
 	{"3-begins-nodes", beginning(World{Size: 3, Faults: 1, Topics: Restoring | Networks}), 10_000},
-	{"1-restore-late", midway(restores.Starting, changing(1, 2, 2, Restoring|RestoreLate|RestoreCuts)), 30_000},
-	{"3-restore-starting", midway(restores.Starting, changing(3, 2, 2, Restoring|RestoreLate|Caches|Cuts)), 30_000},
-	{"3-restore-back", midway(restores.Restored, changing(3, 1, 2, Restoring|Losses|RestoreCuts|RestoreLate)), 30_000},
-	{"3-restore-back-specs", midway(restores.Restored, changing(3, 1, 3, Restoring|Specs|Storage|Crashes)), 30_000},
-	{"1-restore-back-scale", midway(restores.Restored, changing(1, 1, 3, Restoring|Sizes|RestoreCuts, 0, 1, 3)), 30_000},
-	{"3-restore-back-scale", midway(restores.Restored, changing(3, 0, 3, Restoring|Sizes|Replacing, 1, 3, 5)), 30_000},
-	{"3-restore-remade", midway(restores.Filling, World{Size: 3, Faults: 1, Edits: 2, Incarnations: 2, Formed: true, Retain: true, Topics: Restoring | Remaking}), 30_000},
+	{"1-restore-late", midway(restoreplan.Starting, changing(1, 2, 2, Restoring|RestoreLate|RestoreCuts)), 30_000},
+	{"3-restore-starting", midway(restoreplan.Starting, changing(3, 2, 2, Restoring|RestoreLate|Caches|Cuts)), 30_000},
+	{"3-restore-back", midway(restoreplan.Restored, changing(3, 1, 2, Restoring|Losses|RestoreCuts|RestoreLate)), 30_000},
+	{"3-restore-back-specs", midway(restoreplan.Restored, changing(3, 1, 3, Restoring|Specs|Storage|Crashes)), 30_000},
+	{"1-restore-back-scale", midway(restoreplan.Restored, changing(1, 1, 3, Restoring|Sizes|RestoreCuts, 0, 1, 3)), 30_000},
+	{"3-restore-back-scale", midway(restoreplan.Restored, changing(3, 0, 3, Restoring|Sizes|Replacing, 1, 3, 5)), 30_000},
+	{"3-restore-remade", midway(restoreplan.Filling, World{Size: 3, Faults: 1, Edits: 2, Incarnations: 2, Formed: true, Retain: true, Topics: Restoring | Remaking}), 30_000},
 	{"3-begins-remade", beginning(World{Size: 3, Faults: 1, Edits: 2, Incarnations: 2, Formed: true, Retain: true, Topics: Restoring | Remaking | Deletions}), 30_000},
 	{"1-begins", beginning(World{Size: 1, Faults: 2, Edits: 2, Topics: Restoring | RestoreCuts | Cuts | Crashes | Deletions}), 30_000},
 	{"3-begins", beginning(World{Size: 3, Faults: 2, Edits: 1, Topics: Restoring | RestoreCuts | Cuts | Losses}), 30_000},
@@ -128,10 +128,10 @@ var runs = []run{
 	// Clusters that go on with the data of one member.
 	{"3-survivor", restored(changing(3, 2, 2, Restoring|Surviving|Networks), 1), 30_000},
 	{"3-survivor-losses", restored(changing(3, 2, 2, Restoring|Surviving|Losses), 1), 30_000},
-	{"3-survivor-filling", bereft(restores.Filling, 1, changing(3, 1, 2, Restoring|Surviving|RestoreCuts|RestoreLate|Caches)), 30_000},
-	{"3-survivor-starting", bereft(restores.Starting, 1, changing(3, 1, 2, Restoring|Surviving|Losses|Cuts|RestoreCuts)), 30_000},
-	{"3-survivor-back", bereft(restores.Restored, 1, changing(3, 1, 2, Restoring|Surviving|Networks|RestoreCuts|RestoreLate)), 30_000},
-	{"5-survivors", bereft(restores.Filling, 2, changing(5, 1, 1, Restoring|Surviving|Losses|RestoreCuts)), 20_000},
+	{"3-survivor-filling", bereft(restoreplan.Filling, 1, changing(3, 1, 2, Restoring|Surviving|RestoreCuts|RestoreLate|Caches)), 30_000},
+	{"3-survivor-starting", bereft(restoreplan.Starting, 1, changing(3, 1, 2, Restoring|Surviving|Losses|Cuts|RestoreCuts)), 30_000},
+	{"3-survivor-back", bereft(restoreplan.Restored, 1, changing(3, 1, 2, Restoring|Surviving|Networks|RestoreCuts|RestoreLate)), 30_000},
+	{"5-survivors", bereft(restoreplan.Filling, 2, changing(5, 1, 1, Restoring|Surviving|Losses|RestoreCuts)), 20_000},
 	{"3-survivor-by-itself", helping(restored(changing(3, 3, 0, Restoring|Surviving|Losses|Networks), 1)), 20_000},
 	{"3-survivor-by-itself-late", helping(restored(changing(3, 3, 1, Restoring|Surviving|Losses|Caches|Cuts), 2)), 20_000},
 	// Clusters that change their version.

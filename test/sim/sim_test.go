@@ -12,8 +12,8 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 )
 
 // knownIssues are promises that the core is known to break, and why. What is found is printed and counted, but fails
@@ -33,7 +33,7 @@ func TestSim(t *testing.T) {
 			}
 			t.Run(run.name, func(t *testing.T) {
 				t.Parallel()
-				world.Operator = NewOperator(core.Decide)
+				world.Operator = NewOperator(decision.Decide)
 				explorer := Explorer{World: &world, Limit: setting(t, "SIM_STATES", run.limit), Seed: uint64(setting(t, "SIM_SEED", 1))}
 				explorer.Deeper = explorer.Limit / 4
 				result := explorer.Explore()
@@ -157,8 +157,8 @@ func root(t *testing.T) string {
 
 // TestPack checks that no part of a state is lost in its key.
 func TestPack(t *testing.T) {
-	for _, w := range []World{formed(3, 0, 0), versions(formed(3, 0, 0), V36, V35), midway(restores.Filling, formed(3, 0, 0))} {
-		w.Operator = NewOperator(core.Decide)
+	for _, w := range []World{formed(3, 0, 0), versions(formed(3, 0, 0), V36, V35), midway(restoreplan.Filling, formed(3, 0, 0))} {
+		w.Operator = NewOperator(decision.Decide)
 		s := w.initial()
 		standStill(&w, &s, 0, &Pass{})
 		for range 50 {

@@ -1,7 +1,7 @@
 package sim
 
 import (
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 )
 
 // away are the members whose nodes do not answer.
@@ -31,7 +31,7 @@ func reviveSurvivor(completion Completion, named bool) func(*World, *State, int,
 // nameAway has members left behind that may still come back.
 func nameAway(_ *World, s *State, _ int, _ *Pass) bool {
 	r := &s.Restore
-	could := r.Exists && !restores.Over(r.phase()) && s.away()&^r.Named != 0
+	could := r.Exists && !restoreplan.Over(r.phase()) && s.away()&^r.Named != 0
 	if could {
 		r.Named |= s.away()
 		s.LateRestore.SameRestore = false
@@ -45,17 +45,17 @@ func (s *State) leftToUser() bool {
 	lost := false
 	for m := range s.members() {
 		claim := &s.Live.Members[m].Claim
-		lost = lost || r.Taken && r.phase() == restores.Starting && r.Members.has(m) && (claim.Data != r.brings() || claim.Harm != Intact)
+		lost = lost || r.Taken && r.phase() == restoreplan.Starting && r.Members.has(m) && (claim.Data != r.brings() || claim.Harm != Intact)
 	}
 	return lost || r.Named&r.Members != 0
 }
 
 // observePlaces tells of the members whose nodes do not answer.
-func (s *State) observePlaces(o *restores.Observation) {
-	o.Places, o.LeaveBehind = map[string]restores.Place{}, spelled(s.Restore.Named)
+func (s *State) observePlaces(o *restoreplan.Observation) {
+	o.Places, o.LeaveBehind = map[string]restoreplan.Place{}, spelled(s.Restore.Named)
 	for m := range s.members() {
 		if member := &s.Live.Members[m]; member.Node != Present {
-			o.Places[memberName(m)] = restores.Place{Silent: "node", Overdue: member.Pod.Exists && member.Pod.Deleting, Removed: member.Claim.Removed}
+			o.Places[memberName(m)] = restoreplan.Place{Silent: "node", Overdue: member.Pod.Exists && member.Pod.Deleting, Removed: member.Claim.Removed}
 		}
 	}
 }
@@ -64,9 +64,9 @@ func (s *State) observePlaces(o *restores.Observation) {
 const lastIndex = 100
 
 // found is what an agent has found on the volume of a member.
-func (s *State) found(m int) *restores.Survivor {
+func (s *State) found(m int) *restoreplan.Survivor {
 	claim := &s.Live.Members[m].Claim
-	found := &restores.Survivor{ClusterID: clusterID(claim.Data), LastTerm: 1, LastIndex: lastIndex, Voters: s.Voters.size()}
+	found := &restoreplan.Survivor{ClusterID: clusterID(claim.Data), LastTerm: 1, LastIndex: lastIndex, Voters: s.Voters.size()}
 	if claim.Old {
 		found.LastIndex--
 	}

@@ -4,7 +4,8 @@ import (
 	"fmt"
 	"strconv"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
 // Minor is a minor of etcd. 0 is the only one where versions are not modeled, otherwise none.
@@ -59,14 +60,14 @@ func hashOf(wish MemberSpec) string {
 	if wish.Resources != Usual {
 		text += fmt.Sprint(" with p", wish.Resources)
 	}
-	if wish.Peers != core.PeersPlain {
+	if wish.Peers != state.PeersPlain {
 		text += fmt.Sprintf(", %s, trusts %b", wish.Peers, wish.Trust)
 	}
 	return text
 }
 
 // versionsOf are the versions that a report has of the members.
-func versionsOf(report core.Report) uint32 {
+func versionsOf(report state.Report) uint32 {
 	var versions uint32
 	for _, m := range report.Members {
 		if m.Version != "" {
@@ -93,14 +94,14 @@ func (w *World) heading(v *State) NextTemplate {
 		next.Minor = w.nextVersion(v)
 	}
 	var read bool
-	if next.Peers, read = w.stage(v); (read || v.inUse()) && next.Peers != core.PeersPlain {
+	if next.Peers, read = w.stage(v); (read || v.inUse()) && next.Peers != state.PeersPlain {
 		next.Trust = v.known().Trusted
 	}
 	next.JoinTLS, next.FoundTLS = v.byTLS(next.Peers)
 	return next
 }
 
-func (w *World) head(v *State, o *core.Observation) {
+func (w *World) head(v *State, o *state.Observation) {
 	c, next := &v.Live.Cluster, w.heading(v)
 	o.Cluster.Spec.Version, o.Cluster.Spec.Peers = next.Minor.String(), next.Peers
 	o.Cluster.Spec.MemberHash = hashOf(c.memberSpec(next))
@@ -109,7 +110,7 @@ func (w *World) head(v *State, o *core.Observation) {
 
 func (w *World) nextVersion(v *State) Minor {
 	c := &v.Live.Cluster
-	var running core.RunningVersions
+	var running plan.RunningVersions
 	for m := range v.members() {
 		member, template := &v.Live.Members[m], ""
 		if member.Workload.Exists {
@@ -133,7 +134,7 @@ func (w *World) nextVersion(v *State) Minor {
 	if w.NextVersion != nil {
 		return minorOf(w.NextVersion(c.Minor.String(), running))
 	}
-	return minorOf(core.NextVersion(c.Minor.String(), running))
+	return minorOf(plan.NextVersion(c.Minor.String(), running))
 }
 
 // unheard is whether only its claim says what a member ran.
@@ -234,7 +235,7 @@ func (s *State) enableDowngrade(target Minor) bool {
 // be at most its own, and while a downgrade is enabled exactly one minor above (allowedVersionRange).
 func (s *State) unfit(m int, minor Minor) string {
 	claim := &s.Live.Members[m].Claim
-	joins := claim.Data == 0 && s.Live.Members[m].Pod.Template.Start == core.StartJoin
+	joins := claim.Data == 0 && s.Live.Members[m].Pod.Template.Start == state.StartJoin
 	switch {
 	case minor == 0 || claim.Data != s.Formed && !joins:
 		return ""

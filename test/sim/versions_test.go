@@ -4,7 +4,9 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
 // versions is a world in which the user changes the version.
@@ -25,59 +27,59 @@ var movers = []mutant{
 	{"starts the next minor before the last is finished", OneMinorAtATime, versions(changing(1, 0, 1, Versions), V35, V37), finished, false},
 	{"goes back without asking etcd", DowngradeAsked, versions(changing(3, 0, 1, Versions), V36, V35), asked, false},
 	{"goes back before the data has", DowngradeAsked, versions(changing(3, 0, 1, Versions), V36, V35), finished, false},
-	{"never cancels a downgrade", Delivers, versions(changing(1, 0, 2, Versions), V36, V35, V36), without(isA[core.CancelDowngrade]), false},
-	{"never asks for a downgrade", Delivers, versions(changing(1, 0, 1, Versions), V36, V35), without(isA[core.EnableDowngrade]), false},
+	{"never cancels a downgrade", Delivers, versions(changing(1, 0, 2, Versions), V36, V35, V36), without(isA[plan.CancelDowngrade]), false},
+	{"never asks for a downgrade", Delivers, versions(changing(1, 0, 1, Versions), V36, V35), without(isA[plan.EnableDowngrade]), false},
 	{"does not flush the log before 3.7", LegalHops, versions(changing(1, 0, 1, Versions), V35, V37), flushesNothing, false},
 	{"flushes the log only when it restarts", Delivers, versions(changing(1, 1, 1, Versions|Crashes), V35, V37), flushesLate, false},
 	{"adds while a downgrade is in force", Delivers, versions(changing(1, 0, 2, Versions|Sizes, 1, 3), V36, V35), addsMeanwhile, false},
-	{"goes back while members are to join", Delivers, heedless(versions(changing(1, 0, 2, Versions|Sizes, 1, 3), V36, V35)), core.Decide, false},
-	{"lets a successor join half way up with the newer minor", Delivers, hasty(upgrading(versions(changing(3, 1, 0, Versions|Losses), V35, V37))), core.Decide, false},
-	{"goes back while a member is away", Delivers, heedless(versions(changing(3, 0, 3, Versions|Specs), V36, V35)), core.Decide, false},
+	{"goes back while members are to join", Delivers, heedless(versions(changing(1, 0, 2, Versions|Sizes, 1, 3), V36, V35)), decision.Decide, false},
+	{"lets a successor join half way up with the newer minor", Delivers, hasty(upgrading(versions(changing(3, 1, 0, Versions|Losses), V35, V37))), decision.Decide, false},
+	{"goes back while a member is away", Delivers, heedless(versions(changing(3, 0, 3, Versions|Specs), V36, V35)), decision.Decide, false},
 }
 
 func skipping(w World) World {
-	w.NextVersion = func(wanted string, _ core.RunningVersions) string { return wanted }
+	w.NextVersion = func(wanted string, _ plan.RunningVersions) string { return wanted }
 	return w
 }
 
 // heedless is a world in which the way is chosen by the versions alone.
 func heedless(w World) World {
-	w.NextVersion = func(wanted string, fleet core.RunningVersions) string {
+	w.NextVersion = func(wanted string, fleet plan.RunningVersions) string {
 		fleet.Joining, fleet.Unreachable = false, nil
-		return core.NextVersion(wanted, fleet)
+		return plan.NextVersion(wanted, fleet)
 	}
 	return w
 }
 
 // hasty is a world in which half way up nobody's joining counts.
 func hasty(w World) World {
-	w.NextVersion = func(wanted string, fleet core.RunningVersions) string {
+	w.NextVersion = func(wanted string, fleet plan.RunningVersions) string {
 		if len(fleet.All) > 0 && slices.Min(fleet.All) != slices.Max(fleet.All) {
 			fleet.Joining = false
 		}
-		return core.NextVersion(wanted, fleet)
+		return plan.NextVersion(wanted, fleet)
 	}
 	return w
 }
 
 // told is the core, with other answers of the members.
-func told(o core.Observation, change func(s *core.MemberStatus)) core.Decision {
+func told(o state.Observation, change func(s *state.MemberStatus)) decision.Decision {
 	o.Etcd.Statuses = slices.Clone(o.Etcd.Statuses)
 	for i := range o.Etcd.Statuses {
 		if o.Etcd.Statuses[i].Answered {
 			change(&o.Etcd.Statuses[i])
 		}
 	}
-	return core.Decide(o)
+	return decision.Decide(o)
 }
 
 // isNext believes that members of 3.5 run 3.6.
-func isNext(o core.Observation) core.Decision {
+func isNext(o state.Observation) decision.Decision {
 	o.Cluster.Recorded.Members = slices.Clone(o.Cluster.Recorded.Members)
 	for i := range o.Cluster.Recorded.Members {
 		o.Cluster.Recorded.Members[i].Version = ""
 	}
-	return told(o, func(s *core.MemberStatus) {
+	return told(o, func(s *state.MemberStatus) {
 		if minorOf(s.Version) == V35 {
 			s.Version, s.StorageVersion = V36.String(), V36.data()
 		}
@@ -85,14 +87,14 @@ func isNext(o core.Observation) core.Decision {
 }
 
 // finished believes of all data that it has the right version.
-func finished(o core.Observation) core.Decision {
-	return told(o, func(s *core.MemberStatus) { s.StorageVersion = "" })
+func finished(o state.Observation) decision.Decision {
+	return told(o, func(s *state.MemberStatus) { s.StorageVersion = "" })
 }
 
 // asked believes that etcd was told of every downgrade.
-func asked(o core.Observation) core.Decision {
+func asked(o state.Observation) decision.Decision {
 	wanted := minorOf(o.Cluster.Spec.Version)
-	return told(o, func(s *core.MemberStatus) {
+	return told(o, func(s *state.MemberStatus) {
 		if minorOf(s.Version) > wanted {
 			s.DowngradeTarget, s.StorageVersion = wanted.data(), wanted.data()
 		}
@@ -100,16 +102,16 @@ func asked(o core.Observation) core.Decision {
 }
 
 // unflushed is the core, less some of its flushing.
-func unflushed(o core.Observation, applying, restarting bool) core.Decision {
-	d := core.Decide(o)
+func unflushed(o state.Observation, applying, restarting bool) decision.Decision {
+	d := decision.Decide(o)
 	for i, action := range d.Actions {
 		switch a := action.(type) {
-		case core.ApplyMember:
+		case plan.ApplyMember:
 			if applying {
 				a.FlushLog = 0
 			}
 			d.Actions[i] = a
-		case core.RestartMember:
+		case plan.RestartMember:
 			if restarting {
 				a.FlushLog = 0
 			}
@@ -119,13 +121,13 @@ func unflushed(o core.Observation, applying, restarting bool) core.Decision {
 	return d
 }
 
-func flushesNothing(o core.Observation) core.Decision { return unflushed(o, true, true) }
-func flushesLate(o core.Observation) core.Decision    { return unflushed(o, true, false) }
+func flushesNothing(o state.Observation) decision.Decision { return unflushed(o, true, true) }
+func flushesLate(o state.Observation) decision.Decision    { return unflushed(o, true, false) }
 
-func addsMeanwhile(o core.Observation) core.Decision {
-	d := core.Decide(o)
+func addsMeanwhile(o state.Observation) decision.Decision {
+	d := decision.Decide(o)
 	for i, action := range d.Actions {
-		if a, is := action.(core.AddMember); is {
+		if a, is := action.(plan.AddMember); is {
 			a.EndDowngrade = false
 			d.Actions[i] = a
 		}
@@ -136,7 +138,7 @@ func addsMeanwhile(o core.Observation) core.Decision {
 // TestEtcdVersions: what etcd does with its versions, see server/etcdserver/version of etcd.
 func TestEtcdVersions(t *testing.T) {
 	w := versions(formed(3, 0, 0), V36, V35)
-	w.Operator = NewOperator(core.Decide)
+	w.Operator = NewOperator(decision.Decide)
 	start := w.initial()
 	runs := func(s *State, minors ...Minor) {
 		for m, minor := range minors {
@@ -179,10 +181,10 @@ func TestEtcdVersions(t *testing.T) {
 // TestUnfit: which versions start, and which do not.
 func TestUnfit(t *testing.T) {
 	w := versions(formed(3, 0, 0), V36, V35)
-	w.Operator = NewOperator(core.Decide)
+	w.Operator = NewOperator(decision.Decide)
 	start := w.initial()
 	joins := func(s *State) {
-		s.Live.Members[1].Claim.Data, s.Live.Members[1].Claim.Stored, s.Live.Members[1].Pod.Template.Start = 0, 0, core.StartJoin
+		s.Live.Members[1].Claim.Data, s.Live.Members[1].Claim.Stored, s.Live.Members[1].Pod.Template.Start = 0, 0, state.StartJoin
 	}
 	for name, test := range map[string]struct {
 		prepare func(s *State)

@@ -18,7 +18,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/survivor"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/restores"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/loopback"
 )
@@ -91,13 +91,13 @@ func (m member) again(t *testing.T) member {
 
 // best is the survivor that the operator would choose.
 func best(states ...survivor.State) (name, reason string) {
-	var found []restores.Survivor
+	var found []restoreplan.Survivor
 	for _, s := range states {
-		found = append(found, restores.Survivor{
+		found = append(found, restoreplan.Survivor{
 			Member: s.Name(), ClusterID: s.ClusterID, LastTerm: s.LastTerm, LastIndex: s.LastIndex, LogDamage: s.LogDamage, DatabaseDamage: s.DatabaseDamage,
 		})
 	}
-	chosen, reason := restores.Best(found, states[0].ClusterID)
+	chosen, reason := restoreplan.Best(found, states[0].ClusterID)
 	return chosen.Member, reason
 }
 

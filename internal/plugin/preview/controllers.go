@@ -19,8 +19,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -230,9 +230,9 @@ func (w *world) lookAfter(pod *corev1.Pod) {
 
 // served is the certificate that a member shows: it reads the newest at each handshake.
 func (w *world) served(ctx context.Context, address, _ string) *x509.Certificate {
-	plane := core.PlaneClient
+	plane := state.PlaneClient
 	if strings.HasSuffix(address, ":"+strconv.Itoa(render.PeerPort)) {
-		plane = core.PlanePeer
+		plane = state.PlanePeer
 	}
 	cluster, secret := &v1alpha1.EtcdCluster{}, &corev1.Secret{}
 	if err := w.Get(ctx, w.name, cluster); err != nil {

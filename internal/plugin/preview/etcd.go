@@ -14,9 +14,9 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/status"
 )
@@ -30,12 +30,12 @@ type members struct {
 	names render.Cluster
 	// id is etcd's ID of the cluster, and list its members; empty if it has yet to be founded.
 	id     string
-	list   []core.ListedMember
+	list   []state.ListedMember
 	leader string
 	// running are the versions of those that run, by name.
 	running map[string]string
 	// figures are what the status says of their data.
-	figures map[string]core.Figures
+	figures map[string]state.Figures
 	// away are those that run and do not serve, and why. They do once their pod, whose UID is in pods, is made again.
 	away map[string]string
 	pods map[string]types.UID
@@ -48,7 +48,7 @@ func newMembers(cluster *v1alpha1.EtcdCluster, pods []corev1.Pod) *members {
 	report := status.ClusterReport(cluster)
 	m := &members{
 		names: render.Cluster{EtcdCluster: cluster, Domain: domainOf(cluster)}, id: report.ClusterID, leader: report.Leader,
-		figures: map[string]core.Figures{}, away: map[string]string{}, pods: map[string]types.UID{}, users: usersOf(cluster),
+		figures: map[string]state.Figures{}, away: map[string]string{}, pods: map[string]types.UID{}, users: usersOf(cluster),
 	}
 	m.names.PeersBoth = slices.ContainsFunc(pods, func(pod corev1.Pod) bool { return render.PeersOf(pod.Spec) != m.names.WantedPeers() })
 	m.names.MemberServices.Enabled = slices.ContainsFunc(pods, func(pod corev1.Pod) bool { return m.names.AdvertisesService(memberOf(&pod), pod.Spec) })
@@ -58,8 +58,8 @@ func newMembers(cluster *v1alpha1.EtcdCluster, pods []corev1.Pod) *members {
 	for _, known := range report.Members {
 		m.figures[known.Name] = known.Figures
 		if known.ID != "" && known.Role != "" && m.id != "" {
-			m.list = append(m.list, core.ListedMember{
-				ID: known.ID, Name: known.Name, PeerURL: m.names.PeerURL(known.Name), Learner: known.Role == core.RoleLearner, Started: true,
+			m.list = append(m.list, state.ListedMember{
+				ID: known.ID, Name: known.Name, PeerURL: m.names.PeerURL(known.Name), Learner: known.Role == state.RoleLearner, Started: true,
 			})
 		}
 		if _, runs := m.pods[known.Name]; runs && !known.Healthy {
@@ -118,7 +118,7 @@ func (m *members) run(sets []appsv1.StatefulSet, pods []corev1.Pod) {
 			m.leader = l.Name
 		}
 	}
-	if serving < core.Quorum(m.voters()) {
+	if serving < state.Quorum(m.voters()) {
 		m.leader = ""
 	}
 	if lowest, highest := m.minors(); lowest == m.downgrade && highest == m.downgrade {
@@ -137,22 +137,22 @@ func (m *members) found(sets []appsv1.StatefulSet) {
 			urls[sets[i].Name] = m.names.PeerURL(sets[i].Name)
 		}
 	}
-	if len(m.running) == 0 || len(m.running) < core.Quorum(len(urls)) {
+	if len(m.running) == 0 || len(m.running) < state.Quorum(len(urls)) {
 		return
 	}
 	if m.id == "" {
 		m.id = "c0ffee"
 	}
 	for name, url := range urls {
-		m.list = append(m.list, core.ListedMember{ID: idOfMember(name), Name: name, PeerURL: url})
+		m.list = append(m.list, state.ListedMember{ID: idOfMember(name), Name: name, PeerURL: url})
 	}
-	slices.SortFunc(m.list, func(a, b core.ListedMember) int { return core.CompareNames(a.Name, b.Name) })
+	slices.SortFunc(m.list, func(a, b state.ListedMember) int { return state.CompareNames(a.Name, b.Name) })
 }
 
 // idOfMember is an ID for a member that does not exist yet. A name is never given twice.
 func idOfMember(name string) string { return fmt.Sprintf("%x", name) }
 
-func (m *members) listed(name string) *core.ListedMember {
+func (m *members) listed(name string) *state.ListedMember {
 	for i := range m.list {
 		if m.list[i].Name == name {
 			return &m.list[i]
@@ -166,7 +166,7 @@ func (m *members) answers(name string) bool {
 	return runs && m.away[name] == "" && m.listed(name) != nil
 }
 
-func (m *members) voters() int { return core.MemberList{Members: m.list}.Voters() }
+func (m *members) voters() int { return state.MemberList{Members: m.list}.Voters() }
 
 // minors are the lowest and the highest of those that run.
 func (m *members) minors() (lowest, highest string) {
@@ -214,7 +214,7 @@ func (m *members) servesWith(pods []corev1.Pod) bool {
 			serving++
 		}
 	}
-	return serving >= core.Quorum(m.voters())
+	return serving >= state.Quorum(m.voters())
 }
 
 // copies is for how long a member copies the data if it is new.
@@ -228,7 +228,7 @@ func (m *members) copies(name string) time.Duration {
 }
 
 // newest are the figures of the member with the newest data.
-func (m *members) newest() (newest core.Figures) {
+func (m *members) newest() (newest state.Figures) {
 	for _, figures := range m.figures {
 		if figures.Revision >= newest.Revision {
 			newest = figures
@@ -238,10 +238,10 @@ func (m *members) newest() (newest core.Figures) {
 }
 
 // Observe implements observe.Etcd and act.Etcd.
-func (m *members) Observe(_ context.Context, endpoints []etcd.Endpoint) core.Etcd {
+func (m *members) Observe(_ context.Context, endpoints []etcd.Endpoint) state.Etcd {
 	m.mutex.Lock()
 	defer m.mutex.Unlock()
-	var seen core.Etcd
+	var seen state.Etcd
 	for _, endpoint := range endpoints {
 		answer := m.answer(endpoint.Member)
 		seen.Statuses = append(seen.Statuses, answer)
@@ -252,12 +252,12 @@ func (m *members) Observe(_ context.Context, endpoints []etcd.Endpoint) core.Etc
 	return seen
 }
 
-func (m *members) memberList() core.MemberList {
-	return core.MemberList{Known: m.leader != "", ClusterID: m.id, Members: slices.Clone(m.list)}
+func (m *members) memberList() state.MemberList {
+	return state.MemberList{Known: m.leader != "", ClusterID: m.id, Members: slices.Clone(m.list)}
 }
 
-func (m *members) answer(name string) core.MemberStatus {
-	s := core.MemberStatus{Member: name}
+func (m *members) answer(name string) state.MemberStatus {
+	s := state.MemberStatus{Member: name}
 	l := m.listed(name)
 	if !m.answers(name) {
 		s.Error = m.away[name]
@@ -301,7 +301,7 @@ func (*members) Metrics(context.Context, etcd.Endpoint) (etcd.Metrics, error) {
 }
 
 // MemberList implements act.Etcd.
-func (m *members) MemberList(context.Context, string) (core.MemberList, error) {
+func (m *members) MemberList(context.Context, string) (state.MemberList, error) {
 	m.mutex.Lock()
 	defer m.mutex.Unlock()
 	return m.memberList(), nil
@@ -317,7 +317,7 @@ func (m *members) AddLearner(_ context.Context, _, peerURL string) error {
 	m.mutex.Lock()
 	defer m.mutex.Unlock()
 	name := m.names.MemberOf(peerURL)
-	m.list = append(m.list, core.ListedMember{ID: idOfMember(name), Name: name, PeerURL: peerURL, Learner: true})
+	m.list = append(m.list, state.ListedMember{ID: idOfMember(name), Name: name, PeerURL: peerURL, Learner: true})
 	return nil
 }
 
@@ -339,7 +339,7 @@ func (m *members) MovePeerURL(_ context.Context, _, id, peerURL string) error {
 func (m *members) change(id string, how func(i int)) error {
 	m.mutex.Lock()
 	defer m.mutex.Unlock()
-	i := slices.IndexFunc(m.list, func(l core.ListedMember) bool { return l.ID == id })
+	i := slices.IndexFunc(m.list, func(l state.ListedMember) bool { return l.ID == id })
 	if i < 0 {
 		return fmt.Errorf("there is no member %s", id)
 	}
@@ -364,7 +364,7 @@ func (m *members) CancelDowngrade(ctx context.Context, address string) error {
 func (m *members) Disarm(context.Context, string, string, string) error { return nil }
 
 // Statuses implements observe.Etcd.
-func (m *members) Statuses(ctx context.Context, endpoints []etcd.Endpoint) []core.MemberStatus {
+func (m *members) Statuses(ctx context.Context, endpoints []etcd.Endpoint) []state.MemberStatus {
 	return m.Observe(ctx, endpoints).Statuses
 }
 
@@ -372,15 +372,17 @@ func (m *members) Statuses(ctx context.Context, endpoints []etcd.Endpoint) []cor
 func (m *members) Compact(context.Context, string, int64) error { return nil }
 
 // LargestPrefixes implements observe.Etcd.
-func (m *members) LargestPrefixes(context.Context, string) ([]core.KeyPrefix, error) { return nil, nil }
+func (m *members) LargestPrefixes(context.Context, string) ([]state.KeyPrefix, error) {
+	return nil, nil
+}
 
 // FlushLog implements act.Etcd.
 func (m *members) FlushLog(context.Context, string, int) error { return nil }
 
 // Hashes implements act.Etcd and observe.Etcd. All members hold the same data.
-func (m *members) Hashes(_ context.Context, endpoints []etcd.Endpoint, revision int64) (hashes []core.DataHash, err error) {
+func (m *members) Hashes(_ context.Context, endpoints []etcd.Endpoint, revision int64) (hashes []state.DataHash, err error) {
 	for _, endpoint := range endpoints {
-		hashes = append(hashes, core.DataHash{Member: endpoint.Member, Revision: revision})
+		hashes = append(hashes, state.DataHash{Member: endpoint.Member, Revision: revision})
 	}
 	return hashes, nil
 }

@@ -23,8 +23,11 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/act"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	authplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/auth/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/status"
 )
@@ -127,7 +130,7 @@ func (p *play) addMissing(ctx context.Context) error {
 	}
 	missing, _ := p.observer.MissingObjects(ctx, render.Cluster{EtcdCluster: cluster, Domain: p.etcd.names.Domain}) // What cannot be read may be there.
 	for _, problem := range missing {
-		if (problem.Reason != core.ReasonStorageClassMissing || starts("AddMember")) && !strings.Contains(p.found.Outcome, problem.Message) {
+		if (problem.Reason != state.ReasonStorageClassMissing || starts("AddMember")) && !strings.Contains(p.found.Outcome, problem.Message) {
 			p.found.Assumed = append(p.found.Assumed, problem.Message)
 		}
 	}
@@ -148,7 +151,7 @@ func (p *play) round(ctx context.Context) (over bool, err error) {
 	for i := range observed.Members {
 		observed.Members[i].Pod.ProblemSince = time.Time{}
 	}
-	decision := core.Decide(observed.Observation)
+	decision := decision.Decide(observed.Observation)
 	said := status.Cluster(decision.Report)
 	said.Backup, cluster.Status = cluster.Status.Backup, said
 	if err := p.Update(ctx, cluster); err != nil {
@@ -176,7 +179,7 @@ func (p *play) round(ctx context.Context) (over bool, err error) {
 // to wait for.
 func (p *play) wait(cluster *v1alpha1.EtcdCluster, pause time.Duration) (over bool) {
 	waited := p.moment().Sub(p.acted)
-	if meta.IsStatusConditionTrue(cluster.Status.Conditions, core.Progressing) && waited < longestWait {
+	if meta.IsStatusConditionTrue(cluster.Status.Conditions, state.Progressing) && waited < longestWait {
 		p.pass(max(pause, time.Second, waited/8))
 		return false
 	}
@@ -185,7 +188,7 @@ func (p *play) wait(cluster *v1alpha1.EtcdCluster, pause time.Duration) (over bo
 }
 
 // isStuck is whether the operator would try the same steps for ever.
-func (p *play) isStuck(actions []core.Action) bool {
+func (p *play) isStuck(actions []state.Action) bool {
 	if steps := fmt.Sprintf("%+v", actions); steps != p.last {
 		p.last, p.tries = steps, 0
 	}
@@ -198,7 +201,7 @@ func (p *play) end(cluster *v1alpha1.EtcdCluster) {
 	about := func(kind string) metav1.Condition {
 		return ptr.Deref(meta.FindStatusCondition(cluster.Status.Conditions, kind), metav1.Condition{})
 	}
-	doing, wrong := about(core.Progressing), about(core.Degraded)
+	doing, wrong := about(state.Progressing), about(state.Degraded)
 	p.found.Settled = doing.Status == metav1.ConditionFalse && wrong.Status != metav1.ConditionTrue
 	p.found.Outcome = doing.Message
 	if wrong.Status == metav1.ConditionTrue {
@@ -207,10 +210,10 @@ func (p *play) end(cluster *v1alpha1.EtcdCluster) {
 }
 
 // carryOut takes the steps of a round, and says why they fail. One that is refused for now is tried again in the next round.
-func (p *play) carryOut(ctx context.Context, observed observe.Observed, actions []core.Action) string {
+func (p *play) carryOut(ctx context.Context, observed observe.Observed, actions []state.Action) string {
 	var failed []string
 	after := p.moment().Sub(p.started)
-	err := p.actor.Do(ctx, observed, actions, func(action core.Action, err error) {
+	err := p.actor.Do(ctx, observed, actions, func(action state.Action, err error) {
 		switch {
 		case err == nil:
 			step := describe(action, observed.Members)
@@ -230,12 +233,12 @@ func (p *play) carryOut(ctx context.Context, observed observe.Observed, actions 
 var details = []string{"ApplyObject", "RevertMember", "DeleteObject", "DeleteConfig", "MarkVolumes", "RetireVolumes", "SealPod", "EndDefragmentation"}
 
 // describe says what a step does. That a StatefulSet is applied means something only if its member has yet to run, or is stopped.
-func describe(action core.Action, members []core.Member) Step {
+func describe(action state.Action, members []state.Member) Step {
 	about := action.Describe()
 	step := Step{Name: about.Step, Text: about.Text, Detail: slices.Contains(details, about.Step)}
 	switch action := action.(type) {
-	case core.ApplyMember:
-		i := slices.IndexFunc(members, func(m core.Member) bool { return m.Name == action.Member && m.Workload.Exists() })
+	case plan.ApplyMember:
+		i := slices.IndexFunc(members, func(m state.Member) bool { return m.Name == action.Member && m.Workload.Exists() })
 		switch {
 		case action.Stopped:
 			step.Text = fmt.Sprintf("member %s is stopped", action.Member)
@@ -244,19 +247,19 @@ func describe(action core.Action, members []core.Member) Step {
 		default:
 			step.Detail = true
 		}
-	case core.ChangeAuth:
+	case authplan.ChangeAuth:
 		var changes []string
 		for _, change := range action.Steps {
 			changes = append(changes, change.String())
 		}
 		step.Text = strings.Join(changes, ", ")
-	case core.PromoteMember:
+	case plan.PromoteMember:
 		step.Text = withoutID(step.Text, action.ID)
-	case core.MovePeerURL:
+	case plan.MovePeerURL:
 		step.Text = withoutID(step.Text, action.ID)
-	case core.RemoveMember:
+	case plan.RemoveMember:
 		step.Text = withoutID(step.Text, action.ID)
-	case core.ExpandVolumes:
+	case plan.ExpandVolumes:
 		step.Text = fmt.Sprintf("the volumes of member %s grow", action.Member)
 	}
 	return step

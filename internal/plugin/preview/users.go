@@ -5,27 +5,28 @@ import (
 	"slices"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/etcd"
+	authplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/auth/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
 // users are etcd's users and roles. At the beginning they are those that the spec has declared so far, if the operator looks after them.
-type users struct{ core.AuthStore }
+type users struct{ state.AuthStore }
 
 func usersOf(cluster *v1alpha1.EtcdCluster) users {
-	store := core.AuthStore{Revision: 1}
+	store := state.AuthStore{Revision: 1}
 	if said := cluster.Status.Auth; said != nil {
 		declared := render.Cluster{EtcdCluster: cluster}
 		store.Enabled, store.Revision = said.Mode == v1alpha1.AuthEnabled, uint64(max(said.Revision, 1))
 		store.Users, store.Roles = declared.AuthUsers(), declared.AuthRoles()
-		store.Roles = append(store.Roles, core.AuthRole{Name: core.RootRole})
+		store.Roles = append(store.Roles, state.AuthRole{Name: state.RootRole})
 	}
 	return users{store}
 }
 
 // ReadAuth implements observe.Etcd. All passwords are taken for right.
-func (m *members) ReadAuth(_ context.Context, _ string, question etcd.AuthQuestion) (core.AuthStore, error) {
+func (m *members) ReadAuth(_ context.Context, _ string, question etcd.AuthQuestion) (state.AuthStore, error) {
 	m.mutex.Lock()
 	defer m.mutex.Unlock()
 	store := m.users.AuthStore
@@ -35,14 +36,14 @@ func (m *members) ReadAuth(_ context.Context, _ string, question etcd.AuthQuesti
 	}
 	store.Read, store.Users, store.Roles = true, nil, nil
 	for _, user := range m.users.Users {
-		known := core.AuthUser{Name: user.Name, Roles: slices.Clone(user.Roles)}
+		known := state.AuthUser{Name: user.Name, Roles: slices.Clone(user.Roles)}
 		if _, has := question.Passwords[user.Name]; has && store.Enabled {
-			known.Proof = core.ProofTaken
+			known.Proof = state.ProofTaken
 		}
 		store.Users = append(store.Users, known)
 	}
 	for _, role := range m.users.Roles {
-		store.Roles = append(store.Roles, core.AuthRole{Name: role.Name, Permissions: slices.Clone(role.Permissions)})
+		store.Roles = append(store.Roles, state.AuthRole{Name: role.Name, Permissions: slices.Clone(role.Permissions)})
 	}
 	return store, nil
 }
@@ -55,7 +56,7 @@ func (m *members) AuthStatus(context.Context, string) (enabled bool, revision ui
 }
 
 // ChangeAuth implements act.Etcd.
-func (m *members) ChangeAuth(_ context.Context, _ string, step core.AuthStep, _ string) error {
+func (m *members) ChangeAuth(_ context.Context, _ string, step authplan.AuthStep, _ string) error {
 	m.mutex.Lock()
 	defer m.mutex.Unlock()
 	m.users.Revision++
@@ -63,27 +64,27 @@ func (m *members) ChangeAuth(_ context.Context, _ string, step core.AuthStep, _ 
 	return nil
 }
 
-func (u *users) change(step core.AuthStep) {
-	withName := func(role core.AuthRole) bool { return role.Name == step.Role }
+func (u *users) change(step authplan.AuthStep) {
+	withName := func(role state.AuthRole) bool { return role.Name == step.Role }
 	switch step.Change {
-	case core.EnableAuth, core.DisableAuth:
-		u.Enabled = step.Change == core.EnableAuth
-	case core.AddRole:
+	case authplan.EnableAuth, authplan.DisableAuth:
+		u.Enabled = step.Change == authplan.EnableAuth
+	case authplan.AddRole:
 		if !slices.ContainsFunc(u.Roles, withName) {
-			u.Roles = append(u.Roles, core.AuthRole{Name: step.Role})
+			u.Roles = append(u.Roles, state.AuthRole{Name: step.Role})
 		}
-	case core.RemoveRole:
+	case authplan.RemoveRole:
 		u.Roles = slices.DeleteFunc(u.Roles, withName)
-	case core.GrantPermission, core.RevokePermission:
+	case authplan.GrantPermission, authplan.RevokePermission:
 		i := slices.IndexFunc(u.Roles, withName)
 		if i < 0 {
 			return
 		}
 		role := &u.Roles[i]
-		role.Permissions = slices.DeleteFunc(slices.Clone(role.Permissions), func(p core.Permission) bool {
+		role.Permissions = slices.DeleteFunc(slices.Clone(role.Permissions), func(p state.Permission) bool {
 			return p.Key == step.Permission.Key && p.RangeEnd == step.Permission.RangeEnd
 		})
-		if step.Change == core.GrantPermission {
+		if step.Change == authplan.GrantPermission {
 			role.Permissions = append(role.Permissions, step.Permission)
 		}
 	default:
@@ -91,17 +92,17 @@ func (u *users) change(step core.AuthStep) {
 	}
 }
 
-func (u *users) changeUser(step core.AuthStep) {
-	i := slices.IndexFunc(u.Users, func(user core.AuthUser) bool { return user.Name == step.User })
+func (u *users) changeUser(step authplan.AuthStep) {
+	i := slices.IndexFunc(u.Users, func(user state.AuthUser) bool { return user.Name == step.User })
 	switch {
-	case step.Change == core.AddUser && i < 0:
-		u.Users = append(u.Users, core.AuthUser{Name: step.User})
+	case step.Change == authplan.AddUser && i < 0:
+		u.Users = append(u.Users, state.AuthUser{Name: step.User})
 	case i < 0:
-	case step.Change == core.RemoveUser:
+	case step.Change == authplan.RemoveUser:
 		u.Users = slices.Delete(u.Users, i, i+1)
-	case step.Change == core.GrantRole:
+	case step.Change == authplan.GrantRole:
 		u.Users[i].Roles = append(slices.Clone(u.Users[i].Roles), step.Role)
-	case step.Change == core.RevokeRole:
+	case step.Change == authplan.RevokeRole:
 		u.Users[i].Roles = slices.DeleteFunc(slices.Clone(u.Users[i].Roles), func(role string) bool { return role == step.Role })
 	}
 }

@@ -16,8 +16,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -34,7 +34,7 @@ func TestTheBudgetComesBeforeAVoter(t *testing.T) {
 			return
 		}
 		promotions.Add(1)
-		budget, quorum := &policyv1.PodDisruptionBudget{}, core.Quorum(int(voters.Add(1)))
+		budget, quorum := &policyv1.PodDisruptionBudget{}, state.Quorum(int(voters.Add(1)))
 		if err := env.Client.Get(context.Background(), s.key("demo"), budget); err != nil {
 			t.Errorf("of %d voters: %v", voters.Load(), err)
 		} else if least := budget.Spec.MinAvailable.IntValue(); least < quorum {

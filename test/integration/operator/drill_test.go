@@ -17,7 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/drills"
+	drillplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/drill/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -27,7 +27,7 @@ func (s *scene) drillIs(outcome v1alpha1.DrillOutcome, words ...string) *v1alpha
 	var status *v1alpha1.BackupStatus
 	s.eventually(fmt.Sprintf("the drill has %s", outcome), longPatience, func() error {
 		cluster := s.cluster()
-		said := meta.FindStatusCondition(cluster.Status.Conditions, drills.Drilled)
+		said := meta.FindStatusCondition(cluster.Status.Conditions, drillplan.Drilled)
 		status = cluster.Status.Backup
 		if status == nil || status.Drill == nil || said == nil || status.Drill.Outcome != outcome {
 			return fmt.Errorf("it is %+v, %+v", status, said)
@@ -106,7 +106,7 @@ func TestDrills(t *testing.T) {
 		}
 		return nil
 	})
-	done := s.drillIs(v1alpha1.DrillOutcome(drills.Succeeded), "EtcdBackup newest", "21 keys", fmt.Sprintf("at revision %d", last))
+	done := s.drillIs(v1alpha1.DrillOutcome(drillplan.Succeeded), "EtcdBackup newest", "21 keys", fmt.Sprintf("at revision %d", last))
 	if done.DrillSucceededAt == nil || done.DrillTook == nil || done.DrillTook.Duration <= 0 || done.Drill.Backup != "newest" || done.DrillRevision != last {
 		t.Errorf("it says %+v", done)
 	}
@@ -157,7 +157,7 @@ func TestDrills(t *testing.T) {
 	}
 	s.change(func(spec *v1alpha1.EtcdClusterSpec) { spec.Backup.Continuous = nil })
 	pause(false)
-	failed := s.drillIs(v1alpha1.DrillOutcome(drills.Failed), "EtcdBackup newest could not be restored", "without its manifest it is no backup")
+	failed := s.drillIs(v1alpha1.DrillOutcome(drillplan.Failed), "EtcdBackup newest could not be restored", "without its manifest it is no backup")
 	if failed.DrillSucceededAt == nil || failed.DrillRevision != last {
 		t.Errorf("it says %+v", failed)
 	}
@@ -174,7 +174,7 @@ func TestDrills(t *testing.T) {
 	s.change(func(spec *v1alpha1.EtcdClusterSpec) { spec.Backup.Drill = nil })
 	s.eventually("nothing is told of them", patience, func() error {
 		status := s.cluster().Status
-		if status.Backup != nil || meta.FindStatusCondition(status.Conditions, drills.Drilled) != nil {
+		if status.Backup != nil || meta.FindStatusCondition(status.Conditions, drillplan.Drilled) != nil {
 			return fmt.Errorf("it says %+v", status)
 		}
 		if _, of := s.series("etcd_operator_drill_failing"); of > 0 {

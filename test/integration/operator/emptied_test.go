@@ -12,8 +12,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -112,8 +112,8 @@ func (s *scene) refused(before *corev1.Pod) error {
 	}
 	status := pod.Status.ContainerStatuses[0]
 	again := status.RestartCount > before.Status.ContainerStatuses[0].RestartCount
-	if problem := observe.ObservePod(pod).Problem; !again || problem.Reason != core.ReasonVolumeEmpty {
-		return fmt.Errorf("started %d times, %s: %v", status.RestartCount+1, state(status.State), problem)
+	if problem := observe.ObservePod(pod).Problem; !again || problem.Reason != state.ReasonVolumeEmpty {
+		return fmt.Errorf("started %d times, %s: %v", status.RestartCount+1, containerState(status.State), problem)
 	}
 	return nil
 }

@@ -19,7 +19,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/environment"
 )
@@ -155,7 +155,7 @@ func (s *scene) tidyNow() ([]string, error) {
 		claims = names
 	}
 	for what, found := range map[string][]string{"StatefulSets": workloads, "pods": pods, "claims": claims} {
-		slices.SortFunc(found, core.CompareNames)
+		slices.SortFunc(found, state.CompareNames)
 		if !slices.Equal(found, names) {
 			return nil, fmt.Errorf("the members are %v, there are %s of %v", names, what, found)
 		}
@@ -180,7 +180,7 @@ func (s *scene) etcdAgrees(names []string) error {
 		}
 		listed = append(listed, m.Name)
 	}
-	slices.SortFunc(listed, core.CompareNames)
+	slices.SortFunc(listed, state.CompareNames)
 	if !slices.Equal(listed, names) {
 		return fmt.Errorf("the status has the members %v, etcd lists %v", names, listed)
 	}

@@ -28,7 +28,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/controller"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core/drills"
+	drillplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/drill/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -403,7 +403,7 @@ func (s *scene) backUp(k secrets) {
 	s.change(func(spec *v1alpha1.EtcdClusterSpec) {
 		spec.Backup = &v1alpha1.BackupSpec{Store: store, Drill: &v1alpha1.BackupDrill{Schedule: "* * * * *"}}
 	})
-	s.drillIs(v1alpha1.DrillOutcome(drills.Succeeded), "EtcdBackup kept")
+	s.drillIs(v1alpha1.DrillOutcome(drillplan.Succeeded), "EtcdBackup kept")
 	s.change(func(spec *v1alpha1.EtcdClusterSpec) { spec.Backup = nil })
 	s.noDrill()
 	// What is verified would stay.

@@ -19,7 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -72,7 +72,7 @@ func (s *scene) explain() {
 	_ = env.Client.List(ctx, &pods, client.InNamespace(s.namespace))
 	for i := range pods.Items {
 		for _, container := range pods.Items[i].Status.ContainerStatuses {
-			s.Logf("  pod %s: %s, started %d times, %s", pods.Items[i].Name, pods.Items[i].Status.Phase, container.RestartCount+1, state(container.State))
+			s.Logf("  pod %s: %s, started %d times, %s", pods.Items[i].Name, pods.Items[i].Status.Phase, container.RestartCount+1, containerState(container.State))
 		}
 	}
 }
@@ -266,7 +266,7 @@ func (s *scene) sealed() {
 			}
 		}
 		for name, pod := range s.pods() {
-			if start, _ := render.PodStart(pod); start != core.StartSealed {
+			if start, _ := render.PodStart(pod); start != state.StartSealed {
 				return fmt.Errorf("pod %s is not sealed", name)
 			}
 		}
@@ -295,8 +295,8 @@ func (s *scene) gone(object client.Object) {
 	})
 }
 
-// state is a container's state in a few words.
-func state(s corev1.ContainerState) string {
+// containerState is a container's state in a few words.
+func containerState(s corev1.ContainerState) string {
 	switch {
 	case s.Waiting != nil:
 		return s.Waiting.Reason + ": " + s.Waiting.Message

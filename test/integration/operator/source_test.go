@@ -18,7 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/pki"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
@@ -227,8 +227,8 @@ func TestCertificatesOfOnesOwn(t *testing.T) {
 	// One that cannot be used changes nothing.
 	second.write("given-server", first.clients, pki.Request{CommonName: "server", Life: time.Hour})
 	s.eventually("it is said what is missing", patience, func() error {
-		valid := meta.FindStatusCondition(s.cluster().Status.Conditions, core.CertificatesValid)
-		if valid == nil || valid.Reason != string(core.ReasonSourceNotReady) || !strings.Contains(valid.Message, "Secret given-server") {
+		valid := meta.FindStatusCondition(s.cluster().Status.Conditions, state.CertificatesValid)
+		if valid == nil || valid.Reason != string(state.ReasonSourceNotReady) || !strings.Contains(valid.Message, "Secret given-server") {
 			return fmt.Errorf("the condition is %v", valid)
 		}
 		return nil
@@ -236,7 +236,7 @@ func TestCertificatesOfOnesOwn(t *testing.T) {
 	s.says("Ready", "CertificateSourceNotReady", "Secret given-server")
 	second.fill()
 	s.eventually("it is right again", patience, func() error {
-		if valid := meta.FindStatusCondition(s.cluster().Status.Conditions, core.CertificatesValid); valid.Status != metav1.ConditionTrue {
+		if valid := meta.FindStatusCondition(s.cluster().Status.Conditions, state.CertificatesValid); valid.Status != metav1.ConditionTrue {
 			return fmt.Errorf("the condition is %v", valid)
 		}
 		return nil

@@ -16,7 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -31,7 +31,7 @@ func (s *scene) spread(size int32, changes ...func(*v1alpha1.EtcdClusterSpec)) {
 	if _, err := buildOperator(); err != nil {
 		s.Fatal(err)
 	}
-	_, place := s.pool(int(size) + core.Quorum(int(size)))
+	_, place := s.pool(int(size) + state.Quorum(int(size)))
 	s.operate()
 	s.create(s.demo(size, append(changes, place, func(spec *v1alpha1.EtcdClusterSpec) {
 		spec.PodTemplate.Spec.TerminationGracePeriodSeconds = ptr.To[int64](5)
@@ -47,7 +47,7 @@ func (s *scene) loseMajority(lose func(context.Context, string) error) (w *write
 	s.Helper()
 	w = s.write()
 	members := s.members()
-	quorum := core.Quorum(len(members))
+	quorum := state.Quorum(len(members))
 	left, lost = members[:len(members)-quorum], members[len(members)-quorum:]
 	nodeOf := func(member string) string { return s.pods()[render.PodName(member)].Spec.NodeName }
 	for _, member := range left[1:] {

@@ -22,8 +22,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/pki"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/application"
@@ -320,8 +320,8 @@ func TestTLSOutlivesItsSecretsAndItsCluster(t *testing.T) {
 		t.Fatal(err)
 	}
 	s.eventually("it is reported that they are lost", patience, func() error {
-		degraded := meta.FindStatusCondition(s.cluster().Status.Conditions, core.Degraded)
-		if degraded == nil || degraded.Reason != string(core.ReasonCertificatesLost) {
+		degraded := meta.FindStatusCondition(s.cluster().Status.Conditions, state.Degraded)
+		if degraded == nil || degraded.Reason != string(state.ReasonCertificatesLost) {
 			return fmt.Errorf("the condition is %v", degraded)
 		}
 		return nil

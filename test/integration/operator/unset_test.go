@@ -16,8 +16,9 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/act"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
@@ -96,13 +97,13 @@ func TestUnsetFields_LeaveNoTrace(t *testing.T) {
 func (s *scene) applyStopped(cluster *v1alpha1.EtcdCluster) {
 	s.Helper()
 	c := render.Cluster{EtcdCluster: cluster, Domain: "cluster.local", Voters: 3}
-	actions := []core.Action{core.ApplyMember{Member: "demo-0", Start: core.StartSealed, Stopped: true}}
+	actions := []state.Action{plan.ApplyMember{Member: "demo-0", Start: state.StartSealed, Stopped: true}}
 	for _, object := range c.Objects() {
-		actions = append(actions, core.ApplyObject{Kind: render.KindOf(object), Name: object.GetName()})
+		actions = append(actions, plan.ApplyObject{Kind: render.KindOf(object), Name: object.GetName()})
 	}
 	s.eventually("the objects are applied", patience, func() error {
 		actor := &act.Actor{Client: env.Client, Live: env.Client}
-		if err := actor.Do(s.Context(), observe.Observed{Render: c}, actions, func(core.Action, error) {}); err != nil {
+		if err := actor.Do(s.Context(), observe.Observed{Render: c}, actions, func(state.Action, error) {}); err != nil {
 			return err
 		}
 		return actor.ApplyArchiver(s.Context(), c, render.Agents{Image: "missing"}, nil)

@@ -16,7 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/act"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core"
+	authplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/auth/plan"
 )
 
 // writes stand between an operator and the API server, and can make writes fail.
@@ -178,7 +178,7 @@ func (e etcdWrites) FlushLog(ctx context.Context, address string, entries int) e
 	return e.do(ctx, "flush the log", func(ctx context.Context) error { return e.Etcd.FlushLog(ctx, address, entries) })
 }
 
-func (e etcdWrites) ChangeAuth(ctx context.Context, address string, step core.AuthStep, password string) error {
+func (e etcdWrites) ChangeAuth(ctx context.Context, address string, step authplan.AuthStep, password string) error {
 	return e.do(ctx, step.String(), func(ctx context.Context) error { return e.Etcd.ChangeAuth(ctx, address, step, password) })
 }
 

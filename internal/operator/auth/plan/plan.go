@@ -1,0 +1,367 @@
+package plan
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// stepsAtOnce is how many changes of users and roles are made before the next look, and passwordsAtOnce how many of them may be
+// about passwords, which etcd hashes slowly: meanwhile nothing else is done for the cluster.
+const (
+	stepsAtOnce     = 40
+	passwordsAtOnce = 10
+)
+
+// Plan is what follows for users and roles.
+type Plan struct {
+	steps     []AuthStep
+	Report    state.AuthReport
+	Condition state.Condition
+	Actions   []state.Action
+	// untried is whether there are users whose password has yet to be tried.
+	untried bool
+	// undeclared are the users and roles that nobody asked for and the operator did not make.
+	undeclared []string
+}
+
+// Decide brings etcd's users and roles to what is asked for. It goes on whatever else is waited for: who is to lose access
+// must not keep it because a member does not start.
+func Decide(v *state.View) *Plan {
+	old := v.Cluster.Recorded.Auth
+	known, _ := v.Cluster.Recorded.Condition(state.AuthReady)
+	a := &Plan{Report: old, Condition: known, Actions: TokenKeyActions(v.Auth.Tokens)}
+	switch refused := loginRefused(v); {
+	case !v.Auth.Wanted && !old.Managed:
+		a.Condition = unmanagedAuthCondition(v)
+	case refused != "":
+		a.setCondition(state.False, state.ReasonLoginRefused, refused)
+	case len(v.Auth.SecretsDue) > 0:
+		for _, name := range v.Auth.SecretsDue {
+			a.Actions = append(a.Actions, WriteAuthSecret{Name: name})
+		}
+		a.setCondition(state.False, state.ReasonChangingAuth, "Secrets with passwords are written, which keep a password that is there: "+strings.Join(v.Auth.SecretsDue, ", "))
+	case !v.Auth.Known && !old.Settled(v.Auth.Wanted, v.Auth.Hash):
+		a.setCondition(state.False, state.ReasonChangingAuth, "waiting until etcd says which users and roles it has"+withColon(v.Auth.Error))
+	case v.Auth.Known && authMember(v) != nil:
+		changeAuth(v, a)
+	}
+	return a
+}
+
+// authMember is the member that is asked for changes: one that serves, a follower if there is one, since passwords are hashed by the member that
+// is asked.
+func authMember(v *state.View) *state.MemberView {
+	var asked *state.MemberView
+	for _, m := range v.ClusterMembers {
+		if m.Serves && m.Listed != nil && !m.Listed.Learner && (asked == nil || asked.Leads) {
+			asked = m
+		}
+	}
+	return asked
+}
+
+// IsAuthProgress is whether users and roles are as asked for soon, without anybody having to do something about it.
+func IsAuthProgress(reason state.Reason) bool {
+	return reason == state.ReasonChangingAuth || reason == state.ReasonCleaningUp
+}
+
+func withColon(text string) string {
+	if text == "" {
+		return ""
+	}
+	return ": " + text
+}
+
+func (a *Plan) setCondition(status state.ConditionStatus, reason state.Reason, message string) {
+	a.Condition = state.Condition{Type: state.AuthReady, Status: status, Reason: reason, Message: message}
+}
+
+// unmanagedAuthCondition tells of authentication that the operator has not turned on, and does not turn off.
+func unmanagedAuthCondition(v *state.View) state.Condition {
+	if !v.Auth.Known || !v.Auth.Store.Enabled {
+		return state.Condition{}
+	}
+	return state.Condition{Type: state.AuthReady, Status: state.False, Reason: state.ReasonAuthNotManaged, Message: "etcd asks clients who they are, which was turned on by others than the operator: set spec.security.auth.mode to Enabled; from then on Disabled turns it off"}
+}
+
+// loginRefused is why etcd does not let the operator in.
+func loginRefused(v *state.View) string {
+	for _, m := range v.ClusterMembers {
+		if m.Status.Refused && !v.Etcd.List.Known {
+			return state.LoginRefusedMessage(m)
+		}
+	}
+	return ""
+}
+
+func changeAuth(v *state.View, a *Plan) {
+	switch {
+	case !v.Auth.Wanted && (v.Auth.Store.Enabled || v.Auth.Store.Read):
+		a.disable(v.Auth.Store)
+	case v.Auth.Wanted && v.Auth.Store.Read:
+		a.reconcile(v.Auth)
+	}
+	if len(a.steps) > 0 {
+		a.steps = firstSteps(a.steps)
+		a.Actions = append(a.Actions, ChangeAuth{Via: authMember(v).Name, Enabled: v.Auth.Store.Enabled, Revision: v.Auth.Store.Revision, Steps: a.steps})
+		a.setCondition(state.False, state.ReasonChangingAuth, describeSteps(a.steps))
+		return
+	}
+	switch {
+	case !a.Report.Managed:
+		a.Condition = state.Condition{}
+	case a.untried:
+		a.setCondition(state.False, state.ReasonChangingAuth, "passwords are tried")
+	case !v.Auth.Problem.IsZero():
+		a.setCondition(state.False, v.Auth.Problem.Reason, v.Auth.Problem.Message)
+	case v.Auth.Store.Read && v.Auth.Store.Enabled:
+		a.Report.Revision, a.Report.Hash = v.Auth.Store.Revision, v.Auth.Hash
+		a.setCondition(state.True, state.ReasonAuthEnabled, a.summary(v.Auth))
+		a.warnOfNewlines(v.Auth.TrailingNewlines)
+	}
+}
+
+// warnOfNewlines puts a warning in front of the summary. The condition stays True: clients that read the same Secret log in with the newline.
+func (a *Plan) warnOfNewlines(users []string) {
+	if len(users) == 0 {
+		return
+	}
+	a.setCondition(state.True, state.ReasonTrailingNewline, fmt.Sprintf("The password ends in a newline for %s, so logins without it fail. If that is unintended, remove it from the Secret; %s",
+		strings.Join(users[:min(len(users), 5)], ", "), a.Condition.Message))
+}
+
+// firstSteps are those that are taken before the next look.
+func firstSteps(steps []AuthStep) []AuthStep {
+	passwords := 0
+	for i, step := range steps {
+		if step.Change == SetPassword || step.Change == AddUser && step.Login == state.LoginPassword {
+			passwords++
+		}
+		if i == stepsAtOnce || passwords > passwordsAtOnce {
+			return steps[:i]
+		}
+	}
+	return steps
+}
+
+func (a *Plan) summary(auth state.Auth) string {
+	declared := slices.DeleteFunc(slices.Clone(auth.Users), func(u state.AuthUser) bool { return isOwn(u.Name) })
+	message := fmt.Sprintf("etcd asks clients who they are: %d users and %d roles are as declared", len(declared), len(auth.Roles))
+	if !auth.Tokens.JWT && slices.ContainsFunc(declared, func(u state.AuthUser) bool { return u.Login == state.LoginPassword }) {
+		message += "; clients lose their simple tokens when a member restarts, unless spec.security.auth.tokens.type is JWT"
+	}
+	if len(a.undeclared) > 0 {
+		message += "; not declared, and left alone: " + strings.Join(a.undeclared[:min(len(a.undeclared), 10)], ", ")
+	}
+	return message
+}
+
+// describeSteps names the first steps.
+func describeSteps(steps []AuthStep) string {
+	var texts []string
+	for _, step := range steps[:min(len(steps), 5)] {
+		texts = append(texts, step.String())
+	}
+	if more := len(steps) - len(texts); more > 0 {
+		texts = append(texts, fmt.Sprintf("and %d more", more))
+	}
+	return strings.Join(texts, ", ")
+}
+
+// disable turns authentication off, and then removes what the operator made.
+func (a *Plan) disable(store state.AuthStore) {
+	old := a.Report
+	a.Report = state.AuthReport{Managed: true, Enabled: store.Enabled, Users: old.Users, Roles: old.Roles}
+	if store.Enabled {
+		a.add(AuthStep{Change: DisableAuth})
+		return
+	}
+	a.Report.Users, a.Report.Roles = nil, nil
+	for _, made := range old.Users {
+		if findUser(store.Users, made.Name) != nil {
+			a.Report.Users = append(a.Report.Users, made)
+			a.add(AuthStep{Change: RemoveUser, User: made.Name})
+		}
+	}
+	for _, made := range old.Roles {
+		if findRole(store.Roles, made) != nil {
+			a.Report.Roles = append(a.Report.Roles, made)
+			a.add(AuthStep{Change: RemoveRole, Role: made})
+		}
+	}
+	a.Report.Managed = len(a.steps) > 0
+}
+
+// reconcile brings what etcd has to what is asked for. It grants before it revokes, so that nobody is without access
+// in between, and turns authentication on last. Names go into the status before their users and roles are made.
+func (a *Plan) reconcile(auth state.Auth) {
+	store, old := auth.Store, a.Report
+	a.Report = state.AuthReport{Managed: true, Enabled: store.Enabled}
+	var later []AuthStep
+	for _, wanted := range auth.Roles {
+		later = append(later, a.reconcileRole(wanted, findRole(store.Roles, wanted.Name))...)
+	}
+	for _, wanted := range auth.Users {
+		if store.Enabled || !isOwn(wanted.Name) {
+			later = append(later, a.reconcileUser(wanted, findUser(store.Users, wanted.Name), loginOf(old, wanted.Name), store.Enabled)...)
+		}
+	}
+	a.add(later...)
+	a.removeOthers(auth, old)
+	if len(a.steps) == 0 && !store.Enabled {
+		a.enable(auth)
+	}
+	for _, name := range []string{state.RootUser, state.OperatorUser} {
+		a.recordUser(name, state.LoginPassword)
+	}
+	slices.SortFunc(a.Report.Users, func(x, y state.AuthUserReport) int { return cmp.Compare(x.Name, y.Name) })
+	slices.Sort(a.Report.Roles)
+}
+
+func isOwn(user string) bool { return user == state.RootUser || user == state.OperatorUser }
+
+func (a *Plan) add(steps ...AuthStep) { a.steps = append(a.steps, steps...) }
+
+// recordUser records a user as the operator's.
+func (a *Plan) recordUser(name string, login state.Login) {
+	if !slices.ContainsFunc(a.Report.Users, func(u state.AuthUserReport) bool { return u.Name == name }) {
+		a.Report.Users = append(a.Report.Users, state.AuthUserReport{Name: name, Login: login})
+	}
+}
+
+// reconcileRole makes a role, and gives it what it lacks. It returns what takes away.
+func (a *Plan) reconcileRole(wanted state.AuthRole, found *state.AuthRole) (later []AuthStep) {
+	a.Report.Roles = append(a.Report.Roles, wanted.Name)
+	if found == nil {
+		a.add(AuthStep{Change: AddRole, Role: wanted.Name})
+		found = &state.AuthRole{}
+	}
+	for _, permission := range wanted.Permissions {
+		if !slices.Contains(found.Permissions, permission) {
+			a.add(AuthStep{Change: GrantPermission, Role: wanted.Name, Permission: permission})
+		}
+	}
+	for _, permission := range found.Permissions {
+		// To grant the same range again replaces what is permitted.
+		if !slices.ContainsFunc(wanted.Permissions, func(p state.Permission) bool { return sameRange(p, permission) }) {
+			later = append(later, AuthStep{Change: RevokePermission, Role: wanted.Name, Permission: permission})
+		}
+	}
+	return later
+}
+
+func sameRange(p, o state.Permission) bool {
+	return p.Key == o.Key && p.RangeEnd == o.RangeEnd
+}
+
+// reconcileUser makes a user, sets its password, and gives it the roles that it lacks. It returns what takes away. How a user that is there
+// proves who it is etcd does not say: that is known of those whose password it takes, and of those that the operator made. Any
+// other is removed, to be made as it should be at the next look.
+func (a *Plan) reconcileUser(wanted state.AuthUser, found *state.AuthUser, login state.Login, enabled bool) (later []AuthStep) {
+	switch {
+	case found == nil && wanted.Login == state.LoginPassword && !wanted.Password:
+		return nil
+	case found == nil:
+		a.recordUser(wanted.Name, wanted.Login)
+		a.add(AuthStep{Change: AddUser, User: wanted.Name, Login: wanted.Login})
+		found = &state.AuthUser{}
+	case wanted.Login == state.LoginPassword && found.Proof == state.ProofTaken:
+		a.recordUser(wanted.Name, state.LoginPassword)
+	case wanted.Login == state.LoginPassword && found.Proof == state.ProofRefused:
+		a.recordUser(wanted.Name, cmp.Or(login, state.LoginPassword))
+		a.add(AuthStep{Change: SetPassword, User: wanted.Name, Roles: wanted.Roles})
+	case wanted.Login == state.LoginPassword && (enabled || !wanted.Password) || login == wanted.Login:
+		a.untried = a.untried || wanted.Login == state.LoginPassword && enabled && wanted.Password
+		a.recordUser(wanted.Name, cmp.Or(login, wanted.Login))
+	default:
+		a.recordUser(wanted.Name, login)
+		return []AuthStep{{Change: RemoveUser, User: wanted.Name}}
+	}
+	return a.reconcileUserRoles(wanted, found)
+}
+
+// reconcileUserRoles gives a user the roles that it lacks. It returns what takes others away.
+func (a *Plan) reconcileUserRoles(wanted state.AuthUser, found *state.AuthUser) (later []AuthStep) {
+	for _, role := range wanted.Roles {
+		if !slices.Contains(found.Roles, role) {
+			a.add(AuthStep{Change: GrantRole, User: wanted.Name, Role: role})
+		}
+	}
+	for _, role := range found.Roles {
+		if !slices.Contains(wanted.Roles, role) {
+			later = append(later, AuthStep{Change: RevokeRole, User: wanted.Name, Role: role})
+		}
+	}
+	return later
+}
+
+// removeOthers removes the users and roles that the operator made and that nobody asks for any more.
+func (a *Plan) removeOthers(auth state.Auth, old state.AuthReport) {
+	for _, found := range auth.Store.Users {
+		switch {
+		case isOwn(found.Name) || findUser(auth.Users, found.Name) != nil:
+		case loginOf(old, found.Name) != "":
+			a.recordUser(found.Name, loginOf(old, found.Name))
+			a.add(AuthStep{Change: RemoveUser, User: found.Name})
+		default:
+			a.undeclared = append(a.undeclared, "user "+found.Name)
+		}
+	}
+	for _, found := range auth.Store.Roles {
+		switch {
+		case found.Name == state.RootRole || findRole(auth.Roles, found.Name) != nil:
+		case slices.Contains(old.Roles, found.Name):
+			a.Report.Roles = append(a.Report.Roles, found.Name)
+			a.add(AuthStep{Change: RemoveRole, Role: found.Name})
+		default:
+			a.undeclared = append(a.undeclared, "role "+found.Name)
+		}
+	}
+}
+
+// enable makes the operator's users, whatever there is of them, and turns authentication on: from then on nobody gets in who has
+// no password. As long as it is off nobody needs them.
+func (a *Plan) enable(auth state.Auth) {
+	for _, wanted := range auth.Users {
+		if !isOwn(wanted.Name) {
+			continue
+		}
+		if !wanted.Password {
+			a.steps = nil
+			return
+		}
+		if findUser(auth.Store.Users, wanted.Name) != nil {
+			a.add(AuthStep{Change: RemoveUser, User: wanted.Name})
+		}
+		a.add(AuthStep{Change: AddUser, User: wanted.Name, Login: state.LoginPassword}, AuthStep{Change: GrantRole, User: wanted.Name, Role: state.RootRole})
+	}
+	a.add(AuthStep{Change: EnableAuth})
+}
+
+func findUser(users []state.AuthUser, name string) *state.AuthUser {
+	if i := slices.IndexFunc(users, func(u state.AuthUser) bool { return u.Name == name }); i >= 0 {
+		return &users[i]
+	}
+	return nil
+}
+
+func findRole(roles []state.AuthRole, name string) *state.AuthRole {
+	if i := slices.IndexFunc(roles, func(r state.AuthRole) bool { return r.Name == name }); i >= 0 {
+		return &roles[i]
+	}
+	return nil
+}
+
+// loginOf is how a user proves who it is that the operator made; empty if it did not.
+func loginOf(r state.AuthReport, user string) state.Login {
+	for _, made := range r.Users {
+		if made.Name == user {
+			return made.Login
+		}
+	}
+	return ""
+}

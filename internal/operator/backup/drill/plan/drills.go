@@ -1,0 +1,284 @@
+// Package plan decides when a backup is restored on trial, and whether that has succeeded. Like the core of clusters it is a pure function:
+// it takes an Observation and returns a Decision.
+package plan
+
+import (
+	"cmp"
+	"fmt"
+	"time"
+
+	"github.com/robfig/cron/v3"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/schedule"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// Field is the part of the spec that a schedule of drills is in.
+const Field = "spec.backup.drill"
+
+// Spec is spec.backup.drill of an EtcdCluster.
+type Spec struct {
+	Schedule, TimeZone string
+	Suspended          bool
+}
+
+// Timeout is after what time a drill of little data has failed that has not ended.
+const Timeout = 4 * time.Hour
+
+// timeout is that of the data that is restored.
+func (o Observation) timeout() time.Duration { return Timeout + state.SlowestTransfer(o.Size) }
+
+// Observation is all that a decision is made from.
+type Observation struct {
+	Now time.Time
+	// WatchedSince is since when this operator has looked at drills, by a clock that did not jump; zero if that is not known.
+	WatchedSince time.Time
+	// Cluster is the EtcdCluster whose backups are restored, and Name the one that they are restored into.
+	Cluster, Name string
+	// Since is when the cluster was made: there is nothing to be caught up from before.
+	Since time.Time
+	// Spec is nil if there are to be no drills.
+	Spec *Spec
+	// Blocked is why none may begin now; empty if one may.
+	Blocked string
+	// NameProblem is an object that has the name of the drill's EtcdCluster: another cluster's, or one that is left of an earlier drill.
+	NameProblem state.Problem
+	// Backup is the one that has the latest of what the cluster has, or leads to it; empty if there is none. Size is that of its data, in bytes.
+	Backup string
+	Size   int64
+	// Drill is the one that there is; nil if there is none.
+	Drill *Drill
+	// Recorded is the report that was last written.
+	Recorded Report
+}
+
+// Drill is an EtcdCluster that a backup is restored into.
+type Drill struct {
+	Scheduled, Started time.Time
+	Backup             string
+	// Terminating is whether it is being deleted.
+	Terminating bool
+	// Available is whether it serves.
+	Available bool
+	// Completed is whether all its data was compared, at Compared, and Failed whether it could not be restored.
+	Completed, Failed bool
+	Compared          time.Time
+	Revision, Keys    int64
+	// Message is what its restore says, or the cluster as long as there is no restore.
+	Message string
+}
+
+// Outcomes.
+const (
+	Running   = "Running"
+	Succeeded = "Succeeded"
+	Failed    = "Failed"
+)
+
+// Run is a drill in the status.
+type Run struct {
+	Outcome, Backup  string
+	Scheduled, Ended time.Time
+}
+
+// Success is a drill that has restored its backup.
+type Success struct {
+	Ended    time.Time
+	Took     time.Duration
+	Revision int64
+}
+
+// Report is the part of the status that is about drills. LastRun is nil if there was no drill, LastSuccess if none has succeeded.
+type Report struct {
+	LastRun     *Run
+	LastSuccess *Success
+	// WaitsFor is why one that is due has not begun.
+	WaitsFor  string
+	Condition state.Condition
+}
+
+// Conditions of an EtcdCluster.
+const (
+	// `True`: the last drill restored its backup. `False`: it failed. `Unknown`: none has ended yet. See docs/drills.md.
+	Drilled = "Drilled"
+)
+
+// Reasons of Drilled.
+const (
+	// No drill has ended yet.
+	ReasonPending state.Reason = "DrillPending"
+	// An event: the operator begins a drill.
+	ReasonBegun state.Reason = "DrillBegun"
+	// An event: a drill is due, but something is in the way: read the message.
+	ReasonWaiting state.Reason = "DrillWaiting"
+	// The last drill restored its backup.
+	ReasonSucceeded state.Reason = "DrillSucceeded"
+	// The last drill did not restore its backup, and a restore would fail as well: read the message.
+	ReasonFailed state.Reason = "DrillFailed"
+)
+
+// Begin makes the EtcdCluster of a drill.
+type Begin struct {
+	Scheduled time.Time
+	Backup    string
+}
+
+// Decision has the next step and the status that follow, and when the next round begins.
+type Decision struct {
+	// Begin is the drill to begin; nil if there is none.
+	Begin *Begin
+	// End is whether the EtcdCluster of the drill is to be deleted.
+	End    bool
+	Report Report
+	Events []state.Event
+	// Next is when the schedule comes round again. If that is past, something is in the way.
+	Next time.Time
+	// Overdue is until when a drill has to have succeeded: that of the second run after the last one that has, and its time.
+	Overdue      time.Time
+	RequeueAfter time.Duration
+}
+
+// When to look again: after a step, and while a drill runs or waits. Its end is also heard of.
+const (
+	soon    = time.Second
+	running = 15 * time.Second
+	waiting = time.Minute
+)
+
+// Decide decides what happens next. The outcome of a drill is recorded before its EtcdCluster is deleted, so that no drill is begun
+// twice.
+func Decide(o Observation) (Decision, error) {
+	d := Decision{}
+	if o.Spec == nil {
+		// Without spec.backup.drill the status says nothing about drills.
+		d.End = o.Drill != nil && !o.Drill.Terminating
+		return d, nil
+	}
+	parsed, err := schedule.Parse(Field, o.Spec.Schedule, o.Spec.TimeZone)
+	if err != nil && o.Drill == nil {
+		d.Report = o.Recorded // One that runs goes on.
+		if d.Report.WaitsFor = err.Error(); d.Report.WaitsFor != o.Recorded.WaitsFor {
+			d.addEvent(true, schedule.ReasonInvalid, err.Error())
+		}
+		return d, err
+	}
+	d.Report = o.Recorded
+	d.Report.WaitsFor = ""
+	if d.Report.Condition.Type == "" {
+		d.Report.Condition = state.Condition{Type: Drilled, Status: state.Unknown, Reason: ReasonPending, Message: "no drill has ended yet", Since: o.Now}
+	}
+	if parsed != nil && !o.Spec.Suspended {
+		d.Next = parsed.Next(o.Now)
+	}
+	switch last := o.Recorded.LastRun; {
+	case o.Drill != nil:
+		o.checkDrill(&d)
+	case last != nil && last.Outcome == Running:
+		o.recordEnd(&d, *last, Failed, fmt.Sprintf("the EtcdCluster %s was deleted before the drill had ended", o.Name))
+		d.RequeueAfter = soon
+	case !o.Spec.Suspended:
+		o.begin(&d, parsed)
+	}
+	o.overdue(&d, parsed)
+	return d, nil
+}
+
+// checkDrill looks whether a drill runs, has succeeded or has failed.
+func (o Observation) checkDrill(d *Decision) {
+	seen := o.Drill
+	run := Run{Outcome: Running, Scheduled: seen.Scheduled, Backup: seen.Backup}
+	last := o.Recorded.LastRun
+	known := last != nil && last.Scheduled.Equal(seen.Scheduled)
+	d.RequeueAfter = running
+	// While no operator runs, a drill does not get on.
+	switch age := min(o.Now.Sub(seen.Started), o.Now.Sub(o.WatchedSince)); {
+	case known && last.Outcome != Running:
+		d.End = !seen.Terminating
+	case seen.Completed && seen.Available:
+		took := max(seen.Compared.Sub(seen.Started), 0)
+		d.Report.LastSuccess = &Success{Ended: o.Now, Took: took, Revision: seen.Revision}
+		o.recordEnd(d, run, Succeeded, fmt.Sprintf("the EtcdBackup %s was restored into a cluster of its own within %s: %s at revision %d, which were compared",
+			run.Backup, took.Round(time.Second), state.Keys(seen.Keys), seen.Revision))
+		d.End = !seen.Terminating
+	case seen.Failed:
+		o.recordEnd(d, run, Failed, fmt.Sprintf("the EtcdBackup %s could not be restored: %s", run.Backup, seen.Message))
+		d.End = !seen.Terminating
+	case seen.Terminating:
+		o.recordEnd(d, run, Failed, fmt.Sprintf("the EtcdCluster %s was deleted before the drill had ended", o.Name))
+	case age > o.timeout():
+		o.recordEnd(d, run, Failed, fmt.Sprintf("the EtcdBackup %s was not restored within %s: %s", run.Backup, o.timeout(), cmp.Or(seen.Message, "nothing was heard of its EtcdRestore")))
+		d.End = true
+	default:
+		if !known {
+			d.addEvent(false, ReasonBegun, fmt.Sprintf("the EtcdBackup %s is restored into the EtcdCluster %s, to see whether it can be and how long that takes", run.Backup, o.Name))
+		}
+		d.Report.LastRun = &run
+		d.RequeueAfter = min(running, o.timeout()-age+soon)
+	}
+}
+
+// recordEnd records the end of a drill.
+func (o Observation) recordEnd(d *Decision, run Run, outcome, message string) {
+	run.Outcome, run.Ended = outcome, o.Now
+	d.Report.LastRun = &run
+	status, reason := state.False, ReasonFailed
+	if outcome == Succeeded {
+		status, reason = state.True, ReasonSucceeded
+	}
+	d.Report.Condition = state.Condition{Type: Drilled, Status: status, Reason: reason, Message: message}.Following(o.Recorded.Condition, o.Now)
+	d.addEvent(outcome != Succeeded, reason, message)
+}
+
+// begin begins one that is due, if nothing is in the way. Of all that were missed it is one.
+func (o Observation) begin(d *Decision, parsed cron.Schedule) {
+	due, last := schedule.Latest(parsed, o.Now), o.Since
+	if run := o.Recorded.LastRun; run != nil && run.Scheduled.After(last) && !schedule.IsToCome(run.Scheduled, o.Now) {
+		last = run.Scheduled
+	}
+	if !due.After(last) {
+		if !d.Next.IsZero() {
+			d.RequeueAfter = max(d.Next.Sub(o.Now), soon)
+		}
+		return
+	}
+	waits := state.Problem{Reason: ReasonWaiting}
+	switch {
+	case !o.NameProblem.IsZero():
+		waits = o.NameProblem
+	case o.Blocked != "":
+		waits.Message = o.Blocked
+	case o.Backup == "":
+		waits.Message = "there is no complete EtcdBackup of the cluster that could be restored: make one, or set spec.backup.schedule"
+	default:
+		// The status keeps the obstacle until the EtcdCluster exists: the API server may refuse to make it.
+		d.Begin, d.RequeueAfter, d.Report.WaitsFor = &Begin{Scheduled: due, Backup: o.Backup}, soon, o.Recorded.WaitsFor
+		return
+	}
+	d.Report.WaitsFor, d.Next, d.RequeueAfter = waits.Message, due, waiting
+	if waits.Message != o.Recorded.WaitsFor {
+		d.addEvent(waits.Reason == state.ReasonNameTaken, waits.Reason, "a drill is due and waits: "+waits.Message)
+	}
+}
+
+// overdue is until when one has to have succeeded. One that runs has its time.
+func (o Observation) overdue(d *Decision, parsed cron.Schedule) {
+	if parsed == nil || o.Spec.Suspended {
+		return
+	}
+	last := o.Since
+	if good := d.Report.LastSuccess; good != nil && good.Ended.After(last) && !schedule.IsToCome(good.Ended, o.Now) {
+		last = good.Ended
+	}
+	second := parsed.Next(parsed.Next(last))
+	if second.IsZero() {
+		return
+	}
+	d.Overdue = second.Add(o.timeout())
+	if run := o.Drill; run != nil && run.Started.Add(o.timeout()).After(d.Overdue) {
+		d.Overdue = run.Started.Add(o.timeout())
+	}
+}
+
+func (d *Decision) addEvent(warning bool, reason state.Reason, message string) {
+	d.Events = append(d.Events, state.Event{Warning: warning, Reason: reason, Message: message})
+}

@@ -1,0 +1,122 @@
+package plan
+
+import (
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/schedule"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+const (
+	// blockedAfter is how long an agent may take to begin, or to try again, before people are told.
+	blockedAfter = 30 * time.Second
+	// startLimit is how long it may take until the operator gives up: the schedule makes no other backup meanwhile.
+	startLimit = time.Hour
+	// longest is how long an agent may work. A snapshot that is older and has no manifest is removed, see docs/architecture/backup.md.
+	longest = 20 * time.Hour
+	// evictionLimit is how often the kubelet may evict it. It needs more room than its nodes have.
+	evictionLimit = 3
+)
+
+// isToBeMadeAnew is whether an agent would begin with a pod that nobody wants any more. One that works comes to its end.
+func (a Agent) isToBeMadeAnew() bool { return a.Outdated && a.waits() }
+
+// waits is whether an agent has not begun, or is about to try again.
+func (a Agent) waits() bool {
+	return a.Exists && !a.Running && !a.Ended && !a.Terminating && !a.Foreign
+}
+
+// idleSince is since when an agent does nothing.
+func (a Agent) idleSince() time.Time {
+	if a.ChangedAt.After(a.Since) {
+		return a.ChangedAt
+	}
+	return a.Since
+}
+
+// elapsed is how long ago something was that an agent has done. Other clocks than the operator's tell that, which may differ by hours: it
+// cannot be longer ago than the operator itself has begun.
+func (o Observation) elapsed(kind Kind, since time.Time) time.Duration {
+	begun := o.Recorded.StartedAt
+	if kind == Verify {
+		begun = o.Recorded.Condition(Complete).Since
+	}
+	if schedule.IsToCome(begun, o.Now) { // The operator's clock was ahead then.
+		return o.Now.Sub(since)
+	}
+	return min(o.Now.Sub(since), o.Now.Sub(begun))
+}
+
+// isBlocked is whether people have to see to it that an agent gets on. They are not told of what passes in a moment. One that runs says only why the last try
+// failed.
+func (o Observation) isBlocked(kind Kind, agent Agent) bool {
+	return agent.Message != "" && o.elapsed(kind, agent.Since) >= blockedAfter
+}
+
+// running says what an agent does, or why it does not.
+func (o Observation) running(kind Kind, what string, agent Agent) state.Problem {
+	doing := state.Problem{Reason: ReasonRunning, Message: what}
+	if agent.Message != "" {
+		doing.Message += "; " + agent.Message
+	}
+	if o.isBlocked(kind, agent) {
+		doing.Reason, doing.Message = ReasonBlocked, agent.Message
+	}
+	return doing
+}
+
+// starting says that an agent is started. If the API server has refused that, its words stay until there is one.
+func (o Observation) starting(condition, what string) state.Problem {
+	if before := o.Recorded.Condition(condition); before.Reason == ReasonBlocked {
+		return state.Problem{Reason: ReasonBlocked, Message: before.Message}
+	}
+	return state.Problem{Reason: ReasonRunning, Message: what}
+}
+
+// hopeless is why an agent is given up; empty if it is not.
+func (o Observation) hopeless(kind Kind, agent Agent) string {
+	if !agent.Exists || agent.Ended || agent.Since.IsZero() {
+		return ""
+	}
+	switch idle, worked := o.elapsed(kind, agent.idleSince()), o.elapsed(kind, agent.Since); {
+	case agent.Evictions >= evictionLimit:
+		return fmt.Sprintf("given up after its pod was evicted %d times: %s", agent.Evictions, agent.Message)
+	case !agent.Running && idle >= startLimit:
+		return strings.TrimSuffix(fmt.Sprintf("given up, since no agent has run for %s: %s", startLimit, agent.Message), ": ")
+	case agent.Running && worked >= o.limit():
+		return fmt.Sprintf("given up, since an agent has not ended within %s: a faster store, or agents with more CPU, may help", o.limit())
+	}
+	return ""
+}
+
+// limit is how long an agent may work. It grows with the data.
+func (o Observation) limit() time.Duration {
+	if o.Size == 0 {
+		return longest
+	}
+	return min(startLimit+state.SlowestTransfer(o.Size), longest)
+}
+
+// endAgents removes agents that work although nobody waits for them. One that has failed is left for people to look at.
+func (o Observation) endAgents(d *Decision, kinds ...Kind) {
+	for _, kind := range kinds {
+		if agent := o.Agents[kind]; agent.Exists && !agent.Foreign && !agent.Ended && !agent.Terminating {
+			d.Actions = append(d.Actions, RemoveAgent{kind})
+			d.RequeueAfter = whileWaiting
+		}
+	}
+}
+
+// replaceAgent removes an agent that has not begun, for another one as the spec asks for it.
+func (o Observation) replaceAgent(d *Decision, kind Kind) {
+	d.Actions = append(d.Actions, RemoveAgent{kind})
+	d.RequeueAfter = whileWaiting
+}
+
+// abandon gives an agent up whose node is lost. If it still runs, it does no harm: of two agents with the same backup the first one counts.
+func (o Observation) abandon(d *Decision, kind Kind) {
+	d.Actions = append(d.Actions, AbandonAgent{kind})
+	d.RequeueAfter = whileWaiting
+}

@@ -1,0 +1,233 @@
+package plan
+
+import (
+	"reflect"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+const quota = "Job nightly-backup gets no pod: exceeded quota: small"
+
+// begun is a backup whose agent was just made.
+func begun(t *testing.T, change func(*Observation)) *world {
+	t.Helper()
+	w := newWorld(change)
+	w.settle(t)
+	w.Agents[Backup] = Agent{Exists: true, Since: w.Now}
+	return w
+}
+
+// People are told within a minute why an agent does not run, once, and when it does.
+func TestAnAgentThatDoesNotRun(t *testing.T) {
+	w := begun(t, nil)
+	blocked := w.Agents[Backup]
+	blocked.Message = quota
+	w.Agents[Backup] = blocked
+	for range 12 {
+		w.step()
+	}
+	said := w.Recorded.Condition(Complete)
+	if said.Reason != ReasonBlocked || said.Message != quota || w.Recorded.Trouble().Message != quota || w.Now.Sub(blocked.Since) > time.Minute {
+		t.Errorf("after %s it says %+v", w.Now.Sub(blocked.Since), said)
+	}
+	// As long as only another try runs, they are told why the last one failed, which was the same.
+	w.Agents[Backup] = Agent{Exists: true, Since: blocked.Since, ChangedAt: w.Now, Running: true, Message: quota}
+	w.settle(t)
+	w.Agents[Backup] = Agent{Exists: true, Since: blocked.Since, ChangedAt: w.Now, Running: true}
+	w.settle(t)
+	if said := w.Recorded.Condition(Complete); said.Reason != ReasonRunning || !w.Recorded.Trouble().IsZero() {
+		t.Errorf("while it runs it says %+v", said)
+	}
+	if told := strings.Join(w.events, " "); told != "AgentRuns AgentBlocked AgentRuns" {
+		t.Errorf("people are told %s", told)
+	}
+}
+
+// No agent holds a schedule up for ever. One that works has more time for more data.
+func TestAnAgentIsGivenUp(t *testing.T) {
+	const hour = time.Hour
+	for name, c := range map[string]struct {
+		agent Agent
+		size  int64
+		after time.Duration
+		says  string
+	}{
+		"it is refused, and may not be soon":  {Agent{Message: quota}, 0, hour - time.Second, ""},
+		"it is refused":                       {Agent{Message: quota}, 0, hour, "no agent has run for 1h0m0s: " + quota},
+		"it works":                            {Agent{Running: true}, 0, 19 * hour, ""},
+		"it hangs":                            {Agent{Running: true}, 0, 20 * hour, "not ended within 20h0m0s"},
+		"it hangs over little":                {Agent{Running: true}, 1 << 30, 2 * hour, "not ended within 1h17m4s"},
+		"it works on much":                    {Agent{Running: true}, 8 << 30, 2 * hour, ""},
+		"it has worked, and tries once more":  {Agent{Message: "the store is away", ChangedAt: now.Add(9 * hour)}, 0, 9*hour + time.Minute, ""},
+		"its node has no room, as it seems":   {Agent{Message: "no disk", Evictions: 2}, 0, time.Minute, ""},
+		"no node has room":                    {Agent{Message: "no disk", Evictions: 3}, 0, time.Minute, "evicted 3 times: no disk"},
+		"it has ended, and its Job is slower": {Agent{Ended: true, Stored: stored}, 0, 99 * hour, ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c.agent.Exists, c.agent.Since = true, now
+			w := newWorld(func(o *Observation) {
+				o.HasFinalizer, o.Size, o.Agents[Backup], o.Recorded.StartedAt, o.Recorded.Path = true, c.size, c.agent, now, o.Path
+			})
+			w.Now = now.Add(c.after)
+			d := w.step()
+			if failed := w.Recorded.Phase == PhaseFailed; failed != (c.says != "") || !strings.Contains(w.Recorded.Condition(Complete).Message, c.says) {
+				t.Errorf("it says %+v", w.Recorded)
+			}
+			if c.says != "" && !reflect.DeepEqual(d.Actions, []Action{RemoveAgent{Backup}}) {
+				t.Errorf("it does %+v", d.Actions)
+			}
+			// The same for a trial, which says nothing of the backup.
+			if c.agent.Ended {
+				return
+			}
+			w = taken(t, func(o *Observation) { o.Size = c.size })
+			begun := w.Recorded.Condition(Complete).Since
+			c.agent.Since, c.agent.ChangedAt = begun, c.agent.ChangedAt.Add(begun.Sub(now))
+			w.Agents[Verify], w.Now = c.agent, begun.Add(c.after)
+			w.step()
+			if tried := w.Recorded.Condition(Verified); (tried.Reason == ReasonNotTried) != (c.says != "") || tried.Status != state.Unknown {
+				t.Errorf("the trial is %+v", tried)
+			}
+		})
+	}
+}
+
+// An operator whose clock is ahead of the others gives up no agent that has just begun.
+func TestAClockThatIsAhead(t *testing.T) {
+	w := begun(t, nil)
+	w.Agents[Backup] = Agent{Exists: true, Since: w.Now.AddDate(0, 0, -1)}
+	w.settle(t)
+	w.is(t, PhaseRunning, state.False, state.Unknown)
+	w.ends(Backup, Agent{Stored: stored})
+	w.settle(t)
+	w.Agents[Verify] = Agent{Exists: true, Since: w.Now.AddDate(0, 0, -1)}
+	w.settle(t)
+	w.is(t, PhaseVerifying, state.True, state.Unknown)
+}
+
+// An operator whose clock was ahead when it began a backup gives up its agent as others do. Until then the schedule makes no other.
+func TestAClockThatWasAhead(t *testing.T) {
+	w := begun(t, nil)
+	w.Recorded.StartedAt = w.Now.AddDate(1, 0, 0)
+	w.Agents[Backup] = Agent{Exists: true, Since: w.Now.Add(-time.Hour), Message: quota}
+	w.settle(t)
+	w.is(t, PhaseFailed, state.False, state.Unknown, "no agent has run for 1h0m0s")
+}
+
+// The clock of the operator that takes over may be a little behind that of the one before. That makes an agent no older which has just begun, although the API
+// server's clock is behind both.
+func TestClocksOfTwoOperators(t *testing.T) {
+	w := begun(t, nil)
+	w.Recorded.StartedAt = w.Now.Add(30 * time.Second)
+	w.Agents[Backup] = Agent{Exists: true, Since: w.Now.Add(-2 * time.Hour)}
+	w.settle(t)
+	w.is(t, PhaseRunning, state.False, state.Unknown)
+}
+
+// An operator that could not remove an agent that it has given up does so later.
+func TestAnAgentThatWasGivenUpGoes(t *testing.T) {
+	w := begun(t, nil)
+	w.Recorded.Phase = PhaseFailed
+	if d := w.settle(t); len(w.Agents) > 0 || d.RequeueAfter != 0 {
+		t.Errorf("there are %+v, and it is looked again after %s", w.Agents, d.RequeueAfter)
+	}
+	w.ends(Backup, Agent{Failed: true, Message: "no"})
+	if w.settle(t); len(w.Agents) != 1 {
+		t.Error("one that has failed is not there to be looked at")
+	}
+}
+
+// A change of the agent section takes effect at once, but for an agent that works.
+func TestAnAgentWithAnOutdatedPod(t *testing.T) {
+	w := begun(t, nil)
+	w.Agents[Backup] = Agent{Exists: true, Since: w.Now, Outdated: true, Running: true}
+	if w.settle(t); w.started[Backup] != 1 {
+		t.Error("one that works is ended")
+	}
+	w.Agents[Backup] = Agent{Exists: true, Since: w.Now, Outdated: true, Message: quota}
+	if w.settle(t); w.started[Backup] != 2 {
+		t.Errorf("started %v", w.started)
+	}
+	w.ends(Backup, Agent{Stored: stored})
+	w.settle(t)
+	w.ends(Verify, Agent{Failed: true, Message: "out of memory"})
+	w.settle(t)
+	w.is(t, PhaseCompleted, state.True, state.Unknown, "out of memory")
+	w.ends(Verify, Agent{Failed: true, Message: "out of memory", Outdated: true})
+	if w.settle(t); w.started[Verify] != 2 {
+		t.Errorf("started %v", w.started)
+	}
+}
+
+// All trials that failed are repeated when the agent section is changed or the operator upgraded, but not at the same time.
+func TestTrialsAreRepeatedOneByOne(t *testing.T) {
+	w := taken(t, nil)
+	w.ends(Verify, Agent{Failed: true, Message: "no room"})
+	w.settle(t)
+	w.ends(Verify, Agent{Failed: true, Message: "no room", Outdated: true})
+	w.OtherTrial = true
+	if d := w.settle(t); w.started[Verify] != 1 || d.RequeueAfter != betweenTrials {
+		t.Errorf("beside another one started %v, and it is looked again after %s", w.started, d.RequeueAfter)
+	}
+	w.OtherTrial = false
+	if w.settle(t); w.started[Verify] != 2 {
+		t.Errorf("started %v", w.started)
+	}
+}
+
+// An agent on a node that is lost never ends. Another one takes its place, in each phase.
+func TestAnAgentWhoseNodeIsLost(t *testing.T) {
+	w := begun(t, nil)
+	lost := Agent{Exists: true, Since: w.Now, Lost: true, Terminating: true}
+	w.Agents[Backup] = lost
+	if d := w.step(); !reflect.DeepEqual(d.Actions, []Action{AbandonAgent{Backup}}) {
+		t.Fatalf("it does %+v", d.Actions)
+	}
+	w.settle(t)
+	w.ends(Backup, Agent{Stored: stored})
+	w.settle(t)
+	w.Agents[Verify] = lost
+	w.settle(t)
+	w.Deleting, w.Agents[Verify] = true, lost
+	w.settle(t)
+	w.Agents[Delete] = lost
+	w.settle(t)
+	if w.started[Backup] != 2 || w.started[Verify] != 2 || w.started[Delete] != 2 {
+		t.Errorf("started %v", w.started)
+	}
+}
+
+// What the API server says when it refuses an agent stays until there is one, and is told once.
+func TestAnAgentThatIsRefused(t *testing.T) {
+	w := newWorld(func(o *Observation) { o.HasFinalizer = true })
+	for n := range 3 {
+		d := Decide(w.Observation)
+		if !reflect.DeepEqual(d.Actions, []Action{StartAgent{Backup}}) {
+			t.Fatalf("it does %+v", d.Actions)
+		}
+		report, events := d.Report.Refused(w.Now, Backup, "a policy denied the request")
+		if w.Recorded = report; len(events) > 0 != (n == 0) || n > 0 && !reflect.DeepEqual(d.Report, report) {
+			t.Errorf("round %d tells %+v, of %+v", n, events, report)
+		}
+		w.Now = w.Now.Add(time.Second)
+	}
+	w.settle(t)
+	w.is(t, PhaseRunning, state.False, state.Unknown, "an agent is making the backup")
+	for kind, condition := range map[Kind]string{Verify: Verified, Delete: Complete} {
+		if report, _ := w.Recorded.Refused(w.Now, kind, "no"); report.Condition(condition).Message != "no" {
+			t.Errorf("%s: %+v", kind, report)
+		}
+	}
+}
+
+// Data that another EtcdBackup stands for stays, or that would say what is no longer so.
+func TestSharedDataStays(t *testing.T) {
+	w := taken(t, func(o *Observation) { o.Verify = false })
+	w.Deleting, w.SharedBy = true, "adopted"
+	if w.settle(t); !w.gone || w.started[Delete] != 0 || w.events[len(w.events)-1] != string(ReasonDataStays) {
+		t.Errorf("gone %v, started %v, told %v", w.gone, w.started, w.events)
+	}
+}

@@ -1,0 +1,159 @@
+package plan
+
+import (
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// When to look again. Jobs and the ends of their pods are watched; the cluster and the Secrets are not.
+const (
+	whileRunning = 5 * time.Second
+	whileWaiting = 5 * time.Second
+	atOnce       = time.Millisecond
+	// betweenTrials is when to look whether another trial is over.
+	betweenTrials = time.Minute
+	// A removal of the data that failed is tried again after as long as it has failed already: a store may be gone for good. What the store was
+	// told to keep is tried again once a day.
+	firstRest, longestRest, retainedRest = time.Minute, time.Hour, 24 * time.Hour
+)
+
+// Decide decides what happens next.
+func Decide(o Observation) Decision {
+	d := &Decision{Report: o.Recorded}
+	d.Report.ObservedGeneration = o.Generation
+	switch {
+	case o.Deleting:
+		o.remove(d)
+	case !o.HasFinalizer:
+		// Nothing is written anywhere that would not be removed again.
+		d.Actions, d.RequeueAfter = append(d.Actions, AddFinalizer{}), atOnce
+		if o.Recorded.Phase == "" { // Else somebody has taken it away, as kubectl replace does, and the backup is what it was.
+			o.setComplete(d, PhasePending, state.False, state.Problem{Reason: ReasonRunning, Message: "about to begin"})
+		}
+	case o.Recorded.Phase == PhaseFailed:
+		o.endAgents(d, Backup, Inspect)
+	case o.Recorded.Condition(Complete).Status != state.True:
+		o.storeBackup(d)
+	default:
+		o.verify(d)
+		o.probe(d)
+	}
+	d.Report.Readiness = d.Report.readiness(o.Now)
+	d.Events = append(d.Events, changeEvents(o.Recorded, d.Report)...)
+	return *d
+}
+
+// storeBackup brings the backup into the store, or finds it there.
+func (o Observation) storeBackup(d *Decision) {
+	kind := Backup
+	if o.Adopted {
+		kind = Inspect
+	}
+	agent := o.Agents[kind]
+	hopeless := o.hopeless(kind, agent)
+	switch {
+	case agent.Foreign:
+		o.wait(d, nameTaken(o.Name, kind))
+	case agent.Lost:
+		o.abandon(d, kind)
+	case agent.Terminating:
+		d.RequeueAfter = whileWaiting
+	case agent.Exists && o.Recorded.Path == "":
+		// It was to be replaced, and the operator was stopped before that. Nobody would know where it has put the backup: another one finds that.
+		o.replaceAgent(d, kind)
+	case agent.Ended && !agent.Failed && agent.Stored != nil:
+		d.Report.Stored = agent.Stored
+		o.setComplete(d, PhaseVerifying, state.True, state.Problem{Reason: ReasonStored, Message: o.stored(agent.Stored)})
+		d.Actions = append(d.Actions, RemoveAgent{kind})
+		// The next agent needs the result of this one, which has to be recorded first.
+		if d.RequeueAfter = atOnce; !o.skipTrial(d) {
+			d.Report.setCondition(o.Now, Verified, state.Unknown, state.Problem{Reason: ReasonRunning, Message: "it is about to be restored on trial"})
+		}
+	case agent.Ended && !agent.Failed:
+		// Its result is lost with its pod. Another agent finds the backup in the store, and reports again.
+		d.Actions = append(d.Actions, RemoveAgent{kind})
+		d.RequeueAfter = whileWaiting
+	case agent.Ended:
+		if agent.Unstored {
+			d.Report.Path = "" // Its deletion has no need of a store that may never have been there.
+		}
+		o.setComplete(d, PhaseFailed, state.False, state.Problem{Reason: ReasonFailed, Message: agent.Message})
+	case o.Replaced:
+		// It would be filed as a backup of the earlier one, and in time take the place of its last.
+		o.setComplete(d, PhaseFailed, state.False, state.Problem{Reason: ReasonFailed, Message: "there is another EtcdCluster of the name since it was begun: make another EtcdBackup"})
+		o.endAgents(d, kind)
+	case hopeless != "":
+		o.setComplete(d, PhaseFailed, state.False, state.Problem{Reason: ReasonFailed, Message: hopeless})
+		o.endAgents(d, kind)
+	case agent.isToBeMadeAnew():
+		o.replaceAgent(d, kind)
+	case kind == Backup && agent.waits() && o.ClusterProblem.Reason == ReasonClusterUnavailable:
+		// It would fail again and again, and then for good. Another one begins once the cluster can be backed up.
+		o.replaceAgent(d, kind)
+		d.Report.StartedAt = time.Time{}
+		if agent.Unstored {
+			d.Report.Path = "" // By then the cluster may have another store, and nothing has to be removed from this one.
+		}
+		o.setComplete(d, PhasePending, state.False, o.ClusterProblem)
+	case agent.Exists:
+		o.setComplete(d, PhaseRunning, state.False, o.running(kind, "an agent is making the backup", agent))
+		d.RequeueAfter = whileRunning
+	case !o.StoreProblem.IsZero() && o.StoreLeft:
+		// Whoever moved the cluster may have deleted the Secret of the earlier store for good. The schedule would make no backup while this one waits for it.
+		o.setComplete(d, PhaseFailed, state.False, state.Problem{Reason: ReasonFailed, Message: "the cluster has another store since it was begun: make another EtcdBackup; " + o.StoreProblem.Message})
+	case !o.StoreProblem.IsZero():
+		o.wait(d, o.StoreProblem)
+	case kind == Backup && !o.ClusterProblem.IsZero():
+		o.wait(d, o.ClusterProblem)
+	default:
+		d.Report.Path = o.Path
+		if d.Report.StartedAt.IsZero() {
+			d.Report.StartedAt = o.Now
+		}
+		o.setComplete(d, PhaseRunning, state.False, o.starting(Complete, "an agent is started"))
+		d.Actions = append(d.Actions, StartAgent{kind})
+		d.RequeueAfter = whileRunning
+	}
+}
+
+func (o Observation) wait(d *Decision, what state.Problem) {
+	o.setComplete(d, PhasePending, state.False, what)
+	d.RequeueAfter = whileWaiting
+}
+
+func (o Observation) stored(s *Stored) string {
+	from := "member " + s.Member
+	if o.File != "" {
+		from = "file " + o.File
+	}
+	said := fmt.Sprintf("%s at revision %d, from %s with etcd %s; %d MiB, which take %d MiB at %s",
+		state.Keys(s.Keys), s.Revision, from, s.Version, mebibytes(s.Size), mebibytes(s.StoredSize), o.Path)
+	if o.OfArchive {
+		said += "; it belongs to a continuous archive, which removes it when it is older than spec.backup.continuous.keepFor of its EtcdCluster: do not rely on it for longer"
+	}
+	return said
+}
+
+// mebibytes are rounded up.
+func mebibytes(size int64) int64 { return (size + 1<<20 - 1) >> 20 }
+
+func nameTaken(backup string, kind Kind) state.Problem {
+	return state.Problem{Reason: state.ReasonNameTaken, Message: fmt.Sprintf("Job %s exists and is not this backup's: delete it, or choose another name for the backup", JobName(backup, kind))}
+}
+
+// JobName is the name of the Job of a kind for an EtcdBackup.
+func JobName(backup string, kind Kind) string { return backup + "-" + strings.ToLower(string(kind)) }
+
+func (o Observation) setComplete(d *Decision, phase string, status state.ConditionStatus, p state.Problem) {
+	if status == "" {
+		status = state.False
+	}
+	d.Report.Phase = phase
+	d.Report.setCondition(o.Now, Complete, status, p)
+	if status != state.True && d.Report.Condition(Verified).Type == "" {
+		d.Report.setCondition(o.Now, Verified, state.Unknown, state.Problem{Reason: ReasonNotComplete, Message: "it is not complete"})
+	}
+}

@@ -1,0 +1,527 @@
+package plan
+
+import (
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+var now = time.Date(2026, 3, 1, 3, 15, 0, 0, time.UTC)
+
+// world is a small Kubernetes around Decide: what is decided happens, and agents end as a test wants.
+type world struct {
+	Observation
+	// started counts the agents that were started.
+	started map[Kind]int
+	gone    bool
+	events  []string
+}
+
+func newWorld(change func(*Observation)) *world {
+	w := &world{started: map[Kind]int{}, Observation: Observation{
+		Now: now, Name: "nightly", Generation: 1, Verify: true, Path: "default/demo/1b4e/nightly-0", Agents: map[Kind]Agent{},
+	}}
+	if change != nil {
+		change(&w.Observation)
+	}
+	return w
+}
+
+// step decides once, and lets it happen.
+func (w *world) step() Decision {
+	d := Decide(w.Observation)
+	w.Now = w.Now.Add(max(d.RequeueAfter, time.Second))
+	for _, e := range d.Events {
+		w.events = append(w.events, string(e.Reason))
+	}
+	w.Recorded = d.Report
+	for _, action := range d.Actions {
+		switch a := action.(type) {
+		case AddFinalizer:
+			w.HasFinalizer = true
+		case RemoveFinalizer:
+			w.HasFinalizer, w.gone = false, w.Deleting
+		case StartAgent:
+			w.started[a.Kind]++
+			w.Agents[a.Kind] = Agent{Exists: true}
+		case RemoveAgent:
+			delete(w.Agents, a.Kind)
+		case AbandonAgent:
+			delete(w.Agents, a.Kind)
+		}
+	}
+	return d
+}
+
+// settle steps until nothing is done any more.
+func (w *world) settle(t *testing.T) Decision {
+	t.Helper()
+	for range 50 {
+		before := fmt.Sprintf("%+v %+v", w.Recorded, w.Agents)
+		d := w.step()
+		if tried := w.Recorded.Condition(Verified); w.Recorded.Phase == PhaseCompleted && slices.Contains([]state.Reason{ReasonNotComplete, ReasonRunning}, tried.Reason) {
+			t.Errorf("it is completed, and whether it is good is not known yet: %+v", tried)
+		}
+		if w.gone || len(d.Actions) == 0 && before == fmt.Sprintf("%+v %+v", w.Recorded, w.Agents) {
+			return d
+		}
+	}
+	t.Fatalf("it goes on for ever: %+v", w.Recorded)
+	return Decision{}
+}
+
+func (w *world) ends(kind Kind, agent Agent) {
+	agent.Exists, agent.Ended, agent.EndedAt = true, true, w.Now
+	w.Agents[kind] = agent
+}
+
+func (w *world) is(t *testing.T, phase string, complete, verified state.ConditionStatus, words ...string) {
+	t.Helper()
+	c, v := w.Recorded.Condition(Complete), w.Recorded.Condition(Verified)
+	if w.Recorded.Phase != phase || c.Status != complete || v.Status != verified {
+		t.Errorf("phase %s, complete %+v, verified %+v; want %s, %s, %s", w.Recorded.Phase, c, v, phase, complete, verified)
+	}
+	for _, word := range words {
+		if !strings.Contains(c.Message+"\n"+v.Message, word) {
+			t.Errorf("neither %q nor %q has %q", c.Message, v.Message, word)
+		}
+	}
+}
+
+var stored = &Stored{Ended: now, Member: "demo-1", Version: "3.6.16", Revision: 42, Keys: 7, Size: 3 << 20, StoredSize: 1 << 20}
+
+// taken is a backup that is complete, and about to be tried out if that is wanted.
+func taken(t *testing.T, change func(*Observation)) *world {
+	t.Helper()
+	w := newWorld(change)
+	w.settle(t)
+	kind := Backup
+	if w.Adopted {
+		kind = Inspect
+	}
+	w.ends(kind, Agent{Stored: stored})
+	w.settle(t)
+	return w
+}
+
+func TestABackupIsMadeAndTriedOut(t *testing.T) {
+	w := newWorld(nil)
+	if d := w.step(); !reflect.DeepEqual(d.Actions, []Action{AddFinalizer{}}) || w.Recorded.Path != "" {
+		t.Fatalf("first of all the object is held: %+v", d)
+	}
+	if d := w.step(); !reflect.DeepEqual(d.Actions, []Action{StartAgent{Backup}}) || d.Report.Path != w.Path || !d.Report.StartedAt.Equal(w.Recorded.StartedAt) {
+		t.Fatalf("where it will be is recorded before anything is there: %+v", d)
+	}
+	w.settle(t)
+	w.is(t, PhaseRunning, state.False, state.Unknown)
+	w.ends(Backup, Agent{Stored: stored})
+	w.settle(t)
+	w.is(t, PhaseVerifying, state.True, state.Unknown, "7 keys at revision 42, from member demo-1 with etcd 3.6.16; 3 MiB, which take 1 MiB")
+	if _, there := w.Agents[Backup]; there {
+		t.Error("the first agent is left")
+	}
+	w.ends(Verify, Agent{Took: 2 * time.Second})
+	w.settle(t)
+	w.is(t, PhaseCompleted, state.True, state.True, "in 2s", "compared: revision and number of keys are")
+	if len(w.Agents) > 0 || w.started[Backup] != 1 || w.started[Verify] != 1 {
+		t.Errorf("agents %+v, started %v", w.Agents, w.started)
+	}
+	if d := w.step(); d.RequeueAfter != 0 || !reflect.DeepEqual(d.Report, w.Recorded) {
+		t.Errorf("there is nothing to wait for: %+v", d)
+	}
+	if want := "[AgentRuns Stored AgentRuns Restored]"; fmt.Sprint(w.events) != want {
+		t.Errorf("events %v, want %s", w.events, want)
+	}
+}
+
+// An archiver does not ask whether an EtcdBackup stands for what it removes.
+func TestABackupOfAnArchive(t *testing.T) {
+	taken(t, func(o *Observation) { o.Adopted, o.OfArchive = true, true }).is(t, PhaseVerifying, state.True, state.Unknown, "a continuous archive, which removes it")
+}
+
+// kubectl replace takes the finalizer away. A backup stays what it is, also if its cluster is gone by then.
+func TestAFinalizerThatIsTakenAway(t *testing.T) {
+	w := taken(t, func(o *Observation) { o.Verify = false })
+	before := w.Recorded
+	w.HasFinalizer, w.ClusterProblem = false, state.Problem{Reason: "ClusterNotFound", Message: "it does not exist"}
+	if w.settle(t); !w.HasFinalizer || w.started[Backup] != 1 || !reflect.DeepEqual(w.Recorded, before) {
+		t.Errorf("held %v, started %v, %+v, want %+v", w.HasFinalizer, w.started, w.Recorded, before)
+	}
+}
+
+func TestWaitsBeforeABackup(t *testing.T) {
+	cluster, store := state.Problem{Reason: "ClusterUnavailable", Message: "no voter"}, state.Problem{Reason: "StoreMissing", Message: "no Secret"}
+	for name, c := range map[string]struct {
+		change func(*Observation)
+		says   string
+	}{
+		"for the cluster":        {func(o *Observation) { o.ClusterProblem = cluster }, "no voter"},
+		"for the store":          {func(o *Observation) { o.StoreProblem = store }, "no Secret"},
+		"for the store, adopted": {func(o *Observation) { o.StoreProblem, o.Adopted = store, true }, "no Secret"},
+		"for a name": {func(o *Observation) { o.Agents[Backup] = Agent{Exists: true, Foreign: true} },
+			"Job nightly-backup exists and is not this backup's"},
+	} {
+		w := newWorld(c.change)
+		d := w.settle(t)
+		w.is(t, PhasePending, state.False, state.Unknown, c.says)
+		if d.RequeueAfter == 0 || len(w.started) > 0 || w.Recorded.Path != "" {
+			t.Errorf("%s: %+v, started %v", name, d, w.started)
+		}
+		w.ClusterProblem, w.StoreProblem = state.Problem{}, state.Problem{}
+		delete(w.Agents, Backup)
+		w.settle(t)
+		w.is(t, PhaseRunning, state.False, state.Unknown)
+	}
+	// A backup that is in the store already needs no cluster.
+	w := newWorld(func(o *Observation) { o.ClusterProblem, o.Adopted = cluster, true })
+	w.settle(t)
+	if w.started[Inspect] != 1 || w.started[Backup] != 0 {
+		t.Errorf("started %v", w.started)
+	}
+}
+
+func TestABackupThatFails(t *testing.T) {
+	w := newWorld(nil)
+	w.settle(t)
+	w.Agents[Backup] = Agent{Exists: true, Message: "the bucket is away"}
+	w.settle(t)
+	w.is(t, PhaseRunning, state.False, state.Unknown, "the bucket is away")
+	w.ends(Backup, Agent{Failed: true, Message: "the bucket is still away"})
+	w.settle(t)
+	w.is(t, PhaseFailed, state.False, state.Unknown, "the bucket is still away")
+	delete(w.Agents, Backup)
+	w.settle(t)
+	if w.started[Backup] != 1 {
+		t.Error("a backup that has failed is not made after all: it would be of another moment")
+	}
+}
+
+// A backup that was begun, and has to wait for its cluster, may miss the Secret of a store that the cluster has left. It holds up no others.
+func TestABackupInAStoreThatWasLeft(t *testing.T) {
+	for left, phase := range map[bool]string{true: PhaseFailed, false: PhasePending} {
+		w := newWorld(nil)
+		w.settle(t)
+		delete(w.Agents, Backup)
+		w.StoreLeft, w.StoreProblem = left, state.Problem{Reason: "StoreMissing", Message: "Secret s3 does not exist"}
+		w.settle(t)
+		w.is(t, phase, state.False, state.Unknown, "Secret s3 does not exist")
+	}
+}
+
+// A backup that failed before anything was written can be deleted without its store, which may never have been there.
+func TestABackupOfWhichNothingIsStored(t *testing.T) {
+	for unstored, started := range map[bool]int{true: 0, false: 1} {
+		w := newWorld(nil)
+		w.settle(t)
+		w.ends(Backup, Agent{Failed: true, Unstored: unstored, Message: "there is no such bucket"})
+		w.settle(t)
+		w.is(t, PhaseFailed, state.False, state.Unknown, "there is no such bucket")
+		w.Deleting = true
+		if w.settle(t); w.gone != unstored || w.started[Delete] != started {
+			t.Errorf("unstored %v: gone %v, started %v", unstored, w.gone, w.started)
+		}
+	}
+}
+
+// An agent that finds no member to ask does not try until it has failed for good: the backup is made when the cluster can be backed up again. One that
+// works goes on.
+func TestABackupWaitsForItsCluster(t *testing.T) {
+	w := newWorld(nil)
+	w.settle(t)
+	w.ClusterProblem = state.Problem{Reason: ReasonClusterUnavailable, Message: "no voter"}
+	w.Agents[Backup] = Agent{Exists: true, Running: true}
+	w.settle(t)
+	w.is(t, PhaseRunning, state.False, state.Unknown)
+	w.Agents[Backup] = Agent{Exists: true, Unstored: true, Message: "no member can be asked"}
+	w.settle(t)
+	w.is(t, PhasePending, state.False, state.Unknown, "no voter")
+	if len(w.Agents) > 0 || w.started[Backup] != 1 || !w.Recorded.StartedAt.IsZero() || w.Recorded.Path != "" {
+		t.Errorf("agents %+v, started %v at %s, to be at %q", w.Agents, w.started, w.Recorded.StartedAt, w.Recorded.Path)
+	}
+	w.ClusterProblem = state.Problem{}
+	before := w.Now
+	w.settle(t)
+	w.is(t, PhaseRunning, state.False, state.Unknown)
+	if w.started[Backup] != 2 || w.Recorded.StartedAt.Before(before) {
+		t.Errorf("started %v at %s", w.started, w.Recorded.StartedAt)
+	}
+}
+
+// The operator was stopped before it could remove that agent, and the cluster serves again. Where the backup is has to be recorded before anything is there: nobody
+// could restore it without its cluster, or delete it.
+func TestAnAgentThatWasToGo(t *testing.T) {
+	w := newWorld(nil)
+	w.settle(t)
+	w.ClusterProblem = state.Problem{Reason: ReasonClusterUnavailable, Message: "no voter"}
+	left := Agent{Exists: true, Unstored: true, Message: "no member can be asked"}
+	w.Agents[Backup] = left
+	w.step()
+	w.Agents[Backup], w.ClusterProblem = left, state.Problem{}
+	w.settle(t)
+	w.ends(Backup, Agent{Stored: stored})
+	w.settle(t)
+	if w.is(t, PhaseVerifying, state.True, state.Unknown); w.Recorded.Path != w.Path {
+		t.Errorf("it is at %q, not at %q", w.Recorded.Path, w.Path)
+	}
+}
+
+// An agent that could not reach the cluster may reach the one that was made anew, whose data is not what was to be backed up.
+func TestABackupOfAClusterThatWasMadeAnew(t *testing.T) {
+	for _, there := range []bool{true, false} {
+		w := newWorld(nil)
+		w.settle(t)
+		w.Replaced = true
+		if !there {
+			delete(w.Agents, Backup) // As when its node was lost.
+		}
+		w.settle(t)
+		w.is(t, PhaseFailed, state.False, state.Unknown, "there is another EtcdCluster of the name")
+		if len(w.Agents) > 0 || w.started[Backup] != 1 {
+			t.Errorf("agents %+v, started %v", w.Agents, w.started)
+		}
+	}
+}
+
+// If the result of an agent is lost with its pod, another agent is started.
+func TestAResultThatIsLost(t *testing.T) {
+	w := newWorld(nil)
+	w.settle(t)
+	w.ends(Backup, Agent{})
+	w.settle(t)
+	w.is(t, PhaseRunning, state.False, state.Unknown)
+	w.ends(Backup, Agent{Stored: stored})
+	w.settle(t)
+	w.ends(Verify, Agent{})
+	w.settle(t)
+	w.is(t, PhaseVerifying, state.True, state.Unknown)
+	if w.started[Backup] != 2 || w.started[Verify] != 2 {
+		t.Errorf("started %v", w.started)
+	}
+}
+
+func TestTrials(t *testing.T) {
+	for name, c := range map[string]struct {
+		change   func(*Observation)
+		agent    *Agent
+		verified state.ConditionStatus
+		reason   state.Reason
+	}{
+		"not wanted":        {change: func(o *Observation) { o.Verify = false }, verified: state.Unknown, reason: ReasonNotWanted},
+		"no key":            {change: func(o *Observation) { o.Encrypted = true }, verified: state.Unknown, reason: ReasonNoIdentity},
+		"a key":             {change: func(o *Observation) { o.Encrypted, o.Readable = true, true }, agent: &Agent{Took: 1}, verified: state.True, reason: ReasonVerified},
+		"of what is there":  {change: func(o *Observation) { o.Adopted = true }, agent: &Agent{Took: 1}, verified: state.True, reason: ReasonVerified},
+		"it is not that":    {agent: &Agent{Failed: true, Differs: true, Message: "a bit is wrong"}, verified: state.False, reason: ReasonDiffers},
+		"it could not be":   {agent: &Agent{Failed: true, Message: "no room"}, verified: state.Unknown, reason: ReasonNotTried},
+		"the name is taken": {change: func(o *Observation) { o.Agents[Verify] = Agent{Exists: true, Foreign: true} }, verified: state.Unknown, reason: state.ReasonNameTaken},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := taken(t, c.change)
+			if c.agent != nil {
+				w.ends(Verify, *c.agent)
+				w.settle(t)
+			}
+			w.is(t, PhaseCompleted, state.True, c.verified)
+			if got := w.Recorded.Condition(Verified).Reason; got != c.reason {
+				t.Errorf("the reason is %s, want %s", got, c.reason)
+			}
+			before := fmt.Sprint(w.started)
+			if w.settle(t); fmt.Sprint(w.started) != before {
+				t.Errorf("then started %v, before %s", w.started, before)
+			}
+		})
+	}
+}
+
+// A backup of a member whose data was found to be wrong is not called good, whatever the trial says or has said: that compares it with what that member had. It
+// stays so when nobody remembers the member any more.
+func TestADoubtfulBackup(t *testing.T) {
+	const doubt = "it was taken from member demo-1"
+	for name, c := range map[string]struct {
+		trial    *Agent
+		verified state.ConditionStatus
+		reason   state.Reason
+	}{
+		"it was verified":        {&Agent{Took: 1}, state.Unknown, ReasonDoubtful},
+		"it is being tried":      {nil, state.Unknown, ReasonDoubtful},
+		"it could not be":        {&Agent{Failed: true}, state.Unknown, ReasonDoubtful},
+		"it was known to be bad": {&Agent{Failed: true, Differs: true}, state.False, ReasonDiffers},
+	} {
+		w := taken(t, nil)
+		if c.trial != nil {
+			w.ends(Verify, *c.trial)
+			w.settle(t)
+		}
+		w.Doubt = doubt
+		w.settle(t)
+		w.is(t, PhaseCompleted, state.True, c.verified)
+		w.Doubt = ""
+		w.Generation++
+		if d := w.settle(t); w.Recorded.Condition(Verified).Reason != c.reason || w.started[Verify] != 1 || d.RequeueAfter != 0 {
+			t.Errorf("%s: it is %+v, tried %d times", name, w.Recorded.Condition(Verified), w.started[Verify])
+		}
+		if trouble := w.Recorded.Trouble(); c.reason == ReasonDoubtful && (trouble.Message != doubt || w.events[len(w.events)-1] != string(ReasonDoubtful)) {
+			t.Errorf("%s: people are told %v, and the schedule %+v", name, w.events, trouble)
+		}
+	}
+}
+
+// A trial that failed is repeated when the spec has changed. One that found a difference, or none, is not.
+func TestATrialIsRepeatedForAnotherSpec(t *testing.T) {
+	for name, c := range map[string]struct {
+		agent Agent
+		again int
+	}{
+		"not tried": {Agent{Failed: true}, 2}, "differs": {Agent{Failed: true, Differs: true}, 1}, "verified": {Agent{Took: 1}, 1},
+	} {
+		w := taken(t, nil)
+		w.ends(Verify, c.agent)
+		w.settle(t)
+		w.Generation++
+		w.settle(t)
+		if w.started[Verify] != c.again {
+			t.Errorf("%s: tried %d times, want %d", name, w.started[Verify], c.again)
+		}
+	}
+	w := taken(t, func(o *Observation) { o.Verify = false })
+	w.Verify = true
+	w.Generation++
+	w.settle(t)
+	w.is(t, PhaseVerifying, state.True, state.Unknown)
+}
+
+func TestDeletion(t *testing.T) {
+	complete := func(t *testing.T) *world {
+		w := taken(t, func(o *Observation) { o.Verify = false })
+		w.Deleting, w.DeletingSince = true, w.Now
+		return w
+	}
+	t.Run("with its data", func(t *testing.T) {
+		w := complete(t)
+		w.settle(t)
+		w.is(t, PhaseDeleting, state.True, state.Unknown)
+		if w.gone || w.started[Delete] != 1 {
+			t.Fatalf("gone %v, started %v", w.gone, w.started)
+		}
+		w.ends(Delete, Agent{})
+		if w.settle(t); !w.gone {
+			t.Error("it stays")
+		}
+	})
+	t.Run("its data stays", func(t *testing.T) {
+		w := complete(t)
+		w.KeepData = true
+		if w.settle(t); !w.gone || w.started[Delete] != 0 {
+			t.Errorf("gone %v, started %v", w.gone, w.started)
+		}
+	})
+	t.Run("nothing was ever written", func(t *testing.T) {
+		w := newWorld(func(o *Observation) { o.StoreProblem = state.Problem{Reason: "StoreMissing", Message: "none"} })
+		w.settle(t)
+		w.Deleting = true
+		if w.settle(t); !w.gone || w.started[Delete] != 0 {
+			t.Errorf("gone %v, started %v", w.gone, w.started)
+		}
+	})
+	t.Run("while an agent runs", func(t *testing.T) {
+		w := newWorld(nil)
+		w.settle(t)
+		w.Deleting = true
+		if d := w.step(); !reflect.DeepEqual(d.Actions, []Action{RemoveAgent{Backup}}) {
+			t.Fatalf("the agent is ended first: %+v", d.Actions)
+		}
+		w.Agents[Backup] = Agent{Exists: true, Terminating: true}
+		if w.settle(t); w.started[Delete] != 0 {
+			t.Error("data is removed while an agent may still write")
+		}
+		delete(w.Agents, Backup)
+		if w.settle(t); w.started[Delete] != 1 || w.gone {
+			t.Errorf("started %v, gone %v", w.started, w.gone)
+		}
+	})
+	t.Run("the store is away", func(t *testing.T) {
+		w := complete(t)
+		w.settle(t)
+		w.ends(Delete, Agent{Failed: true, Message: "the bucket is away"})
+		w.step()
+		w.is(t, PhaseDeleting, state.True, state.Unknown, "the bucket is away; to leave the data where it is, set spec.deletionPolicy to Retain")
+		for range 20 {
+			w.step()
+		}
+		if w.started[Delete] != 2 || w.gone {
+			t.Errorf("started %v, gone %v", w.started, w.gone)
+		}
+		w.KeepData = true
+		if w.settle(t); !w.gone {
+			t.Error("it stays although its data may")
+		}
+	})
+	t.Run("the store is gone for good", func(t *testing.T) {
+		w := complete(t)
+		for w.Now.Sub(w.DeletingSince) < 24*time.Hour {
+			if w.Agents[Delete].Exists && !w.Agents[Delete].Ended {
+				w.ends(Delete, Agent{Failed: true, Message: "the bucket is away"})
+			}
+			w.step()
+		}
+		if w.started[Delete] < 24 || w.started[Delete] > 32 {
+			t.Errorf("within a day %d agents are started", w.started[Delete])
+		}
+	})
+	t.Run("the store keeps it", func(t *testing.T) {
+		w := complete(t)
+		w.settle(t)
+		w.ends(Delete, Agent{Failed: true, Retained: true, Message: "it is kept until May"})
+		for w.Now.Sub(w.DeletingSince) < 23*time.Hour {
+			w.step()
+		}
+		w.is(t, PhaseDeleting, state.True, state.Unknown, "it is kept until May; the operator tries again every day; to leave the data")
+		if w.started[Delete] != 1 {
+			t.Errorf("within a day %d agents are started", w.started[Delete])
+		}
+		for w.Now.Sub(w.DeletingSince) < 25*time.Hour {
+			w.step()
+		}
+		if w.started[Delete] != 2 {
+			t.Errorf("a day later %d agents are started", w.started[Delete])
+		}
+	})
+	t.Run("its Secret is gone", func(t *testing.T) {
+		w := complete(t)
+		w.StoreProblem = state.Problem{Reason: "StoreMissing", Message: "no Secret"}
+		w.settle(t)
+		w.is(t, PhaseDeleting, state.True, state.Unknown, "no Secret; to leave")
+	})
+	t.Run("while a restore reads it", func(t *testing.T) {
+		for _, keeps := range []bool{false, true} { // Without the object, the restore would not find its data either.
+			w := complete(t)
+			w.ReadBy, w.KeepData = "undo", keeps
+			if d := w.settle(t); w.gone || w.started[Delete] != 0 || d.RequeueAfter == 0 {
+				t.Errorf("gone %v, started %v", w.gone, w.started)
+			}
+			w.is(t, PhaseDeleting, state.True, state.Unknown, "waiting until EtcdRestore undo has filled")
+			w.ReadBy = ""
+			if w.settle(t); w.gone != keeps || w.started[Delete] != 1 && !keeps {
+				t.Errorf("afterwards gone %v, started %v", w.gone, w.started)
+			}
+		}
+	})
+	t.Run("with its namespace", func(t *testing.T) {
+		w := complete(t)
+		w.ReadBy = "undo"
+		w.NamespaceTerminating, w.StoreProblem = true, state.Problem{Reason: "StoreMissing", Message: "no Secret"}
+		if w.settle(t); !w.gone || w.started[Delete] != 0 || w.events[len(w.events)-1] != string(ReasonDataStays) {
+			t.Errorf("gone %v, started %v, events %v", w.gone, w.started, w.events)
+		}
+	})
+	t.Run("of what was never held", func(t *testing.T) {
+		w := newWorld(func(o *Observation) { o.Deleting = true })
+		if d := w.step(); len(d.Actions) > 0 || len(d.Events) > 0 {
+			t.Errorf("%+v", d)
+		}
+	})
+}

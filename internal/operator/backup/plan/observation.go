@@ -1,0 +1,103 @@
+// Package plan decides what happens next to an EtcdBackup. Like the core of clusters it is a pure function: it takes an Observation and
+// returns a Decision.
+package plan
+
+import (
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// Kind is a kind of agents.
+type Kind string
+
+// Kinds of agents. The words are those of their tasks.
+const (
+	Backup  Kind = "Backup"
+	Inspect Kind = "Inspect"
+	Verify  Kind = "Verify"
+	Probe   Kind = "Probe"
+	Delete  Kind = "Delete"
+)
+
+// Kinds are all of them.
+var Kinds = []Kind{Backup, Inspect, Verify, Probe, Delete}
+
+// Observation is all that a decision is made from.
+type Observation struct {
+	Now        time.Time
+	Name       string
+	Generation int64
+	Deleting   bool
+	// DeletingSince is when its deletion was asked for.
+	DeletingSince time.Time
+	// HasFinalizer is whether the object has our finalizer, by which its data can be removed before it goes.
+	HasFinalizer bool
+	// NamespaceTerminating is whether nothing can be made in the namespace any more.
+	NamespaceTerminating bool
+	// Adopted backups are in the store already.
+	Adopted bool
+	// OfArchive is whether it was made by the archiver of a continuous archive, which removes it in time.
+	OfArchive bool
+	// File is the snapshot that it is made of; empty if it is made of an etcd.
+	File string
+	// SharedBy is another EtcdBackup that stands for the same data; empty if there is none.
+	SharedBy string
+	// ReadBy is an EtcdRestore that has stopped its cluster to give it this data; empty if there is none.
+	ReadBy string
+	// Size is that of the database, in bytes; 0 if it is not known.
+	Size int64
+	// OtherTrial is whether another backup of the cluster is being tried out.
+	OtherTrial bool
+	// Verify is whether it is to be tried out, and KeepData whether its data outlives the object.
+	Verify, KeepData bool
+	// Path is where it is, or is to be, in the store.
+	Path string
+	// Doubt is why it may have wrong data although it is what its member had; empty if nothing says so.
+	Doubt string
+	// RecoveryPoint reports whether the recovery of its cluster relies on this backup, so that it is probed periodically.
+	RecoveryPoint bool
+	// SuspectSince is when a restore from it last failed or, for a recovery point, another backup of the cluster was found missing. Either triggers a probe.
+	SuspectSince time.Time
+	// Encrypted is whether a private key is needed to read it, and Readable whether there is one.
+	Encrypted, Readable bool
+	// Replaced is whether there is another EtcdCluster of the name since it was begun.
+	Replaced bool
+	// StoreLeft is whether its cluster has moved to another store since it was begun.
+	StoreLeft bool
+	// ClusterProblem is why it cannot be taken from the cluster now, and StoreProblem why the store cannot be used.
+	ClusterProblem, StoreProblem state.Problem
+	Agents                       map[Kind]Agent
+	Recorded                     Report
+}
+
+// Agent is the state of a Job.
+type Agent struct {
+	Exists bool
+	// Foreign is one of the name of ours that is not ours.
+	Foreign     bool
+	Terminating bool
+	// Ended is whether it will not run again, and Failed whether it has failed. Differs is whether it failed because the backup has other
+	// data than the cluster had, and Retained whether the store was told to keep what is to be deleted.
+	Ended, Failed, Differs, Retained bool
+	// Unstored is whether it has written nothing to the store.
+	Unstored bool
+	EndedAt  time.Time
+	// Since is when its Job was made, Running whether its pod runs, and ChangedAt when that last began or ended.
+	Since, ChangedAt time.Time
+	Running          bool
+	// Outdated is whether the spec asks for another pod by now.
+	Outdated bool
+	// Lost is whether its pod was to have ended long ago: its node is gone, and may never say what became of it.
+	Lost bool
+	// Evictions is how often the kubelet has ended its pod, for which its node had no room.
+	Evictions int
+	// Message is why it does not get on, or failed.
+	Message string
+	// Stored and Took are what it found out; nil and 0 if that cannot be read any more.
+	Stored *Stored
+	Took   time.Duration
+	// Present reports that a probe has found the backup, and Missing is the store's error if the backup is gone.
+	Present bool
+	Missing string
+}

@@ -1,0 +1,104 @@
+package plan
+
+import (
+	"cmp"
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+const (
+	// probeInterval is the time between two probes of a recovery point, and the timeout of a probe.
+	probeInterval = 5 * time.Minute
+	// maxProbeInterval limits the backoff for a missing backup, which is probed in case the store was only mounted or configured wrongly.
+	maxProbeInterval = 24 * time.Hour
+)
+
+// Missing reports whether the backup was found missing from the store.
+func (r Report) Missing() bool { return r.Condition(Verified).Reason == ReasonDataMissing }
+
+// probe checks that a completed backup is still in the store.
+func (o Observation) probe(d *Decision) {
+	agent := o.Agents[Probe]
+	switch {
+	case agent.Foreign:
+		o.startProbe(d, nameTaken(o.Name, Probe))
+	case agent.Lost:
+		o.abandon(d, Probe)
+	case agent.Terminating:
+		d.requeueWithin(whileWaiting)
+	case !agent.Exists:
+		o.startProbe(d, o.StoreProblem)
+	case agent.Ended || o.Now.Sub(agent.Since).Abs() >= probeInterval:
+		o.concludeProbe(d, agent)
+		d.Actions = append(d.Actions, RemoveAgent{Probe})
+		d.requeueWithin(whileWaiting)
+	default:
+		d.requeueWithin(whileRunning)
+	}
+}
+
+// startProbe starts a probe if one is due and no problem prevents it.
+func (o Observation) startProbe(d *Decision, problem state.Problem) {
+	wait, wanted := o.nextProbe(d.Report)
+	switch {
+	case !wanted:
+	case wait > 0:
+		d.requeueWithin(wait)
+	case !problem.IsZero():
+		d.Report, d.Events = d.Report.probeFailed(o.Now, problem.Message)
+		d.requeueWithin(probeInterval)
+	default:
+		d.Actions = append(d.Actions, StartAgent{Probe})
+		d.requeueWithin(whileRunning)
+	}
+}
+
+// nextProbe returns the time until the next probe, and whether one is needed at all.
+func (o Observation) nextProbe(r Report) (wait time.Duration, wanted bool) {
+	verified := r.Condition(Verified)
+	if r.Phase != PhaseCompleted || verified.Reason == ReasonDiffers {
+		return 0, false
+	}
+	last := r.CheckedAt
+	if last.IsZero() {
+		last = verified.Since
+	}
+	interval := probeInterval
+	switch {
+	case r.Missing():
+		interval = min(max(last.Sub(verified.Since), probeInterval), maxProbeInterval)
+	case !o.SuspectSince.Before(last) && !o.SuspectSince.After(o.Now):
+		return 0, true
+	case !o.RecoveryPoint:
+		return 0, false
+	}
+	// The absolute value keeps a timestamp from a clock that was ahead from suspending probes.
+	return interval - o.Now.Sub(last).Abs(), true
+}
+
+// concludeProbe records the result of a probe that has ended or timed out.
+func (o Observation) concludeProbe(d *Decision, agent Agent) {
+	d.Report.CheckedAt = o.Now
+	switch {
+	case agent.Missing != "":
+		o.conclude(d, state.False, ReasonDataMissing, "The backup is no longer in the store: "+agent.Missing)
+	case !agent.Present:
+		d.Report, d.Events = d.Report.probeFailed(o.Now, cmp.Or(agent.Message, "the agent returned no result"))
+	case d.Report.Missing():
+		d.Report.Phase = PhaseVerifying
+		d.Report.setCondition(o.Now, Verified, state.Unknown, state.Problem{Reason: ReasonRunning, Message: "The backup is in the store again"})
+	}
+}
+
+// probeFailed records an inconclusive probe. It changes no condition, because an unreachable store says nothing about the backup.
+func (r Report) probeFailed(now time.Time, cause string) (Report, []state.Event) {
+	r.CheckedAt = now
+	return r, []state.Event{{Warning: true, Reason: ReasonProbeFailed, Message: "Could not check whether the backup is still in the store: " + cause}}
+}
+
+func (d *Decision) requeueWithin(wait time.Duration) {
+	if d.RequeueAfter == 0 || wait < d.RequeueAfter {
+		d.RequeueAfter = wait
+	}
+}

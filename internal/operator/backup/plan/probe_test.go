@@ -1,0 +1,103 @@
+package plan
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+func verifiedBackup(t *testing.T) *world {
+	t.Helper()
+	w := taken(t, nil)
+	w.ends(Verify, Agent{Took: time.Second})
+	w.settle(t)
+	return w
+}
+
+// probedAfter reconciles until a probe starts, and returns how long that took. It returns -1 if no reconcile is scheduled.
+func (w *world) probedAfter() time.Duration {
+	start, before := w.Now, w.started[Probe]
+	for range 10 {
+		at := w.Now
+		d := w.step()
+		if w.started[Probe] > before {
+			w.Agents[Probe] = Agent{Exists: true, Since: at}
+			return at.Sub(start).Round(time.Minute)
+		}
+		if d.RequeueAfter == 0 {
+			break
+		}
+	}
+	return -1
+}
+
+// probeEnds lets the running probe end, and reconciles once.
+func (w *world) probeEnds(agent Agent) {
+	w.ends(Probe, agent)
+	w.step()
+}
+
+func TestProbe_MarksAMissingBackupUntilItReturns(t *testing.T) {
+	w := verifiedBackup(t)
+	if after := w.probedAfter(); after != -1 {
+		t.Fatalf("an older backup is probed after %s", after)
+	}
+	w.RecoveryPoint = true
+	for _, result := range []Agent{{Present: true}, {Missing: "no such object"}} {
+		w.is(t, PhaseCompleted, state.True, state.True)
+		if after := w.probedAfter(); after != 5*time.Minute {
+			t.Fatalf("probed after %s", after)
+		}
+		w.probeEnds(result)
+	}
+	w.RecoveryPoint = false
+	for _, want := range []time.Duration{5 * time.Minute, 5 * time.Minute, 10 * time.Minute, 20 * time.Minute} {
+		if after := w.probedAfter(); after < want || after > want+time.Minute {
+			t.Fatalf("a missing backup is probed after %s, want %s", after, want)
+		}
+		w.probeEnds(Agent{Missing: "no such object"})
+		w.is(t, PhaseCompleted, state.True, state.False, "The backup is no longer in the store: no such object")
+	}
+	w.probedAfter()
+	w.probeEnds(Agent{Present: true})
+	w.settle(t)
+	w.is(t, PhaseVerifying, state.True, state.Unknown)
+	w.ends(Verify, Agent{Took: time.Second})
+	w.settle(t)
+	w.is(t, PhaseCompleted, state.True, state.True)
+}
+
+func TestProbe_FollowsAFailedRestoreOnce(t *testing.T) {
+	w := verifiedBackup(t)
+	w.SuspectSince = w.Now
+	if after := w.probedAfter(); after != 0 {
+		t.Fatalf("probed after %s", after)
+	}
+	w.probeEnds(Agent{Present: true})
+	if after := w.probedAfter(); after != -1 {
+		t.Errorf("probed again after %s", after)
+	}
+}
+
+func TestProbe_KeepsTheVerdictIfInconclusive(t *testing.T) {
+	for name, fail := range map[string]func(*world){
+		"the store refuses":  func(w *world) { w.probedAfter(); w.ends(Probe, Agent{Failed: true, Message: "access is denied"}) },
+		"the pod is pending": func(w *world) { w.probedAfter(); w.Now = w.Now.Add(probeInterval) },
+		"the Secret is gone": func(w *world) {
+			w.Now, w.StoreProblem = w.Now.Add(probeInterval), state.Problem{Reason: "StoreMissing", Message: "no Secret"}
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := verifiedBackup(t)
+			w.RecoveryPoint = true
+			fail(w)
+			w.step()
+			w.is(t, PhaseCompleted, state.True, state.True)
+			if len(w.Agents) > 0 || !slices.Contains(w.events, string(ReasonProbeFailed)) {
+				t.Errorf("agents %+v, events %v", w.Agents, w.events)
+			}
+		})
+	}
+}

@@ -1,0 +1,60 @@
+package plan
+
+import (
+	"testing"
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/kstatus"
+)
+
+// TestReadiness: what deployment tools make of a backup.
+func TestReadiness(t *testing.T) {
+	lacks := func(reason state.Reason) func(*Observation) {
+		return func(o *Observation) { o.ClusterProblem = state.Problem{Reason: reason, Message: "not there"} }
+	}
+	for name, c := range map[string]struct {
+		change func(*Observation)
+		made   bool
+		trial  *Agent
+		after  time.Duration
+		want   string
+		reason state.Reason
+	}{
+		"being made":             {want: kstatus.InProgress, reason: ReasonRunning},
+		"being tried out":        {made: true, want: kstatus.InProgress, reason: ReasonRunning},
+		"verified":               {made: true, trial: &Agent{Took: 1}, want: kstatus.Current, reason: ReasonStored},
+		"not to be tried out":    {change: func(o *Observation) { o.Verify = false }, made: true, want: kstatus.Current, reason: ReasonStored},
+		"other data":             {made: true, trial: &Agent{Failed: true, Differs: true, Message: "a bit is wrong"}, want: kstatus.Failed, reason: ReasonDiffers},
+		"the cluster starts":     {change: lacks(ReasonClusterUnavailable), after: time.Hour, want: kstatus.InProgress, reason: ReasonClusterUnavailable},
+		"no cluster yet":         {change: lacks("ClusterNotFound"), want: kstatus.InProgress, reason: "ClusterNotFound"},
+		"no cluster for minutes": {change: lacks("ClusterNotFound"), after: time.Minute, want: kstatus.Failed, reason: "ClusterNotFound"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(c.change)
+			if c.made {
+				w = taken(t, c.change)
+			}
+			w.settle(t)
+			if c.trial != nil {
+				w.ends(Verify, *c.trial)
+				w.settle(t)
+			}
+			w.Now = w.Now.Add(c.after)
+			w.step()
+			said := w.Recorded.Readiness
+			if got := kstatus.Of(w.Generation, w.Recorded.ObservedGeneration, said); got != c.want || said[0].Reason != c.reason {
+				t.Errorf("%s, want %s for %s: %+v", got, c.want, c.reason, said)
+			}
+		})
+	}
+	t.Run("failed", func(t *testing.T) {
+		w := newWorld(nil)
+		w.settle(t)
+		w.ends(Backup, Agent{Failed: true, Message: "no room"})
+		w.settle(t)
+		if got := kstatus.Of(1, 1, w.Recorded.Readiness); got != kstatus.Failed || w.Recorded.Readiness[0].Message != "no room" {
+			t.Errorf("%s: %+v", got, w.Recorded.Readiness)
+		}
+	})
+}

@@ -1,0 +1,186 @@
+package plan
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// Stored is a backup in the store.
+type Stored struct {
+	Began, Ended time.Time
+	Member       string
+	Version      string
+	ClusterID    string
+	Revision     int64
+	Keys         int64
+	Hash         uint32
+	Size         int64
+	StoredSize   int64
+	Recipients   []string
+}
+
+// Report is the status of an EtcdBackup as a plain value.
+type Report struct {
+	ObservedGeneration int64
+	Phase              string
+	Conditions         []state.Condition
+	// Readiness are the conditions for deployment tools, which follow from these.
+	Readiness []state.Condition
+	// Path is where it is, or may be in part: it is recorded before anything is written there.
+	Path       string
+	StartedAt  time.Time
+	Stored     *Stored
+	VerifiedAt time.Time
+	Took       time.Duration
+	// CheckedAt is when the last probe ended.
+	CheckedAt time.Time
+}
+
+// Conditions of an EtcdBackup.
+const (
+	// `True`: the backup is in the store, whole.
+	Complete = "Complete"
+	// `True`: the backup was restored on trial, and is what the cluster had. `False`: do not rely on it. `Unknown`: it was not tried out.
+	Verified = "Verified"
+)
+
+// Phases, which sum the conditions up.
+const (
+	PhasePending   = "Pending"
+	PhaseRunning   = "Running"
+	PhaseVerifying = "Verifying"
+	PhaseCompleted = "Completed"
+	PhaseFailed    = "Failed"
+	PhaseDeleting  = "Deleting"
+)
+
+// Reasons of an EtcdBackup.
+const (
+	// An agent makes the backup, or restores it on trial.
+	ReasonRunning state.Reason = "AgentRuns"
+	// An agent does not run, or its last try failed: read the message. It begins as soon as what is in its way is gone, such as a quota. After an
+	// hour the operator gives up.
+	ReasonBlocked state.Reason = "AgentBlocked"
+	// The backup is in the store.
+	ReasonStored state.Reason = "Stored"
+	// The backup failed for good: read the message, and make another EtcdBackup.
+	ReasonFailed state.Reason = "BackupFailed"
+	// The trial restored what the cluster had.
+	ReasonVerified state.Reason = "Restored"
+	// The trial restored other data than the cluster had: do not rely on this backup.
+	ReasonDiffers state.Reason = "ContentDiffers"
+	// The backup is no longer in the store: take a new one. If the data returns, the operator verifies it again. See docs/backup.md#missing-backups.
+	ReasonDataMissing state.Reason = "DataMissing"
+	// An event only: the operator could not check whether the backup is still in the store. It tries again in five minutes.
+	ReasonProbeFailed state.Reason = "StoreCheckFailed"
+	// The backup was taken of a member whose data was found to be wrong later: rather restore another one. See docs/backup.md#doubtful-backups.
+	ReasonDoubtful state.Reason = "MemberWasWrong"
+	// The trial failed, which says nothing about the backup: read the message. The operator tries again when you change the spec, such
+	// as `agent`.
+	ReasonNotTried state.Reason = "TrialFailed"
+	// The operator does not try the backup out: `spec.verification` is `Never`.
+	ReasonNotWanted state.Reason = "NotWanted"
+	// The backup is encrypted: to have it tried out, name a Secret with a private key in `spec.encryption.identitySecret`.
+	ReasonNoIdentity state.Reason = "IdentityMissing"
+	// The trial waits until the backup is complete.
+	ReasonNotComplete state.Reason = "NotComplete"
+	// The operator cannot remove the data from the store: read the message. To leave the data there, set `spec.deletionPolicy` to `Retain`.
+	ReasonDeletionFailed state.Reason = "DeletionFailed"
+	// The operator removes the data from the store.
+	ReasonDeleting state.Reason = "Deleting"
+	// The namespace is being deleted, so that no agent can remove the data: remove it from the store yourself.
+	ReasonDataStays state.Reason = "DataStays"
+	// No voter of the cluster serves, or etcd says that members hold different data. The operator makes the backup as soon as that is over.
+	ReasonClusterUnavailable state.Reason = "ClusterUnavailable"
+	// The EtcdBackup that `spec.from` names is not there, not complete, or its `spec.sharedWith` does not name this namespace.
+	ReasonNotShared state.Reason = "NotShared"
+)
+
+// Condition finds a condition of the report.
+func (r Report) Condition(kind string) state.Condition {
+	for _, c := range r.Conditions {
+		if c.Type == kind {
+			return c
+		}
+	}
+	return state.Condition{}
+}
+
+// Trouble is why a backup is not made, has failed, or could not be tried out. It is empty while all goes well.
+func (r Report) Trouble() state.Problem {
+	said := r.Condition(Complete)
+	if said.Status == state.True {
+		said = r.Condition(Verified)
+	}
+	well := []state.Reason{"", ReasonRunning, ReasonDeleting, ReasonVerified, ReasonNotWanted, ReasonNoIdentity, ReasonNotComplete}
+	if slices.Contains(well, said.Reason) {
+		return state.Problem{}
+	}
+	return state.Problem{Reason: said.Reason, Message: said.Message}
+}
+
+// readiness is what deployment tools are told.
+func (r Report) readiness(now time.Time) []state.Condition {
+	complete := r.Condition(Complete)
+	ready, stalled := complete, false
+	if complete.Status == state.True && r.Phase != PhaseDeleting {
+		ready = r.Condition(Verified)
+	}
+	// With these reasons the backup may go on by itself, so that nobody has to be told yet.
+	patient := []state.Reason{ReasonRunning, ReasonDeleting, ReasonClusterUnavailable, ReasonNotShared}
+	switch {
+	case r.Phase == PhaseCompleted && r.Trouble().IsZero():
+		ready = complete
+	case r.Phase == PhaseCompleted, r.Phase == PhaseFailed:
+		ready.Status, stalled = state.False, true
+	default:
+		stalled = !slices.Contains(patient, ready.Reason) && now.Sub(ready.Since) >= state.StalledAfter
+		ready.Status = state.False
+	}
+	return state.Readiness(r.Readiness, now, ready, stalled)
+}
+
+// Refused is the report once the API server has refused to make an agent, and what people are told. It stays so until there is one.
+func (r Report) Refused(now time.Time, kind Kind, message string) (Report, []state.Event) {
+	before, condition, status := r, Complete, state.False
+	switch kind {
+	case Verify:
+		condition, status = Verified, state.Unknown
+	case Delete:
+		status = cmp.Or(r.Condition(Complete).Status, state.False)
+	case Probe:
+		return r.probeFailed(now, message)
+	case Backup, Inspect:
+	}
+	r.setCondition(now, condition, status, state.Problem{Reason: ReasonBlocked, Message: message})
+	r.Readiness = r.readiness(now)
+	return r, changeEvents(before, r)
+}
+
+// setCondition sets a condition.
+func (r *Report) setCondition(now time.Time, kind string, status state.ConditionStatus, p state.Problem) {
+	next := state.Condition{Type: kind, Status: status, Reason: p.Reason, Message: p.Message}.Following(r.Condition(kind), now)
+	r.Conditions = slices.Clone(r.Conditions)
+	if i := slices.IndexFunc(r.Conditions, func(c state.Condition) bool { return c.Type == kind }); i >= 0 {
+		r.Conditions[i] = next
+	} else {
+		r.Conditions = append(r.Conditions, next)
+	}
+}
+
+// changeEvents are events for the conditions whose status or reason has changed. There is none for a trial that waits for the backup.
+func changeEvents(old, now Report) []state.Event {
+	var events []state.Event
+	for _, c := range now.Conditions {
+		before := old.Condition(c.Type)
+		if before.Status == c.Status && before.Reason == c.Reason || c.Reason == ReasonNotComplete {
+			continue
+		}
+		normal := c.Status == state.True || slices.Contains([]state.Reason{ReasonRunning, ReasonNotWanted, ReasonDeleting}, c.Reason)
+		events = append(events, state.Event{Warning: !normal, Reason: c.Reason, Message: c.Message})
+	}
+	return events
+}

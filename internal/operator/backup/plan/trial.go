@@ -1,0 +1,119 @@
+package plan
+
+import (
+	"fmt"
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// verify tries the backup out, once.
+func (o Observation) verify(d *Decision) {
+	// The result of the first agent is recorded by now.
+	for _, kind := range []Kind{Backup, Inspect} {
+		if first := o.Agents[kind]; first.Exists && !first.Foreign && !first.Terminating {
+			d.Actions = append(d.Actions, RemoveAgent{kind})
+		}
+	}
+	agent := o.Agents[Verify]
+	switch {
+	case o.Doubt != "" && o.Recorded.Condition(Verified).Status != state.False:
+		o.endAgents(d, Verify) // It would only compare the backup with what that member had.
+		o.conclude(d, state.Unknown, ReasonDoubtful, o.Doubt)
+	case o.isConcluded():
+		o.endAgents(d, Verify)
+		if agent.Ended && !agent.Failed && !agent.Terminating {
+			d.Actions = append(d.Actions, RemoveAgent{Verify})
+		}
+		if o.awaitsTurn() {
+			d.RequeueAfter = betweenTrials
+		}
+	case o.skipTrial(d):
+	case agent.Foreign:
+		o.conclude(d, state.Unknown, state.ReasonNameTaken, nameTaken(o.Name, Verify).Message)
+		d.RequeueAfter = whileWaiting
+	case agent.Lost:
+		o.abandon(d, Verify)
+	case agent.Terminating:
+		d.RequeueAfter = whileWaiting
+	case agent.Ended:
+		o.concludeTrial(d, agent)
+	case o.hopeless(Verify, agent) != "":
+		o.conclude(d, state.Unknown, ReasonNotTried, o.hopeless(Verify, agent))
+		o.endAgents(d, Verify)
+	case agent.isToBeMadeAnew():
+		o.replaceAgent(d, Verify)
+	default:
+		o.runTrial(d, agent)
+	}
+}
+
+// skipTrial concludes that it is not to be tried out, or cannot be, if that is so.
+func (o Observation) skipTrial(d *Decision) bool {
+	switch {
+	case !o.Verify:
+		o.conclude(d, state.Unknown, ReasonNotWanted, "spec.verification is Never")
+	case o.Encrypted && !o.Readable:
+		o.conclude(d, state.Unknown, ReasonNoIdentity, "it is encrypted, and there is no private key to try it out with: name a Secret with one in spec.encryption.identitySecret")
+	default:
+		return false
+	}
+	return true
+}
+
+// isConcluded is whether another trial would show nothing new. A trial that failed is repeated once the spec has changed, or what the cluster says
+// of agents.
+func (o Observation) isConcluded() bool {
+	before := o.Recorded.Condition(Verified)
+	return before.Status == state.True || before.Reason == ReasonDiffers || before.Reason == ReasonDoubtful || before.Reason == ReasonDataMissing ||
+		before.Reason == ReasonNotTried && o.Recorded.ObservedGeneration == o.Generation && (!o.Agents[Verify].Outdated || o.awaitsTurn())
+}
+
+// awaitsTurn is whether a trial is repeated after another one of the cluster. The cluster's settings for agents change for all its backups at once, and
+// so does the image of agents when the operator is upgraded: many trials would fill the disks of the nodes, on which members may be, too.
+func (o Observation) awaitsTurn() bool {
+	return o.OtherTrial && o.Agents[Verify].Outdated && o.Recorded.Condition(Verified).Reason == ReasonNotTried
+}
+
+func (o Observation) conclude(d *Decision, status state.ConditionStatus, reason state.Reason, message string) {
+	d.Report.Phase = PhaseCompleted
+	d.Report.setCondition(o.Now, Verified, status, state.Problem{Reason: reason, Message: message})
+}
+
+// concludeTrial reads what an ended trial has shown.
+func (o Observation) concludeTrial(d *Decision, agent Agent) {
+	switch {
+	case !agent.Failed && agent.Took > 0:
+		d.Report.VerifiedAt, d.Report.Took = agent.EndedAt, agent.Took
+		compared := "revision, keys and hash"
+		if o.Recorded.Stored != nil && o.Recorded.Stored.Hash == 0 {
+			compared = "revision and number of keys"
+		}
+		o.conclude(d, state.True, ReasonVerified, fmt.Sprintf("restored on trial in %s, and compared: %s are what the cluster had", agent.Took.Round(time.Millisecond), compared))
+		d.Actions = append(d.Actions, RemoveAgent{Verify})
+	case agent.Failed && agent.Differs:
+		o.conclude(d, state.False, ReasonDiffers, agent.Message)
+	case agent.Failed && o.Recorded.Condition(Verified).Reason != ReasonNotTried:
+		o.conclude(d, state.Unknown, ReasonNotTried, agent.Message)
+	default:
+		// The spec has changed since, or what the agent found out is lost with its pod.
+		d.Report.Phase, d.RequeueAfter = PhaseVerifying, whileWaiting
+		d.Report.setCondition(o.Now, Verified, state.Unknown, state.Problem{Reason: ReasonRunning, Message: "another agent will restore it on trial"})
+		d.Actions = append(d.Actions, RemoveAgent{Verify})
+	}
+}
+
+// runTrial waits for the trial, or begins it.
+func (o Observation) runTrial(d *Decision, agent Agent) {
+	d.Report.Phase, d.RequeueAfter = PhaseVerifying, whileRunning
+	doing := o.running(Verify, "an agent is restoring it on trial", agent)
+	if !agent.Exists {
+		if !o.StoreProblem.IsZero() {
+			d.Report.setCondition(o.Now, Verified, state.Unknown, o.StoreProblem)
+			return
+		}
+		doing = o.starting(Verified, "an agent is started to restore it on trial")
+		d.Actions = append(d.Actions, StartAgent{Verify})
+	}
+	d.Report.setCondition(o.Now, Verified, state.Unknown, doing)
+}

@@ -1,0 +1,51 @@
+package decision
+
+import (
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/report"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// Decision is what is to happen next.
+type Decision struct {
+	// Actions are carried out in their order, after the report was written; the first failure ends the pass.
+	Actions []state.Action
+	// Report is the status to write.
+	Report state.Report
+	// Events tell people what changed since the last report.
+	Events []state.Event
+	// Cuts are the members that do not reach each other.
+	Cuts []state.Cut
+	// RequeueAfter is when to look again if nothing happens before.
+	RequeueAfter time.Duration
+	// RestsFor is for how long at most the members alone are asked how they are, unless something happens, see [Rest]. It is 0 if something is left to do.
+	RestsFor time.Duration
+	// Meanwhile is when to look after the members again while a step fails that none of them waits for; 0 if all is well with them.
+	Meanwhile time.Duration
+	// Refused is how a deletion has failed that is still to be made, once nothing else is to be done. The next observation has it again: that other steps
+	// succeed says nothing of this one.
+	Refused state.Failure
+}
+
+// Decide decides what happens next. See the package comment for its laws, and docs/architecture for the rules as a
+// table.
+func Decide(o state.Observation) Decision {
+	v := state.NewView(o)
+	p := plan.For(v)
+	r := report.Build(v, p)
+	return Decision{
+		Actions:      p.Actions,
+		Report:       r,
+		Events:       report.Events(v, r),
+		Cuts:         v.Partition.Cuts,
+		RequeueAfter: plan.RequeueAfter(v, p),
+		RestsFor:     restsFor(v, p, r),
+		Meanwhile:    p.Meanwhile,
+		Refused:      p.Refused.Failure,
+	}
+}
+
+// IsLongSilent is whether no member has answered for minutes. Nothing else has the operator look less often than at a settled cluster.
+func (d Decision) IsLongSilent() bool { return d.RequeueAfter > plan.RequeueSettled }

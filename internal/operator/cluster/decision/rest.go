@@ -1,0 +1,142 @@
+package decision
+
+import (
+	"slices"
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/report"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// longestRest is for how long only the members of a settled cluster are asked how they are, before all of it is looked at again: nobody tells the
+// operator of a Secret that changes, or of a time that has come. If it looks after users, it is restWithUsers: what others change of them is set back
+// within a minute.
+const (
+	longestRest   = 2 * time.Minute
+	restWithUsers = 30 * time.Second
+)
+
+// With hundreds of clusters each rests longer: a look at all of one reads a dozen objects and connects with every member, and the operator would be busy with
+// clusters to which nothing happens. It looks at a hundred in a minute, and with more than a thousand at as many as it takes to see each within ten minutes.
+const (
+	restForEach = 600 * time.Millisecond
+	restOfMany  = 10 * time.Minute
+)
+
+// Meanwhile it asks the members how they are: of more than 250 clusters some 17 in a second, but each at least once in a minute. Within that time clients can fill a
+// good part of a small quota. A quiet cluster, to which no client writes, is asked half as often: each question takes a TLS handshake.
+const (
+	askForEach  = 60 * time.Millisecond
+	askOfMany   = time.Minute
+	quietFactor = 2
+)
+
+// soonExpired is how long a certificate is valid at least for a cluster to rest longer than half a minute. One that lives for ten minutes is renewed when a
+// third of that is left, and its pods have the new one up to two minutes later.
+const soonExpired = time.Hour
+
+// expiresSoon is whether a certificate of the cluster does.
+func expiresSoon(v *state.View) bool {
+	return slices.ContainsFunc(v.Planes, func(p state.Plane) bool { return !p.Expires.IsZero() && p.Expires.Sub(v.Now) < soonExpired })
+}
+
+// RestsAmong is for how long a cluster rests at most if the operator has so many. chance, a random number from 0 to 1, makes that up to half as long again, or as short:
+// if a thousand clusters were made at the same time, the operator would otherwise look at all of them at the same time, again and again.
+func (d Decision) RestsAmong(clusters int, chance float64) time.Duration {
+	if d.RestsFor < longestRest {
+		return d.RestsFor
+	}
+	usual := min(time.Duration(clusters)*restForEach, restOfMany)
+	return max(d.RestsFor, time.Duration(float64(usual)*(0.5+chance)))
+}
+
+// AsksAmong is how soon the members of a settled cluster are asked again if the operator has so many. It is 0 if there is nobody to ask.
+func (d Decision) AsksAmong(clusters int, quiet bool) time.Duration {
+	if d.RequeueAfter == 0 {
+		return 0
+	}
+	every := min(time.Duration(clusters)*askForEach, askOfMany)
+	if quiet && d.RestsFor >= longestRest {
+		every *= quietFactor
+	}
+	return max(d.RequeueAfter, every)
+}
+
+// Rest is what the operator remembers of a cluster that has settled, see [Decision.RestsFor].
+type Rest struct {
+	// Since is since when nothing has happened to it, and LookedAt when all of it was looked at last.
+	Since, LookedAt time.Time
+	// AtMost is for how long it rests at most.
+	AtMost time.Duration
+	// Statuses are what the members said then.
+	Statuses []state.MemberStatus
+}
+
+// IsLong is whether a cluster rests for long. One that looks after users, say, is looked at again within half a minute.
+func (r Rest) IsLong() bool { return r.AtMost >= longestRest }
+
+// WasQuiet is whether no client has written to a cluster since the last look, by what its members say at the next one.
+func (r Rest) WasQuiet(statuses []state.MemberStatus) bool {
+	return !slices.ContainsFunc(r.Statuses, func(before state.MemberStatus) bool {
+		return slices.ContainsFunc(statuses, func(s state.MemberStatus) bool { return s.Revision != before.Revision })
+	})
+}
+
+// Asks are the members that are asked while the cluster rests if there are many clusters, as they were then: the leader alone, if it rests for long. The leader has
+// all alarms, and stops leading when the majority is lost. Readiness probes tell of the others, and Kubernetes of nodes that are lost.
+func (r Rest) Asks() []state.MemberStatus {
+	leader := slices.IndexFunc(r.Statuses, func(s state.MemberStatus) bool { return s.Answered && s.ID == s.LeaderID })
+	if leader < 0 || !r.IsLong() {
+		return r.Statuses
+	}
+	return r.Statuses[leader : leader+1]
+}
+
+// Lasts is whether there is nothing to decide anew, by what the members say at a moment. The longer nothing has happened, the longer that is so: whoever
+// has just changed something may change more. With many clusters each of these rests is longer, too, or the operator would look at new ones most of the time.
+func (r Rest) Lasts(now time.Time, statuses []state.MemberStatus) bool {
+	times := max(int(r.AtMost/longestRest), 1)
+	age, longest := now.Sub(r.LookedAt), min(max(r.LookedAt.Sub(r.Since), plan.RequeueSettled)*time.Duration(times), r.AtMost)
+	if age < 0 || age > longest || len(statuses) != len(r.Statuses) || !(state.Etcd{Statuses: statuses}).Agrees() {
+		return false
+	}
+	written := false
+	for i, s := range statuses {
+		before := r.Statuses[i]
+		if s.DBSizeInUse > before.DBSizeInUse/10*11+1<<20 {
+			return false // At this rate the database may soon be full.
+		}
+		written = written || s.Revision != before.Revision || s.DBSize != before.DBSize
+		if !saysLike(s, before) {
+			return false
+		}
+	}
+	return !written || age < report.FiguresEvery
+}
+
+// saysLike is whether a member says the same as before, but for what changes whenever somebody writes.
+func saysLike(s state.MemberStatus, o state.MemberStatus) bool {
+	return s.Member == o.Member && s.Answered == o.Answered && s.Listens == o.Listens && s.Error == o.Error && s.Refused == o.Refused &&
+		s.ClusterID == o.ClusterID && s.ID == o.ID && s.LeaderID == o.LeaderID && s.Learner == o.Learner &&
+		s.Version == o.Version && s.StorageVersion == o.StorageVersion && s.DowngradeTarget == o.DowngradeTarget &&
+		slices.Equal(s.Alarms, o.Alarms) && slices.Equal(s.ClusterAlarms, o.ClusterAlarms) && slices.Equal(s.AlarmIDs, o.AlarmIDs) && slices.Equal(s.Errors, o.Errors)
+}
+
+// restsFor is for how long a cluster rests with which nothing is left to do, and nothing is wrong: whoever has mended that, in a Secret or in etcd's member
+// list, waits until it is seen.
+func restsFor(v *state.View, p plan.Plan, r state.Report) time.Duration {
+	stopped := p.FixedPhase == state.PhaseHibernated && len(v.Etcd.Statuses) == 0
+	serves := p.FixedPhase == "" && v.Etcd.List.Known && v.Etcd.Agrees() && !v.Etcd.Doubtful && plan.RequeueAfter(v, p) == plan.RequeueSettled &&
+		!slices.ContainsFunc(v.ClusterMembers, func(m *state.MemberView) bool { return !m.Healthy })
+	wrong := slices.ContainsFunc(r.Conditions, func(c state.Condition) bool {
+		return report.IsBad(c) && c.Type != state.MembersSpread && c.Reason != state.ReasonSlowDisk && c.Reason != state.ReasonClockDiffers // These may last, and are measured every few minutes only.
+	})
+	switch {
+	case len(p.Actions) > 0, !p.Blocked.IsZero(), wrong, !stopped && !serves:
+		return 0
+	case v.Cluster.Recorded.Auth.Managed, serves && expiresSoon(v):
+		return restWithUsers
+	}
+	return longestRest
+}

@@ -1,0 +1,33 @@
+package plan
+
+import (
+	"fmt"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// othersCanJudge is whether a member that etcd blames may be removed if all others agree at that moment, whether or not it can be compared itself: see
+// IfOthersAgree.
+func othersCanJudge(v *state.View, m *state.MemberView) bool {
+	return v.IsCorrupt(m) && v.Data.Who == "" && v.ServingWithout(m.Name) >= 2
+}
+
+// undecidedData tells a person that only they can say whose data is right.
+func undecidedData(v *state.View) state.Problem {
+	if !v.Data.Undecided || v.Data.Who == "" {
+		return state.Problem{}
+	}
+	message := fmt.Sprintf("members hold different data, and no majority holds the same: %s. No member that serves is restarted, removed or added until you find out whose data is wrong, and say so: "+
+		"kubectl --namespace %s annotate --overwrite etcdcluster %s etcd.etcd.io/wrong-data=MEMBER", v.Data.Who, v.Cluster.Namespace, v.Cluster.Name)
+	for _, m := range v.ClusterMembers {
+		if m.Problem.Reason == state.ReasonDataDiffers {
+			message += fmt.Sprintf(`. Member %s does not start for that, and may have the right data: "Data differs" in the documentation says how to compare it, too`, m.Name)
+		}
+	}
+	return state.Problem{Reason: state.ReasonDataDiffers, Message: message}
+}
+
+// doubtsData is whether members may hold different data, and it is not settled whose is right. To settle it, the operator may need the history that they remember.
+func doubtsData(v *state.View) bool {
+	return v.Data.Who != "" || v.Cluster.Recorded.Data.Differs || v.RaisedAlarm() == state.AlarmCorrupt
+}

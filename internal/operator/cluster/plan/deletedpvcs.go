@@ -1,0 +1,33 @@
+package plan
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// losesVolume is whether somebody has deleted a claim of a member that has a pod. Kubernetes keeps it until the pod has stopped, and then deletes the volume,
+// too (https://kubernetes.io/docs/concepts/storage/persistent-volumes/#storage-object-in-use-protection).
+func losesVolume(m *state.MemberView) bool {
+	return m.Pod.Exists && !m.Pod.Deleting && slices.ContainsFunc(m.Volumes, func(v state.Volume) bool { return v.Deleting && v.Bound })
+}
+
+// DeletedClaims tells of the members that lose their data as soon as they stop, for whatever reason that is, and how to have others take their place before.
+func DeletedClaims(v *state.View) state.Problem {
+	var members []string
+	for _, m := range v.ClusterMembers {
+		if losesVolume(m) {
+			members = append(members, m.Name)
+		}
+	}
+	if len(members) == 0 {
+		return state.Problem{}
+	}
+	after := "to have others take their place before that, set the annotation etcd.etcd.io/replace-members to " + strings.Join(members, ",")
+	if !slices.ContainsFunc(members, func(name string) bool { return !slices.Contains(v.Cluster.Spec.Replace, name) }) {
+		after = "others take their place before that, as the annotation etcd.etcd.io/replace-members asks"
+	}
+	return state.Problem{Reason: state.ReasonClaimDeleted, Message: fmt.Sprintf("claims were deleted that pods still use, and their data goes as soon as the pods stop: those of %s; %s", state.Enumerate(members), after)}
+}

@@ -1,0 +1,20 @@
+package plan
+
+import "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+
+// awaitBootstrapData: a cluster that begins with the data of a backup is never founded. Until a restore has put that data on its volumes,
+// only the objects that members will need are made.
+func awaitBootstrapData(v *state.View) (Plan, bool) {
+	if !v.AwaitsData() {
+		return Plan{}, false
+	}
+	written, shut := certificates(v)
+	if shut {
+		return written, true
+	}
+	doing := Progress{Reason: state.ReasonRestoring, Activity: AwaitingBootstrapData, Name: v.Cluster.Spec.Bootstrap, Cause: v.Cluster.ActiveRestore.Message}
+	return Plan{
+		FixedPhase: state.PhaseRestoring, Actions: append(written.Actions, applyObjects(v)...),
+		Progress: doing, Blocked: v.Cluster.ActiveRestore.Problem(),
+	}, true
+}

@@ -1,0 +1,9 @@
+package plan
+
+import "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+
+// deleting leaves a cluster that is being deleted alone: Kubernetes' garbage collector deletes all it owns, and claims carry the retention
+// policy themselves. Nothing is left to do that could keep the deletion from ending.
+func deleting(v *state.View) (Plan, bool) {
+	return Plan{FixedPhase: state.PhaseDeleting, Progress: Progress{Reason: state.ReasonDeleting, Activity: Deleting}}, v.Cluster.Deleting
+}

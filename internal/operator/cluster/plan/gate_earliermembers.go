@@ -1,0 +1,9 @@
+package plan
+
+import "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+
+// earlierMembers waits while pods of an earlier cluster of this name still run, as they do after an EtcdCluster was deleted and made again at
+// once. A new cluster beside them would mix with the old one.
+func earlierMembers(v *state.View) (Plan, bool) {
+	return Plan{Progress: Progress{Reason: state.ReasonCleaningUp, Activity: AwaitingOldMembers}}, v.EarlierMembersRun
+}

@@ -1,0 +1,71 @@
+package plan
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// earlierVolumes keeps a cluster from being founded if volumes of an earlier one of its name exist: new members would run on old data. If
+// all volumes say that they hold the data of the same cluster, this gate is open, and that cluster comes back. But if that cluster is still there under another
+// name or in another namespace, the volumes are copies. Members on them have the IDs of its members and know these by their names: they would take their places, and
+// confirm writes that the members themselves never get.
+func earlierVolumes(v *state.View) (Plan, bool) {
+	if copied := copiedVolumes(v); !copied.IsZero() {
+		return Plan{Blocked: copied}, true
+	}
+	if v.ClusterID != "" {
+		return Plan{}, false
+	}
+	var data, unlabeled, leaving []string
+	var unused Plan
+	for _, m := range v.Members {
+		var unbound []state.Volume
+		for _, volume := range m.Volumes {
+			switch {
+			case volume.OwnerUID == v.Cluster.UID && volume.ClusterID == "":
+			case volume.OwnerUID != v.Cluster.UID && volume.WillBeDeleted(v.Cluster.UID):
+				leaving = append(leaving, volume.Name)
+			case volume.Unlabeled:
+				unlabeled = append(unlabeled, volume.Name)
+			case volume.MayHoldData():
+				data = append(data, volume.Name)
+			default:
+				unbound = append(unbound, volume)
+			}
+		}
+		if len(unbound) > 0 && len(unused.Actions) == 0 && !m.Workload.Exists() {
+			unused.Actions = []state.Action{RecreateMember{Member: m.Name, Volumes: unbound}}
+		}
+	}
+	switch {
+	case len(leaving) > 0:
+		return Plan{Progress: Progress{Reason: state.ReasonCleaningUp, Activity: AwaitingOldPVCs, Name: strings.Join(leaving, ", ")}}, true
+	case len(unlabeled) > 0:
+		return Plan{Blocked: state.Problem{Reason: state.ReasonDataVolumesExist, Message: fmt.Sprintf("the claims %s have the names of this cluster's volumes, but not its labels, and may hold data: give them back the labels and annotations that they had to use the data, delete them to start empty, or choose another name for the cluster", strings.Join(unlabeled, ", "))}}, true
+	case len(data) > 0:
+		return Plan{Blocked: state.Problem{Reason: state.ReasonDataVolumesExist, Message: fmt.Sprintf("the claims %s belong to an earlier cluster named %s, and do not say that they hold one cluster's data: delete them to start empty, or choose another name", strings.Join(data, ", "), v.Cluster.Name)}}, true
+	case len(unused.Actions) > 0:
+		unused.Progress = Progress{Reason: state.ReasonCleaningUp, Activity: DeletingUnboundPVCs}
+		return unused, true
+	}
+	return Plan{}, false
+}
+
+// copiedVolumes tells of claims with a copy of the data of another cluster, which exists.
+func copiedVolumes(v *state.View) state.Problem {
+	var copies []string
+	of := ""
+	for _, m := range v.Members {
+		for _, volume := range m.Volumes {
+			if volume.CopyOf != "" {
+				copies, of = append(copies, volume.Name), volume.CopyOf
+			}
+		}
+	}
+	if len(copies) == 0 {
+		return state.Problem{}
+	}
+	return state.Problem{Reason: state.ReasonDataVolumesExist, Message: fmt.Sprintf("the claims %s are copies of those of EtcdCluster %s, whose members would be mistaken for the members here: delete them to start empty, or make this cluster again with a backup of that one in spec.bootstrap", strings.Join(copies, ", "), of)}
+}

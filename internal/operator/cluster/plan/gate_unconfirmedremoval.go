@@ -1,0 +1,87 @@
+package plan
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// unconfirmedRemoval stops cleanup, scaling and restarts when etcd's member list has lost voters without the agreement of a majority. A member that
+// starts with force-new-cluster lists only itself, and the others may have acknowledged writes that it lacks. Only the user can choose which data to
+// continue with. The PVCs of both sides are marked as kept, so that neither choice deletes data.
+func unconfirmedRemoval(v *state.View) (Plan, bool) {
+	dropped := droppedVoters(v)
+	var keep []state.Action
+	for _, m := range dropped {
+		var volumes []state.Volume
+		for _, volume := range m.Volumes {
+			if holdsMemberData(v, volume) && !volume.Kept {
+				volume.Kept = true
+				volumes = append(volumes, volume)
+			}
+		}
+		if len(volumes) > 0 {
+			keep = append(keep, MarkVolumes{Member: m.Name, ClusterID: v.ClusterID, Volumes: volumes})
+		}
+	}
+	problem := UnconfirmedRemovalProblem(v)
+	switch {
+	case !problem.IsZero():
+		p := servesOn(v, problem)
+		p.Actions = slices.Concat(keep, markVolumes(v), applyMembers(v), p.Actions)
+		return p, true
+	case len(keep) > 0:
+		return Plan{Actions: keep, Progress: Progress{Reason: state.ReasonCleaningUp, Activity: KeepingPVCs}}, true
+	}
+	return Plan{}, false
+}
+
+// UnconfirmedRemovalProblem reports the dropped voters until the user has named all of them in the replace-members annotation.
+func UnconfirmedRemovalProblem(v *state.View) state.Problem {
+	var names []string
+	for _, m := range droppedVoters(v) {
+		names = append(names, m.Name)
+	}
+	if !slices.ContainsFunc(names, func(name string) bool { return !slices.Contains(v.Cluster.Spec.Replace, name) }) {
+		return state.Problem{}
+	}
+	return state.Problem{Reason: state.ReasonRemovalUnconfirmed, Message: fmt.Sprintf(
+		"etcd dropped %s from its member list without a majority, as force-new-cluster does; acknowledged writes may be missing. No data was deleted. "+
+			"See docs/troubleshooting.md#members-were-dropped, or accept the loss: kubectl --namespace %s annotate --overwrite etcdcluster %s etcd.etcd.io/replace-members=%s",
+		state.Enumerate(names), v.Cluster.Namespace, v.Cluster.Name, strings.Join(names, ","))}
+}
+
+// droppedVoters returns the former voters that etcd no longer lists, if the listed voters are not a majority of both groups together. It relies on
+// the PVCs instead of the status, which follows the member list. The operator's own removals do not add up, because [cleanUp] marks the PVCs of one
+// removed member before the next member is removed.
+func droppedVoters(v *state.View) []*state.MemberView {
+	if !v.Etcd.List.Known || !ForeignMember(v).IsZero() {
+		return nil
+	}
+	var dropped []*state.MemberView
+	for _, m := range v.Leftovers {
+		recorded, _ := v.Cluster.Recorded.Member(m.Name)
+		inMemory := v.Cluster.Spec.InMemory && m.Workload.Exists() && m.Workload.Start == state.StartSealed
+		onDisk := slices.ContainsFunc(m.Volumes, func(volume state.Volume) bool { return holdsMemberData(v, volume) })
+		if recorded.Role != state.RoleLearner && (inMemory || onDisk) {
+			dropped = append(dropped, m)
+		}
+	}
+	if v.Voters() >= state.Quorum(v.Voters()+len(dropped)) || len(dropped) == 1 && removesOneOfTwo(v) {
+		return nil
+	}
+	return dropped
+}
+
+// holdsMemberData reports whether a PVC has this cluster's data and is not marked as removed.
+func holdsMemberData(v *state.View, volume state.Volume) bool {
+	return volume.ClusterID == v.ClusterID && !volume.Removed && !volume.Deleting
+}
+
+// removesOneOfTwo reports whether the operator began a removal that leaves one voter, which is not a majority of two. The spec may have changed since.
+func removesOneOfTwo(v *state.View) bool {
+	before, _ := v.Cluster.Recorded.Condition(state.Progressing)
+	return v.Cluster.Spec.Size <= 1 || slices.Contains([]state.Reason{state.ReasonScalingIn, state.ReasonExchanging, state.ReasonReplacing, state.ReasonCleaningUp}, before.Reason)
+}

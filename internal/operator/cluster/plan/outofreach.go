@@ -1,0 +1,34 @@
+package plan
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// OutOfReach tells of members that find no node, since none that the spec asks for reaches their volumes. Those that serve are [exchanges], with their data.
+// These have to serve first: the spec was changed while the cluster slept, or before the operator could read where their volumes are.
+func OutOfReach(v *state.View) state.Problem {
+	var claims []string
+	for _, m := range v.ClusterMembers {
+		awaitsNode := !m.Pod.Running && m.Pod.Problem.IsZero() && !m.Outdated(v.Cluster.Spec.MemberHash)
+		if !m.Workload.Stopped && m.Pod.Problem.Reason != state.ReasonUnschedulable && !awaitsNode || GoneForGood(v, m) != "" { // No spec brings back who is gone.
+			continue
+		}
+		for _, volume := range m.Volumes {
+			if volume.OutOfReach != "" && !volume.Deleting {
+				claims = append(claims, fmt.Sprintf("%s (only nodes with %s do)", volume.Name, volume.OutOfReach))
+			}
+		}
+	}
+	if len(claims) == 0 {
+		return state.Problem{}
+	}
+	otherwise := "restore the newest backup into another EtcdCluster"
+	if v.KeepsQuorum("") {
+		otherwise = "name their members in the annotation etcd.etcd.io/replace-members, so that others take their place"
+	}
+	return state.Problem{Reason: state.ReasonUnschedulable, Message: fmt.Sprintf("no node that spec.podTemplate.spec asks for reaches the volumes of these claims: %s; set its nodeSelector and affinity back; "+
+		"if they change again while all members serve, the operator moves the data; or %s", strings.Join(claims, ", "), otherwise)}
+}

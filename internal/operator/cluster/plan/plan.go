@@ -1,0 +1,148 @@
+package plan
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	authplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/auth/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// Plan is what the rules make of a view.
+type Plan struct {
+	Actions []state.Action
+	// Progress says what is being done or waited for; empty means nothing is.
+	Progress Progress
+	// Blocked says what is in the way; the user has to act.
+	Blocked state.Problem
+	// FixedPhase is the phase of a cluster whose members are left alone, or stopped; empty for all others.
+	FixedPhase string
+	// Note is what there is to say of a cluster to which nothing is to be done.
+	Note string
+	// Auth is what follows for users and roles; nil if they were not looked at.
+	Auth *authplan.Plan
+	// Meanwhile is as in [Decision].
+	Meanwhile time.Duration
+	Refused   refused
+}
+
+// For applies the rules to a cluster. It also adds the time of a planned replacement to the problem of that member.
+func For(v *state.View) Plan {
+	for _, m := range v.ClusterMembers {
+		tellReplacement(v, m)
+	}
+	p := applyRules(v)
+	if v.Waking() && !v.Etcd.List.Known && p.FixedPhase == "" && !p.Progress.IsZero() && p.Progress.Reason != state.ReasonWaking {
+		// The members were stopped on purpose, and are still starting. If the status told of another change alone, the next round would take them for lost, and
+		// raise an alarm.
+		p.Progress = besides(v, p.Progress)
+	}
+	if untouched := p.FixedPhase == state.PhaseDeleting || p.FixedPhase == state.PhasePaused; p.Blocked.IsZero() && !untouched {
+		p.Blocked = v.Cluster.Spec.DeferredChanges
+	}
+	return p
+}
+
+// applyRules asks all rules in their order. Each stands in a file of its name: gate_*.go, upkeep_*.go or rule_*.go.
+func applyRules(v *state.View) Plan {
+	// While one of the gates is shut, nothing else is done.
+	for _, gate := range []func(*state.View) (Plan, bool){
+		deleting,           // Leave a cluster that is being deleted to Kubernetes' garbage collector.
+		paused,             // Leave a cluster alone while spec.paused is true.
+		neverStarted,       // Make nothing for a cluster that was created with size 0.
+		adoptOrphans,       // Adopt the objects of this cluster that have no owner.
+		earlierMembers,     // Wait until the members of an earlier cluster of this name are gone.
+		awaitBootstrapData, // Wait for the data of the backup with which the cluster begins.
+		earlierVolumes,     // Found no cluster over the data of an earlier one.
+		hibernate,          // Stop all members if the size is 0, or while a restore replaces their data.
+		certificates,       // Wait for certificates without which no member can start.
+		tokenKey,           // Store the JWT signing key before the first member starts.
+		unconfirmedRemoval, // Delete nothing if voters were dropped from the member list without a majority.
+	} {
+		if p, shut := gate(v); shut {
+			return p
+		}
+	}
+	certificates := writeCertificates(v)
+	p := Plan{Blocked: namesTaken(v), Actions: certificates.Actions}
+	// Upkeep takes nothing from any member, so that all of it is done at once.
+	for _, upkeep := range []func(*state.View) []state.Action{
+		applyObjects,        // Apply the Services, ConfigMaps and policies that are missing or drifted.
+		applyMembers,        // Make the StatefulSets that are missing, and mend those that drifted.
+		sealPods,            // Keep pods of members that have run from starting over on an empty volume.
+		markVolumes,         // Record on claims whose data they hold, in case the status is lost.
+		expandVolumes,       // Let volumes grow in place.
+		retryRefused,        // Have pods made that Kubernetes has refused, e.g. for a quota.
+		deleteStaleConfigs,  // Delete configurations that no member refers to.
+		compact,             // Remove the history of keys that is older than the spec asks for.
+		endDefragmentations, // Have pods that have defragmented their database not do so again.
+	} {
+		p.Actions = append(p.Actions, upkeep(v)...)
+	}
+	p.Auth = authplan.Decide(v)
+	p.Actions = append(p.Actions, p.Auth.Actions...)
+	if p.Blocked.IsZero() {
+		p.Blocked = undecidedData(v)
+	}
+	if p.Blocked.IsZero() {
+		p.Blocked = OutOfReach(v)
+	}
+	// These rules take one member at a time: the first that acts, or waits for what it has begun, is the last that is asked.
+	for _, rule := range []func(*state.View, *Plan) bool{
+		regainQuorum,     // Go on without the majority that is lost, if the spec asks for that.
+		recreate,         // Make a member again that waits for volumes that the spec has changed since.
+		disarm,           // Clear alarms whose cause is gone, for which etcd refuses all writes.
+		cleanUp,          // Delete the StatefulSets and claims of removed members.
+		replaceBroken,    // Remove a member that can never serve again with the data it has.
+		removeUnneeded,   // Remove a member beyond the size that does not serve, before a rollout waits for it.
+		promote,          // Make a learner that has caught up a voter.
+		awaitImage,       // Give no other member an image that is of another minor than it is said to be.
+		prepareDowngrade, // Tell etcd of a downgrade before any member goes back.
+		leaveServices,    // Switch peer URLs to the DNS names of the pods before an external CA issues the peer certificate.
+		rollOut,          // Bring the members to the spec, one after the other, the leader last.
+		movePeers,        // Have etcd list the URLs at which members reach each other once TLS is turned on or off.
+		scale,            // Add or remove a member until there are as many as the spec asks for.
+		defragment,       // Have members give back to the disk what is free in their databases.
+	} {
+		if rule(v, &p) {
+			break
+		}
+	}
+	if p.Progress.IsZero() && (v.ClusterID == "" || lacksMember(v) || anyStarting(v)) {
+		p.Progress = creationProgress(v)
+	}
+	if soon := RequeueAfter(v, Plan{Progress: p.Progress}); soon < RequeueSettled {
+		p.Meanwhile = soon
+	}
+	p.tryRefused()
+	p.Note = otherPatch(v) + neverMembers(v)
+	if c := p.Auth.Condition; c.Status == state.False {
+		p.reportAuth(state.Problem{Reason: c.Reason, Message: c.Message})
+	}
+	p.reportAuth(authplan.TokenKeyStatus(v.Auth.Tokens))
+	if p.Progress.IsZero() {
+		p.Progress = certificates.Progress
+	}
+	if p.Progress.IsZero() {
+		p.Progress = underWay(v)
+	}
+	return p
+}
+
+// neverMembers tells of a name in an annotation that no member ever had: whoever has mistyped it waits in vain for something to happen.
+func neverMembers(v *state.View) string {
+	for _, name := range slices.Concat(v.Cluster.Spec.Replace, v.Cluster.Spec.WrongData) {
+		ordinal, is := strings.CutPrefix(name, v.Cluster.Name+"-")
+		if n, err := strconv.Atoi(ordinal); !is || err != nil || n >= v.NextOrdinal() {
+			var members []string
+			for _, m := range v.ClusterMembers {
+				members = append(members, m.Name)
+			}
+			return fmt.Sprintf("; an annotation asks for something about %s, but the members are %s", name, state.Enumerate(members))
+		}
+	}
+	return ""
+}

@@ -1,0 +1,90 @@
+package plan
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// DueComparison says whose data is to be compared before anything is decided.
+type DueComparison struct {
+	// Members are the voters to ask, the leader last; none if nothing is due.
+	Members []string
+	// Revision is one that all of them have.
+	Revision int64
+	Cause    state.Cause
+}
+
+// ComparesData says whose data is to be compared. To hash it a member reads all of it, and serves nobody meanwhile. So that is done if
+// something says that data differs, and from time to time, while all members are well and nothing goes on. A change that cannot be made does not matter: it
+// may be in the way for months.
+func ComparesData(o state.Observation) DueComparison {
+	cause := o.SuspectsData()
+	if cause == state.Regular && !dataCheckDue(o) || !o.Etcd.List.Known || len(o.Etcd.List.Members) < 2 {
+		return DueComparison{}
+	}
+	v := state.NewView(o)
+	v.AllRefused = true // Nobody may ever delete the claim of a removed member.
+	p := applyRules(v)
+	if resting := p.isIdle() && len(waitsForNodes(v)) == 0; p.FixedPhase != "" || cause == state.Regular && !resting {
+		return DueComparison{}
+	}
+	due := DueComparison{Cause: cause}
+	for _, m := range v.ClusterMembers {
+		if m.Listed == nil || m.Listed.Learner || m.WrongMember || !Answers(m) || m.Status.ClusterID != v.ClusterID {
+			continue
+		}
+		if len(due.Members) == 0 || m.Status.Revision < due.Revision {
+			due.Revision = m.Status.Revision
+		}
+		due.Members = append(due.Members, m.Name)
+	}
+	if len(due.Members) < 2 {
+		return DueComparison{}
+	}
+	slices.SortStableFunc(due.Members, func(a, b string) int { return cmp.Compare(rank(v.ByName[a].Leads), rank(v.ByName[b].Leads)) })
+	return due
+}
+
+// rank sorts what is so behind what is not.
+func rank(so bool) int {
+	if so {
+		return 1
+	}
+	return 0
+}
+
+// dataCheckDue is whether it is time for the regular comparison.
+func dataCheckDue(o state.Observation) bool {
+	every, last := o.Cluster.Spec.DataCheckInterval, o.Cluster.Recorded.Data.At
+	if last.IsZero() && o.Cluster.Spec.Bootstrap == "" {
+		// Its members have begun with nothing, and so with the same. The clock of the API server may be a little ahead.
+		return every > 0 && o.Now.Sub(o.Cluster.Made).Abs() >= every
+	}
+	// A clock that was ahead may have dated the last one in advance.
+	return every > 0 && (o.Now.Sub(last) >= every || last.After(o.Now))
+}
+
+// AsksBackups is whether it has to be known if a backup is being made: a member that it reads from could be the next to defragment its database.
+func AsksBackups(o state.Observation) bool {
+	v := state.NewView(o)
+	return slices.ContainsFunc(v.ClusterMembers, func(m *state.MemberView) bool { return defragmentationDue(v, m) != "" })
+}
+
+// AsksLeader is the leader, if it has to be asked whom it is connected with before anything is decided: a voter is about to be removed
+// that may serve although the operator does not hear it. A cluster whose voters all answer costs no question.
+func AsksLeader(o state.Observation) string {
+	v := state.NewView(o)
+	if reachableVoters(v, "") == v.Voters() {
+		return ""
+	}
+	for _, v.AllRefused = range []bool{false, true} {
+		for _, action := range applyRules(v).Actions {
+			if remove, ok := action.(RemoveMember); ok && reachableVoters(v, remove.Member) < remove.NeedsIfServing {
+				return remove.Via
+			}
+		}
+	}
+	return ""
+}

@@ -1,0 +1,123 @@
+package plan
+
+import (
+	"slices"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// removalBlockedBy is the one guard of every removal, and says what is missing. The members that stay, serve and are caught up have to be a
+// quorum of the voters that there will be. A silent member stays as long as it may be one that serves: if the quorum needs a voter that
+// the operator does not hear, or if the leader is connected with it.
+func removalBlockedBy(v *state.View, m *state.MemberView) Blocker {
+	switch {
+	case !v.Etcd.List.Known:
+		return Blocker{Reason: MemberListUnknown}
+	case v.Leader() == nil:
+		return Blocker{Reason: LeaderUnknown}
+	case m.Listed.Learner:
+		return Blocker{}
+	case v.Voters() < 2:
+		return Blocker{Reason: OnlyVoter, Member: m.Name}
+	case v.Data.Undecided && !othersCanJudge(v, m):
+		return Blocker{Reason: DataUndecided}
+	}
+	staying, after := v.ServingWithout(m.Name), v.Voters()-1
+	if staying < state.Quorum(after) {
+		return Blocker{Reason: RemovalLosesQuorum, Member: m.Name, Count: staying, Total: after}
+	}
+	if v.Voters() <= v.Cluster.Spec.Size && !v.IsCorrupt(m) && hasUnheardVoter(v) {
+		return Blocker{Reason: UnreachableVoter, Member: m.Name, Total: v.Voters()}
+	}
+	if reachableVoters(v, m.Name) < othersNeeded(v, m) {
+		return servesYet(v, m)
+	}
+	return Blocker{}
+}
+
+// othersNeeded is how many other voters have to serve before a voter that serves is removed: as many as the spec asks for. A member with
+// corrupt data, or without a vote, is no loss.
+func othersNeeded(v *state.View, m *state.MemberView) int {
+	if m.Listed.Learner || v.IsCorrupt(m) {
+		return 0
+	}
+	return v.Cluster.Spec.Size
+}
+
+// removeMember takes a member out of the member list, after the leadership was moved away from it.
+func removeMember(v *state.View, p *Plan, m *state.MemberView) {
+	if m.Leads {
+		moveLeader(v, p, m)
+		return
+	}
+	needs := 0
+	if !m.Listed.Learner {
+		needs = state.Quorum(v.Voters() - 1)
+	}
+	named := slices.Concat(v.Cluster.Spec.Replace, v.Cluster.Spec.WrongData)
+	var kept []string
+	for _, volume := range m.Volumes {
+		if keeps(v, m, volume) {
+			kept = append(kept, volume.Name)
+		}
+	}
+	p.Actions = append(p.Actions, RemoveMember{
+		Member: m.Name, ID: m.Listed.ID, Via: v.Leader().Name, ExpectedIDs: v.ListedIDs(), Needs: needs,
+		IfOthersAgree:  !m.Listed.Learner && (v.IsCorrupt(m) || m.Problem.Reason == state.ReasonDataDiffers) && !slices.Contains(named, m.Name),
+		NeedsIfServing: othersNeeded(v, m), Kept: kept,
+	})
+}
+
+// scaleIn removes a member: one that has not joined yet, else one that does not serve or is about to stop, else one that is to be exchanged or
+// whose claim was deleted, else the youngest that does not lead. It says whether that is done, or has to wait.
+func scaleIn(v *state.View, p *Plan, exchanges []Replacement) bool {
+	next := nextToRemove(v, exchanges)
+	p.Progress.Next = next.Name
+	if p.Progress.Waiting = removalBlockedBy(v, next).list(); len(p.Progress.Waiting) > 0 {
+		return false
+	}
+	removeMember(v, p, next)
+	return true
+}
+
+func nextToRemove(v *state.View, exchanges []Replacement) *state.MemberView {
+	var chosen *state.MemberView
+	best := -1
+	for _, m := range v.ClusterMembers {
+		if m.Listed == nil {
+			continue
+		}
+		rank := 1
+		switch {
+		case !m.Listed.Started:
+			rank = 6
+		case m.Listed.Learner:
+			rank = 5
+		case !m.Serves && !v.TakesPart(m):
+			rank = 4
+		case !m.Serves, !m.CaughtUp && !m.Leads, m.Pod.Overdue, m.Leaves():
+			rank = 3
+		case losesVolume(m), slices.ContainsFunc(exchanges, func(e Replacement) bool { return e.member == m }):
+			rank = 2
+		case m.Leads:
+			rank = 0
+		}
+		if rank >= best {
+			chosen, best = m, rank
+		}
+	}
+	return chosen
+}
+
+// servesYet says how it is known that a voter serves that is to be removed for not serving; nothing if it does not serve.
+func servesYet(v *state.View, m *state.MemberView) Blocker {
+	switch connected := v.Etcd.Connected; {
+	case Answers(m) && !m.WrongMember && m.Status.ClusterID == v.ClusterID:
+		return Blocker{Reason: StillServing, Member: m.Name}
+	case connected.Error != "":
+		return Blocker{Reason: ServingUnknown, Member: m.Name, Cause: connected.Error}
+	case v.TakesPart(m):
+		return Blocker{Reason: ConnectedToLeader, Member: m.Name, Other: v.Leader().Name}
+	}
+	return Blocker{}
+}

@@ -1,0 +1,115 @@
+package plan
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// Replacement is a member that is to be replaced by a new one although it may serve, and why.
+type Replacement struct {
+	member *state.MemberView
+	why    string
+}
+
+// Replacements are the members that cannot become what is asked of them: those whose volumes cannot be changed in
+// place, those that would lose their data by a restart, and those that the user named.
+func Replacements(v *state.View) []Replacement {
+	var found []Replacement
+	for _, m := range v.ClusterMembers {
+		if m.Listed == nil {
+			continue
+		}
+		if why := exchangeReason(v, m); why != "" {
+			found = append(found, Replacement{m, why})
+		}
+	}
+	return found
+}
+
+func exchangeReason(v *state.View, m *state.MemberView) string {
+	if slices.Contains(v.Cluster.Spec.Replace, m.Name) {
+		return "its replacement was asked for"
+	}
+	if slices.ContainsFunc(sizedVolumes(v, m), func(volume state.Volume) bool { return !ShrinkRefused(m.Name, volume, m.Status.DBSize).IsZero() }) {
+		// The database would not fit on the smaller volume of a new member.
+		return ""
+	}
+	if v.Cluster.Spec.InMemory && m.Workload.Exists() && m.Outdated(v.Cluster.Spec.MemberHash) && !resizable(v, m) && !runsLaterMinor(v, m) {
+		return "it keeps its data in memory and would lose it by a restart"
+	}
+	for _, volume := range sizedVolumes(v, m) {
+		if volume.Mismatch != "" && !volume.Deleting {
+			return volume.Mismatch
+		}
+	}
+	return ""
+}
+
+// sizedVolumes returns a member's PVCs, or its volume in memory if the spec asks for another size. The size of an emptyDir cannot change in place.
+func sizedVolumes(v *state.View, m *state.MemberView) []state.Volume {
+	has, wanted := m.Pod.MemorySize, v.Cluster.Spec.MemorySize
+	// A member that was created for this spec may have another size from an admission policy, which its replacement would get too.
+	if has == 0 || has == wanted || m.Workload.StorageHash == v.Cluster.Spec.StorageHash {
+		return m.Volumes
+	}
+	return []state.Volume{{Size: has, WantedSize: wanted, Mismatch: fmt.Sprintf("its volume in memory has %d MiB, and spec.storage.size is %d MiB", has>>20, wanted>>20)}}
+}
+
+// mustExchange is whether a member is replaced by a new one instead of being restarted. If the minor changes, it is restarted first all the same, unless that
+// would lose its data, which is in memory, or leave it without a node that reaches its volume. It may not answer for a moment, or its process may end and come
+// back: with the new template it never would.
+func mustExchange(v *state.View, m *state.MemberView) bool {
+	if v.Cluster.Spec.InMemory {
+		return (m.Serves || v.HasRun(m)) && !resizable(v, m)
+	}
+	if outOfReach(m) {
+		return true
+	}
+	return m.Serves && exchangeReason(v, m) != "" && state.MinorOf(m.Status.Version) == state.MinorOf(v.Cluster.Spec.Version)
+}
+
+// outOfReach is whether the next pod of a member finds no node that reaches its volumes.
+func outOfReach(m *state.MemberView) bool {
+	return slices.ContainsFunc(m.Volumes, func(volume state.Volume) bool { return volume.OutOfReach != "" && !volume.Deleting })
+}
+
+// targetSize is the number of members to have now: while members that serve are exchanged, one more than the spec asks for, so
+// that the data is never on fewer.
+func targetSize(v *state.View) int {
+	target := v.Cluster.Spec.Size
+	if len(Replacements(v)) > 0 {
+		target++
+	}
+	return target
+}
+
+// nextToExchange is the next member to exchange. One whose pod is overdue comes first: it may stop at any moment.
+func nextToExchange(v *state.View, exchanges []Replacement) *state.MemberView {
+	if i := slices.IndexFunc(exchanges, func(e Replacement) bool { return e.member.Pod.Overdue }); i >= 0 {
+		return exchanges[i].member
+	}
+	for _, e := range exchanges {
+		if !e.member.Leads {
+			return e.member
+		}
+	}
+	return exchanges[0].member
+}
+
+// departing returns the members that the scheduler should ignore when it places a new one: the member that it replaces, and removed members whose pods
+// still exist. Otherwise their nodes look as occupied as the others, and the new member may share a node or a zone with a member that stays.
+func departing(v *state.View, joining *state.MemberView) []string {
+	var names []string
+	for _, m := range v.Leftovers {
+		if m.Pod.Exists {
+			names = append(names, m.Name)
+		}
+	}
+	if others := slices.DeleteFunc(Replacements(v), func(e Replacement) bool { return e.member == joining }); len(others) > 0 {
+		names = append(names, nextToExchange(v, others).Name)
+	}
+	slices.SortFunc(names, state.CompareNames)
+	return names
+}

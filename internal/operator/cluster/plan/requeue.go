@@ -1,0 +1,90 @@
+package plan
+
+import (
+	"slices"
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	tlsplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/tls/plan"
+)
+
+// How long until the next look if nothing happens before: events of Kubernetes and of etcd come first, these are
+// the fallback.
+const (
+	RequeueSettled = 15 * time.Second
+	requeueBusy    = time.Second
+	requeueSoon    = 20 * time.Millisecond
+	requeueBlocked = 5 * time.Second
+	// lookOftenFor is for how long a cluster of which nobody answers is looked at that often, and requeueSilent how seldom it is in the end.
+	lookOftenFor  = 2 * time.Minute
+	requeueSilent = time.Minute
+)
+
+// RequeueAfter is the fallback to events.
+func RequeueAfter(v *state.View, p Plan) time.Duration {
+	switch {
+	case p.FixedPhase == state.PhaseDeleting || p.FixedPhase == state.PhaseHibernated && len(v.ClusterMembers) == 0:
+		return 0
+	case p.FixedPhase != "" && len(p.Actions) > 0:
+		return requeueBusy
+	case p.FixedPhase != "":
+		return RequeueSettled
+	case !p.Blocked.IsZero() && p.Progress.IsZero():
+		return requeueBlocked
+	case slices.ContainsFunc(p.Actions, func(a state.Action) bool { return a.Describe().Unwatched }):
+		return requeueSoon
+	case len(p.Actions) > 0 || !p.Progress.IsZero() || len(v.Etcd.Disconnected) > 0:
+		return busyInterval(v)
+	}
+	next := RequeueSettled
+	for _, m := range v.ClusterMembers {
+		if m.Healthy {
+			continue
+		}
+		silent := silentFor(v, m)
+		if silent < lookOftenFor && !failsAgain(v, m) {
+			return requeueBlocked
+		}
+		next = max(next, min(silent/4, requeueSilent))
+	}
+	if compactsSoon(v) {
+		return requeueBlocked // Within a quarter of a minute clients can write a good part of a small quota.
+	}
+	return next
+}
+
+// failsAgain is whether a member fails again and again: there is nothing new to be seen by looking often.
+func failsAgain(v *state.View, m *state.MemberView) bool {
+	return slices.ContainsFunc(v.Cluster.Recorded.Incidents, func(i state.Incident) bool {
+		return slices.Contains(i.Members, m.Name) && i.IsRecent(v.Now) && i.Repeats()
+	})
+}
+
+// silentFor is for how long a member has had a problem while nobody of its cluster answers, although the cluster serves by its kubelets. Events tell when that
+// ends. It is 0 as long as others answer: they say whom they reach, for which they have to be asked often.
+func silentFor(v *state.View, m *state.MemberView) (longest time.Duration) {
+	incidents := v.Cluster.Recorded.Incidents
+	if slices.ContainsFunc(v.Etcd.Statuses, func(s state.MemberStatus) bool { return s.Answered }) ||
+		slices.ContainsFunc(incidents, func(i state.Incident) bool { return i.Lasts() && i.IsOutage() }) {
+		return 0
+	}
+	for _, i := range incidents {
+		if i.Lasts() && slices.Contains(i.Members, m.Name) {
+			longest = max(longest, v.Now.Sub(i.Since()))
+		}
+	}
+	return longest
+}
+
+// busyInterval is how soon to look while something is under way: seldom if a person, or a client, has to act first.
+func busyInterval(v *state.View) time.Duration {
+	if tlsplan.WaitsForClients(v) {
+		return requeueBlocked
+	}
+	for _, m := range v.ClusterMembers {
+		if !m.Pod.Problem.IsZero() || !m.Workload.Problem.IsZero() || m.Problem.Reason == state.ReasonStorageClassMissing {
+			return requeueBlocked
+		}
+	}
+	return requeueBusy
+}

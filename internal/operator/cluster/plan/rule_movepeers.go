@@ -1,0 +1,70 @@
+package plan
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// movePeers makes etcd list where members are to be reached, one member after the other, once all of them listen there and
+// can dial it. Until then members may come and go: those that are new are reached as all are that have not been moved.
+func movePeers(v *state.View, p *Plan) bool {
+	m := toMove(v)
+	if m == nil || len(waitsFor(v)) > 0 || !v.AllUpToDate() || v.Leader() == nil {
+		return false
+	}
+	p.Progress = Progress{Reason: state.ReasonCertificates, Activity: ChangingPeerScheme, Name: scheme(m.Listed.WantedPeerURL), Next: m.Name}
+	p.Actions = append(p.Actions, movePeerURL(v, m))
+	return true
+}
+
+// leaveServices switches a peer URL from the member's Service to the DNS name of its pod, because an external peer certificate covers only the
+// latter. It runs before the rolling update that makes the members trust the new CA, so the current certificate still covers both names.
+func leaveServices(v *state.View, p *Plan) bool {
+	for _, m := range v.ClusterMembers {
+		if l := m.Listed; l == nil || l.Learner || l.WantedPeerURL == "" || scheme(l.WantedPeerURL) != scheme(l.PeerURL) {
+			continue
+		}
+		if len(waitsFor(v)) > 0 || v.Leader() == nil {
+			return false
+		}
+		p.Progress = Progress{Reason: state.ReasonCertificates, Activity: ChangingPeerURL, Member: m.Name, Name: m.Listed.WantedPeerURL}
+		p.Actions = append(p.Actions, movePeerURL(v, m))
+		return true
+	}
+	return false
+}
+
+func movePeerURL(v *state.View, m *state.MemberView) MovePeerURL {
+	return MovePeerURL{Member: m.Name, ID: m.Listed.ID, URL: m.Listed.WantedPeerURL, Via: v.Leader().Name, ExpectedIDs: v.ListedIDs()}
+}
+
+// toMove is the first member that is to be reached at another URL.
+func toMove(v *state.View) *state.MemberView {
+	for _, m := range v.ClusterMembers {
+		if v.Cluster.Spec.Peers == state.PeersBoth && m.Listed != nil && m.Listed.WantedPeerURL != "" {
+			return m
+		}
+	}
+	return nil
+}
+
+func scheme(url string) string {
+	name, _, _ := strings.Cut(url, "://")
+	return name
+}
+
+// MovePeerURL makes etcd list another peer URL of a member: with TLS, or without. The member listens to both.
+type MovePeerURL struct {
+	Member, ID string
+	URL        string
+	// Via is the member to ask, ExpectedIDs the member list that was decided on.
+	Via         string
+	ExpectedIDs []string
+}
+
+// Describe implements [Action].
+func (a MovePeerURL) Describe() state.Description {
+	return state.Description{Step: "MovePeerURL", Text: fmt.Sprintf("member %s (%s) is reached by others at %s", a.Member, a.ID, a.URL), Disruptive: true, Unwatched: true}
+}

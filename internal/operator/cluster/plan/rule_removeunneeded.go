@@ -1,0 +1,47 @@
+package plan
+
+import "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+
+// removeUnneeded removes members that are not wanted any more and that a rollout would otherwise wait for: those that have not
+// joined yet, and those that do not serve. One that is being restarted for a change is back in a moment, and not to be removed for that.
+func removeUnneeded(v *state.View, p *Plan) bool {
+	exchanges := Replacements(v)
+	count := len(v.Etcd.List.Members)
+	if !v.Etcd.List.Known || v.Cluster.Spec.Size == 0 || !ForeignMember(v).IsZero() {
+		return false
+	}
+	if m := stuckLearner(v); m != nil && v.Leader() != nil {
+		p.Progress = scalingProgress(v, count, exchanges)
+		p.Progress.Next, p.Progress.NextCannotJoin = m.Name, true
+		removeMember(v, p, m)
+		return true
+	}
+	if count <= targetSize(v) {
+		return false
+	}
+	next := nextToRemove(v, exchanges)
+	if next == nil || !next.Listed.Learner && (next.Serves || next == RestartedFor(v, state.ReasonRollingOut, state.ReasonDowngrading, state.ReasonDefragmenting)) {
+		return false
+	}
+	p.Progress = scalingProgress(v, count, exchanges)
+	// Another rule may mend the reason for which this has to wait.
+	return scaleIn(v, p, exchanges)
+}
+
+// stuckLearner is a learner that cannot join: it would have to be sealed first, for that to be rolled, and it is not rolled but
+// exchanged; or only its next pod could be sealed, and it keeps its data in memory; or its pod was to have stopped; or its claim was deleted, on which nothing is recorded any more;
+// or its pod finds no node that reaches its volume
+// any more. It has no vote, and another one joins as is asked for by now. One that has never reached its volume is left to a person until other volumes are asked for:
+// its StorageClass makes them where no node is asked for, and the next member would get such a one, too.
+func stuckLearner(v *state.View) *state.MemberView {
+	for _, m := range v.ClusterMembers {
+		sealed := m.Workload.Start == state.StartSealed && (m.Pod.Start == state.StartSealed || !m.Pod.StartFixed)
+		exchanged := !sealed && m.Outdated(v.Cluster.Spec.MemberHash) && mustExchange(v, m)
+		away := (m.Marked() || waitsForOtherStorage(m, v.Cluster.Spec.StorageHash)) && m.Pod.Problem.Reason == state.ReasonUnschedulable && outOfReach(m)
+		fixed := v.Cluster.Spec.InMemory && m.Pod.StartFixed && m.Pod.Start != state.StartSealed
+		if m.Listed != nil && m.Listed.Learner && (exchanged || fixed || away || m.Pod.Overdue || losesVolume(m)) {
+			return m
+		}
+	}
+	return nil
+}

@@ -1,0 +1,172 @@
+package plan
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// silentGracePeriod is for how long a member whose replacement was asked for has to be silent before it is removed without waiting for
+// another one to join: it may have missed one question, or restart.
+const silentGracePeriod = 30 * time.Second
+
+// replaceBroken removes a member that can never serve again with what it has; the size rule puts a new one in its place. For a voter
+// that is gone, removing comes first: etcd refuses to add one while too few of them are connected
+// (https://etcd.io/docs/v3.6/op-guide/runtime-configuration/#replace-a-failed-machine).
+func replaceBroken(v *state.View, p *Plan) bool {
+	for _, m := range v.ClusterMembers {
+		why := irreparable(v, m)
+		if why.IsZero() {
+			continue
+		}
+		p.Progress = Progress{Reason: state.ReasonReplacing, Activity: ReplacingBroken, Member: m.Name, Cause: why.Message, Waiting: removalBlockedBy(v, m).list()}
+		if len(p.Progress.Waiting) > 0 {
+			// Another rule may mend the reason for which this has to wait.
+			continue
+		}
+		removeMember(v, p, m)
+		return true
+	}
+	return false
+}
+
+// irreparable says why a member cannot serve again with what it has, if that is certain, or if the user says so.
+func irreparable(v *state.View, m *state.MemberView) state.Problem {
+	if m.Listed == nil || m.Serves || v.Cluster.Spec.Size == 0 {
+		return state.Problem{}
+	}
+	switch {
+	case v.Outvoted(m):
+		return state.Problem{Reason: state.ReasonDataDiffers, Message: "its data is wrong: " + v.Data.Who}
+	case v.IsCorrupt(m) && (m.Listed.Learner || v.ServingWithout(m.Name) >= 2):
+		// etcd's periodic check blames the member that differs from the leader, which may be the one that is wrong. So the others
+		// have to agree: see IfOthersAgree. A learner has nothing that the others lack.
+		return state.Problem{Reason: state.ReasonDataCorrupt, Message: "its data is corrupt, it has raised the alarm CORRUPT"}
+	case slices.Contains(v.Cluster.Spec.Replace, m.Name) && (m.Listed.Learner || v.UnhealthyFor(m) >= silentGracePeriod):
+		return state.Problem{Reason: state.ReasonReplacementAsked, Message: "its replacement was asked for"}
+	case m.Status.Answered && !hasOtherData(m):
+		// A member that answers has its data.
+		return state.Problem{}
+	case dataIsLost(v, m, v.FailingFor(m)):
+		return m.Problem
+	case m.Listed.Learner && m.Listed.Started && failsByItself(v, m):
+		// It has no vote, and nothing that the others lack.
+		return m.Problem
+	}
+	if why := cannotJoin(v, m); !why.IsZero() {
+		return why
+	}
+	if outgrewVolume(v, m) {
+		return state.Problem{Reason: state.ReasonDiskFull, Message: "its volume is full, and has to be exchanged for a larger one"}
+	}
+	if needsOtherTemplate(v, m) {
+		return state.Problem{Reason: m.Problem.Reason, Message: "it does not run as it was made, and keeps its data in memory, which it would lose by a restart with what is asked for by now"}
+	}
+	return nodeGone(v, m)
+}
+
+// outgrewVolume is whether a member does not start since its volume is full, and the larger one that is asked for can only be another one. It goes first:
+// with one of three down, etcd lets nobody join.
+func outgrewVolume(v *state.View, m *state.MemberView) bool {
+	full := m.Problem.Reason == state.ReasonDiskFull && !m.Pod.Defragments && v.FailingFor(m) >= state.CorruptGracePeriod
+	return full && slices.ContainsFunc(m.Volumes, func(volume state.Volume) bool {
+		return volume.Mismatch != "" && (volume.Size < volume.WantedSize && !volume.Expandable || volume.Expansion.NeedsDetach())
+	})
+}
+
+// needsOtherTemplate is whether a member in memory has not run for longer than Kubernetes takes to start it again, while something else is asked for by now that may
+// mend it. It goes first, for the same reason. One that has never run has no data yet: it is restarted.
+func needsOtherTemplate(v *state.View, m *state.MemberView) bool {
+	spec := v.Cluster.Spec
+	fails := spec.InMemory && v.HasRun(m) && !m.Pod.Running && !m.Pod.Problem.IsZero() && v.FailingFor(m) >= state.StartGracePeriod
+	return fails && m.Outdated(spec.MemberHash) && versionRefused(v).IsZero() && mayGoBack(v)
+}
+
+// dataIsLost is whether it is certain that a member has lost its data, or that what it has is bad, once that has lasted for some time.
+func dataIsLost(v *state.View, m *state.MemberView, lasted time.Duration) bool {
+	patient := lasted >= state.CorruptGracePeriod
+	switch m.Problem.Reason { //nolint:exhaustive // All others say nothing of the data.
+	case state.ReasonVolumeLost:
+		return patient || provenLost(m)
+	case state.ReasonDataCorrupt, state.ReasonClusterIDMismatch:
+		// The data of another cluster may have a quorum of its own. The Service would lead clients there, too: they would read what is not theirs, and lose writes.
+		return patient
+	case state.ReasonVolumeEmpty:
+		// It was lost before anything was recorded on its claim.
+		return patient && m.Listed.Started
+	case state.ReasonDataDiffers:
+		// It does not start since its data differs from that of another member. Which of them is wrong the others decide,
+		// at the moment of the removal: see IfOthersAgree.
+		// If another one is outvoted, that is the one to go: this member may start then.
+		return patient && v.ServingWithout(m.Name) >= 2 && v.Data.Who == ""
+	}
+	return false
+}
+
+// hasOtherData is whether a member that etcd lists runs with the data of another cluster.
+func hasOtherData(m *state.MemberView) bool {
+	return m.Listed != nil && m.Problem.Reason == state.ReasonClusterIDMismatch
+}
+
+// tellReplacement adds to the problem of a member when it is replaced for that, as long as this has to last first.
+func tellReplacement(v *state.View, m *state.MemberView) {
+	failing, without := v.FailingFor(m), !m.Status.Answered || hasOtherData(m)
+	if m.Listed == nil || !without || v.Cluster.Spec.Size == 0 || dataIsLost(v, m, failing) || !dataIsLost(v, m, state.CorruptGracePeriod) || !removalBlockedBy(v, m).IsZero() {
+		return
+	}
+	m.Problem.Message += fmt.Sprintf("; if that lasts, the member is replaced at %s", v.Now.Add(state.CorruptGracePeriod-failing).UTC().Format(time.RFC3339))
+}
+
+// provenLost is whether the volume is certain to be another one: Kubernetes has lost it, or etcd finds nothing on one whose
+// claim says nothing. A claim that says that it holds data may only be mounted wrongly for a moment.
+func provenLost(m *state.MemberView) bool {
+	return hasLostVolume(m) || m.Pod.Problem.Reason == state.ReasonVolumeEmpty && !m.Marked()
+}
+
+// cannotJoin says why a member that has never started will not.
+func cannotJoin(v *state.View, m *state.MemberView) state.Problem {
+	switch {
+	case m.Listed.Started:
+	case m.Problem.Reason == state.ReasonMemberRemoved:
+		return state.Problem{Reason: state.ReasonMemberRemoved, Message: "somebody has removed it and added it again, and etcd lets nobody in with the data of a removed member"}
+	case m.Workload.Start == state.StartJoin && m.Problem.Reason == state.ReasonCrashLooping && v.FailingFor(m) >= state.CorruptGracePeriod &&
+		!slices.Equal(m.Workload.InitialCluster, listedNames(v)):
+		// One that was only killed goes on with what it has copied.
+		return state.Problem{Reason: state.ReasonCrashLooping, Message: "the members have changed since it was to join them, so that it does not start"}
+	case m.Listed.Learner && m.Workload.State == state.Missing && (!mayGoBack(v) || !versionRefused(v).IsZero()):
+		return state.Problem{Reason: state.ReasonVersionHopRefused, Message: "it was added but cannot start with the version that is asked for by now"}
+	}
+	return state.Problem{}
+}
+
+// failsByItself is whether a member's process has been failing for long: on its own data; or, after spec.healing.memberUnhealthyAfter, for any
+// reason while another member serves with the same settings.
+func failsByItself(v *state.View, m *state.MemberView) bool {
+	switch m.Problem.Reason { //nolint:exhaustive // All others say nothing of its process.
+	case state.ReasonDataCorrupt, state.ReasonVolumeEmpty:
+		return v.FailingFor(m) >= state.CorruptGracePeriod
+	case state.ReasonCrashLooping:
+		after := v.Cluster.Spec.UnhealthyAfter
+		return after > 0 && v.FailingFor(m) >= after && provenSettings(v, m)
+	}
+	return false
+}
+
+// provenSettings is whether another member serves with the settings of a member.
+func provenSettings(v *state.View, m *state.MemberView) bool {
+	return slices.ContainsFunc(v.ClusterMembers, func(other *state.MemberView) bool {
+		return other != m && other.Serves && other.Pod.MemberHash == m.Pod.MemberHash && !other.Outdated(v.Cluster.Spec.MemberHash)
+	})
+}
+
+// nodeGone: without its node a member cannot come back, or only with the node. Should it come back after it was removed,
+// etcd keeps it out: its ID is never accepted again.
+func nodeGone(v *state.View, m *state.MemberView) state.Problem {
+	after := v.Cluster.Spec.UnhealthyAfter
+	if due := v.DueWithoutNode(m); !m.Node.Gone || after == 0 || v.Now.Before(due) {
+		return state.Problem{}
+	}
+	return state.Problem{Reason: state.ReasonNodeGone, Message: fmt.Sprintf("its node %s has been gone for longer than spec.healing.memberUnhealthyAfter (%s)", m.Node.Name, after)}
+}

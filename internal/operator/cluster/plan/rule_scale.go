@@ -1,0 +1,148 @@
+package plan
+
+import (
+	"slices"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// scale brings the number of members to what the spec asks, one step at a time.
+func scale(v *state.View, p *Plan) bool {
+	count, size := len(v.Etcd.List.Members), v.Cluster.Spec.Size
+	if v.ClusterID == "" || len(v.ClusterMembers) == 0 {
+		return false
+	}
+	exchanges := Replacements(v)
+	if !v.Etcd.List.Known {
+		if count := v.Cluster.Recorded.MemberCount; count > 0 && count != size {
+			p.Progress = scalingProgress(v, count, exchanges)
+			p.Progress.Waiting = []Blocker{{Reason: MemberListUnknown}}
+		}
+		return false
+	}
+	if !ForeignMember(v).IsZero() {
+		return false
+	}
+	if p.Blocked.IsZero() {
+		p.Blocked = shrinkRefused(v)
+	}
+	switch {
+	case count > targetSize(v):
+		p.Progress = scalingProgress(v, count, exchanges)
+		scaleIn(v, p, exchanges)
+	case count < targetSize(v):
+		p.Progress = scalingProgress(v, count, exchanges)
+		scaleOut(v, p, len(exchanges) > 0 && count >= size)
+	case len(exchanges) > 0:
+		p.Progress = scalingProgress(v, count, exchanges)
+		removeExchanged(v, p, exchanges)
+	default:
+		return joining(v, p)
+	}
+	return true
+}
+
+// scaleOut adds a member, as a learner. The next may join beside it, if etcd lets it, once this one has started. Two that are added at once
+// take longer, even if their pods are made one after the other: each waits until it can resolve the other's name, so that both go on at one
+// moment (ValidateClusterAndAssignIDs in server/etcdserver/api/membership/cluster.go). Then each asks the other one for its version, which
+// cannot answer yet, for seven seconds (getVersion in server/etcdserver/cluster_util.go).
+func scaleOut(v *state.View, p *Plan, exchanging bool) {
+	learners := 0
+	for _, m := range v.ClusterMembers {
+		if m.Listed == nil {
+			continue
+		}
+		if m.Listed.Learner {
+			learners++
+		}
+		if m.WrongMember || !hasStarted(m) {
+			p.Progress.Also = new(joinProgress(m))
+			return
+		}
+	}
+	voters, serving := v.Voters(), v.ServingVoters()
+	if hasUnheardVoter(v) {
+		serving = state.Quorum(voters)
+	}
+	refused := versionRefused(v)
+	switch {
+	case v.Leader() == nil:
+		p.Progress.Waiting = []Blocker{{Reason: LeaderUnknown}}
+	case !refused.IsZero():
+		p.Blocked = refused
+	case !mayGoBack(v):
+		p.Progress.Waiting = []Blocker{{Reason: DowngradeNotEnabled}}
+	case learners >= max(v.Cluster.Spec.MaxLearners, 1):
+		p.Progress.Waiting = []Blocker{{Reason: TooManyLearners}}
+	case serving < state.Quorum(voters+1) && voters > 1:
+		p.Progress.Waiting = append([]Blocker{{Reason: TooFewVoters, Count: serving, Total: voters}}, unhealthyVoters(v)...)
+	case v.Data.Undecided:
+		// It would copy the leader's data, and then vote for it.
+		p.Progress.Waiting = []Blocker{{Reason: DataUndecided}}
+	case exchanging && len(waitsFor(v)) > 0:
+		p.Progress.Waiting = waitsFor(v)
+	default:
+		name := newName(v)
+		p.Progress.Next = name
+		p.Actions = append(p.Actions, AddMember{Member: name, Via: v.Leader().Name, ExpectedIDs: v.ListedIDs(), EndDowngrade: mayBeDowngrading(v)})
+	}
+}
+
+// hasStarted is whether a voter has ever run, and a learner runs. etcd lists a learner as started later, see isCaughtUpLearner.
+func hasStarted(m *state.MemberView) bool {
+	if !m.Listed.Learner {
+		return m.Listed.Started
+	}
+	return m.Serves || m.Pod.Running && m.Pod.Started && !m.Pod.Deleting
+}
+
+// removeExchanged removes a member that is exchanged once the one more has joined: one that is away anyway first, the leader last.
+func removeExchanged(v *state.View, p *Plan, exchanges []Replacement) {
+	next := nextToExchange(v, exchanges)
+	if i := slices.IndexFunc(exchanges, func(e Replacement) bool { return !e.member.Serves }); i >= 0 && v.Voters() == len(v.Etcd.List.Members) {
+		next = exchanges[i].member
+	} else {
+		p.Progress.Waiting = waitsFor(v)
+	}
+	if len(p.Progress.Waiting) == 0 {
+		p.Progress.Waiting = removalBlockedBy(v, next).list()
+	}
+	if len(p.Progress.Waiting) == 0 {
+		removeMember(v, p, next)
+	}
+}
+
+func scalingProgress(v *state.View, count int, exchanges []Replacement) Progress {
+	size := v.Cluster.Spec.Size
+	switch {
+	case len(exchanges) > 0:
+		return Progress{Reason: state.ReasonExchanging, Activity: ReplacingMembers, Count: len(exchanges), Member: nextToExchange(v, exchanges).Name, Cause: exchanges[0].why}
+	case count > size:
+		return Progress{Reason: state.ReasonScalingIn, Activity: Scaling, Count: count, Total: size}
+	}
+	return Progress{Reason: state.ReasonScalingOut, Activity: Scaling, Count: count, Total: size}
+}
+
+// joining says what is waited for while members join although nothing else is to be done.
+func joining(v *state.View, p *Plan) bool {
+	for _, m := range v.ClusterMembers {
+		if m.Listed != nil && m.Listed.Learner {
+			p.Progress = joinProgress(m)
+			return true
+		}
+	}
+	return false
+}
+
+func joinProgress(m *state.MemberView) Progress {
+	return Progress{Reason: state.ReasonJoining, Activity: Joining, Member: m.Name, Waiting: joinBlocker(m).list()}
+}
+
+// newName is the name of a member to be added: the next one that the user has not asked to have replaced.
+func newName(v *state.View) string {
+	for ordinal := v.NextOrdinal(); ; ordinal++ {
+		if name := v.MemberName(ordinal); !slices.Contains(v.Cluster.Spec.Replace, name) {
+			return name
+		}
+	}
+}

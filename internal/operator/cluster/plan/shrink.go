@@ -1,0 +1,31 @@
+package plan
+
+import (
+	"fmt"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// shrinkRefused says which volumes would be too small.
+func shrinkRefused(v *state.View) state.Problem {
+	for _, m := range v.ClusterMembers {
+		for _, volume := range sizedVolumes(v, m) {
+			if problem := ShrinkRefused(m.Name, volume, m.Status.DBSize); !problem.IsZero() {
+				return problem
+			}
+		}
+	}
+	return state.Problem{}
+}
+
+// ShrinkRefused says that the smaller volume that is wanted would not hold a member's database with its log and a snapshot, or nothing
+// if it would.
+func ShrinkRefused(member string, volume state.Volume, database int64) state.Problem {
+	if volume.OnlyLog || volume.WantedSize <= 0 || volume.WantedSize >= volume.Size || HoldsDatabase(volume.WantedSize, database) {
+		return state.Problem{}
+	}
+	return state.Problem{Reason: state.ReasonStorageChangeRefused, Message: fmt.Sprintf("spec.storage.size asks for volumes of %d MiB, but the database of member %s has %d MiB: volumes need one and a half times that, for log and snapshots; ask for more, or compact and defragment first", volume.WantedSize>>20, member, database>>20)}
+}
+
+// HoldsDatabase is whether a volume has room for a database with its log and a snapshot.
+func HoldsDatabase(volume, database int64) bool { return volume >= database/2*3 }

@@ -1,0 +1,103 @@
+package plan
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// fate is what is known of a member while there is no quorum.
+//
+// A majority that serves on the other side of a cut network looks from here like one that is gone: none of its members answers. This tells the two apart:
+//   - Kubernetes has lost a member's volume, or the only node that reaches it does not exist or is said to be out of service. Kubernetes itself takes that for
+//     proof that nothing runs there: it gives such volumes to other pods.
+//   - The kubelet of a member answers, and does not call its pod ready. Readiness takes a read with a quorum (etcd's /readyz), so that this member serves nobody.
+//   - A member that answers and knows no leader shows that the operator is not the one that is cut off, and that there is no majority on this side.
+//
+// Of a member whose node does not answer nobody knows anything, unless another member hears of it: it may serve whoever reaches it. Only a person can know that
+// such a machine is off.
+type fate uint8
+
+const (
+	// fateAnswers: it answers the operator.
+	fateAnswers fate = iota
+	// fateDown: its node is there, and it serves nobody. Its data can be reached.
+	fateDown
+	// fateSilent: its node does not answer.
+	fateSilent
+	// fateMoves: its node is gone for good, and Kubernetes has yet to make its pod elsewhere. It may come back with its data.
+	fateMoves
+	// fateGone: its data is gone for good, or out of reach for good.
+	fateGone
+)
+
+func fateOf(v *state.View, m *state.MemberView) fate {
+	answers := m.Status.Answered && m.Problem.Reason != state.ReasonClusterIDMismatch
+	silent := m.Node.Gone && !m.Node.Since.IsZero() && !m.Node.OutOfService
+	switch {
+	// On a node that does not answer etcd may run on, although Kubernetes has lost its volume, or its claim was deleted.
+	case !answers && isGone(v, m) && !silent:
+		return fateGone
+	case silent:
+		return fateSilent
+	case m.Node.Gone:
+		return fateMoves
+	case answers:
+		return fateAnswers
+	}
+	return fateDown
+}
+
+// isGone is [view.goneForGood] without what may be mended. A volume that is empty although its claim says that it holds data may be mounted wrongly, as after
+// a power failure that a disk has not survived well; damaged data may become readable again; and whom somebody has removed from etcd's list has no vote.
+func isGone(v *state.View, m *state.MemberView) bool {
+	switch m.Problem.Reason { //nolint:exhaustive // All others are judged as for the status.
+	case state.ReasonVolumeLost, state.ReasonVolumeEmpty:
+		return provenLost(m) || v.LeftBehind(m)
+	case state.ReasonDataCorrupt, state.ReasonDataDiffers, state.ReasonMemberRemoved, state.ReasonClusterIDMismatch:
+		return false
+	}
+	return GoneForGood(v, m) != ""
+}
+
+// canBeRead is whether a restore can look at the data of a member.
+func canBeRead(m *state.MemberView, of fate) bool {
+	return (of == fateAnswers || of == fateDown) && !hasLostVolume(m)
+}
+
+// hasLostVolume is whether Kubernetes says that it has lost a volume of the member.
+func hasLostVolume(m *state.MemberView) bool {
+	return slices.ContainsFunc(m.Volumes, func(v state.Volume) bool { return v.Problem.Reason == state.ReasonVolumeLost })
+}
+
+// isHeardOf is whether another member has just received something of a member.
+func isHeardOf(v *state.View, m *state.MemberView) bool {
+	return slices.ContainsFunc(v.ClusterMembers, func(other *state.MemberView) bool {
+		reading := v.ReadingOf(other)
+		return other != m && reading != nil && slices.Contains(reading.Hears, v.IDOf(m))
+	})
+}
+
+// GoneForGood says why a member cannot come back with its data: that is gone or bad, or can only be reached from a node that does not exist.
+// It is empty if the member can.
+func GoneForGood(v *state.View, m *state.MemberView) string {
+	switch m.Problem.Reason { //nolint:exhaustive // With all others the data may be there.
+	case state.ReasonVolumeLost, state.ReasonVolumeEmpty, state.ReasonDataCorrupt, state.ReasonDataDiffers, state.ReasonMemberRemoved, state.ReasonClusterIDMismatch:
+		return m.Problem.Message
+	}
+	hasRun := v.HasRun(m)
+	switch {
+	case v.Cluster.Spec.InMemory && hasRun && (!m.Pod.Exists || m.Pod.Deleting):
+		return "its data was in the memory of a pod that is gone"
+	case !v.Cluster.Spec.InMemory && hasRun && !m.HasVolume():
+		return "its volume is gone"
+	case m.Node.Gone && m.Pod.Problem.Reason != state.ReasonUnschedulable:
+		// A pod that was bound to a node which is gone for good is made again elsewhere. Only if it then finds no node, its volume was on that one.
+	case m.Node.Gone && m.Node.Since.IsZero():
+		return fmt.Sprintf("its volume was on node %s, which does not exist: if its machine is there, let it join again", m.Node.Name)
+	case m.Node.Gone && m.Node.OutOfService:
+		return fmt.Sprintf("its volume is on node %s, which is said to be out of service: if its machine runs, take that taint away", m.Node.Name)
+	}
+	return ""
+}

@@ -1,0 +1,33 @@
+package plan
+
+import "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+
+// applyObjects applies the supporting objects that are missing or drifted, and deletes those that should not exist.
+func applyObjects(v *state.View) []state.Action {
+	var actions []state.Action
+	for _, object := range v.Objects {
+		switch object.State {
+		case state.Missing, state.Drifted:
+			actions = append(actions, ApplyObject{Kind: object.Kind, Name: object.Name})
+		case state.Obsolete:
+			actions = append(actions, DeleteObject{Kind: object.Kind, Name: object.Name})
+		case state.Current, state.Foreign, state.Terminating, state.Orphaned:
+		}
+	}
+	return actions
+}
+
+// namesTaken reports supporting objects that bear our names but belong to someone else.
+func namesTaken(v *state.View) state.Problem {
+	for _, object := range v.Objects {
+		if object.State == state.Foreign {
+			return state.NameTaken(object.Kind, object.Name)
+		}
+	}
+	for _, m := range v.ClusterMembers {
+		if m.Workload.State == state.Foreign {
+			return state.NameTaken("StatefulSet", m.Name)
+		}
+	}
+	return state.Problem{}
+}

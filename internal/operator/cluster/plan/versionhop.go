@@ -1,0 +1,72 @@
+package plan
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/Masterminds/semver/v3"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// VersionRefused says why members can never come from the versions that they run to the one that is wanted, or nothing if they can,
+// once all of them are there.
+func VersionRefused(wanted string, runs []string) state.Problem {
+	var r knownVersions
+	for _, version := range runs {
+		r.answered = state.AppendVersion(r.answered, version)
+		if len(state.AppendVersion(nil, version)) == 0 {
+			r.unknown = version
+		}
+	}
+	return versionHop(NextVersion(wanted, RunningVersions{All: runs, Answering: runs}), wanted, r)
+}
+
+// versionHop says why the version to run next cannot be reached from the versions that run, or the final one never could, or
+// nothing if they can. Without a final one it is the next.
+//
+// A cluster moves up by one minor at a time (https://etcd.io/docs/v3.6/upgrades/upgrade_3_6/). When it moves back is for
+// [prepareDowngrade] to say.
+func versionHop(want, final string, r knownVersions) state.Problem {
+	target, err := semver.StrictNewVersion(want)
+	if err != nil {
+		return state.Problem{Reason: state.ReasonVersionHopRefused, Message: fmt.Sprintf("spec.version %q is not a version; write MAJOR.MINOR.PATCH, e.g. 3.6.16", want)}
+	}
+	if r.unknown != "" {
+		return state.Problem{Reason: state.ReasonVersionHopRefused, Message: fmt.Sprintf("a member runs version %q, which is not one that the operator knows", r.unknown)}
+	}
+	lowest, highest := state.Extremes(append(slices.Clone(r.answered), r.remembered...))
+	if lowest == nil {
+		return state.Problem{}
+	}
+	if problem := tooFarBack(cmp.Or(final, want), highest); !problem.IsZero() {
+		return problem
+	}
+	refused := func(format string, args ...any) state.Problem {
+		return state.Problem{Reason: state.ReasonVersionHopRefused, Message: fmt.Sprintf("spec.version is %s but "+format, append([]any{want}, args...)...)}
+	}
+	switch {
+	case target.Major() != lowest.Major():
+		return refused("members run %s: the major version cannot change", lowest)
+	case target.Minor() > lowest.Minor()+1:
+		return refused("a member runs %s: etcd moves by one minor at a time; go to %d.%d first", lowest, lowest.Major(), lowest.Minor()+1)
+	}
+	if floor := upgradeFloors[lowest.Minor()]; floor != nil && target.Minor() > lowest.Minor() && lowest.LessThan(floor) {
+		return refused("a member runs %s, from which it cannot safely be reached; go to %s or a later %d.%d first", lowest, floor, floor.Major(), floor.Minor())
+	}
+	return state.Problem{}
+}
+
+// tooFarBack: what may not be left for the next minor may not be come back to from there either. The definition of the API compares
+// with the spec before, which need not be what members run.
+func tooFarBack(final string, highest *semver.Version) state.Problem {
+	target, err := semver.StrictNewVersion(final)
+	if err != nil || target.Major() != highest.Major() || target.Minor() >= highest.Minor() {
+		return state.Problem{}
+	}
+	if floor := upgradeFloors[target.Minor()]; floor != nil && target.LessThan(floor) {
+		return state.Problem{Reason: state.ReasonVersionHopRefused, Message: fmt.Sprintf("spec.version is %s but a member runs %s, from which etcd goes back to %s or a later %d.%d only; set it to one of these", final, highest, floor, floor.Major(), floor.Minor())}
+	}
+	return state.Problem{}
+}

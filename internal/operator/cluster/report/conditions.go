@@ -1,0 +1,242 @@
+package report
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// available is about what clients get: a quorum that answers linearizable reads, and a member that the client
+// Service leads to.
+func available(v *state.View, r state.Report, p plan.Plan) state.Condition {
+	c := state.Condition{Type: state.Available, Status: state.False}
+	ready := slices.ContainsFunc(v.ClusterMembers, func(m *state.MemberView) bool { return m.Pod.Ready })
+	switch {
+	case asleep(v, p):
+		asleep := plan.WhyStopped(v)
+		c.Reason, c.Message = asleep.Reason, ProgressMessage(asleep)
+	case v.ClusterID == "":
+		c.Reason, c.Message = state.ReasonCreating, "the cluster has not been formed yet"
+	case v.Etcd.List.Known && v.Cluster.FrozenFor != "":
+		c.Reason, c.Message = state.ReasonRestoring, fmt.Sprintf("EtcdRestore %s has had etcd refuse writes, so that all members stop with the same keys", v.Cluster.FrozenFor)
+	case v.Etcd.List.Known && v.RaisedAlarm() != "":
+		c.Reason, c.Message = state.ReasonAlarmRaised, fmt.Sprintf("the alarm %s is raised: writes are refused; the condition %s says more", v.RaisedAlarm(), toldBy[v.RaisedAlarm()])
+	case v.Etcd.List.Known && ready:
+		c.Status, c.Reason = state.True, state.ReasonQuorumServes
+		c.Message = fmt.Sprintf("%d of %d voters are healthy", r.ReadyMembers, v.Voters())
+	case v.Etcd.List.Known:
+		c.Reason, c.Message = state.ReasonNoReadyMember, "a quorum serves but no pod is ready, so that the client Service leads nowhere"
+	case v.MayServe():
+		c.Status, c.Reason = state.Unknown, state.ReasonNotAnswering
+		c.Message = withPartition(v, "enough pods are ready for a quorum, but the operator got no answer from it")
+	default:
+		c.Reason, c.Message = state.ReasonQuorumLost, withPartition(v, quorumLostMessage(v))
+	}
+	return c
+}
+
+// asleep is whether no member runs since none is to. Members serve on with size 0 while they cannot be stopped, or the cluster is paused.
+func asleep(v *state.View, p plan.Plan) bool {
+	stopped := p.FixedPhase == state.PhaseHibernated || p.FixedPhase == state.PhaseRestoring || !slices.ContainsFunc(v.ClusterMembers, func(m *state.MemberView) bool {
+		return m.Workload.Exists() && !m.Workload.Stopped
+	})
+	return v.Cluster.Spec.Size == 0 && !v.Etcd.List.Known && stopped
+}
+
+// toldBy are the conditions that say what to do about an alarm.
+var toldBy = map[string]string{state.AlarmNoSpace: state.SpaceAvailable, state.AlarmCorrupt: state.Degraded}
+
+func progressing(v *state.View, p plan.Plan) state.Condition {
+	message := ProgressMessage(p.Progress) + postponedMessage(v, p)
+	switch {
+	case p.FixedPhase != "":
+		return state.Condition{Type: state.Progressing, Status: state.False, Reason: p.Progress.Reason, Message: message}
+	case !p.Progress.IsZero():
+		return state.Condition{Type: state.Progressing, Status: state.True, Reason: p.Progress.Reason, Message: message}
+	case !p.Blocked.IsZero():
+		return state.Condition{Type: state.Progressing, Status: state.False, Reason: p.Blocked.Reason, Message: p.Blocked.Message}
+	}
+	return state.Condition{Type: state.Progressing, Status: state.False, Reason: state.ReasonSettled, Message: "nothing is left to change" + p.Note}
+}
+
+// degraded names the first thing that a person should look at: what blocks a change first, then what keeps a member
+// from serving.
+func degraded(v *state.View, p plan.Plan) state.Condition {
+	c := state.Condition{Type: state.Degraded, Status: state.True}
+	var why []string
+	add := func(problem state.Problem) {
+		if !problem.IsZero() {
+			c.Reason, why = cmp.Or(c.Reason, problem.Reason), append(why, problem.Message)
+		}
+	}
+	add(unlessBlocking(p, plan.UnconfirmedRemovalProblem(v))) // An earlier gate, such as a pause, must not hide it.
+	add(p.Blocked)
+	add(failedStep(v, p))
+	add(partitionProblem(v))
+	for _, m := range v.ClusterMembers {
+		if !ails(v, p, m) || cutOff(v, m) {
+			continue
+		}
+		if state.IsStartupReason(c.Reason) && !state.IsStartupReason(m.Problem.Reason) {
+			c.Reason = m.Problem.Reason
+		}
+		if !slices.Contains(why, m.Problem.Message) {
+			add(m.Problem)
+		}
+	}
+	add(expansionFailure(v))
+	if foreign := plan.ForeignMember(v); !foreign.IsZero() {
+		add(state.Problem{Reason: state.ReasonForeignMember, Message: BlockerMessage(foreign)})
+	}
+	add(changedPeerURL(v))
+	add(unlessBlocking(p, plan.DeletedClaims(v)))
+	if alarm := v.RaisedAlarm(); alarm != "" && len(why) == 0 && v.Cluster.FrozenFor == "" && !clearsForGone(v, p) {
+		message := fmt.Sprintf("the alarm %s is raised", alarm)
+		if alarm == state.AlarmCorrupt {
+			message += state.LeaveCorrupt
+		}
+		add(state.Problem{Reason: state.ReasonAlarmRaised, Message: message})
+		if v.Compared.Error != "" {
+			why = append(why, "whose data is wrong is not known yet: "+v.Compared.Error)
+		}
+	}
+	for _, problem := range slices.Concat(certificateProblems(v, p), passedLimits(v)) {
+		add(problem)
+	}
+	if before, _ := v.Cluster.Recorded.Condition(state.Degraded); len(why) == 0 && tooEarly(v, before) {
+		return before
+	}
+	if len(why) == 0 {
+		return state.Condition{Type: state.Degraded, Status: state.False, Reason: state.ReasonAllHealthy, Message: "nothing is wrong" + unusedVolumesHint(v)}
+	}
+	c.Message = strings.Join(why, "; ")
+	return c
+}
+
+// unusedVolumesHint names the PVCs that a scaled StatefulSet has left behind. The operator deletes only the PVCs of removed members.
+func unusedVolumesHint(v *state.View) string {
+	const mostNamed = 10
+	if len(v.UnusedVolumes) == 0 {
+		return ""
+	}
+	return fmt.Sprintf(" with the members, but scaling a StatefulSet has left unused PVCs. Run: kubectl --namespace %s delete pvc %s",
+		v.Cluster.Namespace, strings.Join(v.UnusedVolumes[:min(len(v.UnusedVolumes), mostNamed)], " "))
+}
+
+// certificateProblems returns what keeps the TLS settings of the spec from taking effect while members run with the certificates that they have.
+func certificateProblems(v *state.View, p plan.Plan) (problems []state.Problem) {
+	if p.FixedPhase == state.PhaseHibernated || p.FixedPhase == state.PhaseRestoring {
+		return nil
+	}
+	for _, plane := range v.Planes {
+		problems = append(problems, unlessBlocking(p, plane.Problem), unlessBlocking(p, plane.Source))
+	}
+	return problems
+}
+
+// unlessBlocking returns a problem unless the plan already reports it.
+func unlessBlocking(p plan.Plan, problem state.Problem) state.Problem {
+	if problem.Reason == p.Blocked.Reason {
+		return state.Problem{}
+	}
+	return problem
+}
+
+// clearsForGone is whether an alarm is cleared that says nothing of any member: a restore raises one for none, and a member that is removed leaves its own.
+func clearsForGone(v *state.View, p plan.Plan) bool {
+	clears := slices.ContainsFunc(p.Actions, func(a state.Action) bool { _, is := a.(plan.DisarmAlarm); return is })
+	return clears && v.RaisedAlarm() == state.AlarmCorrupt && v.SuspectsData() != state.Alarm
+}
+
+// ails is whether something is wrong with a member that the operator has not brought about itself.
+func ails(v *state.View, p plan.Plan, m *state.MemberView) bool {
+	return !m.Healthy && !m.Starting && !planned(v, p, m) && p.FixedPhase != state.PhaseHibernated && p.FixedPhase != state.PhaseRestoring
+}
+
+// fails is the same, but for the only member of a cluster, of which nobody can tell while it restarts for a change.
+func fails(v *state.View, p plan.Plan, m *state.MemberView) bool {
+	return ails(v, p, m) && (len(v.ClusterMembers) > 1 || plan.RestartedFor(v, state.ReasonRollingOut, state.ReasonDowngrading, state.ReasonDefragmenting) != m)
+}
+
+// failedStep is why a step has failed that is still to be taken; empty if none has. It counts even if other steps come before it.
+func failedStep(v *state.View, p plan.Plan) state.Problem {
+	for _, f := range []state.Failure{v.Failure, p.Refused.Failure} {
+		if f.PostponedSince.IsZero() && f.Step != "" && (f == p.Refused.Failure || retriesFailure(v, p)) {
+			return f.Problem
+		}
+	}
+	return state.Problem{}
+}
+
+// retriesFailure is whether what failed last is to be tried again.
+func retriesFailure(v *state.View, p plan.Plan) bool {
+	return slices.ContainsFunc(p.Actions, func(a state.Action) bool { return a.Describe().Step == v.Failure.Step })
+}
+
+// postponedMessage says why the next step has been refused for long. One that was set aside does not hold up the others.
+func postponedMessage(v *state.View, p plan.Plan) string {
+	since, aside := v.Failure.PostponedSince, p.Refused.Failure == v.Failure && !p.Refused.Reported
+	if !retriesFailure(v, p) || since.IsZero() || v.Now.Sub(since) < plan.PostponedGracePeriod || aside {
+		return ""
+	}
+	return "; put off: " + v.Failure.Problem.Message
+}
+
+// planned is whether a member is away because the rollout restarts it, and all others serve.
+func planned(v *state.View, p plan.Plan, m *state.MemberView) bool {
+	rolling := slices.Contains([]state.Reason{state.ReasonRollingOut, state.ReasonLeaderMoving, state.ReasonDowngrading, state.ReasonDefragmenting}, p.Progress.Reason)
+	away := 0
+	for _, other := range v.ClusterMembers {
+		if !other.Healthy {
+			away++
+		}
+	}
+	return rolling && away == 1 && v.Etcd.List.Known && plan.Restarting(v, m) && m.Workload.MemberHash == v.Cluster.Spec.MemberHash
+}
+
+// resolvesItself is whether nobody has to do anything about a problem: the member is about to start, or the operator replaces it.
+func resolvesItself(reason state.Reason) bool {
+	switch reason {
+	case state.ReasonVolumeLost, state.ReasonVolumeEmpty, state.ReasonDataCorrupt, state.ReasonDataDiffers, state.ReasonClusterIDMismatch, state.ReasonMemberRemoved, state.ReasonNodeGone:
+		return true
+	default:
+		return state.IsStartupReason(reason)
+	}
+}
+
+// expansionFailure reports the first volume whose expansion cannot finish without the user.
+func expansionFailure(v *state.View) state.Problem {
+	for _, m := range v.ClusterMembers {
+		for _, volume := range m.Volumes {
+			if cause := plan.ExpansionStuck(v, m, volume); cause != "" {
+				return state.Problem{Reason: state.ReasonExpansionFailed, Message: fmt.Sprintf("PVC %s cannot be expanded to %d MiB: %s. Fix the cause, or run: kubectl etcd replace %s %s",
+					volume.Name, volume.Size>>20, cause, v.Cluster.Name, m.Name)}
+			}
+		}
+	}
+	return state.Problem{}
+}
+
+// changedPeerURL reports a member whose peer URL was changed in etcd. etcd refuses a new member whose initial cluster differs from the member list.
+func changedPeerURL(v *state.View) state.Problem {
+	if len(v.ChangedPeerURLs) == 0 {
+		return state.Problem{}
+	}
+	l := v.ChangedPeerURLs[0]
+	return state.Problem{Reason: state.ReasonPeerURLChanged, Message: fmt.Sprintf(
+		"the peer URL of member %s was changed to %s, so new members cannot join. Run: etcdctl member update %s --peer-urls=URL, with the --initial-advertise-peer-urls of its pod",
+		l.Name, l.PeerURL, l.ID)}
+}
+
+// authReady is the condition; as it was if users and roles were not looked at.
+func authReady(v *state.View, p plan.Plan) state.Condition {
+	if p.Auth != nil {
+		return p.Auth.Condition
+	}
+	known, _ := v.Cluster.Recorded.Condition(state.AuthReady)
+	return known
+}

@@ -1,0 +1,58 @@
+package report
+
+import (
+	"slices"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// reportData records a comparison of all voters, and any in which some of them differed.
+func reportData(v *state.View) state.DataReport {
+	c, last := v.Compared, v.Cluster.Recorded.Data
+	now := last
+	switch {
+	case !c.At.IsZero() && c.Error == "" && (c.ByEtcd || v.Data.Same || v.Data.Who != ""):
+		now = state.DataReport{At: c.At, Revision: c.Revision, Differs: v.Data.Who != "", Agreed: last.Agreed}
+		if c.ByEtcd && !last.Differs {
+			now.Agreed = last.At // etcd has compared what was compacted: what they had at the last comparison, and not what came after it.
+		} else if !c.ByEtcd && !now.Differs {
+			now.Agreed = c.At
+		}
+	case v.Etcd.List.Known && v.Voters() == 1:
+		now.Differs = false // An only voter differs from nobody.
+	}
+	now.Alarm = v.RaisedAlarm() == state.AlarmCorrupt && (!v.Etcd.List.Known || v.SuspectsData() == state.Alarm)
+	return now
+}
+
+// mostWrong is how many of them are remembered. Their backups are marked within seconds.
+const mostWrong = 8
+
+// wrongData adds the members whose data is found to be wrong to those that are remembered: backups that were taken of them may be wrong as well. Names are
+// never given to a second member, but by a restore, after which nobody is remembered.
+func wrongData(v *state.View) []state.WrongData {
+	before := v.Cluster.Recorded
+	all := before.WrongData
+	for _, m := range v.ClusterMembers {
+		if isWrong(v, m) && !slices.ContainsFunc(all, func(w state.WrongData) bool { return w.Member == m.Name }) {
+			all = append(slices.Clone(all), state.WrongData{Member: m.Name, Since: before.Data.Agreed})
+		}
+	}
+	return all[max(0, len(all)-mostWrong):]
+}
+
+// isWrong is whether the data of a voter is certain to be wrong, or to have been. One that does not start for that cannot be compared, and what differed in one
+// that etcd blames may have been compacted away: then a majority has to hold the same without it, and nobody anything else.
+func isWrong(v *state.View, m *state.MemberView) bool {
+	blamed := m.Problem.Reason == state.ReasonDataDiffers || v.IsCorrupt(m)
+	if v.Outvoted(m) || !blamed || m.Listed == nil || m.Listed.Learner || v.Data.Who != "" {
+		return v.Outvoted(m)
+	}
+	others := 0
+	for _, h := range v.Compared.Hashes {
+		if other := v.ByName[h.Member]; other != nil && other != m && other.Listed != nil && !other.Listed.Learner {
+			others++
+		}
+	}
+	return others >= state.Quorum(v.Voters())
+}

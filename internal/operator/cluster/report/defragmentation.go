@@ -1,0 +1,41 @@
+package report
+
+import (
+	"fmt"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// noteDefragmentation records on a member that it has defragmented its database, or has tried to. A new member has nothing to catch up on.
+func noteDefragmentation(v *state.View, m *state.MemberView, r *state.MemberReport, known bool) {
+	tried := m.Pod.Defragments && (m.Serves || plan.FailedToDefragment(m))
+	// A clock that was ahead may have dated the last time in advance.
+	if tried && (r.DefragmentedAt.Before(m.Pod.Created) || r.DefragmentedAt.After(v.Now)) {
+		r.DefragmentedAt, r.NoRoomIn = v.Now, 0
+		if !m.Serves {
+			r.NoRoomIn = plan.DatabaseVolume(m).Capacity // Its claim may ask for more already.
+		}
+	}
+	if tried || !known {
+		r.DefragmentedFor = v.Cluster.Spec.Maintenance.Request
+	}
+}
+
+// defragmentationEvents tell what has come of the defragmentations that have ended.
+func defragmentationEvents(v *state.View, now state.Report) []state.Event {
+	var events []state.Event
+	for _, r := range now.Members {
+		before, known := v.Cluster.Recorded.Member(r.Name)
+		m := v.ByName[r.Name]
+		if !known || m == nil || !r.DefragmentedAt.After(before.DefragmentedAt) {
+			continue
+		}
+		if plan.FailedToDefragment(m) {
+			events = append(events, state.Event{Warning: true, Member: r.Name, Reason: state.ReasonNotDefragmented, Message: fmt.Sprintf("member %s could not defragment its database, and starts without that: %s", r.Name, m.Pod.Problem.Message)})
+			continue
+		}
+		events = append(events, state.Event{Member: r.Name, Reason: state.ReasonDefragmented, Message: fmt.Sprintf("member %s has defragmented its database, which has %d MiB", r.Name, r.Figures.DBSize>>20)})
+	}
+	return events
+}

@@ -1,0 +1,107 @@
+package report
+
+import (
+	"fmt"
+	"slices"
+
+	authplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/auth/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// Events returns the events for the change from the recorded report to a new one.
+func Events(v *state.View, report state.Report) []state.Event {
+	return append(changeEvents(v.Cluster.Recorded, report), defragmentationEvents(v, report)...)
+}
+
+// changeEvents tells what changed from one report to the next, for a person to read.
+func changeEvents(old, now state.Report) []state.Event {
+	events := conditionEvents(old, now)
+	if !onlyRepeats(now) {
+		events = append(events, recoveries(old, now)...)
+	}
+	events = append(events, incidentEvents(old, now, events)...)
+	if old.Leader != now.Leader && now.Leader != "" {
+		events = append(events, state.Event{Reason: state.ReasonLeaderChanged, Message: fmt.Sprintf("member %s leads", now.Leader)})
+	}
+	return events
+}
+
+// conditionEvents tells of the conditions that changed. If two of them say the same, one event is enough.
+func conditionEvents(old, now state.Report) []state.Event {
+	var events []state.Event
+	quiet := onlyRepeats(now)
+	for _, c := range now.Conditions {
+		if !deservesEvent(c, old) || quiet && (c.Type == state.Available || c.Type == state.Degraded) {
+			continue
+		}
+		message := state.Brief(c.Message)
+		if twin := slices.IndexFunc(events, func(e state.Event) bool { return e.Reason == c.Reason && e.Message == message }); twin >= 0 {
+			events[twin].Warning = events[twin].Warning || IsBad(c)
+			continue
+		}
+		events = append(events, state.Event{Warning: IsBad(c), Reason: c.Reason, Message: message})
+	}
+	return events
+}
+
+// onlyRepeats is whether all that is wrong, or was until now, goes on coming and going. People have been told of that.
+func onlyRepeats(now state.Report) bool {
+	repeats := false
+	for _, i := range now.Incidents {
+		if i.Lasts() || i.Ended.Equal(now.MeasuredAt) {
+			if !i.Repeats() {
+				return false
+			}
+			repeats = true
+		}
+	}
+	return repeats
+}
+
+// incidentEvents tells of the failures that have begun, or of which it is known by now what they are, and of which no other event tells; and of those
+// that go on coming.
+func incidentEvents(old, now state.Report, told []state.Event) []state.Event {
+	var events []state.Event
+	for _, c := range IncidentChanges(old, now) {
+		event := state.Event{Warning: true, Reason: c.Reason, Message: c.Message}
+		if len(c.Members) > 0 {
+			event.Member = c.Members[0]
+		}
+		switch {
+		case c.Repeats() && !c.Before.Repeats():
+			event.Message = fmt.Sprintf("%s; it has kept coming back since %s: there are no more events about it until it has been over for %s", c.Message, state.Moment(c.Started), state.ReturnsWithin)
+			events = append(events, event)
+		case (c.Begins() || c.Explains()) && !slices.ContainsFunc(told, func(e state.Event) bool { return e.Reason == c.Reason }):
+			events = append(events, event)
+		}
+	}
+	return events
+}
+
+// deservesEvent is whether a condition says something new. A new cluster is not available and not degraded, which is no news; and the reason
+// why a cluster is or is not available may change without an event.
+func deservesEvent(c state.Condition, old state.Report) bool {
+	before, known := old.Condition(c.Type)
+	if !known && c.Type != state.Progressing && (c.Type == state.Available || !IsBad(c)) {
+		return false
+	}
+	return before.Status != c.Status || before.Reason != c.Reason && c.Type != state.Available
+}
+
+// IsBad is whether a condition is something to warn of.
+func IsBad(c state.Condition) bool {
+	return c.Type == state.Degraded && c.Status == state.True || (c.Type == state.CertificatesValid || c.Type == state.SpaceAvailable || c.Type == state.MembersSpread) && c.Status == state.False ||
+		c.Type == state.AuthReady && (c.Status == state.False && !authplan.IsAuthProgress(c.Reason) || c.Reason == state.ReasonTrailingNewline) ||
+		c.Type == state.Available && c.Status != state.True && c.Reason != state.ReasonHibernated && c.Reason != state.ReasonRestoring
+}
+
+// recoveries tells of the members that have become healthy. For those that have become unhealthy there is a condition.
+func recoveries(old, now state.Report) []state.Event {
+	var events []state.Event
+	for _, m := range now.Members {
+		if before, known := old.Member(m.Name); known && !before.Healthy && m.Healthy {
+			events = append(events, state.Event{Member: m.Name, Reason: state.ReasonMemberHealthy, Message: fmt.Sprintf("member %s is healthy", m.Name)})
+		}
+	}
+	return events
+}

@@ -1,0 +1,274 @@
+package report
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// sighting is a failure that a report shows: of a member, or of the cluster.
+type sighting struct {
+	state.Problem
+	// member is empty if it is about the cluster. missing are the members that do not serve then, if that is why.
+	member  string
+	missing []string
+}
+
+// sightings are all failures that a report shows, those of the cluster first.
+func sightings(r state.Report, at time.Time) []sighting {
+	var all, ofMembers []sighting
+	var missing []string
+	for _, m := range r.Members {
+		if m.Reason != "" {
+			ofMembers, missing = append(ofMembers, sighting{Problem: state.Problem{Reason: m.Reason, Message: m.Message}, member: m.Name}), append(missing, m.Name)
+		}
+	}
+	for _, c := range r.Conditions {
+		if _, is := state.Troubles[c.Reason]; !is || !IsBad(c) || c.Type == state.Available && startsMembers(r, c, at) {
+			continue
+		}
+		if r.Phase == state.PhaseHibernated && c.Type != state.Degraded {
+			continue // It says how the cluster was before, or what it needs only when it wakes.
+		}
+		// Each member reports its own problems, and why it does not answer says more than that it does not.
+		told := state.IsStartupReason(c.Reason) && (c.Type == state.Degraded || len(ofMembers) > 0)
+		if told || slices.ContainsFunc(ofMembers, func(s sighting) bool { return s.Reason == c.Reason }) {
+			continue
+		}
+		seen := sighting{Problem: state.Problem{Reason: c.Reason, Message: state.Brief(c.Message)}}
+		if c.Type == state.Available {
+			seen.missing = missing
+		}
+		if !slices.ContainsFunc(all, func(s sighting) bool { return s.Reason == c.Reason }) {
+			all = append(all, seen)
+		}
+	}
+	return append(all, ofMembers...)
+}
+
+// startsMembers is whether clients are not served since the operator starts the members, or restarts the only one, for as long as that takes.
+func startsMembers(r state.Report, available state.Condition, at time.Time) bool {
+	if len(r.Members) == 1 && r.Members[0].Reason == "" && available.Reason != state.ReasonAlarmRaised {
+		return true
+	}
+	served := slices.ContainsFunc(r.Members, func(m state.MemberReport) bool { return m.Healthy && at.Sub(m.HealthySince).Abs() >= state.ReadyWithin })
+	doing, _ := r.Condition(state.Progressing)
+	return doing.Reason == state.ReasonWaking || available.Reason == state.ReasonNoReadyMember && (doing.Reason == state.ReasonCreating || !served)
+}
+
+// trackIncidents continues the incidents of the last report, the newest first. Size is how many members the spec asks for.
+func trackIncidents(old, now state.Report, size int, at time.Time) []state.Incident {
+	all := slices.Clone(old.Incidents)
+	seen := map[int]bool{}
+	for _, s := range sightings(now, at) {
+		n := findIncident(all, seen, s, at)
+		if n < 0 {
+			number := 1
+			if len(all) > 0 {
+				number = all[0].Number + 1
+			}
+			all, n = slices.Insert(all, 0, state.Incident{Number: number, Reason: s.Reason, Message: state.FirstLine(s.Message, state.LongestIncident), Started: at, Times: 1}), 0
+		}
+		see(&all[n], s, at)
+		seen[all[n].Number] = true
+	}
+	countRestarts(all, old, now, at)
+	another := slices.ContainsFunc(all, func(i state.Incident) bool { return seen[i.Number] && i.IsOutage() })
+	for n := range all {
+		i := &all[n]
+		if !i.Lasts() {
+			continue
+		}
+		over := !seen[i.Number] && (size == 0 || !lacksMember(*i, now, size)) && (another || !i.IsOutage() || !isOut(now))
+		countOutage(i, old, now, over, at)
+		if over {
+			end(i, old, now, at)
+		}
+	}
+	for len(all) > state.KeptIncidents {
+		last := len(all) - 1
+		for n, i := range all {
+			if !i.Lasts() {
+				last = n
+			}
+		}
+		all = slices.Delete(all, last, last+1)
+	}
+	return all
+}
+
+// findIncident finds the incident that a sighting belongs to: the newest one of the same thing; or a lost quorum that was seen as well, which
+// explains that its members are restless; or one with the same reason that began with another member. It is -1 if there is none.
+func findIncident(all []state.Incident, seen map[int]bool, s sighting, at time.Time) int {
+	for _, fits := range []func(state.Incident) bool{
+		func(i state.Incident) bool { return isOf(i, s, at) },
+		func(i state.Incident) bool {
+			return seen[i.Number] && i.IsOutage() && state.IsStartupReason(s.Reason) && slices.Contains(i.Members, s.member)
+		},
+		func(i state.Incident) bool { return i.Lasts() && i.Reason == s.Reason },
+	} {
+		if n := slices.IndexFunc(all, fits); n >= 0 {
+			return n
+		}
+	}
+	return -1
+}
+
+// isOut is whether clients are not served, although they are to be. An outage lasts as long, also while members start, or are stopped for a restore that is to end it.
+func isOut(r state.Report) bool {
+	c, _ := r.Condition(state.Available)
+	return c.Status == state.False && slices.Contains([]state.Reason{state.ReasonQuorumLost, state.ReasonNoReadyMember, state.ReasonRestoring}, c.Reason)
+}
+
+// saysItself is whether only a member that runs can have a problem. Such a problem neither explains why a member is away, nor follows from it.
+func saysItself(reason state.Reason) bool {
+	return reason == state.ReasonAlarmRaised || reason == state.ReasonForeignMember || reason == state.ReasonClusterIDMismatch || reason == state.ReasonLoginRefused
+}
+
+// isOf is whether a sighting is of the incident, which may have been over for a moment. A member that fails shows several reasons in turn:
+// those that each start has say nothing new, and nothing of what comes after them.
+func isOf(i state.Incident, s sighting, at time.Time) bool {
+	switch {
+	case !i.IsRecent(at):
+		return false
+	case s.member == "":
+		return i.Reason == s.Reason || i.Lasts() && i.Reason == state.ReasonQuorumLost && s.Reason == state.ReasonNoReadyMember
+	case !slices.Contains(i.Members, s.member) || i.IsOutage():
+		return false
+	case i.Reason == s.Reason:
+		return true
+	case saysItself(i.Reason) || saysItself(s.Reason):
+		return false
+	}
+	return state.IsStartupReason(s.Reason) || state.IsStartupReason(i.Reason) && len(i.Members) == 1
+}
+
+// see notes a sighting.
+func see(i *state.Incident, s sighting, at time.Time) {
+	if !i.Lasts() {
+		i.Ended, i.Returned, i.Times = time.Time{}, at, i.Times+1
+	}
+	if !i.IsOutage() && state.IsStartupReason(i.Reason) && !state.IsStartupReason(s.Reason) {
+		i.Reason, i.Message = s.Reason, state.FirstLine(s.Message, state.LongestIncident)
+	}
+	for _, member := range slices.Concat(s.missing, []string{s.member}) {
+		if member != "" && !slices.Contains(i.Members, member) {
+			i.Members = append(slices.Clone(i.Members), member)
+			slices.SortFunc(i.Members, state.CompareNames)
+		}
+	}
+	i.Members = i.Members[max(0, len(i.Members)-state.MostMembers):]
+}
+
+// countRestarts adds the restarts since the last report to the incidents of the members.
+func countRestarts(all []state.Incident, old, now state.Report, at time.Time) {
+	for _, m := range now.Members {
+		before, known := old.Member(m.Name)
+		n := slices.IndexFunc(all, func(i state.Incident) bool {
+			return slices.Contains(i.Members, m.Name) && i.IsRecent(at) && !saysItself(i.Reason)
+		})
+		if !known || n < 0 || m.Restarts <= before.Restarts {
+			continue
+		}
+		i, more := &all[n], m.Restarts-before.Restarts
+		if more > 1 && i.Started.Equal(at) {
+			continue // They came before it, and were not recorded: earlier releases did not.
+		}
+		if i.Restarts += more; state.IsStartupReason(i.Reason) {
+			// It may have been seen only as a member that does not answer.
+			i.Reason, i.Message = state.ReasonMemberDown, fmt.Sprintf("the process of member %s has ended, and Kubernetes has started it again", m.Name)
+		}
+	}
+}
+
+// lacksMember is whether a member of the incident was removed, and no other one has taken its place.
+func lacksMember(i state.Incident, now state.Report, size int) bool {
+	voters := 0
+	for _, m := range now.Members {
+		if m.Role == state.RoleVoter || m.Role == state.RoleLeader {
+			voters++
+		}
+	}
+	return len(removed(i, now)) > 0 && voters < size
+}
+
+// removed are the members of the incident that the cluster has no more.
+func removed(i state.Incident, now state.Report) []string {
+	return slices.DeleteFunc(slices.Clone(i.Members), func(name string) bool {
+		_, is := now.Member(name)
+		return is
+	})
+}
+
+// remedies say what the operator has done while it was at work for a reason.
+var remedies = map[state.Reason]string{
+	state.ReasonDisarming:     "the operator has cleared the alarm",
+	state.ReasonDefragmenting: "members have defragmented their databases",
+	state.ReasonExpanding:     "the volumes have grown",
+	state.ReasonRecreating:    "the operator has made the member again",
+	state.ReasonCertificates:  "the operator has changed certificates",
+	state.ReasonRollingOut:    "the operator has restarted members for a change",
+}
+
+// countOutage adds for how long the cluster took no writes. It may take them again long before the incident is over.
+func countOutage(i *state.Incident, old, now state.Report, over bool, at time.Time) {
+	stopsWrites := func(r state.Report) (since time.Time, stops bool) {
+		c, _ := r.Condition(state.Available)
+		return c.Since, c.Status == state.False && c.Reason == i.Reason || i.IsOutage() && isOut(r)
+	}
+	from, stopped := stopsWrites(old)
+	if _, stops := stopsWrites(now); !stopped || stops && !over {
+		return
+	}
+	if i.Since().After(from) {
+		from = i.Since()
+	}
+	i.Outage += max(at.Sub(from), 0)
+}
+
+// end notes that nothing of an incident is to be seen any more, and what is known by then.
+func end(i *state.Incident, old, now state.Report, at time.Time) {
+	i.Ended = at
+	doing, _ := old.Condition(state.Progressing)
+	if removed := removed(*i, now); len(removed) > 0 && len(now.Members) > 0 {
+		i.Done = state.FirstLine(fmt.Sprintf("member %s was removed from the cluster, which is complete again", strings.Join(removed, " and ")), state.LongestIncident)
+	} else if remedy := remedies[doing.Reason]; remedy != "" {
+		i.Done = remedy
+	}
+}
+
+// IncidentChange is an incident that has begun, come back, ended, begun to repeat itself, or got another reason, from one report to the next.
+type IncidentChange struct {
+	state.Incident
+	// Before is how it was; zero if it has begun.
+	Before state.Incident
+}
+
+// Begins is whether the incident is new.
+func (c IncidentChange) Begins() bool { return c.Before.Number == 0 }
+
+// Ends is whether the incident is over, and was not before.
+func (c IncidentChange) Ends() bool { return c.Before.Lasts() && !c.Lasts() }
+
+// Explains is whether it is known by now what has failed, and was not before.
+func (c IncidentChange) Explains() bool {
+	return c.Reason != c.Before.Reason && !state.IsStartupReason(c.Reason)
+}
+
+// IncidentChanges are the incidents of which there is something new.
+func IncidentChanges(old, now state.Report) []IncidentChange {
+	var all []IncidentChange
+	for _, i := range now.Incidents {
+		change := IncidentChange{Incident: i}
+		if n := slices.IndexFunc(old.Incidents, func(before state.Incident) bool { return before.Number == i.Number }); n >= 0 {
+			change.Before = old.Incidents[n]
+		}
+		if change.Begins() || change.Explains() || change.Before.Lasts() != i.Lasts() || change.Before.Times != i.Times || change.Before.Repeats() != i.Repeats() {
+			all = append(all, change)
+		}
+	}
+	return all
+}

@@ -1,0 +1,102 @@
+package report
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// When a new operator has seen enough of the members' disks, and of whom they reach.
+const (
+	disksKnownAfter = 6 * time.Minute
+	peersKnownAfter = time.Minute
+)
+
+// passedLimits are the members that still serve, and may soon cease to.
+func passedLimits(v *state.View) []state.Problem {
+	return slices.DeleteFunc([]state.Problem{slowDisks(v), clockDiffers(v)}, state.Problem.IsZero)
+}
+
+// fasterDisk is what to do about a slow disk.
+const fasterDisk = "look for what else writes there, or choose a faster spec.storage.storageClassName"
+
+// slowDisks names the members of whose writes one in a hundred was too slow, in the log or in the database. A member stays named until it has half as many slow
+// writes: otherwise a disk that is about as slow as the limit would come and go with each reading.
+func slowDisks(v *state.View) state.Problem {
+	limit := v.Cluster.Spec.Limits.DiskLatency
+	var named []string
+	if before, _ := v.Cluster.Recorded.Condition(state.Degraded); before.Reason == state.ReasonSlowDisk {
+		named = strings.FieldsFunc(before.Message, func(r rune) bool { return r == ' ' || r == ',' })
+	}
+	slow := func(m *state.MemberView, d state.Durations) bool {
+		few, oneIn := uint64(5), uint64(100) // A few slow writes may have any cause.
+		if slices.Contains(named, m.Name) {
+			few, oneIn = few/2, oneIn*2
+		}
+		late := d.LongerThan(limit)
+		return late >= few && late*oneIn >= d.Total()
+	}
+	var names []string
+	for _, m := range v.ClusterMembers {
+		if r := v.ReadingOf(m); r != nil && limit > 0 && (slow(m, r.Log) || slow(m, r.Database)) {
+			names = append(names, m.Name)
+		}
+	}
+	switch len(names) {
+	case 0:
+		return state.Problem{}
+	case 1:
+		return state.Problem{Reason: state.ReasonSlowDisk, Message: fmt.Sprintf("the disk of member %s is slow: one write in a hundred takes longer than %s, and elections may follow; "+fasterDisk, names[0], limit)}
+	}
+	return state.Problem{Reason: state.ReasonSlowDisk, Message: fmt.Sprintf("the disks of members %s are slow: one write in a hundred takes longer than %s, and elections may follow; "+fasterDisk, state.Enumerate(names), limit)}
+}
+
+// tooEarly is whether a new operator cannot know yet that what was reported is over.
+func tooEarly(v *state.View, before state.Condition) bool {
+	watched := v.Now.Sub(v.WatchedSince)
+	return before.Reason == state.ReasonSlowDisk && watched < disksKnownAfter || before.Reason == state.ReasonPeersCutOff && watched < peersKnownAfter
+}
+
+// clock is by how much a clock is ahead of the operator's, at least and at most.
+type clock struct {
+	of       string
+	min, max time.Duration
+}
+
+// clockDiffers names the clocks that differ from most others, the operator's among them. A difference is reported until it is half of
+// the limit, since etcd tells whole seconds.
+func clockDiffers(v *state.View) state.Problem {
+	limit := v.Cluster.Spec.Limits.ClockDifference
+	if limit <= 0 {
+		return state.Problem{}
+	}
+	tolerated := limit
+	if before, _ := v.Cluster.Recorded.Condition(state.Degraded); before.Reason == state.ReasonClockDiffers {
+		tolerated /= 2
+	}
+	clocks := []clock{{of: "the operator"}}
+	for _, m := range v.ClusterMembers {
+		if r := v.ReadingOf(m); r != nil {
+			clocks = append(clocks, clock{"member " + m.Name, r.ClockAheadMin, r.ClockAheadMax})
+		}
+	}
+	inOrder := slices.SortedStableFunc(slices.Values(clocks), func(a, b clock) int { return cmp.Compare(a.min+a.max, b.min+b.max) })
+	usual := inOrder[(len(inOrder)-1)/2]
+	var wrong []string
+	for _, c := range clocks {
+		switch {
+		case c.min-usual.max > tolerated:
+			wrong = append(wrong, fmt.Sprintf("the clock of %s is more than %s ahead of the others", c.of, limit))
+		case usual.min-c.max > tolerated:
+			wrong = append(wrong, fmt.Sprintf("the clock of %s is more than %s behind the others", c.of, limit))
+		}
+	}
+	if len(wrong) == 0 {
+		return state.Problem{}
+	}
+	return state.Problem{Reason: state.ReasonClockDiffers, Message: strings.Join(wrong, "; ") + "; set it by NTP"}
+}

@@ -1,0 +1,54 @@
+package report
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// partitionProblem says how the network between the members is cut, and what that means for clients.
+func partitionProblem(v *state.View) state.Problem {
+	if v.Partition.Text == "" {
+		return state.Problem{}
+	}
+	outcome := "nobody serves"
+	switch {
+	case v.Etcd.List.Known && v.ServingVoters() == v.Voters() && v.Etcd.Agrees():
+		outcome = "all members serve"
+	case v.Etcd.List.Known:
+		outcome = "the majority serves"
+	case v.MayServe():
+		outcome = "by their kubelets a majority serves"
+	}
+	for _, m := range v.ClusterMembers {
+		if m.Leads && leadsInVain(v, m) {
+			outcome += fmt.Sprintf("; %s still takes itself for the leader, and can write nothing", m.Name)
+		}
+	}
+	return state.Problem{Reason: state.ReasonPeersCutOff, Message: v.Partition.Text + "; " + outcome}
+}
+
+// leadsInVain is whether a leader hears of too few members to write anything, and does not know yet that others have left it. It finds out within
+// its election timeout.
+func leadsInVain(v *state.View, m *state.MemberView) bool {
+	left := !v.Etcd.List.Known || slices.ContainsFunc(v.ClusterMembers, func(other *state.MemberView) bool {
+		return plan.Answers(other) && other.Status.LeaderID != m.Status.LeaderID
+	})
+	reading := v.ReadingOf(m)
+	return left && reading != nil && reading.Hears != nil && 1+len(reading.Hears) < state.Quorum(v.ExpectedVoters())
+}
+
+// cutOff is whether a cut explains why a member does not serve.
+func cutOff(v *state.View, m *state.MemberView) bool {
+	return len(v.Partition.From[m.Name]) > 0 && !plan.Answers(m) && (m.Problem.Reason == state.ReasonNotAnswering || m.Problem.Reason == state.ReasonMemberUnhealthy)
+}
+
+// withPartition puts before a message how the network between the members is cut, if it is.
+func withPartition(v *state.View, message string) string {
+	if v.Partition.Text == "" {
+		return message
+	}
+	return v.Partition.Text + "; " + message
+}

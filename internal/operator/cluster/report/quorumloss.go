@@ -1,0 +1,215 @@
+package report
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// archiveExtent describes what the archive is known to contain.
+func archiveExtent(s state.Stored) string {
+	switch {
+	case s.ArchiveRevision == 0:
+		return "last revision unknown"
+	case s.ArchiveFinal:
+		return fmt.Sprintf("revision %d, complete until %s", s.ArchiveRevision, state.Moment(s.ArchiveUntil))
+	}
+	return fmt.Sprintf("revision %d or later, complete until at least %s", s.ArchiveRevision, state.Moment(s.ArchiveUntil))
+}
+
+// storedRevision returns the highest revision that the offered restore is known to reach, or 0.
+func storedRevision(s state.Stored) int64 { return max(s.BackupRevision, s.ArchiveRevision) }
+
+// replaced says why there may be backups that are not restored without a person; empty if that is not so.
+func replaced(given string) string {
+	if given == "" {
+		return ""
+	}
+	return fmt.Sprintf("; an EtcdRestore gave the cluster the data of EtcdBackup %s, and others from before may have what that replaced: choose one yourself", given)
+}
+
+// lostMajority is who is left of a cluster without a quorum.
+type lostMajority struct {
+	// left are the names of those that answer with their data.
+	left []string
+	// back can come back, and gone cannot: each with the reason why.
+	back, gone []string
+	// needed is how many of all voters have to serve.
+	needed, voters int
+	// starting is whether those that are away seem to be about to start.
+	starting bool
+}
+
+func countVoters(v *state.View) lostMajority {
+	lost := lostMajority{starting: true}
+	for _, m := range v.ClusterMembers {
+		if before, _ := v.Cluster.Recorded.Member(m.Name); before.Role == state.RoleLearner || m.Status.Learner {
+			continue // It has no vote.
+		}
+		lost.voters++
+		if m.Status.Answered && m.Problem.Reason != state.ReasonClusterIDMismatch {
+			lost.left = append(lost.left, m.Name)
+			continue
+		}
+		if why := plan.GoneForGood(v, m); why != "" {
+			lost.gone = append(lost.gone, fmt.Sprintf("%s (%s)", m.Name, why))
+			lost.starting = false
+			continue
+		}
+		lost.back = append(lost.back, fmt.Sprintf("%s (%s)", m.Name, m.Problem.Message))
+		lost.starting = lost.starting && state.IsStartupReason(m.Problem.Reason)
+	}
+	if missing := foundersWithoutClaims(v); missing > 0 {
+		lost.voters += missing
+		lost.gone = append(lost.gone, fmt.Sprintf("%d of the %d members that the cluster began with (they have no claims)", missing, len(v.Founders)))
+		lost.starting = false
+	}
+	lost.needed = state.Quorum(lost.voters)
+	return lost
+}
+
+// foundersWithoutClaims is how many members an EtcdCluster lacks that was made again over the volumes of fewer than it began with. It has never read etcd's list, so
+// that nothing else tells of them. They may have been removed before: then the others serve within a minute.
+func foundersWithoutClaims(v *state.View) int {
+	if v.Cluster.Recorded.MemberCount > 0 || v.Cluster.Restored != "" || v.Now.Sub(plan.LossBegan(v)) < plan.QuorumLossGracePeriod {
+		return 0
+	}
+	return max(0, len(v.Founders)-len(v.ClusterMembers))
+}
+
+// quorumLostMessage says who is missing, and in a line each what the operator does by itself, and the ways out. Moments stand there rather than ages, so that the status rests.
+func quorumLostMessage(v *state.View) string {
+	lost := countVoters(v)
+	left := "none"
+	if len(lost.left) > 0 {
+		left = strings.Join(lost.left, ", ")
+	}
+	first := fmt.Sprintf("no quorum: %d of %d members needed, left: %s", lost.needed, lost.voters, left)
+	if len(lost.back) > 0 {
+		first += ". Can come back: " + strings.Join(lost.back, "; ")
+	}
+	if len(lost.gone) > 0 {
+		first += ". Gone for good: " + strings.Join(lost.gone, "; ")
+	}
+	lines := []string{first}
+	if r := plan.QuorumRecovery(v); r.Restore != nil || !r.Blocker.IsZero() {
+		lines = append(lines, recoveryMessage(v.Cluster.Spec.QuorumLoss, r))
+	}
+	return strings.Join(append(lines, waysOut(v, lost)...), "\n")
+}
+
+// waysOut are what a person can do, the way that loses least first.
+func waysOut(v *state.View, lost lostMajority) []string {
+	var ways []string
+	kubectl := "kubectl --namespace " + v.Cluster.Namespace
+	missing := lost.needed - len(lost.left)
+	if missing > 0 && missing <= len(lost.back) && !plan.OutOfReach(v).IsZero() {
+		return []string{"To lose nothing, set nodeSelector and affinity of spec.podTemplate.spec back. Degraded says which volumes they keep out of reach"}
+	}
+	switch {
+	case missing <= 0:
+		ways = append(ways, fmt.Sprintf("Enough members run, but elect no leader. Their logs say whether they reach each other: %s logs --selector %s --tail=20", kubectl, v.Cluster.Spec.Selector))
+	case v.Waking() && lost.starting:
+		return []string{"The operator starts the members: nobody has to do anything"}
+	case missing <= len(lost.back):
+		ways = append(ways, fmt.Sprintf("To lose nothing, bring back %d of those that can come back. What they wait for: %s describe pods --selector %s", missing, kubectl, v.Cluster.Spec.Selector))
+	}
+	if missing <= 0 || lost.starting || v.Cluster.Spec.InMemory {
+		return ways
+	}
+	restore, survivor := restoreWay(v, lost), survivorWay(v, lost)
+	// The survivor wins a tie, since its WAL may have entries that it has not applied. So does a member whose revision is unknown.
+	if _, revision := bestSurvivor(v, lost); len(lost.back) == 0 && storedRevision(v.Stored) > revision {
+		return slices.Concat(ways, restore, survivor)
+	}
+	return slices.Concat(ways, survivor, restore)
+}
+
+// bestSurvivor returns the responding member with the highest revision, or "" if none responds.
+func bestSurvivor(v *state.View, lost lostMajority) (member string, revision int64) {
+	for _, name := range lost.left {
+		if its := v.ByName[name].Status.Revision; its > revision {
+			member, revision = name, its
+		}
+	}
+	return member, revision
+}
+
+// survivorWay says how to go on with the data of a member that is left, or may be reached, and what is known of those that answer.
+func survivorWay(v *state.View, lost lostMajority) []string {
+	if len(lost.left)+len(lost.back) == 0 {
+		return nil
+	}
+	known := ""
+	switch member, revision := bestSurvivor(v, lost); {
+	case member == "":
+	case revision < storedRevision(v.Stored):
+		known = fmt.Sprintf(" (%s answers with revision %d, but the store has revision %d)", member, revision, storedRevision(v.Stored))
+	default:
+		known = fmt.Sprintf(" (%s answers with revision %d)", member, revision)
+	}
+	return []string{fmt.Sprintf("To lose only writes that no remaining member has, go on with the one that has the latest log%s: %s", known, applies(v, "s", `"survivor":{}`))}
+}
+
+// applies is the command that makes an EtcdRestore. Names have no letters that JSON or a shell would read otherwise. The EtcdRestore is named for the
+// cluster and the time of the loss: another cluster of the namespace may be lost at the same time, and this one again. The name has 50 characters at most, since
+// Jobs are named for it, and is none that the operator gives, see [view.restoreName].
+func applies(v *state.View, kind, source string) string {
+	return fmt.Sprintf(`echo '{"apiVersion":"etcd.etcd.io/v1alpha1","kind":"EtcdRestore","metadata":{"namespace":"%s","name":"%s-%s%s"},`+
+		`"spec":{"clusterRef":{"name":"%s"},%s,"completion":"Manual"}}' | kubectl apply -f -`,
+		v.Cluster.Namespace, v.Cluster.Name, kind, unavailableSince(v).UTC().Format("01021504"), v.Cluster.Name, source)
+}
+
+// restoreWay describes what the newest backup or the archive contains, what restoring it loses, and how to restore it.
+func restoreWay(v *state.View, lost lostMajority) []string {
+	s := v.Stored
+	switch {
+	case !s.Known:
+		return nil
+	case s.Backup == "" && s.Archived:
+		of := fmt.Sprintf("--namespace %s --cluster %s", v.Cluster.Namespace, v.Cluster.Name)
+		return []string{fmt.Sprintf("To restore the continuous archive (%s), first adopt one of its backups. The restore command then appears here: "+
+			"kubectl etcd backups list %s; kubectl etcd backups adopt PATH --as last %s", archiveExtent(s), of, of)}
+	case s.Backup == "":
+		return []string{"There is no EtcdBackup of this EtcdCluster that can be restored" + replaced(s.Given) + "."}
+	}
+	latest, from, final := "", fmt.Sprintf("EtcdBackup %s of %s", s.Backup, state.Moment(s.BackupAt)), true
+	switch {
+	case s.ArchiveReaches(s.BackupRevision, s.BackupAt):
+		latest, from, final = `,"latest":true`, fmt.Sprintf("the continuous archive (%s)", archiveExtent(s)), s.ArchiveFinal
+	case !s.Verified:
+		from += ", which was not restored on trial"
+	}
+	loses := ""
+	if member, revision := bestSurvivor(v, lost); final && storedRevision(s) > 0 && revision > storedRevision(s) {
+		loses = fmt.Sprintf(", including revisions %d to %d that %s still has", storedRevision(s)+1, revision, member)
+	}
+	restore := applies(v, "b", `"backupRef":{"name":"`+s.Backup+`"}`+latest+`,"safetyBackup":"Skip"`)
+	return []string{fmt.Sprintf("To restore %s, and lose all writes since%s: %s", from, loses, restore)}
+}
+
+// unavailableSince is since when the cluster is reported not to serve.
+func unavailableSince(v *state.View) time.Time {
+	if before, known := v.Cluster.Recorded.Condition(state.Available); known && before.Status == state.False {
+		return before.Since
+	}
+	return v.Now
+}
+
+// quorumLostSince is since when too few members serve, for the report. It stays while a restore stops the members: if that fails, the loss is still the same.
+func quorumLostSince(v *state.View, p plan.Plan, available state.Condition) time.Time {
+	before := v.Cluster.Recorded.QuorumLostSince
+	switch {
+	case p.FixedPhase == state.PhasePaused:
+		return time.Time{}
+	case available.Reason == state.ReasonQuorumLost && before.IsZero():
+		return v.Now
+	case available.Reason == state.ReasonQuorumLost, p.FixedPhase == state.PhaseRestoring:
+		return before
+	}
+	return time.Time{}
+}

@@ -1,0 +1,70 @@
+package report
+
+import (
+	"slices"
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	tlsplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/tls/plan"
+)
+
+// readiness follows from the other conditions of a report.
+func readiness(v *state.View, r state.Report) []state.Condition {
+	available, _ := r.Condition(state.Available)
+	progress, _ := r.Condition(state.Progressing)
+	degraded, _ := r.Condition(state.Degraded)
+	ready, stalled := progress, false
+	ready.Status = state.False
+	switch {
+	case progress.Reason == state.ReasonDeleting:
+	case degraded.Status == state.True && degraded.Reason != state.ReasonSlowDisk && degraded.Reason != state.ReasonClockDiffers: // With these two all members serve.
+		// With a slow disk it may have been degraded for days, and ready.
+		stalled = needsPerson(available, progress, degraded) && min(v.Now.Sub(degraded.Since), unreadyFor(v)) >= state.StalledAfter
+		if progress.Status == state.True && !stalled {
+			break
+		}
+		if ready = degraded; available.Reason == state.ReasonQuorumLost {
+			ready = available // It says who is missing, and the ways out.
+		}
+		if ready.Status = state.False; available.Status == state.Unknown {
+			ready.Status = state.Unknown
+		}
+	case progress.Reason == state.ReasonHibernated && available.Reason == state.ReasonHibernated:
+		ready.Status = state.True
+	case progress.Reason == state.ReasonPaused && (available.Status == state.False || hasPendingChanges(v)):
+		stalled = true
+	case progress.Reason == state.ReasonHibernated, progress.Reason == state.ReasonRestoring:
+	case progress.Status == state.True && (progress.Reason != state.ReasonCertificates || !tlsplan.WaitsForClients(v)): // Clients may take days to trust another authority.
+	default:
+		ready = available
+	}
+	return state.Readiness(v.Cluster.Recorded.Readiness, v.Now, ready, stalled)
+}
+
+// hasPendingChanges reports whether the members differ from the spec in their number, their pods or their volumes.
+func hasPendingChanges(v *state.View) bool {
+	spec := v.Cluster.Spec
+	return len(v.ClusterMembers) != spec.Size || spec.Version != spec.FinalVersion || len(plan.Replacements(v)) > 0 || slices.ContainsFunc(v.ClusterMembers, func(m *state.MemberView) bool {
+		return m.Outdated(spec.MemberHash) || slices.ContainsFunc(m.Volumes, plan.ShouldGrow)
+	})
+}
+
+// unreadyFor is for how long the cluster has been reported as not ready.
+func unreadyFor(v *state.View) time.Duration {
+	for _, c := range v.Cluster.Recorded.Readiness {
+		if c.Type == state.Ready && c.Status != state.True {
+			return v.Now.Sub(c.Since)
+		}
+	}
+	return 0
+}
+
+// needsPerson is whether the operator does not get over a problem by itself. Without a quorum, or if something stops it, it replaces no member.
+func needsPerson(available, progress, degraded state.Condition) bool {
+	if degraded.Reason == state.ReasonClaimDeleted && (progress.Reason == state.ReasonExchanging || progress.Reason == state.ReasonJoining) {
+		return false // Others are about to take the members' place.
+	}
+	stopped := progress.Status == state.False && (available.Reason == state.ReasonQuorumLost || progress.Reason != state.ReasonSettled)
+	return !resolvesItself(degraded.Reason) || stopped && !state.IsStartupReason(degraded.Reason)
+}

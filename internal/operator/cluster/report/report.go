@@ -1,0 +1,236 @@
+package report
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/Masterminds/semver/v3"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	tlsplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/tls/plan"
+)
+
+// Build makes the status from what was seen and what is planned. If nothing changed it is the recorded one, to the
+// letter: an idle cluster is not written to.
+func Build(v *state.View, p plan.Plan) state.Report {
+	old := v.Cluster.Recorded
+	if p.FixedPhase == state.PhaseDeleting {
+		return lastReport(v, p)
+	}
+	r := state.Report{
+		ObservedGeneration: v.Cluster.Generation,
+		ClusterID:          v.ClusterID,
+		BootstrapMembers:   old.BootstrapMembers,
+		Endpoints:          v.Cluster.Spec.Endpoints,
+		Selector:           v.Cluster.Spec.Selector,
+		MemberCount:        len(v.Etcd.List.Members),
+		MeasuredAt:         v.Now,
+	}
+	if p.FixedPhase == "" && p.Blocked.Reason != state.ReasonDataVolumesExist {
+		r.BootstrapMembers = v.Founders
+	}
+	if r.NextOrdinal = v.NextOrdinal(); len(r.BootstrapMembers) == 0 && v.ClusterID == "" {
+		r.NextOrdinal = old.NextOrdinal
+	}
+	if !v.Etcd.List.Known {
+		r.MemberCount = old.MemberCount
+	}
+	for _, m := range v.ClusterMembers {
+		member := memberReport(v, p, m)
+		r.Members = append(r.Members, member)
+		if member.Healthy && member.Role != state.RoleLearner {
+			r.ReadyMembers++
+		}
+		if member.Role == state.RoleLeader {
+			r.Leader = m.Name
+		}
+	}
+	r.Version = lowestVersion(r.Members)
+	r.Ready = fmt.Sprintf("%d/%d", r.ReadyMembers, v.Cluster.Spec.Size)
+	availability, progress, degradation := available(v, r, p), progressing(v, p), degraded(v, p)
+	switch {
+	case progress.Reason != state.ReasonSettled:
+	case availability.Reason == state.ReasonQuorumLost:
+		progress.Message = "nothing is changed while there is no quorum; Available says who is missing, and the ways out"
+	case degradation.Status == state.True:
+		progress.Message = "nothing is being changed; Degraded says what is wrong"
+	}
+	r.QuorumLostSince = quorumLostSince(v, p, availability)
+	r.SetCondition(availability, old, v.Now)
+	r.SetCondition(progress, old, v.Now)
+	r.SetCondition(degradation, old, v.Now)
+	if len(v.Planes) > 0 {
+		r.SetCondition(tlsplan.Condition(v), old, v.Now)
+	}
+	r.Data = reportData(v)
+	r.WrongData = wrongData(v)
+	if r.Auth = old.Auth; p.Auth != nil {
+		r.Auth = p.Auth.Report
+	}
+	if c := authReady(v, p); c.Type != "" {
+		r.SetCondition(c, old, v.Now)
+	}
+	reportSpace(v, p, &r)
+	reportSpread(v, &r)
+	r.Phase, r.Readiness = phase(v, r, p), readiness(v, r)
+	r.Incidents = trackIncidents(old, r, v.Cluster.Spec.Size, v.Now)
+	return keepFigures(r, old, v.Now)
+}
+
+// lastReport is that of a cluster that is being deleted, of which nothing is observed any more.
+func lastReport(v *state.View, p plan.Plan) state.Report {
+	old := v.Cluster.Recorded
+	r := old
+	r.Conditions = slices.DeleteFunc(slices.Clone(old.Conditions), func(c state.Condition) bool { return c.Type == state.Progressing })
+	r.SetCondition(progressing(v, p), old, v.Now)
+	r.Phase, r.ObservedGeneration, r.Readiness = state.PhaseDeleting, v.Cluster.Generation, readiness(v, r)
+	return r
+}
+
+// reportSpace adds what there is to say of the databases, and to remember.
+func reportSpace(v *state.View, p plan.Plan, r *state.Report) {
+	old := v.Cluster.Recorded
+	r.History, r.Growth = plan.HistoryReport(v, p), growth(v)
+	largest := v.Largest
+	if len(largest) == 0 {
+		largest = old.Largest
+	}
+	if c := spaceAvailable(v, p, largest); c.Type != "" {
+		r.SetCondition(c, old, v.Now)
+		if c.Status == state.False {
+			r.Largest = largest
+		}
+	}
+}
+
+func memberReport(v *state.View, p plan.Plan, m *state.MemberView) state.MemberReport {
+	old, known := v.Cluster.Recorded.Member(m.Name)
+	r := state.MemberReport{
+		Name: m.Name, ID: old.ID, Version: old.Version, Role: roleOf(v, m, old.Role), Healthy: m.Healthy, HealthySince: v.Now, Message: m.Problem.Message,
+		Restarts: m.Pod.Restarts, DefragmentedAt: old.DefragmentedAt, DefragmentedFor: old.DefragmentedFor, NoRoomIn: old.NoRoomIn,
+	}
+	if fails(v, p, m) {
+		r.Reason = m.Problem.Reason
+	}
+	switch {
+	case m.Starting:
+		r.Message = "starting for the first time"
+	case cutOff(v, m):
+		r.Message = fmt.Sprintf("member %s is cut off from %s", m.Name, state.Enumerate(v.Partition.From[m.Name]))
+		if r.Reason != "" {
+			r.Reason = state.ReasonPeersCutOff
+		}
+	}
+	if known && old.Healthy == m.Healthy && (m.Healthy || !v.Returns()) {
+		r.HealthySince = old.HealthySince
+	}
+	noteDefragmentation(v, m, &r, known)
+	if !v.AnswersForUs(m) {
+		return r
+	}
+	s := m.Status
+	r.ID, r.Version = s.ID, s.Version
+	r.Figures = state.Figures{
+		DBSize:      state.RoundUp(s.DBSize),
+		DBSizeInUse: state.RoundUp(s.DBSizeInUse),
+		Revision:    s.Revision,
+		RaftLag:     int64(m.Lag), //nolint:gosec // An index difference is far below 2^63.
+		RevisionLag: newestRevision(v, s.ClusterID) - s.Revision,
+		LagSeconds:  int64(s.Behind / time.Second),
+	}
+	return r
+}
+
+// roleOf is the role of a member. One that does not answer keeps the role that it had before, unless etcd's list knows better. Nobody knows whether it still leads.
+func roleOf(v *state.View, m *state.MemberView, before string) string {
+	answers := v.AnswersForUs(m)
+	switch {
+	case answers && m.Status.Learner, !answers && m.Listed != nil && m.Listed.Learner:
+		return state.RoleLearner
+	case answers && m.Leads:
+		return state.RoleLeader
+	case answers, before == state.RoleLeader, before == state.RoleLearner && m.Listed != nil:
+		return state.RoleVoter
+	}
+	return before
+}
+
+// newestRevision is the newest that a member of a cluster has.
+func newestRevision(v *state.View, clusterID string) (newest int64) {
+	for _, s := range v.Etcd.Statuses {
+		if s.ClusterID == clusterID {
+			newest = max(newest, s.Revision)
+		}
+	}
+	return newest
+}
+
+func lowestVersion(members []state.MemberReport) string {
+	var lowest *semver.Version
+	for _, m := range members {
+		version, err := semver.StrictNewVersion(m.Version)
+		if err == nil && (lowest == nil || version.LessThan(lowest)) {
+			lowest = version
+		}
+	}
+	if lowest == nil {
+		return ""
+	}
+	return lowest.String()
+}
+
+func phase(v *state.View, r state.Report, p plan.Plan) string {
+	if p.FixedPhase != "" {
+		return p.FixedPhase
+	}
+	availability, _ := r.Condition(state.Available)
+	degradation, _ := r.Condition(state.Degraded)
+	switch {
+	case v.ClusterID == "" && !p.Blocked.IsZero():
+		return state.PhasePending
+	case v.ClusterID == "":
+		return state.PhaseCreating
+	case availability.Status == state.False:
+		return state.PhaseUnavailable
+	case !p.Progress.IsZero() && p.Blocked.IsZero() && (degradation.Status != state.True || resolvesItself(degradation.Reason)):
+		return state.PhaseUpdating
+	case degradation.Status == state.True:
+		return state.PhaseDegraded
+	}
+	return state.PhaseRunning
+}
+
+// FiguresEvery is how often figures that change all the time are reported if nothing else changes.
+const FiguresEvery = time.Minute
+
+// keepFigures keeps the figures of the old report if they are all that changed, unless they are old.
+func keepFigures(r state.Report, old state.Report, now time.Time) state.Report {
+	quiet := withFiguresOf(r, old)
+	changed := !quiet.Equal(old)
+	figuresChanged := !withMeasuredAt(r, old.MeasuredAt).Equal(old)
+	// A clock that was ahead may have measured at a time that is yet to come.
+	age := now.Sub(old.MeasuredAt)
+	if !changed && (!figuresChanged || age >= 0 && age < FiguresEvery) {
+		return old
+	}
+	return r
+}
+
+func withMeasuredAt(r state.Report, at time.Time) state.Report {
+	r.MeasuredAt = at
+	return r
+}
+
+// withFiguresOf is the report with the figures of another one.
+func withFiguresOf(r state.Report, other state.Report) state.Report {
+	r.MeasuredAt, r.Growth = other.MeasuredAt, other.Growth
+	r.Members = slices.Clone(r.Members)
+	for i := range r.Members {
+		if m, known := other.Member(r.Members[i].Name); known {
+			r.Members[i].Figures = m.Figures
+		}
+	}
+	return r
+}

@@ -1,0 +1,153 @@
+package report
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+const (
+	// fillingFrom is from what percentage of its quota on a database counts as filling, fillingUntil from which one it does no more.
+	fillingFrom  = 80
+	fillingUntil = 75
+	// growthSpan is how far the two sizes are apart from which growth follows; less than briefGrowth says nothing.
+	growthSpan  = 12 * time.Hour
+	briefGrowth = 10 * time.Minute
+	// farAway is when a full database is no news yet.
+	farAway = 365 * 24 * time.Hour
+)
+
+// spaceAvailable tells in time that a database fills: at its quota etcd refuses writes. It has no type if nobody knows.
+func spaceAvailable(v *state.View, p plan.Plan, largest []state.KeyPrefix) state.Condition {
+	before, _ := v.Cluster.Recorded.Condition(state.SpaceAvailable)
+	m, percent := fullest(v)
+	if m == nil {
+		return before
+	}
+	from := fillingFrom
+	if before.Status == state.False {
+		from = fillingUntil
+	}
+	c := state.Condition{Type: state.SpaceAvailable, Status: state.False, Reason: state.ReasonFilling}
+	switch full := v.RaisedAlarm() == state.AlarmNoSpace; {
+	case full:
+		c.Reason, c.Message = state.ReasonFull, fmt.Sprintf("a database has reached its quota of %d MiB, and etcd refuses writes", plan.Quota(v)>>20)
+	case percent >= from:
+		c.Message = fmt.Sprintf("the database of member %s has reached %d %% of its quota of %d MiB; when it is full, etcd refuses writes", m.Name, percent, m.Pod.Quota>>20)
+		if at := fullAt(v, m); !at.IsZero() {
+			c.Message += fmt.Sprintf(", as it grows that is on %s", at.UTC().Format(time.DateOnly))
+		}
+	case before.Reason == state.ReasonFilling && lacksSize(v):
+		return before // The database that fills may be one of which nobody hears.
+	default:
+		c.Status, c.Reason, c.Message = state.True, state.ReasonSpace, fmt.Sprintf("every database is below %d %% of its quota", fillingFrom)
+	}
+	if c.Status == state.False && p.Progress.Reason != state.ReasonDefragmenting {
+		c.Message += "; " + howToGetSpace(v, m)
+	}
+	if c.Status == state.False && len(largest) > 0 {
+		c.Message += "; most is in the keys " + nameLargest(largest)
+	}
+	if spec := v.Cluster.Spec.Maintenance; spec.Compaction == state.CompactionUnsaid && !spec.EtcdCompacts && plan.CompactionMode(v) == state.CompactionDisabled {
+		c.Message += "; etcd keeps all earlier values of keys, unless clients compact it: set spec.maintenance.compaction.mode to Periodic"
+	}
+	if spec := v.Cluster.Spec.Maintenance; c.Status == state.False && spec.ArchiveBehind && plan.CompactionMode(v) == state.CompactionPeriodic {
+		c.Message += "; earlier values of keys stay until the continuous archive has them, see the condition Archived, or the database is almost full"
+	}
+	return c
+}
+
+// fullest is the member whose database is nearest to its quota, with the percentage of that; nil if none is known.
+func fullest(v *state.View) (fullest *state.MemberView, percent int) {
+	for _, m := range v.ClusterMembers {
+		if !m.Status.Answered || m.Pod.Quota <= 0 {
+			continue
+		}
+		if taken := int(m.Status.DBSize * 100 / m.Pod.Quota); fullest == nil || taken > percent {
+			fullest, percent = m, taken
+		}
+	}
+	return fullest, percent
+}
+
+// lacksSize is whether it is not known of every member how full its database is.
+func lacksSize(v *state.View) bool {
+	return slices.ContainsFunc(v.ClusterMembers, func(m *state.MemberView) bool { return !m.Status.Answered || m.Pod.Quota <= 0 })
+}
+
+// howToGetSpace is what helps most.
+func howToGetSpace(v *state.View, m *state.MemberView) string {
+	free, quota := m.Status.DBSize-m.Status.DBSizeInUse, v.Cluster.Spec.Maintenance.Quota
+	switch restore := v.Cluster.Spec.PinnedFor; {
+	case free >= m.Status.DBSize/3 && restore != "":
+		return fmt.Sprintf("much of it is free, but it is defragmented only when EtcdRestore %s can no longer be rolled back: if it is Restored, set its spec.completion to Confirm or RollBack", restore)
+	case free >= m.Status.DBSize/3 && v.Cluster.Spec.InMemory:
+		return "much of it is free, but members that keep their data in memory cannot restart to defragment it: run etcdctl defrag in the pod of each, one after the other"
+	case free >= m.Status.DBSize/3 && plan.LacksRoom(v, m):
+		return "much of it is free, but the volume has no room to defragment it: raise spec.storage.size"
+	case free >= m.Status.DBSize/3:
+		return "much of it is free: have it defragmented, by spec.maintenance.defragmentation or the annotation etcd.etcd.io/defragment"
+	case quota > m.Pod.Quota:
+		return fmt.Sprintf("members that restart get a quota of %d MiB", quota>>20)
+	}
+	return "delete what nobody needs, or raise spec.storage.size"
+}
+
+func nameLargest(largest []state.KeyPrefix) string {
+	var names []string
+	for _, p := range largest {
+		names = append(names, fmt.Sprintf("%s (%d, about %d MiB)", p.Prefix, p.Keys, p.Bytes>>20))
+	}
+	return strings.Join(names, ", ")
+}
+
+// largestDatabase is the size of the largest database that a member reports, in steps as the status has them.
+func largestDatabase(v *state.View) (largest int64) {
+	for _, m := range v.ClusterMembers {
+		largest = max(largest, state.RoundUp(m.Status.DBSize))
+	}
+	return largest
+}
+
+// growth is what there is to remember of earlier sizes: one of the last hours, and one before that. A database that has become much smaller begins
+// anew.
+func growth(v *state.View) state.Growth {
+	size, before := largestDatabase(v), v.Cluster.Recorded.Growth
+	present := state.SizeAt{At: v.Now, Bytes: size}
+	switch age := v.Now.Sub(before.Later.At); {
+	case size == 0:
+		return before
+	case before.Later.At.IsZero(), age < 0, size < before.Later.Bytes/4*3:
+		return state.Growth{Earlier: present, Later: present}
+	case age >= growthSpan && size != before.Later.Bytes:
+		return state.Growth{Earlier: before.Later, Later: present}
+	}
+	return before
+}
+
+// fullAt is when a database reaches its quota if it goes on growing as in the last hours, or as before if that was faster. It is zero if that is far
+// away. While the database does not grow it stays the same, so that the status rests.
+func fullAt(v *state.View, m *state.MemberView) time.Time {
+	size, at, perSecond := largestDatabase(v), v.Now, 0.0
+	recorded := int64(0)
+	for _, other := range v.Cluster.Recorded.Members {
+		recorded = max(recorded, other.Figures.DBSize)
+	}
+	if size == recorded {
+		at = v.Cluster.Recorded.MeasuredAt
+	}
+	for _, then := range []state.SizeAt{v.Cluster.Recorded.Growth.Earlier, v.Cluster.Recorded.Growth.Later} {
+		if passed := at.Sub(then.At); !then.At.IsZero() && passed >= briefGrowth {
+			perSecond = max(perSecond, float64(size-then.Bytes)/passed.Seconds())
+		}
+	}
+	left := max(0, float64(m.Pod.Quota-m.Status.DBSize))
+	if perSecond <= 0 || left/perSecond > farAway.Seconds() {
+		return time.Time{}
+	}
+	return at.Add(time.Duration(left / perSecond * float64(time.Second)))
+}

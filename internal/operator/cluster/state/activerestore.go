@@ -1,0 +1,41 @@
+package state
+
+import (
+	"fmt"
+	"slices"
+	"time"
+)
+
+// ActiveRestore is the EtcdRestore that a cluster waits for, as it describes itself.
+type ActiveRestore struct {
+	Name, Message string
+	// Failed is whether it has given up, Blocked whether it does not get on without a person.
+	Failed, Blocked bool
+}
+
+// Problem is what a person has to do about it; none if it gets on.
+func (r ActiveRestore) Problem() Problem {
+	switch {
+	case r.Failed:
+		return Problem{ReasonRestoreFailed, fmt.Sprintf(
+			"the cluster has no data, since EtcdRestore %s has failed: %s; correct spec.bootstrap, or mend what it says and delete the EtcdRestore, which is then made again",
+			r.Name, r.Message)}
+	case r.Blocked:
+		return Problem{ReasonRestoreBlocked, fmt.Sprintf("EtcdRestore %s does not get on, and no member runs until it does: %s", r.Name, r.Message)}
+	}
+	return Problem{}
+}
+
+// longestRestore is for how long a restore may keep a cluster from serving before people are called.
+const longestRestore = time.Hour
+
+// IsPlanned is whether nobody is served since somebody has planned that: an EtcdRestore gives the cluster its data, or its members start again after that or after
+// hibernation, for which they have [startGracePeriod]. It is not if something is in the way, if a restore takes very long, or after an outage.
+func (r Report) IsPlanned(at time.Time) bool {
+	available, _ := r.Condition(Available)
+	degraded, _ := r.Condition(Degraded)
+	progress, _ := r.Condition(Progressing)
+	outage := slices.ContainsFunc(r.Incidents, func(i Incident) bool { return i.Lasts() && i.IsOutage() })
+	restores := r.Phase == PhaseRestoring && at.Sub(available.Since).Abs() < longestRestore
+	return (restores || progress.Reason == ReasonWaking && available.Status == False) && !outage && degraded.Status != True
+}

@@ -1,0 +1,41 @@
+package state
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// RaisedAlarm is an alarm that some member has raised, also one that does not answer: then etcd refuses the writes of all.
+func (v *View) RaisedAlarm() string {
+	for _, alarm := range []string{AlarmCorrupt, AlarmNoSpace} {
+		for _, m := range v.ClusterMembers {
+			if slices.Contains(m.Status.Alarms, alarm) || slices.Contains(m.Status.ClusterAlarms, alarm) {
+				return alarm
+			}
+		}
+	}
+	return ""
+}
+
+// AlarmCorrupt and AlarmNoSpace are etcd's alarms.
+const (
+	AlarmCorrupt = "CORRUPT"
+	AlarmNoSpace = "NOSPACE"
+)
+
+// alarmMessage says what etcd's documentation says to do
+// (https://etcd.io/docs/v3.6/op-guide/maintenance/#space-quota).
+func alarmMessage(member string, alarms []string) string {
+	message := fmt.Sprintf("member %s raised the alarm %s", member, strings.Join(alarms, ", "))
+	if slices.Contains(alarms, AlarmNoSpace) {
+		message += ": the cluster refuses writes; compact and defragment, or raise quota-backend-bytes in spec.config; the operator clears the alarm when there is space"
+	}
+	if slices.Contains(alarms, AlarmCorrupt) {
+		message += LeaveCorrupt
+	}
+	return message
+}
+
+// LeaveCorrupt keeps people from clearing the alarm, after which clients could read and write wrong data.
+const LeaveCorrupt = ": members may hold different data; do not clear it, since the operator does so once all hold the same"

@@ -1,0 +1,140 @@
+package state
+
+import "slices"
+
+// The users that the operator has for itself, and the role that permits everything. Where members talk TLS the operator's
+// certificate makes it root; elsewhere it logs in as a user of its own, whose password nobody else changes.
+const (
+	RootUser     = "root"
+	RootRole     = "root"
+	OperatorUser = "etcd-operator"
+)
+
+// Auth is what there is of etcd's users and roles, and what is asked for. It is empty of a cluster that never had to do with them.
+type Auth struct {
+	// Wanted is whether etcd is to ask clients who they are.
+	Wanted bool
+	// Known is whether etcd was asked, and said how it is; Error is why it did not.
+	Known bool
+	Error string
+	// Store is what it said.
+	Store AuthStore
+	// Hash stands for what is asked for, and for the Secrets of passwords as they are now.
+	Hash string
+	// Users and Roles are those that are asked for, those of the operator among the users.
+	Users []AuthUser
+	Roles []AuthRole
+	// SecretsDue are the operator's own Secrets of passwords that have to be written.
+	SecretsDue []string
+	// Problem is what cannot be done as asked.
+	Problem Problem
+	// TrailingNewlines names the users whose password ends in a newline, with their Secrets.
+	TrailingNewlines []string
+	// Tokens is independent of Wanted, so that enabling or disabling authentication restarts no member.
+	Tokens Tokens
+}
+
+// Tokens is the state of the JWT signing key. It is empty with simple tokens.
+type Tokens struct {
+	JWT bool
+	// AwaitsFirstKey reports that the cluster has neither members nor a key.
+	AwaitsFirstKey bool
+	// SecretDue is the name of the key's Secret if it must be written, and Problem is why it cannot be.
+	SecretDue string
+	Problem   Problem
+}
+
+// AuthStore is what etcd says of its users and roles.
+type AuthStore struct {
+	// Enabled is whether it asks clients who they are.
+	Enabled bool
+	// Revision counts the changes.
+	Revision uint64
+	// Read is whether users and roles were read. They are not if nothing has changed since all was as asked for.
+	Read  bool
+	Users []AuthUser
+	Roles []AuthRole
+}
+
+// Login is how a user proves who it is.
+type Login string
+
+// The ways.
+const (
+	LoginPassword    Login = "Password"
+	LoginCertificate Login = "Certificate"
+)
+
+// Proof is whether etcd takes a user's password.
+type Proof uint8
+
+// A password is not tried of users without one, and cannot be as long as etcd does not ask for any.
+const (
+	ProofNone Proof = iota
+	ProofTaken
+	ProofRefused
+)
+
+// AuthUser is a user.
+type AuthUser struct {
+	Name  string
+	Roles []string
+	// Login is how it is to prove who it is.
+	Login Login
+	// Password is whether the password is known that it is to have.
+	Password bool
+	// Proof is whether etcd takes that one.
+	Proof Proof
+}
+
+// AuthRole is a role.
+type AuthRole struct {
+	Name        string
+	Permissions []Permission
+}
+
+// Permission permits access to a key, or to a range of keys as etcd writes it.
+type Permission struct {
+	Key, RangeEnd string
+	Access        Access
+}
+
+// Access is what is permitted.
+type Access string
+
+// What is permitted.
+const (
+	Read      Access = "Read"
+	Write     Access = "Write"
+	ReadWrite Access = "ReadWrite"
+)
+
+// AuthReport is what the operator has made, or is about to make.
+type AuthReport struct {
+	// Managed is whether it has to do with users and roles at all.
+	Managed bool
+	Enabled bool
+	// Revision and Hash are those of the last time that all was as asked for; 0 if it is not.
+	Revision uint64
+	Hash     string
+	// Users and Roles are those that it made, or is about to make. No others are removed.
+	Users []AuthUserReport
+	Roles []string
+}
+
+// AuthUserReport is a user that the operator made.
+type AuthUserReport struct {
+	Name  string
+	Login Login
+}
+
+// Equal is whether two reports say the same.
+func (r AuthReport) Equal(o AuthReport) bool {
+	return r.Managed == o.Managed && r.Enabled == o.Enabled && r.Revision == o.Revision && r.Hash == o.Hash &&
+		slices.Equal(r.Users, o.Users) && slices.Equal(r.Roles, o.Roles)
+}
+
+// Settled is whether all was as asked for, when etcd was asked last.
+func (r AuthReport) Settled(wanted bool, hash string) bool {
+	return r.Managed && wanted && r.Enabled && r.Revision != 0 && r.Hash == hash
+}

@@ -1,0 +1,161 @@
+package state
+
+import (
+	"fmt"
+	"slices"
+	"time"
+)
+
+// The comments above the constants are what docs/incidents.md says: hack/generate.sh copies them.
+
+// Class says what kind of thing has failed. Metrics, alerts and notifications have the same words as labels.
+type Class string
+
+// Classes of failures.
+const (
+	// A member's process has ended, hangs, or finds no leader; or too few members serve.
+	ClassProcess Class = "process"
+	// A node is gone, or none has room for a member.
+	ClassNode Class = "node"
+	// A volume is lost, full, or cannot be created.
+	ClassVolume Class = "volume"
+	// A member cannot be reached.
+	ClassNetwork Class = "network"
+	// A disk is so slow that the members may take the leader for dead.
+	ClassDisk Class = "disk"
+	// A clock is wrong.
+	ClassTime Class = "time"
+	// Data is damaged, differs between members, or reaches its quota.
+	ClassData Class = "data"
+	// A certificate is missing, or is not renewed.
+	ClassCertificates Class = "certificates"
+	// The spec asks for something that cannot be done, or something that it names is missing.
+	ClassConfiguration Class = "configuration"
+)
+
+// Severity says how soon a person should look.
+type Severity string
+
+// Severities of failures.
+const (
+	// The cluster serves. Look at it today.
+	SeverityWarning Severity = "warning"
+	// Clients are not served, or data is in danger. Look at it at once.
+	SeverityCritical Severity = "critical"
+)
+
+// AtLeast is whether a severity is as high as another one, or higher.
+func (s Severity) AtLeast(least Severity) bool { return s == least || s == SeverityCritical }
+
+// Trouble is what is known of a failure by its reason alone.
+type Trouble struct {
+	Class    Class
+	Severity Severity
+	// Remedy is what the operator does about it by itself; empty if somebody else has to act.
+	Remedy string
+	// After is how long the failure lasts before the operator does that, at most. Where Healing is set, spec.healing.memberUnhealthyAfter says it.
+	After   time.Duration
+	Healing bool
+}
+
+const (
+	// replaces is what the operator does with members that cannot serve again.
+	replaces = "replaces the member if the others are a majority that serves"
+	// triesAgain is what it does while Kubernetes refuses a pod, see [retryEvery].
+	triesAgain = "tries again every 15 seconds"
+)
+
+// Troubles has each reason that means trouble. A reason without a row means none.
+var Troubles = map[Reason]Trouble{
+	ReasonQuorumLost:      {Class: ClassProcess, Severity: SeverityCritical},
+	ReasonNoReadyMember:   {Class: ClassProcess, Severity: SeverityCritical},
+	ReasonNotAnswering:    {Class: ClassNetwork, Severity: SeverityWarning},
+	ReasonPeersCutOff:     {Class: ClassNetwork, Severity: SeverityWarning},
+	ReasonMemberDown:      {Class: ClassProcess, Severity: SeverityWarning},
+	ReasonMemberUnhealthy: {Class: ClassProcess, Severity: SeverityWarning},
+	ReasonCrashLooping:    {Class: ClassProcess, Severity: SeverityWarning},
+
+	ReasonSlowDisk:     {Class: ClassDisk, Severity: SeverityWarning},
+	ReasonClockDiffers: {Class: ClassTime, Severity: SeverityWarning},
+
+	ReasonNodeGone:      {Class: ClassNode, Severity: SeverityWarning, Remedy: replaces, Healing: true},
+	ReasonUnschedulable: {Class: ClassNode, Severity: SeverityWarning},
+
+	ReasonVolumeLost:    {Class: ClassVolume, Severity: SeverityWarning, Remedy: replaces, After: CorruptGracePeriod},
+	ReasonVolumeEmpty:   {Class: ClassVolume, Severity: SeverityWarning, Remedy: replaces, After: CorruptGracePeriod},
+	ReasonClaimDeleted:  {Class: ClassVolume, Severity: SeverityCritical},
+	ReasonDiskFull:      {Class: ClassVolume, Severity: SeverityWarning},
+	ReasonVolumePending: {Class: ClassVolume, Severity: SeverityWarning},
+	ReasonNoRoom:        {Class: ClassVolume, Severity: SeverityWarning},
+
+	ReasonAttachFailed:    {Class: ClassVolume, Severity: SeverityWarning},
+	ReasonExpansionFailed: {Class: ClassVolume, Severity: SeverityWarning},
+
+	ReasonDataCorrupt:       {Class: ClassData, Severity: SeverityWarning, Remedy: replaces, After: CorruptGracePeriod},
+	ReasonDataDiffers:       {Class: ClassData, Severity: SeverityCritical, Remedy: "replaces the member if at least two others agree", After: CorruptGracePeriod},
+	ReasonClusterIDMismatch: {Class: ClassData, Severity: SeverityWarning, Remedy: replaces, After: CorruptGracePeriod},
+	ReasonAlarmRaised:       {Class: ClassData, Severity: SeverityCritical},
+	ReasonFilling:           {Class: ClassData, Severity: SeverityWarning}, // When it is full, an alarm is raised.
+	ReasonRestoreBlocked:    {Class: ClassData, Severity: SeverityWarning},
+	ReasonRestoreFailed:     {Class: ClassData, Severity: SeverityCritical},
+
+	ReasonRemovalUnconfirmed: {Class: ClassData, Severity: SeverityCritical},
+
+	ReasonCertificateNotValid: {Class: ClassTime, Severity: SeverityWarning},
+	ReasonCertificateExpiring: {Class: ClassCertificates, Severity: SeverityCritical, Remedy: "renews the certificate as soon as it can"},
+	ReasonSourceNotReady:      {Class: ClassCertificates, Severity: SeverityWarning, Remedy: "goes on with the present certificates"},
+	ReasonCertificatesLost:    {Class: ClassCertificates, Severity: SeverityCritical},
+
+	ReasonMemberRemoved:        {Class: ClassConfiguration, Severity: SeverityWarning, Remedy: "clears away what is left of the member, and adds another"},
+	ReasonForeignMember:        {Class: ClassConfiguration, Severity: SeverityWarning},
+	ReasonPeerURLChanged:       {Class: ClassConfiguration, Severity: SeverityWarning},
+	ReasonImagePullFailed:      {Class: ClassConfiguration, Severity: SeverityWarning},
+	ReasonVersionDiffers:       {Class: ClassConfiguration, Severity: SeverityWarning},
+	ReasonContainerConfig:      {Class: ClassConfiguration, Severity: SeverityWarning},
+	ReasonStorageClassMissing:  {Class: ClassConfiguration, Severity: SeverityWarning},
+	ReasonQuotaExceeded:        {Class: ClassConfiguration, Severity: SeverityWarning, Remedy: triesAgain},
+	ReasonPodRefused:           {Class: ClassConfiguration, Severity: SeverityWarning, Remedy: triesAgain},
+	ReasonSecretMissing:        {Class: ClassConfiguration, Severity: SeverityWarning},
+	ReasonLoginRefused:         {Class: ClassConfiguration, Severity: SeverityWarning},
+	ReasonAuthNotManaged:       {Class: ClassConfiguration, Severity: SeverityWarning},
+	ReasonNameTaken:            {Class: ClassConfiguration, Severity: SeverityWarning},
+	ReasonDataVolumesExist:     {Class: ClassConfiguration, Severity: SeverityWarning},
+	ReasonVersionHopRefused:    {Class: ClassConfiguration, Severity: SeverityWarning},
+	ReasonStorageChangeRefused: {Class: ClassConfiguration, Severity: SeverityWarning},
+	ReasonHibernationRefused:   {Class: ClassConfiguration, Severity: SeverityWarning},
+	ReasonWindowInvalid:        {Class: ClassConfiguration, Severity: SeverityWarning},
+	ReasonRestoreRefused:       {Class: ClassConfiguration, Severity: SeverityWarning},
+	ReasonRestoreInFlight:      {Class: ClassConfiguration, Severity: SeverityWarning},
+	ReasonStepFailed:           {Class: ClassConfiguration, Severity: SeverityWarning, Remedy: "tries again, at least every 30 seconds"},
+}
+
+// TroubleOf is what is known of a reason that means trouble.
+func TroubleOf(reason Reason) (trouble Trouble, is bool) {
+	trouble, is = Troubles[reason]
+	return trouble, is
+}
+
+// Kind is its class and severity alone.
+func (t Trouble) Kind() Trouble { return Trouble{Class: t.Class, Severity: t.Severity} }
+
+// Kinds are those of all failures.
+func Kinds() (all []Trouble) {
+	for _, trouble := range Troubles {
+		if kind := trouble.Kind(); !slices.Contains(all, kind) {
+			all = append(all, kind)
+		}
+	}
+	return all
+}
+
+// Response says what the operator does by itself, and after what time; empty if it leaves that to people. Healing is for how long the node of a
+// member may be gone.
+func (t Trouble) Response(healing string) string {
+	switch {
+	case t.Remedy != "" && t.Healing:
+		return t.Remedy + ", after " + healing
+	case t.Remedy != "" && t.After > 0:
+		return fmt.Sprintf("%s, after %s at the latest", t.Remedy, t.After)
+	}
+	return t.Remedy
+}

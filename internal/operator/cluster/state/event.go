@@ -1,0 +1,38 @@
+package state
+
+import (
+	"fmt"
+	"strings"
+)
+
+// Event is something that a person would want to know.
+type Event struct {
+	Warning bool
+	// Member is the member that it is about, if it is about one.
+	Member  string
+	Reason  Reason
+	Message string
+}
+
+// longestEvent is how many bytes Kubernetes takes at most; it refuses longer events.
+const longestEvent = 1024
+
+// Brief is the first line of a message, as far as an event has room. The ways out of a lost quorum stand in the lines after it.
+func Brief(message string) string { return FirstLine(message, longestEvent) }
+
+// Keys is a number of keys in words.
+func Keys(number int64) string {
+	if number == 1 {
+		return "1 key"
+	}
+	return fmt.Sprintf("%d keys", number)
+}
+
+// FirstLine is the first line of a message, of so many bytes at most.
+func FirstLine(message string, most int) string {
+	message, _, _ = strings.Cut(message, "\n")
+	if len(message) > most {
+		message = strings.ToValidUTF8(message[:most-len("…")], "") + "…"
+	}
+	return message
+}

@@ -1,0 +1,107 @@
+package state
+
+import (
+	"fmt"
+	"strings"
+	"time"
+)
+
+// memberProblem says why a member is not healthy, or nothing if it is.
+func (v *View) memberProblem(m *MemberView) Problem {
+	s := m.Status
+	if !s.Answered {
+		return v.absenceProblem(m)
+	}
+	switch {
+	case v.ClusterID != "" && s.ClusterID != v.ClusterID:
+		return Problem{ReasonClusterIDMismatch, fmt.Sprintf("member %s belongs to etcd cluster %s, not to %s: its volume holds the data of another cluster, and clients may be led there", m.Name, s.ClusterID, v.ClusterID)}
+	case s.LeaderID == "":
+		return Problem{ReasonMemberUnhealthy, fmt.Sprintf("member %s knows no leader", m.Name)}
+	case len(s.Errors) > 0:
+		return Problem{ReasonMemberUnhealthy, fmt.Sprintf("member %s reports: %s", m.Name, strings.Join(s.Errors, "; "))}
+	case v.Etcd.List.Known && (m.Listed == nil || m.WrongMember):
+		return Problem{ReasonForeignMember, fmt.Sprintf("member %s runs as %s, which is not its ID in the member list", m.Name, s.ID)}
+	case v.Outvoted(m):
+		return Problem{ReasonDataDiffers, fmt.Sprintf("the data of member %s is wrong: %s", m.Name, v.Data.Who)}
+	case len(s.Alarms) > 0:
+		return Problem{ReasonAlarmRaised, alarmMessage(m.Name, s.Alarms)}
+	}
+	return Problem{}
+}
+
+// absenceProblem says why a member does not answer, by the first thing that is missing on the way to a running process.
+func (v *View) absenceProblem(m *MemberView) Problem {
+	if v.LeftBehind(m) {
+		return Problem{ReasonVolumeLost, fmt.Sprintf("member %s was left behind by a restore, and never runs again on the volume that it has", m.Name)}
+	}
+	for _, volume := range m.Volumes {
+		if !volume.Problem.IsZero() && (!volume.Bound || volume.Problem.Reason == ReasonVolumeLost) {
+			return volume.Problem
+		}
+	}
+	switch {
+	case m.Node.Gone:
+		return v.nodeProblem(m)
+	case m.Workload.State == Foreign:
+		return NameTaken("StatefulSet", m.Name)
+	case !m.Workload.Exists():
+		return Problem{ReasonMemberDown, fmt.Sprintf("member %s has no StatefulSet", m.Name)}
+	case !m.Pod.Exists && !m.Workload.Problem.IsZero():
+		return m.Workload.Problem
+	case !m.Pod.Exists:
+		return Problem{ReasonMemberDown, fmt.Sprintf("member %s has no pod yet", m.Name)}
+	case m.Pod.Deleting:
+		return Problem{ReasonMemberDown, fmt.Sprintf("pod of member %s is stopping", m.Name)}
+	case !m.Pod.Problem.IsZero():
+		return v.podProblem(m)
+	case !m.Pod.Running:
+		return Problem{ReasonMemberDown, fmt.Sprintf("pod of member %s is starting", m.Name)}
+	case m.Status.Refused:
+		return Problem{ReasonLoginRefused, LoginRefusedMessage(m)}
+	case m.Status.Error != "":
+		message := fmt.Sprintf("member %s does not answer: %s", m.Name, m.Status.Error)
+		if v.TakesPart(m) || v.leaderHears(m) {
+			message += ", but it serves: the leader is connected with it"
+		}
+		return Problem{ReasonNotAnswering, message}
+	}
+	return Problem{ReasonNotAnswering, fmt.Sprintf("member %s does not answer yet", m.Name)}
+}
+
+func (v *View) nodeProblem(m *MemberView) Problem {
+	p := Problem{ReasonNodeGone, fmt.Sprintf("node %s of member %s is gone or not ready", m.Node.Name, m.Name)}
+	if v.Cluster.Spec.UnhealthyAfter > 0 && v.Etcd.List.Known { // Without a quorum none is replaced.
+		p.Message += fmt.Sprintf("; if it stays away the member is replaced at %s", v.DueWithoutNode(m).UTC().Format(time.RFC3339))
+	}
+	return p
+}
+
+// podProblem says why the pod of a member does not run. Package observe has found the reason, such as a full disk. But if nothing is
+// recorded on the claim of a sealed member, or etcd itself finds nothing on the volume, that is another volume, and the member's data is lost.
+func (v *View) podProblem(m *MemberView) Problem {
+	// A member in memory has no claim that could say anything, and its data outlives the process.
+	unsaid := m.Pod.Problem.Reason == ReasonCrashLooping && !m.Marked() && len(m.Volumes) > 0
+	empty := m.Pod.Problem.Reason == ReasonVolumeEmpty || unsaid
+	if empty && m.Workload.Start == StartSealed {
+		return Problem{ReasonVolumeLost, fmt.Sprintf("member %s does not start on an empty volume: it was part of the cluster, so its data is lost (%s)", m.Name, m.Pod.Problem.Message)}
+	}
+	problem := m.Pod.Problem
+	if problem.Reason == ReasonAttachFailed {
+		problem.Message += fmt.Sprintf(". If the disk is lost, run: kubectl etcd replace %s %s", v.Cluster.Name, m.Name)
+	}
+	return problem
+}
+
+// DueWithoutNode is when a member whose node is gone is replaced: both the node and the member have been away for long
+// enough then.
+func (v *View) DueWithoutNode(m *MemberView) time.Time {
+	away := v.Now.Add(-v.UnhealthyFor(m))
+	if m.Node.Since.After(away) {
+		away = m.Node.Since
+	}
+	return away.Add(v.Cluster.Spec.UnhealthyAfter)
+}
+
+func LoginRefusedMessage(m *MemberView) string {
+	return fmt.Sprintf("member %s does not let the operator in: %s; put root's password into the Secret that spec.security.auth.rootSecret names", m.Name, m.Status.Error)
+}

@@ -1,0 +1,99 @@
+package etcd
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+	"time"
+
+	"go.etcd.io/etcd/api/v3/etcdserverpb"
+	clientv3 "go.etcd.io/etcd/client/v3"
+	"google.golang.org/grpc"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// freezeGracePeriod is for how long members are waited for that have not heard of it.
+const freezeGracePeriod = 2 * time.Second
+
+// Freeze has a cluster change no key any more, until the alarm is disarmed: it raises CORRUPT for the ID of no member, which goes through the
+// raft log, so that all members stop at the same revision. As every alarm of a member that is not there it is disarmed by the operator once
+// the cluster runs without a restore. It waits for the members that are given, but not for long.
+//
+// Before, members of a young cluster are made to write their first snapshot, which etcd does after snapshotCount entries of the log: only with one
+// can their revisions be raised later (see backup.Target.EarlierRevision).
+func Freeze(ctx context.Context, endpoints []Endpoint, mark uint64, snapshotCount int) error {
+	pool := NewPool() // The members stop right after: no connection to them is to stay.
+	defer pool.Close()
+	pool.SetCredentials(endpoints)
+	lacks := 0
+	for _, s := range pool.Observe(ctx, endpoints).Statuses {
+		switch {
+		case !s.Answered:
+			return fmt.Errorf("member %s does not answer", s.Member)
+		case len(s.AlarmIDs) > 0 && !slices.Contains(s.AlarmIDs, ID(mark)):
+			// etcd 3.5 forgets that there is no space when another alarm is disarmed, until it starts anew.
+			return fmt.Errorf("member %s has raised an alarm", s.Member)
+		case s.RaftApplied <= math.MaxInt32:
+			lacks = max(lacks, snapshotCount+1-int(s.RaftApplied))
+		}
+	}
+	if lacks > 0 {
+		if err := pool.FlushLog(ctx, endpoints[0].Address, lacks); err != nil {
+			return err
+		}
+	}
+	if err := pool.alarm(ctx, endpoints, etcdserverpb.AlarmRequest_ACTIVATE, mark); err != nil {
+		return err
+	}
+	patience, cancel := context.WithTimeout(ctx, freezeGracePeriod)
+	defer cancel()
+	for {
+		unaware := func(s state.MemberStatus) bool { return !slices.Contains(s.AlarmIDs, ID(mark)) }
+		if !slices.ContainsFunc(pool.Observe(patience, endpoints).Statuses, unaware) {
+			return nil
+		}
+		select {
+		case <-patience.Done():
+			return errors.New("not all members have heard that there are to be no writes any more")
+		case <-time.After(20 * time.Millisecond):
+		}
+	}
+}
+
+// Unfreeze takes that back.
+func Unfreeze(ctx context.Context, endpoints []Endpoint, mark uint64) error {
+	pool := NewPool()
+	defer pool.Close()
+	pool.SetCredentials(endpoints)
+	return pool.alarm(ctx, endpoints, etcdserverpb.AlarmRequest_DEACTIVATE, mark)
+}
+
+// alarm raises the alarm, or disarms it, by the first member that can.
+func (p *Pool) alarm(ctx context.Context, endpoints []Endpoint, action etcdserverpb.AlarmRequest_AlarmAction, mark uint64) error {
+	failed := errors.New("no member takes the alarm by which keys are not changed")
+	for _, endpoint := range endpoints {
+		err := p.call(ctx, endpoint.Address, "the alarm by which keys are not changed", callTimeout, func(ctx context.Context, c *clientv3.Client) error {
+			request := &etcdserverpb.AlarmRequest{Action: action, MemberID: mark, Alarm: etcdserverpb.AlarmType_CORRUPT}
+			_, err := etcdserverpb.NewMaintenanceClient(c.ActiveConnection()).Alarm(ctx, request, grpc.WaitForReady(false))
+			return err
+		})
+		if err == nil {
+			return nil
+		}
+		failed = errors.Join(failed, err)
+	}
+	return failed
+}
+
+// HighestRevision is the highest that a member has which answers.
+func HighestRevision(ctx context.Context, endpoints []Endpoint) (revision int64) {
+	pool := NewPool()
+	defer pool.Close()
+	for _, status := range pool.Observe(ctx, endpoints).Statuses {
+		revision = max(revision, status.Revision)
+	}
+	return revision
+}

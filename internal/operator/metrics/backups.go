@@ -1,0 +1,155 @@
+package metrics
+
+import (
+	"slices"
+
+	"github.com/prometheus/client_golang/prometheus"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"sigs.k8s.io/controller-runtime/pkg/metrics"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/schedule"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
+)
+
+func backupGauge(name, help string) *series {
+	return newGauges("etcd_operator_scheduled_backup_"+name, help)
+}
+
+var (
+	backupCompleted = backupGauge("last_completed_timestamp_seconds", "When the newest scheduled backup of a cluster was complete.")
+	backupVerified  = backupGauge("last_verified_timestamp_seconds", "When a scheduled backup of a cluster was last restored on trial with success.")
+	backupNext      = backupGauge("next_timestamp_seconds", "When the next scheduled backup of a cluster is due; past if something is in its way. None while spec.backup.suspend is set.")
+	backupOverdue   = backupGauge("overdue_timestamp_seconds", "When the second run after the last good scheduled backup of a cluster is due: if that is past, two in a row have brought nothing. None while spec.backup.suspend is set.")
+	backupUnproven  = backupGauge("unverified_since_timestamp_seconds", "Since when no scheduled backup of a cluster was restored on trial with success: the last time that one was, or when the cluster was made. None before one is complete, if verification.mode is Never, and while the newest that is complete was.")
+	backupFailing   = backupGauge("failing", "1 if the newest scheduled backup of a cluster that has ended has failed, or is not what the cluster had; else 0.")
+	backupSize      = backupGauge("last_stored_bytes", "Size in the store of the newest complete scheduled backup of a cluster.")
+	backupTrial     = backupGauge("last_verification_seconds", "How long the last successful trial of a scheduled backup took: about what a restore takes.")
+)
+
+// backupGauges are all of them.
+var backupGauges = []*series{
+	backupCompleted, backupVerified, backupNext, backupOverdue, backupUnproven, backupFailing, backupSize, backupTrial,
+}
+
+// restoreFailed has one value for each EtcdRestore.
+var restoreFailed = prometheus.NewGaugeVec(prometheus.GaugeOpts{
+	Name: "etcd_operator_restore_failed",
+	Help: "1 if an EtcdRestore has failed, or was rolled back without being asked to; else 0. Until the EtcdRestore is deleted.",
+}, []string{"namespace", "cluster", "restore"})
+
+// backupMissing has one value for each EtcdBackup whose data is missing.
+var backupMissing = prometheus.NewGaugeVec(prometheus.GaugeOpts{
+	Name: "etcd_operator_backup_missing_since_timestamp_seconds",
+	Help: "When an EtcdBackup was found missing from its store. Only while it is missing.",
+}, []string{"namespace", "cluster", "backup"})
+
+// BackupMissing publishes whether the data of an EtcdBackup is missing. An empty report removes the series.
+func BackupMissing(namespace, name, cluster string, report backupplan.Report) {
+	if report.Missing() {
+		backupMissing.WithLabelValues(namespace, cluster, name).Set(float64(report.Condition(backupplan.Verified).Since.Unix()))
+		return
+	}
+	backupMissing.DeletePartialMatch(prometheus.Labels{"namespace": namespace, "backup": name})
+}
+
+func init() {
+	register(backupGauges)
+	metrics.Registry.MustRegister(restoreFailed, backupMissing)
+}
+
+// Backups publishes what has become of the scheduled backups of a cluster, and what comes next.
+func Backups(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup, next schedule.Decision) {
+	newest, completed, verified, unproven := notableBackups(cluster, made)
+	set := func(gauge *series, known bool, number func() float64) {
+		gauge.setIf(known, cluster.Namespace, cluster.Name, number)
+	}
+	set(backupNext, !next.Next.IsZero(), func() float64 { return float64(next.Next.Unix()) })
+	set(backupOverdue, !next.Overdue.IsZero(), func() float64 { return float64(next.Overdue.Unix()) })
+	set(backupCompleted, completed != nil, func() float64 { return float64(completed.Status.CompletedAt.Unix()) })
+	set(backupSize, completed != nil && completed.Status.StoredSize != nil, func() float64 { return float64(completed.Status.StoredSize.Value()) })
+	set(backupVerified, verified != nil, func() float64 { return float64(verified.Status.VerifiedAt.Unix()) })
+	spec := cluster.Spec.Backup
+	// The next one may come in a month, or never while the schedule is suspended. Until then there is nothing to be tried out.
+	proven := completed != nil && meta.IsStatusConditionTrue(completed.Status.Conditions, backupplan.Verified)
+	wanted := spec != nil && spec.Verification.Mode != v1alpha1.VerifyNever && !proven
+	set(backupUnproven, wanted && (verified != nil || unproven), func() float64 {
+		if verified != nil {
+			return float64(verified.Status.VerifiedAt.Unix())
+		}
+		// The first backup does not tell: retention has removed it long before anybody is to be called.
+		return float64(cluster.CreationTimestamp.Unix())
+	})
+	set(backupTrial, verified != nil && verified.Status.VerificationTook != nil, func() float64 { return verified.Status.VerificationTook.Seconds() })
+	set(backupFailing, true, func() float64 {
+		if newest != nil && (newest.Status.Phase == backupplan.PhaseFailed || meta.IsStatusConditionFalse(newest.Status.Conditions, backupplan.Verified)) {
+			return 1
+		}
+		return 0
+	})
+}
+
+// notableBackups are the newest backup that has ended, the last that was completed, and the last that was verified; nil where there is none. unproven is
+// whether one was completed that is to be verified. Those of an earlier EtcdCluster of the name say nothing about this one.
+func notableBackups(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup) (newest, completed, verified *v1alpha1.EtcdBackup, unproven bool) {
+	for i := range made {
+		b := &made[i]
+		if of, _ := task.AtPath(b.Status.Path); of.UID != "" && of.UID != string(cluster.UID) {
+			continue
+		}
+		complete := meta.IsStatusConditionTrue(b.Status.Conditions, backupplan.Complete)
+		if (complete || b.Status.Phase == backupplan.PhaseFailed) && (newest == nil || newest.CreationTimestamp.Before(&b.CreationTimestamp)) {
+			newest = b
+		}
+		if c := meta.FindStatusCondition(b.Status.Conditions, backupplan.Verified); c != nil && c.Reason == string(backupplan.ReasonDataMissing) {
+			continue
+		}
+		if at := b.Status.VerifiedAt; at != nil && (verified == nil || verified.Status.VerifiedAt.Before(at)) {
+			verified = b
+		}
+		at := b.Status.CompletedAt
+		if !complete || at == nil {
+			continue
+		}
+		if completed == nil || completed.Status.CompletedAt.Before(at) {
+			completed = b
+		}
+		unproven = unproven || b.Spec.Verification != v1alpha1.VerifyNever
+	}
+	return newest, completed, verified, unproven
+}
+
+// ForgetBackups drops what was published of the backups of a cluster.
+func ForgetBackups(namespace, cluster string) {
+	forget(backupGauges, namespace, cluster)
+}
+
+// Restore publishes whether a restore has failed, and whether it waits for a person. One that a person has given up has not failed. Nor has one that the operator
+// made by itself, since the majority was lost, and then refused: either the majority is back, or people are called since it is not.
+func Restore(restore *v1alpha1.EtcdRestore, report restoreplan.Report) {
+	value := 0.0
+	givenUp := restore.Spec.Completion == v1alpha1.CompleteByRollBack || restore.DeletionTimestamp != nil
+	_, byItself := restore.Annotations[render.AnnotationOutOfReach]
+	needless := byItself && report.Condition.Reason == restoreplan.ReasonRefused
+	failures := []state.Reason{restoreplan.ReasonFailed, restoreplan.ReasonRefused, restoreplan.ReasonRolledBack}
+	if !givenUp && !needless && (report.Phase == restoreplan.RollingBack || slices.Contains(failures, report.Condition.Reason)) {
+		value = 1
+	}
+	restoreFailed.WithLabelValues(restore.Namespace, restore.Spec.ClusterRef.Name, restore.Name).Set(value)
+	if report.Phase == restoreplan.Restored || report.Phase == restoreplan.Comparing && report.Condition.Reason == restoreplan.ReasonBlocked {
+		restoreUnconfirmed.WithLabelValues(restore.Namespace, restore.Spec.ClusterRef.Name, restore.Name).Set(1)
+	} else {
+		restoreUnconfirmed.DeleteLabelValues(restore.Namespace, restore.Spec.ClusterRef.Name, restore.Name)
+	}
+}
+
+// ForgetRestore drops what was published of a restore.
+func ForgetRestore(namespace, name string) {
+	for _, gauge := range []*prometheus.GaugeVec{restoreFailed, restoreUnconfirmed} {
+		gauge.DeletePartialMatch(prometheus.Labels{"namespace": namespace, "restore": name})
+	}
+}

@@ -1,0 +1,37 @@
+package metrics
+
+import (
+	"time"
+
+	drillplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/drill/plan"
+)
+
+func drillGauge(name, help string) *series { return newGauges("etcd_operator_drill_"+name, help) }
+
+var (
+	drillSucceeded = drillGauge("last_success_timestamp_seconds", "When the last successful drill of a cluster ended.")
+	drillTook      = drillGauge("last_success_seconds", "How long the last successful drill of a cluster took, until all data was served and compared: how long a restore takes.")
+	drillNext      = drillGauge("next_timestamp_seconds", "When the next drill of a cluster is due; past if something is in its way. None while spec.backup.suspend is set.")
+	drillOverdue   = drillGauge("overdue_timestamp_seconds", "When the second drill after the last successful one of a cluster has to have ended. None while spec.backup.suspend is set.")
+	drillFailing   = drillGauge("failing", "1 if the last drill of a cluster that has ended has failed; else 0.")
+	drillGauges    = []*series{drillSucceeded, drillTook, drillNext, drillOverdue, drillFailing}
+)
+
+func init() { register(drillGauges) }
+
+// Drills publishes what has become of the drills of a cluster, and what comes next; nothing of an empty decision.
+func Drills(namespace, cluster string, d drillplan.Decision) {
+	set := func(gauge *series, known bool, number func() float64) { gauge.setIf(known, namespace, cluster, number) }
+	moment := func(at time.Time) func() float64 { return func() float64 { return float64(at.Unix()) } }
+	good := d.Report.LastSuccess
+	set(drillSucceeded, good != nil, func() float64 { return float64(good.Ended.Unix()) })
+	set(drillTook, good != nil, func() float64 { return good.Took.Seconds() })
+	set(drillNext, !d.Next.IsZero(), moment(d.Next))
+	set(drillOverdue, !d.Overdue.IsZero(), moment(d.Overdue))
+	set(drillFailing, d.Report.Condition.Type != "", func() float64 {
+		if d.Report.Condition.Reason == drillplan.ReasonFailed {
+			return 1
+		}
+		return 0
+	})
+}

@@ -1,0 +1,33 @@
+package metrics
+
+import "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+
+var (
+	incidents = newCounters("etcd_operator_incidents_total",
+		"Incidents of a cluster that are over, by class and severity. One that comes back within ten minutes counts once.", "class", "severity")
+
+	openIncidents = newGauges("etcd_operator_incidents_open", "Incidents of a cluster that last, by class and severity.", "class", "severity")
+)
+
+// IncidentOver counts an incident.
+func IncidentOver(namespace, cluster string, of state.Trouble) {
+	incidents.add(namespace, cluster, 1, string(of.Class), string(of.Severity))
+}
+
+// reportIncidents publishes how many incidents last. Every kind is set each time: what was published last may never have got into the status, if
+// somebody else changed the EtcdCluster at that moment, and would last here for ever.
+func reportIncidents(namespace, cluster string, report state.Report) {
+	open := map[state.Trouble]float64{}
+	for _, i := range report.Incidents {
+		trouble, _ := state.TroubleOf(i.Reason)
+		incidents.add(namespace, cluster, 0, string(trouble.Class), string(trouble.Severity))
+		if i.Lasts() {
+			open[trouble.Kind()]++
+		}
+	}
+	var all []value
+	for _, of := range state.Kinds() {
+		all = append(all, valueOf(open[of], string(of.Class), string(of.Severity)))
+	}
+	openIncidents.set(namespace, cluster, all...)
+}

@@ -1,0 +1,30 @@
+package metrics_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/metrics"
+)
+
+// TestIncidents: those that last, and how many are over.
+func TestIncidents(t *testing.T) {
+	t.Cleanup(func() { metrics.Forget("default", "demo") })
+	lasts := state.Incident{Number: 1, Reason: state.ReasonNodeGone}
+	over := lasts
+	over.Ended = time.Unix(100, 0)
+	node, _ := state.TroubleOf(state.ReasonNodeGone)
+	one, none := state.Report{Incidents: []state.Incident{lasts, {Number: 2, Reason: state.ReasonQuorumLost}}}, state.Report{}
+	metrics.Report("default", "demo", none, one)
+	metrics.IncidentOver("default", "demo", node)
+	expect(t, "etcd_operator_incidents_open", map[string]float64{"node warning": 1, "process critical": 1})
+	expect(t, "etcd_operator_incidents_total", map[string]float64{"node warning": 1})
+	metrics.Report("default", "demo", none, none) // The report before could not be written.
+	expect(t, "etcd_operator_incidents_open", map[string]float64{})
+	metrics.Report("default", "demo", one, state.Report{Incidents: []state.Incident{over}})
+	expect(t, "etcd_operator_incidents_open", map[string]float64{})
+	expect(t, "etcd_operator_incidents_total", map[string]float64{"node warning": 1})
+	metrics.Forget("default", "demo")
+	expect(t, "etcd_operator_incidents_total", map[string]float64{})
+}

@@ -1,0 +1,226 @@
+// Package metrics holds the operator's own metrics. docs/reference/metrics.md has a table of them, which hack/generate.sh makes of their help.
+package metrics
+
+import (
+	"slices"
+	"sync"
+
+	"sigs.k8s.io/controller-runtime/pkg/metrics"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+var (
+	members = newGauges("etcd_operator_members",
+		"Members of a cluster, by role (leader, voter, learner, or none if the member never answered) and health (healthy, unhealthy).", "role", "health")
+
+	conditions = newGauges("etcd_operator_cluster_condition",
+		"Conditions of a cluster: 1 for the status that a condition has, 0 for the two others (True, False, Unknown).", "type", "status")
+
+	size = newGauges("etcd_operator_cluster_size",
+		"Members that the spec of a cluster asks for. 0 while it hibernates; if it cannot, or is paused, the members that it has.")
+
+	restoring = newGauges("etcd_operator_cluster_restoring",
+		"1 while a cluster is not served since an EtcdRestore gives it its data, or since its members start again after that or after hibernation; 0 otherwise, and if something is in the way, a restore takes more than an hour or the start five minutes, or it follows an outage.")
+
+	leaderChanges = newCounters("etcd_operator_cluster_leader_changes_total",
+		"Changes of a cluster's leader that the operator saw, planned ones too.")
+
+	dbSize = newGauges("etcd_operator_db_size_bytes",
+		"Size of a member's database file, rounded up as in the status, at most a minute old.", "member")
+
+	unreached = newGauges("etcd_operator_member_unreached_peers",
+		"How many of the other members that run a member does not reach, by its own account. None of members that do not answer the operator.", "member")
+
+	lagRevisions = newGauges("etcd_operator_member_lag_revisions",
+		"Revisions by which a member is behind the newest, at most a minute old. None while the member does not answer.", "member")
+	lagSeconds = newGauges("etcd_operator_member_lag_seconds",
+		"How long ago the cluster had the revision that a member has, as far as the operator has watched; 0 if it has the newest. None while the member does not answer.", "member")
+	certificateExpiry = newGauges("etcd_operator_certificate_expiry_timestamp_seconds",
+		"When the first certificate of a plane (client, peer) expires: those of members, of the operator, of clients, and the newest authority. Only of clusters that talk TLS.", "plane")
+
+	archiverReady = newGauges("etcd_operator_cluster_archiver_ready",
+		"1 while the archiver of a cluster keeps up, 0 while not. Only of clusters whose changes are to be stored.")
+
+	mirrorFollows = newGauges("etcd_operator_cluster_mirror_follows",
+		"1 while the mirror of another etcd keeps up, 0 while not. Only of clusters that mirror one.")
+
+	notificationsArrive = newGauges("etcd_operator_cluster_notifications_arrive",
+		"1 if the last notification of a cluster has arrived, 0 if not. Only of clusters with spec.notifications.")
+
+	steps = newCounters("etcd_operator_steps_total",
+		"Steps that the operator has carried out.", "step")
+
+	stepFailures = newCounters("etcd_operator_step_failures_total",
+		"Steps that failed. A step that was put off because the world had changed counts neither as failed nor as carried out.", "step")
+)
+
+// ofClusters are these and those of incidents: all that goes with a cluster.
+var ofClusters = []*series{
+	members, conditions, size, restoring, leaderChanges, dbSize, unreached, lagRevisions, lagSeconds,
+	certificateExpiry, archiverReady, mirrorFollows, notificationsArrive, steps, stepFailures, incidents, openIncidents, paused,
+}
+
+func init() { register(ofClusters) }
+
+func register(all []*series) {
+	for _, metric := range all {
+		metrics.Registry.MustRegister(metric)
+	}
+}
+
+// Report publishes what was reported of a cluster, and what has changed since the last report.
+func Report(namespace, cluster string, before, report state.Report) {
+	count := map[[2]string]float64{}
+	var counted, stated, sizes, revisions, seconds []value
+	for _, m := range report.Members {
+		count[[2]string{roleOf(m), healthOf(m)}]++
+		sizes = append(sizes, valueOf(float64(m.Figures.DBSize), m.Name))
+		if m.Figures.Revision != 0 { // One that did not answer has no revision, and nobody knows how far behind it is.
+			revisions = append(revisions, valueOf(float64(m.Figures.RevisionLag), m.Name))
+			seconds = append(seconds, valueOf(float64(m.Figures.LagSeconds), m.Name))
+		}
+	}
+	dbSize.set(namespace, cluster, sizes...)
+	lagRevisions.set(namespace, cluster, revisions...)
+	lagSeconds.set(namespace, cluster, seconds...)
+	for _, role := range []string{state.RoleLeader, state.RoleVoter, state.RoleLearner, noRole} {
+		for _, health := range []string{"healthy", "unhealthy"} {
+			counted = append(counted, valueOf(count[[2]string{role, health}], role, health))
+		}
+	}
+	members.set(namespace, cluster, counted...)
+	for _, c := range slices.Concat(report.Conditions, report.Readiness) {
+		for _, status := range []state.ConditionStatus{state.True, state.False, state.Unknown} {
+			value := 0.0
+			if c.Status == status {
+				value = 1
+			}
+			stated = append(stated, valueOf(value, c.Type, string(status)))
+		}
+	}
+	conditions.set(namespace, cluster, stated...)
+	reportIncidents(namespace, cluster, report)
+	reportLeader(namespace, cluster, before.Leader, report.Leader)
+}
+
+// leaders are the members that have led last, by their cluster. While another one is elected nobody leads, and the status says so.
+var leaders sync.Map
+
+func reportLeader(namespace, cluster, before, now string) {
+	of := owner{namespace, cluster}
+	leaderChanges.add(namespace, cluster, 0)
+	last, _ := leaders.LoadOrStore(of, before)
+	if now == "" || last == now {
+		return
+	}
+	if last != "" {
+		leaderChanges.add(namespace, cluster, 1)
+	}
+	leaders.Store(of, now)
+}
+
+// Size publishes how many members a cluster is to have. Alerts pass over one of size 0, but its members may serve on: see [render.Cluster.Rests].
+func Size(namespace, cluster string, wanted int32, report state.Report) {
+	if wanted == 0 && report.Phase != state.PhaseRestoring && !slices.ContainsFunc(report.Conditions, func(c state.Condition) bool { return c.Reason == state.ReasonHibernated }) {
+		wanted = int32(report.MemberCount) //nolint:gosec // At most 32 members.
+	}
+	size.set(namespace, cluster, valueOf(float64(wanted)))
+}
+
+// Restoring publishes whether a cluster is not served as somebody has planned it, see [core.Report.IsPlanned]. Alerts pass over it.
+func Restoring(namespace, cluster string, planned bool) {
+	publish(restoring, namespace, cluster, &planned)
+}
+
+// Cuts publishes how many others each member does not reach that says whom it does.
+func Cuts(namespace, cluster string, readings []state.Reading, cuts []state.Cut) {
+	var all []value
+	for _, r := range readings {
+		if r.Unreached == nil {
+			continue
+		}
+		count := 0.0
+		for _, cut := range cuts {
+			if cut.From == r.Member {
+				count++
+			}
+		}
+		all = append(all, valueOf(count, r.Member))
+	}
+	unreached.set(namespace, cluster, all...)
+}
+
+// Certificates publishes when certificates expire.
+func Certificates(namespace, cluster string, planes []state.Plane) {
+	var all []value
+	for _, plane := range planes {
+		if !plane.Expires.IsZero() {
+			all = append(all, valueOf(float64(plane.Expires.Unix()), string(plane.Name)))
+		}
+	}
+	certificateExpiry.set(namespace, cluster, all...)
+}
+
+// Archiver publishes whether the archiver of a cluster keeps up; nil if there is to be none.
+func Archiver(namespace, cluster string, ready *bool) {
+	publish(archiverReady, namespace, cluster, ready)
+}
+
+// publish publishes 1 for what is so, 0 for what is not, and nothing of what nobody asks.
+func publish(metric *series, namespace, cluster string, truth *bool) {
+	metric.setIf(truth != nil, namespace, cluster, func() float64 {
+		if *truth {
+			return 1
+		}
+		return 0
+	})
+}
+
+// Mirror publishes whether the mirror of a cluster keeps up with its source; nil if there is to be none.
+func Mirror(namespace, cluster string, follows *bool) {
+	publish(mirrorFollows, namespace, cluster, follows)
+}
+
+// Notifications publishes whether the last notification of a cluster has arrived; nil if none was sent.
+func Notifications(namespace, cluster string, arrive *bool) {
+	publish(notificationsArrive, namespace, cluster, arrive)
+}
+
+// noRole is the role of members that have never answered.
+const noRole = "none"
+
+func roleOf(m state.MemberReport) string {
+	if m.Role == "" {
+		return noRole
+	}
+	return m.Role
+}
+
+func healthOf(m state.MemberReport) string {
+	if m.Healthy {
+		return "healthy"
+	}
+	return "unhealthy"
+}
+
+// Step counts a step.
+func Step(namespace, cluster, step string, err error) {
+	if err != nil {
+		stepFailures.add(namespace, cluster, 1, step)
+		return
+	}
+	steps.add(namespace, cluster, 1, step)
+}
+
+// Forget drops the metrics of a cluster that is gone.
+func Forget(namespace, cluster string) {
+	forget(ofClusters, namespace, cluster)
+	leaders.Delete(owner{namespace, cluster})
+}
+
+func forget(all []*series, namespace, cluster string) {
+	for _, metric := range all {
+		metric.set(namespace, cluster)
+	}
+}

@@ -1,0 +1,58 @@
+package plan
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// Labels are the labels of an alert that come from changing fields of its incident. Receivers identify an alert by its labels, so they keep the values of
+// the first notification.
+type Labels struct {
+	Reason  state.Reason
+	Members string
+}
+
+// LabelsOf returns the labels of a new alert for an incident.
+func LabelsOf(i state.Incident) Labels {
+	return Labels{Reason: i.Reason, Members: strings.Join(i.Members, ",")}
+}
+
+// escalated reports whether an incident has become more severe than its alert. Receivers route by severity, so a new alert replaces that one.
+func (l Labels) escalated(i state.Incident) bool {
+	before, known := state.TroubleOf(l.Reason)
+	now, _ := state.TroubleOf(i.Reason)
+	return known && !before.Severity.AtLeast(now.Severity)
+}
+
+// Alert is an incident as a receiver knows it. It fires while the incident lasts.
+type Alert struct {
+	Incident state.Incident
+	// Labels are empty for an alert that an earlier release has fired.
+	Labels Labels
+}
+
+// alerts returns the alert group after the due incidents are sent. It includes the alerts that already fire, because receivers take each message as the
+// state of the whole group.
+func (o Observation) alerts(r Report, due []state.Incident) (all []Alert) {
+	for _, i := range o.Incidents {
+		told := slices.IndexFunc(r.Told, func(t Told) bool { return t.Incident == i.Number && !t.Over })
+		n := slices.IndexFunc(due, func(d state.Incident) bool { return d.Number == i.Number })
+		switch {
+		case n < 0 && told < 0:
+		case n < 0:
+			i.Ended = time.Time{} // If it has ended, that is not due yet.
+			all = append(all, Alert{i, r.Told[told].Labels})
+		case told < 0:
+			all = append(all, Alert{due[n], LabelsOf(i)})
+		case due[n].Lasts(): // It has escalated.
+			i.Ended = o.Now
+			all = append(all, Alert{i, r.Told[told].Labels}, Alert{due[n], LabelsOf(i)})
+		default:
+			all = append(all, Alert{due[n], r.Told[told].Labels})
+		}
+	}
+	return all
+}

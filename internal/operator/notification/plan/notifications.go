@@ -1,0 +1,240 @@
+// Package plan decides what the receiver of a cluster's notifications is told next, and when. Like the core of clusters it is a pure
+// function: it takes an Observation and returns a Decision. What was told is remembered in the status, so that another operator neither tells
+// it twice nor forgets it.
+package plan
+
+import (
+	"slices"
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+const (
+	// settled is how long a failure lasts before the receiver is told, and how long it is over before that is told: a member that restarts
+	// wakes nobody.
+	settled = 30 * time.Second
+	// outdated is how long an incident is over before it is not worth telling any more.
+	outdated = 24 * time.Hour
+	// firstPause is the time between two messages, and longestPause that between two tries while none arrives: each pause is twice as long as
+	// the one before.
+	firstPause   = 30 * time.Second
+	longestPause = 10 * time.Minute
+	// resendInterval is how often firing alerts are sent again to a receiver that needs it.
+	resendInterval = time.Minute
+)
+
+// Observation is all that a decision is made from.
+type Observation struct {
+	Now time.Time
+	// MinSeverity is the least severity that is told.
+	MinSeverity state.Severity
+	// Resend reports whether the receiver needs firing alerts repeated. An Alertmanager lets them expire, and forgets them when it restarts.
+	Resend bool
+	// Incidents are those of the cluster.
+	Incidents []state.Incident
+	// Recorded is the report that was last written.
+	Recorded Report
+	// Sent is what has become of the messages that this operator has sent.
+	Sent Sent
+}
+
+// Report is the part of the status that is about notifications.
+type Report struct {
+	// Started is since when the receiver is told.
+	Started time.Time
+	// Told are the incidents that it was told of.
+	Told      []Told
+	Condition state.Condition
+}
+
+// Told is an incident that the receiver was told of.
+type Told struct {
+	Incident int
+	// Over is whether it was told that the incident is over.
+	Over bool
+	At   time.Time
+	// Labels are those of its alert. They are empty if an earlier release sent it.
+	Labels Labels
+}
+
+// Sent is what has become of messages.
+type Sent struct {
+	// UnderWay is whether one is being sent.
+	UnderWay bool
+	// Told is what all that have arrived said, the newest first.
+	Told []Told
+	// LastAt is when the last one had arrived or had failed; zero if none was sent.
+	LastAt time.Time
+	// Failures is how many have failed in a row, Problem why the last one did.
+	Failures int
+	Problem  string
+}
+
+// Conditions of an EtcdCluster.
+const (
+	// `True`: the last notification has arrived. `False`: it has not, and the operator tries again. Only of clusters with `spec.notifications`: see
+	// docs/incidents.md#notifications.
+	Notified = "Notified"
+)
+
+// Reasons of Notified.
+const (
+	// The receiver takes notifications.
+	ReasonArrived state.Reason = "NotificationsArrive"
+	// The receiver cannot be reached, or refuses notifications: read the message. The operator sends the missed messages later.
+	ReasonFailed state.Reason = "NotificationsFail"
+)
+
+// Message is what the receiver is told at once.
+type Message struct {
+	// Incidents are those that there is something new of. Without any, the message says that notifications arrive.
+	Incidents []state.Incident
+	// Alerts is the whole alert group: all alerts that fire, and those that this message resolves.
+	Alerts []Alert
+}
+
+// Told is what the receiver knows once it has the message.
+func (m Message) Told(at time.Time) []Told {
+	var all []Told
+	for _, i := range m.Incidents {
+		told := Told{Incident: i.Number, Over: !i.Lasts(), At: at}
+		for _, a := range m.Alerts {
+			if a.Incident.Number == i.Number && a.Incident.Lasts() {
+				told.Labels = a.Labels
+			}
+		}
+		all = append(all, told)
+	}
+	return all
+}
+
+// Decision has the next message and the status that follow, and when the next round begins.
+type Decision struct {
+	Report Report
+	Events []state.Event
+	// Message is nil if there is nothing to be told now.
+	Message *Message
+	// RequeueAfter is when to look again; 0 means when something has changed.
+	RequeueAfter time.Duration
+}
+
+// Decide decides what is told next.
+func Decide(o Observation) Decision {
+	d := Decision{Report: o.report()}
+	if before := o.Recorded.Condition; before.Reason != d.Report.Condition.Reason {
+		failed := d.Report.Condition.Reason == ReasonFailed
+		d.Events = []state.Event{{Warning: failed, Reason: d.Report.Condition.Reason, Message: d.Report.Condition.Message}}
+	}
+	if o.Sent.UnderWay {
+		return d // The round after it decides.
+	}
+	var due []state.Incident
+	for _, i := range o.Incidents {
+		if rests := state.ReturnsWithin - o.since(i.Ended); i.Repeats() && !i.Lasts() && rests > 0 {
+			// It is about to come back, and is not over before it has rested.
+			i.Ended = time.Time{}
+			d.wakeAfter(rests)
+		}
+		switch wait, news := o.news(d.Report, i); {
+		case news && wait <= 0:
+			due = append(due, i)
+		case news:
+			d.wakeAfter(wait)
+		}
+	}
+	alerts := o.alerts(d.Report, due)
+	if len(due) == 0 && d.Report.Condition.Status == state.True {
+		if !o.Resend || len(alerts) == 0 {
+			return d
+		}
+		if wait := resendInterval - o.since(o.Sent.LastAt); wait > 0 {
+			d.wakeAfter(wait)
+			return d
+		}
+	}
+	if pause := o.Sent.pause() - o.since(o.Sent.LastAt); !o.Sent.LastAt.IsZero() && pause > 0 {
+		d.RequeueAfter = 0
+		d.wakeAfter(min(pause, longestPause))
+		return d
+	}
+	d.Message = &Message{Incidents: due, Alerts: alerts}
+	return d
+}
+
+// since is how long ago something was. What is yet to come was written while a clock was ahead: people are told now, not when it is that late.
+func (o Observation) since(at time.Time) time.Duration {
+	if at.After(o.Now) {
+		return state.ReturnsWithin
+	}
+	return o.Now.Sub(at)
+}
+
+func (d *Decision) wakeAfter(wait time.Duration) {
+	if d.RequeueAfter == 0 || wait < d.RequeueAfter {
+		d.RequeueAfter = wait
+	}
+}
+
+// pause is how long after the last message the next one may follow.
+func (s Sent) pause() time.Duration {
+	pause := firstPause
+	for range s.Failures - 1 {
+		pause = min(2*pause, longestPause)
+	}
+	return pause
+}
+
+// report is what was recorded, with what has become of messages since.
+func (o Observation) report() Report {
+	r := o.Recorded
+	if r.Started.IsZero() {
+		r.Started = o.Now
+	}
+	r.Told = nil
+	// What this operator has sent is newer than what is recorded, whatever the clocks said.
+	told := slices.Concat(o.Sent.Told, o.Recorded.Told)
+	for _, i := range o.Incidents {
+		if n := slices.IndexFunc(told, func(t Told) bool { return t.Incident == i.Number }); n >= 0 {
+			r.Told = append(r.Told, told[n])
+		}
+	}
+	if o.Sent.LastAt.IsZero() {
+		return r
+	}
+	c := state.Condition{Type: Notified, Status: state.True, Reason: ReasonArrived, Message: "the receiver takes notifications"}
+	if o.Sent.Problem != "" {
+		c.Status, c.Reason, c.Message = state.False, ReasonFailed, "notifications do not arrive: "+o.Sent.Problem+"; the operator tries again"
+	}
+	r.Condition = c.Following(r.Condition, o.Now)
+	return r
+}
+
+// news is whether the receiver does not know how it is with an incident, and how long to wait until that is told.
+func (o Observation) news(r Report, i state.Incident) (wait time.Duration, news bool) {
+	n := slices.IndexFunc(r.Told, func(t Told) bool { return t.Incident == i.Number })
+	firing := n >= 0 && !r.Told[n].Over
+	trouble, _ := state.TroubleOf(i.Reason)
+	if !firing && !trouble.Severity.AtLeast(o.MinSeverity) {
+		return 0, false
+	}
+	if i.Lasts() {
+		if firing && r.Told[n].Labels.escalated(i) {
+			return 0, true
+		}
+		if i.Repeats() {
+			return 0, !firing
+		}
+		return settled - o.since(i.Since()), !firing
+	}
+	over := o.since(i.Ended)
+	if !firing {
+		// It was over before the receiver was told that it began: because that took too long, or because it was short.
+		known := n >= 0 && !r.Told[n].At.Before(i.Since())
+		short := i.Ended.Sub(i.Since()) < settled && !i.Repeats()
+		if known || short || over > outdated || i.Ended.Before(r.Started) {
+			return 0, false
+		}
+	}
+	return settled - over, true
+}

@@ -1,0 +1,83 @@
+package plan
+
+import (
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// Decision has the actions and the status that follow, and when the next round begins.
+type Decision struct {
+	Actions      []Action
+	Report       Report
+	Events       []state.Event
+	RequeueAfter time.Duration
+}
+
+// Action is something to do. Actions are carried out in their order, until one fails.
+type Action interface{ action() }
+
+// AddFinalizer keeps the EtcdRestore from being deleted while its cluster is half done.
+type AddFinalizer struct{}
+
+// RemoveFinalizer lets the EtcdRestore be deleted.
+type RemoveFinalizer struct{}
+
+// BackUp makes the safety backup.
+type BackUp struct{}
+
+// StopCluster has all members stop, and pins the part of the cluster's spec that the restore depends on. With Freeze etcd changes no key
+// from right before, so that all members stop with the same keys; if that fails, they stop all the same.
+type StopCluster struct{ Freeze bool }
+
+// ResumeCluster lets the members run with the data of an etcd cluster, or with [core.Unsettled] wait for their first data again.
+type ResumeCluster struct {
+	ClusterID string
+	// KeepPinned is whether the spec stays pinned, since the restore may still be rolled back.
+	KeepPinned bool
+}
+
+// CommitRestore lets the whole spec of the cluster count again, and notes where its data comes from: nothing can be rolled back from then on.
+type CommitRestore struct{}
+
+// MakeClaims makes the claims of a member that do not exist.
+type MakeClaims struct{ Member string }
+
+// MarkClaims notes on a member's claims whose data they hold; [core.Unsettled] says that nobody knows.
+type MarkClaims struct{ Member, ClusterID string }
+
+// AbandonPod deletes the pod of a member that was to have stopped, although its node does not say that it has.
+type AbandonPod struct{ Member string }
+
+// LeaveClaims notes on a member's claims that it is left behind, so that it never runs on them again. TakeBackClaims takes that note away.
+type LeaveClaims struct{ Member string }
+
+// TakeBackClaims lets a member run again that was left behind.
+type TakeBackClaims struct{ Member string }
+
+// StartAgent creates a Job, for the whole cluster or for one member. The Confirm agent of a running member is an ephemeral container instead.
+type StartAgent struct {
+	AgentKey
+	Member string
+}
+
+// RemoveAgent deletes a Job and its pods.
+type RemoveAgent struct{ AgentKey }
+
+// AbandonAgent deletes a Job, and does not wait for its pod: nobody knows whether that runs. It is for agents that change nothing.
+type AbandonAgent struct{ AgentKey }
+
+func (AddFinalizer) action()    {}
+func (RemoveFinalizer) action() {}
+func (BackUp) action()          {}
+func (StopCluster) action()     {}
+func (ResumeCluster) action()   {}
+func (CommitRestore) action()   {}
+func (MakeClaims) action()      {}
+func (MarkClaims) action()      {}
+func (AbandonPod) action()      {}
+func (LeaveClaims) action()     {}
+func (TakeBackClaims) action()  {}
+func (StartAgent) action()      {}
+func (RemoveAgent) action()     {}
+func (AbandonAgent) action()    {}

@@ -1,0 +1,204 @@
+package plan
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// begin checks all that can be checked before anything is touched.
+func (o Observation) begin(d *Decision) {
+	c := o.Cluster
+	if why := o.refusal(); why != "" {
+		o.finish(d, Failed, ReasonRefused, why)
+		return
+	}
+	if obstacle := o.obstacle(); obstacle != "" {
+		o.report(d, Pending, ReasonWaiting, obstacle)
+		d.RequeueAfter = waitingInterval
+		return
+	}
+	d.Report.ClusterUID, d.Report.EarlierID, d.Report.StartedAt = c.UID, c.data(), o.Now
+	o.divide(&d.Report)
+	if o.CheckWanted && o.Survivor == nil {
+		o.report(d, Checking, ReasonRestoring, "what is to be restored is read through")
+		d.RequeueAfter = immediately
+		return
+	}
+	o.beginChanges(d)
+}
+
+// Reach compares the data that a restore brings with the data of the surviving members.
+type Reach struct {
+	// Revision is the requested revision, or 0 if it depends on the archive.
+	Revision int64
+	// Survivor is the member with the highest revision, SurvivorRevision. It is empty unless the quorum is lost and a member responds.
+	Survivor         string
+	SurvivorRevision int64
+}
+
+// loss describes the writes that a survivor has and the restored data lacks. Target is the last archived revision, if the check has resolved spec.latest.
+func (r Reach) loss(target int64) string {
+	switch end := cmp.Or(target, r.Revision); {
+	case r.Survivor == "" || end >= r.SurvivorRevision:
+		return ""
+	case end == 0:
+		return fmt.Sprintf("writes may be lost: member %s had revision %d, and the restored data may end earlier", r.Survivor, r.SurvivorRevision)
+	default:
+		return fmt.Sprintf("writes are lost: member %s had revision %d, but the restored data ends at revision %d", r.Survivor, r.SurvivorRevision, end)
+	}
+}
+
+// withLoss appends the known loss of writes to a message.
+func (r Report) withLoss(message string) string {
+	return strings.TrimSuffix(message+"; "+r.Loss, "; ")
+}
+
+// beginChanges goes on to the first phase that changes something: the checks are done.
+func (o Observation) beginChanges(d *Decision) {
+	d.RequeueAfter = immediately
+	d.Report.Loss = o.Reach.loss(d.Report.Target)
+	switch {
+	case o.Cluster.AwaitsFirstData:
+		d.Report.RaisedTo = o.unseenRevision()
+		o.recordAuth(&d.Report)
+		o.report(d, Filling, ReasonRestoring, "the volumes are filled")
+	case o.SafetyWanted && o.Survivor == nil:
+		o.report(d, BackingUp, ReasonRestoring, "a safety backup is made")
+	default:
+		o.report(d, Stopping, ReasonRestoring, d.Report.withLoss("the members stop"))
+	}
+}
+
+// refusal is why the restore can never begin; empty if it can.
+func (o Observation) refusal() string {
+	c := o.Cluster
+	switch {
+	case o.Completion == RollBackNow:
+		return "spec.completion is RollBack before anything was restored"
+	case !c.Exists:
+		return ""
+	case o.Unasked != "":
+		return "nothing was touched: " + o.Unasked
+	case c.Deleting:
+		return "the EtcdCluster is being deleted"
+	case c.InMemory:
+		return "the members of the EtcdCluster keep their data in memory: make a cluster with spec.storage.medium Disk"
+	case o.Survivor != nil:
+		return o.survivorRefused()
+	case o.majorityIsBack() != "":
+		return "nothing was touched: " + o.majorityIsBack()
+	}
+	return o.Refused.Message
+}
+
+// majorityIsBack is why a restore is not needed any more that was only made since the majority was lost; empty if it is. Hours may have passed since then,
+// as when a backup is large, or its store does not answer.
+func (o Observation) majorityIsBack() string {
+	if (o.Survivor != nil || o.ByItself) && o.Cluster.QuorumAnswers {
+		return "a majority of the members serves again, and has all data"
+	}
+	if o.Survivor != nil || !o.ByItself {
+		return "" // A restore that goes on with a survivor looks at all members that are back.
+	}
+	for _, member := range o.OutOfReach {
+		if !o.isGivenUp(member) {
+			return fmt.Sprintf("the volumes of %s can be reached again, and may have more than the backup", member)
+		}
+	}
+	return ""
+}
+
+// survivorRefused is why the cluster is not to go on with the data of one member.
+func (o Observation) survivorRefused() string {
+	c := o.Cluster
+	switch {
+	case c.AwaitsFirstData:
+		return "the EtcdCluster has had no data yet: it begins with that of spec.bootstrap"
+	case c.QuorumAnswers:
+		return "a majority of the members serves, and has all data: the operator replaces members that are lost. To go back to earlier data, restore a backup"
+	case o.Survivor.Member != "" && len(c.Members) > 0 && !slices.Contains(c.Members, o.Survivor.Member):
+		return fmt.Sprintf("spec.survivor.member is %s, which is no member of the EtcdCluster: name one of %s", o.Survivor.Member, strings.Join(c.Members, ", "))
+	}
+	return ""
+}
+
+// majorityMayServe is why it is not certain that the cluster has lost its majority; empty if it is.
+func (o Observation) majorityMayServe() string {
+	c := o.Cluster
+	switch {
+	case o.Survivor == nil && !o.ByItself:
+		return ""
+	case !c.QuorumLost:
+		return "the EtcdCluster does not say that it has lost its majority (QuorumLost): " + c.Message
+	case c.ReadyPods >= state.Quorum(len(c.Members)-c.Learners):
+		return fmt.Sprintf("%d of %d pods of members are ready, so that a majority may serve, though the operator gets no answer from it: see what keeps it from reaching them", c.ReadyPods, len(c.Members))
+	}
+	return ""
+}
+
+// isPaused says why the EtcdCluster neither stops nor starts members.
+const isPaused = "spec.paused of the EtcdCluster is true: set it to false"
+
+// obstacle is what the restore waits for before it begins; empty if it can.
+func (o Observation) obstacle() string {
+	c := o.Cluster
+	switch {
+	case !c.Exists:
+		return "the EtcdCluster that spec.clusterRef names does not exist: make it, or delete this object"
+	case !o.BlockedBy.IsZero():
+		return o.BlockedBy.Message
+	case !o.Backup.IsZero():
+		return o.Backup.Message
+	case c.StoppedFor != "" && c.StoppedFor != o.Name:
+		return HeldBy(c.StoppedFor)
+	case c.Paused:
+		return isPaused
+	case len(c.Members) == 0 && (c.AwaitsFirstData || c.ClusterID != ""):
+		return "the EtcdCluster has no members: set spec.size"
+	case c.AwaitsFirstData:
+		return ""
+	case c.Restored != "" && c.Restored != c.ClusterID:
+		return "the status of the EtcdCluster is not yet that of the data which an earlier restore has given it"
+	case c.ClusterID == "":
+		return "the EtcdCluster is not formed: to begin with the data of a backup, make it with spec.bootstrap"
+	case o.majorityMayServe() != "":
+		return o.majorityMayServe()
+	case o.silentMembers() != "":
+		return o.silentMembers()
+	case o.Survivor != nil && !slices.ContainsFunc(c.Members, o.maySurvive):
+		return "the volumes of no member can be reached that the cluster could go on with: bring one back, or restore a backup by another EtcdRestore"
+	case o.doomedData() != "":
+		return o.doomedData()
+	case o.SafetyWanted && o.Survivor == nil && !c.Serves:
+		return "no voter serves, so that no safety backup can be made: bring one back, or set spec.safetyBackup to Skip in another EtcdRestore; what is on the volumes is kept until the restore is confirmed all the same"
+	}
+	return ""
+}
+
+// backUp waits for the safety backup.
+func (o Observation) backUp(d *Decision) {
+	d.RequeueAfter = waitingInterval
+	switch s := o.Safety; {
+	case s.Foreign:
+		o.finish(d, Failed, ReasonRefused, fmt.Sprintf("EtcdBackup %s exists and is not this restore's: delete it, or choose another name for the restore", s.Name))
+	case !s.Exists:
+		o.report(d, BackingUp, ReasonRestoring, "a safety backup is made")
+		d.Report.SafetyBackup = s.Name
+		d.Actions = append(d.Actions, BackUp{})
+	case s.Failed:
+		o.finish(d, Failed, ReasonFailed, fmt.Sprintf("the safety backup %s has failed, and nothing was touched: %s", s.Name, s.Message))
+	case s.Complete:
+		o.report(d, Stopping, ReasonRestoring, "the members stop")
+		d.RequeueAfter = immediately
+	default:
+		reason := ReasonRestoring
+		if s.Waits {
+			reason = ReasonWaiting
+		}
+		o.report(d, BackingUp, reason, fmt.Sprintf("waiting for the safety backup %s: %s", s.Name, s.Message))
+	}
+}

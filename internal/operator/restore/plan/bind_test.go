@@ -1,0 +1,62 @@
+package plan
+
+import (
+	"slices"
+	"strings"
+	"testing"
+)
+
+// bind schedules a Bind agent, which binds the PVCs of its member.
+func (w *world) bind(key AgentKey) {
+	member := w.Recorded.Members[key.Index]
+	if slices.Contains(w.unschedulable, member) {
+		w.Agents[key] = Agent{Exists: true, Message: "cannot be scheduled"}
+		return
+	}
+	claim := w.Claims[member]
+	claim.Unbound = false
+	w.Agents[key], w.Claims[member] = Agent{Exists: true, Running: true}, claim
+}
+
+// While an autoscaler adds a node in the third zone, the other two zones must stay occupied.
+func TestBind_HoldsPlacesUntilAllVolumesAreBound(t *testing.T) {
+	w := newCluster(t)
+	w.Cluster.RequiresPlacement, w.unschedulable = true, []string{"demo-2"}
+	for range 30 {
+		w.step()
+	}
+	said := w.Recorded.Condition
+	if !w.Agents[AgentKey{Bind, 0}].Running || !w.Agents[AgentKey{Bind, 1}].Running || !strings.Contains(said.Message, "demo-2: cannot be scheduled") {
+		t.Errorf("agents %+v, condition %+v", w.Agents, said)
+	}
+	w.unschedulable = nil
+	w.ends(Completed, after)
+}
+
+func TestBind_StartsMajorityWhenZoneStaysDown(t *testing.T) {
+	w := newCluster(t)
+	w.Cluster.RequiresPlacement, w.unschedulable = true, []string{"demo-2"}
+	for began := w.Now; w.Now.Sub(began) < 2*blockedAfter; {
+		w.step()
+	}
+	w.ends(Completed, after)
+	w.runsWithout("demo-2")
+}
+
+// A new volume must not take the zone of a member that still has its own.
+func TestBind_PlacesExistingVolumesFirst(t *testing.T) {
+	w := newWorld(t, func(o *Observation) { o.Cluster.RequiresPlacement = true })
+	for w.Recorded.Phase != Filling {
+		w.step()
+	}
+	w.Claims["demo-0"] = Claim{Unbound: true}
+	for !w.Agents[AgentKey{Bind, 1}].Exists {
+		if w.step(); Over(w.Recorded.Phase) {
+			t.Fatal("no Bind agent was started")
+		}
+	}
+	if w.Agents[AgentKey{Bind, 0}].Exists {
+		t.Errorf("%+v", w.Agents)
+	}
+	w.ends(Completed, after)
+}

@@ -1,0 +1,69 @@
+package plan
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// check has an agent on the node of each member read all that is to be restored, and check that it can fit on its volume. It runs as the agent will
+// that fills the volume: a quota, a taint, an image that cannot be pulled or a store that only some nodes reach show while the cluster serves.
+func (o Observation) check(d *Decision) {
+	d.RequeueAfter = waitingInterval
+	now := o.Recorded
+	if o.divide(&now); !o.Cluster.AwaitsFirstData && len(o.Cluster.Members) > 0 && !slices.Equal(now.Members, o.Recorded.Members) {
+		if !o.removeAgents(d, Check) {
+			o.divide(&d.Report)
+		}
+		o.report(d, Checking, ReasonRestoring, "the cluster has other members: what is to be restored is read through once more")
+		d.RequeueAfter = stepInterval
+		return
+	}
+	var lacks []string
+	var targets []int64
+	for i, member := range o.checkedFor() {
+		key := AgentKey{Check, i}
+		switch agent := o.Agents[key]; {
+		case agent.Foreign:
+			d.Actions = nil
+			o.finish(d, Failed, ReasonRefused, "nothing was touched: "+nameTaken(o.Name, key))
+			return
+		case agent.isStranded():
+			d.Actions = append(d.Actions, AbandonAgent{key})
+			lacks = append(lacks, fmt.Sprintf("another agent is started, since node %s does not answer", agent.LostOn))
+		case agent.Ended && agent.Failed:
+			d.Actions = nil
+			o.finish(d, Failed, ReasonRefused, strings.TrimSuffix("nothing was touched: "+agent.Message+" ("+member+")", " ()"))
+			return
+		case !agent.Exists:
+			d.Actions = append(d.Actions, StartAgent{key, member})
+			lacks = append(lacks, "an agent is started")
+		case agent.Ended && agent.Checked != nil:
+			targets = append(targets, agent.Checked.Target)
+		case agent.Ended && !agent.Terminating:
+			d.Actions = append(d.Actions, RemoveAgent{key}) // Its result is lost with its pod; another agent finds it out again.
+			lacks = append(lacks, "another agent is started")
+		default:
+			lacks = append(lacks, agent.Message)
+		}
+	}
+	if len(lacks) == 0 {
+		// An archiver may have gone on meanwhile, or begun, and all volumes are given the same.
+		if targets = slices.DeleteFunc(targets, func(revision int64) bool { return revision == 0 }); len(targets) > 0 {
+			d.Report.Target = slices.Min(targets)
+		}
+		o.beginChanges(d)
+		return
+	}
+	lacks = slices.DeleteFunc(lacks, func(trouble string) bool { return trouble == "" })
+	slices.Sort(lacks)
+	o.report(d, Checking, o.restoring(Check), strings.TrimSuffix("what is to be restored is read through"+o.estimate()+": "+strings.Join(slices.Compact(lacks), "; "), ": "))
+}
+
+// checkedFor are the members for whom there is an agent that checks: one for nobody in particular if there are no volumes yet.
+func (o Observation) checkedFor() []string {
+	if o.Cluster.AwaitsFirstData {
+		return []string{""}
+	}
+	return o.Recorded.Members
+}

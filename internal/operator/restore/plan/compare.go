@@ -1,0 +1,148 @@
+package plan
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// etcdCompares is how long it takes at most until etcd has compared its members after it has compacted, and the status of the EtcdCluster says so if they differ:
+// its leader looks every minute (DefaultCompactHashCheckTime in server/embed/config.go).
+const etcdCompares = 3 * time.Minute
+
+// start lets the members run, and waits until they serve.
+func (o Observation) start(d *Decision) {
+	if !o.confirmData(d, o.Recorded.ClusterID) {
+		o.report(d, Starting, ReasonRestoring, "the members start")
+		return
+	}
+	d.RequeueAfter = waitingInterval
+	// The Jobs hold the volumes. None may be left when the restore is confirmed: one that lost its pod would fill a volume once more.
+	switch filling := o.removeAgents(d, Fill); {
+	case o.Cluster.ClusterID != o.Recorded.ClusterID || !o.Cluster.Available:
+		says := o.Cluster.Message
+		if o.Cluster.Paused {
+			says = isPaused
+		}
+		waits := strings.TrimSuffix("waiting until the cluster serves: "+says, ": ")
+		if !o.hadNoData() && o.lastsFor(o.Recorded.ProgressedAt) >= idleLimit {
+			waits += "; to give it back what it had, set spec.completion to RollBack"
+		}
+		o.report(d, Starting, ReasonRestoring, waits)
+		return
+	case o.loseMembers(d, o.lostWhileStarting()):
+		return
+	case filling:
+		o.report(d, Starting, ReasonRestoring, "the cluster serves; waiting until the agents that filled its volumes are gone")
+		d.RequeueAfter = stepInterval
+		return
+	}
+	d.Report.AvailableAt = o.Now
+	o.report(d, Comparing, ReasonRestoring, "the cluster serves; what it has is compared with what its volumes were filled with")
+	d.RequeueAfter = immediately
+}
+
+// compare has an agent compare what the cluster serves with what its volumes were filled with. If the data differs, that is the verdict,
+// and stays. A comparison that cannot be made is no verdict, and is tried again, unless the cluster has compacted what is to be compared.
+func (o Observation) compare(d *Decision) {
+	d.RequeueAfter = waitingInterval
+	o.keepNotes(d)
+	key := AgentKey{Compare, 0}
+	if d.Report.Verdict = cmp.Or(o.Recorded.Verdict, o.BackupDiffers); d.Report.Verdict != "" {
+		o.differs(d)
+		return
+	}
+	switch agent := o.Agents[key]; {
+	case agent.Foreign:
+		o.report(d, Comparing, ReasonWaiting, nameTaken(o.Name, key))
+	case !agent.Exists:
+		d.Actions = append(d.Actions, StartAgent{AgentKey: key})
+	case agent.isStranded():
+		d.Actions = append(d.Actions, AbandonAgent{key})
+	case agent.Ended && !agent.Failed:
+		o.report(d, Restored, ReasonRestored, o.content())
+		d.RequeueAfter = immediately
+	case agent.Ended && agent.Differs:
+		d.Report.Verdict = cmp.Or(agent.Message, "the cluster has other data than its volumes were filled with")
+		o.differs(d)
+	case agent.Ended && o.Completion == ConfirmNow:
+		d.Report.NotCompared = agent.Message
+		o.report(d, Confirming, ReasonRestored, "confirmed although it could not be compared: "+agent.Message)
+	case agent.Ended && (agent.Compacted || o.Recorded.NotCompared != ""): // The pod that said so may be gone, if a sidecar kept it from ending.
+		o.comesTooLate(d, agent)
+	case agent.Ended:
+		if !agent.Terminating {
+			d.Actions = append(d.Actions, RemoveAgent{key})
+		}
+		o.report(d, Comparing, ReasonRestoring, "the cluster serves; what it has could not be compared, which is tried again: "+agent.Message)
+	case agent.Message != "":
+		o.report(d, Comparing, ReasonRestoring, "the cluster serves; what it has is compared: "+agent.Message)
+	}
+}
+
+// comesTooLate decides about a cluster that has compacted what was to be compared: a kube-apiserver has it do so every five minutes, and a large cluster takes
+// longer to read. Each volume was read through when it was filled, and all had the same. That is enough if the members run with this data and agree, which
+// etcd itself finds out after it has compacted. Until then, and if they do not, the way back stays open.
+func (o Observation) comesTooLate(d *Decision, agent Agent) {
+	const late = "the cluster serves; what it has can no longer be compared with what its volumes were filled with: "
+	why := cmp.Or(o.Recorded.NotCompared, agent.Message)
+	d.Report.NotCompared = why
+	switch c := o.Cluster; {
+	case o.Completion == Manual && !o.Deleting:
+		o.report(d, Comparing, ReasonBlocked, late+why+"; look at the data, and set spec.completion to Confirm or RollBack")
+	case !c.Available || c.DataDiffers || c.ClusterID != o.Recorded.ClusterID:
+		o.report(d, Comparing, ReasonBlocked, late+why+"; waiting until all members serve the same: "+c.Message+"; or look at the data, and set spec.completion to Confirm or RollBack")
+	case len(o.Recorded.Members) > 1 && (agent.EndedAt.IsZero() || o.lastsFor(agent.EndedAt) < etcdCompares):
+		o.report(d, Comparing, ReasonRestoring, late+why+"; waiting until etcd has compared its members with each other")
+	default:
+		o.Recorded.NotCompared = why
+		o.report(d, Restored, ReasonRestored, o.content())
+		d.RequeueAfter = immediately
+	}
+}
+
+// differs decides about a cluster that has other data than its volumes were filled with. It is given back its earlier data. If it had none,
+// its members stop, until a person decides.
+func (o Observation) differs(d *Decision) {
+	d.RequeueAfter = waitingInterval
+	stopped := o.Cluster.StoppedFor == o.Name
+	switch {
+	case o.Completion == ConfirmNow && stopped:
+		d.Actions, d.RequeueAfter = append(d.Actions, ResumeCluster{ClusterID: o.Recorded.ClusterID, KeepPinned: true}), stepInterval
+		o.report(d, Comparing, ReasonFailed, d.Report.judged("that is confirmed: the members start"))
+	case o.Completion == ConfirmNow:
+		o.report(d, Confirming, ReasonRestored, "confirmed although the comparison failed: "+d.Report.Verdict)
+	case o.hadNoData():
+		if o.Cluster.StoppedFor == "" {
+			d.Actions, d.RequeueAfter = append(d.Actions, StopCluster{}), stepInterval
+		}
+		o.report(d, Comparing, ReasonFailed, d.Report.judged("so that no member runs: set spec.completion to RollBack, or delete this object, to have the volumes filled anew, or set it to Confirm if you know better"))
+	case o.Completion == Automatic:
+		o.rollBack(d, d.Report.Verdict)
+	default:
+		o.report(d, Comparing, ReasonFailed, d.Report.judged("set spec.completion to RollBack, or to Confirm if you know better"))
+	}
+}
+
+// together warns if all members came to one node, with which all would be lost.
+func (o Observation) together() string {
+	if o.OneNodeClaim == "" {
+		return ""
+	}
+	return fmt.Sprintf("; all members may be on one node, since claim %s cannot be mounted by several: to spread them, replace them one by one", o.OneNodeClaim)
+}
+
+// content says what the restored cluster has.
+func (o Observation) content() string {
+	r, late := o.Recorded, ""
+	if r.NotCompared != "" {
+		late = "; what it serves was not compared with what its volumes were filled with: " + r.NotCompared
+	}
+	if o.Survivor != nil && len(r.Members) == 1 {
+		return fmt.Sprintf("the cluster goes on at revision %d with the %s that %s had at its last revision %d; %s%s", r.Revision, state.Keys(r.Keys), r.Members[0], r.LastRevision, r.Loss, late)
+	}
+	return r.withLoss(fmt.Sprintf("the cluster has %s at revision %d, as its volumes were filled%s%s%s", state.Keys(r.Keys), r.Revision, o.together(), o.lostNote(), late))
+}

@@ -1,0 +1,71 @@
+package plan
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// awaitCompletion waits until the earlier data of the cluster may be deleted.
+func (o Observation) awaitCompletion(d *Decision) {
+	if o.Completion == Manual && !o.Deleting {
+		o.keepNotes(d)
+		kept := "; what it had is kept"
+		if len(o.Recorded.LeftBehind) > 0 {
+			kept += ", and no member is added"
+		}
+		o.report(d, Restored, ReasonRestored, o.content()+kept+": set spec.completion to Confirm or RollBack")
+		return
+	}
+	o.report(d, Confirming, ReasonRestored, o.content()+"; what it had is deleted")
+	d.RequeueAfter = immediately
+}
+
+// confirm has agents delete the earlier data of the cluster. That only frees space, whereas the pinned spec keeps the cluster from growing back
+// to its size and blocks the next restore. So the restore completes after confirmLimit even if some data is left.
+func (o Observation) confirm(d *Decision) {
+	done, trouble := o.onEachVolume(d, Confirm)
+	switch began := o.Recorded.ProgressedAt; {
+	case done:
+		d.Report.CompletedAt = o.Now
+		o.finish(d, Completed, ReasonCompleted, o.content())
+	case !began.IsZero() && o.lastsFor(began) >= confirmLimit:
+		left := o.withRefusal(strings.TrimSuffix(fmt.Sprintf("the previous data could not be deleted from %s, and uses disk space until you replace the member; %s",
+			strings.Join(o.unconfirmed(), ", "), trouble), "; "))
+		d.Actions, d.Report.CompletedAt = nil, o.Now
+		d.Events = append(d.Events, state.Event{Warning: true, Reason: ReasonCompleted, Message: left})
+		o.finish(d, Completed, ReasonCompleted, o.content()+"; "+left)
+	default:
+		d.RequeueAfter = stepInterval // Ephemeral containers are not watched.
+		o.report(d, Confirming, ReasonRestored, strings.TrimSuffix(o.content()+"; what it had is deleted; "+trouble, "; "))
+	}
+}
+
+// unconfirmed are the members whose previous data has not been deleted yet.
+func (o Observation) unconfirmed() (members []string) {
+	for i, member := range o.Recorded.Members {
+		if agent := o.Agents[AgentKey{Confirm, i}]; (!agent.Ended || agent.Failed) && !o.doesWithout(Confirm, member) && !o.Claims[member].Missing {
+			members = append(members, member)
+		}
+	}
+	return members
+}
+
+// cleanUp removes the agents of a restore that is over, lets the spec of the cluster count again, and lets the EtcdRestore be deleted. A comparison
+// that has failed stays, so that its log can be read. All others hold volumes, see [Observation.releaseVolumes].
+func (o Observation) cleanUp(d *Decision) {
+	for key, agent := range o.Agents {
+		if agent.Exists && !agent.Foreign && !agent.Terminating && (!agent.Ended || !agent.Failed || key.Kind != Compare) {
+			d.Actions = append(d.Actions, RemoveAgent{key})
+		}
+	}
+	slices.SortFunc(d.Actions, func(a, b Action) int { return strings.Compare(fmt.Sprint(a), fmt.Sprint(b)) })
+	if o.Cluster.PinnedFor == o.Name && !o.clusterReplaced() || o.Cluster.PinnedFor == "" && o.Cluster.LacksOrigin {
+		d.Actions = append(d.Actions, CommitRestore{})
+	}
+	if o.HasFinalizer {
+		d.Actions = append(d.Actions, RemoveFinalizer{})
+	}
+}

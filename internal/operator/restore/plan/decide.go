@@ -1,0 +1,186 @@
+package plan
+
+import (
+	"slices"
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// When to look again. Jobs and the ends of their pods, the cluster and its StatefulSets are watched.
+const (
+	immediately     = time.Millisecond
+	stepInterval    = 500 * time.Millisecond
+	waitingInterval = 3 * time.Second
+)
+
+// Decide decides what happens next. The recorded phase says how far the restore is, and each step can be repeated: the phase is written
+// before anything is done, and the next phase begins only when the work of this one is seen to be done.
+func Decide(o Observation) Decision {
+	o.Recorded.correctTimes(o.Now)
+	d := &Decision{Report: o.Recorded}
+	d.Report.ObservedGeneration = o.Generation
+	o.decide(d)
+	o.tellRefusal(d)
+	o.giveUp(d)
+	o.releaseVolumes(d)
+	o.renewAgents(d)
+	o.progress(&d.Report)
+	d.Report.Readiness = o.readiness(d.Report)
+	if before := o.Recorded.Condition; before.Reason != d.Report.Condition.Reason || before.Status != d.Report.Condition.Status || o.Recorded.Phase != d.Report.Phase {
+		d.Events = append(d.Events, state.Event{
+			Warning: slices.Contains([]state.Reason{ReasonRefused, ReasonFailed, ReasonBlocked, ReasonRollingBack}, d.Report.Condition.Reason),
+			Reason:  d.Report.Condition.Reason, Message: d.Report.Condition.Message,
+		})
+	}
+	return *d
+}
+
+// readiness is what deployment tools are told.
+func (o Observation) readiness(r Report) []state.Condition {
+	ready, stalled := r.Condition, false
+	ready.Status = state.False
+	switch {
+	case r.Phase == Completed, r.Phase == Restored && o.Completion == Manual, r.Phase == RolledBack && o.Completion == RollBackNow:
+		ready.Status = state.True
+	case Over(r.Phase), ready.Reason == ReasonBlocked, ready.Reason == ReasonFailed && o.Completion != ConfirmNow:
+		stalled = true
+	}
+	return state.Readiness(o.Recorded.Readiness, o.Now, ready, stalled)
+}
+
+// decide looks at what ends a restore whatever its phase is: the cluster is gone, somebody asks for a roll-back, or deletes the EtcdRestore.
+func (o Observation) decide(d *Decision) {
+	phase := o.Recorded.Phase
+	// From here on members are stopped, or the data is another than before.
+	begun := phase == Stopping && o.toldToStop() || slices.Contains([]string{Filling, Starting, Comparing, Restored}, phase)
+	switch {
+	case Over(phase):
+		o.cleanUp(d)
+	case !o.Cluster.Exists && phase != "" && phase != Pending:
+		o.finish(d, Failed, ReasonFailed, "the EtcdCluster is gone")
+	case o.clusterReplaced() && phase != Pending:
+		// The restore has done nothing to this one: there is nothing to go on with, nor to roll back.
+		o.finish(d, Failed, ReasonFailed, "the EtcdCluster is gone, and there is another one of its name: make another EtcdRestore for that")
+	case begun && (o.Deleting && !o.goesOn() || o.Completion == RollBackNow):
+		why := "spec.completion is RollBack"
+		if o.Deleting {
+			why = "the EtcdRestore is being deleted"
+		}
+		o.rollBack(d, why)
+	case o.Deleting && !begun && phase != Confirming && phase != RollingBack:
+		// Nothing was touched.
+		d.Actions = append(d.Actions, RemoveFinalizer{})
+	case o.Completion == RollBackNow && (phase == Checking || phase == BackingUp || phase == Stopping && !begun):
+		o.finish(d, Failed, ReasonRefused, "nothing was touched: spec.completion is RollBack before anything was restored")
+	case !o.HasFinalizer:
+		d.Actions, d.RequeueAfter = append(d.Actions, AddFinalizer{}), immediately
+		if phase == "" { // Else somebody has taken it away, as kubectl replace does. From its beginning, the restore would replace what clients have written since.
+			o.report(d, Pending, ReasonWaiting, "about to begin")
+		}
+	case o.lacksBackup(d):
+	default:
+		o.advance(d)
+	}
+}
+
+// lacksBackup is whether the backup can no longer be restored that could be when the restore began. As long as the cluster serves, it goes on to do so: a
+// trial may have shown meanwhile that the backup is not what the cluster had, or somebody has deleted it. Once the members are told to stop, see [Observation.fillEach].
+func (o Observation) lacksBackup(d *Decision) bool {
+	phase := o.Recorded.Phase
+	switch serves := phase == Checking || phase == BackingUp || phase == Stopping && !o.toldToStop(); {
+	case !serves || o.Survivor != nil:
+		return false
+	case phase == Stopping && o.majorityIsBack() != "":
+		return false // It is over in any case: see [Observation.stopCluster].
+	case !o.Refused.IsZero():
+		o.finish(d, Failed, ReasonRefused, "nothing was touched: "+o.Refused.Message)
+	case !o.Backup.IsZero():
+		o.report(d, phase, ReasonWaiting, o.Backup.Message)
+		d.RequeueAfter = waitingInterval
+	default:
+		return false
+	}
+	return true
+}
+
+// clusterReplaced is whether the EtcdCluster was deleted and made again since the restore began.
+func (o Observation) clusterReplaced() bool {
+	return o.Cluster.UID != o.Recorded.ClusterUID && o.Recorded.ClusterUID != ""
+}
+
+// hadNoData is whether the restore brings the cluster its first data, so that there is nothing to go back to.
+func (o Observation) hadNoData() bool { return o.Recorded.EarlierID == "" }
+
+// toldToStop is whether the restore may have told the members to stop. That is recorded before it is done.
+func (o Observation) toldToStop() bool {
+	return !o.Recorded.StoppedAt.IsZero() || o.Cluster.StoppedFor == o.Name
+}
+
+// goesOn is whether the restore goes on to its end although its EtcdRestore is deleted: the cluster runs with its first data, or with that of a survivor.
+// Clients may have written, and before there were no data, or no majority that served them. A deletion does not say that this may be lost.
+func (o Observation) goesOn() bool {
+	if o.hadNoData() {
+		return !o.Cluster.AwaitsFirstData && o.Cluster.StoppedFor != o.Name
+	}
+	return o.Survivor != nil && o.runsRestored()
+}
+
+// RanRestored is whether the cluster was let run with the restored data. If somebody has taken the note of that away from the EtcdCluster, or put an earlier one
+// back, its status says so.
+func (o Observation) RanRestored() bool {
+	return o.served() && slices.Contains([]string{o.Cluster.data(), o.Cluster.ClusterID}, o.Recorded.ClusterID)
+}
+
+// runsRestored is whether the cluster is let run with it still.
+func (o Observation) runsRestored() bool { return o.RanRestored() && o.Cluster.StoppedFor == "" }
+
+// keepNotes puts the notes back on the EtcdCluster if somebody has taken them away, as kubectl replace does, while its members run with the restored data.
+// Without them, volumes with earlier data would be deleted with their members, and the cluster could not be given that back.
+func (o Observation) keepNotes(d *Decision) {
+	if o.Cluster.StoppedFor == "" && o.Cluster.PinnedFor != o.Name {
+		d.Actions = append(d.Actions, ResumeCluster{ClusterID: o.Recorded.ClusterID, KeepPinned: true})
+	}
+}
+
+// advance takes the next step of a phase.
+func (o Observation) advance(d *Decision) {
+	switch o.Recorded.Phase {
+	case "", Pending:
+		o.begin(d)
+	case Checking:
+		o.check(d)
+	case BackingUp:
+		o.backUp(d)
+	case Stopping:
+		o.stop(d)
+	case Filling:
+		o.fill(d)
+	case Starting:
+		o.start(d)
+	case Comparing:
+		o.compare(d)
+	case Restored:
+		o.awaitCompletion(d)
+	case Confirming:
+		o.confirm(d)
+	case RollingBack:
+		o.rollBack(d, "")
+	}
+}
+
+// finish ends the restore. The next round cleans up.
+func (o Observation) finish(d *Decision, phase string, reason state.Reason, message string) {
+	o.report(d, phase, reason, message)
+	d.RequeueAfter = immediately
+}
+
+// report sets the phase and the condition that users see.
+func (o Observation) report(d *Decision, phase string, reason state.Reason, message string) {
+	status := state.False
+	if slices.Contains([]string{Restored, Confirming, Completed}, phase) {
+		status = state.True
+	}
+	d.Report.Phase = phase
+	d.Report.Condition = state.Condition{Type: Complete, Status: status, Reason: reason, Message: message}.Following(o.Recorded.Condition, o.Now)
+}

@@ -1,0 +1,151 @@
+package plan
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// fill has agents fill all volumes at the same time. Members may start only when all volumes, except those of lost members, have the same data.
+func (o Observation) fill(d *Decision) {
+	d.RequeueAfter = waitingInterval
+	if !o.Cluster.AwaitsFirstData && (o.Cluster.StoppedFor != o.Name || !o.Cluster.Stopped) {
+		o.stopAgain(d)
+		return
+	}
+	if o.Survivor != nil && len(o.Recorded.Survivors) == 0 {
+		o.examine(d)
+		return
+	}
+	if o.markDataUnconfirmed(d, "") || o.leaveBehind(d) {
+		o.report(d, Filling, ReasonRestoring, "the volumes are filled")
+		d.RequeueAfter = immediately
+		return
+	}
+	if o.bindVolumes(d) || o.loseMembers(d, o.lostWhileFilling()) {
+		return
+	}
+	filled, lacks, failed := o.fillEach(d)
+	switch {
+	case len(failed) > 0:
+		o.rollBack(d, strings.Join(failed, "; "))
+		return
+	case len(lacks) > 0 && o.stalled():
+		o.rollBack(d, o.notFilled(strings.Join(lacks, "; ")))
+		return
+	case len(lacks) > 0:
+		o.report(d, Filling, o.restoring(Fill), fmt.Sprintf("%d of %d volumes are filled%s; %s", len(filled), len(o.Recorded.Members), o.estimate(), strings.Join(lacks, "; ")))
+		return
+	}
+	if slices.ContainsFunc(filled, func(f Filled) bool { return f != filled[0] }) {
+		o.rollBack(d, fmt.Sprintf("the volumes were filled with different data: %+v", filled))
+		return
+	}
+	if left := namesLast - o.lastsFor(o.Recorded.ForgottenAt); !o.Recorded.ForgottenAt.IsZero() && left > 0 {
+		o.report(d, Filling, ReasonRestoring, fmt.Sprintf("the members start at %s: until then, members that are left behind might find each other by their names, and serve", moment(o.Now.Add(left))))
+		d.RequeueAfter = min(left, waitingInterval)
+		return
+	}
+	d.Report.ClusterID, d.Report.Revision, d.Report.Keys, d.Report.Digest = filled[0].ClusterID, filled[0].Revision, filled[0].Keys, filled[0].Digest
+	d.Report.LastRevision = filled[0].Last
+	d.Report.EarlierRevision = o.earlierRevision()
+	o.report(d, Starting, ReasonRestoring, "the members start")
+	d.RequeueAfter = immediately
+}
+
+// notFilled says that nothing has come of filling the volumes for too long.
+func (o Observation) notFilled(lacks string) string {
+	return fmt.Sprintf("filling the volumes has not got on for %s: %s", o.fillLimit(), o.withRefusal(lacks))
+}
+
+// fillEach has an agent fill the volume of each member, and tells what was filled, what is waited for, and what has failed.
+func (o Observation) fillEach(d *Decision) (filled []Filled, lacks, failed []string) {
+	for i, member := range o.Recorded.Members {
+		key, claim := AgentKey{Fill, i}, o.Claims[member]
+		agent := o.Agents[key]
+		switch {
+		case o.isLost(member):
+		case claim.Terminating:
+			lacks = append(lacks, fmt.Sprintf("the claims of %s are being deleted", member))
+		case claim.Missing:
+			d.Actions = append(d.Actions, MakeClaims{Member: member})
+			lacks = append(lacks, fmt.Sprintf("the claims of %s are made", member))
+			d.RequeueAfter = immediately
+		case agent.Foreign:
+			failed = append(failed, nameTaken(o.Name, key))
+		case !agent.Exists && !o.Backup.IsZero():
+			lacks = append(lacks, o.Backup.Message) // There is nothing to fill it with.
+		case !agent.Exists:
+			d.Actions = append(d.Actions, StartAgent{key, member})
+			lacks = append(lacks, fmt.Sprintf("an agent is started for %s", member))
+		case agent.Ended && !agent.Failed && agent.Filled != nil:
+			filled = append(filled, *agent.Filled)
+		case agent.Ended && !agent.Failed:
+			d.Actions = append(d.Actions, RemoveAgent{key}) // Its result is lost with its pod. Another one finds the volume filled, and reports again.
+			lacks = append(lacks, fmt.Sprintf("another agent is started for %s", member))
+		case agent.Ended:
+			failed = append(failed, fmt.Sprintf("%s: %s", member, agent.Message))
+		default:
+			lacks = append(lacks, strings.TrimSuffix(fmt.Sprintf("an agent fills the volume of %s; %s", member, agent.Message), "; "))
+		}
+	}
+	return filled, lacks, failed
+}
+
+// estimate says how long it may take until agents have read everything, as far as that is known. It changes in tens of percent, since each change is told in
+// several conditions.
+func (o Observation) estimate() string {
+	var known []string
+	if r := o.Recorded; r.Total > 0 {
+		known = append(known, fmt.Sprintf("%d %% is read", r.Read*10/r.Total*10))
+	}
+	if o.TrialTook > 0 {
+		known = append(known, fmt.Sprintf("a trial of the backup took %s", o.TrialTook.Round(time.Millisecond)))
+	}
+	if len(known) == 0 {
+		return ""
+	}
+	return " (" + strings.Join(known, "; ") + ")"
+}
+
+// markDataUnconfirmed has all claims say that nobody knows whose data they hold, before the first volume is given other data. An
+// EtcdCluster that is made again meanwhile would take a half-filled set of volumes for its own. Claims that say will already are left as
+// they are. It is whether a claim had to be marked.
+func (o Observation) markDataUnconfirmed(d *Decision, will string) bool {
+	found := false
+	for _, member := range o.Recorded.Members {
+		if id := o.Claims[member].ClusterID; id != "" && id != state.Unsettled && id != will {
+			d.Actions, found = append(d.Actions, MarkClaims{member, state.Unsettled}), true
+		}
+	}
+	return found
+}
+
+// confirmData has all claims say whose data they hold, and then lets the cluster run with it. It is whether that is done.
+func (o Observation) confirmData(d *Decision, id string) bool {
+	rollsBack := o.Recorded.Phase == RollingBack
+	marked := !rollsBack || !o.takeBack(d)
+	d.RequeueAfter = stepInterval
+	for _, member := range o.Recorded.Members {
+		claim := o.Claims[member]
+		if o.isLost(member) || rollsBack && (member == o.Recorded.NewMember || o.doesWithout(RollBack, member)) {
+			// It lacks the data, or is no member of the earlier cluster.
+			if !claim.Missing && !claim.LeftBehind {
+				d.Actions, marked = append(d.Actions, LeaveClaims{member}), false
+			}
+			continue
+		}
+		if claim.ClusterID != id && !claim.Missing {
+			d.Actions, marked = append(d.Actions, MarkClaims{member, id}), false
+			d.RequeueAfter = immediately // The members wait for it.
+		}
+	}
+	if marked && (o.Cluster.StoppedFor == o.Name || o.Cluster.Restored != id) {
+		d.Actions = append(d.Actions, ResumeCluster{ClusterID: id, KeepPinned: !rollsBack})
+		return false
+	}
+	return marked
+}

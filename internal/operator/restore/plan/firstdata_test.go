@@ -1,0 +1,116 @@
+package plan
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// Claims that were just made or marked let the restore go on at once: nothing else has to happen, and clients wait.
+func TestClaimsHoldNobodyUp(t *testing.T) {
+	w, seen := newWorld(t, func(o *Observation) { o.Cluster.AwaitsFirstData, o.Cluster.ClusterID = true, "" }), 0
+	for range 20 {
+		d := w.step()
+		for _, action := range d.Actions {
+			switch action.(type) {
+			case MakeClaims, MarkClaims:
+				if seen++; d.RequeueAfter != immediately {
+					t.Errorf("%s: %T, and the next round is in %s", d.Report.Phase, action, d.RequeueAfter)
+				}
+			}
+		}
+	}
+	if seen != 6 {
+		t.Errorf("claims were made or marked %d times, want 3 times each", seen)
+	}
+}
+
+func TestANewCluster(t *testing.T) {
+	w := newWorld(t, func(o *Observation) {
+		o.Cluster.AwaitsFirstData, o.Cluster.ClusterID, o.Cluster.Serves, o.SafetyWanted = true, "", false, false
+	})
+	w.ends(Completed, after)
+	if want := "[Pending Filling Starting Comparing Restored Confirming Completed]"; fmt.Sprint(w.phases) != want {
+		t.Errorf("%v, want %s", w.phases, want)
+	}
+}
+
+// A new cluster with other data than its backup's does not run, whatever becomes of the agent that has found it out, until somebody says
+// what is to become of it.
+func TestANewClusterWithOtherData(t *testing.T) {
+	const verdict = "it has other keys"
+	withheld := func(t *testing.T) *world {
+		w := newCluster(t)
+		w.fails[Compare], w.differs = verdict, true
+		w.ends(Comparing, after, verdict+" — so that no member runs: set spec.completion to RollBack, or delete this object, to have the volumes filled anew, or set it to Confirm if you know better")
+		delete(w.Agents, AgentKey{Kind: Compare})
+		delete(w.fails, Compare)
+		w.ends(Comparing, after, verdict)
+		if w.running || w.Cluster.StoppedFor != w.Name || w.Recorded.Condition.Reason != ReasonFailed || len(w.Agents) > 0 {
+			t.Errorf("it runs: %v; %+v, agents %v", w.running, w.Recorded, w.Agents)
+		}
+		return w
+	}
+	t.Run("it is confirmed", func(t *testing.T) {
+		w := withheld(t)
+		w.Completion = ConfirmNow
+		w.ends(Completed, after)
+		if !w.running {
+			t.Error("no member runs")
+		}
+	})
+	for how, say := range map[string]func(w *world){
+		"it is rolled back": func(w *world) { w.Completion = RollBackNow },
+		"it is deleted":     func(w *world) { w.Deleting = true },
+	} {
+		t.Run(how, func(t *testing.T) {
+			w := withheld(t)
+			say(w)
+			w.ends(Failed, after, " — the cluster waits for its first data")
+			if w.running || !w.Cluster.AwaitsFirstData || w.Cluster.Restored != state.Unsettled || w.Deleting != w.gone {
+				t.Errorf("it runs: %v; %+v, gone %v", w.running, w.Cluster, w.gone)
+			}
+			for member, claim := range w.Claims {
+				if claim.ClusterID != state.Unsettled {
+					t.Errorf("the claim of %s says %q", member, claim.ClusterID)
+				}
+			}
+			// The next one fills the volumes again. The data that it finds there is none to go back to.
+			next := newCluster(t)
+			next.Cluster, next.Claims, next.Name = w.Cluster, w.Claims, "next"
+			for member := range next.volumes {
+				next.volumes[member] = "bad"
+			}
+			next.ends(Completed, after)
+			if next.Recorded.EarlierID != "" || next.aside["demo-0"] != "" {
+				t.Errorf("%+v, aside %v", next.Recorded, next.aside)
+			}
+		})
+	}
+}
+
+// A new cluster that runs may have what clients have written: it goes on, although its EtcdRestore is deleted, and so does the comparison.
+func TestADeletionWhileANewClusterRuns(t *testing.T) {
+	for _, phase := range []string{Starting, Comparing, Restored} {
+		w := newCluster(t)
+		for w.Recorded.Phase != phase {
+			w.step()
+		}
+		for w.Cluster.Restored == "" {
+			w.step()
+		}
+		w.settleCluster()
+		w.Deleting = true
+		w.ends(Completed, after)
+		if !w.running || !w.gone || w.Cluster.Restored != after {
+			t.Errorf("in %s: it runs: %v; %+v, gone %v", phase, w.running, w.Cluster, w.gone)
+		}
+	}
+	w := newCluster(t)
+	for w.Recorded.Phase != Filling {
+		w.step()
+	}
+	w.Deleting = true
+	w.ends(Failed, "")
+}

@@ -1,0 +1,126 @@
+package plan
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// A restore does not keep the cluster down for a minority of members that it cannot reach. It records them as lost, skips their volumes and
+// marks their PVCs as removed, so that they never start again. They stay in etcd's member list, and the cluster replaces them as usual.
+
+// isLost reports whether the restore continues without a member.
+func (o Observation) isLost(member string) bool { return slices.Contains(o.Recorded.Lost, member) }
+
+// isUnreachable reports whether no agent can work on a member's volumes.
+func (o Observation) isUnreachable(member string) bool {
+	return o.isGivenUp(member) || o.Places[member].Silent != "" || o.lostOn(member) != ""
+}
+
+// loseMembers records members as lost if the rest is a majority, and reports whether it did. A minority cannot commit writes if it still runs,
+// and every acknowledged write is on one of the others. A restore from a survivor loses no member: any of them may have the latest log.
+func (o Observation) loseMembers(d *Decision, members []string) bool {
+	r := o.Recorded
+	earlier := slices.Concat(r.Members, r.LeftBehind)
+	switch {
+	case len(members) == 0, o.Survivor != nil, !o.keepsMajority(earlier, r.EarlierLearners, members):
+		return false
+	case len(o.Cluster.Members) > 0 && !o.keepsMajority(o.Cluster.Members, o.Cluster.Learners, members):
+		return false // Members may have been replaced since the volumes were restored.
+	}
+	o.recordLost(d, members)
+	return true
+}
+
+func (o Observation) recordLost(d *Decision, members []string) {
+	d.Report.Lost, d.RequeueAfter = slices.Concat(o.Recorded.Lost, members), immediately
+	d.Events = append(d.Events, state.Event{Warning: true, Reason: ReasonMemberLost, Message: lostMessage(members)})
+}
+
+// keepsMajority reports whether a majority of the voters remains without the lost members. It assumes that all learners are among the rest.
+func (o Observation) keepsMajority(members []string, learners int, lost []string) bool {
+	voters := -learners
+	for _, member := range members {
+		gone := o.isLost(member) || o.isUnreachable(member) || o.Places[member].Doomed || o.Claims[member].Missing
+		if !gone && !slices.Contains(lost, member) && !slices.Contains(o.Recorded.LeftBehind, member) {
+			voters++
+		}
+	}
+	return voters >= state.Quorum(len(members)-learners)
+}
+
+// membersWhere are the members of the restore that are not lost and meet a condition.
+func (o Observation) membersWhere(condition func(index int, member string) bool) (members []string) {
+	for i, member := range o.Recorded.Members {
+		if !o.isLost(member) && condition(i, member) {
+			members = append(members, member)
+		}
+	}
+	return members
+}
+
+// lostWhileStopping are the members whose pods are overdue on unreachable nodes.
+func (o Observation) lostWhileStopping() []string {
+	return o.membersWhere(func(_ int, member string) bool { return o.Places[member].Silent != "" && o.Places[member].Overdue })
+}
+
+// lostWhileFilling are the members whose volumes are not restored, once all others are. A node that returns before then is still used.
+func (o Observation) lostWhileFilling() []string {
+	idle, inProgress := o.lastsFor(o.idleSince(Fill)) >= idleLimit, false
+	unfinished := o.membersWhere(func(i int, member string) bool {
+		agent := o.Agents[AgentKey{Fill, i}]
+		if agent.Ended && !agent.Failed && agent.Filled != nil {
+			return false
+		}
+		// An agent that never starts may have a volume that cannot be attached.
+		stuck := idle && agent.Exists && !agent.Foreign && !agent.Running && !agent.Ended
+		inProgress = inProgress || !stuck && !o.isUnreachable(member)
+		return true
+	})
+	if inProgress {
+		return nil
+	}
+	return unfinished
+}
+
+// lostWhileStarting are the members whose Fill agents cannot be removed, because their nodes are unreachable.
+func (o Observation) lostWhileStarting() []string {
+	return o.membersWhere(func(i int, _ string) bool { return o.Agents[AgentKey{Fill, i}].isStranded() })
+}
+
+// lostWhileRollingBack are the members that cannot be stopped, or cannot get their previous data back.
+func (o Observation) lostWhileRollingBack() []string {
+	// Renaming directories takes seconds. An agent that has not succeeded long after another one did has a broken volume.
+	late := len(o.membersWhere(func(i int, _ string) bool {
+		agent := o.Agents[AgentKey{RollBack, i}]
+		return !agent.Failed && !agent.EndedAt.IsZero() && o.lastsFor(agent.EndedAt) >= idleLimit
+	})) > 0
+	lost := o.membersWhere(func(i int, member string) bool {
+		agent := o.Agents[AgentKey{RollBack, i}]
+		if agent.Ended && !agent.Failed || o.doesWithout(RollBack, member) {
+			return false
+		}
+		return o.isUnreachable(member) || o.Places[member].Doomed || late && !o.Claims[member].Missing
+	})
+	for _, member := range o.Cluster.Members {
+		joinedSince := !slices.Contains(o.Recorded.Members, member) && !slices.Contains(o.Recorded.LeftBehind, member)
+		if joinedSince && o.Places[member].Silent != "" && !o.doesWithout(RollBack, member) {
+			lost = append(lost, member)
+		}
+	}
+	return lost
+}
+
+func lostMessage(members []string) string {
+	return fmt.Sprintf("continued without %s (node or volume unreachable); the operator replaces lost members", strings.Join(members, ", "))
+}
+
+// lostNote is appended to the outcome of a restore that has lost members.
+func (o Observation) lostNote() string {
+	if len(o.Recorded.Lost) == 0 {
+		return ""
+	}
+	return "; " + lostMessage(o.Recorded.Lost)
+}

@@ -1,0 +1,218 @@
+// Package plan decides what happens next to an EtcdRestore. Like the core of clusters it is a pure function: it takes an Observation and
+// returns a Decision.
+package plan
+
+import (
+	"cmp"
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// Kind is a kind of agents.
+type Kind string
+
+// Kinds of agents. The words are those of their tasks.
+const (
+	Check    Kind = "Check"
+	Examine  Kind = "Examine"
+	Bind     Kind = "Bind"
+	Fill     Kind = "Fill"
+	RollBack Kind = "RollBack"
+	Confirm  Kind = "Confirm"
+	Compare  Kind = "Compare"
+)
+
+// Completion is when what the cluster had is given up.
+type Completion string
+
+// Ways of completion.
+const (
+	Automatic   Completion = "Automatic"
+	Manual      Completion = "Manual"
+	ConfirmNow  Completion = "Confirm"
+	RollBackNow Completion = "RollBack"
+)
+
+// Observation is all that a decision is made from.
+type Observation struct {
+	Now time.Time
+	// WatchedSince is since when this operator has looked at restores, by a clock that did not jump; zero if that is not known.
+	WatchedSince time.Time
+	Name         string
+	Generation   int64
+	Deleting     bool
+	// HasFinalizer is whether the EtcdRestore has our finalizer, by which nothing is left half done.
+	HasFinalizer bool
+	Completion   Completion
+	// CheckWanted is whether all that is to be restored is read through before anything is touched.
+	CheckWanted bool
+	// SafetyWanted is whether the cluster is backed up before.
+	SafetyWanted bool
+	// Bump is by how much revisions are raised at least; 0 if they are to stay.
+	Bump int64
+	// Survivor says with the data of which member the cluster is to go on; nil if it is given that of a backup.
+	Survivor *SurvivorWanted
+	// LeaveBehind are members that the cluster is to go on without, whatever becomes of them.
+	LeaveBehind []string
+	// ByItself is whether the operator has made the EtcdRestore without a person, since the majority was lost, and OutOfReach are the members whose volumes
+	// nobody could reach then.
+	ByItself   bool
+	OutOfReach []string
+	Cluster    Cluster
+	// Places are those of the members, by member, as long as it is not settled who is left behind.
+	Places map[string]Place
+	// Unasked is why nobody has asked to have what the cluster has replaced by this restore; empty if somebody has.
+	Unasked string
+	// Backup is why the backup cannot be restored: not now, or with Refused never.
+	Backup  state.Problem
+	Refused state.Problem
+	// BackupDiffers is why the backup is known by now not to be what its cluster had: its trial may end long after the restore has begun.
+	BackupDiffers string
+	// Reach compares what is restored with what the members still have after a quorum loss.
+	Reach Reach
+	// TrialTook is how long the trial of the backup took, if there was one: about what it takes to fill a volume.
+	TrialTook time.Duration
+	// OneNodeClaim is the claim of the backup's store if only one node at a time can mount it, and several volumes are to be made; else it is empty.
+	OneNodeClaim string
+	// BlockedBy is another EtcdRestore into the same cluster, which comes first.
+	BlockedBy state.Problem
+	// Safety is the safety backup.
+	Safety Safety
+	// Claims are those of the members, by member.
+	Claims map[string]Claim
+	Agents map[AgentKey]Agent
+	// Refusal is what the API server said when it refused the last step, as for a quota; empty if it did not.
+	Refusal string
+	// Recorded is the status as it was last written.
+	Recorded Report
+}
+
+// Cluster is the EtcdCluster.
+type Cluster struct {
+	Exists bool
+	// UID tells it apart from others of its name.
+	UID      string
+	Deleting bool
+	Paused   bool
+	InMemory bool
+	// SimpleTokens reports whether clients get simple tokens when they log in.
+	SimpleTokens bool
+	// RequiresPlacement reports whether its members have required pod affinity, anti-affinity or topology spread constraints.
+	RequiresPlacement bool
+	// AwaitsFirstData is whether it waits for its first data.
+	AwaitsFirstData bool
+	// StoppedFor is the EtcdRestore for which its members are stopped, and Restored etcd's ID of the data that it was last given; [core.Unsettled] if it waits for
+	// its first data again.
+	StoppedFor string
+	Restored   string
+	// PinnedFor is the EtcdRestore for which a part of the spec is pinned, see [StopCluster].
+	PinnedFor string
+	// LacksOrigin is whether it has the data of this restore for good, and nothing on it says so.
+	LacksOrigin bool
+	// ClusterID is what its status says.
+	ClusterID string
+	// Members are those that it has, or is to begin with. Learners is how many of them have no vote.
+	Members  []string
+	Learners int
+	// Revision is the highest that its members were seen to have, or that a restore has given it: that may have been rolled back.
+	Revision int64
+	// Serves is whether a voter can be asked for a backup, and Available whether clients are served.
+	Serves, Available bool
+	// DataDiffers is whether members were found to hold different data.
+	DataDiffers bool
+	// Stopped is whether it is certain that no member runs, nor will by itself. Else Running says what there still is.
+	Stopped bool
+	Running string
+	// Message is that of its condition Available, unless that only says that it is restored.
+	Message string
+	// QuorumLost is whether that says so, and LostSince since when it is not available.
+	QuorumLost bool
+	LostSince  time.Time
+	// QuorumAnswers is whether a quorum has answered just now, and ReadyPods how many pods of members are ready. They are looked up before members are
+	// stopped to go on with one of them.
+	QuorumAnswers bool
+	ReadyPods     int
+	// NewName is one that no member has ever had.
+	NewName string
+}
+
+// data is the cluster ID of the data on the volumes. The status gets the new one only some time after a restore. It is empty before the first data.
+func (c Cluster) data() string {
+	if c.AwaitsFirstData {
+		return ""
+	}
+	return cmp.Or(c.Restored, c.ClusterID)
+}
+
+// Safety is the backup that is made before.
+type Safety struct {
+	Exists, Complete, Failed bool
+	// Waits is whether something is in its way, such as a Secret that is missing.
+	Waits         bool
+	Foreign       bool
+	Name, Message string
+}
+
+// Claim is the state of a member's claims.
+type Claim struct {
+	// Missing is whether one of them does not exist, or in a roll-back was made since the restore, so that it has nothing to be brought back. Terminating is
+	// whether one is being deleted.
+	Missing, Terminating bool
+	// Unbound reports whether one of them has no volume yet.
+	Unbound bool
+	// ClusterID is the mark that all of them bear; empty if they differ.
+	ClusterID string
+	// LeftBehind is whether they say that their member never runs on them again, and LeftInPart whether only one of them does: an operator was stopped
+	// between the two.
+	LeftBehind, LeftInPart bool
+}
+
+// AgentKey names an agent: its kind, and the place of its member in the list; 0 for one that is for the whole cluster.
+type AgentKey struct {
+	Kind  Kind
+	Index int
+}
+
+// Agent is the state of a Job.
+type Agent struct {
+	Exists, Foreign, Terminating bool
+	Ended, Failed                bool
+	// Differs is whether it failed since the data is not what it ought to be. Else it could not find out.
+	Differs bool
+	// Compacted is whether it failed since the cluster has compacted what is to be compared.
+	Compacted bool
+	Message   string
+	// LostOn is the node of its pod, if that was to have ended long ago: the node does not answer.
+	LostOn string
+	// Outdated is whether it was made for another pod than is asked for by now.
+	Outdated bool
+	// Running is whether its pod runs, and ChangedAt when that last began or ended.
+	Running   bool
+	ChangedAt time.Time
+	// EndedAt is when its Job said that it had ended for good, which is a moment later; zero until then. The clock of its node has no say in that.
+	EndedAt time.Time
+	// Read is how many bytes it has read of Total; 0 of 0 if that is not known.
+	Read, Total int64
+	Checked     *Checked
+	Survivor    *Survivor
+	Filled      *Filled
+	// Earlier is the last revision of the data that the volume had before it was filled, if the cluster was frozen by then.
+	Earlier int64
+}
+
+// Checked is what can be restored. Target is the revision that the last change which is archived has, if that is wanted; else it is 0.
+type Checked struct{ Target int64 }
+
+// Filled is a volume with its new data.
+type Filled struct {
+	ClusterID string
+	Revision  int64
+	Keys      int64
+	Digest    string
+	// Last is the revision to which the log of a survivor has led; 0 for a backup.
+	Last int64
+	// Base is the backup to which changes from an archive were added. It has leases that are not archived: with another one a member would refuse writes
+	// that the others take.
+	Base string
+}

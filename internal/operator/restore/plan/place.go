@@ -1,0 +1,175 @@
+package plan
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// Place is what is known of the node of a member's pod, and of the nodes that its volumes can be reached from.
+type Place struct {
+	// Lost says why nobody can reach its volumes; empty if they can be reached, or nobody knows.
+	Lost string
+	// Silent is a node that does not answer, so that nobody knows whether the member's etcd runs there, or what its volumes have; empty if all answer.
+	Silent string
+	// Adrift is whether its etcd may still run, although Kubernetes forgets its pod: its node does not exist, or is said to be out of service.
+	Adrift bool
+	// Overdue is whether its pod was to have stopped by now.
+	Overdue bool
+	// Removed is whether it is no member any more, by what its claims say.
+	Removed bool
+	// Doomed is whether a claim of its is being deleted, and its pod is there: Kubernetes deletes the volume as soon as that has stopped.
+	Doomed bool
+}
+
+// divide tells the members that the cluster goes on with from those that it leaves behind. If it would leave all of them behind, it begins with a new
+// one, which is given the data of a backup.
+func (o Observation) divide(r *Report) {
+	r.Members, r.LeftBehind, r.NewMember = nil, nil, ""
+	for _, member := range o.Cluster.Members {
+		if o.isGivenUp(member) && !o.isLost(member) {
+			r.LeftBehind = append(r.LeftBehind, member)
+		} else {
+			r.Members = append(r.Members, member)
+		}
+	}
+	if len(r.Members) == 0 && o.Survivor == nil && o.Cluster.NewName != "" {
+		r.NewMember, r.Members = o.Cluster.NewName, []string{o.Cluster.NewName}
+	}
+}
+
+// isGivenUp is whether the cluster goes on without a member: its volumes are out of reach for certain, or somebody says so.
+func (o Observation) isGivenUp(member string) bool {
+	return o.Places[member].Lost != "" || slices.Contains(o.LeaveBehind, member)
+}
+
+// namesLast is for how long DNS servers may remember the name of a pod that is gone: 30 seconds by default, and some more until they hear of it.
+const namesLast = 35 * time.Second
+
+// mayBeBack is whether members that are left behind may still run. When their nodes are back, they run on until these stop them. As long as their names lead to
+// them, they could find each other, elect a leader, and serve beside the new cluster.
+func (o Observation) mayBeBack(leftBehind []string) bool {
+	return slices.ContainsFunc(leftBehind, func(member string) bool { return o.Places[member].Adrift || slices.Contains(o.LeaveBehind, member) })
+}
+
+// silentMembers says which members nobody knows of whether they run, and what to do about that. Two of them could be a majority that serves clients on the
+// other side of a network that is cut. So nothing begins before.
+func (o Observation) silentMembers() string {
+	var who []string
+	node := ""
+	for _, member := range o.Cluster.Members {
+		// On a node that does not answer etcd may run on, although Kubernetes has lost its volume.
+		if place := o.Places[member]; place.Silent != "" && !slices.Contains(o.LeaveBehind, member) && !o.isLost(member) {
+			who, node = append(who, fmt.Sprintf("%s on node %s", member, place.Silent)), place.Silent
+		}
+	}
+	if len(who) == 0 {
+		return ""
+	}
+	mistyped := ""
+	for _, name := range o.LeaveBehind {
+		if !slices.Contains(o.Cluster.Members, name) {
+			mistyped = fmt.Sprintf(". It names %s, which is none of the members %s", name, strings.Join(o.Cluster.Members, ", "))
+		}
+	}
+	return fmt.Sprintf("nobody knows whether members still run whose nodes do not answer: %s; bring the nodes back, or others that reach the same volumes. "+
+		"If a machine is off, say so: kubectl taint node %s node.kubernetes.io/out-of-service=nodeshutdown:NoExecute. To go on without a member whatever becomes of it, name it in spec.leaveBehind",
+		strings.Join(who, ", "), node) + mistyped
+}
+
+// doomedData says whose data would be lost for good if the members stopped, and what to do about that; empty if it can be done without. Of several survivors
+// each may be the one with the latest log. For a backup, those that keep what they have suffice if they are a majority: the cluster can be given that back.
+func (o Observation) doomedData() string {
+	var doomed []string
+	kept := 0
+	for _, member := range o.Cluster.Members {
+		switch {
+		case o.isGivenUp(member):
+		case !o.Places[member].Doomed:
+			kept++
+		case o.Survivor == nil, o.maySurvive(member):
+			doomed = append(doomed, member)
+		}
+	}
+	way := "the cluster could not be given back what it had; have others take their places by the annotation etcd.etcd.io/replace-members of the EtcdCluster"
+	switch {
+	case len(doomed) == 0, o.Survivor == nil && kept >= state.Quorum(len(o.Cluster.Members)):
+		return ""
+	case o.Survivor != nil:
+		way = "save it with etcdctl snapshot save, import that file, and restore it by another EtcdRestore"
+	}
+	return fmt.Sprintf("somebody deleted the claims of %s, and Kubernetes deletes their data as soon as the pods stop: %s. To do without that data, name the members in spec.leaveBehind",
+		strings.Join(doomed, ", "), way)
+}
+
+// abandonPods has the pods forgotten of members that are left behind, or were removed before, if their nodes have not stopped them. Without its pod a member
+// has no DNS name, by which the others would find it, and no Service leads to it. Its node stops it when it is back.
+func (o Observation) abandonPods(d *Decision) {
+	for _, member := range slices.SortedFunc(maps.Keys(o.Places), state.CompareNames) {
+		place := o.Places[member]
+		if given := slices.Contains(o.LeaveBehind, member) || place.Lost != "" && place.Silent == ""; place.Overdue && (place.Removed || given || o.isLost(member)) {
+			d.Actions = append(d.Actions, AbandonPod{member})
+		}
+	}
+}
+
+// leaveBehind has the claims of members that are left behind say so: no member runs on them again. It is whether one had to be marked.
+func (o Observation) leaveBehind(d *Decision) (marked bool) {
+	for _, member := range o.Recorded.LeftBehind {
+		if claim := o.Claims[member]; !claim.Missing && !claim.LeftBehind {
+			d.Actions, marked = append(d.Actions, LeaveClaims{member}), true
+		}
+	}
+	return marked
+}
+
+// takeBack undoes that, when the cluster is given back what it had. It is whether a claim had to be marked. As long as one says that its member is left behind, the
+// member does not run, and counts as gone. One that an earlier roll-back has left behind has other data, and two of these would serve them.
+func (o Observation) takeBack(d *Decision) (marked bool) {
+	for _, member := range o.Recorded.LeftBehind {
+		if claim := o.Claims[member]; (claim.LeftBehind || claim.LeftInPart) && claim.ClusterID == o.Recorded.EarlierID {
+			d.Actions, marked = append(d.Actions, TakeBackClaims{member}), true
+		}
+	}
+	return marked
+}
+
+// doesWithout is whether agents of a kind have nothing to do on the volumes of a member. Data that nobody can reach need not be deleted. But without its
+// earlier data a member may be missed, so a rollback skips it only if it is lost, or the user says so.
+func (o Observation) doesWithout(kind Kind, member string) bool {
+	return slices.Contains(o.LeaveBehind, member) || o.isLost(member) || kind == Confirm && o.Places[member].Lost != ""
+}
+
+// missedBack says which members would be missed if the cluster was given back what it had: nobody can reach their volumes, or these go with their pods. It is
+// empty if all can be given that back, or done without.
+func (o Observation) missedBack() string {
+	for _, member := range o.Recorded.Members {
+		why := o.outOfReach(RollBack, member)
+		if why == "" && o.Places[member].Doomed {
+			why = "somebody deleted its claims, and what it had goes as soon as its pod stops; name the member in spec.leaveBehind to go back without it"
+		}
+		if why != "" && !o.doesWithout(RollBack, member) && !o.Claims[member].Missing {
+			return fmt.Sprintf("%s: %s", member, why)
+		}
+	}
+	return ""
+}
+
+// outOfReach says why an agent cannot get to the volumes of a member, and what to do; empty if that is not known.
+func (o Observation) outOfReach(kind Kind, member string) string {
+	place := o.Places[member]
+	why := place.Lost
+	if silent := cmp.Or(place.Silent, o.lostOn(member)); silent != "" {
+		why = fmt.Sprintf("node %s does not answer", silent)
+	}
+	without := map[Kind]string{RollBack: "go back without it", Confirm: "leave there what it had"}[kind]
+	if why == "" || without == "" {
+		return ""
+	}
+	return why + "; bring the node back, or name the member in spec.leaveBehind to " + without
+}

@@ -1,0 +1,331 @@
+package plan
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// stuck is a world in which agents of a kind do not get on, as they are.
+func stuck(t *testing.T, phase string, kind Kind, as Agent) *world {
+	t.Helper()
+	w := newWorld(t, nil)
+	for w.Recorded.Phase != phase {
+		w.step()
+	}
+	as.Exists = true
+	for i := range w.Cluster.Members {
+		w.Agents[AgentKey{kind, i}] = as
+	}
+	return w
+}
+
+// decides goes on for a time, in which nothing happens, until the phase is another one.
+func (w *world) decides(span time.Duration) (waited time.Duration) {
+	for phase := w.Recorded.Phase; waited < span && w.Recorded.Phase == phase; waited += 10 * time.Second {
+		w.Now = w.Now.Add(10 * time.Second)
+		d := Decide(w.Observation)
+		w.Recorded = d.Report
+		w.messages = append(w.messages, fmt.Sprint(d.Report.Condition.Reason, " ", d.Report.Condition.Message))
+		for _, action := range d.Actions {
+			if mark, is := action.(MarkClaims); is {
+				w.do(mark)
+			}
+		}
+	}
+	return waited
+}
+
+// A cluster that is stopped does not wait for ever for what its volumes are to have.
+func TestFillingThatDoesNotGetOn(t *testing.T) {
+	for name, c := range map[string]struct {
+		as    Agent
+		after time.Duration
+	}{
+		"no pod":         {Agent{Message: "exceeded quota"}, idleLimit},
+		"it reads not":   {Agent{Running: true, Read: 10, Total: 100}, idleLimit},
+		"it has read":    {Agent{Running: true, Read: 100, Total: 100}, silenceLimit},
+		"it tells not":   {Agent{Running: true}, silenceLimit},
+		"some are ready": {Agent{Ended: true, Filled: &Filled{ClusterID: after}}, idleLimit},
+	} {
+		w := stuck(t, Filling, Fill, c.as)
+		if c.as.Ended {
+			w.Agents[AgentKey{Fill, 1}] = Agent{Exists: true, Message: "cannot be scheduled"}
+			w.Agents[AgentKey{Fill, 2}] = w.Agents[AgentKey{Fill, 1}]
+		}
+		waited := w.decides(2 * time.Hour)
+		if w.Recorded.Phase != RollingBack || waited < c.after || waited > c.after+time.Minute {
+			t.Errorf("%s: after %s %+v", name, waited, w.Recorded)
+		}
+		if blocked := strings.Contains(strings.Join(w.messages, "\n"), string(ReasonBlocked)); blocked != !c.as.Running {
+			t.Errorf("%s: told that it is blocked: %v", name, blocked)
+		}
+		w.ends(RolledBack, before, "has not got on for "+c.after.String())
+	}
+	// As long as something is read, and if there is nothing to go back to, it goes on.
+	w := stuck(t, Filling, Fill, Agent{Running: true, Total: 100})
+	for n := range int64(50) {
+		w.Agents[AgentKey{Fill, 0}] = Agent{Exists: true, Running: true, Read: n, Total: 100}
+		w.decides(5 * time.Minute)
+	}
+	if w.Recorded.Phase != Filling {
+		t.Errorf("%+v", w.Recorded)
+	}
+	w = newCluster(t)
+	for w.Recorded.Phase != Filling {
+		w.step()
+	}
+	for i, member := range w.Cluster.Members {
+		w.Claims[member], w.Agents[AgentKey{Fill, i}] = Claim{}, Agent{Exists: true, Message: "exceeded quota"}
+	}
+	if w.decides(3 * time.Hour); w.Recorded.Phase != Filling || w.Recorded.Condition.Reason != ReasonBlocked {
+		t.Errorf("%+v", w.Recorded)
+	}
+}
+
+// Members that do not stop, as on a node that is gone, keep the others from serving for a while only.
+func TestMembersThatDoNotStop(t *testing.T) {
+	w := newWorld(t, nil)
+	for w.Cluster.StoppedFor == "" {
+		w.step()
+	}
+	w.Cluster.Stopped = false
+	if waited := w.decides(time.Hour); w.Recorded.Phase != RollingBack || waited < idleLimit {
+		t.Errorf("after %s: %+v", waited, w.Recorded)
+	}
+	// None has to have stopped for the others to go on.
+	for w.Recorded.Phase != RolledBack {
+		w.Cluster.Stopped = false
+		d := Decide(w.Observation)
+		w.Recorded = d.Report
+		for _, action := range d.Actions {
+			w.do(action)
+		}
+	}
+	w.ends(RolledBack, before, "the members have not stopped for 10m0s")
+}
+
+// A clock that is set back, or that of a node which is ahead, keeps nobody waiting.
+func TestClocksThatDiffer(t *testing.T) {
+	back := map[string]func(*world){
+		"the operator's": func(w *world) { w.Now = w.Now.Add(-5 * time.Hour) },
+		"a node's": func(w *world) {
+			agent := w.Agents[AgentKey{Fill, 0}]
+			agent.ChangedAt = w.Now.Add(5 * time.Hour)
+			w.Agents[AgentKey{Fill, 0}] = agent
+		},
+	}
+	for clock, set := range back {
+		w := stuck(t, Filling, Fill, Agent{Running: true, Read: 10, Total: 100})
+		w.decideNow()
+		set(w)
+		if waited := w.decides(2 * time.Hour); w.Recorded.Phase != RollingBack || waited > idleLimit+time.Minute {
+			t.Errorf("%s: after %s %+v", clock, waited, w.Recorded)
+		}
+	}
+	w := newWorld(t, nil)
+	for w.Cluster.StoppedFor == "" {
+		w.step()
+	}
+	w.Cluster.Stopped, w.Now = false, w.Now.Add(-5*time.Hour)
+	if waited := w.decides(2 * time.Hour); w.Recorded.Phase != RollingBack || waited > idleLimit+time.Minute {
+		t.Errorf("members that do not stop: after %s %+v", waited, w.Recorded)
+	}
+	w = lost(t, func(o *Observation) { o.LeaveBehind = []string{"demo-1", "demo-2"} })
+	for w.Recorded.ForgottenAt.IsZero() {
+		w.step()
+	}
+	w.Now = w.Now.Add(-5 * time.Hour)
+	began := w.Now
+	if w.ends(Completed, after); w.resumed.Sub(began) > 2*time.Minute {
+		t.Errorf("the members start after %s", w.resumed.Sub(began))
+	}
+}
+
+// While no operator runs, agents go on, and nobody stops members. The next one gives them their time, and so does one whose clock was put forward.
+func TestAnOperatorThatWasAway(t *testing.T) {
+	away := func(w *world) {
+		w.Now = w.Now.Add(5 * time.Hour)
+		w.WatchedSince = w.Now
+	}
+	w := stuck(t, Filling, Fill, Agent{Running: true, Read: 10, Total: 100})
+	w.decideNow()
+	away(w)
+	if waited := w.decides(2 * time.Hour); w.Recorded.Phase != RollingBack || waited < idleLimit || waited > idleLimit+time.Minute {
+		t.Errorf("agents that do not get on: after %s %+v", waited, w.Recorded)
+	}
+	w = newWorld(t, nil)
+	for w.Cluster.StoppedFor == "" {
+		w.step()
+	}
+	w.Cluster.Stopped = false
+	away(w)
+	if waited := w.decides(2 * time.Hour); w.Recorded.Phase != RollingBack || waited < idleLimit || waited > idleLimit+time.Minute {
+		t.Errorf("members that do not stop: after %s %+v", waited, w.Recorded)
+	}
+	w = lost(t, func(o *Observation) { o.LeaveBehind = []string{"demo-1", "demo-2"} })
+	for w.Recorded.ForgottenAt.IsZero() {
+		w.step()
+	}
+	away(w)
+	began := w.Now
+	for w.Recorded.Phase == Filling {
+		w.step()
+	}
+	if w.ends(Completed, after); w.resumed.Sub(began) < namesLast {
+		t.Errorf("the members start after %s", w.resumed.Sub(began))
+	}
+	w = compacted(newWorld(t, nil))
+	away(w)
+	began = w.Now
+	for w.Recorded.Phase == Comparing {
+		w.step()
+	}
+	if waited := w.Now.Sub(began); waited < etcdCompares {
+		t.Errorf("the status may not say yet whether members differ: after %s %+v", waited, w.Recorded)
+	}
+	w.ends(Completed, after)
+}
+
+// An agent that only reads may be on a node that does not answer any more. Another one takes its place, so that the restore gets on.
+func TestAnAgentOnALostNode(t *testing.T) {
+	for phase, key := range map[string]AgentKey{Checking: {Check, 1}, Comparing: {Compare, 0}} {
+		w := newWorld(t, nil)
+		for w.Recorded.Phase != phase {
+			w.step()
+		}
+		w.dead = map[AgentKey]string{key: "node-1"}
+		w.Agents[key] = Agent{Exists: true, LostOn: "node-1"}
+		w.ends(Completed, after)
+	}
+}
+
+// While volumes are not given back what they had, no member runs. The EtcdCluster tells people of it only if the restore says that it is blocked.
+func TestARollBackThatIsHeldUp(t *testing.T) {
+	w := newWorld(t, func(o *Observation) { o.Completion = Manual })
+	w.ends(Restored, after)
+	w.Completion, w.fails[RollBack] = RollBackNow, "exceeded quota"
+	began := w.Now
+	for w.Recorded.Condition.Reason != ReasonBlocked && w.Now.Sub(began) < time.Hour {
+		w.step()
+	}
+	if waited := w.Now.Sub(began); waited < rollBackLimit || waited > rollBackLimit+time.Minute || w.Recorded.Phase != RollingBack {
+		t.Errorf("after %s it is %+v", waited, w.Recorded)
+	}
+	delete(w.fails, RollBack)
+	w.ends(RolledBack, before)
+}
+
+// Members may not start with what they were given. People are told how to get the cluster back.
+func TestMembersThatDoNotStart(t *testing.T) {
+	for advice, earlier := range map[string]string{"set spec.completion to RollBack": before, "": ""} {
+		o := Observation{Name: "undo", HasFinalizer: true, Now: time.Unix(1_800_000_000, 0), Cluster: Cluster{Exists: true, Restored: after, PinnedFor: "undo", Message: "no quorum"}}
+		o.Recorded = Report{Phase: Starting, EarlierID: earlier, ClusterID: after, ProgressedAt: o.Now}
+		for _, told := range []bool{false, true} {
+			d := Decide(o)
+			if said := d.Report.Condition.Message; !strings.Contains(said, "no quorum") || strings.Contains(said, "RollBack") != (told && advice != "") {
+				t.Errorf("had data: %v, after ten minutes: %v, it says %q", earlier != "", told, said)
+			}
+			o.Recorded, o.Now = d.Report, o.Now.Add(idleLimit)
+		}
+	}
+}
+
+// A node dies under an agent that checks, and the member that was there is replaced. The restore goes on with those that there are by then.
+func TestAMemberThatIsReplacedDuringTheCheck(t *testing.T) {
+	key := AgentKey{Check, 1}
+	w := newWorld(t, nil)
+	w.dead = map[AgentKey]string{key: "node-1"}
+	for !w.Agents[key].Exists {
+		w.step()
+	}
+	w.Cluster.Members[1] = "demo-3"
+	w.volumes["demo-3"], w.Claims["demo-3"] = before, Claim{ClusterID: before}
+	delete(w.volumes, "demo-1")
+	w.ends(Completed, after)
+}
+
+// A restore that could not begin for long does not surprise those who use the cluster. One that serves nobody waits on.
+func TestACheckThatDoesNotGetOn(t *testing.T) {
+	w := stuck(t, Checking, Check, Agent{Message: "exceeded quota"})
+	w.decides(2 * silenceLimit)
+	w.ends(Failed, before, "nothing was touched: for 1h0m0s nobody got on", "exceeded quota")
+	w = stuck(t, Checking, Check, Agent{Message: "exceeded quota"})
+	w.Cluster.Available, w.Cluster.QuorumLost = false, true
+	if w.decides(2 * silenceLimit); w.Recorded.Phase != Checking {
+		t.Errorf("%+v", w.Recorded)
+	}
+}
+
+// Nor does one that was checked, and that something keeps from stopping the members: what clients write meanwhile is in no safety backup.
+func TestAStopThatWaits(t *testing.T) {
+	for name, c := range map[string]struct {
+		phase string
+		wait  func(*world)
+	}{
+		"the cluster is paused":       {Stopping, func(w *world) { w.Cluster.Paused = true }},
+		"a claim is being deleted":    {Stopping, func(w *world) { w.Places = map[string]Place{"demo-0": {Doomed: true}, "demo-1": {Doomed: true}} }},
+		"a policy refuses to hold it": {Stopping, func(w *world) { w.Refusal = "denied by a policy" }},
+		"the store lacks its Secret":  {BackingUp, func(w *world) { w.Safety.Exists, w.Safety.Waits = true, true }},
+		"the backup lacks a Secret":   {BackingUp, func(w *world) { w.Backup = state.Problem{Reason: ReasonWaiting, Message: "Secret s3 does not exist"} }},
+	} {
+		begins := func() *world {
+			w := newWorld(t, nil)
+			for w.Recorded.Phase != c.phase {
+				w.step()
+			}
+			c.wait(w)
+			return w
+		}
+		w := begins()
+		if waited := w.decides(72 * time.Hour); w.Recorded.Phase != Failed || waited < silenceLimit || waited > silenceLimit+time.Minute {
+			t.Errorf("%s: after %s %+v", name, waited, w.Recorded)
+		}
+		w.ends(Failed, before, "nothing was touched: for 1h0m0s nobody got on")
+		w = begins()
+		w.decides(silenceLimit - time.Minute)
+		w.Cluster.Paused, w.Places, w.Refusal, w.Safety, w.Backup = false, nil, "", Safety{Name: "undo-safety"}, state.Problem{}
+		w.ends(Completed, after)
+	}
+}
+
+// A problem that would keep one volume from being filled shows before any member stops.
+func TestACheckOnEachNode(t *testing.T) {
+	w := stuck(t, Checking, Check, Agent{Ended: true, Checked: &Checked{Target: 7}})
+	w.Agents[AgentKey{Check, 2}] = Agent{Exists: true, Message: "pod undo-check-2-x cannot be scheduled"}
+	if w.decides(silenceLimit - time.Minute); w.Recorded.Phase != Checking || w.Recorded.Condition.Reason != ReasonBlocked || !strings.Contains(w.Recorded.Condition.Message, "cannot be scheduled") {
+		t.Errorf("%+v", w.Recorded)
+	}
+	// All are given what all can have.
+	w.Agents[AgentKey{Check, 2}] = Agent{Exists: true, Ended: true, Checked: &Checked{Target: 5}}
+	w.ends(Completed, after)
+	if w.Recorded.Target != 5 {
+		t.Errorf("%+v", w.Recorded)
+	}
+	// One has looked before anything was archived that the others have found.
+	w = stuck(t, Checking, Check, Agent{Ended: true, Checked: &Checked{Target: 7}})
+	w.Agents[AgentKey{Check, 0}] = Agent{Exists: true, Ended: true, Checked: &Checked{}}
+	if w.ends(Completed, after); w.Recorded.Target != 7 {
+		t.Errorf("%+v", w.Recorded)
+	}
+	w = stuck(t, Checking, Check, Agent{Ended: true, Checked: &Checked{}})
+	w.Agents[AgentKey{Check, 1}] = Agent{Exists: true, Ended: true, Failed: true, Message: "there is no room"}
+	w.ends(Failed, before, "nothing was touched: there is no room (demo-1)")
+	if w.Cluster.StoppedFor != "" || !w.running {
+		t.Errorf("%+v", w.Cluster)
+	}
+	// A member that has joined meanwhile is looked at as well.
+	w = stuck(t, Checking, Check, Agent{Ended: true, Checked: &Checked{}})
+	w.Cluster.Members = append(w.Cluster.Members, "demo-3")
+	w.volumes["demo-3"], w.Claims["demo-3"] = before, Claim{ClusterID: before}
+	for w.Recorded.Phase == Checking {
+		w.step()
+	}
+	if agent := w.Agents[AgentKey{Check, 3}]; !agent.Ended {
+		t.Errorf("%+v", w.Agents)
+	}
+	w.ends(Completed, after)
+}

@@ -1,0 +1,63 @@
+package plan
+
+import (
+	"strings"
+	"testing"
+	"time"
+)
+
+// If the API server refuses a step, the EtcdRestore repeats its words until the restore gets on. If the operator rolls back for that, the verdict has them, too.
+func TestAStepThatIsRefused(t *testing.T) {
+	const refusal = `making Job default/undo-fill-0: jobs.batch is forbidden: exceeded quota: small`
+	for _, phase := range []string{Checking, Filling} {
+		w := newWorld(t, nil)
+		for w.Recorded.Phase != phase {
+			w.step()
+		}
+		w.Refusal = refusal
+		for range 3 {
+			w.decides(20 * time.Second)
+			if c := w.Recorded.Condition; c.Reason != ReasonBlocked || strings.Count(c.Message, refusal) != 1 {
+				t.Errorf("in %s it says %+v", phase, c)
+			}
+		}
+		if phase == Checking {
+			w.Refusal = ""
+			w.ends(Completed, after)
+			if strings.Contains(w.Recorded.Condition.Message, refusal) {
+				t.Errorf("it still says %+v", w.Recorded.Condition)
+			}
+			continue
+		}
+		if w.decides(time.Hour); w.Recorded.Phase != RollingBack || strings.Count(w.Recorded.Verdict, refusal) != 1 {
+			t.Errorf("it is judged: %+v", w.Recorded)
+		}
+		if w.decides(20 * time.Second); w.Recorded.Condition.Reason != ReasonRollingBack {
+			t.Errorf("while it is rolled back it says %+v", w.Recorded.Condition)
+		}
+		w.Refusal = ""
+		w.ends(RolledBack, before, refusal)
+	}
+	w := newWorld(t, nil)
+	for !Over(w.Recorded.Phase) {
+		w.step()
+	}
+	w.Refusal = refusal
+	if said := Decide(w.Observation).Report.Condition; strings.Contains(said.Message, refusal) {
+		t.Errorf("a restore that is over says %+v", said)
+	}
+}
+
+// When spec.bootstrap is changed before the first member runs, the data that was brought does not count, and the EtcdRestore can go for another one.
+func TestAnotherBootstrapBeforeTheFirstMember(t *testing.T) {
+	w := newCluster(t)
+	for w.Cluster.Restored == "" {
+		w.step()
+	}
+	w.Cluster.AwaitsFirstData, w.Cluster.Restored = true, ""
+	w.Deleting = true
+	w.ends(Failed, after, "the cluster waits for its first data")
+	if !w.gone {
+		t.Error("the EtcdRestore stays")
+	}
+}

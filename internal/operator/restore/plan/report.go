@@ -1,0 +1,141 @@
+package plan
+
+import (
+	"cmp"
+	"fmt"
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// Report is the status of an EtcdRestore as a plain value.
+type Report struct {
+	ObservedGeneration int64
+	Phase              string
+	Condition          state.Condition
+	// Readiness are the conditions for deployment tools, which follow from that one.
+	Readiness []state.Condition
+	// Verdict is why the restore is rolled back, or how the restored data differs; empty if neither is so.
+	Verdict string
+	// NotCompared is why the restore goes on although nobody has compared what the cluster serves with what its volumes were filled with.
+	NotCompared string
+	// ClusterUID is that of the EtcdCluster that it began with.
+	ClusterUID string
+	// Members are those whose volumes are filled, and LeftBehind those that the cluster goes on without. NewMember is the only one if all are left behind.
+	Members, LeftBehind []string
+	NewMember           string
+	// Lost are the members that the restore gave up after the cluster was told to stop. They remain in Members.
+	Lost []string
+	// EarlierLearners is how many members had no vote when the cluster stopped.
+	EarlierLearners int
+	// Survivors is what members had if the cluster goes on with the data of one of them, and Loss which writes that may have cost.
+	Survivors []Survivor
+	Loss      string
+	// NoSurvivor is whether it is certain that the data of no member can be used that could be reached.
+	NoSurvivor bool
+	// LastRevision is the last that the member had with whose data the cluster goes on: that to which its log has led.
+	LastRevision int64
+	EarlierID    string
+	ClusterID    string
+	SafetyBackup string
+	// Target is the revision that all volumes are recovered to, if the spec does not name it.
+	Target         int64
+	Revision, Keys int64
+	Digest         string
+	// RaisedTo is the revision that the data is raised to that volumes are given, or given back; 0 if it stays as it is.
+	RaisedTo int64
+	// RaftIndex is the same for the raft index.
+	RaftIndex int64
+	// DropsRemovedUsers is false if an earlier release began to write the volumes.
+	DropsRemovedUsers bool
+	// EarlierRevision is the last revision of what the cluster had, if all members stopped with the same keys; else 0.
+	EarlierRevision int64
+	// Read is how much the agents have read that check or fill, of Total, in bytes, and ProgressedAt when that last grew, or since when members start or volumes are
+	// given back what they had.
+	Read, Total  int64
+	ProgressedAt time.Time
+	StartedAt    time.Time
+	StoppedAt    time.Time
+	// ForgottenAt is when Kubernetes had forgotten the pods of members that are left behind and may still run.
+	ForgottenAt time.Time
+	AvailableAt time.Time
+	CompletedAt time.Time
+}
+
+// judged puts the verdict before a message.
+func (r Report) judged(message string) string {
+	if r.Verdict == "" {
+		return message
+	}
+	return r.Verdict + " — " + message
+}
+
+// Conditions of an EtcdRestore.
+const (
+	// `True`: the cluster has the data of the backup.
+	Complete = "Complete"
+)
+
+// Phases.
+const (
+	Pending     = "Pending"
+	Checking    = "Checking"
+	BackingUp   = "BackingUp"
+	Stopping    = "Stopping"
+	Filling     = "Filling"
+	Starting    = "Starting"
+	Comparing   = "Comparing"
+	Restored    = "Restored"
+	Confirming  = "Confirming"
+	Completed   = "Completed"
+	RollingBack = "RollingBack"
+	RolledBack  = "RolledBack"
+	Failed      = "Failed"
+)
+
+// Over is whether a restore in a phase has come to its end, good or bad.
+func Over(phase string) bool { return phase == Completed || phase == RolledBack || phase == Failed }
+
+// Begun is whether a restore in a phase works on its cluster: it is not over, and no longer waits for what it needs.
+func Begun(phase string) bool { return phase != "" && phase != Pending && !Over(phase) }
+
+// HeldBy says that an EtcdRestore holds the members of a cluster, and what to do about it.
+func HeldBy(name string) string {
+	return fmt.Sprintf("EtcdRestore %s holds the cluster: wait until it is over, or end it", name)
+}
+
+// NotOver says that an EtcdRestore into a cluster is in the way, and what to do about it.
+func NotOver(name, cluster, phase string) string {
+	todo := "wait until it is, or delete it"
+	switch phase {
+	case Restored:
+		todo = "set its spec.completion to Confirm or RollBack"
+	case Confirming, RollingBack:
+		todo = "wait until it is" // Its deletion waits for the same.
+	}
+	return fmt.Sprintf("EtcdRestore %s into EtcdCluster %s is not over (%s): %s", name, cluster, cmp.Or(phase, Pending), todo)
+}
+
+// Reasons of an EtcdRestore.
+const (
+	// The restore waits: the message says for what.
+	ReasonWaiting state.Reason = "Waiting"
+	// The operator refused the restore, and touched nothing: read the message, and make another EtcdRestore.
+	ReasonRefused state.Reason = "Refused"
+	// The operator restores. The phase says how far it is.
+	ReasonRestoring state.Reason = "Restoring"
+	// An agent does not run, the API server refuses what the restore needs, or a roll-back does not get on: see docs/restore.md#when-it-goes-wrong.
+	ReasonBlocked state.Reason = "RestoreBlocked"
+	// An event: the restore continues without a member whose node or volume is unreachable. The operator replaces the member.
+	ReasonMemberLost state.Reason = "MemberLost"
+	// The cluster has the data of the backup. The message says whether the operator waits for your `spec.completion`.
+	ReasonRestored state.Reason = "Restored"
+	// The cluster has the data of the backup, and what it had before is deleted.
+	ReasonCompleted state.Reason = "Completed"
+	// The operator gives the cluster back what it had. If you did not ask for that, the message says why.
+	ReasonRollingBack state.Reason = "RollingBack"
+	// The cluster has what it had before. If you did not ask for that, the message says why.
+	ReasonRolledBack state.Reason = "RolledBack"
+	// The restore failed, or restored other data than the backup has: read the message.
+	ReasonFailed state.Reason = "RestoreFailed"
+)

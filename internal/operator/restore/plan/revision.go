@@ -1,0 +1,71 @@
+package plan
+
+import (
+	"slices"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// unseenRevision is a revision above every one that clients of the cluster may have seen, whatever was restored before: the time in
+// microseconds, as no etcd writes a million revisions a second. So nothing has to be remembered, and nothing that is lost can make it too
+// low. Clocks may be wrong: hence it is also far above what is known. It is 0 if revisions are to stay.
+func (o Observation) unseenRevision() int64 {
+	if o.Bump == 0 {
+		return 0
+	}
+	return max(o.Now.UnixMicro(), max(o.Cluster.Revision, o.Recorded.Revision)+o.Bump)
+}
+
+// served is whether clients may have seen the restored data.
+func (o Observation) served() bool { return o.Recorded.ClusterID != "" }
+
+// earlierRevision is the last revision that all members had when they stopped, if they were frozen by then; else 0. It is 0 as well if some are left behind:
+// no agent could raise theirs, and members would go on from different revisions.
+func (o Observation) earlierRevision() int64 {
+	if len(o.Recorded.LeftBehind) > 0 {
+		return 0
+	}
+	var earlier []int64
+	for i, member := range o.Recorded.Members {
+		if !o.isLost(member) { // It never runs again.
+			earlier = append(earlier, o.Agents[AgentKey{Fill, i}].Earlier)
+		}
+	}
+	if earlier = slices.Compact(earlier); len(earlier) != 1 {
+		return 0
+	}
+	return earlier[0]
+}
+
+// rollBackRevision is the revision that the earlier data is raised to when the cluster is given it back; 0 if it stays as it was. It can be
+// raised only if all members have stopped with the same keys: each member's data is raised on its own, and etcd counts on from there.
+func (o Observation) rollBackRevision() int64 {
+	if !o.served() || o.Recorded.EarlierRevision == 0 {
+		return 0
+	}
+	return o.unseenRevision()
+}
+
+// notRaised says what to do about clients that have seen later revisions than the cluster has again.
+func (o Observation) notRaised() string {
+	if o.Bump == 0 || !o.served() || o.Recorded.RaisedTo > 0 {
+		return ""
+	}
+	return "; its revisions could not be raised, since members may have stopped with different ones: restart clients that cache what they read, such as kube-apiservers"
+}
+
+// untouched is whether the restore has stopped the cluster, and done nothing to its volumes: their claims still say whose data they have,
+// which markDataUnconfirmed changes before the first of them is touched.
+func (o Observation) untouched() bool {
+	for i, member := range o.Recorded.Members {
+		if id := o.Claims[member].ClusterID; id != o.Recorded.EarlierID || id == state.Unsettled || o.Agents[AgentKey{Fill, i}].Exists {
+			return false
+		}
+	}
+	for _, member := range o.Recorded.LeftBehind {
+		if claim := o.Claims[member]; claim.LeftBehind || claim.LeftInPart {
+			return false
+		}
+	}
+	return !o.served() && o.Cluster.data() == o.Recorded.EarlierID && len(o.Recorded.Members) > 0 && len(o.Recorded.Lost) == 0
+}

@@ -1,0 +1,82 @@
+package plan
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"strings"
+	"testing"
+	"time"
+)
+
+// Whatever is restored, and rolled back, one after the other, a cluster never serves revisions that its clients have seen before with other
+// data: they would hear of no change any more. So it is too with a clock that stands in 1970.
+func TestRevisionsOnlyRise(t *testing.T) {
+	for name, now := range map[string]time.Time{"a clock": time.Date(2026, 3, 1, 3, 15, 0, 0, time.UTC), "a clock that is wrong": time.Unix(10, 0)} {
+		t.Run(name, func(t *testing.T) {
+			random := rand.New(rand.NewPCG(1, 2))
+			w := newWorld(t, func(o *Observation) { o.Now, o.Bump, o.Completion = now, 1_000_000_000, Manual })
+			w.revision = 100
+			ends := map[string]int{}
+			for n := range 50 {
+				for range random.IntN(30) {
+					w.step()
+				}
+				w.Completion = []Completion{ConfirmNow, RollBackNow, Automatic}[random.IntN(3)]
+				w.settle()
+				if !Over(w.Recorded.Phase) {
+					t.Fatalf("restore %d: %+v", n, w.Recorded)
+				}
+				ends[w.Recorded.Phase]++
+				// The next one is of the same backup.
+				w.Recorded, w.Agents, w.HasFinalizer, w.frozen, w.Completion = Report{}, map[AgentKey]Agent{}, false, false, Manual
+				w.Name, w.Safety = fmt.Sprint("undo-", n), Safety{Name: "safety"}
+				for member := range w.volumes {
+					w.volumes[member], w.Claims[member] = before, Claim{ClusterID: before}
+				}
+				w.Cluster.Restored, w.Cluster.ClusterID = before, before
+			}
+			if ends[Completed] < 5 || ends[RolledBack] < 5 {
+				t.Errorf("they ended as %v", ends)
+			}
+		})
+	}
+}
+
+// Members stop with different data if the cluster could not be frozen: each of them would count on from another point. So it is given back as it
+// was, and a person is told whom that leaves with old data.
+func TestRevisionsThatCannotBeRaised(t *testing.T) {
+	w := newWorld(t, func(o *Observation) { o.Bump, o.Completion = 1_000_000_000, Manual })
+	for w.Recorded.Phase != Restored {
+		w.step()
+		w.frozen = false
+	}
+	w.Completion, w.seen = RollBackNow, 0
+	for w.Recorded.Phase != RolledBack {
+		w.step()
+		w.seen = 0
+	}
+	if w.Recorded.RaisedTo != 0 || !strings.Contains(w.Recorded.Condition.Message, "restart clients that cache what they read") {
+		t.Errorf("%+v", w.Recorded)
+	}
+	// Nobody has seen what was never served.
+	w = newWorld(t, func(o *Observation) { o.Bump = 1_000_000_000 })
+	w.fails[Fill] = "the bucket is away"
+	w.ends(RolledBack, before)
+	if w.Recorded.RaisedTo != 0 || strings.Contains(w.Recorded.Condition.Message, "restart clients") {
+		t.Errorf("%+v", w.Recorded)
+	}
+}
+
+// Revisions that are to stay do.
+func TestRevisionsThatAreToStay(t *testing.T) {
+	w := newWorld(t, func(o *Observation) { o.Completion = Manual })
+	w.ends(Restored, after)
+	if w.Recorded.RaisedTo != 0 || w.Recorded.Revision != 42 {
+		t.Errorf("%+v", w.Recorded)
+	}
+	w.Completion = RollBackNow
+	w.ends(RolledBack, before)
+	if w.Recorded.RaisedTo != 0 || strings.Contains(w.Recorded.Condition.Message, "restart clients") {
+		t.Errorf("%+v", w.Recorded)
+	}
+}

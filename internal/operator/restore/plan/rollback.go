@@ -1,0 +1,135 @@
+package plan
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// rollBack gives the cluster back its earlier data. Why becomes the verdict when that begins.
+func (o Observation) rollBack(d *Decision, why string) {
+	if o.Recorded.Phase != RollingBack {
+		o.beginRollBack(d, why)
+		return
+	}
+	d.RequeueAfter = stepInterval
+	reason := ReasonRollingBack
+	if o.Cluster.StoppedFor == o.Name && o.lastsFor(o.Recorded.ProgressedAt) >= rollBackLimit {
+		reason = ReasonBlocked // No member runs, and the EtcdCluster tells of that only if somebody has to help.
+	}
+	say := func(message string) { o.report(d, RollingBack, reason, o.Recorded.judged(message)) }
+	if o.hadNoData() {
+		o.awaitFirstData(d, say)
+		return
+	}
+	switch {
+	case o.Cluster.Restored == o.Recorded.EarlierID && o.Cluster.StoppedFor != o.Name && !o.holdsOther():
+		d.Report.CompletedAt = o.Now
+		o.finish(d, RolledBack, ReasonRolledBack, o.Recorded.judged("the cluster has what it had"+o.writtenSince()+o.notRaised()+o.lostNote()))
+		return
+	case !o.untouched() && o.loseMembers(d, o.lostWhileRollingBack()):
+		return
+	case o.runsRestored() && cmp.Or(o.silentMembers(), o.missedBack()) != "":
+		// It could not start again until a person has decided. So it serves on as it is.
+		d.RequeueAfter = waitingInterval
+		o.keepNotes(d)
+		say("the members run on until all can be given back what they had; " + cmp.Or(o.silentMembers(), o.missedBack()))
+		return
+	case o.Cluster.StoppedFor != "" && o.Cluster.StoppedFor != o.Name:
+		d.RequeueAfter = waitingInterval
+		say(HeldBy(o.Cluster.StoppedFor))
+		return
+	case o.removeAgents(d, Examine), o.removeAgents(d, Bind):
+		say("waiting until the agents that look at volumes are gone")
+		return
+	case o.untouched():
+		d.Actions = append(d.Actions, ResumeCluster{ClusterID: o.Recorded.EarlierID})
+		say("the members go on with what they have")
+		return
+	case o.Cluster.StoppedFor == "":
+		d.Actions = append(d.Actions, StopCluster{})
+		say("waiting until all members have stopped")
+		return
+	case !o.Cluster.Stopped:
+		o.abandonPods(d)
+		say(o.awaitedStop())
+		return
+	}
+	o.rollBackVolumes(d, say)
+}
+
+// rollBackVolumes puts the previous data back while no member runs, and then starts the members.
+func (o Observation) rollBackVolumes(d *Decision, say func(string)) {
+	if o.removeAgents(d, Fill) {
+		say(strings.TrimSuffix("waiting until the agents that fill volumes are gone; "+o.missedBack(), "; "))
+		return
+	}
+	if o.markDataUnconfirmed(d, o.Recorded.EarlierID) {
+		say("the volumes are given back what they had")
+		return
+	}
+	done, trouble := o.onEachVolume(d, RollBack)
+	if !done {
+		d.RequeueAfter = waitingInterval
+		say(strings.TrimSuffix("the volumes are given back what they had; "+trouble, "; "))
+		return
+	}
+	o.confirmData(d, o.Recorded.EarlierID)
+	say("the members start with what they had")
+}
+
+// holdsOther is whether the claims of a member say that it has other data than the cluster had, or that nobody knows whose. The notes on the EtcdCluster do not tell:
+// whoever applies a file that has those of an earlier restore puts them back.
+func (o Observation) holdsOther() bool {
+	return slices.ContainsFunc(o.Recorded.Members, func(member string) bool {
+		claim := o.Claims[member]
+		return !claim.Missing && !claim.LeftBehind && (claim.ClusterID == state.Unsettled || o.served() && claim.ClusterID == o.Recorded.ClusterID)
+	})
+}
+
+// writtenSince says what is lost by the roll-back; nothing if clients were not served meanwhile.
+func (o Observation) writtenSince() string {
+	if !o.served() {
+		return ""
+	}
+	return fmt.Sprintf("; what clients wrote after %s is lost", moment(o.Recorded.StoppedAt))
+}
+
+// beginRollBack records why the cluster is given back its earlier data.
+func (o Observation) beginRollBack(d *Decision, why string) {
+	d.Actions, d.RequeueAfter = nil, stepInterval
+	d.Report.Verdict, d.Report.RaisedTo = why, o.rollBackRevision()
+	d.Report.RaftIndex = o.rollBackIndex()
+	next := "the cluster is given back what it had"
+	if o.hadNoData() {
+		next = "the cluster is to wait for its first data again"
+	}
+	o.report(d, RollingBack, ReasonRollingBack, d.Report.judged(next))
+}
+
+// awaitFirstData rolls back a cluster that had no data before: it waits for its first data again.
+func (o Observation) awaitFirstData(d *Decision, say func(string)) {
+	o.removeAgents(d, Fill)
+	switch c := o.Cluster; {
+	case c.AwaitsFirstData || c.Restored == state.Unsettled && c.StoppedFor != o.Name:
+		o.finish(d, Failed, ReasonFailed, o.Recorded.judged("the cluster waits for its first data"))
+	case c.StoppedFor == "":
+		d.Actions = append(d.Actions, StopCluster{})
+		say("waiting until all members have stopped")
+	case c.StoppedFor != o.Name:
+		d.RequeueAfter = waitingInterval
+		say(HeldBy(c.StoppedFor))
+	case o.loseMembers(d, o.lostWhileStopping()):
+	case !c.Stopped:
+		o.abandonPods(d)
+		say("waiting until all members have stopped")
+	case o.markDataUnconfirmed(d, ""):
+		say("the volumes are nobody's")
+	default:
+		d.Actions = append(d.Actions, ResumeCluster{ClusterID: state.Unsettled})
+		say("the cluster is to wait for its first data")
+	}
+}

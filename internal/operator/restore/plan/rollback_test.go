@@ -1,0 +1,90 @@
+package plan
+
+import (
+	"strings"
+	"testing"
+)
+
+// It can be rolled back, by the spec or by deleting it, at each of its steps until it is confirmed, and always ends with one or the other.
+func TestRollBackAtEveryStep(t *testing.T) {
+	for _, how := range []string{"by the spec", "by deletion"} {
+		for n := range 30 {
+			w := newWorld(t, func(o *Observation) { o.Completion = Manual })
+			for range n {
+				w.step()
+			}
+			phase := w.Recorded.Phase
+			if how == "by deletion" {
+				w.Deleting = true
+			} else {
+				w.Completion = RollBackNow
+			}
+			w.settle()
+			for member, data := range w.volumes {
+				if data != before {
+					t.Errorf("%s after %d steps, in %s: the volume of %s has the data of %s", how, n, phase, member, data)
+				}
+			}
+			if !w.running || w.Cluster.ClusterID != before || how == "by deletion" && !w.gone {
+				t.Errorf("%s after %d steps, in %s: %+v, gone %v", how, n, phase, w.Cluster, w.gone)
+			}
+		}
+	}
+}
+
+// Whoever applies a file that was saved after an earlier restore puts the notes of that one back. The cluster is given back what it had all the same.
+func TestRollBackWithTheNotesOfAnEarlierRestore(t *testing.T) {
+	for n := range 14 {
+		w := newWorld(t, func(o *Observation) { o.Completion, o.Cluster.Restored = Manual, before })
+		w.ends(Restored, after)
+		w.Completion = RollBackNow
+		for range n {
+			w.step()
+		}
+		w.Cluster.Restored = before
+		w.decideNow()
+		w.decideNow() // By then it is to stop the members again, if they run.
+		w.ends(RolledBack, before)
+		for member, claim := range w.Claims {
+			if claim.ClusterID != before {
+				t.Errorf("after %d steps the claims of %s say %q", n, member, claim.ClusterID)
+			}
+		}
+	}
+	w := lost(t, func(o *Observation) { o.Completion = Manual })
+	w.ends(Restored, after)
+	w.Cluster.Restored, w.Cluster.PinnedFor, w.Deleting = "cccc", "", true
+	if d := Decide(w.Observation); d.Report.Phase == RollingBack {
+		t.Errorf("a survivor whose EtcdRestore is deleted: %+v", d)
+	}
+}
+
+// An operator may end, or be refused, right before it tells the members to stop. If the restore is rolled back then, they run on.
+func TestARollBackBeforeMembersStop(t *testing.T) {
+	w := newWorld(t, nil)
+	for w.Recorded.StoppedAt.IsZero() {
+		w.step()
+	}
+	w.Cluster.StoppedFor, w.Cluster.PinnedFor, w.Completion = "", "", RollBackNow
+	for !Over(w.Recorded.Phase) {
+		if w.step(); w.Cluster.StoppedFor != "" {
+			t.Fatalf("the members are stopped in %s: %s", w.Recorded.Phase, w.Recorded.Condition.Message)
+		}
+	}
+	w.ends(RolledBack, before, "the cluster has what it had")
+}
+
+// One that is to be rolled back waits for who holds the cluster.
+func TestRollBackWaitsForAnotherRestore(t *testing.T) {
+	w := newWorld(t, func(o *Observation) { o.Completion = Manual })
+	w.ends(Restored, after)
+	w.Cluster.StoppedFor, w.Completion = "other", RollBackNow
+	for range 5 {
+		w.step()
+	}
+	if started := w.Agents[AgentKey{RollBack, 0}].Exists; w.Recorded.Phase != RollingBack || started || !strings.Contains(w.Recorded.Condition.Message, "EtcdRestore other holds the cluster") {
+		t.Errorf("%+v, agents %v", w.Recorded, w.Agents)
+	}
+	w.Cluster.StoppedFor = ""
+	w.ends(RolledBack, before)
+}

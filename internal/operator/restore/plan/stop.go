@@ -1,0 +1,101 @@
+package plan
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+	"time"
+)
+
+// stop has the members stop, and waits until it is certain that none of them runs. No volume is touched before.
+func (o Observation) stop(d *Decision) {
+	d.RequeueAfter = stepInterval
+	switch c := o.Cluster; {
+	case c.StoppedFor == "":
+		o.stopCluster(d)
+	case c.StoppedFor != o.Name:
+		o.report(d, Stopping, ReasonWaiting, fmt.Sprintf("EtcdRestore %s holds the cluster", c.StoppedFor))
+	case c.Stopped:
+		o.recordCluster(&d.Report)
+		if o.mayBeBack(d.Report.LeftBehind) {
+			d.Report.ForgottenAt = o.Now
+		}
+		o.report(d, Filling, ReasonRestoring, "the volumes are filled")
+		d.RequeueAfter = immediately
+	case o.loseMembers(d, o.lostWhileStopping()):
+	case !o.Recorded.StoppedAt.IsZero() && o.lastsFor(o.Recorded.StoppedAt) >= idleLimit:
+		o.rollBack(d, fmt.Sprintf("the members have not stopped for %s: %s", idleLimit, o.whoRuns()))
+	default:
+		o.abandonPods(d)
+		o.report(d, Stopping, ReasonRestoring, o.awaitedStop())
+	}
+}
+
+// stopCluster tells the members to stop, unless the cluster has changed in a way that makes this useless.
+func (o Observation) stopCluster(d *Decision) {
+	c := o.Cluster
+	switch {
+	case c.data() != o.Recorded.EarlierID:
+		// It could not be rolled back to what was recorded, and the safety backup is one of other data.
+		o.finish(d, Failed, ReasonRefused, "nothing was touched: another EtcdRestore has given the cluster other data since this one began; make it again")
+		return
+	case o.majorityIsBack() != "":
+		o.finish(d, Failed, ReasonRefused, "nothing was touched: "+o.majorityIsBack())
+		return
+	case cmp.Or(o.majorityMayServe(), o.silentMembers(), o.doomedData()) != "":
+		// A node may have ceased to answer since the restore began. Its member would not stop, and all others would wait for that.
+		d.RequeueAfter = waitingInterval
+		o.report(d, Stopping, ReasonWaiting, cmp.Or(o.majorityMayServe(), o.silentMembers(), o.doomedData()))
+		return
+	case c.Paused:
+		// The members would not stop, and refuse writes.
+		o.report(d, Stopping, ReasonWaiting, isPaused)
+		return
+	}
+	d.Actions = append(d.Actions, StopCluster{Freeze: c.Serves})
+	d.Report.StoppedAt = o.Now
+	o.recordCluster(&d.Report)
+	o.report(d, Stopping, ReasonRestoring, o.awaitedStop())
+}
+
+// recordCluster records what all volumes are filled for: the members, who may have come and gone since the restore began, and a revision that
+// no client has seen. Both must stay once the first volume is filled, or the members would get different data.
+func (o Observation) recordCluster(r *Report) {
+	if c := o.Cluster; len(c.Members) > 0 && c.ClusterID == o.Recorded.EarlierID {
+		o.divide(r)
+		r.EarlierLearners = c.Learners
+	}
+	r.RaisedTo = max(o.Recorded.RaisedTo, o.unseenRevision())
+	o.recordAuth(r)
+}
+
+// stopAgain waits while volumes are filled and members may run: a StatefulSet has changed, or somebody has let them start, in which case they
+// are stopped once more.
+func (o Observation) stopAgain(d *Decision) {
+	d.RequeueAfter = stepInterval
+	reason, message := ReasonRestoring, o.awaitedStop()
+	switch c := o.Cluster; {
+	case c.StoppedFor == "":
+		d.Actions = append(d.Actions, StopCluster{})
+		// There is as much time as before to stop them, and to fill the volumes.
+		d.Report.StoppedAt, d.Report.ProgressedAt = o.Now, time.Time{}
+	case c.StoppedFor != o.Name:
+		reason, message = ReasonWaiting, fmt.Sprintf("EtcdRestore %s holds the cluster", c.StoppedFor)
+	case o.stalled():
+		o.rollBack(d, o.notFilled(message))
+		return
+	}
+	o.report(d, Filling, reason, message)
+}
+
+func (o Observation) awaitedStop() string {
+	return strings.TrimSuffix("waiting until all members have stopped: "+o.whoRuns(), ": ")
+}
+
+// whoRuns is why members have not stopped yet.
+func (o Observation) whoRuns() string {
+	if o.Cluster.Paused {
+		return isPaused
+	}
+	return cmp.Or(o.silentMembers(), o.Cluster.Running)
+}

@@ -1,0 +1,175 @@
+package plan
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// SurvivorWanted says with whose data a cluster is to go on that has lost its majority.
+type SurvivorWanted struct {
+	// Member is its name; empty for the member with the latest log.
+	Member string
+	// AcceptDamage is whether its log may be damaged before its end.
+	AcceptDamage bool
+}
+
+// Survivor is what a member has on its volumes, while none runs.
+type Survivor struct {
+	Member string
+	// ClusterID is etcd's, in hexadecimal.
+	ClusterID string
+	// LastTerm and LastIndex are those of the last entry of its log.
+	LastTerm, LastIndex uint64
+	// Revision is the last in its database, and Beyond how many entries its log has after that.
+	Revision int64
+	Beyond   int
+	// Learner is whether it had no vote, and Voters how many members had one.
+	Learner bool
+	Voters  int
+	// LogDamage and DatabaseDamage say what is wrong, if anything is. Of a damaged log only what comes before counts.
+	LogDamage, DatabaseDamage string
+}
+
+// Best is the survivor of a cluster with the latest log, by the term and then the index of the last entry, as etcd elects its leader: who wins an election
+// has all that was acknowledged. It also says why. If no survivor can be used, the one that is returned has no name.
+func Best(survivors []Survivor, cluster string) (best Survivor, reason string) {
+	var usable []Survivor
+	var others []string
+	for _, s := range survivors {
+		switch {
+		case s.DatabaseDamage != "":
+			others = append(others, fmt.Sprintf("%s cannot be used: %s", s.Member, s.DatabaseDamage))
+		case s.ClusterID != cluster:
+			others = append(others, fmt.Sprintf("%s cannot be used: it has the data of the cluster %s, not of %s", s.Member, s.ClusterID, cluster))
+		default:
+			usable = append(usable, s)
+		}
+	}
+	if len(usable) == 0 {
+		return Survivor{}, strings.Join(append([]string{"no survivor can be used"}, others...), "; ")
+	}
+	slices.SortStableFunc(usable, func(a, b Survivor) int {
+		// Of two with the same last entry, the one with an undamaged log.
+		return cmp.Or(cmp.Compare(b.LastTerm, a.LastTerm), cmp.Compare(b.LastIndex, a.LastIndex), cmp.Compare(a.LogDamage, b.LogDamage))
+	})
+	best = usable[0]
+	reasons := []string{fmt.Sprintf("%s has the latest log, which ends with entry %d of term %d", best.Member, best.LastIndex, best.LastTerm)}
+	for _, s := range usable[1:] {
+		if s.LastTerm == best.LastTerm && s.LastIndex == best.LastIndex {
+			reasons = append(reasons, "that of "+s.Member+" ends with the same")
+			continue
+		}
+		reasons = append(reasons, fmt.Sprintf("that of %s ends with entry %d of term %d", s.Member, s.LastIndex, s.LastTerm))
+	}
+	for _, s := range usable {
+		if s.LogDamage != "" {
+			reasons = append(reasons, fmt.Sprintf("of %s only the log before its damage counts: %s", s.Member, s.LogDamage))
+		}
+	}
+	return best, strings.Join(append(reasons, others...), "; ")
+}
+
+// maySurvive is whether the cluster may go on with the data of a member.
+func (o Observation) maySurvive(member string) bool {
+	return !o.isGivenUp(member) && (o.Survivor.Member == "" || o.Survivor.Member == member)
+}
+
+// examine has an agent look at the volumes of each member, of which none runs by now, and then chooses with whose data the cluster goes on.
+func (o Observation) examine(d *Decision) {
+	d.RequeueAfter = waitingInterval
+	var found []Survivor
+	var lacks []string
+	limit := silenceLimit
+	for i, member := range o.Recorded.Members {
+		key, agent := AgentKey{Examine, i}, o.Agents[AgentKey{Examine, i}]
+		switch {
+		case !o.maySurvive(member):
+		case o.Claims[member].Missing:
+			found = append(found, Survivor{Member: member, DatabaseDamage: "its claims are gone"})
+		case agent.Foreign:
+			lacks, limit = append(lacks, nameTaken(o.Name, key)), idleLimit
+		case !agent.Exists:
+			d.Actions = append(d.Actions, StartAgent{key, member})
+			lacks = append(lacks, fmt.Sprintf("an agent is started for %s", member))
+		case agent.Ended && agent.Survivor != nil:
+			survivor := *agent.Survivor
+			survivor.Member = member
+			found = append(found, survivor)
+		case agent.Ended && agent.Failed:
+			// An agent tells of damaged data, and fails only if it cannot read them. They may be the best that there are.
+			lacks, limit = append(lacks, fmt.Sprintf("the data of %s cannot be read: %s", member, agent.Message)), idleLimit
+		case agent.Ended:
+			d.Actions = append(d.Actions, RemoveAgent{key}) // Its result is lost with its pod.
+			lacks = append(lacks, fmt.Sprintf("another agent is started for %s", member))
+		default:
+			if lacks = append(lacks, strings.TrimSuffix(fmt.Sprintf("an agent looks at the volume of %s; %s", member, agent.Message), "; ")); !agent.Running {
+				limit = idleLimit
+			}
+		}
+	}
+	switch {
+	case len(lacks) == 0:
+		d.Actions = nil
+		o.choose(d, found)
+	case o.lastsFor(o.idleSince(Examine)) >= limit:
+		o.rollBack(d, fmt.Sprintf("what members have could not be found out for %s: %s; if they can be done without, name them in spec.leaveBehind of another EtcdRestore", limit, o.withRefusal(strings.Join(lacks, "; "))))
+	default:
+		reason, message := o.restoring(Examine), "the cluster goes on with the member that has the latest log: "+strings.Join(lacks, "; ")
+		if reason == ReasonBlocked {
+			message += "; if a member can be done without, name it in spec.leaveBehind"
+		}
+		o.report(d, Filling, reason, message)
+	}
+}
+
+// choose has the cluster go on with the data of one member, and leave all others behind.
+func (o Observation) choose(d *Decision, found []Survivor) {
+	best, why := Best(found, o.Recorded.EarlierID)
+	switch {
+	case best.Member == "":
+		d.Report.NoSurvivor = !slices.ContainsFunc(found, func(s Survivor) bool { return s.DatabaseDamage == "" })
+		o.rollBack(d, why+"; restore a backup")
+		return
+	case best.LogDamage != "" && !o.Survivor.AcceptDamage:
+		o.rollBack(d, why+"; to lose what comes after the damage, make another EtcdRestore with spec.survivor.acceptDamage: true, else restore a backup, or name another survivor")
+		return
+	}
+	others := slices.Concat(o.Recorded.LeftBehind, o.Recorded.Members)
+	others = slices.DeleteFunc(others, func(member string) bool { return member == best.Member })
+	slices.SortFunc(others, state.CompareNames)
+	r := &d.Report
+	r.Survivors, r.Members, r.LeftBehind, r.Loss = found, []string{best.Member}, others, o.loss(best, found)
+	r.ProgressedAt = o.Now
+	o.report(d, Filling, ReasonRestoring, why)
+	d.RequeueAfter = immediately
+}
+
+// loss says which writes may be lost, as far as that is known. A write is acknowledged when a majority of the voters has it. So nothing is missing in the
+// logs that were read if all others are no majority.
+func (o Observation) loss(best Survivor, found []Survivor) string {
+	// A database may be behind in what it says of members, and some patches of etcd 3.5 call voters learners there.
+	read, voters := 0, max(best.Voters, len(o.Recorded.Members)+len(o.Recorded.LeftBehind))
+	for _, s := range found {
+		if !s.Learner && s.DatabaseDamage == "" && s.LogDamage == "" && s.ClusterID == best.ClusterID {
+			read++
+		}
+	}
+	if voters-read < state.Quorum(voters) {
+		return fmt.Sprintf("no acknowledged write is lost: the logs of %d of %d voters were read", read, voters)
+	}
+	loss := fmt.Sprintf("writes may be lost that only members had which are left behind; how many, nobody can tell: the logs of %d of %d voters were read", read, voters)
+	if since := o.Cluster.LostSince; !since.IsZero() {
+		loss += ", and the cluster is not available since " + moment(since)
+	}
+	if len(o.LeaveBehind) > 0 {
+		loss += "; members that spec.leaveBehind names may have served clients for longer, on their side of the network"
+	}
+	return loss
+}
+
+func moment(at time.Time) string { return at.UTC().Format(time.RFC3339) }

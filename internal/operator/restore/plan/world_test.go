@@ -1,0 +1,346 @@
+package plan
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// world is a small Kubernetes around Decide: members stop and start as they are let, agents do what they are for, and what must
+// never happen is checked after each step.
+type world struct {
+	*testing.T
+	Observation
+	// volumes is what each member's volume holds, and aside what was moved aside there: IDs of etcd clusters.
+	volumes, aside map[string]string
+	running        bool
+	// fails has the agents that fail, with what they say; differs is whether comparisons fail since the data is another.
+	fails            map[Kind]string
+	differs          bool
+	phases, messages []string
+	gone             bool
+	// target is what the check says.
+	target int64
+	// revision is that of what the volumes hold, set that of what was moved aside, and seen the highest that clients were served. They count
+	// only if revisions are to be raised.
+	revision, set, seen int64
+	frozen              bool
+	// noQuorum is whether no member serves before the cluster is given other data. Pods are those of members that do not stop by themselves, logs the last
+	// entries of members, and damage what is wrong with their data. Left is what is on the volumes of members that are left behind.
+	noQuorum bool
+	pods     []string
+	logs     map[string]uint64
+	damage   func(*Survivor)
+	// abandoned is when the last pod was deleted by force, and resumed when the members were let start.
+	abandoned, resumed time.Time
+	left               map[string]string
+	// dead are the nodes that do not answer any more, by the agent that is there.
+	dead map[AgentKey]string
+	// unschedulable are the members for which no node fits.
+	unschedulable []string
+	// stumbles is whether the operator is stopped each time between the two claims of a member that it marks as left behind, or takes back.
+	stumbles bool
+}
+
+const (
+	before = "aaaa"
+	after  = "bbbb"
+)
+
+func newWorld(t *testing.T, change func(*Observation)) *world {
+	t.Helper()
+	w := &world{T: t, running: true, logs: map[string]uint64{}, left: map[string]string{}, volumes: map[string]string{}, aside: map[string]string{}, fails: map[Kind]string{}, Observation: Observation{
+		Now: time.Date(2026, 3, 1, 3, 15, 0, 0, time.UTC), Name: "undo", Generation: 1, Completion: Automatic, CheckWanted: true, SafetyWanted: true,
+		Cluster:   Cluster{Exists: true, ClusterID: before, Members: []string{"demo-0", "demo-1", "demo-2"}, Serves: true, Available: true},
+		TrialTook: 14 * time.Second,
+		Claims:    map[string]Claim{}, Agents: map[AgentKey]Agent{}, Safety: Safety{Name: "undo-safety"},
+	}}
+	if change != nil {
+		change(&w.Observation)
+	}
+	for _, member := range w.Cluster.Members {
+		if w.Cluster.AwaitsFirstData {
+			w.Claims[member] = Claim{Missing: true}
+			continue
+		}
+		w.volumes[member], w.Claims[member] = before, Claim{ClusterID: before}
+	}
+	if w.Cluster.AwaitsFirstData {
+		w.running, w.CheckWanted = false, false
+	}
+	return w
+}
+
+// step decides once and lets it happen.
+func (w *world) step() Decision {
+	w.Helper()
+	w.settleCluster()
+	d := Decide(w.Observation)
+	w.Now = w.Now.Add(max(d.RequeueAfter, time.Second))
+	if d.Report.Phase != w.Recorded.Phase {
+		w.phases = append(w.phases, d.Report.Phase)
+	}
+	w.Recorded = d.Report
+	w.messages = append(w.messages, d.Report.Phase+": "+d.Report.Condition.Message)
+	for _, action := range d.Actions {
+		w.do(action)
+	}
+	w.work()
+	return d
+}
+
+// settleCluster is what the core of clusters does: who is held stops, who is not starts.
+func (w *world) settleCluster() {
+	c := &w.Cluster
+	if c.AwaitsFirstData && c.Restored != "" {
+		c.AwaitsFirstData = c.Restored == state.Unsettled
+	}
+	w.running = c.StoppedFor == "" && !c.AwaitsFirstData
+	c.Stopped, c.Serves, c.Available = !w.running && len(w.pods) == 0, w.running, w.running
+	if !w.running {
+		for _, member := range w.pods {
+			place := w.Places[member]
+			place.Overdue = true
+			w.Places[member] = place
+		}
+		return
+	}
+	if w.noQuorum && (c.Restored == "" || c.Restored == before) {
+		c.Serves, c.Available, c.QuorumLost = false, false, true
+		return
+	}
+	c.QuorumLost = false
+	if c.Restored != "" {
+		c.ClusterID = c.Restored
+	}
+	w.serve()
+	if _, aside := w.aside[w.Cluster.Members[0]]; aside && c.PinnedFor != w.Name && w.Recorded.Phase != Completed {
+		w.Errorf("what the restore rests on is carried out in %s", w.Recorded.Phase)
+	}
+	for member, data := range w.volumes {
+		if data != c.ClusterID {
+			w.Errorf("%s runs on the data of %s, the cluster is %s", member, data, c.ClusterID)
+		}
+		if mark := w.Claims[member].ClusterID; mark != c.ClusterID {
+			w.Errorf("%s runs, and its claim says %q instead of %s", member, mark, c.ClusterID)
+		}
+	}
+}
+
+// serve has clients write, and checks that those who watch find out if the cluster has other data than they have seen.
+func (w *world) serve() {
+	w.Helper()
+	if w.Bump == 0 {
+		return
+	}
+	if w.revision < w.seen {
+		w.Errorf("clients have seen revision %d, and the cluster has %d in %s: %s", w.seen, w.revision, w.Recorded.Phase, w.Recorded.Condition.Message)
+	}
+	w.revision += 1000
+	w.seen, w.Cluster.Revision = w.revision, w.revision-500 // The operator hears of revisions late.
+}
+
+func (w *world) do(action Action) {
+	w.Helper()
+	switch a := action.(type) {
+	case AddFinalizer:
+		w.HasFinalizer = true
+	case RemoveFinalizer:
+		w.HasFinalizer, w.gone = false, w.Deleting
+	case BackUp:
+		w.Safety.Exists, w.Safety.Complete = true, true
+	case StopCluster:
+		w.Cluster.StoppedFor, w.Cluster.PinnedFor, w.frozen = w.Name, w.Name, w.frozen || a.Freeze
+	case CommitRestore:
+		if !Over(w.Recorded.Phase) {
+			w.Errorf("the spec is carried out in %s", w.Recorded.Phase)
+		}
+		w.Cluster.PinnedFor = ""
+	case ResumeCluster:
+		w.resumed = w.Now
+		w.Cluster.StoppedFor, w.Cluster.Restored, w.Cluster.PinnedFor = "", a.ClusterID, ""
+		if a.KeepPinned {
+			w.Cluster.PinnedFor = w.Name
+		}
+		if a.ClusterID == state.Unsettled {
+			w.Cluster.AwaitsFirstData, w.Cluster.ClusterID = true, ""
+		}
+	case MakeClaims:
+		w.Claims[a.Member] = Claim{Unbound: w.Cluster.RequiresPlacement}
+		w.volumes[a.Member] = ""
+	case MarkClaims:
+		w.Claims[a.Member] = Claim{ClusterID: a.ClusterID}
+	case AbandonPod:
+		if w.running || !w.Places[a.Member].Overdue {
+			w.Errorf("the pod of %s is deleted by force", a.Member)
+		}
+		w.abandoned = w.Now
+		w.pods = slices.DeleteFunc(w.pods, func(member string) bool { return member == a.Member })
+	case LeaveClaims:
+		claim := w.Claims[a.Member]
+		claim.LeftInPart = w.stumbles && !claim.LeftInPart
+		claim.LeftBehind = !claim.LeftInPart
+		if w.Claims[a.Member] = claim; claim.LeftInPart {
+			return
+		}
+		w.left[a.Member] = w.volumes[a.Member]
+		delete(w.volumes, a.Member)
+	case TakeBackClaims:
+		claim := w.Claims[a.Member]
+		claim.LeftBehind, claim.LeftInPart = false, w.stumbles && claim.LeftBehind
+		if w.Claims[a.Member] = claim; claim.LeftInPart {
+			return
+		}
+		if data, left := w.left[a.Member]; left {
+			w.volumes[a.Member] = data
+		}
+		delete(w.left, a.Member)
+	case StartAgent:
+		if w.running && (a.Kind == Fill || a.Kind == RollBack || a.Kind == Examine) {
+			w.Errorf("%s is started while members run", a.Kind)
+		}
+		if a.Kind == Fill && (w.Claims[a.Member].Unbound || w.Agents[AgentKey{Bind, a.Index}].Exists) {
+			w.Errorf("the Fill agent of %s starts before its volume is bound and unmounted", a.Member)
+		}
+		w.Agents[a.AgentKey] = Agent{Exists: true}
+	case AbandonAgent:
+		delete(w.dead, a.AgentKey)
+		delete(w.Agents, a.AgentKey)
+	case RemoveAgent:
+		if node := w.dead[a.AgentKey]; node != "" {
+			w.Agents[a.AgentKey] = Agent{Exists: true, Terminating: true, LostOn: node}
+			return
+		}
+		delete(w.Agents, a.AgentKey)
+	}
+}
+
+// work lets agents end.
+func (w *world) work() {
+	w.Helper()
+	for key, agent := range w.Agents {
+		if agent.Ended || agent.Foreign || w.dead[key] != "" {
+			continue
+		}
+		if key.Kind == Bind {
+			w.bind(key)
+			continue
+		}
+		agent.Ended = true
+		if trouble := w.fails[key.Kind]; trouble != "" {
+			agent.Failed, agent.Message, agent.Differs = true, trouble, key.Kind == Compare && w.differs
+			w.Agents[key] = agent
+			continue
+		}
+		member := ""
+		if key.Index < len(w.Recorded.Members) {
+			member = w.Recorded.Members[key.Index]
+		}
+		switch key.Kind {
+		case Check:
+			agent.Checked = &Checked{Target: w.target}
+		case Examine:
+			agent.Survivor = &Survivor{ClusterID: before, LastTerm: 3, LastIndex: max(w.logs[member], 90), Revision: 40, Beyond: 1, Voters: 3}
+			if w.damage != nil {
+				w.damage(agent.Survivor)
+			}
+		case Fill:
+			if w.volumes[member] != after {
+				w.aside[member], w.volumes[member] = w.volumes[member], after
+			}
+			filled := max(42+w.Bump, w.Recorded.RaisedTo)
+			if w.revision != filled {
+				w.set, w.revision = w.revision, filled
+			}
+			agent.Filled = &Filled{ClusterID: after, Revision: filled, Keys: 7, Digest: "d"}
+			if w.Survivor != nil {
+				agent.Filled.Last = 41
+			}
+			if w.frozen {
+				agent.Earlier = w.set
+			}
+		case RollBack:
+			if old, moved := w.aside[member]; moved {
+				w.volumes[member] = old
+				delete(w.aside, member)
+				w.revision = max(w.set, w.Recorded.RaisedTo)
+			}
+		case Confirm:
+			delete(w.aside, member)
+		case Compare, Bind:
+		}
+		w.Agents[key] = agent
+	}
+}
+
+// said is whether it was said in a phase, at the beginning of a message.
+func (w *world) said(phase, words string) bool {
+	return slices.ContainsFunc(w.messages, func(message string) bool { return strings.HasPrefix(message, phase+": "+words) })
+}
+
+// settle steps until nothing changes any more.
+func (w *world) settle() {
+	w.Helper()
+	all := func() string {
+		cluster := w.Cluster
+		cluster.Revision = 0 // Clients write on.
+		return fmt.Sprintf("%+v %+v %+v", w.Recorded, w.Agents, cluster)
+	}
+	for range 100 {
+		seen, waits := all(), w.Now.Before(w.Recorded.ForgottenAt.Add(namesLast))
+		d := w.step()
+		if w.gone || !waits && len(d.Actions) == 0 && seen == all() {
+			return
+		}
+	}
+	w.Fatalf("it goes on for ever: %+v", w.Recorded)
+}
+
+func (w *world) ends(phase string, data string, words ...string) {
+	w.Helper()
+	w.settle()
+	if w.Recorded.Phase != phase {
+		w.Errorf("the phase is %s (%s), want %s; it was %v", w.Recorded.Phase, w.Recorded.Condition.Message, phase, w.phases)
+	}
+	for _, word := range words {
+		if !strings.Contains(w.Recorded.Condition.Message, word) {
+			w.Errorf("%q lacks %q", w.Recorded.Condition.Message, word)
+		}
+	}
+	for member, has := range w.volumes {
+		if has != data {
+			w.Errorf("the volume of %s has the data of %q, want %q", member, has, data)
+		}
+	}
+	if over := slices.Contains([]string{Completed, RolledBack, Failed}, phase); over && (w.HasFinalizer || w.Cluster.StoppedFor != "" || w.Cluster.PinnedFor != "") {
+		w.Errorf("it is over, and holds on: %+v", w.Cluster)
+	}
+	// Their pods would keep claims from being deleted.
+	for key, agent := range w.Agents {
+		if rests := phase == Restored || Over(phase); rests && key.Kind != Compare && !agent.Foreign && !agent.Terminating {
+			w.Errorf("in %s, agent %v still has a volume: %+v", phase, key, agent)
+		}
+	}
+}
+
+// onlyAction is what is done next.
+func (w *world) onlyAction() Action {
+	w.Helper()
+	d := Decide(w.Observation)
+	if len(d.Actions) != 1 {
+		w.Fatalf("%+v", d)
+	}
+	return d.Actions[0]
+}
+
+// newCluster is a world in which a cluster begins with a backup.
+func newCluster(t *testing.T) *world {
+	t.Helper()
+	return newWorld(t, func(o *Observation) {
+		o.Cluster.AwaitsFirstData, o.Cluster.ClusterID, o.Cluster.Serves, o.SafetyWanted = true, "", false, false
+	})
+}

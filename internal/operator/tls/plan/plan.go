@@ -1,0 +1,69 @@
+package plan
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// Writes returns the next step for client TLS and for peer TLS, if there is one, and describes the last of them.
+func Writes(v *state.View) (writes []WriteCertificates, doing state.Problem) {
+	for _, plane := range v.Planes {
+		if change, why := NextChange(v, plane); change != "" {
+			writes = append(writes, WriteCertificates{Plane: plane.Name, Version: plane.Version, Change: change})
+			doing = state.Problem{Reason: state.ReasonCertificates, Message: fmt.Sprintf("%s certificates: %s", plane.Name, why)}
+		}
+	}
+	return writes, doing
+}
+
+func NextChange(v *state.View, plane state.Plane) (CertificateChange, string) {
+	switch {
+	case !plane.Problem.IsZero(), plane.EarlierLeaving, plane.LostSecrets != "":
+	case plane.RequestsDue != "":
+		return RequestCertificates, plane.RequestsDue
+	case plane.AuthorityDue != "" && plane.Trust == state.TrustMissing:
+		return MakeAuthority, "an authority is made that signs them"
+	case plane.AuthorityDue != "":
+		return MakeAuthority, "members are to trust another authority, since " + plane.AuthorityDue
+	case plane.Trust == state.TrustLacksNext:
+		return TrustAuthority, "members are to trust another authority as well"
+	case len(plane.SecretsDue) > 0:
+		return IssueCertificates, "written again: " + strings.Join(plane.SecretsDue, ", ")
+	case v.Now.Before(clientDeadline(v, plane)), plane.HasNext && v.Now.Before(plane.NextValidFrom):
+	case plane.HasNext && v.AllUpToDate():
+		return UseAuthority, "all members trust the next authority, which signs from now on"
+	case !plane.HasNext && plane.Trust == state.TrustHasOld && v.AllUpToDate() && plane.NewestInUse:
+		return DropOldAuthorities, "members are to trust the old authority no more"
+	}
+	return "", ""
+}
+
+// minClientOverlap is how long clients are given at least after the clock has jumped, or another operator has taken over.
+const minClientOverlap = time.Hour
+
+// clientDeadline is until when clients are given time. The noted time alone is not enough, since another clock may have written it, or this
+// one before it jumped: dated in advance, it would hold up the change for long; and after a jump forward clients would be cut off at once.
+func clientDeadline(v *state.View, plane state.Plane) time.Time {
+	until := plane.ClientDeadline
+	if v.WatchedSince.IsZero() || until.IsZero() {
+		return until
+	}
+	if until.Sub(v.Now) > plane.Overlap {
+		return v.WatchedSince.Add(plane.Overlap)
+	}
+	if least := v.WatchedSince.Add(min(plane.Overlap, minClientOverlap)); least.After(until) {
+		return least
+	}
+	return until
+}
+
+// WaitsForClients is whether the change of an authority waits only for clients to follow.
+func WaitsForClients(v *state.View) bool {
+	return v.AllUpToDate() && slices.ContainsFunc(v.Planes, func(plane state.Plane) bool {
+		return (plane.HasNext || plane.Trust == state.TrustHasOld) && v.Now.Before(clientDeadline(v, plane))
+	})
+}

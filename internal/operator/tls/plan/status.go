@@ -1,0 +1,71 @@
+package plan
+
+import (
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// LostProblem says what a person has to do: running members trust an authority whose key is gone, and would refuse a certificate of another
+// one. All of them have to stop first.
+func LostProblem(plane state.Plane) state.Problem {
+	if plane.LostSecrets == "" {
+		return plane.Problem
+	}
+	return state.Problem{Reason: state.ReasonCertificatesLost, Message: fmt.Sprintf("%s certificates: %s; members run on with what they have, but none that stops comes back: restore the Secrets, or set spec.size to 0 and then back to have all members start with new ones", plane.Name, plane.LostSecrets)}
+}
+
+// RotationProgress says what the change of an authority waits for.
+func RotationProgress(v *state.View) state.Problem {
+	for _, plane := range v.Planes {
+		switch {
+		case !plane.HasNext && plane.Trust != state.TrustHasOld:
+		case v.Now.Before(clientDeadline(v, plane)) && v.AllUpToDate():
+			return state.Problem{Reason: state.ReasonCertificates, Message: fmt.Sprintf("%s certificates: the authority changes; clients are given until %s to follow (spec.security.tls.certificates.overlap)", plane.Name, clientDeadline(v, plane).UTC().Format(time.RFC3339))}
+		case plane.HasNext && v.Now.Before(plane.NextValidFrom):
+			return state.Problem{Reason: state.ReasonCertificates, Message: fmt.Sprintf("%s certificates: the authority changes; the next one is not valid before %s", plane.Name, plane.NextValidFrom.UTC().Format(time.RFC3339))}
+		case plane.HasNext || !v.AllUpToDate():
+			return state.Problem{Reason: state.ReasonCertificates, Message: fmt.Sprintf("%s certificates: the authority changes; waiting until all members have been restarted", plane.Name)}
+		default:
+			return state.Problem{Reason: state.ReasonCertificates, Message: fmt.Sprintf("%s certificates: the authority changes; waiting until all members show their new certificate", plane.Name)}
+		}
+	}
+	return state.Problem{}
+}
+
+// Condition says until when the certificates are valid. A source that gives no new ones matters least: the present ones may be good for months.
+func Condition(v *state.View) state.Condition {
+	c := state.Condition{Type: state.CertificatesValid, Status: state.True, Reason: state.ReasonValid}
+	worsen := func(reason state.Reason) {
+		if c.Status == state.True || c.Reason == state.ReasonSourceNotReady {
+			c.Status, c.Reason = state.False, reason
+		}
+	}
+	var until []string
+	for _, plane := range v.Planes {
+		text := fmt.Sprintf("%s: there are none yet", plane.Name)
+		if !plane.Expires.IsZero() {
+			text = fmt.Sprintf("%s: until %s (Secret %s)", plane.Name, plane.Expires.UTC().Format(time.RFC3339), plane.FirstToExpire)
+		}
+		until = append(until, text)
+		if lost := LostProblem(plane); !lost.IsZero() {
+			c.Status, c.Reason, until = state.False, lost.Reason, []string{lost.Message}
+			continue
+		}
+		if !plane.ValidFrom.IsZero() {
+			worsen(state.ReasonCertificateNotValid)
+			until = append(until, fmt.Sprintf("not before %s: a clock is wrong, the operator's or that of who made the authority", plane.ValidFrom.UTC().Format(time.RFC3339)))
+		}
+		if plane.Expiring {
+			worsen(state.ReasonCertificateExpiring)
+		}
+		if !plane.Source.IsZero() {
+			worsen(plane.Source.Reason)
+			until = append(until, plane.Source.Message)
+		}
+	}
+	c.Message = strings.Join(until, "; ")
+	return c
+}

@@ -1,0 +1,110 @@
+package webhook
+
+import (
+	"context"
+	"fmt"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
+)
+
+// reviewPinned refuses changes of what a restore has pinned, as long as it may still give the cluster other data, its earlier ones included.
+func (w Webhook) reviewPinned(ctx context.Context, before, wanted *v1alpha1.EtcdCluster, r *review) {
+	changes := render.PinnedChanges(&before.Spec, &wanted.Spec)
+	if len(changes) == 0 {
+		return
+	}
+	unfinished, err := w.Observer.UnfinishedRestores(ctx, wanted.Namespace, wanted.Name)
+	r.fail(err)
+	for i := range unfinished {
+		if phase := string(unfinished[i].Status.Phase); restoreplan.Begun(phase) && phase != restoreplan.Confirming {
+			r.refuse(changes[0] + ": " + observe.NotOver(&unfinished[i]))
+		}
+	}
+}
+
+// reviewNotes looks at a change, by somebody other than the operator, of the annotations in which restores keep notes on an EtcdCluster;
+// before is nil if the cluster is to be made.
+func (w Webhook) reviewNotes(ctx context.Context, before, wanted *v1alpha1.EtcdCluster) *review {
+	r := &review{}
+	id := wanted.Annotations[render.AnnotationRestoredClusterID]
+	if before == nil { // The operator finds out whether that is so, see [observe.Observer.FalseNotes].
+		before = &v1alpha1.EtcdCluster{ObjectMeta: metav1.ObjectMeta{Annotations: map[string]string{render.AnnotationRestoredClusterID: id}}}
+	}
+	// Nobody else sets such an annotation. It can be taken away once its restore is over or gone.
+	keep := func(annotation, restore, refusal string) {
+		is := wanted.Annotations[annotation]
+		switch {
+		case is == before.Annotations[annotation]:
+		case is != "":
+			r.refuse(fmt.Sprintf("metadata.annotations[%s] %s", annotation, refusal))
+		default:
+			if by := w.unfinished(ctx, wanted, restore, r); by != nil {
+				r.refuse(fmt.Sprintf("metadata.annotations[%s] is taken away by the operator only: %s", annotation, observe.NotOver(by)))
+			}
+		}
+	}
+	c := render.Cluster{EtcdCluster: before}
+	keep(render.AnnotationRestore, c.StoppedFor(), fmt.Sprintf("is set by the operator only, and not to %q: to give EtcdCluster %s other data make an EtcdRestore, else leave the annotation as it is",
+		wanted.Annotations[render.AnnotationRestore], wanted.Name))
+	keep(render.AnnotationPinnedSpec, c.PinnedFor(), fmt.Sprintf("of EtcdCluster %s is the operator's: leave it as it is", wanted.Name))
+	given := before.Annotations[render.AnnotationRestoredClusterID]
+	if inStatus := id == "" && before.Status.ClusterID == given; id != given && !inStatus {
+		r.refuse(fmt.Sprintf("metadata.annotations[%s] of EtcdCluster %s is the operator's, and cannot be changed from %q to %q: leave it as it is", render.AnnotationRestoredClusterID, wanted.Name, given, id))
+	}
+	return r
+}
+
+// unfinished is the EtcdRestore of a name into a cluster; nil if it is over or does not exist.
+func (w Webhook) unfinished(ctx context.Context, cluster *v1alpha1.EtcdCluster, name string, r *review) *v1alpha1.EtcdRestore {
+	unfinished, err := w.Observer.UnfinishedRestores(ctx, cluster.Namespace, cluster.Name)
+	r.fail(err)
+	for i := range unfinished {
+		if unfinished[i].Name == name {
+			return &unfinished[i]
+		}
+	}
+	return nil
+}
+
+// reviewDeletion looks at the deletion of an EtcdCluster that is stopped for a restore. Some of its volumes may have the new data and others
+// the earlier. If they outlive it, the next EtcdCluster of its name would begin with a mixture. They do not outlive their namespace.
+func (w Webhook) reviewDeletion(ctx context.Context, cluster *v1alpha1.EtcdCluster) *review {
+	r := &review{}
+	restore := render.Cluster{EtcdCluster: cluster}.StoppedFor()
+	if restore == "" || cluster.Spec.Storage.Retention.WhenDeleted == v1alpha1.RetentionDelete {
+		return r
+	}
+	by := w.unfinished(ctx, cluster, restore, r)
+	if by == nil {
+		return r
+	}
+	namespace := &corev1.Namespace{}
+	switch err := w.Observer.Live.Get(ctx, client.ObjectKey{Name: cluster.Namespace}, namespace); {
+	case err != nil:
+		r.fail(client.IgnoreNotFound(err))
+	case namespace.DeletionTimestamp.IsZero():
+		r.refuse(fmt.Sprintf("EtcdCluster %s cannot be deleted while its volumes, which stay, may have the data of two clusters: %s", cluster.Name, observe.NotOver(by)))
+	}
+	return r
+}
+
+// reviewRestore looks at an EtcdRestore that is to be made. The objects that it names need not be there: it waits for them, and its condition
+// says so.
+func (w Webhook) reviewRestore(ctx context.Context, wanted *v1alpha1.EtcdRestore) *review {
+	r := &review{}
+	unfinished, err := w.Observer.UnfinishedRestores(ctx, wanted.Namespace, wanted.Spec.ClusterRef.Name)
+	r.fail(err)
+	for i := range unfinished {
+		if unfinished[i].Name != wanted.Name {
+			r.refuse(observe.NotOver(&unfinished[i]))
+		}
+	}
+	return r
+}
