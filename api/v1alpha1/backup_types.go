@@ -182,6 +182,10 @@ type ArchiveStatus struct {
 	// +optional
 	CompleteUntil *metav1.Time `json:"completeUntil,omitempty"`
 
+	// LastGapEnd is the end of the most recent period that cannot be restored. It is unset if the archive has no gap.
+	// +optional
+	LastGapEnd *metav1.Time `json:"lastGapEnd,omitempty"`
+
 	// ObservedAt is when the archiver reported this.
 	// +optional
 	ObservedAt *metav1.Time `json:"observedAt,omitempty"`

@@ -128,6 +128,10 @@ func (in *ArchiveStatus) DeepCopyInto(out *ArchiveStatus) {
 		in, out := &in.CompleteUntil, &out.CompleteUntil
 		*out = (*in).DeepCopy()
 	}
+	if in.LastGapEnd != nil {
+		in, out := &in.LastGapEnd, &out.LastGapEnd
+		*out = (*in).DeepCopy()
+	}
 	if in.ObservedAt != nil {
 		in, out := &in.ObservedAt, &out.ObservedAt
 		*out = (*in).DeepCopy()

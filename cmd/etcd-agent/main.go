@@ -17,7 +17,7 @@ import (
 	"syscall"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plainly"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/errtext"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -53,7 +53,7 @@ func run() int {
 	}
 	code := 0
 	if err != nil {
-		code, result = 1, task.Result{Problem: plainly.Say(err), Unstored: agent.Unstored(t.Kind, err)}
+		code, result = 1, task.Result{Problem: errtext.Line(err), Unstored: agent.Unstored(t.Kind, err)}
 		var final *agent.FinalError
 		if errors.As(err, &final) {
 			code, result.Differs, result.Retained, result.Compacted = task.ExitFinal, final.Differs, final.Retained, final.Compacted

@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/copies"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/tls/copies"
 )
 
 // copyCertificateCommand is for pods in the namespaces of applications, see docs/connecting.md.

@@ -9,7 +9,6 @@ import (
 	"slices"
 	"strings"
 	"time"
-	// The image has no time zones.
 	_ "time/tzdata"
 
 	"github.com/spf13/cobra"
@@ -20,10 +19,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log/zap"
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/controller"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kinds"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kinds"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/manager"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
 // managerFlags are the settings of the manager.
@@ -101,7 +101,7 @@ func (f *managerFlags) run(ctx context.Context) error {
 	grace := 20 * time.Second
 	mgr, err := ctrl.NewManager(config, ctrl.Options{
 		Scheme:                        kinds.Scheme(),
-		Cache:                         controller.CacheOptions(f.namespaces),
+		Cache:                         manager.CacheOptions(f.namespaces),
 		Metrics:                       metricsserver.Options{BindAddress: f.metrics},
 		HealthProbeBindAddress:        f.probes,
 		PprofBindAddress:              f.profiles,
@@ -121,15 +121,15 @@ func (f *managerFlags) run(ctx context.Context) error {
 	if err := mgr.AddReadyzCheck("ping", healthz.Ping); err != nil {
 		return err
 	}
-	options := controller.Options{
-		Domain: f.domain(), Operator: operator, Agents: render.Agents{Image: f.agentImage, Version: version, Registry: f.imageRegistry}, Concurrency: f.concurrency,
+	options := manager.Options{
+		Domain: f.domain(), Operator: operator, Agents: jobs.Agents{Image: f.agentImage, Version: version, Registry: f.imageRegistry}, Concurrency: f.concurrency,
 		Namespaces: f.namespaces,
 	}
-	if err := controller.Add(mgr, options); err != nil {
+	if err := manager.Add(mgr, options); err != nil {
 		return err
 	}
 	if webhooks != nil {
-		if err := f.webhook.addTo(mgr, keeper, &observe.Observer{Domain: options.Domain, Operator: operator, Now: time.Now}); err != nil {
+		if err := f.webhook.addTo(mgr, keeper, &kube.Reader{Domain: options.Domain, Operator: operator, Now: time.Now}); err != nil {
 			return err
 		}
 	}
@@ -158,15 +158,15 @@ func (f *managerFlags) setLogger() error {
 func readableTime(config *zapcore.EncoderConfig) { config.EncodeTime = zapcore.RFC3339NanoTimeEncoder }
 
 // operator are the operator's own pods.
-func (f *managerFlags) operator() (render.Operator, error) {
+func (f *managerFlags) operator() (resources.Operator, error) {
 	own, err := labels.ConvertSelectorToLabelsMap(f.ownLabels)
 	if err != nil {
-		return render.Operator{}, fmt.Errorf("--operator-labels=%q are not labels: use key=value,key=value: %w", f.ownLabels, err)
+		return resources.Operator{}, fmt.Errorf("--operator-labels=%q are not labels: use key=value,key=value: %w", f.ownLabels, err)
 	}
 	if len(own) > 0 && f.ownNamespace == "" {
-		return render.Operator{}, fmt.Errorf("--operator-labels=%q are those of pods in no namespace: set --operator-namespace, or POD_NAMESPACE", f.ownLabels)
+		return resources.Operator{}, fmt.Errorf("--operator-labels=%q are those of pods in no namespace: set --operator-namespace, or POD_NAMESPACE", f.ownLabels)
 	}
-	return render.Operator{Namespace: f.ownNamespace, Labels: own, Registry: f.imageRegistry}, nil
+	return resources.Operator{Namespace: f.ownNamespace, Labels: own, Registry: f.imageRegistry}, nil
 }
 
 func (f *managerFlags) domain() string {

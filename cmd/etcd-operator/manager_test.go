@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
 func TestDomainOf(t *testing.T) {
@@ -42,12 +42,12 @@ func TestDomainFlagComesFirst(t *testing.T) {
 func TestOwnPods(t *testing.T) {
 	for name, test := range map[string]struct {
 		pod, flags string
-		want       render.Operator
+		want       resources.Operator
 	}{
-		"as the chart says it":  {"operators", "--operator-labels=app.kubernetes.io/name=etcd-operator,app=b", render.Operator{Namespace: "operators", Labels: map[string]string{"app.kubernetes.io/name": "etcd-operator", "app": "b"}}},
-		"without labels":        {"operators", "", render.Operator{Namespace: "operators", Labels: map[string]string{}}},
-		"somewhere else":        {"operators", "--operator-namespace=elsewhere", render.Operator{Namespace: "elsewhere", Labels: map[string]string{}}},
-		"outside of Kubernetes": {"", "", render.Operator{Labels: map[string]string{}}},
+		"as the chart says it":  {"operators", "--operator-labels=app.kubernetes.io/name=etcd-operator,app=b", resources.Operator{Namespace: "operators", Labels: map[string]string{"app.kubernetes.io/name": "etcd-operator", "app": "b"}}},
+		"without labels":        {"operators", "", resources.Operator{Namespace: "operators", Labels: map[string]string{}}},
+		"somewhere else":        {"operators", "--operator-namespace=elsewhere", resources.Operator{Namespace: "elsewhere", Labels: map[string]string{}}},
+		"outside of Kubernetes": {"", "", resources.Operator{Labels: map[string]string{}}},
 	} {
 		t.Setenv("POD_NAMESPACE", test.pod)
 		f := &managerFlags{}

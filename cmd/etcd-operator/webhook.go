@@ -11,7 +11,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	webhookserver "sigs.k8s.io/controller-runtime/pkg/webhook"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/webhook"
 )
 
@@ -54,12 +54,12 @@ func (f *webhookFlags) server(namespace string) (webhookserver.Server, *webhook.
 }
 
 // addTo adds the webhook, and who keeps its certificate, to a manager.
-func (f *webhookFlags) addTo(mgr ctrl.Manager, keeper *webhook.CertificateKeeper, observer *observe.Observer) error {
+func (f *webhookFlags) addTo(mgr ctrl.Manager, keeper *webhook.CertificateKeeper, reader *kube.Reader) error {
 	live, err := webhook.Client(mgr)
 	if err != nil {
 		return err
 	}
-	observer.Cache, observer.Live = live, live
+	reader.Cache, reader.Live = live, live
 	if keeper != nil {
 		if keeper.Client, err = webhook.Client(mgr); err != nil {
 			return err
@@ -68,5 +68,5 @@ func (f *webhookFlags) addTo(mgr ctrl.Manager, keeper *webhook.CertificateKeeper
 			return err
 		}
 	}
-	return webhook.Webhook{Scheme: mgr.GetScheme(), Observer: observer, Operator: f.operator}.Add(mgr)
+	return webhook.Webhook{Scheme: mgr.GetScheme(), Reader: reader, Operator: f.operator}.Add(mgr)
 }

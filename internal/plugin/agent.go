@@ -19,7 +19,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -43,7 +44,7 @@ func (k *kube) agentImage(ctx context.Context, given string) (string, error) {
 	var all, archivers appsv1.DeploymentList
 	if err := k.List(ctx, &all, operatorLabels); err != nil {
 		// Not everybody may look into other namespaces. An archiver or a mirror has the same image.
-		if failed := k.List(ctx, &archivers, client.InNamespace(k.namespace), client.HasLabels{render.LabelAgentOf}); failed != nil || len(archivers.Items) == 0 {
+		if failed := k.List(ctx, &archivers, client.InNamespace(k.namespace), client.HasLabels{resources.LabelAgentOf}); failed != nil || len(archivers.Items) == 0 {
 			return "", fmt.Errorf("looking for the operator's image: %w; ask those for it who look after the operator, and give it with --image", err)
 		}
 		all = archivers
@@ -57,7 +58,7 @@ func (k *kube) agentImage(ctx context.Context, given string) (string, error) {
 // runAgent has an agent list the store of a backup, and is what it has found.
 func (k *kube) runAgent(ctx context.Context, backup *v1alpha1.EtcdBackup, image, prefix string) ([]task.Found, error) {
 	name := "etcd-list-" + strings.ToLower(rand.Text()[:8])
-	built := render.Agent{
+	built := jobs.Agent{
 		Owner: metav1.OwnerReference{Name: name}, Namespace: k.namespace, Name: name, Image: image,
 		Store: *backup.Spec.Store, Spec: ptr.Deref(backup.Spec.Agent, v1alpha1.AgentSpec{}), Task: task.Task{Kind: task.List, Name: prefix},
 	}
@@ -98,7 +99,7 @@ func (k *kube) readFound(ctx context.Context, pod *corev1.Pod) ([]task.Found, er
 }
 
 func (k *kube) readLog(ctx context.Context, pod *corev1.Pod) ([]task.Found, error) {
-	lines, err := k.set.CoreV1().Pods(k.namespace).GetLogs(pod.Name, &corev1.PodLogOptions{Container: render.AgentContainer}).DoRaw(ctx)
+	lines, err := k.set.CoreV1().Pods(k.namespace).GetLogs(pod.Name, &corev1.PodLogOptions{Container: jobs.AgentContainer}).DoRaw(ctx)
 	if err != nil {
 		return nil, fmt.Errorf("reading what pod %s/%s has written: %w", pod.Namespace, pod.Name, orCause(ctx, err))
 	}

@@ -12,7 +12,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/catalog"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -100,9 +101,9 @@ func (k *kube) checkArchive(ctx context.Context, cluster *v1alpha1.EtcdCluster, 
 func (k *kube) archived(ctx context.Context, cluster *v1alpha1.EtcdCluster, backup *v1alpha1.EtcdBackup) (archived []task.FoundArchive, err error) {
 	ctx, cancel := context.WithTimeoutCause(ctx, lookupLimit, fmt.Errorf("it takes longer than %s", lookupLimit))
 	defer cancel()
-	built := render.Backup{EtcdBackup: backup.DeepCopy()}
+	built := catalog.Backup{EtcdBackup: backup.DeepCopy()}
 	if backup.Spec.ClusterRef.Name == cluster.Name {
-		built.Cluster = render.Cluster{EtcdCluster: cluster}
+		built.Cluster = resources.Cluster{EtcdCluster: cluster}
 	}
 	if backup.Status.Path == "" || built.Store() == nil {
 		return nil, fmt.Errorf("EtcdBackup %s/%s is not in a store yet", backup.Namespace, backup.Name)

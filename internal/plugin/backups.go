@@ -20,8 +20,10 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/catalog"
 	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -85,7 +87,7 @@ func (p *storeFlags) backup(ctx context.Context, k *kube, name string) (*v1alpha
 		return nil, fmt.Errorf("EtcdCluster %s/%s has no spec.backup: say with --store where its backups are", k.namespace, p.cluster)
 	}
 	backup.Spec.Store, backup.Spec.Encryption = &cluster.Spec.Backup.Store, cluster.Spec.Backup.Encryption
-	backup.Spec.Agent = p.agent(render.Backup{EtcdBackup: backup, Cluster: render.Cluster{EtcdCluster: cluster}}.AgentSpec())
+	backup.Spec.Agent = p.agent(catalog.Backup{EtcdBackup: backup, Cluster: resources.Cluster{EtcdCluster: cluster}}.AgentSpec())
 	return backup, nil
 }
 
@@ -195,7 +197,7 @@ func knownAs(ctx context.Context, k *kube, store *v1alpha1.BackupStore) (map[str
 	}
 	known := map[string]string{}
 	for i := range all.Items {
-		if backup := &all.Items[i]; render.SameStore(backup.Status.Store, store) {
+		if backup := &all.Items[i]; jobs.SameStore(backup.Status.Store, store) {
 			known[backup.Status.Path] = strings.TrimPrefix(known[backup.Status.Path]+", "+describeKnown(backup), ", ")
 		}
 	}

@@ -20,9 +20,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kinds"
 	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kinds"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -93,7 +94,7 @@ func TestStoreInAFileHasDefaults(t *testing.T) {
 	if err != nil || !strings.Contains(string(definition), "default: "+defaultRegion+"\n") {
 		t.Errorf("%s is not the default of the definition: %v", defaultRegion, err)
 	}
-	if to := render.StoreOf(*backup.Spec.Store).Described.S3; to.Region != defaultRegion || to.Endpoint != "https://s3.dualstack.us-east-1.amazonaws.com" {
+	if to := jobs.StoreOf(*backup.Spec.Store).Described.S3; to.Region != defaultRegion || to.Endpoint != "https://s3.dualstack.us-east-1.amazonaws.com" {
 		t.Errorf("%+v", to)
 	}
 }
@@ -221,7 +222,7 @@ func TestImageOfAgents(t *testing.T) {
 		made.Spec.Template.Spec.Containers = []corev1.Container{{Image: image}}
 		return made
 	}
-	archiver := deployment("demo-archiver", "operator:v1", map[string]string{render.LabelAgentOf: "demo"})
+	archiver := deployment("demo-archiver", "operator:v1", map[string]string{resources.LabelAgentOf: "demo"})
 	for want, k := range map[string]*kube{"operator:v1": kubeWith(t, deployment("web", "web", nil), archiver), "": kubeWith(t)} {
 		k.Client = interceptor.NewClient(k.Client.(client.WithWatch), interceptor.Funcs{
 			List: func(ctx context.Context, under client.WithWatch, list client.ObjectList, options ...client.ListOption) error {

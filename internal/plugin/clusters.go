@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
 // onCluster runs a command on the cluster that its first argument names.
@@ -66,7 +66,7 @@ func nameOf(kind, typed string) string {
 
 // memberNamed is the member of a cluster that is meant by its name, or by that of its pod.
 func memberNamed(cluster *v1alpha1.EtcdCluster, typed string) string {
-	return render.Cluster{EtcdCluster: cluster}.MemberNamed(typed)
+	return resources.Cluster{EtcdCluster: cluster}.MemberNamed(typed)
 }
 
 // resize sets the size of a cluster.

@@ -17,9 +17,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	archiverctrl "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/archiver"
+	archiverplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/archiver/plan"
 	migrationplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration/plan"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/status"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -75,7 +75,7 @@ func compactCommand(access *access) *cobra.Command {
 
 // needsHistory says why the earlier versions of a cluster's keys are needed still, and until when.
 func needsHistory(cluster *v1alpha1.EtcdCluster) string {
-	if c := meta.FindStatusCondition(cluster.Status.Conditions, status.Archived); c != nil && c.Status != metav1.ConditionTrue {
+	if c := meta.FindStatusCondition(cluster.Status.Conditions, archiverplan.Archived); c != nil && c.Status != metav1.ConditionTrue {
 		return "its continuous archive is behind (" + c.Message + "), and would miss changes for ever; wait until it is not"
 	}
 	if c := meta.FindStatusCondition(cluster.Status.Conditions, migrationplan.Mirrored); c != nil && c.Status != metav1.ConditionTrue {
@@ -101,7 +101,7 @@ func (k *kube) awaitArchive(ctx context.Context, cluster *v1alpha1.EtcdCluster, 
 	case <-time.After(lag):
 	}
 	archiver := &appsv1.Deployment{}
-	if err := k.Get(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: render.ArchiverName(cluster.Name)}, archiver); err != nil {
+	if err := k.Get(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: archiverctrl.ArchiverName(cluster.Name)}, archiver); err != nil {
 		return fmt.Errorf("looking whether the continuous archive has all changes: %w; --force does not look", err)
 	}
 	if archiver.Status.ReadyReplicas == 0 {

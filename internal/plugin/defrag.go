@@ -11,7 +11,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
 func defragCommand(access *access) *cobra.Command {
@@ -19,7 +19,7 @@ func defragCommand(access *access) *cobra.Command {
 	command := &cobra.Command{
 		Use:   "defrag CLUSTER",
 		Short: "Has the operator give free space in the databases back to the disks",
-		Long: "Has the operator give free space in the databases back to the disks, by the annotation " + render.AnnotationDefragment + ". " +
+		Long: "Has the operator give free space in the databases back to the disks, by the annotation " + resources.AnnotationDefragment + ". " +
 			"Members do that at a restart, one at a time. The cluster serves meanwhile, unless it has a single member.",
 		Example:           "  kubectl etcd defrag demo",
 		Args:              cobra.ExactArgs(1),
@@ -33,7 +33,7 @@ func defragCommand(access *access) *cobra.Command {
 			}
 			request := time.Now().UTC().Format(time.RFC3339)
 			err := k.change(ctx, cluster.Name, func(cluster *v1alpha1.EtcdCluster) error {
-				metav1.SetMetaDataAnnotation(&cluster.ObjectMeta, render.AnnotationDefragment, request)
+				metav1.SetMetaDataAnnotation(&cluster.ObjectMeta, resources.AnnotationDefragment, request)
 				return nil
 			})
 			if err != nil {

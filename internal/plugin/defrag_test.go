@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
 func TestDefrag(t *testing.T) {
@@ -20,7 +20,7 @@ func TestDefrag(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := time.Parse(time.RFC3339, cluster.Annotations[render.AnnotationDefragment]); err != nil {
+	if _, err := time.Parse(time.RFC3339, cluster.Annotations[resources.AnnotationDefragment]); err != nil {
 		t.Error(err)
 	}
 	for name, why := range map[string]string{"asleep": "its spec.size is 0 and no member runs", "in-memory": "would lose the data"} {

@@ -30,7 +30,8 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/tls/certificates"
 )
 
 // interrupts is the answer to a command that lasts until somebody presses Ctrl-C, which happens at once.
@@ -347,7 +348,7 @@ func TestShellLogsIn(t *testing.T) {
 		t.Errorf("the pod has the image %s, and not that of the members, which nodes can pull", image)
 	}
 	mounted := made.Spec.Template.Spec.Volumes[0].Secret.SecretName
-	if !slices.ContainsFunc(render.Cluster{EtcdCluster: demo}.Certificates(state.PlaneClient), func(c render.Certificate) bool { return c.Secret == mounted }) {
+	if !slices.ContainsFunc(certificates.Certificates(resources.Cluster{EtcdCluster: demo}, state.PlaneClient), func(c certificates.Certificate) bool { return c.Secret == mounted }) {
 		t.Errorf("the pod would wait for the Secret %s, which nobody makes", mounted)
 	}
 	variables := map[string]string{}

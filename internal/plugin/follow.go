@@ -12,7 +12,7 @@ import (
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plainly"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/errtext"
 )
 
 // lookInterval is the time between two looks at an object that is waited for.
@@ -44,7 +44,7 @@ func (k *kube) follow(ctx context.Context, object client.Object, name string, ti
 		case apierrors.IsNotFound(err), apierrors.IsForbidden(err), apierrors.IsUnauthorized(err):
 			return fmt.Errorf("looking at %s: %w", name, err)
 		case ctx.Err() == nil: // The API server may be away for minutes, as while it is upgraded. The operator goes on then.
-			now = step{doing: "Kubernetes does not say how far it is, and is asked again: " + plainly.Say(err)}
+			now = step{doing: "Kubernetes does not say how far it is, and is asked again: " + errtext.Line(err)}
 		}
 		if now.failed {
 			return fmt.Errorf("%s: %s", name, now.doing)

@@ -13,7 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
 // follower prints what the members of a cluster write, as they write it.
@@ -65,7 +65,7 @@ func (f *follower) begin(pod *corev1.Pod) *followedLog {
 	defer f.mutex.Unlock()
 	for i := range pod.Status.ContainerStatuses {
 		s := &pod.Status.ContainerStatuses[i]
-		if s.Name != render.ContainerName || s.ContainerID == "" {
+		if s.Name != resources.ContainerName || s.ContainerID == "" {
 			continue
 		}
 		log, known := f.logs[s.ContainerID]
@@ -88,7 +88,7 @@ func (f *follower) read(ctx context.Context, pod *corev1.Pod, log *followedLog, 
 	if !printed.IsZero() {
 		options.TailLines, options.SinceSeconds, options.SinceTime = nil, nil, &metav1.Time{Time: printed}
 	}
-	member := pod.Labels[render.LabelMember]
+	member := pod.Labels[resources.LabelMember]
 	err := f.lines(ctx, pod, options, func(line string) {
 		f.mutex.Lock()
 		defer f.mutex.Unlock()

@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
 // logFlags say which lines are wanted.
@@ -55,7 +55,7 @@ func logsCommand(access *access) *cobra.Command {
 
 // options are those for the log of a member. Each line comes with its time.
 func (f *logFlags) options() *corev1.PodLogOptions {
-	options := &corev1.PodLogOptions{Container: render.ContainerName, Timestamps: true}
+	options := &corev1.PodLogOptions{Container: resources.ContainerName, Timestamps: true}
 	if f.tail >= 0 {
 		options.TailLines = &f.tail
 	}
@@ -68,7 +68,7 @@ func (f *logFlags) options() *corev1.PodLogOptions {
 // memberPods are the pods of a cluster that run a member.
 func (k *kube) memberPods(ctx context.Context, cluster *v1alpha1.EtcdCluster) ([]corev1.Pod, error) {
 	var pods corev1.PodList
-	err := k.List(ctx, &pods, client.InNamespace(cluster.Namespace), client.MatchingLabels{render.LabelCluster: cluster.Name}, client.HasLabels{render.LabelMember})
+	err := k.List(ctx, &pods, client.InNamespace(cluster.Namespace), client.MatchingLabels{resources.LabelCluster: cluster.Name}, client.HasLabels{resources.LabelMember})
 	if err != nil {
 		return nil, err
 	}
@@ -98,7 +98,7 @@ func (k *kube) printLogs(ctx context.Context, cluster *v1alpha1.EtcdCluster, fla
 			problems = append(problems, fmt.Errorf("the log of pod %s/%s: %w", pods[i].Namespace, pods[i].Name, err))
 			continue
 		}
-		lines = append(lines, parseLog(pods[i].Labels[render.LabelMember], content)...)
+		lines = append(lines, parseLog(pods[i].Labels[resources.LabelMember], content)...)
 	}
 	slices.SortStableFunc(lines, func(a, b logLine) int { return a.at.Compare(b.at) })
 	for _, line := range lines {

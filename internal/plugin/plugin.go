@@ -8,13 +8,12 @@ import (
 
 	"github.com/spf13/cobra"
 	"k8s.io/client-go/kubernetes"
-	// The ways to log in that a kubeconfig may name, such as oidc.
 	_ "k8s.io/client-go/plugin/pkg/client/auth"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kinds"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kinds"
 )
 
 // Command is the plugin. Its flags for reaching Kubernetes are those of kubectl.

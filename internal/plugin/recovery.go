@@ -8,8 +8,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/duration"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/status"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/catalog"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
 // recovery is what would be lost, and for how long nobody would be served, if all volumes were.
@@ -25,15 +25,15 @@ type recovery struct {
 // recoveryOf reads it from what the operator has written. Only a backup that was restored counts, on trial or in earnest, and what the archiver has reported as stored.
 func recoveryOf(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup, now time.Time) recovery {
 	var known recovery
-	tried := status.TriedBackups(cluster, made)
-	if latest := status.LatestBackup(cluster, tried); latest != nil {
+	tried := catalog.TriedBackups(cluster, made)
+	if latest := catalog.LatestBackup(cluster, tried); latest != nil {
 		known.Point, known.From = latest.Status.CompletedAt, "EtcdBackup "+latest.Name
 	}
-	progress := status.ArchiveProgress(cluster)
-	if progress != nil && status.BesideArchive(cluster, tried) != nil && (known.Point == nil || known.Point.Before(progress.CompleteUntil)) {
+	progress := catalog.ArchiveProgress(cluster)
+	if progress != nil && catalog.BesideArchive(cluster, tried) != nil && (known.Point == nil || known.Point.Before(progress.CompleteUntil)) {
 		known.Point, known.From = progress.CompleteUntil, "the continuous archive"
 	}
-	if (render.Cluster{EtcdCluster: cluster}).Mirrors() { // Clients write there.
+	if (resources.Cluster{EtcdCluster: cluster}).Mirrors() { // Clients write there.
 		known.Point, known.From = &metav1.Time{Time: now}, "the etcd that it mirrors"
 	}
 	if said := cluster.Status.Backup; said != nil {

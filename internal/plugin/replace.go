@@ -12,7 +12,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
 func replaceCommand(access *access) *cobra.Command {
@@ -20,7 +20,7 @@ func replaceCommand(access *access) *cobra.Command {
 	command := &cobra.Command{
 		Use:   "replace CLUSTER MEMBER",
 		Short: "Has the operator put a new member in the place of one",
-		Long: "Has the operator put a new member in the place of one, whatever its state, by the annotation " + render.AnnotationReplaceMembers + ". " +
+		Long: "Has the operator put a new member in the place of one, whatever its state, by the annotation " + resources.AnnotationReplaceMembers + ". " +
 			"The operator waits as long as the others would not be a majority that serves.",
 		Example:           "  kubectl etcd replace demo demo-1",
 		Args:              cobra.ExactArgs(2),
@@ -35,7 +35,7 @@ func replaceCommand(access *access) *cobra.Command {
 					return err
 				}
 				fmt.Fprintf(out, "etcdcluster/%s: %s is replaced. To stop that: kubectl annotate etcdcluster %s --namespace %s %s-\n",
-					cluster.Name, member, cluster.Name, k.namespace, render.AnnotationReplaceMembers)
+					cluster.Name, member, cluster.Name, k.namespace, resources.AnnotationReplaceMembers)
 				return waits.forCluster(ctx, k, cluster, out, func(cluster *v1alpha1.EtcdCluster) string {
 					if slices.Contains(membersOf(cluster), member) {
 						return "member " + member + " is still there"
@@ -57,13 +57,13 @@ func (k *kube) replace(ctx context.Context, name, member string) error {
 			return noMember(cluster, member)
 		}
 		asked := []string{member}
-		for _, other := range strings.Split(cluster.Annotations[render.AnnotationReplaceMembers], ",") {
+		for _, other := range strings.Split(cluster.Annotations[resources.AnnotationReplaceMembers], ",") {
 			if other = memberNamed(cluster, strings.TrimSpace(other)); slices.Contains(members, other) && other != member {
 				asked = append(asked, other)
 			}
 		}
 		slices.Sort(asked)
-		metav1.SetMetaDataAnnotation(&cluster.ObjectMeta, render.AnnotationReplaceMembers, strings.Join(asked, ","))
+		metav1.SetMetaDataAnnotation(&cluster.ObjectMeta, resources.AnnotationReplaceMembers, strings.Join(asked, ","))
 		return nil
 	})
 }

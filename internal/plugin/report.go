@@ -23,7 +23,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
 // reportLines is how much of each log a report has.
@@ -48,7 +48,7 @@ func reportCommand(access *access) *cobra.Command {
 				return err
 			}
 			r := &report{kube: k, cluster: cluster, zip: zip.NewWriter(to), out: out, version: access.version, names: []string{
-				cluster.Name, render.DataVolume + "-" + cluster.Name, render.WALVolume + "-" + cluster.Name,
+				cluster.Name, resources.DataVolume + "-" + cluster.Name, resources.WALVolume + "-" + cluster.Name,
 			}}
 			err = errors.Join(r.write(ctx), r.zip.Close(), to.Close())
 			if ctx.Err() != nil {
@@ -89,16 +89,16 @@ var reported = []struct {
 	kind  schema.GroupVersionKind
 	label string
 }{
-	{appsv1.SchemeGroupVersion.WithKind("StatefulSet"), render.LabelCluster},
-	{corev1.SchemeGroupVersion.WithKind("Pod"), render.LabelCluster},
-	{corev1.SchemeGroupVersion.WithKind("PersistentVolumeClaim"), render.LabelCluster},
-	{corev1.SchemeGroupVersion.WithKind("ConfigMap"), render.LabelCluster},
-	{corev1.SchemeGroupVersion.WithKind("Service"), render.LabelCluster},
-	{schema.GroupVersionKind{Group: "policy", Version: "v1", Kind: "PodDisruptionBudget"}, render.LabelCluster},
-	{schema.GroupVersionKind{Group: "networking.k8s.io", Version: "v1", Kind: "NetworkPolicy"}, render.LabelCluster},
-	{schema.GroupVersionKind{Group: "batch", Version: "v1", Kind: "Job"}, render.LabelAgentOf},
-	{corev1.SchemeGroupVersion.WithKind("Pod"), render.LabelAgentOf},
-	{appsv1.SchemeGroupVersion.WithKind("Deployment"), render.LabelAgentOf},
+	{appsv1.SchemeGroupVersion.WithKind("StatefulSet"), resources.LabelCluster},
+	{corev1.SchemeGroupVersion.WithKind("Pod"), resources.LabelCluster},
+	{corev1.SchemeGroupVersion.WithKind("PersistentVolumeClaim"), resources.LabelCluster},
+	{corev1.SchemeGroupVersion.WithKind("ConfigMap"), resources.LabelCluster},
+	{corev1.SchemeGroupVersion.WithKind("Service"), resources.LabelCluster},
+	{schema.GroupVersionKind{Group: "policy", Version: "v1", Kind: "PodDisruptionBudget"}, resources.LabelCluster},
+	{schema.GroupVersionKind{Group: "networking.k8s.io", Version: "v1", Kind: "NetworkPolicy"}, resources.LabelCluster},
+	{schema.GroupVersionKind{Group: "batch", Version: "v1", Kind: "Job"}, resources.LabelAgentOf},
+	{corev1.SchemeGroupVersion.WithKind("Pod"), resources.LabelAgentOf},
+	{appsv1.SchemeGroupVersion.WithKind("Deployment"), resources.LabelAgentOf},
 }
 
 func (r *report) write(ctx context.Context) error {
@@ -126,7 +126,7 @@ func (r *report) write(ctx context.Context) error {
 		r.lacks("the pods of the members", err)
 	}
 	for i := range pods {
-		if err := r.logs(ctx, &pods[i], render.ContainerName); err != nil {
+		if err := r.logs(ctx, &pods[i], resources.ContainerName); err != nil {
 			return err
 		}
 	}

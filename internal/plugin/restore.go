@@ -12,9 +12,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/catalog"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/status"
 )
 
 // restoreFlags say what is restored, and how.
@@ -115,7 +115,7 @@ func (k *kube) backupToRestore(ctx context.Context, cluster *v1alpha1.EtcdCluste
 		if err := k.List(ctx, &made, client.InNamespace(cluster.Namespace)); err != nil {
 			return nil, err
 		}
-		if newest := status.BesideArchive(cluster, made.Items); newest != nil {
+		if newest := catalog.BesideArchive(cluster, made.Items); newest != nil {
 			return newest, nil
 		}
 		return nil, fmt.Errorf("EtcdCluster %s/%s has no EtcdBackup, by which its archive is found: name one of the same store with --from, make one with kubectl etcd backup, or "+

@@ -15,7 +15,8 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/auth"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
 // etcdctlProgram is where the etcd image has it.
@@ -49,9 +50,9 @@ func (k *kube) openSession(ctx context.Context, cluster *v1alpha1.EtcdCluster, m
 	for i := range pods {
 		runs := false
 		for _, container := range pods[i].Status.ContainerStatuses {
-			runs = runs || container.Name == render.ContainerName && container.State.Running != nil
+			runs = runs || container.Name == resources.ContainerName && container.State.Running != nil
 		}
-		is := pods[i].Labels[render.LabelMember]
+		is := pods[i].Labels[resources.LabelMember]
 		if runs && (found == "" || is == cmp.Or(member, cluster.Status.Leader)) {
 			found = is
 		}
@@ -66,7 +67,7 @@ func (k *kube) openSession(ctx context.Context, cluster *v1alpha1.EtcdCluster, m
 	if auth := cluster.Status.Auth; auth != nil && auth.Mode == v1alpha1.AuthEnabled {
 		return k.openAsRoot(ctx, cluster, member, pods)
 	}
-	return &session{kube: k, pod: render.PodName(found), container: render.ContainerName, close: func() {}}, nil
+	return &session{kube: k, pod: resources.PodName(found), container: resources.ContainerName, close: func() {}}, nil
 }
 
 // run runs etcdctl.
@@ -80,7 +81,7 @@ func (k *kube) openAsRoot(ctx context.Context, cluster *v1alpha1.EtcdCluster, me
 	// The operator may have members pull their image from another registry than the spec says. That is the one that nodes reach.
 	for i := range pods {
 		for _, container := range pods[i].Spec.Containers {
-			if container.Name == render.ContainerName {
+			if container.Name == resources.ContainerName {
 				job.Spec.Template.Spec.Containers[0].Image = container.Image
 			}
 		}
@@ -104,10 +105,10 @@ func (k *kube) openAsRoot(ctx context.Context, cluster *v1alpha1.EtcdCluster, me
 
 // sessionJob is a pod that does nothing but wait, until etcdctl is run in it. All that is secret it gets from Secrets by name.
 func sessionJob(cluster *v1alpha1.EtcdCluster, member string) *batchv1.Job {
-	built := render.Cluster{EtcdCluster: cluster}
+	built := resources.Cluster{EtcdCluster: cluster}
 	endpoints := cluster.Status.Endpoints[min(1, len(cluster.Status.Endpoints)):] // The first one is that of the Service.
 	for _, endpoint := range endpoints {
-		if strings.Contains(endpoint, "://"+render.PodName(member)+".") {
+		if strings.Contains(endpoint, "://"+resources.PodName(member)+".") {
 			endpoints = []string{endpoint}
 			break
 		}
@@ -120,7 +121,7 @@ func sessionJob(cluster *v1alpha1.EtcdCluster, member string) *batchv1.Job {
 			{Name: "ETCDCTL_ENDPOINTS", Value: strings.Join(endpoints, ",")},
 			{Name: "ETCDCTL_USER", Value: "root"},
 			{Name: "ETCDCTL_PASSWORD", ValueFrom: &corev1.EnvVarSource{SecretKeyRef: &corev1.SecretKeySelector{
-				LocalObjectReference: corev1.LocalObjectReference{Name: root}, Key: render.KeyPassword,
+				LocalObjectReference: corev1.LocalObjectReference{Name: root}, Key: auth.KeyPassword,
 			}}},
 		},
 		TerminationMessagePolicy: corev1.TerminationMessageFallbackToLogsOnError,
@@ -143,7 +144,7 @@ func sessionJob(cluster *v1alpha1.EtcdCluster, member string) *batchv1.Job {
 		pod.Volumes = []corev1.Volume{{Name: "tls", VolumeSource: corev1.VolumeSource{Secret: &corev1.SecretVolumeSource{SecretName: built.OperatorSecret()}}}}
 	}
 	pod.Containers = []corev1.Container{container}
-	labels := map[string]string{render.LabelAgentOf: cluster.Name} // NetworkPolicies let agents in.
+	labels := map[string]string{resources.LabelAgentOf: cluster.Name} // NetworkPolicies let agents in.
 	return &batchv1.Job{
 		ObjectMeta: metav1.ObjectMeta{Namespace: cluster.Namespace, Name: "etcdctl-" + strings.ToLower(rand.Text()[:8]), Labels: labels},
 		Spec: batchv1.JobSpec{

@@ -17,15 +17,16 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/notify"
+	archiverplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/archiver/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/catalog"
 	drillplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/drill/plan"
 	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/schedule"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	migrationplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/notification/notify"
 	notificationplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/notification/plan"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/status"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
 // questions are what conditions answer, in the order in which people ask. Conditions that are not here are shown by their type.
@@ -37,7 +38,7 @@ var questions = []struct{ condition, question string }{
 	{state.SpaceAvailable, "Databases have space"},
 	{state.MembersSpread, "Members are spread"},
 	{schedule.BackedUp, "Last backup is stored"},
-	{status.Archived, "All changes are archived"},
+	{archiverplan.Archived, "All changes are archived"},
 	{migrationplan.Mirrored, "All data is mirrored"},
 	{drillplan.Drilled, "Last drill succeeded"},
 	{notificationplan.Notified, "Notifications arrive"},
@@ -155,7 +156,7 @@ func summarize(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup) summar
 	return summary{
 		Namespace: cluster.Namespace, Name: cluster.Name, Phase: said.Phase, Ready: said.Ready, Version: said.Version, Leader: said.Leader,
 		Members: append([]v1alpha1.MemberStatus{}, said.Members...), DBSize: said.DBSize,
-		Quota:    *resource.NewQuantity(render.Cluster{EtcdCluster: cluster}.LargestDatabase(), resource.BinarySI),
+		Quota:    *resource.NewQuantity(resources.Cluster{EtcdCluster: cluster}.LargestDatabase(), resource.BinarySI),
 		NextStep: nextStep(cluster), NewestBackup: newestBackup(cluster, made), Recovery: recoveryOf(cluster, made, time.Now()),
 		Conditions: append([]metav1.Condition{}, said.Conditions...), UpToDate: said.ObservedGeneration == cluster.Generation,
 	}
@@ -172,7 +173,7 @@ func nextStep(cluster *v1alpha1.EtcdCluster) string {
 
 // newestBackup tells of the newest backup that can be restored.
 func newestBackup(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup) *backupSummary {
-	newest := status.NewestBackup(cluster, made)
+	newest := catalog.NewestBackup(cluster, made)
 	if newest == nil {
 		return nil
 	}

@@ -15,7 +15,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
 func TestStatus(t *testing.T) {
@@ -157,7 +157,7 @@ func TestRecovery(t *testing.T) {
 		}
 	}
 	// A revision was restored since. No backup has just that, but the archive goes on.
-	cluster.Status.ClusterID, cluster.Annotations = "c2", map[string]string{render.AnnotationOrigin: `{"clusterIDs":["c2"],"backup":"b","path":"default/demo/uid-1/b","revision":7}`}
+	cluster.Status.ClusterID, cluster.Annotations = "c2", map[string]string{resources.AnnotationOrigin: `{"clusterIDs":["c2"],"backup":"b","path":"default/demo/uid-1/b","revision":7}`}
 	for id, want := range map[string]string{"c2": "at most the last 40s, by the continuous archive", "c1": "everything: there is no backup that was restored on trial"} {
 		cluster.Status.Archive.ClusterID = id
 		if known := recoveryOf(cluster, []v1alpha1.EtcdBackup{tried}, now); known.loss(now) != want {
@@ -170,7 +170,7 @@ func TestRecovery(t *testing.T) {
 func TestRecoveryOfAMirror(t *testing.T) {
 	now, cluster := time.Now(), clusterOf("demo", 3)
 	cluster.Spec.Bootstrap = &v1alpha1.BootstrapSpec{Source: &v1alpha1.ExternalEtcd{}}
-	cluster.Annotations = map[string]string{render.AnnotationMirrors: ""}
+	cluster.Annotations = map[string]string{resources.AnnotationMirrors: ""}
 	if known := recoveryOf(cluster, nil, now); known.loss(now) != "at most the last 0s, by the etcd that it mirrors" {
 		t.Error(known.loss(now))
 	}

@@ -21,7 +21,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
 // annotationLastApplied is where kubectl apply notes what it has applied, to see what a file no longer has.
@@ -128,7 +128,7 @@ func asApplied(object, live *unstructured.Unstructured) (client.Patch, []client.
 		return nil, nil, err
 	}
 	for _, entry := range live.GetManagedFields() {
-		if entry.Operation == metav1.ManagedFieldsOperationApply && entry.Subresource == "" && entry.Manager != render.FieldManager {
+		if entry.Operation == metav1.ManagedFieldsOperationApply && entry.Subresource == "" && entry.Manager != resources.FieldManager {
 			return client.RawPatch(types.ApplyPatchType, modified), []client.PatchOption{client.FieldOwner(entry.Manager), client.ForceOwnership}, nil
 		}
 	}

@@ -23,7 +23,7 @@ func TestEtcdctlInPods(t *testing.T) {
 		}
 		return flags
 	}
-	sample, member := flagsOf("config/samples/etcdctl.yaml"), flagsOf("internal/render/pod.go")
+	sample, member := flagsOf("config/samples/etcdctl.yaml"), flagsOf("internal/operator/resources/pod.go")
 	if !slices.Contains(sample, "--endpoints") || !slices.Contains(member, "--cacert") {
 		t.Fatalf("the sample has variables for %v, and members for %v", sample, member)
 	}

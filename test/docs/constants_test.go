@@ -30,19 +30,28 @@ func TestConstantsReference(t *testing.T) {
 				"reasons of BackedUp", "reasons of Archived", "reasons of Mirrored", "reasons of Drilled", "reasons of Notified", "reasons of an EtcdBackup", "reasons of an EtcdRestore",
 			},
 			[]string{
-				"internal/core/report.go", "internal/core/readiness.go", "internal/core/reasons.go", "internal/status/archived.go", "internal/core/mirrored.go",
-				"internal/core/schedule/condition.go", "internal/core/drills/drills.go", "internal/core/notifications/notifications.go", "internal/core/backups/report.go", "internal/observe/backup.go", "internal/core/restores/report.go",
+				"internal/operator/cluster/state/report.go",
+				"internal/operator/cluster/state/readiness.go",
+				"internal/operator/cluster/state/reasons.go",
+				"internal/operator/archiver/plan/reasons.go",
+				"internal/operator/migration/plan/reasons.go",
+				"internal/operator/backup/schedule/condition.go",
+				"internal/operator/backup/drill/plan/drills.go",
+				"internal/operator/notification/plan/notifications.go",
+				"internal/operator/backup/plan/report.go",
+				"internal/operator/backup/catalog/problems.go",
+				"internal/operator/restore/plan/report.go",
 			},
 		},
 		{
 			"docs/incidents.md",
 			[]string{"classes of failures", "severities of failures"},
-			[]string{"internal/core/classes.go"},
+			[]string{"internal/operator/cluster/state/classes.go"},
 		},
 		{
 			"docs/reference/annotations.md",
 			[]string{"annotations that people set", "annotations that people may remove", "labels that people select by"},
-			[]string{"internal/render/userlabels.go"},
+			[]string{"internal/operator/resources/userlabels.go"},
 		},
 	} {
 		found := map[string]int{}

@@ -8,7 +8,7 @@ import (
 
 	"sigs.k8s.io/yaml"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
 // scraping is what a page has people write into the configuration of Prometheus.
@@ -36,9 +36,9 @@ func TestScraping(t *testing.T) {
 	}
 	for want, labels := range map[string]map[string]string{
 		"operator-metrics": {"app.kubernetes.io/name": "etcd-operator"},
-		"etcd":             {render.LabelCluster: "demo", render.LabelMember: "demo-0"},
-		"agent-metrics":    {render.LabelAgentOf: "demo", "app.kubernetes.io/name": "etcd-archiver"},
-		"":                 {render.LabelCluster: "demo-drill", render.LabelMember: "demo-drill-0", render.LabelDrillOf: "demo"},
+		"etcd":             {resources.LabelCluster: "demo", resources.LabelMember: "demo-0"},
+		"agent-metrics":    {resources.LabelAgentOf: "demo", "app.kubernetes.io/name": "etcd-archiver"},
+		"":                 {resources.LabelCluster: "demo-drill", resources.LabelMember: "demo-drill-0", resources.LabelDrillOf: "demo"},
 	} {
 		// As Prometheus describes a pod (https://prometheus.io/docs/prometheus/latest/configuration/configuration/#pod).
 		described := map[string]string{"__meta_kubernetes_pod_container_port_name": "metrics"}

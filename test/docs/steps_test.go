@@ -16,9 +16,13 @@ import (
 // TestStepsReference: the documentation says about each step of the operator what the first sentence above its action says, and whether the
 // action describes itself as disruptive.
 func TestStepsReference(t *testing.T) {
-	files, err := filepath.Glob(root + "/internal/core/*.go")
-	if err != nil || len(files) == 0 {
-		t.Fatalf("there is no code in internal/core: %v", err)
+	var files []string
+	for _, feature := range []string{"cluster", "tls", "auth"} {
+		found, err := filepath.Glob(root + "/internal/operator/" + feature + "/plan/*.go")
+		if err != nil || len(found) == 0 {
+			t.Fatalf("internal/operator/%s/plan has no code: %v", feature, err)
+		}
+		files = append(files, found...)
 	}
 	means, disrupts := map[string]string{}, map[string]string{}
 	var steps [][2]string // Each with the name in the code that the sentence stands above.
@@ -67,7 +71,7 @@ func TestStepsReference(t *testing.T) {
 		}
 		_, does, _ := strings.Cut(new(doc.Package).Synopsis(means[step[1]]), " ")
 		if does == "" {
-			t.Errorf("internal/core does not say what %s does: write it above the type or constant", step[1])
+			t.Errorf("the plan does not say what %s does: write it above the type or constant", step[1])
 		}
 		rows = append(rows, []string{"`" + step[0] + "`", strings.TrimSuffix(does, "."), disrupts[step[1]]})
 	}

@@ -23,7 +23,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/live"
 )
 
@@ -245,11 +245,11 @@ func (c *controlPlane) changeAuthorities() {
 	trusted := func(ctx context.Context) (string, error) {
 		secret := &corev1.Secret{}
 		err := c.Get(ctx, objectKey(c.Namespace, "demo-client-tls"), secret)
-		return string(secret.Data[render.KeyAuthority]), err
+		return string(secret.Data[resources.KeyAuthority]), err
 	}
 	old, err := trusted(context.Background())
 	Expect(err).NotTo(HaveOccurred())
-	c.Annotate("demo", render.AnnotationRotateAuthorities, "1")
+	c.Annotate("demo", resources.AnnotationRotateAuthorities, "1")
 	c.Eventually("clients are told of the new authority", 2*patience, func(ctx context.Context) error {
 		now, err := trusted(ctx)
 		if err == nil && now == old {

@@ -13,7 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
 func modesOfTLS(client v1alpha1.ClientTLSMode, peer v1alpha1.PeerTLSMode) func(*v1alpha1.EtcdClusterSpec) {
@@ -45,7 +45,7 @@ var _ = Describe("A cluster in use", Label("tls"), func() {
 			if err != nil {
 				return err
 			}
-			cluster.Annotations = map[string]string{render.AnnotationRotateAuthorities: "1"}
+			cluster.Annotations = map[string]string{resources.AnnotationRotateAuthorities: "1"}
 			return l.Update(ctx, cluster)
 		})
 		l.authoritiesAreOthers(before, "demo-client-ca", "demo-peer-ca")
@@ -79,7 +79,7 @@ func (l *life) authoritiesAreOthers(before map[string]string, changed ...string)
 			if err := l.Get(ctx, objectKey(l.Namespace, leaves[secret]), &members); err != nil {
 				return err
 			}
-			if now := string(authority.Data[render.KeyCertificate]); now == before[secret] || string(members.Data[render.KeyAuthority]) != now {
+			if now := string(authority.Data[resources.KeyCertificate]); now == before[secret] || string(members.Data[resources.KeyAuthority]) != now {
 				return fmt.Errorf("%s is not there yet", secret)
 			}
 		}
@@ -94,7 +94,7 @@ func (l *life) authorities() map[string]string {
 	for _, name := range []string{"demo-client-ca", "demo-peer-ca"} {
 		var secret corev1.Secret
 		Expect(l.Get(context.Background(), objectKey(l.Namespace, name), &secret)).To(Succeed())
-		found[name] = string(secret.Data[render.KeyCertificate])
+		found[name] = string(secret.Data[resources.KeyCertificate])
 	}
 	return found
 }
@@ -102,6 +102,6 @@ func (l *life) authorities() map[string]string {
 func (l *life) startedAt(member string) time.Time {
 	GinkgoHelper()
 	var pod corev1.Pod
-	Expect(l.Get(context.Background(), objectKey(l.Namespace, render.PodName(member)), &pod)).To(Succeed())
+	Expect(l.Get(context.Background(), objectKey(l.Namespace, resources.PodName(member)), &pod)).To(Succeed())
 	return pod.Status.ContainerStatuses[0].State.Running.StartedAt.Time
 }

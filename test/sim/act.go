@@ -8,7 +8,7 @@ import (
 	tlsplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/tls/plan"
 )
 
-// Late is a decision that disrupts, with what internal/act checks when it carries it out. It can come late.
+// Late is a decision that disrupts, with what the executor checks when it carries it out. It can come late.
 type Late struct {
 	Kind LateKind
 	// Member is the one that it is about; To takes the leadership over; Via is asked.
@@ -109,7 +109,7 @@ func order(action state.Action, p *Pass) Late {
 	panic("the model does not know the action " + action.Describe().Step)
 }
 
-// carryOut carries out what disrupts, under the preconditions of internal/act. It says whether they held.
+// carryOut carries out what disrupts, under the preconditions of the executor. It says whether they held.
 func (w *World) carryOut(s *State, a Late, p *Pass) bool {
 	m := int(a.Member)
 	asks := s.serves(int(a.Via)) && !s.Nodes[a.Via].Unreachable && s.Leader != 0

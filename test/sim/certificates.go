@@ -59,7 +59,7 @@ type Known struct {
 	Lost bool
 }
 
-// known is what internal/observe makes of the Secrets. The members' one says whom to trust as well. An authority that is not
+// known is what the reader makes of the Secrets. The members' one says whom to trust as well. An authority that is not
 // trusted signs nothing. If something is gone that nobody can sign, all is made anew, unless members depend on it.
 func (s *State) known() Known {
 	c := &s.Certificates
@@ -93,7 +93,7 @@ const (
 	ownSecret     = "etcd-operator-tls"
 )
 
-// stage is how members are to talk to each other next, as internal/observe works it out from the member list; and whether the
+// stage is how members are to talk to each other next, as the reader works it out from the member list; and whether the
 // Secrets are read for that.
 func (w *World) stage(v *State) (peers state.PeerMode, read bool) {
 	if !w.Secured {
@@ -197,7 +197,7 @@ func (s *State) inUse() bool {
 // certificateWrites is of how many writes a step for certificates consists at most.
 const certificateWrites = 3
 
-// writeCertificates is internal/act's step for certificates, or as many of its writes as there are before the operator ends.
+// writeCertificates is the executor's step for certificates, or as many of its writes as there are before the operator ends.
 func (w *World) writeCertificates(s *State, seen Cluster, change tlsplan.CertificateChange, writes int, p *Pass) bool {
 	c, k := &s.Certificates, s.known()
 	if k.Lost && !w.Operator.Blind {

@@ -3,7 +3,7 @@
 // A [State] is a small model of Kubernetes and of etcd. From every state every possible next step is taken: a step of
 // the environment (a controller, the scheduler, a kubelet, an etcd process), a fault, a change by the user, or one pass
 // of the operator. A pass makes a core.Observation of the state, calls core.Decide, and carries the actions out under
-// the preconditions that internal/act has. Every state is visited once; a trace to a violation is as short as can be.
+// the preconditions that the executor has. Every state is visited once; a trace to a violation is as short as can be.
 //
 // What is modeled:
 //   - the EtcdCluster: deleted and made again under its name, its size (0 hibernates), template, CPU and memory, storage

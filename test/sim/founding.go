@@ -13,7 +13,7 @@ type Founding struct {
 	Known uint8
 }
 
-// mayFound is what internal/act checks before such a member is made.
+// mayFound is what the executor checks before such a member is made.
 func (s *State) mayFound(m int, f Founding) bool {
 	cluster := &s.Live.Cluster
 	record := cluster.Status

@@ -58,7 +58,7 @@ func (p *Pod) fails() bool { return p.Template.fails() && p.Resize == Given }
 // resizeWrites is of how many writes the change of a pod's CPU and memory consists.
 const resizeWrites = 3
 
-// resize is internal/act's change of a pod's CPU and memory, or as many of its writes as there are before the operator ends.
+// resize is the executor's change of a pod's CPU and memory, or as many of its writes as there are before the operator ends.
 func (w *World) resize(s *State, seen Cluster, a plan.ResizeMember, writes int, p *Pass) bool {
 	m := memberOf(a.Member)
 	pod, want := &s.Live.Members[m].Pod, seen.memberSpec(p.next)
@@ -114,7 +114,7 @@ func answerResize(answer Resize) func(*World, *State, int, *Pass) bool {
 	}
 }
 
-// observeResize says of a pod how its change in place goes, as internal/observe does.
+// observeResize says of a pod how its change in place goes, as the reader does.
 func observeResize(pod *Pod, want string, o *state.Pod) {
 	if pod.Resize == Unseen {
 		o.Resizing = "the kubelet has not begun"
@@ -142,13 +142,13 @@ func (w *World) misfit(c *Cluster, claim *Claim) string {
 	return ""
 }
 
-// fit compares a volume with what is wanted, as internal/observe does.
+// fit compares a volume with what is wanted, as the reader does.
 func (w *World) fit(c *Cluster, claim *Claim, o *state.Volume) {
 	o.Mismatch, o.Expandable, o.Growing = w.misfit(c, claim), !w.NoGrowth, claim.Growing
 	o.Size, o.WantedSize = gibibyte*int64(1+claim.Storage.Size), gibibyte*int64(1+c.Storage.Size)
 }
 
-// expand is internal/act's request for a larger volume.
+// expand is the executor's request for a larger volume.
 func (w *World) expand(s *State, seen Cluster, a plan.ExpandVolumes, p *Pass) bool {
 	m := memberOf(a.Member)
 	claim := &s.Live.Members[m].Claim

@@ -43,7 +43,7 @@ func (w *World) observeLoss(v *State, o *state.Observation) {
 	}
 }
 
-// goOn makes the EtcdRestore by which the operator goes on with a survivor, under the preconditions of internal/act.
+// goOn makes the EtcdRestore by which the operator goes on with a survivor, under the preconditions of the executor.
 func (w *World) goOn(s *State, a Late, p *Pass) bool {
 	r, c := &s.Restore, &s.Live.Cluster
 	stands := c.Exists && !c.Deleting && !c.Paused && c.Size > 0 && c.Holder == 0 && c.PinnedSpec.By == 0 && c.Status.Lost && c.Status.Members == a.Expect &&

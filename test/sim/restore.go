@@ -160,7 +160,7 @@ func rolledBackTo(phase string) bool {
 	return restoreplan.Begun(phase) && phase != restoreplan.Confirming
 }
 
-// makeFirst is what internal/controller's Bootstrap does.
+// makeFirst is what the bootstrap controller does.
 func makeFirst(w *World, s *State, _ int, _ *Pass) bool {
 	c := &s.Live.Cluster
 	if !c.Exists || c.Deleting || !c.awaitsFirstData() || c.isStopped() || s.Restore.Exists || int(s.Restore.Number) >= w.Restores {

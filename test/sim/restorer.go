@@ -11,7 +11,7 @@ import (
 )
 
 // LateRestore is a step of a restore that comes late, as that of an operator that was paused right before it, with what
-// internal/act checks when it is carried out.
+// the executor checks when it is carried out.
 type LateRestore struct {
 	Kind        LateRestoreKind
 	Member, Job uint8
@@ -99,7 +99,7 @@ func (w *World) restore(s *State, cut Cut, p *Pass) bool {
 	return true
 }
 
-// observeRestore is what internal/observe reads about the EtcdRestore. There is no safety backup: what was there is aside.
+// observeRestore is what the reader reads about the EtcdRestore. There is no safety backup: what was there is aside.
 func (w *World) observeRestore(s *State) restoreplan.Observation {
 	r, c := &s.Restore, w.resting(s.Live.Cluster)
 	o := restoreplan.Observation{
@@ -274,7 +274,7 @@ func (w *World) actRestore(s *State, action restoreplan.Action, step LateRestore
 	return true
 }
 
-// carryOutRestore carries out what may come late, under the preconditions of internal/act.
+// carryOutRestore carries out what may come late, under the preconditions of the executor.
 func (w *World) carryOutRestore(s *State, a LateRestore, p *Pass) bool {
 	m, c := int(a.Member), &s.Live.Cluster
 	claim := &s.Live.Members[m].Claim
@@ -371,7 +371,7 @@ func describeRestore(action restoreplan.Action) string {
 	return fmt.Sprintf("%T", action)
 }
 
-// sinceRestore is internal/observe's: a report of other data than the cluster has by now says nothing but which names were used.
+// sinceRestore is the reader's: a report of other data than the cluster has by now says nothing but which names were used.
 func (c *Cluster) sinceRestore(r state.Report) state.Report {
 	data := c.Restored
 	if data == unsettled {

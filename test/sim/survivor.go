@@ -100,7 +100,7 @@ func (s *State) checkTaken(m int, p *Pass) {
 	}
 }
 
-// leavesBehind carries out what a restore does about a member that it leaves behind, under the preconditions of internal/act.
+// leavesBehind carries out what a restore does about a member that it leaves behind, under the preconditions of the executor.
 func (w *World) leavesBehind(s *State, a LateRestore) bool {
 	m := int(a.Member)
 	member, c := &s.Live.Members[m], &s.Live.Cluster

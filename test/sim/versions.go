@@ -87,7 +87,7 @@ func (r *Record) version(m int) string {
 
 func (r *Record) minor(m int) Minor { return Minor(r.Versions >> (2 * m) & 3) }
 
-// heading works out what to run next, as internal/observe does.
+// heading works out what to run next, as the reader does.
 func (w *World) heading(v *State) NextTemplate {
 	next := NextTemplate{Minor: v.Live.Cluster.Minor}
 	if w.Minor != 0 {

@@ -16,8 +16,9 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/tls/certificates"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/pki"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
 )
 
@@ -28,13 +29,13 @@ func TestCertificatesForHTTP(t *testing.T) {
 	cluster.Spec.Security.TLS.Client.Mode = v1alpha1.ClientTLSRequired
 	cluster.Spec.Security.TLS.Certificates.Duration.Duration = time.Hour
 	cluster.Spec.Security.Auth.Users = []v1alpha1.AuthUser{{Name: "app", PasswordSecret: &v1alpha1.AuthPasswordSecret{Name: "a"}}}
-	c := render.Cluster{EtcdCluster: cluster, Domain: "cluster.local"}
+	c := resources.Cluster{EtcdCluster: cluster, Domain: "cluster.local"}
 	authority, err := pki.NewAuthority("clients", time.Now(), 2*time.Hour)
 	if err != nil {
 		t.Fatal(err)
 	}
 	pairs, folder := map[string]pki.Pair{}, t.TempDir()
-	for _, wanted := range c.Certificates(state.PlaneClient) {
+	for _, wanted := range certificates.Certificates(c, state.PlaneClient) {
 		if pairs[wanted.Secret], err = authority.Issue(wanted.Request, time.Now()); err != nil {
 			t.Fatal(err)
 		}

@@ -14,10 +14,10 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/inventory"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
 // TestImagesOfAnotherMinor: an image that is not of the minor that the spec says ends before it touches the data, whatever it is called. Its last words,
@@ -55,11 +55,11 @@ func TestImagesOfAnotherMinor(t *testing.T) {
 				if found, _ := filepath.Glob(m.folder + "/*"); len(found) > 0 {
 					t.Errorf("it has made %v", found)
 				}
-				pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "demo-0-0", Annotations: map[string]string{render.AnnotationVersion: version}}}
-				pod.Status.ContainerStatuses = []corev1.ContainerStatus{{Name: render.ContainerName, State: corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{
+				pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "demo-0-0", Annotations: map[string]string{resources.AnnotationVersion: version}}}
+				pod.Status.ContainerStatuses = []corev1.ContainerStatus{{Name: resources.ContainerName, State: corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{
 					ExitCode: int32(process.ProcessState.ExitCode()), Message: string(words[max(0, len(words)-2048):]),
 				}}}}
-				if problem := observe.ObservePod(pod).Problem; problem.Reason != state.ReasonVersionDiffers || !strings.Contains(problem.Message, version) {
+				if problem := inventory.ObservePod(pod).Problem; problem.Reason != state.ReasonVersionDiffers || !strings.Contains(problem.Message, version) {
 					t.Errorf("of %q the operator makes %v", words[max(0, len(words)-300):], problem)
 				}
 			})

@@ -20,7 +20,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/loopback"
 )
 
@@ -73,11 +73,11 @@ func freePort(t *testing.T) int {
 }
 
 // rendered is the cluster as the operator knows it.
-func (c *cluster) rendered() render.Cluster {
+func (c *cluster) rendered() resources.Cluster {
 	spec := v1alpha1.EtcdClusterSpec{
 		Version: cmp.Or(c.version, "3.6.16"), Repository: "etcd", Image: c.image, Storage: v1alpha1.StorageSpec{Size: new(resource.MustParse("1Gi"))},
 	}
-	return render.Cluster{
+	return resources.Cluster{
 		EtcdCluster: &v1alpha1.EtcdCluster{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "demo", UID: "uid"}, Spec: spec},
 		Domain:      "cluster.local",
 	}
@@ -88,9 +88,9 @@ func (c *cluster) arguments(m *member, start state.StartMode) []string {
 	rendered := c.rendered()
 	replacements := []string{
 		"/var/lib/etcd", m.folder,
-		fmt.Sprintf("0.0.0.0:%d", render.ClientPort), fmt.Sprintf("127.0.0.1:%d", m.client),
-		fmt.Sprintf("0.0.0.0:%d", render.PlainPeerPort), fmt.Sprintf("127.0.0.1:%d", m.peer),
-		fmt.Sprintf("0.0.0.0:%d", render.MetricsPort), fmt.Sprintf("127.0.0.1:%d", m.metrics),
+		fmt.Sprintf("0.0.0.0:%d", resources.ClientPort), fmt.Sprintf("127.0.0.1:%d", m.client),
+		fmt.Sprintf("0.0.0.0:%d", resources.PlainPeerPort), fmt.Sprintf("127.0.0.1:%d", m.peer),
+		fmt.Sprintf("0.0.0.0:%d", resources.MetricsPort), fmt.Sprintf("127.0.0.1:%d", m.metrics),
 	}
 	var founders []string
 	for _, other := range c.members {
@@ -101,7 +101,7 @@ func (c *cluster) arguments(m *member, start state.StartMode) []string {
 	}
 	set := rendered.StatefulSet(plan.ApplyMember{Member: m.name, Start: start, InitialCluster: founders})
 	pod := set.Spec.Template
-	initial := strings.NewReplacer("$(INITIAL_CLUSTER)", pod.Annotations[render.AnnotationInitialURLs], "$(INITIAL_CLUSTER_STATE)", pod.Annotations[render.AnnotationInitialState])
+	initial := strings.NewReplacer("$(INITIAL_CLUSTER)", pod.Annotations[resources.AnnotationInitialURLs], "$(INITIAL_CLUSTER_STATE)", pod.Annotations[resources.AnnotationInitialState])
 	arguments := []string{"--log-level=error", "--unsafe-no-fsync", "--heartbeat-interval=50", "--election-timeout=500"}
 	for _, argument := range pod.Spec.Containers[0].Args {
 		arguments = append(arguments, strings.NewReplacer(replacements...).Replace(initial.Replace(argument)))

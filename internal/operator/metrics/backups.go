@@ -11,8 +11,8 @@ import (
 	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/schedule"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -133,7 +133,7 @@ func ForgetBackups(namespace, cluster string) {
 func Restore(restore *v1alpha1.EtcdRestore, report restoreplan.Report) {
 	value := 0.0
 	givenUp := restore.Spec.Completion == v1alpha1.CompleteByRollBack || restore.DeletionTimestamp != nil
-	_, byItself := restore.Annotations[render.AnnotationOutOfReach]
+	_, byItself := restore.Annotations[resources.AnnotationOutOfReach]
 	needless := byItself && report.Condition.Reason == restoreplan.ReasonRefused
 	failures := []state.Reason{restoreplan.ReasonFailed, restoreplan.ReasonRefused, restoreplan.ReasonRolledBack}
 	if !givenUp && !needless && (report.Phase == restoreplan.RollingBack || slices.Contains(failures, report.Condition.Reason)) {

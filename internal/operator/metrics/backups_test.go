@@ -11,8 +11,8 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/schedule"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/metrics"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
 func scheduled(mode v1alpha1.VerificationMode) *v1alpha1.EtcdCluster {
@@ -155,7 +155,7 @@ func TestRestores(t *testing.T) {
 			expect(t, unconfirmed, waits)
 		})
 	}
-	restore := &v1alpha1.EtcdRestore{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "undo", Annotations: map[string]string{render.AnnotationOutOfReach: ""}}}
+	restore := &v1alpha1.EtcdRestore{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "undo", Annotations: map[string]string{resources.AnnotationOutOfReach: ""}}}
 	restore.Spec.ClusterRef.Name = "demo"
 	metrics.Restore(restore, restoreplan.Report{Phase: restoreplan.Failed, Condition: state.Condition{Reason: restoreplan.ReasonRefused}})
 	expect(t, name, map[string]float64{}) // The operator made it, and needs it no more.

@@ -120,7 +120,7 @@ func reportLeader(namespace, cluster, before, now string) {
 	leaders.Store(of, now)
 }
 
-// Size publishes how many members a cluster is to have. Alerts pass over one of size 0, but its members may serve on: see [render.Cluster.Rests].
+// Size publishes how many members a cluster is to have. Alerts pass over one of size 0, but its members may serve on: see [resources.Cluster.Rests].
 func Size(namespace, cluster string, wanted int32, report state.Report) {
 	if wanted == 0 && report.Phase != state.PhaseRestoring && !slices.ContainsFunc(report.Conditions, func(c state.Condition) bool { return c.Reason == state.ReasonHibernated }) {
 		wanted = int32(report.MemberCount) //nolint:gosec // At most 32 members.
@@ -128,7 +128,7 @@ func Size(namespace, cluster string, wanted int32, report state.Report) {
 	size.set(namespace, cluster, valueOf(float64(wanted)))
 }
 
-// Restoring publishes whether a cluster is not served as somebody has planned it, see [core.Report.IsPlanned]. Alerts pass over it.
+// Restoring publishes whether a cluster is not served as somebody has planned it, see [state.Report.IsPlanned]. Alerts pass over it.
 func Restoring(namespace, cluster string, planned bool) {
 	publish(restoring, namespace, cluster, &planned)
 }

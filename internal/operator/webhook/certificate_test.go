@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kinds"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kinds"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/webhook"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/pki"
 )

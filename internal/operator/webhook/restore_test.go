@@ -17,7 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 )
 
 const (
@@ -55,9 +55,9 @@ func TestRestoresOfAnotherOperator(t *testing.T) {
 	stops := request(t, restored(), restored(heldBy, "undo"))
 	stops.Namespace = "default"
 	for holder, allowed := range map[string]bool{"others": true, "operators": false} {
-		share := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: observe.ShareConfigMap}, Data: map[string]string{"operatorNamespace": holder}}
+		share := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: kube.ShareConfigMap}, Data: map[string]string{"operatorNamespace": holder}}
 		w := reviewer(t, interceptor.Funcs{}, share)
-		w.Observer.Operator.Namespace = "operators"
+		w.Reader.Operator.Namespace = "operators"
 		if answer := w.Clusters().Handle(t.Context(), stops); answer.Allowed != allowed {
 			t.Errorf("the operator in namespace %s has the cluster: allowed %v, %q", holder, answer.Allowed, answer.Result.Message)
 		}

@@ -15,14 +15,16 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/auth"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/drill"
 	drillplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/drill/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/schedule"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/report"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/status"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/status"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
 // review is everything that there is to say about a change before it is stored, in the words in which conditions say it afterwards.
@@ -65,7 +67,7 @@ func (r *review) answer(ctx context.Context) (admission.Warnings, error) {
 // what it can judge by the spec alone.
 func (w Webhook) reviewSpec(ctx context.Context, before, wanted *v1alpha1.EtcdCluster) *review {
 	r := &review{}
-	c := render.Cluster{EtcdCluster: wanted, Domain: w.Observer.Domain, Operator: w.Observer.Operator, Voters: int(*wanted.Spec.Size)}
+	c := resources.Cluster{EtcdCluster: wanted, Domain: w.Reader.Domain, Operator: w.Reader.Operator, Voters: int(*wanted.Spec.Size)}
 	if before == nil {
 		w.reviewNames(ctx, c, r)
 	} else {
@@ -75,10 +77,10 @@ func (w Webhook) reviewSpec(ctx context.Context, before, wanted *v1alpha1.EtcdCl
 		r.reviewSchedule(schedule.Field, b.Schedule, b.TimeZone)
 	}
 	if b := wanted.Spec.Backup; b != nil && b.Drill != nil {
-		r.refuse(observe.DrillRefused(wanted))
+		r.refuse(drill.DrillRefused(wanted))
 		r.reviewSchedule(drillplan.Field, b.Drill.Schedule, b.Drill.TimeZone)
 	}
-	missing, err := w.Observer.MissingObjects(ctx, c)
+	missing, err := (&cluster.Reader{Reader: w.Reader}).MissingObjects(ctx, c)
 	r.fail(err)
 	for _, problem := range missing {
 		r.warn(problem)
@@ -93,7 +95,7 @@ func (r *review) reviewSchedule(field string, wanted v1alpha1.CronSchedule, zone
 }
 
 // reviewNames looks whether the names of a new cluster's objects are someone else's.
-func (w Webhook) reviewNames(ctx context.Context, c render.Cluster, r *review) {
+func (w Webhook) reviewNames(ctx context.Context, c resources.Cluster, r *review) {
 	wanted := c.Objects()
 	for ordinal := range int(*c.Spec.Size) {
 		wanted = append(wanted, &appsv1.StatefulSet{
@@ -102,29 +104,29 @@ func (w Webhook) reviewNames(ctx context.Context, c render.Cluster, r *review) {
 		})
 	}
 	for _, object := range wanted {
-		live, err := render.Empty(object)
+		live, err := resources.Empty(object)
 		if err == nil {
-			err = w.Observer.Live.Get(ctx, client.ObjectKeyFromObject(object), live)
+			err = w.Reader.Live.Get(ctx, client.ObjectKeyFromObject(object), live)
 		}
 		switch {
 		case apierrors.IsNotFound(err):
 		case err != nil:
 			r.fail(err)
-		case observe.IsForeign(live, c):
+		case cluster.IsForeign(live, c):
 			r.warn(state.NameTaken(object.GetObjectKind().GroupVersionKind().Kind, object.GetName()))
 		}
 	}
 }
 
 // reviewChange looks at what a change of the spec means for the members that there are.
-func (w Webhook) reviewChange(ctx context.Context, before *v1alpha1.EtcdCluster, c render.Cluster, r *review) {
+func (w Webhook) reviewChange(ctx context.Context, before *v1alpha1.EtcdCluster, c resources.Cluster, r *review) {
 	w.reviewPinned(ctx, before, c.EtcdCluster, r)
 	recorded := status.ClusterReport(c.EtcdCluster)
 	if before.Spec.Version != c.Spec.Version {
 		r.refuse(plan.VersionRefused(c.Spec.Version, versions(recorded)).Message)
 	}
 	if before.Spec.Security.Auth.Mode != c.Spec.Security.Auth.Mode && c.WantsAuth() {
-		r.warn(c.ShutsOut())
+		r.warn(auth.ShutsOut(c))
 	}
 	placed := func(e *v1alpha1.EtcdCluster) []any {
 		return []any{e.Spec.Storage, e.Spec.PodTemplate.Spec.NodeSelector, e.Spec.PodTemplate.Spec.Affinity}
@@ -145,8 +147,8 @@ func versions(recorded state.Report) (all []string) {
 }
 
 // reviewVolumes refuses volumes that the data does not fit in, and warns if members are exchanged to get the volumes that are wanted.
-func (w Webhook) reviewVolumes(ctx context.Context, c render.Cluster, recorded state.Report, r *review) {
-	volumes, err := w.Observer.RecordedVolumes(ctx, c, recorded)
+func (w Webhook) reviewVolumes(ctx context.Context, c resources.Cluster, recorded state.Report, r *review) {
+	volumes, err := (&cluster.Reader{Reader: w.Reader}).RecordedVolumes(ctx, c, recorded)
 	if err != nil {
 		r.fail(err)
 		return

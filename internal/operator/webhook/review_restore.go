@@ -9,22 +9,22 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+	restorectrl "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore"
 	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
 // reviewPinned refuses changes of what a restore has pinned, as long as it may still give the cluster other data, its earlier ones included.
 func (w Webhook) reviewPinned(ctx context.Context, before, wanted *v1alpha1.EtcdCluster, r *review) {
-	changes := render.PinnedChanges(&before.Spec, &wanted.Spec)
+	changes := restorectrl.PinnedChanges(&before.Spec, &wanted.Spec)
 	if len(changes) == 0 {
 		return
 	}
-	unfinished, err := w.Observer.UnfinishedRestores(ctx, wanted.Namespace, wanted.Name)
+	unfinished, err := w.restores().UnfinishedRestores(ctx, wanted.Namespace, wanted.Name)
 	r.fail(err)
 	for i := range unfinished {
 		if phase := string(unfinished[i].Status.Phase); restoreplan.Begun(phase) && phase != restoreplan.Confirming {
-			r.refuse(changes[0] + ": " + observe.NotOver(&unfinished[i]))
+			r.refuse(changes[0] + ": " + restorectrl.NotOver(&unfinished[i]))
 		}
 	}
 }
@@ -33,9 +33,9 @@ func (w Webhook) reviewPinned(ctx context.Context, before, wanted *v1alpha1.Etcd
 // before is nil if the cluster is to be made.
 func (w Webhook) reviewNotes(ctx context.Context, before, wanted *v1alpha1.EtcdCluster) *review {
 	r := &review{}
-	id := wanted.Annotations[render.AnnotationRestoredClusterID]
-	if before == nil { // The operator finds out whether that is so, see [observe.Observer.FalseNotes].
-		before = &v1alpha1.EtcdCluster{ObjectMeta: metav1.ObjectMeta{Annotations: map[string]string{render.AnnotationRestoredClusterID: id}}}
+	id := wanted.Annotations[resources.AnnotationRestoredClusterID]
+	if before == nil { // The operator finds out whether that is so, see [restore.Reader.FalseNotes].
+		before = &v1alpha1.EtcdCluster{ObjectMeta: metav1.ObjectMeta{Annotations: map[string]string{resources.AnnotationRestoredClusterID: id}}}
 	}
 	// Nobody else sets such an annotation. It can be taken away once its restore is over or gone.
 	keep := func(annotation, restore, refusal string) {
@@ -46,24 +46,24 @@ func (w Webhook) reviewNotes(ctx context.Context, before, wanted *v1alpha1.EtcdC
 			r.refuse(fmt.Sprintf("metadata.annotations[%s] %s", annotation, refusal))
 		default:
 			if by := w.unfinished(ctx, wanted, restore, r); by != nil {
-				r.refuse(fmt.Sprintf("metadata.annotations[%s] is taken away by the operator only: %s", annotation, observe.NotOver(by)))
+				r.refuse(fmt.Sprintf("metadata.annotations[%s] is taken away by the operator only: %s", annotation, restorectrl.NotOver(by)))
 			}
 		}
 	}
-	c := render.Cluster{EtcdCluster: before}
-	keep(render.AnnotationRestore, c.StoppedFor(), fmt.Sprintf("is set by the operator only, and not to %q: to give EtcdCluster %s other data make an EtcdRestore, else leave the annotation as it is",
-		wanted.Annotations[render.AnnotationRestore], wanted.Name))
-	keep(render.AnnotationPinnedSpec, c.PinnedFor(), fmt.Sprintf("of EtcdCluster %s is the operator's: leave it as it is", wanted.Name))
-	given := before.Annotations[render.AnnotationRestoredClusterID]
+	c := resources.Cluster{EtcdCluster: before}
+	keep(resources.AnnotationRestore, c.StoppedFor(), fmt.Sprintf("is set by the operator only, and not to %q: to give EtcdCluster %s other data make an EtcdRestore, else leave the annotation as it is",
+		wanted.Annotations[resources.AnnotationRestore], wanted.Name))
+	keep(resources.AnnotationPinnedSpec, c.PinnedFor(), fmt.Sprintf("of EtcdCluster %s is the operator's: leave it as it is", wanted.Name))
+	given := before.Annotations[resources.AnnotationRestoredClusterID]
 	if inStatus := id == "" && before.Status.ClusterID == given; id != given && !inStatus {
-		r.refuse(fmt.Sprintf("metadata.annotations[%s] of EtcdCluster %s is the operator's, and cannot be changed from %q to %q: leave it as it is", render.AnnotationRestoredClusterID, wanted.Name, given, id))
+		r.refuse(fmt.Sprintf("metadata.annotations[%s] of EtcdCluster %s is the operator's, and cannot be changed from %q to %q: leave it as it is", resources.AnnotationRestoredClusterID, wanted.Name, given, id))
 	}
 	return r
 }
 
 // unfinished is the EtcdRestore of a name into a cluster; nil if it is over or does not exist.
 func (w Webhook) unfinished(ctx context.Context, cluster *v1alpha1.EtcdCluster, name string, r *review) *v1alpha1.EtcdRestore {
-	unfinished, err := w.Observer.UnfinishedRestores(ctx, cluster.Namespace, cluster.Name)
+	unfinished, err := w.restores().UnfinishedRestores(ctx, cluster.Namespace, cluster.Name)
 	r.fail(err)
 	for i := range unfinished {
 		if unfinished[i].Name == name {
@@ -77,7 +77,7 @@ func (w Webhook) unfinished(ctx context.Context, cluster *v1alpha1.EtcdCluster, 
 // the earlier. If they outlive it, the next EtcdCluster of its name would begin with a mixture. They do not outlive their namespace.
 func (w Webhook) reviewDeletion(ctx context.Context, cluster *v1alpha1.EtcdCluster) *review {
 	r := &review{}
-	restore := render.Cluster{EtcdCluster: cluster}.StoppedFor()
+	restore := resources.Cluster{EtcdCluster: cluster}.StoppedFor()
 	if restore == "" || cluster.Spec.Storage.Retention.WhenDeleted == v1alpha1.RetentionDelete {
 		return r
 	}
@@ -86,11 +86,11 @@ func (w Webhook) reviewDeletion(ctx context.Context, cluster *v1alpha1.EtcdClust
 		return r
 	}
 	namespace := &corev1.Namespace{}
-	switch err := w.Observer.Live.Get(ctx, client.ObjectKey{Name: cluster.Namespace}, namespace); {
+	switch err := w.Reader.Live.Get(ctx, client.ObjectKey{Name: cluster.Namespace}, namespace); {
 	case err != nil:
 		r.fail(client.IgnoreNotFound(err))
 	case namespace.DeletionTimestamp.IsZero():
-		r.refuse(fmt.Sprintf("EtcdCluster %s cannot be deleted while its volumes, which stay, may have the data of two clusters: %s", cluster.Name, observe.NotOver(by)))
+		r.refuse(fmt.Sprintf("EtcdCluster %s cannot be deleted while its volumes, which stay, may have the data of two clusters: %s", cluster.Name, restorectrl.NotOver(by)))
 	}
 	return r
 }
@@ -99,12 +99,14 @@ func (w Webhook) reviewDeletion(ctx context.Context, cluster *v1alpha1.EtcdClust
 // says so.
 func (w Webhook) reviewRestore(ctx context.Context, wanted *v1alpha1.EtcdRestore) *review {
 	r := &review{}
-	unfinished, err := w.Observer.UnfinishedRestores(ctx, wanted.Namespace, wanted.Spec.ClusterRef.Name)
+	unfinished, err := w.restores().UnfinishedRestores(ctx, wanted.Namespace, wanted.Spec.ClusterRef.Name)
 	r.fail(err)
 	for i := range unfinished {
 		if unfinished[i].Name != wanted.Name {
-			r.refuse(observe.NotOver(&unfinished[i]))
+			r.refuse(restorectrl.NotOver(&unfinished[i]))
 		}
 	}
 	return r
 }
+
+func (w Webhook) restores() *restorectrl.Reader { return &restorectrl.Reader{Reader: w.Reader} }

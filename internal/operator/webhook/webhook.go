@@ -21,7 +21,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 )
 
 // Where objects are sent to.
@@ -54,8 +54,8 @@ func Client(mgr ctrl.Manager) (client.Client, error) {
 
 // Webhook reviews changes for the API server. Its observer reads live.
 type Webhook struct {
-	Scheme   *runtime.Scheme
-	Observer *observe.Observer
+	Scheme *runtime.Scheme
+	Reader *kube.Reader
 	// Operator is the name of the operator's user. Nobody else may change the annotations that it keeps notes in; if the name is empty,
 	// everybody may.
 	Operator string
@@ -99,7 +99,7 @@ func (w Webhook) inOwnNamespaces(handle admission.HandlerFunc) admission.Handler
 		if answer.Allowed {
 			return answer
 		}
-		if other, err := w.Observer.OtherOperator(ctx, request.Namespace); err == nil && other != "" {
+		if other, err := w.Reader.OtherOperator(ctx, request.Namespace); err == nil && other != "" {
 			return admission.Allowed("")
 		}
 		return answer
@@ -174,7 +174,7 @@ func (c clusterValidator) review(ctx context.Context, before, wanted *v1alpha1.E
 // scaled reviews another size of the EtcdCluster of a name.
 func (c clusterValidator) scaled(ctx context.Context, name client.ObjectKey, size int32) admission.Response {
 	before := &v1alpha1.EtcdCluster{}
-	if err := c.Observer.Live.Get(ctx, name, before); apierrors.IsNotFound(err) {
+	if err := c.Reader.Live.Get(ctx, name, before); apierrors.IsNotFound(err) {
 		return admission.Allowed("") // The API server says so.
 	} else if err != nil {
 		return admission.Errored(http.StatusInternalServerError, fmt.Errorf("reading EtcdCluster %s: %w", name, err))

@@ -18,8 +18,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kinds"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kinds"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/webhook"
 )
 
@@ -119,7 +119,7 @@ func reviewer(t *testing.T, funcs interceptor.Funcs, objects ...client.Object) w
 	t.Helper()
 	scheme := kinds.Scheme()
 	reader := fake.NewClientBuilder().WithScheme(scheme).WithObjects(objects...).WithInterceptorFuncs(funcs).Build()
-	return webhook.Webhook{Scheme: scheme, Observer: &observe.Observer{Cache: reader, Live: reader, Now: time.Now}, Operator: operator}
+	return webhook.Webhook{Scheme: scheme, Reader: &kube.Reader{Cache: reader, Live: reader, Now: time.Now}, Operator: operator}
 }
 
 // request is what the API server asks when an object becomes another one. Somebody asks who is not the operator.

@@ -19,9 +19,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/inventory"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/tls/certificates"
 )
 
 // What a start is taken to last if no pod tells how long its own has, how long etcd takes until it is ready, and how much of the data a new
@@ -63,14 +64,14 @@ func (w *world) meet(ctx context.Context, cluster *v1alpha1.EtcdCluster) error {
 // hostOf is the address of a member. Names with this end never lead anywhere (https://www.rfc-editor.org/rfc/rfc6761#section-6.4).
 func hostOf(member string) string { return member + ".invalid" }
 
-func memberOf(pod *corev1.Pod) string { return pod.Labels[render.LabelMember] }
+func memberOf(pod *corev1.Pod) string { return pod.Labels[resources.LabelMember] }
 
 // startOf is how long the members took to start, in the middle. A container that has started again does not tell.
 func startOf(pods []corev1.Pod) time.Duration {
 	var took []time.Duration
 	for i := range pods {
 		for _, container := range pods[i].Status.ContainerStatuses {
-			if running := container.State.Running; container.Name == render.ContainerName && running != nil && !running.StartedAt.IsZero() && container.RestartCount == 0 {
+			if running := container.State.Running; container.Name == resources.ContainerName && running != nil && !running.StartedAt.IsZero() && container.RestartCount == 0 {
 				took = append(took, max(0, running.StartedAt.Sub(pods[i].CreationTimestamp.Time))+untilReady)
 			}
 		}
@@ -85,7 +86,7 @@ func startOf(pods []corev1.Pod) time.Duration {
 func (w *world) objects(ctx context.Context) ([]appsv1.StatefulSet, []corev1.Pod, error) {
 	var sets appsv1.StatefulSetList
 	var pods corev1.PodList
-	ours := []client.ListOption{client.InNamespace(w.name.Namespace), client.MatchingLabels{render.LabelCluster: w.name.Name}, client.HasLabels{render.LabelMember}}
+	ours := []client.ListOption{client.InNamespace(w.name.Namespace), client.MatchingLabels{resources.LabelCluster: w.name.Name}, client.HasLabels{resources.LabelMember}}
 	if err := w.List(ctx, &sets, ours...); err != nil {
 		return nil, nil, err
 	}
@@ -133,7 +134,7 @@ func (w *world) makePod(ctx context.Context, set *appsv1.StatefulSet) (made bool
 			return false, err
 		}
 	}
-	name := client.ObjectKey{Namespace: set.Namespace, Name: render.PodName(set.Name)}
+	name := client.ObjectKey{Namespace: set.Namespace, Name: resources.PodName(set.Name)}
 	if ptr.Deref(set.Spec.Replicas, 1) == 0 {
 		return false, nil
 	}
@@ -145,7 +146,7 @@ func (w *world) makePod(ctx context.Context, set *appsv1.StatefulSet) (made bool
 	pod.OwnerReferences = []metav1.OwnerReference{*metav1.NewControllerRef(set, appsv1.SchemeGroupVersion.WithKind("StatefulSet"))}
 	pod.Status = corev1.PodStatus{
 		Phase: corev1.PodRunning, PodIP: hostOf(set.Name),
-		ContainerStatuses: []corev1.ContainerStatus{{Name: render.ContainerName, Started: ptr.To(true), State: corev1.ContainerState{Running: &corev1.ContainerStateRunning{}}}},
+		ContainerStatuses: []corev1.ContainerStatus{{Name: resources.ContainerName, Started: ptr.To(true), State: corev1.ContainerState{Running: &corev1.ContainerStateRunning{}}}},
 	}
 	for i := range set.Spec.VolumeClaimTemplates {
 		bound, err := w.bind(ctx, set, &set.Spec.VolumeClaimTemplates[i])
@@ -162,7 +163,7 @@ func (w *world) makePod(ctx context.Context, set *appsv1.StatefulSet) (made bool
 // bind makes the claim of a new member. It gets a volume if its class exists.
 func (w *world) bind(ctx context.Context, set *appsv1.StatefulSet, template *corev1.PersistentVolumeClaim) (bound bool, err error) {
 	claim := template.DeepCopy()
-	claim.Namespace, claim.Name = set.Namespace, render.ClaimName(template.Name, set.Name)
+	claim.Namespace, claim.Name = set.Namespace, resources.ClaimName(template.Name, set.Name)
 	known := &corev1.PersistentVolumeClaim{}
 	if err := w.Get(ctx, client.ObjectKeyFromObject(claim), known); !apierrors.IsNotFound(err) {
 		return known.Status.Phase == corev1.ClaimBound, err
@@ -178,7 +179,7 @@ func (w *world) bind(ctx context.Context, set *appsv1.StatefulSet, template *cor
 // bringUp has volumes grow, members start, and the kubelet say how they are.
 func (w *world) bringUp(ctx context.Context) error {
 	var claims corev1.PersistentVolumeClaimList
-	if err := w.List(ctx, &claims, client.InNamespace(w.name.Namespace), client.MatchingLabels{render.LabelCluster: w.name.Name}); err != nil {
+	if err := w.List(ctx, &claims, client.InNamespace(w.name.Namespace), client.MatchingLabels{resources.LabelCluster: w.name.Name}); err != nil {
 		return err
 	}
 	for i := range claims.Items {
@@ -209,7 +210,7 @@ func (w *world) bringUp(ctx context.Context) error {
 
 // lookAfter is what the kubelet says of a pod. One that has a problem keeps it until it is made again.
 func (w *world) lookAfter(pod *corev1.Pod) {
-	if !observe.ObservePod(pod).Running || w.etcd.isAbsent(memberOf(pod)) {
+	if !inventory.ObservePod(pod).Running || w.etcd.isAbsent(memberOf(pod)) {
 		return
 	}
 	for i := range pod.Status.ContainerStatuses {
@@ -231,14 +232,14 @@ func (w *world) lookAfter(pod *corev1.Pod) {
 // served is the certificate that a member shows: it reads the newest at each handshake.
 func (w *world) served(ctx context.Context, address, _ string) *x509.Certificate {
 	plane := state.PlaneClient
-	if strings.HasSuffix(address, ":"+strconv.Itoa(render.PeerPort)) {
+	if strings.HasSuffix(address, ":"+strconv.Itoa(resources.PeerPort)) {
 		plane = state.PlanePeer
 	}
 	cluster, secret := &v1alpha1.EtcdCluster{}, &corev1.Secret{}
 	if err := w.Get(ctx, w.name, cluster); err != nil {
 		return nil
 	}
-	own := render.Cluster{EtcdCluster: cluster, Domain: w.etcd.names.Domain}.Certificates(plane)[0]
+	own := certificates.Certificates(resources.Cluster{EtcdCluster: cluster, Domain: w.etcd.names.Domain}, plane)[0]
 	if err := w.Get(ctx, client.ObjectKey{Namespace: w.name.Namespace, Name: own.Secret}, secret); err != nil {
 		return nil
 	}

@@ -14,11 +14,11 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/inventory"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/status"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/status"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
 // applied is the raft index of members that are up to date.
@@ -27,7 +27,7 @@ const applied = 1_000_000
 // members answer as etcd would. How they are at the beginning is what the operator has written into the status; no member is asked.
 type members struct {
 	mutex sync.Mutex
-	names render.Cluster
+	names resources.Cluster
 	// id is etcd's ID of the cluster, and list its members; empty if it has yet to be founded.
 	id     string
 	list   []state.ListedMember
@@ -47,10 +47,10 @@ type members struct {
 func newMembers(cluster *v1alpha1.EtcdCluster, pods []corev1.Pod) *members {
 	report := status.ClusterReport(cluster)
 	m := &members{
-		names: render.Cluster{EtcdCluster: cluster, Domain: domainOf(cluster)}, id: report.ClusterID, leader: report.Leader,
+		names: resources.Cluster{EtcdCluster: cluster, Domain: domainOf(cluster)}, id: report.ClusterID, leader: report.Leader,
 		figures: map[string]state.Figures{}, away: map[string]string{}, pods: map[string]types.UID{}, users: usersOf(cluster),
 	}
-	m.names.PeersBoth = slices.ContainsFunc(pods, func(pod corev1.Pod) bool { return render.PeersOf(pod.Spec) != m.names.WantedPeers() })
+	m.names.PeersBoth = slices.ContainsFunc(pods, func(pod corev1.Pod) bool { return resources.PeersOf(pod.Spec) != m.names.WantedPeers() })
 	m.names.MemberServices.Enabled = slices.ContainsFunc(pods, func(pod corev1.Pod) bool { return m.names.AdvertisesService(memberOf(&pod), pod.Spec) })
 	for i := range pods {
 		m.pods[memberOf(&pods[i])] = pods[i].UID
@@ -88,13 +88,13 @@ func (m *members) run(sets []appsv1.StatefulSet, pods []corev1.Pod) {
 		if m.pods[name] != pods[i].UID {
 			m.pods[name] = pods[i].UID
 			delete(m.away, name)
-			if figures := m.figures[name]; observe.ObservePod(&pods[i]).Defragments {
+			if figures := m.figures[name]; inventory.ObservePod(&pods[i]).Defragments {
 				figures.DBSize = figures.DBSizeInUse
 				m.figures[name] = figures
 			}
 		}
-		if observe.ObservePod(&pods[i]).Running {
-			m.running[name] = render.VersionOf(pods[i].ObjectMeta, pods[i].Spec)
+		if inventory.ObservePod(&pods[i]).Running {
+			m.running[name] = resources.VersionOf(pods[i].ObjectMeta, pods[i].Spec)
 		}
 	}
 	if len(m.list) == 0 {
@@ -130,7 +130,7 @@ func (m *members) run(sets []appsv1.StatefulSet, pods []corev1.Pod) {
 func (m *members) found(sets []appsv1.StatefulSet) {
 	urls := map[string]string{}
 	for i := range sets {
-		for name, url := range render.InitialURLs(&sets[i]) {
+		for name, url := range resources.InitialURLs(&sets[i]) {
 			urls[name] = url
 		}
 		if m.id != "" {

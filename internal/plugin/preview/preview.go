@@ -22,14 +22,14 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/act"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
 	authplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/auth/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/status"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/status"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
 // Preview is what the operator will do.
@@ -81,8 +81,8 @@ func Play(ctx context.Context, live client.Reader, before, cluster *v1alpha1.Etc
 // play is a preview that is being made.
 type play struct {
 	*world
-	observer *observe.Observer
-	actor    *act.Actor
+	reader   *cluster.Reader
+	executor *cluster.Executor
 	found    *Preview
 	// started is when the change was made, acted when the operator has last done something.
 	started, acted time.Time
@@ -91,16 +91,16 @@ type play struct {
 	tries int
 }
 
-func begin(ctx context.Context, live client.Reader, before, cluster *v1alpha1.EtcdCluster) (*play, error) {
+func begin(ctx context.Context, live client.Reader, before, wanted *v1alpha1.EtcdCluster) (*play, error) {
 	started := time.Now().Truncate(time.Second)
-	w, err := newWorld(ctx, &questions{live: live, answers: map[string]answer{}}, before, cluster, started)
+	w, err := newWorld(ctx, &questions{live: live, answers: map[string]answer{}}, before, wanted, started)
 	if err != nil {
 		return nil, err
 	}
 	p := &play{
 		world: w, found: &Preview{Assumed: w.etcd.absent(), Served: w.etcd.serves()}, started: started, acted: started,
-		observer: &observe.Observer{Cache: w.kubernetes, Live: w.kubernetes, Etcd: w.etcd, Domain: w.etcd.names.Domain, Now: w.moment, Served: w.served},
-		actor:    &act.Actor{Client: w.kubernetes, Live: w.kubernetes, Etcd: w.etcd},
+		reader:   &cluster.Reader{Reader: &kube.Reader{Cache: w.kubernetes, Live: w.kubernetes, Domain: w.etcd.names.Domain, Now: w.moment}, Etcd: w.etcd, Served: w.served},
+		executor: &cluster.Executor{Writer: &kube.Writer{Client: w.kubernetes, Live: w.kubernetes}, Etcd: w.etcd},
 	}
 	return p, nil
 }
@@ -128,7 +128,7 @@ func (p *play) addMissing(ctx context.Context) error {
 	if err := p.Get(ctx, p.name, cluster); err != nil || !starts("ApplyMember", "RestartMember") {
 		return err
 	}
-	missing, _ := p.observer.MissingObjects(ctx, render.Cluster{EtcdCluster: cluster, Domain: p.etcd.names.Domain}) // What cannot be read may be there.
+	missing, _ := p.reader.MissingObjects(ctx, resources.Cluster{EtcdCluster: cluster, Domain: p.etcd.names.Domain}) // What cannot be read may be there.
 	for _, problem := range missing {
 		if (problem.Reason != state.ReasonStorageClassMissing || starts("AddMember")) && !strings.Contains(p.found.Outcome, problem.Message) {
 			p.found.Assumed = append(p.found.Assumed, problem.Message)
@@ -143,7 +143,7 @@ func (p *play) round(ctx context.Context) (over bool, err error) {
 	if err := p.Get(ctx, p.name, cluster); err != nil {
 		return false, err
 	}
-	observed, err := p.observer.Observe(ctx, cluster)
+	observed, err := p.reader.Observe(ctx, cluster)
 	if err != nil {
 		return false, err
 	}
@@ -210,20 +210,20 @@ func (p *play) end(cluster *v1alpha1.EtcdCluster) {
 }
 
 // carryOut takes the steps of a round, and says why they fail. One that is refused for now is tried again in the next round.
-func (p *play) carryOut(ctx context.Context, observed observe.Observed, actions []state.Action) string {
+func (p *play) carryOut(ctx context.Context, observed cluster.Observed, actions []state.Action) string {
 	var failed []string
 	after := p.moment().Sub(p.started)
-	err := p.actor.Do(ctx, observed, actions, func(action state.Action, err error) {
+	err := p.executor.Do(ctx, observed, actions, func(action state.Action, err error) {
 		switch {
 		case err == nil:
 			step := describe(action, observed.Members)
 			step.After = after
 			p.found.Steps = append(p.found.Steps, step)
-		case !act.IsRetryable(err) && !action.Describe().Optional:
+		case !kube.IsRetryable(err) && !action.Describe().Optional:
 			failed = append(failed, err.Error())
 		}
 	})
-	if len(failed) == 0 || act.IsRetryable(err) {
+	if len(failed) == 0 || kube.IsRetryable(err) {
 		return ""
 	}
 	return strings.Join(failed, "; ")

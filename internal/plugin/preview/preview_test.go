@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kinds"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kinds"
 )
 
 // demo is an EtcdCluster with what the API server fills in.

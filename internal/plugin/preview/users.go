@@ -5,10 +5,11 @@ import (
 	"slices"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/auth"
 	authplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/auth/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
 // users are etcd's users and roles. At the beginning they are those that the spec has declared so far, if the operator looks after them.
@@ -17,9 +18,9 @@ type users struct{ state.AuthStore }
 func usersOf(cluster *v1alpha1.EtcdCluster) users {
 	store := state.AuthStore{Revision: 1}
 	if said := cluster.Status.Auth; said != nil {
-		declared := render.Cluster{EtcdCluster: cluster}
+		declared := resources.Cluster{EtcdCluster: cluster}
 		store.Enabled, store.Revision = said.Mode == v1alpha1.AuthEnabled, uint64(max(said.Revision, 1))
-		store.Users, store.Roles = declared.AuthUsers(), declared.AuthRoles()
+		store.Users, store.Roles = auth.AuthUsers(declared), auth.AuthRoles(declared)
 		store.Roles = append(store.Roles, state.AuthRole{Name: state.RootRole})
 	}
 	return users{store}

@@ -14,7 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
 // The tests of this file are bugs that other operators had when a write failed, or they ended after it.
@@ -186,8 +186,8 @@ func TestBugMissedDeletion(t *testing.T) {
 	s.change(size(1))
 	s.strikes(first, w)
 	claim := s.retired()
-	victim := claim.Labels[render.LabelMember]
-	s.gone(&corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: s.namespace, Name: render.PodName(victim)}})
+	victim := claim.Labels[resources.LabelMember]
+	s.gone(&corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: s.namespace, Name: resources.PodName(victim)}})
 	s.get(claim.Name, claim)
 	s.change(size(3))
 	s.operate()
@@ -200,7 +200,7 @@ func TestBugMissedDeletion(t *testing.T) {
 // retired is the claim of a removed member.
 func (s *scene) retired() *corev1.PersistentVolumeClaim {
 	s.Helper()
-	claims := slices.DeleteFunc(s.claims(), func(c corev1.PersistentVolumeClaim) bool { return c.Annotations[render.AnnotationRemoved] == "" })
+	claims := slices.DeleteFunc(s.claims(), func(c corev1.PersistentVolumeClaim) bool { return c.Annotations[resources.AnnotationRemoved] == "" })
 	if len(claims) != 1 {
 		s.Fatalf("there are %d claims of removed members", len(claims))
 	}

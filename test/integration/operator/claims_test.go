@@ -20,8 +20,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
 func retain(spec *v1alpha1.EtcdClusterSpec) {
@@ -40,7 +40,7 @@ func (s *scene) left() []string {
 			s.Fatal(err)
 		}
 		_ = meta.EachListItem(list, func(item runtime.Object) error {
-			if name := item.(client.Object).GetName(); name != "kube-root-ca.crt" && name != observe.ShareConfigMap {
+			if name := item.(client.Object).GetName(); name != "kube-root-ca.crt" && name != kube.ShareConfigMap {
 				kind, _ := strings.CutPrefix(fmt.Sprintf("%T", item), "*v1.")
 				names = append(names, kind+" "+name)
 			}
@@ -189,7 +189,7 @@ func TestClaimsOfAnotherClusterAreNotTouched(t *testing.T) {
 	o.stop()
 	// Nothing says any more whose data they hold.
 	for _, claim := range s.claims() {
-		delete(claim.Annotations, render.AnnotationClusterID)
+		delete(claim.Annotations, resources.AnnotationClusterID)
 		if err := env.Client.Update(t.Context(), &claim); err != nil {
 			t.Fatal(err)
 		}

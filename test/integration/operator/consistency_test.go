@@ -23,8 +23,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/inventory"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
 )
 
@@ -73,11 +73,11 @@ func TestDataThatDiffers(t *testing.T) {
 			told := slices.ContainsFunc(s.events(), func(e eventsv1.Event) bool {
 				return e.Reason == "RemoveMember" && strings.Contains(e.Note, "claim "+claim.Name)
 			})
-			if claim.DeletionTimestamp != nil || claim.Annotations[render.AnnotationKept] != render.DataDiffers || !told {
+			if claim.DeletionTimestamp != nil || claim.Annotations[resources.AnnotationKept] != resources.DataDiffers || !told {
 				t.Errorf("what was wrong is to be kept, and told: %t, %v", told, claim.Annotations)
 			}
 			s.tells("DataDiffers", "ReplacingMember")
-			delete(claim.Annotations, render.AnnotationKept)
+			delete(claim.Annotations, resources.AnnotationKept)
 			if err := env.Client.Update(t.Context(), claim); err != nil {
 				t.Fatal(err)
 			}
@@ -120,7 +120,7 @@ func TestAMemberRestoredByHand(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
 		defer cancel()
 		answer, err := s.connect(endpoint).Get(ctx, "acknowledged")
-		if pod := s.pods()[victim+"-0"]; err == nil && (answer.Count > 0 || pod.Status.ContainerStatuses[0].RestartCount == 0 || !observe.ObservePod(pod).Ready) {
+		if pod := s.pods()[victim+"-0"]; err == nil && (answer.Count > 0 || pod.Status.ContainerStatuses[0].RestartCount == 0 || !inventory.ObservePod(pod).Ready) {
 			err = fmt.Errorf("it has the write (%d), or is not ready", answer.Count)
 		}
 		return err
@@ -128,7 +128,7 @@ func TestAMemberRestoredByHand(t *testing.T) {
 	s.replaced(victim)
 	s.holds("acknowledged", "yes")
 	s.get(claim.Name, claim)
-	if claim.DeletionTimestamp != nil || claim.Annotations[render.AnnotationKept] == "" {
+	if claim.DeletionTimestamp != nil || claim.Annotations[resources.AnnotationKept] == "" {
 		t.Errorf("what it had is to be kept: %v", claim.Annotations)
 	}
 	s.tells("ClusterIDMismatch", "ReplacingMember")

@@ -16,9 +16,9 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/inventory"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
 // TestTheBudgetComesBeforeAVoter: an operator that ends right after it has promoted a member leaves a disruption budget that is
@@ -110,7 +110,7 @@ func TestADrainWithoutAQuorum(t *testing.T) {
 	}
 	s.eventually("no pod is ready", patience, func() error {
 		for _, pod := range s.pods() {
-			if observe.ObservePod(pod).Ready {
+			if inventory.ObservePod(pod).Ready {
 				return unmet(pod.Name + " is ready")
 			}
 		}
@@ -138,7 +138,7 @@ func TestARollThatABudgetHoldsUp(t *testing.T) {
 			ObjectMeta: metav1.ObjectMeta{Namespace: s.namespace, Name: name},
 			Spec: policyv1.PodDisruptionBudgetSpec{
 				MaxUnavailable: new(intstr.FromInt32(0)),
-				Selector:       &metav1.LabelSelector{MatchLabels: map[string]string{render.LabelCluster: "demo"}},
+				Selector:       &metav1.LabelSelector{MatchLabels: map[string]string{resources.LabelCluster: "demo"}},
 			},
 		}
 	}

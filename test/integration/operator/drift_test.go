@@ -21,7 +21,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
 // TestDeletedObjectsComeBack: and no member restarts for it, unless it is the member's own.
@@ -236,7 +236,7 @@ func TestForcedMember_KeepsAcknowledgedWrites(t *testing.T) {
 	pause(false)
 	s.eventually("all PVCs are marked as kept", patience, func() error {
 		for _, claim := range s.claims() {
-			if claim.Annotations[render.AnnotationKept] == "" {
+			if claim.Annotations[resources.AnnotationKept] == "" {
 				return fmt.Errorf("%s is not", claim.Name)
 			}
 		}
@@ -279,7 +279,7 @@ func TestOrphanedObjects_AreAdoptedWithoutRestart(t *testing.T) {
 		} {
 			s.list(list)
 			if err := meta.EachListItem(list, func(item runtime.Object) error {
-				if object := item.(client.Object); !render.OwnedBy(object, second.UID) {
+				if object := item.(client.Object); !resources.OwnedBy(object, second.UID) {
 					return fmt.Errorf("%T %s has the owners %v", object, object.GetName(), object.GetOwnerReferences())
 				}
 				return nil

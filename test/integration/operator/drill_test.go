@@ -18,7 +18,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	drillplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/drill/plan"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
 // drillIs waits until a drill has ended, and the condition says all the words.
@@ -53,7 +53,7 @@ func (s *scene) noDrill() {
 			}
 		}
 		for _, list := range []client.ObjectList{&corev1.PersistentVolumeClaimList{}, &corev1.PodList{}} {
-			if err := env.Client.List(s.Context(), list, client.InNamespace(s.namespace), client.MatchingLabels{render.LabelCluster: "demo-drill"}); err != nil {
+			if err := env.Client.List(s.Context(), list, client.InNamespace(s.namespace), client.MatchingLabels{resources.LabelCluster: "demo-drill"}); err != nil {
 				return err
 			}
 			if left := meta.LenList(list); left > 0 {
@@ -101,7 +101,7 @@ func TestDrills(t *testing.T) {
 		if err := env.Client.Get(t.Context(), s.key("demo-drill-client"), service); err != nil {
 			return err
 		}
-		if service.Spec.Selector[render.LabelDrillOf] != "no_cluster" {
+		if service.Spec.Selector[resources.LabelDrillOf] != "no_cluster" {
 			return fmt.Errorf("it leads to %v", service.Spec.Selector)
 		}
 		return nil
@@ -141,7 +141,7 @@ func TestDrills(t *testing.T) {
 	pause(true)
 	waits("EtcdCluster demo-drill exists and is no drill of this cluster")
 	s.get("demo-drill", foreign)
-	if render.IsDrill(foreign) || *foreign.Spec.Size != 0 {
+	if resources.IsDrill(foreign) || *foreign.Spec.Size != 0 {
 		t.Errorf("it was touched: %+v", foreign)
 	}
 	s.delete(foreign)

@@ -12,9 +12,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/inventory"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
 // TestAVolumeIsEmptiedBeneathItsPod: a member loses what it has acknowledged while its pod stays, as by a reboot of its node,
@@ -50,7 +50,7 @@ func TestAVolumeIsEmptiedBeneathItsPod(t *testing.T) {
 				slices.Reverse(others)
 			}
 			emptied, late := others[0], others[1]
-			pod := s.pods()[render.PodName(emptied)]
+			pod := s.pods()[resources.PodName(emptied)]
 			s.pause(late)
 			endpoint := s.endpoint(leader)
 			if _, err := s.connect(endpoint).Put(t.Context(), "acknowledged", "yes"); err != nil {
@@ -80,14 +80,14 @@ func TestAVolumeIsEmptiedBeneathItsPod(t *testing.T) {
 
 func (s *scene) pause(member string) {
 	s.Helper()
-	if err := env.PausePod(s.namespace, render.PodName(member)); err != nil {
+	if err := env.PausePod(s.namespace, resources.PodName(member)); err != nil {
 		s.Fatal(err)
 	}
 }
 
 func (s *scene) resume(member string) {
 	s.Helper()
-	if err := env.ResumePod(s.namespace, render.PodName(member)); err != nil {
+	if err := env.ResumePod(s.namespace, resources.PodName(member)); err != nil {
 		s.Fatal(err)
 	}
 }
@@ -95,9 +95,9 @@ func (s *scene) resume(member string) {
 // empty empties the volume of a member beneath its pod.
 func (s *scene) empty(member string, pod *corev1.Pod) {
 	s.Helper()
-	err := env.WipePodVolume(s.namespace, pod.Name, render.DataVolume)
+	err := env.WipePodVolume(s.namespace, pod.Name, resources.DataVolume)
 	if len(s.claims()) > 0 {
-		err = env.WipeVolume(s.Context(), s.namespace, render.ClaimName(render.DataVolume, member))
+		err = env.WipeVolume(s.Context(), s.namespace, resources.ClaimName(resources.DataVolume, member))
 	}
 	if err != nil {
 		s.Fatal(err)
@@ -112,7 +112,7 @@ func (s *scene) refused(before *corev1.Pod) error {
 	}
 	status := pod.Status.ContainerStatuses[0]
 	again := status.RestartCount > before.Status.ContainerStatuses[0].RestartCount
-	if problem := observe.ObservePod(pod).Problem; !again || problem.Reason != state.ReasonVolumeEmpty {
+	if problem := inventory.ObservePod(pod).Problem; !again || problem.Reason != state.ReasonVolumeEmpty {
 		return fmt.Errorf("started %d times, %s: %v", status.RestartCount+1, containerState(status.State), problem)
 	}
 	return nil

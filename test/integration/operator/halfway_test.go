@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
 // halfways are changes that take several steps, and moments in the middle of them.
@@ -32,7 +32,7 @@ var halfways = []struct {
 	}},
 	{"a claim of a removed member is marked", 3, func(s *scene) { s.change(size(1)) }, func(s *scene) error {
 		for _, claim := range s.claims() {
-			if claim.Annotations[render.AnnotationRemoved] != "" {
+			if claim.Annotations[resources.AnnotationRemoved] != "" {
 				return nil
 			}
 		}
@@ -44,7 +44,7 @@ var halfways = []struct {
 		}
 		return nil
 	}},
-	{"a member is exchanged", 3, func(s *scene) { s.annotate(render.AnnotationReplaceMembers, "demo-0") }, func(s *scene) error {
+	{"a member is exchanged", 3, func(s *scene) { s.annotate(resources.AnnotationReplaceMembers, "demo-0") }, func(s *scene) error {
 		return atLeast("members", len(s.members()), 4)
 	}},
 	{"members are being stopped", 3, func(s *scene) { s.change(size(0)) }, func(s *scene) error {
@@ -138,14 +138,14 @@ func TestMembersComeBackUnderTheirNames(t *testing.T) {
 	s := newScene(t)
 	l := s.live(3, retain)
 	s.put("key", "value")
-	s.annotate(render.AnnotationReplaceMembers, "demo-1")
+	s.annotate(resources.AnnotationReplaceMembers, "demo-1")
 	s.replaced("demo-1")
 	names := l.finish()
 	before := s.cluster()
 	s.delete(before)
 	var claims []string
 	for _, name := range names {
-		claims = append(claims, "PersistentVolumeClaim "+render.ClaimName(render.DataVolume, name))
+		claims = append(claims, "PersistentVolumeClaim "+resources.ClaimName(resources.DataVolume, name))
 	}
 	s.nothingLeft(claims...)
 	after := s.running(3, retain)
@@ -176,7 +176,7 @@ func TestOlderVolumesAreTakenOver(t *testing.T) {
 	s.delete(before)
 	var claims []string
 	for _, name := range names {
-		claims = append(claims, "PersistentVolumeClaim "+render.ClaimName(render.DataVolume, name))
+		claims = append(claims, "PersistentVolumeClaim "+resources.ClaimName(resources.DataVolume, name))
 	}
 	s.nothingLeft(claims...)
 	s.create(s.demo(3, retain, etcdVersion("3.7.3")))
@@ -197,7 +197,7 @@ func TestOlderVolumesAreTakenOver(t *testing.T) {
 // recordedVersion is nil if all claims say that their members ran a version.
 func (s *scene) recordedVersion(version string) error {
 	for _, claim := range s.claims() {
-		if said := claim.Annotations[render.AnnotationVersion]; said != version {
+		if said := claim.Annotations[resources.AnnotationVersion]; said != version {
 			return fmt.Errorf("claim %s says %q", claim.Name, said)
 		}
 	}

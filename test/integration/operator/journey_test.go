@@ -22,7 +22,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
 // journey is the way of a backup or a restore from phase to phase. It is made again and again, each time with the operator's end at
@@ -115,16 +115,16 @@ var journeys = []journey{
 			s.delete(cluster)
 			s.gone(cluster)
 			s.nothingLeft("PersistentVolumeClaim backups")
-			s.gone(&v1alpha1.EtcdRestore{ObjectMeta: metav1.ObjectMeta{Namespace: s.namespace, Name: render.BootstrapRestore("demo")}})
+			s.gone(&v1alpha1.EtcdRestore{ObjectMeta: metav1.ObjectMeta{Namespace: s.namespace, Name: resources.BootstrapRestore("demo")}})
 		},
 		begin: func(s *scene, _ string) {
 			s.create(s.demo(3, func(spec *v1alpha1.EtcdClusterSpec) {
 				spec.Bootstrap = &v1alpha1.BootstrapSpec{BackupRef: &v1alpha1.BackupReference{Name: "seed"}}
 			}))
 		},
-		phase: func(s *scene, _ string) string { return phaseOfRestore(s, render.BootstrapRestore("demo")) },
+		phase: func(s *scene, _ string) string { return phaseOfRestore(s, resources.BootstrapRestore("demo")) },
 		ended: func(s *scene, _ string, _, saved []string) error {
-			return s.restoreEnded(render.BootstrapRestore("demo"), "Completed", 0, saved)
+			return s.restoreEnded(resources.BootstrapRestore("demo"), "Completed", 0, saved)
 		},
 	},
 }
@@ -280,7 +280,7 @@ func (s *scene) restoreEnded(name string, phase v1alpha1.RestorePhase, safeties 
 	}
 	made := 0
 	for i := range backups.Items {
-		if backups.Items[i].Annotations[render.AnnotationSafetyFor] == string(restore.UID) {
+		if backups.Items[i].Annotations[resources.AnnotationSafetyFor] == string(restore.UID) {
 			made++
 		}
 	}
@@ -327,7 +327,7 @@ func (s *scene) nothingOnTheWay() error {
 	if agents := agentsOf(s); len(jobs.Items)+len(agents) > 0 {
 		return fmt.Errorf("there are %d Jobs, and the pods %v", len(jobs.Items), agents)
 	}
-	if holder := s.cluster().Annotations[render.AnnotationRestore]; holder != "" {
+	if holder := s.cluster().Annotations[resources.AnnotationRestore]; holder != "" {
 		return fmt.Errorf("EtcdRestore %s holds the cluster", holder)
 	}
 	for _, claim := range s.claims() {

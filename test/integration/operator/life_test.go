@@ -20,7 +20,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/environment"
 )
 
@@ -144,9 +144,9 @@ func (s *scene) tidyNow() ([]string, error) {
 		pods = append(pods, strings.TrimSuffix(name, "-0"))
 	}
 	for _, claim := range s.claims() {
-		kept := cluster.Spec.Storage.Retention.WhenScaled == v1alpha1.RetentionRetain || claim.Annotations[render.AnnotationKept] != ""
-		if claim.Annotations[render.AnnotationRemoved] == "" || !kept {
-			claims = append(claims, claim.Labels[render.LabelMember])
+		kept := cluster.Spec.Storage.Retention.WhenScaled == v1alpha1.RetentionRetain || claim.Annotations[resources.AnnotationKept] != ""
+		if claim.Annotations[resources.AnnotationRemoved] == "" || !kept {
+			claims = append(claims, claim.Labels[resources.LabelMember])
 		}
 	}
 	sort.Strings(claims)
@@ -201,7 +201,7 @@ func (s *scene) annotate(key, value string) {
 func (s *scene) claimOf(member string) *corev1.PersistentVolumeClaim {
 	s.Helper()
 	claim := &corev1.PersistentVolumeClaim{}
-	s.get(render.ClaimName(render.DataVolume, member), claim)
+	s.get(resources.ClaimName(resources.DataVolume, member), claim)
 	return claim
 }
 

@@ -15,7 +15,7 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
 // TestDatabasesAreKeptSmall: of a new cluster the operator removes history after an hour, while clients write. Its owner then asks for a
@@ -62,7 +62,7 @@ func TestDatabasesAreKeptSmall(t *testing.T) {
 	leader := s.settled().Status.Leader
 	size := s.member(leader).DbSize
 	h.mark()
-	s.annotate(render.AnnotationDefragment, "now")
+	s.annotate(resources.AnnotationDefragment, "now")
 	s.eventually("all members have defragmented their databases", longPatience, func() error {
 		for _, m := range s.cluster().Status.Members {
 			if m.DefragmentedFor != "now" || m.DefragmentedAt == nil {
@@ -84,7 +84,7 @@ func TestDatabasesAreKeptSmall(t *testing.T) {
 		if now := s.member(strings.TrimSuffix(name, "-0")).DbSize; now > size/4*3 {
 			t.Errorf("the database of %s had %d bytes and has %d", name, size, now)
 		}
-		if _, again := pod.Annotations[render.AnnotationDefragments]; again {
+		if _, again := pod.Annotations[resources.AnnotationDefragments]; again {
 			t.Errorf("%s would defragment its database again", name)
 		}
 	}

@@ -20,8 +20,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/config"
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/controller"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/manager"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
 // operator is a running operator: a manager as cmd/etcd-operator makes it, in the test's process.
@@ -36,7 +37,7 @@ type operator struct {
 var operators atomic.Int64
 
 // ownPods are what operators take for their own pods.
-var ownPods = render.Operator{Namespace: "etcd-operator-system", Labels: map[string]string{"app": "operator"}}
+var ownPods = resources.Operator{Namespace: "etcd-operator-system", Labels: map[string]string{"app": "operator"}}
 
 // operatorOptions say how an operator differs from the usual one.
 type operatorOptions struct {
@@ -69,7 +70,7 @@ func (s *scene) operateWith(options operatorOptions) *operator {
 	access := rest.CopyConfig(env.Config)
 	access.UserAgent = o.agent
 	setup := ctrl.Options{
-		Scheme: env.Client.Scheme(), Cache: controller.CacheOptions(options.namespaces), Logger: s.log(o.agent),
+		Scheme: env.Client.Scheme(), Cache: manager.CacheOptions(options.namespaces), Logger: s.log(o.agent),
 		Metrics: metricsserver.Options{BindAddress: "0"}, HealthProbeBindAddress: "0",
 		Controller:              config.Controller{SkipNameValidation: ptr.To(true)},
 		GracefulShutdownTimeout: ptr.To(20 * time.Second),
@@ -91,8 +92,8 @@ func (s *scene) operateWith(options operatorOptions) *operator {
 	if o.Manager, err = ctrl.NewManager(access, setup); err != nil {
 		s.Fatalf("make a manager: %v", err)
 	}
-	own := controller.Options{
-		Domain: "cluster.local", Operator: ownPods, Agents: render.Agents{Image: "etcd-operator:test", Version: "test"}, Concurrency: 4, Now: options.now,
+	own := manager.Options{
+		Domain: "cluster.local", Operator: ownPods, Agents: jobs.Agents{Image: "etcd-operator:test", Version: "test"}, Concurrency: 4, Now: options.now,
 		Namespaces: options.namespaces,
 	}
 	if options.installedIn != "" {
@@ -101,7 +102,7 @@ func (s *scene) operateWith(options operatorOptions) *operator {
 	if options.writes != nil {
 		own.WrapEtcd = options.writes.wrapEtcd
 	}
-	if err := controller.Add(o.Manager, own); err != nil {
+	if err := manager.Add(o.Manager, own); err != nil {
 		s.Fatalf("add the controllers: %v", err)
 	}
 	ctx, cancel := context.WithCancel(context.Background())

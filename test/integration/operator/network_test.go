@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
 func isolation(mode v1alpha1.NetworkPolicyMode, clients ...v1alpha1.NetworkPeer) func(*v1alpha1.EtcdClusterSpec) {
@@ -35,7 +35,7 @@ func (s *scene) admitted(what string, peers, clients, metrics int) *networkingv1
 			return err
 		}
 		selector := metav1.FormatLabelSelector(&policy.Spec.PodSelector)
-		if !metav1.IsControlledBy(policy, s.cluster()) || selector != render.LabelCluster+"=demo" {
+		if !metav1.IsControlledBy(policy, s.cluster()) || selector != resources.LabelCluster+"=demo" {
 			return fmt.Errorf("it belongs to %v and selects %s", policy.OwnerReferences, selector)
 		}
 		now := ""

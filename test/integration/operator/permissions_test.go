@@ -27,9 +27,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/controller"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/catalog"
 	drillplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/drill/plan"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/manager"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
 // grant is something that the operator may do, in a namespace or, without one, everywhere; with a name, to one object.
@@ -303,7 +304,7 @@ func (i *installation) checkSecretWrites(s *scene) {
 	token.OwnerReferences = []metav1.OwnerReference{ours}
 	loose := &corev1.Secret{ObjectMeta: named("loose"), Type: corev1.SecretTypeTLS, Data: pair}
 	password := &corev1.Secret{ObjectMeta: named("password"), Type: corev1.SecretTypeBasicAuth, Data: map[string][]byte{corev1.BasicAuthPasswordKey: nil}}
-	password.Labels = map[string]string{render.LabelCluster: cluster.Name}
+	password.Labels = map[string]string{resources.LabelCluster: cluster.Name}
 	// What the webhook's certificate is kept in has its name in the operator's own namespace only, and nothing else there has.
 	likeHook := &corev1.Secret{ObjectMeta: named(webhookSecret), Type: corev1.SecretTypeTLS, Data: pair}
 	nextToHook := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: i.namespace, Name: "another"}, Type: corev1.SecretTypeTLS, Data: pair}
@@ -313,7 +314,7 @@ func (i *installation) checkSecretWrites(s *scene) {
 	anotherCluster := s.demo(1)
 	anotherCluster.Name = "other"
 	drilled := cluster.DeepCopy()
-	drilled.Labels = map[string]string{render.LabelDrillOf: "demo"}
+	drilled.Labels = map[string]string{resources.LabelDrillOf: "demo"}
 	changed := foreign.DeepCopy()
 	changed.Data = map[string][]byte{corev1.TLSCertKey: nil, corev1.TLSPrivateKeyKey: []byte("other")}
 	for what, err := range map[string]error{
@@ -340,7 +341,7 @@ func (i *installation) checkSecretWrites(s *scene) {
 // withLabel is a Secret as if it were of a cluster.
 func withLabel(secret *corev1.Secret, cluster string) *corev1.Secret {
 	secret = secret.DeepCopy()
-	secret.Labels = map[string]string{render.LabelCluster: cluster}
+	secret.Labels = map[string]string{resources.LabelCluster: cluster}
 	return secret
 }
 
@@ -413,8 +414,8 @@ func (s *scene) backUp(k secrets) {
 	s.becomes("older", "Completed", "Complete", metav1.ConditionTrue)
 	s.eventually("it counts as one of the schedule's", patience, func() error {
 		s.get("older", older)
-		older.Labels = map[string]string{render.LabelScheduledFor: "demo"}
-		older.Annotations = map[string]string{render.AnnotationScheduledAt: "2026-01-01T00:00:00Z"}
+		older.Labels = map[string]string{resources.LabelScheduledFor: "demo"}
+		older.Annotations = map[string]string{catalog.AnnotationScheduledAt: "2026-01-01T00:00:00Z"}
 		return env.Client.Update(s.Context(), older)
 	})
 	s.change(func(spec *v1alpha1.EtcdClusterSpec) {
@@ -552,7 +553,7 @@ func sorted(grants map[grant]bool) []string {
 // fillCaches fills the caches of an operator for all namespaces as an account.
 func (s *scene) fillCaches(account string) {
 	s.Helper()
-	options := controller.CacheOptions(nil)
+	options := manager.CacheOptions(nil)
 	options.Scheme = env.Client.Scheme()
 	kinds := slices.Collect(maps.Keys(options.ByObject))
 	kinds = append(kinds, &v1alpha1.EtcdCluster{})

@@ -20,7 +20,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
 // restore makes an EtcdRestore of the cluster from a backup.
@@ -228,7 +228,7 @@ func TestChangesBeforeARestoreIsOver(t *testing.T) {
 		"EtcdRestore undo into EtcdCluster demo is not over (Restored): set its spec.completion to Confirm or RollBack"
 	s.says("Progressing", "RestoreInFlight", waits)
 	s.says("Degraded", "RestoreInFlight", waits)
-	s.annotate(render.AnnotationReplaceMembers, "demo-1")
+	s.annotate(resources.AnnotationReplaceMembers, "demo-1")
 	s.eventually("the member is replaced, and its volume is there", longPatience, func() error {
 		names := map[string]bool{}
 		for i := range s.claims() {
@@ -241,7 +241,7 @@ func TestChangesBeforeARestoreIsOver(t *testing.T) {
 		}
 		return nil
 	})
-	s.annotate(render.AnnotationReplaceMembers, "")
+	s.annotate(resources.AnnotationReplaceMembers, "")
 	s.says("Progressing", "RestoreInFlight", waits)
 
 	s.changeRestore("undo", v1alpha1.CompleteByRollBack)
@@ -250,7 +250,7 @@ func TestChangesBeforeARestoreIsOver(t *testing.T) {
 	if has := s.content(); !slices.Equal(has, had) || cluster.Status.ClusterID != before {
 		t.Errorf("the cluster is %s and has %v", cluster.Status.ClusterID, has)
 	}
-	if note := cluster.Annotations[render.AnnotationPinnedSpec]; note != "" || cluster.Status.Version != "3.7.3" || len(cluster.Status.Members) != 1 {
+	if note := cluster.Annotations[resources.AnnotationPinnedSpec]; note != "" || cluster.Status.Version != "3.7.3" || len(cluster.Status.Members) != 1 {
 		t.Errorf("noted is %q; the version is %s, and the members are %v", note, cluster.Status.Version, cluster.Status.Members)
 	}
 }

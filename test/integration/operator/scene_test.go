@@ -20,7 +20,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
 // patience is how long anything may take on a slow machine under load.
@@ -224,7 +224,7 @@ func summary(c *v1alpha1.EtcdCluster) string {
 // list lists what bears the cluster's label.
 func (s *scene) list(into client.ObjectList) {
 	s.Helper()
-	if err := env.Client.List(s.Context(), into, client.InNamespace(s.namespace), client.MatchingLabels{render.LabelCluster: "demo"}); err != nil {
+	if err := env.Client.List(s.Context(), into, client.InNamespace(s.namespace), client.MatchingLabels{resources.LabelCluster: "demo"}); err != nil {
 		s.Fatalf("list %T: %v", into, err)
 	}
 }
@@ -261,18 +261,18 @@ func (s *scene) sealed() {
 	s.Helper()
 	s.eventually("the members and their pods are sealed and their claims are marked", patience, func() error {
 		for _, set := range s.workloads() {
-			if set.Annotations[render.AnnotationStart] != render.StartSealed {
+			if set.Annotations[resources.AnnotationStart] != resources.StartSealed {
 				return fmt.Errorf("StatefulSet %s is not sealed", set.Name)
 			}
 		}
 		for name, pod := range s.pods() {
-			if start, _ := render.PodStart(pod); start != state.StartSealed {
+			if start, _ := resources.PodStart(pod); start != state.StartSealed {
 				return fmt.Errorf("pod %s is not sealed", name)
 			}
 		}
 		for _, claim := range s.claims() {
 			// One that is kept of a member that left before it ran never gets the mark.
-			if claim.Annotations[render.AnnotationClusterID] == "" && claim.Annotations[render.AnnotationRemoved] == "" {
+			if claim.Annotations[resources.AnnotationClusterID] == "" && claim.Annotations[resources.AnnotationRemoved] == "" {
 				return fmt.Errorf("claim %s is not marked", claim.Name)
 			}
 		}

@@ -9,7 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 )
 
 // TestANamespaceIsHandedOver: an operator that works in a namespace leaves it to one that the chart installs for it, and takes it back once that is gone. No
@@ -40,7 +40,7 @@ func TestANamespaceIsHandedOver(t *testing.T) {
 		t.Errorf("the first operator has written in the namespace of the second: %v", after[len(before):])
 	}
 
-	s.delete(&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: s.namespace, Name: observe.ShareConfigMap}})
+	s.delete(&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: s.namespace, Name: kube.ShareConfigMap}})
 	s.becomes("by-the-first", "Completed", "Complete", metav1.ConditionTrue)
 	s.tidy(longPatience)
 	if now := s.pods()["demo-0-0"]; now.UID != pod.UID {

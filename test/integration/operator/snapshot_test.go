@@ -18,7 +18,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
 // snapshot is everything that there is of the cluster demo, by kind and name, without what differs between two
@@ -79,11 +79,11 @@ func essence(object client.Object) string {
 	}
 	if annotations, ok := metadata["annotations"].(map[string]any); ok {
 		// The applied hash covers the UID; a retry is left over from a refusal.
-		for _, name := range []string{render.AnnotationAppliedHash, render.AnnotationRetry, "pv.kubernetes.io/bind-completed"} {
+		for _, name := range []string{resources.AnnotationAppliedHash, resources.AnnotationRetry, "pv.kubernetes.io/bind-completed"} {
 			delete(annotations, name)
 		}
-		if _, recorded := annotations[render.AnnotationSince36]; recorded {
-			annotations[render.AnnotationSince36] = "<raft index>"
+		if _, recorded := annotations[resources.AnnotationSince36]; recorded {
+			annotations[resources.AnnotationSince36] = "<raft index>"
 		}
 	}
 	if labels, ok := metadata["labels"].(map[string]any); ok {
@@ -112,7 +112,7 @@ func dropDepartingMembers(value any) {
 		}
 	case map[string]any:
 		if expressions, ok := typed["matchExpressions"].([]any); ok {
-			expressions = slices.DeleteFunc(expressions, func(e any) bool { return e.(map[string]any)["key"] == render.LabelMember })
+			expressions = slices.DeleteFunc(expressions, func(e any) bool { return e.(map[string]any)["key"] == resources.LabelMember })
 			if typed["matchExpressions"] = expressions; len(expressions) == 0 {
 				delete(typed, "matchExpressions")
 			}

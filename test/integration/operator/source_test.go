@@ -19,8 +19,9 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/tls/certificates"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/pki"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
 // company makes certificates for the members of a scene, and knows nothing of the operator.
@@ -66,7 +67,7 @@ func (c *company) write(name string, by pki.Authority, request pki.Request, othe
 			return err
 		}
 		secret.Data = map[string][]byte{
-			render.KeyCertificate: pair.Certificate, render.KeyPrivate: pair.Key, render.KeyAuthority: append(others, by.Certificate...),
+			resources.KeyCertificate: pair.Certificate, resources.KeyPrivate: pair.Key, resources.KeyAuthority: append(others, by.Certificate...),
 		}
 		if secret.UID == "" {
 			return env.Client.Create(c.Context(), secret)
@@ -114,7 +115,7 @@ func (s *scene) trustsOnly(clients, peers []byte) {
 			if err != nil {
 				return err
 			}
-			if !bytes.Equal(secret.Data[render.KeyAuthority], want) {
+			if !bytes.Equal(secret.Data[resources.KeyAuthority], want) {
 				return fmt.Errorf("%s trusts others: %s", name, summary(s.cluster()))
 			}
 		}
@@ -122,7 +123,7 @@ func (s *scene) trustsOnly(clients, peers []byte) {
 	})
 	s.tidy(longPatience)
 	s.Logf("after %v", took.Round(time.Millisecond))
-	for port, authority := range map[int][]byte{render.ClientPort: clients, render.PeerPort: peers} {
+	for port, authority := range map[int][]byte{resources.ClientPort: clients, resources.PeerPort: peers} {
 		bundle, err := pki.ParseBundle(authority)
 		if err != nil {
 			s.Fatal(err)
@@ -142,7 +143,7 @@ func (s *scene) authorityOf(plane string) []byte {
 	if err != nil {
 		s.Fatal(err)
 	}
-	return secret.Data[render.KeyCertificate]
+	return secret.Data[resources.KeyCertificate]
 }
 
 // TestCertificatesOfOnesOwn: under writes, the source changes from the operator's own authorities to Secrets, their authority
@@ -160,7 +161,7 @@ func TestCertificatesOfOnesOwn(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		secret.Data[render.KeyAuthority] = append(others, secret.Data[render.KeyAuthority]...)
+		secret.Data[resources.KeyAuthority] = append(others, secret.Data[resources.KeyAuthority]...)
 		secret = &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: s.namespace, Name: s.certificate}, Data: secret.Data}
 		if old, err := s.secret(s.certificate); err == nil {
 			secret.ResourceVersion = old.ResourceVersion
@@ -190,7 +191,7 @@ func TestCertificatesOfOnesOwn(t *testing.T) {
 		change()
 		s.eventually("both authorities are to be trusted: "+name, longPatience, func() error {
 			secret, err := s.secret("demo-server-tls")
-			if err == nil && strings.Count(string(secret.Data[render.KeyAuthority]), "BEGIN CERTIFICATE") != 2 {
+			if err == nil && strings.Count(string(secret.Data[resources.KeyAuthority]), "BEGIN CERTIFICATE") != 2 {
 				err = errors.New("not yet")
 			}
 			return err
@@ -246,7 +247,7 @@ func TestCertificatesOfOnesOwn(t *testing.T) {
 	s.change(ours)
 	s.eventually("the own authority is the next one", patience, func() error {
 		secret, err := s.secret("demo-client-tls")
-		if err == nil && strings.Count(string(secret.Data[render.KeyAuthority]), "BEGIN CERTIFICATE") != 2 {
+		if err == nil && strings.Count(string(secret.Data[resources.KeyAuthority]), "BEGIN CERTIFICATE") != 2 {
 			err = errors.New("not yet")
 		}
 		return err
@@ -255,7 +256,7 @@ func TestCertificatesOfOnesOwn(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	both(second, render.NextPair(next).Certificate)()
+	both(second, certificates.NextPair(next).Certificate)()
 	s.eventually("the own authority signs", longPatience, func() error {
 		if bytes.Equal(s.authorityOf("client"), before) {
 			return errors.New("not yet")
@@ -271,7 +272,7 @@ func TestCertificatesOfOnesOwn(t *testing.T) {
 		if err != nil {
 			return err
 		}
-		leaf, err := pki.ParseLeaf(render.Pair(secret))
+		leaf, err := pki.ParseLeaf(certificates.Pair(secret))
 		if err == nil && !pki.Signed(leaf, bundle[0]) {
 			err = errors.New("not yet")
 		}
@@ -290,7 +291,7 @@ func (s *scene) uses(name string, authority pki.Authority) {
 		if err != nil {
 			return err
 		}
-		leaf, err := pki.ParseLeaf(render.Pair(secret))
+		leaf, err := pki.ParseLeaf(certificates.Pair(secret))
 		if err == nil && !pki.Signed(leaf, authority.Bundle[0]) {
 			err = fmt.Errorf("not yet: %s", summary(s.cluster()))
 		}
@@ -321,7 +322,7 @@ func TestCertificatesFromCertManager(t *testing.T) {
 	renewed := s.renew("demo-server-tls")
 	s.eventually("all members show the new certificate", patience, func() error {
 		for _, member := range s.members() {
-			if shown := s.shown(member, render.ClientPort); shown == nil || !shown.Equal(renewed.Certificate) {
+			if shown := s.shown(member, resources.ClientPort); shown == nil || !shown.Equal(renewed.Certificate) {
 				return fmt.Errorf("member %s does not", member)
 			}
 		}
@@ -354,8 +355,8 @@ func TestCertificatesFromCertManager(t *testing.T) {
 func (s *scene) certificatesAsked() (names []string) {
 	s.Helper()
 	list := &unstructured.UnstructuredList{}
-	list.SetGroupVersionKind(render.CertManagerCertificate)
-	if err := env.Client.List(s.Context(), list, client.InNamespace(s.namespace), client.MatchingLabels{render.LabelCluster: "demo"}); err != nil {
+	list.SetGroupVersionKind(certificates.CertManagerCertificate)
+	if err := env.Client.List(s.Context(), list, client.InNamespace(s.namespace), client.MatchingLabels{resources.LabelCluster: "demo"}); err != nil {
 		s.Fatal(err)
 	}
 	for i := range list.Items {
@@ -429,7 +430,7 @@ func TestAnAuthorityOfOnesOwnGrowsOld(t *testing.T) {
 		if err != nil {
 			return err
 		}
-		secret.Data[render.KeyCertificate], secret.Data[render.KeyPrivate] = own.Certificate, own.Key
+		secret.Data[resources.KeyCertificate], secret.Data[resources.KeyPrivate] = own.Certificate, own.Key
 		return env.Client.Update(t.Context(), secret)
 	})
 	s.uses("demo-server-tls", own)

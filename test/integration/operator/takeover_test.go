@@ -18,7 +18,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 )
 
 // releases has a folder for each earlier release, with what it has left. In recording is a cluster that it ran.
@@ -114,7 +114,7 @@ func (s *scene) isTakenOver(release string) {
 	lives, templates := s.readyPods(), s.templates()
 	// An upgraded operator runs in the same namespace as before. Since 3669cea, the chart records that namespace.
 	share := &corev1.ConfigMap{}
-	if _, err := observe.Read(s.Context(), env.Client, s.key(observe.ShareConfigMap), share); err != nil {
+	if _, err := kube.Read(s.Context(), env.Client, s.key(kube.ShareConfigMap), share); err != nil {
 		s.Fatal(err)
 	}
 	o := s.operateWith(operatorOptions{installedIn: share.Data["operatorNamespace"]})

@@ -15,11 +15,13 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/act"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/observe"
+	archiverctrl "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/archiver"
+	clusterctrl "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
 // unsetByExample sets the fields for which package specs draws no values.
@@ -96,17 +98,21 @@ func TestUnsetFields_LeaveNoTrace(t *testing.T) {
 // applyStopped applies the supporting objects of a cluster, its archiver and one stopped member.
 func (s *scene) applyStopped(cluster *v1alpha1.EtcdCluster) {
 	s.Helper()
-	c := render.Cluster{EtcdCluster: cluster, Domain: "cluster.local", Voters: 3}
+	c := resources.Cluster{EtcdCluster: cluster, Domain: "cluster.local", Voters: 3}
 	actions := []state.Action{plan.ApplyMember{Member: "demo-0", Start: state.StartSealed, Stopped: true}}
 	for _, object := range c.Objects() {
-		actions = append(actions, plan.ApplyObject{Kind: render.KindOf(object), Name: object.GetName()})
+		actions = append(actions, plan.ApplyObject{Kind: resources.KindOf(object), Name: object.GetName()})
 	}
 	s.eventually("the objects are applied", patience, func() error {
-		actor := &act.Actor{Client: env.Client, Live: env.Client}
-		if err := actor.Do(s.Context(), observe.Observed{Render: c}, actions, func(state.Action, error) {}); err != nil {
+		executor := &clusterctrl.Executor{Writer: &kube.Writer{Client: env.Client, Live: env.Client}}
+		if err := executor.Do(s.Context(), clusterctrl.Observed{Desired: c}, actions, func(state.Action, error) {}); err != nil {
 			return err
 		}
-		return actor.ApplyArchiver(s.Context(), c, render.Agents{Image: "missing"}, nil)
+		deployment, err := archiverctrl.Deployment(c, jobs.Agents{Image: "missing"})
+		if err != nil {
+			return err
+		}
+		return jobs.ApplyDeployment(s.Context(), executor.Writer, c, deployment, nil)
 	})
 }
 
@@ -114,7 +120,7 @@ func (s *scene) applyStopped(cluster *v1alpha1.EtcdCluster) {
 func (s *scene) appliedObjects() map[string]string {
 	s.Helper()
 	objects, archiver := s.snapshot(), &appsv1.Deployment{}
-	s.get(render.ArchiverName("demo"), archiver)
+	s.get(archiverctrl.ArchiverName("demo"), archiver)
 	objects["the archiver"] = essence(&appsv1.Deployment{Spec: archiver.Spec})
 	return objects
 }

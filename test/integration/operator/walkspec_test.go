@@ -22,7 +22,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/environment"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/specs"
 )
@@ -131,7 +131,7 @@ func (s *scene) makeable(knob *specs.Node, value any, content *unstructured.Unst
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(content.Object, cluster); err != nil {
 		s.Fatalf("%s is %v: %v", knob.Path, value, err)
 	}
-	rendered := render.Cluster{EtcdCluster: cluster, Domain: "cluster.local", Voters: 3}
+	rendered := resources.Cluster{EtcdCluster: cluster, Domain: "cluster.local", Voters: 3}
 	objects := rendered.Objects()
 	for _, object := range append(objects, rendered.StatefulSet(plan.ApplyMember{Member: "demo-0", Start: state.StartSealed})) {
 		if err := env.Client.Create(s.Context(), object, client.DryRunAll, client.FieldValidation("Strict")); err != nil {

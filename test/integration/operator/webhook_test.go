@@ -26,8 +26,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/pki"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
 // webhookSecret is the Secret, and the Service, of the webhook of an installation.
@@ -297,7 +297,7 @@ func TestTheWebhookAmidARestore(t *testing.T) {
 	// What the cluster was given stays noted, also if somebody replaces the EtcdCluster by one without annotations.
 	var origin string
 	noted := func() error {
-		if origin = s.cluster().Annotations[render.AnnotationOrigin]; !strings.Contains(origin, `"backup":"good"`) {
+		if origin = s.cluster().Annotations[resources.AnnotationOrigin]; !strings.Contains(origin, `"backup":"good"`) {
 			return fmt.Errorf("noted is %q", origin)
 		}
 		return nil
@@ -363,19 +363,19 @@ func (s *scene) checkAmidARestore(p *person) {
 			return p.SubResource("scale").Update(s.Context(), s.cluster(), client.WithSubResourceBody(scale))
 		}, "spec.size cannot be changed from 1 to 3: " + inFlight},
 		"a hold that is taken": {func() error {
-			return s.rewritten(p, func(c *v1alpha1.EtcdCluster) { delete(c.Annotations, render.AnnotationRestore) })
+			return s.rewritten(p, func(c *v1alpha1.EtcdCluster) { delete(c.Annotations, resources.AnnotationRestore) })
 		}, "metadata.annotations[etcd.etcd.io/restore] is taken away by the operator only: " + inFlight},
 		"what it rests on": {func() error {
-			return s.rewritten(p, func(c *v1alpha1.EtcdCluster) { delete(c.Annotations, render.AnnotationPinnedSpec) })
+			return s.rewritten(p, func(c *v1alpha1.EtcdCluster) { delete(c.Annotations, resources.AnnotationPinnedSpec) })
 		}, "metadata.annotations[etcd.etcd.io/restore-rests-on] is taken away by the operator only: " + inFlight},
 		"data that is claimed": {func() error {
-			return s.rewritten(p, func(c *v1alpha1.EtcdCluster) { c.Annotations[render.AnnotationRestoredClusterID] = "aaaa" })
+			return s.rewritten(p, func(c *v1alpha1.EtcdCluster) { c.Annotations[resources.AnnotationRestoredClusterID] = "aaaa" })
 		}, `cannot be changed from "" to "aaaa": leave it as it is`},
 		"a deletion":       {func() error { return p.Delete(s.Context(), s.cluster()) }, "EtcdCluster demo cannot be deleted while its volumes, which stay, may have the data of two clusters: " + inFlight},
 		"a second restore": {func() error { return p.Create(s.Context(), s.undo("second", "good")) }, inFlight},
 		"a hold from the beginning": {func() error {
 			held := s.named("held")
-			held.Annotations = map[string]string{render.AnnotationRestore: "mine"}
+			held.Annotations = map[string]string{resources.AnnotationRestore: "mine"}
 			return p.Create(s.Context(), held, client.DryRunAll)
 		}, "metadata.annotations[etcd.etcd.io/restore] is set by the operator only"},
 	} {

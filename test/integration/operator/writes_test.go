@@ -15,8 +15,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/act"
 	authplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/auth/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster"
 )
 
 // writes stand between an operator and the API server, and can make writes fail.
@@ -119,12 +119,12 @@ func (w *writes) do(ctx context.Context, what string, write func(context.Context
 
 // etcdWrites counts the calls that change etcd among the writes.
 type etcdWrites struct {
-	act.Etcd
+	cluster.EtcdAdmin
 	writes *writes
 }
 
 // wrapEtcd lets calls to members pass through the writes.
-func (w *writes) wrapEtcd(inner act.Etcd) act.Etcd { return etcdWrites{inner, w} }
+func (w *writes) wrapEtcd(inner cluster.EtcdAdmin) cluster.EtcdAdmin { return etcdWrites{inner, w} }
 
 // do makes a call. What an API server would say a member says in its own words.
 func (e etcdWrites) do(ctx context.Context, what string, call func(context.Context) error) error {
@@ -139,47 +139,47 @@ func (e etcdWrites) do(ctx context.Context, what string, call func(context.Conte
 }
 
 func (e etcdWrites) MoveLeader(ctx context.Context, address, to string) error {
-	return e.do(ctx, "move the leadership", func(ctx context.Context) error { return e.Etcd.MoveLeader(ctx, address, to) })
+	return e.do(ctx, "move the leadership", func(ctx context.Context) error { return e.EtcdAdmin.MoveLeader(ctx, address, to) })
 }
 
 func (e etcdWrites) AddLearner(ctx context.Context, address, peerURL string) error {
-	return e.do(ctx, "add "+peerURL, func(ctx context.Context) error { return e.Etcd.AddLearner(ctx, address, peerURL) })
+	return e.do(ctx, "add "+peerURL, func(ctx context.Context) error { return e.EtcdAdmin.AddLearner(ctx, address, peerURL) })
 }
 
 func (e etcdWrites) Promote(ctx context.Context, address, id string) error {
-	return e.do(ctx, "promote "+id, func(ctx context.Context) error { return e.Etcd.Promote(ctx, address, id) })
+	return e.do(ctx, "promote "+id, func(ctx context.Context) error { return e.EtcdAdmin.Promote(ctx, address, id) })
 }
 
 func (e etcdWrites) Remove(ctx context.Context, address, id string) error {
-	return e.do(ctx, "remove "+id, func(ctx context.Context) error { return e.Etcd.Remove(ctx, address, id) })
+	return e.do(ctx, "remove "+id, func(ctx context.Context) error { return e.EtcdAdmin.Remove(ctx, address, id) })
 }
 
 func (e etcdWrites) MovePeerURL(ctx context.Context, address, id, peerURL string) error {
-	return e.do(ctx, "move the peer URL of "+id, func(ctx context.Context) error { return e.Etcd.MovePeerURL(ctx, address, id, peerURL) })
+	return e.do(ctx, "move the peer URL of "+id, func(ctx context.Context) error { return e.EtcdAdmin.MovePeerURL(ctx, address, id, peerURL) })
 }
 
 func (e etcdWrites) Disarm(ctx context.Context, address, id, alarm string) error {
-	return e.do(ctx, "disarm "+alarm, func(ctx context.Context) error { return e.Etcd.Disarm(ctx, address, id, alarm) })
+	return e.do(ctx, "disarm "+alarm, func(ctx context.Context) error { return e.EtcdAdmin.Disarm(ctx, address, id, alarm) })
 }
 
 func (e etcdWrites) Compact(ctx context.Context, address string, revision int64) error {
-	return e.do(ctx, "compact", func(ctx context.Context) error { return e.Etcd.Compact(ctx, address, revision) })
+	return e.do(ctx, "compact", func(ctx context.Context) error { return e.EtcdAdmin.Compact(ctx, address, revision) })
 }
 
 func (e etcdWrites) EnableDowngrade(ctx context.Context, address, target string) error {
-	return e.do(ctx, "enable the downgrade to "+target, func(ctx context.Context) error { return e.Etcd.EnableDowngrade(ctx, address, target) })
+	return e.do(ctx, "enable the downgrade to "+target, func(ctx context.Context) error { return e.EtcdAdmin.EnableDowngrade(ctx, address, target) })
 }
 
 func (e etcdWrites) CancelDowngrade(ctx context.Context, address string) error {
-	return e.do(ctx, "cancel the downgrade", func(ctx context.Context) error { return e.Etcd.CancelDowngrade(ctx, address) })
+	return e.do(ctx, "cancel the downgrade", func(ctx context.Context) error { return e.EtcdAdmin.CancelDowngrade(ctx, address) })
 }
 
 func (e etcdWrites) FlushLog(ctx context.Context, address string, entries int) error {
-	return e.do(ctx, "flush the log", func(ctx context.Context) error { return e.Etcd.FlushLog(ctx, address, entries) })
+	return e.do(ctx, "flush the log", func(ctx context.Context) error { return e.EtcdAdmin.FlushLog(ctx, address, entries) })
 }
 
 func (e etcdWrites) ChangeAuth(ctx context.Context, address string, step authplan.AuthStep, password string) error {
-	return e.do(ctx, step.String(), func(ctx context.Context) error { return e.Etcd.ChangeAuth(ctx, address, step, password) })
+	return e.do(ctx, step.String(), func(ctx context.Context) error { return e.EtcdAdmin.ChangeAuth(ctx, address, step, password) })
 }
 
 // reacts lets something happen right before and after writes, from now on.

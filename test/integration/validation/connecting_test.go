@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/copies"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/tls/copies"
 )
 
 // TestACertificateElsewhere does what docs/connecting.md says for an application in another namespace. Its account gets the one Secret that was granted, as

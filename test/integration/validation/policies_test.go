@@ -15,7 +15,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/catalog"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
 // installPolicies installs the admission policies of the chart, and returns what removes them. They are in force soon afterwards.
@@ -93,21 +94,21 @@ func TestAnnotations(t *testing.T) {
 			t.Fatalf("the warning is %s", said)
 		}
 	}
-	if said := annotate(cluster, render.AnnotationKeep); !strings.Contains(said, "has no annotation "+render.AnnotationKeep) {
+	if said := annotate(cluster, resources.AnnotationKeep); !strings.Contains(said, "has no annotation "+resources.AnnotationKeep) {
 		t.Errorf("of a backup's annotation on a cluster it is said: %s", said)
 	}
 	for _, known := range []string{
-		annotate(cluster, render.AnnotationReplaceMembers, render.AnnotationWrongData, render.AnnotationRotateAuthorities, render.AnnotationDefragment,
-			render.AnnotationMirrors, render.AnnotationRestore, render.AnnotationPinnedSpec, render.AnnotationRestoredClusterID, render.AnnotationBeginsWith,
-			render.AnnotationOrigin, render.AnnotationRestoredRevision, render.AnnotationScheduledAt),
-		annotate(backup, render.AnnotationKeep, render.AnnotationSafetyFor, render.AnnotationScheduledAt),
+		annotate(cluster, resources.AnnotationReplaceMembers, resources.AnnotationWrongData, resources.AnnotationRotateAuthorities, resources.AnnotationDefragment,
+			resources.AnnotationMirrors, resources.AnnotationRestore, resources.AnnotationPinnedSpec, resources.AnnotationRestoredClusterID, resources.AnnotationBeginsWith,
+			resources.AnnotationOrigin, resources.AnnotationRestoredRevision, catalog.AnnotationScheduledAt),
+		annotate(backup, resources.AnnotationKeep, resources.AnnotationSafetyFor, catalog.AnnotationScheduledAt),
 	} {
 		if strings.Contains(known, "Warning") {
 			t.Errorf("it is warned of annotations that have a meaning: %s", known)
 		}
 	}
 
-	notes := map[string]string{render.AnnotationMirrors: "true", render.AnnotationRestoredClusterID: "c1"}
+	notes := map[string]string{resources.AnnotationMirrors: "true", resources.AnnotationRestoredClusterID: "c1"}
 	cluster.SetAnnotations(notes)
 	if err := api().Update(t.Context(), cluster); err != nil {
 		t.Fatal(err)
@@ -116,7 +117,7 @@ func TestAnnotations(t *testing.T) {
 	if err := api().Update(t.Context(), cluster, client.DryRunAll); err == nil || !strings.Contains(err.Error(), "clients would be let in before it has all data; use kubectl apply or patch instead of replace") {
 		t.Errorf("a mirror is replaced: %v", err)
 	}
-	delete(notes, render.AnnotationMirrors)
+	delete(notes, resources.AnnotationMirrors)
 	cluster.SetAnnotations(notes)
 	if err := api().Update(t.Context(), cluster); err != nil {
 		t.Errorf("a person ends a mirror: %v", err)

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/pki"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
 // Credentials are those of an application that reads its Secret at every handshake, as one does that follows the files of its
@@ -20,7 +20,7 @@ func Credentials(name string, secret func() (map[string][]byte, error)) *tls.Con
 			if err != nil {
 				return nil, err
 			}
-			pair, err := tls.X509KeyPair(data[render.KeyCertificate], data[render.KeyPrivate])
+			pair, err := tls.X509KeyPair(data[resources.KeyCertificate], data[resources.KeyPrivate])
 			return &pair, err
 		},
 		// VerifyConnection verifies, by what is trusted at that moment.
@@ -30,7 +30,7 @@ func Credentials(name string, secret func() (map[string][]byte, error)) *tls.Con
 			if err != nil {
 				return err
 			}
-			bundle, err := pki.ParseBundle(data[render.KeyAuthority])
+			bundle, err := pki.ParseBundle(data[resources.KeyAuthority])
 			if err != nil {
 				return err
 			}

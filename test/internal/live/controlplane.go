@@ -11,8 +11,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/pki"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/render"
 )
 
 // ControlPlane is a kube-apiserver in a pod of the test's namespace, whose etcd is an EtcdCluster.
@@ -38,7 +38,7 @@ func (k *Kubernetes) StartControlPlane(cluster string) *ControlPlane {
 	}
 	token := strings.ToLower(rand.Text())
 	k.MustCreate(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: k.Namespace, Name: name}, Data: map[string][]byte{
-		render.KeyCertificate: certificate.Certificate, render.KeyPrivate: certificate.Key, "tokens.csv": []byte(token + ",admin,admin,system:masters\n"),
+		resources.KeyCertificate: certificate.Certificate, resources.KeyPrivate: certificate.Key, "tokens.csv": []byte(token + ",admin,admin,system:masters\n"),
 	}})
 	c := &ControlPlane{kubernetes: k, server: &server{
 		name: name, image: os.Getenv("KUBE_APISERVER_IMAGE"), port: port, health: "/readyz",

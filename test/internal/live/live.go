@@ -27,7 +27,7 @@ import (
 	ctrllog "sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kinds"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kinds"
 )
 
 // OperatorNamespace is where hack/cluster.sh installs the operator.

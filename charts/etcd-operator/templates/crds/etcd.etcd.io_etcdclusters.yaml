@@ -4724,6 +4724,11 @@ spec:
                       writes are in the store.
                     format: date-time
                     type: string
+                  lastGapEnd:
+                    description: LastGapEnd is the end of the most recent period that
+                      cannot be restored. It is unset if the archive has no gap.
+                    format: date-time
+                    type: string
                   observedAt:
                     description: ObservedAt is when the archiver reported this.
                     format: date-time

@@ -1,3 +1,4 @@
+// Package plan decides how etcd's users and roles are brought to the spec. It does no I/O.
 package plan
 
 import (

@@ -1,4 +1,4 @@
-// Package plan decides what happens next to an EtcdBackup. Like the core of clusters it is a pure function: it takes an Observation and
+// Package plan decides what happens next to an EtcdBackup. It is a pure function: it takes an Observation and
 // returns a Decision.
 package plan
 

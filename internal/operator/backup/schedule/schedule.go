@@ -1,5 +1,5 @@
-// Package schedule decides when the next backup of a cluster is made, and which of the earlier ones are removed. Like the core of
-// clusters it is a pure function: it takes an Observation and returns a Decision.
+// Package schedule decides when the next backup of a cluster is made, and which of the earlier ones are removed. It is
+// a pure function: it takes an Observation and returns a Decision.
 package schedule
 
 import (

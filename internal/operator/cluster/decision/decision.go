@@ -1,3 +1,5 @@
+// Package decision is the pure function at the center of the cluster controller: [Decide] derives the state from an observation, plans, and builds
+// the report. The scenario scripts in testdata test all three together.
 package decision
 
 import (
@@ -29,7 +31,7 @@ type Decision struct {
 	Refused state.Failure
 }
 
-// Decide decides what happens next. See the package comment for its laws, and docs/architecture for the rules as a
+// Decide decides what happens next. See package plan for its invariants, and docs/architecture for the rules as a
 // table.
 func Decide(o state.Observation) Decision {
 	v := state.NewView(o)

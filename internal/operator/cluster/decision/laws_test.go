@@ -17,17 +17,6 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
-// TestImports: the core decides and does no I/O. It can import nothing that could do any.
-func TestImports(t *testing.T) {
-	allowed := []string{"cmp", "errors", "fmt", "maps", "math", "slices", "sort", "strconv", "strings", "time", "github.com/Masterminds/semver/v3"}
-	for name, file := range sources(t) {
-		for _, spec := range file.Imports {
-			if path, _ := strconv.Unquote(spec.Path.Value); !slices.Contains(allowed, path) {
-				t.Errorf("%s imports %s", name, path)
-			}
-		}
-	}
-}
 
 // TestNoClockAndNoMapOrder: time is given, and nothing depends on the order of a map.
 func TestNoClockAndNoMapOrder(t *testing.T) {

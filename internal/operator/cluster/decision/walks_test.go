@@ -21,7 +21,7 @@ import (
 //
 // A walk that fails prints a scenario of all that has happened. WALKS is how many are made, and each is repeated by its number:
 //
-//	WALKS=100000 go test ./internal/core -run 'TestWalks/^731$'
+//	WALKS=100000 go test ./internal/operator/cluster/decision -run 'TestWalks/^731$'
 func TestWalks(t *testing.T) {
 	walks := 300
 	if text := os.Getenv("WALKS"); text != "" {

@@ -92,7 +92,7 @@ func (r RunningVersions) orStay(next, target *semver.Version, versions []*semver
 		halfWay && next.Minor() < highest.Minor() && !r.mayReturn(next):
 		return highest
 	case r.Joining && lowest.Minor() < next.Minor() && next.Minor() == highest.Minor() && r.stillRuns(lowest):
-		// On half the way up, a member that joins starts with the version that the others still run; see [view.runsLaterMinor].
+		// On half the way up, a member that joins starts with the version that the others still run; see [runsLaterMinor].
 		return newestOf(lowest.Minor(), versions)
 	}
 	return next
@@ -117,7 +117,7 @@ func (r RunningVersions) keepsMinor(runs, next *semver.Version) bool {
 }
 
 // mayReturn is whether members that have moved to a later minor may go back to another that others are known to have run: one
-// of these answers, or etcd was told. Otherwise all may have moved, and the data with them, see [view.mayGoBack].
+// of these answers, or etcd was told. Otherwise all may have moved, and the data with them, see [mayGoBack].
 func (r RunningVersions) mayReturn(next *semver.Version) bool {
 	return state.MinorOf(r.DowngradeTarget) == state.MinorOf(next.String()) || r.stillRuns(next)
 }

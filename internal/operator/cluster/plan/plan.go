@@ -24,7 +24,7 @@ type Plan struct {
 	Note string
 	// Auth is what follows for users and roles; nil if they were not looked at.
 	Auth *authplan.Plan
-	// Meanwhile is as in [Decision].
+	// Meanwhile is as in decision.Decision.
 	Meanwhile time.Duration
 	Refused   refused
 }

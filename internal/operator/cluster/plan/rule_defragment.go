@@ -106,7 +106,7 @@ func asksToDefragment(v *state.View, m *state.MemberView) bool {
 }
 
 // worthDefragmenting is why the policy has a member defragment its database; empty if it does not. While etcd refuses writes, one that has failed is always
-// due again: whether it is tried is for [view.lacksRoom] to say.
+// due again: whether it is tried is for [lacksRoom] to say.
 func worthDefragmenting(v *state.View, m *state.MemberView) string {
 	before, _ := v.Cluster.Recorded.Member(m.Name)
 	passed := v.Now.Sub(before.DefragmentedAt).Abs()

@@ -97,7 +97,7 @@ func mayStartBack(v *state.View) bool {
 	return mayGoBackIfTold(v, told)
 }
 
-// mayGoBackIfTold is [view.mayGoBack], given the minor that etcd has been told to go back to.
+// mayGoBackIfTold is [mayGoBack], given the minor that etcd has been told to go back to.
 func mayGoBackIfTold(v *state.View, told string) bool {
 	target, err := semver.StrictNewVersion(v.Cluster.Spec.Version)
 	r := memberVersions(v)

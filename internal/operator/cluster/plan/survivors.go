@@ -49,7 +49,7 @@ func fateOf(v *state.View, m *state.MemberView) fate {
 	return fateDown
 }
 
-// isGone is [view.goneForGood] without what may be mended. A volume that is empty although its claim says that it holds data may be mounted wrongly, as after
+// isGone is [GoneForGood] without what may be mended. A volume that is empty although its claim says that it holds data may be mounted wrongly, as after
 // a power failure that a disk has not survived well; damaged data may become readable again; and whom somebody has removed from etcd's list has no vote.
 func isGone(v *state.View, m *state.MemberView) bool {
 	switch m.Problem.Reason { //nolint:exhaustive // All others are judged as for the status.

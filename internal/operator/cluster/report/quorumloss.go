@@ -157,7 +157,7 @@ func survivorWay(v *state.View, lost lostMajority) []string {
 
 // applies is the command that makes an EtcdRestore. Names have no letters that JSON or a shell would read otherwise. The EtcdRestore is named for the
 // cluster and the time of the loss: another cluster of the namespace may be lost at the same time, and this one again. The name has 50 characters at most, since
-// Jobs are named for it, and is none that the operator gives, see [view.restoreName].
+// Jobs are named for it, and is none that the operator gives, see [restoreName].
 func applies(v *state.View, kind, source string) string {
 	return fmt.Sprintf(`echo '{"apiVersion":"etcd.etcd.io/v1alpha1","kind":"EtcdRestore","metadata":{"namespace":"%s","name":"%s-%s%s"},`+
 		`"spec":{"clusterRef":{"name":"%s"},%s,"completion":"Manual"}}' | kubectl apply -f -`,

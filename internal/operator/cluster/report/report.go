@@ -1,3 +1,5 @@
+// Package report turns the state of a cluster and its plan into conditions, incidents and events. It has the messages of all blockers and
+// activities. It does no I/O.
 package report
 
 import (

@@ -36,3 +36,11 @@ func FirstLine(message string, most int) string {
 	}
 	return message
 }
+
+// EventIfNew returns an event for the condition if its reason differs from that of the recorded condition.
+func (c Condition) EventIfNew(recorded Condition, warning bool) []Event {
+	if c.Reason == recorded.Reason {
+		return nil
+	}
+	return []Event{{Warning: warning, Reason: c.Reason, Message: c.Message}}
+}

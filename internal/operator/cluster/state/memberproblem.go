@@ -76,7 +76,7 @@ func (v *View) nodeProblem(m *MemberView) Problem {
 	return p
 }
 
-// podProblem says why the pod of a member does not run. Package observe has found the reason, such as a full disk. But if nothing is
+// podProblem says why the pod of a member does not run. The reader has found the reason, such as a full disk. But if nothing is
 // recorded on the claim of a sealed member, or etcd itself finds nothing on the volume, that is another volume, and the member's data is lost.
 func (v *View) podProblem(m *MemberView) Problem {
 	// A member in memory has no claim that could say anything, and its data outlives the process.

@@ -1,3 +1,5 @@
+// Package state has the observation of a cluster and what follows from it: health, quorum and network partitions. It also has the types that all
+// features report in: conditions, reasons and events. It does no I/O.
 package state
 
 import (

@@ -1,4 +1,4 @@
-// Package plan decides what the receiver of a cluster's notifications is told next, and when. Like the core of clusters it is a pure
+// Package plan decides what the receiver of a cluster's notifications is told next, and when. It is a pure
 // function: it takes an Observation and returns a Decision. What was told is remembered in the status, so that another operator neither tells
 // it twice nor forgets it.
 package plan

@@ -30,7 +30,7 @@ type BackUp struct{}
 // from right before, so that all members stop with the same keys; if that fails, they stop all the same.
 type StopCluster struct{ Freeze bool }
 
-// ResumeCluster lets the members run with the data of an etcd cluster, or with [core.Unsettled] wait for their first data again.
+// ResumeCluster lets the members run with the data of an etcd cluster, or with [state.Unsettled] wait for their first data again.
 type ResumeCluster struct {
 	ClusterID string
 	// KeepPinned is whether the spec stays pinned, since the restore may still be rolled back.
@@ -43,7 +43,7 @@ type CommitRestore struct{}
 // MakeClaims makes the claims of a member that do not exist.
 type MakeClaims struct{ Member string }
 
-// MarkClaims notes on a member's claims whose data they hold; [core.Unsettled] says that nobody knows.
+// MarkClaims notes on a member's claims whose data they hold; [state.Unsettled] says that nobody knows.
 type MarkClaims struct{ Member, ClusterID string }
 
 // AbandonPod deletes the pod of a member that was to have stopped, although its node does not say that it has.

@@ -1,4 +1,4 @@
-// Package plan decides what happens next to an EtcdRestore. Like the core of clusters it is a pure function: it takes an Observation and
+// Package plan decides what happens next to an EtcdRestore. It is a pure function: it takes an Observation and
 // returns a Decision.
 package plan
 
@@ -102,7 +102,7 @@ type Cluster struct {
 	RequiresPlacement bool
 	// AwaitsFirstData is whether it waits for its first data.
 	AwaitsFirstData bool
-	// StoppedFor is the EtcdRestore for which its members are stopped, and Restored etcd's ID of the data that it was last given; [core.Unsettled] if it waits for
+	// StoppedFor is the EtcdRestore for which its members are stopped, and Restored etcd's ID of the data that it was last given; [state.Unsettled] if it waits for
 	// its first data again.
 	StoppedFor string
 	Restored   string

@@ -1,7 +1,5 @@
 package plan
 
-import "strings"
-
 // tellRefusal says in the words of the API server why the last step was refused, until the restore gets on. A restore that is over says what came of it.
 func (o Observation) tellRefusal(d *Decision) {
 	c := &d.Report.Condition
@@ -13,9 +11,9 @@ func (o Observation) tellRefusal(d *Decision) {
 	}
 }
 
-// withRefusal adds what the API server has said, unless that is said already.
+// withRefusal adds what the API server has said.
 func (o Observation) withRefusal(message string) string {
-	if o.Refusal == "" || strings.Contains(message, o.Refusal) {
+	if o.Refusal == "" {
 		return message
 	}
 	return message + "; " + o.Refusal

@@ -1,3 +1,4 @@
+// Package plan decides the next step for the certificates of a cluster, including the phases of a CA rotation. It does no I/O.
 package plan
 
 import (

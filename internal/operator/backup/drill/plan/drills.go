@@ -1,4 +1,4 @@
-// Package plan decides when a backup is restored on trial, and whether that has succeeded. Like the core of clusters it is a pure function:
+// Package plan decides when a backup is restored on trial, and whether that has succeeded. It is a pure function:
 // it takes an Observation and returns a Decision.
 package plan
 

@@ -1,0 +1,162 @@
+// Package plan decides whether a cluster's archiver runs, and what the condition Archived reports. It does no I/O.
+package plan
+
+import (
+	"cmp"
+	"fmt"
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// GracePeriod is how long an archiver may lag before that is reported.
+const GracePeriod = time.Minute
+
+// Observation is the state of one cluster's archiver.
+type Observation struct {
+	// Enabled reports whether the spec has a continuous archive, and Wanted whether the archiver should run now.
+	Enabled, Wanted   bool
+	StoppedForRestore bool
+	HasAgentImage     bool
+	FlushInterval     time.Duration
+	Deployment        Deployment
+	// LaggingFor is how long the Deployment has had no ready pod. Problem is the cause, which is read only after the GracePeriod.
+	LaggingFor time.Duration
+	Problem    string
+	Archive    Archive
+	// Recorded is the condition in the status, and RecordedGapEnd is status.archive.lastGapEnd.
+	Recorded       state.Condition
+	RecordedGapEnd time.Time
+}
+
+// Deployment is the archiver's Deployment. Its pod is ready while it keeps up.
+type Deployment struct {
+	Name                       string
+	Exists, Terminating, Ready bool
+	// Refusal is the API server's error if the pod cannot be created.
+	Refusal string
+}
+
+// Archive is what the archiver has reported.
+type Archive struct {
+	// Known reports whether it has responded. It is queried again after NextQuery.
+	Known     bool
+	NextQuery time.Duration
+	// Missing is the data that the store lacks, if the archive cannot be restored.
+	Missing string
+	Gap     Gap
+}
+
+// Gap is the most recent period that cannot be restored. It is zero if there is none.
+type Gap struct {
+	// From is zero if the store lost data, so that any point in time before Until may be affected.
+	From, Until time.Time
+	// Cause is empty if the archiver has restarted since.
+	Cause string
+}
+
+// Decision is what to do about an archiver.
+type Decision struct {
+	// ApplyDeployment comes before the status is written, and DeleteDeployment after it.
+	ApplyDeployment, DeleteDeployment bool
+	// Condition is the new condition. If it is zero, the recorded condition stays unless RemoveCondition is set.
+	Condition       state.Condition
+	RemoveCondition bool
+	Events          []state.Event
+	// RecordProgress writes status.archive, and ClearProgress removes it.
+	RecordProgress, ClearProgress bool
+	RequeueAfter                  time.Duration
+}
+
+// Decide plans the next step for an archiver.
+func Decide(o Observation) Decision {
+	switch {
+	case !o.Wanted:
+		// During a restore, a False condition records since when changes are missing. That decides whether the archive or a backup has more.
+		keep := o.StoppedForRestore && o.Enabled && o.Recorded.Status != state.True
+		return Decision{DeleteDeployment: o.Deployment.Exists, RemoveCondition: !keep, ClearProgress: !o.Enabled}
+	case o.Deployment.Terminating:
+		// Its deletion may be waiting for a pod on a lost node.
+		return Decision{DeleteDeployment: true, RequeueAfter: time.Second}
+	case !o.HasAgentImage:
+		return o.report(ReasonArchiverNotReady, "the operator does not know the image of its agents: start it with --agent-image")
+	case !o.Deployment.Exists:
+		return Decision{ApplyDeployment: true, RequeueAfter: GracePeriod}
+	}
+	d := o.health()
+	d.ApplyDeployment, d.RecordProgress = true, true
+	if next := o.Archive.NextQuery; d.RequeueAfter == 0 || next > 0 && next < d.RequeueAfter {
+		d.RequeueAfter = next
+	}
+	return d
+}
+
+// Refused returns the status for a Deployment that the API server has refused.
+func Refused(o Observation, cause string) Decision {
+	return o.report(ReasonArchiverNotReady, "changes are not stored as the spec asks: "+cause)
+}
+
+func (o Observation) health() Decision {
+	switch {
+	case o.Archive.Missing != "":
+		return o.report(ReasonArchiveDataMissing, state.Brief("The archive cannot be restored until it has a new base backup: "+o.Archive.Missing))
+	case o.Deployment.Ready:
+		return o.following()
+	case !o.Archive.Known && o.Recorded.Reason == ReasonArchiveDataMissing:
+		return Decision{} // An unreachable archiver does not bring the data back.
+	}
+	return o.lagging()
+}
+
+// lagging reports an archiver that is not ready. Short interruptions are not reported, but a refused pod is.
+func (o Observation) lagging() (d Decision) {
+	switch {
+	case o.Deployment.Refusal != "":
+		return o.report(ReasonArchiverNotReady, fmt.Sprintf("changes are not stored: Deployment %s gets no pod: %s", o.Deployment.Name, o.Deployment.Refusal))
+	case o.LaggingFor >= GracePeriod:
+		return o.report(ReasonArchiverNotReady, fmt.Sprintf("changes may not be stored: no pod of Deployment %s has kept up for %s; %s",
+			o.Deployment.Name, GracePeriod, cmp.Or(o.Problem, "the log of its pod says why")))
+	case o.Recorded.Reason == "":
+		d.Condition = o.report(ReasonArchiverStarts, "the archiver is started").Condition
+	}
+	d.RequeueAfter = GracePeriod - o.LaggingFor
+	return d
+}
+
+// following reports an archiver that keeps up, and the last gap of its archive.
+func (o Observation) following() Decision {
+	gap, hadGap := o.Archive.Gap, o.Recorded.Reason == ReasonArchiveHasGap
+	// An earlier release did not record the end of the gap.
+	sameGap := gap.Until.Truncate(time.Second).Equal(o.RecordedGapEnd) || o.RecordedGapEnd.IsZero() && gap.Cause == ""
+	switch {
+	case hadGap && (!o.Archive.Known || !gap.Until.IsZero() && sameGap):
+		return o.report(ReasonArchiveHasGap, o.Recorded.Message) // It has the cause, which a restarted archiver does not know.
+	case gap.Until.IsZero():
+		return o.report(ReasonArchiverFollows, fmt.Sprintf("all changes are stored, every %s", o.FlushInterval))
+	}
+	d := o.report(ReasonArchiveHasGap, state.Brief(gap.message()))
+	if hadGap {
+		d.Events = []state.Event{{Warning: true, Reason: ReasonArchiveHasGap, Message: gap.message()}}
+	}
+	return d
+}
+
+func (g Gap) message() string {
+	message := fmt.Sprintf("all changes are stored, but no moment between %s and %s can be restored, only those before and after", state.Moment(g.From), state.Moment(g.Until))
+	if g.From.IsZero() {
+		message = fmt.Sprintf("All changes are stored, but the store lost data, so points in time before %s may not be restorable", state.Moment(g.Until))
+	}
+	if g.Cause != "" {
+		message += ": " + g.Cause
+	}
+	return message
+}
+
+// report sets the condition, with an event if its reason is new.
+func (o Observation) report(reason state.Reason, message string) Decision {
+	c := state.Condition{Type: Archived, Status: state.False, Reason: reason, Message: message}
+	if reason == ReasonArchiverFollows || reason == ReasonArchiveHasGap {
+		c.Status = state.True
+	}
+	return Decision{Condition: c, Events: c.EventIfNew(o.Recorded, reason != ReasonArchiverFollows)}
+}

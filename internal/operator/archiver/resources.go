@@ -1,0 +1,43 @@
+package archiver
+
+import (
+	"encoding/json"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
+)
+
+// ArchiverApp is the name of archivers among the agents. Their Deployments select by it.
+const ArchiverApp = "etcd-archiver"
+
+// ArchiverName is the name of the Deployment that stores all changes of a cluster.
+func ArchiverName(cluster string) string { return cluster + "-archiver" }
+
+// restoreTakes is how long a restore may take from when it has found what it needs until that is read. So long the archive of the oldest moments stays beyond its time.
+const restoreTakes = 2 * time.Hour
+
+// WantsArchiver is whether an archiver is to run: it needs a cluster that was founded, serves, and is not about to get other data.
+func WantsArchiver(c resources.Cluster) bool {
+	return c.Archives() && c.DeletionTimestamp.IsZero() && c.Status.ClusterID != "" && !c.Rests()
+}
+
+// Deployment is the Deployment that stores all changes of the cluster.
+func Deployment(c resources.Cluster, agents jobs.Agents) (*appsv1.Deployment, error) {
+	spec, continuous := c.Spec.Backup, c.Spec.Backup.Continuous
+	agent := jobs.ClusterAgent(c, agents, ArchiverName(c.Name))
+	agent.Store, agent.Task.Kind = spec.Store, task.Archive
+	agent.Task.Archive = &task.Archiving{
+		FlushInterval: continuous.FlushInterval.Duration, SegmentSize: continuous.SegmentSize.Value(),
+		KeepFor: continuous.KeepFor.Duration + restoreTakes, BaseEvery: continuous.BaseEvery.Duration,
+	}
+	if spec.Encryption != nil {
+		agent.Task.Recipients = spec.Encryption.Recipients
+	}
+	// It was read from JSON.
+	agent.Task.Spec, _ = json.Marshal(c.Spec) //nolint:errchkjson // As above.
+	return jobs.Deployment(c, agent, ArchiverApp)
+}

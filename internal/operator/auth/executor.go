@@ -1,0 +1,80 @@
+package auth
+
+import (
+	"context"
+	"crypto/rand"
+	"encoding/base64"
+
+	authplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/auth/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+)
+
+// passwordBytes is how many random bytes a password is made of.
+const passwordBytes = 32
+
+// WriteAuthSecret writes one of the operator's own Secrets of passwords. A password that is there is kept.
+func WriteAuthSecret(ctx context.Context, w *kube.Writer, c resources.Cluster, step authplan.WriteAuthSecret) error {
+	if step.Name == c.TokenKeySecretName() {
+		return writeTokenKeys(ctx, w, c)
+	}
+	before, problem, err := ReadAuthSecret(ctx, w.Live, c, step.Name)
+	switch {
+	case err != nil:
+		return err
+	case !problem.IsZero():
+		return &kube.StaleError{What: problem.Message}
+	case !AuthSecretDue(c, before):
+		return &kube.StaleError{What: "Secret " + step.Name + " is as it should be by now"}
+	}
+	password := Password(before)
+	if password == "" {
+		password = randomSecret()
+	}
+	return w.WriteSecret(ctx, AuthSecret(c, step.Name, password), before)
+}
+
+// writeTokenKeys generates a JWT signing key if none matches the spec, and removes old keys that no member mounts.
+func writeTokenKeys(ctx context.Context, w *kube.Writer, c resources.Cluster) error {
+	keys, err := ReadTokenKeys(ctx, w.Live, c)
+	if err != nil {
+		return err
+	}
+	if keys.SecretDue == "" {
+		return &kube.StaleError{What: "Secret " + c.TokenKeySecretName() + " or the members have changed"}
+	}
+	if c.CurrentTokenKey(keys.Needed) == "" {
+		key := []byte(randomSecret())
+		keys.Needed[c.TokenKeyName(key)] = key
+	}
+	return w.WriteSecret(ctx, c.TokenKeySecret(keys.Needed), keys.Secret)
+}
+
+func randomSecret() string {
+	random := make([]byte, passwordBytes)
+	_, _ = rand.Read(random) // It never fails.
+	return base64.RawURLEncoding.EncodeToString(random)
+}
+
+// Admin changes users and roles.
+type Admin interface {
+	AuthStatus(ctx context.Context, address string) (enabled bool, revision uint64, err error)
+	ChangeAuth(ctx context.Context, address string, step authplan.AuthStep, password string) error
+}
+
+// Change applies changes of users and roles in their order, unless etcd's users and roles have changed since they were read. If it is
+// interrupted, the next reconcile plans the rest.
+func Change(ctx context.Context, admin Admin, address string, step authplan.ChangeAuth, passwords map[string]string) error {
+	switch enabled, revision, err := admin.AuthStatus(ctx, address); {
+	case err != nil:
+		return err
+	case enabled != step.Enabled || revision != step.Revision:
+		return &kube.StaleError{What: "etcd's users and roles have changed"}
+	}
+	for _, change := range step.Steps {
+		if err := admin.ChangeAuth(ctx, address, change, passwords[change.User]); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,292 @@
+// Package auth keeps the users, roles, passwords and token keys of a cluster: it reads them from Secrets and from etcd, and applies what package
+// plan decides. The cluster controller calls it during its own reconcile, because it needs the passwords to reach the members.
+package auth
+
+import (
+	"bytes"
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"fmt"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/errtext"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/inventory"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+)
+
+// askAuthEvery is how often etcd is queried for manual changes to users and roles once they match the spec. The query goes through the raft log.
+const askAuthEvery = 30 * time.Second
+
+// Etcd reads users and roles.
+type Etcd interface {
+	ReadAuth(ctx context.Context, address string, question etcd.AuthQuestion) (state.AuthStore, error)
+}
+
+// Reader reads the users and passwords of one cluster.
+type Reader struct {
+	*kube.Reader
+	Etcd   Etcd
+	Memory *Memory
+}
+
+// Memory is what a Reader caches between reconciles.
+type Memory struct{ last *State }
+
+// longestPassword is what etcd can hash.
+const longestPassword = 72
+
+// State is what the operator knows of users and passwords.
+type State struct {
+	state.Auth
+	// Passwords are those that Secrets have, by user.
+	Passwords map[string]string
+	// TokenKey is the name of the JWT signing key for pod templates.
+	TokenKey string
+	// Login is how the operator logs in; nil if it has no password.
+	Login *etcd.Login
+	// secrets are those of others that were read, by name, and versions those of all that were.
+	secrets  map[string]*corev1.Secret
+	versions []string
+	// generation is that of the EtcdCluster, readAt when the Secrets were read, and askedAt when etcd was last asked.
+	generation      int64
+	readAt, askedAt time.Time
+	// proven is whose password etcd takes or refuses, as of its revision provenAt.
+	proven   map[string]state.Proof
+	provenAt uint64
+}
+
+// Read reads the Secrets with the JWT signing key and the passwords.
+func (r *Reader) Read(ctx context.Context, c resources.Cluster, held inventory.Objects, recorded state.Report) (*State, error) {
+	keys, err := readTokenKeys(ctx, r.Live, c, held.PodSpecs(c))
+	if err != nil {
+		return nil, err
+	}
+	a, err := r.readPasswords(ctx, c, recorded)
+	if err != nil {
+		return nil, err
+	}
+	a.Tokens, a.TokenKey = keys.Tokens, keys.next
+	return a, nil
+}
+
+// readPasswords reads the Secrets of passwords, if etcd asks clients who they are, or is to, or did so when it was last seen.
+func (r *Reader) readPasswords(ctx context.Context, c resources.Cluster, recorded state.Report) (*State, error) {
+	a := &State{Auth: state.Auth{Wanted: c.WantsAuth()}, Passwords: map[string]string{}, secrets: map[string]*corev1.Secret{}, generation: c.Generation, readAt: r.Now()}
+	if !a.Wanted && !recorded.Auth.Managed {
+		if slices.ContainsFunc(recorded.Conditions, func(condition state.Condition) bool { return condition.Type == state.AuthReady }) {
+			return a, r.ReadOperatorPasswords(ctx, c, a)
+		}
+		return a, nil
+	}
+	before, looked := r.Memory.last, r.Memory.last != nil
+	if looked && before.generation == a.generation && a.readAt.Sub(before.readAt).Abs() < kube.ReadSecretsEvery && recorded.Auth.Settled(a.Wanted, before.Hash) {
+		return before, nil
+	}
+	a.Users, a.Roles = AuthUsers(c), AuthRoles(c)
+	if err := r.ReadOperatorPasswords(ctx, c, a); err != nil {
+		return nil, err
+	}
+	for _, user := range c.Spec.Security.Auth.Users {
+		if a.Wanted && user.PasswordSecret != nil {
+			if err := r.readUserPassword(ctx, c, a, string(user.Name), *user.PasswordSecret); err != nil {
+				return nil, err
+			}
+		}
+	}
+	for i := range a.Users {
+		_, a.Users[i].Password = a.Passwords[a.Users[i].Name]
+	}
+	a.Hash = hashOf(a.Users, a.Roles, recorded.ClusterID, a.versions, c.Spec.Security.Auth.Tokens.Type)
+	if looked {
+		a.remember(before)
+	}
+	r.Memory.last = a
+	return a, nil
+}
+
+// remember keeps what is known of passwords that have not changed since.
+func (a *State) remember(before *State) {
+	a.askedAt, a.provenAt, a.proven = before.askedAt, before.provenAt, map[string]state.Proof{}
+	for user, proof := range before.proven {
+		if a.Passwords[user] == before.Passwords[user] {
+			a.proven[user] = proof
+		}
+	}
+}
+
+func hashOf(parts ...any) string {
+	hash := sha256.New()
+	for _, part := range parts {
+		_, _ = fmt.Fprintf(hash, "%#v\n", part)
+	}
+	return hex.EncodeToString(hash.Sum(nil))[:16]
+}
+
+// ReadOperatorPasswords reads the passwords of the operator's own user and of root.
+func (r *Reader) ReadOperatorPasswords(ctx context.Context, c resources.Cluster, a *State) error {
+	if err := r.readGeneratedPassword(ctx, c, a, state.OperatorUser, c.OperatorAuthSecret()); err != nil {
+		return err
+	}
+	root, made := c.RootSecret()
+	var err error
+	if made {
+		err = r.readGeneratedPassword(ctx, c, a, state.RootUser, root)
+	} else {
+		err = r.readUserPassword(ctx, c, a, state.RootUser, v1alpha1.AuthPasswordSecret{Name: root, Key: KeyPassword})
+	}
+	if err != nil {
+		return err
+	}
+	if users := slices.DeleteFunc([]string{state.OperatorUser, state.RootUser}, func(u string) bool { return a.Passwords[u] == "" }); len(users) > 0 {
+		a.Login = &etcd.Login{Version: hashOf(c.Namespace, c.Name, string(c.UID), a.versions)}
+		for _, user := range users {
+			a.Login.Users = append(a.Login.Users, etcd.UserPassword{User: user, Password: a.Passwords[user]})
+		}
+	}
+	return nil
+}
+
+// readGeneratedPassword reads the password from a Secret that the operator makes.
+func (r *Reader) readGeneratedPassword(ctx context.Context, c resources.Cluster, a *State, user, name string) error {
+	secret, problem, err := ReadAuthSecret(ctx, r.Live, c, name)
+	switch {
+	case err != nil:
+		return err
+	case !problem.IsZero():
+		a.Problem = problem
+		return nil
+	case a.Wanted && AuthSecretDue(c, secret):
+		a.SecretsDue = append(a.SecretsDue, name)
+	}
+	a.addPassword(user, secret, KeyPassword)
+	return nil
+}
+
+// addPassword takes a password down if it can be used, and tells whether.
+func (a *State) addPassword(user string, secret *corev1.Secret, key string) bool {
+	if secret == nil {
+		a.versions = append(a.versions, "")
+		return false
+	}
+	a.versions = append(a.versions, string(secret.UID)+"/"+secret.ResourceVersion)
+	password := secret.Data[key]
+	if !usable(password) {
+		return false
+	}
+	a.Passwords[user] = string(password)
+	if bytes.HasSuffix(password, []byte("\n")) {
+		a.TrailingNewlines = append(a.TrailingNewlines, fmt.Sprintf("user %s (Secret %s)", user, secret.Name))
+	}
+	return true
+}
+
+// readUserPassword reads a password from a Secret of someone else's.
+func (r *Reader) readUserPassword(ctx context.Context, c resources.Cluster, a *State, user string, from v1alpha1.AuthPasswordSecret) error {
+	secret, known := a.secrets[from.Name]
+	if !known {
+		var err error
+		if secret, err = r.Secret(ctx, c, from.Name); err != nil {
+			return err
+		}
+		a.secrets[from.Name] = secret
+	}
+	if !a.addPassword(user, secret, from.Key) && a.Problem.IsZero() {
+		a.Problem = passwordMissing(user, from, secret)
+	}
+	return nil
+}
+
+// passwordMissing says that a Secret has no password for a user.
+func passwordMissing(user string, from v1alpha1.AuthPasswordSecret, secret *corev1.Secret) state.Problem {
+	text := fmt.Sprintf("has no password of 1 to %d bytes under the key %s", longestPassword, from.Key)
+	switch {
+	case secret == nil:
+		text = "does not exist"
+	case usable(secret.Data[from.Key]):
+		return state.Problem{}
+	}
+	return state.Problem{Reason: state.ReasonSecretMissing, Message: fmt.Sprintf("the password of user %s is missing: Secret %s %s", user, from.Name, text)}
+}
+
+// ReadAuthSecret reads one of the operator's own Secrets of passwords; nil if there is none. One that belongs to someone else, or to
+// an earlier cluster of the name, is a problem.
+func ReadAuthSecret(ctx context.Context, live client.Reader, c resources.Cluster, name string) (*corev1.Secret, state.Problem, error) {
+	secret := &corev1.Secret{}
+	exists, err := kube.Read(ctx, live, client.ObjectKey{Namespace: c.Namespace, Name: name}, secret)
+	owner := metav1.GetControllerOf(secret)
+	switch {
+	case !exists:
+		return nil, state.Problem{}, err
+	case c.IsOfEarlier(secret):
+		return nil, state.Problem{Reason: state.ReasonCleaningUp, Message: fmt.Sprintf("waiting until Secret %s of an earlier cluster of this name is deleted", name)}, nil
+	case owner != nil && owner.UID != c.UID, owner == nil && secret.Labels[resources.LabelCluster] != c.Name:
+		return nil, state.Problem{Reason: state.ReasonNameTaken, Message: fmt.Sprintf("Secret %s exists but does not belong to this cluster; delete or rename it", name)}, nil
+	}
+	return secret, state.Problem{}, nil
+}
+
+// AuthSecretDue is whether one of the operator's own Secrets of passwords has to be written: it has none, or it does not go with
+// the EtcdCluster as it should, or goes though it should not, or others may take it for theirs.
+func AuthSecretDue(c resources.Cluster, secret *corev1.Secret) bool {
+	return secret == nil || !usable(secret.Data[KeyPassword]) || c.MayBePruned(secret) ||
+		metav1.IsControlledBy(secret, c.EtcdCluster) != OwnsAuthSecrets(c)
+}
+
+// Password is the password in one of the operator's own Secrets; empty if there is none that can be used.
+func Password(secret *corev1.Secret) string {
+	if secret == nil || !usable(secret.Data[KeyPassword]) {
+		return ""
+	}
+	return string(secret.Data[KeyPassword])
+}
+
+func usable(password []byte) bool { return len(password) > 0 && len(password) <= longestPassword }
+
+// Query reads the users and roles from the member at an address, which is empty if no member is available.
+func (r *Reader) Query(ctx context.Context, recorded state.Report, a *State, address string) state.Auth {
+	auth := a.Auth
+	if address == "" || !auth.Wanted && !recorded.Auth.Managed && a.Login == nil {
+		return auth
+	}
+	question := etcd.AuthQuestion{Passwords: a.Passwords, Proven: a.proven, ProvenAt: a.provenAt}
+	if recorded.Auth.Settled(auth.Wanted, auth.Hash) {
+		question.UpToDateRevision = recorded.Auth.Revision
+		if r.Now().Sub(a.askedAt).Abs() < askAuthEvery {
+			return auth
+		}
+	}
+	store, err := r.Etcd.ReadAuth(ctx, address, question)
+	if err != nil {
+		auth.Error = errtext.Line(err)
+		return auth
+	}
+	if a.askedAt = r.Now(); store.Read {
+		a.provenAt, a.proven = store.Revision, map[string]state.Proof{}
+		for _, user := range store.Users {
+			if user.Proof != state.ProofNone {
+				a.proven[user.Name] = user.Proof
+			}
+		}
+	}
+	auth.Known, auth.Store = true, store
+	return auth
+}
+
+// PasswordProblem says that a Secret of someone else's has no password for a user.
+func PasswordProblem(ctx context.Context, r *kube.Reader, c resources.Cluster, user string, from v1alpha1.AuthPasswordSecret) (state.Problem, error) {
+	secret, err := r.Secret(ctx, c, from.Name)
+	if err != nil {
+		return state.Problem{}, err
+	}
+	return passwordMissing(user, from, secret), nil
+}

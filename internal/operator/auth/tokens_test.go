@@ -1,0 +1,83 @@
+package auth_test
+
+import (
+	"slices"
+	"testing"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/readertest"
+)
+
+func TestTokens_TypeAndSigningKey(t *testing.T) {
+	const secret = "demo-token-key"
+	first := readertest.NewSituation().Render().TokenKeyName([]byte("first"))
+	stored := map[string][]byte{first: []byte("first")}
+	enabled := func(tokens v1alpha1.AuthTokens) v1alpha1.AuthSpec {
+		return v1alpha1.AuthSpec{Mode: v1alpha1.AuthEnabled, Tokens: tokens}
+	}
+	unset, jwt, simple := enabled(v1alpha1.AuthTokens{}), enabled(v1alpha1.AuthTokens{Type: v1alpha1.AuthTokenJWT}), enabled(v1alpha1.AuthTokens{Type: v1alpha1.AuthTokenSimple})
+	awaited, due := state.Tokens{JWT: true, AwaitsFirstKey: true, SecretDue: secret}, state.Tokens{JWT: true, SecretDue: secret}
+	for name, c := range map[string]struct {
+		auth v1alpha1.AuthSpec
+		// mounted has the key of each existing member; "" stands for simple tokens.
+		mounted []string
+		stored  map[string][]byte
+		want    state.Tokens
+		wantKey string
+	}{
+		"new cluster without authentication": {},
+		"new cluster":                        {auth: unset, want: awaited},
+		"new cluster with users only":        {auth: v1alpha1.AuthSpec{Users: []v1alpha1.AuthUser{{Name: "app"}}}, want: awaited},
+		"new cluster with its key":           {auth: unset, stored: stored, want: state.Tokens{JWT: true}, wantKey: first},
+		"new cluster with simple tokens":     {auth: simple},
+		"existing cluster":                   {auth: unset, mounted: []string{""}},
+		"existing cluster asks for JWT":      {auth: jwt, mounted: []string{""}, want: due},
+		"existing cluster gets its key":      {auth: jwt, mounted: []string{""}, stored: stored, want: state.Tokens{JWT: true}, wantKey: first},
+		"authentication is disabled":         {mounted: []string{first}, stored: stored, want: state.Tokens{JWT: true}, wantKey: first},
+		"back to simple tokens":              {auth: simple, mounted: []string{first}, stored: stored},
+		"lost Secret":                        {auth: unset, mounted: []string{first}, want: due, wantKey: first},
+		"edited key":                         {auth: unset, mounted: []string{first}, stored: map[string][]byte{first: []byte("x")}, want: due, wantKey: first},
+		"new key version":                    {auth: enabled(v1alpha1.AuthTokens{KeyVersion: 1}), mounted: []string{first}, stored: stored, want: due, wantKey: first},
+		"old key in use": {
+			auth: unset, mounted: []string{"old", first}, stored: map[string][]byte{"old": nil, first: []byte("first")}, want: state.Tokens{JWT: true}, wantKey: first,
+		},
+		"old key unused": {auth: unset, mounted: []string{first}, stored: map[string][]byte{"old": nil, first: []byte("first")}, want: due, wantKey: first},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := readertest.NewSituation()
+			s.Cluster.Spec.Security.Auth = c.auth
+			for n, key := range c.mounted {
+				built := s.Render()
+				built.TokenKey = key
+				s.Add(built.StatefulSet(plan.ApplyMember{Member: []string{"demo-0", "demo-1"}[n], Start: state.StartSealed}))
+			}
+			if c.stored != nil {
+				s.Add(s.Render().TokenKeySecret(c.stored))
+			}
+			observed := s.Observe(t)
+			if observed.Auth.Tokens != c.want {
+				t.Errorf("got %+v, want %+v", observed.Auth.Tokens, c.want)
+			}
+			pod := observed.Desired.StatefulSet(plan.ApplyMember{Member: "demo-0"}).Spec.Template.Spec
+			if got := resources.TokenKeysOf([]corev1.PodSpec{pod}); (len(got) > 0 || c.wantKey != "") && !slices.Equal(got, []string{c.wantKey}) {
+				t.Errorf("the pod template mounts %q, want %q", got, c.wantKey)
+			}
+			if unchanged := observed.Cluster.Spec.RestartHash == s.Render().RestartHash(); unchanged != (c.wantKey == "") {
+				t.Errorf("the restart hash equals the hash with simple tokens: %t", unchanged)
+			}
+		})
+	}
+}
+
+func TestTokens_ForeignSecretIsReported(t *testing.T) {
+	s := readertest.NewSituation(word("demo-token-key", "key", "theirs"))
+	s.Cluster.Spec.Security.Auth.Mode = v1alpha1.AuthEnabled
+	if got := s.Observe(t).Auth.Tokens; got.Problem.Reason != state.ReasonNameTaken || got.SecretDue != "" || !got.AwaitsFirstKey {
+		t.Errorf("got %+v", got)
+	}
+}

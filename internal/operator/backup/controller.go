@@ -1,0 +1,135 @@
+// Package backup has the controllers of EtcdBackup and of backup schedules. Package plan decides about one backup and package schedule about
+// schedules and retention. Package catalog interprets EtcdBackup objects, also for other features. Package drill runs restore tests.
+package backup
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	batchv1 "k8s.io/api/batch/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/utils/ptr"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/builder"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/catalog"
+	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/metrics"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+)
+
+// Reconciler takes backups, verifies them and deletes their data.
+type Reconciler struct {
+	*reconcile.Frame
+	Reader   *Reader
+	Executor *Executor
+}
+
+// NewReconciler returns the controller of EtcdBackup.
+func NewReconciler(frame *reconcile.Frame, agents jobs.Agents) *Reconciler {
+	return &Reconciler{Frame: frame, Reader: &Reader{Reader: frame.Reader, Agents: agents}, Executor: &Executor{Writer: frame.Writer}}
+}
+
+// Plan implements [reconcile.Controller].
+func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcile.Result, error) {
+	backup := &v1alpha1.EtcdBackup{}
+	// Read from the API server: an old status would have things done twice.
+	if found, err := r.ReadOwn(ctx, r.Reader.Live, name, backup); !found || err != nil {
+		if err == nil {
+			metrics.BackupMissing(name.Namespace, name.Name, "", backupplan.Report{})
+		}
+		return &reconcile.Result{}, err
+	}
+	observed, err := r.Reader.Observe(ctx, backup)
+	if err != nil {
+		return nil, err
+	}
+	decision := backupplan.Decide(observed.Observation)
+	metrics.BackupMissing(name.Namespace, name.Name, backup.Spec.ClusterRef.Name, decision.Report)
+	written := catalog.Status(observed.Object, decision.Report)
+	return &reconcile.Result{
+		Object: backup, Status: &written, Recorded: &backup.Status, Events: decision.Events, RequeueAfter: decision.RequeueAfter,
+		Steps: []reconcile.Step{func(ctx context.Context) error {
+			err := r.Executor.Do(ctx, observed, decision.Actions)
+			if !reconcile.IsRefusal(err) {
+				return err
+			}
+			return errors.Join(err, r.reportRefusal(ctx, observed, decision, written, err))
+		}},
+	}, nil
+}
+
+// reportRefusal tells people why an agent cannot be made.
+func (r *Reconciler) reportRefusal(ctx context.Context, observed Observed, decided backupplan.Decision, recorded v1alpha1.EtcdBackupStatus, err error) error {
+	i := slices.IndexFunc(decided.Actions, func(a backupplan.Action) bool { _, starts := a.(backupplan.StartAgent); return starts })
+	if i < 0 {
+		return nil
+	}
+	start, _ := decided.Actions[i].(backupplan.StartAgent)
+	report, events := decided.Report.Refused(observed.Now, start.Kind, reconcile.Refusal(err))
+	written := catalog.Status(observed.Object, report)
+	return r.Report(ctx, &reconcile.Result{Object: observed.Object.EtcdBackup, Status: &written, Recorded: &recorded, Events: events})
+}
+
+// Watch implements [reconcile.Controller].
+func (r *Reconciler) Watch(b *builder.Builder, from reconcile.Sources) {
+	b.For(&v1alpha1.EtcdBackup{}, builder.WithPredicates(reconcile.FinalizerChanges())).
+		Owns(&batchv1.Job{}).
+		Watches(&v1alpha1.EtcdCluster{}, backupsOf(from), builder.WithPredicates(concernsBackups())).
+		Watches(&v1alpha1.EtcdCluster{}, recoveryPoints(from), builder.WithPredicates(changesRecoveryPoints())).
+		Watches(&v1alpha1.EtcdBackup{}, recoveryPoints(from), builder.WithPredicates(changesRecoveryPoints())).
+		Watches(&v1alpha1.EtcdRestore{}, handler.EnqueueRequestsFromMapFunc(backupOfFailedRestore)).
+		WatchesRawSource(jobs.AgentsEnd(from))
+}
+
+// concernsBackups lets nothing pass but changes of an EtcdCluster for which all its backups are looked at. When the operator starts, it does that anyway: to
+// list them once more for each cluster would take long.
+func concernsBackups() predicate.Predicate {
+	return predicate.Funcs{
+		CreateFunc: func(event.CreateEvent) bool { return false }, DeleteFunc: func(event.DeleteEvent) bool { return false },
+		UpdateFunc: func(e event.UpdateEvent) bool {
+			before, is := e.ObjectOld.(*v1alpha1.EtcdCluster)
+			now, are := e.ObjectNew.(*v1alpha1.EtcdCluster)
+			return is && are && (foundWrongData(before, now) || changedAgents(before, now))
+		},
+	}
+}
+
+// changedAgents is whether the agents of a cluster's backups are to run otherwise, or reach the store otherwise, so that trials that have failed are repeated.
+func changedAgents(before, now *v1alpha1.EtcdCluster) bool {
+	said := func(cluster *v1alpha1.EtcdCluster) []any {
+		of := catalog.Backup{EtcdBackup: &v1alpha1.EtcdBackup{}, Cluster: resources.Cluster{EtcdCluster: cluster}}
+		return []any{of.AgentSpec(), of.Store(), of.Encryption()}
+	}
+	return before.Generation != now.Generation && !equality.Semantic.DeepEqual(said(before), said(now))
+}
+
+// foundWrongData is whether the data of another member was found to be wrong, so that its backups are to be marked.
+func foundWrongData(before, now *v1alpha1.EtcdCluster) bool {
+	return now.Status.DataCheck != nil &&
+		!equality.Semantic.DeepEqual(ptr.Deref(before.Status.DataCheck, v1alpha1.DataCheckStatus{}).Wrong, now.Status.DataCheck.Wrong)
+}
+
+// backupsOf starts rounds of the backups of a cluster.
+func backupsOf(s reconcile.Sources) handler.EventHandler {
+	return handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, cluster client.Object) (requests []ctrl.Request) {
+		var all v1alpha1.EtcdBackupList
+		if err := s.Reader.List(ctx, &all, client.InNamespace(cluster.GetNamespace())); err != nil {
+			return nil // The caches are not there yet, and all backups are looked at then.
+		}
+		for i := range all.Items {
+			if backup := &all.Items[i]; backup.Spec.ClusterRef.Name == cluster.GetName() {
+				requests = append(requests, ctrl.Request{NamespacedName: client.ObjectKeyFromObject(backup)})
+			}
+		}
+		return requests
+	})
+}

@@ -1,0 +1,104 @@
+// Package drill runs scheduled restore tests: it restores the latest backup into a temporary EtcdCluster and records the result.
+package drill
+
+import (
+	"context"
+	"errors"
+
+	"sigs.k8s.io/controller-runtime/pkg/builder"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/errtext"
+	drillplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/drill/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/metrics"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+)
+
+// drillFieldManager writes the part of the status of an EtcdCluster that is about drills.
+const drillFieldManager = resources.FieldManager + "-drill"
+
+// Reconciler runs the drills of each cluster.
+type Reconciler struct{ *reconcile.Frame }
+
+// Plan implements [reconcile.Controller].
+func (r Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcile.Result, error) {
+	cluster := &v1alpha1.EtcdCluster{}
+	if concerned, err := hasDrills(ctx, r.Frame, name, cluster); err != nil {
+		return nil, err
+	} else if !concerned {
+		metrics.Drills(name.Namespace, name.Name, drillplan.Decision{})
+		return &reconcile.Result{}, nil
+	}
+	observed, err := (&Reader{r.Reader}).Observe(ctx, cluster)
+	if err != nil {
+		return nil, err
+	}
+	decision, err := drillplan.Decide(observed.Observation)
+	if err != nil {
+		return drillResult(cluster, decision.Report, decision.Events), nil //nolint:nilerr // People are told. The next change of the spec starts another round.
+	}
+	metrics.Drills(name.Namespace, name.Name, decision)
+	result := drillResult(cluster, decision.Report, decision.Events)
+	result.RequeueAfter = decision.RequeueAfter
+	switch begin := decision.Begin; {
+	case begin != nil:
+		drill := Cluster(observed.Source, begin.Scheduled, begin.Backup, observed.Volume)
+		result.Steps = []reconcile.Step{func(ctx context.Context) error {
+			err := r.Writer.Create(ctx, drill)
+			if err == nil || kube.IsRetryable(err) {
+				return err
+			}
+			report := decision.Report
+			report.WaitsFor = errtext.Line(err)
+			refused := state.Event{Warning: true, Reason: drillplan.ReasonWaiting, Message: "a drill is due and waits: " + report.WaitsFor}
+			return errors.Join(err, r.Report(ctx, drillResult(cluster, report, []state.Event{refused})))
+		}}
+	case decision.End:
+		// Its volume goes with it.
+		result.Steps = []reconcile.Step{func(ctx context.Context) error { return r.Writer.Delete(ctx, observed.Live) }}
+	}
+	return result, nil
+}
+
+// drillResult writes a report and its events.
+func drillResult(cluster *v1alpha1.EtcdCluster, report drillplan.Report, events []state.Event) *reconcile.Result {
+	written, recorded := ToStatus(report, cluster.Generation), CurrentStatus(cluster)
+	return &reconcile.Result{Object: cluster, Writer: drillFieldManager, Status: &written, Recorded: &recorded, Events: events}
+}
+
+// hasDrills is whether somebody wants drills of a cluster, or something is left to do about earlier ones. It reads the EtcdCluster from the
+// API server then: an old status would have a drill begun twice.
+func hasDrills(ctx context.Context, r *reconcile.Frame, name client.ObjectKey, cluster *v1alpha1.EtcdCluster) (bool, error) {
+	cached := &v1alpha1.EtcdCluster{}
+	if found, err := r.ReadOwn(ctx, r.Client, name, cached); !found || err != nil {
+		return false, err
+	}
+	if !cached.DeletionTimestamp.IsZero() || resources.IsDrill(cached) {
+		return false, nil // The garbage collector deletes the drill with its owner.
+	}
+	recorded := CurrentStatus(cached)
+	if wanted := cached.Spec.Backup != nil && cached.Spec.Backup.Drill != nil; !wanted && recorded.Backup == nil && len(recorded.Conditions) == 0 {
+		drill := &v1alpha1.EtcdCluster{}
+		_, err := kube.Read(ctx, r.Client, client.ObjectKey{Namespace: name.Namespace, Name: resources.DrillName(name.Name)}, drill)
+		if err != nil || drill.Labels[resources.LabelDrillOf] != name.Name {
+			return false, err
+		}
+	}
+	found, err := kube.Read(ctx, r.Reader.Live, name, cluster)
+	return found && cluster.DeletionTimestamp.IsZero(), err
+}
+
+// Watch implements [reconcile.Controller].
+func (Reconciler) Watch(b *builder.Builder, _ reconcile.Sources) {
+	ofDrill := handler.EnqueueRequestsFromMapFunc(reconcile.ByLabel(resources.LabelDrillOf))
+	changed := predicate.Or(predicate.GenerationChangedPredicate{}, predicate.AnnotationChangedPredicate{}, reconcile.DeletionChanged())
+	b.For(&v1alpha1.EtcdCluster{}, builder.WithPredicates(changed)).
+		Watches(&v1alpha1.EtcdCluster{}, ofDrill).
+		Watches(&v1alpha1.EtcdRestore{}, ofDrill)
+}

@@ -1,0 +1,199 @@
+package drill
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	archiverplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/archiver/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/catalog"
+	drillplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/drill/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/inventory"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
+)
+
+// Reader observes drills.
+type Reader struct{ *kube.Reader }
+
+// Observed is the observation of a cluster's drills, with what acting on it needs.
+type Observed struct {
+	drillplan.Observation
+	Source resources.Cluster
+	// Live is the EtcdCluster of the drill; nil if there is none.
+	Live *v1alpha1.EtcdCluster
+	// Volume is the size of the largest data volume of the cluster, in bytes.
+	Volume int64
+}
+
+// longestDrilled is how long the name of a cluster with drills may be: the name of the drill's EtcdCluster is longer.
+const longestDrilled = 34
+
+// DrillRefused is why there can be no drills of a cluster; empty if there can be, or none are wanted.
+func DrillRefused(c *v1alpha1.EtcdCluster) string {
+	switch b := c.Spec.Backup; {
+	case b == nil || b.Drill == nil:
+	case len(c.Name) > longestDrilled:
+		return fmt.Sprintf("spec.backup.drill needs a metadata.name of at most %d characters, and %s has %d: the EtcdCluster of a drill is called %s; remove it, or try a restore by hand",
+			longestDrilled, c.Name, len(c.Name), resources.DrillName("<name>"))
+	case c.Spec.Storage.Medium == v1alpha1.StorageMediumMemory:
+		return "spec.backup.drill needs spec.storage.medium Disk, not Memory: the data of a backup is put on volumes before members start; remove it"
+	}
+	return ""
+}
+
+// Observe reads everything about the drills of a cluster. The object is to be read live: a drill that was begun already must not be
+// begun again.
+func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Observed, error) {
+	built := r.Cluster(cluster)
+	now := r.Now()
+	observed := Observed{Source: built, Observation: drillplan.Observation{
+		Now: now, WatchedSince: r.WatchedSince(cluster.Namespace, now, time.Now()),
+		Cluster: cluster.Name, Name: resources.DrillName(cluster.Name), Since: cluster.CreationTimestamp.Time,
+		Size: catalog.DatabaseSize(built), Blocked: drillsBlockedBy(built), Recorded: Recorded(cluster),
+	}}
+	if b := cluster.Spec.Backup; b != nil && b.Drill != nil {
+		observed.Spec = &drillplan.Spec{Schedule: b.Drill.Schedule, TimeZone: b.Drill.TimeZone, Suspended: b.Suspend}
+	}
+	if err := r.drill(ctx, built, &observed); err != nil || observed.Live != nil || observed.Spec == nil {
+		return observed, err
+	}
+	if err := r.leftOfDrill(ctx, built, &observed); err != nil {
+		return observed, err
+	}
+	var err error
+	if observed.Volume, err = inventory.LargestVolume(ctx, r.Reader, built); err != nil {
+		return observed, err
+	}
+	var made v1alpha1.EtcdBackupList
+	if err := r.Live.List(ctx, &made, client.InNamespace(cluster.Namespace)); err != nil {
+		return observed, fmt.Errorf("listing the EtcdBackups of %s/%s: %w", cluster.Namespace, cluster.Name, err)
+	}
+	latest := catalog.LatestBackup(cluster, made.Items)
+	if cluster.Spec.Backup.Continuous != nil {
+		latest = catalog.BesideArchive(cluster, made.Items) // The drill restores the last change of the archive.
+	}
+	if latest != nil {
+		observed.Backup = latest.Name
+	}
+	return observed, nil
+}
+
+// drillsBlockedBy is why no drill of a cluster may begin; empty if one may.
+func drillsBlockedBy(c resources.Cluster) string {
+	refused := DrillRefused(c.EtcdCluster)
+	switch {
+	case refused != "":
+		return refused
+	case c.Spec.Paused:
+		return "spec.paused is true: set it to false"
+	case c.StoppedFor() != "":
+		return restoreplan.HeldBy(c.StoppedFor())
+	case c.IsStopped():
+		return "the cluster hibernates: set spec.size"
+	case c.Status.ClusterID == "":
+		return "the cluster is not formed yet"
+	case c.Archives() && !meta.IsStatusConditionTrue(c.Status.Conditions, archiverplan.Archived):
+		return "the continuous archive, whose last change is restored, does not keep up or has just been turned on: see the condition Archived"
+	}
+	return ""
+}
+
+// drill reads the EtcdCluster of the name, and how far it is.
+func (r *Reader) drill(ctx context.Context, c resources.Cluster, observed *Observed) error {
+	live := &v1alpha1.EtcdCluster{}
+	switch exists, err := kube.Read(ctx, r.Live, client.ObjectKey{Namespace: c.Namespace, Name: observed.Name}, live); {
+	case !exists:
+		return err
+	case live.Labels[resources.LabelDrillOf] != c.Name:
+		observed.NameProblem = state.Problem{Reason: state.ReasonNameTaken, Message: fmt.Sprintf(
+			"EtcdCluster %s exists and is no drill of this cluster: it is left alone; delete it, or remove spec.backup.drill", live.Name)}
+		return nil
+	case !resources.OwnedBy(live, c.UID):
+		observed.NameProblem = state.Problem{Reason: drillplan.ReasonWaiting, Message: fmt.Sprintf(
+			"EtcdCluster %s is the drill of an earlier EtcdCluster of this name: wait until it is gone, or delete it", live.Name)}
+		return nil
+	}
+	observed.Live = live
+	scheduled, err := time.Parse(time.RFC3339, live.Annotations[catalog.AnnotationScheduledAt])
+	if err != nil {
+		scheduled = live.CreationTimestamp.Time
+	}
+	observed.Drill = &drillplan.Drill{
+		Scheduled: scheduled, Started: live.CreationTimestamp.Time, Terminating: !live.DeletionTimestamp.IsZero(),
+		Available: meta.IsStatusConditionTrue(live.Status.Conditions, state.Available), Backup: (resources.Cluster{EtcdCluster: live}).BootstrapBackup(),
+	}
+	if available := meta.FindStatusCondition(live.Status.Conditions, state.Available); available != nil {
+		observed.Drill.Message = state.Brief(available.Message)
+	}
+	return r.restoreOfDrill(ctx, live, observed.Drill)
+}
+
+// restoreOfDrill reads what the EtcdRestore says by which a drill's EtcdCluster gets its data.
+func (r *Reader) restoreOfDrill(ctx context.Context, live *v1alpha1.EtcdCluster, drill *drillplan.Drill) error {
+	restore := &v1alpha1.EtcdRestore{}
+	switch exists, err := kube.Read(ctx, r.Live, client.ObjectKey{Namespace: live.Namespace, Name: resources.BootstrapRestore(live.Name)}, restore); {
+	case !exists:
+		return err
+	case !resources.OwnedBy(restore, live.UID):
+		drill.Message = fmt.Sprintf("EtcdRestore %s exists and is not this drill's: delete it", restore.Name)
+		return nil
+	}
+	status := &restore.Status
+	drill.Completed = string(status.Phase) == restoreplan.Completed && status.NotCompared == "" // A drill is made to compare.
+	drill.Failed = restoreplan.Over(string(status.Phase)) && !drill.Completed
+	drill.Revision, drill.Keys = status.Revision, status.Keys
+	if complete := meta.FindStatusCondition(status.Conditions, restoreplan.Complete); complete != nil {
+		drill.Compared, drill.Message = complete.LastTransitionTime.Time, complete.Message
+	}
+	return nil
+}
+
+// leftOfDrill looks for what would come before the data of the backup: volumes of the name, whosever they are. They would be deleted with
+// the drill, too.
+func (r *Reader) leftOfDrill(ctx context.Context, c resources.Cluster, observed *Observed) error {
+	if !observed.NameProblem.IsZero() {
+		return nil
+	}
+	drill := resources.Cluster{EtcdCluster: &v1alpha1.EtcdCluster{ObjectMeta: metav1.ObjectMeta{Namespace: c.Namespace, Name: observed.Name}}}
+	left := func(kind, name string) {
+		observed.NameProblem = state.Problem{Reason: drillplan.ReasonWaiting, Message: fmt.Sprintf(
+			"%s %s exists: of an earlier drill it goes by itself; else it is of another cluster, and left alone: delete it if nobody wants it", kind, name)}
+	}
+	var held corev1.PersistentVolumeClaimList
+	if err := inventory.ListOurs(ctx, r.Live, drill, "claims", &held); err != nil {
+		return err
+	}
+	for i := range held.Items {
+		left("claim", held.Items[i].Name)
+		return nil
+	}
+	member := drill.Name + "-0"
+	for _, one := range []struct {
+		kind, name string
+		object     client.Object
+	}{
+		{"claim", resources.ClaimName(resources.DataVolume, member), &corev1.PersistentVolumeClaim{}},
+		{"claim", resources.ClaimName(resources.WALVolume, member), &corev1.PersistentVolumeClaim{}},
+		{"EtcdRestore", resources.BootstrapRestore(drill.Name), &v1alpha1.EtcdRestore{}},
+	} {
+		switch err := r.Live.Get(ctx, client.ObjectKey{Namespace: c.Namespace, Name: one.name}, one.object); {
+		case apierrors.IsNotFound(err):
+		case err != nil:
+			return fmt.Errorf("reading %s %s/%s: %w", one.kind, c.Namespace, one.name, err)
+		default:
+			left(one.kind, one.name)
+			return nil
+		}
+	}
+	return nil
+}

@@ -1,0 +1,99 @@
+package backup_test
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"testing"
+
+	batchv1 "k8s.io/api/batch/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	backupctrl "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/catalog"
+	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/executortest"
+)
+
+func TestTheFinalizerOfABackup(t *testing.T) {
+	s := executortest.NewServer(t, executortest.ABackup())
+	for range 2 { // Once is enough.
+		if err := s.Backup(t, nil, backupplan.AddFinalizer{}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	now := &v1alpha1.EtcdBackup{}
+	if s.Read(t, "nightly", now); !slices.Equal(now.Finalizers, []string{resources.Finalizer}) {
+		t.Errorf("the finalizers are %v", now.Finalizers)
+	}
+	if err := s.Backup(t, nil, backupplan.RemoveFinalizer{}); err != nil {
+		t.Fatal(err)
+	}
+	if s.Read(t, "nightly", now); len(now.Finalizers) > 0 || !slices.Equal(s.Writes, []string{"patch nightly", "patch nightly"}) {
+		t.Errorf("the finalizers are %v after %v", now.Finalizers, s.Writes)
+	}
+	// If the object has changed meanwhile, nothing is done until it was looked at again.
+	s.Before = func(string, client.Object) {
+		s.Before = nil
+		changed := now.DeepCopy()
+		changed.Labels = map[string]string{"a": "b"}
+		if err := s.Update(context.Background(), changed); err != nil {
+			t.Error(err)
+		}
+	}
+	if err := s.Backup(t, nil, backupplan.AddFinalizer{}); !apierrors.IsConflict(err) {
+		t.Errorf("an object that has changed is held: %v", err)
+	}
+}
+
+// A backup of another namespace says itself that its data stays, since earlier operators do not know spec.from.
+func TestDataOfAnotherNamespaceStaysWithEarlierOperators(t *testing.T) {
+	for want, from := range map[v1alpha1.BackupDeletionPolicy]*v1alpha1.SharedBackup{v1alpha1.BackupRetain: {Namespace: "prod", Name: "nightly"}, "": nil} {
+		backup, now := executortest.ABackup(), &v1alpha1.EtcdBackup{}
+		backup.Spec.From = from
+		s := executortest.NewServer(t, backup)
+		if err := s.Backup(t, nil, backupplan.AddFinalizer{}); err != nil {
+			t.Fatal(err)
+		}
+		if s.Read(t, "nightly", now); now.Spec.DeletionPolicy != want {
+			t.Errorf("from %v: spec.deletionPolicy is %q, expected is %q", from, now.Spec.DeletionPolicy, want)
+		}
+	}
+}
+
+// An agent is started for an object that is there; for one that is going only to remove its data.
+func TestStartOfABackupsAgents(t *testing.T) {
+	going := executortest.ABackup()
+	going.DeletionTimestamp, going.Finalizers = new(metav1.Now()), []string{resources.Finalizer}
+	other := executortest.ABackup()
+	other.UID = "b2"
+	for name, c := range map[string]struct {
+		live  *v1alpha1.EtcdBackup
+		kind  backupplan.Kind
+		stale bool
+	}{
+		"there":            {executortest.ABackup(), backupplan.Backup, false},
+		"there, to delete": {executortest.ABackup(), backupplan.Delete, true},
+		"going":            {going, backupplan.Verify, true},
+		"going, to delete": {going, backupplan.Delete, false},
+		"another one":      {other, backupplan.Backup, true},
+	} {
+		s := executortest.NewServer(t, c.live)
+		o := backupctrl.Observed{Object: catalog.Backup{EtcdBackup: executortest.ABackup(), Cluster: executortest.Observed().Desired, Agents: executortest.Agents}}
+		err := (&backupctrl.Executor{Writer: &kube.Writer{Client: s, Live: s}}).Do(context.Background(), o, []backupplan.Action{backupplan.StartAgent{Kind: c.kind}})
+		made := s.Exists(t, &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: backupplan.JobName("nightly", c.kind)}})
+		if executortest.IsStale(err) != c.stale || made == c.stale || !c.stale && err != nil {
+			t.Errorf("%s: %v, made %v", name, err, made)
+		}
+	}
+	theirs := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "nightly-backup", UID: "theirs"}}
+	s := executortest.NewServer(t, executortest.ABackup(), theirs)
+	if err := s.Backup(t, nil, backupplan.StartAgent{Kind: backupplan.Backup}); !executortest.IsStale(err) || !strings.Contains(err.Error(), "Job nightly-backup is there already") {
+		t.Errorf("the name is taken: %v", err)
+	}
+}

@@ -1,0 +1,59 @@
+package backup
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/catalog"
+	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
+)
+
+// probeTriggers reads from the cache why a stored backup needs a probe: its cluster relies on it, or there are signs that the store has lost data.
+func (r *Reader) probeTriggers(ctx context.Context, observed *Observed) error {
+	b := observed.Object
+	if !b.IsStored() {
+		return nil
+	}
+	var all v1alpha1.EtcdRestoreList
+	if err := r.Cache.List(ctx, &all, client.InNamespace(b.Namespace)); err != nil {
+		return fmt.Errorf("listing the EtcdRestores of namespace %s: %w", b.Namespace, err)
+	}
+	for i := range all.Items {
+		if at := RestoreFailedAt(&all.Items[i]); all.Items[i].Spec.BackupRef.Name == b.Name && at.After(observed.SuspectSince) {
+			observed.SuspectSince = at
+		}
+	}
+	if b.Cluster.EtcdCluster == nil {
+		return nil
+	}
+	others, err := catalog.CachedBackups(ctx, r.Cache, b.Namespace)
+	observed.RecoveryPoint = slices.Contains(catalog.RecoveryPoints(b.Cluster.EtcdCluster, others), b.Name)
+	if !observed.RecoveryPoint {
+		return err
+	}
+	for i := range others {
+		other := catalog.Recorded(&others[i])
+		if at := other.Condition(backupplan.Verified).Since; other.Missing() && others[i].Spec.ClusterRef == b.Spec.ClusterRef && at.After(observed.SuspectSince) {
+			observed.SuspectSince = at
+		}
+	}
+	return nil
+}
+
+// RestoreFailedAt returns when a restore failed or was rolled back without being asked to, or the zero time.
+func RestoreFailedAt(restore *v1alpha1.EtcdRestore) time.Time {
+	stalled := meta.FindStatusCondition(restore.Status.Conditions, state.Stalled)
+	if stalled == nil || stalled.Status != metav1.ConditionTrue || !restoreplan.Over(string(restore.Status.Phase)) {
+		return time.Time{}
+	}
+	return stalled.LastTransitionTime.Time
+}

@@ -1,0 +1,247 @@
+package backup
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/catalog"
+	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
+)
+
+// Reader observes EtcdBackups.
+type Reader struct {
+	*kube.Reader
+	Agents jobs.Agents
+
+	// turns has, for each cluster, the backup whose verification was restarted within the last minute.
+	mutex sync.Mutex
+	turns map[client.ObjectKey]trialTurn
+}
+
+// Observed is the observation of an EtcdBackup, with what acting on it needs.
+type Observed struct {
+	backupplan.Observation
+	Object catalog.Backup
+	// Jobs are the UIDs of the Jobs that there are.
+	Jobs map[backupplan.Kind]types.UID
+}
+
+// Observe reads all about an EtcdBackup. The object is to be read live: its status says what was done already.
+func (r *Reader) Observe(ctx context.Context, backup *v1alpha1.EtcdBackup) (Observed, error) {
+	built := catalog.Backup{EtcdBackup: backup, Agents: r.Agents}
+	cluster := &v1alpha1.EtcdCluster{}
+	if exists, err := kube.Read(ctx, r.Cache, client.ObjectKey{Namespace: backup.Namespace, Name: backup.Spec.ClusterRef.Name}, cluster); err != nil {
+		return Observed{}, err
+	} else if exists {
+		built.Cluster = r.Cluster(cluster)
+	}
+	notShared, err := r.sharedBackup(ctx, &built)
+	if err != nil {
+		return Observed{}, err
+	}
+	observed := Observed{Object: built, Jobs: map[backupplan.Kind]types.UID{}}
+	observed.Observation = backupplan.Observation{
+		Now: r.Now(), Name: backup.Name, Generation: backup.Generation,
+		Deleting: !backup.DeletionTimestamp.IsZero(), HasFinalizer: controllerutil.ContainsFinalizer(backup, resources.Finalizer),
+		Adopted: built.IsAdopted(), Size: backupSize(built), Verify: backup.Spec.Verification != v1alpha1.VerifyNever, KeepData: built.Keep(), Path: built.Path(),
+		Encrypted: backup.Status.Encryption != nil, Readable: built.Readable(),
+		Agents: map[backupplan.Kind]backupplan.Agent{}, Recorded: catalog.Recorded(backup),
+	}
+	_, stored := task.AtPath(observed.Path)
+	observed.OfArchive = task.IsBase(stored)
+	if observed.Deleting {
+		observed.DeletingSince = backup.DeletionTimestamp.Time
+	}
+	for _, kind := range backupplan.Kinds {
+		name := client.ObjectKey{Namespace: backup.Namespace, Name: backupplan.JobName(backup.Name, kind)}
+		job, err := jobs.Read(ctx, r.Reader, name, backup.UID, due(observed.Observation, kind))
+		if err != nil {
+			return Observed{}, err
+		}
+		if job.Exists {
+			agent := backupAgent(job)
+			agent.Outdated = isOutdated(built, kind, job.Hash)
+			observed.Agents[kind], observed.Jobs[kind] = agent, job.UID
+		}
+	}
+	if observed.Agents[backupplan.Verify].Outdated {
+		if observed.OtherTrial, err = r.otherTrial(ctx, backup); err != nil {
+			return Observed{}, err
+		}
+	}
+	observed.Replaced, observed.StoreLeft = isReplaced(built), built.HasLeftStore()
+	observed.ClusterProblem, observed.Doubt = catalog.ClusterProblem(backup, built.Cluster), doubt(backup, built.Cluster)
+	if observed.StoreProblem = notShared; notShared.IsZero() {
+		var keys []string
+		if backup.Status.Encryption != nil && !observed.Deleting { // Nobody needs one to make a backup, or to delete it.
+			keys = built.Identities(resources.Cluster{})
+		}
+		observed.StoreProblem = catalog.StoreProblem(ctx, r.Reader, built, keys)
+	}
+	if r.Agents.Image == "" {
+		observed.StoreProblem = state.Problem{Reason: catalog.ReasonNoAgents, Message: "the operator does not know the image of its agents: start it with --agent-image"}
+	}
+	if backup.Spec.Snapshot != nil {
+		observed.File = backup.Spec.Snapshot.File
+	}
+	if !observed.Deleting || !observed.HasFinalizer {
+		err = r.probeTriggers(ctx, &observed)
+		return observed, err
+	}
+	if observed.ReadBy, err = r.readBy(ctx, backup); err != nil {
+		return observed, err
+	}
+	if observed.NamespaceTerminating, err = r.namespaceEnds(ctx, backup.Namespace); err != nil || observed.KeepData {
+		return observed, err
+	}
+	sharedBy, readBy, err := r.sharedBy(ctx, built)
+	observed.SharedBy, observed.ReadBy = sharedBy, cmp.Or(observed.ReadBy, readBy)
+	return observed, err
+}
+
+// isReplaced is whether an EtcdCluster was made anew since a backup of it was begun. Where that goes has the UID of the earlier one.
+func isReplaced(b catalog.Backup) bool {
+	begun := b.Status.Path != "" && !b.IsStored()
+	return begun && b.HasCluster() && b.Cluster.EtcdCluster != nil && !strings.Contains(b.Status.Path, "/"+string(b.Cluster.UID)+"/")
+}
+
+// isOutdated is whether a Job was made for another pod than its backup asks for by now. The EtcdCluster that is backed up says that, too: once it
+// is gone, its Job is left as it is.
+func isOutdated(b catalog.Backup, kind backupplan.Kind, hash string) bool {
+	gone := kind == backupplan.Backup && b.HasCluster() && b.Cluster.EtcdCluster == nil
+	return hash != "" && !gone && hash != b.Agent(kind).Hash()
+}
+
+// trialTurn is whose trial of a cluster's backups was last let begin anew, and when.
+type trialTurn struct {
+	backup types.UID
+	at     time.Time
+}
+
+// turnLasts is for how long no other one is. By then the caches show that it runs.
+const turnLasts = time.Minute
+
+// otherTrial is whether another backup of the same cluster is being tried out, or is about to be: the operator looks at several backups at the same moment.
+func (r *Reader) otherTrial(ctx context.Context, backup *v1alpha1.EtcdBackup) (bool, error) {
+	var all v1alpha1.EtcdBackupList
+	if err := r.Cache.List(ctx, &all, client.InNamespace(backup.Namespace)); err != nil {
+		return false, fmt.Errorf("listing the EtcdBackups of namespace %s: %w", backup.Namespace, err)
+	}
+	runs := slices.ContainsFunc(all.Items, func(other v1alpha1.EtcdBackup) bool {
+		verifying := other.Status.Phase == v1alpha1.BackupPhase(backupplan.PhaseVerifying)
+		hasAgent := slices.Contains([]state.Reason{backupplan.ReasonRunning, backupplan.ReasonBlocked}, catalog.Recorded(&other).Condition(backupplan.Verified).Reason)
+		// One that waits for a Secret may do so for ever.
+		return other.UID != backup.UID && other.Spec.ClusterRef == backup.Spec.ClusterRef && verifying && hasAgent
+	})
+	if runs || catalog.Recorded(backup).Condition(backupplan.Verified).Reason != backupplan.ReasonNotTried {
+		return runs, nil
+	}
+	return !r.takeTurn(client.ObjectKey{Namespace: backup.Namespace, Name: backup.Spec.ClusterRef.Name}, backup.UID), nil
+}
+
+// takeTurn reports whether a backup may restart its verification, which one backup of a cluster may do at a time.
+func (r *Reader) takeTurn(cluster client.ObjectKey, backup types.UID) bool {
+	r.mutex.Lock()
+	defer r.mutex.Unlock()
+	now := r.Now()
+	maps.DeleteFunc(r.turns, func(_ client.ObjectKey, turn trialTurn) bool { return now.Sub(turn.at).Abs() >= turnLasts })
+	if turn, taken := r.turns[cluster]; taken {
+		return turn.backup == backup
+	}
+	if r.turns == nil {
+		r.turns = map[client.ObjectKey]trialTurn{}
+	}
+	r.turns[cluster] = trialTurn{backup, now}
+	return true
+}
+
+// backupSize is how large the data is, as far as that is known, in bytes.
+func backupSize(b catalog.Backup) int64 {
+	switch {
+	case b.Status.SnapshotSize != nil:
+		return b.Status.SnapshotSize.Value()
+	case b.HasCluster():
+		return catalog.DatabaseSize(b.Cluster)
+	}
+	return 0
+}
+
+// due is whether an agent of a kind is the next one, or may have been made a moment ago: beside one that makes the backup its data cannot be removed.
+func due(o backupplan.Observation, kind backupplan.Kind) bool {
+	complete := o.Recorded.Condition(backupplan.Complete).Status == state.True
+	switch kind {
+	case backupplan.Delete:
+		return o.Deleting
+	case backupplan.Verify:
+		return !o.Deleting && complete
+	case backupplan.Probe: // A second probe is harmless, and the API server refuses its name.
+	case backupplan.Backup, backupplan.Inspect:
+		return !complete && o.Adopted == (kind == backupplan.Inspect)
+	}
+	return false
+}
+
+// namespaceEnds is whether a namespace is being deleted, so that nothing can be made in it.
+func (r *Reader) namespaceEnds(ctx context.Context, name string) (bool, error) {
+	var namespace corev1.Namespace
+	if err := r.Live.Get(ctx, client.ObjectKey{Name: name}, &namespace); err != nil {
+		return false, fmt.Errorf("reading namespace %s: %w", name, err)
+	}
+	return namespace.DeletionTimestamp != nil, nil
+}
+
+// doubt is why a backup may have wrong data although it is what its member had; empty if nothing says so.
+func doubt(backup *v1alpha1.EtcdBackup, c resources.Cluster) string {
+	made := &backup.Status
+	if c.EtcdCluster == nil || c.Status.DataCheck == nil || made.CompletedAt == nil || made.ClusterID != c.Status.ClusterID {
+		return ""
+	}
+	for _, wrong := range c.Status.DataCheck.Wrong {
+		if wrong.Member != made.Member || wrong.Since != nil && made.CompletedAt.Before(wrong.Since) {
+			continue
+		}
+		since := "nobody knows since when"
+		if wrong.Since != nil {
+			since = "that may have been so since " + wrong.Since.UTC().Format(time.RFC3339)
+		}
+		return fmt.Sprintf("it was taken from member %s, whose data was found to be wrong later, and %s: rather restore a backup from another member, or an earlier one", wrong.Member, since)
+	}
+	return ""
+}
+
+// backupAgent is what a Job means to a backup.
+func backupAgent(j jobs.Job) backupplan.Agent {
+	agent := backupplan.Agent{
+		Exists: j.Exists, Foreign: j.Foreign, Terminating: j.Terminating, Ended: j.Ended, Failed: j.Failed, EndedAt: j.EndedAt,
+		Since: j.Since, ChangedAt: j.ChangedAt, Running: j.Running, Evictions: j.Evictions,
+		// One that has ended has no need of its node, until its Job is to go: that waits for the pod.
+		Lost:    j.LostOn != "" && (!j.Ended || j.Terminating),
+		Message: j.Message, Differs: j.Result.Differs, Retained: j.Result.Retained, Unstored: j.Unstored,
+		Present: j.Result.Present, Missing: j.Result.Missing,
+	}
+	if j.Result.Backup != nil {
+		stored := backupplan.Stored(*j.Result.Backup)
+		agent.Stored = &stored
+	}
+	if j.Result.Trial != nil {
+		agent.Took = j.Result.Trial.Took
+	}
+	return agent
+}

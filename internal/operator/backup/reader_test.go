@@ -1,0 +1,546 @@
+package backup_test
+
+import (
+	"context"
+	"errors"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	backupctrl "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup"
+	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/readertest"
+)
+
+func backup(t *testing.T, s *readertest.Situation, backup *v1alpha1.EtcdBackup) backupctrl.Observed {
+	t.Helper()
+	observed, err := s.BackupReader(t).Observe(context.Background(), backup)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return observed
+}
+
+func TestABackupIsObserved(t *testing.T) {
+	o := backup(t, readertest.BackedUp(), readertest.ABackup(func(b *v1alpha1.EtcdBackup) { b.Finalizers = []string{resources.Finalizer} }))
+	want := backupplan.Observation{
+		Now: readertest.Now, Name: "nightly", Generation: 2, HasFinalizer: true, Verify: true, Path: "default/demo/uid-1/nightly-b1",
+		Agents: map[backupplan.Kind]backupplan.Agent{}, Recorded: backupplan.Report{},
+	}
+	if diff := cmp.Diff(want, o.Observation); diff != "" {
+		t.Error(diff)
+	}
+}
+
+// What is in the way of a backup is named with the field and what to do.
+func TestBackupProblems(t *testing.T) {
+	s3 := func(b *v1alpha1.EtcdBackup) {
+		b.Spec.Store = &v1alpha1.BackupStore{S3: &v1alpha1.S3Store{Bucket: "b", CredentialsSecret: &v1alpha1.SecretName{Name: "s3"}}}
+	}
+	sealed := func(b *v1alpha1.EtcdBackup) {
+		b.Spec.Encryption = &v1alpha1.BackupEncryption{Recipients: []string{"age1"}, IdentitySecret: &v1alpha1.SecretName{Name: "key"}}
+		b.Status.Encryption = b.Spec.Encryption
+	}
+	for name, c := range map[string]struct {
+		change  func(*readertest.Situation, *v1alpha1.EtcdBackup)
+		cluster string
+		store   string
+	}{
+		"no cluster": {func(_ *readertest.Situation, b *v1alpha1.EtcdBackup) { b.Spec.ClusterRef.Name = "other" },
+			"EtcdCluster other, which spec.clusterRef names, does not exist in namespace default", "EtcdCluster other, which spec.clusterRef names, does not exist"},
+		"no cluster, but a path": {func(_ *readertest.Situation, b *v1alpha1.EtcdBackup) {
+			b.Spec.ClusterRef.Name, b.Spec.Path = "other", "a/other/b/c"
+		},
+			"EtcdCluster other, which spec.clusterRef names, does not exist in namespace default", "set spec.store here, or spec.backup.store of EtcdCluster other"},
+		"a cluster that goes": {func(s *readertest.Situation, _ *v1alpha1.EtcdBackup) {
+			s.Cluster.DeletionTimestamp, s.Cluster.Finalizers = new(metav1.NewTime(readertest.Now)), []string{"x"}
+		}, "EtcdCluster demo is being deleted", ""},
+		"a restore holds it": {func(s *readertest.Situation, _ *v1alpha1.EtcdBackup) {
+			s.Cluster.Annotations = map[string]string{resources.AnnotationRestore: "undo"}
+		}, "EtcdRestore undo holds EtcdCluster demo: a backup is made as soon as a voter serves again", ""},
+		"members differ": {func(s *readertest.Situation, _ *v1alpha1.EtcdBackup) {
+			s.Cluster.Status.DataCheck = &v1alpha1.DataCheckStatus{Alarm: true}
+		},
+			"etcd says that members of EtcdCluster demo hold different data (alarm CORRUPT)", ""},
+		"members differ, and nobody may settle it": {func(s *readertest.Situation, _ *v1alpha1.EtcdBackup) {
+			s.Cluster.Status.DataCheck, s.Cluster.Spec.Paused = &v1alpha1.DataCheckStatus{Alarm: true}, true
+		},
+			"as soon as that is settled, which the operator sees to once spec.paused of the EtcdCluster is false", ""},
+		"before a restore": {func(s *readertest.Situation, b *v1alpha1.EtcdBackup) {
+			s.Cluster.Status.DataCheck = &v1alpha1.DataCheckStatus{Alarm: true}
+			b.Annotations = map[string]string{resources.AnnotationSafetyFor: "uid"}
+		}, "", ""},
+		"no quorum": {func(s *readertest.Situation, _ *v1alpha1.EtcdBackup) { s.Cluster.Status.Members[0].Healthy = false }, "no voter of EtcdCluster demo serves", ""},
+		"a full database": {func(s *readertest.Situation, _ *v1alpha1.EtcdBackup) {
+			s.Cluster.Status.Members[0].Healthy, s.Cluster.Status.Members[0].Reason = false, string(state.ReasonAlarmRaised)
+		}, "", ""},
+		"a learner only": {func(s *readertest.Situation, _ *v1alpha1.EtcdBackup) {
+			s.Cluster.Status.Members[0].Role = state.RoleLearner
+		}, "no voter of EtcdCluster demo serves", ""},
+		"no store":       {func(s *readertest.Situation, _ *v1alpha1.EtcdBackup) { s.Cluster.Spec.Backup = nil }, "", "nothing says where the backup is to be kept"},
+		"no credentials": {func(_ *readertest.Situation, b *v1alpha1.EtcdBackup) { s3(b) }, "", "Secret s3, which store.s3.credentialsSecret names, does not exist"},
+		"half credentials": {func(s *readertest.Situation, b *v1alpha1.EtcdBackup) {
+			s3(b)
+			s.Add(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "s3"}, Data: map[string][]byte{"access-key-id": nil}})
+		}, "", "Secret s3 has no key secret-access-key"},
+		"no private key": {func(_ *readertest.Situation, b *v1alpha1.EtcdBackup) { sealed(b) }, "", "Secret key, which encryption.identitySecret names, does not exist"},
+		"no private key, and it is still to be made": {func(_ *readertest.Situation, b *v1alpha1.EtcdBackup) {
+			sealed(b)
+			b.Status.Encryption = nil
+		}, "", ""},
+		"no private key, and it is to go": {func(_ *readertest.Situation, b *v1alpha1.EtcdBackup) {
+			sealed(b)
+			b.DeletionTimestamp = new(metav1.NewTime(readertest.Now))
+		}, "", ""},
+		"no authority": {func(_ *readertest.Situation, b *v1alpha1.EtcdBackup) {
+			b.Spec.Store = &v1alpha1.BackupStore{Azure: &v1alpha1.AzureStore{Account: "a", Container: "c", CASecret: &v1alpha1.SecretName{Name: "ca"}}}
+		}, "", "Secret ca, which store.azure.caSecret names, does not exist"},
+		"no volume": {func(s *readertest.Situation, _ *v1alpha1.EtcdBackup) {
+			s.Cluster.Spec.Backup.Store.Volume.ClaimName = "other"
+		}, "", "PersistentVolumeClaim other, which store.volume.claimName names, does not exist"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s, object := readertest.BackedUp(), readertest.ABackup()
+			c.change(s, object)
+			o := backup(t, s, object)
+			for _, side := range [][2]string{{o.ClusterProblem.Message, c.cluster}, {o.StoreProblem.Message, c.store}} {
+				if side[1] == "" && side[0] != "" || !strings.Contains(side[0], side[1]) {
+					t.Errorf("%q is in the way, expected is %q", side[0], side[1])
+				}
+			}
+		})
+	}
+}
+
+// A backup that was begun stays where it is, although its cluster has another store by now.
+func TestABackupInAStoreThatWasLeft(t *testing.T) {
+	for claim, left := range map[string]bool{"backups": false, "earlier": true} {
+		o := backup(t, readertest.BackedUp(), readertest.ABackup(func(b *v1alpha1.EtcdBackup) {
+			b.Status.Path, b.Status.Store = "default/demo/uid-1/nightly-b1", &v1alpha1.BackupStore{Volume: &v1alpha1.VolumeStore{ClaimName: claim}}
+		}))
+		if missing := !o.StoreProblem.IsZero(); o.StoreLeft != left || missing != left {
+			t.Errorf("%s: left %v, missing %v (%s)", claim, o.StoreLeft, missing, o.StoreProblem.Message)
+		}
+	}
+}
+
+// What a Job has come to is read from its conditions and what its last pod has left.
+func TestAgentsAreObserved(t *testing.T) {
+	stored := `{"backup":{"revision":42,"keys":7,"hash":9,"version":"3.6.16"}}`
+	job := readertest.OwnJob("nightly-backup", "EtcdBackup", "b1")
+	ended, failed := readertest.OwnJob("nightly-backup", "EtcdBackup", "b1", batchv1.JobComplete), readertest.OwnJob("nightly-backup", "EtcdBackup", "b1", batchv1.JobFailed)
+	finished := readertest.PodOf(job, "b", 0, 0, stored)
+	finished.Status.Phase, finished.Status.ContainerStatuses[0].State.Terminated.FinishedAt = corev1.PodRunning, metav1.NewTime(readertest.Now)
+	waits := readertest.PodOf(job, "a", 0, -1, "")
+	waits.Status.ContainerStatuses = []corev1.ContainerStatus{{Name: jobs.AgentContainer, Image: "etcd-operator:1", State: corev1.ContainerState{
+		Waiting: &corev1.ContainerStateWaiting{Reason: "ImagePullBackOff", Message: "no such image"},
+	}}}
+	install := readertest.PodOf(job, "a", 0, -1, "")
+	install.Status.InitContainerStatuses = []corev1.ContainerStatus{{Name: "program", State: corev1.ContainerState{
+		Terminated: &corev1.ContainerStateTerminated{ExitCode: 1, Reason: "Error", Message: "no room"},
+	}}}
+	earlier := readertest.OwnJob("nightly-backup", "EtcdBackup", "b0")
+	foreign := readertest.OwnJob("nightly-backup", "EtcdBackup", "b1")
+	foreign.Labels, foreign.OwnerReferences = nil, nil
+	goes := readertest.OwnJob("nightly-backup", "EtcdBackup", "b1")
+	goes.DeletionTimestamp, goes.Finalizers = new(metav1.NewTime(readertest.Now)), []string{metav1.FinalizerDeleteDependents}
+	for name, c := range map[string]struct {
+		objects []client.Object
+		want    backupplan.Agent
+	}{
+		"runs":             {[]client.Object{job, readertest.PodOf(job, "a", 0, -1, "")}, backupplan.Agent{Exists: true}},
+		"has no pod":       {[]client.Object{job}, backupplan.Agent{Exists: true}},
+		"has no image":     {[]client.Object{job, waits}, backupplan.Agent{Exists: true, Message: "pod a: image etcd-operator:1 cannot be pulled: no such image"}},
+		"is not installed": {[]client.Object{job, install}, backupplan.Agent{Exists: true, Message: "the last try failed, and there will be another: no room"}},
+		"tries again": {[]client.Object{job, readertest.PodOf(job, "a", time.Minute, 1, `{"problem":"the bucket is away"}`)},
+			backupplan.Agent{Exists: true, Message: "the last try failed, and there will be another: the bucket is away"}},
+		"has tried again": {[]client.Object{job, readertest.PodOf(job, "a", 2*time.Minute, 1, "{}"), readertest.PodOf(job, "b", time.Minute, 1, `{"problem":"the bucket is away"}`), readertest.PodOf(job, "c", 0, -1, "")},
+			backupplan.Agent{Exists: true, Message: "the last try failed, and another one is under way: the bucket is away"}},
+		"has ended": {[]client.Object{ended, readertest.PodOf(job, "b", 0, 0, stored), readertest.PodOf(job, "a", time.Minute, 1, "{}")},
+			backupplan.Agent{Exists: true, Ended: true, EndedAt: readertest.Now, Stored: &backupplan.Stored{Revision: 42, Keys: 7, Hash: 9, Version: "3.6.16"}}},
+		"has ended, its pod is gone": {[]client.Object{ended}, backupplan.Agent{Exists: true, Ended: true, EndedAt: readertest.Now}},
+		"has ended, and its Job does not say so yet": {[]client.Object{job, finished, readertest.PodOf(job, "a", time.Minute, 1, "{}")},
+			backupplan.Agent{Exists: true, Ended: true, EndedAt: readertest.Now, Stored: &backupplan.Stored{Revision: 42, Keys: 7, Hash: 9, Version: "3.6.16"}}},
+		"has ended, and there is another pod": {[]client.Object{job, readertest.PodOf(job, "a", -time.Minute, -1, ""), finished},
+			backupplan.Agent{Exists: true, Ended: true, EndedAt: readertest.Now, Stored: &backupplan.Stored{Revision: 42, Keys: 7, Hash: 9, Version: "3.6.16"}}},
+		"has failed": {[]client.Object{failed, readertest.PodOf(job, "a", 0, 3, `{"problem":"it differs","differs":true}`)},
+			backupplan.Agent{Exists: true, Ended: true, Failed: true, Differs: true, EndedAt: readertest.Now, Message: "it differs"}},
+		"has written nothing": {[]client.Object{failed, readertest.PodOf(job, "a", time.Minute, 1, `{"problem":"no bucket","unstored":true}`), readertest.PodOf(job, "b", 0, 1, `{"problem":"no bucket","unstored":true}`)},
+			backupplan.Agent{Exists: true, Ended: true, Failed: true, Unstored: true, EndedAt: readertest.Now, Message: "no bucket"}},
+		"has written something before": {[]client.Object{failed, readertest.PodOf(job, "a", time.Minute, 1, `{"problem":"cut off"}`), readertest.PodOf(job, "b", 0, 1, `{"problem":"no bucket","unstored":true}`)},
+			backupplan.Agent{Exists: true, Ended: true, Failed: true, EndedAt: readertest.Now, Message: "no bucket"}},
+		"has failed, its pod is gone": {[]client.Object{failed}, backupplan.Agent{Exists: true, Ended: true, Failed: true, EndedAt: readertest.Now, Message: "too many failed"}},
+		"was killed": {[]client.Object{failed, readertest.PodOf(job, "a", 0, 137, "{}")},
+			backupplan.Agent{Exists: true, Ended: true, Failed: true, EndedAt: readertest.Now, Message: "the agent ended with exit code 137 (Error)"}},
+		"cannot do it, and has a sidecar": {[]client.Object{job, readertest.PodOf(job, "a", 0, 3, `{"problem":"there is no such bucket"}`)},
+			backupplan.Agent{Exists: true, Ended: true, Failed: true, Message: "there is no such bucket"}},
+		"is refused after a try": {[]client.Object{job, readertest.PodOf(job, "a", time.Minute, 1, "{}"), readertest.Warning("w", job.UID, "FailedCreate", `Error creating: pods "nightly-backup-x7k2p" is forbidden: exceeded quota: small`, time.Second)},
+			backupplan.Agent{Exists: true, Message: "Job nightly-backup gets no pod: exceeded quota: small"}},
+		"was evicted": {[]client.Object{job, evicted(job, "a"), evicted(job, "b")},
+			backupplan.Agent{Exists: true, Evictions: 2, Message: "pod a was evicted, and there will be another: The node was low on resource: ephemeral-storage."}},
+		"was on a node that is lost": {[]client.Object{job, readertest.Stopping(readertest.PodOf(job, "a", time.Hour, -1, ""), time.Hour)}, backupplan.Agent{Exists: true, Lost: true}},
+		"stops":                      {[]client.Object{job, readertest.Stopping(readertest.PodOf(job, "a", time.Hour, -1, ""), time.Second)}, backupplan.Agent{Exists: true}},
+		"has ended on a node that is lost": {[]client.Object{job, readertest.Stopping(readertest.PodOf(job, "a", time.Hour, 0, stored), time.Hour)},
+			backupplan.Agent{Exists: true, Ended: true, Stored: &backupplan.Stored{Revision: 42, Keys: 7, Hash: 9, Version: "3.6.16"}}},
+		"has ended on a node that is lost, and is to go": {[]client.Object{goes, readertest.Stopping(readertest.PodOf(job, "a", time.Hour, 0, stored), time.Hour)},
+			backupplan.Agent{Exists: true, Terminating: true, Lost: true, Ended: true, Stored: &backupplan.Stored{Revision: 42, Keys: 7, Hash: 9, Version: "3.6.16"}}},
+		"of an earlier EtcdBackup, on a node that is lost": {[]client.Object{earlier, readertest.Stopping(readertest.PodOf(earlier, "a", time.Hour, -1, ""), time.Hour)},
+			backupplan.Agent{Exists: true, Terminating: true, Lost: true}},
+		"of somebody else":          {[]client.Object{foreign}, backupplan.Agent{Exists: true, Foreign: true}},
+		"of an earlier EtcdBackup":  {[]client.Object{readertest.OwnJob("nightly-backup", "EtcdBackup", "b0")}, backupplan.Agent{Exists: true, Terminating: true}},
+		"of another kind of object": {[]client.Object{readertest.OwnJob("nightly-backup", "CronJob", "b0")}, backupplan.Agent{Exists: true, Foreign: true}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			got := backup(t, readertest.BackedUp().Add(c.objects...), readertest.ABackup()).Agents[backupplan.Backup]
+			got.ChangedAt = time.Time{}
+			got.EndedAt = got.EndedAt.UTC()
+			if c.want.EndedAt.Equal(readertest.Now) {
+				c.want.EndedAt = readertest.Now.Truncate(time.Second) // as Kubernetes keeps it
+			}
+			if diff := cmp.Diff(c.want, got); diff != "" {
+				t.Error(diff)
+			}
+		})
+	}
+}
+
+// evicted is a pod that the kubelet has ended, since its node has no room.
+func evicted(job *batchv1.Job, name string) *corev1.Pod {
+	pod := readertest.PodOf(job, name, time.Minute, -1, "")
+	pod.Status.Phase, pod.Status.Reason, pod.Status.Message = corev1.PodFailed, "Evicted", "The node was low on resource: ephemeral-storage."
+	return pod
+}
+
+// A Job that was made for another agent section is recognized. One of which that was not noted is left as it is.
+func TestOutdatedAgents(t *testing.T) {
+	for hash, outdated := range map[string]bool{"": false, "other": true, backup(t, readertest.BackedUp(), readertest.ABackup()).Object.Agent(backupplan.Backup).Hash(): false} {
+		job := readertest.OwnJob("nightly-backup", "EtcdBackup", "b1")
+		job.Annotations = map[string]string{resources.AnnotationAgentHash: hash}
+		if got := backup(t, readertest.BackedUp().Add(job), readertest.ABackup()).Agents[backupplan.Backup]; got.Outdated != outdated {
+			t.Errorf("%q: outdated %v", hash, got.Outdated)
+		}
+	}
+	// Its task may change: the spec is in it.
+	s := readertest.BackedUp()
+	before := backup(t, s, readertest.ABackup()).Object.Agent(backupplan.Backup).Hash()
+	s.Cluster.Spec.Size = new(int32(5))
+	if after := backup(t, s, readertest.ABackup()).Object.Agent(backupplan.Backup).Hash(); after != before {
+		t.Error("another size of the cluster asks for another pod")
+	}
+}
+
+// Whether another trial runs is asked for a trial that may be repeated.
+func TestTrialsBesideOthers(t *testing.T) {
+	job := readertest.OwnJob("nightly-verify", "EtcdBackup", "b1", batchv1.JobFailed)
+	job.Annotations = map[string]string{resources.AnnotationAgentHash: "of its time"}
+	for name, c := range map[string]struct {
+		cluster, phase string
+		verified       state.Reason
+		want           bool
+	}{
+		"it is tried out":    {"demo", backupplan.PhaseVerifying, backupplan.ReasonRunning, true},
+		"it lacks a Secret":  {"demo", backupplan.PhaseVerifying, "StoreMissing", false},
+		"it is done":         {"demo", backupplan.PhaseCompleted, backupplan.ReasonVerified, false},
+		"of another cluster": {"prod", backupplan.PhaseVerifying, backupplan.ReasonRunning, false},
+	} {
+		other := &v1alpha1.EtcdBackup{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "other", UID: "b2"}}
+		other.Spec.ClusterRef.Name, other.Status.Phase = c.cluster, v1alpha1.BackupPhase(c.phase)
+		other.Status.Conditions = []metav1.Condition{{Type: backupplan.Verified, Reason: string(c.verified)}}
+		if got := backup(t, readertest.BackedUp().Add(job, other), readertest.ABackup()); got.OtherTrial != c.want {
+			t.Errorf("%s: %v", name, got.OtherTrial)
+		}
+	}
+}
+
+// The operator looks at several backups at the same moment. Only one of them has its trial repeated.
+func TestTrialsOfTheSameMoment(t *testing.T) {
+	s := readertest.BackedUp()
+	var looked []*v1alpha1.EtcdBackup
+	for _, name := range []string{"one", "two"} {
+		job := readertest.OwnJob(name+"-verify", "EtcdBackup", types.UID(name), batchv1.JobFailed)
+		job.Annotations = map[string]string{resources.AnnotationAgentHash: "of its time"}
+		backup := readertest.ABackup(func(b *v1alpha1.EtcdBackup) { b.Name, b.UID = name, types.UID(name) })
+		backup.Status.Conditions = []metav1.Condition{{Type: backupplan.Verified, Status: metav1.ConditionUnknown, Reason: string(backupplan.ReasonNotTried)}}
+		looked = append(looked, backup)
+		s.Add(job, backup)
+	}
+	later := readertest.Now
+	observer := s.BackupReader(t)
+	observer.Now = func() time.Time { return later }
+	waits := func(backup *v1alpha1.EtcdBackup) bool {
+		t.Helper()
+		seen, err := observer.Observe(t.Context(), backup)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return seen.OtherTrial
+	}
+	if waits(looked[0]) || !waits(looked[1]) || waits(looked[0]) {
+		t.Error("both are tried out at the same time, or neither")
+	}
+	if later = readertest.Now.Add(time.Minute); waits(looked[1]) || !waits(looked[0]) {
+		t.Error("the second one never has its turn, or does not keep it")
+	}
+}
+
+// An EtcdBackup is looked after when the EtcdCluster is gone that its agent was to back up: it could never be deleted otherwise.
+func TestAgentsOfAClusterThatIsGone(t *testing.T) {
+	job := readertest.OwnJob("nightly-backup", "EtcdBackup", "b1", batchv1.JobFailed)
+	job.Annotations = map[string]string{resources.AnnotationAgentHash: "of its time"}
+	if got := backup(t, readertest.NewSituation(job), readertest.ABackup()).Agents[backupplan.Backup]; !got.Failed || got.Outdated {
+		t.Errorf("the agent is %+v", got)
+	}
+}
+
+// A backup of another namespace is found if its owner shares it. Others are not told whether there is one.
+func TestBackupsOfAnotherNamespace(t *testing.T) {
+	theirs := func(changes ...func(*v1alpha1.EtcdBackup)) *v1alpha1.EtcdBackup {
+		b := readertest.AGoodBackup()
+		b.Namespace, b.Name, b.UID, b.Spec.SharedWith = "prod", "nightly", "b9", []string{"staging", "default"}
+		b.Status.Path, b.Status.CompletedAt = "prod/demo/uid-9/nightly-b9", new(metav1.NewTime(readertest.Now))
+		b.Status.Store = &v1alpha1.BackupStore{GCS: &v1alpha1.GCSStore{Bucket: "etcd"}}
+		for _, change := range changes {
+			change(b)
+		}
+		return b
+	}
+	from := func(b *v1alpha1.EtcdBackup) { b.Spec.From = &v1alpha1.SharedBackup{Namespace: "prod", Name: "nightly"} }
+	const refused = "EtcdBackup prod/nightly, which spec.from names, is not shared with this namespace: its owner has to add default to its spec.sharedWith"
+	for name, c := range map[string]struct {
+		there *v1alpha1.EtcdBackup
+		says  string
+	}{
+		"it is shared":     {theirs(), ""},
+		"there is none":    {nil, refused},
+		"it is not shared": {theirs(func(b *v1alpha1.EtcdBackup) { b.Spec.SharedWith = []string{"staging"} }), refused},
+		"it is being made": {theirs(func(b *v1alpha1.EtcdBackup) { b.Status.CompletedAt = nil }), "is not complete"},
+		"it is on a volume": {theirs(func(b *v1alpha1.EtcdBackup) {
+			b.Status.Store = &v1alpha1.BackupStore{Volume: &v1alpha1.VolumeStore{ClaimName: "backups"}}
+		}), "is on a volume, which no pod of another namespace can reach"},
+	} {
+		s := readertest.BackedUp()
+		if c.there != nil {
+			s.Add(c.there)
+		}
+		o := backup(t, s, readertest.ABackup(from))
+		if !strings.Contains(o.StoreProblem.Message, c.says) || (c.says == "") != o.StoreProblem.IsZero() || !o.Adopted || !o.KeepData {
+			t.Errorf("%s: %+v", name, o.StoreProblem)
+		}
+		if agent := o.Object.Agent(backupplan.Inspect); c.says == "" && (o.Path != "prod/demo/uid-9/nightly-b9" || agent.Store.GCS.Bucket != "etcd" || agent.Namespace != "default") {
+			t.Errorf("%s: it is at %s, and its agent is %+v", name, o.Path, agent)
+		}
+	}
+}
+
+// Archivers call their backups otherwise than EtcdBackups are called.
+func TestABackupOfAnArchive(t *testing.T) {
+	for path, is := range map[string]bool{"default/demo/uid-1/base-1798061151422082113": true, "default/demo/uid-1/base-0123456789ab": false, "": false} {
+		if o := backup(t, readertest.BackedUp(), readertest.ABackup(func(b *v1alpha1.EtcdBackup) { b.Spec.Path = path })); o.OfArchive != is {
+			t.Errorf("%q: %v", path, o.OfArchive)
+		}
+	}
+}
+
+// Data goes only if no other EtcdBackup stands for it.
+func TestWhoSharesTheData(t *testing.T) {
+	const path = "default/demo/uid-1/nightly-b1"
+	volume := func(claim string) *v1alpha1.BackupStore {
+		return &v1alpha1.BackupStore{Volume: &v1alpha1.VolumeStore{ClaimName: claim}}
+	}
+	bucket := func(secret string) *v1alpha1.BackupStore {
+		return &v1alpha1.BackupStore{S3: &v1alpha1.S3Store{Bucket: "b", CredentialsSecret: &v1alpha1.SecretName{Name: secret}}}
+	}
+	other := func(namespace string, store *v1alpha1.BackupStore, path string) *v1alpha1.EtcdBackup {
+		b := &v1alpha1.EtcdBackup{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "other", UID: "b2"}}
+		b.Status.Store, b.Status.Path = store, path
+		return b
+	}
+	for name, c := range map[string]struct {
+		store *v1alpha1.BackupStore
+		other *v1alpha1.EtcdBackup
+		by    string
+	}{
+		"another of the namespace":  {volume("backups"), other("default", volume("backups"), path), "other"},
+		"by another Secret":         {bucket("a"), other("default", bucket("b"), path), "other"},
+		"by another endpoint":       {bucket("a"), other("prod", &v1alpha1.BackupStore{S3: &v1alpha1.S3Store{Bucket: "b", Region: "eu-west-1", Endpoint: "https://s3.eu-west-1.amazonaws.com"}}, path), "prod/other"},
+		"another bucket":            {bucket("a"), other("prod", &v1alpha1.BackupStore{S3: &v1alpha1.S3Store{Bucket: "c"}}, path), ""},
+		"of another namespace":      {bucket("a"), other("prod", bucket("b"), path), "prod/other"},
+		"a volume of the same name": {volume("backups"), other("prod", volume("backups"), path), ""},
+		"on another volume":         {volume("backups"), other("default", volume("old"), path), ""},
+		"other data":                {volume("backups"), other("default", volume("backups"), path+"-2"), ""},
+	} {
+		going := readertest.ABackup(func(b *v1alpha1.EtcdBackup) {
+			b.DeletionTimestamp, b.Finalizers = new(metav1.NewTime(readertest.Now)), []string{resources.Finalizer}
+			b.Status.Path, b.Status.Store = path, c.store
+		})
+		if o := backup(t, readertest.BackedUp().Add(going, c.other), going); o.SharedBy != c.by {
+			t.Errorf("%s: it is shared by %q, want %q", name, o.SharedBy, c.by)
+		}
+	}
+}
+
+// A backup that was begun belongs to the EtcdCluster of that time. One that is complete has nothing more to do with it.
+func TestBackupsOfAnEarlierCluster(t *testing.T) {
+	for name, c := range map[string]struct {
+		path     string
+		complete bool
+		want     bool
+	}{
+		"not begun": {"", false, false}, "of this one": {"default/demo/uid-1/nightly-b1", false, false}, "of an earlier one": {"default/demo/uid-0/nightly-b1", false, true},
+		"complete": {"default/demo/uid-0/nightly-b1", true, false},
+	} {
+		o := backup(t, readertest.BackedUp(), readertest.ABackup(func(b *v1alpha1.EtcdBackup) {
+			if b.Status.Path = c.path; c.complete {
+				b.Status.CompletedAt = new(metav1.NewTime(readertest.Now))
+			}
+		}))
+		if o.Replaced != c.want {
+			t.Errorf("%s: %v", name, o.Replaced)
+		}
+	}
+}
+
+// A backup that is being deleted is told of the restore that needs it: one that has stopped its cluster, and has yet to fill its volumes.
+func TestWhoReadsABackup(t *testing.T) {
+	going := readertest.ABackup(func(b *v1alpha1.EtcdBackup) {
+		b.DeletionTimestamp, b.Finalizers = new(metav1.NewTime(readertest.Now)), []string{resources.Finalizer}
+	})
+	for phase, by := range map[v1alpha1.RestorePhase]string{"Pending": "", "Stopping": "undo", "Filling": "undo", "Starting": "", "Completed": ""} {
+		reads := readertest.ARestore(func(r *v1alpha1.EtcdRestore) { r.Status.Phase = phase })
+		of := readertest.ARestore(func(r *v1alpha1.EtcdRestore) {
+			r.Name, r.UID, r.Spec.BackupRef.Name, r.Status.Phase = "of-another", "r2", "other", "Filling"
+		})
+		if o := backup(t, readertest.BackedUp().Add(going, reads, of), going); o.ReadBy != by {
+			t.Errorf("%s: it is read by %q, want %q", phase, o.ReadBy, by)
+		}
+	}
+}
+
+// Two EtcdBackups may stand for the same data, and both be deleted while a restore reads one of them.
+func TestWhoReadsTheSameData(t *testing.T) {
+	deleted := func(b *v1alpha1.EtcdBackup) {
+		b.DeletionTimestamp, b.Finalizers = new(metav1.NewTime(readertest.Now)), []string{resources.Finalizer}
+	}
+	same := func(b *v1alpha1.EtcdBackup) {
+		b.Status.Path, b.Status.Store = "default/demo/uid-1/original-b2", &v1alpha1.BackupStore{Volume: &v1alpha1.VolumeStore{ClaimName: "backups"}}
+	}
+	original := readertest.ABackup(same, deleted, func(b *v1alpha1.EtcdBackup) { b.Name, b.UID = "original", "b2" })
+	restore := readertest.ARestore(func(r *v1alpha1.EtcdRestore) { r.Status.Phase = "Filling" })
+	if o := backup(t, readertest.BackedUp().Add(original, readertest.ABackup(same, deleted), restore), original); o.ReadBy != "undo" || o.SharedBy != "" {
+		t.Errorf("it is read by %q, and shared by %q", o.ReadBy, o.SharedBy)
+	}
+	if o := backup(t, readertest.BackedUp().Add(original, readertest.ABackup(same), restore), original); o.ReadBy != "" || o.SharedBy != "nightly" {
+		t.Errorf("beside one that stays, it is read by %q, and shared by %q", o.ReadBy, o.SharedBy)
+	}
+}
+
+// Somebody else's Job without the label of agents is in no cache. It is found when its name is needed, and not before. One that makes a backup which is deleted at
+// once may be in no cache yet: its data would stay in the store for good.
+func TestJobsOfSomebodyElse(t *testing.T) {
+	somebodys := func(name string) *batchv1.Job {
+		return &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name, UID: "theirs"}}
+	}
+	complete := func(b *v1alpha1.EtcdBackup) {
+		b.Status.Conditions = []metav1.Condition{{Type: backupplan.Complete, Status: metav1.ConditionTrue}}
+	}
+	deleting := func(b *v1alpha1.EtcdBackup) { b.DeletionTimestamp = new(metav1.NewTime(readertest.Now)) }
+	adopted := func(b *v1alpha1.EtcdBackup) { b.Spec.Path = "a/b/c/d" }
+	for name, c := range map[string]struct {
+		backup *v1alpha1.EtcdBackup
+		finds  []backupplan.Kind
+	}{
+		"to be made":     {readertest.ABackup(), []backupplan.Kind{backupplan.Backup}},
+		"to be adopted":  {readertest.ABackup(adopted), []backupplan.Kind{backupplan.Inspect}},
+		"to be tried":    {readertest.ABackup(complete), []backupplan.Kind{backupplan.Verify}},
+		"to be deleted":  {readertest.ABackup(deleting), []backupplan.Kind{backupplan.Backup, backupplan.Delete}},
+		"gone with data": {readertest.ABackup(complete, deleting), []backupplan.Kind{backupplan.Delete}},
+	} {
+		s := readertest.BackedUp()
+		for _, kind := range backupplan.Kinds {
+			s.Add(somebodys(backupplan.JobName("nightly", kind)))
+		}
+		o := backup(t, s, c.backup)
+		want := map[backupplan.Kind]backupplan.Agent{}
+		for _, kind := range c.finds {
+			want[kind] = backupplan.Agent{Exists: true, Foreign: true}
+		}
+		if !cmp.Equal(want, o.Agents) {
+			t.Errorf("%s: %+v", name, o.Agents)
+		}
+	}
+}
+
+func TestTheNamespaceOfABackup(t *testing.T) {
+	s := readertest.BackedUp()
+	going := readertest.ABackup(func(b *v1alpha1.EtcdBackup) {
+		b.DeletionTimestamp, b.Finalizers = new(metav1.NewTime(readertest.Now)), []string{resources.Finalizer}
+	})
+	if backup(t, s, going).NamespaceTerminating {
+		t.Error("the namespace is there")
+	}
+	namespace := s.Objects[0].(*corev1.Namespace)
+	namespace.DeletionTimestamp, namespace.Finalizers = going.DeletionTimestamp, []string{"x"}
+	if !backup(t, s, going).NamespaceTerminating {
+		t.Error("the namespace is being deleted")
+	}
+}
+
+// Reads that fail end the round: nothing is decided from what is not known.
+func TestReadsOfBackupsThatFail(t *testing.T) {
+	for name, kind := range map[string]any{"EtcdCluster": &v1alpha1.EtcdCluster{}, "Job": &batchv1.Job{}, "namespace": &corev1.Namespace{}} {
+		s := readertest.BackedUp()
+		s.Breaks(kind, readertest.ErrOnFire)
+		backup := readertest.ABackup(func(b *v1alpha1.EtcdBackup) {
+			b.DeletionTimestamp, b.Finalizers = new(metav1.NewTime(readertest.Now)), []string{resources.Finalizer}
+		})
+		if _, err := s.BackupReader(t).Observe(context.Background(), backup); !errors.Is(err, readertest.ErrOnFire) || !strings.Contains(err.Error(), "reading "+name) {
+			t.Errorf("%s: %v", name, err)
+		}
+	}
+	for name, kind := range map[string]any{"looking for Job": &batchv1.JobList{}, "listing the pods": &corev1.PodList{}} {
+		s := readertest.BackedUp().Add(readertest.OwnJob("nightly-verify", "EtcdBackup", "b1"))
+		s.Breaks(kind, readertest.ErrOnFire)
+		if _, err := s.BackupReader(t).Observe(context.Background(), readertest.ABackup()); !errors.Is(err, readertest.ErrOnFire) || !strings.Contains(err.Error(), name) {
+			t.Errorf("%s: %v", name, err)
+		}
+	}
+}
+
+// A backup is doubtful if its member was found to be wrong, and may have been so when it was taken.
+func TestDoubtfulBackups(t *testing.T) {
+	right := metav1.NewTime(readertest.Now.Add(-time.Hour).Truncate(time.Second))
+	after, before := metav1.NewTime(right.Add(time.Minute)), metav1.NewTime(right.Add(-time.Minute))
+	for name, c := range map[string]struct {
+		member, cluster string
+		completed       *metav1.Time
+		want            string
+	}{
+		"of the wrong one":         {"demo-1", "c1", &after, "it was taken from member demo-1, whose data was found to be wrong later, and that may have been so since " + right.UTC().Format(time.RFC3339)},
+		"while it was right":       {"demo-1", "c1", &before, ""},
+		"of another one":           {"demo-0", "c1", &after, ""},
+		"that was never right":     {"demo-2", "c1", &before, "nobody knows since when"},
+		"from before a restore":    {"demo-1", "c0", &after, ""},
+		"that is still to be made": {"demo-1", "c1", nil, ""},
+	} {
+		s := readertest.BackedUp()
+		s.Cluster.Status.ClusterID = "c1"
+		s.Cluster.Status.DataCheck = &v1alpha1.DataCheckStatus{Wrong: []v1alpha1.WrongDataStatus{{Member: "demo-1", Since: &right}, {Member: "demo-2"}}}
+		got := backup(t, s, readertest.ABackup(func(b *v1alpha1.EtcdBackup) {
+			b.Status.Member, b.Status.ClusterID, b.Status.CompletedAt = c.member, c.cluster, c.completed
+		})).Doubt
+		if (got == "") != (c.want == "") || !strings.Contains(got, c.want) {
+			t.Errorf("%s: %q, want %q", name, got, c.want)
+		}
+	}
+}

@@ -1,0 +1,125 @@
+package backup
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"sigs.k8s.io/controller-runtime/pkg/builder"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/catalog"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/schedule"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/status"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/metrics"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
+)
+
+// scheduleFieldManager writes the condition about scheduled backups.
+const scheduleFieldManager = resources.FieldManager + "-schedule"
+
+// ScheduleReconciler creates the scheduled EtcdBackups of each cluster, and deletes those that its retention policy does not keep.
+type ScheduleReconciler struct{ *reconcile.Frame }
+
+// Plan implements [reconcile.Controller].
+func (r *ScheduleReconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcile.Result, error) {
+	cluster := &v1alpha1.EtcdCluster{}
+	found, err := r.ReadOwn(ctx, r.Client, name, cluster)
+	if err != nil {
+		return nil, err
+	}
+	if !found || cluster.Spec.Backup == nil || cluster.Spec.Backup.Schedule == "" || cluster.DeletionTimestamp != nil {
+		metrics.ForgetBackups(name.Namespace, name.Name)
+		return reconcile.WithoutCondition(cluster, scheduleFieldManager, schedule.BackedUp), nil
+	}
+	// Read from the API server: the caches may not show a backup yet that was made a moment ago.
+	var made v1alpha1.EtcdBackupList
+	if err := r.Reader.Live.List(ctx, &made, client.InNamespace(name.Namespace), client.MatchingLabels{resources.LabelScheduledFor: name.Name}); err != nil {
+		return nil, fmt.Errorf("listing the EtcdBackups of %s: %w", name, err)
+	}
+	observed := ObserveSchedule(cluster, made.Items, r.Reader.Now())
+	if err := r.markUsed(ctx, cluster, made.Items, observed.Backups); err != nil {
+		return nil, err
+	}
+	decision, err := schedule.Decide(observed)
+	result := backedUp(cluster, decision.Condition)
+	if err != nil {
+		return result, nil //nolint:nilerr // People are told. The next change of the spec starts another round.
+	}
+	metrics.Backups(cluster, made.Items, decision)
+	result.Steps, result.RequeueAfter = r.scheduleSteps(cluster, made.Items, decision), decision.RequeueAfter
+	return result, nil
+}
+
+// backedUp writes the condition. Only failures get an event, because each backup has events of its own.
+func backedUp(cluster *v1alpha1.EtcdCluster, c state.Condition) *reconcile.Result {
+	c.Message = state.Brief(c.Message)
+	var events []state.Event
+	if c.Status == state.False {
+		events = c.EventIfNew(status.Condition(cluster, c.Type), true)
+	}
+	return reconcile.WithCondition(cluster, scheduleFieldManager, c, events)
+}
+
+// markUsed marks the backups that a restore reads, or is about to read, and the one with the latest of what the cluster has: after a restore that is the one
+// whose data the cluster was given, until there is one of what it has written since.
+func (r *ScheduleReconciler) markUsed(ctx context.Context, cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup, seen []schedule.Backup) error {
+	used, namespace := map[string]bool{}, cluster.Namespace
+	if latest := catalog.LatestBackup(cluster, made); latest != nil {
+		used[latest.Name] = true
+	}
+	var all v1alpha1.EtcdRestoreList
+	if err := r.Reader.Live.List(ctx, &all, client.InNamespace(namespace)); err != nil {
+		return fmt.Errorf("listing the EtcdRestores of %s: %w", namespace, err)
+	}
+	for i := range all.Items {
+		if restore := &all.Items[i]; !restoreplan.Over(string(restore.Status.Phase)) {
+			used[restore.Spec.BackupRef.Name] = true
+		}
+	}
+	var clusters v1alpha1.EtcdClusterList
+	if err := r.Client.List(ctx, &clusters, client.InNamespace(namespace)); err != nil {
+		return fmt.Errorf("listing the EtcdClusters of %s: %w", namespace, err)
+	}
+	for i := range clusters.Items {
+		if c := (resources.Cluster{EtcdCluster: &clusters.Items[i]}); c.Spec.Bootstrap != nil && c.Status.ClusterID == "" {
+			used[c.BootstrapBackup()] = true
+		}
+	}
+	for i := range seen {
+		seen[i].Used = used[seen[i].Name]
+	}
+	return nil
+}
+
+// scheduleSteps make the backup that is due, and delete those that are not kept.
+func (r *ScheduleReconciler) scheduleSteps(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup, d schedule.Decision) (steps []reconcile.Step) {
+	if d.Create != nil {
+		steps = append(steps, r.Create(cluster, ScheduledBackup(cluster, d.Create.Name, d.Create.Scheduled, d.Create.Verify)))
+	}
+	for i := range made {
+		if slices.Contains(d.Delete, made[i].Name) {
+			steps = append(steps, func(ctx context.Context) error { return r.Writer.Delete(ctx, &made[i]) })
+		}
+	}
+	return steps
+}
+
+// Watch implements [reconcile.Controller].
+func (r *ScheduleReconciler) Watch(b *builder.Builder, _ reconcile.Sources) {
+	// When a backup has ended, the next one may begin, and older ones may go. When one does not get on, people are told.
+	changed := predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
+		before, is := e.ObjectOld.(*v1alpha1.EtcdBackup)
+		now, are := e.ObjectNew.(*v1alpha1.EtcdBackup)
+		return is && are && ObserveScheduled(before) != ObserveScheduled(now)
+	}}
+	b.For(&v1alpha1.EtcdCluster{}, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
+		Watches(&v1alpha1.EtcdBackup{}, handler.EnqueueRequestsFromMapFunc(reconcile.ByLabel(resources.LabelScheduledFor)), builder.WithPredicates(changed))
+}

@@ -1,0 +1,108 @@
+package backup_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	backupctrl "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/catalog"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/controllertest"
+)
+
+// A schedule makes the backup that is due, and deletes those that retention does not keep.
+func TestBackupSchedule(t *testing.T) {
+	cluster := controllertest.Demo()
+	cluster.CreationTimestamp = metav1.NewTime(controllertest.Noon.AddDate(0, 0, -9))
+	cluster.Spec.Backup = &v1alpha1.BackupSpec{Schedule: "@daily", Retention: v1alpha1.BackupRetention{KeepLast: 1}}
+	objects := []client.Object{cluster}
+	for _, day := range []string{"2029-12-29", "2029-12-30", "2029-12-31"} {
+		backup := &v1alpha1.EtcdBackup{ObjectMeta: metav1.ObjectMeta{
+			Namespace: "default", Name: "demo-" + day, Labels: map[string]string{resources.LabelScheduledFor: "demo"},
+			Annotations: map[string]string{catalog.AnnotationScheduledAt: day + "T00:00:00Z"},
+		}}
+		backup.Status.Conditions = []metav1.Condition{{Type: "Complete", Status: metav1.ConditionTrue}, {Type: "Verified", Status: metav1.ConditionTrue}}
+		objects = append(objects, backup)
+	}
+	s := controllertest.NewSituation(t, objects...)
+	s.Controller = &backupctrl.ScheduleReconciler{Frame: s.Frame}
+	if _, err := s.Reconcile(); err != nil || !slices.Equal(s.Writes, []string{"report demo", "delete demo-2029-12-29", "delete demo-2029-12-30"}) {
+		t.Errorf("it does %v: %v", s.Writes, err)
+	}
+	if !s.Has("demo-300101-0000", &v1alpha1.EtcdBackup{}) {
+		t.Error("the backup that is due is not made")
+	}
+	cluster = s.Cluster()
+	cluster.Spec.Backup.Schedule = "at night"
+	if err := s.Update(t.Context(), cluster); err != nil {
+		t.Fatal(err)
+	}
+	if result, err := s.Reconcile(); err != nil || result.RequeueAfter != 0 || !strings.Contains(s.Told(), `ScheduleInvalid spec.backup.schedule is "at night"`) {
+		t.Errorf("it is looked again after %s: %v", result.RequeueAfter, err)
+	}
+	if said := s.Condition("BackedUp"); !strings.HasPrefix(said, "False ScheduleInvalid") {
+		t.Errorf("it says %q", said)
+	}
+	cluster = s.Cluster()
+	cluster.Spec.Backup.Schedule = ""
+	if err := s.Update(t.Context(), cluster); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := s.Reconcile(); err != nil || s.Condition("BackedUp") != "" {
+		t.Errorf("without a schedule it says %q: %v", s.Condition("BackedUp"), err)
+	}
+}
+
+// The next backup is due in months, but the clock may be set, or the machine sleep, and no timer hears of that.
+func TestAScheduleIsLookedAtNowAndThen(t *testing.T) {
+	cluster := controllertest.Demo()
+	cluster.Spec.Backup, cluster.CreationTimestamp = &v1alpha1.BackupSpec{Schedule: "@yearly"}, metav1.NewTime(controllertest.Noon)
+	s := controllertest.NewSituation(t, cluster)
+	s.Controller = &backupctrl.ScheduleReconciler{Frame: s.Frame}
+	if result, err := s.Reconcile(); err != nil || result.RequeueAfter <= 0 || result.RequeueAfter > time.Hour {
+		t.Errorf("it is looked again after %s: %v", result.RequeueAfter, err)
+	}
+}
+
+// Retention keeps the backup whose data a restore has given the cluster, until there is one of what it has written since: nothing else has the latest of it.
+func TestARestoredBackupIsKept(t *testing.T) {
+	for now, want := range map[string][]string{"restored": {"demo-2"}, "another": {"demo-1", "demo-2"}} {
+		cluster := controllertest.Demo()
+		cluster.Spec.Backup = &v1alpha1.BackupSpec{Schedule: "@yearly", Retention: v1alpha1.BackupRetention{KeepLast: 1}}
+		cluster.Status.ClusterID = now
+		cluster.Annotations = map[string]string{resources.AnnotationOrigin: `{"clusterIDs":["restored"],"backup":"demo-1","path":"default/demo/1/demo-1"}`}
+		objects := []client.Object{cluster}
+		for day := 1; day <= 3; day++ {
+			name, at := fmt.Sprint("demo-", day), controllertest.Noon.AddDate(0, 0, day-4)
+			backup := &v1alpha1.EtcdBackup{ObjectMeta: metav1.ObjectMeta{
+				Namespace: "default", Name: name, Labels: map[string]string{resources.LabelScheduledFor: "demo"},
+				Annotations: map[string]string{catalog.AnnotationScheduledAt: at.Format(time.RFC3339)},
+			}}
+			backup.Spec.ClusterRef.Name, backup.Status.ClusterID, backup.Status.Path = "demo", "before", "default/demo/1/"+name
+			backup.Status.CompletedAt = &metav1.Time{Time: at}
+			backup.Status.Conditions = []metav1.Condition{{Type: "Complete", Status: metav1.ConditionTrue}, {Type: "Verified", Status: metav1.ConditionTrue}}
+			objects = append(objects, backup)
+		}
+		s := controllertest.NewSituation(t, objects...)
+		s.Controller = &backupctrl.ScheduleReconciler{Frame: s.Frame}
+		if _, err := s.Reconcile(); err != nil {
+			t.Fatal(err)
+		}
+		var deleted []string
+		for _, write := range s.Writes {
+			if name, is := strings.CutPrefix(write, "delete "); is {
+				deleted = append(deleted, name)
+			}
+		}
+		if !slices.Equal(deleted, want) {
+			t.Errorf("the data of %s: deleted are %v, want %v", now, deleted, want)
+		}
+	}
+}

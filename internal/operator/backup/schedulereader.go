@@ -1,0 +1,66 @@
+package backup
+
+import (
+	"strings"
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/catalog"
+	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/schedule"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+)
+
+// ObserveSchedule is what the schedule of a cluster is decided from.
+func ObserveSchedule(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup, now time.Time) schedule.Observation {
+	spec := cluster.Spec.Backup
+	o := schedule.Observation{
+		Now: now, Cluster: cluster.Name, UID: string(cluster.UID), Since: cluster.CreationTimestamp.Time,
+		Spec: schedule.Spec{
+			Schedule: spec.Schedule, TimeZone: spec.TimeZone, Suspended: spec.Suspend,
+			VerifyEvery: map[v1alpha1.VerificationMode]int{v1alpha1.VerifyAlways: 1, v1alpha1.VerifySampled: int(spec.Verification.Every)}[spec.Verification.Mode],
+			Retention: schedule.Retention{
+				Last: int(spec.Retention.KeepLast), Daily: int(spec.Retention.KeepDaily), Weekly: int(spec.Retention.KeepWeekly),
+				Monthly: int(spec.Retention.KeepMonthly),
+			},
+		},
+	}
+	if within := spec.Retention.KeepWithin; within != nil {
+		o.Spec.Retention.Within = within.Duration
+	}
+	for i := range made {
+		o.Backups = append(o.Backups, ObserveScheduled(&made[i]))
+	}
+	return o
+}
+
+// kept is whether a person wants to keep a backup. Only false says that they do not: who has written yes or True would lose it otherwise.
+func kept(b *v1alpha1.EtcdBackup) bool {
+	said, is := b.Annotations[resources.AnnotationKeep]
+	return is && !strings.EqualFold(strings.TrimSpace(said), "false")
+}
+
+// ObserveScheduled is what a schedule has to know of a backup that it has made.
+func ObserveScheduled(b *v1alpha1.EtcdBackup) schedule.Backup {
+	recorded := catalog.Recorded(b)
+	verified := recorded.Condition(backupplan.Verified)
+	scheduled, err := time.Parse(time.RFC3339, b.Annotations[catalog.AnnotationScheduledAt])
+	if err != nil {
+		scheduled = b.CreationTimestamp.Time
+	}
+	if recorded.Stored != nil && recorded.StartedAt.After(scheduled) {
+		scheduled = recorded.StartedAt
+	}
+	seen := schedule.Backup{
+		Name: b.Name, Scheduled: scheduled, Made: b.CreationTimestamp.Time, Complete: recorded.Condition(backupplan.Complete).Status == state.True,
+		Failed: recorded.Phase == backupplan.PhaseFailed, VerifyAsked: b.Spec.Verification != v1alpha1.VerifyNever,
+		Verified: verified.Status == state.True, VerificationFailed: verified.Status == state.False,
+		Kept: kept(b), Deleting: !b.DeletionTimestamp.IsZero(), Stuck: recorded.Condition(backupplan.Complete).Reason == backupplan.ReasonDeletionFailed, Trouble: recorded.Trouble(),
+		Doubtful: verified.Reason == backupplan.ReasonDoubtful, Missing: recorded.Missing(),
+	}
+	if path := strings.Split(recorded.Path, "/"); len(path) > 2 {
+		seen.Cluster = path[2]
+	}
+	return seen
+}

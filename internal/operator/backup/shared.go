@@ -1,0 +1,96 @@
+package backup
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/catalog"
+	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
+)
+
+// sharedBackup reads the EtcdBackup of another namespace that spec.from names, if its owner shares it with this namespace. Whoever may not know
+// that there is one is told the same as if there were none.
+func (r *Reader) sharedBackup(ctx context.Context, built *catalog.Backup) (state.Problem, error) {
+	from := built.Spec.From
+	if from == nil || built.Status.Path != "" {
+		return state.Problem{}, nil
+	}
+	problem := func(format string, values ...any) (state.Problem, error) {
+		return state.Problem{Reason: backupplan.ReasonNotShared, Message: fmt.Sprintf("EtcdBackup %s/%s, which spec.from names, ", from.Namespace, from.Name) + fmt.Sprintf(format, values...)}, nil
+	}
+	shared := &v1alpha1.EtcdBackup{}
+	err := r.Live.Get(ctx, client.ObjectKey{Namespace: from.Namespace, Name: from.Name}, shared)
+	switch {
+	case apierrors.IsForbidden(err):
+		return problem("cannot be read by the operator, which is installed for other namespaces only: name its store and path in spec.store and spec.path instead")
+	case err != nil && !apierrors.IsNotFound(err):
+		return state.Problem{}, fmt.Errorf("reading EtcdBackup %s/%s: %w", from.Namespace, from.Name, err)
+	case err != nil, !slices.Contains(shared.Spec.SharedWith, built.Namespace):
+		return problem("is not shared with this namespace: its owner has to add %s to its spec.sharedWith", built.Namespace)
+	case shared.Status.CompletedAt == nil || shared.Status.Store == nil || !shared.DeletionTimestamp.IsZero():
+		return problem("is not complete, or is being deleted")
+	case shared.Status.Store.Volume != nil:
+		return problem("is on a volume, which no pod of another namespace can reach: copy it to a bucket, or restore it there")
+	}
+	built.Shared = shared
+	return state.Problem{}, nil
+}
+
+// readBy is an EtcdRestore that has stopped its cluster to fill its volumes with a backup; empty if there is none. Without the data that could not be done, and
+// there may be nothing to go back to.
+func (r *Reader) readBy(ctx context.Context, backup *v1alpha1.EtcdBackup) (string, error) {
+	var all v1alpha1.EtcdRestoreList
+	if err := r.Live.List(ctx, &all, client.InNamespace(backup.Namespace)); err != nil {
+		return "", fmt.Errorf("listing the EtcdRestores that may read EtcdBackup %s/%s: %w", backup.Namespace, backup.Name, err)
+	}
+	for i := range all.Items {
+		restore := &all.Items[i]
+		if reads := slices.Contains([]string{restoreplan.Stopping, restoreplan.Filling}, string(restore.Status.Phase)); reads && restore.Spec.BackupRef.Name == backup.Name {
+			return restore.Name, nil
+		}
+	}
+	return "", nil
+}
+
+// sharedBy is another EtcdBackup that stands for the data of one that is being deleted; empty if there is none. What it says would no longer be
+// true without the data. If all others are being deleted as well, readBy is an EtcdRestore that still reads one of them.
+func (r *Reader) sharedBy(ctx context.Context, b catalog.Backup) (by, readBy string, err error) {
+	var all v1alpha1.EtcdBackupList
+	if err := r.Cache.List(ctx, &all); err != nil {
+		return "", "", fmt.Errorf("listing the EtcdBackups that stand for the data of %s/%s: %w", b.Namespace, b.Name, err)
+	}
+	for i := range all.Items {
+		other := &all.Items[i]
+		same := other.Status.Path == b.Status.Path && jobs.SamePlace(other.Status.Store, b.Status.Store)
+		near := other.Namespace == b.Namespace
+		if !same || !near && other.Status.Store.Volume != nil {
+			continue // A volume of another namespace only has the same name.
+		}
+		if other.UID == b.UID || other.Status.Phase == v1alpha1.BackupPhase(backupplan.PhaseFailed) {
+			continue
+		}
+		prefix := ""
+		if !near {
+			prefix = other.Namespace + "/"
+		}
+		if other.DeletionTimestamp.IsZero() {
+			return prefix + other.Name, "", nil
+		}
+		reader, err := r.readBy(ctx, other)
+		if err != nil {
+			return "", "", err
+		}
+		if reader != "" {
+			readBy = prefix + reader
+		}
+	}
+	return "", readBy, nil
+}

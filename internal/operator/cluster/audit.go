@@ -1,0 +1,39 @@
+package cluster
+
+import (
+	"context"
+
+	"sigs.k8s.io/controller-runtime/pkg/log"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/report"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/metrics"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+)
+
+// tellIncidents writes a line into the log for each incident of which there is something new, and counts those that are over. The lines are those
+// of the logger "audit". It is called once the status says the same, so that nothing is told twice.
+func tellIncidents(ctx context.Context, cluster *v1alpha1.EtcdCluster, before, now state.Report) {
+	logger := log.FromContext(ctx).WithName("audit")
+	for _, c := range report.IncidentChanges(before, now) {
+		trouble, _ := state.TroubleOf(c.Reason)
+		if c.Times == 1 && c.Ends() && !resources.IsDrill(cluster) {
+			// It is counted at its end, when its cause is known: a process that has ended first looks like one that does not answer.
+			metrics.IncidentOver(cluster.Namespace, cluster.Name, trouble)
+		}
+		what := "incident repeats itself"
+		switch {
+		case c.Ends():
+			what = "incident is over"
+		case c.Begins():
+			what = "incident begins"
+		case !c.Before.Lasts() && c.Lasts():
+			what = "incident returns"
+		case c.Explains():
+			what = "incident is explained"
+		}
+		logger.Info(what, "incident", c.Number, "class", trouble.Class, "severity", trouble.Severity, "reason", c.Reason, "members", c.Members,
+			"why", c.Message, "since", c.Since(), "times", c.Times, "restarts", c.Restarts, "withoutWrites", c.Outage.String(), "done", c.Done)
+	}
+}

@@ -1,0 +1,156 @@
+package cluster
+
+import (
+	"context"
+	"sync/atomic"
+
+	"k8s.io/utils/ptr"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/builder"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/status"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/metrics"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore"
+)
+
+// Watcher follows members, so that the operator hears of their failures at once.
+type Watcher interface {
+	// Watch watches exactly these members of a cluster from now on. The connections with others end once nobody waits for an answer.
+	Watch(cluster string, endpoints []etcd.Endpoint, others ...etcd.Endpoint)
+}
+
+// Reconciler brings every EtcdCluster to the state that its spec requests.
+type Reconciler struct {
+	*reconcile.Frame
+	Reader   *Reader
+	Executor *Executor
+	Watcher  Watcher
+
+	// members triggers reconciles for events from etcd.
+	members reconcile.Notifier
+	// idleClusters counts the clusters that have an idle state.
+	idleClusters atomic.Int64
+}
+
+// NewReconciler returns the controller of EtcdCluster. The caller sets its Watcher.
+func NewReconciler(frame *reconcile.Frame, members Etcd, admin EtcdAdmin) *Reconciler {
+	r := &Reconciler{Frame: frame, Executor: &Executor{Writer: frame.Writer, Etcd: admin}}
+	r.Reader = &Reader{Reader: frame.Reader, Etcd: members, Changed: r.Notify}
+	return r
+}
+
+// Plan implements [reconcile.Controller].
+func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcile.Result, error) {
+	// The events are counted before the caches are read, so that none is missed.
+	cluster, events := &v1alpha1.EtcdCluster{}, r.Reader.memories.Of(name).events.Load()
+	found, err := r.ReadOwn(ctx, r.Client, name, cluster)
+	if err != nil {
+		return nil, err
+	}
+	if !found {
+		r.forget(name)
+		return r.SayOtherOperator(ctx, name)
+	}
+	if known := r.Reader.memories.Of(name); known.uid != cluster.UID {
+		r.setIdle(known, nil)
+	}
+	mem, version := r.Reader.memory(cluster), cluster.ResourceVersion
+	if mem.superseded == version {
+		return &reconcile.Result{RequeueAfter: reconcile.Soon}, nil
+	}
+	if r.staysIdle(ctx, mem, cluster) {
+		return &reconcile.Result{RequeueAfter: mem.idle.interval}, nil
+	}
+	if correct, err := (&restore.Reader{Reader: r.Reader.Reader}).FalseNotes(ctx, cluster); err != nil || len(correct) > 0 {
+		step := func(ctx context.Context) error {
+			return (&restore.Executor{Writer: r.Writer}).CorrectNotes(ctx, cluster, correct)
+		}
+		return &reconcile.Result{RequeueAfter: reconcile.Soon, Steps: []reconcile.Step{step}}, err
+	}
+	observed, err := r.Reader.Observe(ctx, cluster)
+	if err != nil {
+		return nil, err
+	}
+	observed.Failure, observed.Refused = mem.failure, mem.refused
+	decided, recorded := decision.Decide(observed.Observation), status.ClusterReport(cluster)
+	recordMetrics(cluster, observed, recorded, decided)
+	result := &reconcile.Result{Object: cluster, RequeueAfter: decided.RequeueAfter}
+	if recorded.Phase == "" {
+		result.Priority = new(0) // It has begun, and is not new any more.
+	}
+	if !decided.Report.Equal(recorded) {
+		written := status.Cluster(decided.Report)
+		result.Status, result.Events = &written, decided.Events
+	}
+	result.Steps = []reconcile.Step{func(ctx context.Context) (err error) {
+		tellIncidents(ctx, cluster, recorded, decided.Report)
+		if cluster.ResourceVersion != version {
+			mem.superseded = version
+		}
+		watched, others := r.updateIdle(mem, cluster, observed, decided, events)
+		r.Watcher.Watch(name.String(), watched, others...)
+		result.RequeueAfter, err = r.execute(ctx, cluster, observed, decided)
+		return err
+	}}
+	return result, nil
+}
+
+func recordMetrics(cluster *v1alpha1.EtcdCluster, observed Observed, recorded state.Report, decided decision.Decision) {
+	if resources.IsDrill(cluster) {
+		return // A temporary cluster without clients must not fire alerts.
+	}
+	namespace, name := cluster.Namespace, cluster.Name
+	metrics.Certificates(namespace, name, observed.Planes)
+	metrics.Report(namespace, name, recorded, decided.Report)
+	metrics.Size(namespace, name, ptr.Deref(cluster.Spec.Size, 1), decided.Report) // The CRD has a default.
+	metrics.Restoring(namespace, name, decided.Report.IsPlanned(observed.Now))
+	metrics.Paused(namespace, name, cluster.Spec.Paused)
+	metrics.Cuts(namespace, name, observed.Etcd.Readings, decided.Cuts)
+}
+
+// Notify triggers a reconcile for a change that Kubernetes does not report, such as a member that has lost its leader.
+func (r *Reconciler) Notify(name client.ObjectKey) {
+	r.Reader.memories.Of(name).events.Add(1)
+	r.members.Notify(name)
+}
+
+// Watch implements [reconcile.Controller].
+func (r *Reconciler) Watch(b *builder.Builder, _ reconcile.Sources) {
+	// The operator's own status writes trigger nothing.
+	changed := predicate.Or(predicate.GenerationChangedPredicate{}, predicate.AnnotationChangedPredicate{}, reconcile.DeletionChanged())
+	known := predicate.Funcs{CreateFunc: func(event.CreateEvent) bool { return false }}
+	b.For(&v1alpha1.EtcdCluster{}, builder.WithPredicates(changed, known)).WatchesRawSource(&r.members)
+	for _, kind := range kube.OwnedKinds {
+		if kind.Label == resources.LabelCluster {
+			b.Watches(kind.Object, handler.EnqueueRequestsFromMapFunc(r.owner))
+		}
+	}
+}
+
+// owner returns the cluster that an object belongs to, and counts the event for it.
+func (r *Reconciler) owner(ctx context.Context, object client.Object) []ctrl.Request {
+	requests := reconcile.ByLabel(resources.LabelCluster)(ctx, object)
+	for _, request := range requests {
+		r.Reader.memories.Of(request.NamespacedName).events.Add(1)
+	}
+	return requests
+}
+
+// forget drops all that is kept in memory about a cluster that is gone.
+func (r *Reconciler) forget(name client.ObjectKey) {
+	r.Watcher.Watch(name.String(), nil)
+	r.setIdle(r.Reader.memories.Of(name), nil)
+	r.Reader.Forget(name)
+	metrics.Forget(name.Namespace, name.Name)
+}

@@ -1,0 +1,124 @@
+package cluster
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/log"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/errtext"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/metrics"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+)
+
+// execute runs the actions of a decision, records how they ended, and returns when to reconcile again.
+func (r *Reconciler) execute(ctx context.Context, cluster *v1alpha1.EtcdCluster, observed Observed, decided decision.Decision) (time.Duration, error) {
+	mem, before := r.Reader.memory(cluster), observed.Failure
+	mem.refused = decided.Refused
+	aside, err := r.carryOut(ctx, cluster, observed, decided)
+	switch {
+	case kube.IsRetryable(err):
+		return pause(mem.failure.PostponedSince, observed.Now, err), nil
+	case aside && decided.Meanwhile > 0 && (before.Step != "" && before.PostponedSince.IsZero() || observed.Refused.Step != ""):
+		// The step has failed before and may always fail. Returning the error would delay the members by a growing backoff.
+		return decided.Meanwhile, nil
+	case err == nil:
+		mem.failure = state.Failure{}
+	}
+	return decided.RequeueAfter, err
+}
+
+// carryOut takes the steps of a decision. A failed one is aside if all others were tried, and no member waits for it.
+func (r *Reconciler) carryOut(ctx context.Context, cluster *v1alpha1.EtcdCluster, observed Observed, decided decision.Decision) (aside bool, err error) {
+	tried, failed, holdsUp := 0, false, false
+	err = r.Executor.Do(ctx, observed, decided.Actions, func(action state.Action, err error) {
+		r.acted(ctx, cluster, action, err)
+		fails := err != nil && !kube.IsRetryable(err)
+		tried, failed, holdsUp = tried+1, failed || fails, holdsUp || fails && isAwaited(action, err)
+		// The status explains one step: one that failed rather than one that etcd or Kubernetes refused for now. But people wait for a restart, so
+		// the status always says why that does not begin.
+		if _, restarts := action.(plan.RestartMember); !failed || restarts {
+			r.Reader.memory(cluster).recordPostponed(observed, action, err)
+		}
+	})
+	return failed && !holdsUp && tried == len(decided.Actions), err
+}
+
+// isAwaited is whether a member waits for a step that failed. A StatefulSet that others change after each apply is there.
+func isAwaited(action state.Action, err error) bool {
+	var contested *kube.ContestedError
+	_, makes := action.(plan.ApplyMember)
+	about := action.Describe()
+	return about.Disruptive && !about.Optional || makes && !errors.As(err, &contested)
+}
+
+// longestPause is the longest time between two tries of a step that etcd goes on refusing, or that goes on not fitting what is there.
+const longestPause = 10 * time.Second
+
+// pause is when the operator tries a step again that was put off: the longer that lasts, the more seldom.
+func pause(since, now time.Time, err error) time.Duration {
+	shortest := reconcile.Soon
+	if kube.IsPostponed(err) {
+		shortest = reconcile.AskAgain
+	}
+	if since.IsZero() {
+		return shortest
+	}
+	return min(max(now.Sub(since)/5, shortest), longestPause)
+}
+
+// acted records one action that was carried out, or was not.
+func (r *Reconciler) acted(ctx context.Context, cluster *v1alpha1.EtcdCluster, action state.Action, err error) {
+	about := action.Describe()
+	logger := log.FromContext(ctx).WithValues("step", about.Step, "on", about.Text)
+	switch {
+	case err != nil && kube.IsRetryable(err):
+		logger.V(1).Info("step put off", "why", err.Error())
+		return
+	case err != nil:
+		problem := state.Problem{Reason: state.ReasonStepFailed, Message: errtext.Line(err)}
+		var taken *kube.NameTakenError
+		if errors.As(err, &taken) {
+			problem = state.Problem{Reason: state.ReasonNameTaken, Message: taken.Error()}
+		} else if errtext.IsQuota(err.Error()) {
+			problem.Reason = state.ReasonQuotaExceeded
+		}
+		r.Reader.memory(cluster).failure = state.Failure{Step: about.Step, Problem: problem}
+	default:
+		logger.Info("step done")
+		if about.Disruptive {
+			r.Events.Eventf(cluster, nil, corev1.EventTypeNormal, about.Step, about.Step, "%s", about.Text)
+		}
+	}
+	if !resources.IsDrill(cluster) {
+		metrics.Step(cluster.Namespace, cluster.Name, about.Step, err)
+	}
+}
+
+// recordPostponed remembers since when a step has been put off, and why. A step may be put off for long, as when an object is in its way that no cache shows.
+func (mem *memory) recordPostponed(observed Observed, action state.Action, err error) {
+	var putOff *kube.PostponedError
+	var stale *kube.StaleError
+	why := ""
+	switch {
+	case errors.As(err, &putOff):
+		why = errtext.Line(putOff)
+	case errors.As(err, &stale):
+		why = stale.What
+	default:
+		return
+	}
+	failure := state.Failure{Step: action.Describe().Step, Problem: state.Problem{Reason: state.ReasonStepFailed, Message: why}, PostponedSince: observed.Now}
+	if before := observed.Failure; before.Step == failure.Step && !before.PostponedSince.IsZero() {
+		failure.PostponedSince = before.PostponedSince
+	}
+	mem.failure = failure
+}

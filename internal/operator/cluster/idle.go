@@ -1,0 +1,94 @@
+package cluster
+
+import (
+	"context"
+	"math/rand/v2"
+	"slices"
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
+)
+
+// manyClusters is the number of idle clusters from which the operator closes its connections to them and queries only their leaders. An open
+// connection takes about 90 KB. Kubernetes still reports failed readiness probes and lost nodes.
+const manyClusters = 100
+
+// idleState is the last full observation of a cluster after which nothing was left to do. Until something happens, the controller only queries the
+// status of the members, which is many times cheaper.
+type idleState struct {
+	decision.Rest
+	// valid is false once something is known to have happened.
+	valid bool
+	// version and generation are those of the EtcdCluster, and events the count at the start of the observation.
+	version    string
+	generation int64
+	events     uint64
+	// queried are the members that are queried, once per interval.
+	queried  []etcd.Endpoint
+	interval time.Duration
+}
+
+func (r *Reconciler) setIdle(mem *memory, idle *idleState) {
+	if mem.idle != nil {
+		r.idleClusters.Add(-1)
+	}
+	if mem.idle = idle; idle != nil {
+		r.idleClusters.Add(1)
+	}
+}
+
+// staysIdle reports whether a cluster needs no full observation.
+func (r *Reconciler) staysIdle(ctx context.Context, mem *memory, cluster *v1alpha1.EtcdCluster) bool {
+	idle := mem.idle
+	if idle == nil {
+		return false
+	}
+	idle.valid = idle.valid && idle.version == cluster.ResourceVersion && idle.events == mem.events.Load() &&
+		idle.Lasts(r.Reader.Now(), r.Reader.Etcd.Statuses(ctx, idle.queried))
+	return idle.valid
+}
+
+// updateIdle records whether a cluster is idle after a full observation that began at an event count. It returns the members to watch from now
+// on, and the others, whose connections may be closed.
+func (r *Reconciler) updateIdle(mem *memory, cluster *v1alpha1.EtcdCluster, observed Observed, decided decision.Decision, events uint64) (watched, others []etcd.Endpoint) {
+	before := mem.idle
+	r.setIdle(mem, nil)
+	clusters := int(r.idleClusters.Load()) + 1
+	many := clusters > manyClusters
+	if many && decided.IsLongSilent() && len(observed.Endpoints) > 0 {
+		// Each watch would retry its TLS handshake and hold it in memory. One is enough to notice that the cluster is reachable again.
+		return observed.Endpoints[:1], observed.Endpoints[1:]
+	}
+	if decided.RestsFor == 0 || mem.events.Load() != events {
+		return observed.Endpoints, nil
+	}
+	jitter, statuses := rand.Float64(), observed.Etcd.Statuses //nolint:gosec // It only spreads reconciles over time.
+	idle := &idleState{
+		Rest:  decision.Rest{Since: observed.Now, LookedAt: observed.Now, AtMost: decided.RestsAmong(clusters, jitter), Statuses: statuses},
+		valid: true, version: cluster.ResourceVersion, generation: cluster.Generation, events: events,
+		interval: decided.AsksAmong(clusters, before != nil && before.WasQuiet(statuses)),
+	}
+	if before != nil && before.events == events && before.generation == cluster.Generation {
+		idle.Since = before.Since
+	}
+	if many {
+		idle.Statuses = idle.Asks()
+	}
+	for _, endpoint := range observed.Endpoints {
+		if slices.ContainsFunc(idle.Statuses, func(s state.MemberStatus) bool { return s.Member == endpoint.Member }) {
+			endpoint.Credentials = nil // The connection already has them, and a second copy for each cluster takes memory.
+			endpoint.Serves = true
+			idle.queried = append(idle.queried, endpoint)
+		} else {
+			others = append(others, endpoint)
+		}
+	}
+	r.setIdle(mem, idle)
+	if many && idle.IsLong() {
+		return nil, observed.Endpoints
+	}
+	return idle.queried, others
+}

@@ -1,0 +1,53 @@
+package cluster
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
+)
+
+// TestWhoIsWatchedAtRest: all members. If there are many clusters, none are of those that rest for long, until something is to be done.
+func TestWhoIsWatchedAtRest(t *testing.T) {
+	r, mem, cluster := &Reconciler{}, &memory{}, &v1alpha1.EtcdCluster{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "demo", ResourceVersion: "1", Generation: 1}}
+	began := time.Date(2030, 1, 1, 12, 0, 0, 0, time.UTC)
+	next := 15 * time.Second
+	look := func(what string, after, rests time.Duration, want ...string) {
+		t.Helper()
+		var seen Observed
+		seen.Now = began.Add(after)
+		for _, member := range []string{"demo-0", "demo-1", "demo-2"} {
+			seen.Endpoints = append(seen.Endpoints, etcd.Endpoint{Member: member})
+			seen.Etcd.Statuses = append(seen.Etcd.Statuses, state.MemberStatus{Member: member, Answered: true, ID: member, LeaderID: "demo-1"})
+		}
+		watched, others := r.updateIdle(mem, cluster, seen, decision.Decision{RestsFor: rests, RequeueAfter: next}, mem.events.Load())
+		var names []string
+		for _, endpoint := range watched {
+			names = append(names, endpoint.Member)
+		}
+		if !slices.Equal(names, want) || len(watched)+len(others) != 3 {
+			t.Errorf("%s: watched are %v, and %d are not; expected are %v", what, names, len(others), want)
+		}
+	}
+	all := []string{"demo-0", "demo-1", "demo-2"}
+	look("there are few clusters", -2*time.Minute, 2*time.Minute, all...)
+	look("for a minute", -time.Minute, 2*time.Minute, all...)
+	r.idleClusters.Add(manyClusters)
+	mem.events.Add(1)
+	look("it settles", 0, 2*time.Minute)
+	if asked := mem.idle.queried; len(asked) != 1 || asked[0].Member != "demo-1" {
+		t.Errorf("with many clusters these are asked: %+v; expected is the leader", asked)
+	}
+	look("it looks after users", time.Minute, 30*time.Second, all...)
+	look("something is to be done", 2*time.Minute, 0, all...)
+	next = time.Minute
+	look("no member has answered for minutes", 6*time.Minute, 0, "demo-0")
+	r.idleClusters.Add(-manyClusters)
+	look("the same, and there are few clusters", 7*time.Minute, 0, all...)
+}

@@ -1,0 +1,35 @@
+package inventory
+
+import (
+	"context"
+	"slices"
+	"strconv"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+)
+
+// labeledClaims lists the PVCs with the cluster's labels. It returns those of members, and the sorted names of those that no member uses.
+func labeledClaims(ctx context.Context, reader client.Reader, c resources.Cluster) (ofMembers []corev1.PersistentVolumeClaim, unused []string, err error) {
+	var found corev1.PersistentVolumeClaimList
+	err = ListOurs(ctx, reader, c, "claims", &found)
+	for i := range found.Items {
+		if claim := &found.Items[i]; claim.DeletionTimestamp == nil && isOfFurtherReplica(claim) {
+			unused = append(unused, claim.Name)
+		}
+	}
+	slices.Sort(unused)
+	return slices.DeleteFunc(found.Items, func(p corev1.PersistentVolumeClaim) bool { return !IsMemberClaim(c, &p) }), unused, err
+}
+
+// isOfFurtherReplica reports whether a PVC has a name that a member's StatefulSet uses for a replica other than the first.
+func isOfFurtherReplica(claim *corev1.PersistentVolumeClaim) bool {
+	return slices.ContainsFunc([]string{resources.DataVolume, resources.WALVolume}, func(volume string) bool {
+		ordinal, is := strings.CutPrefix(claim.Name, volume+"-"+claim.Labels[resources.LabelMember]+"-")
+		n, err := strconv.Atoi(ordinal)
+		return is && err == nil && n > 0
+	})
+}

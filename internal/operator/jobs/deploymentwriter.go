@@ -1,0 +1,46 @@
+package jobs
+
+import (
+	"context"
+	"errors"
+
+	appsv1 "k8s.io/api/apps/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+)
+
+func ApplyDeployment(ctx context.Context, w *kube.Writer, c resources.Cluster, wanted, live *appsv1.Deployment) error {
+	if live != nil {
+		applied, err := resources.Applied(wanted)
+		if err != nil {
+			return err
+		}
+		if holds, err := resources.IsApplied(live, applied); holds || err != nil {
+			return err
+		}
+	}
+	return w.Apply(ctx, c, wanted)
+}
+
+// RemoveDeployment ends the archiver of a cluster, which stores what it still has, or a mirror that another one is to follow. Nobody waits for its pod, which may
+// be on a node that is lost: the next one would never come.
+func RemoveDeployment(ctx context.Context, w *kube.Writer, live *appsv1.Deployment) error {
+	return w.DeleteExactly(ctx, "Deployment", live, live.UID, client.PropagationPolicy(metav1.DeletePropagationBackground))
+}
+
+// ApplyAndReport has the Deployment of an archiver or a mirror be as it is to, and then reports what was seen of it, or why it cannot be so. Only one of the two is
+// reported: each change of the status starts another round, and the two would replace each other for ever.
+func ApplyAndReport(r *reconcile.Frame, seen *reconcile.Result, apply reconcile.Step, refused func(why string) *reconcile.Result) *reconcile.Result {
+	first := func(ctx context.Context) error {
+		err := apply(ctx)
+		if why := reconcile.Refusal(err); why != "" {
+			seen = refused(why)
+		}
+		return errors.Join(err, r.Report(ctx, seen))
+	}
+	return &reconcile.Result{Steps: append([]reconcile.Step{first}, seen.Steps...), RequeueAfter: seen.RequeueAfter}
+}

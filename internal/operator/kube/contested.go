@@ -1,0 +1,138 @@
+package kube
+
+import (
+	"errors"
+	"fmt"
+	"hash/maphash"
+	"sync"
+	"time"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+)
+
+// ContestedError is an object that others change each time after it was written, and the field that they change. It is written again, in growing pauses.
+type ContestedError struct{ What, Field string }
+
+// Error implements error.
+func (e *ContestedError) Error() string {
+	return fmt.Sprintf("%s of %s is changed by others each time after the operator has written it: by an admission policy, or by whom metadata.managedFields names; have them leave it alone", e.Field, e.What)
+}
+
+// An object that others have changed once or twice is written again at once. After that the operator waits before each try, twice as long as
+// before the last one, from firstPause to longestPause. The status tells of pauses of toldFrom and more.
+const (
+	atOnce       = 4
+	firstPause   = time.Second
+	longestPause = 5 * time.Minute
+	toldFrom     = 8 * time.Second
+)
+
+// contests remember what was written last to each object, by its UID. To forget one only means to write once more.
+type contests struct {
+	mutex   sync.Mutex
+	objects map[types.UID]contest
+	// cleared is when those were last dropped that count no more.
+	cleared time.Time
+}
+
+// contest is how often in a row the same was written to an object. Most objects are written once, so that a thousand clusters leave many: written only stands
+// for what that was.
+type contest struct {
+	written uint64
+	last    time.Time
+	times   int
+}
+
+// seed is for what stands for texts that were written.
+var seed = maphash.MakeSeed()
+
+// pause is how long the next one has to wait.
+func (c contest) pause() time.Duration {
+	if c.times < atOnce {
+		return 0
+	}
+	return min(firstPause<<min(c.times-atOnce, 10), longestPause)
+}
+
+// mayApplyAgain says whether an object may be applied now, if others have changed what was applied to it before.
+func (w *Writer) mayApplyAgain(applied *unstructured.Unstructured, live client.Object) error {
+	if holds, err := resources.IsApplied(live, applied); holds || err != nil {
+		return err
+	}
+	return w.MayWriteAgain(live, applied.GetAnnotations()[resources.AnnotationAppliedHash], func() ContestedError {
+		return ContestedError{What: describe(applied), Field: resources.Difference(live, applied)}
+	})
+}
+
+// MayPatchAgain says whether a change of an object has to be written at all, and whether it may be written now.
+func (w *Writer) MayPatchAgain(live, changed client.Object) (due bool, err error) {
+	patch, err := client.MergeFrom(live).Data(changed)
+	if err != nil || string(patch) == "{}" {
+		return false, err
+	}
+	return true, w.MayWriteAgain(live, string(patch), func() ContestedError {
+		return ContestedError{What: fmt.Sprintf("%s %s/%s", resources.KindOf(live), live.GetNamespace(), live.GetName()), Field: "metadata"}
+	})
+}
+
+// MayWriteAgain says whether something may be written to an object now, if the same was written to it before. If the object does not have it any more,
+// others have taken it away.
+func (w *Writer) MayWriteAgain(live client.Object, written string, describe func() ContestedError) error {
+	if live.GetUID() == "" {
+		return nil
+	}
+	w.contests.mutex.Lock()
+	defer w.contests.mutex.Unlock()
+	now, text := time.Now(), maphash.String(seed, written)
+	before := w.contests.objects[live.GetUID()]
+	if before.written != text {
+		before = contest{written: text}
+	}
+	if since, pause := now.Sub(before.last), before.pause(); since < pause {
+		contested := describe()
+		if pause < toldFrom {
+			return &PostponedError{Err: &contested}
+		}
+		return &contested
+	} else if since >= max(2*pause, time.Minute) {
+		before.times = 0
+	}
+	w.contests.clear(now)
+	w.contests.objects[live.GetUID()] = contest{written: text, last: now, times: before.times + 1}
+	return nil
+}
+
+// NotWritten takes back that something was written to an object: the API server has refused it, and nobody has taken anything away.
+func (w *Writer) NotWritten(live client.Object) {
+	w.contests.mutex.Lock()
+	defer w.contests.mutex.Unlock()
+	if counted := w.contests.objects[live.GetUID()]; counted.times > 0 {
+		counted.times--
+		w.contests.objects[live.GetUID()] = counted
+	}
+}
+
+// clear drops those that count no more, now and then. Many objects are gone since.
+func (c *contests) clear(now time.Time) {
+	if now.Sub(c.cleared) < longestPause {
+		return
+	}
+	c.cleared = now
+	left := map[types.UID]contest{} // A map that was large keeps its memory.
+	for uid, last := range c.objects {
+		if now.Sub(last.last) < 2*longestPause {
+			left[uid] = last
+		}
+	}
+	c.objects = left
+}
+
+// IsContested is whether others keep changing an object. It is there, so that what follows goes on.
+func IsContested(err error) bool {
+	var contested *ContestedError
+	return errors.As(err, &contested)
+}

@@ -1,0 +1,64 @@
+package migration
+
+import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+)
+
+// beginsAlike is whether two EtcdRestores were made for the same spec.bootstrap. People may change everything else in them. Earlier operators have not
+// noted for which one they made it.
+func beginsAlike(live, wanted *v1alpha1.EtcdRestore) bool {
+	if noted := live.Annotations[resources.AnnotationBeginsWith]; noted != "" {
+		return noted == wanted.Annotations[resources.AnnotationBeginsWith]
+	}
+	a, b := live.Spec, wanted.Spec
+	return a.BackupRef == b.BackupRef && a.Revision == b.Revision && a.PointInTime.Equal(b.PointInTime) && a.Latest == b.Latest &&
+		ptr.Deref(a.BumpRevision, 0) == ptr.Deref(b.BumpRevision, 0)
+}
+
+// firstBackup is the EtcdBackup of the etcd outside.
+func firstBackup(c resources.Cluster) *v1alpha1.EtcdBackup {
+	return &v1alpha1.EtcdBackup{
+		ObjectMeta: metav1.ObjectMeta{Namespace: c.Namespace, Name: c.BootstrapBackup(), OwnerReferences: []metav1.OwnerReference{c.ClaimOwner()}},
+		Spec: v1alpha1.EtcdBackupSpec{
+			ClusterRef: v1alpha1.ClusterReference{Name: c.Name}, Source: c.Spec.Bootstrap.Source, Verification: v1alpha1.VerifyAlways,
+		},
+	}
+}
+
+// firstRestore is the EtcdRestore by which a cluster gets its first data.
+func firstRestore(c resources.Cluster) *v1alpha1.EtcdRestore {
+	bootstrap := c.Spec.Bootstrap
+	restore := &v1alpha1.EtcdRestore{
+		ObjectMeta: metav1.ObjectMeta{
+			Namespace: c.Namespace, Name: resources.BootstrapRestore(c.Name), OwnerReferences: []metav1.OwnerReference{c.ClaimOwner()},
+			Annotations: map[string]string{resources.AnnotationBeginsWith: c.BeginsWith()},
+		},
+		Spec: v1alpha1.EtcdRestoreSpec{
+			ClusterRef: v1alpha1.ClusterReference{Name: c.Name}, BackupRef: v1alpha1.BackupReference{Name: c.BootstrapBackup()},
+			BumpRevision: ptr.To(bumpOf(c)), SafetyBackup: v1alpha1.SafetySkip, // There is nothing to be saved.
+			Revision: bootstrap.Revision, PointInTime: bootstrap.PointInTime, Latest: bootstrap.Latest,
+		},
+	}
+	if of := c.EtcdCluster.Labels[resources.LabelDrillOf]; of != "" {
+		restore.Labels = map[string]string{resources.LabelDrillOf: of}
+	}
+	return restore
+}
+
+// bumpOf is by how much the revisions of a cluster's first data are raised. Clients of the etcd that was backed up may still run, and may
+// have seen later revisions than the backup has. The clients of an etcd outside are stopped before the import, and go on with its revisions,
+// unless this cluster has served them since, and is given its first data anew. A mirror, too, goes on with these revisions, and nobody else is let in.
+func bumpOf(c resources.Cluster) int64 {
+	bootstrap := c.Spec.Bootstrap
+	switch {
+	case bootstrap.Mirror != "":
+		return 0
+	case bootstrap.BumpRevision == nil && (bootstrap.BackupRef != nil || c.FirstDataDiffers()):
+		return v1alpha1.DefaultBumpRevision
+	}
+	return ptr.Deref(bootstrap.BumpRevision, 0)
+}

@@ -1,0 +1,53 @@
+package migration
+
+import (
+	"context"
+	"fmt"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+)
+
+func (r *MirrorReconciler) apply(ctx context.Context, o *observedMirror) error {
+	wanted, err := MirrorDeployment(o.cluster, r.Agents)
+	if err != nil {
+		return err
+	}
+	return jobs.ApplyDeployment(ctx, r.Writer, o.cluster, wanted, o.live)
+}
+
+func (r *MirrorReconciler) execute(ctx context.Context, o *observedMirror, action plan.Action) error {
+	switch action {
+	case plan.AdmitClients:
+		return blockClients(ctx, r.Writer, o.cluster, false)
+	case plan.StopMirror:
+		return r.Writer.DeleteExactly(ctx, "Deployment", o.live, o.live.UID, client.PropagationPolicy(metav1.DeletePropagationForeground))
+	case plan.AbandonMirror:
+		return jobs.RemoveDeployment(ctx, r.Writer, o.live)
+	case plan.StartCutOver:
+		return jobs.Start(ctx, r.Writer, CutOverAgent(o.cluster, r.Agents))
+	case plan.RemoveCutOver:
+		return jobs.Remove(ctx, r.Writer, o.cluster.Namespace, o.CutOver.Name, o.job)
+	case plan.AbandonCutOver:
+		return jobs.Abandon(ctx, r.Writer, o.cluster.Namespace, o.CutOver.Name, o.job)
+	default:
+		return fmt.Errorf("unknown mirror action %s", action)
+	}
+}
+
+// blockClients sets or removes the annotation that keeps clients away from a mirrored cluster, unless the EtcdCluster has changed since it was read.
+func blockClients(ctx context.Context, w *kube.Writer, c resources.Cluster, block bool) error {
+	before := c.DeepCopy()
+	if delete(c.Annotations, resources.AnnotationMirrors); block {
+		metav1.SetMetaDataAnnotation(&c.ObjectMeta, resources.AnnotationMirrors, "true")
+	}
+	if err := w.Patch(ctx, before, c.EtcdCluster); err != nil {
+		return fmt.Errorf("updating the annotation %s of EtcdCluster %s/%s: %w", resources.AnnotationMirrors, c.Namespace, c.Name, err)
+	}
+	return nil
+}

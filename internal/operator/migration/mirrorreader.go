@@ -1,0 +1,102 @@
+package migration
+
+import (
+	"context"
+	"fmt"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/status"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
+)
+
+type observedMirror struct {
+	plan.Mirror
+	cluster resources.Cluster
+	// live is the mirror's Deployment, or nil. job is the UID of the cut-over Job.
+	live *appsv1.Deployment
+	job  types.UID
+}
+
+func (r *MirrorReconciler) observe(ctx context.Context, c resources.Cluster) (o *observedMirror, err error) {
+	o = &observedMirror{cluster: c, Mirror: plan.Mirror{
+		Now: r.Reader.Now(), Mirrors: c.Mirrors(), Wanted: WantsMirror(c), CutOverDone: c.HasCutOver(), Deleting: !c.DeletionTimestamp.IsZero(),
+		HasAgentImage: r.Agents.Image != "", PendingRestore: c.PinnedFor(), MaxLag: task.MirrorLag,
+		Deployment: plan.Deployment{Name: MirrorName(c.Name)}, Service: plan.Service{Name: c.ClientService()}, Recorded: status.Condition(c.EtcdCluster, plan.Mirrored),
+	}}
+	_, o.Annotated = c.Annotations[resources.AnnotationMirrors]
+	o.CutOverRequested = o.Wanted && c.Spec.Bootstrap.Mirror == v1alpha1.MirrorCutOver
+	if o.live, err = jobs.OwnDeployment(ctx, r.Client, c.EtcdCluster, o.Deployment.Name); err != nil {
+		return nil, err
+	}
+	if o.live != nil {
+		o.Deployment.Exists, o.Deployment.Terminating, o.Deployment.Ready = true, o.live.DeletionTimestamp != nil, o.live.Status.ReadyReplicas > 0
+	}
+	if err := r.readCutOver(ctx, o); err != nil {
+		return nil, err
+	}
+	switch {
+	case o.Wanted && (!o.Deployment.Ready || o.CutOver.Verified):
+		err = r.readPods(ctx, o)
+	case o.CutOverDone && o.Recorded.Status == state.False:
+		err = r.readService(ctx, o)
+	}
+	return o, err
+}
+
+func (r *MirrorReconciler) readCutOver(ctx context.Context, o *observedMirror) error {
+	c, name := o.cluster, CutOverName(o.cluster.Name)
+	job, err := jobs.Read(ctx, r.Reader, client.ObjectKey{Namespace: c.Namespace, Name: name}, c.UID, o.CutOverRequested)
+	seen := plan.CutOver{
+		Name: name, Exists: job.Exists, Foreign: job.Foreign, Terminating: job.Terminating, EndedAt: job.EndedAt, Lost: job.LostOn != "", Message: job.Message,
+	}
+	// The pod reports its result before the Job is complete. A Job that is being deleted may have compared the data from before a restore.
+	if content := job.Result.CutOver; content != nil && job.Result.Problem == "" && !job.Failed && !job.Terminating {
+		seen.Verified, seen.Keys, seen.Revision = true, content.Keys, content.Revision
+	}
+	if seen.Failed = job.Ended && !seen.Verified; seen.Failed && seen.Message == "" {
+		seen.Message = "what the agent found out is lost with its pod"
+	}
+	o.CutOver, o.job = seen, job.UID
+	return err
+}
+
+// readPods reads from the API server whether the mirror can still write, and why it is not ready. The Deployment comes first: once it is gone, it
+// creates no more pods.
+func (r *MirrorReconciler) readPods(ctx context.Context, o *observedMirror) error {
+	c, mirror := o.cluster, &o.Deployment
+	exists, err := kube.Read(ctx, r.Reader.Live, client.ObjectKey{Namespace: c.Namespace, Name: mirror.Name}, &appsv1.Deployment{})
+	if err != nil {
+		return err
+	}
+	pods, err := jobs.DeploymentPods(ctx, r.Reader, c, MirrorApp)
+	if err != nil {
+		return err
+	}
+	mirror.MayWrite = exists || len(pods) > 0
+	if lost := jobs.LostPod(pods, o.Now); lost != nil {
+		mirror.LostPod = fmt.Sprintf("pod %s was to have ended, and node %s does not say that it has", lost.Name, lost.Spec.NodeName)
+	}
+	if mirror.Problem = jobs.DeploymentRefusal(o.live); mirror.Problem == "" && !o.CutOver.Verified {
+		mirror.Problem, err = jobs.DeploymentProblem(ctx, r.Reader, c, MirrorApp)
+	}
+	return err
+}
+
+func (r *MirrorReconciler) readService(ctx context.Context, o *observedMirror) error {
+	service := &corev1.Service{}
+	exists, err := kube.Read(ctx, r.Reader.Live, client.ObjectKey{Namespace: o.cluster.Namespace, Name: o.Service.Name}, service)
+	o.Service.SelectsMembers = exists && service.Spec.Selector[resources.AnnotationMirrors] == ""
+	o.Service.ClusterAvailable = meta.IsStatusConditionTrue(o.cluster.Status.Conditions, state.Available)
+	return err
+}

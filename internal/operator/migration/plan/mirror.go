@@ -1,0 +1,236 @@
+package plan
+
+import (
+	"cmp"
+	"fmt"
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+const (
+	// mirrorStopPoll is how often the operator checks whether the mirror has stopped.
+	mirrorStopPoll = 200 * time.Millisecond
+	mirrorRetry    = 5 * time.Second
+	// cutOverBackoff is the time between a failed cut-over and the next attempt.
+	cutOverBackoff = 30 * time.Second
+)
+
+// Mirror is the state of a cluster's mirror.
+type Mirror struct {
+	Now time.Time
+	// Mirrors reports whether the cluster mirrors its source, and Wanted whether the Deployment should run now.
+	Mirrors, Wanted bool
+	// Annotated reports whether the annotation that keeps clients away is set.
+	Annotated bool
+	// CutOverRequested is set by the spec, and CutOverDone by the status.
+	CutOverRequested, CutOverDone bool
+	Deleting, HasAgentImage       bool
+	// PendingRestore is an EtcdRestore that can still be rolled back, and with it what clients would write.
+	PendingRestore string
+	// MaxLag is how far a mirror that is ready may lag.
+	MaxLag     time.Duration
+	Deployment Deployment
+	CutOver    CutOver
+	// Service is the client Service. It is read only between the cut-over and the True condition.
+	Service  Service
+	Recorded state.Condition
+}
+
+// Deployment is the mirror's Deployment. Its pod is ready while it keeps up.
+type Deployment struct {
+	Name                       string
+	Exists, Terminating, Ready bool
+	// MayWrite reports whether the Deployment or one of its pods still exists. It is read only at the cut-over.
+	MayWrite bool
+	// Problem is why it is not ready. LostPod describes a pod that is overdue to stop on an unreachable node.
+	Problem, LostPod string
+}
+
+// CutOver is the Job that waits until the cluster has all data of its source.
+type CutOver struct {
+	Name                         string
+	Exists, Foreign, Terminating bool
+	// Failed reports whether it has ended without a result, at EndedAt.
+	Failed  bool
+	EndedAt time.Time
+	// Lost reports whether its node is unreachable, so that the Job creates no other pod.
+	Lost bool
+	// Message is why it has failed or does not progress.
+	Message string
+	// Verified reports whether both clusters have the same Keys at the source's Revision.
+	Verified       bool
+	Keys, Revision int64
+}
+
+// Service is the client Service.
+type Service struct {
+	Name                             string
+	SelectsMembers, ClusterAvailable bool
+}
+
+// MirrorDecision is the next step for a mirror.
+type MirrorDecision struct {
+	// ApplyDeployment comes before the status is written, and the actions after it.
+	ApplyDeployment bool
+	Actions         []Action
+	// Condition is the new condition. If it is zero, the recorded condition stays unless RemoveCondition is set.
+	Condition       state.Condition
+	RemoveCondition bool
+	Events          []state.Event
+	RequeueAfter    time.Duration
+}
+
+// DecideMirror runs the mirror of a cluster until the cut-over, and then admits clients.
+func DecideMirror(o Mirror) MirrorDecision {
+	cutsOver := o.CutOverRequested && o.PendingRestore == ""
+	switch {
+	case !o.Wanted:
+		return o.withoutMirror()
+	case cutsOver && o.CutOver.Verified:
+		return o.admitClients()
+	case o.Deployment.Terminating:
+		// Its deletion may be waiting for a pod on a lost node. The mirror's lock keeps that pod from writing beside another one.
+		return MirrorDecision{Actions: []Action{AbandonMirror}, RequeueAfter: time.Second}
+	case !o.HasAgentImage:
+		return o.report(ReasonMirrorLags, "the operator does not know the image of its agents: start it with --agent-image", 0)
+	}
+	d := o.health()
+	if cutsOver && (o.Deployment.Ready || o.CutOver.Exists) {
+		d = o.cutOver()
+	}
+	if o.CutOverRequested && !cutsOver {
+		d.Actions = o.removeCutOver() // It may have compared the data from before the restore.
+	}
+	d.ApplyDeployment = true
+	return d
+}
+
+// MirrorRefused returns the status for a Deployment that the API server has refused.
+func MirrorRefused(o Mirror, cause string) MirrorDecision {
+	return o.report(ReasonMirrorLags, "spec.bootstrap.source is not repeated as the spec asks: "+cause, 0)
+}
+
+// withoutMirror stops the agents of a cluster that does not mirror, or cannot yet.
+func (o Mirror) withoutMirror() (d MirrorDecision) {
+	switch {
+	case o.CutOverDone && o.Recorded.Status == state.False:
+		d = o.openService()
+	case !o.Mirrors && o.Recorded.Status == state.False:
+		d.RemoveCondition = true // The user has ended it without a comparison.
+	case o.Mirrors && !o.Deleting:
+		d = o.report(ReasonMirrorWaits, "the cluster has not got its first data yet, or is stopped", 0)
+	}
+	if o.Deployment.Exists && !o.Deployment.Terminating {
+		d.Actions = append(d.Actions, StopMirror)
+	}
+	if d.Condition.Reason != ReasonOpeningService { // Until then, the condition reports the result of the Job.
+		d.Actions = append(d.Actions, o.removeCutOver()...)
+	}
+	if o.Annotated && o.CutOverDone {
+		d.Actions = append(d.Actions, AdmitClients)
+	}
+	return d
+}
+
+// openService reports the cut-over as complete once clients can connect.
+func (o Mirror) openService() MirrorDecision {
+	switch {
+	case !o.Service.SelectsMembers:
+		return o.report(ReasonOpeningService, fmt.Sprintf("%s; waiting for Service %s to select the members", o.verified(), o.Service.Name), mirrorRetry)
+	case !o.Service.ClusterAvailable:
+		return o.report(ReasonOpeningService, o.verified()+"; waiting for the cluster to be available", mirrorRetry)
+	}
+	return o.report(ReasonCutOver, o.verified()+"; clients can connect", 0)
+}
+
+func (o Mirror) verified() string {
+	if !o.CutOver.Verified { // Its Job or pod was deleted.
+		return "verified all keys of spec.bootstrap.source"
+	}
+	return fmt.Sprintf("verified all %d keys that spec.bootstrap.source had at revision %d", o.CutOver.Keys, o.CutOver.Revision)
+}
+
+// health reports whether the mirror keeps up.
+func (o Mirror) health() MirrorDecision {
+	switch ready := o.Deployment.Ready; {
+	case ready && o.PendingRestore != "" && o.CutOverRequested:
+		return o.report(ReasonCuttingOver, fmt.Sprintf(
+			"clients are let in when EtcdRestore %s is over, which can still be rolled back: if it is Restored, set its spec.completion to Confirm or RollBack", o.PendingRestore), 0)
+	case ready && o.PendingRestore != "":
+		return o.report(ReasonMirrorAwaitsRestore, fmt.Sprintf(
+			"not ready for cut-over until EtcdRestore %s has completed: keep the clients of the source running; the mirror lags by at most %s", o.PendingRestore, o.MaxLag), 0)
+	case ready:
+		return o.report(ReasonMirrorFollows, fmt.Sprintf(
+			"ready for cut-over, the mirror lags by at most %s: stop the clients of the source, then set spec.bootstrap.mirror to CutOver", o.MaxLag), 0)
+	}
+	message := fmt.Sprintf("the pod of Deployment %s does not keep up with spec.bootstrap.source", o.Deployment.Name)
+	if problem := cmp.Or(o.Deployment.Problem, o.Deployment.LostPod); problem != "" {
+		message += ": " + problem
+	}
+	return o.report(ReasonMirrorLags, message, mirrorRetry)
+}
+
+// cutOver runs the Job that waits until the cluster has all data of the source.
+func (o Mirror) cutOver() (d MirrorDecision) {
+	switch job := o.CutOver; {
+	case job.Foreign:
+		return o.report(state.ReasonNameTaken, fmt.Sprintf("Job %s exists and is not this cluster's: delete it", job.Name), mirrorRetry)
+	case job.Lost && (job.Terminating || !job.Failed):
+		d = o.report(ReasonCuttingOver, "another agent is started, since the node of the one that was to wait for all data of spec.bootstrap.source does not answer", mirrorRetry)
+		d.Actions = []Action{AbandonCutOver}
+	case job.Terminating:
+		d.RequeueAfter = mirrorRetry
+	case job.Failed:
+		d = o.report(ReasonCutOverFailed, job.Message+"; it is tried again", mirrorRetry)
+		if o.Now.Sub(job.EndedAt).Abs() >= cutOverBackoff { // The time is from its node, whose clock may be hours ahead.
+			d.Actions = o.removeCutOver()
+		}
+	case job.Exists && job.Message != "":
+		return o.report(ReasonCuttingOver, "an agent is waiting until all is there that spec.bootstrap.source has; "+job.Message, mirrorRetry)
+	case job.Exists:
+		return o.report(ReasonCuttingOver, "an agent is waiting until all is there that spec.bootstrap.source has", mirrorRetry)
+	default:
+		d = o.report(ReasonCuttingOver, "an agent is started to wait until all is there that spec.bootstrap.source has", mirrorRetry)
+		d.Actions = []Action{StartCutOver}
+	}
+	return d
+}
+
+func (o Mirror) removeCutOver() []Action {
+	switch job := o.CutOver; {
+	case !job.Exists || job.Foreign || job.Terminating:
+		return nil
+	case job.Lost:
+		return []Action{AbandonCutOver}
+	}
+	return []Action{RemoveCutOver}
+}
+
+// admitClients lets clients in once no mirror can write any more.
+func (o Mirror) admitClients() MirrorDecision {
+	switch mirror := o.Deployment; {
+	case mirror.Exists && !mirror.Terminating:
+		return MirrorDecision{Actions: []Action{StopMirror}, RequeueAfter: mirrorStopPoll}
+	case mirror.MayWrite && mirror.LostPod == "":
+		return MirrorDecision{RequeueAfter: mirrorStopPoll}
+	case mirror.MayWrite:
+		return o.report(ReasonCutOverFailed, fmt.Sprintf(
+			"the cluster has all that spec.bootstrap.source had, but its mirror may still write: %s. Bring the node back or, if the machine is off, delete the pod with --force. Keep the clients of the source stopped: what they write from now on is lost",
+			mirror.LostPod), mirrorRetry)
+	}
+	// The condition is written before the annotation is removed: without the annotation the cluster does not mirror, so no reconcile would write it.
+	d := o.report(ReasonOpeningService, fmt.Sprintf("%s; opening Service %s", o.verified(), o.Service.Name), mirrorStopPoll)
+	d.Actions = []Action{AdmitClients}
+	return d
+}
+
+// report sets the condition, with an event if its reason is new.
+func (o Mirror) report(reason state.Reason, message string, requeueAfter time.Duration) MirrorDecision {
+	c := state.Condition{Type: Mirrored, Status: state.False, Reason: reason, Message: message}
+	if reason == ReasonCutOver {
+		c.Status = state.True
+	}
+	warning := reason == ReasonMirrorLags || reason == ReasonCutOverFailed || reason == state.ReasonNameTaken
+	return MirrorDecision{Condition: c, Events: c.EventIfNew(o.Recorded, warning), RequeueAfter: requeueAfter}
+}

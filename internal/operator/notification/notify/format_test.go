@@ -1,0 +1,117 @@
+package notify
+
+import (
+	"os"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	notificationplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/notification/plan"
+)
+
+var (
+	noon    = time.Date(2030, 1, 1, 12, 0, 0, 0, time.UTC)
+	subject = Subject{Namespace: "prod", Name: "demo", UID: "uid-1", Healing: "10m0s", Version: "v0.1.0"}
+	lost    = state.Incident{Number: 3, Reason: state.ReasonNodeGone, Members: []string{"demo-1"}, Message: "node a of member demo-1 is gone", Started: noon, Times: 1}
+	over    = state.Incident{
+		Number: 2, Reason: state.ReasonQuorumLost, Members: []string{"demo-0", "demo-1"}, Message: "no quorum", Started: noon.Add(-time.Hour), Ended: noon, Times: 2, Restarts: 1,
+		Outage: 90 * time.Second, Done: "the volumes have grown",
+	}
+)
+
+const pages = "https://github.com/etcd-k8s-operator/etcd-k8s-operator/blob/v0.1.0/docs/incidents.md#"
+
+// TestAlertmanager: what Alertmanager itself sends has these fields (template.Data and webhook.Message of github.com/prometheus/alertmanager).
+func TestAlertmanager(t *testing.T) {
+	body, err := Alertmanager(subject, alertsOf(lost, over), noon)
+	group := map[string]any{"namespace": "prod", "cluster": "demo"}
+	want := map[string]any{
+		"version": "4", "groupKey": `{}:{cluster="demo", namespace="prod"}`, "truncatedAlerts": 0.0, "status": "firing", "receiver": "etcd-operator",
+		"groupLabels": group, "commonLabels": group, "commonAnnotations": map[string]any{}, "externalURL": strings.TrimSuffix(pages, "#"),
+		"alerts": []any{
+			map[string]any{
+				"status": "firing", "startsAt": "2030-01-01T12:00:00Z", "endsAt": "0001-01-01T00:00:00Z", "generatorURL": pages + "node", "fingerprint": "e6cb8bd8f88263b4",
+				"labels": map[string]any{"alertname": "NodeGone", "namespace": "prod", "cluster": "demo", "class": "node", "severity": "warning", "members": "demo-1", "incident": "3"},
+				"annotations": map[string]any{
+					"summary": "WARNING: etcd cluster prod/demo: NodeGone (demo-1)", "runbook_url": pages + "node",
+					"description": "node a of member demo-1 is gone. The operator replaces the member if the others are a majority that serves, after 10m0s.",
+				},
+			},
+			map[string]any{
+				"status": "resolved", "startsAt": "2030-01-01T11:00:00Z", "endsAt": "2030-01-01T12:00:00Z", "generatorURL": pages + "process", "fingerprint": "18931ce239aaa287",
+				"labels": map[string]any{"alertname": "QuorumLost", "namespace": "prod", "cluster": "demo", "class": "process", "severity": "critical", "members": "demo-0,demo-1", "incident": "2"},
+				"annotations": map[string]any{
+					"summary": "OVER: etcd cluster prod/demo: QuorumLost (demo-0, demo-1)", "runbook_url": pages + "process",
+					"description": "no quorum. It has come 2 times. Restarts by Kubernetes meanwhile: 1. It was over after 1h0m0s. The volumes have grown. The cluster took no writes for 1m30s.",
+				},
+			},
+		},
+	}
+	if diff := cmp.Diff(want, decoded(t, body, err)); diff != "" {
+		t.Error(diff)
+	}
+	if body, err = Alertmanager(subject, alertsOf(over), noon); decoded(t, body, err)["status"] != "resolved" {
+		t.Error("all is over, and it is not said")
+	}
+	body, err = Alertmanager(subject, nil, noon)
+	greeting := decoded(t, body, err)
+	if greeting["status"] != "resolved" || !strings.Contains(string(body), "Notifications of the etcd cluster prod/demo arrive here.") || strings.Contains(string(body), "null") {
+		t.Errorf("%s", body)
+	}
+}
+
+func alertsOf(incidents ...state.Incident) (all []notificationplan.Alert) {
+	for _, i := range incidents {
+		all = append(all, notificationplan.Alert{Incident: i, Labels: notificationplan.LabelsOf(i)})
+	}
+	return all
+}
+
+// A receiver can only resolve an alert from before an operator upgrade if it keeps its identity.
+func TestAlertmanager_KeepsTheIdentityOfLegacyAlerts(t *testing.T) {
+	if a := subject.alert(notificationplan.Alert{Incident: lost}); a.Fingerprint != "a05c004658d38df5" || a.Labels["incident"] != "" || a.Labels["members"] != "demo-1" {
+		t.Errorf("%+v", a)
+	}
+}
+
+func TestSlack(t *testing.T) {
+	quoted := lost
+	quoted.Message = "it said last: <!channel> & more"
+	body, err := Slack(subject, []state.Incident{quoted})
+	want := "*WARNING: etcd cluster prod/demo: NodeGone (demo-1)*\nit said last: &lt;!channel&gt; &amp; more. " +
+		"The operator replaces the member if the others are a majority that serves, after 10m0s.\n" + pages + "node"
+	if diff := cmp.Diff(map[string]any{"text": want}, decoded(t, body, err)); diff != "" {
+		t.Error(diff)
+	}
+	paused := subject
+	paused.Paused = true
+	if body, err = Slack(paused, []state.Incident{lost}); err != nil || strings.Contains(string(body), "The operator replaces") {
+		t.Errorf("%s: nothing is done for a cluster that is paused; %v", body, err)
+	}
+	body, err = Slack(subject, nil)
+	if text, is := decoded(t, body, err)["text"].(string); !is || !strings.HasPrefix(text, "Notifications of") {
+		t.Errorf("%s", body)
+	}
+}
+
+// TestPages: links lead to a heading of the page, also from an operator that is no release.
+func TestPages(t *testing.T) {
+	text, err := os.ReadFile("../../../../docs/incidents.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, class := range []state.Class{
+		state.ClassProcess, state.ClassNode, state.ClassVolume, state.ClassNetwork, state.ClassDisk, state.ClassTime, state.ClassData, state.ClassCertificates, state.ClassConfiguration,
+	} {
+		if !regexp.MustCompile(`(?mi)^#+ ` + string(class) + `$`).Match(text) {
+			t.Errorf("docs/incidents.md has no heading for the class %s", class)
+		}
+	}
+	if page := (Subject{Version: "dev"}).page("node"); !strings.Contains(page, "/blob/main/docs/incidents.md#node") {
+		t.Error(page)
+	}
+}

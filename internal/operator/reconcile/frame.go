@@ -1,0 +1,182 @@
+// Package reconcile is the frame of all controllers. Each reconcile observes, plans, writes the status and acts, in this order.
+package reconcile
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/client-go/tools/events"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/builder"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+)
+
+// Controller is one of the operator's controllers.
+type Controller interface {
+	// Plan observes an object and decides what to do next. It changes nothing: [Reconciler] writes the status and runs the steps.
+	Plan(ctx context.Context, name client.ObjectKey) (*Result, error)
+	// Watch registers the events that trigger a reconcile.
+	Watch(b *builder.Builder, from Sources)
+	// Report writes the status and the events of a result. A controller gets it by embedding a [Frame].
+	Report(ctx context.Context, result *Result) error
+}
+
+// Result is the outcome of [Controller.Plan]. It is empty if there is nothing to do.
+type Result struct {
+	// Object is the object that the status and the events are about.
+	Object client.Object
+	// Status is the status that the controller wants to report, and Recorded the one that the object has. If they are equal, neither the status
+	// nor the events are written again. A controller without a status leaves both nil.
+	Status, Recorded any
+	// Writer is the field manager of a controller that writes only a part of the status.
+	Writer string
+	Events []state.Event
+	// Steps are taken in their order, until one fails.
+	Steps []Step
+	// RequeueAfter is when the next reconcile begins if nothing else starts one before; 0 means never.
+	RequeueAfter time.Duration
+	// Priority is that of the next reconcile; nil leaves it as it was.
+	Priority *int
+}
+
+// Step changes something in Kubernetes or etcd.
+type Step func(context.Context) error
+
+// Frame is what a controller needs to run: its clients and its event recorder.
+type Frame struct {
+	Client client.Client
+	Reader *kube.Reader
+	Writer *kube.Writer
+	Events events.EventRecorder
+}
+
+// Reconciler runs a controller for controller-runtime.
+type Reconciler struct{ Controller }
+
+// Reconcile reconciles one object. The status is written before the steps are taken, with the resource version that was read. So it says what is
+// about to happen even if the operator ends amid a step, and a reconcile that was decided from an old spec or status ends there.
+func (r Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Result, error) {
+	result, err := r.Plan(ctx, request.NamespacedName)
+	if err != nil {
+		return ctrl.Result{}, err
+	}
+	err = r.Report(ctx, result)
+	for _, step := range result.Steps {
+		if err != nil {
+			break
+		}
+		err = step(ctx)
+	}
+	next := ctrl.Result{RequeueAfter: min(result.RequeueAfter, longestWait), Priority: result.Priority}
+	switch {
+	case kube.IsPostponed(err):
+		next.RequeueAfter = AskAgain
+	case kube.IsRetryable(err):
+		next.RequeueAfter = Soon
+	case err != nil:
+		return ctrl.Result{Priority: result.Priority}, err
+	}
+	return next, nil
+}
+
+// longestWait is the longest time between two reconciles for which a controller wants to wait. The next backup may be due in a month, and timers do not hear of a clock that
+// is set, nor of the time for which a machine slept.
+const longestWait = 10 * time.Minute
+
+// When the next reconcile begins after a step that was refused.
+const (
+	// Soon is for a change that the operator did not know of: the caches show it in a moment.
+	Soon = 20 * time.Millisecond
+	// AskAgain is for a refusal that passes: etcd changes its members only after they have been connected for five seconds.
+	AskAgain = 300 * time.Millisecond
+)
+
+// Report writes the status of a result and its events, unless the object has this status already.
+func (r *Frame) Report(ctx context.Context, result *Result) error {
+	if result.Status != nil {
+		if equality.Semantic.DeepEqual(result.Status, result.Recorded) {
+			return nil
+		}
+		if err := r.applyStatus(ctx, result); err != nil {
+			return err
+		}
+	}
+	for _, event := range result.Events {
+		kind := corev1.EventTypeNormal
+		if event.Warning {
+			kind = corev1.EventTypeWarning
+		}
+		// Without the member, Kubernetes would count events about different members as one.
+		var member runtime.Object
+		if event.Member != "" {
+			member = &corev1.ObjectReference{APIVersion: "apps/v1", Kind: "StatefulSet", Namespace: result.Object.GetNamespace(), Name: event.Member}
+		}
+		r.Events.Eventf(result.Object, member, kind, string(event.Reason), "Observe", "%s", state.Brief(event.Message))
+	}
+	return nil
+}
+
+// applyStatus writes the status, unless the object has changed since it was read. The object gets its new resource version.
+func (r *Frame) applyStatus(ctx context.Context, result *Result) error {
+	object, kind, writer := result.Object, resources.KindOf(result.Object), result.Writer
+	if writer == "" {
+		writer = resources.FieldManager
+	}
+	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(result.Status)
+	if err != nil {
+		return fmt.Errorf("the status of %s %s/%s cannot be written as JSON: %w", kind, object.GetNamespace(), object.GetName(), err)
+	}
+	applied := &unstructured.Unstructured{Object: map[string]any{"status": content}}
+	applied.SetGroupVersionKind(v1alpha1.GroupVersion.WithKind(kind))
+	applied.SetNamespace(object.GetNamespace())
+	applied.SetName(object.GetName())
+	applied.SetUID(object.GetUID())
+	applied.SetResourceVersion(object.GetResourceVersion())
+	err = r.Client.Status().Apply(ctx, client.ApplyConfigurationFromUnstructured(applied), client.FieldOwner(writer), client.ForceOwnership)
+	if err != nil {
+		return fmt.Errorf("writing the status of %s %s/%s: %w", kind, object.GetNamespace(), object.GetName(), err)
+	}
+	object.SetResourceVersion(applied.GetResourceVersion())
+	return nil
+}
+
+// ownConditions is the part of the status of a controller that writes a condition of an EtcdCluster and nothing else.
+type ownConditions struct {
+	Conditions []metav1.Condition `json:"conditions,omitempty"`
+}
+
+// WithCondition returns a result that writes one condition of an EtcdCluster, and records the events if the condition has changed.
+// A zero condition leaves the status as it is.
+func WithCondition(cluster *v1alpha1.EtcdCluster, writer string, c state.Condition, events []state.Event) *Result {
+	if c.Type == "" {
+		return &Result{}
+	}
+	recorded, wanted := ownConditions{}, ownConditions{}
+	if before := meta.FindStatusCondition(cluster.Status.Conditions, c.Type); before != nil {
+		recorded.Conditions, wanted.Conditions = []metav1.Condition{*before}, []metav1.Condition{*before}
+	}
+	meta.SetStatusCondition(&wanted.Conditions, metav1.Condition{
+		Type: c.Type, Status: metav1.ConditionStatus(c.Status), Reason: string(c.Reason), Message: c.Message, ObservedGeneration: cluster.Generation,
+	})
+	return &Result{Object: cluster, Writer: writer, Status: &wanted, Recorded: &recorded, Events: events}
+}
+
+// WithoutCondition returns a result that removes such a condition. The API server drops a field that its field manager does not apply again.
+func WithoutCondition(cluster *v1alpha1.EtcdCluster, writer, kind string) *Result {
+	if meta.FindStatusCondition(cluster.Status.Conditions, kind) == nil || !cluster.DeletionTimestamp.IsZero() {
+		return &Result{}
+	}
+	return &Result{Object: cluster, Writer: writer, Status: &ownConditions{}}
+}

@@ -1,0 +1,44 @@
+package reconcile
+
+import (
+	"context"
+	"errors"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/errtext"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
+)
+
+// IsRefusal is whether the API server refuses what it was asked for, such as an admission policy does or a quota, or somebody else's object has the name.
+func IsRefusal(err error) bool {
+	var taken *kube.NameTakenError
+	return apierrors.IsForbidden(err) || apierrors.IsInvalid(err) || apierrors.IsBadRequest(err) || errors.As(err, &taken)
+}
+
+// Refusal is why something is refused, in the words of the API server; empty if it is not.
+func Refusal(err error) string {
+	if !IsRefusal(err) {
+		return ""
+	}
+	var step *kube.StepError
+	if errors.As(err, &step) {
+		err = step.Err // People do not know the names of steps.
+	}
+	return state.Brief(errtext.Line(err))
+}
+
+// Create is a step that makes an object for another one, unless one of its name exists. If the API server refuses that, people are told: there is no
+// object that could say so.
+func (r *Frame) Create(owner, object client.Object) Step {
+	return func(ctx context.Context) error {
+		err := r.Writer.Create(ctx, object)
+		if refused := Refusal(err); refused != "" {
+			r.Events.Eventf(owner, nil, corev1.EventTypeWarning, string(state.ReasonStepFailed), "Create", "%s", refused)
+		}
+		return err
+	}
+}

@@ -1,0 +1,34 @@
+package resources
+
+import (
+	policyv1 "k8s.io/api/policy/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// disruptionBudget lets evictions take no more voters than the quorum can spare. Pods that are not ready are evicted only if enough others
+// are: during an election, or if probes are slow, none is ready, and all may vote. A cluster that has not been formed has no data to lose, and
+// may never be ready, as with a wrong setting. A single member has no budget. Their nodes would be impossible to drain.
+func (c Cluster) disruptionBudget() *policyv1.PodDisruptionBudget {
+	needed := state.Quorum(c.Voters)
+	if c.Reconnecting && !c.MemberServices.Enabled {
+		// A restarted pod is ready as soon as it reaches the leader, while DNS may still hide it from the other members.
+		needed = c.Voters
+	}
+	quorum := intstr.FromInt32(int32(needed)) //nolint:gosec // At most 9 voters.
+	unready := policyv1.IfHealthyBudget
+	if c.Status.ClusterID == "" {
+		unready = policyv1.AlwaysAllow
+	}
+	return &policyv1.PodDisruptionBudget{
+		TypeMeta:   metav1.TypeMeta{APIVersion: "policy/v1", Kind: "PodDisruptionBudget"},
+		ObjectMeta: c.Meta(c.Name, c.Labels()),
+		Spec: policyv1.PodDisruptionBudgetSpec{
+			MinAvailable:               &quorum,
+			Selector:                   &metav1.LabelSelector{MatchLabels: c.Selector()},
+			UnhealthyPodEvictionPolicy: &unready,
+		},
+	}
+}

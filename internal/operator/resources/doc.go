@@ -1,0 +1,6 @@
+// Package resources builds the Kubernetes objects of an etcd cluster, and has their names and labels. Its functions are pure: spec in, object out.
+//
+//   - statefulset.go has the arguments and volumes of etcd, settings.go its other settings, and pod.go the rest of a member's pod.
+//   - objects.go lists the other objects of a cluster, such as Services. Each is built in a file of its own.
+//   - hash.go decides which changes of the spec restart members.
+package resources

@@ -1,0 +1,110 @@
+package resources
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+)
+
+// defaultGracePeriod is the default of spec.podTemplate.spec.terminationGracePeriodSeconds.
+const defaultGracePeriod = 30
+
+// MemberHash stands for everything that the user asked of a running member; members with another hash are rolled.
+// It covers neither what the operator itself puts into a pod, nor fields that have their default: a newer
+// operator, or a new field with a default, rolls nothing. Nor does it cover etcd's quota, which follows the volumes: members get it when they are
+// rolled for something else.
+func (c Cluster) MemberHash() string { return c.podHash(c.Spec.PodTemplate.Spec, "") }
+
+// RestartHash is the same without what a running pod can be given, as CPU and memory, or has no use for, as what its image was pulled
+// with: no pod restarts for that.
+func (c Cluster) RestartHash() string {
+	pod := c.Spec.PodTemplate.Spec
+	pod.Resources, pod.ImagePullPolicy, pod.ImagePullSecrets, pod.SchedulerName = nil, "", nil, ""
+	return c.podHash(pod, "")
+}
+
+// Made is what there is of the time when members were made: the sizes of volumes, in bytes, and the settings that pods have.
+type Made struct {
+	Volumes  []int64
+	Settings []map[string]string
+}
+
+// CurrentHashes turns the hashes that a member was made with into those of this release, if they stand for what is asked for now. In those of
+// earlier releases was etcd's quota if the volumes grew by themselves, and how images are pulled was in that of restarts, too.
+func (c Cluster) CurrentHashes(member, restart string, made Made) (memberNow, restartNow string) {
+	if member == c.MemberHash() && restart == c.RestartHash() {
+		return member, restart
+	}
+	memberNow, restartNow = member, restart
+	whole, running := c.Spec.PodTemplate.Spec, c.Spec.PodTemplate.Spec
+	running.Resources = nil
+	for _, quota := range c.earlierQuotas(made) {
+		if member == c.podHash(whole, quota) {
+			memberNow = c.MemberHash()
+		}
+		if restart == c.podHash(running, quota) {
+			restartNow = c.RestartHash()
+		}
+	}
+	return memberNow, restartNow
+}
+
+// earlierQuotas are those that members may have been made with, and none. The volumes may have grown since, and so may their size in the
+// spec: what a pod had then is in its settings, unless the user has set another quota there. The operator's quota followed the smallest of the volumes.
+func (c Cluster) earlierQuotas(made Made) []string {
+	quotas := []string{""}
+	for _, settings := range made.Settings {
+		quotas = append(quotas, settings[quotaVariable])
+	}
+	for _, c.VolumeSize = range append([]int64{0}, made.Volumes...) {
+		quotas = append(quotas, c.quota())
+	}
+	slices.Sort(quotas)
+	return slices.Compact(quotas)
+}
+
+func (c Cluster) podHash(pod v1alpha1.PodSpec, quota string) string {
+	if pod.ImagePullPolicy == corev1.PullIfNotPresent {
+		pod.ImagePullPolicy = ""
+	}
+	if grace := pod.TerminationGracePeriodSeconds; grace != nil && *grace == defaultGracePeriod {
+		pod.TerminationGracePeriodSeconds = nil
+	}
+	minor := "" // Members restart for another one even if the image stays, which may be said to have the wrong one.
+	if c.Spec.Image != "" {
+		minor = c.minor()
+	}
+	return Hash(struct {
+		Image    string                          `json:"image"`
+		Config   map[string]v1alpha1.ConfigValue `json:"config,omitempty"`
+		Metadata v1alpha1.PodMetadata            `json:"metadata"`
+		Pod      v1alpha1.PodSpec                `json:"pod"`
+		Quota    string                          `json:"quota,omitempty"`
+		TLS      string                          `json:"tls,omitempty"`
+		Minor    string                          `json:"minor,omitempty"`
+		TokenKey string                          `json:"tokenKey,omitempty"`
+	}{c.Image(), c.Spec.Config, c.Spec.PodTemplate.Metadata, pod, quota, c.tlsHash(), minor, c.TokenKey})
+}
+
+// StorageHash stands for everything that the user asked of a member's volumes.
+func (c Cluster) StorageHash() string {
+	storage := c.Spec.Storage
+	storage.Retention, storage.AutoGrow = v1alpha1.RetentionSpec{}, nil
+	return Hash(storage)
+}
+
+// Hash is a short hash of a value's JSON, in which maps are sorted.
+func Hash(value any) string {
+	data, err := json.Marshal(value)
+	if err != nil {
+		panic(fmt.Sprintf("value of type %T cannot be written as JSON: %v", value, err))
+	}
+	sum := sha256.Sum256(data)
+	return hex.EncodeToString(sum[:5])
+}

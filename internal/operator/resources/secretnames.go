@@ -1,0 +1,118 @@
+package resources
+
+import (
+	"fmt"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
+)
+
+// OperatorAuthSecret is the name of the Secret with the password of the operator's own user.
+func (c Cluster) OperatorAuthSecret() string { return c.Name + "-operator-auth" }
+
+// RootSecret is the name of the Secret with root's password, and whether the operator makes it.
+func (c Cluster) RootSecret() (name string, made bool) {
+	if named := c.Spec.Security.Auth.RootSecret; named != nil {
+		return named.Name, false
+	}
+	return c.Name + "-root", true
+}
+
+// UserSecret is the name of the Secret with the certificate of a user.
+func (c Cluster) UserSecret(user string) string {
+	if user == ClientName {
+		return c.ClientSecret()
+	}
+	return c.Name + "-user-" + user + "-tls"
+}
+
+// CertificateUsers are the users that are known by their certificate, but for that of the ready-made one.
+func (c Cluster) CertificateUsers() (names []string) {
+	for _, user := range c.Spec.Security.Auth.Users {
+		if user.PasswordSecret == nil && user.Name != ClientName {
+			names = append(names, string(user.Name))
+		}
+	}
+	slices.Sort(names)
+	return names
+}
+
+// DeclaredNames lists the users and roles in the spec for a restore.
+func (c Cluster) DeclaredNames() *task.Declared {
+	names := &task.Declared{Cluster: c.Name}
+	for _, user := range c.Spec.Security.Auth.Users {
+		names.Users = append(names.Users, string(user.Name))
+	}
+	for _, role := range c.Spec.Security.Auth.Roles {
+		names.Roles = append(names.Roles, string(role.Name))
+	}
+	return names
+}
+
+// Keys of a Secret with a certificate. The Secret of the authorities also has the next one, which does not sign yet.
+const (
+	KeyAuthority   = "ca.crt"
+	KeyCertificate = corev1.TLSCertKey
+	KeyPrivate     = corev1.TLSPrivateKeyKey
+
+	KeyNextCertificate = "next.crt"
+	KeyNextPrivate     = "next.key"
+)
+
+// Names of users in certificates. With authentication etcd takes the common name for that of the user: the user of the ready-made
+// certificate may do nothing unless it is declared.
+const (
+	ServerName   = "etcd-server"
+	PeerName     = "etcd-peer"
+	OperatorName = state.RootUser
+	ClientName   = "client"
+)
+
+// AuthoritySecret is the name of the Secret with the authorities of a plane, and their keys.
+func (c Cluster) AuthoritySecret(plane state.PlaneName) string {
+	return fmt.Sprintf("%s-%s-ca", c.Name, plane)
+}
+
+// Secrets of certificates.
+func (c Cluster) ServerSecret() string { return c.Name + "-server-tls" }
+func (c Cluster) PeerSecret() string   { return c.Name + "-peer-tls" }
+
+// OperatorSecret is the name of the Secret with the operator's own certificate.
+func (c Cluster) OperatorSecret() string { return c.Name + "-operator-tls" }
+
+// ClientSecret is the name of the Secret with a certificate for applications.
+func (c Cluster) ClientSecret() string { return c.Name + "-client-tls" }
+
+// LoginSecret is the name of the Secret with a certificate that names no user, for clients that log in with a password. etcd's HTTP gateway refuses all others
+// once etcd asks clients who they are.
+func (c Cluster) LoginSecret() string { return c.Name + "-login-tls" }
+
+// Issuer is that of cert-manager for a plane; nil if another source is asked for.
+func (c Cluster) Issuer(plane state.PlaneName) *v1alpha1.IssuerReference {
+	tls := c.Spec.Security.TLS
+	switch {
+	case plane == state.PlaneClient && tls.Client.Source != nil && tls.Client.Source.CertManager != nil:
+		return &tls.Client.Source.CertManager.IssuerRef
+	case plane == state.PlanePeer && tls.Peer.Source != nil && tls.Peer.Source.CertManager != nil:
+		return &tls.Peer.Source.CertManager.IssuerRef
+	}
+	return nil
+}
+
+// GivenSecrets are the Secrets with certificates that someone else makes for a plane, by those that they are for; nil if another source is
+// asked for.
+func (c Cluster) GivenSecrets(plane state.PlaneName) map[string]string {
+	tls := c.Spec.Security.TLS
+	switch {
+	case plane == state.PlaneClient && tls.Client.Source != nil && tls.Client.Source.Secrets != nil:
+		secrets := tls.Client.Source.Secrets
+		return map[string]string{c.ServerSecret(): secrets.Server.Name, c.OperatorSecret(): secrets.Operator.Name}
+	case plane == state.PlanePeer && tls.Peer.Source != nil && tls.Peer.Source.Secrets != nil:
+		return map[string]string{c.PeerSecret(): tls.Peer.Source.Secrets.Member.Name}
+	}
+	return nil
+}

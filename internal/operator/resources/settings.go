@@ -1,0 +1,212 @@
+package resources
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+)
+
+// configMap brings spec.config to etcd, as the environment variables that it reads: snapshot-count is ETCD_SNAPSHOT_COUNT
+// (https://etcd.io/docs/v3.6/op-guide/configuration/). It is immutable and named by its content: a member keeps the settings that it was
+// rolled to, also when it restarts by itself while others are rolled.
+func (c Cluster) configMap() *corev1.ConfigMap {
+	immutable := true
+	return &corev1.ConfigMap{
+		TypeMeta:   metav1.TypeMeta{APIVersion: "v1", Kind: "ConfigMap"},
+		ObjectMeta: c.Meta(c.ConfigMap(), c.Labels()),
+		Immutable:  &immutable,
+		Data:       c.settings(),
+	}
+}
+
+// settings are those of spec.config, and the operator's defaults for those that it leaves out.
+func (c Cluster) settings() map[string]string {
+	flags := map[string]string{"quota-backend-bytes": c.grownQuota()}
+	gates := c.corruptionGates()
+	if c.minor() == "3.5" {
+		flags["experimental-initial-corrupt-check"] = "true"
+		flags["experimental-compact-hash-check-enabled"] = "true"
+	} else {
+		if gates != "" {
+			flags["feature-gates"] = gates
+		}
+		flags["max-learners"] = strconv.Itoa(learnersAtOnce)
+	}
+	if c.minor() == "3.6" {
+		flags["snapshot-count"] = strconv.Itoa(snapshotCount)
+	}
+	if c.TokenKey != "" {
+		flags["auth-token"] = c.tokenSetting()
+	}
+	for name, value := range c.Spec.Config {
+		if !c.Knows(name) || name == "max-learners" && c.MaxLearners() < learnersAtOnce {
+			continue // See [LearnersOf].
+		}
+		if name == "feature-gates" && c.minor() != "3.5" {
+			value = v1alpha1.ConfigValue(strings.Trim(gates+","+c.KnownGates(string(value)), ","))
+		}
+		flags[name] = string(value)
+	}
+	settings := make(map[string]string, len(flags))
+	for name, value := range flags {
+		settings[variableOf(name)] = value
+	}
+	return settings
+}
+
+// variableOf is the variable that etcd reads a flag from.
+func variableOf(flag string) string {
+	return "ETCD_" + strings.ToUpper(strings.ReplaceAll(flag, "-", "_"))
+}
+
+// AllowedHost is what plain HTTP requests have to name to be let in by an etcd with these settings; empty if anything will do. etcd's own
+// gRPC is not asked for it.
+func AllowedHost(settings *corev1.ConfigMap) string {
+	allowed := strings.Split(settings.Data["ETCD_HOST_WHITELIST"], ",")
+	if slices.Contains(allowed, "*") {
+		return ""
+	}
+	return allowed[0]
+}
+
+// corruptionGates switch on the checks that find corrupt data. etcd 3.6 does not start if the same is said by the older
+// setting, too.
+func (c Cluster) corruptionGates() string {
+	var gates []string
+	for _, check := range []struct{ gate, setting string }{
+		{"InitialCorruptCheck", "experimental-initial-corrupt-check"},
+		{"CompactHashCheck", "experimental-compact-hash-check-enabled"},
+	} {
+		if _, said := c.Spec.Config[check.setting]; !said || !c.Knows(check.setting) {
+			gates = append(gates, check.gate+"=true")
+		}
+	}
+	return strings.Join(gates, ",") + c.minorGates()
+}
+
+// ComparesCompactions is whether etcd itself compares the members' data whenever it is compacted.
+func (c Cluster) ComparesCompactions() bool {
+	settings := c.settings()
+	if said, older := settings["ETCD_EXPERIMENTAL_COMPACT_HASH_CHECK_ENABLED"]; older {
+		return said == "true"
+	}
+	// The last word counts.
+	gates := settings["ETCD_FEATURE_GATES"]
+	return strings.LastIndex(gates, "CompactHashCheck=true") > strings.LastIndex(gates, "CompactHashCheck=false")
+}
+
+// learnersAtOnce lets two members join at the same time: etcd refuses to add a member until its voters have been connected
+// for five seconds, and growing from one to three would wait for that between the two.
+const learnersAtOnce = 2
+
+// MaxLearners is how many members the operator lets join at the same time. etcd 3.5 knows no setting for it.
+func (c Cluster) MaxLearners() int {
+	if c.minor() == "3.5" {
+		return 1
+	}
+	if n, err := strconv.Atoi(string(c.Spec.Config["max-learners"])); err == nil && n > 0 {
+		return min(n, learnersAtOnce)
+	}
+	return learnersAtOnce
+}
+
+// LearnersOf is how many members a member with these settings lets join at the same time. Each judges that by itself, also when it reads its log again
+// (ValidateConfigurationChange in server/etcdserver/api/membership/cluster.go): one that refuses whom others let in, or the other way round, ends for that and
+// never starts again. So no member is told of fewer than the operator may let in.
+func LearnersOf(settings *corev1.ConfigMap) int {
+	if n, err := strconv.Atoi(settings.Data[variableOf("max-learners")]); err == nil {
+		return n
+	}
+	return 1
+}
+
+// snapshotCount is the number of log entries after which a member of 3.6 writes a snapshot. etcd's own default is 10,000; a
+// tenth of that costs little, since the snapshot is small from 3.6 on, and lets the log be brought behind a snapshot in a moment
+// before 3.7 starts, see core.RestartMember.
+const snapshotCount = 1000
+
+// SnapshotCount is the number of log entries after which a member of 3.6 writes a snapshot.
+func (c Cluster) SnapshotCount() int {
+	if n, err := strconv.Atoi(string(c.Spec.Config["snapshot-count"])); err == nil {
+		return n
+	}
+	return snapshotCount
+}
+
+// Knows is whether the version to run next knows a setting. The API refuses those that the version of the spec does not
+// know; on the way to it there may be versions that do not know them yet, or not any more.
+func (c Cluster) Knows(flag string) bool {
+	switch c.minor() {
+	case "3.5":
+		return !slices.Contains(newIn36, flag)
+	case "3.7":
+		return !strings.HasPrefix(flag, "experimental-")
+	}
+	return true
+}
+
+// KnownGates leaves out the feature gates that the version to run next does not know yet.
+func (c Cluster) KnownGates(gates string) string {
+	return strings.Join(slices.DeleteFunc(strings.Split(gates, ","), func(gate string) bool {
+		newIn37 := strings.HasPrefix(gate, "FastLeaseKeepAlive=") || strings.HasPrefix(gate, "PriorityRequest=")
+		return newIn37 && c.minor() == "3.6"
+	}), ",")
+}
+
+// newIn36 are the settings that etcd 3.5 does not know.
+var newIn36 = []string{
+	"bootstrap-defrag-threshold-megabytes", "compact-hash-check-time", "compaction-batch-limit", "compaction-sleep-interval",
+	"corrupt-check-time", "distributed-tracing-address", "distributed-tracing-instance-id", "distributed-tracing-sampling-rate",
+	"distributed-tracing-service-name", "downgrade-check-time", "enable-distributed-tracing",
+	"experimental-warning-unary-request-duration", "feature-gates", "max-learners", "memory-mlock", "snapshot-catchup-entries",
+	"warning-apply-duration", "warning-unary-request-duration", "watch-progress-notify-interval",
+}
+
+// quotaVariable is the setting of etcd's quota.
+const quotaVariable = "ETCD_QUOTA_BACKEND_BYTES"
+
+// quota is that for the smallest volume, or for the size in the spec if that is smaller.
+func (c Cluster) quota() string {
+	size := c.Spec.Storage.Size.Value()
+	if c.VolumeSize > 0 {
+		size = min(size, c.VolumeSize)
+	}
+	return quotaFor(size)
+}
+
+// quotaFor leaves a fifth of a volume to the log and to snapshots, and is at most 8 GiB, etcd's suggested maximum
+// (https://etcd.io/docs/v3.6/dev-guide/limit/#storage-size-limit).
+func quotaFor(volume int64) string {
+	const suggestedMaximum = 8 << 30
+	return fmt.Sprint(min(volume/5*4, suggestedMaximum))
+}
+
+// grownQuota is the quota of members that start next. It is larger than by the size in the spec if the volumes were to grow by themselves, and have.
+func (c Cluster) grownQuota() string {
+	if c.Spec.Storage.AutoGrow != nil && c.VolumeSize > c.Spec.Storage.Size.Value() {
+		return quotaFor(c.VolumeSize)
+	}
+	return c.quota()
+}
+
+// QuotaOf is etcd's quota by these settings, in bytes. etcd takes 0 for its default of 2 GiB.
+func QuotaOf(settings *corev1.ConfigMap) int64 {
+	const usual = 2 << 30
+	quota, err := strconv.ParseInt(settings.Data[quotaVariable], 10, 64)
+	if err != nil {
+		return 0
+	}
+	return cmp.Or(quota, usual)
+}
+
+// RetentionOf is for how long etcd keeps history by these settings before it removes it by itself; empty if it is not told to.
+func RetentionOf(settings *corev1.ConfigMap) string {
+	return settings.Data[variableOf("auto-compaction-retention")]
+}

@@ -1,0 +1,237 @@
+package resources
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/ptr"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// Values of AnnotationStart.
+const (
+	StartBootstrap = "bootstrap"
+	StartSealed    = "sealed"
+	StartJoin      = "join"
+)
+
+// Volumes of a member and where they are mounted.
+const (
+	DataVolume = "data"
+	WALVolume  = "wal"
+	dataMount  = "/var/lib/etcd"
+	walMount   = "/var/lib/etcd-wal"
+)
+
+// StatefulSet is the workload of one member: one pod with its own claims. A pod that Kubernetes makes again comes
+// back as the same member. Kubernetes restarts nothing when the template changes (OnDelete): package plan decides when a member restarts.
+func (c Cluster) StatefulSet(member plan.ApplyMember) *appsv1.StatefulSet {
+	labels := c.MemberLabels(member.Member)
+	meta := c.Meta(member.Member, labels)
+	meta.Annotations = map[string]string{
+		AnnotationMemberHash:  c.MemberHash(),
+		AnnotationStorageHash: c.StorageHash(),
+		AnnotationStart:       startNames[member.Start],
+	}
+	if len(member.InitialCluster) > 0 {
+		meta.Annotations[AnnotationInitialCluster] = strings.Join(member.InitialCluster, ",")
+	}
+	if member.Defragment {
+		meta.Annotations[AnnotationDefragments] = leastDefragmented
+	}
+	replicas := int32(1)
+	if member.Stopped {
+		replicas = 0
+	}
+	if member.Retry != 0 {
+		meta.Annotations[AnnotationRetry] = strconv.FormatInt(member.Retry, 10)
+	}
+	return &appsv1.StatefulSet{
+		TypeMeta:   metav1.TypeMeta{APIVersion: "apps/v1", Kind: "StatefulSet"},
+		ObjectMeta: meta,
+		Spec: appsv1.StatefulSetSpec{
+			Replicas:             &replicas,
+			ServiceName:          c.PeerService(),
+			Selector:             &metav1.LabelSelector{MatchLabels: map[string]string{LabelCluster: c.Name, LabelMember: member.Member}},
+			UpdateStrategy:       appsv1.StatefulSetUpdateStrategy{Type: appsv1.OnDeleteStatefulSetStrategyType},
+			PodManagementPolicy:  appsv1.ParallelPodManagement,
+			RevisionHistoryLimit: ptr.To(int32(2)),
+			Template:             c.podTemplate(member),
+			VolumeClaimTemplates: c.Claims(member),
+		},
+	}
+}
+
+// FitTo is the cluster as it fits a live StatefulSet: whether a member has a volume for its log is decided when it is
+// made, and its etcd has to go on looking there whatever the spec says by now.
+func (c Cluster) FitTo(live *appsv1.StatefulSet) Cluster {
+	for i := range live.Spec.VolumeClaimTemplates {
+		if claim := &live.Spec.VolumeClaimTemplates[i]; claim.Name == WALVolume {
+			return c.WithLogOn(claim)
+		}
+	}
+	return c.WithLogOn(nil)
+}
+
+// WithLogOn is the cluster with members that have such a volume for their log, or none.
+func (c Cluster) WithLogOn(claim *corev1.PersistentVolumeClaim) Cluster {
+	if (claim == nil) == (c.Spec.Storage.WAL == nil) {
+		return c
+	}
+	c.EtcdCluster = c.DeepCopy()
+	c.Spec.Storage.WAL = nil
+	if claim != nil {
+		c.Spec.Storage.WAL = &v1alpha1.WALStorage{Size: claim.Spec.Resources.Requests.Storage(), StorageClassName: claim.Spec.StorageClassName}
+	}
+	return c
+}
+
+// IsCalledAsOthers is whether the pod of a StatefulSet is called as those of other charts, see [Cluster.MemberPodsApart].
+func IsCalledAsOthers(set *appsv1.StatefulSet) bool {
+	return set.Spec.Template.Labels[LabelApp] == AppEtcd
+}
+
+var startNames = map[state.StartMode]string{state.StartBootstrap: StartBootstrap, state.StartSealed: StartSealed, state.StartJoin: StartJoin}
+
+// StartOf reads how a StatefulSet starts its member. An unknown value counts as sealed: such a member can found nothing.
+func StartOf(live *appsv1.StatefulSet) state.StartMode {
+	for start, name := range startNames {
+		if live.Annotations[AnnotationStart] == name {
+			return start
+		}
+	}
+	// An admission policy may remove annotations of StatefulSets. A founder that was sealed before its first start would never found anything.
+	if _, said := live.Annotations[AnnotationStart]; !said && live.Spec.Template.Annotations[AnnotationInitialState] == stateNew {
+		return state.StartBootstrap
+	}
+	return state.StartSealed
+}
+
+// tokenFlag says for which EtcdCluster a member was made.
+const tokenFlag = "--initial-cluster-token=" //nolint:gosec // It is no secret.
+
+// Token names the EtcdCluster: another one of the same name has another one.
+func (c Cluster) Token() string { return fmt.Sprintf("%s-%s-%s", c.Namespace, c.Name, c.UID) }
+
+// TokenOf is the token of the EtcdCluster that a member was made for; empty if its template does not say.
+func TokenOf(pod corev1.PodSpec) string {
+	for _, arg := range args(pod) {
+		if token, is := strings.CutPrefix(arg, tokenFlag); is {
+			return token
+		}
+	}
+	return ""
+}
+
+// args are etcd's arguments: the settings that differ from member to member, and those that belong to the operator alone. Those of
+// spec.config are in the ConfigMap, see settings.go.
+func (c Cluster) args(member plan.ApplyMember) []string {
+	name := member.Member
+	args := []string{
+		"--name=" + name,
+		"--data-dir=" + dataMount + "/data",
+		"--listen-peer-urls=" + c.listenPeers(),
+		"--listen-client-urls=" + c.listenClients(),
+		fmt.Sprintf("--listen-metrics-urls=http://0.0.0.0:%d", MetricsPort),
+		"--initial-advertise-peer-urls=" + c.startURL(member, name),
+		"--advertise-client-urls=" + c.ClientURL(name),
+		initialURLsFlag + reference(initialURLsVariable),
+		initialStateFlag + reference(initialStateVariable),
+		tokenFlag + c.Token(),
+	}
+	args = append(args, c.minorFlags()...)
+	args = append(args, c.tlsArgs()...)
+	if c.Spec.Storage.WAL != nil {
+		args = append(args, "--wal-dir="+walMount+"/wal")
+	}
+	return args
+}
+
+// Claims are the volumes of a member. They name the EtcdCluster that they were made for. Claim templates are immutable: a
+// StatefulSet keeps those that it was made with, see KeepStorage.
+func (c Cluster) Claims(member plan.ApplyMember) []corev1.PersistentVolumeClaim {
+	storage := c.Spec.Storage
+	if storage.Medium == v1alpha1.StorageMediumMemory {
+		return nil
+	}
+	data := c.claim(DataVolume, member, storage.Size, storage.StorageClassName)
+	data.Spec.Resources.Requests[corev1.ResourceStorage] = *c.newVolumeSize()
+	claims := []corev1.PersistentVolumeClaim{data}
+	if storage.WAL != nil {
+		claims = append(claims, c.claim(WALVolume, member, storage.WAL.Size, storage.WAL.StorageClassName))
+	}
+	return claims
+}
+
+func (c Cluster) claim(volume string, member plan.ApplyMember, size *resource.Quantity, class *string) corev1.PersistentVolumeClaim {
+	// A claim that is to go with the cluster belongs to it from the beginning: the creation may be broken off. It must not
+	// belong to the StatefulSet: the data has to survive whatever happens to that.
+	var owners []metav1.OwnerReference
+	if c.Spec.Storage.Retention.WhenDeleted == v1alpha1.RetentionDelete {
+		owners = []metav1.OwnerReference{c.ClaimOwner()}
+	}
+	labels := c.KeptLabels()
+	labels[LabelMember] = member.Member
+	notes := map[string]string{
+		AnnotationOwnerUID:         string(c.UID),
+		AnnotationFoundedBy:        string(c.UID),
+		AnnotationBootstrapMembers: strings.Join(c.founders(member), ","),
+		AnnotationStorageHash:      c.StorageHash(),
+		AnnotationAskedSize:        size.String(),
+	}
+	if class != nil {
+		notes[AnnotationAskedClass] = *class
+	}
+	if c.MemberServices.Enabled {
+		notes[AnnotationMemberService] = member.Member
+	}
+	return corev1.PersistentVolumeClaim{
+		ObjectMeta: metav1.ObjectMeta{Name: volume, Labels: labels, OwnerReferences: owners, Annotations: notes},
+		Spec: corev1.PersistentVolumeClaimSpec{
+			AccessModes:      []corev1.PersistentVolumeAccessMode{corev1.ReadWriteOnce},
+			StorageClassName: class,
+			Resources:        corev1.VolumeResourceRequirements{Requests: corev1.ResourceList{corev1.ResourceStorage: *size}},
+		},
+	}
+}
+
+// VolumeSizeOf is the size that the spec asks for the volume of a claim, by the claim's name; nil if it asks for no such volume.
+func (c Cluster) VolumeSizeOf(claim string) *resource.Quantity {
+	switch storage := c.Spec.Storage; {
+	case !strings.HasPrefix(claim, WALVolume+"-"):
+		return storage.Size
+	case storage.WAL != nil:
+		return storage.WAL.Size
+	}
+	return nil
+}
+
+// founders are the members that the cluster was founded with. They are recorded in the status before the first of them is
+// made.
+func (c Cluster) founders(member plan.ApplyMember) []string {
+	if recorded := c.Status.BootstrapMembers; len(recorded) > 0 {
+		return recorded
+	}
+	return member.InitialCluster
+}
+
+// ClaimOwner is the owner reference that makes a claim go with the EtcdCluster. It is not a controller reference: the
+// claim is the StatefulSet controller's to make.
+func (c Cluster) ClaimOwner() metav1.OwnerReference {
+	return metav1.OwnerReference{APIVersion: v1alpha1.GroupVersion.String(), Kind: "EtcdCluster", Name: c.Name, UID: c.UID}
+}
+
+// OwnedBy is whether an object goes with the one that has the UID.
+func OwnedBy(object metav1.Object, uid types.UID) bool {
+	return slices.ContainsFunc(object.GetOwnerReferences(), func(owner metav1.OwnerReference) bool { return owner.UID == uid })
+}

@@ -1,0 +1,108 @@
+// Package restore is the controller of EtcdRestore. Package plan decides the phases. The cluster controller uses the [Reader] to learn how
+// restores affect a cluster.
+package restore
+
+import (
+	"context"
+
+	batchv1 "k8s.io/api/batch/v1"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/builder"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/metrics"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
+)
+
+// Reconciler restores backups and survivors into clusters.
+type Reconciler struct {
+	*reconcile.Frame
+	Reader   *Reader
+	Executor *Executor
+
+	// refusals has the API server's error for each restore whose last step it refused. It is only reported.
+	refusals reconcile.Memory[string]
+}
+
+// NewReconciler returns the controller of EtcdRestore.
+func NewReconciler(frame *reconcile.Frame, agents jobs.Agents, members Etcd, endpoints Endpoints) *Reconciler {
+	reader := &Reader{Reader: frame.Reader, Agents: agents, Etcd: members, Endpoints: endpoints, Progress: jobs.AskProgress}
+	return &Reconciler{Frame: frame, Reader: reader, Executor: &Executor{Writer: frame.Writer}}
+}
+
+// Plan implements [reconcile.Controller].
+func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcile.Result, error) {
+	restore := &v1alpha1.EtcdRestore{}
+	// Read from the API server: an old status would have things done twice.
+	found, err := r.ReadOwn(ctx, r.Reader.Live, name, restore)
+	if err != nil {
+		return nil, err
+	}
+	if !found {
+		r.refusals.Forget(name)
+		metrics.ForgetRestore(name.Namespace, name.Name)
+		return &reconcile.Result{}, nil
+	}
+	observed, err := r.Reader.Observe(ctx, restore)
+	if err != nil {
+		return nil, err
+	}
+	refusal := r.refusals.Of(name)
+	observed.Refusal = *refusal
+	decision := restoreplan.Decide(observed.Observation)
+	if !resources.IsDrill(restore) { // The metrics of drills tell when one has failed.
+		metrics.Restore(restore, decision.Report)
+	}
+	written := Status(decision.Report)
+	return &reconcile.Result{
+		Object: restore, Status: &written, Recorded: &restore.Status, Events: decision.Events,
+		Steps: []reconcile.Step{func(ctx context.Context) error {
+			err := r.Executor.Do(ctx, observed, decision.Actions)
+			if refused := reconcile.Refusal(err); refused != "" || err == nil {
+				*refusal = refused // The next reconcile reports it.
+			}
+			return err
+		}},
+		RequeueAfter: decision.RequeueAfter,
+	}, nil
+}
+
+// hasLostNote is whether an object is the cluster that a restore has given other data, and no longer says so.
+func hasLostNote(restore *v1alpha1.EtcdRestore, object client.Object) bool {
+	cluster, is := object.(*v1alpha1.EtcdCluster)
+	return is && Target{EtcdRestore: restore, Cluster: resources.Cluster{EtcdCluster: cluster}}.LacksOrigin()
+}
+
+// Watch implements [reconcile.Controller].
+func (*Reconciler) Watch(b *builder.Builder, from reconcile.Sources) {
+	// waiting finds the restores that are not over and wait for an object.
+	waiting := func(waitsFor func(*v1alpha1.EtcdRestore, client.Object) bool) handler.EventHandler {
+		return handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, object client.Object) (requests []ctrl.Request) {
+			var all v1alpha1.EtcdRestoreList
+			if err := from.Reader.List(ctx, &all, client.InNamespace(object.GetNamespace())); err != nil {
+				return nil // Each restore looks again by itself after a while.
+			}
+			for i := range all.Items {
+				restore := &all.Items[i]
+				if !restoreplan.Over(string(restore.Status.Phase)) && waitsFor(restore, object) || hasLostNote(restore, object) {
+					requests = append(requests, ctrl.Request{NamespacedName: client.ObjectKeyFromObject(restore)})
+				}
+			}
+			return requests
+		})
+	}
+	b.For(&v1alpha1.EtcdRestore{}, builder.WithPredicates(reconcile.FinalizerChanges())).
+		Owns(&batchv1.Job{}).
+		WatchesRawSource(jobs.AgentsEnd(from)).
+		Watches(&v1alpha1.EtcdCluster{}, waiting(func(r *v1alpha1.EtcdRestore, cluster client.Object) bool {
+			return r.Spec.ClusterRef.Name == cluster.GetName()
+		})).
+		Watches(&v1alpha1.EtcdBackup{}, waiting(func(r *v1alpha1.EtcdRestore, backup client.Object) bool {
+			return r.Spec.BackupRef.Name == backup.GetName() || r.Status.SafetyBackup == backup.GetName()
+		}))
+}

@@ -1,0 +1,266 @@
+package restore
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/log"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/inventory"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
+)
+
+// Executor runs the actions of the restore plan.
+type Executor struct{ *kube.Writer }
+
+// Do carries out the actions of a decision about an EtcdRestore.
+func (w *Executor) Do(ctx context.Context, o Observed, actions []restoreplan.Action) error {
+	return kube.InOrder(ctx, actions, func(action restoreplan.Action) error { return w.doRestore(ctx, o, action) })
+}
+
+func (w *Executor) doRestore(ctx context.Context, o Observed, action restoreplan.Action) error {
+	if changesCluster(action) {
+		if err := w.checkNotChanged(ctx, o); err != nil {
+			return err
+		}
+	}
+	switch step := action.(type) {
+	case restoreplan.AddFinalizer:
+		return w.SetFinalizer(ctx, o.Target.EtcdRestore, true)
+	case restoreplan.RemoveFinalizer:
+		return w.SetFinalizer(ctx, o.Target.EtcdRestore, false)
+	case restoreplan.BackUp:
+		return w.makeSafetyBackup(ctx, o)
+	case restoreplan.StopCluster:
+		return w.stopCluster(ctx, o, step.Freeze)
+	case restoreplan.CommitRestore:
+		return w.annotateCluster(ctx, o, func(notes map[string]string) error {
+			delete(notes, resources.AnnotationPinnedSpec)
+			return o.Target.NoteOrigin(notes)
+		})
+	case restoreplan.ResumeCluster:
+		return w.annotateCluster(ctx, o, func(notes map[string]string) error {
+			notes[resources.AnnotationRestoredClusterID] = step.ClusterID
+			if revision := o.Recorded.Revision; revision > o.Target.Cluster.RestoredRevision() {
+				notes[resources.AnnotationRestoredRevision] = strconv.FormatInt(revision, 10)
+			}
+			if delete(notes, resources.AnnotationBeginsWith); o.Target.Annotations[resources.AnnotationBeginsWith] != "" {
+				notes[resources.AnnotationBeginsWith] = o.Target.Annotations[resources.AnnotationBeginsWith]
+			}
+			if notes[resources.AnnotationRestore] == o.Target.Name {
+				delete(notes, resources.AnnotationRestore)
+			}
+			if step.KeepPinned {
+				return o.Target.PinnedSpec().Note(notes)
+			}
+			delete(notes, resources.AnnotationPinnedSpec)
+			return nil
+		})
+	case restoreplan.MakeClaims:
+		return w.makeClaims(ctx, o, step.Member)
+	case restoreplan.MarkClaims:
+		return w.noteOnClaims(ctx, o, step.Member, func(claim *corev1.PersistentVolumeClaim) { o.Target.Mark(claim, step.ClusterID) })
+	case restoreplan.LeaveClaims:
+		return w.noteOnClaims(ctx, o, step.Member, o.Target.LeaveBehind)
+	case restoreplan.TakeBackClaims:
+		return w.noteOnClaims(ctx, o, step.Member, func(claim *corev1.PersistentVolumeClaim) { delete(claim.Annotations, resources.AnnotationRemoved) })
+	case restoreplan.AbandonPod:
+		return w.abandonPod(ctx, o, step.Member)
+	case restoreplan.StartAgent:
+		return w.startRestoreAgent(ctx, o, step)
+	case restoreplan.RemoveAgent:
+		return jobs.Remove(ctx, w.Writer, o.Target.Namespace, restoreplan.JobName(o.Target.Name, step.AgentKey), o.Jobs[step.AgentKey])
+	case restoreplan.AbandonAgent:
+		return jobs.Abandon(ctx, w.Writer, o.Target.Namespace, restoreplan.JobName(o.Target.Name, step.AgentKey), o.Jobs[step.AgentKey])
+	}
+	return fmt.Errorf("no way is known to carry out %T", action)
+}
+
+// changesCluster is whether a step changes the cluster or its volumes. One that comes late, as that of an operator which was paused right before
+// it, could undo what was decided since: the cluster may be as it was, and the restore be rolled back.
+func changesCluster(action restoreplan.Action) bool {
+	switch action.(type) {
+	case restoreplan.StopCluster, restoreplan.ResumeCluster, restoreplan.CommitRestore, restoreplan.MakeClaims, restoreplan.MarkClaims, restoreplan.StartAgent,
+		restoreplan.LeaveClaims, restoreplan.TakeBackClaims, restoreplan.AbandonPod:
+		return true
+	}
+	return false
+}
+
+// checkNotChanged refuses an EtcdRestore that is not the one that was decided about, or about which something was decided since.
+func (w *Executor) checkNotChanged(ctx context.Context, o Observed) error {
+	live := &v1alpha1.EtcdRestore{}
+	if _, err := kube.Read(ctx, w.Live, client.ObjectKeyFromObject(o.Target.EtcdRestore), live); err != nil {
+		return err
+	}
+	if live.UID != o.Target.UID || live.ResourceVersion != o.Target.ResourceVersion {
+		return &kube.StaleError{What: fmt.Sprintf("EtcdRestore %s has changed, or is gone", o.Target.Name)}
+	}
+	return nil
+}
+
+// stopCluster has the members stop, if that is asked for with the same keys. A cluster that cannot be held goes on, and is not to stay frozen.
+func (w *Executor) stopCluster(ctx context.Context, o Observed, freeze bool) error {
+	mark := task.FreezeMark(string(o.Target.UID))
+	// A member that is away does not hear that writes end, and may have other keys than the others.
+	freeze = freeze && len(o.Endpoints) == len(o.Cluster.Members)
+	hold := func(notes map[string]string) error {
+		notes[resources.AnnotationRestore] = o.Target.Name
+		return o.Target.PinnedSpec().Note(notes)
+	}
+	if freeze {
+		// If the API server refuses to have the cluster held, as for a policy, it does so at each try. Clients are not to be cut off for that. A webhook may know no
+		// trials, which is a bad request.
+		if err := w.annotateCluster(ctx, o, hold, client.DryRunAll); err != nil && !apierrors.IsBadRequest(err) {
+			return err
+		}
+		if err := etcd.Freeze(ctx, o.Endpoints, mark, o.Target.Cluster.SnapshotCount()); err != nil {
+			log.FromContext(ctx).Info("members may stop with different keys: if the restore is rolled back, revisions cannot be raised", "why", err.Error())
+		}
+	}
+	err := w.annotateCluster(ctx, o, hold)
+	if err != nil && freeze {
+		err = errors.Join(err, etcd.Unfreeze(context.WithoutCancel(ctx), o.Endpoints, mark))
+	}
+	return err
+}
+
+// annotateCluster changes the annotations of the EtcdCluster, unless it has changed since it was observed.
+func (w *Executor) annotateCluster(ctx context.Context, o Observed, change func(map[string]string) error, options ...client.PatchOption) error {
+	cluster := o.Target.Cluster.DeepCopy()
+	before := cluster.DeepCopy()
+	if cluster.Annotations == nil {
+		cluster.Annotations = map[string]string{}
+	}
+	if err := change(cluster.Annotations); err != nil {
+		return fmt.Errorf("noting on EtcdCluster %s/%s what a restore rests on: %w", cluster.Namespace, cluster.Name, err)
+	}
+	if err := w.Patch(ctx, before, cluster, options...); err != nil {
+		return fmt.Errorf("noting on EtcdCluster %s/%s that it is restored: %w", cluster.Namespace, cluster.Name, err)
+	}
+	return nil
+}
+
+// makeSafetyBackup makes the EtcdBackup. It has no owner: it outlives the restore, and its data outlives it.
+func (w *Executor) makeSafetyBackup(ctx context.Context, o Observed) error {
+	backup := &v1alpha1.EtcdBackup{
+		ObjectMeta: metav1.ObjectMeta{
+			Namespace: o.Target.Namespace, Name: o.Target.SafetyBackup(),
+			Annotations: map[string]string{resources.AnnotationSafetyFor: string(o.Target.UID)},
+		},
+		Spec: v1alpha1.EtcdBackupSpec{ClusterRef: o.Target.Spec.ClusterRef, DeletionPolicy: v1alpha1.BackupRetain, Verification: v1alpha1.VerifyNever, Agent: o.Target.Spec.Agent},
+	}
+	if o.Target.Cluster.Spec.Backup == nil {
+		// To where the restored one is.
+		backup.Spec.Store, backup.Spec.Encryption = o.Target.Backup.Store(), o.Target.Backup.Status.Encryption
+	}
+	return w.Create(ctx, backup)
+}
+
+// makeClaims makes those claims of a member that do not exist. The claim for the data comes last, and so tells that all are there: otherwise the log would
+// be put beside the data, where the member's etcd does not look for it.
+func (w *Executor) makeClaims(ctx context.Context, o Observed, member string) error {
+	for _, claim := range slices.Backward(o.Target.Claims(member)) {
+		if err := w.Create(ctx, &claim); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// noteOnClaims changes the annotations of a member's claims.
+func (w *Executor) noteOnClaims(ctx context.Context, o Observed, member string, note func(*corev1.PersistentVolumeClaim)) error {
+	for _, volume := range []string{resources.DataVolume, resources.WALVolume} {
+		claim, err := kube.ReadPVC(ctx, w.Live, o.Target.Namespace, resources.ClaimName(volume, member))
+		if err != nil {
+			return err
+		}
+		if claim == nil {
+			continue
+		}
+		before := claim.DeepCopy()
+		note(claim)
+		if err := w.Patch(ctx, before, claim); err != nil {
+			return fmt.Errorf("noting on claim %s whose data it holds: %w", client.ObjectKeyFromObject(claim), err)
+		}
+	}
+	return nil
+}
+
+// abandonPod deletes the pod of a member by force, which its node was to have stopped and does not. No second pod can come in its place: the member's
+// StatefulSet is to have none, or is gone, as that of a member that was removed.
+func (w *Executor) abandonPod(ctx context.Context, o Observed, member string) error {
+	cluster, workload, pod := &v1alpha1.EtcdCluster{}, &appsv1.StatefulSet{}, &corev1.Pod{}
+	for name, object := range map[string]client.Object{o.Target.Cluster.Name: cluster, member: workload, resources.PodName(member): pod} {
+		exists, err := kube.Read(ctx, w.Live, client.ObjectKey{Namespace: o.Target.Namespace, Name: name}, object)
+		if err != nil {
+			return err
+		}
+		if !exists && object != workload {
+			return &kube.StaleError{What: fmt.Sprintf("%s %s is gone", resources.KindOf(object), name)}
+		}
+	}
+	switch {
+	case resources.Cluster{EtcdCluster: cluster}.StoppedFor() != o.Target.Name:
+		return &kube.StaleError{What: fmt.Sprintf("EtcdCluster %s is not held by this restore", cluster.Name)}
+	case workload.Name != "" && (workload.Spec.Replicas == nil || *workload.Spec.Replicas != 0):
+		return &kube.StaleError{What: fmt.Sprintf("StatefulSet %s is to have a pod", member)}
+	case !inventory.IsMemberPod(o.Target.Cluster, pod) || !kube.Overdue(pod, o.Now):
+		return &kube.StaleError{What: fmt.Sprintf("pod %s is another one, or may still stop by itself", pod.Name)}
+	}
+	return w.DeleteExactly(ctx, "pod", pod, pod.UID, client.GracePeriodSeconds(0))
+}
+
+// startRestoreAgent makes a Job, unless the cluster is no longer its own to work on: no agent may touch the volume of a member that may
+// run.
+func (w *Executor) startRestoreAgent(ctx context.Context, o Observed, step restoreplan.StartAgent) error {
+	cluster := resources.Cluster{EtcdCluster: &v1alpha1.EtcdCluster{}}
+	if _, err := kube.Read(ctx, w.Live, client.ObjectKeyFromObject(o.Target.Cluster.EtcdCluster), cluster.EtcdCluster); err != nil {
+		return err
+	}
+	moves := step.Kind == restoreplan.Fill || step.Kind == restoreplan.RollBack || step.Kind == restoreplan.Examine || step.Kind == restoreplan.Bind
+	switch {
+	case cluster.UID != o.Target.Cluster.UID:
+		return &kube.StaleError{What: fmt.Sprintf("EtcdCluster %s is another one", o.Target.Cluster.Name)}
+	case moves && !cluster.AwaitsFirstData() && cluster.StoppedFor() != o.Target.Name:
+		return &kube.StaleError{What: fmt.Sprintf("EtcdCluster %s is not held by this restore", cluster.Name)}
+	}
+	agent := o.Target.Agent(step.AgentKey, step.Member)
+	if container := o.InPod[step.Member]; step.Kind == restoreplan.Confirm && container != "" {
+		return w.startAgentInPod(ctx, agent, resources.PodName(step.Member), container)
+	}
+	return jobs.Start(ctx, w.Writer, agent)
+}
+
+// startAgentInPod adds an agent to a member's pod as an ephemeral container. This does not restart the member.
+func (w *Executor) startAgentInPod(ctx context.Context, agent jobs.Agent, pod, name string) error {
+	container, err := agent.EphemeralContainer(name)
+	if err != nil {
+		return err
+	}
+	before := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: agent.Namespace, Name: pod}}
+	after := before.DeepCopy()
+	after.Spec.EphemeralContainers = []corev1.EphemeralContainer{container}
+	err = w.Client.SubResource("ephemeralcontainers").Patch(ctx, after, client.StrategicMergeFrom(before), client.FieldOwner(resources.FieldManager))
+	switch {
+	case apierrors.IsNotFound(err):
+		return &kube.StaleError{What: fmt.Sprintf("pod %s is gone", pod)}
+	case err != nil:
+		return fmt.Errorf("adding ephemeral container %s to pod %s/%s: %w", name, agent.Namespace, pod, err)
+	}
+	return nil
+}

@@ -1,0 +1,72 @@
+package restore
+
+import (
+	"cmp"
+	"encoding/json"
+	"slices"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/catalog"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
+)
+
+// origin is where the data came from of the cluster whose archive the restore reads; empty if nobody knows, as when that cluster is gone. A restore that the operator
+// has made by itself goes on with the backup that it names if nothing is archived yet, since nobody would make another one. But that may only say where the archive
+// is: what it has does not count if an earlier restore has replaced it.
+func (r Target) origin() (from task.Origin) {
+	whose := string(r.Cluster.UID)
+	if r.Backup.EtcdBackup != nil {
+		whose = r.Backup.Agent("").Task.Cluster.UID
+	}
+	switch of := r.Backup.Cluster.EtcdCluster; {
+	case whose == string(r.Cluster.UID):
+		from = catalog.OriginOf(r.Cluster.Annotations, r.Status.EarlierClusterID) // Its status may name the new data by now.
+	case of != nil && whose == string(of.UID):
+		from = catalog.Origin(r.Backup.Cluster)
+	}
+	_, byItself := r.Annotations[resources.AnnotationOutOfReach]
+	if byItself && r.Backup.EtcdBackup != nil && (from.Backup == "" || slices.Contains(from.ClusterIDs, r.Backup.Status.ClusterID)) {
+		return task.Origin{ClusterIDs: from.ClusterIDs, Backup: r.Backup.Name, Path: r.Backup.Status.Path}
+	}
+	return from
+}
+
+// gaveOtherData is whether the cluster was given other data, and nobody can take that back. If not, it has what it had, or its first data.
+func (r Target) gaveOtherData() bool {
+	return string(r.Status.Phase) == restoreplan.Completed && r.Status.EarlierClusterID != ""
+}
+
+// LacksOrigin is whether the cluster has the data of this restore, and nothing says so: kubectl replace takes the note away, and whoever applies a file that was saved
+// before puts an earlier one back.
+func (r Target) LacksOrigin() bool {
+	id := r.Cluster.Status.ClusterID
+	_, noted := catalog.NotedOrigin(r.Cluster.Annotations, id)
+	return r.gaveOtherData() && r.Status.ClusterUID == string(r.Cluster.UID) && r.Status.ClusterID == id && !noted
+}
+
+// NoteOrigin notes where the data comes from that the cluster was given, once nobody can take that back. Its earlier data is then no longer its latest,
+// however new it is.
+func (r Target) NoteOrigin(notes map[string]string) error {
+	if !r.gaveOtherData() {
+		return nil
+	}
+	given := task.Origin{Backup: r.Spec.BackupRef.Name, Revision: cmp.Or(r.Spec.Revision, r.Status.TargetRevision)}
+	if r.Backup.EtcdBackup != nil {
+		given.Path = r.Backup.Status.Path
+	}
+	if r.Spec.PointInTime != nil {
+		given.Moment = r.Spec.PointInTime.Time
+	}
+	switch {
+	case r.Spec.Survivor != nil:
+		given = catalog.OriginOf(notes, r.Status.EarlierClusterID) // It goes on with what it had.
+	case r.Spec.Latest && r.Status.TargetRevision == 0:
+		given = r.origin() // Nothing was archived since, so that it was given the same once more.
+		given.ClusterIDs = nil
+	}
+	given.ClusterIDs = slices.Insert(given.ClusterIDs, 0, r.Status.ClusterID)
+	noted, err := json.Marshal(given)
+	notes[resources.AnnotationOrigin] = string(noted)
+	return err
+}

@@ -1,0 +1,175 @@
+package restore
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
+)
+
+// Etcd queries the members of a cluster.
+type Etcd interface {
+	Observe(ctx context.Context, endpoints []etcd.Endpoint) state.Etcd
+}
+
+// Endpoints returns the running members of a cluster, with the credentials to reach them.
+type Endpoints func(context.Context, *kube.Reader, resources.Cluster) []etcd.Endpoint
+
+// Reader observes EtcdRestores. Only Observe needs more than the embedded reader.
+type Reader struct {
+	*kube.Reader
+	Agents    jobs.Agents
+	Etcd      Etcd
+	Endpoints Endpoints
+	// Progress, if set, queries the progress of an agent. See [jobs.AskProgress].
+	Progress func(ctx context.Context, address string) (task.Progress, error)
+}
+
+// Observed is the observation of an EtcdRestore, with what acting on it needs.
+type Observed struct {
+	restoreplan.Observation
+	Target Target
+	// Jobs are the UIDs of the Jobs that there are.
+	Jobs map[restoreplan.AgentKey]types.UID
+	// InPod has, for each member whose Confirm agent runs in its own pod, the name of the next ephemeral container.
+	InPod map[string]string
+	// Endpoints are the members that are about to stop.
+	Endpoints []etcd.Endpoint
+}
+
+// Observe reads everything about an EtcdRestore. The object is to be read live, and everything here that tells whether members run
+// is read live, too: if data were moved beneath a running member, it would be lost.
+func (r *Reader) Observe(ctx context.Context, restore *v1alpha1.EtcdRestore) (Observed, error) {
+	built := Target{EtcdRestore: restore, Agents: r.Agents, SeparateWAL: map[string]bool{}, PeerURLs: map[string]string{}, FreeSpace: map[string]int64{}}
+	now := r.Now()
+	observed := Observed{Jobs: map[restoreplan.AgentKey]types.UID{}}
+	observed.Observation = restoreplan.Observation{
+		Now: now, WatchedSince: r.WatchedSince(restore.Namespace, now, time.Now()),
+		Name: restore.Name, Generation: restore.Generation, Deleting: !restore.DeletionTimestamp.IsZero(),
+		HasFinalizer: controllerutil.ContainsFinalizer(restore, resources.Finalizer),
+		Completion:   restoreplan.Completion(restore.Spec.Completion), SafetyWanted: restore.Spec.SafetyBackup != v1alpha1.SafetySkip,
+		Claims: map[string]restoreplan.Claim{}, Agents: map[restoreplan.AgentKey]restoreplan.Agent{}, Recorded: Recorded(restore),
+	}
+	// Of the cluster its name is enough to know members by those of their pods.
+	of := resources.Cluster{EtcdCluster: &v1alpha1.EtcdCluster{ObjectMeta: metav1.ObjectMeta{Name: restore.Spec.ClusterRef.Name}}}
+	for _, name := range restore.Spec.LeaveBehind {
+		observed.LeaveBehind = append(observed.LeaveBehind, of.MemberNamed(name))
+	}
+	if members, byItself := restore.Annotations[resources.AnnotationOutOfReach]; byItself {
+		observed.ByItself = true
+		observed.OutOfReach = strings.FieldsFunc(members, func(c rune) bool { return c == ',' })
+	}
+	if wanted := restore.Spec.Survivor; wanted != nil {
+		observed.Survivor = &restoreplan.SurvivorWanted{Member: of.MemberNamed(wanted.Member), AcceptDamage: wanted.AcceptDamage}
+	}
+	if err := r.restoredCluster(ctx, &built, &observed); err != nil {
+		return Observed{}, err
+	}
+	observed.Unasked = unasked(built, observed.Cluster)
+	// A cluster without data loses nothing, so no check comes first. But with spec.latest, a check has to find the revision that all
+	// volumes are to be given: its archive may have more by the time of each.
+	observed.CheckWanted = !observed.Cluster.AwaitsFirstData || restore.Spec.Latest
+	if observed.Survivor == nil {
+		if err := r.backupToRestore(ctx, &built, &observed); err != nil {
+			return Observed{}, err
+		}
+		if err := r.sizeVolumes(ctx, &built); err != nil {
+			return Observed{}, err
+		}
+	}
+	if !restoreplan.Begun(observed.Recorded.Phase) && !restoreplan.Over(observed.Recorded.Phase) {
+		var err error
+		if observed.BlockedBy, err = r.blockedBy(ctx, restore); err != nil {
+			return Observed{}, err
+		}
+	}
+	observed.Target = built
+	if built.Cluster.EtcdCluster != nil {
+		if err := r.safety(ctx, built, &observed); err != nil {
+			return Observed{}, err
+		}
+		for _, member := range slices.Concat(observed.Recorded.LeftBehind, observed.Recorded.Members) {
+			if err := r.claimsToRestore(ctx, built, &observed, member); err != nil {
+				return Observed{}, err
+			}
+		}
+	}
+	for _, member := range observed.Recorded.LeftBehind {
+		delete(built.PeerURLs, member) // It is no member of the new cluster.
+	}
+	err := r.restoreAgents(ctx, restore, &observed)
+	return observed, err
+}
+
+// unasked is why nobody has asked to have what a cluster has replaced by a restore that has not begun; empty if somebody has, or if there is nothing to be replaced.
+// Tools such as Velero put EtcdRestores back that were over, without the status that says so. And the one that is to bring a new cluster its first data makes no
+// safety backup: volumes of an earlier cluster may have been found meanwhile.
+func unasked(r Target, c restoreplan.Cluster) string {
+	switch began := r.Annotations[resources.AnnotationBegan]; {
+	case !c.Exists || c.AwaitsFirstData:
+	case r.Cluster.Spec.Bootstrap != nil && r.Name == resources.BootstrapRestore(r.Cluster.Name):
+		return "it was made to bring the EtcdCluster its first data, and there are data by now: to replace them, make an EtcdRestore of another name"
+	case began != "" && began != string(r.UID):
+		return fmt.Sprintf("it is a copy of an EtcdRestore that has begun before: to restore once more, make it without the annotation %s", resources.AnnotationBegan)
+	}
+	return ""
+}
+
+// blockedBy is another EtcdRestore into the same cluster that comes first: one that works on it, or that was made before.
+func (r *Reader) blockedBy(ctx context.Context, restore *v1alpha1.EtcdRestore) (state.Problem, error) {
+	others, err := r.UnfinishedRestores(ctx, restore.Namespace, restore.Spec.ClusterRef.Name)
+	if err != nil {
+		return state.Problem{}, err
+	}
+	for i := range others {
+		other := &others[i]
+		if other.Name != restore.Name && (restoreplan.Begun(string(other.Status.Phase)) || before(other, restore)) {
+			return state.Problem{Reason: restoreplan.ReasonWaiting, Message: NotOver(other)}, nil
+		}
+	}
+	return state.Problem{}, nil
+}
+
+// before is whether an EtcdRestore was made before another one. One that is still to be made has no time.
+func before(a, b *v1alpha1.EtcdRestore) bool {
+	made, other := a.CreationTimestamp, b.CreationTimestamp
+	if made.Equal(&other) {
+		return a.Name < b.Name
+	}
+	return other.IsZero() || made.Before(&other)
+}
+
+// NotOver says that an EtcdRestore is not over, and what to do about it.
+func NotOver(r *v1alpha1.EtcdRestore) string {
+	return restoreplan.NotOver(r.Name, r.Spec.ClusterRef.Name, string(r.Status.Phase))
+}
+
+// UnfinishedRestores are the EtcdRestores into a cluster that are not over, by their names.
+func (r *Reader) UnfinishedRestores(ctx context.Context, namespace, cluster string) (unfinished []v1alpha1.EtcdRestore, err error) {
+	var all v1alpha1.EtcdRestoreList
+	if err := r.Live.List(ctx, &all, client.InNamespace(namespace)); err != nil {
+		return nil, fmt.Errorf("listing the EtcdRestores of namespace %s: %w", namespace, err)
+	}
+	for i := range all.Items {
+		if restore := &all.Items[i]; restore.Spec.ClusterRef.Name == cluster && !restoreplan.Over(string(restore.Status.Phase)) {
+			unfinished = append(unfinished, *restore)
+		}
+	}
+	slices.SortFunc(unfinished, func(a, b v1alpha1.EtcdRestore) int { return strings.Compare(a.Name, b.Name) })
+	return unfinished, nil
+}

@@ -1,0 +1,277 @@
+package restore
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/catalog"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
+)
+
+// Target is what the agents of an EtcdRestore are built from. Its EtcdCluster, and the EtcdBackup, are nil if there are none.
+type Target struct {
+	*v1alpha1.EtcdRestore
+	Cluster resources.Cluster
+	Backup  catalog.Backup
+	Agents  jobs.Agents
+	// SeparateWAL are the members whose log has a volume of its own.
+	SeparateWAL map[string]bool
+	// PeerURLs are the members' peer URLs.
+	PeerURLs map[string]string
+	// Scheduled are the members whose pods have a node.
+	Scheduled map[string]bool
+	// FreeSpace is an upper bound for the free bytes on each member's data volume, where one is known.
+	FreeSpace map[string]int64
+}
+
+// longestSaved is how long the name of an EtcdRestore may be if that of its safety backup begins with it: an EtcdBackup has 52 characters at most.
+const longestSaved = 45
+
+// SafetyBackup is the name of the EtcdBackup that is made before. Where that of the EtcdRestore is too long, a hash tells it from others with the same
+// beginning.
+func (r Target) SafetyBackup() string {
+	name := r.Name
+	if len(name) > longestSaved {
+		unique := resources.Hash(name)
+		name = name[:longestSaved-len(unique)-1] + "-" + unique
+	}
+	return cmp.Or(r.Status.SafetyBackup, name+"-safety")
+}
+
+// PinnedSpec is the part of the cluster's spec that the restore pins.
+func (r Target) PinnedSpec() resources.PinnedSpec {
+	pinned := PinnedSpecOf(r.Name, &r.Cluster.Spec)
+	if pinned.Size > 0 {
+		pinned.Size = int32(len(r.Status.Members)) //nolint:gosec // At most 32 members.
+	}
+	return pinned
+}
+
+// BumpRevision is by how much revisions are raised at least; 0 if they are to stay. A cluster that mirrors another etcd has to keep those of that etcd: its mirror
+// could not go on. It has no clients that could have seen later ones. A survivor is always raised.
+func (r Target) BumpRevision() int64 {
+	if r.Spec.Survivor == nil && r.Cluster.Mirrors() {
+		return 0
+	}
+	return ptr.Deref(r.Spec.BumpRevision, 0)
+}
+
+// Version is that of the programs that restore: what the members run, or are to run.
+func (r Target) Version() string { return cmp.Or(r.Cluster.Status.Version, r.Cluster.Spec.Version) }
+
+// Claims are the claims of a member that a restore makes, as its StatefulSet would.
+func (r Target) Claims(member string) []corev1.PersistentVolumeClaim {
+	claims := r.Cluster.Claims(plan.ApplyMember{Member: member, InitialCluster: r.Status.Members})
+	for i := range claims {
+		claim := &claims[i]
+		claim.TypeMeta = metav1.TypeMeta{APIVersion: "v1", Kind: "PersistentVolumeClaim"}
+		claim.Namespace, claim.Name = r.Namespace, resources.ClaimName(claim.Name, member)
+		resources.RecordPeers(claim, r.Cluster.WantedPeers())
+	}
+	return claims
+}
+
+// Mark notes on a member's claim whose data it holds, and what ran on that, unless it is unsettled. Notes about the earlier data go,
+// also that the member was removed.
+func (r Target) Mark(claim *corev1.PersistentVolumeClaim, clusterID string) {
+	delete(claim.Annotations, resources.AnnotationRemoved)
+	delete(claim.Annotations, resources.AnnotationKept)
+	note := func(name, value string) { metav1.SetMetaDataAnnotation(&claim.ObjectMeta, name, value) }
+	saysPeers := resources.SaysPeers(claim)
+	note(resources.AnnotationClusterID, clusterID)
+	if !saysPeers {
+		resources.RecordPeers(claim, r.Cluster.WantedPeers())
+	}
+	if clusterID == state.Unsettled {
+		return
+	}
+	note(resources.AnnotationVersion, r.Version())
+	note(resources.AnnotationBootstrapMembers, strings.Join(r.Status.Members, ","))
+	delete(claim.Annotations, resources.AnnotationSince36)
+}
+
+// LeaveBehind notes on a member's claim that no member is to run on it again. If it says nothing yet of whose data it holds, it is that of the cluster before.
+// If nobody knows that, the cluster goes back without the member, and the claim is not to be deleted as those of other members that were removed. A member
+// that only the restore has made has nothing to be kept.
+func (r Target) LeaveBehind(claim *corev1.PersistentVolumeClaim) {
+	metav1.SetMetaDataAnnotation(&claim.ObjectMeta, resources.AnnotationRemoved, resources.Removed)
+	member, _ := r.Cluster.MemberOfClaim(claim.Name)
+	switch id := claim.Annotations[resources.AnnotationClusterID]; {
+	case id == "":
+		claim.Annotations[resources.AnnotationClusterID] = r.Status.EarlierClusterID
+	case id == state.Unsettled && member != r.Status.NewMember:
+		claim.Annotations[resources.AnnotationKept] = resources.LeftBehind
+	}
+}
+
+// Agent is the agent of one kind, for a member or for the whole cluster.
+func (r Target) Agent(key restoreplan.AgentKey, member string) jobs.Agent {
+	agent := jobs.Agent{
+		Owner: *metav1.NewControllerRef(r.EtcdRestore, v1alpha1.GroupVersion.WithKind("EtcdRestore")), Namespace: r.Namespace,
+		Name: restoreplan.JobName(r.Name, key), Spec: r.agentSpec(), Image: r.Agents.Image,
+		PullSecrets: r.Cluster.Spec.PodTemplate.Spec.ImagePullSecrets,
+	}
+	agent.Owner.BlockOwnerDeletion = nil // Nobody waits for a Job.
+	agent.Task = task.Task{Kind: task.Kind(key.Kind), OperatorVersion: r.Agents.Version, Restore: &task.Restore{
+		ID: string(r.UID), Member: member, InitialCluster: r.PeerURLs, WAL: r.SeparateWAL[member], BumpRevision: uint64(max(r.BumpRevision(), 0)),
+		RaiseTo: r.Status.RaisedTo, RaftIndex: uint64(max(r.Status.RaftIndex, 0)),
+	}}
+	agent.Task.Cluster = task.Cluster{Namespace: r.Namespace, Name: r.Cluster.Name, UID: string(r.Cluster.UID)}
+	if key.Kind == restoreplan.Compare {
+		jobs.AddMemberAccess(r.Cluster, &agent)
+		agent.Task.Restore.Expected = &task.Content{Revision: r.Status.Revision, Keys: r.Status.Keys, Digest: r.Status.Digest}
+		return agent
+	}
+	if member == "" {
+		r.addStoreInputs(&agent) // There are no volumes yet.
+		return agent
+	}
+	r.addMemberVolumes(&agent, member)
+	switch key.Kind {
+	case restoreplan.Examine:
+		agent.Volumes.LooksOnly = true
+	case restoreplan.Bind:
+		agent.Volumes.LooksOnly = true
+		r.placeLikeMember(&agent, member, true)
+	case restoreplan.Fill:
+		r.addFillInputs(&agent)
+		r.placeLikeMember(&agent, member, false)
+	case restoreplan.Check:
+		if !r.Scheduled[member] {
+			// There is no node to check: only the backup is read.
+			agent.Task.Restore.Member, agent.Volumes = "", nil
+			r.addStoreInputs(&agent)
+			return agent
+		}
+		// Like the Fill agent, but without the volumes: the running member has them mounted.
+		agent.Spec.Tolerations = r.Cluster.Spec.PodTemplate.Spec.Tolerations
+		r.addFillInputs(&agent)
+		agent.Volumes = &jobs.MemberVolumes{Security: agent.Volumes.Security, Affinity: r.sameNodeAffinity(member)}
+		agent.Task.Restore.FreeSpace = r.FreeSpace[member]
+	case restoreplan.Confirm, restoreplan.RollBack, restoreplan.Compare:
+	}
+	return agent
+}
+
+// addMemberVolumes has an agent work on the volumes of a member. It runs where members may, whatever node the cluster's other agents are to have:
+// volumes are there, or are to be made there.
+func (r Target) addMemberVolumes(agent *jobs.Agent, member string) {
+	pod := r.Cluster.Spec.PodTemplate.Spec
+	agent.Spec.NodeSelector = pod.NodeSelector
+	agent.Spec.Tolerations = append(slices.Clone(pod.Tolerations), slices.DeleteFunc(slices.Clone(agent.Spec.Tolerations), func(t corev1.Toleration) bool {
+		return slices.ContainsFunc(pod.Tolerations, func(o corev1.Toleration) bool { return equality.Semantic.DeepEqual(t, o) })
+	})...)
+	agent.Volumes = &jobs.MemberVolumes{Data: resources.ClaimName(resources.DataVolume, member), Security: pod.SecurityContext}
+	if r.SeparateWAL[member] {
+		agent.Volumes.WAL = resources.ClaimName(resources.WALVolume, member)
+	}
+}
+
+// ConfirmContainer is the name of the ephemeral container that deletes a member's previous data. Ephemeral containers are never restarted,
+// so each attempt has its own.
+func (r Target) ConfirmContainer(attempt int) string {
+	return "confirm-" + resources.Hash(r.UID) + "-" + strconv.Itoa(attempt)
+}
+
+func (r Target) agentSpec() v1alpha1.AgentSpec {
+	spec := v1alpha1.AgentSpec{}
+	switch {
+	case r.Spec.Agent != nil:
+		spec = *r.Spec.Agent
+	case r.Cluster.Spec.Backup != nil && r.Cluster.Spec.Backup.Agent != nil:
+		spec = *r.Cluster.Spec.Backup.Agent
+	}
+	// Volumes may have to be where members are.
+	pod := r.Cluster.Spec.PodTemplate.Spec
+	if spec.NodeSelector == nil {
+		spec.NodeSelector = pod.NodeSelector
+	}
+	if spec.Tolerations == nil {
+		spec.Tolerations = pod.Tolerations
+	}
+	return spec
+}
+
+// ReadsArchive is whether a continuous archive is restored. The backup then only says in which store that is, and of which cluster.
+func (r Target) ReadsArchive() bool {
+	return r.Spec.Latest || r.Spec.Revision != 0 || r.Spec.PointInTime != nil
+}
+
+// Identities are the Secrets that may have the private key for what is restored; none if it is not encrypted. An archive may be, although the backup that says
+// where it is was made before.
+func (r Target) Identities() []string {
+	if !r.ReadsArchive() && r.Backup.Status.Encryption == nil {
+		return nil
+	}
+	return r.Backup.Identities(r.Cluster)
+}
+
+// addStoreInputs adds what an agent needs that reads what is restored.
+func (r Target) addStoreInputs(agent *jobs.Agent) {
+	from := r.Backup.Agent("")
+	agent.Store, agent.Task.Cluster, agent.Task.Name = from.Store, from.Task.Cluster, from.Task.Name
+	agent.IdentitySecrets = r.Identities()
+	if r.Spec.PointInTime != nil {
+		agent.Task.Restore.Moment = r.Spec.PointInTime.Time
+	}
+	agent.Task.Restore.Revision = cmp.Or(r.Spec.Revision, r.Status.TargetRevision)
+	agent.Task.Restore.Latest = r.Spec.Latest && agent.Task.Restore.Revision == 0
+	agent.Task.Restore.EtcdVersion = r.Version()
+	if agent.Task.Restore.Latest {
+		agent.Task.Restore.Origin = r.origin()
+	}
+}
+
+// addFillInputs adds what a Fill agent needs: the etcd image and, unless it recovers a survivor, the backup.
+func (r Target) addFillInputs(agent *jobs.Agent) {
+	if survivor := r.Spec.Survivor; survivor != nil {
+		agent.Task.Kind, agent.Task.Restore.AcceptDamage = task.Revive, survivor.AcceptDamage
+	} else {
+		r.addStoreInputs(agent)
+	}
+	agent.Task.Restore.First, agent.Task.Restore.DisableAuth = r.Status.EarlierClusterID == "", !r.Cluster.WantsAuth()
+	if r.Status.DropsRemovedUsers {
+		agent.Task.Restore.Declared = r.Cluster.DeclaredNames()
+	}
+	agent.EtcdImage = r.Cluster.ImageOf(r.Version())
+	if named := agent.Spec.Repository; named != "" {
+		agent.EtcdImage = named + ":v" + r.Version()
+	}
+	agent.EtcdImage = resources.Mirrored(r.Agents.Registry, agent.EtcdImage)
+}
+
+// sameNodeAffinity places a pod on the node of a member.
+func (r Target) sameNodeAffinity(member string) *corev1.Affinity {
+	return &corev1.Affinity{PodAffinity: &corev1.PodAffinity{RequiredDuringSchedulingIgnoredDuringExecution: []corev1.PodAffinityTerm{
+		{TopologyKey: corev1.LabelHostname, LabelSelector: &metav1.LabelSelector{MatchLabels: map[string]string{
+			resources.LabelCluster: r.Cluster.Name, resources.LabelMember: member,
+		}}},
+	}}}
+}
+
+// PeerURLAfterRestore is where others reach a member after a restore: as they did before, as far as its claim says so.
+func PeerURLAfterRestore(c resources.Cluster, member string, claim *corev1.PersistentVolumeClaim) string {
+	if claim != nil && resources.SaysPeers(claim) {
+		switch resources.RecordedPeers(claim) {
+		case state.PeersTLS:
+			return c.PeerURLWith(member, true)
+		case state.PeersPlain:
+			return c.PeerURLWith(member, false)
+		case state.PeersBoth:
+		}
+	}
+	return c.WantedPeerURL(member)
+}

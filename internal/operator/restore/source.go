@@ -1,0 +1,150 @@
+package restore
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/Masterminds/semver/v3"
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/catalog"
+	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/inventory"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
+)
+
+// backupToRestore is whether the backup can be restored.
+func (r *Reader) backupToRestore(ctx context.Context, built *Target, observed *Observed) error {
+	name := built.Spec.BackupRef.Name
+	backup := &v1alpha1.EtcdBackup{}
+	if exists, err := kube.Read(ctx, r.Live, client.ObjectKey{Namespace: built.Namespace, Name: name}, backup); err != nil {
+		return err
+	} else if !exists {
+		observed.Backup = state.Problem{Reason: restoreplan.ReasonWaiting, Message: fmt.Sprintf("EtcdBackup %s, which spec.backupRef names, does not exist: make it, or delete this object", name)}
+		return nil
+	}
+	built.Backup = catalog.Backup{EtcdBackup: backup, Agents: r.Agents}
+	own := &v1alpha1.EtcdCluster{}
+	if err := r.Cache.Get(ctx, client.ObjectKey{Namespace: built.Namespace, Name: backup.Spec.ClusterRef.Name}, own); err == nil {
+		built.Backup.Cluster = r.Cluster(own)
+	}
+	recorded := catalog.Recorded(backup)
+	observed.TrialTook = recorded.Took
+	if observed.Cluster.QuorumLost {
+		observed.Reach = restoreReach(built)
+	}
+	complete, verified := recorded.Condition(backupplan.Complete), recorded.Condition(backupplan.Verified)
+	refuse := func(format string, values ...any) {
+		observed.Refused = state.Problem{Reason: restoreplan.ReasonRefused, Message: fmt.Sprintf("EtcdBackup %s ", name) + fmt.Sprintf(format, values...)}
+	}
+	switch {
+	case !backup.DeletionTimestamp.IsZero():
+		refuse("is being deleted: choose another one")
+	case recorded.Phase == backupplan.PhaseFailed:
+		refuse("has failed: choose another one (%s)", complete.Message)
+	case verified.Status == state.False && !recorded.Missing(): // Missing data may be back, and an archive does not need it. The agents find out.
+		refuse("is not what the cluster had: choose another one (%s)", verified.Message)
+		if !built.ReadsArchive() { // Else the archive may have another base.
+			observed.BackupDiffers = observed.Refused.Message
+		}
+	case complete.Status != state.True:
+		observed.Backup = state.Problem{Reason: restoreplan.ReasonWaiting, Message: fmt.Sprintf("EtcdBackup %s is not complete: %s", name, complete.Message)}
+	case backup.Status.Encryption != nil && len(built.Backup.Identities(built.Cluster)) == 0:
+		refuse("is encrypted: name a Secret with a private key in its spec.encryption.identitySecret, and make another EtcdRestore")
+	case built.Cluster.EtcdCluster != nil && !built.ReadsArchive() && !startsWithData(built.Version(), backup.Status.Version):
+		refuse("was made of etcd %s, whose data etcd %s cannot start with: the cluster has to run the same minor, or a later one", backup.Status.Version, built.Version())
+	case built.Spec.Latest && archiveHasMoved(built.Backup):
+		refuse("is not in the store to which the continuous archive of its cluster has moved: choose one that is there, or say by pointInTime what to restore from before")
+	default:
+		observed.Backup = catalog.StoreProblem(ctx, r.Reader, built.Backup, built.Identities())
+	}
+	return r.oneNodeClaim(ctx, built, observed)
+}
+
+// restoreReach compares the revision that a restore asks for with the revisions of the members in the cluster's status.
+func restoreReach(built *Target) restoreplan.Reach {
+	reach := restoreplan.Reach{Revision: built.Spec.Revision}
+	if !built.ReadsArchive() {
+		reach.Revision = catalog.ComparableRevision(built.Cluster.EtcdCluster, built.Backup.EtcdBackup)
+	}
+	for _, m := range built.Cluster.Status.Members {
+		if m.Revision > reach.SurvivorRevision && m.Reason != string(state.ReasonClusterIDMismatch) {
+			reach.Survivor, reach.SurvivorRevision = m.Name, m.Revision
+		}
+	}
+	return reach
+}
+
+// archiveHasMoved is whether the continuous archive of the cluster that a backup was made of is in another store by now. Beside the backup it ends where it moved.
+func archiveHasMoved(b catalog.Backup) bool {
+	c := b.Cluster.EtcdCluster
+	if of, _ := task.AtPath(b.Status.Path); c == nil || of.UID != string(c.UID) || c.Spec.Backup == nil || c.Spec.Backup.Continuous == nil {
+		return false
+	}
+	return b.Status.Store != nil && !jobs.SameStore(&c.Spec.Backup.Store, b.Status.Store)
+}
+
+// sizeVolumes looks how large volumes have to be that the restore makes: they are given the whole backup, and those that were lost may have grown.
+func (r *Reader) sizeVolumes(ctx context.Context, built *Target) (err error) {
+	if built.Status.Phase != restoreplan.Filling || built.Cluster.EtcdCluster == nil {
+		return nil // None is made.
+	}
+	if backup := built.Backup.EtcdBackup; backup != nil && backup.Status.SnapshotSize != nil {
+		built.Cluster.Database = backup.Status.SnapshotSize.Value()
+	}
+	built.Cluster.VolumeSize, err = inventory.LargestVolume(ctx, r.Reader, built.Cluster)
+	return err
+}
+
+// oneNodeClaim notes whether only one node at a time can mount the store: then all new volumes are made there.
+func (r *Reader) oneNodeClaim(ctx context.Context, built *Target, observed *Observed) error {
+	// The EtcdRestore warns of this claim once the cluster has its first data. AwaitsFirstData is false by then, but there is still no earlier ID.
+	first, store := observed.Recorded.EarlierID == "", built.Backup.Store()
+	if !first || store == nil || store.Volume == nil || len(observed.Cluster.Members) < 2 {
+		return nil
+	}
+	claim, err := kube.ReadPVC(ctx, r.Live, built.Namespace, store.Volume.ClaimName)
+	if claim == nil {
+		return err
+	}
+	modes := claim.Spec.AccessModes
+	if len(modes) > 0 && !slices.Contains(modes, corev1.ReadWriteMany) && !slices.Contains(modes, corev1.ReadOnlyMany) {
+		observed.OneNodeClaim = claim.Name
+	}
+	return nil
+}
+
+// startsWithData is whether etcd of a version starts with the data of another one. Each minor knows that of all before it since 3.5 (schemaChanges in
+// server/storage/schema/schema.go), and 3.5 knows that of 3.4.
+func startsWithData(version, made string) bool {
+	runs, errRuns := semver.NewVersion(version)
+	from, errFrom := semver.NewVersion(made)
+	if errRuns != nil || errFrom != nil || runs.Major() != from.Major() || runs.Minor() < from.Minor() {
+		return false
+	}
+	return from.Minor() >= 5 || runs.Minor() == from.Minor()+1
+}
+
+// safety is what has become of the backup that is made before.
+func (r *Reader) safety(ctx context.Context, built Target, observed *Observed) error {
+	observed.Safety.Name = built.SafetyBackup()
+	backup := &v1alpha1.EtcdBackup{}
+	if exists, err := kube.Read(ctx, r.Live, client.ObjectKey{Namespace: built.Namespace, Name: observed.Safety.Name}, backup); !exists {
+		return err
+	}
+	recorded := catalog.Recorded(backup)
+	complete := recorded.Condition(backupplan.Complete)
+	s := &observed.Safety
+	s.Exists, s.Foreign, s.Message = true, backup.Annotations[resources.AnnotationSafetyFor] != string(built.UID), complete.Message
+	s.Complete, s.Failed = complete.Status == state.True, recorded.Phase == backupplan.PhaseFailed
+	s.Waits = recorded.Phase == backupplan.PhasePending && complete.Reason != backupplan.ReasonRunning
+	return nil
+}

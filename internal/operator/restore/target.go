@@ -1,0 +1,241 @@
+package restore
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/catalog"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/inventory"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
+)
+
+// restoredCluster reads the EtcdCluster, if there is one, and how its members are.
+func (r *Reader) restoredCluster(ctx context.Context, built *Target, observed *Observed) error {
+	cluster := &v1alpha1.EtcdCluster{}
+	if exists, err := kube.Read(ctx, r.Live, client.ObjectKey{Namespace: built.Namespace, Name: built.Spec.ClusterRef.Name}, cluster); !exists {
+		return err
+	}
+	cluster, err := AsRestored(cluster)
+	if err != nil {
+		return err
+	}
+	if built.Cluster, err = inventory.WithMemberAddresses(ctx, r.Reader, r.Cluster(cluster)); err != nil {
+		return err
+	}
+	observed.Bump = built.BumpRevision()
+	if observed.Cluster, err = r.clusterToRestore(ctx, built.Cluster); err != nil {
+		return err
+	}
+	if observed.Cluster.StoppedFor == "" && observed.Recorded.Phase != restoreplan.RollingBack {
+		if observed.Cluster.Restored, err = inventory.RestoredID(ctx, r.Reader, built.Cluster); err != nil {
+			return err
+		}
+	}
+	observed.Cluster.LacksOrigin = built.LacksOrigin()
+	if err := r.beforeStop(ctx, built.Cluster, observed); err != nil {
+		return err
+	}
+	if observed.Recorded.Phase == restoreplan.Checking {
+		return r.scheduled(ctx, built)
+	}
+	return nil
+}
+
+// beforeStop looks at the members that run, before they stop, and at those of whom that is not certain.
+func (r *Reader) beforeStop(ctx context.Context, c resources.Cluster, observed *Observed) error {
+	phase, held := observed.Recorded.Phase, observed.Cluster.StoppedFor != ""
+	stops := phase == restoreplan.Stopping && !held
+	revives := (observed.Survivor != nil || observed.ByItself) && !held && (stops || phase == "" || phase == restoreplan.Pending)
+	if stops || revives {
+		observed.Endpoints = r.Endpoints(ctx, r.Reader, c)
+		observed.Cluster.Revision = max(observed.Cluster.Revision, etcd.HighestRevision(ctx, observed.Endpoints))
+	}
+	if revives {
+		observed.Cluster.QuorumAnswers = r.Etcd.Observe(ctx, observed.Endpoints).List.Known
+	}
+	noVolumes := observed.Cluster.AwaitsFirstData && phase != restoreplan.Filling
+	if noVolumes || slices.Contains([]string{restoreplan.BackingUp, restoreplan.Starting, restoreplan.Comparing, restoreplan.Restored}, phase) || restoreplan.Over(phase) {
+		return nil
+	}
+	return r.places(ctx, c, observed)
+}
+
+// clusterToRestore is what the EtcdCluster is like.
+func (r *Reader) clusterToRestore(ctx context.Context, c resources.Cluster) (restoreplan.Cluster, error) {
+	status := &c.Status
+	seen := restoreplan.Cluster{
+		Exists: true, UID: string(c.UID), Deleting: !c.DeletionTimestamp.IsZero(), Paused: c.Spec.Paused, InMemory: c.Spec.Storage.Medium == v1alpha1.StorageMediumMemory,
+		StoppedFor: c.StoppedFor(), PinnedFor: c.PinnedFor(), Restored: c.RestoredClusterID(), ClusterID: status.ClusterID,
+		Available:   meta.IsStatusConditionTrue(status.Conditions, state.Available),
+		DataDiffers: status.DataCheck != nil && status.DataCheck.Differs, Revision: c.RestoredRevision(), RequiresPlacement: RequiresPlacement(c),
+	}
+	var err error
+	if seen.AwaitsFirstData, err = inventory.AwaitsFirstData(ctx, r.Reader, c); err != nil {
+		return seen, err
+	}
+	if seen.SimpleTokens, err = inventory.UsesSimpleTokens(ctx, r.Reader, c); err != nil {
+		return seen, err
+	}
+	for i := range status.Members {
+		m := &status.Members[i]
+		seen.Members = append(seen.Members, m.Name)
+		if m.Role == state.RoleLearner {
+			seen.Learners++
+		}
+		seen.Serves = seen.Serves || catalog.GivesSnapshots(*m)
+		seen.Revision = max(seen.Revision, m.Revision)
+	}
+	if seen.AwaitsFirstData {
+		seen.Members = c.FirstMembers()
+		earlier, err := r.revisionBefore(ctx, c)
+		if err != nil {
+			return seen, err
+		}
+		seen.Revision = max(seen.Revision, earlier)
+	}
+	if available := meta.FindStatusCondition(status.Conditions, state.Available); available != nil {
+		if seen.QuorumLost = available.Reason == string(state.ReasonQuorumLost); available.Reason != string(state.ReasonRestoring) {
+			seen.Message = state.Brief(available.Message)
+		}
+		if available.Status == metav1.ConditionFalse {
+			seen.LostSince = available.LastTransitionTime.Time
+		}
+	}
+	seen.Running, err = r.running(ctx, c)
+	seen.Stopped = seen.Running == "" && err == nil
+	return seen, err
+}
+
+// revisionBefore is the highest revision that EtcdRestores have given earlier EtcdClusters of the name, whose clients may connect to this one. Several restores in a
+// row raise revisions to ones that are ahead of the clock.
+func (r *Reader) revisionBefore(ctx context.Context, c resources.Cluster) (highest int64, err error) {
+	var all v1alpha1.EtcdRestoreList
+	if err := r.Live.List(ctx, &all, client.InNamespace(c.Namespace)); err != nil {
+		return 0, fmt.Errorf("listing the EtcdRestores of namespace %s: %w", c.Namespace, err)
+	}
+	for i := range all.Items {
+		if restore := &all.Items[i]; restore.Spec.ClusterRef.Name == c.Name && restore.Status.ClusterUID != string(c.UID) {
+			highest = max(highest, restore.Status.Revision, restore.Status.RaisedTo)
+		}
+	}
+	return highest, nil
+}
+
+// scheduled finds the members whose pods have a node.
+func (r *Reader) scheduled(ctx context.Context, built *Target) error {
+	c := built.Cluster
+	pods, err := inventory.Pods(ctx, r.Live, c)
+	if err != nil {
+		return err
+	}
+	built.Scheduled = map[string]bool{}
+	for i := range pods {
+		if pod := &pods[i]; inventory.IsMemberPod(c, pod) && pod.Spec.NodeName != "" && !kube.Ended(pod) {
+			built.Scheduled[inventory.MemberOf(pod)] = true
+		}
+	}
+	return nil
+}
+
+// maxFreeSpace is the capacity of a member's data PVC less its database; 0 if that is unknown. It is only used to avoid a useless outage, so it
+// is also 0 for an unavailable cluster: some volumes hold more than their capacity, and the Fill agent measures the actual free space.
+func maxFreeSpace(c resources.Cluster, member string, claim *corev1.PersistentVolumeClaim) int64 {
+	free := claim.Status.Capacity.Storage().Value()
+	if free == 0 || !meta.IsStatusConditionTrue(c.Status.Conditions, state.Available) {
+		return 0
+	}
+	for i := range c.Status.Members {
+		if m := &c.Status.Members[i]; m.Name == member && m.DBSize != nil {
+			free -= m.DBSize.Value()
+		}
+	}
+	return max(free, 1)
+}
+
+// running says what there is of members that run, or may. It is empty if it is certain that none does: the controller of the StatefulSets has seen that they are
+// to have no pods, and after that there are none.
+func (r *Reader) running(ctx context.Context, c resources.Cluster) (string, error) {
+	workloads, err := inventory.Workloads(ctx, r.Live, c)
+	if err != nil {
+		return "", err
+	}
+	pods, err := inventory.Pods(ctx, r.Live, c)
+	if err != nil {
+		return "", err
+	}
+	var names []string
+	for i := range pods {
+		if inventory.IsMemberPod(c, &pods[i]) {
+			names = append(names, pods[i].Name)
+		}
+	}
+	if len(names) > 0 {
+		slices.Sort(names)
+		return "there still is " + strings.Join(names, ", "), nil
+	}
+	for i := range workloads {
+		w := &workloads[i]
+		if w.Spec.Replicas == nil || *w.Spec.Replicas != 0 || w.Status.ObservedGeneration < w.Generation || w.Status.Replicas != 0 {
+			return fmt.Sprintf("StatefulSet %s may still make a pod", w.Name), nil
+		}
+	}
+	return "", nil
+}
+
+// claimsToRestore reads the claims of a member.
+func (r *Reader) claimsToRestore(ctx context.Context, built Target, observed *Observed, member string) error {
+	known, left := restoreplan.Claim{LeftBehind: true}, false
+	var marks []string
+	for _, volume := range []string{resources.DataVolume, resources.WALVolume} {
+		claim, err := kube.ReadPVC(ctx, r.Live, built.Namespace, resources.ClaimName(volume, member))
+		if err != nil {
+			return err
+		}
+		if claim == nil {
+			// Whether the log has a volume of its own was decided when the member was made.
+			known.Missing = known.Missing || volume == resources.DataVolume
+			if volume == resources.WALVolume {
+				built.SeparateWAL[member] = known.Missing && built.Cluster.Spec.Storage.WAL != nil
+			}
+			continue
+		}
+		if volume == resources.WALVolume {
+			built.SeparateWAL[member] = true
+		} else {
+			built.PeerURLs[member] = PeerURLAfterRestore(built.Cluster, member, claim)
+			built.FreeSpace[member] = maxFreeSpace(built.Cluster, member, claim)
+		}
+		known.Unbound = known.Unbound || claim.Status.Phase == corev1.ClaimPending
+		known.Terminating = known.Terminating || claim.DeletionTimestamp != nil
+		says := claim.Annotations[resources.AnnotationRemoved] == resources.Removed
+		known.LeftBehind, left = known.LeftBehind && says, left || says
+		marks = append(marks, claim.Annotations[resources.AnnotationClusterID])
+	}
+	marked := strings.Join(marks, "") != ""
+	if same := slices.Compact(marks); len(same) == 1 {
+		known.ClusterID = same[0]
+	}
+	// All claims were marked before the cluster was let run with the restored data. A member that lost its volumes since has got others.
+	if observed.Recorded.Phase == restoreplan.RollingBack && observed.RanRestored() && !marked {
+		known.Missing = true
+	}
+	known.LeftBehind = known.LeftBehind && !known.Missing
+	known.LeftInPart = left && !known.LeftBehind && !known.Missing
+	if built.PeerURLs[member] == "" {
+		built.PeerURLs[member] = PeerURLAfterRestore(built.Cluster, member, nil)
+	}
+	observed.Claims[member] = known
+	return nil
+}

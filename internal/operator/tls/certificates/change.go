@@ -1,0 +1,100 @@
+package certificates
+
+import (
+	"fmt"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	tlsplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/tls/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/pki"
+)
+
+// Write is a Secret that has to be written. Before is how it was read; nil if there was none.
+type Write struct{ Secret, Before *corev1.Secret }
+
+// Change returns the Secrets that have to be written for a change, in their order: if only some of them are written, the rest is still due.
+func (p *Plane) Change(change tlsplan.CertificateChange) ([]Write, error) {
+	switch change {
+	case tlsplan.MakeAuthority:
+		return p.makeAuthority()
+	case tlsplan.IssueCertificates:
+		return p.issue(p.SecretsDue)
+	case tlsplan.TrustAuthority:
+		p.Trusted = p.Trusted.With(p.Next.Bundle...)
+	case tlsplan.UseAuthority:
+		p.Authority, p.Next = p.Next, nil
+	case tlsplan.DropOldAuthorities:
+		p.Trusted = p.Authority.Bundle
+	case tlsplan.RequestCertificates:
+		asks := AsksCertManager(p.cluster, p.Name)
+		if p.RequestsDue == "" || p.Requested == asks {
+			return nil, nil
+		}
+		p.Requested = asks
+	default:
+		return nil, fmt.Errorf("no way is known to carry out %s", change)
+	}
+	return []Write{p.writeAuthorities()}, nil
+}
+
+// makeAuthority makes the next authority, or takes that of the source, and has members trust it as well. If no running member trusts any, it
+// signs at once, and all certificates are made with it.
+func (p *Plane) makeAuthority() ([]Write, error) {
+	var authority pki.Authority
+	if p.source != nil {
+		authority = pki.ExternalAuthority(p.source.trusted)
+	} else {
+		var err error
+		life := p.cluster.Spec.Security.TLS.Certificates.AuthorityDuration.Duration
+		if authority, err = pki.NewAuthority(AuthorityName(p.cluster, p.Name), p.now, life); err != nil {
+			return nil, err
+		}
+	}
+	p.Trusted = p.Trusted.With(authority.Bundle...)
+	if p.Trust != state.TrustMissing {
+		p.Next = &authority
+		return []Write{p.writeAuthorities()}, nil
+	}
+	p.Authority, p.Next = &authority, nil
+	var all []string
+	for _, wanted := range p.wanted {
+		all = append(all, wanted.Secret)
+	}
+	certificates, err := p.issue(all)
+	return append([]Write{p.writeAuthorities()}, certificates...), err
+}
+
+func (p *Plane) writeAuthorities() Write {
+	return Write{Authorities(p.cluster, p.Name, p.Authority, p.Next, p.Trusted.PEM(), p.now, p.Requested), p.AuthoritySecret}
+}
+
+// issue returns Secrets with the authorities that are to be trusted, and with a new certificate where one has to be made.
+func (p *Plane) issue(due []string) (writes []Write, err error) {
+	for _, wanted := range p.wanted {
+		if !slices.Contains(due, wanted.Secret) {
+			continue
+		}
+		var pair pki.Pair
+		before := p.Secrets[wanted.Secret]
+		if before != nil {
+			pair = Pair(before)
+		}
+		if p.needsRenewal(wanted) {
+			if pair, err = p.renew(wanted); err != nil {
+				return nil, err
+			}
+		}
+		writes = append(writes, Write{Secret(p.cluster, wanted.Secret, pair, p.Trusted.PEM()), before})
+	}
+	return writes, nil
+}
+
+// renew takes the certificate that the source offers, or makes one.
+func (p *Plane) renew(wanted Certificate) (pki.Pair, error) {
+	if pair, offered := p.offer(wanted); offered {
+		return pair, nil
+	}
+	return p.Authority.Issue(wanted.Request, p.now)
+}
