@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 	"sync"
@@ -14,6 +15,7 @@ import (
 	"filippo.io/age"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	clientv3 "go.etcd.io/etcd/client/v3"
+	"k8s.io/apimachinery/pkg/util/wait"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
@@ -179,7 +181,7 @@ func (a *Archiver) note(change func(*Status)) {
 // cluster's data continues it, and begins another one if not. Failures of the cluster and of the store are waited out, and
 // told by Status.
 func (a *Archiver) Follow(ctx context.Context) {
-	wait := newBackoff()
+	backoff := newBackoff()
 	resume := true
 	for ctx.Err() == nil {
 		began := time.Now()
@@ -197,9 +199,9 @@ func (a *Archiver) Follow(ctx context.Context) {
 			a.note(func(s *Status) { s.Broken = err })
 		}
 		if time.Since(began) > retryLimit {
-			wait = newBackoff()
+			backoff = newBackoff()
 		}
-		wait.pause(ctx)
+		sleep(ctx, backoff.Step())
 	}
 }
 
@@ -411,22 +413,14 @@ func (a *Archiver) peek(ctx context.Context, seg segment) (header, error) {
 	return h, nil
 }
 
-// backoff waits longer after each failure.
-type backoff struct{ next time.Duration }
-
-func newBackoff() *backoff { return &backoff{next: retryFirst} }
-
-func (b *backoff) step() time.Duration {
-	now := b.next
-	b.next = min(2*b.next, retryLimit)
-	return now
+func newBackoff() wait.Backoff {
+	return wait.Backoff{Duration: retryFirst, Factor: 2, Cap: retryLimit, Steps: math.MaxInt}
 }
 
-func (b *backoff) pause(ctx context.Context) {
-	timer := time.NewTimer(b.step())
-	defer timer.Stop()
+// sleep returns after the delay, or earlier if the context is canceled.
+func sleep(ctx context.Context, delay time.Duration) {
 	select {
-	case <-timer.C:
+	case <-time.After(delay):
 	case <-ctx.Done():
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
+	"k8s.io/apimachinery/pkg/util/wait"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
@@ -64,10 +65,10 @@ type run struct {
 	asking, uploading, basing, flushDue bool
 	nextBase                            *snapshot.Manifest
 	baseAfter                           time.Time
-	baseWait                            *backoff
+	baseWait                            wait.Backoff
 
 	stream      *stream.Stream
-	streamWait  *backoff
+	streamWait  wait.Backoff
 	reopen      <-chan time.Time
 	lastMessage time.Time
 
@@ -186,7 +187,7 @@ func (r *run) reopenLater(err error) {
 	r.stream, r.pending = nil, pending{}
 	// The cluster may have lost its quorum. Store the received revisions now, since a restore may need them before the next flush.
 	r.flushDue = r.batch != nil
-	r.reopen = time.After(r.streamWait.step())
+	r.reopen = time.After(r.streamWait.Step())
 	r.setProblem(problemWatching, fmt.Errorf("watching the cluster %s/%s from revision %d: %w", r.cluster.Namespace, r.cluster.Name, r.position.revision, err))
 }
 
@@ -346,7 +347,7 @@ func (r *run) baseMade(m baseResult) error {
 	r.basing = false
 	r.setProblem(problemBase, m.err)
 	if m.err != nil {
-		r.baseAfter = time.Now().Add(r.baseWait.step())
+		r.baseAfter = time.Now().Add(r.baseWait.Step())
 		return nil //nolint:nilerr // It is told by the status, and tried again.
 	}
 	if m.manifest.Cluster.EtcdID != r.cluster.EtcdID {

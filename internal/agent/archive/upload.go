@@ -91,7 +91,7 @@ func (r *run) upload(ctx context.Context, b *batch) uploaded {
 		return out
 	}
 	out.size = int64(len(head) + len(content))
-	wait := newBackoff()
+	backoff := newBackoff()
 	for {
 		out.err = r.a.store.Put(ctx, out.object, io.MultiReader(bytes.NewReader(head), bytes.NewReader(content)))
 		if errors.Is(out.err, objectstore.ErrExists) {
@@ -111,7 +111,7 @@ func (r *run) upload(ctx context.Context, b *batch) uploaded {
 		if out.err == nil || ctx.Err() != nil {
 			return out
 		}
-		wait.pause(ctx)
+		sleep(ctx, backoff.Step())
 	}
 }
 
