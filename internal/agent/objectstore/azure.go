@@ -1,37 +1,37 @@
 package objectstore
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"crypto/md5" //nolint:gosec // It is the checksum that the server compares, not one for secrets.
 	"crypto/rand"
 	"encoding/base64"
-	"encoding/xml"
 	"errors"
 	"fmt"
 	"io"
-	"net/http"
-	"net/url"
 	"path"
 	"slices"
 	"strings"
 	"time"
 
+	"github.com/Azure/azure-sdk-for-go/sdk/azcore"
+	"github.com/Azure/azure-sdk-for-go/sdk/azcore/streaming"
+	"github.com/Azure/azure-sdk-for-go/sdk/storage/azblob/blob"
+	"github.com/Azure/azure-sdk-for-go/sdk/storage/azblob/blockblob"
+	"github.com/Azure/azure-sdk-for-go/sdk/storage/azblob/container"
+
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
-const (
-	// azureVersion is of the protocol; all its parts that are used here are older.
-	azureVersion = "2023-11-03"
-	// maxBlocks is what Azure allows (https://learn.microsoft.com/azure/storage/blobs/scalability-targets).
-	maxBlocks = 50_000
-)
+// maxBlocks is what Azure allows (https://learn.microsoft.com/azure/storage/blobs/scalability-targets).
+const maxBlocks = 50_000
 
 // Azure keeps objects in a container of Azure Blob Storage, as block blobs.
 type Azure struct {
-	rest     *rest
-	endpoint *url.URL
-	options  task.Azure
+	server  *server
+	login   *azureLogin
+	options task.Azure
 }
 
 // NewAzure prepares access to a container. Nothing is asked of the server yet.
@@ -54,33 +54,33 @@ func NewAzure(o task.Azure, access Access) (*Azure, error) {
 	if err != nil {
 		return nil, err
 	}
-	login := &azureLogin{account: o.Account, folder: access.CredentialsFolder, client: identify}
-	return &Azure{rest: &rest{server: server, client: newClient(server), authorize: login.authorize, explain: explainAzure}, endpoint: endpoint, options: o}, nil
-}
-
-func explainAzure(header http.Header, body []byte) (code, message string) {
-	var answer struct {
-		Code    string
-		Message string
+	login := &azureLogin{
+		url: endpoint.JoinPath(o.Container).String(), account: o.Account, folder: access.CredentialsFolder,
+		options: azureOptions(server), identity: &azureIdentity{client: identify},
 	}
-	// Questions for the head of an object are answered without a body.
-	_ = xml.Unmarshal(body, &answer)
-	return cmp.Or(header.Get("X-Ms-Error-Code"), answer.Code), answer.Message
+	return &Azure{server: server, login: login, options: o}, nil
 }
 
 func (a *Azure) String() string {
 	return "container " + path.Join(a.options.Container, a.options.Prefix) + " at " + a.options.Endpoint
 }
 
-// blob is the URL of an object or, without name, of the container.
-func (a *Azure) blob(name string, query url.Values) *url.URL {
-	u := *a.endpoint
-	u.Path += "/" + a.options.Container
-	if name != "" {
-		u.Path += "/" + path.Join(a.options.Prefix, name)
-	}
-	u.RawQuery = query.Encode()
-	return &u
+// do runs a request with retries. Each attempt uses the current credentials.
+func (a *Azure) do(ctx context.Context, request func(*container.Client) error) error {
+	return a.server.do(ctx, func() error {
+		client, err := a.login.client()
+		if err != nil {
+			return fmt.Errorf("the login to the store: %w", &credentialsError{err})
+		}
+		return request(client)
+	})
+}
+
+// doBlob is do for a request on one object.
+func (a *Azure) doBlob(ctx context.Context, name string, request func(*blockblob.Client) error) error {
+	return a.do(ctx, func(c *container.Client) error {
+		return request(c.NewBlockBlobClient(path.Join(a.options.Prefix, name)))
+	})
 }
 
 // Put implements Store. The server makes the object visible when it gets the list of its blocks, under the condition that
@@ -98,6 +98,10 @@ func (a *Azure) write(ctx context.Context, name string, from *content) error {
 	id := func(number int) string {
 		return base64.StdEncoding.EncodeToString(fmt.Appendf(nil, "%s-%05d", upload, number))
 	}
+	var scope *blob.CPKScopeInfo
+	if a.options.EncryptionScope != "" {
+		scope = &blob.CPKScopeInfo{EncryptionScope: &a.options.EncryptionScope}
+	}
 	count, err := inParts(from, from.partSize(maxBlocks), atOnce, func(block part) error {
 		switch {
 		case len(block.content) == 0:
@@ -105,44 +109,36 @@ func (a *Azure) write(ctx context.Context, name string, from *content) error {
 		case block.number > maxBlocks:
 			return fmt.Errorf("it has more than the %d blocks that Azure allows", maxBlocks)
 		}
-		return a.send(ctx, name, url.Values{"comp": {"block"}, "blockid": {id(block.number)}}, nil, block.content)
+		sum := md5.Sum(block.content) //nolint:gosec // As above.
+		options := &blockblob.StageBlockOptions{CPKScopeInfo: scope, TransactionalValidation: blob.TransferValidationTypeMD5(sum[:])}
+		return a.doBlob(ctx, name, func(b *blockblob.Client) error {
+			_, err := b.StageBlock(ctx, id(block.number), streaming.NopCloser(bytes.NewReader(block.content)), options)
+			return err
+		})
 	})
 	if err != nil {
 		return err
 	}
-	var blocks struct {
-		XMLName     xml.Name `xml:"BlockList"`
-		Uncommitted []string
+	ids := make([]string, count)
+	for i := range ids {
+		ids[i] = id(i + 1)
 	}
-	for number := range count {
-		blocks.Uncommitted = append(blocks.Uncommitted, id(number+1))
-	}
-	list, err := xml.Marshal(blocks)
-	if err != nil {
+	err = a.doBlob(ctx, name, func(b *blockblob.Client) error {
+		_, err := b.CommitBlockList(ctx, ids, &blockblob.CommitBlockListOptions{
+			AccessConditions: &blob.AccessConditions{ModifiedAccessConditions: &blob.ModifiedAccessConditions{IfNoneMatch: new(azcore.ETagAny)}},
+			HTTPHeaders:      &blob.HTTPHeaders{BlobContentType: new("application/octet-stream")},
+			Metadata:         map[string]*string{"Upload": &upload},
+			CPKScopeInfo:     scope,
+		})
 		return err
-	}
-	onlyNew := map[string]string{"If-None-Match": "*", "X-Ms-Blob-Content-Type": "application/octet-stream", "X-Ms-Meta-Upload": upload}
-	if err = a.send(ctx, name, url.Values{"comp": {"blocklist"}}, onlyNew, list); err == nil {
+	})
+	if err == nil {
 		return nil
 	}
-	// It may have been done although the answer was lost.
-	if _, head, missing := a.head(ctx, name); missing == nil && head.Get("X-Ms-Meta-Upload") == upload {
+	// The commit may have succeeded although its response was lost.
+	if stored, missing := a.properties(ctx, name); missing == nil && stored.Metadata["Upload"] != nil && *stored.Metadata["Upload"] == upload {
 		return nil
 	}
-	return err
-}
-
-// send sends a part of an upload.
-func (a *Azure) send(ctx context.Context, name string, query url.Values, header map[string]string, body []byte) error {
-	sum := md5.Sum(body) //nolint:gosec // As above.
-	all := map[string]string{"Content-Md5": base64.StdEncoding.EncodeToString(sum[:])}
-	if a.options.EncryptionScope != "" {
-		all["X-Ms-Encryption-Scope"] = a.options.EncryptionScope
-	}
-	for name, value := range header {
-		all[name] = value
-	}
-	_, err := a.rest.ask(ctx, request{method: http.MethodPut, url: a.blob(name, query), header: all, body: body})
 	return err
 }
 
@@ -151,7 +147,14 @@ func (a *Azure) Get(ctx context.Context, name string, offset int64) (io.ReadClos
 	if err := checkName(name); err != nil {
 		return nil, err
 	}
-	body, err := a.rest.read(ctx, a, name, offset, request{method: http.MethodGet, url: a.blob(name, nil)})
+	body, err := readFrom(ctx, a, name, offset, func() (io.ReadCloser, bool, error) {
+		var response blob.DownloadStreamResponse
+		err := a.doBlob(ctx, name, func(b *blockblob.Client) (err error) {
+			response, err = b.DownloadStream(ctx, &blob.DownloadStreamOptions{Range: blob.HTTPRange{Offset: offset}})
+			return err
+		})
+		return response.Body, response.ContentRange != nil, err
+	})
 	return body, a.failed("reading", name, err)
 }
 
@@ -160,25 +163,27 @@ func (a *Azure) Stat(ctx context.Context, name string) (Object, error) {
 	if err := checkName(name); err != nil {
 		return Object{}, err
 	}
-	object, _, err := a.head(ctx, name)
+	stored, err := a.properties(ctx, name)
+	if err != nil {
+		return Object{}, a.failed("looking for", name, err)
+	}
+	object, err := azureObject(name, stored.ContentLength, stored.LastModified)
 	return object, a.failed("looking for", name, err)
 }
 
-// head asks for all that the server tells about an object.
-func (a *Azure) head(ctx context.Context, name string) (Object, http.Header, error) {
-	answer, err := a.rest.do(ctx, request{method: http.MethodHead, url: a.blob(name, nil)})
-	if err != nil {
-		return Object{}, nil, err
+func (a *Azure) properties(ctx context.Context, name string) (stored blob.GetPropertiesResponse, err error) {
+	err = a.doBlob(ctx, name, func(b *blockblob.Client) error {
+		stored, err = b.GetProperties(ctx, nil)
+		return err
+	})
+	return stored, err
+}
+
+func azureObject(name string, size *int64, modified *time.Time) (Object, error) {
+	if size == nil || modified == nil {
+		return Object{}, fmt.Errorf("the server returned no size or modification time for %q", name)
 	}
-	defer answer.Body.Close()
-	modified, err := http.ParseTime(answer.Header.Get("Last-Modified"))
-	if err == nil && answer.ContentLength < 0 {
-		err = errors.New("the server does not tell its size")
-	}
-	if err != nil {
-		return Object{}, nil, err
-	}
-	return Object{Name: name, Size: answer.ContentLength, Modified: modified}, answer.Header, nil
+	return Object{Name: name, Size: *size, Modified: modified.UTC()}, nil
 }
 
 // List implements Store.
@@ -187,39 +192,32 @@ func (a *Azure) List(ctx context.Context, prefix string) ([]Object, error) {
 	if root != "" {
 		root += "/"
 	}
-	query := url.Values{"restype": {"container"}, "comp": {"list"}, "prefix": {root + prefix}}
+	options := &container.ListBlobsFlatOptions{Prefix: new(root + prefix)}
 	var all []Object
 	for {
-		var page struct {
-			NextMarker string
-			Blobs      []struct {
-				Name       string
-				Properties struct {
-					Size     int64  `xml:"Content-Length"`
-					Modified string `xml:"Last-Modified"`
-				}
-			} `xml:"Blobs>Blob"`
-		}
-		body, err := a.rest.ask(ctx, request{method: http.MethodGet, url: a.blob("", query)})
-		if err == nil {
-			err = xml.Unmarshal(body, &page)
-		}
+		var page container.ListBlobsFlatResponse
+		err := a.do(ctx, func(c *container.Client) (err error) {
+			page, err = c.NewListBlobsFlatPager(options).NextPage(ctx)
+			return err
+		})
 		if err != nil {
 			return nil, a.failed("listing", prefix, err)
 		}
-		for _, told := range page.Blobs {
-			modified, err := http.ParseTime(told.Properties.Modified)
-			if err != nil {
-				return nil, a.failed("listing", prefix, fmt.Errorf("of %q the server tells: %w", told.Name, err))
+		for _, item := range cmp.Or(page.Segment, &container.BlobFlatListSegment{}).BlobItems {
+			if item.Name == nil || item.Properties == nil {
+				return nil, a.failed("listing", prefix, errors.New("the server returned a blob without a name or properties"))
 			}
-			if name := strings.TrimPrefix(told.Name, root); checkName(name) == nil {
-				all = append(all, Object{Name: name, Size: told.Properties.Size, Modified: modified})
+			object, err := azureObject(strings.TrimPrefix(*item.Name, root), item.Properties.ContentLength, item.Properties.LastModified)
+			if err != nil {
+				return nil, a.failed("listing", prefix, err)
+			}
+			if checkName(object.Name) == nil {
+				all = append(all, object)
 			}
 		}
-		if page.NextMarker == "" {
+		if options.Marker = page.NextMarker; options.Marker == nil || *options.Marker == "" {
 			break
 		}
-		query.Set("marker", page.NextMarker)
 	}
 	// The order of the server's is not the same for all kinds of accounts.
 	slices.SortFunc(all, func(a, b Object) int { return cmp.Compare(a.Name, b.Name) })
@@ -231,7 +229,10 @@ func (a *Azure) Delete(ctx context.Context, name string) error {
 	if err := checkName(name); err != nil {
 		return err
 	}
-	_, err := a.rest.ask(ctx, request{method: http.MethodDelete, url: a.blob(name, nil)})
+	err := a.doBlob(ctx, name, func(b *blockblob.Client) error {
+		_, err := b.Delete(ctx, nil)
+		return err
+	})
 	var refused *refusal
 	if errors.As(err, &refused) && strings.HasPrefix(refused.code, "BlobImmutable") {
 		err = fmt.Errorf("%w; %s (%w)", ErrRetained, a.retained(ctx, name), refused)
@@ -244,18 +245,16 @@ func (a *Azure) Delete(ctx context.Context, name string) error {
 
 // retained tells until when an object has to stay, as far as the server says so.
 func (a *Azure) retained(ctx context.Context, name string) string {
-	_, head, err := a.head(ctx, name)
-	if err != nil {
+	switch stored, err := a.properties(ctx, name); {
+	case err != nil:
 		return "until when is not known"
-	}
-	if head.Get("X-Ms-Legal-Hold") == "true" {
+	case stored.LegalHold != nil && *stored.LegalHold:
 		return "there is a legal hold on it"
-	}
-	until, err := http.ParseTime(head.Get("X-Ms-Immutability-Policy-Until-Date"))
-	if err != nil {
+	case stored.ImmutabilityPolicyExpiresOn == nil:
 		return "its container has a policy"
+	default:
+		return "it is kept until " + stored.ImmutabilityPolicyExpiresOn.UTC().Format(time.RFC3339)
 	}
-	return "it is kept until " + until.UTC().Format(time.RFC3339)
 }
 
 func (a *Azure) failed(doing, name string, err error) error {

@@ -3,132 +3,138 @@ package objectstore
 import (
 	"cmp"
 	"context"
-	"crypto/hmac"
-	"crypto/sha256"
-	"encoding/base64"
+	"encoding/xml"
 	"errors"
 	"fmt"
-	"maps"
 	"net/http"
 	"net/url"
 	"os"
 	"path/filepath"
-	"slices"
-	"strconv"
 	"strings"
 	"sync"
-	"time"
+	"sync/atomic"
 
-	"golang.org/x/oauth2"
-	"golang.org/x/oauth2/clientcredentials"
+	"github.com/Azure/azure-sdk-for-go/sdk/azcore"
+	"github.com/Azure/azure-sdk-for-go/sdk/azcore/policy"
+	"github.com/Azure/azure-sdk-for-go/sdk/azcore/runtime"
+	"github.com/Azure/azure-sdk-for-go/sdk/azidentity"
+	"github.com/Azure/azure-sdk-for-go/sdk/storage/azblob/container"
 )
 
-// azureLogin proves an identity to Azure: by a signature of the account's key, a signature that was given (SAS), or tokens
-// of the workload identity.
+// azureVersion pins the REST API version. The SDK defaults to the newest, which emulators and some regions reject.
+const azureVersion = "2023-11-03"
+
+// azureOptions routes the SDK's requests through the server, which also does the retries.
+func azureOptions(s *server) *container.ClientOptions {
+	return &container.ClientOptions{ClientOptions: azcore.ClientOptions{
+		Transport: azureTransport{s}, PerCallPolicies: []policy.Policy{azureVersionPolicy{}},
+		Retry: policy.RetryOptions{MaxRetries: -1},
+		// An http:// endpoint is the user's explicit choice.
+		InsecureAllowCredentialWithHTTP: true,
+	}}
+}
+
+type azureVersionPolicy struct{}
+
+func (azureVersionPolicy) Do(r *policy.Request) (*http.Response, error) {
+	r.Raw().Header["x-ms-version"] = []string{azureVersion} // The SDK sets this key in lowercase.
+	return r.Next()
+}
+
+type azureTransport struct{ server *server }
+
+func (t azureTransport) Do(r *http.Request) (*http.Response, error) {
+	return t.server.send(r, func(response *http.Response) (code, message string) {
+		var body struct{ Code, Message string }
+		_ = xml.NewDecoder(response.Body).Decode(&body) // Responses to HEAD have no body.
+		return cmp.Or(response.Header.Get("X-Ms-Error-Code"), body.Code), body.Message
+	})
+}
+
+// azureLogin creates container clients that authenticate with an account key, a SAS token or workload identity.
 type azureLogin struct {
-	account, folder string
-	client          *http.Client
-
-	mutex  sync.Mutex
-	tokens oauth2.TokenSource
+	url, account, folder string
+	options              *container.ClientOptions
+	identity             *azureIdentity
 }
 
-func (l *azureLogin) authorize(r *http.Request) error {
-	r.Header.Set("X-Ms-Version", azureVersion)
-	r.Header.Set("X-Ms-Date", time.Now().UTC().Format(http.TimeFormat))
+// client reads the credential files on every call, so that a rotated Secret takes effect without a restart.
+func (l *azureLogin) client() (*container.Client, error) {
 	if l.folder == "" {
-		token, err := l.source().Token()
-		if err == nil {
-			token.SetAuthHeader(r)
-		}
-		return err
+		return container.NewClient(l.url, l.identity, l.options)
 	}
-	key, err := os.ReadFile(filepath.Join(l.folder, "account-key"))
+	keyFile, sasFile := filepath.Join(l.folder, "account-key"), filepath.Join(l.folder, "sas-token")
+	content, err := os.ReadFile(keyFile)
 	if err == nil {
-		return l.sign(r, strings.TrimSpace(string(key)))
+		key := strings.TrimSpace(string(content))
+		credential, err := container.NewSharedKeyCredential(l.account, key)
+		if err != nil || key == "" {
+			return nil, fmt.Errorf("%s is not base64; give the account's key as Azure shows it", keyFile)
+		}
+		return container.NewClientWithSharedKeyCredential(l.url, credential, l.options)
 	}
-	sas, missing := os.ReadFile(filepath.Join(l.folder, "sas-token"))
+	content, missing := os.ReadFile(sasFile)
 	if missing != nil {
-		return &credentialsError{fmt.Errorf("%s has neither account-key nor sas-token: %w; %w", l.folder, err, missing)}
+		return nil, fmt.Errorf("%s has neither account-key nor sas-token: %w; %w", l.folder, err, missing)
 	}
-	given := strings.TrimPrefix(strings.TrimSpace(string(sas)), "?")
-	if _, err := url.ParseQuery(given); err != nil || given == "" {
-		return &credentialsError{fmt.Errorf("%s has no SAS token; give one like sv=…&sig=…", filepath.Join(l.folder, "sas-token"))}
+	sas, err := url.ParseQuery(strings.TrimPrefix(strings.TrimSpace(string(content)), "?"))
+	if err != nil || len(sas) == 0 {
+		return nil, fmt.Errorf("%s has no SAS token; give one like sv=…&sig=…", sasFile)
 	}
-	if r.URL.RawQuery != "" {
-		given = r.URL.RawQuery + "&" + given
-	}
-	r.URL.RawQuery = given
-	return nil
+	return container.NewClientWithNoCredential(l.url+"?"+sas.Encode(), l.options)
 }
 
-// sign signs a request with the key of the account.
-// https://learn.microsoft.com/rest/api/storageservices/authorize-with-shared-key
-func (l *azureLogin) sign(r *http.Request, key string) error {
-	secret, err := base64.StdEncoding.DecodeString(key)
-	if err != nil || len(secret) == 0 {
-		return &credentialsError{fmt.Errorf("%s is not base64; give the account's key as Azure shows it", filepath.Join(l.folder, "account-key"))}
+// azureIdentity wraps azidentity's workload identity credential. azidentity flattens transport errors into text, so
+// the wrapper records them to tell an outage, which is retried, from rejected credentials.
+type azureIdentity struct {
+	client       *http.Client
+	transportErr atomic.Pointer[error]
+
+	mutex      sync.Mutex
+	credential *azidentity.WorkloadIdentityCredential
+}
+
+// GetToken implements azcore.TokenCredential.
+func (i *azureIdentity) GetToken(ctx context.Context, o policy.TokenRequestOptions) (azcore.AccessToken, error) {
+	i.mutex.Lock()
+	defer i.mutex.Unlock()
+	i.transportErr.Store(nil)
+	token, err := i.token(ctx, o)
+	if err == nil {
+		return token, nil
 	}
-	lines := []string{r.Method}
-	for _, name := range []string{
-		"Content-Encoding", "Content-Language", "Content-Length", "Content-Md5", "Content-Type", "Date",
-		"If-Modified-Since", "If-Match", "If-None-Match", "If-Unmodified-Since", "Range",
-	} {
-		value := r.Header.Get(name)
-		if name == "Content-Length" && r.ContentLength > 0 {
-			value = strconv.FormatInt(r.ContentLength, 10)
+	err = &credentialsError{err}
+	return token, fmt.Errorf("the login to the store: %w", *cmp.Or(i.transportErr.Load(), &err))
+}
+
+func (i *azureIdentity) token(ctx context.Context, o policy.TokenRequestOptions) (_ azcore.AccessToken, err error) {
+	if os.Getenv("AZURE_FEDERATED_TOKEN_FILE") == "" || os.Getenv("AZURE_CLIENT_ID") == "" || os.Getenv("AZURE_TENANT_ID") == "" {
+		return azcore.AccessToken{}, errors.New("no credentials are given, and the environment has no workload identity: " +
+			"AZURE_FEDERATED_TOKEN_FILE, AZURE_CLIENT_ID and AZURE_TENANT_ID have to be set")
+	}
+	if i.credential == nil {
+		i.credential, err = azidentity.NewWorkloadIdentityCredential(&azidentity.WorkloadIdentityCredentialOptions{
+			ClientOptions: azcore.ClientOptions{Transport: i, Retry: policy.RetryOptions{MaxRetries: -1}},
+			// Contact only the configured authority host: private clouds cannot reach the public one.
+			DisableInstanceDiscovery: true,
+		})
+		if err != nil {
+			return azcore.AccessToken{}, err
 		}
-		lines = append(lines, value)
 	}
-	for _, name := range slices.Sorted(maps.Keys(r.Header)) {
-		if lower := strings.ToLower(name); strings.HasPrefix(lower, "x-ms-") {
-			lines = append(lines, lower+":"+r.Header.Get(name))
-		}
-	}
-	lines = append(lines, "/"+l.account+r.URL.EscapedPath())
-	query := r.URL.Query()
-	for _, name := range slices.Sorted(maps.Keys(query)) {
-		lines = append(lines, name+":"+strings.Join(query[name], ","))
-	}
-	code := hmac.New(sha256.New, secret)
-	_, _ = code.Write([]byte(strings.Join(lines, "\n"))) // Never fails.
-	r.Header.Set("Authorization", "SharedKey "+l.account+":"+base64.StdEncoding.EncodeToString(code.Sum(nil)))
-	return nil
+	return i.credential.GetToken(ctx, o)
 }
 
-// source is where tokens come from, each of which is used until shortly before it expires.
-func (l *azureLogin) source() oauth2.TokenSource {
-	l.mutex.Lock()
-	defer l.mutex.Unlock()
-	if l.tokens == nil {
-		l.tokens = oauth2.ReuseTokenSource(nil, workloadIdentity{l.client})
+// Do implements policy.Transporter.
+func (i *azureIdentity) Do(r *http.Request) (*http.Response, error) {
+	response, err := i.client.Do(r) //nolint:gosec // The pod's environment names the authority host.
+	if err == nil {
+		// Buffer the body here, so that a truncated response counts as a transport error.
+		_, err = runtime.Payload(response)
 	}
-	return l.tokens
-}
-
-// workloadIdentity exchanges the token of the pod's service account for one of Azure.
-// https://learn.microsoft.com/entra/identity-platform/v2-oauth2-client-creds-grant-flow
-type workloadIdentity struct{ client *http.Client }
-
-// Token reads the pod's token each time: it changes.
-func (w workloadIdentity) Token() (*oauth2.Token, error) {
-	file, client, tenant := os.Getenv("AZURE_FEDERATED_TOKEN_FILE"), os.Getenv("AZURE_CLIENT_ID"), os.Getenv("AZURE_TENANT_ID")
-	if file == "" || client == "" || tenant == "" {
-		return nil, &credentialsError{errors.New("no credentials are given, and the environment has no workload identity: " +
-			"AZURE_FEDERATED_TOKEN_FILE, AZURE_CLIENT_ID and AZURE_TENANT_ID have to be set")}
-	}
-	assertion, err := os.ReadFile(file) //nolint:gosec // The environment is whoever runs the agent.
 	if err != nil {
-		return nil, &credentialsError{err}
+		i.transportErr.Store(&err)
+		return nil, err
 	}
-	authority := strings.TrimRight(cmp.Or(os.Getenv("AZURE_AUTHORITY_HOST"), "https://login.microsoftonline.com"), "/")
-	exchange := clientcredentials.Config{
-		ClientID: client, TokenURL: authority + "/" + url.PathEscape(tenant) + "/oauth2/v2.0/token", AuthStyle: oauth2.AuthStyleInParams,
-		Scopes: []string{"https://storage.azure.com/.default"},
-		EndpointParams: url.Values{
-			"client_assertion_type": {"urn:ietf:params:oauth:client-assertion-type:jwt-bearer"},
-			"client_assertion":      {strings.TrimSpace(string(assertion))},
-		},
-	}
-	return exchange.Token(context.WithValue(context.Background(), oauth2.HTTPClient, w.client))
+	return response, nil
 }

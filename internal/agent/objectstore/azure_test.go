@@ -2,11 +2,13 @@ package objectstore_test
 
 import (
 	"bytes"
+	"crypto/tls"
 	"encoding/base64"
 	"encoding/json"
 	"errors"
 	"io"
 	"net/http"
+	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"slices"
@@ -63,7 +65,7 @@ func TestAzureWithHTTPS(t *testing.T) {
 			return newAzure(t, task.Azure{Endpoint: server.URL}, ca)
 		})
 	})
-	t.Run("a workload identity", func(t *testing.T) { azureWorkloadIdentity(t, server, ca) })
+	t.Run("a workload identity", func(t *testing.T) { azureWorkloadIdentity(t, server, file, key, ca) })
 }
 
 // A fault that passes is not noticed; one that stays is an error and leaves nothing.
@@ -131,7 +133,8 @@ func azureCredentialsFromFiles(t *testing.T, server *storetest.Gateway) {
 }
 
 // The pod's token is exchanged for one that the store takes.
-func azureWorkloadIdentity(t *testing.T, server *storetest.Gateway, ca []byte) {
+func azureWorkloadIdentity(t *testing.T, server *storetest.Gateway, certFile, keyFile string, ca []byte) {
+	objectstore.Hurry(t)
 	claims, err := json.Marshal(map[string]any{
 		"aud": "https://storage.azure.com", "iss": "https://sts.windows.net/tenant/", "iat": time.Now().Unix() - 60, "nbf": time.Now().Unix() - 60, "exp": time.Now().Unix() + 3600,
 	})
@@ -140,10 +143,26 @@ func azureWorkloadIdentity(t *testing.T, server *storetest.Gateway, ca []byte) {
 	}
 	token := base64.RawURLEncoding.EncodeToString([]byte(`{"alg":"RS256","typ":"JWT"}`)) + "." + base64.RawURLEncoding.EncodeToString(claims) + ".c2lnbmF0dXJl"
 	exchanges := 0
-	authority := serverOf(t, func(w http.ResponseWriter, r *http.Request) {
+	var failures []int
+	authority := httptest.NewUnstartedServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if strings.HasSuffix(r.URL.Path, "/.well-known/openid-configuration") {
+			tenant := "https://" + r.Host + "/tenant"
+			_, _ = io.WriteString(w, `{"issuer": "`+tenant+`/v2.0", "token_endpoint": "`+tenant+`/oauth2/v2.0/token",
+				"authorization_endpoint": "`+tenant+`/oauth2/v2.0/authorize"}`)
+			return
+		}
+		if len(failures) > 0 {
+			w.WriteHeader(failures[0])
+			failures = failures[1:]
+			_, _ = io.WriteString(w, `{"error": "invalid_client", "error_description": "AADSTS70021"}`)
+			return
+		}
+		if !slices.Contains(strings.Fields(r.FormValue("scope")), "https://storage.azure.com/.default") {
+			t.Errorf("the scope is %q", r.FormValue("scope"))
+		}
 		exchanges++
 		for name, want := range map[string]string{
-			"grant_type": "client_credentials", "client_id": "the client", "client_assertion": "of the pod", "scope": "https://storage.azure.com/.default",
+			"grant_type": "client_credentials", "client_id": "the client", "client_assertion": "of the pod",
 			"client_assertion_type": "urn:ietf:params:oauth:client-assertion-type:jwt-bearer",
 		} {
 			if got := r.FormValue(name); got != want || r.URL.Path != "/tenant/oauth2/v2.0/token" {
@@ -151,7 +170,18 @@ func azureWorkloadIdentity(t *testing.T, server *storetest.Gateway, ca []byte) {
 			}
 		}
 		answerToken(w, token)
-	})
+	}))
+	pair, err := tls.LoadX509KeyPair(certFile, keyFile)
+	if err != nil {
+		t.Fatal(err)
+	}
+	authority.TLS = &tls.Config{Certificates: []tls.Certificate{pair}}
+	authority.StartTLS()
+	t.Cleanup(authority.Close)
+	t.Setenv("AZURE_AUTHORITY_HOST", authority.URL+"/")
+	// Region detection would query the instance metadata service.
+	t.Setenv("AZURE_REGIONAL_AUTHORITY_NAME", "")
+	t.Setenv("MSAL_FORCE_REGION", "")
 	o := task.Azure{Endpoint: server.URL, Account: storetest.AzureAccount, Container: storetest.Bucket}
 	s, err := objectstore.NewAzure(o, objectstore.Access{CA: ca})
 	if err != nil {
@@ -167,11 +197,15 @@ func azureWorkloadIdentity(t *testing.T, server *storetest.Gateway, ca []byte) {
 	t.Setenv("AZURE_FEDERATED_TOKEN_FILE", pod)
 	t.Setenv("AZURE_CLIENT_ID", "the client")
 	t.Setenv("AZURE_TENANT_ID", "tenant")
-	t.Setenv("AZURE_AUTHORITY_HOST", authority+"/")
-	if _, err := s.List(t.Context(), ""); !errors.Is(err, os.ErrNotExist) {
+	if _, err := s.List(t.Context(), ""); err == nil || !strings.Contains(err.Error(), pod+": no such file") || strings.Contains(err.Error(), "attempts") {
 		t.Errorf("without the pod's token: %v", err)
 	}
-	write(t, pod, "of the pod\n")
+	write(t, pod, "of the pod")
+	// A rejected identity is a final error. An outage of the authority is retried.
+	failures = []int{http.StatusBadRequest, http.StatusServiceUnavailable}
+	if _, err := s.List(t.Context(), ""); err == nil || !strings.Contains(err.Error(), "AADSTS70021") || len(failures) != 1 {
+		t.Errorf("with a rejected identity: %v", err)
+	}
 	put(t, s, "a", "b")
 	if content := get(t, s, "a"); content != "b" || exchanges != 1 {
 		t.Errorf("it is %q after %d exchanges", content, exchanges)
@@ -189,7 +223,10 @@ func TestAzureUploadSaysItsConditions(t *testing.T) {
 		if r.Header.Get("X-Ms-Encryption-Scope") == "backups" {
 			scopes++
 		}
-		if r.Header.Get("Content-Md5") != "" {
+		if versions := r.Header.Values("X-Ms-Version"); !slices.Equal(versions, []string{"2023-11-03"}) {
+			t.Errorf("the API version is %v", versions)
+		}
+		if r.URL.Query().Get("comp") == "block" && r.Header.Get("Content-Md5") != "" {
 			sums++
 		}
 		if r.URL.Query().Get("comp") == "blocklist" {
@@ -198,7 +235,7 @@ func TestAzureUploadSaysItsConditions(t *testing.T) {
 		w.WriteHeader(http.StatusCreated)
 	})
 	put(t, newAzure(t, task.Azure{Endpoint: server, EncryptionScope: "backups"}, nil), "a", "b")
-	if scopes != 2 || sums != 2 || condition != "*" {
+	if scopes != 2 || sums != 1 || condition != "*" {
 		t.Errorf("of two requests %d have the scope and %d a checksum; the condition is %q", scopes, sums, condition)
 	}
 }

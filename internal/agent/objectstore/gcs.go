@@ -3,7 +3,6 @@ package objectstore
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -14,14 +13,18 @@ import (
 	"sync/atomic"
 	"time"
 
+	"google.golang.org/api/googleapi"
+	"google.golang.org/api/option"
+	"google.golang.org/api/storage/v1"
+
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // GCS keeps objects in a bucket of Google Cloud Storage.
 type GCS struct {
-	rest     *rest
-	endpoint *url.URL
-	options  task.GCS
+	transport *gcsTransport
+	objects   *storage.ObjectsService
+	options   task.GCS
 	// found is whether the bucket is known to be there.
 	found atomic.Bool
 }
@@ -45,45 +48,72 @@ func NewGCS(o task.GCS, access Access) (*GCS, error) {
 		return nil, err
 	}
 	login := &googleLogin{folder: access.CredentialsFolder, provider: o.WorkloadIdentityProvider, token: access.TokenFile, client: identify}
-	return &GCS{rest: &rest{server: server, client: newClient(server), authorize: login.authorize, explain: explainGCS}, endpoint: endpoint, options: o}, nil
+	server.uploadsByPost = true
+	g := &GCS{transport: &gcsTransport{server: server, login: login, endpoint: endpoint}, options: o}
+	if g.objects, err = g.newService(context.Background(), g.transport); err != nil {
+		return nil, err
+	}
+	return g, nil
 }
 
-func explainGCS(_ http.Header, body []byte) (code, message string) {
-	var answer struct {
-		Error struct {
-			Message string `json:"message"`
-			Errors  []struct {
-				Reason string `json:"reason"`
-			} `json:"errors"`
-		} `json:"error"`
+func (g *GCS) newService(ctx context.Context, transport http.RoundTripper) (*storage.ObjectsService, error) {
+	service, err := storage.NewService(ctx,
+		option.WithHTTPClient(newClient(transport)), option.WithEndpoint(g.transport.endpoint.String()+"/storage/v1/"))
+	if err != nil {
+		return nil, err
 	}
-	if json.Unmarshal(body, &answer) != nil {
-		// Contents are asked for by requests whose errors are plain text.
-		return "", string(body[:min(len(body), 200)])
+	return service.Objects, nil
+}
+
+// gcsTransport authenticates requests and sends them to the configured endpoint.
+type gcsTransport struct {
+	server   *server
+	login    *googleLogin
+	endpoint *url.URL
+}
+
+func (t *gcsTransport) RoundTrip(r *http.Request) (*http.Response, error) {
+	r = r.Clone(r.Context())
+	// An upload session URL may name a host that is unreachable from here and must not receive the token.
+	r.URL.Scheme, r.URL.Host, r.Host = t.endpoint.Scheme, t.endpoint.Host, ""
+	if err := t.login.authorize(r); err != nil {
+		if r.Body != nil {
+			_ = r.Body.Close()
+		}
+		return nil, fmt.Errorf("the login to the store: %w", err)
 	}
-	if len(answer.Error.Errors) > 0 {
-		code = answer.Error.Errors[0].Reason
+	return t.server.send(r, func(response *http.Response) (code, message string) {
+		failure := &googleapi.Error{}
+		if errors.As(googleapi.CheckResponse(response), &failure) && len(failure.Errors) > 0 {
+			code = failure.Errors[0].Reason
+		}
+		// Downloads report errors as plain text.
+		return code, cmp.Or(failure.Message, failure.Body[:min(len(failure.Body), 200)])
+	})
+}
+
+// withoutURL removes the URL from an http.Client error, because an upload session URL grants write access.
+func withoutURL(err error) error {
+	if failed, ok := errors.AsType[*url.Error](err); ok {
+		return failed.Err
 	}
-	return code, answer.Error.Message
+	return err
+}
+
+// gcsCall runs a call of the generated client with retries.
+func gcsCall[T any](ctx context.Context, g *GCS, call func(...googleapi.CallOption) (T, error)) (result T, err error) {
+	err = g.transport.server.do(ctx, func() error {
+		result, err = call()
+		return withoutURL(err)
+	})
+	return result, err
 }
 
 func (g *GCS) String() string {
 	return "bucket " + path.Join(g.options.Bucket, g.options.Prefix) + " at " + g.options.Endpoint
 }
 
-// objects is the URL of all objects of the bucket below base, or with a name that of one.
-func (g *GCS) objects(base, name string, query url.Values) *url.URL {
-	u := *g.endpoint
-	u.Path = base + "/b/" + g.options.Bucket + "/o"
-	u.RawPath = base + "/b/" + url.PathEscape(g.options.Bucket) + "/o"
-	if name != "" {
-		key := path.Join(g.options.Prefix, name)
-		u.Path += "/" + key
-		u.RawPath += "/" + url.PathEscape(key)
-	}
-	u.RawQuery = query.Encode()
-	return &u
-}
+func (g *GCS) key(name string) string { return path.Join(g.options.Prefix, name) }
 
 // Put implements Store. The server makes the object visible when the upload is finished, under the condition that the name
 // is free. An upload that failed is canceled.
@@ -99,15 +129,18 @@ func (g *GCS) Get(ctx context.Context, name string, offset int64) (io.ReadCloser
 	if err := checkName(name); err != nil {
 		return nil, err
 	}
-	body, err := g.rest.read(ctx, g, name, offset, request{method: http.MethodGet, url: g.objects("/storage/v1", name, url.Values{"alt": {"media"}})})
+	call := g.objects.Get(g.options.Bucket, g.key(name)).Context(ctx)
+	if offset > 0 {
+		call.Header().Set("Range", fmt.Sprintf("bytes=%d-", offset))
+	}
+	body, err := readFrom(ctx, g, name, offset, func() (io.ReadCloser, bool, error) {
+		response, err := gcsCall(ctx, g, call.Download) //nolint:bodyclose // The caller closes it.
+		if err != nil {
+			return nil, false, err
+		}
+		return response.Body, response.StatusCode == http.StatusPartialContent, nil
+	})
 	return body, g.failed("reading", name, g.notFound(ctx, err))
-}
-
-// gcsObject is what the server tells about an object.
-type gcsObject struct {
-	Name    string    `json:"name"`
-	Size    int64     `json:"size,string"`
-	Updated time.Time `json:"updated"`
 }
 
 // Stat implements Store.
@@ -115,15 +148,20 @@ func (g *GCS) Stat(ctx context.Context, name string) (Object, error) {
 	if err := checkName(name); err != nil {
 		return Object{}, err
 	}
-	var told gcsObject
-	body, err := g.rest.ask(ctx, request{method: http.MethodGet, url: g.objects("/storage/v1", name, url.Values{"fields": {"name,size,updated"}})})
-	if err == nil {
-		err = json.Unmarshal(body, &told)
-	}
+	stored, err := gcsCall(ctx, g, g.objects.Get(g.options.Bucket, g.key(name)).Fields("name,size,updated").Context(ctx).Do)
 	if err != nil {
 		return Object{}, g.failed("looking for", name, g.notFound(ctx, err))
 	}
-	return Object{Name: name, Size: told.Size, Modified: told.Updated}, nil
+	object, err := gcsObject(name, stored)
+	return object, g.failed("looking for", name, err)
+}
+
+func gcsObject(name string, stored *storage.Object) (object Object, err error) {
+	object = Object{Name: name, Size: int64(stored.Size)} //nolint:gosec // Objects are at most 5 TiB.
+	if stored.Updated != "" {
+		object.Modified, err = time.Parse(time.RFC3339, stored.Updated)
+	}
+	return object, err
 }
 
 // List implements Store.
@@ -132,30 +170,27 @@ func (g *GCS) List(ctx context.Context, prefix string) ([]Object, error) {
 	if root != "" {
 		root += "/"
 	}
-	query := url.Values{"prefix": {root + prefix}, "fields": {"nextPageToken,items(name,size,updated)"}}
+	call := g.objects.List(g.options.Bucket).Prefix(root + prefix).Fields("nextPageToken,items(name,size,updated)").Context(ctx)
 	var all []Object
 	for {
-		var page struct {
-			NextPageToken string      `json:"nextPageToken"`
-			Items         []gcsObject `json:"items"`
-		}
-		body, err := g.rest.ask(ctx, request{method: http.MethodGet, url: g.objects("/storage/v1", "", query)})
-		if err == nil {
-			err = json.Unmarshal(body, &page)
-		}
+		page, err := gcsCall(ctx, g, call.Do)
 		if err != nil {
 			// A bucket that is not there is no empty list.
 			return nil, fmt.Errorf("listing %q in %s: %w", prefix, g, err)
 		}
-		for _, told := range page.Items {
-			if name := strings.TrimPrefix(told.Name, root); checkName(name) == nil {
-				all = append(all, Object{Name: name, Size: told.Size, Modified: told.Updated})
+		for _, item := range page.Items {
+			object, err := gcsObject(strings.TrimPrefix(item.Name, root), item)
+			if err != nil {
+				return nil, g.failed("listing", prefix, err)
+			}
+			if checkName(object.Name) == nil {
+				all = append(all, object)
 			}
 		}
 		if page.NextPageToken == "" {
 			return all, nil
 		}
-		query.Set("pageToken", page.NextPageToken)
+		call.PageToken(page.NextPageToken)
 	}
 }
 
@@ -164,7 +199,8 @@ func (g *GCS) Delete(ctx context.Context, name string) error {
 	if err := checkName(name); err != nil {
 		return err
 	}
-	_, err := g.rest.ask(ctx, request{method: http.MethodDelete, url: g.objects("/storage/v1", name, nil)})
+	call := g.objects.Delete(g.options.Bucket, g.key(name)).Context(ctx)
+	err := g.transport.server.do(ctx, func() error { return withoutURL(call.Do()) })
 	if err = g.failed("deleting", name, g.notFound(ctx, err)); errors.Is(err, ErrNotFound) {
 		return nil
 	}
@@ -173,18 +209,16 @@ func (g *GCS) Delete(ctx context.Context, name string) error {
 
 // notFound tells an object that is not there from a bucket that is not: the server says the same of both, but for the words.
 func (g *GCS) notFound(ctx context.Context, err error) error {
-	var refused *refusal
-	if !errors.As(err, &refused) || refused.status != http.StatusNotFound {
+	if !hasStatus(err, http.StatusNotFound) {
 		return err
 	}
 	if !g.found.Load() {
-		query := url.Values{"maxResults": {"1"}, "fields": {"kind"}}
-		if _, missing := g.rest.ask(ctx, request{method: http.MethodGet, url: g.objects("/storage/v1", "", query)}); missing != nil {
+		if _, missing := gcsCall(ctx, g, g.objects.List(g.options.Bucket).MaxResults(1).Fields("kind").Context(ctx).Do); missing != nil {
 			return missing
 		}
 		g.found.Store(true)
 	}
-	return fmt.Errorf("%w (%w)", ErrNotFound, refused)
+	return fmt.Errorf("%w (%w)", ErrNotFound, err)
 }
 
 func (g *GCS) failed(doing, name string, err error) error {

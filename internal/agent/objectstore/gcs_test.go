@@ -99,21 +99,21 @@ func TestGCSUploadWithFaults(t *testing.T) {
 	server := storetest.NewResumable(t, storetest.StartGCS(t, "", ""))
 	proxy := storetest.NewProxy(t, &server.Gateway)
 	s := newGCS(t, task.GCS{Endpoint: proxy.URL}, nil)
-	begins := func(r *http.Request) bool { return r.Method == http.MethodPost }
+	begins := func(r *http.Request) bool { return r.Method == http.MethodPost && !r.URL.Query().Has("upload_id") }
 	sends := func(extent string) func(*http.Request) bool {
 		return func(r *http.Request) bool {
-			return r.Method == http.MethodPut && r.Header.Get("Content-Range") == extent
+			return r.Method == http.MethodPost && r.Header.Get("Content-Range") == extent
 		}
 	}
 	first, last := sends(fmt.Sprintf("bytes 0-%d/*", part-1)), sends(fmt.Sprintf("bytes %d-%d/%d", part, part+999, part+1000))
-	either := func(r *http.Request) bool { return first(r) || last(r) || sends("bytes */*")(r) }
+	either := func(r *http.Request) bool { return first(r) || last(r) }
 	uploadWithFaults(t, s, proxy, server.Open, map[string]faultCase{
 		"the upload cannot begin for now":      {begins, storetest.Fault{Status: 503}, true},
 		"it may not begin":                     {begins, storetest.Fault{Status: 403, Code: "forbidden"}, false},
 		"the server is away when it begins":    {begins, storetest.Fault{CutRequest: 1}, true},
 		"a chunk fails for now":                {first, storetest.Fault{Status: 500}, true},
 		"the connection is cut within a chunk": {first, storetest.Fault{CutRequest: 1 << 20}, true},
-		"the server has the begin of a chunk":  {first, storetest.Fault{PassRequest: 5 << 20}, true},
+		"the server has the begin of a chunk":  {first, storetest.Fault{PassRequest: 1 << 20}, true},
 		"the answer to a chunk is lost":        {first, storetest.Fault{LoseAnswer: true}, true},
 		"the connection is cut within the end": {last, storetest.Fault{CutRequest: 500}, true},
 		"the answer to the end is lost":        {last, storetest.Fault{LoseAnswer: true}, true},
@@ -125,6 +125,36 @@ func TestGCSUploadWithFaults(t *testing.T) {
 		"a chunk is slow":                      {first, storetest.Fault{Delay: 300 * time.Millisecond}, true},
 		"no attempt gets through":              {either, storetest.Fault{Status: 503}, false},
 	})
+}
+
+// An object smaller than a chunk is uploaded in one request, so a retry can find the object of an earlier attempt.
+func TestGCSUpload_RetriesSmallObject(t *testing.T) {
+	objectstore.Hurry(t)
+	proxy := storetest.NewProxy(t, storetest.StartGCS(t, "", ""))
+	s := newGCS(t, task.GCS{Endpoint: proxy.URL}, nil)
+	for i, fault := range []storetest.Fault{{Status: 503}, {CutRequest: 10}, {LoseAnswer: true}, {CutResponse: 10}} {
+		proxy.Tell(func(r *http.Request) storetest.Fault {
+			if r.Method != http.MethodPost || proxy.Faulted > 0 {
+				return storetest.Fault{}
+			}
+			return fault
+		})
+		name := fmt.Sprint("small/", i)
+		put(t, s, name, "content")
+		if content := get(t, s, name); content != "content" || proxy.Faults() != 1 {
+			t.Errorf("%+v: got %q after %d faults", fault, content, proxy.Faults())
+		}
+	}
+}
+
+func TestGCSUpload_ResendsPartlyStoredChunk(t *testing.T) {
+	objectstore.Hurry(t)
+	server := storetest.NewResumable(t, storetest.StartGCS(t, "", ""))
+	server.TruncateNextChunk()
+	s, content := newGCS(t, task.GCS{Endpoint: server.URL}, nil), string(sample(part+1))
+	if put(t, s, "a", content); get(t, s, "a") != content {
+		t.Error("the stored object differs from the upload")
+	}
 }
 
 func TestGCSRequestsWithFaults(t *testing.T) {
@@ -160,11 +190,13 @@ func TestGCSWithACustomCA(t *testing.T) {
 // The first request of an upload decides how the server stores the object, and whether it may take a name.
 func TestGCSUploadBeginsWithItsConditions(t *testing.T) {
 	var begun *http.Request
+	var body strings.Builder
 	server := serverOf(t, func(w http.ResponseWriter, r *http.Request) {
 		switch r.Method {
 		case http.MethodPost:
 			begun = r
-			w.Header().Set("Location", "/upload?upload_id=1")
+			_, _ = io.Copy(&body, r.Body)
+			_, _ = io.WriteString(w, `{}`)
 		case http.MethodGet:
 			if strings.HasSuffix(r.URL.Path, "/o") {
 				_, _ = io.WriteString(w, `{}`)
@@ -178,6 +210,9 @@ func TestGCSUploadBeginsWithItsConditions(t *testing.T) {
 		if got := begun.URL.Query().Get(name); got != want {
 			t.Errorf("%s is %q, not %q", name, got, want)
 		}
+	}
+	if !strings.Contains(body.String(), `"crc32c":"0oCwxA=="`) {
+		t.Errorf("the upload has no checksum: %s", &body)
 	}
 	if login := begun.Header.Get("Authorization"); login != "Bearer token" {
 		t.Errorf("the login is %q", login)

@@ -13,6 +13,8 @@ import (
 	"net/http"
 	"net/url"
 	"slices"
+	"strconv"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -44,6 +46,8 @@ type server struct {
 	transport http.RoundTripper
 	// answered is whether it ever has. Until then its address may be wrong, and somebody waits to hear that.
 	answered atomic.Bool
+	// uploadsByPost applies the stall timeout to POST requests too, because they carry object data.
+	uploadsByPost bool
 }
 
 // do makes a request until it succeeds, or another attempt is in vain.
@@ -57,6 +61,50 @@ func (s *server) do(ctx context.Context, request func() error) error {
 			return err
 		}
 	}
+}
+
+// refusal is an error that a server answered with.
+type refusal struct {
+	status        int
+	code, message string
+	pause         time.Duration
+}
+
+func (r *refusal) Error() string {
+	answer := fmt.Sprintf("the server answers %d %s", r.status, http.StatusText(r.status))
+	if said := strings.TrimSpace(r.code + " " + strings.Join(strings.Fields(r.message), " ")); said != "" {
+		answer += ": " + said
+	}
+	return answer
+}
+
+// denies is whether a server's answer is that the login is unknown, or may not do this.
+func denies(status int) bool {
+	return status == http.StatusUnauthorized || status == http.StatusForbidden
+}
+
+// hasStatus reports whether err is an error response with one of the HTTP status codes.
+func hasStatus(err error, statuses ...int) bool {
+	var refused *refusal
+	return errors.As(err, &refused) && slices.Contains(statuses, refused.status)
+}
+
+// send sends one request of the Azure or Google client. It returns redirects and error responses as a refusal, so
+// that retries and error classification are the same for both. parse extracts the store's error code and message.
+func (s *server) send(r *http.Request, parse func(*http.Response) (code, message string)) (*http.Response, error) {
+	response, err := s.RoundTrip(r)
+	if err != nil || response.StatusCode < http.StatusMultipleChoices {
+		return response, err
+	}
+	defer response.Body.Close()
+	limited := *response
+	limited.Body = io.NopCloser(io.LimitReader(response.Body, 64<<10))
+	refused := &refusal{status: response.StatusCode}
+	refused.code, refused.message = parse(&limited)
+	if seconds, err := strconv.Atoi(response.Header.Get("Retry-After")); err == nil {
+		refused.pause = time.Duration(seconds) * time.Second
+	}
+	return nil, refused
 }
 
 // outlast is a context that ends some time after another one, for a request whose answer says what has to be cleaned up.
@@ -153,7 +201,7 @@ var errStalled = errors.New("the server stays silent")
 // RoundTrip implements http.RoundTripper. It ends requests on which nothing moves.
 func (s *server) RoundTrip(r *http.Request) (*http.Response, error) {
 	limit := limits.stall
-	if r.Method == http.MethodPost {
+	if r.Method == http.MethodPost && !s.uploadsByPost {
 		limit = limits.assembly
 	}
 	ctx, cancel := context.WithCancelCause(r.Context())

@@ -11,6 +11,8 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net/http"
+	"net/url"
 	"strings"
 	"time"
 
@@ -98,6 +100,27 @@ func checkName(name string) error {
 	return nil
 }
 
+// parseEndpoint reads the URL of a server, which has a path for some stores only.
+func parseEndpoint(store, endpoint, example string, path bool) (*url.URL, error) {
+	parsed, err := url.Parse(endpoint)
+	if err != nil || parsed.Host == "" || (parsed.Scheme != "https" && parsed.Scheme != "http") || !path && strings.Trim(parsed.Path, "/") != "" {
+		return nil, fmt.Errorf("the endpoint %q of the %s store is no URL of a server; give one like %s", endpoint, store, example)
+	}
+	return &url.URL{Scheme: parsed.Scheme, Host: parsed.Host, Path: strings.TrimRight(parsed.Path, "/")}, nil
+}
+
+// parsePrefix reads what comes before the names of all objects.
+func parsePrefix(store, prefix string) (string, error) {
+	prefix = strings.Trim(prefix, "/")
+	if prefix == "" {
+		return "", nil
+	}
+	if err := checkName(prefix); err != nil {
+		return "", fmt.Errorf("the prefix of the %s store: %w", store, err)
+	}
+	return prefix, nil
+}
+
 // content reads what is to be stored, and remembers why that failed. Only a bare io.EOF is its end: io.ErrUnexpectedEOF,
 // which some take for the end of a last, short block, is that of a broken source.
 type content struct {
@@ -164,4 +187,23 @@ func putNew(ctx context.Context, s Store, name string, from io.Reader, write fun
 	}
 	source := &content{ctx: ctx, from: from}
 	return source.failure(write(source))
+}
+
+// readFrom downloads an object from an offset. download reports whether the response is a byte range.
+func readFrom(ctx context.Context, s Store, name string, offset int64, download func() (io.ReadCloser, bool, error)) (io.ReadCloser, error) {
+	body, ranged, err := download()
+	if hasStatus(err, http.StatusRequestedRangeNotSatisfiable) {
+		// Servers reject a range that starts at the end of the object.
+		if object, failed := s.Stat(ctx, name); failed == nil && object.Size == offset {
+			return http.NoBody, nil
+		}
+	}
+	if err != nil {
+		return nil, err
+	}
+	if offset > 0 && !ranged {
+		_ = body.Close()
+		return nil, fmt.Errorf("the server ignored the range from byte %d: it returned 200 OK instead of 206", offset)
+	}
+	return body, nil
 }
