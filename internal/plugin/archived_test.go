@@ -101,7 +101,7 @@ func TestRestoreOfAMoment(t *testing.T) {
 	} {
 		for _, mayList := range []bool{true, false} {
 			k := archivedCluster(t, mayList)
-			said, err := run(t, k, "restore demo --as undo "+arguments)
+			said, err := run(t, k, "restore demo --name undo "+arguments)
 			restore := &v1alpha1.EtcdRestore{}
 			if err := errors.Join(err, k.Get(t.Context(), client.ObjectKey{Namespace: "default", Name: "undo"}, restore)); err != nil {
 				t.Fatalf("%s: %v", arguments, err)

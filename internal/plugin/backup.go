@@ -23,7 +23,7 @@ func backupCommand(access *access) *cobra.Command {
 		Use:               "backup CLUSTER",
 		Short:             "Backs a cluster up",
 		Long:              "Makes an EtcdBackup: the operator backs the cluster up to the store of its spec.backup, and restores the backup on trial.",
-		Example:           "  kubectl etcd backup demo --wait\n  kubectl etcd backup demo --as before-the-upgrade",
+		Example:           "  kubectl etcd backup demo --wait\n  kubectl etcd backup demo --name before-the-upgrade",
 		Args:              cobra.ExactArgs(1),
 		ValidArgsFunction: completeCluster(access),
 		RunE: onCluster(access, func(ctx context.Context, k *kube, cluster *v1alpha1.EtcdCluster, out io.Writer) error {
@@ -45,7 +45,7 @@ func backupCommand(access *access) *cobra.Command {
 			return k.follow(ctx, backup, "etcdbackup/"+backup.Name, timeout, out, func() step { return stepOfBackup(backup) })
 		}),
 	}
-	command.Flags().StringVar(&name, "as", "", "the name of the EtcdBackup, instead of the cluster's with some letters after it")
+	nameFlag(command, &name, "Name of the EtcdBackup. Defaults to the cluster's name with a random suffix")
 	command.Flags().BoolVar(&wait, "wait", false, "wait until it is stored and was restored on trial")
 	command.Flags().DurationVar(&timeout, "timeout", time.Hour, "how long to wait")
 	return command
@@ -80,4 +80,15 @@ func describePhase(phase, message string) string {
 		return cmp.Or(phase, "waiting for the operator")
 	}
 	return phase + ", " + message
+}
+
+// nameFlag adds --name to a command that creates an object. In these commands --as has always been that name, so it does not impersonate.
+func nameFlag(command *cobra.Command, name *string, usage string) {
+	flags := command.Flags()
+	flags.StringVar(name, "name", "", usage)
+	flags.StringVar(name, "as", "", usage)
+	if err := flags.MarkDeprecated("as", "use --name. In this command it sets the name and does not impersonate; to impersonate, use --as-user"); err != nil {
+		panic(err) // The flag is defined above.
+	}
+	command.MarkFlagsMutuallyExclusive("name", "as")
 }

@@ -70,7 +70,7 @@ func TestBackupWaits(t *testing.T) {
 						return err
 					},
 				})
-				said, err := run(t, k, "backup demo --as b --wait --timeout 1500ms")
+				said, err := run(t, k, "backup demo --name b --wait --timeout 1500ms")
 				if want := "etcdbackup/b created\netcdbackup/b: Running, of the copy\n" + end.printed; said != want {
 					t.Errorf("%s\nwant %s", said, want)
 				}

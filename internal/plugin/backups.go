@@ -267,10 +267,10 @@ func adoptCommand(access *access) *cobra.Command {
 	var recipients []string
 	var wait bool
 	command := &cobra.Command{
-		Use:     "adopt PATH --as NAME (--cluster NAME | --store FILE)",
+		Use:     "adopt PATH --name NAME (--cluster NAME | --store FILE)",
 		Short:   "Makes an EtcdBackup that stands for what is in a store, by its path in the list",
 		Long:    "Makes an EtcdBackup that stands for a backup in a store. The operator restores it on trial, and you can restore it. If you delete the EtcdBackup, the backup stays in the store. With --etcd-version the path is that of a file of etcdctl snapshot save, of which a backup is made.",
-		Example: "  kubectl etcd backups adopt default/demo/1b4e28ba-2fa1-11d2-883f-0016d3cca427/demo-260301-0315-0d8f7a6b5c4d --as last --store store.yaml --wait\n  kubectl etcd backups adopt old/snapshot.db.gz --etcd-version 3.5.21 --as old --store store.yaml --wait",
+		Example: "  kubectl etcd backups adopt default/demo/1b4e28ba-2fa1-11d2-883f-0016d3cca427/demo-260301-0315-0d8f7a6b5c4d --name last --store store.yaml --wait\n  kubectl etcd backups adopt old/snapshot.db.gz --etcd-version 3.5.21 --name old --store store.yaml --wait",
 		Args:    cobra.ExactArgs(1),
 		RunE: func(command *cobra.Command, args []string) error {
 			ctx, cancel := context.WithTimeoutCause(command.Context(), from.timeout, fmt.Errorf("--timeout of %s is over", from.timeout))
@@ -298,15 +298,13 @@ func adoptCommand(access *access) *cobra.Command {
 		},
 	}
 	from.flags(command)
-	command.Flags().StringVar(&name, "as", "", "the name of the EtcdBackup")
+	nameFlag(command, &name, "Name of the EtcdBackup")
 	command.Flags().StringVar(&version, "etcd-version", "", "the version of the etcd that a file was made of, such as 3.5.21")
 	command.Flags().StringVar(&identity, "identity-secret", "", "a Secret with identity.txt, a private key of age, if the backup is encrypted")
 	command.Flags().StringSliceVar(&recipients, "recipients", nil, "the public keys of age that it is encrypted for, of which the Secret has a private one")
 	command.MarkFlagsRequiredTogether("identity-secret", "recipients")
 	command.Flags().BoolVar(&wait, "wait", false, "wait until it was tried out")
-	if err := command.MarkFlagRequired("as"); err != nil {
-		panic(err) // It was defined above.
-	}
+	command.MarkFlagsOneRequired("name", "as")
 	return command
 }
 

@@ -141,9 +141,9 @@ func TestRefusedCommands(t *testing.T) {
 		"stats":                              "status",
 		"backups list --store " + file:       `is to have what spec.backup.store of an EtcdCluster has`,
 		"backups list --store nowhere":       "no such file",
-		"backups adopt --as a --cluster b":   "it is used as kubectl etcd backups adopt PATH",
-		"backups adopt a/b/c/d --cluster b":  `required flag(s) "as"`,
-		"backups adopt a/b/c/d --as e --cluster b --identity-secret f":        "must all be set",
+		"backups adopt --name a --cluster b": "it is used as kubectl etcd backups adopt PATH",
+		"backups adopt a/b/c/d --cluster b":  "[name as] is required",
+		"backups adopt a/b/c/d --name e --cluster b --identity-secret f":      "must all be set",
 		"backups list --cluster a --context b":                                `context "b" does not exist`,
 		"backups list --cluster a --timeout 10s":                              "connection refused",
 		"backups list extra --cluster a":                                      "it is used as kubectl etcd backups list",
@@ -204,7 +204,7 @@ func TestWaitingForATrial(t *testing.T) {
 					return under.Get(ctx, name, into, options...)
 				},
 			})
-			said, err := run(t, k, "backups adopt default/demo/1b4e/last --as last --cluster demo --wait")
+			said, err := run(t, k, "backups adopt default/demo/1b4e/last --name last --cluster demo --wait")
 			if err != nil {
 				said = err.Error()
 			}

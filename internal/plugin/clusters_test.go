@@ -55,7 +55,7 @@ func TestNamesAsKubectlPrintsThem(t *testing.T) {
 		"hibernate":                                "it is used as kubectl etcd hibernate CLUSTER; kubectl etcd hibernate --help says more",
 		"replace demo":                             "it is used as kubectl etcd replace CLUSTER MEMBER; ",
 		"status demo main":                         "it is used as kubectl etcd status [CLUSTER]; ",
-		"backups adopt --as a --cluster b":         "it is used as kubectl etcd backups adopt PATH --as NAME (--cluster NAME | --store FILE); ",
+		"backups adopt --name a --cluster b":       "it is used as kubectl etcd backups adopt PATH --name NAME (--cluster NAME | --store FILE); ",
 		"statsu":                                   `unknown command "statsu" for "kubectl etcd": did you mean status?`,
 		"get demo":                                 `unknown command "get" for "kubectl etcd": there is backup, backups, compact, `,
 		"backups lst":                              "did you mean list?",
@@ -96,7 +96,9 @@ users: [{name: a, user: {auth-provider: {name: oidc, config: {client-id: kuberne
 	if err := os.WriteFile(file, []byte(content), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	k, err := (&kubeconfig{file: file}).connect()
+	to := newKubeconfig()
+	to.KubeConfig = &file
+	k, err := to.connect()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -7,10 +7,10 @@ import (
 	"os"
 
 	"github.com/spf13/cobra"
+	"k8s.io/cli-runtime/pkg/genericclioptions"
 	"k8s.io/client-go/kubernetes"
 	_ "k8s.io/client-go/plugin/pkg/client/auth"
 	"k8s.io/client-go/rest"
-	"k8s.io/client-go/tools/clientcmd"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kinds"
@@ -18,12 +18,10 @@ import (
 
 // Command is the plugin. Its flags for reaching Kubernetes are those of kubectl.
 func Command(version string) *cobra.Command {
-	to := &kubeconfig{}
+	to := newKubeconfig()
 	root := command(version, &access{connect: to.connect, version: version})
-	flags := root.PersistentFlags()
-	flags.StringVar(&to.file, "kubeconfig", "", "the file that says how to reach Kubernetes, instead of what kubectl uses")
-	flags.StringVar(&to.overrides.CurrentContext, "context", "", "the context of that file")
-	flags.StringVarP(&to.overrides.Context.Namespace, "namespace", "n", "", "the namespace of the objects, instead of that of the context")
+	to.AddFlags(root.PersistentFlags())
+	root.PersistentFlags().StringVar(to.Impersonate, "as-user", "", "Username to impersonate, like --as. Use it with backup, restore and backups adopt, where --as sets a name")
 	for flag, names := range map[string]cobra.CompletionFunc{"namespace": completeNamespace(&access{connect: to.connect}), "context": to.completeContext} {
 		if err := root.RegisterFlagCompletionFunc(flag, names); err != nil {
 			panic(err) // They were defined above.
@@ -61,10 +59,13 @@ type access struct {
 	version string
 }
 
-// kubeconfig is what the flags say of Kubernetes.
-type kubeconfig struct {
-	file      string
-	overrides clientcmd.ConfigOverrides
+// kubeconfig has kubectl's standard flags.
+type kubeconfig struct{ *genericclioptions.ConfigFlags }
+
+func newKubeconfig() *kubeconfig {
+	flags := genericclioptions.NewConfigFlags(false)
+	flags.CacheDir = nil // The plugin caches nothing.
+	return &kubeconfig{flags}
 }
 
 // kube are the clients of a Kubernetes, and the namespace to work in.
@@ -78,10 +79,7 @@ type kube struct {
 }
 
 func (c *kubeconfig) connect() (*kube, error) {
-	rules := clientcmd.NewDefaultClientConfigLoadingRules()
-	rules.ExplicitPath = c.file
-	loader := clientcmd.NewNonInteractiveDeferredLoadingClientConfig(rules, &c.overrides)
-	config, err := loader.ClientConfig()
+	config, err := c.ToRESTConfig()
 	if err != nil {
 		return nil, fmt.Errorf("how to reach Kubernetes: %w", err)
 	}
@@ -90,7 +88,7 @@ func (c *kubeconfig) connect() (*kube, error) {
 	// Warnings of the webhook and of admission policies are shown to the person who runs the command.
 	config.WarningHandler = rest.NewWarningWriter(os.Stderr, rest.WarningWriterOptions{Deduplicate: true})
 	k := &kube{config: config, notes: os.Stderr}
-	if k.namespace, _, err = loader.Namespace(); err != nil {
+	if k.namespace, _, err = c.ToRawKubeConfigLoader().Namespace(); err != nil {
 		return nil, err
 	}
 	if k.Client, err = client.New(config, client.Options{Scheme: kinds.Scheme()}); err != nil {

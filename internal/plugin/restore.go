@@ -50,7 +50,7 @@ func restoreCommand(access *access) *cobra.Command {
 	flags.target.flags(command)
 	command.Flags().BoolVar(&flags.survivor, "survivor", false, "go on with the data of a member, after the majority is lost")
 	command.Flags().StringVar(&flags.member, "member", "", "the member to go on with, instead of the one that has the latest log")
-	command.Flags().StringVar(&flags.name, "as", "", "the name of the EtcdRestore, instead of the cluster's with some letters after it")
+	nameFlag(command, &flags.name, "Name of the EtcdRestore. Defaults to the cluster's name with a random suffix")
 	command.Flags().BoolVar(&flags.manual, "manual", false, "keep the earlier data until you confirm the restore, or roll it back")
 	command.Flags().BoolVar(&flags.wait, "wait", false, "wait until the cluster has the data")
 	command.Flags().DurationVar(&flags.timeout, "timeout", time.Hour, "how long to wait")

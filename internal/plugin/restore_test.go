@@ -15,7 +15,7 @@ func TestRestore(t *testing.T) {
 	lost := clusterOf("lost", 3)
 	lost.Status.Conditions = []metav1.Condition{{Type: "Available", Status: "False", Reason: "QuorumLost"}}
 	k := kubeWith(t, clusterOf("demo", 3), lost, &v1alpha1.EtcdBackup{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "good"}})
-	said, err := run(t, k, "restore demo --from good --as undo --manual")
+	said, err := run(t, k, "restore demo --from good --name undo --manual")
 	if err != nil || !strings.Contains(said, "etcdrestore/undo created\n") || !strings.Contains(said, "kubectl patch etcdrestore undo --namespace default") {
 		t.Errorf("%s, %v", said, err)
 	}
@@ -24,7 +24,7 @@ func TestRestore(t *testing.T) {
 	if err != nil || made.Spec.ClusterRef.Name != "demo" || made.Spec.BackupRef.Name != "good" || made.Spec.Completion != v1alpha1.CompleteManually {
 		t.Errorf("%+v, %v", made.Spec, err)
 	}
-	if said, err = run(t, k, "restore lost --survivor --member lost-1 --as rescue"); err != nil || !strings.Contains(said, "etcdrestore/rescue created\n") {
+	if said, err = run(t, k, "restore lost --survivor --member lost-1 --name rescue"); err != nil || !strings.Contains(said, "etcdrestore/rescue created\n") {
 		t.Errorf("%s, %v", said, err)
 	}
 	made = &v1alpha1.EtcdRestore{}

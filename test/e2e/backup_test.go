@@ -129,7 +129,7 @@ var _ = Describe("A backup", Label("backup"), func() {
 		b.store.Share(other)
 		there := backups{other, b.store}
 		there.lists(store, before.Path, "-")
-		Expect(there.plugin(store, "adopt", before.Path, "--as", "adopted", "--wait")).To(ContainSubstring("restored on trial in"))
+		Expect(there.plugin(store, "adopt", before.Path, "--name", "adopted", "--wait")).To(ContainSubstring("restored on trial in"))
 		adopted := there.verified("adopted")
 		there.Eventually("its data is to go with it", patience, func(ctx context.Context) error {
 			adopted.Spec.DeletionPolicy = v1alpha1.BackupDelete

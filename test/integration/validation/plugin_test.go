@@ -46,7 +46,7 @@ func TestPlugin(t *testing.T) {
 		{"plan -f " + file + ".refused", "spec.size must be 0, 1, 3, 5, 7 or 9"},
 		{"plan plugged", "member plugged-2 is started"},
 		{"backup plugged", "etcdbackup/plugged-"},
-		{"backup plugged --as good", "etcdbackup/good created"},
+		{"backup plugged --name good", "etcdbackup/good created"},
 		{"restore plugged --from good", "etcdrestore/plugged-"},
 		{"restore plugged --from good --manual", "etcdrestore/plugged-"},
 		{"restart plugged", "restarts its members"},

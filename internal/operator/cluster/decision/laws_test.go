@@ -8,7 +8,6 @@ import (
 	"path/filepath"
 	"reflect"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 
@@ -16,7 +15,6 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
-
 
 // TestNoClockAndNoMapOrder: time is given, and nothing depends on the order of a map.
 func TestNoClockAndNoMapOrder(t *testing.T) {
@@ -29,7 +27,7 @@ func TestNoClockAndNoMapOrder(t *testing.T) {
 				}
 			case *ast.RangeStmt:
 				// The maps of the package are the indexes of a view.
-				if over, ok := n.X.(*ast.SelectorExpr); ok && strings.HasPrefix(over.Sel.Name, "by") {
+				if over, ok := n.X.(*ast.SelectorExpr); ok && (over.Sel.Name == "ByName" || over.Sel.Name == "ByID") {
 					t.Errorf("%s ranges over the map %s", name, over.Sel.Name)
 				}
 			case *ast.GoStmt:
@@ -42,9 +40,13 @@ func TestNoClockAndNoMapOrder(t *testing.T) {
 
 func sources(t *testing.T) map[string]*ast.File {
 	t.Helper()
-	files, err := filepath.Glob("*.go")
-	if err != nil {
-		t.Fatal(err)
+	var files []string
+	for _, pattern := range []string{".", "../state", "../report", "../../*/plan", "../../backup/drill/plan", "../../backup/schedule"} {
+		found, err := filepath.Glob(pattern + "/*.go")
+		if err != nil || len(found) == 0 {
+			t.Fatalf("%s has no sources: %v", pattern, err)
+		}
+		files = append(files, found...)
 	}
 	parsed := map[string]*ast.File{}
 	for _, name := range files {
@@ -58,9 +60,6 @@ func sources(t *testing.T) map[string]*ast.File {
 		if parsed[name], err = parser.ParseFile(token.NewFileSet(), name, source, 0); err != nil {
 			t.Fatal(err)
 		}
-	}
-	if len(parsed) == 0 {
-		t.Fatal("there are no sources here")
 	}
 	return parsed
 }
