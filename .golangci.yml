@@ -50,49 +50,101 @@ linters:
       max-complexity: 20
     depguard:
       rules:
-        # The core decides. It does no I/O, and so knows no client, no logger and no Kubernetes.
-        core:
+        # The packages that decide do no I/O, and import only each other.
+        pure:
           list-mode: strict
           files:
-            - "**/internal/core/**"
+            - "**/internal/operator/**/plan/**"
+            - "**/internal/operator/cluster/{state,report,decision}/**"
+            - "**/internal/operator/backup/schedule/**"
             - "!$test"
           allow:
             - $gostd
             - github.com/Masterminds/semver/v3
             - github.com/robfig/cron/v3
-            - github.com/etcd-k8s-operator/etcd-k8s-operator/internal/core
+            - github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/auth/plan
+            - github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/schedule
+            - github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan
+            - github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/report
+            - github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state
+            - github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/tls/plan
           deny:
             - pkg: net/http
-              desc: the core does no I/O
+              desc: a pure package does no I/O
             - pkg: context
-              desc: the core is a pure function of what it is given; it cannot be cancelled
+              desc: a pure function cannot be canceled
             - pkg: math/rand
-              desc: the same observation has to lead to the same decision
+              desc: the same observation must lead to the same decision
         # Certificates are examined as they were read: the package is given objects and the time.
         certificates:
           list-mode: lax
           files:
-            - "**/internal/certificates/**"
+            - "**/internal/operator/tls/certificates/**"
             - "!$test"
           deny:
             - pkg: sigs.k8s.io/controller-runtime/pkg/client
-              desc: internal/observe reads the objects, internal/act writes them
+              desc: package tls reads and writes the objects
             - pkg: context
-              desc: the package does no I/O; it cannot be cancelled
-        # Backups are made by agents; the manager is kept free of what they need.
-        manager:
+              desc: the package does no I/O
+        # Features learn about each other through API objects. They may import pure packages for types and reasons, and backup/catalog.
+        # Only the cluster controller, the webhook and the manager combine them.
+        features:
           list-mode: lax
           files:
-            - "**/cmd/etcd-operator/**"
-            - "**/api/**"
-            - "**/internal/{act,certificates,controller,core,etcd,metrics,notify,observe,pki,plainly,render,status,together,webhook}/**"
+            - "**/internal/operator/{archiver,auth,backup,migration,notification,restore,tls}/**"
+            - "**/internal/operator/{etcd,jobs,kube,metrics,reconcile,resources}/**"
+            - "**/internal/operator/cluster/{inventory,status}/**"
+            - "!$test"
           deny:
-            - pkg: github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot
-              desc: the manager does not hold the clients of stores; agents make backups
-            - pkg: github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/archive
-              desc: as above
-            - pkg: github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/mirror
-              desc: as above
+            - pkg: github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/archiver$
+              desc: read the feature's API objects instead
+            - pkg: github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/auth$
+              desc: read the feature's API objects instead
+            - pkg: github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup$
+              desc: read the feature's API objects instead
+            - pkg: github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration$
+              desc: read the feature's API objects instead
+            - pkg: github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/notification$
+              desc: read the feature's API objects instead
+            - pkg: github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore$
+              desc: read the feature's API objects instead
+            - pkg: github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/tls$
+              desc: read the feature's API objects instead
+            - pkg: github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/drill$
+              desc: read the feature's API objects instead
+            - pkg: github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster$
+              desc: it imports the features
+            - pkg: github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/manager$
+              desc: it imports the features
+            - pkg: github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/webhook$
+              desc: it imports the features
+        # The operator and the plugin share only the task format with the agent, and have no object store clients.
+        operator:
+          list-mode: lax
+          files:
+            - "**/api/**"
+            - "**/cmd/{etcd-operator,kubectl-etcd}/**"
+            - "**/internal/{operator,plugin,task,pki,errtext}/**"
+            - "!$test"
+          deny:
+            - pkg: github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent
+              desc: use internal/task
+        # The agent and the shared packages know nothing of the operator or the Kubernetes API.
+        agent:
+          list-mode: lax
+          files:
+            - "**/cmd/etcd-agent/**"
+            - "**/internal/{agent,task,pki,errtext}/**"
+            - "!$test"
+          deny:
+            - pkg: github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator
+              desc: use internal/task
+            - pkg: github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin
+              desc: use internal/task
+            - pkg: k8s.io/client-go
+              desc: agents have no access to the Kubernetes API
+            - pkg: sigs.k8s.io/controller-runtime
+              desc: agents have no access to the Kubernetes API
         everywhere:
           list-mode: lax
           files: [$all]
@@ -119,7 +171,7 @@ linters:
         - pattern: ^time\.Sleep$
           msg: wait for what is expected (a watch, a channel, a deadline) instead of for time to pass
         - pattern: ^time\.Now$
-          msg: the core is given the time; elsewhere, see the exclusions in .golangci.yml
+          msg: a pure package takes the time from its observation
     funlen:
       lines: 80
       statements: 50
@@ -207,8 +259,8 @@ linters:
       # processes have to read: the modes, arguments and paths that gosec warns of are its purpose.
       - path: ^hack/local/
         linters: [gosec]
-      # Only the core must be given the time.
-      - path-except: ^internal/core/
+      # Only the pure packages must be given the time.
+      - path-except: ^internal/operator/(.*/plan|cluster/(state|report|decision)|backup/schedule)/
         linters: [forbidigo]
         text: time\.Now
       # What a program prints on its way out.

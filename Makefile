@@ -65,7 +65,7 @@ test-e2e: ## Run the end-to-end tests on the local cluster (PROVIDER=kind: on ki
 FUZZ_SECONDS ?= 20
 .PHONY: fuzz
 fuzz: ## Feed the parsers with what nobody thought of, each for FUZZ_SECONDS=20.
-	@for target in pki:FuzzParseBundle pki:FuzzAccepts render:FuzzMemberOf observe:FuzzDataProblem; do \
+	@for target in pki:FuzzParseBundle pki:FuzzAccepts operator/resources:FuzzMemberOf operator/cluster/inventory:FuzzDataProblem; do \
 		go test ./internal/$${target%:*} -run '^$$' -fuzz "^$${target#*:}$$" -fuzztime $(FUZZ_SECONDS)s; \
 	done
 

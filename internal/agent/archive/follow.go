@@ -246,7 +246,8 @@ func (a *Archiver) beginHistory(ctx context.Context) (*run, error) {
 		return nil, err
 	}
 	revision := now.Header.Revision
-	r := &run{a: a, history: name, cluster: a.options.Cluster, renewBase: true, flushed: revision, current: asked, confirmed: asked, stored: asked, fresh: true}
+	r := &run{a: a, history: name, cluster: a.options.Cluster, uploader: uploader{flushed: revision, stored: asked, fresh: true}}
+	r.renewBase, r.current, r.confirmed = true, asked, asked
 	r.cluster.EtcdID = fmt.Sprintf("%x", now.Header.ClusterId)
 	r.position = position{revision: revision, term: now.Header.RaftTerm, received: asked}
 	return r, nil
@@ -254,7 +255,8 @@ func (a *Archiver) beginHistory(ctx context.Context) (*run, error) {
 
 // continueBase is a history that has nothing but a base.
 func (a *Archiver) continueBase(history string, m snapshot.Manifest) *run {
-	r := &run{a: a, history: history, cluster: a.options.Cluster, flushed: m.State.Revision, current: m.Begun, confirmed: m.Begun, stored: m.Ended, fresh: true}
+	r := &run{a: a, history: history, cluster: a.options.Cluster, uploader: uploader{flushed: m.State.Revision, stored: m.Ended, fresh: true}}
+	r.current, r.confirmed = m.Begun, m.Begun
 	r.cluster.EtcdID = m.Cluster.EtcdID
 	r.position = position{revision: m.State.Revision, term: m.State.RaftTerm, received: m.Ended}
 	return r
@@ -327,7 +329,8 @@ func (a *Archiver) resume(ctx context.Context) (*run, error) {
 	if since := head.BehindSince; !since.IsZero() && since.Before(reached) {
 		upTo = since
 	}
-	r := &run{a: a, history: h.name, cluster: head.Cluster, base: newest, flushed: c.last, current: upTo, confirmed: upTo, stored: reached}
+	r := &run{a: a, history: h.name, cluster: head.Cluster, uploader: uploader{flushed: c.last, stored: reached}}
+	r.base, r.current, r.confirmed = newest, upTo, upTo
 	if r.renewBase, err = a.renewsBase(ctx, newest); err != nil {
 		return nil, err
 	}

@@ -21,7 +21,7 @@ func TestStoppingIsNoError(t *testing.T) {
 			end()
 		}
 		asking, base := errors.New("asking was interrupted"), errors.New("a backup was interrupted")
-		r := &run{a: a, work: work, baseWait: newBackoff()}
+		r := &run{a: a, work: work, baseScheduler: baseScheduler{baseWait: newBackoff()}}
 		if err := errors.Join(r.takeAnswer(answer{err: asking}), r.baseMade(baseResult{err: base})); err != nil {
 			t.Fatal(err)
 		}
@@ -38,7 +38,8 @@ func TestABatchThatIsOpenWhileTheArchiverFallsBehind(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r := &run{a: a, verified: true, seen: map[int64]bool{}, position: position{revision: 1, shape: "known"}, confirmed: time.Now()}
+	r := &run{a: a, receiver: receiver{verified: true, seen: map[int64]bool{}, position: position{revision: 1, shape: "known"}}}
+	r.confirmed = time.Now()
 	receive := func() time.Time {
 		t.Helper()
 		r.pending = pending{revision: r.position.revision + 1, shape: newFingerprint()}

@@ -134,3 +134,76 @@ func (r *run) writeLeases(ctx context.Context, b *batch) (unknown []int64, err e
 	}
 	return unknown, nil
 }
+
+// uploader is the part of a run that writes segments to the store, one at a time.
+type uploader struct {
+	// batch collects the next segment.
+	batch               *batch
+	uploading, flushDue bool
+	uploads             chan uploaded
+	// unknown are the leases whose TTL the cluster has not reported yet.
+	unknown []int64
+	// flushed is the last revision in the store, and stored the end time of the last segment. idle is the name of that segment if it is empty.
+	flushed int64
+	stored  time.Time
+	idle    string
+	// fresh is set while the history has no segment.
+	fresh bool
+}
+
+type uploaded struct {
+	batch *batch
+	size  int64
+	// unknown are leases of which the cluster could not tell.
+	unknown []int64
+	object  string
+	err     error
+}
+
+// full is whether no more is held: there is a whole segment, and another one is being stored.
+func (r *run) full() bool {
+	return r.uploading && r.batch != nil && r.batch.writer.size >= r.a.options.FlushBytes
+}
+
+// flush hands a segment over to be stored, if it is time for it and no other one is being stored. It leaves out the pending revision.
+func (r *run) flush() {
+	b := r.batch
+	if b == nil || r.uploading || (!r.flushDue && b.writer.size < r.a.options.FlushBytes) {
+		return
+	}
+	b.seal(r.position, r.confirmed)
+	r.batch, r.flushDue, r.uploading = nil, false, true
+	r.starting.Go(func() { r.uploads <- r.upload(r.storing, b) })
+}
+
+func (r *run) uploaded(u uploaded) error {
+	r.uploading = false
+	if u.err != nil {
+		return u.err
+	}
+	r.unknown = u.unknown
+	if r.idle != "" {
+		// The new mark says the same. The old one does no harm if it stays.
+		_ = r.a.store.Delete(r.storing, r.idle)
+	}
+	r.idle = ""
+	if u.batch.empty() {
+		r.idle = u.object
+	}
+	now := time.Now()
+	r.flushed, r.stored, r.fresh = u.batch.last, u.batch.until, false
+	r.sinceBase += u.size
+	// Nothing may have been read in the meantime.
+	r.lastMessage = now
+	r.a.note(func(s *Status) {
+		s.Flushed, s.Segments, s.Bytes = now, s.Segments+1, s.Bytes+u.size
+		if !u.batch.empty() { // An empty segment is deleted by the next upload.
+			r.a.probed[1] = u.object
+		}
+	})
+	r.resolveAnswers()
+	if r.nextBase != nil {
+		r.adoptNext()
+	}
+	return nil
+}

@@ -3,6 +3,7 @@ package archive
 import (
 	"errors"
 	"fmt"
+	"k8s.io/apimachinery/pkg/util/wait"
 	"time"
 
 	"go.etcd.io/etcd/api/v3/mvccpb"
@@ -124,4 +125,52 @@ func (r *run) complete(received time.Time) error {
 		r.batch.leases = append(r.batch.leases, id)
 	}
 	return r.batch.add(p, received)
+}
+
+// receiver is the part of a run that watches the cluster.
+type receiver struct {
+	stream      *stream.Stream
+	streamWait  wait.Backoff
+	reopen      <-chan time.Time
+	lastMessage time.Time
+	// position is the last revision that was received completely. Until it is verified on a new stream, that stream may be from another cluster.
+	position position
+	verified bool
+	pending  pending
+	scratch  []byte
+	// seen are the leases whose TTL is stored, or about to be.
+	seen map[int64]bool
+}
+
+// position is a revision and by what it is known again.
+type position struct {
+	revision int64
+	shape    string
+	term     uint64
+	received time.Time
+}
+
+// open begins to watch at the position itself, by which it is seen whether the cluster's data continues it.
+func (r *run) open() {
+	r.reopen, r.pending = nil, pending{}
+	// Whatever follows a base directly is taken for its continuation.
+	r.verified = r.position.shape == ""
+	r.lastMessage = time.Now()
+	r.stream = stream.Open(r.work, &r.starting, r.a.client, r.position.revision)
+}
+
+// reopenLater has the stream opened again after a while.
+func (r *run) reopenLater(err error) {
+	r.stream.Close()
+	r.stream, r.pending = nil, pending{}
+	// The cluster may have lost its quorum. Store the received revisions now, since a restore may need them before the next flush.
+	r.flushDue = r.batch != nil
+	r.reopen = time.After(r.streamWait.Step())
+	r.setProblem(problemWatching, fmt.Errorf("watching the cluster %s/%s from revision %d: %w", r.cluster.Namespace, r.cluster.Name, r.position.revision, err))
+}
+
+// stalled is whether the stream sends nothing, although it is known that there is something.
+func (r *run) stalled(now time.Time) bool {
+	return len(r.answers) > 0 && r.answers[0].revision > r.position.revision && now.Sub(r.answers[0].at) > stallLimit &&
+		now.Sub(r.lastMessage) > stallLimit && !r.full()
 }

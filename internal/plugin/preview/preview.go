@@ -89,6 +89,8 @@ type play struct {
 	// last are the steps of the last round, and tries is how often they were tried.
 	last  string
 	tries int
+	// outcome is the reason of the condition that the preview ends with.
+	outcome state.Reason
 }
 
 func begin(ctx context.Context, live client.Reader, before, wanted *v1alpha1.EtcdCluster) (*play, error) {
@@ -130,7 +132,7 @@ func (p *play) addMissing(ctx context.Context) error {
 	}
 	missing, _ := p.reader.MissingObjects(ctx, resources.Cluster{EtcdCluster: cluster, Domain: p.etcd.names.Domain}) // What cannot be read may be there.
 	for _, problem := range missing {
-		if (problem.Reason != state.ReasonStorageClassMissing || starts("AddMember")) && !strings.Contains(p.found.Outcome, problem.Message) {
+		if (problem.Reason != state.ReasonStorageClassMissing || starts("AddMember")) && problem.Reason != p.outcome {
 			p.found.Assumed = append(p.found.Assumed, problem.Message)
 		}
 	}
@@ -203,10 +205,11 @@ func (p *play) end(cluster *v1alpha1.EtcdCluster) {
 	}
 	doing, wrong := about(state.Progressing), about(state.Degraded)
 	p.found.Settled = doing.Status == metav1.ConditionFalse && wrong.Status != metav1.ConditionTrue
-	p.found.Outcome = doing.Message
+	outcome := doing
 	if wrong.Status == metav1.ConditionTrue {
-		p.found.Outcome = wrong.Message
+		outcome = wrong
 	}
+	p.found.Outcome, p.outcome = outcome.Message, state.Reason(outcome.Reason)
 }
 
 // carryOut takes the steps of a round, and says why they fail. One that is refused for now is tried again in the next round.
