@@ -2,28 +2,30 @@ package v1alpha1
 
 import corev1 "k8s.io/api/core/v1"
 
-// AgentSpec is how the pods of agents run, which move the data between members and the store.
+// AgentSpec configures the agent pods, which move data between the members and the store.
 type AgentSpec struct {
-	// ServiceAccountName is whose identity agents have towards the store. They never talk to the Kubernetes API.
+	// ServiceAccountName is the ServiceAccount that agent pods use to authenticate to the object store. They never call the
+	// Kubernetes API.
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')`,message="the serviceAccountName of agents must be the name of a ServiceAccount: lower-case letters, digits, - and ., e.g. etcd-backup"
 	// +optional
 	ServiceAccountName string `json:"serviceAccountName,omitempty"`
 
-	// Repository is the etcd image, without its tag, in which agents restore: the cluster's if it is left out.
+	// Repository is the etcd image, without a tag, in which agents restore data. Defaults to the cluster's repository.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=255
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^[a-z0-9]([a-zA-Z0-9.-]*[a-zA-Z0-9])?(:[0-9]{1,5})?(/[a-z0-9]+([._-]+[a-z0-9]+)*)*$')`,message="the repository of agents must be an image name without tag or digest, e.g. gcr.io/etcd-development/etcd"
 	// +optional
 	Repository string `json:"repository,omitempty"`
 
-	// Resources of agents. If they are left out, 100m of CPU and 128Mi of memory are requested, and more for a trial of many keys.
+	// Resources of the agents. Defaults to requests of 100m CPU and 128Mi of memory, and more memory to verify a backup with many
+	// keys.
 	// +kubebuilder:validation:XValidation:rule=`!has(self.claims) && (!has(self.requests) || size(self.requests) == ['cpu','memory','ephemeral-storage'].filter(k, k in self.requests).size()) && (!has(self.limits) || size(self.limits) == ['cpu','memory','ephemeral-storage'].filter(k, k in self.limits).size())`,message="the resources of agents are requests and limits of cpu, memory and ephemeral-storage: remove the others"
 	// +kubebuilder:validation:XValidation:rule=`['cpu','memory','ephemeral-storage'].all(k, (!has(self.requests) || !(k in self.requests) || (quantity(string(self.requests[k])).isGreaterThan(quantity('0')) && (!has(self.limits) || !(k in self.limits) || quantity(string(self.requests[k])).compareTo(quantity(string(self.limits[k]))) <= 0))) && (!has(self.limits) || !(k in self.limits) || quantity(string(self.limits[k])).isGreaterThan(quantity(k == 'cpu' ? '0' : '1M'))))`,message="the resources of agents must be quantities above 0, e.g. 500m of cpu or 1Gi of memory (512m is half a byte: write 512Mi), and requests not above limits"
 	// +optional
 	Resources *corev1.ResourceRequirements `json:"resources,omitempty"`
 
-	// NodeSelector are labels that the nodes of agents have.
+	// NodeSelector selects the nodes that agents run on.
 	// +kubebuilder:validation:MaxProperties=16
 	// +kubebuilder:validation:XValidation:rule=`self.all(k, k.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && k.indexOf('/') <= 253)`,message="the nodeSelector of agents has label names as keys: [prefix/]name with a name of at most 63 letters, digits, '-', '_' and '.'"
 	// +optional
@@ -36,13 +38,13 @@ type AgentSpec struct {
 	// +optional
 	Tolerations []corev1.Toleration `json:"tolerations,omitempty"`
 
-	// ImagePullSecrets are for the images of agents, beside those of the cluster's podTemplate.
+	// ImagePullSecrets for the agent images, in addition to the ones in the cluster's podTemplate.
 	// +kubebuilder:validation:MaxItems=16
 	// +listType=atomic
 	// +optional
 	ImagePullSecrets []SecretName `json:"imagePullSecrets,omitempty"`
 
-	// Env are variables for agents, such as HTTPS_PROXY for the way to the store. They reach etcd without a proxy.
+	// Env sets environment variables in the agents, such as HTTPS_PROXY for the store. Connections to etcd never use a proxy.
 	// +kubebuilder:validation:MaxItems=16
 	// +listType=map
 	// +listMapKey=name
@@ -64,8 +66,8 @@ type AgentSpec struct {
 
 // AgentVariable is an environment variable of agents.
 //
-// +kubebuilder:validation:XValidation:rule="!has(self.value) || !has(self.valueFrom)",message="a variable of agents has a value or a valueFrom: remove one of them"
-// +kubebuilder:validation:XValidation:rule="self.name != 'ETCD_AGENT_TASK'",message="env cannot set ETCD_AGENT_TASK, by which agents get their task: remove it"
+// +kubebuilder:validation:XValidation:rule="!has(self.value) || !has(self.valueFrom)",message="an agent variable must have either value or valueFrom"
+// +kubebuilder:validation:XValidation:rule="self.name != 'ETCD_AGENT_TASK'",message="env must not set ETCD_AGENT_TASK, which the operator reserves for the agent's task"
 type AgentVariable struct {
 	// Name of the variable.
 	// +kubebuilder:validation:MinLength=1
@@ -79,19 +81,19 @@ type AgentVariable struct {
 	// +optional
 	Value string `json:"value,omitempty"`
 
-	// ValueFrom is for a value that others must not read, such as that of a proxy with a password.
+	// ValueFrom reads the value from a Secret, for example a proxy URL with a password.
 	// +optional
 	ValueFrom *AgentVariableSource `json:"valueFrom,omitempty"`
 }
 
-// AgentVariableSource is where a variable has its value from.
+// AgentVariableSource is the source of a variable's value.
 type AgentVariableSource struct {
-	// SecretKeyRef is a key of a Secret of the same namespace.
+	// SecretKeyRef selects a key of a Secret in the same namespace.
 	// +required
 	SecretKeyRef SecretKey `json:"secretKeyRef"`
 }
 
-// SecretKey is a key of a Secret of the same namespace.
+// SecretKey selects a key of a Secret in the same namespace.
 type SecretKey struct {
 	// Name of the Secret.
 	// +kubebuilder:validation:MinLength=1
@@ -100,7 +102,7 @@ type SecretKey struct {
 	// +required
 	Name string `json:"name"`
 
-	// Key of it.
+	// Key in the Secret.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^[-._a-zA-Z0-9]+$`

@@ -1,43 +1,42 @@
 package v1alpha1
 
-// AuthMode says whether etcd asks clients who they are.
+// AuthMode enables or disables etcd's authentication.
 //
 // +kubebuilder:validation:Enum=Disabled;Enabled
 type AuthMode string
 
 // Modes of etcd's authentication.
 const (
-	// AuthDisabled lets everybody who reaches a member do everything.
+	// AuthDisabled gives every client that can connect full access.
 	AuthDisabled AuthMode = "Disabled"
-	// AuthEnabled lets users do what their roles permit.
+	// AuthEnabled limits each user to the permissions of its roles.
 	AuthEnabled AuthMode = "Enabled"
 )
 
-// AuthSpec says who may do what: etcd's users and roles (https://etcd.io/docs/v3.6/op-guide/authentication/rbac/). What is
-// declared here is set back when it is changed by hand. Users and roles that are not declared stay as they are, unless they were
-// declared before.
+// AuthSpec declares etcd's users and roles (https://etcd.io/docs/v3.6/op-guide/authentication/rbac/). The operator reverts
+// manual changes to them. It leaves users and roles unchanged that were never declared.
 //
-// +kubebuilder:validation:XValidation:rule=`!has(self.users) || self.users.all(u, !has(u.roles) || sets.contains(['root'] + (has(self.roles) ? self.roles.map(d, d.name) : []), u.roles))`,message="spec.security.auth.users have roles that spec.security.auth.roles does not declare",messageExpression=`'spec.security.auth.users: %s have roles that spec.security.auth.roles does not declare; declare them (root is there by itself)'.format([self.users.filter(u, has(u.roles) && !sets.contains(['root'] + (has(self.roles) ? self.roles.map(d, d.name) : []), u.roles)).map(u, u.name)])`
+// +kubebuilder:validation:XValidation:rule=`!has(self.users) || self.users.all(u, !has(u.roles) || sets.contains(['root'] + (has(self.roles) ? self.roles.map(d, d.name) : []), u.roles))`,message="spec.security.auth.users have roles that spec.security.auth.roles does not declare",messageExpression=`'spec.security.auth.users: %s have roles that spec.security.auth.roles does not declare; declare them (root is built in)'.format([self.users.filter(u, has(u.roles) && !sets.contains(['root'] + (has(self.roles) ? self.roles.map(d, d.name) : []), u.roles)).map(u, u.name)])`
 type AuthSpec struct {
-	// Mode is Disabled (everybody who reaches a member may do everything) or Enabled. It can be changed while the cluster runs. When
-	// it is turned off the operator removes the users and roles that it made.
+	// Mode is Disabled (every client that can connect has full access) or Enabled. It can be changed on a running cluster.
+	// Disabling it removes the users and roles that the operator created.
 	// +kubebuilder:default=Disabled
 	// +optional
 	Mode AuthMode `json:"mode,omitempty"`
 
-	// RootSecret has root's password under the key password. Without it the operator makes the Secret <cluster>-root. When the
-	// password in it changes, that of root changes.
+	// RootSecret contains the root password in the key password. Defaults to a generated Secret <cluster>-root. Changing the Secret
+	// changes the password in etcd.
 	// +optional
 	RootSecret *AuthSecret `json:"rootSecret,omitempty"`
 
-	// Roles are sets of permissions. The role root, which permits everything, is there by itself.
+	// Roles are sets of permissions. The built-in role root has full access.
 	// +listType=map
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=100
 	// +optional
 	Roles []AuthRole `json:"roles,omitempty"`
 
-	// Users besides root.
+	// Users other than root.
 	// +listType=map
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=100
@@ -74,7 +73,7 @@ type AuthTokens struct {
 	KeyVersion int32 `json:"keyVersion,omitempty"`
 }
 
-// AuthSecret names a Secret of the same namespace with a password under the key password.
+// AuthSecret names a Secret in the same namespace with a password in the key password.
 type AuthSecret struct {
 	// Name of the Secret.
 	// +kubebuilder:validation:MinLength=1
@@ -93,34 +92,34 @@ type AuthName string
 // AuthRole is a set of permissions.
 type AuthRole struct {
 	// Name of the role.
-	// +kubebuilder:validation:XValidation:rule=`self != 'root'`,message="spec.security.auth.roles must not have root: it permits everything and is there by itself; give it to users by its name"
+	// +kubebuilder:validation:XValidation:rule=`self != 'root'`,message="spec.security.auth.roles must not declare root: it is built in, and users can refer to it by name"
 	// +required
 	Name AuthName `json:"name"`
 
-	// Permissions on keys. Nothing else is permitted.
+	// Permissions on keys. All other access is denied.
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100
 	// +optional
 	Permissions []AuthPermission `json:"permissions,omitempty"`
 }
 
-// AuthAccess is what a permission permits.
+// AuthAccess is the type of access that a permission grants.
 //
 // +kubebuilder:validation:Enum=Read;Write;ReadWrite
 type AuthAccess string
 
-// What a permission permits.
+// Types of access.
 const (
 	AuthRead      AuthAccess = "Read"
 	AuthWrite     AuthAccess = "Write"
 	AuthReadWrite AuthAccess = "ReadWrite"
 )
 
-// AuthPermission permits access to keys.
+// AuthPermission grants access to keys.
 //
 // +kubebuilder:validation:XValidation:rule=`[has(self.key), has(self.prefix), has(self.range)].filter(x, x).size() == 1`,message="spec.security.auth.roles[].permissions must each have exactly one of key, prefix and range; all keys are prefix \"\""
 type AuthPermission struct {
-	// Access is Read, Write (which deletes, too) or ReadWrite.
+	// Access is Read, Write (which includes deletion) or ReadWrite.
 	// +required
 	Access AuthAccess `json:"access"`
 
@@ -130,56 +129,56 @@ type AuthPermission struct {
 	// +optional
 	Key *string `json:"key,omitempty"`
 
-	// Prefix stands for all keys that begin with it, an empty one for all keys.
+	// Prefix matches all keys that start with it. An empty prefix matches all keys.
 	// +kubebuilder:validation:MaxLength=512
 	// +optional
 	Prefix *string `json:"prefix,omitempty"`
 
-	// Range is all keys between two.
+	// Range matches a range of keys.
 	// +optional
 	Range *AuthRange `json:"range,omitempty"`
 }
 
-// AuthRange is all keys between two, in the order of their bytes.
+// AuthRange is a range of keys in byte order.
 //
 // +kubebuilder:validation:XValidation:rule=`!has(self.end) || self.start < self.end`,message="spec.security.auth.roles[].permissions[].range.end must come after start, in the order of their bytes",messageExpression=`'spec.security.auth.roles[].permissions[].range.end is %s, must come after start %s, in the order of their bytes'.format([self.end, self.start])`
 type AuthRange struct {
-	// Start is the first of the keys.
+	// Start is the first key of the range.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=512
 	// +required
 	Start string `json:"start"`
 
-	// End is the first key after the range. Without it the range has all keys from the start on.
+	// End is the first key after the range. If unset, the range includes all keys from start.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=512
 	// +optional
 	End *string `json:"end,omitempty"`
 }
 
-// AuthUser is a user of etcd. One without a password is known by its certificate: by the common name.
+// AuthUser is an etcd user. A user without a password authenticates with the common name of its certificate.
 //
-// +kubebuilder:validation:XValidation:rule=`has(self.passwordSecret) || self.name.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')`,message="spec.security.auth.users[].name of a user without passwordSecret must be lower-case letters, digits, - and .: its certificate's Secret is named by it",messageExpression=`'spec.security.auth.users[].name is %s, must be lower-case letters, digits, - and . without passwordSecret: the Secret of its certificate is named by it'.format([self.name])`
+// +kubebuilder:validation:XValidation:rule=`has(self.passwordSecret) || self.name.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')`,message="spec.security.auth.users[].name of a user without passwordSecret must be lower-case letters, digits, - and .: it is part of the name of its certificate's Secret",messageExpression=`'spec.security.auth.users[].name is %s, must be lower-case letters, digits, - and . without passwordSecret: it is part of the name of a Secret'.format([self.name])`
 type AuthUser struct {
 	// Name of the user.
 	// +kubebuilder:validation:XValidation:rule=`!(self in ['root', 'etcd-operator', 'etcd-server'])`,message="spec.security.auth.users must not have root, etcd-operator and etcd-server",messageExpression=`'spec.security.auth.users must not have %s: root, etcd-operator and etcd-server belong to the operator'.format([self])`
 	// +required
 	Name AuthName `json:"name"`
 
-	// Roles that the user has: of spec.security.auth.roles, or root.
+	// Roles of the user: names from spec.security.auth.roles, or root.
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=16
 	// +optional
 	Roles []AuthName `json:"roles,omitempty"`
 
-	// PasswordSecret has the user's password. When it changes there, it changes in etcd. Without it the user is known by a
-	// certificate, for which the operator makes the Secret <cluster>-user-<name>-tls; that of the user client is
-	// <cluster>-client-tls.
+	// PasswordSecret contains the user's password. Changing the Secret changes the password in etcd. If unset, the user
+	// authenticates with a certificate, which the operator issues in the Secret <cluster>-user-<name>-tls, or <cluster>-client-tls
+	// for the user client.
 	// +optional
 	PasswordSecret *AuthPasswordSecret `json:"passwordSecret,omitempty"`
 }
 
-// AuthPasswordSecret names a password in a Secret of the same namespace.
+// AuthPasswordSecret selects a password in a Secret in the same namespace.
 type AuthPasswordSecret struct {
 	// Name of the Secret.
 	// +kubebuilder:validation:MinLength=1

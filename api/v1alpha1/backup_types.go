@@ -5,56 +5,56 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// BackupSpec says where a cluster is backed up to, when, and what is kept.
+// BackupSpec configures the store, schedule and retention of a cluster's backups.
 //
-// +kubebuilder:validation:XValidation:rule="!has(self.timeZone) || has(self.schedule)",message="timeZone is for the schedule: set schedule, or remove timeZone"
+// +kubebuilder:validation:XValidation:rule="!has(self.timeZone) || has(self.schedule)",message="timeZone requires schedule: set schedule, or remove timeZone"
 type BackupSpec struct {
-	// Store is where backups are kept. EtcdBackups of the cluster that name no store go there.
-	// +kubebuilder:validation:XValidation:rule=`(!has(self.s3) || !has(self.s3.endpoint) || !self.s3.endpoint.matches('^[^/]+//[^/]+/+[^/]')) && (!has(self.gcs) || !has(self.gcs.endpoint) || !self.gcs.endpoint.matches('^[^/]+//[^/]+/+[^/]'))`,message="the endpoint of s3 and gcs has no path: write the bucket into bucket, and what comes after it into prefix",messageExpression=`'endpoint %s has a path, but s3 and gcs know none: write the bucket into bucket, and what comes after it into prefix'.format([has(self.s3) ? self.s3.endpoint : self.gcs.endpoint])`
+	// Store is where backups are stored. It is the default for the cluster's EtcdBackups.
+	// +kubebuilder:validation:XValidation:rule=`(!has(self.s3) || !has(self.s3.endpoint) || !self.s3.endpoint.matches('^[^/]+//[^/]+/+[^/]')) && (!has(self.gcs) || !has(self.gcs.endpoint) || !self.gcs.endpoint.matches('^[^/]+//[^/]+/+[^/]'))`,message="the endpoint of s3 and gcs must not have a path: use the fields bucket and prefix",messageExpression=`'endpoint %s must not have a path: use the fields bucket and prefix'.format([has(self.s3) ? self.s3.endpoint : self.gcs.endpoint])`
 	// +required
 	Store BackupStore `json:"store"`
 
-	// Encryption encrypts what is stored. EtcdBackups that name no store use it too.
+	// Encryption encrypts backups and the archive. It also applies to EtcdBackups without a store of their own.
 	// +optional
 	Encryption *BackupEncryption `json:"encryption,omitempty"`
 
-	// Agent is how the pods run that move the data.
+	// Agent configures the backup and restore pods.
 	// +optional
 	Agent *AgentSpec `json:"agent,omitempty"`
 
-	// Schedule is when backups are made, in the form of cron (minute, hour, day of month, month and day of week), or
-	// one of @hourly, @daily, @weekly and @monthly. Without it only EtcdBackups that people make are made.
+	// Schedule is a cron expression (minute, hour, day of month, month, day of week), or one of @hourly, @daily, @weekly and
+	// @monthly. If unset, backups are taken on demand only.
 	// +optional
 	Schedule CronSchedule `json:"schedule,omitempty"`
 
-	// TimeZone is that of the schedule, such as Europe/Berlin; UTC if it is left out.
+	// TimeZone of the schedule, such as Europe/Berlin. Defaults to UTC.
 	// +optional
 	TimeZone TimeZone `json:"timeZone,omitempty"`
 
-	// Suspend stops making and removing backups by schedule, and drills.
+	// Suspend stops scheduled backups, retention and drills.
 	// +optional
 	Suspend bool `json:"suspend,omitempty"`
 
-	// Verification is which of the scheduled backups are restored on trial and compared with the cluster.
+	// Verification selects the scheduled backups that are verified with a test restore.
 	// +kubebuilder:default={mode: Always}
 	// +optional
 	Verification BackupVerification `json:"verification,omitzero"`
 
-	// Retention is which of the scheduled backups are kept. The last verified one is never removed.
+	// Retention selects the scheduled backups to keep. The latest verified backup is never deleted.
 	// +kubebuilder:default={keepLast: 7}
 	// +optional
 	Retention BackupRetention `json:"retention,omitzero"`
 
-	// Drill tries now and then whether a backup can be restored, and how long that takes.
+	// Drill schedules restore tests, which measure the recovery time (RTO).
 	// +optional
 	Drill *BackupDrill `json:"drill,omitempty"`
 
-	// Continuous stores all changes beside the backups, so that the cluster can be restored to any moment.
+	// Continuous archives every change, which enables point-in-time recovery (PITR).
 	// +optional
 	Continuous *ContinuousBackup `json:"continuous,omitempty"`
 }
 
-// VerificationMode is when backups are verified.
+// VerificationMode selects the backups to verify.
 //
 // +kubebuilder:validation:Enum=Always;Never;Sampled
 type VerificationMode string
@@ -65,76 +65,76 @@ const (
 	VerifyAlways VerificationMode = "Always"
 	// VerifyNever verifies none.
 	VerifyNever VerificationMode = "Never"
-	// VerifySampled verifies one of every few scheduled backups.
+	// VerifySampled verifies every nth scheduled backup.
 	VerifySampled VerificationMode = "Sampled"
 )
 
-// BackupVerification is which scheduled backups are verified.
+// BackupVerification selects the scheduled backups to verify.
 //
-// +kubebuilder:validation:XValidation:rule="(has(self.every) && self.every > 0) == (self.mode == 'Sampled')",message="every is for mode Sampled, which needs it: set both or neither"
+// +kubebuilder:validation:XValidation:rule="(has(self.every) && self.every > 0) == (self.mode == 'Sampled')",message="every and mode Sampled require each other: set both or neither"
 type BackupVerification struct {
-	// Mode is Always, Sampled (one of every few) or Never.
+	// Mode is Always, Sampled (every nth backup) or Never.
 	// +kubebuilder:default=Always
 	// +optional
 	Mode VerificationMode `json:"mode,omitempty"`
 
-	// Every is of how many scheduled backups one is verified, in mode Sampled.
+	// Every is the n of mode Sampled: one in this many scheduled backups is verified.
 	// +kubebuilder:validation:Minimum=2
 	// +kubebuilder:validation:Maximum=1000
 	// +optional
 	Every int32 `json:"every,omitempty"`
 }
 
-// BackupRetention is which scheduled backups are kept: those that any of its rules keeps. With all of them left out or 0, all are.
+// BackupRetention keeps a scheduled backup if any rule matches it. If all rules are unset or 0, all backups are kept.
 type BackupRetention struct {
-	// KeepLast is how many of the newest are kept.
+	// KeepLast is the number of most recent backups to keep.
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=10000
 	// +optional
 	KeepLast int32 `json:"keepLast,omitempty"`
 
-	// KeepWithin keeps all that are at most so much older than the newest, such as 72h.
+	// KeepWithin keeps all backups within this duration before the latest one, such as 72h.
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^[0-9]') && self.matches('^([0-9]{1,6}([.][0-9]{1,9})?h)?([0-9]{1,6}([.][0-9]{1,9})?m)?([0-9]{1,6}([.][0-9]{1,9})?s)?$') && duration(self) <= duration('876000h')`,message="spec.backup.retention.keepWithin must be a duration of hours, minutes and seconds up to 876000h, e.g. 72h",messageExpression=`'spec.backup.retention.keepWithin is %s, must be a duration of hours, minutes and seconds up to 876000h, e.g. 72h'.format([self])`
 	// +optional
 	KeepWithin *metav1.Duration `json:"keepWithin,omitempty"`
 
-	// KeepDaily is for how many days the newest of each day is kept.
+	// KeepDaily is the number of days for which the last backup of each day is kept.
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=10000
 	// +optional
 	KeepDaily int32 `json:"keepDaily,omitempty"`
 
-	// KeepWeekly is for how many weeks, from Monday on, the newest of each week is kept.
+	// KeepWeekly is the number of weeks, starting on Monday, for which the last backup of each week is kept.
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=10000
 	// +optional
 	KeepWeekly int32 `json:"keepWeekly,omitempty"`
 
-	// KeepMonthly is for how many months the newest of each month is kept.
+	// KeepMonthly is the number of months for which the last backup of each month is kept.
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=10000
 	// +optional
 	KeepMonthly int32 `json:"keepMonthly,omitempty"`
 }
 
-// BackupDrill is when the newest backup is restored into an EtcdCluster of its own, with -drill at the end of its name.
+// BackupDrill schedules a restore of the latest backup into a temporary EtcdCluster named <cluster>-drill.
 type BackupDrill struct {
-	// Schedule is as that of backups.
+	// Schedule is a cron expression, as for backups.
 	// +required
 	Schedule CronSchedule `json:"schedule"`
 
-	// TimeZone is UTC if it is left out.
+	// TimeZone of the schedule. Defaults to UTC.
 	// +optional
 	TimeZone TimeZone `json:"timeZone,omitempty"`
 }
 
-// ContinuousBackup is how all changes are stored.
+// ContinuousBackup configures the continuous archive.
 //
 // +kubebuilder:validation:XValidation:rule=`!has(self.segmentSize) || (size(string(self.segmentSize)) <= 32 && isQuantity(string(self.segmentSize)) && quantity(string(self.segmentSize)).compareTo(quantity('1Mi')) >= 0 && quantity(string(self.segmentSize)).compareTo(quantity('64Mi')) <= 0)`,message="spec.backup.continuous.segmentSize must be a quantity from 1Mi to 64Mi, e.g. 8Mi",messageExpression=`'spec.backup.continuous.segmentSize is %s, must be a quantity from 1Mi to 64Mi, e.g. 8Mi'.format([self.segmentSize])`,fieldPath=".segmentSize"
 type ContinuousBackup struct {
-	// FlushInterval is after what time a change is on the store.
+	// FlushInterval is how often changes are uploaded to the store.
 	// +kubebuilder:default="5s"
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MinLength=2
@@ -143,12 +143,13 @@ type ContinuousBackup struct {
 	// +optional
 	FlushInterval metav1.Duration `json:"flushInterval,omitzero"`
 
-	// SegmentSize is how much is collected at most before it is stored at once. The archiver holds a few times as much in memory.
+	// SegmentSize is the amount of buffered changes that triggers an early upload. The archiver needs a few times this size in
+	// memory.
 	// +kubebuilder:default="8Mi"
 	// +optional
 	SegmentSize *resource.Quantity `json:"segmentSize,omitempty"`
 
-	// KeepFor is how far back the cluster can be restored to any moment. What is older is removed.
+	// KeepFor is the window for point-in-time recovery. Older data is deleted.
 	// +kubebuilder:default="168h"
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MinLength=2
@@ -157,7 +158,7 @@ type ContinuousBackup struct {
 	// +optional
 	KeepFor metav1.Duration `json:"keepFor,omitzero"`
 
-	// BaseEvery is how often a backup is made that restores begin with.
+	// BaseEvery is the interval between the base backups that point-in-time restores start from.
 	// +kubebuilder:default="24h"
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MinLength=2

@@ -2,29 +2,29 @@ package v1alpha1
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// DataCheckStatus is the last comparison of the voters' data.
+// DataCheckStatus is the result of the last consistency check of the voters' data.
 type DataCheckStatus struct {
 	// ComparedAt is when the data was compared.
 	// +optional
 	ComparedAt *metav1.Time `json:"comparedAt,omitempty"`
 
-	// Revision is the one at which the data was compared.
+	// Revision at which the data was compared.
 	// +optional
 	Revision int64 `json:"revision,omitempty"`
 
-	// Differs is whether not all voters held the same data.
+	// Differs reports whether the voters' data was inconsistent.
 	// +optional
 	Differs bool `json:"differs,omitempty"`
 
-	// Alarm is whether etcd itself says that members hold different data, and refuses requests until that is settled.
+	// Alarm reports whether etcd has raised the CORRUPT alarm, during which it rejects requests.
 	// +optional
 	Alarm bool `json:"alarm,omitempty"`
 
-	// AgreedAt is the last moment of which it is known that all voters held the same data.
+	// AgreedAt is the last time at which all voters were known to have the same data.
 	// +optional
 	AgreedAt *metav1.Time `json:"agreedAt,omitempty"`
 
-	// Wrong are the last members whose data was found to be wrong.
+	// Wrong lists the last members whose data was found to be wrong.
 	// +listType=map
 	// +listMapKey=member
 	// +kubebuilder:validation:MaxItems=8
@@ -34,11 +34,11 @@ type DataCheckStatus struct {
 
 // WrongDataStatus is a member whose data was found to be wrong.
 type WrongDataStatus struct {
-	// Member is its name.
+	// Member is the name of the member.
 	// +kubebuilder:validation:MaxLength=63
 	Member string `json:"member"`
 
-	// Since is when its data was last known to be right. It is left out if it never was.
+	// Since is when its data was last known to be correct. It is unset if that was never known.
 	// +optional
 	Since *metav1.Time `json:"since,omitempty"`
 }

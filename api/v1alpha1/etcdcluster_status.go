@@ -5,61 +5,58 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// Phase sums up the conditions in one word, for people. Machines read the conditions.
+// Phase is a human-readable summary of the conditions. Programs should read the conditions.
 //
 // +kubebuilder:validation:Enum=Pending;Creating;Running;Updating;Degraded;Unavailable;Hibernated;Restoring;Paused;Deleting
 type Phase string
 
-// MemberRole is what a member is to the cluster.
+// MemberRole is a member's role in the cluster.
 //
 // +kubebuilder:validation:Enum=leader;voter;learner
 type MemberRole string
 
-// EtcdClusterStatus is what the operator last saw of the cluster.
+// EtcdClusterStatus is the observed state of a cluster.
 type EtcdClusterStatus struct {
-	// ObservedGeneration is the metadata.generation that this status is about.
+	// ObservedGeneration is the metadata.generation that this status describes.
 	// +optional
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 
-	// Phase sums up the conditions.
+	// Phase summarizes the conditions.
 	// +optional
 	Phase Phase `json:"phase,omitempty"`
 
-	// Conditions are Available (a quorum serves linearizable reads and writes), Progressing (the operator is
-	// changing something, or waits to) and Degraded (something is wrong that the cluster survives, or does not).
-	// Ready, Reconciling and Stalled say the same to deployment tools.
+	// Conditions include Available (a quorum serves linearizable reads and writes), Progressing (a change is running or waiting)
+	// and Degraded (the cluster has a problem). Ready, Reconciling and Stalled summarize them for deployment tools.
 	// +listType=map
 	// +listMapKey=type
 	// +kubebuilder:validation:MaxItems=16
 	// +optional
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 
-	// ClusterID is etcd's own ID of the cluster, in hexadecimal. Once it stands here the cluster is never
-	// bootstrapped again.
+	// ClusterID is the etcd cluster ID in hexadecimal. Once it is set, the cluster is never bootstrapped again.
 	// +kubebuilder:validation:MaxLength=32
 	// +optional
 	ClusterID string `json:"clusterID,omitempty"`
 
-	// BootstrapMembers are the names of the members that the cluster was, or is being, bootstrapped with. They
-	// are recorded before the first of them is made, and stay when other members have taken their places.
+	// BootstrapMembers are the initial members. They are recorded before the first one is created, and do not change when they are
+	// replaced.
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
 	// +kubebuilder:validation:items:MaxLength=63
 	// +optional
 	BootstrapMembers []string `json:"bootstrapMembers,omitempty"`
 
-	// NextOrdinal is the number in the name of the next member. Those below it have been used, and are never used
-	// again: a name that etcd's member list does not hold is that of a removed member.
+	// NextOrdinal is the number in the name of the next member. Lower numbers are never reused.
 	// +kubebuilder:validation:Minimum=0
 	// +optional
 	NextOrdinal int32 `json:"nextOrdinal,omitempty"`
 
-	// Version is the etcd version that the cluster as a whole runs: the lowest of its members'.
+	// Version is the lowest etcd version that a member runs.
 	// +kubebuilder:validation:MaxLength=64
 	// +optional
 	Version string `json:"version,omitempty"`
 
-	// Leader is the name of the member that leads.
+	// Leader is the name of the current leader.
 	// +kubebuilder:validation:MaxLength=63
 	// +optional
 	Leader string `json:"leader,omitempty"`
@@ -68,20 +65,20 @@ type EtcdClusterStatus struct {
 	// +optional
 	MemberCount int32 `json:"memberCount,omitempty"`
 
-	// ReadyMembers is the number of voters that serve.
+	// ReadyMembers is the number of healthy voters.
 	// +optional
 	ReadyMembers int32 `json:"readyMembers,omitempty"`
 
-	// QuorumLostSince is since when too few members serve, as far as the operator has seen; nothing if enough do.
+	// QuorumLostSince is when the operator first observed the current quorum loss. It is unset while there is a quorum.
 	// +optional
 	QuorumLostSince *metav1.Time `json:"quorumLostSince,omitempty"`
 
-	// Ready is readyMembers of the members wanted, as in "3/3".
+	// Ready is the number of healthy and desired members, such as "3/3".
 	// +kubebuilder:validation:MaxLength=16
 	// +optional
 	Ready string `json:"ready,omitempty"`
 
-	// Endpoints are the client URLs of the members, and before them that of the client Service.
+	// Endpoints are the URL of the client Service, followed by the client URLs of the members.
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
 	// +kubebuilder:validation:items:MaxLength=512
@@ -92,22 +89,22 @@ type EtcdClusterStatus struct {
 	// +optional
 	DBSize *resource.Quantity `json:"dbSize,omitempty"`
 
-	// Members is every member that etcd or Kubernetes knows of.
+	// Members lists every member that exists in etcd or in Kubernetes.
 	// +listType=map
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=32
 	// +optional
 	Members []MemberStatus `json:"members,omitempty"`
 
-	// DataCheck is the last comparison of the voters' data.
+	// DataCheck is the result of the last consistency check.
 	// +optional
 	DataCheck *DataCheckStatus `json:"dataCheck,omitempty"`
 
-	// Auth is what the operator has made of etcd's authentication. It is there while that is on or is being changed.
+	// Auth is the state of authentication. It is set while authentication is enabled or changing.
 	// +optional
 	Auth *AuthStatus `json:"auth,omitempty"`
 
-	// Backup is what has become of drills.
+	// Backup has the results of drills.
 	// +optional
 	Backup *BackupStatus `json:"backup,omitempty"`
 
@@ -115,22 +112,22 @@ type EtcdClusterStatus struct {
 	// +optional
 	Archive *ArchiveStatus `json:"archive,omitempty"`
 
-	// Incidents are the last 20 failures, the newest first.
+	// Incidents are the last 20 failures, newest first.
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=20
 	// +optional
 	Incidents []Incident `json:"incidents,omitempty"`
 
-	// Notifications is what the receiver of notifications knows.
+	// Notifications records what was sent to the receiver.
 	// +optional
 	Notifications *NotificationsStatus `json:"notifications,omitempty"`
 
-	// Maintenance is what the operator remembers of the databases.
+	// Maintenance is the state of compaction and the growth of the databases.
 	// +optional
 	Maintenance *MaintenanceStatus `json:"maintenance,omitempty"`
 
-	// MeasuredAt is when the figures that change all the time (database sizes, revisions) were last written
-	// here. They are refreshed with every other change, and otherwise at most once a minute.
+	// MeasuredAt is when the database sizes and revisions were last updated. They are refreshed with every other status change, and
+	// otherwise at most once a minute.
 	// +optional
 	MeasuredAt *metav1.Time `json:"measuredAt,omitempty"`
 
@@ -140,9 +137,9 @@ type EtcdClusterStatus struct {
 	Selector string `json:"selector,omitempty"`
 }
 
-// MemberStatus is what the operator last saw of one member.
+// MemberStatus is the observed state of one member.
 type MemberStatus struct {
-	// Name of the member, which is that of its StatefulSet.
+	// Name of the member and of its StatefulSet.
 	// +kubebuilder:validation:MaxLength=63
 	Name string `json:"name"`
 
@@ -160,24 +157,24 @@ type MemberStatus struct {
 	// +optional
 	Version string `json:"version,omitempty"`
 
-	// Healthy is whether the member answers, knows the leader and has raised no alarm.
+	// Healthy reports whether the member responds, has a leader and has raised no alarm.
 	Healthy bool `json:"healthy"`
 
 	// HealthySince is when Healthy last changed.
 	// +optional
 	HealthySince *metav1.Time `json:"healthySince,omitempty"`
 
-	// Message says what is wrong with the member.
+	// Message describes the member's problem.
 	// +kubebuilder:validation:MaxLength=32768
 	// +optional
 	Message string `json:"message,omitempty"`
 
-	// Reason says it in one word, by those of conditions. It is empty while the operator starts or restarts the member.
+	// Reason is the condition reason of that problem. It is empty while the operator starts or restarts the member.
 	// +kubebuilder:validation:MaxLength=64
 	// +optional
 	Reason string `json:"reason,omitempty"`
 
-	// Restarts is how often Kubernetes has started the member's process again in its present pod.
+	// Restarts is the number of container restarts in the member's current pod.
 	// +optional
 	Restarts int32 `json:"restarts,omitempty"`
 
@@ -193,55 +190,55 @@ type MemberStatus struct {
 	// +optional
 	Revision int64 `json:"revision,omitempty"`
 
-	// RaftLag is the number of raft entries by which the member is behind the most advanced one.
+	// RaftLag is the number of raft entries by which the member lags behind the most advanced member.
 	// +optional
 	RaftLag int64 `json:"raftLag,omitempty"`
 
-	// RevisionLag is the number of revisions by which the member is behind the newest.
+	// RevisionLag is the number of revisions by which the member is lagging.
 	// +optional
 	RevisionLag int64 `json:"revisionLag,omitempty"`
 
-	// LagSeconds is how long ago the cluster had the revision that the member has, as far as the operator has watched. 0 if it has the newest.
+	// LagSeconds is the time by which the member is lagging, as far as the operator has observed. It is 0 at the latest revision.
 	// +optional
 	LagSeconds int64 `json:"lagSeconds,omitempty"`
 
-	// DefragmentedAt is when the operator last had the member defragment its database.
+	// DefragmentedAt is when the operator last defragmented the member's database.
 	// +optional
 	DefragmentedAt *metav1.Time `json:"defragmentedAt,omitempty"`
 
-	// DefragmentedFor is the value of the annotation etcd.etcd.io/defragment that it has followed.
+	// DefragmentedFor is the last value of the annotation etcd.etcd.io/defragment that was applied to the member.
 	// +kubebuilder:validation:MaxLength=64
 	// +optional
 	DefragmentedFor string `json:"defragmentedFor,omitempty"`
 
-	// NoRoomIn is the size of its volume if there was most likely no room for the last defragmentation.
+	// NoRoomIn is the size of its volume if the last defragmentation probably failed for lack of free space.
 	// +optional
 	NoRoomIn *resource.Quantity `json:"noRoomIn,omitempty"`
 }
 
-// AuthStatus is what the operator has made of etcd's authentication.
+// AuthStatus is the state of etcd's authentication.
 type AuthStatus struct {
-	// Mode is whether etcd was last seen to ask clients who they are.
+	// Mode is the last observed authentication mode.
 	// +optional
 	Mode AuthMode `json:"mode,omitempty"`
 
-	// Revision is etcd's revision of users and roles as of which they are as the spec asks for. 0 if they are not.
+	// Revision is etcd's auth revision at which users and roles matched the spec, or 0 if they do not match.
 	// +optional
 	Revision int64 `json:"revision,omitempty"`
 
-	// Hash stands for what the spec asked for then, and for the Secrets of passwords.
+	// Hash identifies the spec and the password Secrets at that revision.
 	// +kubebuilder:validation:MaxLength=64
 	// +optional
 	Hash string `json:"hash,omitempty"`
 
-	// Users are those that the operator made, or is about to make. Only those are ever removed.
+	// Users lists the users that the operator created or is about to create. It never removes others.
 	// +listType=map
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=1000
 	// +optional
 	Users []AuthUserStatus `json:"users,omitempty"`
 
-	// Roles are those that the operator made, or is about to make. Only those are ever removed.
+	// Roles lists the roles that the operator created or is about to create. It never removes others.
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=1000
 	// +kubebuilder:validation:items:MaxLength=64
@@ -249,29 +246,29 @@ type AuthStatus struct {
 	Roles []string `json:"roles,omitempty"`
 }
 
-// AuthLogin is how a user proves who it is.
+// AuthLogin is how a user authenticates.
 //
 // +kubebuilder:validation:Enum=Password;Certificate
 type AuthLogin string
 
-// AuthUserStatus is a user that the operator made.
+// AuthUserStatus is a user that the operator created.
 type AuthUserStatus struct {
 	// Name of the user.
 	// +kubebuilder:validation:MaxLength=64
 	Name string `json:"name"`
 
-	// Login is how the user proves who it is.
+	// Login is how the user authenticates.
 	// +optional
 	Login AuthLogin `json:"login,omitempty"`
 }
 
-// BackupStatus is what has become of drills.
+// BackupStatus has the results of drills.
 type BackupStatus struct {
-	// Drill is the last one.
+	// Drill is the current or last drill.
 	// +optional
 	Drill *DrillStatus `json:"drill,omitempty"`
 
-	// DrillWaitsFor is why a drill that is due has not begun.
+	// DrillWaitsFor is why a drill that is due has not started.
 	// +kubebuilder:validation:MaxLength=32768
 	// +optional
 	DrillWaitsFor string `json:"drillWaitsFor,omitempty"`
@@ -280,7 +277,7 @@ type BackupStatus struct {
 	// +optional
 	DrillSucceededAt *metav1.Time `json:"drillSucceededAt,omitempty"`
 
-	// DrillTook is how long the last successful drill took: about what a restore takes.
+	// DrillTook is the duration of the last successful drill, which estimates the recovery time (RTO).
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=32
 	// +optional
@@ -291,7 +288,7 @@ type BackupStatus struct {
 	DrillRevision int64 `json:"drillRevision,omitempty"`
 }
 
-// DrillOutcome is what has become of a drill.
+// DrillOutcome is the result of a drill.
 //
 // +kubebuilder:validation:Enum=Running;Succeeded;Failed
 type DrillOutcome string

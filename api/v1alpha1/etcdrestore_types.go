@@ -5,8 +5,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// EtcdRestore gives an EtcdCluster the data of a backup, under the same names and Services, or that of a member which has survived the loss of
-// the majority. What the cluster had is kept beside it until the restore is confirmed.
+// EtcdRestore restores a backup into an EtcdCluster in place, or recovers the cluster from quorum loss with the data of a
+// surviving member. The previous data is kept until the restore is confirmed.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -17,21 +17,21 @@ import (
 // +kubebuilder:printcolumn:name="Revision",type=integer,JSONPath=`.status.revision`,description="The revision that the cluster began with"
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
 // +kubebuilder:printcolumn:name="Message",type=string,priority=1,JSONPath=`.status.conditions[?(@.type=="Complete")].message`,description="What is being done, or went wrong"
-// +kubebuilder:validation:XValidation:rule=`oldSelf.hasValue() || size(self.metadata.name) <= 50`,message="metadata.name must be at most 50 characters: names of Jobs are made from it",messageExpression=`'metadata.name %s has %d characters, must have at most 50: names of Jobs are made from it'.format([self.metadata.name, size(self.metadata.name)])`,optionalOldSelf=true
-// +kubebuilder:validation:XValidation:rule=`oldSelf.hasValue() || self.metadata.name.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')`,message="metadata.name must be of lower-case letters, digits and '-', without dots: names of Jobs are made from it",optionalOldSelf=true
-// +kubebuilder:validation:XValidation:rule=`oldSelf.hasValue() || !has(self.spec.completion) || self.spec.completion in ['Automatic','Manual']`,message="spec.completion is Confirm or RollBack only once there is something to confirm or to roll back: begin with Automatic or Manual",fieldPath=".spec.completion",optionalOldSelf=true
-// +kubebuilder:validation:XValidation:rule=`!has(self.spec.completion) || self.spec.completion != 'RollBack' || !has(self.status) || !has(self.status.phase) || !(self.status.phase in ['Confirming','Completed']) || !oldSelf.hasValue() || (has(oldSelf.value().spec.completion) && oldSelf.value().spec.completion == 'RollBack')`,message="spec.completion cannot become RollBack: what the cluster had is given up; make another EtcdRestore, such as of status.safetyBackup",fieldPath=".spec.completion",optionalOldSelf=true
-// +kubebuilder:validation:XValidation:rule=`!has(self.spec.completion) || self.spec.completion != 'Confirm' || !has(self.status) || !has(self.status.phase) || !(self.status.phase in ['RollingBack','RolledBack']) || !oldSelf.hasValue() || (has(oldSelf.value().spec.completion) && oldSelf.value().spec.completion == 'Confirm')`,message="spec.completion cannot become Confirm: the cluster is given back what it had; make another EtcdRestore",fieldPath=".spec.completion",optionalOldSelf=true
+// +kubebuilder:validation:XValidation:rule=`oldSelf.hasValue() || size(self.metadata.name) <= 50`,message="metadata.name must be at most 50 characters: Job names are derived from it",messageExpression=`'metadata.name %s has %d characters, must have at most 50: Job names are derived from it'.format([self.metadata.name, size(self.metadata.name)])`,optionalOldSelf=true
+// +kubebuilder:validation:XValidation:rule=`oldSelf.hasValue() || self.metadata.name.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')`,message="metadata.name must be of lower-case letters, digits and '-', without dots: Job names are derived from it",optionalOldSelf=true
+// +kubebuilder:validation:XValidation:rule=`oldSelf.hasValue() || !has(self.spec.completion) || self.spec.completion in ['Automatic','Manual']`,message="spec.completion cannot be Confirm or RollBack at creation: start with Automatic or Manual",fieldPath=".spec.completion",optionalOldSelf=true
+// +kubebuilder:validation:XValidation:rule=`!has(self.spec.completion) || self.spec.completion != 'RollBack' || !has(self.status) || !has(self.status.phase) || !(self.status.phase in ['Confirming','Completed']) || !oldSelf.hasValue() || (has(oldSelf.value().spec.completion) && oldSelf.value().spec.completion == 'RollBack')`,message="spec.completion cannot become RollBack: the previous data is being deleted; create another EtcdRestore, for example of status.safetyBackup",fieldPath=".spec.completion",optionalOldSelf=true
+// +kubebuilder:validation:XValidation:rule=`!has(self.spec.completion) || self.spec.completion != 'Confirm' || !has(self.status) || !has(self.status.phase) || !(self.status.phase in ['RollingBack','RolledBack']) || !oldSelf.hasValue() || (has(oldSelf.value().spec.completion) && oldSelf.value().spec.completion == 'Confirm')`,message="spec.completion cannot become Confirm: the restore is being rolled back; create another EtcdRestore",fieldPath=".spec.completion",optionalOldSelf=true
 type EtcdRestore struct {
 	metav1.TypeMeta `json:",inline"`
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitzero"`
 
-	// Spec is the restore that is wanted.
+	// Spec is the desired restore.
 	// +required
 	Spec EtcdRestoreSpec `json:"spec"`
 
-	// Status is what has become of it.
+	// Status is the observed state of the restore.
 	// +optional
 	//
 	// Until the operator writes it, observedGeneration is -1, so that deployment tools wait.
@@ -49,35 +49,36 @@ type EtcdRestoreList struct {
 	Items           []EtcdRestore `json:"items"`
 }
 
-// DefaultBumpRevision is the default of spec.bumpRevision, which the operator also uses for clusters that begin with a backup.
+// DefaultBumpRevision is the default of spec.bumpRevision. It also applies to clusters that bootstrap from a backup.
 const DefaultBumpRevision = 1_000_000_000
 
-// EtcdRestoreSpec is the restore that is wanted. Only its completion, its agents and who is left behind can be changed.
+// EtcdRestoreSpec is the desired restore. Only completion, agent and leaveBehind can be changed.
 //
-// +kubebuilder:validation:XValidation:rule="has(self.backupRef) != has(self.survivor)",message="the cluster is given the data of a backup or that of a member: set either backupRef or survivor"
-// +kubebuilder:validation:XValidation:rule="!has(self.survivor) || !has(self.revision) && !has(self.pointInTime) && !(has(self.latest) && self.latest) && self.bumpRevision > 0",message="a survivor is revived with all that it has, and at a later revision: leave revision, pointInTime, latest and bumpRevision out"
-// +kubebuilder:validation:XValidation:rule="self.clusterRef == oldSelf.clusterRef && has(self.backupRef) == has(oldSelf.backupRef) && (!has(self.backupRef) || self.backupRef == oldSelf.backupRef)",message="clusterRef and backupRef cannot be changed: make another EtcdRestore"
-// +kubebuilder:validation:XValidation:rule="!has(self.survivor) || !has(oldSelf.survivor) || self.survivor == oldSelf.survivor",message="survivor cannot be changed: make another EtcdRestore"
-// +kubebuilder:validation:XValidation:rule="has(self.revision) == has(oldSelf.revision) && (!has(self.revision) || self.revision == oldSelf.revision) && has(self.pointInTime) == has(oldSelf.pointInTime) && (!has(self.pointInTime) || self.pointInTime == oldSelf.pointInTime) && has(self.latest) == has(oldSelf.latest) && (!has(self.latest) || self.latest == oldSelf.latest)",message="revision, pointInTime and latest cannot be changed: make another EtcdRestore"
-// +kubebuilder:validation:XValidation:rule="has(self.bumpRevision) == has(oldSelf.bumpRevision) && (!has(self.bumpRevision) || self.bumpRevision == oldSelf.bumpRevision)",message="bumpRevision cannot be changed: make another EtcdRestore"
-// +kubebuilder:validation:XValidation:rule="has(self.safetyBackup) == has(oldSelf.safetyBackup) && (!has(self.safetyBackup) || self.safetyBackup == oldSelf.safetyBackup)",message="safetyBackup cannot be changed: make another EtcdRestore"
-// +kubebuilder:validation:XValidation:rule="[has(self.revision), has(self.pointInTime), has(self.latest) && self.latest].filter(said, said).size() <= 1",message="revision, pointInTime and latest are three ways to say how far: set one of them"
+// +kubebuilder:validation:XValidation:rule="has(self.backupRef) != has(self.survivor)",message="set exactly one of backupRef and survivor"
+// +kubebuilder:validation:XValidation:rule="!has(self.survivor) || !has(self.revision) && !has(self.pointInTime) && !(has(self.latest) && self.latest) && self.bumpRevision > 0",message="survivor cannot be combined with revision, pointInTime, latest or bumpRevision"
+// +kubebuilder:validation:XValidation:rule="self.clusterRef == oldSelf.clusterRef && has(self.backupRef) == has(oldSelf.backupRef) && (!has(self.backupRef) || self.backupRef == oldSelf.backupRef)",message="clusterRef and backupRef cannot be changed: create another EtcdRestore"
+// +kubebuilder:validation:XValidation:rule="!has(self.survivor) || !has(oldSelf.survivor) || self.survivor == oldSelf.survivor",message="survivor cannot be changed: create another EtcdRestore"
+// +kubebuilder:validation:XValidation:rule="has(self.revision) == has(oldSelf.revision) && (!has(self.revision) || self.revision == oldSelf.revision) && has(self.pointInTime) == has(oldSelf.pointInTime) && (!has(self.pointInTime) || self.pointInTime == oldSelf.pointInTime) && has(self.latest) == has(oldSelf.latest) && (!has(self.latest) || self.latest == oldSelf.latest)",message="revision, pointInTime and latest cannot be changed: create another EtcdRestore"
+// +kubebuilder:validation:XValidation:rule="has(self.bumpRevision) == has(oldSelf.bumpRevision) && (!has(self.bumpRevision) || self.bumpRevision == oldSelf.bumpRevision)",message="bumpRevision cannot be changed: create another EtcdRestore"
+// +kubebuilder:validation:XValidation:rule="has(self.safetyBackup) == has(oldSelf.safetyBackup) && (!has(self.safetyBackup) || self.safetyBackup == oldSelf.safetyBackup)",message="safetyBackup cannot be changed: create another EtcdRestore"
+// +kubebuilder:validation:XValidation:rule="[has(self.revision), has(self.pointInTime), has(self.latest) && self.latest].filter(said, said).size() <= 1",message="revision, pointInTime and latest are mutually exclusive: set one of them"
 type EtcdRestoreSpec struct {
 	// ClusterRef is the EtcdCluster, in the same namespace.
 	// +required
 	ClusterRef ClusterReference `json:"clusterRef"`
 
-	// BackupRef is the EtcdBackup, of whatever cluster. One that is only in a store is made known by an EtcdBackup with spec.path.
+	// BackupRef is the EtcdBackup to restore, which can be of any cluster. To restore a backup that is only in a store, first adopt
+	// it with an EtcdBackup that has spec.path.
 	// +optional
 	BackupRef BackupReference `json:"backupRef,omitzero"`
 
-	// Survivor has the cluster go on with the data of one of its members, after it has lost the majority: instead of backupRef. The one with the
-	// latest log is taken, or the one that is named.
+	// Survivor recovers from quorum loss with the data of one member, instead of restoring backupRef. By default, the member with
+	// the most recent WAL is used.
 	// +optional
 	Survivor *SurvivorSource `json:"survivor,omitempty"`
 
-	// LeaveBehind are members that the cluster goes on without although their nodes do not answer, so that nobody knows whether their etcd still runs.
-	// Make sure that these machines are off, or that no client reaches them. Members whose node does not exist are left behind without that.
+	// LeaveBehind lists members to exclude although their nodes are unreachable and etcd may still run there. Ensure that these
+	// machines are off or that no client can reach them. Members whose node was deleted are excluded automatically.
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=9
 	// +kubebuilder:validation:items:MinLength=1
@@ -85,59 +86,60 @@ type EtcdRestoreSpec struct {
 	// +optional
 	LeaveBehind []string `json:"leaveBehind,omitempty"`
 
-	// Revision is the revision to restore, out of a continuous archive. backupRef then only says in which store that is, and of which cluster.
+	// Revision to restore from a continuous archive. backupRef then only identifies the store and the cluster.
 	// +kubebuilder:validation:Minimum=1
 	// +optional
 	Revision int64 `json:"revision,omitempty"`
 
-	// PointInTime is the moment to restore, out of a continuous archive.
-	// +kubebuilder:validation:XValidation:rule="self >= timestamp('2000-01-01T00:00:00Z')",message="spec.pointInTime must be a moment since 2000, such as 2026-03-01T10:15:30.500000Z"
+	// PointInTime to restore from a continuous archive.
+	// +kubebuilder:validation:XValidation:rule="self >= timestamp('2000-01-01T00:00:00Z')",message="spec.pointInTime must be a time after 2000, such as 2026-03-01T10:15:30.500000Z"
 	// +optional
 	PointInTime *Moment `json:"pointInTime,omitempty"`
 
-	// Latest restores the last change that is archived when the restore begins. It is refused if the backup is newer.
+	// Latest restores the last change that is archived when the restore starts. It is rejected if the backup is newer.
 	// +optional
 	Latest bool `json:"latest,omitempty"`
 
-	// BumpRevision is by how much the revision is raised at least. It is raised above every revision that the cluster ever had, whatever
-	// was restored before, and all before is compacted, so that clients that watch find out
-	// (https://etcd.io/docs/v3.6/op-guide/recovery/). 0 leaves revisions as they were: clients that cache may then keep old data for good.
+	// BumpRevision is the minimum increase of the revision. The restored cluster starts above every revision that it ever had, and
+	// its history is compacted, so that watching clients relist (https://etcd.io/docs/v3.6/op-guide/recovery/). 0 keeps the
+	// revisions of the backup, which can leave caching clients with stale data.
 	// +kubebuilder:default=1000000000
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=1000000000000
 	// +optional
 	BumpRevision *int64 `json:"bumpRevision,omitempty"`
 
-	// SafetyBackup is whether the cluster is backed up before: Required, or Skip, e.g. if it no longer serves.
+	// SafetyBackup controls the backup that is taken before the restore: Required, or Skip, for example if the cluster has no
+	// quorum.
 	// +kubebuilder:default=Required
 	// +optional
 	SafetyBackup SafetyBackupMode `json:"safetyBackup,omitempty"`
 
-	// Completion is when the data that the cluster had is given up: Automatic (when the restored data has been compared with the
-	// backup), Manual (not until this is changed to one of the following), Confirm, or RollBack, which brings it back.
+	// Completion controls when the previous data is deleted. Automatic deletes it after the restored data is verified. Manual waits
+	// until you set Confirm, which deletes it, or RollBack, which returns to it.
 	// +kubebuilder:default=Automatic
 	// +optional
 	Completion RestoreCompletion `json:"completion,omitempty"`
 
-	// Agent is how the pods run that move the data: as the cluster's spec.backup says if it is left out.
+	// Agent configures the restore pods. Defaults to the cluster's spec.backup.agent.
 	// +optional
 	Agent *AgentSpec `json:"agent,omitempty"`
 }
 
-// SurvivorSource is a member that has survived.
+// SurvivorSource selects the surviving member to recover from.
 type SurvivorSource struct {
-	// Member is its name, such as demo-0. If it is left out, the member with the latest log is taken.
+	// Member is its name, such as demo-0. Defaults to the member with the most recent WAL.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
 	// +optional
 	Member string `json:"member,omitempty"`
 
-	// AcceptDamage goes on with a log that is damaged before its end. Writes that come after the damage are lost, although they were acknowledged.
+	// AcceptDamage allows a WAL that is corrupt before its end. Acknowledged writes after the corruption are lost.
 	// +optional
 	AcceptDamage bool `json:"acceptDamage,omitempty"`
 }
 
-// SafetyBackupMode is whether a cluster is backed up before its data is replaced.
+// SafetyBackupMode controls whether a cluster is backed up before its data is replaced.
 //
 // +kubebuilder:validation:Enum=Required;Skip
 type SafetyBackupMode string
@@ -146,60 +148,60 @@ type SafetyBackupMode string
 const (
 	// SafetyRequired backs the cluster up first.
 	SafetyRequired SafetyBackupMode = "Required"
-	// SafetySkip does not.
+	// SafetySkip takes no safety backup.
 	SafetySkip SafetyBackupMode = "Skip"
 )
 
-// RestoreCompletion is when the earlier data is given up.
+// RestoreCompletion controls when the previous data is deleted.
 //
 // +kubebuilder:validation:Enum=Automatic;Manual;Confirm;RollBack
 type RestoreCompletion string
 
 // Ways of completion.
 const (
-	// CompleteAutomatically deletes the earlier data once the restored data has been compared.
+	// CompleteAutomatically deletes the previous data after the restored data is verified.
 	CompleteAutomatically RestoreCompletion = "Automatic"
 	// CompleteManually keeps it until you change this to Confirm or RollBack.
 	CompleteManually RestoreCompletion = "Manual"
-	// CompleteNow deletes the earlier data.
+	// CompleteNow deletes the previous data.
 	CompleteNow RestoreCompletion = "Confirm"
-	// CompleteByRollBack brings the earlier data back.
+	// CompleteByRollBack returns to the previous data.
 	CompleteByRollBack RestoreCompletion = "RollBack"
 )
 
-// RestorePhase sums the restore up in one word.
+// RestorePhase is a human-readable summary of a restore.
 //
 // +kubebuilder:validation:Enum=Pending;Checking;BackingUp;Stopping;Filling;Starting;Comparing;Restored;Confirming;Completed;RollingBack;RolledBack;Failed
 type RestorePhase string
 
-// RestoreProgress is how far the agents of a restore are.
+// RestoreProgress is the download progress of a restore.
 type RestoreProgress struct {
-	// Read is how many bytes they have read from the store, all together.
+	// Read is the number of bytes that all agents have read from the store.
 	Read resource.Quantity `json:"read"`
 
-	// Total is how many they have to read: all of it once to check, and once for each member.
+	// Total is the number of bytes to read: once for the check, and once for each member.
 	Total resource.Quantity `json:"total"`
 }
 
-// SurvivorStatus is what a member has on its volumes.
+// SurvivorStatus describes the data on a member's volumes.
 type SurvivorStatus struct {
-	// Name is that of the member.
+	// Name of the member.
 	// +kubebuilder:validation:MaxLength=63
 	Name string `json:"name"`
 
-	// Revision is the last in its database, and Beyond how many entries its log has after that. They are applied when the member is revived.
+	// Revision is the last revision in its database.
 	// +optional
 	Revision int64 `json:"revision,omitempty"`
 
-	// Beyond is the number of these entries.
+	// Beyond is the number of WAL entries after that revision, which are applied during recovery.
 	// +optional
 	Beyond int64 `json:"beyond,omitempty"`
 
-	// LastTerm and LastIndex are those of the last entry of its log. The highest has the latest log: first the term counts, then the index.
+	// LastTerm is the raft term of its last WAL entry. The most recent WAL has the highest term, then the highest index.
 	// +optional
 	LastTerm int64 `json:"lastTerm,omitempty"`
 
-	// LastIndex is the index of that entry.
+	// LastIndex is the raft index of that entry.
 	// +optional
 	LastIndex int64 `json:"lastIndex,omitempty"`
 
@@ -209,20 +211,20 @@ type SurvivorStatus struct {
 	Problem string `json:"problem,omitempty"`
 }
 
-// EtcdRestoreStatus is what has become of the restore.
+// EtcdRestoreStatus is the observed state of a restore.
 type EtcdRestoreStatus struct {
-	// ObservedGeneration is the metadata.generation that this status is about.
+	// ObservedGeneration is the metadata.generation that this status describes.
 	// +optional
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 
-	// Phase is how far it is: Pending, Checking (on the node of each member all that is to be restored is read through, and room is looked
-	// for), BackingUp (a safety backup is made), Stopping (members stop), Filling (volumes are given the data), Starting, Comparing (the data
-	// is compared with the backup), Restored (waiting for spec.completion), Confirming (the earlier data is deleted) and Completed; or
-	// RollingBack and RolledBack; or Failed, before anything was touched.
+	// Phase is one of, in order: Pending, Checking (each member's node reads the data and checks its size), BackingUp (safety
+	// backup), Stopping, Filling (restoring the volumes), Starting, Comparing (verification), Restored (waiting for
+	// spec.completion), Confirming (deleting the previous data) and Completed. A restore can also end with RollingBack and
+	// RolledBack, or as Failed before any data was changed.
 	// +optional
 	Phase RestorePhase `json:"phase,omitempty"`
 
-	// Conditions is Complete: the cluster has the data of the backup, and that was compared, unless notCompared says why not.
+	// Conditions include Complete: the data is restored and verified, unless notCompared is set.
 	// +listType=map
 	// +listMapKey=type
 	// +kubebuilder:validation:MaxItems=16
@@ -234,28 +236,29 @@ type EtcdRestoreStatus struct {
 	// +optional
 	Verdict string `json:"verdict,omitempty"`
 
-	// NotCompared is why the restore went on although what the cluster serves was not compared with what its volumes were filled with.
+	// NotCompared is why the restore continued without verifying the restored data.
 	// +kubebuilder:validation:MaxLength=4096
 	// +optional
 	NotCompared string `json:"notCompared,omitempty"`
 
-	// Progress is how much was read from the store in the phases Checking and Filling, as long as that goes on.
+	// Progress is the download progress during the phases Checking and Filling.
 	// +optional
 	Progress *RestoreProgress `json:"progress,omitempty"`
 
-	// ProgressedAt is when that last grew. If volumes are not filled for too long after it, the restore is rolled back. In the phases Starting, Confirming and RollingBack
-	// it is when these began, and in BackingUp and Stopping since when something is in the way.
+	// ProgressedAt is when progress was last recorded. If restoring the volumes stalls for too long, the restore is rolled back. In
+	// Starting, Confirming and RollingBack, it is the start of the phase. In BackingUp and Stopping, it is when the restore became
+	// blocked.
 	// +optional
 	ProgressedAt *metav1.Time `json:"progressedAt,omitempty"`
 
-	// Survivors is what was found on the volumes that could be read, if the cluster is to go on with the data of a member.
+	// Survivors describes the data on the readable volumes during recovery from a survivor.
 	// +listType=map
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=16
 	// +optional
 	Survivors []SurvivorStatus `json:"survivors,omitempty"`
 
-	// NoSurvivor is whether the data of no member can be used that could be reached, so that only a backup is left.
+	// NoSurvivor reports that no reachable member has usable data, so that only a backup can be restored.
 	// +optional
 	NoSurvivor bool `json:"noSurvivor,omitempty"`
 
@@ -264,12 +267,11 @@ type EtcdRestoreStatus struct {
 	// +optional
 	Loss string `json:"loss,omitempty"`
 
-	// LastRevision is the last revision of the member with whose data the cluster goes on, when its whole log is applied.
+	// LastRevision is the survivor's last revision after its whole WAL is applied.
 	// +optional
 	LastRevision int64 `json:"lastRevision,omitempty"`
 
-	// LeftBehind are the members that the cluster goes on without. Their claims are kept, and no member runs on them again unless the restore is
-	// rolled back.
+	// LeftBehind lists the excluded members. Their PVCs are kept, but are not used again unless the restore is rolled back.
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
 	// +kubebuilder:validation:items:MaxLength=63
@@ -287,24 +289,24 @@ type EtcdRestoreStatus struct {
 	// +optional
 	EarlierLearners int32 `json:"earlierLearners,omitempty"`
 
-	// NewMember is the member that the restore has made, since all others are left behind.
+	// NewMember is the member that the restore created because all others were excluded.
 	// +kubebuilder:validation:MaxLength=63
 	// +optional
 	NewMember string `json:"newMember,omitempty"`
 
-	// Members are those whose volumes are filled.
+	// Members lists the members whose volumes are restored.
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
 	// +kubebuilder:validation:items:MaxLength=63
 	// +optional
 	Members []string `json:"members,omitempty"`
 
-	// ClusterUID is that of the EtcdCluster. Another one of its name is none of this restore's.
+	// ClusterUID is the UID of the EtcdCluster. The restore does not apply to a recreated cluster with the same name.
 	// +kubebuilder:validation:MaxLength=64
 	// +optional
 	ClusterUID string `json:"clusterUID,omitempty"`
 
-	// EarlierClusterID and ClusterID are etcd's IDs of the cluster before and after.
+	// EarlierClusterID is the etcd cluster ID before the restore.
 	// +kubebuilder:validation:MaxLength=32
 	// +optional
 	EarlierClusterID string `json:"earlierClusterID,omitempty"`
@@ -314,16 +316,16 @@ type EtcdRestoreStatus struct {
 	// +optional
 	ClusterID string `json:"clusterID,omitempty"`
 
-	// SafetyBackup is the EtcdBackup that was made before.
+	// SafetyBackup is the EtcdBackup that was taken before the restore.
 	// +kubebuilder:validation:MaxLength=63
 	// +optional
 	SafetyBackup string `json:"safetyBackup,omitempty"`
 
-	// TargetRevision is what spec.latest was when the restore began.
+	// TargetRevision is the revision that spec.latest resolved to when the restore started.
 	// +optional
 	TargetRevision int64 `json:"targetRevision,omitempty"`
 
-	// RaisedTo is the revision that the data on the volumes is raised to: above all that clients of the cluster have seen. 0 leaves it as it is.
+	// RaisedTo is the revision that the restored data is bumped to, above all that clients have seen. 0 leaves it unchanged.
 	// +optional
 	RaisedTo int64 `json:"raisedTo,omitempty"`
 
@@ -335,12 +337,12 @@ type EtcdRestoreStatus struct {
 	// +optional
 	DropsRemovedUsers bool `json:"dropsRemovedUsers,omitempty"`
 
-	// EarlierRevision is the last revision of what the cluster had, if all members stopped with the same. Only then its revisions can be
-	// raised if it is brought back.
+	// EarlierRevision is the last revision of the previous data, if all members stopped at the same one. A rollback can bump the
+	// revision only in that case.
 	// +optional
 	EarlierRevision int64 `json:"earlierRevision,omitempty"`
 
-	// Revision is that which the restored cluster began with, and Keys how many keys it had.
+	// Revision at which the restored cluster started.
 	// +optional
 	Revision int64 `json:"revision,omitempty"`
 
@@ -348,24 +350,24 @@ type EtcdRestoreStatus struct {
 	// +optional
 	Keys int64 `json:"keys,omitempty"`
 
-	// Digest stands for all keys with their values, versions, revisions and leases.
+	// Digest is a hash of all keys with their values, versions, revisions and leases.
 	// +kubebuilder:validation:MaxLength=64
 	// +optional
 	Digest string `json:"digest,omitempty"`
 
-	// StartedAt is when the restore began, StoppedAt when members were stopped.
+	// StartedAt is when the restore started.
 	// +optional
 	StartedAt *metav1.Time `json:"startedAt,omitempty"`
 
-	// StoppedAt is when the members were told to stop.
+	// StoppedAt is when the operator started to stop the members.
 	// +optional
 	StoppedAt *metav1.Time `json:"stoppedAt,omitempty"`
 
-	// ForgottenAt is when Kubernetes had forgotten the pods of members that are left behind and may still run: nobody has heard of their nodes.
+	// ForgottenAt is when Kubernetes deleted the pods of excluded members that may still run on unreachable nodes.
 	// +optional
 	ForgottenAt *metav1.Time `json:"forgottenAt,omitempty"`
 
-	// AvailableAt is when the cluster served again.
+	// AvailableAt is when the cluster became available again.
 	// +optional
 	AvailableAt *metav1.Time `json:"availableAt,omitempty"`
 

@@ -2,11 +2,10 @@ package v1alpha1
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// HealingSpec says what the operator does by itself about members that are lost, and when it warns of what may befall them.
+// HealingSpec configures the automatic replacement of lost members, recovery from quorum loss, and health warnings.
 type HealingSpec struct {
-	// MemberUnhealthyAfter is how long the node of a member may be gone (deleted, or not ready) before the member
-	// is removed and replaced by a new one with an empty volume, from 30s to 168h, e.g. 1h30m. It is done only
-	// while the other members keep a quorum.
+	// MemberUnhealthyAfter is how long a member's node may be deleted or not ready before the member is replaced, from 30s to 168h,
+	// such as 1h30m. A member is replaced only while the other members have a quorum.
 	// +kubebuilder:default="10m"
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MinLength=2
@@ -15,13 +14,13 @@ type HealingSpec struct {
 	// +optional
 	MemberUnhealthyAfter metav1.Duration `json:"memberUnhealthyAfter,omitzero"`
 
-	// Limits say from when on the operator warns of slow disks and of clocks that differ.
+	// Limits are the thresholds for warnings about slow disks and clock skew.
 	// +kubebuilder:default={}
 	// +optional
 	Limits HealingLimits `json:"limits,omitzero"`
 
-	// DataCheckInterval is how often the members' data is compared, in whole hours, e.g. 24h; 0s turns it off. Clusters that are compacted
-	// are compared by etcd itself at no cost. Others are asked for hashes, if the database has at most 128 MiB.
+	// DataCheckInterval is how often the members' data is checked for consistency, in whole hours, such as 24h. 0s disables the
+	// check. etcd checks at every compaction; without compactions, the operator compares hashes if the database is at most 128 MiB.
 	// +kubebuilder:default="24h"
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=16
@@ -29,15 +28,16 @@ type HealingSpec struct {
 	// +optional
 	DataCheckInterval *metav1.Duration `json:"dataCheckInterval,omitempty"`
 
-	// QuorumLoss is what the operator does when the majority of the members is lost: Manual (nothing), FromSurvivor (go on with the data of a
-	// member that is left) or FromBackup (the same; if no member's data can be used, restore a verified backup). Writes may be lost.
+	// QuorumLoss is how the operator responds to quorum loss: Manual (it only reports), FromSurvivor (it recovers from a surviving
+	// member) or FromBackup (the same, and it restores a verified backup if no member has usable data). Automatic recovery can lose
+	// writes.
 	// +kubebuilder:default=Manual
 	// +optional
 	QuorumLoss QuorumLossPolicy `json:"quorumLoss,omitempty"`
 
-	// QuorumLossAfter is for how long the majority has to be lost before members are given up that may still come back, in hours and minutes from
-	// 5m, e.g. 1h30m. Set it only if a node that is silent for so long is off: its members might serve clients. Without it, the operator acts only
-	// if the volumes or nodes of so many members are gone for good that no majority can come back.
+	// QuorumLossAfter is how long a quorum loss must last before the operator also gives up on members that may still recover, in
+	// hours and minutes from 5m, such as 1h30m. Set it only if a node that is unreachable for that long is certainly off, because
+	// its members could otherwise still serve clients. If unset, the operator acts only when a majority is permanently lost.
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=16
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^([1-9][0-9]{0,2}h([1-5]?[0-9]m)?|([5-9]|[1-9][0-9]{1,3})m)(0s)?$')`,message="spec.healing.quorumLossAfter must be hours and minutes from 5m to 999h, e.g. 1h30m"
@@ -45,16 +45,16 @@ type HealingSpec struct {
 	QuorumLossAfter metav1.Duration `json:"quorumLossAfter,omitzero"`
 }
 
-// QuorumLossPolicy is what the operator does when the majority of the members is lost.
+// QuorumLossPolicy is how the operator responds to quorum loss.
 //
 // +kubebuilder:validation:Enum=Manual;FromSurvivor;FromBackup
 type QuorumLossPolicy string
 
-// Policies for a majority that is lost.
+// Policies for quorum loss.
 const (
-	// QuorumLossManual leaves it to people.
+	// QuorumLossManual leaves recovery to the user.
 	QuorumLossManual QuorumLossPolicy = "Manual"
-	// QuorumLossFromSurvivor goes on with the data of a member that is left.
+	// QuorumLossFromSurvivor recovers from a surviving member.
 	QuorumLossFromSurvivor QuorumLossPolicy = "FromSurvivor"
 	// QuorumLossFromBackup does the same, and restores a backup if no member's data can be used.
 	QuorumLossFromBackup QuorumLossPolicy = "FromBackup"

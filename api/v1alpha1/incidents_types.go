@@ -2,44 +2,44 @@ package v1alpha1
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// Severity says how soon a person should look.
+// Severity is the urgency of an incident.
 //
 // +kubebuilder:validation:Enum=warning;critical
 type Severity string
 
-// Severities, as docs/incidents.md explains them.
+// Severities of incidents.
 const (
 	SeverityWarning  Severity = "warning"
 	SeverityCritical Severity = "critical"
 )
 
-// Incident is a failure from its beginning to its end. One that comes back within ten minutes is the same incident.
+// Incident is one failure, from start to end. A failure that recurs within ten minutes is the same incident.
 type Incident struct {
-	// Number tells it from the others of the cluster.
+	// Number identifies the incident within the cluster.
 	Number int32 `json:"number"`
 
-	// Class is what kind of thing has failed.
+	// Class is the kind of failure.
 	// +kubebuilder:validation:MaxLength=32
 	// +optional
 	Class string `json:"class,omitempty"`
 
-	// Severity is critical if clients are not served or data is in danger, else warning.
+	// Severity is critical if the cluster is unavailable or data is at risk, otherwise warning.
 	// +optional
 	Severity Severity `json:"severity,omitempty"`
 
-	// Reason is that of the condition that tells of it.
+	// Reason of the condition that reported the incident.
 	// +kubebuilder:validation:MaxLength=64
 	// +optional
 	Reason string `json:"reason,omitempty"`
 
-	// Members are those that it was about so far.
+	// Members that have been affected.
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=32
 	// +kubebuilder:validation:items:MaxLength=63
 	// +optional
 	Members []string `json:"members,omitempty"`
 
-	// Message says what was wrong.
+	// Message describes the failure.
 	// +kubebuilder:validation:MaxLength=512
 	// +optional
 	Message string `json:"message,omitempty"`
@@ -48,27 +48,27 @@ type Incident struct {
 	// +optional
 	StartedAt *metav1.Time `json:"startedAt,omitempty"`
 
-	// ReturnedAt is when it last came back, if it did.
+	// ReturnedAt is when it last recurred.
 	// +optional
 	ReturnedAt *metav1.Time `json:"returnedAt,omitempty"`
 
-	// EndedAt is when it was over; it lasts if there is none.
+	// EndedAt is when it was resolved. It is unset while the incident is open.
 	// +optional
 	EndedAt *metav1.Time `json:"endedAt,omitempty"`
 
-	// Times is how often it has come.
+	// Times is the number of occurrences.
 	// +optional
 	Times int32 `json:"times,omitempty"`
 
-	// Restarts is how often Kubernetes has started the processes of its members again meanwhile.
+	// Restarts is the number of container restarts of the affected members during the incident.
 	// +optional
 	Restarts int32 `json:"restarts,omitempty"`
 
-	// SecondsWithoutWrites is for how long the cluster took no writes because of it, as far as that is known: by the condition Available.
+	// SecondsWithoutWrites is how long the incident made writes unavailable, according to the Available condition.
 	// +optional
 	SecondsWithoutWrites int64 `json:"secondsWithoutWrites,omitempty"`
 
-	// Done is what the operator did meanwhile.
+	// Done describes what the operator did about it.
 	// +kubebuilder:validation:MaxLength=1024
 	// +optional
 	Done string `json:"done,omitempty"`

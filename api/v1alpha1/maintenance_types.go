@@ -5,37 +5,37 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// MaintenanceSpec says what keeps the databases of members small.
+// MaintenanceSpec configures compaction and defragmentation.
 type MaintenanceSpec struct {
-	// Compaction removes earlier values of keys.
+	// Compaction discards the key history.
 	// +optional
 	Compaction CompactionSpec `json:"compaction,omitzero"`
 
-	// Defragmentation gives what is free in databases back to the disk, by itself. Without it that is done on request only.
+	// Defragmentation automatically returns free database pages to the file system. If unset, it runs on request only.
 	// +optional
 	Defragmentation *DefragmentationSpec `json:"defragmentation,omitempty"`
 }
 
-// CompactionMode is whether the operator removes earlier values of keys.
+// CompactionMode enables or disables compaction by the operator.
 //
 // +kubebuilder:validation:Enum=Periodic;Disabled
 type CompactionMode string
 
 // Modes of compaction.
 const (
-	// CompactionPeriodic removes them once an hour, or as often as the retention says.
+	// CompactionPeriodic compacts once an hour, or once per retention period.
 	CompactionPeriodic CompactionMode = "Periodic"
-	// CompactionDisabled leaves them to etcd and to clients.
+	// CompactionDisabled leaves compaction to etcd and its clients.
 	CompactionDisabled CompactionMode = "Disabled"
 )
 
-// CompactionSpec says which earlier values of keys are kept.
+// CompactionSpec configures how much key history is kept.
 type CompactionSpec struct {
-	// Mode is Periodic or Disabled. Left out, it is Periodic for new clusters.
+	// Mode is Periodic or Disabled. Defaults to Periodic for new clusters.
 	// +optional
 	Mode CompactionMode `json:"mode,omitempty"`
 
-	// Retention is for how long they can be read at least, from 10m, unless the database fills.
+	// Retention is the minimum time for which history is kept, from 10m, unless the database is filling up.
 	// +kubebuilder:default="1h"
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=16
@@ -44,27 +44,27 @@ type CompactionSpec struct {
 	Retention metav1.Duration `json:"retention,omitzero"`
 }
 
-// DefragmentationSpec says when databases are defragmented.
+// DefragmentationSpec configures automatic defragmentation.
 type DefragmentationSpec struct {
-	// FreePercent is how much of a database has to be free.
+	// FreePercent is the share of free pages that triggers a defragmentation.
 	// +kubebuilder:default=50
 	// +kubebuilder:validation:Minimum=10
 	// +kubebuilder:validation:Maximum=90
 	// +optional
 	FreePercent int32 `json:"freePercent,omitempty"`
 
-	// Window is when it may begin: at any time if it is left out.
+	// Window limits when a defragmentation may start. If unset, it may start at any time.
 	// +optional
 	Window *MaintenanceWindow `json:"window,omitempty"`
 }
 
-// MaintenanceWindow is a time that comes again.
+// MaintenanceWindow is a recurring period of time.
 type MaintenanceWindow struct {
-	// Schedule is when it opens, as that of backups.
+	// Schedule is a cron expression for the start of the window.
 	// +required
 	Schedule CronSchedule `json:"schedule"`
 
-	// Duration is for how long it is open, from 10m.
+	// Duration of the window, from 10m.
 	// +kubebuilder:default="1h"
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=16
@@ -72,26 +72,26 @@ type MaintenanceWindow struct {
 	// +optional
 	Duration metav1.Duration `json:"duration,omitzero"`
 
-	// TimeZone is UTC if it is left out.
+	// TimeZone of the schedule. Defaults to UTC.
 	// +optional
 	TimeZone TimeZone `json:"timeZone,omitempty"`
 }
 
-// MaintenanceStatus is what the operator remembers of the databases.
+// MaintenanceStatus is the state of compaction and the growth of the databases.
 type MaintenanceStatus struct {
-	// Compaction is whether it removes earlier values of keys.
+	// Compaction is the mode that is in effect.
 	// +optional
 	Compaction CompactionMode `json:"compaction,omitempty"`
 
-	// CompactedRevision is the revision before which it has last removed them.
+	// CompactedRevision is the revision of the operator's last compaction.
 	// +optional
 	CompactedRevision int64 `json:"compactedRevision,omitempty"`
 
-	// CompactedAt is when.
+	// CompactedAt is the time of that compaction.
 	// +optional
 	CompactedAt *metav1.Time `json:"compactedAt,omitempty"`
 
-	// NextRevision is the one before which it removes them next.
+	// NextRevision is the revision of the next compaction.
 	// +optional
 	NextRevision int64 `json:"nextRevision,omitempty"`
 
@@ -99,41 +99,41 @@ type MaintenanceStatus struct {
 	// +optional
 	NextRevisionAt *metav1.Time `json:"nextRevisionAt,omitempty"`
 
-	// LeastInUse is the least that was in use of a database since.
+	// LeastInUse is the smallest size in use of a database since then.
 	// +optional
 	LeastInUse *resource.Quantity `json:"leastInUse,omitempty"`
 
-	// Sizes are earlier sizes of the largest database, from which its growth follows.
+	// Sizes are earlier sizes of the largest database, used to estimate its growth.
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=2
 	// +optional
 	Sizes []DatabaseSize `json:"sizes,omitempty"`
 
-	// LargestPrefixes are the keys that take most, if the database fills.
+	// LargestPrefixes are the key prefixes that use the most space. It is set while the database is filling up.
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=5
 	// +optional
 	LargestPrefixes []KeyPrefix `json:"largestPrefixes,omitempty"`
 }
 
-// DatabaseSize is the size that a database had.
+// DatabaseSize is one measurement of a database's size.
 type DatabaseSize struct {
-	// At is when it had that size.
+	// At is the time of the measurement.
 	At metav1.Time `json:"at"`
 
-	// DBSize is that of its file.
+	// DBSize is the size of the database file.
 	DBSize resource.Quantity `json:"dbSize"`
 }
 
-// KeyPrefix is about all keys that begin alike.
+// KeyPrefix describes the keys with a common prefix.
 type KeyPrefix struct {
-	// Prefix is what they begin with.
+	// Prefix of the keys.
 	// +kubebuilder:validation:MaxLength=128
 	Prefix string `json:"prefix"`
 
-	// Keys is how many there are.
+	// Keys is the number of keys.
 	Keys int64 `json:"keys"`
 
-	// Size is about what they take, by a few of them.
+	// Size of the keys, estimated from a sample.
 	Size resource.Quantity `json:"size"`
 }

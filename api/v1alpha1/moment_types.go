@@ -7,7 +7,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// Moment is a time with its zone, such as 2026-03-01T10:15:30Z or 2026-03-01T11:15:30.5+01:00.
+// Moment is a point in time with its time zone, such as 2026-03-01T10:15:30Z or 2026-03-01T11:15:30.5+01:00.
 //
 // +kubebuilder:validation:Type=string
 // +kubebuilder:validation:Format=date-time

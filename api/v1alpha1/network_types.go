@@ -2,24 +2,23 @@ package v1alpha1
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// NetworkPolicySpec says who may connect to the members. The network of the Kubernetes cluster has to enforce it.
+// NetworkPolicySpec restricts connections to the members. It requires a network plugin that enforces NetworkPolicies.
 type NetworkPolicySpec struct {
-	// Mode is Disabled (no NetworkPolicy is made) or Enabled: a NetworkPolicy lets nobody connect to the members but themselves,
-	// the operator, and whom the lists below name.
+	// Mode is Disabled or Enabled. Enabled creates a NetworkPolicy that allows only the members, the operator, its agents and the
+	// peers listed below.
 	// +kubebuilder:default=Disabled
 	// +optional
 	Mode NetworkPolicyMode `json:"mode,omitempty"`
 
-	// Clients may connect to port 2379. Left out, these are the pods of the cluster's namespace; with an empty list nobody but
-	// the members and the operator.
+	// Clients may connect to port 2379. Defaults to all pods in the cluster's namespace. An empty list allows no clients.
 	// +kubebuilder:default={{podSelector: {}}}
 	// +kubebuilder:validation:MaxItems=16
 	// +listType=atomic
 	// +optional
 	Clients []NetworkPeer `json:"clients,omitzero"`
 
-	// Metrics may connect to port 2381, which serves metrics and health but no data. Left out, these are the pods of the
-	// cluster's namespace; with an empty list nobody but the kubelet.
+	// Metrics may connect to port 2381, which serves metrics and health checks but no data. Defaults to all pods in the cluster's
+	// namespace. An empty list allows only the kubelet.
 	// +kubebuilder:default={{podSelector: {}}}
 	// +kubebuilder:validation:MaxItems=16
 	// +listType=atomic
@@ -27,23 +26,23 @@ type NetworkPolicySpec struct {
 	Metrics []NetworkPeer `json:"metrics,omitzero"`
 }
 
-// NetworkPolicyMode says whether a NetworkPolicy is made.
+// NetworkPolicyMode enables or disables the NetworkPolicy.
 //
 // +kubebuilder:validation:Enum=Disabled;Enabled
 type NetworkPolicyMode string
 
-// Whether a NetworkPolicy is made.
+// Modes of the NetworkPolicy.
 const (
 	NetworkPolicyDisabled NetworkPolicyMode = "Disabled"
 	NetworkPolicyEnabled  NetworkPolicyMode = "Enabled"
 )
 
-// NetworkPeer is somebody who may connect: pods, addresses, or anyone. Pods and addresses are named as in a NetworkPolicy.
+// NetworkPeer is a source of allowed connections: pods or IP blocks as in a NetworkPolicy, or all sources.
 //
-// +kubebuilder:validation:XValidation:rule=`[has(self.podSelector) || has(self.namespaceSelector), has(self.ipBlock), has(self.anyone)].filter(x, x).size() == 1`,message="an entry must have podSelector, namespaceSelector or both, or ipBlock alone, or anyone alone; {podSelector: {}} are all pods of the namespace, {anyone: {}} is everybody"
+// +kubebuilder:validation:XValidation:rule=`[has(self.podSelector) || has(self.namespaceSelector), has(self.ipBlock), has(self.anyone)].filter(x, x).size() == 1`,message="an entry must have podSelector, namespaceSelector or both, or ipBlock alone, or anyone alone; {podSelector: {}} allows all pods in the namespace, {anyone: {}} all sources"
 type NetworkPeer struct {
-	// PodSelector selects pods by their labels; {} selects all. They are those of the cluster's namespace, unless
-	// namespaceSelector says otherwise. Pods in the network of their node are not selected: they have its address.
+	// PodSelector selects pods by label; {} selects all. Without namespaceSelector, it applies to the cluster's namespace. Pods
+	// with hostNetwork never match, because they use their node's address.
 	// +optional
 	PodSelector *LabelSelector `json:"podSelector,omitempty"`
 
@@ -52,19 +51,19 @@ type NetworkPeer struct {
 	// +optional
 	NamespaceSelector *LabelSelector `json:"namespaceSelector,omitempty"`
 
-	// IPBlock are addresses outside of the pods' network, e.g. those of virtual machines.
+	// IPBlock selects addresses outside the pod network, such as virtual machines.
 	// +optional
 	IPBlock *IPBlock `json:"ipBlock,omitempty"`
 
-	// Anyone, as {}, is everybody who reaches the members' addresses.
+	// Anyone, written as {}, allows connections from all sources.
 	// +optional
 	Anyone *Anyone `json:"anyone,omitempty"`
 }
 
-// Anyone is everybody.
+// Anyone allows connections from all sources.
 type Anyone struct{}
 
-// LabelSelector selects what has all these labels and meets all these requirements; {} selects everything.
+// LabelSelector matches objects that have all these labels and meet all these requirements; {} matches all.
 type LabelSelector struct {
 	// MatchLabels are labels with their values.
 	// +kubebuilder:validation:MaxProperties=8
@@ -95,7 +94,7 @@ type LabelRequirement struct {
 	// +required
 	Operator metav1.LabelSelectorOperator `json:"operator"`
 
-	// Values are those that the label has to have one of (In), or must not have (NotIn).
+	// Values that the label must have (In) or must not have (NotIn).
 	// +kubebuilder:validation:MaxItems=16
 	// +listType=atomic
 	// +optional
@@ -113,7 +112,7 @@ type IPBlock struct {
 	// +required
 	CIDR string `json:"cidr"`
 
-	// Except are blocks within it that are left out.
+	// Except lists blocks within cidr to exclude.
 	// +kubebuilder:validation:MaxItems=16
 	// +kubebuilder:validation:items:MaxLength=43
 	// +kubebuilder:validation:XValidation:rule=`self.all(e, isCIDR(e) && string(cidr(e).masked()) == e)`,message="except must be blocks of addresses in their shortest form, with nothing after the prefix, e.g. 192.0.2.0/24",messageExpression=`'except must be blocks of addresses in their shortest form, with nothing after the prefix, e.g. 192.0.2.0/24; %s are not'.format([self.filter(e, !(isCIDR(e) && string(cidr(e).masked()) == e))])`

@@ -2,7 +2,7 @@ package v1alpha1
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// NotificationFormat is what a receiver of notifications reads.
+// NotificationFormat is the payload format of notifications.
 //
 // +kubebuilder:validation:Enum=Alertmanager;Slack;AlertmanagerAPI
 type NotificationFormat string
@@ -11,19 +11,19 @@ type NotificationFormat string
 const (
 	// FormatAlertmanager is the JSON that Prometheus' Alertmanager sends to webhooks.
 	FormatAlertmanager NotificationFormat = "Alertmanager"
-	// FormatSlack is a text, as chat tools take it that are compatible with Slack.
+	// FormatSlack is a text message for Slack-compatible chat tools.
 	FormatSlack NotificationFormat = "Slack"
 	// FormatAlertmanagerAPI is the list of alerts that an Alertmanager accepts at /api/v2/alerts.
 	FormatAlertmanagerAPI NotificationFormat = "AlertmanagerAPI"
 )
 
-// NotificationsSpec is whom the operator tells of incidents.
+// NotificationsSpec configures a webhook that receives incidents.
 type NotificationsSpec struct {
-	// URLSecret has the URL of a webhook. It is read when there is something to tell.
+	// URLSecret contains the webhook's URL. It is read for each notification.
 	// +required
 	URLSecret URLSecret `json:"urlSecret"`
 
-	// CASecret has, under ca.crt, whom to trust for the webhook's certificate.
+	// CASecret contains the CA of the webhook's certificate in ca.crt.
 	// +optional
 	CASecret *SecretName `json:"caSecret,omitempty"`
 
@@ -33,13 +33,13 @@ type NotificationsSpec struct {
 	// +optional
 	Format NotificationFormat `json:"format,omitempty"`
 
-	// MinSeverity is warning, which tells of all incidents, or critical.
+	// MinSeverity is warning, to send all incidents, or critical.
 	// +kubebuilder:default=warning
 	// +optional
 	MinSeverity Severity `json:"minSeverity,omitempty"`
 }
 
-// URLSecret names a URL in a Secret of the same namespace.
+// URLSecret selects a URL in a Secret in the same namespace.
 type URLSecret struct {
 	// Name of the Secret.
 	// +kubebuilder:validation:MinLength=1
@@ -57,13 +57,13 @@ type URLSecret struct {
 	Key string `json:"key,omitempty"`
 }
 
-// NotificationsStatus is what the receiver of notifications knows.
+// NotificationsStatus records what was sent to the receiver.
 type NotificationsStatus struct {
-	// StartedAt is since when the receiver is told of incidents.
+	// StartedAt is when notifications to this receiver started.
 	// +optional
 	StartedAt *metav1.Time `json:"startedAt,omitempty"`
 
-	// Told are the incidents that it was told of.
+	// Told lists the incidents that were sent.
 	// +listType=map
 	// +listMapKey=incident
 	// +kubebuilder:validation:MaxItems=20
@@ -71,29 +71,29 @@ type NotificationsStatus struct {
 	Told []ToldIncident `json:"told,omitempty"`
 }
 
-// NotificationState is what a notification said of an incident.
+// NotificationState is the state of an incident in a notification.
 //
 // +kubebuilder:validation:Enum=firing;resolved
 type NotificationState string
 
-// States of notifications, by the words of Alertmanager.
+// States of notifications, as in Alertmanager.
 const (
-	// NotificationFiring says that the incident lasts.
+	// NotificationFiring is an open incident.
 	NotificationFiring NotificationState = "firing"
-	// NotificationResolved says that it is over.
+	// NotificationResolved is a resolved incident.
 	NotificationResolved NotificationState = "resolved"
 )
 
-// ToldIncident is an incident that the receiver of notifications was told of.
+// ToldIncident is an incident that was sent to the receiver.
 type ToldIncident struct {
-	// Incident is its number.
+	// Incident is the number of the incident.
 	Incident int32 `json:"incident"`
 
-	// State is what the last notification said of it: firing or resolved.
+	// State in the last notification: firing or resolved.
 	// +optional
 	State NotificationState `json:"state,omitempty"`
 
-	// At is when that was.
+	// At is when that notification was sent.
 	// +optional
 	At *metav1.Time `json:"at,omitempty"`
 

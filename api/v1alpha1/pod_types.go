@@ -2,8 +2,7 @@ package v1alpha1
 
 import corev1 "k8s.io/api/core/v1"
 
-// PodTemplate is what members' pods get beside what the operator gives them. A change of it rolls the members,
-// one at a time.
+// PodTemplate customizes the member pods. A change triggers a rolling update.
 type PodTemplate struct {
 	// Metadata is added to every pod.
 	// +kubebuilder:default={}
@@ -29,14 +28,14 @@ type AnnotationValue string
 
 // PodMetadata is the part of a pod's metadata that can be added to.
 type PodMetadata struct {
-	// Labels are added to every pod. Those under etcd.etcd.io/ and app.kubernetes.io/ are the operator's.
+	// Labels are added to every pod. The prefixes etcd.etcd.io/ and app.kubernetes.io/ are reserved.
 	// +kubebuilder:validation:MaxProperties=32
 	// +kubebuilder:validation:XValidation:rule=`self.all(k, k.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && k.indexOf('/') <= 253)`,message="spec.podTemplate.metadata.labels keys must be label names: [prefix/]name with a name of at most 63 letters, digits, '-', '_' and '.'",messageExpression=`'spec.podTemplate.metadata.labels keys must be label names ([prefix/]name with a name of at most 63 letters, digits, -, _ and .), not %s'.format([self.filter(k, !(k.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && k.indexOf('/') <= 253))])`
 	// +kubebuilder:validation:XValidation:rule=`self.all(k, !(k.startsWith('etcd.etcd.io/') || k.startsWith('app.kubernetes.io/')))`,message="spec.podTemplate.metadata.labels must not use etcd.etcd.io/ and app.kubernetes.io/: the operator owns these names",messageExpression=`'spec.podTemplate.metadata.labels must not set %s: names under etcd.etcd.io/ and app.kubernetes.io/ belong to the operator'.format([self.filter(k, k.startsWith('etcd.etcd.io/') || k.startsWith('app.kubernetes.io/'))])`
 	// +optional
 	Labels map[string]LabelValue `json:"labels,omitempty"`
 
-	// Annotations are added to every pod. Those under etcd.etcd.io/ are the operator's.
+	// Annotations are added to every pod. The prefix etcd.etcd.io/ is reserved.
 	// +kubebuilder:validation:MaxProperties=32
 	// +kubebuilder:validation:XValidation:rule=`self.all(k, k.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && k.indexOf('/') <= 253)`,message="spec.podTemplate.metadata.annotations keys must be annotation names: [prefix/]name with a name of at most 63 letters, digits, '-', '_' and '.'",messageExpression=`'spec.podTemplate.metadata.annotations keys must be annotation names ([prefix/]name with a name of at most 63 letters, digits, -, _ and .), not %s'.format([self.filter(k, !(k.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && k.indexOf('/') <= 253))])`
 	// +kubebuilder:validation:XValidation:rule=`self.all(k, !(k.startsWith('etcd.etcd.io/')))`,message="spec.podTemplate.metadata.annotations must not use etcd.etcd.io/: the operator owns these names",messageExpression=`'spec.podTemplate.metadata.annotations must not set %s: names under etcd.etcd.io/ belong to the operator'.format([self.filter(k, k.startsWith('etcd.etcd.io/'))])`
@@ -44,11 +43,11 @@ type PodMetadata struct {
 	Annotations map[string]AnnotationValue `json:"annotations,omitempty"`
 }
 
-// PodSpec is the part of a pod's spec that can be chosen. The fields mean what they mean in a pod.
+// PodSpec is the configurable part of a pod's spec. The fields have the same meaning as in a Pod.
 //
 // +kubebuilder:validation:XValidation:rule=`!has(self.volumeMounts) || self.volumeMounts.all(m, has(self.volumes) && self.volumes.exists(v, v.name == m.name))`,message="spec.podTemplate.spec.volumeMounts must each name a volume of spec.podTemplate.spec.volumes",messageExpression=`'spec.podTemplate.spec.volumeMounts must each name a volume of spec.podTemplate.spec.volumes, not %s'.format([self.volumeMounts.filter(m, !has(self.volumes) || !self.volumes.exists(v, v.name == m.name)).map(m, m.name)])`,fieldPath=".volumeMounts"
 type PodSpec struct {
-	// Affinity of the pods. Left out, members prefer different hosts and zones.
+	// Affinity of the pods. By default, a preferred pod anti-affinity spreads the members over nodes and zones.
 	// +kubebuilder:validation:XValidation:rule=`!has(self.nodeAffinity) || ((!has(self.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution) || size(self.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms) <= 16) && (!has(self.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution) || size(self.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution) <= 16))`,message="spec.podTemplate.spec.affinity.nodeAffinity must have at most 16 required and 16 preferred terms",fieldPath=".nodeAffinity"
 	// +kubebuilder:validation:XValidation:rule=`!has(self.nodeAffinity) || !has(self.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution) || self.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution.all(t, t.weight >= 1 && t.weight <= 100)`,message="spec.podTemplate.spec.affinity.nodeAffinity weights must be from 1 to 100",messageExpression=`'spec.podTemplate.spec.affinity.nodeAffinity weights must be from 1 to 100, not all of %s'.format([self.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution.map(t, t.weight)])`,fieldPath=".nodeAffinity"
 	// +kubebuilder:validation:XValidation:rule=`!has(self.podAffinity) || ((!has(self.podAffinity.requiredDuringSchedulingIgnoredDuringExecution) || size(self.podAffinity.requiredDuringSchedulingIgnoredDuringExecution) <= 16) && (!has(self.podAffinity.preferredDuringSchedulingIgnoredDuringExecution) || size(self.podAffinity.preferredDuringSchedulingIgnoredDuringExecution) <= 16))`,message="spec.podTemplate.spec.affinity.podAffinity must have at most 16 required and 16 preferred terms",fieldPath=".podAffinity"
@@ -60,8 +59,8 @@ type PodSpec struct {
 	// +optional
 	Affinity *corev1.Affinity `json:"affinity,omitempty"`
 
-	// TopologySpreadConstraints of the pods. A constraint without a labelSelector gets that of the cluster's
-	// members. Left out, members spread over zones and hosts where they can.
+	// TopologySpreadConstraints of the pods. The labelSelector of a constraint defaults to the cluster's members. By default, the
+	// members are spread over zones and nodes where possible.
 	// +kubebuilder:validation:MaxItems=8
 	// +listType=map
 	// +listMapKey=topologyKey
@@ -106,7 +105,8 @@ type PodSpec struct {
 	// +optional
 	SchedulerName string `json:"schedulerName,omitempty"`
 
-	// ServiceAccountName is the account of the pods. Its token is not mounted: etcd does not call Kubernetes.
+	// ServiceAccountName is the ServiceAccount of the pods. Its token is not mounted, because etcd does not call the Kubernetes
+	// API.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')`,message="spec.podTemplate.spec.serviceAccountName must be the name of a ServiceAccount: at most 253 lower-case letters, digits, '-' and '.'"
@@ -126,16 +126,15 @@ type PodSpec struct {
 	// +optional
 	ImagePullPolicy corev1.PullPolicy `json:"imagePullPolicy,omitempty"`
 
-	// TerminationGracePeriodSeconds is how long a member may take to stop, leadership handed over, before it is
-	// killed.
+	// TerminationGracePeriodSeconds is how long a member has to transfer leadership and stop before it is killed.
 	// +kubebuilder:default=30
 	// +kubebuilder:validation:Minimum=5
 	// +kubebuilder:validation:Maximum=600
 	// +optional
 	TerminationGracePeriodSeconds *int64 `json:"terminationGracePeriodSeconds,omitempty"`
 
-	// Resources of the etcd container: cpu, memory and ephemeral-storage. Left out, 100m CPU and 128Mi of memory
-	// are requested, without limits.
+	// Resources of the etcd container: cpu, memory and ephemeral-storage. Defaults to requests of 100m CPU and 128Mi of memory,
+	// without limits.
 	// +kubebuilder:validation:XValidation:rule=`!has(self.requests) || size(self.requests) == ['cpu','memory','ephemeral-storage'].filter(k, k in self.requests).size()`,message="spec.podTemplate.spec.resources.requests must only name cpu, memory and ephemeral-storage",messageExpression=`'spec.podTemplate.spec.resources.requests must only name cpu, memory and ephemeral-storage, not all of %s'.format([self.requests])`,fieldPath=".requests"
 	// +kubebuilder:validation:XValidation:rule=`!has(self.limits) || size(self.limits) == ['cpu','memory','ephemeral-storage'].filter(k, k in self.limits).size()`,message="spec.podTemplate.spec.resources.limits must only name cpu, memory and ephemeral-storage",messageExpression=`'spec.podTemplate.spec.resources.limits must only name cpu, memory and ephemeral-storage, not all of %s'.format([self.limits])`,fieldPath=".limits"
 	// +kubebuilder:validation:XValidation:rule=`['cpu','memory','ephemeral-storage'].all(k, !has(self.requests) || !(k in self.requests) || quantity(string(self.requests[k])).isGreaterThan(quantity('0')))`,message="spec.podTemplate.spec.resources.requests must be quantities above 0, e.g. 500m of cpu or 1Gi of memory",messageExpression=`'spec.podTemplate.spec.resources.requests must be quantities above 0, e.g. 500m of cpu or 1Gi of memory, not %s'.format([self.requests])`,fieldPath=".requests"
@@ -145,21 +144,20 @@ type PodSpec struct {
 	// +optional
 	Resources *corev1.ResourceRequirements `json:"resources,omitempty"`
 
-	// Env is added to the etcd container, by value or by valueFrom. Names beginning with ETCD_ are
-	// etcd settings: use spec.config.
+	// Env is added to the etcd container. Names that start with ETCD_ are not allowed: use spec.config.
 	// +kubebuilder:validation:MaxItems=64
 	// +listType=map
 	// +listMapKey=name
 	// +kubebuilder:validation:XValidation:rule=`self.all(e, !e.name.startsWith('ETCD_'))`,message="spec.podTemplate.spec.env must not set ETCD_* variables: etcd would read them as settings; use spec.config",messageExpression=`'spec.podTemplate.spec.env must not set %s: etcd would read it as a setting; use spec.config'.format([self.filter(e, e.name.startsWith('ETCD_')).map(e, e.name)])`
-	// +kubebuilder:validation:XValidation:rule=`self.all(e, !(e.name in ['INITIAL_CLUSTER','INITIAL_CLUSTER_STATE']))`,message="spec.podTemplate.spec.env must not set INITIAL_CLUSTER and INITIAL_CLUSTER_STATE: the operator tells members by them how to start"
+	// +kubebuilder:validation:XValidation:rule=`self.all(e, !(e.name in ['INITIAL_CLUSTER','INITIAL_CLUSTER_STATE']))`,message="spec.podTemplate.spec.env must not set INITIAL_CLUSTER and INITIAL_CLUSTER_STATE: the operator sets them"
 	// +kubebuilder:validation:XValidation:rule=`self.all(e, size(e.name) >= 1 && size(e.name) <= 253)`,message="spec.podTemplate.spec.env names must have 1 to 253 characters",messageExpression=`'spec.podTemplate.spec.env names must have 1 to 253 characters, not %s'.format([self.filter(e, !(size(e.name) >= 1 && size(e.name) <= 253)).map(e, e.name)])`
 	// +kubebuilder:validation:XValidation:rule=`self.all(e, !has(e.value) || size(e.value) <= 4096)`,message="spec.podTemplate.spec.env values must have at most 4096 characters",messageExpression=`'spec.podTemplate.spec.env values must have at most 4096 characters: %s'.format([self.filter(e, has(e.value) && size(e.value) > 4096).map(e, e.name)])`
-	// +kubebuilder:validation:XValidation:rule=`self.all(e, !has(e.valueFrom) || ((!has(e.value) || e.value == '') && [has(e.valueFrom.fieldRef), has(e.valueFrom.resourceFieldRef), has(e.valueFrom.configMapKeyRef), has(e.valueFrom.secretKeyRef), has(e.valueFrom.fileKeyRef)].filter(x, x).size() == 1))`,message="spec.podTemplate.spec.env valueFrom must have exactly one of fieldRef, resourceFieldRef, configMapKeyRef, secretKeyRef, and no value beside it",messageExpression=`'spec.podTemplate.spec.env valueFrom must have exactly one of fieldRef, resourceFieldRef, configMapKeyRef, secretKeyRef, and no value beside it: %s'.format([self.filter(e, has(e.valueFrom) && !((!has(e.value) || e.value == '') && [has(e.valueFrom.fieldRef), has(e.valueFrom.resourceFieldRef), has(e.valueFrom.configMapKeyRef), has(e.valueFrom.secretKeyRef), has(e.valueFrom.fileKeyRef)].filter(x, x).size() == 1)).map(e, e.name)])`
+	// +kubebuilder:validation:XValidation:rule=`self.all(e, !has(e.valueFrom) || ((!has(e.value) || e.value == '') && [has(e.valueFrom.fieldRef), has(e.valueFrom.resourceFieldRef), has(e.valueFrom.configMapKeyRef), has(e.valueFrom.secretKeyRef), has(e.valueFrom.fileKeyRef)].filter(x, x).size() == 1))`,message="spec.podTemplate.spec.env valueFrom must have exactly one of fieldRef, resourceFieldRef, configMapKeyRef, secretKeyRef, and cannot be combined with value",messageExpression=`'spec.podTemplate.spec.env valueFrom must have exactly one of fieldRef, resourceFieldRef, configMapKeyRef, secretKeyRef, and cannot be combined with value: %s'.format([self.filter(e, has(e.valueFrom) && !((!has(e.value) || e.value == '') && [has(e.valueFrom.fieldRef), has(e.valueFrom.resourceFieldRef), has(e.valueFrom.configMapKeyRef), has(e.valueFrom.secretKeyRef), has(e.valueFrom.fileKeyRef)].filter(x, x).size() == 1)).map(e, e.name)])`
 	// +optional
 	Env []corev1.EnvVar `json:"env,omitempty"`
 
-	// SecurityContext of the pods. Left out, members run as user and group 65532 under the "restricted" pod
-	// security standard; fields given here replace those defaults one by one.
+	// SecurityContext of the pods. By default, members run as user and group 65532 and meet the restricted Pod Security Standard.
+	// Each field that you set overrides its default.
 	// +kubebuilder:validation:XValidation:rule=`!has(self.runAsUser) || (self.runAsUser >= 1 && self.runAsUser <= 2147483647)`,message="spec.podTemplate.spec.securityContext.runAsUser must be from 1 to 2147483647: members never run as root",messageExpression=`'spec.podTemplate.spec.securityContext.runAsUser must be from 1 to 2147483647, not %s: members never run as root'.format([self.runAsUser])`,fieldPath=".runAsUser"
 	// +kubebuilder:validation:XValidation:rule=`(!has(self.runAsGroup) || (self.runAsGroup >= 0 && self.runAsGroup <= 2147483647)) && (!has(self.fsGroup) || (self.fsGroup >= 0 && self.fsGroup <= 2147483647))`,message="spec.podTemplate.spec.securityContext.runAsGroup and fsGroup must be from 0 to 2147483647"
 	// +kubebuilder:validation:XValidation:rule=`!has(self.runAsNonRoot) || self.runAsNonRoot`,message="spec.podTemplate.spec.securityContext.runAsNonRoot must not be false: members keep to the restricted pod security standard",fieldPath=".runAsNonRoot"
@@ -196,14 +194,14 @@ type PodSpec struct {
 	VolumeMounts []corev1.VolumeMount `json:"volumeMounts,omitempty"`
 }
 
-// Volume is a volume that can be added to the pods. Of the kinds of volume it knows those that the "restricted"
-// pod security standard allows and that are of use beside etcd.
+// Volume is an additional volume of the pods. Its types are a subset of the ones that the restricted Pod Security Standard
+// allows.
 //
 // +kubebuilder:validation:XValidation:rule=`[has(self.configMap), has(self.secret), has(self.emptyDir), has(self.projected), has(self.persistentVolumeClaim)].filter(x, x).size() == 1`,message="spec.podTemplate.spec.volumes: a volume needs exactly one of configMap, secret, emptyDir, projected, persistentVolumeClaim",messageExpression=`'spec.podTemplate.spec.volumes: volume %s must have exactly one of configMap, secret, emptyDir, projected, persistentVolumeClaim, has %s'.format([self.name, [has(self.configMap), has(self.secret), has(self.emptyDir), has(self.projected), has(self.persistentVolumeClaim)].filter(x, x).size()])`
 // +kubebuilder:validation:XValidation:rule=`(!has(self.configMap) || (has(self.configMap.name) && size(self.configMap.name) >= 1 && size(self.configMap.name) <= 253)) && (!has(self.secret) || (has(self.secret.secretName) && size(self.secret.secretName) >= 1 && size(self.secret.secretName) <= 253)) && (!has(self.persistentVolumeClaim) || (has(self.persistentVolumeClaim.claimName) && size(self.persistentVolumeClaim.claimName) >= 1 && size(self.persistentVolumeClaim.claimName) <= 253))`,message="spec.podTemplate.spec.volumes: configMap.name, secret.secretName and persistentVolumeClaim.claimName must have 1 to 253 characters",messageExpression=`'spec.podTemplate.spec.volumes: volume %s must name its source (configMap.name, secret.secretName, persistentVolumeClaim.claimName) with 1 to 253 characters'.format([self.name])`
 // +kubebuilder:validation:XValidation:rule=`(!has(self.configMap) || (!has(self.configMap.defaultMode) || (self.configMap.defaultMode >= 0 && self.configMap.defaultMode <= 511))) && (!has(self.secret) || (!has(self.secret.defaultMode) || (self.secret.defaultMode >= 0 && self.secret.defaultMode <= 511))) && (!has(self.projected) || (!has(self.projected.defaultMode) || (self.projected.defaultMode >= 0 && self.projected.defaultMode <= 511)))`,message="spec.podTemplate.spec.volumes: defaultMode must be from 0 to 511 (octal 0777)",messageExpression=`'spec.podTemplate.spec.volumes: defaultMode of volume %s must be from 0 to 511 (octal 0777)'.format([self.name])`
 // +kubebuilder:validation:XValidation:rule=`(!has(self.configMap) || !has(self.configMap.items) || size(self.configMap.items) <= 64) && (!has(self.secret) || !has(self.secret.items) || size(self.secret.items) <= 64) && (!has(self.projected) || (has(self.projected.sources) && size(self.projected.sources) >= 1 && size(self.projected.sources) <= 16))`,message="spec.podTemplate.spec.volumes: at most 64 items, and 1 to 16 projected sources",messageExpression=`'spec.podTemplate.spec.volumes: volume %s must have at most 64 items, or 1 to 16 projected sources'.format([self.name])`
-// +kubebuilder:validation:XValidation:rule=`!has(self.emptyDir) || ((!has(self.emptyDir.medium) || self.emptyDir.medium in ["",'Memory']) && (!has(self.emptyDir.sizeLimit) || (quantity(string(self.emptyDir.sizeLimit)).isGreaterThan(quantity('0')))))`,message="spec.podTemplate.spec.volumes: emptyDir.medium must be Memory or left out, emptyDir.sizeLimit a quantity above 0",messageExpression=`'spec.podTemplate.spec.volumes: volume %s must have as emptyDir.medium Memory or none, as emptyDir.sizeLimit a quantity above 0'.format([self.name])`
+// +kubebuilder:validation:XValidation:rule=`!has(self.emptyDir) || ((!has(self.emptyDir.medium) || self.emptyDir.medium in ["",'Memory']) && (!has(self.emptyDir.sizeLimit) || (quantity(string(self.emptyDir.sizeLimit)).isGreaterThan(quantity('0')))))`,message="spec.podTemplate.spec.volumes: emptyDir.medium must be Memory or unset, emptyDir.sizeLimit a quantity above 0",messageExpression=`'spec.podTemplate.spec.volumes: volume %s must have as emptyDir.medium Memory or none, as emptyDir.sizeLimit a quantity above 0'.format([self.name])`
 type Volume struct {
 	// Name of the volume: at most 63 lower-case letters, digits and '-'.
 	// +kubebuilder:validation:MinLength=1
@@ -218,13 +216,13 @@ type Volume struct {
 	// Secret is a Secret of the namespace.
 	// +optional
 	Secret *corev1.SecretVolumeSource `json:"secret,omitempty"`
-	// EmptyDir is an empty folder that lives as long as the pod.
+	// EmptyDir is an empty directory with the lifetime of the pod.
 	// +optional
 	EmptyDir *corev1.EmptyDirVolumeSource `json:"emptyDir,omitempty"`
-	// Projected is several sources in one folder.
+	// Projected combines several sources in one directory.
 	// +optional
 	Projected *corev1.ProjectedVolumeSource `json:"projected,omitempty"`
-	// PersistentVolumeClaim is a claim of the namespace. All members share it.
+	// PersistentVolumeClaim is a PVC in the namespace. All members share it.
 	// +optional
 	PersistentVolumeClaim *corev1.PersistentVolumeClaimVolumeSource `json:"persistentVolumeClaim,omitempty"`
 }

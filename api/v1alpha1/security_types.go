@@ -2,78 +2,76 @@ package v1alpha1
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// SecuritySpec says how members and clients prove who they are, who may do what, and who may connect at all.
+// SecuritySpec configures TLS, authentication and the NetworkPolicy.
 //
-// +kubebuilder:validation:XValidation:rule=`!has(self.auth) || !has(self.auth.users) || self.auth.mode != 'Enabled' || self.tls.client.mode != 'Disabled' || self.auth.users.all(u, has(u.passwordSecret))`,message="spec.security.auth.users without passwordSecret are known by their certificates, which needs spec.security.tls.client.mode Permissive or Required",messageExpression=`'spec.security.auth.users: %s have no passwordSecret and are known by their certificates, which needs spec.security.tls.client.mode Permissive or Required'.format([self.auth.users.filter(u, !has(u.passwordSecret)).map(u, u.name)])`
+// +kubebuilder:validation:XValidation:rule=`!has(self.auth) || !has(self.auth.users) || self.auth.mode != 'Enabled' || self.tls.client.mode != 'Disabled' || self.auth.users.all(u, has(u.passwordSecret))`,message="spec.security.auth.users without passwordSecret authenticate with certificates, which needs spec.security.tls.client.mode Permissive or Required",messageExpression=`'spec.security.auth.users: %s have no passwordSecret and authenticate with certificates, which needs spec.security.tls.client.mode Permissive or Required'.format([self.auth.users.filter(u, !has(u.passwordSecret)).map(u, u.name)])`
 type SecuritySpec struct {
-	// TLS of the two planes on which etcd talks.
+	// TLS configures client TLS and peer TLS.
 	// +kubebuilder:default={}
 	// +optional
 	TLS TLSSpec `json:"tls,omitzero"`
 
-	// Auth says who may do what: etcd's users and roles.
+	// Auth declares etcd's users and roles.
 	// +kubebuilder:default={}
 	// +optional
 	Auth AuthSpec `json:"auth,omitzero"`
 
-	// NetworkPolicy says who may connect to the members.
+	// NetworkPolicy restricts connections to the members.
 	// +kubebuilder:default={}
 	// +optional
 	NetworkPolicy NetworkPolicySpec `json:"networkPolicy,omitzero"`
 }
 
-// TLSSpec is the TLS of the two planes on which etcd talks. Unless its certificates have another source, each plane has a
-// certificate authority of its own, which the operator makes for this one cluster: what another cluster's authority signed is worth
-// nothing here, and a client's certificate does not make a member.
+// TLSSpec configures client TLS and peer TLS. By default, the operator creates a separate CA for each, so a client certificate
+// cannot be used to join the cluster and certificates of other clusters are rejected.
 //
 // +kubebuilder:validation:XValidation:rule=`!(has(self.client) && has(self.client.source) && has(self.client.source.certManager) || has(self.peer) && has(self.peer.source) && has(self.peer.source.certManager)) || !has(self.certificates) || !has(self.certificates.duration) || duration(self.certificates.duration) >= duration('1h')`,message="spec.security.tls.certificates.duration must be at least 1h with cert-manager, which issues no shorter certificates"
 type TLSSpec struct {
-	// Client is the plane between clients and members, port 2379.
+	// Client configures TLS between clients and members, on port 2379.
 	// +kubebuilder:default={}
 	// +optional
 	Client ClientTLS `json:"client,omitzero"`
 
-	// Peer is the plane between members.
+	// Peer configures TLS between members.
 	// +kubebuilder:default={}
 	// +optional
 	Peer PeerTLS `json:"peer,omitzero"`
 
-	// Certificates says for how long certificates are valid.
+	// Certificates configures the lifetime of certificates.
 	// +kubebuilder:default={}
 	// +optional
 	Certificates CertificatesSpec `json:"certificates,omitzero"`
 }
 
-// ClientTLSMode says whether clients talk TLS.
+// ClientTLSMode controls whether clients use TLS.
 //
 // +kubebuilder:validation:Enum=Disabled;Permissive;Required
 type ClientTLSMode string
 
-// Modes of the plane between clients and members.
+// Modes of client TLS.
 const (
 	// ClientTLSDisabled is plain TCP.
 	ClientTLSDisabled ClientTLSMode = "Disabled"
-	// ClientTLSPermissive is both on the same port, while clients change from one to the other.
+	// ClientTLSPermissive accepts TLS and plain TCP on the same port, for migrating clients.
 	ClientTLSPermissive ClientTLSMode = "Permissive"
-	// ClientTLSRequired is TLS alone.
+	// ClientTLSRequired accepts only TLS.
 	ClientTLSRequired ClientTLSMode = "Required"
 )
 
-// ClientTLS is the TLS of the plane between clients and members.
+// ClientTLS configures TLS between clients and members.
 type ClientTLS struct {
-	// Mode is Required (TLS, and clients need a certificate), Disabled (plain TCP), or Permissive: both at the same port, so
-	// that the clients of a running cluster can be changed one after the other. A ready-made client certificate is in the
-	// Secret <cluster>-client-tls.
+	// Mode is Required (mutual TLS), Disabled (plain TCP), or Permissive (both on the same port, to migrate the clients of a
+	// running cluster one at a time). The Secret <cluster>-client-tls contains a client certificate.
 	// +kubebuilder:default=Required
 	// +optional
 	Mode ClientTLSMode `json:"mode,omitempty"`
 
-	// Source is where the certificates come from; left out, the operator's own authority signs them. It can be changed while the
-	// cluster runs: members trust both for as long as it takes.
+	// Source of the certificates. Defaults to a CA that the operator creates. It can be changed on a running cluster: the members
+	// trust both CAs during the change.
 	// +optional
 	Source *ClientCertificateSource `json:"source,omitempty"`
 
-	// DNSNames are further names by which clients reach the members, e.g. that of a load balancer.
+	// DNSNames are additional names in the server certificate, such as the name of a load balancer.
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=32
 	// +kubebuilder:validation:items:MaxLength=253
@@ -81,7 +79,7 @@ type ClientTLS struct {
 	// +optional
 	DNSNames []string `json:"dnsNames,omitempty"`
 
-	// IPAddresses are further addresses by which clients reach the members, e.g. that of a load balancer.
+	// IPAddresses are additional addresses in the server certificate, such as the address of a load balancer.
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=32
 	// +kubebuilder:validation:items:MaxLength=45
@@ -90,12 +88,12 @@ type ClientTLS struct {
 	IPAddresses []string `json:"ipAddresses,omitempty"`
 }
 
-// PeerTLSMode says whether members talk TLS among each other.
+// PeerTLSMode controls whether members use TLS between each other.
 //
 // +kubebuilder:validation:Enum=Disabled;Required
 type PeerTLSMode string
 
-// Modes of the plane between members.
+// Modes of peer TLS.
 const (
 	// PeerTLSDisabled is plain TCP.
 	PeerTLSDisabled PeerTLSMode = "Disabled"
@@ -103,50 +101,50 @@ const (
 	PeerTLSRequired PeerTLSMode = "Required"
 )
 
-// PeerTLS is the TLS of the plane between members.
+// PeerTLS configures TLS between members.
 type PeerTLS struct {
-	// Mode is Required (TLS with certificates on both sides, port 2380) or Disabled (plain TCP, port 2382). It can be changed
-	// while the cluster runs: members listen on both until all of them are reached by the new one.
+	// Mode is Required (mutual TLS, port 2380) or Disabled (plain TCP, port 2382). It can be changed on a running cluster: the
+	// members listen on both ports during the change.
 	// +kubebuilder:default=Required
 	// +optional
 	Mode PeerTLSMode `json:"mode,omitempty"`
 
-	// Source is where the certificates come from; left out, the operator's own authority signs them. It can be changed while the
-	// cluster runs: members trust both for as long as it takes. Whoever has a certificate of it can become a member: share no
-	// issuer with the plane of clients.
+	// Source of the certificates. Defaults to a CA that the operator creates. It can be changed on a running cluster: the members
+	// trust both CAs during the change. Any certificate from this CA can join the cluster, so do not use the same issuer for
+	// clients.
 	// +optional
 	Source *PeerCertificateSource `json:"source,omitempty"`
 }
 
-// ClientCertificateSource is where the certificates of the plane between clients and members come from: one of them.
+// ClientCertificateSource is the source of the certificates for client TLS. Set exactly one field.
 //
 // +kubebuilder:validation:XValidation:rule=`has(self.certManager) != has(self.secrets)`,message="spec.security.tls.client.source must have exactly one of certManager and secrets"
 type ClientCertificateSource struct {
-	// CertManager lets cert-manager issue all certificates of the plane, those of users among them.
+	// CertManager issues all certificates for client TLS with cert-manager, including the users' certificates.
 	// +optional
 	CertManager *CertManagerSource `json:"certManager,omitempty"`
 
-	// Secrets have been made by someone else. Certificates for clients are made nowhere then.
+	// Secrets contain certificates that you provide. The operator then issues no client certificates.
 	// +optional
 	Secrets *ClientCertificateSecrets `json:"secrets,omitempty"`
 }
 
-// PeerCertificateSource is where the certificates of the plane between members come from: one of them.
+// PeerCertificateSource is the source of the certificates for peer TLS. Set exactly one field.
 //
 // +kubebuilder:validation:XValidation:rule=`has(self.certManager) != has(self.secrets)`,message="spec.security.tls.peer.source must have exactly one of certManager and secrets"
 type PeerCertificateSource struct {
-	// CertManager lets cert-manager issue the certificate of the members.
+	// CertManager issues the peer certificate with cert-manager.
 	// +optional
 	CertManager *CertManagerSource `json:"certManager,omitempty"`
 
-	// Secrets have been made by someone else.
+	// Secrets contain certificates that you provide.
 	// +optional
 	Secrets *PeerCertificateSecrets `json:"secrets,omitempty"`
 }
 
 // CertManagerSource is cert-manager (https://cert-manager.io).
 type CertManagerSource struct {
-	// IssuerRef is the issuer that signs. It has to say who is to be trusted: in ca.crt of the Secrets that it fills.
+	// IssuerRef is the issuer. It must write its CA to ca.crt in the Secrets that it issues.
 	// +required
 	IssuerRef IssuerReference `json:"issuerRef"`
 }
@@ -175,21 +173,21 @@ type IssuerReference struct {
 	Group string `json:"group,omitempty"`
 }
 
-// ClientCertificateSecrets are Secrets with certificates, each with tls.crt, tls.key, and in ca.crt whom to trust for it.
+// ClientCertificateSecrets names Secrets that each contain tls.crt, tls.key, and the CA in ca.crt.
 type ClientCertificateSecrets struct {
-	// Server is the certificate of the members: for servers and clients, and for the names by which they are reached.
+	// Server is the members' server certificate. It needs the usages server auth and client auth, and all names that clients use.
 	// +required
 	Server CertificateSecret `json:"server"`
 
-	// Operator is a certificate for clients, by which the operator talks to members. Where etcd asks clients who they are, its common
-	// name is best root: else the operator logs in with a password.
+	// Operator is the operator's client certificate. With authentication, its common name should be root; otherwise the operator
+	// logs in with a password.
 	// +required
 	Operator CertificateSecret `json:"operator"`
 }
 
-// PeerCertificateSecrets are Secrets with certificates, each with tls.crt, tls.key, and in ca.crt whom to trust for it.
+// PeerCertificateSecrets names Secrets that each contain tls.crt, tls.key, and the CA in ca.crt.
 type PeerCertificateSecrets struct {
-	// Member is the certificate of the members: for servers and clients, and for the names by which they are reached.
+	// Member is the members' peer certificate. It needs the usages server auth and client auth, and the members' DNS names.
 	// +required
 	Member CertificateSecret `json:"member"`
 }
@@ -204,11 +202,11 @@ type CertificateSecret struct {
 	Name string `json:"name"`
 }
 
-// CertificatesSpec says for how long certificates are valid. They are made again when two thirds of that are over.
+// CertificatesSpec configures the lifetime of certificates. They are renewed after two thirds of it.
 //
-// +kubebuilder:validation:XValidation:rule=`!has(self.overlap) || !has(self.authorityDuration) || duration(self.overlap).getSeconds() * 6 <= duration(self.authorityDuration).getSeconds()`,message="spec.security.tls.certificates.overlap must be a sixth of authorityDuration at most",messageExpression=`'spec.security.tls.certificates.overlap is %s, must be a sixth of authorityDuration (%s) at most: the next authority has to sign before the one before expires'.format([self.overlap, self.authorityDuration])`
+// +kubebuilder:validation:XValidation:rule=`!has(self.overlap) || !has(self.authorityDuration) || duration(self.overlap).getSeconds() * 6 <= duration(self.authorityDuration).getSeconds()`,message="spec.security.tls.certificates.overlap must be a sixth of authorityDuration at most",messageExpression=`'spec.security.tls.certificates.overlap is %s, must be a sixth of authorityDuration (%s) at most: the new CA must be in use before the old one expires'.format([self.overlap, self.authorityDuration])`
 type CertificatesSpec struct {
-	// Duration is for how long those of members and clients are valid. Members take a new one without a restart.
+	// Duration is the lifetime of member and client certificates. Members load a renewed certificate without a restart.
 	// +kubebuilder:default="2160h"
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MinLength=2
@@ -217,8 +215,7 @@ type CertificatesSpec struct {
 	// +optional
 	Duration metav1.Duration `json:"duration,omitzero"`
 
-	// AuthorityDuration is for how long those of the authorities are valid. Changing an authority restarts the members twice,
-	// one after the other.
+	// AuthorityDuration is the lifetime of the CAs. Rotating a CA takes two rolling restarts.
 	// +kubebuilder:default="87600h"
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MinLength=2
@@ -227,9 +224,9 @@ type CertificatesSpec struct {
 	// +optional
 	AuthorityDuration metav1.Duration `json:"authorityDuration,omitzero"`
 
-	// Overlap is for how long clients are given to follow a change of the authority, or of the source, of their plane: once from when
-	// the next authority is to be trusted until it signs, and once more until the one before is trusted no more. Clients that read
-	// their Secret only when they start have to be restarted in each of the two.
+	// Overlap is how long clients have to reload their certificates during a CA rotation or a change of source. The operator waits
+	// twice: after adding the new CA to the trust bundle, and before removing the old one. Restart clients that read their Secret
+	// only at startup during each wait.
 	// +kubebuilder:default="1h"
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MinLength=2
@@ -239,12 +236,12 @@ type CertificatesSpec struct {
 	Overlap *metav1.Duration `json:"overlap,omitempty"`
 }
 
-// DeletionProtection says whether an EtcdCluster can be deleted.
+// DeletionProtection controls whether an EtcdCluster can be deleted.
 //
 // +kubebuilder:validation:Enum=Disabled;Enabled
 type DeletionProtection string
 
-// Whether it is protected.
+// Modes of deletion protection.
 const (
 	DeletionProtectionDisabled DeletionProtection = "Disabled"
 	DeletionProtectionEnabled  DeletionProtection = "Enabled"

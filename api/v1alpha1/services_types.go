@@ -2,15 +2,15 @@ package v1alpha1
 
 import corev1 "k8s.io/api/core/v1"
 
-// ServicesSpec says how clients reach the cluster.
+// ServicesSpec configures the cluster's Services.
 type ServicesSpec struct {
-	// Client is the Service <cluster>-client on port 2379, which leads to the voters that are ready.
+	// Client configures the Service <cluster>-client, which routes port 2379 to the ready voters.
 	// +kubebuilder:default={}
 	// +optional
 	Client ClientService `json:"client,omitzero"`
 }
 
-// ClientService is the Service that clients use. Its fields are those of a Service.
+// ClientService configures the client Service. The fields have the same meaning as in a Service.
 //
 // +kubebuilder:validation:XValidation:rule=`self.type != 'ClusterIP' || !(has(self.nodePort) || has(self.externalTrafficPolicy))`,message="nodePort and externalTrafficPolicy need the type NodePort or LoadBalancer"
 // +kubebuilder:validation:XValidation:rule=`self.type == 'LoadBalancer' || !(has(self.loadBalancerClass) || has(self.loadBalancerSourceRanges) || has(self.allocateLoadBalancerNodePorts))`,message="loadBalancerClass, loadBalancerSourceRanges and allocateLoadBalancerNodePorts need the type LoadBalancer"
@@ -35,13 +35,13 @@ type ClientService struct {
 	// +optional
 	Labels map[string]LabelValue `json:"labels,omitempty"`
 
-	// LoadBalancerClass says who makes the load balancer. It cannot be changed as long as the type is LoadBalancer.
+	// LoadBalancerClass selects the load balancer implementation. It cannot be changed while the type is LoadBalancer.
 	// +kubebuilder:validation:MaxLength=317
 	// +kubebuilder:validation:Pattern=`^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$`
 	// +optional
 	LoadBalancerClass *string `json:"loadBalancerClass,omitempty"`
 
-	// LoadBalancerSourceRanges are the blocks of addresses from which clients may connect to the load balancer, e.g. 192.0.2.0/24.
+	// LoadBalancerSourceRanges are the CIDRs that may connect to the load balancer, such as 192.0.2.0/24.
 	// +kubebuilder:validation:MaxItems=64
 	// +kubebuilder:validation:items:MaxLength=43
 	// +kubebuilder:validation:XValidation:rule=`self.all(r, isCIDR(r))`,message="loadBalancerSourceRanges must be blocks of addresses, e.g. 192.0.2.0/24 or 2001:db8::/32"
@@ -49,27 +49,28 @@ type ClientService struct {
 	// +optional
 	LoadBalancerSourceRanges []string `json:"loadBalancerSourceRanges,omitempty"`
 
-	// AllocateLoadBalancerNodePorts is whether the load balancer gets a port on every node. Many need none.
+	// AllocateLoadBalancerNodePorts controls whether node ports are allocated for the load balancer.
 	// +optional
 	AllocateLoadBalancerNodePorts *bool `json:"allocateLoadBalancerNodePorts,omitempty"`
 
-	// NodePort is the port on every node. Left out, Kubernetes chooses one.
+	// NodePort is the port on every node. If unset, Kubernetes allocates one.
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=65535
 	// +optional
 	NodePort *int32 `json:"nodePort,omitempty"`
 
-	// ExternalTrafficPolicy is Cluster, or Local: nodes send clients from outside to members of their own only, which then see the clients' addresses.
+	// ExternalTrafficPolicy is Cluster, or Local, which routes external clients only to members on the receiving node and preserves
+	// their source address.
 	// +kubebuilder:validation:Enum=Cluster;Local
 	// +optional
 	ExternalTrafficPolicy *corev1.ServiceExternalTrafficPolicy `json:"externalTrafficPolicy,omitempty"`
 
-	// TrafficDistribution says which members clients are sent to first, e.g. PreferClose: those of their zone.
+	// TrafficDistribution sets a routing preference, such as PreferClose for members in the client's zone.
 	// +kubebuilder:validation:Enum=PreferClose;PreferSameZone;PreferSameNode
 	// +optional
 	TrafficDistribution *string `json:"trafficDistribution,omitempty"`
 
-	// IPFamilyPolicy is SingleStack, PreferDualStack or RequireDualStack: whether the Service has an address of IPv4 and one of IPv6.
+	// IPFamilyPolicy is SingleStack, PreferDualStack or RequireDualStack.
 	// +kubebuilder:validation:Enum=SingleStack;PreferDualStack;RequireDualStack
 	// +optional
 	IPFamilyPolicy *corev1.IPFamilyPolicy `json:"ipFamilyPolicy,omitempty"`

@@ -2,7 +2,7 @@ package v1alpha1
 
 import "k8s.io/apimachinery/pkg/api/resource"
 
-// StorageMedium is what a member's data is kept on.
+// StorageMedium is where a member stores its data.
 //
 // +kubebuilder:validation:Enum=Disk;Memory
 type StorageMedium string
@@ -14,15 +14,15 @@ const (
 	StorageMediumMemory StorageMedium = "Memory"
 )
 
-// DefaultVolumeSize and DefaultWALVolumeSize are the sizes that stand in a spec in which none was named.
+// DefaultVolumeSize and DefaultWALVolumeSize are the default sizes in a spec.
 const (
 	DefaultVolumeSize    = "10Gi"
 	DefaultWALVolumeSize = "2Gi"
 )
 
-// StorageSpec says where each member keeps its data.
+// StorageSpec configures the members' volumes.
 //
-// +kubebuilder:validation:XValidation:rule=`self.medium == oldSelf.medium`,message="spec.storage.medium cannot be changed",messageExpression=`'spec.storage.medium cannot be changed from %s to %s: data would have to move between disk and memory; make a new cluster and restore into it'.format([oldSelf.medium, self.medium])`,fieldPath=".medium"
+// +kubebuilder:validation:XValidation:rule=`self.medium == oldSelf.medium`,message="spec.storage.medium cannot be changed",messageExpression=`'spec.storage.medium cannot be changed from %s to %s: data would have to move between disk and memory; create a new cluster and restore into it'.format([oldSelf.medium, self.medium])`,fieldPath=".medium"
 // +kubebuilder:validation:XValidation:rule=`size(string(self.size)) <= 32 && isQuantity(string(self.size)) && quantity(string(self.size)).compareTo(quantity('64Mi')) >= 0 && quantity(string(self.size)).compareTo(quantity('64Ti')) <= 0`,message="spec.storage.size must be a quantity from 64Mi to 64Ti, e.g. 10Gi",messageExpression=`'spec.storage.size is %s, must be a quantity from 64Mi to 64Ti, e.g. 10Gi: the log segments of etcd alone take 64 MB'.format([self.size])`,fieldPath=".size"
 // +kubebuilder:validation:XValidation:rule=`self.medium != 'Memory' || !has(self.storageClassName)`,message="spec.storage.storageClassName must not be set with spec.storage.medium Memory: there is no volume to provision",fieldPath=".storageClassName"
 // +kubebuilder:validation:XValidation:rule=`self.medium != 'Memory' || !has(self.wal)`,message="spec.storage.wal must not be set with spec.storage.medium Memory: there is no volume to separate",fieldPath=".wal"
@@ -35,33 +35,31 @@ type StorageSpec struct {
 	// +optional
 	Medium StorageMedium `json:"medium,omitempty"`
 
-	// Size of each member's data volume, from 64Mi to 64Ti. Volumes grow in place, without a restart of a pod, where
-	// their class can; for smaller ones members are exchanged one by one, each new one before an old one goes. The
-	// default asks for no smaller ones.
-	// etcd's quota is four fifths of it, 8 GiB at most, unless config says otherwise: the rest is for the log and for snapshots.
+	// Size of each member's data volume, from 64Mi to 64Ti. A larger size expands the PVCs if the StorageClass allows it. A smaller
+	// size replaces the members one at a time, unless it is the default. etcd's quota defaults to 80% of this size and at most 8
+	// GiB; the rest is for the WAL and snapshots.
 	// +kubebuilder:default="10Gi"
 	// +optional
 	Size *resource.Quantity `json:"size,omitempty"`
 
-	// StorageClassName is the class of the data volumes. Left out, the cluster's default class is used. For another
-	// class members are exchanged one by one, each new one before an old one goes.
+	// StorageClassName is the StorageClass of the data volumes. Defaults to the default StorageClass. Changing it replaces the
+	// members one at a time, adding each new member before removing an old one.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')`,message="spec.storage.storageClassName must be the name of a StorageClass: at most 253 lower-case letters, digits, '-' and '.', e.g. fast"
 	// +optional
 	StorageClassName *string `json:"storageClassName,omitempty"`
 
-	// WAL puts the write-ahead log on a volume of its own, so that its fsyncs do not compete with the
-	// database (https://etcd.io/docs/v3.6/op-guide/hardware/#disks). When it is added or removed
-	// later, members are exchanged one by one, each new one before an old one goes.
+	// WAL puts the write-ahead log on a separate volume, so that its fsyncs do not compete with the database
+	// (https://etcd.io/docs/v3.6/op-guide/hardware/#disks). Adding or removing it replaces the members one at a time.
 	// +optional
 	WAL *WALStorage `json:"wal,omitempty"`
 
-	// AutoGrow lets volumes grow by themselves. Left out, they have the size above.
+	// AutoGrow expands the data volumes automatically as the database grows.
 	// +optional
 	AutoGrow *AutoGrowSpec `json:"autoGrow,omitempty"`
 
-	// Retention says what becomes of volumes that are no longer used.
+	// Retention controls what happens to PVCs that are no longer used.
 	// +kubebuilder:default={}
 	// +optional
 	Retention RetentionSpec `json:"retention,omitzero"`
@@ -71,14 +69,14 @@ type StorageSpec struct {
 //
 // +kubebuilder:validation:XValidation:rule=`size(string(self.size)) <= 32 && isQuantity(string(self.size)) && quantity(string(self.size)).compareTo(quantity('512Mi')) >= 0 && quantity(string(self.size)).compareTo(quantity('64Ti')) <= 0`,message="spec.storage.wal.size must be a quantity from 512Mi to 64Ti, e.g. 10Gi",messageExpression=`'spec.storage.wal.size is %s, must be a quantity from 512Mi to 64Ti, e.g. 10Gi: etcd keeps five log segments of 64 MB and writes a sixth'.format([self.size])`,fieldPath=".size"
 type WALStorage struct {
-	// Size of each member's log volume, from 512Mi to 64Ti. It grows in place; for a smaller one members are
-	// exchanged one by one. The default makes none smaller.
+	// Size of each member's WAL volume, from 512Mi to 64Ti. A larger size expands the PVCs. A smaller size replaces the members one
+	// at a time, unless it is the default.
 	// +kubebuilder:default="2Gi"
 	// +optional
 	Size *resource.Quantity `json:"size,omitempty"`
 
-	// StorageClassName is the class of the log volumes. Left out, the cluster's default class is used. For another
-	// class members are exchanged one by one, each new one before an old one goes.
+	// StorageClassName is the StorageClass of the WAL volumes. Defaults to the default StorageClass. Changing it replaces the
+	// members one at a time.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')`,message="spec.storage.wal.storageClassName must be the name of a StorageClass: at most 253 lower-case letters, digits, '-' and '.', e.g. fast"
@@ -86,7 +84,7 @@ type WALStorage struct {
 	StorageClassName *string `json:"storageClassName,omitempty"`
 }
 
-// AutoGrowSpec says when and how far data volumes grow by themselves: each time by half of their size.
+// AutoGrowSpec configures automatic expansion of the data volumes, by 50% each time.
 //
 // +kubebuilder:validation:XValidation:rule=`size(string(self.limit)) <= 32 && isQuantity(string(self.limit)) && quantity(string(self.limit)).compareTo(quantity('64Mi')) >= 0 && quantity(string(self.limit)).compareTo(quantity('64Ti')) <= 0`,message="spec.storage.autoGrow.limit must be a quantity from 64Mi to 64Ti, e.g. 50Gi",messageExpression=`'spec.storage.autoGrow.limit is %s, must be a quantity from 64Mi to 64Ti, e.g. 50Gi'.format([self.limit])`,fieldPath=".limit"
 type AutoGrowSpec struct {
@@ -94,7 +92,7 @@ type AutoGrowSpec struct {
 	// +required
 	Limit resource.Quantity `json:"limit"`
 
-	// ThresholdPercent is how much of four fifths of a volume the database may fill before the volume grows, from 50 to 95.
+	// ThresholdPercent triggers an expansion, from 50 to 95. It is the database size as a percentage of 80% of the volume.
 	// +kubebuilder:default=80
 	// +kubebuilder:validation:Minimum=50
 	// +kubebuilder:validation:Maximum=95
@@ -102,19 +100,19 @@ type AutoGrowSpec struct {
 	ThresholdPercent int32 `json:"thresholdPercent,omitempty"`
 }
 
-// RetentionPolicy is what becomes of a volume.
+// RetentionPolicy is what happens to a PVC.
 //
 // +kubebuilder:validation:Enum=Retain;Delete
 type RetentionPolicy string
 
 const (
-	// RetentionRetain keeps the volume's claim; nothing of it is lost until someone deletes the claim.
+	// RetentionRetain keeps the PVC until you delete it.
 	RetentionRetain RetentionPolicy = "Retain"
-	// RetentionDelete deletes the volume's claim; the class's reclaim policy decides over the data.
+	// RetentionDelete deletes the PVC. The reclaim policy of the StorageClass then applies to the volume.
 	RetentionDelete RetentionPolicy = "Delete"
 )
 
-// RetentionSpec says what becomes of volumes that are no longer used.
+// RetentionSpec controls what happens to PVCs that are no longer used.
 type RetentionSpec struct {
 	// WhenDeleted applies when the EtcdCluster is deleted.
 	// +kubebuilder:default=Retain

@@ -1,10 +1,10 @@
 package v1alpha1
 
-// BackupStore is where backups are kept: one of the kinds of stores below.
+// BackupStore is where backups are stored. Set exactly one field.
 //
 // +kubebuilder:validation:XValidation:rule="[has(self.s3), has(self.gcs), has(self.azure), has(self.volume)].filter(given, given).size() == 1",message="a store is exactly one of s3, gcs, azure and volume: set one of them"
 type BackupStore struct {
-	// S3 is a bucket of Amazon S3, or of a server that speaks its protocol.
+	// S3 is a bucket in Amazon S3 or an S3-compatible server.
 	// +optional
 	S3 *S3Store `json:"s3,omitempty"`
 
@@ -21,22 +21,22 @@ type BackupStore struct {
 	Volume *VolumeStore `json:"volume,omitempty"`
 }
 
-// S3Store is a bucket of Amazon S3, or of a server that speaks its protocol.
+// S3Store is a bucket in Amazon S3 or an S3-compatible server.
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.kmsKeyID) || (has(self.serverSideEncryption) && self.serverSideEncryption == 'aws:kms')",message="kmsKeyID is for serverSideEncryption aws:kms only: set that, or remove kmsKeyID"
 type S3Store struct {
-	// Bucket has to exist.
+	// Bucket is the name of an existing bucket.
 	// +kubebuilder:validation:MinLength=3
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^[a-z0-9]([a-z0-9-]*[a-z0-9])?([.][a-z0-9]([a-z0-9-]*[a-z0-9])?)*$')`,message="a bucket is given by its name alone, without s3:// and a path: lower-case letters, digits, - and ., e.g. etcd-backups"
 	// +required
 	Bucket string `json:"bucket"`
 
-	// Prefix is what the names of all objects begin with, without a slash at its end.
+	// Prefix of all object names, without a trailing slash.
 	// +optional
 	Prefix StorePath `json:"prefix,omitempty"`
 
-	// Endpoint is the URL of the server; Amazon's for the region if it is left out.
+	// Endpoint is the URL of the server. Defaults to Amazon's endpoint for the region.
 	// +optional
 	Endpoint StoreEndpoint `json:"endpoint,omitempty"`
 
@@ -47,25 +47,25 @@ type S3Store struct {
 	// +optional
 	Region string `json:"region,omitempty"`
 
-	// PathStyle puts the bucket into the URL's path, not into the host's name, as most servers other than Amazon's need.
+	// PathStyle puts the bucket into the URL path instead of the host name, as most servers other than Amazon's require.
 	// +optional
 	PathStyle bool `json:"pathStyle,omitempty"`
 
-	// CredentialsSecret has the keys access-key-id, secret-access-key and, for temporary ones, session-token. Without it
-	// the identity of the agents' service account is used.
+	// CredentialsSecret has the keys access-key-id, secret-access-key and, for temporary credentials, session-token. If unset,
+	// agents use the identity of their ServiceAccount.
 	// +optional
 	CredentialsSecret *SecretName `json:"credentialsSecret,omitempty"`
 
-	// CASecret has, under ca.crt, whom to trust for the endpoint's certificate.
+	// CASecret contains the CA of the endpoint's certificate in ca.crt.
 	// +optional
 	CASecret *SecretName `json:"caSecret,omitempty"`
 
-	// ServerSideEncryption asks the server to encrypt what it stores: AES256, or aws:kms.
+	// ServerSideEncryption requests encryption by the server: AES256 or aws:kms.
 	// +kubebuilder:validation:Enum=AES256;"aws:kms"
 	// +optional
 	ServerSideEncryption string `json:"serverSideEncryption,omitempty"`
 
-	// KMSKeyID is the key for aws:kms; the bucket's own if it is left out.
+	// KMSKeyID is the key for aws:kms. Defaults to the bucket's key.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=512
 	// +kubebuilder:validation:Pattern=`^[!-~]+$`
@@ -73,10 +73,10 @@ type S3Store struct {
 	KMSKeyID string `json:"kmsKeyID,omitempty"`
 }
 
-// StorePath is what the names of objects begin with.
+// StorePath is a prefix of object names.
 //
 // +kubebuilder:validation:MaxLength=256
-// +kubebuilder:validation:XValidation:rule="size(self) == 0 || self.matches('^[A-Za-z0-9_.-]+(/[A-Za-z0-9_.-]+)*$') && !self.matches('(^|/)[.]')",message="a prefix or path is made of elements of letters, digits, _, - and ., separated by single slashes, none of which begins with a dot, e.g. prod/etcd without a slash at its end"
+// +kubebuilder:validation:XValidation:rule="size(self) == 0 || self.matches('^[A-Za-z0-9_.-]+(/[A-Za-z0-9_.-]+)*$') && !self.matches('(^|/)[.]')",message="a prefix or path must consist of elements of letters, digits, _, - and ., separated by single slashes, with no leading dot and no trailing slash, e.g. prod/etcd"
 type StorePath string
 
 // StoreEndpoint is the URL of a server.
@@ -87,38 +87,37 @@ type StoreEndpoint string
 
 // GCSStore is a bucket of Google Cloud Storage.
 type GCSStore struct {
-	// Bucket has to exist.
+	// Bucket is the name of an existing bucket.
 	// +kubebuilder:validation:MinLength=3
 	// +kubebuilder:validation:MaxLength=222
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^[a-z0-9]([a-z0-9_-]*[a-z0-9])?([.][a-z0-9]([a-z0-9_-]*[a-z0-9])?)*$')`,message="a bucket is given by its name alone, without gs:// and a path: lower-case letters, digits, -, _ and ., e.g. etcd-backups"
 	// +required
 	Bucket string `json:"bucket"`
 
-	// Prefix is what the names of all objects begin with, without a slash at its end.
+	// Prefix of all object names, without a trailing slash.
 	// +optional
 	Prefix StorePath `json:"prefix,omitempty"`
 
-	// Endpoint is the URL of the server; Google's if it is left out.
+	// Endpoint is the URL of the server. Defaults to Google's endpoint.
 	// +optional
 	Endpoint StoreEndpoint `json:"endpoint,omitempty"`
 
-	// CredentialsSecret has the key of a service account, or an external_account, under service-account.json. Without it the
-	// identity of the agents' service account is used.
+	// CredentialsSecret contains a service account key or an external_account configuration in service-account.json. If unset,
+	// agents use the identity of their ServiceAccount.
 	// +optional
 	CredentialsSecret *SecretName `json:"credentialsSecret,omitempty"`
 
-	// WorkloadIdentityProvider is the full name of the provider by which Google knows the service accounts of a cluster
-	// outside GKE.
+	// WorkloadIdentityProvider is the full name of the workload identity pool provider, for clusters outside GKE.
 	// +kubebuilder:validation:MaxLength=256
 	// +kubebuilder:validation:Pattern=`^projects/[0-9]+/locations/global/workloadIdentityPools/[a-z0-9-]+/providers/[a-z0-9-]+$`
 	// +optional
 	WorkloadIdentityProvider string `json:"workloadIdentityProvider,omitempty"`
 
-	// CASecret has, under ca.crt, whom to trust for the endpoint's certificate.
+	// CASecret contains the CA of the endpoint's certificate in ca.crt.
 	// +optional
 	CASecret *SecretName `json:"caSecret,omitempty"`
 
-	// KMSKeyName is the full name of the key that objects are encrypted with; the bucket's own if it is left out.
+	// KMSKeyName is the full name of the key that encrypts the objects. Defaults to the bucket's key.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=512
 	// +kubebuilder:validation:Pattern=`^[!-~]+$`
@@ -135,30 +134,30 @@ type AzureStore struct {
 	// +required
 	Account string `json:"account"`
 
-	// Container has to exist.
+	// Container is the name of an existing container.
 	// +kubebuilder:validation:MinLength=3
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^[a-z0-9](-?[a-z0-9])*$')`,message="container is the name of a container: lower-case letters, digits and single -, e.g. etcd-backups"
 	// +required
 	Container string `json:"container"`
 
-	// Prefix is what the names of all blobs begin with, without a slash at its end.
+	// Prefix of all blob names, without a trailing slash.
 	// +optional
 	Prefix StorePath `json:"prefix,omitempty"`
 
-	// Endpoint is the URL of the account; https://<account>.blob.core.windows.net if it is left out.
+	// Endpoint is the URL of the account. Defaults to https://<account>.blob.core.windows.net.
 	// +optional
 	Endpoint StoreEndpoint `json:"endpoint,omitempty"`
 
-	// CredentialsSecret has account-key or sas-token. Without it the workload identity of the agents' service account is used.
+	// CredentialsSecret has the key account-key or sas-token. If unset, agents use the workload identity of their ServiceAccount.
 	// +optional
 	CredentialsSecret *SecretName `json:"credentialsSecret,omitempty"`
 
-	// CASecret has, under ca.crt, whom to trust for the endpoint's certificate.
+	// CASecret contains the CA of the endpoint's certificate in ca.crt.
 	// +optional
 	CASecret *SecretName `json:"caSecret,omitempty"`
 
-	// EncryptionScope is what blobs are encrypted with; the container's own if it is left out.
+	// EncryptionScope that encrypts the blobs. Defaults to the container's scope.
 	// +kubebuilder:validation:MinLength=4
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[A-Za-z0-9-]+$`
@@ -168,20 +167,19 @@ type AzureStore struct {
 
 // VolumeStore is a directory of a PersistentVolumeClaim.
 type VolumeStore struct {
-	// ClaimName is the PersistentVolumeClaim. Agents on all nodes have to reach it, so it is ReadWriteMany unless all run
-	// on one node.
+	// ClaimName is the name of the PVC. It must be ReadWriteMany unless all agents and members run on one node.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')`,message="claimName must be the name of a PersistentVolumeClaim: lower-case letters, digits, - and ., e.g. backups"
 	// +required
 	ClaimName string `json:"claimName"`
 
-	// Path is the directory on the volume; its root if it is left out.
+	// Path is the directory on the volume. Defaults to its root.
 	// +optional
 	Path StorePath `json:"path,omitempty"`
 }
 
-// SecretName is a Secret of the same namespace.
+// SecretName names a Secret in the same namespace.
 type SecretName struct {
 	// Name of the Secret.
 	// +kubebuilder:validation:MinLength=1
@@ -193,7 +191,7 @@ type SecretName struct {
 
 // BackupEncryption encrypts what is stored with age (https://age-encryption.org).
 type BackupEncryption struct {
-	// Recipients are public keys of age, such as age-keygen prints. Who has one of the private keys can read the backup.
+	// Recipients are age public keys, as age-keygen prints them. Any of the matching private keys can decrypt the backup.
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=8
 	// +kubebuilder:validation:items:MaxLength=64
@@ -202,7 +200,7 @@ type BackupEncryption struct {
 	// +required
 	Recipients []string `json:"recipients"`
 
-	// IdentitySecret has, under identity.txt, a private key that fits. It is needed to verify a backup, and to restore it.
+	// IdentitySecret contains a matching private key in identity.txt. It is required to verify and restore a backup.
 	// +optional
 	IdentitySecret *SecretName `json:"identitySecret,omitempty"`
 }

@@ -34,7 +34,7 @@ func execute(arguments []string) int {
 		}
 		return 0
 	}
-	fmt.Fprintf(os.Stderr, "etcd-agent: %q is no command; use: etcd-agent run, or: etcd-agent install FILE\n", arguments)
+	fmt.Fprintf(os.Stderr, "etcd-agent: unknown command %q; use etcd-agent run or etcd-agent install FILE\n", arguments)
 	return task.ExitFinal
 }
 
@@ -47,7 +47,7 @@ func run() int {
 	var t task.Task
 	result, err := task.Result{}, json.Unmarshal([]byte(task.FromVariables(os.Getenv)), &t)
 	if err != nil {
-		err = &agent.FinalError{Err: fmt.Errorf("%s holds no task: %w", task.Variable, err)}
+		err = &agent.FinalError{Err: fmt.Errorf("%s contains no valid task: %w", task.Variable, err)}
 	} else {
 		result, err = agent.Agent{Output: os.Stdout}.Do(ctx, t)
 	}

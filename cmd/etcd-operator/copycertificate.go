@@ -16,7 +16,7 @@ func copyCertificateCommand() *cobra.Command {
 	var from, to, namespace string
 	command := &cobra.Command{
 		Use:   "copy-certificate",
-		Short: "Keeps a certificate of another namespace in a Secret of this one",
+		Short: "Keep a copy of a certificate Secret from another namespace",
 		Args:  cobra.NoArgs,
 		RunE: func(command *cobra.Command, _ []string) error {
 			logs := managerFlags{logLevel: "info", logFormat: "json"}
@@ -26,9 +26,9 @@ func copyCertificateCommand() *cobra.Command {
 			source, name, named := strings.Cut(from, "/")
 			switch {
 			case !named || source == "" || name == "" || strings.Contains(name, "/"):
-				return fmt.Errorf("--from=%q is no Secret: use NAMESPACE/NAME, e.g. default/demo-client-tls", from)
+				return fmt.Errorf("--from=%q is invalid: use NAMESPACE/NAME, such as default/demo-client-tls", from)
 			case namespace == "":
-				return fmt.Errorf("--namespace is empty: name the namespace of the copy, or set POD_NAMESPACE")
+				return fmt.Errorf("--namespace is empty: set it to the namespace of the copy, or set POD_NAMESPACE")
 			case to == "":
 				to = name
 			}
@@ -45,7 +45,7 @@ func copyCertificateCommand() *cobra.Command {
 		},
 	}
 	command.Flags().StringVar(&from, "from", "", "the Secret with the certificate, as NAMESPACE/NAME")
-	command.Flags().StringVar(&to, "to", "", "name of the Secret with the copy; empty means that of the original")
+	command.Flags().StringVar(&to, "to", "", "name of the copy; defaults to the name of the original")
 	command.Flags().StringVar(&namespace, "namespace", os.Getenv("POD_NAMESPACE"), "namespace of the copy")
 	return command
 }

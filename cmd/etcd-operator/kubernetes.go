@@ -15,7 +15,7 @@ import (
 func kubernetes() (*rest.Config, error) {
 	config, err := ctrl.GetConfig()
 	if err != nil {
-		return nil, fmt.Errorf("no way to reach the API server (in a pod: is a service account mounted? elsewhere: set KUBECONFIG): %w", err)
+		return nil, fmt.Errorf("cannot connect to the API server (in a pod, mount a ServiceAccount token; elsewhere, set KUBECONFIG): %w", err)
 	}
 	withoutProxy(config)
 	return config, nil

@@ -15,7 +15,7 @@ var version = "dev"
 func main() {
 	root := &cobra.Command{
 		Use:           "etcd-operator",
-		Short:         "Runs etcd clusters on Kubernetes",
+		Short:         "Run etcd clusters on Kubernetes",
 		Version:       version,
 		SilenceUsage:  true,
 		SilenceErrors: true,

@@ -51,25 +51,25 @@ func managerCommand() *cobra.Command { return (&managerFlags{}).command() }
 func (f *managerFlags) command() *cobra.Command {
 	command := &cobra.Command{
 		Use:   "manager",
-		Short: "Runs the controllers",
+		Short: "Run the controllers",
 		Args:  cobra.NoArgs,
 		RunE:  func(command *cobra.Command, _ []string) error { return f.run(command.Context()) },
 	}
 	flags := command.Flags()
-	flags.StringSliceVar(&f.namespaces, "namespaces", nil, "namespaces to work in; empty means all")
-	flags.BoolVar(&f.leaderElect, "leader-elect", true, "let one of several managers work at a time")
-	flags.StringVar(&f.metrics, "metrics-bind-address", ":8080", "where /metrics is served; 0 turns it off")
-	flags.StringVar(&f.probes, "health-probe-bind-address", ":8081", "where /healthz and /readyz are served")
-	flags.StringVar(&f.profiles, "pprof-bind-address", "0", "where Go's profiles of the operator are served, e.g. localhost:8082, to find out what takes processor time or memory; 0 turns it off")
+	flags.StringSliceVar(&f.namespaces, "namespaces", nil, "namespaces to watch; empty means all")
+	flags.BoolVar(&f.leaderElect, "leader-elect", true, "enable leader election, so that only one replica is active")
+	flags.StringVar(&f.metrics, "metrics-bind-address", ":8080", "address that serves /metrics; 0 disables it")
+	flags.StringVar(&f.probes, "health-probe-bind-address", ":8081", "address that serves /healthz and /readyz")
+	flags.StringVar(&f.profiles, "pprof-bind-address", "0", "address that serves Go CPU and memory profiles, such as localhost:8082; 0 disables it")
 	flags.StringVar(&f.logLevel, "log-level", "info", "debug, info, warn or error")
 	flags.StringVar(&f.logFormat, "log-format", "json", "json or console")
-	flags.StringVar(&f.clusterDomain, "cluster-domain", "", "DNS domain of the Kubernetes cluster; empty means that of /etc/resolv.conf, or cluster.local")
-	flags.StringVar(&f.ownNamespace, "operator-namespace", os.Getenv("POD_NAMESPACE"), "namespace of the operator's own pods, which the NetworkPolicies of clusters let in; empty means that it runs in no pod")
-	flags.StringVar(&f.ownLabels, "operator-labels", "", "labels of the operator's own pods, as key=value,...; empty means all pods of its namespace")
-	flags.StringVar(&f.agentImage, "agent-image", "", "image with the program etcd-agent, which the operator's own has; without it no backups are made")
-	flags.StringVar(&f.imageRegistry, "image-registry", "", "registry that has etcd's images for EtcdClusters that name no other; empty means gcr.io")
+	flags.StringVar(&f.clusterDomain, "cluster-domain", "", "DNS domain of the Kubernetes cluster; detected from /etc/resolv.conf if empty, falling back to cluster.local")
+	flags.StringVar(&f.ownNamespace, "operator-namespace", os.Getenv("POD_NAMESPACE"), "namespace of the operator's pods, which the clusters' NetworkPolicies allow; empty if it runs outside a pod")
+	flags.StringVar(&f.ownLabels, "operator-labels", "", "labels of the operator's pods, as key=value,...; empty means all pods in its namespace")
+	flags.StringVar(&f.agentImage, "agent-image", "", "image that contains etcd-agent, usually the operator's own; required for backups and restores")
+	flags.StringVar(&f.imageRegistry, "image-registry", "", "registry of the etcd images for EtcdClusters without spec.repository; empty means gcr.io")
 	f.webhook.add(flags)
-	flags.IntVar(&f.concurrency, "concurrent-reconciles", 8, "EtcdClusters that are worked on at the same time")
+	flags.IntVar(&f.concurrency, "concurrent-reconciles", 8, "number of EtcdClusters that are reconciled in parallel")
 	flags.Float32Var(&f.qps, "kube-api-qps", 400, "requests per second to the API server")
 	flags.IntVar(&f.burst, "kube-api-burst", 800, "requests to the API server in a burst")
 	return command
@@ -140,7 +140,7 @@ func (f *managerFlags) run(ctx context.Context) error {
 func (f *managerFlags) setLogger() error {
 	var level zapcore.Level
 	if err := level.UnmarshalText([]byte(f.logLevel)); err != nil {
-		return fmt.Errorf("--log-level=%q is not a level: use debug, info, warn or error", f.logLevel)
+		return fmt.Errorf("--log-level=%q is invalid: use debug, info, warn or error", f.logLevel)
 	}
 	options := []zap.Opts{zap.Level(level), zap.UseDevMode(false)}
 	switch f.logFormat {
@@ -149,7 +149,7 @@ func (f *managerFlags) setLogger() error {
 	case "console":
 		options = append(options, zap.ConsoleEncoder(readableTime))
 	default:
-		return fmt.Errorf("--log-format=%q is not a format: use json or console", f.logFormat)
+		return fmt.Errorf("--log-format=%q is invalid: use json or console", f.logFormat)
 	}
 	ctrl.SetLogger(zap.New(options...))
 	return nil
@@ -161,10 +161,10 @@ func readableTime(config *zapcore.EncoderConfig) { config.EncodeTime = zapcore.R
 func (f *managerFlags) operator() (resources.Operator, error) {
 	own, err := labels.ConvertSelectorToLabelsMap(f.ownLabels)
 	if err != nil {
-		return resources.Operator{}, fmt.Errorf("--operator-labels=%q are not labels: use key=value,key=value: %w", f.ownLabels, err)
+		return resources.Operator{}, fmt.Errorf("--operator-labels=%q is invalid: use key=value,key=value: %w", f.ownLabels, err)
 	}
 	if len(own) > 0 && f.ownNamespace == "" {
-		return resources.Operator{}, fmt.Errorf("--operator-labels=%q are those of pods in no namespace: set --operator-namespace, or POD_NAMESPACE", f.ownLabels)
+		return resources.Operator{}, fmt.Errorf("--operator-labels=%q requires a namespace: set --operator-namespace or POD_NAMESPACE", f.ownLabels)
 	}
 	return resources.Operator{Namespace: f.ownNamespace, Labels: own, Registry: f.imageRegistry}, nil
 }

@@ -22,11 +22,11 @@ const off = "0"
 type webhookFlags struct{ address, configuration, service, certificates, operator string }
 
 func (f *webhookFlags) add(flags *pflag.FlagSet) {
-	flags.StringVar(&f.address, "webhook-bind-address", off, "where the admission webhook is served, e.g. :9443; 0 turns it off")
-	flags.StringVar(&f.configuration, "webhook-configuration", "", "ValidatingWebhookConfiguration in which the operator keeps whom to trust for the webhook's certificate")
-	flags.StringVar(&f.service, "webhook-service", "", "Service of the webhook in the operator's namespace, and the Secret of the same name in which the operator keeps its certificate")
-	flags.StringVar(&f.certificates, "webhook-certificate-dir", "", "folder with tls.crt and tls.key to show instead of a certificate of the operator's own")
-	flags.StringVar(&f.operator, "webhook-operator-user", "", "user as whom the operator talks to the API server: nobody else may change what it notes on EtcdClusters; empty means that anybody may")
+	flags.StringVar(&f.address, "webhook-bind-address", off, "address that serves the admission webhook, such as :9443; 0 disables it")
+	flags.StringVar(&f.configuration, "webhook-configuration", "", "ValidatingWebhookConfiguration whose caBundle the operator maintains")
+	flags.StringVar(&f.service, "webhook-service", "", "name of the webhook's Service in the operator's namespace, and of the Secret with its certificate")
+	flags.StringVar(&f.certificates, "webhook-certificate-dir", "", "directory with a tls.crt and tls.key to use instead of a generated certificate")
+	flags.StringVar(&f.operator, "webhook-operator-user", "", "the operator's Kubernetes username; only this user may change the operator's annotations on EtcdClusters, or any user if empty")
 }
 
 // server is what serves the webhook, and who keeps its certificate if the operator does; nil if the webhook is off.
@@ -37,7 +37,7 @@ func (f *webhookFlags) server(namespace string) (webhookserver.Server, *webhook.
 	host, text, err := net.SplitHostPort(f.address)
 	port, errPort := strconv.ParseUint(text, 10, 16)
 	if err != nil || errPort != nil || port == 0 {
-		return nil, nil, fmt.Errorf("--webhook-bind-address=%q is not an address: use [HOST]:PORT, or 0 to turn the webhook off", f.address)
+		return nil, nil, fmt.Errorf("--webhook-bind-address=%q is invalid: use [HOST]:PORT, or 0 to disable the webhook", f.address)
 	}
 	var keeper *webhook.CertificateKeeper
 	show := webhook.FromFiles(f.certificates)

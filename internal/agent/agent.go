@@ -54,7 +54,7 @@ type Agent struct {
 func (a Agent) Do(ctx context.Context, t task.Task) (task.Result, error) {
 	done, err := survive(t.Kind, func() (task.Result, error) { return a.do(ctx, t) })
 	if errors.Is(err, objectstore.ErrDenied) && t.Store.Login != "" {
-		err = fmt.Errorf("the store refuses %s: %w", t.Store.Login, err)
+		err = fmt.Errorf("the store rejected %s: %w", t.Store.Login, err)
 	}
 	return done, err
 }
@@ -66,7 +66,7 @@ func survive(kind task.Kind, do func() (task.Result, error)) (done task.Result, 
 	defer func() {
 		if broken := recover(); broken != nil {
 			log.Printf("etcd-agent: %v\n%s", broken, debug.Stack())
-			err = &FinalError{Differs: kind == task.Verify, Err: fmt.Errorf("the agent broke down over the data, which is probably damaged: %v", broken)}
+			err = &FinalError{Differs: kind == task.Verify, Err: fmt.Errorf("the agent panicked while reading the data, which is probably corrupt: %v", broken)}
 		}
 	}()
 	return do()
@@ -125,7 +125,7 @@ func (a Agent) doWithStore(ctx context.Context, t task.Task) (task.Result, error
 	case task.Archive:
 		return task.Result{}, a.archive(ctx, s, t)
 	default:
-		return task.Result{}, &FinalError{Err: fmt.Errorf("the task %q is unknown to this agent: its image and the operator are of different versions", t.Kind)}
+		return task.Result{}, &FinalError{Err: fmt.Errorf("unknown task %q: the agent image and the operator have different versions", t.Kind)}
 	}
 }
 
@@ -177,9 +177,9 @@ func classifyError(err error) error {
 	case errors.As(err, &differs), errors.Is(err, snapshot.ErrNoBackup), errors.Is(err, snapshot.ErrUnusable):
 		return &FinalError{Err: err, Differs: true}
 	case errors.Is(err, snapshot.ErrNoRoom):
-		return &FinalError{Err: fmt.Errorf("%w by spec.storage of the EtcdCluster", err)}
+		return &FinalError{Err: fmt.Errorf("%w with spec.storage of the EtcdCluster", err)}
 	case errors.Is(err, snapshot.ErrIdentity):
-		return &FinalError{Err: fmt.Errorf("%w; name the Secret that has it in spec.encryption.identitySecret of the EtcdBackup", err)}
+		return &FinalError{Err: fmt.Errorf("%w; set spec.encryption.identitySecret of the EtcdBackup to the Secret with the key", err)}
 	}
 	return err
 }
@@ -195,7 +195,7 @@ func (a Agent) verify(ctx context.Context, s objectstore.Store, t task.Task) (ta
 	}
 	folder, err := os.MkdirTemp(a.path(task.Scratch), "trial-")
 	if err != nil {
-		return task.Result{}, fmt.Errorf("the folder for the trial: %w", err)
+		return task.Result{}, fmt.Errorf("creating the verification directory: %w", err)
 	}
 	defer func() { _ = os.RemoveAll(folder) }()
 	verified, err := snapshot.Verify(ctx, s, m, identities, snapshot.Scratch{
@@ -227,7 +227,7 @@ func (a Agent) identities(t task.Task) (string, error) {
 		all.WriteByte('\n')
 	}
 	if err != nil {
-		return "", fmt.Errorf("the private key to decrypt the backup with: %w", err)
+		return "", fmt.Errorf("reading the private key of the backup: %w", err)
 	}
 	return all.String(), nil
 }

@@ -45,7 +45,7 @@ type archiver struct {
 // is started again, and reads that anew.
 func (a Agent) archive(ctx context.Context, s objectstore.Store, t task.Task) error {
 	if t.Archive == nil {
-		return &FinalError{Err: errors.New("the task does not say how to archive: its image and the operator are of different versions")}
+		return &FinalError{Err: errors.New("the task has no archive settings: the agent image and the operator have different versions")}
 	}
 	defer debug.SetGCPercent(debug.SetGCPercent(gcPercent)) // It makes backups as well.
 	mounted, err := a.mounted()
@@ -110,7 +110,7 @@ func (a Agent) untilFilesChange(ctx context.Context, mounted []byte, around func
 		around()
 		// Files are exchanged one after the other: what cannot be read now can be read soon.
 		if now, err := a.mounted(); err == nil && !bytes.Equal(now, mounted) {
-			log.Print("etcd-agent: a mounted Secret has changed: starting again with it")
+			log.Print("etcd-agent: a mounted Secret changed, restarting")
 			return
 		}
 	}
@@ -127,7 +127,7 @@ func (a Agent) mounted() ([]byte, error) {
 		for _, file := range files {
 			content, err := os.ReadFile(filepath.Clean(file))
 			if err != nil {
-				return nil, fmt.Errorf("a mounted Secret: %w", err)
+				return nil, fmt.Errorf("reading a mounted Secret: %w", err)
 			}
 			_, _ = fmt.Fprintf(digest, "%s %d\n", file, len(content))
 			_, _ = digest.Write(content)
@@ -172,7 +172,7 @@ func (r archiver) tendStore(ctx context.Context) {
 		if follows {
 			again, open := r.lookForGap(ctx)
 			if open {
-				log.Print("etcd-agent: the store has lost changes that were archived: starting again, with another backup")
+				log.Print("etcd-agent: the store lost archived changes, restarting with a new base backup")
 				return
 			}
 			wait = min(wait, again)
@@ -208,7 +208,7 @@ func (r archiver) renewBase(ctx context.Context) {
 	}
 	var differs *snapshot.DiffersError
 	if errors.Is(err, objectstore.ErrNotFound) || errors.Is(err, snapshot.ErrUnusable) || errors.As(err, &differs) {
-		log.Print("etcd-agent: another backup is made for the archive: ", err)
+		log.Print("etcd-agent: taking a new base backup: ", err)
 		r.follow.RenewBase()
 	}
 }
@@ -217,12 +217,12 @@ func (r archiver) renewBase(ctx context.Context) {
 func (r archiver) pruneAndTell(ctx context.Context, now time.Time) (again time.Duration) {
 	retained, err := r.prune(ctx, now)
 	if err != nil && ctx.Err() == nil {
-		r.metrics.countError(fmt.Errorf("removing what is older than %s, or unfinished: %w", r.task.Archive.KeepFor, err))
+		r.metrics.countError(fmt.Errorf("pruning objects that are older than %s or incomplete: %w", r.task.Archive.KeepFor, err))
 	}
 	if retained == 0 {
 		return pruneEvery
 	}
-	log.Printf("etcd-agent: %d objects are older than %s, and the store was told to keep them; it is asked again in a day", retained, r.task.Archive.KeepFor)
+	log.Printf("etcd-agent: %d objects older than %s are protected by the store's retention; retrying in a day", retained, r.task.Archive.KeepFor)
 	return retainedEvery
 }
 
@@ -272,7 +272,7 @@ func (r archiver) prune(ctx context.Context, now time.Time) (retained int, err e
 func tidy(ctx context.Context, s objectstore.Store, c snapshot.Cluster, now time.Time) error {
 	removed, err := snapshot.RemoveUnfinished(ctx, s, c, now)
 	if removed > 0 {
-		log.Printf("etcd-agent: %d uploads were removed that are more than a day old and were never finished", removed)
+		log.Printf("etcd-agent: removed %d incomplete uploads older than a day", removed)
 	}
 	return err
 }

@@ -28,14 +28,14 @@ type archiverMetrics struct {
 
 func newArchiverMetrics(t task.Task, status func() archive.Status) *archiverMetrics {
 	s := &archiverMetrics{statusServer: newStatusServer(t, "etcd_archiver_", "the archiver", status), maxLag: task.MostLagIntervals * t.Archive.FlushInterval, begun: make(chan struct{}, 1)}
-	s.gauge("last_flushed_revision", "The last revision that is on the store.", func(s archive.Status) float64 { return float64(s.Revision) })
+	s.gauge("last_flushed_revision", "The last revision in the store.", func(s archive.Status) float64 { return float64(s.Revision) })
 	s.lagMetrics(func(s archive.Status) time.Time { return s.Current },
-		"The moment before which all that was acknowledged is on the store; 0 before that is known.",
-		"How much would be lost if the cluster were lost now; before that is known, for how long it has not been.")
-	s.gauge("lag_target_seconds", "The lag that the archiver has at most while nothing is in the way: two flush intervals.", func(archive.Status) float64 { return usualLagIntervals * t.Archive.FlushInterval.Seconds() })
-	s.counter("segments_total", "Segments stored since the archiver was started.", func(s archive.Status) float64 { return float64(s.Segments) })
-	s.counter("bytes_total", "Bytes of segments stored since the archiver was started, without those of backups.", func(s archive.Status) float64 { return float64(s.Bytes) })
-	s.breaks = s.counted("breaks_total", "How often the archive could not be continued, so that the archiver began another history with another backup.")
+		"The time up to which all acknowledged writes are in the store; 0 until it is known.",
+		"The period of writes that would be lost if the cluster were lost now. Until that is known, the time since the archiver started.")
+	s.gauge("lag_target_seconds", "The maximum lag in normal operation: two flush intervals.", func(archive.Status) float64 { return usualLagIntervals * t.Archive.FlushInterval.Seconds() })
+	s.counter("segments_total", "Segments stored since the archiver started.", func(s archive.Status) float64 { return float64(s.Segments) })
+	s.counter("bytes_total", "Bytes of segments stored since the archiver started, excluding base backups.", func(s archive.Status) float64 { return float64(s.Bytes) })
+	s.breaks = s.counted("breaks_total", "How often the archive could not be continued, so that the archiver started a new history with a new base backup.")
 	s.losses = s.counted("data_losses_total", "How often the archiver found its base backup or its last segment missing from the store.")
 	return s
 }
@@ -45,7 +45,7 @@ func (s *archiverMetrics) update() {
 	before, now := s.last, s.status()
 	s.last = now
 	if now.History != before.History {
-		log.Printf("etcd-agent: archiving the history %s, with the base %s, from revision %d on", now.History, now.Base, now.Revision)
+		log.Printf("etcd-agent: archiving history %s with base backup %s from revision %d", now.History, now.Base, now.Revision)
 		select {
 		case s.begun <- struct{}{}:
 		default: // It has not been heard yet that another one was begun.
@@ -54,7 +54,7 @@ func (s *archiverMetrics) update() {
 	// Each break is an error of its own.
 	if now.Broken != before.Broken { //nolint:errorlint // As above.
 		s.breaks.Inc()
-		log.Print("etcd-agent: another history was begun: ", now.Broken)
+		log.Print("etcd-agent: started a new history: ", now.Broken)
 	}
 	s.setProblem(now.Err)
 }
@@ -64,11 +64,11 @@ func (s *archiverMetrics) ready(now time.Time) error {
 	status := s.status()
 	switch {
 	case status.Current.IsZero():
-		return errors.Join(errors.New("it does not follow the cluster yet"), status.Err)
+		return errors.Join(errors.New("it is not watching the cluster yet"), status.Err)
 	case status.Missing != nil:
 		return errors.Join(fmt.Errorf("the store has lost archived data: %w", status.Missing), status.Err)
 	case status.Lag(now) > s.maxLag:
-		return errors.Join(fmt.Errorf("it lags by %s, and %s are allowed", status.Lag(now).Round(time.Millisecond), s.maxLag), status.Err)
+		return errors.Join(fmt.Errorf("it is lagging by %s; the limit is %s", status.Lag(now).Round(time.Millisecond), s.maxLag), status.Err)
 	}
 	return nil
 }

@@ -59,7 +59,7 @@ func (p etcdAccess) choose(ctx context.Context) (task.Member, *clientv3.Client, 
 		answering = append(answering, found)
 	}
 	if len(answering) == 0 {
-		return task.Member{}, nil, fmt.Errorf("no member of %s can be asked for a snapshot: %w", p.name, errors.Join(failed...))
+		return task.Member{}, nil, fmt.Errorf("no member of %s can provide a snapshot: %w", p.name, errors.Join(failed...))
 	}
 	slices.SortStableFunc(answering, func(x, y candidate) int {
 		if leads := func(c candidate) bool { return c.status.Leader == c.status.Header.MemberId }; leads(x) != leads(y) {
@@ -79,12 +79,12 @@ func (p etcdAccess) choose(ctx context.Context) (task.Member, *clientv3.Client, 
 				chosen = found
 				continue
 			}
-			failed = append(failed, fmt.Errorf("member %s at %s lags behind: %w", found.member.Name, found.member.URL, err))
+			failed = append(failed, fmt.Errorf("member %s at %s is lagging: %w", found.member.Name, found.member.URL, err))
 		}
 		_ = found.client.Close()
 	}
 	if chosen == nil {
-		return task.Member{}, nil, fmt.Errorf("no member of %s can be asked for a snapshot: %w", p.name, errors.Join(failed...))
+		return task.Member{}, nil, fmt.Errorf("no member of %s can provide a snapshot: %w", p.name, errors.Join(failed...))
 	}
 	return chosen.member, chosen.client, nil
 }
@@ -113,12 +113,12 @@ func (p etcdAccess) ask(ctx context.Context, member task.Member) (candidate, err
 	case status.IsLearner:
 		err = errors.New("it is a learner")
 	case status.Leader == 0:
-		err = errors.New("it knows no leader")
+		err = errors.New("it has no leader")
 	case !p.doubtful && slices.ContainsFunc(status.Errors, func(said string) bool {
 		return strings.Contains(said, "alarm:"+etcdserverpb.AlarmType_CORRUPT.String())
 	}):
 		// It answers reads all the same. A backup is compared with the member that it was taken from: wrong data would be called verified.
-		err = errors.New("etcd says that members hold different data (alarm CORRUPT), and this one's may be wrong: try again when that is settled")
+		err = errors.New("the cluster has a CORRUPT alarm, so this member's data may be wrong: retry when the alarm is cleared")
 	default:
 		return candidate{member, client, status}, nil
 	}

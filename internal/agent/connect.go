@@ -102,7 +102,7 @@ func (p etcdAccess) connect(ctx context.Context, urls ...string) (*clientv3.Clie
 		for name, to := range map[string]*string{"username": &config.Username, "password": &config.Password} {
 			content, err := os.ReadFile(p.login + "/" + name)
 			if err != nil {
-				return nil, fmt.Errorf("the login of the agent: %w", err)
+				return nil, fmt.Errorf("reading the agent's etcd credentials: %w", err)
 			}
 			*to = strings.TrimSpace(string(content))
 		}
@@ -135,11 +135,11 @@ func (p etcdAccess) checkReachable(ctx context.Context, where string) error {
 func (p etcdAccess) clientTLS() (*tls.Config, error) {
 	authorities, err := os.ReadFile(p.tls + "/" + task.KeyCA)
 	if err != nil {
-		return nil, fmt.Errorf("whom the agent trusts: %w", err)
+		return nil, fmt.Errorf("reading the etcd CA: %w", err)
 	}
 	roots := x509.NewCertPool()
 	if !roots.AppendCertsFromPEM(authorities) {
-		return nil, errors.New("whom the agent trusts: there is no certificate in ca.crt")
+		return nil, errors.New("reading the etcd CA: ca.crt contains no certificate")
 	}
 	settings := &tls.Config{RootCAs: roots, MinVersion: tls.VersionTLS12}
 	if p.anonymous && missing(p.tls+"/tls.crt") && missing(p.tls+"/tls.key") {
@@ -147,7 +147,7 @@ func (p etcdAccess) clientTLS() (*tls.Config, error) {
 	}
 	pair, err := tls.LoadX509KeyPair(p.tls+"/tls.crt", p.tls+"/tls.key")
 	if err != nil {
-		return nil, fmt.Errorf("the agent's certificate: %w", err)
+		return nil, fmt.Errorf("loading the agent's certificate: %w", err)
 	}
 	settings.Certificates = []tls.Certificate{pair}
 	return settings, nil

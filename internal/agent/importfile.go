@@ -14,11 +14,11 @@ import (
 // importFile makes a backup of a snapshot that is a file in the store.
 func (a Agent) importFile(ctx context.Context, s objectstore.Store, t task.Task) (task.Result, error) {
 	if t.Snapshot == nil {
-		return task.Result{}, &FinalError{Err: errors.New("the task names no file: its image and the operator are of different versions")}
+		return task.Result{}, &FinalError{Err: errors.New("the task has no file: the agent image and the operator have different versions")}
 	}
 	folder, err := os.MkdirTemp(a.path(task.Scratch), "import-")
 	if err != nil {
-		return task.Result{}, fmt.Errorf("the folder for the import: %w", err)
+		return task.Result{}, fmt.Errorf("creating the import directory: %w", err)
 	}
 	defer func() { _ = os.RemoveAll(folder) }()
 	m, err := snapshot.TakeFile(ctx, s, snapshot.File{Name: t.Snapshot.File, Version: t.Snapshot.Version}, snapshot.Request{

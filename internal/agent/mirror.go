@@ -51,7 +51,7 @@ func (a Agent) mirror(ctx context.Context, t task.Task) error {
 func (a Agent) checkMirrorTask(t task.Task) error {
 	if t.Source == nil || len(t.Source.URLs) == 0 || len(t.Members) == 0 {
 		return &FinalError{Err: fmt.Errorf(
-			"the task does not say what is mirrored by which members of %s/%s: its image and the operator are of different versions", t.Cluster.Namespace, t.Cluster.Name)}
+			"the task has no mirror settings for %s/%s: the agent image and the operator have different versions", t.Cluster.Namespace, t.Cluster.Name)}
 	}
 	return nil
 }
@@ -66,15 +66,15 @@ func classifyMirrorError(err error) error {
 
 func newMirrorMetrics(t task.Task, status func() mirror.Status) *statusServer[mirror.Status] {
 	s := newStatusServer(t, "etcd_mirror_", "the mirror", status)
-	s.gauge("revision", "The last revision that the cluster has of the source.", func(s mirror.Status) float64 { return float64(s.Revision) })
-	s.gauge("source_revision", "The last revision of the source that is known of.", func(s mirror.Status) float64 { return float64(s.SourceRevision) })
-	s.gauge("compacted_revision", "Where the cluster was compacted last as the source was; 0 if it was not since the mirror was started.",
+	s.gauge("revision", "The last revision that was mirrored.", func(s mirror.Status) float64 { return float64(s.Revision) })
+	s.gauge("source_revision", "The last known revision of the source.", func(s mirror.Status) float64 { return float64(s.SourceRevision) })
+	s.gauge("compacted_revision", "The last compaction that was mirrored; 0 if there was none since the mirror started.",
 		func(s mirror.Status) float64 { return float64(s.Compacted) })
 	s.lagMetrics(func(s mirror.Status) time.Time { return s.Current },
-		"The moment before which all that the source had acknowledged is on the cluster; 0 before that is known.",
-		"How far the cluster is behind the source; before that is known, for how long it has not been.")
-	s.counter("transactions_total", "Revisions written since the mirror was started.", func(s mirror.Status) float64 { return float64(s.Transactions) })
-	s.counter("bytes_total", "Bytes of keys and values written since the mirror was started.", func(s mirror.Status) float64 { return float64(s.Bytes) })
+		"The time up to which all writes acknowledged by the source are mirrored; 0 until it is known.",
+		"The time by which the cluster lags behind the source. Until that is known, the time since the mirror started.")
+	s.counter("transactions_total", "Revisions written since the mirror started.", func(s mirror.Status) float64 { return float64(s.Transactions) })
+	s.counter("bytes_total", "Bytes of keys and values written since the mirror started.", func(s mirror.Status) float64 { return float64(s.Bytes) })
 	return s
 }
 
@@ -146,10 +146,10 @@ func (r *mirrorRunner) update() {
 	before, now := r.last, r.status()
 	r.last = now
 	if before.Revision == 0 && now.Revision != 0 {
-		log.Printf("etcd-agent: mirroring from revision %d on; the source is at %d", now.Revision, now.SourceRevision)
+		log.Printf("etcd-agent: mirroring from revision %d; the source is at %d", now.Revision, now.SourceRevision)
 	}
 	if before.Current.IsZero() && !now.Current.IsZero() {
-		log.Printf("etcd-agent: the cluster has all that the source has, at revision %d", now.Revision)
+		log.Printf("etcd-agent: caught up with the source at revision %d", now.Revision)
 	}
 	r.metrics.setProblem(now.Err)
 }
@@ -159,9 +159,9 @@ func (r *mirrorRunner) ready(now time.Time) error {
 	status := r.status()
 	switch {
 	case status.Current.IsZero():
-		return errors.Join(errors.New("it does not follow the source yet"), status.Err)
+		return errors.Join(errors.New("it is not watching the source yet"), status.Err)
 	case status.Lag(now) > task.MirrorLag:
-		return errors.Join(fmt.Errorf("it lags by %s, and %s are allowed: the cluster is at revision %d, and the source at %d",
+		return errors.Join(fmt.Errorf("it is lagging by %s; the limit is %s: the cluster is at revision %d, and the source at %d",
 			status.Lag(now).Round(time.Millisecond), task.MirrorLag, status.Revision, status.SourceRevision), status.Err)
 	}
 	return nil

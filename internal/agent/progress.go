@@ -52,7 +52,7 @@ func (a Agent) reportProgress(ctx context.Context, read func() int64, size int64
 	})
 	unlisten, err := listen(ctx, a.Listen, mux)
 	if err != nil {
-		log.Print("etcd-agent: nobody will see how far this is: ", err)
+		log.Print("etcd-agent: cannot serve progress: ", err)
 		unlisten = func() {}
 	}
 	done := make(chan struct{})
@@ -62,13 +62,13 @@ func (a Agent) reportProgress(ctx context.Context, read func() int64, size int64
 			case <-done:
 				return
 			case <-time.After(tellEvery):
-				log.Printf("etcd-agent: %d of %d MiB are read after %s", (read()-before)>>20, (size+1<<20-1)>>20, time.Since(began).Round(time.Second))
+				log.Printf("etcd-agent: read %d of %d MiB in %s", (read()-before)>>20, (size+1<<20-1)>>20, time.Since(began).Round(time.Second))
 			}
 		}
 	}()
 	return func() {
 		close(done)
 		unlisten()
-		log.Printf("etcd-agent: %d MiB were read in %s", (read()-before+1<<20-1)>>20, time.Since(began).Round(time.Millisecond))
+		log.Printf("etcd-agent: read %d MiB in %s", (read()-before+1<<20-1)>>20, time.Since(began).Round(time.Millisecond))
 	}
 }

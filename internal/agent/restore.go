@@ -40,7 +40,7 @@ func (a Agent) target(t task.Task) snapshot.Target {
 	return target
 }
 
-var errNoRestore = errors.New("the task does not say what is to be restored: its image and the operator are of different versions")
+var errNoRestore = errors.New("the task has no restore settings: the agent image and the operator have different versions")
 
 // check reads all that fill will need through, and tells what the last change is that is archived, if that is wanted. Given a member, it first
 // checks that the data can fit on its volume.
@@ -100,7 +100,7 @@ func (a Agent) fill(ctx context.Context, s objectstore.Store, t task.Task) (task
 			}
 		}
 		if earlier, frozen, err = target.EarlierRevision(task.FreezeMark(t.Restore.ID)); err != nil {
-			log.Print("etcd-agent: if the member is given back what it had, its revisions stay as they are: ", err)
+			log.Print("etcd-agent: a rollback of this member cannot bump its revision: ", err)
 			earlier, frozen = 0, false
 		}
 		// Filled and swapped before, and not reported: then there is nothing left of it to fill.
@@ -121,7 +121,7 @@ func (a Agent) fill(ctx context.Context, s objectstore.Store, t task.Task) (task
 	}
 	if t.Restore.RaiseTo > 0 && content.Revision <= earlier {
 		return task.Result{}, &FinalError{Err: fmt.Errorf(
-			"the volume had revision %d, and the restored data has only %d, so that clients would keep what they have read: the operator's clock is behind; set it right, and make another EtcdRestore",
+			"the volume had revision %d, but the restored data has only %d, so clients would keep stale data: the operator's clock is behind; correct it and create another EtcdRestore",
 			earlier, content.Revision)}
 	}
 	filled := &task.Filled{ClusterID: target.EtcdID(), Content: task.Content(content), Base: baseName}
@@ -217,8 +217,8 @@ func base(ctx context.Context, s objectstore.Store, t task.Task, damaged map[str
 	if errors.Is(err, archive.ErrNoHistory) {
 		m, since, err := base(ctx, s, asGiven(t), damaged)
 		if err != nil {
-			err = fmt.Errorf("nothing is archived since an EtcdRestore gave the cluster the data of EtcdBackup %s, and this cannot do that once more: %w; if that backup is in another store than the archive, "+
-				"name it in another EtcdRestore, without latest", t.Restore.Origin.Backup, err)
+			err = fmt.Errorf("nothing was archived after the cluster was restored from EtcdBackup %s, and that restore cannot be repeated: %w; if that backup is in a different store than the archive, "+
+				"restore it with another EtcdRestore, without latest", t.Restore.Origin.Backup, err)
 		}
 		return m, since, err
 	}
@@ -226,7 +226,7 @@ func base(ctx context.Context, s objectstore.Store, t task.Task, damaged map[str
 		return snapshot.Manifest{}, nil, err
 	}
 	for _, passed := range recovery.SkippedBases {
-		log.Printf("etcd-agent: an earlier base is taken: %s", passed)
+		log.Printf("etcd-agent: using an earlier base backup: %s", passed)
 	}
 	return recovery.Base, &recovery, nil
 }
@@ -274,7 +274,7 @@ func lastOf(origin task.Origin, plan planner) (archive.Recovery, error) {
 func checkRevision(recovery archive.Recovery, plan planner) error {
 	found, err := plan(archive.Target{Revision: recovery.Last})
 	if err == nil && found.Base.Cluster.EtcdID != recovery.Base.Cluster.EtcdID {
-		err = fmt.Errorf("%w: the last revision of the cluster, %d, is also one of data that was replaced; choose a moment instead", archive.ErrUnrecoverable, recovery.Last)
+		err = fmt.Errorf("%w: the cluster's last revision, %d, also exists in data that was replaced; choose a point in time instead", archive.ErrUnrecoverable, recovery.Last)
 	}
 	return err
 }
@@ -300,10 +300,10 @@ func outdated(named snapshot.Manifest, archived archive.Recovery, ids []string, 
 		}
 		return len(ids)
 	}
-	newer, has := named.Begun.After(archived.Base.Begun), fmt.Sprintf("ends with revision %d of %s", archived.Last, archived.Base.Cluster.EtcdID)
+	newer, has := named.Begun.After(archived.Base.Begun), fmt.Sprintf("ends at revision %d of %s", archived.Last, archived.Base.Cluster.EtcdID)
 	switch of, base := named.Cluster.EtcdID, archived.Base.Cluster.EtcdID; {
 	case archived.Base.Name == "":
-		newer, has = slices.Contains(ids, of), "has nothing of that"
+		newer, has = slices.Contains(ids, of), "has no data of that cluster"
 	case of == base:
 		newer = named.State.Revision > archived.Last
 	case age(of) != age(base):
@@ -316,13 +316,13 @@ func outdated(named snapshot.Manifest, archived archive.Recovery, ids []string, 
 	if now.Sub(named.Ended) < archivedWithin {
 		return err // It may be archived soon: there is another try.
 	}
-	return fmt.Errorf("%w: %w; leave latest out to restore the backup", archive.ErrUnrecoverable, err)
+	return fmt.Errorf("%w: %w; remove latest to restore the backup", archive.ErrUnrecoverable, err)
 }
 
 // compare compares what a restored cluster serves with what its volumes were filled with.
 func (a Agent) compare(ctx context.Context, t task.Task) (task.Result, error) {
 	if t.Restore == nil || t.Restore.Expected == nil {
-		return task.Result{}, &FinalError{Err: errors.New("the task does not say what the cluster is to have: its image and the operator are of different versions")}
+		return task.Result{}, &FinalError{Err: errors.New("the task has no expected content: the agent image and the operator have different versions")}
 	}
 	member, client, err := a.members(t).choose(ctx)
 	if err != nil {
@@ -339,7 +339,7 @@ func (a Agent) compare(ctx context.Context, t task.Task) (task.Result, error) {
 	}
 	if task.Content(has) != want {
 		return task.Result{}, &FinalError{Differs: true, Err: fmt.Errorf(
-			"the restored cluster has %d keys with the digest %s at revision %d, says member %s; its volumes were filled with %d, with the digest %s",
+			"the restored cluster has %d keys with digest %s at revision %d according to member %s, but its volumes were restored with %d keys and digest %s",
 			has.Keys, has.Digest, want.Revision, member.Name, want.Keys, want.Digest)}
 	}
 	return task.Result{}, nil

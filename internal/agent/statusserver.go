@@ -35,7 +35,7 @@ func newStatusServer[S any](t task.Task, prefix, who string, status func() S) *s
 		status: status, prefix: prefix, metrics: prometheus.NewRegistry(),
 		labels: prometheus.Labels{"namespace": t.Cluster.Namespace, "cluster": t.Cluster.Name},
 	}
-	s.errors = s.counted("errors_total", "Problems that kept "+who+" from its work; its log says which.")
+	s.errors = s.counted("errors_total", "Errors that interrupted "+who+"; see its log for details.")
 	return s
 }
 
@@ -82,7 +82,7 @@ func (s *statusServer[S]) setProblem(now error) {
 	case now != nil && before == nil:
 		s.countError(now)
 	case now == nil && before != nil:
-		log.Print("etcd-agent: the problem is over")
+		log.Print("etcd-agent: recovered")
 	case now != nil && now.Error() != before.Error():
 		log.Print("etcd-agent: ", now)
 	}

@@ -20,7 +20,7 @@ func (a Agent) store(s task.Store) (objectstore.Store, error) {
 	if s.CA {
 		var err error
 		if access.CA, err = os.ReadFile(a.path(task.StoreCA, task.KeyCA)); err != nil {
-			return nil, fmt.Errorf("the CA of the store: %w", err)
+			return nil, fmt.Errorf("reading the CA of the store: %w", err)
 		}
 	}
 	opened, err := objectstore.Open(s, access)
@@ -36,7 +36,7 @@ func (a Agent) volume(folder string) (objectstore.Store, error) {
 		return nil, err
 	}
 	if err := os.MkdirAll(a.path(task.Volume, folder), 0o750); err != nil {
-		return nil, fmt.Errorf("the folder %q of the volume for backups: %w", folder, err)
+		return nil, fmt.Errorf("creating the directory %q on the backup volume: %w", folder, err)
 	}
 	opened, err := objectstore.NewVolume(a.path(task.Volume, folder))
 	if err != nil {

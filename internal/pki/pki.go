@@ -70,7 +70,7 @@ func NewAuthority(name string, now time.Time, life time.Duration) (Authority, er
 	template.NotBefore, template.NotAfter = now.Add(-max(minBackdate, life/backdateShare)), now.Add(life)
 	pair, err := sign(template, nil)
 	if err != nil {
-		return Authority{}, fmt.Errorf("making the certificate authority %q: %w", name, err)
+		return Authority{}, fmt.Errorf("creating the CA %q: %w", name, err)
 	}
 	return ParseAuthority(pair)
 }
@@ -90,7 +90,7 @@ func ParseAuthority(pair Pair) (Authority, error) {
 	}
 	signer, is := key.PrivateKey.(crypto.Signer)
 	if !is || !key.Leaf.IsCA || key.Leaf.KeyUsage != 0 && key.Leaf.KeyUsage&x509.KeyUsageCertSign == 0 {
-		return Authority{}, fmt.Errorf("the certificate of %q is not that of an authority", key.Leaf.Subject.CommonName)
+		return Authority{}, fmt.Errorf("the certificate of %q is not a CA certificate", key.Leaf.Subject.CommonName)
 	}
 	return Authority{Pair: pair, Bundle: Bundle{key.Leaf}, signer: signer}, nil
 }
@@ -236,7 +236,7 @@ func ParseBundle(text []byte) (Bundle, error) {
 		bundle = bundle.With(c)
 	}
 	if len(bundle) == 0 {
-		return nil, errors.New("no certificate in PEM")
+		return nil, errors.New("no PEM certificate")
 	}
 	return bundle, nil
 }
@@ -311,7 +311,7 @@ func (b Bundle) Accepts(pair Pair, r Request, now time.Time) error {
 		}
 	}
 	if lacks := r.lacks(key.Leaf); len(lacks) > 0 {
-		return fmt.Errorf("not for %s", strings.Join(lacks, ", "))
+		return fmt.Errorf("not valid for %s", strings.Join(lacks, ", "))
 	}
 	return nil
 }

@@ -45,12 +45,12 @@ func (k *kube) agentImage(ctx context.Context, given string) (string, error) {
 	if err := k.List(ctx, &all, operatorLabels); err != nil {
 		// Not everybody may look into other namespaces. An archiver or a mirror has the same image.
 		if failed := k.List(ctx, &archivers, client.InNamespace(k.namespace), client.HasLabels{resources.LabelAgentOf}); failed != nil || len(archivers.Items) == 0 {
-			return "", fmt.Errorf("looking for the operator's image: %w; ask those for it who look after the operator, and give it with --image", err)
+			return "", fmt.Errorf("finding the operator's image: %w; get the image name from your administrator and pass it with --image", err)
 		}
 		all = archivers
 	}
 	if len(all.Items) == 0 {
-		return "", errors.New("no operator is installed by its chart, whose image could be used: give it with --image")
+		return "", errors.New("cannot find an operator that was installed by its chart: pass the operator's image with --image")
 	}
 	return all.Items[0].Spec.Template.Spec.Containers[0].Image, nil
 }
@@ -101,7 +101,7 @@ func (k *kube) readFound(ctx context.Context, pod *corev1.Pod) ([]task.Found, er
 func (k *kube) readLog(ctx context.Context, pod *corev1.Pod) ([]task.Found, error) {
 	lines, err := k.set.CoreV1().Pods(k.namespace).GetLogs(pod.Name, &corev1.PodLogOptions{Container: jobs.AgentContainer}).DoRaw(ctx)
 	if err != nil {
-		return nil, fmt.Errorf("reading what pod %s/%s has written: %w", pod.Namespace, pod.Name, orCause(ctx, err))
+		return nil, fmt.Errorf("reading the log of pod %s/%s: %w", pod.Namespace, pod.Name, orCause(ctx, err))
 	}
 	return parseFound(lines)
 }
@@ -134,20 +134,20 @@ func (k *kube) podOf(ctx context.Context, job *batchv1.Job, far func(*corev1.Con
 				}
 			}
 			if pod.Status.Phase == corev1.PodFailed {
-				return nil, nil, fmt.Errorf("pod %s/%s has failed: %s", pod.Namespace, pod.Name, strings.TrimSuffix(pod.Status.Reason+": "+pod.Status.Message, ": "))
+				return nil, nil, fmt.Errorf("pod %s/%s failed: %s", pod.Namespace, pod.Name, strings.TrimSuffix(pod.Status.Reason+": "+pod.Status.Message, ": "))
 			}
 			doing = waitsFor(pod)
 		}
 		if doing == "" {
-			doing = cmp.Or(k.whyNoPod(ctx, job), "its pod is not there yet")
+			doing = cmp.Or(k.whyNoPod(ctx, job), "its pod has not been created yet")
 		}
 		if !told[doing] && time.Since(began) >= tellAfter {
 			told[doing] = true
-			fmt.Fprintf(cmp.Or(k.notes, io.Discard), "waiting for the Job %s/%s: %s\n", job.Namespace, job.Name, doing)
+			fmt.Fprintf(cmp.Or(k.notes, io.Discard), "waiting for Job %s/%s: %s\n", job.Namespace, job.Name, doing)
 		}
 		select {
 		case <-ctx.Done():
-			return nil, nil, fmt.Errorf("the Job %s/%s is not done: %w; %s", job.Namespace, job.Name, context.Cause(ctx), doing)
+			return nil, nil, fmt.Errorf("the Job %s/%s did not finish: %w; %s", job.Namespace, job.Name, context.Cause(ctx), doing)
 		case <-time.After(pollInterval):
 		}
 	}

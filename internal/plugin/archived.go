@@ -30,21 +30,21 @@ type target struct {
 }
 
 func (t *target) flags(command *cobra.Command) {
-	command.Flags().Int64Var(&t.revision, "revision", 0, "restore this revision from the continuous archive")
-	command.Flags().StringVar(&t.moment, "point-in-time", "", "restore this moment from the continuous archive, such as 2026-03-01T10:15:30Z or 2026-03-01T11:15:30+01:00")
-	command.Flags().BoolVar(&t.latest, "latest", false, "restore the last change from the continuous archive")
+	command.Flags().Int64Var(&t.revision, "revision", 0, "Revision to restore from the continuous archive")
+	command.Flags().StringVar(&t.moment, "point-in-time", "", "Point in time to restore from the continuous archive, such as 2026-03-01T10:15:30Z or 2026-03-01T11:15:30+01:00")
+	command.Flags().BoolVar(&t.latest, "latest", false, "Restore the last change in the continuous archive")
 }
 
 // parse refuses what would restore something else than was meant.
 func (t *target) parse(command *cobra.Command) (err error) {
 	if command.Flags().Changed("revision") && t.revision < 1 {
-		return fmt.Errorf("--revision is %d: revisions begin with 1", t.revision)
+		return fmt.Errorf("--revision is %d: revisions start at 1", t.revision)
 	}
 	if !command.Flags().Changed("point-in-time") {
 		return nil
 	}
 	if t.at, err = time.Parse(time.RFC3339, t.moment); err != nil {
-		return fmt.Errorf("--point-in-time is %q: write the date, the time and the time zone, such as 2026-03-01T10:15:30Z or 2026-03-01T11:15:30+01:00", t.moment)
+		return fmt.Errorf("--point-in-time %q is invalid: include the date, time and time zone, such as 2026-03-01T10:15:30Z or 2026-03-01T11:15:30+01:00", t.moment)
 	}
 	return nil
 }
@@ -73,9 +73,9 @@ func (t *target) check(archived []task.FoundArchive) error {
 	}
 	switch {
 	case last < 0:
-		return errors.New("there is no continuous archive in the store of this backup, only backups: restore one of these with --from alone")
+		return errors.New("the store of this backup has no continuous archive: restore a backup with --from alone")
 	case t.latest && archived[last].Missing > 0:
-		return fmt.Errorf("the archive lacks changes before the last one: restore what comes before with --revision %d", archived[last].Last)
+		return fmt.Errorf("the archive has a gap before its last change: restore up to the gap with --revision %d", archived[last].Last)
 	case t.latest, slices.ContainsFunc(archived, has):
 		return nil
 	}
@@ -83,15 +83,15 @@ func (t *target) check(archived []task.FoundArchive) error {
 	for _, a := range archived {
 		reaches = append(reaches, fmt.Sprintf("from %s (revision %d) to %s (revision %d)", a.From.UTC().Format(time.RFC3339Nano), a.First, a.Until.UTC().Format(time.RFC3339Nano), a.Last))
 	}
-	return fmt.Errorf("%s is not archived. What can be restored is all %s; --latest restores the last change", wanted, strings.Join(reaches, ", and "))
+	return fmt.Errorf("%s is not archived. The archive can be restored %s; --latest restores the last change", wanted, strings.Join(reaches, ", and "))
 }
 
 // checkArchive refuses what is not archived before there is an EtcdRestore. Who may not look that up can restore all the same: the operator refuses it then.
 func (k *kube) checkArchive(ctx context.Context, cluster *v1alpha1.EtcdCluster, backup *v1alpha1.EtcdBackup, wanted *target, out io.Writer) error {
-	fmt.Fprintln(out, "looking up what is archived")
+	fmt.Fprintln(out, "checking the archive")
 	archived, err := k.archived(ctx, cluster, backup)
 	if err != nil {
-		fmt.Fprintf(out, "this command cannot do that, but the operator does before it touches anything: %v\n", err)
+		fmt.Fprintf(out, "cannot check the archive from here; the operator will check it before changing anything: %v\n", err)
 		return nil
 	}
 	return wanted.check(archived)
@@ -99,7 +99,7 @@ func (k *kube) checkArchive(ctx context.Context, cluster *v1alpha1.EtcdCluster, 
 
 // archived is what is archived of the cluster that a backup was made of.
 func (k *kube) archived(ctx context.Context, cluster *v1alpha1.EtcdCluster, backup *v1alpha1.EtcdBackup) (archived []task.FoundArchive, err error) {
-	ctx, cancel := context.WithTimeoutCause(ctx, lookupLimit, fmt.Errorf("it takes longer than %s", lookupLimit))
+	ctx, cancel := context.WithTimeoutCause(ctx, lookupLimit, fmt.Errorf("timed out after %s", lookupLimit))
 	defer cancel()
 	built := catalog.Backup{EtcdBackup: backup.DeepCopy()}
 	if backup.Spec.ClusterRef.Name == cluster.Name {

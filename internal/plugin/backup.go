@@ -21,15 +21,15 @@ func backupCommand(access *access) *cobra.Command {
 	var timeout time.Duration
 	command := &cobra.Command{
 		Use:               "backup CLUSTER",
-		Short:             "Backs a cluster up",
-		Long:              "Makes an EtcdBackup: the operator backs the cluster up to the store of its spec.backup, and restores the backup on trial.",
+		Short:             "Back up a cluster",
+		Long:              "Create an EtcdBackup. The operator backs up the cluster to the store in its spec.backup and verifies the backup with a test restore.",
 		Example:           "  kubectl etcd backup demo --wait\n  kubectl etcd backup demo --name before-the-upgrade",
 		Args:              cobra.ExactArgs(1),
 		ValidArgsFunction: completeCluster(access),
 		RunE: onCluster(access, func(ctx context.Context, k *kube, cluster *v1alpha1.EtcdCluster, out io.Writer) error {
 			switch {
 			case cluster.Spec.Backup == nil:
-				return fmt.Errorf("EtcdCluster %s/%s has no spec.backup: set spec.backup.store, where its backups are to be kept", cluster.Namespace, cluster.Name)
+				return fmt.Errorf("EtcdCluster %s/%s has no spec.backup: set spec.backup.store", cluster.Namespace, cluster.Name)
 			case ptr.Deref(cluster.Spec.Size, 1) == 0 && cluster.Status.ReadyMembers == 0: // Some serve on, since their data would be lost.
 				return hibernates(cluster, "no member can be backed up")
 			}
@@ -46,8 +46,8 @@ func backupCommand(access *access) *cobra.Command {
 		}),
 	}
 	nameFlag(command, &name, "Name of the EtcdBackup. Defaults to the cluster's name with a random suffix")
-	command.Flags().BoolVar(&wait, "wait", false, "wait until it is stored and was restored on trial")
-	command.Flags().DurationVar(&timeout, "timeout", time.Hour, "how long to wait")
+	command.Flags().BoolVar(&wait, "wait", false, "Wait until the backup is stored and verified")
+	command.Flags().DurationVar(&timeout, "timeout", time.Hour, "Maximum time to wait")
 	return command
 }
 

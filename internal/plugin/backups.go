@@ -29,7 +29,7 @@ import (
 
 func backupsCommand(access *access) *cobra.Command {
 	group := &cobra.Command{
-		Use: "backups", Short: "Finds backups in their store, and makes them known to Kubernetes",
+		Use: "backups", Short: "List and adopt the backups in a store",
 		Args: onlyCommands, RunE: func(command *cobra.Command, _ []string) error { return command.Help() },
 	}
 	group.AddCommand(listCommand(access), adoptCommand(access))
@@ -48,11 +48,11 @@ type storeFlags struct {
 
 func (p *storeFlags) flags(command *cobra.Command) {
 	flags := command.Flags()
-	flags.StringVar(&p.cluster, "cluster", "", "the EtcdCluster whose spec.backup says where")
-	flags.StringVar(&p.file, "store", "", "a file with what spec.backup.store of an EtcdCluster has, as YAML; its Secrets are in the namespace")
-	flags.StringVar(&p.account, "service-account", "", "the ServiceAccount of pods that reach the store, where it tells them apart by that")
-	flags.StringSliceVar(&p.pullSecrets, "pull-secret", nil, "a Secret by which the images of these pods are pulled, beside those of the cluster")
-	flags.DurationVar(&p.timeout, "timeout", 10*time.Minute, "how long to wait")
+	flags.StringVar(&p.cluster, "cluster", "", "Use the store in spec.backup of this EtcdCluster")
+	flags.StringVar(&p.file, "store", "", "YAML file with the store, in the format of spec.backup.store. Its Secrets must be in the namespace")
+	flags.StringVar(&p.account, "service-account", "", "ServiceAccount that the pod uses to authenticate to the store")
+	flags.StringSliceVar(&p.pullSecrets, "pull-secret", nil, "Image pull Secret for the pod, in addition to the cluster's")
+	flags.DurationVar(&p.timeout, "timeout", 10*time.Minute, "Maximum time to wait")
 	command.MarkFlagsOneRequired("cluster", "store")
 	command.MarkFlagsMutuallyExclusive("cluster", "store")
 }
@@ -67,10 +67,10 @@ func (p *storeFlags) backup(ctx context.Context, k *kube, name string) (*v1alpha
 		}
 		backup.Spec.Store = &v1alpha1.BackupStore{}
 		if err := yaml.UnmarshalStrict(content, backup.Spec.Store); err != nil {
-			return nil, fmt.Errorf("%s is to have what spec.backup.store of an EtcdCluster has: %w", p.file, err)
+			return nil, fmt.Errorf("%s must have the format of an EtcdCluster's spec.backup.store: %w", p.file, err)
 		}
 		if *backup.Spec.Store == (v1alpha1.BackupStore{}) {
-			return nil, fmt.Errorf("%s names no store: it is to have what spec.backup.store of an EtcdCluster has, such as s3: {bucket: etcd-backups, region: eu-central-1}", p.file)
+			return nil, fmt.Errorf("%s contains no store: use the format of an EtcdCluster's spec.backup.store, such as s3: {bucket: etcd-backups, region: eu-central-1}", p.file)
 		}
 		if s3 := backup.Spec.Store.S3; s3 != nil && s3.Region == "" {
 			s3.Region = defaultRegion
@@ -84,7 +84,7 @@ func (p *storeFlags) backup(ctx context.Context, k *kube, name string) (*v1alpha
 	}
 	p.cluster = cluster.Name
 	if cluster.Spec.Backup == nil {
-		return nil, fmt.Errorf("EtcdCluster %s/%s has no spec.backup: say with --store where its backups are", k.namespace, p.cluster)
+		return nil, fmt.Errorf("EtcdCluster %s/%s has no spec.backup: specify the store with --store", k.namespace, p.cluster)
 	}
 	backup.Spec.Store, backup.Spec.Encryption = &cluster.Spec.Backup.Store, cluster.Spec.Backup.Encryption
 	backup.Spec.Agent = p.agent(catalog.Backup{EtcdBackup: backup, Cluster: resources.Cluster{EtcdCluster: cluster}}.AgentSpec())
@@ -119,13 +119,13 @@ func listCommand(access *access) *cobra.Command {
 	var format output
 	command := &cobra.Command{
 		Use:   "list (--cluster NAME | --store FILE)",
-		Short: "Lists what is in a store, whether Kubernetes knows of it or not",
-		Long: "Lists the backups in a store, of all clusters, and how far back continuous archives reach. A pod in the namespace reads them, " +
-			"with the Secrets that the store names; it is removed afterwards. Nothing is changed in the store.",
+		Short: "List the backups and archives in a store",
+		Long: "List the backups of all clusters in a store, newest first, and the ranges that continuous archives cover. A temporary pod in the namespace reads the store " +
+			"with the store's Secrets. Nothing in the store is changed.",
 		Example: "  kubectl etcd backups list --cluster demo\n  kubectl etcd backups list --store store.yaml --prefix default/demo/",
 		Args:    cobra.NoArgs,
 		RunE: func(command *cobra.Command, _ []string) error {
-			ctx, cancel := context.WithTimeoutCause(command.Context(), from.timeout, fmt.Errorf("--timeout of %s is over", from.timeout))
+			ctx, cancel := context.WithTimeoutCause(command.Context(), from.timeout, fmt.Errorf("timed out after %s (--timeout)", from.timeout))
 			defer cancel()
 			k, err := access.connect()
 			if err != nil {
@@ -146,9 +146,9 @@ func listCommand(access *access) *cobra.Command {
 		},
 	}
 	from.flags(command)
-	command.Flags().StringVar(&from.image, "image", "", "the operator's image, instead of that of the operator which is installed")
-	command.Flags().StringVar(&prefix, "prefix", "", "only what is below this, such as <namespace>/<cluster>/")
-	format.flag(command, "all that is known")
+	command.Flags().StringVar(&from.image, "image", "", "Operator image to run. Defaults to the image of the installed operator")
+	command.Flags().StringVar(&prefix, "prefix", "", "List only paths with this prefix, such as <namespace>/<cluster>/")
+	format.flag(command, "all details")
 	return command
 }
 
@@ -179,14 +179,14 @@ func parseFound(lines []byte) ([]task.Found, error) {
 		if end := found.End; end != nil && end.Count == len(all) {
 			return all, nil
 		} else if end != nil {
-			return nil, fmt.Errorf("of %d things that the agent has found, %d came through: try again, or list less with --prefix", end.Count, len(all))
+			return nil, fmt.Errorf("the agent found %d entries, but only %d were received: retry, or narrow the list with --prefix", end.Count, len(all))
 		}
 		all = append(all, found)
 	}
 	if passed != "" {
-		return nil, fmt.Errorf("the end of the agent's list is missing; it has written %q: try again, with a plugin of the version of its image", passed)
+		return nil, fmt.Errorf("the agent's list is incomplete and ends with %q: retry with a plugin of the same version as the operator", passed)
 	}
-	return nil, errors.New("the end of the agent's list is missing: try again")
+	return nil, errors.New("the agent's list is incomplete: retry")
 }
 
 // knownAs are the EtcdBackups of the namespace that stand for what is in a store, in words, by their paths.
@@ -231,7 +231,7 @@ func printFound(to io.Writer, all []task.Found, known map[string]string) error {
 	}
 	table("ARCHIVE\tFROM REVISION\tTO\tFROM\tUNTIL\tTHEN MISSING", archives)
 	if len(all) == 0 {
-		fmt.Fprintln(out, "There is nothing.")
+		fmt.Fprintln(out, "No backups found.")
 	}
 	if err := out.Flush(); err != nil {
 		return err
@@ -268,12 +268,12 @@ func adoptCommand(access *access) *cobra.Command {
 	var wait bool
 	command := &cobra.Command{
 		Use:     "adopt PATH --name NAME (--cluster NAME | --store FILE)",
-		Short:   "Makes an EtcdBackup that stands for what is in a store, by its path in the list",
-		Long:    "Makes an EtcdBackup that stands for a backup in a store. The operator restores it on trial, and you can restore it. If you delete the EtcdBackup, the backup stays in the store. With --etcd-version the path is that of a file of etcdctl snapshot save, of which a backup is made.",
+		Short:   "Create an EtcdBackup for an existing backup in a store",
+		Long:    "Create an EtcdBackup for a path that backups list prints, so that the operator verifies it and you can restore it. Deleting the EtcdBackup leaves the data in the store. With --etcd-version, PATH is a file from etcdctl snapshot save, which is imported as a backup.",
 		Example: "  kubectl etcd backups adopt default/demo/1b4e28ba-2fa1-11d2-883f-0016d3cca427/demo-260301-0315-0d8f7a6b5c4d --name last --store store.yaml --wait\n  kubectl etcd backups adopt old/snapshot.db.gz --etcd-version 3.5.21 --name old --store store.yaml --wait",
 		Args:    cobra.ExactArgs(1),
 		RunE: func(command *cobra.Command, args []string) error {
-			ctx, cancel := context.WithTimeoutCause(command.Context(), from.timeout, fmt.Errorf("--timeout of %s is over", from.timeout))
+			ctx, cancel := context.WithTimeoutCause(command.Context(), from.timeout, fmt.Errorf("timed out after %s (--timeout)", from.timeout))
 			defer cancel()
 			k, err := access.connect()
 			if err != nil {
@@ -299,11 +299,11 @@ func adoptCommand(access *access) *cobra.Command {
 	}
 	from.flags(command)
 	nameFlag(command, &name, "Name of the EtcdBackup")
-	command.Flags().StringVar(&version, "etcd-version", "", "the version of the etcd that a file was made of, such as 3.5.21")
-	command.Flags().StringVar(&identity, "identity-secret", "", "a Secret with identity.txt, a private key of age, if the backup is encrypted")
-	command.Flags().StringSliceVar(&recipients, "recipients", nil, "the public keys of age that it is encrypted for, of which the Secret has a private one")
+	command.Flags().StringVar(&version, "etcd-version", "", "Version of the etcd that wrote the snapshot file, such as 3.5.21")
+	command.Flags().StringVar(&identity, "identity-secret", "", "Secret with the age private key in identity.txt, if the backup is encrypted")
+	command.Flags().StringSliceVar(&recipients, "recipients", nil, "The age public keys of the backup. Defaults to the public keys of --identity-secret")
 	command.MarkFlagsRequiredTogether("identity-secret", "recipients")
-	command.Flags().BoolVar(&wait, "wait", false, "wait until it was tried out")
+	command.Flags().BoolVar(&wait, "wait", false, "Wait until the backup is verified")
 	command.MarkFlagsOneRequired("name", "as")
 	return command
 }

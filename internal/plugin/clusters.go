@@ -36,7 +36,7 @@ func onCluster(access *access, do func(ctx context.Context, k *kube, cluster *v1
 func (k *kube) cluster(ctx context.Context, typed string) (*v1alpha1.EtcdCluster, error) {
 	name := nameOf("etcdcluster", typed)
 	if strings.Contains(name, "/") {
-		return nil, fmt.Errorf("%q is not the name of an EtcdCluster: give the name alone, and its namespace with --namespace", typed)
+		return nil, fmt.Errorf("%q is not an EtcdCluster name: pass the name alone, and the namespace with --namespace", typed)
 	}
 	cluster := &v1alpha1.EtcdCluster{}
 	err := k.Get(ctx, client.ObjectKey{Namespace: k.namespace, Name: name}, cluster)
@@ -48,10 +48,10 @@ func (k *kube) cluster(ctx context.Context, typed string) (*v1alpha1.EtcdCluster
 		return nil, errors.Join(err, listing)
 	}
 	if len(names) == 0 {
-		return nil, fmt.Errorf("EtcdCluster %s/%s does not exist, and there is no other in this namespace: give the right one with --namespace", k.namespace, name)
+		return nil, fmt.Errorf("EtcdCluster %s/%s does not exist, and the namespace has no other cluster: check --namespace", k.namespace, name)
 	}
 	return nil, fmt.Errorf("EtcdCluster %s/%s does not exist: %s", k.namespace, name,
-		strings.TrimSpace(closest(name, names)+" There is "+strings.Join(names, ", ")+"; for others give --namespace"))
+		strings.TrimSpace(closest(name, names)+" Clusters in this namespace: "+strings.Join(names, ", ")+"; use --namespace for others"))
 }
 
 // nameOf is the name of an object of a kind, which may be typed as kubectl prints it: etcdcluster/demo, or etcdcluster.etcd.etcd.io/demo.
@@ -108,11 +108,11 @@ func (k *kube) clusterNames(ctx context.Context) ([]string, error) {
 
 // lacks says that a cluster has nothing of what a command needs, and how to find out why.
 func lacks(cluster *v1alpha1.EtcdCluster, what string) error {
-	return fmt.Errorf("EtcdCluster %s/%s has %s: kubectl etcd status %s --namespace %s says why", cluster.Namespace, cluster.Name, what, cluster.Name, cluster.Namespace)
+	return fmt.Errorf("EtcdCluster %s/%s has %s; see kubectl etcd status %s --namespace %s", cluster.Namespace, cluster.Name, what, cluster.Name, cluster.Namespace)
 }
 
 // hibernates says that a command needs members that run, and how to start them.
 func hibernates(cluster *v1alpha1.EtcdCluster, why string) error {
-	return fmt.Errorf("EtcdCluster %s/%s hibernates: its spec.size is 0 and %s; start them with kubectl etcd wake %s --namespace %s",
+	return fmt.Errorf("EtcdCluster %s/%s is hibernated (spec.size is 0), so %s. Run: kubectl etcd wake %s --namespace %s",
 		cluster.Namespace, cluster.Name, why, cluster.Name, cluster.Namespace)
 }

@@ -29,16 +29,16 @@ func compactCommand(access *access) *cobra.Command {
 	var timeout time.Duration
 	command := &cobra.Command{
 		Use:   "compact CLUSTER",
-		Short: "Removes the earlier versions of all keys",
-		Long: "Removes the earlier versions of all keys, up to the present revision. Nobody can read or watch these any more. " +
-			"If there is a continuous archive, it waits before until that has them all. " +
-			"The file of the database keeps its size until it is defragmented. It runs etcdctl in a member's pod.",
+		Short: "Compact the key history",
+		Long: "Discard all earlier versions of keys up to the current revision. Clients can no longer read or watch them. " +
+			"If the cluster has a continuous archive, the command first waits until the archive contains that revision. " +
+			"The database file keeps its size until you defragment it. The command runs etcdctl in a member's pod.",
 		Example:           "  kubectl etcd compact demo",
 		Args:              cobra.ExactArgs(1),
 		ValidArgsFunction: completeCluster(access),
 		RunE: onCluster(access, func(ctx context.Context, k *kube, cluster *v1alpha1.EtcdCluster, out io.Writer) error {
 			if why := needsHistory(cluster); why != "" && !force {
-				return fmt.Errorf("EtcdCluster %s/%s is not compacted: %s, or give --force", cluster.Namespace, cluster.Name, why)
+				return fmt.Errorf("cannot compact EtcdCluster %s/%s: %s, or use --force", cluster.Namespace, cluster.Name, why)
 			}
 			session, err := k.openSession(ctx, cluster, "")
 			if err != nil {
@@ -55,31 +55,31 @@ func compactCommand(access *access) *cobra.Command {
 					return err
 				}
 			}
-			fmt.Fprintf(out, "etcdcluster/%s is compacted to revision %d\n", cluster.Name, revision)
+			fmt.Fprintf(out, "etcdcluster/%s compacted to revision %d\n", cluster.Name, revision)
 			_, err = session.ask(ctx, "compaction", strconv.FormatInt(revision, 10), "--physical", "--command-timeout", timeout.String())
 			if err != nil && strings.HasSuffix(err.Error(), rpctypes.ErrCompacted.Error()) {
-				fmt.Fprintln(out, "nothing is left to remove: it was compacted up to there before")
+				fmt.Fprintln(out, "nothing to compact: the history up to this revision was already discarded")
 				return nil
 			} else if err != nil {
 				return err
 			}
-			fmt.Fprintln(out, "done; the file keeps its size until it is defragmented")
+			fmt.Fprintln(out, "the database file keeps its size until you run kubectl etcd defrag")
 			return nil
 		}),
 	}
-	command.Flags().Int64Var(&revision, "revision", 0, "the newest revision that goes, instead of the present one")
-	command.Flags().BoolVar(&force, "force", false, "do not wait for a continuous archive, which may then miss changes for ever, and compact also what mirrors another etcd")
-	command.Flags().DurationVar(&timeout, "timeout", 15*time.Minute, "how long to wait")
+	command.Flags().Int64Var(&revision, "revision", 0, "Revision to compact to. Defaults to the current revision")
+	command.Flags().BoolVar(&force, "force", false, "Compact even if that leaves a gap in the continuous archive, or the cluster mirrors another etcd")
+	command.Flags().DurationVar(&timeout, "timeout", 15*time.Minute, "Maximum time to wait")
 	return command
 }
 
 // needsHistory says why the earlier versions of a cluster's keys are needed still, and until when.
 func needsHistory(cluster *v1alpha1.EtcdCluster) string {
 	if c := meta.FindStatusCondition(cluster.Status.Conditions, archiverplan.Archived); c != nil && c.Status != metav1.ConditionTrue {
-		return "its continuous archive is behind (" + c.Message + "), and would miss changes for ever; wait until it is not"
+		return "its continuous archive is lagging (" + c.Message + ") and would get a gap; wait for it to catch up"
 	}
 	if c := meta.FindStatusCondition(cluster.Status.Conditions, migrationplan.Mirrored); c != nil && c.Status != metav1.ConditionTrue {
-		return "it mirrors another etcd, and is compacted when that is; wait until it no longer does"
+		return "it mirrors another etcd and follows the compactions of that etcd; wait for the cut-over"
 	}
 	return ""
 }
@@ -102,7 +102,7 @@ func (k *kube) awaitArchive(ctx context.Context, cluster *v1alpha1.EtcdCluster, 
 	}
 	archiver := &appsv1.Deployment{}
 	if err := k.Get(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: archiverctrl.ArchiverName(cluster.Name)}, archiver); err != nil {
-		return fmt.Errorf("looking whether the continuous archive has all changes: %w; --force does not look", err)
+		return fmt.Errorf("checking the continuous archive: %w; --force skips this check", err)
 	}
 	if archiver.Status.ReadyReplicas == 0 {
 		return fmt.Errorf("EtcdCluster %s/%s is not compacted: no pod of Deployment %s keeps up, and the continuous archive would miss changes for ever; wait until one does, or give --force",
@@ -125,14 +125,14 @@ func (s *session) revision(ctx context.Context) (int64, error) {
 		} `json:"Status"` //nolint:tagliatelle // etcdctl writes it like that.
 	}
 	if err := json.Unmarshal([]byte(said), &endpoints); err != nil {
-		return 0, fmt.Errorf("etcdctl endpoint status in pod %s/%s has printed %q: %w", s.namespace, s.pod, said, err)
+		return 0, fmt.Errorf("unexpected output of etcdctl endpoint status in pod %s/%s: %q: %w", s.namespace, s.pod, said, err)
 	}
 	newest := int64(0)
 	for _, endpoint := range endpoints {
 		newest = max(newest, endpoint.Status.Header.Revision)
 	}
 	if newest == 0 {
-		return 0, fmt.Errorf("no member that etcdctl in pod %s/%s reaches says its revision: give one with --revision", s.namespace, s.pod)
+		return 0, fmt.Errorf("no member reported its revision to etcdctl in pod %s/%s: pass --revision", s.namespace, s.pod)
 	}
 	return newest, nil
 }

@@ -18,18 +18,18 @@ func defragCommand(access *access) *cobra.Command {
 	var waits waiting
 	command := &cobra.Command{
 		Use:   "defrag CLUSTER",
-		Short: "Has the operator give free space in the databases back to the disks",
-		Long: "Has the operator give free space in the databases back to the disks, by the annotation " + resources.AnnotationDefragment + ". " +
-			"Members do that at a restart, one at a time. The cluster serves meanwhile, unless it has a single member.",
+		Short: "Defragment the databases of all members",
+		Long: "Return free pages in the databases to the file system, by setting the annotation " + resources.AnnotationDefragment + ". " +
+			"The members restart one at a time and defragment at startup. The cluster stays available unless it has a single member.",
 		Example:           "  kubectl etcd defrag demo",
 		Args:              cobra.ExactArgs(1),
 		ValidArgsFunction: completeCluster(access),
 		RunE: onCluster(access, func(ctx context.Context, k *kube, cluster *v1alpha1.EtcdCluster, out io.Writer) error {
 			switch {
 			case ptr.Deref(cluster.Spec.Size, 1) == 0:
-				return hibernates(cluster, "no member runs")
+				return hibernates(cluster, "no member is running")
 			case cluster.Spec.Storage.Medium == v1alpha1.StorageMediumMemory:
-				return fmt.Errorf("EtcdCluster %s/%s has spec.storage.medium Memory: a restart would lose the data of its members, so that they cannot be defragmented", cluster.Namespace, cluster.Name)
+				return fmt.Errorf("cannot defragment EtcdCluster %s/%s: with spec.storage.medium Memory, a restart would lose a member's data", cluster.Namespace, cluster.Name)
 			}
 			request := time.Now().UTC().Format(time.RFC3339)
 			err := k.change(ctx, cluster.Name, func(cluster *v1alpha1.EtcdCluster) error {
@@ -39,12 +39,12 @@ func defragCommand(access *access) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			fmt.Fprintf(out, "etcdcluster/%s defragments its members one at a time; kubectl etcd status %s --namespace %s shows how far it is\n",
+			fmt.Fprintf(out, "etcdcluster/%s defragmentation requested; follow it with kubectl etcd status %s --namespace %s\n",
 				cluster.Name, cluster.Name, cluster.Namespace)
 			return waits.forCluster(ctx, k, cluster, out, func(cluster *v1alpha1.EtcdCluster) string {
 				for i := range cluster.Status.Members {
 					if m := &cluster.Status.Members[i]; m.DefragmentedFor != request {
-						return "member " + m.Name + " has yet to be defragmented"
+						return "member " + m.Name + " is not defragmented yet"
 					}
 				}
 				return ""

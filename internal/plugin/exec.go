@@ -36,7 +36,7 @@ func (k *kube) exec(ctx context.Context, pod, container string, program []string
 	} else if ctx.Err() != nil { // As by Ctrl-C, which is how people end a watch.
 		return context.Cause(ctx)
 	}
-	return fmt.Errorf("running %s in pod %s/%s, for which you need the right to create pods/exec: %w", program[0], k.namespace, pod, err)
+	return fmt.Errorf("running %s in pod %s/%s (requires the RBAC permission to create pods/exec): %w", program[0], k.namespace, pod, err)
 }
 
 // executor talks to a program as kubectl exec does: by a WebSocket, and by SPDY where there can be none. Some proxies before an API server let none through,

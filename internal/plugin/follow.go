@@ -33,7 +33,7 @@ type step struct {
 
 // follow looks at an object until the operator is done with it, and prints each step.
 func (k *kube) follow(ctx context.Context, object client.Object, name string, timeout time.Duration, to io.Writer, look func() step) error {
-	ctx, cancel := context.WithTimeoutCause(ctx, timeout, fmt.Errorf("--timeout of %s is over", timeout))
+	ctx, cancel := context.WithTimeoutCause(ctx, timeout, fmt.Errorf("timed out after %s (--timeout)", timeout))
 	defer cancel()
 	var last step
 	for {
@@ -42,9 +42,9 @@ func (k *kube) follow(ctx context.Context, object client.Object, name string, ti
 		case err == nil:
 			now = look()
 		case apierrors.IsNotFound(err), apierrors.IsForbidden(err), apierrors.IsUnauthorized(err):
-			return fmt.Errorf("looking at %s: %w", name, err)
+			return fmt.Errorf("reading %s: %w", name, err)
 		case ctx.Err() == nil: // The API server may be away for minutes, as while it is upgraded. The operator goes on then.
-			now = step{doing: "Kubernetes does not say how far it is, and is asked again: " + errtext.Line(err)}
+			now = step{doing: "cannot read the status, retrying: " + errtext.Line(err)}
 		}
 		if now.failed {
 			return fmt.Errorf("%s: %s", name, now.doing)
@@ -58,7 +58,7 @@ func (k *kube) follow(ctx context.Context, object client.Object, name string, ti
 		last = now
 		select {
 		case <-ctx.Done():
-			return fmt.Errorf("%s is not done, and goes on without this command: %w", name, context.Cause(ctx))
+			return fmt.Errorf("%s has not finished and continues in the background: %w", name, context.Cause(ctx))
 		case <-time.After(lookInterval):
 		}
 	}

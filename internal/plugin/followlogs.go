@@ -101,7 +101,7 @@ func (f *follower) read(ctx context.Context, pod *corev1.Pod, log *followedLog, 
 	defer f.mutex.Unlock()
 	if err != nil && ctx.Err() == nil && err.Error() != log.problem {
 		log.problem = err.Error()
-		fmt.Fprintf(f.out, "%s (its log cannot be read, which is tried again: %v)\n", member, err)
+		fmt.Fprintf(f.out, "%s (cannot read its log, retrying: %v)\n", member, err)
 	}
 	log.reading = false
 }

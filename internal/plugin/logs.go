@@ -29,9 +29,9 @@ func logsCommand(access *access) *cobra.Command {
 	var flags logFlags
 	command := &cobra.Command{
 		Use:   "logs CLUSTER",
-		Short: "Prints the logs of all members in one stream, each line after the name of its member",
-		Long: "Prints the logs of all members in one stream, in the order of time, each line after the name of its member. " +
-			"With --follow it goes on, also with members that restart or are new.",
+		Short: "Print the logs of all members",
+		Long: "Print the logs of all members in time order, with the member's name before each line. " +
+			"With --follow, the stream includes members that restart or join.",
 		Example:           "  kubectl etcd logs demo --since 10m\n  kubectl etcd logs demo -f",
 		Args:              cobra.ExactArgs(1),
 		ValidArgsFunction: completeCluster(access),
@@ -47,9 +47,9 @@ func logsCommand(access *access) *cobra.Command {
 			return k.printLogs(ctx, cluster, &flags, out)
 		}),
 	}
-	command.Flags().BoolVarP(&flags.follow, "follow", "f", false, "go on with what members write from now on")
-	command.Flags().Int64Var(&flags.tail, "tail", 100, "the number of lines of each member to begin with; -1 for all, as with --since")
-	command.Flags().DurationVar(&flags.since, "since", 0, "only lines that are not older than this, such as 10m")
+	command.Flags().BoolVarP(&flags.follow, "follow", "f", false, "Stream new log lines")
+	command.Flags().Int64Var(&flags.tail, "tail", 100, "Number of recent lines to print for each member; -1 for all, which is the default with --since")
+	command.Flags().DurationVar(&flags.since, "since", 0, "Print only lines newer than this duration, such as 10m")
 	return command
 }
 
@@ -95,7 +95,7 @@ func (k *kube) printLogs(ctx context.Context, cluster *v1alpha1.EtcdCluster, fla
 	for i := range pods {
 		content, err := k.set.CoreV1().Pods(pods[i].Namespace).GetLogs(pods[i].Name, flags.options()).DoRaw(ctx)
 		if err != nil {
-			problems = append(problems, fmt.Errorf("the log of pod %s/%s: %w", pods[i].Namespace, pods[i].Name, err))
+			problems = append(problems, fmt.Errorf("reading the log of pod %s/%s: %w", pods[i].Namespace, pods[i].Name, err))
 			continue
 		}
 		lines = append(lines, parseLog(pods[i].Labels[resources.LabelMember], content)...)

@@ -74,7 +74,7 @@ func fieldsOf(in reflect.Type, path []string) (names []string) {
 // Explain says of an error that comes of another Kubernetes than was meant that it does.
 func Explain(err error) error {
 	if meta.IsNoMatchError(err) {
-		return fmt.Errorf("this Kubernetes knows no EtcdClusters: is the operator installed there? For another Kubernetes give --context (%w)", err)
+		return fmt.Errorf("the EtcdCluster CRD is not installed: install the operator, or select another cluster with --context (%w)", err)
 	}
 	return err
 }
@@ -109,7 +109,7 @@ func sayUsage(parent *cobra.Command) {
 			if accepts(command, args) == nil {
 				return nil
 			}
-			return fmt.Errorf("it is used as %s; %s --help says more", strings.TrimSuffix(command.UseLine(), " [flags]"), command.CommandPath())
+			return fmt.Errorf("usage: %s; see %s --help", strings.TrimSuffix(command.UseLine(), " [flags]"), command.CommandPath())
 		}
 	}
 }
@@ -125,7 +125,7 @@ func onlyCommands(command *cobra.Command, args []string) error {
 	}
 	meant := closest(args[0], names)
 	if meant == "" {
-		meant = "there is " + strings.Join(names, ", ")
+		meant = "available commands: " + strings.Join(names, ", ")
 	}
 	return fmt.Errorf("unknown command %q for %q: %s", args[0], command.CommandPath(), meant)
 }

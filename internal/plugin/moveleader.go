@@ -14,9 +14,9 @@ import (
 func moveLeaderCommand(access *access) *cobra.Command {
 	return &cobra.Command{
 		Use:   "move-leader CLUSTER [MEMBER]",
-		Short: "Has another member lead, before you take away the node of the leader",
-		Long: "Has another member lead: the one that you name, or the healthy voter that is least behind. Clients notice nothing. " +
-			"It runs etcdctl in the leader's pod.",
+		Short: "Transfer leadership to another member",
+		Long: "Transfer leadership to the given member, or to the healthy voter with the least lag. " +
+			"The command runs etcdctl in the leader's pod.",
 		Example:           "  kubectl etcd move-leader demo\n  kubectl etcd move-leader demo demo-2",
 		Args:              cobra.RangeArgs(1, 2),
 		ValidArgsFunction: completeMember(access),
@@ -31,7 +31,7 @@ func moveLeaderCommand(access *access) *cobra.Command {
 					return err
 				}
 				if to.Name == cluster.Status.Leader {
-					fmt.Fprintf(out, "etcdcluster/%s: %s leads already\n", cluster.Name, to.Name)
+					fmt.Fprintf(out, "etcdcluster/%s: %s is already the leader\n", cluster.Name, to.Name)
 					return nil
 				}
 				session, err := k.openSession(ctx, cluster, cluster.Status.Leader)
@@ -42,7 +42,7 @@ func moveLeaderCommand(access *access) *cobra.Command {
 				if _, err := session.ask(ctx, "move-leader", to.ID); err != nil {
 					return err
 				}
-				fmt.Fprintf(out, "etcdcluster/%s: %s leads instead of %s\n", cluster.Name, to.Name, cluster.Status.Leader)
+				fmt.Fprintf(out, "etcdcluster/%s: transferred leadership to %s from %s\n", cluster.Name, to.Name, cluster.Status.Leader)
 				return nil
 			})(command, args)
 		},
@@ -58,9 +58,9 @@ func nextLeader(cluster *v1alpha1.EtcdCluster, named []string) (next *v1alpha1.M
 		m := &cluster.Status.Members[i]
 		switch {
 		case slices.Contains(named, m.Name) && m.Role == "learner":
-			return nil, fmt.Errorf("member %s of EtcdCluster %s/%s cannot lead: it is a learner, and still copies the data", m.Name, cluster.Namespace, cluster.Name)
+			return nil, fmt.Errorf("member %s of EtcdCluster %s/%s cannot be the leader: it is still a learner", m.Name, cluster.Namespace, cluster.Name)
 		case slices.Contains(named, m.Name) && !m.Healthy:
-			return nil, fmt.Errorf("member %s of EtcdCluster %s/%s cannot lead: %s", m.Name, cluster.Namespace, cluster.Name, m.Message)
+			return nil, fmt.Errorf("member %s of EtcdCluster %s/%s cannot be the leader: %s", m.Name, cluster.Namespace, cluster.Name, m.Message)
 		case slices.Contains(named, m.Name):
 			return m, nil
 		case len(named) == 0 && m.Healthy && m.Role == "voter" && (next == nil || m.RaftLag < next.RaftLag):
@@ -71,7 +71,7 @@ func nextLeader(cluster *v1alpha1.EtcdCluster, named []string) (next *v1alpha1.M
 	case len(named) > 0:
 		return nil, noMember(cluster, named[0])
 	case next == nil:
-		return nil, lacks(cluster, "no other healthy voter that could lead")
+		return nil, lacks(cluster, "no other healthy voter")
 	}
 	return next, nil
 }

@@ -18,7 +18,7 @@ var outputs = []string{"json", "yaml"}
 
 // flag gives a command the flag --output. what says what programs get.
 func (o *output) flag(command *cobra.Command, what string) {
-	command.Flags().VarP(o, "output", "o", "json or yaml for programs: "+what)
+	command.Flags().VarP(o, "output", "o", "Output format, json or yaml: "+what)
 	if err := command.RegisterFlagCompletionFunc("output", cobra.FixedCompletions(outputs, cobra.ShellCompDirectiveNoFileComp)); err != nil {
 		panic(err) // It was defined above.
 	}
@@ -33,7 +33,7 @@ func (o *output) Type() string { return "format" }
 // Set implements pflag.Value.
 func (o *output) Set(value string) error {
 	if !slices.Contains(outputs, value) {
-		return fmt.Errorf("it can be %s, or left out", strings.Join(outputs, " or "))
+		return fmt.Errorf("must be %s", strings.Join(outputs, " or "))
 	}
 	*o = output(value)
 	return nil

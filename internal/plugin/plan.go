@@ -52,16 +52,16 @@ func planCommand(access *access) *cobra.Command {
 	var format output
 	command := &cobra.Command{
 		Use:   "plan (CLUSTER | -f FILE)",
-		Short: "Tells what the operator will do if you apply a file, without doing it",
-		Long: "Tells what the operator will do if you apply a file: its steps in their order, which members restart, and about how long it takes. " +
-			"Nothing is changed. The API server checks the file in a dry run, and then the operator's own decisions are played on a copy of the cluster. " +
-			"With the name of a cluster instead it tells what is left to do for it as it is.",
+		Short: "Preview what the operator will do if you apply a file",
+		Long: "Preview what the operator will do if you apply a file: what changes, the steps in order, which members restart, and the estimated duration. " +
+			"Nothing is changed. The API server validates the file in a dry run, and the operator's logic then runs on a simulated copy of the cluster. " +
+			"With a cluster name instead of a file, it shows the remaining steps for the current spec.",
 		Example:           "  kubectl etcd plan -f cluster.yaml\n  kubectl etcd plan demo",
 		Args:              cobra.MaximumNArgs(1),
 		ValidArgsFunction: completeCluster(access),
 		RunE: func(command *cobra.Command, args []string) error {
 			if (len(args) == 0) == (len(files) == 0) {
-				return errors.New("give either the name of an EtcdCluster, or a file with --filename")
+				return errors.New("specify either an EtcdCluster name or --filename")
 			}
 			k, err := access.connect()
 			if err != nil {
@@ -92,8 +92,8 @@ func planCommand(access *access) *cobra.Command {
 			return nil
 		},
 	}
-	command.Flags().StringSliceVarP(&files, "filename", "f", nil, "files or folders with EtcdClusters as you would apply them; - is the standard input")
-	command.Flags().BoolVar(&all, "all", false, "print also the steps that nobody would notice, such as notes on claims")
+	command.Flags().StringSliceVarP(&files, "filename", "f", nil, "Files or directories with EtcdClusters; - reads standard input")
+	command.Flags().BoolVar(&all, "all", false, "Also print minor steps, such as PVC annotations")
 	format.flag(command, "an object, or a list if there are several EtcdClusters")
 	return command
 }
@@ -143,7 +143,7 @@ func (k *kube) plan(ctx context.Context, change change, version string) (planned
 		}
 	}
 	if other := k.otherVersion(ctx, version); other != "" {
-		plan.Mind = append(plan.Mind, fmt.Sprintf("this plugin is %s and the operator %s, whose steps may be others", version, other))
+		plan.Mind = append(plan.Mind, fmt.Sprintf("the plugin is version %s and the operator is %s, so the actual steps may differ", version, other))
 	}
 	return plan, nil
 }
@@ -187,7 +187,7 @@ func (p *planned) print(to io.Writer, all bool) error {
 	if p.Settled {
 		fmt.Fprintf(out, "Then: %s\n", p.Outcome)
 	} else {
-		fmt.Fprintf(out, "Then it waits for others: %s\n", p.Outcome)
+		fmt.Fprintf(out, "Then it is blocked: %s\n", p.Outcome)
 	}
 	for _, what := range p.Mind {
 		fmt.Fprintf(out, "Mind: %s\n", what)
@@ -202,7 +202,7 @@ func (p *planned) summary() string {
 		noticed = noticed || !step.Detail
 	}
 	if !noticed {
-		return "no member is restarted, added or removed"
+		return "no member will be restarted, added or removed"
 	}
 	parts := []string{fmt.Sprintf("about %s", p.Took.Round(time.Second))}
 	if p.Restarts > 0 {
@@ -211,16 +211,16 @@ func (p *planned) summary() string {
 	if p.LeaderMoves > 0 {
 		parts = append(parts, count(p.LeaderMoves, "change")+" of the leader")
 	}
-	served := "a quorum serves all the time"
+	served := "no downtime"
 	switch {
 	case !p.Serves && p.Served:
-		served = "then nobody is served"
+		served = "unavailable afterwards"
 	case !p.Serves:
-		served = "then it waits"
+		served = "blocked afterwards"
 	case !p.Served:
-		served = "then it serves"
+		served = "available afterwards"
 	case p.Unserved.Duration > 0:
-		served = fmt.Sprintf("nobody is served for about %s", p.Unserved.Round(time.Second))
+		served = fmt.Sprintf("unavailable for about %s", p.Unserved.Round(time.Second))
 	}
 	return strings.Join(append(parts, served), ", ")
 }

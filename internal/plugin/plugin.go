@@ -33,7 +33,7 @@ func Command(version string) *cobra.Command {
 func command(version string, reach *access) *cobra.Command {
 	root := &cobra.Command{
 		Use:           "kubectl-etcd",
-		Short:         "Looks after etcd clusters of etcd-k8s-operator",
+		Short:         "Manage the etcd clusters of etcd-k8s-operator",
 		Version:       version,
 		SilenceUsage:  true,
 		SilenceErrors: true,
@@ -81,7 +81,7 @@ type kube struct {
 func (c *kubeconfig) connect() (*kube, error) {
 	config, err := c.ToRESTConfig()
 	if err != nil {
-		return nil, fmt.Errorf("how to reach Kubernetes: %w", err)
+		return nil, fmt.Errorf("loading the kubeconfig: %w", err)
 	}
 	// As many requests as kubectl makes. With client-go's own limit some plans took a minute.
 	config.QPS, config.Burst = 50, 300

@@ -34,7 +34,7 @@ func recoveryOf(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup, now t
 		known.Point, known.From = progress.CompleteUntil, "the continuous archive"
 	}
 	if (resources.Cluster{EtcdCluster: cluster}).Mirrors() { // Clients write there.
-		known.Point, known.From = &metav1.Time{Time: now}, "the etcd that it mirrors"
+		known.Point, known.From = &metav1.Time{Time: now}, "the mirrored etcd"
 	}
 	if said := cluster.Status.Backup; said != nil {
 		known.Took, known.MeasuredAt = said.DrillTook, said.DrillSucceededAt
@@ -45,15 +45,15 @@ func recoveryOf(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup, now t
 // loss says what would be lost.
 func (r *recovery) loss(now time.Time) string {
 	if r.Point == nil {
-		return "everything: there is no backup that was restored on trial"
+		return "all data: there is no verified backup"
 	}
-	return fmt.Sprintf("at most the last %s, by %s", duration.HumanDuration(now.Sub(r.Point.Time)), r.From)
+	return fmt.Sprintf("at most %s (from %s)", duration.HumanDuration(now.Sub(r.Point.Time)), r.From)
 }
 
 // outage says how long a restore takes.
 func (r *recovery) outage(now time.Time) string {
 	if r.Took == nil || r.MeasuredAt == nil {
-		return "not known: no drill has measured it"
+		return "unknown: no drill has run"
 	}
-	return fmt.Sprintf("%s, as a drill has measured %s ago", duration.HumanDuration(r.Took.Duration), duration.HumanDuration(now.Sub(r.MeasuredAt.Time)))
+	return fmt.Sprintf("%s (measured by a drill %s ago)", duration.HumanDuration(r.Took.Duration), duration.HumanDuration(now.Sub(r.MeasuredAt.Time)))
 }

@@ -19,26 +19,26 @@ func replaceCommand(access *access) *cobra.Command {
 	var waits waiting
 	command := &cobra.Command{
 		Use:   "replace CLUSTER MEMBER",
-		Short: "Has the operator put a new member in the place of one",
-		Long: "Has the operator put a new member in the place of one, whatever its state, by the annotation " + resources.AnnotationReplaceMembers + ". " +
-			"The operator waits as long as the others would not be a majority that serves.",
+		Short: "Replace a member with a new one",
+		Long: "Replace a member, whatever its state, by setting the annotation " + resources.AnnotationReplaceMembers + ". " +
+			"The operator waits until the other members have a quorum.",
 		Example:           "  kubectl etcd replace demo demo-1",
 		Args:              cobra.ExactArgs(2),
 		ValidArgsFunction: completeMember(access),
 		RunE: func(command *cobra.Command, args []string) error {
 			return onCluster(access, func(ctx context.Context, k *kube, cluster *v1alpha1.EtcdCluster, out io.Writer) error {
 				if ptr.Deref(cluster.Spec.Size, 1) == 0 {
-					return hibernates(cluster, "no member is replaced")
+					return hibernates(cluster, "no member can be replaced")
 				}
 				member := memberNamed(cluster, args[1])
 				if err := k.replace(ctx, cluster.Name, member); err != nil {
 					return err
 				}
-				fmt.Fprintf(out, "etcdcluster/%s: %s is replaced. To stop that: kubectl annotate etcdcluster %s --namespace %s %s-\n",
+				fmt.Fprintf(out, "etcdcluster/%s: %s will be replaced. To cancel, run: kubectl annotate etcdcluster %s --namespace %s %s-\n",
 					cluster.Name, member, cluster.Name, k.namespace, resources.AnnotationReplaceMembers)
 				return waits.forCluster(ctx, k, cluster, out, func(cluster *v1alpha1.EtcdCluster) string {
 					if slices.Contains(membersOf(cluster), member) {
-						return "member " + member + " is still there"
+						return "member " + member + " has not been removed yet"
 					}
 					return ""
 				})
@@ -74,5 +74,5 @@ func noMember(cluster *v1alpha1.EtcdCluster, member string) error {
 	if len(members) == 0 {
 		return lacks(cluster, "no members yet")
 	}
-	return fmt.Errorf("EtcdCluster %s/%s has no member %s: give one of its status.members, %s", cluster.Namespace, cluster.Name, member, strings.Join(members, ", "))
+	return fmt.Errorf("EtcdCluster %s/%s has no member %s: its members are %s", cluster.Namespace, cluster.Name, member, strings.Join(members, ", "))
 }

@@ -33,9 +33,9 @@ func reportCommand(access *access) *cobra.Command {
 	var file string
 	command := &cobra.Command{
 		Use:   "report CLUSTER",
-		Short: "Writes an archive for a support case, without secrets",
-		Long: "Writes an archive for a support case: the cluster's objects, events, status and versions, and the logs of its members and of the operator. " +
-			"Secrets are not in it. Whatever stands in a Secret of the namespace that you may read, or as the value of a variable, is left out of all files.",
+		Short: "Collect diagnostics for a bug report",
+		Long: "Write a zip file with the cluster's objects, events, status and versions, and the logs of its members and the operator. " +
+			"Secrets are not included. Values of environment variables, and of all Secrets in the namespace that you can read, are redacted from all files.",
 		Example:           "  kubectl etcd report demo",
 		Args:              cobra.ExactArgs(1),
 		ValidArgsFunction: completeCluster(access),
@@ -57,14 +57,14 @@ func reportCommand(access *access) *cobra.Command {
 			if err != nil {
 				return errors.Join(fmt.Errorf("writing %s: %w", file, err), os.Remove(file))
 			}
-			fmt.Fprintf(out, "%s has %d files; look through them before you give it away\n", file, r.files)
+			fmt.Fprintf(out, "wrote %s with %d files; review them before you share it\n", file, r.files)
 			if len(r.missing) > 0 {
-				fmt.Fprintf(out, "%d things could not be read: missing.txt says which, and why\n", len(r.missing))
+				fmt.Fprintf(out, "%d items could not be read; see missing.txt\n", len(r.missing))
 			}
 			return nil
 		}),
 	}
-	command.Flags().StringVar(&file, "file", "", "the archive, instead of one with the cluster's name and the time")
+	command.Flags().StringVar(&file, "file", "", "File to write. Defaults to the cluster's name and the time")
 	return command
 }
 
@@ -103,7 +103,7 @@ var reported = []struct {
 
 func (r *report) write(ctx context.Context) error {
 	if err := r.secrets.read(ctx, r.kube, r.cluster); err != nil {
-		r.lacks("the Secrets of the namespace, which are searched for in all files so that nothing of them is left there", err)
+		r.lacks("the Secrets in the namespace, whose values are redacted from all files", err)
 	}
 	for _, kind := range reported {
 		if err := r.objects(ctx, kind.kind, client.InNamespace(r.cluster.Namespace), client.MatchingLabels{kind.label: r.cluster.Name}); err != nil {
@@ -123,7 +123,7 @@ func (r *report) write(ctx context.Context) error {
 	}
 	pods, err := r.memberPods(ctx, r.cluster)
 	if err != nil {
-		r.lacks("the pods of the members", err)
+		r.lacks("the member pods", err)
 	}
 	for i := range pods {
 		if err := r.logs(ctx, &pods[i], resources.ContainerName); err != nil {
@@ -202,7 +202,7 @@ func (r *report) operator(ctx context.Context) error {
 	for i := range all.Items {
 		var pods corev1.PodList
 		if err := r.List(ctx, &pods, client.InNamespace(all.Items[i].Namespace), client.MatchingLabels(all.Items[i].Spec.Selector.MatchLabels)); err != nil {
-			r.lacks("the pods of the operator", err)
+			r.lacks("the operator's pods", err)
 			continue
 		}
 		for n := range pods.Items {

@@ -19,15 +19,15 @@ func restartCommand(access *access) *cobra.Command {
 	var waits waiting
 	command := &cobra.Command{
 		Use:   "restart CLUSTER",
-		Short: "Has the operator restart all members, one at a time",
-		Long: "Has the operator restart all members, one at a time, by the annotation " + annotationRestarted + " in spec.podTemplate.metadata. " +
-			"The cluster serves meanwhile, unless it has a single member.",
+		Short: "Restart all members, one at a time",
+		Long: "Start a rolling restart of all members by setting the annotation " + annotationRestarted + " in spec.podTemplate.metadata. " +
+			"The cluster stays available unless it has a single member.",
 		Example:           "  kubectl etcd restart demo",
 		Args:              cobra.ExactArgs(1),
 		ValidArgsFunction: completeCluster(access),
 		RunE: onCluster(access, func(ctx context.Context, k *kube, cluster *v1alpha1.EtcdCluster, out io.Writer) error {
 			if ptr.Deref(cluster.Spec.Size, 1) == 0 {
-				return hibernates(cluster, "no member runs")
+				return hibernates(cluster, "no member is running")
 			}
 			err := k.change(ctx, cluster.Name, func(cluster *v1alpha1.EtcdCluster) error {
 				pods := &cluster.Spec.PodTemplate.Metadata
@@ -40,7 +40,7 @@ func restartCommand(access *access) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			fmt.Fprintf(out, "etcdcluster/%s restarts its members one at a time; kubectl etcd status %s --namespace %s shows how far it is\n",
+			fmt.Fprintf(out, "etcdcluster/%s rolling restart requested; follow it with kubectl etcd status %s --namespace %s\n",
 				cluster.Name, cluster.Name, cluster.Namespace)
 			return waits.forCluster(ctx, k, cluster, out, nil)
 		}),

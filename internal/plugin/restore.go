@@ -31,11 +31,11 @@ func restoreCommand(access *access) *cobra.Command {
 	var flags restoreFlags
 	command := &cobra.Command{
 		Use:   "restore CLUSTER --from BACKUP | --point-in-time TIME | --revision REVISION | --latest | --survivor",
-		Short: "Gives a cluster the data of a backup or of a moment, or has it go on with one member",
-		Long: "Makes an EtcdRestore: the operator backs the cluster up, stops its members, and gives them the data of an EtcdBackup. Clients are cut off meanwhile. " +
-			"What was written since the backup is no longer there. With --manual the earlier data is kept until you confirm the restore, or roll it back.\n\n" +
-			"With a continuous archive you can choose a moment, a revision or the last change instead. --from then only says whose archive it is: that of the cluster if it is left out.\n\n" +
-			"With --survivor a cluster that has lost the majority of its members goes on with the data of the one that has the latest log. Writes may be lost that only the others had.",
+		Short: "Restore a backup or a point in time, or recover from quorum loss",
+		Long: "Create an EtcdRestore. The operator takes a safety backup, stops the members and restores an EtcdBackup onto their volumes. The cluster is unavailable meanwhile. " +
+			"Writes after the backup are discarded. With --manual, the previous data is kept until you run restore confirm or restore rollback.\n\n" +
+			"With a continuous archive, you can restore a point in time, a revision or the last change instead. --from then only selects the archive, and defaults to the cluster's own.\n\n" +
+			"With --survivor, a cluster that has lost its quorum recovers from the member with the most recent WAL. Writes that only the other members had are lost.",
 		Example: "  kubectl etcd restore demo --from before-the-upgrade --manual --wait\n" +
 			"  kubectl etcd restore demo --point-in-time 2026-03-01T10:15:30Z --manual --wait\n" +
 			"  kubectl etcd restore demo --survivor --manual --wait",
@@ -46,14 +46,14 @@ func restoreCommand(access *access) *cobra.Command {
 			return k.restore(ctx, cluster, &flags, out)
 		}),
 	}
-	command.Flags().StringVar(&flags.from, "from", "", "the EtcdBackup")
+	command.Flags().StringVar(&flags.from, "from", "", "EtcdBackup to restore")
 	flags.target.flags(command)
-	command.Flags().BoolVar(&flags.survivor, "survivor", false, "go on with the data of a member, after the majority is lost")
-	command.Flags().StringVar(&flags.member, "member", "", "the member to go on with, instead of the one that has the latest log")
+	command.Flags().BoolVar(&flags.survivor, "survivor", false, "Recover from quorum loss with the data of a surviving member")
+	command.Flags().StringVar(&flags.member, "member", "", "Surviving member to recover from. Defaults to the one with the most recent WAL")
 	nameFlag(command, &flags.name, "Name of the EtcdRestore. Defaults to the cluster's name with a random suffix")
-	command.Flags().BoolVar(&flags.manual, "manual", false, "keep the earlier data until you confirm the restore, or roll it back")
-	command.Flags().BoolVar(&flags.wait, "wait", false, "wait until the cluster has the data")
-	command.Flags().DurationVar(&flags.timeout, "timeout", time.Hour, "how long to wait")
+	command.Flags().BoolVar(&flags.manual, "manual", false, "Keep the previous data until you confirm or roll back the restore")
+	command.Flags().BoolVar(&flags.wait, "wait", false, "Wait until the data is restored")
+	command.Flags().DurationVar(&flags.timeout, "timeout", time.Hour, "Maximum time to wait")
 	command.MarkFlagsOneRequired("from", "point-in-time", "revision", "latest", "survivor")
 	command.MarkFlagsMutuallyExclusive("point-in-time", "revision", "latest", "survivor")
 	command.MarkFlagsMutuallyExclusive("from", "survivor")
@@ -69,7 +69,7 @@ func (k *kube) restore(ctx context.Context, cluster *v1alpha1.EtcdCluster, flags
 	restore := &v1alpha1.EtcdRestore{ObjectMeta: named(cluster, flags.name)}
 	restore.Spec.ClusterRef.Name = cluster.Name
 	if !flags.survivor && flags.from == "" && !flags.target.given() { // As with --latest=false.
-		return errors.New("nothing says what to restore: name a backup with --from, or use --point-in-time, --revision, --latest or --survivor")
+		return errors.New("specify what to restore with --from, --point-in-time, --revision, --latest or --survivor")
 	}
 	if flags.survivor {
 		restore.Spec.Survivor = &v1alpha1.SurvivorSource{Member: memberNamed(cluster, flags.member)}
@@ -107,7 +107,7 @@ func (k *kube) restore(ctx context.Context, cluster *v1alpha1.EtcdCluster, flags
 func (k *kube) backupToRestore(ctx context.Context, cluster *v1alpha1.EtcdCluster, name string) (*v1alpha1.EtcdBackup, error) {
 	if condition(cluster.Status.Conditions, state.Available).Reason == string(state.ReasonQuorumLost) {
 		// The EtcdRestore would wait for its safety backup, and replace the data once people have brought the members back.
-		return nil, fmt.Errorf("EtcdCluster %s/%s has no quorum, and cannot be backed up before it is restored: kubectl etcd status %s --namespace %s has the ways out",
+		return nil, fmt.Errorf("EtcdCluster %s/%s has no quorum, so no safety backup can be taken; see kubectl etcd status %s --namespace %s for recovery options",
 			cluster.Namespace, cluster.Name, cluster.Name, cluster.Namespace)
 	}
 	if name == "" {
@@ -118,13 +118,13 @@ func (k *kube) backupToRestore(ctx context.Context, cluster *v1alpha1.EtcdCluste
 		if newest := catalog.BesideArchive(cluster, made.Items); newest != nil {
 			return newest, nil
 		}
-		return nil, fmt.Errorf("EtcdCluster %s/%s has no EtcdBackup, by which its archive is found: name one of the same store with --from, make one with kubectl etcd backup, or "+
-			"adopt one that is in the store with kubectl etcd backups adopt", cluster.Namespace, cluster.Name)
+		return nil, fmt.Errorf("EtcdCluster %s/%s has no EtcdBackup to locate its archive: pass one from the same store with --from, take one with kubectl etcd backup, or "+
+			"adopt one from the store with kubectl etcd backups adopt", cluster.Namespace, cluster.Name)
 	}
 	backup := &v1alpha1.EtcdBackup{}
 	err := k.Get(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: name}, backup)
 	if apierrors.IsNotFound(err) {
-		return nil, fmt.Errorf("--from names EtcdBackup %s/%s, which does not exist: kubectl get etcdbackups has those that do; adopt one that is only in a store with kubectl etcd backups adopt",
+		return nil, fmt.Errorf("EtcdBackup %s/%s in --from does not exist: list backups with kubectl get etcdbackups, or adopt one from a store with kubectl etcd backups adopt",
 			cluster.Namespace, name)
 	}
 	return backup, err

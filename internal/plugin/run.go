@@ -13,7 +13,7 @@ import (
 )
 
 // errNobodyReads is why a command ends whose output nobody reads any more, as after head.
-var errNobodyReads = errors.New("nobody reads what the command prints")
+var errNobodyReads = errors.New("standard output was closed")
 
 // Run runs a command line, and is its exit code. A command that is told to end first removes what it has made: a pod that is logged in to a cluster would
 // stay for hours.

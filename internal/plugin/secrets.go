@@ -17,7 +17,7 @@ import (
 )
 
 // leftOut stands where something secret was.
-const leftOut = "(left out)"
+const leftOut = "(redacted)"
 
 // shortestSecret is how long a text has to be that is searched for. Shorter ones, such as a port, are in every file.
 const shortestSecret = 6

@@ -59,9 +59,9 @@ func (k *kube) openSession(ctx context.Context, cluster *v1alpha1.EtcdCluster, m
 	}
 	switch {
 	case found == "":
-		return nil, fmt.Errorf("no member of EtcdCluster %s/%s runs: kubectl etcd status %s --namespace %s says why", cluster.Namespace, cluster.Name, cluster.Name, cluster.Namespace)
+		return nil, fmt.Errorf("EtcdCluster %s/%s has no running member; see kubectl etcd status %s --namespace %s", cluster.Namespace, cluster.Name, cluster.Name, cluster.Namespace)
 	case member != "" && found != member:
-		return nil, fmt.Errorf("member %s of EtcdCluster %s/%s does not run: kubectl etcd status %s --namespace %s says why",
+		return nil, fmt.Errorf("member %s of EtcdCluster %s/%s is not running; see kubectl etcd status %s --namespace %s",
 			member, cluster.Namespace, cluster.Name, cluster.Name, cluster.Namespace)
 	}
 	if auth := cluster.Status.Auth; auth != nil && auth.Mode == v1alpha1.AuthEnabled {
@@ -87,14 +87,14 @@ func (k *kube) openAsRoot(ctx context.Context, cluster *v1alpha1.EtcdCluster, me
 		}
 	}
 	if err := k.Create(ctx, job); err != nil {
-		return nil, fmt.Errorf("making a pod that logs in to EtcdCluster %s/%s: %w", cluster.Namespace, cluster.Name, err)
+		return nil, fmt.Errorf("creating a pod to log in to EtcdCluster %s/%s: %w", cluster.Namespace, cluster.Name, err)
 	}
 	remove := func() { k.remove(ctx, job) }
-	starting, cancel := context.WithTimeoutCause(ctx, sessionStart, fmt.Errorf("it has not started within %s", sessionStart))
+	starting, cancel := context.WithTimeoutCause(ctx, sessionStart, fmt.Errorf("it did not start within %s", sessionStart))
 	defer cancel()
 	pod, container, err := k.podOf(starting, job, func(s *corev1.ContainerStatus) bool { return s.State.Running != nil || s.State.Terminated != nil })
 	if err == nil && container.State.Terminated != nil {
-		err = fmt.Errorf("etcdctl does not reach EtcdCluster %s/%s as root: %s", cluster.Namespace, cluster.Name, problemOf(container.State.Terminated.Message))
+		err = fmt.Errorf("etcdctl cannot connect to EtcdCluster %s/%s as root: %s", cluster.Namespace, cluster.Name, problemOf(container.State.Terminated.Message))
 	}
 	if err != nil {
 		remove()

@@ -22,9 +22,9 @@ func shellCommand(access *access) *cobra.Command {
 	var member string
 	command := &cobra.Command{
 		Use:   "shell CLUSTER [-- COMMAND...]",
-		Short: "Runs a command of etcdctl, or asks for one after the other",
-		Long: "Runs etcdctl in a member's pod, where it finds the cluster and a certificate. Without a command it asks for one after the other, until you type exit. " +
-			"If users have to log in, a pod is made for it that logs in as root, and is removed afterwards.",
+		Short: "Run an etcdctl command, or open an interactive prompt",
+		Long: "Run etcdctl in a member's pod, with the endpoints and certificates already set. Without a command, it opens a prompt until you type exit. " +
+			"If authentication is enabled, it runs as root in a temporary pod.",
 		Example:           "  kubectl etcd shell demo -- get --prefix /\n  kubectl etcd shell demo\n  kubectl etcd shell demo -- member list --write-out table",
 		Args:              cobra.MinimumNArgs(1),
 		ValidArgsFunction: completeCluster(access),
@@ -48,9 +48,9 @@ func shellCommand(access *access) *cobra.Command {
 		},
 	}
 	command.SetFlagErrorFunc(func(command *cobra.Command, err error) error {
-		return wrongFlagOr(command, err, "what is for etcdctl comes after --, as in kubectl etcd shell demo -- get --prefix /")
+		return wrongFlagOr(command, err, "put etcdctl's arguments after --, as in kubectl etcd shell demo -- get --prefix /")
 	})
-	command.Flags().StringVar(&member, "member", "", "the member to ask, instead of the leader")
+	command.Flags().StringVar(&member, "member", "", "Member to connect to. Defaults to the leader")
 	if err := command.RegisterFlagCompletionFunc("member", completeMemberFlag(access)); err != nil {
 		panic(err) // It was defined above.
 	}
@@ -198,7 +198,7 @@ func words(line string) (all []string, err error) {
 		}
 	}
 	if quote != 0 || escaped {
-		return nil, fmt.Errorf("the line ends within quotes, or after a backslash: %s", line)
+		return nil, fmt.Errorf("unterminated quote or trailing backslash: %s", line)
 	}
 	if begun {
 		all = append(all, word.String())

@@ -20,8 +20,8 @@ type waiting struct {
 }
 
 func (w *waiting) flags(command *cobra.Command) {
-	command.Flags().BoolVar(&w.wait, "wait", false, "wait until the operator is done, and print what it does")
-	command.Flags().DurationVar(&w.timeout, "timeout", time.Hour, "how long to wait")
+	command.Flags().BoolVar(&w.wait, "wait", false, "Wait until the operator has finished, and print its progress")
+	command.Flags().DurationVar(&w.timeout, "timeout", time.Hour, "Maximum time to wait")
 }
 
 // forCluster waits, if that is asked for, until nothing is left to do for a cluster, and unless is nil, until that says nothing either. Before, it
@@ -29,7 +29,7 @@ func (w *waiting) flags(command *cobra.Command) {
 func (w *waiting) forCluster(ctx context.Context, k *kube, cluster *v1alpha1.EtcdCluster, out io.Writer, unless func(*v1alpha1.EtcdCluster) string) error {
 	if !w.wait {
 		if cluster.Spec.Paused {
-			fmt.Fprintf(out, "etcdcluster/%s: the operator begins once spec.paused is false\n", cluster.Name)
+			fmt.Fprintf(out, "etcdcluster/%s: the operator will start when spec.paused is false\n", cluster.Name)
 		}
 		return nil
 	}

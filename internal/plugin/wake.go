@@ -16,33 +16,33 @@ func wakeCommand(access *access) *cobra.Command {
 	var waits waiting
 	command := &cobra.Command{
 		Use:               "wake CLUSTER",
-		Short:             "Starts the members of a hibernated cluster again",
-		Long:              "Starts the members of a hibernated cluster again, as many as it had. The operator changes their number, if you give another one, after they serve.",
+		Short:             "Start a hibernated cluster",
+		Long:              "Start the members of a hibernated cluster. With --size, the operator scales the cluster once it is available.",
 		Example:           "  kubectl etcd wake demo",
 		Args:              cobra.ExactArgs(1),
 		ValidArgsFunction: completeCluster(access),
 		RunE: onCluster(access, func(ctx context.Context, k *kube, cluster *v1alpha1.EtcdCluster, out io.Writer) error {
 			if now := ptr.Deref(cluster.Spec.Size, 1); now != 0 && size != 0 && size != now {
-				return fmt.Errorf("EtcdCluster %s/%s does not hibernate: its spec.size is %d; to change that use kubectl scale", cluster.Namespace, cluster.Name, now)
+				return fmt.Errorf("EtcdCluster %s/%s is not hibernated: its spec.size is %d; use kubectl scale to change it", cluster.Namespace, cluster.Name, now)
 			} else if now != 0 {
-				fmt.Fprintf(out, "etcdcluster/%s does not hibernate: its spec.size is %d\n", cluster.Name, now) // Its members may not serve yet.
+				fmt.Fprintf(out, "etcdcluster/%s is not hibernated: its spec.size is %d\n", cluster.Name, now) // Its members may not serve yet.
 				return waits.forCluster(ctx, k, cluster, out, nil)
 			}
 			wanted := size
 			// The operator keeps the number of members that etcd had. It is even if the cluster was stopped while one was added or removed.
 			if had := cluster.Status.MemberCount; wanted == 0 && had%2 == 0 {
-				return fmt.Errorf("EtcdCluster %s/%s does not say which size it had: its status.memberCount is %d; give the size with --size", cluster.Namespace, cluster.Name, had)
+				return fmt.Errorf("cannot determine the previous size of EtcdCluster %s/%s from status.memberCount %d: pass --size", cluster.Namespace, cluster.Name, had)
 			} else if wanted == 0 {
 				wanted = had
 			}
 			if err := k.resize(ctx, cluster.Name, wanted); err != nil {
 				return err
 			}
-			fmt.Fprintf(out, "etcdcluster/%s wakes up with size %d\n", cluster.Name, wanted)
+			fmt.Fprintf(out, "etcdcluster/%s is waking up with size %d\n", cluster.Name, wanted)
 			return waits.forCluster(ctx, k, cluster, out, nil)
 		}),
 	}
-	command.Flags().Int32Var(&size, "size", 0, "the number of members, if it is not to be what it was: 1, 3, 5, 7 or 9")
+	command.Flags().Int32Var(&size, "size", 0, "Number of members: 1, 3, 5, 7 or 9. Defaults to the size before hibernation")
 	waits.flags(command)
 	return command
 }

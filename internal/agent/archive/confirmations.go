@@ -53,11 +53,11 @@ func (r *run) takeAnswer(a answer) error {
 	case a.err != nil:
 		return nil //nolint:nilerr // It is told by the status, and asked again.
 	case a.cluster != r.cluster.EtcdID:
-		return fmt.Errorf("%w: it has etcd's ID %s, and not %s", ErrDiverged, a.cluster, r.cluster.EtcdID)
+		return fmt.Errorf("%w: its etcd cluster ID is %s instead of %s", ErrDiverged, a.cluster, r.cluster.EtcdID)
 	case a.revision < a.after:
-		return fmt.Errorf("%w: it is at revision %d, and %d is archived", ErrDiverged, a.revision, a.after)
+		return fmt.Errorf("%w: it is at revision %d, but %d is archived", ErrDiverged, a.revision, a.after)
 	case a.term < r.position.term:
-		return fmt.Errorf("%w: it is in the term %d, and was in %d", ErrDiverged, a.term, r.position.term)
+		return fmt.Errorf("%w: its raft term went back to %d from %d", ErrDiverged, a.term, r.position.term)
 	}
 	r.position.term = a.term
 	if len(r.answers) == maxAnswers {

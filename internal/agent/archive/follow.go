@@ -89,9 +89,9 @@ var (
 	// ErrCompacted says that revisions were compacted before they were archived.
 	ErrCompacted = errors.New("the cluster has compacted revisions that are not archived")
 	// ErrDiverged says that the cluster is another one, or that it was set back: its data does not continue what is archived.
-	ErrDiverged = errors.New("the cluster's data does not continue what is archived")
+	ErrDiverged = errors.New("the cluster's data has diverged from the archive")
 	// ErrGap says that etcd has left out revisions.
-	ErrGap = errors.New("the cluster has left out revisions")
+	ErrGap = errors.New("the cluster skipped revisions")
 )
 
 // broken is whether a history cannot be continued.
@@ -239,7 +239,7 @@ func (a *Archiver) beginHistory(ctx context.Context) (*run, error) {
 	defer cancel()
 	now, err := a.client.Get(limited, "\x00", clientv3.WithCountOnly())
 	if err != nil {
-		return nil, fmt.Errorf("asking the cluster %s/%s for its revision: %w", a.options.Cluster.Namespace, a.options.Cluster.Name, a.reason(ctx, err))
+		return nil, fmt.Errorf("querying the revision of cluster %s/%s: %w", a.options.Cluster.Namespace, a.options.Cluster.Name, a.reason(ctx, err))
 	}
 	name, err := a.newHistory(ctx, asked)
 	if err != nil {
@@ -286,7 +286,7 @@ func (a *Archiver) makeBase(ctx context.Context) (snapshot.Manifest, error) {
 		err = snapshot.Check(ctx, a.store, m)
 	}
 	if err != nil {
-		return snapshot.Manifest{}, fmt.Errorf("a base for the archive of the cluster %s/%s: %w", a.options.Cluster.Namespace, a.options.Cluster.Name, err)
+		return snapshot.Manifest{}, fmt.Errorf("taking a base backup of cluster %s/%s: %w", a.options.Cluster.Namespace, a.options.Cluster.Name, err)
 	}
 	return m, nil
 }
@@ -310,7 +310,7 @@ func (a *Archiver) resume(ctx context.Context) (*run, error) {
 	}
 	end, ok := h.end(c)
 	if !ok {
-		return nil, fmt.Errorf("%w: the history %s in %s has no segment by which the cluster could be known again", ErrDiverged, h.name, a.store)
+		return nil, fmt.Errorf("%w: the history %s in %s has no segment that identifies the cluster", ErrDiverged, h.name, a.store)
 	}
 	head, err := a.peek(ctx, end)
 	if err != nil {
@@ -318,7 +318,7 @@ func (a *Archiver) resume(ctx context.Context) (*run, error) {
 	}
 	unwritten := head.Shape == "" && c.last == newest.revision
 	if head.Cluster.Folder() != a.options.Cluster.Folder() || head.History != h.name || head.Last != c.last || head.Shape == "" && !unwritten {
-		return nil, fmt.Errorf("%w: the segment %q in %s does not say what its name does, or cannot be known again", ErrDiverged, end.object, a.store)
+		return nil, fmt.Errorf("%w: the segment %q in %s does not match its name, or does not identify the cluster", ErrDiverged, end.object, a.store)
 	}
 	if unwritten {
 		return a.resumeBase(ctx, h.name, newest) // Of an empty cluster nothing is received by which it could be known again, but the base has its hash.

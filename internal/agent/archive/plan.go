@@ -56,7 +56,7 @@ type Recovery struct {
 var ErrUnrecoverable = errors.New("it is not archived")
 
 // ErrNoHistory says that nothing can be recovered of the cluster of etcd whose last revision is meant.
-var ErrNoHistory = errors.New("nothing is archived of this cluster of etcd")
+var ErrNoHistory = errors.New("this etcd cluster has no archive")
 
 // Plan finds how to recover a cluster to a target. Of several histories that have a revision, it is the newest one's, and of its bases
 // the last that is not damaged: check says so by a [backup.DiffersError]. [backup.Check] reads a base through for that; who is about to read it anyway
@@ -71,7 +71,7 @@ func Plan(ctx context.Context, s objectstore.Store, c snapshot.Cluster, t Target
 
 func plan(ctx context.Context, s objectstore.Store, c snapshot.Cluster, t Target, check func(context.Context, objectstore.Store, snapshot.Manifest) error) (Recovery, error) {
 	if t.Revision < 0 || t.Revision != 0 && !t.Time.IsZero() {
-		return Recovery{}, errors.New("a target is either a revision of at least 1 or a moment; give one of them")
+		return Recovery{}, errors.New("specify either a revision of at least 1 or a point in time")
 	}
 	all, err := list(ctx, s, c)
 	if err != nil {
@@ -94,8 +94,8 @@ func plan(ctx context.Context, s objectstore.Store, c snapshot.Cluster, t Target
 				continue
 			}
 			if before, is := chain.isMisdated(b, t.Time); is {
-				misdated = fmt.Sprintf("; the archiver's clock was wrong then, so that nobody knows what the cluster had at this moment; choose an earlier or a later one, "+
-					"or the revision %d, after which this begins", before)
+				misdated = fmt.Sprintf("; the archiver's clock was wrong at that time, so the cluster's state then is unknown; choose an earlier or later time, "+
+					"or revision %d, the last one before that period", before)
 				continue
 			}
 			m, err := snapshot.Load(ctx, s, c, b.backup)
@@ -120,14 +120,14 @@ func plan(ctx context.Context, s objectstore.Store, c snapshot.Cluster, t Target
 			break // An older history is not what is asked for.
 		}
 	}
-	reason := "there is " + available(all) + misdated
+	reason := "the archive covers " + available(all) + misdated
 	if len(lost) > 0 {
-		reason += fmt.Sprintf("; the backups %s, which were bases for it, are not there any more", strings.Join(lost, ", "))
+		reason += fmt.Sprintf("; its base backups %s no longer exist", strings.Join(lost, ", "))
 	}
 	if len(damaged) > 0 {
-		reason += "; bases for it are damaged: " + strings.Join(damaged, ", ")
+		reason += "; these base backups are corrupt: " + strings.Join(damaged, ", ")
 	}
-	return Recovery{}, fmt.Errorf("%w: %s; choose what is there, or an ordinary backup", ErrUnrecoverable, reason)
+	return Recovery{}, fmt.Errorf("%w: %s; choose a target in that range, or a regular backup", ErrUnrecoverable, reason)
 }
 
 // upToCluster leaves out the histories after the last one of a cluster of etcd, if one is named: they are of what it had until a restore was rolled back.

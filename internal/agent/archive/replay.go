@@ -105,8 +105,8 @@ func (r Recovery) checkMoment(h header, next record) error {
 	if next.mark != revisionMark || h.BehindSince.IsZero() || !moment.After(h.BehindSince) || !next.received.After(moment) || !h.Until.After(moment) {
 		return nil
 	}
-	return fmt.Errorf("%w: the archiver was behind since %s, and received what was written then at %s only, so that nobody knows what the cluster had in between; "+
-		"choose an earlier or a later moment, or the revision %d, after which this begins",
+	return fmt.Errorf("%w: the archiver lagged from %s until %s, so the times of the changes in between are unknown; "+
+		"choose an earlier or later time, or revision %d, the last one before that period",
 		ErrUnrecoverable, h.BehindSince.Format(time.RFC3339), next.received.Format(time.RFC3339), max(next.revision-1, r.Base.State.LastRevision))
 }
 
@@ -132,7 +132,7 @@ func (p *player) play(ctx context.Context, s objectstore.Store, r Recovery, iden
 		return err
 	}
 	if r.Target.Revision != 0 && p.out.Revision != r.Target.Revision {
-		return fmt.Errorf("it comes to revision %d; choose another target", p.out.Revision)
+		return fmt.Errorf("it ends at revision %d; choose another target", p.out.Revision)
 	}
 	return nil
 }
@@ -198,7 +198,7 @@ func openDatabase(file string, revision int64) (*database, error) {
 	err = db.View(func(tx *bolt.Tx) error {
 		keys := tx.Bucket(snapshot.KeyBucket)
 		if keys == nil || tx.Bucket(snapshot.LeaseBucket) == nil {
-			return fmt.Errorf("%s is no database of etcd: it lacks its buckets", file)
+			return fmt.Errorf("%s is not an etcd database: its buckets are missing", file)
 		}
 		last, _ := keys.Cursor().Last()
 		d.revision = max(d.revision, snapshot.RevisionOf(last))

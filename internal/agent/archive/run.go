@@ -112,7 +112,7 @@ func (r *run) tick(now time.Time) {
 		r.adoptNext()
 	}
 	if r.stream != nil && r.stalled(now) {
-		r.reopenLater(fmt.Errorf("it has revision %d and does not send what comes after %d", r.answers[0].revision, r.position.revision))
+		r.reopenLater(fmt.Errorf("it has revision %d, but the watch sends nothing after %d", r.answers[0].revision, r.position.revision))
 	}
 }
 

@@ -174,19 +174,19 @@ func parse(stored []byte) (header, []byte, error) {
 	line, rest, whole := bytes.Cut(stored[:min(len(stored), headerLimit)], []byte("\n"))
 	sum, _, also := bytes.Cut(rest, []byte("\n"))
 	if !whole || !also {
-		return header{}, nil, errors.New("it has no header: it is no segment, or cut off")
+		return header{}, nil, errors.New("it has no header: it is truncated or not a segment")
 	}
 	if checksum(line) != string(sum) {
-		return header{}, nil, errors.New("its header does not match the checksum of it: it is no segment, or damaged")
+		return header{}, nil, errors.New("its header does not match its checksum: it is corrupt or not a segment")
 	}
 	if err := json.Unmarshal(line, &h); err != nil {
-		return header{}, nil, fmt.Errorf("its header is no JSON: %w", err)
+		return header{}, nil, fmt.Errorf("its header is not valid JSON: %w", err)
 	}
 	if h.Format != Format {
-		return header{}, nil, fmt.Errorf("it has format %d, and this version of the operator reads %d; use the operator that made it, version %q, or a later one", h.Format, Format, h.Operator)
+		return header{}, nil, fmt.Errorf("it has format %d, but this operator reads format %d; use operator version %q or later", h.Format, Format, h.Operator)
 	}
 	if h.Compression != snapshot.Zstd || (h.Encryption != "" && h.Encryption != snapshot.Age) {
-		return header{}, nil, fmt.Errorf("its compression %q or its encryption %q is unknown; use the operator that made it, version %q", h.Compression, h.Encryption, h.Operator)
+		return header{}, nil, fmt.Errorf("its compression %q or its encryption %q is unknown; use operator version %q", h.Compression, h.Encryption, h.Operator)
 	}
 	return h, stored[len(line)+len(sum)+2:], nil
 }
@@ -194,16 +194,16 @@ func parse(stored []byte) (header, []byte, error) {
 // checkContent says how a content differs from what the header says, or nothing.
 func (h header) checkContent(content []byte) error {
 	if int64(len(content)) != h.Size {
-		return fmt.Errorf("its content has %d bytes, its header says %d", len(content), h.Size)
+		return fmt.Errorf("its content has %d bytes instead of the %d in its header", len(content), h.Size)
 	}
 	if sum := checksum(content); sum != h.SHA256 {
-		return fmt.Errorf("the sha256 of its content is %s, its header says %s", sum, h.SHA256)
+		return fmt.Errorf("the sha256 of its content is %s instead of the %s in its header", sum, h.SHA256)
 	}
 	return nil
 }
 
 // errNoKey says that a segment is good, as far as can be seen, but cannot be read with what was given.
-var errNoKey = fmt.Errorf("%w: the private key for it was not given", snapshot.ErrIdentity)
+var errNoKey = fmt.Errorf("%w: no matching private key was provided", snapshot.ErrIdentity)
 
 // read goes through the records of a content, which has to be what the header says.
 func (h header) read(content []byte, identities string, visit func(record) error) error {
@@ -218,7 +218,7 @@ func (h header) read(content []byte, identities string, visit func(record) error
 		}
 		var nobody *age.NoIdentityMatchError
 		if errors.As(err, &nobody) || len(keys) == 0 {
-			return fmt.Errorf("it is encrypted for %s: %w; give one that begins with AGE-SECRET-KEY-", strings.Join(h.Recipients, ", "), errNoKey)
+			return fmt.Errorf("it is encrypted for %s: %w; provide a key that starts with AGE-SECRET-KEY-", strings.Join(h.Recipients, ", "), errNoKey)
 		}
 		if err != nil {
 			return err
@@ -260,7 +260,7 @@ func (h header) records(r *reader, visit func(record) error) error {
 		}
 	}
 	if at != h.Last || events != h.Events {
-		return fmt.Errorf("it has %d rows up to revision %d, its header says %d up to %d", events, at, h.Events, h.Last)
+		return fmt.Errorf("it has %d rows up to revision %d instead of the %d up to %d in its header", events, at, h.Events, h.Last)
 	}
 	return nil
 }
@@ -275,9 +275,9 @@ func fetch(ctx context.Context, s objectstore.Store, c snapshot.Cluster, history
 	switch {
 	case err != nil:
 	case h.Cluster.Folder() != c.Folder() || h.Cluster.EtcdID != c.EtcdID || h.History != history:
-		err = fmt.Errorf("it is of the history %q of %q with etcd's ID %s: segments cannot be moved", h.History, h.Cluster.Folder(), h.Cluster.EtcdID)
+		err = fmt.Errorf("it belongs to history %q of %q with etcd cluster ID %s: segments cannot be moved", h.History, h.Cluster.Folder(), h.Cluster.EtcdID)
 	case h.First != seg.first || h.Last != seg.last || !h.Until.Equal(seg.until):
-		err = fmt.Errorf("it says that it has the revisions %d to %d, until %s: segments cannot be renamed", h.First, h.Last, h.Until.Format(time.RFC3339Nano))
+		err = fmt.Errorf("it contains revisions %d to %d, until %s: segments cannot be renamed", h.First, h.Last, h.Until.Format(time.RFC3339Nano))
 	default:
 		err = h.checkContent(content)
 	}

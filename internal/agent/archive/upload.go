@@ -103,7 +103,7 @@ func (r *run) upload(ctx context.Context, b *batch) uploaded {
 			case existing.Size == out.size:
 				out.err = nil
 			default:
-				out.err = fmt.Errorf("%w: %w, and it is another one", ErrDiverged, out.err)
+				out.err = fmt.Errorf("%w: %w, with different content", ErrDiverged, out.err)
 				return out
 			}
 		}

@@ -29,13 +29,13 @@ func (r *run) take(m stream.Message) error {
 	w := m.Response
 	r.lastMessage = m.Received
 	if id := fmt.Sprintf("%x", w.Header.GetClusterId()); id != r.cluster.EtcdID {
-		return fmt.Errorf("%w: it has etcd's ID %s, and not %s", ErrDiverged, id, r.cluster.EtcdID)
+		return fmt.Errorf("%w: its etcd cluster ID is %s instead of %s", ErrDiverged, id, r.cluster.EtcdID)
 	}
 	if w.CompactRevision > 0 {
-		return fmt.Errorf("%w: those before %d, of which %d and later ones are needed", ErrCompacted, w.CompactRevision, r.position.revision)
+		return fmt.Errorf("%w: it is compacted up to %d, but the archive needs %d and later", ErrCompacted, w.CompactRevision, r.position.revision)
 	}
 	if w.Canceled {
-		r.reopenLater(errors.New("etcd has ended the watch: " + w.CancelReason))
+		r.reopenLater(errors.New("etcd canceled the watch: " + w.CancelReason))
 		return nil
 	}
 	for _, e := range w.Events {
@@ -103,7 +103,7 @@ func (r *run) complete(received time.Time) error {
 	shape := p.shape.String()
 	if p.revision == r.position.revision {
 		if !r.verified && r.position.shape != shape {
-			return fmt.Errorf("%w: its revision %d is not what is archived", ErrDiverged, p.revision)
+			return fmt.Errorf("%w: its revision %d differs from the archived one", ErrDiverged, p.revision)
 		}
 		r.position.shape, r.verified = shape, true
 		r.resolveAnswers()

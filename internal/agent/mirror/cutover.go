@@ -50,18 +50,18 @@ func CutOver(ctx context.Context, source, target *clientv3.Client, o CutOverOpti
 		// Revisions that were written meanwhile have to be compared as well.
 		after, err := ask(ctx, source)
 		if err != nil {
-			return snapshot.Content{}, fmt.Errorf("the revision of the source: %w", err)
+			return snapshot.Content{}, fmt.Errorf("querying the revision of the source: %w", err)
 		}
 		reached, err := ask(ctx, target)
 		if err != nil {
-			return snapshot.Content{}, fmt.Errorf("the revision of the target: %w", err)
+			return snapshot.Content{}, fmt.Errorf("querying the revision of the target: %w", err)
 		}
 		if after.revision == revision && reached.revision == revision {
 			return sourceContent, nil
 		}
 		if time.Now().After(deadline) {
 			return snapshot.Content{}, fmt.Errorf(
-				"the source is still written to: it went from revision %d to %d while it was compared. Stop its clients, and try again", revision, after.revision)
+				"the source is still receiving writes: it went from revision %d to %d during verification. Stop its clients and retry", revision, after.revision)
 		}
 	}
 }
@@ -78,11 +78,11 @@ func waitUntilQuiet(ctx context.Context, source, target *clientv3.Client, o CutO
 		var problem error
 		targetState, err := ask(asking, target)
 		if err != nil {
-			problem = fmt.Errorf("the revision of the target: %w", err)
+			problem = fmt.Errorf("querying the revision of the target: %w", err)
 		}
 		sourceState, err := ask(asking, source)
 		if err != nil {
-			problem = errors.Join(problem, fmt.Errorf("the revision of the source: %w", err))
+			problem = errors.Join(problem, fmt.Errorf("querying the revision of the source: %w", err))
 		} else if sourceState.revision != last {
 			last, since = sourceState.revision, time.Now()
 		}
@@ -90,12 +90,12 @@ func waitUntilQuiet(ctx context.Context, source, target *clientv3.Client, o CutO
 		switch {
 		case problem != nil:
 		case targetState.revision > sourceState.revision:
-			return 0, fmt.Errorf("%w: the target is at revision %d, and the source at %d only", ErrDiverged, targetState.revision, sourceState.revision)
+			return 0, fmt.Errorf("%w: the target is at revision %d, but the source only at %d", ErrDiverged, targetState.revision, sourceState.revision)
 		case quiet < o.Quiet:
-			problem = fmt.Errorf("the source is still written to: it came to revision %d %s ago, and has to be quiet for %s. Stop its clients, and try again",
+			problem = fmt.Errorf("the source is still receiving writes: it reached revision %d %s ago, and must be idle for %s. Stop its clients and retry",
 				last, quiet.Round(time.Millisecond), o.Quiet)
 		case targetState.revision < sourceState.revision:
-			problem = fmt.Errorf("the mirror is behind by %d revisions: the target is at %d, and the source at %d. Its log says what hinders it",
+			problem = fmt.Errorf("the mirror is lagging by %d revisions: the target is at %d, and the source at %d. Check the mirror's log",
 				sourceState.revision-targetState.revision, targetState.revision, sourceState.revision)
 		default:
 			return sourceState.revision, nil

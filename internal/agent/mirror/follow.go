@@ -87,19 +87,19 @@ func (m *Mirror) begin(ctx context.Context) (int64, error) {
 	// The target first: it cannot have what the source does not have later.
 	target, err := ask(ctx, m.target)
 	if err != nil {
-		return 0, fmt.Errorf("the revision of the target: %w", err)
+		return 0, fmt.Errorf("querying the revision of the target: %w", err)
 	}
 	source, err := ask(ctx, m.source)
 	if err != nil {
-		return 0, fmt.Errorf("the revision of the source: %w", err)
+		return 0, fmt.Errorf("querying the revision of the source: %w", err)
 	}
 	switch {
 	case source.id == target.id:
-		return 0, fmt.Errorf("%w: both have etcd's ID %x, so they are the same cluster", ErrDiverged, source.id)
+		return 0, fmt.Errorf("%w: both have the etcd cluster ID %x, so they are the same cluster", ErrDiverged, source.id)
 	case m.sourceID != 0 && m.sourceID != source.id:
-		return 0, fmt.Errorf("%w: the source has etcd's ID %x, and had %x", ErrDiverged, source.id, m.sourceID)
+		return 0, fmt.Errorf("%w: the source's etcd cluster ID is %x instead of %x", ErrDiverged, source.id, m.sourceID)
 	case source.revision < target.revision:
-		return 0, fmt.Errorf("%w: the target is at revision %d, and the source at %d only", ErrDiverged, target.revision, source.revision)
+		return 0, fmt.Errorf("%w: the target is at revision %d, but the source only at %d", ErrDiverged, target.revision, source.revision)
 	}
 	m.sourceID = source.id
 	if err := m.sameHistory(ctx, target.revision); err != nil {
@@ -120,11 +120,11 @@ func (s *session) take(ctx context.Context, m stream.Message) error {
 	s.lastMessage = m.Received
 	switch {
 	case w.Header.GetClusterId() != s.sourceID:
-		return fmt.Errorf("%w: the source has etcd's ID %x, and had %x", ErrDiverged, w.Header.GetClusterId(), s.sourceID)
+		return fmt.Errorf("%w: the source's etcd cluster ID is %x instead of %x", ErrDiverged, w.Header.GetClusterId(), s.sourceID)
 	case w.CompactRevision > 0:
-		return fmt.Errorf("%w: those before %d, and the target has %d", ErrCompacted, w.CompactRevision, s.position)
+		return fmt.Errorf("%w: it is compacted up to %d, and the target is at %d", ErrCompacted, w.CompactRevision, s.position)
 	case w.Canceled:
-		return fmt.Errorf("watching the source from revision %d: etcd has ended the watch: %s", s.position, w.CancelReason)
+		return fmt.Errorf("watching the source from revision %d: etcd canceled the watch: %s", s.position, w.CancelReason)
 	}
 	if !s.watched {
 		s.watched = true
@@ -140,7 +140,7 @@ func (s *session) repeat(ctx context.Context, events []*mvccpb.Event) error {
 	case revision <= s.position:
 		return nil
 	case revision > s.position+1:
-		return fmt.Errorf("%w: the source has left out revisions: %d comes after %d", ErrDiverged, revision, s.position)
+		return fmt.Errorf("%w: the source skipped revisions: %d comes after %d", ErrDiverged, revision, s.position)
 	}
 	if !s.leases.alive(lockLease, time.Now()) {
 		return errLocked
@@ -182,10 +182,10 @@ func (s *session) takeAnswer(a answer) error {
 	s.asking = false
 	switch {
 	case a.err != nil:
-		s.setProblem(problemAsking, fmt.Errorf("the revision of the source: %w", a.err))
+		s.setProblem(problemAsking, fmt.Errorf("querying the revision of the source: %w", a.err))
 		return nil //nolint:nilerr // It is told by the status, and asked again.
 	case a.now.id != s.sourceID:
-		return fmt.Errorf("%w: the source has etcd's ID %x, and had %x", ErrDiverged, a.now.id, s.sourceID)
+		return fmt.Errorf("%w: the source's etcd cluster ID is %x instead of %x", ErrDiverged, a.now.id, s.sourceID)
 	}
 	s.setProblem(problemAsking, nil)
 	s.note(func(status *Status) { status.SourceRevision = max(status.SourceRevision, a.now.revision) })
@@ -195,7 +195,7 @@ func (s *session) takeAnswer(a answer) error {
 	s.answers = append(s.answers, a)
 	s.resolveAnswers()
 	if len(s.answers) > 0 && time.Since(s.lastMessage) > stallLimit {
-		return fmt.Errorf("the source has revision %d and has sent nothing that comes after %d for %s", a.now.revision, s.position, stallLimit)
+		return fmt.Errorf("the source has revision %d, but has sent nothing after %d for %s", a.now.revision, s.position, stallLimit)
 	}
 	return nil
 }
@@ -218,10 +218,10 @@ func (s *session) resolveAnswers() {
 func (s *session) checkTarget(ctx context.Context) error {
 	target, err := ask(ctx, s.target)
 	if err != nil {
-		return fmt.Errorf("the revision of the target: %w", err)
+		return fmt.Errorf("querying the revision of the target: %w", err)
 	}
 	if target.revision != s.position {
-		return fmt.Errorf("the target is at revision %d, and was brought to %d", target.revision, s.position)
+		return fmt.Errorf("the target is at revision %d instead of %d", target.revision, s.position)
 	}
 	now := time.Now()
 	if !now.Before(s.leasesDue) {
@@ -235,7 +235,7 @@ func (s *session) checkTarget(ctx context.Context) error {
 		s.compactDue = now.Add(s.options.CompactEvery)
 		err := s.alignCompaction(ctx)
 		if err != nil {
-			err = fmt.Errorf("compacting the target as the source: %w", err)
+			err = fmt.Errorf("mirroring a compaction to the target: %w", err)
 		}
 		s.setProblem(problemCompacting, err)
 	}

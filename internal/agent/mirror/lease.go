@@ -228,13 +228,13 @@ func (m *Mirror) lock(ctx context.Context) error {
 	}
 	err := m.grant(ctx, lockLease, lockTTL)
 	if errors.Is(err, rpctypes.ErrLeaseExist) {
-		return fmt.Errorf("another mirror writes to the target, or was killed less than %d s ago: %w", lockTTL, err)
+		return fmt.Errorf("another mirror is writing to the target, or was killed less than %d s ago: %w", lockTTL, err)
 	}
 	return err
 }
 
 // errLocked says that the lease by which other mirrors are kept off may have expired.
-var errLocked = errors.New("the lease by which other mirrors are kept off could not be renewed in time")
+var errLocked = errors.New("the lease that locks out other mirrors was not renewed in time")
 
 // unlock lets another mirror go on at once. A lock that may expire before the target answers is left alone: it may be another mirror's by then.
 func (m *Mirror) unlock(ctx context.Context) {

@@ -59,12 +59,12 @@ func (s Status) Lag(now time.Time) time.Duration { return now.Sub(s.Current) }
 
 var (
 	// ErrCompacted says that the source has compacted revisions before they were mirrored.
-	ErrCompacted = errors.New("the source has compacted revisions that are not mirrored: begin again with another snapshot of it")
+	ErrCompacted = errors.New("the source has compacted revisions that are not mirrored: start again with a new snapshot")
 	// ErrDiverged says that the target has not what the source has: somebody else has written to it, leases have expired there while
 	// nobody mirrored, or one of the two was set back.
-	ErrDiverged = errors.New("the target has not what the source has: begin again with another snapshot of the source")
+	ErrDiverged = errors.New("the target has diverged from the source: start again with a new snapshot")
 	// ErrRefused says that the target does not take what the source does.
-	ErrRefused = errors.New("the target refuses a revision of the source")
+	ErrRefused = errors.New("the target rejected a revision of the source")
 )
 
 // Final is whether an error would come again, however often it is tried.

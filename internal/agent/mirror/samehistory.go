@@ -80,7 +80,7 @@ func revisionAt(ctx context.Context, client *clientv3.Client, revision int64) ([
 			case m.Response.CompactRevision > 0:
 				return nil, compactedError{m.Response.CompactRevision}
 			case m.Response.Canceled:
-				return nil, errors.New("etcd has ended the watch: " + m.Response.CancelReason)
+				return nil, errors.New("etcd canceled the watch: " + m.Response.CancelReason)
 			}
 			// It is no error but that it is seen.
 			if err := g.take(m.Response, func(events []*mvccpb.Event) error {
@@ -110,10 +110,10 @@ func (m *Mirror) sameHistory(ctx context.Context, revision int64) error {
 	asking.Wait()
 	var compacted compactedError
 	if errors.As(sourceErr, &compacted) {
-		return fmt.Errorf("%w: those before %d, and the target has %d", ErrCompacted, compacted.revision, revision)
+		return fmt.Errorf("%w: it is compacted up to %d, and the target is at %d", ErrCompacted, compacted.revision, revision)
 	}
 	if err := errors.Join(sourceErr, targetErr); err != nil {
-		return fmt.Errorf("reading what revision %d did: %w", revision, err)
+		return fmt.Errorf("reading the changes of revision %d: %w", revision, err)
 	}
 	if len(target) > 0 && sameEvents(source, target) {
 		return nil

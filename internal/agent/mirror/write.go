@@ -56,13 +56,13 @@ func refusal(refused error, cluster string, changes int, t transaction) error {
 	switch {
 	case errors.Is(refused, rpctypes.ErrTooManyOps):
 		return fmt.Errorf(
-			"%w: its %d changes need %d operations in one transaction. Set spec.config.max-txn-ops of the EtcdCluster %s to at least %d (etcd's default is 128), and mirror on: %w",
+			"%w: its %d changes need %d operations in one transaction. Set spec.config.max-txn-ops of EtcdCluster %s to at least %d (etcd's default is 128) to continue: %w",
 			ErrRefused, changes, len(t.ops), cluster, len(t.ops)+1, refused)
 	case errors.Is(refused, rpctypes.ErrDuplicateKey):
-		return fmt.Errorf("%w: it changes one key in a way in which no single transaction can: %w", ErrRefused, refused)
+		return fmt.Errorf("%w: it changes a key in a way that a single transaction cannot reproduce: %w", ErrRefused, refused)
 	}
 	return fmt.Errorf(
-		"%w: its %d changes make a request of %d bytes. Set spec.config.max-request-bytes of the EtcdCluster %s to at least %d (etcd's default is 1572864), and mirror on: %w",
+		"%w: its %d changes need a request of %d bytes. Set spec.config.max-request-bytes of EtcdCluster %s to at least %d (etcd's default is 1572864) to continue: %w",
 		ErrRefused, changes, t.size, cluster, t.size+t.size/8, refused)
 }
 
@@ -94,10 +94,10 @@ func (m *Mirror) commit(ctx context.Context, t transaction, events []*mvccpb.Eve
 	case !done.Succeeded && done.Header.Revision >= revision:
 		return nil, m.checkWritten(ctx, events)
 	case !done.Succeeded:
-		return nil, fmt.Errorf("%w: the target is at revision %d, and its keys are not as those of the source are before %d; one of them is %q",
+		return nil, fmt.Errorf("%w: the target is at revision %d, and its keys differ from the source's before %d, for example %q",
 			ErrDiverged, done.Header.Revision, revision, events[0].Kv.Key)
 	case done.Header.Revision != revision:
-		return nil, fmt.Errorf("%w: what is revision %d of the source has become %d of the target, so somebody else writes to it", ErrDiverged, revision, done.Header.Revision)
+		return nil, fmt.Errorf("%w: revision %d of the source became %d on the target, so another client is writing to it", ErrDiverged, revision, done.Header.Revision)
 	}
 	for i, want := range t.deletes {
 		if want < 0 {
@@ -115,10 +115,10 @@ func (m *Mirror) checkWritten(ctx context.Context, events []*mvccpb.Event) error
 	revision := events[0].Kv.ModRevision
 	written, err := revisionAt(ctx, m.target, revision)
 	if err != nil {
-		return fmt.Errorf("reading what the target has of it: %w", err)
+		return fmt.Errorf("reading this revision from the target: %w", err)
 	}
 	if !sameEvents(written, events) {
-		return fmt.Errorf("%w: the target has another revision %d than the source, so somebody else writes to it, or leases have expired there", ErrDiverged, revision)
+		return fmt.Errorf("%w: revision %d differs on the target, so another client is writing to it or leases have expired there", ErrDiverged, revision)
 	}
 	return nil
 }

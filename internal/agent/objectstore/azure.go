@@ -40,7 +40,7 @@ type Azure struct {
 // AZURE_CLIENT_ID, AZURE_TENANT_ID and AZURE_AUTHORITY_HOST name.
 func NewAzure(o task.Azure, access Access) (*Azure, error) {
 	if o.Account == "" {
-		return nil, errors.New("the account of the Azure store is not named; name it")
+		return nil, errors.New("the Azure store has no account: set it")
 	}
 	o.Endpoint = cmp.Or(o.Endpoint, "https://"+o.Account+".blob.core.windows.net")
 	endpoint, err := parseEndpoint("Azure", o.Endpoint, "https://account.blob.core.windows.net", true)
@@ -70,7 +70,7 @@ func (a *Azure) do(ctx context.Context, request func(*container.Client) error) e
 	return a.server.do(ctx, func() error {
 		client, err := a.login.client()
 		if err != nil {
-			return fmt.Errorf("the login to the store: %w", &credentialsError{err})
+			return fmt.Errorf("logging in to the store: %w", &credentialsError{err})
 		}
 		return request(client)
 	})
@@ -247,11 +247,11 @@ func (a *Azure) Delete(ctx context.Context, name string) error {
 func (a *Azure) retained(ctx context.Context, name string) string {
 	switch stored, err := a.properties(ctx, name); {
 	case err != nil:
-		return "until when is not known"
+		return "its expiry is unknown"
 	case stored.LegalHold != nil && *stored.LegalHold:
 		return "there is a legal hold on it"
 	case stored.ImmutabilityPolicyExpiresOn == nil:
-		return "its container has a policy"
+		return "its container has an immutability policy"
 	default:
 		return "it is kept until " + stored.ImmutabilityPolicyExpiresOn.UTC().Format(time.RFC3339)
 	}

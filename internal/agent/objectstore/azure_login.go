@@ -69,7 +69,7 @@ func (l *azureLogin) client() (*container.Client, error) {
 		key := strings.TrimSpace(string(content))
 		credential, err := container.NewSharedKeyCredential(l.account, key)
 		if err != nil || key == "" {
-			return nil, fmt.Errorf("%s is not base64; give the account's key as Azure shows it", keyFile)
+			return nil, fmt.Errorf("%s is not base64; use the account key as Azure shows it", keyFile)
 		}
 		return container.NewClientWithSharedKeyCredential(l.url, credential, l.options)
 	}
@@ -79,7 +79,7 @@ func (l *azureLogin) client() (*container.Client, error) {
 	}
 	sas, err := url.ParseQuery(strings.TrimPrefix(strings.TrimSpace(string(content)), "?"))
 	if err != nil || len(sas) == 0 {
-		return nil, fmt.Errorf("%s has no SAS token; give one like sv=…&sig=…", sasFile)
+		return nil, fmt.Errorf("%s contains no SAS token; use the form sv=…&sig=…", sasFile)
 	}
 	return container.NewClientWithNoCredential(l.url+"?"+sas.Encode(), l.options)
 }
@@ -104,13 +104,13 @@ func (i *azureIdentity) GetToken(ctx context.Context, o policy.TokenRequestOptio
 		return token, nil
 	}
 	err = &credentialsError{err}
-	return token, fmt.Errorf("the login to the store: %w", *cmp.Or(i.transportErr.Load(), &err))
+	return token, fmt.Errorf("logging in to the store: %w", *cmp.Or(i.transportErr.Load(), &err))
 }
 
 func (i *azureIdentity) token(ctx context.Context, o policy.TokenRequestOptions) (_ azcore.AccessToken, err error) {
 	if os.Getenv("AZURE_FEDERATED_TOKEN_FILE") == "" || os.Getenv("AZURE_CLIENT_ID") == "" || os.Getenv("AZURE_TENANT_ID") == "" {
-		return azcore.AccessToken{}, errors.New("no credentials are given, and the environment has no workload identity: " +
-			"AZURE_FEDERATED_TOKEN_FILE, AZURE_CLIENT_ID and AZURE_TENANT_ID have to be set")
+		return azcore.AccessToken{}, errors.New("no credentials are configured, and the environment has no workload identity: " +
+			"AZURE_FEDERATED_TOKEN_FILE, AZURE_CLIENT_ID and AZURE_TENANT_ID must be set")
 	}
 	if i.credential == nil {
 		i.credential, err = azidentity.NewWorkloadIdentityCredential(&azidentity.WorkloadIdentityCredentialOptions{

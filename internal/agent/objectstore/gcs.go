@@ -80,7 +80,7 @@ func (t *gcsTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 		if r.Body != nil {
 			_ = r.Body.Close()
 		}
-		return nil, fmt.Errorf("the login to the store: %w", err)
+		return nil, fmt.Errorf("logging in to the store: %w", err)
 	}
 	return t.server.send(r, func(response *http.Response) (code, message string) {
 		failure := &googleapi.Error{}

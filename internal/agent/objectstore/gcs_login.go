@@ -61,7 +61,7 @@ func (l *googleLogin) source() (oauth2.TokenSource, error) {
 		}
 		found, err := find(ctx, gcsScope)
 		if err != nil {
-			return nil, fmt.Errorf("no credentials are given, and the environment has none that can be used: %w", err)
+			return nil, fmt.Errorf("no credentials are configured, and the environment has no usable ones: %w", err)
 		}
 		l.tokens = found.TokenSource
 		return l.tokens, nil
@@ -79,7 +79,7 @@ func (l *googleLogin) source() (oauth2.TokenSource, error) {
 		}
 		read, err := google.CredentialsFromJSONWithType(ctx, key, kind, gcsScope)
 		if err != nil {
-			return nil, fmt.Errorf("%s is neither the key of a service account nor a configuration of the type external_account: %w", file, err)
+			return nil, fmt.Errorf("%s is neither a service account key nor an external_account configuration: %w", file, err)
 		}
 		l.key, l.tokens = key, read.TokenSource
 	}

@@ -106,5 +106,5 @@ func (u *gcsUpload) cancel(ctx context.Context, cause error) error {
 	if err == nil || hasStatus(err, 499, http.StatusNotFound, http.StatusGone) {
 		return cause
 	}
-	return fmt.Errorf("%w; what was uploaded is left behind for a week, since the upload could not be canceled either: %w", cause, err)
+	return fmt.Errorf("%w; canceling the upload also failed, so its data remains for a week: %w", cause, err)
 }

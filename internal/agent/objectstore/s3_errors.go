@@ -27,15 +27,15 @@ func (s *S3) failed(doing, name string, err error) error {
 	case answer.Code == minio.PreconditionFailed:
 		err = ErrExists
 	case answer.Region != "" && answer.Region != s.options.Region && answer.StatusCode <= http.StatusBadRequest:
-		err = fmt.Errorf("the bucket is in the region %s, and the store's region is %s: correct that (%w)", answer.Region, s.options.Region, err)
+		err = fmt.Errorf("the bucket is in region %s, but the store's region is %s: correct the region (%w)", answer.Region, s.options.Region, err)
 	case answer.Code == minio.InvalidObjectState:
 		err = fmt.Errorf("%w (%w)", ErrCold, err)
 	case denies(answer.StatusCode), strings.HasPrefix(answer.Code, "KMS."): // The key may be disabled by which the bucket has encrypted it.
 		err = fmt.Errorf("%w (%w)", ErrDenied, err)
 	case answer.StatusCode == http.StatusBadRequest && !s.secure:
-		err = fmt.Errorf("%w: if the server talks TLS, endpoint has to begin with https://", err)
+		err = fmt.Errorf("%w: if the server uses TLS, endpoint must start with https://", err)
 	case s.wantsPathStyle(answer.Code, err):
-		err = fmt.Errorf("the server does not know the bucket by a host name of its own: set pathStyle to true, as most servers other than Amazon's need, and see that the bucket exists (%w)", err)
+		err = fmt.Errorf("the server does not support virtual-hosted bucket names: set pathStyle to true, as most servers other than Amazon's require, and check that the bucket exists (%w)", err)
 	}
 	return fmt.Errorf("%s %q in %s: %w", doing, name, s, err)
 }

@@ -137,7 +137,7 @@ func (s *S3) abort(ctx context.Context, key, upload string, err error) error {
 	defer cancel()
 	left := s.server.do(ctx, func() error { return s.core.AbortMultipartUpload(ctx, s.options.Bucket, key, upload) })
 	if left != nil && minio.ToErrorResponse(left).Code != minio.NoSuchUpload {
-		err = fmt.Errorf("%w; its parts are left behind, since they could not be removed either: %w", err, left)
+		err = fmt.Errorf("%w; removing its parts also failed, so they remain in the bucket: %w", err, left)
 	}
 	return err
 }

@@ -71,7 +71,7 @@ type refusal struct {
 }
 
 func (r *refusal) Error() string {
-	answer := fmt.Sprintf("the server answers %d %s", r.status, http.StatusText(r.status))
+	answer := fmt.Sprintf("the server returned %d %s", r.status, http.StatusText(r.status))
 	if said := strings.TrimSpace(r.code + " " + strings.Join(strings.Fields(r.message), " ")); said != "" {
 		answer += ": " + said
 	}
@@ -134,16 +134,16 @@ func (f *failures) pause(ctx context.Context, err error) error {
 	case ctx.Err() != nil:
 		return ctx.Err()
 	case errors.As(err, &untrusted):
-		return fmt.Errorf("%w: if that is an authority of your own, name a Secret with its certificate in caSecret", err)
+		return fmt.Errorf("%w: if this is a private CA, put its certificate into a Secret and set caSecret", err)
 	case errors.Is(err, http.ErrSchemeMismatch):
-		return fmt.Errorf("%w: the server talks no TLS at this port, so that endpoint has to begin with http://", err)
+		return fmt.Errorf("%w: the server does not use TLS on this port, so endpoint must start with http://", err)
 	case !isRetryable(err):
 		return err
 	case f.count >= attempts && (!f.server.answered.Load() || time.Since(f.since) >= limits.persistence):
 		return fmt.Errorf("%w (the last of %d attempts)", err, f.count)
 	}
 	if f.count == attempts {
-		log.Printf("etcd-agent: the store fails for now, and is asked again for %s: %v", limits.persistence, err)
+		log.Printf("etcd-agent: store request failed, retrying for %s: %v", limits.persistence, err)
 	}
 	wait := min(limits.firstPause<<min(f.count-1, 16), limits.longestPause)
 	wait += rand.N(wait / 2) //nolint:gosec // Attempts are spread, not kept secret.
@@ -196,7 +196,7 @@ type credentialsError struct{ error }
 func (e *credentialsError) Unwrap() error { return e.error }
 
 // errStalled ends a request on which nothing moves. TCP alone would wait for ever for a server that is silent.
-var errStalled = errors.New("the server stays silent")
+var errStalled = errors.New("the server did not respond")
 
 // RoundTrip implements http.RoundTripper. It ends requests on which nothing moves.
 func (s *server) RoundTrip(r *http.Request) (*http.Response, error) {
@@ -326,7 +326,7 @@ func newTransport(store string, ca []byte, system bool) (*http.Transport, error)
 			}
 		}
 		if !config.RootCAs.AppendCertsFromPEM(ca) {
-			return nil, fmt.Errorf("the CA of the %s has no certificate; give one or more in PEM", store)
+			return nil, fmt.Errorf("the CA of the %s contains no PEM certificate", store)
 		}
 	}
 	return &http.Transport{

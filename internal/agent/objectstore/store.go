@@ -21,15 +21,15 @@ import (
 
 var (
 	// ErrExists is returned for writing to a name that is taken.
-	ErrExists = errors.New("an object of that name is there already")
+	ErrExists = errors.New("the object already exists")
 	// ErrNotFound is returned for reading what is not there.
-	ErrNotFound = errors.New("there is no such object")
+	ErrNotFound = errors.New("object not found")
 	// ErrCold is returned for reading what the store has put away.
-	ErrCold = errors.New("the store has moved it to cold storage, from where nobody can read it: have the store bring it back, and end the rule that moves backups")
+	ErrCold = errors.New("the object is in an archive storage class and cannot be read: restore it in the store, and remove the lifecycle rule that moves backups")
 	// ErrDenied is returned for what the login may not do, or if the store does not know the login.
 	ErrDenied = errors.New("access is denied")
 	// ErrRetained is returned for deleting what the store was told to keep for some time.
-	ErrRetained = errors.New("the store keeps it for as long as its retention says; delete it after that, or change the retention")
+	ErrRetained = errors.New("the object is protected by the store's retention; delete it after that period, or change the retention")
 )
 
 // Store keeps objects by name. A name is a path of slash-separated elements.
@@ -72,7 +72,7 @@ func Open(s task.Store, access Access) (Store, error) {
 	case s.Azure != nil:
 		return NewAzure(*s.Azure, access)
 	}
-	return nil, errors.New("the task names no store that this agent knows: its image and the operator are of different versions")
+	return nil, errors.New("the task has no supported store: the agent image and the operator have different versions")
 }
 
 // Tidier is a store that can be rid of what writers have left that were killed before their object was whole. It is no object, and
@@ -104,7 +104,7 @@ func checkName(name string) error {
 func parseEndpoint(store, endpoint, example string, path bool) (*url.URL, error) {
 	parsed, err := url.Parse(endpoint)
 	if err != nil || parsed.Host == "" || (parsed.Scheme != "https" && parsed.Scheme != "http") || !path && strings.Trim(parsed.Path, "/") != "" {
-		return nil, fmt.Errorf("the endpoint %q of the %s store is no URL of a server; give one like %s", endpoint, store, example)
+		return nil, fmt.Errorf("the endpoint %q of the %s store is not a valid server URL; use the form %s", endpoint, store, example)
 	}
 	return &url.URL{Scheme: parsed.Scheme, Host: parsed.Host, Path: strings.TrimRight(parsed.Path, "/")}, nil
 }
@@ -148,13 +148,13 @@ func (c *content) Read(p []byte) (int, error) {
 // contentError hides what an error is from errors.Is of a library, while we can still get at it.
 type contentError struct{ cause error }
 
-func (e *contentError) Error() string { return "reading what is to be stored: " + e.cause.Error() }
+func (e *contentError) Error() string { return "reading the data to upload: " + e.cause.Error() }
 
 // failure is why something could not be stored: the source's error rather than what a library made of it.
 func (c *content) failure(err error) error {
 	var broken *contentError
 	if errors.As(c.err, &broken) {
-		return fmt.Errorf("reading what is to be stored: %w", broken.cause)
+		return fmt.Errorf("reading the data to upload: %w", broken.cause)
 	}
 	if c.err != nil {
 		return c.err

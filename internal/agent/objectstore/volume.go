@@ -30,7 +30,7 @@ func NewVolume(folder string) (*Volume, error) {
 		return nil, fmt.Errorf("the directory %s for backups cannot be used: %w; check that its volume is mounted", folder, err)
 	}
 	if !info.IsDir() {
-		return nil, fmt.Errorf("the directory %s for backups is no directory; name one", folder)
+		return nil, fmt.Errorf("the backup path %s is not a directory", folder)
 	}
 	return &Volume{folder: filepath.Clean(folder)}, nil
 }
@@ -241,7 +241,7 @@ func (v *Volume) failed(doing, name string, err error) error {
 	case errors.Is(err, fs.ErrNotExist):
 		err = ErrNotFound
 	case errors.Is(err, fs.ErrPermission):
-		err = fmt.Errorf("%w: let user %d or group %d, as which the agent runs, read and write there", err, os.Getuid(), os.Getgid())
+		err = fmt.Errorf("%w: give the agent's user %d or group %d read and write access", err, os.Getuid(), os.Getgid())
 	}
 	return fmt.Errorf("%s %q in %s: %w", doing, name, v, err)
 }

@@ -11,7 +11,7 @@ import (
 )
 
 // errTrailer says that a snapshot is not what the member sent.
-var errTrailer = errors.New("the snapshot does not match etcd's own checksum at its end: it is cut off or damaged")
+var errTrailer = errors.New("the snapshot does not match etcd's trailing checksum: it is truncated or corrupt")
 
 // verifyingReader reads a snapshot through to its end, where it compares the content with etcd's checksum. A mismatch is an error
 // instead of the end.
@@ -79,10 +79,10 @@ func (m *measure) hex() string { return hex.EncodeToString(m.sum.Sum(nil)) }
 // differs says how what went through differs from what is expected, or nothing.
 func (m *measure) differs(size int64, sum string) error {
 	if m.size != size {
-		return fmt.Errorf("it has %d bytes, the manifest says %d", m.size, size)
+		return fmt.Errorf("it has %d bytes instead of the %d in the manifest", m.size, size)
 	}
 	if m.hex() != sum {
-		return fmt.Errorf("its sha256 is %s, the manifest says %s", m.hex(), sum)
+		return fmt.Errorf("its sha256 is %s instead of the %s in the manifest", m.hex(), sum)
 	}
 	return nil
 }

@@ -21,7 +21,7 @@ var (
 func OpenDatabase(path string) (*bbolt.DB, error) {
 	db, err := bbolt.Open(path, 0o600, &bbolt.Options{Timeout: time.Second, NoFreelistSync: true, FreelistType: bbolt.FreelistMapType, NoSync: true, NoGrowSync: true})
 	if err != nil {
-		return nil, fmt.Errorf("%s is no database of etcd: %w", path, err)
+		return nil, fmt.Errorf("%s is not an etcd database: %w", path, err)
 	}
 	return db, nil
 }

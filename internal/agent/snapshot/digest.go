@@ -87,10 +87,10 @@ func digestRows(tx *bbolt.Tx) (Content, error) {
 	for name, row := rows.Last(); name != nil; name, row = rows.Prev() {
 		// See [RowName].
 		if len(name) < 17 {
-			return Content{}, fmt.Errorf("it has a row called %x, which is no revision", name)
+			return Content{}, fmt.Errorf("its row %x is not a revision", name)
 		}
 		if err := ReadRow(row, &kv); err != nil {
-			return Content{}, fmt.Errorf("it has a row %x that is no key: %w", name, err)
+			return Content{}, fmt.Errorf("its row %x is not a key: %w", name, err)
 		}
 		revision, deleted := RevisionOf(name), len(name) > 17
 		last = max(last, revision)

@@ -80,10 +80,10 @@ type filled struct {
 }
 
 // ErrFilled says that a volume was filled by the same restore, but not with the same.
-var ErrFilled = errors.New("with other data")
+var ErrFilled = errors.New("with different data")
 
 // ErrNoRoom says that a volume is too small for what it is to be filled with. Nobody else writes to it, so that another try would meet the same.
-var ErrNoRoom = errors.New("enlarge the volume")
+var ErrNoRoom = errors.New("expand the volume")
 
 // Source is what a volume is filled with.
 type Source struct {
@@ -128,7 +128,7 @@ func FillFrom(ctx context.Context, from Source, t Target) error {
 	case err == nil && reflect.DeepEqual(existing, want):
 		return nil
 	case err == nil:
-		return fmt.Errorf("the volume of %s was filled by the restore %s already, %w: %+v instead of %+v; roll that restore back, or begin another one",
+		return fmt.Errorf("the volume of %s was already restored by %s, %w: %+v instead of %+v; roll that restore back, or start another one",
 			t.Member, t.Restore, ErrFilled, existing, want)
 	case !errors.Is(err, fs.ErrNotExist):
 		return err
@@ -140,7 +140,7 @@ func FillFrom(ctx context.Context, from Source, t Target) error {
 		if errors.Is(err, syscall.ENOSPC) {
 			err = fmt.Errorf("%w; %w", err, ErrNoRoom)
 		}
-		return fmt.Errorf("filling the volume of %s by the restore %s: %w", t.Member, t.Restore, err)
+		return fmt.Errorf("restoring the volume of %s for restore %s: %w", t.Member, t.Restore, err)
 	}
 	return t.mark(want)
 }
@@ -148,7 +148,7 @@ func FillFrom(ctx context.Context, from Source, t Target) error {
 func (t Target) fill(ctx context.Context, from Source) error {
 	for _, p := range t.dataFolders() {
 		if exists(p.aside) {
-			return fmt.Errorf("%s is there, of a restore of that name that was confirmed; begin another one", p.aside)
+			return fmt.Errorf("%s exists from a confirmed restore with the same name; start another restore", p.aside)
 		}
 		if err := os.RemoveAll(filepath.Dir(p.staged)); err != nil {
 			return err
@@ -221,15 +221,15 @@ var restoreName = regexp.MustCompile(`^[A-Za-z0-9-]+$`)
 func (t Target) check() error {
 	switch {
 	case !restoreName.MatchString(t.Restore):
-		return fmt.Errorf("%q cannot name a restore; give the UID of its object", t.Restore)
+		return fmt.Errorf("%q is not a valid restore ID; use the UID of the EtcdRestore", t.Restore)
 	case len(t.InitialCluster[t.Member]) == 0:
-		return fmt.Errorf("the member %q has no peer URL in the initial cluster %v; give it one", t.Member, t.InitialCluster)
+		return fmt.Errorf("the member %q has no peer URL in the initial cluster %v", t.Member, t.InitialCluster)
 	case t.Token == "":
-		return errors.New("the initial cluster has no token; give one that is new")
+		return errors.New("the initial cluster has no token; use a new one")
 	case !filepath.IsAbs(t.Data) || t.WAL != "" && !filepath.IsAbs(t.WAL):
-		return fmt.Errorf("the data directory %q or the folder of the WAL %q is no absolute path; give one", t.Data, t.WAL)
+		return fmt.Errorf("the data directory %q or the WAL directory %q is not an absolute path", t.Data, t.WAL)
 	case t.WAL != "" && filepath.Dir(t.WAL) == filepath.Dir(t.Data):
-		return fmt.Errorf("the data directory %s and the folder of the WAL %s are in the same folder; leave the latter out, or give a mount of its own", t.Data, t.WAL)
+		return fmt.Errorf("the data directory %s and the WAL directory %s have the same parent; omit the WAL directory, or use a separate mount", t.Data, t.WAL)
 	}
 	return nil
 }
@@ -254,7 +254,7 @@ func (t Target) checkSpace(database int64) error {
 			return err
 		}
 		if free += t.leftovers(folder); free < needed {
-			return fmt.Errorf("the volume of %s has %d MiB free, and %d MiB are needed: %d MiB for the data, a tenth of that to grow, and %d MiB for the WAL; %w",
+			return fmt.Errorf("the volume of %s has %d MiB free, but needs %d MiB: %d MiB for the data, 10%% for growth, and %d MiB for the WAL; %w",
 				folder, free>>20, needed>>20, data>>20, margin>>20, ErrNoRoom)
 		}
 	}
@@ -298,7 +298,7 @@ func (t Target) marker() (filled, error) {
 	}
 	var there filled
 	if err := json.Unmarshal(content, &there); err != nil {
-		return filled{}, fmt.Errorf("%s is damaged: %w; roll the restore back, or begin another one", t.markerPath(), err)
+		return filled{}, fmt.Errorf("%s is corrupt: %w; roll the restore back, or start another one", t.markerPath(), err)
 	}
 	return there, nil
 }
@@ -331,7 +331,7 @@ func downloadDatabase(ctx context.Context, s objectstore.Store, m Manifest, iden
 func newFile(path string) (*os.File, error) {
 	file, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
 	if err != nil {
-		return nil, fmt.Errorf("the folder for restoring a backup: %w; give one without %s", err, filepath.Base(path))
+		return nil, fmt.Errorf("the directory for restoring a backup: %w; use one without %s", err, filepath.Base(path))
 	}
 	return file, nil
 }

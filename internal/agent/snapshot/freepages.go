@@ -16,7 +16,7 @@ import (
 // changes have to be committed: etcd then finds the free pages when it starts.
 func OpenSnapshot(path string) (*bbolt.DB, error) {
 	if err := claimPages(path); err != nil {
-		return nil, fmt.Errorf("%s is no database of etcd: %w", path, err)
+		return nil, fmt.Errorf("%s is not an etcd database: %w", path, err)
 	}
 	return OpenDatabase(path)
 }

@@ -19,11 +19,11 @@ func (t Target) removeLeftovers() error {
 		mount := filepath.Dir(p.live)
 		others, err := t.others(mount)
 		if err != nil {
-			return fmt.Errorf("looking for what earlier restores have left: %w", err)
+			return fmt.Errorf("finding leftovers of earlier restores: %w", err)
 		}
 		for _, other := range others {
 			if err := other.discard(); err != nil {
-				return fmt.Errorf("removing what the restore %s has left in %s: %w", other.Restore, mount, err)
+				return fmt.Errorf("removing the leftovers of restore %s in %s: %w", other.Restore, mount, err)
 			}
 		}
 	}

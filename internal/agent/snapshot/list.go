@@ -58,8 +58,8 @@ func isOfOne(err error) bool {
 func ParsePath(location string) (Cluster, string, error) {
 	elements := strings.Split(location, "/")
 	if len(elements) != 4 || slices.ContainsFunc(elements, func(e string) bool { return e == "" || e == "." || e == ".." }) {
-		return Cluster{}, "", fmt.Errorf("%q is not the path of a backup; give <namespace>/<cluster>/<uid>/<name>, "+
-			"where the UID is that of the EtcdCluster that the backup was made of", location)
+		return Cluster{}, "", fmt.Errorf("%q is not a backup path; use <namespace>/<cluster>/<uid>/<name>, "+
+			"with the UID of the EtcdCluster that was backed up", location)
 	}
 	return Cluster{Namespace: elements[0], Name: elements[1], UID: elements[2]}, elements[3], nil
 }
@@ -113,7 +113,7 @@ func unfinished(ctx context.Context, s objectstore.Store, prefix string, now tim
 func LastStored(ctx context.Context, s objectstore.Store, c Cluster, now time.Time) (time.Time, error) {
 	objects, err := s.List(ctx, c.Folder()+"/")
 	if err != nil {
-		return time.Time{}, fmt.Errorf("looking for what was stored last of the cluster %s/%s: %w", c.Namespace, c.Name, err)
+		return time.Time{}, fmt.Errorf("finding the latest object of cluster %s/%s: %w", c.Namespace, c.Name, err)
 	}
 	return lastStored(objects, now), nil
 }

@@ -161,7 +161,7 @@ func Delete(ctx context.Context, s objectstore.Store, c Cluster, name string) er
 }
 
 // ErrNoBackup says that there is no manifest, and so no backup.
-var ErrNoBackup = errors.New("without its manifest it is no backup: it was never finished, or it was deleted; choose another one")
+var ErrNoBackup = errors.New("it has no manifest, so the backup was never finished or was deleted; choose another one")
 
 // ErrUnusable says that a manifest is not one that this program can use.
 var ErrUnusable = errors.New("the backup cannot be used")
@@ -179,20 +179,20 @@ func Load(ctx context.Context, s objectstore.Store, c Cluster, name string) (Man
 	}
 	var m Manifest
 	if err := json.Unmarshal(content, &m); err != nil {
-		return Manifest{}, fmt.Errorf("%w: %q in %s is no manifest: %w; choose another backup", ErrUnusable, object, s, err)
+		return Manifest{}, fmt.Errorf("%w: %q in %s is not a manifest: %w; choose another backup", ErrUnusable, object, s, err)
 	}
 	problem := ""
 	switch {
 	case m.Format != Format:
-		problem = fmt.Sprintf("it has format %d, and this version of the operator reads %d; use the operator that made it, version %q, or a later one", m.Format, Format, m.Operator)
+		problem = fmt.Sprintf("it has format %d, but this operator reads format %d; use operator version %q or later", m.Format, Format, m.Operator)
 	case m.Name != name || m.Cluster.folder(name) != c.folder(name):
-		problem = fmt.Sprintf("it is that of %q: backups cannot be moved; choose it where it was made", m.Cluster.folder(m.Name))
+		problem = fmt.Sprintf("it belongs to %q: backups cannot be moved; use it at its original path", m.Cluster.folder(m.Name))
 	case path.Dir(m.Stored.Object) != c.folder(name) || !strings.HasPrefix(path.Base(m.Stored.Object), snapshotName):
 		problem = fmt.Sprintf("it refers to the object %q, which is not its own; choose another backup", m.Stored.Object)
 	case m.Stored.Compression != Zstd:
-		problem = fmt.Sprintf("its compression %q is unknown; use the operator that made it, version %q", m.Stored.Compression, m.Operator)
+		problem = fmt.Sprintf("its compression %q is unknown; use operator version %q", m.Stored.Compression, m.Operator)
 	case m.Stored.Encryption != "" && m.Stored.Encryption != Age:
-		problem = fmt.Sprintf("its encryption %q is unknown; use the operator that made it, version %q", m.Stored.Encryption, m.Operator)
+		problem = fmt.Sprintf("its encryption %q is unknown; use operator version %q", m.Stored.Encryption, m.Operator)
 	case m.State.Revision < 1 || m.State.LastRevision < m.State.Revision || m.Snapshot.Size < 1 || m.Stored.Size < 1:
 		problem = "it lacks a revision or a size; choose another backup"
 	}
@@ -208,7 +208,7 @@ func (m Manifest) CheckVersion(version string) error {
 	if made, runs := minorNumber(m.Member.Version), minorNumber(version); runs < 6 || made <= runs {
 		return nil
 	}
-	return &DiffersError{fmt.Errorf("the backup %q was made of etcd %s, with whose data etcd %s does not start", m.Name, m.Member.Version, version)}
+	return &DiffersError{fmt.Errorf("the backup %q was taken from etcd %s, whose data etcd %s cannot open", m.Name, m.Member.Version, version)}
 }
 
 // minorNumber is 5 of 3.5.21, and 0 of what is no version.

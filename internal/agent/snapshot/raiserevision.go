@@ -68,7 +68,7 @@ func (t Target) EarlierRevision(mark uint64) (revision int64, frozen bool, err e
 	// A damaged database must not stop the restore that is to replace it.
 	defer func() {
 		if panicked := recover(); panicked != nil {
-			revision, frozen, err = 0, false, fmt.Errorf("the database of %s is damaged: %v", t.Member, panicked)
+			revision, frozen, err = 0, false, fmt.Errorf("the database of %s is corrupt: %v", t.Member, panicked)
 		}
 	}()
 	path := databaseOf(t.Data)
@@ -96,7 +96,7 @@ func (t Target) EarlierRevision(mark uint64) (revision int64, frozen bool, err e
 		return alarms.ForEach(func(name, _ []byte) error {
 			var alarm etcdserverpb.AlarmMember
 			if err := proto.Unmarshal(name, &alarm); err != nil {
-				return fmt.Errorf("the database %s has an alarm %x that is none: %w", path, name, err)
+				return fmt.Errorf("the database %s has an invalid alarm %x: %w", path, name, err)
 			}
 			frozen = frozen || alarm.MemberID == mark && alarm.Alarm == etcdserverpb.AlarmType_CORRUPT
 			return nil
@@ -110,7 +110,7 @@ func (t Target) EarlierRevision(mark uint64) (revision int64, frozen bool, err e
 func LastRevision(tx *bbolt.Tx) (int64, error) {
 	keys := tx.Bucket(KeyBucket)
 	if keys == nil {
-		return 0, fmt.Errorf("it is no database of etcd: it has no bucket %q", KeyBucket)
+		return 0, fmt.Errorf("it is not an etcd database: it has no bucket %q", KeyBucket)
 	}
 	last, _ := keys.Cursor().Last()
 	revision := RevisionOf(last)

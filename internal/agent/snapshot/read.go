@@ -44,7 +44,7 @@ func HasIdentity(text string) bool {
 // is written is good only if there is no error. Identities are private keys of age, one a line; they are needed for encrypted backups only.
 func Read(ctx context.Context, s objectstore.Store, m Manifest, identities string, to io.Writer) error {
 	refused := func(err error, advice string) error {
-		return &DiffersError{fmt.Errorf("the object %q in %s is not that of the backup %q: %w; %s", m.Stored.Object, s, m.Name, err, advice)}
+		return &DiffersError{fmt.Errorf("the object %q in %s does not match the backup %q: %w; %s", m.Stored.Object, s, m.Name, err, advice)}
 	}
 	const another = "choose another backup"
 	download := &download{ctx: ctx, store: s, object: m.Stored.Object}
@@ -53,13 +53,13 @@ func Read(ctx context.Context, s objectstore.Store, m Manifest, identities strin
 	if m.Stored.Encryption != "" {
 		keys, err := age.ParseIdentities(strings.NewReader(identities))
 		if err != nil {
-			return fmt.Errorf("%w: the backup %q is encrypted for %s, and what was given to decrypt it is no private key of age: %w; give one that begins with AGE-SECRET-KEY-",
+			return fmt.Errorf("%w: the backup %q is encrypted for %s, and the provided key is not an age private key: %w; provide a key that starts with AGE-SECRET-KEY-",
 				ErrIdentity, m.Name, strings.Join(m.Stored.Recipients, ", "), err)
 		}
 		plain, err = age.Decrypt(download, keys...)
 		var nobody *age.NoIdentityMatchError
 		if errors.As(err, &nobody) {
-			return fmt.Errorf("%w: the backup %q is encrypted for %s, of none of which the private key was given; give one of them", ErrIdentity, m.Name, strings.Join(m.Stored.Recipients, ", "))
+			return fmt.Errorf("%w: the backup %q is encrypted for %s, and no matching private key was provided", ErrIdentity, m.Name, strings.Join(m.Stored.Recipients, ", "))
 		}
 		if err != nil {
 			return download.firstError(refused(err, another))
@@ -87,7 +87,7 @@ func Read(ctx context.Context, s objectstore.Store, m Manifest, identities strin
 		return download.firstError(refused(err, another))
 	}
 	if download.offset != m.Stored.Size {
-		return refused(fmt.Errorf("it has %d bytes, the manifest says %d", download.offset, m.Stored.Size), another)
+		return refused(fmt.Errorf("it has %d bytes instead of the %d in the manifest", download.offset, m.Stored.Size), another)
 	}
 	// With this sum the whole is right, so that what is stored need not be hashed as well.
 	if err := snapshot.finish().differs(m.Snapshot.Size, m.Snapshot.SHA256); err != nil {
@@ -107,7 +107,7 @@ func Check(ctx context.Context, s objectstore.Store, m Manifest) error {
 		return err
 	}
 	if err := stored.differs(m.Stored.Size, m.Stored.SHA256); err != nil {
-		return &DiffersError{fmt.Errorf("the object %q in %s is not that of the backup %q: %w", m.Stored.Object, s, m.Name, err)}
+		return &DiffersError{fmt.Errorf("the object %q in %s does not match the backup %q: %w", m.Stored.Object, s, m.Name, err)}
 	}
 	return nil
 }

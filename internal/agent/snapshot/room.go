@@ -22,7 +22,7 @@ func checkNode(folder, what string, data int64) error {
 		return err
 	}
 	if needed := data + margin; free < needed {
-		return fmt.Errorf("the disk of the node has %d MiB free, and %s needs %d MiB: make room there, or choose another node by nodeSelector of the agent",
+		return fmt.Errorf("the node's disk has %d MiB free, but %s needs %d MiB: free up space, or choose another node with the agent's nodeSelector",
 			free>>20, what, needed>>20)
 	}
 	return nil
@@ -39,7 +39,7 @@ func CheckTarget(m Manifest, t Target, free int64) error {
 	}
 	data := m.Snapshot.Size + t.Added
 	if needed := data + data/growth + margin; free > 0 && free < needed {
-		return fmt.Errorf("the volume has at most %d MiB free, and %d MiB are needed: %d MiB for the data, a tenth of that to grow, and %d MiB for the WAL; %w",
+		return fmt.Errorf("the volume has at most %d MiB free, but needs %d MiB: %d MiB for the data, 10%% for growth, and %d MiB for the WAL; %w",
 			free>>20, needed>>20, data>>20, margin>>20, ErrNoRoom)
 	}
 	return nil

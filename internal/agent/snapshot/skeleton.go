@@ -65,7 +65,7 @@ func (r restoration) strip(database, skeleton string) (revision int64, err error
 	err = changeWith(database, skeleton, OpenDatabase, func(from, to *bbolt.Tx) error {
 		for _, name := range [][]byte{KeyBucket, LeaseBucket} {
 			if from.Bucket(name) == nil {
-				return fmt.Errorf("%s is no database of etcd: it has no bucket %q", database, name)
+				return fmt.Errorf("%s is not an etcd database: it has no bucket %q", database, name)
 			}
 			if _, err := to.CreateBucket(name); err != nil {
 				return err
@@ -128,7 +128,7 @@ func replaceSmall(from, to *bbolt.Tx) error {
 func changeWith(from, to string, open func(string) (*bbolt.DB, error), change func(from, to *bbolt.Tx) error) (err error) {
 	source, err := bbolt.Open(from, 0o600, &bbolt.Options{ReadOnly: true, Timeout: time.Second})
 	if err != nil {
-		return fmt.Errorf("%s is no database of etcd: %w", from, err)
+		return fmt.Errorf("%s is not an etcd database: %w", from, err)
 	}
 	defer func() { _ = source.Close() }()
 	target, err := open(to)

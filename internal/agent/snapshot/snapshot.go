@@ -80,7 +80,7 @@ const blobField = 3
 func (pieceCodec) Unmarshal(data mem.BufferSlice, to any) error {
 	p, ok := to.(*snapshotPiece)
 	if !ok {
-		return fmt.Errorf("%T is no piece of a snapshot", to)
+		return fmt.Errorf("%T is not a snapshot chunk", to)
 	}
 	p.message.Reset(data)
 	p.left = 0
@@ -98,7 +98,7 @@ func (pieceCodec) Unmarshal(data mem.BufferSlice, to any) error {
 		switch {
 		case kind == protowire.VarintType:
 		case kind != protowire.BytesType || size < 0 || size > p.message.Remaining():
-			return fmt.Errorf("the member has sent a message that is no piece of a snapshot: its field %d cannot be read", field)
+			return fmt.Errorf("the member sent an invalid snapshot chunk: its field %d cannot be read", field)
 		case field == blobField:
 			p.left = size
 			return nil // What follows is the version, of each piece the same.

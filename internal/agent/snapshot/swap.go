@@ -56,17 +56,17 @@ func Swap(ctx context.Context, t Target) error {
 		return err
 	}
 	if _, err := t.marker(); err != nil {
-		return fmt.Errorf("the volume of %s is not filled by the restore %s: %w; fill it first", t.Member, t.Restore, err)
+		return fmt.Errorf("the volume of %s has not been restored by %s: %w", t.Member, t.Restore, err)
 	}
 	var moves [][2]string
 	for _, p := range t.dataFolders() {
 		switch there, prepared, aside := exists(p.live), exists(p.staged), exists(p.aside); {
 		case !prepared && !there:
-			return fmt.Errorf("neither %s nor %s is there, and one has to be; roll the restore back", p.staged, p.live)
+			return fmt.Errorf("neither %s nor %s exists; roll the restore back", p.staged, p.live)
 		case !prepared:
 			continue // It was put in place already.
 		case there && aside:
-			return fmt.Errorf("%s was moved to %s already, and is there again: something was started during the restore; see which one is to be kept, and remove the other",
+			return fmt.Errorf("%s was moved to %s but exists again, so a process was started during the restore; keep one of them and remove the other",
 				p.live, p.aside)
 		case there:
 			moves = append(moves, [2]string{p.live, p.aside})
@@ -92,9 +92,9 @@ func RollBack(ctx context.Context, t Target) error {
 		there, prepared, aside := exists(p.live), exists(p.staged), exists(p.aside)
 		switch {
 		case aside && !marked:
-			return fmt.Errorf("the restore %s of %s was confirmed, and %s may be deleted in part; it cannot be rolled back", t.Restore, t.Member, p.aside)
+			return fmt.Errorf("the restore %s of %s was confirmed, and %s may be partly deleted, so it cannot be rolled back", t.Restore, t.Member, p.aside)
 		case aside && there && prepared:
-			return fmt.Errorf("%s was moved to %s already, and is there again: something was started during the restore; see which one is to be kept, and remove the other",
+			return fmt.Errorf("%s was moved to %s but exists again, so a process was started during the restore; keep one of them and remove the other",
 				p.live, p.aside)
 		case marked && there && !prepared:
 			moves = append(moves, [2]string{p.live, p.staged})
@@ -116,7 +116,7 @@ func Confirm(t Target) error {
 	}
 	for _, p := range t.dataFolders() {
 		if exists(p.staged) {
-			return fmt.Errorf("%s is not in its place yet; put it there first, or roll the restore %s back", p.staged, t.Restore)
+			return fmt.Errorf("%s has not been moved into place yet; do that first, or roll the restore %s back", p.staged, t.Restore)
 		}
 	}
 	return t.forget()

@@ -52,14 +52,14 @@ func (r Request) limit() time.Duration {
 }
 
 // ErrBegun says that a backup failed after it was begun to write it, so that the store may have a part of it.
-var ErrBegun = errors.New("it is not whole")
+var ErrBegun = errors.New("it is incomplete")
 
 // Take makes a backup, or returns the one of that name of the cluster that there is. Memory does not grow with the size of the
 // database. An error leaves no backup; with [ErrBegun], a whole object may be left behind that no manifest refers to.
 func Take(ctx context.Context, s objectstore.Store, r Request) (Manifest, error) {
 	m := Manifest{Format: Format, Name: r.Name, Begun: time.Now().UTC(), Operator: r.Operator, Cluster: r.Cluster, Member: Member{Name: r.Member}, Spec: r.Spec}
 	// Whatever goes wrong, the stream of the member ends.
-	ctx, cancel := context.WithTimeoutCause(ctx, r.limit(), fmt.Errorf("%w: %s are over", errLate, r.limit()))
+	ctx, cancel := context.WithTimeoutCause(ctx, r.limit(), fmt.Errorf("%w: the limit is %s", errLate, r.limit()))
 	defer cancel()
 	failed := func(err error) (Manifest, error) {
 		if late := context.Cause(ctx); errors.Is(late, errLate) {
@@ -112,7 +112,7 @@ type begun struct{ error }
 func (e begun) Unwrap() []error { return []error{e.error, ErrBegun} }
 
 // errLate says that a backup was given up.
-var errLate = errors.New("it takes too long; a faster store, or agents with more CPU, may help")
+var errLate = errors.New("it timed out; use a faster store, or give the agents more CPU")
 
 // state asks the member about the revision that it had before the snapshot was opened. Its answer is valid although the
 // member has gone on: a revision never changes. It has compacted at least as much as the snapshot.
@@ -121,16 +121,16 @@ func state(ctx context.Context, r Request, before *clientv3.StatusResponse) (Sta
 	// This comes first: the member may hash its data for seconds, and the revision may be compacted by then.
 	keys, err := r.Client.Get(ctx, "\x00", clientv3.WithFromKey(), clientv3.WithCountOnly(), clientv3.WithSerializable(), clientv3.WithRev(revision))
 	if err != nil {
-		return State{}, fmt.Errorf("its number of keys at revision %d: %w; if that was compacted in this moment, make another backup", revision, err)
+		return State{}, fmt.Errorf("counting its keys at revision %d: %w; if that revision was just compacted, take another backup", revision, err)
 	}
 	hash := &clientv3.HashKVResponse{Header: keys.Header}
 	if before.DbSizeInUse <= task.MostHashed {
 		if hash, err = hashAt(ctx, r, revision); err != nil {
-			return State{}, fmt.Errorf("its hash at revision %d: %w; if that was compacted in this moment, make another backup", revision, err)
+			return State{}, fmt.Errorf("hashing it at revision %d: %w; if that revision was just compacted, take another backup", revision, err)
 		}
 	}
 	if hash.Header.MemberId != before.Header.MemberId || keys.Header.MemberId != before.Header.MemberId {
-		return State{}, fmt.Errorf("several members answer at %s; give the endpoint of one", r.Endpoint)
+		return State{}, fmt.Errorf("several members respond at %s; use the endpoint of one member", r.Endpoint)
 	}
 	return State{
 		Revision: revision, LastRevision: keys.Header.Revision, Hash: hash.Hash, CompactRevision: hash.CompactRevision, Keys: keys.Count,
@@ -219,7 +219,7 @@ func ParseRecipients(keys []string) ([]age.Recipient, error) {
 	for _, key := range keys {
 		recipient, err := age.ParseX25519Recipient(key)
 		if err != nil {
-			return nil, fmt.Errorf("the recipient %q is no public key of age; give one that begins with age1, as age-keygen prints it", key)
+			return nil, fmt.Errorf("the recipient %q is not an age public key; use a key that starts with age1, as age-keygen prints it", key)
 		}
 		all = append(all, recipient)
 	}

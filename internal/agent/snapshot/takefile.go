@@ -172,7 +172,7 @@ func unzip(from *bufio.Reader) (io.Reader, error) {
 	number := func(at int) int { return int(binary.LittleEndian.Uint16(header[at:])) }
 	const encrypted, deflated = 1, 8
 	if number(6)&encrypted != 0 || number(8) != deflated {
-		return nil, errors.New("it is a zip archive whose first file is encrypted, a folder, or packed in an unusual way: unpack it, or compress the snapshot by gzip")
+		return nil, errors.New("it is a zip archive whose first entry is encrypted, a directory, or compressed with an unsupported method: unpack it, or compress the snapshot with gzip")
 	}
 	_, err := from.Discard(number(26) + number(28))
 	return flate.NewReader(from), err
@@ -182,7 +182,7 @@ func unzip(from *bufio.Reader) (io.Reader, error) {
 func checkDatabase(file, version string, whole bool) error {
 	db, err := bbolt.Open(file, 0o600, &bbolt.Options{ReadOnly: true, Timeout: time.Second})
 	if err != nil {
-		return fmt.Errorf("%w: it is no snapshot of etcd: %w", ErrFile, err)
+		return fmt.Errorf("%w: it is not an etcd snapshot: %w", ErrFile, err)
 	}
 	defer func() { _ = db.Close() }()
 	there, err := os.Stat(file)
@@ -192,7 +192,7 @@ func checkDatabase(file, version string, whole bool) error {
 	return db.View(func(tx *bbolt.Tx) error {
 		if there.Size() < tx.Size() {
 			// To read what is not there would end the agent.
-			return fmt.Errorf("%w: it is cut off: its database has %d bytes, and there are %d", ErrFile, tx.Size(), there.Size())
+			return fmt.Errorf("%w: it is truncated: its database has %d bytes, but the file has %d", ErrFile, tx.Size(), there.Size())
 		}
 		if !whole {
 			ReadAround(db)
@@ -201,16 +201,16 @@ func checkDatabase(file, version string, whole bool) error {
 				damaged = cmp.Or(damaged, damage)
 			}
 			if damaged != nil {
-				return fmt.Errorf("%w: its database is damaged: %w", ErrFile, damaged)
+				return fmt.Errorf("%w: its database is corrupt: %w", ErrFile, damaged)
 			}
 		}
 		cluster := tx.Bucket([]byte("cluster"))
 		if cluster == nil || tx.Bucket(KeyBucket) == nil {
-			return fmt.Errorf("%w: it is no snapshot of etcd", ErrFile)
+			return fmt.Errorf("%w: it is not an etcd snapshot", ErrFile)
 		}
 		// The version of the whole cluster, as 3.5.0: its minor.
 		if ran := string(cluster.Get([]byte("clusterVersion"))); ran != "" && minorOf(ran) != minorOf(version) {
-			return fmt.Errorf("%w: it was made of etcd %s, not of %s: make another EtcdBackup with the right spec.snapshot.version", ErrFile, minorOf(ran), version)
+			return fmt.Errorf("%w: it was taken from etcd %s instead of %s: create another EtcdBackup with the correct spec.snapshot.version", ErrFile, minorOf(ran), version)
 		}
 		return nil
 	})

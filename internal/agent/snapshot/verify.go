@@ -73,7 +73,7 @@ func Verify(ctx context.Context, s objectstore.Store, m Manifest, identities str
 	defer end()
 	v, err := compare(running, m, client, limit)
 	if err != nil {
-		return Verified{}, fmt.Errorf("the backup %q, restored: %w", m.Name, cmp.Or(context.Cause(running), err))
+		return Verified{}, fmt.Errorf("verifying the backup %q: %w", m.Name, cmp.Or(context.Cause(running), err))
 	}
 	v.Took = time.Since(began)
 	return v, nil
@@ -81,7 +81,7 @@ func Verify(ctx context.Context, s objectstore.Store, m Manifest, identities str
 
 // restore makes a data directory of a backup, that lets everybody in.
 func restore(ctx context.Context, s objectstore.Store, m Manifest, identities string, scratch Scratch, data, peer string) error {
-	if err := checkNode(scratch.Folder, fmt.Sprintf("a trial of the backup %q", m.Name), m.Snapshot.Size); err != nil {
+	if err := checkNode(scratch.Folder, fmt.Sprintf("verifying the backup %q", m.Name), m.Snapshot.Size); err != nil {
 		return err
 	}
 	database := filepath.Join(scratch.Folder, "database")
@@ -133,7 +133,7 @@ func start(ctx context.Context, program, data, client, peer string, limit time.D
 			return nil, nil, context.Cause(running)
 		case <-late.C:
 			end()
-			return nil, nil, fmt.Errorf("etcd does not listen within %s when it is started on the restored backup: %s", limit, lastLine(said.Bytes()))
+			return nil, nil, fmt.Errorf("etcd did not start listening within %s on the restored backup: %s", limit, lastLine(said.Bytes()))
 		case <-look.C:
 			connection, err := (&net.Dialer{}).DialContext(ctx, "tcp", strings.TrimPrefix(client, "http://"))
 			if err == nil {
@@ -147,9 +147,9 @@ func start(ctx context.Context, program, data, client, peer string, limit time.D
 // whyEnded says why an etcd has ended that was to run. If Linux has too little memory for a pod, it kills what takes most, without a word.
 func whyEnded(process *os.ProcessState, said []byte) error {
 	if status, ok := process.Sys().(syscall.WaitStatus); ok && status.Signaled() && status.Signal() == syscall.SIGKILL {
-		return errors.New("its etcd was killed, probably since there was too little memory: it needs 512 bytes for each key, and 64 MiB; raise agent.resources")
+		return errors.New("its etcd was killed, probably for lack of memory: it needs 64 MiB plus 512 bytes for each key; increase agent.resources")
 	}
-	return fmt.Errorf("etcd ends when it is started on the restored backup: %s", lastLine(said))
+	return fmt.Errorf("etcd exited when started on the restored backup: %s", lastLine(said))
 }
 
 // compare asks the restored etcd for what the member was asked for.
@@ -170,7 +170,7 @@ func compare(ctx context.Context, m Manifest, endpoint string, limit time.Durati
 		return Verified{}, fmt.Errorf("its keys cannot be counted: %w", err)
 	}
 	if r := now.Header.Revision; r < state.Revision || r > state.LastRevision {
-		return Verified{}, differs("its revision is %d, and not %d to %d as the cluster's was", r, state.Revision, state.LastRevision)
+		return Verified{}, differs("its revision is %d, but the cluster's was %d to %d", r, state.Revision, state.LastRevision)
 	}
 	keys, err := client.Get(ctx, "\x00", clientv3.WithFromKey(), clientv3.WithCountOnly(), clientv3.WithRev(state.Revision))
 	if err != nil {

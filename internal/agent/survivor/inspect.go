@@ -95,7 +95,7 @@ func Inspect(data, wal string) (State, error) {
 		next = log.beyond[0].Index
 	}
 	if content.damage == "" && next > content.applied.Index+1 {
-		content.damage = fmt.Sprintf("%s ends with entry %d, and the log goes on with %d", database, content.applied.Index, next)
+		content.damage = fmt.Sprintf("%s ends at entry %d, but the WAL continues at %d", database, content.applied.Index, next)
 	}
 	last := log.last
 	if last.Index < content.applied.Index {
@@ -123,7 +123,7 @@ type contentOf struct {
 func readDatabase(path string) (content contentOf, err error) {
 	info, err := os.Stat(path)
 	if errors.Is(err, fs.ErrNotExist) {
-		return contentOf{damage: path + " is not there"}, nil
+		return contentOf{damage: path + " does not exist"}, nil
 	}
 	if err != nil {
 		return contentOf{}, err
@@ -159,7 +159,7 @@ func readDatabase(path string) (content contentOf, err error) {
 		return tx.ForEach(checkRows)
 	})
 	if err != nil {
-		content.damage = fmt.Sprintf("%s is damaged: %v", path, err)
+		content.damage = fmt.Sprintf("%s is corrupt: %v", path, err)
 	}
 	return content, nil
 }
@@ -188,7 +188,7 @@ func (c *contentOf) read(tx *bbolt.Tx) (err error) {
 			IsLearner            bool
 		}
 		if err := json.Unmarshal(row, &m); err != nil {
-			return fmt.Errorf("a member is no JSON: %w", err)
+			return fmt.Errorf("a member record is not valid JSON: %w", err)
 		}
 		c.members = append(c.members, Member{ID: hexID(m.ID), Name: m.Name, PeerURLs: m.PeerURLs, ClientURLs: m.ClientURLs, Learner: m.IsLearner})
 		return nil
@@ -208,10 +208,10 @@ func checkRows(name []byte, bucket *bbolt.Bucket) error {
 			continue
 		}
 		if len(row) < 17 {
-			return fmt.Errorf("the row %x is no revision", row)
+			return fmt.Errorf("the row %x is not a revision", row)
 		}
 		if err := parse(value, func(protowire.Number, uint64, []byte) {}); err != nil {
-			return fmt.Errorf("the row %x is no key: %w", row, err)
+			return fmt.Errorf("the row %x is not a key: %w", row, err)
 		}
 	}
 	return nil

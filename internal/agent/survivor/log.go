@@ -28,7 +28,7 @@ const sector = 512
 
 var (
 	castagnoli = crc32.MakeTable(crc32.Castagnoli)
-	errTorn    = errors.New("the last record was not written in full")
+	errTorn    = errors.New("the last record is incomplete")
 )
 
 // position is that of an entry in a raft log.
@@ -71,7 +71,7 @@ func readLog(folder string, after uint64) (*raftLog, error) {
 		return nil, err
 	}
 	if len(files) == 0 {
-		return &raftLog{damage: fmt.Sprintf("there is no log of etcd in %s", folder)}, nil
+		return &raftLog{damage: fmt.Sprintf("there is no WAL in %s", folder)}, nil
 	}
 	slices.Sort(files)
 	log := &raftLog{}
@@ -79,7 +79,7 @@ func readLog(folder string, after uint64) (*raftLog, error) {
 	for n, path := range files {
 		var number, first uint64
 		if _, err := fmt.Sscanf(filepath.Base(path), "%016x-%016x.wal", &number, &first); err != nil {
-			return nil, fmt.Errorf("%s is not called as etcd calls files of its log: %w", path, err)
+			return nil, fmt.Errorf("%s is not a valid WAL file name: %w", path, err)
 		}
 		switch {
 		case n == 0 && first > 0:
@@ -97,7 +97,7 @@ func readLog(folder string, after uint64) (*raftLog, error) {
 			log.torn = true
 			return log, nil
 		case errors.Is(err, errTorn) || errors.As(err, &broken):
-			log.damage = fmt.Sprintf("%s is damaged at byte %d: %v", path, log.end.offset, err)
+			log.damage = fmt.Sprintf("%s is corrupt at byte %d: %v", path, log.end.offset, err)
 			return log, nil
 		case err != nil:
 			return nil, err
@@ -168,7 +168,7 @@ func (l *raftLog) next(from io.Reader, size int64) (kind uint64, data []byte, le
 	if err == nil && kind == crcRecord {
 		// A file begins with the checksum of those before.
 		if l.end.crc != 0 && l.end.crc != sum {
-			return 0, nil, 0, damaged("it does not continue the file before")
+			return 0, nil, 0, damaged("it does not continue the previous file")
 		}
 		l.end.crc = sum
 		return kind, nil, length, nil
@@ -200,7 +200,7 @@ func isTorn(content []byte, offset int64) bool {
 func (l *raftLog) add(kind uint64, data []byte, after uint64) error {
 	numbers, values, err := fieldsOf(data)
 	if err != nil {
-		return damaged("a record is none of etcd's: %w", err)
+		return damaged("a record is invalid: %w", err)
 	}
 	switch kind {
 	case metadataRecord:

@@ -63,7 +63,7 @@ func (s Settings) replay(ctx context.Context, database string, changes [][]byte)
 	// Etcd writes what it has applied after a tenth of a second. Killed before, it goes on from there.
 	for wait := 200 * time.Millisecond; ; wait *= 2 {
 		if err := s.apply(ctx, folder, last, wait); err != nil {
-			return fmt.Errorf("etcd cannot apply the log of %s: %w", s.Member, err)
+			return fmt.Errorf("etcd cannot apply the WAL of %s: %w", s.Member, err)
 		}
 		content, err := readDatabase(made)
 		if err != nil {
@@ -76,7 +76,7 @@ func (s Settings) replay(ctx context.Context, database string, changes [][]byte)
 		case index == last:
 			return errors.Join(os.Rename(made, database), os.RemoveAll(folder))
 		case index > last || wait > time.Minute:
-			return fmt.Errorf("etcd has applied the log of %s to entry %d of %d; try again", s.Member, index, last)
+			return fmt.Errorf("etcd applied the WAL of %s only to entry %d of %d; retry", s.Member, index, last)
 		}
 	}
 }
@@ -131,7 +131,7 @@ func (s Settings) apply(ctx context.Context, folder string, last uint64, wait ti
 	for {
 		select {
 		case <-ended:
-			return errors.Join(ctx.Err(), fmt.Errorf("it ended: %s", lastLine(said.Bytes())))
+			return errors.Join(ctx.Err(), fmt.Errorf("it exited: %s", lastLine(said.Bytes())))
 		case <-look.C:
 			if appliedBy(ctx, metrics) < last {
 				continue

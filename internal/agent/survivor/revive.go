@@ -43,10 +43,10 @@ const reportName = "revived.json"
 // the restore is confirmed or rolled back. It can be repeated after an error, and after it was killed.
 func Revive(ctx context.Context, s Settings) (Revived, error) {
 	if len(s.InitialCluster) != 1 {
-		return Revived{}, fmt.Errorf("the new cluster is to have %d members; give the survivor alone, and add the others later", len(s.InitialCluster))
+		return Revived{}, fmt.Errorf("the new cluster has %d members; specify only the survivor, and add the others later", len(s.InitialCluster))
 	}
 	if s.BumpRevision == 0 && s.RaiseTo == 0 {
-		return Revived{}, errors.New("the revision is not to be raised, and clients may have seen later ones than the survivor has; say by how much")
+		return Revived{}, errors.New("no revision bump is set, but clients may have seen later revisions than the survivor has; set one")
 	}
 	data, wal := s.Earlier()
 	state, err := Inspect(data, wal)
@@ -54,7 +54,7 @@ func Revive(ctx context.Context, s Settings) (Revived, error) {
 		err = s.refuse(state)
 	}
 	if err != nil {
-		return Revived{}, fmt.Errorf("%s cannot be revived: %w", s.Member, err)
+		return Revived{}, fmt.Errorf("cannot recover from %s: %w", s.Member, err)
 	}
 	if err := s.fill(ctx, state); err != nil {
 		return Revived{}, err
@@ -65,7 +65,7 @@ func Revive(ctx context.Context, s Settings) (Revived, error) {
 	}
 	var r Revived
 	if err := json.Unmarshal(report, &r); err != nil {
-		return Revived{}, fmt.Errorf("%s in %s is damaged: %w; roll the restore back", reportName, s.Staging(), err)
+		return Revived{}, fmt.Errorf("%s in %s is corrupt: %w; roll the restore back", reportName, s.Staging(), err)
 	}
 	return r, snapshot.Swap(ctx, s.Target)
 }
@@ -74,7 +74,7 @@ func Revive(ctx context.Context, s Settings) (Revived, error) {
 func (s Settings) refuse(state State) error {
 	switch {
 	case state.ClusterID == s.EtcdID():
-		return fmt.Errorf("it is a member of the new cluster %s already, and that was confirmed", state.ClusterID)
+		return fmt.Errorf("it is already a confirmed member of the new cluster %s", state.ClusterID)
 	case state.DatabaseDamage != "":
 		return fmt.Errorf("%s; choose another survivor, or restore a backup", state.DatabaseDamage)
 	case state.LogDamage != "" && !s.AcceptLoss:

@@ -25,7 +25,7 @@ func WriteAuthSecret(ctx context.Context, w *kube.Writer, c resources.Cluster, s
 	case !problem.IsZero():
 		return &kube.StaleError{What: problem.Message}
 	case !AuthSecretDue(c, before):
-		return &kube.StaleError{What: "Secret " + step.Name + " is as it should be by now"}
+		return &kube.StaleError{What: "Secret " + step.Name + " is already up to date"}
 	}
 	password := Password(before)
 	if password == "" {

@@ -208,7 +208,7 @@ func (r *Reader) readUserPassword(ctx context.Context, c resources.Cluster, a *S
 
 // passwordMissing says that a Secret has no password for a user.
 func passwordMissing(user string, from v1alpha1.AuthPasswordSecret, secret *corev1.Secret) state.Problem {
-	text := fmt.Sprintf("has no password of 1 to %d bytes under the key %s", longestPassword, from.Key)
+	text := fmt.Sprintf("has no password of 1 to %d bytes in the key %s", longestPassword, from.Key)
 	switch {
 	case secret == nil:
 		text = "does not exist"
@@ -228,7 +228,7 @@ func ReadAuthSecret(ctx context.Context, live client.Reader, c resources.Cluster
 	case !exists:
 		return nil, state.Problem{}, err
 	case c.IsOfEarlier(secret):
-		return nil, state.Problem{Reason: state.ReasonCleaningUp, Message: fmt.Sprintf("waiting until Secret %s of an earlier cluster of this name is deleted", name)}, nil
+		return nil, state.Problem{Reason: state.ReasonCleaningUp, Message: fmt.Sprintf("waiting for Secret %s of an earlier cluster with this name to be deleted", name)}, nil
 	case owner != nil && owner.UID != c.UID, owner == nil && secret.Labels[resources.LabelCluster] != c.Name:
 		return nil, state.Problem{Reason: state.ReasonNameTaken, Message: fmt.Sprintf("Secret %s exists but does not belong to this cluster; delete or rename it", name)}, nil
 	}

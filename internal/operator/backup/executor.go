@@ -30,7 +30,7 @@ func (w *Executor) Do(ctx context.Context, o Observed, actions []backupplan.Acti
 		case backupplan.AbandonAgent:
 			return jobs.Abandon(ctx, w.Writer, o.Object.Namespace, backupplan.JobName(o.Object.Name, step.Kind), o.Jobs[step.Kind])
 		}
-		return fmt.Errorf("no way is known to carry out %T", action)
+		return fmt.Errorf("unknown action %T", action)
 	})
 }
 
@@ -41,7 +41,7 @@ func (w *Executor) startBackupAgent(ctx context.Context, o Observed, kind backup
 		return err
 	}
 	if live.UID != o.Object.UID || (live.DeletionTimestamp != nil) != (kind == backupplan.Delete) {
-		return &kube.StaleError{What: fmt.Sprintf("EtcdBackup %s is gone, or is being deleted", o.Object.Name)}
+		return &kube.StaleError{What: fmt.Sprintf("EtcdBackup %s is deleted or terminating", o.Object.Name)}
 	}
 	return jobs.Start(ctx, w.Writer, o.Object.Agent(kind))
 }

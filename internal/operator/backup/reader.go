@@ -96,7 +96,7 @@ func (r *Reader) Observe(ctx context.Context, backup *v1alpha1.EtcdBackup) (Obse
 		observed.StoreProblem = catalog.StoreProblem(ctx, r.Reader, built, keys)
 	}
 	if r.Agents.Image == "" {
-		observed.StoreProblem = state.Problem{Reason: catalog.ReasonNoAgents, Message: "the operator does not know the image of its agents: start it with --agent-image"}
+		observed.StoreProblem = state.Problem{Reason: catalog.ReasonNoAgents, Message: "the agent image is not configured: start the operator with --agent-image"}
 	}
 	if backup.Spec.Snapshot != nil {
 		observed.File = backup.Spec.Snapshot.File
@@ -217,11 +217,11 @@ func doubt(backup *v1alpha1.EtcdBackup, c resources.Cluster) string {
 		if wrong.Member != made.Member || wrong.Since != nil && made.CompletedAt.Before(wrong.Since) {
 			continue
 		}
-		since := "nobody knows since when"
+		since := "at an unknown time"
 		if wrong.Since != nil {
-			since = "that may have been so since " + wrong.Since.UTC().Format(time.RFC3339)
+			since = "possibly as early as " + wrong.Since.UTC().Format(time.RFC3339)
 		}
-		return fmt.Sprintf("it was taken from member %s, whose data was found to be wrong later, and %s: rather restore a backup from another member, or an earlier one", wrong.Member, since)
+		return fmt.Sprintf("it was taken from member %s, whose data was later found to have diverged %s. Prefer an earlier backup, or one from another member", wrong.Member, since)
 	}
 	return ""
 }

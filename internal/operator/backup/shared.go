@@ -24,21 +24,21 @@ func (r *Reader) sharedBackup(ctx context.Context, built *catalog.Backup) (state
 		return state.Problem{}, nil
 	}
 	problem := func(format string, values ...any) (state.Problem, error) {
-		return state.Problem{Reason: backupplan.ReasonNotShared, Message: fmt.Sprintf("EtcdBackup %s/%s, which spec.from names, ", from.Namespace, from.Name) + fmt.Sprintf(format, values...)}, nil
+		return state.Problem{Reason: backupplan.ReasonNotShared, Message: fmt.Sprintf("EtcdBackup %s/%s in spec.from ", from.Namespace, from.Name) + fmt.Sprintf(format, values...)}, nil
 	}
 	shared := &v1alpha1.EtcdBackup{}
 	err := r.Live.Get(ctx, client.ObjectKey{Namespace: from.Namespace, Name: from.Name}, shared)
 	switch {
 	case apierrors.IsForbidden(err):
-		return problem("cannot be read by the operator, which is installed for other namespaces only: name its store and path in spec.store and spec.path instead")
+		return problem("is in a namespace that the operator does not watch: set spec.store and spec.path instead")
 	case err != nil && !apierrors.IsNotFound(err):
 		return state.Problem{}, fmt.Errorf("reading EtcdBackup %s/%s: %w", from.Namespace, from.Name, err)
 	case err != nil, !slices.Contains(shared.Spec.SharedWith, built.Namespace):
-		return problem("is not shared with this namespace: its owner has to add %s to its spec.sharedWith", built.Namespace)
+		return problem("is not shared with this namespace: its owner must add %s to its spec.sharedWith", built.Namespace)
 	case shared.Status.CompletedAt == nil || shared.Status.Store == nil || !shared.DeletionTimestamp.IsZero():
-		return problem("is not complete, or is being deleted")
+		return problem("is incomplete or terminating")
 	case shared.Status.Store.Volume != nil:
-		return problem("is on a volume, which no pod of another namespace can reach: copy it to a bucket, or restore it there")
+		return problem("is on a volume, which pods in other namespaces cannot mount: copy it to a bucket, or restore it in its own namespace")
 	}
 	built.Shared = shared
 	return state.Problem{}, nil
@@ -65,7 +65,7 @@ func (r *Reader) readBy(ctx context.Context, backup *v1alpha1.EtcdBackup) (strin
 func (r *Reader) sharedBy(ctx context.Context, b catalog.Backup) (by, readBy string, err error) {
 	var all v1alpha1.EtcdBackupList
 	if err := r.Cache.List(ctx, &all); err != nil {
-		return "", "", fmt.Errorf("listing the EtcdBackups that stand for the data of %s/%s: %w", b.Namespace, b.Name, err)
+		return "", "", fmt.Errorf("listing the EtcdBackups that share the data of %s/%s: %w", b.Namespace, b.Name, err)
 	}
 	for i := range all.Items {
 		other := &all.Items[i]

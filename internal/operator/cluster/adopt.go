@@ -18,7 +18,7 @@ func (w *Executor) adoptObject(ctx context.Context, c resources.Cluster, step pl
 	kinds := slices.Concat(c.Objects(), c.Obsolete(), []client.Object{&appsv1.StatefulSet{}, &corev1.Secret{}})
 	i := slices.IndexFunc(kinds, func(object client.Object) bool { return resources.KindOf(object) == step.Kind })
 	if i < 0 {
-		return fmt.Errorf("cannot adopt %s %s/%s: a cluster has no objects of this kind", step.Kind, c.Namespace, step.Name)
+		return fmt.Errorf("cannot adopt %s %s/%s: unsupported kind", step.Kind, c.Namespace, step.Name)
 	}
 	live, err := resources.Empty(kinds[i])
 	if err != nil {

@@ -44,11 +44,11 @@ func (w *Executor) applyMember(ctx context.Context, o Observed, step plan.ApplyM
 	case cluster.UID != c.UID || cluster.DeletionTimestamp != nil:
 		return &kube.StaleError{What: fmt.Sprintf("EtcdCluster %s has been deleted", c.Name)}
 	case step.Stopped && !cluster.IsStopped():
-		return &kube.StaleError{What: "members of the cluster are to run again"}
+		return &kube.StaleError{What: "the cluster is no longer stopped"}
 	case !step.Stopped && cluster.StoppedFor() != "":
-		return &kube.StaleError{What: fmt.Sprintf("EtcdRestore %s holds the cluster by now", cluster.StoppedFor())}
+		return &kube.StaleError{What: fmt.Sprintf("EtcdRestore %s has stopped the cluster", cluster.StoppedFor())}
 	case cluster.Annotations[resources.AnnotationRestoredClusterID] != c.Annotations[resources.AnnotationRestoredClusterID]:
-		return &kube.StaleError{What: "the cluster has been given other data"}
+		return &kube.StaleError{What: "the cluster has been restored"}
 	}
 	if err := w.checkMayRun(ctx, c, step); err != nil {
 		return err
@@ -64,7 +64,7 @@ func (w *Executor) applyMember(ctx context.Context, o Observed, step plan.ApplyM
 	case err != nil:
 		return err
 	case !exists && step.MustExist:
-		return &kube.StaleError{What: fmt.Sprintf("StatefulSet %s is gone", step.Member)}
+		return &kube.StaleError{What: fmt.Sprintf("StatefulSet %s was deleted", step.Member)}
 	case exists:
 		c = c.FitTo(live)
 	case step.Start == state.StartSealed:
@@ -89,9 +89,9 @@ func (w *Executor) checkMayRun(ctx context.Context, c resources.Cluster, step pl
 	switch {
 	case claim == nil:
 	case claim.Annotations[resources.AnnotationClusterID] == state.Unsettled:
-		return &kube.StaleError{What: fmt.Sprintf("claim %s may have the data of an EtcdRestore that has not come to its end: if that is gone, begin a new cluster with the backup", claim.Name)}
+		return &kube.StaleError{What: fmt.Sprintf("PVC %s may contain data of an unfinished EtcdRestore. If that EtcdRestore was deleted, create a new cluster from the backup", claim.Name)}
 	case claim.Annotations[resources.AnnotationRemoved] == resources.Removed && c.Annotations[resources.AnnotationRestoredClusterID] != "":
-		return &kube.StaleError{What: fmt.Sprintf("member %s was left behind by a restore, says claim %s", step.Member, claim.Name)}
+		return &kube.StaleError{What: fmt.Sprintf("a restore excluded member %s, according to PVC %s", step.Member, claim.Name)}
 	}
 	return err
 }
@@ -111,7 +111,7 @@ func (w *Executor) checkKeepsVolumes(ctx context.Context, c resources.Cluster, m
 			return err
 		}
 		if claim != nil && claim.DeletionTimestamp != nil && claim.Spec.VolumeName != "" {
-			return &kube.StaleError{What: fmt.Sprintf("claim %s was deleted, and its data would go with pod %s", claim.Name, pod.Name)}
+			return &kube.StaleError{What: fmt.Sprintf("PVC %s is terminating, so stopping pod %s would delete its data", claim.Name, pod.Name)}
 		}
 	}
 	return nil
@@ -184,13 +184,13 @@ func (w *Executor) mayRestart(ctx context.Context, o Observed, step plan.Restart
 	}
 	switch {
 	case target == nil || string(target.UID) != step.PodUID:
-		return nil, 0, &kube.StaleError{What: fmt.Sprintf("pod %s is another one by now", resources.PodName(step.Member))}
+		return nil, 0, &kube.StaleError{What: fmt.Sprintf("pod %s was recreated", resources.PodName(step.Member))}
 	case target.DeletionTimestamp != nil:
-		return nil, 0, &kube.StaleError{What: fmt.Sprintf("pod %s is being stopped already", target.Name)}
+		return nil, 0, &kube.StaleError{What: fmt.Sprintf("pod %s is already terminating", target.Name)}
 	case step.OnlyIfDown && targetRuns:
-		return nil, 0, &kube.StaleError{What: fmt.Sprintf("pod %s runs by now", target.Name)}
+		return nil, 0, &kube.StaleError{What: fmt.Sprintf("pod %s is now running", target.Name)}
 	case step.OnlyIfNoneReady && ready > 0:
-		return nil, 0, &kube.StaleError{What: fmt.Sprintf("%d members are ready by now", ready)}
+		return nil, 0, &kube.StaleError{What: fmt.Sprintf("%d members are now ready", ready)}
 	}
 	if !step.LosesVolume {
 		if err := w.checkKeepsVolumes(ctx, c, step.Member); err != nil {
@@ -210,7 +210,7 @@ func (w *Executor) mayRestart(ctx context.Context, o Observed, step plan.Restart
 func (w *Executor) checkOthersServe(ctx context.Context, o Observed, step plan.RestartMember, running map[string]bool) (needs int, err error) {
 	live := w.Etcd.Observe(ctx, o.Endpoints)
 	if !live.List.Known || live.List.ClusterID != o.Etcd.List.ClusterID {
-		return 0, &kube.StaleError{What: "the member list cannot be read any more"}
+		return 0, &kube.StaleError{What: "the member list is no longer readable"}
 	}
 	needs, count, voting, id := step.Needs, live.List.Voters(), false, ""
 	for _, l := range live.List.Members {
@@ -228,7 +228,7 @@ func (w *Executor) checkOthersServe(ctx context.Context, o Observed, step plan.R
 		}
 	}
 	if others < needs {
-		return 0, &kube.StaleError{What: fmt.Sprintf("only %d other voters serve by now, %d are needed", others, needs)}
+		return 0, &kube.StaleError{What: fmt.Sprintf("only %d other voters are healthy, but %d are required", others, needs)}
 	}
 	if voting && others < count-1 {
 		return needs, w.othersServe(ctx, o, live, step.Member, id, running)
@@ -247,7 +247,7 @@ func (w *Executor) othersServe(ctx context.Context, o Observed, live state.Etcd,
 		other := o.Desired.MemberOf(l.PeerURL)
 		serves := running[resources.PodName(other)] && (l.ID == leader.ID || slices.Contains(connected, l.ID))
 		if !l.Learner && l.ID != id && !serves {
-			return &kube.PostponedError{Err: fmt.Errorf("%s; it is restarted once member %s serves, too", connectedToLeader(member, leader.Member), other)}
+			return &kube.PostponedError{Err: fmt.Errorf("%s; it will be restarted when member %s is healthy too", connectedToLeader(member, leader.Member), other)}
 		}
 	}
 	return nil
@@ -265,7 +265,7 @@ func (w *Executor) recreateMember(ctx context.Context, c resources.Cluster, step
 		case claim == nil:
 			continue
 		case string(claim.UID) != volume.UID || hasVolume(claim):
-			return &kube.StaleError{What: fmt.Sprintf("claim %s has a volume by now", claim.Name)}
+			return &kube.StaleError{What: fmt.Sprintf("PVC %s is now bound", claim.Name)}
 		}
 		claims = append(claims, claim)
 	}
@@ -273,10 +273,10 @@ func (w *Executor) recreateMember(ctx context.Context, c resources.Cluster, step
 		var made corev1.PersistentVolumeClaimList
 		labels := client.MatchingLabels{resources.LabelCluster: c.Name, resources.LabelMember: step.Member}
 		if err := w.Live.List(ctx, &made, client.InNamespace(c.Namespace), labels); err != nil {
-			return fmt.Errorf("listing the claims of member %s/%s: %w", c.Namespace, step.Member, err)
+			return fmt.Errorf("listing the PVCs of member %s/%s: %w", c.Namespace, step.Member, err)
 		}
 		if len(made.Items) > 0 {
-			return &kube.StaleError{What: fmt.Sprintf("member %s has claims by now", step.Member)}
+			return &kube.StaleError{What: fmt.Sprintf("member %s now has PVCs", step.Member)}
 		}
 	}
 	// The claims first: if this is cut off, the StatefulSet still says that the member is to be made again. A claim stays
@@ -334,10 +334,10 @@ func (w *Executor) patchClaim(ctx context.Context, c resources.Cluster, volume s
 	case claim == nil:
 		return err
 	case string(claim.UID) != volume.UID:
-		return &kube.StaleError{What: fmt.Sprintf("claim %s is another one by now", claim.Name)}
+		return &kube.StaleError{What: fmt.Sprintf("PVC %s was recreated", claim.Name)}
 	}
 	if id := claim.Annotations[resources.AnnotationClusterID]; id != "" && id != state.Unsettled && volume.ClusterID != "" && id != volume.ClusterID {
-		return &kube.StaleError{What: fmt.Sprintf("claim %s has the data of cluster %s by now", claim.Name, id)}
+		return &kube.StaleError{What: fmt.Sprintf("PVC %s now contains the data of cluster %s", claim.Name, id)}
 	}
 	before := claim.DeepCopy()
 	if claim.Annotations == nil {
@@ -349,7 +349,7 @@ func (w *Executor) patchClaim(ctx context.Context, c resources.Cluster, volume s
 	}
 	if err := w.Patch(ctx, before, claim); err != nil {
 		w.NotWritten(before)
-		return fmt.Errorf("changing claim %s/%s: %w", claim.Namespace, claim.Name, err)
+		return fmt.Errorf("updating PVC %s/%s: %w", claim.Namespace, claim.Name, err)
 	}
 	return nil
 }
@@ -380,7 +380,7 @@ func (w *Executor) deleteObject(ctx context.Context, c resources.Cluster, step p
 		return object.GetObjectKind().GroupVersionKind().Kind == step.Kind && object.GetName() == step.Name
 	})
 	if i < 0 {
-		return fmt.Errorf("%s %s/%s is none that a cluster may have too many of", step.Kind, c.Namespace, step.Name)
+		return fmt.Errorf("cannot delete %s %s/%s: objects of this kind never become obsolete", step.Kind, c.Namespace, step.Name)
 	}
 	live, err := resources.Empty(surplus[i])
 	if err != nil {
@@ -390,7 +390,7 @@ func (w *Executor) deleteObject(ctx context.Context, c resources.Cluster, step p
 	case !exists:
 		return err
 	case !metav1.IsControlledBy(live, c.EtcdCluster):
-		return &kube.StaleError{What: fmt.Sprintf("%s %s is not ours", step.Kind, step.Name)}
+		return &kube.StaleError{What: fmt.Sprintf("%s %s is not owned by this cluster", step.Kind, step.Name)}
 	}
 	return w.DeleteExactly(ctx, step.Kind, live, live.GetUID())
 }

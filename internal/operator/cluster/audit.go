@@ -22,16 +22,16 @@ func tellIncidents(ctx context.Context, cluster *v1alpha1.EtcdCluster, before, n
 			// It is counted at its end, when its cause is known: a process that has ended first looks like one that does not answer.
 			metrics.IncidentOver(cluster.Namespace, cluster.Name, trouble)
 		}
-		what := "incident repeats itself"
+		what := "incident is flapping"
 		switch {
 		case c.Ends():
-			what = "incident is over"
+			what = "incident resolved"
 		case c.Begins():
-			what = "incident begins"
+			what = "incident opened"
 		case !c.Before.Lasts() && c.Lasts():
-			what = "incident returns"
+			what = "incident reopened"
 		case c.Explains():
-			what = "incident is explained"
+			what = "incident cause identified"
 		}
 		logger.Info(what, "incident", c.Number, "class", trouble.Class, "severity", trouble.Severity, "reason", c.Reason, "members", c.Members,
 			"why", c.Message, "since", c.Since(), "times", c.Times, "restarts", c.Restarts, "withoutWrites", c.Outage.String(), "done", c.Done)

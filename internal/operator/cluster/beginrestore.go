@@ -30,7 +30,7 @@ func (w *Executor) beginRestore(ctx context.Context, o Observed, step plan.Begin
 		return err
 	}
 	if live.UID != o.Desired.UID || live.DeletionTimestamp != nil || live.Generation != o.Cluster.Generation {
-		return &kube.StaleError{What: fmt.Sprintf("EtcdCluster %s has changed, or is gone", o.Desired.Name)}
+		return &kube.StaleError{What: fmt.Sprintf("EtcdCluster %s was changed or deleted", o.Desired.Name)}
 	}
 	c := resources.Cluster{EtcdCluster: live, Domain: o.Desired.Domain, Operator: o.Desired.Operator}
 	if err := checkStillLost(c, step); err != nil {
@@ -59,17 +59,17 @@ func (w *Executor) checkNobodyServes(ctx context.Context, o Observed, fresh *res
 		return nil, err
 	}
 	if ready > 0 {
-		return nil, &kube.PostponedError{Err: fmt.Errorf("%d pods of members are ready", ready)}
+		return nil, &kube.PostponedError{Err: fmt.Errorf("%d member pods are ready", ready)}
 	}
 	for _, member := range step.Members {
 		place, givenUp := places[member], slices.Contains(step.LeaveBehind, member)
 		switch {
 		case place.Silent != "" && !givenUp: // Also if its volume is lost: etcd may run on.
-			return nil, &kube.PostponedError{Err: fmt.Errorf("nobody knows whether member %s runs: node %s does not answer", member, place.Silent)}
+			return nil, &kube.PostponedError{Err: fmt.Errorf("member %s may still be running: node %s is unreachable", member, place.Silent)}
 		case place.Lost != "":
 			outOfReach = append(outOfReach, member)
 		case place.Silent == "" && givenUp:
-			return nil, &kube.PostponedError{Err: fmt.Errorf("the node of member %s answers again", member)}
+			return nil, &kube.PostponedError{Err: fmt.Errorf("the node of member %s is reachable again", member)}
 		}
 	}
 	if step.NoneReadable {
@@ -79,7 +79,7 @@ func (w *Executor) checkNobodyServes(ctx context.Context, o Observed, fresh *res
 	}
 	seen := w.Etcd.Observe(ctx, o.Endpoints)
 	if seen.List.Known || slices.ContainsFunc(seen.Statuses, func(s state.MemberStatus) bool { return s.LeaderID != "" }) {
-		return nil, &kube.PostponedError{Err: errors.New("a member knows a leader")}
+		return nil, &kube.PostponedError{Err: errors.New("a member reports a leader")}
 	}
 	return outOfReach, nil
 }
@@ -95,7 +95,7 @@ func (w *Executor) checkNoneReadable(ctx context.Context, c resources.Cluster, p
 		member, _ := c.MemberOfClaim(claims[i].Name)
 		place, holds := places[member], claims[i].Annotations[resources.AnnotationClusterID] == c.Status.ClusterID
 		if slices.Contains(members, member) && holds && claims[i].DeletionTimestamp == nil && !place.Removed && place.Lost == "" && place.Silent == "" {
-			return &kube.StaleError{What: fmt.Sprintf("claim %s has the data of member %s, which can be reached", claims[i].Name, member)}
+			return &kube.StaleError{What: fmt.Sprintf("PVC %s is accessible and contains the data of member %s", claims[i].Name, member)}
 		}
 	}
 	return nil
@@ -110,11 +110,11 @@ func checkStillLost(c resources.Cluster, step plan.BeginRestore) error {
 	}
 	switch {
 	case !said.QuorumLostSince.Equal(step.LostSince):
-		return &kube.StaleError{What: "the status does not say that the majority is lost since then"}
+		return &kube.StaleError{What: "the status no longer reports this quorum loss"}
 	case !slices.Equal(members, step.Members):
 		return &kube.StaleError{What: "the members are " + strings.Join(members, ", ")}
 	case c.StoppedFor() != "" || c.PinnedFor() != "":
-		return &kube.StaleError{What: fmt.Sprintf("EtcdRestore %s%s holds the cluster", c.StoppedFor(), c.PinnedFor())}
+		return &kube.StaleError{What: fmt.Sprintf("EtcdRestore %s%s is in progress", c.StoppedFor(), c.PinnedFor())}
 	}
 	return nil
 }

@@ -73,7 +73,7 @@ func (h *Hashing) take(of string) (hashed, bool) {
 // data. If the member does not start for that, nobody knows its data, and all others have to.
 func (w *Executor) checkOthersAgree(ctx context.Context, o Observed, live state.Etcd, step plan.RemoveMember, others []state.MemberStatus) error {
 	if len(others) == 0 {
-		return &kube.StaleError{What: "no other member serves by now"}
+		return &kube.StaleError{What: "no other member is healthy"}
 	}
 	hashes, revision, err := w.hashes(ctx, o, others)
 	if err != nil {
@@ -86,9 +86,9 @@ func (w *Executor) checkOthersAgree(ctx context.Context, o Observed, live state.
 	case answers && len(groups[0]) >= state.Quorum(count), !answers && len(groups) == 1:
 		return nil
 	case len(groups) == 1:
-		return &kube.PostponedError{Err: fmt.Errorf("whose data is wrong is not known: without member %s only %d of %d voters can be compared", step.Member, len(others), count)}
+		return &kube.PostponedError{Err: fmt.Errorf("cannot determine which data is wrong: without member %s, only %d of %d voters can be compared", step.Member, len(others), count)}
 	}
-	return fmt.Errorf("member %s differs from the others, and these among themselves: %s; find out which data is right, and name the members whose data is wrong in the annotation %s of EtcdCluster %s/%s",
+	return fmt.Errorf("member %s differs from the other members, which also differ from each other: %s. Find out which data is correct, then list the members with wrong data in the annotation %s of EtcdCluster %s/%s",
 		step.Member, state.DescribeData(groups, revision), resources.AnnotationWrongData, o.Desired.Namespace, o.Desired.Name)
 }
 
@@ -98,14 +98,14 @@ func (w *Executor) disarm(ctx context.Context, o Observed, step plan.DisarmAlarm
 		live := w.Etcd.Observe(ctx, o.Endpoints)
 		serving := servingVoters(live, "")
 		if count := live.List.Voters(); count == 0 || len(serving) < count {
-			return &kube.StaleError{What: fmt.Sprintf("only %d of %d voters serve by now", len(serving), count)}
+			return &kube.StaleError{What: fmt.Sprintf("only %d of %d voters are healthy", len(serving), count)}
 		}
 		hashes, revision, err := w.hashes(ctx, o, serving)
 		if err != nil {
 			return err
 		}
 		if groups := state.SameData(hashes); len(groups) > 1 {
-			return &kube.StaleError{What: "members hold different data: " + state.DescribeData(groups, revision)}
+			return &kube.StaleError{What: "members have inconsistent data: " + state.DescribeData(groups, revision)}
 		}
 	}
 	return w.callMember(o, step.Via, func(address string) error { return w.Etcd.Disarm(ctx, address, step.ID, step.Alarm) })

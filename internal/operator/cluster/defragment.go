@@ -20,7 +20,7 @@ func (w *Executor) endDefragmentation(ctx context.Context, c resources.Cluster, 
 	changed := pod.DeepCopy()
 	delete(changed.Annotations, resources.AnnotationDefragments)
 	if err := w.Patch(ctx, pod, changed); err != nil {
-		return fmt.Errorf("ending the defragmentation at the start of pod %s/%s: %w", pod.Namespace, pod.Name, err)
+		return fmt.Errorf("disabling defragmentation at startup for pod %s/%s: %w", pod.Namespace, pod.Name, err)
 	}
 	return nil
 }

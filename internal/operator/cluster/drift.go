@@ -29,7 +29,7 @@ type comparedObject struct {
 func (r *Reader) compareObject(c resources.Cluster, live, wanted client.Object) (st state.ObjectState, hash string, err error) {
 	text, err := json.Marshal(wanted)
 	if err != nil {
-		return state.Missing, "", fmt.Errorf("%T %s/%s cannot be written as JSON: %w", wanted, c.Namespace, wanted.GetName(), err)
+		return state.Missing, "", fmt.Errorf("encoding %T %s/%s as JSON: %w", wanted, c.Namespace, wanted.GetName(), err)
 	}
 	mem := r.memory(c.EtcdCluster)
 	objects := mem.objects

@@ -39,9 +39,9 @@ func (w *Executor) evict(ctx context.Context, pod *corev1.Pod) (done bool, err e
 	case apierrors.IsInternalError(err) && strings.Contains(err.Error(), severalBudgets):
 		return false, nil
 	case apierrors.IsTooManyRequests(err):
-		return false, &kube.PostponedError{Err: fmt.Errorf("pod %s/%s may not be evicted now: %s", pod.Namespace, pod.Name, evictionRefusal(err))}
+		return false, &kube.PostponedError{Err: fmt.Errorf("cannot evict pod %s/%s yet: %s", pod.Namespace, pod.Name, evictionRefusal(err))}
 	case bounded.Err() != nil && ctx.Err() == nil:
-		return false, &kube.PostponedError{Err: fmt.Errorf("pod %s/%s may not be evicted now: the API server has it wait for longer than %s", pod.Namespace, pod.Name, evictionTimeout)}
+		return false, &kube.PostponedError{Err: fmt.Errorf("cannot evict pod %s/%s yet: the API server delayed the request for more than %s", pod.Namespace, pod.Name, evictionTimeout)}
 	}
 	return false, fmt.Errorf("evicting pod %s/%s: %w", pod.Namespace, pod.Name, err)
 }

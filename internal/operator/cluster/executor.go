@@ -166,7 +166,7 @@ func (w *Executor) doInEtcd(ctx context.Context, o Observed, action state.Action
 	case plan.DisarmAlarm:
 		return w.disarm(ctx, o, step)
 	}
-	return fmt.Errorf("no way is known to carry out %T", action)
+	return fmt.Errorf("unknown action %T", action)
 }
 
 func (w *Executor) applyObject(ctx context.Context, c resources.Cluster, step plan.ApplyObject) error {
@@ -175,5 +175,5 @@ func (w *Executor) applyObject(ctx context.Context, c resources.Cluster, step pl
 			return w.Apply(ctx, c, object)
 		}
 	}
-	return &kube.StaleError{What: fmt.Sprintf("%s %s is not part of the cluster any more", step.Kind, step.Name)}
+	return &kube.StaleError{What: fmt.Sprintf("%s %s is no longer part of the cluster", step.Kind, step.Name)}
 }

@@ -81,7 +81,7 @@ func (r *Reconciler) acted(ctx context.Context, cluster *v1alpha1.EtcdCluster, a
 	logger := log.FromContext(ctx).WithValues("step", about.Step, "on", about.Text)
 	switch {
 	case err != nil && kube.IsRetryable(err):
-		logger.V(1).Info("step put off", "why", err.Error())
+		logger.V(1).Info("step deferred", "why", err.Error())
 		return
 	case err != nil:
 		problem := state.Problem{Reason: state.ReasonStepFailed, Message: errtext.Line(err)}

@@ -24,7 +24,7 @@ func (w *Executor) checkMayFound(ctx context.Context, o Observed, status v1alpha
 		return &kube.StaleError{What: fmt.Sprintf("the members have formed etcd cluster %s", status.ClusterID)}
 	}
 	if founders := status.BootstrapMembers; len(founders) > 0 && !slices.Equal(founders, step.InitialCluster) {
-		return &kube.StaleError{What: fmt.Sprintf("the cluster is founded by %s", strings.Join(founders, ", "))}
+		return &kube.StaleError{What: fmt.Sprintf("the initial members are %s", strings.Join(founders, ", "))}
 	}
 	claims, err := inventory.NamedClaims(ctx, w.Live, o.Desired)
 	if err != nil {
@@ -35,7 +35,7 @@ func (w *Executor) checkMayFound(ctx context.Context, o Observed, status v1alpha
 		own, _ := o.Desired.MemberOfClaim(claim.Name)
 		// Once the cluster is formed, only a founder that never had a volume still founds, and others' claims do not matter.
 		if known == "" && !isNew(o.Desired, claim) || known != "" && own == step.Member && hasVolume(claim) {
-			return &kube.StaleError{What: fmt.Sprintf("claim %s may hold data", claim.Name)}
+			return &kube.StaleError{What: fmt.Sprintf("PVC %s may contain data", claim.Name)}
 		}
 	}
 	return nil

@@ -13,7 +13,7 @@ import (
 const hashesAwaited = time.Second
 
 // ErrHashing says that nobody knows yet whether members hold the same data.
-var ErrHashing = errors.New("the members still hash their data")
+var ErrHashing = errors.New("the members are still hashing their data")
 
 // Hashing compares the data of one cluster's members in the background. A member reads its whole database for that, which can take minutes, and
 // the cluster has to be reconciled meanwhile.

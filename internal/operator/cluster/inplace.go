@@ -50,7 +50,7 @@ func (w *Executor) resizeMember(ctx context.Context, c resources.Cluster, step p
 	note := map[string]string{resources.AnnotationMemberHash: c.MemberHash()}
 	if resized := withResources(pod, c.Resources()); !equality.Semantic.DeepEqual(pod.Spec.Containers, resized.Spec.Containers) {
 		if pod, err = w.annotate(ctx, pod, map[string]string{resources.AnnotationMemberHash: resources.Resizing}); err != nil {
-			return fmt.Errorf("noting that pod %s is resized: %w", name, err)
+			return fmt.Errorf("annotating pod %s before the resize: %w", name, err)
 		}
 		resized = withResources(pod, c.Resources())
 		patch := client.MergeFromWithOptions(pod, client.MergeFromWithOptimisticLock{})
@@ -66,7 +66,7 @@ func (w *Executor) resizeMember(ctx context.Context, c resources.Cluster, step p
 		}
 	}
 	if _, err := w.annotate(ctx, pod, note); err != nil {
-		return fmt.Errorf("noting the resize on pod %s: %w", name, err)
+		return fmt.Errorf("annotating pod %s after the resize: %w", name, err)
 	}
 	return nil
 }
@@ -108,11 +108,11 @@ func (w *Executor) livePod(ctx context.Context, c resources.Cluster, member, uid
 	err := w.Live.Get(ctx, name, pod)
 	switch {
 	case apierrors.IsNotFound(err):
-		return nil, &kube.StaleError{What: fmt.Sprintf("pod %s is gone", name.Name)}
+		return nil, &kube.StaleError{What: fmt.Sprintf("pod %s was deleted", name.Name)}
 	case err != nil:
 		return nil, fmt.Errorf("reading pod %s: %w", name, err)
 	case string(pod.UID) != uid:
-		return nil, &kube.StaleError{What: fmt.Sprintf("pod %s is another one by now", name.Name)}
+		return nil, &kube.StaleError{What: fmt.Sprintf("pod %s was recreated", name.Name)}
 	}
 	return pod, nil
 }

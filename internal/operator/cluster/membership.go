@@ -83,7 +83,7 @@ func (w *Executor) checkNameFree(ctx context.Context, c resources.Cluster, membe
 func (w *Executor) checkAbsent(ctx context.Context, name client.ObjectKey, object client.Object) error {
 	exists, err := kube.Read(ctx, w.Live, name, object)
 	if exists {
-		return &kube.StaleError{What: fmt.Sprintf("%s %s exists already", resources.KindOf(object), name)}
+		return &kube.StaleError{What: fmt.Sprintf("%s %s already exists", resources.KindOf(object), name)}
 	}
 	return err
 }
@@ -102,7 +102,7 @@ func (w *Executor) removeMember(ctx context.Context, o Observed, step plan.Remov
 	}
 	serving := servingVoters(live, step.ID)
 	if len(serving) < needs {
-		return &kube.StaleError{What: fmt.Sprintf("only %d other voters serve by now, %d are needed", len(serving), needs)}
+		return &kube.StaleError{What: fmt.Sprintf("only %d other voters are healthy, but %d are required", len(serving), needs)}
 	}
 	if len(serving) < step.NeedsIfServing && votes(live.List, step.ID) {
 		if err := w.checkNotServing(ctx, o, live, step.Member, step.ID); err != nil {
@@ -133,21 +133,21 @@ func (w *Executor) connected(ctx context.Context, o Observed, live state.Etcd, m
 		switch {
 		case !serves(s, live.List):
 		case s.ID == id:
-			return leader, nil, &kube.PostponedError{Err: fmt.Errorf("member %s serves, and not all others do", member)}
+			return leader, nil, &kube.PostponedError{Err: fmt.Errorf("member %s is healthy, but another member is not", member)}
 		case s.ID == s.LeaderID:
 			leader = s
 		}
 	}
 	if leader.ID == "" {
 		// The status has to say so, since it may last: the leader may serve everybody but the operator.
-		return leader, nil, &kube.PostponedError{Err: fmt.Errorf("whether member %s serves is not known: the leader does not answer", member)}
+		return leader, nil, &kube.PostponedError{Err: fmt.Errorf("the health of member %s is unknown: the leader is unreachable", member)}
 	}
 	endpoint, err := endpointOf(o, leader.Member)
 	if err != nil {
 		return leader, nil, err
 	}
 	if ids, err = w.Etcd.Peers(ctx, endpoint); err != nil {
-		return leader, nil, &kube.PostponedError{Err: fmt.Errorf("whether member %s serves is not known: %w", member, err)}
+		return leader, nil, &kube.PostponedError{Err: fmt.Errorf("the health of member %s is unknown: %w", member, err)}
 	}
 	return leader, ids, nil
 }
@@ -165,9 +165,9 @@ func (w *Executor) promoteMember(ctx context.Context, o Observed, step plan.Prom
 	case votes(live.List, step.ID):
 		return nil
 	case serving < needs:
-		return &kube.StaleError{What: fmt.Sprintf("only %d voters serve by now, %d are needed", serving, needs)}
+		return &kube.StaleError{What: fmt.Sprintf("only %d voters are healthy, but %d are required", serving, needs)}
 	case !slices.ContainsFunc(live.Statuses, func(s state.MemberStatus) bool { return s.ID == step.ID && serves(s, live.List) }):
-		return &kube.StaleError{What: fmt.Sprintf("member %s does not serve any more", step.Member)}
+		return &kube.StaleError{What: fmt.Sprintf("member %s is no longer healthy", step.Member)}
 	}
 	if err := w.admitClients(ctx, o.Desired, step.Member); err != nil {
 		return err
@@ -186,7 +186,7 @@ func (w *Executor) admitClients(ctx context.Context, c resources.Cluster, member
 		return fmt.Errorf("reading pod %s/%s: %w", c.Namespace, resources.PodName(member), err)
 	}
 	if err := w.Client.Patch(ctx, resources.AdmitClients(pod), client.MergeFrom(pod), client.FieldOwner(resources.FieldManager)); err != nil {
-		return fmt.Errorf("letting clients in to pod %s/%s: %w", c.Namespace, pod.Name, err)
+		return fmt.Errorf("adding pod %s/%s to the client Service: %w", c.Namespace, pod.Name, err)
 	}
 	return nil
 }
@@ -216,7 +216,7 @@ func votes(list state.MemberList, id string) bool {
 func (w *Executor) checkMemberList(ctx context.Context, o Observed, expect []string) (state.Etcd, error) {
 	live := w.Etcd.Observe(ctx, o.Endpoints)
 	if !live.List.Known {
-		return live, &kube.StaleError{What: "the member list cannot be read any more"}
+		return live, &kube.StaleError{What: "the member list is no longer readable"}
 	}
 	var ids []string
 	for _, l := range live.List.Members {
@@ -224,7 +224,7 @@ func (w *Executor) checkMemberList(ctx context.Context, o Observed, expect []str
 	}
 	slices.Sort(ids)
 	if !slices.Equal(ids, expect) {
-		return live, &kube.StaleError{What: "the members have changed"}
+		return live, &kube.StaleError{What: "the member list has changed"}
 	}
 	return live, nil
 }
@@ -237,7 +237,7 @@ func (w *Executor) checkNotListed(ctx context.Context, o Observed, via, member s
 			return err
 		}
 		if list.ClusterID != o.Etcd.List.ClusterID {
-			return &kube.StaleError{What: "another cluster answers"}
+			return &kube.StaleError{What: "the response is from another etcd cluster"}
 		}
 		for _, l := range list.Members {
 			// etcd's own name counts too: a peer URL may have been changed by hand.
@@ -265,7 +265,7 @@ func (w *Executor) callMember(o Observed, via string, call func(address string) 
 func endpointOf(o Observed, member string) (etcd.Endpoint, error) {
 	i := slices.IndexFunc(o.Endpoints, func(e etcd.Endpoint) bool { return e.Member == member })
 	if i < 0 {
-		return etcd.Endpoint{}, &kube.StaleError{What: fmt.Sprintf("member %s does not run any more", member)}
+		return etcd.Endpoint{}, &kube.StaleError{What: fmt.Sprintf("member %s is no longer running", member)}
 	}
 	return o.Endpoints[i], nil
 }
@@ -320,7 +320,7 @@ func (w *Executor) deleteVolumes(ctx context.Context, o Observed, step plan.Dele
 		case claim == nil:
 			continue
 		case string(claim.UID) != volume.UID, claim.Annotations[resources.AnnotationRemoved] != resources.Removed, claim.Annotations[resources.AnnotationKept] != "", claim.Annotations[resources.AnnotationOwnerUID] != string(o.Desired.UID):
-			return &kube.StaleError{What: fmt.Sprintf("claim %s is not that of a removed member, or is kept", claim.Name)}
+			return &kube.StaleError{What: fmt.Sprintf("PVC %s does not belong to a removed member, or is marked as kept", claim.Name)}
 		}
 		if err := w.DeleteUnchanged(ctx, "claim", claim); err != nil {
 			return err
@@ -342,7 +342,7 @@ func (w *Executor) movePeerURL(ctx context.Context, o Observed, step plan.MovePe
 		return err
 	}
 	if !votes(live.List, step.ID) {
-		return &kube.StaleError{What: fmt.Sprintf("member %s has no vote", step.Member)}
+		return &kube.StaleError{What: fmt.Sprintf("member %s is not a voter", step.Member)}
 	}
 	return w.callMember(o, step.Via, func(address string) error { return w.Etcd.MovePeerURL(ctx, address, step.ID, step.URL) })
 }

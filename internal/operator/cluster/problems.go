@@ -36,11 +36,11 @@ func (r *Reader) claimProblem(ctx context.Context, claim *corev1.PersistentVolum
 		field = walClassField
 	}
 	if problem := r.classMissing(ctx, field, claim.Spec.StorageClassName); !problem.IsZero() {
-		problem.Message = fmt.Sprintf("claim %s gets no volume: %s", claim.Name, problem.Message)
+		problem.Message = fmt.Sprintf("PVC %s is not bound: %s", claim.Name, problem.Message)
 		return problem
 	}
 	if said := r.Warnings(ctx, claim.Namespace, string(claim.UID), "ProvisioningFailed", kube.WarningsLast); len(said) > 0 {
-		return state.Problem{Reason: state.ReasonVolumePending, Message: fmt.Sprintf("claim %s gets no volume: %s", claim.Name, said[0])}
+		return state.Problem{Reason: state.ReasonVolumePending, Message: fmt.Sprintf("PVC %s is not bound: %s", claim.Name, said[0])}
 	}
 	return state.Problem{}
 }
@@ -53,7 +53,7 @@ func (r *Reader) classMissing(ctx context.Context, field string, class *string) 
 			return state.Problem{Reason: state.ReasonStorageClassMissing, Message: fmt.Sprintf("there is no default StorageClass: set %s to one of: %s", field, r.classes(ctx))}
 		}
 	case *class != "" && apierrors.IsNotFound(r.Live.Get(ctx, client.ObjectKey{Name: *class}, &storagev1.StorageClass{})):
-		return state.Problem{Reason: state.ReasonStorageClassMissing, Message: fmt.Sprintf("StorageClass %s does not exist: make it, or set %s to one of: %s", *class, field, r.classes(ctx))}
+		return state.Problem{Reason: state.ReasonStorageClassMissing, Message: fmt.Sprintf("StorageClass %s does not exist: create it, or set %s to one of: %s", *class, field, r.classes(ctx))}
 	}
 	return state.Problem{}
 }
@@ -62,14 +62,14 @@ func (r *Reader) classMissing(ctx context.Context, field string, class *string) 
 func (r *Reader) classes(ctx context.Context) string {
 	var list storagev1.StorageClassList
 	if err := r.Live.List(ctx, &list); err != nil {
-		return "(the operator may not list them)"
+		return "(the operator has no RBAC permission to list them)"
 	}
 	var names []string
 	for i := range list.Items {
 		names = append(names, list.Items[i].Name)
 	}
 	if len(names) == 0 {
-		return "(there are none)"
+		return "(none exist)"
 	}
 	return strings.Join(names, ", ")
 }
@@ -125,10 +125,10 @@ func (r *Reader) mountProblem(ctx context.Context, pod *corev1.Pod, container *c
 				continue
 			}
 			if folderGone.MatchString(said) {
-				message := fmt.Sprintf("claim %s has lost its volume: the folder of volume %s is gone from node %s", claim.Name, claim.Spec.VolumeName, pod.Spec.NodeName)
+				message := fmt.Sprintf("PVC %s has lost its volume: the directory of PersistentVolume %s is missing on node %s", claim.Name, claim.Spec.VolumeName, pod.Spec.NodeName)
 				return state.Problem{Reason: state.ReasonVolumeLost, Message: message}
 			}
-			return state.Problem{Reason: state.ReasonMemberDown, Message: fmt.Sprintf("pod %s: the volume of claim %s cannot be mounted: %s", pod.Name, claim.Name, said)}
+			return state.Problem{Reason: state.ReasonMemberDown, Message: fmt.Sprintf("pod %s: PVC %s cannot be mounted: %s", pod.Name, claim.Name, said)}
 		}
 	}
 	return r.attachProblem(ctx, pod, claims, recent)

@@ -66,7 +66,7 @@ func (r *Reader) volume(ctx context.Context, c resources.Cluster, claim *corev1.
 	v.Retained = !slices.ContainsFunc(claim.OwnerReferences, isCluster)
 	switch {
 	case claim.Status.Phase == corev1.ClaimLost:
-		v.Problem = state.Problem{Reason: state.ReasonVolumeLost, Message: fmt.Sprintf("claim %s has lost its volume %s", claim.Name, claim.Spec.VolumeName)}
+		v.Problem = state.Problem{Reason: state.ReasonVolumeLost, Message: fmt.Sprintf("PVC %s has lost its volume %s", claim.Name, claim.Spec.VolumeName)}
 	case v.Bound:
 		v.Growing = claim.Status.Capacity.Storage().Cmp(*claim.Spec.Resources.Requests.Storage()) < 0
 		if v.Removed {
@@ -92,7 +92,7 @@ func (r *Reader) copyOf(ctx context.Context, uid string) (string, error) {
 	var all v1alpha1.EtcdClusterList
 	// There may be a thousand, and this is asked for each claim at each look. They are only read.
 	if err := r.Cache.List(ctx, &all, client.UnsafeDisableDeepCopy); err != nil && !apierrors.IsForbidden(err) {
-		return "", fmt.Errorf("listing the EtcdClusters of which claims may be copies: %w", err)
+		return "", fmt.Errorf("listing EtcdClusters to detect copied PVCs: %w", err)
 	}
 	i := slices.IndexFunc(all.Items, func(other v1alpha1.EtcdCluster) bool { return string(other.UID) == uid })
 	if i < 0 {
@@ -131,18 +131,18 @@ func (r *Reader) compareVolume(ctx context.Context, c resources.Cluster, claim *
 	madeFor, noted := claim.Annotations[resources.AnnotationAskedClass]
 	switch {
 	case class != nil && *class != has && (!noted || madeFor != *class):
-		v.Mismatch = fmt.Sprintf("claim %s is of StorageClass %s and %s is asked for", claim.Name, has, *class)
+		v.Mismatch = fmt.Sprintf("PVC %s has StorageClass %s, but the spec requests %s", claim.Name, has, *class)
 	case v.WantedSize < v.Size:
-		v.Mismatch = fmt.Sprintf("claim %s has %s and only %s is asked for", claim.Name, claim.Spec.Resources.Requests.Storage(), wanted)
+		v.Mismatch = fmt.Sprintf("PVC %s has %s, but the spec requests only %s", claim.Name, claim.Spec.Resources.Requests.Storage(), wanted)
 	case v.WantedSize > v.Size && has == "" && v.Capacity >= v.WantedSize:
 		v.WantedSize = v.Size // Kubernetes chose a larger volume than the claim asks for. No such claim can ask for more.
 	case v.WantedSize > v.Size:
-		why := fmt.Sprintf("its StorageClass %s does not let it grow", has)
+		why := fmt.Sprintf("its StorageClass %s does not allow volume expansion", has)
 		if has == "" {
-			why = "no volume without a StorageClass grows"
+			why = "a volume without a StorageClass cannot be expanded"
 		}
 		if v.Expandable, err = r.expandable(ctx, has); !v.Expandable {
-			v.Mismatch = fmt.Sprintf("claim %s has %s, %s is asked for, and %s", claim.Name, claim.Spec.Resources.Requests.Storage(), wanted, why)
+			v.Mismatch = fmt.Sprintf("PVC %s has %s, the spec requests %s, and %s", claim.Name, claim.Spec.Resources.Requests.Storage(), wanted, why)
 		}
 	}
 	// A pod stays on its node, as Kubernetes has it, whatever labels that has by now: else a new release of the operator, which understands more of the spec, would
@@ -152,7 +152,7 @@ func (r *Reader) compareVolume(ctx context.Context, c resources.Cluster, claim *
 	}
 	// Also if it is to grow: an exchange that is under way must not end for that.
 	if v.OutOfReach, err = r.outOfReach(ctx, c, claim); v.OutOfReach != "" && v.Mismatch == "" {
-		v.Mismatch = fmt.Sprintf("claim %s cannot be reached from the nodes that spec.podTemplate.spec asks for, only from those with %s", v.Name, v.OutOfReach)
+		v.Mismatch = fmt.Sprintf("PVC %s is not accessible from the nodes that spec.podTemplate.spec selects, only from nodes with %s", v.Name, v.OutOfReach)
 	}
 	return err
 }
@@ -237,9 +237,9 @@ func compareVolumeCount(c resources.Cluster, m *state.Member) {
 	wal := slices.ContainsFunc(m.Volumes, func(v state.Volume) bool { return v.Name == resources.ClaimName(resources.WALVolume, m.Name) })
 	switch {
 	case wal && c.Spec.Storage.WAL == nil:
-		m.Volumes[0].Mismatch = "it has a volume for its log, and spec.storage.wal asks for none"
+		m.Volumes[0].Mismatch = "it has a WAL volume, but spec.storage.wal is unset"
 	case !wal && c.Spec.Storage.WAL != nil && m.Volumes[0].Bound:
-		m.Volumes[0].Mismatch = "it has no volume for its log, and spec.storage.wal asks for one"
+		m.Volumes[0].Mismatch = "it has no WAL volume, but spec.storage.wal is set"
 	}
 }
 

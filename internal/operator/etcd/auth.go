@@ -41,7 +41,7 @@ type AuthQuestion struct {
 // AuthStatus is whether etcd asks clients who they are, and how often its users and roles have changed. The question goes through
 // the raft log, as all about users and roles do.
 func (p *Pool) AuthStatus(ctx context.Context, address string) (enabled bool, revision uint64, err error) {
-	err = p.call(ctx, address, "the status of authentication", callTimeout, func(ctx context.Context, c *clientv3.Client) error {
+	err = p.call(ctx, address, "reading the authentication status", callTimeout, func(ctx context.Context, c *clientv3.Client) error {
 		answer, err := c.AuthStatus(ctx)
 		if err == nil {
 			enabled, revision = answer.Enabled, answer.AuthRevision
@@ -221,7 +221,7 @@ func changeUser(ctx context.Context, c *clientv3.Client, step authplan.AuthStep,
 		_, err = c.UserRevokeRole(ctx, step.User, step.Role)
 		return ignoreError(err, rpctypes.ErrRoleNotGranted)
 	default:
-		return fmt.Errorf("no way is known to carry out %s", step.Change)
+		return fmt.Errorf("unknown authentication change %s", step.Change)
 	}
 	return err
 }
@@ -231,7 +231,7 @@ func addUser(ctx context.Context, c *clientv3.Client, step authplan.AuthStep, pa
 	case step.Login == state.LoginCertificate:
 		_, err = c.UserAddWithOptions(ctx, step.User, "", &clientv3.UserAddOptions{NoPassword: true})
 	case password == "":
-		return fmt.Errorf("the password of user %s is not known", step.User)
+		return fmt.Errorf("the password of user %s is unknown", step.User)
 	default:
 		_, err = c.UserAdd(ctx, step.User, password)
 	}
@@ -242,7 +242,7 @@ func addUser(ctx context.Context, c *clientv3.Client, step authplan.AuthStep, pa
 // never gets one.
 func setPassword(ctx context.Context, c *clientv3.Client, step authplan.AuthStep, password string) error {
 	if password == "" {
-		return fmt.Errorf("the password of user %s is not known", step.User)
+		return fmt.Errorf("the password of user %s is unknown", step.User)
 	}
 	if _, err := c.UserChangePassword(ctx, step.User, password); err != nil {
 		return err

@@ -32,7 +32,7 @@ func Freeze(ctx context.Context, endpoints []Endpoint, mark uint64, snapshotCoun
 	for _, s := range pool.Observe(ctx, endpoints).Statuses {
 		switch {
 		case !s.Answered:
-			return fmt.Errorf("member %s does not answer", s.Member)
+			return fmt.Errorf("member %s is unreachable", s.Member)
 		case len(s.AlarmIDs) > 0 && !slices.Contains(s.AlarmIDs, ID(mark)):
 			// etcd 3.5 forgets that there is no space when another alarm is disarmed, until it starts anew.
 			return fmt.Errorf("member %s has raised an alarm", s.Member)
@@ -57,7 +57,7 @@ func Freeze(ctx context.Context, endpoints []Endpoint, mark uint64, snapshotCoun
 		}
 		select {
 		case <-patience.Done():
-			return errors.New("not all members have heard that there are to be no writes any more")
+			return errors.New("not all members have applied the alarm that blocks writes")
 		case <-time.After(20 * time.Millisecond):
 		}
 	}
@@ -73,9 +73,9 @@ func Unfreeze(ctx context.Context, endpoints []Endpoint, mark uint64) error {
 
 // alarm raises the alarm, or disarms it, by the first member that can.
 func (p *Pool) alarm(ctx context.Context, endpoints []Endpoint, action etcdserverpb.AlarmRequest_AlarmAction, mark uint64) error {
-	failed := errors.New("no member takes the alarm by which keys are not changed")
+	failed := errors.New("no member accepted the alarm that blocks writes")
 	for _, endpoint := range endpoints {
-		err := p.call(ctx, endpoint.Address, "the alarm by which keys are not changed", callTimeout, func(ctx context.Context, c *clientv3.Client) error {
+		err := p.call(ctx, endpoint.Address, "raising the alarm that blocks writes", callTimeout, func(ctx context.Context, c *clientv3.Client) error {
 			request := &etcdserverpb.AlarmRequest{Action: action, MemberID: mark, Alarm: etcdserverpb.AlarmType_CORRUPT}
 			_, err := etcdserverpb.NewMaintenanceClient(c.ActiveConnection()).Alarm(ctx, request, grpc.WaitForReady(false))
 			return err

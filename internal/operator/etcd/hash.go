@@ -39,7 +39,7 @@ func (p *Pool) Hashes(ctx context.Context, endpoints []Endpoint, revision int64)
 		return nil, err
 	}
 	if slices.ContainsFunc(hashes, written) {
-		return nil, errors.New("keys were written while the members hashed theirs")
+		return nil, errors.New("keys were written while the members were hashing their data")
 	}
 	return hashes, compactedAlike(hashes)
 }
@@ -76,7 +76,7 @@ func (p *Pool) hashesAt(ctx context.Context, endpoints []Endpoint, revision int6
 
 // hashLimit is for how long a member may take to hash what it has.
 func (p *Pool) hashLimit(ctx context.Context, endpoint Endpoint) (limit time.Duration, err error) {
-	err = p.call(ctx, endpoint.Address, "asking for the size of the data", callTimeout, func(ctx context.Context, c *clientv3.Client) error {
+	err = p.call(ctx, endpoint.Address, "querying the database size", callTimeout, func(ctx context.Context, c *clientv3.Client) error {
 		answer, err := c.Status(ctx, endpoint.Address)
 		if err == nil {
 			limit = hashTimeout + time.Duration(answer.DbSizeInUse/slowestRead)*time.Second
@@ -90,7 +90,7 @@ func (p *Pool) hashLimit(ctx context.Context, endpoint Endpoint) (limit time.Dur
 func compactedAlike(hashes []state.DataHash) error {
 	for _, h := range hashes {
 		if first := hashes[0]; h.Compacted != first.Compacted {
-			return fmt.Errorf("members %s and %s have compacted differently", first.Member, h.Member)
+			return fmt.Errorf("members %s and %s have different compact revisions", first.Member, h.Member)
 		}
 	}
 	return nil

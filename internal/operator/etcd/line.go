@@ -48,7 +48,7 @@ type opening struct {
 func newLine(address string, credentials *Credentials) (*line, error) {
 	to, err := url.Parse(address)
 	if err != nil {
-		return nil, fmt.Errorf("no connection to %s: %w", address, err)
+		return nil, fmt.Errorf("parsing the address %s: %w", address, err)
 	}
 	l := &line{to: to, credentials: credentials}
 	l.open, l.close = context.WithCancel(context.Background())

@@ -32,7 +32,7 @@ const (
 // LargestPrefixes are the keys that take most, by their first two parts, such as /registry/pods/. etcd counts keys in its index, without reading their
 // values. What they take is estimated by a few of each kind.
 func (p *Pool) LargestPrefixes(ctx context.Context, address string) (largest []state.KeyPrefix, err error) {
-	err = p.call(ctx, address, "looking for the largest keys", measureFor, func(ctx context.Context, c *clientv3.Client) error {
+	err = p.call(ctx, address, "finding the largest key prefixes", measureFor, func(ctx context.Context, c *clientv3.Client) error {
 		for _, parts := range []int{2, 1} {
 			found, complete, err := prefixes(ctx, c, parts)
 			if err != nil {

@@ -50,7 +50,7 @@ func (p *Pool) call(ctx context.Context, address, what string, timeout time.Dura
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	if err := ask(ctx, c); err != nil {
-		return fmt.Errorf("%s, asked of %s: %w", what, address, rpctypes.Error(err))
+		return fmt.Errorf("%s on %s: %w", what, address, rpctypes.Error(err))
 	}
 	return nil
 }
@@ -82,7 +82,7 @@ func (p *Pool) Remove(ctx context.Context, address, id string) error {
 
 // MovePeerURL makes etcd list another peer URL of a member.
 func (p *Pool) MovePeerURL(ctx context.Context, address, id, peerURL string) error {
-	return p.ofMember(ctx, address, "moving the peer URL of", id, func(ctx context.Context, c *clientv3.Client, id uint64) error {
+	return p.ofMember(ctx, address, "changing the peer URL of", id, func(ctx context.Context, c *clientv3.Client, id uint64) error {
 		_, err := c.MemberUpdate(ctx, id, []string{peerURL})
 		return err
 	})
@@ -92,7 +92,7 @@ func (p *Pool) MovePeerURL(ctx context.Context, address, id, peerURL string) err
 func (p *Pool) Disarm(ctx context.Context, address, id, alarm string) error {
 	kind, known := etcdserverpb.AlarmType_value[alarm]
 	if !known {
-		return fmt.Errorf("%q is no alarm of etcd", alarm)
+		return fmt.Errorf("unknown etcd alarm %q", alarm)
 	}
 	return p.ofMember(ctx, address, "disarming "+alarm+" of", id, func(ctx context.Context, c *clientv3.Client, id uint64) error {
 		_, err := c.AlarmDisarm(ctx, &clientv3.AlarmMember{MemberID: id, Alarm: etcdserverpb.AlarmType(kind)})
@@ -141,7 +141,7 @@ func (p *Pool) CancelDowngrade(ctx context.Context, address string) error {
 // FlushLog writes entries to the raft log that change nothing, so that members write a snapshot and need not read older
 // entries when they start. Asking for the alarms goes through the log.
 func (p *Pool) FlushLog(ctx context.Context, address string, entries int) error {
-	what := fmt.Sprintf("writing %d entries to the log", entries)
+	what := fmt.Sprintf("writing %d entries to the WAL", entries)
 	return p.call(ctx, address, what, flushTimeout, func(ctx context.Context, c *clientv3.Client) error {
 		var wg together.Group
 		errs := make([]error, flushCallers)
@@ -160,7 +160,7 @@ func (p *Pool) FlushLog(ctx context.Context, address string, entries int) error 
 // MoveLeader hands the leadership from the member at the address to another one.
 func (p *Pool) MoveLeader(ctx context.Context, address, to string) error {
 	// etcd itself waits for an election timeout at most.
-	return p.ofMember(ctx, address, "moving the leadership to", to, func(ctx context.Context, c *clientv3.Client, id uint64) error {
+	return p.ofMember(ctx, address, "transferring leadership to", to, func(ctx context.Context, c *clientv3.Client, id uint64) error {
 		_, err := c.MoveLeader(ctx, id)
 		return err
 	})

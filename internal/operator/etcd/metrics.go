@@ -48,13 +48,13 @@ func (p *Pool) Metrics(ctx context.Context, endpoint Endpoint) (Metrics, error) 
 		// Without TLS, etcd takes a connection like that of the line for one of gRPC, which has no metrics.
 		l, err := p.line(address)
 		if err != nil {
-			return Metrics{}, fmt.Errorf("the metrics of %s: %w", address, err)
+			return Metrics{}, fmt.Errorf("reading the metrics of %s: %w", address, err)
 		}
 		ask = l.Do
 	}
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, address+"/metrics", http.NoBody)
 	if err != nil {
-		return Metrics{}, fmt.Errorf("the metrics of %s: %w", address, err)
+		return Metrics{}, fmt.Errorf("reading the metrics of %s: %w", address, err)
 	}
 	if endpoint.Host != "" {
 		// etcd compares what is before the port.
@@ -63,11 +63,11 @@ func (p *Pool) Metrics(ctx context.Context, endpoint Endpoint) (Metrics, error) 
 	asked := time.Now()
 	answer, err := ask(request)
 	if err != nil {
-		return Metrics{}, fmt.Errorf("the metrics of %s: %s", address, plainError(err))
+		return Metrics{}, fmt.Errorf("reading the metrics of %s: %s", address, plainError(err))
 	}
 	defer func() { _ = answer.Body.Close() }()
 	if answer.StatusCode != http.StatusOK {
-		return Metrics{}, fmt.Errorf("the metrics of %s: %s", address, answer.Status)
+		return Metrics{}, fmt.Errorf("reading the metrics of %s: %s", address, answer.Status)
 	}
 	metrics := Metrics{Peers: []string{}, Heard: map[string]uint64{}, Probed: map[string]uint64{}}
 	if at, err := http.ParseTime(answer.Header.Get("Date")); err == nil {
@@ -79,7 +79,7 @@ func (p *Pool) Metrics(ctx context.Context, endpoint Endpoint) (Metrics, error) 
 		metrics.add(lines.Text())
 	}
 	if err := lines.Err(); err != nil {
-		return Metrics{}, fmt.Errorf("the metrics of %s: %w", address, err)
+		return Metrics{}, fmt.Errorf("reading the metrics of %s: %w", address, err)
 	}
 	return metrics, nil
 }

@@ -89,7 +89,7 @@ type sharedClient struct {
 var errClosed = errors.New("the operator is stopping")
 
 // errNoEtcd is about answers that lack what all of etcd's have. An image may have another program, or an address be another pod's by now.
-var errNoEtcd = errors.New("what answers is no etcd")
+var errNoEtcd = errors.New("the response is not from etcd")
 
 // NewPool makes an empty pool.
 func NewPool() *Pool {
@@ -164,7 +164,7 @@ func (p *Pool) client(address string) (c *clientv3.Client, done func(), err erro
 	if shared == nil {
 		made, err := p.newClient(address)
 		if err != nil {
-			return nil, nil, fmt.Errorf("no etcd client for %s: %w", address, err)
+			return nil, nil, fmt.Errorf("creating an etcd client for %s: %w", address, err)
 		}
 		shared = &sharedClient{Client: made}
 		shared.closing = time.AfterFunc(unusedFor, func() { p.closeUnused(address, shared) })

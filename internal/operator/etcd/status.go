@@ -171,7 +171,7 @@ func (p *Pool) MemberList(ctx context.Context, address string) (state.MemberList
 // ID writes an ID of etcd as etcdctl does.
 func ID(id uint64) string { return fmt.Sprintf("%x", id) }
 
-var noAnswer = fmt.Sprintf("no answer within %s", callTimeout)
+var noAnswer = fmt.Sprintf("no response within %s", callTimeout)
 
 // plainError shortens gRPC's errors to what a person needs, without parts that change from call to call.
 func plainError(err error) string {
@@ -184,7 +184,7 @@ func plainError(err error) string {
 		// One that does not want a connection may end it before it is asked, or while it is.
 		{"broken pipe", "connection reset by peer"}, {"EOF", "connection reset by peer"}, {"connection is unavailable", "connection reset by peer"},
 		{"http2: client conn ", "connection reset by peer"}, {"looked like an HTTP/1.1 header", errNoEtcd.Error()},
-		{"certificate", "one of the two does not trust the other's certificate"},
+		{"certificate", "TLS certificate verification failed"},
 	} {
 		if strings.Contains(text, known.part) {
 			return known.words

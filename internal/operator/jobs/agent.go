@@ -111,7 +111,7 @@ func (a Agent) taskJSON() (string, error) {
 	a.Task.TLS, a.Task.Login, a.Task.Identity = a.TLSSecret != "", a.LoginSecret != "", len(a.IdentitySecrets) > 0
 	order, err := json.Marshal(a.Task)
 	if err != nil {
-		return "", fmt.Errorf("the task of the agent %s/%s cannot be written as JSON: %w", a.Namespace, a.Name, err)
+		return "", fmt.Errorf("encoding the task of agent %s/%s as JSON: %w", a.Namespace, a.Name, err)
 	}
 	// Kubernetes takes $(NAME) and $$ in a variable for something else; JSON can do without.
 	return strings.ReplaceAll(string(order), "$", `\u0024`), nil

@@ -46,7 +46,7 @@ func DeploymentPods(ctx context.Context, r *kube.Reader, c resources.Cluster, ap
 	var pods corev1.PodList
 	its := client.MatchingLabels{resources.LabelAgentOf: c.Name, resources.LabelApp: app}
 	if err := r.Live.List(ctx, &pods, client.InNamespace(c.Namespace), its); err != nil {
-		return nil, fmt.Errorf("listing the pods that are the %s of %s/%s: %w", app, c.Namespace, c.Name, err)
+		return nil, fmt.Errorf("listing the %s pods of %s/%s: %w", app, c.Namespace, c.Name, err)
 	}
 	return pods.Items, nil
 }

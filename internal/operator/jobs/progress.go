@@ -26,7 +26,7 @@ func AskProgress(ctx context.Context, address string) (task.Progress, error) {
 	var progress task.Progress
 	err := AskAgent(ctx, address, task.ProgressPath, progressLimit, &progress)
 	if err == nil && (progress.Read < 0 || progress.Total < progress.Read) {
-		err = fmt.Errorf("asking the agent at %s: it says that it has read %d of %d bytes", address, progress.Read, progress.Total)
+		err = fmt.Errorf("querying the agent at %s: invalid progress of %d of %d bytes", address, progress.Read, progress.Total)
 	}
 	if err != nil {
 		return task.Progress{}, err
@@ -38,7 +38,7 @@ func AskProgress(ctx context.Context, address string) (task.Progress, error) {
 func AskAgent(ctx context.Context, address, path string, limit int64, into any) error {
 	ctx, cancel := context.WithTimeout(ctx, answerTimeout)
 	defer cancel()
-	failed := func(err error) error { return fmt.Errorf("asking the agent at %s: %w", address, err) }
+	failed := func(err error) error { return fmt.Errorf("querying the agent at %s: %w", address, err) }
 	url := "http://" + net.JoinHostPort(address, strconv.Itoa(task.Port)) + path
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
 	if err != nil {

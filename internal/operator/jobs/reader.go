@@ -130,7 +130,7 @@ func refusedPod(ctx context.Context, r *kube.Reader, live *batchv1.Job, since ti
 	if len(said) == 0 {
 		return ""
 	}
-	return fmt.Sprintf("Job %s gets no pod: %s", live.Name, errtext.WithoutPod(said[0]))
+	return fmt.Sprintf("Job %s cannot create a pod: %s", live.Name, errtext.WithoutPod(said[0]))
 }
 
 // agentMountProblem is why the volumes of an agent's pod cannot be attached or mounted; empty if they can. Kubernetes reports that only in
@@ -166,7 +166,7 @@ func findJob(ctx context.Context, r *kube.Reader, name client.ObjectKey, due boo
 	}
 	var live batchv1.JobList
 	if err := r.Live.List(ctx, &live, client.InNamespace(name.Namespace), client.MatchingFields{metav1.ObjectNameField: name.Name}); err != nil {
-		return nil, fmt.Errorf("looking for Job %s: %w", name, err)
+		return nil, fmt.Errorf("reading Job %s: %w", name, err)
 	}
 	if len(live.Items) == 0 {
 		return nil, nil
@@ -198,7 +198,7 @@ func (j *Job) readPods(pods []corev1.Pod) {
 			j.ChangedAt = ended.FinishedAt.Time
 		}
 		if !j.Ended {
-			j.Message = fmt.Sprintf("pod %s was evicted, and there will be another: %s", last.Name, kube.Shorten(last.Status.Message))
+			j.Message = fmt.Sprintf("pod %s was evicted and will be recreated: %s", last.Name, kube.Shorten(last.Status.Message))
 		}
 		return
 	}
@@ -229,13 +229,13 @@ func (j *Job) readPods(pods []corev1.Pod) {
 		j.Ended, j.Failed, j.EndedAt = true, true, ended.FinishedAt.Time
 	}
 	if !j.Ended {
-		j.Message = "the last try failed, and there will be another: " + j.Message
+		j.Message = "the last attempt failed and will be retried: " + j.Message
 	}
 }
 
 // WhyFailed is why a try has failed that ended so.
 func WhyFailed(ended *corev1.ContainerStateTerminated) string {
-	return cmp.Or(task.Decode(ended.Message).Problem, fmt.Sprintf("the agent ended with exit code %d (%s)", ended.ExitCode, ended.Reason))
+	return cmp.Or(task.Decode(ended.Message).Problem, fmt.Sprintf("the agent exited with code %d (%s)", ended.ExitCode, ended.Reason))
 }
 
 // whyTriedAgain is why the try before that of a pod has failed; empty if there was none. While a store fails for now, each try takes minutes, and only its log
@@ -250,7 +250,7 @@ func whyTriedAgain(pods []corev1.Pod, now *corev1.Pod) string {
 	if before == nil {
 		return ""
 	}
-	return "the last try failed, and another one is under way: " + WhyFailed(endOf(before))
+	return "retrying after a failed attempt: " + WhyFailed(endOf(before))
 }
 
 // Lingers is whether an agent has failed, and a sidecar keeps its pod from ending. Until that has, its Job makes no other.

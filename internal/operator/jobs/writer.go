@@ -23,10 +23,10 @@ func Start(ctx context.Context, w *kube.Writer, agent Agent) error {
 	metav1.SetMetaDataAnnotation(&job.ObjectMeta, resources.AnnotationAgentHash, agent.Hash())
 	err = w.Client.Create(ctx, job, client.FieldOwner(resources.FieldManager))
 	if apierrors.IsAlreadyExists(err) {
-		return &kube.StaleError{What: fmt.Sprintf("Job %s is there already", agent.Name)}
+		return &kube.StaleError{What: fmt.Sprintf("Job %s already exists", agent.Name)}
 	}
 	if err != nil {
-		return fmt.Errorf("making Job %s/%s: %w", agent.Namespace, agent.Name, err)
+		return fmt.Errorf("creating Job %s/%s: %w", agent.Namespace, agent.Name, err)
 	}
 	return nil
 }

@@ -34,7 +34,7 @@ func (w *Writer) Apply(ctx context.Context, c resources.Cluster, object client.O
 	case !exists:
 	case !metav1.IsControlledBy(live, c.EtcdCluster):
 		if owner := metav1.GetControllerOf(live); owner != nil && owner.Kind == "EtcdCluster" && owner.Name == c.Name {
-			return &StaleError{What: describe(applied) + " of an earlier cluster of the same name is still there"}
+			return &StaleError{What: describe(applied) + " of an earlier cluster with this name still exists"}
 		}
 		return &NameTakenError{Kind: applied.GetKind(), Namespace: applied.GetNamespace(), Name: applied.GetName()}
 	case live.GetDeletionTimestamp() != nil:
@@ -79,7 +79,7 @@ func (w *Writer) noteAdmitted(ctx context.Context, sent, answer *unstructured.Un
 		sent.SetResourceVersion(answer.GetResourceVersion())
 	}
 	if err := w.serverSideApply(ctx, sent); err != nil {
-		return fmt.Errorf("noting on %s what an admission policy has made of it: %w", describe(answer), err)
+		return fmt.Errorf("annotating %s with the changes of an admission policy: %w", describe(answer), err)
 	}
 	return nil
 }
@@ -104,7 +104,7 @@ func (w *Writer) replacePorts(ctx context.Context, live *corev1.Service, wanted 
 // unseal it was made before the operator saw the member run.
 func fit(applied *unstructured.Unstructured, live *appsv1.StatefulSet) error {
 	if applied.GetAnnotations()[resources.AnnotationStart] != resources.StartSealed && live.Annotations[resources.AnnotationStart] == resources.StartSealed {
-		return &StaleError{What: describe(applied) + " is sealed by now"}
+		return &StaleError{What: describe(applied) + " is already sealed"}
 	}
 	applied.SetResourceVersion(live.ResourceVersion)
 	return resources.KeepStorage(applied, live)

@@ -19,7 +19,7 @@ type ContestedError struct{ What, Field string }
 
 // Error implements error.
 func (e *ContestedError) Error() string {
-	return fmt.Sprintf("%s of %s is changed by others each time after the operator has written it: by an admission policy, or by whom metadata.managedFields names; have them leave it alone", e.Field, e.What)
+	return fmt.Sprintf("%s of %s is changed again after every write by the operator. Stop the admission policy or the client in metadata.managedFields from changing it", e.Field, e.What)
 }
 
 // An object that others have changed once or twice is written again at once. After that the operator waits before each try, twice as long as

@@ -33,7 +33,7 @@ func (e *NameTakenError) Error() string {
 type StaleError struct{ What string }
 
 // Error implements error.
-func (e *StaleError) Error() string { return "the observation was stale: " + e.What }
+func (e *StaleError) Error() string { return "stale observation: " + e.What }
 
 // PostponedError is a step that etcd refuses for now, e.g. because its members have not been connected for long enough, or the API
 // server, because of a disruption budget.

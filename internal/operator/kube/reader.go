@@ -54,7 +54,7 @@ func ReadPVC(ctx context.Context, from client.Reader, namespace, name string) (*
 	case apierrors.IsNotFound(err):
 		return nil, nil
 	case err != nil:
-		return nil, fmt.Errorf("reading claim %s/%s: %w", namespace, name, err)
+		return nil, fmt.Errorf("reading PVC %s/%s: %w", namespace, name, err)
 	}
 	return claim, nil
 }

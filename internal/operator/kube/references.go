@@ -45,9 +45,9 @@ func (r *Reader) Missing(ctx context.Context, namespace string, all []Reference)
 		lacks := slices.IndexFunc(ref.Keys, func(key string) bool { return !known[id][key] })
 		switch {
 		case known[id] == nil:
-			message = fmt.Sprintf("%s %s, which %s names, does not exist: make it", ref.Kind, ref.Name, ref.Field)
+			message = fmt.Sprintf("%s %s in %s does not exist: create it", ref.Kind, ref.Name, ref.Field)
 		case lacks >= 0:
-			message = fmt.Sprintf("%s %s has no key %s, which %s names: add it", ref.Kind, ref.Name, ref.Keys[lacks], ref.Field)
+			message = fmt.Sprintf("%s %s has no key %s, which %s requires: add it", ref.Kind, ref.Name, ref.Keys[lacks], ref.Field)
 		}
 		problem := state.Problem{Reason: state.ReasonContainerConfig, Message: message}
 		if message != "" && !slices.Contains(problems, problem) {

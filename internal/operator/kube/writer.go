@@ -24,7 +24,7 @@ func (w *Writer) Create(ctx context.Context, object client.Object) error {
 		return nil
 	}
 	if err != nil {
-		return fmt.Errorf("making %s %s/%s: %w", kind, object.GetNamespace(), object.GetName(), err)
+		return fmt.Errorf("creating %s %s/%s: %w", kind, object.GetNamespace(), object.GetName(), err)
 	}
 	log.FromContext(ctx).Info("object created", "kind", kind, "object", object.GetName())
 	return nil
@@ -91,7 +91,7 @@ func (w *Writer) deleteIf(ctx context.Context, kind string, object client.Object
 func (w *Writer) SetFinalizer(ctx context.Context, object client.Object, wanted bool) error {
 	before, ok := object.DeepCopyObject().(client.Object)
 	if !ok {
-		return fmt.Errorf("%T is no object", object)
+		return fmt.Errorf("%T is not a Kubernetes object", object)
 	}
 	changed := controllerutil.AddFinalizer
 	if !wanted {

@@ -21,14 +21,14 @@ func backupGauge(name, help string) *series {
 }
 
 var (
-	backupCompleted = backupGauge("last_completed_timestamp_seconds", "When the newest scheduled backup of a cluster was complete.")
-	backupVerified  = backupGauge("last_verified_timestamp_seconds", "When a scheduled backup of a cluster was last restored on trial with success.")
-	backupNext      = backupGauge("next_timestamp_seconds", "When the next scheduled backup of a cluster is due; past if something is in its way. None while spec.backup.suspend is set.")
-	backupOverdue   = backupGauge("overdue_timestamp_seconds", "When the second run after the last good scheduled backup of a cluster is due: if that is past, two in a row have brought nothing. None while spec.backup.suspend is set.")
-	backupUnproven  = backupGauge("unverified_since_timestamp_seconds", "Since when no scheduled backup of a cluster was restored on trial with success: the last time that one was, or when the cluster was made. None before one is complete, if verification.mode is Never, and while the newest that is complete was.")
-	backupFailing   = backupGauge("failing", "1 if the newest scheduled backup of a cluster that has ended has failed, or is not what the cluster had; else 0.")
-	backupSize      = backupGauge("last_stored_bytes", "Size in the store of the newest complete scheduled backup of a cluster.")
-	backupTrial     = backupGauge("last_verification_seconds", "How long the last successful trial of a scheduled backup took: about what a restore takes.")
+	backupCompleted = backupGauge("last_completed_timestamp_seconds", "Completion time of a cluster's latest scheduled backup.")
+	backupVerified  = backupGauge("last_verified_timestamp_seconds", "Time of the last successful verification of a cluster's scheduled backup.")
+	backupNext      = backupGauge("next_timestamp_seconds", "Time at which a cluster's next scheduled backup is due; in the past if it is blocked. Absent while spec.backup.suspend is set.")
+	backupOverdue   = backupGauge("overdue_timestamp_seconds", "Time of the second scheduled run after a cluster's last good backup. If it is in the past, two runs in a row produced no backup. Absent while spec.backup.suspend is set.")
+	backupUnproven  = backupGauge("unverified_since_timestamp_seconds", "Time of the last successful verification of a scheduled backup, or of the cluster's creation. Absent before the first complete backup, if verification.mode is Never, and while the latest complete backup is verified.")
+	backupFailing   = backupGauge("failing", "1 if a cluster's latest finished scheduled backup failed or failed verification, otherwise 0.")
+	backupSize      = backupGauge("last_stored_bytes", "Stored size of a cluster's latest complete scheduled backup.")
+	backupTrial     = backupGauge("last_verification_seconds", "Duration of the last successful verification of a scheduled backup, which approximates the duration of a restore.")
 )
 
 // backupGauges are all of them.
@@ -39,7 +39,7 @@ var backupGauges = []*series{
 // restoreFailed has one value for each EtcdRestore.
 var restoreFailed = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 	Name: "etcd_operator_restore_failed",
-	Help: "1 if an EtcdRestore has failed, or was rolled back without being asked to; else 0. Until the EtcdRestore is deleted.",
+	Help: "1 if an EtcdRestore failed or was rolled back automatically, otherwise 0. Exported until the EtcdRestore is deleted.",
 }, []string{"namespace", "cluster", "restore"})
 
 // backupMissing has one value for each EtcdBackup whose data is missing.

@@ -9,11 +9,11 @@ import (
 func drillGauge(name, help string) *series { return newGauges("etcd_operator_drill_"+name, help) }
 
 var (
-	drillSucceeded = drillGauge("last_success_timestamp_seconds", "When the last successful drill of a cluster ended.")
-	drillTook      = drillGauge("last_success_seconds", "How long the last successful drill of a cluster took, until all data was served and compared: how long a restore takes.")
-	drillNext      = drillGauge("next_timestamp_seconds", "When the next drill of a cluster is due; past if something is in its way. None while spec.backup.suspend is set.")
-	drillOverdue   = drillGauge("overdue_timestamp_seconds", "When the second drill after the last successful one of a cluster has to have ended. None while spec.backup.suspend is set.")
-	drillFailing   = drillGauge("failing", "1 if the last drill of a cluster that has ended has failed; else 0.")
+	drillSucceeded = drillGauge("last_success_timestamp_seconds", "End time of a cluster's last successful drill.")
+	drillTook      = drillGauge("last_success_seconds", "Duration of a cluster's last successful drill, until all data was available and verified (RTO).")
+	drillNext      = drillGauge("next_timestamp_seconds", "Time at which a cluster's next drill is due; in the past if it is blocked. Absent while spec.backup.suspend is set.")
+	drillOverdue   = drillGauge("overdue_timestamp_seconds", "Deadline for the second drill after a cluster's last successful one. Absent while spec.backup.suspend is set.")
+	drillFailing   = drillGauge("failing", "1 if a cluster's last finished drill failed, otherwise 0.")
 	drillGauges    = []*series{drillSucceeded, drillTook, drillNext, drillOverdue, drillFailing}
 )
 

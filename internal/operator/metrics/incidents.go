@@ -4,9 +4,9 @@ import "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster
 
 var (
 	incidents = newCounters("etcd_operator_incidents_total",
-		"Incidents of a cluster that are over, by class and severity. One that comes back within ten minutes counts once.", "class", "severity")
+		"Resolved incidents of a cluster, by class and severity. An incident that recurs within ten minutes counts once.", "class", "severity")
 
-	openIncidents = newGauges("etcd_operator_incidents_open", "Incidents of a cluster that last, by class and severity.", "class", "severity")
+	openIncidents = newGauges("etcd_operator_incidents_open", "Open incidents of a cluster, by class and severity.", "class", "severity")
 )
 
 // IncidentOver counts an incident.

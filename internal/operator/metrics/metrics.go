@@ -12,47 +12,47 @@ import (
 
 var (
 	members = newGauges("etcd_operator_members",
-		"Members of a cluster, by role (leader, voter, learner, or none if the member never answered) and health (healthy, unhealthy).", "role", "health")
+		"Members of a cluster, by role (leader, voter, learner, or none if the member never responded) and health (healthy, unhealthy).", "role", "health")
 
 	conditions = newGauges("etcd_operator_cluster_condition",
-		"Conditions of a cluster: 1 for the status that a condition has, 0 for the two others (True, False, Unknown).", "type", "status")
+		"Conditions of a cluster: 1 for the current status (True, False or Unknown), 0 for the other two.", "type", "status")
 
 	size = newGauges("etcd_operator_cluster_size",
-		"Members that the spec of a cluster asks for. 0 while it hibernates; if it cannot, or is paused, the members that it has.")
+		"Desired number of members. 0 while the cluster is hibernated; the current number if it cannot hibernate or is paused.")
 
 	restoring = newGauges("etcd_operator_cluster_restoring",
-		"1 while a cluster is not served since an EtcdRestore gives it its data, or since its members start again after that or after hibernation; 0 otherwise, and if something is in the way, a restore takes more than an hour or the start five minutes, or it follows an outage.")
+		"1 while a cluster is down for an EtcdRestore, or is starting after a restore or hibernation. 0 otherwise, and also if the restore is blocked, exceeds an hour or follows an outage, or the start exceeds five minutes.")
 
 	leaderChanges = newCounters("etcd_operator_cluster_leader_changes_total",
-		"Changes of a cluster's leader that the operator saw, planned ones too.")
+		"Leader changes that the operator observed, including planned ones.")
 
 	dbSize = newGauges("etcd_operator_db_size_bytes",
 		"Size of a member's database file, rounded up as in the status, at most a minute old.", "member")
 
 	unreached = newGauges("etcd_operator_member_unreached_peers",
-		"How many of the other members that run a member does not reach, by its own account. None of members that do not answer the operator.", "member")
+		"Number of running peers that a member reports as unreachable. Absent for members that the operator cannot reach.", "member")
 
 	lagRevisions = newGauges("etcd_operator_member_lag_revisions",
-		"Revisions by which a member is behind the newest, at most a minute old. None while the member does not answer.", "member")
+		"Number of revisions by which a member is lagging, at most a minute old. Absent while the member is unreachable.", "member")
 	lagSeconds = newGauges("etcd_operator_member_lag_seconds",
-		"How long ago the cluster had the revision that a member has, as far as the operator has watched; 0 if it has the newest. None while the member does not answer.", "member")
+		"Time by which a member is lagging, as far as the operator has observed; 0 if it has the latest revision. Absent while the member is unreachable.", "member")
 	certificateExpiry = newGauges("etcd_operator_certificate_expiry_timestamp_seconds",
-		"When the first certificate of a plane (client, peer) expires: those of members, of the operator, of clients, and the newest authority. Only of clusters that talk TLS.", "plane")
+		"Earliest expiry among the client TLS or peer TLS certificates of a cluster, including its newest CA. Only for clusters with TLS.", "plane")
 
 	archiverReady = newGauges("etcd_operator_cluster_archiver_ready",
-		"1 while the archiver of a cluster keeps up, 0 while not. Only of clusters whose changes are to be stored.")
+		"1 while a cluster's archiver keeps up, otherwise 0. Only for clusters with a continuous archive.")
 
 	mirrorFollows = newGauges("etcd_operator_cluster_mirror_follows",
-		"1 while the mirror of another etcd keeps up, 0 while not. Only of clusters that mirror one.")
+		"1 while the mirror of an external etcd keeps up, otherwise 0. Only for clusters with a mirror.")
 
 	notificationsArrive = newGauges("etcd_operator_cluster_notifications_arrive",
-		"1 if the last notification of a cluster has arrived, 0 if not. Only of clusters with spec.notifications.")
+		"1 if a cluster's last notification was delivered, otherwise 0. Only for clusters with spec.notifications.")
 
 	steps = newCounters("etcd_operator_steps_total",
-		"Steps that the operator has carried out.", "step")
+		"Steps that the operator has completed.", "step")
 
 	stepFailures = newCounters("etcd_operator_step_failures_total",
-		"Steps that failed. A step that was put off because the world had changed counts neither as failed nor as carried out.", "step")
+		"Steps that failed. A step that was deferred because its observation was stale counts neither as failed nor as completed.", "step")
 )
 
 // ofClusters are these and those of incidents: all that goes with a cluster.

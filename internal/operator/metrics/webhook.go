@@ -9,7 +9,7 @@ import (
 
 var webhookExpiry = prometheus.NewGauge(prometheus.GaugeOpts{
 	Name: "etcd_operator_webhook_certificate_expiry_timestamp_seconds",
-	Help: "When the certificate of the admission webhook expires; 0 without a webhook.",
+	Help: "Expiry time of the admission webhook's certificate; 0 without a webhook.",
 })
 
 func init() { metrics.Registry.MustRegister(webhookExpiry) }

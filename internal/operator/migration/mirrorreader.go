@@ -65,7 +65,7 @@ func (r *MirrorReconciler) readCutOver(ctx context.Context, o *observedMirror) e
 		seen.Verified, seen.Keys, seen.Revision = true, content.Keys, content.Revision
 	}
 	if seen.Failed = job.Ended && !seen.Verified; seen.Failed && seen.Message == "" {
-		seen.Message = "what the agent found out is lost with its pod"
+		seen.Message = "the agent's result was lost with its pod"
 	}
 	o.CutOver, o.job = seen, job.UID
 	return err
@@ -85,7 +85,7 @@ func (r *MirrorReconciler) readPods(ctx context.Context, o *observedMirror) erro
 	}
 	mirror.MayWrite = exists || len(pods) > 0
 	if lost := jobs.LostPod(pods, o.Now); lost != nil {
-		mirror.LostPod = fmt.Sprintf("pod %s was to have ended, and node %s does not say that it has", lost.Name, lost.Spec.NodeName)
+		mirror.LostPod = fmt.Sprintf("pod %s is terminating, but node %s has not confirmed that it stopped", lost.Name, lost.Spec.NodeName)
 	}
 	if mirror.Problem = jobs.DeploymentRefusal(o.live); mirror.Problem == "" && !o.CutOver.Verified {
 		mirror.Problem, err = jobs.DeploymentProblem(ctx, r.Reader, c, MirrorApp)

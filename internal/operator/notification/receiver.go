@@ -29,7 +29,7 @@ func Receiver(ctx context.Context, live client.Reader, namespace string, spec v1
 	}
 	to := notify.Receiver{}
 	if to.URL, err = notify.ParseURL(string(text)); err != nil {
-		return notify.Receiver{}, fmt.Errorf("key %s of Secret %s, which %s names, has no address: %w", spec.URLSecret.Key, spec.URLSecret.Name, urlField, err)
+		return notify.Receiver{}, fmt.Errorf("key %s of Secret %s in %s is not a valid URL: %w", spec.URLSecret.Key, spec.URLSecret.Name, urlField, err)
 	}
 	if spec.CASecret == nil {
 		return to, nil
@@ -39,7 +39,7 @@ func Receiver(ctx context.Context, live client.Reader, namespace string, spec v1
 		return notify.Receiver{}, err
 	}
 	if to.Authorities = x509.NewCertPool(); !to.Authorities.AppendCertsFromPEM(authorities) {
-		return notify.Receiver{}, fmt.Errorf("key %s of Secret %s, which %s names, has no certificate in PEM", resources.KeyAuthority, spec.CASecret.Name, caField)
+		return notify.Receiver{}, fmt.Errorf("key %s of Secret %s in %s contains no PEM certificate", resources.KeyAuthority, spec.CASecret.Name, caField)
 	}
 	return to, nil
 }
@@ -49,11 +49,11 @@ func secretKey(ctx context.Context, live client.Reader, name client.ObjectKey, k
 	secret := &corev1.Secret{}
 	switch err := live.Get(ctx, name, secret); {
 	case apierrors.IsNotFound(err):
-		return nil, fmt.Errorf("the Secret %s, which %s names, does not exist: make it", name.Name, field)
+		return nil, fmt.Errorf("the Secret %s in %s does not exist: create it", name.Name, field)
 	case err != nil:
-		return nil, fmt.Errorf("the Secret %s, which %s names, cannot be read: %w", name.Name, field, err)
+		return nil, fmt.Errorf("the Secret %s in %s cannot be read: %w", name.Name, field, err)
 	case len(secret.Data[key]) == 0:
-		return nil, fmt.Errorf("the Secret %s has no key %s, which %s names: add it", name.Name, key, field)
+		return nil, fmt.Errorf("the Secret %s has no key %s, which %s requires: add it", name.Name, key, field)
 	}
 	return secret.Data[key], nil
 }

@@ -136,7 +136,7 @@ func (r *Frame) applyStatus(ctx context.Context, result *Result) error {
 	}
 	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(result.Status)
 	if err != nil {
-		return fmt.Errorf("the status of %s %s/%s cannot be written as JSON: %w", kind, object.GetNamespace(), object.GetName(), err)
+		return fmt.Errorf("encoding the status of %s %s/%s as JSON: %w", kind, object.GetNamespace(), object.GetName(), err)
 	}
 	applied := &unstructured.Unstructured{Object: map[string]any{"status": content}}
 	applied.SetGroupVersionKind(v1alpha1.GroupVersion.WithKind(kind))

@@ -40,7 +40,7 @@ func (r *Frame) SayOtherOperator(ctx context.Context, name client.ObjectKey) (*R
 	if found, err := kube.Read(ctx, r.Client, name, cluster); !found || err != nil {
 		return &Result{}, err
 	}
-	message := fmt.Sprintf("ConfigMap %s/%s gives this namespace to the operator in namespace %s, so no other operator works here; if that one is gone, delete the ConfigMap",
+	message := fmt.Sprintf("ConfigMap %s/%s assigns this namespace to the operator in namespace %s, so other operators ignore it. If that operator was removed, delete the ConfigMap",
 		name.Namespace, kube.ShareConfigMap, other)
 	return &Result{Object: cluster, Events: []state.Event{{Reason: reasonOtherOperator, Message: message}}}, nil
 }
@@ -61,7 +61,7 @@ func WatchShares(b *builder.Builder, from client.Reader, kind client.ObjectList)
 			})
 		}
 		if err != nil {
-			log.FromContext(ctx).Error(err, "the objects of a namespace that has changed its operator could not be listed", "namespace", share.GetNamespace())
+			log.FromContext(ctx).Error(err, "failed to list the objects of a namespace that moved to another operator", "namespace", share.GetNamespace())
 		}
 		return requests
 	}))

@@ -22,7 +22,7 @@ func Applied(object client.Object) (*unstructured.Unstructured, error) {
 	}
 	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(object)
 	if err != nil {
-		return nil, fmt.Errorf("%T %s/%s cannot be written as JSON: %w", object, object.GetNamespace(), object.GetName(), err)
+		return nil, fmt.Errorf("encoding %T %s/%s as JSON: %w", object, object.GetNamespace(), object.GetName(), err)
 	}
 	delete(content, "status")
 	prune(content)
@@ -46,7 +46,7 @@ func Empty(object client.Object) (client.Object, error) {
 	}
 	empty, ok := reflect.New(reflect.TypeOf(object).Elem()).Interface().(client.Object)
 	if !ok {
-		return nil, fmt.Errorf("there is no empty %T to read %s/%s into", object, object.GetNamespace(), object.GetName())
+		return nil, fmt.Errorf("cannot create an empty %T for %s/%s", object, object.GetNamespace(), object.GetName())
 	}
 	return empty, nil
 }
@@ -108,7 +108,7 @@ func AdmittedHash(live client.Object, applied *unstructured.Unstructured) (strin
 func toCompare(live client.Object, applied *unstructured.Unstructured) (content, wanted map[string]any, err error) {
 	content, err = runtime.DefaultUnstructuredConverter.ToUnstructured(live)
 	if err != nil {
-		return nil, nil, fmt.Errorf("%T %s/%s cannot be written as JSON: %w", live, live.GetNamespace(), live.GetName(), err)
+		return nil, nil, fmt.Errorf("encoding %T %s/%s as JSON: %w", live, live.GetNamespace(), live.GetName(), err)
 	}
 	wanted = changeable(applied).Object
 	delete(wanted, "apiVersion")
@@ -133,7 +133,7 @@ func changeable(applied *unstructured.Unstructured) *unstructured.Unstructured {
 func KeepStorage(applied *unstructured.Unstructured, live *appsv1.StatefulSet) error {
 	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&appsv1.StatefulSet{Spec: appsv1.StatefulSetSpec{VolumeClaimTemplates: live.Spec.VolumeClaimTemplates}})
 	if err != nil {
-		return fmt.Errorf("the claim templates of StatefulSet %s/%s cannot be written as JSON: %w", live.Namespace, live.Name, err)
+		return fmt.Errorf("encoding the volumeClaimTemplates of StatefulSet %s/%s as JSON: %w", live.Namespace, live.Name, err)
 	}
 	prune(content)
 	templates, found, err := unstructured.NestedSlice(content, "spec", "volumeClaimTemplates")

@@ -108,7 +108,7 @@ func (s *editSearch) run(live client.Object, applied *unstructured.Unstructured)
 func contentOf(object client.Object) (map[string]any, error) {
 	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(object.DeepCopyObject())
 	if err != nil {
-		return nil, fmt.Errorf("%s %s/%s cannot be written as JSON: %w", KindOf(object), object.GetNamespace(), object.GetName(), err)
+		return nil, fmt.Errorf("encoding %s %s/%s as JSON: %w", KindOf(object), object.GetNamespace(), object.GetName(), err)
 	}
 	return content, nil
 }

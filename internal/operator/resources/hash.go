@@ -103,7 +103,7 @@ func (c Cluster) StorageHash() string {
 func Hash(value any) string {
 	data, err := json.Marshal(value)
 	if err != nil {
-		panic(fmt.Sprintf("value of type %T cannot be written as JSON: %v", value, err))
+		panic(fmt.Sprintf("encoding a %T as JSON: %v", value, err))
 	}
 	sum := sha256.Sum256(data)
 	return hex.EncodeToString(sum[:5])

@@ -88,7 +88,7 @@ func (r *Reader) backupTrouble(ctx context.Context, namespace, name string) (str
 	if exists, err := kube.Read(ctx, r.Cache, client.ObjectKey{Namespace: namespace, Name: name}, backup); err != nil {
 		return "", err
 	} else if !exists {
-		return fmt.Sprintf("EtcdBackup %s does not exist: make it, or name another one", name), nil
+		return fmt.Sprintf("EtcdBackup %s does not exist: create it, or choose another backup", name), nil
 	}
 	recorded := catalog.Recorded(backup)
 	if trouble := recorded.Trouble(); !trouble.IsZero() && recorded.Condition(backupplan.Complete).Status != state.True {
@@ -115,7 +115,7 @@ func (r *Reader) DeferredChanges(ctx context.Context, cluster *v1alpha1.EtcdClus
 	if has, wanted := ptr.Deref(pinned.Spec.Size, 0), ptr.Deref(cluster.Spec.Size, 0); len(restore.Status.LeftBehind) > 0 && has < wanted {
 		// The restore has left members behind, so the cluster is smaller than its spec asks for. The first refusal is that of the size, and would blame a person for
 		// changing it.
-		cannot[0] = fmt.Sprintf("the cluster has %d of %d members until the restore is over", has, wanted)
+		cannot[0] = fmt.Sprintf("the cluster has %d of %d members until the restore finishes", has, wanted)
 	}
 	why := restoreplan.NotOver(name, cluster.Name, string(restore.Status.Phase))
 	return state.Problem{Reason: state.ReasonRestoreInFlight, Message: strings.Join(cannot, ", ") + ": " + why}, pinned, nil

@@ -19,8 +19,8 @@ func (w *Executor) CorrectNotes(ctx context.Context, cluster *v1alpha1.EtcdClust
 		}
 	}
 	if err := w.Patch(ctx, cluster, changed); err != nil {
-		return fmt.Errorf("correcting the notes of restores on EtcdCluster %s/%s: %w", cluster.Namespace, cluster.Name, err)
+		return fmt.Errorf("correcting the restore annotations of EtcdCluster %s/%s: %w", cluster.Namespace, cluster.Name, err)
 	}
-	log.FromContext(ctx).Info("notes of restores were put back that are not so any more, and are corrected", "annotations", right)
+	log.FromContext(ctx).Info("corrected outdated restore annotations", "annotations", right)
 	return nil
 }

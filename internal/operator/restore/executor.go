@@ -87,7 +87,7 @@ func (w *Executor) doRestore(ctx context.Context, o Observed, action restoreplan
 	case restoreplan.AbandonAgent:
 		return jobs.Abandon(ctx, w.Writer, o.Target.Namespace, restoreplan.JobName(o.Target.Name, step.AgentKey), o.Jobs[step.AgentKey])
 	}
-	return fmt.Errorf("no way is known to carry out %T", action)
+	return fmt.Errorf("unknown action %T", action)
 }
 
 // changesCluster is whether a step changes the cluster or its volumes. One that comes late, as that of an operator which was paused right before
@@ -108,7 +108,7 @@ func (w *Executor) checkNotChanged(ctx context.Context, o Observed) error {
 		return err
 	}
 	if live.UID != o.Target.UID || live.ResourceVersion != o.Target.ResourceVersion {
-		return &kube.StaleError{What: fmt.Sprintf("EtcdRestore %s has changed, or is gone", o.Target.Name)}
+		return &kube.StaleError{What: fmt.Sprintf("EtcdRestore %s was changed or deleted", o.Target.Name)}
 	}
 	return nil
 }
@@ -129,7 +129,7 @@ func (w *Executor) stopCluster(ctx context.Context, o Observed, freeze bool) err
 			return err
 		}
 		if err := etcd.Freeze(ctx, o.Endpoints, mark, o.Target.Cluster.SnapshotCount()); err != nil {
-			log.FromContext(ctx).Info("members may stop with different keys: if the restore is rolled back, revisions cannot be raised", "why", err.Error())
+			log.FromContext(ctx).Info("members may stop at different revisions, so a rollback cannot bump the revision", "why", err.Error())
 		}
 	}
 	err := w.annotateCluster(ctx, o, hold)
@@ -147,10 +147,10 @@ func (w *Executor) annotateCluster(ctx context.Context, o Observed, change func(
 		cluster.Annotations = map[string]string{}
 	}
 	if err := change(cluster.Annotations); err != nil {
-		return fmt.Errorf("noting on EtcdCluster %s/%s what a restore rests on: %w", cluster.Namespace, cluster.Name, err)
+		return fmt.Errorf("annotating EtcdCluster %s/%s with the spec that a restore depends on: %w", cluster.Namespace, cluster.Name, err)
 	}
 	if err := w.Patch(ctx, before, cluster, options...); err != nil {
-		return fmt.Errorf("noting on EtcdCluster %s/%s that it is restored: %w", cluster.Namespace, cluster.Name, err)
+		return fmt.Errorf("annotating EtcdCluster %s/%s for a restore: %w", cluster.Namespace, cluster.Name, err)
 	}
 	return nil
 }
@@ -195,7 +195,7 @@ func (w *Executor) noteOnClaims(ctx context.Context, o Observed, member string, 
 		before := claim.DeepCopy()
 		note(claim)
 		if err := w.Patch(ctx, before, claim); err != nil {
-			return fmt.Errorf("noting on claim %s whose data it holds: %w", client.ObjectKeyFromObject(claim), err)
+			return fmt.Errorf("annotating PVC %s with its cluster ID: %w", client.ObjectKeyFromObject(claim), err)
 		}
 	}
 	return nil
@@ -211,16 +211,16 @@ func (w *Executor) abandonPod(ctx context.Context, o Observed, member string) er
 			return err
 		}
 		if !exists && object != workload {
-			return &kube.StaleError{What: fmt.Sprintf("%s %s is gone", resources.KindOf(object), name)}
+			return &kube.StaleError{What: fmt.Sprintf("%s %s was deleted", resources.KindOf(object), name)}
 		}
 	}
 	switch {
 	case resources.Cluster{EtcdCluster: cluster}.StoppedFor() != o.Target.Name:
-		return &kube.StaleError{What: fmt.Sprintf("EtcdCluster %s is not held by this restore", cluster.Name)}
+		return &kube.StaleError{What: fmt.Sprintf("EtcdCluster %s is not stopped for this restore", cluster.Name)}
 	case workload.Name != "" && (workload.Spec.Replicas == nil || *workload.Spec.Replicas != 0):
-		return &kube.StaleError{What: fmt.Sprintf("StatefulSet %s is to have a pod", member)}
+		return &kube.StaleError{What: fmt.Sprintf("StatefulSet %s is not scaled to zero", member)}
 	case !inventory.IsMemberPod(o.Target.Cluster, pod) || !kube.Overdue(pod, o.Now):
-		return &kube.StaleError{What: fmt.Sprintf("pod %s is another one, or may still stop by itself", pod.Name)}
+		return &kube.StaleError{What: fmt.Sprintf("pod %s was recreated, or is still within its grace period", pod.Name)}
 	}
 	return w.DeleteExactly(ctx, "pod", pod, pod.UID, client.GracePeriodSeconds(0))
 }
@@ -235,9 +235,9 @@ func (w *Executor) startRestoreAgent(ctx context.Context, o Observed, step resto
 	moves := step.Kind == restoreplan.Fill || step.Kind == restoreplan.RollBack || step.Kind == restoreplan.Examine || step.Kind == restoreplan.Bind
 	switch {
 	case cluster.UID != o.Target.Cluster.UID:
-		return &kube.StaleError{What: fmt.Sprintf("EtcdCluster %s is another one", o.Target.Cluster.Name)}
+		return &kube.StaleError{What: fmt.Sprintf("EtcdCluster %s was recreated", o.Target.Cluster.Name)}
 	case moves && !cluster.AwaitsFirstData() && cluster.StoppedFor() != o.Target.Name:
-		return &kube.StaleError{What: fmt.Sprintf("EtcdCluster %s is not held by this restore", cluster.Name)}
+		return &kube.StaleError{What: fmt.Sprintf("EtcdCluster %s is not stopped for this restore", cluster.Name)}
 	}
 	agent := o.Target.Agent(step.AgentKey, step.Member)
 	if container := o.InPod[step.Member]; step.Kind == restoreplan.Confirm && container != "" {
@@ -258,7 +258,7 @@ func (w *Executor) startAgentInPod(ctx context.Context, agent jobs.Agent, pod, n
 	err = w.Client.SubResource("ephemeralcontainers").Patch(ctx, after, client.StrategicMergeFrom(before), client.FieldOwner(resources.FieldManager))
 	switch {
 	case apierrors.IsNotFound(err):
-		return &kube.StaleError{What: fmt.Sprintf("pod %s is gone", pod)}
+		return &kube.StaleError{What: fmt.Sprintf("pod %s was deleted", pod)}
 	case err != nil:
 		return fmt.Errorf("adding ephemeral container %s to pod %s/%s: %w", name, agent.Namespace, pod, err)
 	}

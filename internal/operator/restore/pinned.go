@@ -54,7 +54,7 @@ func AsRestored(cluster *v1alpha1.EtcdCluster) (*v1alpha1.EtcdCluster, error) {
 	p, err := resources.ReadPinnedSpec(cluster.Annotations)
 	switch {
 	case err != nil:
-		return nil, fmt.Errorf("metadata.annotations[%s] of EtcdCluster %s/%s is not what the operator has written: %w; set it back, or remove it if no EtcdRestore can be rolled back any more",
+		return nil, fmt.Errorf("metadata.annotations[%s] of EtcdCluster %s/%s was modified: %w; revert it, or remove it if no EtcdRestore can still be rolled back",
 			resources.AnnotationPinnedSpec, cluster.Namespace, cluster.Name, err)
 	case p.Restore == "":
 		return cluster, nil

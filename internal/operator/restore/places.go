@@ -71,14 +71,14 @@ func (r *Reader) placeVolume(ctx context.Context, claim *corev1.PersistentVolume
 	// A restore stops the members only if all nodes answer. So it waits if that cannot be found out.
 	node, err := inventory.OnlyNode(ctx, r.Reader, nil, claim)
 	if err != nil {
-		return fmt.Errorf("finding the node of claim %s/%s: %w", claim.Namespace, claim.Name, err)
+		return fmt.Errorf("finding the node of PVC %s/%s: %w", claim.Namespace, claim.Name, err)
 	}
 	place.Adrift = place.Adrift || inventory.IsGoneForGood(node)
 	switch {
 	case claim.Status.Phase == corev1.ClaimLost:
-		place.Lost = fmt.Sprintf("claim %s has lost its volume %s", claim.Name, claim.Spec.VolumeName)
+		place.Lost = fmt.Sprintf("PVC %s has lost its volume %s", claim.Name, claim.Spec.VolumeName)
 	case inventory.IsGoneForGood(node):
-		place.Lost = fmt.Sprintf("its volume is on node %s, which does not exist, or is said to be out of service", node.Name)
+		place.Lost = fmt.Sprintf("its volume is on node %s, which is deleted or tainted out-of-service", node.Name)
 	case node.Gone:
 		place.Silent = node.Name
 	}

@@ -123,9 +123,9 @@ func unasked(r Target, c restoreplan.Cluster) string {
 	switch began := r.Annotations[resources.AnnotationBegan]; {
 	case !c.Exists || c.AwaitsFirstData:
 	case r.Cluster.Spec.Bootstrap != nil && r.Name == resources.BootstrapRestore(r.Cluster.Name):
-		return "it was made to bring the EtcdCluster its first data, and there are data by now: to replace them, make an EtcdRestore of another name"
+		return "it was created to bootstrap the EtcdCluster, which now has data: to replace that data, create an EtcdRestore with another name"
 	case began != "" && began != string(r.UID):
-		return fmt.Sprintf("it is a copy of an EtcdRestore that has begun before: to restore once more, make it without the annotation %s", resources.AnnotationBegan)
+		return fmt.Sprintf("it is a copy of an EtcdRestore that has already started: to restore again, create it without the annotation %s", resources.AnnotationBegan)
 	}
 	return ""
 }

@@ -28,7 +28,7 @@ func (r *Reader) backupToRestore(ctx context.Context, built *Target, observed *O
 	if exists, err := kube.Read(ctx, r.Live, client.ObjectKey{Namespace: built.Namespace, Name: name}, backup); err != nil {
 		return err
 	} else if !exists {
-		observed.Backup = state.Problem{Reason: restoreplan.ReasonWaiting, Message: fmt.Sprintf("EtcdBackup %s, which spec.backupRef names, does not exist: make it, or delete this object", name)}
+		observed.Backup = state.Problem{Reason: restoreplan.ReasonWaiting, Message: fmt.Sprintf("EtcdBackup %s in spec.backupRef does not exist: create it, or delete this object", name)}
 		return nil
 	}
 	built.Backup = catalog.Backup{EtcdBackup: backup, Agents: r.Agents}
@@ -51,18 +51,18 @@ func (r *Reader) backupToRestore(ctx context.Context, built *Target, observed *O
 	case recorded.Phase == backupplan.PhaseFailed:
 		refuse("has failed: choose another one (%s)", complete.Message)
 	case verified.Status == state.False && !recorded.Missing(): // Missing data may be back, and an archive does not need it. The agents find out.
-		refuse("is not what the cluster had: choose another one (%s)", verified.Message)
+		refuse("failed verification: choose another one (%s)", verified.Message)
 		if !built.ReadsArchive() { // Else the archive may have another base.
 			observed.BackupDiffers = observed.Refused.Message
 		}
 	case complete.Status != state.True:
 		observed.Backup = state.Problem{Reason: restoreplan.ReasonWaiting, Message: fmt.Sprintf("EtcdBackup %s is not complete: %s", name, complete.Message)}
 	case backup.Status.Encryption != nil && len(built.Backup.Identities(built.Cluster)) == 0:
-		refuse("is encrypted: name a Secret with a private key in its spec.encryption.identitySecret, and make another EtcdRestore")
+		refuse("is encrypted: set its spec.encryption.identitySecret to a Secret with the private key, and create another EtcdRestore")
 	case built.Cluster.EtcdCluster != nil && !built.ReadsArchive() && !startsWithData(built.Version(), backup.Status.Version):
-		refuse("was made of etcd %s, whose data etcd %s cannot start with: the cluster has to run the same minor, or a later one", backup.Status.Version, built.Version())
+		refuse("was taken from etcd %s, whose data etcd %s cannot open: the cluster must run the same or a later minor version", backup.Status.Version, built.Version())
 	case built.Spec.Latest && archiveHasMoved(built.Backup):
-		refuse("is not in the store to which the continuous archive of its cluster has moved: choose one that is there, or say by pointInTime what to restore from before")
+		refuse("is not in the store that the cluster's continuous archive now uses: choose a backup from that store, or set pointInTime")
 	default:
 		observed.Backup = catalog.StoreProblem(ctx, r.Reader, built.Backup, built.Identities())
 	}

@@ -183,12 +183,12 @@ func (r *Reader) running(ctx context.Context, c resources.Cluster) (string, erro
 	}
 	if len(names) > 0 {
 		slices.Sort(names)
-		return "there still is " + strings.Join(names, ", "), nil
+		return "remaining: " + strings.Join(names, ", "), nil
 	}
 	for i := range workloads {
 		w := &workloads[i]
 		if w.Spec.Replicas == nil || *w.Spec.Replicas != 0 || w.Status.ObservedGeneration < w.Generation || w.Status.Replicas != 0 {
-			return fmt.Sprintf("StatefulSet %s may still make a pod", w.Name), nil
+			return fmt.Sprintf("StatefulSet %s may still create a pod", w.Name), nil
 		}
 	}
 	return "", nil

@@ -45,10 +45,10 @@ func certManagerMessage(ctx context.Context, live client.Reader, c resources.Clu
 	_ = live.Get(ctx, client.ObjectKey{Namespace: c.Namespace, Name: request.GetName()}, request)
 	for _, object := range []*unstructured.Unstructured{request, certificate} {
 		if words := conditions(object); words != "" {
-			return fmt.Sprintf("cert-manager says of %s %s that %s", object.GetKind(), object.GetName(), words)
+			return fmt.Sprintf("cert-manager reports for %s %s: %s", object.GetKind(), object.GetName(), words)
 		}
 	}
-	return fmt.Sprintf("cert-manager has not answered Certificate %s yet", name)
+	return fmt.Sprintf("cert-manager has not processed Certificate %s yet", name)
 }
 
 // conditions are those of an object of cert-manager that have a message.

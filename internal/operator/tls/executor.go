@@ -25,11 +25,11 @@ func WriteCertificates(ctx context.Context, w *kube.Writer, c resources.Cluster,
 	case err != nil:
 		return err
 	case plane.LostSecrets != "":
-		return &kube.StaleError{What: fmt.Sprintf("members run that trust an authority of the plane %s which is gone", step.Plane)}
+		return &kube.StaleError{What: fmt.Sprintf("running members trust a %s CA that no longer exists", step.Plane)}
 	case plane.EarlierLeaving:
-		return &kube.StaleError{What: fmt.Sprintf("an earlier cluster of this name still has members or certificates of the plane %s", step.Plane)}
+		return &kube.StaleError{What: fmt.Sprintf("an earlier cluster with this name still has members or %s certificates", step.Plane)}
 	case plane.Version != step.Version:
-		return &kube.StaleError{What: fmt.Sprintf("the certificates of the plane %s have changed", step.Plane)}
+		return &kube.StaleError{What: fmt.Sprintf("the %s certificates have changed", step.Plane)}
 	}
 	writes, err := plane.Change(step.Change)
 	if err != nil {

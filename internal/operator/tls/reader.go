@@ -106,7 +106,7 @@ func ReadPlane(ctx context.Context, live client.Reader, c resources.Cluster, nam
 	switch {
 	case plane.Unissued == "":
 	case found.NoCertManager:
-		plane.Source.Message += "; cert-manager is not installed: there is no kind Certificate of " + certificates.CertManagerCertificate.GroupVersion().String()
+		plane.Source.Message += "; cert-manager is not installed: the API has no kind Certificate in " + certificates.CertManagerCertificate.GroupVersion().String()
 	default:
 		plane.Source.Message += "; " + certManagerMessage(ctx, live, c, plane.Unissued)
 	}

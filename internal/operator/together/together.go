@@ -22,7 +22,7 @@ type Group struct {
 func Alone(what string, do func()) (ended bool) {
 	defer func() {
 		if why := recover(); why != nil {
-			log.Log.Error(fmt.Errorf("panic: %v", why), what+" has ended", "stack", string(debug.Stack()))
+			log.Log.Error(fmt.Errorf("panic: %v", why), what+" stopped", "stack", string(debug.Stack()))
 		}
 	}()
 	do()

@@ -99,7 +99,7 @@ func (k *CertificateKeeper) Start(ctx context.Context) error {
 		case stepped, apierrors.IsConflict(err), apierrors.IsAlreadyExists(err):
 			wait = lookSoon
 		case err != nil && ctx.Err() == nil:
-			log.Error(err, "the webhook's certificate could not be looked after")
+			log.Error(err, "failed to reconcile the webhook's certificate")
 		}
 		select {
 		case <-ctx.Done():
@@ -140,7 +140,7 @@ func (k *CertificateKeeper) Step(ctx context.Context) (stepped bool, err error) 
 	if !sameTrust(trusting, configuration) {
 		patch := client.StrategicMergeFrom(configuration, client.MergeFromWithOptimisticLock{})
 		if err := k.Client.Patch(ctx, trusting, patch, client.FieldOwner(resources.FieldManager)); err != nil {
-			return false, fmt.Errorf("writing the authorities into ValidatingWebhookConfiguration %s: %w", k.Configuration, err)
+			return false, fmt.Errorf("writing the CA bundle to ValidatingWebhookConfiguration %s: %w", k.Configuration, err)
 		}
 		return true, nil
 	}
@@ -218,7 +218,7 @@ func (k *CertificateKeeper) write(ctx context.Context, read *corev1.Secret, due 
 	secret.ObjectMeta = metav1.ObjectMeta{Namespace: k.Namespace, Name: k.Service}
 	secret.Type = corev1.SecretTypeTLS
 	if err := k.Client.Create(ctx, secret, client.FieldOwner(resources.FieldManager)); err != nil {
-		return fmt.Errorf("making Secret %s/%s: %w", k.Namespace, k.Service, err)
+		return fmt.Errorf("creating Secret %s/%s: %w", k.Namespace, k.Service, err)
 	}
 	return nil
 }

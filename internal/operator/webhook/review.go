@@ -55,7 +55,7 @@ func (r *review) fail(err error) { r.failures = errors.Join(r.failures, err) }
 // answer is the review as the API server is told it.
 func (r *review) answer(ctx context.Context) (admission.Warnings, error) {
 	if r.failures != nil {
-		ctrl.LoggerFrom(ctx).Error(r.failures, "the webhook could not look at everything")
+		ctrl.LoggerFrom(ctx).Error(r.failures, "the webhook could not run all checks")
 	}
 	if r.refused != "" {
 		return r.warnings, errors.New(r.refused)

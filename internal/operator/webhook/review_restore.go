@@ -46,17 +46,17 @@ func (w Webhook) reviewNotes(ctx context.Context, before, wanted *v1alpha1.EtcdC
 			r.refuse(fmt.Sprintf("metadata.annotations[%s] %s", annotation, refusal))
 		default:
 			if by := w.unfinished(ctx, wanted, restore, r); by != nil {
-				r.refuse(fmt.Sprintf("metadata.annotations[%s] is taken away by the operator only: %s", annotation, restorectrl.NotOver(by)))
+				r.refuse(fmt.Sprintf("metadata.annotations[%s] can only be removed by the operator: %s", annotation, restorectrl.NotOver(by)))
 			}
 		}
 	}
 	c := resources.Cluster{EtcdCluster: before}
-	keep(resources.AnnotationRestore, c.StoppedFor(), fmt.Sprintf("is set by the operator only, and not to %q: to give EtcdCluster %s other data make an EtcdRestore, else leave the annotation as it is",
+	keep(resources.AnnotationRestore, c.StoppedFor(), fmt.Sprintf("can only be set by the operator, not to %q: to restore EtcdCluster %s, create an EtcdRestore",
 		wanted.Annotations[resources.AnnotationRestore], wanted.Name))
-	keep(resources.AnnotationPinnedSpec, c.PinnedFor(), fmt.Sprintf("of EtcdCluster %s is the operator's: leave it as it is", wanted.Name))
+	keep(resources.AnnotationPinnedSpec, c.PinnedFor(), fmt.Sprintf("of EtcdCluster %s is managed by the operator and cannot be changed", wanted.Name))
 	given := before.Annotations[resources.AnnotationRestoredClusterID]
 	if inStatus := id == "" && before.Status.ClusterID == given; id != given && !inStatus {
-		r.refuse(fmt.Sprintf("metadata.annotations[%s] of EtcdCluster %s is the operator's, and cannot be changed from %q to %q: leave it as it is", resources.AnnotationRestoredClusterID, wanted.Name, given, id))
+		r.refuse(fmt.Sprintf("metadata.annotations[%s] of EtcdCluster %s is managed by the operator and cannot be changed from %q to %q", resources.AnnotationRestoredClusterID, wanted.Name, given, id))
 	}
 	return r
 }
@@ -90,7 +90,7 @@ func (w Webhook) reviewDeletion(ctx context.Context, cluster *v1alpha1.EtcdClust
 	case err != nil:
 		r.fail(client.IgnoreNotFound(err))
 	case namespace.DeletionTimestamp.IsZero():
-		r.refuse(fmt.Sprintf("EtcdCluster %s cannot be deleted while its volumes, which stay, may have the data of two clusters: %s", cluster.Name, restorectrl.NotOver(by)))
+		r.refuse(fmt.Sprintf("EtcdCluster %s cannot be deleted while its retained volumes may contain a mix of old and restored data: %s", cluster.Name, restorectrl.NotOver(by)))
 	}
 	return r
 }

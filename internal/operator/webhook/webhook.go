@@ -47,7 +47,7 @@ func Client(mgr ctrl.Manager) (client.Client, error) {
 	config.QPS, config.Burst, config.RateLimiter = qps, burst, nil
 	live, err := client.New(config, client.Options{Scheme: mgr.GetScheme(), Mapper: mgr.GetRESTMapper()})
 	if err != nil {
-		return nil, fmt.Errorf("making a client of the API server for the webhook: %w", err)
+		return nil, fmt.Errorf("creating the webhook's API client: %w", err)
 	}
 	return live, nil
 }
@@ -126,7 +126,7 @@ func allowOnFailure(handle func(context.Context, admission.Request) admission.Re
 }
 
 func failed(ctx context.Context, err error) admission.Response {
-	ctrl.LoggerFrom(ctx).Error(err, "the webhook failed, and lets the request through")
+	ctrl.LoggerFrom(ctx).Error(err, "the webhook failed and is allowing the request")
 	return admission.Allowed("")
 }
 

@@ -72,7 +72,7 @@ func newMembers(cluster *v1alpha1.EtcdCluster, pods []corev1.Pod) *members {
 // absent says which members are away at the beginning.
 func (m *members) absent() (all []string) {
 	for name, why := range m.away {
-		all = append(all, fmt.Sprintf("member %s does not serve (%s), and does once it is restarted", name, why))
+		all = append(all, fmt.Sprintf("assuming that member %s, which is unhealthy (%s), recovers after a restart", name, why))
 	}
 	slices.Sort(all)
 	return all

@@ -43,7 +43,7 @@ func copyOf(ctx context.Context, live client.Reader, cluster *v1alpha1.EtcdClust
 			options = append(options, client.MatchingLabels{resources.LabelCluster: cluster.Name})
 		}
 		if err := live.List(ctx, list, options...); err != nil {
-			return nil, fmt.Errorf("reading what there is of EtcdCluster %s/%s, as the operator does: %w", cluster.Namespace, cluster.Name, err)
+			return nil, fmt.Errorf("reading the objects of EtcdCluster %s/%s: %w", cluster.Namespace, cluster.Name, err)
 		}
 		items, err := meta.ExtractList(list)
 		if err != nil {

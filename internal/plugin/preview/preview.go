@@ -303,7 +303,7 @@ func domainOf(cluster *v1alpha1.EtcdCluster) string {
 // newWorld copies what there is of a cluster, with the change.
 func newWorld(ctx context.Context, live client.Reader, before, cluster *v1alpha1.EtcdCluster, now time.Time) (*world, error) {
 	if cluster.DeletionTimestamp != nil {
-		return nil, fmt.Errorf("EtcdCluster %s/%s is being deleted: the operator does nothing for it any more", cluster.Namespace, cluster.Name)
+		return nil, fmt.Errorf("EtcdCluster %s/%s is being deleted, so the operator no longer changes it", cluster.Namespace, cluster.Name)
 	}
 	cluster = cluster.DeepCopy()
 	cluster.UID = cmp.Or(cluster.UID, newUID())

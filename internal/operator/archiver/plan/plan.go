@@ -79,7 +79,7 @@ func Decide(o Observation) Decision {
 		// Its deletion may be waiting for a pod on a lost node.
 		return Decision{DeleteDeployment: true, RequeueAfter: time.Second}
 	case !o.HasAgentImage:
-		return o.report(ReasonArchiverNotReady, "the operator does not know the image of its agents: start it with --agent-image")
+		return o.report(ReasonArchiverNotReady, "the agent image is not configured: start the operator with --agent-image")
 	case !o.Deployment.Exists:
 		return Decision{ApplyDeployment: true, RequeueAfter: GracePeriod}
 	}
@@ -93,7 +93,7 @@ func Decide(o Observation) Decision {
 
 // Refused returns the status for a Deployment that the API server has refused.
 func Refused(o Observation, cause string) Decision {
-	return o.report(ReasonArchiverNotReady, "changes are not stored as the spec asks: "+cause)
+	return o.report(ReasonArchiverNotReady, "cannot apply the archiver's Deployment: "+cause)
 }
 
 func (o Observation) health() Decision {
@@ -112,12 +112,12 @@ func (o Observation) health() Decision {
 func (o Observation) lagging() (d Decision) {
 	switch {
 	case o.Deployment.Refusal != "":
-		return o.report(ReasonArchiverNotReady, fmt.Sprintf("changes are not stored: Deployment %s gets no pod: %s", o.Deployment.Name, o.Deployment.Refusal))
+		return o.report(ReasonArchiverNotReady, fmt.Sprintf("changes are not being archived: Deployment %s cannot create a pod: %s", o.Deployment.Name, o.Deployment.Refusal))
 	case o.LaggingFor >= GracePeriod:
-		return o.report(ReasonArchiverNotReady, fmt.Sprintf("changes may not be stored: no pod of Deployment %s has kept up for %s; %s",
-			o.Deployment.Name, GracePeriod, cmp.Or(o.Problem, "the log of its pod says why")))
+		return o.report(ReasonArchiverNotReady, fmt.Sprintf("changes may not be archived: Deployment %s has had no ready pod for %s; %s",
+			o.Deployment.Name, GracePeriod, cmp.Or(o.Problem, "check the logs of its pod")))
 	case o.Recorded.Reason == "":
-		d.Condition = o.report(ReasonArchiverStarts, "the archiver is started").Condition
+		d.Condition = o.report(ReasonArchiverStarts, "Starting the archiver").Condition
 	}
 	d.RequeueAfter = GracePeriod - o.LaggingFor
 	return d
@@ -132,7 +132,7 @@ func (o Observation) following() Decision {
 	case hadGap && (!o.Archive.Known || !gap.Until.IsZero() && sameGap):
 		return o.report(ReasonArchiveHasGap, o.Recorded.Message) // It has the cause, which a restarted archiver does not know.
 	case gap.Until.IsZero():
-		return o.report(ReasonArchiverFollows, fmt.Sprintf("all changes are stored, every %s", o.FlushInterval))
+		return o.report(ReasonArchiverFollows, fmt.Sprintf("Archiving all changes every %s", o.FlushInterval))
 	}
 	d := o.report(ReasonArchiveHasGap, state.Brief(gap.message()))
 	if hadGap {
@@ -142,9 +142,9 @@ func (o Observation) following() Decision {
 }
 
 func (g Gap) message() string {
-	message := fmt.Sprintf("all changes are stored, but no moment between %s and %s can be restored, only those before and after", state.Moment(g.From), state.Moment(g.Until))
+	message := fmt.Sprintf("Archiving all changes, but points in time between %s and %s cannot be restored", state.Moment(g.From), state.Moment(g.Until))
 	if g.From.IsZero() {
-		message = fmt.Sprintf("All changes are stored, but the store lost data, so points in time before %s may not be restorable", state.Moment(g.Until))
+		message = fmt.Sprintf("Archiving all changes, but the store lost data, so points in time before %s may not be restorable", state.Moment(g.Until))
 	}
 	if g.Cause != "" {
 		message += ": " + g.Cause

@@ -25,7 +25,7 @@ type ChangeAuth struct {
 
 // Describe implements [Action]. It takes nothing from a member, and does not wait until all of them are well.
 func (a ChangeAuth) Describe() state.Description {
-	return state.Description{Step: "ChangeAuth", Text: fmt.Sprintf("%d changes of users and roles", len(a.Steps)), Optional: true, Unwatched: true}
+	return state.Description{Step: "ChangeAuth", Text: fmt.Sprintf("%d changes to users and roles", len(a.Steps)), Optional: true, Unwatched: true}
 }
 
 // AuthStep is one change of etcd's users and roles. A step that is already done is no error.
@@ -61,27 +61,27 @@ const (
 func (s AuthStep) String() string {
 	switch s.Change {
 	case AddRole:
-		return "role " + s.Role + " is added"
+		return "add role " + s.Role
 	case RemoveRole:
-		return "role " + s.Role + " is removed"
+		return "remove role " + s.Role
 	case GrantPermission:
-		return fmt.Sprintf("role %s permits %s of %s", s.Role, s.Permission.Access, keys(s.Permission))
+		return fmt.Sprintf("grant role %s %s access to %s", s.Role, s.Permission.Access, keys(s.Permission))
 	case RevokePermission:
-		return fmt.Sprintf("role %s permits nothing of %s any more", s.Role, keys(s.Permission))
+		return fmt.Sprintf("revoke the access of role %s to %s", s.Role, keys(s.Permission))
 	case AddUser:
-		return "user " + s.User + " is added"
+		return "add user " + s.User
 	case RemoveUser:
-		return "user " + s.User + " is removed"
+		return "remove user " + s.User
 	case SetPassword:
-		return "user " + s.User + " gets its password"
+		return "set the password of user " + s.User
 	case GrantRole:
-		return fmt.Sprintf("user %s gets role %s", s.User, s.Role)
+		return fmt.Sprintf("grant user %s role %s", s.User, s.Role)
 	case RevokeRole:
-		return fmt.Sprintf("user %s loses role %s", s.User, s.Role)
+		return fmt.Sprintf("revoke role %[2]s from user %[1]s", s.User, s.Role)
 	case EnableAuth:
-		return "authentication is turned on"
+		return "enable authentication"
 	case DisableAuth:
-		return "authentication is turned off"
+		return "disable authentication"
 	}
 	return string(s.Change)
 }

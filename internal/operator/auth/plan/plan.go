@@ -44,9 +44,9 @@ func Decide(v *state.View) *Plan {
 		for _, name := range v.Auth.SecretsDue {
 			a.Actions = append(a.Actions, WriteAuthSecret{Name: name})
 		}
-		a.setCondition(state.False, state.ReasonChangingAuth, "Secrets with passwords are written, which keep a password that is there: "+strings.Join(v.Auth.SecretsDue, ", "))
+		a.setCondition(state.False, state.ReasonChangingAuth, "Writing password Secrets (existing passwords are kept): "+strings.Join(v.Auth.SecretsDue, ", "))
 	case !v.Auth.Known && !old.Settled(v.Auth.Wanted, v.Auth.Hash):
-		a.setCondition(state.False, state.ReasonChangingAuth, "waiting until etcd says which users and roles it has"+withColon(v.Auth.Error))
+		a.setCondition(state.False, state.ReasonChangingAuth, "Waiting for etcd to list its users and roles"+withColon(v.Auth.Error))
 	case v.Auth.Known && authMember(v) != nil:
 		changeAuth(v, a)
 	}
@@ -86,7 +86,7 @@ func unmanagedAuthCondition(v *state.View) state.Condition {
 	if !v.Auth.Known || !v.Auth.Store.Enabled {
 		return state.Condition{}
 	}
-	return state.Condition{Type: state.AuthReady, Status: state.False, Reason: state.ReasonAuthNotManaged, Message: "etcd asks clients who they are, which was turned on by others than the operator: set spec.security.auth.mode to Enabled; from then on Disabled turns it off"}
+	return state.Condition{Type: state.AuthReady, Status: state.False, Reason: state.ReasonAuthNotManaged, Message: "Authentication was enabled outside the operator: set spec.security.auth.mode to Enabled. After that, Disabled turns it off"}
 }
 
 // loginRefused is why etcd does not let the operator in.
@@ -116,7 +116,7 @@ func changeAuth(v *state.View, a *Plan) {
 	case !a.Report.Managed:
 		a.Condition = state.Condition{}
 	case a.untried:
-		a.setCondition(state.False, state.ReasonChangingAuth, "passwords are tried")
+		a.setCondition(state.False, state.ReasonChangingAuth, "Verifying passwords")
 	case !v.Auth.Problem.IsZero():
 		a.setCondition(state.False, v.Auth.Problem.Reason, v.Auth.Problem.Message)
 	case v.Auth.Store.Read && v.Auth.Store.Enabled:
@@ -151,12 +151,12 @@ func firstSteps(steps []AuthStep) []AuthStep {
 
 func (a *Plan) summary(auth state.Auth) string {
 	declared := slices.DeleteFunc(slices.Clone(auth.Users), func(u state.AuthUser) bool { return isOwn(u.Name) })
-	message := fmt.Sprintf("etcd asks clients who they are: %d users and %d roles are as declared", len(declared), len(auth.Roles))
+	message := fmt.Sprintf("Authentication is enabled: %d users and %d roles match the spec", len(declared), len(auth.Roles))
 	if !auth.Tokens.JWT && slices.ContainsFunc(declared, func(u state.AuthUser) bool { return u.Login == state.LoginPassword }) {
 		message += "; clients lose their simple tokens when a member restarts, unless spec.security.auth.tokens.type is JWT"
 	}
 	if len(a.undeclared) > 0 {
-		message += "; not declared, and left alone: " + strings.Join(a.undeclared[:min(len(a.undeclared), 10)], ", ")
+		message += "; not in the spec and left unchanged: " + strings.Join(a.undeclared[:min(len(a.undeclared), 10)], ", ")
 	}
 	return message
 }

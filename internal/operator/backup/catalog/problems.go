@@ -41,24 +41,24 @@ func ClusterProblem(backup *v1alpha1.EtcdBackup, c resources.Cluster) state.Prob
 	case backup.Spec.Source != nil, backup.Spec.Snapshot != nil:
 		return state.Problem{} // Its agent finds out.
 	case c.EtcdCluster == nil:
-		return state.Problem{Reason: reasonClusterNotFound, Message: fmt.Sprintf("EtcdCluster %s, which spec.clusterRef names, does not exist in namespace %s: make it, or delete this object", name, backup.Namespace)}
+		return state.Problem{Reason: reasonClusterNotFound, Message: fmt.Sprintf("EtcdCluster %s in spec.clusterRef does not exist in namespace %s: create it, or delete this object", name, backup.Namespace)}
 	case !c.DeletionTimestamp.IsZero():
 		return state.Problem{Reason: backupplan.ReasonClusterUnavailable, Message: fmt.Sprintf("EtcdCluster %s is being deleted", name)}
 	case c.StoppedFor() != "":
-		return state.Problem{Reason: backupplan.ReasonClusterUnavailable, Message: fmt.Sprintf("EtcdRestore %s holds EtcdCluster %s: a backup is made as soon as a voter serves again", c.StoppedFor(), name)}
+		return state.Problem{Reason: backupplan.ReasonClusterUnavailable, Message: fmt.Sprintf("EtcdRestore %s has stopped EtcdCluster %s: the backup will start when a voter is healthy again", c.StoppedFor(), name)}
 	}
 	// The safety backup of a restore is made in spite of the alarm: it keeps what is about to be replaced.
 	if check := c.Status.DataCheck; check != nil && check.Alarm && backup.Annotations[resources.AnnotationSafetyFor] == "" {
-		message := fmt.Sprintf("etcd says that members of EtcdCluster %s hold different data (alarm CORRUPT), and a backup could have the wrong: it is made as soon as that is settled", name)
+		message := fmt.Sprintf("EtcdCluster %s has a CORRUPT alarm, so a backup could contain wrong data: it will start when the alarm is cleared", name)
 		if c.Spec.Paused {
-			message += ", which the operator sees to once spec.paused of the EtcdCluster is false"
+			message += ", which requires spec.paused of the EtcdCluster to be false"
 		}
 		return state.Problem{Reason: backupplan.ReasonClusterUnavailable, Message: message}
 	}
 	if slices.ContainsFunc(c.Status.Members, GivesSnapshots) {
 		return state.Problem{}
 	}
-	return state.Problem{Reason: backupplan.ReasonClusterUnavailable, Message: fmt.Sprintf("no voter of EtcdCluster %s serves: a backup is made as soon as one does", name)}
+	return state.Problem{Reason: backupplan.ReasonClusterUnavailable, Message: fmt.Sprintf("EtcdCluster %s has no healthy voter: the backup will start when it has one", name)}
 }
 
 // GivesSnapshots is whether a member can be asked for a snapshot: a voter that serves. One with an alarm is not healthy, but it serves reads: its owner
@@ -74,7 +74,7 @@ func StoreProblem(ctx context.Context, r *kube.Reader, b Backup, keys []string) 
 		return missing
 	} else if s == nil {
 		return state.Problem{Reason: reasonStoreMissing, Message: fmt.Sprintf(
-			"nothing says where the backup is to be kept: set spec.store here, or spec.backup.store of EtcdCluster %s", b.Spec.ClusterRef.Name)}
+			"no store is configured: set spec.store here, or spec.backup.store of EtcdCluster %s", b.Spec.ClusterRef.Name)}
 	}
 	var needs []kube.Reference
 	add := func(field, kind string, name string, keys ...string) {
@@ -112,7 +112,7 @@ func identityProblem(ctx context.Context, r *kube.Reader, b Backup, keys []strin
 		return state.Problem{}
 	}
 	return state.Problem{Reason: reasonStoreMissing, Message: fmt.Sprintf(
-		"%s, or name the Secret that has the private key in spec.encryption.identitySecret of EtcdBackup %s", lacks[0].Message, b.Name)}
+		"%s, or set spec.encryption.identitySecret of EtcdBackup %s to the Secret with the private key", lacks[0].Message, b.Name)}
 }
 
 // sourceReferences are the Secrets that an agent needs to talk to an etcd outside.

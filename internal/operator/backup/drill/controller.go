@@ -56,7 +56,7 @@ func (r Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcile
 			}
 			report := decision.Report
 			report.WaitsFor = errtext.Line(err)
-			refused := state.Event{Warning: true, Reason: drillplan.ReasonWaiting, Message: "a drill is due and waits: " + report.WaitsFor}
+			refused := state.Event{Warning: true, Reason: drillplan.ReasonWaiting, Message: "A drill is due but waiting: " + report.WaitsFor}
 			return errors.Join(err, r.Report(ctx, drillResult(cluster, report, []state.Event{refused})))
 		}}
 	case decision.End:

@@ -43,10 +43,10 @@ func DrillRefused(c *v1alpha1.EtcdCluster) string {
 	switch b := c.Spec.Backup; {
 	case b == nil || b.Drill == nil:
 	case len(c.Name) > longestDrilled:
-		return fmt.Sprintf("spec.backup.drill needs a metadata.name of at most %d characters, and %s has %d: the EtcdCluster of a drill is called %s; remove it, or try a restore by hand",
+		return fmt.Sprintf("spec.backup.drill requires a metadata.name of at most %d characters, but %s has %d, because the drill's EtcdCluster is named %s: remove the field, and test restores manually",
 			longestDrilled, c.Name, len(c.Name), resources.DrillName("<name>"))
 	case c.Spec.Storage.Medium == v1alpha1.StorageMediumMemory:
-		return "spec.backup.drill needs spec.storage.medium Disk, not Memory: the data of a backup is put on volumes before members start; remove it"
+		return "spec.backup.drill requires spec.storage.medium Disk, because a backup is restored onto volumes before the members start: remove the field"
 	}
 	return ""
 }
@@ -99,11 +99,11 @@ func drillsBlockedBy(c resources.Cluster) string {
 	case c.StoppedFor() != "":
 		return restoreplan.HeldBy(c.StoppedFor())
 	case c.IsStopped():
-		return "the cluster hibernates: set spec.size"
+		return "the cluster is hibernated: set spec.size"
 	case c.Status.ClusterID == "":
-		return "the cluster is not formed yet"
+		return "the cluster has not been bootstrapped yet"
 	case c.Archives() && !meta.IsStatusConditionTrue(c.Status.Conditions, archiverplan.Archived):
-		return "the continuous archive, whose last change is restored, does not keep up or has just been turned on: see the condition Archived"
+		return "the continuous archive is lagging or was just enabled: see the Archived condition"
 	}
 	return ""
 }
@@ -116,11 +116,11 @@ func (r *Reader) drill(ctx context.Context, c resources.Cluster, observed *Obser
 		return err
 	case live.Labels[resources.LabelDrillOf] != c.Name:
 		observed.NameProblem = state.Problem{Reason: state.ReasonNameTaken, Message: fmt.Sprintf(
-			"EtcdCluster %s exists and is no drill of this cluster: it is left alone; delete it, or remove spec.backup.drill", live.Name)}
+			"EtcdCluster %s exists and is not a drill of this cluster: delete it, or remove spec.backup.drill", live.Name)}
 		return nil
 	case !resources.OwnedBy(live, c.UID):
 		observed.NameProblem = state.Problem{Reason: drillplan.ReasonWaiting, Message: fmt.Sprintf(
-			"EtcdCluster %s is the drill of an earlier EtcdCluster of this name: wait until it is gone, or delete it", live.Name)}
+			"EtcdCluster %s is the drill of an earlier cluster with this name: wait for its deletion, or delete it", live.Name)}
 		return nil
 	}
 	observed.Live = live
@@ -145,7 +145,7 @@ func (r *Reader) restoreOfDrill(ctx context.Context, live *v1alpha1.EtcdCluster,
 	case !exists:
 		return err
 	case !resources.OwnedBy(restore, live.UID):
-		drill.Message = fmt.Sprintf("EtcdRestore %s exists and is not this drill's: delete it", restore.Name)
+		drill.Message = fmt.Sprintf("EtcdRestore %s exists and does not belong to this drill: delete it", restore.Name)
 		return nil
 	}
 	status := &restore.Status
@@ -167,7 +167,7 @@ func (r *Reader) leftOfDrill(ctx context.Context, c resources.Cluster, observed 
 	drill := resources.Cluster{EtcdCluster: &v1alpha1.EtcdCluster{ObjectMeta: metav1.ObjectMeta{Namespace: c.Namespace, Name: observed.Name}}}
 	left := func(kind, name string) {
 		observed.NameProblem = state.Problem{Reason: drillplan.ReasonWaiting, Message: fmt.Sprintf(
-			"%s %s exists: of an earlier drill it goes by itself; else it is of another cluster, and left alone: delete it if nobody wants it", kind, name)}
+			"%s %s exists. If it is from an earlier drill, it will be deleted automatically; otherwise delete it if it is not needed", kind, name)}
 	}
 	var held corev1.PersistentVolumeClaimList
 	if err := inventory.ListOurs(ctx, r.Live, drill, "claims", &held); err != nil {

@@ -82,11 +82,11 @@ func (o Observation) hopeless(kind Kind, agent Agent) string {
 	}
 	switch idle, worked := o.elapsed(kind, agent.idleSince()), o.elapsed(kind, agent.Since); {
 	case agent.Evictions >= evictionLimit:
-		return fmt.Sprintf("given up after its pod was evicted %d times: %s", agent.Evictions, agent.Message)
+		return fmt.Sprintf("gave up after the agent pod was evicted %d times: %s", agent.Evictions, agent.Message)
 	case !agent.Running && idle >= startLimit:
-		return strings.TrimSuffix(fmt.Sprintf("given up, since no agent has run for %s: %s", startLimit, agent.Message), ": ")
+		return strings.TrimSuffix(fmt.Sprintf("gave up because no agent started within %s: %s", startLimit, agent.Message), ": ")
 	case agent.Running && worked >= o.limit():
-		return fmt.Sprintf("given up, since an agent has not ended within %s: a faster store, or agents with more CPU, may help", o.limit())
+		return fmt.Sprintf("timed out after %s: use a faster store, or give the agents more CPU", o.limit())
 	}
 	return ""
 }

@@ -31,7 +31,7 @@ func Decide(o Observation) Decision {
 		// Nothing is written anywhere that would not be removed again.
 		d.Actions, d.RequeueAfter = append(d.Actions, AddFinalizer{}), atOnce
 		if o.Recorded.Phase == "" { // Else somebody has taken it away, as kubectl replace does, and the backup is what it was.
-			o.setComplete(d, PhasePending, state.False, state.Problem{Reason: ReasonRunning, Message: "about to begin"})
+			o.setComplete(d, PhasePending, state.False, state.Problem{Reason: ReasonRunning, Message: "Starting the backup"})
 		}
 	case o.Recorded.Phase == PhaseFailed:
 		o.endAgents(d, Backup, Inspect)
@@ -70,7 +70,7 @@ func (o Observation) storeBackup(d *Decision) {
 		d.Actions = append(d.Actions, RemoveAgent{kind})
 		// The next agent needs the result of this one, which has to be recorded first.
 		if d.RequeueAfter = atOnce; !o.skipTrial(d) {
-			d.Report.setCondition(o.Now, Verified, state.Unknown, state.Problem{Reason: ReasonRunning, Message: "it is about to be restored on trial"})
+			d.Report.setCondition(o.Now, Verified, state.Unknown, state.Problem{Reason: ReasonRunning, Message: "Starting verification"})
 		}
 	case agent.Ended && !agent.Failed:
 		// Its result is lost with its pod. Another agent finds the backup in the store, and reports again.
@@ -83,7 +83,7 @@ func (o Observation) storeBackup(d *Decision) {
 		o.setComplete(d, PhaseFailed, state.False, state.Problem{Reason: ReasonFailed, Message: agent.Message})
 	case o.Replaced:
 		// It would be filed as a backup of the earlier one, and in time take the place of its last.
-		o.setComplete(d, PhaseFailed, state.False, state.Problem{Reason: ReasonFailed, Message: "there is another EtcdCluster of the name since it was begun: make another EtcdBackup"})
+		o.setComplete(d, PhaseFailed, state.False, state.Problem{Reason: ReasonFailed, Message: "the EtcdCluster was recreated after the backup started: create another EtcdBackup"})
 		o.endAgents(d, kind)
 	case hopeless != "":
 		o.setComplete(d, PhaseFailed, state.False, state.Problem{Reason: ReasonFailed, Message: hopeless})
@@ -99,11 +99,11 @@ func (o Observation) storeBackup(d *Decision) {
 		}
 		o.setComplete(d, PhasePending, state.False, o.ClusterProblem)
 	case agent.Exists:
-		o.setComplete(d, PhaseRunning, state.False, o.running(kind, "an agent is making the backup", agent))
+		o.setComplete(d, PhaseRunning, state.False, o.running(kind, "Taking the backup", agent))
 		d.RequeueAfter = whileRunning
 	case !o.StoreProblem.IsZero() && o.StoreLeft:
 		// Whoever moved the cluster may have deleted the Secret of the earlier store for good. The schedule would make no backup while this one waits for it.
-		o.setComplete(d, PhaseFailed, state.False, state.Problem{Reason: ReasonFailed, Message: "the cluster has another store since it was begun: make another EtcdBackup; " + o.StoreProblem.Message})
+		o.setComplete(d, PhaseFailed, state.False, state.Problem{Reason: ReasonFailed, Message: "the cluster's store changed after the backup started: create another EtcdBackup; " + o.StoreProblem.Message})
 	case !o.StoreProblem.IsZero():
 		o.wait(d, o.StoreProblem)
 	case kind == Backup && !o.ClusterProblem.IsZero():
@@ -113,7 +113,7 @@ func (o Observation) storeBackup(d *Decision) {
 		if d.Report.StartedAt.IsZero() {
 			d.Report.StartedAt = o.Now
 		}
-		o.setComplete(d, PhaseRunning, state.False, o.starting(Complete, "an agent is started"))
+		o.setComplete(d, PhaseRunning, state.False, o.starting(Complete, "Starting the backup agent"))
 		d.Actions = append(d.Actions, StartAgent{kind})
 		d.RequeueAfter = whileRunning
 	}
@@ -129,10 +129,10 @@ func (o Observation) stored(s *Stored) string {
 	if o.File != "" {
 		from = "file " + o.File
 	}
-	said := fmt.Sprintf("%s at revision %d, from %s with etcd %s; %d MiB, which take %d MiB at %s",
+	said := fmt.Sprintf("Backed up %s at revision %d from %s (etcd %s): %d MiB, stored as %d MiB at %s",
 		state.Keys(s.Keys), s.Revision, from, s.Version, mebibytes(s.Size), mebibytes(s.StoredSize), o.Path)
 	if o.OfArchive {
-		said += "; it belongs to a continuous archive, which removes it when it is older than spec.backup.continuous.keepFor of its EtcdCluster: do not rely on it for longer"
+		said += "; it belongs to a continuous archive, which deletes it after spec.backup.continuous.keepFor"
 	}
 	return said
 }
@@ -141,7 +141,7 @@ func (o Observation) stored(s *Stored) string {
 func mebibytes(size int64) int64 { return (size + 1<<20 - 1) >> 20 }
 
 func nameTaken(backup string, kind Kind) state.Problem {
-	return state.Problem{Reason: state.ReasonNameTaken, Message: fmt.Sprintf("Job %s exists and is not this backup's: delete it, or choose another name for the backup", JobName(backup, kind))}
+	return state.Problem{Reason: state.ReasonNameTaken, Message: fmt.Sprintf("Job %s exists and does not belong to this backup: delete it, or rename the backup", JobName(backup, kind))}
 }
 
 // JobName is the name of the Job of a kind for an EtcdBackup.
@@ -154,6 +154,6 @@ func (o Observation) setComplete(d *Decision, phase string, status state.Conditi
 	d.Report.Phase = phase
 	d.Report.setCondition(o.Now, Complete, status, p)
 	if status != state.True && d.Report.Condition(Verified).Type == "" {
-		d.Report.setCondition(o.Now, Verified, state.Unknown, state.Problem{Reason: ReasonNotComplete, Message: "it is not complete"})
+		d.Report.setCondition(o.Now, Verified, state.Unknown, state.Problem{Reason: ReasonNotComplete, Message: "The backup is not complete"})
 	}
 }

@@ -15,16 +15,16 @@ func (o Observation) remove(d *Decision) {
 	done := o.Agents[Delete].Ended && !o.Agents[Delete].Failed
 	switch {
 	case o.endWork(d):
-		o.sayDeleting(d, ReasonDeleting, "waiting until its agents have ended")
+		o.sayDeleting(d, ReasonDeleting, "Waiting for the backup's agents to exit")
 	case o.ReadBy != "" && !o.NamespaceTerminating:
-		o.sayDeleting(d, ReasonDeleting, fmt.Sprintf("waiting until EtcdRestore %s has filled the volumes of its cluster with it, or is deleted", o.ReadBy))
+		o.sayDeleting(d, ReasonDeleting, fmt.Sprintf("Waiting for EtcdRestore %s to finish reading the backup", o.ReadBy))
 	case o.KeepData || o.Recorded.Path == "" || done:
 		d.Actions = append(d.Actions, RemoveFinalizer{})
 	case o.SharedBy != "":
-		o.sayDeleting(d, ReasonDataStays, fmt.Sprintf("EtcdBackup %s stands for the same data, which stays at %s", o.SharedBy, o.Recorded.Path))
+		o.sayDeleting(d, ReasonDataStays, fmt.Sprintf("EtcdBackup %s refers to the same data, which is kept at %s", o.SharedBy, o.Recorded.Path))
 		d.Actions = append(d.Actions, RemoveFinalizer{})
 	case o.NamespaceTerminating:
-		o.sayDeleting(d, ReasonDataStays, "the namespace is being deleted, in which no agent can be started: the data stays at "+o.Recorded.Path)
+		o.sayDeleting(d, ReasonDataStays, "No agent can start in a terminating namespace, so the data is kept at "+o.Recorded.Path)
 		d.Actions = append(d.Actions, RemoveFinalizer{})
 	default:
 		o.removeData(d)
@@ -53,7 +53,7 @@ func (o Observation) endWork(d *Decision) (working bool) {
 
 // removeData has an agent remove the data from the store.
 func (o Observation) removeData(d *Decision) {
-	agent, advice := o.Agents[Delete], "; to leave the data where it is, set spec.deletionPolicy to Retain"
+	agent, advice := o.Agents[Delete], "; to keep the data in the store, set spec.deletionPolicy to Retain"
 	say := func(p state.Problem) {
 		if p.Reason == ReasonRunning {
 			p.Reason = ReasonDeleting
@@ -66,25 +66,25 @@ func (o Observation) removeData(d *Decision) {
 	case agent.Ended:
 		rest := min(max(agent.EndedAt.Sub(o.DeletingSince), firstRest), longestRest)
 		if agent.Retained {
-			rest, advice = retainedRest, "; the operator tries again every day"+advice
+			rest, advice = retainedRest, "; the operator retries daily"+advice
 		}
 		say(state.Problem{Reason: ReasonDeletionFailed, Message: agent.Message + advice})
 		if o.Now.Sub(agent.EndedAt) >= rest && !agent.Terminating || agent.Outdated {
 			d.Actions = append(d.Actions, RemoveAgent{Delete})
 		}
 	case agent.Lost:
-		say(state.Problem{Reason: ReasonDeleting, Message: "the node of the agent is lost: another agent removes the data"})
+		say(state.Problem{Reason: ReasonDeleting, Message: "The agent's node is unreachable: starting another agent to delete the data"})
 		d.Actions = append(d.Actions, AbandonAgent{Delete})
 	case agent.isToBeMadeAnew():
-		say(state.Problem{Reason: ReasonDeleting, Message: "another agent is about to remove the data from the store"})
+		say(state.Problem{Reason: ReasonDeleting, Message: "Retrying the deletion of the data from the store"})
 		d.Actions = append(d.Actions, RemoveAgent{Delete})
 	case agent.Exists:
-		doing := o.running(Delete, "an agent is removing the data from the store", agent)
+		doing := o.running(Delete, "Deleting the data from the store", agent)
 		say(state.Problem{Reason: doing.Reason, Message: doing.Message + advice})
 	case !o.StoreProblem.IsZero():
 		say(state.Problem{Reason: ReasonDeletionFailed, Message: o.StoreProblem.Message + advice})
 	default:
-		say(o.starting(Complete, "an agent is started to remove the data from the store"))
+		say(o.starting(Complete, "Starting an agent to delete the data from the store"))
 		d.Actions = append(d.Actions, StartAgent{Delete})
 	}
 }

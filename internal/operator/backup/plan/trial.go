@@ -54,7 +54,7 @@ func (o Observation) skipTrial(d *Decision) bool {
 	case !o.Verify:
 		o.conclude(d, state.Unknown, ReasonNotWanted, "spec.verification is Never")
 	case o.Encrypted && !o.Readable:
-		o.conclude(d, state.Unknown, ReasonNoIdentity, "it is encrypted, and there is no private key to try it out with: name a Secret with one in spec.encryption.identitySecret")
+		o.conclude(d, state.Unknown, ReasonNoIdentity, "The backup is encrypted and cannot be verified without a private key: set spec.encryption.identitySecret")
 	default:
 		return false
 	}
@@ -85,11 +85,11 @@ func (o Observation) concludeTrial(d *Decision, agent Agent) {
 	switch {
 	case !agent.Failed && agent.Took > 0:
 		d.Report.VerifiedAt, d.Report.Took = agent.EndedAt, agent.Took
-		compared := "revision, keys and hash"
+		compared := "revision, key count and hash"
 		if o.Recorded.Stored != nil && o.Recorded.Stored.Hash == 0 {
-			compared = "revision and number of keys"
+			compared = "revision and key count"
 		}
-		o.conclude(d, state.True, ReasonVerified, fmt.Sprintf("restored on trial in %s, and compared: %s are what the cluster had", agent.Took.Round(time.Millisecond), compared))
+		o.conclude(d, state.True, ReasonVerified, fmt.Sprintf("Verified by a test restore in %s: %s match the cluster", agent.Took.Round(time.Millisecond), compared))
 		d.Actions = append(d.Actions, RemoveAgent{Verify})
 	case agent.Failed && agent.Differs:
 		o.conclude(d, state.False, ReasonDiffers, agent.Message)
@@ -98,7 +98,7 @@ func (o Observation) concludeTrial(d *Decision, agent Agent) {
 	default:
 		// The spec has changed since, or what the agent found out is lost with its pod.
 		d.Report.Phase, d.RequeueAfter = PhaseVerifying, whileWaiting
-		d.Report.setCondition(o.Now, Verified, state.Unknown, state.Problem{Reason: ReasonRunning, Message: "another agent will restore it on trial"})
+		d.Report.setCondition(o.Now, Verified, state.Unknown, state.Problem{Reason: ReasonRunning, Message: "Retrying verification"})
 		d.Actions = append(d.Actions, RemoveAgent{Verify})
 	}
 }
@@ -106,13 +106,13 @@ func (o Observation) concludeTrial(d *Decision, agent Agent) {
 // runTrial waits for the trial, or begins it.
 func (o Observation) runTrial(d *Decision, agent Agent) {
 	d.Report.Phase, d.RequeueAfter = PhaseVerifying, whileRunning
-	doing := o.running(Verify, "an agent is restoring it on trial", agent)
+	doing := o.running(Verify, "Verifying the backup with a test restore", agent)
 	if !agent.Exists {
 		if !o.StoreProblem.IsZero() {
 			d.Report.setCondition(o.Now, Verified, state.Unknown, o.StoreProblem)
 			return
 		}
-		doing = o.starting(Verified, "an agent is started to restore it on trial")
+		doing = o.starting(Verified, "Starting the verification agent")
 		d.Actions = append(d.Actions, StartAgent{Verify})
 	}
 	d.Report.setCondition(o.Now, Verified, state.Unknown, doing)

@@ -47,7 +47,7 @@ func (o Observation) condition() state.Condition {
 			return say(state.False, ReasonBlocked, said)
 		}
 	}
-	return say(state.Unknown, ReasonPending, "no scheduled backup has ended yet")
+	return say(state.Unknown, ReasonPending, "No scheduled backup has finished yet")
 }
 
 func say(status state.ConditionStatus, reason state.Reason, message string) state.Condition {

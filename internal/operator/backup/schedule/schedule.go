@@ -105,14 +105,14 @@ func Parse(part, schedule, zone string) (cron.Schedule, error) {
 		return nil, err
 	}
 	if strings.Contains(schedule, "=") {
-		return nil, fmt.Errorf("%s.schedule is %q: name the time zone in %s.timeZone", part, schedule, part)
+		return nil, fmt.Errorf("%s.schedule is %q: set the time zone in %s.timeZone instead", part, schedule, part)
 	}
 	parsed, err := cron.ParseStandard("CRON_TZ=" + location.String() + " " + asTheLibraryHasIt(schedule))
 	if err != nil {
-		return nil, fmt.Errorf("%s.schedule is %q, which is no schedule: %w; use five fields (minute hour day-of-month month day-of-week), such as 15 3 * * *", part, schedule, err)
+		return nil, fmt.Errorf("%s.schedule %q is invalid: %w; use five fields (minute hour day-of-month month day-of-week), such as 15 3 * * *", part, schedule, err)
 	}
 	if parsed.Next(time.Time{}).IsZero() {
-		return nil, fmt.Errorf("%s.schedule is %q, which is never due: no month that it names has such a day; use another day, such as 28", part, schedule)
+		return nil, fmt.Errorf("%s.schedule %q is never due, because its months have no such day: use another day, such as 28", part, schedule)
 	}
 	return inLocalTime(parsed), nil
 }
@@ -183,11 +183,11 @@ func (t turn) value(text string) (value int, known bool) {
 
 func location(part, zone string) (*time.Location, error) {
 	if zone == "Local" {
-		return nil, fmt.Errorf("%s.timeZone is %q: name a time zone such as Europe/Berlin", part, zone)
+		return nil, fmt.Errorf("%s.timeZone is %q: use a time zone name such as Europe/Berlin", part, zone)
 	}
 	location, err := time.LoadLocation(zone)
 	if err != nil {
-		return nil, fmt.Errorf("%s.timeZone is %q, which is no time zone: use a name such as Europe/Berlin", part, zone)
+		return nil, fmt.Errorf("%s.timeZone %q is unknown: use a time zone name such as Europe/Berlin", part, zone)
 	}
 	return location, nil
 }

@@ -13,24 +13,24 @@ import (
 
 // dataCauses say in a sentence what [dataProblem] has found.
 var dataCauses = map[state.Reason]string{
-	state.ReasonMemberRemoved: "the cluster has removed this member",
-	state.ReasonDataDiffers:   "its data differs from that of another member",
-	state.ReasonVolumeEmpty:   "it finds no data on its volume",
-	state.ReasonDataCorrupt:   "the data on its volume is damaged",
+	state.ReasonMemberRemoved: "the member was removed from the cluster",
+	state.ReasonDataDiffers:   "its data is inconsistent with another member's",
+	state.ReasonVolumeEmpty:   "its volume is empty",
+	state.ReasonDataCorrupt:   "the data on its volume is corrupt",
 }
 
 // otherCauses say in a sentence what etcd's last complaint means, by a part of it.
 var otherCauses = []struct{ part, cause string }{
-	{"permission denied", "it may not use its volume"},
-	{"operation not permitted", "it may not use its volume"},
-	{"read-only file system", "its volume cannot be written to"},
-	{"input/output error", "its disk fails"},
-	{"cannot allocate memory", "it got no more memory"},
-	{"address already in use", "another process has its port"},
-	{"could not retrieve cluster information", "it reached none of the other members"},
-	{"member count is unequal", "it was told of other members than the cluster has"},
-	{"invalid downgrade", "its data is of a newer version of etcd"},
-	{" is not supported", "its data is of a newer version of etcd"},
+	{"permission denied", "permission denied on its volume"},
+	{"operation not permitted", "operation not permitted on its volume"},
+	{"read-only file system", "its volume has a read-only file system"},
+	{"input/output error", "input/output error on its disk"},
+	{"cannot allocate memory", "it cannot allocate memory"},
+	{"address already in use", "its port is already in use"},
+	{"could not retrieve cluster information", "it could not reach any other member"},
+	{"member count is unequal", "its initial member list does not match the cluster"},
+	{"invalid downgrade", "its data is from a newer etcd version"},
+	{" is not supported", "its data is from a newer etcd version"},
 }
 
 // killed is the exit code of a process that the signal KILL has ended. Its last words do not explain that.
@@ -43,10 +43,10 @@ func whyEnded(pod *corev1.Pod, reason state.Reason, ended *corev1.ContainerState
 		return cause
 	}
 	if ended.Reason == "OOMKilled" {
-		return "it needed more memory than it may have"
+		return "it exceeded its memory limit"
 	}
 	if ended.ExitCode == killed {
-		return fmt.Sprintf("it was killed, since its liveness probe failed, or for too much memory on the node; kubectl describe pod --namespace %s %s may say why", pod.Namespace, pod.Name)
+		return fmt.Sprintf("it was killed after a failed liveness probe or under node memory pressure. Run: kubectl describe pod --namespace %s %s", pod.Namespace, pod.Name)
 	}
 	said := complaint(ended.Message)
 	for _, one := range otherCauses {
@@ -55,9 +55,9 @@ func whyEnded(pod *corev1.Pod, reason state.Reason, ended *corev1.ContainerState
 		}
 	}
 	if said == "" {
-		return fmt.Sprintf("its last words do not say why; kubectl logs --namespace %s %s --previous has those before", pod.Namespace, pod.Name)
+		return fmt.Sprintf("the termination message has no cause. Run: kubectl logs --namespace %s %s --previous", pod.Namespace, pod.Name)
 	}
-	return fmt.Sprintf("it said last: %q", kube.Shorten(said))
+	return fmt.Sprintf("last log line: %q", kube.Shorten(said))
 }
 
 var (

@@ -94,7 +94,7 @@ func Claims(ctx context.Context, reader client.Reader, c resources.Cluster) ([]c
 func NamedClaims(ctx context.Context, live client.Reader, c resources.Cluster) ([]corev1.PersistentVolumeClaim, error) {
 	var list corev1.PersistentVolumeClaimList
 	if err := live.List(ctx, &list, client.InNamespace(c.Namespace)); err != nil {
-		return nil, fmt.Errorf("listing the claims of namespace %s: %w", c.Namespace, err)
+		return nil, fmt.Errorf("listing the PVCs in namespace %s: %w", c.Namespace, err)
 	}
 	return slices.DeleteFunc(list.Items, func(p corev1.PersistentVolumeClaim) bool {
 		_, ours := c.MemberOfClaim(p.Name)

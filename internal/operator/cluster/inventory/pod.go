@@ -58,7 +58,7 @@ func resizing(pod *corev1.Pod) string {
 		return ""
 	case unseen(pod) && (!known || !has):
 		// Other changes of a pod count as generations, too.
-		return "the kubelet has not begun"
+		return "the kubelet has not started the resize"
 	}
 	for _, condition := range pod.Status.Conditions {
 		switch {
@@ -66,11 +66,11 @@ func resizing(pod *corev1.Pod) string {
 		case condition.Type == corev1.PodResizePending && (condition.Reason == corev1.PodReasonDeferred || condition.Reason == corev1.PodReasonInfeasible):
 			return ""
 		case condition.Type == corev1.PodResizePending, condition.Type == corev1.PodResizeInProgress:
-			wait = kube.Shorten(cmp.Or(condition.Message, "the kubelet is at it"))
+			wait = kube.Shorten(cmp.Or(condition.Message, "the kubelet is resizing the pod"))
 		}
 	}
 	if wait == "" && pod.Status.ObservedGeneration == 0 && known && !has {
-		wait = "the kubelet has not done it"
+		wait = "the kubelet has not completed the resize"
 	}
 	return wait
 }
@@ -133,15 +133,15 @@ func containerProblem(pod *corev1.Pod, status *corev1.ContainerStatus) state.Pro
 	}
 	if status.State.Running == nil && ended != nil && (status.RestartCount > 0 || ended.ExitCode != 0) {
 		if diskFull(ended.Message) {
-			return state.Problem{Reason: state.ReasonDiskFull, Message: fmt.Sprintf("pod %s: etcd ended since its volume is full: raise spec.storage.size, or spec.storage.wal.size if the log has a volume of its own", pod.Name)}
+			return state.Problem{Reason: state.ReasonDiskFull, Message: fmt.Sprintf("pod %s: etcd exited because its volume is full: increase spec.storage.size, or spec.storage.wal.size for a separate WAL volume", pod.Name)}
 		}
 		if unknownSetting(ended.Message) {
 			return state.Problem{Reason: state.ReasonVersionDiffers, Message: fmt.Sprintf(
-				"pod %s: etcd ended since it does not know a setting of the version that its image is said to have, %s; set spec.image and spec.version to what belongs together",
+				"pod %s: etcd exited on an unknown flag, so the image does not contain version %s: set spec.image and spec.version to the same version",
 				pod.Name, resources.VersionOf(pod.ObjectMeta, pod.Spec))}
 		}
 		reason := cmp.Or(dataProblem(ended.Message), state.ReasonCrashLooping)
-		return state.Problem{Reason: reason, Message: fmt.Sprintf("pod %s: etcd ended with exit code %d (%s): %s", pod.Name, ended.ExitCode, ended.Reason, whyEnded(pod, reason, ended))}
+		return state.Problem{Reason: reason, Message: fmt.Sprintf("pod %s: etcd exited with code %d (%s): %s", pod.Name, ended.ExitCode, ended.Reason, whyEnded(pod, reason, ended))}
 	}
 	return state.Problem{}
 }

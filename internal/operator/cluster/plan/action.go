@@ -78,7 +78,7 @@ type MarkVolumes struct {
 
 // Describe implements [Action].
 func (a MarkVolumes) Describe() state.Description {
-	return state.Description{Step: "MarkVolumes", Text: "claims of member " + a.Member}
+	return state.Description{Step: "MarkVolumes", Text: "PVCs of member " + a.Member}
 }
 
 // ExpandVolumes lets the claims of a member ask for more, so that its volumes grow in place.
@@ -89,7 +89,7 @@ type ExpandVolumes struct {
 
 // Describe implements [Action].
 func (a ExpandVolumes) Describe() state.Description {
-	return state.Description{Step: "ExpandVolumes", Text: "claims of member " + a.Member, Optional: true}
+	return state.Description{Step: "ExpandVolumes", Text: "PVCs of member " + a.Member, Optional: true}
 }
 
 // ResizeMember changes CPU and memory of a running pod.
@@ -101,7 +101,7 @@ type ResizeMember struct {
 
 // Describe implements [Action].
 func (a ResizeMember) Describe() state.Description {
-	return state.Description{Step: "ResizeMember", Text: fmt.Sprintf("member %s is brought up to date without a restart", a.Member)}
+	return state.Description{Step: "ResizeMember", Text: fmt.Sprintf("Updated member %s without a restart", a.Member)}
 }
 
 // RestartMember deletes the pod of a member, which comes back with the template that its StatefulSet has by now.
@@ -125,7 +125,7 @@ type RestartMember struct {
 
 // Describe implements [Action].
 func (a RestartMember) Describe() state.Description {
-	return state.Description{Step: "RestartMember", Text: fmt.Sprintf("member %s restarts with its new template", a.Member), Disruptive: true}
+	return state.Description{Step: "RestartMember", Text: fmt.Sprintf("Restarted member %s to apply its new pod template", a.Member), Disruptive: true}
 }
 
 // RecreateMember deletes the StatefulSet and the claims of a member none of whose claims ever had a volume.
@@ -137,7 +137,7 @@ type RecreateMember struct {
 
 // Describe implements [Action].
 func (a RecreateMember) Describe() state.Description {
-	return state.Description{Step: "RecreateMember", Text: fmt.Sprintf("member %s is made again", a.Member), Disruptive: true}
+	return state.Description{Step: "RecreateMember", Text: fmt.Sprintf("Recreated member %s", a.Member), Disruptive: true}
 }
 
 // MoveLeader hands the leadership over.
@@ -148,7 +148,7 @@ type MoveLeader struct {
 
 // Describe implements [Action].
 func (a MoveLeader) Describe() state.Description {
-	return state.Description{Step: "MoveLeader", Text: fmt.Sprintf("leadership moved from %s to %s", a.From, a.To), Disruptive: true, Unwatched: true}
+	return state.Description{Step: "MoveLeader", Text: fmt.Sprintf("Transferred leadership from %s to %s", a.From, a.To), Disruptive: true, Unwatched: true}
 }
 
 // AddMember adds a member to etcd's member list, as a learner. It does not count for the quorum until it has caught up
@@ -168,7 +168,7 @@ type AddMember struct {
 
 // Describe implements [Action].
 func (a AddMember) Describe() state.Description {
-	return state.Description{Step: "AddMember", Text: fmt.Sprintf("member %s is added as a learner", a.Member), Disruptive: true, Unwatched: true}
+	return state.Description{Step: "AddMember", Text: fmt.Sprintf("Added member %s as a learner", a.Member), Disruptive: true, Unwatched: true}
 }
 
 // PromoteMember makes a learner a voter.
@@ -184,7 +184,7 @@ type PromoteMember struct {
 
 // Describe implements [Action].
 func (a PromoteMember) Describe() state.Description {
-	return state.Description{Step: "PromoteMember", Text: fmt.Sprintf("member %s (%s) has caught up and is a voter now", a.Member, a.ID), Disruptive: true, Unwatched: true}
+	return state.Description{Step: "PromoteMember", Text: fmt.Sprintf("Promoted member %s (%s) to a voter", a.Member, a.ID), Disruptive: true, Unwatched: true}
 }
 
 // RemoveMember removes a member from etcd's member list. From then on it can never take part again, whatever becomes of
@@ -207,9 +207,9 @@ type RemoveMember struct {
 
 // Describe implements [Action].
 func (a RemoveMember) Describe() state.Description {
-	text := fmt.Sprintf("member %s (%s) is removed from the cluster", a.Member, a.ID)
+	text := fmt.Sprintf("Removed member %s (%s) from the cluster", a.Member, a.ID)
 	if len(a.Kept) > 0 {
-		text += "; its data is kept for you to look into: claim " + strings.Join(a.Kept, ", ")
+		text += "; its data is kept for inspection in PVC " + strings.Join(a.Kept, ", ")
 	}
 	return state.Description{Step: "RemoveMember", Text: text, Disruptive: true, Unwatched: true}
 }
@@ -223,7 +223,7 @@ type DeleteMember struct {
 
 // Describe implements [Action].
 func (a DeleteMember) Describe() state.Description {
-	return state.Description{Step: "DeleteMember", Text: fmt.Sprintf("StatefulSet of the removed member %s is deleted", a.Member), Disruptive: true, Optional: true}
+	return state.Description{Step: "DeleteMember", Text: fmt.Sprintf("Deleted the StatefulSet of removed member %s", a.Member), Disruptive: true, Optional: true}
 }
 
 // RetireVolumes records on the claims of a removed member that what they hold must never run again, and whose they are by their OwnerUID.
@@ -235,7 +235,7 @@ type RetireVolumes struct {
 
 // Describe implements [Action].
 func (a RetireVolumes) Describe() state.Description {
-	return state.Description{Step: "RetireVolumes", Text: fmt.Sprintf("claims of the removed member %s are marked as such", a.Member)}
+	return state.Description{Step: "RetireVolumes", Text: fmt.Sprintf("Marked the PVCs of member %s as removed", a.Member)}
 }
 
 // DeleteVolumes deletes the claims of a removed member.
@@ -247,7 +247,7 @@ type DeleteVolumes struct {
 
 // Describe implements [Action].
 func (a DeleteVolumes) Describe() state.Description {
-	return state.Description{Step: "DeleteVolumes", Text: fmt.Sprintf("claims of the removed member %s are deleted", a.Member), Disruptive: true, Optional: true}
+	return state.Description{Step: "DeleteVolumes", Text: fmt.Sprintf("Deleted the PVCs of removed member %s", a.Member), Disruptive: true, Optional: true}
 }
 
 // BeginRestore makes the EtcdRestore by which a cluster goes on that has lost the majority of its members, if `spec.healing.quorumLoss` asks for that.
@@ -271,18 +271,18 @@ type BeginRestore struct {
 func (a BeginRestore) Source() string {
 	switch {
 	case a.Backup == "":
-		return "the data of the member that has the latest log"
+		return "the surviving member with the most recent WAL"
 	case a.Latest:
-		return fmt.Sprintf("EtcdBackup %s and all changes that were archived since", a.Backup)
+		return fmt.Sprintf("EtcdBackup %s and all changes archived after it", a.Backup)
 	}
 	return "EtcdBackup " + a.Backup
 }
 
 // Describe implements [Action].
 func (a BeginRestore) Describe() state.Description {
-	text := fmt.Sprintf("the majority of the members is lost; EtcdRestore %s has the cluster go on with %s", a.Name, a.Source())
+	text := fmt.Sprintf("Quorum lost: created EtcdRestore %s to recover from %s", a.Name, a.Source())
 	if len(a.LeaveBehind) > 0 {
-		text += ", and without " + strings.Join(a.LeaveBehind, ", ") + ", whose nodes do not answer"
+		text += ", excluding " + strings.Join(a.LeaveBehind, ", ") + ", whose nodes are unreachable"
 	}
 	return state.Description{Step: "BeginRestore", Text: text, Disruptive: true}
 }
@@ -297,7 +297,7 @@ type EnableDowngrade struct {
 
 // Describe implements [Action].
 func (a EnableDowngrade) Describe() state.Description {
-	return state.Description{Step: "EnableDowngrade", Text: "etcd is told of the downgrade to " + a.Target, Disruptive: true, Unwatched: true}
+	return state.Description{Step: "EnableDowngrade", Text: "Enabled the etcd downgrade to " + a.Target, Disruptive: true, Unwatched: true}
 }
 
 // CancelDowngrade tells etcd that its members will not go back after all.
@@ -305,7 +305,7 @@ type CancelDowngrade struct{ Via string }
 
 // Describe implements [Action].
 func (CancelDowngrade) Describe() state.Description {
-	return state.Description{Step: "CancelDowngrade", Text: "the downgrade of etcd is canceled", Disruptive: true, Unwatched: true}
+	return state.Description{Step: "CancelDowngrade", Text: "Canceled the etcd downgrade", Disruptive: true, Unwatched: true}
 }
 
 // DisarmAlarm clears an alarm whose cause is gone: of a member that has been removed, for want of space if there is space again, or for data that
@@ -321,12 +321,12 @@ type DisarmAlarm struct {
 
 // Describe implements [Action].
 func (a DisarmAlarm) Describe() state.Description {
-	text := fmt.Sprintf("alarm %s of the removed member %s is cleared", a.Alarm, a.ID)
+	text := fmt.Sprintf("Cleared alarm %s of removed member %s", a.Alarm, a.ID)
 	switch {
 	case a.IfAllAgree:
-		text = fmt.Sprintf("alarm %s is cleared: all members hold the same data", a.Alarm)
+		text = fmt.Sprintf("Cleared alarm %s: all members have the same data", a.Alarm)
 	case a.Member != "":
-		text = fmt.Sprintf("alarm %s of member %s is cleared: its database has space again", a.Alarm, a.Member)
+		text = fmt.Sprintf("Cleared alarm %s of member %s: its database is below the quota again", a.Alarm, a.Member)
 	}
 	return state.Description{Step: "DisarmAlarm", Text: text, Disruptive: true, Unwatched: true}
 }
@@ -339,7 +339,7 @@ type Compact struct {
 
 // Describe implements [Action].
 func (a Compact) Describe() state.Description {
-	return state.Description{Step: stepCompact, Text: "the history of all keys is removed", Optional: true}
+	return state.Description{Step: stepCompact, Text: "Compacted the key history", Optional: true}
 }
 
 const stepCompact = "Compact"

@@ -17,11 +17,11 @@ func undecidedData(v *state.View) state.Problem {
 	if !v.Data.Undecided || v.Data.Who == "" {
 		return state.Problem{}
 	}
-	message := fmt.Sprintf("members hold different data, and no majority holds the same: %s. No member that serves is restarted, removed or added until you find out whose data is wrong, and say so: "+
+	message := fmt.Sprintf("members have inconsistent data and no majority agrees: %s. No healthy member will be restarted, removed or added until you name the members with wrong data. Run: "+
 		"kubectl --namespace %s annotate --overwrite etcdcluster %s etcd.etcd.io/wrong-data=MEMBER", v.Data.Who, v.Cluster.Namespace, v.Cluster.Name)
 	for _, m := range v.ClusterMembers {
 		if m.Problem.Reason == state.ReasonDataDiffers {
-			message += fmt.Sprintf(`. Member %s does not start for that, and may have the right data: "Data differs" in the documentation says how to compare it, too`, m.Name)
+			message += fmt.Sprintf(`. Member %s cannot start for the same reason and may have the correct data: see docs/troubleshooting.md#data-differs`, m.Name)
 		}
 	}
 	return state.Problem{Reason: state.ReasonDataDiffers, Message: message}

@@ -25,9 +25,9 @@ func DeletedClaims(v *state.View) state.Problem {
 	if len(members) == 0 {
 		return state.Problem{}
 	}
-	after := "to have others take their place before that, set the annotation etcd.etcd.io/replace-members to " + strings.Join(members, ",")
+	after := "to replace these members first, set the annotation etcd.etcd.io/replace-members to " + strings.Join(members, ",")
 	if !slices.ContainsFunc(members, func(name string) bool { return !slices.Contains(v.Cluster.Spec.Replace, name) }) {
-		after = "others take their place before that, as the annotation etcd.etcd.io/replace-members asks"
+		after = "these members will be replaced first, as the annotation etcd.etcd.io/replace-members requests"
 	}
-	return state.Problem{Reason: state.ReasonClaimDeleted, Message: fmt.Sprintf("claims were deleted that pods still use, and their data goes as soon as the pods stop: those of %s; %s", state.Enumerate(members), after)}
+	return state.Problem{Reason: state.ReasonClaimDeleted, Message: fmt.Sprintf("the PVCs of %s are terminating, so their data will be deleted when the pods stop; %s", state.Enumerate(members), after)}
 }

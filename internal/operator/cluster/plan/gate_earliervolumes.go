@@ -43,9 +43,9 @@ func earlierVolumes(v *state.View) (Plan, bool) {
 	case len(leaving) > 0:
 		return Plan{Progress: Progress{Reason: state.ReasonCleaningUp, Activity: AwaitingOldPVCs, Name: strings.Join(leaving, ", ")}}, true
 	case len(unlabeled) > 0:
-		return Plan{Blocked: state.Problem{Reason: state.ReasonDataVolumesExist, Message: fmt.Sprintf("the claims %s have the names of this cluster's volumes, but not its labels, and may hold data: give them back the labels and annotations that they had to use the data, delete them to start empty, or choose another name for the cluster", strings.Join(unlabeled, ", "))}}, true
+		return Plan{Blocked: state.Problem{Reason: state.ReasonDataVolumesExist, Message: fmt.Sprintf("PVCs %s have the names of this cluster's PVCs but not its labels, and may contain data: restore their labels and annotations to use the data, delete them to start empty, or rename the cluster", strings.Join(unlabeled, ", "))}}, true
 	case len(data) > 0:
-		return Plan{Blocked: state.Problem{Reason: state.ReasonDataVolumesExist, Message: fmt.Sprintf("the claims %s belong to an earlier cluster named %s, and do not say that they hold one cluster's data: delete them to start empty, or choose another name", strings.Join(data, ", "), v.Cluster.Name)}}, true
+		return Plan{Blocked: state.Problem{Reason: state.ReasonDataVolumesExist, Message: fmt.Sprintf("PVCs %s belong to an earlier cluster named %s, but their annotations do not identify a single etcd cluster: delete them to start empty, or rename the cluster", strings.Join(data, ", "), v.Cluster.Name)}}, true
 	case len(unused.Actions) > 0:
 		unused.Progress = Progress{Reason: state.ReasonCleaningUp, Activity: DeletingUnboundPVCs}
 		return unused, true
@@ -67,5 +67,5 @@ func copiedVolumes(v *state.View) state.Problem {
 	if len(copies) == 0 {
 		return state.Problem{}
 	}
-	return state.Problem{Reason: state.ReasonDataVolumesExist, Message: fmt.Sprintf("the claims %s are copies of those of EtcdCluster %s, whose members would be mistaken for the members here: delete them to start empty, or make this cluster again with a backup of that one in spec.bootstrap", strings.Join(copies, ", "), of)}
+	return state.Problem{Reason: state.ReasonDataVolumesExist, Message: fmt.Sprintf("PVCs %s are copies from EtcdCluster %s, and members started on them would interfere with that cluster: delete them to start empty, or recreate this cluster with a backup in spec.bootstrap", strings.Join(copies, ", "), of)}
 }

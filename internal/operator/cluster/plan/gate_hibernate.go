@@ -18,12 +18,12 @@ func hibernate(v *state.View) (Plan, bool) {
 	}
 	switch {
 	case spec.InMemory && spec.Restore != "":
-		return servesOn(v, state.Problem{Reason: state.ReasonRestoreRefused, Message: fmt.Sprintf("EtcdRestore %s cannot give the cluster other data: the members keep theirs in memory", spec.Restore)}), true
+		return servesOn(v, state.Problem{Reason: state.ReasonRestoreRefused, Message: fmt.Sprintf("EtcdRestore %s cannot restore this cluster: its members store their data in memory", spec.Restore)}), true
 	case spec.InMemory:
-		return servesOn(v, state.Problem{Reason: state.ReasonHibernationRefused, Message: "spec.size is 0 but the members keep their data in memory and would lose it: set spec.size to what it was"}), true
+		return servesOn(v, state.Problem{Reason: state.ReasonHibernationRefused, Message: "spec.size is 0, but the members store their data in memory and would lose it: set spec.size to its previous value"}), true
 	}
 	if deleted := DeletedClaims(v); !deleted.IsZero() && spec.Restore == "" {
-		deleted.Message = "spec.size is 0, but the members would lose their data: set spec.size to what it was; " + deleted.Message
+		deleted.Message = "spec.size is 0, but the members would lose their data: set spec.size to its previous value; " + deleted.Message
 		return servesOn(v, deleted), true
 	}
 	p := stoppedPlan(v)

@@ -18,7 +18,7 @@ func OutOfReach(v *state.View) state.Problem {
 		}
 		for _, volume := range m.Volumes {
 			if volume.OutOfReach != "" && !volume.Deleting {
-				claims = append(claims, fmt.Sprintf("%s (only nodes with %s do)", volume.Name, volume.OutOfReach))
+				claims = append(claims, fmt.Sprintf("%s (accessible only from nodes with %s)", volume.Name, volume.OutOfReach))
 			}
 		}
 	}
@@ -27,8 +27,8 @@ func OutOfReach(v *state.View) state.Problem {
 	}
 	otherwise := "restore the newest backup into another EtcdCluster"
 	if v.KeepsQuorum("") {
-		otherwise = "name their members in the annotation etcd.etcd.io/replace-members, so that others take their place"
+		otherwise = "list their members in the annotation etcd.etcd.io/replace-members to replace them"
 	}
-	return state.Problem{Reason: state.ReasonUnschedulable, Message: fmt.Sprintf("no node that spec.podTemplate.spec asks for reaches the volumes of these claims: %s; set its nodeSelector and affinity back; "+
-		"if they change again while all members serve, the operator moves the data; or %s", strings.Join(claims, ", "), otherwise)}
+	return state.Problem{Reason: state.ReasonUnschedulable, Message: fmt.Sprintf("no node that spec.podTemplate.spec selects can access these PVCs: %s. Revert nodeSelector and affinity, "+
+		"and change them again when all members are healthy so that the operator can move the data; or %s", strings.Join(claims, ", "), otherwise)}
 }

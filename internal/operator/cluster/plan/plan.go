@@ -141,7 +141,7 @@ func neverMembers(v *state.View) string {
 			for _, m := range v.ClusterMembers {
 				members = append(members, m.Name)
 			}
-			return fmt.Sprintf("; an annotation asks for something about %s, but the members are %s", name, state.Enumerate(members))
+			return fmt.Sprintf("; an annotation names the unknown member %s (the members are %s)", name, state.Enumerate(members))
 		}
 	}
 	return ""

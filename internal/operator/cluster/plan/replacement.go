@@ -30,14 +30,14 @@ func Replacements(v *state.View) []Replacement {
 
 func exchangeReason(v *state.View, m *state.MemberView) string {
 	if slices.Contains(v.Cluster.Spec.Replace, m.Name) {
-		return "its replacement was asked for"
+		return "its replacement was requested"
 	}
 	if slices.ContainsFunc(sizedVolumes(v, m), func(volume state.Volume) bool { return !ShrinkRefused(m.Name, volume, m.Status.DBSize).IsZero() }) {
 		// The database would not fit on the smaller volume of a new member.
 		return ""
 	}
 	if v.Cluster.Spec.InMemory && m.Workload.Exists() && m.Outdated(v.Cluster.Spec.MemberHash) && !resizable(v, m) && !runsLaterMinor(v, m) {
-		return "it keeps its data in memory and would lose it by a restart"
+		return "it stores its data in memory and would lose it in a restart"
 	}
 	for _, volume := range sizedVolumes(v, m) {
 		if volume.Mismatch != "" && !volume.Deleting {
@@ -54,7 +54,7 @@ func sizedVolumes(v *state.View, m *state.MemberView) []state.Volume {
 	if has == 0 || has == wanted || m.Workload.StorageHash == v.Cluster.Spec.StorageHash {
 		return m.Volumes
 	}
-	return []state.Volume{{Size: has, WantedSize: wanted, Mismatch: fmt.Sprintf("its volume in memory has %d MiB, and spec.storage.size is %d MiB", has>>20, wanted>>20)}}
+	return []state.Volume{{Size: has, WantedSize: wanted, Mismatch: fmt.Sprintf("its in-memory volume has %d MiB, but spec.storage.size is %d MiB", has>>20, wanted>>20)}}
 }
 
 // mustExchange is whether a member is replaced by a new one instead of being restarted. If the minor changes, it is restarted first all the same, unless that

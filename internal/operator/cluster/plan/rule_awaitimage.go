@@ -17,7 +17,7 @@ func awaitImage(v *state.View, p *Plan) bool {
 	}
 	for _, m := range upToDate(v) {
 		if runs := state.MinorOf(m.Status.Version); runs != "" && runs != state.MinorOf(spec.Version) {
-			p.Blocked = state.Problem{Reason: state.ReasonVersionDiffers, Message: fmt.Sprintf("member %s runs etcd %s, but spec.image is to have %s; set spec.image and spec.version to what belongs together",
+			p.Blocked = state.Problem{Reason: state.ReasonVersionDiffers, Message: fmt.Sprintf("member %s runs etcd %s, but spec.image should contain %s: set spec.image and spec.version to the same version",
 				m.Name, m.Status.Version, spec.Version)}
 			return true
 		}
@@ -37,7 +37,7 @@ func otherPatch(v *state.View) string {
 	for _, m := range upToDate(v) {
 		// Others than etcd's makers add to the version: 3.6.16-0 is their first image with 3.6.16.
 		if runs, err := semver.NewVersion(m.Status.Version); err == nil && runs.Patch() != wanted.Patch() {
-			return fmt.Sprintf("; spec.image has etcd %s, and spec.version says %s", m.Status.Version, v.Cluster.Spec.Version)
+			return fmt.Sprintf("; spec.image contains etcd %s, but spec.version is %s", m.Status.Version, v.Cluster.Spec.Version)
 		}
 	}
 	return ""

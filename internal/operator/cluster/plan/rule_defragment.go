@@ -93,7 +93,7 @@ func defragmentationDue(v *state.View, m *state.MemberView) string {
 		return ""
 	}
 	if asksToDefragment(v, m) {
-		return "the annotation etcd.etcd.io/defragment asks for it"
+		return "requested by the annotation etcd.etcd.io/defragment"
 	}
 	return worthDefragmenting(v, m)
 }
@@ -115,12 +115,12 @@ func worthDefragmenting(v *state.View, m *state.MemberView) string {
 	switch policy := v.Cluster.Spec.Maintenance; {
 	case policy.FreePercent == 0, free <= 0:
 	case full && (passed >= whileFull || before.NoRoomIn > 0) && free >= m.Pod.Quota/10 && !stillCompacts(v, m):
-		return "etcd refuses writes since a database is full, and much of it is free"
+		return "a database has reached its quota and has many free pages"
 	case full, !policy.WindowOpen, alone(v) && !policy.HasWindow:
 		// Nobody has chosen a time at which a cluster of one member may be away.
 	case passed < betweenDefragmentations, free < leastFreed && (m.Pod.Quota == 0 || size < m.Pod.Quota/2):
 	case free*100 >= size*int64(policy.FreePercent):
-		return fmt.Sprintf("more than %d %% of it is free", policy.FreePercent)
+		return fmt.Sprintf("more than %d%% of the database is free pages", policy.FreePercent)
 	}
 	return ""
 }
@@ -153,10 +153,10 @@ func hadNoRoom(v *state.View, m *state.MemberView) bool {
 func noRoom(m *state.MemberView) state.Problem {
 	copied := state.RoundUp(m.Status.DBSizeInUse) >> 20
 	if volumeTooSmall(m) {
-		return state.Problem{Reason: state.ReasonNoRoom, Message: fmt.Sprintf("member %s cannot defragment its database: its volume has no room for a copy of %d MiB; raise spec.storage.size", m.Name, copied)}
+		return state.Problem{Reason: state.ReasonNoRoom, Message: fmt.Sprintf("member %s cannot defragment its database: its volume lacks free space for a %d MiB copy. Increase spec.storage.size", m.Name, copied)}
 	}
-	return state.Problem{Reason: state.ReasonNoRoom, Message: fmt.Sprintf("member %s could not defragment its database: most likely its volume had no room for a copy of %d MiB; raise spec.storage.size, "+
-		"or make room and ask for it by the annotation etcd.etcd.io/defragment; it tries again every day", m.Name, copied)}
+	return state.Problem{Reason: state.ReasonNoRoom, Message: fmt.Sprintf("member %s failed to defragment its database, probably because its volume lacks free space for a %d MiB copy. Increase spec.storage.size, "+
+		"or free up space and set the annotation etcd.etcd.io/defragment. The operator retries daily", m.Name, copied)}
 }
 
 // volumeTooSmall is whether there is certainly no room for the copy, by the sizes of the volume and the database.

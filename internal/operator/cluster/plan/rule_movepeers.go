@@ -66,5 +66,5 @@ type MovePeerURL struct {
 
 // Describe implements [Action].
 func (a MovePeerURL) Describe() state.Description {
-	return state.Description{Step: "MovePeerURL", Text: fmt.Sprintf("member %s (%s) is reached by others at %s", a.Member, a.ID, a.URL), Disruptive: true, Unwatched: true}
+	return state.Description{Step: "MovePeerURL", Text: fmt.Sprintf("Changed the peer URL of member %s (%s) to %s", a.Member, a.ID, a.URL), Disruptive: true, Unwatched: true}
 }

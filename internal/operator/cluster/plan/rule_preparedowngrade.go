@@ -72,9 +72,9 @@ func downgradeRefused(v *state.View, lowest *semver.Version) state.Problem {
 	case !refused.IsZero():
 		return refused
 	case v.Cluster.Spec.InMemory:
-		why = fmt.Sprintf("members that keep their data in memory cannot go back; set it to %s", lowest)
+		why = fmt.Sprintf("members that store their data in memory cannot be downgraded: set it to %s", lowest)
 	case lowest.Minor() < 6:
-		why = "etcd can be downgraded from 3.6 on only"
+		why = "etcd supports downgrades only from 3.6 or later"
 	default:
 		return state.Problem{}
 	}

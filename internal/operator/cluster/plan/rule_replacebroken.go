@@ -39,13 +39,13 @@ func irreparable(v *state.View, m *state.MemberView) state.Problem {
 	}
 	switch {
 	case v.Outvoted(m):
-		return state.Problem{Reason: state.ReasonDataDiffers, Message: "its data is wrong: " + v.Data.Who}
+		return state.Problem{Reason: state.ReasonDataDiffers, Message: "its data is inconsistent: " + v.Data.Who}
 	case v.IsCorrupt(m) && (m.Listed.Learner || v.ServingWithout(m.Name) >= 2):
 		// etcd's periodic check blames the member that differs from the leader, which may be the one that is wrong. So the others
 		// have to agree: see IfOthersAgree. A learner has nothing that the others lack.
-		return state.Problem{Reason: state.ReasonDataCorrupt, Message: "its data is corrupt, it has raised the alarm CORRUPT"}
+		return state.Problem{Reason: state.ReasonDataCorrupt, Message: "it raised the CORRUPT alarm"}
 	case slices.Contains(v.Cluster.Spec.Replace, m.Name) && (m.Listed.Learner || v.UnhealthyFor(m) >= silentGracePeriod):
-		return state.Problem{Reason: state.ReasonReplacementAsked, Message: "its replacement was asked for"}
+		return state.Problem{Reason: state.ReasonReplacementAsked, Message: "its replacement was requested"}
 	case m.Status.Answered && !hasOtherData(m):
 		// A member that answers has its data.
 		return state.Problem{}
@@ -59,10 +59,10 @@ func irreparable(v *state.View, m *state.MemberView) state.Problem {
 		return why
 	}
 	if outgrewVolume(v, m) {
-		return state.Problem{Reason: state.ReasonDiskFull, Message: "its volume is full, and has to be exchanged for a larger one"}
+		return state.Problem{Reason: state.ReasonDiskFull, Message: "its volume is full and cannot be expanded"}
 	}
 	if needsOtherTemplate(v, m) {
-		return state.Problem{Reason: m.Problem.Reason, Message: "it does not run as it was made, and keeps its data in memory, which it would lose by a restart with what is asked for by now"}
+		return state.Problem{Reason: m.Problem.Reason, Message: "it is unhealthy with its previous configuration, and a restart would lose its in-memory data"}
 	}
 	return nodeGone(v, m)
 }
@@ -116,7 +116,7 @@ func tellReplacement(v *state.View, m *state.MemberView) {
 	if m.Listed == nil || !without || v.Cluster.Spec.Size == 0 || dataIsLost(v, m, failing) || !dataIsLost(v, m, state.CorruptGracePeriod) || !removalBlockedBy(v, m).IsZero() {
 		return
 	}
-	m.Problem.Message += fmt.Sprintf("; if that lasts, the member is replaced at %s", v.Now.Add(state.CorruptGracePeriod-failing).UTC().Format(time.RFC3339))
+	m.Problem.Message += fmt.Sprintf("; unless it recovers, the member will be replaced at %s", v.Now.Add(state.CorruptGracePeriod-failing).UTC().Format(time.RFC3339))
 }
 
 // provenLost is whether the volume is certain to be another one: Kubernetes has lost it, or etcd finds nothing on one whose
@@ -130,13 +130,13 @@ func cannotJoin(v *state.View, m *state.MemberView) state.Problem {
 	switch {
 	case m.Listed.Started:
 	case m.Problem.Reason == state.ReasonMemberRemoved:
-		return state.Problem{Reason: state.ReasonMemberRemoved, Message: "somebody has removed it and added it again, and etcd lets nobody in with the data of a removed member"}
+		return state.Problem{Reason: state.ReasonMemberRemoved, Message: "it was removed and added again manually, and etcd rejects the data of a removed member"}
 	case m.Workload.Start == state.StartJoin && m.Problem.Reason == state.ReasonCrashLooping && v.FailingFor(m) >= state.CorruptGracePeriod &&
 		!slices.Equal(m.Workload.InitialCluster, listedNames(v)):
 		// One that was only killed goes on with what it has copied.
-		return state.Problem{Reason: state.ReasonCrashLooping, Message: "the members have changed since it was to join them, so that it does not start"}
+		return state.Problem{Reason: state.ReasonCrashLooping, Message: "it cannot join because the member list has changed since it was added"}
 	case m.Listed.Learner && m.Workload.State == state.Missing && (!mayGoBack(v) || !versionRefused(v).IsZero()):
-		return state.Problem{Reason: state.ReasonVersionHopRefused, Message: "it was added but cannot start with the version that is asked for by now"}
+		return state.Problem{Reason: state.ReasonVersionHopRefused, Message: "it was added but cannot start with the current spec.version"}
 	}
 	return state.Problem{}
 }
@@ -168,5 +168,5 @@ func nodeGone(v *state.View, m *state.MemberView) state.Problem {
 	if due := v.DueWithoutNode(m); !m.Node.Gone || after == 0 || v.Now.Before(due) {
 		return state.Problem{}
 	}
-	return state.Problem{Reason: state.ReasonNodeGone, Message: fmt.Sprintf("its node %s has been gone for longer than spec.healing.memberUnhealthyAfter (%s)", m.Node.Name, after)}
+	return state.Problem{Reason: state.ReasonNodeGone, Message: fmt.Sprintf("its node %s has been unavailable for longer than spec.healing.memberUnhealthyAfter (%s)", m.Node.Name, after)}
 }

@@ -24,7 +24,7 @@ func ShrinkRefused(member string, volume state.Volume, database int64) state.Pro
 	if volume.OnlyLog || volume.WantedSize <= 0 || volume.WantedSize >= volume.Size || HoldsDatabase(volume.WantedSize, database) {
 		return state.Problem{}
 	}
-	return state.Problem{Reason: state.ReasonStorageChangeRefused, Message: fmt.Sprintf("spec.storage.size asks for volumes of %d MiB, but the database of member %s has %d MiB: volumes need one and a half times that, for log and snapshots; ask for more, or compact and defragment first", volume.WantedSize>>20, member, database>>20)}
+	return state.Problem{Reason: state.ReasonStorageChangeRefused, Message: fmt.Sprintf("spec.storage.size is %d MiB, but the database of member %s is %d MiB and needs 1.5 times that for the WAL and snapshots: increase the size, or compact and defragment first", volume.WantedSize>>20, member, database>>20)}
 }
 
 // HoldsDatabase is whether a volume has room for a database with its log and a snapshot.

@@ -89,15 +89,15 @@ func GoneForGood(v *state.View, m *state.MemberView) string {
 	hasRun := v.HasRun(m)
 	switch {
 	case v.Cluster.Spec.InMemory && hasRun && (!m.Pod.Exists || m.Pod.Deleting):
-		return "its data was in the memory of a pod that is gone"
+		return "its data was in the memory of a deleted pod"
 	case !v.Cluster.Spec.InMemory && hasRun && !m.HasVolume():
-		return "its volume is gone"
+		return "its volume is lost"
 	case m.Node.Gone && m.Pod.Problem.Reason != state.ReasonUnschedulable:
 		// A pod that was bound to a node which is gone for good is made again elsewhere. Only if it then finds no node, its volume was on that one.
 	case m.Node.Gone && m.Node.Since.IsZero():
-		return fmt.Sprintf("its volume was on node %s, which does not exist: if its machine is there, let it join again", m.Node.Name)
+		return fmt.Sprintf("its volume was on node %s, which no longer exists: if the machine still exists, rejoin it to Kubernetes", m.Node.Name)
 	case m.Node.Gone && m.Node.OutOfService:
-		return fmt.Sprintf("its volume is on node %s, which is said to be out of service: if its machine runs, take that taint away", m.Node.Name)
+		return fmt.Sprintf("its volume is on node %s, which is tainted out-of-service: if the machine is running, remove the taint", m.Node.Name)
 	}
 	return ""
 }

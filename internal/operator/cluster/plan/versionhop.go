@@ -31,10 +31,10 @@ func VersionRefused(wanted string, runs []string) state.Problem {
 func versionHop(want, final string, r knownVersions) state.Problem {
 	target, err := semver.StrictNewVersion(want)
 	if err != nil {
-		return state.Problem{Reason: state.ReasonVersionHopRefused, Message: fmt.Sprintf("spec.version %q is not a version; write MAJOR.MINOR.PATCH, e.g. 3.6.16", want)}
+		return state.Problem{Reason: state.ReasonVersionHopRefused, Message: fmt.Sprintf("spec.version %q is invalid: use MAJOR.MINOR.PATCH, such as 3.6.16", want)}
 	}
 	if r.unknown != "" {
-		return state.Problem{Reason: state.ReasonVersionHopRefused, Message: fmt.Sprintf("a member runs version %q, which is not one that the operator knows", r.unknown)}
+		return state.Problem{Reason: state.ReasonVersionHopRefused, Message: fmt.Sprintf("a member runs the unsupported version %q", r.unknown)}
 	}
 	lowest, highest := state.Extremes(append(slices.Clone(r.answered), r.remembered...))
 	if lowest == nil {
@@ -50,10 +50,10 @@ func versionHop(want, final string, r knownVersions) state.Problem {
 	case target.Major() != lowest.Major():
 		return refused("members run %s: the major version cannot change", lowest)
 	case target.Minor() > lowest.Minor()+1:
-		return refused("a member runs %s: etcd moves by one minor at a time; go to %d.%d first", lowest, lowest.Major(), lowest.Minor()+1)
+		return refused("a member runs %s, and etcd upgrades one minor version at a time: upgrade to %d.%d first", lowest, lowest.Major(), lowest.Minor()+1)
 	}
 	if floor := upgradeFloors[lowest.Minor()]; floor != nil && target.Minor() > lowest.Minor() && lowest.LessThan(floor) {
-		return refused("a member runs %s, from which it cannot safely be reached; go to %s or a later %d.%d first", lowest, floor, floor.Major(), floor.Minor())
+		return refused("a member runs %s, which cannot be upgraded safely: upgrade to %s or a later %d.%d first", lowest, floor, floor.Major(), floor.Minor())
 	}
 	return state.Problem{}
 }
@@ -66,7 +66,7 @@ func tooFarBack(final string, highest *semver.Version) state.Problem {
 		return state.Problem{}
 	}
 	if floor := upgradeFloors[target.Minor()]; floor != nil && target.LessThan(floor) {
-		return state.Problem{Reason: state.ReasonVersionHopRefused, Message: fmt.Sprintf("spec.version is %s but a member runs %s, from which etcd goes back to %s or a later %d.%d only; set it to one of these", final, highest, floor, floor.Major(), floor.Minor())}
+		return state.Problem{Reason: state.ReasonVersionHopRefused, Message: fmt.Sprintf("spec.version is %s but a member runs %s, which can only be downgraded to %s or a later %d.%d: use one of these versions", final, highest, floor, floor.Major(), floor.Minor())}
 	}
 	return state.Problem{}
 }

@@ -11,64 +11,64 @@ import (
 
 // blockerMessages has the message of every blocker. The fields of the blocker replace the placeholders.
 var blockerMessages = map[plan.BlockerReason]string{
-	plan.MemberListUnknown:  "the member list could not be read linearizably",
-	plan.LeaderUnknown:      "the leader is not known",
-	plan.OnlyVoter:          "it is the only voter: nobody else has the data",
-	plan.DataUndecided:      "members hold different data, and nobody knows yet whose is right",
-	plan.RemovalLosesQuorum: "without member {member} only {count} of {total} voters would serve and be caught up, which is no quorum",
-	plan.UnreachableVoter:   "a quorum of the {total} voters serves, and fewer answer the operator: it may be member {member}, so that another one joins first",
-	plan.StillServing:       "member {member} serves, and not all others do",
-	plan.ServingUnknown:     "whether member {member} serves is not known: {cause}",
-	plan.ConnectedToLeader:  "member {member} does not answer the operator, but it serves: {other}, which leads, is connected with it",
-	plan.RestartLosesData:   "a claim of member {member} was deleted, and its data would go with its pod",
-	plan.RestartLosesQuorum: "without member {member} there would be no quorum of members that serve and are caught up",
-	plan.NoLeaderCandidate:  "no voter that serves can take the leadership from {member}",
+	plan.MemberListUnknown:  "the member list cannot be read with a linearizable request",
+	plan.LeaderUnknown:      "the leader is unknown",
+	plan.OnlyVoter:          "it is the only voter, so no other member has the data",
+	plan.DataUndecided:      "members have inconsistent data, and the correct copy is not known yet",
+	plan.RemovalLosesQuorum: "removing member {member} would lose the quorum: only {count} of {total} voters would be healthy and in sync",
+	plan.UnreachableVoter:   "the {total} voters have a quorum that may include unreachable member {member}, so a replacement is added first",
+	plan.StillServing:       "member {member} is healthy, but another member is not",
+	plan.ServingUnknown:     "the health of member {member} is unknown: {cause}",
+	plan.ConnectedToLeader:  "member {member} is unreachable from the operator, but still connected to the leader {other}",
+	plan.RestartLosesData:   "a PVC of member {member} is terminating, so stopping its pod would delete its data",
+	plan.RestartLosesQuorum: "restarting member {member} would lose the quorum: too few other members are healthy and in sync",
+	plan.NoLeaderCandidate:  "no healthy voter can take over leadership from {member}",
 
 	plan.MemberUnhealthy:   "{cause}",
-	plan.PodStopping:       "pod of member {member} is stopping",
+	plan.PodStopping:       "the pod of member {member} is terminating",
 	plan.MemberLagging:     "member {member} is catching up",
-	plan.LearnerUnhealthy:  "member {member} joins: {cause}",
-	plan.LearnerLagging:    "member {member} joins and is catching up",
-	plan.LearnerUnpromoted: "member {member} joins",
+	plan.LearnerUnhealthy:  "member {member} is joining: {cause}",
+	plan.LearnerLagging:    "member {member} is joining and catching up",
+	plan.LearnerUnpromoted: "member {member} is joining",
 	plan.PeersDisconnected: "members {member} and {other} are not connected yet",
-	plan.LeaderDisputed:    "the members do not agree yet on who leads",
-	plan.UpgradeUnfinished: "the upgrade to {version} is not finished on member {member}, its data is still of {storageVersion}",
-	plan.NodeUnreachable:   "member {member} serves, but its pod was to have stopped: node {other} does not answer",
-	plan.ResizeInProgress:  "CPU and memory of member {member} are changed: {cause}",
-	plan.UnknownMember:     "etcd lists the member {member} ({other}), which the operator did not add: remove it with etcdctl member remove; no member is added or removed before",
-	plan.BackupRunning:     "EtcdBackup {other} is being made",
-	plan.StorageTooNew:     "the data of member {member} is still of {storageVersion}",
+	plan.LeaderDisputed:    "leader election is in progress",
+	plan.UpgradeUnfinished: "the upgrade to {version} is not finished on member {member}: its storage version is still {storageVersion}",
+	plan.NodeUnreachable:   "the pod of member {member} is terminating but still serving, because node {other} is unreachable",
+	plan.ResizeInProgress:  "resizing the CPU and memory of member {member}: {cause}",
+	plan.UnknownMember:     "etcd lists member {member} ({other}), which the operator did not add. Remove it with etcdctl member remove to allow membership changes",
+	plan.BackupRunning:     "EtcdBackup {other} is running",
+	plan.StorageTooNew:     "the storage version of member {member} is still {storageVersion}",
 
-	plan.DowngradeNotEnabled: "etcd can be told of the downgrade",
-	plan.TooManyLearners:     "as many members are joining as etcd allows",
-	plan.TooFewVoters:        "only {count} of {total} voters serve, and a new member must not be needed for the quorum",
+	plan.DowngradeNotEnabled: "the downgrade can be enabled in etcd",
+	plan.TooManyLearners:     "etcd's limit on learners is reached",
+	plan.TooFewVoters:        "only {count} of {total} voters are healthy, so the quorum would depend on the new member",
 
-	plan.PodReady:              "the kubelet says that the pod of {member} is ready, so that it may serve with others",
-	plan.MemberHasLeader:       "{member} knows a leader",
-	plan.UnmanagedMembers:      "etcd had {total} members, and nobody knows whether those run that the operator did not add",
-	plan.RoleUnknown:           "nobody knows whether {member} has a vote, which the status does not say",
-	plan.SeenByPeer:            "{member} runs, although it does not answer: another member hears of it",
-	plan.MembersUnknown:        "nobody knows who the members are",
-	plan.PodsRescheduling:      "Kubernetes has yet to make the pods of {members} on other nodes",
-	plan.NodesUnreachable:      "nobody knows whether {members} still runs, whose node does not answer" + noDeadline,
-	plan.DataMayReturn:         "the data of {members} may come back, as when a volume is mounted wrongly" + noDeadline,
-	plan.MajorityMayReturn:     "enough members can come back; spec.healing.quorumLossAfter would say when they are given up",
-	plan.OperatorMayBeCutOff:   "no member can be reached, so that the operator may be the one that is cut off",
-	plan.MembersNotStarted:     "{members} has yet to start, and to say what is wrong with its data" + noDeadline,
-	plan.VolumesMayBeUnmounted: "the volume of {members} is empty although its claim says that it has data, as when its disk is not mounted" + noDeadline,
+	plan.PodReady:              "the pod of {member} is ready, so it may still be part of a quorum",
+	plan.MemberHasLeader:       "{member} reports a leader",
+	plan.UnmanagedMembers:      "etcd had {total} members, and the ones that the operator did not add may still be running",
+	plan.RoleUnknown:           "the status does not record whether {member} is a voter",
+	plan.SeenByPeer:            "{member} is unreachable from the operator, but another member is connected to it",
+	plan.MembersUnknown:        "the member list is unknown",
+	plan.PodsRescheduling:      "the pods of {members} have not been rescheduled yet",
+	plan.NodesUnreachable:      "{members} may still be running on an unreachable node" + noDeadline,
+	plan.DataMayReturn:         "the data of {members} may be recoverable, for example if a volume is mounted incorrectly" + noDeadline,
+	plan.MajorityMayReturn:     "enough members may still recover; set spec.healing.quorumLossAfter to limit the wait",
+	plan.OperatorMayBeCutOff:   "all members are unreachable, so the operator itself may be partitioned from them",
+	plan.MembersNotStarted:     "{members} has not started yet, so the state of its data is unknown" + noDeadline,
+	plan.VolumesMayBeUnmounted: "the volume of {members} is empty although its PVC records data, so its disk may not be mounted" + noDeadline,
 
-	plan.RestoreRunning:     "waits for EtcdRestore {other}, which is not over",
-	plan.RestoreUnconfirmed: "waits for EtcdRestore {other}, which can still be rolled back",
-	plan.RestoreByUser:      "does nothing more: somebody has made EtcdRestore {other} since the majority was lost",
-	plan.RestoreRolledBack:  "does nothing more: EtcdRestore {other} was rolled back at {at}; delete it to have the operator try again",
-	plan.RecoveryFailed:     "does nothing more: EtcdRestore {other} has not helped ({cause}); delete it to have the operator try again",
-	plan.VolumesOutOfReach:  "does nothing while spec.podTemplate.spec keeps volumes out of reach: their members come back once it asks for the earlier nodes",
-	plan.NoSurvivor:         "does nothing more: no member is left whose data can be read",
-	plan.ArchiveUnknown:     "does nothing more: it is not known yet how far the continuous archive reaches",
-	plan.NoVerifiedBackup:   "does nothing more: no member is left whose data can be read, and no EtcdBackup was restored on trial",
+	plan.RestoreRunning:     "is waiting for EtcdRestore {other} to finish",
+	plan.RestoreUnconfirmed: "is waiting for EtcdRestore {other} to be confirmed or rolled back",
+	plan.RestoreByUser:      "will not act: a user created EtcdRestore {other} after the quorum loss",
+	plan.RestoreRolledBack:  "will not act: EtcdRestore {other} was rolled back at {at}. Delete it to retry",
+	plan.RecoveryFailed:     "will not act: EtcdRestore {other} failed ({cause}). Delete it to retry",
+	plan.VolumesOutOfReach:  "will not act while spec.podTemplate.spec selects nodes that cannot access the volumes. Revert that change to recover the members",
+	plan.NoSurvivor:         "will not act: no member has readable data",
+	plan.ArchiveUnknown:     "will not act: the end of the continuous archive is not known yet",
+	plan.NoVerifiedBackup:   "will not act: no member has readable data, and no EtcdBackup is verified",
 }
 
-const noDeadline = "; spec.healing.quorumLossAfter would say when it is given up"
+const noDeadline = "; set spec.healing.quorumLossAfter to limit the wait"
 
 // BlockerMessage describes blockers in one line.
 func BlockerMessage(blockers ...plan.Blocker) string {
@@ -100,12 +100,12 @@ func expand(template string, values map[string]string) string {
 
 // recoveryMessage describes what the operator will do about a quorum loss.
 func recoveryMessage(policy state.QuorumLossPolicy, r plan.Recovery) string {
-	by := fmt.Sprintf("By spec.healing.quorumLoss (%s) the operator ", policy)
+	by := fmt.Sprintf("With spec.healing.quorumLoss %s, the operator ", policy)
 	switch {
 	case r.Restore == nil:
 		return by + BlockerMessage(r.Blocker)
 	case !r.Blocker.IsZero():
-		return by + "would go on with " + r.Restore.Source() + ", but waits: " + BlockerMessage(r.Blocker)
+		return by + "would recover from " + r.Restore.Source() + ", but is waiting: " + BlockerMessage(r.Blocker)
 	}
-	return fmt.Sprintf("%sacts at %s, unless the majority is back by then: it goes on with %s", by, state.Moment(r.At), r.Restore.Source())
+	return fmt.Sprintf("%swill recover from %[3]s at %[2]s unless the quorum returns", by, state.Moment(r.At), r.Restore.Source())
 }

@@ -20,19 +20,19 @@ func available(v *state.View, r state.Report, p plan.Plan) state.Condition {
 		asleep := plan.WhyStopped(v)
 		c.Reason, c.Message = asleep.Reason, ProgressMessage(asleep)
 	case v.ClusterID == "":
-		c.Reason, c.Message = state.ReasonCreating, "the cluster has not been formed yet"
+		c.Reason, c.Message = state.ReasonCreating, "The cluster has not been bootstrapped yet"
 	case v.Etcd.List.Known && v.Cluster.FrozenFor != "":
-		c.Reason, c.Message = state.ReasonRestoring, fmt.Sprintf("EtcdRestore %s has had etcd refuse writes, so that all members stop with the same keys", v.Cluster.FrozenFor)
+		c.Reason, c.Message = state.ReasonRestoring, fmt.Sprintf("EtcdRestore %s has blocked writes so that all members stop at the same revision", v.Cluster.FrozenFor)
 	case v.Etcd.List.Known && v.RaisedAlarm() != "":
-		c.Reason, c.Message = state.ReasonAlarmRaised, fmt.Sprintf("the alarm %s is raised: writes are refused; the condition %s says more", v.RaisedAlarm(), toldBy[v.RaisedAlarm()])
+		c.Reason, c.Message = state.ReasonAlarmRaised, fmt.Sprintf("etcd rejects writes because of the %s alarm; see the condition %s", v.RaisedAlarm(), toldBy[v.RaisedAlarm()])
 	case v.Etcd.List.Known && ready:
 		c.Status, c.Reason = state.True, state.ReasonQuorumServes
 		c.Message = fmt.Sprintf("%d of %d voters are healthy", r.ReadyMembers, v.Voters())
 	case v.Etcd.List.Known:
-		c.Reason, c.Message = state.ReasonNoReadyMember, "a quorum serves but no pod is ready, so that the client Service leads nowhere"
+		c.Reason, c.Message = state.ReasonNoReadyMember, "etcd has a quorum, but no pod is ready, so the client Service has no endpoints"
 	case v.MayServe():
 		c.Status, c.Reason = state.Unknown, state.ReasonNotAnswering
-		c.Message = withPartition(v, "enough pods are ready for a quorum, but the operator got no answer from it")
+		c.Message = withPartition(v, "enough pods are ready for a quorum, but the operator cannot reach them")
 	default:
 		c.Reason, c.Message = state.ReasonQuorumLost, withPartition(v, quorumLostMessage(v))
 	}
@@ -60,7 +60,7 @@ func progressing(v *state.View, p plan.Plan) state.Condition {
 	case !p.Blocked.IsZero():
 		return state.Condition{Type: state.Progressing, Status: state.False, Reason: p.Blocked.Reason, Message: p.Blocked.Message}
 	}
-	return state.Condition{Type: state.Progressing, Status: state.False, Reason: state.ReasonSettled, Message: "nothing is left to change" + p.Note}
+	return state.Condition{Type: state.Progressing, Status: state.False, Reason: state.ReasonSettled, Message: "All members are up to date" + p.Note}
 }
 
 // degraded names the first thing that a person should look at: what blocks a change first, then what keeps a member
@@ -95,13 +95,13 @@ func degraded(v *state.View, p plan.Plan) state.Condition {
 	add(changedPeerURL(v))
 	add(unlessBlocking(p, plan.DeletedClaims(v)))
 	if alarm := v.RaisedAlarm(); alarm != "" && len(why) == 0 && v.Cluster.FrozenFor == "" && !clearsForGone(v, p) {
-		message := fmt.Sprintf("the alarm %s is raised", alarm)
+		message := fmt.Sprintf("etcd has raised the %s alarm", alarm)
 		if alarm == state.AlarmCorrupt {
 			message += state.LeaveCorrupt
 		}
 		add(state.Problem{Reason: state.ReasonAlarmRaised, Message: message})
 		if v.Compared.Error != "" {
-			why = append(why, "whose data is wrong is not known yet: "+v.Compared.Error)
+			why = append(why, "cannot determine which data is wrong yet: "+v.Compared.Error)
 		}
 	}
 	for _, problem := range slices.Concat(certificateProblems(v, p), passedLimits(v)) {
@@ -111,7 +111,7 @@ func degraded(v *state.View, p plan.Plan) state.Condition {
 		return before
 	}
 	if len(why) == 0 {
-		return state.Condition{Type: state.Degraded, Status: state.False, Reason: state.ReasonAllHealthy, Message: "nothing is wrong" + unusedVolumesHint(v)}
+		return state.Condition{Type: state.Degraded, Status: state.False, Reason: state.ReasonAllHealthy, Message: "No problems" + unusedVolumesHint(v)}
 	}
 	c.Message = strings.Join(why, "; ")
 	return c
@@ -183,7 +183,7 @@ func postponedMessage(v *state.View, p plan.Plan) string {
 	if !retriesFailure(v, p) || since.IsZero() || v.Now.Sub(since) < plan.PostponedGracePeriod || aside {
 		return ""
 	}
-	return "; put off: " + v.Failure.Problem.Message
+	return "; deferred: " + v.Failure.Problem.Message
 }
 
 // planned is whether a member is away because the rollout restarts it, and all others serve.

@@ -32,10 +32,10 @@ func defragmentationEvents(v *state.View, now state.Report) []state.Event {
 			continue
 		}
 		if plan.FailedToDefragment(m) {
-			events = append(events, state.Event{Warning: true, Member: r.Name, Reason: state.ReasonNotDefragmented, Message: fmt.Sprintf("member %s could not defragment its database, and starts without that: %s", r.Name, m.Pod.Problem.Message)})
+			events = append(events, state.Event{Warning: true, Member: r.Name, Reason: state.ReasonNotDefragmented, Message: fmt.Sprintf("Member %s failed to defragment its database and is starting without defragmentation: %s", r.Name, m.Pod.Problem.Message)})
 			continue
 		}
-		events = append(events, state.Event{Member: r.Name, Reason: state.ReasonDefragmented, Message: fmt.Sprintf("member %s has defragmented its database, which has %d MiB", r.Name, r.Figures.DBSize>>20)})
+		events = append(events, state.Event{Member: r.Name, Reason: state.ReasonDefragmented, Message: fmt.Sprintf("Defragmented the database of member %s to %d MiB", r.Name, r.Figures.DBSize>>20)})
 	}
 	return events
 }

@@ -21,7 +21,7 @@ func changeEvents(old, now state.Report) []state.Event {
 	}
 	events = append(events, incidentEvents(old, now, events)...)
 	if old.Leader != now.Leader && now.Leader != "" {
-		events = append(events, state.Event{Reason: state.ReasonLeaderChanged, Message: fmt.Sprintf("member %s leads", now.Leader)})
+		events = append(events, state.Event{Reason: state.ReasonLeaderChanged, Message: fmt.Sprintf("Member %s is the new leader", now.Leader)})
 	}
 	return events
 }
@@ -69,7 +69,7 @@ func incidentEvents(old, now state.Report, told []state.Event) []state.Event {
 		}
 		switch {
 		case c.Repeats() && !c.Before.Repeats():
-			event.Message = fmt.Sprintf("%s; it has kept coming back since %s: there are no more events about it until it has been over for %s", c.Message, state.Moment(c.Started), state.ReturnsWithin)
+			event.Message = fmt.Sprintf("%s; flapping since %s, so further events are suppressed until it has been resolved for %s", c.Message, state.Moment(c.Started), state.ReturnsWithin)
 			events = append(events, event)
 		case (c.Begins() || c.Explains()) && !slices.ContainsFunc(told, func(e state.Event) bool { return e.Reason == c.Reason }):
 			events = append(events, event)
@@ -100,7 +100,7 @@ func recoveries(old, now state.Report) []state.Event {
 	var events []state.Event
 	for _, m := range now.Members {
 		if before, known := old.Member(m.Name); known && !before.Healthy && m.Healthy {
-			events = append(events, state.Event{Member: m.Name, Reason: state.ReasonMemberHealthy, Message: fmt.Sprintf("member %s is healthy", m.Name)})
+			events = append(events, state.Event{Member: m.Name, Reason: state.ReasonMemberHealthy, Message: fmt.Sprintf("Member %s is healthy", m.Name)})
 		}
 	}
 	return events

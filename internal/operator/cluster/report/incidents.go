@@ -179,7 +179,7 @@ func countRestarts(all []state.Incident, old, now state.Report, at time.Time) {
 		}
 		if i.Restarts += more; state.IsStartupReason(i.Reason) {
 			// It may have been seen only as a member that does not answer.
-			i.Reason, i.Message = state.ReasonMemberDown, fmt.Sprintf("the process of member %s has ended, and Kubernetes has started it again", m.Name)
+			i.Reason, i.Message = state.ReasonMemberDown, fmt.Sprintf("the etcd process of member %s exited and was restarted by Kubernetes", m.Name)
 		}
 	}
 }
@@ -205,12 +205,12 @@ func removed(i state.Incident, now state.Report) []string {
 
 // remedies say what the operator has done while it was at work for a reason.
 var remedies = map[state.Reason]string{
-	state.ReasonDisarming:     "the operator has cleared the alarm",
-	state.ReasonDefragmenting: "members have defragmented their databases",
-	state.ReasonExpanding:     "the volumes have grown",
-	state.ReasonRecreating:    "the operator has made the member again",
-	state.ReasonCertificates:  "the operator has changed certificates",
-	state.ReasonRollingOut:    "the operator has restarted members for a change",
+	state.ReasonDisarming:     "Cleared the alarm",
+	state.ReasonDefragmenting: "Defragmented the databases",
+	state.ReasonExpanding:     "Expanded the volumes",
+	state.ReasonRecreating:    "Recreated the member",
+	state.ReasonCertificates:  "Updated the certificates",
+	state.ReasonRollingOut:    "Restarted the members in a rolling update",
 }
 
 // countOutage adds for how long the cluster took no writes. It may take them again long before the incident is over.
@@ -234,7 +234,7 @@ func end(i *state.Incident, old, now state.Report, at time.Time) {
 	i.Ended = at
 	doing, _ := old.Condition(state.Progressing)
 	if removed := removed(*i, now); len(removed) > 0 && len(now.Members) > 0 {
-		i.Done = state.FirstLine(fmt.Sprintf("member %s was removed from the cluster, which is complete again", strings.Join(removed, " and ")), state.LongestIncident)
+		i.Done = state.FirstLine(fmt.Sprintf("Removed member %s; the cluster is back at its full size", strings.Join(removed, " and ")), state.LongestIncident)
 	} else if remedy := remedies[doing.Reason]; remedy != "" {
 		i.Done = remedy
 	}

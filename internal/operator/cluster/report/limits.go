@@ -22,7 +22,7 @@ func passedLimits(v *state.View) []state.Problem {
 }
 
 // fasterDisk is what to do about a slow disk.
-const fasterDisk = "look for what else writes there, or choose a faster spec.storage.storageClassName"
+const fasterDisk = "check what else uses the disk, or choose a faster spec.storage.storageClassName"
 
 // slowDisks names the members of whose writes one in a hundred was too slow, in the log or in the database. A member stays named until it has half as many slow
 // writes: otherwise a disk that is about as slow as the limit would come and go with each reading.
@@ -50,9 +50,9 @@ func slowDisks(v *state.View) state.Problem {
 	case 0:
 		return state.Problem{}
 	case 1:
-		return state.Problem{Reason: state.ReasonSlowDisk, Message: fmt.Sprintf("the disk of member %s is slow: one write in a hundred takes longer than %s, and elections may follow; "+fasterDisk, names[0], limit)}
+		return state.Problem{Reason: state.ReasonSlowDisk, Message: fmt.Sprintf("the disk of member %s is slow: the p99 write latency exceeds %s, which can cause leader elections; "+fasterDisk, names[0], limit)}
 	}
-	return state.Problem{Reason: state.ReasonSlowDisk, Message: fmt.Sprintf("the disks of members %s are slow: one write in a hundred takes longer than %s, and elections may follow; "+fasterDisk, state.Enumerate(names), limit)}
+	return state.Problem{Reason: state.ReasonSlowDisk, Message: fmt.Sprintf("the disks of members %s are slow: the p99 write latency exceeds %s, which can cause leader elections; "+fasterDisk, state.Enumerate(names), limit)}
 }
 
 // tooEarly is whether a new operator cannot know yet that what was reported is over.
@@ -98,5 +98,5 @@ func clockDiffers(v *state.View) state.Problem {
 	if len(wrong) == 0 {
 		return state.Problem{}
 	}
-	return state.Problem{Reason: state.ReasonClockDiffers, Message: strings.Join(wrong, "; ") + "; set it by NTP"}
+	return state.Problem{Reason: state.ReasonClockDiffers, Message: strings.Join(wrong, "; ") + "; check NTP"}
 }

@@ -13,18 +13,18 @@ func partitionProblem(v *state.View) state.Problem {
 	if v.Partition.Text == "" {
 		return state.Problem{}
 	}
-	outcome := "nobody serves"
+	outcome := "no member is available"
 	switch {
 	case v.Etcd.List.Known && v.ServingVoters() == v.Voters() && v.Etcd.Agrees():
-		outcome = "all members serve"
+		outcome = "all members are available"
 	case v.Etcd.List.Known:
-		outcome = "the majority serves"
+		outcome = "the majority is available"
 	case v.MayServe():
-		outcome = "by their kubelets a majority serves"
+		outcome = "a majority of the pods is ready"
 	}
 	for _, m := range v.ClusterMembers {
 		if m.Leads && leadsInVain(v, m) {
-			outcome += fmt.Sprintf("; %s still takes itself for the leader, and can write nothing", m.Name)
+			outcome += fmt.Sprintf("; %s still acts as the leader but cannot commit writes", m.Name)
 		}
 	}
 	return state.Problem{Reason: state.ReasonPeersCutOff, Message: v.Partition.Text + "; " + outcome}

@@ -9,57 +9,57 @@ import (
 
 // activityMessages has the message of every activity. The fields of the progress replace the placeholders.
 var activityMessages = map[plan.Activity]string{
-	plan.Deleting:                "the cluster is being deleted",
-	plan.Paused:                  "spec.paused is true: nothing is changed until it is false",
-	plan.Hibernated:              "spec.size is 0: no member runs",
-	plan.StoppedForRestore:       "EtcdRestore {name} gives the cluster other data: no member runs until it is there",
-	plan.AwaitingBootstrapData:   "waiting for the data of EtcdBackup {name}, with which it begins by spec.bootstrap",
-	plan.Adopting:                "adopting objects of this cluster that have no owner: {count} left, including {name}",
-	plan.AwaitingOldMembers:      "waiting until the members of an earlier cluster of this name are gone",
-	plan.AwaitingOldCertificates: "waiting until the members and the certificates of an earlier cluster of this name are gone",
-	plan.AwaitingOldPVCs:         "waiting until the claims of an earlier cluster are deleted: {name}",
-	plan.DeletingUnboundPVCs:     "claims of an earlier cluster that never had a volume are deleted",
-	plan.KeepingPVCs:             "marking the PVCs of the removed members as kept",
+	plan.Deleting:                "Deleting the cluster",
+	plan.Paused:                  "Paused: nothing will be changed until spec.paused is false",
+	plan.Hibernated:              "Hibernated: spec.size is 0",
+	plan.StoppedForRestore:       "Stopped for EtcdRestore {name}",
+	plan.AwaitingBootstrapData:   "Waiting for EtcdBackup {name} from spec.bootstrap to be restored",
+	plan.Adopting:                "Adopting objects that have no owner: {count} left, including {name}",
+	plan.AwaitingOldMembers:      "Waiting for the members of an earlier cluster with this name to be deleted",
+	plan.AwaitingOldCertificates: "Waiting for the members and certificates of an earlier cluster with this name to be deleted",
+	plan.AwaitingOldPVCs:         "Waiting for the PVCs of an earlier cluster to be deleted: {name}",
+	plan.DeletingUnboundPVCs:     "Deleting the unbound PVCs of an earlier cluster",
+	plan.KeepingPVCs:             "Marking the PVCs of the removed members as kept",
 
-	plan.CreatingMembers:    "{count} members are being made",
-	plan.StartingMembers:    "{count} members start again",
-	plan.RecreatingMember:   "member {member} is made again: its claims have no volume yet and spec.storage has changed",
-	plan.ReplacingBroken:    "member {member} is replaced: {cause}",
-	plan.ReplacingMembers:   "{count} members are exchanged one by one, {member} first: {cause}",
-	plan.Scaling:            "{count} members become {total}",
-	plan.RestartingLearner:  "member {member} has caught up; its pod is made again, since it cannot be sealed as it is",
-	plan.Promoting:          "member {member} has caught up and becomes a voter",
-	plan.MovingLeader:       "leadership moves from {member} to {name}, which is up to date",
-	plan.CleaningUp:         "member {member} was removed from the cluster; what is left of it is deleted",
-	plan.AwaitingCleanup:    "member {member} was removed from the cluster; what is left of it waits until the member list is clear",
+	plan.CreatingMembers:    "Creating {count} members",
+	plan.StartingMembers:    "Starting {count} members",
+	plan.RecreatingMember:   "Recreating member {member}: spec.storage changed before its PVCs were bound",
+	plan.ReplacingBroken:    "Replacing member {member}: {cause}",
+	plan.ReplacingMembers:   "Replacing {count} members one at a time, starting with {member}: {cause}",
+	plan.Scaling:            "Scaling from {count} to {total} members",
+	plan.RestartingLearner:  "Recreating the pod of learner {member}, which cannot be sealed in place",
+	plan.Promoting:          "Promoting member {member} to a voter",
+	plan.MovingLeader:       "Transferring leadership from {member} to {name}",
+	plan.CleaningUp:         "Deleting the objects of removed member {member}",
+	plan.AwaitingCleanup:    "Waiting for a consistent member list before deleting the objects of removed member {member}",
 	plan.RecoveringQuorum:   "{cause}",
-	plan.ChangingPeerScheme: "members are to be reached at {name} URLs",
+	plan.ChangingPeerScheme: "Switching the peer URLs to {name}",
 	plan.ChangingPeerURL:    "Changing the peer URL of {member} to {name} for the new peer certificate",
 
-	plan.RollingUpdate:       "{count} of {total} members are to be brought up to date",
-	plan.FinishingUpdate:     "every member is brought up to date",
-	plan.BetweenVersions:     "the cluster runs {version} on the way to {finalVersion}",
-	plan.ResizingPod:         "CPU and memory of member {member} are changed: {cause}",
-	plan.ExpandingVolume:     "claim {name} grows to {size} MiB",
-	plan.Downgrading:         "the cluster goes back to {version}",
-	plan.AwaitingDowngrade:   "the cluster goes back to {version}; waiting until etcd can be told so",
-	plan.CancelingDowngrade:  "the downgrade to {name} is canceled: spec.version is {finalVersion}",
-	plan.PostponingDowngrade: "the downgrade to {name} is canceled for now: first all members have to be there, with {version}",
+	plan.RollingUpdate:       "Rolling update: {count} of {total} members left to update",
+	plan.FinishingUpdate:     "Rolling update: waiting for the last member",
+	plan.BetweenVersions:     "Running {version}, an intermediate version before {finalVersion}",
+	plan.ResizingPod:         "Resizing the CPU and memory of member {member}: {cause}",
+	plan.ExpandingVolume:     "Expanding PVC {name} to {size} MiB",
+	plan.Downgrading:         "Downgrading to {version}",
+	plan.AwaitingDowngrade:   "Downgrading to {version}; waiting until the downgrade can be enabled in etcd",
+	plan.CancelingDowngrade:  "Canceling the downgrade to {name}: spec.version is {finalVersion}",
+	plan.PostponingDowngrade: "Postponing the downgrade to {name} until all members run {version}",
 
-	plan.Defragmenting:        "{count} of {total} members are to defragment their database: {cause}",
-	plan.DefragmentingMember:  "member {member} defragments its database before it serves",
-	plan.ClearingStaleAlarm:   "the alarm {name} of member {member} is cleared: the member has been removed",
-	plan.ClearingCorruptAlarm: "the alarm CORRUPT is cleared: all members hold the same data",
-	plan.ClearingSpaceAlarm:   "the alarm {name} of member {member} is cleared: all databases have space again",
+	plan.Defragmenting:        "Defragmenting, {count} of {total} members left: {cause}",
+	plan.DefragmentingMember:  "Defragmenting member {member} before it starts serving",
+	plan.ClearingStaleAlarm:   "Clearing alarm {name} of removed member {member}",
+	plan.ClearingCorruptAlarm: "Clearing alarm CORRUPT: all members have the same data",
+	plan.ClearingSpaceAlarm:   "Clearing alarm {name} of member {member}: all databases are below the quota again",
 	plan.Delegated:            "{cause}",
 }
 
 // singularMessages replace activityMessages if the count is 1.
 var singularMessages = map[plan.Activity]string{
-	plan.CreatingMembers:  "the member is being made",
-	plan.StartingMembers:  "the member starts again",
-	plan.ReplacingMembers: "member {member} is exchanged for a new one: {cause}",
-	plan.Scaling:          "1 member becomes {total}",
+	plan.CreatingMembers:  "Creating the member",
+	plan.StartingMembers:  "Starting the member",
+	plan.ReplacingMembers: "Replacing member {member}: {cause}",
+	plan.Scaling:          "Scaling from 1 to {total} members",
 }
 
 // ProgressMessage describes an activity, its next step and what that step waits for.
@@ -75,7 +75,7 @@ func ProgressMessage(p plan.Progress) string {
 		message += "; next: " + p.Next
 	}
 	if p.NextCannotJoin {
-		message += ", which cannot join as it is"
+		message += ", which cannot join"
 	}
 	switch {
 	case len(p.Waiting) == 0:
@@ -101,13 +101,13 @@ func activityTemplate(p plan.Progress) string {
 	}
 	switch {
 	case p.Activity == plan.RollingUpdate && p.Version != p.FinalVersion:
-		return template + " with {version}, on the way to {finalVersion}"
+		return template + " to {version}, an intermediate version before {finalVersion}"
 	case p.Activity == plan.ExpandingVolume && !p.At.IsZero():
 		return template + "; member {member} will be restarted at {at} unless the file system is resized online"
 	case p.Activity == plan.Hibernated && p.Cause != "":
-		return template + "; when it wakes, members will wait for nodes: {cause}"
+		return template + "; the members will be unschedulable on wake-up: {cause}"
 	case (p.Activity == plan.StoppedForRestore || p.Activity == plan.AwaitingBootstrapData) && p.Cause != "":
-		return template + "; it says: {cause}"
+		return template + ": {cause}"
 	}
 	return template
 }

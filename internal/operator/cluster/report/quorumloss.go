@@ -29,7 +29,7 @@ func replaced(given string) string {
 	if given == "" {
 		return ""
 	}
-	return fmt.Sprintf("; an EtcdRestore gave the cluster the data of EtcdBackup %s, and others from before may have what that replaced: choose one yourself", given)
+	return fmt.Sprintf("; the cluster was restored from EtcdBackup %s, and older backups may contain the replaced data: choose one manually", given)
 }
 
 // lostMajority is who is left of a cluster without a quorum.
@@ -65,7 +65,7 @@ func countVoters(v *state.View) lostMajority {
 	}
 	if missing := foundersWithoutClaims(v); missing > 0 {
 		lost.voters += missing
-		lost.gone = append(lost.gone, fmt.Sprintf("%d of the %d members that the cluster began with (they have no claims)", missing, len(v.Founders)))
+		lost.gone = append(lost.gone, fmt.Sprintf("%d of the %d initial members (no PVCs)", missing, len(v.Founders)))
 		lost.starting = false
 	}
 	lost.needed = state.Quorum(lost.voters)
@@ -88,12 +88,12 @@ func quorumLostMessage(v *state.View) string {
 	if len(lost.left) > 0 {
 		left = strings.Join(lost.left, ", ")
 	}
-	first := fmt.Sprintf("no quorum: %d of %d members needed, left: %s", lost.needed, lost.voters, left)
+	first := fmt.Sprintf("Quorum lost: %d of %d members required, running: %s", lost.needed, lost.voters, left)
 	if len(lost.back) > 0 {
-		first += ". Can come back: " + strings.Join(lost.back, "; ")
+		first += ". May recover: " + strings.Join(lost.back, "; ")
 	}
 	if len(lost.gone) > 0 {
-		first += ". Gone for good: " + strings.Join(lost.gone, "; ")
+		first += ". Permanently lost: " + strings.Join(lost.gone, "; ")
 	}
 	lines := []string{first}
 	if r := plan.QuorumRecovery(v); r.Restore != nil || !r.Blocker.IsZero() {
@@ -108,15 +108,15 @@ func waysOut(v *state.View, lost lostMajority) []string {
 	kubectl := "kubectl --namespace " + v.Cluster.Namespace
 	missing := lost.needed - len(lost.left)
 	if missing > 0 && missing <= len(lost.back) && !plan.OutOfReach(v).IsZero() {
-		return []string{"To lose nothing, set nodeSelector and affinity of spec.podTemplate.spec back. Degraded says which volumes they keep out of reach"}
+		return []string{"To recover without data loss, revert nodeSelector and affinity in spec.podTemplate.spec. The Degraded condition lists the inaccessible volumes"}
 	}
 	switch {
 	case missing <= 0:
-		ways = append(ways, fmt.Sprintf("Enough members run, but elect no leader. Their logs say whether they reach each other: %s logs --selector %s --tail=20", kubectl, v.Cluster.Spec.Selector))
+		ways = append(ways, fmt.Sprintf("Enough members are running, but they cannot elect a leader. Check their logs for network errors: %s logs --selector %s --tail=20", kubectl, v.Cluster.Spec.Selector))
 	case v.Waking() && lost.starting:
-		return []string{"The operator starts the members: nobody has to do anything"}
+		return []string{"The operator is starting the members. No action is needed"}
 	case missing <= len(lost.back):
-		ways = append(ways, fmt.Sprintf("To lose nothing, bring back %d of those that can come back. What they wait for: %s describe pods --selector %s", missing, kubectl, v.Cluster.Spec.Selector))
+		ways = append(ways, fmt.Sprintf("To recover without data loss, bring back %d of the members that may recover. To see what blocks them: %s describe pods --selector %s", missing, kubectl, v.Cluster.Spec.Selector))
 	}
 	if missing <= 0 || lost.starting || v.Cluster.Spec.InMemory {
 		return ways
@@ -148,11 +148,11 @@ func survivorWay(v *state.View, lost lostMajority) []string {
 	switch member, revision := bestSurvivor(v, lost); {
 	case member == "":
 	case revision < storedRevision(v.Stored):
-		known = fmt.Sprintf(" (%s answers with revision %d, but the store has revision %d)", member, revision, storedRevision(v.Stored))
+		known = fmt.Sprintf(" (%s is at revision %d, but the store has revision %d)", member, revision, storedRevision(v.Stored))
 	default:
-		known = fmt.Sprintf(" (%s answers with revision %d)", member, revision)
+		known = fmt.Sprintf(" (%s is at revision %d)", member, revision)
 	}
-	return []string{fmt.Sprintf("To lose only writes that no remaining member has, go on with the one that has the latest log%s: %s", known, applies(v, "s", `"survivor":{}`))}
+	return []string{fmt.Sprintf("To recover from the survivor with the most recent WAL%s, and lose only writes that no remaining member has: %s", known, applies(v, "s", `"survivor":{}`))}
 }
 
 // applies is the command that makes an EtcdRestore. Names have no letters that JSON or a shell would read otherwise. The EtcdRestore is named for the
@@ -173,23 +173,23 @@ func restoreWay(v *state.View, lost lostMajority) []string {
 	case s.Backup == "" && s.Archived:
 		of := fmt.Sprintf("--namespace %s --cluster %s", v.Cluster.Namespace, v.Cluster.Name)
 		return []string{fmt.Sprintf("To restore the continuous archive (%s), first adopt one of its backups. The restore command then appears here: "+
-			"kubectl etcd backups list %s; kubectl etcd backups adopt PATH --as last %s", archiveExtent(s), of, of)}
+			"kubectl etcd backups list %s; kubectl etcd backups adopt PATH --name last %s", archiveExtent(s), of, of)}
 	case s.Backup == "":
-		return []string{"There is no EtcdBackup of this EtcdCluster that can be restored" + replaced(s.Given) + "."}
+		return []string{"This cluster has no EtcdBackup that can be restored" + replaced(s.Given) + "."}
 	}
-	latest, from, final := "", fmt.Sprintf("EtcdBackup %s of %s", s.Backup, state.Moment(s.BackupAt)), true
+	latest, from, final := "", fmt.Sprintf("EtcdBackup %s from %s", s.Backup, state.Moment(s.BackupAt)), true
 	switch {
 	case s.ArchiveReaches(s.BackupRevision, s.BackupAt):
 		latest, from, final = `,"latest":true`, fmt.Sprintf("the continuous archive (%s)", archiveExtent(s)), s.ArchiveFinal
 	case !s.Verified:
-		from += ", which was not restored on trial"
+		from += ", which is not verified"
 	}
 	loses := ""
 	if member, revision := bestSurvivor(v, lost); final && storedRevision(s) > 0 && revision > storedRevision(s) {
 		loses = fmt.Sprintf(", including revisions %d to %d that %s still has", storedRevision(s)+1, revision, member)
 	}
 	restore := applies(v, "b", `"backupRef":{"name":"`+s.Backup+`"}`+latest+`,"safetyBackup":"Skip"`)
-	return []string{fmt.Sprintf("To restore %s, and lose all writes since%s: %s", from, loses, restore)}
+	return []string{fmt.Sprintf("To restore %s, and lose all later writes%s: %s", from, loses, restore)}
 }
 
 // unavailableSince is since when the cluster is reported not to serve.

@@ -55,9 +55,9 @@ func Build(v *state.View, p plan.Plan) state.Report {
 	switch {
 	case progress.Reason != state.ReasonSettled:
 	case availability.Reason == state.ReasonQuorumLost:
-		progress.Message = "nothing is changed while there is no quorum; Available says who is missing, and the ways out"
+		progress.Message = "No changes are possible without a quorum; see the Available condition for recovery options"
 	case degradation.Status == state.True:
-		progress.Message = "nothing is being changed; Degraded says what is wrong"
+		progress.Message = "No change is in progress; see the Degraded condition"
 	}
 	r.QuorumLostSince = quorumLostSince(v, p, availability)
 	r.SetCondition(availability, old, v.Now)
@@ -120,7 +120,7 @@ func memberReport(v *state.View, p plan.Plan, m *state.MemberView) state.MemberR
 	case m.Starting:
 		r.Message = "starting for the first time"
 	case cutOff(v, m):
-		r.Message = fmt.Sprintf("member %s is cut off from %s", m.Name, state.Enumerate(v.Partition.From[m.Name]))
+		r.Message = fmt.Sprintf("member %s is partitioned from %s", m.Name, state.Enumerate(v.Partition.From[m.Name]))
 		if r.Reason != "" {
 			r.Reason = state.ReasonPeersCutOff
 		}

@@ -35,28 +35,28 @@ func spaceAvailable(v *state.View, p plan.Plan, largest []state.KeyPrefix) state
 	c := state.Condition{Type: state.SpaceAvailable, Status: state.False, Reason: state.ReasonFilling}
 	switch full := v.RaisedAlarm() == state.AlarmNoSpace; {
 	case full:
-		c.Reason, c.Message = state.ReasonFull, fmt.Sprintf("a database has reached its quota of %d MiB, and etcd refuses writes", plan.Quota(v)>>20)
+		c.Reason, c.Message = state.ReasonFull, fmt.Sprintf("A database has reached its quota of %d MiB, so etcd rejects writes", plan.Quota(v)>>20)
 	case percent >= from:
-		c.Message = fmt.Sprintf("the database of member %s has reached %d %% of its quota of %d MiB; when it is full, etcd refuses writes", m.Name, percent, m.Pod.Quota>>20)
+		c.Message = fmt.Sprintf("The database of member %s is at %d%% of its %d MiB quota, at which etcd rejects writes", m.Name, percent, m.Pod.Quota>>20)
 		if at := fullAt(v, m); !at.IsZero() {
-			c.Message += fmt.Sprintf(", as it grows that is on %s", at.UTC().Format(time.DateOnly))
+			c.Message += fmt.Sprintf(" (expected on %s)", at.UTC().Format(time.DateOnly))
 		}
 	case before.Reason == state.ReasonFilling && lacksSize(v):
 		return before // The database that fills may be one of which nobody hears.
 	default:
-		c.Status, c.Reason, c.Message = state.True, state.ReasonSpace, fmt.Sprintf("every database is below %d %% of its quota", fillingFrom)
+		c.Status, c.Reason, c.Message = state.True, state.ReasonSpace, fmt.Sprintf("All databases are below %d%% of their quota", fillingFrom)
 	}
 	if c.Status == state.False && p.Progress.Reason != state.ReasonDefragmenting {
 		c.Message += "; " + howToGetSpace(v, m)
 	}
 	if c.Status == state.False && len(largest) > 0 {
-		c.Message += "; most is in the keys " + nameLargest(largest)
+		c.Message += "; largest key prefixes: " + nameLargest(largest)
 	}
 	if spec := v.Cluster.Spec.Maintenance; spec.Compaction == state.CompactionUnsaid && !spec.EtcdCompacts && plan.CompactionMode(v) == state.CompactionDisabled {
-		c.Message += "; etcd keeps all earlier values of keys, unless clients compact it: set spec.maintenance.compaction.mode to Periodic"
+		c.Message += "; the key history is not compacted: set spec.maintenance.compaction.mode to Periodic"
 	}
 	if spec := v.Cluster.Spec.Maintenance; c.Status == state.False && spec.ArchiveBehind && plan.CompactionMode(v) == state.CompactionPeriodic {
-		c.Message += "; earlier values of keys stay until the continuous archive has them, see the condition Archived, or the database is almost full"
+		c.Message += "; compaction is waiting for the continuous archive (see the Archived condition) until the database is almost full"
 	}
 	return c
 }
@@ -84,17 +84,17 @@ func howToGetSpace(v *state.View, m *state.MemberView) string {
 	free, quota := m.Status.DBSize-m.Status.DBSizeInUse, v.Cluster.Spec.Maintenance.Quota
 	switch restore := v.Cluster.Spec.PinnedFor; {
 	case free >= m.Status.DBSize/3 && restore != "":
-		return fmt.Sprintf("much of it is free, but it is defragmented only when EtcdRestore %s can no longer be rolled back: if it is Restored, set its spec.completion to Confirm or RollBack", restore)
+		return fmt.Sprintf("it is mostly free pages, but defragmentation has to wait for EtcdRestore %[1]s. When it is Restored, run: kubectl etcd restore confirm %[1]s", restore)
 	case free >= m.Status.DBSize/3 && v.Cluster.Spec.InMemory:
-		return "much of it is free, but members that keep their data in memory cannot restart to defragment it: run etcdctl defrag in the pod of each, one after the other"
+		return "it is mostly free pages, but in-memory members cannot restart to defragment: run etcdctl defrag in one pod at a time"
 	case free >= m.Status.DBSize/3 && plan.LacksRoom(v, m):
-		return "much of it is free, but the volume has no room to defragment it: raise spec.storage.size"
+		return "it is mostly free pages, but the volume lacks free space to defragment: increase spec.storage.size"
 	case free >= m.Status.DBSize/3:
-		return "much of it is free: have it defragmented, by spec.maintenance.defragmentation or the annotation etcd.etcd.io/defragment"
+		return "it is mostly free pages: run kubectl etcd defrag, or set spec.maintenance.defragmentation"
 	case quota > m.Pod.Quota:
-		return fmt.Sprintf("members that restart get a quota of %d MiB", quota>>20)
+		return fmt.Sprintf("members get a quota of %d MiB at their next restart", quota>>20)
 	}
-	return "delete what nobody needs, or raise spec.storage.size"
+	return "delete unneeded keys, or increase spec.storage.size"
 }
 
 func nameLargest(largest []state.KeyPrefix) string {

@@ -18,10 +18,10 @@ func (r ActiveRestore) Problem() Problem {
 	switch {
 	case r.Failed:
 		return Problem{ReasonRestoreFailed, fmt.Sprintf(
-			"the cluster has no data, since EtcdRestore %s has failed: %s; correct spec.bootstrap, or mend what it says and delete the EtcdRestore, which is then made again",
+			"the cluster has no data because EtcdRestore %s failed: %s. Correct spec.bootstrap, or fix the cause and delete the EtcdRestore to retry",
 			r.Name, r.Message)}
 	case r.Blocked:
-		return Problem{ReasonRestoreBlocked, fmt.Sprintf("EtcdRestore %s does not get on, and no member runs until it does: %s", r.Name, r.Message)}
+		return Problem{ReasonRestoreBlocked, fmt.Sprintf("EtcdRestore %s is blocked while all members are stopped: %s", r.Name, r.Message)}
 	}
 	return Problem{}
 }

@@ -27,9 +27,9 @@ const (
 // alarmMessage says what etcd's documentation says to do
 // (https://etcd.io/docs/v3.6/op-guide/maintenance/#space-quota).
 func alarmMessage(member string, alarms []string) string {
-	message := fmt.Sprintf("member %s raised the alarm %s", member, strings.Join(alarms, ", "))
+	message := fmt.Sprintf("member %s raised the %s alarm", member, strings.Join(alarms, ", "))
 	if slices.Contains(alarms, AlarmNoSpace) {
-		message += ": the cluster refuses writes; compact and defragment, or raise quota-backend-bytes in spec.config; the operator clears the alarm when there is space"
+		message += ": etcd rejects writes. Compact and defragment, or increase quota-backend-bytes in spec.config; the operator then clears the alarm"
 	}
 	if slices.Contains(alarms, AlarmCorrupt) {
 		message += LeaveCorrupt
@@ -38,4 +38,4 @@ func alarmMessage(member string, alarms []string) string {
 }
 
 // LeaveCorrupt keeps people from clearing the alarm, after which clients could read and write wrong data.
-const LeaveCorrupt = ": members may hold different data; do not clear it, since the operator does so once all hold the same"
+const LeaveCorrupt = ": members may have inconsistent data. Do not disarm it; the operator clears it when all members agree"

@@ -60,9 +60,9 @@ type Trouble struct {
 
 const (
 	// replaces is what the operator does with members that cannot serve again.
-	replaces = "replaces the member if the others are a majority that serves"
+	replaces = "replaces the member if the other members have a quorum"
 	// triesAgain is what it does while Kubernetes refuses a pod, see [retryEvery].
-	triesAgain = "tries again every 15 seconds"
+	triesAgain = "retries every 15 seconds"
 )
 
 // Troubles has each reason that means trouble. A reason without a row means none.
@@ -102,11 +102,11 @@ var Troubles = map[Reason]Trouble{
 	ReasonRemovalUnconfirmed: {Class: ClassData, Severity: SeverityCritical},
 
 	ReasonCertificateNotValid: {Class: ClassTime, Severity: SeverityWarning},
-	ReasonCertificateExpiring: {Class: ClassCertificates, Severity: SeverityCritical, Remedy: "renews the certificate as soon as it can"},
-	ReasonSourceNotReady:      {Class: ClassCertificates, Severity: SeverityWarning, Remedy: "goes on with the present certificates"},
+	ReasonCertificateExpiring: {Class: ClassCertificates, Severity: SeverityCritical, Remedy: "renews the certificate as soon as possible"},
+	ReasonSourceNotReady:      {Class: ClassCertificates, Severity: SeverityWarning, Remedy: "keeps using the current certificates"},
 	ReasonCertificatesLost:    {Class: ClassCertificates, Severity: SeverityCritical},
 
-	ReasonMemberRemoved:        {Class: ClassConfiguration, Severity: SeverityWarning, Remedy: "clears away what is left of the member, and adds another"},
+	ReasonMemberRemoved:        {Class: ClassConfiguration, Severity: SeverityWarning, Remedy: "deletes the member's objects and adds a new member"},
 	ReasonForeignMember:        {Class: ClassConfiguration, Severity: SeverityWarning},
 	ReasonPeerURLChanged:       {Class: ClassConfiguration, Severity: SeverityWarning},
 	ReasonImagePullFailed:      {Class: ClassConfiguration, Severity: SeverityWarning},
@@ -126,7 +126,7 @@ var Troubles = map[Reason]Trouble{
 	ReasonWindowInvalid:        {Class: ClassConfiguration, Severity: SeverityWarning},
 	ReasonRestoreRefused:       {Class: ClassConfiguration, Severity: SeverityWarning},
 	ReasonRestoreInFlight:      {Class: ClassConfiguration, Severity: SeverityWarning},
-	ReasonStepFailed:           {Class: ClassConfiguration, Severity: SeverityWarning, Remedy: "tries again, at least every 30 seconds"},
+	ReasonStepFailed:           {Class: ClassConfiguration, Severity: SeverityWarning, Remedy: "retries at least every 30 seconds"},
 }
 
 // TroubleOf is what is known of a reason that means trouble.

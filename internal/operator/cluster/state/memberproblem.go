@@ -14,15 +14,15 @@ func (v *View) memberProblem(m *MemberView) Problem {
 	}
 	switch {
 	case v.ClusterID != "" && s.ClusterID != v.ClusterID:
-		return Problem{ReasonClusterIDMismatch, fmt.Sprintf("member %s belongs to etcd cluster %s, not to %s: its volume holds the data of another cluster, and clients may be led there", m.Name, s.ClusterID, v.ClusterID)}
+		return Problem{ReasonClusterIDMismatch, fmt.Sprintf("member %s belongs to etcd cluster %s instead of %s: its volume contains another cluster's data, which clients may read", m.Name, s.ClusterID, v.ClusterID)}
 	case s.LeaderID == "":
-		return Problem{ReasonMemberUnhealthy, fmt.Sprintf("member %s knows no leader", m.Name)}
+		return Problem{ReasonMemberUnhealthy, fmt.Sprintf("member %s has no leader", m.Name)}
 	case len(s.Errors) > 0:
 		return Problem{ReasonMemberUnhealthy, fmt.Sprintf("member %s reports: %s", m.Name, strings.Join(s.Errors, "; "))}
 	case v.Etcd.List.Known && (m.Listed == nil || m.WrongMember):
-		return Problem{ReasonForeignMember, fmt.Sprintf("member %s runs as %s, which is not its ID in the member list", m.Name, s.ID)}
+		return Problem{ReasonForeignMember, fmt.Sprintf("member %s runs with ID %s, which differs from its ID in the member list", m.Name, s.ID)}
 	case v.Outvoted(m):
-		return Problem{ReasonDataDiffers, fmt.Sprintf("the data of member %s is wrong: %s", m.Name, v.Data.Who)}
+		return Problem{ReasonDataDiffers, fmt.Sprintf("the data of member %s is inconsistent: %s", m.Name, v.Data.Who)}
 	case len(s.Alarms) > 0:
 		return Problem{ReasonAlarmRaised, alarmMessage(m.Name, s.Alarms)}
 	}
@@ -32,7 +32,7 @@ func (v *View) memberProblem(m *MemberView) Problem {
 // absenceProblem says why a member does not answer, by the first thing that is missing on the way to a running process.
 func (v *View) absenceProblem(m *MemberView) Problem {
 	if v.LeftBehind(m) {
-		return Problem{ReasonVolumeLost, fmt.Sprintf("member %s was left behind by a restore, and never runs again on the volume that it has", m.Name)}
+		return Problem{ReasonVolumeLost, fmt.Sprintf("a restore excluded member %s, so it cannot start on its volume again", m.Name)}
 	}
 	for _, volume := range m.Volumes {
 		if !volume.Problem.IsZero() && (!volume.Bound || volume.Problem.Reason == ReasonVolumeLost) {
@@ -51,27 +51,27 @@ func (v *View) absenceProblem(m *MemberView) Problem {
 	case !m.Pod.Exists:
 		return Problem{ReasonMemberDown, fmt.Sprintf("member %s has no pod yet", m.Name)}
 	case m.Pod.Deleting:
-		return Problem{ReasonMemberDown, fmt.Sprintf("pod of member %s is stopping", m.Name)}
+		return Problem{ReasonMemberDown, fmt.Sprintf("the pod of member %s is terminating", m.Name)}
 	case !m.Pod.Problem.IsZero():
 		return v.podProblem(m)
 	case !m.Pod.Running:
-		return Problem{ReasonMemberDown, fmt.Sprintf("pod of member %s is starting", m.Name)}
+		return Problem{ReasonMemberDown, fmt.Sprintf("the pod of member %s is starting", m.Name)}
 	case m.Status.Refused:
 		return Problem{ReasonLoginRefused, LoginRefusedMessage(m)}
 	case m.Status.Error != "":
-		message := fmt.Sprintf("member %s does not answer: %s", m.Name, m.Status.Error)
+		message := fmt.Sprintf("member %s is unreachable: %s", m.Name, m.Status.Error)
 		if v.TakesPart(m) || v.leaderHears(m) {
-			message += ", but it serves: the leader is connected with it"
+			message += ", but it is still connected to the leader"
 		}
 		return Problem{ReasonNotAnswering, message}
 	}
-	return Problem{ReasonNotAnswering, fmt.Sprintf("member %s does not answer yet", m.Name)}
+	return Problem{ReasonNotAnswering, fmt.Sprintf("member %s is not responding yet", m.Name)}
 }
 
 func (v *View) nodeProblem(m *MemberView) Problem {
-	p := Problem{ReasonNodeGone, fmt.Sprintf("node %s of member %s is gone or not ready", m.Node.Name, m.Name)}
+	p := Problem{ReasonNodeGone, fmt.Sprintf("node %s of member %s is deleted or not ready", m.Node.Name, m.Name)}
 	if v.Cluster.Spec.UnhealthyAfter > 0 && v.Etcd.List.Known { // Without a quorum none is replaced.
-		p.Message += fmt.Sprintf("; if it stays away the member is replaced at %s", v.DueWithoutNode(m).UTC().Format(time.RFC3339))
+		p.Message += fmt.Sprintf("; unless the node recovers, the member will be replaced at %s", v.DueWithoutNode(m).UTC().Format(time.RFC3339))
 	}
 	return p
 }
@@ -83,7 +83,7 @@ func (v *View) podProblem(m *MemberView) Problem {
 	unsaid := m.Pod.Problem.Reason == ReasonCrashLooping && !m.Marked() && len(m.Volumes) > 0
 	empty := m.Pod.Problem.Reason == ReasonVolumeEmpty || unsaid
 	if empty && m.Workload.Start == StartSealed {
-		return Problem{ReasonVolumeLost, fmt.Sprintf("member %s does not start on an empty volume: it was part of the cluster, so its data is lost (%s)", m.Name, m.Pod.Problem.Message)}
+		return Problem{ReasonVolumeLost, fmt.Sprintf("the volume of member %s is empty, so its data is lost (%s)", m.Name, m.Pod.Problem.Message)}
 	}
 	problem := m.Pod.Problem
 	if problem.Reason == ReasonAttachFailed {
@@ -103,5 +103,5 @@ func (v *View) DueWithoutNode(m *MemberView) time.Time {
 }
 
 func LoginRefusedMessage(m *MemberView) string {
-	return fmt.Sprintf("member %s does not let the operator in: %s; put root's password into the Secret that spec.security.auth.rootSecret names", m.Name, m.Status.Error)
+	return fmt.Sprintf("member %s rejects the operator's login: %s. Put the root password into the Secret in spec.security.auth.rootSecret", m.Name, m.Status.Error)
 }

@@ -115,19 +115,19 @@ func (v *View) describeSides(sides [][]string) string {
 	heard := slices.ContainsFunc(first, v.knowsPeers)
 	switch {
 	case len(first) == 1:
-		return Enumerate(slices.Concat(sides...)) + " do not reach each other"
+		return Enumerate(slices.Concat(sides...)) + " cannot reach each other"
 	case len(sides) > 2:
 		var parts []string
 		for _, side := range sides {
 			parts = append(parts, Enumerate(side))
 		}
-		return "the network between the members is cut into these parts: " + strings.Join(parts, "; ")
+		return "the network is partitioned into these groups: " + strings.Join(parts, "; ")
 	case heard:
-		return fmt.Sprintf("%s reach each other, not %s", Enumerate(first), Enumerate(sides[1]))
+		return fmt.Sprintf("%s reach each other, but not %s", Enumerate(first), Enumerate(sides[1]))
 	case len(sides[1]) == 1:
-		return fmt.Sprintf("%s does not reach %s, nor does the operator", sides[1][0], Enumerate(first))
+		return fmt.Sprintf("%s and the operator cannot reach %s", sides[1][0], Enumerate(first))
 	}
-	return fmt.Sprintf("%s do not reach %s, nor does the operator", Enumerate(sides[1]), Enumerate(first))
+	return fmt.Sprintf("%s and the operator cannot reach %s", Enumerate(sides[1]), Enumerate(first))
 }
 
 // describePairs tells of each connection that is missing, where some members still reach both sides.
@@ -137,11 +137,11 @@ func (v *View) describePairs(names []string) string {
 		for _, b := range names[i+1:] {
 			switch {
 			case v.apart(a, b):
-				pairs = append(pairs, fmt.Sprintf("%s and %s do not reach each other", a, b))
+				pairs = append(pairs, fmt.Sprintf("%s and %s cannot reach each other", a, b))
 			case v.lacks(a, b):
-				pairs = append(pairs, fmt.Sprintf("%s does not reach %s, which reaches it", a, b))
+				pairs = append(pairs, fmt.Sprintf("%s cannot reach %s, but the reverse direction works", a, b))
 			case v.lacks(b, a):
-				pairs = append(pairs, fmt.Sprintf("%s does not reach %s, which reaches it", b, a))
+				pairs = append(pairs, fmt.Sprintf("%s cannot reach %s, but the reverse direction works", b, a))
 			}
 		}
 	}

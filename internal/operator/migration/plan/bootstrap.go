@@ -67,7 +67,7 @@ func (o Bootstrap) importData() BootstrapDecision {
 		// The next reconcile checks its owner: an EtcdBackup of this name that a user creates at the same time must not be restored.
 		return BootstrapDecision{Actions: []Action{CreateBackup}, RequeueAfter: 20 * time.Millisecond}
 	case o.Backup.Foreign:
-		return nameTaken(fmt.Sprintf("EtcdBackup %s exists but does not belong to this cluster: delete it, or let the cluster begin with it by spec.bootstrap.backupRef", o.Backup.Name))
+		return nameTaken(fmt.Sprintf("EtcdBackup %s exists but does not belong to this cluster: delete it, or bootstrap from it with spec.bootstrap.backupRef", o.Backup.Name))
 	case o.Backup.Terminating:
 		return BootstrapDecision{RequeueAfter: bootstrapRetry}
 	case o.Backup.Outdated && o.Restore.Exists && !o.Restore.Foreign:

@@ -93,7 +93,7 @@ func DecideMirror(o Mirror) MirrorDecision {
 		// Its deletion may be waiting for a pod on a lost node. The mirror's lock keeps that pod from writing beside another one.
 		return MirrorDecision{Actions: []Action{AbandonMirror}, RequeueAfter: time.Second}
 	case !o.HasAgentImage:
-		return o.report(ReasonMirrorLags, "the operator does not know the image of its agents: start it with --agent-image", 0)
+		return o.report(ReasonMirrorLags, "the agent image is not configured: start the operator with --agent-image", 0)
 	}
 	d := o.health()
 	if cutsOver && (o.Deployment.Ready || o.CutOver.Exists) {
@@ -108,7 +108,7 @@ func DecideMirror(o Mirror) MirrorDecision {
 
 // MirrorRefused returns the status for a Deployment that the API server has refused.
 func MirrorRefused(o Mirror, cause string) MirrorDecision {
-	return o.report(ReasonMirrorLags, "spec.bootstrap.source is not repeated as the spec asks: "+cause, 0)
+	return o.report(ReasonMirrorLags, "cannot apply the mirror's Deployment: "+cause, 0)
 }
 
 // withoutMirror stops the agents of a cluster that does not mirror, or cannot yet.
@@ -119,7 +119,7 @@ func (o Mirror) withoutMirror() (d MirrorDecision) {
 	case !o.Mirrors && o.Recorded.Status == state.False:
 		d.RemoveCondition = true // The user has ended it without a comparison.
 	case o.Mirrors && !o.Deleting:
-		d = o.report(ReasonMirrorWaits, "the cluster has not got its first data yet, or is stopped", 0)
+		d = o.report(ReasonMirrorWaits, "the cluster is stopped or has not received its initial data yet", 0)
 	}
 	if o.Deployment.Exists && !o.Deployment.Terminating {
 		d.Actions = append(d.Actions, StopMirror)
@@ -156,7 +156,7 @@ func (o Mirror) health() MirrorDecision {
 	switch ready := o.Deployment.Ready; {
 	case ready && o.PendingRestore != "" && o.CutOverRequested:
 		return o.report(ReasonCuttingOver, fmt.Sprintf(
-			"clients are let in when EtcdRestore %s is over, which can still be rolled back: if it is Restored, set its spec.completion to Confirm or RollBack", o.PendingRestore), 0)
+			"the cut-over is waiting for EtcdRestore %[1]s. When it is Restored, run: kubectl etcd restore confirm %[1]s", o.PendingRestore), 0)
 	case ready && o.PendingRestore != "":
 		return o.report(ReasonMirrorAwaitsRestore, fmt.Sprintf(
 			"not ready for cut-over until EtcdRestore %s has completed: keep the clients of the source running; the mirror lags by at most %s", o.PendingRestore, o.MaxLag), 0)
@@ -164,7 +164,7 @@ func (o Mirror) health() MirrorDecision {
 		return o.report(ReasonMirrorFollows, fmt.Sprintf(
 			"ready for cut-over, the mirror lags by at most %s: stop the clients of the source, then set spec.bootstrap.mirror to CutOver", o.MaxLag), 0)
 	}
-	message := fmt.Sprintf("the pod of Deployment %s does not keep up with spec.bootstrap.source", o.Deployment.Name)
+	message := fmt.Sprintf("the mirror in Deployment %s is lagging behind spec.bootstrap.source", o.Deployment.Name)
 	if problem := cmp.Or(o.Deployment.Problem, o.Deployment.LostPod); problem != "" {
 		message += ": " + problem
 	}
@@ -175,23 +175,23 @@ func (o Mirror) health() MirrorDecision {
 func (o Mirror) cutOver() (d MirrorDecision) {
 	switch job := o.CutOver; {
 	case job.Foreign:
-		return o.report(state.ReasonNameTaken, fmt.Sprintf("Job %s exists and is not this cluster's: delete it", job.Name), mirrorRetry)
+		return o.report(state.ReasonNameTaken, fmt.Sprintf("Job %s exists and does not belong to this cluster: delete it", job.Name), mirrorRetry)
 	case job.Lost && (job.Terminating || !job.Failed):
-		d = o.report(ReasonCuttingOver, "another agent is started, since the node of the one that was to wait for all data of spec.bootstrap.source does not answer", mirrorRetry)
+		d = o.report(ReasonCuttingOver, "restarting the cut-over agent because its node is unreachable", mirrorRetry)
 		d.Actions = []Action{AbandonCutOver}
 	case job.Terminating:
 		d.RequeueAfter = mirrorRetry
 	case job.Failed:
-		d = o.report(ReasonCutOverFailed, job.Message+"; it is tried again", mirrorRetry)
+		d = o.report(ReasonCutOverFailed, job.Message+"; retrying", mirrorRetry)
 		if o.Now.Sub(job.EndedAt).Abs() >= cutOverBackoff { // The time is from its node, whose clock may be hours ahead.
 			d.Actions = o.removeCutOver()
 		}
 	case job.Exists && job.Message != "":
-		return o.report(ReasonCuttingOver, "an agent is waiting until all is there that spec.bootstrap.source has; "+job.Message, mirrorRetry)
+		return o.report(ReasonCuttingOver, "waiting for the mirror to catch up with spec.bootstrap.source; "+job.Message, mirrorRetry)
 	case job.Exists:
-		return o.report(ReasonCuttingOver, "an agent is waiting until all is there that spec.bootstrap.source has", mirrorRetry)
+		return o.report(ReasonCuttingOver, "waiting for the mirror to catch up with spec.bootstrap.source", mirrorRetry)
 	default:
-		d = o.report(ReasonCuttingOver, "an agent is started to wait until all is there that spec.bootstrap.source has", mirrorRetry)
+		d = o.report(ReasonCuttingOver, "starting the cut-over agent", mirrorRetry)
 		d.Actions = []Action{StartCutOver}
 	}
 	return d
@@ -216,7 +216,7 @@ func (o Mirror) admitClients() MirrorDecision {
 		return MirrorDecision{RequeueAfter: mirrorStopPoll}
 	case mirror.MayWrite:
 		return o.report(ReasonCutOverFailed, fmt.Sprintf(
-			"the cluster has all that spec.bootstrap.source had, but its mirror may still write: %s. Bring the node back or, if the machine is off, delete the pod with --force. Keep the clients of the source stopped: what they write from now on is lost",
+			"the cluster has all data of spec.bootstrap.source, but its mirror may still write: %s. Recover the node or, if the machine is off, delete the pod with --force. Keep the source's clients stopped: their writes would be lost",
 			mirror.LostPod), mirrorRetry)
 	}
 	// The condition is written before the annotation is removed: without the annotation the cluster does not mirror, so no reconcile would write it.

@@ -55,7 +55,7 @@ func escaped(text string) string {
 }
 
 func (s Subject) greeting() string {
-	return fmt.Sprintf("Notifications of the etcd cluster %s arrive here.", s)
+	return fmt.Sprintf("Test notification: this receiver is configured for the etcd cluster %s.", s)
 }
 
 // heading says in a line what it is about.
@@ -76,20 +76,20 @@ func (s Subject) heading(i state.Incident) string {
 func (s Subject) description(i state.Incident) string {
 	said := []string{i.Message + "."}
 	if i.Times > 1 {
-		said = append(said, fmt.Sprintf("It has come %d times.", i.Times))
+		said = append(said, fmt.Sprintf("It has occurred %d times.", i.Times))
 	}
 	if i.Restarts > 0 {
-		said = append(said, fmt.Sprintf("Restarts by Kubernetes meanwhile: %d.", i.Restarts))
+		said = append(said, fmt.Sprintf("Container restarts: %d.", i.Restarts))
 	}
 	trouble, _ := state.TroubleOf(i.Reason)
 	switch response := trouble.Response(s.Healing); {
 	case !i.Lasts():
-		said = append(said, fmt.Sprintf("It was over after %s.", i.Ended.Sub(i.Started)))
+		said = append(said, fmt.Sprintf("Resolved after %s.", i.Ended.Sub(i.Started)))
 		if i.Done != "" {
 			said = append(said, strings.ToUpper(i.Done[:1])+i.Done[1:]+".")
 		}
 		if i.Outage > 0 {
-			said = append(said, fmt.Sprintf("The cluster took no writes for %s.", i.Outage))
+			said = append(said, fmt.Sprintf("Writes were unavailable for %s.", i.Outage))
 		}
 	case response != "" && !s.Paused:
 		said = append(said, "The operator "+response+".")

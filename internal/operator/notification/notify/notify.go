@@ -43,7 +43,7 @@ type Receiver struct {
 func ParseURL(text string) (*url.URL, error) {
 	parsed, err := url.Parse(strings.TrimSpace(text))
 	if err != nil || parsed.Host == "" || parsed.Scheme != "http" && parsed.Scheme != "https" {
-		return nil, errors.New("it is no URL that begins with http:// or https://")
+		return nil, errors.New("it must start with http:// or https://")
 	}
 	return parsed, nil
 }
@@ -100,7 +100,7 @@ func (s *Sender) Start(ctx context.Context) error {
 // send sends a letter, and is why it has not arrived.
 func (s *Sender) send(ctx context.Context, l Letter) (problem string) {
 	if !together.Alone("sending a notification", func() { problem = problemOf(l.deliver(ctx, s.limit)) }) {
-		return "the operator failed while it sent the message: its log says how"
+		return "internal error while sending the notification: see the operator's log"
 	}
 	return problem
 }
@@ -112,7 +112,7 @@ type statusError struct {
 }
 
 func (e statusError) Error() string {
-	return strings.TrimSpace(fmt.Sprintf("the webhook answers %d %s", e.code, http.StatusText(e.code))) + e.hint
+	return strings.TrimSpace(fmt.Sprintf("the webhook returned %d %s", e.code, http.StatusText(e.code))) + e.hint
 }
 
 // hint explains an HTTP status that is probably caused by a format that does not match the URL.
@@ -192,17 +192,17 @@ func problemOf(err error) string {
 	case errors.As(err, &receiver):
 		return errtext.Line(receiver)
 	case errors.As(err, &timeout) && timeout.Timeout():
-		return fmt.Sprintf("the webhook does not answer within %s", answerLimit)
+		return fmt.Sprintf("the webhook did not respond within %s", answerLimit)
 	case errors.As(err, &host):
-		return "the name of the webhook's host is not known"
+		return "the webhook's host name cannot be resolved"
 	case errors.As(err, &certificate):
-		return "the webhook's certificate is not trusted: name who signed it in spec.notifications.caSecret"
+		return "the webhook's certificate is not trusted: put its CA into spec.notifications.caSecret"
 	case errors.Is(err, http.ErrSchemeMismatch):
-		return "the webhook does not talk TLS: does its URL begin with http://?"
+		return "the webhook does not use TLS: check whether its URL should start with http://"
 	case errors.Is(err, errLinkLocal):
-		return "the webhook has a link-local address, to which the operator sends nothing"
+		return "the webhook has a link-local address, which the operator does not allow"
 	case errors.Is(err, syscall.ECONNREFUSED):
-		return "the webhook's host refuses connections"
+		return "connection refused by the webhook's host"
 	}
-	return "the webhook cannot be reached, or does not talk HTTP"
+	return "the webhook is unreachable or does not use HTTP"
 }

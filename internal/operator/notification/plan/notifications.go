@@ -202,9 +202,9 @@ func (o Observation) report() Report {
 	if o.Sent.LastAt.IsZero() {
 		return r
 	}
-	c := state.Condition{Type: Notified, Status: state.True, Reason: ReasonArrived, Message: "the receiver takes notifications"}
+	c := state.Condition{Type: Notified, Status: state.True, Reason: ReasonArrived, Message: "The receiver accepts notifications"}
 	if o.Sent.Problem != "" {
-		c.Status, c.Reason, c.Message = state.False, ReasonFailed, "notifications do not arrive: "+o.Sent.Problem+"; the operator tries again"
+		c.Status, c.Reason, c.Message = state.False, ReasonFailed, "Failed to deliver a notification: "+o.Sent.Problem+"; retrying"
 	}
 	r.Condition = c.Following(r.Condition, o.Now)
 	return r

@@ -15,7 +15,7 @@ func JobName(restore string, key AgentKey) string {
 
 // nameTaken says that a Job of somebody else has the name of an agent's.
 func nameTaken(restore string, key AgentKey) string {
-	return fmt.Sprintf("Job %s exists and is not this restore's: delete it, or choose another name for the restore", JobName(restore, key))
+	return fmt.Sprintf("Job %s exists and does not belong to this restore: delete it, or rename the restore", JobName(restore, key))
 }
 
 // onEachVolume has an agent of a kind work on the volumes of each member, until all have done it. One that fails is started again.

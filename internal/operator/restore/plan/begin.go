@@ -24,7 +24,7 @@ func (o Observation) begin(d *Decision) {
 	d.Report.ClusterUID, d.Report.EarlierID, d.Report.StartedAt = c.UID, c.data(), o.Now
 	o.divide(&d.Report)
 	if o.CheckWanted && o.Survivor == nil {
-		o.report(d, Checking, ReasonRestoring, "what is to be restored is read through")
+		o.report(d, Checking, ReasonRestoring, "Checking the data to restore")
 		d.RequeueAfter = immediately
 		return
 	}
@@ -65,11 +65,11 @@ func (o Observation) beginChanges(d *Decision) {
 	case o.Cluster.AwaitsFirstData:
 		d.Report.RaisedTo = o.unseenRevision()
 		o.recordAuth(&d.Report)
-		o.report(d, Filling, ReasonRestoring, "the volumes are filled")
+		o.report(d, Filling, ReasonRestoring, "Restoring the volumes")
 	case o.SafetyWanted && o.Survivor == nil:
-		o.report(d, BackingUp, ReasonRestoring, "a safety backup is made")
+		o.report(d, BackingUp, ReasonRestoring, "Taking a safety backup")
 	default:
-		o.report(d, Stopping, ReasonRestoring, d.Report.withLoss("the members stop"))
+		o.report(d, Stopping, ReasonRestoring, d.Report.withLoss("Stopping the members"))
 	}
 }
 
@@ -78,19 +78,19 @@ func (o Observation) refusal() string {
 	c := o.Cluster
 	switch {
 	case o.Completion == RollBackNow:
-		return "spec.completion is RollBack before anything was restored"
+		return "spec.completion was set to RollBack before the restore started"
 	case !c.Exists:
 		return ""
 	case o.Unasked != "":
-		return "nothing was touched: " + o.Unasked
+		return "No data was changed: " + o.Unasked
 	case c.Deleting:
 		return "the EtcdCluster is being deleted"
 	case c.InMemory:
-		return "the members of the EtcdCluster keep their data in memory: make a cluster with spec.storage.medium Disk"
+		return "the EtcdCluster stores its data in memory: create a cluster with spec.storage.medium Disk"
 	case o.Survivor != nil:
 		return o.survivorRefused()
 	case o.majorityIsBack() != "":
-		return "nothing was touched: " + o.majorityIsBack()
+		return "No data was changed: " + o.majorityIsBack()
 	}
 	return o.Refused.Message
 }
@@ -99,14 +99,14 @@ func (o Observation) refusal() string {
 // as when a backup is large, or its store does not answer.
 func (o Observation) majorityIsBack() string {
 	if (o.Survivor != nil || o.ByItself) && o.Cluster.QuorumAnswers {
-		return "a majority of the members serves again, and has all data"
+		return "the cluster has a quorum again, with all its data"
 	}
 	if o.Survivor != nil || !o.ByItself {
 		return "" // A restore that goes on with a survivor looks at all members that are back.
 	}
 	for _, member := range o.OutOfReach {
 		if !o.isGivenUp(member) {
-			return fmt.Sprintf("the volumes of %s can be reached again, and may have more than the backup", member)
+			return fmt.Sprintf("the volumes of %s are accessible again and may have newer data than the backup", member)
 		}
 	}
 	return ""
@@ -117,11 +117,11 @@ func (o Observation) survivorRefused() string {
 	c := o.Cluster
 	switch {
 	case c.AwaitsFirstData:
-		return "the EtcdCluster has had no data yet: it begins with that of spec.bootstrap"
+		return "the EtcdCluster has no data yet: it is bootstrapping from spec.bootstrap"
 	case c.QuorumAnswers:
-		return "a majority of the members serves, and has all data: the operator replaces members that are lost. To go back to earlier data, restore a backup"
+		return "the cluster has a quorum and all its data, and the operator replaces lost members. To return to earlier data, restore a backup"
 	case o.Survivor.Member != "" && len(c.Members) > 0 && !slices.Contains(c.Members, o.Survivor.Member):
-		return fmt.Sprintf("spec.survivor.member is %s, which is no member of the EtcdCluster: name one of %s", o.Survivor.Member, strings.Join(c.Members, ", "))
+		return fmt.Sprintf("spec.survivor.member %s is not a member of the EtcdCluster: use one of %s", o.Survivor.Member, strings.Join(c.Members, ", "))
 	}
 	return ""
 }
@@ -133,9 +133,9 @@ func (o Observation) majorityMayServe() string {
 	case o.Survivor == nil && !o.ByItself:
 		return ""
 	case !c.QuorumLost:
-		return "the EtcdCluster does not say that it has lost its majority (QuorumLost): " + c.Message
+		return "the EtcdCluster does not report QuorumLost: " + c.Message
 	case c.ReadyPods >= state.Quorum(len(c.Members)-c.Learners):
-		return fmt.Sprintf("%d of %d pods of members are ready, so that a majority may serve, though the operator gets no answer from it: see what keeps it from reaching them", c.ReadyPods, len(c.Members))
+		return fmt.Sprintf("%d of %d member pods are ready, so the cluster may have a quorum that the operator cannot reach: check the network between them", c.ReadyPods, len(c.Members))
 	}
 	return ""
 }
@@ -148,7 +148,7 @@ func (o Observation) obstacle() string {
 	c := o.Cluster
 	switch {
 	case !c.Exists:
-		return "the EtcdCluster that spec.clusterRef names does not exist: make it, or delete this object"
+		return "the EtcdCluster in spec.clusterRef does not exist: create it, or delete this object"
 	case !o.BlockedBy.IsZero():
 		return o.BlockedBy.Message
 	case !o.Backup.IsZero():
@@ -162,19 +162,19 @@ func (o Observation) obstacle() string {
 	case c.AwaitsFirstData:
 		return ""
 	case c.Restored != "" && c.Restored != c.ClusterID:
-		return "the status of the EtcdCluster is not yet that of the data which an earlier restore has given it"
+		return "the status of the EtcdCluster does not reflect an earlier restore yet"
 	case c.ClusterID == "":
-		return "the EtcdCluster is not formed: to begin with the data of a backup, make it with spec.bootstrap"
+		return "the EtcdCluster has not been bootstrapped: to start it from a backup, create it with spec.bootstrap"
 	case o.majorityMayServe() != "":
 		return o.majorityMayServe()
 	case o.silentMembers() != "":
 		return o.silentMembers()
 	case o.Survivor != nil && !slices.ContainsFunc(c.Members, o.maySurvive):
-		return "the volumes of no member can be reached that the cluster could go on with: bring one back, or restore a backup by another EtcdRestore"
+		return "no member has accessible volumes to recover from: bring one back, or restore a backup with another EtcdRestore"
 	case o.doomedData() != "":
 		return o.doomedData()
 	case o.SafetyWanted && o.Survivor == nil && !c.Serves:
-		return "no voter serves, so that no safety backup can be made: bring one back, or set spec.safetyBackup to Skip in another EtcdRestore; what is on the volumes is kept until the restore is confirmed all the same"
+		return "cannot take a safety backup because no voter is healthy: bring one back, or create another EtcdRestore with spec.safetyBackup Skip, which still keeps the previous data until it is confirmed"
 	}
 	return ""
 }
@@ -184,21 +184,21 @@ func (o Observation) backUp(d *Decision) {
 	d.RequeueAfter = waitingInterval
 	switch s := o.Safety; {
 	case s.Foreign:
-		o.finish(d, Failed, ReasonRefused, fmt.Sprintf("EtcdBackup %s exists and is not this restore's: delete it, or choose another name for the restore", s.Name))
+		o.finish(d, Failed, ReasonRefused, fmt.Sprintf("EtcdBackup %s exists and does not belong to this restore: delete it, or rename the restore", s.Name))
 	case !s.Exists:
-		o.report(d, BackingUp, ReasonRestoring, "a safety backup is made")
+		o.report(d, BackingUp, ReasonRestoring, "Taking a safety backup")
 		d.Report.SafetyBackup = s.Name
 		d.Actions = append(d.Actions, BackUp{})
 	case s.Failed:
-		o.finish(d, Failed, ReasonFailed, fmt.Sprintf("the safety backup %s has failed, and nothing was touched: %s", s.Name, s.Message))
+		o.finish(d, Failed, ReasonFailed, fmt.Sprintf("No data was changed: the safety backup %s failed: %s", s.Name, s.Message))
 	case s.Complete:
-		o.report(d, Stopping, ReasonRestoring, "the members stop")
+		o.report(d, Stopping, ReasonRestoring, "Stopping the members")
 		d.RequeueAfter = immediately
 	default:
 		reason := ReasonRestoring
 		if s.Waits {
 			reason = ReasonWaiting
 		}
-		o.report(d, BackingUp, reason, fmt.Sprintf("waiting for the safety backup %s: %s", s.Name, s.Message))
+		o.report(d, BackingUp, reason, fmt.Sprintf("Waiting for the safety backup %s: %s", s.Name, s.Message))
 	}
 }

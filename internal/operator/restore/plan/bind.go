@@ -13,14 +13,14 @@ import (
 func (o Observation) bindVolumes(d *Decision) bool {
 	unbound := o.membersWhere(func(_ int, member string) bool { return o.Claims[member].Missing || o.Claims[member].Unbound })
 	filling := o.membersWhere(func(i int, _ string) bool { return o.Agents[AgentKey{Fill, i}].Exists })
-	message := "waiting until the agents that bind volumes are gone"
+	message := "Waiting for the agents that bind the PVCs to exit"
 	if o.Cluster.RequiresPlacement && len(unbound) > 0 && len(filling) == 0 {
 		// A zone may be down. A member without a volume has no data to lose, and its replacement joins when it can be scheduled.
 		if o.lastsFor(o.idleSince(Bind)) >= blockedAfter && o.boundArePlaced(unbound) && o.keepsMajority(o.Recorded.Members, 0, unbound) {
 			o.recordLost(d, unbound)
 			return true
 		}
-		message = strings.Join(append([]string{"waiting until the PVCs of " + strings.Join(unbound, ", ") + " are bound"}, o.startBindAgents(d, unbound)...), "; ")
+		message = strings.Join(append([]string{"Waiting for the PVCs of " + strings.Join(unbound, ", ") + " to be bound"}, o.startBindAgents(d, unbound)...), "; ")
 	} else {
 		if !o.removeAgents(d, Bind) {
 			return false

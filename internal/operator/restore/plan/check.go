@@ -15,7 +15,7 @@ func (o Observation) check(d *Decision) {
 		if !o.removeAgents(d, Check) {
 			o.divide(&d.Report)
 		}
-		o.report(d, Checking, ReasonRestoring, "the cluster has other members: what is to be restored is read through once more")
+		o.report(d, Checking, ReasonRestoring, "The members have changed: checking the data to restore again")
 		d.RequeueAfter = stepInterval
 		return
 	}
@@ -26,23 +26,23 @@ func (o Observation) check(d *Decision) {
 		switch agent := o.Agents[key]; {
 		case agent.Foreign:
 			d.Actions = nil
-			o.finish(d, Failed, ReasonRefused, "nothing was touched: "+nameTaken(o.Name, key))
+			o.finish(d, Failed, ReasonRefused, "No data was changed: "+nameTaken(o.Name, key))
 			return
 		case agent.isStranded():
 			d.Actions = append(d.Actions, AbandonAgent{key})
-			lacks = append(lacks, fmt.Sprintf("another agent is started, since node %s does not answer", agent.LostOn))
+			lacks = append(lacks, fmt.Sprintf("restarting the agent because node %s is unreachable", agent.LostOn))
 		case agent.Ended && agent.Failed:
 			d.Actions = nil
-			o.finish(d, Failed, ReasonRefused, strings.TrimSuffix("nothing was touched: "+agent.Message+" ("+member+")", " ()"))
+			o.finish(d, Failed, ReasonRefused, strings.TrimSuffix("No data was changed: "+agent.Message+" ("+member+")", " ()"))
 			return
 		case !agent.Exists:
 			d.Actions = append(d.Actions, StartAgent{key, member})
-			lacks = append(lacks, "an agent is started")
+			lacks = append(lacks, "starting an agent")
 		case agent.Ended && agent.Checked != nil:
 			targets = append(targets, agent.Checked.Target)
 		case agent.Ended && !agent.Terminating:
 			d.Actions = append(d.Actions, RemoveAgent{key}) // Its result is lost with its pod; another agent finds it out again.
-			lacks = append(lacks, "another agent is started")
+			lacks = append(lacks, "restarting the agent")
 		default:
 			lacks = append(lacks, agent.Message)
 		}
@@ -57,7 +57,7 @@ func (o Observation) check(d *Decision) {
 	}
 	lacks = slices.DeleteFunc(lacks, func(trouble string) bool { return trouble == "" })
 	slices.Sort(lacks)
-	o.report(d, Checking, o.restoring(Check), strings.TrimSuffix("what is to be restored is read through"+o.estimate()+": "+strings.Join(slices.Compact(lacks), "; "), ": "))
+	o.report(d, Checking, o.restoring(Check), strings.TrimSuffix("Checking the data to restore"+o.estimate()+": "+strings.Join(slices.Compact(lacks), "; "), ": "))
 }
 
 // checkedFor are the members for whom there is an agent that checks: one for nobody in particular if there are no volumes yet.

@@ -16,7 +16,7 @@ const etcdCompares = 3 * time.Minute
 // start lets the members run, and waits until they serve.
 func (o Observation) start(d *Decision) {
 	if !o.confirmData(d, o.Recorded.ClusterID) {
-		o.report(d, Starting, ReasonRestoring, "the members start")
+		o.report(d, Starting, ReasonRestoring, "Starting the members")
 		return
 	}
 	d.RequeueAfter = waitingInterval
@@ -27,21 +27,21 @@ func (o Observation) start(d *Decision) {
 		if o.Cluster.Paused {
 			says = isPaused
 		}
-		waits := strings.TrimSuffix("waiting until the cluster serves: "+says, ": ")
+		waits := strings.TrimSuffix("Waiting for the cluster to be available: "+says, ": ")
 		if !o.hadNoData() && o.lastsFor(o.Recorded.ProgressedAt) >= idleLimit {
-			waits += "; to give it back what it had, set spec.completion to RollBack"
+			waits += "; to return to the previous data, set spec.completion to RollBack"
 		}
 		o.report(d, Starting, ReasonRestoring, waits)
 		return
 	case o.loseMembers(d, o.lostWhileStarting()):
 		return
 	case filling:
-		o.report(d, Starting, ReasonRestoring, "the cluster serves; waiting until the agents that filled its volumes are gone")
+		o.report(d, Starting, ReasonRestoring, "The cluster is available; waiting for the restore agents to exit")
 		d.RequeueAfter = stepInterval
 		return
 	}
 	d.Report.AvailableAt = o.Now
-	o.report(d, Comparing, ReasonRestoring, "the cluster serves; what it has is compared with what its volumes were filled with")
+	o.report(d, Comparing, ReasonRestoring, "The cluster is available; verifying the restored data")
 	d.RequeueAfter = immediately
 }
 
@@ -66,20 +66,20 @@ func (o Observation) compare(d *Decision) {
 		o.report(d, Restored, ReasonRestored, o.content())
 		d.RequeueAfter = immediately
 	case agent.Ended && agent.Differs:
-		d.Report.Verdict = cmp.Or(agent.Message, "the cluster has other data than its volumes were filled with")
+		d.Report.Verdict = cmp.Or(agent.Message, "the cluster's data differs from the restored data")
 		o.differs(d)
 	case agent.Ended && o.Completion == ConfirmNow:
 		d.Report.NotCompared = agent.Message
-		o.report(d, Confirming, ReasonRestored, "confirmed although it could not be compared: "+agent.Message)
+		o.report(d, Confirming, ReasonRestored, "Confirmed without verification: "+agent.Message)
 	case agent.Ended && (agent.Compacted || o.Recorded.NotCompared != ""): // The pod that said so may be gone, if a sidecar kept it from ending.
 		o.comesTooLate(d, agent)
 	case agent.Ended:
 		if !agent.Terminating {
 			d.Actions = append(d.Actions, RemoveAgent{key})
 		}
-		o.report(d, Comparing, ReasonRestoring, "the cluster serves; what it has could not be compared, which is tried again: "+agent.Message)
+		o.report(d, Comparing, ReasonRestoring, "The cluster is available; retrying verification: "+agent.Message)
 	case agent.Message != "":
-		o.report(d, Comparing, ReasonRestoring, "the cluster serves; what it has is compared: "+agent.Message)
+		o.report(d, Comparing, ReasonRestoring, "The cluster is available; verifying the restored data: "+agent.Message)
 	}
 }
 
@@ -87,16 +87,16 @@ func (o Observation) compare(d *Decision) {
 // longer to read. Each volume was read through when it was filled, and all had the same. That is enough if the members run with this data and agree, which
 // etcd itself finds out after it has compacted. Until then, and if they do not, the way back stays open.
 func (o Observation) comesTooLate(d *Decision, agent Agent) {
-	const late = "the cluster serves; what it has can no longer be compared with what its volumes were filled with: "
+	const late = "The cluster is available, but the restored data can no longer be verified: "
 	why := cmp.Or(o.Recorded.NotCompared, agent.Message)
 	d.Report.NotCompared = why
 	switch c := o.Cluster; {
 	case o.Completion == Manual && !o.Deleting:
-		o.report(d, Comparing, ReasonBlocked, late+why+"; look at the data, and set spec.completion to Confirm or RollBack")
+		o.report(d, Comparing, ReasonBlocked, late+why+"; check the data, then run kubectl etcd restore confirm or rollback")
 	case !c.Available || c.DataDiffers || c.ClusterID != o.Recorded.ClusterID:
-		o.report(d, Comparing, ReasonBlocked, late+why+"; waiting until all members serve the same: "+c.Message+"; or look at the data, and set spec.completion to Confirm or RollBack")
+		o.report(d, Comparing, ReasonBlocked, late+why+"; waiting for all members to agree: "+c.Message+"; or check the data, then run kubectl etcd restore confirm or rollback")
 	case len(o.Recorded.Members) > 1 && (agent.EndedAt.IsZero() || o.lastsFor(agent.EndedAt) < etcdCompares):
-		o.report(d, Comparing, ReasonRestoring, late+why+"; waiting until etcd has compared its members with each other")
+		o.report(d, Comparing, ReasonRestoring, late+why+"; waiting for etcd's consistency check")
 	default:
 		o.Recorded.NotCompared = why
 		o.report(d, Restored, ReasonRestored, o.content())
@@ -112,18 +112,18 @@ func (o Observation) differs(d *Decision) {
 	switch {
 	case o.Completion == ConfirmNow && stopped:
 		d.Actions, d.RequeueAfter = append(d.Actions, ResumeCluster{ClusterID: o.Recorded.ClusterID, KeepPinned: true}), stepInterval
-		o.report(d, Comparing, ReasonFailed, d.Report.judged("that is confirmed: the members start"))
+		o.report(d, Comparing, ReasonFailed, d.Report.judged("confirmed, so the members are starting"))
 	case o.Completion == ConfirmNow:
-		o.report(d, Confirming, ReasonRestored, "confirmed although the comparison failed: "+d.Report.Verdict)
+		o.report(d, Confirming, ReasonRestored, "Confirmed although verification failed: "+d.Report.Verdict)
 	case o.hadNoData():
 		if o.Cluster.StoppedFor == "" {
 			d.Actions, d.RequeueAfter = append(d.Actions, StopCluster{}), stepInterval
 		}
-		o.report(d, Comparing, ReasonFailed, d.Report.judged("so that no member runs: set spec.completion to RollBack, or delete this object, to have the volumes filled anew, or set it to Confirm if you know better"))
+		o.report(d, Comparing, ReasonFailed, d.Report.judged("all members are stopped. To restore the volumes again, set spec.completion to RollBack or delete this object. To keep the data, set it to Confirm"))
 	case o.Completion == Automatic:
 		o.rollBack(d, d.Report.Verdict)
 	default:
-		o.report(d, Comparing, ReasonFailed, d.Report.judged("set spec.completion to RollBack, or to Confirm if you know better"))
+		o.report(d, Comparing, ReasonFailed, d.Report.judged("set spec.completion to RollBack, or to Confirm to keep the data"))
 	}
 }
 
@@ -132,17 +132,17 @@ func (o Observation) together() string {
 	if o.OneNodeClaim == "" {
 		return ""
 	}
-	return fmt.Sprintf("; all members may be on one node, since claim %s cannot be mounted by several: to spread them, replace them one by one", o.OneNodeClaim)
+	return fmt.Sprintf("; all members may be on one node because PVC %s is not ReadWriteMany: replace them one at a time to spread them", o.OneNodeClaim)
 }
 
 // content says what the restored cluster has.
 func (o Observation) content() string {
 	r, late := o.Recorded, ""
 	if r.NotCompared != "" {
-		late = "; what it serves was not compared with what its volumes were filled with: " + r.NotCompared
+		late = "; the data was not verified: " + r.NotCompared
 	}
 	if o.Survivor != nil && len(r.Members) == 1 {
-		return fmt.Sprintf("the cluster goes on at revision %d with the %s that %s had at its last revision %d; %s%s", r.Revision, state.Keys(r.Keys), r.Members[0], r.LastRevision, r.Loss, late)
+		return fmt.Sprintf("Recovered %[2]s from %[3]s (last revision %[4]d), now at revision %[1]d; %[5]s%[6]s", r.Revision, state.Keys(r.Keys), r.Members[0], r.LastRevision, r.Loss, late)
 	}
-	return r.withLoss(fmt.Sprintf("the cluster has %s at revision %d, as its volumes were filled%s%s%s", state.Keys(r.Keys), r.Revision, o.together(), o.lostNote(), late))
+	return r.withLoss(fmt.Sprintf("Restored %s at revision %d%s%s%s", state.Keys(r.Keys), r.Revision, o.together(), o.lostNote(), late))
 }

@@ -12,14 +12,14 @@ import (
 func (o Observation) awaitCompletion(d *Decision) {
 	if o.Completion == Manual && !o.Deleting {
 		o.keepNotes(d)
-		kept := "; what it had is kept"
+		kept := "; the previous data is kept"
 		if len(o.Recorded.LeftBehind) > 0 {
-			kept += ", and no member is added"
+			kept += ", and no member will be added"
 		}
-		o.report(d, Restored, ReasonRestored, o.content()+kept+": set spec.completion to Confirm or RollBack")
+		o.report(d, Restored, ReasonRestored, o.content()+kept+": run kubectl etcd restore confirm or rollback")
 		return
 	}
-	o.report(d, Confirming, ReasonRestored, o.content()+"; what it had is deleted")
+	o.report(d, Confirming, ReasonRestored, o.content()+"; the previous data is deleted")
 	d.RequeueAfter = immediately
 }
 
@@ -39,7 +39,7 @@ func (o Observation) confirm(d *Decision) {
 		o.finish(d, Completed, ReasonCompleted, o.content()+"; "+left)
 	default:
 		d.RequeueAfter = stepInterval // Ephemeral containers are not watched.
-		o.report(d, Confirming, ReasonRestored, strings.TrimSuffix(o.content()+"; what it had is deleted; "+trouble, "; "))
+		o.report(d, Confirming, ReasonRestored, strings.TrimSuffix(o.content()+"; deleting the previous data; "+trouble, "; "))
 	}
 }
 

@@ -58,10 +58,10 @@ func (o Observation) decide(d *Decision) {
 	case Over(phase):
 		o.cleanUp(d)
 	case !o.Cluster.Exists && phase != "" && phase != Pending:
-		o.finish(d, Failed, ReasonFailed, "the EtcdCluster is gone")
+		o.finish(d, Failed, ReasonFailed, "The EtcdCluster was deleted")
 	case o.clusterReplaced() && phase != Pending:
 		// The restore has done nothing to this one: there is nothing to go on with, nor to roll back.
-		o.finish(d, Failed, ReasonFailed, "the EtcdCluster is gone, and there is another one of its name: make another EtcdRestore for that")
+		o.finish(d, Failed, ReasonFailed, "The EtcdCluster was recreated: create another EtcdRestore for it")
 	case begun && (o.Deleting && !o.goesOn() || o.Completion == RollBackNow):
 		why := "spec.completion is RollBack"
 		if o.Deleting {
@@ -72,11 +72,11 @@ func (o Observation) decide(d *Decision) {
 		// Nothing was touched.
 		d.Actions = append(d.Actions, RemoveFinalizer{})
 	case o.Completion == RollBackNow && (phase == Checking || phase == BackingUp || phase == Stopping && !begun):
-		o.finish(d, Failed, ReasonRefused, "nothing was touched: spec.completion is RollBack before anything was restored")
+		o.finish(d, Failed, ReasonRefused, "No data was changed: spec.completion was set to RollBack before the restore started")
 	case !o.HasFinalizer:
 		d.Actions, d.RequeueAfter = append(d.Actions, AddFinalizer{}), immediately
 		if phase == "" { // Else somebody has taken it away, as kubectl replace does. From its beginning, the restore would replace what clients have written since.
-			o.report(d, Pending, ReasonWaiting, "about to begin")
+			o.report(d, Pending, ReasonWaiting, "Starting the restore")
 		}
 	case o.lacksBackup(d):
 	default:
@@ -94,7 +94,7 @@ func (o Observation) lacksBackup(d *Decision) bool {
 	case phase == Stopping && o.majorityIsBack() != "":
 		return false // It is over in any case: see [Observation.stopCluster].
 	case !o.Refused.IsZero():
-		o.finish(d, Failed, ReasonRefused, "nothing was touched: "+o.Refused.Message)
+		o.finish(d, Failed, ReasonRefused, "No data was changed: "+o.Refused.Message)
 	case !o.Backup.IsZero():
 		o.report(d, phase, ReasonWaiting, o.Backup.Message)
 		d.RequeueAfter = waitingInterval

@@ -21,7 +21,7 @@ func (o Observation) fill(d *Decision) {
 		return
 	}
 	if o.markDataUnconfirmed(d, "") || o.leaveBehind(d) {
-		o.report(d, Filling, ReasonRestoring, "the volumes are filled")
+		o.report(d, Filling, ReasonRestoring, "Restoring the volumes")
 		d.RequeueAfter = immediately
 		return
 	}
@@ -37,28 +37,28 @@ func (o Observation) fill(d *Decision) {
 		o.rollBack(d, o.notFilled(strings.Join(lacks, "; ")))
 		return
 	case len(lacks) > 0:
-		o.report(d, Filling, o.restoring(Fill), fmt.Sprintf("%d of %d volumes are filled%s; %s", len(filled), len(o.Recorded.Members), o.estimate(), strings.Join(lacks, "; ")))
+		o.report(d, Filling, o.restoring(Fill), fmt.Sprintf("%d of %d volumes restored%s; %s", len(filled), len(o.Recorded.Members), o.estimate(), strings.Join(lacks, "; ")))
 		return
 	}
 	if slices.ContainsFunc(filled, func(f Filled) bool { return f != filled[0] }) {
-		o.rollBack(d, fmt.Sprintf("the volumes were filled with different data: %+v", filled))
+		o.rollBack(d, fmt.Sprintf("the volumes were restored with different data: %+v", filled))
 		return
 	}
 	if left := namesLast - o.lastsFor(o.Recorded.ForgottenAt); !o.Recorded.ForgottenAt.IsZero() && left > 0 {
-		o.report(d, Filling, ReasonRestoring, fmt.Sprintf("the members start at %s: until then, members that are left behind might find each other by their names, and serve", moment(o.Now.Add(left))))
+		o.report(d, Filling, ReasonRestoring, fmt.Sprintf("The members will start at %s, when DNS caches no longer let the excluded members find each other", moment(o.Now.Add(left))))
 		d.RequeueAfter = min(left, waitingInterval)
 		return
 	}
 	d.Report.ClusterID, d.Report.Revision, d.Report.Keys, d.Report.Digest = filled[0].ClusterID, filled[0].Revision, filled[0].Keys, filled[0].Digest
 	d.Report.LastRevision = filled[0].Last
 	d.Report.EarlierRevision = o.earlierRevision()
-	o.report(d, Starting, ReasonRestoring, "the members start")
+	o.report(d, Starting, ReasonRestoring, "Starting the members")
 	d.RequeueAfter = immediately
 }
 
 // notFilled says that nothing has come of filling the volumes for too long.
 func (o Observation) notFilled(lacks string) string {
-	return fmt.Sprintf("filling the volumes has not got on for %s: %s", o.fillLimit(), o.withRefusal(lacks))
+	return fmt.Sprintf("restoring the volumes made no progress for %s: %s", o.fillLimit(), o.withRefusal(lacks))
 }
 
 // fillEach has an agent fill the volume of each member, and tells what was filled, what is waited for, and what has failed.
@@ -69,10 +69,10 @@ func (o Observation) fillEach(d *Decision) (filled []Filled, lacks, failed []str
 		switch {
 		case o.isLost(member):
 		case claim.Terminating:
-			lacks = append(lacks, fmt.Sprintf("the claims of %s are being deleted", member))
+			lacks = append(lacks, fmt.Sprintf("the PVCs of %s are terminating", member))
 		case claim.Missing:
 			d.Actions = append(d.Actions, MakeClaims{Member: member})
-			lacks = append(lacks, fmt.Sprintf("the claims of %s are made", member))
+			lacks = append(lacks, fmt.Sprintf("creating the PVCs of %s", member))
 			d.RequeueAfter = immediately
 		case agent.Foreign:
 			failed = append(failed, nameTaken(o.Name, key))
@@ -80,16 +80,16 @@ func (o Observation) fillEach(d *Decision) (filled []Filled, lacks, failed []str
 			lacks = append(lacks, o.Backup.Message) // There is nothing to fill it with.
 		case !agent.Exists:
 			d.Actions = append(d.Actions, StartAgent{key, member})
-			lacks = append(lacks, fmt.Sprintf("an agent is started for %s", member))
+			lacks = append(lacks, fmt.Sprintf("starting an agent for %s", member))
 		case agent.Ended && !agent.Failed && agent.Filled != nil:
 			filled = append(filled, *agent.Filled)
 		case agent.Ended && !agent.Failed:
 			d.Actions = append(d.Actions, RemoveAgent{key}) // Its result is lost with its pod. Another one finds the volume filled, and reports again.
-			lacks = append(lacks, fmt.Sprintf("another agent is started for %s", member))
+			lacks = append(lacks, fmt.Sprintf("restarting the agent for %s", member))
 		case agent.Ended:
 			failed = append(failed, fmt.Sprintf("%s: %s", member, agent.Message))
 		default:
-			lacks = append(lacks, strings.TrimSuffix(fmt.Sprintf("an agent fills the volume of %s; %s", member, agent.Message), "; "))
+			lacks = append(lacks, strings.TrimSuffix(fmt.Sprintf("restoring the volume of %s; %s", member, agent.Message), "; "))
 		}
 	}
 	return filled, lacks, failed
@@ -100,10 +100,10 @@ func (o Observation) fillEach(d *Decision) (filled []Filled, lacks, failed []str
 func (o Observation) estimate() string {
 	var known []string
 	if r := o.Recorded; r.Total > 0 {
-		known = append(known, fmt.Sprintf("%d %% is read", r.Read*10/r.Total*10))
+		known = append(known, fmt.Sprintf("%d%% read", r.Read*10/r.Total*10))
 	}
 	if o.TrialTook > 0 {
-		known = append(known, fmt.Sprintf("a trial of the backup took %s", o.TrialTook.Round(time.Millisecond)))
+		known = append(known, fmt.Sprintf("verifying the backup took %s", o.TrialTook.Round(time.Millisecond)))
 	}
 	if len(known) == 0 {
 		return ""

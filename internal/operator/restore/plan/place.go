@@ -74,11 +74,11 @@ func (o Observation) silentMembers() string {
 	mistyped := ""
 	for _, name := range o.LeaveBehind {
 		if !slices.Contains(o.Cluster.Members, name) {
-			mistyped = fmt.Sprintf(". It names %s, which is none of the members %s", name, strings.Join(o.Cluster.Members, ", "))
+			mistyped = fmt.Sprintf(". It lists %s, but the members are %s", name, strings.Join(o.Cluster.Members, ", "))
 		}
 	}
-	return fmt.Sprintf("nobody knows whether members still run whose nodes do not answer: %s; bring the nodes back, or others that reach the same volumes. "+
-		"If a machine is off, say so: kubectl taint node %s node.kubernetes.io/out-of-service=nodeshutdown:NoExecute. To go on without a member whatever becomes of it, name it in spec.leaveBehind",
+	return fmt.Sprintf("members may still be running on unreachable nodes: %s. Recover the nodes, or add nodes that can access their volumes. "+
+		"If a machine is off, run: kubectl taint node %s node.kubernetes.io/out-of-service=nodeshutdown:NoExecute. To continue without a member regardless, list it in spec.leaveBehind",
 		strings.Join(who, ", "), node) + mistyped
 }
 
@@ -96,14 +96,14 @@ func (o Observation) doomedData() string {
 			doomed = append(doomed, member)
 		}
 	}
-	way := "the cluster could not be given back what it had; have others take their places by the annotation etcd.etcd.io/replace-members of the EtcdCluster"
+	way := "a rollback would be impossible; replace these members with the annotation etcd.etcd.io/replace-members on the EtcdCluster"
 	switch {
 	case len(doomed) == 0, o.Survivor == nil && kept >= state.Quorum(len(o.Cluster.Members)):
 		return ""
 	case o.Survivor != nil:
-		way = "save it with etcdctl snapshot save, import that file, and restore it by another EtcdRestore"
+		way = "save it with etcdctl snapshot save, import the file, and restore it with another EtcdRestore"
 	}
-	return fmt.Sprintf("somebody deleted the claims of %s, and Kubernetes deletes their data as soon as the pods stop: %s. To do without that data, name the members in spec.leaveBehind",
+	return fmt.Sprintf("the PVCs of %s are terminating, so their data will be deleted when the pods stop: %s. To continue without that data, list the members in spec.leaveBehind",
 		strings.Join(doomed, ", "), way)
 }
 
@@ -151,7 +151,7 @@ func (o Observation) missedBack() string {
 	for _, member := range o.Recorded.Members {
 		why := o.outOfReach(RollBack, member)
 		if why == "" && o.Places[member].Doomed {
-			why = "somebody deleted its claims, and what it had goes as soon as its pod stops; name the member in spec.leaveBehind to go back without it"
+			why = "its PVCs are terminating, so its previous data will be deleted when its pod stops; list the member in spec.leaveBehind to roll back without it"
 		}
 		if why != "" && !o.doesWithout(RollBack, member) && !o.Claims[member].Missing {
 			return fmt.Sprintf("%s: %s", member, why)
@@ -165,11 +165,11 @@ func (o Observation) outOfReach(kind Kind, member string) string {
 	place := o.Places[member]
 	why := place.Lost
 	if silent := cmp.Or(place.Silent, o.lostOn(member)); silent != "" {
-		why = fmt.Sprintf("node %s does not answer", silent)
+		why = fmt.Sprintf("node %s is unreachable", silent)
 	}
-	without := map[Kind]string{RollBack: "go back without it", Confirm: "leave there what it had"}[kind]
+	without := map[Kind]string{RollBack: "roll back without it", Confirm: "leave its previous data in place"}[kind]
 	if why == "" || without == "" {
 		return ""
 	}
-	return why + "; bring the node back, or name the member in spec.leaveBehind to " + without
+	return why + "; recover the node, or list the member in spec.leaveBehind to " + without
 }

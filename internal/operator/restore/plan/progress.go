@@ -78,7 +78,7 @@ func (o Observation) giveUp(d *Decision) {
 		return
 	}
 	d.Actions = nil
-	o.finish(d, Failed, ReasonRefused, fmt.Sprintf("nothing was touched: for %s nobody got on with what comes before members stop; mend what is in the way, and make another EtcdRestore: %s",
+	o.finish(d, Failed, ReasonRefused, fmt.Sprintf("Timed out after %s before stopping any member; no data was changed. Fix the cause and create another EtcdRestore: %s",
 		silenceLimit, r.Condition.Message))
 }
 

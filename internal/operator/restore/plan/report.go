@@ -101,19 +101,19 @@ func Begun(phase string) bool { return phase != "" && phase != Pending && !Over(
 
 // HeldBy says that an EtcdRestore holds the members of a cluster, and what to do about it.
 func HeldBy(name string) string {
-	return fmt.Sprintf("EtcdRestore %s holds the cluster: wait until it is over, or end it", name)
+	return fmt.Sprintf("EtcdRestore %s is in progress: wait for it to finish, or roll it back", name)
 }
 
 // NotOver says that an EtcdRestore into a cluster is in the way, and what to do about it.
 func NotOver(name, cluster, phase string) string {
-	todo := "wait until it is, or delete it"
+	todo := "wait for it, or delete it"
 	switch phase {
 	case Restored:
 		todo = "set its spec.completion to Confirm or RollBack"
 	case Confirming, RollingBack:
-		todo = "wait until it is" // Its deletion waits for the same.
+		todo = "wait for it" // Its deletion waits for the same.
 	}
-	return fmt.Sprintf("EtcdRestore %s into EtcdCluster %s is not over (%s): %s", name, cluster, cmp.Or(phase, Pending), todo)
+	return fmt.Sprintf("EtcdRestore %s of EtcdCluster %s is in progress (%s): %s", name, cluster, cmp.Or(phase, Pending), todo)
 }
 
 // Reasons of an EtcdRestore.

@@ -51,7 +51,7 @@ func (o Observation) notRaised() string {
 	if o.Bump == 0 || !o.served() || o.Recorded.RaisedTo > 0 {
 		return ""
 	}
-	return "; its revisions could not be raised, since members may have stopped with different ones: restart clients that cache what they read, such as kube-apiservers"
+	return "; the revision could not be bumped because the members may have stopped at different revisions: restart clients that cache, such as kube-apiservers"
 }
 
 // untouched is whether the restore has stopped the cluster, and done nothing to its volumes: their claims still say whose data they have,

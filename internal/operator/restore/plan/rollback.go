@@ -28,7 +28,7 @@ func (o Observation) rollBack(d *Decision, why string) {
 	switch {
 	case o.Cluster.Restored == o.Recorded.EarlierID && o.Cluster.StoppedFor != o.Name && !o.holdsOther():
 		d.Report.CompletedAt = o.Now
-		o.finish(d, RolledBack, ReasonRolledBack, o.Recorded.judged("the cluster has what it had"+o.writtenSince()+o.notRaised()+o.lostNote()))
+		o.finish(d, RolledBack, ReasonRolledBack, o.Recorded.judged("rolled back to the previous data"+o.writtenSince()+o.notRaised()+o.lostNote()))
 		return
 	case !o.untouched() && o.loseMembers(d, o.lostWhileRollingBack()):
 		return
@@ -36,22 +36,22 @@ func (o Observation) rollBack(d *Decision, why string) {
 		// It could not start again until a person has decided. So it serves on as it is.
 		d.RequeueAfter = waitingInterval
 		o.keepNotes(d)
-		say("the members run on until all can be given back what they had; " + cmp.Or(o.silentMembers(), o.missedBack()))
+		say("the members keep running until all of them can be rolled back; " + cmp.Or(o.silentMembers(), o.missedBack()))
 		return
 	case o.Cluster.StoppedFor != "" && o.Cluster.StoppedFor != o.Name:
 		d.RequeueAfter = waitingInterval
 		say(HeldBy(o.Cluster.StoppedFor))
 		return
 	case o.removeAgents(d, Examine), o.removeAgents(d, Bind):
-		say("waiting until the agents that look at volumes are gone")
+		say("waiting for the agents that inspect the volumes to exit")
 		return
 	case o.untouched():
 		d.Actions = append(d.Actions, ResumeCluster{ClusterID: o.Recorded.EarlierID})
-		say("the members go on with what they have")
+		say("the members keep their current data")
 		return
 	case o.Cluster.StoppedFor == "":
 		d.Actions = append(d.Actions, StopCluster{})
-		say("waiting until all members have stopped")
+		say("waiting for all members to stop")
 		return
 	case !o.Cluster.Stopped:
 		o.abandonPods(d)
@@ -64,21 +64,21 @@ func (o Observation) rollBack(d *Decision, why string) {
 // rollBackVolumes puts the previous data back while no member runs, and then starts the members.
 func (o Observation) rollBackVolumes(d *Decision, say func(string)) {
 	if o.removeAgents(d, Fill) {
-		say(strings.TrimSuffix("waiting until the agents that fill volumes are gone; "+o.missedBack(), "; "))
+		say(strings.TrimSuffix("waiting for the restore agents to exit; "+o.missedBack(), "; "))
 		return
 	}
 	if o.markDataUnconfirmed(d, o.Recorded.EarlierID) {
-		say("the volumes are given back what they had")
+		say("rolling back the volumes")
 		return
 	}
 	done, trouble := o.onEachVolume(d, RollBack)
 	if !done {
 		d.RequeueAfter = waitingInterval
-		say(strings.TrimSuffix("the volumes are given back what they had; "+trouble, "; "))
+		say(strings.TrimSuffix("rolling back the volumes; "+trouble, "; "))
 		return
 	}
 	o.confirmData(d, o.Recorded.EarlierID)
-	say("the members start with what they had")
+	say("starting the members with the previous data")
 }
 
 // holdsOther is whether the claims of a member say that it has other data than the cluster had, or that nobody knows whose. The notes on the EtcdCluster do not tell:
@@ -95,7 +95,7 @@ func (o Observation) writtenSince() string {
 	if !o.served() {
 		return ""
 	}
-	return fmt.Sprintf("; what clients wrote after %s is lost", moment(o.Recorded.StoppedAt))
+	return fmt.Sprintf("; writes after %s are lost", moment(o.Recorded.StoppedAt))
 }
 
 // beginRollBack records why the cluster is given back its earlier data.
@@ -103,9 +103,9 @@ func (o Observation) beginRollBack(d *Decision, why string) {
 	d.Actions, d.RequeueAfter = nil, stepInterval
 	d.Report.Verdict, d.Report.RaisedTo = why, o.rollBackRevision()
 	d.Report.RaftIndex = o.rollBackIndex()
-	next := "the cluster is given back what it had"
+	next := "rolling back"
 	if o.hadNoData() {
-		next = "the cluster is to wait for its first data again"
+		next = "discarding the restored data"
 	}
 	o.report(d, RollingBack, ReasonRollingBack, d.Report.judged(next))
 }
@@ -115,21 +115,21 @@ func (o Observation) awaitFirstData(d *Decision, say func(string)) {
 	o.removeAgents(d, Fill)
 	switch c := o.Cluster; {
 	case c.AwaitsFirstData || c.Restored == state.Unsettled && c.StoppedFor != o.Name:
-		o.finish(d, Failed, ReasonFailed, o.Recorded.judged("the cluster waits for its first data"))
+		o.finish(d, Failed, ReasonFailed, o.Recorded.judged("the cluster is waiting for its initial data"))
 	case c.StoppedFor == "":
 		d.Actions = append(d.Actions, StopCluster{})
-		say("waiting until all members have stopped")
+		say("waiting for all members to stop")
 	case c.StoppedFor != o.Name:
 		d.RequeueAfter = waitingInterval
 		say(HeldBy(c.StoppedFor))
 	case o.loseMembers(d, o.lostWhileStopping()):
 	case !c.Stopped:
 		o.abandonPods(d)
-		say("waiting until all members have stopped")
+		say("waiting for all members to stop")
 	case o.markDataUnconfirmed(d, ""):
-		say("the volumes are nobody's")
+		say("releasing the volumes")
 	default:
 		d.Actions = append(d.Actions, ResumeCluster{ClusterID: state.Unsettled})
-		say("the cluster is to wait for its first data")
+		say("resetting the cluster to wait for its initial data")
 	}
 }

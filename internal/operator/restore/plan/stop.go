@@ -14,17 +14,17 @@ func (o Observation) stop(d *Decision) {
 	case c.StoppedFor == "":
 		o.stopCluster(d)
 	case c.StoppedFor != o.Name:
-		o.report(d, Stopping, ReasonWaiting, fmt.Sprintf("EtcdRestore %s holds the cluster", c.StoppedFor))
+		o.report(d, Stopping, ReasonWaiting, fmt.Sprintf("Waiting for EtcdRestore %s, which has stopped the cluster", c.StoppedFor))
 	case c.Stopped:
 		o.recordCluster(&d.Report)
 		if o.mayBeBack(d.Report.LeftBehind) {
 			d.Report.ForgottenAt = o.Now
 		}
-		o.report(d, Filling, ReasonRestoring, "the volumes are filled")
+		o.report(d, Filling, ReasonRestoring, "Restoring the volumes")
 		d.RequeueAfter = immediately
 	case o.loseMembers(d, o.lostWhileStopping()):
 	case !o.Recorded.StoppedAt.IsZero() && o.lastsFor(o.Recorded.StoppedAt) >= idleLimit:
-		o.rollBack(d, fmt.Sprintf("the members have not stopped for %s: %s", idleLimit, o.whoRuns()))
+		o.rollBack(d, fmt.Sprintf("the members did not stop within %s: %s", idleLimit, o.whoRuns()))
 	default:
 		o.abandonPods(d)
 		o.report(d, Stopping, ReasonRestoring, o.awaitedStop())
@@ -37,10 +37,10 @@ func (o Observation) stopCluster(d *Decision) {
 	switch {
 	case c.data() != o.Recorded.EarlierID:
 		// It could not be rolled back to what was recorded, and the safety backup is one of other data.
-		o.finish(d, Failed, ReasonRefused, "nothing was touched: another EtcdRestore has given the cluster other data since this one began; make it again")
+		o.finish(d, Failed, ReasonRefused, "No data was changed: another EtcdRestore restored the cluster after this one started. Create it again")
 		return
 	case o.majorityIsBack() != "":
-		o.finish(d, Failed, ReasonRefused, "nothing was touched: "+o.majorityIsBack())
+		o.finish(d, Failed, ReasonRefused, "No data was changed: "+o.majorityIsBack())
 		return
 	case cmp.Or(o.majorityMayServe(), o.silentMembers(), o.doomedData()) != "":
 		// A node may have ceased to answer since the restore began. Its member would not stop, and all others would wait for that.
@@ -80,7 +80,7 @@ func (o Observation) stopAgain(d *Decision) {
 		// There is as much time as before to stop them, and to fill the volumes.
 		d.Report.StoppedAt, d.Report.ProgressedAt = o.Now, time.Time{}
 	case c.StoppedFor != o.Name:
-		reason, message = ReasonWaiting, fmt.Sprintf("EtcdRestore %s holds the cluster", c.StoppedFor)
+		reason, message = ReasonWaiting, fmt.Sprintf("Waiting for EtcdRestore %s, which has stopped the cluster", c.StoppedFor)
 	case o.stalled():
 		o.rollBack(d, o.notFilled(message))
 		return
@@ -89,7 +89,7 @@ func (o Observation) stopAgain(d *Decision) {
 }
 
 func (o Observation) awaitedStop() string {
-	return strings.TrimSuffix("waiting until all members have stopped: "+o.whoRuns(), ": ")
+	return strings.TrimSuffix("Waiting for all members to stop: "+o.whoRuns(), ": ")
 }
 
 // whoRuns is why members have not stopped yet.

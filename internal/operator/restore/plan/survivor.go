@@ -45,7 +45,7 @@ func Best(survivors []Survivor, cluster string) (best Survivor, reason string) {
 		case s.DatabaseDamage != "":
 			others = append(others, fmt.Sprintf("%s cannot be used: %s", s.Member, s.DatabaseDamage))
 		case s.ClusterID != cluster:
-			others = append(others, fmt.Sprintf("%s cannot be used: it has the data of the cluster %s, not of %s", s.Member, s.ClusterID, cluster))
+			others = append(others, fmt.Sprintf("%s cannot be used: it has the data of cluster %s instead of %s", s.Member, s.ClusterID, cluster))
 		default:
 			usable = append(usable, s)
 		}
@@ -58,17 +58,17 @@ func Best(survivors []Survivor, cluster string) (best Survivor, reason string) {
 		return cmp.Or(cmp.Compare(b.LastTerm, a.LastTerm), cmp.Compare(b.LastIndex, a.LastIndex), cmp.Compare(a.LogDamage, b.LogDamage))
 	})
 	best = usable[0]
-	reasons := []string{fmt.Sprintf("%s has the latest log, which ends with entry %d of term %d", best.Member, best.LastIndex, best.LastTerm)}
+	reasons := []string{fmt.Sprintf("%s has the most recent WAL, which ends at entry %d of term %d", best.Member, best.LastIndex, best.LastTerm)}
 	for _, s := range usable[1:] {
 		if s.LastTerm == best.LastTerm && s.LastIndex == best.LastIndex {
-			reasons = append(reasons, "that of "+s.Member+" ends with the same")
+			reasons = append(reasons, "the WAL of "+s.Member+" ends at the same entry")
 			continue
 		}
-		reasons = append(reasons, fmt.Sprintf("that of %s ends with entry %d of term %d", s.Member, s.LastIndex, s.LastTerm))
+		reasons = append(reasons, fmt.Sprintf("the WAL of %s ends at entry %d of term %d", s.Member, s.LastIndex, s.LastTerm))
 	}
 	for _, s := range usable {
 		if s.LogDamage != "" {
-			reasons = append(reasons, fmt.Sprintf("of %s only the log before its damage counts: %s", s.Member, s.LogDamage))
+			reasons = append(reasons, fmt.Sprintf("the WAL of %s is usable only up to the corruption: %s", s.Member, s.LogDamage))
 		}
 	}
 	return best, strings.Join(append(reasons, others...), "; ")
@@ -90,12 +90,12 @@ func (o Observation) examine(d *Decision) {
 		switch {
 		case !o.maySurvive(member):
 		case o.Claims[member].Missing:
-			found = append(found, Survivor{Member: member, DatabaseDamage: "its claims are gone"})
+			found = append(found, Survivor{Member: member, DatabaseDamage: "its PVCs were deleted"})
 		case agent.Foreign:
 			lacks, limit = append(lacks, nameTaken(o.Name, key)), idleLimit
 		case !agent.Exists:
 			d.Actions = append(d.Actions, StartAgent{key, member})
-			lacks = append(lacks, fmt.Sprintf("an agent is started for %s", member))
+			lacks = append(lacks, fmt.Sprintf("starting an agent for %s", member))
 		case agent.Ended && agent.Survivor != nil:
 			survivor := *agent.Survivor
 			survivor.Member = member
@@ -105,9 +105,9 @@ func (o Observation) examine(d *Decision) {
 			lacks, limit = append(lacks, fmt.Sprintf("the data of %s cannot be read: %s", member, agent.Message)), idleLimit
 		case agent.Ended:
 			d.Actions = append(d.Actions, RemoveAgent{key}) // Its result is lost with its pod.
-			lacks = append(lacks, fmt.Sprintf("another agent is started for %s", member))
+			lacks = append(lacks, fmt.Sprintf("restarting the agent for %s", member))
 		default:
-			if lacks = append(lacks, strings.TrimSuffix(fmt.Sprintf("an agent looks at the volume of %s; %s", member, agent.Message), "; ")); !agent.Running {
+			if lacks = append(lacks, strings.TrimSuffix(fmt.Sprintf("inspecting the volume of %s; %s", member, agent.Message), "; ")); !agent.Running {
 				limit = idleLimit
 			}
 		}
@@ -117,11 +117,11 @@ func (o Observation) examine(d *Decision) {
 		d.Actions = nil
 		o.choose(d, found)
 	case o.lastsFor(o.idleSince(Examine)) >= limit:
-		o.rollBack(d, fmt.Sprintf("what members have could not be found out for %s: %s; if they can be done without, name them in spec.leaveBehind of another EtcdRestore", limit, o.withRefusal(strings.Join(lacks, "; "))))
+		o.rollBack(d, fmt.Sprintf("the members' data could not be inspected within %s: %s; to continue without them, list them in spec.leaveBehind of another EtcdRestore", limit, o.withRefusal(strings.Join(lacks, "; "))))
 	default:
-		reason, message := o.restoring(Examine), "the cluster goes on with the member that has the latest log: "+strings.Join(lacks, "; ")
+		reason, message := o.restoring(Examine), "Finding the member with the most recent WAL: "+strings.Join(lacks, "; ")
 		if reason == ReasonBlocked {
-			message += "; if a member can be done without, name it in spec.leaveBehind"
+			message += "; to continue without a member, list it in spec.leaveBehind"
 		}
 		o.report(d, Filling, reason, message)
 	}
@@ -136,7 +136,7 @@ func (o Observation) choose(d *Decision, found []Survivor) {
 		o.rollBack(d, why+"; restore a backup")
 		return
 	case best.LogDamage != "" && !o.Survivor.AcceptDamage:
-		o.rollBack(d, why+"; to lose what comes after the damage, make another EtcdRestore with spec.survivor.acceptDamage: true, else restore a backup, or name another survivor")
+		o.rollBack(d, why+"; to accept losing the entries after the corruption, create another EtcdRestore with spec.survivor.acceptDamage: true. Otherwise restore a backup, or choose another survivor")
 		return
 	}
 	others := slices.Concat(o.Recorded.LeftBehind, o.Recorded.Members)
@@ -160,14 +160,14 @@ func (o Observation) loss(best Survivor, found []Survivor) string {
 		}
 	}
 	if voters-read < state.Quorum(voters) {
-		return fmt.Sprintf("no acknowledged write is lost: the logs of %d of %d voters were read", read, voters)
+		return fmt.Sprintf("no acknowledged write is lost: the WALs of %d of %d voters were read", read, voters)
 	}
-	loss := fmt.Sprintf("writes may be lost that only members had which are left behind; how many, nobody can tell: the logs of %d of %d voters were read", read, voters)
+	loss := fmt.Sprintf("writes that only the lost members had may be lost: the WALs of only %d of %d voters were read", read, voters)
 	if since := o.Cluster.LostSince; !since.IsZero() {
-		loss += ", and the cluster is not available since " + moment(since)
+		loss += ", and the cluster has been unavailable since " + moment(since)
 	}
 	if len(o.LeaveBehind) > 0 {
-		loss += "; members that spec.leaveBehind names may have served clients for longer, on their side of the network"
+		loss += "; members in spec.leaveBehind may have served clients for longer on their side of a network partition"
 	}
 	return loss
 }

@@ -34,7 +34,7 @@ func (p *Plane) Change(change tlsplan.CertificateChange) ([]Write, error) {
 		}
 		p.Requested = asks
 	default:
-		return nil, fmt.Errorf("no way is known to carry out %s", change)
+		return nil, fmt.Errorf("unknown certificate change %s", change)
 	}
 	return []Write{p.writeAuthorities()}, nil
 }

@@ -34,21 +34,21 @@ func (p *Plane) findAuthorityDue() {
 	}
 	if p.source != nil {
 		if p.source.problem.IsZero() && (newest == nil || p.Trust == state.TrustMissing || !sameBundle(newest.Bundle, p.source.trusted)) {
-			p.AuthorityDue = "the source of the certificates has another one"
+			p.AuthorityDue = "the certificate source has a new CA"
 		}
 		return
 	}
 	switch {
 	case newest == nil:
-		p.AuthorityDue = "there is none"
+		p.AuthorityDue = "there is no CA"
 	case p.Trust == state.TrustMissing:
-		p.AuthorityDue = "none is trusted yet"
+		p.AuthorityDue = "no CA is trusted yet"
 	case !newest.CanSign():
-		p.AuthorityDue = "the present one does not sign here"
+		p.AuthorityDue = "the current CA cannot sign certificates for this source"
 	case p.AuthoritySecret.Annotations[resources.AnnotationRotateAuthorities] != p.cluster.Annotations[resources.AnnotationRotateAuthorities]:
-		p.AuthorityDue = fmt.Sprintf("the annotation %s asks for another one", resources.AnnotationRotateAuthorities)
+		p.AuthorityDue = fmt.Sprintf("the annotation %s requests a rotation", resources.AnnotationRotateAuthorities)
 	case !p.now.Before(pki.ChangeAt(newest.Bundle[0])):
-		p.AuthorityDue = "two thirds of the life of the present one are over"
+		p.AuthorityDue = "the current CA has passed two thirds of its lifetime"
 	}
 }
 

@@ -282,7 +282,7 @@ func (p *Plane) findLostSecrets() {
 	case p.Usage.isEarlier(p.cluster):
 		p.EarlierLeaving = true
 	case p.Usage.Any:
-		p.LostSecrets = "the Secrets " + strings.Join(gone, ", ") + " are gone, or hold no certificates with their keys that are valid"
+		p.LostSecrets = "the Secrets " + strings.Join(gone, ", ") + " are missing or contain no valid certificate and key"
 	default:
 		p.Authority, p.Next, p.HasNext, p.Trusted, p.Trust = nil, nil, false, nil, state.TrustMissing
 	}

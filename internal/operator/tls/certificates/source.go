@@ -65,7 +65,7 @@ func (s *source) addCertificate(wanted Certificate, secret *corev1.Secret, now t
 	}
 	trusted, err := pki.ParseBundle(secret.Data[resources.KeyAuthority])
 	if err != nil {
-		return fmt.Sprintf("Secret %s does not say in %s whom to trust: %v", wanted.From, resources.KeyAuthority, err)
+		return fmt.Sprintf("Secret %s has no usable CA certificate in %s: %v", wanted.From, resources.KeyAuthority, err)
 	}
 	pair := Pair(secret)
 	if err := trusted.Accepts(pair, wanted.Needs, now); err != nil {
@@ -104,7 +104,7 @@ func (p *Plane) compareRequests(found Found) error {
 	case found.NoCertManager:
 		// Without cert-manager the source has a problem, or none of the requests is left.
 		if !asks {
-			p.RequestsDue = "cert-manager is no more"
+			p.RequestsDue = "cert-manager is no longer installed"
 		}
 		return nil
 	}
@@ -136,9 +136,9 @@ func (p *Plane) compareRequests(found Found) error {
 	}
 	switch {
 	case asks && (len(names) > 0 || !p.Requested):
-		p.RequestsDue = "cert-manager is asked for what has changed: " + strings.Join(names, ", ")
+		p.RequestsDue = "updating the cert-manager Certificates " + strings.Join(names, ", ")
 	case !asks:
-		p.RequestsDue = "cert-manager is asked for nothing any more"
+		p.RequestsDue = "deleting the unused cert-manager Certificates"
 	}
 	return nil
 }

@@ -38,7 +38,7 @@ func (c Copy) Run(ctx context.Context) error {
 			return err
 		}
 		if changed {
-			ctrl.Log.Info("the copy is as the original", "from", c.From, "to", c.To)
+			ctrl.Log.Info("the copy is up to date", "from", c.From, "to", c.To)
 		}
 		select {
 		case <-ctx.Done():
@@ -53,14 +53,14 @@ func (c Copy) Update(ctx context.Context) (changed bool, err error) {
 	original, live := &corev1.Secret{}, &corev1.Secret{}
 	if err := c.Client.Get(ctx, c.From, original); err != nil {
 		if apierrors.IsForbidden(err) {
-			return false, fmt.Errorf("the owner of namespace %s has not granted Secret %s: a Role there has to permit this account to get it: %w", c.From.Namespace, c.From.Name, err)
+			return false, fmt.Errorf("access to Secret %[2]s in namespace %[1]s is denied: a Role there must allow this ServiceAccount to get it: %[3]w", c.From.Namespace, c.From.Name, err)
 		}
 		return false, fmt.Errorf("reading Secret %s: %w", c.From, err)
 	}
 	data := map[string][]byte{}
 	for _, key := range []string{resources.KeyCertificate, resources.KeyPrivate, resources.KeyAuthority} {
 		if data[key] = original.Data[key]; len(data[key]) == 0 {
-			return false, fmt.Errorf("there is no %s in Secret %s: name one with a certificate for clients, such as <cluster>-client-tls", key, c.From)
+			return false, fmt.Errorf("there is no %s in Secret %s: use a Secret with a client certificate, such as <cluster>-client-tls", key, c.From)
 		}
 	}
 	err = c.Client.Get(ctx, c.To, live)
@@ -70,7 +70,7 @@ func (c Copy) Update(ctx context.Context) (changed bool, err error) {
 			Type:       corev1.SecretTypeTLS, Data: data,
 		}
 		if err := c.Client.Create(ctx, made); err != nil {
-			return false, fmt.Errorf("making Secret %s: %w", c.To, err)
+			return false, fmt.Errorf("creating Secret %s: %w", c.To, err)
 		}
 		return true, nil
 	}
@@ -78,13 +78,13 @@ func (c Copy) Update(ctx context.Context) (changed bool, err error) {
 	case err != nil:
 		return false, fmt.Errorf("reading Secret %s: %w", c.To, err)
 	case live.Annotations[AnnotationCopyOf] != c.From.String():
-		return false, fmt.Errorf("there is a Secret %s that is no copy of %s: delete it, or choose another name with --to", c.To, c.From)
+		return false, fmt.Errorf("the Secret %s exists and is not a copy of %s: delete it, or choose another name with --to", c.To, c.From)
 	case maps.EqualFunc(live.Data, data, slices.Equal[[]byte]):
 		return false, nil
 	}
 	live.Data = data
 	if err := c.Client.Update(ctx, live); err != nil {
-		return false, fmt.Errorf("changing Secret %s: %w", c.To, err)
+		return false, fmt.Errorf("updating Secret %s: %w", c.To, err)
 	}
 	return true, nil
 }

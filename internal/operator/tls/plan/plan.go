@@ -27,18 +27,18 @@ func NextChange(v *state.View, plane state.Plane) (CertificateChange, string) {
 	case plane.RequestsDue != "":
 		return RequestCertificates, plane.RequestsDue
 	case plane.AuthorityDue != "" && plane.Trust == state.TrustMissing:
-		return MakeAuthority, "an authority is made that signs them"
+		return MakeAuthority, "creating the CA"
 	case plane.AuthorityDue != "":
-		return MakeAuthority, "members are to trust another authority, since " + plane.AuthorityDue
+		return MakeAuthority, "creating a new CA because " + plane.AuthorityDue
 	case plane.Trust == state.TrustLacksNext:
-		return TrustAuthority, "members are to trust another authority as well"
+		return TrustAuthority, "adding the new CA to the trust bundle"
 	case len(plane.SecretsDue) > 0:
-		return IssueCertificates, "written again: " + strings.Join(plane.SecretsDue, ", ")
+		return IssueCertificates, "issuing " + strings.Join(plane.SecretsDue, ", ")
 	case v.Now.Before(clientDeadline(v, plane)), plane.HasNext && v.Now.Before(plane.NextValidFrom):
 	case plane.HasNext && v.AllUpToDate():
-		return UseAuthority, "all members trust the next authority, which signs from now on"
+		return UseAuthority, "all members trust the new CA, switching to it"
 	case !plane.HasNext && plane.Trust == state.TrustHasOld && v.AllUpToDate() && plane.NewestInUse:
-		return DropOldAuthorities, "members are to trust the old authority no more"
+		return DropOldAuthorities, "removing the old CA from the trust bundle"
 	}
 	return "", ""
 }

@@ -14,7 +14,7 @@ func LostProblem(plane state.Plane) state.Problem {
 	if plane.LostSecrets == "" {
 		return plane.Problem
 	}
-	return state.Problem{Reason: state.ReasonCertificatesLost, Message: fmt.Sprintf("%s certificates: %s; members run on with what they have, but none that stops comes back: restore the Secrets, or set spec.size to 0 and then back to have all members start with new ones", plane.Name, plane.LostSecrets)}
+	return state.Problem{Reason: state.ReasonCertificatesLost, Message: fmt.Sprintf("%s certificates: %s. Running members keep serving, but cannot restart: restore the Secrets, or set spec.size to 0 and back to start all members with new certificates", plane.Name, plane.LostSecrets)}
 }
 
 // RotationProgress says what the change of an authority waits for.
@@ -23,13 +23,13 @@ func RotationProgress(v *state.View) state.Problem {
 		switch {
 		case !plane.HasNext && plane.Trust != state.TrustHasOld:
 		case v.Now.Before(clientDeadline(v, plane)) && v.AllUpToDate():
-			return state.Problem{Reason: state.ReasonCertificates, Message: fmt.Sprintf("%s certificates: the authority changes; clients are given until %s to follow (spec.security.tls.certificates.overlap)", plane.Name, clientDeadline(v, plane).UTC().Format(time.RFC3339))}
+			return state.Problem{Reason: state.ReasonCertificates, Message: fmt.Sprintf("%s certificates: rotating the CA; clients have until %s to reload their certificates (spec.security.tls.certificates.overlap)", plane.Name, clientDeadline(v, plane).UTC().Format(time.RFC3339))}
 		case plane.HasNext && v.Now.Before(plane.NextValidFrom):
-			return state.Problem{Reason: state.ReasonCertificates, Message: fmt.Sprintf("%s certificates: the authority changes; the next one is not valid before %s", plane.Name, plane.NextValidFrom.UTC().Format(time.RFC3339))}
+			return state.Problem{Reason: state.ReasonCertificates, Message: fmt.Sprintf("%s certificates: rotating the CA; the new CA is not valid before %s", plane.Name, plane.NextValidFrom.UTC().Format(time.RFC3339))}
 		case plane.HasNext || !v.AllUpToDate():
-			return state.Problem{Reason: state.ReasonCertificates, Message: fmt.Sprintf("%s certificates: the authority changes; waiting until all members have been restarted", plane.Name)}
+			return state.Problem{Reason: state.ReasonCertificates, Message: fmt.Sprintf("%s certificates: rotating the CA; waiting for all members to restart", plane.Name)}
 		default:
-			return state.Problem{Reason: state.ReasonCertificates, Message: fmt.Sprintf("%s certificates: the authority changes; waiting until all members show their new certificate", plane.Name)}
+			return state.Problem{Reason: state.ReasonCertificates, Message: fmt.Sprintf("%s certificates: rotating the CA; waiting for all members to present their new certificate", plane.Name)}
 		}
 	}
 	return state.Problem{}
@@ -45,9 +45,9 @@ func Condition(v *state.View) state.Condition {
 	}
 	var until []string
 	for _, plane := range v.Planes {
-		text := fmt.Sprintf("%s: there are none yet", plane.Name)
+		text := fmt.Sprintf("%s: not issued yet", plane.Name)
 		if !plane.Expires.IsZero() {
-			text = fmt.Sprintf("%s: until %s (Secret %s)", plane.Name, plane.Expires.UTC().Format(time.RFC3339), plane.FirstToExpire)
+			text = fmt.Sprintf("%s: valid until %s (Secret %s)", plane.Name, plane.Expires.UTC().Format(time.RFC3339), plane.FirstToExpire)
 		}
 		until = append(until, text)
 		if lost := LostProblem(plane); !lost.IsZero() {
@@ -56,7 +56,7 @@ func Condition(v *state.View) state.Condition {
 		}
 		if !plane.ValidFrom.IsZero() {
 			worsen(state.ReasonCertificateNotValid)
-			until = append(until, fmt.Sprintf("not before %s: a clock is wrong, the operator's or that of who made the authority", plane.ValidFrom.UTC().Format(time.RFC3339)))
+			until = append(until, fmt.Sprintf("not valid before %s: check the clocks of the operator and of the CA's issuer", plane.ValidFrom.UTC().Format(time.RFC3339)))
 		}
 		if plane.Expiring {
 			worsen(state.ReasonCertificateExpiring)

@@ -165,7 +165,7 @@ func Decide(o Observation) (Decision, error) {
 	d.Report = o.Recorded
 	d.Report.WaitsFor = ""
 	if d.Report.Condition.Type == "" {
-		d.Report.Condition = state.Condition{Type: Drilled, Status: state.Unknown, Reason: ReasonPending, Message: "no drill has ended yet", Since: o.Now}
+		d.Report.Condition = state.Condition{Type: Drilled, Status: state.Unknown, Reason: ReasonPending, Message: "No drill has finished yet", Since: o.Now}
 	}
 	if parsed != nil && !o.Spec.Suspended {
 		d.Next = parsed.Next(o.Now)
@@ -174,7 +174,7 @@ func Decide(o Observation) (Decision, error) {
 	case o.Drill != nil:
 		o.checkDrill(&d)
 	case last != nil && last.Outcome == Running:
-		o.recordEnd(&d, *last, Failed, fmt.Sprintf("the EtcdCluster %s was deleted before the drill had ended", o.Name))
+		o.recordEnd(&d, *last, Failed, fmt.Sprintf("EtcdCluster %s was deleted before the drill finished", o.Name))
 		d.RequeueAfter = soon
 	case !o.Spec.Suspended:
 		o.begin(&d, parsed)
@@ -197,20 +197,20 @@ func (o Observation) checkDrill(d *Decision) {
 	case seen.Completed && seen.Available:
 		took := max(seen.Compared.Sub(seen.Started), 0)
 		d.Report.LastSuccess = &Success{Ended: o.Now, Took: took, Revision: seen.Revision}
-		o.recordEnd(d, run, Succeeded, fmt.Sprintf("the EtcdBackup %s was restored into a cluster of its own within %s: %s at revision %d, which were compared",
+		o.recordEnd(d, run, Succeeded, fmt.Sprintf("Restored EtcdBackup %s into a temporary cluster in %s, and verified %s at revision %d",
 			run.Backup, took.Round(time.Second), state.Keys(seen.Keys), seen.Revision))
 		d.End = !seen.Terminating
 	case seen.Failed:
-		o.recordEnd(d, run, Failed, fmt.Sprintf("the EtcdBackup %s could not be restored: %s", run.Backup, seen.Message))
+		o.recordEnd(d, run, Failed, fmt.Sprintf("Failed to restore EtcdBackup %s: %s", run.Backup, seen.Message))
 		d.End = !seen.Terminating
 	case seen.Terminating:
-		o.recordEnd(d, run, Failed, fmt.Sprintf("the EtcdCluster %s was deleted before the drill had ended", o.Name))
+		o.recordEnd(d, run, Failed, fmt.Sprintf("EtcdCluster %s was deleted before the drill finished", o.Name))
 	case age > o.timeout():
-		o.recordEnd(d, run, Failed, fmt.Sprintf("the EtcdBackup %s was not restored within %s: %s", run.Backup, o.timeout(), cmp.Or(seen.Message, "nothing was heard of its EtcdRestore")))
+		o.recordEnd(d, run, Failed, fmt.Sprintf("EtcdBackup %s was not restored within %s: %s", run.Backup, o.timeout(), cmp.Or(seen.Message, "its EtcdRestore reported no status")))
 		d.End = true
 	default:
 		if !known {
-			d.addEvent(false, ReasonBegun, fmt.Sprintf("the EtcdBackup %s is restored into the EtcdCluster %s, to see whether it can be and how long that takes", run.Backup, o.Name))
+			d.addEvent(false, ReasonBegun, fmt.Sprintf("Started a drill: restoring EtcdBackup %s into EtcdCluster %s", run.Backup, o.Name))
 		}
 		d.Report.LastRun = &run
 		d.RequeueAfter = min(running, o.timeout()-age+soon)
@@ -248,7 +248,7 @@ func (o Observation) begin(d *Decision, parsed cron.Schedule) {
 	case o.Blocked != "":
 		waits.Message = o.Blocked
 	case o.Backup == "":
-		waits.Message = "there is no complete EtcdBackup of the cluster that could be restored: make one, or set spec.backup.schedule"
+		waits.Message = "the cluster has no complete EtcdBackup: take a backup, or set spec.backup.schedule"
 	default:
 		// The status keeps the obstacle until the EtcdCluster exists: the API server may refuse to make it.
 		d.Begin, d.RequeueAfter, d.Report.WaitsFor = &Begin{Scheduled: due, Backup: o.Backup}, soon, o.Recorded.WaitsFor
@@ -256,7 +256,7 @@ func (o Observation) begin(d *Decision, parsed cron.Schedule) {
 	}
 	d.Report.WaitsFor, d.Next, d.RequeueAfter = waits.Message, due, waiting
 	if waits.Message != o.Recorded.WaitsFor {
-		d.addEvent(waits.Reason == state.ReasonNameTaken, waits.Reason, "a drill is due and waits: "+waits.Message)
+		d.addEvent(waits.Reason == state.ReasonNameTaken, waits.Reason, "A drill is due but waiting: "+waits.Message)
 	}
 }
 
