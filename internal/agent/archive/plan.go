@@ -120,14 +120,19 @@ func plan(ctx context.Context, s objectstore.Store, c snapshot.Cluster, t Target
 			break // An older history is not what is asked for.
 		}
 	}
-	reason := "the archive covers " + available(all) + misdated
+	return Recovery{}, unrecoverable(available(all)+misdated, lost, damaged)
+}
+
+// unrecoverable is the error for a target that no base backup leads to.
+func unrecoverable(covered string, lost, damaged []string) error {
+	reason := "the archive covers " + covered
 	if len(lost) > 0 {
 		reason += fmt.Sprintf("; its base backups %s no longer exist", strings.Join(lost, ", "))
 	}
 	if len(damaged) > 0 {
 		reason += "; these base backups are corrupt: " + strings.Join(damaged, ", ")
 	}
-	return Recovery{}, fmt.Errorf("%w: %s; choose a target in that range, or a regular backup", ErrUnrecoverable, reason)
+	return fmt.Errorf("%w: %s; choose a target in that range, or a regular backup", ErrUnrecoverable, reason)
 }
 
 // upToCluster leaves out the histories after the last one of a cluster of etcd, if one is named: they are of what it had until a restore was rolled back.

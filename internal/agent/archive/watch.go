@@ -3,10 +3,10 @@ package archive
 import (
 	"errors"
 	"fmt"
-	"k8s.io/apimachinery/pkg/util/wait"
 	"time"
 
 	"go.etcd.io/etcd/api/v3/mvccpb"
+	"k8s.io/apimachinery/pkg/util/wait"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/stream"
 )

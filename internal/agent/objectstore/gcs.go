@@ -134,7 +134,7 @@ func (g *GCS) Get(ctx context.Context, name string, offset int64) (io.ReadCloser
 		call.Header().Set("Range", fmt.Sprintf("bytes=%d-", offset))
 	}
 	body, err := readFrom(ctx, g, name, offset, func() (io.ReadCloser, bool, error) {
-		response, err := gcsCall(ctx, g, call.Download) //nolint:bodyclose // The caller closes it.
+		response, err := gcsCall(ctx, g, call.Download)
 		if err != nil {
 			return nil, false, err
 		}

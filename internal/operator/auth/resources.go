@@ -30,7 +30,8 @@ func AuthUserOf(c resources.Cluster, secret string) string {
 func ShutsOut(c resources.Cluster) state.Problem {
 	users, refuses := c.Spec.Security.Auth.Users, "with spec.security.auth.mode Enabled, etcd rejects clients that are not declared as users: declare "
 	named := slices.ContainsFunc(users, func(u v1alpha1.AuthUser) bool { return u.Name == resources.ClientName })
-	made := c.TalksTLS(state.PlaneClient) && slices.ContainsFunc(certificates.Certificates(c, state.PlaneClient), func(made certificates.Certificate) bool { return made.Secret == c.ClientSecret() })
+	made := c.TalksTLS(state.PlaneClient) &&
+		slices.ContainsFunc(certificates.Certificates(c, state.PlaneClient), func(made certificates.Certificate) bool { return made.Secret == c.ClientSecret() })
 	switch {
 	case made && !named:
 		return state.Problem{Reason: state.ReasonAuthEnabled, Message: fmt.Sprintf("%sthe user %s in spec.security.auth.users for clients that use the certificate in Secret %s", refuses, resources.ClientName, c.ClientSecret())}

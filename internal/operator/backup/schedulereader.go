@@ -56,7 +56,8 @@ func ObserveScheduled(b *v1alpha1.EtcdBackup) schedule.Backup {
 		Name: b.Name, Scheduled: scheduled, Made: b.CreationTimestamp.Time, Complete: recorded.Condition(backupplan.Complete).Status == state.True,
 		Failed: recorded.Phase == backupplan.PhaseFailed, VerifyAsked: b.Spec.Verification != v1alpha1.VerifyNever,
 		Verified: verified.Status == state.True, VerificationFailed: verified.Status == state.False,
-		Kept: kept(b), Deleting: !b.DeletionTimestamp.IsZero(), Stuck: recorded.Condition(backupplan.Complete).Reason == backupplan.ReasonDeletionFailed, Trouble: recorded.Trouble(),
+		Kept: kept(b), Deleting: !b.DeletionTimestamp.IsZero(), Stuck: recorded.Condition(backupplan.Complete).Reason == backupplan.ReasonDeletionFailed,
+		Trouble:  recorded.Trouble(),
 		Doubtful: verified.Reason == backupplan.ReasonDoubtful, Missing: recorded.Missing(),
 	}
 	if path := strings.Split(recorded.Path, "/"); len(path) > 2 {

@@ -36,19 +36,9 @@ func (w *Executor) flushAndApplyMember(ctx context.Context, o Observed, step pla
 // what is moved away beneath it.
 func (w *Executor) applyMember(ctx context.Context, o Observed, step plan.ApplyMember) error {
 	c := o.Desired
-	cluster := resources.Cluster{EtcdCluster: &v1alpha1.EtcdCluster{}}
-	err := w.Live.Get(ctx, client.ObjectKeyFromObject(c.EtcdCluster), cluster.EtcdCluster)
-	switch {
-	case err != nil:
-		return fmt.Errorf("reading EtcdCluster %s/%s: %w", c.Namespace, c.Name, err)
-	case cluster.UID != c.UID || cluster.DeletionTimestamp != nil:
-		return &kube.StaleError{What: fmt.Sprintf("EtcdCluster %s has been deleted", c.Name)}
-	case step.Stopped && !cluster.IsStopped():
-		return &kube.StaleError{What: "the cluster is no longer stopped"}
-	case !step.Stopped && cluster.StoppedFor() != "":
-		return &kube.StaleError{What: fmt.Sprintf("EtcdRestore %s has stopped the cluster", cluster.StoppedFor())}
-	case cluster.Annotations[resources.AnnotationRestoredClusterID] != c.Annotations[resources.AnnotationRestoredClusterID]:
-		return &kube.StaleError{What: "the cluster has been restored"}
+	cluster, err := w.liveCluster(ctx, c, step)
+	if err != nil {
+		return err
 	}
 	if err := w.checkMayRun(ctx, c, step); err != nil {
 		return err
@@ -77,6 +67,25 @@ func (w *Executor) applyMember(ctx context.Context, o Observed, step plan.ApplyM
 		}
 	}
 	return w.Apply(ctx, c, c.StatefulSet(step))
+}
+
+// liveCluster reads the EtcdCluster without the cache, and checks that the step still fits it.
+func (w *Executor) liveCluster(ctx context.Context, c resources.Cluster, step plan.ApplyMember) (resources.Cluster, error) {
+	cluster := resources.Cluster{EtcdCluster: &v1alpha1.EtcdCluster{}}
+	err := w.Live.Get(ctx, client.ObjectKeyFromObject(c.EtcdCluster), cluster.EtcdCluster)
+	switch {
+	case err != nil:
+		return cluster, fmt.Errorf("reading EtcdCluster %s/%s: %w", c.Namespace, c.Name, err)
+	case cluster.UID != c.UID || cluster.DeletionTimestamp != nil:
+		return cluster, &kube.StaleError{What: fmt.Sprintf("EtcdCluster %s has been deleted", c.Name)}
+	case step.Stopped && !cluster.IsStopped():
+		return cluster, &kube.StaleError{What: "the cluster is no longer stopped"}
+	case !step.Stopped && cluster.StoppedFor() != "":
+		return cluster, &kube.StaleError{What: fmt.Sprintf("EtcdRestore %s has stopped the cluster", cluster.StoppedFor())}
+	case cluster.Annotations[resources.AnnotationRestoredClusterID] != c.Annotations[resources.AnnotationRestoredClusterID]:
+		return cluster, &kube.StaleError{What: "the cluster has been restored"}
+	}
+	return cluster, nil
 }
 
 // checkMayRun refuses to let a member run that a restore has left behind: with others like it, it would serve the data of before. Nor does one run while a restore

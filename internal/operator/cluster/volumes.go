@@ -14,6 +14,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
@@ -123,10 +124,7 @@ func (r *Reader) compareVolume(ctx context.Context, c resources.Cluster, claim *
 		}
 	}
 	v.WantedSize = wanted.Value()
-	has := ""
-	if claim.Spec.StorageClassName != nil {
-		has = *claim.Spec.StorageClassName
-	}
+	has := ptr.Deref(claim.Spec.StorageClassName, "")
 	// A claim that was made for this class has another one by an admission policy, which would give it to the next claim as well.
 	madeFor, noted := claim.Annotations[resources.AnnotationAskedClass]
 	switch {
@@ -137,12 +135,8 @@ func (r *Reader) compareVolume(ctx context.Context, c resources.Cluster, claim *
 	case v.WantedSize > v.Size && has == "" && v.Capacity >= v.WantedSize:
 		v.WantedSize = v.Size // Kubernetes chose a larger volume than the claim asks for. No such claim can ask for more.
 	case v.WantedSize > v.Size:
-		why := fmt.Sprintf("its StorageClass %s does not allow volume expansion", has)
-		if has == "" {
-			why = "a volume without a StorageClass cannot be expanded"
-		}
 		if v.Expandable, err = r.expandable(ctx, has); !v.Expandable {
-			v.Mismatch = fmt.Sprintf("PVC %s has %s, the spec requests %s, and %s", claim.Name, claim.Spec.Resources.Requests.Storage(), wanted, why)
+			v.Mismatch = fmt.Sprintf("PVC %s has %s, the spec requests %s, and %s", claim.Name, claim.Spec.Resources.Requests.Storage(), wanted, whyNotExpandable(has))
 		}
 	}
 	// A pod stays on its node, as Kubernetes has it, whatever labels that has by now: else a new release of the operator, which understands more of the spec, would
@@ -274,4 +268,11 @@ func (r *Reader) RecordedVolumes(ctx context.Context, c resources.Cluster, recor
 
 func isCluster(owner metav1.OwnerReference) bool {
 	return owner.Kind == "EtcdCluster" && owner.APIVersion == v1alpha1.GroupVersion.String()
+}
+
+func whyNotExpandable(class string) string {
+	if class == "" {
+		return "a volume without a StorageClass cannot be expanded"
+	}
+	return fmt.Sprintf("its StorageClass %s does not allow volume expansion", class)
 }

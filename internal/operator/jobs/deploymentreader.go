@@ -55,6 +55,7 @@ func DeploymentPods(ctx context.Context, r *kube.Reader, c resources.Cluster, ap
 // be that of another agent.
 func HasSuccessor(pod *corev1.Pod) bool { return pod.DeletionTimestamp != nil || kube.Ended(pod) }
 
+// DeploymentProblem returns why the pod of an agent's Deployment is not ready.
 func DeploymentProblem(ctx context.Context, r *kube.Reader, c resources.Cluster, app string) (string, error) {
 	pods, err := DeploymentPods(ctx, r, c, app)
 	if err != nil {

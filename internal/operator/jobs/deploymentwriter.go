@@ -13,6 +13,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
+// ApplyDeployment creates or updates an agent's Deployment.
 func ApplyDeployment(ctx context.Context, w *kube.Writer, c resources.Cluster, wanted, live *appsv1.Deployment) error {
 	if live != nil {
 		applied, err := resources.Applied(wanted)

@@ -214,6 +214,11 @@ func (j *Job) readPods(pods []corev1.Pod) {
 		}
 		return
 	}
+	j.readTermination(ended)
+}
+
+// readTermination reads the result of an agent that has exited.
+func (j *Job) readTermination(ended *corev1.ContainerStateTerminated) {
 	j.ChangedAt = ended.FinishedAt.Time
 	if j.Result = task.Decode(ended.Message); ended.ExitCode == 0 {
 		// The task is done. The kubelet takes a second more to call the pod succeeded, and Kubernetes another one to call the Job complete. If the

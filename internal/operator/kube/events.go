@@ -14,6 +14,7 @@ import (
 // longestMessage bounds what is quoted from elsewhere.
 const longestMessage = 400
 
+// Shorten truncates text from Kubernetes for a status message.
 func Shorten(text string) string {
 	text = strings.TrimSpace(text)
 	if len(text) > longestMessage {
@@ -45,6 +46,7 @@ func (r *Reader) Events(ctx context.Context, namespace, uid, reason, kind string
 	return slices.DeleteFunc(list.Items, func(event corev1.Event) bool { return !LastSeen(&event).After(r.Now().Add(-recent)) })
 }
 
+// LastSeen returns when an event last occurred.
 func LastSeen(event *corev1.Event) time.Time {
 	at := event.LastTimestamp.Time
 	if event.Series != nil && event.Series.LastObservedTime.After(at) {

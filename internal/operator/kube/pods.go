@@ -18,6 +18,7 @@ func Overdue(pod *corev1.Pod, now time.Time) bool {
 	return pod.DeletionTimestamp != nil && now.After(pod.DeletionTimestamp.Add(stoppingGracePeriod))
 }
 
+// Unschedulable returns the scheduler's reason if a pod cannot be scheduled.
 func Unschedulable(pod *corev1.Pod) state.Problem {
 	for _, condition := range pod.Status.Conditions {
 		if condition.Type == corev1.PodScheduled && condition.Status == corev1.ConditionFalse && condition.Reason == corev1.PodReasonUnschedulable {

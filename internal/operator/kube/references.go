@@ -14,6 +14,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
+// Secret reads a Secret in a cluster's namespace.
 func (r *Reader) Secret(ctx context.Context, c resources.Cluster, name string) (*corev1.Secret, error) {
 	secret := &corev1.Secret{}
 	if exists, err := Read(ctx, r.Live, client.ObjectKey{Namespace: c.Namespace, Name: name}, secret); !exists {

@@ -79,6 +79,7 @@ func (c Cluster) WantedPeerURL(member string) string {
 	return c.PeerURLWith(member, c.WantedPeers() == state.PeersTLS)
 }
 
+// PeerURLWith returns a member's peer URL with or without TLS.
 func (c Cluster) PeerURLWith(member string, encrypted bool) string {
 	host := c.Host(member)
 	if c.MemberServices.Enabled {

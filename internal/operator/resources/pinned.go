@@ -57,6 +57,7 @@ func (c Cluster) PinnedFor() string {
 	return p.Restore
 }
 
+// ReadPinnedSpec parses the pinned spec in a cluster's annotations.
 func ReadPinnedSpec(notes map[string]string) (p PinnedSpec, err error) {
 	switch noted := notes[AnnotationPinnedSpec]; {
 	case noted == "":

@@ -68,6 +68,7 @@ func (c Cluster) podSpec(member plan.ApplyMember) corev1.PodSpec {
 	}
 }
 
+// Plain converts a map of a named string type.
 func Plain[Text ~string](values map[string]Text) map[string]string {
 	if len(values) == 0 {
 		return nil

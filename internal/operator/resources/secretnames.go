@@ -77,9 +77,11 @@ func (c Cluster) AuthoritySecret(plane state.PlaneName) string {
 	return fmt.Sprintf("%s-%s-ca", c.Name, plane)
 }
 
-// Secrets of certificates.
+// ServerSecret is the name of the Secret with the members' server certificate.
 func (c Cluster) ServerSecret() string { return c.Name + "-server-tls" }
-func (c Cluster) PeerSecret() string   { return c.Name + "-peer-tls" }
+
+// PeerSecret is the name of the Secret with their peer certificate.
+func (c Cluster) PeerSecret() string { return c.Name + "-peer-tls" }
 
 // OperatorSecret is the name of the Secret with the operator's own certificate.
 func (c Cluster) OperatorSecret() string { return c.Name + "-operator-tls" }

@@ -55,6 +55,7 @@ func (c Cluster) Peers() state.PeerMode {
 	return c.WantedPeers()
 }
 
+// TalksTLS reports whether client TLS or peer TLS is enabled.
 func (c Cluster) TalksTLS(plane state.PlaneName) bool { return slices.Contains(c.Planes(), plane) }
 
 // TrustConfigMap is the name of the ConfigMap with the certificates that members trust.

@@ -53,23 +53,7 @@ func (w *Executor) doRestore(ctx context.Context, o Observed, action restoreplan
 			return o.Target.NoteOrigin(notes)
 		})
 	case restoreplan.ResumeCluster:
-		return w.annotateCluster(ctx, o, func(notes map[string]string) error {
-			notes[resources.AnnotationRestoredClusterID] = step.ClusterID
-			if revision := o.Recorded.Revision; revision > o.Target.Cluster.RestoredRevision() {
-				notes[resources.AnnotationRestoredRevision] = strconv.FormatInt(revision, 10)
-			}
-			if delete(notes, resources.AnnotationBeginsWith); o.Target.Annotations[resources.AnnotationBeginsWith] != "" {
-				notes[resources.AnnotationBeginsWith] = o.Target.Annotations[resources.AnnotationBeginsWith]
-			}
-			if notes[resources.AnnotationRestore] == o.Target.Name {
-				delete(notes, resources.AnnotationRestore)
-			}
-			if step.KeepPinned {
-				return o.Target.PinnedSpec().Note(notes)
-			}
-			delete(notes, resources.AnnotationPinnedSpec)
-			return nil
-		})
+		return w.resumeCluster(ctx, o, step)
 	case restoreplan.MakeClaims:
 		return w.makeClaims(ctx, o, step.Member)
 	case restoreplan.MarkClaims:
@@ -263,4 +247,25 @@ func (w *Executor) startAgentInPod(ctx context.Context, agent jobs.Agent, pod, n
 		return fmt.Errorf("adding ephemeral container %s to pod %s/%s: %w", name, agent.Namespace, pod, err)
 	}
 	return nil
+}
+
+// resumeCluster records the restored data on the EtcdCluster and lets its members start.
+func (w *Executor) resumeCluster(ctx context.Context, o Observed, step restoreplan.ResumeCluster) error {
+	return w.annotateCluster(ctx, o, func(notes map[string]string) error {
+		notes[resources.AnnotationRestoredClusterID] = step.ClusterID
+		if revision := o.Recorded.Revision; revision > o.Target.Cluster.RestoredRevision() {
+			notes[resources.AnnotationRestoredRevision] = strconv.FormatInt(revision, 10)
+		}
+		if delete(notes, resources.AnnotationBeginsWith); o.Target.Annotations[resources.AnnotationBeginsWith] != "" {
+			notes[resources.AnnotationBeginsWith] = o.Target.Annotations[resources.AnnotationBeginsWith]
+		}
+		if notes[resources.AnnotationRestore] == o.Target.Name {
+			delete(notes, resources.AnnotationRestore)
+		}
+		if step.KeepPinned {
+			return o.Target.PinnedSpec().Note(notes)
+		}
+		delete(notes, resources.AnnotationPinnedSpec)
+		return nil
+	})
 }

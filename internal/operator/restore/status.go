@@ -22,10 +22,12 @@ func Recorded(restore *v1alpha1.EtcdRestore) restoreplan.Report {
 		Lost: recorded.LostMembers, EarlierLearners: int(recorded.EarlierLearners),
 		NoSurvivor: recorded.NoSurvivor, Loss: recorded.Loss, LastRevision: recorded.LastRevision,
 		EarlierID: recorded.EarlierClusterID, ClusterID: recorded.ClusterID, SafetyBackup: recorded.SafetyBackup,
-		Target: recorded.TargetRevision, RaisedTo: recorded.RaisedTo, EarlierRevision: recorded.EarlierRevision, Revision: recorded.Revision, Keys: recorded.Keys, Digest: recorded.Digest,
+		Target: recorded.TargetRevision, RaisedTo: recorded.RaisedTo, EarlierRevision: recorded.EarlierRevision, Revision: recorded.Revision,
+		Keys: recorded.Keys, Digest: recorded.Digest,
 		RaftIndex: recorded.RaftIndex, DropsRemovedUsers: recorded.DropsRemovedUsers,
 		ProgressedAt: status.TimeOf(recorded.ProgressedAt), StartedAt: status.TimeOf(recorded.StartedAt), StoppedAt: status.TimeOf(recorded.StoppedAt),
-		ForgottenAt: status.TimeOf(recorded.ForgottenAt), AvailableAt: status.TimeOf(recorded.AvailableAt), CompletedAt: status.TimeOf(recorded.CompletedAt), Readiness: status.ReadReadiness(recorded.Conditions),
+		ForgottenAt: status.TimeOf(recorded.ForgottenAt), AvailableAt: status.TimeOf(recorded.AvailableAt), CompletedAt: status.TimeOf(recorded.CompletedAt),
+		Readiness: status.ReadReadiness(recorded.Conditions),
 	}
 	for _, s := range recorded.Survivors {
 		report.Survivors = append(report.Survivors, restoreplan.Survivor{

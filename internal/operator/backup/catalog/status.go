@@ -23,7 +23,8 @@ func Recorded(backup *v1alpha1.EtcdBackup) backupplan.Report {
 	recorded := &backup.Status
 	report := backupplan.Report{
 		ObservedGeneration: recorded.ObservedGeneration, Phase: string(recorded.Phase), Path: recorded.Path,
-		StartedAt: status.TimeOf(recorded.StartedAt), VerifiedAt: status.TimeOf(recorded.VerifiedAt), CheckedAt: status.TimeOf(recorded.CheckedAt), Readiness: status.ReadReadiness(recorded.Conditions),
+		StartedAt: status.TimeOf(recorded.StartedAt), VerifiedAt: status.TimeOf(recorded.VerifiedAt), CheckedAt: status.TimeOf(recorded.CheckedAt),
+		Readiness: status.ReadReadiness(recorded.Conditions),
 	}
 	if recorded.VerificationTook != nil {
 		report.Took = recorded.VerificationTook.Duration

@@ -130,7 +130,8 @@ func restsFor(v *state.View, p plan.Plan, r state.Report) time.Duration {
 	serves := p.FixedPhase == "" && v.Etcd.List.Known && v.Etcd.Agrees() && !v.Etcd.Doubtful && plan.RequeueAfter(v, p) == plan.RequeueSettled &&
 		!slices.ContainsFunc(v.ClusterMembers, func(m *state.MemberView) bool { return !m.Healthy })
 	wrong := slices.ContainsFunc(r.Conditions, func(c state.Condition) bool {
-		return report.IsBad(c) && c.Type != state.MembersSpread && c.Reason != state.ReasonSlowDisk && c.Reason != state.ReasonClockDiffers // These may last, and are measured every few minutes only.
+		// These may last, and are measured every few minutes only.
+		return report.IsBad(c) && c.Type != state.MembersSpread && c.Reason != state.ReasonSlowDisk && c.Reason != state.ReasonClockDiffers
 	})
 	switch {
 	case len(p.Actions) > 0, !p.Blocked.IsZero(), wrong, !stopped && !serves:

@@ -27,6 +27,7 @@ type Objects struct {
 	UnusedClaims []string
 }
 
+// ReadObjects lists a cluster's StatefulSets, pods and PVCs.
 func ReadObjects(ctx context.Context, r *kube.Reader, c resources.Cluster) (Objects, error) {
 	workloads, err := Workloads(ctx, r.Cache, c)
 	if err != nil {

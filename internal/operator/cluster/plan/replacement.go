@@ -86,7 +86,7 @@ func targetSize(v *state.View) int {
 }
 
 // nextToExchange is the next member to exchange. One whose pod is overdue comes first: it may stop at any moment.
-func nextToExchange(v *state.View, exchanges []Replacement) *state.MemberView {
+func nextToExchange(exchanges []Replacement) *state.MemberView {
 	if i := slices.IndexFunc(exchanges, func(e Replacement) bool { return e.member.Pod.Overdue }); i >= 0 {
 		return exchanges[i].member
 	}
@@ -108,7 +108,7 @@ func departing(v *state.View, joining *state.MemberView) []string {
 		}
 	}
 	if others := slices.DeleteFunc(Replacements(v), func(e Replacement) bool { return e.member == joining }); len(others) > 0 {
-		names = append(names, nextToExchange(v, others).Name)
+		names = append(names, nextToExchange(others).Name)
 	}
 	slices.SortFunc(names, state.CompareNames)
 	return names

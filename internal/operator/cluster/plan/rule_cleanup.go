@@ -8,19 +8,7 @@ import "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster
 func cleanUp(v *state.View, p *Plan) bool {
 	for _, m := range v.Leftovers {
 		var next state.Action
-		var unretired, doomed []state.Volume
-		for _, volume := range m.Volumes {
-			switch {
-			case volume.Deleting:
-			case !volume.Removed && (v.Ours(volume) || volume.ClusterID == v.ClusterID):
-				unretired = append(unretired, volume)
-			case !volume.Removed && v.MadeBesideOurs(volume):
-				volume.OwnerUID = v.Cluster.UID
-				unretired = append(unretired, volume)
-			case volume.Removed && v.Ours(volume) && !volume.Kept && !v.Cluster.Spec.KeepRemovedVolumes && v.Cluster.Spec.PinnedFor == "":
-				doomed = append(doomed, volume)
-			}
-		}
+		unretired, doomed := leftoverVolumes(v, m)
 		switch {
 		case v.Leader() == nil || !ForeignMember(v).IsZero():
 			// The member in etcd's list that the operator does not know might be this one.
@@ -39,4 +27,21 @@ func cleanUp(v *state.View, p *Plan) bool {
 		}
 	}
 	return false
+}
+
+// leftoverVolumes returns the PVCs of a removed member that are not marked as removed yet, and the marked ones to delete.
+func leftoverVolumes(v *state.View, m *state.MemberView) (unretired, doomed []state.Volume) {
+	for _, volume := range m.Volumes {
+		switch {
+		case volume.Deleting:
+		case !volume.Removed && (v.Ours(volume) || volume.ClusterID == v.ClusterID):
+			unretired = append(unretired, volume)
+		case !volume.Removed && v.MadeBesideOurs(volume):
+			volume.OwnerUID = v.Cluster.UID
+			unretired = append(unretired, volume)
+		case volume.Removed && v.Ours(volume) && !volume.Kept && !v.Cluster.Spec.KeepRemovedVolumes && v.Cluster.Spec.PinnedFor == "":
+			doomed = append(doomed, volume)
+		}
+	}
+	return unretired, doomed
 }

@@ -29,7 +29,8 @@ func removeUnneeded(v *state.View, p *Plan) bool {
 }
 
 // stuckLearner is a learner that cannot join: it would have to be sealed first, for that to be rolled, and it is not rolled but
-// exchanged; or only its next pod could be sealed, and it keeps its data in memory; or its pod was to have stopped; or its claim was deleted, on which nothing is recorded any more;
+// exchanged; or only its next pod could be sealed, and it keeps its data in memory; or its pod was to have stopped;
+// or its PVC was deleted, on which nothing is recorded any more;
 // or its pod finds no node that reaches its volume
 // any more. It has no vote, and another one joins as is asked for by now. One that has never reached its volume is left to a person until other volumes are asked for:
 // its StorageClass makes them where no node is asked for, and the next member would get such a one, too.

@@ -98,7 +98,7 @@ func hasStarted(m *state.MemberView) bool {
 
 // removeExchanged removes a member that is exchanged once the one more has joined: one that is away anyway first, the leader last.
 func removeExchanged(v *state.View, p *Plan, exchanges []Replacement) {
-	next := nextToExchange(v, exchanges)
+	next := nextToExchange(exchanges)
 	if i := slices.IndexFunc(exchanges, func(e Replacement) bool { return !e.member.Serves }); i >= 0 && v.Voters() == len(v.Etcd.List.Members) {
 		next = exchanges[i].member
 	} else {
@@ -116,7 +116,7 @@ func scalingProgress(v *state.View, count int, exchanges []Replacement) Progress
 	size := v.Cluster.Spec.Size
 	switch {
 	case len(exchanges) > 0:
-		return Progress{Reason: state.ReasonExchanging, Activity: ReplacingMembers, Count: len(exchanges), Member: nextToExchange(v, exchanges).Name, Cause: exchanges[0].why}
+		return Progress{Reason: state.ReasonExchanging, Activity: ReplacingMembers, Count: len(exchanges), Member: nextToExchange(exchanges).Name, Cause: exchanges[0].why}
 	case count > size:
 		return Progress{Reason: state.ReasonScalingIn, Activity: Scaling, Count: count, Total: size}
 	}

@@ -38,7 +38,8 @@ func CompactionMode(v *state.View) state.CompactionMode {
 		return spec.Compaction
 	case spec.EtcdCompacts:
 		return state.CompactionDisabled
-	case isNew, v.Cluster.Recorded.History.Mode == state.CompactionPeriodic, slices.ContainsFunc(v.ClusterMembers, func(m *state.MemberView) bool { return m.Workload.EtcdCompacts }):
+	case isNew, v.Cluster.Recorded.History.Mode == state.CompactionPeriodic,
+		slices.ContainsFunc(v.ClusterMembers, func(m *state.MemberView) bool { return m.Workload.EtcdCompacts }):
 		return state.CompactionPeriodic
 	}
 	return state.CompactionDisabled

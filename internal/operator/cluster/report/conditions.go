@@ -201,7 +201,8 @@ func planned(v *state.View, p plan.Plan, m *state.MemberView) bool {
 // resolvesItself is whether nobody has to do anything about a problem: the member is about to start, or the operator replaces it.
 func resolvesItself(reason state.Reason) bool {
 	switch reason {
-	case state.ReasonVolumeLost, state.ReasonVolumeEmpty, state.ReasonDataCorrupt, state.ReasonDataDiffers, state.ReasonClusterIDMismatch, state.ReasonMemberRemoved, state.ReasonNodeGone:
+	case state.ReasonVolumeLost, state.ReasonVolumeEmpty, state.ReasonDataCorrupt, state.ReasonDataDiffers,
+		state.ReasonClusterIDMismatch, state.ReasonMemberRemoved, state.ReasonNodeGone:
 		return true
 	default:
 		return state.IsStartupReason(reason)

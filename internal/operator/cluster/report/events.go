@@ -90,7 +90,8 @@ func deservesEvent(c state.Condition, old state.Report) bool {
 
 // IsBad is whether a condition is something to warn of.
 func IsBad(c state.Condition) bool {
-	return c.Type == state.Degraded && c.Status == state.True || (c.Type == state.CertificatesValid || c.Type == state.SpaceAvailable || c.Type == state.MembersSpread) && c.Status == state.False ||
+	return c.Type == state.Degraded && c.Status == state.True ||
+		(c.Type == state.CertificatesValid || c.Type == state.SpaceAvailable || c.Type == state.MembersSpread) && c.Status == state.False ||
 		c.Type == state.AuthReady && (c.Status == state.False && !authplan.IsAuthProgress(c.Reason) || c.Reason == state.ReasonTrailingNewline) ||
 		c.Type == state.Available && c.Status != state.True && c.Reason != state.ReasonHibernated && c.Reason != state.ReasonRestoring
 }

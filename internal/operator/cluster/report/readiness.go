@@ -45,7 +45,8 @@ func readiness(v *state.View, r state.Report) []state.Condition {
 // hasPendingChanges reports whether the members differ from the spec in their number, their pods or their volumes.
 func hasPendingChanges(v *state.View) bool {
 	spec := v.Cluster.Spec
-	return len(v.ClusterMembers) != spec.Size || spec.Version != spec.FinalVersion || len(plan.Replacements(v)) > 0 || slices.ContainsFunc(v.ClusterMembers, func(m *state.MemberView) bool {
+	resized := len(v.ClusterMembers) != spec.Size
+	return resized || spec.Version != spec.FinalVersion || len(plan.Replacements(v)) > 0 || slices.ContainsFunc(v.ClusterMembers, func(m *state.MemberView) bool {
 		return m.Outdated(spec.MemberHash) || slices.ContainsFunc(m.Volumes, plan.ShouldGrow)
 	})
 }

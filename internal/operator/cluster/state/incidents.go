@@ -33,10 +33,11 @@ const (
 	ReturnsWithin = 10 * time.Minute
 	// manyTimes is how often a failure comes before it counts as one that goes on coming.
 	manyTimes = 3
-	// LongestIncident is how many bytes of a message an incident keeps, and mostMembers how many names. The API server refuses a status with more
-	// than the definition allows, and then nothing is done for the cluster at all.
+	// LongestIncident is how many bytes of a message an incident keeps. The API server rejects a status that exceeds the CRD's limits,
+	// which would block the cluster.
 	LongestIncident = 300
-	MostMembers     = 32
+	// MostMembers is how many member names it keeps.
+	MostMembers = 32
 	// ReadyWithin is how long it may take until Kubernetes calls members ready that have begun to serve.
 	ReadyWithin = 10 * time.Second
 )

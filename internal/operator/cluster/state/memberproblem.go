@@ -102,6 +102,7 @@ func (v *View) DueWithoutNode(m *MemberView) time.Time {
 	return away.Add(v.Cluster.Spec.UnhealthyAfter)
 }
 
+// LoginRefusedMessage describes a member that rejects the operator's login.
 func LoginRefusedMessage(m *MemberView) string {
 	return fmt.Sprintf("member %s rejects the operator's login: %s. Put the root password into the Secret in spec.security.auth.rootSecret", m.Name, m.Status.Error)
 }

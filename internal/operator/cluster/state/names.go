@@ -40,6 +40,7 @@ func (v *View) findFounders() []string {
 	return names
 }
 
+// MemberName returns the name of the member with an ordinal.
 func (v *View) MemberName(ordinal int) string { return fmt.Sprintf("%s-%d", v.Cluster.Name, ordinal) }
 
 // NextOrdinal is one more than the highest ordinal that a member ever had, as far as anything shows it. No name is used twice: a new member

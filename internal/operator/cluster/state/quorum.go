@@ -22,6 +22,7 @@ func (l MemberList) Voters() (count int) {
 	return count
 }
 
+// Voters returns the number of voters in etcd's member list.
 func (v *View) Voters() int { return v.Etcd.List.Voters() }
 
 // ServingVoters counts the voters that serve and are caught up.
@@ -81,6 +82,7 @@ func (v *View) Leader() *MemberView {
 	return nil
 }
 
+// ListedIDs returns the IDs in etcd's member list.
 func (v *View) ListedIDs() []string {
 	var ids []string
 	for _, l := range v.Etcd.List.Members {

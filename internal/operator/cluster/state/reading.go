@@ -38,6 +38,7 @@ func (d Durations) Since(before Durations) Durations {
 	return since
 }
 
+// Total returns the number of observations.
 func (d Durations) Total() uint64 {
 	if len(d) == 0 {
 		return 0

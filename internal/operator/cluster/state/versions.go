@@ -38,6 +38,7 @@ func MinorOf(version string) string {
 	return strconv.FormatUint(parsed.Major(), 10) + "." + strconv.FormatUint(parsed.Minor(), 10)
 }
 
+// AppendVersion appends a version if the text is one.
 func AppendVersion(versions []*semver.Version, text string) []*semver.Version {
 	version, err := semver.StrictNewVersion(text)
 	if err != nil {

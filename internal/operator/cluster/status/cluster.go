@@ -35,7 +35,8 @@ func ClusterReport(cluster *v1alpha1.EtcdCluster) state.Report {
 	readMaintenance(status.Maintenance, &report)
 	for _, c := range status.Conditions {
 		// Others may keep conditions of their own here.
-		if !slices.Contains([]string{state.Available, state.Progressing, state.Degraded, state.CertificatesValid, state.AuthReady, state.SpaceAvailable, state.MembersSpread}, c.Type) {
+		own := []string{state.Available, state.Progressing, state.Degraded, state.CertificatesValid, state.AuthReady, state.SpaceAvailable, state.MembersSpread}
+		if !slices.Contains(own, c.Type) {
 			continue
 		}
 		report.Conditions = append(report.Conditions, ReadCondition(c))

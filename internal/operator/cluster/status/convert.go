@@ -36,6 +36,7 @@ func WriteCondition(to *[]metav1.Condition, c state.Condition, generation int64)
 	})
 }
 
+// TimeOf converts an optional API time. nil becomes the zero time.
 func TimeOf(t *metav1.Time) time.Time {
 	if t == nil {
 		return time.Time{}
@@ -43,6 +44,7 @@ func TimeOf(t *metav1.Time) time.Time {
 	return t.Time
 }
 
+// TimeTo is the inverse of [TimeOf].
 func TimeTo(t time.Time) *metav1.Time {
 	if t.IsZero() {
 		return nil
@@ -51,6 +53,7 @@ func TimeTo(t time.Time) *metav1.Time {
 	return &at
 }
 
+// ValueOf converts an optional quantity. nil becomes 0.
 func ValueOf(q *resource.Quantity) int64 {
 	if q == nil {
 		return 0
@@ -58,6 +61,7 @@ func ValueOf(q *resource.Quantity) int64 {
 	return q.Value()
 }
 
+// InBytes is the inverse of [ValueOf].
 func InBytes(size int64) *resource.Quantity {
 	if size == 0 {
 		return nil

@@ -21,6 +21,7 @@ func Writes(v *state.View) (writes []WriteCertificates, doing state.Problem) {
 	return writes, doing
 }
 
+// NextChange returns the next step for the certificates of client TLS or peer TLS, and its description.
 func NextChange(v *state.View, plane state.Plane) (CertificateChange, string) {
 	switch {
 	case !plane.Problem.IsZero(), plane.EarlierLeaving, plane.LostSecrets != "":
