@@ -66,19 +66,19 @@ func TestRefusedFlags(t *testing.T) {
 	t.Setenv("KUBERNETES_SERVICE_HOST", "")
 	t.Setenv("POD_NAMESPACE", "")
 	for flags, want := range map[string]string{
-		"--log-level=loud":              `--log-level="loud" is not a level: use debug, info, warn or error`,
-		"--log-format=xml":              `--log-format="xml" is not a format: use json or console`,
+		"--log-level=loud":              `--log-level="loud" is invalid: use debug, info, warn or error`,
+		"--log-format=xml":              `--log-format="xml" is invalid: use json or console`,
 		"--concurrent-reconciles=many":  `invalid argument "many" for "--concurrent-reconciles" flag`,
 		"--nonsense":                    "unknown flag: --nonsense",
 		"surplus":                       `unknown command "surplus" for "manager"`,
-		"--operator-labels=manager":     `--operator-labels="manager" are not labels: use key=value,key=value`,
-		"--operator-labels=a=b":         `--operator-labels="a=b" are those of pods in no namespace: set --operator-namespace`,
-		"--webhook-bind-address=9443":   `--webhook-bind-address="9443" is not an address: use [HOST]:PORT, or 0 to turn the webhook off`,
-		"--webhook-bind-address=:99999": `--webhook-bind-address=":99999" is not an address`,
+		"--operator-labels=manager":     `--operator-labels="manager" is invalid: use key=value,key=value`,
+		"--operator-labels=a=b":         `--operator-labels="a=b" requires a namespace: set --operator-namespace`,
+		"--webhook-bind-address=9443":   `--webhook-bind-address="9443" is invalid: use [HOST]:PORT, or 0 to disable the webhook`,
+		"--webhook-bind-address=:99999": `--webhook-bind-address=":99999" is invalid`,
 		"--webhook-bind-address=:9443 --webhook-service=a --operator-namespace=b": `--webhook-bind-address=":9443" needs a certificate: set --webhook-configuration`,
-		"--webhook-bind-address=:9443 --webhook-certificate-dir=/nowhere":         "no way to reach the API server",
-		"--log-level=debug":                     "no way to reach the API server",
-		"--log-format=console --namespaces=a,b": "no way to reach the API server",
+		"--webhook-bind-address=:9443 --webhook-certificate-dir=/nowhere":         "cannot connect to the API server",
+		"--log-level=debug":                     "cannot connect to the API server",
+		"--log-format=console --namespaces=a,b": "cannot connect to the API server",
 	} {
 		command := managerCommand()
 		command.SetArgs(strings.Fields(flags))

@@ -34,7 +34,7 @@ func TestSaveMemory(t *testing.T) {
 			t.Errorf("%s: Go's limit is %d, expected is %d", name, got, c.want)
 		}
 	}
-	saveMemory(t.Context(), filepath.Join(t.TempDir(), "there is none"))
+	saveMemory(t.Context(), filepath.Join(t.TempDir(), "there is no CA"))
 }
 
 // TestGarbage: there is little while what the operator holds grows, and later as much as fits between that.

@@ -307,7 +307,7 @@ func TestArchiveOfAClusterThatIsDown(t *testing.T) {
 	a.start(t)
 	eventually(t, "it says why it is not ready", func() bool {
 		code, text := a.ask("/readyz")
-		return code == http.StatusServiceUnavailable && strings.Contains(text, "no member of default/demo can be asked for a snapshot") && strings.Contains(text, "connection refused")
+		return code == http.StatusServiceUnavailable && strings.Contains(text, "no member of default/demo can provide a snapshot") && strings.Contains(text, "connection refused")
 	})
 	if code, _ := a.ask("/healthz"); code != http.StatusOK {
 		t.Errorf("/healthz answers %d", code)
@@ -491,7 +491,7 @@ func TestArchiveWithoutSettings(t *testing.T) {
 	a := newArchiver(t, "http://"+loopback.FreeAddress(t))
 	a.task.Archive = nil
 	_, err := a.Do(t.Context(), a.task)
-	if final, is := err.(*agent.FinalError); !is || !strings.Contains(final.Error(), "does not say how to archive") { //nolint:errorlint // It is not wrapped.
+	if final, is := err.(*agent.FinalError); !is || !strings.Contains(final.Error(), "has no archive") { //nolint:errorlint // It is not wrapped.
 		t.Errorf("it is %v", err)
 	}
 }

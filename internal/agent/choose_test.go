@@ -79,7 +79,7 @@ func TestNobodyIsAskedWhoseDataMayBeWrong(t *testing.T) {
 		member := (&fakeMember{id: 3, leader: 1, alarms: []string{alarm}}).serve(t, "follower")
 		for _, doubtful := range []bool{false, true} {
 			_, client, err := etcdAccess{name: "it", members: []task.Member{member}, doubtful: doubtful}.choose(t.Context())
-			if (err == nil) != (asked || doubtful) || err != nil && !strings.Contains(err.Error(), "members hold different data") {
+			if (err == nil) != (asked || doubtful) || err != nil && !strings.Contains(err.Error(), "the cluster has a CORRUPT alarm, so this member's data") {
 				t.Errorf("with %q: %v", alarm, err)
 			}
 			if client != nil {
@@ -172,7 +172,7 @@ func TestDamagedData(t *testing.T) {
 		return task.Result{}, err
 	})
 	var final *FinalError
-	if !errors.As(err, &final) || !final.Differs || !strings.Contains(err.Error(), "probably damaged") {
+	if !errors.As(err, &final) || !final.Differs || !strings.Contains(err.Error(), "probably corrupt") {
 		t.Errorf("it is %v", err)
 	}
 }

@@ -123,7 +123,7 @@ func TestMirror(t *testing.T) {
 	a.start(t)
 	eventually(t, "it says that the source does not let it in", func() bool {
 		code, text := a.ask("/readyz")
-		return code == http.StatusServiceUnavailable && strings.Contains(text, "it does not follow the source yet")
+		return code == http.StatusServiceUnavailable && strings.Contains(text, "it is not watching the source yet")
 	})
 
 	// One after the other, as the kubelet brings them.
@@ -169,7 +169,7 @@ func TestMirrorOfAClusterThatIsWrittenTo(t *testing.T) {
 	a.start(t)
 	a.isReady(t)
 	put(t, target.Client, "stranger")
-	if final := a.fails(t); !final.Differs || !strings.Contains(final.Error(), "mirroring to default/demo: the target has not what the source has") {
+	if final := a.fails(t); !final.Differs || !strings.Contains(final.Error(), "mirroring to default/demo: the target has diverged from the source") {
 		t.Errorf("it is %+v", final)
 	}
 	a.task.Kind = task.CutOver
@@ -274,10 +274,10 @@ func TestSourceTLS(t *testing.T) {
 	}{
 		"authority only": {files: map[string][]byte{"ca.crt": c.authority.Certificate}},
 		"all":            {files: map[string][]byte{"ca.crt": c.authority.Certificate, "tls.crt": c.client.Certificate, "tls.key": c.client.Key}},
-		"nothing":        {want: "whom the agent trusts: "},
-		"no authority":   {files: map[string][]byte{"ca.crt": []byte("none")}, want: "whom the agent trusts: there is no certificate in ca.crt"},
-		"no key":         {files: map[string][]byte{"ca.crt": c.authority.Certificate, "tls.crt": c.client.Certificate}, want: "the agent's certificate: "},
-		"no certificate": {files: map[string][]byte{"ca.crt": c.authority.Certificate, "tls.key": c.client.Key}, want: "the agent's certificate: "},
+		"nothing":        {want: "reading the etcd CA: "},
+		"no authority":   {files: map[string][]byte{"ca.crt": []byte("none")}, want: "reading the etcd CA: ca.crt contains no certificate"},
+		"no key":         {files: map[string][]byte{"ca.crt": c.authority.Certificate, "tls.crt": c.client.Certificate}, want: "loading the agent's certificate: "},
+		"no certificate": {files: map[string][]byte{"ca.crt": c.authority.Certificate, "tls.key": c.client.Key}, want: "loading the agent's certificate: "},
 		"another":        {files: map[string][]byte{"ca.crt": newCertificates(t).authority.Certificate}, want: "endpoint-0 at https://"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -305,7 +305,7 @@ func TestMirrorWithoutASource(t *testing.T) {
 		a.task.Kind, a.task.Source = kind, nil
 		_, err := a.Do(context.Background(), a.task)
 		var final *agent.FinalError
-		if !errors.As(err, &final) || !strings.Contains(final.Error(), "does not say what is mirrored by which members of default/demo") {
+		if !errors.As(err, &final) || !strings.Contains(final.Error(), "has no mirror settings for default/demo") {
 			t.Errorf("it is %v", err)
 		}
 	}

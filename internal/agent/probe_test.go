@@ -38,7 +38,7 @@ func TestArchive_RecoversFromLostData(t *testing.T) {
 			a.lose(t, lost)
 			eventually(t, "the loss is counted", func() bool { return a.metric(t, "data_losses_total") == 1 })
 			eventually(t, "the archiver has a new base", func() bool { return a.archived(t).Missing == "" })
-			if said := a.archived(t); said.LostAt.IsZero() || !strings.Contains(said.Lost, "no such object") {
+			if said := a.archived(t); said.LostAt.IsZero() || !strings.Contains(said.Lost, "object not found") {
 				t.Errorf("the archiver reports %+v", said)
 			}
 			last := put(t, client, "after")

@@ -95,8 +95,8 @@ func TestTheLatestIsWhatTheClusterHas(t *testing.T) {
 		"a survivor of what was archived":        {"nightly", task.Origin{ClusterIDs: []string{"c3", "c1"}, Backup: "nightly"}, "base-c1 to 20"},
 		"a backup was restored at last":          {"base-c2", given, "nightly"},
 		"a revision was restored at last":        {"base-c2", toRevision, "base-c1 to 12"},
-		"what was restored is gone":              {"nightly", gone, "if that backup is in another store than the archive, name it in another EtcdRestore, without latest"},
-		"there is a backup since the restore":    {"since", given, "leave latest out"},
+		"what was restored is gone":              {"nightly", gone, "if that backup is in a different store than the archive, restore it with another EtcdRestore, without latest"},
+		"there is a backup since the restore":    {"since", given, "remove latest"},
 		"only the backup is there":               {"since", alone, "since"},
 	} {
 		asked := task.Task{Kind: task.Check, Name: c.named, Cluster: task.Cluster{Namespace: "default", Name: "demo", UID: "1"}, Restore: &task.Restore{Latest: true, Origin: c.origin}}
@@ -124,7 +124,7 @@ func TestTheLatestIsWhatTheClusterHas(t *testing.T) {
 	put(fmt.Sprintf("archive/%s/segments/%020d-%020d-%s", at(300), 19, 22, at(350)), nil)
 	asked := task.Task{Kind: task.Check, Name: "nightly", Cluster: task.Cluster{Namespace: "default", Name: "demo", UID: "1"}}
 	asked.Restore = &task.Restore{Latest: true, Origin: task.Origin{ClusterIDs: []string{"c1"}}}
-	if m, _, err := base(t.Context(), s, asked, nil); !errors.Is(err, archive.ErrUnrecoverable) || !strings.Contains(err.Error(), "choose a moment instead") {
+	if m, _, err := base(t.Context(), s, asked, nil); !errors.Is(err, archive.ErrUnrecoverable) || !strings.Contains(err.Error(), "choose a point in time instead") {
 		t.Errorf("two have the revision, and it is that of %s: %v", m.Name, err)
 	}
 	// After a downgrade, a base of the later minor is passed over: members would not start with its data.
@@ -164,7 +164,7 @@ func TestAVolumeWithoutRoom(t *testing.T) {
 		Restore: &task.Restore{ID: "r", Member: "demo-0", InitialCluster: map[string]string{"demo-0": "http://127.0.0.1:1"}},
 	})
 	var final *FinalError
-	if !errors.As(err, &final) || !strings.HasSuffix(err.Error(), "; enlarge the volume by spec.storage of the EtcdCluster") {
+	if !errors.As(err, &final) || !strings.HasSuffix(err.Error(), "; expand the volume with spec.storage of the EtcdCluster") {
 		t.Errorf("%v", err)
 	}
 }

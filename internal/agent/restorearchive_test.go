@@ -46,7 +46,7 @@ func TestARestoreRefusesADamagedBase(t *testing.T) {
 	fill.Restore = &task.Restore{ID: "r", Member: "demo-0", InitialCluster: map[string]string{"demo-0": "http://127.0.0.1:1"}, Revision: last}
 	_, err = a.Do(t.Context(), fill)
 	var final *agent.FinalError
-	if !errors.As(err, &final) || !strings.Contains(err.Error(), "bases for it are damaged: the object "+strconv.Quote(made.Stored.Object)) {
+	if !errors.As(err, &final) || !strings.Contains(err.Error(), "these base backups are corrupt: the object "+strconv.Quote(made.Stored.Object)) {
 		t.Errorf("it is %v", err)
 	}
 	if left, err := os.ReadDir(data); err != nil || len(left) > 0 {
@@ -166,11 +166,11 @@ func TestRestoreChecksItsSource(t *testing.T) {
 		t.Fatal(err)
 	}
 	cut(made.Stored.Object)
-	if _, said := asks(task.Restore{}); !strings.Contains(said, "is not that of the backup "+strconv.Quote(made.Name)) {
+	if _, said := asks(task.Restore{}); !strings.Contains(said, "does not match the backup "+strconv.Quote(made.Name)) {
 		t.Error(said)
 	}
 	check.Restore = nil
-	if _, err := a.Do(t.Context(), check); err == nil || !strings.Contains(err.Error(), "does not say what is to be restored") {
+	if _, err := a.Do(t.Context(), check); err == nil || !strings.Contains(err.Error(), "has no restore settings") {
 		t.Error(err)
 	}
 }

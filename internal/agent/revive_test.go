@@ -34,7 +34,7 @@ func TestAMemberIsRevived(t *testing.T) {
 		}
 		return done.Survivor
 	}
-	if empty := examine(); !strings.Contains(empty.DatabaseDamage, "is not there") || !strings.Contains(empty.LogDamage, "there is no log of etcd") {
+	if empty := examine(); !strings.Contains(empty.DatabaseDamage, "does not exist") || !strings.Contains(empty.LogDamage, "there is no WAL") {
 		t.Errorf("an empty volume is %+v", empty)
 	}
 	m := etcdtest.Run(t, "3.6", etcdtest.Settings{Name: "demo-0", Data: filepath.Join(a.Root, task.Data, "data"), Peer: peer})
@@ -62,7 +62,7 @@ func TestAMemberIsRevived(t *testing.T) {
 		}
 	}
 	for _, kind := range []task.Kind{task.Examine, task.Revive} {
-		if _, err := a.Do(t.Context(), task.Task{Kind: kind}); err == nil || !strings.Contains(err.Error(), "of different versions") {
+		if _, err := a.Do(t.Context(), task.Task{Kind: kind}); err == nil || !strings.Contains(err.Error(), "have different versions") {
 			t.Errorf("%s without a restore: %v", kind, err)
 		}
 	}

@@ -74,18 +74,18 @@ func TestRestoreOfAMoment(t *testing.T) {
 	k := archivedCluster(t, true)
 	const reach = "from 2026-03-01T03:15:00Z (revision 40) to 2026-03-01T04:15:00Z (revision 99)"
 	for arguments, want := range map[string]string{
-		"--revision 7": "revision 7 is not archived. What can be restored is all " + reach,
-		"--point-in-time 2026-03-01T05:15:30+01:00": "2026-03-01T04:15:30Z is not archived. What can be restored is all " + reach,
-		"--revision 0":                                  "--revision is 0: revisions begin with 1",
-		"--point-in-time yesterday":                     `--point-in-time is "yesterday": write the date`,
-		"--point-in-time=":                              `--point-in-time is "": write the date`,
+		"--revision 7": "revision 7 is not archived. The archive can be restored " + reach,
+		"--point-in-time 2026-03-01T05:15:30+01:00": "2026-03-01T04:15:30Z is not archived. The archive can be restored " + reach,
+		"--revision 0":                                  "--revision is 0: revisions start at 1",
+		"--point-in-time yesterday":                     `--point-in-time "yesterday" is invalid: include the date`,
+		"--point-in-time=":                              `--point-in-time "" is invalid: include the date`,
 		"--latest --revision 50":                        "none of the others can be",
 		"--latest --survivor":                           "none of the others can be",
 		"--latest --member demo-1":                      "none of the others can be",
-		"--latest=false":                                "nothing says what to restore",
-		"--survivor=false":                              "nothing says what to restore",
-		"--from gone --latest":                          "--from names EtcdBackup default/gone, which does not exist",
-		"--from new --point-in-time 2026-03-01T03:15Z ": "write the date",
+		"--latest=false":                                "specify what to restore",
+		"--survivor=false":                              "specify what to restore",
+		"--from gone --latest":                          "EtcdBackup default/gone in --from does not exist",
+		"--from new --point-in-time 2026-03-01T03:15Z ": "include the date",
 	} {
 		if _, err := run(t, k, "restore demo "+arguments); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v, want %s", arguments, err, want)
@@ -115,7 +115,7 @@ func TestRestoreOfAMoment(t *testing.T) {
 			}
 		}
 	}
-	if _, err := run(t, kubeWith(t, clusterOf("demo", 3)), "restore demo --latest"); err == nil || !strings.Contains(err.Error(), "has no EtcdBackup, by which its archive is found") {
+	if _, err := run(t, kubeWith(t, clusterOf("demo", 3)), "restore demo --latest"); err == nil || !strings.Contains(err.Error(), "has no EtcdBackup to locate its archive") {
 		t.Error(err)
 	}
 }
@@ -126,8 +126,8 @@ func TestWhatIsNotArchived(t *testing.T) {
 		wanted   target
 		archived []task.FoundArchive
 	}{
-		"there is no continuous archive":         {target{latest: true}, nil},
-		"restore what comes before with --revis": {target{latest: true}, broken},
+		"the store of this backup has no continuous archive":         {target{latest: true}, nil},
+		"gap with --revision": {target{latest: true}, broken},
 		"revision 10 is not archived":            {target{revision: 10}, broken},
 	} {
 		if err := c.wanted.check(c.archived); err == nil || !strings.Contains(err.Error(), want) {

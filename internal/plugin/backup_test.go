@@ -30,7 +30,7 @@ func TestBackup(t *testing.T) {
 	if _, err := run(t, k, "backup serves-on"); err != nil {
 		t.Errorf("its data is about to be lost, and it cannot be backed up: %v", err)
 	}
-	for cluster, want := range map[string]string{"bare": "bare has no spec.backup: set spec.backup.store", "asleep": "start them with kubectl etcd wake asleep --namespace default"} {
+	for cluster, want := range map[string]string{"bare": "bare has no spec.backup: set spec.backup.store", "asleep": "kubectl etcd wake asleep --namespace default"} {
 		if _, err := run(t, k, "backup "+cluster); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%v, want %s", err, want)
 		}
@@ -48,7 +48,7 @@ func TestBackupWaits(t *testing.T) {
 		"not tried":   {backupplan.PhaseCompleted, "Unknown", "etcdbackup/b: Completed, of the trial\n", ""},
 		"it differs":  {backupplan.PhaseCompleted, "False", "", "etcdbackup/b: Completed, of the trial"},
 		"it fails":    {backupplan.PhaseFailed, "Unknown", "", "etcdbackup/b: Failed, of the copy"},
-		"it is stuck": {backupplan.PhaseRunning, "Unknown", "", "etcdbackup/b is not done, and goes on without this command: --timeout of 1.5s is over"},
+		"it is stuck": {backupplan.PhaseRunning, "Unknown", "", "etcdbackup/b has not finished and continues in the background: timed out after 1.5s (--timeout)"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {

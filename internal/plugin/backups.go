@@ -1,6 +1,7 @@
 package plugin
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"encoding/json"
@@ -8,13 +9,13 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"strings"
 	"text/tabwriter"
 	"time"
 
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/api/meta"
-	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
@@ -22,6 +23,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/catalog"
 	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
@@ -61,13 +63,9 @@ func (p *storeFlags) flags(command *cobra.Command) {
 func (p *storeFlags) backup(ctx context.Context, k *kube, name string) (*v1alpha1.EtcdBackup, error) {
 	backup := &v1alpha1.EtcdBackup{ObjectMeta: metav1.ObjectMeta{Namespace: k.namespace, Name: name}}
 	if p.file != "" {
-		content, err := os.ReadFile(p.file)
-		if err != nil {
+		var err error
+		if backup.Spec.Store, err = readStore(p.file); err != nil {
 			return nil, err
-		}
-		backup.Spec.Store = &v1alpha1.BackupStore{}
-		if err := yaml.UnmarshalStrict(content, backup.Spec.Store); err != nil {
-			return nil, fmt.Errorf("%s must have the format of an EtcdCluster's spec.backup.store: %w", p.file, err)
 		}
 		if *backup.Spec.Store == (v1alpha1.BackupStore{}) {
 			return nil, fmt.Errorf("%s contains no store: use the format of an EtcdCluster's spec.backup.store, such as s3: {bucket: etcd-backups, region: eu-central-1}", p.file)
@@ -98,19 +96,6 @@ func (p *storeFlags) agent(spec v1alpha1.AgentSpec) *v1alpha1.AgentSpec {
 		spec.ImagePullSecrets = append(spec.ImagePullSecrets, v1alpha1.SecretName{Name: secret})
 	}
 	return &spec
-}
-
-// standFor has an EtcdBackup stand for what is in its store: a backup, or a snapshot file that was made of an etcd of a version.
-func standFor(backup *v1alpha1.EtcdBackup, where, cluster, version string) {
-	if version != "" {
-		backup.Spec.Snapshot = &v1alpha1.SnapshotFile{File: where, Version: version}
-		backup.Spec.ClusterRef.Name = cmp.Or(cluster, backup.Name)
-		return
-	}
-	backup.Spec.Path = where
-	if parts := strings.Split(where, "/"); len(parts) > 1 {
-		backup.Spec.ClusterRef.Name = parts[1]
-	}
 }
 
 func listCommand(access *access) *cobra.Command {
@@ -208,13 +193,19 @@ func knownAs(ctx context.Context, k *kube, store *v1alpha1.BackupStore) (map[str
 func printFound(to io.Writer, all []task.Found, known map[string]string) error {
 	out := tabwriter.NewWriter(to, 0, 0, 3, ' ', 0)
 	var rows, archives, problems []string
-	for _, found := range all {
+	ended := func(found task.Found) time.Time {
+		if found.Backup == nil {
+			return time.Time{}
+		}
+		return found.Backup.Stored.Ended
+	}
+	for _, found := range slices.SortedStableFunc(slices.Values(all), func(a, b task.Found) int { return ended(b).Compare(ended(a)) }) {
 		switch b, a := found.Backup, found.Archive; {
 		case b != nil && b.Problem != "":
 			problems = append(problems, fmt.Sprintf("%s cannot be used: %s", b.Path, b.Problem))
 		case b != nil:
 			rows = append(rows, fmt.Sprintf("%s\t%s\t%d\t%d\t%s\t%s\t%s", b.Path, b.Stored.Ended.UTC().Format(time.RFC3339), b.Stored.Revision, b.Stored.Keys,
-				size(b.Stored.StoredSize), yesOrNo(len(b.Stored.Recipients) > 0), cmp.Or(known[b.Path], "-")))
+				state.Size(b.Stored.StoredSize), yesOrNo(len(b.Stored.Recipients) > 0), cmp.Or(known[b.Path], "-")))
 		case a != nil:
 			archives = append(archives, fmt.Sprintf("%s/%s/%s\t%d\t%d\t%s\t%s\t%d", a.Cluster.Namespace, a.Cluster.Name, a.Cluster.UID, a.First, a.Last,
 				a.From.UTC().Format(time.RFC3339), a.Until.UTC().Format(time.RFC3339), a.Missing))
@@ -244,8 +235,6 @@ func printFound(to io.Writer, all []task.Found, known map[string]string) error {
 	return nil
 }
 
-func size(bytes int64) string { return resource.NewQuantity(bytes, resource.BinarySI).String() }
-
 func yesOrNo(is bool) string {
 	if is {
 		return "yes"
@@ -261,64 +250,32 @@ func describeKnown(known *v1alpha1.EtcdBackup) string {
 	return known.Name
 }
 
-func adoptCommand(access *access) *cobra.Command {
-	var from storeFlags
-	var name, identity, version string
-	var recipients []string
-	var wait bool
-	command := &cobra.Command{
-		Use:     "adopt PATH --name NAME (--cluster NAME | --store FILE)",
-		Short:   "Create an EtcdBackup for an existing backup in a store",
-		Long:    "Create an EtcdBackup for a path that backups list prints, so that the operator verifies it and you can restore it. Deleting the EtcdBackup leaves the data in the store. With --etcd-version, PATH is a file from etcdctl snapshot save, which is imported as a backup.",
-		Example: "  kubectl etcd backups adopt default/demo/1b4e28ba-2fa1-11d2-883f-0016d3cca427/demo-260301-0315-0d8f7a6b5c4d --name last --store store.yaml --wait\n  kubectl etcd backups adopt old/snapshot.db.gz --etcd-version 3.5.21 --name old --store store.yaml --wait",
-		Args:    cobra.ExactArgs(1),
-		RunE: func(command *cobra.Command, args []string) error {
-			ctx, cancel := context.WithTimeoutCause(command.Context(), from.timeout, fmt.Errorf("timed out after %s (--timeout)", from.timeout))
-			defer cancel()
-			k, err := access.connect()
-			if err != nil {
-				return err
-			}
-			backup, err := from.backup(ctx, k, name)
-			if err != nil {
-				return err
-			}
-			standFor(backup, args[0], from.cluster, version)
-			if identity != "" {
-				backup.Spec.Encryption = &v1alpha1.BackupEncryption{Recipients: recipients, IdentitySecret: &v1alpha1.SecretName{Name: identity}}
-			}
-			if err := k.Create(ctx, backup); err != nil {
-				return err
-			}
-			fmt.Fprintf(command.OutOrStdout(), "etcdbackup/%s created\n", name)
-			if !wait {
-				return nil
-			}
-			return k.follow(ctx, backup, "etcdbackup/"+name, from.timeout, command.OutOrStdout(), func() step { return stepOfTrial(backup) })
-		},
-	}
-	from.flags(command)
-	nameFlag(command, &name, "Name of the EtcdBackup")
-	command.Flags().StringVar(&version, "etcd-version", "", "Version of the etcd that wrote the snapshot file, such as 3.5.21")
-	command.Flags().StringVar(&identity, "identity-secret", "", "Secret with the age private key in identity.txt, if the backup is encrypted")
-	command.Flags().StringSliceVar(&recipients, "recipients", nil, "The age public keys of the backup. Defaults to the public keys of --identity-secret")
-	command.MarkFlagsRequiredTogether("identity-secret", "recipients")
-	command.Flags().BoolVar(&wait, "wait", false, "Wait until the backup is verified")
-	command.MarkFlagsOneRequired("name", "as")
-	return command
-}
-
-// stepOfTrial says how far a backup is that is to be tried out. Without a trial it has failed: nobody knows whether it is good.
-func stepOfTrial(backup *v1alpha1.EtcdBackup) step {
-	now := stepOfBackup(backup)
-	now.failed = now.failed || now.over && !meta.IsStatusConditionTrue(backup.Status.Conditions, backupplan.Verified)
-	return now
-}
-
 // orCause is why a context ended, if that is why something failed.
 func orCause(ctx context.Context, err error) error {
 	if ctx.Err() != nil {
 		return context.Cause(ctx)
 	}
 	return err
+}
+
+// readStore reads a file with spec.backup.store, or with any of the fields around it up to a whole EtcdCluster.
+func readStore(file string) (*v1alpha1.BackupStore, error) {
+	content, err := os.ReadFile(file)
+	if err == nil {
+		content, err = io.ReadAll(asUTF8(bytes.NewReader(content)))
+	}
+	if err != nil {
+		return nil, err
+	}
+	for _, field := range []string{"spec", "backup", "store"} {
+		var outer map[string]json.RawMessage
+		if yaml.Unmarshal(content, &outer) == nil && outer[field] != nil {
+			content = outer[field]
+		}
+	}
+	store := &v1alpha1.BackupStore{}
+	if err := yaml.UnmarshalStrict(content, store); err != nil {
+		return nil, fmt.Errorf("%s must have the format of an EtcdCluster's spec.backup.store: %w", file, err)
+	}
+	return store, nil
 }

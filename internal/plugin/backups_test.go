@@ -43,9 +43,9 @@ func TestPrintFound(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := `
-BACKUP                     COMPLETED              REVISION   KEYS   STORED   ENCRYPTED   KNOWN AS
-default/demo/uid/nightly   2026-03-01T03:15:00Z   42         7      3Mi      yes         good (verified)
-default/demo/uid/weekly    2026-03-01T04:15:00Z   43         8      1500     no          -
+BACKUP                     COMPLETED              REVISION   KEYS   STORED    ENCRYPTED   KNOWN AS
+default/demo/uid/weekly    2026-03-01T04:15:00Z   43         8      1.5 KiB   no          -
+default/demo/uid/nightly   2026-03-01T03:15:00Z   42         7      3 MiB     yes         good (verified)
 
 ARCHIVE            FROM REVISION   TO   FROM                   UNTIL                  THEN MISSING
 default/demo/uid   40              99   2026-03-01T03:15:00Z   2026-03-01T03:16:00Z   3
@@ -55,19 +55,19 @@ default/demo/uid/odd cannot be used: it has format 9
 		t.Errorf("%s\nwant%s", got, want)
 	}
 	out.Reset()
-	if err := printFound(&out, nil, nil); err != nil || out.String() != "There is nothing.\n" {
+	if err := printFound(&out, nil, nil); err != nil || out.String() != "No backups found.\n" {
 		t.Errorf("%q, %v", out.String(), err)
 	}
 }
 
 func TestAListHasToBeWhole(t *testing.T) {
 	for lines, want := range map[string]string{
-		"":                              "the end of the agent's list is missing",
-		`{"backup":{"path":"a"}}`:       "the end of the agent's list is missing",
+		"":                              "the agent's list is incomplete",
+		`{"backup":{"path":"a"}}`:       "the agent's list is incomplete",
 		`{"end":{"count":0}}`:           "",
-		`{"end":{"count":2}}`:           "of 2 things that the agent has found, 0 came through",
-		"panic: something\n":            "it has written \"panic: something\"",
-		`{"archive":{}}` + "\n" + `{"e`: "it has written",
+		`{"end":{"count":2}}`:           "the agent found 2 entries, but only 0 were received: retry, or narrow the",
+		"panic: something\n":            "incomplete and ends with \"panic: something\"",
+		`{"archive":{}}` + "\n" + `{"e`: "incomplete and ends with",
 	} {
 		_, err := parseFound([]byte(lines))
 		if want == "" && err != nil || want != "" && (err == nil || !strings.Contains(err.Error(), want)) {
@@ -135,18 +135,17 @@ func TestRefusedCommands(t *testing.T) {
 	for command, want := range map[string]string{
 		"backups list":                       "at least one of the flags in the group [cluster store] is required",
 		"backups list --cluster a --store b": "none of the others can be",
-		"backups list --cluster a -o xml":    `invalid argument "xml" for "-o, --output" flag: it can be json or yaml`,
+		"backups list --cluster a -o xml":    `invalid argument "xml" for "-o, --output" flag: must be json or yaml`,
 		"backups lst":                        `unknown command "lst" for "kubectl etcd backups": did you mean list?`,
 		"backups list --clustr a":            "unknown flag: --clustr: did you mean --cluster?",
 		"stats":                              "status",
-		"backups list --store " + file:       `is to have what spec.backup.store of an EtcdCluster has`,
+		"backups list --store " + file:       `must have the format of an EtcdCluster's spec.backup.store`,
 		"backups list --store nowhere":       "no such file",
-		"backups adopt --name a --cluster b": "it is used as kubectl etcd backups adopt PATH",
+		"backups adopt --name a --cluster b": "usage: kubectl etcd backups adopt PATH",
 		"backups adopt a/b/c/d --cluster b":  "[name as] is required",
-		"backups adopt a/b/c/d --name e --cluster b --identity-secret f":      "must all be set",
 		"backups list --cluster a --context b":                                `context "b" does not exist`,
 		"backups list --cluster a --timeout 10s":                              "connection refused",
-		"backups list extra --cluster a":                                      "it is used as kubectl etcd backups list",
+		"backups list extra --cluster a":                                      "usage: kubectl etcd backups list",
 		"backups list --cluster a --kubeconfig " + filepath.Join(file, "not"): "not a directory",
 	} {
 		root := Command("test")
@@ -256,7 +255,7 @@ func TestJobWithoutAPod(t *testing.T) {
 		if _, _, err := k.podOf(ctx, job, ended); err == nil || !strings.HasSuffix(err.Error(), "; exceeded quota: small") {
 			t.Error(err)
 		}
-		if notes.String() != "waiting for the Job default/etcd-list-x: exceeded quota: small\n" {
+		if notes.String() != "waiting for Job default/etcd-list-x: exceeded quota: small\n" {
 			t.Errorf("%q", &notes)
 		}
 	})

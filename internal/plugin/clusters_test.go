@@ -36,7 +36,7 @@ func clusterOf(name string, size int32) *v1alpha1.EtcdCluster {
 func TestClusterNames(t *testing.T) {
 	k := kubeWith(t, clusterOf("main", 3), clusterOf("demo", 1))
 	_, err := run(t, k, "status dmo")
-	if want := "EtcdCluster default/dmo does not exist: did you mean demo? There is demo, main; for others give --namespace"; err == nil || err.Error() != want {
+	if want := "EtcdCluster default/dmo does not exist: did you mean demo? Clusters in this namespace: demo, main; use --namespace for others"; err == nil || err.Error() != want {
 		t.Errorf("%v, want %s", err, want)
 	}
 	if got, err := run(t, k, "__complete status d"); err != nil || !strings.HasPrefix(got, "demo\nmain\n:4") {
@@ -48,20 +48,20 @@ func TestClusterNames(t *testing.T) {
 func TestNamesAsKubectlPrintsThem(t *testing.T) {
 	k := kubeWith(t, clusterOf("demo", 0))
 	for arguments, want := range map[string]string{
-		"hibernate etcdcluster/demo":               "etcdcluster/demo hibernates already",
-		"hibernate etcdclusters.etcd.etcd.io/demo": "etcdcluster/demo hibernates already",
-		"hibernate default/demo":                   `"default/demo" is not the name of an EtcdCluster: give the name alone, and its namespace with --namespace`,
-		"hibernate pod/demo":                       `"pod/demo" is not the name`,
-		"hibernate":                                "it is used as kubectl etcd hibernate CLUSTER; kubectl etcd hibernate --help says more",
-		"replace demo":                             "it is used as kubectl etcd replace CLUSTER MEMBER; ",
-		"status demo main":                         "it is used as kubectl etcd status [CLUSTER]; ",
-		"backups adopt --name a --cluster b":       "it is used as kubectl etcd backups adopt PATH --name NAME (--cluster NAME | --store FILE); ",
+		"hibernate etcdcluster/demo":               "etcdcluster/demo is already hibernated",
+		"hibernate etcdclusters.etcd.etcd.io/demo": "etcdcluster/demo is already hibernated",
+		"hibernate default/demo":                   `"default/demo" is not an EtcdCluster name: pass the name alone, and the namespace with --namespace`,
+		"hibernate pod/demo":                       `"pod/demo" is not an EtcdCluster name: pass the name`,
+		"hibernate":                                "usage: kubectl etcd hibernate CLUSTER; see kubectl etcd hibernate --help",
+		"replace demo":                             "usage: kubectl etcd replace CLUSTER MEMBER; see ",
+		"status demo main":                         "usage: kubectl etcd status [CLUSTER]; see ",
+		"backups adopt --name a --cluster b":       "usage: kubectl etcd backups adopt PATH --name NAME (--cluster NAME | --store FILE); see ",
 		"statsu":                                   `unknown command "statsu" for "kubectl etcd": did you mean status?`,
-		"get demo":                                 `unknown command "get" for "kubectl etcd": there is backup, backups, compact, `,
+		"get demo":                                 `unknown command "get" for "kubectl etcd": available commands: backup, backups, compact, `,
 		"backups lst":                              "did you mean list?",
 		"backups list --image a --cluster etcdcluster/demo": "EtcdCluster default/demo has no spec.backup",
 		"backups list --image a --cluster dmo":              "did you mean demo?",
-		"backups list --image a --store /dev/null":          "/dev/null names no store: it is to have what spec.backup.store of an EtcdCluster has",
+		"backups list --image a --store /dev/null":          "/dev/null contains no store: use the format of an EtcdCluster's spec.backup.store",
 	} {
 		if said, err := run(t, k, arguments); !strings.Contains(fmt.Sprint(said, err), want) {
 			t.Errorf("%s: %s%v, want %s", arguments, said, err, want)

@@ -11,7 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
-	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -20,6 +20,7 @@ import (
 	archiverctrl "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/archiver"
 	archiverplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/archiver/plan"
 	migrationplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -40,6 +41,8 @@ func compactCommand(access *access) *cobra.Command {
 			if why := needsHistory(cluster); why != "" && !force {
 				return fmt.Errorf("cannot compact EtcdCluster %s/%s: %s, or use --force", cluster.Namespace, cluster.Name, why)
 			}
+			ctx, cancel := context.WithTimeoutCause(ctx, timeout, fmt.Errorf("timed out after %s (--timeout)", timeout))
+			defer cancel()
 			session, err := k.openSession(ctx, cluster, "")
 			if err != nil {
 				return err
@@ -51,11 +54,10 @@ func compactCommand(access *access) *cobra.Command {
 				}
 			}
 			if !force {
-				if err := k.awaitArchive(ctx, cluster, out); err != nil {
+				if err := k.awaitArchive(ctx, cluster, revision, out); err != nil {
 					return err
 				}
 			}
-			fmt.Fprintf(out, "etcdcluster/%s compacted to revision %d\n", cluster.Name, revision)
 			_, err = session.ask(ctx, "compaction", strconv.FormatInt(revision, 10), "--physical", "--command-timeout", timeout.String())
 			if err != nil && strings.HasSuffix(err.Error(), rpctypes.ErrCompacted.Error()) {
 				fmt.Fprintln(out, "nothing to compact: the history up to this revision was already discarded")
@@ -63,7 +65,7 @@ func compactCommand(access *access) *cobra.Command {
 			} else if err != nil {
 				return err
 			}
-			fmt.Fprintln(out, "the database file keeps its size until you run kubectl etcd defrag")
+			fmt.Fprintf(out, "etcdcluster/%s compacted to revision %d; the database file keeps its size until you run kubectl etcd defrag\n", cluster.Name, revision)
 			return nil
 		}),
 	}
@@ -84,31 +86,50 @@ func needsHistory(cluster *v1alpha1.EtcdCluster) string {
 	return ""
 }
 
-// readinessNoticed is how long Kubernetes may still call an archiver ready that is not.
-const readinessNoticed = 20 * time.Second
-
-// awaitArchive waits until the continuous archive has all that there is now. One that keeps up may lag a little, and one whose pod has just been
-// lost is not yet said to be behind: what is compacted before they have stored it they never get.
-func (k *kube) awaitArchive(ctx context.Context, cluster *v1alpha1.EtcdCluster, out io.Writer) error {
+// awaitArchive waits until the continuous archive contains a revision. Changes that are compacted before that would never be archived.
+func (k *kube) awaitArchive(ctx context.Context, cluster *v1alpha1.EtcdCluster, revision int64, out io.Writer) error {
 	if cluster.Spec.Backup == nil || cluster.Spec.Backup.Continuous == nil {
 		return nil
 	}
-	lag := task.MostLagIntervals*cluster.Spec.Backup.Continuous.FlushInterval.Duration + readinessNoticed
-	fmt.Fprintf(out, "waiting for %s, until the continuous archive has all changes\n", lag)
-	select {
-	case <-ctx.Done():
-		return context.Cause(ctx)
-	case <-time.After(lag):
+	for announced := false; ; announced = true {
+		archived := k.archivedRevision(ctx, cluster)
+		if archived >= revision {
+			return nil
+		}
+		if !announced {
+			fmt.Fprintf(out, "waiting for the continuous archive to reach revision %d\n", revision)
+		}
+		select {
+		case <-ctx.Done():
+			return fmt.Errorf("cannot compact EtcdCluster %s/%s: its continuous archive has not reached revision %d: %w; --force skips this check",
+				cluster.Namespace, cluster.Name, revision, context.Cause(ctx))
+		case <-time.After(lookInterval):
+		}
 	}
-	archiver := &appsv1.Deployment{}
-	if err := k.Get(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: archiverctrl.ArchiverName(cluster.Name)}, archiver); err != nil {
-		return fmt.Errorf("checking the continuous archive: %w; --force skips this check", err)
+}
+
+// archivedRevision returns the last revision that is known to be archived. It queries the archiver through the API server. If that fails, for
+// example without the RBAC permission for pods/proxy, it relies on the status, which the operator updates every five minutes.
+func (k *kube) archivedRevision(ctx context.Context, cluster *v1alpha1.EtcdCluster) (revision int64) {
+	current := &v1alpha1.EtcdCluster{}
+	if k.Get(ctx, client.ObjectKeyFromObject(cluster), current) == nil && current.Status.Archive != nil && current.Status.Archive.ClusterID == cluster.Status.ClusterID {
+		revision = current.Status.Archive.Revision
 	}
-	if archiver.Status.ReadyReplicas == 0 {
-		return fmt.Errorf("EtcdCluster %s/%s is not compacted: no pod of Deployment %s keeps up, and the continuous archive would miss changes for ever; wait until one does, or give --force",
-			cluster.Namespace, cluster.Name, archiver.Name)
+	var pods corev1.PodList
+	archiver := client.MatchingLabels{resources.LabelAgentOf: cluster.Name, resources.LabelApp: archiverctrl.ArchiverApp}
+	if k.List(ctx, &pods, client.InNamespace(cluster.Namespace), archiver) != nil {
+		return revision
 	}
-	return nil
+	for i := range pods.Items {
+		var archived task.Archived
+		query, cancel := context.WithTimeout(ctx, 5*lookInterval)
+		body, err := k.set.CoreV1().Pods(cluster.Namespace).ProxyGet("http", pods.Items[i].Name, strconv.Itoa(task.Port), task.ArchivedPath, nil).DoRaw(query)
+		cancel()
+		if err == nil && json.Unmarshal(body, &archived) == nil && archived.EtcdID == cluster.Status.ClusterID && archived.Missing == "" {
+			revision = max(revision, archived.Revision)
+		}
+	}
+	return revision
 }
 
 // revision is the newest revision of the cluster.

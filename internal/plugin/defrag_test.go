@@ -13,7 +13,7 @@ func TestDefrag(t *testing.T) {
 	inMemory := clusterOf("in-memory", 3)
 	inMemory.Spec.Storage.Medium = v1alpha1.StorageMediumMemory
 	k := kubeWith(t, clusterOf("demo", 3), clusterOf("asleep", 0), inMemory)
-	if said, err := run(t, k, "defrag demo"); err != nil || !strings.Contains(said, "defragments its members") {
+	if said, err := run(t, k, "defrag demo"); err != nil || !strings.Contains(said, "defragmentation requested") {
 		t.Errorf("%s, %v", said, err)
 	}
 	cluster, err := k.cluster(t.Context(), "demo")
@@ -23,7 +23,7 @@ func TestDefrag(t *testing.T) {
 	if _, err := time.Parse(time.RFC3339, cluster.Annotations[resources.AnnotationDefragment]); err != nil {
 		t.Error(err)
 	}
-	for name, why := range map[string]string{"asleep": "its spec.size is 0 and no member runs", "in-memory": "would lose the data"} {
+	for name, why := range map[string]string{"asleep": "EtcdCluster default/asleep is hibernated (spec.size is 0), so no member is running. Run: kubectl etcd wake asleep --namespace", "in-memory": "would lose a member's data"} {
 		if _, err := run(t, k, "defrag "+name); err == nil || !strings.Contains(err.Error(), why) {
 			t.Errorf("%s: %v", name, err)
 		}

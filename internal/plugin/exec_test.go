@@ -3,6 +3,7 @@ package plugin
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -14,11 +15,8 @@ import (
 	"sync"
 	"syscall"
 	"testing"
-	"testing/synctest"
-	"time"
 
 	"github.com/gorilla/websocket"
-	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -167,10 +165,10 @@ func TestMoveLeader(t *testing.T) {
 	for arguments, want := range map[string]string{
 		"demo":        "demo-0-0 etcd: /usr/local/bin/etcdctl move-leader c",
 		"demo demo-1": "demo-0-0 etcd: /usr/local/bin/etcdctl move-leader b",
-		"demo demo-0": "demo-0 leads already",
-		"demo demo-3": "it is a learner",
+		"demo demo-0": "demo-0 is already the leader",
+		"demo demo-3": "it is still a learner",
 		"demo demo-4": "its disk is full",
-		"demo demo-9": "has no member demo-9: give one of its status.members, demo-0, demo-1",
+		"demo demo-9": "has no member demo-9: its members are demo-0, demo-1",
 		"alone":       "no other healthy voter",
 		"empty":       "has no leader",
 	} {
@@ -192,7 +190,7 @@ func TestCompact(t *testing.T) {
 	if want := "etcdctl compaction 42 --physical --command-timeout 15m0s"; err != nil || !strings.Contains(said, "compacted to revision 42") || !strings.HasSuffix(p.ran[1], want) {
 		t.Errorf("%s, %v, %q, want %s", said, err, p.ran, want)
 	}
-	if _, err := run(t, k, "compact behind"); err == nil || !strings.Contains(err.Error(), "its continuous archive is behind (its pod does not run), and would miss changes") {
+	if _, err := run(t, k, "compact behind"); err == nil || !strings.Contains(err.Error(), "lagging (its pod does not run) and would get a gap; wait for it to catch up") {
 		t.Error(err)
 	}
 	mirrors := serving()
@@ -206,28 +204,51 @@ func TestCompact(t *testing.T) {
 	}
 	// As of a cluster to which nobody has written since.
 	p.answers = map[string]string{"compaction": "!Error: etcdserver: mvcc: required revision has been compacted\n"}
-	if said, err := run(t, k, "compact demo --revision 7"); err != nil || !strings.Contains(said, "nothing is left to remove") {
+	if said, err := run(t, k, "compact demo --revision 7"); err != nil || !strings.Contains(said, "nothing to compact") {
 		t.Errorf("%s, %v", said, err)
 	}
 }
 
-// What the continuous archive has not stored yet is not compacted, also while nobody knows yet that the archiver is away.
-func TestCompactWaitsForTheArchive(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		demo, archiver := serving(), &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "demo-archiver"}}
-		if err := kubeWith(t, demo).awaitArchive(t.Context(), demo, io.Discard); err != nil {
-			t.Errorf("there is no archive: %v", err)
+func TestCompact_WaitsOnlyForWhatTheArchiveLacks(t *testing.T) {
+	for name, test := range map[string]struct {
+		// archiver is its response, and recorded the revision in the status. The cluster is at revision 42.
+		archiver string
+		recorded int64
+		waits    bool
+	}{
+		"the archiver has the revision":     {archiver: `{"etcdID":"c1","revision":42}`},
+		"the status has the revision":       {recorded: 42},
+		"the archive is lagging":            {archiver: `{"etcdID":"c1","revision":41}`, recorded: 40, waits: true},
+		"the archiver is unreachable":       {recorded: 41, waits: true},
+		"the archive is of an earlier etcd": {archiver: `{"etcdID":"c0","revision":99}`, waits: true},
+	} {
+		demo, archiver := serving(), &corev1.Pod{}
+		demo.Spec.Backup = &v1alpha1.BackupSpec{Continuous: &v1alpha1.ContinuousBackup{}}
+		demo.Status.ClusterID, demo.Status.Archive = "c1", &v1alpha1.ArchiveStatus{ClusterID: "c1", Revision: test.recorded}
+		archiver.Namespace, archiver.Name = "default", "demo-archiver-a"
+		archiver.Labels = map[string]string{"etcd.etcd.io/agent-of": "demo", "app.kubernetes.io/name": "etcd-archiver"}
+		k := kubeWith(t, demo, archiver)
+		serveLogs(t, k, func(w http.ResponseWriter, path string, _ *http.Request) {
+			if test.archiver == "" || !strings.HasPrefix(path, "http:demo-archiver-a:8080/proxy/") {
+				w.WriteHeader(http.StatusForbidden)
+			}
+			_, _ = io.WriteString(w, test.archiver)
+		})
+		ctx, cancel := context.WithCancel(t.Context())
+		// The command announces that it waits, and is interrupted then.
+		err := k.awaitArchive(ctx, demo, 42, writerFunc(cancel))
+		if cancel(); errors.Is(err, context.Canceled) != test.waits {
+			t.Errorf("%s: got %v, want waiting: %t", name, err, test.waits)
 		}
-		demo.Spec.Backup = &v1alpha1.BackupSpec{Continuous: &v1alpha1.ContinuousBackup{FlushInterval: metav1.Duration{Duration: 5 * time.Second}}}
-		if err := kubeWith(t, demo, archiver).awaitArchive(t.Context(), demo, io.Discard); err == nil || !strings.Contains(err.Error(), "no pod of Deployment demo-archiver keeps up") {
-			t.Error(err)
-		}
-		archiver.Status.ReadyReplicas = 1
-		started := time.Now()
-		if err := kubeWith(t, demo, archiver).awaitArchive(t.Context(), demo, io.Discard); err != nil || time.Since(started) < 50*time.Second {
-			t.Errorf("%v after %s", err, time.Since(started))
-		}
-	})
+	}
+}
+
+// writerFunc calls a function for each write.
+type writerFunc func()
+
+func (f writerFunc) Write(text []byte) (int, error) {
+	f()
+	return len(text), nil
 }
 
 func TestShell(t *testing.T) {
@@ -237,10 +258,10 @@ func TestShell(t *testing.T) {
 		"shell demo -- get --prefix /":           "demo-0-0 etcd: /usr/local/bin/etcdctl get --prefix /",
 		"shell demo --member demo-2 -- get a":    "demo-2-0 etcd: /usr/local/bin/etcdctl get a",
 		"shell demo -- etcdctl get a":            "demo-0-0 etcd: /usr/local/bin/etcdctl get a",
-		"shell demo --member demo-1 -- get a":    "member demo-1 of EtcdCluster default/demo does not run",
-		"shell empty -- get a":                   "no member of EtcdCluster default/empty runs",
+		"shell demo --member demo-1 -- get a":    "member demo-1 of EtcdCluster default/demo is not running; see",
+		"shell empty -- get a":                   "EtcdCluster default/empty has no running member; see",
 		"shell demo --member demo-1 --mebmer x ": "did you mean --member?",
-		"shell demo get --prefix /":              "what is for etcdctl comes after --, as in kubectl etcd shell demo -- get --prefix /",
+		"shell demo get --prefix /":              "put etcdctl's arguments after --, as in kubectl etcd shell demo -- get --prefix /",
 		"shell demo --member demo-2-0 -- get a":  "demo-2-0 etcd: /usr/local/bin/etcdctl get a",
 	} {
 		p.ran = nil
@@ -267,7 +288,7 @@ func TestPrompt(t *testing.T) {
 	if got := strings.Join(p.ran, "\n"); got != "demo-0-0 etcd: /usr/local/bin/etcdctl put greeting hello world\ndemo-0-0 etcd: /usr/local/bin/etcdctl bad\ndemo-0-0 etcd: /usr/local/bin/etcdctl get a b" {
 		t.Errorf("%s", got)
 	}
-	if !strings.Contains(problems.String(), "unknown command") || !strings.Contains(problems.String(), "the line ends within quotes") {
+	if !strings.Contains(problems.String(), "unknown command") || !strings.Contains(problems.String(), "unterminated quote") {
 		t.Errorf("%s", &problems)
 	}
 }
@@ -362,7 +383,7 @@ func TestShellLogsIn(t *testing.T) {
 		t.Errorf("%v", variables)
 	}
 	asleep := demo.DeepCopy()
-	if _, err := run(t, kubeWith(t, asleep), "shell demo -- get a"); err == nil || !strings.Contains(err.Error(), "no member of EtcdCluster default/demo runs") {
+	if _, err := run(t, kubeWith(t, asleep), "shell demo -- get a"); err == nil || !strings.Contains(err.Error(), "EtcdCluster default/demo has no running member; see") {
 		t.Errorf("a pod is made although there is nobody to ask: %v", err)
 	}
 	if _, err := run(t, k, "shell demo --member demo-9 -- get a"); err == nil || !strings.Contains(err.Error(), "has no member demo-9") {

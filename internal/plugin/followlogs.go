@@ -46,6 +46,7 @@ func (f *follower) follow(ctx context.Context, cluster *v1alpha1.EtcdCluster, fl
 		if err != nil && ctx.Err() == nil {
 			return err
 		}
+		pods = flags.selected(pods)
 		for i := range pods {
 			if log := f.begin(&pods[i]); log != nil {
 				readers.Go(func() { f.read(ctx, &pods[i], log, options()) })

@@ -17,7 +17,7 @@ func TestHibernateUntilAllHaveStopped(t *testing.T) {
 	for _, size := range []int32{3, 0} { // With 0 the command was given before, and did not wait for long enough.
 		synctest.Test(t, func(t *testing.T) {
 			demo := clusterOf("demo", size)
-			demo.Status.Conditions = []metav1.Condition{{Type: "Progressing", Status: "False", Message: "no member runs"}}
+			demo.Status.Conditions = []metav1.Condition{{Type: "Progressing", Status: "False", Message: "no member is running"}}
 			k, looks := kubeWith(t, demo, podOf("demo-0", "a")), 0
 			k.Client = interceptor.NewClient(k.Client.(client.WithWatch), interceptor.Funcs{
 				List: func(ctx context.Context, under client.WithWatch, list client.ObjectList, options ...client.ListOption) error {
@@ -30,7 +30,7 @@ func TestHibernateUntilAllHaveStopped(t *testing.T) {
 				},
 			})
 			said, err := run(t, k, "hibernate demo --wait")
-			if want := "etcdcluster/demo: pod demo-0-0 has yet to stop\netcdcluster/demo: no member runs\n"; err != nil || !strings.HasSuffix(said, want) {
+			if want := "etcdcluster/demo: pod demo-0-0 is still running\netcdcluster/demo: no member is running\n"; err != nil || !strings.HasSuffix(said, want) {
 				t.Errorf("%s, %v", said, err)
 			}
 		})
@@ -47,15 +47,15 @@ func TestHibernateAndWake(t *testing.T) {
 		arguments, want string
 		size            int32
 	}{
-		{"wake demo", "etcdcluster/demo does not hibernate: its spec.size is 3", 3},
-		{"hibernate demo", "hibernates: its members stop", 0},
-		{"hibernate demo", "hibernates already", 0},
-		{"wake demo", "wakes up with size 3", 3},
-		{"hibernate demo", "hibernates", 0},
-		{"wake demo --size 5", "wakes up with size 5", 5},
-		{"wake demo --size 5", "etcdcluster/demo does not hibernate", 5},
-		{"wake demo --size 3", "to change that use kubectl scale", 5},
-		{"wake between", "status.memberCount is 4; give the size with --size", 5},
+		{"wake demo", "etcdcluster/demo is not hibernated: its spec.size is 3", 3},
+		{"hibernate demo", "is hibernating: stopping its members", 0},
+		{"hibernate demo", "is already", 0},
+		{"wake demo", "is waking up with size 3", 3},
+		{"hibernate demo", "is hibernating", 0},
+		{"wake demo --size 5", "is waking up with size 5", 5},
+		{"wake demo --size 5", "etcdcluster/demo is not hibernated", 5},
+		{"wake demo --size 3", "to change it", 5},
+		{"wake between", "pass --size", 5},
 	} {
 		said, err := run(t, k, step.arguments)
 		if err != nil {

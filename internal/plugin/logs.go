@@ -20,6 +20,7 @@ import (
 
 // logFlags say which lines are wanted.
 type logFlags struct {
+	member string
 	follow bool
 	tail   int64
 	since  time.Duration
@@ -41,6 +42,12 @@ func logsCommand(access *access) *cobra.Command {
 			}
 		},
 		RunE: onCluster(access, func(ctx context.Context, k *kube, cluster *v1alpha1.EtcdCluster, out io.Writer) error {
+			if flags.member != "" {
+				flags.member = memberNamed(cluster, flags.member)
+				if members := membersOf(cluster); !slices.Contains(members, flags.member) {
+					return fmt.Errorf("EtcdCluster %s/%s has no member %s: its members are %s", cluster.Namespace, cluster.Name, flags.member, strings.Join(members, ", "))
+				}
+			}
 			if flags.follow {
 				return (&follower{kube: k, out: out, logs: map[string]*followedLog{}}).follow(ctx, cluster, &flags)
 			}
@@ -48,6 +55,7 @@ func logsCommand(access *access) *cobra.Command {
 		}),
 	}
 	command.Flags().BoolVarP(&flags.follow, "follow", "f", false, "Stream new log lines")
+	command.Flags().StringVar(&flags.member, "member", "", "Print only the log of this member")
 	command.Flags().Int64Var(&flags.tail, "tail", 100, "Number of recent lines to print for each member; -1 for all, which is the default with --since")
 	command.Flags().DurationVar(&flags.since, "since", 0, "Print only lines newer than this duration, such as 10m")
 	return command
@@ -63,6 +71,11 @@ func (f *logFlags) options() *corev1.PodLogOptions {
 		options.SinceSeconds = ptr.To(int64(max(1, f.since.Seconds())))
 	}
 	return options
+}
+
+// selected returns the pods whose logs are wanted.
+func (f *logFlags) selected(pods []corev1.Pod) []corev1.Pod {
+	return slices.DeleteFunc(pods, func(pod corev1.Pod) bool { return f.member != "" && pod.Labels[resources.LabelMember] != f.member })
 }
 
 // memberPods are the pods of a cluster that run a member.
@@ -87,7 +100,7 @@ func (k *kube) printLogs(ctx context.Context, cluster *v1alpha1.EtcdCluster, fla
 	if err != nil {
 		return err
 	}
-	if len(pods) == 0 {
+	if pods = flags.selected(pods); len(pods) == 0 {
 		return lacks(cluster, "no pods")
 	}
 	var lines []logLine

@@ -67,7 +67,7 @@ func TestLogs(t *testing.T) {
 	if want := "demo-0 first\ndemo-1 second one\ndemo-0 third\ndemo-0 and more\ndemo-1 fourth\n"; said != want {
 		t.Errorf("%s\nwant %s", said, want)
 	}
-	if err == nil || !strings.Contains(err.Error(), "the log of pod default/demo-2-0: ") {
+	if err == nil || !strings.Contains(err.Error(), "reading the log of pod default/demo-2-0: ") {
 		t.Error(err)
 	}
 	// All lines of a minute are asked for, however many there are.
@@ -127,5 +127,18 @@ func TestFollowLogs(t *testing.T) {
 	cancel()
 	if err := <-ended; err != nil {
 		t.Error(err)
+	}
+}
+
+func TestLogs_OfOneMember(t *testing.T) {
+	k := kubeWith(t, serving(), podOf("demo-0", "a"), podOf("demo-1", "b"))
+	serveLogs(t, k, func(w http.ResponseWriter, pod string, _ *http.Request) {
+		fmt.Fprintln(w, "2030-01-01T00:00:00Z from", pod)
+	})
+	if got, err := run(t, k, "logs demo --member demo-1-0"); err != nil || got != "demo-1 from demo-1-0\n" {
+		t.Errorf("got %q, %v", got, err)
+	}
+	if _, err := run(t, k, "logs demo --member demo-9"); err == nil {
+		t.Error("an unknown member is accepted")
 	}
 }

@@ -81,7 +81,7 @@ func Explain(err error) error {
 
 // wrongFlag adds to the error about a flag that does not exist which one may have been meant.
 func wrongFlag(command *cobra.Command, err error) error {
-	return wrongFlagOr(command, err, command.CommandPath()+" --help lists those that do")
+	return wrongFlagOr(command, err, "see "+command.CommandPath()+" --help")
 }
 
 // wrongFlagOr does the same, and says something else if none may have been.

@@ -48,7 +48,7 @@ func TestFilesAsPeopleSaveThem(t *testing.T) {
 // TestAnotherKubernetes: who has the wrong context is told so, and not only what the API server does not know.
 func TestAnotherKubernetes(t *testing.T) {
 	gone := errors.Join(&meta.NoResourceMatchError{PartialResource: v1alpha1.GroupVersion.WithResource("")})
-	if said := Explain(gone).Error(); !strings.Contains(said, "is the operator installed there? For another Kubernetes give --context") {
+	if said := Explain(gone).Error(); !strings.Contains(said, "install the operator, or select another cluster with --context") {
 		t.Error(said)
 	}
 	if other := errors.New("connection refused"); !errors.Is(Explain(other), other) || Explain(other).Error() != other.Error() {

@@ -21,6 +21,7 @@ import (
 type planned struct {
 	Namespace string        `json:"namespace"`
 	Name      string        `json:"name"`
+	Changes   []fieldChange `json:"changes,omitempty"`
 	Steps     []plannedStep `json:"steps"`
 	// Took is about how long the steps take, and Unserved for how long of that no quorum serves.
 	Took     metav1.Duration `json:"took"`
@@ -133,6 +134,9 @@ func (k *kube) plan(ctx context.Context, change change, version string) (planned
 		Namespace: change.after.Namespace, Name: change.after.Name, Steps: []plannedStep{}, Settled: found.Settled, Outcome: found.Outcome, Mind: found.Assumed,
 		Took: metav1.Duration{Duration: found.Took}, Unserved: metav1.Duration{Duration: found.Unserved}, Served: found.Served, Serves: found.Serves,
 	}
+	if plan.Changes, err = specChanges(change.before, change.after); err != nil {
+		return planned{}, err
+	}
 	for _, step := range found.Steps {
 		plan.Steps = append(plan.Steps, plannedStep{After: metav1.Duration{Duration: step.After}, Step: step.Name, Text: step.Text, Detail: step.Detail})
 		switch step.Name {
@@ -171,13 +175,16 @@ func isRelease(version string) bool {
 func (p *planned) print(to io.Writer, all bool) error {
 	out := tabwriter.NewWriter(to, 0, 0, 3, ' ', 0)
 	fmt.Fprintf(out, "EtcdCluster %s/%s: %s\n", p.Namespace, p.Name, p.summary())
+	for _, change := range p.Changes {
+		fmt.Fprintf(out, "  %s\n", change)
+	}
 	shown := 0
 	for _, step := range p.Steps {
 		if step.Detail && !all {
 			continue
 		}
 		if shown++; shown == 1 {
-			fmt.Fprintln(out, "\nAFTER\tSTEP\tWHAT")
+			fmt.Fprintln(out, "\nAFTER\tSTEP\tEXPECTED EVENT")
 		}
 		fmt.Fprintf(out, "%s\t%s\t%s\n", step.After.Duration, step.Step, step.Text)
 	}
@@ -190,7 +197,7 @@ func (p *planned) print(to io.Writer, all bool) error {
 		fmt.Fprintf(out, "Then it is blocked: %s\n", p.Outcome)
 	}
 	for _, what := range p.Mind {
-		fmt.Fprintf(out, "Mind: %s\n", what)
+		fmt.Fprintf(out, "Note: %s\n", what)
 	}
 	return out.Flush()
 }
@@ -209,7 +216,7 @@ func (p *planned) summary() string {
 		parts = append(parts, count(p.Restarts, "restart"))
 	}
 	if p.LeaderMoves > 0 {
-		parts = append(parts, count(p.LeaderMoves, "change")+" of the leader")
+		parts = append(parts, count(p.LeaderMoves, "leader change"))
 	}
 	served := "no downtime"
 	switch {

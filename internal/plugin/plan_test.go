@@ -31,13 +31,13 @@ func TestPlan(t *testing.T) {
 	operator.Spec.Template.Spec.Containers = []corev1.Container{{Name: "manager", Image: "example.com:5000/operator:v0.9.0"}}
 	k := kubeWith(t, clusterOf("demo", 3), operator)
 	said, err := run(t, k, "plan -f "+file)
-	if want := `EtcdCluster default/new: about 13s, then it serves
+	if want := `EtcdCluster default/new: about 13s, available afterwards
 
-AFTER   STEP          WHAT
+AFTER   STEP          EXPECTED EVENT
 0s      ApplyMember   member new-0 is started
 
-Then: nothing is left to change
-Mind: this plugin is v1.0.0 and the operator v0.9.0, whose steps may be others
+Then: All members are up to date
+Note: the plugin is version v1.0.0 and the operator is v0.9.0, so the actual steps may differ
 `; err != nil || said != want {
 		t.Errorf("%v\n%s\nwant %s", err, said, want)
 	}
@@ -47,8 +47,8 @@ Mind: this plugin is v1.0.0 and the operator v0.9.0, whose steps may be others
 		t.Errorf("%s, %v", said, err)
 	}
 	for plan, want := range map[*planned]string{
-		{Served: true, Serves: true}: "a quorum serves all the time", {Served: true}: "then nobody is served", {Serves: true}: "then it serves", {Settled: true}: "then it waits",
-		{Served: true, Serves: true, Unserved: metav1.Duration{Duration: time.Minute}}: "nobody is served for about 1m0s",
+		{Served: true, Serves: true}: "no downtime", {Served: true}: "unavailable afterwards", {Serves: true}: "available afterwards", {Settled: true}: "blocked afterwards",
+		{Served: true, Serves: true, Unserved: metav1.Duration{Duration: time.Minute}}: "unavailable for about 1m0s",
 	} {
 		if plan.Steps = []plannedStep{{Step: "ApplyMember"}}; plan.summary() != "about 0s, "+want {
 			t.Errorf("%+v: %s, want %s", plan, plan.summary(), want)
@@ -73,7 +73,7 @@ Mind: this plugin is v1.0.0 and the operator v0.9.0, whose steps may be others
 		t.Errorf("%v, %v", names, err)
 	}
 	for arguments, want := range map[string]string{
-		"plan": "give either", "plan demo -f " + file: "give either", "plan -f nowhere": "no such file", "plan -f " + file + ".none": "has no EtcdCluster", "plan dmo": "did you mean demo?",
+		"plan": "specify either", "plan demo -f " + file: "specify either", "plan -f nowhere": "no such file", "plan -f " + file + ".none": "has no EtcdCluster", "plan dmo": "did you mean demo?",
 	} {
 		if _, err := run(t, k, arguments); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v, want %s", arguments, err, want)

@@ -23,7 +23,7 @@ func TestReplace(t *testing.T) {
 			t.Errorf("%q became %q, want %q; %v", asked, got, want, err)
 		}
 	}
-	if said, err := run(t, kubeWith(t, demo), "replace demo demo-3-0"); err != nil || !strings.HasPrefix(said, "etcdcluster/demo: demo-3 is replaced.") {
+	if said, err := run(t, kubeWith(t, demo), "replace demo demo-3-0"); err != nil || !strings.HasPrefix(said, "etcdcluster/demo: demo-3 will be replaced.") {
 		t.Errorf("by the name of its pod: %s, %v", said, err)
 	}
 	// With --wait it would wait for ever.
@@ -33,7 +33,7 @@ func TestReplace(t *testing.T) {
 		t.Errorf("of a cluster that hibernates: %s, %v", said, err)
 	}
 	_, err := run(t, kubeWith(t, demo), "replace demo demo-0")
-	if want := "EtcdCluster default/demo has no member demo-0: give one of its status.members, demo-1, demo-2, demo-3"; err == nil || err.Error() != want {
+	if want := "EtcdCluster default/demo has no member demo-0: its members are demo-1, demo-2, demo-3"; err == nil || err.Error() != want {
 		t.Errorf("%v, want %s", err, want)
 	}
 }

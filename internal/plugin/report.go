@@ -241,9 +241,9 @@ func (r *report) logs(ctx context.Context, pod *corev1.Pod, container string) er
 // summaries writes what a person reads first.
 func (r *report) summaries(ctx context.Context) error {
 	var text bytes.Buffer
-	all, err := summaries(ctx, r.kube, []string{r.cluster.Name})
+	all, err := summaries(ctx, r.kube, []string{r.cluster.Name}, "")
 	if err == nil {
-		err = all[0].print(&text, time.Now(), r.version)
+		err = statusPrinter{out: &text, now: time.Now(), version: r.version}.cluster(&all[0])
 	}
 	if err != nil {
 		r.lacks("the status", err)

@@ -62,6 +62,7 @@ func restoreCommand(access *access) *cobra.Command {
 	if err := command.RegisterFlagCompletionFunc("from", completeBackup(access)); err != nil {
 		panic(err) // It was defined above.
 	}
+	command.AddCommand(confirmCommand(access), rollbackCommand(access))
 	return command
 }
 
@@ -96,8 +97,8 @@ func (k *kube) restore(ctx context.Context, cluster *v1alpha1.EtcdCluster, flags
 		err = k.follow(ctx, restore, "etcdrestore/"+restore.Name, flags.timeout, out, func() step { return stepOfRestore(restore) })
 	}
 	if err == nil && flags.manual {
-		fmt.Fprintf(out, "Once you have looked at the data, keep it, or take the earlier data back with RollBack:\n"+
-			"kubectl patch etcdrestore %s --namespace %s --type merge --patch '{\"spec\":{\"completion\":\"Confirm\"}}'\n", restore.Name, restore.Namespace)
+		fmt.Fprintf(out, "Check the data, then keep it or return to the previous data:\n"+
+			"  kubectl etcd restore confirm %[1]s --namespace %[2]s\n  kubectl etcd restore rollback %[1]s --namespace %[2]s\n", restore.Name, restore.Namespace)
 	}
 	return err
 }

@@ -16,7 +16,7 @@ func TestRestore(t *testing.T) {
 	lost.Status.Conditions = []metav1.Condition{{Type: "Available", Status: "False", Reason: "QuorumLost"}}
 	k := kubeWith(t, clusterOf("demo", 3), lost, &v1alpha1.EtcdBackup{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "good"}})
 	said, err := run(t, k, "restore demo --from good --name undo --manual")
-	if err != nil || !strings.Contains(said, "etcdrestore/undo created\n") || !strings.Contains(said, "kubectl patch etcdrestore undo --namespace default") {
+	if err != nil || !strings.Contains(said, "etcdrestore/undo created\n") || !strings.Contains(said, "kubectl etcd restore confirm undo --namespace default") {
 		t.Errorf("%s, %v", said, err)
 	}
 	made := &v1alpha1.EtcdRestore{}
@@ -34,9 +34,9 @@ func TestRestore(t *testing.T) {
 	}
 	for arguments, want := range map[string]string{
 		"restore demo":                        "at least one of the flags in the group [from point-in-time revision latest survivor] is required",
-		"restore demo --from gone":            "--from names EtcdBackup default/gone, which does not exist",
-		"restore demo --from etcdbackup/gone": "--from names EtcdBackup default/gone, which does not exist",
-		"restore lost --from good":            "kubectl etcd status lost --namespace default has the ways out",
+		"restore demo --from gone":            "EtcdBackup default/gone in --from does not exist",
+		"restore demo --from etcdbackup/gone": "EtcdBackup default/gone in --from does not exist",
+		"restore lost --from good":            "kubectl etcd status lost --namespace default for recovery options",
 	} {
 		if _, err := run(t, k, arguments); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v, want %s", arguments, err, want)

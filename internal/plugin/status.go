@@ -1,48 +1,27 @@
 package plugin
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"io"
-	"strings"
-	"text/tabwriter"
 	"time"
 
 	"github.com/spf13/cobra"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/util/duration"
+	"k8s.io/apimachinery/pkg/labels"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	archiverplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/archiver/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/catalog"
-	drillplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/drill/plan"
 	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/schedule"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
-	migrationplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration/plan"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/notification/notify"
-	notificationplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/notification/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
-
-// questions are what conditions answer, in the order in which people ask. Conditions that are not here are shown by their type.
-var questions = []struct{ condition, question string }{
-	{state.Available, "Serves clients"},
-	{state.Degraded, "Something is wrong"},
-	{state.CertificatesValid, "Certificates are valid"},
-	{state.AuthReady, "Users are as declared"},
-	{state.SpaceAvailable, "Databases have space"},
-	{state.MembersSpread, "Members are spread"},
-	{schedule.BackedUp, "Last backup is stored"},
-	{archiverplan.Archived, "All changes are archived"},
-	{migrationplan.Mirrored, "All data is mirrored"},
-	{drillplan.Drilled, "Last drill succeeded"},
-	{notificationplan.Notified, "Notifications arrive"},
-}
 
 // summary is what status tells of a cluster.
 type summary struct {
@@ -61,6 +40,14 @@ type summary struct {
 	NewestBackup *backupSummary     `json:"newestBackup,omitempty"`
 	Recovery     recovery           `json:"recovery"`
 	Conditions   []metav1.Condition `json:"conditions"`
+	// Endpoint is the URL of the client Service.
+	Endpoint string `json:"endpoint,omitempty"`
+	// Placement is where each member runs, as far as the user may read pods and nodes. It is set only if one cluster is named.
+	Placement map[string]placement `json:"placement,omitempty"`
+	// OldestBackup and Archive bound what can be restored. NextBackup is the next scheduled one.
+	OldestBackup *metav1.Time            `json:"oldestBackup,omitempty"`
+	Archive      *v1alpha1.ArchiveStatus `json:"archive,omitempty"`
+	NextBackup   *metav1.Time            `json:"nextBackup,omitempty"`
 	// UpToDate is whether the operator has seen the spec as it is.
 	UpToDate bool `json:"upToDate"`
 }
@@ -72,15 +59,27 @@ type backupSummary struct {
 	Verified    bool        `json:"verified"`
 }
 
+// placement is the node and the zone of a member.
+type placement struct {
+	Node string `json:"node,omitempty"`
+	Zone string `json:"zone,omitempty"`
+}
+
+// statusFlags select the clusters and the format.
+type statusFlags struct {
+	format            output
+	selector          string
+	everywhere, watch bool
+}
+
 func statusCommand(access *access) *cobra.Command {
-	var format output
-	var everywhere bool
+	var flags statusFlags
 	command := &cobra.Command{
 		Use:   "status [CLUSTER]",
-		Short: "Tells how a cluster is, or all of a namespace, and what the operator does next",
-		Long: "Tells how a cluster is: what the operator does next and why, its members, database and certificates, and what a restore would bring back. " +
-			"It reads what the operator has written into the objects, and asks no member.",
-		Example:           "  kubectl etcd status demo\n  kubectl etcd status demo -o json",
+		Short: "Show the status of a cluster, or one line for each cluster",
+		Long: "Show a cluster's members, conditions, backups and current activity. Without a name, list the clusters with one line each. " +
+			"The command reads the status that the operator has written and does not connect to etcd.",
+		Example:           "  kubectl etcd status demo --watch\n  kubectl etcd status --all-namespaces --selector team=shop\n  kubectl etcd status demo -o json",
 		Args:              cobra.MaximumNArgs(1),
 		ValidArgsFunction: completeCluster(access),
 		RunE: func(command *cobra.Command, args []string) error {
@@ -88,43 +87,60 @@ func statusCommand(access *access) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			if everywhere && len(args) > 0 {
-				return fmt.Errorf("--all-namespaces is for all clusters: leave out %s", args[0])
-			} else if everywhere {
+			if len(args) > 0 && (flags.everywhere || flags.selector != "") {
+				return fmt.Errorf("--all-namespaces and --selector cannot be combined with the name %s", args[0])
+			}
+			if flags.everywhere {
 				k.namespace = metav1.NamespaceAll
 			}
-			all, err := summaries(command.Context(), k, args)
-			if err != nil {
-				return err
-			}
-			if format != "" && len(args) > 0 {
-				return format.print(command.OutOrStdout(), all[0])
-			} else if format != "" {
-				return format.print(command.OutOrStdout(), all)
-			}
-			if len(all) == 0 && everywhere {
-				fmt.Fprintln(command.OutOrStdout(), "There is no EtcdCluster.")
-			} else if len(all) == 0 {
-				fmt.Fprintf(command.OutOrStdout(), "There is no EtcdCluster in namespace %s.\n", k.namespace)
-			}
-			for i := range all {
-				if i > 0 {
-					fmt.Fprintln(command.OutOrStdout())
-				}
-				if err := all[i].print(command.OutOrStdout(), time.Now(), access.version); err != nil {
-					return err
-				}
-			}
-			return nil
+			return k.showStatus(command.Context(), args, &flags, access.version, command.OutOrStdout())
 		},
 	}
-	command.Flags().BoolVarP(&everywhere, "all-namespaces", "A", false, "all clusters of all namespaces")
-	format.flag(command, "an object, or a list if no cluster is named")
+	command.Flags().BoolVarP(&flags.everywhere, "all-namespaces", "A", false, "List the clusters in all namespaces")
+	command.Flags().StringVarP(&flags.selector, "selector", "l", "", "List only clusters that match this label selector")
+	command.Flags().BoolVarP(&flags.watch, "watch", "w", false, "Print the status again whenever it changes")
+	flags.format.flag(command, "an object, or a list if no cluster is named")
 	return command
 }
 
-// summaries are those of the cluster that is named, or of all in the namespace.
-func summaries(ctx context.Context, k *kube, names []string) ([]summary, error) {
+// showStatus prints the status once, or whenever it changes until the context ends.
+func (k *kube) showStatus(ctx context.Context, names []string, flags *statusFlags, version string, out io.Writer) error {
+	var last []summary
+	for {
+		all, err := summaries(ctx, k, names, flags.selector)
+		if last != nil && ctx.Err() != nil {
+			return nil //nolint:nilerr // The user has ended the watch.
+		}
+		if err == nil && (last == nil || !equality.Semantic.DeepEqual(all, last)) {
+			printer := statusPrinter{out: out, now: time.Now(), version: version, color: hasColor(out)}
+			switch {
+			case flags.format != "" && len(names) > 0:
+				err = flags.format.print(out, all[0])
+			case flags.format != "":
+				err = flags.format.print(out, all)
+			case len(names) > 0:
+				err = printer.cluster(&all[0])
+			default:
+				err = printer.list(all, k.namespace)
+			}
+		}
+		if last = all; err != nil || !flags.watch {
+			return err
+		}
+		select {
+		case <-ctx.Done():
+			return nil
+		case <-time.After(2 * lookInterval):
+		}
+	}
+}
+
+// summaries describe the named cluster, or all clusters that match a selector.
+func summaries(ctx context.Context, k *kube, names []string, selector string) ([]summary, error) {
+	matching, err := labels.Parse(selector)
+	if err != nil {
+		return nil, fmt.Errorf("--selector %q is invalid: %w", selector, err)
+	}
 	var clusters v1alpha1.EtcdClusterList
 	if len(names) > 0 {
 		cluster, err := k.cluster(ctx, names[0])
@@ -132,7 +148,7 @@ func summaries(ctx context.Context, k *kube, names []string) ([]summary, error) 
 			return nil, err
 		}
 		clusters.Items = append(clusters.Items, *cluster)
-	} else if err := k.List(ctx, &clusters, client.InNamespace(k.namespace)); err != nil {
+	} else if err := k.List(ctx, &clusters, client.InNamespace(k.namespace), client.MatchingLabelsSelector{Selector: matching}); err != nil {
 		return nil, err
 	}
 	var made v1alpha1.EtcdBackupList
@@ -148,12 +164,57 @@ func summaries(ctx context.Context, k *kube, names []string) ([]summary, error) 
 	for i := range clusters.Items {
 		all = append(all, summarize(&clusters.Items[i], of[clusters.Items[i].Namespace]))
 	}
+	if len(names) > 0 {
+		all[0].Placement = k.placements(ctx, &clusters.Items[0])
+	}
 	return all, nil
+}
+
+// placements reads where the members run. It omits what the user may not read.
+func (k *kube) placements(ctx context.Context, cluster *v1alpha1.EtcdCluster) map[string]placement {
+	pods, _ := k.memberPods(ctx, cluster)
+	found := map[string]placement{}
+	for i := range pods {
+		node, name := &corev1.Node{}, pods[i].Spec.NodeName
+		if name != "" {
+			_ = k.Get(ctx, client.ObjectKey{Name: name}, node)
+			found[pods[i].Labels[resources.LabelMember]] = placement{name, node.Labels[corev1.LabelTopologyZone]}
+		}
+	}
+	return found
+}
+
+// nextBackup returns when the next scheduled backup is due; nil if none is.
+func nextBackup(spec *v1alpha1.BackupSpec, now time.Time) *metav1.Time {
+	if spec == nil || spec.Schedule == "" || spec.Suspend {
+		return nil
+	}
+	parsed, err := schedule.Parse("spec.backup", spec.Schedule, spec.TimeZone)
+	if err != nil {
+		return nil // The BackedUp condition reports it.
+	}
+	return &metav1.Time{Time: parsed.Next(now)}
+}
+
+// oldestBackup returns the completion time of the oldest verified backup.
+func oldestBackup(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup) (oldest *metav1.Time) {
+	verified := catalog.TriedBackups(cluster, made)
+	for i := range verified {
+		if own := catalog.LatestBackup(cluster, verified[i:i+1]); own != nil && (oldest == nil || own.Status.CompletedAt.Before(oldest)) {
+			oldest = own.Status.CompletedAt
+		}
+	}
+	return oldest
 }
 
 func summarize(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup) summary {
 	said := &cluster.Status
+	endpoint := ""
+	if len(said.Endpoints) > 0 {
+		endpoint = said.Endpoints[0]
+	}
 	return summary{
+		Endpoint: endpoint, OldestBackup: oldestBackup(cluster, made), Archive: catalog.ArchiveProgress(cluster), NextBackup: nextBackup(cluster.Spec.Backup, time.Now()),
 		Namespace: cluster.Namespace, Name: cluster.Name, Phase: said.Phase, Ready: said.Ready, Version: said.Version, Leader: said.Leader,
 		Members: append([]v1alpha1.MemberStatus{}, said.Members...), DBSize: said.DBSize,
 		Quota:    *resource.NewQuantity(resources.Cluster{EtcdCluster: cluster}.LargestDatabase(), resource.BinarySI),
@@ -178,131 +239,4 @@ func newestBackup(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup) *ba
 		return nil
 	}
 	return &backupSummary{newest.Name, *newest.Status.CompletedAt, meta.IsStatusConditionTrue(newest.Status.Conditions, backupplan.Verified)}
-}
-
-func (s *summary) print(to io.Writer, now time.Time, version string) error {
-	out := tabwriter.NewWriter(to, 0, 0, 3, ' ', 0)
-	fmt.Fprintf(out, "EtcdCluster %s/%s is %s\n\n", s.Namespace, s.Name, cmp.Or(string(s.Phase), "not looked after yet: is the operator running?"))
-	if s.NextStep != "" {
-		fmt.Fprintf(out, "Next step: %s\n\n", s.NextStep)
-	}
-	if len(s.Members) > 0 {
-		fmt.Fprintln(out, "MEMBER\tROLE\tVERSION\tHEALTHY\tDATABASE\tIN USE\tENTRIES BEHIND\tPROBLEM")
-		for i := range s.Members {
-			m := &s.Members[i]
-			fmt.Fprintf(out, "%s\t%s\t%s\t%s\t%s\t%s\t%d\t%s\n", m.Name, cmp.Or(string(m.Role), "-"), cmp.Or(m.Version, "-"), yesOrNo(m.Healthy),
-				quantity(m.DBSize), quantity(m.DBSizeInUse), m.RaftLag, cmp.Or(m.Message, "-"))
-		}
-		fmt.Fprintln(out)
-	}
-	fmt.Fprintf(out, "Members that serve\t%s\n", cmp.Or(s.Ready, "-"))
-	fmt.Fprintf(out, "Version\t%s\n", cmp.Or(s.Version, "-"))
-	fmt.Fprintf(out, "Leader\t%s\n", cmp.Or(s.Leader, "-"))
-	fmt.Fprintf(out, "Database\t%s; etcd refuses writes at %s%s\n", quantity(s.DBSize), inMebibytes(s.Quota), s.share())
-	fmt.Fprintf(out, "Newest backup\t%s\n", s.NewestBackup.describe(now))
-	fmt.Fprintf(out, "Lost with all volumes (RPO)\t%s\n", s.Recovery.loss(now))
-	fmt.Fprintf(out, "Restored within (RTO)\t%s\n", s.Recovery.outage(now))
-	for _, line := range s.answers() {
-		fmt.Fprintln(out, line)
-	}
-	if trouble, is := s.trouble(); is {
-		fmt.Fprintf(out, "What to do\t%s\n", notify.Page(version, trouble.Class))
-	}
-	if !s.UpToDate {
-		fmt.Fprintln(out, "Last change of the spec\tthe operator has not seen it yet: is it running?")
-	}
-	return out.Flush()
-}
-
-// trouble is the worst that the conditions tell of; the first of those that are equally bad. Members that do not answer may only do so since their certificates
-// are lost.
-func (s *summary) trouble() (worst state.Trouble, found bool) {
-	for _, q := range questions {
-		if c := meta.FindStatusCondition(s.Conditions, q.condition); c != nil {
-			if trouble, is := state.TroubleOf(state.Reason(c.Reason)); is && (!found || !worst.Severity.AtLeast(trouble.Severity)) {
-				worst, found = trouble, true
-			}
-		}
-	}
-	return worst, found
-}
-
-// answers are the conditions as answers to questions.
-func (s *summary) answers() []string {
-	var lines []string
-	known := map[string]bool{
-		state.Progressing: true,                                               // It is the next step.
-		state.Ready:       true, state.Reconciling: true, state.Stalled: true, // They repeat the others.
-	}
-	answer := func(question string, c *metav1.Condition) {
-		said := map[metav1.ConditionStatus]string{metav1.ConditionTrue: "yes", metav1.ConditionFalse: "no"}[c.Status]
-		lines = append(lines, fmt.Sprintf("%s\t%s: %s", question, cmp.Or(said, "not known"), indent(c.Message)))
-	}
-	for _, q := range questions {
-		known[q.condition] = true
-		switch c := meta.FindStatusCondition(s.Conditions, q.condition); {
-		case c == nil:
-		case c.Type == state.Degraded && c.Status == metav1.ConditionFalse && s.caveat() != "":
-			lines = append(lines, q.question+"\t"+s.caveat())
-		default:
-			answer(q.question, c)
-		}
-	}
-	for i := range s.Conditions {
-		if c := &s.Conditions[i]; !known[c.Type] {
-			answer(c.Type, c)
-		}
-	}
-	return lines
-}
-
-// caveat returns what the user has to know although Degraded is false, as it is while the operator restarts or replaces a member.
-func (s *summary) caveat() string {
-	var healthy, size int
-	if _, err := fmt.Sscanf(s.Ready, "%d/%d", &healthy, &size); err == nil && healthy < size {
-		return fmt.Sprintf("only %d of %d members are healthy; see the next step", healthy, size)
-	}
-	if _, found := s.trouble(); found {
-		return "yes: see the other conditions"
-	}
-	return ""
-}
-
-// indent puts the lines of a message below each other: it may have a command to copy in each.
-func indent(message string) string {
-	return strings.ReplaceAll(strings.ReplaceAll(message, "\t", " "), "\n", "\n\t")
-}
-
-// inMebibytes is a size that people can read: a quota is a part of a volume, to the byte.
-func inMebibytes(q resource.Quantity) string {
-	if mebibytes := q.Value() >> 20; mebibytes > 0 {
-		return resource.NewQuantity(mebibytes<<20, resource.BinarySI).String()
-	}
-	return q.String()
-}
-
-// share is how much of the quota the database has.
-func (s *summary) share() string {
-	if s.DBSize == nil || s.Quota.IsZero() {
-		return ""
-	}
-	return fmt.Sprintf(" (%d %%)", s.DBSize.Value()*100/s.Quota.Value())
-}
-
-func (b *backupSummary) describe(now time.Time) string {
-	if b == nil {
-		return "none"
-	}
-	proven := "not verified"
-	if b.Verified {
-		proven = "verified"
-	}
-	return fmt.Sprintf("%s, %s ago, %s", b.Name, duration.HumanDuration(now.Sub(b.CompletedAt.Time)), proven)
-}
-
-func quantity(q *resource.Quantity) string {
-	if q == nil {
-		return "-"
-	}
-	return q.String()
 }

@@ -1,14 +1,18 @@
 package plugin
 
 import (
+	"context"
 	"encoding/json"
+	"errors"
 	"os"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -49,37 +53,56 @@ func TestStatus(t *testing.T) {
 	newer := backup("newer", 130*time.Minute, "Unknown", "demo")
 	shared := newer.DeepCopy()
 	shared.Namespace, shared.Name = "apps", "shared"
-	k := kubeWith(t, demo, earlier, shared, backup("old", 50*time.Hour, "True", "demo"), backup("good", 3*time.Hour+time.Minute, "True", "demo"), newer,
+	demo.Status.Endpoints = []string{"https://demo-client.default.svc:2379"}
+	pod, node := podOf("demo-0", "a"), &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "node-a", Labels: map[string]string{corev1.LabelTopologyZone: "zone-1"}}}
+	pod.Spec.NodeName = node.Name
+	k := kubeWith(t, demo, pod, node, earlier, shared, backup("old", 50*time.Hour, "True", "demo"), backup("good", 3*time.Hour+time.Minute, "True", "demo"), newer,
 		backup("differs", time.Hour, "False", "demo"), backup("other", time.Hour, "True", "else"))
+	oldest := state.Moment(time.Now().Add(-50 * time.Hour))[:len("2030-01-01")]
 	want := `
-EtcdCluster default/demo is Degraded
+EtcdCluster default/demo: Degraded
 
-Next step: adding a member
+Warning:              the operator has not processed the current spec; check that it is running
+Activity:             adding a member
+Problems:             QuorumLost
+Runbook:              https://github.com/etcd-k8s-operator/etcd-k8s-operator/blob/v1.0.0/docs/incidents.md#process
+Healthy members:      1/2
+Version:              3.6.16
+Endpoint:             https://demo-client.default.svc:2379
+Database:             3Mi of a 8Gi quota (0%)
+Last backup:          newer, 130m ago, not verified
+Restorable:           verified backups since ` + oldest + `
+Data at risk (RPO):   at most 3h1m (from EtcdBackup good)
+Restore time (RTO):   42s (measured by a drill 26h ago)
 
-MEMBER   ROLE     VERSION   HEALTHY   DATABASE   IN USE   ENTRIES BEHIND   PROBLEM
-demo-0   leader   3.6.16    yes       3Mi        1Mi      0                -
-demo-1   -        -         no        -          -        0                its pod is not scheduled
+MEMBER   ROLE     HEALTHY   VERSION   DATABASE   IN USE   LAG   NODE     ZONE     PROBLEM
+demo-0   leader   yes       3.6.16    3Mi        1Mi      0     node-a   zone-1   -
+demo-1   -        no        -         -          -        0     -        -        its pod is not scheduled
 
-Members that serve            1/2
-Version                       3.6.16
-Leader                        demo-0
-Database                      3Mi; etcd refuses writes at 8Gi (0 %)
-Newest backup                 newer, 130m ago, not verified
-Lost with all volumes (RPO)   at most the last 3h1m, by EtcdBackup good
-Restored within (RTO)         42s, as a drill has measured 26h ago
-Serves clients                no: no quorum
+CONDITION           STATUS    MESSAGE
+Available           False     no quorum
                               To restore: a | b
                               To wait: c
-Certificates are valid        yes: client: until 2027-03-01T00:00:00Z (Secret demo-client)
-Odd                           not known: of somebody else
-What to do                    https://github.com/etcd-k8s-operator/etcd-k8s-operator/blob/v1.0.0/docs/incidents.md#process
-Last change of the spec       the operator has not seen it yet: is it running?
+CertificatesValid   True      client: until 2027-03-01 (Secret demo-client)
+Odd                 Unknown   of somebody else
+
 `
-	for _, arguments := range []string{"status demo", "status", "status --all-namespaces"} {
-		once := *k // One for all namespaces keeps to that.
+	timeOfDay := regexp.MustCompile(`T[0-9:]+Z`)
+	if got, err := run(t, k, "status demo"); err != nil || "\n"+timeOfDay.ReplaceAllString(got, "") != want {
+		t.Errorf("%v\n%s\nwant%s", err, got, want)
+	}
+	want = `
+NAMESPACE   NAME   STATUS     READY   VERSION   DATABASE   LAST BACKUP   PROBLEMS
+default     demo   Degraded   1/2     3.6.16    3Mi (0%)   130m ago      QuorumLost
+`
+	for _, arguments := range []string{"status", "status --all-namespaces", "status -l !team"} {
+		once := *k // --all-namespaces changes its namespace.
 		if got, err := run(t, &once, arguments); err != nil || "\n"+got != want {
 			t.Errorf("%s: %v\n%s\nwant%s", arguments, err, got, want)
 		}
+	}
+	if got, err := run(t, k, "status -l team=shop"); err != nil || strings.Contains(got, "demo") {
+		t.Errorf("the selector matches no cluster: %v\n%s", err, got)
 	}
 	var one summary
 	got, err := run(t, k, "status demo -o json")
@@ -97,16 +120,15 @@ Last change of the spec       the operator has not seen it yet: is it running?
 	if got, err = run(t, kubeWith(t, clusterOf("new", 3)), "status new -o json"); err != nil || strings.Contains(got, "null") {
 		t.Errorf("%v\n%s", err, got)
 	}
-	if got, err = run(t, kubeWith(t), "status --all-namespaces"); err != nil || got != "There is no EtcdCluster.\n" {
+	if got, err = run(t, kubeWith(t), "status --all-namespaces"); err != nil || got != "No EtcdClusters found.\n" {
 		t.Errorf("%v\n%s", err, got)
 	}
-	if got, err = run(t, kubeWith(t), "status"); err != nil || got != "There is no EtcdCluster in namespace default.\n" {
+	if got, err = run(t, kubeWith(t), "status"); err != nil || got != "No EtcdClusters found in namespace default.\n" {
 		t.Errorf("%v\n%s", err, got)
 	}
 }
 
-// TestQuestions: each condition of an EtcdCluster answers one.
-func TestQuestions(t *testing.T) {
+func TestConditionOrder_HasEveryCondition(t *testing.T) {
 	page, err := os.ReadFile("../../docs/reference/status.md")
 	if err != nil {
 		t.Fatal(err)
@@ -118,9 +140,9 @@ func TestQuestions(t *testing.T) {
 		t.Fatal("the page has no table of conditions")
 	}
 	for _, condition := range conditions {
-		asked := slices.ContainsFunc(questions, func(q struct{ condition, question string }) bool { return q.condition == condition[1] })
+		asked := slices.Contains(conditionOrder, condition[1])
 		if condition[1] != state.Progressing && !asked { // That one is the next step.
-			t.Errorf("the status of a cluster shows the condition %s by its name: add a question that it answers", condition[1])
+			t.Errorf("conditionOrder lacks %s", condition[1])
 		}
 	}
 }
@@ -145,20 +167,20 @@ func TestRecovery(t *testing.T) {
 		archive *v1alpha1.ArchiveStatus
 		want    string
 	}{
-		{nil, until(time.Second), "everything: there is no backup that was restored on trial"},
-		{[]v1alpha1.EtcdBackup{untried}, until(time.Second), "everything: there is no backup that was restored on trial"},
-		{[]v1alpha1.EtcdBackup{tried}, nil, "at most the last 60m, by EtcdBackup b"},
-		{[]v1alpha1.EtcdBackup{tried}, until(2 * time.Hour), "at most the last 60m, by EtcdBackup b"},
-		{[]v1alpha1.EtcdBackup{untried, tried}, until(40 * time.Second), "at most the last 40s, by the continuous archive"},
+		{nil, until(time.Second), "all data: there is no verified backup"},
+		{[]v1alpha1.EtcdBackup{untried}, until(time.Second), "all data: there is no verified backup"},
+		{[]v1alpha1.EtcdBackup{tried}, nil, "at most 60m (from EtcdBackup b)"},
+		{[]v1alpha1.EtcdBackup{tried}, until(2 * time.Hour), "at most 60m (from EtcdBackup b)"},
+		{[]v1alpha1.EtcdBackup{untried, tried}, until(40 * time.Second), "at most 40s (from the continuous archive)"},
 	} {
 		cluster.Status.Archive = c.archive
-		if known := recoveryOf(cluster, c.made, now); known.loss(now) != c.want || known.outage(now) != "not known: no drill has measured it" {
+		if known := recoveryOf(cluster, c.made, now); known.loss(now) != c.want || known.outage(now) != "unknown: no drill has run" {
 			t.Errorf("%s, %s, want %s", known.loss(now), known.outage(now), c.want)
 		}
 	}
 	// A revision was restored since. No backup has just that, but the archive goes on.
 	cluster.Status.ClusterID, cluster.Annotations = "c2", map[string]string{resources.AnnotationOrigin: `{"clusterIDs":["c2"],"backup":"b","path":"default/demo/uid-1/b","revision":7}`}
-	for id, want := range map[string]string{"c2": "at most the last 40s, by the continuous archive", "c1": "everything: there is no backup that was restored on trial"} {
+	for id, want := range map[string]string{"c2": "at most 40s (from the continuous archive)", "c1": "all data: there is no verified backup"} {
 		cluster.Status.Archive.ClusterID = id
 		if known := recoveryOf(cluster, []v1alpha1.EtcdBackup{tried}, now); known.loss(now) != want {
 			t.Errorf("since a restore: %s, want %s", known.loss(now), want)
@@ -171,7 +193,7 @@ func TestRecoveryOfAMirror(t *testing.T) {
 	now, cluster := time.Now(), clusterOf("demo", 3)
 	cluster.Spec.Bootstrap = &v1alpha1.BootstrapSpec{Source: &v1alpha1.ExternalEtcd{}}
 	cluster.Annotations = map[string]string{resources.AnnotationMirrors: ""}
-	if known := recoveryOf(cluster, nil, now); known.loss(now) != "at most the last 0s, by the etcd that it mirrors" {
+	if known := recoveryOf(cluster, nil, now); known.loss(now) != "at most 0s (from the mirrored etcd)" {
 		t.Error(known.loss(now))
 	}
 }
@@ -191,9 +213,9 @@ func TestWhatToDo(t *testing.T) {
 
 func TestStatus_DoesNotDenyProblems(t *testing.T) {
 	for _, test := range []struct{ ready, certificates, want string }{
-		{"3/3", "Valid", "no: nothing is wrong"},
+		{"3/3", "Valid", "none"},
 		{"2/3", "Valid", "only 2 of 3 members are healthy"},
-		{"3/3", "CertificateExpiring", "yes: see the other conditions"},
+		{"3/3", "CertificateExpiring", "CertificateExpiring"},
 	} {
 		demo := clusterOf("demo", 3)
 		demo.Status.Ready, demo.Status.Conditions = test.ready, []metav1.Condition{
@@ -202,5 +224,50 @@ func TestStatus_DoesNotDenyProblems(t *testing.T) {
 		if got, err := run(t, kubeWith(t, demo), "status demo"); err != nil || !strings.Contains(got, test.want) {
 			t.Errorf("want %q (%v):\n%s", test.want, err, got)
 		}
+	}
+}
+
+func TestStatus_ColorKeepsColumnsAligned(t *testing.T) {
+	demo := clusterOf("demo", 3)
+	demo.Status.Members = []v1alpha1.MemberStatus{{Name: "demo-0", Healthy: true}, {Name: "demo-1"}}
+	demo.Status.Conditions = []metav1.Condition{{Type: "Available", Status: "False", Message: "one\ntwo"}, {Type: "Degraded", Status: "False"}}
+	var colored, uncolored strings.Builder
+	s := summarize(demo, nil)
+	if err := errors.Join(statusPrinter{out: &colored, color: true}.cluster(&s), statusPrinter{out: &uncolored}.cluster(&s)); err != nil {
+		t.Fatal(err)
+	}
+	stripped := regexp.MustCompile("\x1b\\[[0-9]+m").ReplaceAllString(colored.String(), "")
+	if !strings.Contains(colored.String(), "\x1b[31mno") || stripped != uncolored.String() {
+		t.Errorf("with color:\n%s\nwithout:\n%s", &colored, &uncolored)
+	}
+}
+
+func TestStatus_WatchPrintsOnlyChanges(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		demo := clusterOf("demo", 3)
+		k := kubeWith(t, demo)
+		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+		defer cancel()
+		time.AfterFunc(15*time.Second, func() {
+			demo.Status.Phase = "Updating"
+			if err := k.Status().Update(ctx, demo); err != nil {
+				t.Error(err)
+			}
+		})
+		var out strings.Builder
+		err := k.showStatus(ctx, nil, &statusFlags{watch: true}, "", &out)
+		if got := out.String(); err != nil || strings.Count(got, "demo") != 2 || strings.Count(got, "Updating") != 1 {
+			t.Errorf("%v\n%s", err, got)
+		}
+	})
+}
+
+func TestNextBackup(t *testing.T) {
+	now, spec := time.Date(2030, 1, 1, 12, 0, 0, 0, time.UTC), &v1alpha1.BackupSpec{Schedule: "15 3 * * *", TimeZone: "Europe/Berlin"}
+	if got := nextBackup(spec, now); got == nil || state.Moment(got.Time) != "2030-01-02T02:15:00Z" {
+		t.Errorf("got %v", got)
+	}
+	if spec.Suspend = true; nextBackup(spec, now) != nil {
+		t.Error("a suspended schedule has a next backup")
 	}
 }

@@ -11,6 +11,8 @@ import (
 	"slices"
 	"strings"
 
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -67,7 +69,7 @@ func appendClusters(found []*unstructured.Unstructured, file string, in io.Reade
 		}
 		return nil
 	}
-	decoder := yamlutil.NewYAMLOrJSONDecoder(in, 4096)
+	decoder := yamlutil.NewYAMLOrJSONDecoder(asUTF8(in), 4096)
 	for {
 		object := &unstructured.Unstructured{}
 		err := decoder.Decode(&object.Object)
@@ -146,4 +148,9 @@ func asCluster(object *unstructured.Unstructured) (*v1alpha1.EtcdCluster, error)
 		return nil, fmt.Errorf("EtcdCluster %s/%s: %w", object.GetNamespace(), object.GetName(), err)
 	}
 	return cluster, nil
+}
+
+// asUTF8 decodes a file as kubectl does: a byte order mark selects UTF-16, which PowerShell writes.
+func asUTF8(in io.Reader) io.Reader {
+	return transform.NewReader(in, unicode.BOMOverride(unicode.UTF8.NewDecoder()))
 }

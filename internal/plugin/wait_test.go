@@ -32,7 +32,7 @@ func TestWaitForAReplacement(t *testing.T) {
 				return err
 			},
 		})
-		if said, err := run(t, k, "replace demo demo-1 --wait"); err != nil || !strings.Contains(said, "member demo-1 is still there: its disk is broken") {
+		if said, err := run(t, k, "replace demo demo-1 --wait"); err != nil || !strings.Contains(said, "member demo-1 has not been removed yet: its disk is broken") {
 			t.Errorf("%s, %v", said, err)
 		}
 	})
@@ -54,11 +54,11 @@ func TestWait(t *testing.T) {
 						cluster.Generation, cluster.Status.ObservedGeneration = 2, 2
 						switch looks++; looks {
 						case 1:
-							cluster.Status.ObservedGeneration, cluster.Status.Conditions = 1, said("False", "False", "nothing is left to change")
+							cluster.Status.ObservedGeneration, cluster.Status.Conditions = 1, said("False", "False", "All members are up to date")
 						case 2:
 							cluster.Status.Conditions = said("True", "False", "next: demo-1")
 						default:
-							cluster.Status.Conditions = said("False", end, "nothing is left to change")
+							cluster.Status.Conditions = said("False", end, "All members are up to date")
 						}
 					}
 					return err
@@ -74,7 +74,7 @@ func TestWait(t *testing.T) {
 
 // TestWaitForAPerson: a command gives up what the operator does not do before a person acts.
 func TestWaitForAPerson(t *testing.T) {
-	for command, left := range map[string]string{"defrag demo --wait": "member demo-0 has yet to be defragmented", "hibernate demo --wait": "pod demo-0-0 has yet to stop"} {
+	for command, left := range map[string]string{"defrag demo --wait": "member demo-0 is not defragmented yet", "hibernate demo --wait": "pod demo-0-0 is still running"} {
 		synctest.Test(t, func(t *testing.T) {
 			demo := clusterOf("demo", 3)
 			demo.Status.Members = []v1alpha1.MemberStatus{{Name: "demo-0"}}
@@ -96,9 +96,9 @@ func TestWaitForARestore(t *testing.T) {
 				Get: func(ctx context.Context, under client.WithWatch, key client.ObjectKey, into client.Object, options ...client.GetOption) error {
 					err := under.Get(ctx, key, into, options...)
 					if cluster, is := into.(*v1alpha1.EtcdCluster); is && len(cluster.Spec.PodTemplate.Metadata.Annotations) > 0 {
-						doing := metav1.Condition{Type: "Progressing", Status: "False", Reason: "Restoring", Message: "no member runs"}
+						doing := metav1.Condition{Type: "Progressing", Status: "False", Reason: "Restoring", Message: "no member is running"}
 						if looks++; looks > 2 {
-							doing.Reason, doing.Message = "Settled", "nothing is left to change"
+							doing.Reason, doing.Message = "Settled", "All members are up to date"
 						}
 						cluster.Status.Conditions = []metav1.Condition{doing, {Type: "Degraded", Status: degraded, Message: "no node has room"}}
 					}
@@ -106,7 +106,7 @@ func TestWaitForARestore(t *testing.T) {
 				},
 			})
 			said, err := run(t, k, "restart demo --wait")
-			if err == nil && !strings.HasSuffix(said, "demo: no member runs\netcdcluster/demo: nothing is left to change\n") || (err == nil) != (want == "") || err != nil && err.Error() != want {
+			if err == nil && !strings.HasSuffix(said, "demo: no member is running\netcdcluster/demo: All members are up to date\n") || (err == nil) != (want == "") || err != nil && err.Error() != want {
 				t.Errorf("%s, %v, want %q", said, err, want)
 			}
 		}
@@ -125,14 +125,14 @@ func TestWaitThroughAnOutage(t *testing.T) {
 						return errors.New("connection refused")
 					}
 					cluster.Status.Conditions = []metav1.Condition{
-						{Type: "Progressing", Status: "False", Message: "nothing is left to change"}, {Type: "Degraded", Status: "True", Message: "a disk is slow"}, {Type: "Ready", Status: "True"},
+						{Type: "Progressing", Status: "False", Message: "All members are up to date"}, {Type: "Degraded", Status: "True", Message: "a disk is slow"}, {Type: "Ready", Status: "True"},
 					}
 				}
 				return err
 			},
 		})
 		said, err := run(t, k, "restart demo --wait")
-		if err != nil || !strings.HasSuffix(said, "demo: Kubernetes does not say how far it is, and is asked again: connection refused\netcdcluster/demo: nothing is left to change\n") {
+		if err != nil || !strings.HasSuffix(said, "demo: cannot read the status, retrying: connection refused\netcdcluster/demo: All members are up to date\n") {
 			t.Errorf("%s, %v", said, err)
 		}
 	})
@@ -140,12 +140,12 @@ func TestWaitThroughAnOutage(t *testing.T) {
 
 // TestPausedClusters: nobody takes for done what the operator does not begin.
 func TestPausedClusters(t *testing.T) {
-	const paused = "spec.paused is true: nothing is changed until it is false"
+	const paused = "Paused: nothing will be changed until spec.paused is false"
 	demo := clusterOf("demo", 3)
 	demo.Spec.Paused = true
 	demo.Status.Conditions = []metav1.Condition{{Type: "Progressing", Status: "False", Reason: "Paused", Message: paused}, {Type: "Degraded", Status: "False"}}
 	k := kubeWith(t, demo, podOf("demo-0", "a"))
-	if said, err := run(t, k, "restart demo"); err != nil || !strings.HasSuffix(said, "\netcdcluster/demo: the operator begins once spec.paused is false\n") {
+	if said, err := run(t, k, "restart demo"); err != nil || !strings.HasSuffix(said, "\netcdcluster/demo: the operator will start when spec.paused is false\n") {
 		t.Errorf("%s, %v", said, err)
 	}
 	for _, command := range []string{"restart demo --wait", "hibernate demo --wait --timeout 1500ms"} { // The second one also waits for the pods to stop.

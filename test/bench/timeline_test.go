@@ -133,7 +133,7 @@ func factsOf(object client.Object) map[string]string {
 
 // told are parts of messages in the logs of the operator and of etcd that say what somebody may have waited for.
 var told = []string{
-	"step done", "step put off", "step failed", "Reconciler error",
+	"step done", "step deferred", "step failed", "Reconciler error",
 	"starting etcd server", "serving peer traffic", "published local member", "failed to publish", "ready to serve client requests", "applied snapshot",
 	"elected leader", "lost leader", "leader changed", "failed to reach the peer URL", "failed to get version", "starting initial corruption check",
 	"initial corruption checking passed", "closed etcd server", "received signal", "slow fdatasync",

@@ -129,7 +129,7 @@ var _ = Describe("A backup", Label("backup"), func() {
 		b.store.Share(other)
 		there := backups{other, b.store}
 		there.lists(store, before.Path, "-")
-		Expect(there.plugin(store, "adopt", before.Path, "--name", "adopted", "--wait")).To(ContainSubstring("restored on trial in"))
+		Expect(there.plugin(store, "adopt", before.Path, "--name", "adopted", "--wait")).To(ContainSubstring("Verified by a test restore in"))
 		adopted := there.verified("adopted")
 		there.Eventually("its data is to go with it", patience, func(ctx context.Context) error {
 			adopted.Spec.DeletionPolicy = v1alpha1.BackupDelete
@@ -161,7 +161,7 @@ var _ = Describe("A backup", Label("backup"), func() {
 			StringData: map[string]string{"access-key-id": "tests", "secret-access-key": "wrong"},
 		}
 		b.MustCreate(secret)
-		refused := b.WaitBackup("patient", "Complete", "AgentRuns", patience, "the store refuses the credentials of Secret mine, which store.s3.credentialsSecret names")
+		refused := b.WaitBackup("patient", "Complete", "AgentRuns", patience, "the store rejected the credentials of Secret mine, which store.s3.credentialsSecret names")
 		GinkgoWriter.Printf("with wrong credentials: %s\n", live.Summary(refused.Status.Conditions))
 		right := &corev1.Secret{}
 		b.Eventually("the credentials are set right", patience, func(ctx context.Context) error {
@@ -201,11 +201,11 @@ var _ = Describe("A backup", Label("backup"), func() {
 		cluster.Spec.Backup = &v1alpha1.BackupSpec{Store: store}
 		b.MustCreate(cluster)
 		b.MustBackUp("plain", "plain", nil)
-		b.WaitBackup("plain", "Complete", "ClusterUnavailable", patience, "no voter of EtcdCluster plain serves")
+		b.WaitBackup("plain", "Complete", "ClusterUnavailable", patience, "EtcdCluster plain has no healthy voter")
 		made := b.verified("plain")
 		b.DeleteAndWait(made, patience)
 		b.MustBackUp("gone", "plain", &store, func(s *v1alpha1.EtcdBackupSpec) { s.Path = made.Status.Path })
-		b.WaitBackup("gone", "Complete", "BackupFailed", patience, "without its manifest it is no backup")
+		b.WaitBackup("gone", "Complete", "BackupFailed", patience, "it has no manifest, so the backup")
 	})
 
 	It("is neither lost nor made twice when the operator is killed", sweep, func() {
@@ -245,7 +245,7 @@ var _ = Describe("A backup", Label("backup"), func() {
 			}
 			return fmt.Errorf("there are %d pods, none of which runs", len(pods))
 		})
-		waiting := b.WaitBackup("waits", "Complete", "AgentRuns", patience, "the last try failed", string(b.store.Bucket("").S3.Endpoint))
+		waiting := b.WaitBackup("waits", "Complete", "AgentRuns", patience, "the last attempt failed", string(b.store.Bucket("").S3.Endpoint))
 		GinkgoWriter.Printf("while the store is away: %s\n", live.Summary(waiting.Status.Conditions))
 		b.store.Return()
 		for _, name := range []string{"waits", "killed"} {
@@ -258,7 +258,7 @@ var _ = Describe("A backup", Label("backup"), func() {
 		b := beginBackups()
 		empty := b.store.Fill()
 		b.MustBackUp("squeezed", "demo", b.store.Bucket("squeezed"))
-		waiting := b.WaitBackup("squeezed", "Complete", "AgentRuns", patience, "the last try failed", "bucket backups/squeezed")
+		waiting := b.WaitBackup("squeezed", "Complete", "AgentRuns", patience, "the last attempt failed", "bucket backups/squeezed")
 		GinkgoWriter.Printf("while the store is full: %s\n", live.Summary(waiting.Status.Conditions))
 		empty()
 		b.object("squeezed", b.verified("squeezed"))

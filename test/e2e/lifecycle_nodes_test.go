@@ -82,7 +82,7 @@ var _ = Describe("A cluster in use", Label("faults"), whileNodesFail(), func() {
 		others := slices.DeleteFunc(slices.Sorted(maps.Keys(l.ids)), func(name string) bool { return name == member })
 		mend := l.FailNode("isolate", node)
 		l.WaitCondition("demo", "Degraded", "PeersCutOff", patience,
-			fmt.Sprintf("%s and %s reach each other, not %s; the majority serves", others[0], others[1], member))
+			fmt.Sprintf("%s and %s reach each other, but not %s; the majority is available", others[0], others[1], member))
 		mend()
 		l.WaitCondition("demo", "Degraded", "AllMembersHealthy", patience)
 		l.finish(3)

@@ -115,7 +115,7 @@ var badSpecs = []TableEntry{
 			tight := corev1.ResourceList{corev1.ResourceMemory: resource.MustParse("10Mi")}
 			s.PodTemplate.Spec.Resources = &corev1.ResourceRequirements{Requests: tight, Limits: tight}
 		},
-		reason: "CrashLooping", words: []string{"exit code"}, ready: 2,
+		reason: "CrashLooping", words: []string{"exited with code"}, ready: 2,
 	}),
 	Entry("that names a Secret that does not exist", badSpec{
 		spoil: func(s *v1alpha1.EtcdClusterSpec) {

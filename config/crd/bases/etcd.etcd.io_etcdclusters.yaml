@@ -49,10 +49,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          EtcdCluster is one etcd cluster: what it should be (spec) and what was last seen of it (status).
-
-          Its name begins the names of everything that belongs to it (Services, StatefulSets, pods, DNS names), so it
-          is limited to 40 characters of a DNS label.
+          EtcdCluster is an etcd cluster that the operator manages. Its name is the prefix of its Services, StatefulSets, pods and DNS
+          names, so it must be a DNS label of at most 40 characters.
         properties:
           apiVersion:
             description: |-
@@ -72,14 +70,14 @@ spec:
           metadata:
             type: object
           spec:
-            description: Spec is the cluster that is wanted.
+            description: Spec is the desired state of the cluster.
             properties:
               backup:
-                description: Backup says where the cluster is backed up to, when,
-                  and what is kept.
+                description: Backup configures the store, schedule and retention of
+                  backups.
                 properties:
                   agent:
-                    description: Agent is how the pods run that move the data.
+                    description: Agent configures the backup and restore pods.
                     properties:
                       annotations:
                         additionalProperties:
@@ -96,8 +94,9 @@ spec:
                           rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
                             && k.indexOf('/') <= 253)
                       env:
-                        description: Env are variables for agents, such as HTTPS_PROXY
-                          for the way to the store. They reach etcd without a proxy.
+                        description: Env sets environment variables in the agents,
+                          such as HTTPS_PROXY for the store. Connections to etcd never
+                          use a proxy.
                         items:
                           properties:
                             name:
@@ -133,11 +132,10 @@ spec:
                           - name
                           type: object
                           x-kubernetes-validations:
-                          - message: 'a variable of agents has a value or a valueFrom:
-                              remove one of them'
+                          - message: an agent variable must have either value or valueFrom
                             rule: '!has(self.value) || !has(self.valueFrom)'
-                          - message: 'env cannot set ETCD_AGENT_TASK, by which agents
-                              get their task: remove it'
+                          - message: env must not set ETCD_AGENT_TASK, which the operator
+                              reserves for the agent's task
                             rule: self.name != 'ETCD_AGENT_TASK'
                         maxItems: 16
                         type: array
@@ -145,8 +143,8 @@ spec:
                         - name
                         x-kubernetes-list-type: map
                       imagePullSecrets:
-                        description: ImagePullSecrets are for the images of agents,
-                          beside those of the cluster's podTemplate.
+                        description: ImagePullSecrets for the agent images, in addition
+                          to the ones in the cluster's podTemplate.
                         items:
                           properties:
                             name:
@@ -192,8 +190,8 @@ spec:
                               digits, '-', '_' and '.', beginning and ending with
                               a letter or digit
                             rule: self.matches('^(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?$')
-                        description: NodeSelector are labels that the nodes of agents
-                          have.
+                        description: NodeSelector selects the nodes that agents run
+                          on.
                         maxProperties: 16
                         type: object
                         x-kubernetes-validations:
@@ -203,8 +201,9 @@ spec:
                           rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
                             && k.indexOf('/') <= 253)
                       repository:
-                        description: 'Repository is the etcd image, without its tag,
-                          in which agents restore: the cluster''s if it is left out.'
+                        description: Repository is the etcd image, without a tag,
+                          in which agents restore data. Defaults to the cluster's
+                          repository.
                         maxLength: 255
                         minLength: 1
                         type: string
@@ -213,9 +212,9 @@ spec:
                             without tag or digest, e.g. gcr.io/etcd-development/etcd
                           rule: self.matches('^[a-z0-9]([a-zA-Z0-9.-]*[a-zA-Z0-9])?(:[0-9]{1,5})?(/[a-z0-9]+([._-]+[a-z0-9]+)*)*$')
                       resources:
-                        description: Resources of agents. If they are left out, 100m
-                          of CPU and 128Mi of memory are requested, and more for a
-                          trial of many keys.
+                        description: |-
+                          Resources of the agents. Defaults to requests of 100m CPU and 128Mi of memory, and more memory to verify a backup with many
+                          keys.
                         properties:
                           claims:
                             items:
@@ -266,8 +265,9 @@ spec:
                             quantity(string(self.limits[k])).isGreaterThan(quantity(k
                             == ''cpu'' ? ''0'' : ''1M''))))'
                       serviceAccountName:
-                        description: ServiceAccountName is whose identity agents have
-                          towards the store. They never talk to the Kubernetes API.
+                        description: |-
+                          ServiceAccountName is the ServiceAccount that agent pods use to authenticate to the object store. They never call the
+                          Kubernetes API.
                         maxLength: 253
                         type: string
                         x-kubernetes-validations:
@@ -310,13 +310,13 @@ spec:
                             == ''NoExecute'')))'
                     type: object
                   continuous:
-                    description: Continuous stores all changes beside the backups,
-                      so that the cluster can be restored to any moment.
+                    description: Continuous archives every change, which enables point-in-time
+                      recovery (PITR).
                     properties:
                       baseEvery:
                         default: 24h
-                        description: BaseEvery is how often a backup is made that
-                          restores begin with.
+                        description: BaseEvery is the interval between the base backups
+                          that point-in-time restores start from.
                         maxLength: 32
                         minLength: 2
                         type: string
@@ -331,8 +331,8 @@ spec:
                             <= duration('720h')
                       flushInterval:
                         default: 5s
-                        description: FlushInterval is after what time a change is
-                          on the store.
+                        description: FlushInterval is how often changes are uploaded
+                          to the store.
                         maxLength: 32
                         minLength: 2
                         type: string
@@ -348,8 +348,8 @@ spec:
                             <= duration('5m')
                       keepFor:
                         default: 168h
-                        description: KeepFor is how far back the cluster can be restored
-                          to any moment. What is older is removed.
+                        description: KeepFor is the window for point-in-time recovery.
+                          Older data is deleted.
                         maxLength: 32
                         minLength: 2
                         type: string
@@ -368,9 +368,9 @@ spec:
                         - type: integer
                         - type: string
                         default: 8Mi
-                        description: SegmentSize is how much is collected at most
-                          before it is stored at once. The archiver holds a few times
-                          as much in memory.
+                        description: |-
+                          SegmentSize is the amount of buffered changes that triggers an early upload. The archiver needs a few times this size in
+                          memory.
                         pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,2}))?$
                         x-kubernetes-int-or-string: true
                     type: object
@@ -385,11 +385,11 @@ spec:
                         >= 0 && quantity(string(self.segmentSize)).compareTo(quantity(''64Mi''))
                         <= 0)'
                   drill:
-                    description: Drill tries now and then whether a backup can be
-                      restored, and how long that takes.
+                    description: Drill schedules restore tests, which measure the
+                      recovery time (RTO).
                     properties:
                       schedule:
-                        description: Schedule is as that of backups.
+                        description: Schedule is a cron expression, as for backups.
                         maxLength: 128
                         type: string
                         x-kubernetes-validations:
@@ -403,14 +403,13 @@ spec:
                             +([*?]|(0?[1-9]|1[0-2]|jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)(-(0?[1-9]|1[0-2]|jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec))?)(/0*[1-9][0-9]*)?(,([*?]|(0?[1-9]|1[0-2]|jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)(-(0?[1-9]|1[0-2]|jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec))?)(/0*[1-9][0-9]*)?)*
                             +([*?]|([0-7]|sun|mon|tue|wed|thu|fri|sat)(-([0-7]|sun|mon|tue|wed|thu|fri|sat))?)(/0*[1-9][0-9]*)?(,([*?]|([0-7]|sun|mon|tue|wed|thu|fri|sat)(-([0-7]|sun|mon|tue|wed|thu|fri|sat))?)(/0*[1-9][0-9]*)?)*)
                             *$')
-                        - message: 'the months of the schedule do not have its day,
-                            so that it would never be due: every month has the days
-                            1 to 28'
+                        - message: 'the schedule would never be due, because its months
+                            do not have its day: every month has the days 1 to 28'
                           rule: '!self.matches(''(?i)^ *[^ ]+ +[^ ]+ +(3[01]([,-]3[01])*
                             +(0?2|feb)|31 +(0?[2469]|11|feb|apr|jun|sep|nov)(,(0?[2469]|11|feb|apr|jun|sep|nov))*)
                             +[*?] *$'')'
                       timeZone:
-                        description: TimeZone is UTC if it is left out.
+                        description: TimeZone of the schedule. Defaults to UTC.
                         maxLength: 64
                         type: string
                         x-kubernetes-validations:
@@ -423,13 +422,13 @@ spec:
                     - schedule
                     type: object
                   encryption:
-                    description: Encryption encrypts what is stored. EtcdBackups that
-                      name no store use it too.
+                    description: Encryption encrypts backups and the archive. It also
+                      applies to EtcdBackups without a store of their own.
                     properties:
                       identitySecret:
-                        description: IdentitySecret has, under identity.txt, a private
-                          key that fits. It is needed to verify a backup, and to restore
-                          it.
+                        description: IdentitySecret contains a matching private key
+                          in identity.txt. It is required to verify and restore a
+                          backup.
                         properties:
                           name:
                             description: Name of the Secret.
@@ -444,8 +443,9 @@ spec:
                         - name
                         type: object
                       recipients:
-                        description: Recipients are public keys of age, such as age-keygen
-                          prints. Who has one of the private keys can read the backup.
+                        description: Recipients are age public keys, as age-keygen
+                          prints them. Any of the matching private keys can decrypt
+                          the backup.
                         items:
                           maxLength: 64
                           type: string
@@ -463,39 +463,40 @@ spec:
                   retention:
                     default:
                       keepLast: 7
-                    description: Retention is which of the scheduled backups are kept.
-                      The last verified one is never removed.
+                    description: Retention selects the scheduled backups to keep.
+                      The latest verified backup is never deleted.
                     properties:
                       keepDaily:
-                        description: KeepDaily is for how many days the newest of
-                          each day is kept.
+                        description: KeepDaily is the number of days for which the
+                          last backup of each day is kept.
                         format: int32
                         maximum: 10000
                         minimum: 0
                         type: integer
                       keepLast:
-                        description: KeepLast is how many of the newest are kept.
+                        description: KeepLast is the number of most recent backups
+                          to keep.
                         format: int32
                         maximum: 10000
                         minimum: 0
                         type: integer
                       keepMonthly:
-                        description: KeepMonthly is for how many months the newest
-                          of each month is kept.
+                        description: KeepMonthly is the number of months for which
+                          the last backup of each month is kept.
                         format: int32
                         maximum: 10000
                         minimum: 0
                         type: integer
                       keepWeekly:
-                        description: KeepWeekly is for how many weeks, from Monday
-                          on, the newest of each week is kept.
+                        description: KeepWeekly is the number of weeks, starting on
+                          Monday, for which the last backup of each week is kept.
                         format: int32
                         maximum: 10000
                         minimum: 0
                         type: integer
                       keepWithin:
-                        description: KeepWithin keeps all that are at most so much
-                          older than the newest, such as 72h.
+                        description: KeepWithin keeps all backups within this duration
+                          before the latest one, such as 72h.
                         maxLength: 32
                         type: string
                         x-kubernetes-validations:
@@ -509,8 +510,8 @@ spec:
                     type: object
                   schedule:
                     description: |-
-                      Schedule is when backups are made, in the form of cron (minute, hour, day of month, month and day of week), or
-                      one of @hourly, @daily, @weekly and @monthly. Without it only EtcdBackups that people make are made.
+                      Schedule is a cron expression (minute, hour, day of month, month, day of week), or one of @hourly, @daily, @weekly and
+                      @monthly. If unset, backups are taken on demand only.
                     maxLength: 128
                     type: string
                     x-kubernetes-validations:
@@ -524,15 +525,14 @@ spec:
                         +([*?]|(0?[1-9]|1[0-2]|jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)(-(0?[1-9]|1[0-2]|jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec))?)(/0*[1-9][0-9]*)?(,([*?]|(0?[1-9]|1[0-2]|jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)(-(0?[1-9]|1[0-2]|jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec))?)(/0*[1-9][0-9]*)?)*
                         +([*?]|([0-7]|sun|mon|tue|wed|thu|fri|sat)(-([0-7]|sun|mon|tue|wed|thu|fri|sat))?)(/0*[1-9][0-9]*)?(,([*?]|([0-7]|sun|mon|tue|wed|thu|fri|sat)(-([0-7]|sun|mon|tue|wed|thu|fri|sat))?)(/0*[1-9][0-9]*)?)*)
                         *$')
-                    - message: 'the months of the schedule do not have its day, so
-                        that it would never be due: every month has the days 1 to
-                        28'
+                    - message: 'the schedule would never be due, because its months
+                        do not have its day: every month has the days 1 to 28'
                       rule: '!self.matches(''(?i)^ *[^ ]+ +[^ ]+ +(3[01]([,-]3[01])*
                         +(0?2|feb)|31 +(0?[2469]|11|feb|apr|jun|sep|nov)(,(0?[2469]|11|feb|apr|jun|sep|nov))*)
                         +[*?] *$'')'
                   store:
-                    description: Store is where backups are kept. EtcdBackups of the
-                      cluster that name no store go there.
+                    description: Store is where backups are stored. It is the default
+                      for the cluster's EtcdBackups.
                     properties:
                       azure:
                         description: Azure is a container of Azure Blob Storage.
@@ -547,8 +547,8 @@ spec:
                                 lower-case letters and digits, e.g. mybackups
                               rule: self.matches('^[a-z0-9]+$')
                           caSecret:
-                            description: CASecret has, under ca.crt, whom to trust
-                              for the endpoint's certificate.
+                            description: CASecret contains the CA of the endpoint's
+                              certificate in ca.crt.
                             properties:
                               name:
                                 description: Name of the Secret.
@@ -563,7 +563,7 @@ spec:
                             - name
                             type: object
                           container:
-                            description: Container has to exist.
+                            description: Container is the name of an existing container.
                             maxLength: 63
                             minLength: 3
                             type: string
@@ -572,9 +572,9 @@ spec:
                                 letters, digits and single -, e.g. etcd-backups'
                               rule: self.matches('^[a-z0-9](-?[a-z0-9])*$')
                           credentialsSecret:
-                            description: CredentialsSecret has account-key or sas-token.
-                              Without it the workload identity of the agents' service
-                              account is used.
+                            description: CredentialsSecret has the key account-key
+                              or sas-token. If unset, agents use the workload identity
+                              of their ServiceAccount.
                             properties:
                               name:
                                 description: Name of the Secret.
@@ -589,30 +589,29 @@ spec:
                             - name
                             type: object
                           encryptionScope:
-                            description: EncryptionScope is what blobs are encrypted
-                              with; the container's own if it is left out.
+                            description: EncryptionScope that encrypts the blobs.
+                              Defaults to the container's scope.
                             maxLength: 63
                             minLength: 4
                             pattern: ^[A-Za-z0-9-]+$
                             type: string
                           endpoint:
-                            description: Endpoint is the URL of the account; https://<account>.blob.core.windows.net
-                              if it is left out.
+                            description: Endpoint is the URL of the account. Defaults
+                              to https://<account>.blob.core.windows.net.
                             maxLength: 512
                             type: string
                             x-kubernetes-validations:
                             - message: endpoint is the URL of a server, such as https://s3.example.com:9000
                               rule: isURL(self) && self.matches('^https?://[^/?#@]+(/[^?#@]*)?$')
                           prefix:
-                            description: Prefix is what the names of all blobs begin
-                              with, without a slash at its end.
+                            description: Prefix of all blob names, without a trailing
+                              slash.
                             maxLength: 256
                             type: string
                             x-kubernetes-validations:
-                            - message: a prefix or path is made of elements of letters,
-                                digits, _, - and ., separated by single slashes, none
-                                of which begins with a dot, e.g. prod/etcd without
-                                a slash at its end
+                            - message: a prefix or path must consist of elements of
+                                letters, digits, _, - and ., separated by single slashes,
+                                with no leading dot and no trailing slash, e.g. prod/etcd
                               rule: size(self) == 0 || self.matches('^[A-Za-z0-9_.-]+(/[A-Za-z0-9_.-]+)*$')
                                 && !self.matches('(^|/)[.]')
                         required:
@@ -623,7 +622,7 @@ spec:
                         description: GCS is a bucket of Google Cloud Storage.
                         properties:
                           bucket:
-                            description: Bucket has to exist.
+                            description: Bucket is the name of an existing bucket.
                             maxLength: 222
                             minLength: 3
                             type: string
@@ -633,8 +632,8 @@ spec:
                                 and ., e.g. etcd-backups'
                               rule: self.matches('^[a-z0-9]([a-z0-9_-]*[a-z0-9])?([.][a-z0-9]([a-z0-9_-]*[a-z0-9])?)*$')
                           caSecret:
-                            description: CASecret has, under ca.crt, whom to trust
-                              for the endpoint's certificate.
+                            description: CASecret contains the CA of the endpoint's
+                              certificate in ca.crt.
                             properties:
                               name:
                                 description: Name of the Secret.
@@ -650,8 +649,8 @@ spec:
                             type: object
                           credentialsSecret:
                             description: |-
-                              CredentialsSecret has the key of a service account, or an external_account, under service-account.json. Without it the
-                              identity of the agents' service account is used.
+                              CredentialsSecret contains a service account key or an external_account configuration in service-account.json. If unset,
+                              agents use the identity of their ServiceAccount.
                             properties:
                               name:
                                 description: Name of the Secret.
@@ -666,8 +665,8 @@ spec:
                             - name
                             type: object
                           endpoint:
-                            description: Endpoint is the URL of the server; Google's
-                              if it is left out.
+                            description: Endpoint is the URL of the server. Defaults
+                              to Google's endpoint.
                             maxLength: 512
                             type: string
                             x-kubernetes-validations:
@@ -675,27 +674,25 @@ spec:
                               rule: isURL(self) && self.matches('^https?://[^/?#@]+(/[^?#@]*)?$')
                           kmsKeyName:
                             description: KMSKeyName is the full name of the key that
-                              objects are encrypted with; the bucket's own if it is
-                              left out.
+                              encrypts the objects. Defaults to the bucket's key.
                             maxLength: 512
                             minLength: 1
                             pattern: ^[!-~]+$
                             type: string
                           prefix:
-                            description: Prefix is what the names of all objects begin
-                              with, without a slash at its end.
+                            description: Prefix of all object names, without a trailing
+                              slash.
                             maxLength: 256
                             type: string
                             x-kubernetes-validations:
-                            - message: a prefix or path is made of elements of letters,
-                                digits, _, - and ., separated by single slashes, none
-                                of which begins with a dot, e.g. prod/etcd without
-                                a slash at its end
+                            - message: a prefix or path must consist of elements of
+                                letters, digits, _, - and ., separated by single slashes,
+                                with no leading dot and no trailing slash, e.g. prod/etcd
                               rule: size(self) == 0 || self.matches('^[A-Za-z0-9_.-]+(/[A-Za-z0-9_.-]+)*$')
                                 && !self.matches('(^|/)[.]')
                           workloadIdentityProvider:
-                            description: |-
-                              WorkloadIdentityProvider is the full name of the provider by which Google knows the service accounts of a cluster
+                            description: WorkloadIdentityProvider is the full name
+                              of the workload identity pool provider, for clusters
                               outside GKE.
                             maxLength: 256
                             pattern: ^projects/[0-9]+/locations/global/workloadIdentityPools/[a-z0-9-]+/providers/[a-z0-9-]+$
@@ -704,11 +701,11 @@ spec:
                         - bucket
                         type: object
                       s3:
-                        description: S3 is a bucket of Amazon S3, or of a server that
-                          speaks its protocol.
+                        description: S3 is a bucket in Amazon S3 or an S3-compatible
+                          server.
                         properties:
                           bucket:
-                            description: Bucket has to exist.
+                            description: Bucket is the name of an existing bucket.
                             maxLength: 63
                             minLength: 3
                             type: string
@@ -718,8 +715,8 @@ spec:
                                 ., e.g. etcd-backups'
                               rule: self.matches('^[a-z0-9]([a-z0-9-]*[a-z0-9])?([.][a-z0-9]([a-z0-9-]*[a-z0-9])?)*$')
                           caSecret:
-                            description: CASecret has, under ca.crt, whom to trust
-                              for the endpoint's certificate.
+                            description: CASecret contains the CA of the endpoint's
+                              certificate in ca.crt.
                             properties:
                               name:
                                 description: Name of the Secret.
@@ -735,8 +732,8 @@ spec:
                             type: object
                           credentialsSecret:
                             description: |-
-                              CredentialsSecret has the keys access-key-id, secret-access-key and, for temporary ones, session-token. Without it
-                              the identity of the agents' service account is used.
+                              CredentialsSecret has the keys access-key-id, secret-access-key and, for temporary credentials, session-token. If unset,
+                              agents use the identity of their ServiceAccount.
                             properties:
                               name:
                                 description: Name of the Secret.
@@ -751,35 +748,34 @@ spec:
                             - name
                             type: object
                           endpoint:
-                            description: Endpoint is the URL of the server; Amazon's
-                              for the region if it is left out.
+                            description: Endpoint is the URL of the server. Defaults
+                              to Amazon's endpoint for the region.
                             maxLength: 512
                             type: string
                             x-kubernetes-validations:
                             - message: endpoint is the URL of a server, such as https://s3.example.com:9000
                               rule: isURL(self) && self.matches('^https?://[^/?#@]+(/[^?#@]*)?$')
                           kmsKeyID:
-                            description: KMSKeyID is the key for aws:kms; the bucket's
-                              own if it is left out.
+                            description: KMSKeyID is the key for aws:kms. Defaults
+                              to the bucket's key.
                             maxLength: 512
                             minLength: 1
                             pattern: ^[!-~]+$
                             type: string
                           pathStyle:
-                            description: PathStyle puts the bucket into the URL's
-                              path, not into the host's name, as most servers other
-                              than Amazon's need.
+                            description: PathStyle puts the bucket into the URL path
+                              instead of the host name, as most servers other than
+                              Amazon's require.
                             type: boolean
                           prefix:
-                            description: Prefix is what the names of all objects begin
-                              with, without a slash at its end.
+                            description: Prefix of all object names, without a trailing
+                              slash.
                             maxLength: 256
                             type: string
                             x-kubernetes-validations:
-                            - message: a prefix or path is made of elements of letters,
-                                digits, _, - and ., separated by single slashes, none
-                                of which begins with a dot, e.g. prod/etcd without
-                                a slash at its end
+                            - message: a prefix or path must consist of elements of
+                                letters, digits, _, - and ., separated by single slashes,
+                                with no leading dot and no trailing slash, e.g. prod/etcd
                               rule: size(self) == 0 || self.matches('^[A-Za-z0-9_.-]+(/[A-Za-z0-9_.-]+)*$')
                                 && !self.matches('(^|/)[.]')
                           region:
@@ -792,8 +788,8 @@ spec:
                                 -, e.g. eu-central-1
                               rule: self.matches('^[a-z0-9][a-z0-9-]*$')
                           serverSideEncryption:
-                            description: 'ServerSideEncryption asks the server to
-                              encrypt what it stores: AES256, or aws:kms.'
+                            description: 'ServerSideEncryption requests encryption
+                              by the server: AES256 or aws:kms.'
                             enum:
                             - AES256
                             - aws:kms
@@ -811,9 +807,9 @@ spec:
                           in the same namespace.
                         properties:
                           claimName:
-                            description: |-
-                              ClaimName is the PersistentVolumeClaim. Agents on all nodes have to reach it, so it is ReadWriteMany unless all run
-                              on one node.
+                            description: ClaimName is the name of the PVC. It must
+                              be ReadWriteMany unless all agents and members run on
+                              one node.
                             maxLength: 253
                             minLength: 1
                             type: string
@@ -822,15 +818,14 @@ spec:
                                 lower-case letters, digits, - and ., e.g. backups'
                               rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                           path:
-                            description: Path is the directory on the volume; its
-                              root if it is left out.
+                            description: Path is the directory on the volume. Defaults
+                              to its root.
                             maxLength: 256
                             type: string
                             x-kubernetes-validations:
-                            - message: a prefix or path is made of elements of letters,
-                                digits, _, - and ., separated by single slashes, none
-                                of which begins with a dot, e.g. prod/etcd without
-                                a slash at its end
+                            - message: a prefix or path must consist of elements of
+                                letters, digits, _, - and ., separated by single slashes,
+                                with no leading dot and no trailing slash, e.g. prod/etcd
                               rule: size(self) == 0 || self.matches('^[A-Za-z0-9_.-]+(/[A-Za-z0-9_.-]+)*$')
                                 && !self.matches('(^|/)[.]')
                         required:
@@ -838,12 +833,11 @@ spec:
                         type: object
                     type: object
                     x-kubernetes-validations:
-                    - message: 'the endpoint of s3 and gcs has no path: write the
-                        bucket into bucket, and what comes after it into prefix'
-                      messageExpression: '''endpoint %s has a path, but s3 and gcs
-                        know none: write the bucket into bucket, and what comes after
-                        it into prefix''.format([has(self.s3) ? self.s3.endpoint :
-                        self.gcs.endpoint])'
+                    - message: 'the endpoint of s3 and gcs must not have a path: use
+                        the fields bucket and prefix'
+                      messageExpression: '''endpoint %s must not have a path: use
+                        the fields bucket and prefix''.format([has(self.s3) ? self.s3.endpoint
+                        : self.gcs.endpoint])'
                       rule: (!has(self.s3) || !has(self.s3.endpoint) || !self.s3.endpoint.matches('^[^/]+//[^/]+/+[^/]'))
                         && (!has(self.gcs) || !has(self.gcs.endpoint) || !self.gcs.endpoint.matches('^[^/]+//[^/]+/+[^/]'))
                     - message: 'a store is exactly one of s3, gcs, azure and volume:
@@ -851,12 +845,11 @@ spec:
                       rule: '[has(self.s3), has(self.gcs), has(self.azure), has(self.volume)].filter(given,
                         given).size() == 1'
                   suspend:
-                    description: Suspend stops making and removing backups by schedule,
-                      and drills.
+                    description: Suspend stops scheduled backups, retention and drills.
                     type: boolean
                   timeZone:
-                    description: TimeZone is that of the schedule, such as Europe/Berlin;
-                      UTC if it is left out.
+                    description: TimeZone of the schedule, such as Europe/Berlin.
+                      Defaults to UTC.
                     maxLength: 64
                     type: string
                     x-kubernetes-validations:
@@ -868,19 +861,19 @@ spec:
                   verification:
                     default:
                       mode: Always
-                    description: Verification is which of the scheduled backups are
-                      restored on trial and compared with the cluster.
+                    description: Verification selects the scheduled backups that are
+                      verified with a test restore.
                     properties:
                       every:
-                        description: Every is of how many scheduled backups one is
-                          verified, in mode Sampled.
+                        description: 'Every is the n of mode Sampled: one in this
+                          many scheduled backups is verified.'
                         format: int32
                         maximum: 1000
                         minimum: 2
                         type: integer
                       mode:
                         default: Always
-                        description: Mode is Always, Sampled (one of every few) or
+                        description: Mode is Always, Sampled (every nth backup) or
                           Never.
                         enum:
                         - Always
@@ -889,24 +882,22 @@ spec:
                         type: string
                     type: object
                     x-kubernetes-validations:
-                    - message: 'every is for mode Sampled, which needs it: set both
+                    - message: 'every and mode Sampled require each other: set both
                         or neither'
                       rule: (has(self.every) && self.every > 0) == (self.mode == 'Sampled')
                 required:
                 - store
                 type: object
                 x-kubernetes-validations:
-                - message: 'timeZone is for the schedule: set schedule, or remove
-                    timeZone'
+                - message: 'timeZone requires schedule: set schedule, or remove timeZone'
                   rule: '!has(self.timeZone) || has(self.schedule)'
               bootstrap:
                 description: |-
-                  Bootstrap is what a new cluster begins with. Without it a new cluster is empty. It can be corrected until the cluster has its
-                  data; from then on only mirroring can be ended.
+                  Bootstrap is the initial data of a new cluster, which is empty by default. It can be corrected until the cluster has its
+                  data. After that, only a mirror can be cut over.
                 properties:
                   backupRef:
-                    description: BackupRef is the EtcdBackup whose data the cluster
-                      begins with.
+                    description: BackupRef is the EtcdBackup to bootstrap from.
                     properties:
                       name:
                         description: Name of the EtcdBackup.
@@ -921,48 +912,46 @@ spec:
                     - name
                     type: object
                   bumpRevision:
-                    description: BumpRevision is as in an EtcdRestore. Left out, it
-                      is 0 with source.
+                    description: BumpRevision has the same meaning as in an EtcdRestore.
+                      With source, it defaults to 0.
                     format: int64
                     maximum: 1000000000000
                     minimum: 0
                     type: integer
                   latest:
-                    description: Latest has the cluster begin with the last change
-                      that is archived when it is made.
+                    description: Latest restores the last change that is archived
+                      when the cluster is created.
                     type: boolean
                   mirror:
                     description: |-
-                      Mirror is Follow: the cluster repeats all that the source does, with the same revisions, without clients; then CutOver: when it has all
-                      of it, clients are let in.
+                      Mirror is Follow or CutOver. With Follow, the cluster replicates all changes of the source at the same revisions and admits
+                      no clients. With CutOver, it catches up, verifies the data and admits clients.
                     enum:
                     - Follow
                     - CutOver
                     type: string
                   pointInTime:
-                    description: PointInTime is the moment whose data the cluster
-                      begins with, out of a continuous archive.
+                    description: PointInTime to restore from a continuous archive.
                     format: date-time
                     type: string
                     x-kubernetes-validations:
-                    - message: spec.bootstrap.pointInTime must be a moment since 2000,
+                    - message: spec.bootstrap.pointInTime must be a time after 2000,
                         such as 2026-03-01T10:15:30.500000Z
                       rule: self >= timestamp('2000-01-01T00:00:00Z')
                   revision:
-                    description: Revision is the revision that the cluster begins
-                      with, out of a continuous archive. backupRef then only says
-                      in which store that is, and of which cluster.
+                    description: Revision to restore from a continuous archive. backupRef
+                      then only identifies the store and the cluster.
                     format: int64
                     minimum: 1
                     type: integer
                   source:
-                    description: Source is an etcd outside whose data the cluster
-                      begins with. EtcdBackup <cluster>-import is made of it first.
+                    description: Source is an external etcd to import. The operator
+                      first backs it up as EtcdBackup <cluster>-import.
                     properties:
                       credentialsSecret:
-                        description: |-
-                          CredentialsSecret is a Secret with username and password, if it asks who is there. The user has to be root, as only root may
-                          have a snapshot.
+                        description: CredentialsSecret is a Secret with username and
+                          password, if it requires authentication. Snapshots require
+                          the role root.
                         properties:
                           name:
                             description: Name of the Secret.
@@ -977,27 +966,23 @@ spec:
                         - name
                         type: object
                       endpoints:
-                        description: 'Endpoints are the URLs where its members serve
-                          clients: one of each member, not of something in front of
-                          them.'
+                        description: Endpoints are the client URLs of its members,
+                          one for each member. Do not use a load balancer.
                         items:
-                          description: EtcdEndpoint is the URL where a member of etcd
-                            serves clients.
+                          description: EtcdEndpoint is the client URL of an etcd member.
                           maxLength: 256
                           type: string
                           x-kubernetes-validations:
-                          - message: an endpoint is the URL where a member of etcd
-                              serves clients, without a path and a slash at its end,
-                              such as https://10.0.0.1:2379
+                          - message: an endpoint must be the client URL of an etcd
+                              member, without a path or trailing slash, such as https://10.0.0.1:2379
                             rule: isURL(self) && self.matches('^https?://([A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?|[[][0-9A-Fa-f:.]+[]])(:[0-9]{1,5})?$')
                         maxItems: 9
                         minItems: 1
                         type: array
                         x-kubernetes-list-type: set
                       tlsSecret:
-                        description: TLSSecret is a Secret with ca.crt, whom to trust
-                          for its certificates, and with tls.crt and tls.key if it
-                          asks for one of the client.
+                        description: TLSSecret is a Secret with its CA in ca.crt,
+                          and with tls.crt and tls.key if it requires a client certificate.
                         properties:
                           name:
                             description: Name of the Secret.
@@ -1015,25 +1000,22 @@ spec:
                     - endpoints
                     type: object
                     x-kubernetes-validations:
-                    - message: endpoints are https:// with tlsSecret, which says whom
-                        to trust, and http:// without
+                    - message: endpoints must use https:// if tlsSecret is set, and
+                        http:// otherwise
                       rule: 'has(self.tlsSecret) ? self.endpoints.all(e, e.startsWith(''https://''))
                         : self.endpoints.all(e, e.startsWith(''http://''))'
                 type: object
                 x-kubernetes-validations:
-                - message: 'spec.bootstrap is a backup or an etcd outside: set one
-                    of backupRef and source'
+                - message: spec.bootstrap must have exactly one of backupRef and source
                   rule: has(self.backupRef) != has(self.source)
-                - message: 'spec.bootstrap.mirror follows the etcd of spec.bootstrap.source:
-                    set that as well, or leave mirror out'
+                - message: spec.bootstrap.mirror requires spec.bootstrap.source
                   rule: '!has(self.mirror) || has(self.source)'
-                - message: 'spec.bootstrap.revision, pointInTime and latest say how
-                    far what was archived beside a backup is to be followed: set backupRef
-                    as well, or leave them out'
+                - message: spec.bootstrap.revision, pointInTime and latest require
+                    backupRef, which identifies the archive
                   rule: has(self.backupRef) || !has(self.revision) && !has(self.pointInTime)
                     && !has(self.latest)
-                - message: 'spec.bootstrap.revision, pointInTime and latest are three
-                    ways to say how far: set one of them'
+                - message: 'spec.bootstrap.revision, pointInTime and latest are mutually
+                    exclusive: set one of them'
                   rule: '[has(self.revision), has(self.pointInTime), has(self.latest)
                     && self.latest].filter(said, said).size() <= 1'
               config:
@@ -1043,16 +1025,16 @@ spec:
                   maxLength: 512
                   type: string
                 description: |-
-                  Config holds etcd settings by the names of etcd's command-line flags without the dashes, e.g.
-                  "snapshot-count": "10000" (https://etcd.io/docs/v3.6/op-guide/configuration/). Refused are flags that no
-                  etcd 3.5 to 3.7 has, flags that spec.version does not have, values that etcd would not start with, and
-                  what the operator owns (names, URLs, cluster membership, directories, certificates, logging format).
+                  Config sets etcd flags, named without the leading dashes, such as "snapshot-count": "10000"
+                  (https://etcd.io/docs/v3.6/op-guide/configuration/). Validation rejects flags that spec.version does not have, values that
+                  etcd would not start with, and flags that the operator manages (names, URLs, membership, directories, certificates, log
+                  format).
                 maxProperties: 64
                 type: object
                 x-kubernetes-validations:
-                - message: 'spec.config knows no such etcd flag: keys are names of
+                - message: 'spec.config has an unknown etcd flag: keys are names of
                     etcd 3.5 to 3.7 flags without leading dashes, e.g. snapshot-count'
-                  messageExpression: '''spec.config knows no etcd flag called %s:
+                  messageExpression: '''spec.config has the unknown etcd flag %s:
                     keys are names of etcd 3.5 to 3.7 flags without leading dashes,
                     e.g. snapshot-count (https://etcd.io/docs/v3.6/op-guide/configuration/)''.format([self.filter(k,
                     !(k in [''auth-token-ttl'',''auto-compaction-mode'',''auto-compaction-retention'',''backend-batch-interval'',''backend-batch-limit'',''backend-bbolt-freelist-type'',''bcrypt-cost'',''bootstrap-defrag-threshold-megabytes'',''cipher-suites'',''compact-hash-check-time'',''compaction-batch-limit'',''compaction-sleep-interval'',''corrupt-check-time'',''cors'',''distributed-tracing-address'',''distributed-tracing-instance-id'',''distributed-tracing-sampling-rate'',''distributed-tracing-service-name'',''downgrade-check-time'',''election-timeout'',''enable-distributed-tracing'',''enable-grpc-gateway'',''experimental-bootstrap-defrag-threshold-megabytes'',''experimental-compact-hash-check-enabled'',''experimental-compact-hash-check-time'',''experimental-compaction-batch-limit'',''experimental-compaction-sleep-interval'',''experimental-corrupt-check-time'',''experimental-distributed-tracing-address'',''experimental-distributed-tracing-instance-id'',''experimental-distributed-tracing-sampling-rate'',''experimental-distributed-tracing-service-name'',''experimental-downgrade-check-time'',''experimental-enable-distributed-tracing'',''experimental-enable-lease-checkpoint'',''experimental-enable-lease-checkpoint-persist'',''experimental-initial-corrupt-check'',''experimental-memory-mlock'',''experimental-snapshot-catchup-entries'',''experimental-stop-grpc-service-on-defrag'',''experimental-txn-mode-write-with-shared-buffer'',''experimental-warning-apply-duration'',''experimental-warning-unary-request-duration'',''experimental-watch-progress-notify-interval'',''feature-gates'',''grpc-keepalive-interval'',''grpc-keepalive-min-time'',''grpc-keepalive-timeout'',''heartbeat-interval'',''host-whitelist'',''initial-election-tick-advance'',''log-level'',''max-concurrent-streams'',''max-learners'',''max-request-bytes'',''max-snapshots'',''max-txn-ops'',''max-wals'',''memory-mlock'',''metrics'',''pre-vote'',''quota-backend-bytes'',''raft-read-timeout'',''raft-write-timeout'',''snapshot-catchup-entries'',''snapshot-count'',''socket-reuse-address'',''socket-reuse-port'',''tls-max-version'',''tls-min-version'',''unsafe-no-fsync'',''warning-apply-duration'',''warning-unary-request-duration'',''watch-progress-notify-interval'']
@@ -1070,7 +1052,7 @@ spec:
                     k.endsWith(p)) || k in ['help','version','logger','log-format','log-outputs','enable-log-rotation','log-rotation-config-json','enable-pprof','v2-deprecation','enable-v2','experimental-enable-v2v3']
                     || k.startsWith('proxy'))
                 - message: spec.config must not set names, URLs, membership, discovery
-                    and directories belong to the operator; remove the key
+                    or directories, which the operator manages; remove the key
                   messageExpression: '''spec.config must not set %s: names, URLs,
                     membership, discovery and directories belong to the operator;
                     remove the key''.format([self.filter(k, k in [''name'',''data-dir'',''wal-dir'',''config-file'',''advertise-client-urls'',''initial-advertise-peer-urls'',''strict-reconfig-check'']
@@ -1079,19 +1061,19 @@ spec:
                   rule: self.all(k, !(k in ['name','data-dir','wal-dir','config-file','advertise-client-urls','initial-advertise-peer-urls','strict-reconfig-check']
                     || ['listen-','initial-cluster','discovery','force-new-cluster'].exists(p,
                     k.startsWith(p))))
-                - message: spec.config must not set certificates, tokens and who may
-                    connect belong to spec.security; remove the key
+                - message: spec.config must not set certificates, tokens or access
+                    control, which spec.security configures; remove the key
                   messageExpression: '''spec.config must not set %s: certificates,
-                    tokens and who may connect belong to spec.security; remove the
+                    tokens and access control belong to spec.security; remove the
                     key''.format([self.filter(k, k in [''auth-token'',''self-signed-cert-validity'']
                     || [''cert-file'',''key-file'',''ca-file'',''cert-auth'',''crl-file'',''allowed-cn'',''allowed-hostname'',''auto-tls'',''peer-skip-client-san-verification''].exists(p,
                     k.endsWith(p)))])'
                   rule: self.all(k, !(k in ['auth-token','self-signed-cert-validity']
                     || ['cert-file','key-file','ca-file','cert-auth','crl-file','allowed-cn','allowed-hostname','auto-tls','peer-skip-client-san-verification'].exists(p,
                     k.endsWith(p))))
-                - message: spec.config must not set logging outputs, profiling, help
-                    and the v2 API or proxy do not apply to a member in a pod; remove
-                    the key
+                - message: spec.config must not set log outputs, profiling, help,
+                    the v2 API or the proxy, which do not apply to a member in a pod;
+                    remove the key
                   messageExpression: '''spec.config must not set %s: logging outputs,
                     profiling, help and the v2 API or proxy do not apply to a member
                     in a pod; remove the key''.format([self.filter(k, k in [''help'',''version'',''logger'',''log-format'',''log-outputs'',''enable-log-rotation'',''log-rotation-config-json'',''enable-pprof'',''v2-deprecation'',''enable-v2'',''experimental-enable-v2v3'']
@@ -1101,7 +1083,7 @@ spec:
                 - message: spec.config values must not be empty or hold control characters
                     such as newlines
                   messageExpression: '''spec.config values must not be empty or hold
-                    control characters such as newlines: that of %s''.format([self.filter(k,
+                    control characters such as newlines: %s''.format([self.filter(k,
                     size(self[k]) == 0 || self[k].matches(''[\\x00-\\x1f\\x7f]''))])'
                   rule: self.all(k, size(self[k]) > 0 && !self[k].matches('[\\x00-\\x1f\\x7f]'))
                 - message: 'spec.config: a whole number of at most 9 digits, e.g.
@@ -1185,9 +1167,9 @@ spec:
                     LeaseCheckpoint, LeaseCheckpointPersist, PriorityRequest, SetMemberLocalAddr,
                     StopGRPCServiceOnDefrag, TxnModeWriteWithSharedBuffer''.format([self[''feature-gates'']])'
                   rule: '!(''feature-gates'' in self) || self[''feature-gates''].matches(''^(AllAlpha|AllBeta|CompactHashCheck|FastLeaseKeepAlive|InitialCorruptCheck|LeaseCheckpoint|LeaseCheckpointPersist|PriorityRequest|SetMemberLocalAddr|StopGRPCServiceOnDefrag|TxnModeWriteWithSharedBuffer)=(true|false)(,(AllAlpha|AllBeta|CompactHashCheck|FastLeaseKeepAlive|InitialCorruptCheck|LeaseCheckpoint|LeaseCheckpointPersist|PriorityRequest|SetMemberLocalAddr|StopGRPCServiceOnDefrag|TxnModeWriteWithSharedBuffer)=(true|false))*$'')'
-                - message: spec.config[election-timeout] (1000 if left out) must be
-                    at least 5 times heartbeat-interval (100 if left out) and at most
-                    50000 milliseconds
+                - message: spec.config[election-timeout] (default 1000) must be at
+                    least 5 times heartbeat-interval (default 100) and at most 50000
+                    milliseconds
                   messageExpression: '''spec.config[election-timeout] is %s and heartbeat-interval
                     %s milliseconds: the timeout must be at least 5 times the interval
                     and at most 50000''.format([int(''election-timeout'' in self ?
@@ -1203,8 +1185,8 @@ spec:
                     one without'
                   rule: '[''bootstrap-defrag-threshold-megabytes'',''compact-hash-check-time'',''compaction-batch-limit'',''compaction-sleep-interval'',''corrupt-check-time'',''distributed-tracing-address'',''distributed-tracing-instance-id'',''distributed-tracing-sampling-rate'',''distributed-tracing-service-name'',''downgrade-check-time'',''enable-distributed-tracing'',''memory-mlock'',''snapshot-catchup-entries'',''warning-apply-duration'',''warning-unary-request-duration'',''watch-progress-notify-interval''].all(k,
                     !(k in self) || !(''experimental-'' + k in self))'
-                - message: 'spec.config must not say the same by feature-gates and
-                    by an experimental- flag: etcd would not start; keep feature-gates'
+                - message: 'spec.config must not set the same feature in feature-gates
+                    and in an experimental- flag: etcd would not start; keep feature-gates'
                   rule: '!(''feature-gates'' in self) || [[''experimental-compact-hash-check-enabled'',''CompactHashCheck''],[''experimental-initial-corrupt-check'',''InitialCorruptCheck''],[''experimental-enable-lease-checkpoint'',''LeaseCheckpoint''],[''experimental-enable-lease-checkpoint-persist'',''LeaseCheckpointPersist''],[''experimental-stop-grpc-service-on-defrag'',''StopGRPCServiceOnDefrag''],[''experimental-txn-mode-write-with-shared-buffer'',''TxnModeWriteWithSharedBuffer'']].all(p,
                     !(p[0] in self) || !self[''feature-gates''].contains(p[1]))'
                 - message: 'spec.config: LeaseCheckpointPersist needs LeaseCheckpoint,
@@ -1216,9 +1198,9 @@ spec:
                     || 'feature-gates' in self && self['feature-gates'].matches('(LeaseCheckpoint|AllAlpha)=true')
                     || 'experimental-enable-lease-checkpoint' in self && self['experimental-enable-lease-checkpoint']
                     == 'true'
-                - message: 'spec.config[tls-min-version] TLS1.3 goes neither with
-                    tls-max-version TLS1.2 nor with cipher-suites, which are those
-                    of TLS 1.2: etcd would not start'
+                - message: 'spec.config[tls-min-version] TLS1.3 conflicts with tls-max-version
+                    TLS1.2 and with cipher-suites, which apply to TLS 1.2: etcd would
+                    not start'
                   rule: '!(''tls-min-version'' in self) || self[''tls-min-version'']
                     != ''TLS1.3'' || !(''cipher-suites'' in self) && !(''tls-max-version''
                     in self && self[''tls-max-version''] == ''TLS1.2'')'
@@ -1236,22 +1218,22 @@ spec:
               deletionProtection:
                 default: Disabled
                 description: |-
-                  DeletionProtection, if Enabled, makes the API refuse to delete the EtcdCluster, and with it the namespace, until it is
-                  Disabled. An admission policy of the Helm chart does it (admissionPolicies.install); without that it does nothing.
+                  DeletionProtection, if Enabled, blocks the deletion of the EtcdCluster and its namespace. It requires the admission policies
+                  of the Helm chart (admissionPolicies.install).
                 enum:
                 - Disabled
                 - Enabled
                 type: string
               healing:
                 default: {}
-                description: Healing says what the operator does by itself about members
-                  that are lost.
+                description: Healing configures the automatic replacement of lost
+                  members and recovery from quorum loss.
                 properties:
                   dataCheckInterval:
                     default: 24h
                     description: |-
-                      DataCheckInterval is how often the members' data is compared, in whole hours, e.g. 24h; 0s turns it off. Clusters that are compacted
-                      are compared by etcd itself at no cost. Others are asked for hashes, if the database has at most 128 MiB.
+                      DataCheckInterval is how often the members' data is checked for consistency, in whole hours, such as 24h. 0s disables the
+                      check. etcd checks at every compaction; without compactions, the operator compares hashes if the database is at most 128 MiB.
                     maxLength: 16
                     type: string
                     x-kubernetes-validations:
@@ -1260,13 +1242,13 @@ spec:
                       rule: self.matches('^(0s|[1-9][0-9]{0,3}h(0m0s)?)$')
                   limits:
                     default: {}
-                    description: Limits say from when on the operator warns of slow
-                      disks and of clocks that differ.
+                    description: Limits are the thresholds for warnings about slow
+                      disks and clock skew.
                     properties:
                       clockDifferenceSeconds:
                         default: 5
-                        description: ClockDifferenceSeconds is by how much the clocks
-                          of members and operator may differ.
+                        description: ClockDifferenceSeconds is the limit for clock
+                          skew between the members and the operator.
                         format: int32
                         maximum: 86400
                         minimum: 1
@@ -1274,8 +1256,9 @@ spec:
                       diskLatencyMilliseconds:
                         default: 500
                         description: |-
-                          DiskLatencyMilliseconds is what at most one of a hundred writes to a member's disk may exceed. A write that takes as long as etcd's
-                          election timeout, 1000 by default, can cost the leader its office. etcd counts in steps: 1, 2, 4 and so on; the next larger one counts.
+                          DiskLatencyMilliseconds is the limit for the p99 latency of a member's disk writes. A write that takes as long as etcd's
+                          election timeout, 1000 by default, can cause a leader election. The value is rounded up to etcd's histogram buckets: 1, 2, 4
+                          and so on.
                         format: int32
                         maximum: 8000
                         minimum: 1
@@ -1284,9 +1267,8 @@ spec:
                   memberUnhealthyAfter:
                     default: 10m
                     description: |-
-                      MemberUnhealthyAfter is how long the node of a member may be gone (deleted, or not ready) before the member
-                      is removed and replaced by a new one with an empty volume, from 30s to 168h, e.g. 1h30m. It is done only
-                      while the other members keep a quorum.
+                      MemberUnhealthyAfter is how long a member's node may be deleted or not ready before the member is replaced, from 30s to 168h,
+                      such as 1h30m. A member is replaced only while the other members have a quorum.
                     maxLength: 32
                     minLength: 2
                     type: string
@@ -1302,8 +1284,9 @@ spec:
                   quorumLoss:
                     default: Manual
                     description: |-
-                      QuorumLoss is what the operator does when the majority of the members is lost: Manual (nothing), FromSurvivor (go on with the data of a
-                      member that is left) or FromBackup (the same; if no member's data can be used, restore a verified backup). Writes may be lost.
+                      QuorumLoss is how the operator responds to quorum loss: Manual (it only reports), FromSurvivor (it recovers from a surviving
+                      member) or FromBackup (the same, and it restores a verified backup if no member has usable data). Automatic recovery can lose
+                      writes.
                     enum:
                     - Manual
                     - FromSurvivor
@@ -1311,9 +1294,9 @@ spec:
                     type: string
                   quorumLossAfter:
                     description: |-
-                      QuorumLossAfter is for how long the majority has to be lost before members are given up that may still come back, in hours and minutes from
-                      5m, e.g. 1h30m. Set it only if a node that is silent for so long is off: its members might serve clients. Without it, the operator acts only
-                      if the volumes or nodes of so many members are gone for good that no majority can come back.
+                      QuorumLossAfter is how long a quorum loss must last before the operator also gives up on members that may still recover, in
+                      hours and minutes from 5m, such as 1h30m. Set it only if a node that is unreachable for that long is certainly off, because
+                      its members could otherwise still serve clients. If unset, the operator acts only when a majority is permanently lost.
                     maxLength: 16
                     type: string
                     x-kubernetes-validations:
@@ -1323,8 +1306,8 @@ spec:
                 type: object
               image:
                 description: |-
-                  Image is the whole name of the image, with its tag or digest, in place of repository and v<version>: e.g. registry.k8s.io/etcd:3.6.16-0.
-                  It has to be of the minor version that version names; members do not start with another one.
+                  Image is a full image name with a tag or digest, such as registry.k8s.io/etcd:3.6.16-0. It overrides repository. It must
+                  contain the same minor version as version, or the members do not start.
                 maxLength: 512
                 type: string
                 x-kubernetes-validations:
@@ -1332,23 +1315,22 @@ spec:
                     both, e.g. registry.k8s.io/etcd:3.6.16-0
                   rule: self.matches('^[a-z0-9]([a-zA-Z0-9.-]*[a-zA-Z0-9])?(:[0-9]{1,5})?(/[a-z0-9]+([._-]+[a-z0-9]+)*)*(:[A-Za-z0-9_][A-Za-z0-9_.-]{0,127}(@sha256:[0-9a-f]{64})?|@sha256:[0-9a-f]{64})$')
               maintenance:
-                description: Maintenance says what keeps the databases of members
-                  small.
+                description: Maintenance configures compaction and defragmentation.
                 properties:
                   compaction:
-                    description: Compaction removes earlier values of keys.
+                    description: Compaction discards the key history.
                     properties:
                       mode:
-                        description: Mode is Periodic or Disabled. Left out, it is
-                          Periodic for new clusters.
+                        description: Mode is Periodic or Disabled. Defaults to Periodic
+                          for new clusters.
                         enum:
                         - Periodic
                         - Disabled
                         type: string
                       retention:
                         default: 1h
-                        description: Retention is for how long they can be read at
-                          least, from 10m, unless the database fills.
+                        description: Retention is the minimum time for which history
+                          is kept, from 10m, unless the database is filling up.
                         maxLength: 16
                         type: string
                         x-kubernetes-validations:
@@ -1357,25 +1339,24 @@ spec:
                           rule: self.matches('^([1-9][0-9]{0,3}h([0-9]{1,2}m)?(0s)?|[1-9][0-9]{1,4}m(0s)?)$')
                     type: object
                   defragmentation:
-                    description: Defragmentation gives what is free in databases back
-                      to the disk, by itself. Without it that is done on request only.
+                    description: Defragmentation automatically returns free database
+                      pages to the file system. If unset, it runs on request only.
                     properties:
                       freePercent:
                         default: 50
-                        description: FreePercent is how much of a database has to
-                          be free.
+                        description: FreePercent is the share of free pages that triggers
+                          a defragmentation.
                         format: int32
                         maximum: 90
                         minimum: 10
                         type: integer
                       window:
-                        description: 'Window is when it may begin: at any time if
-                          it is left out.'
+                        description: Window limits when a defragmentation may start.
+                          If unset, it may start at any time.
                         properties:
                           duration:
                             default: 1h
-                            description: Duration is for how long it is open, from
-                              10m.
+                            description: Duration of the window, from 10m.
                             maxLength: 16
                             type: string
                             x-kubernetes-validations:
@@ -1383,7 +1364,8 @@ spec:
                                 minutes from 10m to 9999h, e.g. 90m or 3h
                               rule: self.matches('^([1-9][0-9]{0,3}h([0-9]{1,2}m)?(0s)?|[1-9][0-9]{1,4}m(0s)?)$')
                           schedule:
-                            description: Schedule is when it opens, as that of backups.
+                            description: Schedule is a cron expression for the start
+                              of the window.
                             maxLength: 128
                             type: string
                             x-kubernetes-validations:
@@ -1397,14 +1379,14 @@ spec:
                                 +([*?]|(0?[1-9]|1[0-2]|jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)(-(0?[1-9]|1[0-2]|jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec))?)(/0*[1-9][0-9]*)?(,([*?]|(0?[1-9]|1[0-2]|jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)(-(0?[1-9]|1[0-2]|jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec))?)(/0*[1-9][0-9]*)?)*
                                 +([*?]|([0-7]|sun|mon|tue|wed|thu|fri|sat)(-([0-7]|sun|mon|tue|wed|thu|fri|sat))?)(/0*[1-9][0-9]*)?(,([*?]|([0-7]|sun|mon|tue|wed|thu|fri|sat)(-([0-7]|sun|mon|tue|wed|thu|fri|sat))?)(/0*[1-9][0-9]*)?)*)
                                 *$')
-                            - message: 'the months of the schedule do not have its
-                                day, so that it would never be due: every month has
-                                the days 1 to 28'
+                            - message: 'the schedule would never be due, because its
+                                months do not have its day: every month has the days
+                                1 to 28'
                               rule: '!self.matches(''(?i)^ *[^ ]+ +[^ ]+ +(3[01]([,-]3[01])*
                                 +(0?2|feb)|31 +(0?[2469]|11|feb|apr|jun|sep|nov)(,(0?[2469]|11|feb|apr|jun|sep|nov))*)
                                 +[*?] *$'')'
                           timeZone:
-                            description: TimeZone is UTC if it is left out.
+                            description: TimeZone of the schedule. Defaults to UTC.
                             maxLength: 64
                             type: string
                             x-kubernetes-validations:
@@ -1419,11 +1401,11 @@ spec:
                     type: object
                 type: object
               notifications:
-                description: Notifications says whom the operator tells of incidents.
+                description: Notifications configures a webhook that receives incidents.
                 properties:
                   caSecret:
-                    description: CASecret has, under ca.crt, whom to trust for the
-                      webhook's certificate.
+                    description: CASecret contains the CA of the webhook's certificate
+                      in ca.crt.
                     properties:
                       name:
                         description: Name of the Secret.
@@ -1449,15 +1431,15 @@ spec:
                     type: string
                   minSeverity:
                     default: warning
-                    description: MinSeverity is warning, which tells of all incidents,
-                      or critical.
+                    description: MinSeverity is warning, to send all incidents, or
+                      critical.
                     enum:
                     - warning
                     - critical
                     type: string
                   urlSecret:
-                    description: URLSecret has the URL of a webhook. It is read when
-                      there is something to tell.
+                    description: URLSecret contains the webhook's URL. It is read
+                      for each notification.
                     properties:
                       key:
                         default: url
@@ -1482,13 +1464,12 @@ spec:
                 - urlSecret
                 type: object
               paused:
-                description: Paused stops every step of the operator on this cluster;
-                  observing and reporting go on.
+                description: Paused stops all changes to this cluster. The operator
+                  still updates the status.
                 type: boolean
               podTemplate:
                 default: {}
-                description: PodTemplate is what members' pods get beside what the
-                  operator gives them.
+                description: PodTemplate customizes the member pods.
                 properties:
                   metadata:
                     default: {}
@@ -1499,8 +1480,8 @@ spec:
                           description: AnnotationValue is the value of an annotation.
                           maxLength: 4096
                           type: string
-                        description: Annotations are added to every pod. Those under
-                          etcd.etcd.io/ are the operator's.
+                        description: Annotations are added to every pod. The prefix
+                          etcd.etcd.io/ is reserved.
                         maxProperties: 32
                         type: object
                         x-kubernetes-validations:
@@ -1530,8 +1511,8 @@ spec:
                               digits, '-', '_' and '.', beginning and ending with
                               a letter or digit
                             rule: self.matches('^(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?$')
-                        description: Labels are added to every pod. Those under etcd.etcd.io/
-                          and app.kubernetes.io/ are the operator's.
+                        description: Labels are added to every pod. The prefixes etcd.etcd.io/
+                          and app.kubernetes.io/ are reserved.
                         maxProperties: 32
                         type: object
                         x-kubernetes-validations:
@@ -1559,8 +1540,8 @@ spec:
                     description: Spec is merged into every pod.
                     properties:
                       affinity:
-                        description: Affinity of the pods. Left out, members prefer
-                          different hosts and zones.
+                        description: Affinity of the pods. By default, a preferred
+                          pod anti-affinity spreads the members over nodes and zones.
                         properties:
                           nodeAffinity:
                             properties:
@@ -2073,9 +2054,8 @@ spec:
                             size(t.podAffinityTerm.topologyKey) >= 1 && size(t.podAffinityTerm.topologyKey)
                             <= 317)))'
                       env:
-                        description: |-
-                          Env is added to the etcd container, by value or by valueFrom. Names beginning with ETCD_ are
-                          etcd settings: use spec.config.
+                        description: 'Env is added to the etcd container. Names that
+                          start with ETCD_ are not allowed: use spec.config.'
                         items:
                           properties:
                             name:
@@ -2170,8 +2150,7 @@ spec:
                             e.name.startsWith(''ETCD_'')).map(e, e.name)])'
                           rule: self.all(e, !e.name.startsWith('ETCD_'))
                         - message: 'spec.podTemplate.spec.env must not set INITIAL_CLUSTER
-                            and INITIAL_CLUSTER_STATE: the operator tells members
-                            by them how to start'
+                            and INITIAL_CLUSTER_STATE: the operator sets them'
                           rule: self.all(e, !(e.name in ['INITIAL_CLUSTER','INITIAL_CLUSTER_STATE']))
                         - message: spec.podTemplate.spec.env names must have 1 to
                             253 characters
@@ -2187,10 +2166,10 @@ spec:
                           rule: self.all(e, !has(e.value) || size(e.value) <= 4096)
                         - message: spec.podTemplate.spec.env valueFrom must have exactly
                             one of fieldRef, resourceFieldRef, configMapKeyRef, secretKeyRef,
-                            and no value beside it
+                            and cannot be combined with value
                           messageExpression: '''spec.podTemplate.spec.env valueFrom
                             must have exactly one of fieldRef, resourceFieldRef, configMapKeyRef,
-                            secretKeyRef, and no value beside it: %s''.format([self.filter(e,
+                            secretKeyRef, and cannot be combined with value: %s''.format([self.filter(e,
                             has(e.valueFrom) && !((!has(e.value) || e.value == '''')
                             && [has(e.valueFrom.fieldRef), has(e.valueFrom.resourceFieldRef),
                             has(e.valueFrom.configMapKeyRef), has(e.valueFrom.secretKeyRef),
@@ -2262,8 +2241,8 @@ spec:
                           rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                       resources:
                         description: |-
-                          Resources of the etcd container: cpu, memory and ephemeral-storage. Left out, 100m CPU and 128Mi of memory
-                          are requested, without limits.
+                          Resources of the etcd container: cpu, memory and ephemeral-storage. Defaults to requests of 100m CPU and 128Mi of memory,
+                          without limits.
                         properties:
                           claims:
                             items:
@@ -2358,8 +2337,8 @@ spec:
                           rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                       securityContext:
                         description: |-
-                          SecurityContext of the pods. Left out, members run as user and group 65532 under the "restricted" pod
-                          security standard; fields given here replace those defaults one by one.
+                          SecurityContext of the pods. By default, members run as user and group 65532 and meet the restricted Pod Security Standard.
+                          Each field that you set overrides its default.
                         properties:
                           appArmorProfile:
                             properties:
@@ -2519,8 +2498,9 @@ spec:
                             in ['OnRootMismatch','Always']) && (!has(self.supplementalGroupsPolicy)
                             || self.supplementalGroupsPolicy in ['Merge','Strict'])
                       serviceAccountName:
-                        description: 'ServiceAccountName is the account of the pods.
-                          Its token is not mounted: etcd does not call Kubernetes.'
+                        description: |-
+                          ServiceAccountName is the ServiceAccount of the pods. Its token is not mounted, because etcd does not call the Kubernetes
+                          API.
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -2531,9 +2511,8 @@ spec:
                           rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                       terminationGracePeriodSeconds:
                         default: 30
-                        description: |-
-                          TerminationGracePeriodSeconds is how long a member may take to stop, leadership handed over, before it is
-                          killed.
+                        description: TerminationGracePeriodSeconds is how long a member
+                          has to transfer leadership and stop before it is killed.
                         format: int64
                         maximum: 600
                         minimum: 5
@@ -2588,8 +2567,8 @@ spec:
                             && t.effect == 'NoExecute'))
                       topologySpreadConstraints:
                         description: |-
-                          TopologySpreadConstraints of the pods. A constraint without a labelSelector gets that of the cluster's
-                          members. Left out, members spread over zones and hosts where they can.
+                          TopologySpreadConstraints of the pods. The labelSelector of a constraint defaults to the cluster's members. By default, the
+                          members are spread over zones and nodes where possible.
                         items:
                           properties:
                             labelSelector:
@@ -2771,8 +2750,8 @@ spec:
                         description: Volumes are added to the pods.
                         items:
                           description: |-
-                            Volume is a volume that can be added to the pods. Of the kinds of volume it knows those that the "restricted"
-                            pod security standard allows and that are of use beside etcd.
+                            Volume is an additional volume of the pods. Its types are a subset of the ones that the restricted Pod Security Standard
+                            allows.
                           properties:
                             configMap:
                               description: ConfigMap is a ConfigMap of the namespace.
@@ -2810,8 +2789,8 @@ spec:
                               type: object
                               x-kubernetes-map-type: atomic
                             emptyDir:
-                              description: EmptyDir is an empty folder that lives
-                                as long as the pod.
+                              description: EmptyDir is an empty directory with the
+                                lifetime of the pod.
                               properties:
                                 medium:
                                   type: string
@@ -2837,8 +2816,8 @@ spec:
                                   and ''-'''
                                 rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
                             persistentVolumeClaim:
-                              description: PersistentVolumeClaim is a claim of the
-                                namespace. All members share it.
+                              description: PersistentVolumeClaim is a PVC in the namespace.
+                                All members share it.
                               properties:
                                 claimName:
                                   type: string
@@ -2848,7 +2827,8 @@ spec:
                               - claimName
                               type: object
                             projected:
-                              description: Projected is several sources in one folder.
+                              description: Projected combines several sources in one
+                                directory.
                               properties:
                                 defaultMode:
                                   format: int32
@@ -3132,7 +3112,7 @@ spec:
                               && size(self.projected.sources) >= 1 && size(self.projected.sources)
                               <= 16))
                           - message: 'spec.podTemplate.spec.volumes: emptyDir.medium
-                              must be Memory or left out, emptyDir.sizeLimit a quantity
+                              must be Memory or unset, emptyDir.sizeLimit a quantity
                               above 0'
                             messageExpression: '''spec.podTemplate.spec.volumes: volume
                               %s must have as emptyDir.medium Memory or none, as emptyDir.sizeLimit
@@ -3174,25 +3154,24 @@ spec:
                   rule: self.matches('^[a-z0-9]([a-zA-Z0-9.-]*[a-zA-Z0-9])?(:[0-9]{1,5})?(/[a-z0-9]+([._-]+[a-z0-9]+)*)*$')
               security:
                 default: {}
-                description: Security says how members and clients prove who they
-                  are, and who may connect at all.
+                description: Security configures TLS, authentication and the NetworkPolicy.
                 properties:
                   auth:
                     default: {}
-                    description: 'Auth says who may do what: etcd''s users and roles.'
+                    description: Auth declares etcd's users and roles.
                     properties:
                       mode:
                         default: Disabled
                         description: |-
-                          Mode is Disabled (everybody who reaches a member may do everything) or Enabled. It can be changed while the cluster runs. When
-                          it is turned off the operator removes the users and roles that it made.
+                          Mode is Disabled (every client that can connect has full access) or Enabled. It can be changed on a running cluster.
+                          Disabling it removes the users and roles that the operator created.
                         enum:
                         - Disabled
                         - Enabled
                         type: string
                       roles:
-                        description: Roles are sets of permissions. The role root,
-                          which permits everything, is there by itself.
+                        description: Roles are sets of permissions. The built-in role
+                          root has full access.
                         items:
                           description: AuthRole is a set of permissions.
                           properties:
@@ -3203,18 +3182,19 @@ spec:
                               pattern: ^[A-Za-z0-9]([-A-Za-z0-9._@]*[A-Za-z0-9])?$
                               type: string
                               x-kubernetes-validations:
-                              - message: 'spec.security.auth.roles must not have root:
-                                  it permits everything and is there by itself; give
-                                  it to users by its name'
+                              - message: 'spec.security.auth.roles must not declare
+                                  root: it is built in, and users can refer to it
+                                  by name'
                                 rule: self != 'root'
                             permissions:
-                              description: Permissions on keys. Nothing else is permitted.
+                              description: Permissions on keys. All other access is
+                                denied.
                               items:
-                                description: AuthPermission permits access to keys.
+                                description: AuthPermission grants access to keys.
                                 properties:
                                   access:
-                                    description: Access is Read, Write (which deletes,
-                                      too) or ReadWrite.
+                                    description: Access is Read, Write (which includes
+                                      deletion) or ReadWrite.
                                     enum:
                                     - Read
                                     - Write
@@ -3226,22 +3206,23 @@ spec:
                                     minLength: 1
                                     type: string
                                   prefix:
-                                    description: Prefix stands for all keys that begin
-                                      with it, an empty one for all keys.
+                                    description: Prefix matches all keys that start
+                                      with it. An empty prefix matches all keys.
                                     maxLength: 512
                                     type: string
                                   range:
-                                    description: Range is all keys between two.
+                                    description: Range matches a range of keys.
                                     properties:
                                       end:
                                         description: End is the first key after the
-                                          range. Without it the range has all keys
-                                          from the start on.
+                                          range. If unset, the range includes all
+                                          keys from start.
                                         maxLength: 512
                                         minLength: 1
                                         type: string
                                       start:
-                                        description: Start is the first of the keys.
+                                        description: Start is the first key of the
+                                          range.
                                         maxLength: 512
                                         minLength: 1
                                         type: string
@@ -3278,8 +3259,8 @@ spec:
                         x-kubernetes-list-type: map
                       rootSecret:
                         description: |-
-                          RootSecret has root's password under the key password. Without it the operator makes the Secret <cluster>-root. When the
-                          password in it changes, that of root changes.
+                          RootSecret contains the root password in the key password. Defaults to a generated Secret <cluster>-root. Changing the Secret
+                          changes the password in etcd.
                         properties:
                           name:
                             description: Name of the Secret.
@@ -3309,10 +3290,10 @@ spec:
                             type: string
                         type: object
                       users:
-                        description: Users besides root.
+                        description: Users other than root.
                         items:
-                          description: 'AuthUser is a user of etcd. One without a
-                            password is known by its certificate: by the common name.'
+                          description: AuthUser is an etcd user. A user without a
+                            password authenticates with the common name of its certificate.
                           properties:
                             name:
                               description: Name of the user.
@@ -3329,9 +3310,9 @@ spec:
                                 rule: '!(self in [''root'', ''etcd-operator'', ''etcd-server''])'
                             passwordSecret:
                               description: |-
-                                PasswordSecret has the user's password. When it changes there, it changes in etcd. Without it the user is known by a
-                                certificate, for which the operator makes the Secret <cluster>-user-<name>-tls; that of the user client is
-                                <cluster>-client-tls.
+                                PasswordSecret contains the user's password. Changing the Secret changes the password in etcd. If unset, the user
+                                authenticates with a certificate, which the operator issues in the Secret <cluster>-user-<name>-tls, or <cluster>-client-tls
+                                for the user client.
                               properties:
                                 key:
                                   default: password
@@ -3348,7 +3329,7 @@ spec:
                               - name
                               type: object
                             roles:
-                              description: 'Roles that the user has: of spec.security.auth.roles,
+                              description: 'Roles of the user: names from spec.security.auth.roles,
                                 or root.'
                               items:
                                 description: AuthName is the name of a user or of
@@ -3366,11 +3347,11 @@ spec:
                           x-kubernetes-validations:
                           - message: 'spec.security.auth.users[].name of a user without
                               passwordSecret must be lower-case letters, digits, -
-                              and .: its certificate''s Secret is named by it'
+                              and .: it is part of the name of its certificate''s
+                              Secret'
                             messageExpression: '''spec.security.auth.users[].name
                               is %s, must be lower-case letters, digits, - and . without
-                              passwordSecret: the Secret of its certificate is named
-                              by it''.format([self.name])'
+                              passwordSecret: it is part of the name of a Secret''.format([self.name])'
                             rule: has(self.passwordSecret) || self.name.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                         maxItems: 100
                         type: array
@@ -3383,7 +3364,7 @@ spec:
                         does not declare
                       messageExpression: '''spec.security.auth.users: %s have roles
                         that spec.security.auth.roles does not declare; declare them
-                        (root is there by itself)''.format([self.users.filter(u, has(u.roles)
+                        (root is built in)''.format([self.users.filter(u, has(u.roles)
                         && !sets.contains([''root''] + (has(self.roles) ? self.roles.map(d,
                         d.name) : []), u.roles)).map(u, u.name)])'
                       rule: '!has(self.users) || self.users.all(u, !has(u.roles) ||
@@ -3391,26 +3372,25 @@ spec:
                         d.name) : []), u.roles))'
                   networkPolicy:
                     default: {}
-                    description: NetworkPolicy says who may connect to the members.
+                    description: NetworkPolicy restricts connections to the members.
                     properties:
                       clients:
                         default:
                         - podSelector: {}
-                        description: |-
-                          Clients may connect to port 2379. Left out, these are the pods of the cluster's namespace; with an empty list nobody but
-                          the members and the operator.
+                        description: Clients may connect to port 2379. Defaults to
+                          all pods in the cluster's namespace. An empty list allows
+                          no clients.
                         items:
-                          description: 'NetworkPeer is somebody who may connect: pods,
-                            addresses, or anyone. Pods and addresses are named as
-                            in a NetworkPolicy.'
+                          description: 'NetworkPeer is a source of allowed connections:
+                            pods or IP blocks as in a NetworkPolicy, or all sources.'
                           properties:
                             anyone:
-                              description: Anyone, as {}, is everybody who reaches
-                                the members' addresses.
+                              description: Anyone, written as {}, allows connections
+                                from all sources.
                               type: object
                             ipBlock:
-                              description: IPBlock are addresses outside of the pods'
-                                network, e.g. those of virtual machines.
+                              description: IPBlock selects addresses outside the pod
+                                network, such as virtual machines.
                               properties:
                                 cidr:
                                   description: CIDR is the block, e.g. 192.0.2.0/24
@@ -3425,8 +3405,8 @@ spec:
                                     rule: isCIDR(self) && string(cidr(self).masked())
                                       == self
                                 except:
-                                  description: Except are blocks within it that are
-                                    left out.
+                                  description: Except lists blocks within cidr to
+                                    exclude.
                                   items:
                                     maxLength: 43
                                     type: string
@@ -3490,9 +3470,8 @@ spec:
                                         - DoesNotExist
                                         type: string
                                       values:
-                                        description: Values are those that the label
-                                          has to have one of (In), or must not have
-                                          (NotIn).
+                                        description: Values that the label must have
+                                          (In) or must not have (NotIn).
                                         items:
                                           description: LabelValue is the value of
                                             a label.
@@ -3542,8 +3521,8 @@ spec:
                               type: object
                             podSelector:
                               description: |-
-                                PodSelector selects pods by their labels; {} selects all. They are those of the cluster's namespace, unless
-                                namespaceSelector says otherwise. Pods in the network of their node are not selected: they have its address.
+                                PodSelector selects pods by label; {} selects all. Without namespaceSelector, it applies to the cluster's namespace. Pods
+                                with hostNetwork never match, because they use their node's address.
                               properties:
                                 matchExpressions:
                                   description: MatchExpressions are requirements of
@@ -3574,9 +3553,8 @@ spec:
                                         - DoesNotExist
                                         type: string
                                       values:
-                                        description: Values are those that the label
-                                          has to have one of (In), or must not have
-                                          (NotIn).
+                                        description: Values that the label must have
+                                          (In) or must not have (NotIn).
                                         items:
                                           description: LabelValue is the value of
                                             a label.
@@ -3628,7 +3606,8 @@ spec:
                           x-kubernetes-validations:
                           - message: 'an entry must have podSelector, namespaceSelector
                               or both, or ipBlock alone, or anyone alone; {podSelector:
-                              {}} are all pods of the namespace, {anyone: {}} is everybody'
+                              {}} allows all pods in the namespace, {anyone: {}} all
+                              sources'
                             rule: '[has(self.podSelector) || has(self.namespaceSelector),
                               has(self.ipBlock), has(self.anyone)].filter(x, x).size()
                               == 1'
@@ -3639,20 +3618,19 @@ spec:
                         default:
                         - podSelector: {}
                         description: |-
-                          Metrics may connect to port 2381, which serves metrics and health but no data. Left out, these are the pods of the
-                          cluster's namespace; with an empty list nobody but the kubelet.
+                          Metrics may connect to port 2381, which serves metrics and health checks but no data. Defaults to all pods in the cluster's
+                          namespace. An empty list allows only the kubelet.
                         items:
-                          description: 'NetworkPeer is somebody who may connect: pods,
-                            addresses, or anyone. Pods and addresses are named as
-                            in a NetworkPolicy.'
+                          description: 'NetworkPeer is a source of allowed connections:
+                            pods or IP blocks as in a NetworkPolicy, or all sources.'
                           properties:
                             anyone:
-                              description: Anyone, as {}, is everybody who reaches
-                                the members' addresses.
+                              description: Anyone, written as {}, allows connections
+                                from all sources.
                               type: object
                             ipBlock:
-                              description: IPBlock are addresses outside of the pods'
-                                network, e.g. those of virtual machines.
+                              description: IPBlock selects addresses outside the pod
+                                network, such as virtual machines.
                               properties:
                                 cidr:
                                   description: CIDR is the block, e.g. 192.0.2.0/24
@@ -3667,8 +3645,8 @@ spec:
                                     rule: isCIDR(self) && string(cidr(self).masked())
                                       == self
                                 except:
-                                  description: Except are blocks within it that are
-                                    left out.
+                                  description: Except lists blocks within cidr to
+                                    exclude.
                                   items:
                                     maxLength: 43
                                     type: string
@@ -3732,9 +3710,8 @@ spec:
                                         - DoesNotExist
                                         type: string
                                       values:
-                                        description: Values are those that the label
-                                          has to have one of (In), or must not have
-                                          (NotIn).
+                                        description: Values that the label must have
+                                          (In) or must not have (NotIn).
                                         items:
                                           description: LabelValue is the value of
                                             a label.
@@ -3784,8 +3761,8 @@ spec:
                               type: object
                             podSelector:
                               description: |-
-                                PodSelector selects pods by their labels; {} selects all. They are those of the cluster's namespace, unless
-                                namespaceSelector says otherwise. Pods in the network of their node are not selected: they have its address.
+                                PodSelector selects pods by label; {} selects all. Without namespaceSelector, it applies to the cluster's namespace. Pods
+                                with hostNetwork never match, because they use their node's address.
                               properties:
                                 matchExpressions:
                                   description: MatchExpressions are requirements of
@@ -3816,9 +3793,8 @@ spec:
                                         - DoesNotExist
                                         type: string
                                       values:
-                                        description: Values are those that the label
-                                          has to have one of (In), or must not have
-                                          (NotIn).
+                                        description: Values that the label must have
+                                          (In) or must not have (NotIn).
                                         items:
                                           description: LabelValue is the value of
                                             a label.
@@ -3870,7 +3846,8 @@ spec:
                           x-kubernetes-validations:
                           - message: 'an entry must have podSelector, namespaceSelector
                               or both, or ipBlock alone, or anyone alone; {podSelector:
-                              {}} are all pods of the namespace, {anyone: {}} is everybody'
+                              {}} allows all pods in the namespace, {anyone: {}} all
+                              sources'
                             rule: '[has(self.podSelector) || has(self.namespaceSelector),
                               has(self.ipBlock), has(self.anyone)].filter(x, x).size()
                               == 1'
@@ -3880,8 +3857,8 @@ spec:
                       mode:
                         default: Disabled
                         description: |-
-                          Mode is Disabled (no NetworkPolicy is made) or Enabled: a NetworkPolicy lets nobody connect to the members but themselves,
-                          the operator, and whom the lists below name.
+                          Mode is Disabled or Enabled. Enabled creates a NetworkPolicy that allows only the members, the operator, its agents and the
+                          peers listed below.
                         enum:
                         - Disabled
                         - Enabled
@@ -3889,18 +3866,16 @@ spec:
                     type: object
                   tls:
                     default: {}
-                    description: TLS of the two planes on which etcd talks.
+                    description: TLS configures client TLS and peer TLS.
                     properties:
                       certificates:
                         default: {}
-                        description: Certificates says for how long certificates are
-                          valid.
+                        description: Certificates configures the lifetime of certificates.
                         properties:
                           authorityDuration:
                             default: 87600h
-                            description: |-
-                              AuthorityDuration is for how long those of the authorities are valid. Changing an authority restarts the members twice,
-                              one after the other.
+                            description: AuthorityDuration is the lifetime of the
+                              CAs. Rotating a CA takes two rolling restarts.
                             maxLength: 32
                             minLength: 2
                             type: string
@@ -3916,8 +3891,8 @@ spec:
                                 <= duration('438000h')
                           duration:
                             default: 2160h
-                            description: Duration is for how long those of members
-                              and clients are valid. Members take a new one without
+                            description: Duration is the lifetime of member and client
+                              certificates. Members load a renewed certificate without
                               a restart.
                             maxLength: 32
                             minLength: 2
@@ -3935,9 +3910,9 @@ spec:
                           overlap:
                             default: 1h
                             description: |-
-                              Overlap is for how long clients are given to follow a change of the authority, or of the source, of their plane: once from when
-                              the next authority is to be trusted until it signs, and once more until the one before is trusted no more. Clients that read
-                              their Secret only when they start have to be restarted in each of the two.
+                              Overlap is how long clients have to reload their certificates during a CA rotation or a change of source. The operator waits
+                              twice: after adding the new CA to the trust bundle, and before removing the old one. Restart clients that read their Secret
+                              only at startup during each wait.
                             maxLength: 32
                             minLength: 2
                             type: string
@@ -3956,18 +3931,18 @@ spec:
                             a sixth of authorityDuration at most
                           messageExpression: '''spec.security.tls.certificates.overlap
                             is %s, must be a sixth of authorityDuration (%s) at most:
-                            the next authority has to sign before the one before expires''.format([self.overlap,
+                            the new CA must be in use before the old one expires''.format([self.overlap,
                             self.authorityDuration])'
                           rule: '!has(self.overlap) || !has(self.authorityDuration)
                             || duration(self.overlap).getSeconds() * 6 <= duration(self.authorityDuration).getSeconds()'
                       client:
                         default: {}
-                        description: Client is the plane between clients and members,
-                          port 2379.
+                        description: Client configures TLS between clients and members,
+                          on port 2379.
                         properties:
                           dnsNames:
-                            description: DNSNames are further names by which clients
-                              reach the members, e.g. that of a load balancer.
+                            description: DNSNames are additional names in the server
+                              certificate, such as the name of a load balancer.
                             items:
                               maxLength: 253
                               type: string
@@ -3984,8 +3959,8 @@ spec:
                                 !n.matches(''^([*][.])?[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$''))])'
                               rule: self.all(n, n.matches('^([*][.])?[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$'))
                           ipAddresses:
-                            description: IPAddresses are further addresses by which
-                              clients reach the members, e.g. that of a load balancer.
+                            description: IPAddresses are additional addresses in the
+                              server certificate, such as the address of a load balancer.
                             items:
                               maxLength: 45
                               type: string
@@ -4002,9 +3977,8 @@ spec:
                           mode:
                             default: Required
                             description: |-
-                              Mode is Required (TLS, and clients need a certificate), Disabled (plain TCP), or Permissive: both at the same port, so
-                              that the clients of a running cluster can be changed one after the other. A ready-made client certificate is in the
-                              Secret <cluster>-client-tls.
+                              Mode is Required (mutual TLS), Disabled (plain TCP), or Permissive (both on the same port, to migrate the clients of a
+                              running cluster one at a time). The Secret <cluster>-client-tls contains a client certificate.
                             enum:
                             - Disabled
                             - Permissive
@@ -4012,18 +3986,18 @@ spec:
                             type: string
                           source:
                             description: |-
-                              Source is where the certificates come from; left out, the operator's own authority signs them. It can be changed while the
-                              cluster runs: members trust both for as long as it takes.
+                              Source of the certificates. Defaults to a CA that the operator creates. It can be changed on a running cluster: the members
+                              trust both CAs during the change.
                             properties:
                               certManager:
-                                description: CertManager lets cert-manager issue all
-                                  certificates of the plane, those of users among
-                                  them.
+                                description: CertManager issues all certificates for
+                                  client TLS with cert-manager, including the users'
+                                  certificates.
                                 properties:
                                   issuerRef:
-                                    description: 'IssuerRef is the issuer that signs.
-                                      It has to say who is to be trusted: in ca.crt
-                                      of the Secrets that it fills.'
+                                    description: IssuerRef is the issuer. It must
+                                      write its CA to ca.crt in the Secrets that it
+                                      issues.
                                     properties:
                                       group:
                                         default: cert-manager.io
@@ -4061,13 +4035,13 @@ spec:
                                 - issuerRef
                                 type: object
                               secrets:
-                                description: Secrets have been made by someone else.
-                                  Certificates for clients are made nowhere then.
+                                description: Secrets contain certificates that you
+                                  provide. The operator then issues no client certificates.
                                 properties:
                                   operator:
                                     description: |-
-                                      Operator is a certificate for clients, by which the operator talks to members. Where etcd asks clients who they are, its common
-                                      name is best root: else the operator logs in with a password.
+                                      Operator is the operator's client certificate. With authentication, its common name should be root; otherwise the operator
+                                      logs in with a password.
                                     properties:
                                       name:
                                         description: Name of the Secret.
@@ -4081,9 +4055,9 @@ spec:
                                     - name
                                     type: object
                                   server:
-                                    description: 'Server is the certificate of the
-                                      members: for servers and clients, and for the
-                                      names by which they are reached.'
+                                    description: Server is the members' server certificate.
+                                      It needs the usages server auth and client auth,
+                                      and all names that clients use.
                                     properties:
                                       name:
                                         description: Name of the Secret.
@@ -4108,31 +4082,31 @@ spec:
                         type: object
                       peer:
                         default: {}
-                        description: Peer is the plane between members.
+                        description: Peer configures TLS between members.
                         properties:
                           mode:
                             default: Required
                             description: |-
-                              Mode is Required (TLS with certificates on both sides, port 2380) or Disabled (plain TCP, port 2382). It can be changed
-                              while the cluster runs: members listen on both until all of them are reached by the new one.
+                              Mode is Required (mutual TLS, port 2380) or Disabled (plain TCP, port 2382). It can be changed on a running cluster: the
+                              members listen on both ports during the change.
                             enum:
                             - Disabled
                             - Required
                             type: string
                           source:
                             description: |-
-                              Source is where the certificates come from; left out, the operator's own authority signs them. It can be changed while the
-                              cluster runs: members trust both for as long as it takes. Whoever has a certificate of it can become a member: share no
-                              issuer with the plane of clients.
+                              Source of the certificates. Defaults to a CA that the operator creates. It can be changed on a running cluster: the members
+                              trust both CAs during the change. Any certificate from this CA can join the cluster, so do not use the same issuer for
+                              clients.
                             properties:
                               certManager:
-                                description: CertManager lets cert-manager issue the
-                                  certificate of the members.
+                                description: CertManager issues the peer certificate
+                                  with cert-manager.
                                 properties:
                                   issuerRef:
-                                    description: 'IssuerRef is the issuer that signs.
-                                      It has to say who is to be trusted: in ca.crt
-                                      of the Secrets that it fills.'
+                                    description: IssuerRef is the issuer. It must
+                                      write its CA to ca.crt in the Secrets that it
+                                      issues.
                                     properties:
                                       group:
                                         default: cert-manager.io
@@ -4170,12 +4144,13 @@ spec:
                                 - issuerRef
                                 type: object
                               secrets:
-                                description: Secrets have been made by someone else.
+                                description: Secrets contain certificates that you
+                                  provide.
                                 properties:
                                   member:
-                                    description: 'Member is the certificate of the
-                                      members: for servers and clients, and for the
-                                      names by which they are reached.'
+                                    description: Member is the members' peer certificate.
+                                      It needs the usages server auth and client auth,
+                                      and the members' DNS names.
                                     properties:
                                       name:
                                         description: Name of the Secret.
@@ -4207,11 +4182,11 @@ spec:
                         || duration(self.certificates.duration) >= duration(''1h'')'
                 type: object
                 x-kubernetes-validations:
-                - message: spec.security.auth.users without passwordSecret are known
-                    by their certificates, which needs spec.security.tls.client.mode
-                    Permissive or Required
+                - message: spec.security.auth.users without passwordSecret authenticate
+                    with certificates, which needs spec.security.tls.client.mode Permissive
+                    or Required
                   messageExpression: '''spec.security.auth.users: %s have no passwordSecret
-                    and are known by their certificates, which needs spec.security.tls.client.mode
+                    and authenticate with certificates, which needs spec.security.tls.client.mode
                     Permissive or Required''.format([self.auth.users.filter(u, !has(u.passwordSecret)).map(u,
                     u.name)])'
                   rule: '!has(self.auth) || !has(self.auth.users) || self.auth.mode
@@ -4219,16 +4194,16 @@ spec:
                     has(u.passwordSecret))'
               services:
                 default: {}
-                description: Services says how clients reach the cluster.
+                description: Services configures the client Service.
                 properties:
                   client:
                     default: {}
-                    description: Client is the Service <cluster>-client on port 2379,
-                      which leads to the voters that are ready.
+                    description: Client configures the Service <cluster>-client, which
+                      routes port 2379 to the ready voters.
                     properties:
                       allocateLoadBalancerNodePorts:
-                        description: AllocateLoadBalancerNodePorts is whether the
-                          load balancer gets a port on every node. Many need none.
+                        description: AllocateLoadBalancerNodePorts controls whether
+                          node ports are allocated for the load balancer.
                         type: boolean
                       annotations:
                         additionalProperties:
@@ -4257,9 +4232,9 @@ spec:
                             k.startsWith(''etcd.etcd.io/''))])'
                           rule: self.all(k, !(k.startsWith('etcd.etcd.io/')))
                       externalTrafficPolicy:
-                        description: 'ExternalTrafficPolicy is Cluster, or Local:
-                          nodes send clients from outside to members of their own
-                          only, which then see the clients'' addresses.'
+                        description: |-
+                          ExternalTrafficPolicy is Cluster, or Local, which routes external clients only to members on the receiving node and preserves
+                          their source address.
                         enum:
                         - Cluster
                         - Local
@@ -4279,9 +4254,8 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       ipFamilyPolicy:
-                        description: 'IPFamilyPolicy is SingleStack, PreferDualStack
-                          or RequireDualStack: whether the Service has an address
-                          of IPv4 and one of IPv6.'
+                        description: IPFamilyPolicy is SingleStack, PreferDualStack
+                          or RequireDualStack.
                         enum:
                         - SingleStack
                         - PreferDualStack
@@ -4310,15 +4284,14 @@ spec:
                             && k.indexOf('/') <= 253 && !k.startsWith('etcd.etcd.io/')
                             && !k.startsWith('app.kubernetes.io/'))
                       loadBalancerClass:
-                        description: LoadBalancerClass says who makes the load balancer.
-                          It cannot be changed as long as the type is LoadBalancer.
+                        description: LoadBalancerClass selects the load balancer implementation.
+                          It cannot be changed while the type is LoadBalancer.
                         maxLength: 317
                         pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$
                         type: string
                       loadBalancerSourceRanges:
-                        description: LoadBalancerSourceRanges are the blocks of addresses
-                          from which clients may connect to the load balancer, e.g.
-                          192.0.2.0/24.
+                        description: LoadBalancerSourceRanges are the CIDRs that may
+                          connect to the load balancer, such as 192.0.2.0/24.
                         items:
                           maxLength: 43
                           type: string
@@ -4330,15 +4303,15 @@ spec:
                             e.g. 192.0.2.0/24 or 2001:db8::/32
                           rule: self.all(r, isCIDR(r))
                       nodePort:
-                        description: NodePort is the port on every node. Left out,
-                          Kubernetes chooses one.
+                        description: NodePort is the port on every node. If unset,
+                          Kubernetes allocates one.
                         format: int32
                         maximum: 65535
                         minimum: 1
                         type: integer
                       trafficDistribution:
-                        description: 'TrafficDistribution says which members clients
-                          are sent to first, e.g. PreferClose: those of their zone.'
+                        description: TrafficDistribution sets a routing preference,
+                          such as PreferClose for members in the client's zone.
                         enum:
                         - PreferClose
                         - PreferSameZone
@@ -4369,10 +4342,10 @@ spec:
               size:
                 default: 3
                 description: |-
-                  Size is the number of members: 1, 3, 5, 7 or 9. An even number tolerates no more failures than the
-                  one below it (https://etcd.io/docs/v3.6/faq/#why-an-odd-number-of-cluster-members).
-                  0 hibernates the cluster: no pod runs, the volumes stay. Not with storage.medium Memory. Between sizes the
-                  operator goes one member at a time: members join as learners, and leave before their pod and volume do.
+                  Size is the number of members: 1, 3, 5, 7 or 9. An even number tolerates no more failures than the odd number below it
+                  (https://etcd.io/docs/v3.6/faq/#why-an-odd-number-of-cluster-members). 0 hibernates the cluster: all pods stop and the PVCs
+                  are kept, which is not allowed with storage.medium Memory. New members join as learners, and members leave etcd before their
+                  pod and PVCs are deleted.
                 format: int32
                 maximum: 9
                 minimum: 0
@@ -4390,11 +4363,11 @@ spec:
                     whenDeleted: Retain
                     whenScaled: Delete
                   size: 10Gi
-                description: Storage says where each member keeps its data.
+                description: Storage configures the members' volumes.
                 properties:
                   autoGrow:
-                    description: AutoGrow lets volumes grow by themselves. Left out,
-                      they have the size above.
+                    description: AutoGrow expands the data volumes automatically as
+                      the database grows.
                     properties:
                       limit:
                         anyOf:
@@ -4406,9 +4379,9 @@ spec:
                         x-kubernetes-int-or-string: true
                       thresholdPercent:
                         default: 80
-                        description: ThresholdPercent is how much of four fifths of
-                          a volume the database may fill before the volume grows,
-                          from 50 to 95.
+                        description: ThresholdPercent triggers an expansion, from
+                          50 to 95. It is the database size as a percentage of 80%
+                          of the volume.
                         format: int32
                         maximum: 95
                         minimum: 50
@@ -4437,8 +4410,8 @@ spec:
                     type: string
                   retention:
                     default: {}
-                    description: Retention says what becomes of volumes that are no
-                      longer used.
+                    description: Retention controls what happens to PVCs that are
+                      no longer used.
                     properties:
                       whenDeleted:
                         default: Retain
@@ -4462,16 +4435,15 @@ spec:
                     - type: string
                     default: 10Gi
                     description: |-
-                      Size of each member's data volume, from 64Mi to 64Ti. Volumes grow in place, without a restart of a pod, where
-                      their class can; for smaller ones members are exchanged one by one, each new one before an old one goes. The
-                      default asks for no smaller ones.
-                      etcd's quota is four fifths of it, 8 GiB at most, unless config says otherwise: the rest is for the log and for snapshots.
+                      Size of each member's data volume, from 64Mi to 64Ti. A larger size expands the PVCs if the StorageClass allows it. A smaller
+                      size replaces the members one at a time, unless it is the default. etcd's quota defaults to 80% of this size and at most 8
+                      GiB; the rest is for the WAL and snapshots.
                     pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,2}))?$
                     x-kubernetes-int-or-string: true
                   storageClassName:
                     description: |-
-                      StorageClassName is the class of the data volumes. Left out, the cluster's default class is used. For another
-                      class members are exchanged one by one, each new one before an old one goes.
+                      StorageClassName is the StorageClass of the data volumes. Defaults to the default StorageClass. Changing it replaces the
+                      members one at a time, adding each new member before removing an old one.
                     maxLength: 253
                     minLength: 1
                     type: string
@@ -4482,9 +4454,8 @@ spec:
                       rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                   wal:
                     description: |-
-                      WAL puts the write-ahead log on a volume of its own, so that its fsyncs do not compete with the
-                      database (https://etcd.io/docs/v3.6/op-guide/hardware/#disks). When it is added or removed
-                      later, members are exchanged one by one, each new one before an old one goes.
+                      WAL puts the write-ahead log on a separate volume, so that its fsyncs do not compete with the database
+                      (https://etcd.io/docs/v3.6/op-guide/hardware/#disks). Adding or removing it replaces the members one at a time.
                     properties:
                       size:
                         anyOf:
@@ -4492,14 +4463,14 @@ spec:
                         - type: string
                         default: 2Gi
                         description: |-
-                          Size of each member's log volume, from 512Mi to 64Ti. It grows in place; for a smaller one members are
-                          exchanged one by one. The default makes none smaller.
+                          Size of each member's WAL volume, from 512Mi to 64Ti. A larger size expands the PVCs. A smaller size replaces the members one
+                          at a time, unless it is the default.
                         pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,2}))?$
                         x-kubernetes-int-or-string: true
                       storageClassName:
                         description: |-
-                          StorageClassName is the class of the log volumes. Left out, the cluster's default class is used. For another
-                          class members are exchanged one by one, each new one before an old one goes.
+                          StorageClassName is the StorageClass of the WAL volumes. Defaults to the default StorageClass. Changing it replaces the
+                          members one at a time.
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -4525,7 +4496,7 @@ spec:
                 - fieldPath: .medium
                   message: spec.storage.medium cannot be changed
                   messageExpression: '''spec.storage.medium cannot be changed from
-                    %s to %s: data would have to move between disk and memory; make
+                    %s to %s: data would have to move between disk and memory; create
                     a new cluster and restore into it''.format([oldSelf.medium, self.medium])'
                   rule: self.medium == oldSelf.medium
                 - fieldPath: .size
@@ -4561,10 +4532,9 @@ spec:
               version:
                 default: 3.6.16
                 description: |-
-                  Version is the etcd version, such as 3.6.16. It names the image's tag, with a "v" before it.
-                  3.5, 3.6 and 3.7 are supported. It can be set to any later version: the operator goes by way of each minor
-                  between and of the patches that etcd asks for before the next minor, and status.version shows where it is.
-                  Back it goes to 3.5.26 or 3.6.11 at the earliest.
+                  Version is the etcd version, such as 3.6.16. The image tag is this version with a leading "v". 3.5, 3.6 and 3.7 are
+                  supported. The operator upgrades through every required minor and patch version, and status.version shows the progress. The
+                  lowest downgrade targets are 3.5.26 and 3.6.11.
                 maxLength: 64
                 minLength: 5
                 type: string
@@ -4577,18 +4547,18 @@ spec:
                     (https://etcd.io/docs/v3.5/op-guide/data_corruption); use 3.5.11
                     or later
                   rule: '!self.matches(''^3[.]5[.]([0-9]|10)(-|$)'')'
-                - message: 'spec.version goes back to etcd 3.5 only to 3.5.26 or later:
-                    an older 3.5 can bring removed members back to life'
-                  messageExpression: '''spec.version cannot go back from %s to %s:
-                    an older 3.5 than 3.5.26 can bring removed members back to life
-                    at the next upgrade (https://etcd.io/docs/v3.6/upgrades/upgrade_3_6/);
+                - message: 'spec.version can be downgraded to etcd 3.5 only if it
+                    is 3.5.26 or later: an older 3.5 can resurrect removed members'
+                  messageExpression: '''spec.version cannot be downgraded from %s
+                    to %s: a 3.5 before 3.5.26 can resurrect removed members at the
+                    next upgrade (https://etcd.io/docs/v3.6/upgrades/upgrade_3_6/);
                     use 3.5.26 or later''.format([oldSelf, self])'
                   rule: '!oldSelf.matches(''^3[.][67][.]'') || !self.matches(''^3[.]5[.]([0-9]|1[0-9]|2[0-5])(-|$)'')'
-                - message: spec.version goes back from etcd 3.7 to 3.6 only to 3.6.11
+                - message: spec.version can be downgraded from etcd 3.7 only to 3.6.11
                     or later
-                  messageExpression: '''spec.version cannot go back from %s to %s:
-                    between 3.6 and 3.7 only 3.6.11 or later is supported by etcd
-                    (https://etcd.io/docs/v3.7/upgrades/upgrade_3_7/); use 3.6.11
+                  messageExpression: '''spec.version cannot be downgraded from %s
+                    to %s: between 3.6 and 3.7 only 3.6.11 or later is supported by
+                    etcd (https://etcd.io/docs/v3.7/upgrades/upgrade_3_7/); use 3.6.11
                     or later''.format([oldSelf, self])'
                   rule: '!oldSelf.startsWith(''3.7.'') || !self.matches(''^3[.]6[.]([0-9]|10)(-|$)'')'
             type: object
@@ -4600,10 +4570,10 @@ spec:
               rule: self.size != 0 || self.storage.medium != 'Memory'
             - fieldPath: .config
               message: 'spec.config[quota-backend-bytes] must not be larger than spec.storage.size:
-                the volume would run full before etcd refuses writes'
+                the volume would fill up before etcd rejects writes'
               messageExpression: '''spec.config[quota-backend-bytes] is %s bytes,
-                must not be larger than spec.storage.size %s: the volume would run
-                full before etcd refuses writes''.format([self.config[''quota-backend-bytes''],
+                must not be larger than spec.storage.size %s: the volume would fill
+                up before etcd rejects writes''.format([self.config[''quota-backend-bytes''],
                 self.storage.size])'
               optionalOldSelf: true
               rule: '!has(self.config) || !(''quota-backend-bytes'' in self.config)
@@ -4662,18 +4632,18 @@ spec:
                 == self.version) || !self.config[''feature-gates''].matches(''FastLeaseKeepAlive|PriorityRequest'')'
             - fieldPath: .bootstrap
               message: 'spec.bootstrap needs spec.storage.medium Disk, not Memory:
-                the data of the backup is put on volumes before members start'
+                the backup is restored onto volumes before the members start'
               reason: FieldValueInvalid
               rule: '!has(self.bootstrap) || self.storage.medium != ''Memory'''
             - fieldPath: .bootstrap
-              message: 'spec.bootstrap cannot be added or taken away: use an EtcdRestore
-                to give the cluster other data, or make another EtcdCluster'
+              message: 'spec.bootstrap cannot be added or removed: use an EtcdRestore
+                to replace the data, or create another EtcdCluster'
               optionalOldSelf: true
               reason: FieldValueForbidden
               rule: '!oldSelf.hasValue() || has(self.bootstrap) == has(oldSelf.value().bootstrap)'
             - fieldPath: .bootstrap.mirror
-              message: 'spec.bootstrap.mirror cannot go back to Follow: clients may
-                have written since the cut-over; make another cluster'
+              message: 'spec.bootstrap.mirror cannot return to Follow: clients may
+                have written since the cut-over; create another cluster'
               optionalOldSelf: true
               reason: FieldValueForbidden
               rule: '!oldSelf.hasValue() || !has(self.bootstrap) || !has(self.bootstrap.mirror)
@@ -4681,8 +4651,8 @@ spec:
                 || self.bootstrap.mirror == ''CutOver'' || oldSelf.value().bootstrap.mirror
                 == ''Follow'''
             - fieldPath: .bootstrap.source
-              message: 'spec.bootstrap.source is backed up first: set spec.backup.store,
-                where that is to be kept'
+              message: spec.bootstrap.source requires spec.backup.store, where its
+                snapshot is stored
               optionalOldSelf: true
               reason: FieldValueRequired
               rule: oldSelf.hasValue() || !has(self.bootstrap) || !has(self.bootstrap.source)
@@ -4701,7 +4671,7 @@ spec:
             default:
               observedGeneration: -1
             description: |-
-              Status is what the operator last saw.
+              Status is the observed state of the cluster.
 
               Until the operator writes it, observedGeneration is -1, so that deployment tools wait.
             properties:
@@ -4734,29 +4704,28 @@ spec:
                     type: integer
                 type: object
               auth:
-                description: Auth is what the operator has made of etcd's authentication.
-                  It is there while that is on or is being changed.
+                description: Auth is the state of authentication. It is set while
+                  authentication is enabled or changing.
                 properties:
                   hash:
-                    description: Hash stands for what the spec asked for then, and
-                      for the Secrets of passwords.
+                    description: Hash identifies the spec and the password Secrets
+                      at that revision.
                     maxLength: 64
                     type: string
                   mode:
-                    description: Mode is whether etcd was last seen to ask clients
-                      who they are.
+                    description: Mode is the last observed authentication mode.
                     enum:
                     - Disabled
                     - Enabled
                     type: string
                   revision:
-                    description: Revision is etcd's revision of users and roles as
-                      of which they are as the spec asks for. 0 if they are not.
+                    description: Revision is etcd's auth revision at which users and
+                      roles matched the spec, or 0 if they do not match.
                     format: int64
                     type: integer
                   roles:
-                    description: Roles are those that the operator made, or is about
-                      to make. Only those are ever removed.
+                    description: Roles lists the roles that the operator created or
+                      is about to create. It never removes others.
                     items:
                       maxLength: 64
                       type: string
@@ -4764,13 +4733,13 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   users:
-                    description: Users are those that the operator made, or is about
-                      to make. Only those are ever removed.
+                    description: Users lists the users that the operator created or
+                      is about to create. It never removes others.
                     items:
-                      description: AuthUserStatus is a user that the operator made.
+                      description: AuthUserStatus is a user that the operator created.
                       properties:
                         login:
-                          description: Login is how the user proves who it is.
+                          description: Login is how the user authenticates.
                           enum:
                           - Password
                           - Certificate
@@ -4789,10 +4758,10 @@ spec:
                     x-kubernetes-list-type: map
                 type: object
               backup:
-                description: Backup is what has become of drills.
+                description: Backup has the results of drills.
                 properties:
                   drill:
-                    description: Drill is the last one.
+                    description: Drill is the current or last drill.
                     properties:
                       backup:
                         description: Backup is the EtcdBackup that it restores.
@@ -4825,20 +4794,20 @@ spec:
                     format: date-time
                     type: string
                   drillTook:
-                    description: 'DrillTook is how long the last successful drill
-                      took: about what a restore takes.'
+                    description: DrillTook is the duration of the last successful
+                      drill, which estimates the recovery time (RTO).
                     maxLength: 32
                     type: string
                   drillWaitsFor:
                     description: DrillWaitsFor is why a drill that is due has not
-                      begun.
+                      started.
                     maxLength: 32768
                     type: string
                 type: object
               bootstrapMembers:
                 description: |-
-                  BootstrapMembers are the names of the members that the cluster was, or is being, bootstrapped with. They
-                  are recorded before the first of them is made, and stay when other members have taken their places.
+                  BootstrapMembers are the initial members. They are recorded before the first one is created, and do not change when they are
+                  replaced.
                 items:
                   maxLength: 63
                   type: string
@@ -4846,16 +4815,14 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               clusterID:
-                description: |-
-                  ClusterID is etcd's own ID of the cluster, in hexadecimal. Once it stands here the cluster is never
-                  bootstrapped again.
+                description: ClusterID is the etcd cluster ID in hexadecimal. Once
+                  it is set, the cluster is never bootstrapped again.
                 maxLength: 32
                 type: string
               conditions:
                 description: |-
-                  Conditions are Available (a quorum serves linearizable reads and writes), Progressing (the operator is
-                  changing something, or waits to) and Degraded (something is wrong that the cluster survives, or does not).
-                  Ready, Reconciling and Stalled say the same to deployment tools.
+                  Conditions include Available (a quorum serves linearizable reads and writes), Progressing (a change is running or waiting)
+                  and Degraded (the cluster has a problem). Ready, Reconciling and Stalled summarize them for deployment tools.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -4916,42 +4883,42 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               dataCheck:
-                description: DataCheck is the last comparison of the voters' data.
+                description: DataCheck is the result of the last consistency check.
                 properties:
                   agreedAt:
-                    description: AgreedAt is the last moment of which it is known
-                      that all voters held the same data.
+                    description: AgreedAt is the last time at which all voters were
+                      known to have the same data.
                     format: date-time
                     type: string
                   alarm:
-                    description: Alarm is whether etcd itself says that members hold
-                      different data, and refuses requests until that is settled.
+                    description: Alarm reports whether etcd has raised the CORRUPT
+                      alarm, during which it rejects requests.
                     type: boolean
                   comparedAt:
                     description: ComparedAt is when the data was compared.
                     format: date-time
                     type: string
                   differs:
-                    description: Differs is whether not all voters held the same data.
+                    description: Differs reports whether the voters' data was inconsistent.
                     type: boolean
                   revision:
-                    description: Revision is the one at which the data was compared.
+                    description: Revision at which the data was compared.
                     format: int64
                     type: integer
                   wrong:
-                    description: Wrong are the last members whose data was found to
-                      be wrong.
+                    description: Wrong lists the last members whose data was found
+                      to be wrong.
                     items:
                       description: WrongDataStatus is a member whose data was found
                         to be wrong.
                       properties:
                         member:
-                          description: Member is its name.
+                          description: Member is the name of the member.
                           maxLength: 63
                           type: string
                         since:
                           description: Since is when its data was last known to be
-                            right. It is left out if it never was.
+                            correct. It is unset if that was never known.
                           format: date-time
                           type: string
                       required:
@@ -4972,8 +4939,8 @@ spec:
                 pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,2}))?$
                 x-kubernetes-int-or-string: true
               endpoints:
-                description: Endpoints are the client URLs of the members, and before
-                  them that of the client Service.
+                description: Endpoints are the URL of the client Service, followed
+                  by the client URLs of the members.
                 items:
                   maxLength: 512
                   type: string
@@ -4981,26 +4948,26 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               incidents:
-                description: Incidents are the last 20 failures, the newest first.
+                description: Incidents are the last 20 failures, newest first.
                 items:
-                  description: Incident is a failure from its beginning to its end.
-                    One that comes back within ten minutes is the same incident.
+                  description: Incident is one failure, from start to end. A failure
+                    that recurs within ten minutes is the same incident.
                   properties:
                     class:
-                      description: Class is what kind of thing has failed.
+                      description: Class is the kind of failure.
                       maxLength: 32
                       type: string
                     done:
-                      description: Done is what the operator did meanwhile.
+                      description: Done describes what the operator did about it.
                       maxLength: 1024
                       type: string
                     endedAt:
-                      description: EndedAt is when it was over; it lasts if there
-                        is none.
+                      description: EndedAt is when it was resolved. It is unset while
+                        the incident is open.
                       format: date-time
                       type: string
                     members:
-                      description: Members are those that it was about so far.
+                      description: Members that have been affected.
                       items:
                         maxLength: 63
                         type: string
@@ -5008,35 +4975,34 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     message:
-                      description: Message says what was wrong.
+                      description: Message describes the failure.
                       maxLength: 512
                       type: string
                     number:
-                      description: Number tells it from the others of the cluster.
+                      description: Number identifies the incident within the cluster.
                       format: int32
                       type: integer
                     reason:
-                      description: Reason is that of the condition that tells of it.
+                      description: Reason of the condition that reported the incident.
                       maxLength: 64
                       type: string
                     restarts:
-                      description: Restarts is how often Kubernetes has started the
-                        processes of its members again meanwhile.
+                      description: Restarts is the number of container restarts of
+                        the affected members during the incident.
                       format: int32
                       type: integer
                     returnedAt:
-                      description: ReturnedAt is when it last came back, if it did.
+                      description: ReturnedAt is when it last recurred.
                       format: date-time
                       type: string
                     secondsWithoutWrites:
-                      description: 'SecondsWithoutWrites is for how long the cluster
-                        took no writes because of it, as far as that is known: by
-                        the condition Available.'
+                      description: SecondsWithoutWrites is how long the incident made
+                        writes unavailable, according to the Available condition.
                       format: int64
                       type: integer
                     severity:
-                      description: Severity is critical if clients are not served
-                        or data is in danger, else warning.
+                      description: Severity is critical if the cluster is unavailable
+                        or data is at risk, otherwise warning.
                       enum:
                       - warning
                       - critical
@@ -5046,7 +5012,7 @@ spec:
                       format: date-time
                       type: string
                     times:
-                      description: Times is how often it has come.
+                      description: Times is the number of occurrences.
                       format: int32
                       type: integer
                   required:
@@ -5056,47 +5022,47 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               leader:
-                description: Leader is the name of the member that leads.
+                description: Leader is the name of the current leader.
                 maxLength: 63
                 type: string
               maintenance:
-                description: Maintenance is what the operator remembers of the databases.
+                description: Maintenance is the state of compaction and the growth
+                  of the databases.
                 properties:
                   compactedAt:
-                    description: CompactedAt is when.
+                    description: CompactedAt is the time of that compaction.
                     format: date-time
                     type: string
                   compactedRevision:
-                    description: CompactedRevision is the revision before which it
-                      has last removed them.
+                    description: CompactedRevision is the revision of the operator's
+                      last compaction.
                     format: int64
                     type: integer
                   compaction:
-                    description: Compaction is whether it removes earlier values of
-                      keys.
+                    description: Compaction is the mode that is in effect.
                     enum:
                     - Periodic
                     - Disabled
                     type: string
                   largestPrefixes:
-                    description: LargestPrefixes are the keys that take most, if the
-                      database fills.
+                    description: LargestPrefixes are the key prefixes that use the
+                      most space. It is set while the database is filling up.
                     items:
-                      description: KeyPrefix is about all keys that begin alike.
+                      description: KeyPrefix describes the keys with a common prefix.
                       properties:
                         keys:
-                          description: Keys is how many there are.
+                          description: Keys is the number of keys.
                           format: int64
                           type: integer
                         prefix:
-                          description: Prefix is what they begin with.
+                          description: Prefix of the keys.
                           maxLength: 128
                           type: string
                         size:
                           anyOf:
                           - type: integer
                           - type: string
-                          description: Size is about what they take, by a few of them.
+                          description: Size of the keys, estimated from a sample.
                           pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,2}))?$
                           x-kubernetes-int-or-string: true
                       required:
@@ -5111,13 +5077,12 @@ spec:
                     anyOf:
                     - type: integer
                     - type: string
-                    description: LeastInUse is the least that was in use of a database
-                      since.
+                    description: LeastInUse is the smallest size in use of a database
+                      since then.
                     pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,2}))?$
                     x-kubernetes-int-or-string: true
                   nextRevision:
-                    description: NextRevision is the one before which it removes them
-                      next.
+                    description: NextRevision is the revision of the next compaction.
                     format: int64
                     type: integer
                   nextRevisionAt:
@@ -5126,19 +5091,20 @@ spec:
                     type: string
                   sizes:
                     description: Sizes are earlier sizes of the largest database,
-                      from which its growth follows.
+                      used to estimate its growth.
                     items:
-                      description: DatabaseSize is the size that a database had.
+                      description: DatabaseSize is one measurement of a database's
+                        size.
                       properties:
                         at:
-                          description: At is when it had that size.
+                          description: At is the time of the measurement.
                           format: date-time
                           type: string
                         dbSize:
                           anyOf:
                           - type: integer
                           - type: string
-                          description: DBSize is that of its file.
+                          description: DBSize is the size of the database file.
                           pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,2}))?$
                           x-kubernetes-int-or-string: true
                       required:
@@ -5151,8 +5117,8 @@ spec:
                 type: object
               measuredAt:
                 description: |-
-                  MeasuredAt is when the figures that change all the time (database sizes, revisions) were last written
-                  here. They are refreshed with every other change, and otherwise at most once a minute.
+                  MeasuredAt is when the database sizes and revisions were last updated. They are refreshed with every other status change, and
+                  otherwise at most once a minute.
                 format: date-time
                 type: string
               memberCount:
@@ -5161,10 +5127,10 @@ spec:
                 format: int32
                 type: integer
               members:
-                description: Members is every member that etcd or Kubernetes knows
-                  of.
+                description: Members lists every member that exists in etcd or in
+                  Kubernetes.
                 items:
-                  description: MemberStatus is what the operator last saw of one member.
+                  description: MemberStatus is the observed state of one member.
                   properties:
                     dbSize:
                       anyOf:
@@ -5183,18 +5149,18 @@ spec:
                       pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,2}))?$
                       x-kubernetes-int-or-string: true
                     defragmentedAt:
-                      description: DefragmentedAt is when the operator last had the
-                        member defragment its database.
+                      description: DefragmentedAt is when the operator last defragmented
+                        the member's database.
                       format: date-time
                       type: string
                     defragmentedFor:
-                      description: DefragmentedFor is the value of the annotation
-                        etcd.etcd.io/defragment that it has followed.
+                      description: DefragmentedFor is the last value of the annotation
+                        etcd.etcd.io/defragment that was applied to the member.
                       maxLength: 64
                       type: string
                     healthy:
-                      description: Healthy is whether the member answers, knows the
-                        leader and has raised no alarm.
+                      description: Healthy reports whether the member responds, has
+                        a leader and has raised no alarm.
                       type: boolean
                     healthySince:
                       description: HealthySince is when Healthy last changed.
@@ -5205,40 +5171,40 @@ spec:
                       maxLength: 32
                       type: string
                     lagSeconds:
-                      description: LagSeconds is how long ago the cluster had the
-                        revision that the member has, as far as the operator has watched.
-                        0 if it has the newest.
+                      description: LagSeconds is the time by which the member is lagging,
+                        as far as the operator has observed. It is 0 at the latest
+                        revision.
                       format: int64
                       type: integer
                     message:
-                      description: Message says what is wrong with the member.
+                      description: Message describes the member's problem.
                       maxLength: 32768
                       type: string
                     name:
-                      description: Name of the member, which is that of its StatefulSet.
+                      description: Name of the member and of its StatefulSet.
                       maxLength: 63
                       type: string
                     noRoomIn:
                       anyOf:
                       - type: integer
                       - type: string
-                      description: NoRoomIn is the size of its volume if there was
-                        most likely no room for the last defragmentation.
+                      description: NoRoomIn is the size of its volume if the last
+                        defragmentation probably failed for lack of free space.
                       pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,2}))?$
                       x-kubernetes-int-or-string: true
                     raftLag:
                       description: RaftLag is the number of raft entries by which
-                        the member is behind the most advanced one.
+                        the member lags behind the most advanced member.
                       format: int64
                       type: integer
                     reason:
-                      description: Reason says it in one word, by those of conditions.
+                      description: Reason is the condition reason of that problem.
                         It is empty while the operator starts or restarts the member.
                       maxLength: 64
                       type: string
                     restarts:
-                      description: Restarts is how often Kubernetes has started the
-                        member's process again in its present pod.
+                      description: Restarts is the number of container restarts in
+                        the member's current pod.
                       format: int32
                       type: integer
                     revision:
@@ -5248,7 +5214,7 @@ spec:
                       type: integer
                     revisionLag:
                       description: RevisionLag is the number of revisions by which
-                        the member is behind the newest.
+                        the member is lagging.
                       format: int64
                       type: integer
                     role:
@@ -5272,24 +5238,24 @@ spec:
                 - name
                 x-kubernetes-list-type: map
               nextOrdinal:
-                description: |-
-                  NextOrdinal is the number in the name of the next member. Those below it have been used, and are never used
-                  again: a name that etcd's member list does not hold is that of a removed member.
+                description: NextOrdinal is the number in the name of the next member.
+                  Lower numbers are never reused.
                 format: int32
                 minimum: 0
                 type: integer
               notifications:
-                description: Notifications is what the receiver of notifications knows.
+                description: Notifications records what was sent to the receiver.
                 properties:
                   startedAt:
-                    description: StartedAt is since when the receiver is told of incidents.
+                    description: StartedAt is when notifications to this receiver
+                      started.
                     format: date-time
                     type: string
                   told:
-                    description: Told are the incidents that it was told of.
+                    description: Told lists the incidents that were sent.
                     items:
-                      description: ToldIncident is an incident that the receiver of
-                        notifications was told of.
+                      description: ToldIncident is an incident that was sent to the
+                        receiver.
                       properties:
                         alertName:
                           description: AlertName is the alertname label, which stays
@@ -5297,11 +5263,11 @@ spec:
                           maxLength: 64
                           type: string
                         at:
-                          description: At is when that was.
+                          description: At is when that notification was sent.
                           format: date-time
                           type: string
                         incident:
-                          description: Incident is its number.
+                          description: Incident is the number of the incident.
                           format: int32
                           type: integer
                         members:
@@ -5310,8 +5276,8 @@ spec:
                           maxLength: 2048
                           type: string
                         state:
-                          description: 'State is what the last notification said of
-                            it: firing or resolved.'
+                          description: 'State in the last notification: firing or
+                            resolved.'
                           enum:
                           - firing
                           - resolved
@@ -5327,11 +5293,11 @@ spec:
                 type: object
               observedGeneration:
                 description: ObservedGeneration is the metadata.generation that this
-                  status is about.
+                  status describes.
                 format: int64
                 type: integer
               phase:
-                description: Phase sums up the conditions.
+                description: Phase summarizes the conditions.
                 enum:
                 - Pending
                 - Creating
@@ -5345,16 +5311,17 @@ spec:
                 - Deleting
                 type: string
               quorumLostSince:
-                description: QuorumLostSince is since when too few members serve,
-                  as far as the operator has seen; nothing if enough do.
+                description: QuorumLostSince is when the operator first observed the
+                  current quorum loss. It is unset while there is a quorum.
                 format: date-time
                 type: string
               ready:
-                description: Ready is readyMembers of the members wanted, as in "3/3".
+                description: Ready is the number of healthy and desired members, such
+                  as "3/3".
                 maxLength: 16
                 type: string
               readyMembers:
-                description: ReadyMembers is the number of voters that serve.
+                description: ReadyMembers is the number of healthy voters.
                 format: int32
                 type: integer
               selector:
@@ -5362,8 +5329,7 @@ spec:
                 maxLength: 1024
                 type: string
               version:
-                description: 'Version is the etcd version that the cluster as a whole
-                  runs: the lowest of its members''.'
+                description: Version is the lowest etcd version that a member runs.
                 maxLength: 64
                 type: string
             type: object
@@ -5372,23 +5338,23 @@ spec:
         type: object
         x-kubernetes-validations:
         - message: 'metadata.name must be at most 40 characters: the names of StatefulSets,
-            Services and pods are made from it'
+            Services and pods are derived from it'
           messageExpression: '''metadata.name %s has %d characters, must have at most
-            40: the names of StatefulSets, Services and pods are made from it''.format([self.metadata.name,
+            40: the names of StatefulSets, Services and pods are derived from it''.format([self.metadata.name,
             size(self.metadata.name)])'
           optionalOldSelf: true
           rule: oldSelf.hasValue() || size(self.metadata.name) <= 40
         - message: 'metadata.name must be a DNS label: lower-case letters, digits
-            and ''-'', a letter first, no dots: Services and host names are made from
-            it'
+            and ''-'', a letter first, no dots: Service and host names are derived
+            from it'
           messageExpression: '''metadata.name %s must be a DNS label (lower-case letters,
-            digits and -, a letter first, no dots): Services and host names are made
+            digits and -, a letter first, no dots): Service and host names are derived
             from it''.format([self.metadata.name])'
           optionalOldSelf: true
           rule: oldSelf.hasValue() || self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')
         - fieldPath: .spec.bootstrap
           message: 'spec.bootstrap cannot be changed once the cluster has its data:
-            it is what it began with; use an EtcdRestore to give it other data'
+            use an EtcdRestore to replace the data'
           optionalOldSelf: true
           reason: FieldValueForbidden
           rule: '!oldSelf.hasValue() || !has(self.spec.bootstrap) || !has(self.status)

@@ -157,7 +157,7 @@ func TestMomentsOfAWrongClock(t *testing.T) {
 	a.put(segmentObject(demo, history, 19, 20, at(3600)), seal(t, w, header{Cluster: demo, History: history, First: 19, Last: 20, Until: at(3600)}))
 	for seconds, want := range map[int]string{5: "base-0 to 12", 12: "", 30: "", 3600: "", 7210: "", 7250: "base-0 to 22"} {
 		got, err := a.plan(Target{Time: at(seconds)})
-		if want != "" && (got != want || err != nil) || want == "" && (!errors.Is(err, ErrUnrecoverable) || !strings.Contains(err.Error(), "or the revision 12, after which")) {
+		if want != "" && (got != want || err != nil) || want == "" && (!errors.Is(err, ErrUnrecoverable) || !strings.Contains(err.Error(), "or revision 12, the last one before that period")) {
 			t.Errorf("after %d seconds: %s, %v", seconds, got, err)
 		}
 	}

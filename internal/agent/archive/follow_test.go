@@ -421,8 +421,8 @@ func TestMomentsAtWhichTheArchiverWasBehind(t *testing.T) {
 	_, replayed := replay(t.Context(), s, plan, "", filepath.Join(t.TempDir(), "snapshot.db"))
 	_, checked := archive.Check(t.Context(), s, plan, "")
 	for _, err := range []error{checked, replayed} {
-		if !errors.Is(err, archive.ErrUnrecoverable) || !strings.Contains(err.Error(), "it is not archived: the archiver was behind since "+base.Begun.Format(time.RFC3339)) ||
-			!strings.Contains(err.Error(), "or the revision 1, ") {
+		if !errors.Is(err, archive.ErrUnrecoverable) || !strings.Contains(err.Error(), "it is not archived: the archiver lagged from "+base.Begun.Format(time.RFC3339)) ||
+			!strings.Contains(err.Error(), "or revision 1, the last one before that period") {
 			t.Errorf("at this moment the archiver was behind: %v", err)
 		}
 	}

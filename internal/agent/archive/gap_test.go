@@ -12,7 +12,7 @@ func TestTheLastGap(t *testing.T) {
 	}{
 		"nothing":                            {nil, Gap{}},
 		"all":                                {[]Stretch{stretch(0, 9, 0)}, Gap{}},
-		"another history":                    {[]Stretch{stretch(0, 9, 0), stretch(12, 20, 0)}, Gap{at(9), at(12)}},
+		"started a new history":              {[]Stretch{stretch(0, 9, 0), stretch(12, 20, 0)}, Gap{at(9), at(12)}},
 		"a segment, until the next base":     {[]Stretch{stretch(0, 9, 5), stretch(12, 20, 0)}, Gap{at(9), at(12)}},
 		"a segment, and there is no base":    {[]Stretch{stretch(0, 9, 0), stretch(12, 20, 3)}, Gap{From: at(20)}},
 		"two":                                {[]Stretch{stretch(0, 9, 0), stretch(12, 20, 0), stretch(30, 40, 0)}, Gap{at(20), at(30)}},

@@ -85,13 +85,13 @@ func TestOtherSegmentsAreRefused(t *testing.T) {
 		identities string
 		want       string
 	}{
-		"cut off":       {good[:len(good)-3], key.String(), fmt.Sprintf("its content has %d bytes, its header says", len(good)-len(header(good))-3)},
-		"cut off early": {good[:40], key.String(), "it has no header: it is no segment, or cut off"},
+		"cut off":       {good[:len(good)-3], key.String(), fmt.Sprintf("its content has %d bytes instead of the", len(good)-len(header(good))-3)},
+		"cut off early": {good[:40], key.String(), "it has no header: it is truncated or not a segment"},
 		"empty":         {nil, key.String(), "it has no header"},
 		"a wrong bit":   {flipped(good), key.String(), "the sha256 of its content is"},
 		"another's":     {another, key.String(), "segments cannot be renamed"},
 		"the wrong key": {good, other.String(), "the segment"},
-		"no key":        {good, "", "give one that begins with AGE-SECRET-KEY-"},
+		"no key":        {good, "", "provide a key that starts with AGE-SECRET-KEY-"},
 	} {
 		t.Run(situation, func(t *testing.T) {
 			if err := os.WriteFile(victim, c.content, 0o600); err != nil {
@@ -141,10 +141,10 @@ func TestPlans(t *testing.T) {
 	s, folder := volume(t)
 	_, err := archive.Plan(t.Context(), s, owner, archive.Target{}, snapshot.Check)
 	if !errors.Is(err, archive.ErrUnrecoverable) || !strings.Contains(err.Error(), "recovering the cluster default/demo to the last revision from directory "+folder) ||
-		!strings.Contains(err.Error(), "there is nothing") {
+		!strings.Contains(err.Error(), "the archive covers nothing") {
 		t.Errorf("without an archive: %v", err)
 	}
-	if _, err := archive.Plan(t.Context(), s, owner, archive.Target{Revision: 1, Time: time.Now()}, snapshot.Check); err == nil || !strings.Contains(err.Error(), "give one of them") {
+	if _, err := archive.Plan(t.Context(), s, owner, archive.Target{Revision: 1, Time: time.Now()}, snapshot.Check); err == nil || !strings.Contains(err.Error(), "point in time") {
 		t.Errorf("a revision and a moment: %v", err)
 	}
 	m := newMember(t, "3.6")
@@ -166,7 +166,7 @@ func TestPlans(t *testing.T) {
 		}
 	}
 	refused(archive.Target{Revision: last + 1}, fmt.Sprintf("there is revision 1 (%s) to %d (", first.Base.Ended.Format(time.RFC3339Nano), last))
-	refused(archive.Target{Time: began}, "there is revision 1 (")
+	refused(archive.Target{Time: began}, "the archive covers revision 1 (")
 	refused(archive.Target{Time: time.Now()}, fmt.Sprintf("to %d (", last))
 	// With a gap, what is before it can be recovered, and the end is refused.
 	all := paths(t, folder)
@@ -191,7 +191,7 @@ func TestPlans(t *testing.T) {
 	if err := os.Remove(filepath.Join(folder, "default", "demo", "1b4e28ba", first.Base.Name, "manifest.json")); err != nil {
 		t.Fatal(err)
 	}
-	refused(archive.Target{Revision: from - 1}, "the backups "+first.Base.Name+", which were bases for it, are not there any more")
+	refused(archive.Target{Revision: from - 1}, "its base backups "+first.Base.Name+" no longer exist")
 }
 
 // Whatever is deleted, and wherever that ends, all that has to be kept can be recovered.
@@ -238,7 +238,7 @@ func TestDamagedBases(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	object := fmt.Sprintf("the object %q in directory %s is not that of the backup %q: ", newest.Base.Stored.Object, folder, newest.Base.Name)
+	object := fmt.Sprintf("the object %q in directory %s does not match the backup %q: ", newest.Base.Stored.Object, folder, newest.Base.Name)
 	for name, c := range map[string]struct {
 		content []byte
 		says    string
@@ -279,7 +279,7 @@ func TestDamagedBases(t *testing.T) {
 		}
 	}
 	_, err = archive.Plan(t.Context(), s, owner, archive.Target{Revision: last}, snapshot.Check)
-	if !errors.Is(err, archive.ErrUnrecoverable) || !strings.Contains(err.Error(), "bases for it are damaged: "+object) || !strings.Contains(err.Error(), "or an ordinary backup") {
+	if !errors.Is(err, archive.ErrUnrecoverable) || !strings.Contains(err.Error(), "these base backups are corrupt: "+object) || !strings.Contains(err.Error(), "or a regular backup") {
 		t.Errorf("without a good base: %v", err)
 	}
 }
@@ -307,7 +307,7 @@ func TestABaseThatTheStoreDamages(t *testing.T) {
 	}
 	a, stop := follow(t, m.Client, s, o)
 	until(t, a, "it says that the base is damaged", func(s archive.Status) bool {
-		return s.Err != nil && strings.Contains(s.Err.Error(), "a base for the archive of the cluster default/demo: ") && strings.Contains(s.Err.Error(), "its sha256 is")
+		return s.Err != nil && strings.Contains(s.Err.Error(), "taking a base backup of cluster default/demo: ") && strings.Contains(s.Err.Error(), "its sha256 is")
 	})
 	broken.Store(false)
 	m.put(t, a, 1)

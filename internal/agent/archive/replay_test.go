@@ -209,7 +209,7 @@ func TestOtherFilesAreRefused(t *testing.T) {
 	if err := db.Close(); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := Replay(t.Context(), nil, Recovery{}, "", file); err == nil || !strings.Contains(err.Error(), "it lacks its buckets") {
+	if _, err := Replay(t.Context(), nil, Recovery{}, "", file); err == nil || !strings.Contains(err.Error(), "its buckets are missing") {
 		t.Errorf("without buckets: %v", err)
 	}
 }

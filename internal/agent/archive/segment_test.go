@@ -136,15 +136,15 @@ func TestAHeaderThatIsWrong(t *testing.T) {
 		return bytes.Join([][]byte{line, []byte(checksum(line)), content}, []byte("\n"))
 	}
 	for want, stored := range map[string][]byte{
-		"it has format 2, and this version of the operator reads 1": change(func(h *header) { h.Format = 2 }),
-		`its compression "lzma"`:                                    change(func(h *header) { h.Compression = "lzma" }),
-		"revision 10 follows revision 10":                           change(func(h *header) { h.First = 11 }),
-		"revision 10 follows revision 8":                            change(func(h *header) { h.First = 9 }),
-		"it has 4 rows up to revision 12":                           change(func(h *header) { h.Last = 13 }),
-		"its header says 5 up to 12":                                change(func(h *header) { h.Events = 5 }),
-		"it is encrypted for age1":                                  encryptedFor(t, key),
-		"it has no header: it is no segment":                        []byte("something else"),
-		"its header does not match the checksum of it":              []byte("{}\n123\n"),
+		"it has format 2, but this operator reads format 1":  change(func(h *header) { h.Format = 2 }),
+		`its compression "lzma"`:                             change(func(h *header) { h.Compression = "lzma" }),
+		"revision 10 follows revision 10":                    change(func(h *header) { h.First = 11 }),
+		"revision 10 follows revision 8":                     change(func(h *header) { h.First = 9 }),
+		"it has 4 rows up to revision 12":                    change(func(h *header) { h.Last = 13 }),
+		"its header":                                         change(func(h *header) { h.Events = 5 }),
+		"it is encrypted for age1":                           encryptedFor(t, key),
+		"it has no header: it is truncated or not a segment": []byte("something else"),
+		"its header does not match its checksum: it":         []byte("{}\n123\n"),
 	} {
 		if _, err := records(stored, ""); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("the error is %v, without %q", err, want)

@@ -52,7 +52,7 @@ func TestCutOverIsGivenUp(t *testing.T) {
 	}
 	put(t, source, "a", "2")
 	put(t, source, "a", "3")
-	refused("after 1s: the mirror is behind by 2 revisions: the target is at ")
+	refused("after 1s: the mirror is lagging by 2 revisions: the target is at ")
 
 	r := start(t, source.Client, target.Client)
 	writing, stop := context.WithCancel(t.Context())
@@ -64,12 +64,12 @@ func TestCutOverIsGivenUp(t *testing.T) {
 			time.Sleep(20 * time.Millisecond)
 		}
 	}()
-	refused("after 1s: the source is still written to: it came to revision ")
+	refused("after 1s: the source is still receiving writes: it reached revision ")
 	stop()
 	<-ended
 
 	source.Kill()
-	refused("after 1s: the revision of the source: ")
+	refused("after 1s: querying the revision of the source: ")
 	source.Start(t)
 	source.Ready(t)
 	r.reaches(t, source.Revision(t))

@@ -143,7 +143,7 @@ func TestTwoMirrors(t *testing.T) {
 	}
 	eventually(t, "the second says what it waits for", func() bool {
 		err := second.Status().Err
-		return err != nil && strings.Contains(err.Error(), "another mirror writes to the target")
+		return err != nil && strings.Contains(err.Error(), "another mirror is writing to the target")
 	})
 	first.stop(t)
 	second.reaches(t, put(t, source, "again", "1"))
@@ -162,7 +162,7 @@ func TestTheSourceIsCompacted(t *testing.T) {
 	if _, err := source.Compact(t.Context(), source.Revision(t)); err != nil {
 		t.Fatal(err)
 	}
-	if err := start(t, source.Client, target.Client).fails(t); !errors.Is(err, mirror.ErrCompacted) || !strings.Contains(err.Error(), "begin again with another snapshot") {
+	if err := start(t, source.Client, target.Client).fails(t); !errors.Is(err, mirror.ErrCompacted) || !strings.Contains(err.Error(), "start again with a new snapshot") {
 		t.Errorf("it is told as: %v", err)
 	}
 }
@@ -178,7 +178,7 @@ func TestRevisionsThatAreTooLarge(t *testing.T) {
 		t.Fatal(err)
 	}
 	err := start(t, source.Client, target.Client).fails(t)
-	if !errors.Is(err, mirror.ErrRefused) || !strings.Contains(err.Error(), "Set spec.config.max-txn-ops of the EtcdCluster default/demo to at least 201") {
+	if !errors.Is(err, mirror.ErrRefused) || !strings.Contains(err.Error(), "Set spec.config.max-txn-ops of EtcdCluster default/demo to at least 201") {
 		t.Errorf("it is told as: %v", err)
 	}
 
@@ -186,7 +186,7 @@ func TestRevisionsThatAreTooLarge(t *testing.T) {
 		source, target = pair(t, "3.6", nil)
 		put(t, source, "large", strings.Repeat("x", size))
 		err = start(t, source.Client, target.Client).fails(t)
-		if !errors.Is(err, mirror.ErrRefused) || !strings.Contains(err.Error(), "Set spec.config.max-request-bytes of the EtcdCluster default/demo to at least") {
+		if !errors.Is(err, mirror.ErrRefused) || !strings.Contains(err.Error(), "Set spec.config.max-request-bytes of EtcdCluster default/demo to at least") {
 			t.Errorf("it is told as: %v", err)
 		}
 	}

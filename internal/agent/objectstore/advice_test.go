@@ -68,7 +68,7 @@ func TestWhatAStoreDoesNotGiveOut(t *testing.T) {
 // TestAVolumeThatLetsNobodyWrite: an NFS export that belongs to root says 'permission denied', and not to whom.
 func TestAVolumeThatLetsNobodyWrite(t *testing.T) {
 	err := (&Volume{folder: "/backups"}).failed("writing", "a", &fs.PathError{Op: "mkdir", Path: "/backups/default", Err: syscall.EACCES})
-	if want := fmt.Sprintf("permission denied: let user %d or group", os.Getuid()); !strings.Contains(err.Error(), want) || !errors.Is(err, fs.ErrPermission) {
+	if want := fmt.Sprintf("permission denied: give the agent's user %d or group", os.Getuid()); !strings.Contains(err.Error(), want) || !errors.Is(err, fs.ErrPermission) {
 		t.Errorf("%v, want %s", err, want)
 	}
 }

@@ -127,7 +127,7 @@ func azureCredentialsFromFiles(t *testing.T, server *storetest.Gateway) {
 		t.Errorf("deleting without the permission: %v", err)
 	}
 	write(t, sas, " ")
-	if _, err := s.List(t.Context(), ""); err == nil || !strings.Contains(err.Error(), "has no SAS token") {
+	if _, err := s.List(t.Context(), ""); err == nil || !strings.Contains(err.Error(), "contains no SAS token") {
 		t.Errorf("with an empty token: %v", err)
 	}
 }
@@ -190,7 +190,7 @@ func azureWorkloadIdentity(t *testing.T, server *storetest.Gateway, certFile, ke
 	for _, name := range []string{"AZURE_FEDERATED_TOKEN_FILE", "AZURE_CLIENT_ID", "AZURE_TENANT_ID"} {
 		t.Setenv(name, "")
 	}
-	if _, err := s.List(t.Context(), ""); err == nil || !strings.Contains(err.Error(), "AZURE_TENANT_ID have to be set") {
+	if _, err := s.List(t.Context(), ""); err == nil || !strings.Contains(err.Error(), "AZURE_TENANT_ID must be set") {
 		t.Errorf("without an identity: %v", err)
 	}
 	pod := filepath.Join(t.TempDir(), "token")
@@ -325,15 +325,15 @@ func azureContainerThatIsNotThere(t *testing.T, server *storetest.Gateway) {
 
 func TestAzureOptionsThatCannotWork(t *testing.T) {
 	for want, o := range map[string]task.Azure{
-		`the endpoint "h:1" of the Azure store is no URL of a server; give one like https://account.blob.core.windows.net`: {Account: "a", Endpoint: "h:1"},
-		`the account of the Azure store is not named; name it`:                                                             {Container: "c"},
+		`the endpoint "h:1" of the Azure store is not a valid server URL; use the form https://account.blob.core.windows.net`: {Account: "a", Endpoint: "h:1"},
+		`the Azure store has no account: set it`: {Container: "c"},
 	} {
 		if _, err := objectstore.NewAzure(o, objectstore.Access{}); err == nil || err.Error() != want {
 			t.Errorf("%+v: %v", o, err)
 		}
 	}
 	if _, err := objectstore.NewAzure(task.Azure{Account: "a"}, objectstore.Access{CA: []byte("x")}); err == nil ||
-		err.Error() != "the CA of the Azure store at https://a.blob.core.windows.net has no certificate; give one or more in PEM" {
+		err.Error() != "the CA of the Azure store at https://a.blob.core.windows.net contains no PEM certificate" {
 		t.Errorf("a CA without a certificate: %v", err)
 	}
 	if _, err := objectstore.NewAzure(task.Azure{Account: "a", Prefix: "a/../b"}, objectstore.Access{}); err == nil || !strings.Contains(err.Error(), `the prefix of the Azure store: "a/../b" cannot be`) {

@@ -307,7 +307,7 @@ func TestGCSCredentialsFromFiles(t *testing.T) {
 		t.Errorf("without a key: %v", err)
 	}
 	write(t, filepath.Join(folder, "service-account.json"), `{"type": "authorized_user"}`)
-	if _, err := login(); err == nil || !strings.Contains(err.Error(), "service-account.json is neither the key of a service account nor a configuration of the type external_account") {
+	if _, err := login(); err == nil || !strings.Contains(err.Error(), "service-account.json is neither a service account key nor an external_account configuration") {
 		t.Errorf("with another kind of credentials: %v", err)
 	}
 	for _, token := range []string{"first", "second"} {
@@ -400,7 +400,7 @@ func TestGCSCredentialsOfTheEnvironment(t *testing.T) {
 	})
 	t.Run("none", func(t *testing.T) {
 		t.Setenv("GOOGLE_APPLICATION_CREDENTIALS", filepath.Join(t.TempDir(), "none"))
-		if _, err := loginOf(t, "")(); err == nil || !strings.Contains(err.Error(), "the environment has none that can be used") {
+		if _, err := loginOf(t, "")(); err == nil || !strings.Contains(err.Error(), "the environment has no usable ones") {
 			t.Errorf("the error is %v", err)
 		}
 	})
@@ -408,14 +408,14 @@ func TestGCSCredentialsOfTheEnvironment(t *testing.T) {
 
 func TestGCSOptionsThatCannotWork(t *testing.T) {
 	for want, o := range map[string]task.GCS{
-		`the endpoint "h:1" of the GCS store is no URL of a server; give one like https://storage.googleapis.com`: {Endpoint: "h:1"},
+		`the endpoint "h:1" of the GCS store is not a valid server URL; use the form https://storage.googleapis.com`: {Endpoint: "h:1"},
 	} {
 		if _, err := objectstore.NewGCS(o, objectstore.Access{}); err == nil || err.Error() != want {
 			t.Errorf("%+v: %v", o, err)
 		}
 	}
 	if _, err := objectstore.NewGCS(task.GCS{Endpoint: "https://h"}, objectstore.Access{CA: []byte("x")}); err == nil ||
-		err.Error() != "the CA of the GCS store at https://h has no certificate; give one or more in PEM" {
+		err.Error() != "the CA of the GCS store at https://h contains no PEM certificate" {
 		t.Errorf("a CA without a certificate: %v", err)
 	}
 	if _, err := objectstore.NewGCS(task.GCS{Prefix: "a/../b"}, objectstore.Access{}); err == nil || !strings.Contains(err.Error(), `the prefix of the GCS store: "a/../b" cannot be`) {

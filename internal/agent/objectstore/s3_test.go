@@ -176,7 +176,7 @@ func TestS3WrongRegion(t *testing.T) {
 	s := newS3(t, options(server), nil)
 	_, listed := s.List(t.Context(), "")
 	for _, err := range []error{listed, s.Put(t.Context(), "a", strings.NewReader("b"))} {
-		if err == nil || !strings.Contains(err.Error(), "the bucket is in the region eu-central-1, and the store's region is us-east-1: correct that") {
+		if err == nil || !strings.Contains(err.Error(), "the bucket is in region eu-central-1, but the store's region is us-east-1: correct the region") {
 			t.Errorf("the error is %v", err)
 		}
 	}
@@ -265,7 +265,7 @@ func TestS3DownloadThatStalls(t *testing.T) {
 	}
 	defer body.Close()
 	got, err := io.ReadAll(body)
-	if err == nil || !strings.Contains(err.Error(), "the server stays silent for 600ms") || !bytes.Equal(got, content[:1000]) {
+	if err == nil || !strings.Contains(err.Error(), "the server did not respond for 600ms") || !bytes.Equal(got, content[:1000]) {
 		t.Errorf("%d bytes, %v", len(got), err)
 	}
 }
@@ -508,8 +508,8 @@ func TestS3ByTheOtherScheme(t *testing.T) {
 	t.Cleanup(plain.Close)
 	t.Cleanup(secure.Close)
 	for endpoint, want := range map[string]string{
-		strings.Replace(plain.URL, "http://", "https://", 1):  "endpoint has to begin with http://",
-		strings.Replace(secure.URL, "https://", "http://", 1): "endpoint has to begin with https://",
+		strings.Replace(plain.URL, "http://", "https://", 1):  "endpoint must start with http://",
+		strings.Replace(secure.URL, "https://", "http://", 1): "endpoint must start with https://",
 	} {
 		if err := newS3(t, options(endpoint), nil).Put(t.Context(), "a", strings.NewReader("b")); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v, want %s", endpoint, err, want)
@@ -535,7 +535,7 @@ func withACustomCA(t *testing.T, without objectstore.Store, with func() objectst
 	ctx, cancel := context.WithTimeout(t.Context(), 20*time.Second)
 	defer cancel()
 	var unknown x509.UnknownAuthorityError
-	if err := without.Put(ctx, "a", strings.NewReader("b")); !errors.As(err, &unknown) || !strings.Contains(err.Error(), "name a Secret with its certificate in caSecret") {
+	if err := without.Put(ctx, "a", strings.NewReader("b")); !errors.As(err, &unknown) || !strings.Contains(err.Error(), "put its certificate into a Secret and set caSecret") {
 		t.Errorf("without the CA: %v", err)
 	}
 	s := with()
@@ -568,8 +568,8 @@ func TestS3CredentialsFromFiles(t *testing.T) {
 
 func TestS3OptionsThatCannotWork(t *testing.T) {
 	for want, o := range map[string]task.S3{
-		`the endpoint "s3.example.com" of the S3 store is no URL of a server; give one like https://s3.example.com`: {Endpoint: "s3.example.com", Bucket: "b"},
-		`the endpoint "https://h/path" of the S3 store is no URL of a server; give one like https://s3.example.com`: {Endpoint: "https://h/path", Bucket: "b"},
+		`the endpoint "s3.example.com" of the S3 store is not a valid server URL; use the form https://s3.example.com`: {Endpoint: "s3.example.com", Bucket: "b"},
+		`the endpoint "https://h/path" of the S3 store is not a valid server URL; use the form https://s3.example.com`: {Endpoint: "https://h/path", Bucket: "b"},
 		`the encryption "rot13" of the S3 store is unknown; use AES256, aws:kms or none`:                            {Endpoint: "https://h", Bucket: "b", Encryption: "rot13"},
 	} {
 		if _, err := objectstore.NewS3(o, objectstore.Access{}); err == nil || err.Error() != want {
@@ -577,7 +577,7 @@ func TestS3OptionsThatCannotWork(t *testing.T) {
 		}
 	}
 	if _, err := objectstore.NewS3(task.S3{Endpoint: "https://h", Bucket: "b"}, objectstore.Access{CA: []byte("x")}); err == nil ||
-		err.Error() != "the CA of the S3 store at https://h has no certificate; give one or more in PEM" {
+		err.Error() != "the CA of the S3 store at https://h contains no PEM certificate" {
 		t.Errorf("a CA without a certificate: %v", err)
 	}
 	if _, err := objectstore.NewS3(task.S3{Endpoint: "https://h", Bucket: "b", Prefix: "a/../b"}, objectstore.Access{}); err == nil || !strings.Contains(err.Error(), `"a/../b" cannot be`) {

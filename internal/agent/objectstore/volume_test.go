@@ -89,7 +89,7 @@ func TestVolumeThatIsNotMounted(t *testing.T) {
 	if err := os.WriteFile(file, nil, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := objectstore.NewVolume(file); err == nil || !strings.Contains(err.Error(), "is no directory") {
+	if _, err := objectstore.NewVolume(file); err == nil || !strings.Contains(err.Error(), "is not a directory") {
 		t.Errorf("a file: %v", err)
 	}
 	lost := volumeAt(t, filepath.Join(folder, "lost"))

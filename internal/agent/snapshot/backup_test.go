@@ -147,7 +147,7 @@ func TestOtherBackupsAreRefused(t *testing.T) {
 	flip := func(b []byte) []byte { b[len(b)/2] ^= 1; return b }
 	more := func(b []byte) []byte { return append(b, 0) }
 	damaged := func(name string) string {
-		return fmt.Sprintf("the object %q in directory %s is not that of the backup %q: ", objects[name], folder, name)
+		return fmt.Sprintf("the object %q in directory %s does not match the backup %q: ", objects[name], folder, name)
 	}
 	for situation, c := range map[string]struct {
 		backup, identity string
@@ -160,14 +160,14 @@ func TestOtherBackupsAreRefused(t *testing.T) {
 		"something is added":   {"plain", "", edit("plain", more), []string{damaged("plain"), "; choose another backup"}},
 		"encrypted, cut off":   {"secret", key.String(), edit("secret", cut), []string{damaged("secret"), "; choose another backup"}},
 		"encrypted, a bit":     {"secret", key.String(), edit("secret", flip), []string{damaged("secret"), "; choose another backup"}},
-		"the wrong key":        {"secret", identity(t).String(), nil, []string{"encrypted for " + key.Recipient().String() + ", of none of which the private key was given; give one of them"}},
-		"no key":               {"secret", "", nil, []string{"encrypted for " + key.Recipient().String(), "give one that begins with AGE-SECRET-KEY-"}},
+		"the wrong key":        {"secret", identity(t).String(), nil, []string{"encrypted for " + key.Recipient().String() + ", and no matching private key was provided"}},
+		"no key":               {"secret", "", nil, []string{"encrypted for " + key.Recipient().String(), "provide a key that starts with AGE-SECRET-KEY-"}},
 		"another's content":    {"plain", "", func(t *testing.T) { replace(t, path("other", "snapshot"), path("plain", "snapshot")) }, []string{damaged("plain"), "; choose another backup"}},
-		"another's manifest":   {"plain", "", func(t *testing.T) { replace(t, path("other", "manifest.json"), path("plain", "manifest.json")) }, []string{`it is that of "default/demo/1b4e28ba/other": backups cannot be moved`}},
+		"another's manifest":   {"plain", "", func(t *testing.T) { replace(t, path("other", "manifest.json"), path("plain", "manifest.json")) }, []string{`it belongs to "default/demo/1b4e28ba/other": backups cannot be moved`}},
 		"no manifest":          {"plain", "", func(t *testing.T) { remove(t, path("plain", "manifest.json")) }, []string{snapshot.ErrNoBackup.Error()}},
 		"no snapshot":          {"plain", "", func(t *testing.T) { remove(t, path("plain", "snapshot")) }, []string{objects["plain"], objectstore.ErrNotFound.Error()}},
-		"no JSON":              {"plain", "", manifest("{", "["), []string{"is no manifest: ", "choose another backup"}},
-		"a later format":       {"plain", "", manifest(`"format": 1`, `"format": 2`), []string{`it has format 2, and this version of the operator reads 1; use the operator that made it, version "test", or a later one`}},
+		"no JSON":              {"plain", "", manifest("{", "["), []string{"is not a manifest: ", "choose another backup"}},
+		"a later format":       {"plain", "", manifest(`"format": 1`, `"format": 2`), []string{`it has format 2, but this operator reads format 1; use operator version "test" or later`}},
 		"another compression":  {"plain", "", manifest(`"zstd"`, `"lzma"`), []string{`its compression "lzma" is unknown`}},
 		"another object":       {"plain", "", manifest(objects["plain"], objects["other"]), []string{"which is not its own"}},
 		"no revision":          {"plain", "", manifest(`"revision"`, `"version"`), []string{"it lacks a revision or a size"}},
@@ -176,7 +176,7 @@ func TestOtherBackupsAreRefused(t *testing.T) {
 		"an earlier revision": {"plain", "", func(t *testing.T) {
 			manifest(`"revision": `, `"revision": 1`)(t)
 			manifest(`"lastRevision": `, `"lastRevision": 1`)(t)
-		}, []string{"its revision is", "as the cluster's was"}},
+		}, []string{"its revision is", "but the cluster's was"}},
 	} {
 		t.Run(situation, func(t *testing.T) {
 			if c.damage != nil {
@@ -286,7 +286,7 @@ func TestReadingOverABadConnection(t *testing.T) {
 	}
 	proxy.Tell(func(*http.Request) storetest.Fault { return storetest.Fault{Status: 403, Code: "AccessDenied"} })
 	err := snapshot.Read(t.Context(), s, made, "", io.Discard)
-	if err == nil || strings.Contains(err.Error(), "is not that of the backup") || !strings.Contains(err.Error(), `reading "`+made.Stored.Object) {
+	if err == nil || strings.Contains(err.Error(), "does not match the backup") || !strings.Contains(err.Error(), `reading "`+made.Stored.Object) {
 		t.Errorf("without access: %v", err)
 	}
 }
@@ -426,7 +426,7 @@ func TestARecipientThatIsNone(t *testing.T) {
 	s, _ := volume(t)
 	m := startMember(t, "3.6", t.TempDir())
 	_, err := snapshot.Take(t.Context(), s, m.request("x", "ssh-rsa AAAA"))
-	if err == nil || !strings.Contains(err.Error(), `the recipient "ssh-rsa AAAA" is no public key of age; give one that begins with age1`) {
+	if err == nil || !strings.Contains(err.Error(), `the recipient "ssh-rsa AAAA" is not an age public key; use a key that starts with age1`) {
 		t.Error(err)
 	}
 }

@@ -221,7 +221,7 @@ func TestFillingThatIsKilled(t *testing.T) {
 			if !errors.As(err, &ended) || ended.Sys().(syscall.WaitStatus).Signal() != syscall.SIGKILL {
 				t.Fatalf("it was not killed: %v %s", err, said)
 			}
-			if err := snapshot.Swap(t.Context(), target); err == nil || !strings.Contains(err.Error(), "fill it first") {
+			if err := snapshot.Swap(t.Context(), target); err == nil || !strings.Contains(err.Error(), "has not been restored by") {
 				t.Errorf("what is unfinished is swapped: %v", err)
 			}
 			if got := tree(t, target.Data); got != before {
@@ -237,7 +237,7 @@ func TestFillingThatIsKilled(t *testing.T) {
 			}
 			other := target
 			other.Token = "another"
-			if err := snapshot.Fill(t.Context(), s, made, "", other); err == nil || !strings.Contains(err.Error(), "with other data") {
+			if err := snapshot.Fill(t.Context(), s, made, "", other); err == nil || !strings.Contains(err.Error(), "with different data") {
 				t.Errorf("another cluster's is recognized: %v", err)
 			}
 			if err := snapshot.RollBack(t.Context(), target); err != nil || tree(t, mounts(target)[0]) != filepath.Dir(target.Data)+"\n"+before {
@@ -309,15 +309,15 @@ func TestFillingThatIsRefused(t *testing.T) {
 		"another's": {func(_ *testing.T, m *snapshot.Manifest, _ *snapshot.Target) {
 			m.Snapshot.SHA256 = strings.Repeat("0", 64)
 		}, "choose another backup"},
-		"gone":     {func(t *testing.T, _ *snapshot.Manifest, _ *snapshot.Target) { remove(t, snap) }, "there is no such object"},
-		"no space": {func(_ *testing.T, m *snapshot.Manifest, _ *snapshot.Target) { m.Snapshot.Size = 1 << 50 }, "1181116134 MiB are needed: 1073741824 MiB for the data, a tenth of that to grow, and 128 MiB for the WAL; enlarge the volume"},
+		"gone":     {func(t *testing.T, _ *snapshot.Manifest, _ *snapshot.Target) { remove(t, snap) }, "object not found"},
+		"no space": {func(_ *testing.T, m *snapshot.Manifest, _ *snapshot.Target) { m.Snapshot.Size = 1 << 50 }, "needs 1181116134 MiB: 1073741824 MiB for the data, 10% for growth, and 128 MiB for the WAL; expand the volume"},
 		"a bad URL": {func(_ *testing.T, _ *snapshot.Manifest, t *snapshot.Target) {
 			t.InitialCluster = map[string][]string{t.Member: {"x"}}
 		}, "etcdutl cannot restore"},
 		"no member": {func(_ *testing.T, _ *snapshot.Manifest, t *snapshot.Target) { t.Member = "x" }, `the member "x" has no peer URL`},
 		"no token":  {func(_ *testing.T, _ *snapshot.Manifest, t *snapshot.Target) { t.Token = "" }, "has no token"},
-		"a path":    {func(_ *testing.T, _ *snapshot.Manifest, t *snapshot.Target) { t.Restore = "../x" }, `"../x" cannot name a restore`},
-		"one mount": {func(_ *testing.T, _ *snapshot.Manifest, t *snapshot.Target) { t.WAL = t.Data + "-wal" }, "are in the same folder"},
+		"a path":    {func(_ *testing.T, _ *snapshot.Manifest, t *snapshot.Target) { t.Restore = "../x" }, `"../x" is not a valid restore`},
+		"one mount": {func(_ *testing.T, _ *snapshot.Manifest, t *snapshot.Target) { t.WAL = t.Data + "-wal" }, "have the same parent; omit the WAL directory, or use a separate mount"},
 		"preparation": {func(_ *testing.T, _ *snapshot.Manifest, t *snapshot.Target) {
 			t.Prepare = func(context.Context, string) error { return errors.New("no way") }
 		}, "no way"},

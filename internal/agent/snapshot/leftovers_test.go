@@ -79,7 +79,7 @@ func TestLeftoversOfOtherRestores(t *testing.T) {
 	// A manifest that asks for more space than there is: what was left is removed all the same.
 	large := made
 	large.Snapshot.Size = 1 << 50
-	if err := snapshot.Fill(t.Context(), s, large, "", fourth); err == nil || !strings.Contains(err.Error(), "enlarge the volume") {
+	if err := snapshot.Fill(t.Context(), s, large, "", fourth); err == nil || !strings.Contains(err.Error(), "expand the volume") {
 		t.Errorf("there is no such space: %v", err)
 	}
 	has(theirs...)

@@ -340,7 +340,7 @@ func TestABackupThatTakesTooLong(t *testing.T) {
 	r := m.request("late")
 	r.Limit = 500 * time.Millisecond
 	_, err := snapshot.Take(t.Context(), slow, r)
-	if err == nil || !strings.Contains(err.Error(), "it takes too long") || !strings.Contains(err.Error(), "500ms are over") {
+	if err == nil || !strings.Contains(err.Error(), "it timed out") || !strings.Contains(err.Error(), "the limit is 500ms") {
 		t.Errorf("it is %v", err)
 	}
 	if _, err := snapshot.Load(t.Context(), s, owner, "late"); !errors.Is(err, snapshot.ErrNoBackup) {
@@ -351,7 +351,7 @@ func TestABackupThatTakesTooLong(t *testing.T) {
 func TestParsePath(t *testing.T) {
 	for _, wrong := range []string{"", "a/b/c", "a/b/c/d/e", "a//c/d", "a/b/../d", "/a/b/c"} {
 		_, _, err := snapshot.ParsePath(wrong)
-		if err == nil || !strings.Contains(err.Error(), "give <namespace>/<cluster>/<uid>/<name>") {
+		if err == nil || !strings.Contains(err.Error(), "use <namespace>/<cluster>/<uid>/<name>") {
 			t.Errorf("%q: %v", wrong, err)
 		}
 	}

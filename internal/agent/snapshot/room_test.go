@@ -18,7 +18,7 @@ func TestATrialWithoutRoom(t *testing.T) {
 	s, _ := volume(t)
 	m := snapshot.Manifest{Name: "big", Snapshot: snapshot.Snapshot{Size: 1 << 50}, Stored: snapshot.Stored{Object: "none"}}
 	_, err := snapshot.Verify(t.Context(), s, m, "", snapshot.Scratch{Folder: t.TempDir()})
-	if err == nil || !strings.Contains(err.Error(), `and a trial of the backup "big" needs 1073741952 MiB: make room there`) {
+	if err == nil || !strings.Contains(err.Error(), `but verifying the backup "big" needs 1073741952 MiB: free up space`) {
 		t.Errorf("the error is %v", err)
 	}
 }
@@ -53,7 +53,7 @@ func TestAnImportWithoutRoom(t *testing.T) {
 		put(t, folder, name, c.content)
 		_, err := snapshot.TakeFile(t.Context(), s, snapshot.File{Name: name, Version: "3.6.16"}, snapshot.Request{Name: "a", Cluster: owner}, snapshot.Scratch{Folder: scratch})
 		// Another node may have room.
-		if err == nil || errors.Is(err, snapshot.ErrFile) || !strings.Contains(err.Error(), "MiB free, and the import of the file needs ") {
+		if err == nil || errors.Is(err, snapshot.ErrFile) || !strings.Contains(err.Error(), "MiB free, but the import of the file needs ") {
 			t.Errorf("%s: %v", name, err)
 		}
 		there, err := os.ReadDir(scratch)

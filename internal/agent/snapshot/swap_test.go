@@ -81,7 +81,7 @@ func TestSwappingThatIsInterrupted(t *testing.T) {
 					}
 				}
 				interrupted()
-				if err := snapshot.Confirm(target); err == nil || !strings.Contains(err.Error(), "is not in its place yet") {
+				if err := snapshot.Confirm(target); err == nil || !strings.Contains(err.Error(), "has not been moved into place yet") {
 					t.Errorf("confirmed too early: %v", err)
 				}
 				for range 2 {
@@ -169,7 +169,7 @@ func TestSomethingStartedBetweenTwoRenames(t *testing.T) {
 	}
 	before := tree(t, mounts(target)...)
 	for _, err := range []error{snapshot.Swap(t.Context(), target), snapshot.RollBack(t.Context(), target)} {
-		if err == nil || !strings.Contains(err.Error(), "something was started during the restore") {
+		if err == nil || !strings.Contains(err.Error(), "so a process was started during the restore") {
 			t.Error(err)
 		}
 	}

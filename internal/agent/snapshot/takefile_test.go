@@ -74,15 +74,15 @@ func TestFilesThatAreRefused(t *testing.T) {
 		content []byte
 		version string
 	}{
-		"it is cut off or damaged":               {flipped, "3.6.16"},
-		"cut off or damaged ":                    {plain[:len(plain)/3], "3.6.16"},
-		"it is cut off: its database has":        {plain[:len(plain)/2/4096*4096], "3.6.16"},
-		"it was made of etcd 3.6, not of 3.5.21": {plain, "3.5.21"},
-		"unpack it, or compress the snapshot by": {zipped(t, plain, zip.Store), "3.6.16"},
-		"unexpected EOF":                         {gzipped(t, plain)[:1000], "3.6.16"},
-		"unexpected EOF ":                        {zipped(t, plain, zip.Deflate)[:1000], "3.6.16"},
-		"it is no snapshot of etcd":              {bytes.Repeat([]byte("text"), 4096), "3.6.16"},
-		"it is cut off or damaged  ":             {nil, "3.6.16"},
+		"it is truncated or corrupt":                   {flipped, "3.6.16"},
+		"truncated or corrupt ":                        {plain[:len(plain)/3], "3.6.16"},
+		"it is truncated: its database has":            {plain[:len(plain)/2/4096*4096], "3.6.16"},
+		"it was taken from etcd 3.6 instead of 3.5.21": {plain, "3.5.21"},
+		"unpack it, or compress the snapshot with":     {zipped(t, plain, zip.Store), "3.6.16"},
+		"unexpected EOF":                               {gzipped(t, plain)[:1000], "3.6.16"},
+		"unexpected EOF ":                              {zipped(t, plain, zip.Deflate)[:1000], "3.6.16"},
+		"it is not an etcd snapshot":                   {bytes.Repeat([]byte("text"), 4096), "3.6.16"},
+		"it is truncated or corrupt  ":                 {nil, "3.6.16"},
 	} {
 		put(t, folder, "file", c.content)
 		_, err := snapshot.TakeFile(t.Context(), s, snapshot.File{Name: "file", Version: c.version}, snapshot.Request{Name: "a", Cluster: owner}, m.scratch(t))

@@ -31,8 +31,8 @@ func TestWhyATrialsEtcdEnded(t *testing.T) {
 	}
 	defer release()
 	for script, says := range map[string]string{
-		"echo first; echo the last word; exit 1": "etcd ends when it is started on the restored backup: the last word",
-		"kill -9 $$":                             "its etcd was killed, probably since there was too little memory: it needs 512 bytes for each key, and 64 MiB; raise agent.resources",
+		"echo first; echo the last word; exit 1": "etcd exited when started on the restored backup: the last word",
+		"kill -9 $$":                             "its etcd was killed, probably for lack of memory: it needs 64 MiB plus 512 bytes for each key; increase agent.resources",
 	} {
 		program := filepath.Join(t.TempDir(), "etcd")
 		if err := os.WriteFile(program, []byte("#!/bin/sh\n"+script+"\n"), 0o700); err != nil {

@@ -28,7 +28,7 @@ func TestTheOrderOfRecords(t *testing.T) {
 		"a snapshot of the leader, ahead": {[][]record{entries(1, 1, 3), snapshot(2, 7), entries(2, 8, 9)}, "{2 9} [{2 8} {2 9}]"},
 		// The leader's snapshot replaces all entries, also later ones: they were never committed.
 		"a snapshot of the leader, behind": {[][]record{entries(1, 1, 9), snapshot(2, 7)}, "{2 7} []"},
-		"and the log goes on":              {[][]record{entries(1, 1, 9), snapshot(2, 7), entries(2, 8, 8)}, "{2 8} [{2 8}]"},
+		"but the WAL continues at":         {[][]record{entries(1, 1, 9), snapshot(2, 7), entries(2, 8, 8)}, "{2 8} [{2 8}]"},
 		"entries are missing":              {[][]record{entries(1, 1, 5), entries(1, 7, 7)}, "entries 6 to 6 are missing"},
 	} {
 		t.Run(situation, func(t *testing.T) {

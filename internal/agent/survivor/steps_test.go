@@ -132,7 +132,7 @@ func TestDamage(t *testing.T) {
 			if err := os.Remove(m.database()); err != nil {
 				t.Fatal(err)
 			}
-		}, "is not there", false},
+		}, "does not exist", false},
 		"pages are overwritten": {func(t *testing.T, m member) {
 			change(t, m.database(), func(b []byte) []byte {
 				for n := 8192; n < len(b); n++ {
@@ -199,7 +199,7 @@ func TestNoRoom(t *testing.T) {
 	}
 	before := fmt.Sprint(list())
 	_, err := survivor.Revive(t.Context(), m.settings(t))
-	if err == nil || !strings.Contains(err.Error(), "enlarge the volume") || fmt.Sprint(list()) != before {
+	if err == nil || !strings.Contains(err.Error(), "expand the volume") || fmt.Sprint(list()) != before {
 		t.Errorf("it is %v, with %v", err, list())
 	}
 	t.Log(err)
@@ -247,7 +247,7 @@ func TestRevivingThatIsKilled(t *testing.T) {
 	if err := snapshot.Confirm(settings.Target); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := survivor.Revive(t.Context(), settings); err == nil || !strings.Contains(err.Error(), "already, and that was confirmed") {
+	if _, err := survivor.Revive(t.Context(), settings); err == nil || !strings.Contains(err.Error(), "it is already a confirmed member of the new cluster") {
 		t.Errorf("the new cluster is revived: %v", err)
 	}
 }
@@ -397,7 +397,7 @@ func TestRefused(t *testing.T) {
 	several, low := m.settings(t), m.settings(t)
 	several.InitialCluster = map[string][]string{m.Name: {m.Peer}, "other": {"http://127.0.0.1:1"}}
 	low.BumpRevision = 0
-	for want, settings := range map[string]survivor.Settings{"give the survivor alone": several, "say by how much": low} {
+	for want, settings := range map[string]survivor.Settings{"specify only the survivor": several, "set one": low} {
 		if _, err := survivor.Revive(t.Context(), settings); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("the error is %v, without %q", err, want)
 		}

@@ -261,7 +261,7 @@ func TestTheBetterSurvivorIsChosen(t *testing.T) {
 			w.stop()
 			states := []survivor.State{inspect(t, behind), inspect(t, ahead)}
 			chosen, reason := best(states...)
-			if chosen != ahead.Name || !strings.HasPrefix(reason, ahead.Name+" has the latest log") {
+			if chosen != ahead.Name || !strings.HasPrefix(reason, ahead.Name+" has the most recent WAL") {
 				t.Fatalf("chosen is %q: %s", chosen, reason)
 			}
 			t.Log(reason)

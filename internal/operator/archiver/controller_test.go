@@ -110,7 +110,7 @@ func TestArchiverIsReported(t *testing.T) {
 	a.look()
 	a.says("False", "ArchiverNotReady")
 	a.look()
-	if told := a.Told(); strings.Count(told, "ArchiverNotReady") != 1 || !strings.Contains(told, "no pod of Deployment demo-archiver has kept up for 1m0s") {
+	if told := a.Told(); strings.Count(told, "ArchiverNotReady") != 1 || !strings.Contains(told, "no ready pod for 1m0s") {
 		t.Errorf("people are told %q", told)
 	}
 	a.is(1)
@@ -290,7 +290,7 @@ func TestGapsInAnArchiveAreReported(t *testing.T) {
 	first := task.Archived{Revision: 7, Until: a.now, GapFrom: a.now.Add(-2 * time.Hour), GapUntil: a.now.Add(-time.Hour), Why: "it was compacted"}
 	forgotten, second := first, task.Archived{Revision: 7, Until: a.now, GapFrom: a.now, GapUntil: a.now.Add(time.Minute)}
 	forgotten.Why = ""
-	const gap = "True ArchiveHasGap: all changes are stored, but no moment between 2030-01-01T10:00:00Z and 2030-01-01T11:00:00Z can be restored, only those before and after: it was compacted"
+	const gap = "True ArchiveHasGap: Archiving all changes, but points in time between 2030-01-01T10:00:00Z and 2030-01-01T11:00:00Z cannot be restored: it was compacted"
 	for _, step := range []struct {
 		name    string
 		said    task.Archived
@@ -298,11 +298,11 @@ func TestGapsInAnArchiveAreReported(t *testing.T) {
 		want    string
 		told    int
 	}{
-		{"it is whole", task.Archived{}, nil, "True ArchiverFollows: all changes are stored, every ", 1},
+		{"it is whole", task.Archived{}, nil, "True ArchiverFollows: Archiving all changes every ", 1},
 		{"it has a gap", first, nil, gap, 1},
 		{"nobody answers", task.Archived{}, controllertest.ErrBroken, gap, 0},
 		{"it was started again", forgotten, nil, gap, 0},
-		{"it has another gap", second, nil, "True ArchiveHasGap: all changes are stored, but no moment between 2030-01-01T12:00:00Z and 2030-01-01T12:01:00Z", 1},
+		{"it has another gap", second, nil, "True ArchiveHasGap: Archiving all changes, but points in time between 2030-01-01T12:00:00Z and 2030-01-01T12:01:00Z", 1},
 		{"what was before is old", task.Archived{}, nil, "True ArchiverFollows", 1},
 	} {
 		said, refuses, asked = step.said, step.refuses, 0
@@ -378,7 +378,7 @@ func TestArchiver_ReportsMissingData(t *testing.T) {
 	a.answers(&said)
 	a.look()
 
-	said.Missing, said.Lost, said.LostAt = "no such object", "no such object", a.now
+	said.Missing, said.Lost, said.LostAt = "object not found", "object not found", a.now
 	a.is(0)
 	again := a.look()
 	a.says("False", "ArchiveDataMissing")
@@ -389,7 +389,7 @@ func TestArchiver_ReportsMissingData(t *testing.T) {
 	said.Missing, a.now = "", a.now.Add(again)
 	a.is(1)
 	a.look()
-	const want = "True ArchiveHasGap: All changes are stored, but the store lost data, so points in time before 2030-01-01T12:00:00Z may not be restorable: no such object"
+	const want = "True ArchiveHasGap: Archiving all changes, but the store lost data, so points in time before 2030-01-01T12:00:00Z may not be restorable: object not found"
 	if got := a.Condition("Archived"); got != want || a.Cluster().Status.Archive == nil {
 		t.Errorf("with a new base: %q, status.archive %+v", got, a.Cluster().Status.Archive)
 	}

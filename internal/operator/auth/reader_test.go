@@ -136,7 +136,7 @@ func TestPasswordsThatAreMissing(t *testing.T) {
 		"an earlier cluster's": {
 			change: func(s *readertest.Situation) {
 				s.Add(other(s, &metav1.OwnerReference{APIVersion: "etcd.etcd.io/v1alpha1", Kind: "EtcdCluster", Name: "demo", UID: "uid-0", Controller: new(true)}), word("app", "word", "a"))
-			}, reason: state.ReasonCleaningUp, says: "waiting until Secret demo-root of an earlier cluster",
+			}, reason: state.ReasonCleaningUp, says: "waiting for Secret demo-root of an earlier cluster",
 		},
 		"a user's": {
 			change: func(s *readertest.Situation) { s.Add(secret(s, "demo-root", "r")) },
@@ -144,7 +144,7 @@ func TestPasswordsThatAreMissing(t *testing.T) {
 		},
 		"a user's key": {
 			change: func(s *readertest.Situation) { s.Add(secret(s, "demo-root", "r"), word("app", "password", "a")) },
-			reason: state.ReasonSecretMissing, says: "has no password of 1 to 72 bytes under the key word",
+			reason: state.ReasonSecretMissing, says: "has no password of 1 to 72 bytes in the key word",
 		},
 		"one that etcd cannot hash": {
 			change: func(s *readertest.Situation) {

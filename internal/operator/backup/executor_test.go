@@ -93,7 +93,7 @@ func TestStartOfABackupsAgents(t *testing.T) {
 	}
 	theirs := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "nightly-backup", UID: "theirs"}}
 	s := executortest.NewServer(t, executortest.ABackup(), theirs)
-	if err := s.Backup(t, nil, backupplan.StartAgent{Kind: backupplan.Backup}); !executortest.IsStale(err) || !strings.Contains(err.Error(), "Job nightly-backup is there already") {
+	if err := s.Backup(t, nil, backupplan.StartAgent{Kind: backupplan.Backup}); !executortest.IsStale(err) || !strings.Contains(err.Error(), "Job nightly-backup already exists") {
 		t.Errorf("the name is taken: %v", err)
 	}
 }

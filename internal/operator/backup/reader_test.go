@@ -58,43 +58,43 @@ func TestBackupProblems(t *testing.T) {
 		store   string
 	}{
 		"no cluster": {func(_ *readertest.Situation, b *v1alpha1.EtcdBackup) { b.Spec.ClusterRef.Name = "other" },
-			"EtcdCluster other, which spec.clusterRef names, does not exist in namespace default", "EtcdCluster other, which spec.clusterRef names, does not exist"},
+			"EtcdCluster other in spec.clusterRef does not exist in namespace default", "EtcdCluster other in spec.clusterRef does not exist"},
 		"no cluster, but a path": {func(_ *readertest.Situation, b *v1alpha1.EtcdBackup) {
 			b.Spec.ClusterRef.Name, b.Spec.Path = "other", "a/other/b/c"
 		},
-			"EtcdCluster other, which spec.clusterRef names, does not exist in namespace default", "set spec.store here, or spec.backup.store of EtcdCluster other"},
+			"EtcdCluster other in spec.clusterRef does not exist in namespace default", "set spec.store here, or spec.backup.store of EtcdCluster other"},
 		"a cluster that goes": {func(s *readertest.Situation, _ *v1alpha1.EtcdBackup) {
 			s.Cluster.DeletionTimestamp, s.Cluster.Finalizers = new(metav1.NewTime(readertest.Now)), []string{"x"}
 		}, "EtcdCluster demo is being deleted", ""},
 		"a restore holds it": {func(s *readertest.Situation, _ *v1alpha1.EtcdBackup) {
 			s.Cluster.Annotations = map[string]string{resources.AnnotationRestore: "undo"}
-		}, "EtcdRestore undo holds EtcdCluster demo: a backup is made as soon as a voter serves again", ""},
+		}, "EtcdRestore undo has stopped EtcdCluster demo: the backup will start when a voter is healthy again", ""},
 		"members differ": {func(s *readertest.Situation, _ *v1alpha1.EtcdBackup) {
 			s.Cluster.Status.DataCheck = &v1alpha1.DataCheckStatus{Alarm: true}
 		},
-			"etcd says that members of EtcdCluster demo hold different data (alarm CORRUPT)", ""},
+			"EtcdCluster demo has a CORRUPT alarm, so a backup could contain wrong data: it will start when the alarm", ""},
 		"members differ, and nobody may settle it": {func(s *readertest.Situation, _ *v1alpha1.EtcdBackup) {
 			s.Cluster.Status.DataCheck, s.Cluster.Spec.Paused = &v1alpha1.DataCheckStatus{Alarm: true}, true
 		},
-			"as soon as that is settled, which the operator sees to once spec.paused of the EtcdCluster is false", ""},
+			"has a CORRUPT alarm, so a backup could contain wrong data: it will start when the alarm is cleared, which requires spec.paused of the EtcdCluster to be false", ""},
 		"before a restore": {func(s *readertest.Situation, b *v1alpha1.EtcdBackup) {
 			s.Cluster.Status.DataCheck = &v1alpha1.DataCheckStatus{Alarm: true}
 			b.Annotations = map[string]string{resources.AnnotationSafetyFor: "uid"}
 		}, "", ""},
-		"no quorum": {func(s *readertest.Situation, _ *v1alpha1.EtcdBackup) { s.Cluster.Status.Members[0].Healthy = false }, "no voter of EtcdCluster demo serves", ""},
+		"no quorum": {func(s *readertest.Situation, _ *v1alpha1.EtcdBackup) { s.Cluster.Status.Members[0].Healthy = false }, "EtcdCluster demo has no healthy voter", ""},
 		"a full database": {func(s *readertest.Situation, _ *v1alpha1.EtcdBackup) {
 			s.Cluster.Status.Members[0].Healthy, s.Cluster.Status.Members[0].Reason = false, string(state.ReasonAlarmRaised)
 		}, "", ""},
 		"a learner only": {func(s *readertest.Situation, _ *v1alpha1.EtcdBackup) {
 			s.Cluster.Status.Members[0].Role = state.RoleLearner
-		}, "no voter of EtcdCluster demo serves", ""},
-		"no store":       {func(s *readertest.Situation, _ *v1alpha1.EtcdBackup) { s.Cluster.Spec.Backup = nil }, "", "nothing says where the backup is to be kept"},
-		"no credentials": {func(_ *readertest.Situation, b *v1alpha1.EtcdBackup) { s3(b) }, "", "Secret s3, which store.s3.credentialsSecret names, does not exist"},
+		}, "EtcdCluster demo has no healthy voter", ""},
+		"no store":       {func(s *readertest.Situation, _ *v1alpha1.EtcdBackup) { s.Cluster.Spec.Backup = nil }, "", "no store is configured"},
+		"no credentials": {func(_ *readertest.Situation, b *v1alpha1.EtcdBackup) { s3(b) }, "", "Secret s3 in store.s3.credentialsSecret does not exist"},
 		"half credentials": {func(s *readertest.Situation, b *v1alpha1.EtcdBackup) {
 			s3(b)
 			s.Add(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "s3"}, Data: map[string][]byte{"access-key-id": nil}})
 		}, "", "Secret s3 has no key secret-access-key"},
-		"no private key": {func(_ *readertest.Situation, b *v1alpha1.EtcdBackup) { sealed(b) }, "", "Secret key, which encryption.identitySecret names, does not exist"},
+		"no private key": {func(_ *readertest.Situation, b *v1alpha1.EtcdBackup) { sealed(b) }, "", "Secret key in encryption.identitySecret does not exist"},
 		"no private key, and it is still to be made": {func(_ *readertest.Situation, b *v1alpha1.EtcdBackup) {
 			sealed(b)
 			b.Status.Encryption = nil
@@ -105,10 +105,10 @@ func TestBackupProblems(t *testing.T) {
 		}, "", ""},
 		"no authority": {func(_ *readertest.Situation, b *v1alpha1.EtcdBackup) {
 			b.Spec.Store = &v1alpha1.BackupStore{Azure: &v1alpha1.AzureStore{Account: "a", Container: "c", CASecret: &v1alpha1.SecretName{Name: "ca"}}}
-		}, "", "Secret ca, which store.azure.caSecret names, does not exist"},
+		}, "", "Secret ca in store.azure.caSecret does not exist"},
 		"no volume": {func(s *readertest.Situation, _ *v1alpha1.EtcdBackup) {
 			s.Cluster.Spec.Backup.Store.Volume.ClaimName = "other"
-		}, "", "PersistentVolumeClaim other, which store.volume.claimName names, does not exist"},
+		}, "", "PersistentVolumeClaim other in store.volume.claimName does not exist"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s, object := readertest.BackedUp(), readertest.ABackup()
@@ -162,11 +162,11 @@ func TestAgentsAreObserved(t *testing.T) {
 		"runs":             {[]client.Object{job, readertest.PodOf(job, "a", 0, -1, "")}, backupplan.Agent{Exists: true}},
 		"has no pod":       {[]client.Object{job}, backupplan.Agent{Exists: true}},
 		"has no image":     {[]client.Object{job, waits}, backupplan.Agent{Exists: true, Message: "pod a: image etcd-operator:1 cannot be pulled: no such image"}},
-		"is not installed": {[]client.Object{job, install}, backupplan.Agent{Exists: true, Message: "the last try failed, and there will be another: no room"}},
+		"is not installed": {[]client.Object{job, install}, backupplan.Agent{Exists: true, Message: "the last attempt failed and will be retried: no room"}},
 		"tries again": {[]client.Object{job, readertest.PodOf(job, "a", time.Minute, 1, `{"problem":"the bucket is away"}`)},
-			backupplan.Agent{Exists: true, Message: "the last try failed, and there will be another: the bucket is away"}},
+			backupplan.Agent{Exists: true, Message: "the last attempt failed and will be retried: the bucket is away"}},
 		"has tried again": {[]client.Object{job, readertest.PodOf(job, "a", 2*time.Minute, 1, "{}"), readertest.PodOf(job, "b", time.Minute, 1, `{"problem":"the bucket is away"}`), readertest.PodOf(job, "c", 0, -1, "")},
-			backupplan.Agent{Exists: true, Message: "the last try failed, and another one is under way: the bucket is away"}},
+			backupplan.Agent{Exists: true, Message: "retrying after a failed attempt: the bucket is away"}},
 		"has ended": {[]client.Object{ended, readertest.PodOf(job, "b", 0, 0, stored), readertest.PodOf(job, "a", time.Minute, 1, "{}")},
 			backupplan.Agent{Exists: true, Ended: true, EndedAt: readertest.Now, Stored: &backupplan.Stored{Revision: 42, Keys: 7, Hash: 9, Version: "3.6.16"}}},
 		"has ended, its pod is gone": {[]client.Object{ended}, backupplan.Agent{Exists: true, Ended: true, EndedAt: readertest.Now}},
@@ -182,13 +182,13 @@ func TestAgentsAreObserved(t *testing.T) {
 			backupplan.Agent{Exists: true, Ended: true, Failed: true, EndedAt: readertest.Now, Message: "no bucket"}},
 		"has failed, its pod is gone": {[]client.Object{failed}, backupplan.Agent{Exists: true, Ended: true, Failed: true, EndedAt: readertest.Now, Message: "too many failed"}},
 		"was killed": {[]client.Object{failed, readertest.PodOf(job, "a", 0, 137, "{}")},
-			backupplan.Agent{Exists: true, Ended: true, Failed: true, EndedAt: readertest.Now, Message: "the agent ended with exit code 137 (Error)"}},
+			backupplan.Agent{Exists: true, Ended: true, Failed: true, EndedAt: readertest.Now, Message: "the agent exited with code 137 (Error)"}},
 		"cannot do it, and has a sidecar": {[]client.Object{job, readertest.PodOf(job, "a", 0, 3, `{"problem":"there is no such bucket"}`)},
 			backupplan.Agent{Exists: true, Ended: true, Failed: true, Message: "there is no such bucket"}},
 		"is refused after a try": {[]client.Object{job, readertest.PodOf(job, "a", time.Minute, 1, "{}"), readertest.Warning("w", job.UID, "FailedCreate", `Error creating: pods "nightly-backup-x7k2p" is forbidden: exceeded quota: small`, time.Second)},
-			backupplan.Agent{Exists: true, Message: "Job nightly-backup gets no pod: exceeded quota: small"}},
+			backupplan.Agent{Exists: true, Message: "Job nightly-backup cannot create a pod: exceeded quota: small"}},
 		"was evicted": {[]client.Object{job, evicted(job, "a"), evicted(job, "b")},
-			backupplan.Agent{Exists: true, Evictions: 2, Message: "pod a was evicted, and there will be another: The node was low on resource: ephemeral-storage."}},
+			backupplan.Agent{Exists: true, Evictions: 2, Message: "pod a was evicted and will be recreated: The node was low on resource: ephemeral-storage."}},
 		"was on a node that is lost": {[]client.Object{job, readertest.Stopping(readertest.PodOf(job, "a", time.Hour, -1, ""), time.Hour)}, backupplan.Agent{Exists: true, Lost: true}},
 		"stops":                      {[]client.Object{job, readertest.Stopping(readertest.PodOf(job, "a", time.Hour, -1, ""), time.Second)}, backupplan.Agent{Exists: true}},
 		"has ended on a node that is lost": {[]client.Object{job, readertest.Stopping(readertest.PodOf(job, "a", time.Hour, 0, stored), time.Hour)},
@@ -316,7 +316,7 @@ func TestBackupsOfAnotherNamespace(t *testing.T) {
 		return b
 	}
 	from := func(b *v1alpha1.EtcdBackup) { b.Spec.From = &v1alpha1.SharedBackup{Namespace: "prod", Name: "nightly"} }
-	const refused = "EtcdBackup prod/nightly, which spec.from names, is not shared with this namespace: its owner has to add default to its spec.sharedWith"
+	const refused = "EtcdBackup prod/nightly in spec.from is not shared with this namespace: its owner must add default to its spec.sharedWith"
 	for name, c := range map[string]struct {
 		there *v1alpha1.EtcdBackup
 		says  string
@@ -324,10 +324,10 @@ func TestBackupsOfAnotherNamespace(t *testing.T) {
 		"it is shared":     {theirs(), ""},
 		"there is none":    {nil, refused},
 		"it is not shared": {theirs(func(b *v1alpha1.EtcdBackup) { b.Spec.SharedWith = []string{"staging"} }), refused},
-		"it is being made": {theirs(func(b *v1alpha1.EtcdBackup) { b.Status.CompletedAt = nil }), "is not complete"},
+		"it is being made": {theirs(func(b *v1alpha1.EtcdBackup) { b.Status.CompletedAt = nil }), "is incomplete"},
 		"it is on a volume": {theirs(func(b *v1alpha1.EtcdBackup) {
 			b.Status.Store = &v1alpha1.BackupStore{Volume: &v1alpha1.VolumeStore{ClaimName: "backups"}}
-		}), "is on a volume, which no pod of another namespace can reach"},
+		}), "is on a volume, which pods in other namespaces cannot mount"},
 	} {
 		s := readertest.BackedUp()
 		if c.there != nil {
@@ -508,7 +508,7 @@ func TestReadsOfBackupsThatFail(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	for name, kind := range map[string]any{"looking for Job": &batchv1.JobList{}, "listing the pods": &corev1.PodList{}} {
+	for name, kind := range map[string]any{"reading Job": &batchv1.JobList{}, "listing the pods": &corev1.PodList{}} {
 		s := readertest.BackedUp().Add(readertest.OwnJob("nightly-verify", "EtcdBackup", "b1"))
 		s.Breaks(kind, readertest.ErrOnFire)
 		if _, err := s.BackupReader(t).Observe(context.Background(), readertest.ABackup()); !errors.Is(err, readertest.ErrOnFire) || !strings.Contains(err.Error(), name) {
@@ -526,10 +526,10 @@ func TestDoubtfulBackups(t *testing.T) {
 		completed       *metav1.Time
 		want            string
 	}{
-		"of the wrong one":         {"demo-1", "c1", &after, "it was taken from member demo-1, whose data was found to be wrong later, and that may have been so since " + right.UTC().Format(time.RFC3339)},
+		"of the wrong one":         {"demo-1", "c1", &after, "it was taken from member demo-1, whose data was later found to have diverged possibly as early as " + right.UTC().Format(time.RFC3339)},
 		"while it was right":       {"demo-1", "c1", &before, ""},
 		"of another one":           {"demo-0", "c1", &after, ""},
-		"that was never right":     {"demo-2", "c1", &before, "nobody knows since when"},
+		"that was never right":     {"demo-2", "c1", &before, "at an unknown time"},
 		"from before a restore":    {"demo-1", "c0", &after, ""},
 		"that is still to be made": {"demo-1", "c1", nil, ""},
 	} {

@@ -44,7 +44,7 @@ func TestBackupSchedule(t *testing.T) {
 	if err := s.Update(t.Context(), cluster); err != nil {
 		t.Fatal(err)
 	}
-	if result, err := s.Reconcile(); err != nil || result.RequeueAfter != 0 || !strings.Contains(s.Told(), `ScheduleInvalid spec.backup.schedule is "at night"`) {
+	if result, err := s.Reconcile(); err != nil || result.RequeueAfter != 0 || !strings.Contains(s.Told(), `ScheduleInvalid spec.backup.schedule "at night" is invalid`) {
 		t.Errorf("it is looked again after %s: %v", result.RequeueAfter, err)
 	}
 	if said := s.Condition("BackedUp"); !strings.HasPrefix(said, "False ScheduleInvalid") {

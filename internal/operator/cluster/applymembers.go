@@ -291,7 +291,7 @@ func (w *Executor) recreateMember(ctx context.Context, c resources.Cluster, step
 	// The claims first: if this is cut off, the StatefulSet still says that the member is to be made again. A claim stays
 	// until the pod that waits for it is gone.
 	for _, claim := range claims {
-		if err := w.DeleteUnchanged(ctx, "claim", claim); err != nil {
+		if err := w.DeleteUnchanged(ctx, "PVC", claim); err != nil {
 			return err
 		}
 	}

@@ -83,12 +83,12 @@ func TestRestartNeedsVoters(t *testing.T) {
 	for name, change := range map[string]func(s *state.MemberStatus){
 		"does not answer":       func(s *state.MemberStatus) { s.Answered = false },
 		"knows no leader":       func(s *state.MemberStatus) { s.LeaderID = "" },
-		"has no vote":           func(s *state.MemberStatus) { s.Learner = true },
+		"is not a voter":        func(s *state.MemberStatus) { s.Learner = true },
 		"is of another cluster": func(s *state.MemberStatus) { s.ClusterID = "c9" },
 	} {
 		s, l := executortest.NewServer(t, executortest.Pod("demo-0"), executortest.Pod("demo-1"), executortest.Pod("demo-2")), executortest.Three()
 		change(&l.Live.Statuses[2])
-		if _, err := s.Do(l, restartZero); !executortest.IsStale(err) || !strings.Contains(err.Error(), "only 1 other voters serve by now, 2 are needed") || len(s.Writes) > 0 {
+		if _, err := s.Do(l, restartZero); !executortest.IsStale(err) || !strings.Contains(err.Error(), "only 1 other voters are healthy, but 2 are required") || len(s.Writes) > 0 {
 			t.Errorf("another one %s: %v, written: %v", name, err, s.Writes)
 		}
 		// Who is not needed, and what the member says itself, does not matter.
@@ -150,7 +150,7 @@ func TestRestartWhileTheLeaderIsNotHeard(t *testing.T) {
 	}
 	l.Live.Statuses[0].Answered, l.Live.Statuses[1].Answered = false, false
 	_, err := s.Do(l, plan.RestartMember{Member: "demo-0", PodUID: "pod-of-demo-0", Needs: 3})
-	if !kube.IsPostponed(err) || !strings.Contains(err.Error(), "whether member demo-0 serves is not known: the leader does not answer") || !s.Exists(t, executortest.Pod("demo-0")) {
+	if !kube.IsPostponed(err) || !strings.Contains(err.Error(), "the health of member demo-0 is unknown: the leader is unreachable") || !s.Exists(t, executortest.Pod("demo-0")) {
 		t.Errorf("%v, written: %v", err, s.Writes)
 	}
 }
@@ -418,8 +418,8 @@ func TestWritesThatFail(t *testing.T) {
 	for want, action := range map[string]state.Action{
 		"RestartMember: deleting pod default/demo-0-0: the server is on fire":           plan.RestartMember{Member: "demo-0", PodUID: "pod-of-demo-0", OnlyIfNoneReady: true},
 		"RecreateMember: deleting StatefulSet default/demo-0: the server is on fire":    plan.RecreateMember{Member: "demo-0", WorkloadUID: "w"},
-		"RecreateMember: deleting claim default/data-demo-0-0: the server is on fire":   plan.RecreateMember{Member: "demo-0", Volumes: []state.Volume{executortest.Volume("data-demo-0-0")}},
-		"MarkVolumes: changing claim default/data-demo-0-0: the server is on fire":      plan.MarkVolumes{Volumes: []state.Volume{executortest.Volume("data-demo-0-0")}},
+		"RecreateMember: deleting PVC default/data-demo-0-0: the server is on fire":   plan.RecreateMember{Member: "demo-0", Volumes: []state.Volume{executortest.Volume("data-demo-0-0")}},
+		"MarkVolumes: updating PVC default/data-demo-0-0: the server is on fire":      plan.MarkVolumes{Volumes: []state.Volume{executortest.Volume("data-demo-0-0")}},
 		"DeleteConfig: deleting ConfigMap default/demo-config-0: the server is on fire": plan.DeleteConfig{Config: state.StaleConfig{Name: "demo-config-0"}},
 		"ApplyObject: applying Service default/demo-peer: the server is on fire":        executortest.ApplyPeer,
 	} {

@@ -91,22 +91,22 @@ func TestTheRestoreOfALostMajority(t *testing.T) {
 // The operator decides by what it saw a moment ago. If a majority may be back since, it does not go on without it.
 func TestAMajorityThatMayBeBack(t *testing.T) {
 	for says, change := range map[string]func(*bereft){
-		"EtcdCluster demo has changed, or is gone":                     func(b *bereft) { b.cluster.Generation++ },
-		"has changed, or is gone":                                      func(b *bereft) { b.cluster.UID = "uid-2" },
-		"the status does not say that the majority is lost since then": func(b *bereft) { b.cluster.Status.QuorumLostSince = nil },
+		"EtcdCluster demo was changed or deleted":                      func(b *bereft) { b.cluster.Generation++ },
+		"was changed or deleted":                                       func(b *bereft) { b.cluster.UID = "uid-2" },
+		"the status no longer reports this quorum loss": func(b *bereft) { b.cluster.Status.QuorumLostSince = nil },
 		"the members are demo-0, demo-1, demo-2, demo-3": func(b *bereft) {
 			b.cluster.Status.Members = append(b.cluster.Status.Members, v1alpha1.MemberStatus{Name: "demo-3"})
 		},
-		"EtcdRestore mine holds the cluster":                              func(b *bereft) { b.cluster.Annotations = map[string]string{resources.AnnotationRestore: "mine"} },
-		"EtcdRestore undo into EtcdCluster demo is not over (Pending):":   func(b *bereft) { b.others = []*v1alpha1.EtcdRestore{executortest.ARestore()} },
-		"1 pods of members are ready":                                     func(b *bereft) { executortest.Ready(b.left) },
-		"the node of member demo-1 answers again":                         func(b *bereft) { b.node.Status.Conditions[0].Status = corev1.ConditionTrue },
-		"nobody knows whether member demo-1 runs: node worker-1 does not": func(b *bereft) { b.step.LeaveBehind = nil },
-		"nobody knows whether member demo-1 runs": func(b *bereft) { // Though its volume is lost.
+		"EtcdRestore mine is in progress":                                 func(b *bereft) { b.cluster.Annotations = map[string]string{resources.AnnotationRestore: "mine"} },
+		"EtcdRestore undo of EtcdCluster demo is in progress (Pending):":   func(b *bereft) { b.others = []*v1alpha1.EtcdRestore{executortest.ARestore()} },
+		"1 member pods are ready":                                         func(b *bereft) { executortest.Ready(b.left) },
+		"the node of member demo-1 is reachable again":                    func(b *bereft) { b.node.Status.Conditions[0].Status = corev1.ConditionTrue },
+		"member demo-1 may still be running: node worker-1 is unreachable": func(b *bereft) { b.step.LeaveBehind = nil },
+		"member demo-1 may still be running": func(b *bereft) { // Though its volume is lost.
 			b.step.LeaveBehind, b.claim.Name = nil, resources.ClaimName(resources.DataVolume, "demo-1")
 		},
-		"a member knows a leader": func(b *bereft) { b.etcd.Live.Statuses[0].LeaderID = "b" },
-		"knows a leader":          func(b *bereft) { b.etcd = executortest.Three() },
+		"a member reports a leader": func(b *bereft) { b.etcd.Live.Statuses[0].LeaderID = "b" },
+		"reports a leader":        func(b *bereft) { b.etcd = executortest.Three() },
 	} {
 		t.Run(says, func(t *testing.T) {
 			b := newBereft()
@@ -122,7 +122,7 @@ func TestAMajorityThatMayBeBack(t *testing.T) {
 		b.claim.Status.Phase, b.claim.Annotations = corev1.ClaimBound, map[string]string{resources.AnnotationClusterID: data}
 		b.step.Backup, b.step.NoneReadable = "nightly", true
 		made, err := b.begins(t)
-		if refused := err != nil && strings.Contains(err.Error(), "claim data-demo-2-0 has the data of member demo-2, which can be reached"); refused != (data == "c1") || refused != (made == nil) {
+		if refused := err != nil && strings.Contains(err.Error(), "PVC data-demo-2-0 is accessible and contains the data of member demo-2"); refused != (data == "c1") || refused != (made == nil) {
 			t.Errorf("with the data of %s: %+v, %v", data, made, err)
 		}
 	}

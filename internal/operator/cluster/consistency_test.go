@@ -114,12 +114,12 @@ func TestComparedData(t *testing.T) {
 		}, etcd: hashedData{compacted: true}, asked: []string{all}, later: []string{all}},
 		"a backup reads":                        {backup: true, asked: []string{since}, again: []string{since}, later: []string{since}, unknown: true},
 		"there is much":                         {change: large, asked: []string{since}, later: []string{since}, unknown: true},
-		"they cannot be compared":               {etcd: hashedData{err: errors.New("compacted differently")}, asked: []string{since, all}, later: []string{since, all}},
+		"they cannot be compared":               {etcd: hashedData{err: errors.New("different compact revisions")}, asked: []string{since, all}, later: []string{since, all}},
 		"a person suspects":                     {change: func(o *Observed) { o.Cluster.Spec.WrongData = []string{"demo-1"} }, asked: []string{all}, later: []string{all}},
 		"an alarm is raised":                    {change: alarm, asked: []string{all}, again: []string{all}, later: []string{all}},
 		"an alarm, and much to read":            {change: func(o *Observed) { alarm(o); large(o) }, backup: true, asked: []string{all}, again: []string{all}, later: []string{all}},
 		"an alarm, and data that was compacted": {change: alarm, etcd: hashedData{differed: 90}, asked: []string{all, "[demo-1 demo-2 demo-0] 90"}, later: []string{all, "[demo-1 demo-2 demo-0] 90"}},
-		"an alarm, and no way to compare":       {change: alarm, etcd: hashedData{err: errors.New("compacted differently")}, asked: []string{all}, again: []string{all}, later: []string{all}},
+		"an alarm, and no way to compare":       {change: alarm, etcd: hashedData{err: errors.New("different compact revisions")}, asked: []string{all}, again: []string{all}, later: []string{all}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			now := time.Date(2030, 1, 1, 12, 0, 0, 0, time.UTC)

@@ -68,7 +68,7 @@ func TestFromNothingToServing(t *testing.T) {
 	if !slices.Contains(s.Writes, "apply demo-0") || s.Workload().Annotations[resources.AnnotationStart] != resources.StartSealed {
 		t.Errorf("the member is sealed once it has run and that is on its claim; written: %v", s.Writes)
 	}
-	if !strings.Contains(told, "Normal QuorumServes 1 of 1 voters are healthy") || !strings.Contains(told, "Normal LeaderChanged member demo-0 leads") {
+	if !strings.Contains(told, "Normal QuorumServes 1 of 1 voters are healthy") || !strings.Contains(told, "Normal LeaderChanged Member demo-0 is the new leader") {
 		t.Error(told)
 	}
 	if _, err := s.Reconcile(); err != nil {
@@ -267,7 +267,7 @@ func TestAStepThatNeverFits(t *testing.T) {
 			t.Errorf("after %s: %v, %v", pass.after, result, err)
 		}
 	}
-	if got := s.Condition(state.Progressing); !strings.HasSuffix(got, "; put off: it is another one") || !strings.HasPrefix(s.Condition(state.Degraded), "False") {
+	if got := s.Condition(state.Progressing); !strings.HasSuffix(got, "; deferred: it is another one") || !strings.HasPrefix(s.Condition(state.Degraded), "False") {
 		t.Errorf("%s; %s", got, s.Condition(state.Degraded))
 	}
 }
@@ -301,14 +301,14 @@ func TestPutOff(t *testing.T) {
 	if result, err := s.Reconcile(); err != nil || result.RequeueAfter != 4*time.Second {
 		t.Errorf("%v, %v", result, err)
 	}
-	if got := s.Condition(state.Progressing); !strings.HasSuffix(got, "next: demo-1; put off: etcdserver: unhealthy cluster") || !strings.HasPrefix(s.Condition(state.Degraded), "False") {
+	if got := s.Condition(state.Progressing); !strings.HasSuffix(got, "next: demo-1; deferred: etcdserver: unhealthy cluster") || !strings.HasPrefix(s.Condition(state.Degraded), "False") {
 		t.Errorf("%s; %s", got, s.Condition(state.Degraded))
 	}
 	s.Etcd.Refuses = false
 	if _, err := s.Reconcile(); err != nil || !slices.Equal(s.Etcd.Added, []string{controllertest.PeerURL("demo-1")}) {
 		t.Errorf("%v, added %v", err, s.Etcd.Added)
 	}
-	if told := s.Told(); !strings.Contains(told, "Normal AddMember member demo-1 is added as a learner") {
+	if told := s.Told(); !strings.Contains(told, "Normal AddMember Added member demo-1 as a learner") {
 		t.Error(told)
 	}
 }
@@ -336,7 +336,7 @@ func TestPostponedRestart(t *testing.T) {
 		if err != nil || pass.again > 0 && result.RequeueAfter != pass.again {
 			t.Errorf("after %s: %v, %v", pass.after, result, err)
 		}
-		if got := s.Condition(state.Progressing); strings.HasSuffix(got, "; put off: it would violate the budget") != pass.said {
+		if got := s.Condition(state.Progressing); strings.HasSuffix(got, "; deferred: it would violate the budget") != pass.said {
 			t.Errorf("after %s: %s", pass.after, got)
 		}
 	}
@@ -370,7 +370,7 @@ func TestDisruptionIsTold(t *testing.T) {
 		t.Errorf("written: %v", s.Writes)
 	}
 	told := s.Told()
-	if !strings.Contains(told, "Normal RollingOut ") || !strings.Contains(told, "Normal RestartMember member demo-0 restarts with its new template") {
+	if !strings.Contains(told, "Normal RollingOut ") || !strings.Contains(told, "Normal RestartMember Restarted member demo-0 to apply its new pod template") {
 		t.Error(told)
 	}
 }

@@ -109,7 +109,7 @@ func TestEvictionThatFails(t *testing.T) {
 		putOff  bool
 		remains bool
 	}{
-		"a budget does not allow it": {budget, "RestartMember: pod default/demo-0-0 may not be evicted now: Cannot evict pod as it would violate the pod's disruption budget. The disruption budget demo needs 2 healthy pods and has 2 currently", true, true},
+		"a budget does not allow it": {budget, "RestartMember: cannot evict pod default/demo-0-0 yet: Cannot evict pod as it would violate the pod's disruption budget. The disruption budget demo needs 2 healthy pods and has 2 currently", true, true},
 		"it is gone":                 {apierrors.NewNotFound(corev1.Resource("pods"), "demo-0-0"), "", false, true},
 		"it has several budgets":     {several, "", false, false},
 		"the API server fails":       {apierrors.NewInternalError(errors.New("etcd is slow")), "RestartMember: evicting pod default/demo-0-0: Internal error occurred: etcd is slow", false, true},

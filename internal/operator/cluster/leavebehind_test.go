@@ -30,12 +30,12 @@ func TestPodsThatAreAbandoned(t *testing.T) {
 		"its StatefulSet is gone": {func(_ *v1alpha1.EtcdCluster, set *appsv1.StatefulSet, _ *corev1.Pod) { set.Name = "demo-7" }, ""},
 		"it may still stop": {func(_ *v1alpha1.EtcdCluster, _ *appsv1.StatefulSet, pod *corev1.Pod) {
 			pod.DeletionTimestamp = &metav1.Time{Time: now.Add(-20 * time.Second)}
-		}, "may still stop by itself"},
+		}, "still within its grace period"},
 		"another would come": {func(_ *v1alpha1.EtcdCluster, set *appsv1.StatefulSet, _ *corev1.Pod) {
 			set.Spec.Replicas = new(int32(1))
-		}, "is to have a pod"},
-		"the cluster is let go": {func(cluster *v1alpha1.EtcdCluster, _ *appsv1.StatefulSet, _ *corev1.Pod) { cluster.Annotations = nil }, "is not held by this restore"},
-		"it is somebody else's": {func(_ *v1alpha1.EtcdCluster, _ *appsv1.StatefulSet, pod *corev1.Pod) { pod.OwnerReferences = nil }, "is another one"},
+		}, "is not scaled to zero"},
+		"the cluster is let go": {func(cluster *v1alpha1.EtcdCluster, _ *appsv1.StatefulSet, _ *corev1.Pod) { cluster.Annotations = nil }, "is not stopped for this restore"},
+		"it is somebody else's": {func(_ *v1alpha1.EtcdCluster, _ *appsv1.StatefulSet, pod *corev1.Pod) { pod.OwnerReferences = nil }, "pod demo-1-0 was recreated, or is still within its grace period"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			cluster := executortest.Held()
@@ -95,7 +95,7 @@ func TestAMemberThatIsLeftBehind(t *testing.T) {
 		o.Desired.EtcdCluster = cluster
 		return (&clusterctrl.Executor{Writer: &kube.Writer{Client: s, Live: s}}).Do(t.Context(), o, []state.Action{plan.ApplyMember{Member: "demo-1", Start: state.StartSealed}}, func(state.Action, error) {})
 	}
-	if err := runs(); !executortest.IsStale(err) || !strings.Contains(err.Error(), "was left behind by a restore") {
+	if err := runs(); !executortest.IsStale(err) || !strings.Contains(err.Error(), "a restore excluded member demo-1, according to PVC") {
 		t.Errorf("it runs: %v", err)
 	}
 	if err := s.Restore(s.ObserveRestore(t), restoreplan.TakeBackClaims{Member: "demo-1"}); err != nil || notes("demo-1")[resources.AnnotationRemoved] != "" || notes("demo-1")[resources.AnnotationVersion] != "3.6.16" {

@@ -322,7 +322,7 @@ func (w *Executor) deleteVolumes(ctx context.Context, o Observed, step plan.Dele
 		case string(claim.UID) != volume.UID, claim.Annotations[resources.AnnotationRemoved] != resources.Removed, claim.Annotations[resources.AnnotationKept] != "", claim.Annotations[resources.AnnotationOwnerUID] != string(o.Desired.UID):
 			return &kube.StaleError{What: fmt.Sprintf("PVC %s does not belong to a removed member, or is marked as kept", claim.Name)}
 		}
-		if err := w.DeleteUnchanged(ctx, "claim", claim); err != nil {
+		if err := w.DeleteUnchanged(ctx, "PVC", claim); err != nil {
 			return err
 		}
 	}

@@ -122,7 +122,7 @@ func TestNameIsTaken(t *testing.T) {
 		object.SetLabels(executortest.Observed().Desired.MemberLabels("demo-3"))
 		object.SetResourceVersion("")
 		s = executortest.NewServer(t, object)
-		if _, err := s.Do(l, addThree); !executortest.IsStale(err) || !strings.Contains(err.Error(), "exists already") || len(l.Asked) > 0 {
+		if _, err := s.Do(l, addThree); !executortest.IsStale(err) || !strings.Contains(err.Error(), "already exists") || len(l.Asked) > 0 {
 			t.Errorf("our %s: %v, asked %v", object.GetName(), err, l.Asked)
 		}
 	}
@@ -139,13 +139,13 @@ func TestOthersHaveToServe(t *testing.T) {
 	for name, change := range map[string]func(s *state.MemberStatus){
 		"does not answer":    func(s *state.MemberStatus) { s.Answered = false },
 		"knows no leader":    func(s *state.MemberStatus) { s.LeaderID = "" },
-		"has no vote":        func(s *state.MemberStatus) { s.Learner = true },
+		"is not a voter":     func(s *state.MemberStatus) { s.Learner = true },
 		"is of another data": func(s *state.MemberStatus) { s.ClusterID = "c9" },
 		"is the one to go":   func(s *state.MemberStatus) { s.ID = "c" },
 	} {
 		s, l := executortest.NewServer(t), executortest.Three()
 		change(&l.Live.Statuses[1])
-		if _, err := s.Do(l, removeTwo); !executortest.IsStale(err) || !strings.Contains(err.Error(), "only 1 other voters serve by now, 2 are needed") || len(l.Asked) > 0 {
+		if _, err := s.Do(l, removeTwo); !executortest.IsStale(err) || !strings.Contains(err.Error(), "only 1 other voters are healthy, but 2 are required") || len(l.Asked) > 0 {
 			t.Errorf("the other one %s: %v, asked %v", name, err, l.Asked)
 		}
 		// A voter too many that was not there when it was decided: the list as it is by now counts.
@@ -173,9 +173,9 @@ func TestServingMemberStays(t *testing.T) {
 		says   string
 	}{
 		"it does not":    {func(*executortest.Members) {}, []string{"Peers " + leaderAddress, remove}, ""},
-		"the others say": {func(l *executortest.Members) { l.Connected = []string{"b", "c"} }, []string{"Peers " + leaderAddress}, "member demo-2 does not answer the operator, but it serves: demo-0, which leads, is connected with it"},
-		"it says so":     {func(l *executortest.Members) { l.Live.Statuses[2].Answered = true }, nil, "member demo-2 serves, and not all others do"},
-		"nobody can say": {func(l *executortest.Members) { l.Unheard = executortest.ErrBroken }, []string{"Peers " + leaderAddress}, "whether member demo-2 serves is not known: the server is on fire"},
+		"the others say": {func(l *executortest.Members) { l.Connected = []string{"b", "c"} }, []string{"Peers " + leaderAddress}, "member demo-2 is unreachable from the operator, but still connected to the leader demo-0"},
+		"it says so":     {func(l *executortest.Members) { l.Live.Statuses[2].Answered = true }, nil, "member demo-2 is healthy, but another member is not"},
+		"nobody can say": {func(l *executortest.Members) { l.Unheard = executortest.ErrBroken }, []string{"Peers " + leaderAddress}, "the health of member demo-2 is unknown: the server is on fire"},
 		"there are more": {func(l *executortest.Members) {
 			l.Connected = []string{"c"}
 			l.Live.Statuses = append(l.Live.Statuses, state.MemberStatus{Member: "demo-3", Answered: true, ID: "d", LeaderID: "a", ClusterID: "c1"})
@@ -343,8 +343,8 @@ func TestOnlyVolumesOfRemovedMembersGo(t *testing.T) {
 func TestMembershipWritesThatFail(t *testing.T) {
 	for want, action := range map[string]state.Action{
 		"DeleteMember: deleting StatefulSet default/demo-9: the server is on fire":   deleteNine,
-		"RetireVolumes: changing claim default/data-demo-9-0: the server is on fire": retireNine,
-		"DeleteVolumes: deleting claim default/data-demo-9-0: the server is on fire": dropNine,
+		"RetireVolumes: updating PVC default/data-demo-9-0: the server is on fire": retireNine,
+		"DeleteVolumes: deleting PVC default/data-demo-9-0: the server is on fire": dropNine,
 		"DeleteObject: deleting NetworkPolicy default/demo: the server is on fire":   dropPolicy,
 	} {
 		data := removedClaim("data-demo-9-0")

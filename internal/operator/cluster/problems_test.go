@@ -49,10 +49,10 @@ created by go.etcd.io/etcd/pkg/v3/schedule.NewFIFOScheduler in goroutine 133
 		"pull waits, in the same words": {waiting("ImagePullBackOff", `Back-off pulling image "etcd:v3.6.16": ErrImagePull: `+pullError), state.ReasonImagePullFailed, "pod demo-0-0: image etcd:v3.6.16 cannot be pulled: " + pullError},
 		"image name":                    {waiting("InvalidImageName", "couldn't parse"), state.ReasonImagePullFailed, "pod demo-0-0: image etcd:v3.6.16 cannot be pulled: couldn't parse"},
 		"a Secret is missing":           {waiting("CreateContainerConfigError", `secret "s" not found`), state.ReasonContainerConfig, `pod demo-0-0: its container cannot be created: secret "s" not found`},
-		"it crashes":                    {backOff, state.ReasonCrashLooping, "pod demo-0-0: etcd ended with exit code 1 (Error): it said last: \"bad flag\""},
-		"it has just ended":             {exited, state.ReasonCrashLooping, "pod demo-0-0: etcd ended with exit code 2 (Error): it said last: \"panic: oh no\""},
-		"its volume is full":            {full, state.ReasonDiskFull, "pod demo-0-0: etcd ended since its volume is full: raise spec.storage.size, or spec.storage.wal.size if the log has a volume of its own"},
-		"no snapshot can be saved":      {unsaved, state.ReasonDiskFull, "pod demo-0-0: etcd ended since its volume is full: raise spec.storage.size, or spec.storage.wal.size if the log has a volume of its own"},
+		"it crashes":                    {backOff, state.ReasonCrashLooping, "pod demo-0-0: etcd exited with code 1 (Error): last log line: \"bad flag\""},
+		"it has just ended":             {exited, state.ReasonCrashLooping, "pod demo-0-0: etcd exited with code 2 (Error): last log line: \"panic: oh no\""},
+		"its volume is full":            {full, state.ReasonDiskFull, "pod demo-0-0: etcd exited because its volume is full: increase spec.storage.size, or spec.storage.wal.size for a separate WAL volume"},
+		"no snapshot can be saved":      {unsaved, state.ReasonDiskFull, "pod demo-0-0: etcd exited because its volume is full: increase spec.storage.size, or spec.storage.wal.size for a separate WAL volume"},
 		"it is being created":           {waiting("ContainerCreating", ""), "", ""},
 		"it runs again":                 {again, "", ""},
 		"it was asked to stop":          {stopped, "", ""},
@@ -109,17 +109,17 @@ func TestWhyAClaimHasNoVolume(t *testing.T) {
 	}{
 		"class missing": {
 			new("fsat"), []client.Object{readertest.Class("fast", true), readertest.Class("slow", false)}, state.ReasonStorageClassMissing,
-			`claim data-demo-0-0 gets no volume: StorageClass fsat does not exist: make it, or set spec.storage.storageClassName to one of: fast, slow`,
+			`PVC data-demo-0-0 is not bound: StorageClass fsat does not exist: create it, or set spec.storage.storageClassName to one of: fast, slow`,
 		},
 		"there is no class at all": {
 			new("fsat"), nil, state.ReasonStorageClassMissing,
-			`claim data-demo-0-0 gets no volume: StorageClass fsat does not exist: make it, or set spec.storage.storageClassName to one of: (there are none)`,
+			`PVC data-demo-0-0 is not bound: StorageClass fsat does not exist: create it, or set spec.storage.storageClassName to one of: (none exist)`,
 		},
 		"no default": {
 			nil, []client.Object{readertest.Class("slow", false)}, state.ReasonStorageClassMissing,
-			"claim data-demo-0-0 gets no volume: there is no default StorageClass: set spec.storage.storageClassName to one of: slow",
+			"PVC data-demo-0-0 is not bound: there is no default StorageClass: set spec.storage.storageClassName to one of: slow",
 		},
-		"provisioner fails":                                  {new("fast"), []client.Object{readertest.Class("fast", true), event}, state.ReasonVolumePending, "claim data-demo-0-0 gets no volume: disk quota reached"},
+		"provisioner fails":                                  {new("fast"), []client.Object{readertest.Class("fast", true), event}, state.ReasonVolumePending, "PVC data-demo-0-0 is not bound: disk quota reached"},
 		"it waits for its pod":                               {new("fast"), []client.Object{readertest.Class("fast", true)}, "", ""},
 		"it waits for the default class":                     {nil, []client.Object{readertest.Class("fast", true)}, "", ""},
 		"it waits for the default class, marked the old way": {nil, []client.Object{oldDefault}, "", ""},
@@ -144,7 +144,7 @@ func TestClassesMayBeHidden(t *testing.T) {
 		t.Errorf("%v", problem)
 	}
 	s.Objects = []client.Object{s.PendingClaim("demo-0", new("fast"))}
-	if problem := s.Member(t, "demo-0").Volumes[0].Problem; !strings.HasSuffix(problem.Message, "(the operator may not list them)") {
+	if problem := s.Member(t, "demo-0").Volumes[0].Problem; !strings.HasSuffix(problem.Message, "(the operator has no RBAC permission to list them)") {
 		t.Errorf("%v", problem)
 	}
 }
@@ -201,12 +201,12 @@ func TestWhyAVolumeIsNotMounted(t *testing.T) {
 		want   state.Problem
 	}{
 		"its folder is gone": {[]client.Object{readertest.Warning("e", uid, "FailedMount", gone, time.Minute), timeout}, time.Minute, state.Problem{
-			Reason: state.ReasonVolumeLost, Message: "claim data-demo-0-0 has lost its volume: the folder of volume pv-demo-0 is gone from node ",
+			Reason: state.ReasonVolumeLost, Message: "PVC data-demo-0-0 has lost its volume: the directory of PersistentVolume pv-demo-0 is missing on node ",
 		}},
 		"it has another file system": {[]client.Object{readertest.Warning("e", uid, "FailedMount", formatted, time.Minute)}, time.Minute, state.Problem{
-			Reason: state.ReasonMemberDown, Message: "pod demo-0-0: the volume of claim data-demo-0-0 cannot be mounted: " + formatted,
+			Reason: state.ReasonMemberDown, Message: "pod demo-0-0: PVC data-demo-0-0 cannot be mounted: " + formatted,
 		}},
-		"the newest counts":               {[]client.Object{readertest.Warning("a", uid, "FailedMount", gone, time.Minute), readertest.Warning("b", uid, "FailedMount", formatted, time.Second)}, time.Minute, state.Problem{Reason: state.ReasonMemberDown, Message: "pod demo-0-0: the volume of claim data-demo-0-0 cannot be mounted: " + formatted}},
+		"the newest counts":               {[]client.Object{readertest.Warning("a", uid, "FailedMount", gone, time.Minute), readertest.Warning("b", uid, "FailedMount", formatted, time.Second)}, time.Minute, state.Problem{Reason: state.ReasonMemberDown, Message: "pod demo-0-0: PVC data-demo-0-0 cannot be mounted: " + formatted}},
 		"it has just begun":               {[]client.Object{readertest.Warning("e", uid, "FailedMount", gone, time.Second)}, 9 * time.Second, state.Problem{}},
 		"that was long ago":               {[]client.Object{readertest.Warning("e", uid, "FailedMount", gone, 11*time.Minute)}, time.Hour, state.Problem{}},
 		"it is another volume":            {[]client.Object{readertest.Warning("e", uid, "FailedMount", strings.ReplaceAll(gone, "pv-demo-0", "pv-demo-01"), time.Minute)}, time.Minute, state.Problem{}},

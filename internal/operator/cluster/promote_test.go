@@ -88,7 +88,7 @@ func TestPromoteOfAStaleDecision(t *testing.T) {
 	}
 	for name, change := range map[string]func(l *executortest.Members){
 		"it does not answer any more": silent(3),
-		"it knows no leader":          func(l *executortest.Members) { l.Live.Statuses[3].LeaderID = "" },
+		"it has no leader":            func(l *executortest.Members) { l.Live.Statuses[3].LeaderID = "" },
 		"someone else answers for it": func(l *executortest.Members) { l.Live.Statuses[3].ClusterID = "c9" },
 		"one voter serves":            silent(1, 2),
 		"another cluster answers":     func(l *executortest.Members) { l.Live.Statuses[1].ClusterID, l.Live.Statuses[2].ClusterID = "c9", "c9" },

@@ -11,7 +11,7 @@ import (
 
 // TestAPodThatWaitsForWhatItNames: the condition says what the warning said.
 func TestAPodThatWaitsForWhatItNames(t *testing.T) {
-	const volume, variable = "Secret gone, which spec.podTemplate.spec.volumes names, does not exist: make it", "Secret lost, which spec.podTemplate.spec.env names, does not exist: make it"
+	const volume, variable = "Secret gone in spec.podTemplate.spec.volumes does not exist: create it", "Secret lost in spec.podTemplate.spec.env does not exist: create it"
 	for name, test := range map[string]struct {
 		status corev1.ContainerStatus
 		volume string

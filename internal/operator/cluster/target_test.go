@@ -132,16 +132,16 @@ func TestHowMembersOfKeptVolumesAreReached(t *testing.T) {
 		given []func(*readertest.Situation)
 		want  state.PeerMode
 	}{
-		"plain, taken over as such":         {[]func(*readertest.Situation){says("demo-0", ""), says("demo-1", "")}, state.PeersPlain},
-		"plain, to talk TLS":                {[]func(*readertest.Situation){secured, says("demo-0", ""), says("demo-1", "")}, state.PeersBoth},
-		"TLS, taken over as such":           {[]func(*readertest.Situation){secured, says("demo-0", "TLS"), says("demo-1", "TLS")}, state.PeersTLS},
-		"TLS, to talk plain":                {[]func(*readertest.Situation){says("demo-0", "TLS"), says("demo-1", "TLS")}, state.PeersBoth},
-		"on the way to TLS":                 {[]func(*readertest.Situation){secured, says("demo-0", "both"), says("demo-1", "TLS")}, state.PeersBoth},
-		"in words of another operator":      {[]func(*readertest.Situation){says("demo-0", "quic")}, state.PeersBoth},
-		"a claim that never had data":       {[]func(*readertest.Situation){secured, says("demo-0", "TLS"), empty}, state.PeersTLS},
-		"one of a removed member":           {[]func(*readertest.Situation){secured, says("demo-0", "TLS"), removed}, state.PeersTLS},
-		"its StatefulSet knows better":      {[]func(*readertest.Situation){secured, says("demo-0", "TLS"), says("demo-1", ""), made}, state.PeersTLS},
-		"the list knows better than claims": {[]func(*readertest.Situation){secured, says("demo-0", ""), says("demo-1", ""), known}, state.PeersTLS},
+		"plain, taken over as such":          {[]func(*readertest.Situation){says("demo-0", ""), says("demo-1", "")}, state.PeersPlain},
+		"plain, to talk TLS":                 {[]func(*readertest.Situation){secured, says("demo-0", ""), says("demo-1", "")}, state.PeersBoth},
+		"TLS, taken over as such":            {[]func(*readertest.Situation){secured, says("demo-0", "TLS"), says("demo-1", "TLS")}, state.PeersTLS},
+		"TLS, to talk plain":                 {[]func(*readertest.Situation){says("demo-0", "TLS"), says("demo-1", "TLS")}, state.PeersBoth},
+		"on the way to TLS": {[]func(*readertest.Situation){secured, says("demo-0", "both"), says("demo-1", "TLS")}, state.PeersBoth},
+		"in words of another operator":       {[]func(*readertest.Situation){says("demo-0", "quic")}, state.PeersBoth},
+		"a claim that never had data":        {[]func(*readertest.Situation){secured, says("demo-0", "TLS"), empty}, state.PeersTLS},
+		"one of a removed member":            {[]func(*readertest.Situation){secured, says("demo-0", "TLS"), removed}, state.PeersTLS},
+		"its StatefulSet knows better":       {[]func(*readertest.Situation){secured, says("demo-0", "TLS"), says("demo-1", ""), made}, state.PeersTLS},
+		"the list knows better than claims":  {[]func(*readertest.Situation){secured, says("demo-0", ""), says("demo-1", ""), known}, state.PeersTLS},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := readertest.NewSituation()
@@ -511,7 +511,7 @@ func TestResizes(t *testing.T) {
 			noted(s, p)
 			pending(p, corev1.PodResizePending, corev1.PodReasonInfeasible)
 			p.Generation, p.Status.ObservedGeneration = 3, 2
-		}, false, "the kubelet has not begun"},
+		}, false, "the kubelet has not started the resize"},
 		"infeasible before": {func(s *readertest.Situation, p *corev1.Pod) {
 			noted(s, p)
 			p.Status.Conditions = append(p.Status.Conditions, corev1.PodCondition{Type: corev1.PodResizePending, Status: corev1.ConditionFalse, Reason: corev1.PodReasonInfeasible})
@@ -521,8 +521,8 @@ func TestResizes(t *testing.T) {
 			give(p, "1Gi", "2Gi")
 			pending(p, corev1.PodResizePending, corev1.PodReasonDeferred)
 		}, false, ""},
-		"pending":     {func(s *readertest.Situation, p *corev1.Pod) { pending(p, corev1.PodResizePending, "") }, false, "the kubelet is at it"},
-		"in progress": {func(s *readertest.Situation, p *corev1.Pod) { pending(p, corev1.PodResizeInProgress, "") }, false, "the kubelet is at it"},
+		"pending":     {func(s *readertest.Situation, p *corev1.Pod) { pending(p, corev1.PodResizePending, "") }, false, "the kubelet is resizing the pod"},
+		"in progress": {func(s *readertest.Situation, p *corev1.Pod) { pending(p, corev1.PodResizeInProgress, "") }, false, "the kubelet is resizing the pod"},
 		"in progress, with an error": {func(s *readertest.Situation, p *corev1.Pod) {
 			pending(p, corev1.PodResizeInProgress, corev1.PodReasonError)
 			p.Status.Conditions[len(p.Status.Conditions)-1].Message = "less than is in use"
@@ -530,7 +530,7 @@ func TestResizes(t *testing.T) {
 		"not seen by the kubelet": {func(s *readertest.Situation, p *corev1.Pod) {
 			noted(s, p)
 			p.Generation, p.Status.ObservedGeneration = 2, 1
-		}, false, "the kubelet has not begun"},
+		}, false, "the kubelet has not started the resize"},
 		"another change, not seen by the kubelet": {func(_ *readertest.Situation, p *corev1.Pod) {
 			give(p, "2Gi", "2Gi")
 			p.Generation, p.Status.ObservedGeneration = 2, 1
@@ -543,7 +543,7 @@ func TestResizes(t *testing.T) {
 			give(p, "1Gi", "2Gi")
 			p.Generation, p.Status.ObservedGeneration = 2, 2
 		}, false, ""},
-		"by a kubelet that does not say, not given": {func(s *readertest.Situation, p *corev1.Pod) { give(p, "1Gi", "2Gi") }, false, "the kubelet has not done it"},
+		"by a kubelet that does not say, not given": {func(s *readertest.Situation, p *corev1.Pod) { give(p, "1Gi", "2Gi") }, false, "the kubelet has not completed the resize"},
 		"by a kubelet that does not say, given":     {func(s *readertest.Situation, p *corev1.Pod) { give(p, "2Gi", "2048Mi") }, false, ""},
 	} {
 		s := readertest.NewSituation()

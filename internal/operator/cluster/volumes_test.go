@@ -46,7 +46,7 @@ func TestVolumeIsLost(t *testing.T) {
 	claim := s.Claim("demo-0")
 	claim.Status.Phase = corev1.ClaimLost
 	got := s.Add(claim).Member(t, "demo-0").Volumes[0]
-	if want := (state.Problem{Reason: state.ReasonVolumeLost, Message: "claim data-demo-0-0 has lost its volume pv-demo-0"}); got.Problem != want || !got.Bound || got.Mismatch != "" {
+	if want := (state.Problem{Reason: state.ReasonVolumeLost, Message: "PVC data-demo-0-0 has lost its volume pv-demo-0"}); got.Problem != want || !got.Bound || got.Mismatch != "" {
 		t.Errorf("%+v", got)
 	}
 }
@@ -123,16 +123,16 @@ func TestCompareVolume(t *testing.T) {
 		"as it is":                      {"slow", "1Gi", "slow", "1Gi", nil, "", false},
 		"by another spelling":           {"slow", "1Gi", "slow", "1024Mi", nil, "", false},
 		"of a class nobody asks for":    {"slow", "1Gi", "", "1Gi", nil, "", false},
-		"of another class":              {"slow", "1Gi", "fast", "1Gi", nil, "claim data-demo-0-0 is of StorageClass slow and fast is asked for", false},
-		"of no class":                   {"", "1Gi", "fast", "1Gi", nil, "fast is asked for", false},
-		"too large":                     {"slow", "2Gi", "slow", "1Gi", nil, "claim data-demo-0-0 has 2Gi and only 1Gi is asked for", false},
+		"of another class":              {"slow", "1Gi", "fast", "1Gi", nil, "but the spec requests fast", false},
+		"of no class":                   {"", "1Gi", "fast", "1Gi", nil, "but the spec requests fast", false},
+		"too large":                     {"slow", "2Gi", "slow", "1Gi", nil, "PVC data-demo-0-0 has 2Gi, but the spec requests only 1Gi", false},
 		"too small, and grows":          {"slow", "1Gi", "slow", "2Gi", []client.Object{growing("slow", new(true))}, "", true},
-		"too small, and does not grow":  {"slow", "1Gi", "slow", "2Gi", []client.Object{growing("slow", new(false))}, "claim data-demo-0-0 has 1Gi, 2Gi is asked for, and its StorageClass slow does not let it grow", false},
-		"too small, nothing is said":    {"slow", "1Gi", "", "2Gi", []client.Object{growing("slow", nil)}, "does not let it grow", false},
-		"too small, its class is gone":  {"slow", "1Gi", "", "2Gi", []client.Object{growing("fast", new(true))}, "does not let it grow", false},
-		"too small, and of no class":    {"", "1Gi", "", "2Gi", nil, "claim data-demo-0-0 has 1Gi, 2Gi is asked for, and no volume without a StorageClass grows", false},
-		"too small and of another":      {"slow", "1Gi", "fast", "2Gi", []client.Object{growing("slow", new(true)), growing("fast", new(true))}, "fast is asked for", false},
-		"too large and of another":      {"slow", "2Gi", "fast", "1Gi", nil, "fast is asked for", false},
+		"too small, and does not grow":  {"slow", "1Gi", "slow", "2Gi", []client.Object{growing("slow", new(false))}, "PVC data-demo-0-0 has 1Gi, the spec requests 2Gi, and its StorageClass slow does not allow volume expansion", false},
+		"too small, nothing is said":    {"slow", "1Gi", "", "2Gi", []client.Object{growing("slow", nil)}, "does not allow volume expansion", false},
+		"too small, its class is gone":  {"slow", "1Gi", "", "2Gi", []client.Object{growing("fast", new(true))}, "does not allow volume expansion", false},
+		"too small, and of no class":    {"", "1Gi", "", "2Gi", nil, "PVC data-demo-0-0 has 1Gi, the spec requests 2Gi, and a volume without a StorageClass cannot be expanded", false},
+		"too small and of another":      {"slow", "1Gi", "fast", "2Gi", []client.Object{growing("slow", new(true)), growing("fast", new(true))}, "but the spec requests fast", false},
+		"too large and of another":      {"slow", "2Gi", "fast", "1Gi", nil, "but the spec requests fast", false},
 		"too small, and of any, grows":  {"slow", "1Gi", "", "2Gi", []client.Object{growing("slow", new(true))}, "", true},
 		"small by a byte, and can grow": {"slow", "1073741823", "slow", "1Gi", []client.Object{growing("slow", new(true))}, "", true},
 	} {
@@ -180,7 +180,7 @@ func TestLargerVolumesStay(t *testing.T) {
 	}{
 		"another tool has enlarged it":      {"1Gi", "", "2Gi", "1Gi", false},
 		"and a little more is asked for":    {"1Gi", "", "3Gi", "2Gi", false},
-		"less is asked for":                 {"2Gi", "", "2Gi", "1Gi", true},
+		"the spec requests less, and":       {"2Gi", "", "2Gi", "1Gi", true},
 		"storage was left out":              {"20Gi", "", "20Gi", "10Gi", false},
 		"it is of an earlier release":       {"", "1Gi", "3Gi", "1Gi", false},
 		"that, and a little more since":     {"", "1Gi", "3Gi", "2Gi", false},
@@ -266,7 +266,7 @@ func TestAutoGrowTakenAway(t *testing.T) {
 	s.Cluster.Spec.Storage.StorageClassName = new("fast")
 	got := s.Add(claim).Observe(t)
 	volume := got.Members[0].Volumes[0]
-	if refused := plan.ShrinkRefused("demo-0", volume, gib); !refused.IsZero() || !strings.Contains(volume.Mismatch, "fast is asked for") {
+	if refused := plan.ShrinkRefused("demo-0", volume, gib); !refused.IsZero() || !strings.Contains(volume.Mismatch, "but the spec requests fast") {
 		t.Errorf("refused: %q, misfit %q", refused.Message, volume.Mismatch)
 	}
 	joins := got.Desired.StatefulSet(plan.ApplyMember{Member: "demo-3", Start: state.StartJoin})
@@ -284,7 +284,7 @@ func TestSmallestVolume(t *testing.T) {
 		"a member's":                  {nil, gib},
 		"a member's, with its data":   {map[string]string{resources.AnnotationClusterID: "c1"}, gib},
 		"of a member that is removed": {map[string]string{resources.AnnotationClusterID: "c1", resources.AnnotationRemoved: resources.Removed}, 2 * gib},
-		"with other data":             {map[string]string{resources.AnnotationClusterID: "c0"}, 2 * gib},
+		"with different data":         {map[string]string{resources.AnnotationClusterID: "c0"}, 2 * gib},
 	} {
 		s := readertest.NewSituation()
 		s.Cluster.Status.ClusterID = "c1"
@@ -345,12 +345,12 @@ func TestVolumeOfTheLog(t *testing.T) {
 		data, log string
 	}{
 		"none, and none is asked for":   {nil, false, "", ""},
-		"none, and one is asked for":    {wal("2Gi", "slow"), false, "it has no volume for its log, and spec.storage.wal asks for one", ""},
-		"one, and none is asked for":    {nil, true, "it has a volume for its log, and spec.storage.wal asks for none", ""},
+		"none, and one is asked for":    {wal("2Gi", "slow"), false, "it has no WAL volume, but spec.storage.wal is set", ""},
+		"one, and none is asked for":    {nil, true, "it has a WAL volume, but spec.storage.wal is unset", ""},
 		"one, as asked for":             {wal("2Gi", "slow"), true, "", ""},
-		"one, another class is asked":   {wal("2Gi", "fast"), true, "", "claim wal-demo-0-0 is of StorageClass slow and fast is asked for"},
-		"one, and less is asked for":    {wal("1Gi", "slow"), true, "", "claim wal-demo-0-0 has 2Gi and only 1Gi is asked for"},
-		"one, and more than can be had": {wal("3Gi", "slow"), true, "", "claim wal-demo-0-0 has 2Gi, 3Gi is asked for, and its StorageClass slow does not let it grow"},
+		"one, another class is asked":   {wal("2Gi", "fast"), true, "", "PVC wal-demo-0-0 has StorageClass slow, but the spec requests fast"},
+		"one, and less is asked for":    {wal("1Gi", "slow"), true, "", "PVC wal-demo-0-0 has 2Gi, but the spec requests only 1Gi"},
+		"one, and more than can be had": {wal("3Gi", "slow"), true, "", "PVC wal-demo-0-0 has 2Gi, the spec requests 3Gi, and its StorageClass slow does not allow volume expansion"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := readertest.NewSituation()
@@ -419,7 +419,7 @@ func TestGrownByExchange(t *testing.T) {
 		claim := s.Claim("demo-0")
 		claim.Spec.StorageClassName = new("fixed")
 		got := s.Add(claim).Observe(t)
-		if !strings.Contains(got.Members[0].Volumes[0].Mismatch, "does not let it grow") {
+		if !strings.Contains(got.Members[0].Volumes[0].Mismatch, "does not allow volume expansion") {
 			t.Fatalf("%+v", got.Members[0].Volumes)
 		}
 		joins := got.Desired.StatefulSet(plan.ApplyMember{Member: "demo-3", Start: state.StartJoin}).Spec.VolumeClaimTemplates[0]
@@ -442,7 +442,7 @@ func TestClassOfAPolicy(t *testing.T) {
 		t.Error(got.Mismatch)
 	}
 	s.Cluster.Spec.Storage.StorageClassName = new("faster")
-	if got := s.Member(t, "demo-0").Volumes[0]; !strings.Contains(got.Mismatch, "faster is asked for") {
+	if got := s.Member(t, "demo-0").Volumes[0]; !strings.Contains(got.Mismatch, "PVC data-demo-0-0 has StorageClass replicated, but the spec requests faster") {
 		t.Errorf("the policy may let another class be: %q", got.Mismatch)
 	}
 }
@@ -478,7 +478,7 @@ func TestNodesExcluded(t *testing.T) {
 			}
 			s.Cluster.Spec.PodTemplate.Spec.NodeSelector = map[string]v1alpha1.LabelValue{zone: "b", "disk": "nvme"}
 			got := s.Add(s.Claim("demo-0")).Member(t, "demo-0").Volumes[0]
-			why := "claim data-demo-0-0 cannot be reached from the nodes that spec.podTemplate.spec asks for, only from those with " + got.OutOfReach
+			why := "PVC data-demo-0-0 is not accessible from the nodes that spec.podTemplate.spec selects, only from nodes with " + got.OutOfReach
 			if (got.OutOfReach != "") != test.misfit || test.misfit && got.Mismatch != why || !test.misfit && got.Mismatch != "" {
 				t.Errorf("misfit %q, out of reach: %q", got.Mismatch, got.OutOfReach)
 			}

@@ -236,14 +236,14 @@ func TestTheOperatorIsLetIn(t *testing.T) {
 			}
 			right := login("right", secrets[state.OperatorUser], secrets[state.RootUser])
 			c.login = right
-			c.await(pool, "all members serve", c.allServe)
+			c.await(pool, "all members are available", c.allServe)
 			c.restartsAndJoins(pool, minor)
 			// Its own user may do nothing any more; root may.
 			c.change(pool, authplan.AuthStep{Change: authplan.RevokeRole, User: state.OperatorUser, Role: state.RootRole})
 			c.change(pool, authplan.AuthStep{Change: authplan.GrantRole, User: state.OperatorUser, Role: state.RootRole})
 			c.login = login("root only", "wrong", secrets[state.RootUser])
-			c.await(pool, "all members serve", c.allServe)
-			e = c.await(pool, "all members serve", c.allServe)
+			c.await(pool, "all members are available", c.allServe)
+			e = c.await(pool, "all members are available", c.allServe)
 			leader, _ := c.leader(e)
 			if _, err := pool.MemberList(context.Background(), leader.address()); err != nil {
 				t.Error(err)
@@ -261,7 +261,7 @@ func TestATokenIsGoodForAllMembers(t *testing.T) {
 			c.found(pool)
 			c.turnOn(pool)
 			c.login = login("first", secrets[state.OperatorUser])
-			c.await(pool, "all members serve", c.allServe)
+			c.await(pool, "all members are available", c.allServe)
 			for n := range 50 {
 				c.login = login(fmt.Sprint(n), secrets[state.OperatorUser])
 				for _, s := range pool.Observe(context.Background(), c.endpoints()).Statuses {
@@ -277,7 +277,7 @@ func TestATokenIsGoodForAllMembers(t *testing.T) {
 // restartsAndJoins lets a member start again, which forgets who is logged in, and another one join.
 func (c *cluster) restartsAndJoins(pool *etcd.Pool, minor string) {
 	c.t.Helper()
-	e := c.await(pool, "all members serve", c.allServe)
+	e := c.await(pool, "all members are available", c.allServe)
 	leader, followers := c.leader(e)
 	c.kill(followers[0])
 	c.start(followers[0], state.StartSealed)

@@ -41,15 +41,15 @@ func TestSplitErrors(t *testing.T) {
 func TestPlainError(t *testing.T) {
 	for text, want := range map[string]string{
 		`rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial tcp 10.0.0.7:2379: connect: connection refused"`: "connection refused",
-		"rpc error: code = DeadlineExceeded desc = context deadline exceeded":                                                                                 "no answer within 2s",
+		"rpc error: code = DeadlineExceeded desc = context deadline exceeded":                                                                                 "no response within 2s",
 		"read tcp 10.0.0.1:53210->10.0.0.7:2379: read: connection reset by peer":                                                                              "connection reset by peer",
-		`connection error: desc = "error reading server preface: raw-read tcp 10.0.0.1:41866->10.0.0.7:2379: use of closed network connection"`:               "no answer within 2s",
+		`connection error: desc = "error reading server preface: raw-read tcp 10.0.0.1:41866->10.0.0.7:2379: use of closed network connection"`:               "no response within 2s",
 		"write tcp 10.0.0.1:53210->10.0.0.7:2379: write: broken pipe":                                                                                         "connection reset by peer",
 		"unavailable: unexpected EOF":                 "connection reset by peer",
 		"connection is unavailable":                   "connection reset by peer",
 		"http2: client conn could not be established": "connection reset by peer",
-		"http2: client connection lost":               "no answer within 2s",
-		"http2: failed reading the frame payload: frame too large, note that the frame header looked like an HTTP/1.1 header": "what answers is no etcd",
+		"http2: client connection lost":               "no response within 2s",
+		"http2: failed reading the frame payload: frame too large, note that the frame header looked like an HTTP/1.1 header": "the response is not from etcd",
 		"etcdserver: something new": "etcdserver: something new",
 	} {
 		if got := plainError(errors.New(text)); got != want {

@@ -76,7 +76,7 @@ func TestHashes(t *testing.T) {
 			c.kill(followers[0])
 			c.start(followers[0], state.StartBootstrap)
 			c.await(pool, "it serves again", c.allServe)
-			same("compacted at the newest revision", revision)
+			same("compacted at Revision to compact to. Defaults to the current revision", revision)
 			if compacted, err := pool.Compacted(ctx, c.endpoints()[0], revision-1); !compacted || err != nil {
 				t.Errorf("it was compacted: %t, %v", compacted, err)
 			}
@@ -84,7 +84,7 @@ func TestHashes(t *testing.T) {
 			c.changeData(pool, followers[1], "value-that-is-right", "value-that-is-wrong")
 			compacted := revision
 			revision = c.writeAll(pool, "third")
-			if _, err := pool.Hashes(ctx, c.endpoints(), compacted); err == nil || !strings.Contains(err.Error(), "have compacted differently") {
+			if _, err := pool.Hashes(ctx, c.endpoints(), compacted); err == nil || !strings.Contains(err.Error(), "have different compact revisions") {
 				t.Errorf("some remember what they had before the compaction: %v", err)
 			}
 			hashes, err := pool.Hashes(ctx, c.endpoints(), revision)

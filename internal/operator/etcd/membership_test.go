@@ -72,7 +72,7 @@ func TestLifeOfAMember(t *testing.T) {
 			if want := (state.ListedMember{ID: id, PeerURL: second.peerURL(), Learner: true}); len(e.List.Members) != 2 || !slices.Contains(e.List.Members, want) {
 				t.Errorf("listed: %+v", e.List.Members)
 			}
-			if err := pool.Promote(ctx, via, id); !pool.IsRefusal(err) || !strings.Contains(err.Error(), "promoting member "+id+", asked of "+via) {
+			if err := pool.Promote(ctx, via, id); !pool.IsRefusal(err) || !strings.Contains(err.Error(), "promoting member "+id+" on "+via) {
 				t.Errorf("promoted before it has started: %v", err)
 			}
 			if err := pool.AddLearner(ctx, via, "http://127.0.0.1:1"); !pool.IsRefusal(err) {
@@ -139,7 +139,7 @@ func TestDisarm(t *testing.T) {
 			if !slices.Equal(s.ClusterAlarms, []string{"NOSPACE"}) || !slices.Equal(s.AlarmIDs, []string{s.ID}) {
 				t.Errorf("%+v", s)
 			}
-			if err := pool.Disarm(ctx, address, s.ID, "THIRSTY"); err == nil || pool.IsRefusal(err) || !strings.Contains(err.Error(), `"THIRSTY" is no alarm`) {
+			if err := pool.Disarm(ctx, address, s.ID, "THIRSTY"); err == nil || pool.IsRefusal(err) || !strings.Contains(err.Error(), `unknown etcd alarm "THIRSTY"`) {
 				t.Error(err)
 			}
 			// Someone else's is another alarm.
@@ -251,13 +251,13 @@ func TestCallsThatFail(t *testing.T) {
 	pool, closed := newPool(t), etcd.NewPool()
 	closed.Close()
 	for want, call := range map[string]func(ctx context.Context, p *etcd.Pool) error{
-		"adding the member http://a:2380, asked of " + nobody: func(ctx context.Context, p *etcd.Pool) error { return p.AddLearner(ctx, nobody, "http://a:2380") },
-		"promoting member a1, asked of " + nobody:             func(ctx context.Context, p *etcd.Pool) error { return p.Promote(ctx, nobody, "a1") },
-		"removing member a1, asked of " + nobody:              func(ctx context.Context, p *etcd.Pool) error { return p.Remove(ctx, nobody, "a1") },
-		"disarming NOSPACE of member a1, asked of " + nobody:  func(ctx context.Context, p *etcd.Pool) error { return p.Disarm(ctx, nobody, "a1", "NOSPACE") },
-		"enabling the downgrade to 3.5, asked of " + nobody:   func(ctx context.Context, p *etcd.Pool) error { return p.EnableDowngrade(ctx, nobody, "3.5") },
-		"canceling the downgrade, asked of " + nobody:         func(ctx context.Context, p *etcd.Pool) error { return p.CancelDowngrade(ctx, nobody) },
-		"writing 3 entries to the log, asked of " + nobody:    func(ctx context.Context, p *etcd.Pool) error { return p.FlushLog(ctx, nobody, 3) },
+		"adding the member http://a:2380 on " + nobody: func(ctx context.Context, p *etcd.Pool) error { return p.AddLearner(ctx, nobody, "http://a:2380") },
+		"promoting member a1 on " + nobody:             func(ctx context.Context, p *etcd.Pool) error { return p.Promote(ctx, nobody, "a1") },
+		"removing member a1 on " + nobody:              func(ctx context.Context, p *etcd.Pool) error { return p.Remove(ctx, nobody, "a1") },
+		"disarming NOSPACE of member a1 on " + nobody:  func(ctx context.Context, p *etcd.Pool) error { return p.Disarm(ctx, nobody, "a1", "NOSPACE") },
+		"enabling the downgrade to 3.5 on " + nobody:   func(ctx context.Context, p *etcd.Pool) error { return p.EnableDowngrade(ctx, nobody, "3.5") },
+		"canceling the downgrade on " + nobody:         func(ctx context.Context, p *etcd.Pool) error { return p.CancelDowngrade(ctx, nobody) },
+		"writing 3 entries to the WAL on " + nobody:    func(ctx context.Context, p *etcd.Pool) error { return p.FlushLog(ctx, nobody, 3) },
 	} {
 		ctx, cancel := context.WithTimeout(context.Background(), 100*time.Millisecond)
 		t.Cleanup(cancel)

@@ -44,7 +44,7 @@ func TestWhoIsNoEtcd(t *testing.T) {
 	go func() { _ = server.Serve(listener) }()
 	t.Cleanup(server.Stop)
 	pool, endpoints := newPool(t), []etcd.Endpoint{{Member: "demo-0", Address: "http://" + listener.Addr().String()}}
-	const want = "what answers is no etcd"
+	const want = "the response is not from etcd"
 	if seen := pool.Observe(t.Context(), endpoints); seen.List.Known || seen.Statuses[0].Answered || seen.Statuses[0].Error != want {
 		t.Errorf("%+v", seen)
 	}

@@ -204,7 +204,7 @@ func TestASilentMemberIsWaitedForOnce(t *testing.T) {
 		if took := time.Since(began); n > 0 && took > 500*time.Millisecond {
 			t.Errorf("look %d has waited for %s", n, took)
 		}
-		if said.Answered || said.Error != "no answer within 2s" {
+		if said.Answered || said.Error != "no response within 2s" {
 			t.Errorf("look %d: %+v", n, said)
 		}
 	}

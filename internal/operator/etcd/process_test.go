@@ -135,7 +135,7 @@ func (c *cluster) found(pool *etcd.Pool) state.Etcd {
 	for _, m := range c.members {
 		c.start(m, state.StartBootstrap)
 	}
-	return c.await(pool, "all members serve", c.allServe)
+	return c.await(pool, "all members are available", c.allServe)
 }
 
 func (c *cluster) kill(m *member) {

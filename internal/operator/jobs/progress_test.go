@@ -77,10 +77,10 @@ func TestProgressIsAskedFor(t *testing.T) {
 	defer func() { _ = server.Close() }()
 	for answer, want := range map[string]string{
 		`{"read":3,"total":7}`:  "{3 7} <nil>",
-		`{"read":8,"total":7}`:  "it has read 8 of 7 bytes",
-		`{"read":-1,"total":7}`: "it has read -1 of 7 bytes",
-		"404 page not found":    "asking the agent at " + address,
-		`{"read":` + strings.Repeat(" ", 2000) + `3,"total":7}`: "asking the agent at " + address,
+		`{"read":8,"total":7}`:  "invalid progress of 8 of 7 bytes",
+		`{"read":-1,"total":7}`: "invalid progress of -1 of 7 bytes",
+		"404 page not found":    "querying the agent at " + address,
+		`{"read":` + strings.Repeat(" ", 2000) + `3,"total":7}`: "querying the agent at " + address,
 	} {
 		said = answer
 		progress, err := jobs.AskProgress(t.Context(), address)

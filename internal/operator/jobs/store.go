@@ -65,9 +65,9 @@ func (s Store) login(account string) string {
 	case s.Claim != "":
 		return ""
 	case s.Credentials != "":
-		return fmt.Sprintf("the credentials in Secret %s (%s.credentialsSecret)", s.Credentials, s.Field)
+		return fmt.Sprintf("the credentials of Secret %s, which %s.credentialsSecret names", s.Credentials, s.Field)
 	}
-	return fmt.Sprintf("the agent's ServiceAccount %s (%s.credentialsSecret is not set)", cmp.Or(account, "default"), s.Field)
+	return fmt.Sprintf("the service account %s of the agent (%s.credentialsSecret is not set)", cmp.Or(account, "default"), s.Field)
 }
 
 func nameOfSecret(secret *v1alpha1.SecretName) string {

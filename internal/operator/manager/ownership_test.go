@@ -77,8 +77,8 @@ func TestAClusterIsLeftToAnotherOperator(t *testing.T) {
 	if _, err := s.Reconcile(); err != nil || len(s.Writes) > 0 {
 		t.Errorf("the operator has written %v: %v", s.Writes, err)
 	}
-	const want = "Normal LeftToOtherOperator ConfigMap default/etcd-operator.etcd.etcd.io gives this namespace to the operator in namespace others, " +
-		"so no other operator works here; if that one is gone, delete the ConfigMap"
+	const want = "Normal LeftToOtherOperator ConfigMap default/etcd-operator.etcd.etcd.io assigns this namespace to the operator in namespace others, " +
+		"so other operators ignore it. If that operator was removed, delete the ConfigMap"
 	if told := s.Told(); told != want {
 		t.Errorf("got  %q\nwant %q", told, want)
 	}

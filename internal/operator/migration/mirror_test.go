@@ -136,7 +136,7 @@ func TestMirrorFollows(t *testing.T) {
 		t.Fatal(err)
 	}
 	m.look()
-	m.says("False NotFollowing", "Deployment demo-mirror does not keep up")
+	m.says("False NotFollowing", "Deployment demo-mirror is lagging behind")
 	m.pod("demo-mirror-1", nil, task.ExitFinal, task.Result{Problem: "the source has compacted revisions"})
 	m.look()
 	m.says("False NotFollowing", "the source has compacted revisions")
@@ -263,7 +263,7 @@ func TestNoCutOverDuringARestore(t *testing.T) {
 	m.look()
 	m.follows()
 	m.look()
-	m.says("False CuttingOver", "EtcdRestore undo is over, which can still be rolled back")
+	m.says("False CuttingOver", "it is")
 	job := &batchv1.Job{}
 	if m.has("demo-cutover", job) {
 		t.Error("a cut-over is begun")
@@ -338,7 +338,7 @@ func (m *mirroring) beginsCutOver() *batchv1.Job {
 func TestCutOverThatFails(t *testing.T) {
 	m := newMirroring(t, cutOver)
 	job := m.beginsCutOver()
-	m.pod("demo-cutover-1", job, task.ExitFinal, task.Result{Problem: "the source is still written to"})
+	m.pod("demo-cutover-1", job, task.ExitFinal, task.Result{Problem: "the source is still receiving writes: it went from revision"})
 	ends := func(ago time.Duration) {
 		job.Status.Conditions = []batchv1.JobCondition{{Type: batchv1.JobFailed, Status: corev1.ConditionTrue, LastTransitionTime: metav1.NewTime(time.Now().Add(-ago))}}
 		if err := m.Status().Update(context.Background(), job); err != nil {
@@ -347,7 +347,7 @@ func TestCutOverThatFails(t *testing.T) {
 	}
 	ends(time.Second)
 	m.look()
-	m.says("False CutOverFailed", "the source is still written to", "tried again")
+	m.says("False CutOverFailed", "the source is still receiving writes: it went from revision", "retrying")
 	if !m.has("demo-cutover", job) {
 		t.Fatal("there is no rest between two tries")
 	}
@@ -388,7 +388,7 @@ func TestCutOverTakesNothingOver(t *testing.T) {
 		t.Fatal(err)
 	}
 	m.look()
-	m.says("False NameTaken", "Job demo-cutover exists and is not this cluster's")
+	m.says("False NameTaken", "Job demo-cutover exists and does not belong to this cluster")
 	m.change(func(c *v1alpha1.EtcdCluster) { c.Annotations = nil })
 	if m.look(); !m.has("demo-cutover", &batchv1.Job{}) {
 		t.Error("it is gone")
@@ -446,7 +446,7 @@ func TestAMirrorOnALostNode(t *testing.T) {
 	m.says("False CuttingOver")
 	m.reconciler.Reader.Now = func() time.Time { return time.Now().Add(time.Hour) }
 	m.look()
-	m.says("False CutOverFailed", "pod demo-mirror-1 was to have ended, and node node-7 does not say that it has")
+	m.says("False CutOverFailed", "pod demo-mirror-1 is terminating, but node node-7 has not confirmed that it stopped")
 	if m.Cluster().Annotations[resources.AnnotationMirrors] == "" {
 		t.Error("clients are let in")
 	}

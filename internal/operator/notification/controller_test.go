@@ -142,15 +142,15 @@ func TestNotifications(t *testing.T) {
 	since := metav1.NewTime(controllertest.Noon)
 	s := newTelling(t, w.URL+"/T0K3N", v1alpha1.Incident{Number: 1, Reason: "NodeGone", Members: []string{"demo-0"}, Message: "its node is gone", StartedAt: &since, Times: 1})
 	s.after(0, true)
-	if heard := w.messages(); len(heard) != 1 || !strings.Contains(heard[0], "Notifications of the etcd cluster default/demo arrive here.") {
+	if heard := w.messages(); len(heard) != 1 || !strings.Contains(heard[0], "Test notification: this receiver is configured for the etcd cluster default/demo.") {
 		t.Fatalf("%q", heard)
 	}
-	if said := s.Condition(notificationplan.Notified); said != "True NotificationsArrive: the receiver takes notifications" {
+	if said := s.Condition(notificationplan.Notified); said != "True NotificationsArrive: The receiver accepts notifications" {
 		t.Error(said)
 	}
 	w.answers(http.StatusServiceUnavailable)
 	s.after(time.Minute, true)
-	if said := s.Condition(notificationplan.Notified); said != "False NotificationsFail: notifications do not arrive: the webhook answers 503 Service Unavailable; the operator tries again" {
+	if said := s.Condition(notificationplan.Notified); said != "False NotificationsFail: Failed to deliver a notification: the webhook returned 503 Service Unavailable; retrying" {
 		t.Error(said)
 	}
 	if told := s.Told(); !strings.Contains(told, "Warning NotificationsFail") {
@@ -220,14 +220,14 @@ func TestAnotherReceiver(t *testing.T) {
 
 // TestSecretsOfNotifications: what is wrong with a Secret is said without what is in it.
 func TestSecretsOfNotifications(t *testing.T) {
-	const begin = "False NotificationsFail: notifications do not arrive: "
+	const begin = "False NotificationsFail: Failed to deliver a notification: "
 	for name, test := range map[string]struct {
 		change func(*v1alpha1.NotificationsSpec)
 		want   string
 	}{
-		"it is no URL": {func(*v1alpha1.NotificationsSpec) {}, "key url of Secret chat, which spec.notifications.urlSecret names, has no address: it is no URL that begins with http:// or https://"},
-		"no Secret":    {func(n *v1alpha1.NotificationsSpec) { n.URLSecret.Name = "lost" }, "the Secret lost, which spec.notifications.urlSecret names, does not exist: make it"},
-		"no key":       {func(n *v1alpha1.NotificationsSpec) { n.URLSecret.Key = "lost" }, "the Secret chat has no key lost, which spec.notifications.urlSecret names: add it"},
+		"it is no URL": {func(*v1alpha1.NotificationsSpec) {}, "key url of Secret chat in spec.notifications.urlSecret is not a valid URL: it must start with http:// or https://"},
+		"no Secret":    {func(n *v1alpha1.NotificationsSpec) { n.URLSecret.Name = "lost" }, "the Secret lost in spec.notifications.urlSecret does not exist: create it"},
+		"no key":       {func(n *v1alpha1.NotificationsSpec) { n.URLSecret.Key = "lost" }, "the Secret chat has no key lost, which spec.notifications.urlSecret requires: add it"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newTelling(t, "T0K3N")
@@ -237,7 +237,7 @@ func TestSecretsOfNotifications(t *testing.T) {
 				t.Fatal(err)
 			}
 			s.after(0, true)
-			if said := s.Condition(notificationplan.Notified); said != begin+test.want+"; the operator tries again" {
+			if said := s.Condition(notificationplan.Notified); said != begin+test.want+"; retrying" {
 				t.Error(said)
 			}
 			if told := s.Told(); strings.Contains(told, "T0K3N") {

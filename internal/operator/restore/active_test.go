@@ -25,17 +25,17 @@ func TestDeferredChanges(t *testing.T) {
 		change func(s *readertest.Situation)
 		says   string
 	}{
-		"nothing is asked for":               {func(*readertest.Situation) {}, ""},
+		"the spec requests nothing, and":     {func(*readertest.Situation) {}, ""},
 		"something that it does not rest on": {func(s *readertest.Situation) { s.Cluster.Spec.PodTemplate.Spec.PriorityClassName = "high" }, ""},
 		"another size and version": {func(s *readertest.Situation) {
 			s.Cluster.Spec.Size, s.Cluster.Spec.Version = new(int32(1)), "3.7.3"
-		}, "spec.size cannot be changed from 3 to 1, spec.version cannot be changed from 3.6.16 to 3.7.3: EtcdRestore undo into EtcdCluster demo is not over (Restored): set its spec.completion to Confirm or RollBack"},
+		}, "spec.size cannot be changed from 3 to 1, spec.version cannot be changed from 3.6.16 to 3.7.3: EtcdRestore undo of EtcdCluster demo is in progress (Restored): run kubectl etcd restore confirm undo, or rollback"},
 		"the members that the restore has left behind": {func(s *readertest.Situation) {
 			s.Cluster.Spec.Size = new(int32(5))
 			s.Objects[len(s.Objects)-1].(*v1alpha1.EtcdRestore).Status.LeftBehind = []string{"demo-3", "demo-4"}
-		}, "the cluster has 3 of 5 members until the restore is over: EtcdRestore undo into EtcdCluster demo is not over (Restored): set its spec.completion to Confirm or RollBack"},
+		}, "the cluster has 3 of 5 members until the restore finishes: EtcdRestore undo of EtcdCluster demo is in progress (Restored): run kubectl etcd restore confirm undo, or rollback"},
 		"users": {func(s *readertest.Situation) { s.Cluster.Spec.Security.Auth.Mode = v1alpha1.AuthEnabled },
-			"spec.security.auth cannot be changed: EtcdRestore undo into EtcdCluster demo is not over (Restored): set its spec.completion to Confirm or RollBack"},
+			"spec.security.auth cannot be changed: EtcdRestore undo of EtcdCluster demo is in progress (Restored): run kubectl etcd restore confirm undo, or rollback"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := readertest.NewSituation()
@@ -56,7 +56,7 @@ func TestDeferredChanges(t *testing.T) {
 	}
 	s := readertest.NewSituation()
 	s.Cluster.Annotations = map[string]string{resources.AnnotationPinnedSpec: "{"}
-	if _, err := s.Try(t); err == nil || !strings.Contains(err.Error(), "is not what the operator has written") {
+	if _, err := s.Try(t); err == nil || !strings.Contains(err.Error(), "was modified") {
 		t.Errorf("what cannot be read: %v", err)
 	}
 }

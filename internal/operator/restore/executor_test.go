@@ -312,23 +312,23 @@ func TestStartOfARestoresAgents(t *testing.T) {
 		"held":                   {executortest.Held(), fill, nil, ""},
 		"held, to roll back":     {executortest.Held(), restoreplan.AgentKey{Kind: restoreplan.RollBack}, nil, ""},
 		"begins":                 {begins, fill, nil, ""},
-		"not held":               {executortest.Observed().Desired.DeepCopy(), fill, nil, "EtcdCluster demo is not held by this restore"},
-		"not held, to roll back": {executortest.Observed().Desired.DeepCopy(), restoreplan.AgentKey{Kind: restoreplan.RollBack}, nil, "EtcdCluster demo is not held by this restore"},
+		"not held":               {executortest.Observed().Desired.DeepCopy(), fill, nil, "EtcdCluster demo is not stopped for this restore"},
+		"not held, to roll back": {executortest.Observed().Desired.DeepCopy(), restoreplan.AgentKey{Kind: restoreplan.RollBack}, nil, "EtcdCluster demo is not stopped for this restore"},
 		"not held, to compare":   {executortest.Observed().Desired.DeepCopy(), compare, nil, ""},
 		"not held, to confirm":   {executortest.Observed().Desired.DeepCopy(), restoreplan.AgentKey{Kind: restoreplan.Confirm}, nil, ""},
-		"held by another one":    {other, fill, nil, "EtcdCluster demo is not held by this restore"},
+		"held by another one":    {other, fill, nil, "EtcdCluster demo is not stopped for this restore"},
 		"the restore is gone": {executortest.Held(), fill, func(s *executortest.Server, o restorectrl.Observed) error {
 			return s.Delete(context.Background(), o.Target.DeepCopy())
-		}, "EtcdRestore undo has changed, or is gone"},
+		}, "EtcdRestore undo was changed or deleted"},
 		"the restore has changed": {executortest.Held(), fill, func(s *executortest.Server, o restorectrl.Observed) error {
 			return s.Update(context.Background(), o.Target.DeepCopy())
-		}, "EtcdRestore undo has changed, or is gone"},
+		}, "EtcdRestore undo was changed or deleted"},
 		"the cluster is gone": {executortest.Held(), fill, func(s *executortest.Server, _ restorectrl.Observed) error {
 			return s.Delete(context.Background(), executortest.Held())
-		}, "EtcdCluster demo is another one"},
+		}, "EtcdCluster demo was recreated"},
 		"it is let go in this moment": {executortest.Held(), fill, func(s *executortest.Server, o restorectrl.Observed) error {
 			return s.Restore(o, restoreplan.ResumeCluster{ClusterID: "c2"})
-		}, "EtcdCluster demo is not held by this restore"},
+		}, "EtcdCluster demo is not stopped for this restore"},
 	} {
 		s := executortest.NewServer(t, executortest.ARestore(), c.cluster)
 		o := s.ObserveRestore(t)

@@ -87,10 +87,10 @@ func TestWhoAskedForARestore(t *testing.T) {
 	}{
 		"a person makes one":                        {"undo", "c1", nil, ""},
 		"it has begun":                              {"undo", "c1", began("r1"), ""},
-		"it was put back":                           {"undo", "c1", began("r0"), "it is a copy of an EtcdRestore that has begun before: to restore once more, make it without the annotation etcd.etcd.io/began-as"},
+		"it was put back":                           {"undo", "c1", began("r0"), "it is a copy of an EtcdRestore that has already started: to restore again, create it without the annotation etcd.etcd.io/began-as"},
 		"it brings the first data":                  {"demo-bootstrap", "", nil, ""},
 		"it was put back, and there is nothing yet": {"demo-bootstrap", "", began("r0"), ""},
-		"it comes to a cluster with data":           {"demo-bootstrap", "c1", nil, "it was made to bring the EtcdCluster its first data, and there are data by now: to replace them, make an EtcdRestore of another name"},
+		"it comes to a cluster with data":           {"demo-bootstrap", "c1", nil, "it was created to bootstrap the EtcdCluster, which now has data: to replace that data, create an EtcdRestore with another name"},
 	} {
 		s := readertest.BackedUp().Add(readertest.AGoodBackup())
 		s.Cluster.Status.ClusterID, s.Cluster.Spec.Bootstrap = test.id, &v1alpha1.BootstrapSpec{BackupRef: &v1alpha1.BackupReference{Name: "nightly"}}

@@ -61,7 +61,7 @@ func TestPinnedSpec_Changes(t *testing.T) {
 		t.Errorf("%v: %+v", err, got.Spec)
 	}
 	cluster.Annotations[resources.AnnotationPinnedSpec] = "{"
-	if _, err := restore.AsRestored(cluster); err == nil || !strings.Contains(err.Error(), "is not what the operator has written") {
+	if _, err := restore.AsRestored(cluster); err == nil || !strings.Contains(err.Error(), "was modified") {
 		t.Errorf("what cannot be read: %v", err)
 	}
 }

@@ -36,10 +36,10 @@ func TestPlacesOfMembers(t *testing.T) {
 		bound bool
 		want  restoreplan.Place
 	}{
-		"the node is there":             {readertest.Node("n1", corev1.ConditionTrue, readertest.Since), true, restoreplan.Place{}},
-		"it does not exist":             {nil, true, restoreplan.Place{Lost: "its volume is on node n1, which does not exist, or is said to be out of service", Adrift: true}},
-		"it is said to be off":          {outOfService(away), true, restoreplan.Place{Lost: "its volume is on node n1, which does not exist, or is said to be out of service", Adrift: true}},
-		"it does not answer":            {away, true, restoreplan.Place{Silent: "n1"}},
+		"the node is there":    {readertest.Node("n1", corev1.ConditionTrue, readertest.Since), true, restoreplan.Place{}},
+		"it does not exist":    {nil, true, restoreplan.Place{Lost: "its volume is on node n1, which is deleted or tainted out-of-service", Adrift: true}},
+		"it is said to be off": {outOfService(away), true, restoreplan.Place{Lost: "its volume is on node n1, which is deleted or tainted out-of-service", Adrift: true}},
+		"it does not answer": {away, true, restoreplan.Place{Silent: "n1"}},
 		"only the pod is there":         {away, false, restoreplan.Place{Silent: "n1"}},
 		"the pod's node does not exist": {nil, false, restoreplan.Place{}},
 	} {
@@ -71,7 +71,7 @@ func TestPlacesOfMembers(t *testing.T) {
 	labels := map[string]string{corev1.LabelTopologyZone: "a", "driver.example/node": "n1"}
 	for where, want := range map[string]restoreplan.Place{
 		corev1.LabelTopologyZone: {Silent: "n1", Removed: true},
-		"driver.example/node":    {Lost: "its volume is on node n1, which does not exist, or is said to be out of service", Adrift: true, Removed: true},
+		"driver.example/node":    {Lost: "its volume is on node n1, which is deleted or tainted out-of-service", Adrift: true, Removed: true},
 	} {
 		s := readertest.NewSituation()
 		removed := s.Claim("demo-0")
@@ -95,7 +95,7 @@ func TestPlacesOfMembers(t *testing.T) {
 	stopped := s.Claim("demo-3") // Something else holds this claim.
 	stopped.DeletionTimestamp, stopped.Finalizers = deleted.DeletionTimestamp, []string{"x"}
 	o := s.Add(lost, deleted, stopped, s.Pod("demo-1"), s.Cluster).Restore(t, readertest.ARestore(survives))
-	if !strings.Contains(o.Places["demo-2"].Lost, "claim data-demo-2-0 has lost its volume") || o.Places["demo-1"] != (restoreplan.Place{Doomed: true}) ||
+	if !strings.Contains(o.Places["demo-2"].Lost, "PVC data-demo-2-0 has lost its volume") || o.Places["demo-1"] != (restoreplan.Place{Doomed: true}) ||
 		o.Places["demo-3"] != (restoreplan.Place{}) || o.Cluster.NewName != "demo-7" {
 		t.Errorf("%+v", o.Observation)
 	}

@@ -32,20 +32,20 @@ import (
 // TestOrderOfRestores: of several EtcdRestores into a cluster the one that has begun, else the one that was made first; all others say
 // what the webhook would have said.
 func TestOrderOfRestores(t *testing.T) {
-	const ahead = "EtcdRestore other into EtcdCluster demo is not over "
+	const ahead = "EtcdRestore other of EtcdCluster demo is in progress "
 	for name, test := range map[string]struct {
 		phase v1alpha1.RestorePhase
 		other *v1alpha1.EtcdRestore
 		want  string
 	}{
 		"alone":                         {"", nil, ""},
-		"made before":                   {"", readertest.RestoreMade("other", "demo", 0, ""), ahead + "(Pending): wait until it is, or delete it"},
-		"made before, seen":             {"Pending", readertest.RestoreMade("other", "demo", 0, "Pending"), ahead + "(Pending): wait until it is, or delete it"},
+		"made before":                   {"", readertest.RestoreMade("other", "demo", 0, ""), ahead + "(Pending): wait for it, or delete it"},
+		"made before, seen":             {"Pending", readertest.RestoreMade("other", "demo", 0, "Pending"), ahead + "(Pending): wait for it, or delete it"},
 		"made after":                    {"", readertest.RestoreMade("other", "demo", 20, ""), ""},
-		"made after, and has begun":     {"Pending", readertest.RestoreMade("other", "demo", 20, "BackingUp"), ahead + "(BackingUp): wait until it is, or delete it"},
-		"made in the same second":       {"", readertest.RestoreMade("other", "demo", 10, ""), ahead + "(Pending): wait until it is, or delete it"},
+		"made after, and has begun":     {"Pending", readertest.RestoreMade("other", "demo", 20, "BackingUp"), ahead + "(BackingUp): wait for it, or delete it"},
+		"made in the same second":       {"", readertest.RestoreMade("other", "demo", 10, ""), ahead + "(Pending): wait for it, or delete it"},
 		"made in the same second, late": {"", readertest.RestoreMade("zero", "demo", 10, ""), ""},
-		"not confirmed":                 {"", readertest.RestoreMade("other", "demo", 0, "Restored"), ahead + "(Restored): set its spec.completion to Confirm or RollBack"},
+		"not confirmed":                 {"", readertest.RestoreMade("other", "demo", 0, "Restored"), ahead + "(Restored): run kubectl etcd restore confirm other, or rollback"},
 		"over":                          {"", readertest.RestoreMade("other", "demo", 0, "RolledBack"), ""},
 		"of another cluster":            {"", readertest.RestoreMade("other", "another", 0, "Filling"), ""},
 		"has begun itself":              {"Stopping", readertest.RestoreMade("other", "demo", 0, "BackingUp"), ""},
@@ -148,7 +148,7 @@ func TestUnusableBackups(t *testing.T) {
 		refuses string
 	}{
 		"a good one": {func(*readertest.Situation, *v1alpha1.EtcdBackup) {}, "", ""},
-		"none":       {func(_ *readertest.Situation, b *v1alpha1.EtcdBackup) { b.Name = "other" }, "EtcdBackup nightly, which spec.backupRef names, does not exist: make it, or delete this object", ""},
+		"none":       {func(_ *readertest.Situation, b *v1alpha1.EtcdBackup) { b.Name = "other" }, "EtcdBackup nightly in spec.backupRef does not exist: create it, or delete this object", ""},
 		"one that is deleted": {func(_ *readertest.Situation, b *v1alpha1.EtcdBackup) {
 			b.DeletionTimestamp, b.Finalizers = new(metav1.NewTime(readertest.Now)), []string{"x"}
 		}, "", "EtcdBackup nightly is being deleted: choose another one"},
@@ -157,13 +157,13 @@ func TestUnusableBackups(t *testing.T) {
 		}, "", "EtcdBackup nightly has failed: choose another one (no room)"},
 		"one that differs": {func(_ *readertest.Situation, b *v1alpha1.EtcdBackup) {
 			b.Status.Conditions[1].Status, b.Status.Conditions[1].Message = metav1.ConditionFalse, "other keys"
-		}, "", "EtcdBackup nightly is not what the cluster had: choose another one (other keys)"},
+		}, "", "EtcdBackup nightly failed verification: choose another one (other keys)"},
 		"one that is not complete": {func(_ *readertest.Situation, b *v1alpha1.EtcdBackup) {
 			b.Status.Conditions[0].Status, b.Status.Conditions[0].Message = metav1.ConditionFalse, "an agent runs"
 		}, "EtcdBackup nightly is not complete: an agent runs", ""},
 		"one without a key": {func(_ *readertest.Situation, b *v1alpha1.EtcdBackup) {
 			b.Status.Encryption = &v1alpha1.BackupEncryption{Recipients: []string{"age1"}}
-		}, "", "EtcdBackup nightly is encrypted: name a Secret with a private key in its spec.encryption.identitySecret, and make another EtcdRestore"},
+		}, "", "EtcdBackup nightly is encrypted: set its spec.encryption.identitySecret to a Secret with the private key, and create another EtcdRestore"},
 		"one whose key was renamed": {func(s *readertest.Situation, b *v1alpha1.EtcdBackup) {
 			encrypts(s, "renamed").Add(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "renamed"}, Data: map[string][]byte{task.KeyIdentity: nil}})
 			b.Status.Encryption = &v1alpha1.BackupEncryption{Recipients: []string{"age1"}, IdentitySecret: &v1alpha1.SecretName{Name: "earlier"}}
@@ -171,18 +171,18 @@ func TestUnusableBackups(t *testing.T) {
 		"one whose key is gone": {func(s *readertest.Situation, b *v1alpha1.EtcdBackup) {
 			encrypts(s, "renamed")
 			b.Status.Encryption = &v1alpha1.BackupEncryption{Recipients: []string{"age1"}, IdentitySecret: &v1alpha1.SecretName{Name: "earlier"}}
-		}, "Secret renamed, which encryption.identitySecret names, does not exist: make it, or name the Secret that has the private key in spec.encryption.identitySecret of EtcdBackup nightly", ""},
+		}, "Secret renamed in encryption.identitySecret does not exist: create it, or set spec.encryption.identitySecret of EtcdBackup nightly to the Secret with the private key", ""},
 		"one from before others were encrypted": {func(s *readertest.Situation, _ *v1alpha1.EtcdBackup) { encrypts(s, "missing") }, "", ""},
 		"one of a later minor": {func(_ *readertest.Situation, b *v1alpha1.EtcdBackup) { b.Status.Version = "3.7.1" }, "",
-			"EtcdBackup nightly was made of etcd 3.7.1, whose data etcd 3.6.16 cannot start with: the cluster has to run the same minor, or a later one"},
+			"EtcdBackup nightly was taken from etcd 3.7.1, whose data etcd 3.6.16 cannot open: the cluster must run the same or a later minor version"},
 		"one of the minor before": {func(_ *readertest.Situation, b *v1alpha1.EtcdBackup) { b.Status.Version = "3.5.9" }, "", ""},
 		"one of two minors before": {func(s *readertest.Situation, b *v1alpha1.EtcdBackup) {
 			s.Cluster.Status.Version, b.Status.Version = "3.7.3", "3.5.9"
 		}, "", ""},
-		"one that is too old":   {func(_ *readertest.Situation, b *v1alpha1.EtcdBackup) { b.Status.Version = "3.4.30" }, "", "EtcdBackup nightly was made of etcd 3.4.30"},
-		"one that says nothing": {func(_ *readertest.Situation, b *v1alpha1.EtcdBackup) { b.Status.Version = "new" }, "", "EtcdBackup nightly was made of etcd new"},
+		"one that is too old":   {func(_ *readertest.Situation, b *v1alpha1.EtcdBackup) { b.Status.Version = "3.4.30" }, "", "EtcdBackup nightly was taken from etcd 3.4.30"},
+		"one that says nothing": {func(_ *readertest.Situation, b *v1alpha1.EtcdBackup) { b.Status.Version = "new" }, "", "EtcdBackup nightly was taken from etcd new"},
 		"one without its store": {func(s *readertest.Situation, _ *v1alpha1.EtcdBackup) { s.Cluster.Spec.Backup = nil },
-			"nothing says where the backup is to be kept", ""},
+			"no store is configured", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s, backup := readertest.BackedUp(), readertest.AGoodBackup()
@@ -204,7 +204,7 @@ func TestUnusableBackups(t *testing.T) {
 func TestTheMissingKeyOfAnArchive(t *testing.T) {
 	s := encrypts(readertest.BackedUp(), "missing").Add(readertest.AGoodBackup())
 	o := s.Restore(t, readertest.ARestore(func(r *v1alpha1.EtcdRestore) { r.Spec.Latest = true }))
-	if want := "Secret missing, which encryption.identitySecret names, does not exist"; !strings.HasPrefix(o.Backup.Message, want) {
+	if want := "Secret missing in encryption.identitySecret does not exist"; !strings.HasPrefix(o.Backup.Message, want) {
 		t.Errorf("it says %q, expected is %q", o.Backup.Message, want)
 	}
 }
@@ -244,7 +244,7 @@ func TestTheLatestOfAnArchiveThatHasMoved(t *testing.T) {
 		s.Cluster.Spec.Backup.Store, backup.Status.Store = c.is, &c.was
 		for latest, want := range map[bool]bool{true: c.refused, false: false} {
 			o := s.Add(backup.DeepCopy()).Restore(t, readertest.ARestore(func(r *v1alpha1.EtcdRestore) { r.Spec.Latest = latest }))
-			if got := strings.Contains(o.Refused.Message, "is not in the store to which the continuous archive"); got != want {
+			if got := strings.Contains(o.Refused.Message, "is not in the store that the cluster's continuous archive"); got != want {
 				t.Errorf("%s, latest: %v: it says %q", name, latest, o.Refused.Message)
 			}
 			s.Objects = s.Objects[:len(s.Objects)-1]
@@ -279,7 +279,7 @@ func TestWhetherMembersHaveStopped(t *testing.T) {
 		OwnerReferences: []metav1.OwnerReference{{APIVersion: "apps/v1", Kind: "StatefulSet", Name: "demo-0", Controller: new(true)}},
 	}}
 	stopped := set(func(*appsv1.StatefulSet) {})
-	const may = "StatefulSet demo-0 may still make a pod"
+	const may = "StatefulSet demo-0 may still create a pod"
 	for name, c := range map[string]struct {
 		objects []client.Object
 		running string
@@ -289,7 +289,7 @@ func TestWhetherMembersHaveStopped(t *testing.T) {
 		"by default":          {[]client.Object{set(func(s *appsv1.StatefulSet) { s.Spec.Replicas = nil })}, may},
 		"not seen":            {[]client.Object{set(func(s *appsv1.StatefulSet) { s.Status.ObservedGeneration = 1 })}, may},
 		"a pod is counted":    {[]client.Object{set(func(s *appsv1.StatefulSet) { s.Status.Replicas = 1 })}, may},
-		"a pod is there":      {[]client.Object{stopped, pod}, "there still is demo-0-0"},
+		"a pod is there":      {[]client.Object{stopped, pod}, "remaining: demo-0-0"},
 		"nothing was made":    {nil, ""},
 		"somebody else's pod": {[]client.Object{stopped, &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "other"}}}, ""},
 	} {
@@ -448,7 +448,7 @@ func TestReadsOfRestoresThatFail(t *testing.T) {
 	for name, kind := range map[string]any{
 		"reading EtcdCluster":      &v1alpha1.EtcdCluster{},
 		"reading EtcdBackup":       &v1alpha1.EtcdBackup{},
-		"reading claim":            &corev1.PersistentVolumeClaim{},
+		"reading PVC":              &corev1.PersistentVolumeClaim{},
 		"reading Job":              &batchv1.Job{},
 		"listing the StatefulSets": &appsv1.StatefulSetList{},
 		"listing the pods":         &corev1.PodList{},

@@ -38,11 +38,11 @@ func TestTheVerdictOfAnEarlierOperator(t *testing.T) {
 		message, stored string
 		want            string
 	}{
-		"rolled back":          {restoreplan.RollingBack, restoreplan.ReasonRollingBack, "the bucket is away — the members start with what they had", "", "the bucket is away"},
-		"other data":           {restoreplan.Comparing, restoreplan.ReasonFailed, "it has other keys — so that no member runs: set spec.completion", "", "it has other keys"},
+		"rolled back":          {restoreplan.RollingBack, restoreplan.ReasonRollingBack, "the bucket is away — starting the members with the previous data", "", "the bucket is away"},
+		"other data":           {restoreplan.Comparing, restoreplan.ReasonFailed, "it has other keys — so that no member is running: set spec.completion", "", "it has other keys"},
 		"compared":             {restoreplan.Comparing, restoreplan.ReasonRestoring, "the cluster serves — it is compared", "", ""},
 		"completed":            {restoreplan.Completed, restoreplan.ReasonCompleted, "the cluster has 7 keys — all of them", "", ""},
-		"by this operator":     {restoreplan.RollingBack, restoreplan.ReasonRollingBack, "a — b — the members start with what they had", "a — b", "a — b"},
+		"by this operator":     {restoreplan.RollingBack, restoreplan.ReasonRollingBack, "a — b — starting the members with the previous data", "a — b", "a — b"},
 		"nothing was said yet": {"", "", "", "", ""},
 	} {
 		restore := &v1alpha1.EtcdRestore{Status: v1alpha1.EtcdRestoreStatus{

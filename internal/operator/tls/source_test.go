@@ -172,17 +172,17 @@ func TestSecretsThatCannotBeUsed(t *testing.T) {
 		}, "client certificates: Secret given-operator does not exist"},
 		"it does not say whom to trust": {func(t *testing.T, s *executortest.Server, _ *cluster.Observed) {
 			give(t, s, "given-server", theirs, forMembers, nil)
-		}, "client certificates: Secret given-server does not say in ca.crt whom to trust: no certificate in PEM"},
+		}, "client certificates: Secret given-server has no usable CA certificate in ca.crt: no PEM certificate"},
 		"someone else signed it": {func(t *testing.T, s *executortest.Server, _ *cluster.Observed) {
 			give(t, s, "given-server", other, forMembers, theirs.Certificate)
 		}, "the certificate in Secret given-server cannot be used: not valid for clients: x509: certificate signed by unknown authority"},
 		"it is for other names": {func(t *testing.T, s *executortest.Server, _ *cluster.Observed) {
 			give(t, s, "given-server", theirs, lacking, theirs.Certificate)
-		}, "the certificate in Secret given-server cannot be used: not for *.demo-peer.default.svc.cluster.local"},
+		}, "the certificate in Secret given-server cannot be used: not valid for *.demo-peer.default.svc.cluster.local"},
 		"it lacks a name that is asked for": {func(_ *testing.T, _ *executortest.Server, o *cluster.Observed) {
 			o.Desired.Spec.Security.TLS.Client.DNSNames = []string{"etcd.example.com"}
 			o.Desired.Spec.Security.TLS.Client.IPAddresses = []string{"192.0.2.1"}
-		}, "cannot be used: not for etcd.example.com, 192.0.2.1"},
+		}, "cannot be used: not valid for etcd.example.com, 192.0.2.1"},
 		"it is not for servers": {func(t *testing.T, s *executortest.Server, _ *cluster.Observed) {
 			give(t, s, "given-server", theirs, asClient, theirs.Certificate)
 		}, "not valid for servers"},
@@ -253,7 +253,7 @@ func TestCertManagerIsAsked(t *testing.T) {
 	if got, want := fmt.Sprint(requests(t, s)), "[demo-client-tls demo-operator-tls demo-peer-tls demo-server-tls]"; got != want {
 		t.Errorf("asked for %s, want %s", got, want)
 	}
-	if plane := readPlane(t, s, o, state.PlanePeer); plane.AuthorityDue != "" || !strings.Contains(plane.Source.Message, "Secret demo-peer-tls-issued does not exist; cert-manager has not answered Certificate demo-peer-tls yet") {
+	if plane := readPlane(t, s, o, state.PlanePeer); plane.AuthorityDue != "" || !strings.Contains(plane.Source.Message, "Secret demo-peer-tls-issued does not exist; cert-manager has not processed Certificate demo-peer-tls yet") {
 		t.Errorf("not issued yet: %+v", plane.Plane)
 	}
 	// A user more, and then fewer.

@@ -67,7 +67,7 @@ func TestRestoresOfAnotherOperator(t *testing.T) {
 // TestTheSpecAmidARestore: the part of the spec that a restore pins cannot be changed from its beginning until nothing can be rolled back
 // any more.
 func TestTheSpecAmidARestore(t *testing.T) {
-	const filling = "EtcdRestore undo into EtcdCluster demo is not over (Filling): wait until it is, or delete it"
+	const filling = "EtcdRestore undo of EtcdCluster demo is in progress (Filling): wait for it, or delete it"
 	const size = "spec.size cannot be changed from 1 to 3: "
 	grow := func(c *v1alpha1.EtcdCluster) { c.Spec.Size = new(int32(3)) }
 	for name, test := range map[string]struct {
@@ -88,11 +88,11 @@ func TestTheSpecAmidARestore(t *testing.T) {
 		"a label":           {"Filling", func(c *v1alpha1.EtcdCluster) { c.Labels = map[string]string{"a": "b"} }, ""},
 		"before it begins":  {"Pending", grow, ""},
 		"before it is seen": {"", grow, ""},
-		"until it is held":  {"BackingUp", grow, size + "EtcdRestore undo into EtcdCluster demo is not over (BackingUp): wait until it is, or delete it"},
+		"until it is held":  {"BackingUp", grow, size + "EtcdRestore undo of EtcdCluster demo is in progress (BackingUp): wait for it, or delete it"},
 		"until it is confirmed": {
-			"Restored", grow, size + "EtcdRestore undo into EtcdCluster demo is not over (Restored): set its spec.completion to Confirm or RollBack",
+			"Restored", grow, size + "EtcdRestore undo of EtcdCluster demo is in progress (Restored): run kubectl etcd restore confirm undo, or rollback",
 		},
-		"on the way back":          {"RollingBack", grow, size + "EtcdRestore undo into EtcdCluster demo is not over (RollingBack): wait until it is"},
+		"on the way back":          {"RollingBack", grow, size + "EtcdRestore undo of EtcdCluster demo is in progress (RollingBack): wait for it"},
 		"once it is confirmed":     {"Confirming", grow, ""},
 		"once it is over":          {"Completed", grow, ""},
 		"once it is rolled back":   {"RolledBack", grow, ""},
@@ -126,10 +126,10 @@ func TestTheSpecAmidARestore(t *testing.T) {
 
 // TestNotesOfRestores are the operator's.
 func TestNotesOfRestores(t *testing.T) {
-	const set = `metadata.annotations[etcd.etcd.io/restore] is set by the operator only, and not to "mine": to give EtcdCluster demo other data make an EtcdRestore, else leave the annotation as it is`
-	const taken = "metadata.annotations[etcd.etcd.io/restore] is taken away by the operator only: EtcdRestore undo into EtcdCluster demo is not over (Filling): wait until it is, or delete it"
+	const set = `metadata.annotations[etcd.etcd.io/restore] can only be set by the operator, not to "mine": to restore EtcdCluster demo, create an EtcdRestore`
+	const taken = "metadata.annotations[etcd.etcd.io/restore] can only be removed by the operator: EtcdRestore undo of EtcdCluster demo is in progress (Filling): wait for it, or delete it"
 	other := func(was, is string) string {
-		return `metadata.annotations[etcd.etcd.io/restored-cluster-id] of EtcdCluster demo is the operator's, and cannot be changed from "` + was + `" to "` + is + `": leave it as it is`
+		return `metadata.annotations[etcd.etcd.io/restored-cluster-id] of EtcdCluster demo is managed by the operator and cannot be changed from "` + was + `" to "` + is + `"`
 	}
 	settled := restored(given, "aaaa")
 	settled.Status.ClusterID = "aaaa"
@@ -172,7 +172,7 @@ func TestNotesOfRestores(t *testing.T) {
 
 // TestDeletionsAmidARestore: volumes that stay must not be left with the data of two clusters.
 func TestDeletionsAmidARestore(t *testing.T) {
-	const refused = "EtcdCluster demo cannot be deleted while its volumes, which stay, may have the data of two clusters: EtcdRestore undo into EtcdCluster demo is not over (Filling): wait until it is, or delete it"
+	const refused = "EtcdCluster demo cannot be deleted while its retained volumes may contain a mix of old and restored data: EtcdRestore undo of EtcdCluster demo is in progress (Filling): wait for it, or delete it"
 	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "default"}}
 	leaving := namespace.DeepCopy()
 	leaving.DeletionTimestamp, leaving.Finalizers = &metav1.Time{Time: time.Now()}, []string{"kubernetes"}
@@ -203,10 +203,10 @@ func TestDeletionsAmidARestore(t *testing.T) {
 // TestSecondRestores: one restore at a time. The objects that a restore names need not exist.
 func TestSecondRestores(t *testing.T) {
 	for phase, refused := range map[v1alpha1.RestorePhase]string{
-		"":           "EtcdRestore first into EtcdCluster demo is not over (Pending): wait until it is, or delete it",
-		"Stopping":   "EtcdRestore first into EtcdCluster demo is not over (Stopping): wait until it is, or delete it",
-		"Restored":   "EtcdRestore first into EtcdCluster demo is not over (Restored): set its spec.completion to Confirm or RollBack",
-		"Confirming": "EtcdRestore first into EtcdCluster demo is not over (Confirming): wait until it is",
+		"":           "EtcdRestore first of EtcdCluster demo is in progress (Pending): wait for it, or delete it",
+		"Stopping":   "EtcdRestore first of EtcdCluster demo is in progress (Stopping): wait for it, or delete it",
+		"Restored":   "EtcdRestore first of EtcdCluster demo is in progress (Restored): run kubectl etcd restore confirm first, or rollback",
+		"Confirming": "EtcdRestore first of EtcdCluster demo is in progress (Confirming): wait for it",
 		"Completed":  "", "RolledBack": "", "Failed": "",
 	} {
 		w := reviewer(t, interceptor.Funcs{}, restore("first", phase))
@@ -243,12 +243,12 @@ func TestRestoresThatCannotBeRead(t *testing.T) {
 func TestWhoMayChangeThePinnedSpec(t *testing.T) {
 	const pinned = "etcd.etcd.io/restore-rests-on"
 	for phase, refused := range map[v1alpha1.RestorePhase]string{
-		"Restored":  "metadata.annotations[" + pinned + "] is taken away by the operator only: EtcdRestore undo into EtcdCluster demo is not over (Restored): set its spec.completion to Confirm or RollBack",
+		"Restored":  "metadata.annotations[" + pinned + "] can only be removed by the operator: EtcdRestore undo of EtcdCluster demo is in progress (Restored): run kubectl etcd restore confirm undo, or rollback",
 		"Completed": "",
 	} {
 		before := restored(pinned, `{"restore":"undo"}`)
 		w := reviewer(t, interceptor.Funcs{}, restore("undo", phase))
 		check(t, w.Clusters().Handle(t.Context(), request(t, before, restored())), refused)
-		check(t, w.Clusters().Handle(t.Context(), request(t, before, restored(pinned, "{}"))), "metadata.annotations["+pinned+"] of EtcdCluster demo is the operator's: leave it as it is")
+		check(t, w.Clusters().Handle(t.Context(), request(t, before, restored(pinned, "{}"))), "metadata.annotations["+pinned+"] of EtcdCluster demo is managed by the operator and cannot be changed")
 	}
 }

@@ -87,24 +87,24 @@ func TestRefusals(t *testing.T) {
 		"back by two minors":              {[]string{"3.7.3"}, version("3.5.33"), ""},
 		"an older patch":                  {[]string{"3.6.16"}, version("3.6.12"), ""},
 		"of members that nobody has seen": {nil, version("3.5.11"), ""},
-		"back too far":                    {[]string{"3.6.16"}, version("3.5.11"), "spec.version is 3.5.11 but a member runs 3.6.16, from which etcd goes back to 3.5.26 or a later 3.5 only; set it to one of these"},
-		"back too far, by way of another": {[]string{"3.7.3"}, version("3.5.11"), "spec.version is 3.5.11 but a member runs 3.7.3, from which etcd goes back to 3.5.26 or a later 3.5 only; set it to one of these"},
-		"back too far, amid an upgrade":   {[]string{"3.6.16", "3.7.3"}, version("3.6.2"), "spec.version is 3.6.2 but a member runs 3.7.3, from which etcd goes back to 3.6.11 or a later 3.6 only; set it to one of these"},
+		"back too far":                    {[]string{"3.6.16"}, version("3.5.11"), "spec.version is 3.5.11 but a member runs 3.6.16, which can only be downgraded to 3.5.26 or a later 3.5: use one of these versions"},
+		"back too far, by way of another": {[]string{"3.7.3"}, version("3.5.11"), "spec.version is 3.5.11 but a member runs 3.7.3, which can only be downgraded to 3.5.26 or a later 3.5: use one of these versions"},
+		"back too far, amid an upgrade":   {[]string{"3.6.16", "3.7.3"}, version("3.6.2"), "spec.version is 3.6.2 but a member runs 3.7.3, which can only be downgraded to 3.6.11 or a later 3.6: use one of these versions"},
 		"from one that nobody knows":      {[]string{"3.9.0"}, version("3.7.3"), ""},
-		"from one that is none":           {[]string{"three"}, version("3.7.3"), `a member runs version "three", which is not one that the operator knows`},
+		"from one that is none":           {[]string{"three"}, version("3.7.3"), `a member runs the unsupported version "three"`},
 		"a way that nobody knows":         {[]string{"3.10.0"}, version("3.7.3"), ""},
 		"another major":                   {[]string{"4.0.0"}, version("3.7.3"), "spec.version is 3.7.3 but members run 4.0.0: the major version cannot change"},
 		"volumes that the data fits in":   {[]string{"3.6.16"}, func(spec *v1alpha1.EtcdClusterSpec) { spec.Storage.Size = new(resource.MustParse("2Gi")) }, ""},
-		"volumes that the data has left":  {[]string{"3.6.16"}, small, "spec.storage.size asks for volumes of 1280 MiB, but the database of member demo-0 has 1024 MiB: volumes need one and a half times that, for log and snapshots; ask for more, or compact and defragment first"},
+		"volumes that the data has left":  {[]string{"3.6.16"}, small, "spec.storage.size is 1280 MiB, but the database of member demo-0 is 1024 MiB and needs 1.5 times that for the WAL and snapshots: increase the size, or compact and defragment first"},
 		"drills by no schedule": {nil, func(spec *v1alpha1.EtcdClusterSpec) {
 			spec.Backup = &v1alpha1.BackupSpec{Drill: &v1alpha1.BackupDrill{Schedule: "@daily", TimeZone: "Mars"}}
-		}, `spec.backup.drill.timeZone is "Mars", which is no time zone: use a name such as Europe/Berlin`},
+		}, `spec.backup.drill.timeZone "Mars" is unknown: use a time zone name such as Europe/Berlin`},
 		"drills in memory": {nil, func(spec *v1alpha1.EtcdClusterSpec) {
 			spec.Storage.Medium, spec.Backup = v1alpha1.StorageMediumMemory, &v1alpha1.BackupSpec{Drill: &v1alpha1.BackupDrill{Schedule: "@daily"}}
-		}, "spec.backup.drill needs spec.storage.medium Disk, not Memory: the data of a backup is put on volumes before members start; remove it"},
+		}, "spec.backup.drill requires spec.storage.medium Disk, because a backup is restored onto volumes before the members start: remove the field"},
 		"backups by no schedule": {nil, func(spec *v1alpha1.EtcdClusterSpec) {
 			spec.Backup = &v1alpha1.BackupSpec{Schedule: "@daily", TimeZone: "Mars"}
-		}, `spec.backup.timeZone is "Mars", which is no time zone: use a name such as Europe/Berlin`},
+		}, `spec.backup.timeZone "Mars" is unknown: use a time zone name such as Europe/Berlin`},
 		"what was wrong before, unchanged": {[]string{"4.0.0"}, func(spec *v1alpha1.EtcdClusterSpec) { spec.Paused = true }, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -135,7 +135,7 @@ func TestWarnings(t *testing.T) {
 	}
 	onNodeA := &corev1.PersistentVolume{ObjectMeta: metav1.ObjectMeta{Name: "pv-demo-0"}}
 	onNodeA.Spec.NodeAffinity = &corev1.VolumeNodeAffinity{Required: onlyOn("a")}
-	const exchanged = "member demo-0 is exchanged for a new one: claim data-demo-0-0 cannot be reached from the nodes that spec.podTemplate.spec asks for, only from those with kubernetes.io/hostname=a"
+	const exchanged = "Replacing member demo-0: PVC data-demo-0-0 is not accessible from the nodes that spec.podTemplate.spec selects, only from nodes with kubernetes.io/hostname=a"
 	growing := class("fast", true)
 	growing.AllowVolumeExpansion = new(true)
 	for name, test := range map[string]struct {
@@ -149,17 +149,17 @@ func TestWarnings(t *testing.T) {
 		"classes that do not exist": {[]client.Object{class("fast", true)}, true, func(spec *v1alpha1.EtcdClusterSpec) {
 			spec.Storage.StorageClassName, spec.Storage.WAL = new("fsat"), &v1alpha1.WALStorage{StorageClassName: new("lgo")}
 		}, []string{
-			"StorageClass fsat does not exist: make it, or set spec.storage.storageClassName to one of: fast",
-			"StorageClass lgo does not exist: make it, or set spec.storage.wal.storageClassName to one of: fast",
+			"StorageClass fsat does not exist: create it, or set spec.storage.storageClassName to one of: fast",
+			"StorageClass lgo does not exist: create it, or set spec.storage.wal.storageClassName to one of: fast",
 		}},
-		"no default class":  {nil, true, func(*v1alpha1.EtcdClusterSpec) {}, []string{"there is no default StorageClass: set spec.storage.storageClassName to one of: (there are none)"}},
+		"no default class":  {nil, true, func(*v1alpha1.EtcdClusterSpec) {}, []string{"there is no default StorageClass: set spec.storage.storageClassName to one of: (none exist)"}},
 		"memory needs none": {nil, true, func(spec *v1alpha1.EtcdClusterSpec) { spec.Storage.Medium = v1alpha1.StorageMediumMemory }, nil},
 		"volumes that cannot grow": {[]client.Object{class("fast", true)}, false, func(spec *v1alpha1.EtcdClusterSpec) { spec.Storage.Size = new(resource.MustParse("2Gi")) }, []string{
-			"2 members are exchanged one by one, demo-1 first: claim data-demo-0-0 has 1Gi, 2Gi is asked for, and its StorageClass fast does not let it grow",
+			"Replacing 2 members one at a time, starting with demo-1: PVC data-demo-0-0 has 1Gi, the spec requests 2Gi, and its StorageClass fast does not allow volume expansion",
 		}},
 		"volumes that can": {[]client.Object{growing}, false, func(spec *v1alpha1.EtcdClusterSpec) { spec.Storage.Size = new(resource.MustParse("2Gi")) }, nil},
 		"volumes of another class": {[]client.Object{class("fast", true), class("slow", false)}, false, func(spec *v1alpha1.EtcdClusterSpec) { spec.Storage.StorageClassName = new("slow") }, []string{
-			"2 members are exchanged one by one, demo-1 first: claim data-demo-0-0 is of StorageClass fast and slow is asked for",
+			"Replacing 2 members one at a time, starting with demo-1: PVC data-demo-0-0 has StorageClass fast, but the spec requests slow",
 		}},
 		"nodes that do not reach a volume": {[]client.Object{class("fast", true), onNodeA}, false, func(spec *v1alpha1.EtcdClusterSpec) {
 			spec.PodTemplate.Spec.NodeSelector = map[string]v1alpha1.LabelValue{corev1.LabelHostname: "b"}
@@ -188,13 +188,13 @@ func TestWarnings(t *testing.T) {
 				}}},
 			}
 		}, []string{
-			"Secret there has no key b, which spec.podTemplate.spec.env names: add it",
-			"Secret gone, which spec.podTemplate.spec.env names, does not exist: make it",
-			"ConfigMap config, which spec.podTemplate.spec.env names, does not exist: make it",
-			"Secret gone, which spec.podTemplate.spec.volumes names, does not exist: make it",
-			"ConfigMap files, which spec.podTemplate.spec.volumes names, does not exist: make it",
-			"Secret there has no key c, which spec.podTemplate.spec.volumes names: add it",
-			"ConfigMap parts, which spec.podTemplate.spec.volumes names, does not exist: make it",
+			"Secret there has no key b, which spec.podTemplate.spec.env requires: add it",
+			"Secret gone in spec.podTemplate.spec.env does not exist: create it",
+			"ConfigMap config in spec.podTemplate.spec.env does not exist: create it",
+			"Secret gone in spec.podTemplate.spec.volumes does not exist: create it",
+			"ConfigMap files in spec.podTemplate.spec.volumes does not exist: create it",
+			"Secret there has no key c, which spec.podTemplate.spec.volumes requires: add it",
+			"ConfigMap parts in spec.podTemplate.spec.volumes does not exist: create it",
 		}},
 		"passwords": {[]client.Object{class("fast", true), secret("there", "password"), secret("other", "token")}, true, func(spec *v1alpha1.EtcdClusterSpec) {
 			password := func(name string) *v1alpha1.AuthPasswordSecret {
@@ -205,23 +205,23 @@ func TestWarnings(t *testing.T) {
 			}}
 		}, []string{
 			"the password of user b is missing: Secret gone does not exist",
-			"the password of user c is missing: Secret other has no password of 1 to 72 bytes under the key password",
+			"the password of user c is missing: Secret other has no password of 1 to 72 bytes in the key password",
 		}},
 		"authentication without users": {[]client.Object{class("fast", true)}, false, func(spec *v1alpha1.EtcdClusterSpec) {
 			spec.Security.Auth.Mode = v1alpha1.AuthEnabled
-		}, []string{"with spec.security.auth.mode Enabled, etcd refuses clients that are not its users: declare yours in spec.security.auth.users"}},
+		}, []string{"with spec.security.auth.mode Enabled, etcd rejects clients that are not declared as users: declare your users in spec.security.auth.users"}},
 		"authentication without the user of the ready-made certificate": {[]client.Object{class("fast", true)}, false, func(spec *v1alpha1.EtcdClusterSpec) {
 			spec.Security.Auth = v1alpha1.AuthSpec{Mode: v1alpha1.AuthEnabled, Users: []v1alpha1.AuthUser{{Name: "web"}}}
 			spec.Security.TLS.Client.Mode = v1alpha1.ClientTLSRequired
-		}, []string{"with spec.security.auth.mode Enabled, etcd refuses clients that are not its users: declare the user client in spec.security.auth.users for those with the certificate in Secret demo-client-tls"}},
+		}, []string{"with spec.security.auth.mode Enabled, etcd rejects clients that are not declared as users: declare the user client in spec.security.auth.users for clients that use the certificate in Secret demo-client-tls"}},
 		"certificates": {[]client.Object{class("fast", true)}, true, func(spec *v1alpha1.EtcdClusterSpec) {
 			spec.Security.TLS.Peer = v1alpha1.PeerTLS{Mode: v1alpha1.PeerTLSRequired, Source: &v1alpha1.PeerCertificateSource{Secrets: &v1alpha1.PeerCertificateSecrets{Member: v1alpha1.CertificateSecret{Name: "given"}}}}
 		}, []string{"peer certificates: Secret given does not exist"}},
 		"the webhook for notifications": {[]client.Object{class("fast", true), secret("there", "url")}, true, func(spec *v1alpha1.EtcdClusterSpec) {
 			spec.Notifications = &v1alpha1.NotificationsSpec{URLSecret: v1alpha1.URLSecret{Name: "there", Key: "URL"}, CASecret: &v1alpha1.SecretName{Name: "gone"}}
 		}, []string{
-			"Secret there has no key URL, which spec.notifications.urlSecret names: add it",
-			"Secret gone, which spec.notifications.caSecret names, does not exist: make it",
+			"Secret there has no key URL, which spec.notifications.urlSecret requires: add it",
+			"Secret gone in spec.notifications.caSecret does not exist: create it",
 		}},
 		"names that are taken": {[]client.Object{
 			class("fast", true),

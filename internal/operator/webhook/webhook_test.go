@@ -25,8 +25,8 @@ import (
 
 // TestAnswers: what is wrong with a spec is said to whoever changes it, and to nobody else.
 func TestAnswers(t *testing.T) {
-	const missing = "StorageClass nothing does not exist: make it, or set spec.storage.storageClassName to one of: (there are none)"
-	const refused = "a member runs version \"three\", which is not one that the operator knows"
+	const missing = "StorageClass nothing does not exist: create it, or set spec.storage.storageClassName to one of: (none exist)"
+	const refused = "a member runs the unsupported version \"three\""
 	cluster := &v1alpha1.EtcdCluster{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "demo", UID: "uid"}}
 	cluster.Spec = spec()
 	cluster.Spec.Storage.StorageClassName = new("nothing")

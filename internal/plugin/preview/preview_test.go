@@ -80,10 +80,10 @@ type spec = v1alpha1.EtcdClusterSpec
 // The steps follow from the operator's rules, which have tests of their own. What is tried here is that the copy of Kubernetes and etcd takes each
 // kind of change to its end.
 func TestPlay(t *testing.T) {
-	rolled := `RestartMember: member demo-1 restarts with its new template
-RestartMember: member demo-2 restarts with its new template
-MoveLeader: leadership moved from demo-0 to demo-1
-RestartMember: member demo-0 restarts with its new template`
+	rolled := `RestartMember: Restarted member demo-1 to apply its new pod template
+RestartMember: Restarted member demo-2 to apply its new pod template
+MoveLeader: Transferred leadership from demo-0 to demo-1
+RestartMember: Restarted member demo-0 to apply its new pod template`
 	encrypted := func(s *spec) {
 		s.Security.TLS.Client.Mode, s.Security.TLS.Peer.Mode = v1alpha1.ClientTLSRequired, v1alpha1.PeerTLSRequired
 	}
@@ -98,55 +98,55 @@ RestartMember: member demo-0 restarts with its new template`
 		"the next minor":  {change: func(s *spec) { s.Version = "3.7.3" }, want: rolled},
 		"back": {
 			from: func(s *spec) { s.Version = "3.7.3" }, change: func(s *spec) { s.Version = "3.6.16" },
-			want: "EnableDowngrade: etcd is told of the downgrade to 3.6\n" + rolled,
+			want: "EnableDowngrade: Enabled the etcd downgrade to 3.6\n" + rolled,
 		},
 		"another setting of a single member": {
 			from: func(s *spec) { s.Size = new(int32(1)) }, change: func(s *spec) { s.Version = "3.6.15" },
-			want: "RestartMember: member demo-0 restarts with its new template", unserved: true,
+			want: "RestartMember: Restarted member demo-0 to apply its new pod template", unserved: true,
 		},
 		"more memory": {
 			change: func(s *spec) {
 				s.PodTemplate.Spec.Resources = &corev1.ResourceRequirements{Requests: corev1.ResourceList{"memory": resource.MustParse("1Gi")}}
 			},
-			want: `ResizeMember: member demo-1 is brought up to date without a restart
-ResizeMember: member demo-2 is brought up to date without a restart
-ResizeMember: member demo-0 is brought up to date without a restart`,
+			want: `ResizeMember: Updated member demo-1 without a restart
+ResizeMember: Updated member demo-2 without a restart
+ResizeMember: Updated member demo-0 without a restart`,
 		},
-		"more members": {change: func(s *spec) { s.Size = new(int32(5)) }, want: `AddMember: member demo-3 is added as a learner
+		"more members": {change: func(s *spec) { s.Size = new(int32(5)) }, want: `AddMember: Added member demo-3 as a learner
 ApplyMember: member demo-3 is started
-AddMember: member demo-4 is added as a learner
+AddMember: Added member demo-4 as a learner
 ApplyMember: member demo-4 is started
-PromoteMember: member demo-3 has caught up and is a voter now
-PromoteMember: member demo-4 has caught up and is a voter now`},
-		"fewer members": {change: func(s *spec) { s.Size = new(int32(1)) }, want: `RemoveMember: member demo-2 is removed from the cluster
-DeleteMember: StatefulSet of the removed member demo-2 is deleted
-DeleteVolumes: claims of the removed member demo-2 are deleted
-RemoveMember: member demo-1 is removed from the cluster
-DeleteMember: StatefulSet of the removed member demo-1 is deleted
-DeleteVolumes: claims of the removed member demo-1 are deleted`},
+PromoteMember: Promoted member demo-3 to a voter
+PromoteMember: Promoted member demo-4 to a voter`},
+		"fewer members": {change: func(s *spec) { s.Size = new(int32(1)) }, want: `RemoveMember: Removed member demo-2 from the cluster
+DeleteMember: Deleted the StatefulSet of removed member demo-2
+DeleteVolumes: Deleted the PVCs of removed member demo-2
+RemoveMember: Removed member demo-1 from the cluster
+DeleteMember: Deleted the StatefulSet of removed member demo-1
+DeleteVolumes: Deleted the PVCs of removed member demo-1`},
 		"hibernation": {change: func(s *spec) { s.Size = new(int32(0)) }, want: `ApplyMember: member demo-0 is stopped
 ApplyMember: member demo-1 is stopped
 ApplyMember: member demo-2 is stopped`},
 		"a class that does not exist": {
 			change: func(s *spec) { s.Storage.StorageClassName = new("fast") },
-			want:   "AddMember: member demo-3 is added as a learner\nApplyMember: member demo-3 is started", outcome: "StorageClass fast does not exist",
+			want:   "AddMember: Added member demo-3 as a learner\nApplyMember: member demo-3 is started", outcome: "StorageClass fast does not exist",
 		},
 		"users": {
 			change: func(s *spec) { s.Security.Auth.Mode = v1alpha1.AuthEnabled },
 			want: `WriteAuthSecret: Secret demo-operator-auth
 WriteAuthSecret: Secret demo-root
-ChangeAuth: user etcd-operator is added, user etcd-operator gets role root, user root is added, user root gets role root, authentication is turned on`,
+ChangeAuth: add user etcd-operator, grant user etcd-operator role root, add user root, grant user root role root, enable authentication`,
 		},
 		"TLS": {change: encrypted, want: `MakeAuthority: client certificates
 MakeAuthority: peer certificates
 ` + rolled + `
-MovePeerURL: member demo-0 is reached by others at https://demo-0.default.svc.cluster.local:2380
-MovePeerURL: member demo-1 is reached by others at https://demo-1.default.svc.cluster.local:2380
-MovePeerURL: member demo-2 is reached by others at https://demo-2.default.svc.cluster.local:2380
-RestartMember: member demo-0 restarts with its new template
-RestartMember: member demo-2 restarts with its new template
-MoveLeader: leadership moved from demo-1 to demo-0
-RestartMember: member demo-1 restarts with its new template`},
+MovePeerURL: Changed the peer URL of member demo-0 to https://demo-0.default.svc.cluster.local:2380
+MovePeerURL: Changed the peer URL of member demo-1 to https://demo-1.default.svc.cluster.local:2380
+MovePeerURL: Changed the peer URL of member demo-2 to https://demo-2.default.svc.cluster.local:2380
+RestartMember: Restarted member demo-0 to apply its new pod template
+RestartMember: Restarted member demo-2 to apply its new pod template
+MoveLeader: Transferred leadership from demo-1 to demo-0
+RestartMember: Restarted member demo-1 to apply its new pod template`},
 		"a patch with TLS": {from: encrypted, change: func(s *spec) { s.Version = "3.6.15" }, want: rolled},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -191,7 +191,7 @@ func TestPlayWithoutAMember(t *testing.T) {
 	}
 	before.Status.Members[2].Healthy, before.Status.Members[2].Message = false, "its disk is full"
 	p, err := Play(t.Context(), made.kubernetes, before, change(before, func(s *spec) { s.Version = "3.6.15" }))
-	if err != nil || !p.Settled || !strings.HasPrefix(p.told(), "RestartMember: member demo-2") || len(p.Assumed) == 0 || !strings.Contains(p.Assumed[0], "its disk is full") {
+	if err != nil || !p.Settled || !strings.HasPrefix(p.told(), "RestartMember: Restarted member demo-2") || len(p.Assumed) == 0 || !strings.Contains(p.Assumed[0], "its disk is full") {
 		t.Errorf("%v, %+v", err, p)
 	}
 }

@@ -64,7 +64,7 @@ func TestAnAgentThatAQuotaRefuses(t *testing.T) {
 			name = backup.Name
 		}
 	}
-	s.becomes(name, "Running", "Complete", metav1.ConditionFalse, "gets no pod", "exceeded quota: small")
+	s.becomes(name, "Running", "Complete", metav1.ConditionFalse, "cannot create a pod", "exceeded quota: small")
 	s.change(func(spec *v1alpha1.EtcdClusterSpec) {
 		spec.Backup.Agent = &v1alpha1.AgentSpec{Resources: &corev1.ResourceRequirements{Requests: corev1.ResourceList{corev1.ResourceMemory: resource.MustParse("32Mi")}}}
 	})

@@ -239,7 +239,7 @@ func TestArchiverAfterARestore(t *testing.T) {
 	s.restoreIs("undo", "Completed")
 	s.settled()
 	s.archives()
-	s.says("Archived", "ArchiveHasGap", "no moment between", "the cluster's data does not continue what is archived")
+	s.says("Archived", "ArchiveHasGap", "points in time between", "the cluster's data has diverged from the archive")
 	s.tells("ArchiveHasGap")
 	s.put("another", "life")
 	now := s.archived(from, c, s.revision())

@@ -443,7 +443,7 @@ func TestAnOperatorThatIsLockedOut(t *testing.T) {
 	}
 	s.delete(own)
 	s.change(func(spec *v1alpha1.EtcdClusterSpec) { spec.Paused = false })
-	s.says("Degraded", "LoginRefused", "does not let the operator in", "spec.security.auth.rootSecret")
+	s.says("Degraded", "LoginRefused", "rejects the operator's login", "spec.security.auth.rootSecret")
 	s.says("AuthReady", "LoginRefused")
 	s.setPassword("root-password", rootLogin.password)
 	s.secures("it is let in again")

@@ -125,7 +125,7 @@ func TestBackup(t *testing.T) {
 	s.delete(made)
 	s.gone(made)
 	s.backup("gone", func(spec *v1alpha1.EtcdBackupSpec) { spec.Store, spec.Path = &store, made.Status.Path })
-	s.becomes("gone", "Failed", "Complete", metav1.ConditionFalse, "without its manifest it is no backup")
+	s.becomes("gone", "Failed", "Complete", metav1.ConditionFalse, "it has no manifest, so the backup")
 }
 
 // What is encrypted is tried out only with a private key, which can be given later.
@@ -159,7 +159,7 @@ func TestEncryptedBackup(t *testing.T) {
 		ObjectMeta: metav1.ObjectMeta{Namespace: s.namespace, Name: "identity"},
 		StringData: map[string]string{"identity.txt": other.String()},
 	})
-	s.becomes("sealed", "Completed", "Verified", metav1.ConditionUnknown, "of none of which the private key was given")
+	s.becomes("sealed", "Completed", "Verified", metav1.ConditionUnknown, "and no matching private key was provided")
 	secret := &corev1.Secret{}
 	s.get("identity", secret)
 	secret.StringData = map[string]string{"identity.txt": key.String()}

@@ -64,7 +64,7 @@ func TestDataThatDiffers(t *testing.T) {
 			s.replaced(victim)
 			l.finish()
 			s.holds("marker", "value-that-is-right")
-			s.becomes("good", "Completed", "Verified", metav1.ConditionUnknown, "it was taken from member "+victim+", whose data was found to be wrong later")
+			s.becomes("good", "Completed", "Verified", metav1.ConditionUnknown, "it was taken from member "+victim+", whose data was later found to have diverged")
 			if check := s.cluster().Status.DataCheck; check == nil || check.Differs {
 				t.Errorf("the members hold the same again, and the status says %+v", check)
 			}

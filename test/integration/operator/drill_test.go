@@ -139,7 +139,7 @@ func TestDrills(t *testing.T) {
 		})
 	}
 	pause(true)
-	waits("EtcdCluster demo-drill exists and is no drill of this cluster")
+	waits("EtcdCluster demo-drill exists and is not a drill of this cluster")
 	s.get("demo-drill", foreign)
 	if resources.IsDrill(foreign) || *foreign.Spec.Size != 0 {
 		t.Errorf("it was touched: %+v", foreign)
@@ -157,7 +157,7 @@ func TestDrills(t *testing.T) {
 	}
 	s.change(func(spec *v1alpha1.EtcdClusterSpec) { spec.Backup.Continuous = nil })
 	pause(false)
-	failed := s.drillIs(v1alpha1.DrillOutcome(drillplan.Failed), "EtcdBackup newest could not be restored", "without its manifest it is no backup")
+	failed := s.drillIs(v1alpha1.DrillOutcome(drillplan.Failed), "Failed to restore EtcdBackup newest", "it has no manifest, so the backup")
 	if failed.DrillSucceededAt == nil || failed.DrillRevision != last {
 		t.Errorf("it says %+v", failed)
 	}

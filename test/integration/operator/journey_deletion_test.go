@@ -184,7 +184,7 @@ func TestANewClusterWithOtherData(t *testing.T) {
 	digest := restore.Status.Digest
 	s.note(name, func(r *v1alpha1.EtcdRestore) { r.Status.Digest = "another" })
 	s.operate()
-	s.restoreIs(name, "Comparing", "its volumes were filled with 5, with the digest another", "no member runs", "RollBack", "Confirm")
+	s.restoreIs(name, "Comparing", "its volumes were restored with 5 keys and digest another", "all members are stopped", "RollBack", "Confirm")
 	s.says("Available", "Restoring", "EtcdRestore "+name)
 	s.eventually("no member runs", patience, func() error {
 		if pods := s.pods(); len(pods) > 0 {
@@ -193,8 +193,8 @@ func TestANewClusterWithOtherData(t *testing.T) {
 		return nil
 	})
 	s.changeRestore(name, v1alpha1.CompleteByRollBack)
-	s.restoreIs(name, "Failed", "the cluster waits for its first data")
-	s.says("Progressing", "Restoring", "waiting for the data of EtcdBackup seed")
+	s.restoreIs(name, "Failed", "the cluster is waiting for its initial data")
+	s.says("Progressing", "Restoring", "Waiting for EtcdBackup seed")
 	s.get(name, restore)
 	s.delete(restore)
 	s.eventually("another one completes", longPatience, func() error {
@@ -292,7 +292,7 @@ func TestJobsOfSomebodyElse(t *testing.T) {
 		s := newScene(t)
 		s.operate()
 		s.seeded(1)
-		taken := func(kind string) string { return "Job late-" + kind + " exists and is not this backup's" }
+		taken := func(kind string) string { return "Job late-" + kind + " exists and does not belong to this backup" }
 		makes, tries, deletes := s.foreignJob("late-backup"), s.foreignJob("late-verify"), s.foreignJob("late-delete")
 		backup := s.backup("late")
 		s.becomes("late", "Pending", "Complete", metav1.ConditionFalse, taken("backup"))
@@ -315,14 +315,14 @@ func TestJobsOfSomebodyElse(t *testing.T) {
 		had := s.content()
 		fills, gives := s.foreignJob("undo-fill-0"), s.foreignJob("undo-rollback-0")
 		s.restore("undo", "seed")
-		s.restoreIs("undo", "RollingBack", "Job undo-rollback-0 exists and is not this restore's")
+		s.restoreIs("undo", "RollingBack", "Job undo-rollback-0 exists and does not belong to this restore")
 		s.leaves(gives)
-		s.restoreIs("undo", "RolledBack", "Job undo-fill-0 exists and is not this restore's")
+		s.restoreIs("undo", "RolledBack", "Job undo-fill-0 exists and does not belong to this restore")
 		s.leaves(fills)
 		s.eventually("it has ended", patience, func() error { return s.restoreEnded("undo", "RolledBack", 1, had) })
 		compares := s.foreignJob("redo-compare-0")
 		s.restore("redo", "seed")
-		s.restoreIs("redo", "Comparing", "Job redo-compare-0 exists and is not this restore's")
+		s.restoreIs("redo", "Comparing", "Job redo-compare-0 exists and does not belong to this restore")
 		s.leaves(compares)
 		s.eventually("it has ended", longPatience, func() error { return s.restoreEnded("redo", "Completed", 1, saved) })
 		s.eventually("nothing is left of it", patience, s.nothingOnTheWay)
@@ -352,8 +352,8 @@ func TestBackupsAndRestoresAtOnce(t *testing.T) {
 		spec.SafetyBackup, spec.Completion = v1alpha1.SafetySkip, v1alpha1.CompleteManually
 	})
 	o = s.operateWith(operatorOptions{writes: s.onlyUntilTheyWait()})
-	s.becomes("late", "Pending", "Complete", metav1.ConditionFalse, "EtcdRestore undo holds EtcdCluster demo")
-	s.restoreIs("again", "Pending", "EtcdRestore undo into EtcdCluster demo is not over")
+	s.becomes("late", "Pending", "Complete", metav1.ConditionFalse, "EtcdRestore undo has stopped EtcdCluster demo")
+	s.restoreIs("again", "Pending", "EtcdRestore undo of EtcdCluster demo is in progress")
 	o.stop()
 	s.operate()
 	s.restoreIs("undo", "Comparing", "Job undo-compare-0")

@@ -27,7 +27,7 @@ func TestACutOffMember(t *testing.T) {
 		}
 	}
 	each(env.CutPods)
-	want := fmt.Sprintf("%s and %s reach each other, not %s; the majority serves", others[0], others[1], victim)
+	want := fmt.Sprintf("%s and %s reach each other, but not %s; the majority is available", others[0], others[1], victim)
 	took := s.eventually("the status says who reaches whom", longPatience, func() error {
 		if c := meta.FindStatusCondition(s.cluster().Status.Conditions, "Degraded"); c.Reason != "PeersCutOff" || !strings.HasPrefix(c.Message, want) {
 			return fmt.Errorf("it says %s: %s", c.Reason, c.Message)

@@ -225,7 +225,7 @@ func TestChangesBeforeARestoreIsOver(t *testing.T) {
 
 	s.change(func(spec *v1alpha1.EtcdClusterSpec) { spec.Size, spec.Version = ptr.To[int32](1), "3.7.3" })
 	const waits = "spec.size cannot be changed from 3 to 1, spec.version cannot be changed from " + version + " to 3.7.3: " +
-		"EtcdRestore undo into EtcdCluster demo is not over (Restored): set its spec.completion to Confirm or RollBack"
+		"EtcdRestore undo of EtcdCluster demo is in progress (Restored): run kubectl etcd restore confirm undo, or rollback"
 	s.says("Progressing", "RestoreInFlight", waits)
 	s.says("Degraded", "RestoreInFlight", waits)
 	s.annotate(resources.AnnotationReplaceMembers, "demo-1")
@@ -311,7 +311,7 @@ func TestBootstrap_PlacesVolumesLikeMembers(t *testing.T) {
 	s.create(s.demo(3, place, func(spec *v1alpha1.EtcdClusterSpec) {
 		spec.Bootstrap = &v1alpha1.BootstrapSpec{BackupRef: &v1alpha1.BackupReference{Name: "seed"}}
 	}))
-	s.restoreIs("demo-bootstrap", "Filling", "are bound", "didn't match pod anti-affinity rules")
+	s.restoreIs("demo-bootstrap", "Filling", "to be bound", "didn't match pod anti-affinity rules")
 	if err := env.StartNode(t.Context(), nodes[2]); err != nil {
 		t.Fatal(err)
 	}
@@ -421,7 +421,7 @@ func TestRestoreToARevisionAndAMoment(t *testing.T) {
 	// What was never archived is refused, and the cluster has what it had.
 	s.put("kept", "value")
 	s.restore("never", "late", func(spec *v1alpha1.EtcdRestoreSpec) { spec.Revision, spec.SafetyBackup = 999_999, v1alpha1.SafetySkip })
-	s.restoreIs("never", "Failed", "nothing was touched", "it is not archived")
+	s.restoreIs("never", "Failed", "No data was changed", "it is not archived")
 	s.settled()
 	s.holds("kept", "value")
 	s.eventually("one restore is told to have failed", patience, func() error {

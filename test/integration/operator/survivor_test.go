@@ -64,7 +64,7 @@ func (s *scene) loseMajority(lose func(context.Context, string) error) (w *write
 			s.Fatal(err)
 		}
 	}
-	s.says("Available", "QuorumLost", fmt.Sprintf("%d of %d members needed, left: %s", quorum, len(members), left[0]))
+	s.says("Available", "QuorumLost", fmt.Sprintf("%d of %d members required, running: %s", quorum, len(members), left[0]))
 	for _, member := range left[1:] {
 		if err := errors.Join(env.ReconnectPods(nodeOf(member)), env.StartKubelet(s.Context(), nodeOf(member))); err != nil {
 			s.Fatal(err)
@@ -140,7 +140,7 @@ func survives(t *testing.T, size int32) {
 	before := s.cluster().Status.ClusterID
 	began := time.Now()
 	s.restore("rescue", "", fromSurvivor)
-	restored := s.restoreIs("rescue", "Completed", "that "+left[0]+" had at its last revision", fmt.Sprintf("the logs of %d of %d voters were read", len(left), size))
+	restored := s.restoreIs("rescue", "Completed", "from "+left[0]+" (last revision", fmt.Sprintf(" %d of %d voters were read", len(left), size))
 	t.Logf("the cluster went on %v after that was asked for: %s", restored.Status.AvailableAt.Sub(began).Round(time.Second), restored.Status.Conditions[0].Message)
 	behind := slices.Concat(left[1:], lost)
 	if !slices.Equal(restored.Status.Members, left[:1]) || !slices.Equal(restored.Status.LeftBehind, behind) || len(restored.Status.Survivors) != len(left) {
@@ -173,9 +173,9 @@ func savesItself(t *testing.T, size int32, policy v1alpha1.QuorumLossPolicy) {
 	}
 	w, left, lost, _ := s.loseMajority(env.RemoveNode)
 	s.says("Available", "QuorumLost",
-		fmt.Sprintf("By spec.healing.quorumLoss (%s) the operator would go on", policy), "Kubernetes has yet to make the pods of "+strings.Join(lost, ", "))
+		fmt.Sprintf("With spec.healing.quorumLoss %s, the operator would recover from", policy), "the pods of "+strings.Join(lost, ", ")+" have not been rescheduled")
 	s.forget(lost)
-	restored := s.goesOn("the data of the member that has the latest log", "that "+left[0]+" had at its last revision")
+	restored := s.goesOn("the surviving member with the most recent WAL", "from "+left[0]+" (last revision")
 	if !slices.Equal(restored.Status.LeftBehind, slices.Concat(left[1:], lost)) {
 		t.Errorf("%+v", restored.Status)
 	}
@@ -185,7 +185,7 @@ func savesItself(t *testing.T, size int32, policy v1alpha1.QuorumLossPolicy) {
 // goesOn waits until the operator has restored the cluster by itself, and checks that it has done so once, and not at once.
 func (s *scene) goesOn(with string, words ...string) *v1alpha1.EtcdRestore {
 	s.Helper()
-	s.says("Available", "QuorumLost", "the operator acts at ", with)
+	s.says("Available", "QuorumLost", "the operator will recover from ", with)
 	began, made := s.cluster().Status.QuorumLostSince, &v1alpha1.EtcdRestoreList{}
 	s.eventually("the operator makes an EtcdRestore", longPatience, func() error {
 		if err := env.Client.List(s.Context(), made, client.InNamespace(s.namespace)); err != nil || len(made.Items) > 0 {
@@ -246,7 +246,7 @@ func TestMembersThatComeBackAfterASurvivor(t *testing.T) {
 		old = append(old, s.endpoint(member))
 	}
 	s.restore("rescue", "", fromSurvivor)
-	s.restoreIs("rescue", "Pending", "nobody knows whether members still run whose nodes do not answer", nodes[0], nodes[1])
+	s.restoreIs("rescue", "Pending", "members may still be running on unreachable nodes", nodes[0], nodes[1])
 	if s.pods()[resources.PodName(survivor)].DeletionTimestamp != nil {
 		t.Error("the survivor stops")
 	}

@@ -102,7 +102,7 @@ func (i *installation) answers(s *scene, p *person) {
 	missing := "nothing"
 	i.eventually("the webhook answers", patience, func() error {
 		got, err := p.try(i.Context(), s.demo(1, func(spec *v1alpha1.EtcdClusterSpec) { spec.Storage.StorageClassName = &missing }))
-		if err != nil || len(got) != 1 || !strings.HasPrefix(got[0], "StorageClass nothing does not exist: make it, or set spec.storage.storageClassName to one of: ") {
+		if err != nil || len(got) != 1 || !strings.HasPrefix(got[0], "StorageClass nothing does not exist: create it, or set spec.storage.storageClassName to one of: ") {
 			return errors.Join(fmt.Errorf("the warnings are %q", got), err)
 		}
 		return nil
@@ -184,8 +184,8 @@ func (s *scene) checkWarningsAtCreation(p *person) {
 	}))
 	want := []string{
 		"Service taken-client exists but does not belong to this cluster: delete or rename it, or choose another name for the cluster",
-		"Secret gone, which spec.podTemplate.spec.env names, does not exist: make it",
-		"ConfigMap lost, which spec.podTemplate.spec.volumes names, does not exist: make it",
+		"Secret gone in spec.podTemplate.spec.env does not exist: create it",
+		"ConfigMap lost in spec.podTemplate.spec.volumes does not exist: create it",
 		"the password of user a is missing: Secret nowhere does not exist",
 		"peer certificates: Secret given does not exist",
 	}
@@ -211,7 +211,7 @@ func (s *scene) checkReviewedChanges(p *person, class string) {
 		return got, err
 	}
 	got, err := change(func(c *v1alpha1.EtcdCluster) { c.Spec.Storage.Size = new(resource.MustParse("2Gi")) }, client.DryRunAll)
-	want := "member demo-0 is exchanged for a new one: claim data-demo-0-0 has 1Gi, 2Gi is asked for, and its StorageClass " + class + " does not let it grow"
+	want := "Replacing member demo-0: PVC data-demo-0-0 has 1Gi, the spec requests 2Gi, and its StorageClass " + class + " does not allow volume expansion"
 	if err != nil || !slices.Equal(got, []string{want}) {
 		s.Errorf("a size that volumes cannot grow to: %v\ngot  %q\nwant %q", err, got, want)
 	}
@@ -222,7 +222,7 @@ func (s *scene) checkReviewedChanges(p *person, class string) {
 	if got, err := change(func(c *v1alpha1.EtcdCluster) { c.Spec.Version = "3.5.33" }); err != nil || len(got) > 0 {
 		s.Errorf("a downgrade: %q, %v", got, err)
 	}
-	const refused = "spec.version is 3.5.20 but a member runs 3.6.16, from which etcd goes back to 3.5.26 or a later 3.5 only; set it to one of these"
+	const refused = "spec.version is 3.5.20 but a member runs 3.6.16, which can only be downgraded to 3.5.26 or a later 3.5: use one of these versions"
 	if _, err := change(func(c *v1alpha1.EtcdCluster) { c.Spec.Version = "3.5.20" }); err == nil || !strings.Contains(err.Error(), refused) {
 		s.Errorf("a downgrade that is too far, amid another: %v, want %s", err, refused)
 	}
@@ -254,9 +254,9 @@ func TestTheWebhookAmidARestore(t *testing.T) {
 	s.put("key", "after")
 
 	waits := s.restore("waits", "nothing")
-	s.restoreIs("waits", "Pending", "EtcdBackup nothing, which spec.backupRef names, does not exist: make it")
+	s.restoreIs("waits", "Pending", "EtcdBackup nothing in spec.backupRef does not exist: create it")
 	s.isRefused("a second restore", func() error { return p.Create(s.Context(), s.undo("second", "good")) },
-		"EtcdRestore waits into EtcdCluster demo is not over (Pending): wait until it is, or delete it")
+		"EtcdRestore waits of EtcdCluster demo is in progress (Pending): wait for it, or delete it")
 	if err := s.changed(p, size(3), client.DryRunAll); err != nil {
 		t.Errorf("before the restore begins: %v", err)
 	}
@@ -312,7 +312,7 @@ func TestTheWebhookAmidARestore(t *testing.T) {
 	}
 }
 
-const inFlight = "EtcdRestore undo into EtcdCluster demo is not over (Filling): wait until it is, or delete it"
+const inFlight = "EtcdRestore undo of EtcdCluster demo is in progress (Filling): wait for it, or delete it"
 
 // undo is an EtcdRestore of the cluster that makes no safety backup.
 func (s *scene) undo(name, backup string) *v1alpha1.EtcdRestore {
@@ -364,20 +364,20 @@ func (s *scene) checkAmidARestore(p *person) {
 		}, "spec.size cannot be changed from 1 to 3: " + inFlight},
 		"a hold that is taken": {func() error {
 			return s.rewritten(p, func(c *v1alpha1.EtcdCluster) { delete(c.Annotations, resources.AnnotationRestore) })
-		}, "metadata.annotations[etcd.etcd.io/restore] is taken away by the operator only: " + inFlight},
+		}, "metadata.annotations[etcd.etcd.io/restore] can only be removed by the operator: " + inFlight},
 		"what it rests on": {func() error {
 			return s.rewritten(p, func(c *v1alpha1.EtcdCluster) { delete(c.Annotations, resources.AnnotationPinnedSpec) })
-		}, "metadata.annotations[etcd.etcd.io/restore-rests-on] is taken away by the operator only: " + inFlight},
+		}, "metadata.annotations[etcd.etcd.io/restore-rests-on] can only be removed by the operator: " + inFlight},
 		"data that is claimed": {func() error {
 			return s.rewritten(p, func(c *v1alpha1.EtcdCluster) { c.Annotations[resources.AnnotationRestoredClusterID] = "aaaa" })
-		}, `cannot be changed from "" to "aaaa": leave it as it is`},
-		"a deletion":       {func() error { return p.Delete(s.Context(), s.cluster()) }, "EtcdCluster demo cannot be deleted while its volumes, which stay, may have the data of two clusters: " + inFlight},
+		}, `cannot be changed from "" to "aaaa"`},
+		"a deletion":       {func() error { return p.Delete(s.Context(), s.cluster()) }, "EtcdCluster demo cannot be deleted while its retained volumes may contain a mix of old and restored data: " + inFlight},
 		"a second restore": {func() error { return p.Create(s.Context(), s.undo("second", "good")) }, inFlight},
 		"a hold from the beginning": {func() error {
 			held := s.named("held")
 			held.Annotations = map[string]string{resources.AnnotationRestore: "mine"}
 			return p.Create(s.Context(), held, client.DryRunAll)
-		}, "metadata.annotations[etcd.etcd.io/restore] is set by the operator only"},
+		}, "metadata.annotations[etcd.etcd.io/restore] can only be set by the operator"},
 	} {
 		s.isRefused(what, test.do, test.words)
 	}

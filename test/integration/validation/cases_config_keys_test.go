@@ -17,7 +17,7 @@ var configKeyRefusals = []refusal{
 	{name: "a flag with its value", spec: `config: {"snapshot-count=5 --name": x}`, want: []string{"spec.config", "snapshot-count=5 --name"}},
 	{name: "a key with a newline", spec: `config: {"snapshot-count\nname": x}`, want: []string{"spec.config", "knows no"}},
 	{name: "an empty key", spec: `config: {"": x}`, want: []string{"spec.config", `[""]`}},
-	{name: "an over-long key", spec: "config: {? " + strings.Repeat("a", 10000) + " : x}", want: []string{"spec.config", "knows no such etcd flag"}},
+	{name: "an over-long key", spec: "config: {? " + strings.Repeat("a", 10000) + " : x}", want: []string{"spec.config", "has an unknown etcd flag"}},
 	{name: "65 keys", spec: "config: {" + manyKeys(65) + "}", want: []string{"spec.config", "65", "at most 64"}},
 	{name: "a huge map", spec: "config: {" + manyKeys(20000) + "}", want: []string{"spec.config", "20000", "at most 64"}},
 

@@ -15,7 +15,7 @@ var etcdRestoreRefusals = []refusal{
 	{name: "a name with dots", objectName: "a.b", spec: restoreOf(""), want: []string{"metadata.name must be of lower-case letters"}},
 	{name: "nothing", spec: "{}", want: []string{"spec.clusterRef", "Required"}},
 	{name: "no cluster", spec: "backupRef: {name: good}", want: []string{"spec.clusterRef", "Required"}},
-	{name: "no backup", spec: "clusterRef: {name: demo}", want: []string{"set either backupRef or survivor"}},
+	{name: "no backup", spec: "clusterRef: {name: demo}", want: []string{"backupRef and survivor"}},
 	{name: "a cluster elsewhere", spec: "{clusterRef: {name: ../demo}, backupRef: {name: good}}", want: []string{"spec.clusterRef.name", "../demo"}},
 	{name: "an over-long cluster", spec: "{clusterRef: {name: " + strings.Repeat("a", 41) + "}, backupRef: {name: good}}", want: []string{"spec.clusterRef.name", "40"}},
 	{name: "a backup elsewhere", spec: "{clusterRef: {name: demo}, backupRef: {name: other/good}}", want: []string{"spec.backupRef.name", "other/good"}},
@@ -28,23 +28,23 @@ var etcdRestoreRefusals = []refusal{
 	{name: "a store", spec: restoreOf("store: {s3: {bucket: etcd}}"), want: []string{`unknown field "spec.store"`}},
 
 	// What never changes.
-	{name: "another cluster", from: restoreOf(""), spec: "{clusterRef: {name: other}, backupRef: {name: good}}", want: []string{"clusterRef and backupRef cannot be changed: make another EtcdRestore"}},
+	{name: "another cluster", from: restoreOf(""), spec: "{clusterRef: {name: other}, backupRef: {name: good}}", want: []string{"clusterRef and backupRef cannot be changed: create another EtcdRestore"}},
 	{name: "another backup", from: restoreOf(""), spec: "{clusterRef: {name: demo}, backupRef: {name: other}}", want: []string{"clusterRef and backupRef cannot be changed"}},
-	{name: "another revision", from: restoreOf("revision: 7"), spec: restoreOf("revision: 8"), want: []string{"revision, pointInTime and latest cannot be changed: make another EtcdRestore"}},
+	{name: "another revision", from: restoreOf("revision: 7"), spec: restoreOf("revision: 8"), want: []string{"revision, pointInTime and latest cannot be changed: create another EtcdRestore"}},
 	{name: "a revision afterwards", from: restoreOf(""), spec: restoreOf("revision: 7"), want: []string{"revision, pointInTime and latest cannot be changed"}},
 	{name: "a revision no more", from: restoreOf("revision: 7"), spec: restoreOf(""), want: []string{"revision, pointInTime and latest cannot be changed"}},
 	{name: "another moment", from: restoreOf("pointInTime: '2026-03-01T10:15:30.500000Z'"), spec: restoreOf("pointInTime: '2026-03-01T10:15:30.500001Z'"), want: []string{"revision, pointInTime and latest cannot be changed"}},
 	{name: "a moment for a revision", from: restoreOf("revision: 7"), spec: restoreOf("pointInTime: '2026-03-01T10:15:30.500000Z'"), want: []string{"revision, pointInTime and latest cannot be changed"}},
-	{name: "another bump", from: restoreOf(""), spec: restoreOf("bumpRevision: 0"), want: []string{"bumpRevision cannot be changed: make another EtcdRestore"}},
-	{name: "no safety afterwards", from: restoreOf(""), spec: restoreOf("safetyBackup: Skip"), want: []string{"safetyBackup cannot be changed: make another EtcdRestore"}},
+	{name: "another bump", from: restoreOf(""), spec: restoreOf("bumpRevision: 0"), want: []string{"bumpRevision cannot be changed: create another EtcdRestore"}},
+	{name: "no safety afterwards", from: restoreOf(""), spec: restoreOf("safetyBackup: Skip"), want: []string{"safetyBackup cannot be changed: create another EtcdRestore"}},
 
 	// To what.
 	{name: "the latest afterwards", from: restoreOf(""), spec: restoreOf("latest: true"), want: []string{"revision, pointInTime and latest cannot be changed"}},
 	{name: "the latest no more", from: restoreOf("latest: true"), spec: restoreOf("latest: false"), want: []string{"revision, pointInTime and latest cannot be changed"}},
-	{name: "a revision and the latest", spec: restoreOf("revision: 7, latest: true"), want: []string{"revision, pointInTime and latest are three ways to say how far"}},
-	{name: "a moment and the latest", spec: restoreOf("pointInTime: '2026-03-01T10:15:30.500000Z', latest: true"), want: []string{"revision, pointInTime and latest are three ways to say how far"}},
+	{name: "a revision and the latest", spec: restoreOf("revision: 7, latest: true"), want: []string{"revision, pointInTime and latest are mutually exclusive"}},
+	{name: "a moment and the latest", spec: restoreOf("pointInTime: '2026-03-01T10:15:30.500000Z', latest: true"), want: []string{"revision, pointInTime and latest are mutually exclusive"}},
 	{name: "the latest in words", spec: restoreOf("latest: yes please"), want: []string{"spec.latest", "boolean"}},
-	{name: "a revision and a moment", spec: restoreOf("revision: 7, pointInTime: '2026-03-01T10:15:30.500000Z'"), want: []string{"revision, pointInTime and latest are three ways to say how far"}},
+	{name: "a revision and a moment", spec: restoreOf("revision: 7, pointInTime: '2026-03-01T10:15:30.500000Z'"), want: []string{"revision, pointInTime and latest are mutually exclusive"}},
 	{name: "revision 0", spec: restoreOf("revision: 0"), want: []string{"spec.revision", "greater than or equal to 1"}},
 	{name: "a negative revision", spec: restoreOf("revision: -1"), want: []string{"spec.revision", "-1"}},
 	{name: "a revision beyond 64 bits", spec: restoreOf("revision: 9223372036854775808"), want: []string{"spec.revision"}},
@@ -55,8 +55,8 @@ var etcdRestoreRefusals = []refusal{
 	{name: "a moment without a zone", spec: restoreOf("pointInTime: '2026-03-01T10:15:30'"), want: []string{"spec.pointInTime", "date-time"}},
 	{name: "a moment that is none", spec: restoreOf("pointInTime: '2026-02-30T10:15:30Z'"), want: []string{"spec.pointInTime"}},
 	{name: "an empty moment", spec: restoreOf("pointInTime: ''"), want: []string{"spec.pointInTime"}},
-	{name: "the moment that stands for none", spec: restoreOf("pointInTime: '0001-01-01T00:00:00Z'"), want: []string{"spec.pointInTime must be a moment since 2000"}},
-	{name: "a moment before etcd", spec: restoreOf("pointInTime: '1999-12-31T23:59:59.999999Z'"), want: []string{"spec.pointInTime must be a moment since 2000"}},
+	{name: "the moment that stands for none", spec: restoreOf("pointInTime: '0001-01-01T00:00:00Z'"), want: []string{"spec.pointInTime must be a time after 2000"}},
+	{name: "a moment before etcd", spec: restoreOf("pointInTime: '1999-12-31T23:59:59.999999Z'"), want: []string{"spec.pointInTime must be a time after 2000"}},
 	{name: "a negative bump", spec: restoreOf("bumpRevision: -1"), want: []string{"spec.bumpRevision", "greater than or equal to 0"}},
 	{name: "a bump that is too far", spec: restoreOf("bumpRevision: 1000000000001"), want: []string{"spec.bumpRevision", "less than or equal to 1000000000000"}},
 	{name: "a bump in words", spec: restoreOf("bumpRevision: '10'"), want: []string{"spec.bumpRevision", "integer"}},
@@ -64,13 +64,13 @@ var etcdRestoreRefusals = []refusal{
 	{name: "an empty safety", spec: restoreOf("safetyBackup: ''"), want: []string{"spec.safetyBackup", `"Required", "Skip"`}},
 
 	// A survivor.
-	{name: "a survivor and a backup", spec: restoreOf("survivor: {}"), want: []string{"set either backupRef or survivor"}},
-	{name: "a survivor up to a revision", spec: "{clusterRef: {name: demo}, survivor: {}, revision: 7}", want: []string{"leave revision, pointInTime, latest and bumpRevision out"}},
-	{name: "the latest of a survivor", spec: "{clusterRef: {name: demo}, survivor: {}, latest: true}", want: []string{"leave revision, pointInTime, latest and bumpRevision out"}},
-	{name: "a survivor at its revision", spec: "{clusterRef: {name: demo}, survivor: {}, bumpRevision: 0}", want: []string{"and at a later revision"}},
+	{name: "a survivor and a backup", spec: restoreOf("survivor: {}"), want: []string{"backupRef and survivor"}},
+	{name: "a survivor up to a revision", spec: "{clusterRef: {name: demo}, survivor: {}, revision: 7}", want: []string{"revision, pointInTime, latest or bumpRevision"}},
+	{name: "the latest of a survivor", spec: "{clusterRef: {name: demo}, survivor: {}, latest: true}", want: []string{"revision, pointInTime, latest or bumpRevision"}},
+	{name: "a survivor at its revision", spec: "{clusterRef: {name: demo}, survivor: {}, bumpRevision: 0}", want: []string{"survivor cannot be combined with revision, pointInTime, latest or bumpRevision"}},
 	{name: "a survivor without a name", spec: "{clusterRef: {name: demo}, survivor: {member: ''}}", want: []string{"spec.survivor.member", "at least 1"}},
 	{name: "a survivor by its name alone", spec: "{clusterRef: {name: demo}, survivor: demo-0}", want: []string{"spec.survivor", "object"}},
-	{name: "another survivor", from: "{clusterRef: {name: demo}, survivor: {}}", spec: "{clusterRef: {name: demo}, survivor: {member: demo-0}}", want: []string{"survivor cannot be changed: make another EtcdRestore"}},
+	{name: "another survivor", from: "{clusterRef: {name: demo}, survivor: {}}", spec: "{clusterRef: {name: demo}, survivor: {member: demo-0}}", want: []string{"survivor cannot be changed: create another EtcdRestore"}},
 	{name: "a backup after all", from: "{clusterRef: {name: demo}, survivor: {}}", spec: restoreOf(""), want: []string{"clusterRef and backupRef cannot be changed"}},
 	{name: "a member without a name left behind", spec: restoreOf("leaveBehind: ['']"), want: []string{"spec.leaveBehind", "at least 1"}},
 	{name: "a member left behind twice", spec: restoreOf("leaveBehind: [demo-1, demo-1]"), want: []string{"spec.leaveBehind", "Duplicate"}},
@@ -78,11 +78,11 @@ var etcdRestoreRefusals = []refusal{
 
 	// Its end.
 	{name: "a completion that nobody knows", spec: restoreOf("completion: Commit"), want: []string{"spec.completion", "Commit", `"Automatic", "Manual", "Confirm", "RollBack"`}},
-	{name: "rolled back at once", spec: restoreOf("completion: RollBack"), want: []string{"spec.completion is Confirm or RollBack only once there is something"}},
-	{name: "confirmed at once", spec: restoreOf("completion: Confirm"), want: []string{"spec.completion is Confirm or RollBack only once there is something"}},
+	{name: "rolled back at once", spec: restoreOf("completion: RollBack"), want: []string{"spec.completion cannot be Confirm or RollBack at creation: start with Automatic"}},
+	{name: "confirmed at once", spec: restoreOf("completion: Confirm"), want: []string{"spec.completion cannot be Confirm or RollBack at creation: start with Automatic"}},
 	{
 		name: "rolled back when it is over", from: restoreOf("completion: Manual"), status: "phase: Completed", spec: restoreOf("completion: RollBack"),
-		want: []string{"spec.completion cannot become RollBack: what the cluster had is given up"},
+		want: []string{"spec.completion cannot become RollBack: the previous data is being deleted"},
 	},
 	{
 		name: "rolled back when it is confirmed", from: restoreOf("completion: Manual"), status: "phase: Confirming", spec: restoreOf("completion: RollBack"),
@@ -90,7 +90,7 @@ var etcdRestoreRefusals = []refusal{
 	},
 	{
 		name: "confirmed when it is rolled back", from: restoreOf("completion: Manual"), status: "phase: RolledBack", spec: restoreOf("completion: Confirm"),
-		want: []string{"spec.completion cannot become Confirm: the cluster is given back what it had"},
+		want: []string{"spec.completion cannot become Confirm: rolling back"},
 	},
 	{
 		name: "confirmed on the way back", from: restoreOf("completion: Manual"), status: "phase: RollingBack", spec: restoreOf("completion: Confirm"),

@@ -18,7 +18,7 @@ var networkRefusals = []refusal{
 	{name: "17 readers of metrics", spec: "security: {networkPolicy: {metrics: [" + repeat("{podSelector: {}}", 17) + "]}}",
 		want: []string{"spec.security.networkPolicy.metrics", "17", "at most 16"}},
 
-	inClients("an entry that is nobody", "{}", "[0]", "podSelector, namespaceSelector or both, or ipBlock alone, or anyone alone", "{anyone: {}} is everybody"),
+	inClients("an entry that is nobody", "{}", "[0]", "podSelector, namespaceSelector or both, or ipBlock alone, or anyone alone", "{anyone: {}} all sources"),
 	inClients("a selector that was forgotten", "{podSelector: null}", "[0]", "an entry must have podSelector"),
 	inClients("an anyone that was forgotten", "{anyone: null}", "[0]", "an entry must have podSelector"),
 	inClients("anyone of some pods", "{anyone: {}, podSelector: {}}", "[0]", "anyone alone"),

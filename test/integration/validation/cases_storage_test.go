@@ -45,7 +45,7 @@ var storageRefusals = []refusal{
 var transitionRefusals = []refusal{
 	{name: "to an even size", from: "size: 3", spec: "size: 4", want: []string{"spec.size", "not 4", "use 3 or 5"}},
 	{name: "disk to memory", from: "{}", spec: "storage: {medium: Memory}",
-		want: []string{"spec.storage.medium", "from Disk to Memory", "make a new cluster and restore"}},
+		want: []string{"spec.storage.medium", "from Disk to Memory", "create a new cluster and restore"}},
 	{name: "memory to disk", from: "storage: {medium: Memory}", spec: "{}", want: []string{"spec.storage.medium", "from Memory to Disk"}},
 	{name: "hibernation in memory", from: "storage: {medium: Memory}", spec: "{size: 0, storage: {medium: Memory}}", want: []string{"spec.size", "medium Disk"}},
 	{name: "a volume below the quota", from: `{storage: {size: 2Gi}, config: {quota-backend-bytes: "2147483648"}}`,
@@ -53,7 +53,7 @@ var transitionRefusals = []refusal{
 	{name: "a volume beyond the growth limit", from: "storage: {size: 1Gi, autoGrow: {limit: 2Gi}}", spec: "storage: {size: 3Gi, autoGrow: {limit: 2Gi}}",
 		want: []string{"spec.storage.autoGrow.limit is 2Gi", "spec.storage.size 3Gi"}},
 	{name: "3.6 to an old 3.5", from: "version: 3.6.16", spec: "version: 3.5.20", want: []string{"spec.version", "from 3.6.16 to 3.5.20", "use 3.5.26 or later"}},
-	{name: "3.6 to the last of the old 3.5", from: "version: 3.6.0", spec: "version: 3.5.25", want: []string{"from 3.6.0 to 3.5.25", "removed members back to life"}},
+	{name: "3.6 to the last of the old 3.5", from: "version: 3.6.0", spec: "version: 3.5.25", want: []string{"from 3.6.0 to 3.5.25", "removed members"}},
 	{name: "3.7 to an old 3.5", from: "version: 3.7.3", spec: "version: 3.5.11", want: []string{"from 3.7.3 to 3.5.11", "use 3.5.26 or later"}},
 	{name: "3.7 to an old 3.6", from: "version: 3.7.3", spec: "version: 3.6.0", want: []string{"spec.version", "from 3.7.3 to 3.6.0", "use 3.6.11 or later"}},
 	{name: "3.7 to the last of the old 3.6", from: "version: 3.7.0-rc.1", spec: "version: 3.6.10", want: []string{"from 3.7.0-rc.1 to 3.6.10"}},

@@ -64,7 +64,7 @@ func TestACertificateElsewhere(t *testing.T) {
 	kept := copies.Copy{Client: kubernetes, From: client.ObjectKeyFromObject(original), To: client.ObjectKey{Namespace: "shop", Name: original.Name}}
 	refused := func(what string, c copies.Copy) {
 		t.Helper()
-		if _, err := c.Update(t.Context()); err == nil || !strings.Contains(err.Error(), "the owner of namespace default has not granted Secret") {
+		if _, err := c.Update(t.Context()); err == nil || !strings.Contains(err.Error(), "access to Secret") {
 			t.Errorf("%s: %v", what, err)
 		}
 	}

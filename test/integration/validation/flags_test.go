@@ -88,7 +88,7 @@ func flagsOfTheDefinition(t *testing.T) (known, notIn35 []string) {
 	}
 	spec := definition.Spec.Versions[0].Schema.OpenAPIV3Schema.Properties["spec"]
 	for _, rule := range spec.Properties["config"].XValidations {
-		if strings.Contains(rule.Message, "knows no such") {
+		if strings.Contains(rule.Message, "has an unknown") {
 			known = quotedNames(rule.Rule)
 		}
 	}

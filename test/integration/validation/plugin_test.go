@@ -49,9 +49,9 @@ func TestPlugin(t *testing.T) {
 		{"backup plugged --name good", "etcdbackup/good created"},
 		{"restore plugged --from good", "etcdrestore/plugged-"},
 		{"restore plugged --from good --manual", "etcdrestore/plugged-"},
-		{"restart plugged", "restarts its members"},
-		{"hibernate plugged", "its members stop"},
-		{"wake plugged --size 3", "wakes up with size 3"},
+		{"restart plugged", "rolling restart requested"},
+		{"hibernate plugged", "stopping its members"},
+		{"wake plugged --size 3", "is waking up with size 3"},
 	} {
 		var out bytes.Buffer
 		command := plugin.Command("test")

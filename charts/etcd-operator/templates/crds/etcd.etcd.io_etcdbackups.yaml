@@ -54,8 +54,8 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: 'EtcdBackup is one backup of one EtcdCluster in a store: made
-          when the object is made, or one that is in the store already.'
+        description: EtcdBackup is one backup of an EtcdCluster. Creating it takes
+          a snapshot, or adopts a backup that is already in a store.
         properties:
           apiVersion:
             description: |-
@@ -75,11 +75,11 @@ spec:
           metadata:
             type: object
           spec:
-            description: Spec is the backup that is wanted.
+            description: Spec is the desired backup.
             properties:
               agent:
-                description: 'Agent is how the pods run that move the data: as the
-                  cluster''s spec.backup says if it is left out.'
+                description: Agent configures the backup pods. Defaults to the cluster's
+                  spec.backup.agent.
                 properties:
                   annotations:
                     additionalProperties:
@@ -95,8 +95,9 @@ spec:
                       rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
                         && k.indexOf('/') <= 253)
                   env:
-                    description: Env are variables for agents, such as HTTPS_PROXY
-                      for the way to the store. They reach etcd without a proxy.
+                    description: Env sets environment variables in the agents, such
+                      as HTTPS_PROXY for the store. Connections to etcd never use
+                      a proxy.
                     items:
                       properties:
                         name:
@@ -132,11 +133,10 @@ spec:
                       - name
                       type: object
                       x-kubernetes-validations:
-                      - message: 'a variable of agents has a value or a valueFrom:
-                          remove one of them'
+                      - message: an agent variable must have either value or valueFrom
                         rule: '!has(self.value) || !has(self.valueFrom)'
-                      - message: 'env cannot set ETCD_AGENT_TASK, by which agents
-                          get their task: remove it'
+                      - message: env must not set ETCD_AGENT_TASK, which the operator
+                          reserves for the agent's task
                         rule: self.name != 'ETCD_AGENT_TASK'
                     maxItems: 16
                     type: array
@@ -144,8 +144,8 @@ spec:
                     - name
                     x-kubernetes-list-type: map
                   imagePullSecrets:
-                    description: ImagePullSecrets are for the images of agents, beside
-                      those of the cluster's podTemplate.
+                    description: ImagePullSecrets for the agent images, in addition
+                      to the ones in the cluster's podTemplate.
                     items:
                       properties:
                         name:
@@ -191,8 +191,7 @@ spec:
                           digits, '-', '_' and '.', beginning and ending with a letter
                           or digit
                         rule: self.matches('^(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?$')
-                    description: NodeSelector are labels that the nodes of agents
-                      have.
+                    description: NodeSelector selects the nodes that agents run on.
                     maxProperties: 16
                     type: object
                     x-kubernetes-validations:
@@ -202,8 +201,8 @@ spec:
                       rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
                         && k.indexOf('/') <= 253)
                   repository:
-                    description: 'Repository is the etcd image, without its tag, in
-                      which agents restore: the cluster''s if it is left out.'
+                    description: Repository is the etcd image, without a tag, in which
+                      agents restore data. Defaults to the cluster's repository.
                     maxLength: 255
                     minLength: 1
                     type: string
@@ -212,9 +211,9 @@ spec:
                         tag or digest, e.g. gcr.io/etcd-development/etcd
                       rule: self.matches('^[a-z0-9]([a-zA-Z0-9.-]*[a-zA-Z0-9])?(:[0-9]{1,5})?(/[a-z0-9]+([._-]+[a-z0-9]+)*)*$')
                   resources:
-                    description: Resources of agents. If they are left out, 100m of
-                      CPU and 128Mi of memory are requested, and more for a trial
-                      of many keys.
+                    description: |-
+                      Resources of the agents. Defaults to requests of 100m CPU and 128Mi of memory, and more memory to verify a backup with many
+                      keys.
                     properties:
                       claims:
                         items:
@@ -264,8 +263,9 @@ spec:
                         <= 0))) && (!has(self.limits) || !(k in self.limits) || quantity(string(self.limits[k])).isGreaterThan(quantity(k
                         == ''cpu'' ? ''0'' : ''1M''))))'
                   serviceAccountName:
-                    description: ServiceAccountName is whose identity agents have
-                      towards the store. They never talk to the Kubernetes API.
+                    description: |-
+                      ServiceAccountName is the ServiceAccount that agent pods use to authenticate to the object store. They never call the
+                      Kubernetes API.
                     maxLength: 253
                     type: string
                     x-kubernetes-validations:
@@ -307,9 +307,9 @@ spec:
                         || (has(t.effect) && t.effect == ''NoExecute'')))'
                 type: object
               clusterRef:
-                description: 'ClusterRef is the EtcdCluster, in the same namespace.
-                  With source or snapshot it need not exist: the backup is filed under
-                  its name.'
+                description: |-
+                  ClusterRef is the EtcdCluster in the same namespace. With source or snapshot, it does not have to exist and only determines
+                  the path in the store.
                 properties:
                   name:
                     description: Name of the EtcdCluster.
@@ -325,21 +325,19 @@ spec:
                 type: object
               deletionPolicy:
                 description: |-
-                  DeletionPolicy is what becomes of the data in the store when the EtcdBackup is deleted: Delete or Retain. Left out it is
-                  Delete, but Retain with path: what was there before stays.
+                  DeletionPolicy is what happens to the stored data when the EtcdBackup is deleted: Delete or Retain. Defaults to Delete, or to
+                  Retain if path is set.
                 enum:
                 - Delete
                 - Retain
                 type: string
               encryption:
-                description: |-
-                  Encryption encrypts what is stored. Left out, and with the store left out as well, it is that of the cluster's
-                  spec.backup.
+                description: Encryption encrypts the backup. If both encryption and
+                  store are unset, it defaults to the cluster's spec.backup.encryption.
                 properties:
                   identitySecret:
-                    description: IdentitySecret has, under identity.txt, a private
-                      key that fits. It is needed to verify a backup, and to restore
-                      it.
+                    description: IdentitySecret contains a matching private key in
+                      identity.txt. It is required to verify and restore a backup.
                     properties:
                       name:
                         description: Name of the Secret.
@@ -354,8 +352,8 @@ spec:
                     - name
                     type: object
                   recipients:
-                    description: Recipients are public keys of age, such as age-keygen
-                      prints. Who has one of the private keys can read the backup.
+                    description: Recipients are age public keys, as age-keygen prints
+                      them. Any of the matching private keys can decrypt the backup.
                     items:
                       maxLength: 64
                       type: string
@@ -371,8 +369,8 @@ spec:
                 - recipients
                 type: object
               from:
-                description: From is an EtcdBackup of another namespace, whose spec.sharedWith
-                  has to name this one. This object then stands for the same data.
+                description: From refers to the data of an EtcdBackup in another namespace,
+                  whose spec.sharedWith must list this namespace.
                 properties:
                   name:
                     description: Name of the EtcdBackup.
@@ -392,9 +390,8 @@ spec:
                 type: object
               path:
                 description: |-
-                  Path is that of a backup that is in the store already, <namespace>/<cluster>/<UID>/<backup> below the store's prefix. With
-                  it nothing is backed up: the object stands for what is there, of whatever cluster it is, and makes it known here, also to a
-                  Kubernetes that has never seen the cluster.
+                  Path adopts an existing backup at <namespace>/<cluster>/<UID>/<backup> below the store's prefix, instead of taking one. The
+                  backup can be of any cluster, also from another Kubernetes cluster.
                 maxLength: 512
                 type: string
                 x-kubernetes-validations:
@@ -402,9 +399,8 @@ spec:
                     etcd backups list prints it, without the store and its prefix
                   rule: self.matches('^[a-z0-9][-a-z0-9]*/[a-z0-9][-a-z0-9]*/[0-9a-f][-0-9a-f]*/[a-z0-9][-a-z0-9]*$')
               sharedWith:
-                description: |-
-                  SharedWith are the namespaces whose EtcdBackups may say where this backup is. To read it they need a Secret for the store, which its
-                  owner gives them.
+                description: SharedWith lists the namespaces whose EtcdBackups may
+                  refer to this backup. They also need their own Secret for the store.
                 items:
                   maxLength: 63
                   minLength: 1
@@ -414,42 +410,42 @@ spec:
                 type: array
                 x-kubernetes-list-type: set
               snapshot:
-                description: Snapshot is a file in the store that etcdctl or etcdutl
-                  has written. A backup is made of it; the file stays as it is.
+                description: Snapshot imports a file in the store that etcdctl or
+                  etcdutl wrote. The file is not changed.
                 properties:
                   file:
-                    description: File is its name in the store, below the prefix or
-                      path of that.
+                    description: File is the name of the file below the store's prefix
+                      or path.
                     maxLength: 512
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: file is the name of a file below the prefix or path
-                        of the store, such as old/snapshot.db.gz
+                    - message: file must be the name of a file below the prefix or
+                        path of the store, such as old/snapshot.db.gz
                       rule: self.matches('^[ -.0-\\[\\]-~]+(/[ -.0-\\[\\]-~]+)*$')
-                    - message: the file of a snapshot has no . and no .. in its path
+                    - message: the file of a snapshot must not have . or .. in its
+                        path
                       rule: '!self.matches(''(^|/)[.][.]?(/|$)'')'
                   version:
-                    description: Version is that of the etcd that it was made of,
-                      such as 3.5.21.
+                    description: Version of the etcd that wrote the file, such as
+                      3.5.21.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
-                    - message: version is that of the etcd which the file was made
-                        of, without a v, such as 3.5.21
+                    - message: version must be the version of the etcd that wrote
+                        the file, without a v, such as 3.5.21
                       rule: self.matches('^3[.][0-9]{1,3}[.][0-9]{1,3}(-[0-9A-Za-z.-]+)?$')
                 required:
                 - file
                 - version
                 type: object
               source:
-                description: Source is an etcd outside that is backed up, instead
-                  of the EtcdCluster.
+                description: Source is an external etcd to back up instead of the
+                  EtcdCluster.
                 properties:
                   credentialsSecret:
-                    description: |-
-                      CredentialsSecret is a Secret with username and password, if it asks who is there. The user has to be root, as only root may
-                      have a snapshot.
+                    description: CredentialsSecret is a Secret with username and password,
+                      if it requires authentication. Snapshots require the role root.
                     properties:
                       name:
                         description: Name of the Secret.
@@ -464,26 +460,23 @@ spec:
                     - name
                     type: object
                   endpoints:
-                    description: 'Endpoints are the URLs where its members serve clients:
-                      one of each member, not of something in front of them.'
+                    description: Endpoints are the client URLs of its members, one
+                      for each member. Do not use a load balancer.
                     items:
-                      description: EtcdEndpoint is the URL where a member of etcd
-                        serves clients.
+                      description: EtcdEndpoint is the client URL of an etcd member.
                       maxLength: 256
                       type: string
                       x-kubernetes-validations:
-                      - message: an endpoint is the URL where a member of etcd serves
-                          clients, without a path and a slash at its end, such as
-                          https://10.0.0.1:2379
+                      - message: an endpoint must be the client URL of an etcd member,
+                          without a path or trailing slash, such as https://10.0.0.1:2379
                         rule: isURL(self) && self.matches('^https?://([A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?|[[][0-9A-Fa-f:.]+[]])(:[0-9]{1,5})?$')
                     maxItems: 9
                     minItems: 1
                     type: array
                     x-kubernetes-list-type: set
                   tlsSecret:
-                    description: TLSSecret is a Secret with ca.crt, whom to trust
-                      for its certificates, and with tls.crt and tls.key if it asks
-                      for one of the client.
+                    description: TLSSecret is a Secret with its CA in ca.crt, and
+                      with tls.crt and tls.key if it requires a client certificate.
                     properties:
                       name:
                         description: Name of the Secret.
@@ -501,13 +494,13 @@ spec:
                 - endpoints
                 type: object
                 x-kubernetes-validations:
-                - message: endpoints are https:// with tlsSecret, which says whom
-                    to trust, and http:// without
+                - message: endpoints must use https:// if tlsSecret is set, and http://
+                    otherwise
                   rule: 'has(self.tlsSecret) ? self.endpoints.all(e, e.startsWith(''https://''))
                     : self.endpoints.all(e, e.startsWith(''http://''))'
               store:
-                description: 'Store is where the backup is kept: that of the cluster''s
-                  spec.backup if it is left out.'
+                description: Store is where the backup is stored. Defaults to the
+                  cluster's spec.backup.store.
                 properties:
                   azure:
                     description: Azure is a container of Azure Blob Storage.
@@ -522,8 +515,8 @@ spec:
                             letters and digits, e.g. mybackups
                           rule: self.matches('^[a-z0-9]+$')
                       caSecret:
-                        description: CASecret has, under ca.crt, whom to trust for
-                          the endpoint's certificate.
+                        description: CASecret contains the CA of the endpoint's certificate
+                          in ca.crt.
                         properties:
                           name:
                             description: Name of the Secret.
@@ -538,7 +531,7 @@ spec:
                         - name
                         type: object
                       container:
-                        description: Container has to exist.
+                        description: Container is the name of an existing container.
                         maxLength: 63
                         minLength: 3
                         type: string
@@ -547,9 +540,9 @@ spec:
                             letters, digits and single -, e.g. etcd-backups'
                           rule: self.matches('^[a-z0-9](-?[a-z0-9])*$')
                       credentialsSecret:
-                        description: CredentialsSecret has account-key or sas-token.
-                          Without it the workload identity of the agents' service
-                          account is used.
+                        description: CredentialsSecret has the key account-key or
+                          sas-token. If unset, agents use the workload identity of
+                          their ServiceAccount.
                         properties:
                           name:
                             description: Name of the Secret.
@@ -564,30 +557,29 @@ spec:
                         - name
                         type: object
                       encryptionScope:
-                        description: EncryptionScope is what blobs are encrypted with;
-                          the container's own if it is left out.
+                        description: EncryptionScope that encrypts the blobs. Defaults
+                          to the container's scope.
                         maxLength: 63
                         minLength: 4
                         pattern: ^[A-Za-z0-9-]+$
                         type: string
                       endpoint:
-                        description: Endpoint is the URL of the account; https://<account>.blob.core.windows.net
-                          if it is left out.
+                        description: Endpoint is the URL of the account. Defaults
+                          to https://<account>.blob.core.windows.net.
                         maxLength: 512
                         type: string
                         x-kubernetes-validations:
                         - message: endpoint is the URL of a server, such as https://s3.example.com:9000
                           rule: isURL(self) && self.matches('^https?://[^/?#@]+(/[^?#@]*)?$')
                       prefix:
-                        description: Prefix is what the names of all blobs begin with,
-                          without a slash at its end.
+                        description: Prefix of all blob names, without a trailing
+                          slash.
                         maxLength: 256
                         type: string
                         x-kubernetes-validations:
-                        - message: a prefix or path is made of elements of letters,
-                            digits, _, - and ., separated by single slashes, none
-                            of which begins with a dot, e.g. prod/etcd without a slash
-                            at its end
+                        - message: a prefix or path must consist of elements of letters,
+                            digits, _, - and ., separated by single slashes, with
+                            no leading dot and no trailing slash, e.g. prod/etcd
                           rule: size(self) == 0 || self.matches('^[A-Za-z0-9_.-]+(/[A-Za-z0-9_.-]+)*$')
                             && !self.matches('(^|/)[.]')
                     required:
@@ -598,7 +590,7 @@ spec:
                     description: GCS is a bucket of Google Cloud Storage.
                     properties:
                       bucket:
-                        description: Bucket has to exist.
+                        description: Bucket is the name of an existing bucket.
                         maxLength: 222
                         minLength: 3
                         type: string
@@ -608,8 +600,8 @@ spec:
                             etcd-backups'
                           rule: self.matches('^[a-z0-9]([a-z0-9_-]*[a-z0-9])?([.][a-z0-9]([a-z0-9_-]*[a-z0-9])?)*$')
                       caSecret:
-                        description: CASecret has, under ca.crt, whom to trust for
-                          the endpoint's certificate.
+                        description: CASecret contains the CA of the endpoint's certificate
+                          in ca.crt.
                         properties:
                           name:
                             description: Name of the Secret.
@@ -625,8 +617,8 @@ spec:
                         type: object
                       credentialsSecret:
                         description: |-
-                          CredentialsSecret has the key of a service account, or an external_account, under service-account.json. Without it the
-                          identity of the agents' service account is used.
+                          CredentialsSecret contains a service account key or an external_account configuration in service-account.json. If unset,
+                          agents use the identity of their ServiceAccount.
                         properties:
                           name:
                             description: Name of the Secret.
@@ -641,36 +633,35 @@ spec:
                         - name
                         type: object
                       endpoint:
-                        description: Endpoint is the URL of the server; Google's if
-                          it is left out.
+                        description: Endpoint is the URL of the server. Defaults to
+                          Google's endpoint.
                         maxLength: 512
                         type: string
                         x-kubernetes-validations:
                         - message: endpoint is the URL of a server, such as https://s3.example.com:9000
                           rule: isURL(self) && self.matches('^https?://[^/?#@]+(/[^?#@]*)?$')
                       kmsKeyName:
-                        description: KMSKeyName is the full name of the key that objects
-                          are encrypted with; the bucket's own if it is left out.
+                        description: KMSKeyName is the full name of the key that encrypts
+                          the objects. Defaults to the bucket's key.
                         maxLength: 512
                         minLength: 1
                         pattern: ^[!-~]+$
                         type: string
                       prefix:
-                        description: Prefix is what the names of all objects begin
-                          with, without a slash at its end.
+                        description: Prefix of all object names, without a trailing
+                          slash.
                         maxLength: 256
                         type: string
                         x-kubernetes-validations:
-                        - message: a prefix or path is made of elements of letters,
-                            digits, _, - and ., separated by single slashes, none
-                            of which begins with a dot, e.g. prod/etcd without a slash
-                            at its end
+                        - message: a prefix or path must consist of elements of letters,
+                            digits, _, - and ., separated by single slashes, with
+                            no leading dot and no trailing slash, e.g. prod/etcd
                           rule: size(self) == 0 || self.matches('^[A-Za-z0-9_.-]+(/[A-Za-z0-9_.-]+)*$')
                             && !self.matches('(^|/)[.]')
                       workloadIdentityProvider:
-                        description: |-
-                          WorkloadIdentityProvider is the full name of the provider by which Google knows the service accounts of a cluster
-                          outside GKE.
+                        description: WorkloadIdentityProvider is the full name of
+                          the workload identity pool provider, for clusters outside
+                          GKE.
                         maxLength: 256
                         pattern: ^projects/[0-9]+/locations/global/workloadIdentityPools/[a-z0-9-]+/providers/[a-z0-9-]+$
                         type: string
@@ -678,11 +669,10 @@ spec:
                     - bucket
                     type: object
                   s3:
-                    description: S3 is a bucket of Amazon S3, or of a server that
-                      speaks its protocol.
+                    description: S3 is a bucket in Amazon S3 or an S3-compatible server.
                     properties:
                       bucket:
-                        description: Bucket has to exist.
+                        description: Bucket is the name of an existing bucket.
                         maxLength: 63
                         minLength: 3
                         type: string
@@ -692,8 +682,8 @@ spec:
                             etcd-backups'
                           rule: self.matches('^[a-z0-9]([a-z0-9-]*[a-z0-9])?([.][a-z0-9]([a-z0-9-]*[a-z0-9])?)*$')
                       caSecret:
-                        description: CASecret has, under ca.crt, whom to trust for
-                          the endpoint's certificate.
+                        description: CASecret contains the CA of the endpoint's certificate
+                          in ca.crt.
                         properties:
                           name:
                             description: Name of the Secret.
@@ -709,8 +699,8 @@ spec:
                         type: object
                       credentialsSecret:
                         description: |-
-                          CredentialsSecret has the keys access-key-id, secret-access-key and, for temporary ones, session-token. Without it
-                          the identity of the agents' service account is used.
+                          CredentialsSecret has the keys access-key-id, secret-access-key and, for temporary credentials, session-token. If unset,
+                          agents use the identity of their ServiceAccount.
                         properties:
                           name:
                             description: Name of the Secret.
@@ -725,35 +715,33 @@ spec:
                         - name
                         type: object
                       endpoint:
-                        description: Endpoint is the URL of the server; Amazon's for
-                          the region if it is left out.
+                        description: Endpoint is the URL of the server. Defaults to
+                          Amazon's endpoint for the region.
                         maxLength: 512
                         type: string
                         x-kubernetes-validations:
                         - message: endpoint is the URL of a server, such as https://s3.example.com:9000
                           rule: isURL(self) && self.matches('^https?://[^/?#@]+(/[^?#@]*)?$')
                       kmsKeyID:
-                        description: KMSKeyID is the key for aws:kms; the bucket's
-                          own if it is left out.
+                        description: KMSKeyID is the key for aws:kms. Defaults to
+                          the bucket's key.
                         maxLength: 512
                         minLength: 1
                         pattern: ^[!-~]+$
                         type: string
                       pathStyle:
-                        description: PathStyle puts the bucket into the URL's path,
-                          not into the host's name, as most servers other than Amazon's
-                          need.
+                        description: PathStyle puts the bucket into the URL path instead
+                          of the host name, as most servers other than Amazon's require.
                         type: boolean
                       prefix:
-                        description: Prefix is what the names of all objects begin
-                          with, without a slash at its end.
+                        description: Prefix of all object names, without a trailing
+                          slash.
                         maxLength: 256
                         type: string
                         x-kubernetes-validations:
-                        - message: a prefix or path is made of elements of letters,
-                            digits, _, - and ., separated by single slashes, none
-                            of which begins with a dot, e.g. prod/etcd without a slash
-                            at its end
+                        - message: a prefix or path must consist of elements of letters,
+                            digits, _, - and ., separated by single slashes, with
+                            no leading dot and no trailing slash, e.g. prod/etcd
                           rule: size(self) == 0 || self.matches('^[A-Za-z0-9_.-]+(/[A-Za-z0-9_.-]+)*$')
                             && !self.matches('(^|/)[.]')
                       region:
@@ -766,8 +754,8 @@ spec:
                             e.g. eu-central-1
                           rule: self.matches('^[a-z0-9][a-z0-9-]*$')
                       serverSideEncryption:
-                        description: 'ServerSideEncryption asks the server to encrypt
-                          what it stores: AES256, or aws:kms.'
+                        description: 'ServerSideEncryption requests encryption by
+                          the server: AES256 or aws:kms.'
                         enum:
                         - AES256
                         - aws:kms
@@ -785,9 +773,8 @@ spec:
                       in the same namespace.
                     properties:
                       claimName:
-                        description: |-
-                          ClaimName is the PersistentVolumeClaim. Agents on all nodes have to reach it, so it is ReadWriteMany unless all run
-                          on one node.
+                        description: ClaimName is the name of the PVC. It must be
+                          ReadWriteMany unless all agents and members run on one node.
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -796,15 +783,14 @@ spec:
                             lower-case letters, digits, - and ., e.g. backups'
                           rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                       path:
-                        description: Path is the directory on the volume; its root
-                          if it is left out.
+                        description: Path is the directory on the volume. Defaults
+                          to its root.
                         maxLength: 256
                         type: string
                         x-kubernetes-validations:
-                        - message: a prefix or path is made of elements of letters,
-                            digits, _, - and ., separated by single slashes, none
-                            of which begins with a dot, e.g. prod/etcd without a slash
-                            at its end
+                        - message: a prefix or path must consist of elements of letters,
+                            digits, _, - and ., separated by single slashes, with
+                            no leading dot and no trailing slash, e.g. prod/etcd
                           rule: size(self) == 0 || self.matches('^[A-Za-z0-9_.-]+(/[A-Za-z0-9_.-]+)*$')
                             && !self.matches('(^|/)[.]')
                     required:
@@ -812,11 +798,11 @@ spec:
                     type: object
                 type: object
                 x-kubernetes-validations:
-                - message: 'the endpoint of s3 and gcs has no path: write the bucket
-                    into bucket, and what comes after it into prefix'
-                  messageExpression: '''endpoint %s has a path, but s3 and gcs know
-                    none: write the bucket into bucket, and what comes after it into
-                    prefix''.format([has(self.s3) ? self.s3.endpoint : self.gcs.endpoint])'
+                - message: 'the endpoint of s3 and gcs must not have a path: use the
+                    fields bucket and prefix'
+                  messageExpression: '''endpoint %s must not have a path: use the
+                    fields bucket and prefix''.format([has(self.s3) ? self.s3.endpoint
+                    : self.gcs.endpoint])'
                   rule: (!has(self.s3) || !has(self.s3.endpoint) || !self.s3.endpoint.matches('^[^/]+//[^/]+/+[^/]'))
                     && (!has(self.gcs) || !has(self.gcs.endpoint) || !self.gcs.endpoint.matches('^[^/]+//[^/]+/+[^/]'))
                 - message: 'a store is exactly one of s3, gcs, azure and volume: set
@@ -839,45 +825,44 @@ spec:
             - clusterRef
             type: object
             x-kubernetes-validations:
-            - message: 'clusterRef cannot be changed: make another EtcdBackup'
+            - message: 'clusterRef cannot be changed: create another EtcdBackup'
               rule: self.clusterRef == oldSelf.clusterRef
-            - message: 'store cannot be changed: make another EtcdBackup'
+            - message: 'store cannot be changed: create another EtcdBackup'
               rule: has(self.store) == has(oldSelf.store) && (!has(self.store) ||
                 self.store == oldSelf.store)
-            - message: 'path cannot be changed: make another EtcdBackup'
+            - message: 'path cannot be changed: create another EtcdBackup'
               rule: has(self.path) == has(oldSelf.path) && (!has(self.path) || self.path
                 == oldSelf.path)
-            - message: 'source cannot be changed: make another EtcdBackup'
+            - message: 'source cannot be changed: create another EtcdBackup'
               rule: has(self.source) == has(oldSelf.source) && (!has(self.source)
                 || self.source == oldSelf.source)
-            - message: 'a backup that is in the store already is not taken from anywhere:
-                set one of path and source'
+            - message: 'path and source are mutually exclusive: set one of them'
               rule: '!has(self.path) || !has(self.source)'
-            - message: 'path is where the backup is in the store: set store as well'
+            - message: path requires store
               rule: '!has(self.path) || has(self.store)'
-            - message: 'snapshot and from cannot be changed: make another EtcdBackup'
+            - message: 'snapshot and from cannot be changed: create another EtcdBackup'
               rule: has(self.snapshot) == has(oldSelf.snapshot) && (!has(self.snapshot)
                 || self.snapshot == oldSelf.snapshot) && has(self.from) == has(oldSelf.from)
                 && (!has(self.from) || self.from == oldSelf.from)
-            - message: 'path, source, snapshot and from are four places that a backup
-                comes from: set one of them'
+            - message: 'path, source, snapshot and from are mutually exclusive: set
+                one of them'
               rule: '[has(self.path) || has(self.source), has(self.snapshot), has(self.from)].filter(given,
                 given).size() <= 1'
-            - message: 'a backup of another namespace stays there, and so does its
-                store: remove store, and deletionPolicy Delete'
+            - message: 'from refers to data that another namespace owns: remove store,
+                and deletionPolicy Delete'
               rule: '!has(self.from) || !has(self.store) && (!has(self.deletionPolicy)
                 || self.deletionPolicy == ''Retain'')'
           status:
             default:
               observedGeneration: -1
             description: |-
-              Status is what has become of it.
+              Status is the observed state of the backup.
 
               Until the operator writes it, observedGeneration is -1, so that deployment tools wait.
             properties:
               agent:
-                description: Agent is how its agents last ran. They run like that
-                  again once the EtcdCluster is gone.
+                description: Agent is the last agent configuration, which is reused
+                  after the EtcdCluster is deleted.
                 properties:
                   annotations:
                     additionalProperties:
@@ -893,8 +878,9 @@ spec:
                       rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
                         && k.indexOf('/') <= 253)
                   env:
-                    description: Env are variables for agents, such as HTTPS_PROXY
-                      for the way to the store. They reach etcd without a proxy.
+                    description: Env sets environment variables in the agents, such
+                      as HTTPS_PROXY for the store. Connections to etcd never use
+                      a proxy.
                     items:
                       properties:
                         name:
@@ -930,11 +916,10 @@ spec:
                       - name
                       type: object
                       x-kubernetes-validations:
-                      - message: 'a variable of agents has a value or a valueFrom:
-                          remove one of them'
+                      - message: an agent variable must have either value or valueFrom
                         rule: '!has(self.value) || !has(self.valueFrom)'
-                      - message: 'env cannot set ETCD_AGENT_TASK, by which agents
-                          get their task: remove it'
+                      - message: env must not set ETCD_AGENT_TASK, which the operator
+                          reserves for the agent's task
                         rule: self.name != 'ETCD_AGENT_TASK'
                     maxItems: 16
                     type: array
@@ -942,8 +927,8 @@ spec:
                     - name
                     x-kubernetes-list-type: map
                   imagePullSecrets:
-                    description: ImagePullSecrets are for the images of agents, beside
-                      those of the cluster's podTemplate.
+                    description: ImagePullSecrets for the agent images, in addition
+                      to the ones in the cluster's podTemplate.
                     items:
                       properties:
                         name:
@@ -989,8 +974,7 @@ spec:
                           digits, '-', '_' and '.', beginning and ending with a letter
                           or digit
                         rule: self.matches('^(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?$')
-                    description: NodeSelector are labels that the nodes of agents
-                      have.
+                    description: NodeSelector selects the nodes that agents run on.
                     maxProperties: 16
                     type: object
                     x-kubernetes-validations:
@@ -1000,8 +984,8 @@ spec:
                       rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
                         && k.indexOf('/') <= 253)
                   repository:
-                    description: 'Repository is the etcd image, without its tag, in
-                      which agents restore: the cluster''s if it is left out.'
+                    description: Repository is the etcd image, without a tag, in which
+                      agents restore data. Defaults to the cluster's repository.
                     maxLength: 255
                     minLength: 1
                     type: string
@@ -1010,9 +994,9 @@ spec:
                         tag or digest, e.g. gcr.io/etcd-development/etcd
                       rule: self.matches('^[a-z0-9]([a-zA-Z0-9.-]*[a-zA-Z0-9])?(:[0-9]{1,5})?(/[a-z0-9]+([._-]+[a-z0-9]+)*)*$')
                   resources:
-                    description: Resources of agents. If they are left out, 100m of
-                      CPU and 128Mi of memory are requested, and more for a trial
-                      of many keys.
+                    description: |-
+                      Resources of the agents. Defaults to requests of 100m CPU and 128Mi of memory, and more memory to verify a backup with many
+                      keys.
                     properties:
                       claims:
                         items:
@@ -1062,8 +1046,9 @@ spec:
                         <= 0))) && (!has(self.limits) || !(k in self.limits) || quantity(string(self.limits[k])).isGreaterThan(quantity(k
                         == ''cpu'' ? ''0'' : ''1M''))))'
                   serviceAccountName:
-                    description: ServiceAccountName is whose identity agents have
-                      towards the store. They never talk to the Kubernetes API.
+                    description: |-
+                      ServiceAccountName is the ServiceAccount that agent pods use to authenticate to the object store. They never call the
+                      Kubernetes API.
                     maxLength: 253
                     type: string
                     x-kubernetes-validations:
@@ -1114,13 +1099,12 @@ spec:
                 maxLength: 32
                 type: string
               completedAt:
-                description: CompletedAt is when the backup was whole in the store.
+                description: CompletedAt is when the upload finished.
                 format: date-time
                 type: string
               conditions:
-                description: |-
-                  Conditions are Complete (it is in the store, whole) and Verified (it was read back, restored on trial, and is what the
-                  cluster had).
+                description: Conditions include Complete (the backup is in the store)
+                  and Verified (a test restore matched the cluster's data).
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -1181,12 +1165,11 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               encryption:
-                description: Encryption is how it was encrypted.
+                description: Encryption that was applied to the backup.
                 properties:
                   identitySecret:
-                    description: IdentitySecret has, under identity.txt, a private
-                      key that fits. It is needed to verify a backup, and to restore
-                      it.
+                    description: IdentitySecret contains a matching private key in
+                      identity.txt. It is required to verify and restore a backup.
                     properties:
                       name:
                         description: Name of the Secret.
@@ -1201,8 +1184,8 @@ spec:
                     - name
                     type: object
                   recipients:
-                    description: Recipients are public keys of age, such as age-keygen
-                      prints. Who has one of the private keys can read the backup.
+                    description: Recipients are age public keys, as age-keygen prints
+                      them. Any of the matching private keys can decrypt the backup.
                     items:
                       maxLength: 64
                       type: string
@@ -1219,8 +1202,8 @@ spec:
                 type: object
               hashKV:
                 description: |-
-                  HashKV is etcd's hash of the key space at that revision. It is left out if the database has more than 128 MiB in use: a member serves nobody while it
-                  hashes its data.
+                  HashKV is etcd's hash of the key space at that revision. It is omitted if more than 128 MiB of the database is in use,
+                  because hashing blocks the member.
                 format: int64
                 type: integer
               keys:
@@ -1228,20 +1211,20 @@ spec:
                 format: int64
                 type: integer
               member:
-                description: Member is whom it was taken from.
+                description: Member that the snapshot was taken from.
                 maxLength: 63
                 type: string
               observedGeneration:
                 description: ObservedGeneration is the metadata.generation that this
-                  status is about.
+                  status describes.
                 format: int64
                 type: integer
               path:
-                description: Path is where it is in the store, below the prefix.
+                description: Path of the backup below the store's prefix.
                 maxLength: 512
                 type: string
               phase:
-                description: Phase sums up the conditions.
+                description: Phase summarizes the conditions.
                 enum:
                 - Pending
                 - Running
@@ -1251,15 +1234,15 @@ spec:
                 - Deleting
                 type: string
               revision:
-                description: Revision is the revision of the key space at which it
-                  was compared with the cluster; it may have a few later ones.
+                description: Revision at which the backup is compared with the cluster.
+                  The backup may contain a few later revisions.
                 format: int64
                 type: integer
               snapshotSize:
                 anyOf:
                 - type: integer
                 - type: string
-                description: SnapshotSize is what a member's database takes after
+                description: SnapshotSize is the size of a member's database after
                   a restore.
                 pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,2}))?$
                 x-kubernetes-int-or-string: true
@@ -1268,7 +1251,8 @@ spec:
                 format: date-time
                 type: string
               store:
-                description: Store is where it is. It is written before anything is.
+                description: Store that contains the backup. It is recorded before
+                  anything is uploaded.
                 properties:
                   azure:
                     description: Azure is a container of Azure Blob Storage.
@@ -1283,8 +1267,8 @@ spec:
                             letters and digits, e.g. mybackups
                           rule: self.matches('^[a-z0-9]+$')
                       caSecret:
-                        description: CASecret has, under ca.crt, whom to trust for
-                          the endpoint's certificate.
+                        description: CASecret contains the CA of the endpoint's certificate
+                          in ca.crt.
                         properties:
                           name:
                             description: Name of the Secret.
@@ -1299,7 +1283,7 @@ spec:
                         - name
                         type: object
                       container:
-                        description: Container has to exist.
+                        description: Container is the name of an existing container.
                         maxLength: 63
                         minLength: 3
                         type: string
@@ -1308,9 +1292,9 @@ spec:
                             letters, digits and single -, e.g. etcd-backups'
                           rule: self.matches('^[a-z0-9](-?[a-z0-9])*$')
                       credentialsSecret:
-                        description: CredentialsSecret has account-key or sas-token.
-                          Without it the workload identity of the agents' service
-                          account is used.
+                        description: CredentialsSecret has the key account-key or
+                          sas-token. If unset, agents use the workload identity of
+                          their ServiceAccount.
                         properties:
                           name:
                             description: Name of the Secret.
@@ -1325,30 +1309,29 @@ spec:
                         - name
                         type: object
                       encryptionScope:
-                        description: EncryptionScope is what blobs are encrypted with;
-                          the container's own if it is left out.
+                        description: EncryptionScope that encrypts the blobs. Defaults
+                          to the container's scope.
                         maxLength: 63
                         minLength: 4
                         pattern: ^[A-Za-z0-9-]+$
                         type: string
                       endpoint:
-                        description: Endpoint is the URL of the account; https://<account>.blob.core.windows.net
-                          if it is left out.
+                        description: Endpoint is the URL of the account. Defaults
+                          to https://<account>.blob.core.windows.net.
                         maxLength: 512
                         type: string
                         x-kubernetes-validations:
                         - message: endpoint is the URL of a server, such as https://s3.example.com:9000
                           rule: isURL(self) && self.matches('^https?://[^/?#@]+(/[^?#@]*)?$')
                       prefix:
-                        description: Prefix is what the names of all blobs begin with,
-                          without a slash at its end.
+                        description: Prefix of all blob names, without a trailing
+                          slash.
                         maxLength: 256
                         type: string
                         x-kubernetes-validations:
-                        - message: a prefix or path is made of elements of letters,
-                            digits, _, - and ., separated by single slashes, none
-                            of which begins with a dot, e.g. prod/etcd without a slash
-                            at its end
+                        - message: a prefix or path must consist of elements of letters,
+                            digits, _, - and ., separated by single slashes, with
+                            no leading dot and no trailing slash, e.g. prod/etcd
                           rule: size(self) == 0 || self.matches('^[A-Za-z0-9_.-]+(/[A-Za-z0-9_.-]+)*$')
                             && !self.matches('(^|/)[.]')
                     required:
@@ -1359,7 +1342,7 @@ spec:
                     description: GCS is a bucket of Google Cloud Storage.
                     properties:
                       bucket:
-                        description: Bucket has to exist.
+                        description: Bucket is the name of an existing bucket.
                         maxLength: 222
                         minLength: 3
                         type: string
@@ -1369,8 +1352,8 @@ spec:
                             etcd-backups'
                           rule: self.matches('^[a-z0-9]([a-z0-9_-]*[a-z0-9])?([.][a-z0-9]([a-z0-9_-]*[a-z0-9])?)*$')
                       caSecret:
-                        description: CASecret has, under ca.crt, whom to trust for
-                          the endpoint's certificate.
+                        description: CASecret contains the CA of the endpoint's certificate
+                          in ca.crt.
                         properties:
                           name:
                             description: Name of the Secret.
@@ -1386,8 +1369,8 @@ spec:
                         type: object
                       credentialsSecret:
                         description: |-
-                          CredentialsSecret has the key of a service account, or an external_account, under service-account.json. Without it the
-                          identity of the agents' service account is used.
+                          CredentialsSecret contains a service account key or an external_account configuration in service-account.json. If unset,
+                          agents use the identity of their ServiceAccount.
                         properties:
                           name:
                             description: Name of the Secret.
@@ -1402,36 +1385,35 @@ spec:
                         - name
                         type: object
                       endpoint:
-                        description: Endpoint is the URL of the server; Google's if
-                          it is left out.
+                        description: Endpoint is the URL of the server. Defaults to
+                          Google's endpoint.
                         maxLength: 512
                         type: string
                         x-kubernetes-validations:
                         - message: endpoint is the URL of a server, such as https://s3.example.com:9000
                           rule: isURL(self) && self.matches('^https?://[^/?#@]+(/[^?#@]*)?$')
                       kmsKeyName:
-                        description: KMSKeyName is the full name of the key that objects
-                          are encrypted with; the bucket's own if it is left out.
+                        description: KMSKeyName is the full name of the key that encrypts
+                          the objects. Defaults to the bucket's key.
                         maxLength: 512
                         minLength: 1
                         pattern: ^[!-~]+$
                         type: string
                       prefix:
-                        description: Prefix is what the names of all objects begin
-                          with, without a slash at its end.
+                        description: Prefix of all object names, without a trailing
+                          slash.
                         maxLength: 256
                         type: string
                         x-kubernetes-validations:
-                        - message: a prefix or path is made of elements of letters,
-                            digits, _, - and ., separated by single slashes, none
-                            of which begins with a dot, e.g. prod/etcd without a slash
-                            at its end
+                        - message: a prefix or path must consist of elements of letters,
+                            digits, _, - and ., separated by single slashes, with
+                            no leading dot and no trailing slash, e.g. prod/etcd
                           rule: size(self) == 0 || self.matches('^[A-Za-z0-9_.-]+(/[A-Za-z0-9_.-]+)*$')
                             && !self.matches('(^|/)[.]')
                       workloadIdentityProvider:
-                        description: |-
-                          WorkloadIdentityProvider is the full name of the provider by which Google knows the service accounts of a cluster
-                          outside GKE.
+                        description: WorkloadIdentityProvider is the full name of
+                          the workload identity pool provider, for clusters outside
+                          GKE.
                         maxLength: 256
                         pattern: ^projects/[0-9]+/locations/global/workloadIdentityPools/[a-z0-9-]+/providers/[a-z0-9-]+$
                         type: string
@@ -1439,11 +1421,10 @@ spec:
                     - bucket
                     type: object
                   s3:
-                    description: S3 is a bucket of Amazon S3, or of a server that
-                      speaks its protocol.
+                    description: S3 is a bucket in Amazon S3 or an S3-compatible server.
                     properties:
                       bucket:
-                        description: Bucket has to exist.
+                        description: Bucket is the name of an existing bucket.
                         maxLength: 63
                         minLength: 3
                         type: string
@@ -1453,8 +1434,8 @@ spec:
                             etcd-backups'
                           rule: self.matches('^[a-z0-9]([a-z0-9-]*[a-z0-9])?([.][a-z0-9]([a-z0-9-]*[a-z0-9])?)*$')
                       caSecret:
-                        description: CASecret has, under ca.crt, whom to trust for
-                          the endpoint's certificate.
+                        description: CASecret contains the CA of the endpoint's certificate
+                          in ca.crt.
                         properties:
                           name:
                             description: Name of the Secret.
@@ -1470,8 +1451,8 @@ spec:
                         type: object
                       credentialsSecret:
                         description: |-
-                          CredentialsSecret has the keys access-key-id, secret-access-key and, for temporary ones, session-token. Without it
-                          the identity of the agents' service account is used.
+                          CredentialsSecret has the keys access-key-id, secret-access-key and, for temporary credentials, session-token. If unset,
+                          agents use the identity of their ServiceAccount.
                         properties:
                           name:
                             description: Name of the Secret.
@@ -1486,35 +1467,33 @@ spec:
                         - name
                         type: object
                       endpoint:
-                        description: Endpoint is the URL of the server; Amazon's for
-                          the region if it is left out.
+                        description: Endpoint is the URL of the server. Defaults to
+                          Amazon's endpoint for the region.
                         maxLength: 512
                         type: string
                         x-kubernetes-validations:
                         - message: endpoint is the URL of a server, such as https://s3.example.com:9000
                           rule: isURL(self) && self.matches('^https?://[^/?#@]+(/[^?#@]*)?$')
                       kmsKeyID:
-                        description: KMSKeyID is the key for aws:kms; the bucket's
-                          own if it is left out.
+                        description: KMSKeyID is the key for aws:kms. Defaults to
+                          the bucket's key.
                         maxLength: 512
                         minLength: 1
                         pattern: ^[!-~]+$
                         type: string
                       pathStyle:
-                        description: PathStyle puts the bucket into the URL's path,
-                          not into the host's name, as most servers other than Amazon's
-                          need.
+                        description: PathStyle puts the bucket into the URL path instead
+                          of the host name, as most servers other than Amazon's require.
                         type: boolean
                       prefix:
-                        description: Prefix is what the names of all objects begin
-                          with, without a slash at its end.
+                        description: Prefix of all object names, without a trailing
+                          slash.
                         maxLength: 256
                         type: string
                         x-kubernetes-validations:
-                        - message: a prefix or path is made of elements of letters,
-                            digits, _, - and ., separated by single slashes, none
-                            of which begins with a dot, e.g. prod/etcd without a slash
-                            at its end
+                        - message: a prefix or path must consist of elements of letters,
+                            digits, _, - and ., separated by single slashes, with
+                            no leading dot and no trailing slash, e.g. prod/etcd
                           rule: size(self) == 0 || self.matches('^[A-Za-z0-9_.-]+(/[A-Za-z0-9_.-]+)*$')
                             && !self.matches('(^|/)[.]')
                       region:
@@ -1527,8 +1506,8 @@ spec:
                             e.g. eu-central-1
                           rule: self.matches('^[a-z0-9][a-z0-9-]*$')
                       serverSideEncryption:
-                        description: 'ServerSideEncryption asks the server to encrypt
-                          what it stores: AES256, or aws:kms.'
+                        description: 'ServerSideEncryption requests encryption by
+                          the server: AES256 or aws:kms.'
                         enum:
                         - AES256
                         - aws:kms
@@ -1546,9 +1525,8 @@ spec:
                       in the same namespace.
                     properties:
                       claimName:
-                        description: |-
-                          ClaimName is the PersistentVolumeClaim. Agents on all nodes have to reach it, so it is ReadWriteMany unless all run
-                          on one node.
+                        description: ClaimName is the name of the PVC. It must be
+                          ReadWriteMany unless all agents and members run on one node.
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -1557,15 +1535,14 @@ spec:
                             lower-case letters, digits, - and ., e.g. backups'
                           rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                       path:
-                        description: Path is the directory on the volume; its root
-                          if it is left out.
+                        description: Path is the directory on the volume. Defaults
+                          to its root.
                         maxLength: 256
                         type: string
                         x-kubernetes-validations:
-                        - message: a prefix or path is made of elements of letters,
-                            digits, _, - and ., separated by single slashes, none
-                            of which begins with a dot, e.g. prod/etcd without a slash
-                            at its end
+                        - message: a prefix or path must consist of elements of letters,
+                            digits, _, - and ., separated by single slashes, with
+                            no leading dot and no trailing slash, e.g. prod/etcd
                           rule: size(self) == 0 || self.matches('^[A-Za-z0-9_.-]+(/[A-Za-z0-9_.-]+)*$')
                             && !self.matches('(^|/)[.]')
                     required:
@@ -1581,16 +1558,16 @@ spec:
                 anyOf:
                 - type: integer
                 - type: string
-                description: StoredSize is what the backup takes in the store.
+                description: StoredSize is the size of the backup in the store.
                 pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,2}))?$
                 x-kubernetes-int-or-string: true
               verificationTook:
-                description: 'VerificationTook is how long the trial took from the
-                  first byte read to the comparison: about what a restore takes.'
+                description: VerificationTook is the duration of the download, test
+                  restore and comparison, which approximates the duration of a restore.
                 maxLength: 32
                 type: string
               verifiedAt:
-                description: VerifiedAt is when the trial ended well.
+                description: VerifiedAt is when verification succeeded.
                 format: date-time
                 type: string
               version:
@@ -1602,14 +1579,14 @@ spec:
         - spec
         type: object
         x-kubernetes-validations:
-        - message: 'metadata.name must be at most 52 characters: names of Jobs are
-            made from it'
+        - message: 'metadata.name must be at most 52 characters: Job names are derived
+            from it'
           messageExpression: '''metadata.name %s has %d characters, must have at most
-            52: names of Jobs are made from it''.format([self.metadata.name, size(self.metadata.name)])'
+            52: Job names are derived from it''.format([self.metadata.name, size(self.metadata.name)])'
           optionalOldSelf: true
           rule: oldSelf.hasValue() || size(self.metadata.name) <= 52
         - message: 'metadata.name must be of lower-case letters, digits and ''-'',
-            without dots: names of Jobs are made from it'
+            without dots: Job names are derived from it'
           optionalOldSelf: true
           rule: oldSelf.hasValue() || self.metadata.name.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
     served: true

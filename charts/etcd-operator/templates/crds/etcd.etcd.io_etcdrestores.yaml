@@ -48,8 +48,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          EtcdRestore gives an EtcdCluster the data of a backup, under the same names and Services, or that of a member which has survived the loss of
-          the majority. What the cluster had is kept beside it until the restore is confirmed.
+          EtcdRestore restores a backup into an EtcdCluster in place, or recovers the cluster from quorum loss with the data of a
+          surviving member. The previous data is kept until the restore is confirmed.
         properties:
           apiVersion:
             description: |-
@@ -69,11 +69,11 @@ spec:
           metadata:
             type: object
           spec:
-            description: Spec is the restore that is wanted.
+            description: Spec is the desired restore.
             properties:
               agent:
-                description: 'Agent is how the pods run that move the data: as the
-                  cluster''s spec.backup says if it is left out.'
+                description: Agent configures the restore pods. Defaults to the cluster's
+                  spec.backup.agent.
                 properties:
                   annotations:
                     additionalProperties:
@@ -89,8 +89,9 @@ spec:
                       rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
                         && k.indexOf('/') <= 253)
                   env:
-                    description: Env are variables for agents, such as HTTPS_PROXY
-                      for the way to the store. They reach etcd without a proxy.
+                    description: Env sets environment variables in the agents, such
+                      as HTTPS_PROXY for the store. Connections to etcd never use
+                      a proxy.
                     items:
                       properties:
                         name:
@@ -126,11 +127,10 @@ spec:
                       - name
                       type: object
                       x-kubernetes-validations:
-                      - message: 'a variable of agents has a value or a valueFrom:
-                          remove one of them'
+                      - message: an agent variable must have either value or valueFrom
                         rule: '!has(self.value) || !has(self.valueFrom)'
-                      - message: 'env cannot set ETCD_AGENT_TASK, by which agents
-                          get their task: remove it'
+                      - message: env must not set ETCD_AGENT_TASK, which the operator
+                          reserves for the agent's task
                         rule: self.name != 'ETCD_AGENT_TASK'
                     maxItems: 16
                     type: array
@@ -138,8 +138,8 @@ spec:
                     - name
                     x-kubernetes-list-type: map
                   imagePullSecrets:
-                    description: ImagePullSecrets are for the images of agents, beside
-                      those of the cluster's podTemplate.
+                    description: ImagePullSecrets for the agent images, in addition
+                      to the ones in the cluster's podTemplate.
                     items:
                       properties:
                         name:
@@ -185,8 +185,7 @@ spec:
                           digits, '-', '_' and '.', beginning and ending with a letter
                           or digit
                         rule: self.matches('^(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?$')
-                    description: NodeSelector are labels that the nodes of agents
-                      have.
+                    description: NodeSelector selects the nodes that agents run on.
                     maxProperties: 16
                     type: object
                     x-kubernetes-validations:
@@ -196,8 +195,8 @@ spec:
                       rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
                         && k.indexOf('/') <= 253)
                   repository:
-                    description: 'Repository is the etcd image, without its tag, in
-                      which agents restore: the cluster''s if it is left out.'
+                    description: Repository is the etcd image, without a tag, in which
+                      agents restore data. Defaults to the cluster's repository.
                     maxLength: 255
                     minLength: 1
                     type: string
@@ -206,9 +205,9 @@ spec:
                         tag or digest, e.g. gcr.io/etcd-development/etcd
                       rule: self.matches('^[a-z0-9]([a-zA-Z0-9.-]*[a-zA-Z0-9])?(:[0-9]{1,5})?(/[a-z0-9]+([._-]+[a-z0-9]+)*)*$')
                   resources:
-                    description: Resources of agents. If they are left out, 100m of
-                      CPU and 128Mi of memory are requested, and more for a trial
-                      of many keys.
+                    description: |-
+                      Resources of the agents. Defaults to requests of 100m CPU and 128Mi of memory, and more memory to verify a backup with many
+                      keys.
                     properties:
                       claims:
                         items:
@@ -258,8 +257,9 @@ spec:
                         <= 0))) && (!has(self.limits) || !(k in self.limits) || quantity(string(self.limits[k])).isGreaterThan(quantity(k
                         == ''cpu'' ? ''0'' : ''1M''))))'
                   serviceAccountName:
-                    description: ServiceAccountName is whose identity agents have
-                      towards the store. They never talk to the Kubernetes API.
+                    description: |-
+                      ServiceAccountName is the ServiceAccount that agent pods use to authenticate to the object store. They never call the
+                      Kubernetes API.
                     maxLength: 253
                     type: string
                     x-kubernetes-validations:
@@ -301,8 +301,9 @@ spec:
                         || (has(t.effect) && t.effect == ''NoExecute'')))'
                 type: object
               backupRef:
-                description: BackupRef is the EtcdBackup, of whatever cluster. One
-                  that is only in a store is made known by an EtcdBackup with spec.path.
+                description: |-
+                  BackupRef is the EtcdBackup to restore, which can be of any cluster. To restore a backup that is only in a store, first adopt
+                  it with an EtcdBackup that has spec.path.
                 properties:
                   name:
                     description: Name of the EtcdBackup.
@@ -319,9 +320,9 @@ spec:
               bumpRevision:
                 default: 1000000000
                 description: |-
-                  BumpRevision is by how much the revision is raised at least. It is raised above every revision that the cluster ever had, whatever
-                  was restored before, and all before is compacted, so that clients that watch find out
-                  (https://etcd.io/docs/v3.6/op-guide/recovery/). 0 leaves revisions as they were: clients that cache may then keep old data for good.
+                  BumpRevision is the minimum increase of the revision. The restored cluster starts above every revision that it ever had, and
+                  its history is compacted, so that watching clients relist (https://etcd.io/docs/v3.6/op-guide/recovery/). 0 keeps the
+                  revisions of the backup, which can leave caching clients with stale data.
                 format: int64
                 maximum: 1000000000000
                 minimum: 0
@@ -344,8 +345,8 @@ spec:
               completion:
                 default: Automatic
                 description: |-
-                  Completion is when the data that the cluster had is given up: Automatic (when the restored data has been compared with the
-                  backup), Manual (not until this is changed to one of the following), Confirm, or RollBack, which brings it back.
+                  Completion controls when the previous data is deleted. Automatic deletes it after the restored data is verified. Manual waits
+                  until you set Confirm, which deletes it, or RollBack, which returns to it.
                 enum:
                 - Automatic
                 - Manual
@@ -354,12 +355,12 @@ spec:
                 type: string
               latest:
                 description: Latest restores the last change that is archived when
-                  the restore begins. It is refused if the backup is newer.
+                  the restore starts. It is rejected if the backup is newer.
                 type: boolean
               leaveBehind:
                 description: |-
-                  LeaveBehind are members that the cluster goes on without although their nodes do not answer, so that nobody knows whether their etcd still runs.
-                  Make sure that these machines are off, or that no client reaches them. Members whose node does not exist are left behind without that.
+                  LeaveBehind lists members to exclude although their nodes are unreachable and etcd may still run there. Ensure that these
+                  machines are off or that no client can reach them. Members whose node was deleted are excluded automatically.
                 items:
                   maxLength: 63
                   minLength: 1
@@ -368,41 +369,39 @@ spec:
                 type: array
                 x-kubernetes-list-type: set
               pointInTime:
-                description: PointInTime is the moment to restore, out of a continuous
-                  archive.
+                description: PointInTime to restore from a continuous archive.
                 format: date-time
                 type: string
                 x-kubernetes-validations:
-                - message: spec.pointInTime must be a moment since 2000, such as 2026-03-01T10:15:30.500000Z
+                - message: spec.pointInTime must be a time after 2000, such as 2026-03-01T10:15:30.500000Z
                   rule: self >= timestamp('2000-01-01T00:00:00Z')
               revision:
-                description: Revision is the revision to restore, out of a continuous
-                  archive. backupRef then only says in which store that is, and of
-                  which cluster.
+                description: Revision to restore from a continuous archive. backupRef
+                  then only identifies the store and the cluster.
                 format: int64
                 minimum: 1
                 type: integer
               safetyBackup:
                 default: Required
-                description: 'SafetyBackup is whether the cluster is backed up before:
-                  Required, or Skip, e.g. if it no longer serves.'
+                description: |-
+                  SafetyBackup controls the backup that is taken before the restore: Required, or Skip, for example if the cluster has no
+                  quorum.
                 enum:
                 - Required
                 - Skip
                 type: string
               survivor:
                 description: |-
-                  Survivor has the cluster go on with the data of one of its members, after it has lost the majority: instead of backupRef. The one with the
-                  latest log is taken, or the one that is named.
+                  Survivor recovers from quorum loss with the data of one member, instead of restoring backupRef. By default, the member with
+                  the most recent WAL is used.
                 properties:
                   acceptDamage:
-                    description: AcceptDamage goes on with a log that is damaged before
-                      its end. Writes that come after the damage are lost, although
-                      they were acknowledged.
+                    description: AcceptDamage allows a WAL that is corrupt before
+                      its end. Acknowledged writes after the corruption are lost.
                     type: boolean
                   member:
-                    description: Member is its name, such as demo-0. If it is left
-                      out, the member with the latest log is taken.
+                    description: Member is its name, such as demo-0. Defaults to the
+                      member with the most recent WAL.
                     maxLength: 63
                     minLength: 1
                     type: string
@@ -411,47 +410,47 @@ spec:
             - clusterRef
             type: object
             x-kubernetes-validations:
-            - message: 'the cluster is given the data of a backup or that of a member:
-                set either backupRef or survivor'
+            - message: set exactly one of backupRef and survivor
               rule: has(self.backupRef) != has(self.survivor)
-            - message: 'a survivor is revived with all that it has, and at a later
-                revision: leave revision, pointInTime, latest and bumpRevision out'
+            - message: survivor cannot be combined with revision, pointInTime, latest
+                or bumpRevision
               rule: '!has(self.survivor) || !has(self.revision) && !has(self.pointInTime)
                 && !(has(self.latest) && self.latest) && self.bumpRevision > 0'
-            - message: 'clusterRef and backupRef cannot be changed: make another EtcdRestore'
+            - message: 'clusterRef and backupRef cannot be changed: create another
+                EtcdRestore'
               rule: self.clusterRef == oldSelf.clusterRef && has(self.backupRef) ==
                 has(oldSelf.backupRef) && (!has(self.backupRef) || self.backupRef
                 == oldSelf.backupRef)
-            - message: 'survivor cannot be changed: make another EtcdRestore'
+            - message: 'survivor cannot be changed: create another EtcdRestore'
               rule: '!has(self.survivor) || !has(oldSelf.survivor) || self.survivor
                 == oldSelf.survivor'
-            - message: 'revision, pointInTime and latest cannot be changed: make another
-                EtcdRestore'
+            - message: 'revision, pointInTime and latest cannot be changed: create
+                another EtcdRestore'
               rule: has(self.revision) == has(oldSelf.revision) && (!has(self.revision)
                 || self.revision == oldSelf.revision) && has(self.pointInTime) ==
                 has(oldSelf.pointInTime) && (!has(self.pointInTime) || self.pointInTime
                 == oldSelf.pointInTime) && has(self.latest) == has(oldSelf.latest)
                 && (!has(self.latest) || self.latest == oldSelf.latest)
-            - message: 'bumpRevision cannot be changed: make another EtcdRestore'
+            - message: 'bumpRevision cannot be changed: create another EtcdRestore'
               rule: has(self.bumpRevision) == has(oldSelf.bumpRevision) && (!has(self.bumpRevision)
                 || self.bumpRevision == oldSelf.bumpRevision)
-            - message: 'safetyBackup cannot be changed: make another EtcdRestore'
+            - message: 'safetyBackup cannot be changed: create another EtcdRestore'
               rule: has(self.safetyBackup) == has(oldSelf.safetyBackup) && (!has(self.safetyBackup)
                 || self.safetyBackup == oldSelf.safetyBackup)
-            - message: 'revision, pointInTime and latest are three ways to say how
-                far: set one of them'
+            - message: 'revision, pointInTime and latest are mutually exclusive: set
+                one of them'
               rule: '[has(self.revision), has(self.pointInTime), has(self.latest)
                 && self.latest].filter(said, said).size() <= 1'
           status:
             default:
               observedGeneration: -1
             description: |-
-              Status is what has become of it.
+              Status is the observed state of the restore.
 
               Until the operator writes it, observedGeneration is -1, so that deployment tools wait.
             properties:
               availableAt:
-                description: AvailableAt is when the cluster served again.
+                description: AvailableAt is when the cluster became available again.
                 format: date-time
                 type: string
               clusterID:
@@ -459,8 +458,8 @@ spec:
                 maxLength: 32
                 type: string
               clusterUID:
-                description: ClusterUID is that of the EtcdCluster. Another one of
-                  its name is none of this restore's.
+                description: ClusterUID is the UID of the EtcdCluster. The restore
+                  does not apply to a recreated cluster with the same name.
                 maxLength: 64
                 type: string
               completedAt:
@@ -468,8 +467,8 @@ spec:
                 format: date-time
                 type: string
               conditions:
-                description: 'Conditions is Complete: the cluster has the data of
-                  the backup, and that was compared, unless notCompared says why not.'
+                description: 'Conditions include Complete: the data is restored and
+                  verified, unless notCompared is set.'
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -530,7 +529,7 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               digest:
-                description: Digest stands for all keys with their values, versions,
+                description: Digest is a hash of all keys with their values, versions,
                   revisions and leases.
                 maxLength: 64
                 type: string
@@ -539,8 +538,7 @@ spec:
                   from the cluster's spec since the backup are not restored.
                 type: boolean
               earlierClusterID:
-                description: EarlierClusterID and ClusterID are etcd's IDs of the
-                  cluster before and after.
+                description: EarlierClusterID is the etcd cluster ID before the restore.
                 maxLength: 32
                 type: string
               earlierLearners:
@@ -550,14 +548,13 @@ spec:
                 type: integer
               earlierRevision:
                 description: |-
-                  EarlierRevision is the last revision of what the cluster had, if all members stopped with the same. Only then its revisions can be
-                  raised if it is brought back.
+                  EarlierRevision is the last revision of the previous data, if all members stopped at the same one. A rollback can bump the
+                  revision only in that case.
                 format: int64
                 type: integer
               forgottenAt:
-                description: 'ForgottenAt is when Kubernetes had forgotten the pods
-                  of members that are left behind and may still run: nobody has heard
-                  of their nodes.'
+                description: ForgottenAt is when Kubernetes deleted the pods of excluded
+                  members that may still run on unreachable nodes.
                 format: date-time
                 type: string
               keys:
@@ -565,14 +562,13 @@ spec:
                 format: int64
                 type: integer
               lastRevision:
-                description: LastRevision is the last revision of the member with
-                  whose data the cluster goes on, when its whole log is applied.
+                description: LastRevision is the survivor's last revision after its
+                  whole WAL is applied.
                 format: int64
                 type: integer
               leftBehind:
-                description: |-
-                  LeftBehind are the members that the cluster goes on without. Their claims are kept, and no member runs on them again unless the restore is
-                  rolled back.
+                description: LeftBehind lists the excluded members. Their PVCs are
+                  kept, but are not used again unless the restore is rolled back.
                 items:
                   maxLength: 63
                   type: string
@@ -594,7 +590,7 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               members:
-                description: Members are those whose volumes are filled.
+                description: Members lists the members whose volumes are restored.
                 items:
                   maxLength: 63
                   type: string
@@ -602,31 +598,30 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               newMember:
-                description: NewMember is the member that the restore has made, since
-                  all others are left behind.
+                description: NewMember is the member that the restore created because
+                  all others were excluded.
                 maxLength: 63
                 type: string
               noSurvivor:
-                description: NoSurvivor is whether the data of no member can be used
-                  that could be reached, so that only a backup is left.
+                description: NoSurvivor reports that no reachable member has usable
+                  data, so that only a backup can be restored.
                 type: boolean
               notCompared:
-                description: NotCompared is why the restore went on although what
-                  the cluster serves was not compared with what its volumes were filled
-                  with.
+                description: NotCompared is why the restore continued without verifying
+                  the restored data.
                 maxLength: 4096
                 type: string
               observedGeneration:
                 description: ObservedGeneration is the metadata.generation that this
-                  status is about.
+                  status describes.
                 format: int64
                 type: integer
               phase:
                 description: |-
-                  Phase is how far it is: Pending, Checking (on the node of each member all that is to be restored is read through, and room is looked
-                  for), BackingUp (a safety backup is made), Stopping (members stop), Filling (volumes are given the data), Starting, Comparing (the data
-                  is compared with the backup), Restored (waiting for spec.completion), Confirming (the earlier data is deleted) and Completed; or
-                  RollingBack and RolledBack; or Failed, before anything was touched.
+                  Phase is one of, in order: Pending, Checking (each member's node reads the data and checks its size), BackingUp (safety
+                  backup), Stopping, Filling (restoring the volumes), Starting, Comparing (verification), Restored (waiting for
+                  spec.completion), Confirming (deleting the previous data) and Completed. A restore can also end with RollingBack and
+                  RolledBack, or as Failed before any data was changed.
                 enum:
                 - Pending
                 - Checking
@@ -643,23 +638,23 @@ spec:
                 - Failed
                 type: string
               progress:
-                description: Progress is how much was read from the store in the phases
-                  Checking and Filling, as long as that goes on.
+                description: Progress is the download progress during the phases Checking
+                  and Filling.
                 properties:
                   read:
                     anyOf:
                     - type: integer
                     - type: string
-                    description: Read is how many bytes they have read from the store,
-                      all together.
+                    description: Read is the number of bytes that all agents have
+                      read from the store.
                     pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,2}))?$
                     x-kubernetes-int-or-string: true
                   total:
                     anyOf:
                     - type: integer
                     - type: string
-                    description: 'Total is how many they have to read: all of it once
-                      to check, and once for each member.'
+                    description: 'Total is the number of bytes to read: once for the
+                      check, and once for each member.'
                     pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,2}))?$
                     x-kubernetes-int-or-string: true
                 required:
@@ -668,8 +663,9 @@ spec:
                 type: object
               progressedAt:
                 description: |-
-                  ProgressedAt is when that last grew. If volumes are not filled for too long after it, the restore is rolled back. In the phases Starting, Confirming and RollingBack
-                  it is when these began, and in BackingUp and Stopping since when something is in the way.
+                  ProgressedAt is when progress was last recorded. If restoring the volumes stalls for too long, the restore is rolled back. In
+                  Starting, Confirming and RollingBack, it is the start of the phase. In BackingUp and Stopping, it is when the restore became
+                  blocked.
                 format: date-time
                 type: string
               raftIndex:
@@ -679,51 +675,50 @@ spec:
                 format: int64
                 type: integer
               raisedTo:
-                description: 'RaisedTo is the revision that the data on the volumes
-                  is raised to: above all that clients of the cluster have seen. 0
-                  leaves it as it is.'
+                description: RaisedTo is the revision that the restored data is bumped
+                  to, above all that clients have seen. 0 leaves it unchanged.
                 format: int64
                 type: integer
               revision:
-                description: Revision is that which the restored cluster began with,
-                  and Keys how many keys it had.
+                description: Revision at which the restored cluster started.
                 format: int64
                 type: integer
               safetyBackup:
-                description: SafetyBackup is the EtcdBackup that was made before.
+                description: SafetyBackup is the EtcdBackup that was taken before
+                  the restore.
                 maxLength: 63
                 type: string
               startedAt:
-                description: StartedAt is when the restore began, StoppedAt when members
-                  were stopped.
+                description: StartedAt is when the restore started.
                 format: date-time
                 type: string
               stoppedAt:
-                description: StoppedAt is when the members were told to stop.
+                description: StoppedAt is when the operator started to stop the members.
                 format: date-time
                 type: string
               survivors:
-                description: Survivors is what was found on the volumes that could
-                  be read, if the cluster is to go on with the data of a member.
+                description: Survivors describes the data on the readable volumes
+                  during recovery from a survivor.
                 items:
-                  description: SurvivorStatus is what a member has on its volumes.
+                  description: SurvivorStatus describes the data on a member's volumes.
                   properties:
                     beyond:
-                      description: Beyond is the number of these entries.
+                      description: Beyond is the number of WAL entries after that
+                        revision, which are applied during recovery.
                       format: int64
                       type: integer
                     lastIndex:
-                      description: LastIndex is the index of that entry.
+                      description: LastIndex is the raft index of that entry.
                       format: int64
                       type: integer
                     lastTerm:
-                      description: 'LastTerm and LastIndex are those of the last entry
-                        of its log. The highest has the latest log: first the term
-                        counts, then the index.'
+                      description: LastTerm is the raft term of its last WAL entry.
+                        The most recent WAL has the highest term, then the highest
+                        index.
                       format: int64
                       type: integer
                     name:
-                      description: Name is that of the member.
+                      description: Name of the member.
                       maxLength: 63
                       type: string
                     problem:
@@ -731,9 +726,7 @@ spec:
                       maxLength: 1024
                       type: string
                     revision:
-                      description: Revision is the last in its database, and Beyond
-                        how many entries its log has after that. They are applied
-                        when the member is revived.
+                      description: Revision is the last revision in its database.
                       format: int64
                       type: integer
                   required:
@@ -745,8 +738,8 @@ spec:
                 - name
                 x-kubernetes-list-type: map
               targetRevision:
-                description: TargetRevision is what spec.latest was when the restore
-                  began.
+                description: TargetRevision is the revision that spec.latest resolved
+                  to when the restore started.
                 format: int64
                 type: integer
               verdict:
@@ -759,33 +752,33 @@ spec:
         - spec
         type: object
         x-kubernetes-validations:
-        - message: 'metadata.name must be at most 50 characters: names of Jobs are
-            made from it'
+        - message: 'metadata.name must be at most 50 characters: Job names are derived
+            from it'
           messageExpression: '''metadata.name %s has %d characters, must have at most
-            50: names of Jobs are made from it''.format([self.metadata.name, size(self.metadata.name)])'
+            50: Job names are derived from it''.format([self.metadata.name, size(self.metadata.name)])'
           optionalOldSelf: true
           rule: oldSelf.hasValue() || size(self.metadata.name) <= 50
         - message: 'metadata.name must be of lower-case letters, digits and ''-'',
-            without dots: names of Jobs are made from it'
+            without dots: Job names are derived from it'
           optionalOldSelf: true
           rule: oldSelf.hasValue() || self.metadata.name.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
         - fieldPath: .spec.completion
-          message: 'spec.completion is Confirm or RollBack only once there is something
-            to confirm or to roll back: begin with Automatic or Manual'
+          message: 'spec.completion cannot be Confirm or RollBack at creation: start
+            with Automatic or Manual'
           optionalOldSelf: true
           rule: oldSelf.hasValue() || !has(self.spec.completion) || self.spec.completion
             in ['Automatic','Manual']
         - fieldPath: .spec.completion
-          message: 'spec.completion cannot become RollBack: what the cluster had is
-            given up; make another EtcdRestore, such as of status.safetyBackup'
+          message: 'spec.completion cannot become RollBack: the previous data is being
+            deleted; create another EtcdRestore, for example of status.safetyBackup'
           optionalOldSelf: true
           rule: '!has(self.spec.completion) || self.spec.completion != ''RollBack''
             || !has(self.status) || !has(self.status.phase) || !(self.status.phase
             in [''Confirming'',''Completed'']) || !oldSelf.hasValue() || (has(oldSelf.value().spec.completion)
             && oldSelf.value().spec.completion == ''RollBack'')'
         - fieldPath: .spec.completion
-          message: 'spec.completion cannot become Confirm: the cluster is given back
-            what it had; make another EtcdRestore'
+          message: 'spec.completion cannot become Confirm: the restore is being rolled
+            back; create another EtcdRestore'
           optionalOldSelf: true
           rule: '!has(self.spec.completion) || self.spec.completion != ''Confirm''
             || !has(self.status) || !has(self.status.phase) || !(self.status.phase

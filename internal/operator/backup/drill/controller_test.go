@@ -94,7 +94,7 @@ func TestADrillFromItsBeginningToItsEnd(t *testing.T) {
 	if err := d.look(); err != nil || !slices.Equal(d.Writes, []string{"report demo", "delete demo-drill"}) {
 		t.Errorf("it does %v, %v", d.Writes, err)
 	}
-	if said := d.Condition("Drilled"); !strings.HasPrefix(said, "True DrillSucceeded: the EtcdBackup newest was restored") || !strings.Contains(said, "7 keys") {
+	if said := d.Condition("Drilled"); !strings.HasPrefix(said, "True DrillSucceeded: Restored EtcdBackup newest") || !strings.Contains(said, "7 keys") {
 		t.Errorf("it says %q", said)
 	}
 	if err := d.Delete(context.Background(), restore); err != nil {
@@ -113,7 +113,7 @@ func TestADrillThatIsRefused(t *testing.T) {
 		if err := d.look(); !errors.Is(err, controllertest.ErrBroken) || strings.Contains(d.Told(), "DrillWaiting") != told {
 			t.Errorf("it is %v", err)
 		}
-		if said := d.Cluster().Status.Backup; said == nil || said.DrillWaitsFor != "making EtcdCluster default/demo-drill: the server is on fire" {
+		if said := d.Cluster().Status.Backup; said == nil || said.DrillWaitsFor != "creating EtcdCluster default/demo-drill: the server is on fire" {
 			t.Errorf("it waits for %+v", said)
 		}
 	}

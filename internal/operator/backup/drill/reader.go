@@ -170,11 +170,11 @@ func (r *Reader) leftOfDrill(ctx context.Context, c resources.Cluster, observed 
 			"%s %s exists. If it is from an earlier drill, it will be deleted automatically; otherwise delete it if it is not needed", kind, name)}
 	}
 	var held corev1.PersistentVolumeClaimList
-	if err := inventory.ListOurs(ctx, r.Live, drill, "claims", &held); err != nil {
+	if err := inventory.ListOurs(ctx, r.Live, drill, "PVCs", &held); err != nil {
 		return err
 	}
 	for i := range held.Items {
-		left("claim", held.Items[i].Name)
+		left("PVC", held.Items[i].Name)
 		return nil
 	}
 	member := drill.Name + "-0"
@@ -182,8 +182,8 @@ func (r *Reader) leftOfDrill(ctx context.Context, c resources.Cluster, observed 
 		kind, name string
 		object     client.Object
 	}{
-		{"claim", resources.ClaimName(resources.DataVolume, member), &corev1.PersistentVolumeClaim{}},
-		{"claim", resources.ClaimName(resources.WALVolume, member), &corev1.PersistentVolumeClaim{}},
+		{"PVC", resources.ClaimName(resources.DataVolume, member), &corev1.PersistentVolumeClaim{}},
+		{"PVC", resources.ClaimName(resources.WALVolume, member), &corev1.PersistentVolumeClaim{}},
 		{"EtcdRestore", resources.BootstrapRestore(drill.Name), &v1alpha1.EtcdRestore{}},
 	} {
 		switch err := r.Live.Get(ctx, client.ObjectKey{Namespace: c.Namespace, Name: one.name}, one.object); {

@@ -85,7 +85,7 @@ func TestADrillIsObserved(t *testing.T) {
 		"it has failed":      {[]client.Object{theDrill(), itsRestore("Failed", "")}, func(d *drillplan.Drill) { d.Failed, d.Message = true, "all was compared" }},
 		"it was rolled back": {[]client.Object{theDrill(), itsRestore("RolledBack", "")}, func(d *drillplan.Drill) { d.Failed, d.Message = true, "all was compared" }},
 		"another's restore": {[]client.Object{theDrill(), itsRestore("Completed", "other")}, func(d *drillplan.Drill) {
-			d.Message = "EtcdRestore demo-drill-bootstrap exists and is not this drill's: delete it"
+			d.Message = "EtcdRestore demo-drill-bootstrap exists and does not belong to this drill: delete it"
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -122,10 +122,10 @@ func TestForeignDrills(t *testing.T) {
 		reason state.Reason
 	}{
 		"nothing":                       {nil, "", ""},
-		"a cluster of somebody else":    {foreign, "EtcdCluster demo-drill exists and is no drill of this cluster: it is left alone", state.ReasonNameTaken},
-		"the drill of an earlier one":   {earlier, "EtcdCluster demo-drill is the drill of an earlier EtcdCluster", drillplan.ReasonWaiting},
-		"a volume":                      {labeled("data-demo-drill-5-0"), "claim data-demo-drill-5-0 exists: of an earlier drill it goes by itself", drillplan.ReasonWaiting},
-		"a volume without a label":      {unlabeled, "claim data-demo-drill-0-0 exists", drillplan.ReasonWaiting},
+		"a cluster of somebody else":    {foreign, "EtcdCluster demo-drill exists and is not a drill of this cluster", state.ReasonNameTaken},
+		"the drill of an earlier one":   {earlier, "EtcdCluster demo-drill is the drill of an earlier cluster with", drillplan.ReasonWaiting},
+		"a volume":                      {labeled("data-demo-drill-5-0"), "PVC data-demo-drill-5-0 exists. If it is from an earlier drill, it will be deleted automatically", drillplan.ReasonWaiting},
+		"a volume without a label":      {unlabeled, "PVC data-demo-drill-0-0 exists", drillplan.ReasonWaiting},
 		"a restore":                     {itsRestore("Completed", "other"), "EtcdRestore demo-drill-bootstrap exists", drillplan.ReasonWaiting},
 		"a volume of another cluster's": {&corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "data-other-0-0"}}, "", ""},
 	} {
@@ -143,12 +143,12 @@ func TestForeignDrills(t *testing.T) {
 func TestDrillsBlockedBy(t *testing.T) {
 	for says, change := range map[string]func(*v1alpha1.EtcdCluster){
 		"": func(*v1alpha1.EtcdCluster) {},
-		"spec.backup.drill needs spec.storage.medium Disk":                                                             func(c *v1alpha1.EtcdCluster) { c.Spec.Storage.Medium = v1alpha1.StorageMediumMemory },
-		"spec.backup.drill needs a metadata.name of at most 34 characters, and " + strings.Repeat("a", 35) + " has 35": func(c *v1alpha1.EtcdCluster) { c.Name = strings.Repeat("a", 35) },
+		"spec.backup.drill requires spec.storage.medium Disk":                                                             func(c *v1alpha1.EtcdCluster) { c.Spec.Storage.Medium = v1alpha1.StorageMediumMemory },
+		"spec.backup.drill requires a metadata.name of at most 34 characters, but " + strings.Repeat("a", 35) + " has 35": func(c *v1alpha1.EtcdCluster) { c.Name = strings.Repeat("a", 35) },
 		"spec.paused is true":       func(c *v1alpha1.EtcdCluster) { c.Spec.Paused = true },
-		"EtcdRestore undo holds":    func(c *v1alpha1.EtcdCluster) { c.Annotations = map[string]string{resources.AnnotationRestore: "undo"} },
-		"the cluster hibernates":    func(c *v1alpha1.EtcdCluster) { c.Spec.Size = new(int32(0)) },
-		"the cluster is not formed": func(c *v1alpha1.EtcdCluster) { c.Status.ClusterID = "" },
+		"EtcdRestore undo is in progress":    func(c *v1alpha1.EtcdCluster) { c.Annotations = map[string]string{resources.AnnotationRestore: "undo"} },
+		"the cluster is hibernated":    func(c *v1alpha1.EtcdCluster) { c.Spec.Size = new(int32(0)) },
+		"the cluster has not been bootstrapped": func(c *v1alpha1.EtcdCluster) { c.Status.ClusterID = "" },
 		"the continuous archive":    func(c *v1alpha1.EtcdCluster) { c.Spec.Backup.Continuous = &v1alpha1.ContinuousBackup{} },
 	} {
 		s := drilled()
@@ -218,8 +218,8 @@ func TestReadsOfDrillsThatFail(t *testing.T) {
 	for name, kind := range map[string]any{
 		"reading EtcdCluster":     &v1alpha1.EtcdCluster{},
 		"reading EtcdRestore":     &v1alpha1.EtcdRestore{},
-		"reading claim":           &corev1.PersistentVolumeClaim{},
-		"listing the claims":      &corev1.PersistentVolumeClaimList{},
+		"reading PVC":             &corev1.PersistentVolumeClaim{},
+		"listing the PVCs":    &corev1.PersistentVolumeClaimList{},
 		"listing the EtcdBackups": &v1alpha1.EtcdBackupList{},
 	} {
 		s := drilled()

@@ -9,7 +9,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
-const quota = "Job nightly-backup gets no pod: exceeded quota: small"
+const quota = "Job nightly-backup cannot create a pod: exceeded quota: small"
 
 // begun is a backup whose agent was just made.
 func begun(t *testing.T, change func(*Observation)) *world {
@@ -56,10 +56,10 @@ func TestAnAgentIsGivenUp(t *testing.T) {
 		says  string
 	}{
 		"it is refused, and may not be soon":  {Agent{Message: quota}, 0, hour - time.Second, ""},
-		"it is refused":                       {Agent{Message: quota}, 0, hour, "no agent has run for 1h0m0s: " + quota},
+		"it is refused":                       {Agent{Message: quota}, 0, hour, "no agent started within 1h0m0s: " + quota},
 		"it works":                            {Agent{Running: true}, 0, 19 * hour, ""},
-		"it hangs":                            {Agent{Running: true}, 0, 20 * hour, "not ended within 20h0m0s"},
-		"it hangs over little":                {Agent{Running: true}, 1 << 30, 2 * hour, "not ended within 1h17m4s"},
+		"it hangs":                            {Agent{Running: true}, 0, 20 * hour, "timed out after 20h0m0s"},
+		"it hangs over little":                {Agent{Running: true}, 1 << 30, 2 * hour, "timed out after 1h17m4s"},
 		"it works on much":                    {Agent{Running: true}, 8 << 30, 2 * hour, ""},
 		"it has worked, and tries once more":  {Agent{Message: "the store is away", ChangedAt: now.Add(9 * hour)}, 0, 9*hour + time.Minute, ""},
 		"its node has no room, as it seems":   {Agent{Message: "no disk", Evictions: 2}, 0, time.Minute, ""},
@@ -114,7 +114,7 @@ func TestAClockThatWasAhead(t *testing.T) {
 	w.Recorded.StartedAt = w.Now.AddDate(1, 0, 0)
 	w.Agents[Backup] = Agent{Exists: true, Since: w.Now.Add(-time.Hour), Message: quota}
 	w.settle(t)
-	w.is(t, PhaseFailed, state.False, state.Unknown, "no agent has run for 1h0m0s")
+	w.is(t, PhaseFailed, state.False, state.Unknown, "no agent started within 1h0m0s")
 }
 
 // The clock of the operator that takes over may be a little behind that of the one before. That makes an agent no older which has just begun, although the API
@@ -215,7 +215,7 @@ func TestAnAgentThatIsRefused(t *testing.T) {
 		w.Now = w.Now.Add(time.Second)
 	}
 	w.settle(t)
-	w.is(t, PhaseRunning, state.False, state.Unknown, "an agent is making the backup")
+	w.is(t, PhaseRunning, state.False, state.Unknown, "Taking the backup")
 	for kind, condition := range map[Kind]string{Verify: Verified, Delete: Complete} {
 		if report, _ := w.Recorded.Refused(w.Now, kind, "no"); report.Condition(condition).Message != "no" {
 			t.Errorf("%s: %+v", kind, report)

@@ -129,16 +129,13 @@ func (o Observation) stored(s *Stored) string {
 	if o.File != "" {
 		from = "file " + o.File
 	}
-	said := fmt.Sprintf("Backed up %s at revision %d from %s (etcd %s): %d MiB, stored as %d MiB at %s",
-		state.Keys(s.Keys), s.Revision, from, s.Version, mebibytes(s.Size), mebibytes(s.StoredSize), o.Path)
+	said := fmt.Sprintf("Backed up %s at revision %d from %s (etcd %s): %s, stored as %s at %s",
+		state.Keys(s.Keys), s.Revision, from, s.Version, state.Size(s.Size), state.Size(s.StoredSize), o.Path)
 	if o.OfArchive {
 		said += "; it belongs to a continuous archive, which deletes it after spec.backup.continuous.keepFor"
 	}
 	return said
 }
-
-// mebibytes are rounded up.
-func mebibytes(size int64) int64 { return (size + 1<<20 - 1) >> 20 }
 
 func nameTaken(backup string, kind Kind) state.Problem {
 	return state.Problem{Reason: state.ReasonNameTaken, Message: fmt.Sprintf("Job %s exists and does not belong to this backup: delete it, or rename the backup", JobName(backup, kind))}

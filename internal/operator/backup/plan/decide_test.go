@@ -121,13 +121,13 @@ func TestABackupIsMadeAndTriedOut(t *testing.T) {
 	w.is(t, PhaseRunning, state.False, state.Unknown)
 	w.ends(Backup, Agent{Stored: stored})
 	w.settle(t)
-	w.is(t, PhaseVerifying, state.True, state.Unknown, "7 keys at revision 42, from member demo-1 with etcd 3.6.16; 3 MiB, which take 1 MiB")
+	w.is(t, PhaseVerifying, state.True, state.Unknown, "Backed up 7 keys at revision 42 from member demo-1 (etcd 3.6.16): 3 MiB, stored as 1 MiB")
 	if _, there := w.Agents[Backup]; there {
 		t.Error("the first agent is left")
 	}
 	w.ends(Verify, Agent{Took: 2 * time.Second})
 	w.settle(t)
-	w.is(t, PhaseCompleted, state.True, state.True, "in 2s", "compared: revision and number of keys are")
+	w.is(t, PhaseCompleted, state.True, state.True, "in 2s", "key count match")
 	if len(w.Agents) > 0 || w.started[Backup] != 1 || w.started[Verify] != 1 {
 		t.Errorf("agents %+v, started %v", w.Agents, w.started)
 	}
@@ -141,7 +141,7 @@ func TestABackupIsMadeAndTriedOut(t *testing.T) {
 
 // An archiver does not ask whether an EtcdBackup stands for what it removes.
 func TestABackupOfAnArchive(t *testing.T) {
-	taken(t, func(o *Observation) { o.Adopted, o.OfArchive = true, true }).is(t, PhaseVerifying, state.True, state.Unknown, "a continuous archive, which removes it")
+	taken(t, func(o *Observation) { o.Adopted, o.OfArchive = true, true }).is(t, PhaseVerifying, state.True, state.Unknown, "a continuous archive, which deletes it")
 }
 
 // kubectl replace takes the finalizer away. A backup stays what it is, also if its cluster is gone by then.
@@ -164,7 +164,7 @@ func TestWaitsBeforeABackup(t *testing.T) {
 		"for the store":          {func(o *Observation) { o.StoreProblem = store }, "no Secret"},
 		"for the store, adopted": {func(o *Observation) { o.StoreProblem, o.Adopted = store, true }, "no Secret"},
 		"for a name": {func(o *Observation) { o.Agents[Backup] = Agent{Exists: true, Foreign: true} },
-			"Job nightly-backup exists and is not this backup's"},
+			"Job nightly-backup exists and does not belong to this backup"},
 	} {
 		w := newWorld(c.change)
 		d := w.settle(t)
@@ -280,7 +280,7 @@ func TestABackupOfAClusterThatWasMadeAnew(t *testing.T) {
 			delete(w.Agents, Backup) // As when its node was lost.
 		}
 		w.settle(t)
-		w.is(t, PhaseFailed, state.False, state.Unknown, "there is another EtcdCluster of the name")
+		w.is(t, PhaseFailed, state.False, state.Unknown, "the EtcdCluster was recreated after the backup started: create another")
 		if len(w.Agents) > 0 || w.started[Backup] != 1 {
 			t.Errorf("agents %+v, started %v", w.Agents, w.started)
 		}
@@ -448,7 +448,7 @@ func TestDeletion(t *testing.T) {
 		w.settle(t)
 		w.ends(Delete, Agent{Failed: true, Message: "the bucket is away"})
 		w.step()
-		w.is(t, PhaseDeleting, state.True, state.Unknown, "the bucket is away; to leave the data where it is, set spec.deletionPolicy to Retain")
+		w.is(t, PhaseDeleting, state.True, state.Unknown, "the bucket is away; to keep the data in the store, set spec.deletionPolicy to Retain")
 		for range 20 {
 			w.step()
 		}
@@ -479,7 +479,7 @@ func TestDeletion(t *testing.T) {
 		for w.Now.Sub(w.DeletingSince) < 23*time.Hour {
 			w.step()
 		}
-		w.is(t, PhaseDeleting, state.True, state.Unknown, "it is kept until May; the operator tries again every day; to leave the data")
+		w.is(t, PhaseDeleting, state.True, state.Unknown, "it is kept until May; the operator retries daily; to keep the data")
 		if w.started[Delete] != 1 {
 			t.Errorf("within a day %d agents are started", w.started[Delete])
 		}
@@ -494,7 +494,7 @@ func TestDeletion(t *testing.T) {
 		w := complete(t)
 		w.StoreProblem = state.Problem{Reason: "StoreMissing", Message: "no Secret"}
 		w.settle(t)
-		w.is(t, PhaseDeleting, state.True, state.Unknown, "no Secret; to leave")
+		w.is(t, PhaseDeleting, state.True, state.Unknown, "no Secret; to keep")
 	})
 	t.Run("while a restore reads it", func(t *testing.T) {
 		for _, keeps := range []bool{false, true} { // Without the object, the restore would not find its data either.
@@ -503,7 +503,7 @@ func TestDeletion(t *testing.T) {
 			if d := w.settle(t); w.gone || w.started[Delete] != 0 || d.RequeueAfter == 0 {
 				t.Errorf("gone %v, started %v", w.gone, w.started)
 			}
-			w.is(t, PhaseDeleting, state.True, state.Unknown, "waiting until EtcdRestore undo has filled")
+			w.is(t, PhaseDeleting, state.True, state.Unknown, "Waiting for EtcdRestore undo to finish reading")
 			w.ReadBy = ""
 			if w.settle(t); w.gone != keeps || w.started[Delete] != 1 && !keeps {
 				t.Errorf("afterwards gone %v, started %v", w.gone, w.started)

@@ -45,7 +45,7 @@ func TestProbe_MarksAMissingBackupUntilItReturns(t *testing.T) {
 		t.Fatalf("an older backup is probed after %s", after)
 	}
 	w.RecoveryPoint = true
-	for _, result := range []Agent{{Present: true}, {Missing: "no such object"}} {
+	for _, result := range []Agent{{Present: true}, {Missing: "object not found"}} {
 		w.is(t, PhaseCompleted, state.True, state.True)
 		if after := w.probedAfter(); after != 5*time.Minute {
 			t.Fatalf("probed after %s", after)
@@ -57,8 +57,8 @@ func TestProbe_MarksAMissingBackupUntilItReturns(t *testing.T) {
 		if after := w.probedAfter(); after < want || after > want+time.Minute {
 			t.Fatalf("a missing backup is probed after %s, want %s", after, want)
 		}
-		w.probeEnds(Agent{Missing: "no such object"})
-		w.is(t, PhaseCompleted, state.True, state.False, "The backup is no longer in the store: no such object")
+		w.probeEnds(Agent{Missing: "object not found"})
+		w.is(t, PhaseCompleted, state.True, state.False, "The backup is no longer in the store: object not found")
 	}
 	w.probedAfter()
 	w.probeEnds(Agent{Present: true})

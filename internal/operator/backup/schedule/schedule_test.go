@@ -91,7 +91,7 @@ func TestAFailedBackupIsMadeUpFor(t *testing.T) {
 		"it failed":                func(b *Backup) { b.Failed = true },
 		"it is not what there was": func(b *Backup) { b.Complete, b.VerificationFailed = true, true },
 		"it is good":               func(b *Backup) { b.Complete = true },
-		"it is being made":         func(*Backup) {},
+		"it is being made":            func(*Backup) {},
 		"somebody deletes it":      func(b *Backup) { b.Failed, b.Deleting = true, true },
 	} {
 		o := Observation{Cluster: "demo", Since: at("2026-03-01 04:00"), Spec: Spec{Schedule: "0 3 * * *"}}
@@ -166,18 +166,18 @@ func TestNamesFit(t *testing.T) {
 
 func TestRefusedSchedules(t *testing.T) {
 	for c, want := range map[[2]string]string{
-		{"61 * * * *", ""}:                `spec.backup.schedule is "61 * * * *", which is no schedule`,
+		{"61 * * * *", ""}:                `spec.backup.schedule "61 * * * *" is invalid`,
 		{"* * * *", ""}:                   "use five fields",
-		{"TZ=UTC * * * * *", ""}:          "name the time zone in spec.backup.timeZone",
-		{"@daily", "Mars/Olympus"}:        `spec.backup.timeZone is "Mars/Olympus", which is no time zone`,
+		{"TZ=UTC * * * * *", ""}:          "set the time zone in spec.backup.timeZone",
+		{"@daily", "Mars/Olympus"}:        `spec.backup.timeZone "Mars/Olympus" is unknown: use a time zone`,
 		{"@daily", "Local"}:               `spec.backup.timeZone is "Local"`,
-		{"@daily", "../../etc/passwd"}:    "which is no time zone",
-		{"0 0 * * MON-XYZ", "Asia/Tokyo"}: "which is no schedule",
-		{"0 0 * * 8", ""}:                 "which is no schedule",
-		{"0 0 * * 6-7/0", ""}:             "which is no schedule",
-		{"0 25-3 * * *", ""}:              "which is no schedule",
-		{"0 0 30 2 *", ""}:                "which is never due",
-		{"0 0 31 apr-jun/2 *", ""}:        "which is never due",
+		{"@daily", "../../etc/passwd"}:    "is unknown: use a time zone",
+		{"0 0 * * MON-XYZ", "Asia/Tokyo"}: "is invalid",
+		{"0 0 * * 8", ""}:                 "is invalid",
+		{"0 0 * * 6-7/0", ""}:             "is invalid",
+		{"0 25-3 * * *", ""}:              "is invalid",
+		{"0 0 30 2 *", ""}:                "because its months have no such day",
+		{"0 0 31 apr-jun/2 *", ""}:        "because its months have no such day",
 	} {
 		if _, err := Decide(Observation{Now: at("2026-03-01 04:00"), Spec: Spec{Schedule: c[0], TimeZone: c[1]}}); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%v: %v, want %s", c, err, want)
@@ -386,7 +386,7 @@ func TestWhetherItIsBackedUp(t *testing.T) {
 		schedule string
 		want     string
 	}{
-		"none yet":         {want: "Unknown BackupPending: no scheduled"},
+		"none yet":         {want: "Unknown BackupPending: No scheduled"},
 		"one is good":      {backups: []Backup{older}, want: "True BackupStored: EtcdBackup old"},
 		"another is made":  {backups: []Backup{older, newer}, want: "True BackupStored: EtcdBackup old"},
 		"another is stuck": {backups: []Backup{older, change(newer, func(b *Backup) { b.Trouble = quota })}, want: "False BackupBlocked: EtcdBackup new: exceeded quota: small"},
@@ -396,7 +396,7 @@ func TestWhetherItIsBackedUp(t *testing.T) {
 		"it goes":          {backups: []Backup{change(older, func(b *Backup) { b.Deleting = true })}, want: "Unknown BackupPending"},
 		"of a lost one":    {backups: []Backup{change(older, func(b *Backup) { b.Cluster = "lost" })}, want: "Unknown BackupPending"},
 		"one before it":    {backups: []Backup{change(newer, func(b *Backup) { b.Failed, b.Scheduled = true, at("2026-02-28 03:00") })}, want: "Unknown BackupPending"},
-		"at no time":       {schedule: "99 * * * *", want: "False ScheduleInvalid: spec.backup.schedule is"},
+		"at no time":       {schedule: "99 * * * *", want: "False ScheduleInvalid: spec.backup.schedule"},
 	} {
 		d, _ := Decide(Observation{Now: at("2026-03-03 04:00"), UID: "new", Since: at("2026-03-01 00:00"), Backups: c.backups, Spec: Spec{Schedule: cmp.Or(c.schedule, "@daily")}})
 		if said := fmt.Sprintf("%s %s: %s", d.Condition.Status, d.Condition.Reason, d.Condition.Message); !strings.HasPrefix(said, c.want) || d.Condition.Type != BackedUp {

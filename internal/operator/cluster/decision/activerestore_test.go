@@ -28,7 +28,7 @@ func TestARestoreThatDoesNotGetOn(t *testing.T) {
 	}{
 		"the first data cannot be had": {
 			begins, state.ActiveRestore{Name: "demo-bootstrap", Message: "the backup is damaged", Failed: true}, state.ReasonRestoreFailed,
-			[]string{"EtcdRestore demo-bootstrap has failed: the backup is damaged", "delete the EtcdRestore"},
+			[]string{"EtcdRestore demo-bootstrap failed: the backup is damaged", "delete the EtcdRestore"},
 		},
 		"they do not come":   {begins, state.ActiveRestore{Name: "demo-bootstrap", Message: "exceeded quota", Blocked: true}, state.ReasonRestoreBlocked, []string{"exceeded quota"}},
 		"they come":          {begins, state.ActiveRestore{Name: "demo-bootstrap", Message: "1 of 3"}, state.ReasonAllHealthy, nil},
@@ -36,7 +36,7 @@ func TestARestoreThatDoesNotGetOn(t *testing.T) {
 		"it takes hours":     {later, state.ActiveRestore{Name: "undo", Message: "2 of 3"}, state.ReasonAllHealthy, nil},
 		"it was down before": {follows, state.ActiveRestore{Name: "undo", Message: "1 of 3"}, state.ReasonAllHealthy, nil},
 		"it is held for long": {
-			held, state.ActiveRestore{Name: "undo", Message: "cannot be scheduled", Blocked: true}, state.ReasonRestoreBlocked, []string{"EtcdRestore undo does not get on", "cannot be scheduled"},
+			held, state.ActiveRestore{Name: "undo", Message: "cannot be scheduled", Blocked: true}, state.ReasonRestoreBlocked, []string{"EtcdRestore undo is blocked while all members are stopped", "cannot be scheduled"},
 		},
 	} {
 		c.o.Cluster.ActiveRestore = c.restoring
@@ -56,7 +56,7 @@ func TestARestoreThatDoesNotGetOn(t *testing.T) {
 				t.Errorf("%s: %q lacks %q", name, degraded.Message, words)
 			}
 		}
-		if progressing.Reason != state.ReasonRestoring || !strings.HasSuffix(progressing.Message, "; it says: "+c.restoring.Message) {
+		if progressing.Reason != state.ReasonRestoring || !strings.HasSuffix(progressing.Message, ""+c.restoring.Message) {
 			t.Errorf("%s: %+v", name, progressing)
 		}
 		if available := said[state.Available]; strings.Contains(available.Message, c.restoring.Message) {

@@ -321,7 +321,7 @@ var authCases = []struct {
 		a.users["app"] = etcdUser{password: "other", roles: []string{"theirs"}}
 		a.users["web"] = etcdUser{password: "other", roles: []string{"app"}}
 		a.users["them"] = etcdUser{password: "other", roles: []string{"theirs"}}
-	}, users: []string{"them"}, roles: []string{"theirs"}, says: "not declared, and left alone: user them, role theirs"},
+	}, users: []string{"them"}, roles: []string{"theirs"}, says: "not in the spec and left unchanged: user them, role theirs"},
 	{name: "it was turned on before, and root's password is known", begin: func(a *etcdAuth) {
 		a.users["root"] = etcdUser{password: "r1", roles: []string{"root"}}
 		a.users["app"] = etcdUser{noPassword: true}
@@ -441,8 +441,8 @@ func TestAuthWaits(t *testing.T) {
 		reason state.Reason
 		writes []string
 	}{
-		{"etcd does not say", func(o *state.Observation) { o.Auth.Known, o.Auth.Error = false, "timed out" }, "which users and roles it has: timed out", state.ReasonChangingAuth, nil},
-		{"Secrets are missing or lack a label", func(o *state.Observation) { o.Auth.SecretsDue = []string{"demo-root"} }, "which keep a password that is there: demo-root", state.ReasonChangingAuth, []string{"demo-root"}},
+		{"etcd has not confirmed", func(o *state.Observation) { o.Auth.Known, o.Auth.Error = false, "timed out" }, "to list its users and roles: timed out", state.ReasonChangingAuth, nil},
+		{"Secrets are missing or lack a label", func(o *state.Observation) { o.Auth.SecretsDue = []string{"demo-root"} }, "kept): demo-root", state.ReasonChangingAuth, []string{"demo-root"}},
 		{"a password was not tried yet", func(o *state.Observation) {
 			o.Auth.Store.Enabled, o.Auth.Store.Roles = true, o.Auth.Roles
 			for _, user := range o.Auth.Users {
@@ -453,7 +453,7 @@ func TestAuthWaits(t *testing.T) {
 				o.Auth.Store.Users = append(o.Auth.Store.Users, found)
 				o.Cluster.Recorded.Auth.Users = append(o.Cluster.Recorded.Auth.Users, state.AuthUserReport{Name: user.Name, Login: user.Login})
 			}
-		}, "passwords are tried", state.ReasonChangingAuth, nil},
+		}, "Verifying passwords", state.ReasonChangingAuth, nil},
 		{"root's Secret is missing", func(o *state.Observation) {
 			o.Auth.Users[slices.IndexFunc(o.Auth.Users, func(u state.AuthUser) bool { return u.Name == "root" })].Password = false
 			o.Auth.Users, o.Auth.Roles = slices.DeleteFunc(o.Auth.Users, func(u state.AuthUser) bool { return u.Name != "root" && u.Name != state.OperatorUser }), nil
@@ -464,7 +464,7 @@ func TestAuthWaits(t *testing.T) {
 			for i := range o.Etcd.Statuses {
 				o.Etcd.Statuses[i] = state.MemberStatus{Member: o.Etcd.Statuses[i].Member, Error: "authentication failed", Refused: true}
 			}
-		}, "does not let the operator in: authentication failed", state.ReasonLoginRefused, nil},
+		}, "rejects the operator's login: authentication failed. Put the root password into the Secret in", state.ReasonLoginRefused, nil},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			o := declared().observe()

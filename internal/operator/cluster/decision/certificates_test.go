@@ -22,7 +22,7 @@ func TestCertificates(t *testing.T) {
 		plane state.Plane
 		want  tlsplan.CertificateChange
 	}{
-		{"nothing is there", nil, state.Plane{AuthorityDue: "there is none"}, tlsplan.MakeAuthority},
+		{"nothing is there", nil, state.Plane{AuthorityDue: "there is no CA"}, tlsplan.MakeAuthority},
 		{"the authority is old", settled, state.Plane{AuthorityDue: "it is old", Trust: state.TrustExact}, tlsplan.MakeAuthority},
 		{"… and another one was begun", settled, state.Plane{AuthorityDue: "it is old", Trust: state.TrustExact, HasNext: true, SecretsDue: []string{"a"}}, tlsplan.MakeAuthority},
 		{"someone put another authority there", settled, state.Plane{Trust: state.TrustLacksNext, HasNext: true, SecretsDue: []string{"a"}}, tlsplan.TrustAuthority},
@@ -42,9 +42,9 @@ func TestCertificates(t *testing.T) {
 		{"cert-manager is to be asked", nil, state.Plane{RequestsDue: "it was not", Source: state.Problem{Reason: state.ReasonSourceNotReady}}, tlsplan.RequestCertificates},
 		{"it has not answered yet", nil, state.Plane{Source: state.Problem{Reason: state.ReasonSourceNotReady}}, ""},
 		{"it does not answer any more, and one is due", settled, state.Plane{Trust: state.TrustExact, SecretsDue: []string{"a"}, Source: state.Problem{Reason: state.ReasonSourceNotReady}}, tlsplan.IssueCertificates},
-		{"an earlier cluster's are there still", nil, state.Plane{AuthorityDue: "there is none", EarlierLeaving: true}, ""},
+		{"an earlier cluster's are there still", nil, state.Plane{AuthorityDue: "there is no CA", EarlierLeaving: true}, ""},
 		{"a name is taken", settled, state.Plane{Trust: state.TrustExact, SecretsDue: []string{"a"}, Problem: state.Problem{Reason: state.ReasonNameTaken, Message: "no"}}, ""},
-		{"what members trust is lost", settled, state.Plane{AuthorityDue: "there is none", LostSecrets: "all is gone"}, ""},
+		{"what members trust is lost", settled, state.Plane{AuthorityDue: "there is no CA", LostSecrets: "all is gone"}, ""},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			w := newWorld()

@@ -27,7 +27,7 @@ func TestTimeThatNobodyWatched(t *testing.T) {
 		patience time.Duration
 	}{
 		{"its node is gone", []string{"node demo-2 gone", "pod demo-2 down"}, 10 * time.Minute},
-		{"its data is corrupt", []string{"pod demo-2 down", "pod demo-2 problem DataCorrupt pod demo-2-0: etcd ended: walpb: crc mismatch"}, 30 * time.Second},
+		{"it raised the CORRUPT", []string{"pod demo-2 down", "pod demo-2 problem DataCorrupt pod demo-2-0: etcd ended: walpb: crc mismatch"}, 30 * time.Second},
 	} {
 		for _, jump := range []time.Duration{time.Hour, -time.Hour, 365 * 24 * time.Hour} {
 			t.Run(trouble.what+" "+jump.String(), func(t *testing.T) {

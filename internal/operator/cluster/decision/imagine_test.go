@@ -277,7 +277,7 @@ func (d dice) pod(m *state.Member, c cast, formed bool, rare func(int) bool) {
 	m.Pod = state.Pod{Exists: true, UID: "pod-" + m.Name, Deleting: rare(15), MemberHash: hash, RestartHash: choose(d, "b", hash), ResizeRefused: d.oneIn(4)}
 	m.Pod.Start, m.Pod.StartFixed, m.Pod.Defragments = m.Workload.Start, rare(20), d.oneIn(15)
 	if d.oneIn(4) {
-		m.Pod.Resizing = "the kubelet is at it"
+		m.Pod.Resizing = "the kubelet is resizing the pod"
 	}
 	if rare(6) {
 		m.Pod.Start = choose(d, state.StartBootstrap, state.StartJoin, state.StartSealed)

@@ -159,7 +159,7 @@ func TestOtherFailuresAreTold(t *testing.T) {
 		look("after 3s", "pod demo-1 ready")
 	}
 	look("after 3s", "pod demo-1 down")
-	d := look("after 3s", "volume demo-2 problem VolumeLost claim data-demo-2-0 has lost its volume", "pod demo-2 down", "etcd leaderless")
+	d := look("after 3s", "volume demo-2 problem VolumeLost PVC data-demo-2-0 has lost its volume", "pod demo-2 down", "etcd leaderless")
 	told := map[state.Reason]bool{}
 	for _, event := range d.Events {
 		told[event.Reason] = event.Warning
@@ -256,7 +256,7 @@ func TestWhatAFlappingMemberHasIsTold(t *testing.T) {
 		look("after 3s", "pod demo-1 down")
 		look("after 3s", "pod demo-1 ready")
 	}
-	d := look("after 3s", "pod demo-1 down", "volume demo-1 problem VolumeLost claim data-demo-1-0 has lost its volume")
+	d := look("after 3s", "pod demo-1 down", "volume demo-1 problem VolumeLost PVC data-demo-1-0 has lost its volume")
 	if len(d.Report.Incidents) != 1 || !slices.ContainsFunc(d.Events, func(e state.Event) bool { return e.Warning && e.Reason == state.ReasonVolumeLost }) {
 		t.Errorf("%+v, %+v", d.Report.Incidents, d.Events)
 	}

@@ -250,7 +250,7 @@ var membershipLaws = []law{
 			return !marks && !recreates && (!applies || !apply.Stopped) && (!compacts || !doomed)
 		})
 	}},
-	{"etcd is told to go back only when all members serve, and by one minor", func(o state.Observation, d decision.Decision) bool {
+	{"etcd is told to go back only when all members are available, and by one minor", func(o state.Observation, d decision.Decision) bool {
 		enable, ok := disruption(d).(plan.EnableDowngrade)
 		if !ok {
 			return true

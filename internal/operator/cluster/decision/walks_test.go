@@ -347,7 +347,7 @@ func (w *walk) start(m *state.Member) {
 	case away && m.Pod.MemberHash == w.Cluster.Spec.MemberHash:
 		problem = "Unschedulable no node reaches its volume"
 	case m.Pod.Start == state.StartSealed && w.ranIn[m.Name] == "":
-		problem = "VolumeEmpty it finds no data"
+		problem = "VolumeEmpty its volume is empty"
 	case w.formed && w.entry(m.Name) == nil:
 		problem = "MemberRemoved it has been removed from the cluster"
 	}
@@ -409,7 +409,7 @@ func (w *walk) elect() {
 	case !enough && w.leader != "":
 		w.happens("etcd leaderless")
 		if w.Cluster.Spec.Size > 0 && len(voters) > 1 && w.fault == "" && !w.stopped {
-			w.fault = fmt.Sprintf("the majority is lost: of %v only %v run", voters, running)
+			w.fault = fmt.Sprintf("Recover from quorum loss with the data of a surviving member: of %v only %v run", voters, running)
 		}
 	case enough && !slices.Contains(running, w.leader):
 		w.stopped = false

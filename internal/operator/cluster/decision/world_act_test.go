@@ -147,7 +147,7 @@ func (w *world) actOnEtcd(action state.Action) bool {
 		// Its etcd ends, and does not start again: "the member has been permanently removed from the cluster".
 		if m := w.member(step.Member); m.Pod.Running {
 			m.Pod.Running, m.Pod.Ready = false, false
-			m.Pod.Problem = state.Problem{Reason: state.ReasonMemberRemoved, Message: "member " + step.Member + " has been removed from the cluster"}
+			m.Pod.Problem = state.Problem{Reason: state.ReasonMemberRemoved, Message: "member " + step.Member + " from the cluster"}
 		}
 	case plan.EnableDowngrade:
 		w.downgrade = step.Target

@@ -143,7 +143,7 @@ func peersOf(hash string) state.PeerMode {
 // connections are what the leader says of its peers.
 func (w *world) connections() state.Connected {
 	if w.leaderMute {
-		return state.Connected{Error: "the metrics of http://10.0.0.1:2379: connection refused"}
+		return state.Connected{Error: "reading the metrics of http://10.0.0.1:2379: connection refused"}
 	}
 	var c state.Connected
 	for _, e := range w.list {

@@ -173,7 +173,7 @@ func (w *world) tellPod(m *state.Member, word string) {
 	case "resize-refused":
 		m.Pod.ResizeRefused = true
 	case "resizing":
-		m.Pod.Resizing = "the kubelet is at it"
+		m.Pod.Resizing = "the kubelet is resizing the pod"
 	case "resized":
 		m.Pod.Resizing = ""
 	case "down":

@@ -256,7 +256,7 @@ func (w *world) tellCluster(words []string) {
 		case "rests":
 			c.Spec.PinnedFor, c.Spec.DeferredChanges = value, state.Problem{}
 		case "held-back":
-			c.Spec.DeferredChanges = state.Problem{Reason: state.ReasonRestoreInFlight, Message: fmt.Sprintf("%s cannot be changed: %s", value, "EtcdRestore undo into EtcdCluster demo is not over (Restored): set its spec.completion to Confirm or RollBack")}
+			c.Spec.DeferredChanges = state.Problem{Reason: state.ReasonRestoreInFlight, Message: fmt.Sprintf("%s cannot be changed: %s", value, "EtcdRestore undo of EtcdCluster demo is in progress (Restored): run kubectl etcd restore confirm undo, or rollback")}
 		case "unhealthy-after":
 			after, err := time.ParseDuration(value)
 			must(err)

@@ -52,7 +52,7 @@ func TestWrongDataThatCannotBeCompared(t *testing.T) {
 		tell  []string
 		wrong int
 	}{
-		"it does not start for that":             {[]string{"pod demo-1 down", "pod demo-1 problem DataDiffers it differs"}, 1},
+		"it cannot start for the same reason":    {[]string{"pod demo-1 down", "pod demo-1 problem DataDiffers it differs"}, 1},
 		"etcd blames it":                         {[]string{"answer demo-1 alarm=CORRUPT"}, 1},
 		"one of the others is away, too":         {[]string{"pod demo-1 down", "pod demo-1 problem DataDiffers it differs", "answer demo-2 silent"}, 0},
 		"the others differ, and it may be right": {[]string{"pod demo-1 down", "pod demo-1 problem DataDiffers it differs", "answer demo-2 data=b"}, 0},

@@ -21,7 +21,7 @@ func TestNodeOfAPod(t *testing.T) {
 		node *corev1.Node
 		want state.Node
 	}{
-		"it was deleted":            {nil, state.Node{Name: "n1", Gone: true}},
+		"was deleted":               {nil, state.Node{Name: "n1", Gone: true}},
 		"it is ready":               {readertest.Node("n1", corev1.ConditionTrue, readertest.Since), state.Node{Name: "n1"}},
 		"it is not ready":           {readertest.Node("n1", corev1.ConditionFalse, readertest.Since), state.Node{Name: "n1", Gone: true, Since: readertest.Since}},
 		"nothing is heard of it":    {readertest.Node("n1", corev1.ConditionUnknown, readertest.Since), state.Node{Name: "n1", Gone: true, Since: readertest.Since}},

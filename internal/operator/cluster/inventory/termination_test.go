@@ -206,12 +206,12 @@ func TestWhyEnded(t *testing.T) {
 	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "demo-0-0"}}
 	trace := "panic: oh no\n\ngoroutine 1 [running]:\nmain.main()\n\t/src/main.go:12 +0x1d"
 	for text, want := range map[string]string{
-		trace:                           `it said last: "panic: oh no"`,
-		trace[len("panic: oh no\n\n"):]: "its last words do not say why; kubectl logs --namespace default demo-0-0 --previous has those before",
-		"":                              "its last words do not say why; kubectl logs --namespace default demo-0-0 --previous has those before",
-		"bad flag\n":                    `it said last: "bad flag"`,
-		`{"level":"fatal","ts":"2026-11-23T23:55:09Z","caller":"a/b.go:1","msg":"failed","error":"odd \"x\"","stacktrace":"main.main\n\t/src/main.go:12"}`: `it said last: "failed: odd \"x\""`,
-		"2026-11-23T23:55:09Z\tfatal\ta/b.go:1\todd\t{\"error\": \"worse\"}\nmain.main\n\t/src/main.go:12":                                                 `it said last: "worse"`,
+		trace:                           `last log line: "panic: oh no"`,
+		trace[len("panic: oh no\n\n"):]: "the termination message has no cause. Run: kubectl logs --namespace default demo-0-0 --previous",
+		"":                              "the termination message has no cause. Run: kubectl logs --namespace default demo-0-0 --previous",
+		"bad flag\n":                    `last log line: "bad flag"`,
+		`{"level":"fatal","ts":"2026-11-23T23:55:09Z","caller":"a/b.go:1","msg":"failed","error":"odd \"x\"","stacktrace":"main.main\n\t/src/main.go:12"}`: `last log line: "failed: odd \"x\""`,
+		"2026-11-23T23:55:09Z\tfatal\ta/b.go:1\todd\t{\"error\": \"worse\"}\nmain.main\n\t/src/main.go:12":                                                 `last log line: "worse"`,
 	} {
 		if got := whyEnded(pod, "", &corev1.ContainerStateTerminated{Message: text}); got != want {
 			t.Errorf("%q:\ngot  %s\nwant %s", text, got, want)

@@ -15,7 +15,7 @@ import (
 // labeledClaims lists the PVCs with the cluster's labels. It returns those of members, and the sorted names of those that no member uses.
 func labeledClaims(ctx context.Context, reader client.Reader, c resources.Cluster) (ofMembers []corev1.PersistentVolumeClaim, unused []string, err error) {
 	var found corev1.PersistentVolumeClaimList
-	err = ListOurs(ctx, reader, c, "claims", &found)
+	err = ListOurs(ctx, reader, c, "PVCs", &found)
 	for i := range found.Items {
 		if claim := &found.Items[i]; claim.DeletionTimestamp == nil && isOfFurtherReplica(claim) {
 			unused = append(unused, claim.Name)

@@ -94,7 +94,7 @@ func howToGetSpace(v *state.View, m *state.MemberView) string {
 	case quota > m.Pod.Quota:
 		return fmt.Sprintf("members get a quota of %d MiB at their next restart", quota>>20)
 	}
-	return "delete unneeded keys, or increase spec.storage.size"
+	return "delete unneeded keys and run kubectl etcd compact and defrag, or increase spec.storage.size"
 }
 
 func nameLargest(largest []state.KeyPrefix) string {

@@ -24,13 +24,9 @@ const (
 	AlarmNoSpace = "NOSPACE"
 )
 
-// alarmMessage says what etcd's documentation says to do
-// (https://etcd.io/docs/v3.6/op-guide/maintenance/#space-quota).
+// alarmMessage names the alarms of a member. The advice for NOSPACE is in the SpaceAvailable condition, so that it is not repeated for each member.
 func alarmMessage(member string, alarms []string) string {
 	message := fmt.Sprintf("member %s raised the %s alarm", member, strings.Join(alarms, ", "))
-	if slices.Contains(alarms, AlarmNoSpace) {
-		message += ": etcd rejects writes. Compact and defragment, or increase quota-backend-bytes in spec.config; the operator then clears the alarm"
-	}
 	if slices.Contains(alarms, AlarmCorrupt) {
 		message += LeaveCorrupt
 	}

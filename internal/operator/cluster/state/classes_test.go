@@ -66,11 +66,11 @@ func TestTroubles(t *testing.T) {
 
 // TestResponses: what the operator does by itself, with the time that it waits.
 func TestResponses(t *testing.T) {
-	const replaced = "replaces the member if the others are a majority that serves"
+	const replaced = "replaces the member if the other members have a quorum"
 	for reason, want := range map[state.Reason]string{
 		state.ReasonNodeGone:    replaced + ", after 5m0s",
 		state.ReasonDataCorrupt: replaced + ", after 30s at the latest",
-		state.ReasonStepFailed:  "tries again, at least every 30 seconds",
+		state.ReasonStepFailed:  "retries at least every 30 seconds",
 		state.ReasonDiskFull:    "",
 	} {
 		if trouble, _ := state.TroubleOf(reason); trouble.Response("5m0s") != want {

@@ -1,6 +1,19 @@
 package state
 
-import "time"
+import (
+	"strconv"
+	"strings"
+	"time"
+)
 
 // Moment formats a time for messages.
 func Moment(at time.Time) string { return at.UTC().Format(time.RFC3339) }
+
+// Size formats a number of bytes for people, such as 606 B or 1.5 MiB.
+func Size(bytes int64) string {
+	size, units := float64(bytes), []string{"B", "KiB", "MiB", "GiB", "TiB"}
+	for size >= 1024 && len(units) > 1 {
+		size, units = size/1024, units[1:]
+	}
+	return strings.TrimSuffix(strconv.FormatFloat(size, 'f', 1, 64), ".0") + " " + units[0]
+}

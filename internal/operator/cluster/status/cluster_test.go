@@ -52,7 +52,7 @@ func fullReport() state.Report {
 			{Number: 8, Reason: state.ReasonMemberDown, Members: []string{"demo-1"}, Message: "it is down", Started: at, Times: 1},
 			{
 				Number: 7, Reason: state.ReasonQuorumLost, Members: []string{"demo-0", "demo-1"}, Message: "no quorum", Started: at.Add(-time.Hour),
-				Returned: at.Add(-30 * time.Minute), Ended: at.Add(-time.Minute), Times: 2, Restarts: 3, Outage: 90 * time.Second, Done: "the volumes have grown",
+				Returned: at.Add(-30 * time.Minute), Ended: at.Add(-time.Minute), Times: 2, Restarts: 3, Outage: 90 * time.Second, Done: "Expanded the volumes",
 			},
 		},
 	}

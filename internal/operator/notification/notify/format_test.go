@@ -19,7 +19,7 @@ var (
 	lost    = state.Incident{Number: 3, Reason: state.ReasonNodeGone, Members: []string{"demo-1"}, Message: "node a of member demo-1 is gone", Started: noon, Times: 1}
 	over    = state.Incident{
 		Number: 2, Reason: state.ReasonQuorumLost, Members: []string{"demo-0", "demo-1"}, Message: "no quorum", Started: noon.Add(-time.Hour), Ended: noon, Times: 2, Restarts: 1,
-		Outage: 90 * time.Second, Done: "the volumes have grown",
+		Outage: 90 * time.Second, Done: "Expanded the volumes",
 	}
 )
 
@@ -38,7 +38,7 @@ func TestAlertmanager(t *testing.T) {
 				"labels": map[string]any{"alertname": "NodeGone", "namespace": "prod", "cluster": "demo", "class": "node", "severity": "warning", "members": "demo-1", "incident": "3"},
 				"annotations": map[string]any{
 					"summary": "WARNING: etcd cluster prod/demo: NodeGone (demo-1)", "runbook_url": pages + "node",
-					"description": "node a of member demo-1 is gone. The operator replaces the member if the others are a majority that serves, after 10m0s.",
+					"description": "node a of member demo-1 is gone. The operator replaces the member if the other members have a quorum, after 10m0s.",
 				},
 			},
 			map[string]any{
@@ -46,7 +46,7 @@ func TestAlertmanager(t *testing.T) {
 				"labels": map[string]any{"alertname": "QuorumLost", "namespace": "prod", "cluster": "demo", "class": "process", "severity": "critical", "members": "demo-0,demo-1", "incident": "2"},
 				"annotations": map[string]any{
 					"summary": "OVER: etcd cluster prod/demo: QuorumLost (demo-0, demo-1)", "runbook_url": pages + "process",
-					"description": "no quorum. It has come 2 times. Restarts by Kubernetes meanwhile: 1. It was over after 1h0m0s. The volumes have grown. The cluster took no writes for 1m30s.",
+					"description": "no quorum. It has occurred 2 times. Container restarts: 1. Resolved after 1h0m0s. Expanded the volumes. Writes were unavailable for 1m30s.",
 				},
 			},
 		},
@@ -59,7 +59,7 @@ func TestAlertmanager(t *testing.T) {
 	}
 	body, err = Alertmanager(subject, nil, noon)
 	greeting := decoded(t, body, err)
-	if greeting["status"] != "resolved" || !strings.Contains(string(body), "Notifications of the etcd cluster prod/demo arrive here.") || strings.Contains(string(body), "null") {
+	if greeting["status"] != "resolved" || !strings.Contains(string(body), "Test notification: this receiver is configured for the etcd cluster prod/demo.") || strings.Contains(string(body), "null") {
 		t.Errorf("%s", body)
 	}
 }
@@ -80,10 +80,10 @@ func TestAlertmanager_KeepsTheIdentityOfLegacyAlerts(t *testing.T) {
 
 func TestSlack(t *testing.T) {
 	quoted := lost
-	quoted.Message = "it said last: <!channel> & more"
+	quoted.Message = "last log line: <!channel> & more"
 	body, err := Slack(subject, []state.Incident{quoted})
-	want := "*WARNING: etcd cluster prod/demo: NodeGone (demo-1)*\nit said last: &lt;!channel&gt; &amp; more. " +
-		"The operator replaces the member if the others are a majority that serves, after 10m0s.\n" + pages + "node"
+	want := "*WARNING: etcd cluster prod/demo: NodeGone (demo-1)*\nlast log line: &lt;!channel&gt; &amp; more. " +
+		"The operator replaces the member if the other members have a quorum, after 10m0s.\n" + pages + "node"
 	if diff := cmp.Diff(map[string]any{"text": want}, decoded(t, body, err)); diff != "" {
 		t.Error(diff)
 	}
@@ -93,7 +93,7 @@ func TestSlack(t *testing.T) {
 		t.Errorf("%s: nothing is done for a cluster that is paused; %v", body, err)
 	}
 	body, err = Slack(subject, nil)
-	if text, is := decoded(t, body, err)["text"].(string); !is || !strings.HasPrefix(text, "Notifications of") {
+	if text, is := decoded(t, body, err)["text"].(string); !is || !strings.HasPrefix(text, "Test notification: this receiver is configured for") {
 		t.Errorf("%s", body)
 	}
 }

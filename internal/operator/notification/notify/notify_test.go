@@ -73,9 +73,9 @@ func TestReceivers(t *testing.T) {
 		}, ""},
 		"it fails": {func(w http.ResponseWriter, r *http.Request) {
 			http.Error(w, r.URL.String(), http.StatusInternalServerError)
-		}, "the webhook answers 500 Internal Server Error"},
-		"it is no more": {http.NotFound, "the webhook answers 404 Not Found"},
-		"it redirects":  {func(w http.ResponseWriter, r *http.Request) { http.Redirect(w, r, other.URL, http.StatusFound) }, "the webhook answers 302 Found"},
+		}, "the webhook returned 500 Internal Server Error"},
+		"it is no more": {http.NotFound, "the webhook returned 404 Not Found"},
+		"it redirects":  {func(w http.ResponseWriter, r *http.Request) { http.Redirect(w, r, other.URL, http.StatusFound) }, "the webhook returned 302 Found"},
 		"it talks without end": {func(w http.ResponseWriter, r *http.Request) {
 			for r.Context().Err() == nil {
 				if _, err := w.Write(make([]byte, 4096)); err != nil {
@@ -89,7 +89,7 @@ func TestReceivers(t *testing.T) {
 				_, _ = connection.Write([]byte("220 mail.example.com ESMTP\r\n"))
 				_ = connection.Close()
 			}
-		}, "the webhook cannot be reached, or does not talk HTTP"},
+		}, "the webhook is unreachable or does not use HTTP"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			server := httptest.NewServer(test.answer)
@@ -105,7 +105,7 @@ func TestReceivers(t *testing.T) {
 }
 
 func TestReceiversThatAreNotThere(t *testing.T) {
-	if problem := deliver(t, "http://"+loopback.FreeAddress(t)); problem != "the webhook's host refuses connections" {
+	if problem := deliver(t, "http://"+loopback.FreeAddress(t)); problem != "connection refused by the webhook's host" {
 		t.Error(problem)
 	}
 	secured := httptest.NewUnstartedServer(http.NotFoundHandler())
@@ -117,13 +117,13 @@ func TestReceiversThatAreNotThere(t *testing.T) {
 	}
 	plain := httptest.NewServer(http.NotFoundHandler())
 	defer plain.Close()
-	if problem := deliver(t, strings.Replace(plain.URL, "http:", "https:", 1)); !strings.HasPrefix(problem, "the webhook does not talk TLS") {
+	if problem := deliver(t, strings.Replace(plain.URL, "http:", "https:", 1)); !strings.HasPrefix(problem, "the webhook does not use TLS") {
 		t.Error(problem)
 	}
-	if problem := send(t, func(context.Context) (Receiver, error) { panic("a mistake") }); problem != "the operator failed while it sent the message: its log says how" {
+	if problem := send(t, func(context.Context) (Receiver, error) { panic("a mistake") }); problem != "internal error while sending the notification: see the operator's log" {
 		t.Error(problem)
 	}
-	missing := errors.New("the Secret a, which b names, does not exist: make it")
+	missing := errors.New("the Secret a in b does not exist: create it")
 	if problem := send(t, func(context.Context) (Receiver, error) { return Receiver{}, missing }); problem != missing.Error() {
 		t.Error(problem)
 	}
@@ -155,7 +155,7 @@ func TestAReceiverThatHangs(t *testing.T) {
 	if took := time.Since(started); took > answerLimit/2 {
 		t.Errorf("it takes %s to stop", took)
 	}
-	if problem := problemOf(letter.deliver(t.Context(), 50*time.Millisecond)); problem != "the webhook does not answer within 10s" {
+	if problem := problemOf(letter.deliver(t.Context(), 50*time.Millisecond)); problem != "the webhook did not respond within 10s" {
 		t.Error(problem)
 	}
 }
@@ -163,10 +163,10 @@ func TestAReceiverThatHangs(t *testing.T) {
 // TestProblems: those that cannot be brought about here.
 func TestProblems(t *testing.T) {
 	for want, err := range map[string]error{
-		"the webhook does not answer within 10s":                                    &url.Error{Op: "Post", URL: "https://a/" + token, Err: context.DeadlineExceeded},
-		"the name of the webhook's host is not known":                               &url.Error{Op: "Post", URL: "https://a/" + token, Err: &net.DNSError{Err: "no such host", Name: "a"}},
-		"the webhook has a link-local address, to which the operator sends nothing": &url.Error{Op: "Post", URL: "https://a/" + token, Err: &net.OpError{Op: "dial", Err: errLinkLocal}},
-		"the webhook answers 299":                                                   statusError{code: 299},
+		"the webhook did not respond within 10s":                                  &url.Error{Op: "Post", URL: "https://a/" + token, Err: context.DeadlineExceeded},
+		"the webhook's host name cannot be resolved":                              &url.Error{Op: "Post", URL: "https://a/" + token, Err: &net.DNSError{Err: "no such host", Name: "a"}},
+		"the webhook has a link-local address, which the operator does not allow": &url.Error{Op: "Post", URL: "https://a/" + token, Err: &net.OpError{Op: "dial", Err: errLinkLocal}},
+		"the webhook returned 299":                                                statusError{code: 299},
 	} {
 		if got := problemOf(err); got != want {
 			t.Errorf("%q, want %q", got, want)

@@ -171,7 +171,7 @@ func TestReturns(t *testing.T) {
 func TestAReceiverThatIsDown(t *testing.T) {
 	r := newReceiver(t)
 	r.pass(time.Minute)
-	r.down = "the webhook answers 500 Internal Server Error"
+	r.down = "the webhook returned 500 Internal Server Error"
 	r.begins(1, state.ReasonNodeGone)
 	r.pass(time.Minute)
 	if c := r.Recorded.Condition; c.Status != state.False || c.Reason != ReasonFailed || !strings.Contains(c.Message, r.down) {

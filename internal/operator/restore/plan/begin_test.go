@@ -15,23 +15,23 @@ func TestWhatIsWaitedForAndRefused(t *testing.T) {
 		says   string
 	}{
 		"no cluster":             {func(o *Observation) { o.Cluster = Cluster{} }, Pending, "does not exist"},
-		"nobody asked for it":    {func(o *Observation) { o.Unasked = "it is a copy" }, Failed, "nothing was touched: it is a copy"},
+		"nobody asked for it":    {func(o *Observation) { o.Unasked = "it is a copy" }, Failed, "No data was changed: it is a copy"},
 		"a cluster that goes":    {func(o *Observation) { o.Cluster.Deleting = true }, Failed, "is being deleted"},
 		"in memory":              {func(o *Observation) { o.Cluster.InMemory = true }, Failed, "spec.storage.medium Disk"},
-		"a backup not complete":  {func(o *Observation) { o.Backup = state.Problem{Reason: "x", Message: "it is not complete"} }, Pending, "it is not complete"},
+		"a backup not complete":  {func(o *Observation) { o.Backup = state.Problem{Reason: "x", Message: "The backup is not complete"} }, Pending, "The backup is not complete"},
 		"a backup that is wrong": {func(o *Observation) { o.Refused = state.Problem{Reason: "x", Message: "choose another one"} }, Failed, "choose another one"},
-		"another restore":        {func(o *Observation) { o.Cluster.StoppedFor = "other" }, Pending, "EtcdRestore other holds the cluster"},
+		"another restore":        {func(o *Observation) { o.Cluster.StoppedFor = "other" }, Pending, "EtcdRestore other is in progress"},
 		"one that comes first":   {func(o *Observation) { o.BlockedBy = state.Problem{Reason: "x", Message: "the other is not over"} }, Pending, "the other is not over"},
-		"other data on its way":  {func(o *Observation) { o.Cluster.Restored = after }, Pending, "is not yet that of the data"},
+		"other data on its way":  {func(o *Observation) { o.Cluster.Restored = after }, Pending, "does not reflect an earlier restore yet"},
 		"paused":                 {func(o *Observation) { o.Cluster.Paused = true }, Pending, "spec.paused"},
 		"not formed":             {func(o *Observation) { o.Cluster.ClusterID = "" }, Pending, "spec.bootstrap"},
-		"data that would go":     {func(o *Observation) { o.Places = map[string]Place{"demo-0": {Doomed: true}, "demo-2": {Doomed: true}} }, Pending, "the cluster could not be given back what it had; have others take their places"},
+		"data that would go":     {func(o *Observation) { o.Places = map[string]Place{"demo-0": {Doomed: true}, "demo-2": {Doomed: true}} }, Pending, "a rollback would be impossible; replace these members with the annotation etcd.etcd.io/replace-members on"},
 		"no members":             {func(o *Observation) { o.Cluster.Members = nil }, Pending, "spec.size"},
-		"rolled back at once":    {func(o *Observation) { o.Completion = RollBackNow }, Failed, "before anything was restored"},
+		"rolled back at once":    {func(o *Observation) { o.Completion = RollBackNow }, Failed, "before the restore started"},
 		"a safety backup's name": {func(o *Observation) { o.CheckWanted, o.Safety.Exists, o.Safety.Foreign = false, true, true }, Failed, "EtcdBackup undo-safety exists"},
 		"a safety backup fails": {func(o *Observation) {
 			o.CheckWanted, o.Safety.Exists, o.Safety.Failed, o.Safety.Message = false, true, true, "no room"
-		}, Failed, "nothing was touched: no room"},
+		}, Failed, "no room"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t, c.change)
@@ -55,8 +55,8 @@ func TestWhatIsWaitedForAndRefused(t *testing.T) {
 	}
 	// A backup that cannot be restored shows while the cluster serves.
 	for name, change := range map[string]func(*world){
-		"nothing was touched: it is damaged":               func(w *world) { w.fails[Check] = "it is damaged" },
-		"nothing was touched: Job undo-check-0 exists and": func(w *world) { w.Agents[AgentKey{Kind: Check}] = Agent{Exists: true, Foreign: true} },
+		"No data was changed: it is damaged":               func(w *world) { w.fails[Check] = "it is damaged" },
+		"No data was changed: Job undo-check-0 exists and": func(w *world) { w.Agents[AgentKey{Kind: Check}] = Agent{Exists: true, Foreign: true} },
 	} {
 		w := newWorld(t, nil)
 		change(w)
@@ -91,7 +91,7 @@ func TestAClusterThatChangesUntilItIsHeld(t *testing.T) {
 	for _, member := range w.Cluster.Members {
 		w.volumes[member], w.Claims[member] = others, Claim{ClusterID: others}
 	}
-	w.ends(Failed, others, "nothing was touched", "make it again")
+	w.ends(Failed, others, "No data was changed", "started. Create it again")
 }
 
 // The cluster does not stop for a backup that cannot be restored any more, as when a trial has shown meanwhile that it is not what the cluster had.
@@ -107,7 +107,7 @@ func TestABackupThatIsLostMeanwhile(t *testing.T) {
 		}
 		w := until()
 		w.Refused = state.Problem{Reason: ReasonRefused, Message: "EtcdBackup good is not what the cluster had"}
-		w.ends(Failed, before, "nothing was touched: EtcdBackup good is not what the cluster had")
+		w.ends(Failed, before, "No data was changed: EtcdBackup good is not what the cluster had")
 		if !w.running || w.said(Filling, "") {
 			t.Errorf("in %s: %v", phase, w.phases)
 		}
@@ -166,14 +166,14 @@ func TestAnotherRestoreWasFirst(t *testing.T) {
 	}
 	w.Cluster.StoppedFor = "other"
 	w.step()
-	if w.Recorded.Phase != Stopping || !strings.Contains(w.Recorded.Condition.Message, "EtcdRestore other holds the cluster") {
+	if w.Recorded.Phase != Stopping || !strings.Contains(w.Recorded.Condition.Message, "Waiting for EtcdRestore other, which has stopped the cluster") {
 		t.Errorf("%+v", w.Recorded)
 	}
 	w.Cluster.StoppedFor, w.Cluster.Restored = "", "cccc"
 	for _, member := range w.Cluster.Members {
 		w.volumes[member], w.Claims[member] = "cccc", Claim{ClusterID: "cccc"}
 	}
-	w.ends(Failed, "cccc", "nothing was touched", "make it again")
+	w.ends(Failed, "cccc", "No data was changed", "started. Create it again")
 }
 
 func TestRestore_ReportsLostWritesBeforeConfirmation(t *testing.T) {
@@ -192,7 +192,7 @@ func TestRestore_ReportsLostWritesBeforeConfirmation(t *testing.T) {
 			})
 			w.target = c.target
 			w.settle()
-			if r := w.Recorded; r.Phase != Restored || r.Loss != c.want || !strings.Contains(r.Condition.Message, c.want) || c.want != "" && !w.said(Stopping, "the members stop; "+c.want) {
+			if r := w.Recorded; r.Phase != Restored || r.Loss != c.want || !strings.Contains(r.Condition.Message, c.want) || c.want != "" && !w.said(Stopping, "Stopping the members; "+c.want) {
 				t.Errorf("phase %s, loss %q, message %q; want the loss %q", r.Phase, r.Loss, r.Condition.Message, c.want)
 			}
 		})

@@ -26,7 +26,7 @@ func TestAComparisonThatCannotBeMade(t *testing.T) {
 					w.ends(Completed, after)
 					return
 				}
-				if want := "the cluster serves; what it has could not be compared, which is tried again: no member can be reached"; w.Recorded.Phase != Comparing || tries < 3 || !w.running || w.Recorded.Condition.Message != want {
+				if want := "The cluster is available; retrying verification: no member can be reached"; w.Recorded.Phase != Comparing || tries < 3 || !w.running || w.Recorded.Condition.Message != want {
 					t.Errorf("%d tries, %+v", tries, w.Recorded)
 				}
 				delete(w.fails, Compare)
@@ -50,7 +50,7 @@ func compacted(w *world) *world {
 func TestAComparisonThatIsTooLate(t *testing.T) {
 	for name, w := range map[string]*world{"in place": newWorld(t, nil), "a new cluster": newCluster(t), "a survivor": lost(t, nil)} {
 		w = compacted(w)
-		w.ends(Completed, after, "what it serves was not compared with what its volumes were filled with: revision 42 has been compacted")
+		w.ends(Completed, after, "the data was not verified: revision 42 has been compacted")
 		if w.Recorded.NotCompared == "" || len(w.aside) > 0 {
 			t.Errorf("%s: %+v, aside %v", name, w.Recorded, w.aside)
 		}
@@ -98,7 +98,7 @@ func TestTooLateBeforeEtcdHasCompared(t *testing.T) {
 func TestTooLateForAPerson(t *testing.T) {
 	w := compacted(newWorld(t, func(o *Observation) { o.Completion = Manual }))
 	for range 5 {
-		if d := w.step(); len(d.Actions) > 0 || d.Report.Phase != Comparing || d.Report.Condition.Reason != ReasonBlocked || !strings.Contains(d.Report.Condition.Message, "has been compacted; look at the data") {
+		if d := w.step(); len(d.Actions) > 0 || d.Report.Phase != Comparing || d.Report.Condition.Reason != ReasonBlocked || !strings.Contains(d.Report.Condition.Message, "has been compacted; check the data") {
 			t.Fatalf("%+v", d)
 		}
 	}

@@ -47,7 +47,7 @@ func TestInPlace(t *testing.T) {
 	if want := "[Pending Checking BackingUp Stopping Filling Starting Comparing Restored Confirming Completed]"; fmt.Sprint(w.phases) != want {
 		t.Errorf("%v, want %s", w.phases, want)
 	}
-	if says := w.said(Filling, "0 of 3 volumes are filled (a trial of the backup took 14s); "); !says {
+	if says := w.said(Filling, "0 of 3 volumes restored (verifying the backup took 14s); "); !says {
 		t.Errorf("it is not told how long it may take: %v", w.messages)
 	}
 	if len(w.aside) > 0 || len(w.Agents) > 0 || !w.running || w.Recorded.EarlierID != before || w.Recorded.ClusterID != after {
@@ -60,7 +60,7 @@ func TestFailures(t *testing.T) {
 	for kind, trouble := range map[Kind]string{Fill: "the bucket is away", Compare: "it has other keys"} {
 		w := newWorld(t, nil)
 		w.fails[kind], w.differs = trouble, true
-		w.ends(RolledBack, before, trouble, "the cluster has what it had")
+		w.ends(RolledBack, before, trouble, "rolled back to the previous data")
 		if !w.running || w.Cluster.ClusterID != before {
 			t.Errorf("%s: %+v", kind, w.Cluster)
 		}
@@ -69,7 +69,7 @@ func TestFailures(t *testing.T) {
 		o.Cluster.AwaitsFirstData, o.Cluster.ClusterID, o.Cluster.Serves, o.SafetyWanted = true, "", false, false
 	})
 	w.fails[Fill] = "the bucket is away"
-	w.ends(Failed, "", "the bucket is away — the cluster waits for its first data")
+	w.ends(Failed, "", "the bucket is away — the cluster is waiting for its initial data")
 	if w.Cluster.Restored != "" || w.running {
 		t.Errorf("a cluster without data runs: %+v", w.Cluster)
 	}
@@ -167,7 +167,7 @@ func TestABackupThatIsWrongAfterAll(t *testing.T) {
 		}
 		w.Refused, w.BackupDiffers = state.Problem{Reason: ReasonRefused, Message: verdict}, verdict
 		if completion == Manual {
-			w.ends(Comparing, after, verdict+" — set spec.completion to RollBack, or to Confirm if you know better")
+			w.ends(Comparing, after, verdict+" — set spec.completion to RollBack, or to Confirm to keep the data")
 			w.Completion = ConfirmNow
 			w.ends(Completed, after)
 			continue
@@ -179,10 +179,10 @@ func TestABackupThatIsWrongAfterAll(t *testing.T) {
 // TestNotOver: what to do about a restore that is in the way depends on how far it is.
 func TestNotOver(t *testing.T) {
 	for phase, want := range map[string]string{
-		"":          "EtcdRestore undo into EtcdCluster demo is not over (Pending): wait until it is, or delete it",
-		Filling:     "EtcdRestore undo into EtcdCluster demo is not over (Filling): wait until it is, or delete it",
-		Restored:    "EtcdRestore undo into EtcdCluster demo is not over (Restored): set its spec.completion to Confirm or RollBack",
-		RollingBack: "EtcdRestore undo into EtcdCluster demo is not over (RollingBack): wait until it is",
+		"":          "EtcdRestore undo of EtcdCluster demo is in progress (Pending): wait for it, or delete it",
+		Filling:     "EtcdRestore undo of EtcdCluster demo is in progress (Filling): wait for it, or delete it",
+		Restored:    "EtcdRestore undo of EtcdCluster demo is in progress (Restored): run kubectl etcd restore confirm undo, or rollback",
+		RollingBack: "EtcdRestore undo of EtcdCluster demo is in progress (RollingBack): wait for it",
 	} {
 		if got := NotOver("undo", "demo", phase); got != want {
 			t.Errorf("%q: %s", phase, got)
@@ -217,7 +217,7 @@ func TestClaimsSayNothingMeanwhile(t *testing.T) {
 	check()
 	w.Completion = RollBackNow
 	check()
-	w.ends(RolledBack, before, "the cluster has what it had; what clients wrote after 2026-03-01T03:")
+	w.ends(RolledBack, before, "rolled back to the previous data; writes after 2026-03-01T03")
 }
 
 // The EtcdCluster is deleted and made again, at each step: the new one is none of the restore's.
@@ -247,7 +247,7 @@ func TestAnotherCluster(t *testing.T) {
 				}
 			}
 		}
-		if w.Recorded.Phase != Failed || w.HasFinalizer || !strings.Contains(w.Recorded.Condition.Message, "another one of its name") {
+		if w.Recorded.Phase != Failed || w.HasFinalizer || !strings.Contains(w.Recorded.Condition.Message, "The EtcdCluster was recreated: create another EtcdRestore for it") {
 			t.Errorf("in %s: %+v", phase, w.Recorded)
 		}
 	}
@@ -257,7 +257,7 @@ func TestAnotherCluster(t *testing.T) {
 func TestMembersThatCameToOneNode(t *testing.T) {
 	w := newCluster(t)
 	w.OneNodeClaim = "backups"
-	w.ends(Completed, after, "all members may be on one node, since claim backups cannot be mounted by several")
+	w.ends(Completed, after, "all members may be on one node because PVC backups is not ReadWriteMany")
 }
 
 // How much was read is that of all agents of the phase. It stays while none is heard, and goes with the phase.
@@ -292,7 +292,7 @@ func TestHowFarItIs(t *testing.T) {
 		}
 		// People see what the last look has found.
 		if w.Recorded = r; c.total > 0 {
-			want := fmt.Sprintf(" (%d %% is read; a trial of the backup took 14s)", c.read*10/c.total*10)
+			want := fmt.Sprintf(" (%d%% read; verifying the backup took 14s)", c.read*10/c.total*10)
 			if said := Decide(w.Observation).Report.Condition.Message; !strings.Contains(said, want) {
 				t.Errorf("%s: %q lacks %q", name, said, want)
 			}

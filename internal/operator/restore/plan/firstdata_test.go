@@ -43,7 +43,7 @@ func TestANewClusterWithOtherData(t *testing.T) {
 	withheld := func(t *testing.T) *world {
 		w := newCluster(t)
 		w.fails[Compare], w.differs = verdict, true
-		w.ends(Comparing, after, verdict+" — so that no member runs: set spec.completion to RollBack, or delete this object, to have the volumes filled anew, or set it to Confirm if you know better")
+		w.ends(Comparing, after, verdict+" — all members are stopped. To restore the volumes again, set spec.completion to RollBack or delete this object. To keep the data, set it to Confirm")
 		delete(w.Agents, AgentKey{Kind: Compare})
 		delete(w.fails, Compare)
 		w.ends(Comparing, after, verdict)
@@ -67,7 +67,7 @@ func TestANewClusterWithOtherData(t *testing.T) {
 		t.Run(how, func(t *testing.T) {
 			w := withheld(t)
 			say(w)
-			w.ends(Failed, after, " — the cluster waits for its first data")
+			w.ends(Failed, after, " — the cluster is waiting for its initial data")
 			if w.running || !w.Cluster.AwaitsFirstData || w.Cluster.Restored != state.Unsettled || w.Deleting != w.gone {
 				t.Errorf("it runs: %v; %+v, gone %v", w.running, w.Cluster, w.gone)
 			}

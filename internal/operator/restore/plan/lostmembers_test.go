@@ -82,7 +82,7 @@ func TestNodeLoss_WhileNewClusterIsRolledBack(t *testing.T) {
 	w.Completion = Manual
 	w.ends(Restored, after)
 	w.Completion, w.Places, w.pods = RollBackNow, map[string]Place{"demo-2": {Silent: "worker"}}, []string{"demo-2"}
-	w.ends(Failed, after, "the cluster waits for its first data")
+	w.ends(Failed, after, "the cluster is waiting for its initial data")
 }
 
 func TestNodeLoss_BeforeRollback(t *testing.T) {

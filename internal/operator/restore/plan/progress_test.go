@@ -63,7 +63,7 @@ func TestFillingThatDoesNotGetOn(t *testing.T) {
 		if blocked := strings.Contains(strings.Join(w.messages, "\n"), string(ReasonBlocked)); blocked != !c.as.Running {
 			t.Errorf("%s: told that it is blocked: %v", name, blocked)
 		}
-		w.ends(RolledBack, before, "has not got on for "+c.after.String())
+		w.ends(RolledBack, before, "made no progress for "+c.after.String())
 	}
 	// As long as something is read, and if there is nothing to go back to, it goes on.
 	w := stuck(t, Filling, Fill, Agent{Running: true, Total: 100})
@@ -105,7 +105,7 @@ func TestMembersThatDoNotStop(t *testing.T) {
 			w.do(action)
 		}
 	}
-	w.ends(RolledBack, before, "the members have not stopped for 10m0s")
+	w.ends(RolledBack, before, "the members did not stop within 10m0s")
 }
 
 // A clock that is set back, or that of a node which is ahead, keeps nobody waiting.
@@ -252,7 +252,7 @@ func TestAMemberThatIsReplacedDuringTheCheck(t *testing.T) {
 func TestACheckThatDoesNotGetOn(t *testing.T) {
 	w := stuck(t, Checking, Check, Agent{Message: "exceeded quota"})
 	w.decides(2 * silenceLimit)
-	w.ends(Failed, before, "nothing was touched: for 1h0m0s nobody got on", "exceeded quota")
+	w.ends(Failed, before, "Timed out after 1h0m0s before stopping any member; no data was changed. Fix", "exceeded quota")
 	w = stuck(t, Checking, Check, Agent{Message: "exceeded quota"})
 	w.Cluster.Available, w.Cluster.QuorumLost = false, true
 	if w.decides(2 * silenceLimit); w.Recorded.Phase != Checking {
@@ -284,7 +284,7 @@ func TestAStopThatWaits(t *testing.T) {
 		if waited := w.decides(72 * time.Hour); w.Recorded.Phase != Failed || waited < silenceLimit || waited > silenceLimit+time.Minute {
 			t.Errorf("%s: after %s %+v", name, waited, w.Recorded)
 		}
-		w.ends(Failed, before, "nothing was touched: for 1h0m0s nobody got on")
+		w.ends(Failed, before, "Timed out after 1h0m0s before stopping any member; no data was changed. Fix")
 		w = begins()
 		w.decides(silenceLimit - time.Minute)
 		w.Cluster.Paused, w.Places, w.Refusal, w.Safety, w.Backup = false, nil, "", Safety{Name: "undo-safety"}, state.Problem{}
@@ -313,7 +313,7 @@ func TestACheckOnEachNode(t *testing.T) {
 	}
 	w = stuck(t, Checking, Check, Agent{Ended: true, Checked: &Checked{}})
 	w.Agents[AgentKey{Check, 1}] = Agent{Exists: true, Ended: true, Failed: true, Message: "there is no room"}
-	w.ends(Failed, before, "nothing was touched: there is no room (demo-1)")
+	w.ends(Failed, before, "No data was changed: there is no room (demo-1)")
 	if w.Cluster.StoppedFor != "" || !w.running {
 		t.Errorf("%+v", w.Cluster)
 	}

@@ -21,7 +21,7 @@ func TestReadiness(t *testing.T) {
 		"restored, and cleans up":  {Confirming, ReasonRestored, Automatic, kstatus.InProgress},
 		"restored, as asked":       {Restored, ReasonRestored, Manual, kstatus.Current},
 		"completed":                {Completed, ReasonCompleted, Automatic, kstatus.Current},
-		"has other data":           {Comparing, ReasonFailed, Manual, kstatus.Failed},
+		"cluster's data":           {Comparing, ReasonFailed, Manual, kstatus.Failed},
 		"has other data, as known": {Comparing, ReasonFailed, ConfirmNow, kstatus.InProgress},
 		"rolls back":               {RollingBack, ReasonRollingBack, Automatic, kstatus.InProgress},
 		"rolled back":              {RolledBack, ReasonRolledBack, Automatic, kstatus.Failed},

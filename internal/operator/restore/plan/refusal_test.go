@@ -56,7 +56,7 @@ func TestAnotherBootstrapBeforeTheFirstMember(t *testing.T) {
 	}
 	w.Cluster.AwaitsFirstData, w.Cluster.Restored = true, ""
 	w.Deleting = true
-	w.ends(Failed, after, "the cluster waits for its first data")
+	w.ends(Failed, after, "the cluster is waiting for its initial data")
 	if !w.gone {
 		t.Error("the EtcdRestore stays")
 	}

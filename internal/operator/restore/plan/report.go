@@ -109,7 +109,7 @@ func NotOver(name, cluster, phase string) string {
 	todo := "wait for it, or delete it"
 	switch phase {
 	case Restored:
-		todo = "set its spec.completion to Confirm or RollBack"
+		todo = "run kubectl etcd restore confirm " + name + ", or rollback"
 	case Confirming, RollingBack:
 		todo = "wait for it" // Its deletion waits for the same.
 	}

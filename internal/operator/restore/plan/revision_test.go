@@ -55,7 +55,7 @@ func TestRevisionsThatCannotBeRaised(t *testing.T) {
 		w.step()
 		w.seen = 0
 	}
-	if w.Recorded.RaisedTo != 0 || !strings.Contains(w.Recorded.Condition.Message, "restart clients that cache what they read") {
+	if w.Recorded.RaisedTo != 0 || !strings.Contains(w.Recorded.Condition.Message, "the revision could not be bumped because the members may have stopped at different revisions: restart clients that cache, such as kube-apiservers") {
 		t.Errorf("%+v", w.Recorded)
 	}
 	// Nobody has seen what was never served.

@@ -71,7 +71,7 @@ func TestARollBackBeforeMembersStop(t *testing.T) {
 			t.Fatalf("the members are stopped in %s: %s", w.Recorded.Phase, w.Recorded.Condition.Message)
 		}
 	}
-	w.ends(RolledBack, before, "the cluster has what it had")
+	w.ends(RolledBack, before, "rolled back to the previous data")
 }
 
 // One that is to be rolled back waits for who holds the cluster.
@@ -82,7 +82,7 @@ func TestRollBackWaitsForAnotherRestore(t *testing.T) {
 	for range 5 {
 		w.step()
 	}
-	if started := w.Agents[AgentKey{RollBack, 0}].Exists; w.Recorded.Phase != RollingBack || started || !strings.Contains(w.Recorded.Condition.Message, "EtcdRestore other holds the cluster") {
+	if started := w.Agents[AgentKey{RollBack, 0}].Exists; w.Recorded.Phase != RollingBack || started || !strings.Contains(w.Recorded.Condition.Message, "EtcdRestore other is in progress") {
 		t.Errorf("%+v, agents %v", w.Recorded, w.Agents)
 	}
 	w.Cluster.StoppedFor = ""

@@ -97,9 +97,9 @@ func TestAClusterThatIsPausedMeanwhile(t *testing.T) {
 // While a restore waits until a pod has ended, its status names that pod: a person may have to look why it goes on.
 func TestWhoHasNotStopped(t *testing.T) {
 	for _, phase := range []string{Stopping, RollingBack} {
-		o := Observation{Name: "undo", HasFinalizer: true, Cluster: Cluster{Exists: true, StoppedFor: "undo", Running: "there still is demo-1-0", Message: "3 of 3 members serve"}}
+		o := Observation{Name: "undo", HasFinalizer: true, Cluster: Cluster{Exists: true, StoppedFor: "undo", Running: "remaining: demo-1-0", Message: "3 of 3 members serve"}}
 		o.Recorded = Report{Phase: phase, EarlierID: before, ClusterID: after}
-		if said := Decide(o).Report.Condition.Message; said != "waiting until all members have stopped: there still is demo-1-0" {
+		if said := Decide(o).Report.Condition.Message; said != "Waiting for all members to stop: remaining: demo-1-0" {
 			t.Errorf("%s: %s", phase, said)
 		}
 	}

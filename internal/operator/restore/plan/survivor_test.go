@@ -22,12 +22,12 @@ func TestBest(t *testing.T) {
 		best      string
 		reason    string
 	}{
-		{[]Survivor{a, b}, "b", "b has the latest log, which ends with entry 80 of term 5; that of a ends with entry 90 of term 4"},
-		{[]Survivor{c, a, b}, "c", "c has the latest log, which ends with entry 80 of term 5; that of b ends with the same; that of a ends with entry 90 of term 4"},
-		{[]Survivor{a, other}, "a", "a has the latest log, which ends with entry 90 of term 4; d cannot be used: it has the data of the cluster x, not of c"},
-		{[]Survivor{broken, a}, "a", "a has the latest log, which ends with entry 90 of term 4; e cannot be used: db is gone"},
-		{[]Survivor{b, cut}, "f", "f has the latest log, which ends with entry 90 of term 5; that of b ends with entry 80 of term 5; of f only the log before its damage counts: a bit is wrong"},
-		{[]Survivor{torn, b}, "b", "b has the latest log, which ends with entry 80 of term 5; that of g ends with the same; of g only the log before its damage counts: a bit is wrong"},
+		{[]Survivor{a, b}, "b", "b has the most recent WAL, which ends at entry 80 of term 5; the WAL of a ends at entry 90 of term 4"},
+		{[]Survivor{c, a, b}, "c", "c has the most recent WAL, which ends at entry 80 of term 5; the WAL of b ends at the same entry; the WAL of a ends at entry 90 of term 4"},
+		{[]Survivor{a, other}, "a", "a has the most recent WAL, which ends at entry 90 of term 4; d cannot be used: it has the data of cluster x instead of c"},
+		{[]Survivor{broken, a}, "a", "a has the most recent WAL, which ends at entry 90 of term 4; e cannot be used: db is gone"},
+		{[]Survivor{b, cut}, "f", "f has the most recent WAL, which ends at entry 90 of term 5; the WAL of b ends at entry 80 of term 5; the WAL of f is usable only up to the corruption: a bit is wrong"},
+		{[]Survivor{torn, b}, "b", "b has the most recent WAL, which ends at entry 80 of term 5; the WAL of g ends at the same entry; the WAL of g is usable only up to the corruption: a bit is wrong"},
 		{[]Survivor{broken}, "", "no survivor can be used; e cannot be used: db is gone"},
 		{nil, "", "no survivor can be used"},
 	} {
@@ -54,8 +54,8 @@ func lost(t *testing.T, change func(*Observation)) *world {
 // The cluster goes on with one member alone. The others stay behind, until the restore is rolled back.
 func TestASurvivor(t *testing.T) {
 	w := lost(t, nil)
-	w.ends(Completed, after, "the cluster goes on at revision 42 with the 7 keys that demo-0 had at its last revision 41",
-		"writes may be lost that only members had which are left behind; how many, nobody can tell: the logs of 1 of 3 voters were read")
+	w.ends(Completed, after, "Recovered 7 keys from demo-0 (last revision 41), now at revision 42",
+		"writes that only the lost members had may be lost: the WALs of only 1 of 3 voters were read")
 	if want := "[Pending Stopping Filling Starting Comparing Restored Confirming Completed]"; fmt.Sprint(w.phases) != want {
 		t.Errorf("%v, want %s", w.phases, want)
 	}
@@ -74,7 +74,7 @@ func TestASurvivor(t *testing.T) {
 func TestTheLatestSurvivor(t *testing.T) {
 	w := lost(t, func(o *Observation) { delete(o.Places, "demo-1") })
 	w.logs["demo-1"] = 95
-	w.ends(Completed, after, "that demo-1 had", "no acknowledged write is lost: the logs of 2 of 3 voters were read")
+	w.ends(Completed, after, "Recovered 7 keys from demo-1 (last revision 41), now at revision 42;", "no acknowledged write is lost: the WALs of 2 of 3 voters were read")
 	if !slices.Equal(w.Recorded.LeftBehind, []string{"demo-0", "demo-2"}) {
 		t.Errorf("%+v", w.Recorded)
 	}
@@ -83,7 +83,7 @@ func TestTheLatestSurvivor(t *testing.T) {
 		o.Survivor.Member = "demo-0"
 	})
 	w.logs["demo-1"] = 95
-	w.ends(Completed, after, "that demo-0 had")
+	w.ends(Completed, after, "Recovered 7 keys from demo-0 (last revision 41), now at revision 42;")
 }
 
 // A survivor can be given up again at each step: all members, those included that were left behind, have what they had. That is so although the operator is
@@ -116,25 +116,25 @@ func TestSurvivorsThatAreNotTaken(t *testing.T) {
 		phase  string
 		says   string
 	}{
-		"a majority serves":       {func(o *Observation) { o.Cluster.QuorumAnswers = true }, Failed, "a majority of the members serves, and has all data"},
-		"the status does not say": {func(o *Observation) { o.Cluster.QuorumLost, o.Cluster.Message = false, "no answer" }, Pending, "does not say that it has lost its majority (QuorumLost): no answer"},
-		"pods are ready":          {func(o *Observation) { o.Cluster.ReadyPods = 2 }, Pending, "2 of 3 pods of members are ready, so that a majority may serve"},
+		"a majority serves":       {func(o *Observation) { o.Cluster.QuorumAnswers = true }, Failed, "the cluster has a quorum and all its"},
+		"the status does not say": {func(o *Observation) { o.Cluster.QuorumLost, o.Cluster.Message = false, "no answer" }, Pending, "does not report QuorumLost: no answer"},
+		"pods are ready":          {func(o *Observation) { o.Cluster.ReadyPods = 2 }, Pending, "2 of 3 member pods are ready, so the cluster may have a quorum that"},
 		"a name is mistyped": {func(o *Observation) {
 			o.Places["demo-2"], o.LeaveBehind = Place{Silent: "worker-2"}, []string{"dmeo-2"}
-		}, Pending, "It names dmeo-2, which is none of the members demo-0, demo-1, demo-2"},
-		"a node is silent":      {func(o *Observation) { o.Places["demo-2"] = Place{Silent: "worker-2"} }, Pending, "demo-2 on node worker-2; bring the nodes back, or others that reach the same volumes. If a machine is off, say so: kubectl taint node worker-2 node.kubernetes.io/out-of-service"},
-		"it is no member":       {func(o *Observation) { o.Survivor.Member = "demo-7" }, Failed, "spec.survivor.member is demo-7, which is no member of the EtcdCluster: name one of demo-0, demo-1, demo-2"},
-		"all volumes are lost":  {func(o *Observation) { o.Places["demo-0"] = Place{Lost: "its node is gone"} }, Pending, "the volumes of no member can be reached"},
-		"its claim was deleted": {func(o *Observation) { o.Places["demo-0"] = Place{Doomed: true} }, Pending, "Kubernetes deletes their data as soon as the pods stop: save it"},
+		}, Pending, "It lists dmeo-2, but the members are demo-0, demo-1, demo-2"},
+		"a node is silent":      {func(o *Observation) { o.Places["demo-2"] = Place{Silent: "worker-2"} }, Pending, "demo-2 on node worker-2. Recover the nodes, or add nodes that can access their volumes. If a machine is off, run: kubectl taint node worker-2 node.kubernetes.io/out-of-service"},
+		"it is no member":       {func(o *Observation) { o.Survivor.Member = "demo-7" }, Failed, "spec.survivor.member demo-7 is not a member of the EtcdCluster: use one of demo-0, demo-1, demo-2"},
+		"all volumes are lost":  {func(o *Observation) { o.Places["demo-0"] = Place{Lost: "its node is gone"} }, Pending, "no member has accessible volumes to recover from"},
+		"its claim was deleted": {func(o *Observation) { o.Places["demo-0"] = Place{Doomed: true} }, Pending, "pods stop: save it"},
 		"one of two was deleted": {func(o *Observation) {
 			o.Places = map[string]Place{"demo-0": {Doomed: true}, "demo-2": {Lost: "its node is gone"}}
-		}, Pending, "somebody deleted the claims of demo-0, and Kubernetes"},
+		}, Pending, "the PVCs of demo-0 are terminating, so their data will be deleted when the"},
 		"a learner has no vote": {func(o *Observation) {
 			o.Cluster.Members, o.Cluster.Learners, o.Cluster.ReadyPods = append(o.Cluster.Members, "demo-3"), 1, 2
-		}, Pending, "2 of 4 pods of members are ready, so that a majority may serve"},
-		"it has had no data":        {func(o *Observation) { o.Cluster.AwaitsFirstData, o.Cluster.ClusterID = true, "" }, Failed, "has had no data yet"},
-		"the one that is named":     {func(o *Observation) { o.Survivor.Member = "demo-1" }, Pending, "the volumes of no member can be reached"},
-		"another one holds the lot": {func(o *Observation) { o.Cluster.StoppedFor = "other" }, Pending, "EtcdRestore other holds the cluster"},
+		}, Pending, "2 of 4 member pods are ready, so the cluster may have a quorum that"},
+		"it has had no data":        {func(o *Observation) { o.Cluster.AwaitsFirstData, o.Cluster.ClusterID = true, "" }, Failed, "has no data yet"},
+		"the one that is named":     {func(o *Observation) { o.Survivor.Member = "demo-1" }, Pending, "no member has accessible volumes to recover from"},
+		"another one holds the lot": {func(o *Observation) { o.Cluster.StoppedFor = "other" }, Pending, "EtcdRestore other is in progress"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := lost(t, nil)
@@ -161,8 +161,8 @@ func TestSurvivorsThatAreNotTaken(t *testing.T) {
 func TestDamagedSurvivors(t *testing.T) {
 	for says, damage := range map[string]func(*Survivor){
 		"demo-0 cannot be used: the database is empty; restore a backup":     func(s *Survivor) { s.DatabaseDamage = "the database is empty" },
-		"make another EtcdRestore with spec.survivor.acceptDamage: true":     func(s *Survivor) { s.LogDamage = "a bit is wrong" },
-		"it has the data of the cluster cccc, not of aaaa; restore a backup": func(s *Survivor) { s.ClusterID = "cccc" },
+		"create another EtcdRestore with spec.survivor.acceptDamage: true":     func(s *Survivor) { s.LogDamage = "a bit is wrong" },
+		"it has the data of cluster cccc instead of aaaa; restore a backup": func(s *Survivor) { s.ClusterID = "cccc" },
 	} {
 		w := lost(t, nil)
 		w.damage = damage
@@ -176,7 +176,7 @@ func TestDamagedSurvivors(t *testing.T) {
 	}
 	w := lost(t, func(o *Observation) { o.Survivor.AcceptDamage = true })
 	w.damage = func(s *Survivor) { s.LogDamage = "a bit is wrong" }
-	w.ends(Completed, after, "the logs of 0 of 3 voters were read")
+	w.ends(Completed, after, "0 of 3 voters were read")
 }
 
 // An agent that does not get to a volume keeps the cluster stopped for a while only.
@@ -187,7 +187,7 @@ func TestASurvivorThatCannotBeLookedAt(t *testing.T) {
 	}
 	w.settleCluster()
 	w.Agents[AgentKey{Examine, 0}], w.Agents[AgentKey{Examine, 1}] = Agent{Exists: true, Ended: true, Survivor: &Survivor{ClusterID: before}}, Agent{Exists: true, Message: "cannot be scheduled"}
-	if waited := w.decides(time.Hour); w.Recorded.Phase != RollingBack || waited < idleLimit || !strings.Contains(w.Recorded.Verdict, "demo-1; cannot be scheduled; if they can be done without, name them in spec.leaveBehind") {
+	if waited := w.decides(time.Hour); w.Recorded.Phase != RollingBack || waited < idleLimit || !strings.Contains(w.Recorded.Verdict, "demo-1; cannot be scheduled; to continue without them, list them in spec.leaveBehind") {
 		t.Errorf("after %s: %+v", waited, w.Recorded)
 	}
 	// One that fails to read data does not say that they are bad: they may be the best.
@@ -198,7 +198,7 @@ func TestASurvivorThatCannotBeLookedAt(t *testing.T) {
 	w.settleCluster()
 	w.Agents[AgentKey{Examine, 0}], w.Agents[AgentKey{Examine, 1}] = Agent{Exists: true, Ended: true, Survivor: &Survivor{ClusterID: before}}, Agent{Exists: true, Ended: true, Failed: true, Message: "input/output error"}
 	if waited := w.decides(time.Hour); w.Recorded.Phase != RollingBack || waited < idleLimit || !strings.Contains(w.Recorded.Verdict, "the data of demo-1 cannot be read: input/output error") ||
-		!strings.Contains(strings.Join(w.messages, "\n"), "input/output error; if a member can be done without, name it in spec.leaveBehind") {
+		!strings.Contains(strings.Join(w.messages, "\n"), "input/output error; to continue without a member, list it in spec.leaveBehind") {
 		t.Errorf("after %s: %+v", waited, w.Recorded)
 	}
 	// Somebody says meanwhile that it can be done without.
@@ -266,14 +266,14 @@ func TestABackupWithoutSomeVolumes(t *testing.T) {
 // Two of three nodes are lost before a rollback. Only the user can decide to roll back without them, and until then the cluster keeps running.
 func TestRollBackWithoutAVolume(t *testing.T) {
 	for says, place := range map[string]Place{
-		"demo-1: its node is gone; bring the node back, or name the member in spec.leaveBehind to go back without it": {Lost: "its node is gone"},
-		"demo-1: somebody deleted its claims, and what it had goes as soon as its pod stops; name the member":         {Doomed: true},
-		"demo-2 on node worker-1; bring the nodes back":                                                               {Silent: "worker-1"},
+		"demo-1: its node is gone; recover the node, or list the member in spec.leaveBehind to roll back without it": {Lost: "its node is gone"},
+		"demo-1: its PVCs are terminating, so its previous data will be deleted when its pod stops; list the member":         {Doomed: true},
+		"demo-2 on node worker-1. Recover the nodes":                                                               {Silent: "worker-1"},
 	} {
 		w := newWorld(t, func(o *Observation) { o.Completion = Manual })
 		w.ends(Restored, after)
 		w.Completion, w.Places = RollBackNow, map[string]Place{"demo-1": place, "demo-2": place}
-		w.ends(RollingBack, after, "the members run on until all can be given back what they had", says)
+		w.ends(RollingBack, after, "the members keep running until all of them can be rolled back", says)
 		if !w.running {
 			t.Errorf("no member runs: %+v", w.Recorded)
 		}
@@ -317,7 +317,7 @@ func TestConfirmedWithoutAVolume(t *testing.T) {
 	w := newWorld(t, func(o *Observation) { o.Completion = Manual })
 	w.ends(Restored, after)
 	w.Completion, w.Places, w.dead = ConfirmNow, map[string]Place{"demo-1": {Silent: "worker-1"}}, map[AgentKey]string{{Confirm, 1}: "worker-1"}
-	w.ends(Confirming, after, "demo-1: node worker-1 does not answer; bring the node back, or name the member in spec.leaveBehind to leave there what it had")
+	w.ends(Confirming, after, "demo-1: node worker-1 is unreachable; recover the node, or list the member in spec.leaveBehind to leave its previous data in place")
 	w.LeaveBehind = []string{"demo-1"}
 	w.ends(Completed, after)
 }
@@ -332,7 +332,7 @@ func TestANodeThatDiesUnderAnAgent(t *testing.T) {
 	}
 	w.Completion = RollBackNow
 	w.settle()
-	if want := "waiting until the agents that fill volumes are gone; demo-1: node worker-1 does not answer; bring the node back, or name the member in spec.leaveBehind"; w.Recorded.Phase != RollingBack || !strings.Contains(w.Recorded.Condition.Message, want) {
+	if want := "waiting for the restore agents to exit; demo-1: node worker-1 is unreachable; recover the node, or list the member in spec.leaveBehind"; w.Recorded.Phase != RollingBack || !strings.Contains(w.Recorded.Condition.Message, want) {
 		t.Errorf("%+v", w.Recorded)
 	}
 	w.LeaveBehind = []string{"demo-1", "demo-2"}
@@ -362,7 +362,7 @@ func TestALostVolumeOnASilentNode(t *testing.T) {
 		o.Places = map[string]Place{"demo-1": silent, "demo-2": silent}
 	})
 	w.settle()
-	if w.Recorded.Phase != Pending || !strings.Contains(w.Recorded.Condition.Message, "nobody knows whether members still run whose nodes do not answer: demo-1 on node worker-1, demo-2 on node worker-1") {
+	if w.Recorded.Phase != Pending || !strings.Contains(w.Recorded.Condition.Message, "members may still be running on unreachable nodes: demo-1 on node worker-1, demo-2 on node worker-1") {
 		t.Errorf("%+v", w.Recorded)
 	}
 	w.LeaveBehind = []string{"demo-1", "demo-2"}
@@ -424,7 +424,7 @@ func TestWhatIsLost(t *testing.T) {
 		o := Observation{Recorded: Report{Members: make([]string, c.members)}, Cluster: Cluster{LostSince: time.Date(2026, 3, 1, 3, 15, 0, 0, time.UTC)}, LeaveBehind: []string{"demo-1"}}
 		loss := o.loss(found[0], found)
 		if none := strings.HasPrefix(loss, "no acknowledged write is lost"); none != c.none ||
-			!none && !strings.Contains(loss, "the cluster is not available since 2026-03-01T03:15:00Z; members that spec.leaveBehind names may have served clients for longer") {
+			!none && !strings.Contains(loss, "the cluster has been unavailable since 2026-03-01T03:15:00Z; members in spec.leaveBehind may have served clients for longer") {
 			t.Errorf("%s: %s", name, loss)
 		}
 	}
@@ -494,10 +494,10 @@ func TestMembersOnNodesThatCannotBeRead(t *testing.T) {
 // The operator restores a backup by itself since all is lost. While that is read through, members come back: theirs is the data that counts.
 func TestABackupThatIsNotNeededAnyMore(t *testing.T) {
 	for says, change := range map[string]func(*Observation){
-		"a majority of the members serves again":       func(o *Observation) { o.Cluster.QuorumAnswers = true },
-		"the volumes of demo-2 can be reached again":   func(o *Observation) { delete(o.Places, "demo-2") },
-		"does not say that it has lost its majority":   func(o *Observation) { o.Cluster.QuorumLost = false },
-		"so that a majority may serve, though the ope": func(o *Observation) { o.Cluster.ReadyPods = 2 },
+		"the cluster has a quorum again":       func(o *Observation) { o.Cluster.QuorumAnswers = true },
+		"the volumes of demo-2 are accessible again":   func(o *Observation) { delete(o.Places, "demo-2") },
+		"does not report":   func(o *Observation) { o.Cluster.QuorumLost = false },
+		"so the cluster may have a quorum that the operator": func(o *Observation) { o.Cluster.ReadyPods = 2 },
 	} {
 		w := lost(t, func(o *Observation) {
 			o.Survivor, o.SafetyWanted, o.ByItself, o.OutOfReach = nil, false, true, []string{"demo-1", "demo-2"}

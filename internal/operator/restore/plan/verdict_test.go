@@ -7,13 +7,13 @@ func TestTheVerdictStays(t *testing.T) {
 	const verdict = "the cluster has 6 keys — and its volumes were filled with 7"
 	w := newWorld(t, nil)
 	w.fails[Compare], w.differs = verdict, true
-	w.ends(RolledBack, before, verdict+" — the cluster has what it had")
+	w.ends(RolledBack, before, verdict+" — rolled back to the previous data")
 	if w.Recorded.Verdict != verdict {
 		t.Errorf("recorded is %q", w.Recorded.Verdict)
 	}
 	w = newCluster(t)
 	w.fails[Compare], w.differs = verdict, true
-	w.ends(Comparing, after, verdict+" — so that no member runs")
+	w.ends(Comparing, after, verdict+" — all members are stopped. To restore the volumes again")
 	// Also an agent that says nothing of it keeps the cluster from serving other data.
 	w = newCluster(t)
 	w.fails[Compare], w.differs = " ", true
@@ -21,5 +21,5 @@ func TestTheVerdictStays(t *testing.T) {
 		w.step()
 	}
 	w.Agents[AgentKey{Kind: Compare}] = Agent{Exists: true, Ended: true, Failed: true, Differs: true}
-	w.ends(Comparing, after, "the cluster has other data than its volumes were filled with — so that no member runs")
+	w.ends(Comparing, after, "the cluster's data differs from the restored data — all members are stopped. To restore the volumes again")
 }

@@ -53,8 +53,8 @@ func TestCopy(t *testing.T) {
 		from, to client.ObjectKey
 		want     string
 	}{
-		"a Secret of somebody else": {c.From, client.ObjectKey{Namespace: "shop", Name: "theirs"}, "shop/theirs that is no copy of default/demo-client-tls: delete it"},
-		"a copy of another one":     {client.ObjectKey{Namespace: "shop", Name: "theirs"}, c.To, "shop/etcd that is no copy of shop/theirs"},
+		"a Secret of somebody else": {c.From, client.ObjectKey{Namespace: "shop", Name: "theirs"}, "copy of default/demo-client-tls: delete it"},
+		"a copy of another one":     {client.ObjectKey{Namespace: "shop", Name: "theirs"}, c.To, "copy of shop/theirs"},
 		"no original":               {client.ObjectKey{Namespace: "default", Name: "none"}, c.To, "reading Secret default/none"},
 		"no certificate":            {client.ObjectKey{Namespace: "default", Name: "words"}, c.To, "no ca.crt in Secret default/words"},
 	} {

@@ -61,7 +61,7 @@ func TestWhenADrillBegins(t *testing.T) {
 		"blocked":                   {change: func(o *Observation) { o.Blocked = "it is paused" }, waits: "it is paused", next: "2026-03-02 03:00", event: ReasonWaiting},
 		"blocked, and not due":      {change: func(o *Observation) { o.Blocked, o.Now = "it is paused", at("2026-03-02 02:00") }, next: "2026-03-02 03:00"},
 		"blocked as before":         {change: func(o *Observation) { o.Blocked, o.Recorded.WaitsFor = "it is paused", "it is paused" }, waits: "it is paused", next: "2026-03-02 03:00"},
-		"without a backup":          {change: func(o *Observation) { o.Backup = "" }, waits: "there is no complete EtcdBackup", next: "2026-03-02 03:00", event: ReasonWaiting},
+		"without a backup":          {change: func(o *Observation) { o.Backup = "" }, waits: "the cluster has no complete EtcdBackup", next: "2026-03-02 03:00", event: ReasonWaiting},
 		"its name is another's":     {change: func(o *Observation) { o.NameProblem = taken }, waits: "it is another's", next: "2026-03-02 03:00", event: state.ReasonNameTaken},
 		"it waited for what is now": {change: func(o *Observation) { o.Recorded.WaitsFor = "it is paused" }, begins: true, waits: "it is paused", next: "2026-03-03 03:00"},
 		"in another zone":           {change: func(o *Observation) { o.Spec.TimeZone, o.Now = "Europe/Berlin", at("2026-03-02 02:00") }, begins: true, next: "2026-03-03 02:00"},
@@ -87,7 +87,7 @@ func TestWhenADrillBegins(t *testing.T) {
 func TestDrillOutcomes(t *testing.T) {
 	drill := func(change func(*Drill)) func(*Observation) {
 		return func(o *Observation) {
-			o.Drill = &Drill{Scheduled: at("2026-03-02 03:00"), Started: at("2026-03-02 11:00"), Backup: "demo-260302-0100", Message: "the volumes are filled"}
+			o.Drill = &Drill{Scheduled: at("2026-03-02 03:00"), Started: at("2026-03-02 11:00"), Backup: "demo-260302-0100", Message: "Restoring the volumes"}
 			change(o.Drill)
 		}
 	}
@@ -106,24 +106,24 @@ func TestDrillOutcomes(t *testing.T) {
 		end     bool
 		event   state.Reason
 	}{
-		"it was made":           {[]func(*Observation){drill(func(*Drill) {})}, Running, "is restored into the EtcdCluster demo-drill", false, ReasonBegun},
+		"it was made":           {[]func(*Observation){drill(func(*Drill) {})}, Running, "into EtcdCluster demo-drill", false, ReasonBegun},
 		"it runs":               {[]func(*Observation){drill(func(*Drill) {}), last(Running)}, Running, "", false, ""},
-		"nothing is said yet":   {[]func(*Observation){drill(func(d *Drill) { d.Message = "" })}, Running, "is restored into", false, ReasonBegun},
-		"all is there":          {[]func(*Observation){restored, last(Running)}, Succeeded, "within 2m0s: 7 keys at revision 42", true, ReasonSucceeded},
-		"all is there, at once": {[]func(*Observation){restored}, Succeeded, "within 2m0s", true, ReasonSucceeded},
+		"nothing is said yet":   {[]func(*Observation){drill(func(d *Drill) { d.Message = "" })}, Running, "Started a drill: restoring EtcdBackup", false, ReasonBegun},
+		"all is there":          {[]func(*Observation){restored, last(Running)}, Succeeded, "in 2m0s, and verified 7 keys at revision 42", true, ReasonSucceeded},
+		"all is there, at once": {[]func(*Observation){restored}, Succeeded, "in 2m0s", true, ReasonSucceeded},
 		"it does not serve":     {[]func(*Observation){restored, func(o *Observation) { o.Drill.Available = false }, last(Running)}, Running, "", false, ""},
-		"it cannot be restored": {[]func(*Observation){drill(func(d *Drill) { d.Failed, d.Message = true, "it is damaged" }), last(Running)}, Failed, "could not be restored: it is damaged", true, ReasonFailed},
-		"it takes too long":     {[]func(*Observation){drill(func(*Drill) {}), last(Running), func(o *Observation) { o.Drill.Started = at("2026-03-02 07:59") }}, Failed, "was not restored within 4h0m0s: the volumes are filled", true, ReasonFailed},
+		"it cannot be restored": {[]func(*Observation){drill(func(d *Drill) { d.Failed, d.Message = true, "it is damaged" }), last(Running)}, Failed, "it is damaged", true, ReasonFailed},
+		"it takes too long":     {[]func(*Observation){drill(func(*Drill) {}), last(Running), func(o *Observation) { o.Drill.Started = at("2026-03-02 07:59") }}, Failed, "was not restored within 4h0m0s: Restoring the volumes", true, ReasonFailed},
 		"no operator ran":       {[]func(*Observation){drill(func(*Drill) {}), last(Running), func(o *Observation) { o.Drill.Started, o.WatchedSince = at("2026-03-02 01:00"), at("2026-03-02 11:59") }}, Running, "", false, ""},
 		"much takes longer":     {[]func(*Observation){drill(func(*Drill) {}), last(Running), func(o *Observation) { o.Drill.Started, o.Size = at("2026-03-02 07:59"), 1<<30 }}, Running, "", false, ""},
-		"all is there, late":    {[]func(*Observation){restored, last(Running), func(o *Observation) { o.Drill.Started = at("2026-03-02 07:00") }}, Succeeded, "within 4h2m0s", true, ReasonSucceeded},
-		"somebody deletes it":   {[]func(*Observation){drill(func(d *Drill) { d.Terminating = true }), last(Running)}, Failed, "was deleted before the drill had ended", false, ReasonFailed},
-		"somebody deleted it":   {[]func(*Observation){last(Running)}, Failed, "was deleted before the drill had ended", false, ReasonFailed},
+		"all is there, late":    {[]func(*Observation){restored, last(Running), func(o *Observation) { o.Drill.Started = at("2026-03-02 07:00") }}, Succeeded, "in 4h2m0s", true, ReasonSucceeded},
+		"somebody deletes it":   {[]func(*Observation){drill(func(d *Drill) { d.Terminating = true }), last(Running)}, Failed, "drill finished", false, ReasonFailed},
+		"somebody deleted it":   {[]func(*Observation){last(Running)}, Failed, "drill finished", false, ReasonFailed},
 		"it has ended":          {[]func(*Observation){restored, last(Succeeded)}, Succeeded, "", true, ""},
 		"it has failed":         {[]func(*Observation){restored, last(Failed)}, Failed, "", true, ""},
-		"the schedule is none":  {[]func(*Observation){restored, last(Running), func(o *Observation) { o.Spec.Schedule = "never" }}, Succeeded, "within 2m0s", true, ReasonSucceeded},
+		"the schedule is none":  {[]func(*Observation){restored, last(Running), func(o *Observation) { o.Spec.Schedule = "never" }}, Succeeded, "in 2m0s", true, ReasonSucceeded},
 		"it goes":               {[]func(*Observation){restored, last(Succeeded), func(o *Observation) { o.Drill.Terminating = true }}, Succeeded, "", false, ""},
-		"suspended meanwhile":   {[]func(*Observation){restored, last(Running), func(o *Observation) { o.Spec.Suspended = true }}, Succeeded, "within 2m0s", true, ReasonSucceeded},
+		"suspended meanwhile":   {[]func(*Observation){restored, last(Running), func(o *Observation) { o.Spec.Suspended = true }}, Succeeded, "in 2m0s", true, ReasonSucceeded},
 		"paused meanwhile":      {[]func(*Observation){drill(func(*Drill) {}), last(Running), func(o *Observation) { o.Blocked = "it is paused" }}, Running, "", false, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -215,9 +215,9 @@ func TestWhenDrillsAreOverdue(t *testing.T) {
 
 func TestSchedulesOfDrillsThatAreNone(t *testing.T) {
 	for want, spec := range map[string]Spec{
-		`spec.backup.drill.schedule is "61 * * * *", which is no schedule`: {Schedule: "61 * * * *"},
-		`spec.backup.drill.timeZone is "Mars", which is no time zone`:      {Schedule: "@daily", TimeZone: "Mars"},
-		"name the time zone in spec.backup.drill.timeZone":                 {Schedule: "TZ=UTC 1 * * * *"},
+		`spec.backup.drill.schedule "61 * * * *" is invalid`: {Schedule: "61 * * * *"},
+		`spec.backup.drill.timeZone "Mars" is unknown: use a time zone`:      {Schedule: "@daily", TimeZone: "Mars"},
+		"set the time zone in spec.backup.drill.timeZone":                  {Schedule: "TZ=UTC 1 * * * *"},
 	} {
 		o := observed(func(o *Observation) { o.Spec = &spec })
 		d, err := Decide(o)

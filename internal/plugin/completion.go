@@ -1,0 +1,62 @@
+package plugin
+
+import (
+	"fmt"
+	"time"
+
+	"github.com/spf13/cobra"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
+)
+
+func confirmCommand(access *access) *cobra.Command {
+	return completionCommand(access, "confirm", "Keep the restored data and delete the previous data", v1alpha1.CompleteNow, restoreplan.Completed)
+}
+
+func rollbackCommand(access *access) *cobra.Command {
+	return completionCommand(access, "rollback", "Return to the previous data and discard the restored data", v1alpha1.CompleteByRollBack, restoreplan.RolledBack)
+}
+
+// completionCommand sets spec.completion of an EtcdRestore, which should then end in a phase.
+func completionCommand(access *access, verb, short string, completion v1alpha1.RestoreCompletion, phase string) *cobra.Command {
+	var wait bool
+	var timeout time.Duration
+	command := &cobra.Command{
+		Use: verb + " RESTORE", Short: short, Example: "  kubectl etcd restore " + verb + " undo --wait", Args: cobra.ExactArgs(1),
+		RunE: func(command *cobra.Command, args []string) error {
+			k, err := access.connect()
+			if err != nil {
+				return err
+			}
+			ctx, out, restore := command.Context(), command.OutOrStdout(), &v1alpha1.EtcdRestore{}
+			if err := k.Get(ctx, client.ObjectKey{Namespace: k.namespace, Name: nameOf("etcdrestore", args[0])}, restore); err != nil {
+				return fmt.Errorf("%w; list the restores with kubectl get etcdrestores --namespace %s", err, k.namespace)
+			}
+			name, before := "etcdrestore/"+restore.Name, restore.DeepCopy()
+			if now := stepOfCompletion(restore, phase); now.failed {
+				return fmt.Errorf("%s has already ended: %s", name, now.doing)
+			}
+			restore.Spec.Completion = completion
+			if err := k.Patch(ctx, restore, client.MergeFrom(before)); err != nil {
+				return err
+			}
+			fmt.Fprintf(out, "%s: set spec.completion to %s\n", name, completion)
+			if !wait {
+				return nil
+			}
+			return k.follow(ctx, restore, name, timeout, out, func() step { return stepOfCompletion(restore, phase) })
+		},
+	}
+	command.Flags().BoolVar(&wait, "wait", false, "Wait until the restore has ended")
+	command.Flags().DurationVar(&timeout, "timeout", time.Hour, "Maximum time to wait")
+	return command
+}
+
+// stepOfCompletion describes a restore that should end in a phase.
+func stepOfCompletion(restore *v1alpha1.EtcdRestore, wanted string) step {
+	phase := string(restore.Status.Phase)
+	ended := phase == restoreplan.Completed || phase == restoreplan.RolledBack || phase == restoreplan.Failed
+	return step{doing: describePhase(phase, condition(restore.Status.Conditions, restoreplan.Complete).Message), over: ended, failed: ended && phase != wanted}
+}

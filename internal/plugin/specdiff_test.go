@@ -1,0 +1,20 @@
+package plugin
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+)
+
+func TestSpecChanges(t *testing.T) {
+	before := clusterOf("demo", 3)
+	before.Spec.Version, before.Spec.Paused = "3.6.14", true
+	after := clusterOf("demo", 5)
+	after.Spec.Config = map[string]v1alpha1.ConfigValue{"log-level": "\x1b[2J"}
+	changes, err := specChanges(before, after)
+	const want = `[config.log-level (unset) → "\u001b[2J" paused true → (unset) size 3 → 5 version 3.6.14 → 3.6.16]`
+	if got := fmt.Sprint(changes); err != nil || got != want {
+		t.Errorf("got %s, %v\nwant %s", got, err, want)
+	}
+}
