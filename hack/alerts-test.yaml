@@ -18,10 +18,10 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, namespace: a, cluster: demo}
             exp_annotations:
-              summary: A scheduled backup of an etcd cluster is not good
+              summary: A scheduled backup of an etcd cluster has failed
               description: >-
-                The newest scheduled backup of a/demo has failed, or is not what the cluster had. Its conditions say why: kubectl describe
-                etcdbackups --namespace a --selector etcd.etcd.io/scheduled-for=demo. Put that right and make one by hand, or wait for the next.
+                The newest scheduled backup of a/demo failed, or does not match the data of the cluster. For the cause, run: kubectl describe
+                etcdbackups --namespace a --selector etcd.etcd.io/scheduled-for=demo. Fix it, then take a backup or wait for the next one.
               runbook_url: https://github.com/etcd-k8s-operator/etcd-k8s-operator/blob/VERSION/docs/alerts.md#etcdbackupfailed
       - {eval_time: 4m, alertname: EtcdBackupFailed, exp_alerts: []}
   - name: a missing backup fires for a day, and a loss in the archive for an hour

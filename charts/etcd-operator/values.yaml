@@ -1,85 +1,85 @@
-# Default values of the etcd-operator chart. README.md has them as a table.
+# Default values of the etcd-operator chart. README.md lists them in a table.
 
-# -- Replaces the chart's name in the names of the objects.
+# -- Overrides the chart name in object names.
 nameOverride: ""
-# -- Replaces the whole prefix of the objects' names.
+# -- Overrides the whole prefix of object names.
 fullnameOverride: ""
-# -- Labels added to every object. Those that the chart gives by itself stay as they are.
+# -- Labels added to every object. They do not override the chart's own labels.
 commonLabels: {}
 
-# -- Registry that all images are pulled from: the operator's, and those of etcd for every `EtcdCluster` that names no other. It has them under the same paths,
-# such as `etcd-development/etcd`. When empty, `global.imageRegistry` counts; `global.imagePullSecrets` are added to those below.
+# -- Registry for all images: the operator's, and etcd's for every `EtcdCluster` that does not set its own. Images keep their paths,
+# such as `etcd-development/etcd`. Defaults to `global.imageRegistry`; `global.imagePullSecrets` are added to those below.
 imageRegistry: ""
 image:
-  # -- Where the operator's image is pulled from.
+  # -- Repository of the operator image.
   repository: ghcr.io/etcd-k8s-operator/etcd-operator
-  # -- Tag of the image; the chart's appVersion when empty.
+  # -- Image tag. Defaults to the chart's appVersion.
   tag: ""
-  # -- Digest of the image (sha256:...). It takes precedence over the tag.
+  # -- Image digest (sha256:...). Takes precedence over the tag.
   digest: ""
-  # -- When the image is pulled.
+  # -- Image pull policy.
   pullPolicy: IfNotPresent
-# -- Secrets to pull the image with, as a list of {name: ...}.
+# -- Image pull Secrets, as a list of {name: ...}.
 imagePullSecrets: []
 
-# -- Pods of the operator. One works at a time; with two or more the others take over when it is lost.
+# -- Number of operator pods. One is the leader; the others take over if it fails.
 replicas: 1
 
 crds:
-  # -- Install and upgrade the custom resource definitions with this release.
+  # -- Install and upgrade the CRDs with this release.
   install: true
-  # -- Keep the definitions, and with them every EtcdCluster, when the release is uninstalled.
+  # -- Keep the CRDs, and therefore every EtcdCluster, when the release is uninstalled.
   keep: true
 
 admissionPolicies:
-  # -- Install the admission policies. They refuse to delete an EtcdCluster whose spec.deletionProtection is Enabled, or its namespace, and to replace one that
-  # mirrors another etcd. They warn of misspelt annotations. They let the operator write no Secrets but certificates and passwords of EtcdClusters, and make and
-  # delete no EtcdClusters but those of drills.
+  # -- Install the ValidatingAdmissionPolicies. They enforce spec.deletionProtection (also against namespace deletion), prevent replacing an EtcdCluster that
+  # is mirroring, and warn about misspelled annotations. They also limit the operator to writing its clusters' certificate and password Secrets, and to
+  # creating and deleting only the EtcdClusters of drills.
   install: true
 
 webhook:
-  # -- Serve an admission webhook, which says at `kubectl apply` what conditions would say later: it refuses what a cluster can never
-  # become, and warns of StorageClasses, Secrets and ConfigMaps that do not exist. Clusters work the same without it.
+  # -- Serve an admission webhook that reports problems at `kubectl apply` instead of later in conditions. It rejects impossible changes,
+  # and warns about missing StorageClasses, Secrets and ConfigMaps. Clusters work the same without it.
   enabled: false
-  # -- Seconds that the API server waits for it. If it does not answer, the change is accepted.
+  # -- Webhook timeout in seconds. After a timeout, the change is accepted.
   timeoutSeconds: 5
   certManager:
-    # -- A cert-manager Certificate in the release's namespace, for the name <fullname>-webhook.<namespace>.svc. When empty, the operator
-    # makes and renews the certificate itself.
+    # -- Name of a cert-manager Certificate in the release namespace for <fullname>-webhook.<namespace>.svc. If empty, the operator
+    # issues and renews the certificate itself.
     certificate: ""
-    # -- The Secret that this Certificate fills.
+    # -- Name of the Secret of that Certificate.
     secretName: ""
 
-# -- Namespaces to watch. Empty means all of them, with a ClusterRole; otherwise a Role is made in each.
+# -- Namespaces to watch, each with a Role. If empty, the operator watches all namespaces with a ClusterRole.
 watchNamespaces: []
 
 manager:
-  # -- Elect a leader before working. Turn it off only with one replica.
+  # -- Enable leader election. Disable it only with one replica.
   leaderElection: true
-  # -- Least level that is logged: info or debug.
+  # -- Log level: info or debug.
   logLevel: info
-  # -- How logs are written: json or console.
+  # -- Log format: json or console.
   logFormat: json
-  # -- Domain of the Kubernetes cluster, e.g. cluster.local. Detected when empty.
+  # -- Kubernetes cluster domain, e.g. cluster.local. Detected if empty.
   clusterDomain: ""
-  # -- Clusters that are worked on at the same time.
+  # -- Number of clusters that are reconciled concurrently.
   concurrentReconciles: 8
   kubeAPI:
-    # -- Requests per second to the Kubernetes API, sustained.
+    # -- Sustained rate limit for Kubernetes API requests, per second.
     qps: 400
-    # -- Requests to the Kubernetes API in a burst.
+    # -- Burst limit for Kubernetes API requests.
     burst: 800
-  # -- Further arguments of the manager.
+  # -- Additional arguments for the manager.
   extraArgs: []
-  # -- Further environment variables of the manager.
+  # -- Additional environment variables for the manager.
   extraEnv: []
 
 rbac:
-  # -- Create the roles that the operator works with.
+  # -- Create the operator's RBAC roles and bindings.
   create: true
-  # -- With watchNamespaces: also a small ClusterRole to read StorageClasses, nodes and PersistentVolumes, which have no
-  # namespace. Without it, the operator does not replace members on lost nodes, and notices a missing StorageClass only by
-  # a claim that stays pending.
+  # -- With watchNamespaces, also create a ClusterRole to read StorageClasses, nodes and PersistentVolumes, which are
+  # cluster-scoped. Without it, the operator does not replace members on lost nodes, and reports a missing StorageClass only as
+  # a pending PVC.
   storageClasses: true
   # -- Create the ClusterRoles etcd-editor and etcd-viewer, aggregated to admin, edit and view.
   userRoles: true
@@ -87,12 +87,12 @@ rbac:
 serviceAccount:
   # -- Create the operator's ServiceAccount.
   create: true
-  # -- Name of the ServiceAccount; derived from the release when empty.
+  # -- Name of the ServiceAccount. Defaults to a name derived from the release.
   name: ""
   # -- Annotations of the ServiceAccount.
   annotations: {}
 
-# -- Requests and limits of the operator.
+# -- Resource requests and limits of the operator.
 resources:
   requests:
     cpu: 50m
@@ -100,7 +100,7 @@ resources:
   limits:
     memory: 256Mi
 
-# -- Security context of the pod; the default satisfies the "restricted" pod security standard.
+# -- Pod security context. The default satisfies the "restricted" Pod Security Standard.
 podSecurityContext:
   runAsNonRoot: true
   runAsUser: 65532
@@ -122,15 +122,15 @@ podAnnotations: {}
 podLabels: {}
 # -- Priority class of the operator's pods.
 priorityClassName: ""
-# -- Node labels that the operator's pods need.
+# -- Node selector of the operator's pods.
 nodeSelector: {}
-# -- Taints that the operator's pods tolerate.
+# -- Tolerations of the operator's pods.
 tolerations: []
 # -- Affinity of the operator's pods.
 affinity: {}
-# -- Spread of the operator's pods. When empty, several replicas prefer different nodes.
+# -- Topology spread constraints of the operator's pods. If empty, replicas prefer different nodes.
 topologySpreadConstraints: []
-# -- Seconds the operator has to finish its step and to release its leadership.
+# -- Seconds for the operator to finish its current step and release the leader lease.
 terminationGracePeriodSeconds: 30
 
 livenessProbe:
@@ -138,20 +138,20 @@ livenessProbe:
   initialDelaySeconds: 10
   # -- Seconds between liveness probes.
   periodSeconds: 20
-  # -- Seconds a liveness probe may take.
+  # -- Liveness probe timeout in seconds.
   timeoutSeconds: 5
 readinessProbe:
   # -- Seconds before the first readiness probe.
   initialDelaySeconds: 1
   # -- Seconds between readiness probes.
   periodSeconds: 5
-  # -- Seconds a readiness probe may take.
+  # -- Readiness probe timeout in seconds.
   timeoutSeconds: 5
 
 podDisruptionBudget:
-  # -- Create a PodDisruptionBudget. Of use with two or more replicas only.
+  # -- Create a PodDisruptionBudget. Useful only with two or more replicas.
   enabled: false
-  # -- Pods that may be disrupted at a time.
+  # -- Maximum number of unavailable operator pods.
   maxUnavailable: 1
 
 metrics:
@@ -163,42 +163,42 @@ metrics:
     # -- Annotations of the metrics Service.
     annotations: {}
   serviceMonitor:
-    # -- Create a ServiceMonitor (needs the Prometheus operator and the metrics Service).
+    # -- Create a ServiceMonitor (requires the Prometheus Operator and the metrics Service).
     enabled: false
-    # -- Labels by which your Prometheus selects ServiceMonitors.
+    # -- Labels that your Prometheus selects ServiceMonitors by.
     labels: {}
-    # -- Time between scrapes; that of Prometheus when empty.
+    # -- Scrape interval. Defaults to that of Prometheus.
     interval: ""
-    # -- The label "job" of the operator's metrics; operator-metrics when empty. Alerts that others have written take every job with
-    # "etcd" in its name for an etcd.
+    # -- The "job" label of the operator's metrics. Defaults to operator-metrics, because third-party alerts treat every job with
+    # "etcd" in its name as an etcd server.
     job: ""
   podMonitor:
-    # -- Create PodMonitors for the members of all clusters, and for archivers and mirrors (needs the Prometheus operator).
+    # -- Create PodMonitors for all members, archivers and mirrors (requires the Prometheus Operator).
     enabled: false
     # -- Labels that your Prometheus selects PodMonitors by.
     labels: {}
-    # -- Time between scrapes; that of Prometheus when empty.
+    # -- Scrape interval. Defaults to that of Prometheus.
     interval: ""
   prometheusRule:
-    # -- Create a PrometheusRule with alerts on the operator and its clusters.
+    # -- Create a PrometheusRule with alerts for the operator and its clusters.
     enabled: false
     # -- Labels that your Prometheus selects rules by.
     labels: {}
-    # -- After how many days without a scheduled backup that was restored on trial the alert EtcdBackupUnverified fires.
+    # -- Days without a verified scheduled backup after which EtcdBackupUnverified fires.
     unverifiedDays: 8
   dashboards:
-    # -- Create ConfigMaps with dashboards, which the sidecar of Grafana's chart loads.
+    # -- Create ConfigMaps with dashboards for the Grafana sidecar.
     enabled: false
     # -- Labels that the sidecar selects ConfigMaps by.
     labels:
       grafana_dashboard: "1"
-    # -- Annotations of the ConfigMaps, such as the one that names the sidecar's folder.
+    # -- Annotations of the ConfigMaps, for example to set the Grafana folder.
     annotations: {}
 
 networkPolicy:
-  # -- Restrict who may connect to the operator's pods: the metrics port, and that of the webhook, only.
+  # -- Create a NetworkPolicy that allows ingress to the operator's pods only on the metrics and webhook ports.
   enabled: false
-  # -- Peers that may read the metrics, as NetworkPolicy peers. Empty means everyone.
+  # -- NetworkPolicy peers that may scrape the metrics. If empty, all sources are allowed.
   metricsFrom: []
-  # -- Peers that may ask the webhook, as NetworkPolicy peers: the API servers, usually by ipBlock. Empty means everyone.
+  # -- NetworkPolicy peers that may call the webhook: the API servers, usually by ipBlock. If empty, all sources are allowed.
   webhookFrom: []

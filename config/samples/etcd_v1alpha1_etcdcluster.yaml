@@ -1,4 +1,4 @@
-# Three members with a persistent volume each. Everything else is a default, TLS among it.
+# Three members with a persistent volume each. All other settings use their defaults, which include TLS.
 apiVersion: etcd.etcd.io/v1alpha1
 kind: EtcdCluster
 metadata:

@@ -12,8 +12,8 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/reference"
 )
 
-// pagesInComments are pages that a comment in the code names, such as docs/users.md#lost-passwords.
-var pagesInComments = regexp.MustCompile(`docs/([a-z-]+)(\.md[#a-z-]*)`)
+// pagesInComments are pages that a comment in the code names, such as docs/access-control.md#lost-passwords.
+var pagesInComments = regexp.MustCompile(`docs/([a-z/-]+)(\.md[#a-z-]*)`)
 
 // TestConstantsReference: the documentation says about each condition, reason, annotation and label what the comment above the constant says. A table is
 // called as the comment above its group of constants.

@@ -49,9 +49,9 @@ func TestFields(t *testing.T) {
 	look(reflect.TypeFor[v1alpha1.EtcdRestoreSpec]())
 }
 
-// TestEachChange: docs/settings.md says of each part of an EtcdCluster what happens when it is changed.
+// TestEachChange: docs/configuration.md says of each part of an EtcdCluster what happens when it is changed.
 func TestEachChange(t *testing.T) {
-	_, table, _ := strings.Cut(read(t, "docs/settings.md"), "## What each change does")
+	_, table, _ := strings.Cut(read(t, "docs/configuration.md"), "## What each change does")
 	table, _, _ = strings.Cut(table, "\n## ")
 	var changes []string
 	for line := range strings.Lines(table) {
@@ -62,7 +62,7 @@ func TestEachChange(t *testing.T) {
 	all := strings.Join(changes, "\n")
 	for _, field := range reflect.VisibleFields(reflect.TypeFor[v1alpha1.EtcdClusterSpec]()) {
 		if name, _ := jsonName(field); !strings.Contains(all, "`"+name+"`") && !strings.Contains(all, "`"+name+".") {
-			t.Errorf("docs/settings.md has no row for spec.%s in its table of changes", name)
+			t.Errorf("docs/configuration.md has no row for spec.%s in its table of changes", name)
 		}
 	}
 }

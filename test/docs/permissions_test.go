@@ -10,7 +10,7 @@ import (
 )
 
 var (
-	// tables says, for each part of the chart's templates that grants something, which table of docs/permissions.md has it.
+	// tables says, for each part of the chart's templates that grants something, which table of docs/reference/permissions.md has it.
 	tables = map[string]string{
 		`define "etcd-operator.namespaceRules"`:    "permissions in the namespaces that it watches",
 		`define "etcd-operator.storageClassRules"`: "permissions in all of Kubernetes",
@@ -25,7 +25,7 @@ var (
 	comment     = regexp.MustCompile(`\s*# `)
 )
 
-// TestPermissionsReference: docs/permissions.md tells administrators exactly what the chart lets the operator do, and why. The rules in the
+// TestPermissionsReference: docs/reference/permissions.md tells administrators exactly what the chart lets the operator do, and why. The rules in the
 // chart's templates are plain YAML, so that they can be read without Helm. TestTheInstalledOperator renders them, and compares them with what
 // the operator needs.
 func TestPermissionsReference(t *testing.T) {
@@ -55,7 +55,7 @@ func TestPermissionsReference(t *testing.T) {
 		}
 	}
 	for table, rows := range granted {
-		reference.Check(t, "docs/permissions.md", table, append([][]string{{"objects", "verbs", "purpose"}}, rows...))
+		reference.Check(t, "docs/reference/permissions.md", table, append([][]string{{"objects", "verbs", "purpose"}}, rows...))
 	}
 }
 

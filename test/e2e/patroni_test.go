@@ -21,7 +21,7 @@ import (
 // patroniExample returns the EtcdCluster and the Patroni configuration from the documentation.
 func patroniExample() (cluster v1alpha1.EtcdCluster, config string) {
 	GinkgoHelper()
-	page, err := os.ReadFile("../../docs/users.md")
+	page, err := os.ReadFile("../../docs/connecting.md")
 	Expect(err).NotTo(HaveOccurred())
 	_, section, _ := strings.Cut(string(page), "\n## Patroni\n")
 	blocks := regexp.MustCompile("(?s)```yaml\n(.*?)```").FindAllStringSubmatch(section, 2)

@@ -1,8 +1,8 @@
 {{- if and (gt (int .Values.replicas) 1) (not .Values.manager.leaderElection) }}
-{{- fail (printf "replicas is %d but manager.leaderElection is false: several replicas need the election, so set it to true or replicas to 1" (int .Values.replicas)) }}
+{{- fail (printf "replicas is %d but manager.leaderElection is false: multiple replicas require leader election, so set it to true or replicas to 1" (int .Values.replicas)) }}
 {{- end }}
 {{- if ne (empty .Values.webhook.certManager.certificate) (empty .Values.webhook.certManager.secretName) }}
-{{- fail "webhook.certManager.certificate and webhook.certManager.secretName belong together: set both, or none for a certificate that the operator makes" }}
+{{- fail "webhook.certManager.certificate and webhook.certManager.secretName must be set together: set both, or neither to let the operator issue the certificate" }}
 {{- end }}
 {{- $registry := include "etcd-operator.imageRegistry" . }}
 {{- if not (regexMatch "^([a-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?(:[0-9]{1,5})?(/[a-z0-9]+([._-]+[a-z0-9]+)*)*)?$" $registry) }}

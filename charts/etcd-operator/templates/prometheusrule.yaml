@@ -23,8 +23,8 @@ spec:
             # What is absent has no labels, and many route alerts by this one.
             namespace: {{ .Release.Namespace }}
           annotations:
-            summary: No etcd-operator answers
-            description: For 10 minutes no pod of the operator has answered, or each has ended again and again. Clusters keep serving, but nothing is repaired or changed. Look at its pods in the namespace {{ .Release.Namespace }}, and at their log.
+            summary: The etcd operator is down
+            description: No operator pod has been reachable for 10 minutes, or all of them keep restarting. Clusters keep serving, but are not repaired or updated. Check the pods in the namespace {{ .Release.Namespace }} and their logs.
             runbook_url: {{ $runbook }}#etcdoperatordown
         - alert: EtcdOperatorFailing
           # One that can read, but not write a status, looks well: what it has said last stays. It tries again every 30 seconds at least.
@@ -33,8 +33,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: The etcd-operator keeps failing
-            description: {{ `'For 20 minutes the controller {{ $labels.controller }} of the etcd-operator has failed again and again. What it looks after may not be repaired or changed, and the status may be old. The log of the operator in the namespace {{ $labels.namespace }} says why.'` }}
+            summary: The etcd operator keeps failing to reconcile
+            description: {{ `'The controller {{ $labels.controller }} has been failing for 20 minutes. Its objects may not be repaired or updated, and their status may be stale. Check the operator log in the namespace {{ $labels.namespace }}.'` }}
             runbook_url: {{ $runbook }}#etcdoperatorfailing
         - alert: EtcdOperatorStepFailing
           expr: sum by (namespace, cluster, step) (increase(etcd_operator_step_failures_total[15m])) > 3
@@ -42,8 +42,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: The operator keeps failing at a step
-            description: {{ `'Step {{ $labels.step }} of {{ $labels.namespace }}/{{ $labels.cluster }} keeps failing. The conditions and events of the EtcdCluster say why.'` }}
+            summary: An operator step keeps failing
+            description: {{ `'Step {{ $labels.step }} of {{ $labels.namespace }}/{{ $labels.cluster }} keeps failing. Check the conditions and events of the EtcdCluster.'` }}
             runbook_url: {{ $runbook }}#etcdoperatorstepfailing
         - alert: EtcdClusterMemberUnhealthy
           expr: sum by (namespace, cluster) (etcd_operator_members{health!="healthy"}) > 0 unless on (namespace, cluster) (etcd_operator_cluster_size == 0 or etcd_operator_cluster_restoring == 1)
@@ -52,8 +52,8 @@ spec:
             severity: warning
             class: process
           annotations:
-            summary: An etcd cluster has a member that is not healthy
-            description: {{ `'{{ $value }} member(s) of {{ $labels.namespace }}/{{ $labels.cluster }} have not been healthy for 10 minutes. The condition Degraded of the EtcdCluster names each, and what is wrong with it.'` }}
+            summary: An etcd cluster has an unhealthy member
+            description: {{ `'{{ $value }} member(s) of {{ $labels.namespace }}/{{ $labels.cluster }} have been unhealthy for 10 minutes. The Degraded condition of the EtcdCluster lists them with the cause.'` }}
             runbook_url: {{ $runbook }}#etcdclustermemberunhealthy
         - alert: EtcdClusterUnavailable
           # One that hibernates, or is given other data, is as somebody wants it to be.
@@ -62,8 +62,8 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: An etcd cluster takes no writes
-            description: {{ `'{{ $labels.namespace }}/{{ $labels.cluster }} has not been Available for 2 minutes. Its condition Available says why: no quorum, no ready pod, or an alarm.'` }}
+            summary: An etcd cluster does not accept writes
+            description: {{ `'{{ $labels.namespace }}/{{ $labels.cluster }} has been unavailable for 2 minutes. The Available condition has the cause: no quorum, no ready pod, or an alarm.'` }}
             runbook_url: {{ $runbook }}#etcdclusterunavailable
         - alert: EtcdClusterChangeStuck
           # While clients are given time to follow a change of the authority, the cluster is Ready: nobody has to do anything.
@@ -72,8 +72,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: A change of an etcd cluster does not come to an end
-            description: {{ `'For 2 hours {{ $labels.namespace }}/{{ $labels.cluster }} has not become what its spec asks for. The condition Progressing of the EtcdCluster says what the operator does, and what it waits for.'` }}
+            summary: A change to an etcd cluster is stuck
+            description: {{ `'{{ $labels.namespace }}/{{ $labels.cluster }} has not matched its spec for 2 hours. The Progressing condition of the EtcdCluster shows what the operator is waiting for.'` }}
             runbook_url: {{ $runbook }}#etcdclusterchangestuck
         - alert: EtcdClusterPaused
           expr: max by (namespace, cluster) (etcd_operator_cluster_paused) == 1 unless on (namespace, cluster) etcd_operator_cluster_size == 0
@@ -82,7 +82,7 @@ spec:
             severity: warning
           annotations:
             summary: An etcd cluster has been paused for days
-            description: {{ `'For 2 days spec.paused of {{ $labels.namespace }}/{{ $labels.cluster }} has been true. Meanwhile no lost member is replaced, no certificate renewed, and nothing changed that its spec asks for. Set it to false.'` }}
+            description: {{ `'{{ $labels.namespace }}/{{ $labels.cluster }} has been paused for 2 days. Lost members are not replaced, certificates are not renewed, and spec changes are not applied. Set spec.paused to false.'` }}
             runbook_url: {{ $runbook }}#etcdclusterpaused
         - alert: EtcdCertificateExpiring
           # While only their source fails, those that there are stay in use.
@@ -92,8 +92,8 @@ spec:
             severity: critical
             class: certificates
           annotations:
-            summary: Certificates of an etcd cluster are not renewed
-            description: {{ `'A certificate of {{ $labels.namespace }}/{{ $labels.cluster }} ought to have been renewed long ago, or cannot be: the condition CertificatesValid says which, until when it is valid, and what is in the way.'` }}
+            summary: Certificates of an etcd cluster are not being renewed
+            description: {{ `'A certificate of {{ $labels.namespace }}/{{ $labels.cluster }} is overdue for renewal or cannot be renewed. The CertificatesValid condition shows the certificate, its expiry and the cause.'` }}
             runbook_url: {{ $runbook }}#etcdcertificateexpiring
         - alert: EtcdCertificateSourceFailing
           expr: sum by (namespace, cluster) (etcd_operator_incidents_open{class="certificates", severity="warning"}) > 0
@@ -102,8 +102,8 @@ spec:
             severity: warning
             class: certificates
           annotations:
-            summary: An etcd cluster gets no new certificates
-            description: {{ `'For an hour cert-manager, or a Secret of yours, has given {{ $labels.namespace }}/{{ $labels.cluster }} no certificate that it can use. It goes on with those that it has, until they expire. The condition CertificatesValid says until when that is, and what is in the way.'` }}
+            summary: The certificate source of an etcd cluster is failing
+            description: {{ `'cert-manager or your Secret has provided no usable certificate for {{ $labels.namespace }}/{{ $labels.cluster }} for an hour. The cluster keeps its current certificates until they expire. The CertificatesValid condition shows the expiry and the cause.'` }}
             runbook_url: {{ $runbook }}#etcdcertificatesourcefailing
         - alert: EtcdNodeLost
           expr: sum by (namespace, cluster) (etcd_operator_incidents_open{class="node"}) > 0
@@ -112,8 +112,8 @@ spec:
             severity: warning
             class: node
           annotations:
-            summary: An etcd cluster lacks a node
-            description: {{ `'For 20 minutes a member of {{ $labels.namespace }}/{{ $labels.cluster }} has had no node, and it was not replaced. Bring the node back, or make room on another one. The condition Degraded of the EtcdCluster names both, and what the operator waits for.'` }}
+            summary: An etcd member has no node
+            description: {{ `'A member of {{ $labels.namespace }}/{{ $labels.cluster }} has had no node for 20 minutes and has not been replaced. Recover the node, or add capacity. The Degraded condition of the EtcdCluster shows the member, the node and what the operator is waiting for.'` }}
             runbook_url: {{ $runbook }}#etcdnodelost
         - alert: EtcdMembersNotSpread
           expr: max by (namespace, cluster) (etcd_operator_cluster_condition{type="MembersSpread", status="False"}) == 1
@@ -131,8 +131,8 @@ spec:
             severity: warning
             class: network
           annotations:
-            summary: Members of an etcd cluster cannot be reached
-            description: {{ `'For 10 minutes members of {{ $labels.namespace }}/{{ $labels.cluster }} have not reached each other, or the operator has not reached one. If another member fails, writes may fail, too. The condition Degraded of the EtcdCluster says who does not reach whom.'` }}
+            summary: Members of an etcd cluster are unreachable
+            description: {{ `'For 10 minutes, members of {{ $labels.namespace }}/{{ $labels.cluster }} have been unable to reach each other, or the operator has been unable to reach one. Another failure may stop writes. The Degraded condition of the EtcdCluster lists the broken connections.'` }}
             runbook_url: {{ $runbook }}#etcdnetworkcut
         - alert: EtcdVolumeFailing
           expr: sum by (namespace, cluster) (etcd_operator_incidents_open{class="volume"}) > 0
@@ -141,8 +141,8 @@ spec:
             severity: warning
             class: volume
           annotations:
-            summary: A volume of an etcd cluster fails
-            description: {{ `'For 10 minutes a volume of {{ $labels.namespace }}/{{ $labels.cluster }} has been lost, full or not created, and the operator could not help. The condition Degraded of the EtcdCluster names it, and says what to do.'` }}
+            summary: A volume of an etcd cluster is failing
+            description: {{ `'A volume of {{ $labels.namespace }}/{{ $labels.cluster }} has been lost, full or pending for 10 minutes, and the operator cannot fix it. The Degraded condition of the EtcdCluster shows the volume and what to do.'` }}
             runbook_url: {{ $runbook }}#etcdvolumefailing
         - alert: EtcdDataDamaged
           expr: sum by (namespace, cluster) (etcd_operator_incidents_open{class="data", severity="critical"}) > 0
@@ -151,8 +151,8 @@ spec:
             severity: critical
             class: data
           annotations:
-            summary: Data of an etcd cluster is damaged or not accepted
-            description: {{ `'For 15 minutes a member of {{ $labels.namespace }}/{{ $labels.cluster }} has had damaged or different data, or an alarm has been raised, and the operator could not repair it. Do not delete volumes. The condition Degraded of the EtcdCluster says what is known.'` }}
+            summary: Data of an etcd cluster is corrupt, or an alarm is raised
+            description: {{ `'A member of {{ $labels.namespace }}/{{ $labels.cluster }} has had corrupt or diverged data, or an active alarm, for 15 minutes, and the operator cannot repair it. Do not delete any PVCs. Check the Degraded condition of the EtcdCluster.'` }}
             runbook_url: {{ $runbook }}#etcddatadamaged
         - alert: EtcdClockWrong
           expr: sum by (namespace, cluster) (etcd_operator_incidents_open{class="time"}) > 0
@@ -161,8 +161,8 @@ spec:
             severity: warning
             class: time
           annotations:
-            summary: A clock is wrong that an etcd cluster depends on
-            description: {{ `'For 10 minutes a clock has been wrong that {{ $labels.namespace }}/{{ $labels.cluster }} depends on. Certificates may not be accepted. Look at the time service of the nodes; the conditions of the EtcdCluster say what differs.'` }}
+            summary: Clock skew affects an etcd cluster
+            description: {{ `'A clock that {{ $labels.namespace }}/{{ $labels.cluster }} depends on has been wrong for 10 minutes, so certificates may be rejected. Check time synchronization on the nodes. The conditions of the EtcdCluster show the difference.'` }}
             runbook_url: {{ $runbook }}#etcdclockwrong
         - alert: EtcdConfigurationRefused
           expr: sum by (namespace, cluster) (etcd_operator_incidents_open{class="configuration"}) > 0
@@ -171,8 +171,8 @@ spec:
             severity: warning
             class: configuration
           annotations:
-            summary: An etcd cluster cannot become what its spec asks for
-            description: {{ `'For 15 minutes something has been in the way of what the spec of {{ $labels.namespace }}/{{ $labels.cluster }} asks for. The conditions of the EtcdCluster say what to correct.'` }}
+            summary: The spec of an etcd cluster cannot be applied
+            description: {{ `'The spec of {{ $labels.namespace }}/{{ $labels.cluster }} has been blocked for 15 minutes. The conditions of the EtcdCluster show what to correct.'` }}
             runbook_url: {{ $runbook }}#etcdconfigurationrefused
         - alert: EtcdArchiverDown
           expr: min by (namespace, cluster) (etcd_operator_cluster_archiver_ready) == 0
@@ -180,8 +180,8 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: The changes of an etcd cluster are not stored
-            description: {{ `'The archiver of {{ $labels.namespace }}/{{ $labels.cluster }} has not kept up for 5 minutes: what was written since could be lost. The log of the Deployment {{ $labels.cluster }}-archiver says why.'` }}
+            summary: The continuous archive of an etcd cluster has stopped
+            description: {{ `'The archiver of {{ $labels.namespace }}/{{ $labels.cluster }} has been behind for 5 minutes, so recent writes could be lost in a disaster. Check the log of the Deployment {{ $labels.cluster }}-archiver.'` }}
             runbook_url: {{ $runbook }}#etcdarchiverdown
         - alert: EtcdArchiverLags
           expr: etcd_archiver_lag_seconds > etcd_archiver_lag_target_seconds
@@ -189,8 +189,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: The changes of an etcd cluster are stored late
-            description: {{ `'The archiver of {{ $labels.namespace }}/{{ $labels.cluster }} has been further behind than it is to be for 5 minutes, now by {{ $value | humanizeDuration }}: as much could be lost. Its log says what hinders it; a slow store is the usual reason.'` }}
+            summary: The continuous archive of an etcd cluster is lagging
+            description: {{ `'The archiver of {{ $labels.namespace }}/{{ $labels.cluster }} has exceeded its target lag for 5 minutes and is now {{ $value | humanizeDuration }} behind. Writes from that period could be lost in a disaster. Check its log; the usual cause is a slow store.'` }}
             runbook_url: {{ $runbook }}#etcdarchiverlags
         - alert: EtcdMirrorDown
           expr: min by (namespace, cluster) (etcd_operator_cluster_mirror_follows) == 0
@@ -198,8 +198,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: An etcd cluster does not follow the etcd that it mirrors
-            description: {{ `'The mirror of {{ $labels.namespace }}/{{ $labels.cluster }} has not kept up with its source for 5 minutes. If the source removes changes that are not mirrored yet, you have to begin again. The condition Mirrored of the EtcdCluster says what is in the way.'` }}
+            summary: The mirror of an etcd cluster is behind its source
+            description: {{ `'The mirror of {{ $labels.namespace }}/{{ $labels.cluster }} has been behind for 5 minutes. If the source compacts changes that are not mirrored yet, you must restart the migration. The Mirrored condition of the EtcdCluster has the cause.'` }}
             runbook_url: {{ $runbook }}#etcdmirrordown
         - alert: EtcdNotificationsFail
           # The operator tries again every ten minutes at least.
@@ -208,16 +208,16 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: Notifications about an etcd cluster do not arrive
-            description: {{ `'For 15 minutes the webhook of {{ $labels.namespace }}/{{ $labels.cluster }} has taken no notification: nobody hears there of incidents. The condition Notified of the EtcdCluster says why.'` }}
+            summary: Notifications for an etcd cluster are not being delivered
+            description: {{ `'The notification webhook of {{ $labels.namespace }}/{{ $labels.cluster }} has been failing for 15 minutes, so incidents are not reported there. The Notified condition of the EtcdCluster has the error.'` }}
             runbook_url: {{ $runbook }}#etcdnotificationsfail
         - alert: EtcdBackupFailed
           expr: max by (namespace, cluster) (etcd_operator_scheduled_backup_failing) == 1 unless on (namespace, cluster) etcd_operator_cluster_size == 0
           labels:
             severity: warning
           annotations:
-            summary: A scheduled backup of an etcd cluster is not good
-            description: {{ `'The newest scheduled backup of {{ $labels.namespace }}/{{ $labels.cluster }} has failed, or is not what the cluster had. Its conditions say why: kubectl describe etcdbackups --namespace {{ $labels.namespace }} --selector etcd.etcd.io/scheduled-for={{ $labels.cluster }}. Put that right and make one by hand, or wait for the next.'` }}
+            summary: A scheduled backup of an etcd cluster has failed
+            description: {{ `'The newest scheduled backup of {{ $labels.namespace }}/{{ $labels.cluster }} failed, or does not match the data of the cluster. For the cause, run: kubectl describe etcdbackups --namespace {{ $labels.namespace }} --selector etcd.etcd.io/scheduled-for={{ $labels.cluster }}. Fix it, then take a backup or wait for the next one.'` }}
             runbook_url: {{ $runbook }}#etcdbackupfailed
         - alert: EtcdBackupDataMissing
           expr: count by (namespace, cluster) (time() - etcd_operator_backup_missing_since_timestamp_seconds < 86400 or increase(etcd_archiver_data_losses_total[1h]) > 0)
@@ -233,8 +233,8 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: Scheduled backups of an etcd cluster are missing
-            description: {{ `'Two scheduled runs in a row have brought no good backup of {{ $labels.namespace }}/{{ $labels.cluster }}. What was written since the last one could be lost. The newest EtcdBackup says what it waits for, or why it failed; if there is none, the log of the operator does.'` }}
+            summary: Scheduled backups of an etcd cluster are overdue
+            description: {{ `'Two consecutive scheduled runs produced no usable backup of {{ $labels.namespace }}/{{ $labels.cluster }}. Writes since the last backup could be lost. Check the conditions of the newest EtcdBackup, or the operator log if there is none.'` }}
             runbook_url: {{ $runbook }}#etcdbackupoverdue
         - alert: EtcdBackupUnverified
           expr: time() - max by (namespace, cluster) (etcd_operator_scheduled_backup_unverified_since_timestamp_seconds) > {{ int .Values.metrics.prometheusRule.unverifiedDays }} * 86400 unless on (namespace, cluster) etcd_operator_cluster_size == 0
@@ -242,16 +242,16 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: Backups of an etcd cluster are not proven good
-            description: {{ `'For {{ $value | humanizeDuration }} no scheduled backup of {{ $labels.namespace }}/{{ $labels.cluster }} has been restored on trial with success. The condition Verified of the newest ones says why: no private key, no room for the trial, an image that cannot be pulled.'` }}
+            summary: Backups of an etcd cluster are not being verified
+            description: {{ `'No scheduled backup of {{ $labels.namespace }}/{{ $labels.cluster }} has passed a test restore for {{ $value | humanizeDuration }}. Check the Verified condition of the newest backups. Common causes are a missing private key, too little disk space, and an image that cannot be pulled.'` }}
             runbook_url: {{ $runbook }}#etcdbackupunverified
         - alert: EtcdDrillFailed
           expr: max by (namespace, cluster) (etcd_operator_drill_failing) == 1 unless on (namespace, cluster) etcd_operator_cluster_size == 0
           labels:
             severity: critical
           annotations:
-            summary: A backup of an etcd cluster could not be restored in a drill
-            description: {{ `'The last drill of {{ $labels.namespace }}/{{ $labels.cluster }} has failed: after a disaster a restore would, too. The condition Drilled of the EtcdCluster says why. Put that right; the next drill that succeeds ends the alert.'` }}
+            summary: A restore drill of an etcd cluster has failed
+            description: {{ `'The last drill of {{ $labels.namespace }}/{{ $labels.cluster }} failed, so a real restore would probably fail too. Fix the cause in the Drilled condition of the EtcdCluster. The alert resolves with the next successful drill.'` }}
             runbook_url: {{ $runbook }}#etcddrillfailed
         - alert: EtcdDrillOverdue
           expr: time() > max by (namespace, cluster) (etcd_operator_drill_overdue_timestamp_seconds) unless on (namespace, cluster) etcd_operator_cluster_size == 0
@@ -259,8 +259,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: Drills of an etcd cluster are missing
-            description: {{ `'Two drills in a row of {{ $labels.namespace }}/{{ $labels.cluster }} have not proven that its backups can be restored. status.backup of the EtcdCluster says what the next one waits for, or why the last one failed.'` }}
+            summary: Restore drills of an etcd cluster are overdue
+            description: {{ `'Two consecutive drills of {{ $labels.namespace }}/{{ $labels.cluster }} did not succeed. status.backup of the EtcdCluster shows why the last one failed, or what the next one is waiting for.'` }}
             runbook_url: {{ $runbook }}#etcddrilloverdue
         - alert: EtcdRestoreFailed
           expr: max by (namespace, cluster, restore) (etcd_operator_restore_failed) == 1
@@ -268,7 +268,7 @@ spec:
             severity: critical
           annotations:
             summary: A restore of an etcd cluster has failed
-            description: {{ `'EtcdRestore {{ $labels.namespace }}/{{ $labels.restore }} has not given {{ $labels.cluster }} what it was to. Its condition Complete says why, and whether the cluster has what it had. Put that right and make another one; delete this one to end the alert.'` }}
+            description: {{ `'EtcdRestore {{ $labels.namespace }}/{{ $labels.restore }} of {{ $labels.cluster }} failed. Its Complete condition shows the cause, and whether the cluster has its previous data. Fix the cause and create another EtcdRestore. Delete this one to resolve the alert.'` }}
             runbook_url: {{ $runbook }}#etcdrestorefailed
         - alert: EtcdRestoreUnconfirmed
           expr: max by (namespace, cluster, restore) (etcd_operator_restore_unconfirmed) == 1
@@ -276,8 +276,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: A restore of an etcd cluster waits for a person
-            description: {{ `'For 2 days EtcdRestore {{ $labels.namespace }}/{{ $labels.restore }} has waited until somebody confirms it or rolls it back. Until then {{ $labels.cluster }} keeps its earlier data as well, and changes of its size, version, storage, TLS and users wait. Look at the data, and set spec.completion to Confirm or RollBack.'` }}
+            summary: A restore of an etcd cluster is waiting for confirmation
+            description: {{ `'EtcdRestore {{ $labels.namespace }}/{{ $labels.restore }} has been unconfirmed for 2 days. Meanwhile {{ $labels.cluster }} also keeps its previous data, and changes to its size, version, storage, TLS and users are deferred. Check the data, then run kubectl etcd restore confirm or kubectl etcd restore rollback.'` }}
             runbook_url: {{ $runbook }}#etcdrestoreunconfirmed
         {{- if and .Values.webhook.enabled (not .Values.webhook.certManager.certificate) }}
         - alert: EtcdOperatorWebhookCertificateExpiring
@@ -286,8 +286,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: The certificate of the etcd-operator's admission webhook is not renewed
-            description: It ought to have been renewed when it had 30 days left. Once it has expired, nothing is refused and nothing is warned of. The log of the operator says what is in the way.
+            summary: The certificate of the admission webhook is not being renewed
+            description: The certificate should have been renewed 30 days before its expiry. After it expires, the webhook no longer rejects or warns about anything. Check the operator log.
             runbook_url: {{ $runbook }}#etcdoperatorwebhookcertificateexpiring
         {{- end }}
         - alert: EtcdClusterLeaderChangesOften
@@ -296,8 +296,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: An etcd cluster changes its leader often
-            description: {{ `'{{ $labels.namespace }}/{{ $labels.cluster }} changed its leader {{ $value | humanize }} times within 15 minutes. Each change fails some writes. Look for slow disks, a slow network and too little CPU.'` }}
+            summary: An etcd cluster has frequent leader changes
+            description: {{ `'{{ $labels.namespace }}/{{ $labels.cluster }} changed its leader {{ $value | humanize }} times in 15 minutes. Each change fails some writes. Check for slow disks, a slow network and CPU throttling.'` }}
             runbook_url: {{ $runbook }}#etcdclusterleaderchangesoften
     # Of what the members themselves say, as the PodMonitor has it scraped.
     - name: etcd
@@ -310,7 +310,7 @@ spec:
             severity: critical
           annotations:
             summary: An etcd cluster has no leader
-            description: {{ `'No member of {{ $labels.namespace }}/{{ $labels.cluster }} has had a leader for a minute: writes fail. Bring back the members that are missing, or the network between them. The condition Available of the EtcdCluster names them.'` }}
+            description: {{ `'{{ $labels.namespace }}/{{ $labels.cluster }} has had no leader for a minute, so writes fail. Recover the missing members or the network between them. The Available condition of the EtcdCluster lists them.'` }}
             runbook_url: {{ $runbook }}#etcdnoleader
         - alert: EtcdMemberDown
           expr: up{job=~"etcd/.+"} == 0
@@ -319,8 +319,8 @@ spec:
             severity: warning
             class: process
           annotations:
-            summary: A member of an etcd cluster does not answer
-            description: {{ `'Prometheus has not reached member {{ $labels.instance }} of {{ $labels.namespace }}/{{ $labels.cluster }} for 5 minutes. Look at its pod {{ $labels.instance }}-0 and its log. If it is well, a NetworkPolicy keeps Prometheus from port 2381.'` }}
+            summary: An etcd member is down
+            description: {{ `'Prometheus has been unable to scrape member {{ $labels.instance }} of {{ $labels.namespace }}/{{ $labels.cluster }} for 5 minutes. Check the pod {{ $labels.instance }}-0 and its log. If it is healthy, check that NetworkPolicies allow Prometheus on port 2381.'` }}
             runbook_url: {{ $runbook }}#etcdmemberdown
         - alert: EtcdMemberCutOff
           expr: etcd_server_has_leader{job=~"etcd/.+"} == 0 and on (namespace, cluster) max by (namespace, cluster) (etcd_server_has_leader{job=~"etcd/.+"}) == 1
@@ -329,8 +329,8 @@ spec:
             severity: warning
             class: network
           annotations:
-            summary: A member of an etcd cluster is cut off from the others
-            description: {{ `'Member {{ $labels.instance }} of {{ $labels.namespace }}/{{ $labels.cluster }} runs, but has had no leader for 2 minutes, while others have one. Clients that are connected to it cannot write. Look at the network between its node and those of the others.'` }}
+            summary: An etcd member is partitioned from the others
+            description: {{ `'Member {{ $labels.instance }} of {{ $labels.namespace }}/{{ $labels.cluster }} is running, but has had no leader for 2 minutes while the other members have one. Its clients cannot write. Check the network between its node and the others.'` }}
             runbook_url: {{ $runbook }}#etcdmembercutoff
         - alert: EtcdDiskSlow
           expr: histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket{job=~"etcd/.+"}[5m])) > 0.25
@@ -340,7 +340,7 @@ spec:
             class: disk
           annotations:
             summary: The disk of an etcd member is too slow
-            description: {{ `'Member {{ $labels.instance }} of {{ $labels.namespace }}/{{ $labels.cluster }} waits up to {{ $value | humanizeDuration }} for its disk to write the log. At a second the members elect another leader. See who else uses the disk, or give the cluster a faster storage class.'` }}
+            description: {{ `'WAL writes of member {{ $labels.instance }} of {{ $labels.namespace }}/{{ $labels.cluster }} take up to {{ $value | humanizeDuration }}. At one second, the members elect a new leader. Check what else uses the disk, or use a faster StorageClass.'` }}
             runbook_url: {{ $runbook }}#etcddiskslow
         - alert: EtcdNetworkSlow
           expr: max by (namespace, cluster, instance) (histogram_quantile(0.99, rate(etcd_network_peer_round_trip_time_seconds_bucket{job=~"etcd/.+"}[5m]))) > 0.15
@@ -350,7 +350,7 @@ spec:
             class: network
           annotations:
             summary: The network between etcd members is too slow
-            description: {{ `'Member {{ $labels.instance }} of {{ $labels.namespace }}/{{ $labels.cluster }} waits up to {{ $value | humanizeDuration }} for an answer of another member. Look at the network between their nodes, and whether a member has too little CPU.'` }}
+            description: {{ `'Round trips from member {{ $labels.instance }} of {{ $labels.namespace }}/{{ $labels.cluster }} to its peers take up to {{ $value | humanizeDuration }}. Check the network between the nodes, and whether a member is CPU-throttled.'` }}
             runbook_url: {{ $runbook }}#etcdnetworkslow
         - alert: EtcdDatabaseFilling
           expr: max by (namespace, cluster) (etcd_mvcc_db_total_size_in_bytes{job=~"etcd/.+"} / etcd_server_quota_backend_bytes{job=~"etcd/.+"}) > 0.8
@@ -360,7 +360,7 @@ spec:
             class: data
           annotations:
             summary: The database of an etcd cluster is filling up
-            description: {{ `'The database of {{ $labels.namespace }}/{{ $labels.cluster }} has reached {{ $value | humanizePercentage }} of its quota. At 100 % etcd refuses writes. Compact and defragment it, or raise the quota.'` }}
+            description: {{ `'The database of {{ $labels.namespace }}/{{ $labels.cluster }} has reached {{ $value | humanizePercentage }} of its quota. At 100 % etcd rejects writes. Compact and defragment it, or increase the quota.'` }}
             runbook_url: {{ $runbook }}#etcddatabasefilling
         - alert: EtcdDatabaseFull
           expr: max by (namespace, cluster) (etcd_mvcc_db_total_size_in_bytes{job=~"etcd/.+"} / etcd_server_quota_backend_bytes{job=~"etcd/.+"}) > 0.95
@@ -370,6 +370,6 @@ spec:
             class: data
           annotations:
             summary: The database of an etcd cluster is full
-            description: {{ `'The database of {{ $labels.namespace }}/{{ $labels.cluster }} has reached {{ $value | humanizePercentage }} of its quota: etcd refuses writes, or is about to. Compact and defragment it at once. The operator then clears the alarm.'` }}
+            description: {{ `'The database of {{ $labels.namespace }}/{{ $labels.cluster }} has reached {{ $value | humanizePercentage }} of its quota, so etcd rejects writes or is about to. Compact and defragment it now. The operator then clears the alarm.'` }}
             runbook_url: {{ $runbook }}#etcddatabasefull
 {{- end }}

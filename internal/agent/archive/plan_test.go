@@ -165,7 +165,7 @@ func TestPlans(t *testing.T) {
 			t.Errorf("%s: the error is %v, without %q", target, err, want)
 		}
 	}
-	refused(archive.Target{Revision: last + 1}, fmt.Sprintf("there is revision 1 (%s) to %d (", first.Base.Ended.Format(time.RFC3339Nano), last))
+	refused(archive.Target{Revision: last + 1}, fmt.Sprintf("the archive covers revision 1 (%s) to %d (", first.Base.Ended.Format(time.RFC3339Nano), last))
 	refused(archive.Target{Time: began}, "the archive covers revision 1 (")
 	refused(archive.Target{Time: time.Now()}, fmt.Sprintf("to %d (", last))
 	// With a gap, what is before it can be recovered, and the end is refused.

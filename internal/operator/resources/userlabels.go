@@ -4,40 +4,43 @@ package resources
 
 // Annotations that people set.
 const (
-	// On an `EtcdCluster`, members such as `demo-1,demo-2`: the operator replaces them, whatever their state (docs/scaling.md).
+	// On an `EtcdCluster`: a list of members to replace regardless of their health, such as `demo-1,demo-2`
+	// (docs/operations.md#replace-a-member).
 	AnnotationReplaceMembers = "etcd.etcd.io/replace-members"
-	// On an `EtcdCluster`, members such as `demo-1` whose data is wrong: if it differs from the others', the operator replaces them
-	// (docs/troubleshooting.md#data-differs).
+	// On an `EtcdCluster`: members whose data is wrong, such as `demo-1`. The operator replaces them if their data differs from the
+	// others (docs/troubleshooting.md#data-differs).
 	AnnotationWrongData = "etcd.etcd.io/wrong-data"
-	// On an `EtcdCluster`, any new value: the operator changes the certificate authorities (docs/certificates.md#change-the-authorities).
+	// On an `EtcdCluster`: any new value rotates the CAs (docs/tls.md#rotate-the-cas).
 	AnnotationRotateAuthorities = "etcd.etcd.io/rotate-authorities" // On the Secret of an authority it is the value that this was made for.
-	// On an `EtcdCluster`, any new value: the operator has all members defragment their databases (docs/maintenance.md#defragmentation).
+	// On an `EtcdCluster`: any new value defragments all members (docs/operations.md#defragmentation).
 	AnnotationDefragment = "etcd.etcd.io/defragment"
-	// On an `EtcdBackup`, any value but `false`: the schedule never deletes this backup (docs/backup.md).
+	// On an `EtcdBackup`: any value except `false` exempts the backup from retention (docs/backup.md).
 	AnnotationKeep = "etcd.etcd.io/keep"
 )
 
 // Annotations that people may remove.
 const (
-	// The cluster mirrors another etcd, and keeps clients away (docs/import.md). Remove it if the other etcd is lost, and you want to go on with
-	// the data that was mirrored.
+	// The cluster is mirroring another etcd and does not accept clients (docs/migration.md). If the source is lost, remove the
+	// annotation to continue with the mirrored data.
 	AnnotationMirrors = "etcd.etcd.io/mirrors"
-	// An EtcdRestore has stopped the cluster. The operator also removes it if someone removed the EtcdRestore by force (docs/restore.md#when-it-goes-wrong).
+	// An EtcdRestore has stopped the cluster. The operator also removes the annotation if the EtcdRestore was force-deleted
+	// (docs/troubleshooting.md#a-restore-does-not-finish).
 	AnnotationRestore = "etcd.etcd.io/restore"
-	// An EtcdRestore can be rolled back, and has pinned a part of the spec. The operator also removes it if someone removed the EtcdRestore by force.
+	// An EtcdRestore can still be rolled back, and has pinned part of the spec. The operator also removes the annotation if the
+	// EtcdRestore was force-deleted.
 	AnnotationPinnedSpec = "etcd.etcd.io/restore-rests-on" // See [PinnedSpec].
 )
 
 // Labels that people select by.
 const (
-	// On all objects of a cluster, also claims and Secrets that outlive it: the name of the cluster.
+	// On all objects of a cluster, including PVCs and Secrets that outlive it: the name of the cluster.
 	LabelCluster = "etcd.etcd.io/cluster" // Caches and Services select by it.
 	// On all objects of a member: the name of the member.
 	LabelMember = "etcd.etcd.io/member"
-	// On backups that a schedule made: the name of the cluster.
+	// On scheduled backups: the name of the cluster.
 	LabelScheduledFor = "etcd.etcd.io/scheduled-for"
-	// On agents (docs/concepts.md): the name of the cluster.
+	// On agent pods (docs/backup.md#agent-pods): the name of the cluster.
 	LabelAgentOf = "etcd.etcd.io/agent-of" // Members let those in that have it.
-	// On the `EtcdCluster` of a drill, on its pod, and on its `EtcdRestore`: the name of the cluster whose backup it restores.
+	// On a drill's `EtcdCluster`, pod and `EtcdRestore`: the name of the cluster whose backup is restored.
 	LabelDrillOf = "etcd.etcd.io/drill-of"
 )

@@ -24,7 +24,7 @@ type ControlPlane struct {
 	server     *server
 }
 
-// StartControlPlane starts a kube-apiserver that keeps its objects in a cluster, as docs/control-plane.md says.
+// StartControlPlane starts a kube-apiserver that keeps its objects in a cluster, as docs/connecting.md#kubernetes-control-planes says.
 func (k *Kubernetes) StartControlPlane(cluster string) *ControlPlane {
 	k.T.Helper()
 	const name, port, own, etcd = "control-plane", 6443, "/control-plane", "/etcd"

@@ -6,21 +6,21 @@ import (
 
 // Conditions of an EtcdCluster.
 const (
-	// `True`: the archive has all changes. `False`: it is lagging, or the store has lost it. See docs/continuous.md.
+	// `True`: the archive has all changes. `False`: it is lagging, or the store has lost it. See docs/backup.md#point-in-time-recovery.
 	Archived = "Archived"
 )
 
 // Reasons of Archived.
 const (
-	// The archiver starts.
+	// The archiver is starting.
 	ReasonArchiverStarts state.Reason = "ArchiverStarts"
-	// The archiver has been behind for a minute, or cannot run as the spec asks: read the message.
+	// The archiver has been behind for a minute, or cannot run with this spec. The message has the cause.
 	ReasonArchiverNotReady state.Reason = "ArchiverNotReady"
 	// The store has lost data that is needed to restore the archive. The archiver takes a new base backup as soon as the cluster is available.
 	ReasonArchiveDataMissing state.Reason = "ArchiveDataMissing"
-	// The archiver keeps up.
+	// The archiver is up to date.
 	ReasonArchiverFollows state.Reason = "ArchiverFollows"
-	// The archiver keeps up, but the archive has a gap: the message says which moments cannot be restored. It says so until nothing from before the gap is
-	// kept any more.
+	// The archiver is up to date, but the archive has a gap. The message shows which times cannot be restored. The reason remains
+	// until all data from before the gap has expired.
 	ReasonArchiveHasGap state.Reason = "ArchiveHasGap"
 )

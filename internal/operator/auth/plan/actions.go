@@ -14,8 +14,8 @@ func (a WriteAuthSecret) Describe() state.Description {
 	return state.Description{Step: "WriteAuthSecret", Text: "Secret " + a.Name, Optional: true, Unwatched: true}
 }
 
-// ChangeAuth changes users, roles and passwords, or turns authentication on or off. It goes step by step, if users and roles are still those that
-// were decided about.
+// ChangeAuth changes users, roles and passwords, or enables or disables authentication. It goes step by step, if users and roles are
+// still those that were decided about.
 type ChangeAuth struct {
 	Via      string
 	Enabled  bool

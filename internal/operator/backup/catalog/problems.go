@@ -16,13 +16,13 @@ import (
 
 // Reasons of an EtcdBackup. For these no agent is started yet.
 const (
-	// The EtcdCluster does not exist: make it, or delete the EtcdBackup.
+	// The EtcdCluster does not exist. Create it, or delete the EtcdBackup.
 	reasonClusterNotFound state.Reason = "ClusterNotFound"
-	// No store is named, or a Secret or claim that it needs is missing: read the message.
+	// No store is configured, or a Secret or PVC that it needs is missing.
 	reasonStoreMissing state.Reason = "StoreMissing"
-	// A Secret that `spec.source` names is missing, or lacks a key: read the message.
+	// A Secret in `spec.source`, or one of its keys, is missing.
 	reasonSourceMissing state.Reason = "SourceMissing"
-	// The operator does not know the image of its agents: start it with `--agent-image`.
+	// The agent image is not configured. Start the operator with `--agent-image`.
 	ReasonNoAgents state.Reason = "NoAgentImage"
 )
 

@@ -41,9 +41,9 @@ type Report struct {
 
 // Conditions of an EtcdBackup.
 const (
-	// `True`: the backup is in the store, whole.
+	// `True`: the backup is completely stored.
 	Complete = "Complete"
-	// `True`: the backup was restored on trial, and is what the cluster had. `False`: do not rely on it. `Unknown`: it was not tried out.
+	// `True`: a test restore matched the cluster's data. `False`: do not rely on this backup. `Unknown`: it has not been verified.
 	Verified = "Verified"
 )
 
@@ -59,43 +59,45 @@ const (
 
 // Reasons of an EtcdBackup.
 const (
-	// An agent makes the backup, or restores it on trial.
+	// An agent is taking or verifying the backup.
 	ReasonRunning state.Reason = "AgentRuns"
-	// An agent does not run, or its last try failed: read the message. It begins as soon as what is in its way is gone, such as a quota. After an
+	// An agent cannot start, or its last attempt failed. The message has the cause. It starts as soon as that is fixed; after an
 	// hour the operator gives up.
 	ReasonBlocked state.Reason = "AgentBlocked"
-	// The backup is in the store.
+	// The backup is stored.
 	ReasonStored state.Reason = "Stored"
-	// The backup failed for good: read the message, and make another EtcdBackup.
+	// The backup failed and will not be retried. Fix the cause in the message, and create another EtcdBackup.
 	ReasonFailed state.Reason = "BackupFailed"
-	// The trial restored what the cluster had.
+	// The test restore matched the cluster's data.
 	ReasonVerified state.Reason = "Restored"
-	// The trial restored other data than the cluster had: do not rely on this backup.
+	// The test restore did not match the cluster's data. Do not rely on this backup.
 	ReasonDiffers state.Reason = "ContentDiffers"
 	// The backup is no longer in the store: take a new one. If the data returns, the operator verifies it again. See docs/backup.md#missing-backups.
 	ReasonDataMissing state.Reason = "DataMissing"
-	// An event only: the operator could not check whether the backup is still in the store. It tries again in five minutes.
+	// Event only: the operator could not check whether the backup is still in the store. It retries in five minutes.
 	ReasonProbeFailed state.Reason = "StoreCheckFailed"
-	// The backup was taken of a member whose data was found to be wrong later: rather restore another one. See docs/backup.md#doubtful-backups.
+	// The backup was taken from a member whose data was later found to have diverged. Prefer another backup. See
+	// docs/backup.md#doubtful-backups.
 	ReasonDoubtful state.Reason = "MemberWasWrong"
-	// The trial failed, which says nothing about the backup: read the message. The operator tries again when you change the spec, such
-	// as `agent`.
+	// The test restore could not run, so the backup is unverified. The message has the cause. The operator retries when you change
+	// the spec, such as `agent`.
 	ReasonNotTried state.Reason = "TrialFailed"
-	// The operator does not try the backup out: `spec.verification` is `Never`.
+	// The backup is not verified, because `spec.verification` is `Never`.
 	ReasonNotWanted state.Reason = "NotWanted"
-	// The backup is encrypted: to have it tried out, name a Secret with a private key in `spec.encryption.identitySecret`.
+	// The backup is encrypted. To verify it, set `spec.encryption.identitySecret` to a Secret with a private key.
 	ReasonNoIdentity state.Reason = "IdentityMissing"
-	// The trial waits until the backup is complete.
+	// Verification starts when the backup is complete.
 	ReasonNotComplete state.Reason = "NotComplete"
-	// The operator cannot remove the data from the store: read the message. To leave the data there, set `spec.deletionPolicy` to `Retain`.
+	// The data cannot be deleted from the store. The message has the error. To keep the data, set `spec.deletionPolicy` to
+	// `Retain`.
 	ReasonDeletionFailed state.Reason = "DeletionFailed"
-	// The operator removes the data from the store.
+	// The data is being deleted from the store.
 	ReasonDeleting state.Reason = "Deleting"
-	// The namespace is being deleted, so that no agent can remove the data: remove it from the store yourself.
+	// The namespace is being deleted, so no agent can run to delete the data. Delete it from the store manually.
 	ReasonDataStays state.Reason = "DataStays"
-	// No voter of the cluster serves, or etcd says that members hold different data. The operator makes the backup as soon as that is over.
+	// The cluster has no healthy voter, or etcd reports inconsistent data. The backup starts when that is resolved.
 	ReasonClusterUnavailable state.Reason = "ClusterUnavailable"
-	// The EtcdBackup that `spec.from` names is not there, not complete, or its `spec.sharedWith` does not name this namespace.
+	// The EtcdBackup in `spec.from` does not exist, is not complete, or does not list this namespace in `spec.sharedWith`.
 	ReasonNotShared state.Reason = "NotShared"
 )
 

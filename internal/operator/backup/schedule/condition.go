@@ -8,24 +8,24 @@ import (
 
 // Conditions of an EtcdCluster.
 const (
-	// `True`: the last scheduled backup is in the store. `False`: it failed, or cannot be made. `Unknown`: none has ended yet. Only of clusters with
-	// `spec.backup.schedule`: see docs/backup.md.
+	// `True`: the last scheduled backup is stored. `False`: it failed or cannot start. `Unknown`: none has finished yet. Present
+	// only with `spec.backup.schedule`. See docs/backup.md.
 	BackedUp = "BackedUp"
 )
 
 // Reasons of BackedUp.
 const (
-	// No scheduled backup has ended yet.
+	// No scheduled backup has finished yet.
 	ReasonPending state.Reason = "BackupPending"
-	// The last scheduled backup is in the store.
+	// The last scheduled backup is stored.
 	ReasonStored state.Reason = "BackupStored"
-	// The last scheduled backup is in the store, but could not be restored on trial: read the message.
+	// The last scheduled backup is stored, but could not be verified. The message has the cause.
 	ReasonUntried state.Reason = "BackupNotTried"
-	// A scheduled backup is due, and something is in its way, such as a quota: read the message.
+	// A scheduled backup is due but blocked, for example by a ResourceQuota. The message has the cause.
 	ReasonBlocked state.Reason = "BackupBlocked"
-	// The last scheduled backup failed, or is not what the cluster had: read the message.
+	// The last scheduled backup failed, or does not match the cluster's data. The message has the cause.
 	ReasonFailed state.Reason = "BackupFailed"
-	// `spec.backup.schedule` or `spec.backup.timeZone` cannot be read: correct it.
+	// `spec.backup.schedule` or `spec.backup.timeZone` is invalid. Correct it.
 	ReasonInvalid state.Reason = "ScheduleInvalid"
 )
 

@@ -161,11 +161,11 @@ func TestExpiringCertificatesAreReported(t *testing.T) {
 		return d.Report.Conditions[i]
 	}
 	d := decision.Decide(o)
-	if c := valid(d); c.Status != state.True || c.Reason != state.ReasonValid || c.Message != "client: until 2026-05-01T00:00:00Z (Secret a); peer: until 2026-05-01T01:00:00Z (Secret b)" {
+	if c := valid(d); c.Status != state.True || c.Reason != state.ReasonValid || c.Message != "client: valid until 2026-05-01T00:00:00Z (Secret a); peer: valid until 2026-05-01T01:00:00Z (Secret b)" {
 		t.Errorf("%v", c)
 	}
 	o.Planes[1].ValidFrom = at
-	if c := valid(decision.Decide(o)); c.Status != state.False || c.Reason != state.ReasonCertificateNotValid || !strings.Contains(c.Message, "not before 2026-05-01T00:00:00Z") {
+	if c := valid(decision.Decide(o)); c.Status != state.False || c.Reason != state.ReasonCertificateNotValid || !strings.Contains(c.Message, "not valid before 2026-05-01T00:00:00Z") {
 		t.Errorf("%v", c)
 	}
 	o.Planes[1].ValidFrom = time.Time{}
@@ -193,7 +193,7 @@ func TestASourceThatGivesNothingMore(t *testing.T) {
 	d := decision.Decide(o)
 	for _, c := range d.Report.Conditions {
 		switch {
-		case c.Type == state.CertificatesValid && (c.Status != state.False || c.Reason != state.ReasonSourceNotReady || c.Message != "client: until 2026-05-01T00:00:00Z (Secret b); Secret a does not exist"),
+		case c.Type == state.CertificatesValid && (c.Status != state.False || c.Reason != state.ReasonSourceNotReady || c.Message != "client: valid until 2026-05-01T00:00:00Z (Secret b); Secret a does not exist"),
 			c.Type == state.Degraded && c.Reason != state.ReasonSourceNotReady:
 			t.Errorf("%v", c)
 		}

@@ -8,7 +8,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
-// ApplyObject applies a Service, ConfigMap, disruption budget or NetworkPolicy.
+// ApplyObject applies a Service, ConfigMap, PDB or NetworkPolicy.
 type ApplyObject struct{ Kind, Name string }
 
 // Describe implements [Action].
@@ -26,7 +26,7 @@ func (a DeleteObject) Describe() state.Description {
 	return state.Description{Step: "DeleteObject", Text: a.Kind + " " + a.Name, Optional: true}
 }
 
-// DeleteConfig deletes settings that no member uses any more.
+// DeleteConfig deletes ConfigMaps that no member uses anymore.
 type DeleteConfig struct{ Config state.StaleConfig }
 
 // Describe implements [Action].
@@ -34,7 +34,7 @@ func (a DeleteConfig) Describe() state.Description {
 	return state.Description{Step: "DeleteConfig", Text: "ConfigMap " + a.Config.Name, Optional: true}
 }
 
-// ApplyMember applies a member's StatefulSet, which restarts nothing.
+// ApplyMember applies a member's StatefulSet, without a restart.
 type ApplyMember struct {
 	Member string
 	Start  state.StartMode
@@ -60,7 +60,7 @@ func (a ApplyMember) Describe() state.Description {
 	return state.Description{Step: "ApplyMember", Text: "StatefulSet " + a.Member}
 }
 
-// SealPod lets the pod of a member that has run refuse to start on an empty volume, which restarts nothing.
+// SealPod configures the pod of an initialized member to refuse to start on an empty volume, without a restart.
 type SealPod struct{ Member, PodUID string }
 
 // Describe implements [Action].
@@ -68,8 +68,8 @@ func (a SealPod) Describe() state.Description {
 	return state.Description{Step: "SealPod", Text: "pod of member " + a.Member, Optional: true}
 }
 
-// MarkVolumes records on claims whose data they hold, and whether they go with the EtcdCluster. It also records the version that the member
-// runs, and how members talk to each other.
+// MarkVolumes records on PVCs which member they belong to, and whether they are deleted with the EtcdCluster. It also records the
+// version that the member runs, and how members talk to each other.
 type MarkVolumes struct {
 	Member    string
 	ClusterID string
@@ -81,7 +81,7 @@ func (a MarkVolumes) Describe() state.Description {
 	return state.Description{Step: "MarkVolumes", Text: "PVCs of member " + a.Member}
 }
 
-// ExpandVolumes lets the claims of a member ask for more, so that its volumes grow in place.
+// ExpandVolumes increases the storage request of a member's PVCs.
 type ExpandVolumes struct {
 	Member  string
 	Volumes []state.Volume
@@ -104,7 +104,7 @@ func (a ResizeMember) Describe() state.Description {
 	return state.Description{Step: "ResizeMember", Text: fmt.Sprintf("Updated member %s without a restart", a.Member)}
 }
 
-// RestartMember deletes the pod of a member, which comes back with the template that its StatefulSet has by now.
+// RestartMember deletes a member's pod, which is recreated from the current template of its StatefulSet.
 type RestartMember struct {
 	Member string
 	PodUID string
@@ -128,7 +128,7 @@ func (a RestartMember) Describe() state.Description {
 	return state.Description{Step: "RestartMember", Text: fmt.Sprintf("Restarted member %s to apply its new pod template", a.Member), Disruptive: true}
 }
 
-// RecreateMember deletes the StatefulSet and the claims of a member none of whose claims ever had a volume.
+// RecreateMember deletes the StatefulSet and PVCs of a member whose PVCs were never bound.
 type RecreateMember struct {
 	Member      string
 	WorkloadUID string
@@ -140,7 +140,7 @@ func (a RecreateMember) Describe() state.Description {
 	return state.Description{Step: "RecreateMember", Text: fmt.Sprintf("Recreated member %s", a.Member), Disruptive: true}
 }
 
-// MoveLeader hands the leadership over.
+// MoveLeader transfers the leadership.
 type MoveLeader struct {
 	From, FromID string
 	To, ToID     string
@@ -171,7 +171,7 @@ func (a AddMember) Describe() state.Description {
 	return state.Description{Step: "AddMember", Text: fmt.Sprintf("Added member %s as a learner", a.Member), Disruptive: true, Unwatched: true}
 }
 
-// PromoteMember makes a learner a voter.
+// PromoteMember promotes a learner to a voter.
 type PromoteMember struct {
 	Member, ID string
 	Via        string
@@ -226,7 +226,7 @@ func (a DeleteMember) Describe() state.Description {
 	return state.Description{Step: "DeleteMember", Text: fmt.Sprintf("Deleted the StatefulSet of removed member %s", a.Member), Disruptive: true, Optional: true}
 }
 
-// RetireVolumes records on the claims of a removed member that what they hold must never run again, and whose they are by their OwnerUID.
+// RetireVolumes marks a removed member's PVCs so that their data never runs again, and records their owner's UID.
 type RetireVolumes struct {
 	Member  string
 	Volumes []state.Volume
@@ -238,7 +238,7 @@ func (a RetireVolumes) Describe() state.Description {
 	return state.Description{Step: "RetireVolumes", Text: fmt.Sprintf("Marked the PVCs of member %s as removed", a.Member)}
 }
 
-// DeleteVolumes deletes the claims of a removed member.
+// DeleteVolumes deletes the PVCs of a removed member.
 type DeleteVolumes struct {
 	Member  string
 	Volumes []state.Volume
@@ -250,7 +250,7 @@ func (a DeleteVolumes) Describe() state.Description {
 	return state.Description{Step: "DeleteVolumes", Text: fmt.Sprintf("Deleted the PVCs of removed member %s", a.Member), Disruptive: true, Optional: true}
 }
 
-// BeginRestore makes the EtcdRestore by which a cluster goes on that has lost the majority of its members, if `spec.healing.quorumLoss` asks for that.
+// BeginRestore creates the EtcdRestore that recovers a cluster from quorum loss, if `spec.healing.quorumLoss` requests it.
 type BeginRestore struct {
 	// Name is that of the EtcdRestore.
 	Name string
@@ -287,8 +287,8 @@ func (a BeginRestore) Describe() state.Description {
 	return state.Description{Step: "BeginRestore", Text: text, Disruptive: true}
 }
 
-// EnableDowngrade tells etcd that its members will be replaced by ones of the minor before.
-// See https://etcd.io/docs/v3.6/downgrades/downgrading-etcd/.
+// EnableDowngrade prepares etcd for a downgrade to the previous minor version. See https:
+// etcd.io/docs/v3.6/downgrades/downgrading-etcd/.
 type EnableDowngrade struct {
 	// Target is MAJOR.MINOR.
 	Target string
@@ -300,7 +300,7 @@ func (a EnableDowngrade) Describe() state.Description {
 	return state.Description{Step: "EnableDowngrade", Text: "Enabled the etcd downgrade to " + a.Target, Disruptive: true, Unwatched: true}
 }
 
-// CancelDowngrade tells etcd that its members will not go back after all.
+// CancelDowngrade cancels a downgrade in etcd.
 type CancelDowngrade struct{ Via string }
 
 // Describe implements [Action].
@@ -308,8 +308,8 @@ func (CancelDowngrade) Describe() state.Description {
 	return state.Description{Step: "CancelDowngrade", Text: "Canceled the etcd downgrade", Disruptive: true, Unwatched: true}
 }
 
-// DisarmAlarm clears an alarm whose cause is gone: of a member that has been removed, for want of space if there is space again, or for data that
-// differs if all members hold the same.
+// DisarmAlarm clears an alarm whose member was removed, NOSPACE if there is space again, or CORRUPT if all members have the same
+// data.
 type DisarmAlarm struct {
 	ID, Alarm string
 	Via       string
@@ -344,7 +344,7 @@ func (a Compact) Describe() state.Description {
 
 const stepCompact = "Compact"
 
-// EndDefragmentation has the pod of a member that has defragmented its database not do so again when its container restarts.
+// EndDefragmentation keeps a member's pod from defragmenting again when its container restarts.
 type EndDefragmentation struct{ Member, PodUID string }
 
 // Describe implements [Action].

@@ -2,7 +2,7 @@ package plan
 
 import "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 
-// AdoptObject makes the EtcdCluster the owner of an object that has its labels and no owner, which restarts nothing.
+// AdoptObject makes the EtcdCluster the owner of an orphaned object that has its labels, without a restart.
 type AdoptObject struct{ Kind, Name string }
 
 // Describe implements [Action].

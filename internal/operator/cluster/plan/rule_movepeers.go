@@ -55,7 +55,7 @@ func scheme(url string) string {
 	return name
 }
 
-// MovePeerURL makes etcd list another peer URL of a member: with TLS, or without. The member listens to both.
+// MovePeerURL changes a member's peer URL in etcd, to enable or disable TLS. The member listens to both.
 type MovePeerURL struct {
 	Member, ID string
 	URL        string

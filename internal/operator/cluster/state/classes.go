@@ -13,23 +13,23 @@ type Class string
 
 // Classes of failures.
 const (
-	// A member's process has ended, hangs, or finds no leader; or too few members serve.
+	// A member's process exited, hangs or has no leader, or the quorum is lost.
 	ClassProcess Class = "process"
-	// A node is gone, or none has room for a member.
+	// A node is lost, or a member cannot be scheduled.
 	ClassNode Class = "node"
 	// A volume is lost, full, or cannot be created.
 	ClassVolume Class = "volume"
-	// A member cannot be reached.
+	// A member is unreachable.
 	ClassNetwork Class = "network"
-	// A disk is so slow that the members may take the leader for dead.
+	// A disk is slow enough to cause leader elections.
 	ClassDisk Class = "disk"
 	// A clock is wrong.
 	ClassTime Class = "time"
-	// Data is damaged, differs between members, or reaches its quota.
+	// Data is corrupt, has diverged between members, or is reaching the quota.
 	ClassData Class = "data"
-	// A certificate is missing, or is not renewed.
+	// A certificate is missing or was not renewed.
 	ClassCertificates Class = "certificates"
-	// The spec asks for something that cannot be done, or something that it names is missing.
+	// The spec cannot be applied, or refers to a missing object.
 	ClassConfiguration Class = "configuration"
 )
 
@@ -38,9 +38,9 @@ type Severity string
 
 // Severities of failures.
 const (
-	// The cluster serves. Look at it today.
+	// The cluster is available. Investigate within a day.
 	SeverityWarning Severity = "warning"
-	// Clients are not served, or data is in danger. Look at it at once.
+	// The cluster is unavailable, or data is at risk. Investigate immediately.
 	SeverityCritical Severity = "critical"
 )
 

@@ -6,12 +6,12 @@ import (
 
 // Conditions of every object. They say the same as the others, in the words that deployment tools know.
 const (
-	// `True`: the object is as its spec asks, and serves. `False`: it is not; the reason and the message say what is in the way. `Unknown`: the operator
-	// gets no answer.
+	// `True`: the object matches its spec and is available. `False`: the reason and the message explain why not. `Unknown`: the
+	// operator gets no response.
 	Ready = "Ready"
-	// `True`: something is still being done, or waited for. It is absent otherwise.
+	// `True`: work is in progress or pending. Absent otherwise.
 	Reconciling = "Reconciling"
-	// `True`: a person has to act. It is absent otherwise.
+	// `True`: manual intervention is required. Absent otherwise.
 	Stalled = "Stalled"
 )
 

@@ -7,199 +7,212 @@ type Reason string
 
 // Reasons of work in progress. Each says what the operator does.
 const (
-	// Starts the members of a new cluster.
+	// The members of a new cluster are starting.
 	ReasonCreating Reason = "Creating"
-	// Starts the members of a hibernated cluster.
+	// The members of a hibernated cluster are starting.
 	ReasonWaking Reason = "WakingUp"
-	// Restarts members for a change.
+	// A rolling update is restarting the members.
 	ReasonRollingOut Reason = "RollingOut"
-	// Hands the leadership over before it restarts the leader.
+	// The leadership is being transferred before the leader restarts.
 	ReasonLeaderMoving Reason = "MovingLeader"
-	// Adds members.
+	// Members are being added.
 	ReasonScalingOut Reason = "ScalingOut"
-	// Removes members.
+	// Members are being removed.
 	ReasonScalingIn Reason = "ScalingIn"
-	// Waits until a new member has copied the data.
+	// A new member is copying the data.
 	ReasonJoining Reason = "MemberJoining"
-	// Removes a member that cannot serve again, and adds a new one.
+	// A member that cannot recover is being removed, and a new one is added.
 	ReasonReplacing Reason = "ReplacingMember"
-	// Makes an EtcdRestore, which the message names: the majority of the members is lost, and `spec.healing.quorumLoss` asks for it.
+	// The majority of the members is lost, and the operator is creating an EtcdRestore as `spec.healing.quorumLoss` requests.
 	ReasonRegainingQuorum Reason = "RegainingQuorum"
-	// Adds a new member before it removes one that serves, for instance for other volumes.
+	// A healthy member is being replaced, for example to change its volumes. The new member is added first.
 	ReasonExchanging Reason = "ExchangingMember"
-	// Creates a member again that never ran, with the storage of the spec.
+	// A member that never started is being recreated with the storage in the spec.
 	ReasonRecreating Reason = "RecreatingMember"
-	// Waits until volumes have grown. If it lasts: `kubectl describe persistentvolumeclaim`.
+	// PVCs are being expanded. If this takes long, run `kubectl describe pvc`.
 	ReasonExpanding Reason = "ExpandingVolumes"
-	// Prepares etcd for an older minor version.
+	// etcd is being prepared for a downgrade to an older minor version.
 	ReasonDowngrading Reason = "Downgrading"
-	// Clears an alarm whose cause is gone: its member was removed, or the database has space again.
+	// An alarm is being cleared, because its member was removed or the database has space again.
 	ReasonDisarming Reason = "DisarmingAlarm"
-	// Has members give back to the disk what is free in their databases: see docs/maintenance.md#defragmentation.
+	// Members are being defragmented to release unused space. See docs/operations.md#defragmentation.
 	ReasonDefragmenting Reason = "Defragmenting"
-	// Changes certificates.
+	// Certificates are being updated.
 	ReasonCertificates Reason = "ChangingCertificates"
-	// Changes users and roles.
+	// Users and roles are being updated.
 	ReasonChangingAuth Reason = "ChangingAuth"
-	// Waits until objects of a removed member, or of an earlier cluster of this name, are deleted. If it lasts: see who still uses the claim.
+	// Objects of a removed member, or of an earlier cluster with this name, are being deleted. If this takes long, check whether a
+	// pod still uses the PVC.
 	ReasonCleaningUp Reason = "CleaningUp"
-	// Adopts objects that have the cluster's labels and no owner, for example after a deletion with `--cascade=orphan`.
+	// The operator is adopting objects that have the cluster's labels and no owner, for example after a deletion with
+	// `--cascade=orphan`.
 	ReasonAdopting Reason = "Adopting"
-	// Waits for an EtcdRestore, which the message names.
+	// The cluster is waiting for the EtcdRestore in the message.
 	ReasonRestoring Reason = "Restoring"
-	// Changes nothing: all is as the spec says.
+	// The cluster matches its spec.
 	ReasonSettled Reason = "Settled"
-	// Changes nothing while `spec.paused` is true.
+	// Reconciliation is paused by `spec.paused`.
 	ReasonPaused Reason = "Paused"
-	// Changes nothing: `spec.size` is 0, and no member runs.
+	// `spec.size` is 0, and all members are stopped.
 	ReasonHibernated Reason = "Hibernated"
-	// Changes nothing: the object is being deleted.
+	// The EtcdCluster is being deleted.
 	ReasonDeleting Reason = "Deleting"
 )
 
 // Reasons of how the cluster is.
 const (
-	// All is well.
+	// The cluster has a quorum and serves clients.
 	ReasonQuorumServes Reason = "QuorumServes"
-	// All is well.
+	// All members are healthy.
 	ReasonAllHealthy Reason = "AllMembersHealthy"
-	// All is well with the certificates.
+	// All certificates are valid.
 	ReasonValid Reason = "Valid"
-	// All is well with users and roles.
+	// Authentication is enabled, and users and roles match the spec.
 	ReasonAuthEnabled Reason = "AuthEnabled"
-	// Users and roles are as declared, but a password ends in a newline, which clients must send too. If that is unintended, remove it from the Secret.
+	// Users and roles match the spec, but a password ends in a newline, which clients must send too. If that is unintended, remove
+	// it from the Secret.
 	ReasonTrailingNewline Reason = "PasswordEndsInNewline"
-	// The databases have space.
+	// The databases have enough space.
 	ReasonSpace Reason = "EnoughSpace"
-	// No node or zone has a majority of the members, as far as there are enough of them.
+	// No node or zone hosts a majority of the members, or there are too few nodes or zones to avoid it.
 	ReasonSpread Reason = "WellSpread"
-	// The failure of one node would lose the quorum. Replace the member that the message names: see docs/pods.md#nodes-and-zones.
+	// The failure of one node would lose the quorum. Replace the member in the message. See docs/production.md#placement.
 	ReasonMajorityOnOneNode Reason = "MajorityOnOneNode"
-	// The failure of one zone would lose the quorum: as with `MajorityOnOneNode`.
+	// The failure of one zone would lose the quorum. See `MajorityOnOneNode`.
 	ReasonMajorityInOneZone Reason = "MajorityInOneZone"
-	// An event: a member has defragmented its database. The message says what that has brought.
+	// Event only: a member was defragmented. The message shows the space released.
 	ReasonDefragmented Reason = "Defragmented"
-	// An event: a member serves again.
+	// Event only: a member is healthy again.
 	ReasonMemberHealthy Reason = "MemberHealthy"
-	// An event: another member leads.
+	// Event only: another member became the leader.
 	ReasonLeaderChanged Reason = "LeaderChanged"
-	// Too few members serve: see docs/troubleshooting.md#quorum-is-lost.
+	// Too few members are healthy. See docs/troubleshooting.md#quorum-is-lost.
 	ReasonQuorumLost Reason = "QuorumLost"
-	// A quorum answers, but no pod is ready, so the client Service leads nowhere. Normal for a second while a cluster is created.
+	// The cluster has a quorum, but no pod is ready, so the client Service has no endpoints. This is normal for a moment during
+	// creation.
 	ReasonNoReadyMember Reason = "NoReadyMember"
-	// A member runs, but does not answer the operator at port 2379. Check network policies (docs/network.md), load and the member's log.
+	// A member is running, but does not respond to the operator on port 2379. Check its log, its load and the NetworkPolicies
+	// (docs/access-control.md#networkpolicy).
 	ReasonNotAnswering Reason = "NotAnswering"
-	// A member has no running pod. If it lasts: is its node there?
+	// A member has no running pod. If this persists, check its node.
 	ReasonMemberDown Reason = "MemberDown"
-	// A member finds no leader, or reports errors. Read its log.
+	// A member has no leader, or reports errors. Check its log.
 	ReasonMemberUnhealthy Reason = "MemberUnhealthy"
-	// Members that run do not reach each other: the message says who reaches whom, and whether a majority serves. Look at the network between their
-	// nodes, at network policies (docs/network.md) and DNS. A process that hangs looks the same.
+	// Running members cannot reach each other. The message shows which ones, and whether a majority is available. Check the network
+	// between their nodes, DNS and NetworkPolicies (docs/access-control.md#networkpolicy). A hung process has the same symptom.
 	ReasonPeersCutOff Reason = "PeersCutOff"
-	// A member's node is gone or not ready. The message says when the member is replaced.
+	// A member's node was deleted or is not ready. The message shows when the member will be replaced.
 	ReasonNodeGone Reason = "NodeGone"
-	// A member is replaced because the annotation `etcd.etcd.io/replace-members` names it.
+	// A member is being replaced because the annotation `etcd.etcd.io/replace-members` lists it.
 	ReasonReplacementAsked Reason = "ReplacementAsked"
-	// A member lost its volume. The operator replaces it if the others are a majority that serves; give an only member its volume back.
+	// A member lost its volume. The operator replaces it if the other members have a quorum. In a single-member cluster, restore
+	// the volume.
 	ReasonVolumeLost Reason = "VolumeLost"
-	// A member finds an empty volume where its data was: as with `VolumeLost`.
+	// A member's volume is empty although the member had data. See `VolumeLost`.
 	ReasonVolumeEmpty Reason = "VolumeEmpty"
-	// A member's data is damaged: as with `VolumeLost`.
+	// A member's data is corrupt. See `VolumeLost`.
 	ReasonDataCorrupt Reason = "DataCorrupt"
-	// A member's volume holds the data of another etcd cluster: as with `VolumeLost`. The claim stays.
+	// A member's volume contains the data of another etcd cluster. See `VolumeLost`. The PVC is retained.
 	ReasonClusterIDMismatch Reason = "ClusterIDMismatch"
-	// Someone removed a member from etcd's list: as with `VolumeLost`.
+	// A member was removed from etcd's member list outside the operator. See `VolumeLost`.
 	ReasonMemberRemoved Reason = "MemberRemoved"
-	// A member's data differs from the others'. It is replaced if a majority agrees; if not, see docs/troubleshooting.md#data-differs.
+	// A member's data has diverged from the others. It is replaced if a majority agrees. Otherwise see
+	// docs/troubleshooting.md#data-differs.
 	ReasonDataDiffers Reason = "DataDiffers"
 )
 
 // Reasons of problems that wait for people. Each says what to do.
 const (
-	// The image cannot be pulled: correct `version`, `repository` or `imagePullSecrets`.
+	// The image cannot be pulled. Correct `version`, `repository` or `imagePullSecrets`.
 	ReasonImagePullFailed Reason = "ImagePullFailed"
-	// The image has another minor version of etcd than `version` says: set both to what belongs together. No other member gets it until then.
+	// The image contains a different minor version of etcd than `version`. The rolling update stops until the two match.
 	ReasonVersionDiffers Reason = "ImageVersionDiffers"
-	// A ConfigMap, Secret or key is missing, or the runtime refuses the container: create it, or correct `podTemplate`.
+	// A ConfigMap, Secret or key is missing, or the runtime rejects the container. Create the missing object, or correct
+	// `podTemplate`.
 	ReasonContainerConfig Reason = "ContainerConfigError"
-	// etcd ends again and again: read its last words in the message. Often a setting in `spec.config`, or too little memory.
+	// etcd keeps exiting. The message has its last log lines. Common causes are a setting in `spec.config` and too little memory.
 	ReasonCrashLooping Reason = "CrashLooping"
-	// A member's disk is so slow that the cluster may soon lose its leader again and again: see docs/troubleshooting.md#a-disk-is-slow.
+	// A member's disk is slow enough to cause leader elections. See docs/troubleshooting.md#a-disk-is-slow.
 	ReasonSlowDisk Reason = "SlowDisk"
-	// The clocks of members, or of the operator, differ: set them by NTP. Certificates and tokens depend on them.
+	// The clocks of the members or the operator differ, which affects certificates and tokens. Synchronize them with NTP.
 	ReasonClockDiffers Reason = "ClockDiffers"
-	// A volume is full: raise `storage.size`, or `storage.wal.size` for the log.
+	// A volume is full. Increase `storage.size`, or `storage.wal.size` for the WAL.
 	ReasonDiskFull Reason = "DiskFull"
-	// No node fits: correct `podTemplate`, or add nodes.
+	// A pod cannot be scheduled. Correct `podTemplate`, or add nodes.
 	ReasonUnschedulable Reason = "Unschedulable"
-	// A claim gets no volume: set `storage.storageClassName`.
+	// A PVC is pending because its StorageClass is missing. Set `storage.storageClassName`.
 	ReasonStorageClassMissing Reason = "StorageClassMissing"
-	// Somebody deleted a claim that a pod still uses. Its data goes as soon as the pod stops: have the member replaced before that, as the message says.
-	// Without a quorum, set the reclaim policy of its PersistentVolume to `Retain` first.
+	// A PVC that a pod still uses was deleted, and its data will be lost when the pod stops. Replace the member first, as the
+	// message describes. Without a quorum, first set the reclaim policy of its PersistentVolume to `Retain`.
 	ReasonClaimDeleted Reason = "ClaimDeleted"
-	// A claim gets no volume: mend the provisioner. `kubectl describe persistentvolumeclaim` has its words.
+	// A PVC is pending. Run `kubectl describe pvc` to see the provisioner's error.
 	ReasonVolumePending Reason = "VolumePending"
 	// A volume cannot be attached to the member's node. The message has the driver's error. If the disk was deleted, replace the member.
 	ReasonAttachFailed Reason = "VolumeAttachFailed"
 	// A volume cannot be expanded. The message has the driver's error: see docs/storage.md#when-an-expansion-does-not-finish.
 	ReasonExpansionFailed Reason = "VolumeExpansionFailed"
-	// A ResourceQuota of the namespace refuses the pod: the message says what it lacks. Raise the quota, give members the requests and limits that it asks for
-	// (docs/pods.md), or make one for their priority class (docs/production.md).
+	// A ResourceQuota rejects the pod. Increase the quota, set the requests and limits that it requires
+	// (docs/configuration.md#pods), or create a quota for the pod's priority class (docs/production.md).
 	ReasonQuotaExceeded Reason = "QuotaExceeded"
-	// An admission webhook refuses the pod: read the message.
+	// An admission webhook rejects the pod. The message has its error.
 	ReasonPodRefused Reason = "PodRefused"
-	// etcd lists a member that the operator did not add: remove it, see docs/troubleshooting.md#a-foreign-member-is-listed.
+	// etcd lists a member that the operator did not add. Remove it. See docs/troubleshooting.md#a-foreign-member-is-listed.
 	ReasonForeignMember Reason = "ForeignMember"
-	// A member's peer URL was changed with `etcdctl member update`, so new members cannot join: set it back, as the message says.
+	// A member's peer URL was changed with `etcdctl member update`, so new members cannot join. Revert it with the command in the
+	// message.
 	ReasonPeerURLChanged Reason = "PeerURLChanged"
 	// Voters were dropped from etcd's member list without a majority, and writes may be missing. Their PVCs are kept: see
 	// docs/troubleshooting.md#members-were-dropped.
 	ReasonRemovalUnconfirmed Reason = "RemovalUnconfirmed"
-	// etcd raised `NOSPACE` or `CORRUPT`, and refuses writes: clear the alarm, see docs/troubleshooting.md#an-alarm-is-raised.
+	// etcd raised `NOSPACE` or `CORRUPT`, and rejects writes. See docs/troubleshooting.md#an-alarm-is-raised.
 	ReasonAlarmRaised Reason = "AlarmRaised"
-	// A database has reached 80 % of its quota: the message says what helps, see docs/maintenance.md#when-the-database-fills.
+	// A database has reached 80 % of its quota. See docs/operations.md#when-the-database-fills.
 	ReasonFilling Reason = "DatabaseFilling"
-	// A database has reached its quota, and etcd refuses writes: see docs/maintenance.md#clear-nospace.
+	// A database has reached its quota, and etcd rejects writes. See docs/operations.md#clear-nospace.
 	ReasonFull Reason = "DatabaseFull"
-	// The volume has no room for the copy that etcd makes of a database to defragment it: raise `storage.size`.
+	// The volume has no space for the copy of the database that defragmentation needs. Increase `storage.size`.
 	ReasonNoRoom Reason = "NoRoomToDefragment"
-	// An event: a member could not defragment its database, and serves without that. Most likely its volume is full.
+	// Event only: a member could not be defragmented, and keeps running. Its volume is probably full.
 	ReasonNotDefragmented Reason = "DefragmentationFailed"
-	// `maintenance.defragmentation.window` cannot be read: correct it.
+	// `maintenance.defragmentation.window` is invalid. Correct it.
 	ReasonWindowInvalid Reason = "WindowInvalid"
-	// A certificate was not renewed in time: mend its source, if the message names one; end the pause; read the operator's log.
+	// A certificate was not renewed in time. Fix its source if the message names one, unset `spec.paused`, or check the operator's
+	// log.
 	ReasonCertificateExpiring Reason = "CertificateExpiring"
-	// A certificate begins later than the operator's clock says: set the clocks right, or wait until the time in the message.
+	// A certificate is not valid yet by the operator's clock. Synchronize the clocks, or wait until the time in the message.
 	ReasonCertificateNotValid Reason = "CertificateNotYetValid"
-	// cert-manager, or your Secret, gives no usable certificate: see docs/certificates.md#use-cert-manager-or-your-own-certificates.
+	// cert-manager or your Secret provides no usable certificate. See docs/tls.md#use-cert-manager.
 	ReasonSourceNotReady Reason = "CertificateSourceNotReady"
-	// No one can renew the certificates: restore the Secrets, see docs/certificates.md#lost-secrets.
+	// The certificates cannot be renewed because their Secrets are lost. See docs/tls.md#lost-secrets.
 	ReasonCertificatesLost Reason = "CertificatesLost"
-	// A Secret with a password is missing, or lacks it: create it, or see docs/users.md#lost-passwords.
+	// A password Secret or its key is missing. Create it, or see docs/access-control.md#lost-passwords.
 	ReasonSecretMissing Reason = "SecretMissing"
-	// etcd refuses the operator's login: see docs/users.md#lost-passwords.
+	// etcd rejects the operator's login. See docs/access-control.md#lost-passwords.
 	ReasonLoginRefused Reason = "LoginRefused"
-	// Someone else turned authentication on: set `spec.security.auth.mode` to `Enabled`.
+	// Authentication was enabled outside the operator. Set `spec.security.auth.mode` to `Enabled`.
 	ReasonAuthNotManaged Reason = "AuthNotManaged"
-	// An object that the cluster needs exists and is not its own: choose another name for the cluster, or delete the object if nothing uses it.
+	// An object that the cluster needs already exists and has another owner. Use another cluster name, or delete the object if it
+	// is unused.
 	ReasonNameTaken Reason = "NameTaken"
-	// Claims of an earlier cluster of this name, or copies of another cluster's, are in the way: delete them and their data to start empty, or give
-	// them back the labels and annotations that they had.
+	// PVCs of an earlier cluster with this name, or copies of another cluster's PVCs, already exist. Delete them and their data to
+	// start empty, or restore their original labels and annotations.
 	ReasonDataVolumesExist Reason = "DataVolumesExist"
-	// etcd cannot go from the running version to `version`: set the version that the message names.
+	// etcd cannot move directly from the running version to `version`. Set the version in the message.
 	ReasonVersionHopRefused Reason = "VersionHopRefused"
-	// The new volumes would be smaller than one and a half times the database: ask for more, or compact and defragment (docs/maintenance.md).
+	// The new volumes would be smaller than 1.5 times the database. Request more space, or compact and defragment first
+	// (docs/operations.md#compaction).
 	ReasonStorageChangeRefused Reason = "StorageChangeRefused"
-	// The members keep their data in memory, and would lose it: set `size` back.
+	// Hibernation would lose the data, because it is stored in memory. Revert `size`.
 	ReasonHibernationRefused Reason = "HibernationRefused"
-	// The members keep their data in memory, and would lose it: remove the annotation `etcd.etcd.io/restore`.
+	// Stopping for a restore would lose the data, because it is stored in memory. Remove the annotation `etcd.etcd.io/restore`.
 	ReasonRestoreRefused Reason = "RestoreRefused"
-	// A restore can still be rolled back, so changes of size, version, storage, TLS and users wait: confirm it or roll it back (docs/restore.md).
+	// A restore can still be rolled back, so changes to size, version, storage, TLS and users are deferred. Confirm it or roll it
+	// back (docs/restore.md).
 	ReasonRestoreInFlight Reason = "RestoreInFlight"
-	// The restore that the cluster waits for is stuck: read the message.
+	// The restore of this cluster is blocked. The message has the cause.
 	ReasonRestoreBlocked Reason = "RestoreBlocked"
-	// The restore that the cluster waits for has failed: read the message.
+	// The restore of this cluster failed. The message has the cause.
 	ReasonRestoreFailed Reason = "RestoreFailed"
-	// The API server or etcd refused a step. It is tried again, at least every 30 seconds: read the message.
+	// The API server or etcd rejected a step. The message has the error. The operator retries at least every 30 seconds.
 	ReasonStepFailed Reason = "StepFailed"
 )

@@ -43,23 +43,24 @@ type Report struct {
 
 // Conditions of an EtcdCluster.
 const (
-	// `True`: a quorum answers, a pod is ready, and writes are accepted. `Unknown`: the pods are ready, but do not answer the operator.
+	// `True`: the cluster has a quorum, a pod is ready, and writes are accepted. `Unknown`: the pods are ready, but do not respond
+	// to the operator.
 	Available = "Available"
-	// `True`: the operator changes something, or waits to. `False`: nothing is left to change, or something stops the change.
+	// `True`: a change is in progress or pending. `False`: there is nothing to change, or the change is blocked.
 	Progressing = "Progressing"
-	// `True`: something is wrong. The message names each problem.
+	// `True`: the cluster has at least one problem. The message lists each one.
 	Degraded = "Degraded"
-	// `True`: all certificates are valid; the message says until when. `False`: one expires soon, is missing, or cannot be renewed. Only of clusters that
-	// talk TLS: see docs/certificates.md.
+	// `True`: all certificates are valid; the message shows the expiry. `False`: a certificate expires soon, is missing, or cannot
+	// be renewed. Present only with TLS. See docs/tls.md.
 	CertificatesValid = "CertificatesValid"
-	// `True`: etcd asks clients who they are, and users are as declared. `False`: they are being changed, or something is in the way. Only of clusters
-	// whose etcd asks clients who they are, or is to: see docs/users.md.
+	// `True`: authentication is enabled, and users match the spec. `False`: users are being changed, or the change is blocked.
+	// Present only if authentication is enabled or requested. See docs/access-control.md#users-and-roles.
 	AuthReady = "AuthReady"
-	// `True`: the databases have space. `False`: one has reached 80 % of its quota; at 100 % etcd refuses writes. The message says what to do: see
-	// docs/maintenance.md.
+	// `True`: the databases have enough space. `False`: a database has reached 80 % of its quota; at 100 % etcd rejects writes. See
+	// docs/operations.md#when-the-database-fills.
 	SpaceAvailable = "SpaceAvailable"
-	// `False`: one node or zone has a majority of the members, although three or more are available. It does not affect `Ready`. Absent with fewer than
-	// three members or nodes, or if the operator may not list nodes: see docs/pods.md#nodes-and-zones.
+	// `False`: one node or zone hosts a majority of the members, although three or more are available. It does not affect `Ready`.
+	// Absent with fewer than three members or nodes, or if the operator cannot list nodes. See docs/production.md#placement.
 	MembersSpread = "MembersSpread"
 )
 

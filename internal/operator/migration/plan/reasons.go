@@ -4,26 +4,26 @@ import "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster
 
 // Conditions of an EtcdCluster.
 const (
-	// `True`: the cluster has all data of the etcd that it mirrored, and admits clients. `False`: it still mirrors. See docs/import.md.
+	// `True`: the cluster has all data of the source and accepts clients. `False`: it is still mirroring. See docs/migration.md.
 	Mirrored = "Mirrored"
 )
 
 // Reasons of Mirrored.
 const (
-	// The cluster has not got its first data yet, or is stopped.
+	// The cluster does not have its initial data yet, or is stopped.
 	ReasonMirrorWaits state.Reason = "WaitingForData"
-	// The mirror repeats all changes of the source, but a cut-over would have to wait for an EtcdRestore. Keep the clients of the source running.
+	// The mirror is up to date, but a cut-over would have to wait for an EtcdRestore. Keep the clients of the source running.
 	ReasonMirrorAwaitsRestore state.Reason = "WaitingForRestore"
-	// The mirror repeats all changes of the source, and the cluster is ready for the cut-over.
+	// The mirror is up to date, and the cluster is ready for the cut-over.
 	ReasonMirrorFollows state.Reason = "Following"
-	// The mirror does not keep up: read the message.
+	// The mirror is behind. The message has the cause.
 	ReasonMirrorLags state.Reason = "NotFollowing"
-	// The operator waits until the cluster has all data of the source, and then admits clients.
+	// The operator is waiting for the last changes of the source, and will then admit clients.
 	ReasonCuttingOver state.Reason = "CuttingOver"
-	// The cut-over failed, and the operator tries again: read the message.
+	// The cut-over failed and will be retried. The message has the cause.
 	ReasonCutOverFailed state.Reason = "CutOverFailed"
-	// The cluster has all data of the source and the mirror has ended, but the client Service does not lead to a healthy member yet.
+	// The cluster has all data of the source and the mirror has stopped, but the client Service has no healthy endpoint yet.
 	ReasonOpeningService state.Reason = "OpeningService"
-	// The cluster has all data of the source, and admits clients.
+	// The cluster has all data of the source and accepts clients.
 	ReasonCutOver state.Reason = "CutOver"
 )

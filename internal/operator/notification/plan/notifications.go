@@ -73,16 +73,16 @@ type Sent struct {
 
 // Conditions of an EtcdCluster.
 const (
-	// `True`: the last notification has arrived. `False`: it has not, and the operator tries again. Only of clusters with `spec.notifications`: see
-	// docs/incidents.md#notifications.
+	// `True`: the last notification was delivered. `False`: delivery failed and will be retried. Present only with
+	// `spec.notifications`. See docs/monitoring.md#notifications.
 	Notified = "Notified"
 )
 
 // Reasons of Notified.
 const (
-	// The receiver takes notifications.
+	// The receiver accepts notifications.
 	ReasonArrived state.Reason = "NotificationsArrive"
-	// The receiver cannot be reached, or refuses notifications: read the message. The operator sends the missed messages later.
+	// The receiver is unreachable or rejects notifications. The message has the error. Missed notifications are sent later.
 	ReasonFailed state.Reason = "NotificationsFail"
 )
 

@@ -118,24 +118,25 @@ func NotOver(name, cluster, phase string) string {
 
 // Reasons of an EtcdRestore.
 const (
-	// The restore waits: the message says for what.
+	// The restore is waiting. The message says for what.
 	ReasonWaiting state.Reason = "Waiting"
-	// The operator refused the restore, and touched nothing: read the message, and make another EtcdRestore.
+	// The restore was rejected, and no data was changed. Fix the cause in the message, and create another EtcdRestore.
 	ReasonRefused state.Reason = "Refused"
-	// The operator restores. The phase says how far it is.
+	// The restore is in progress. The phase shows the current step.
 	ReasonRestoring state.Reason = "Restoring"
-	// An agent does not run, the API server refuses what the restore needs, or a roll-back does not get on: see docs/restore.md#when-it-goes-wrong.
+	// An agent cannot start, the API server rejects a request, or a rollback is stuck. See
+	// docs/troubleshooting.md#a-restore-does-not-finish.
 	ReasonBlocked state.Reason = "RestoreBlocked"
-	// An event: the restore continues without a member whose node or volume is unreachable. The operator replaces the member.
+	// Event only: the restore continues without a member whose node or volume is unreachable. The operator replaces the member.
 	ReasonMemberLost state.Reason = "MemberLost"
-	// The cluster has the data of the backup. The message says whether the operator waits for your `spec.completion`.
+	// The cluster has the data of the backup. The message says whether you need to confirm the restore.
 	ReasonRestored state.Reason = "Restored"
-	// The cluster has the data of the backup, and what it had before is deleted.
+	// The cluster has the data of the backup, and its previous data is deleted.
 	ReasonCompleted state.Reason = "Completed"
-	// The operator gives the cluster back what it had. If you did not ask for that, the message says why.
+	// The cluster's previous data is being restored. If you did not request this, the message has the cause.
 	ReasonRollingBack state.Reason = "RollingBack"
-	// The cluster has what it had before. If you did not ask for that, the message says why.
+	// The cluster has its previous data again. If you did not request this, the message has the cause.
 	ReasonRolledBack state.Reason = "RolledBack"
-	// The restore failed, or restored other data than the backup has: read the message.
+	// The restore failed, or the restored data does not match the backup. The message has the cause.
 	ReasonFailed state.Reason = "RestoreFailed"
 )

@@ -19,18 +19,18 @@ type CertificateChange string
 
 // The changes.
 const (
-	// RequestCertificates asks cert-manager for the certificates that are wanted, and for no others.
+	// RequestCertificates creates the required cert-manager Certificates, and deletes obsolete ones.
 	RequestCertificates CertificateChange = "RequestCertificates"
-	// MakeAuthority makes an authority, or takes that of the source of the certificates. The first one signs at once. Each later one is
-	// trusted beside the present one before it signs.
+	// MakeAuthority creates a CA, or takes it from the certificate source. The first one signs at once. Each later one is trusted beside
+	// the present one before it signs.
 	MakeAuthority CertificateChange = "MakeAuthority"
-	// TrustAuthority has members trust the next authority as well, if someone else put it there.
+	// TrustAuthority adds an externally provided next CA to the trust bundle.
 	TrustAuthority CertificateChange = "TrustAuthority"
-	// UseAuthority lets the next authority sign.
+	// UseAuthority makes the next CA the signing CA.
 	UseAuthority CertificateChange = "UseAuthority"
-	// IssueCertificates writes Secrets with other certificates, or with whom to trust.
+	// IssueCertificates writes new certificates or trust bundles to Secrets.
 	IssueCertificates CertificateChange = "IssueCertificates"
-	// DropOldAuthorities has members trust only the authority that signs.
+	// DropOldAuthorities removes all CAs except the signing CA from the trust bundle.
 	DropOldAuthorities CertificateChange = "DistrustOthers"
 )
 

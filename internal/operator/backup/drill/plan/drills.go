@@ -99,21 +99,21 @@ type Report struct {
 
 // Conditions of an EtcdCluster.
 const (
-	// `True`: the last drill restored its backup. `False`: it failed. `Unknown`: none has ended yet. See docs/drills.md.
+	// `True`: the last drill restored its backup. `False`: it failed. `Unknown`: none has finished yet. See docs/backup.md#drills.
 	Drilled = "Drilled"
 )
 
 // Reasons of Drilled.
 const (
-	// No drill has ended yet.
+	// No drill has finished yet.
 	ReasonPending state.Reason = "DrillPending"
-	// An event: the operator begins a drill.
+	// Event only: a drill has started.
 	ReasonBegun state.Reason = "DrillBegun"
-	// An event: a drill is due, but something is in the way: read the message.
+	// Event only: a drill is due but blocked. The message has the cause.
 	ReasonWaiting state.Reason = "DrillWaiting"
 	// The last drill restored its backup.
 	ReasonSucceeded state.Reason = "DrillSucceeded"
-	// The last drill did not restore its backup, and a restore would fail as well: read the message.
+	// The last drill failed, so a real restore would probably fail too. The message has the cause.
 	ReasonFailed state.Reason = "DrillFailed"
 )
 
