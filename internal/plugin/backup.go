@@ -90,5 +90,6 @@ func nameFlag(command *cobra.Command, name *string, usage string) {
 	if err := flags.MarkDeprecated("as", "use --name. In this command it sets the name and does not impersonate; to impersonate, use --as-user"); err != nil {
 		panic(err) // The flag is defined above.
 	}
+	flags.Lookup("as").Hidden = false // The help has to say that it differs from the --as of other commands.
 	command.MarkFlagsMutuallyExclusive("name", "as")
 }
