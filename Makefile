@@ -127,6 +127,10 @@ generate: ## Generate deepcopies, definitions, the chart's copies and the refere
 verify-generated: ## Fail if anything generated is out of date.
 	@hack/generate.sh --verify
 
+.PHONY: docs
+docs: ## Build the documentation site into build/site and check its links.
+	@hack/docs.sh
+
 .PHONY: fmt
 fmt: ## Format the Go code.
 	@hack/build.sh tools/lint

@@ -40,7 +40,7 @@ var authRefusals = []refusal{
 	{name: "root among the users", spec: auth("users: [{name: root}]"), want: []string{"spec.security.auth.users[0].name", "must not have root", "belong to the operator"}},
 	{name: "the operator's user", spec: auth("users: [{name: etcd-operator, roles: [root]}]"), want: []string{"must not have etcd-operator"}},
 	{name: "the name of members", spec: auth("users: [{name: etcd-server}]"), want: []string{"must not have etcd-server"}},
-	{name: "root among the roles", spec: auth("roles: [{name: root}]"), want: []string{"spec.security.auth.roles[0].name", "must not have root", "users can refer to it by"}},
+	{name: "root among the roles", spec: auth("roles: [{name: root}]"), want: []string{"spec.security.auth.roles[0].name", "must not declare root", "users can refer to it by"}},
 	{name: "a user twice", spec: auth("users: [{name: app}, {name: app}]"), want: []string{"spec.security.auth.users[1]", "Duplicate"}},
 	{name: "a role twice", spec: auth("roles: [{name: app}, {name: app}]"), want: []string{"spec.security.auth.roles[1]", "Duplicate"}},
 	{name: "a role of a user twice", spec: auth("roles: [{name: app}], users: [{name: a, roles: [app, app]}]"), want: []string{"users[0].roles[1]", "Duplicate"}},

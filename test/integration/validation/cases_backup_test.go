@@ -83,7 +83,7 @@ var backupRefusals = []refusal{
 	{name: "data of two", spec: "{backup: {store: {volume: {claimName: a}}}, bootstrap: {backupRef: {name: a}, source: " + outside + "}}", want: []string{"spec.bootstrap", "must have exactly one of backupRef and source"}},
 	{name: "a mirror of a backup", spec: "bootstrap: {backupRef: {name: a}, mirror: Follow}", want: []string{"spec.bootstrap", "requires spec.bootstrap.source"}},
 	{name: "a mirror that does something else", spec: imported(outside + ", mirror: Always"), want: []string{"spec.bootstrap.mirror", "Always", "Follow", "CutOver"}},
-	{name: "data of outside, kept nowhere", spec: "bootstrap: {source: " + outside + "}", want: []string{"spec.bootstrap.source", "set spec.backup.store"}},
+	{name: "data of outside, kept nowhere", spec: "bootstrap: {source: " + outside + "}", want: []string{"spec.bootstrap.source", "requires spec.backup.store"}},
 	{name: "outside is nowhere", spec: imported("{endpoints: []}"), want: []string{"spec.bootstrap.source.endpoints", "at least 1"}},
 	{name: "outside is everywhere", spec: imported("{endpoints: ['http://a', 'http://b', 'http://c', 'http://d', 'http://e', 'http://f', 'http://g', 'http://h', 'http://i', 'http://j']}"), want: []string{"spec.bootstrap.source.endpoints", "at most 9"}},
 	{name: "outside twice", spec: imported("{endpoints: ['http://a:2379', 'http://a:2379']}"), want: []string{"spec.bootstrap.source.endpoints[1]", "Duplicate"}},

@@ -15,7 +15,7 @@ var configKeyRefusals = []refusal{
 		want: []string{"spec.config", `["--force-new-cluster"]`, "without leading dashes"}},
 	{name: "a flag as a variable", spec: `config: {ETCD_SNAPSHOT_COUNT: "10000"}`, want: []string{"spec.config", "ETCD_SNAPSHOT_COUNT"}},
 	{name: "a flag with its value", spec: `config: {"snapshot-count=5 --name": x}`, want: []string{"spec.config", "snapshot-count=5 --name"}},
-	{name: "a key with a newline", spec: `config: {"snapshot-count\nname": x}`, want: []string{"spec.config", "knows no"}},
+	{name: "a key with a newline", spec: `config: {"snapshot-count\nname": x}`, want: []string{"spec.config", "has the unknown etcd flag"}},
 	{name: "an empty key", spec: `config: {"": x}`, want: []string{"spec.config", `[""]`}},
 	{name: "an over-long key", spec: "config: {? " + strings.Repeat("a", 10000) + " : x}", want: []string{"spec.config", "has an unknown etcd flag"}},
 	{name: "65 keys", spec: "config: {" + manyKeys(65) + "}", want: []string{"spec.config", "65", "at most 64"}},

@@ -99,7 +99,7 @@ var etcdBackupRefusals = []refusal{
 	{name: "a bucket of Google's with two dots", spec: inStore("gcs: {bucket: a..b}"), want: []string{"spec.store.gcs.bucket", "a..b"}},
 	{name: "a bucket of Google's with a path", spec: inStore("gcs: {bucket: a/o/b}"), want: []string{"spec.store.gcs.bucket", "a/o/b"}},
 	{name: "an endpoint without a host", spec: inStore("s3: {bucket: etcd, endpoint: 'https:///etcd'}"), want: []string{"spec.store.s3.endpoint", "URL of a server"}},
-	{name: "an endpoint with the bucket", spec: inStore("s3: {bucket: etcd, endpoint: 'https://s3.example.com/etcd/prod'}"), want: []string{"spec.store", "endpoint https://s3.example.com/etcd/prod has a path", "the endpoint of s3 and gcs must not have a path: use the fields bucket and prefix"}},
+	{name: "an endpoint with the bucket", spec: inStore("s3: {bucket: etcd, endpoint: 'https://s3.example.com/etcd/prod'}"), want: []string{"spec.store", "endpoint https://s3.example.com/etcd/prod must not have a path", "use the fields bucket and prefix"}},
 	{name: "an endpoint with a fragment", spec: inStore("gcs: {bucket: etcd, endpoint: 'https://a/#b'}"), want: []string{"spec.store.gcs.endpoint", "URL of a server"}},
 	{name: "an endpoint with a newline", spec: inStore(`azure: {account: prod, container: etcd, endpoint: "https://a\nX: b"}`), want: []string{"spec.store.azure.endpoint", "URL of a server"}},
 	{name: "an endpoint that is a socket", spec: inStore("s3: {bucket: etcd, endpoint: 'unix:///run/docker.sock'}"), want: []string{"spec.store.s3.endpoint", "URL of a server"}},

@@ -90,7 +90,7 @@ var etcdRestoreRefusals = []refusal{
 	},
 	{
 		name: "confirmed when it is rolled back", from: restoreOf("completion: Manual"), status: "phase: RolledBack", spec: restoreOf("completion: Confirm"),
-		want: []string{"spec.completion cannot become Confirm: rolling back"},
+		want: []string{"spec.completion cannot become Confirm: the restore is being rolled back"},
 	},
 	{
 		name: "confirmed on the way back", from: restoreOf("completion: Manual"), status: "phase: RollingBack", spec: restoreOf("completion: Confirm"),

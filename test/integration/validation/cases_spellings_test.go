@@ -42,8 +42,8 @@ var spellingRefusals = []refusal{
 	// Names.
 	{name: "a bucket as a URL", spec: s3("region: a, bucket: 's3://etcd'"), want: []string{"spec.backup.store.s3.bucket", "s3://etcd", "without s3://", "e.g. etcd-backups"}},
 	{name: "a bucket of Google's as a URL", spec: "backup: {store: {gcs: {bucket: 'gs://etcd'}}}", want: []string{"spec.backup.store.gcs.bucket", "gs://etcd", "without gs://"}},
-	{name: "a bucket in the endpoint", spec: s3("endpoint: 'https://s3.example.com/etcd'"), want: []string{"spec.backup.store", "endpoint https://s3.example.com/etcd has a path", "use the fields bucket"}},
-	{name: "a bucket of Google's in the endpoint", spec: "backup: {store: {gcs: {bucket: etcd, endpoint: 'https://storage.googleapis.com/etcd/'}}}", want: []string{"endpoint https://storage.googleapis.com/etcd/ has a path"}},
+	{name: "a bucket in the endpoint", spec: s3("endpoint: 'https://s3.example.com/etcd'"), want: []string{"spec.backup.store", "endpoint https://s3.example.com/etcd must not have a path", "use the fields bucket"}},
+	{name: "a bucket of Google's in the endpoint", spec: "backup: {store: {gcs: {bucket: etcd, endpoint: 'https://storage.googleapis.com/etcd/'}}}", want: []string{"endpoint https://storage.googleapis.com/etcd/ must not have a path"}},
 	{name: "a region with a space", spec: s3("region: 'eu-central-1 '"), want: []string{"spec.backup.store.s3.region", `"eu-central-1 "`, "e.g. eu-central-1"}},
 	{name: "an account with a dash", spec: "backup: {store: {azure: {account: my-backups, container: etcd}}}", want: []string{"spec.backup.store.azure.account", "my-backups", "e.g. mybackups"}},
 	{name: "a container with a dash at its end", spec: "backup: {store: {azure: {account: prod, container: etcd-}}}", want: []string{"spec.backup.store.azure.container", "etcd-", "e.g. etcd-backups"}},

@@ -169,6 +169,8 @@ func tryKubectl(t *testing.T, input string, words []string) string {
 	switch {
 	case err != nil && absent.MatchString(output) && (verb != "apply" || input == ""):
 		return ""
+	case strings.Contains(output, `namespaces "etcd-prod" already exists`): // A dry run would not create it, so the test has.
+		return ""
 	case err == nil && strings.Contains(strings.Join(words, " "), "jsonpath=") && strings.TrimSpace(output) == "":
 		return "there is no such condition or field"
 	}

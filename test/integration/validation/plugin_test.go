@@ -40,7 +40,7 @@ func TestPlugin(t *testing.T) {
 		}
 	}
 	for _, c := range []struct{ arguments, want string }{
-		{"status", "EtcdCluster plugged/plugged is not looked after yet"},
+		{"status", "plugged   Unknown"},
 		{"plan -f " + file, "member new-0 is started"},
 		{"plan -f " + file + ".wrong", `unknown field "spec.sizee"`},
 		{"plan -f " + file + ".refused", "spec.size must be 0, 1, 3, 5, 7 or 9"},

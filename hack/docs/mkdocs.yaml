@@ -1,0 +1,59 @@
+site_name: etcd-k8s-operator
+site_description: A Kubernetes operator for etcd
+site_url: https://etcd-k8s-operator.github.io/etcd-k8s-operator/
+repo_url: https://github.com/etcd-k8s-operator/etcd-k8s-operator
+edit_uri: edit/main/docs/
+docs_dir: ../../docs
+site_dir: ../../build/site
+hooks: [source_links.py]
+
+theme:
+  name: material
+  logo: icon.svg
+  favicon: icon.svg
+  font: false
+  palette:
+    - media: "(prefers-color-scheme: light)"
+      primary: white
+    - media: "(prefers-color-scheme: dark)"
+      scheme: slate
+      primary: black
+  features: [navigation.sections, navigation.footer, content.code.copy, content.action.edit, search.highlight]
+
+markdown_extensions:
+  - toc:
+      permalink: true
+  - pymdownx.superfences:
+      custom_fences:
+        - name: mermaid
+          class: mermaid
+          format: !!python/name:pymdownx.superfences.fence_code_format
+
+validation:
+  omitted_files: warn
+  unrecognized_links: warn
+  anchors: warn
+
+nav:
+  - Get started: [README.md, quickstart.md, installation.md, upgrade-notes.md, production.md]
+  - Run: [configuration.md, connecting.md, operations.md, storage.md, tls.md, access-control.md, monitoring.md, gitops.md, kubectl-etcd.md]
+  - Protect data: [backup.md, stores.md, restore.md, migration.md]
+  - Fix problems: [troubleshooting.md, disaster-recovery.md, alerts.md, incidents.md]
+  - Reference:
+      - reference/api.md
+      - reference/status.md
+      - reference/metrics.md
+      - reference/annotations.md
+      - reference/guarantees.md
+      - reference/permissions.md
+      - reference/compatibility.md
+      - Helm chart: https://github.com/etcd-k8s-operator/etcd-k8s-operator/tree/main/charts/etcd-operator
+  - Develop:
+      - architecture/README.md
+      - architecture/rules.md
+      - architecture/backup.md
+      - architecture/decisions.md
+      - development/testing.md
+      - development/benchmarks.md
+      - development/releases.md
+      - development/named-bugs.md
