@@ -99,7 +99,7 @@ func TestBackup(t *testing.T) {
 		s.put(fmt.Sprint("key-", i), strings.Repeat("x", 100))
 	}
 	s.backup("first")
-	made := s.becomes("first", "Completed", "Verified", metav1.ConditionTrue, "compared")
+	made := s.becomes("first", "Completed", "Verified", metav1.ConditionTrue, "match the cluster")
 	status := s.member("demo-0")
 	if made.Status.Revision != status.Header.Revision || made.Status.Keys != 20 || made.Status.ClusterID != fmt.Sprintf("%x", status.Header.ClusterId) {
 		s.Errorf("the backup says %+v, the member %+v", made.Status, status)

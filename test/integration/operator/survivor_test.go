@@ -256,7 +256,7 @@ func TestMembersThatComeBackAfterASurvivor(t *testing.T) {
 		restore.Spec.LeaveBehind = lost
 		return env.Client.Update(s.Context(), restore)
 	})
-	s.restoreIs("rescue", "Completed", "that "+survivor+" had")
+	s.restoreIs("rescue", "Completed", "from "+survivor+" (last revision")
 	s.settled()
 
 	for _, node := range nodes {
