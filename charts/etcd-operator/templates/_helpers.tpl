@@ -117,23 +117,23 @@ namespaceSelector:
 
 {{/* What the operator may do in each namespace that it watches. */}}
 {{- define "etcd-operator.namespaceRules" -}}
-# Read what you ask for; note which restore or mirror works on a cluster; create and delete the clusters of drills.
+# Read the spec; record which restore or mirror is using a cluster; create and delete the clusters of drills.
 - apiGroups: [etcd.etcd.io]
   resources: [etcdclusters]
   verbs: [get, list, watch, create, patch, delete]
-# Report in the status of these objects.
+# Update the status of these objects.
 - apiGroups: [etcd.etcd.io]
   resources: [etcdclusters/status, etcdbackups/status, etcdrestores/status]
   verbs: [patch]
-# Create objects that belong to an EtcdCluster, where the API server asks for this permission (OpenShift).
+# Set owner references to an EtcdCluster, where the API server requires this permission (OpenShift).
 - apiGroups: [etcd.etcd.io]
   resources: [etcdclusters/finalizers]
   verbs: [update]
-# Make backups by schedule, before a restore and for an import; delete those that retention does not keep; set the finalizer.
+# Create scheduled, safety and import backups; delete expired ones; set the finalizer.
 - apiGroups: [etcd.etcd.io]
   resources: [etcdbackups]
   verbs: [get, list, watch, create, patch, delete]
-# Fill a cluster that begins with a backup, and do it anew if you correct with which; set the finalizer.
+# Bootstrap a cluster from a backup, and start again if spec.bootstrap is corrected; set the finalizer.
 - apiGroups: [etcd.etcd.io]
   resources: [etcdrestores]
   verbs: [get, list, watch, create, patch, delete]
@@ -149,11 +149,11 @@ namespaceSelector:
 - apiGroups: [batch]
   resources: [jobs]
   verbs: [list, watch, create, delete]
-# See how members are; mark a member's pod so that it never starts on an empty volume; restart a member that is down or the only one.
+# Read the members' state; mark a member's pod so that it never starts on an empty volume; restart a member that is down or the only one.
 - apiGroups: [""]
   resources: [pods]
   verbs: [get, list, watch, patch, delete]
-# Restart one of several members, if the disruption budget allows it.
+# Restart one of several members, if the PDB allows it.
 - apiGroups: [""]
   resources: [pods/eviction]
   verbs: [create]
@@ -165,24 +165,23 @@ namespaceSelector:
 - apiGroups: [""]
   resources: [pods/ephemeralcontainers]
   verbs: [patch]
-# Create the volumes that a restore fills; note whose data a volume holds; grow volumes; delete those of removed members.
+# Create PVCs for a restore; record which member a PVC belongs to; expand PVCs; delete the PVCs of removed members.
 - apiGroups: [""]
   resources: [persistentvolumeclaims]
   verbs: [get, list, watch, create, patch, delete]
-# Lead clients to members, and members to each other.
+# Create the client, peer and member Services.
 - apiGroups: [""]
   resources: [services]
   verbs: [get, list, watch, create, patch, delete]
-# Keep members' settings and the authorities that they trust.
+# Store the members' settings and trusted CAs.
 - apiGroups: [""]
   resources: [configmaps]
   verbs: [get, list, watch, create, patch, delete]
-# Write certificates and passwords; read the Secrets that you name. The operator cannot list Secrets, and deletes none: OpenShift asks for
-# the permission when passwords come to go with their EtcdCluster, or to stay with its volumes.
+# Write certificates and passwords; read the Secrets that you name. The operator cannot list Secrets, and deletes none: OpenShift requires that permission to change the owner references of password Secrets.
 - apiGroups: [""]
   resources: [secrets]
   verbs: [get, create, update, delete]
-# Keep drains from taking the quorum.
+# Protect the quorum during node drains.
 - apiGroups: [policy]
   resources: [poddisruptionbudgets]
   verbs: [get, list, watch, create, patch, delete]
@@ -190,11 +189,11 @@ namespaceSelector:
 - apiGroups: [networking.k8s.io]
   resources: [networkpolicies]
   verbs: [get, list, watch, create, patch, delete]
-# Ask cert-manager for certificates.
+# Request certificates from cert-manager.
 - apiGroups: [cert-manager.io]
   resources: [certificates]
   verbs: [get, list, create, patch, delete]
-# Report why cert-manager issues none.
+# Report why cert-manager does not issue a certificate.
 - apiGroups: [cert-manager.io]
   resources: [certificaterequests]
   verbs: [get]
@@ -202,18 +201,18 @@ namespaceSelector:
 - apiGroups: [""]
   resources: [namespaces]
   verbs: [get]
-# Report why Kubernetes does not create a pod or a volume: only events say so.
+# Report why Kubernetes does not create a pod or a volume: only events have the cause.
 - apiGroups: [""]
   resources: [events]
   verbs: [list]
-# Report in events.
+# Record events.
 - apiGroups: [events.k8s.io]
   resources: [events]
   verbs: [create, patch]
 {{- end }}
 
 {{- define "etcd-operator.storageClassRules" -}}
-# See which storage classes exist, and whether volumes can grow.
+# Check which StorageClasses exist, and whether they allow expansion.
 - apiGroups: [storage.k8s.io]
   resources: [storageclasses]
   verbs: [get, list]

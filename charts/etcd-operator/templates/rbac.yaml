@@ -63,11 +63,11 @@ metadata:
   labels:
     {{- include "etcd-operator.labels" . | nindent 4 }}
 rules:
-  # Let one replica work at a time.
+  # Leader election.
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
     verbs: [get, create, update]
-  # Tell which replica that is.
+  # Record leader election events.
   - apiGroups: [""]
     resources: [events]
     verbs: [create]
