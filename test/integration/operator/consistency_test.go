@@ -71,7 +71,7 @@ func TestDataThatDiffers(t *testing.T) {
 
 			s.get(claim.Name, claim)
 			told := slices.ContainsFunc(s.events(), func(e eventsv1.Event) bool {
-				return e.Reason == "RemoveMember" && strings.Contains(e.Note, "claim "+claim.Name)
+				return e.Reason == "RemoveMember" && strings.Contains(e.Note, "PVC "+claim.Name)
 			})
 			if claim.DeletionTimestamp != nil || claim.Annotations[resources.AnnotationKept] != resources.DataDiffers || !told {
 				t.Errorf("what was wrong is to be kept, and told: %t, %v", told, claim.Annotations)

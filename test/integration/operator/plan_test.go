@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -89,7 +90,7 @@ func (s *scene) plan(cluster *v1alpha1.EtcdCluster, change func(*v1alpha1.EtcdCl
 	}
 	for _, step := range plan.Steps {
 		if !step.Detail && (step.Step == "RestartMember" || step.Step == "ApplyMember") {
-			made = append(made, strings.Fields(step.Text)[1])
+			made = append(made, regexp.MustCompile(`demo-\d+`).FindString(step.Text))
 		}
 	}
 	s.Logf("%s", &out)
