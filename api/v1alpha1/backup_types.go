@@ -22,7 +22,7 @@ type BackupSpec struct {
 	// +optional
 	Agent *AgentSpec `json:"agent,omitempty"`
 
-	// Schedule is a cron expression (minute, hour, day of month, month, day of week), or one of @hourly, @daily, @weekly and
+	// Schedule is a standard cron expression with five fields, such as "15 3 * * *", or one of @hourly, @daily, @weekly and
 	// @monthly. If unset, backups are taken on demand only.
 	// +optional
 	Schedule CronSchedule `json:"schedule,omitempty"`

@@ -126,9 +126,9 @@ func TestWhatIsNotArchived(t *testing.T) {
 		wanted   target
 		archived []task.FoundArchive
 	}{
-		"the store of this backup has no continuous archive":         {target{latest: true}, nil},
-		"gap with --revision": {target{latest: true}, broken},
-		"revision 10 is not archived":            {target{revision: 10}, broken},
+		"the store of this backup has no continuous archive": {target{latest: true}, nil},
+		"gap with --revision":                                {target{latest: true}, broken},
+		"revision 10 is not archived":                        {target{revision: 10}, broken},
 	} {
 		if err := c.wanted.check(c.archived); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%v, want %s", err, want)

@@ -510,7 +510,7 @@ spec:
                     type: object
                   schedule:
                     description: |-
-                      Schedule is a cron expression (minute, hour, day of month, month, day of week), or one of @hourly, @daily, @weekly and
+                      Schedule is a standard cron expression with five fields, such as "15 3 * * *", or one of @hourly, @daily, @weekly and
                       @monthly. If unset, backups are taken on demand only.
                     maxLength: 128
                     type: string

@@ -570,7 +570,7 @@ func TestS3OptionsThatCannotWork(t *testing.T) {
 	for want, o := range map[string]task.S3{
 		`the endpoint "s3.example.com" of the S3 store is not a valid server URL; use the form https://s3.example.com`: {Endpoint: "s3.example.com", Bucket: "b"},
 		`the endpoint "https://h/path" of the S3 store is not a valid server URL; use the form https://s3.example.com`: {Endpoint: "https://h/path", Bucket: "b"},
-		`the encryption "rot13" of the S3 store is unknown; use AES256, aws:kms or none`:                            {Endpoint: "https://h", Bucket: "b", Encryption: "rot13"},
+		`the encryption "rot13" of the S3 store is unknown; use AES256, aws:kms or none`:                               {Endpoint: "https://h", Bucket: "b", Encryption: "rot13"},
 	} {
 		if _, err := objectstore.NewS3(o, objectstore.Access{}); err == nil || err.Error() != want {
 			t.Errorf("%+v: %v", o, err)

@@ -91,22 +91,22 @@ func TestTheRestoreOfALostMajority(t *testing.T) {
 // The operator decides by what it saw a moment ago. If a majority may be back since, it does not go on without it.
 func TestAMajorityThatMayBeBack(t *testing.T) {
 	for says, change := range map[string]func(*bereft){
-		"EtcdCluster demo was changed or deleted":                      func(b *bereft) { b.cluster.Generation++ },
-		"was changed or deleted":                                       func(b *bereft) { b.cluster.UID = "uid-2" },
+		"EtcdCluster demo was changed or deleted":       func(b *bereft) { b.cluster.Generation++ },
+		"was changed or deleted":                        func(b *bereft) { b.cluster.UID = "uid-2" },
 		"the status no longer reports this quorum loss": func(b *bereft) { b.cluster.Status.QuorumLostSince = nil },
 		"the members are demo-0, demo-1, demo-2, demo-3": func(b *bereft) {
 			b.cluster.Status.Members = append(b.cluster.Status.Members, v1alpha1.MemberStatus{Name: "demo-3"})
 		},
-		"EtcdRestore mine is in progress":                                 func(b *bereft) { b.cluster.Annotations = map[string]string{resources.AnnotationRestore: "mine"} },
+		"EtcdRestore mine is in progress":                                  func(b *bereft) { b.cluster.Annotations = map[string]string{resources.AnnotationRestore: "mine"} },
 		"EtcdRestore undo of EtcdCluster demo is in progress (Pending):":   func(b *bereft) { b.others = []*v1alpha1.EtcdRestore{executortest.ARestore()} },
-		"1 member pods are ready":                                         func(b *bereft) { executortest.Ready(b.left) },
-		"the node of member demo-1 is reachable again":                    func(b *bereft) { b.node.Status.Conditions[0].Status = corev1.ConditionTrue },
+		"1 member pods are ready":                                          func(b *bereft) { executortest.Ready(b.left) },
+		"the node of member demo-1 is reachable again":                     func(b *bereft) { b.node.Status.Conditions[0].Status = corev1.ConditionTrue },
 		"member demo-1 may still be running: node worker-1 is unreachable": func(b *bereft) { b.step.LeaveBehind = nil },
 		"member demo-1 may still be running": func(b *bereft) { // Though its volume is lost.
 			b.step.LeaveBehind, b.claim.Name = nil, resources.ClaimName(resources.DataVolume, "demo-1")
 		},
 		"a member reports a leader": func(b *bereft) { b.etcd.Live.Statuses[0].LeaderID = "b" },
-		"reports a leader":        func(b *bereft) { b.etcd = executortest.Three() },
+		"reports a leader":          func(b *bereft) { b.etcd = executortest.Three() },
 	} {
 		t.Run(says, func(t *testing.T) {
 			b := newBereft()

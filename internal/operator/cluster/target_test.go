@@ -132,16 +132,16 @@ func TestHowMembersOfKeptVolumesAreReached(t *testing.T) {
 		given []func(*readertest.Situation)
 		want  state.PeerMode
 	}{
-		"plain, taken over as such":          {[]func(*readertest.Situation){says("demo-0", ""), says("demo-1", "")}, state.PeersPlain},
-		"plain, to talk TLS":                 {[]func(*readertest.Situation){secured, says("demo-0", ""), says("demo-1", "")}, state.PeersBoth},
-		"TLS, taken over as such":            {[]func(*readertest.Situation){secured, says("demo-0", "TLS"), says("demo-1", "TLS")}, state.PeersTLS},
-		"TLS, to talk plain":                 {[]func(*readertest.Situation){says("demo-0", "TLS"), says("demo-1", "TLS")}, state.PeersBoth},
-		"on the way to TLS": {[]func(*readertest.Situation){secured, says("demo-0", "both"), says("demo-1", "TLS")}, state.PeersBoth},
-		"in words of another operator":       {[]func(*readertest.Situation){says("demo-0", "quic")}, state.PeersBoth},
-		"a claim that never had data":        {[]func(*readertest.Situation){secured, says("demo-0", "TLS"), empty}, state.PeersTLS},
-		"one of a removed member":            {[]func(*readertest.Situation){secured, says("demo-0", "TLS"), removed}, state.PeersTLS},
-		"its StatefulSet knows better":       {[]func(*readertest.Situation){secured, says("demo-0", "TLS"), says("demo-1", ""), made}, state.PeersTLS},
-		"the list knows better than claims":  {[]func(*readertest.Situation){secured, says("demo-0", ""), says("demo-1", ""), known}, state.PeersTLS},
+		"plain, taken over as such":         {[]func(*readertest.Situation){says("demo-0", ""), says("demo-1", "")}, state.PeersPlain},
+		"plain, to talk TLS":                {[]func(*readertest.Situation){secured, says("demo-0", ""), says("demo-1", "")}, state.PeersBoth},
+		"TLS, taken over as such":           {[]func(*readertest.Situation){secured, says("demo-0", "TLS"), says("demo-1", "TLS")}, state.PeersTLS},
+		"TLS, to talk plain":                {[]func(*readertest.Situation){says("demo-0", "TLS"), says("demo-1", "TLS")}, state.PeersBoth},
+		"on the way to TLS":                 {[]func(*readertest.Situation){secured, says("demo-0", "both"), says("demo-1", "TLS")}, state.PeersBoth},
+		"in words of another operator":      {[]func(*readertest.Situation){says("demo-0", "quic")}, state.PeersBoth},
+		"a claim that never had data":       {[]func(*readertest.Situation){secured, says("demo-0", "TLS"), empty}, state.PeersTLS},
+		"one of a removed member":           {[]func(*readertest.Situation){secured, says("demo-0", "TLS"), removed}, state.PeersTLS},
+		"its StatefulSet knows better":      {[]func(*readertest.Situation){secured, says("demo-0", "TLS"), says("demo-1", ""), made}, state.PeersTLS},
+		"the list knows better than claims": {[]func(*readertest.Situation){secured, says("demo-0", ""), says("demo-1", ""), known}, state.PeersTLS},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := readertest.NewSituation()

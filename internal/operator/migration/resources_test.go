@@ -46,7 +46,7 @@ func TestClientsAreKeptAway(t *testing.T) {
 		away   bool
 	}{
 		"it mirrors":                      {func(resources.Cluster) {}, true},
-		"it is about to":           {func(c resources.Cluster) { c.Status.ClusterID = "" }, true},
+		"it is about to":                  {func(c resources.Cluster) { c.Status.ClusterID = "" }, true},
 		"it is cut over":                  {func(c resources.Cluster) { delete(c.Annotations, resources.AnnotationMirrors) }, false},
 		"the note is somebody's mistake":  {func(c resources.Cluster) { c.Spec.Bootstrap = nil }, false},
 		"it has begun with a backup only": {func(c resources.Cluster) { c.Spec.Bootstrap.Source = nil }, false},

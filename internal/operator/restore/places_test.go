@@ -36,10 +36,10 @@ func TestPlacesOfMembers(t *testing.T) {
 		bound bool
 		want  restoreplan.Place
 	}{
-		"the node is there":    {readertest.Node("n1", corev1.ConditionTrue, readertest.Since), true, restoreplan.Place{}},
-		"it does not exist":    {nil, true, restoreplan.Place{Lost: "its volume is on node n1, which is deleted or tainted out-of-service", Adrift: true}},
-		"it is said to be off": {outOfService(away), true, restoreplan.Place{Lost: "its volume is on node n1, which is deleted or tainted out-of-service", Adrift: true}},
-		"it does not answer": {away, true, restoreplan.Place{Silent: "n1"}},
+		"the node is there":             {readertest.Node("n1", corev1.ConditionTrue, readertest.Since), true, restoreplan.Place{}},
+		"it does not exist":             {nil, true, restoreplan.Place{Lost: "its volume is on node n1, which is deleted or tainted out-of-service", Adrift: true}},
+		"it is said to be off":          {outOfService(away), true, restoreplan.Place{Lost: "its volume is on node n1, which is deleted or tainted out-of-service", Adrift: true}},
+		"it does not answer":            {away, true, restoreplan.Place{Silent: "n1"}},
 		"only the pod is there":         {away, false, restoreplan.Place{Silent: "n1"}},
 		"the pod's node does not exist": {nil, false, restoreplan.Place{}},
 	} {

@@ -224,12 +224,12 @@ func TestSecretsAreLost(t *testing.T) {
 		next tlsplan.CertificateChange
 		want string
 	}{
-		"a member's":                          {false, []string{"server-tls"}, tlsplan.IssueCertificates, "signs: A1; " + all("by A1 trusts A1")},
-		"a member's, amid a change":           {true, []string{"server-tls"}, tlsplan.IssueCertificates, "signs: A1; next: A2; " + all("by A1 trusts A1+A2")},
-		"the authority": {false, []string{"client-ca"}, tlsplan.MakeAuthority, "signs: nobody; next: A2; " + all("by A1 trusts A1")},
-		"the authority, amid a change":        {true, []string{"client-ca"}, tlsplan.MakeAuthority, "signs: nobody; next: A3; " + all("by A1 trusts A1+A2")},
-		"the authority and a client's":        {false, []string{"client-ca", "client-tls"}, tlsplan.MakeAuthority, "signs: nobody; next: A2; server-tls by A1 trusts A1; operator-tls by A1 trusts A1; demo-client-tls missing"},
-		"the authority and the members'":      {false, []string{"client-ca", "server-tls"}, tlsplan.MakeAuthority, "signs: A2; " + all("by A2 trusts A2")},
+		"a member's":                     {false, []string{"server-tls"}, tlsplan.IssueCertificates, "signs: A1; " + all("by A1 trusts A1")},
+		"a member's, amid a change":      {true, []string{"server-tls"}, tlsplan.IssueCertificates, "signs: A1; next: A2; " + all("by A1 trusts A1+A2")},
+		"the authority":                  {false, []string{"client-ca"}, tlsplan.MakeAuthority, "signs: nobody; next: A2; " + all("by A1 trusts A1")},
+		"the authority, amid a change":   {true, []string{"client-ca"}, tlsplan.MakeAuthority, "signs: nobody; next: A3; " + all("by A1 trusts A1+A2")},
+		"the authority and a client's":   {false, []string{"client-ca", "client-tls"}, tlsplan.MakeAuthority, "signs: nobody; next: A2; server-tls by A1 trusts A1; operator-tls by A1 trusts A1; demo-client-tls missing"},
+		"the authority and the members'": {false, []string{"client-ca", "server-tls"}, tlsplan.MakeAuthority, "signs: A2; " + all("by A2 trusts A2")},
 	} {
 		t.Run(name, func(t *testing.T) {
 			o, s, authorities := secured(), executortest.NewServer(t), map[string]string{}

@@ -48,7 +48,7 @@ func TestNewestBackup(t *testing.T) {
 	}
 	for name, change := range map[string]func(*v1alpha1.EtcdBackup){
 		"a file of another etcd":   func(b *v1alpha1.EtcdBackup) { b.Spec.Snapshot = &v1alpha1.SnapshotFile{File: "old.db"} },
-		"an etcd outside":        func(b *v1alpha1.EtcdBackup) { b.Spec.Source = &v1alpha1.ExternalEtcd{} },
+		"an etcd outside":          func(b *v1alpha1.EtcdBackup) { b.Spec.Source = &v1alpha1.ExternalEtcd{} },
 		"what a restore has ended": safety("c1"),
 		"an earlier EtcdCluster":   func(b *v1alpha1.EtcdBackup) { b.Status.Path = "default/demo/uid-0/other" },
 	} {

@@ -145,11 +145,11 @@ func TestDrillsBlockedBy(t *testing.T) {
 		"": func(*v1alpha1.EtcdCluster) {},
 		"spec.backup.drill requires spec.storage.medium Disk":                                                             func(c *v1alpha1.EtcdCluster) { c.Spec.Storage.Medium = v1alpha1.StorageMediumMemory },
 		"spec.backup.drill requires a metadata.name of at most 34 characters, but " + strings.Repeat("a", 35) + " has 35": func(c *v1alpha1.EtcdCluster) { c.Name = strings.Repeat("a", 35) },
-		"spec.paused is true":       func(c *v1alpha1.EtcdCluster) { c.Spec.Paused = true },
-		"EtcdRestore undo is in progress":    func(c *v1alpha1.EtcdCluster) { c.Annotations = map[string]string{resources.AnnotationRestore: "undo"} },
-		"the cluster is hibernated":    func(c *v1alpha1.EtcdCluster) { c.Spec.Size = new(int32(0)) },
+		"spec.paused is true":                   func(c *v1alpha1.EtcdCluster) { c.Spec.Paused = true },
+		"EtcdRestore undo is in progress":       func(c *v1alpha1.EtcdCluster) { c.Annotations = map[string]string{resources.AnnotationRestore: "undo"} },
+		"the cluster is hibernated":             func(c *v1alpha1.EtcdCluster) { c.Spec.Size = new(int32(0)) },
 		"the cluster has not been bootstrapped": func(c *v1alpha1.EtcdCluster) { c.Status.ClusterID = "" },
-		"the continuous archive":    func(c *v1alpha1.EtcdCluster) { c.Spec.Backup.Continuous = &v1alpha1.ContinuousBackup{} },
+		"the continuous archive":                func(c *v1alpha1.EtcdCluster) { c.Spec.Backup.Continuous = &v1alpha1.ContinuousBackup{} },
 	} {
 		s := drilled()
 		change(s.Cluster)
@@ -219,7 +219,7 @@ func TestReadsOfDrillsThatFail(t *testing.T) {
 		"reading EtcdCluster":     &v1alpha1.EtcdCluster{},
 		"reading EtcdRestore":     &v1alpha1.EtcdRestore{},
 		"reading PVC":             &corev1.PersistentVolumeClaim{},
-		"listing the PVCs":    &corev1.PersistentVolumeClaimList{},
+		"listing the PVCs":        &corev1.PersistentVolumeClaimList{},
 		"listing the EtcdBackups": &v1alpha1.EtcdBackupList{},
 	} {
 		s := drilled()

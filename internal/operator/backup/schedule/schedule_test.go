@@ -91,7 +91,7 @@ func TestAFailedBackupIsMadeUpFor(t *testing.T) {
 		"it failed":                func(b *Backup) { b.Failed = true },
 		"it is not what there was": func(b *Backup) { b.Complete, b.VerificationFailed = true, true },
 		"it is good":               func(b *Backup) { b.Complete = true },
-		"it is being made":            func(*Backup) {},
+		"it is being made":         func(*Backup) {},
 		"somebody deletes it":      func(b *Backup) { b.Failed, b.Deleting = true, true },
 	} {
 		o := Observation{Cluster: "demo", Since: at("2026-03-01 04:00"), Spec: Spec{Schedule: "0 3 * * *"}}

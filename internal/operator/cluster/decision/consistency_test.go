@@ -129,7 +129,7 @@ func TestComparesData(t *testing.T) {
 		"the alarm is raised, and members restart":  {[]string{"cluster hash=b", "etcd alarm=CORRUPT"}, all, state.Alarm},
 		"the alarm is that of a removed member":     {[]string{"answer demo-1 alarm=CORRUPT", "listed demo-1 removed", "member demo-1 gone"}, nil, state.Regular},
 		"there is an alarm for space":               {[]string{"answer demo-1 alarm=NOSPACE"}, all, state.Regular},
-		"a window cannot be read":           {[]string{"maintenance window-invalid"}, all, state.Regular},
+		"a window cannot be read":                   {[]string{"maintenance window-invalid"}, all, state.Regular},
 		"nobody may delete an old claim":            {[]string{"volume demo-3 bound marked removed"}, all, state.Regular},
 		"there is no room to defragment":            {[]string{"maintenance quota=1000 free-percent=50", "volume demo-0..2 size=1", "answer demo-0..2 size=800 used=300"}, all, state.Regular},
 		"one of them does not start, for its data":  {[]string{"pod demo-1 down", "pod demo-1 problem DataDiffers it differs"}, []string{"demo-2", "demo-0"}, state.Suspicion},
@@ -156,7 +156,7 @@ func TestFirstComparison(t *testing.T) {
 		due       bool
 	}{
 		"an hour old":                  {age: time.Hour},
-		"a day old":                        {age: 24 * time.Hour, due: true},
+		"a day old":                    {age: 24 * time.Hour, due: true},
 		"made by a clock that is fast": {age: -time.Minute},
 		"made by one that was wrong":   {age: -1000 * time.Hour, due: true},
 		"an hour old, from a backup":   {age: time.Hour, bootstrap: "nightly", due: true},

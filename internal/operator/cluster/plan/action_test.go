@@ -29,12 +29,12 @@ func TestEveryActionIsDescribed(t *testing.T) {
 		"Enabled the etcd downgrade to 3.5":                                             plan.EnableDowngrade{Target: "3.5"},
 		"Canceled the etcd downgrade":                                                   plan.CancelDowngrade{},
 		"Cleared alarm CORRUPT of removed member a1":                                    plan.DisarmAlarm{ID: "a1", Alarm: "CORRUPT"},
-		"pod of member demo-1":                                                      plan.SealPod{Member: "demo-1"},
-		"pod of member demo-2":                                                      plan.EndDefragmentation{Member: "demo-2"},
+		"pod of member demo-1":                                                          plan.SealPod{Member: "demo-1"},
+		"pod of member demo-2":                                                          plan.EndDefragmentation{Member: "demo-2"},
 		"Compacted the key history":                                                     plan.Compact{Revision: 7},
 		"Cleared alarm NOSPACE of member demo-1: its database is below the quota again": plan.DisarmAlarm{ID: "a1", Alarm: "NOSPACE", Member: "demo-1"},
 		"Quorum lost: created EtcdRestore demo-s-1 to recover from the surviving member with the most recent WAL, excluding demo-1, demo-2, whose nodes are unreachable": plan.BeginRestore{Name: "demo-s-1", LeaveBehind: []string{"demo-1", "demo-2"}},
-		"Quorum lost: created EtcdRestore demo-b-1 to recover from EtcdBackup nightly":                                                                                     plan.BeginRestore{Name: "demo-b-1", Backup: "nightly"},
+		"Quorum lost: created EtcdRestore demo-b-1 to recover from EtcdBackup nightly":                                                                                   plan.BeginRestore{Name: "demo-b-1", Backup: "nightly"},
 	} {
 		if got := action.Describe().Text; got != want {
 			t.Errorf("%s: %q, want %q", action.Describe().Step, got, want)

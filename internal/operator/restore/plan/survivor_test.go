@@ -160,8 +160,8 @@ func TestSurvivorsThatAreNotTaken(t *testing.T) {
 // Data that cannot be used, or only with a loss that nobody has accepted, is left as it is.
 func TestDamagedSurvivors(t *testing.T) {
 	for says, damage := range map[string]func(*Survivor){
-		"demo-0 cannot be used: the database is empty; restore a backup":     func(s *Survivor) { s.DatabaseDamage = "the database is empty" },
-		"create another EtcdRestore with spec.survivor.acceptDamage: true":     func(s *Survivor) { s.LogDamage = "a bit is wrong" },
+		"demo-0 cannot be used: the database is empty; restore a backup":    func(s *Survivor) { s.DatabaseDamage = "the database is empty" },
+		"create another EtcdRestore with spec.survivor.acceptDamage: true":  func(s *Survivor) { s.LogDamage = "a bit is wrong" },
 		"it has the data of cluster cccc instead of aaaa; restore a backup": func(s *Survivor) { s.ClusterID = "cccc" },
 	} {
 		w := lost(t, nil)
@@ -267,8 +267,8 @@ func TestABackupWithoutSomeVolumes(t *testing.T) {
 func TestRollBackWithoutAVolume(t *testing.T) {
 	for says, place := range map[string]Place{
 		"demo-1: its node is gone; recover the node, or list the member in spec.leaveBehind to roll back without it": {Lost: "its node is gone"},
-		"demo-1: its PVCs are terminating, so its previous data will be deleted when its pod stops; list the member":         {Doomed: true},
-		"demo-2 on node worker-1. Recover the nodes":                                                               {Silent: "worker-1"},
+		"demo-1: its PVCs are terminating, so its previous data will be deleted when its pod stops; list the member": {Doomed: true},
+		"demo-2 on node worker-1. Recover the nodes":                                                                 {Silent: "worker-1"},
 	} {
 		w := newWorld(t, func(o *Observation) { o.Completion = Manual })
 		w.ends(Restored, after)
@@ -494,9 +494,9 @@ func TestMembersOnNodesThatCannotBeRead(t *testing.T) {
 // The operator restores a backup by itself since all is lost. While that is read through, members come back: theirs is the data that counts.
 func TestABackupThatIsNotNeededAnyMore(t *testing.T) {
 	for says, change := range map[string]func(*Observation){
-		"the cluster has a quorum again":       func(o *Observation) { o.Cluster.QuorumAnswers = true },
-		"the volumes of demo-2 are accessible again":   func(o *Observation) { delete(o.Places, "demo-2") },
-		"does not report":   func(o *Observation) { o.Cluster.QuorumLost = false },
+		"the cluster has a quorum again":                     func(o *Observation) { o.Cluster.QuorumAnswers = true },
+		"the volumes of demo-2 are accessible again":         func(o *Observation) { delete(o.Places, "demo-2") },
+		"does not report":                                    func(o *Observation) { o.Cluster.QuorumLost = false },
 		"so the cluster may have a quorum that the operator": func(o *Observation) { o.Cluster.ReadyPods = 2 },
 	} {
 		w := lost(t, func(o *Observation) {

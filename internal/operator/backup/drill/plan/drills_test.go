@@ -215,9 +215,9 @@ func TestWhenDrillsAreOverdue(t *testing.T) {
 
 func TestSchedulesOfDrillsThatAreNone(t *testing.T) {
 	for want, spec := range map[string]Spec{
-		`spec.backup.drill.schedule "61 * * * *" is invalid`: {Schedule: "61 * * * *"},
-		`spec.backup.drill.timeZone "Mars" is unknown: use a time zone`:      {Schedule: "@daily", TimeZone: "Mars"},
-		"set the time zone in spec.backup.drill.timeZone":                  {Schedule: "TZ=UTC 1 * * * *"},
+		`spec.backup.drill.schedule "61 * * * *" is invalid`:            {Schedule: "61 * * * *"},
+		`spec.backup.drill.timeZone "Mars" is unknown: use a time zone`: {Schedule: "@daily", TimeZone: "Mars"},
+		"set the time zone in spec.backup.drill.timeZone":               {Schedule: "TZ=UTC 1 * * * *"},
 	} {
 		o := observed(func(o *Observation) { o.Spec = &spec })
 		d, err := Decide(o)
