@@ -167,7 +167,7 @@ metrics:
     enabled: false
     # -- Labels that your Prometheus selects ServiceMonitors by.
     labels: {}
-    # -- Scrape interval. Defaults to that of Prometheus.
+    # -- Scrape interval. Defaults to the global scrape interval.
     interval: ""
     # -- The "job" label of the operator's metrics. Defaults to operator-metrics, because third-party alerts treat every job with
     # "etcd" in its name as an etcd server.
@@ -177,7 +177,7 @@ metrics:
     enabled: false
     # -- Labels that your Prometheus selects PodMonitors by.
     labels: {}
-    # -- Scrape interval. Defaults to that of Prometheus.
+    # -- Scrape interval. Defaults to the global scrape interval.
     interval: ""
   prometheusRule:
     # -- Create a PrometheusRule with alerts for the operator and its clusters.

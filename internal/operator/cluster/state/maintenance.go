@@ -4,7 +4,7 @@ import "time"
 
 // Maintenance is the part of the spec that keeps databases small, with what else decides about it.
 type Maintenance struct {
-	// Compaction is whether the operator removes history. If the spec does not say it, see [compactionMode].
+	// Compaction reports whether the operator removes history. If the spec does not say it, see [compactionMode].
 	Compaction CompactionMode
 	// Retention is for how long history is kept; 0 means the default.
 	Retention time.Duration
