@@ -127,18 +127,25 @@ func processorTime(pid int) (time.Duration, error) {
 	return time.Duration(user+system) * 10 * time.Millisecond, errors.Join(err, errSystem)
 }
 
-// memory is what a process has in memory, in bytes, and how much of that is its own: the rest is the program, which the kernel can read again.
-func memory(pid int) (all, own float64, err error) {
+// residentMemory is the memory of a process in bytes.
+type residentMemory struct {
+	// all is the current size, and peak the largest so far.
+	all, peak float64
+	// own excludes the pages of the binary, which the kernel can drop and read again.
+	own float64
+}
+
+func memory(pid int) (residentMemory, error) {
 	text, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", pid))
 	if err != nil {
-		return 0, 0, err
+		return residentMemory{}, err
 	}
 	size := func(field string) float64 {
 		_, rest, _ := strings.Cut(string(text), field+":")
 		kilobytes, _ := strconv.Atoi(strings.Fields(rest)[0])
 		return float64(kilobytes) * 1024
 	}
-	return size("VmRSS"), size("RssAnon"), nil
+	return residentMemory{all: size("VmRSS"), peak: size("VmHWM"), own: size("RssAnon")}, nil
 }
 
 // readMetrics asks the operator how many requests it has made that read, and what it has in memory.

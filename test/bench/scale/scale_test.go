@@ -89,6 +89,7 @@ func TestBenchScale(t *testing.T) {
 	time.Sleep(270 * time.Second) // The operator takes up to two minutes to notice, and for two more it looks at them often.
 	s.idle("silent")
 	s.react(silent)
+	s.figure("peak.memory.mb", s.memory().peak/1e6, "MB")
 	s.restart()
 	s.worse("memory.mb", "memory.mb")
 	s.worse("memory.own.mb", "memory.own.mb")
@@ -212,10 +213,9 @@ func (s *scale) idle(name string) {
 		fmt.Println("   written:", strings.Join(written[:min(len(written), 10)], ", "))
 		s.sayChanges(reported, s.statuses())
 	}
-	all, own, err := memory(s.operator.command.Process.Pid)
-	s.must(err)
-	s.figure(name+".memory.mb", all/1e6, "MB")
-	s.figure(name+".memory.own.mb", own/1e6, "MB")
+	resident := s.memory()
+	s.figure(name+".memory.mb", resident.all/1e6, "MB")
+	s.figure(name+".memory.own.mb", resident.own/1e6, "MB")
 	s.figure(name+".memory.heap.mb", after.heap/1e6, "MB")
 	s.figure(name+".memory.spans.mb", after.spans/1e6, "MB")
 	s.figure(name+".memory.stacks.mb", after.stacks/1e6, "MB")
@@ -301,7 +301,11 @@ func (s *scale) restart() {
 	s.figure("start.processor.seconds", took.Seconds(), "s")
 	// Making all clusters at once takes more memory than anything else, and Go cannot give all of it back. Most operators have started since.
 	time.Sleep(2 * quiet)
-	_, own, err := memory(s.operator.command.Process.Pid)
+	s.figure("restarted.memory.own.mb", s.memory().own/1e6, "MB")
+}
+
+func (s *scale) memory() residentMemory {
+	resident, err := memory(s.operator.command.Process.Pid)
 	s.must(err)
-	s.figure("restarted.memory.own.mb", own/1e6, "MB")
+	return resident
 }
