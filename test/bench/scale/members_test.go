@@ -69,9 +69,18 @@ func newStand() *stand {
 	etcdserverpb.RegisterWatchServer(s.server, s)
 	etcdserverpb.RegisterAuthServer(s.server, s)
 	go func() { _ = s.server.Serve(s.grpc) }()
-	metrics := &http.Server{Handler: http.HandlerFunc(s.serveMetrics), ReadHeaderTimeout: time.Minute}
-	go func() { _ = metrics.Serve(s.http) }()
+	encrypted := &http.Server{Handler: s, ReadHeaderTimeout: time.Minute}
+	go func() { _ = encrypted.Serve(s.http) }()
 	return s
+}
+
+// ServeHTTP serves gRPC and the metrics on one TLS connection, as etcd does.
+func (s *stand) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	if r.URL.Path == "/metrics" {
+		s.serveMetrics(w, r)
+		return
+	}
+	s.server.ServeHTTP(w, r)
 }
 
 // start starts a member of a cluster at an address. urls are the peer URLs of all members, as --initial-cluster has them.
@@ -134,11 +143,7 @@ func (s *stand) accept(listener net.Listener, m *member) {
 				_ = connection.Close()
 				return
 			}
-			if encrypted.ConnectionState().NegotiatedProtocol == "h2" {
-				s.grpc.connections <- encrypted
-			} else {
-				s.http.connections <- encrypted
-			}
+			s.http.connections <- encrypted
 		}()
 	}
 }
