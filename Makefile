@@ -39,7 +39,7 @@ test-all: ## Run these, the integration and end-to-end tests, and check the cove
 	@hack/test.sh unit definitions integration coverage e2e sim
 
 .PHONY: test-unit
-test-unit: ## Run the unit tests (some minutes; what has not changed is not run again).
+test-unit: ## Run the unit tests. Unchanged packages are skipped.
 	@hack/test.sh unit
 
 .PHONY: test-sim
@@ -51,7 +51,7 @@ test-integration: ## Run the tests with a real kube-apiserver and real etcd proc
 	@hack/test.sh integration
 
 .PHONY: test-definitions
-test-definitions: ## Check the chart's definitions with the oldest and the newest Kubernetes that it is for.
+test-definitions: ## Validate the chart's CRDs with the oldest and the newest supported Kubernetes.
 	@hack/test.sh definitions
 
 .PHONY: test-sweeps
@@ -64,7 +64,7 @@ test-e2e: ## Run the end-to-end tests on the local cluster (PROVIDER=kind: on ki
 
 FUZZ_SECONDS ?= 20
 .PHONY: fuzz
-fuzz: ## Feed the parsers with what nobody thought of, each for FUZZ_SECONDS=20.
+fuzz: ## Fuzz the parsers, each for FUZZ_SECONDS=20.
 	@for target in pki:FuzzParseBundle pki:FuzzAccepts operator/resources:FuzzMemberOf operator/cluster/inventory:FuzzDataProblem; do \
 		go test ./internal/$${target%:*} -run '^$$' -fuzz "^$${target#*:}$$" -fuzztime $(FUZZ_SECONDS)s; \
 	done
@@ -74,53 +74,53 @@ coverage: ## Measure the merged coverage of unit and integration tests; fails un
 	@hack/test.sh unit integration coverage
 
 .PHONY: bench-create
-bench-create: ## Time the creation of a cluster against the floor, a hand-written StatefulSet.
+bench-create: ## Time the creation of a cluster, compared with a hand-written StatefulSet.
 	@hack/with-cluster.sh go test -tags bench ./test/bench -run TestBenchCreate -v -count 1 -timeout 30m
 
 .PHONY: bench-lifecycle
-bench-lifecycle: ## Time every operation on a running cluster, or OPERATION=volume_lost, and what clients notice of it (BENCH_ROUNDS=1).
+bench-lifecycle: ## Time every operation on a running cluster, or OPERATION=volume_lost, and its effect on clients (BENCH_ROUNDS=1).
 	@ETCD_MINORS="3.5 3.6.14 3.6 3.7" hack/with-cluster.sh go test -tags bench ./test/bench \
 		-run 'TestBenchLifecycle$(if $(OPERATION),/$(OPERATION))' -v -count 1 -timeout 120m
 
 .PHONY: bench-compare
-bench-compare: ## Time operations beside other operators, whose sources OPERATORS=FOLDER has: see hack/other-operators.sh (BENCH_ROUNDS=7).
-	@[[ -d "$(OPERATORS)" ]] || { echo "error: OPERATORS is '$(OPERATORS)', not a folder; hack/other-operators.sh says what it has" >&2; exit 1; }
+bench-compare: ## Compare with other operators, whose sources are in OPERATORS=DIRECTORY; see hack/other-operators.sh (BENCH_ROUNDS=7).
+	@[[ -d "$(OPERATORS)" ]] || { echo "error: OPERATORS is '$(OPERATORS)', not a directory; see hack/other-operators.sh for its contents" >&2; exit 1; }
 	@ETCD_MINORS="3.6.14 3.6" hack/with-cluster.sh hack/other-operators.sh "$(OPERATORS)" \
 		go test -tags bench ./test/bench -run TestBenchCompare -v -count 1 -timeout 120m
 
 .PHONY: bench-recovery
-bench-recovery: ## Time how long clients cannot write when members are lost, by each policy for a lost majority, and count lost writes.
+bench-recovery: ## Measure downtime and lost writes when members are lost, with each quorum loss policy.
 	@OBJECT_STORE=1 hack/with-cluster.sh go test -tags bench ./test/bench -run TestBenchRecovery -v -count 1 -timeout 60m
 
 .PHONY: bench-backup
-bench-backup: ## Time backups of a small cluster and of 1 GB, a restore of that, what clients notice of them, and archives (BENCH_ROUNDS=3).
+bench-backup: ## Time backups of a small cluster and of 1 GB, a restore, their effect on clients, and archiving (BENCH_ROUNDS=3).
 	@OBJECT_STORE=1 hack/with-cluster.sh go test -tags bench ./test/bench -run TestBenchBackup -v -count 1 -timeout 60m
 	@go test ./internal/agent/archive -run TestArchivingCost -cost -bench Replay -v -count 1
 
 GB ?= 1
 .PHONY: bench-large
-bench-large: ## Time agents with a database of GB=1 beside etcd's own programs, and measure their memory. Takes five times as much disk.
+bench-large: ## Compare agents with etcdctl and etcdutl on a database of GB=1. Needs five times as much disk space.
 	@hack/build.sh etcd/3.6 versitygw
 	@go test ./test/large -gb $(GB) -v -count 1 -timeout 2h
 
 .PHONY: bench-watching
-bench-watching: ## Measure what the operator and Prometheus cost a member by asking it how it is.
+bench-watching: ## Measure the CPU that the operator's and Prometheus' queries cost a member.
 	@hack/build.sh local etcd/3.6 mixin
 	@go test -tags integration ./test/integration/monitoring -run TestWatchingCost -cost -v -count 1
 
 .PHONY: bench-maintenance
-bench-maintenance: ## Write the same keys again and again against a small quota, then defragment (BENCH_MINUTES=30).
+bench-maintenance: ## Overwrite keys continuously with a small quota, then defragment (BENCH_MINUTES=30).
 	@hack/with-cluster.sh go test -tags bench ./test/bench -run TestBenchMaintenance -v -count 1 -timeout 90m
 
 .PHONY: bench-scale
-bench-scale: ## Measure one operator with many clusters, whose nodes and members are played (SCALE_CLUSTERS=1000; SCALE_PROFILES=1 writes profiles).
+bench-scale: ## Measure one operator with many clusters, whose nodes and members are simulated (SCALE_CLUSTERS=1000; SCALE_PROFILES=1 writes profiles).
 	@hack/build.sh local etcd/3.6 operator
 	@go test -tags bench ./test/bench/scale -run TestBenchScale -v -count 1 -timeout 3h
 
 ##@ Develop
 
 .PHONY: generate
-generate: ## Generate deepcopies, definitions, the chart's copies and the references.
+generate: ## Generate deep copy functions, CRDs, their copies in the chart, and the reference pages.
 	@hack/generate.sh
 
 .PHONY: verify-generated
@@ -154,7 +154,7 @@ vulncheck: ## Look for known vulnerabilities that the code reaches.
 	@hack/vulncheck.sh
 
 .PHONY: sbom
-sbom: ## Write the operator's bill of materials into build/sbom, and check that it is complete.
+sbom: ## Write the operator's SBOM into build/sbom, and check that it is complete.
 	@hack/sbom.sh
 
 ##@ Build
@@ -173,11 +173,11 @@ image-archives: ## Build the operator's and etcd's images without Docker, into b
 	@hack/image-archives.sh
 
 .PHONY: release
-release: ## Make the files of a release in build/release: install.yaml, the chart, kubectl etcd and others.
+release: ## Build the files of a release in build/release: install.yaml, the chart, kubectl etcd and others.
 	@hack/release.sh
 
 .PHONY: olm-bundle
-olm-bundle: ## Make the bundle for the Operator Lifecycle Manager in build/olm, and have its own validators check it.
+olm-bundle: ## Build and validate the Operator Lifecycle Manager bundle in build/olm.
 	@hack/release.sh olm
 
 .PHONY: clean
@@ -209,6 +209,6 @@ install: ## Install the chart into the cluster of the current kubeconfig.
 		--namespace etcd-operator-system --create-namespace --set image.tag=$(VERSION) --wait
 
 .PHONY: uninstall
-uninstall: ## Remove the chart from the cluster of the current kubeconfig; clusters and definitions stay.
+uninstall: ## Remove the chart from the cluster of the current kubeconfig; clusters and CRDs are kept.
 	@hack/build.sh local
 	helm uninstall etcd-operator --namespace etcd-operator-system --ignore-not-found --wait

@@ -34,7 +34,7 @@ func TestPlan(t *testing.T) {
 	if want := `EtcdCluster default/new: about 13s, available afterwards
 
 AFTER   STEP          EXPECTED EVENT
-0s      ApplyMember   member new-0 is started
+0s      ApplyMember   Started member new-0
 
 Then: All members are up to date
 Note: the plugin is version v1.0.0 and the operator is v0.9.0, so the actual steps may differ

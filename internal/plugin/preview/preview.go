@@ -244,9 +244,9 @@ func describe(action state.Action, members []state.Member) Step {
 		i := slices.IndexFunc(members, func(m state.Member) bool { return m.Name == action.Member && m.Workload.Exists() })
 		switch {
 		case action.Stopped:
-			step.Text = fmt.Sprintf("member %s is stopped", action.Member)
+			step.Text = fmt.Sprintf("Stopped member %s", action.Member)
 		case i < 0 || members[i].Workload.Stopped:
-			step.Text = fmt.Sprintf("member %s is started", action.Member)
+			step.Text = fmt.Sprintf("Started member %s", action.Member)
 		default:
 			step.Detail = true
 		}
@@ -263,7 +263,7 @@ func describe(action state.Action, members []state.Member) Step {
 	case plan.RemoveMember:
 		step.Text = withoutID(step.Text, action.ID)
 	case plan.ExpandVolumes:
-		step.Text = fmt.Sprintf("the volumes of member %s grow", action.Member)
+		step.Text = fmt.Sprintf("Expanded the volumes of member %s", action.Member)
 	}
 	return step
 }

@@ -113,9 +113,9 @@ ResizeMember: Updated member demo-2 without a restart
 ResizeMember: Updated member demo-0 without a restart`,
 		},
 		"more members": {change: func(s *spec) { s.Size = new(int32(5)) }, want: `AddMember: Added member demo-3 as a learner
-ApplyMember: member demo-3 is started
+ApplyMember: Started member demo-3
 AddMember: Added member demo-4 as a learner
-ApplyMember: member demo-4 is started
+ApplyMember: Started member demo-4
 PromoteMember: Promoted member demo-3 to a voter
 PromoteMember: Promoted member demo-4 to a voter`},
 		"fewer members": {change: func(s *spec) { s.Size = new(int32(1)) }, want: `RemoveMember: Removed member demo-2 from the cluster
@@ -124,12 +124,12 @@ DeleteVolumes: Deleted the PVCs of removed member demo-2
 RemoveMember: Removed member demo-1 from the cluster
 DeleteMember: Deleted the StatefulSet of removed member demo-1
 DeleteVolumes: Deleted the PVCs of removed member demo-1`},
-		"hibernation": {change: func(s *spec) { s.Size = new(int32(0)) }, want: `ApplyMember: member demo-0 is stopped
-ApplyMember: member demo-1 is stopped
-ApplyMember: member demo-2 is stopped`},
+		"hibernation": {change: func(s *spec) { s.Size = new(int32(0)) }, want: `ApplyMember: Stopped member demo-0
+ApplyMember: Stopped member demo-1
+ApplyMember: Stopped member demo-2`},
 		"a class that does not exist": {
 			change: func(s *spec) { s.Storage.StorageClassName = new("fast") },
-			want:   "AddMember: Added member demo-3 as a learner\nApplyMember: member demo-3 is started", outcome: "StorageClass fast does not exist",
+			want:   "AddMember: Added member demo-3 as a learner\nApplyMember: Started member demo-3", outcome: "StorageClass fast does not exist",
 		},
 		"users": {
 			change: func(s *spec) { s.Security.Auth.Mode = v1alpha1.AuthEnabled },
@@ -227,7 +227,7 @@ func TestPlayWaking(t *testing.T) {
 	made := played(t, nothing(t), nil, demo())
 	asleep := played(t, made, now(made), change(now(made), func(s *spec) { s.Size = new(int32(0)) }))
 	awake := played(t, asleep, now(asleep), change(now(asleep), func(s *spec) { s.Size = new(int32(3)) }))
-	want := "ApplyMember: member demo-0 is started\nApplyMember: member demo-1 is started\nApplyMember: member demo-2 is started"
+	want := "ApplyMember: Started member demo-0\nApplyMember: Started member demo-1\nApplyMember: Started member demo-2"
 	if cluster := now(awake); awake.found.told() != want || !awake.found.Settled || cluster.Status.ClusterID != now(made).Status.ClusterID || cluster.Status.Ready != "3/3" {
 		t.Errorf("%s\n%+v\n%+v", awake.found.told(), awake.found, cluster.Status)
 	}

@@ -41,10 +41,10 @@ func TestPlugin(t *testing.T) {
 	}
 	for _, c := range []struct{ arguments, want string }{
 		{"status", "plugged   Unknown"},
-		{"plan -f " + file, "member new-0 is started"},
+		{"plan -f " + file, "Started member new-0"},
 		{"plan -f " + file + ".wrong", `unknown field "spec.sizee"`},
 		{"plan -f " + file + ".refused", "spec.size must be 0, 1, 3, 5, 7 or 9"},
-		{"plan plugged", "member plugged-2 is started"},
+		{"plan plugged", "Started member plugged-2"},
 		{"backup plugged", "etcdbackup/plugged-"},
 		{"backup plugged --name good", "etcdbackup/good created"},
 		{"restore plugged --from good", "etcdrestore/plugged-"},
