@@ -92,7 +92,7 @@ serviceAccount:
   # -- Annotations of the ServiceAccount.
   annotations: {}
 
-# -- Resource requests and limits of the operator.
+# -- Resource requests and limits of the operator. The memory limit is enough for about 200 clusters; add 1Mi for every two more.
 resources:
   requests:
     cpu: 50m

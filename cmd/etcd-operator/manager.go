@@ -80,7 +80,7 @@ func (f *managerFlags) run(ctx context.Context) error {
 	if err := f.setLogger(); err != nil {
 		return err
 	}
-	saveMemory(ctx, memoryLimitFile)
+	manager.TuneGC(ctx, manager.MemoryLimitFile)
 	if f.profiles == "0" {
 		goruntime.MemProfileRate = 0 // What Go notes for profiles takes some megabytes.
 	}

@@ -1,4 +1,4 @@
-package main
+package manager
 
 import (
 	"math"
@@ -8,8 +8,7 @@ import (
 	"testing"
 )
 
-// TestSaveMemory: Go's limit follows that of the container, if it has one and nobody has set another.
-func TestSaveMemory(t *testing.T) {
+func TestTuneGC_FollowsTheContainerLimit(t *testing.T) {
 	percent, limit := debug.SetGCPercent(100), debug.SetMemoryLimit(-1)
 	defer func() {
 		debug.SetGCPercent(percent)
@@ -19,9 +18,9 @@ func TestSaveMemory(t *testing.T) {
 		file, set string
 		want      int64
 	}{
-		"a limit":               {"268435456\n", "", 214748364},
-		"no limit":              {"max\n", "", math.MaxInt64},
-		"somebody has set Go's": {"268435456\n", "200MiB", math.MaxInt64},
+		"a limit":           {"268435456\n", "", 214748364},
+		"no limit":          {"max\n", "", math.MaxInt64},
+		"GOMEMLIMIT is set": {"268435456\n", "200MiB", math.MaxInt64},
 	} {
 		debug.SetMemoryLimit(math.MaxInt64)
 		t.Setenv("GOMEMLIMIT", c.set)
@@ -29,27 +28,26 @@ func TestSaveMemory(t *testing.T) {
 		if err := os.WriteFile(file, []byte(c.file), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		saveMemory(t.Context(), file)
+		TuneGC(t.Context(), file)
 		if got := debug.SetMemoryLimit(-1); got != c.want {
-			t.Errorf("%s: Go's limit is %d, expected is %d", name, got, c.want)
+			t.Errorf("%s: Go's limit is %d, want %d", name, got, c.want)
 		}
 	}
-	saveMemory(t.Context(), filepath.Join(t.TempDir(), "there is no CA"))
+	TuneGC(t.Context(), filepath.Join(t.TempDir(), "missing"))
 }
 
-// TestGarbage: there is little while what the operator holds grows, and later as much as fits between that.
-func TestGarbage(t *testing.T) {
+func TestGCPercent(t *testing.T) {
 	for _, c := range []struct {
 		what         string
 		alive, pages uint64
 		want         int
 	}{
 		{"few clusters", 20 << 20, 60 << 20, 50},
-		{"many are being made", 80 << 20, 100 << 20, 25},
+		{"many are being created", 80 << 20, 100 << 20, 25},
 		{"they have settled", 60 << 20, 120 << 20, 60},
 		{"most of them are gone", 45 << 20, 150 << 20, 100},
 	} {
-		if got := garbage(c.alive, c.pages); got < c.want-1 || got > c.want {
+		if got := gcPercent(c.alive, c.pages); got < c.want-1 || got > c.want {
 			t.Errorf("%s: %d %%, want %d %%", c.what, got, c.want)
 		}
 	}
