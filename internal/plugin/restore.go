@@ -24,6 +24,7 @@ type restoreFlags struct {
 	survivor     bool
 	member       string
 	manual, wait bool
+	skipSafety   bool
 	timeout      time.Duration
 }
 
@@ -52,12 +53,14 @@ func restoreCommand(access *access) *cobra.Command {
 	command.Flags().StringVar(&flags.member, "member", "", "Surviving member to recover from. Defaults to the one with the most recent WAL")
 	nameFlag(command, &flags.name, "Name of the EtcdRestore. Defaults to the cluster's name with a random suffix")
 	command.Flags().BoolVar(&flags.manual, "manual", false, "Keep the previous data until you confirm or roll back the restore")
+	command.Flags().BoolVar(&flags.skipSafety, "skip-safety-backup", false, "Do not back up the current data first. Required to restore a backup without a quorum")
 	command.Flags().BoolVar(&flags.wait, "wait", false, "Wait until the data is restored")
 	command.Flags().DurationVar(&flags.timeout, "timeout", time.Hour, "Maximum time to wait")
 	command.MarkFlagsOneRequired("from", "point-in-time", "revision", "latest", "survivor")
 	command.MarkFlagsMutuallyExclusive("point-in-time", "revision", "latest", "survivor")
 	command.MarkFlagsMutuallyExclusive("from", "survivor")
 	command.MarkFlagsMutuallyExclusive("from", "member")
+	command.MarkFlagsMutuallyExclusive("skip-safety-backup", "survivor")
 	command.MarkFlagsMutuallyExclusive("point-in-time", "revision", "latest", "member")
 	if err := command.RegisterFlagCompletionFunc("from", completeBackup(access)); err != nil {
 		panic(err) // It was defined above.
@@ -71,6 +74,13 @@ func (k *kube) restore(ctx context.Context, cluster *v1alpha1.EtcdCluster, flags
 	restore.Spec.ClusterRef.Name = cluster.Name
 	if !flags.survivor && flags.from == "" && !flags.target.given() { // As with --latest=false.
 		return errors.New("specify what to restore with --from, --point-in-time, --revision, --latest or --survivor")
+	}
+	if flags.skipSafety {
+		restore.Spec.SafetyBackup = v1alpha1.SafetySkip
+	} else if !flags.survivor && condition(cluster.Status.Conditions, state.Available).Reason == string(state.ReasonQuorumLost) {
+		// The EtcdRestore would wait for its safety backup, and replace the data once people have brought the members back.
+		return fmt.Errorf("EtcdCluster %s/%s has no quorum, so no safety backup can be taken; see kubectl etcd status %s --namespace %s for recovery options",
+			cluster.Namespace, cluster.Name, cluster.Name, cluster.Namespace)
 	}
 	if flags.survivor {
 		restore.Spec.Survivor = &v1alpha1.SurvivorSource{Member: memberNamed(cluster, flags.member)}
@@ -103,14 +113,8 @@ func (k *kube) restore(ctx context.Context, cluster *v1alpha1.EtcdCluster, flags
 	return err
 }
 
-// backupToRestore reads a backup; if none is named, the newest by which the archive is found. It refuses one that does not exist, or that would wait for a
-// cluster without a quorum.
+// backupToRestore reads a backup; if none is named, the newest by which the archive is found. It refuses one that does not exist.
 func (k *kube) backupToRestore(ctx context.Context, cluster *v1alpha1.EtcdCluster, name string) (*v1alpha1.EtcdBackup, error) {
-	if condition(cluster.Status.Conditions, state.Available).Reason == string(state.ReasonQuorumLost) {
-		// The EtcdRestore would wait for its safety backup, and replace the data once people have brought the members back.
-		return nil, fmt.Errorf("EtcdCluster %s/%s has no quorum, so no safety backup can be taken; see kubectl etcd status %s --namespace %s for recovery options",
-			cluster.Namespace, cluster.Name, cluster.Name, cluster.Namespace)
-	}
 	if name == "" {
 		var made v1alpha1.EtcdBackupList
 		if err := k.List(ctx, &made, client.InNamespace(cluster.Namespace)); err != nil {

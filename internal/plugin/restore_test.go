@@ -44,6 +44,20 @@ func TestRestore(t *testing.T) {
 	}
 }
 
+func TestRestore_SkipsTheSafetyBackupWithoutQuorum(t *testing.T) {
+	lost := clusterOf("lost", 3)
+	lost.Status.Conditions = []metav1.Condition{{Type: "Available", Status: "False", Reason: "QuorumLost"}}
+	k := kubeWith(t, lost, &v1alpha1.EtcdBackup{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "good"}})
+	if output, err := run(t, k, "restore lost --from good --skip-safety-backup --name rescue"); err != nil {
+		t.Fatalf("%s, %v", output, err)
+	}
+	created := &v1alpha1.EtcdRestore{}
+	err := k.Get(t.Context(), client.ObjectKey{Namespace: "default", Name: "rescue"}, created)
+	if err != nil || created.Spec.SafetyBackup != v1alpha1.SafetySkip || created.Spec.BackupRef.Name != "good" {
+		t.Errorf("%+v, %v", created.Spec, err)
+	}
+}
+
 func TestStepsOfRestores(t *testing.T) {
 	for _, c := range []struct {
 		phase, reason string

@@ -166,8 +166,8 @@ func goOnByHand(s *stage) {
 		}
 		message := meta.FindStatusCondition(now.Status.Conditions, "Available").Message
 		for line := range strings.Lines(message) {
-			if _, arguments, found := strings.Cut(line, ": echo "); found && strings.Contains(line, `"survivor":`) {
-				command = "echo " + arguments
+			if _, arguments, found := strings.Cut(line, ": kubectl etcd restore "); found && strings.Contains(line, "--survivor") {
+				command = "kubectl etcd restore " + arguments
 				return nil
 			}
 		}
@@ -175,7 +175,5 @@ func goOnByHand(s *stage) {
 	})
 	s.T.Logf("the status named the command after %.1f s", time.Since(began).Seconds())
 	restore, _, _ := strings.Cut(s.Shell(command), " ")
-	kubectl := "kubectl --namespace " + s.Namespace
-	s.Shell(kubectl + " wait --for=condition=Complete --timeout=6m " + restore)
-	s.Shell(kubectl + " patch " + restore + ` --type merge --patch '{"spec":{"completion":"Confirm"}}'`)
+	s.Shell("kubectl etcd restore confirm " + restore + " --namespace " + s.Namespace)
 }

@@ -151,7 +151,7 @@ func firstSteps(steps []AuthStep) []AuthStep {
 
 func (a *Plan) summary(auth state.Auth) string {
 	declared := slices.DeleteFunc(slices.Clone(auth.Users), func(u state.AuthUser) bool { return isOwn(u.Name) })
-	message := fmt.Sprintf("Authentication is enabled: %d users and %d roles match the spec", len(declared), len(auth.Roles))
+	message := fmt.Sprintf("Authentication is enabled: users (%d) and roles (%d) match the spec", len(declared), len(auth.Roles))
 	if !auth.Tokens.JWT && slices.ContainsFunc(declared, func(u state.AuthUser) bool { return u.Login == state.LoginPassword }) {
 		message += "; clients lose their simple tokens when a member restarts, unless spec.security.auth.tokens.type is JWT"
 	}

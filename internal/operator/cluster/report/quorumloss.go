@@ -152,16 +152,12 @@ func survivorWay(v *state.View, lost lostMajority) []string {
 	default:
 		known = fmt.Sprintf(" (%s is at revision %d)", member, revision)
 	}
-	return []string{fmt.Sprintf("To recover from the survivor with the most recent WAL%s, and lose only writes that no remaining member has: %s", known, applies(v, "s", `"survivor":{}`))}
+	return []string{fmt.Sprintf("To recover from the survivor with the most recent WAL%s, and lose only writes that no remaining member has: %s", known, restoreCommand(v, "--survivor"))}
 }
 
-// applies is the command that makes an EtcdRestore. Names have no letters that JSON or a shell would read otherwise. The EtcdRestore is named for the
-// cluster and the time of the loss: another cluster of the namespace may be lost at the same time, and this one again. The name has 50 characters at most, since
-// Jobs are named for it, and is none that the operator gives, see [restoreName].
-func applies(v *state.View, kind, source string) string {
-	return fmt.Sprintf(`echo '{"apiVersion":"etcd.etcd.io/v1alpha1","kind":"EtcdRestore","metadata":{"namespace":"%s","name":"%s-%s%s"},`+
-		`"spec":{"clusterRef":{"name":"%s"},%s,"completion":"Manual"}}' | kubectl apply -f -`,
-		v.Cluster.Namespace, v.Cluster.Name, kind, unavailableSince(v).UTC().Format("01021504"), v.Cluster.Name, source)
+// restoreCommand returns the plugin command that restores the cluster from a source, and keeps the previous data until the user confirms.
+func restoreCommand(v *state.View, source string) string {
+	return fmt.Sprintf("kubectl etcd restore %s --namespace %s %s --manual --wait", v.Cluster.Name, v.Cluster.Namespace, source)
 }
 
 // restoreWay describes what the newest backup or the archive contains, what restoring it loses, and how to restore it.
@@ -180,7 +176,7 @@ func restoreWay(v *state.View, lost lostMajority) []string {
 	latest, from, final := "", fmt.Sprintf("EtcdBackup %s from %s", s.Backup, state.Moment(s.BackupAt)), true
 	switch {
 	case s.ArchiveReaches(s.BackupRevision, s.BackupAt):
-		latest, from, final = `,"latest":true`, fmt.Sprintf("the continuous archive (%s)", archiveExtent(s)), s.ArchiveFinal
+		latest, from, final = " --latest", fmt.Sprintf("the continuous archive (%s)", archiveExtent(s)), s.ArchiveFinal
 	case !s.Verified:
 		from += ", which is not verified"
 	}
@@ -188,16 +184,8 @@ func restoreWay(v *state.View, lost lostMajority) []string {
 	if member, revision := bestSurvivor(v, lost); final && storedRevision(s) > 0 && revision > storedRevision(s) {
 		loses = fmt.Sprintf(", including revisions %d to %d that %s still has", storedRevision(s)+1, revision, member)
 	}
-	restore := applies(v, "b", `"backupRef":{"name":"`+s.Backup+`"}`+latest+`,"safetyBackup":"Skip"`)
+	restore := restoreCommand(v, "--from "+s.Backup+latest+" --skip-safety-backup")
 	return []string{fmt.Sprintf("To restore %s, and lose all later writes%s: %s", from, loses, restore)}
-}
-
-// unavailableSince is since when the cluster is reported not to serve.
-func unavailableSince(v *state.View) time.Time {
-	if before, known := v.Cluster.Recorded.Condition(state.Available); known && before.Status == state.False {
-		return before.Since
-	}
-	return v.Now
 }
 
 // quorumLostSince is since when too few members serve, for the report. It stays while a restore stops the members: if that fails, the loss is still the same.

@@ -83,7 +83,11 @@ func (v *View) podProblem(m *MemberView) Problem {
 	unsaid := m.Pod.Problem.Reason == ReasonCrashLooping && !m.Marked() && len(m.Volumes) > 0
 	empty := m.Pod.Problem.Reason == ReasonVolumeEmpty || unsaid
 	if empty && m.Workload.Start == StartSealed {
-		return Problem{ReasonVolumeLost, fmt.Sprintf("the volume of member %s is empty, so its data is lost (%s)", m.Name, m.Pod.Problem.Message)}
+		message := fmt.Sprintf("the volume of member %s is empty, so its data is lost", m.Name)
+		if unsaid {
+			message += " (" + m.Pod.Problem.Message + ")"
+		}
+		return Problem{ReasonVolumeLost, message}
 	}
 	problem := m.Pod.Problem
 	if problem.Reason == ReasonAttachFailed {
