@@ -24,7 +24,7 @@ type AuthSpec struct {
 	// +optional
 	Mode AuthMode `json:"mode,omitempty"`
 
-	// RootSecret contains the root password in the key password. Defaults to a generated Secret <cluster>-root. Changing the Secret
+	// RootSecret contains the root password. Defaults to a generated Secret <cluster>-root. Changing the Secret
 	// changes the password in etcd.
 	// +optional
 	RootSecret *AuthSecret `json:"rootSecret,omitempty"`
@@ -80,6 +80,12 @@ type AuthSecret struct {
 	// +kubebuilder:validation:MaxLength=253
 	// +required
 	Name string `json:"name"`
+
+	// Key of the password in the Secret. Defaults to password.
+	// +kubebuilder:validation:MaxLength=253
+	// +kubebuilder:validation:Pattern=`^[-._a-zA-Z0-9]+$`
+	// +optional
+	Key string `json:"key,omitempty"`
 }
 
 // AuthName is the name of a user or of a role.

@@ -112,6 +112,8 @@ var embedded = []string{
 	".spec.podTemplate.spec.securityContext", ".spec.podTemplate.spec.volumeMounts[]",
 	".spec.podTemplate.spec.volumes[].configMap", ".spec.podTemplate.spec.volumes[].secret", ".spec.podTemplate.spec.volumes[].emptyDir",
 	".spec.podTemplate.spec.volumes[].projected", ".spec.podTemplate.spec.volumes[].persistentVolumeClaim",
+	".spec.podTemplate.spec.initContainers[].env[]", ".spec.podTemplate.spec.initContainers[].resources", ".spec.podTemplate.spec.initContainers[].volumeMounts[]",
+	".spec.podTemplate.spec.sidecars[].env[]", ".spec.podTemplate.spec.sidecars[].resources", ".spec.podTemplate.spec.sidecars[].volumeMounts[]",
 	".spec.agent.resources", ".spec.agent.tolerations[]", ".spec.backup.agent.resources", ".spec.backup.agent.tolerations[]",
 	".status.agent.resources", ".status.agent.tolerations[]",
 	// Ours, in the form of Kubernetes' own: hack/generate.sh leaves their descriptions out as well.

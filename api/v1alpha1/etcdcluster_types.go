@@ -11,18 +11,19 @@ import (
 // +kubebuilder:subresource:status
 // +kubebuilder:subresource:scale:specpath=.spec.size,statuspath=.status.memberCount,selectorpath=.status.selector
 // +kubebuilder:resource:path=etcdclusters,singular=etcdcluster,shortName=etcd
-// +kubebuilder:printcolumn:name="Ready",type=string,JSONPath=`.status.ready`,description="Members that serve, of those wanted"
+// +kubebuilder:printcolumn:name="Ready",type=string,JSONPath=`.status.ready`,description="Healthy members out of the desired number"
 // +kubebuilder:printcolumn:name="Version",type=string,JSONPath=`.status.version`,description="The etcd version that the whole cluster runs"
-// +kubebuilder:printcolumn:name="Leader",type=string,JSONPath=`.status.leader`,description="The member that leads"
+// +kubebuilder:printcolumn:name="Leader",type=string,JSONPath=`.status.leader`,description="The current leader"
 // +kubebuilder:printcolumn:name="DB size",type=string,JSONPath=`.status.dbSize`,description="The largest member database"
 // +kubebuilder:printcolumn:name="Status",type=string,JSONPath=`.status.phase`,description="Summary of the conditions"
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
-// +kubebuilder:printcolumn:name="Message",type=string,priority=1,JSONPath=`.status.conditions[?(@.type=="Progressing")].message`,description="What is being done or waited for"
+// +kubebuilder:printcolumn:name="Message",type=string,priority=1,JSONPath=`.status.conditions[?(@.type=="Progressing")].message`,description="What the operator is doing or waiting for"
 // +kubebuilder:validation:XValidation:rule=`oldSelf.hasValue() || size(self.metadata.name) <= 40`,message="metadata.name must be at most 40 characters: the names of StatefulSets, Services and pods are derived from it",messageExpression=`'metadata.name %s has %d characters, must have at most 40: the names of StatefulSets, Services and pods are derived from it'.format([self.metadata.name, size(self.metadata.name)])`,optionalOldSelf=true
 // +kubebuilder:validation:XValidation:rule=`oldSelf.hasValue() || self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')`,message="metadata.name must be a DNS label: lower-case letters, digits and '-', a letter first, no dots: Service and host names are derived from it",messageExpression=`'metadata.name %s must be a DNS label (lower-case letters, digits and -, a letter first, no dots): Service and host names are derived from it'.format([self.metadata.name])`,optionalOldSelf=true
 // +kubebuilder:validation:XValidation:rule=`!oldSelf.hasValue() || !has(self.spec.bootstrap) || !has(self.status) || !has(self.status.clusterID) || !has(oldSelf.value().spec.bootstrap) || has(self.spec.bootstrap.backupRef) == has(oldSelf.value().spec.bootstrap.backupRef) && (!has(self.spec.bootstrap.backupRef) || self.spec.bootstrap.backupRef == oldSelf.value().spec.bootstrap.backupRef) && has(self.spec.bootstrap.source) == has(oldSelf.value().spec.bootstrap.source) && (!has(self.spec.bootstrap.source) || self.spec.bootstrap.source == oldSelf.value().spec.bootstrap.source) && has(self.spec.bootstrap.revision) == has(oldSelf.value().spec.bootstrap.revision) && (!has(self.spec.bootstrap.revision) || self.spec.bootstrap.revision == oldSelf.value().spec.bootstrap.revision) && has(self.spec.bootstrap.pointInTime) == has(oldSelf.value().spec.bootstrap.pointInTime) && (!has(self.spec.bootstrap.pointInTime) || self.spec.bootstrap.pointInTime == oldSelf.value().spec.bootstrap.pointInTime) && has(self.spec.bootstrap.latest) == has(oldSelf.value().spec.bootstrap.latest) && (!has(self.spec.bootstrap.latest) || self.spec.bootstrap.latest == oldSelf.value().spec.bootstrap.latest) && has(self.spec.bootstrap.mirror) == has(oldSelf.value().spec.bootstrap.mirror)`,message="spec.bootstrap cannot be changed once the cluster has its data: use an EtcdRestore to replace the data",optionalOldSelf=true,fieldPath=".spec.bootstrap",reason=FieldValueForbidden
 // +kubebuilder:validation:XValidation:rule=`!self.spec.?security.?tls.?client.?source.?secrets.hasValue() || ![self.spec.security.tls.client.source.secrets.server.name, self.spec.security.tls.client.source.secrets.operator.name].exists(n, n in [self.metadata.name + '-server-tls', self.metadata.name + '-operator-tls', self.metadata.name + '-client-ca']) || oldSelf.hasValue() && oldSelf.value().spec.?security.?tls.?client.?source.?secrets.hasValue() && oldSelf.value().spec.security.tls.client.source.secrets == self.spec.security.tls.client.source.secrets`,message="spec.security.tls.client.source.secrets must not name <cluster>-server-tls, <cluster>-operator-tls or <cluster>-client-ca: the operator writes Secrets with these names; give yours another name",messageExpression=`'spec.security.tls.client.source.secrets must not name %s-server-tls, %s-operator-tls or %s-client-ca: the operator writes Secrets with these names; give yours another name'.format([self.metadata.name, self.metadata.name, self.metadata.name])`,optionalOldSelf=true,fieldPath=".spec.security.tls.client.source.secrets"
 // +kubebuilder:validation:XValidation:rule=`!self.spec.?security.?tls.?peer.?source.?secrets.hasValue() || ![self.spec.security.tls.peer.source.secrets.member.name].exists(n, n in [self.metadata.name + '-peer-tls', self.metadata.name + '-peer-ca']) || oldSelf.hasValue() && oldSelf.value().spec.?security.?tls.?peer.?source.?secrets.hasValue() && oldSelf.value().spec.security.tls.peer.source.secrets == self.spec.security.tls.peer.source.secrets`,message="spec.security.tls.peer.source.secrets must not name <cluster>-peer-tls or <cluster>-peer-ca: the operator writes Secrets with these names; give yours another name",messageExpression=`'spec.security.tls.peer.source.secrets must not name %s-peer-tls or %s-peer-ca: the operator writes Secrets with these names; give yours another name'.format([self.metadata.name, self.metadata.name])`,optionalOldSelf=true,fieldPath=".spec.security.tls.peer.source.secrets"
+// +kubebuilder:validation:XValidation:rule=`!self.spec.?services.?client.?name.hasValue() || !self.spec.services.client.name.startsWith(self.metadata.name + '-') || !self.spec.services.client.name.substring(size(self.metadata.name) + 1).matches('^(peer|[0-9]+)$')`,message="spec.services.client.name must not be <cluster>-peer or <cluster>-<number>: the operator creates Services with these names",fieldPath=".spec.services.client.name"
 type EtcdCluster struct {
 	metav1.TypeMeta `json:",inline"`
 	// +optional
@@ -171,6 +172,18 @@ type EtcdClusterSpec struct {
 	// +optional
 	Services ServicesSpec `json:"services,omitzero"`
 
+	// PodDisruptionBudget configures the PDB that protects the quorum during node drains.
+	// +optional
+	PodDisruptionBudget PodDisruptionBudgetSpec `json:"podDisruptionBudget,omitzero"`
+
+	// CommonLabels are added to the members' pods, StatefulSets and PVCs, and to the cluster's Services, ConfigMaps, Secrets,
+	// Certificates, PDB and NetworkPolicy. Changing them restarts nothing. For agents, use spec.backup.agent.labels.
+	// +kubebuilder:validation:MaxProperties=32
+	// +kubebuilder:validation:XValidation:rule=`self.all(k, k.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && k.indexOf('/') <= 253)`,message="spec.commonLabels keys must be label names: [prefix/]name with a name of at most 63 letters, digits, '-', '_' and '.'"
+	// +kubebuilder:validation:XValidation:rule=`self.all(k, !(k.startsWith('etcd.etcd.io/') || k in ['app.kubernetes.io/name','app.kubernetes.io/instance','app.kubernetes.io/managed-by']))`,message="spec.commonLabels must not set etcd.etcd.io/* or app.kubernetes.io/name, instance and managed-by: the operator sets them"
+	// +optional
+	CommonLabels map[string]LabelValue `json:"commonLabels,omitempty"`
+
 	// Healing configures the automatic replacement of lost members and recovery from quorum loss.
 	// +kubebuilder:default={}
 	// +optional
@@ -187,6 +200,26 @@ type EtcdClusterSpec struct {
 	// Paused stops all changes to this cluster. The operator still updates the status.
 	// +optional
 	Paused bool `json:"paused,omitempty"`
+}
+
+// PodDisruptionBudgetMode selects whether a cluster has a PodDisruptionBudget.
+//
+// +kubebuilder:validation:Enum=Enabled;Disabled
+type PodDisruptionBudgetMode string
+
+const (
+	// PodDisruptionBudgetEnabled creates a PDB for clusters with more than one member.
+	PodDisruptionBudgetEnabled PodDisruptionBudgetMode = "Enabled"
+	// PodDisruptionBudgetDisabled creates no PDB.
+	PodDisruptionBudgetDisabled PodDisruptionBudgetMode = "Disabled"
+)
+
+// PodDisruptionBudgetSpec configures the cluster's PodDisruptionBudget.
+type PodDisruptionBudgetSpec struct {
+	// Mode is Enabled (the default) or Disabled. Disable the PDB only if your platform forbids it: node drains can then evict a
+	// majority of the members.
+	// +optional
+	Mode PodDisruptionBudgetMode `json:"mode,omitempty"`
 }
 
 // ConfigValue is the value of an etcd setting, as it would be written after the flag.

@@ -28,10 +28,10 @@ type AnnotationValue string
 
 // PodMetadata is the part of a pod's metadata that can be added to.
 type PodMetadata struct {
-	// Labels are added to every pod. The prefixes etcd.etcd.io/ and app.kubernetes.io/ are reserved.
+	// Labels are added to every pod. The prefix etcd.etcd.io/ is reserved, as are app.kubernetes.io/name, instance and managed-by.
 	// +kubebuilder:validation:MaxProperties=32
 	// +kubebuilder:validation:XValidation:rule=`self.all(k, k.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && k.indexOf('/') <= 253)`,message="spec.podTemplate.metadata.labels keys must be label names: [prefix/]name with a name of at most 63 letters, digits, '-', '_' and '.'",messageExpression=`'spec.podTemplate.metadata.labels keys must be label names ([prefix/]name with a name of at most 63 letters, digits, -, _ and .), not %s'.format([self.filter(k, !(k.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && k.indexOf('/') <= 253))])`
-	// +kubebuilder:validation:XValidation:rule=`self.all(k, !(k.startsWith('etcd.etcd.io/') || k.startsWith('app.kubernetes.io/')))`,message="spec.podTemplate.metadata.labels must not use etcd.etcd.io/ and app.kubernetes.io/: the operator owns these names",messageExpression=`'spec.podTemplate.metadata.labels must not set %s: names under etcd.etcd.io/ and app.kubernetes.io/ belong to the operator'.format([self.filter(k, k.startsWith('etcd.etcd.io/') || k.startsWith('app.kubernetes.io/'))])`
+	// +kubebuilder:validation:XValidation:rule=`self.all(k, !(k.startsWith('etcd.etcd.io/') || k in ['app.kubernetes.io/name','app.kubernetes.io/instance','app.kubernetes.io/managed-by']))`,message="spec.podTemplate.metadata.labels must not set etcd.etcd.io/* or app.kubernetes.io/name, instance and managed-by: the operator sets them",messageExpression=`'spec.podTemplate.metadata.labels must not set %s: these labels belong to the operator'.format([self.filter(k, k.startsWith('etcd.etcd.io/') || k in ['app.kubernetes.io/name','app.kubernetes.io/instance','app.kubernetes.io/managed-by'])])`
 	// +optional
 	Labels map[string]LabelValue `json:"labels,omitempty"`
 
@@ -46,6 +46,9 @@ type PodMetadata struct {
 // PodSpec is the configurable part of a pod's spec. The fields have the same meaning as in a Pod.
 //
 // +kubebuilder:validation:XValidation:rule=`!has(self.volumeMounts) || self.volumeMounts.all(m, has(self.volumes) && self.volumes.exists(v, v.name == m.name))`,message="spec.podTemplate.spec.volumeMounts must each name a volume of spec.podTemplate.spec.volumes",messageExpression=`'spec.podTemplate.spec.volumeMounts must each name a volume of spec.podTemplate.spec.volumes, not %s'.format([self.volumeMounts.filter(m, !has(self.volumes) || !self.volumes.exists(v, v.name == m.name)).map(m, m.name)])`,fieldPath=".volumeMounts"
+// +kubebuilder:validation:XValidation:rule=`!has(self.initContainers) || !has(self.sidecars) || self.sidecars.all(s, self.initContainers.all(c, c.name != s.name))`,message="spec.podTemplate.spec.sidecars and initContainers must have different names",fieldPath=".sidecars"
+// +kubebuilder:validation:XValidation:rule=`!has(self.initContainers) || self.initContainers.all(c, !has(c.volumeMounts) || c.volumeMounts.all(m, has(self.volumes) && self.volumes.exists(v, v.name == m.name)))`,message="spec.podTemplate.spec.initContainers: volumeMounts must each name a volume of spec.podTemplate.spec.volumes",fieldPath=".initContainers"
+// +kubebuilder:validation:XValidation:rule=`!has(self.sidecars) || self.sidecars.all(c, !has(c.volumeMounts) || c.volumeMounts.all(m, has(self.volumes) && self.volumes.exists(v, v.name == m.name)))`,message="spec.podTemplate.spec.sidecars: volumeMounts must each name a volume of spec.podTemplate.spec.volumes",fieldPath=".sidecars"
 type PodSpec struct {
 	// Affinity of the pods. By default, a preferred pod anti-affinity spreads the members over nodes and zones.
 	// +kubebuilder:validation:XValidation:rule=`!has(self.nodeAffinity) || ((!has(self.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution) || size(self.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms) <= 16) && (!has(self.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution) || size(self.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution) <= 16))`,message="spec.podTemplate.spec.affinity.nodeAffinity must have at most 16 required and 16 preferred terms",fieldPath=".nodeAffinity"
@@ -192,6 +195,25 @@ type PodSpec struct {
 	// +kubebuilder:validation:XValidation:rule=`self.all(m, !has(m.mountPropagation) || m.mountPropagation in ['None','HostToContainer'])`,message="spec.podTemplate.spec.volumeMounts mountPropagation must be None or HostToContainer: Bidirectional needs a privileged container",messageExpression=`'spec.podTemplate.spec.volumeMounts mountPropagation must be None or HostToContainer, not %s'.format([self.filter(m, has(m.mountPropagation) && !(m.mountPropagation in ['None','HostToContainer'])).map(m, m.mountPropagation)])`
 	// +optional
 	VolumeMounts []corev1.VolumeMount `json:"volumeMounts,omitempty"`
+
+	// InitContainers run to completion, in order, before the sidecars and etcd start.
+	// +kubebuilder:validation:MaxItems=4
+	// +listType=map
+	// +listMapKey=name
+	// +optional
+	InitContainers []Container `json:"initContainers,omitempty"`
+
+	// Sidecars run next to etcd, as Kubernetes sidecar containers: they start before etcd and stop after it. While one is not
+	// running, the pod is not ready and gets no new clients.
+	// +kubebuilder:validation:MaxItems=4
+	// +listType=map
+	// +listMapKey=name
+	// +optional
+	Sidecars []Container `json:"sidecars,omitempty"`
+
+	// Probes override the timing of etcd's probes.
+	// +optional
+	Probes Probes `json:"probes,omitzero"`
 }
 
 // Volume is an additional volume of the pods. Its types are a subset of the ones that the restricted Pod Security Standard

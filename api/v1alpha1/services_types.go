@@ -4,7 +4,7 @@ import corev1 "k8s.io/api/core/v1"
 
 // ServicesSpec configures the cluster's Services.
 type ServicesSpec struct {
-	// Client configures the Service <cluster>-client, which routes port 2379 to the ready voters.
+	// Client configures the client Service, which routes port 2379 to the ready voters.
 	// +kubebuilder:default={}
 	// +optional
 	Client ClientService `json:"client,omitzero"`
@@ -15,7 +15,14 @@ type ServicesSpec struct {
 // +kubebuilder:validation:XValidation:rule=`self.type != 'ClusterIP' || !(has(self.nodePort) || has(self.externalTrafficPolicy))`,message="nodePort and externalTrafficPolicy need the type NodePort or LoadBalancer"
 // +kubebuilder:validation:XValidation:rule=`self.type == 'LoadBalancer' || !(has(self.loadBalancerClass) || has(self.loadBalancerSourceRanges) || has(self.allocateLoadBalancerNodePorts))`,message="loadBalancerClass, loadBalancerSourceRanges and allocateLoadBalancerNodePorts need the type LoadBalancer"
 // +kubebuilder:validation:XValidation:rule=`!has(self.ipFamilies) || size(self.ipFamilies) < 2 || has(self.ipFamilyPolicy) && self.ipFamilyPolicy != 'SingleStack'`,message="two ipFamilies need the ipFamilyPolicy PreferDualStack or RequireDualStack"
+// +kubebuilder:validation:XValidation:rule=`has(self.name) ? has(oldSelf.name) && self.name == oldSelf.name : !has(oldSelf.name)`,message="spec.services.client.name cannot be changed: clients would lose their address. To add a name, create your own Service",reason=FieldValueForbidden
 type ClientService struct {
+	// Name of the Service. Defaults to <cluster>-client. It cannot be changed.
+	// +kubebuilder:validation:MaxLength=63
+	// +kubebuilder:validation:Pattern=`^[a-z]([-a-z0-9]*[a-z0-9])?$`
+	// +optional
+	Name string `json:"name,omitempty"`
+
 	// Type is ClusterIP, NodePort or LoadBalancer.
 	// +kubebuilder:default=ClusterIP
 	// +kubebuilder:validation:Enum=ClusterIP;NodePort;LoadBalancer
@@ -31,7 +38,7 @@ type ClientService struct {
 
 	// Labels are added to the Service. Some load balancers choose the address by them.
 	// +kubebuilder:validation:MaxProperties=32
-	// +kubebuilder:validation:XValidation:rule=`self.all(k, k.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && k.indexOf('/') <= 253 && !k.startsWith('etcd.etcd.io/') && !k.startsWith('app.kubernetes.io/'))`,message="spec.services.client.labels must have label names as keys: [prefix/]name with a name of at most 63 letters, digits, '-', '_' and '.', but none under etcd.etcd.io/ and app.kubernetes.io/, which the operator sets"
+	// +kubebuilder:validation:XValidation:rule=`self.all(k, k.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && k.indexOf('/') <= 253 && !(k.startsWith('etcd.etcd.io/') || k in ['app.kubernetes.io/name','app.kubernetes.io/instance','app.kubernetes.io/managed-by']))`,message="spec.services.client.labels must have label names as keys: [prefix/]name with a name of at most 63 letters, digits, '-', '_' and '.', but not etcd.etcd.io/* or app.kubernetes.io/name, instance and managed-by, which the operator sets"
 	// +optional
 	Labels map[string]LabelValue `json:"labels,omitempty"`
 

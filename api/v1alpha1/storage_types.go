@@ -50,6 +50,27 @@ type StorageSpec struct {
 	// +optional
 	StorageClassName *string `json:"storageClassName,omitempty"`
 
+	// VolumeAttributesClassName is the VolumeAttributesClass of the data volumes, which sets driver options such as IOPS. Changing
+	// it modifies the volumes in place. If you unset it, existing volumes keep their class.
+	// +kubebuilder:validation:MaxLength=253
+	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$`
+	// +optional
+	VolumeAttributesClassName string `json:"volumeAttributesClassName,omitempty"`
+
+	// Labels are added to all PVCs, including existing ones.
+	// +kubebuilder:validation:MaxProperties=32
+	// +kubebuilder:validation:XValidation:rule=`self.all(k, k.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && k.indexOf('/') <= 253)`,message="spec.storage.labels keys must be label names: [prefix/]name with a name of at most 63 letters, digits, '-', '_' and '.'"
+	// +kubebuilder:validation:XValidation:rule=`self.all(k, !(k.startsWith('etcd.etcd.io/') || k in ['app.kubernetes.io/name','app.kubernetes.io/instance','app.kubernetes.io/managed-by']))`,message="spec.storage.labels must not set etcd.etcd.io/* or app.kubernetes.io/name, instance and managed-by: the operator sets them"
+	// +optional
+	Labels map[string]LabelValue `json:"labels,omitempty"`
+
+	// Annotations are added to all PVCs, including existing ones.
+	// +kubebuilder:validation:MaxProperties=32
+	// +kubebuilder:validation:XValidation:rule=`self.all(k, k.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && k.indexOf('/') <= 253)`,message="spec.storage.annotations keys must be annotation names: [prefix/]name with a name of at most 63 letters, digits, '-', '_' and '.'"
+	// +kubebuilder:validation:XValidation:rule=`self.all(k, !k.matches('^(etcd[.]etcd|(pv|volume|volume[.]beta)[.]kubernetes)[.]io/'))`,message="spec.storage.annotations must not use etcd.etcd.io/, pv.kubernetes.io/, volume.kubernetes.io/ or volume.beta.kubernetes.io/: the operator and Kubernetes set them. For a StorageClass, use storageClassName"
+	// +optional
+	Annotations map[string]AnnotationValue `json:"annotations,omitempty"`
+
 	// WAL puts the write-ahead log on a separate volume, so that its fsyncs do not compete with the database
 	// (https://etcd.io/docs/v3.6/op-guide/hardware/#disks). Adding or removing it replaces the members one at a time.
 	// +optional
@@ -82,6 +103,12 @@ type WALStorage struct {
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')`,message="spec.storage.wal.storageClassName must be the name of a StorageClass: at most 253 lower-case letters, digits, '-' and '.', e.g. fast"
 	// +optional
 	StorageClassName *string `json:"storageClassName,omitempty"`
+
+	// VolumeAttributesClassName is the VolumeAttributesClass of the WAL volumes.
+	// +kubebuilder:validation:MaxLength=253
+	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$`
+	// +optional
+	VolumeAttributesClassName string `json:"volumeAttributesClassName,omitempty"`
 }
 
 // AutoGrowSpec configures automatic expansion of the data volumes, by 50% each time.

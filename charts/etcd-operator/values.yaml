@@ -100,7 +100,7 @@ resources:
   limits:
     memory: 256Mi
 
-# -- Pod security context. The default satisfies the "restricted" Pod Security Standard.
+# -- Pod security context. The default satisfies the "restricted" Pod Security Standard. On OpenShift, IDs of 65532 are omitted, so that it assigns its own.
 podSecurityContext:
   runAsNonRoot: true
   runAsUser: 65532

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"os/exec"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -52,6 +53,32 @@ func TestImagesOfTheChart(t *testing.T) {
 				t.Errorf("the image %s, agents' %s, registry %q, Secrets %v; arguments %v", pod.Containers[0].Image, f.agentImage, f.imageRegistry, secrets, slices.Clone(pod.Containers[0].Args))
 			}
 		})
+	}
+}
+
+func TestChart_OmitsDefaultUserIDsOnOpenShift(t *testing.T) {
+	helm, err := repository.Program("helm")
+	if err != nil {
+		t.Skip(err)
+	}
+	for arguments, want := range map[string]string{
+		"": "65532",
+		"--api-versions security.openshift.io/v1":                                               "<nil>",
+		"--api-versions security.openshift.io/v1 --set podSecurityContext.runAsUser=1000680001": "1000680001",
+	} {
+		command := append([]string{"template", "a", "../../charts/etcd-operator", "--show-only", "templates/deployment.yaml"}, strings.Fields(arguments)...)
+		output, err := exec.CommandContext(t.Context(), helm, command...).CombinedOutput()
+		var deployment appsv1.Deployment
+		if err := errors.Join(err, yaml.Unmarshal(output, &deployment)); err != nil {
+			t.Fatalf("%v: %s", err, output)
+		}
+		security, user := deployment.Spec.Template.Spec.SecurityContext, "<nil>"
+		if security.RunAsUser != nil {
+			user = strconv.FormatInt(*security.RunAsUser, 10)
+		}
+		if user != want || (security.FSGroup == nil) != (arguments != "") || security.RunAsNonRoot == nil {
+			t.Errorf("with %q: user %s, want %s: %+v", arguments, user, want, security)
+		}
 	}
 }
 

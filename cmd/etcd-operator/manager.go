@@ -125,6 +125,9 @@ func (f *managerFlags) run(ctx context.Context) error {
 		Domain: f.domain(), Operator: operator, Agents: jobs.Agents{Image: f.agentImage, Version: version, Registry: f.imageRegistry}, Concurrency: f.concurrency,
 		Namespaces: f.namespaces,
 	}
+	if options.OpenShift, err = kube.IsOpenShift(mgr.GetRESTMapper()); err != nil {
+		return err
+	}
 	if err := manager.Add(mgr, options); err != nil {
 		return err
 	}

@@ -20,6 +20,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
+	operatorkube "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
@@ -55,11 +56,23 @@ func (k *kube) agentImage(ctx context.Context, given string) (string, error) {
 	return all.Items[0].Spec.Template.Spec.Containers[0].Image, nil
 }
 
+// podIDs returns the user and group that the plugin's pods run as.
+func (k *kube) podIDs(ctx context.Context, namespace string) (resources.PodIDs, error) {
+	if openShift, err := operatorkube.IsOpenShift(k.RESTMapper()); !openShift {
+		return resources.PodIDs{}, err
+	}
+	return operatorkube.OpenShiftIDs(ctx, k.Client, namespace)
+}
+
 // runAgent has an agent list the store of a backup, and is what it has found.
 func (k *kube) runAgent(ctx context.Context, backup *v1alpha1.EtcdBackup, image, prefix string) ([]task.Found, error) {
 	name := "etcd-list-" + strings.ToLower(rand.Text()[:8])
+	ids, err := k.podIDs(ctx, k.namespace)
+	if err != nil {
+		return nil, err
+	}
 	built := jobs.Agent{
-		Owner: metav1.OwnerReference{Name: name}, Namespace: k.namespace, Name: name, Image: image,
+		Owner: metav1.OwnerReference{Name: name}, Namespace: k.namespace, Name: name, Image: image, IDs: ids,
 		Store: *backup.Spec.Store, Spec: ptr.Deref(backup.Spec.Agent, v1alpha1.AgentSpec{}), Task: task.Task{Kind: task.List, Name: prefix},
 	}
 	job, err := built.Job()

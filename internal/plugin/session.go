@@ -15,7 +15,6 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/auth"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
@@ -77,7 +76,12 @@ func (s *session) run(ctx context.Context, args []string, with streams) error {
 
 // openAsRoot makes a pod for a session. pods are those of the members.
 func (k *kube) openAsRoot(ctx context.Context, cluster *v1alpha1.EtcdCluster, member string, pods []corev1.Pod) (*session, error) {
+	ids, err := k.podIDs(ctx, cluster.Namespace)
+	if err != nil {
+		return nil, err
+	}
 	job := sessionJob(cluster, member)
+	job.Spec.Template.Spec.SecurityContext.RunAsUser = ids.Security(nil).RunAsUser
 	// The operator may have members pull their image from another registry than the spec says. That is the one that nodes reach.
 	for i := range pods {
 		for _, container := range pods[i].Spec.Containers {
@@ -113,7 +117,7 @@ func sessionJob(cluster *v1alpha1.EtcdCluster, member string) *batchv1.Job {
 			break
 		}
 	}
-	root, _ := built.RootSecret()
+	root := built.RootPassword()
 	container := corev1.Container{
 		Name: "etcdctl", Image: built.Image(), ImagePullPolicy: cluster.Spec.PodTemplate.Spec.ImagePullPolicy, Stdin: true,
 		Command: []string{etcdctlProgram, "watch", "--interactive"}, // It waits for what to watch, which nobody tells it.
@@ -121,7 +125,7 @@ func sessionJob(cluster *v1alpha1.EtcdCluster, member string) *batchv1.Job {
 			{Name: "ETCDCTL_ENDPOINTS", Value: strings.Join(endpoints, ",")},
 			{Name: "ETCDCTL_USER", Value: "root"},
 			{Name: "ETCDCTL_PASSWORD", ValueFrom: &corev1.EnvVarSource{SecretKeyRef: &corev1.SecretKeySelector{
-				LocalObjectReference: corev1.LocalObjectReference{Name: root}, Key: auth.KeyPassword,
+				LocalObjectReference: corev1.LocalObjectReference{Name: root.Name}, Key: root.Key,
 			}}},
 		},
 		TerminationMessagePolicy: corev1.TerminationMessageFallbackToLogsOnError,
@@ -133,7 +137,7 @@ func sessionJob(cluster *v1alpha1.EtcdCluster, member string) *batchv1.Job {
 		RestartPolicy: corev1.RestartPolicyNever, AutomountServiceAccountToken: ptr.To(false), TerminationGracePeriodSeconds: ptr.To(int64(1)),
 		ImagePullSecrets: cluster.Spec.PodTemplate.Spec.ImagePullSecrets, Tolerations: cluster.Spec.PodTemplate.Spec.Tolerations,
 		SecurityContext: &corev1.PodSecurityContext{
-			RunAsNonRoot: ptr.To(true), RunAsUser: ptr.To(int64(65532)), SeccompProfile: &corev1.SeccompProfile{Type: corev1.SeccompProfileTypeRuntimeDefault},
+			RunAsNonRoot: ptr.To(true), SeccompProfile: &corev1.SeccompProfile{Type: corev1.SeccompProfileTypeRuntimeDefault},
 		},
 	}
 	if len(endpoints) > 0 && strings.HasPrefix(endpoints[0], "https://") {

@@ -5,6 +5,7 @@ package e2e
 import (
 	"context"
 	"fmt"
+	"os"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -117,7 +118,13 @@ var badSpecs = []TableEntry{
 		},
 		reason: "CrashLooping", words: []string{"exited with code"}, ready: 2,
 	}),
-	Entry("that names a Secret that does not exist", badSpec{
+	Entry("that has an init container that fails", badSpec{
+		spoil: func(s *v1alpha1.EtcdClusterSpec) {
+			s.PodTemplate.Spec.InitContainers = []v1alpha1.Container{{Name: "prepare", Image: os.Getenv("ETCD_IMAGE"), Command: []string{"/usr/local/bin/etcdctl", "no-such-command"}}}
+		},
+		reason: "ContainerConfigError", words: []string{"container prepare exited"}, ready: 2,
+	}),
+	Entry("that names a Secret that does not exist", sweep, badSpec{
 		spoil: func(s *v1alpha1.EtcdClusterSpec) {
 			s.PodTemplate.Spec.Env = []corev1.EnvVar{{Name: "TOKEN", ValueFrom: &corev1.EnvVarSource{SecretKeyRef: &corev1.SecretKeySelector{
 				LocalObjectReference: corev1.LocalObjectReference{Name: "no-such-secret"}, Key: "token",

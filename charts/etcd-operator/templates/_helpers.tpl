@@ -197,7 +197,7 @@ namespaceSelector:
 - apiGroups: [cert-manager.io]
   resources: [certificaterequests]
   verbs: [get]
-# See that a namespace is being deleted, in which no pod can start to remove a backup's data.
+# See that a namespace is being deleted, in which no pod can start to remove a backup's data; on OpenShift, read its range of user IDs.
 - apiGroups: [""]
   resources: [namespaces]
   verbs: [get]

@@ -41,7 +41,13 @@ spec:
       serviceAccountName: {{ include "etcd-operator.serviceAccountName" . }}
       terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds }}
       securityContext:
-        {{- toYaml .Values.podSecurityContext | nindent 8 }}
+        {{- $security := deepCopy (.Values.podSecurityContext | default dict) }}
+        {{- if .Capabilities.APIVersions.Has "security.openshift.io/v1" }}
+        {{- range $id := list "runAsUser" "runAsGroup" "fsGroup" }}
+        {{- if eq (int (get $security $id)) 65532 }}{{ $_ := unset $security $id }}{{ end }}
+        {{- end }}
+        {{- end }}
+        {{- toYaml $security | nindent 8 }}
       {{- with include "etcd-operator.imagePullSecrets" . }}
       imagePullSecrets:
         {{- . | nindent 8 }}

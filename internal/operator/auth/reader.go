@@ -142,7 +142,7 @@ func (r *Reader) ReadOperatorPasswords(ctx context.Context, c resources.Cluster,
 	if made {
 		err = r.readGeneratedPassword(ctx, c, a, state.RootUser, root)
 	} else {
-		err = r.readUserPassword(ctx, c, a, state.RootUser, v1alpha1.AuthPasswordSecret{Name: root, Key: KeyPassword})
+		err = r.readUserPassword(ctx, c, a, state.RootUser, c.RootPassword())
 	}
 	if err != nil {
 		return err

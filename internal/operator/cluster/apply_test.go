@@ -131,7 +131,8 @@ func TestLogStaysWhereItIs(t *testing.T) {
 func TestSideJobsBlockNothing(t *testing.T) {
 	grow := plan.ExpandVolumes{Member: "demo-0", Volumes: []state.Volume{{Name: "data-demo-0-0", UID: "uid-of-data-demo-0-0", WantedSize: 2 << 30}}}
 	for _, side := range []state.Action{
-		plan.ApplyObject{Kind: "Service", Name: "demo-client"}, plan.ApplyObject{Kind: "PodDisruptionBudget", Name: "demo"}, plan.ApplyObject{Kind: "NetworkPolicy", Name: "demo"}, grow, dropPolicy,
+		executortest.ApplyClient, plan.ApplyObject{Kind: "PodDisruptionBudget", Name: "demo", Optional: true},
+		plan.ApplyObject{Kind: "NetworkPolicy", Name: "demo", Optional: true}, grow, dropPolicy,
 		plan.DeleteConfig{Config: state.StaleConfig{Name: "demo-config-0"}},
 	} {
 		s, l, o := executortest.NewServer(t, sized("data-demo-0-0", "1Gi"), policy()), executortest.Three(), executortest.Observed()

@@ -156,6 +156,9 @@ func (w *Executor) restartMember(ctx context.Context, o Observed, step plan.Rest
 	}
 	// The budget counts pods that are ready. It would keep one that is not from being mended if the others are not either, although they serve.
 	if needs > 0 && inventory.ObservePod(target).Ready {
+		if err := w.checkOthersReady(ctx, o.Desired, target, needs); err != nil {
+			return err
+		}
 		if done, err := w.evict(ctx, target); done || err != nil {
 			return err
 		}

@@ -12,7 +12,10 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/inventory"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
 // evictionTimeout bounds an eviction. Where the API server says when to ask again the client waits for that by itself, ten times, which
@@ -44,6 +47,28 @@ func (w *Executor) evict(ctx context.Context, pod *corev1.Pod) (done bool, err e
 		return false, &kube.PostponedError{Err: fmt.Errorf("cannot evict pod %s/%s yet: the API server delayed the request for more than %s", pod.Namespace, pod.Name, evictionTimeout)}
 	}
 	return false, fmt.Errorf("evicting pod %s/%s: %w", pod.Namespace, pod.Name, err)
+}
+
+// checkOthersReady does the PDB's check for a cluster that has disabled it. Otherwise a change that keeps pods from becoming ready while etcd is healthy,
+// such as a crashing sidecar, would reach all members and leave the client Service without endpoints.
+func (w *Executor) checkOthersReady(ctx context.Context, c resources.Cluster, target *corev1.Pod, needs int) error {
+	if c.Spec.PodDisruptionBudget.Mode != v1alpha1.PodDisruptionBudgetDisabled {
+		return nil
+	}
+	pods, err := inventory.Pods(ctx, w.Live, c)
+	if err != nil {
+		return err
+	}
+	ready := 0
+	for i := range pods {
+		if pod := inventory.ObservePod(&pods[i]); inventory.IsMemberPod(c, &pods[i]) && pods[i].UID != target.UID && pod.Ready && !pod.Deleting {
+			ready++
+		}
+	}
+	if ready < needs {
+		return &kube.PostponedError{Err: fmt.Errorf("cannot restart pod %s/%s yet: %d other pods are ready, and %d are required", target.Namespace, target.Name, ready, needs)}
+	}
+	return nil
 }
 
 // severalBudgets is in the API server's answer for a pod that several budgets are for. Its code, 500, is that of any failure as well, after

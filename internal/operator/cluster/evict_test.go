@@ -19,6 +19,7 @@ import (
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
@@ -36,6 +37,22 @@ func TestEviction(t *testing.T) {
 	p := s.Preconditions["evicted demo-0-0"]
 	if s.Exists(t, executortest.Pod("demo-0")) || p.UID == nil || *p.UID != "pod-of-demo-0" || p.ResourceVersion != nil || !slices.Equal(s.Writes, []string{"eviction demo-0-0"}) {
 		t.Errorf("preconditions %+v, writes %v", p, s.Writes)
+	}
+}
+
+// A crashing sidecar makes a pod unready although etcd is healthy. Without a PDB, nothing else stops the rolling update.
+func TestRestart_WithoutPDBWaitsForReadyPods(t *testing.T) {
+	o := executortest.Observed()
+	o.Desired.Spec.PodDisruptionBudget.Mode = v1alpha1.PodDisruptionBudgetDisabled
+	ready := func(member string) *corev1.Pod { return executortest.Ready(executortest.Pod(member)) }
+
+	s := executortest.NewServer(t, ready("demo-0"), ready("demo-1"), executortest.Pod("demo-2"))
+	if _, err := s.DoFor(o, executortest.Three(), restartZero); !kube.IsRetryable(err) || len(s.Writes) > 0 {
+		t.Errorf("with an unready pod: error %v, writes %v", err, s.Writes)
+	}
+	s = executortest.NewServer(t, ready("demo-0"), ready("demo-1"), ready("demo-2"))
+	if _, err := s.DoFor(o, executortest.Three(), restartZero); err != nil || s.Exists(t, executortest.Pod("demo-0")) {
+		t.Errorf("with all pods ready: error %v, writes %v", err, s.Writes)
 	}
 }
 

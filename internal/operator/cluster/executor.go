@@ -170,6 +170,9 @@ func (w *Executor) doInEtcd(ctx context.Context, o Observed, action state.Action
 }
 
 func (w *Executor) applyObject(ctx context.Context, c resources.Cluster, step plan.ApplyObject) error {
+	if object := withUserMetadata(step.Kind); object != nil {
+		return w.updateMetadata(ctx, c, step.Name, object)
+	}
 	for _, object := range c.Objects() {
 		if object.GetObjectKind().GroupVersionKind().Kind == step.Kind && object.GetName() == step.Name {
 			return w.Apply(ctx, c, object)

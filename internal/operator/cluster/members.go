@@ -10,6 +10,7 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/inventory"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
@@ -161,10 +162,17 @@ func (r *Reader) workload(c resources.Cluster, live *appsv1.StatefulSet, unpulle
 	// it reaches the member when it is rolled, or if it has nothing to run.
 	scaled := live.Spec.Replicas != nil && *live.Spec.Replicas != *wanted.Spec.Replicas
 	adopted := w.Start == state.StartSealed && resources.TokenOf(live.Spec.Template.Spec) != c.Token()
-	if w.State == state.Drifted && !scaled && !adopted && !unpulled && len(edits.Paths()) == 0 && live.Annotations[resources.AnnotationAppliedHash] != hash {
+	due := scaled || adopted || unpulled || hasOutdatedLabels(c, live) || lacksNamespaceIDs(c, live, wanted)
+	if w.State == state.Drifted && !due && len(edits.Paths()) == 0 && live.Annotations[resources.AnnotationAppliedHash] != hash {
 		w.State = state.Current
 	}
 	return w, nil
+}
+
+// lacksNamespaceIDs reports whether a StatefulSet was created before the IDs of its OpenShift namespace were known, so that its pod is rejected.
+func lacksNamespaceIDs(c resources.Cluster, live, wanted *appsv1.StatefulSet) bool {
+	has := ptr.Deref(live.Spec.Template.Spec.SecurityContext, corev1.PodSecurityContext{})
+	return c.IDs.User != 0 && !ptr.Equal(has.RunAsUser, wanted.Spec.Template.Spec.SecurityContext.RunAsUser)
 }
 
 // madeWith are the settings and the sizes of volumes with which members may have been made.

@@ -33,6 +33,8 @@ type memory struct {
 	hashing       Hashing
 	// connectedStarts identifies the member processes that were last seen connected to each other.
 	connectedStarts string
+	// labeledSecrets identifies the spec and the Secrets for which the common labels were last found up to date.
+	labeledSecrets string
 
 	// These are histories, from which the reader derives lag, network partitions and the age of problems.
 	revisions revisionTimes

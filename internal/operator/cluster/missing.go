@@ -28,9 +28,10 @@ func (r *Reader) MissingObjects(ctx context.Context, c resources.Cluster) (probl
 		}
 	}
 	problems = append(problems, r.Missing(ctx, c.Namespace, references(c, c.Spec.PodTemplate.Spec.Env, c.AddedVolumes()))...)
+	problems = append(problems, r.Missing(ctx, c.Namespace, containerReferences(c))...)
 	problems = append(problems, r.Missing(ctx, c.Namespace, notification.NotificationReferences(c.Spec.Notifications))...)
-	if root, made := c.RootSecret(); c.WantsAuth() && !made {
-		add(auth.PasswordProblem(ctx, r.Reader, c, state.RootUser, v1alpha1.AuthPasswordSecret{Name: root, Key: auth.KeyPassword}))
+	if _, made := c.RootSecret(); c.WantsAuth() && !made {
+		add(auth.PasswordProblem(ctx, r.Reader, c, state.RootUser, c.RootPassword()))
 	}
 	for _, user := range c.Spec.Security.Auth.Users {
 		if c.WantsAuth() && user.PasswordSecret != nil {

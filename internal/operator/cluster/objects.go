@@ -19,6 +19,8 @@ func (r *Reader) objects(ctx context.Context, c resources.Cluster) ([]state.Obje
 	var objects []state.Object
 	for _, wanted := range c.Objects() {
 		object := state.Object{Kind: wanted.GetObjectKind().GroupVersionKind().Kind, Name: wanted.GetName(), State: state.Missing}
+		// The spec can request a client Service that Kubernetes rejects.
+		object.Optional = object.Kind == "PodDisruptionBudget" || object.Kind == "NetworkPolicy" || object.Kind == "Service" && object.Name == c.ClientService()
 		live, err := resources.Empty(wanted)
 		if err != nil {
 			return nil, err

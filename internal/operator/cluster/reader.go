@@ -129,7 +129,7 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 	if observed.Objects, err = r.objects(ctx, observed.Desired); err != nil {
 		return Observed{}, err
 	}
-	observed.Objects = append(observed.Objects, orphans(next, held)...)
+	observed.Objects = slices.Concat(observed.Objects, orphans(next, held), r.outdatedMetadata(ctx, next, held))
 	mem.timeProblems(observed.Members, now, steady)
 	observed.Placement = r.placement(ctx, next, held.Pods)
 	observed.StaleConfigs, observed.UnusedVolumes = staleConfigs(next, held.Objects), held.UnusedClaims
@@ -274,6 +274,7 @@ type inKubernetes struct {
 	inventory.Objects
 	planes []certificates.Plane
 	auth   *auth.State
+	ids    resources.PodIDs
 }
 
 // readKubernetes reads what Kubernetes has of a cluster.
@@ -283,6 +284,9 @@ func (r *Reader) readKubernetes(ctx context.Context, c resources.Cluster) (held 
 		return held, err
 	}
 	r.memory(c.EtcdCluster).keepVolumes(held.Claims)
+	if held.ids, err = r.PodIDs(ctx, c.Namespace); err != nil {
+		return held, err
+	}
 	if held.planes, err = r.tls(c).Planes(ctx, c, held.Objects, recorded); err != nil {
 		return held, err
 	}

@@ -7,6 +7,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
@@ -52,6 +53,21 @@ func references(c resources.Cluster, variables []corev1.EnvVar, volumes []corev1
 			}
 		}
 	}
+	return all
+}
+
+// containerReferences are the Secrets and ConfigMaps in the environment of init containers and sidecars.
+func containerReferences(c resources.Cluster) (all []kube.Reference) {
+	add := func(field string, containers []v1alpha1.Container) {
+		for i := range containers {
+			for _, reference := range references(c, containers[i].Env, nil) {
+				reference.Field = fmt.Sprintf("spec.podTemplate.spec.%s[%s].env", field, containers[i].Name)
+				all = append(all, reference)
+			}
+		}
+	}
+	add("initContainers", c.Spec.PodTemplate.Spec.InitContainers)
+	add("sidecars", c.Spec.PodTemplate.Spec.Sidecars)
 	return all
 }
 

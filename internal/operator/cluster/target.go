@@ -20,7 +20,7 @@ import (
 // target is the cluster as it is to be next, from which all its objects are built. It runs the next version on the way to that of the spec.
 func target(c resources.Cluster, recorded state.Report, held inKubernetes, etcd state.Etcd) resources.Cluster {
 	next := resources.Cluster{
-		EtcdCluster: c.EtcdCluster, Domain: c.Domain, Operator: c.Operator,
+		EtcdCluster: c.EtcdCluster, Domain: c.Domain, Operator: c.Operator, IDs: held.ids,
 		VolumeSize: smallestVolume(c, recorded.ClusterID, held.Claims), Database: largestDatabase(etcd),
 		Voters:    voters(int(*c.Spec.Size), recorded, etcd),
 		PeersBoth: tls.PeersBoth(c, held.Objects, etcd.List), PeerURLs: peerURLs(held.Workloads, etcd.List),

@@ -34,6 +34,8 @@ type Agent struct {
 	Task            task.Task
 	Store           v1alpha1.BackupStore
 	Spec            v1alpha1.AgentSpec
+	// IDs are the user and group of the pod. [Start] sets them.
+	IDs resources.PodIDs
 	// Image is the operator's, which has the agent's program.
 	Image string
 	// EtcdImage is one with etcd's programs, for tasks that need them.
@@ -183,7 +185,7 @@ func (a Agent) pod(order string) corev1.PodSpec {
 		NodeSelector:                 resources.Plain(a.Spec.NodeSelector),
 		Tolerations:                  a.Spec.Tolerations,
 		ImagePullSecrets:             a.pullSecrets(),
-		SecurityContext:              resources.PodSecurity(nil),
+		SecurityContext:              a.IDs.Security(nil),
 		Volumes:                      volumes,
 	}
 	if a.EtcdImage != "" {
@@ -199,7 +201,7 @@ func (a Agent) pod(order string) corev1.PodSpec {
 		container.VolumeMounts = append(container.VolumeMounts, program, corev1.VolumeMount{Name: "scratch", MountPath: task.Scratch})
 	}
 	if v := a.Volumes; v != nil {
-		pod.SecurityContext, pod.Affinity, pod.TopologySpreadConstraints = resources.PodSecurity(v.Security), v.Affinity, v.Spread
+		pod.SecurityContext, pod.Affinity, pod.TopologySpreadConstraints = a.IDs.Security(v.Security), v.Affinity, v.Spread
 		pod.SchedulerName, pod.PriorityClassName = v.SchedulerName, v.PriorityClassName
 	}
 	pod.Containers = []corev1.Container{container}

@@ -15,6 +15,12 @@ import (
 
 // ApplyDeployment creates or updates an agent's Deployment.
 func ApplyDeployment(ctx context.Context, w *kube.Writer, c resources.Cluster, wanted, live *appsv1.Deployment) error {
+	ids, err := w.PodIDs(ctx, c.Namespace)
+	if err != nil {
+		return err
+	}
+	wanted = wanted.DeepCopy()
+	wanted.Spec.Template.Spec.SecurityContext = ids.Security(nil)
 	if live != nil {
 		applied, err := resources.Applied(wanted)
 		if err != nil {

@@ -16,11 +16,16 @@ import (
 
 // Start makes the Job of an agent.
 func Start(ctx context.Context, w *kube.Writer, agent Agent) error {
+	hash := agent.Hash() // It is compared with the hash of an agent whose IDs are not known yet.
+	var err error
+	if agent.IDs, err = w.PodIDs(ctx, agent.Namespace); err != nil {
+		return err
+	}
 	job, err := agent.Job()
 	if err != nil {
 		return err
 	}
-	metav1.SetMetaDataAnnotation(&job.ObjectMeta, resources.AnnotationAgentHash, agent.Hash())
+	metav1.SetMetaDataAnnotation(&job.ObjectMeta, resources.AnnotationAgentHash, hash)
 	err = w.Client.Create(ctx, job, client.FieldOwner(resources.FieldManager))
 	if apierrors.IsAlreadyExists(err) {
 		return &kube.StaleError{What: fmt.Sprintf("Job %s already exists", agent.Name)}

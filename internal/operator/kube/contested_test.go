@@ -126,7 +126,7 @@ func TestWhatIsRefusedIsNobodyElses(t *testing.T) {
 		return apierrors.NewInvalid(schema.GroupKind{Kind: "Service"}, verb, nil)
 	}
 	for range 10 {
-		err := actor.Do(t.Context(), executortest.Observed(), []state.Action{plan.ApplyObject{Kind: "Service", Name: "demo-client"}}, func(state.Action, error) {})
+		err := actor.Do(t.Context(), executortest.Observed(), []state.Action{executortest.ApplyClient}, func(state.Action, error) {})
 		if !apierrors.IsInvalid(err) || !strings.Contains(err.Error(), `"apply"`) {
 			t.Fatalf("it says %v, not why the apply was refused", err)
 		}

@@ -27,6 +27,8 @@ type Reader struct {
 	// Operator identifies the operator's own pods.
 	Operator resources.Operator
 	Now      func() time.Time
+	// OpenShift reports whether pods must run with the IDs of their namespace.
+	OpenShift bool
 
 	// clock records since when the controller has been watching. clocksOfShares has one for each namespace that another operator had before.
 	clock          steadyClock

@@ -36,7 +36,7 @@ func withThoseOfOthers(wanted, before map[string]string) map[string]string {
 	all := map[string]string{}
 	for name, value := range before {
 		ours := strings.HasPrefix(name, "etcd.etcd.io/") || name == resources.LabelInstance && value == before[resources.LabelCluster]
-		if !ours {
+		if !ours || name == resources.AnnotationUserMetadata {
 			all[name] = value
 		}
 	}

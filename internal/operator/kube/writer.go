@@ -64,6 +64,8 @@ type Writer struct {
 	Client client.Client
 	// Live reads from the API server.
 	Live client.Reader
+	// OpenShift reports whether pods must run with the IDs of their namespace.
+	OpenShift bool
 
 	// contests limit how often an object is rewritten that another client keeps changing.
 	contests contests

@@ -44,6 +44,8 @@ type Options struct {
 	Agents jobs.Agents
 	// Namespaces are those that are watched; none means all.
 	Namespaces []string
+	// OpenShift reports whether pods must run with the IDs of their namespace.
+	OpenShift bool
 	// Concurrency is the number of objects that each loop works on at the same time.
 	Concurrency int
 	// Now is the clock; nil means the real one.
@@ -87,11 +89,12 @@ type wiring struct {
 // frame returns the clients of one controller.
 func (w wiring) frame() *reconcile.Frame {
 	cached, live := w.mgr.GetClient(), w.mgr.GetAPIReader()
-	reader := &kube.Reader{Cache: cached, Live: live, Domain: w.Domain, Operator: w.Operator, Now: w.Now}
+	reader := &kube.Reader{Cache: cached, Live: live, Domain: w.Domain, Operator: w.Operator, Now: w.Now, OpenShift: w.OpenShift}
 	if reader.Now == nil {
 		reader.Now = time.Now
 	}
-	return &reconcile.Frame{Client: cached, Reader: reader, Writer: &kube.Writer{Client: cached, Live: live}, Events: w.mgr.GetEventRecorder(resources.FieldManager)}
+	writer := &kube.Writer{Client: cached, Live: live, OpenShift: w.OpenShift}
+	return &reconcile.Frame{Client: cached, Reader: reader, Writer: writer, Events: w.mgr.GetEventRecorder(resources.FieldManager)}
 }
 
 // addClusters adds the controller of EtcdCluster, which also watches the members.

@@ -21,6 +21,8 @@ type Cluster struct {
 	Domain string
 	// Operator is whom members let in besides those of the spec, and where images are.
 	Operator Operator
+	// IDs are the user and group of the cluster's pods.
+	IDs PodIDs
 	// VolumeSize is that of the smallest data volume there is, in bytes; 0 if there is none yet.
 	VolumeSize int64
 	// Database is the size of the largest database that a member reports, in bytes; 0 if none does.

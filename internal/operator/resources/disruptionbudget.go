@@ -5,8 +5,14 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
+
+// HasDisruptionBudget reports whether the cluster should have a PDB.
+func (c Cluster) HasDisruptionBudget() bool {
+	return c.Voters > 1 && c.Spec.PodDisruptionBudget.Mode != v1alpha1.PodDisruptionBudgetDisabled
+}
 
 // disruptionBudget lets evictions take no more voters than the quorum can spare. Pods that are not ready are evicted only if enough others
 // are: during an election, or if probes are slow, none is ready, and all may vote. A cluster that has not been formed has no data to lose, and

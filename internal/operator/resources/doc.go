@@ -2,5 +2,6 @@
 //
 //   - statefulset.go has the arguments and volumes of etcd, settings.go its other settings, and pod.go the rest of a member's pod.
 //   - objects.go lists the other objects of a cluster, such as Services. Each is built in a file of its own.
+//   - usermetadata.go has the labels and annotations that the spec adds to pods, PVCs and Secrets.
 //   - hash.go decides which changes of the spec restart members.
 package resources

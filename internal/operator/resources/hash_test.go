@@ -26,6 +26,9 @@ func TestMemberHashStays(t *testing.T) {
 		"another kind of Service":                     func(c *resources.Cluster) { c.Spec.Services.Client.Type = corev1.ServiceTypeLoadBalancer },
 		"a policy of the network":                     func(c *resources.Cluster) { c.Spec.Security.NetworkPolicy.Mode = v1alpha1.NetworkPolicyEnabled },
 		"another namespace of the operator":           func(c *resources.Cluster) { c.Operator.Namespace = "elsewhere" },
+		"common labels":                               func(c *resources.Cluster) { c.Spec.CommonLabels = map[string]v1alpha1.LabelValue{"a": "b"} },
+		"labels of PVCs":                              func(c *resources.Cluster) { c.Spec.Storage.Labels = map[string]v1alpha1.LabelValue{"a": "b"} },
+		"the user IDs of a namespace":                 func(c *resources.Cluster) { c.IDs = resources.PodIDs{User: 1000, Group: 1000} },
 		"a pause":                                     func(c *resources.Cluster) { c.Spec.Paused = true },
 		"a newer operator, for another set of voters": func(c *resources.Cluster) { c.Voters = 5 },
 	} {

@@ -1,6 +1,7 @@
 package resources
 
 import (
+	"cmp"
 	"fmt"
 	"strconv"
 	"strings"
@@ -26,7 +27,7 @@ const ContainerName = "etcd"
 func (c Cluster) PeerService() string { return c.Name + "-peer" }
 
 // ClientService is the name of the Service that clients use.
-func (c Cluster) ClientService() string { return c.Name + "-client" }
+func (c Cluster) ClientService() string { return cmp.Or(c.Spec.Services.Client.Name, c.Name+"-client") }
 
 // ConfigMap is the name of the settings that members are started with. It changes with their content, so that a
 // member keeps its settings until it is rolled.

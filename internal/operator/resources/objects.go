@@ -16,7 +16,7 @@ func (c Cluster) Objects() []client.Object {
 	if len(c.Planes()) > 0 {
 		objects = append(objects, c.trust())
 	}
-	if c.Voters > 1 {
+	if c.HasDisruptionBudget() {
 		objects = append(objects, c.disruptionBudget())
 	}
 	if c.isolated() {
@@ -28,7 +28,7 @@ func (c Cluster) Objects() []client.Object {
 // Obsolete are the objects that a cluster may have had, and should not have any more.
 func (c Cluster) Obsolete() []client.Object {
 	var objects []client.Object
-	if c.Voters <= 1 {
+	if !c.HasDisruptionBudget() {
 		objects = append(objects, c.disruptionBudget())
 	}
 	if !c.isolated() {
@@ -45,7 +45,7 @@ func (c Cluster) Meta(name string, labels map[string]string) metav1.ObjectMeta {
 	return metav1.ObjectMeta{
 		Name:      name,
 		Namespace: c.Namespace,
-		Labels:    labels,
+		Labels:    overlay(Plain(c.Spec.CommonLabels), labels),
 		OwnerReferences: []metav1.OwnerReference{
 			*metav1.NewControllerRef(c.EtcdCluster, v1alpha1.GroupVersion.WithKind("EtcdCluster")),
 		},

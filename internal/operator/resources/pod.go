@@ -1,6 +1,7 @@
 package resources
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strconv"
@@ -15,9 +16,6 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
-
-// nonRoot is the user and group that members run as.
-const nonRoot int64 = 65532
 
 func (c Cluster) podTemplate(member plan.ApplyMember) corev1.PodTemplateSpec {
 	labels := map[string]string{}
@@ -41,15 +39,18 @@ func (c Cluster) podTemplate(member plan.ApplyMember) corev1.PodTemplateSpec {
 		annotations[AnnotationDefragments] = leastDefragmented
 	}
 	maps.Copy(annotations, Plain(c.Spec.PodTemplate.Metadata.Annotations))
-	return corev1.PodTemplateSpec{
+	template := corev1.PodTemplateSpec{
 		ObjectMeta: metav1.ObjectMeta{Labels: labels, Annotations: annotations},
 		Spec:       ignoringMembers(c.podSpec(member), member.Departing),
 	}
+	c.SetPodMetadata(&template)
+	return template
 }
 
 func (c Cluster) podSpec(member plan.ApplyMember) corev1.PodSpec {
 	want := c.Spec.PodTemplate.Spec
 	return corev1.PodSpec{
+		InitContainers:                c.addedContainers(),
 		Containers:                    []corev1.Container{c.container(member)},
 		Volumes:                       c.volumes(),
 		Affinity:                      c.Affinity(),
@@ -61,7 +62,7 @@ func (c Cluster) podSpec(member plan.ApplyMember) corev1.PodSpec {
 		ServiceAccountName:            want.ServiceAccountName,
 		ImagePullSecrets:              want.ImagePullSecrets,
 		TerminationGracePeriodSeconds: want.TerminationGracePeriodSeconds,
-		SecurityContext:               PodSecurity(want.SecurityContext),
+		SecurityContext:               c.IDs.Security(want.SecurityContext),
 		AutomountServiceAccountToken:  ptr.To(false),
 		// Variables such as ETCD_PORT, made from a Service that is called etcd, would be read as settings.
 		EnableServiceLinks: ptr.To(false),
@@ -156,9 +157,10 @@ func (c Cluster) Resources() corev1.ResourceRequirements {
 // answers nothing, /livez neither.
 func (c Cluster) setProbes(container *corev1.Container) {
 	const period = 5
-	container.StartupProbe = probe("/livez", 1, 2, 1800)
-	container.LivenessProbe = probe("/livez", period, period, int32(max(6, c.LargestDatabase()/defragmentRate/period))) //nolint:gosec // At most 64 TiB.
-	container.ReadinessProbe = probe("/readyz", 1, 2, 3)
+	want := c.Spec.PodTemplate.Spec.Probes
+	container.StartupProbe = probe("/livez", want.Startup, 1, 2, 1800)
+	container.LivenessProbe = probe("/livez", want.Liveness, period, period, int32(max(6, c.LargestDatabase()/defragmentRate/period))) //nolint:gosec // At most 64 TiB.
+	container.ReadinessProbe = probe("/readyz", want.Readiness, 1, 2, 3)
 }
 
 // defragmentRate is how much of a database etcd defragments in a second, in bytes, at the least. The slowest that was seen, on a busy machine,
@@ -174,12 +176,12 @@ func (c Cluster) LargestDatabase() int64 {
 	return max(c.Spec.Storage.Size.Value(), c.VolumeSize)
 }
 
-func probe(path string, period, timeout, failures int32) *corev1.Probe {
+func probe(path string, want v1alpha1.ProbeTiming, period, timeout, failures int32) *corev1.Probe {
 	return &corev1.Probe{
 		ProbeHandler:     corev1.ProbeHandler{HTTPGet: &corev1.HTTPGetAction{Path: path, Port: intstr.FromString("metrics"), Scheme: corev1.URISchemeHTTP}},
-		PeriodSeconds:    period,
-		TimeoutSeconds:   timeout,
-		FailureThreshold: failures,
+		PeriodSeconds:    cmp.Or(want.PeriodSeconds, period),
+		TimeoutSeconds:   cmp.Or(want.TimeoutSeconds, timeout),
+		FailureThreshold: cmp.Or(want.FailureThreshold, failures),
 		SuccessThreshold: 1,
 	}
 }
@@ -281,26 +283,4 @@ func (c Cluster) SelectsAsOthers() bool {
 			return r.Key == LabelApp && r.Operator == metav1.LabelSelectorOpIn && slices.Contains(r.Values, AppEtcd)
 		}))
 	})
-}
-
-// PodSecurity is the "restricted" pod security standard
-// (https://kubernetes.io/docs/concepts/security/pod-security-standards/#restricted) under the user's own choices.
-func PodSecurity(want *corev1.PodSecurityContext) *corev1.PodSecurityContext {
-	security := &corev1.PodSecurityContext{}
-	if want != nil {
-		security = want.DeepCopy()
-	}
-	setDefault(&security.RunAsNonRoot, true)
-	setDefault(&security.RunAsUser, nonRoot)
-	setDefault(&security.RunAsGroup, nonRoot)
-	setDefault(&security.FSGroup, nonRoot)
-	setDefault(&security.FSGroupChangePolicy, corev1.FSGroupChangeOnRootMismatch)
-	setDefault(&security.SeccompProfile, corev1.SeccompProfile{Type: corev1.SeccompProfileTypeRuntimeDefault})
-	return security
-}
-
-func setDefault[T any](field **T, value T) {
-	if *field == nil {
-		*field = &value
-	}
 }

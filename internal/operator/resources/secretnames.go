@@ -1,10 +1,12 @@
 package resources
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
@@ -20,6 +22,13 @@ func (c Cluster) RootSecret() (name string, made bool) {
 		return named.Name, false
 	}
 	return c.Name + "-root", true
+}
+
+// RootPassword selects the root password in its Secret.
+func (c Cluster) RootPassword() v1alpha1.AuthPasswordSecret {
+	name, _ := c.RootSecret()
+	key := ptr.Deref(c.Spec.Security.Auth.RootSecret, v1alpha1.AuthSecret{}).Key
+	return v1alpha1.AuthPasswordSecret{Name: name, Key: cmp.Or(key, corev1.BasicAuthPasswordKey)}
 }
 
 // UserSecret is the name of the Secret with the certificate of a user.

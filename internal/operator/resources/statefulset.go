@@ -195,7 +195,7 @@ func (c Cluster) claim(volume string, member plan.ApplyMember, size *resource.Qu
 	if c.MemberServices.Enabled {
 		notes[AnnotationMemberService] = member.Member
 	}
-	return corev1.PersistentVolumeClaim{
+	pvc := corev1.PersistentVolumeClaim{
 		ObjectMeta: metav1.ObjectMeta{Name: volume, Labels: labels, OwnerReferences: owners, Annotations: notes},
 		Spec: corev1.PersistentVolumeClaimSpec{
 			AccessModes:      []corev1.PersistentVolumeAccessMode{corev1.ReadWriteOnce},
@@ -203,6 +203,8 @@ func (c Cluster) claim(volume string, member plan.ApplyMember, size *resource.Qu
 			Resources:        corev1.VolumeResourceRequirements{Requests: corev1.ResourceList{corev1.ResourceStorage: *size}},
 		},
 	}
+	c.SetPVCMetadata(&pvc)
+	return pvc
 }
 
 // VolumeSizeOf is the size that the spec asks for the volume of a claim, by the claim's name; nil if it asks for no such volume.

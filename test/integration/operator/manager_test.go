@@ -53,6 +53,8 @@ type operatorOptions struct {
 	still *stillness
 	// outage, if set, can cut it off from the API server.
 	outage *outage
+	// openShift makes it use the user IDs of namespaces.
+	openShift bool
 }
 
 // operate starts an operator that works until the test ends, or stop is called.
@@ -94,7 +96,7 @@ func (s *scene) operateWith(options operatorOptions) *operator {
 	}
 	own := manager.Options{
 		Domain: "cluster.local", Operator: ownPods, Agents: jobs.Agents{Image: "etcd-operator:test", Version: "test"}, Concurrency: 4, Now: options.now,
-		Namespaces: options.namespaces,
+		Namespaces: options.namespaces, OpenShift: options.openShift,
 	}
 	if options.installedIn != "" {
 		own.Operator.Namespace = options.installedIn

@@ -29,6 +29,11 @@ const unsetByExample = `
 services:
   client: {type: LoadBalancer, loadBalancerClass: example.com/a, loadBalancerSourceRanges: [192.0.2.0/24], allocateLoadBalancerNodePorts: false,
     externalTrafficPolicy: Local, ipFamilyPolicy: SingleStack}
+podTemplate:
+  spec:
+    probes: {startup: {periodSeconds: 2}, liveness: {timeoutSeconds: 9}, readiness: {failureThreshold: 9}}
+    initContainers: [{name: a, image: a, command: [a], args: [a], env: [{name: A, value: a}], volumeMounts: [{name: files, mountPath: /a}]}]
+    sidecars: [{name: b, image: b, imagePullPolicy: Always, resources: {limits: {memory: 1Gi}}}]
 backup:
   agent: {serviceAccountName: other, resources: {limits: {memory: 1Gi}}, nodeSelector: {a: b}, tolerations: [{operator: Exists}],
     imagePullSecrets: [{name: a}], env: [{name: A, value: b}], labels: {a: b}, annotations: {a: b}}

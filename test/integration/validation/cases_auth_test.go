@@ -33,7 +33,7 @@ var authRefusals = []refusal{
 	{name: "an unknown token type", spec: auth("tokens: {type: jwt}"), want: []string{"spec.security.auth.tokens.type", `"JWT", "Simple"`}},
 	{name: "a password in the spec", spec: auth("users: [{name: app, password: secret}]"), want: []string{`unknown field "spec.security.auth.users[0].password"`}},
 	{name: "a Secret of root's without a name", spec: auth("rootSecret: {}"), want: []string{"spec.security.auth.rootSecret.name", "Required"}},
-	{name: "a Secret of root's with a key", spec: auth("rootSecret: {name: a, key: b}"), want: []string{`unknown field "spec.security.auth.rootSecret.key"`}},
+	{name: "a root Secret with an invalid key", spec: auth("rootSecret: {name: a, key: a b}"), want: []string{"spec.security.auth.rootSecret.key", "should match"}},
 	{name: "a Secret with an empty name", spec: auth("users: [{name: app, passwordSecret: {name: ''}}]"), want: []string{"users[0].passwordSecret.name", "at least 1"}},
 	{name: "a Secret with an empty key", spec: auth("users: [{name: app, passwordSecret: {name: a, key: ''}}]"), want: []string{"users[0].passwordSecret.key", "at least 1"}},
 

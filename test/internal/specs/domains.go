@@ -180,6 +180,13 @@ var exclusions = map[string]string{
 	"spec.storage.medium":               "it cannot be changed",
 	"spec.image":                        "it has to be of the version; see images_test.go",
 
+	"spec.services.client.name":                  "it cannot be changed; see customization_test.go",
+	"spec.storage.volumeAttributesClassName":     "existing volumes keep their class when it is unset; see customization_test.go",
+	"spec.storage.wal.volumeAttributesClassName": "existing volumes keep their class when it is unset",
+	podSpec + "initContainers":                   "it needs images and commands; see the end-to-end tests",
+	podSpec + "sidecars":                         "it needs images and commands; see the end-to-end tests",
+	podSpec + "probes":                           "random timings would make pods slow to become ready; see customization_test.go",
+
 	"spec.services.client.loadBalancerClass":             "it cannot be changed as long as there is a load balancer",
 	"spec.services.client.loadBalancerSourceRanges":      otherType,
 	"spec.services.client.allocateLoadBalancerNodePorts": otherType,

@@ -22,7 +22,7 @@ spec:
   scope: Namespaced
   versions:
   - additionalPrinterColumns:
-    - description: Members that serve, of those wanted
+    - description: Healthy members out of the desired number
       jsonPath: .status.ready
       name: Ready
       type: string
@@ -30,7 +30,7 @@ spec:
       jsonPath: .status.version
       name: Version
       type: string
-    - description: The member that leads
+    - description: The current leader
       jsonPath: .status.leader
       name: Leader
       type: string
@@ -45,7 +45,7 @@ spec:
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
-    - description: What is being done or waited for
+    - description: What the operator is doing or waiting for
       jsonPath: .status.conditions[?(@.type=="Progressing")].message
       name: Message
       priority: 1
@@ -1023,6 +1023,28 @@ spec:
                     exclusive: set one of them'
                   rule: '[has(self.revision), has(self.pointInTime), has(self.latest)
                     && self.latest].filter(said, said).size() <= 1'
+              commonLabels:
+                additionalProperties:
+                  description: LabelValue is the value of a label.
+                  maxLength: 63
+                  type: string
+                  x-kubernetes-validations:
+                  - message: a label value must be empty or at most 63 letters, digits,
+                      '-', '_' and '.', beginning and ending with a letter or digit
+                    rule: self.matches('^(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?$')
+                description: |-
+                  CommonLabels are added to the members' pods, StatefulSets and PVCs, and to the cluster's Services, ConfigMaps, Secrets,
+                  Certificates, PDB and NetworkPolicy. Changing them restarts nothing. For agents, use spec.backup.agent.labels.
+                maxProperties: 32
+                type: object
+                x-kubernetes-validations:
+                - message: 'spec.commonLabels keys must be label names: [prefix/]name
+                    with a name of at most 63 letters, digits, ''-'', ''_'' and ''.'''
+                  rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
+                    && k.indexOf('/') <= 253)
+                - message: 'spec.commonLabels must not set etcd.etcd.io/* or app.kubernetes.io/name,
+                    instance and managed-by: the operator sets them'
+                  rule: self.all(k, !(k.startsWith('etcd.etcd.io/') || k in ['app.kubernetes.io/name','app.kubernetes.io/instance','app.kubernetes.io/managed-by']))
               config:
                 additionalProperties:
                   description: ConfigValue is the value of an etcd setting, as it
@@ -1472,6 +1494,19 @@ spec:
                 description: Paused stops all changes to this cluster. The operator
                   still updates the status.
                 type: boolean
+              podDisruptionBudget:
+                description: PodDisruptionBudget configures the PDB that protects
+                  the quorum during node drains.
+                properties:
+                  mode:
+                    description: |-
+                      Mode is Enabled (the default) or Disabled. Disable the PDB only if your platform forbids it: node drains can then evict a
+                      majority of the members.
+                    enum:
+                    - Enabled
+                    - Disabled
+                    type: string
+                type: object
               podTemplate:
                 default: {}
                 description: PodTemplate customizes the member pods.
@@ -1516,8 +1551,9 @@ spec:
                               digits, '-', '_' and '.', beginning and ending with
                               a letter or digit
                             rule: self.matches('^(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?$')
-                        description: Labels are added to every pod. The prefixes etcd.etcd.io/
-                          and app.kubernetes.io/ are reserved.
+                        description: Labels are added to every pod. The prefix etcd.etcd.io/
+                          is reserved, as are app.kubernetes.io/name, instance and
+                          managed-by.
                         maxProperties: 32
                         type: object
                         x-kubernetes-validations:
@@ -1531,14 +1567,14 @@ spec:
                             && k.indexOf(''/'') <= 253))])'
                           rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
                             && k.indexOf('/') <= 253)
-                        - message: 'spec.podTemplate.metadata.labels must not use
-                            etcd.etcd.io/ and app.kubernetes.io/: the operator owns
-                            these names'
+                        - message: 'spec.podTemplate.metadata.labels must not set
+                            etcd.etcd.io/* or app.kubernetes.io/name, instance and
+                            managed-by: the operator sets them'
                           messageExpression: '''spec.podTemplate.metadata.labels must
-                            not set %s: names under etcd.etcd.io/ and app.kubernetes.io/
-                            belong to the operator''.format([self.filter(k, k.startsWith(''etcd.etcd.io/'')
-                            || k.startsWith(''app.kubernetes.io/''))])'
-                          rule: self.all(k, !(k.startsWith('etcd.etcd.io/') || k.startsWith('app.kubernetes.io/')))
+                            not set %s: these labels belong to the operator''.format([self.filter(k,
+                            k.startsWith(''etcd.etcd.io/'') || k in [''app.kubernetes.io/name'',''app.kubernetes.io/instance'',''app.kubernetes.io/managed-by''])])'
+                          rule: self.all(k, !(k.startsWith('etcd.etcd.io/') || k in
+                            ['app.kubernetes.io/name','app.kubernetes.io/instance','app.kubernetes.io/managed-by']))
                     type: object
                   spec:
                     default: {}
@@ -2210,6 +2246,210 @@ spec:
                             have a name of 1 to 253 characters
                           rule: self.all(s, has(s.name) && size(s.name) >= 1 && size(s.name)
                             <= 253)
+                      initContainers:
+                        description: InitContainers run to completion, in order, before
+                          the sidecars and etcd start.
+                        items:
+                          description: |-
+                            Container is an additional container in the members' pods. The fields have the same meaning as in a Pod. It runs as the pod's
+                            user, and meets the restricted Pod Security Standard.
+                          properties:
+                            args:
+                              description: Args are the arguments of the command.
+                              items:
+                                maxLength: 8192
+                                type: string
+                              maxItems: 32
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            command:
+                              description: Command replaces the entrypoint of the
+                                image.
+                              items:
+                                maxLength: 8192
+                                type: string
+                              maxItems: 32
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            env:
+                              description: Env sets environment variables.
+                              items:
+                                properties:
+                                  name:
+                                    type: string
+                                  value:
+                                    type: string
+                                  valueFrom:
+                                    properties:
+                                      configMapKeyRef:
+                                        properties:
+                                          key:
+                                            type: string
+                                          name:
+                                            default: ""
+                                            type: string
+                                          optional:
+                                            type: boolean
+                                        required:
+                                        - key
+                                        type: object
+                                        x-kubernetes-map-type: atomic
+                                      fieldRef:
+                                        properties:
+                                          apiVersion:
+                                            type: string
+                                          fieldPath:
+                                            type: string
+                                        required:
+                                        - fieldPath
+                                        type: object
+                                        x-kubernetes-map-type: atomic
+                                      fileKeyRef:
+                                        properties:
+                                          key:
+                                            type: string
+                                          optional:
+                                            default: false
+                                            type: boolean
+                                          path:
+                                            type: string
+                                          volumeName:
+                                            type: string
+                                        required:
+                                        - key
+                                        - path
+                                        - volumeName
+                                        type: object
+                                        x-kubernetes-map-type: atomic
+                                      resourceFieldRef:
+                                        properties:
+                                          containerName:
+                                            type: string
+                                          divisor:
+                                            anyOf:
+                                            - type: integer
+                                            - type: string
+                                            pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,2}))?$
+                                            x-kubernetes-int-or-string: true
+                                          resource:
+                                            type: string
+                                        required:
+                                        - resource
+                                        type: object
+                                        x-kubernetes-map-type: atomic
+                                      secretKeyRef:
+                                        properties:
+                                          key:
+                                            type: string
+                                          name:
+                                            default: ""
+                                            type: string
+                                          optional:
+                                            type: boolean
+                                        required:
+                                        - key
+                                        type: object
+                                        x-kubernetes-map-type: atomic
+                                    type: object
+                                required:
+                                - name
+                                type: object
+                              maxItems: 32
+                              type: array
+                              x-kubernetes-list-map-keys:
+                              - name
+                              x-kubernetes-list-type: map
+                            image:
+                              description: Image of the container.
+                              maxLength: 512
+                              pattern: ^[^ ]+$
+                              type: string
+                            imagePullPolicy:
+                              description: ImagePullPolicy is Always, IfNotPresent
+                                or Never.
+                              enum:
+                              - Always
+                              - IfNotPresent
+                              - Never
+                              type: string
+                            name:
+                              description: Name of the container.
+                              maxLength: 63
+                              pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                              type: string
+                              x-kubernetes-validations:
+                              - message: 'an init container or sidecar must not be
+                                  named etcd: that is the member''s own container'
+                                rule: self != 'etcd'
+                            resources:
+                              description: Resources of the container.
+                              properties:
+                                claims:
+                                  items:
+                                    properties:
+                                      name:
+                                        type: string
+                                      request:
+                                        type: string
+                                    required:
+                                    - name
+                                    type: object
+                                  type: array
+                                  x-kubernetes-list-map-keys:
+                                  - name
+                                  x-kubernetes-list-type: map
+                                limits:
+                                  additionalProperties:
+                                    anyOf:
+                                    - type: integer
+                                    - type: string
+                                    pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,2}))?$
+                                    x-kubernetes-int-or-string: true
+                                  type: object
+                                requests:
+                                  additionalProperties:
+                                    anyOf:
+                                    - type: integer
+                                    - type: string
+                                    pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,2}))?$
+                                    x-kubernetes-int-or-string: true
+                                  type: object
+                              type: object
+                            volumeMounts:
+                              description: VolumeMounts mount volumes of spec.podTemplate.spec.volumes.
+                                etcd's data cannot be mounted.
+                              items:
+                                properties:
+                                  mountPath:
+                                    maxLength: 512
+                                    pattern: ^/[^:]*$
+                                    type: string
+                                  name:
+                                    maxLength: 63
+                                    type: string
+                                  readOnly:
+                                    type: boolean
+                                  subPath:
+                                    maxLength: 512
+                                    type: string
+                                required:
+                                - mountPath
+                                - name
+                                type: object
+                              maxItems: 8
+                              type: array
+                              x-kubernetes-list-map-keys:
+                              - mountPath
+                              x-kubernetes-list-type: map
+                          required:
+                          - image
+                          - name
+                          type: object
+                        maxItems: 4
+                        type: array
+                        x-kubernetes-list-map-keys:
+                        - name
+                        x-kubernetes-list-type: map
                       nodeSelector:
                         additionalProperties:
                           description: LabelValue is the value of a label.
@@ -2244,6 +2484,90 @@ spec:
                             the name of a PriorityClass: at most 253 lower-case letters,
                             digits, ''-'' and ''.'''
                           rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                      probes:
+                        description: Probes override the timing of etcd's probes.
+                        properties:
+                          liveness:
+                            description: Liveness restarts a member that hangs. By
+                              default, it allows at least 30 seconds, and more for
+                              a large quota.
+                            properties:
+                              failureThreshold:
+                                description: FailureThreshold is the number of consecutive
+                                  failures after which the probe has failed.
+                                format: int32
+                                maximum: 86400
+                                minimum: 1
+                                type: integer
+                              periodSeconds:
+                                description: PeriodSeconds is how often the probe
+                                  runs.
+                                format: int32
+                                maximum: 60
+                                minimum: 1
+                                type: integer
+                              timeoutSeconds:
+                                description: TimeoutSeconds is how long the probe
+                                  waits for a response.
+                                format: int32
+                                maximum: 60
+                                minimum: 1
+                                type: integer
+                            type: object
+                          readiness:
+                            description: |-
+                              Readiness takes a member out of the client Service after three seconds by default. Until then, the PDB also counts it as
+                              healthy.
+                            properties:
+                              failureThreshold:
+                                description: FailureThreshold is the number of consecutive
+                                  failures after which the probe has failed.
+                                format: int32
+                                maximum: 86400
+                                minimum: 1
+                                type: integer
+                              periodSeconds:
+                                description: PeriodSeconds is how often the probe
+                                  runs.
+                                format: int32
+                                maximum: 60
+                                minimum: 1
+                                type: integer
+                              timeoutSeconds:
+                                description: TimeoutSeconds is how long the probe
+                                  waits for a response.
+                                format: int32
+                                maximum: 60
+                                minimum: 1
+                                type: integer
+                            type: object
+                          startup:
+                            description: Startup allows a member 30 minutes by default
+                              to replay its WAL, receive a snapshot or defragment.
+                            properties:
+                              failureThreshold:
+                                description: FailureThreshold is the number of consecutive
+                                  failures after which the probe has failed.
+                                format: int32
+                                maximum: 86400
+                                minimum: 1
+                                type: integer
+                              periodSeconds:
+                                description: PeriodSeconds is how often the probe
+                                  runs.
+                                format: int32
+                                maximum: 60
+                                minimum: 1
+                                type: integer
+                              timeoutSeconds:
+                                description: TimeoutSeconds is how long the probe
+                                  waits for a response.
+                                format: int32
+                                maximum: 60
+                                minimum: 1
+                                type: integer
+                            type: object
+                        type: object
                       resources:
                         description: |-
                           Resources of the etcd container: cpu, memory and ephemeral-storage. Defaults to requests of 100m CPU and 128Mi of memory,
@@ -2514,6 +2838,211 @@ spec:
                             be the name of a ServiceAccount: at most 253 lower-case
                             letters, digits, ''-'' and ''.'''
                           rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                      sidecars:
+                        description: |-
+                          Sidecars run next to etcd, as Kubernetes sidecar containers: they start before etcd and stop after it. While one is not
+                          running, the pod is not ready and gets no new clients.
+                        items:
+                          description: |-
+                            Container is an additional container in the members' pods. The fields have the same meaning as in a Pod. It runs as the pod's
+                            user, and meets the restricted Pod Security Standard.
+                          properties:
+                            args:
+                              description: Args are the arguments of the command.
+                              items:
+                                maxLength: 8192
+                                type: string
+                              maxItems: 32
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            command:
+                              description: Command replaces the entrypoint of the
+                                image.
+                              items:
+                                maxLength: 8192
+                                type: string
+                              maxItems: 32
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            env:
+                              description: Env sets environment variables.
+                              items:
+                                properties:
+                                  name:
+                                    type: string
+                                  value:
+                                    type: string
+                                  valueFrom:
+                                    properties:
+                                      configMapKeyRef:
+                                        properties:
+                                          key:
+                                            type: string
+                                          name:
+                                            default: ""
+                                            type: string
+                                          optional:
+                                            type: boolean
+                                        required:
+                                        - key
+                                        type: object
+                                        x-kubernetes-map-type: atomic
+                                      fieldRef:
+                                        properties:
+                                          apiVersion:
+                                            type: string
+                                          fieldPath:
+                                            type: string
+                                        required:
+                                        - fieldPath
+                                        type: object
+                                        x-kubernetes-map-type: atomic
+                                      fileKeyRef:
+                                        properties:
+                                          key:
+                                            type: string
+                                          optional:
+                                            default: false
+                                            type: boolean
+                                          path:
+                                            type: string
+                                          volumeName:
+                                            type: string
+                                        required:
+                                        - key
+                                        - path
+                                        - volumeName
+                                        type: object
+                                        x-kubernetes-map-type: atomic
+                                      resourceFieldRef:
+                                        properties:
+                                          containerName:
+                                            type: string
+                                          divisor:
+                                            anyOf:
+                                            - type: integer
+                                            - type: string
+                                            pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,2}))?$
+                                            x-kubernetes-int-or-string: true
+                                          resource:
+                                            type: string
+                                        required:
+                                        - resource
+                                        type: object
+                                        x-kubernetes-map-type: atomic
+                                      secretKeyRef:
+                                        properties:
+                                          key:
+                                            type: string
+                                          name:
+                                            default: ""
+                                            type: string
+                                          optional:
+                                            type: boolean
+                                        required:
+                                        - key
+                                        type: object
+                                        x-kubernetes-map-type: atomic
+                                    type: object
+                                required:
+                                - name
+                                type: object
+                              maxItems: 32
+                              type: array
+                              x-kubernetes-list-map-keys:
+                              - name
+                              x-kubernetes-list-type: map
+                            image:
+                              description: Image of the container.
+                              maxLength: 512
+                              pattern: ^[^ ]+$
+                              type: string
+                            imagePullPolicy:
+                              description: ImagePullPolicy is Always, IfNotPresent
+                                or Never.
+                              enum:
+                              - Always
+                              - IfNotPresent
+                              - Never
+                              type: string
+                            name:
+                              description: Name of the container.
+                              maxLength: 63
+                              pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                              type: string
+                              x-kubernetes-validations:
+                              - message: 'an init container or sidecar must not be
+                                  named etcd: that is the member''s own container'
+                                rule: self != 'etcd'
+                            resources:
+                              description: Resources of the container.
+                              properties:
+                                claims:
+                                  items:
+                                    properties:
+                                      name:
+                                        type: string
+                                      request:
+                                        type: string
+                                    required:
+                                    - name
+                                    type: object
+                                  type: array
+                                  x-kubernetes-list-map-keys:
+                                  - name
+                                  x-kubernetes-list-type: map
+                                limits:
+                                  additionalProperties:
+                                    anyOf:
+                                    - type: integer
+                                    - type: string
+                                    pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,2}))?$
+                                    x-kubernetes-int-or-string: true
+                                  type: object
+                                requests:
+                                  additionalProperties:
+                                    anyOf:
+                                    - type: integer
+                                    - type: string
+                                    pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,2}))?$
+                                    x-kubernetes-int-or-string: true
+                                  type: object
+                              type: object
+                            volumeMounts:
+                              description: VolumeMounts mount volumes of spec.podTemplate.spec.volumes.
+                                etcd's data cannot be mounted.
+                              items:
+                                properties:
+                                  mountPath:
+                                    maxLength: 512
+                                    pattern: ^/[^:]*$
+                                    type: string
+                                  name:
+                                    maxLength: 63
+                                    type: string
+                                  readOnly:
+                                    type: boolean
+                                  subPath:
+                                    maxLength: 512
+                                    type: string
+                                required:
+                                - mountPath
+                                - name
+                                type: object
+                              maxItems: 8
+                              type: array
+                              x-kubernetes-list-map-keys:
+                              - mountPath
+                              x-kubernetes-list-type: map
+                          required:
+                          - image
+                          - name
+                          type: object
+                        maxItems: 4
+                        type: array
+                        x-kubernetes-list-map-keys:
+                        - name
+                        x-kubernetes-list-type: map
                       terminationGracePeriodSeconds:
                         default: 30
                         description: TerminationGracePeriodSeconds is how long a member
@@ -3146,6 +3675,23 @@ spec:
                         m.name)])'
                       rule: '!has(self.volumeMounts) || self.volumeMounts.all(m, has(self.volumes)
                         && self.volumes.exists(v, v.name == m.name))'
+                    - fieldPath: .sidecars
+                      message: spec.podTemplate.spec.sidecars and initContainers must
+                        have different names
+                      rule: '!has(self.initContainers) || !has(self.sidecars) || self.sidecars.all(s,
+                        self.initContainers.all(c, c.name != s.name))'
+                    - fieldPath: .initContainers
+                      message: 'spec.podTemplate.spec.initContainers: volumeMounts
+                        must each name a volume of spec.podTemplate.spec.volumes'
+                      rule: '!has(self.initContainers) || self.initContainers.all(c,
+                        !has(c.volumeMounts) || c.volumeMounts.all(m, has(self.volumes)
+                        && self.volumes.exists(v, v.name == m.name)))'
+                    - fieldPath: .sidecars
+                      message: 'spec.podTemplate.spec.sidecars: volumeMounts must
+                        each name a volume of spec.podTemplate.spec.volumes'
+                      rule: '!has(self.sidecars) || self.sidecars.all(c, !has(c.volumeMounts)
+                        || c.volumeMounts.all(m, has(self.volumes) && self.volumes.exists(v,
+                        v.name == m.name)))'
                 type: object
               repository:
                 default: gcr.io/etcd-development/etcd
@@ -3264,9 +3810,15 @@ spec:
                         x-kubernetes-list-type: map
                       rootSecret:
                         description: |-
-                          RootSecret contains the root password in the key password. Defaults to a generated Secret <cluster>-root. Changing the Secret
+                          RootSecret contains the root password. Defaults to a generated Secret <cluster>-root. Changing the Secret
                           changes the password in etcd.
                         properties:
+                          key:
+                            description: Key of the password in the Secret. Defaults
+                              to password.
+                            maxLength: 253
+                            pattern: ^[-._a-zA-Z0-9]+$
+                            type: string
                           name:
                             description: Name of the Secret.
                             maxLength: 253
@@ -4203,8 +4755,8 @@ spec:
                 properties:
                   client:
                     default: {}
-                    description: Client configures the Service <cluster>-client, which
-                      routes port 2379 to the ready voters.
+                    description: Client configures the client Service, which routes
+                      port 2379 to the ready voters.
                     properties:
                       allocateLoadBalancerNodePorts:
                         description: AllocateLoadBalancerNodePorts controls whether
@@ -4283,11 +4835,12 @@ spec:
                         x-kubernetes-validations:
                         - message: 'spec.services.client.labels must have label names
                             as keys: [prefix/]name with a name of at most 63 letters,
-                            digits, ''-'', ''_'' and ''.'', but none under etcd.etcd.io/
-                            and app.kubernetes.io/, which the operator sets'
+                            digits, ''-'', ''_'' and ''.'', but not etcd.etcd.io/*
+                            or app.kubernetes.io/name, instance and managed-by, which
+                            the operator sets'
                           rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
-                            && k.indexOf('/') <= 253 && !k.startsWith('etcd.etcd.io/')
-                            && !k.startsWith('app.kubernetes.io/'))
+                            && k.indexOf('/') <= 253 && !(k.startsWith('etcd.etcd.io/')
+                            || k in ['app.kubernetes.io/name','app.kubernetes.io/instance','app.kubernetes.io/managed-by']))
                       loadBalancerClass:
                         description: LoadBalancerClass selects the load balancer implementation.
                           It cannot be changed while the type is LoadBalancer.
@@ -4307,6 +4860,12 @@ spec:
                         - message: loadBalancerSourceRanges must be blocks of addresses,
                             e.g. 192.0.2.0/24 or 2001:db8::/32
                           rule: self.all(r, isCIDR(r))
+                      name:
+                        description: Name of the Service. Defaults to <cluster>-client.
+                          It cannot be changed.
+                        maxLength: 63
+                        pattern: ^[a-z]([-a-z0-9]*[a-z0-9])?$
+                        type: string
                       nodePort:
                         description: NodePort is the port on every node. If unset,
                           Kubernetes allocates one.
@@ -4343,6 +4902,11 @@ spec:
                         or RequireDualStack
                       rule: '!has(self.ipFamilies) || size(self.ipFamilies) < 2 ||
                         has(self.ipFamilyPolicy) && self.ipFamilyPolicy != ''SingleStack'''
+                    - message: 'spec.services.client.name cannot be changed: clients
+                        would lose their address. To add a name, create your own Service'
+                      reason: FieldValueForbidden
+                      rule: 'has(self.name) ? has(oldSelf.name) && self.name == oldSelf.name
+                        : !has(oldSelf.name)'
                 type: object
               size:
                 default: 3
@@ -4370,6 +4934,26 @@ spec:
                   size: 10Gi
                 description: Storage configures the members' volumes.
                 properties:
+                  annotations:
+                    additionalProperties:
+                      description: AnnotationValue is the value of an annotation.
+                      maxLength: 4096
+                      type: string
+                    description: Annotations are added to all PVCs, including existing
+                      ones.
+                    maxProperties: 32
+                    type: object
+                    x-kubernetes-validations:
+                    - message: 'spec.storage.annotations keys must be annotation names:
+                        [prefix/]name with a name of at most 63 letters, digits, ''-'',
+                        ''_'' and ''.'''
+                      rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
+                        && k.indexOf('/') <= 253)
+                    - message: 'spec.storage.annotations must not use etcd.etcd.io/,
+                        pv.kubernetes.io/, volume.kubernetes.io/ or volume.beta.kubernetes.io/:
+                        the operator and Kubernetes set them. For a StorageClass,
+                        use storageClassName'
+                      rule: self.all(k, !k.matches('^(etcd[.]etcd|(pv|volume|volume[.]beta)[.]kubernetes)[.]io/'))
                   autoGrow:
                     description: AutoGrow expands the data volumes automatically as
                       the database grows.
@@ -4404,6 +4988,30 @@ spec:
                         && quantity(string(self.limit)).compareTo(quantity('64Mi'))
                         >= 0 && quantity(string(self.limit)).compareTo(quantity('64Ti'))
                         <= 0
+                  labels:
+                    additionalProperties:
+                      description: LabelValue is the value of a label.
+                      maxLength: 63
+                      type: string
+                      x-kubernetes-validations:
+                      - message: a label value must be empty or at most 63 letters,
+                          digits, '-', '_' and '.', beginning and ending with a letter
+                          or digit
+                        rule: self.matches('^(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?$')
+                    description: Labels are added to all PVCs, including existing
+                      ones.
+                    maxProperties: 32
+                    type: object
+                    x-kubernetes-validations:
+                    - message: 'spec.storage.labels keys must be label names: [prefix/]name
+                        with a name of at most 63 letters, digits, ''-'', ''_'' and
+                        ''.'''
+                      rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
+                        && k.indexOf('/') <= 253)
+                    - message: 'spec.storage.labels must not set etcd.etcd.io/* or
+                        app.kubernetes.io/name, instance and managed-by: the operator
+                        sets them'
+                      rule: self.all(k, !(k.startsWith('etcd.etcd.io/') || k in ['app.kubernetes.io/name','app.kubernetes.io/instance','app.kubernetes.io/managed-by']))
                   medium:
                     default: Disk
                     description: |-
@@ -4457,6 +5065,13 @@ spec:
                         a StorageClass: at most 253 lower-case letters, digits, ''-''
                         and ''.'', e.g. fast'
                       rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                  volumeAttributesClassName:
+                    description: |-
+                      VolumeAttributesClassName is the VolumeAttributesClass of the data volumes, which sets driver options such as IOPS. Changing
+                      it modifies the volumes in place. If you unset it, existing volumes keep their class.
+                    maxLength: 253
+                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                    type: string
                   wal:
                     description: |-
                       WAL puts the write-ahead log on a separate volume, so that its fsyncs do not compete with the database
@@ -4484,6 +5099,12 @@ spec:
                             name of a StorageClass: at most 253 lower-case letters,
                             digits, ''-'' and ''.'', e.g. fast'
                           rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                      volumeAttributesClassName:
+                        description: VolumeAttributesClassName is the VolumeAttributesClass
+                          of the WAL volumes.
+                        maxLength: 253
+                        pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                        type: string
                     type: object
                     x-kubernetes-validations:
                     - fieldPath: .size
@@ -5404,6 +6025,12 @@ spec:
             n in [self.metadata.name + ''-peer-tls'', self.metadata.name + ''-peer-ca''])
             || oldSelf.hasValue() && oldSelf.value().spec.?security.?tls.?peer.?source.?secrets.hasValue()
             && oldSelf.value().spec.security.tls.peer.source.secrets == self.spec.security.tls.peer.source.secrets'
+        - fieldPath: .spec.services.client.name
+          message: 'spec.services.client.name must not be <cluster>-peer or <cluster>-<number>:
+            the operator creates Services with these names'
+          rule: '!self.spec.?services.?client.?name.hasValue() || !self.spec.services.client.name.startsWith(self.metadata.name
+            + ''-'') || !self.spec.services.client.name.substring(size(self.metadata.name)
+            + 1).matches(''^(peer|[0-9]+)$'')'
     served: true
     storage: true
     subresources:

@@ -99,7 +99,7 @@ func drillSecurity(c resources.Cluster, of v1alpha1.SecuritySpec) v1alpha1.Secur
 	if c.WantsAuth() {
 		made.TLS.Client.Mode = v1alpha1.ClientTLSRequired
 		root, _ := c.RootSecret()
-		made.Auth = v1alpha1.AuthSpec{Mode: v1alpha1.AuthEnabled, RootSecret: &v1alpha1.AuthSecret{Name: root}}
+		made.Auth = v1alpha1.AuthSpec{Mode: v1alpha1.AuthEnabled, RootSecret: cmp.Or(of.Auth.RootSecret, &v1alpha1.AuthSecret{Name: root})}
 	}
 	if c.Operator.Namespace != "" {
 		made.NetworkPolicy = v1alpha1.NetworkPolicySpec{

@@ -110,7 +110,26 @@ func PodProblem(pod *corev1.Pod) state.Problem {
 	}
 	for i := range pod.Status.ContainerStatuses {
 		if status := &pod.Status.ContainerStatuses[i]; status.Name == resources.ContainerName {
+			if waiting := status.State.Waiting; waiting != nil && waiting.Reason == "PodInitializing" {
+				return cmp.Or(initProblem(pod), containerProblem(pod, status))
+			}
 			return containerProblem(pod, status)
+		}
+	}
+	return state.Problem{}
+}
+
+// initProblem reports an init container or sidecar that keeps etcd from starting. Its output is never taken as evidence about the member's data.
+func initProblem(pod *corev1.Pod) state.Problem {
+	for i := range pod.Status.InitContainerStatuses {
+		status := &pod.Status.InitContainerStatuses[i]
+		if problem := kube.WaitingProblem(pod.Name, status); !problem.IsZero() {
+			return problem
+		}
+		ended := cmp.Or(status.State.Terminated, status.LastTerminationState.Terminated)
+		if status.State.Running == nil && ended != nil && ended.ExitCode != 0 {
+			return state.Problem{Reason: state.ReasonContainerConfig, Message: fmt.Sprintf(
+				"pod %s: container %s exited with code %d, so etcd cannot start. Run: kubectl logs %[1]s --container %[2]s", pod.Name, status.Name, ended.ExitCode)}
 		}
 	}
 	return state.Problem{}

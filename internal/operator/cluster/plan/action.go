@@ -8,14 +8,16 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
-// ApplyObject applies a Service, ConfigMap, PDB or NetworkPolicy.
-type ApplyObject struct{ Kind, Name string }
+// ApplyObject applies a Service, ConfigMap, PDB or NetworkPolicy, or updates the labels of a pod, PVC or Secret.
+type ApplyObject struct {
+	Kind, Name string
+	// Optional reports whether other steps continue if this one fails.
+	Optional bool
+}
 
 // Describe implements [Action].
 func (a ApplyObject) Describe() state.Description {
-	// Members do without the Service of clients, of which the spec can ask what Kubernetes refuses.
-	optional := a.Kind == "PodDisruptionBudget" || a.Kind == "NetworkPolicy" || a.Kind == "Service" && strings.HasSuffix(a.Name, "-client")
-	return state.Description{Step: "ApplyObject", Text: a.Kind + " " + a.Name, Supporting: true, Optional: optional}
+	return state.Description{Step: "ApplyObject", Text: a.Kind + " " + a.Name, Supporting: true, Optional: a.Optional}
 }
 
 // DeleteObject deletes a PodDisruptionBudget, NetworkPolicy or member Service that the cluster no longer needs.

@@ -8,7 +8,7 @@ func applyObjects(v *state.View) []state.Action {
 	for _, object := range v.Objects {
 		switch object.State {
 		case state.Missing, state.Drifted:
-			actions = append(actions, ApplyObject{Kind: object.Kind, Name: object.Name})
+			actions = append(actions, ApplyObject{Kind: object.Kind, Name: object.Name, Optional: object.Optional})
 		case state.Obsolete:
 			actions = append(actions, DeleteObject{Kind: object.Kind, Name: object.Name})
 		case state.Current, state.Foreign, state.Terminating, state.Orphaned:

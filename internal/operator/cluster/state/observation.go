@@ -164,6 +164,8 @@ type Object struct {
 	Kind  string
 	Name  string
 	State ObjectState
+	// Optional reports whether members can run while the object cannot be applied.
+	Optional bool
 }
 
 // ObjectState compares a live object with what it should be.

@@ -47,7 +47,7 @@ func Requests(c resources.Cluster, plane state.PlaneName, certificates []Certifi
 		}
 		spec := map[string]any{
 			"secretName":     wanted.From,
-			"secretTemplate": map[string]any{"labels": texts(c.KeptLabels())},
+			"secretTemplate": map[string]any{"labels": texts(c.Meta(wanted.From, c.KeptLabels()).Labels)},
 			"duration":       wanted.Request.Life.String(),
 			"usages":         usages,
 			"privateKey":     map[string]any{"algorithm": "ECDSA", "size": int64(256), "encoding": "PKCS8", "rotationPolicy": "Always"},
