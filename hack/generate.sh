@@ -55,7 +55,7 @@ generate() {
 generated() {
   {
     find api -name "zz_generated*" -type f
-    find config/crd charts/etcd-operator/templates/crds docs/reference docs/reference/permissions.md docs/incidents.md charts/etcd-operator/README.md -type f
+    find config/crd charts/etcd-operator/templates/crds docs/reference docs/reference/permissions.md docs/incidents.md charts/*/README.md -type f
   } | sort | xargs sha256sum
 }
 

@@ -32,4 +32,5 @@ say "shellcheck and helm lint"
 find hack .ci \( -name '*.sh' -o -path .ci/run \) -print0 | xargs -0 shellcheck --external-sources
 build_helm
 helm lint --strict charts/etcd-operator
+helm lint --strict charts/etcd-cluster --set requireOperator=false
 exit $failed

@@ -55,7 +55,7 @@ olm() {
   archive "$folder" "$release/olm-bundle.tar.gz" "$name"
 }
 
-chart() { helm package "$chart" --destination "$release" >/dev/null; }
+chart() { helm package "$chart" "$root/charts/etcd-cluster" --destination "$release" >/dev/null; }
 
 # archive FOLDER FILE NAME...: the same content makes the same archive.
 archive() {

@@ -96,6 +96,8 @@ jobs:
         run: |
           helm push build/release/etcd-operator-*.tgz "oci://$CHARTS" 2>&1 | tee push.log
           echo "digest=$(sed -n 's/^Digest: *//p' push.log)" >>"$GITHUB_OUTPUT"
+          helm push build/release/etcd-cluster-*.tgz "oci://$CHARTS" 2>&1 | tee push.log
+          echo "cluster-digest=$(sed -n 's/^Digest: *//p' push.log)" >>"$GITHUB_OUTPUT"
 
       - uses: sigstore/cosign-installer@6f9f17788090df1f26f669e9d70d6ae9567deba6 # v4.1.2
       - name: Signatures
@@ -103,10 +105,12 @@ jobs:
           cosign sign --yes "$IMAGE@$IMAGE_DIGEST"
           cosign sign --yes "$BUNDLE@$BUNDLE_DIGEST"
           cosign sign --yes "$CHARTS/etcd-operator@$CHART_DIGEST"
+          cosign sign --yes "$CHARTS/etcd-cluster@$CLUSTER_CHART_DIGEST"
         env:
           IMAGE_DIGEST: ${{ steps.image.outputs.digest }}
           BUNDLE_DIGEST: ${{ steps.bundle.outputs.digest }}
           CHART_DIGEST: ${{ steps.chart.outputs.digest }}
+          CLUSTER_CHART_DIGEST: ${{ steps.chart.outputs.cluster-digest }}
 
       - name: Provenance of the files
         uses: actions/attest@1e69f48acb82d1966a394da916b4c1698aa569d6 # v4.2.2

@@ -1,0 +1,74 @@
+{{- include "etcd-cluster.checkValues" . }}
+{{- include "etcd-cluster.checkOperator" . }}
+{{- include "etcd-cluster.checkExistingData" . }}
+{{- $values := .Values }}
+{{- $global := $values.global | default dict }}
+
+{{- $config := dict }}
+{{- $env := list }}
+{{- include "etcd-cluster.setUnlessEmpty" (list $config (dict "auto-compaction-mode" $values.autoCompactionMode "auto-compaction-retention" $values.autoCompactionRetention)) }}
+{{- range $values.extraEnvVars }}
+{{- if not (hasPrefix "ETCD_" .name) }}
+{{- $env = append $env (ternary . (dict "name" .name "value" (include "etcd-cluster.string" .value)) (hasKey . "valueFrom")) }}
+{{- else if .valueFrom }}
+{{- fail (printf "extraEnvVars: %s needs a literal value, because it becomes an etcd flag in spec.config" .name) }}
+{{- else }}
+{{- $_ := set $config (trimPrefix "ETCD_" .name | lower | replace "_" "-") .value }}
+{{- end }}
+{{- end }}
+
+{{- $storage := dict "size" $values.persistence.size }}
+{{- if $values.persistence.enabled }}
+{{- include "etcd-cluster.setUnlessEmpty" (list $storage (dict
+  "storageClassName" (coalesce $global.storageClass $values.persistence.storageClass $global.defaultStorageClass)
+  "labels" (include "etcd-cluster.strings" $values.persistence.labels | fromJson)
+  "annotations" (include "etcd-cluster.strings" $values.persistence.annotations | fromJson))) }}
+{{- else }}
+{{- $_ := set $storage "medium" "Memory" }}
+{{- end }}
+
+{{- $rbac := $values.auth.rbac }}
+{{- $auth := dict "mode" (ternary "Enabled" "Disabled" $rbac.create) }}
+{{- if and $rbac.create $rbac.existingSecret }}
+{{- $_ := set $auth "rootSecret" (dict "name" $rbac.existingSecret "key" ($rbac.existingSecretPasswordKey | default "etcd-root-password")) }}
+{{- else if and $rbac.create $rbac.rootPassword }}
+{{- $_ := set $auth "rootSecret" (dict "name" (include "etcd-cluster.fullname" .) "key" "etcd-root-password") }}
+{{- end }}
+{{- $tls := dict
+  "client" (dict "mode" (ternary "Required" "Disabled" $values.auth.client.secureTransport))
+  "peer" (dict "mode" (ternary "Required" "Disabled" $values.auth.peer.secureTransport)) }}
+
+{{- $pullSecrets := list }}
+{{- range $global.imagePullSecrets }}
+{{- $pullSecrets = append $pullSecrets (ternary (dict "name" .) . (kindIs "string" .)) }}
+{{- end }}
+{{- $pod := dict }}
+{{- include "etcd-cluster.setUnlessEmpty" (list $pod (dict
+  "resources" $values.resources "tolerations" $values.tolerations "affinity" $values.affinity "env" $env "imagePullSecrets" $pullSecrets
+  "nodeSelector" (include "etcd-cluster.strings" $values.nodeSelector | fromJson)
+  "topologySpreadConstraints" $values.topologySpreadConstraints "priorityClassName" $values.priorityClassName)) }}
+{{- $metadata := dict }}
+{{- include "etcd-cluster.setUnlessEmpty" (list $metadata (dict
+  "labels" (include "etcd-cluster.strings" $values.podLabels | fromJson)
+  "annotations" (include "etcd-cluster.strings" $values.podAnnotations | fromJson))) }}
+
+{{- $service := dict "name" (include "etcd-cluster.fullname" .) "type" $values.service.type }}
+{{- include "etcd-cluster.setUnlessEmpty" (list $service (dict "annotations" (include "etcd-cluster.strings" $values.service.annotations | fromJson))) }}
+
+{{- $spec := dict
+  "size" (int $values.replicaCount) "storage" $storage "security" (dict "auth" $auth "tls" $tls) "services" (dict "client" $service)
+  "podTemplate" (dict "metadata" $metadata "spec" $pod)
+  "podDisruptionBudget" (dict "mode" (ternary "Enabled" "Disabled" $values.pdb.create)) }}
+{{- include "etcd-cluster.setUnlessEmpty" (list $spec (dict
+  "version" $values.version
+  "config" (include "etcd-cluster.strings" $config | fromJson)
+  "commonLabels" (include "etcd-cluster.strings" $values.commonLabels | fromJson))) }}
+apiVersion: etcd.etcd.io/v1alpha1
+kind: EtcdCluster
+metadata:
+  name: {{ include "etcd-cluster.name" . }}
+  namespace: {{ .Release.Namespace }}
+  labels:
+    {{- include "etcd-cluster.labels" . | nindent 4 }}
+spec:
+  {{- toYaml (mergeOverwrite $spec $values.spec) | nindent 2 }}
