@@ -36,7 +36,7 @@ validation:
 
 nav:
   - Get started: [README.md, quickstart.md, installation.md, upgrade-notes.md, production.md]
-  - Run: [configuration.md, connecting.md, operations.md, storage.md, tls.md, access-control.md, monitoring.md, gitops.md, kubectl-etcd.md]
+  - Run: [configuration.md, connecting.md, kamaji.md, operations.md, storage.md, tls.md, access-control.md, monitoring.md, gitops.md, kubectl-etcd.md]
   - Protect data: [backup.md, stores.md, restore.md, migration.md]
   - Fix problems: [troubleshooting.md, disaster-recovery.md, alerts.md, incidents.md]
   - Reference:
@@ -47,7 +47,8 @@ nav:
       - reference/guarantees.md
       - reference/permissions.md
       - reference/compatibility.md
-      - Helm chart: https://github.com/etcd-k8s-operator/etcd-k8s-operator/tree/main/charts/etcd-operator
+      - Operator chart: https://github.com/etcd-k8s-operator/etcd-k8s-operator/tree/main/charts/etcd-operator
+      - Cluster chart: https://github.com/etcd-k8s-operator/etcd-k8s-operator/tree/main/charts/etcd-cluster
   - Develop:
       - architecture/README.md
       - architecture/rules.md
