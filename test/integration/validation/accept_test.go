@@ -129,7 +129,10 @@ storage:
   medium: Disk
   size: 20Gi
   storageClassName: fast.example.com
-  wal: {size: 4Gi, storageClassName: faster}
+  volumeAttributesClassName: gold
+  labels: {tier: fast}
+  annotations: {example.com/snapshot: daily}
+  wal: {size: 4Gi, storageClassName: faster, volumeAttributesClassName: platinum}
   autoGrow: {limit: 100Gi, thresholdPercent: 90}
   retention: {whenDeleted: Delete, whenScaled: Retain}
 security:
@@ -139,7 +142,7 @@ security:
     certificates: {duration: 1h, authorityDuration: 1h, overlap: 10m}
   auth:
     mode: Enabled
-    rootSecret: {name: root-password}
+    rootSecret: {name: root-password, key: etcd-root-password}
     roles:
     - name: app
       permissions:
@@ -182,8 +185,11 @@ config:
   cors: "*"
   backend-batch-interval: 0.5s
   tls-min-version: TLS1.3
+commonLabels: {app.kubernetes.io/part-of: shop}
+podDisruptionBudget: {mode: Disabled}
 services:
   client:
+    name: store
     type: LoadBalancer
     annotations: {example.com/lb: internal}
     labels: {pool: internal, example.com/tier: ""}
@@ -201,6 +207,9 @@ podTemplate:
     labels: {team: storage, example.com/tier: ""}
     annotations: {example.com/note: "any text, with\nlines"}
   spec:
+    initContainers: [{name: prepare, image: example.com/prepare, command: [prepare], args: [--all]}]
+    sidecars: [{name: exporter, image: example.com/exporter, imagePullPolicy: Always, env: [{name: A, value: b}], resources: {limits: {memory: 1Gi}}}]
+    probes: {startup: {failureThreshold: 60}, liveness: {timeoutSeconds: 10}, readiness: {periodSeconds: 5}}
     affinity:
       nodeAffinity:
         requiredDuringSchedulingIgnoredDuringExecution:
