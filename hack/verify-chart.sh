@@ -141,8 +141,7 @@ check_operator_permissions() {
   may "$account" "$namespace" yes get,list,create,patch,delete certificates.cert-manager.io
   may "$account" "$namespace" yes get certificaterequests.cert-manager.io
   may "$account" "$namespace" no list,create,patch,update certificaterequests.cert-manager.io
-  may "$account" "$namespace" yes get,list,watch,create,patch services
-  may "$account" "$namespace" no delete services
+  may "$account" "$namespace" yes get,list,watch,create,patch,delete services
   may "$account" "$namespace" no update,deletecollection services configmaps statefulsets.apps networkpolicies.networking.k8s.io
   may "$account" "$namespace" yes get,list,watch,patch,delete pods
   may "$account" "$namespace" yes create pods/eviction
