@@ -66,7 +66,7 @@ func TestNetworkPolicy(t *testing.T) {
 	}
 	expect := func(what string, want state.ObjectState) {
 		t.Helper()
-		if got := object(); got != (state.Object{Kind: "NetworkPolicy", Name: "demo", State: want, Optional: true}) {
+		if got := object(); got != (state.Object{Kind: "NetworkPolicy", Name: "demo", State: want, Optional: want != state.Obsolete}) {
 			t.Errorf("%s: %+v, want the state %d", what, got, want)
 		}
 	}

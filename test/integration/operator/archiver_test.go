@@ -312,7 +312,7 @@ func TestQuorumLoss_ReportsWhatIsStored(t *testing.T) {
 	s.forget(members[1:])
 	s.says("Available", "QuorumLost", fmt.Sprintf("To restore the continuous archive (revision %d, complete until", last))
 	message := meta.FindStatusCondition(s.cluster().Status.Conditions, "Available").Message
-	if survivor := strings.Index(message, `"survivor"`); survivor < 0 || survivor > strings.Index(message, `"latest"`) {
+	if survivor := strings.Index(message, "--survivor"); survivor < 0 || survivor > strings.Index(message, "--latest") {
 		t.Errorf("the survivor is not the first option: %s", message)
 	}
 	s.restore("back", "older", func(spec *v1alpha1.EtcdRestoreSpec) {
