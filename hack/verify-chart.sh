@@ -247,7 +247,7 @@ check_webhook() {
   if answer=$(helm template "$chart" --set webhook.enabled=true,webhook.certManager.certificate=hook 2>&1); then
     die "half of what cert-manager needs is accepted"
   fi
-  [[ $answer == *"belong together"* ]] || die "the refusal does not say why: $answer"
+  [[ $answer == *"must be set together"* ]] || die "the refusal does not say why: $answer"
 }
 
 # A policy takes a moment until it is in force.
