@@ -3,14 +3,17 @@
 package validation
 
 import (
+	"context"
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
@@ -64,7 +67,13 @@ func TestACertificateElsewhere(t *testing.T) {
 	kept := copies.Copy{Client: kubernetes, From: client.ObjectKeyFromObject(original), To: client.ObjectKey{Namespace: "shop", Name: original.Name}}
 	refused := func(what string, c copies.Copy) {
 		t.Helper()
-		if _, err := c.Update(t.Context()); err == nil || !strings.Contains(err.Error(), "access to Secret") {
+		// The API server authorizes from a cache, which learns of a deleted RoleBinding a moment later.
+		var err error
+		_ = wait.PollUntilContextTimeout(t.Context(), 20*time.Millisecond, 10*time.Second, true, func(ctx context.Context) (bool, error) {
+			_, err = c.Update(ctx)
+			return err != nil, nil
+		})
+		if err == nil || !strings.Contains(err.Error(), "access to Secret") {
 			t.Errorf("%s: %v", what, err)
 		}
 	}
