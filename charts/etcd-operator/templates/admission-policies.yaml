@@ -121,11 +121,11 @@ spec:
         && object.metadata.name == '{{ include "etcd-operator.fullname" . }}-webhook' && object.type == 'kubernetes.io/tls'
   validations:
     - expression: "request.operation != 'DELETE'"
-      message: the etcd operator deletes no Secrets
+      message: the etcd operator may not delete Secrets
     - expression: request.operation == 'DELETE' || variables.webhook || variables.password || (object.type == 'kubernetes.io/tls' || variables.tokenKey) && variables.controlled
-      message: the etcd operator writes Secrets of EtcdClusters only, with certificates, and with the passwords of root and its own
+      message: the etcd operator may only write Secrets with the certificates, generated passwords and signing keys of EtcdClusters
     - expression: request.operation == 'DELETE' || variables.webhook || variables.wasControlled || variables.wasPassword
-      message: the etcd operator changes Secrets of EtcdClusters only
+      message: the etcd operator may only change Secrets that belong to an EtcdCluster
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
@@ -162,11 +162,11 @@ spec:
       expression: "oldObject != null && has(oldObject.metadata.labels) && 'etcd.etcd.io/drill-of' in oldObject.metadata.labels ? oldObject.metadata.labels['etcd.etcd.io/drill-of'] : ''"
   validations:
     - expression: "request.operation != 'CREATE' || object.metadata.name == variables.of + '-drill'"
-      message: the etcd operator makes no EtcdClusters but those of drills
+      message: the etcd operator may only create EtcdClusters for drills
     - expression: "request.operation != 'UPDATE' || variables.of == variables.wasOf"
-      message: the etcd operator makes no EtcdCluster into that of a drill
+      message: the etcd operator may not change the drill label of an EtcdCluster
     - expression: "request.operation != 'DELETE' || oldObject.metadata.name == variables.wasOf + '-drill'"
-      message: the etcd operator deletes no EtcdClusters but those of drills
+      message: the etcd operator may only delete the EtcdClusters of drills
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
@@ -202,8 +202,8 @@ spec:
         ['etcd.etcd.io/mirrors', 'etcd.etcd.io/restored-cluster-id'].exists(note,
         object.metadata.?annotations[?note].hasValue() || !oldObject.metadata.?annotations[?note].hasValue())
       messageExpression: >-
-        'EtcdCluster ' + object.metadata.namespace + '/' + object.metadata.name + ' mirrors another etcd, and would lose the annotations that say so: ' +
-        'clients would be let in before it has all data; use kubectl apply or patch instead of replace'
+        'EtcdCluster ' + object.metadata.namespace + '/' + object.metadata.name + ' is mirroring another etcd, and replacing it would remove its annotations: ' +
+        'clients could connect before it has all data; use kubectl apply or patch instead of replace'
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
@@ -250,8 +250,8 @@ spec:
   validations:
     - expression: size(variables.unknown) == 0
       messageExpression: >-
-        'an ' + request.kind.kind + ' has no annotation ' + variables.unknown.join(', ') + ': it does nothing; was one of these meant: ' +
-        variables.forPeople.join(', ') + '?'
+        'an ' + request.kind.kind + ' has no annotation ' + variables.unknown.join(', ') + ', so it has no effect; supported annotations: ' +
+        variables.forPeople.join(', ')
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

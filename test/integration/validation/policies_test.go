@@ -86,8 +86,8 @@ func TestAnnotations(t *testing.T) {
 		}
 		return kubectl(t, arguments...)
 	}
-	const warning = "an EtcdCluster has no annotation etcd.etcd.io/replace-member: it does nothing; was one of these meant: etcd.etcd.io/defragment, " +
-		"etcd.etcd.io/replace-members, etcd.etcd.io/rotate-authorities, etcd.etcd.io/wrong-data?"
+	const warning = "an EtcdCluster has no annotation etcd.etcd.io/replace-member, so it has no effect; supported annotations: etcd.etcd.io/defragment, " +
+		"etcd.etcd.io/replace-members, etcd.etcd.io/rotate-authorities, etcd.etcd.io/wrong-data"
 	said := ""
 	for deadline := time.Now().Add(time.Minute); !strings.Contains(said, warning); time.Sleep(200 * time.Millisecond) {
 		if said = annotate(cluster, "etcd.etcd.io/replace-member", "example.com/any"); time.Now().After(deadline) {
@@ -114,7 +114,7 @@ func TestAnnotations(t *testing.T) {
 		t.Fatal(err)
 	}
 	cluster.SetAnnotations(nil)
-	if err := api().Update(t.Context(), cluster, client.DryRunAll); err == nil || !strings.Contains(err.Error(), "clients would be let in before it has all data; use kubectl apply or patch instead of replace") {
+	if err := api().Update(t.Context(), cluster, client.DryRunAll); err == nil || !strings.Contains(err.Error(), "clients could connect before it has all data; use kubectl apply or patch instead of replace") {
 		t.Errorf("a mirror is replaced: %v", err)
 	}
 	delete(notes, resources.AnnotationMirrors)
