@@ -8,6 +8,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"k8s.io/apimachinery/pkg/util/wait"
 )
 
 // MemoryLimitFile has the container's memory limit in bytes, or "max" (https://docs.kernel.org/admin-guide/cgroup-v2.html).
@@ -20,7 +22,7 @@ func TuneGC(ctx context.Context, limitFile string) {
 		debug.SetGCPercent(defaultGCPercent)
 		go adjustGCPercent(ctx)
 	}
-	text, err := os.ReadFile(limitFile) //nolint:gosec // The path is a constant outside of tests.
+	text, err := os.ReadFile(limitFile)
 	if err != nil || os.Getenv("GOMEMLIMIT") != "" {
 		return
 	}
@@ -39,14 +41,15 @@ const (
 
 func adjustGCPercent(ctx context.Context) {
 	heap := []metrics.Sample{{Name: "/gc/heap/live:bytes"}, {Name: "/memory/classes/heap/objects:bytes"}, {Name: "/memory/classes/heap/unused:bytes"}}
-	for last := defaultGCPercent; ctx.Err() == nil; time.Sleep(2 * time.Second) {
+	last := defaultGCPercent
+	wait.UntilWithContext(ctx, func(context.Context) {
 		metrics.Read(heap)
 		percent := gcPercent(heap[0].Value.Uint64(), heap[1].Value.Uint64()+heap[2].Value.Uint64())
 		if percent-last >= 5 || last-percent >= 5 { // Setting it briefly stops all goroutines.
 			debug.SetGCPercent(percent)
 			last = percent
 		}
-	}
+	}, 2*time.Second)
 }
 
 // gcPercent lets garbage fill the gaps in the heap's pages, but not new pages. Go cannot release a page that is partly in use, so a low percent while
