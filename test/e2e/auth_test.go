@@ -23,7 +23,7 @@ var _ = Describe("A cluster in use", Label("auth"), func() {
 			return func(s *v1alpha1.EtcdClusterSpec) { s.Security.Auth.Mode = mode }
 		}
 		l.Change("demo", mode(v1alpha1.AuthEnabled))
-		l.WaitCondition("demo", "AuthReady", "AuthEnabled", patience, "2 users")
+		l.WaitCondition("demo", "AuthReady", "AuthEnabled", patience, "users (2)")
 		_, err := l.Exec(context.Background(), l.anyPod(), "/usr/local/bin/etcdctl", "--endpoints=http://127.0.0.1:2379", "--command-timeout=3s", "get", "x")
 		Expect(err).To(HaveOccurred(), "a client without a certificate is served")
 		l.Change("demo", func(s *v1alpha1.EtcdClusterSpec) { s.Config = map[string]v1alpha1.ConfigValue{"max-txn-ops": "256"} })
