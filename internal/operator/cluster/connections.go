@@ -82,10 +82,10 @@ func responds(etcd state.Etcd, member string) bool {
 // readPeers queries all voters for their connections. A member that does not answer reports none.
 func (r *Reader) readPeers(ctx context.Context, observed Observed, voters []voter) {
 	var queries together.Group
-	for _, endpoint := range observed.Endpoints {
-		i := slices.IndexFunc(voters, func(v voter) bool { return v.Name == endpoint.Member })
-		if i >= 0 && responds(observed.Etcd, endpoint.Member) {
-			queries.Go(func() { voters[i].peers, _ = r.Etcd.Peers(ctx, endpoint) })
+	for i := range voters {
+		v := &voters[i]
+		if endpoint, err := endpointOf(observed, v.Name); err == nil && responds(observed.Etcd, v.Name) {
+			queries.Go(func() { v.peers, _ = r.Etcd.Peers(ctx, endpoint) })
 		}
 	}
 	queries.Wait()
