@@ -67,6 +67,7 @@ linters:
             - github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan
             - github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/report
             - github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state
+            - github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration/plan
             - github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/tls/plan
           deny:
             - pkg: net/http

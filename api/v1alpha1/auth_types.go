@@ -62,6 +62,8 @@ const (
 )
 
 // AuthTokens configures login tokens.
+//
+// +kubebuilder:validation:XValidation:rule="!has(self.signingKey) || !has(self.type) || self.type == 'JWT'",message="spec.security.auth.tokens.signingKey requires the type JWT"
 type AuthTokens struct {
 	// Type is JWT or Simple. If unset, a cluster created with authentication or users gets JWT, and a running cluster keeps its type.
 	// +optional
@@ -71,6 +73,32 @@ type AuthTokens struct {
 	// +kubebuilder:validation:Minimum=0
 	// +optional
 	KeyVersion int32 `json:"keyVersion,omitempty"`
+
+	// SigningKey is your own JWT signing key, such as the key of an etcd that is migrated. The operator copies it once for each
+	// keyVersion. By default, it generates a key.
+	// +optional
+	SigningKey *AuthSigningKey `json:"signingKey,omitempty"`
+}
+
+// AuthSigningKey selects a JWT signing key in a Secret in the same namespace.
+type AuthSigningKey struct {
+	// Name of the Secret.
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=253
+	// +required
+	Name string `json:"name"`
+
+	// Key of the private key in the Secret.
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=253
+	// +required
+	Key string `json:"key"`
+
+	// Method is the signing method.
+	// +kubebuilder:default=RS256
+	// +kubebuilder:validation:Enum=RS256;RS384;RS512;PS256;PS384;PS512;ES256;ES384;ES512;HS256;HS384;HS512
+	// +optional
+	Method string `json:"method,omitempty"`
 }
 
 // AuthSecret names a Secret in the same namespace with a password in the key password.

@@ -7,7 +7,7 @@ import (
 
 // Phase is a human-readable summary of the conditions. Programs should read the conditions.
 //
-// +kubebuilder:validation:Enum=Pending;Creating;Running;Updating;Degraded;Unavailable;Hibernated;Restoring;Paused;Deleting
+// +kubebuilder:validation:Enum=Pending;Creating;Running;Updating;Degraded;Unavailable;Hibernated;Restoring;Migrating;Paused;Deleting
 type Phase string
 
 // MemberRole is a member's role in the cluster.
@@ -84,6 +84,13 @@ type EtcdClusterStatus struct {
 	// +kubebuilder:validation:items:MaxLength=512
 	// +optional
 	Endpoints []string `json:"endpoints,omitempty"`
+
+	// Aliases are the addresses of spec.services.aliases.
+	// +listType=map
+	// +listMapKey=name
+	// +kubebuilder:validation:MaxItems=4
+	// +optional
+	Aliases []ServiceAliasStatus `json:"aliases,omitempty"`
 
 	// DBSize is the size of the largest member database, rounded up.
 	// +optional

@@ -24,6 +24,7 @@ import (
 // +kubebuilder:validation:XValidation:rule=`!self.spec.?security.?tls.?client.?source.?secrets.hasValue() || ![self.spec.security.tls.client.source.secrets.server.name, self.spec.security.tls.client.source.secrets.operator.name].exists(n, n in [self.metadata.name + '-server-tls', self.metadata.name + '-operator-tls', self.metadata.name + '-client-ca']) || oldSelf.hasValue() && oldSelf.value().spec.?security.?tls.?client.?source.?secrets.hasValue() && oldSelf.value().spec.security.tls.client.source.secrets == self.spec.security.tls.client.source.secrets`,message="spec.security.tls.client.source.secrets must not name <cluster>-server-tls, <cluster>-operator-tls or <cluster>-client-ca: the operator writes Secrets with these names; give yours another name",messageExpression=`'spec.security.tls.client.source.secrets must not name %s-server-tls, %s-operator-tls or %s-client-ca: the operator writes Secrets with these names; give yours another name'.format([self.metadata.name, self.metadata.name, self.metadata.name])`,optionalOldSelf=true,fieldPath=".spec.security.tls.client.source.secrets"
 // +kubebuilder:validation:XValidation:rule=`!self.spec.?security.?tls.?peer.?source.?secrets.hasValue() || ![self.spec.security.tls.peer.source.secrets.member.name].exists(n, n in [self.metadata.name + '-peer-tls', self.metadata.name + '-peer-ca']) || oldSelf.hasValue() && oldSelf.value().spec.?security.?tls.?peer.?source.?secrets.hasValue() && oldSelf.value().spec.security.tls.peer.source.secrets == self.spec.security.tls.peer.source.secrets`,message="spec.security.tls.peer.source.secrets must not name <cluster>-peer-tls or <cluster>-peer-ca: the operator writes Secrets with these names; give yours another name",messageExpression=`'spec.security.tls.peer.source.secrets must not name %s-peer-tls or %s-peer-ca: the operator writes Secrets with these names; give yours another name'.format([self.metadata.name, self.metadata.name])`,optionalOldSelf=true,fieldPath=".spec.security.tls.peer.source.secrets"
 // +kubebuilder:validation:XValidation:rule=`!self.spec.?services.?client.?name.hasValue() || !self.spec.services.client.name.startsWith(self.metadata.name + '-') || !self.spec.services.client.name.substring(size(self.metadata.name) + 1).matches('^(peer|[0-9]+)$')`,message="spec.services.client.name must not be <cluster>-peer or <cluster>-<number>: the operator creates Services with these names",fieldPath=".spec.services.client.name"
+// +kubebuilder:validation:XValidation:rule=`!(has(self.spec.migration) ? self.spec.size == 0 : oldSelf.hasValue() && has(oldSelf.value().spec.migration)) || has(self.status) && has(self.status.conditions) && self.status.conditions.exists(c, c.type == 'Migrated' && c.status == 'True')`,message="spec.migration cannot be removed, and spec.size cannot be 0, until the migration has completed. To cancel it, set spec.migration.stage to Abort and then delete the EtcdCluster",optionalOldSelf=true,fieldPath=".spec.migration"
 type EtcdCluster struct {
 	metav1.TypeMeta `json:",inline"`
 	// +optional
@@ -64,6 +65,9 @@ type EtcdClusterList struct {
 // +kubebuilder:validation:XValidation:rule=`!oldSelf.hasValue() || !has(self.bootstrap) || !has(self.bootstrap.mirror) || !has(oldSelf.value().bootstrap) || !has(oldSelf.value().bootstrap.mirror) || self.bootstrap.mirror == 'CutOver' || oldSelf.value().bootstrap.mirror == 'Follow'`,message="spec.bootstrap.mirror cannot return to Follow: clients may have written since the cut-over; create another cluster",optionalOldSelf=true,fieldPath=".bootstrap.mirror",reason=FieldValueForbidden
 // +kubebuilder:validation:XValidation:rule=`oldSelf.hasValue() || !has(self.bootstrap) || !has(self.bootstrap.source) || has(self.backup)`,message="spec.bootstrap.source requires spec.backup.store, where its snapshot is stored",optionalOldSelf=true,fieldPath=".bootstrap.source",reason=FieldValueRequired
 // +kubebuilder:validation:XValidation:rule=`!has(self.image) || !self.image.matches(':v?[0-9]+[.][0-9]+[.][0-9]+[^/]*$') || self.image.contains(':' + self.version.substring(0, 4)) || self.image.contains(':v' + self.version.substring(0, 4))`,message="spec.image and spec.version must be of the same minor version of etcd: set both",messageExpression=`'spec.image is %s, which by its tag is of another minor version of etcd than spec.version %s: set both'.format([self.image, self.version])`,fieldPath=".image",reason=FieldValueInvalid
+// +kubebuilder:validation:XValidation:rule=`!has(self.migration) || !has(self.bootstrap)`,message="spec.migration and spec.bootstrap are mutually exclusive: a migration gets its data from the members of its source",fieldPath=".migration"
+// +kubebuilder:validation:XValidation:rule=`!has(self.migration) || self.storage.medium != 'Memory'`,message="spec.migration needs spec.storage.medium Disk, not Memory",fieldPath=".migration"
+// +kubebuilder:validation:XValidation:rule=`!has(self.migration) || has(oldSelf.migration)`,message="spec.migration cannot be added to an existing cluster: create another EtcdCluster",fieldPath=".migration"
 type EtcdClusterSpec struct {
 	// Size is the number of members: 1, 3, 5, 7 or 9. An even number tolerates no more failures than the odd number below it
 	// (https://etcd.io/docs/v3.6/faq/#why-an-odd-number-of-cluster-members). 0 hibernates the cluster: all pods stop and the PVCs
@@ -124,6 +128,11 @@ type EtcdClusterSpec struct {
 	// data. After that, only a mirror can be cut over.
 	// +optional
 	Bootstrap *BootstrapSpec `json:"bootstrap,omitempty"`
+
+	// Migration joins a running etcd and replaces its members, instead of bootstrapping a cluster. It can be set only at creation,
+	// and removed once the condition Migrated is True.
+	// +optional
+	Migration *MigrationSpec `json:"migration,omitempty"`
 
 	// Backup configures the store, schedule and retention of backups.
 	// +optional

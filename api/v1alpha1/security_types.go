@@ -118,7 +118,7 @@ type PeerTLS struct {
 
 // ClientCertificateSource is the source of the certificates for client TLS. Set exactly one field.
 //
-// +kubebuilder:validation:XValidation:rule=`has(self.certManager) != has(self.secrets)`,message="spec.security.tls.client.source must have exactly one of certManager and secrets"
+// +kubebuilder:validation:XValidation:rule=`[has(self.certManager), has(self.secrets), has(self.ca)].exists_one(set, set)`,message="spec.security.tls.client.source must have exactly one of certManager, secrets and ca"
 type ClientCertificateSource struct {
 	// CertManager issues all certificates for client TLS with cert-manager, including the users' certificates.
 	// +optional
@@ -127,11 +127,16 @@ type ClientCertificateSource struct {
 	// Secrets contain certificates that you provide. The operator then issues no client certificates.
 	// +optional
 	Secrets *ClientCertificateSecrets `json:"secrets,omitempty"`
+
+	// CA is a Secret with your CA and its key, in ca.crt and ca.key or in tls.crt and tls.key. The operator issues and renews the
+	// certificates with it.
+	// +optional
+	CA *CertificateSecret `json:"ca,omitempty"`
 }
 
 // PeerCertificateSource is the source of the certificates for peer TLS. Set exactly one field.
 //
-// +kubebuilder:validation:XValidation:rule=`has(self.certManager) != has(self.secrets)`,message="spec.security.tls.peer.source must have exactly one of certManager and secrets"
+// +kubebuilder:validation:XValidation:rule=`[has(self.certManager), has(self.secrets), has(self.ca)].exists_one(set, set)`,message="spec.security.tls.peer.source must have exactly one of certManager, secrets and ca"
 type PeerCertificateSource struct {
 	// CertManager issues the peer certificate with cert-manager.
 	// +optional
@@ -140,6 +145,11 @@ type PeerCertificateSource struct {
 	// Secrets contain certificates that you provide.
 	// +optional
 	Secrets *PeerCertificateSecrets `json:"secrets,omitempty"`
+
+	// CA is a Secret with your CA and its key, in ca.crt and ca.key or in tls.crt and tls.key. The operator issues and renews the
+	// certificates with it.
+	// +optional
+	CA *CertificateSecret `json:"ca,omitempty"`
 }
 
 // CertManagerSource is cert-manager (https://cert-manager.io).

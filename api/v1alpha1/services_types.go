@@ -8,6 +8,13 @@ type ServicesSpec struct {
 	// +kubebuilder:default={}
 	// +optional
 	Client ClientService `json:"client,omitzero"`
+
+	// Aliases are additional Services for clients, such as those of an etcd that was migrated. The server certificate covers them.
+	// +listType=map
+	// +listMapKey=name
+	// +kubebuilder:validation:MaxItems=4
+	// +optional
+	Aliases []ServiceAlias `json:"aliases,omitempty"`
 }
 
 // ClientService configures the client Service. The fields have the same meaning as in a Service.

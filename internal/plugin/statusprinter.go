@@ -27,7 +27,7 @@ import (
 
 // conditionOrder is the order in which conditions are printed. Unknown ones follow.
 var conditionOrder = []string{
-	state.Available, state.Degraded, state.CertificatesValid, state.AuthReady, state.SpaceAvailable, state.MembersSpread,
+	state.Available, state.Degraded, state.CertificatesValid, state.AuthReady, state.SpaceAvailable, state.MembersSpread, state.Migrated,
 	schedule.BackedUp, archiverplan.Archived, migrationplan.Mirrored, drillplan.Drilled, notificationplan.Notified,
 }
 

@@ -27,7 +27,7 @@ func TestConstantsReference(t *testing.T) {
 			[]string{
 				"conditions of an EtcdCluster", "conditions of an EtcdBackup", "conditions of an EtcdRestore", "conditions of every object",
 				"reasons of work in progress", "reasons of how the cluster is", "reasons of problems that wait for people",
-				"reasons of BackedUp", "reasons of Archived", "reasons of Mirrored", "reasons of Drilled", "reasons of Notified", "reasons of an EtcdBackup", "reasons of an EtcdRestore",
+				"reasons of BackedUp", "reasons of Archived", "reasons of Migrated", "reasons of Mirrored", "reasons of Drilled", "reasons of Notified", "reasons of an EtcdBackup", "reasons of an EtcdRestore",
 			},
 			[]string{
 				"internal/operator/cluster/state/report.go",

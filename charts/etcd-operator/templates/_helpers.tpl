@@ -137,7 +137,7 @@ namespaceSelector:
 - apiGroups: [etcd.etcd.io]
   resources: [etcdrestores]
   verbs: [get, list, watch, create, patch, delete]
-# Run each member in a StatefulSet of its own.
+# Run each member in a StatefulSet of its own; scale down the source of a migration.
 - apiGroups: [apps]
   resources: [statefulsets]
   verbs: [get, list, watch, create, patch, delete]
@@ -169,10 +169,14 @@ namespaceSelector:
 - apiGroups: [""]
   resources: [persistentvolumeclaims]
   verbs: [get, list, watch, create, patch, delete]
-# Create the client, peer and member Services.
+# Create the client, peer and member Services; take over those of a migration's source.
 - apiGroups: [""]
   resources: [services]
   verbs: [get, list, watch, create, patch, delete]
+# Resolve the hostnames of spec.services.aliases.
+- apiGroups: [discovery.k8s.io]
+  resources: [endpointslices]
+  verbs: [get, create, patch, delete]
 # Store the members' settings and trusted CAs.
 - apiGroups: [""]
   resources: [configmaps]

@@ -262,4 +262,6 @@ metadata:
 spec:
   policyName: {{ include "etcd-operator.clusterName" . }}-annotations
   validationActions: [Warn]
+---
+{{- include "etcd-operator.migrationPolicies" . }}
 {{- end }}

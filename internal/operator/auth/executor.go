@@ -34,7 +34,7 @@ func WriteAuthSecret(ctx context.Context, w *kube.Writer, c resources.Cluster, s
 	return w.WriteSecret(ctx, AuthSecret(c, step.Name, password), before)
 }
 
-// writeTokenKeys generates a JWT signing key if none matches the spec, and removes old keys that no member mounts.
+// writeTokenKeys generates or copies a JWT signing key if none matches the spec, and removes old keys that no member mounts.
 func writeTokenKeys(ctx context.Context, w *kube.Writer, c resources.Cluster) error {
 	keys, err := ReadTokenKeys(ctx, w.Live, c)
 	if err != nil {
@@ -44,7 +44,10 @@ func writeTokenKeys(ctx context.Context, w *kube.Writer, c resources.Cluster) er
 		return &kube.StaleError{What: "Secret " + c.TokenKeySecretName() + " or the members have changed"}
 	}
 	if c.CurrentTokenKey(keys.Needed) == "" {
-		key := []byte(randomSecret())
+		key := keys.Given
+		if key == nil {
+			key = []byte(randomSecret())
+		}
 		keys.Needed[c.TokenKeyName(key)] = key
 	}
 	return w.WriteSecret(ctx, c.TokenKeySecret(keys.Needed), keys.Secret)

@@ -2,14 +2,20 @@ package auth
 
 import (
 	"context"
+	"crypto/ecdsa"
+	"crypto/rsa"
+	"fmt"
 	"slices"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/util/keyutil"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/inventory"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
@@ -20,6 +26,8 @@ type TokenKeys struct {
 	Secret *corev1.Secret
 	// Needed are the stored keys that are current or still mounted by a member.
 	Needed map[string][]byte
+	// Given is the key in spec.security.auth.tokens.signingKey, if it has not been copied yet.
+	Given []byte
 	// next is the name of the key for pod templates.
 	next string
 }
@@ -51,6 +59,11 @@ func readTokenKeys(ctx context.Context, live client.Reader, c resources.Cluster,
 			keys.Needed[name] = key
 		}
 	}
+	if keys.Problem.IsZero() && current == "" {
+		if keys.Given, keys.Problem, err = readSigningKey(ctx, live, c); err != nil {
+			return keys, err
+		}
+	}
 	if keys.Problem.IsZero() && (current == "" || len(keys.Needed) < len(stored) || !metav1.IsControlledBy(keys.Secret, c.EtcdCluster)) {
 		keys.SecretDue = c.TokenKeySecretName()
 	}
@@ -60,4 +73,36 @@ func readTokenKeys(ctx context.Context, live client.Reader, c resources.Cluster,
 	}
 	keys.JWT, keys.AwaitsFirstKey = true, current == "" && len(members) == 0
 	return keys, nil
+}
+
+// readSigningKey reads the user's signing key, if the spec names one. etcd would not start with a key that it cannot parse.
+func readSigningKey(ctx context.Context, live client.Reader, c resources.Cluster) ([]byte, state.Problem, error) {
+	given, secret := c.Spec.Security.Auth.Tokens.SigningKey, &corev1.Secret{}
+	if given == nil {
+		return nil, state.Problem{}, nil
+	}
+	exists, err := kube.Read(ctx, live, client.ObjectKey{Namespace: c.Namespace, Name: given.Name}, secret)
+	key, fault := secret.Data[given.Key], ""
+	switch {
+	case err != nil:
+		return nil, state.Problem{}, err
+	case !exists:
+		fault = "does not exist"
+	case !fitsMethod(key, given.Method):
+		fault = fmt.Sprintf("has no private key for %s in the key %s", given.Method, given.Key)
+	default:
+		return key, state.Problem{}, nil
+	}
+	return nil, state.Problem{Reason: state.ReasonSecretMissing, Message: fmt.Sprintf("Secret %s in spec.security.auth.tokens.signingKey %s", given.Name, fault)}, nil
+}
+
+func fitsMethod(key []byte, method string) bool {
+	parsed, _ := keyutil.ParsePrivateKeyPEM(key) // HMAC keys are not PEM.
+	switch parsed := parsed.(type) {
+	case *rsa.PrivateKey:
+		return !strings.HasPrefix(method, "ES")
+	case *ecdsa.PrivateKey:
+		return method == map[int]string{256: "ES256", 384: "ES384", 521: "ES512"}[parsed.Params().BitSize]
+	}
+	return len(key) > 0 && strings.HasPrefix(method, "HS")
 }

@@ -5,8 +5,12 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/util/keyutil"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/auth"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
@@ -79,5 +83,33 @@ func TestTokens_ForeignSecretIsReported(t *testing.T) {
 	s.Cluster.Spec.Security.Auth.Mode = v1alpha1.AuthEnabled
 	if got := s.Observe(t).Auth.Tokens; got.Problem.Reason != state.ReasonNameTaken || got.SecretDue != "" || !got.AwaitsFirstKey {
 		t.Errorf("got %+v", got)
+	}
+}
+
+func TestTokens_GivenSigningKey(t *testing.T) {
+	elliptic, err := keyutil.MakeEllipticPrivateKeyPEM()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range []struct {
+		method string
+		key    []byte
+		usable bool
+	}{
+		{"ES256", elliptic, true}, {"HS256", []byte("shared"), true}, {"ES384", elliptic, false}, {"RS256", elliptic, false}, {"RS256", []byte("shared"), false}, {"HS256", nil, false},
+	} {
+		s := readertest.NewSituation()
+		s.Cluster.Spec.Security.Auth.Tokens.SigningKey = &v1alpha1.AuthSigningKey{Name: "given", Key: "key", Method: c.method}
+		built := s.Render()
+		live := fake.NewClientBuilder().WithObjects(&corev1.Secret{
+			ObjectMeta: metav1.ObjectMeta{Namespace: built.Namespace, Name: "given"}, Data: map[string][]byte{"key": c.key},
+		}).Build()
+		keys, err := auth.ReadTokenKeys(t.Context(), live, built)
+		if err != nil || (keys.SecretDue != "") != c.usable || keys.Problem.IsZero() != c.usable || (keys.Given != nil) != c.usable {
+			t.Errorf("%s with %q: %+v, %v", c.method, c.key, keys.Tokens, err)
+		}
+		if built.TokenKey = built.TokenKeyName(c.key); built.TokenMethod() != c.method {
+			t.Errorf("members sign with %s, want %s", built.TokenMethod(), c.method)
+		}
 	}
 }

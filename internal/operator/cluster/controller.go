@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"context"
+	"slices"
 	"sync/atomic"
 
 	"k8s.io/utils/ptr"
@@ -99,7 +100,7 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 			mem.superseded = version
 		}
 		watched, others := r.updateIdle(mem, cluster, observed, decided, events)
-		r.Watcher.Watch(name.String(), watched, others...)
+		r.Watcher.Watch(name.String(), watched, slices.Concat(others, observed.SourceEndpoints)...)
 		result.RequeueAfter, err = r.execute(ctx, cluster, observed, decided)
 		return err
 	}}

@@ -59,6 +59,9 @@ func hostOf(h inventory.Objects, pod corev1.PodSpec) string {
 // authAddress is the address of the member that is asked for users and roles: a voter that serves, and a follower if there is one, since
 // hashing passwords is work that the leader is spared.
 func (o Observed) authAddress() string {
+	if o.Migrating() {
+		return "" // The source's users stay as they are.
+	}
 	leader := ""
 	for _, endpoint := range o.Endpoints {
 		for _, s := range o.Etcd.Statuses {

@@ -12,6 +12,8 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration"
+	migrationplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/tls"
 	tlsplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/tls/plan"
@@ -50,6 +52,7 @@ type Executor struct {
 // Do carries out the actions of one decision: supporting objects first, all at once; then members, all at once; then
 // what disrupts, alone. done is called after every action.
 func (w *Executor) Do(ctx context.Context, o Observed, actions []state.Action, done func(state.Action, error)) error {
+	o.Endpoints = slices.Concat(o.Endpoints, o.SourceEndpoints)
 	var objects, members, disruptive []state.Action
 	for _, action := range actions {
 		switch about := action.Describe(); {
@@ -165,6 +168,10 @@ func (w *Executor) doInEtcd(ctx context.Context, o Observed, action state.Action
 		return w.callMember(o, step.Via, func(address string) error { return w.Etcd.Compact(ctx, address, step.Revision) })
 	case plan.DisarmAlarm:
 		return w.disarm(ctx, o, step)
+	case migrationplan.StopSourceMember:
+		return w.stopSourceMember(ctx, o, step)
+	case migrationplan.SourceAction:
+		return migration.Execute(ctx, w.Writer, o.Desired, o.Now, step)
 	}
 	return fmt.Errorf("unknown action %T", action)
 }

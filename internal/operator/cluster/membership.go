@@ -200,7 +200,9 @@ func serves(s state.MemberStatus, list state.MemberList) bool {
 func servingVoters(live state.Etcd, without string) []state.MemberStatus {
 	var serving []state.MemberStatus
 	for _, s := range live.Statuses {
-		if serves(s, live.List) && !s.Learner && s.ID != without {
+		// An endpoint of a migration's source may lead to a member that is also queried directly, or to one that was just removed.
+		counted := slices.ContainsFunc(serving, func(other state.MemberStatus) bool { return other.ID == s.ID })
+		if serves(s, live.List) && !s.Learner && s.ID != without && votes(live.List, s.ID) && !counted {
 			serving = append(serving, s)
 		}
 	}

@@ -178,6 +178,7 @@ func TestServingMemberStays(t *testing.T) {
 		"nobody can say": {func(l *executortest.Members) { l.Unheard = executortest.ErrBroken }, []string{"Peers " + leaderAddress}, "the health of member demo-2 is unknown: the server is on fire"},
 		"there are more": {func(l *executortest.Members) {
 			l.Connected = []string{"c"}
+			l.Live.List.Members = append(l.Live.List.Members, state.ListedMember{ID: "d", Name: "demo-3", Started: true})
 			l.Live.Statuses = append(l.Live.Statuses, state.MemberStatus{Member: "demo-3", Answered: true, ID: "d", LeaderID: "a", ClusterID: "c1"})
 		}, []string{remove}, ""},
 		"it has no vote": {func(l *executortest.Members) { l.Connected, l.Live.List.Members[2].Learner = []string{"c"}, true }, []string{remove}, ""},
@@ -185,7 +186,9 @@ func TestServingMemberStays(t *testing.T) {
 		l := executortest.Three()
 		l.Live.Statuses[2].Answered = false
 		test.change(l)
-		_, err := executortest.NewServer(t).Do(l, silent)
+		step := silent
+		step.ExpectedIDs = []string{"a", "b", "c", "d"}[:len(l.Live.List.Members)]
+		_, err := executortest.NewServer(t).Do(l, step)
 		if said := strings.TrimPrefix(fmt.Sprint(err), "RemoveMember: "); !slices.Equal(l.Asked, test.asked) || (err == nil) != (test.says == "") || err != nil && (said != test.says || !kube.IsPostponed(err)) {
 			t.Errorf("%s: %v, asked %v", name, err, l.Asked)
 		}

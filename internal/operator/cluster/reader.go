@@ -24,6 +24,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/status"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore"
@@ -34,6 +35,7 @@ import (
 // Etcd asks the members of a cluster.
 type Etcd interface {
 	auth.Etcd
+	migration.Etcd
 	Observe(ctx context.Context, endpoints []etcd.Endpoint) state.Etcd
 	// Statuses are what the members alone say of themselves.
 	Statuses(ctx context.Context, endpoints []etcd.Endpoint) []state.MemberStatus
@@ -79,6 +81,8 @@ type Observed struct {
 	Desired resources.Cluster
 	// Endpoints are the members that run, as the operator reaches them.
 	Endpoints []etcd.Endpoint
+	// SourceEndpoints are the members of a migration's source.
+	SourceEndpoints []etcd.Endpoint
 	// Passwords are those of etcd's users that are to have one.
 	Passwords map[string]string
 	// Hashing compares the data of the members in the background.
@@ -122,6 +126,9 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 	observed.Cluster.Spec.MaxLearners = maxLearners(held.Objects, next)
 	observed.Planes = r.tls(c).CheckNewestInUse(ctx, next, held.planes, observed.Endpoints)
 	if observed.Members, err = r.members(ctx, next, held.Objects, observed.Etcd, observed.WatchedSince); err != nil {
+		return Observed{}, err
+	}
+	if err := r.readMigration(ctx, held, &observed); err != nil {
 		return Observed{}, err
 	}
 	observed.Etcd.Disconnected = r.disconnectedVoters(ctx, observed)
@@ -169,16 +176,21 @@ func lastReport(cluster *v1alpha1.EtcdCluster) state.Report {
 
 // askEtcd asks the members that run for what they say of themselves, and one of them for its users.
 func (r *Reader) askEtcd(ctx context.Context, c resources.Cluster, held inKubernetes, observed *Observed) error {
+	source, err := r.migration().Source(ctx, c)
+	if err != nil {
+		return err
+	}
 	observed.Endpoints = r.endpoints(c, held)
-	observed.Etcd = r.Etcd.Observe(ctx, observed.Endpoints)
+	observed.Etcd = r.Etcd.Observe(ctx, slices.Concat(observed.Endpoints, source.Endpoints))
 	if held.auth.Login == nil && refused(observed.Etcd) {
 		// Nothing in Kubernetes says that etcd asks clients who they are, and it does: its data may be that of an earlier cluster.
 		if err := r.auth(c).ReadOperatorPasswords(ctx, c, held.auth); err != nil {
 			return err
 		}
 		observed.Endpoints = r.endpoints(c, held)
-		observed.Etcd = r.Etcd.Observe(ctx, observed.Endpoints)
+		observed.Etcd = r.Etcd.Observe(ctx, slices.Concat(observed.Endpoints, source.Endpoints))
 	}
+	observed.Migration, observed.SourceEndpoints = source.Identify(c, &observed.Etcd)
 	list := observed.Etcd.List
 	for i := range list.Members {
 		list.Members[i].Name = c.MemberOf(list.Members[i].PeerURL)

@@ -158,8 +158,8 @@ func smallestVolume(c resources.Cluster, clusterID string, claims []corev1.Persi
 func peerURLs(workloads []appsv1.StatefulSet, list state.MemberList) map[string]string {
 	urls := map[string]string{}
 	for _, l := range list.Members {
-		if l.Name != "" {
-			urls[l.Name] = l.PeerURL
+		if name := cmp.Or(l.Name, l.Source); name != "" {
+			urls[name] = l.PeerURL
 		}
 	}
 	for i := range workloads {

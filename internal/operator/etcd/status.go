@@ -161,7 +161,7 @@ func (p *Pool) MemberList(ctx context.Context, address string) (state.MemberList
 	for _, m := range answer.Members {
 		listed := state.ListedMember{ID: ID(m.ID), Name: m.Name, Learner: m.IsLearner, Started: len(m.ClientURLs) > 0}
 		if len(m.PeerURLs) > 0 {
-			listed.PeerURL = m.PeerURLs[0]
+			listed.PeerURL, listed.SeveralPeerURLs = m.PeerURLs[0], len(m.PeerURLs) > 1
 		}
 		list.Members = append(list.Members, listed)
 	}

@@ -21,7 +21,7 @@ var (
 		"Desired number of members. 0 while the cluster is hibernated; the current number if it cannot hibernate or is paused.")
 
 	restoring = newGauges("etcd_operator_cluster_restoring",
-		"1 while a cluster is down for an EtcdRestore, or is starting after a restore or hibernation. 0 otherwise, and also if the restore is blocked, exceeds an hour or follows an outage, or the start exceeds five minutes.")
+		"1 while a cluster is down for an EtcdRestore, is starting after a restore or hibernation, or has no voter yet in a migration. 0 otherwise, and also if the restore is blocked, exceeds an hour or follows an outage, or the start exceeds five minutes.")
 
 	leaderChanges = newCounters("etcd_operator_cluster_leader_changes_total",
 		"Leader changes that the operator observed, including planned ones.")

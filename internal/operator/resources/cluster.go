@@ -133,6 +133,11 @@ func (c Cluster) Mirrors() bool {
 	return noted && c.Spec.Bootstrap != nil && c.Spec.Bootstrap.Source != nil && !c.HasCutOver()
 }
 
+// Migrating reports whether the cluster has not replaced all members of the source in spec.migration yet.
+func (c Cluster) Migrating() bool {
+	return c.Spec.Migration != nil && !meta.IsStatusConditionTrue(c.Status.Conditions, state.Migrated)
+}
+
 // HasCutOver reports whether the status records that the mirror has ended with all data of the source.
 func (c Cluster) HasCutOver() bool {
 	mirrored := meta.FindStatusCondition(c.Status.Conditions, migrationplan.Mirrored)

@@ -9,6 +9,13 @@ const (
 	LabelInstance = "app.kubernetes.io/instance"
 	// LabelPlane is, on a request for a certificate, the plane that it is for.
 	LabelPlane = "etcd.etcd.io/plane"
+	// LabelAlias marks a Service of spec.services.aliases.
+	LabelAlias = "etcd.etcd.io/alias"
+	// LabelMigratedTo is, on the StatefulSet of a migration's source, the EtcdCluster that replaces it. The admission policies then
+	// reject scaling it up.
+	LabelMigratedTo = "etcd.etcd.io/migrated-to"
+	// AnnotationSwitchedAt is, on the Service or EndpointSlice of an alias, when it first routed clients to this cluster.
+	AnnotationSwitchedAt = "etcd.etcd.io/switched-at"
 	// AnnotationMemberHash stands for what the user asked of a member.
 	AnnotationMemberHash = "etcd.etcd.io/member-hash"
 	// AnnotationStorageHash stands for what the user asked of a member's volumes.

@@ -23,9 +23,9 @@ type Operator struct {
 	Registry string
 }
 
-// isolated is whether a NetworkPolicy says who may connect.
+// isolated is whether a NetworkPolicy says who may connect. It would block the members of a migration's source.
 func (c Cluster) isolated() bool {
-	return c.Spec.Security.NetworkPolicy.Mode == v1alpha1.NetworkPolicyEnabled
+	return c.Spec.Security.NetworkPolicy.Mode == v1alpha1.NetworkPolicyEnabled && !c.Migrating()
 }
 
 // networkPolicy lets members connect to each other, the operator to where it looks at certificates and talks to etcd, agents to where

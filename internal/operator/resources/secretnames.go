@@ -114,6 +114,18 @@ func (c Cluster) Issuer(plane state.PlaneName) *v1alpha1.IssuerReference {
 	return nil
 }
 
+// GivenCA is the Secret with the user's CA and its key for client TLS or peer TLS. It is empty with any other source.
+func (c Cluster) GivenCA(plane state.PlaneName) string {
+	tls := c.Spec.Security.TLS
+	switch {
+	case plane == state.PlaneClient && tls.Client.Source != nil && tls.Client.Source.CA != nil:
+		return tls.Client.Source.CA.Name
+	case plane == state.PlanePeer && tls.Peer.Source != nil && tls.Peer.Source.CA != nil:
+		return tls.Peer.Source.CA.Name
+	}
+	return ""
+}
+
 // GivenSecrets are the Secrets with certificates that someone else makes for a plane, by those that they are for; nil if another source is
 // asked for.
 func (c Cluster) GivenSecrets(plane state.PlaneName) map[string]string {

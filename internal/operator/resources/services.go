@@ -85,7 +85,7 @@ func (c Cluster) clientService() *corev1.Service {
 		ObjectMeta: c.Meta(c.ClientService(), labels),
 		Spec: corev1.ServiceSpec{
 			Type:                          want.Type,
-			Selector:                      c.Selector(),
+			Selector:                      c.ClientSelector(),
 			Ports:                         []corev1.ServicePort{servicePort("client", ClientPort)},
 			LoadBalancerClass:             want.LoadBalancerClass,
 			LoadBalancerSourceRanges:      want.LoadBalancerSourceRanges,
@@ -97,19 +97,25 @@ func (c Cluster) clientService() *corev1.Service {
 		},
 	}
 	service.Spec.Ports[0].NodePort = ptr.Deref(want.NodePort, 0)
+	service.Annotations = Plain(want.Annotations)
+	return service
+}
+
+// ClientSelector selects the pods to which clients are routed.
+func (c Cluster) ClientSelector() map[string]string {
+	selector := c.Selector()
 	if c.LearnersSeemReady() {
-		service.Spec.Selector[LabelManagedBy] = ManagedBy
+		selector[LabelManagedBy] = ManagedBy
 	}
 	if c.Mirrors() {
 		// No pod has it: clients wait until the cluster has all that the source has.
-		service.Spec.Selector[AnnotationMirrors] = "ended"
+		selector[AnnotationMirrors] = "ended"
 	}
 	if IsDrill(c) {
 		// The Service leads to no pod, so that no client writes to a cluster that is deleted after the drill. A cluster cannot have this name.
-		service.Spec.Selector[LabelDrillOf] = "no_cluster"
+		selector[LabelDrillOf] = "no_cluster"
 	}
-	service.Annotations = Plain(want.Annotations)
-	return service
+	return selector
 }
 
 func servicePort(name string, port int32) corev1.ServicePort {

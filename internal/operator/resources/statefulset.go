@@ -221,7 +221,7 @@ func (c Cluster) VolumeSizeOf(claim string) *resource.Quantity {
 // founders are the members that the cluster was founded with. They are recorded in the status before the first of them is
 // made.
 func (c Cluster) founders(member plan.ApplyMember) []string {
-	if recorded := c.Status.BootstrapMembers; len(recorded) > 0 {
+	if recorded := c.Status.BootstrapMembers; len(recorded) > 0 || c.Spec.Migration != nil {
 		return recorded
 	}
 	return member.InitialCluster

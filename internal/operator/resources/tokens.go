@@ -39,9 +39,24 @@ func (c Cluster) TokenKeySecret(keys map[string][]byte) *corev1.Secret {
 	}
 }
 
-// TokenKeyName is the name under which a signing key is stored for the key version in the spec.
+// TokenKeyName is the name under which a signing key is stored for the key version in the spec. The name of a user's key ends in a dot and its
+// signing method.
 func (c Cluster) TokenKeyName(key []byte) string {
-	return fmt.Sprintf("v%d-%s", c.Spec.Security.Auth.Tokens.KeyVersion, Hash(key))
+	tokens := c.Spec.Security.Auth.Tokens
+	name := fmt.Sprintf("v%d-%s", tokens.KeyVersion, Hash(key))
+	if given := tokens.SigningKey; given != nil {
+		name += "-" + Hash(given) + "." + given.Method
+	}
+	return name
+}
+
+// TokenMethod is the method with which members sign JWTs. It is empty with simple tokens.
+func (c Cluster) TokenMethod() string {
+	if c.TokenKey == "" {
+		return ""
+	}
+	_, method, _ := strings.Cut(c.TokenKey, ".")
+	return cmp.Or(method, "HS256")
 }
 
 // CurrentTokenKey returns the name of the stored key for the key version in the spec, or "" if there is none.
@@ -61,8 +76,12 @@ func (c Cluster) WantsJWT(members []corev1.PodSpec) bool {
 	switch {
 	case auth.Tokens.Type != "":
 		return auth.Tokens.Type == v1alpha1.AuthTokenJWT
+	case auth.Tokens.SigningKey != nil:
+		return true
 	case len(members) > 0:
 		return len(TokenKeysOf(members)) > 0
+	case c.Spec.Migration != nil:
+		return false // The source would reject tokens that are signed with a generated key.
 	}
 	return c.WantsAuth() || len(auth.Users) > 0
 }
@@ -83,7 +102,7 @@ func TokenKeysOf(pods []corev1.PodSpec) (names []string) {
 // CPU time to each request. etcd itself applies auth-token-ttl only to simple tokens.
 func (c Cluster) tokenSetting() string {
 	ttl := cmp.Or(strings.TrimLeft(string(c.Spec.Config["auth-token-ttl"]), "0"), defaultTokenTTL)
-	return fmt.Sprintf("jwt,sign-method=HS256,priv-key=%s/%s,ttl=%ss", signingKeyMount, signingKeyFile, ttl)
+	return fmt.Sprintf("jwt,sign-method=%s,priv-key=%s/%s,ttl=%ss", c.TokenMethod(), signingKeyMount, signingKeyFile, ttl)
 }
 
 // tokenKeyVolumes returns the volume with the signing key and its mount, or nothing with simple tokens.

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -122,12 +123,20 @@ func (r *Reader) Observe(ctx context.Context, restore *v1alpha1.EtcdRestore) (Ob
 func unasked(r Target, c restoreplan.Cluster) string {
 	switch began := r.Annotations[resources.AnnotationBegan]; {
 	case !c.Exists || c.AwaitsFirstData:
+	case r.Cluster.Migrating() && !lostQuorumAfterConfirmation(r.Cluster):
+		return "the EtcdCluster is being migrated, and its source would keep the previous data: confirm the migration and wait until it has completed"
 	case r.Cluster.Spec.Bootstrap != nil && r.Name == resources.BootstrapRestore(r.Cluster.Name):
 		return "it was created to bootstrap the EtcdCluster, which now has data: to replace that data, create an EtcdRestore with another name"
 	case began != "" && began != string(r.UID):
 		return fmt.Sprintf("it is a copy of an EtcdRestore that has already started: to restore again, create it without the annotation %s", resources.AnnotationBegan)
 	}
 	return ""
+}
+
+// lostQuorumAfterConfirmation reports whether a migration can neither proceed nor be aborted, so that only a restore can recover the cluster.
+func lostQuorumAfterConfirmation(c resources.Cluster) bool {
+	available := meta.FindStatusCondition(c.Status.Conditions, state.Available)
+	return c.Spec.Migration.Stage == v1alpha1.MigrationConfirm && available != nil && available.Reason == string(state.ReasonQuorumLost)
 }
 
 // blockedBy is another EtcdRestore into the same cluster that comes first: one that works on it, or that was made before.

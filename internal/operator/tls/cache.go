@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
@@ -38,6 +39,7 @@ type certificateReader struct {
 type secured struct {
 	generation  int64
 	annotations map[string]string
+	aliases     []v1alpha1.ServiceAliasStatus
 	peersBoth   bool
 	usages      map[state.PlaneName]certificates.Usage
 }

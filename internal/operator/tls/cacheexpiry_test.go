@@ -16,11 +16,12 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/executortest"
 )
 
 // silent is an etcd of which no member answers.
-type silent struct{}
+type silent struct{ migration.Etcd }
 
 func (silent) Observe(context.Context, []etcd.Endpoint) state.Etcd { return state.Etcd{} }
 

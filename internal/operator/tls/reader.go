@@ -48,7 +48,7 @@ func (r *Reader) Planes(ctx context.Context, c resources.Cluster, held inventory
 	reader := r.certificates(c)
 	c.PeersBoth = PeersBoth(c, held, state.MemberList{})
 	c.MemberServices.Required = RequireServiceNames(held)
-	now := secured{c.Generation, c.Annotations, c.PeersBoth, map[state.PlaneName]certificates.Usage{}}
+	now := secured{c.Generation, c.Annotations, c.Status.Aliases, c.PeersBoth, map[state.PlaneName]certificates.Usage{}}
 	for _, name := range []state.PlaneName{state.PlaneClient, state.PlanePeer} {
 		now.usages[name] = UsageOf(name, held.Pods, held.Workloads)
 	}

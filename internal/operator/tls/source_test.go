@@ -297,3 +297,29 @@ func TestCertManagerIsAsked(t *testing.T) {
 		t.Errorf("asked for %s, want %s", got, want)
 	}
 }
+
+// TestGivenCA_SignsAndIsNeverRotated uses a CA that has passed two thirds of its lifetime, at which the operator rotates its own.
+func TestGivenCA_SignsAndIsNeverRotated(t *testing.T) {
+	o, s := given(), executortest.NewServer(t)
+	o.Desired.Spec.Security.TLS.Client.Source = &v1alpha1.ClientCertificateSource{CA: &v1alpha1.CertificateSecret{Name: "given-ca"}}
+	ca, err := pki.NewAuthority("given", noon.Add(-9000*time.Hour), 10000*time.Hour)
+	if err != nil {
+		t.Fatal(err)
+	}
+	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "given-ca"}, Data: map[string][]byte{"tls.crt": ca.Certificate}}
+	if err := s.Create(t.Context(), secret); err != nil {
+		t.Fatal(err)
+	}
+	if plane := readPlane(t, s, o, state.PlaneClient); plane.AuthorityDue != "" || !strings.Contains(plane.Source.Message, "no private key") {
+		t.Errorf("without the key: %+v", plane.Plane)
+	}
+	secret.Data = map[string][]byte{"ca.crt": ca.Certificate, "ca.key": ca.Key}
+	if err := s.Update(t.Context(), secret); err != nil {
+		t.Fatal(err)
+	}
+	settle(t, s, o, state.PlaneClient)
+	plane := readPlane(t, s, o, state.PlaneClient)
+	if err := ca.Bundle.Accepts(certificates.Pair(plane.Secrets["demo-server-tls"]), forMembers, noon); err != nil || !plane.IsSettled() {
+		t.Errorf("the server certificate: %v; %+v", err, plane.Plane)
+	}
+}

@@ -18,6 +18,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/status"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
@@ -26,6 +27,8 @@ const applied = 1_000_000
 
 // members answer as etcd would. How they are at the beginning is what the operator has written into the status; no member is asked.
 type members struct {
+	// Etcd is nil: a migration is not previewed.
+	migration.Etcd
 	mutex sync.Mutex
 	names resources.Cluster
 	// id is etcd's ID of the cluster, and list its members; empty if it has yet to be founded.

@@ -71,6 +71,9 @@ const (
 
 // Play plays what the operator does once a cluster is as it is given. before is the cluster as it is; nil if it is new.
 func Play(ctx context.Context, live client.Reader, before, cluster *v1alpha1.EtcdCluster) (*Preview, error) {
+	if (resources.Cluster{EtcdCluster: cluster}).Migrating() {
+		return nil, fmt.Errorf("EtcdCluster %s has a migration that has not completed, which cannot be previewed; see kubectl etcd migrate --help", cluster.Name)
+	}
 	p, err := begin(ctx, live, before, cluster)
 	if err != nil {
 		return nil, err

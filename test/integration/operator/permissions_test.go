@@ -217,6 +217,7 @@ func TestTheInstalledOperator(t *testing.T) {
 	s.asksNothing()
 	s.tidy(longPatience)
 	k.collect(s)
+	s.changeHostnames()
 	s.grow()
 	s.backUp(k)
 	i.checkSecrets(s, k)

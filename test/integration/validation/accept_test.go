@@ -155,7 +155,7 @@ security:
     users:
     - {name: App_1@example.com, roles: [app, nothing], passwordSecret: {name: app, key: word}}
     - {name: web.example.com, roles: [app, root]}
-    tokens: {type: JWT, keyVersion: 2}
+    tokens: {type: JWT, keyVersion: 2, signingKey: {name: jwt, key: key.pem, method: ES256}}
   networkPolicy:
     mode: Enabled
     clients:
@@ -188,6 +188,7 @@ config:
 commonLabels: {app.kubernetes.io/part-of: shop}
 podDisruptionBudget: {mode: Disabled}
 services:
+  aliases: [{name: etcd, port: 4001}, {name: etcd-headless, hostnames: [etcd-0]}]
   client:
     name: store
     type: LoadBalancer
@@ -304,6 +305,7 @@ func TestAccepted(t *testing.T) {
 	accepted := map[string]string{
 		"everything at once":               everything,
 		"in memory":                        "{size: 1, storage: {medium: Memory, size: 64Mi}, config: {unsafe-no-fsync: 'true'}}",
+		"a migration":                      "{" + joins + ", security: {tls: {client: {source: {ca: {name: a}}}, peer: {source: {ca: {name: a}}}}}}",
 		"hibernated":                       "size: 0",
 		"size as a number":                 "storage: {size: 1073741824}",
 		"the largest volume":               "storage: {size: 64Ti}",
@@ -497,7 +499,7 @@ func TestEveryFieldIsUsed(t *testing.T) {
 	} {
 		value := reflect.ValueOf(part)
 		for i := range value.NumField() {
-			if field := value.Type().Field(i); value.Field(i).IsZero() && !slices.Contains(kinds, field.Name) {
+			if field := value.Type().Field(i); value.Field(i).IsZero() && !slices.Contains(kinds, field.Name) && field.Name != "Migration" { // It excludes Bootstrap.
 				t.Errorf("%s.%s is not used", value.Type().Name(), field.Name)
 			}
 		}

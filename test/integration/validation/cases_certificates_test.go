@@ -9,9 +9,9 @@ import (
 
 // certificateRefusals are about where certificates come from, and for how long clients are given to follow.
 var certificateRefusals = []refusal{
-	fromSource("client", "no source", "{}", "spec.security.tls.client.source must have exactly one of certManager and secrets"),
-	fromSource("client", "two sources", "{certManager: {issuerRef: {name: a}}, secrets: {server: {name: a}, operator: {name: b}}}", "exactly one of certManager and secrets"),
-	fromSource("client", "a source that is null", "{certManager: null}", "exactly one of certManager and secrets"),
+	fromSource("client", "no source", "{}", "spec.security.tls.client.source must have exactly one of certManager, secrets and ca"),
+	fromSource("client", "two sources", "{certManager: {issuerRef: {name: a}}, secrets: {server: {name: a}, operator: {name: b}}}", "exactly one of certManager, secrets and ca"),
+	fromSource("client", "a source that is null", "{certManager: null}", "exactly one of certManager, secrets and ca"),
 	fromSource("client", "an unknown source", "{vault: {}}", "vault", "unknown field"),
 	fromSource("client", "a source as a word", "cert-manager", "object"),
 	fromSource("client", "one Secret only", "{secrets: {server: {name: a}}}", "secrets.operator", "Required value"),
@@ -20,8 +20,8 @@ var certificateRefusals = []refusal{
 	fromSource("client", "a Secret in another namespace", "{secrets: {server: {name: other/a}, operator: {name: b}}}", "secrets.server.name", "must be the name of a Secret"),
 	fromSource("client", "a Secret by its path", "{secrets: {server: {name: ../a}, operator: {name: b}}}", "secrets.server.name", "must be the name of a Secret"),
 	fromSource("client", "a member's Secret", "{secrets: {member: {name: a}}}", "secrets.member", "unknown field"),
-	fromSource("peer", "no source", "{}", "spec.security.tls.peer.source must have exactly one of certManager and secrets"),
-	fromSource("peer", "two sources", "{certManager: {issuerRef: {name: a}}, secrets: {member: {name: a}}}", "exactly one of certManager and secrets"),
+	fromSource("peer", "no source", "{}", "spec.security.tls.peer.source must have exactly one of certManager, secrets and ca"),
+	fromSource("peer", "two sources", "{certManager: {issuerRef: {name: a}}, secrets: {member: {name: a}}}", "exactly one of certManager, secrets and ca"),
 	fromSource("peer", "a Secret of servers", "{secrets: {server: {name: a}}}", "unknown field"),
 	fromSource("peer", "no issuer", "{certManager: {}}", "certManager.issuerRef", "Required value"),
 	fromSource("peer", "an issuer without a name", "{certManager: {issuerRef: {kind: Issuer}}}", "issuerRef.name", "Required value"),

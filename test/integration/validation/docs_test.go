@@ -36,7 +36,7 @@ var manual = map[string]struct {
 }{
 	"etcdcluster": {
 		"EtcdCluster", `{backup: {store: {s3: {bucket: any, region: any}}}, bootstrap: {mirror: Follow, source: {endpoints: ["http://10.0.0.1:2379"]}}}`,
-		[]string{"Available", "Progressing", "Degraded", "CertificatesValid", "AuthReady", "BackedUp", "Archived", "Mirrored", "Drilled", "SpaceAvailable", "Ready", "Stalled"},
+		[]string{"Available", "Progressing", "Degraded", "CertificatesValid", "AuthReady", "BackedUp", "Archived", "Mirrored", "Migrated", "Drilled", "SpaceAvailable", "Ready", "Stalled"},
 	},
 	"etcdbackup":  {"EtcdBackup", "{clusterRef: {name: any}}", []string{"Complete", "Verified", "Ready", "Stalled"}},
 	"etcdrestore": {"EtcdRestore", "{clusterRef: {name: any}, backupRef: {name: any}, completion: Manual}", []string{"Complete", "Ready", "Stalled"}},

@@ -39,7 +39,7 @@ var clusterTables = map[string][]refusal{
 	"spellings": spellingRefusals, "storage": storageRefusals, "transitions": transitionRefusals, "metadata and services": metadataRefusals,
 	"scheduling": schedulingRefusals, "containers": containerRefusals, "volumes": volumeRefusals,
 	"security context": securityContextRefusals, "authentication": authRefusals, "network": networkRefusals, "certificates": certificateRefusals,
-	"notifications": notificationRefusals, "maintenance": maintenanceRefusals, "backups": backupRefusals, "agents": agentRefusals(backed),
+	"migrations": migrationRefusals, "notifications": notificationRefusals, "maintenance": maintenanceRefusals, "backups": backupRefusals, "agents": agentRefusals(backed),
 }
 
 func TestRefusals(t *testing.T) {

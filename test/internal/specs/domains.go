@@ -168,6 +168,8 @@ const (
 var exclusions = map[string]string{
 	"spec.backup":                       "nothing of it is to be seen in the cluster's own objects; see backup_test.go",
 	"spec.bootstrap":                    "it cannot be changed; see restore_test.go",
+	"spec.migration":                    "it needs a source; see migration_test.go",
+	"spec.services.aliases":             "their addresses differ in every cluster; see aliases_test.go",
 	"spec.healing.dataCheckInterval":    "nothing of it is to be seen in the objects; see consistency_test.go",
 	"spec.maintenance":                  "nothing of it is to be seen in the objects; see maintenance_test.go",
 	"spec.healing.memberUnhealthyAfter": "nothing of it is to be seen in the objects; it matters when nodes are lost",

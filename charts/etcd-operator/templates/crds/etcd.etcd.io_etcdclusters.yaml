@@ -1427,6 +1427,96 @@ spec:
                         type: object
                     type: object
                 type: object
+              migration:
+                description: |-
+                  Migration joins a running etcd and replaces its members, instead of bootstrapping a cluster. It can be set only at creation,
+                  and removed once the condition Migrated is True.
+                properties:
+                  source:
+                    description: Source is the etcd to join. With authentication,
+                      the operator needs the role root.
+                    properties:
+                      credentialsSecret:
+                        description: CredentialsSecret is a Secret with username and
+                          password, if it requires authentication. Snapshots require
+                          the role root.
+                        properties:
+                          name:
+                            description: Name of the Secret.
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'it must be the name of a Secret: lower-case
+                                letters, digits, - and ., e.g. s3-credentials'
+                              rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                        required:
+                        - name
+                        type: object
+                      endpoints:
+                        description: Endpoints are the client URLs of its members,
+                          one for each member. Do not use a load balancer.
+                        items:
+                          description: EtcdEndpoint is the client URL of an etcd member.
+                          maxLength: 256
+                          type: string
+                          x-kubernetes-validations:
+                          - message: an endpoint must be the client URL of an etcd
+                              member, without a path or trailing slash, such as https://10.0.0.1:2379
+                            rule: isURL(self) && self.matches('^https?://([A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?|[[][0-9A-Fa-f:.]+[]])(:[0-9]{1,5})?$')
+                        maxItems: 9
+                        minItems: 1
+                        type: array
+                        x-kubernetes-list-type: set
+                      tlsSecret:
+                        description: TLSSecret is a Secret with its CA in ca.crt,
+                          and with tls.crt and tls.key if it requires a client certificate.
+                        properties:
+                          name:
+                            description: Name of the Secret.
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'it must be the name of a Secret: lower-case
+                                letters, digits, - and ., e.g. s3-credentials'
+                              rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                        required:
+                        - name
+                        type: object
+                    required:
+                    - endpoints
+                    type: object
+                    x-kubernetes-validations:
+                    - message: endpoints must use https:// if tlsSecret is set, and
+                        http:// otherwise
+                      rule: 'has(self.tlsSecret) ? self.endpoints.all(e, e.startsWith(''https://''))
+                        : self.endpoints.all(e, e.startsWith(''http://''))'
+                  stage:
+                    default: Join
+                    description: |-
+                      Stage is Join, Confirm or Abort. Join adds members while the source keeps its majority. Confirm removes the source's members
+                      and cannot be undone. Abort removes the added members.
+                    enum:
+                    - Join
+                    - Confirm
+                    - Abort
+                    type: string
+                  statefulSet:
+                    description: |-
+                      StatefulSet is the source's StatefulSet in this namespace. After Confirm, the operator scales it to 0, one pod at a time, and
+                      keeps its PVCs. If unset, the source's members are removed from etcd and you stop their processes.
+                    maxLength: 63
+                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                    type: string
+                required:
+                - source
+                type: object
+                x-kubernetes-validations:
+                - fieldPath: .stage
+                  message: 'spec.migration.stage cannot be changed after Confirm:
+                    the source''s members may have been removed'
+                  rule: oldSelf.stage != 'Confirm' || self.stage == 'Confirm'
               notifications:
                 description: Notifications configures a webhook that receives incidents.
                 properties:
@@ -3837,6 +3927,42 @@ spec:
                             format: int32
                             minimum: 0
                             type: integer
+                          signingKey:
+                            description: |-
+                              SigningKey is your own JWT signing key, such as the key of an etcd that is migrated. The operator copies it once for each
+                              keyVersion. By default, it generates a key.
+                            properties:
+                              key:
+                                description: Key of the private key in the Secret.
+                                maxLength: 253
+                                minLength: 1
+                                type: string
+                              method:
+                                default: RS256
+                                description: Method is the signing method.
+                                enum:
+                                - RS256
+                                - RS384
+                                - RS512
+                                - PS256
+                                - PS384
+                                - PS512
+                                - ES256
+                                - ES384
+                                - ES512
+                                - HS256
+                                - HS384
+                                - HS512
+                                type: string
+                              name:
+                                description: Name of the Secret.
+                                maxLength: 253
+                                minLength: 1
+                                type: string
+                            required:
+                            - key
+                            - name
+                            type: object
                           type:
                             description: Type is JWT or Simple. If unset, a cluster
                               created with authentication or users gets JWT, and a
@@ -3846,6 +3972,11 @@ spec:
                             - Simple
                             type: string
                         type: object
+                        x-kubernetes-validations:
+                        - message: spec.security.auth.tokens.signingKey requires the
+                            type JWT
+                          rule: '!has(self.signingKey) || !has(self.type) || self.type
+                            == ''JWT'''
                       users:
                         description: Users other than root.
                         items:
@@ -4546,6 +4677,22 @@ spec:
                               Source of the certificates. Defaults to a CA that the operator creates. It can be changed on a running cluster: the members
                               trust both CAs during the change.
                             properties:
+                              ca:
+                                description: |-
+                                  CA is a Secret with your CA and its key, in ca.crt and ca.key or in tls.crt and tls.key. The operator issues and renews the
+                                  certificates with it.
+                                properties:
+                                  name:
+                                    description: Name of the Secret.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                    x-kubernetes-validations:
+                                    - message: name must be the name of a Secret
+                                      rule: self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+                                required:
+                                - name
+                                type: object
                               certManager:
                                 description: CertManager issues all certificates for
                                   client TLS with cert-manager, including the users'
@@ -4634,8 +4781,9 @@ spec:
                             type: object
                             x-kubernetes-validations:
                             - message: spec.security.tls.client.source must have exactly
-                                one of certManager and secrets
-                              rule: has(self.certManager) != has(self.secrets)
+                                one of certManager, secrets and ca
+                              rule: '[has(self.certManager), has(self.secrets), has(self.ca)].exists_one(set,
+                                set)'
                         type: object
                       peer:
                         default: {}
@@ -4656,6 +4804,22 @@ spec:
                               trust both CAs during the change. Any certificate from this CA can join the cluster, so do not use the same issuer for
                               clients.
                             properties:
+                              ca:
+                                description: |-
+                                  CA is a Secret with your CA and its key, in ca.crt and ca.key or in tls.crt and tls.key. The operator issues and renews the
+                                  certificates with it.
+                                properties:
+                                  name:
+                                    description: Name of the Secret.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                    x-kubernetes-validations:
+                                    - message: name must be the name of a Secret
+                                      rule: self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+                                required:
+                                - name
+                                type: object
                               certManager:
                                 description: CertManager issues the peer certificate
                                   with cert-manager.
@@ -4726,8 +4890,9 @@ spec:
                             type: object
                             x-kubernetes-validations:
                             - message: spec.security.tls.peer.source must have exactly
-                                one of certManager and secrets
-                              rule: has(self.certManager) != has(self.secrets)
+                                one of certManager, secrets and ca
+                              rule: '[has(self.certManager), has(self.secrets), has(self.ca)].exists_one(set,
+                                set)'
                         type: object
                     type: object
                     x-kubernetes-validations:
@@ -4753,6 +4918,47 @@ spec:
                 default: {}
                 description: Services configures the client Service.
                 properties:
+                  aliases:
+                    description: Aliases are additional Services for clients, such
+                      as those of an etcd that was migrated. The server certificate
+                      covers them.
+                    items:
+                      description: ServiceAlias is an additional Service for clients.
+                      properties:
+                        hostnames:
+                          description: |-
+                            Hostnames make the Service headless. Each <hostname>.<name> resolves to the client Service. List the pod names of a former
+                            StatefulSet here.
+                          items:
+                            maxLength: 63
+                            pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                            type: string
+                          maxItems: 9
+                          type: array
+                          x-kubernetes-list-type: set
+                        name:
+                          description: Name of the Service. A confirmed migration
+                            takes over an existing Service with this name, and keeps
+                            its ClusterIP.
+                          maxLength: 63
+                          pattern: ^[a-z]([-a-z0-9]*[a-z0-9])?$
+                          type: string
+                        port:
+                          default: 2379
+                          description: Port is the client port of the Service. A headless
+                            Service always uses 2379.
+                          format: int32
+                          maximum: 65535
+                          minimum: 1
+                          type: integer
+                      required:
+                      - name
+                      type: object
+                    maxItems: 4
+                    type: array
+                    x-kubernetes-list-map-keys:
+                    - name
+                    x-kubernetes-list-type: map
                   client:
                     default: {}
                     description: Client configures the client Service, which routes
@@ -5293,6 +5499,17 @@ spec:
               rule: '!has(self.image) || !self.image.matches('':v?[0-9]+[.][0-9]+[.][0-9]+[^/]*$'')
                 || self.image.contains('':'' + self.version.substring(0, 4)) || self.image.contains('':v''
                 + self.version.substring(0, 4))'
+            - fieldPath: .migration
+              message: 'spec.migration and spec.bootstrap are mutually exclusive:
+                a migration gets its data from the members of its source'
+              rule: '!has(self.migration) || !has(self.bootstrap)'
+            - fieldPath: .migration
+              message: spec.migration needs spec.storage.medium Disk, not Memory
+              rule: '!has(self.migration) || self.storage.medium != ''Memory'''
+            - fieldPath: .migration
+              message: 'spec.migration cannot be added to an existing cluster: create
+                another EtcdCluster'
+              rule: '!has(self.migration) || has(oldSelf.migration)'
           status:
             default:
               observedGeneration: -1
@@ -5301,6 +5518,29 @@ spec:
 
               Until the operator writes it, observedGeneration is -1, so that deployment tools wait.
             properties:
+              aliases:
+                description: Aliases are the addresses of spec.services.aliases.
+                items:
+                  description: ServiceAliasStatus is the address of an alias.
+                  properties:
+                    clusterIP:
+                      description: ClusterIP is its address. If the Service is deleted,
+                        the operator recreates it with this address.
+                      maxLength: 45
+                      type: string
+                    name:
+                      description: Name of the Service.
+                      maxLength: 63
+                      type: string
+                  required:
+                  - clusterIP
+                  - name
+                  type: object
+                maxItems: 4
+                type: array
+                x-kubernetes-list-map-keys:
+                - name
+                x-kubernetes-list-type: map
               archive:
                 description: Archive is how far the continuous archive is known to
                   reach.
@@ -5933,6 +6173,7 @@ spec:
                 - Unavailable
                 - Hibernated
                 - Restoring
+                - Migrating
                 - Paused
                 - Deleting
                 type: string
@@ -6031,6 +6272,15 @@ spec:
           rule: '!self.spec.?services.?client.?name.hasValue() || !self.spec.services.client.name.startsWith(self.metadata.name
             + ''-'') || !self.spec.services.client.name.substring(size(self.metadata.name)
             + 1).matches(''^(peer|[0-9]+)$'')'
+        - fieldPath: .spec.migration
+          message: spec.migration cannot be removed, and spec.size cannot be 0, until
+            the migration has completed. To cancel it, set spec.migration.stage to
+            Abort and then delete the EtcdCluster
+          optionalOldSelf: true
+          rule: '!(has(self.spec.migration) ? self.spec.size == 0 : oldSelf.hasValue()
+            && has(oldSelf.value().spec.migration)) || has(self.status) && has(self.status.conditions)
+            && self.status.conditions.exists(c, c.type == ''Migrated'' && c.status
+            == ''True'')'
     served: true
     storage: true
     subresources:

@@ -23,6 +23,8 @@ type Objects struct {
 	Claims    []corev1.PersistentVolumeClaim
 	Configs   []corev1.ConfigMap
 	Services  []corev1.Service
+	// Aliases are the Services that have the alias label.
+	Aliases []corev1.Service
 	// UnusedClaims are the names of the PVCs of further replicas.
 	UnusedClaims []string
 }
@@ -51,6 +53,7 @@ func ReadObjects(ctx context.Context, r *kube.Reader, c resources.Cluster) (Obje
 		Workloads: slices.DeleteFunc(workloads, func(w appsv1.StatefulSet) bool { return !isMember(c, w.Name) }),
 		Pods:      slices.DeleteFunc(pods, func(p corev1.Pod) bool { return !IsMemberPod(c, &p) }),
 		Configs:   configs.Items,
+		Aliases:   slices.DeleteFunc(slices.Clone(services.Items), func(s corev1.Service) bool { return s.Labels[resources.LabelAlias] == "" }),
 		Services:  slices.DeleteFunc(services.Items, func(s corev1.Service) bool { return !isMember(c, s.Name) }),
 	}
 	if c.Status.ClusterID == "" && len(held.Workloads) < int(*c.Spec.Size) {

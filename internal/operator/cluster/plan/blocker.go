@@ -75,6 +75,14 @@ const (
 	TooFewVoters        BlockerReason = "TooFewVoters"
 )
 
+// Blockers of a migration.
+const (
+	PodUnready          BlockerReason = "PodUnready"
+	AliasSwitching      BlockerReason = "AliasSwitching"
+	DNSCached           BlockerReason = "DNSCached"
+	SourceWithoutQuorum BlockerReason = "SourceWithoutQuorum"
+)
+
 // Blockers that delay an automatic recovery from quorum loss, because the majority may still exist or return.
 const (
 	PodReady              BlockerReason = "PodReady"

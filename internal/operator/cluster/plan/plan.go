@@ -9,6 +9,7 @@ import (
 
 	authplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/auth/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	migrationplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration/plan"
 )
 
 // Plan is what the rules make of a view.
@@ -24,6 +25,8 @@ type Plan struct {
 	Note string
 	// Auth is what follows for users and roles; nil if they were not looked at.
 	Auth *authplan.Plan
+	// Migration is the reason of the condition Migrated; empty if it does not change.
+	Migration state.Reason
 	// Meanwhile is as in decision.Decision.
 	Meanwhile time.Duration
 	Refused   refused
@@ -61,6 +64,7 @@ func applyRules(v *state.View) Plan {
 		certificates,       // Wait for certificates without which no member can start.
 		tokenKey,           // Store the JWT signing key before the first member starts.
 		unconfirmedRemoval, // Delete nothing if voters were dropped from the member list without a majority.
+		migrate,            // Join a running etcd and replace its members, instead of bootstrapping.
 	} {
 		if p, shut := gate(v); shut {
 			return p
@@ -70,15 +74,16 @@ func applyRules(v *state.View) Plan {
 	p := Plan{Blocked: namesTaken(v), Actions: certificates.Actions}
 	// Upkeep takes nothing from any member, so that all of it is done at once.
 	for _, upkeep := range []func(*state.View) []state.Action{
-		applyObjects,        // Apply the Services, ConfigMaps and policies that are missing or drifted.
-		applyMembers,        // Make the StatefulSets that are missing, and mend those that drifted.
-		sealPods,            // Keep pods of members that have run from starting over on an empty volume.
-		markVolumes,         // Record on claims whose data they hold, in case the status is lost.
-		expandVolumes,       // Let volumes grow in place.
-		retryRefused,        // Have pods made that Kubernetes has refused, e.g. for a quota.
-		deleteStaleConfigs,  // Delete configurations that no member refers to.
-		compact,             // Remove the history of keys that is older than the spec asks for.
-		endDefragmentations, // Have pods that have defragmented their database not do so again.
+		applyObjects,          // Apply the Services, ConfigMaps and policies that are missing or drifted.
+		migrationplan.Aliases, // Keep the additional client Services.
+		applyMembers,          // Make the StatefulSets that are missing, and mend those that drifted.
+		sealPods,              // Keep pods of members that have run from starting over on an empty volume.
+		markVolumes,           // Record on claims whose data they hold, in case the status is lost.
+		expandVolumes,         // Let volumes grow in place.
+		retryRefused,          // Have pods made that Kubernetes has refused, e.g. for a quota.
+		deleteStaleConfigs,    // Delete configurations that no member refers to.
+		compact,               // Remove the history of keys that is older than the spec asks for.
+		endDefragmentations,   // Have pods that have defragmented their database not do so again.
 	} {
 		p.Actions = append(p.Actions, upkeep(v)...)
 	}
@@ -93,6 +98,7 @@ func applyRules(v *state.View) Plan {
 	// These rules take one member at a time: the first that acts, or waits for what it has begun, is the last that is asked.
 	for _, rule := range []func(*state.View, *Plan) bool{
 		regainQuorum,     // Go on without the majority that is lost, if the spec asks for that.
+		removeSource,     // Stop and remove a member of a migration's source that has returned.
 		recreate,         // Make a member again that waits for volumes that the spec has changed since.
 		disarm,           // Clear alarms whose cause is gone, for which etcd refuses all writes.
 		cleanUp,          // Delete the StatefulSets and claims of removed members.

@@ -76,6 +76,16 @@ const (
 	ChangingPeerURL    Activity = "ChangingPeerURL"
 )
 
+// Activities of a migration.
+const (
+	CheckingSource       Activity = "CheckingSource"
+	BackingUpSource      Activity = "BackingUpSource"
+	JoiningSource        Activity = "JoiningSource"
+	AwaitingConfirmation Activity = "AwaitingConfirmation"
+	RemovingSource       Activity = "RemovingSource"
+	LeavingSource        Activity = "LeavingSource"
+)
+
 // Activities of updates.
 const (
 	RollingUpdate       Activity = "RollingUpdate"

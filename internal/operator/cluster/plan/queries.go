@@ -21,7 +21,7 @@ type DueComparison struct {
 // may be in the way for months.
 func ComparesData(o state.Observation) DueComparison {
 	cause := o.SuspectsData()
-	if cause == state.Regular && !dataCheckDue(o) || !o.Etcd.List.Known || len(o.Etcd.List.Members) < 2 {
+	if cause == state.Regular && !dataCheckDue(o) || !o.Etcd.List.Known || len(o.Etcd.List.Members) < 2 || o.Migrating() {
 		return DueComparison{}
 	}
 	v := state.NewView(o)

@@ -10,6 +10,20 @@ import (
 // quorum of the voters that there will be. A silent member stays as long as it may be one that serves: if the quorum needs a voter that
 // the operator does not hear, or if the leader is connected with it.
 func removalBlockedBy(v *state.View, m *state.MemberView) Blocker {
+	if blocker := quorumBlocksRemoval(v, m); !blocker.IsZero() || m.Listed.Learner {
+		return blocker
+	}
+	if v.Voters() <= v.Cluster.Spec.Size && !v.IsCorrupt(m) && hasUnheardVoter(v) {
+		return Blocker{Reason: UnreachableVoter, Member: m.Name, Total: v.Voters()}
+	}
+	if reachableVoters(v, m.Name) < othersNeeded(v, m) {
+		return servesYet(v, m)
+	}
+	return Blocker{}
+}
+
+// quorumBlocksRemoval is the part of the guard that does not depend on spec.size.
+func quorumBlocksRemoval(v *state.View, m *state.MemberView) Blocker {
 	switch {
 	case !v.Etcd.List.Known:
 		return Blocker{Reason: MemberListUnknown}
@@ -25,12 +39,6 @@ func removalBlockedBy(v *state.View, m *state.MemberView) Blocker {
 	staying, after := v.ServingWithout(m.Name), v.Voters()-1
 	if staying < state.Quorum(after) {
 		return Blocker{Reason: RemovalLosesQuorum, Member: m.Name, Count: staying, Total: after}
-	}
-	if v.Voters() <= v.Cluster.Spec.Size && !v.IsCorrupt(m) && hasUnheardVoter(v) {
-		return Blocker{Reason: UnreachableVoter, Member: m.Name, Total: v.Voters()}
-	}
-	if reachableVoters(v, m.Name) < othersNeeded(v, m) {
-		return servesYet(v, m)
 	}
 	return Blocker{}
 }

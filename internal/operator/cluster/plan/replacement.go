@@ -78,6 +78,9 @@ func outOfReach(m *state.MemberView) bool {
 // targetSize is the number of members to have now: while members that serve are exchanged, one more than the spec asks for, so
 // that the data is never on fewer.
 func targetSize(v *state.View) int {
+	if v.Migrating() {
+		return len(v.Source) + membersToJoin(v)
+	}
 	target := v.Cluster.Spec.Size
 	if len(Replacements(v)) > 0 {
 		target++

@@ -33,6 +33,8 @@ func RequeueAfter(v *state.View, p Plan) time.Duration {
 		return requeueBlocked
 	case slices.ContainsFunc(p.Actions, func(a state.Action) bool { return a.Describe().Unwatched }):
 		return requeueSoon
+	case len(p.Actions) == 0 && p.Migration == state.ReasonAwaitingConfirmation:
+		return requeueBlocked
 	case len(p.Actions) > 0 || !p.Progress.IsZero() || len(v.Etcd.Disconnected) > 0:
 		return busyInterval(v)
 	}

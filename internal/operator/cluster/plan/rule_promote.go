@@ -10,7 +10,7 @@ import (
 // counts, and it must not be able to start over on an empty volume. If a policy lets nobody change pods, the next one is made sealed.
 func promote(v *state.View, p *Plan) bool {
 	voters, serving := v.Voters(), v.ServingVoters()
-	if !v.Etcd.List.Known || v.Leader() == nil || voters >= targetSize(v) || v.Data.Undecided {
+	if !v.Etcd.List.Known || v.Leader() == nil || !wantsVoter(v) || v.Data.Undecided {
 		return false
 	}
 	for _, m := range v.ClusterMembers {
@@ -35,6 +35,14 @@ func promote(v *state.View, p *Plan) bool {
 		return true
 	}
 	return false
+}
+
+// wantsVoter reports whether the cluster should have one more voter.
+func wantsVoter(v *state.View) bool {
+	if v.Migrating() {
+		return ownVoters(v) < votersToJoin(v) && (!keepsSourceMajority(v) || len(unhealthySource(v)) == 0)
+	}
+	return v.Voters() < targetSize(v)
 }
 
 // sealGracePeriod is for how long a learner serves before its pod is made again to be sealed: one try may fail for any reason.

@@ -1,6 +1,7 @@
 package plan
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -128,7 +129,7 @@ func applyMember(v *state.View, m *state.MemberView) ApplyMember {
 func listedNames(v *state.View) []string {
 	var names []string
 	for _, l := range v.Etcd.List.Members {
-		names = append(names, l.Name)
+		names = append(names, cmp.Or(l.Name, l.Source))
 	}
 	slices.SortFunc(names, state.CompareNames)
 	return names

@@ -1,6 +1,9 @@
 package plan
 
-import "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+import (
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	migrationplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration/plan"
+)
 
 // applyObjects applies the supporting objects that are missing or drifted, and deletes those that should not exist.
 func applyObjects(v *state.View) []state.Action {
@@ -29,5 +32,5 @@ func namesTaken(v *state.View) state.Problem {
 			return state.NameTaken("StatefulSet", m.Name)
 		}
 	}
-	return state.Problem{}
+	return migrationplan.AliasProblem(v)
 }

@@ -93,7 +93,7 @@ func joinBlocker(m *state.MemberView) Blocker {
 // ForeignMember returns a blocker if etcd lists a member that the operator did not add.
 func ForeignMember(v *state.View) Blocker {
 	for _, l := range v.Etcd.List.Members {
-		if l.Name == "" {
+		if l.Name == "" && l.Source == "" {
 			return Blocker{Reason: UnknownMember, Member: l.ID, Other: l.PeerURL}
 		}
 	}

@@ -39,6 +39,11 @@ var blockerMessages = map[plan.BlockerReason]string{
 	plan.BackupRunning:     "EtcdBackup {other} is running",
 	plan.StorageTooNew:     "the storage version of member {member} is still {storageVersion}",
 
+	plan.PodUnready:          "the pod of member {member} is not ready",
+	plan.AliasSwitching:      "Service {other} is being switched to the new members",
+	plan.DNSCached:           "clients may have the previous addresses of Service {other} in their DNS caches until {at}",
+	plan.SourceWithoutQuorum: "only {count} of the source's {total} voters are healthy, so it would have no quorum without the new members",
+
 	plan.DowngradeNotEnabled: "the downgrade can be enabled in etcd",
 	plan.TooManyLearners:     "etcd's limit on learners is reached",
 	plan.TooFewVoters:        "only {count} of {total} voters are healthy, so the quorum would depend on the new member",

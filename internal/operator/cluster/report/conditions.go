@@ -19,6 +19,8 @@ func available(v *state.View, r state.Report, p plan.Plan) state.Condition {
 	case asleep(v, p):
 		asleep := plan.WhyStopped(v)
 		c.Reason, c.Message = asleep.Reason, ProgressMessage(asleep)
+	case servedBySource(v):
+		c.Reason, c.Message = state.ReasonMigrating, "The cluster has no ready voter; clients use the source"
 	case v.ClusterID == "":
 		c.Reason, c.Message = state.ReasonCreating, "The cluster has not been bootstrapped yet"
 	case v.Etcd.List.Known && v.Cluster.FrozenFor != "":
@@ -27,7 +29,7 @@ func available(v *state.View, r state.Report, p plan.Plan) state.Condition {
 		c.Reason, c.Message = state.ReasonAlarmRaised, fmt.Sprintf("etcd rejects writes because of the %s alarm; see the condition %s", v.RaisedAlarm(), toldBy[v.RaisedAlarm()])
 	case v.Etcd.List.Known && ready:
 		c.Status, c.Reason = state.True, state.ReasonQuorumServes
-		c.Message = fmt.Sprintf("%d of %d voters are healthy", r.ReadyMembers, v.Voters())
+		c.Message = fmt.Sprintf("%d of %d voters are healthy", r.ReadyMembers+v.ServingSourceVoters(), v.Voters())
 	case v.Etcd.List.Known:
 		c.Reason, c.Message = state.ReasonNoReadyMember, "etcd has a quorum, but no pod is ready, so the client Service has no endpoints"
 	case v.MayServe():
@@ -55,6 +57,8 @@ func progressing(v *state.View, p plan.Plan) state.Condition {
 	switch {
 	case p.FixedPhase != "":
 		return state.Condition{Type: state.Progressing, Status: state.False, Reason: p.Progress.Reason, Message: message}
+	case p.Migration == state.ReasonAborted:
+		return state.Condition{Type: state.Progressing, Status: state.False, Reason: p.Migration, Message: migrationMessages[p.Migration]}
 	case !p.Progress.IsZero():
 		return state.Condition{Type: state.Progressing, Status: state.True, Reason: p.Progress.Reason, Message: message}
 	case !p.Blocked.IsZero():
@@ -88,6 +92,7 @@ func degraded(v *state.View, p plan.Plan) state.Condition {
 			add(m.Problem)
 		}
 	}
+	add(unhealthySource(v, p))
 	add(expansionFailure(v))
 	if foreign := plan.ForeignMember(v); !foreign.IsZero() {
 		add(state.Problem{Reason: state.ReasonForeignMember, Message: BlockerMessage(foreign)})

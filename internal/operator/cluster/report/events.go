@@ -93,7 +93,7 @@ func IsBad(c state.Condition) bool {
 	return c.Type == state.Degraded && c.Status == state.True ||
 		(c.Type == state.CertificatesValid || c.Type == state.SpaceAvailable || c.Type == state.MembersSpread) && c.Status == state.False ||
 		c.Type == state.AuthReady && (c.Status == state.False && !authplan.IsAuthProgress(c.Reason) || c.Reason == state.ReasonTrailingNewline) ||
-		c.Type == state.Available && c.Status != state.True && c.Reason != state.ReasonHibernated && c.Reason != state.ReasonRestoring
+		c.Type == state.Available && c.Status != state.True && c.Reason != state.ReasonHibernated && c.Reason != state.ReasonRestoring && c.Reason != state.ReasonMigrating
 }
 
 // recoveries tells of the members that have become healthy. For those that have become unhealthy there is a condition.

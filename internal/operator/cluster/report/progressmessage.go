@@ -36,6 +36,13 @@ var activityMessages = map[plan.Activity]string{
 	plan.ChangingPeerScheme: "Switching the peer URLs to {name}",
 	plan.ChangingPeerURL:    "Changing the peer URL of {member} to {name} for the new peer certificate",
 
+	plan.CheckingSource:       "Checking the source; nothing has been changed",
+	plan.BackingUpSource:      "Backing up the source as EtcdBackup {name}; nothing has been changed",
+	plan.JoiningSource:        "Joining the source: {count} of {total} members added",
+	plan.AwaitingConfirmation: "Joined the source, which still has {count} of {total} voters. Run: kubectl etcd migrate confirm {name}",
+	plan.RemovingSource:       "Removing the members of the source: {count} left",
+	plan.LeavingSource:        "Aborting the migration: {count} members left to remove",
+
 	plan.RollingUpdate:       "Rolling update: {count} of {total} members left to update",
 	plan.FinishingUpdate:     "Rolling update: waiting for the last member",
 	plan.BetweenVersions:     "Running {version}, an intermediate version before {finalVersion}",
@@ -60,6 +67,7 @@ var singularMessages = map[plan.Activity]string{
 	plan.StartingMembers:  "Starting the member",
 	plan.ReplacingMembers: "Replacing member {member}: {cause}",
 	plan.Scaling:          "Scaling from 1 to {total} members",
+	plan.LeavingSource:    "Aborting the migration: 1 member left to remove",
 }
 
 // ProgressMessage describes an activity, its next step and what that step waits for.

@@ -3,6 +3,7 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -32,6 +33,10 @@ func Build(v *state.View, p plan.Plan) state.Report {
 	}
 	if p.FixedPhase == "" && p.Blocked.Reason != state.ReasonDataVolumesExist {
 		r.BootstrapMembers = v.Founders
+	}
+	if step := cmp.Or(p.Migration, v.MigrationStep(), state.ReasonCheckingSource); v.Migrating() && len(v.ClusterMembers) == 0 &&
+		(step == state.ReasonCheckingSource || step == state.ReasonAborted) {
+		r.ClusterID = "" // The cluster is not part of the source, and spec.migration may still name another one.
 	}
 	if r.NextOrdinal = v.NextOrdinal(); len(r.BootstrapMembers) == 0 && v.ClusterID == "" {
 		r.NextOrdinal = old.NextOrdinal
@@ -66,6 +71,7 @@ func Build(v *state.View, p plan.Plan) state.Report {
 	if len(v.Planes) > 0 {
 		r.SetCondition(tlsplan.Condition(v), old, v.Now)
 	}
+	reportMigration(v, p, &r)
 	r.Data = reportData(v)
 	r.WrongData = wrongData(v)
 	if r.Auth = old.Auth; p.Auth != nil {
@@ -190,8 +196,10 @@ func phase(v *state.View, r state.Report, p plan.Plan) string {
 	availability, _ := r.Condition(state.Available)
 	degradation, _ := r.Condition(state.Degraded)
 	switch {
-	case v.ClusterID == "" && !p.Blocked.IsZero():
+	case r.ClusterID == "" && !p.Blocked.IsZero(), p.Migration == state.ReasonAborted:
 		return state.PhasePending
+	case v.Migrating() && availability.Reason != state.ReasonQuorumLost:
+		return state.PhaseMigrating
 	case v.ClusterID == "":
 		return state.PhaseCreating
 	case availability.Status == state.False:

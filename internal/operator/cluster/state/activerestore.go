@@ -37,5 +37,5 @@ func (r Report) IsPlanned(at time.Time) bool {
 	progress, _ := r.Condition(Progressing)
 	outage := slices.ContainsFunc(r.Incidents, func(i Incident) bool { return i.Lasts() && i.IsOutage() })
 	restores := r.Phase == PhaseRestoring && at.Sub(available.Since).Abs() < longestRestore
-	return (restores || progress.Reason == ReasonWaking && available.Status == False) && !outage && degraded.Status != True
+	return (restores || available.Reason == ReasonMigrating || progress.Reason == ReasonWaking && available.Status == False) && !outage && degraded.Status != True
 }

@@ -73,6 +73,7 @@ var Troubles = map[Reason]Trouble{
 	ReasonPeersCutOff:     {Class: ClassNetwork, Severity: SeverityWarning},
 	ReasonMemberDown:      {Class: ClassProcess, Severity: SeverityWarning},
 	ReasonMemberUnhealthy: {Class: ClassProcess, Severity: SeverityWarning},
+	ReasonSourceUnhealthy: {Class: ClassProcess, Severity: SeverityWarning},
 	ReasonCrashLooping:    {Class: ClassProcess, Severity: SeverityWarning},
 
 	ReasonSlowDisk:     {Class: ClassDisk, Severity: SeverityWarning},
@@ -126,6 +127,7 @@ var Troubles = map[Reason]Trouble{
 	ReasonWindowInvalid:        {Class: ClassConfiguration, Severity: SeverityWarning},
 	ReasonRestoreRefused:       {Class: ClassConfiguration, Severity: SeverityWarning},
 	ReasonRestoreInFlight:      {Class: ClassConfiguration, Severity: SeverityWarning},
+	ReasonMigrationRefused:     {Class: ClassConfiguration, Severity: SeverityWarning},
 	ReasonStepFailed:           {Class: ClassConfiguration, Severity: SeverityWarning, Remedy: "retries at least every 30 seconds"},
 }
 

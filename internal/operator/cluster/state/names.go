@@ -30,7 +30,7 @@ func (v *View) findFounders() []string {
 			}
 		}
 	}
-	if v.ClusterID != "" {
+	if v.ClusterID != "" || v.Migration.Stage != "" {
 		return nil
 	}
 	var names []string

@@ -38,6 +38,9 @@ type Observation struct {
 	Backup string
 	// Largest are the keys that take most. They are asked for only while the database fills. They are for the report only.
 	Largest []KeyPrefix
+	// Migration is the etcd whose members the cluster replaces, and Aliases are its additional client Services.
+	Migration Migration
+	Aliases   []Alias
 	// Stored is what the data can be restored from.
 	Stored Stored
 	// Restores are the EtcdRestores into the cluster.
@@ -411,8 +414,12 @@ type MemberList struct {
 type ListedMember struct {
 	ID string
 	// Name is the name of our member with that peer URL; empty if the URL is none of ours.
-	Name    string
+	Name string
+	// Source is its name if it is a member of a migration's source.
+	Source  string
 	PeerURL string
+	// SeveralPeerURLs reports whether it has more peer URLs than PeerURL.
+	SeveralPeerURLs bool
 	// WantedPeerURL is the peer URL that it is to have; empty if it has it.
 	WantedPeerURL string
 	Learner       bool

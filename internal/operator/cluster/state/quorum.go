@@ -63,7 +63,8 @@ func (v *View) MayServe() bool {
 			ready++
 		}
 	}
-	return ready >= Quorum(v.ExpectedVoters())
+	// The rest of the quorum may be in the source of a migration.
+	return ready >= Quorum(v.ExpectedVoters()) || ready > 0 && v.Migrating()
 }
 
 // stopping is whether a member is about to stop. A pod that is overdue serves on: its kubelet does not answer, and cannot stop it.
@@ -74,9 +75,11 @@ func (m *MemberView) Leaves() bool { return m.stopping() || !m.Workload.Exists()
 
 // Leader is the member that leads, if it serves.
 func (v *View) Leader() *MemberView {
-	for _, m := range v.ClusterMembers {
-		if m.Leads && m.Listed != nil && !m.stopping() {
-			return m
+	for _, members := range [][]*MemberView{v.ClusterMembers, v.Source} {
+		for _, m := range members {
+			if m.Leads && m.Listed != nil && !m.stopping() {
+				return m
+			}
 		}
 	}
 	return nil

@@ -49,6 +49,8 @@ const (
 	ReasonAdopting Reason = "Adopting"
 	// The cluster is waiting for the EtcdRestore in the message.
 	ReasonRestoring Reason = "Restoring"
+	// The cluster is replacing the members of another etcd. The condition `Migrated` shows how far that is.
+	ReasonMigrating Reason = "Migrating"
 	// The cluster matches its spec.
 	ReasonSettled Reason = "Settled"
 	// Reconciliation is paused by `spec.paused`.
@@ -121,8 +123,30 @@ const (
 	ReasonDataDiffers Reason = "DataDiffers"
 )
 
+// Reasons of Migrated.
+const (
+	// The operator is checking the source, or backing it up. It has not changed the source.
+	ReasonCheckingSource Reason = "CheckingSource"
+	// New members are joining the source.
+	ReasonJoiningSource Reason = "JoiningSource"
+	// The new members have joined, and the source still has its majority. Confirm or abort the migration.
+	ReasonAwaitingConfirmation Reason = "AwaitingConfirmation"
+	// The migration is confirmed. The operator is taking over the source's Services and removing its members.
+	ReasonRemovingSource Reason = "RemovingSource"
+	// The new members are being removed from the source.
+	ReasonAborting Reason = "Aborting"
+	// The source has only its own members again. Delete the EtcdCluster, or set `spec.migration.stage` to `Join` to retry.
+	ReasonAborted Reason = "Aborted"
+	// All members of the source have been replaced.
+	ReasonMigrated Reason = "Migrated"
+)
+
 // Reasons of problems that wait for people. Each says what to do.
 const (
+	// The source cannot be joined with this spec. Fix the cause in the message, or migrate with a mirror. See docs/migration.md.
+	ReasonMigrationRefused Reason = "MigrationRefused"
+	// A member of the migration's source is unhealthy. Repair it, or remove it with `etcdctl member remove`.
+	ReasonSourceUnhealthy Reason = "SourceUnhealthy"
 	// The image cannot be pulled. Correct `version`, `repository` or `imagePullSecrets`.
 	ReasonImagePullFailed Reason = "ImagePullFailed"
 	// The image contains a different minor version of etcd than `version`. The rolling update stops until the two match.

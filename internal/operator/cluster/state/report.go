@@ -22,6 +22,7 @@ type Report struct {
 	ReadyMembers int
 	Ready        string
 	Endpoints    []string
+	Aliases      []AliasAddress
 	Selector     string
 	Members      []MemberReport
 	MeasuredAt   time.Time
@@ -62,6 +63,9 @@ const (
 	// `False`: one node or zone hosts a majority of the members, although three or more are available. It does not affect `Ready`.
 	// Absent with fewer than three members or nodes, or if the operator cannot list nodes. See docs/production.md#placement.
 	MembersSpread = "MembersSpread"
+	// `True`: the cluster has replaced all members of its source. `False`: the reason shows how far the migration is. Present only
+	// with `spec.migration`. See docs/migration.md.
+	Migrated = "Migrated"
 )
 
 // ConditionStatus is the status of a condition.
@@ -133,6 +137,7 @@ const (
 	PhaseUnavailable = "Unavailable"
 	PhaseHibernated  = "Hibernated"
 	PhaseRestoring   = "Restoring"
+	PhaseMigrating   = "Migrating"
 	PhasePaused      = "Paused"
 	PhaseDeleting    = "Deleting"
 )
@@ -177,7 +182,7 @@ func (r Report) Equal(o Report) bool {
 		r.Version == o.Version && r.Leader == o.Leader && r.MemberCount == o.MemberCount &&
 		r.ReadyMembers == o.ReadyMembers && r.NextOrdinal == o.NextOrdinal && r.Ready == o.Ready && r.Selector == o.Selector &&
 		r.MeasuredAt.Equal(o.MeasuredAt) && r.QuorumLostSince.Equal(o.QuorumLostSince) && slices.Equal(r.BootstrapMembers, o.BootstrapMembers) &&
-		slices.Equal(r.Endpoints, o.Endpoints) && r.Auth.Equal(o.Auth) && r.sameData(o) &&
+		slices.Equal(r.Endpoints, o.Endpoints) && slices.Equal(r.Aliases, o.Aliases) && r.Auth.Equal(o.Auth) && r.sameData(o) &&
 		slices.EqualFunc(r.Conditions, o.Conditions, Condition.equal) && slices.EqualFunc(r.Readiness, o.Readiness, Condition.equal) &&
 		slices.EqualFunc(r.Incidents, o.Incidents, Incident.equal) &&
 		slices.EqualFunc(r.Members, o.Members, func(a, b MemberReport) bool {

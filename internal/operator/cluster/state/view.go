@@ -18,8 +18,10 @@ type View struct {
 	ClusterMembers []*MemberView
 	// Leftovers are what Kubernetes still has of members that are not in the member list any more.
 	Leftovers []*MemberView
-	ByName    map[string]*MemberView
-	ByID      map[string]*MemberView
+	// Source are the listed members of a migration's source. They are in ByID, but not in ByName.
+	Source []*MemberView
+	ByName map[string]*MemberView
+	ByID   map[string]*MemberView
 	// Data is whose data is right.
 	Data verdict
 	// EarlierMembersRun is whether members of an earlier cluster of this name still answer.
@@ -58,6 +60,7 @@ func NewView(o Observation) *View {
 	v := &View{Observation: o, ByName: map[string]*MemberView{}, ByID: map[string]*MemberView{}}
 	v.Members = slices.Clone(o.Members)
 	slices.SortStableFunc(v.Members, func(a, b Member) int { return CompareNames(a.Name, b.Name) })
+	v.adjustSpecForMigration()
 	v.ClusterID = o.Cluster.Recorded.ClusterID
 	if v.ClusterID == "" && !o.AwaitsData() {
 		v.ClusterID = o.markedClusterID()
@@ -83,6 +86,7 @@ func NewView(o Observation) *View {
 	for _, m := range v.ClusterMembers {
 		v.assessHealth(m)
 	}
+	v.findSource()
 	v.findPartition()
 	return v
 }
@@ -91,7 +95,7 @@ func NewView(o Observation) *View {
 // that cluster: the address of a founder has passed to another pod, and the cache does not show that yet.
 func (v *View) ignoreOtherClusters() {
 	list := v.Etcd.List
-	if v.ClusterID != "" || !list.Known || slices.ContainsFunc(list.Members, func(l ListedMember) bool { return l.Name != "" }) {
+	if v.ClusterID != "" || !list.Known || v.Migrating() || slices.ContainsFunc(list.Members, func(l ListedMember) bool { return l.Name != "" }) {
 		return
 	}
 	v.Etcd.List = MemberList{}
@@ -116,6 +120,9 @@ func (v *View) nameListed() {
 	slices.SortFunc(v.Etcd.List.Members, func(a, b ListedMember) int { return strings.Compare(a.ID, b.ID) })
 	for i := range v.Etcd.List.Members {
 		l := &v.Etcd.List.Members[i]
+		if l.Source != "" {
+			continue
+		}
 		unknownURL := l.Name == ""
 		for _, s := range v.Etcd.Statuses {
 			if l.Name == "" && s.Answered && s.ID == l.ID {

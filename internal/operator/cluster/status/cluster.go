@@ -31,11 +31,14 @@ func ClusterReport(cluster *v1alpha1.EtcdCluster) state.Report {
 		Auth:               recordedAuth(status.Auth),
 		Readiness:          ReadReadiness(status.Conditions),
 	}
+	for _, alias := range status.Aliases {
+		report.Aliases = append(report.Aliases, state.AliasAddress(alias))
+	}
 	readDataCheck(status.DataCheck, &report)
 	readMaintenance(status.Maintenance, &report)
 	for _, c := range status.Conditions {
 		// Others may keep conditions of their own here.
-		own := []string{state.Available, state.Progressing, state.Degraded, state.CertificatesValid, state.AuthReady, state.SpaceAvailable, state.MembersSpread}
+		own := []string{state.Available, state.Progressing, state.Degraded, state.CertificatesValid, state.AuthReady, state.SpaceAvailable, state.MembersSpread, state.Migrated}
 		if !slices.Contains(own, c.Type) {
 			continue
 		}
@@ -80,6 +83,9 @@ func Cluster(report state.Report) v1alpha1.EtcdClusterStatus {
 	}
 	for _, c := range slices.Concat(report.Conditions, report.Readiness) {
 		WriteCondition(&status.Conditions, c, report.ObservedGeneration)
+	}
+	for _, alias := range report.Aliases {
+		status.Aliases = append(status.Aliases, v1alpha1.ServiceAliasStatus(alias))
 	}
 	var largest int64
 	for _, m := range report.Members {

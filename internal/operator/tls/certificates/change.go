@@ -43,9 +43,12 @@ func (p *Plane) Change(change tlsplan.CertificateChange) ([]Write, error) {
 // signs at once, and all certificates are made with it.
 func (p *Plane) makeAuthority() ([]Write, error) {
 	var authority pki.Authority
-	if p.source != nil {
+	switch {
+	case p.source != nil && p.source.ca != nil:
+		authority = *p.source.ca
+	case p.source != nil:
 		authority = pki.ExternalAuthority(p.source.trusted)
-	} else {
+	default:
 		var err error
 		life := p.cluster.Spec.Security.TLS.Certificates.AuthorityDuration.Duration
 		if authority, err = pki.NewAuthority(AuthorityName(p.cluster, p.Name), p.now, life); err != nil {

@@ -24,7 +24,7 @@ func (p *Plane) findAuthorityDue() {
 	if newest != nil {
 		for _, certificate := range newest.Bundle {
 			change := pki.ChangeAt(certificate)
-			if !newest.CanSign() {
+			if !newest.CanSign() || p.cluster.GivenCA(p.Name) != "" {
 				change = pki.RenewAt(certificate, othersLife)
 			}
 			if !p.isSpare(certificate, newest.Bundle) {
@@ -33,7 +33,7 @@ func (p *Plane) findAuthorityDue() {
 		}
 	}
 	if p.source != nil {
-		if p.source.problem.IsZero() && (newest == nil || p.Trust == state.TrustMissing || !sameBundle(newest.Bundle, p.source.trusted)) {
+		if p.source.differs(newest) || p.source.problem.IsZero() && p.Trust == state.TrustMissing {
 			p.AuthorityDue = "the certificate source has a new CA"
 		}
 		return

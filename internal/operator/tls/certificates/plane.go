@@ -118,6 +118,7 @@ func Examine(c resources.Cluster, name state.PlaneName, found Found, now time.Ti
 	p.keepEarlierNames()
 	p.readTrustedByAll(found.Trust)
 	p.readAuthorities()
+	p.dropUnusedCA()
 	p.findLostSecrets()
 	p.findAuthorityDue()
 	p.setClientDeadline()
@@ -257,6 +258,14 @@ func (p *Plane) compareTrust() state.Trust {
 		return state.TrustHasOld
 	}
 	return state.TrustExact
+}
+
+// dropUnusedCA skips the CA rotation if the certificate source is corrected before a migration has added any member.
+func (p *Plane) dropUnusedCA() {
+	unused := p.cluster.Migrating() && p.cluster.Status.ClusterID == "" && !p.Usage.Any && !p.Usage.Stopped
+	if unused && p.source != nil && p.source.differs(p.Authority) {
+		p.Authority, p.Next, p.HasNext, p.Trusted, p.Trust = nil, nil, false, nil, state.TrustMissing
+	}
 }
 
 // findLostSecrets finds out whether running members depend on Secrets that cannot be made again: without the key of an authority that

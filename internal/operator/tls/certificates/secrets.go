@@ -77,7 +77,34 @@ func serverCertificate(c resources.Cluster) Certificate {
 	request.DNSNames = slices.Concat(request.DNSNames, []string{c.ClientService(), c.ClientService() + "." + c.Namespace, c.ClientService() + "." + c.Namespace + ".svc", service}, asked)
 	request.IPAddresses = append([]net.IP{net.IPv4(127, 0, 0, 1), net.IPv6loopback}, addresses...)
 	needs.DNSNames, needs.IPAddresses = slices.Concat(needs.DNSNames, []string{service}, asked), addresses
+	addAliases(c, &certificate)
 	return certificate
+}
+
+// addAliases adds the names and addresses of spec.services.aliases to the server certificate.
+func addAliases(c resources.Cluster, certificate *Certificate) {
+	request, needs := &certificate.Request, &certificate.Needs
+	for _, alias := range c.Spec.Services.Aliases {
+		inNamespace := alias.Name + "." + c.Namespace
+		full := inNamespace + ".svc." + c.Domain
+		for _, name := range []string{alias.Name, inNamespace, inNamespace + ".svc", full} {
+			request.DNSNames = append(request.DNSNames, name)
+			if len(alias.Hostnames) > 0 {
+				request.DNSNames = append(request.DNSNames, "*."+name)
+			}
+		}
+		for _, hostname := range alias.Hostnames {
+			needs.DNSNames = append(needs.DNSNames, hostname+"."+full)
+		}
+		if len(alias.Hostnames) == 0 {
+			needs.DNSNames = append(needs.DNSNames, full)
+		}
+	}
+	for _, alias := range c.Status.Aliases {
+		if address := net.ParseIP(alias.ClusterIP); address != nil {
+			request.IPAddresses = append(request.IPAddresses, address)
+		}
+	}
 }
 
 // AuthorityName is what the authority of a plane calls itself.

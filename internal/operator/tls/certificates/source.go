@@ -21,6 +21,8 @@ type source struct {
 	offered map[string]pki.Pair
 	// trusted are the authorities that the source says are to be trusted.
 	trusted pki.Bundle
+	// ca is the user's CA, if the operator issues the certificates with it.
+	ca *pki.Authority
 	// problem is why the first certificate that cannot be used cannot be, missing the Secret that it is for.
 	problem state.Problem
 	missing string
@@ -32,6 +34,9 @@ func SourceNames(c resources.Cluster, plane state.PlaneName) (names []string) {
 		if wanted.From != "" {
 			names = append(names, wanted.From)
 		}
+	}
+	if ca := c.GivenCA(plane); ca != "" {
+		names = append(names, ca)
 	}
 	return names
 }
@@ -49,6 +54,12 @@ func readSource(c resources.Cluster, plane state.PlaneName, secrets map[string]*
 		return nil
 	}
 	s := &source{offered: map[string]pki.Pair{}}
+	if name := c.GivenCA(plane); name != "" {
+		if problem := s.addCA(name, secrets[name], now); problem != "" {
+			s.problem = state.Problem{Reason: state.ReasonSourceNotReady, Message: fmt.Sprintf("%s certificates: %s", plane, problem)}
+		}
+		return s
+	}
 	for _, wanted := range Certificates(c, plane) {
 		if problem := s.addCertificate(wanted, secrets[wanted.From], now); problem != "" && !wanted.Optional && s.problem.IsZero() {
 			s.problem = state.Problem{Reason: state.ReasonSourceNotReady, Message: fmt.Sprintf("%s certificates: %s", plane, problem)}
@@ -56,6 +67,37 @@ func readSource(c resources.Cluster, plane state.PlaneName, secrets map[string]*
 		}
 	}
 	return s
+}
+
+// addCA takes the CA of a Secret, or returns why it cannot sign.
+func (s *source) addCA(name string, secret *corev1.Secret, now time.Time) string {
+	if secret == nil {
+		return fmt.Sprintf("Secret %s does not exist", name)
+	}
+	ca, err := pki.ParseAuthority(CAPair(secret))
+	switch {
+	case err != nil:
+		return fmt.Sprintf("Secret %s has no usable CA in ca.crt and ca.key, or in tls.crt and tls.key: %v", name, err)
+	case !ca.CanSign():
+		return fmt.Sprintf("Secret %s has no private key in ca.key or tls.key", name)
+	case now.After(ca.Bundle[0].NotAfter):
+		return fmt.Sprintf("the CA in Secret %s expired at %s", name, state.Moment(ca.Bundle[0].NotAfter))
+	}
+	s.ca, s.trusted = &ca, ca.Bundle
+	return ""
+}
+
+// CAPair returns the certificate and the key of a user's CA Secret.
+func CAPair(secret *corev1.Secret) pki.Pair {
+	if key := secret.Data["ca.key"]; len(key) > 0 {
+		return pki.Pair{Certificate: secret.Data[resources.KeyAuthority], Key: key}
+	}
+	return Pair(secret)
+}
+
+// differs reports whether the source has a usable CA other than the given one.
+func (s *source) differs(ca *pki.Authority) bool {
+	return s.problem.IsZero() && (ca == nil || !sameBundle(ca.Bundle, s.trusted) || s.ca != nil && !ca.CanSign())
 }
 
 // addCertificate takes the certificate of a Secret if it can be used; else it says why not.

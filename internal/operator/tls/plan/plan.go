@@ -29,7 +29,7 @@ func NextChange(v *state.View, plane state.Plane) (CertificateChange, string) {
 		return RequestCertificates, plane.RequestsDue
 	case plane.AuthorityDue != "" && plane.Trust == state.TrustMissing:
 		return MakeAuthority, "creating the CA"
-	case plane.AuthorityDue != "":
+	case plane.AuthorityDue != "" && !v.Migrating(): // The source would not trust another CA.
 		return MakeAuthority, "creating a new CA because " + plane.AuthorityDue
 	case plane.Trust == state.TrustLacksNext:
 		return TrustAuthority, "adding the new CA to the trust bundle"

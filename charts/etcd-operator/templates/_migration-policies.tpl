@@ -1,0 +1,164 @@
+{{- define "etcd-operator.migrationPolicies" }}
+{{- $name := include "etcd-operator.clusterName" . }}
+# Deleting a cluster during a migration would leave dead voters in its source.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: {{ $name }}-migrations
+  labels:
+    {{- include "etcd-operator.labels" . | nindent 4 }}
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+      - apiGroups: [etcd.etcd.io]
+        apiVersions: ["*"]
+        operations: [DELETE]
+        resources: [etcdclusters]
+    {{- with include "etcd-operator.watched" . }}
+    {{- . | nindent 4 }}
+    {{- end }}
+  validations:
+    - expression: >-
+        namespaceObject.status.phase == 'Terminating' || !oldObject.?status.?conditions.orValue([]).exists(c,
+        c.type == 'Migrated' && c.reason in ['JoiningSource', 'AwaitingConfirmation', 'RemovingSource', 'Aborting'])
+      messageExpression: >-
+        'EtcdCluster ' + oldObject.metadata.namespace + '/' + oldObject.metadata.name + ' cannot be deleted while its members are part of another etcd: ' +
+        'finish the migration, or run kubectl etcd migrate abort ' + oldObject.metadata.name
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: {{ $name }}-migrations
+  labels:
+    {{- include "etcd-operator.labels" . | nindent 4 }}
+spec:
+  policyName: {{ $name }}-migrations
+  validationActions: [Deny]
+---
+# The pre-upgrade Job of Bitnami's chart removes every member that the chart did not create. It reaches the new members through their aliases too.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: {{ $name }}-source-hooks
+  labels:
+    {{- include "etcd-operator.labels" . | nindent 4 }}
+spec:
+  # Without the EtcdCluster CRD, these Jobs could not be created at all.
+  failurePolicy: Ignore
+  paramKind:
+    apiVersion: etcd.etcd.io/v1alpha1
+    kind: EtcdCluster
+  matchConstraints:
+    resourceRules:
+      - apiGroups: [batch]
+        apiVersions: [v1]
+        operations: [CREATE]
+        resources: [jobs]
+    objectSelector:
+      matchLabels:
+        app.kubernetes.io/component: etcd-pre-upgrade-job
+    {{- with include "etcd-operator.watched" . }}
+    {{- . | nindent 4 }}
+    {{- end }}
+  variables:
+    - name: sources
+      expression: >-
+        [params.spec.?migration.?statefulSet.orValue('')] + params.spec.?services.?aliases.orValue([]).map(alias, alias.name)
+  validations:
+    - expression: >-
+        !variables.sources.exists(source, object.metadata.name == source + '-pre-upgrade') ||
+        params.?status.?conditions.orValue([]).exists(c, c.type == 'Migrated' && c.reason == 'Aborted')
+      messageExpression: >-
+        'Job ' + object.metadata.name + ' would remove the members of EtcdCluster ' + params.metadata.name +
+        ', which replaces this etcd: finish or abort the migration, and after it disable or uninstall the etcd chart'
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: {{ $name }}-source-hooks
+  labels:
+    {{- include "etcd-operator.labels" . | nindent 4 }}
+spec:
+  policyName: {{ $name }}-source-hooks
+  paramRef:
+    selector: {}
+    parameterNotFoundAction: Allow
+  validationActions: [Deny]
+---
+# A Helm upgrade or a GitOps sync would start the removed members again, with stale data.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: {{ $name }}-source-pods
+  labels:
+    {{- include "etcd-operator.labels" . | nindent 4 }}
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+      - apiGroups: [apps]
+        apiVersions: [v1]
+        operations: [UPDATE]
+        resources: [statefulsets]
+    objectSelector:
+      matchExpressions:
+        - {key: etcd.etcd.io/migrated-to, operator: Exists}
+    {{- with include "etcd-operator.watched" . }}
+    {{- . | nindent 4 }}
+    {{- end }}
+  validations:
+    - expression: object.spec.replicas <= oldObject.spec.replicas
+      messageExpression: >-
+        'StatefulSet ' + object.metadata.name + ' cannot be scaled up: its label etcd.etcd.io/migrated-to says that an EtcdCluster has replaced its members. ' +
+        'Remove it from its Helm release or from Git'
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: {{ $name }}-source-pods
+  labels:
+    {{- include "etcd-operator.labels" . | nindent 4 }}
+spec:
+  policyName: {{ $name }}-source-pods
+  validationActions: [Deny]
+---
+# They would also point the Services back at those members.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: {{ $name }}-aliases
+  labels:
+    {{- include "etcd-operator.labels" . | nindent 4 }}
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+      - apiGroups: [""]
+        apiVersions: [v1]
+        operations: [UPDATE]
+        resources: [services]
+    objectSelector:
+      matchExpressions:
+        - {key: etcd.etcd.io/alias, operator: Exists}
+    {{- with include "etcd-operator.watched" . }}
+    {{- . | nindent 4 }}
+    {{- end }}
+  validations:
+    - expression: >-
+        object.spec.?selector == oldObject.spec.?selector || object.spec.?selector.orValue({}).exists(key, key.startsWith('etcd.etcd.io/')) &&
+        object.spec.selector.all(key, key.startsWith('etcd.etcd.io/') || key == 'app.kubernetes.io/managed-by')
+      messageExpression: >-
+        'the selector of Service ' + object.metadata.name + ' cannot be changed: it is in spec.services.aliases of an EtcdCluster. ' +
+        'Remove the Service from its Helm release or from Git'
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: {{ $name }}-aliases
+  labels:
+    {{- include "etcd-operator.labels" . | nindent 4 }}
+spec:
+  policyName: {{ $name }}-aliases
+  validationActions: [Deny]
+{{- end }}

@@ -1,0 +1,68 @@
+package report
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// migrationMessages are the messages of the condition Migrated. Progressing has the current step.
+var migrationMessages = map[state.Reason]string{
+	state.ReasonCheckingSource:       "The source has not been changed",
+	state.ReasonJoiningSource:        "New members are joining the source",
+	state.ReasonAwaitingConfirmation: "The new members have joined. Set spec.migration.stage to Confirm or Abort",
+	state.ReasonRemovingSource:       "The members of the source are being removed",
+	state.ReasonAborting:             "The new members are being removed from the source",
+	state.ReasonAborted:              "Aborted: the source has only its own members. Delete this EtcdCluster, or set spec.migration.stage to Join to retry",
+	state.ReasonMigrated:             "Replaced all members of the source. Uninstall it, then remove spec.migration",
+}
+
+// reportMigration adds the condition Migrated and the addresses of the aliases. The address of a deleted Service is kept, to recreate it.
+func reportMigration(v *state.View, p plan.Plan, r *state.Report) {
+	old := v.Cluster.Recorded
+	for _, alias := range v.Aliases {
+		address := state.AliasAddress{Name: alias.Name, ClusterIP: alias.ClusterIP}
+		if i := slices.IndexFunc(old.Aliases, func(a state.AliasAddress) bool { return a.Name == alias.Name }); i >= 0 && alias.State == state.Missing {
+			address = old.Aliases[i]
+		}
+		if address.ClusterIP != "" && alias.State != state.Obsolete && alias.State != state.Foreign {
+			r.Aliases = append(r.Aliases, address)
+		}
+	}
+	if v.Migration.Stage == "" {
+		return
+	}
+	c := state.Condition{Type: state.Migrated, Status: state.False, Reason: cmp.Or(p.Migration, v.MigrationStep(), state.ReasonCheckingSource)}
+	if c.Reason == state.ReasonCheckingSource && r.ClusterID != "" {
+		c.Reason = state.ReasonJoiningSource
+	}
+	if c.Message = migrationMessages[c.Reason]; c.Reason == state.ReasonMigrated {
+		c.Status = state.True
+	}
+	r.SetCondition(c, old, v.Now)
+}
+
+// servedBySource reports whether a migration has no voter that clients could use, or that a lost quorum would be about.
+func servedBySource(v *state.View) bool {
+	if !v.Migrating() {
+		return false
+	}
+	return !slices.ContainsFunc(v.ClusterMembers, func(m *state.MemberView) bool {
+		votes, _ := v.HasVote(m)
+		return votes && (m.Pod.Ready || !v.Etcd.List.Known || len(v.Source) == 0)
+	})
+}
+
+// unhealthySource returns the problem of a source member that the cluster has joined and does not replace yet.
+func unhealthySource(v *state.View, p plan.Plan) state.Problem {
+	if p.Migration == state.ReasonJoiningSource || p.Migration == state.ReasonAwaitingConfirmation {
+		for _, m := range v.Source {
+			if !m.Healthy {
+				return m.Problem
+			}
+		}
+	}
+	return state.Problem{}
+}

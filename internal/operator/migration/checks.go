@@ -1,0 +1,148 @@
+package migration
+
+import (
+	"context"
+	"crypto/tls"
+	"crypto/x509"
+	"fmt"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/errtext"
+	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/tls/certificates"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/together"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/pki"
+)
+
+// Joiner is what the new members and the operator would present to the source.
+type Joiner struct {
+	Planes []certificates.Plane
+	// RootCertificate reports whether the operator's client certificate has the common name root.
+	RootCertificate bool
+	RootPassword    string
+}
+
+// Settings returns the parts of the spec that must fit the source.
+func Settings(c resources.Cluster, rootCertificate bool) state.MigrationSettings {
+	return state.MigrationSettings{
+		PeerTLS: c.WantedPeers() == state.PeersTLS, SourceTLS: c.Spec.Migration.Source.TLSSecret != nil,
+		ServesTLS: c.TalksTLS(state.PlaneClient), ServesPlain: c.Spec.Security.TLS.Client.Mode != v1alpha1.ClientTLSRequired,
+		RootCertificate: rootCertificate, TokenMethod: c.TokenMethod(), TokenKeyGiven: c.Spec.Security.Auth.Tokens.SigningKey != nil,
+		Quota: c.LargestDatabase(),
+	}
+}
+
+// Check adds the settings that must fit the source to a migration. Until a member has been added, it also probes the source and reads its backup.
+func (r *Reader) Check(ctx context.Context, c resources.Cluster, joiner Joiner, list state.MemberList, endpoints []etcd.Endpoint, m *state.Migration) (err error) {
+	if !c.Migrating() {
+		return nil
+	}
+	m.Settings = Settings(c, joiner.RootCertificate)
+	serving := slices.IndexFunc(m.Statuses, func(s state.MemberStatus) bool {
+		return s.LeaderID != "" && !s.Learner && s.ClusterID == list.ClusterID
+	})
+	if serving < 0 || m.Stage == state.StageAbort || slices.ContainsFunc(list.Members, func(l state.ListedMember) bool { return l.Source == "" }) {
+		return nil
+	}
+	m.Checks = state.SourceChecks{Done: true, Peers: r.probePeers(ctx, c, joiner, list), Auth: r.Etcd.ProbeAuth(ctx, endpoints[serving].Address, joiner.RootPassword)}
+	if m.Checks.ClientTrust, err = r.clientTrust(ctx, c, joiner); err != nil {
+		return err
+	}
+	m.Backup, err = r.backup(ctx, c)
+	return err
+}
+
+// certificate returns the members' certificate for client TLS or peer TLS, and the CAs that they trust. The bundle is nil if they have none.
+func (j Joiner) certificate(plane state.PlaneName, secret string) (pki.Pair, pki.Bundle) {
+	for i := range j.Planes {
+		if found := j.Planes[i].Secrets[secret]; j.Planes[i].Name == plane && found != nil {
+			return certificates.Pair(found), j.Planes[i].Trusted
+		}
+	}
+	return pki.Pair{}, nil
+}
+
+func (r *Reader) probePeers(ctx context.Context, c resources.Cluster, joiner Joiner, list state.MemberList) []state.PeerProbe {
+	var own []tls.Certificate
+	roots := x509.NewCertPool()
+	pair, trusted := joiner.certificate(state.PlanePeer, c.PeerSecret())
+	if certificate, err := tls.X509KeyPair(pair.Certificate, pair.Key); err == nil {
+		own, roots = []tls.Certificate{certificate}, trusted.Pool()
+	}
+	probes := make([]state.PeerProbe, len(list.Members))
+	var all together.Group
+	for i, l := range list.Members {
+		all.Go(func() {
+			fault, err := r.Etcd.ProbePeer(ctx, l.PeerURL, own, roots)
+			if probes[i] = (state.PeerProbe{Member: l.Source, URL: l.PeerURL, Fault: fault}); err != nil {
+				probes[i].Error = errtext.Line(err)
+			}
+		})
+	}
+	all.Wait()
+	return probes
+}
+
+// clientTrust checks the new members against the one client of the source that the operator knows: itself.
+func (r *Reader) clientTrust(ctx context.Context, c resources.Cluster, joiner Joiner) (string, error) {
+	const advice = "Set spec.security.tls.client.source to the source's CA or to certificates from it"
+	server, trusted := joiner.certificate(state.PlaneClient, c.ServerSecret())
+	source, _, err := r.access(ctx, c)
+	switch {
+	case err != nil || trusted == nil || source.trusted == nil:
+		return "", err
+	case len(source.client.Certificate) == 0:
+		return "the source accepts TLS clients without a certificate, and the new members would not: give its clients certificates, and add one to spec.migration.source.tlsSecret", nil
+	}
+	if err := source.trusted.Accepts(server, pki.Request{Server: true}, r.Now()); err != nil {
+		return fmt.Sprintf("the source's clients would reject the new server certificate: %v. %s", err, advice), nil
+	}
+	if err := trusted.Accepts(source.client, pki.Request{}, r.Now()); err != nil {
+		return fmt.Sprintf("the new members would reject the source's client certificates: %v. %s", err, advice), nil
+	}
+	return "", nil
+}
+
+// sourceBackup is the EtcdBackup that is taken before the source is changed.
+func sourceBackup(c resources.Cluster) *v1alpha1.EtcdBackup {
+	return &v1alpha1.EtcdBackup{
+		ObjectMeta: metav1.ObjectMeta{Namespace: c.Namespace, Name: c.Name + "-migration", OwnerReferences: []metav1.OwnerReference{c.ClaimOwner()}},
+		Spec:       v1alpha1.EtcdBackupSpec{ClusterRef: v1alpha1.ClusterReference{Name: c.Name}, Source: &c.Spec.Migration.Source, Verification: v1alpha1.VerifyAlways},
+	}
+}
+
+func (r *Reader) backup(ctx context.Context, c resources.Cluster) (backup state.SourceBackup, err error) {
+	if c.Spec.Backup == nil {
+		return backup, nil
+	}
+	wanted, live := sourceBackup(c), &v1alpha1.EtcdBackup{}
+	backup.Name = wanted.Name
+	if backup.Exists, err = kube.Read(ctx, r.Live, client.ObjectKeyFromObject(wanted), live); !backup.Exists || live.DeletionTimestamp != nil {
+		return backup, err
+	}
+	if !resources.OwnedBy(live, c.UID) || !equality.Semantic.DeepEqual(live.Spec.Source, wanted.Spec.Source) {
+		backup.Failure = fmt.Sprintf("EtcdBackup %s was not taken for this spec.migration.source: delete it", live.Name)
+		return backup, nil
+	}
+	for _, kind := range []string{backupplan.Verified, backupplan.Complete} {
+		if failed := meta.FindStatusCondition(live.Status.Conditions, kind); failed != nil && failed.Status == metav1.ConditionFalse && isOver(live) {
+			backup.Failure = fmt.Sprintf("EtcdBackup %s of the source failed: %s. Fix the cause, and delete it to retry", live.Name, failed.Message)
+		}
+	}
+	backup.Completed = live.Status.Phase == backupplan.PhaseCompleted && backup.Failure == ""
+	return backup, nil
+}
+
+func isOver(backup *v1alpha1.EtcdBackup) bool {
+	return backup.Status.Phase == backupplan.PhaseCompleted || backup.Status.Phase == backupplan.PhaseFailed
+}

@@ -1,0 +1,91 @@
+package migration
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+)
+
+// PodNames returns the pods that a StatefulSet should have, in the order of their ordinals.
+func PodNames(set *appsv1.StatefulSet) (names []string) {
+	first := ptr.Deref(set.Spec.Ordinals, appsv1.StatefulSetOrdinals{}).Start
+	for i := range ptr.Deref(set.Spec.Replicas, 1) {
+		names = append(names, fmt.Sprintf("%s-%d", set.Name, first+i))
+	}
+	return names
+}
+
+func observeStatefulSet(c resources.Cluster, live *appsv1.StatefulSet) state.SourceStatefulSet {
+	seen := state.SourceStatefulSet{Name: live.Name, UID: string(live.UID), Exists: true, Pods: PodNames(live), Locked: live.Labels[resources.LabelMigratedTo] == c.Name}
+	if owner := metav1.GetControllerOf(live); owner != nil {
+		seen.Controller = owner.Kind + " " + owner.Name
+	}
+	return seen
+}
+
+// statefulSet reads the source's StatefulSet and its pods. The caches contain only the operator's own objects.
+func (r *Reader) statefulSet(ctx context.Context, c resources.Cluster) (state.SourceStatefulSet, error) {
+	seen, live := state.SourceStatefulSet{Name: c.Spec.Migration.StatefulSet}, &appsv1.StatefulSet{}
+	if seen.Name == "" {
+		return seen, nil
+	}
+	if exists, err := kube.Read(ctx, r.Live, client.ObjectKey{Namespace: c.Namespace, Name: seen.Name}, live); !exists {
+		return seen, err
+	}
+	seen = observeStatefulSet(c, live)
+	var pods corev1.PodList
+	if err := r.Live.List(ctx, &pods, client.InNamespace(c.Namespace), client.MatchingLabels(live.Spec.Selector.MatchLabels)); err != nil {
+		return seen, fmt.Errorf("listing the pods of StatefulSet %s/%s: %w", c.Namespace, live.Name, err)
+	}
+	for i := range pods.Items {
+		// A pod whose kubelet is gone is never restarted, so it cannot add itself again.
+		pod := &pods.Items[i]
+		if stops := pod.DeletionTimestamp != nil || !slices.Contains(seen.Pods, pod.Name); stops && metav1.IsControlledBy(pod, live) && !kube.Overdue(pod, r.Now()) {
+			seen.Stopping = append(seen.Stopping, pod.Name)
+		}
+	}
+	return seen, nil
+}
+
+// StopSourceMember scales the source's StatefulSet down by one, unless its size has changed since the plan.
+func StopSourceMember(ctx context.Context, w *kube.Writer, c resources.Cluster, step plan.StopSourceMember) error {
+	return changeStatefulSet(ctx, w, c, step.StatefulSet, step.UID, func(set *appsv1.StatefulSet) error {
+		if len(PodNames(set)) != step.Replicas {
+			return &kube.StaleError{What: fmt.Sprintf("StatefulSet %s has been scaled", set.Name)}
+		}
+		set.Spec.Replicas = new(ptr.Deref(set.Spec.Replicas, 1) - 1)
+		return nil
+	})
+}
+
+// changeStatefulSet patches the source's StatefulSet. Every patch also retains its PVCs, which Kubernetes could otherwise delete with the pods.
+func changeStatefulSet(ctx context.Context, w *kube.Writer, c resources.Cluster, name, uid string, change func(*appsv1.StatefulSet) error) error {
+	live := &appsv1.StatefulSet{}
+	switch exists, err := kube.Read(ctx, w.Live, client.ObjectKey{Namespace: c.Namespace, Name: name}, live); {
+	case err != nil:
+		return err
+	case !exists || string(live.UID) != uid:
+		return &kube.StaleError{What: fmt.Sprintf("StatefulSet %s was deleted", name)}
+	}
+	changed := live.DeepCopy()
+	if err := change(changed); err != nil {
+		return err
+	}
+	const retain = appsv1.RetainPersistentVolumeClaimRetentionPolicyType
+	changed.Spec.PersistentVolumeClaimRetentionPolicy = &appsv1.StatefulSetPersistentVolumeClaimRetentionPolicy{WhenDeleted: retain, WhenScaled: retain}
+	if err := w.Patch(ctx, live, changed); err != nil {
+		return fmt.Errorf("patching StatefulSet %s/%s: %w", c.Namespace, name, err)
+	}
+	return nil
+}
