@@ -1,0 +1,159 @@
+package migrate_test
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"testing"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	networkingv1 "k8s.io/api/networking/v1"
+	policyv1 "k8s.io/api/policy/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kinds"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/migrate"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/source"
+)
+
+// situation is a hand-written StatefulSet, and the responses of its members.
+type situation struct {
+	objects []client.Object
+	set     *appsv1.StatefulSet
+	version string
+	peers   string
+	auth    state.SourceAuth
+	options migrate.Options
+}
+
+func newSituation(t *testing.T, tls bool) *situation {
+	t.Helper()
+	old := source.StatefulSet{Namespace: "shop", Version: "3.5.9", Replicas: 3}
+	s := &situation{version: old.Version, peers: "http"}
+	if tls {
+		old.CA, s.peers = source.NewCA(t), "https"
+	}
+	s.objects = old.Objects(t)
+	s.set, _ = s.objects[len(s.objects)-1].(*appsv1.StatefulSet)
+	for _, pod := range old.Pods() {
+		s.objects = append(s.objects, &corev1.Pod{ObjectMeta: named(pod)})
+	}
+	return s
+}
+
+func named(name string) metav1.ObjectMeta { return metav1.ObjectMeta{Namespace: "shop", Name: name} }
+
+func (s *situation) container() *corev1.Container { return &s.set.Spec.Template.Spec.Containers[0] }
+
+func (s *situation) Observe(_ context.Context, endpoints []etcd.Endpoint) state.Etcd {
+	seen := state.Etcd{List: state.MemberList{Known: true, ClusterID: "c"}}
+	for _, e := range endpoints {
+		seen.Statuses = append(seen.Statuses, state.MemberStatus{Member: e.Member, Answered: true, ClusterID: "c", ID: e.Member, LeaderID: "old-0", Version: s.version})
+		seen.List.Members = append(seen.List.Members, state.ListedMember{ID: e.Member, PeerURL: fmt.Sprintf("%s://%s.old:2380", s.peers, e.Member)})
+	}
+	return seen
+}
+
+func (s *situation) ProbeAuth(context.Context, string, string) state.SourceAuth { return s.auth }
+
+// inspect returns the printed plan, or the error.
+func (s *situation) inspect(t *testing.T) string {
+	t.Helper()
+	s.options.Namespace, s.options.StatefulSet, s.options.Etcd = "shop", source.Name, s
+	s.options.Forward = func(context.Context, string, int) (string, error) { return "127.0.0.1:1", nil }
+	plan, err := migrate.Inspect(t.Context(), fake.NewClientBuilder().WithScheme(kinds.Scheme()).WithObjects(s.objects...).Build(), s.options)
+	if err != nil {
+		return "error: " + err.Error()
+	}
+	var printed strings.Builder
+	if err := plan.Print(&printed, "migrate"); err != nil {
+		t.Fatal(err)
+	}
+	return printed.String()
+}
+
+func bitnami(s *situation) {
+	s.auth = state.SourceAuth{Enabled: true, RootPassword: state.ProofTaken, TokenMethod: "RS256"}
+	s.set.Annotations = map[string]string{"meta.helm.sh/release-name": "shop", "argocd.argoproj.io/tracking-id": "shop"}
+	s.objects = append(s.objects, &corev1.Secret{ObjectMeta: named("auth"), Data: map[string][]byte{"root": []byte("hunter2"), "jwt": []byte("hunter3")}})
+	s.set.Spec.Template.Spec.Volumes = []corev1.Volume{{Name: "token", VolumeSource: corev1.VolumeSource{
+		Secret: &corev1.SecretVolumeSource{SecretName: "auth", Items: []corev1.KeyToPath{{Key: "jwt", Path: "key.pem"}}},
+	}}}
+	c := s.container()
+	c.VolumeMounts = append(c.VolumeMounts, corev1.VolumeMount{Name: "token", MountPath: "/token/"})
+	c.Lifecycle = &corev1.Lifecycle{PreStop: &corev1.LifecycleHandler{Exec: &corev1.ExecAction{}}}
+	c.Env = []corev1.EnvVar{
+		{Name: "ETCD_ON_K8S", Value: "yes"}, {Name: "ETCD_DISASTER_RECOVERY", Value: "yes"},
+		{Name: "ETCD_AUTH_TOKEN", Value: "jwt,priv-key=/token/key.pem,sign-method=RS256,ttl=10m"},
+		{Name: "ETCD_ROOT_PASSWORD", ValueFrom: &corev1.EnvVarSource{SecretKeyRef: &corev1.SecretKeySelector{LocalObjectReference: corev1.LocalObjectReference{Name: "auth"}, Key: "root"}}},
+	}
+}
+
+func TestInspect(t *testing.T) {
+	for name, c := range map[string]struct {
+		tls    bool
+		change func(*situation)
+		// want and wantNot are parts of the output, separated by |.
+		want, wantNot string
+	}{
+		"plain": {
+			change: func(*situation) {}, wantNot: "NetworkPolicy|--apply-secrets|status:",
+			want: "name: old-cluster|version: 3.5.26|size: 3|max-txn-ops: \"256\"|http://old-2.old.shop.svc:2379|name: old-client|- old-2|retention policy to Retain",
+		},
+		"flags in a shell script": {change: func(s *situation) {
+			s.container().Args = []string{"exec etcd --max-request-bytes 4194304 \\\n --snapshot-count=${COUNT} --auto-compaction-retention='1h'"}
+		}, want: "max-request-bytes: \"4194304\"|auto-compaction-retention: 1h", wantNot: "snapshot-count|does not compact"},
+		"Bitnami": {
+			change: bitnami, wantNot: "hunter",
+			want: "mode: Enabled|name: old-cluster-signing-key|auth-token-ttl: \"600\"|preStop|old-pre-upgrade|Nothing prevents|disasterRecovery|Suspend|Helm release shop|--apply-secrets",
+		},
+		"a JWT key that is not mounted": {change: func(s *situation) { bitnami(s); s.container().VolumeMounts = nil }, want: "error: |signingKey"},
+		"an unknown root password":      {change: func(s *situation) { s.auth.Enabled = true }, want: "error: |--root-secret"},
+		"a CA with its key": {
+			tls: true, change: func(s *situation) { s.auth.Enabled = true }, wantNot: "PRIVATE KEY|mode: Enabled",
+			want: "name: old-cluster-peer-issuer|name: old-cluster-client-issuer|https://old-0.old.shop.svc.cluster.local:2379",
+		},
+		"a CA without its key": {tls: true, change: func(s *situation) {
+			secret, _ := s.objects[2].(*corev1.Secret)
+			delete(secret.Data, "ca.key")
+		}, want: "Create Secret old-cluster-peer-certificate|*.old-cluster-peer.shop.svc|name: old-cluster-operator-certificate|--ca-secret"},
+		"auto-TLS":    {change: func(s *situation) { s.container().Args = []string{"--peer-auto-tls", "--name=a"} }, want: "error: |auto-TLS|mirror"},
+		"an old etcd": {change: func(s *situation) { s.version = "3.4.37" }, want: "error: |3.4.37|mirror"},
+		"another operator": {change: func(s *situation) {
+			s.set.OwnerReferences = []metav1.OwnerReference{{Kind: "Etcd", Name: "main", Controller: new(true)}}
+		}, want: "error: |Etcd main|--cascade=orphan"},
+		"a default name that is taken": {change: func(s *situation) {
+			s.objects = append(s.objects, &policyv1.PodDisruptionBudget{ObjectMeta: named("old-cluster")})
+		}, want: "name: old-migrated"},
+		"the source's name": {change: func(s *situation) { s.options.Name = "old" }, want: "error: |StatefulSet old already exists|--name"},
+		"an ingress policy": {change: func(s *situation) {
+			s.objects = append(s.objects, &networkingv1.NetworkPolicy{ObjectMeta: named("closed"), Spec: networkingv1.NetworkPolicySpec{
+				PodSelector: *s.set.Spec.Selector, PolicyTypes: []networkingv1.PolicyType{networkingv1.PolicyTypeIngress},
+			}})
+		}, want: "name: old-cluster-migration|etcd.etcd.io/cluster: old-cluster|NetworkPolicy closed isolates", wantNot: "Egress"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newSituation(t, c.tls)
+			c.change(s)
+			got := s.inspect(t)
+			for part := range strings.SplitSeq(c.want, "|") {
+				if !strings.Contains(got, part) {
+					t.Errorf("missing %q", part)
+				}
+			}
+			for part := range strings.SplitSeq(c.wantNot, "|") {
+				if part != "" && strings.Contains(got, part) {
+					t.Errorf("unexpected %q", part)
+				}
+			}
+			if t.Failed() {
+				t.Log(got)
+			}
+		})
+	}
+}

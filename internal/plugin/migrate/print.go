@@ -1,0 +1,55 @@
+package migrate
+
+import (
+	"fmt"
+	"io"
+	"strings"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
+)
+
+// Manifest returns the objects that start the migration. They contain no secret values.
+func (p *Plan) Manifest() []client.Object {
+	return append(append([]client.Object{}, p.Policies...), p.Cluster)
+}
+
+// Print writes the manifest as YAML, followed by the findings and the steps as comments. command is the command line that inspected the source.
+func (p *Plan) Print(to io.Writer, command string) error {
+	fmt.Fprintf(to, "# StatefulSet %s/%s: %s\n", p.Cluster.Namespace, p.Cluster.Spec.Migration.StatefulSet, p.Summary)
+	for _, object := range p.Manifest() {
+		text, err := yaml.Marshal(object)
+		if err != nil {
+			return fmt.Errorf("encoding %s: %w", object.GetName(), err)
+		}
+		fmt.Fprintf(to, "---\n%s", text)
+	}
+	if len(p.Findings) > 0 {
+		fmt.Fprintf(to, "\n# Findings:\n#   - %s\n", strings.Join(p.Findings, "\n#   - "))
+	}
+	fmt.Fprintln(to, "\n# Steps:")
+	for i, step := range p.steps(command) {
+		fmt.Fprintf(to, "#   %d. %s\n", i+1, step)
+	}
+	return nil
+}
+
+func (p *Plan) steps(command string) (steps []string) {
+	for _, required := range p.Required {
+		steps = append(steps, "Create "+required+". Or pass the CA's key with --ca-secret.")
+	}
+	if len(p.Secrets) > 0 {
+		var names []string
+		for _, secret := range p.Secrets {
+			names = append(names, secret.Name)
+		}
+		steps = append(steps, fmt.Sprintf("Copy the source's credentials to the Secrets %s: %s --apply-secrets", strings.Join(names, ", "), command))
+	}
+	cluster := p.Cluster.Name + " --namespace " + p.Cluster.Namespace
+	return append(steps,
+		"Apply this manifest. To take a backup first, add spec.backup.store. Or run: "+command+" --apply",
+		"Wait until the condition Migrated has the reason AwaitingConfirmation: kubectl etcd status "+cluster,
+		"Set spec.migration.stage to Confirm: kubectl etcd migrate confirm "+cluster+" --wait. Until then, migrate abort restores the source.",
+		p.Uninstall+" Its PVCs are kept.",
+	)
+}
