@@ -28,6 +28,8 @@ etcd_image=gcr.io/etcd-development/etcd:$etcd_version
 object_store_image=ghcr.io/versity/versitygw:$(sed -nE 's#^.*github\.com/versity/versitygw (v[0-9.]+).*$#\1#p' "$root/hack/versitygw/go.mod")
 # The kube-apiserver that uses a cluster in the end-to-end tests. CONTROL_PLANE=1 brings it to the nodes of the local cluster.
 kube_apiserver_image=registry.k8s.io/kube-apiserver:$(sed -nE 's#^.*k8s\.io/kubernetes (v[0-9.]+).*$#\1#p' "$root/hack/local/go.mod")
+# etcd with hooks like those of Bitnami's chart, for tests of migrations. STANDIN=1 brings it to the nodes of the local cluster.
+standin_image=etcd.test/standin:$etcd_version
 
 case $PROVIDER in
   local) export KUBECONFIG=/var/lib/etcd-operator-local/kubeconfig ;;
@@ -136,6 +138,10 @@ image_archives() {
   for minor in "${ETCD_MINORS[@]}"; do etcd_archive "$minor"; done
   [[ -z ${OBJECT_STORE:-} ]] || archive "$object_store_image" versitygw "$bin/versitygw=/usr/local/bin/versitygw"
   [[ -z ${CONTROL_PLANE:-} ]] || archive "$kube_apiserver_image" kube-apiserver "$bin/kube-apiserver=/usr/local/bin/kube-apiserver"
+  if [[ ${STANDIN:-} ]]; then
+    (cd "$root" && go build -o "$bin/standin" ./test/internal/standin)
+    archive "$standin_image" standin "$bin/standin=/usr/local/bin/standin" "$bin/etcd-3.6/etcd=/usr/local/bin/etcd"
+  fi
 }
 
 # Builds the images and brings them to the nodes.

@@ -26,6 +26,6 @@ mkdir -p build/test
 export GOGC=${GOGC:-400}
 # A line for each spec that has ended. The process $$ goes on as with-cluster.sh, and tail ends with it.
 tail -f --pid=$$ "$progress" &
-FAULT_NODES=3 OBJECT_STORE=1 CONTROL_PLANE=1 ETCD_MINORS="3.5 3.6 3.7" exec hack/with-cluster.sh ginkgo --tags e2e --procs 4 --randomize-all --flake-attempts 3 \
+FAULT_NODES=3 OBJECT_STORE=1 CONTROL_PLANE=1 STANDIN=1 ETCD_MINORS="3.5 3.6 3.7" exec hack/with-cluster.sh ginkgo --tags e2e --procs 4 --randomize-all --flake-attempts 3 \
   --timeout 90m --poll-progress-after 10m --poll-progress-interval 5m --succinct --no-color --silence-skips --fail-on-empty \
   --output-dir build/results --junit-report e2e-junit.xml --label-filter "$filter" "$@" ./test/e2e

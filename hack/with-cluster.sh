@@ -38,7 +38,7 @@ load_images
 timed "operator, by its Helm chart, in namespace $NAMESPACE" install_operator
 
 export PROVIDER ETCD_IMAGE=$etcd_image OPERATOR_IMAGE=$operator_image OBJECT_STORE_IMAGE=$object_store_image \
-  KUBE_APISERVER_IMAGE=$kube_apiserver_image
+  KUBE_APISERVER_IMAGE=$kube_apiserver_image STANDIN_IMAGE=$standin_image
 say "$*"
 cd "$root"
 "$@"

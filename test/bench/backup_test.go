@@ -263,7 +263,12 @@ func milliseconds(d time.Duration) float64 { return float64(d.Microseconds()) / 
 // fill writes so many megabytes. Half of each value can be compressed.
 func fill(k *live.Kubernetes, megabytes int) {
 	k.T.Helper()
-	client, err := k.Etcd(context.Background(), "demo-client")
+	fillFrom(k, "demo-client", megabytes)
+}
+
+func fillFrom(k *live.Kubernetes, service string, megabytes int) {
+	k.T.Helper()
+	client, err := k.Etcd(context.Background(), service)
 	if err != nil {
 		k.T.Fatal(err)
 	}

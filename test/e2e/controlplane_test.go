@@ -37,6 +37,8 @@ type controlPlane struct {
 	server  *live.ControlPlane
 	api     client.Client
 	watched cache.Cache
+	// etcd, if set, replaces the cluster's own client.
+	etcd *clientv3.Client
 
 	mu sync.Mutex
 	// acknowledged are the numbers that were written last, by ConfigMap.
@@ -44,9 +46,9 @@ type controlPlane struct {
 	failed       int
 }
 
-func beginControlPlane(b backups) *controlPlane {
+func beginControlPlane(b backups, cluster string) *controlPlane {
 	GinkgoHelper()
-	c := &controlPlane{backups: b, server: b.StartControlPlane("demo"), acknowledged: map[string]int{}}
+	c := &controlPlane{backups: b, server: b.StartControlPlane(cluster), acknowledged: map[string]int{}}
 	var err error
 	c.api, err = client.New(c.server.Config, client.Options{})
 	Expect(err).NotTo(HaveOccurred())
@@ -140,7 +142,10 @@ var ofAnyAge = &client.ListOptions{Raw: &metav1.ListOptions{ResourceVersion: "0"
 // meanwhile.
 func (c *controlPlane) agrees(after string) *corev1.ConfigMapList {
 	GinkgoHelper()
-	etcd := c.client("demo")
+	etcd := c.etcd
+	if etcd == nil {
+		etcd = c.client("demo")
+	}
 	var latest *corev1.ConfigMapList
 	c.Eventually("a client writes again after "+after, 2*patience, func(ctx context.Context) error {
 		return c.record(ctx, "after", after)
@@ -203,7 +208,7 @@ var _ = Describe("A cluster that a kube-apiserver uses", Label("controlplane"), 
 		cluster.Spec.Security.TLS.Certificates.Overlap = &metav1.Duration{Duration: 45 * time.Second}
 		k.MustCreate(cluster)
 		k.WaitSettled("demo", patience)
-		c := beginControlPlane(b)
+		c := beginControlPlane(b, "demo")
 		c.agrees("its start")
 
 		k.Change("demo", func(s *v1alpha1.EtcdClusterSpec) {
