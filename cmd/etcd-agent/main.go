@@ -2,6 +2,7 @@
 // no Kubernetes; see internal/task for how it is told what to do.
 //
 //	etcd-agent run             does the task of the environment
+//	etcd-agent query           answers the query on its standard input
 //	etcd-agent install FILE    copies the program itself to FILE
 package main
 
@@ -27,6 +28,8 @@ func execute(arguments []string) int {
 	switch {
 	case len(arguments) == 1 && arguments[0] == "run":
 		return run()
+	case len(arguments) == 1 && arguments[0] == "query":
+		return query()
 	case len(arguments) == 2 && arguments[0] == "install":
 		if err := install(arguments[1]); err != nil {
 			fmt.Fprintln(os.Stderr, "etcd-agent: installing "+arguments[1]+":", err)
@@ -66,6 +69,21 @@ func run() int {
 		return max(code, 1)
 	}
 	return code
+}
+
+// query runs beside the idle agent of a pod, whose task it shares.
+func query() int {
+	debug.SetGCPercent(50)
+	var t task.Task
+	err := json.Unmarshal([]byte(task.FromVariables(os.Getenv)), &t)
+	if err == nil {
+		err = agent.Agent{Output: os.Stdout}.Query(context.Background(), t, os.Stdin)
+	}
+	if err != nil {
+		fmt.Fprintln(os.Stderr, "etcd-agent:", err)
+		return 1
+	}
+	return 0
 }
 
 // install copies the program to where a pod of another image can run it.

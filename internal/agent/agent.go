@@ -78,7 +78,9 @@ func (a Agent) do(ctx context.Context, t task.Task) (task.Result, error) {
 		return task.Result{}, a.rollBack(ctx, t)
 	case task.Confirm:
 		return task.Result{}, snapshot.Confirm(a.target(t))
-	case task.Bind:
+	case task.RestoreKeys, task.UndoKeys:
+		return a.restoreKeys(ctx, t)
+	case task.Bind, task.Serve:
 		<-ctx.Done()
 		return task.Result{}, nil
 	case task.Examine:
@@ -124,6 +126,8 @@ func (a Agent) doWithStore(ctx context.Context, t task.Task) (task.Result, error
 		return a.fill(ctx, s, t)
 	case task.Archive:
 		return task.Result{}, a.archive(ctx, s, t)
+	case task.Copy:
+		return task.Result{}, a.copy(ctx, s, t)
 	default:
 		return task.Result{}, &FinalError{Err: fmt.Errorf("unknown task %q: the agent image and the operator have different versions", t.Kind)}
 	}

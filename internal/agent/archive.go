@@ -19,6 +19,7 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/archive"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
@@ -119,7 +120,7 @@ func (a Agent) untilFilesChange(ctx context.Context, mounted []byte, around func
 // mounted tells the files apart that are read once, at the start.
 func (a Agent) mounted() ([]byte, error) {
 	digest := sha256.New()
-	for _, folder := range []string{task.ClientTLS, task.Login, task.SourceTLS, task.SourceLogin, task.StoreCA} {
+	for _, folder := range []string{task.ClientTLS, task.Login, task.SourceTLS, task.SourceLogin, task.StoreCA, task.SecondaryRoot + task.StoreCA} {
 		files, err := filepath.Glob(filepath.Join(a.path(folder), "[^.]*"))
 		if err != nil {
 			return nil, err
@@ -274,5 +275,5 @@ func tidy(ctx context.Context, s objectstore.Store, c snapshot.Cluster, now time
 	if removed > 0 {
 		log.Printf("etcd-agent: removed %d incomplete uploads older than a day", removed)
 	}
-	return err
+	return errors.Join(err, keys.RemoveExpiredRecords(ctx, s, c, now))
 }

@@ -21,9 +21,18 @@ func (a Agent) list(ctx context.Context, s objectstore.Store, t task.Task) error
 		count++
 		return out.Encode(found)
 	}
+	latest := map[string]snapshot.Manifest{}
+	for _, found := range all {
+		if m := found.Manifest; t.ListSpecs && len(m.Spec) > 0 && m.Ended.After(latest[m.Cluster.Folder()].Ended) {
+			latest[m.Cluster.Folder()] = m
+		}
+	}
 	seen := map[snapshot.Cluster]bool{}
 	for _, found := range all {
 		described := &task.FoundBackup{Path: found.Path, Stored: describe(found.Manifest)}
+		if m := latest[found.Manifest.Cluster.Folder()]; m.Name == found.Manifest.Name {
+			described.Spec = m.Spec
+		}
 		if found.Err != nil {
 			described.Problem = found.Err.Error()
 		}

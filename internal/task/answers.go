@@ -36,3 +36,14 @@ type Archived struct {
 	LostAt time.Time `json:"lostAt,omitzero"`
 	Lost   string    `json:"lost,omitempty"`
 }
+
+// CopiedPath is where a copier reports what it has [Copied].
+const CopiedPath = "/copied"
+
+// Copied is the progress of a copier.
+type Copied struct {
+	// Until is the time before which everything in the primary store is copied; zero until the first pass has finished.
+	Until time.Time `json:"until,omitzero"`
+	// Problem is why the last pass failed.
+	Problem string `json:"problem,omitempty"`
+}

@@ -21,6 +21,8 @@ const (
 	Identity = "/etc/etcd-agent/identity"
 	// Volume is the root of the volume that is the store.
 	Volume = "/var/lib/etcd-agent/store"
+	// SecondaryRoot precedes the paths above for the secondary store.
+	SecondaryRoot = "/var/lib/etcd-agent/secondary"
 	// Scratch is empty at first.
 	Scratch = "/var/lib/etcd-agent/scratch"
 	// Programs has the agent's own program where it runs in an image that lacks it.

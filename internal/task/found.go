@@ -1,6 +1,9 @@
 package task
 
-import "time"
+import (
+	"encoding/json"
+	"time"
+)
 
 // Found is one thing of what a store has. All but one of its fields are left out.
 type Found struct {
@@ -22,6 +25,8 @@ type FoundBackup struct {
 	Path    string `json:"path"`
 	Stored  Stored `json:"stored"`
 	Problem string `json:"problem,omitempty"`
+	// Spec is the stored spec of the EtcdCluster. See [Task.ListSpecs].
+	Spec json.RawMessage `json:"spec,omitempty"`
 }
 
 // FoundArchive is a stretch of a cluster's life that any revision of can be restored.

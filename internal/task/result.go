@@ -34,6 +34,8 @@ type Result struct {
 	// CutOver is what a cluster and the one that it has mirrored both have.
 	CutOver *Content  `json:"cutOver,omitempty"`
 	Trial   *Verified `json:"verified,omitempty"`
+	// Keys is what a restore of keys, or its undo, has done.
+	Keys *KeyOutcome `json:"keys,omitempty"`
 }
 
 // Stored is a backup in a store.
@@ -95,7 +97,7 @@ type Verified struct {
 
 // longestProblem keeps a message within what Kubernetes keeps of it: 4096 bytes
 // (https://kubernetes.io/docs/tasks/debug/debug-application/determine-reason-pod-failure/). JSON may write a byte as six.
-const longestProblem = 600
+const longestProblem, longestMessage = 600, 4096
 
 // Encode is the result as a termination message.
 func (r Result) Encode() []byte {
@@ -106,6 +108,11 @@ func (r Result) Encode() []byte {
 		r.Survivor = &short
 	}
 	content, err := json.Marshal(r)
+	for r.Keys != nil && len(r.Keys.Examples) > 0 && len(content) > longestMessage {
+		fewer := *r.Keys
+		fewer.Examples, r.Keys = fewer.Examples[:len(fewer.Examples)-1], &fewer
+		content, err = json.Marshal(r)
+	}
 	if err != nil {
 		content = fmt.Appendf(nil, `{"problem":%q}`, "the result cannot be written as JSON: "+err.Error())
 	}

@@ -51,6 +51,13 @@ const (
 	Mirror Kind = "Mirror"
 	// CutOver waits until members have all that an etcd outside has, and compares it.
 	CutOver Kind = "CutOver"
+	// RestoreKeys writes keys from the past into the running cluster, and UndoKeys reverts that.
+	RestoreKeys Kind = "RestoreKeys"
+	UndoKeys    Kind = "UndoKeys"
+	// Serve idles until it is told to end. The plugin runs a [Query] in its container.
+	Serve Kind = "Serve"
+	// Copy copies the backups and the archive of a cluster to a secondary store, until it is told to end.
+	Copy Kind = "Copy"
 )
 
 // Task is what an agent is to do.
@@ -83,6 +90,19 @@ type Task struct {
 	Restore *Restore `json:"restore,omitempty"`
 	// Archive is how changes are archived.
 	Archive *Archiving `json:"archive,omitempty"`
+	// Keys is the restore of keys to run or undo.
+	Keys *KeyRestore `json:"keys,omitempty"`
+	// Secondary is where and how a copier copies.
+	Secondary *Secondary `json:"secondary,omitempty"`
+	// ListSpecs includes the stored spec with the latest backup of each cluster in a list.
+	ListSpecs bool `json:"listSpecs,omitempty"`
+}
+
+// Secondary is a store that holds a copy of a cluster's backups and archive. Its files are mounted below [SecondaryRoot].
+type Secondary struct {
+	Store    Store         `json:"store"`
+	Interval time.Duration `json:"interval"`
+	KeepFor  time.Duration `json:"keepFor"`
 }
 
 // MostLagIntervals is how many flush intervals an archiver that is ready lags at most.

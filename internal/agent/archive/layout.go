@@ -193,3 +193,6 @@ func (h history) chain(b base) chain {
 	}
 	return c
 }
+
+// Contains reports whether an object belongs to the archive of a cluster.
+func Contains(c snapshot.Cluster, object string) bool { return strings.HasPrefix(object, root(c)+"/") }

@@ -1,0 +1,115 @@
+package keys
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strconv"
+	"time"
+
+	"go.etcd.io/etcd/api/v3/mvccpb"
+	clientv3 "go.etcd.io/etcd/client/v3"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
+)
+
+const (
+	// requestTimeout limits each request. Without a limit, etcd's client waits forever for an unreachable member.
+	requestTimeout = 30 * time.Second
+	// A range is read in pages of about pageBytes, and of at most pageKeys.
+	pageBytes, pageKeys = 4 << 20, 2000
+	// progressInterval is how often a watch is asked whether it has caught up.
+	progressInterval = 100 * time.Millisecond
+)
+
+func get(ctx context.Context, etcd *clientv3.Client, key string, options ...clientv3.OpOption) (*clientv3.GetResponse, error) {
+	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
+	defer cancel()
+	response, err := etcd.Get(ctx, key, options...)
+	if err != nil {
+		return nil, fmt.Errorf("reading from the cluster: %w", err)
+	}
+	return response, nil
+}
+
+// position returns the cluster's ID and its current revision.
+func position(ctx context.Context, etcd *clientv3.Client) (id string, revision int64, err error) {
+	response, err := get(ctx, etcd, "\x00", clientv3.WithCountOnly())
+	if err != nil {
+		return "", 0, err
+	}
+	return strconv.FormatUint(response.Header.ClusterId, 16), response.Header.Revision, nil
+}
+
+// keyRange is a range as etcd takes it. Without an end it is a single key.
+type keyRange struct{ start, end string }
+
+func rangesOf(selector task.Selector) (ranges []keyRange) {
+	selector = selector.Disjoint()
+	for _, key := range selector.Keys {
+		ranges = append(ranges, keyRange{start: key})
+	}
+	for _, prefix := range selector.Prefixes {
+		ranges = append(ranges, keyRange{start: max(prefix, "\x00"), end: clientv3.GetPrefixRangeEnd(prefix)})
+	}
+	return ranges
+}
+
+// scanLive visits the selected keys at a revision.
+func scanLive(ctx context.Context, etcd *clientv3.Client, selector task.Selector, revision int64, visit func(*mvccpb.KeyValue)) error {
+	for _, r := range rangesOf(selector) {
+		for limit, more := 8, true; more; {
+			page, err := get(ctx, etcd, r.start, clientv3.WithRange(r.end), clientv3.WithRev(revision), clientv3.WithLimit(int64(limit)))
+			if err != nil {
+				return err
+			}
+			size := 1
+			for _, kv := range page.Kvs {
+				visit(kv)
+				size, r.start = size+len(kv.Key)+len(kv.Value), string(kv.Key)+"\x00"
+			}
+			limit, more = min(max(1, len(page.Kvs)*pageBytes/size), 4*limit, pageKeys), page.More
+		}
+	}
+	return nil
+}
+
+// watchLive visits the changes of a range in the revisions first to last. It returns the first revision that was not compacted.
+func watchLive(ctx context.Context, etcd *clientv3.Client, r keyRange, first, last int64, visit func(snapshot.Row)) (int64, error) {
+	ctx, cancel := context.WithCancel(clientv3.WithRequireLeader(ctx))
+	defer cancel()
+	watcher := clientv3.NewWatcher(etcd)
+	defer func() { _ = watcher.Close() }()
+	responses, ask := watcher.Watch(ctx, r.start, clientv3.WithRange(r.end), clientv3.WithRev(first)), time.NewTicker(progressInterval)
+	defer ask.Stop()
+	for heard := time.Now(); time.Since(heard) < 2*requestTimeout; {
+		select {
+		case <-ask.C:
+			if err := watcher.RequestProgress(ctx); err != nil {
+				return 0, fmt.Errorf("watching the cluster: %w", err)
+			}
+		case response, open := <-responses:
+			switch {
+			case response.CompactRevision > last:
+				return response.CompactRevision, nil
+			case response.CompactRevision > first:
+				return watchLive(ctx, etcd, r, response.CompactRevision, last, visit)
+			case !open || response.Err() != nil:
+				return 0, fmt.Errorf("the watch of the cluster ended: %w", errors.Join(response.Err(), ctx.Err()))
+			}
+			heard = time.Now()
+			done := response.IsProgressNotify() && response.Header.Revision >= last
+			for _, event := range response.Events {
+				if event.Kv.ModRevision <= last {
+					visit(snapshot.Row{Revision: event.Kv.ModRevision, Deleted: event.Type == mvccpb.Event_DELETE, KV: event.Kv})
+				}
+				done = done || event.Kv.ModRevision >= last
+			}
+			if done {
+				return first, nil
+			}
+		}
+	}
+	return 0, fmt.Errorf("the watch of the cluster got no response for %s", 2*requestTimeout)
+}

@@ -1,0 +1,247 @@
+// Package keys reads selected keys as they were in the past, and restores them into a running cluster. Its memory grows with the selected keys
+// only.
+package keys
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"go.etcd.io/etcd/api/v3/mvccpb"
+	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
+	clientv3 "go.etcd.io/etcd/client/v3"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/archive"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
+)
+
+// ErrUnavailable reports that no source has the requested point in the history.
+var ErrUnavailable = errors.New("no data for that point")
+
+// Sources are the places where the past of a cluster can be read.
+type Sources struct {
+	// Live is nil if the cluster is gone or unreachable, and Store is nil if it has no backups.
+	Live    *clientv3.Client
+	Store   objectstore.Store
+	Cluster snapshot.Cluster
+	// Identities are age private keys, and Scratch is a directory with space for one database.
+	Identities, Scratch string
+	// Approximate allows an earlier backup to stand in for a time that is not archived.
+	Approximate bool
+}
+
+// Value is the state of one key.
+type Value struct {
+	Bytes           []byte
+	Lease, Revision int64
+}
+
+// State has the selected keys at one point in the history.
+type State struct {
+	Keys map[string]Value
+	// Source tells the user which revision was read, and where.
+	Source string
+}
+
+func (s State) apply(selector task.Selector, row snapshot.Row) {
+	switch {
+	case !selector.Matches(row.KV.Key):
+	case row.Deleted:
+		delete(s.Keys, string(row.KV.Key))
+	default:
+		s.Keys[string(row.KV.Key)] = Value{Bytes: bytes.Clone(row.KV.Value), Lease: row.KV.Lease, Revision: row.Revision}
+	}
+}
+
+// At reads the selected keys at a point. It prefers the live cluster, then the archive, then a backup.
+func (s Sources) At(ctx context.Context, selector task.Selector, point task.Point) (State, error) {
+	switch {
+	case point.Backup != "":
+		m, err := snapshot.Load(ctx, s.Store, s.Cluster, point.Backup)
+		if err != nil {
+			return State{}, err
+		}
+		return s.fromBackup(ctx, selector, m, 0)
+	case !point.Time.IsZero():
+		return s.atTime(ctx, selector, point.Time)
+	case s.Live != nil:
+		state, err := s.fromLive(ctx, selector, point.Revision)
+		if !isOutsideHistory(err) {
+			return state, err
+		}
+		if s.Store == nil {
+			return State{}, fmt.Errorf("%w: revision %d: %w, and the cluster has no backup store", ErrUnavailable, point.Revision, err)
+		}
+	}
+	return s.fromStore(ctx, selector, point.Revision)
+}
+
+func isOutsideHistory(err error) bool {
+	return errors.Is(err, rpctypes.ErrCompacted) || errors.Is(err, rpctypes.ErrFutureRev)
+}
+
+// fromStore reads a revision, or with 0 the most recent data in the store.
+func (s Sources) fromStore(ctx context.Context, selector task.Selector, revision int64) (State, error) {
+	backups, err := s.backups(ctx)
+	if err != nil {
+		return State{}, err
+	}
+	recovery, unarchived := s.plan(ctx, archive.Target{Revision: revision})
+	if unarchived != nil && !errors.Is(unarchived, archive.ErrUnrecoverable) {
+		return State{}, unarchived
+	}
+	if n := len(backups); revision == 0 && n > 0 && (unarchived != nil || backups[n-1].State.Revision > recovery.Last) {
+		return s.fromBackup(ctx, selector, backups[n-1], 0)
+	}
+	if unarchived == nil {
+		return s.fromArchive(ctx, selector, recovery)
+	}
+	// A backup also has the history since its last compaction.
+	if i := slices.IndexFunc(backups, func(m snapshot.Manifest) bool { return m.State.Revision >= revision }); i >= 0 {
+		return s.fromBackup(ctx, selector, backups[i], revision)
+	}
+	return State{}, fmt.Errorf("%w: %w", ErrUnavailable, unarchived)
+}
+
+func (s Sources) atTime(ctx context.Context, selector task.Selector, at time.Time) (State, error) {
+	if s.Store == nil {
+		return State{}, fmt.Errorf("%w: etcd does not record times, and the cluster has no backup store; specify a revision", ErrUnavailable)
+	}
+	if revision, err := s.awaitArchive(ctx, at); err != nil {
+		return State{}, err
+	} else if revision > 0 {
+		return s.At(ctx, selector, task.Point{Revision: revision})
+	}
+	recovery, unarchived := s.plan(ctx, archive.Target{Time: at})
+	if unarchived == nil {
+		return s.fromArchive(ctx, selector, recovery)
+	}
+	if !errors.Is(unarchived, archive.ErrUnrecoverable) || !s.Approximate {
+		return State{}, unarchived
+	}
+	backups, err := s.backups(ctx)
+	if err != nil {
+		return State{}, err
+	}
+	for _, m := range slices.Backward(backups) {
+		if !m.Ended.After(at) {
+			state, err := s.fromBackup(ctx, selector, m, 0)
+			state.Source += fmt.Sprintf(", %s earlier, because the requested time is not archived", at.Sub(m.Ended).Round(time.Second))
+			return state, err
+		}
+	}
+	return State{}, fmt.Errorf("%w: no backup is that old, and %w", ErrUnavailable, unarchived)
+}
+
+// A time that is at most recentLimit after the end of the archive is waited for, up to archiveWait. An idle archiver uploads once a minute.
+const recentLimit, archiveWait = 10 * time.Minute, 30 * time.Second
+
+// awaitArchive waits until the archive reaches a recent time. If nothing was written since the archive's end, it returns that revision instead.
+func (s Sources) awaitArchive(ctx context.Context, at time.Time) (revision int64, err error) {
+	for deadline := time.Now().Add(archiveWait); s.Live != nil && at.Before(deadline) && time.Now().Before(deadline); {
+		spans, err := archive.Spans(ctx, s.Store, s.Cluster)
+		if err != nil || len(spans) == 0 {
+			return 0, err
+		}
+		last := spans[len(spans)-1]
+		if !at.After(last.Until) || at.Sub(last.Until) > recentLimit {
+			return 0, nil
+		}
+		passed := time.Now().After(at)
+		id, current, err := position(ctx, s.Live)
+		if err != nil || id != last.EtcdID {
+			return 0, err
+		}
+		if passed && current == last.Last {
+			return current, nil
+		}
+		select {
+		case <-ctx.Done():
+			return 0, ctx.Err()
+		case <-time.After(time.Second):
+		}
+	}
+	return 0, nil
+}
+
+func (s Sources) plan(ctx context.Context, target archive.Target) (archive.Recovery, error) {
+	return archive.Plan(ctx, s.Store, s.Cluster, target, func(context.Context, objectstore.Store, snapshot.Manifest) error { return nil })
+}
+
+// fromArchive finds the revision of a recovery. If the live cluster still has it, the base backup is not downloaded.
+func (s Sources) fromArchive(ctx context.Context, selector task.Selector, recovery archive.Recovery) (State, error) {
+	revision, err := recovery.Revision(ctx, s.Store, s.Identities)
+	if err != nil {
+		return State{}, err
+	}
+	if s.Live != nil {
+		if id, _, err := position(ctx, s.Live); err == nil && id == recovery.Base.Cluster.EtcdID {
+			if state, err := s.fromLive(ctx, selector, revision); !isOutsideHistory(err) {
+				return state, err
+			}
+		}
+	}
+	state, inBase := State{Keys: map[string]Value{}, Source: fmt.Sprintf("revision %d from the archive", revision)}, recovery.Base.State.Revision
+	_, err = snapshot.Scan(ctx, s.Store, recovery.Base, s.Identities, s.Scratch, func(row snapshot.Row) {
+		inBase = max(inBase, row.Revision)
+		state.apply(selector, row)
+	})
+	if err != nil {
+		return State{}, err
+	}
+	return state, recovery.Rows(ctx, s.Store, s.Identities, func(row snapshot.Row, _ time.Time) {
+		if row.Revision > inBase && row.Revision <= revision {
+			state.apply(selector, row)
+		}
+	})
+}
+
+// fromBackup reads a revision in the history of a backup, or with 0 all that it has.
+func (s Sources) fromBackup(ctx context.Context, selector task.Selector, m snapshot.Manifest, revision int64) (State, error) {
+	state, last := State{Keys: map[string]Value{}}, m.State.Revision
+	compacted, err := snapshot.Scan(ctx, s.Store, m, s.Identities, s.Scratch, func(row snapshot.Row) {
+		if revision == 0 || row.Revision <= revision {
+			last = max(last, row.Revision)
+			state.apply(selector, row)
+		}
+	})
+	if revision != 0 {
+		last = revision
+	}
+	if err == nil && last < compacted {
+		err = fmt.Errorf("%w: revision %d is not archived, and the next backup, %s, has only revisions %d to %d", ErrUnavailable, revision, m.Name, compacted, m.State.Revision)
+	}
+	state.Source = fmt.Sprintf("revision %d from the backup %s of %s", last, m.Name, m.Ended.UTC().Format(time.RFC3339))
+	return state, err
+}
+
+// backups lists the usable backups of the cluster, the oldest first.
+func (s Sources) backups(ctx context.Context) ([]snapshot.Manifest, error) {
+	listed, err := snapshot.List(ctx, s.Store, s.Cluster.Folder()+"/")
+	var usable []snapshot.Manifest
+	for _, b := range listed {
+		if b.Manifest.Spec = nil; b.Err == nil {
+			usable = append(usable, b.Manifest)
+		}
+	}
+	slices.SortFunc(usable, func(a, b snapshot.Manifest) int { return a.Ended.Compare(b.Ended) })
+	return usable, err
+}
+
+// fromLive reads a revision of the live cluster, or with 0 the present.
+func (s Sources) fromLive(ctx context.Context, selector task.Selector, revision int64) (state State, err error) {
+	if revision == 0 {
+		if _, revision, err = position(ctx, s.Live); err != nil {
+			return State{}, err
+		}
+	}
+	state = State{Keys: map[string]Value{}, Source: fmt.Sprintf("revision %d from the live cluster", revision)}
+	return state, scanLive(ctx, s.Live, selector, revision, func(kv *mvccpb.KeyValue) {
+		state.Keys[string(kv.Key)] = Value{Bytes: kv.Value, Lease: kv.Lease, Revision: kv.ModRevision}
+	})
+}

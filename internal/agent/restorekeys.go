@@ -1,0 +1,51 @@
+package agent
+
+import (
+	"context"
+	"errors"
+	"log"
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
+)
+
+// restoreKeys restores keys into the running cluster, or undoes that.
+func (a Agent) restoreKeys(ctx context.Context, t task.Task) (task.Result, error) {
+	sources, err := a.storedSources(t)
+	if err != nil {
+		return task.Result{}, err
+	}
+	if t.Keys == nil || sources.Store == nil {
+		return task.Result{}, &FinalError{Err: errNoRestore}
+	}
+	if _, sources.Live, err = a.members(t).choose(ctx); err != nil {
+		return task.Result{}, err
+	}
+	defer func() { _ = sources.Live.Close() }()
+	restore := keyRestore(t, sources)
+	run := restore.Run
+	if t.Kind == task.UndoKeys {
+		run = restore.Undo
+	}
+	outcome, err := run(ctx)
+	switch {
+	case errors.Is(err, keys.ErrRefused), errors.Is(err, keys.ErrUnavailable), errors.Is(err, snapshot.ErrIdentity):
+		return task.Result{}, &FinalError{Err: err}
+	case err != nil:
+		return task.Result{}, classifyError(err)
+	}
+	if err := keys.RemoveExpiredRecords(ctx, sources.Store, cluster(task.Task{Cluster: t.Keys.Target}), time.Now()); err != nil {
+		log.Print("etcd-agent: ", err)
+	}
+	return task.Result{Keys: &outcome}, nil
+}
+
+func keyRestore(t task.Task, sources keys.Sources) keys.Restore {
+	restore := keys.Restore{KeyRestore: *t.Keys, Etcd: sources.Live, Sources: sources, Recipients: t.Recipients}
+	if t.Cluster != t.Keys.Target {
+		restore.Sources.Live = nil // The revisions of another cluster mean nothing in this one.
+	}
+	return restore
+}

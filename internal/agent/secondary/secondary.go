@@ -1,0 +1,163 @@
+// Package secondary copies the backups and the archive of a cluster to a second store, and applies that store's own retention. The copy has the
+// same layout, so everything that reads a store works with it. The primary store is only read.
+package secondary
+
+import (
+	"context"
+	"crypto/rand"
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"hash"
+	"io"
+	"path"
+	"strings"
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
+)
+
+// maxFailures ends a pass. One corrupt backup must not hold up the others, but an unreachable store fails for every object.
+const maxFailures = 3
+
+// Copier copies one cluster's objects.
+type Copier struct {
+	Primary, Secondary objectstore.Store
+	Cluster            snapshot.Cluster
+	KeepFor            time.Duration
+
+	// distinct is set once the two stores are known not to be the same.
+	distinct bool
+}
+
+// Sync copies what the secondary store lacks. It returns the objects that have expired there, which the caller passes to [Copier.Remove].
+func (c *Copier) Sync(ctx context.Context, now time.Time) (expired []string, err error) {
+	both, err := listBoth(ctx, c.Primary, c.Secondary, c.Cluster)
+	if err != nil {
+		return nil, err
+	}
+	missing, expired, err := both.plan(ctx, c.Cluster, c.KeepFor, now)
+	if err != nil {
+		return nil, err
+	}
+	var failures []error
+	for _, object := range missing {
+		// The primary store may have deleted an object since it was listed.
+		if err := c.copyObject(ctx, both, object); err != nil && !errors.Is(err, objectstore.ErrNotFound) {
+			if failures = append(failures, fmt.Errorf("copying %q: %w", object.Name, err)); len(failures) == maxFailures {
+				break
+			}
+		}
+	}
+	if len(failures) > 0 {
+		return nil, failures[0] // What has expired may be all that the secondary store has.
+	}
+	return expired, nil
+}
+
+// copyObject copies a backup's data before its manifest, so that the secondary store never has half a backup.
+func (c *Copier) copyObject(ctx context.Context, both *union, object objectstore.Object) error {
+	if name, is := backupOf(object.Name); is {
+		m, err := snapshot.Load(ctx, c.Primary, c.Cluster, name)
+		if err != nil {
+			return err
+		}
+		if !both.objects[m.Stored.Object].copied {
+			if err := c.transfer(ctx, m.Stored.Object, m.Stored.Size, m.Stored.SHA256); err != nil {
+				return err
+			}
+		}
+	}
+	return c.transfer(ctx, object.Name, object.Size, "")
+}
+
+func (c *Copier) transfer(ctx context.Context, name string, size int64, checksum string) error {
+	body, err := c.Primary.Get(ctx, name, 0)
+	if err != nil {
+		return err
+	}
+	defer body.Close()
+	err = c.Secondary.Put(ctx, name, &verified{from: body, size: size, checksum: checksum, sum: sha256.New()})
+	switch {
+	case errors.Is(err, objectstore.ErrExists):
+		return nil
+	case errors.Is(err, objectstore.ErrNotFound): // A missing bucket must not look like a deleted object.
+		return errors.New(err.Error())
+	}
+	return err
+}
+
+// verified fails at the end of content that has the wrong size or checksum. A store then creates no object.
+type verified struct {
+	from       io.Reader
+	size, read int64
+	checksum   string
+	sum        hash.Hash
+}
+
+// Size lets the store choose the size of its parts.
+func (v *verified) Size() int64 { return v.size }
+
+// Read implements io.Reader.
+func (v *verified) Read(p []byte) (int, error) {
+	n, err := v.from.Read(p)
+	v.read += int64(n)
+	_, _ = v.sum.Write(p[:n])
+	if errors.Is(err, io.EOF) && (v.read != v.size || v.checksum != "" && v.checksum != hex.EncodeToString(v.sum.Sum(nil))) {
+		return n, errors.New("the object in the primary store is corrupt: its size or checksum is wrong")
+	}
+	return n, err
+}
+
+// Remove deletes objects from the secondary store, except those that the store itself protects.
+func (c *Copier) Remove(ctx context.Context, names []string) error {
+	if len(names) == 0 {
+		return nil
+	}
+	if err := c.checkDistinct(ctx); err != nil {
+		return err
+	}
+	for _, name := range names {
+		var err error
+		if backup, is := backupOf(name); is {
+			err = snapshot.Delete(ctx, c.Secondary, c.Cluster, backup)
+		} else {
+			err = c.Secondary.Delete(ctx, name)
+		}
+		if errors.Is(err, objectstore.ErrRetained) {
+			return nil // The remaining objects may be needed to restore this one.
+		} else if err != nil {
+			return fmt.Errorf("deleting %q: %w", name, err)
+		}
+	}
+	return nil
+}
+
+// checkDistinct finds out whether two endpoints lead to the same bucket. Retention would then delete from the primary store.
+func (c *Copier) checkDistinct(ctx context.Context) error {
+	if c.distinct {
+		return nil
+	}
+	probe := path.Join(c.Cluster.Folder(), "probe-"+rand.Text())
+	if err := c.Secondary.Put(ctx, probe, strings.NewReader("probe")); err != nil {
+		return err
+	}
+	defer func() { _ = c.Secondary.Delete(ctx, probe) }()
+	_, err := c.Primary.Stat(ctx, probe)
+	if err == nil {
+		return fmt.Errorf("%s is the same store as %s: set spec.backup.secondary.store to another bucket or prefix", c.Secondary, c.Primary)
+	}
+	if c.distinct = errors.Is(err, objectstore.ErrNotFound); !c.distinct {
+		return err
+	}
+	return nil
+}
+
+// backupOf returns the name of the backup whose manifest an object is.
+func backupOf(object string) (name string, is bool) {
+	directory, is := strings.CutSuffix(object, "/manifest.json")
+	_, name, err := snapshot.ParsePath(directory)
+	return name, is && err == nil
+}
