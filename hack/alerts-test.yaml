@@ -339,6 +339,17 @@ tests:
         eval_time: 7m
         exp_samples:
           - {labels: 'ALERTS{alertname="EtcdArchiverDown", alertstate="firing", severity="critical", namespace="a", cluster="demo"}', value: 1}
+  - name: a secondary store that is more than an hour behind
+    interval: 1m
+    input_series:
+      - {series: 'etcd_operator_secondary_store_complete_timestamp_seconds{pod="operator", namespace="a", cluster="demo"}', values: "0x80"}
+      - {series: 'etcd_operator_secondary_store_complete_timestamp_seconds{pod="operator", namespace="b", cluster="demo"}', values: "0+60x80"}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertname="EtcdSecondaryStoreLags", alertstate="firing"}', eval_time: 60m, exp_samples: []}
+      - expr: ALERTS{alertname="EtcdSecondaryStoreLags", alertstate="firing"}
+        eval_time: 70m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="EtcdSecondaryStoreLags", alertstate="firing", severity="warning", namespace="a", cluster="demo"}', value: 1}
   - name: a mirror that does not keep up
     interval: 1m
     input_series:

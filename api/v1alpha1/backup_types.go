@@ -52,6 +52,10 @@ type BackupSpec struct {
 	// Continuous archives every change, which enables point-in-time recovery (PITR).
 	// +optional
 	Continuous *ContinuousBackup `json:"continuous,omitempty"`
+
+	// Secondary copies the backups and the archive to a second store.
+	// +optional
+	Secondary *SecondaryStore `json:"secondary,omitempty"`
 }
 
 // VerificationMode selects the backups to verify.

@@ -20,6 +20,7 @@ import (
 // +kubebuilder:printcolumn:name="Message",type=string,priority=1,JSONPath=`.status.conditions[?(@.type=="Ready")].message`,description="What is being done, or went wrong"
 // +kubebuilder:validation:XValidation:rule=`oldSelf.hasValue() || size(self.metadata.name) <= 52`,message="metadata.name must be at most 52 characters: Job names are derived from it",messageExpression=`'metadata.name %s has %d characters, must have at most 52: Job names are derived from it'.format([self.metadata.name, size(self.metadata.name)])`,optionalOldSelf=true
 // +kubebuilder:validation:XValidation:rule=`oldSelf.hasValue() || self.metadata.name.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')`,message="metadata.name must be of lower-case letters, digits and '-', without dots: Job names are derived from it",optionalOldSelf=true
+// +kubebuilder:validation:XValidation:rule=`!has(self.spec.repeat) || size(self.metadata.name) <= 40`,message="metadata.name must be at most 40 characters with spec.repeat: the names of the scheduled backups are derived from it"
 type EtcdBackup struct {
 	metav1.TypeMeta `json:",inline"`
 	// +optional
@@ -58,6 +59,7 @@ type EtcdBackupList struct {
 // +kubebuilder:validation:XValidation:rule="has(self.snapshot) == has(oldSelf.snapshot) && (!has(self.snapshot) || self.snapshot == oldSelf.snapshot) && has(self.from) == has(oldSelf.from) && (!has(self.from) || self.from == oldSelf.from)",message="snapshot and from cannot be changed: create another EtcdBackup"
 // +kubebuilder:validation:XValidation:rule="[has(self.path) || has(self.source), has(self.snapshot), has(self.from)].filter(given, given).size() <= 1",message="path, source, snapshot and from are mutually exclusive: set one of them"
 // +kubebuilder:validation:XValidation:rule="!has(self.from) || !has(self.store) && (!has(self.deletionPolicy) || self.deletionPolicy == 'Retain')",message="from refers to data that another namespace owns: remove store, and deletionPolicy Delete"
+// +kubebuilder:validation:XValidation:rule="!has(self.repeat) || has(self.source)",message="repeat requires source: to schedule the backups of an EtcdCluster, set its spec.backup.schedule"
 type EtcdBackupSpec struct {
 	// ClusterRef is the EtcdCluster in the same namespace. With source or snapshot, it does not have to exist and only determines
 	// the path in the store.
@@ -67,6 +69,10 @@ type EtcdBackupSpec struct {
 	// Source is an external etcd to back up instead of the EtcdCluster.
 	// +optional
 	Source *ExternalEtcd `json:"source,omitempty"`
+
+	// Repeat backs up the source on a schedule, by creating copies of this EtcdBackup. Deleting this one stops the schedule.
+	// +optional
+	Repeat *BackupRepeat `json:"repeat,omitempty"`
 
 	// Store is where the backup is stored. Defaults to the cluster's spec.backup.store.
 	// +kubebuilder:validation:XValidation:rule=`(!has(self.s3) || !has(self.s3.endpoint) || !self.s3.endpoint.matches('^[^/]+//[^/]+/+[^/]')) && (!has(self.gcs) || !has(self.gcs.endpoint) || !self.gcs.endpoint.matches('^[^/]+//[^/]+/+[^/]'))`,message="the endpoint of s3 and gcs must not have a path: use the fields bucket and prefix",messageExpression=`'endpoint %s must not have a path: use the fields bucket and prefix'.format([has(self.s3) ? self.s3.endpoint : self.gcs.endpoint])`

@@ -119,6 +119,10 @@ type EtcdClusterStatus struct {
 	// +optional
 	Archive *ArchiveStatus `json:"archive,omitempty"`
 
+	// Secondary is the progress of the secondary store.
+	// +optional
+	Secondary *SecondaryStatus `json:"secondary,omitempty"`
+
 	// Incidents are the last 20 failures, newest first.
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=20

@@ -6,7 +6,8 @@ import (
 )
 
 // EtcdRestore restores a backup into an EtcdCluster in place, or recovers the cluster from quorum loss with the data of a
-// surviving member. The previous data is kept until the restore is confirmed.
+// surviving member. The previous data is kept until the restore is confirmed. With spec.keys, it restores only some keys while
+// the cluster stays available.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -20,7 +21,7 @@ import (
 // +kubebuilder:validation:XValidation:rule=`oldSelf.hasValue() || size(self.metadata.name) <= 50`,message="metadata.name must be at most 50 characters: Job names are derived from it",messageExpression=`'metadata.name %s has %d characters, must have at most 50: Job names are derived from it'.format([self.metadata.name, size(self.metadata.name)])`,optionalOldSelf=true
 // +kubebuilder:validation:XValidation:rule=`oldSelf.hasValue() || self.metadata.name.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')`,message="metadata.name must be of lower-case letters, digits and '-', without dots: Job names are derived from it",optionalOldSelf=true
 // +kubebuilder:validation:XValidation:rule=`oldSelf.hasValue() || !has(self.spec.completion) || self.spec.completion in ['Automatic','Manual']`,message="spec.completion cannot be Confirm or RollBack at creation: start with Automatic or Manual",fieldPath=".spec.completion",optionalOldSelf=true
-// +kubebuilder:validation:XValidation:rule=`!has(self.spec.completion) || self.spec.completion != 'RollBack' || !has(self.status) || !has(self.status.phase) || !(self.status.phase in ['Confirming','Completed']) || !oldSelf.hasValue() || (has(oldSelf.value().spec.completion) && oldSelf.value().spec.completion == 'RollBack')`,message="spec.completion cannot become RollBack: the previous data is being deleted; create another EtcdRestore, for example of status.safetyBackup",fieldPath=".spec.completion",optionalOldSelf=true
+// +kubebuilder:validation:XValidation:rule=`!has(self.spec.completion) || self.spec.completion != 'RollBack' || has(self.spec.keys) || !has(self.status) || !has(self.status.phase) || !(self.status.phase in ['Confirming','Completed']) || !oldSelf.hasValue() || (has(oldSelf.value().spec.completion) && oldSelf.value().spec.completion == 'RollBack')`,message="spec.completion cannot become RollBack: the previous data is being deleted; create another EtcdRestore, for example of status.safetyBackup",fieldPath=".spec.completion",optionalOldSelf=true
 // +kubebuilder:validation:XValidation:rule=`!has(self.spec.completion) || self.spec.completion != 'Confirm' || !has(self.status) || !has(self.status.phase) || !(self.status.phase in ['RollingBack','RolledBack']) || !oldSelf.hasValue() || (has(oldSelf.value().spec.completion) && oldSelf.value().spec.completion == 'Confirm')`,message="spec.completion cannot become Confirm: the restore is being rolled back; create another EtcdRestore",fieldPath=".spec.completion",optionalOldSelf=true
 type EtcdRestore struct {
 	metav1.TypeMeta `json:",inline"`
@@ -54,7 +55,10 @@ const DefaultBumpRevision = 1_000_000_000
 
 // EtcdRestoreSpec is the desired restore. Only completion, agent and leaveBehind can be changed.
 //
-// +kubebuilder:validation:XValidation:rule="has(self.backupRef) != has(self.survivor)",message="set exactly one of backupRef and survivor"
+// +kubebuilder:validation:XValidation:rule="has(self.backupRef) ? !has(self.survivor) : has(self.survivor) || has(self.keys) || has(self.revision) || has(self.pointInTime) || has(self.latest) && self.latest",message="set exactly one of backupRef and survivor, or restore the cluster's own archive with revision, pointInTime or latest"
+// +kubebuilder:validation:XValidation:rule="!has(self.keys) || !has(self.backupRef) && !has(self.survivor) && !has(self.leaveBehind) && !(has(self.latest) && self.latest)",message="keys cannot be combined with backupRef, survivor, leaveBehind or latest: to read a backup, set keys.backupRef"
+// +kubebuilder:validation:XValidation:rule="!has(self.keys) || has(self.keys.backupRef) || has(self.revision) || has(self.pointInTime)",message="keys requires pointInTime, revision or keys.backupRef"
+// +kubebuilder:validation:XValidation:rule="has(self.keys) == has(oldSelf.keys) && (!has(self.keys) || self.keys == oldSelf.keys) && has(self.survivor) == has(oldSelf.survivor)",message="keys cannot be changed, and survivor cannot be added or removed: create another EtcdRestore"
 // +kubebuilder:validation:XValidation:rule="!has(self.survivor) || !has(self.revision) && !has(self.pointInTime) && !(has(self.latest) && self.latest) && self.bumpRevision > 0",message="survivor cannot be combined with revision, pointInTime, latest or bumpRevision"
 // +kubebuilder:validation:XValidation:rule="self.clusterRef == oldSelf.clusterRef && has(self.backupRef) == has(oldSelf.backupRef) && (!has(self.backupRef) || self.backupRef == oldSelf.backupRef)",message="clusterRef and backupRef cannot be changed: create another EtcdRestore"
 // +kubebuilder:validation:XValidation:rule="!has(self.survivor) || !has(oldSelf.survivor) || self.survivor == oldSelf.survivor",message="survivor cannot be changed: create another EtcdRestore"
@@ -68,9 +72,13 @@ type EtcdRestoreSpec struct {
 	ClusterRef ClusterReference `json:"clusterRef"`
 
 	// BackupRef is the EtcdBackup to restore, which can be of any cluster. To restore a backup that is only in a store, first adopt
-	// it with an EtcdBackup that has spec.path.
+	// it with an EtcdBackup that has spec.path. With revision, pointInTime or latest, it defaults to the cluster's own archive.
 	// +optional
 	BackupRef BackupReference `json:"backupRef,omitzero"`
+
+	// Keys restores only these keys, with ordinary writes into the running cluster. To undo that, set completion to RollBack.
+	// +optional
+	Keys *KeyRestoreSpec `json:"keys,omitempty"`
 
 	// Survivor recovers from quorum loss with the data of one member, instead of restoring backupRef. By default, the member with
 	// the most recent WAL is used.
@@ -171,7 +179,7 @@ const (
 
 // RestorePhase is a human-readable summary of a restore.
 //
-// +kubebuilder:validation:Enum=Pending;Checking;BackingUp;Stopping;Filling;Starting;Comparing;Restored;Confirming;Completed;RollingBack;RolledBack;Failed
+// +kubebuilder:validation:Enum=Pending;Checking;BackingUp;Stopping;Filling;Starting;Comparing;Restored;Confirming;Completed;RollingBack;RolledBack;Failed;Writing
 type RestorePhase string
 
 // RestoreProgress is the download progress of a restore.
@@ -220,7 +228,8 @@ type EtcdRestoreStatus struct {
 	// Phase is one of, in order: Pending, Checking (each member's node reads the data and checks its size), BackingUp (safety
 	// backup), Stopping, Filling (restoring the volumes), Starting, Comparing (verification), Restored (waiting for
 	// spec.completion), Confirming (deleting the previous data) and Completed. A restore can also end with RollingBack and
-	// RolledBack, or as Failed before any data was changed.
+	// RolledBack, or as Failed before any data was changed. A restore of keys goes from Pending to Writing and Completed, and
+	// may have written some keys if it is Failed.
 	// +optional
 	Phase RestorePhase `json:"phase,omitempty"`
 
@@ -230,6 +239,10 @@ type EtcdRestoreStatus struct {
 	// +kubebuilder:validation:MaxItems=16
 	// +optional
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
+
+	// KeyRestore is the result of a restore with spec.keys.
+	// +optional
+	KeyRestore *KeyRestoreStatus `json:"keyRestore,omitempty"`
 
 	// Verdict is why the restore is rolled back, or how the restored data differs from the backup.
 	// +kubebuilder:validation:MaxLength=32768

@@ -12,3 +12,23 @@ type CronSchedule = string
 // +kubebuilder:validation:MaxLength=64
 // +kubebuilder:validation:XValidation:rule=`self.matches('^[A-Za-z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+){0,2}$') && self != 'Local' && timestamp('2000-01-01T00:00:00Z').getHours(self) >= 0`,message="a time zone is a name of the IANA database, in its spelling, such as Europe/Berlin, or UTC"
 type TimeZone = string
+
+// BackupRepeat repeats the backup of an external etcd on a schedule.
+type BackupRepeat struct {
+	// Schedule is a standard cron expression, as in an EtcdCluster.
+	// +required
+	Schedule CronSchedule `json:"schedule"`
+
+	// TimeZone of the schedule, such as Europe/Berlin. Defaults to UTC.
+	// +optional
+	TimeZone TimeZone `json:"timeZone,omitempty"`
+
+	// Suspend stops the schedule and its retention.
+	// +optional
+	Suspend bool `json:"suspend,omitempty"`
+
+	// Retention selects the scheduled backups to keep. The latest verified backup is never deleted.
+	// +kubebuilder:default={keepLast: 7}
+	// +optional
+	Retention BackupRetention `json:"retention,omitzero"`
+}

@@ -27,13 +27,14 @@ func TestConstantsReference(t *testing.T) {
 			[]string{
 				"conditions of an EtcdCluster", "conditions of an EtcdBackup", "conditions of an EtcdRestore", "conditions of every object",
 				"reasons of work in progress", "reasons of how the cluster is", "reasons of problems that wait for people",
-				"reasons of BackedUp", "reasons of Archived", "reasons of Migrated", "reasons of Mirrored", "reasons of Drilled", "reasons of Notified", "reasons of an EtcdBackup", "reasons of an EtcdRestore",
+				"reasons of BackedUp", "reasons of Archived", "reasons of Copied", "reasons of Migrated", "reasons of Mirrored", "reasons of Drilled", "reasons of Notified", "reasons of an EtcdBackup", "reasons of an EtcdRestore",
 			},
 			[]string{
 				"internal/operator/cluster/state/report.go",
 				"internal/operator/cluster/state/readiness.go",
 				"internal/operator/cluster/state/reasons.go",
 				"internal/operator/archiver/plan/reasons.go",
+				"internal/operator/backup/secondary/plan/plan.go",
 				"internal/operator/migration/plan/reasons.go",
 				"internal/operator/backup/schedule/condition.go",
 				"internal/operator/backup/drill/plan/drills.go",

@@ -192,6 +192,15 @@ spec:
             summary: The continuous archive of an etcd cluster is lagging
             description: {{ `'The archiver of {{ $labels.namespace }}/{{ $labels.cluster }} has exceeded its target lag for 5 minutes and is now {{ $value | humanizeDuration }} behind. Writes from that period could be lost in a disaster. Check its log; the usual cause is a slow store.'` }}
             runbook_url: {{ $runbook }}#etcdarchiverlags
+        - alert: EtcdSecondaryStoreLags
+          expr: time() - max by (namespace, cluster) (etcd_operator_secondary_store_complete_timestamp_seconds) > 3600
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: The secondary backup store of an etcd cluster is lagging
+            description: {{ `'The secondary store of {{ $labels.namespace }}/{{ $labels.cluster }} is {{ $value | humanizeDuration }} behind the primary store. The Copied condition of the EtcdCluster has the cause.'` }}
+            runbook_url: {{ $runbook }}#etcdsecondarystorelags
         - alert: EtcdMirrorDown
           expr: min by (namespace, cluster) (etcd_operator_cluster_mirror_follows) == 0
           for: 5m

@@ -393,6 +393,96 @@ spec:
                 - message: path is <namespace>/<cluster>/<UID>/<backup>, as kubectl
                     etcd backups list prints it, without the store and its prefix
                   rule: self.matches('^[a-z0-9][-a-z0-9]*/[a-z0-9][-a-z0-9]*/[0-9a-f][-0-9a-f]*/[a-z0-9][-a-z0-9]*$')
+              repeat:
+                description: Repeat backs up the source on a schedule, by creating
+                  copies of this EtcdBackup. Deleting this one stops the schedule.
+                properties:
+                  retention:
+                    default:
+                      keepLast: 7
+                    description: Retention selects the scheduled backups to keep.
+                      The latest verified backup is never deleted.
+                    properties:
+                      keepDaily:
+                        description: KeepDaily is the number of days for which the
+                          last backup of each day is kept.
+                        format: int32
+                        maximum: 10000
+                        minimum: 0
+                        type: integer
+                      keepLast:
+                        description: KeepLast is the number of most recent backups
+                          to keep.
+                        format: int32
+                        maximum: 10000
+                        minimum: 0
+                        type: integer
+                      keepMonthly:
+                        description: KeepMonthly is the number of months for which
+                          the last backup of each month is kept.
+                        format: int32
+                        maximum: 10000
+                        minimum: 0
+                        type: integer
+                      keepWeekly:
+                        description: KeepWeekly is the number of weeks, starting on
+                          Monday, for which the last backup of each week is kept.
+                        format: int32
+                        maximum: 10000
+                        minimum: 0
+                        type: integer
+                      keepWithin:
+                        description: KeepWithin keeps all backups within this duration
+                          before the latest one, such as 72h.
+                        maxLength: 32
+                        type: string
+                        x-kubernetes-validations:
+                        - message: spec.backup.retention.keepWithin must be a duration
+                            of hours, minutes and seconds up to 876000h, e.g. 72h
+                          messageExpression: '''spec.backup.retention.keepWithin is
+                            %s, must be a duration of hours, minutes and seconds up
+                            to 876000h, e.g. 72h''.format([self])'
+                          rule: self.matches('^[0-9]') && self.matches('^([0-9]{1,6}([.][0-9]{1,9})?h)?([0-9]{1,6}([.][0-9]{1,9})?m)?([0-9]{1,6}([.][0-9]{1,9})?s)?$')
+                            && duration(self) <= duration('876000h')
+                    type: object
+                  schedule:
+                    description: Schedule is a standard cron expression, as in an
+                      EtcdCluster.
+                    maxLength: 128
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'a schedule has five fields as in cron: minute (0-59),
+                        hour (0-23), day of month (1-31), month (1-12) and day of
+                        week (0-7), such as 15 3 * * *; or it is @hourly, @daily,
+                        @weekly or @monthly'
+                      rule: self.matches('(?i)^ *(@(hourly|daily|midnight|weekly|monthly|yearly|annually)|([*?]|[0-5]?[0-9](-[0-5]?[0-9])?)(/0*[1-9][0-9]*)?(,([*?]|[0-5]?[0-9](-[0-5]?[0-9])?)(/0*[1-9][0-9]*)?)*
+                        +([*?]|([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)(/0*[1-9][0-9]*)?(,([*?]|([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)(/0*[1-9][0-9]*)?)*
+                        +([*?]|(0?[1-9]|[12][0-9]|3[01])(-(0?[1-9]|[12][0-9]|3[01]))?)(/0*[1-9][0-9]*)?(,([*?]|(0?[1-9]|[12][0-9]|3[01])(-(0?[1-9]|[12][0-9]|3[01]))?)(/0*[1-9][0-9]*)?)*
+                        +([*?]|(0?[1-9]|1[0-2]|jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)(-(0?[1-9]|1[0-2]|jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec))?)(/0*[1-9][0-9]*)?(,([*?]|(0?[1-9]|1[0-2]|jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)(-(0?[1-9]|1[0-2]|jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec))?)(/0*[1-9][0-9]*)?)*
+                        +([*?]|([0-7]|sun|mon|tue|wed|thu|fri|sat)(-([0-7]|sun|mon|tue|wed|thu|fri|sat))?)(/0*[1-9][0-9]*)?(,([*?]|([0-7]|sun|mon|tue|wed|thu|fri|sat)(-([0-7]|sun|mon|tue|wed|thu|fri|sat))?)(/0*[1-9][0-9]*)?)*)
+                        *$')
+                    - message: 'the schedule would never be due, because its months
+                        do not have its day: every month has the days 1 to 28'
+                      rule: '!self.matches(''(?i)^ *[^ ]+ +[^ ]+ +(3[01]([,-]3[01])*
+                        +(0?2|feb)|31 +(0?[2469]|11|feb|apr|jun|sep|nov)(,(0?[2469]|11|feb|apr|jun|sep|nov))*)
+                        +[*?] *$'')'
+                  suspend:
+                    description: Suspend stops the schedule and its retention.
+                    type: boolean
+                  timeZone:
+                    description: TimeZone of the schedule, such as Europe/Berlin.
+                      Defaults to UTC.
+                    maxLength: 64
+                    type: string
+                    x-kubernetes-validations:
+                    - message: a time zone is a name of the IANA database, in its
+                        spelling, such as Europe/Berlin, or UTC
+                      rule: self.matches('^[A-Za-z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+){0,2}$')
+                        && self != 'Local' && timestamp('2000-01-01T00:00:00Z').getHours(self)
+                        >= 0
+                required:
+                - schedule
+                type: object
               sharedWith:
                 description: SharedWith lists the namespaces whose EtcdBackups may
                   refer to this backup. They also need their own Secret for the store.
@@ -847,6 +937,9 @@ spec:
                 and deletionPolicy Delete'
               rule: '!has(self.from) || !has(self.store) && (!has(self.deletionPolicy)
                 || self.deletionPolicy == ''Retain'')'
+            - message: 'repeat requires source: to schedule the backups of an EtcdCluster,
+                set its spec.backup.schedule'
+              rule: '!has(self.repeat) || has(self.source)'
           status:
             default:
               observedGeneration: -1
@@ -1584,6 +1677,9 @@ spec:
             without dots: Job names are derived from it'
           optionalOldSelf: true
           rule: oldSelf.hasValue() || self.metadata.name.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+        - message: 'metadata.name must be at most 40 characters with spec.repeat:
+            the names of the scheduled backups are derived from it'
+          rule: '!has(self.spec.repeat) || size(self.metadata.name) <= 40'
     served: true
     storage: true
     subresources:

@@ -530,6 +530,348 @@ spec:
                       rule: '!self.matches(''(?i)^ *[^ ]+ +[^ ]+ +(3[01]([,-]3[01])*
                         +(0?2|feb)|31 +(0?[2469]|11|feb|apr|jun|sep|nov)(,(0?[2469]|11|feb|apr|jun|sep|nov))*)
                         +[*?] *$'')'
+                  secondary:
+                    description: Secondary copies the backups and the archive to a
+                      second store.
+                    properties:
+                      intervalSeconds:
+                        default: 60
+                        description: IntervalSeconds is the time between two passes
+                          of the copier.
+                        format: int32
+                        maximum: 900
+                        minimum: 1
+                        type: integer
+                      keepFor:
+                        default: 720h
+                        description: KeepFor is the retention of the copy. The latest
+                          backup is always kept.
+                        maxLength: 32
+                        type: string
+                        x-kubernetes-validations:
+                        - message: spec.backup.secondary.keepFor must be a number
+                            of hours, e.g. 720h
+                          rule: self.matches('^[0-9]{1,6}h(0m0s)?$') && duration(self)
+                            >= duration('1h')
+                      store:
+                        description: Store receives the copy.
+                        properties:
+                          azure:
+                            description: Azure is a container of Azure Blob Storage.
+                            properties:
+                              account:
+                                description: Account is the storage account.
+                                maxLength: 24
+                                minLength: 3
+                                type: string
+                                x-kubernetes-validations:
+                                - message: account is the name of a storage account,
+                                    of lower-case letters and digits, e.g. mybackups
+                                  rule: self.matches('^[a-z0-9]+$')
+                              caSecret:
+                                description: CASecret contains the CA of the endpoint's
+                                  certificate in ca.crt.
+                                properties:
+                                  name:
+                                    description: Name of the Secret.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                    x-kubernetes-validations:
+                                    - message: 'it must be the name of a Secret: lower-case
+                                        letters, digits, - and ., e.g. s3-credentials'
+                                      rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                                required:
+                                - name
+                                type: object
+                              container:
+                                description: Container is the name of an existing
+                                  container.
+                                maxLength: 63
+                                minLength: 3
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'container is the name of a container:
+                                    lower-case letters, digits and single -, e.g.
+                                    etcd-backups'
+                                  rule: self.matches('^[a-z0-9](-?[a-z0-9])*$')
+                              credentialsSecret:
+                                description: CredentialsSecret has the key account-key
+                                  or sas-token. If unset, agents use the workload
+                                  identity of their ServiceAccount.
+                                properties:
+                                  name:
+                                    description: Name of the Secret.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                    x-kubernetes-validations:
+                                    - message: 'it must be the name of a Secret: lower-case
+                                        letters, digits, - and ., e.g. s3-credentials'
+                                      rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                                required:
+                                - name
+                                type: object
+                              encryptionScope:
+                                description: EncryptionScope that encrypts the blobs.
+                                  Defaults to the container's scope.
+                                maxLength: 63
+                                minLength: 4
+                                pattern: ^[A-Za-z0-9-]+$
+                                type: string
+                              endpoint:
+                                description: Endpoint is the URL of the account. Defaults
+                                  to https://<account>.blob.core.windows.net.
+                                maxLength: 512
+                                type: string
+                                x-kubernetes-validations:
+                                - message: endpoint is the URL of a server, such as
+                                    https://s3.example.com:9000
+                                  rule: isURL(self) && self.matches('^https?://[^/?#@]+(/[^?#@]*)?$')
+                              prefix:
+                                description: Prefix of all blob names, without a trailing
+                                  slash.
+                                maxLength: 256
+                                type: string
+                                x-kubernetes-validations:
+                                - message: a prefix or path must consist of elements
+                                    of letters, digits, _, - and ., separated by single
+                                    slashes, with no leading dot and no trailing slash,
+                                    e.g. prod/etcd
+                                  rule: size(self) == 0 || self.matches('^[A-Za-z0-9_.-]+(/[A-Za-z0-9_.-]+)*$')
+                                    && !self.matches('(^|/)[.]')
+                            required:
+                            - account
+                            - container
+                            type: object
+                          gcs:
+                            description: GCS is a bucket of Google Cloud Storage.
+                            properties:
+                              bucket:
+                                description: Bucket is the name of an existing bucket.
+                                maxLength: 222
+                                minLength: 3
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'a bucket is given by its name alone, without
+                                    gs:// and a path: lower-case letters, digits,
+                                    -, _ and ., e.g. etcd-backups'
+                                  rule: self.matches('^[a-z0-9]([a-z0-9_-]*[a-z0-9])?([.][a-z0-9]([a-z0-9_-]*[a-z0-9])?)*$')
+                              caSecret:
+                                description: CASecret contains the CA of the endpoint's
+                                  certificate in ca.crt.
+                                properties:
+                                  name:
+                                    description: Name of the Secret.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                    x-kubernetes-validations:
+                                    - message: 'it must be the name of a Secret: lower-case
+                                        letters, digits, - and ., e.g. s3-credentials'
+                                      rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                                required:
+                                - name
+                                type: object
+                              credentialsSecret:
+                                description: |-
+                                  CredentialsSecret contains a service account key or an external_account configuration in service-account.json. If unset,
+                                  agents use the identity of their ServiceAccount.
+                                properties:
+                                  name:
+                                    description: Name of the Secret.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                    x-kubernetes-validations:
+                                    - message: 'it must be the name of a Secret: lower-case
+                                        letters, digits, - and ., e.g. s3-credentials'
+                                      rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                                required:
+                                - name
+                                type: object
+                              endpoint:
+                                description: Endpoint is the URL of the server. Defaults
+                                  to Google's endpoint.
+                                maxLength: 512
+                                type: string
+                                x-kubernetes-validations:
+                                - message: endpoint is the URL of a server, such as
+                                    https://s3.example.com:9000
+                                  rule: isURL(self) && self.matches('^https?://[^/?#@]+(/[^?#@]*)?$')
+                              kmsKeyName:
+                                description: KMSKeyName is the full name of the key
+                                  that encrypts the objects. Defaults to the bucket's
+                                  key.
+                                maxLength: 512
+                                minLength: 1
+                                pattern: ^[!-~]+$
+                                type: string
+                              prefix:
+                                description: Prefix of all object names, without a
+                                  trailing slash.
+                                maxLength: 256
+                                type: string
+                                x-kubernetes-validations:
+                                - message: a prefix or path must consist of elements
+                                    of letters, digits, _, - and ., separated by single
+                                    slashes, with no leading dot and no trailing slash,
+                                    e.g. prod/etcd
+                                  rule: size(self) == 0 || self.matches('^[A-Za-z0-9_.-]+(/[A-Za-z0-9_.-]+)*$')
+                                    && !self.matches('(^|/)[.]')
+                              workloadIdentityProvider:
+                                description: WorkloadIdentityProvider is the full
+                                  name of the workload identity pool provider, for
+                                  clusters outside GKE.
+                                maxLength: 256
+                                pattern: ^projects/[0-9]+/locations/global/workloadIdentityPools/[a-z0-9-]+/providers/[a-z0-9-]+$
+                                type: string
+                            required:
+                            - bucket
+                            type: object
+                          s3:
+                            description: S3 is a bucket in Amazon S3 or an S3-compatible
+                              server.
+                            properties:
+                              bucket:
+                                description: Bucket is the name of an existing bucket.
+                                maxLength: 63
+                                minLength: 3
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'a bucket is given by its name alone, without
+                                    s3:// and a path: lower-case letters, digits,
+                                    - and ., e.g. etcd-backups'
+                                  rule: self.matches('^[a-z0-9]([a-z0-9-]*[a-z0-9])?([.][a-z0-9]([a-z0-9-]*[a-z0-9])?)*$')
+                              caSecret:
+                                description: CASecret contains the CA of the endpoint's
+                                  certificate in ca.crt.
+                                properties:
+                                  name:
+                                    description: Name of the Secret.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                    x-kubernetes-validations:
+                                    - message: 'it must be the name of a Secret: lower-case
+                                        letters, digits, - and ., e.g. s3-credentials'
+                                      rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                                required:
+                                - name
+                                type: object
+                              credentialsSecret:
+                                description: |-
+                                  CredentialsSecret has the keys access-key-id, secret-access-key and, for temporary credentials, session-token. If unset,
+                                  agents use the identity of their ServiceAccount.
+                                properties:
+                                  name:
+                                    description: Name of the Secret.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                    x-kubernetes-validations:
+                                    - message: 'it must be the name of a Secret: lower-case
+                                        letters, digits, - and ., e.g. s3-credentials'
+                                      rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                                required:
+                                - name
+                                type: object
+                              endpoint:
+                                description: Endpoint is the URL of the server. Defaults
+                                  to Amazon's endpoint for the region.
+                                maxLength: 512
+                                type: string
+                                x-kubernetes-validations:
+                                - message: endpoint is the URL of a server, such as
+                                    https://s3.example.com:9000
+                                  rule: isURL(self) && self.matches('^https?://[^/?#@]+(/[^?#@]*)?$')
+                              kmsKeyID:
+                                description: KMSKeyID is the key for aws:kms. Defaults
+                                  to the bucket's key.
+                                maxLength: 512
+                                minLength: 1
+                                pattern: ^[!-~]+$
+                                type: string
+                              pathStyle:
+                                description: PathStyle puts the bucket into the URL
+                                  path instead of the host name, as most servers other
+                                  than Amazon's require.
+                                type: boolean
+                              prefix:
+                                description: Prefix of all object names, without a
+                                  trailing slash.
+                                maxLength: 256
+                                type: string
+                                x-kubernetes-validations:
+                                - message: a prefix or path must consist of elements
+                                    of letters, digits, _, - and ., separated by single
+                                    slashes, with no leading dot and no trailing slash,
+                                    e.g. prod/etcd
+                                  rule: size(self) == 0 || self.matches('^[A-Za-z0-9_.-]+(/[A-Za-z0-9_.-]+)*$')
+                                    && !self.matches('(^|/)[.]')
+                              region:
+                                default: us-east-1
+                                description: Region of the bucket.
+                                maxLength: 64
+                                type: string
+                                x-kubernetes-validations:
+                                - message: a region has lower-case letters, digits
+                                    and -, e.g. eu-central-1
+                                  rule: self.matches('^[a-z0-9][a-z0-9-]*$')
+                              serverSideEncryption:
+                                description: 'ServerSideEncryption requests encryption
+                                  by the server: AES256 or aws:kms.'
+                                enum:
+                                - AES256
+                                - aws:kms
+                                type: string
+                            required:
+                            - bucket
+                            type: object
+                            x-kubernetes-validations:
+                            - message: 'kmsKeyID is for serverSideEncryption aws:kms
+                                only: set that, or remove kmsKeyID'
+                              rule: '!has(self.kmsKeyID) || (has(self.serverSideEncryption)
+                                && self.serverSideEncryption == ''aws:kms'')'
+                          volume:
+                            description: Volume is a directory of a PersistentVolumeClaim
+                              in the same namespace.
+                            properties:
+                              claimName:
+                                description: ClaimName is the name of the PVC. It
+                                  must be ReadWriteMany unless all agents and members
+                                  run on one node.
+                                maxLength: 253
+                                minLength: 1
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'claimName must be the name of a PersistentVolumeClaim:
+                                    lower-case letters, digits, - and ., e.g. backups'
+                                  rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                              path:
+                                description: Path is the directory on the volume.
+                                  Defaults to its root.
+                                maxLength: 256
+                                type: string
+                                x-kubernetes-validations:
+                                - message: a prefix or path must consist of elements
+                                    of letters, digits, _, - and ., separated by single
+                                    slashes, with no leading dot and no trailing slash,
+                                    e.g. prod/etcd
+                                  rule: size(self) == 0 || self.matches('^[A-Za-z0-9_.-]+(/[A-Za-z0-9_.-]+)*$')
+                                    && !self.matches('(^|/)[.]')
+                            required:
+                            - claimName
+                            type: object
+                        type: object
+                        x-kubernetes-validations:
+                        - message: 'a store is exactly one of s3, gcs, azure and volume:
+                            set one of them'
+                          rule: '[has(self.s3), has(self.gcs), has(self.azure), has(self.volume)].filter(given,
+                            given).size() == 1'
+                    required:
+                    - store
+                    type: object
                   store:
                     description: Store is where backups are stored. It is the default
                       for the cluster's EtcdBackups.
@@ -6186,6 +6528,20 @@ spec:
                 description: ReadyMembers is the number of healthy voters.
                 format: int32
                 type: integer
+              secondary:
+                description: Secondary is the progress of the secondary store.
+                properties:
+                  completeUntil:
+                    description: CompleteUntil is the time before which everything
+                      in the primary store is copied.
+                    format: date-time
+                    type: string
+                  storesHash:
+                    description: StoresHash identifies the two stores that this applies
+                      to.
+                    maxLength: 64
+                    type: string
+                type: object
               selector:
                 description: Selector selects the members' pods, for the scale subresource.
                 maxLength: 1024

@@ -44,7 +44,8 @@ spec:
       openAPIV3Schema:
         description: |-
           EtcdRestore restores a backup into an EtcdCluster in place, or recovers the cluster from quorum loss with the data of a
-          surviving member. The previous data is kept until the restore is confirmed.
+          surviving member. The previous data is kept until the restore is confirmed. With spec.keys, it restores only some keys while
+          the cluster stays available.
         properties:
           apiVersion:
             description: |-
@@ -298,7 +299,7 @@ spec:
               backupRef:
                 description: |-
                   BackupRef is the EtcdBackup to restore, which can be of any cluster. To restore a backup that is only in a store, first adopt
-                  it with an EtcdBackup that has spec.path.
+                  it with an EtcdBackup that has spec.path. With revision, pointInTime or latest, it defaults to the cluster's own archive.
                 properties:
                   name:
                     description: Name of the EtcdBackup.
@@ -348,6 +349,75 @@ spec:
                 - Confirm
                 - RollBack
                 type: string
+              keys:
+                description: Keys restores only these keys, with ordinary writes into
+                  the running cluster. To undo that, set completion to RollBack.
+                properties:
+                  backupRef:
+                    description: |-
+                      BackupRef is the EtcdBackup to read the keys from. With pointInTime or revision, it only identifies the archive, and defaults
+                      to the cluster's own.
+                    properties:
+                      name:
+                        description: Name of the EtcdBackup.
+                        maxLength: 52
+                        minLength: 1
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'it must be the name of an EtcdBackup: lower-case
+                            letters, digits and -, e.g. demo-260301-0315'
+                          rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                    required:
+                    - name
+                    type: object
+                  dryRun:
+                    description: DryRun reports in the status what would change, and
+                      writes nothing.
+                    type: boolean
+                  leases:
+                    default: Skip
+                    description: |-
+                      Leases is what happens to keys that had or have a lease: Skip leaves them alone, Reattach restores them if their lease still
+                      exists, and Detach restores them without a lease.
+                    enum:
+                    - Skip
+                    - Reattach
+                    - Detach
+                    type: string
+                  mode:
+                    default: Missing
+                    description: |-
+                      Mode is Missing (write only keys that do not exist), Overwrite (also overwrite changed keys) or Exact (also delete keys that
+                      were created later).
+                    enum:
+                    - Missing
+                    - Overwrite
+                    - Exact
+                    type: string
+                  names:
+                    description: Names are single keys.
+                    items:
+                      maxLength: 1024
+                      minLength: 1
+                      type: string
+                    maxItems: 100
+                    minItems: 1
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  prefixes:
+                    description: Prefixes select all keys that start with one of them.
+                      An empty prefix selects all keys.
+                    items:
+                      maxLength: 1024
+                      type: string
+                    maxItems: 100
+                    minItems: 1
+                    type: array
+                    x-kubernetes-list-type: atomic
+                type: object
+                x-kubernetes-validations:
+                - message: 'spec.keys selects no keys: set names or prefixes'
+                  rule: has(self.names) || has(self.prefixes)
               latest:
                 description: Latest restores the last change that is archived when
                   the restore starts. It is rejected if the backup is newer.
@@ -405,8 +475,22 @@ spec:
             - clusterRef
             type: object
             x-kubernetes-validations:
-            - message: set exactly one of backupRef and survivor
-              rule: has(self.backupRef) != has(self.survivor)
+            - message: set exactly one of backupRef and survivor, or restore the cluster's
+                own archive with revision, pointInTime or latest
+              rule: 'has(self.backupRef) ? !has(self.survivor) : has(self.survivor)
+                || has(self.keys) || has(self.revision) || has(self.pointInTime) ||
+                has(self.latest) && self.latest'
+            - message: 'keys cannot be combined with backupRef, survivor, leaveBehind
+                or latest: to read a backup, set keys.backupRef'
+              rule: '!has(self.keys) || !has(self.backupRef) && !has(self.survivor)
+                && !has(self.leaveBehind) && !(has(self.latest) && self.latest)'
+            - message: keys requires pointInTime, revision or keys.backupRef
+              rule: '!has(self.keys) || has(self.keys.backupRef) || has(self.revision)
+                || has(self.pointInTime)'
+            - message: 'keys cannot be changed, and survivor cannot be added or removed:
+                create another EtcdRestore'
+              rule: has(self.keys) == has(oldSelf.keys) && (!has(self.keys) || self.keys
+                == oldSelf.keys) && has(self.survivor) == has(oldSelf.survivor)
             - message: survivor cannot be combined with revision, pointInTime, latest
                 or bumpRevision
               rule: '!has(self.survivor) || !has(self.revision) && !has(self.pointInTime)
@@ -552,6 +636,51 @@ spec:
                   members that may still run on unreachable nodes.
                 format: date-time
                 type: string
+              keyRestore:
+                description: KeyRestore is the result of a restore with spec.keys.
+                properties:
+                  conflicts:
+                    description: Conflicts is the number of keys that were left alone
+                      because they have another value, or were written concurrently.
+                    format: int64
+                    type: integer
+                  created:
+                    description: Created is the number of missing keys that were written.
+                    format: int64
+                    type: integer
+                  deleted:
+                    description: Deleted is the number of keys that were deleted.
+                    format: int64
+                    type: integer
+                  examples:
+                    description: Examples lists up to 20 keys with what happened to
+                      them, conflicts first.
+                    items:
+                      maxLength: 256
+                      type: string
+                    maxItems: 20
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  leased:
+                    description: Leased is the number of keys that were left alone
+                      because of a lease.
+                    format: int64
+                    type: integer
+                  overwritten:
+                    description: Overwritten is the number of keys whose value was
+                      replaced.
+                    format: int64
+                    type: integer
+                  source:
+                    description: Source is the revision that was read, and where.
+                    maxLength: 1024
+                    type: string
+                  unchanged:
+                    description: Unchanged is the number of keys that already had
+                      the value.
+                    format: int64
+                    type: integer
+                type: object
               keys:
                 description: Keys is the number of keys of the restored cluster.
                 format: int64
@@ -616,7 +745,8 @@ spec:
                   Phase is one of, in order: Pending, Checking (each member's node reads the data and checks its size), BackingUp (safety
                   backup), Stopping, Filling (restoring the volumes), Starting, Comparing (verification), Restored (waiting for
                   spec.completion), Confirming (deleting the previous data) and Completed. A restore can also end with RollingBack and
-                  RolledBack, or as Failed before any data was changed.
+                  RolledBack, or as Failed before any data was changed. A restore of keys goes from Pending to Writing and Completed, and
+                  may have written some keys if it is Failed.
                 enum:
                 - Pending
                 - Checking
@@ -631,6 +761,7 @@ spec:
                 - RollingBack
                 - RolledBack
                 - Failed
+                - Writing
                 type: string
               progress:
                 description: Progress is the download progress during the phases Checking
@@ -768,9 +899,10 @@ spec:
             deleted; create another EtcdRestore, for example of status.safetyBackup'
           optionalOldSelf: true
           rule: '!has(self.spec.completion) || self.spec.completion != ''RollBack''
-            || !has(self.status) || !has(self.status.phase) || !(self.status.phase
-            in [''Confirming'',''Completed'']) || !oldSelf.hasValue() || (has(oldSelf.value().spec.completion)
-            && oldSelf.value().spec.completion == ''RollBack'')'
+            || has(self.spec.keys) || !has(self.status) || !has(self.status.phase)
+            || !(self.status.phase in [''Confirming'',''Completed'']) || !oldSelf.hasValue()
+            || (has(oldSelf.value().spec.completion) && oldSelf.value().spec.completion
+            == ''RollBack'')'
         - fieldPath: .spec.completion
           message: 'spec.completion cannot become Confirm: the restore is being rolled
             back; create another EtcdRestore'

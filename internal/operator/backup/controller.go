@@ -9,6 +9,7 @@ import (
 
 	batchv1 "k8s.io/api/batch/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
@@ -20,6 +21,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/catalog"
 	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/schedule"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/metrics"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
@@ -55,8 +57,10 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 	decision := backupplan.Decide(observed.Observation)
 	metrics.BackupMissing(name.Namespace, name.Name, backup.Spec.ClusterRef.Name, decision.Report)
 	written := catalog.Status(observed.Object, decision.Report)
+	own := backup.Status.DeepCopy()
+	meta.RemoveStatusCondition(&own.Conditions, schedule.BackedUp) // The RepeatReconciler writes it.
 	return &reconcile.Result{
-		Object: backup, Status: &written, Recorded: &backup.Status, Events: decision.Events, RequeueAfter: decision.RequeueAfter,
+		Object: backup, Status: &written, Recorded: own, Events: decision.Events, RequeueAfter: decision.RequeueAfter,
 		Steps: []reconcile.Step{func(ctx context.Context) error {
 			err := r.Executor.Do(ctx, observed, decision.Actions)
 			if !reconcile.IsRefusal(err) {

@@ -81,7 +81,7 @@ func (r *ScheduleReconciler) markUsed(ctx context.Context, cluster *v1alpha1.Etc
 	}
 	for i := range all.Items {
 		if restore := &all.Items[i]; !restoreplan.Over(string(restore.Status.Phase)) {
-			used[restore.Spec.BackupRef.Name] = true
+			used[catalog.BackupOf(restore)] = true
 		}
 	}
 	var clusters v1alpha1.EtcdClusterList
@@ -104,6 +104,10 @@ func (r *ScheduleReconciler) scheduleSteps(cluster *v1alpha1.EtcdCluster, made [
 	if d.Create != nil {
 		steps = append(steps, r.Create(cluster, ScheduledBackup(cluster, d.Create.Name, d.Create.Scheduled, d.Create.Verify)))
 	}
+	return append(steps, r.deletions(made, d)...)
+}
+
+func (r *ScheduleReconciler) deletions(made []v1alpha1.EtcdBackup, d schedule.Decision) (steps []reconcile.Step) {
 	for i := range made {
 		if slices.Contains(d.Delete, made[i].Name) {
 			steps = append(steps, func(ctx context.Context) error { return r.Writer.Delete(ctx, &made[i]) })
@@ -120,6 +124,12 @@ func (r *ScheduleReconciler) Watch(b *builder.Builder, _ reconcile.Sources) {
 		now, are := e.ObjectNew.(*v1alpha1.EtcdBackup)
 		return is && are && ObserveScheduled(before) != ObserveScheduled(now)
 	}}
-	b.For(&v1alpha1.EtcdCluster{}, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
+	// A new schedule waits for its cluster to be available.
+	awaited := predicate.NewPredicateFuncs(func(object client.Object) bool {
+		c, is := object.(*v1alpha1.EtcdCluster)
+		return is && c.Spec.Backup != nil && c.Spec.Backup.Schedule != "" && status.Condition(c, schedule.BackedUp).Reason == "" &&
+			status.Condition(c, state.Available).Status == state.True
+	})
+	b.For(&v1alpha1.EtcdCluster{}, builder.WithPredicates(predicate.Or(predicate.GenerationChangedPredicate{}, awaited))).
 		Watches(&v1alpha1.EtcdBackup{}, handler.EnqueueRequestsFromMapFunc(reconcile.ByLabel(resources.LabelScheduledFor)), builder.WithPredicates(changed))
 }

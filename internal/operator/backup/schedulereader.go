@@ -4,6 +4,8 @@ import (
 	"strings"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/meta"
+
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/catalog"
 	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
@@ -26,6 +28,8 @@ func ObserveSchedule(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup, 
 			},
 		},
 	}
+	reported := meta.FindStatusCondition(cluster.Status.Conditions, schedule.BackedUp)
+	o.New, o.Available = reported == nil || reported.Reason == string(schedule.ReasonInvalid), meta.IsStatusConditionTrue(cluster.Status.Conditions, state.Available)
 	if within := spec.Retention.KeepWithin; within != nil {
 		o.Spec.Retention.Within = within.Duration
 	}

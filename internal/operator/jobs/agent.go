@@ -2,6 +2,7 @@
 package jobs
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -34,6 +35,12 @@ type Agent struct {
 	Task            task.Task
 	Store           v1alpha1.BackupStore
 	Spec            v1alpha1.AgentSpec
+	// Secondary is the store that a copier writes to.
+	Secondary *v1alpha1.BackupStore
+	// AgentOf is the cluster whose NetworkPolicy admits the pod, if that is not the cluster of the task.
+	AgentOf string
+	// Scratch adds an emptyDir volume for a database. Agents with an EtcdImage always have one.
+	Scratch bool
 	// IDs are the user and group of the pod. [Start] sets them.
 	IDs resources.PodIDs
 	// Image is the operator's, which has the agent's program.
@@ -124,10 +131,13 @@ func (a Agent) labels(app string) map[string]string {
 	labels := map[string]string{}
 	maps.Copy(labels, resources.Plain(a.Spec.Labels))
 	maps.Copy(labels, map[string]string{
-		resources.LabelAgentFor: a.Owner.Name, resources.LabelAgentOf: a.Task.Cluster.Name,
+		resources.LabelAgentFor: a.Owner.Name, resources.LabelAgentOf: cmp.Or(a.AgentOf, a.Task.Cluster.Name),
 		resources.LabelApp: app, resources.LabelInstance: a.Owner.Name, resources.LabelManagedBy: resources.ManagedBy,
 	})
 	maps.Copy(labels, StoreOf(a.Store).Described.IdentityLabels())
+	if a.Secondary != nil {
+		maps.Copy(labels, StoreOf(*a.Secondary).Described.IdentityLabels())
+	}
 	return labels
 }
 
@@ -191,14 +201,18 @@ func (a Agent) pod(order string) corev1.PodSpec {
 	if a.EtcdImage != "" {
 		// etcd's image has etcd, the operator's the agent: it is copied, for neither has a shell or the other's programs.
 		program := corev1.VolumeMount{Name: "program", MountPath: task.Programs}
-		pod.Volumes = append(pod.Volumes, emptyDir("program"), emptyDir("scratch"))
+		pod.Volumes = append(pod.Volumes, emptyDir("program"))
 		pod.InitContainers = []corev1.Container{{
 			Name: "program", Image: a.Image, Command: []string{task.Etcd + "/etcd-agent", "install", task.Programs + "/etcd-agent"},
 			VolumeMounts: []corev1.VolumeMount{program}, Resources: container.Resources, SecurityContext: security,
 			TerminationMessagePolicy: corev1.TerminationMessageFallbackToLogsOnError,
 		}}
 		container.Image, container.Command = a.EtcdImage, []string{task.Programs + "/etcd-agent", "run"}
-		container.VolumeMounts = append(container.VolumeMounts, program, corev1.VolumeMount{Name: "scratch", MountPath: task.Scratch})
+		container.VolumeMounts = append(container.VolumeMounts, program)
+	}
+	if a.EtcdImage != "" || a.Scratch {
+		pod.Volumes = append(pod.Volumes, emptyDir("scratch"))
+		container.VolumeMounts = append(container.VolumeMounts, corev1.VolumeMount{Name: "scratch", MountPath: task.Scratch})
 	}
 	if v := a.Volumes; v != nil {
 		pod.SecurityContext, pod.Affinity, pod.TopologySpreadConstraints = a.IDs.Security(v.Security), v.Affinity, v.Spread
@@ -293,16 +307,6 @@ func (a Agent) volumes() (volumes []corev1.Volume, mounts []corev1.VolumeMount) 
 		volumes = append(volumes, corev1.Volume{Name: "identity", VolumeSource: corev1.VolumeSource{Projected: a.identities()}})
 		mounts = append(mounts, corev1.VolumeMount{Name: "identity", MountPath: task.Identity, ReadOnly: true})
 	}
-	store := StoreOf(a.Store)
-	secret("store-credentials", store.Credentials, task.StoreCredentials)
-	secret("store-ca", store.CA, task.StoreCA)
-	if audience := store.Described.TokenAudience(); audience != "" {
-		volumes = append(volumes, corev1.Volume{Name: "store-token", VolumeSource: corev1.VolumeSource{Projected: &corev1.ProjectedVolumeSource{
-			DefaultMode: ptr.To[int32](0o440),
-			Sources:     []corev1.VolumeProjection{{ServiceAccountToken: &corev1.ServiceAccountTokenProjection{Audience: audience, Path: task.KeyToken}}},
-		}}})
-		mounts = append(mounts, corev1.VolumeMount{Name: "store-token", MountPath: task.StoreToken, ReadOnly: true})
-	}
 	claim := func(volume, name, path string, readOnly bool) {
 		if name == "" {
 			return
@@ -312,7 +316,22 @@ func (a Agent) volumes() (volumes []corev1.Volume, mounts []corev1.VolumeMount) 
 		}})
 		mounts = append(mounts, corev1.VolumeMount{Name: volume, MountPath: path, ReadOnly: readOnly})
 	}
-	claim("store", store.Claim, task.Volume, false)
+	addStore := func(store Store, name, root string) {
+		secret(name+"-credentials", store.Credentials, root+task.StoreCredentials)
+		secret(name+"-ca", store.CA, root+task.StoreCA)
+		if audience := store.Described.TokenAudience(); audience != "" {
+			volumes = append(volumes, corev1.Volume{Name: name + "-token", VolumeSource: corev1.VolumeSource{Projected: &corev1.ProjectedVolumeSource{
+				DefaultMode: ptr.To[int32](0o440),
+				Sources:     []corev1.VolumeProjection{{ServiceAccountToken: &corev1.ServiceAccountTokenProjection{Audience: audience, Path: task.KeyToken}}},
+			}}})
+			mounts = append(mounts, corev1.VolumeMount{Name: name + "-token", MountPath: root + task.StoreToken, ReadOnly: true})
+		}
+		claim(name, store.Claim, root+task.Volume, false)
+	}
+	addStore(StoreOf(a.Store), "store", "")
+	if a.Secondary != nil {
+		addStore(StoreOf(*a.Secondary), "secondary", task.SecondaryRoot)
+	}
 	if v := a.Volumes; v != nil {
 		claim(resources.DataVolume, v.Data, task.Data, v.LooksOnly)
 		claim(resources.WALVolume, v.WAL, task.WAL, v.LooksOnly)

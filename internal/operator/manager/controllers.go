@@ -22,6 +22,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/archiver"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/drill"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/secondary"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
@@ -70,6 +71,8 @@ func Add(mgr ctrl.Manager, options Options) error {
 		w.addClusters(pool),
 		w.add("etcdbackup", backup.NewReconciler(w.frame(), w.Agents), &v1alpha1.EtcdBackupList{}),
 		w.add("backupschedule", &backup.ScheduleReconciler{Frame: w.frame()}, &v1alpha1.EtcdClusterList{}),
+		w.add("backuprepeat", &backup.RepeatReconciler{ScheduleReconciler: backup.ScheduleReconciler{Frame: w.frame()}}, &v1alpha1.EtcdBackupList{}),
+		w.add("copier", &secondary.Reconciler{Frame: w.frame(), Agents: w.Agents}, &v1alpha1.EtcdClusterList{}),
 		w.add("etcdrestore", restore.NewReconciler(w.frame(), w.Agents, pool, cluster.Endpoints), &v1alpha1.EtcdRestoreList{}),
 		w.add("bootstrap", migration.BootstrapReconciler{Frame: w.frame()}, &v1alpha1.EtcdClusterList{}),
 		w.add("archiver", archiver.NewReconciler(w.frame(), w.Agents), &v1alpha1.EtcdClusterList{}),

@@ -98,7 +98,7 @@ func Backups(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup, next sch
 func notableBackups(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup) (newest, completed, verified *v1alpha1.EtcdBackup, unproven bool) {
 	for i := range made {
 		b := &made[i]
-		if of, _ := task.AtPath(b.Status.Path); of.UID != "" && of.UID != string(cluster.UID) {
+		if of, _ := task.AtPath(b.Status.Path); of.UID != "" && b.Spec.Source == nil && of.UID != string(cluster.UID) {
 			continue
 		}
 		complete := meta.IsStatusConditionTrue(b.Status.Conditions, backupplan.Complete)

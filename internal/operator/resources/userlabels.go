@@ -39,6 +39,8 @@ const (
 	LabelMember = "etcd.etcd.io/member"
 	// On scheduled backups: the name of the cluster.
 	LabelScheduledFor = "etcd.etcd.io/scheduled-for"
+	// On scheduled backups of an external etcd: the name of the `EtcdBackup` with `spec.repeat`.
+	LabelRepeats = "etcd.etcd.io/repeats"
 	// On agent pods (docs/backup.md#agent-pods): the name of the cluster.
 	LabelAgentOf = "etcd.etcd.io/agent-of" // Members let those in that have it.
 	// On a drill's `EtcdCluster`, pod and `EtcdRestore`: the name of the cluster whose backup is restored.

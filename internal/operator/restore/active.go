@@ -133,7 +133,7 @@ func (r *Reader) RestoresInto(ctx context.Context, cluster *v1alpha1.EtcdCluster
 	seen := state.Restores{Known: true}
 	for i := range made.Items {
 		restore := &made.Items[i]
-		if restore.Spec.ClusterRef.Name != cluster.Name {
+		if restore.Spec.ClusterRef.Name != cluster.Name || restore.Spec.Keys != nil {
 			continue
 		}
 		said := Recorded(restore)

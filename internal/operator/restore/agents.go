@@ -94,7 +94,7 @@ func (r *Reader) placeAgent(ctx context.Context, observed *Observed, key restore
 // restoreAgent is what a Job means to a restore.
 func restoreAgent(j jobs.Job) restoreplan.Agent {
 	seen := restoreplan.Agent{
-		Exists: true, Foreign: j.Foreign, Terminating: j.Terminating, Ended: j.Ended, Failed: j.Failed,
+		Exists: j.Exists, Foreign: j.Foreign, Terminating: j.Terminating, Ended: j.Ended, Failed: j.Failed,
 		Differs: j.Failed && j.Result.Differs, Compacted: j.Failed && j.Result.Compacted, Message: j.Message,
 		LostOn: j.LostOn, Running: j.Address != "", ChangedAt: j.ChangedAt, EndedAt: j.SaidAt,
 	}

@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/catalog"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/metrics"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
@@ -47,6 +48,9 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 		r.refusals.Forget(name)
 		metrics.ForgetRestore(name.Namespace, name.Name)
 		return &reconcile.Result{}, nil
+	}
+	if restore.Spec.Keys != nil {
+		return r.planKeys(ctx, restore)
 	}
 	observed, err := r.Reader.Observe(ctx, restore)
 	if err != nil {
@@ -103,6 +107,6 @@ func (*Reconciler) Watch(b *builder.Builder, from reconcile.Sources) {
 			return r.Spec.ClusterRef.Name == cluster.GetName()
 		})).
 		Watches(&v1alpha1.EtcdBackup{}, waiting(func(r *v1alpha1.EtcdRestore, backup client.Object) bool {
-			return r.Spec.BackupRef.Name == backup.GetName() || r.Status.SafetyBackup == backup.GetName()
+			return catalog.BackupOf(r) == backup.GetName() || r.Status.SafetyBackup == backup.GetName()
 		}))
 }

@@ -53,7 +53,7 @@ func (r Target) NoteOrigin(notes map[string]string) error {
 	}
 	given := task.Origin{Backup: r.Spec.BackupRef.Name, Revision: cmp.Or(r.Spec.Revision, r.Status.TargetRevision)}
 	if r.Backup.EtcdBackup != nil {
-		given.Path = r.Backup.Status.Path
+		given.Backup, given.Path = r.Backup.Name, r.Backup.Status.Path
 	}
 	if r.Spec.PointInTime != nil {
 		given.Moment = r.Spec.PointInTime.Time

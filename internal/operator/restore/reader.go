@@ -168,14 +168,14 @@ func NotOver(r *v1alpha1.EtcdRestore) string {
 	return restoreplan.NotOver(r.Name, r.Spec.ClusterRef.Name, string(r.Status.Phase))
 }
 
-// UnfinishedRestores are the EtcdRestores into a cluster that are not over, by their names.
+// UnfinishedRestores are the EtcdRestores that replace the data of a cluster and are not over, by their names.
 func (r *Reader) UnfinishedRestores(ctx context.Context, namespace, cluster string) (unfinished []v1alpha1.EtcdRestore, err error) {
 	var all v1alpha1.EtcdRestoreList
 	if err := r.Live.List(ctx, &all, client.InNamespace(namespace)); err != nil {
 		return nil, fmt.Errorf("listing the EtcdRestores of namespace %s: %w", namespace, err)
 	}
 	for i := range all.Items {
-		if restore := &all.Items[i]; restore.Spec.ClusterRef.Name == cluster && !restoreplan.Over(string(restore.Status.Phase)) {
+		if restore := &all.Items[i]; restore.Spec.ClusterRef.Name == cluster && restore.Spec.Keys == nil && !restoreplan.Over(string(restore.Status.Phase)) {
 			unfinished = append(unfinished, *restore)
 		}
 	}

@@ -24,6 +24,9 @@ import (
 // backupToRestore is whether the backup can be restored.
 func (r *Reader) backupToRestore(ctx context.Context, built *Target, observed *Observed) error {
 	name := built.Spec.BackupRef.Name
+	if name == "" {
+		return r.ownArchive(ctx, built, observed)
+	}
 	backup := &v1alpha1.EtcdBackup{}
 	if exists, err := kube.Read(ctx, r.Live, client.ObjectKey{Namespace: built.Namespace, Name: name}, backup); err != nil {
 		return err
@@ -67,6 +70,32 @@ func (r *Reader) backupToRestore(ctx context.Context, built *Target, observed *O
 		observed.Backup = catalog.StoreProblem(ctx, r.Reader, built.Backup, built.Identities())
 	}
 	return r.oneNodeClaim(ctx, built, observed)
+}
+
+// ownArchive locates the archive of the restored cluster itself. If an EtcdBackup is next to it, the agent refuses an archive that ends before that backup.
+func (r *Reader) ownArchive(ctx context.Context, built *Target, observed *Observed) error {
+	c := built.Cluster
+	if c.EtcdCluster == nil {
+		return nil
+	}
+	if c.Spec.Backup == nil {
+		observed.Backup = state.Problem{Reason: restoreplan.ReasonWaiting, Message: fmt.Sprintf(
+			"EtcdCluster %s has no spec.backup, so its archive cannot be located: set spec.backup.store, or create an EtcdRestore with spec.backupRef", c.Name)}
+		return nil
+	}
+	backups, err := catalog.CachedBackups(ctx, r.Cache, c.Namespace)
+	if err != nil {
+		return err
+	}
+	built.Backup = catalog.OwnArchive(c, r.Agents)
+	if beside := catalog.BesideArchive(c.EtcdCluster, backups); beside != nil {
+		built.Backup.Status.Path = beside.Status.Path
+	}
+	if observed.Cluster.QuorumLost {
+		observed.Reach = restoreReach(built)
+	}
+	observed.Backup = catalog.StoreProblem(ctx, r.Reader, built.Backup, built.Identities())
+	return nil
 }
 
 // restoreReach compares the revision that a restore asks for with the revisions of the members in the cluster's status.

@@ -209,11 +209,12 @@ func TestScheduledBackups(t *testing.T) {
 	}
 	// The next day nobody looks by himself: a change of the spec has the schedule looked at.
 	suspend := func(value bool) { s.change(func(spec *v1alpha1.EtcdClusterSpec) { spec.Backup.Suspend = value }) }
-	made(0)
-	days.Store(1)
+	initial := made(1)[0] // It does not wait for the first run.
 	suspend(true)
-	made(0)
+	days.Store(1)
+	made(1)
 	suspend(false)
+	s.gone(&initial)
 	first := made(1)[0]
 	if want := "demo-" + time.Now().UTC().AddDate(0, 0, 1).Format("060102") + "-0000"; first.Name != want {
 		s.Errorf("it is called %s, want %s", first.Name, want)

@@ -296,6 +296,7 @@ backup:
   retention: {keepLast: 3, keepWithin: 72h, keepDaily: 7, keepWeekly: 4, keepMonthly: 12}
   drill: {schedule: 30 4 * * SUN, timeZone: Europe/Berlin}
   continuous: {flushInterval: 1s, segmentSize: 64Mi, keepFor: 87600h, baseEvery: 10m}
+  secondary: {store: {volume: {claimName: copies}}, keepFor: 8760h, intervalSeconds: 900}
 maintenance:
   compaction: {mode: Periodic, retention: 2h30m}
   defragmentation: {freePercent: 40, window: {schedule: 0 2 * * SAT, duration: 90m, timeZone: Europe/Berlin}}
@@ -412,6 +413,9 @@ func TestOtherKindsAccepted(t *testing.T) {
 		"a backup at Google's":                {kind: "EtcdBackup", spec: inStore("gcs: {bucket: a_b.example.com, kmsKeyName: projects/a/locations/b/keyRings/c/cryptoKeys/d}")},
 		"a backup that gets a key to read it": {kind: "EtcdBackup", spec: backupOf("encryption: {recipients: [" + key + "]}"), status: "phase: Completed", changed: backupOf("encryption: {recipients: [" + key + "], identitySecret: {name: a}}")},
 		"a backup that is to stay":            {kind: "EtcdBackup", spec: backupOf(""), status: "phase: Completed", changed: backupOf("deletionPolicy: Retain, verification: Never")},
+		"a backup that is repeated": {kind: "EtcdBackup", spec: backupOf("source: " + outside + ", repeat: {schedule: '@daily', timeZone: Europe/Berlin, retention: {keepWithin: 72h}}")},
+		"a restore of the own archive": {kind: "EtcdRestore", spec: keysOf("latest: true")},
+		"keys that are undone": {kind: "EtcdRestore", spec: keysOf("revision: 7, keys: {prefixes: ['']}"), status: "phase: Completed", changed: keysOf("revision: 7, keys: {prefixes: ['']}, completion: RollBack")},
 		"a restore in few words":              {kind: "EtcdRestore", spec: restoreOf("")},
 		"a restore with all that there is":    {kind: "EtcdRestore", spec: restoreOf("pointInTime: '2026-03-01T10:15:30.500000+02:00', bumpRevision: 0, safetyBackup: Skip, completion: Manual, " + agent)},
 		"a restore to a revision":             {kind: "EtcdRestore", spec: restoreOf("revision: 1000000000000000, bumpRevision: 1000000000000")},

@@ -30,8 +30,8 @@ type refusal struct {
 // refusals are all tables of cases, by kind and subject.
 var refusals = map[string]map[string][]refusal{
 	"EtcdCluster": clusterTables,
-	"EtcdBackup":  {"backups": etcdBackupRefusals, "agents": agentRefusals(backupOf)},
-	"EtcdRestore": {"restores": etcdRestoreRefusals, "spellings": momentRefusals, "agents": agentRefusals(restoreOf)},
+	"EtcdBackup":  {"backups": etcdBackupRefusals, "repeat": repeatRefusals, "agents": agentRefusals(backupOf)},
+	"EtcdRestore": {"restores": etcdRestoreRefusals, "keys": keyRestoreRefusals, "spellings": momentRefusals, "agents": agentRefusals(restoreOf)},
 }
 
 var clusterTables = map[string][]refusal{
@@ -39,7 +39,7 @@ var clusterTables = map[string][]refusal{
 	"spellings": spellingRefusals, "storage": storageRefusals, "transitions": transitionRefusals, "metadata and services": metadataRefusals,
 	"scheduling": schedulingRefusals, "containers": containerRefusals, "volumes": volumeRefusals,
 	"security context": securityContextRefusals, "authentication": authRefusals, "network": networkRefusals, "certificates": certificateRefusals,
-	"migrations": migrationRefusals, "notifications": notificationRefusals, "maintenance": maintenanceRefusals, "backups": backupRefusals, "agents": agentRefusals(backed),
+	"migrations": migrationRefusals, "notifications": notificationRefusals, "maintenance": maintenanceRefusals, "backups": backupRefusals, "secondary": secondaryRefusals, "agents": agentRefusals(backed),
 }
 
 func TestRefusals(t *testing.T) {

@@ -9,7 +9,7 @@ import (
 // Conditions of an EtcdCluster.
 const (
 	// `True`: the last scheduled backup is stored. `False`: it failed or cannot start. `Unknown`: none has finished yet. Present
-	// only with `spec.backup.schedule`. See docs/backup.md.
+	// only with `spec.backup.schedule`, and on an EtcdBackup with `spec.repeat`. See docs/backup.md.
 	BackedUp = "BackedUp"
 )
 

@@ -64,6 +64,8 @@ type Observation struct {
 	Since   time.Time
 	Spec    Spec
 	Backups []Backup
+	// New reports that the schedule has no condition yet, and Available that its cluster can be backed up.
+	New, Available bool
 }
 
 // Decision is what to do.
@@ -228,7 +230,19 @@ func Decide(o Observation) (Decision, error) {
 	case !d.Next.IsZero():
 		d.RequeueAfter = max(d.Next.Sub(o.Now), time.Second)
 	}
+	if d.Create == nil && o.needsFirst() {
+		// The condition is written only once the first backup exists. Its absence survives a restart, and tells a new schedule from one that an
+		// earlier release has already seen.
+		if d.Condition = (state.Condition{}); o.Available {
+			d.Create, d.RequeueAfter = &NewBackup{Name: Name(o.Cluster, o.Now), Scheduled: o.Now, Verify: o.Spec.VerifyEvery > 0}, whileRunning
+		}
+	}
 	return d, nil
+}
+
+// needsFirst reports whether a new schedule takes a backup at once, instead of waiting for its first run.
+func (o Observation) needsFirst() bool {
+	return o.New && !slices.ContainsFunc(o.Backups, func(b Backup) bool { return b.Cluster == o.UID || b.Cluster == "" && !b.Made.Before(o.Since) })
 }
 
 // firstRest is after what time a run that has brought nothing good is made up for. Its agents have tried for long by then.

@@ -167,9 +167,8 @@ func restoreWay(v *state.View, lost lostMajority) []string {
 	case !s.Known:
 		return nil
 	case s.Backup == "" && s.Archived:
-		of := fmt.Sprintf("--namespace %s --cluster %s", v.Cluster.Namespace, v.Cluster.Name)
-		return []string{fmt.Sprintf("To restore the continuous archive (%s), first adopt one of its backups. The restore command then appears here: "+
-			"kubectl etcd backups list %s; kubectl etcd backups adopt PATH --name last %s", archiveExtent(s), of, of)}
+		restore := restoreCommand(v, "--latest --skip-safety-backup")
+		return []string{fmt.Sprintf("To restore the continuous archive (%s), and lose all later writes: %s", archiveExtent(s), restore)}
 	case s.Backup == "":
 		return []string{"This cluster has no EtcdBackup that can be restored" + replaced(s.Given) + "."}
 	}

@@ -131,7 +131,7 @@ const (
 	ReasonMemberLost state.Reason = "MemberLost"
 	// The cluster has the data of the backup. The message says whether you need to confirm the restore.
 	ReasonRestored state.Reason = "Restored"
-	// The cluster has the data of the backup, and its previous data is deleted.
+	// The cluster has the data of the backup, and its previous data is deleted. With `spec.keys`: the keys are restored, or the dry run has finished.
 	ReasonCompleted state.Reason = "Completed"
 	// The cluster's previous data is being restored. If you did not request this, the message has the cause.
 	ReasonRollingBack state.Reason = "RollingBack"

@@ -1,0 +1,79 @@
+package catalog
+
+import (
+	"cmp"
+	"path"
+
+	"k8s.io/apimachinery/pkg/api/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
+)
+
+// OwnArchiveName is the name of the [OwnArchive], which no EtcdBackup can have.
+const OwnArchiveName = "(continuous archive)"
+
+// OwnArchive stands in for an EtcdBackup when a restore names none: it locates the cluster's directory in the cluster's store.
+func OwnArchive(c resources.Cluster, agents jobs.Agents) Backup {
+	return Backup{Cluster: c, Agents: agents, EtcdBackup: &v1alpha1.EtcdBackup{
+		ObjectMeta: metav1.ObjectMeta{Namespace: c.Namespace, Name: OwnArchiveName},
+		Spec:       v1alpha1.EtcdBackupSpec{ClusterRef: v1alpha1.ClusterReference{Name: c.Name}},
+		Status:     v1alpha1.EtcdBackupStatus{Path: path.Join(c.Namespace, c.Name, string(c.UID), "archive")},
+	}}
+}
+
+// KeysAgent returns an agent that reads keys from the store of a backup. It also reaches the members of the live cluster, if there is one.
+func (b Backup) KeysAgent(live resources.Cluster) jobs.Agent {
+	agent := b.Agent("")
+	agent.IdentitySecrets, agent.Scratch, agent.Database = b.Identities(live), true, b.Status.SnapshotSize
+	if live.EtcdCluster != nil {
+		jobs.AddMemberAccess(live, &agent)
+		agent.PullSecrets = live.Spec.PodTemplate.Spec.ImagePullSecrets
+		agent.Database = cmp.Or(agent.Database, resource.NewQuantity(DatabaseSize(live), resource.BinarySI))
+		agent.AgentOf = live.Name
+	}
+	return agent
+}
+
+// KeyRestoreAgent returns the agent of an EtcdRestore with spec.keys, which reads from this backup or from its archive.
+func (b Backup) KeyRestoreAgent(restore *v1alpha1.EtcdRestore, target resources.Cluster) jobs.Agent {
+	agent, keys := b.KeysAgent(target), restore.Spec.Keys
+	agent.Spec = ptr.Deref(restore.Spec.Agent, agent.Spec)
+	agent.Task.Keys = &task.KeyRestore{
+		ID: string(restore.UID), Target: task.Cluster{Namespace: target.Namespace, Name: target.Name, UID: string(target.UID)}, ClusterID: restore.Status.ClusterID,
+		Selector: task.Selector{Keys: keys.Names, Prefixes: keys.Prefixes}, DryRun: keys.DryRun, Quota: target.LargestDatabase(),
+		Policy: task.KeyPolicy{
+			Overwrite: keys.Mode == v1alpha1.RestoreOverwrite || keys.Mode == v1alpha1.RestoreExact, DeleteNewer: keys.Mode == v1alpha1.RestoreExact,
+			Leases: string(keys.Leases),
+		},
+	}
+	switch from := &agent.Task.Keys.From; {
+	case restore.Spec.PointInTime != nil:
+		from.Time = restore.Spec.PointInTime.Time
+	case restore.Spec.Revision != 0:
+		from.Revision = restore.Spec.Revision
+	default:
+		from.Backup = agent.Task.Name
+	}
+	// The undo record has values of the target and of the backup.
+	encryption := cmp.Or(b.Status.Encryption, b.Encryption())
+	if target.Spec.Backup != nil {
+		encryption = cmp.Or(target.Spec.Backup.Encryption, encryption)
+	}
+	if encryption != nil {
+		agent.Task.Recipients = encryption.Recipients
+	}
+	return agent
+}
+
+// BackupOf returns the name of the EtcdBackup that a restore reads, if it names one.
+func BackupOf(restore *v1alpha1.EtcdRestore) string {
+	if keys := restore.Spec.Keys; keys != nil {
+		return keys.BackupRef.Name
+	}
+	return restore.Spec.BackupRef.Name
+}

@@ -1,0 +1,91 @@
+package backup
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/builder"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/schedule"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/metrics"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+)
+
+// RepeatReconciler schedules the backups of an external etcd. It copies an EtcdBackup with spec.repeat, which is itself the first backup.
+type RepeatReconciler struct{ ScheduleReconciler }
+
+// Plan implements [reconcile.Controller].
+func (r *RepeatReconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcile.Result, error) {
+	first := &v1alpha1.EtcdBackup{}
+	found, err := r.ReadOwn(ctx, r.Client, name, first)
+	if err != nil {
+		return nil, err
+	}
+	// The prefix keeps the metrics apart from those of an EtcdCluster with the same name.
+	subject := "etcdbackup/" + name.Name
+	if !found || first.Spec.Repeat == nil || first.DeletionTimestamp != nil {
+		metrics.ForgetBackups(name.Namespace, subject)
+		return about(first, reconcile.WithoutCondition(asCluster(first), scheduleFieldManager, schedule.BackedUp)), nil
+	}
+	var copies v1alpha1.EtcdBackupList
+	if err := r.Reader.Live.List(ctx, &copies, client.InNamespace(name.Namespace), client.MatchingLabels{resources.LabelRepeats: name.Name}); err != nil {
+		return nil, fmt.Errorf("listing the repetitions of EtcdBackup %s: %w", name, err)
+	}
+	cluster, all := asCluster(first), slices.Concat([]v1alpha1.EtcdBackup{*first}, copies.Items)
+	observed := ObserveSchedule(cluster, all, r.Reader.Now())
+	for i := range observed.Backups {
+		observed.Backups[i].Cluster = "" // Each backup of an external etcd has a directory of its own.
+	}
+	observed.Backups[0].Kept = true
+	if err := r.markUsed(ctx, cluster, all, observed.Backups); err != nil {
+		return nil, err
+	}
+	decision, err := schedule.Decide(observed)
+	result := about(first, backedUp(cluster, decision.Condition))
+	if err != nil {
+		return result, nil //nolint:nilerr // The condition has the error, and only a change of the spec can fix it.
+	}
+	result.Steps, result.RequeueAfter = r.deletions(all, decision), decision.RequeueAfter
+	if next := decision.Create; next != nil {
+		backup := ScheduledBackup(cluster, next.Name, next.Scheduled, true)
+		backup.Labels, backup.Spec = map[string]string{resources.LabelRepeats: first.Name}, *first.Spec.DeepCopy()
+		backup.Spec.Repeat = nil
+		result.Steps = append(result.Steps, r.Create(first, backup))
+	}
+	cluster.Name = subject
+	metrics.Backups(cluster, all, decision)
+	return result, nil
+}
+
+// asCluster describes an EtcdBackup with spec.repeat as the EtcdCluster that would have its schedule.
+func asCluster(first *v1alpha1.EtcdBackup) *v1alpha1.EtcdCluster {
+	cluster := &v1alpha1.EtcdCluster{
+		ObjectMeta: metav1.ObjectMeta{
+			Namespace: first.Namespace, Name: first.Name, Generation: first.Generation, CreationTimestamp: first.CreationTimestamp, DeletionTimestamp: first.DeletionTimestamp,
+		},
+		Status: v1alpha1.EtcdClusterStatus{Conditions: first.Status.Conditions},
+	}
+	if repeat := first.Spec.Repeat; repeat != nil {
+		cluster.Spec.Backup = &v1alpha1.BackupSpec{
+			Schedule: repeat.Schedule, TimeZone: repeat.TimeZone, Suspend: repeat.Suspend, Retention: repeat.Retention,
+			Verification: v1alpha1.BackupVerification{Mode: first.Spec.Verification},
+		}
+	}
+	return cluster
+}
+
+func about(object client.Object, result *reconcile.Result) *reconcile.Result {
+	result.Object = object
+	return result
+}
+
+// Watch implements [reconcile.Controller].
+func (r *RepeatReconciler) Watch(b *builder.Builder, _ reconcile.Sources) {
+	b.For(&v1alpha1.EtcdBackup{}).Watches(&v1alpha1.EtcdBackup{}, handler.EnqueueRequestsFromMapFunc(reconcile.ByLabel(resources.LabelRepeats)))
+}

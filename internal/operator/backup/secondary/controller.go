@@ -1,0 +1,149 @@
+// Package secondary runs the Deployment that copies a cluster's backups and archive to its secondary store, and reports the lag.
+package secondary
+
+import (
+	"cmp"
+	"context"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	"sigs.k8s.io/controller-runtime/pkg/builder"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/secondary/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/status"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/metrics"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
+)
+
+const (
+	app                   = "etcd-copier"
+	conditionFieldManager = resources.FieldManager + "-copier"
+	progressFieldManager  = resources.FieldManager + "-copy-progress"
+	// answerLimit is the maximum size of the copier's response, with its error.
+	answerLimit = 1 << 16
+)
+
+// Reconciler runs a copier for each cluster with a secondary store.
+type Reconciler struct {
+	*reconcile.Frame
+	Agents jobs.Agents
+}
+
+// Plan implements [reconcile.Controller].
+func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcile.Result, error) {
+	cluster := &v1alpha1.EtcdCluster{}
+	found, err := r.ReadOwn(ctx, r.Client, name, cluster)
+	if !found || err != nil {
+		if err == nil {
+			metrics.Secondary(name.Namespace, name.Name, time.Time{})
+		}
+		return &reconcile.Result{}, err
+	}
+	c := resources.Cluster{EtcdCluster: cluster}
+	live, err := jobs.OwnDeployment(ctx, r.Client, cluster, deploymentName(c))
+	if err != nil {
+		return nil, err
+	}
+	o, err := r.observe(ctx, c, live)
+	if err != nil {
+		return nil, err
+	}
+	d, result := plan.Decide(o), reconcile.WithoutCondition(cluster, conditionFieldManager, plan.Copied)
+	var progress *v1alpha1.SecondaryStatus
+	var complete time.Time
+	if o.Wanted {
+		result = report(cluster, d.Condition)
+		progress = &v1alpha1.SecondaryStatus{CompleteUntil: status.TimeTo(o.CompleteUntil), StoresHash: storesHash(c)}
+		complete = cmp.Or(o.CompleteUntil, o.Recorded.Since, o.Now)
+	}
+	metrics.Secondary(name.Namespace, name.Name, complete)
+	result.Steps, result.RequeueAfter = []reconcile.Step{r.writeProgress(cluster, progress)}, d.RequeueAfter
+	if d.Delete {
+		result.Steps = append(result.Steps, func(ctx context.Context) error { return jobs.RemoveDeployment(ctx, r.Writer, live) })
+	}
+	if !d.Apply {
+		return result, nil
+	}
+	apply := func(ctx context.Context) error {
+		wanted, err := deployment(c, r.Agents)
+		if err != nil {
+			return err
+		}
+		return jobs.ApplyDeployment(ctx, r.Writer, c, wanted, live)
+	}
+	return jobs.ApplyAndReport(r.Frame, result, apply, func(cause string) *reconcile.Result {
+		return report(cluster, o.Failing("cannot apply the copier's Deployment: "+cause))
+	}), nil
+}
+
+func report(cluster *v1alpha1.EtcdCluster, c state.Condition) *reconcile.Result {
+	return reconcile.WithCondition(cluster, conditionFieldManager, c, c.EventIfNew(status.Condition(cluster, plan.Copied), c.Reason == plan.ReasonFailing))
+}
+
+func (r *Reconciler) writeProgress(cluster *v1alpha1.EtcdCluster, progress *v1alpha1.SecondaryStatus) reconcile.Step {
+	type part struct {
+		Secondary *v1alpha1.SecondaryStatus `json:"secondary,omitempty"`
+	}
+	return func(ctx context.Context) error {
+		return r.Report(ctx, &reconcile.Result{Object: cluster, Writer: progressFieldManager, Status: &part{progress}, Recorded: &part{cluster.Status.Secondary}})
+	}
+}
+
+func (r *Reconciler) observe(ctx context.Context, c resources.Cluster, live *appsv1.Deployment) (o plan.Observation, err error) {
+	backup := c.Spec.Backup
+	o = plan.Observation{
+		Now: r.Reader.Now(), Wanted: backup != nil && backup.Secondary != nil && c.DeletionTimestamp.IsZero(), Exists: live != nil,
+		Recorded: status.Condition(c.EtcdCluster, plan.Copied),
+	}
+	switch {
+	case !o.Wanted:
+		return o, nil
+	case jobs.SameStore(&backup.Store, &backup.Secondary.Store):
+		o.Invalid = "spec.backup.secondary.store is the same as spec.backup.store; choose another bucket or prefix"
+	case r.Agents.Image == "":
+		o.Invalid = "the agent image is not configured; start the operator with --agent-image"
+	}
+	if recorded := c.Status.Secondary; recorded != nil && recorded.StoresHash == storesHash(c) {
+		o.CompleteUntil = status.TimeOf(recorded.CompleteUntil)
+	}
+	if live == nil {
+		return o, nil
+	}
+	if err := r.query(ctx, c, &o); err != nil || o.Answered {
+		o.Ready = live.Status.ReadyReplicas > 0
+		return o, err
+	}
+	o.PodProblem, err = jobs.DeploymentProblem(ctx, r.Reader, c, app)
+	o.PodProblem = cmp.Or(jobs.DeploymentRefusal(live), o.PodProblem)
+	return o, err
+}
+
+// query asks the copier for its progress. A pod that still copies to a previous store is ignored.
+func (r *Reconciler) query(ctx context.Context, c resources.Cluster, o *plan.Observation) error {
+	pods, err := jobs.DeploymentPods(ctx, r.Reader, c, app)
+	for i := range pods {
+		var answer task.Copied
+		pod := &pods[i]
+		if jobs.HasSuccessor(pod) || pod.Status.PodIP == "" || pod.Annotations[annotationStores] != storesHash(c) ||
+			jobs.AskAgent(ctx, pod.Status.PodIP, task.CopiedPath, answerLimit, &answer) != nil {
+			continue
+		}
+		o.Answered, o.Problem = true, answer.Problem
+		if !answer.Until.IsZero() {
+			o.CompleteUntil = answer.Until.Truncate(time.Second)
+		}
+	}
+	return err
+}
+
+// Watch implements [reconcile.Controller]. Changes of the cluster's status are ignored: each reconcile queries the copier and updates the status.
+func (*Reconciler) Watch(b *builder.Builder, _ reconcile.Sources) {
+	b.For(&v1alpha1.EtcdCluster{}, builder.WithPredicates(predicate.GenerationChangedPredicate{})).Owns(&appsv1.Deployment{})
+}

@@ -1,0 +1,93 @@
+// Package plan decides whether a cluster's copier runs, and what the condition Copied reports. It does no I/O.
+package plan
+
+import (
+	"cmp"
+	"fmt"
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// Conditions of an EtcdCluster.
+const (
+	// `True`: the secondary store has all backups and the archive. `False`: it is lagging. See docs/backup.md#secondary-store.
+	Copied = "Copied"
+)
+
+// Reasons of Copied.
+const (
+	// The copier is starting, or is copying the existing backups.
+	ReasonCopying state.Reason = "Copying"
+	// The copier is up to date.
+	ReasonUpToDate state.Reason = "CopyUpToDate"
+	// The copier fails or is lagging. The message has the cause. The primary store is not affected.
+	ReasonFailing state.Reason = "CopyFailing"
+)
+
+// The copier is queried less often while it is ready, because each answer changes the status.
+const queryWhenReady, queryOtherwise = 5 * time.Minute, 15 * time.Second
+
+// gracePeriod is how long a copier may be absent or starting before that is a failure.
+const gracePeriod = time.Minute
+
+// Observation is the state of one cluster's copier.
+type Observation struct {
+	Now time.Time
+	// Wanted reports whether the spec has a secondary store.
+	Wanted bool
+	// Invalid is why the copier cannot run with this spec.
+	Invalid string
+	// Exists and Ready describe its Deployment, and PodProblem why that has no running pod.
+	Exists, Ready bool
+	PodProblem    string
+	// Answered reports whether the copier has responded, and Problem is its last error.
+	Answered bool
+	Problem  string
+	// CompleteUntil is zero until the first pass has finished.
+	CompleteUntil time.Time
+	Recorded      state.Condition
+}
+
+// Decision is what to do about a copier. A zero condition is removed.
+type Decision struct {
+	Apply, Delete bool
+	Condition     state.Condition
+	RequeueAfter  time.Duration
+}
+
+// Decide plans the next step for a copier.
+func Decide(o Observation) Decision {
+	d := Decision{Apply: true, RequeueAfter: queryOtherwise}
+	switch {
+	case !o.Wanted:
+		return Decision{Delete: o.Exists}
+	case o.Invalid != "":
+		return Decision{Delete: o.Exists, Condition: o.Failing(o.Invalid)}
+	case o.Problem != "":
+		d.Condition = o.Failing(o.Problem)
+	case o.Ready && !o.CompleteUntil.IsZero():
+		d.Condition, d.RequeueAfter = condition(state.True, ReasonUpToDate, "The secondary store has all backups and archived changes"), queryWhenReady
+	case o.Answered && !o.CompleteUntil.IsZero():
+		d.Condition = condition(state.False, ReasonCopying, "Catching up; the copy is complete until "+state.Moment(o.CompleteUntil))
+	case o.Answered:
+		d.Condition = condition(state.False, ReasonCopying, "Copying the existing backups to the secondary store")
+	case o.Recorded.Reason == ReasonFailing || o.Recorded.Status == state.False && o.Now.Sub(o.Recorded.Since) >= gracePeriod:
+		d.Condition = o.Failing(cmp.Or(o.PodProblem, "the copier does not respond; check the logs of its pod"))
+	default:
+		d.Condition = condition(state.False, ReasonCopying, "Starting the copier")
+	}
+	return d
+}
+
+// Failing returns the condition of a copier that cannot do its work.
+func (o Observation) Failing(cause string) state.Condition {
+	if o.CompleteUntil.IsZero() {
+		return condition(state.False, ReasonFailing, "The secondary store has no complete copy: "+cause)
+	}
+	return condition(state.False, ReasonFailing, fmt.Sprintf("The copy is complete only until %s: %s", state.Moment(o.CompleteUntil), cause))
+}
+
+func condition(status state.ConditionStatus, reason state.Reason, message string) state.Condition {
+	return state.Condition{Type: Copied, Status: status, Reason: reason, Message: state.Brief(message)}
+}

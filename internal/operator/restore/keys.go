@@ -1,0 +1,173 @@
+package restore
+
+import (
+	"context"
+	"fmt"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/catalog"
+	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/inventory"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/metrics"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
+)
+
+// observedKeys is the observation of an EtcdRestore with spec.keys, with what its steps need.
+type observedKeys struct {
+	restoreplan.KeysObservation
+	restore *v1alpha1.EtcdRestore
+	cluster resources.Cluster
+	// source has no EtcdBackup while the restore waits for something.
+	source           catalog.Backup
+	keysJob, undoJob jobs.Job
+}
+
+// planKeys reconciles an EtcdRestore with spec.keys. It stops no member, so it needs no finalizer and never blocks another restore.
+func (r *Reconciler) planKeys(ctx context.Context, restore *v1alpha1.EtcdRestore) (*reconcile.Result, error) {
+	o, err := r.Reader.observeKeys(ctx, restore)
+	if err != nil {
+		return nil, err
+	}
+	rejected := r.refusals.Of(client.ObjectKeyFromObject(restore))
+	o.Rejected = *rejected
+	d := restoreplan.DecideKeys(o.KeysObservation)
+	metrics.Restore(restore, d.Report)
+	written := Status(d.Report)
+	if written.KeyRestore = restore.Status.KeyRestore; d.Finished && o.RollBack {
+		written.KeyRestore = (*v1alpha1.KeyRestoreStatus)(o.undoJob.Result.Keys)
+	} else if d.Finished {
+		written.KeyRestore = (*v1alpha1.KeyRestoreStatus)(o.keysJob.Result.Keys)
+	}
+	execute := func(ctx context.Context) error {
+		err := r.stepKeysJob(ctx, o, written, d.Restore, false, o.keysJob.UID)
+		if err == nil {
+			err = r.stepKeysJob(ctx, o, written, d.Undo, true, o.undoJob.UID)
+		}
+		*rejected = reconcile.Refusal(err)
+		return err
+	}
+	return &reconcile.Result{
+		Object: restore, Status: &written, Recorded: &restore.Status, Events: d.Events, RequeueAfter: d.RequeueAfter, Steps: []reconcile.Step{execute},
+	}, nil
+}
+
+func (r *Reconciler) stepKeysJob(ctx context.Context, o observedKeys, status v1alpha1.EtcdRestoreStatus, step restoreplan.JobStep, undo bool, uid types.UID) error {
+	restore := o.restore.DeepCopy()
+	switch step {
+	case restoreplan.DeleteJob:
+		return jobs.Remove(ctx, r.Writer, restore.Namespace, restoreplan.KeysJobName(restore.Name, undo), uid)
+	case restoreplan.StartJob:
+		// A copy of the object, such as one that Velero restores without its status, must not write the keys again.
+		if restore.Annotations[resources.AnnotationBegan] == "" {
+			metav1.SetMetaDataAnnotation(&restore.ObjectMeta, resources.AnnotationBegan, string(restore.UID))
+			if err := r.Client.Patch(ctx, restore, client.MergeFrom(o.restore), client.FieldOwner(resources.FieldManager)); err != nil {
+				return fmt.Errorf("annotating EtcdRestore %s/%s: %w", restore.Namespace, restore.Name, err)
+			}
+		}
+		restore.Status = status
+		return jobs.Start(ctx, r.Writer, o.agent(restore, undo))
+	default:
+		return nil
+	}
+}
+
+func (o observedKeys) agent(restore *v1alpha1.EtcdRestore, undo bool) jobs.Agent {
+	agent := o.source.KeyRestoreAgent(restore, o.cluster)
+	agent.Owner = *metav1.NewControllerRef(restore, v1alpha1.GroupVersion.WithKind("EtcdRestore"))
+	agent.Owner.BlockOwnerDeletion = nil
+	agent.Name, agent.Task.Kind = restoreplan.KeysJobName(restore.Name, undo), task.RestoreKeys
+	if done := restore.Status.KeyRestore; undo {
+		agent.Task.Kind, agent.Task.Keys.Written = task.UndoKeys, done != nil && done.Created+done.Overwritten+done.Deleted > 0
+	}
+	return agent
+}
+
+func (r *Reader) observeKeys(ctx context.Context, restore *v1alpha1.EtcdRestore) (o observedKeys, err error) {
+	o = observedKeys{restore: restore, KeysObservation: restoreplan.KeysObservation{
+		Now: r.Now(), Name: restore.Name, Generation: restore.Generation, Recorded: Recorded(restore),
+		DryRun: restore.Spec.Keys.DryRun, RollBack: restore.Spec.Completion == v1alpha1.CompleteByRollBack || restore.Status.Phase == restoreplan.RollingBack,
+	}}
+	if !restoreplan.Over(o.Recorded.Phase) || o.RollBack {
+		if o.Waiting, err = r.keysTarget(ctx, &o); err != nil {
+			return o, err
+		}
+	}
+	if began := restore.Annotations[resources.AnnotationBegan]; began != "" && began != string(restore.UID) {
+		o.Refused = "it is a copy of an EtcdRestore that has already started; to restore again, create it without the annotation " + resources.AnnotationBegan
+	}
+	read := func(undo bool) (jobs.Job, restoreplan.KeysAgent, error) {
+		j, err := jobs.Read(ctx, r.Reader, client.ObjectKey{Namespace: restore.Namespace, Name: restoreplan.KeysJobName(restore.Name, undo)}, restore.UID, true)
+		agent := restoreplan.KeysAgent{Agent: restoreAgent(j)}
+		// Only a Job with a problem is replaced: the requested storage, and so the hash, follows the size of the database.
+		agent.Outdated = o.source.EtcdBackup != nil && j.Hash != "" && j.Message != "" && j.Hash != o.agent(restore, undo).Hash()
+		if done := j.Result.Keys; done != nil && !j.Failed {
+			agent.Counts = &restoreplan.KeyCounts{
+				Created: done.Created, Overwritten: done.Overwritten, Deleted: done.Deleted, Unchanged: done.Unchanged, Conflicts: done.Conflicts, Leased: done.Leased,
+			}
+		}
+		return j, agent, err
+	}
+	if o.keysJob, o.Restore, err = read(false); err == nil && (o.RollBack || o.Recorded.Phase == restoreplan.RolledBack) {
+		o.undoJob, o.Undo, err = read(true)
+	}
+	return o, err
+}
+
+// keysTarget reads the cluster and the source of a restore of keys, and returns why no agent can start.
+func (r *Reader) keysTarget(ctx context.Context, o *observedKeys) (waiting string, err error) {
+	name, cluster := client.ObjectKey{Namespace: o.restore.Namespace, Name: o.restore.Spec.ClusterRef.Name}, &v1alpha1.EtcdCluster{}
+	if exists, err := kube.Read(ctx, r.Cache, name, cluster); !exists {
+		return fmt.Sprintf("EtcdCluster %s in spec.clusterRef does not exist: create it, or delete this object", name.Name), err
+	}
+	o.cluster, o.ClusterID = r.Cluster(cluster), cluster.Status.ClusterID
+	others, err := r.UnfinishedRestores(ctx, name.Namespace, name.Name)
+	switch {
+	case err != nil:
+		return "", err
+	case len(others) > 0:
+		return NotOver(&others[0]), nil
+	case o.cluster.Mirrors():
+		return fmt.Sprintf("EtcdCluster %s mirrors another etcd and accepts no writes until it has cut over", name.Name), nil
+	case o.ClusterID == "" || !meta.IsStatusConditionTrue(cluster.Status.Conditions, state.Available):
+		return fmt.Sprintf("Waiting for EtcdCluster %s to be available", name.Name), nil
+	}
+	if o.cluster.VolumeSize, err = inventory.LargestVolume(ctx, r.Reader, o.cluster); err != nil {
+		return "", err
+	}
+	return r.keysSource(ctx, o)
+}
+
+func (r *Reader) keysSource(ctx context.Context, o *observedKeys) (waiting string, err error) {
+	source, spec := catalog.OwnArchive(o.cluster, r.Agents), o.restore.Spec
+	if name := spec.Keys.BackupRef.Name; name != "" {
+		backup := &v1alpha1.EtcdBackup{}
+		if exists, err := kube.Read(ctx, r.Cache, client.ObjectKey{Namespace: o.restore.Namespace, Name: name}, backup); !exists {
+			return fmt.Sprintf("EtcdBackup %s in spec.keys.backupRef does not exist: create it, or delete this object", name), err
+		}
+		recorded := catalog.Recorded(backup)
+		if verified := recorded.Condition(backupplan.Verified); verified.Status == state.False && spec.PointInTime == nil && spec.Revision == 0 {
+			o.Refused = fmt.Sprintf("EtcdBackup %s failed verification; choose another one (%s)", name, verified.Message)
+		}
+		if complete := recorded.Condition(backupplan.Complete); complete.Status != state.True {
+			return fmt.Sprintf("EtcdBackup %s is not complete: %s", name, complete.Message), nil
+		}
+		if source.EtcdBackup = backup; backup.Spec.ClusterRef.Name != o.cluster.Name {
+			source.Cluster = resources.Cluster{}
+		}
+	} else if o.cluster.Spec.Backup == nil {
+		return fmt.Sprintf("EtcdCluster %s has no store for the undo record: set its spec.backup.store", o.cluster.Name), nil
+	}
+	o.source = source
+	return catalog.StoreProblem(ctx, r.Reader, source, source.Identities(o.cluster)).Message, nil
+}
