@@ -122,14 +122,18 @@ func (k *kube) recipientsOf(ctx context.Context, name string) (recipients []stri
 	if err := k.Get(ctx, client.ObjectKey{Namespace: k.namespace, Name: name}, secret); err != nil {
 		return nil, fmt.Errorf("reading --identity-secret: %w; if you may not read it, pass its public keys with --recipients", err)
 	}
-	identities, _ := age.ParseIdentities(asUTF8(bytes.NewReader(secret.Data[task.KeyIdentity]))) // The error could quote a private key.
+	if recipients = publicKeys(secret.Data[task.KeyIdentity]); len(recipients) == 0 {
+		return nil, fmt.Errorf("the key %s of Secret %s/%s contains no age private key: use the output of age-keygen", task.KeyIdentity, k.namespace, name)
+	}
+	return recipients, nil
+}
+
+func publicKeys(privateKeys []byte) (recipients []string) {
+	identities, _ := age.ParseIdentities(asUTF8(bytes.NewReader(privateKeys))) // The error could quote a private key.
 	for _, identity := range identities {
 		if key, is := identity.(*age.X25519Identity); is {
 			recipients = append(recipients, key.Recipient().String())
 		}
 	}
-	if len(recipients) == 0 {
-		return nil, fmt.Errorf("the key %s of Secret %s/%s contains no age private key: use the output of age-keygen", task.KeyIdentity, k.namespace, name)
-	}
-	return recipients, nil
+	return recipients
 }

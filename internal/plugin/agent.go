@@ -65,7 +65,8 @@ func (k *kube) podIDs(ctx context.Context, namespace string) (resources.PodIDs, 
 }
 
 // runAgent has an agent list the store of a backup, and is what it has found.
-func (k *kube) runAgent(ctx context.Context, backup *v1alpha1.EtcdBackup, image, prefix string) ([]task.Found, error) {
+func (k *kube) runAgent(ctx context.Context, backup *v1alpha1.EtcdBackup, image string, list task.Task) ([]task.Found, error) {
+	list.Kind = task.List
 	name := "etcd-list-" + strings.ToLower(rand.Text()[:8])
 	ids, err := k.podIDs(ctx, k.namespace)
 	if err != nil {
@@ -73,7 +74,7 @@ func (k *kube) runAgent(ctx context.Context, backup *v1alpha1.EtcdBackup, image,
 	}
 	built := jobs.Agent{
 		Owner: metav1.OwnerReference{Name: name}, Namespace: k.namespace, Name: name, Image: image, IDs: ids,
-		Store: *backup.Spec.Store, Spec: ptr.Deref(backup.Spec.Agent, v1alpha1.AgentSpec{}), Task: task.Task{Kind: task.List, Name: prefix},
+		Store: *backup.Spec.Store, Spec: ptr.Deref(backup.Spec.Agent, v1alpha1.AgentSpec{}), Task: list,
 	}
 	job, err := built.Job()
 	if err != nil {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"path"
 	"slices"
 	"strings"
 	"time"
@@ -31,7 +32,7 @@ type target struct {
 
 func (t *target) flags(command *cobra.Command) {
 	command.Flags().Int64Var(&t.revision, "revision", 0, "Revision to restore from the continuous archive")
-	command.Flags().StringVar(&t.moment, "point-in-time", "", "Point in time to restore from the continuous archive, such as 2026-03-01T10:15:30Z or 2026-03-01T11:15:30+01:00")
+	command.Flags().StringVar(&t.moment, "point-in-time", "", "Point in time to restore from the continuous archive, such as '10m ago', 14:05 or 2026-03-01T10:15:30Z")
 	command.Flags().BoolVar(&t.latest, "latest", false, "Restore the last change in the continuous archive")
 }
 
@@ -43,10 +44,10 @@ func (t *target) parse(command *cobra.Command) (err error) {
 	if !command.Flags().Changed("point-in-time") {
 		return nil
 	}
-	if t.at, err = time.Parse(time.RFC3339, t.moment); err != nil {
-		return fmt.Errorf("--point-in-time %q is invalid: include the date, time and time zone, such as 2026-03-01T10:15:30Z or 2026-03-01T11:15:30+01:00", t.moment)
+	if t.at, err = parseTime("point-in-time", t.moment, time.Now()); err == nil {
+		fmt.Fprintln(command.ErrOrStderr(), "--point-in-time is "+describeTime(t.at))
 	}
-	return nil
+	return err
 }
 
 func (t *target) given() bool { return t.latest || t.revision != 0 || !t.at.IsZero() }
@@ -110,13 +111,18 @@ func (k *kube) archived(ctx context.Context, cluster *v1alpha1.EtcdCluster, back
 	}
 	agent := built.AgentSpec()
 	built.Spec.Store, built.Spec.Agent = built.Store(), &agent
+	of, _ := task.AtPath(backup.Status.Path)
+	prefix := backup.Status.Path
+	if backup.Name == catalog.OwnArchiveName {
+		prefix = path.Join(of.Namespace, of.Name, of.UID, "base-")
+	}
 	image, err := k.agentImage(ctx, "")
 	if err != nil {
 		return nil, err
 	}
-	found, err := k.runAgent(ctx, built.EtcdBackup, image, backup.Status.Path)
+	found, err := k.runAgent(ctx, built.EtcdBackup, image, task.Task{Name: prefix})
 	if err == nil && len(found) == 0 {
-		err = fmt.Errorf("the store has no backup %s", backup.Status.Path)
+		err = fmt.Errorf("the store has no backup %s", prefix)
 	}
 	for _, f := range found {
 		if f.Archive != nil {

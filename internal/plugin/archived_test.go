@@ -77,15 +77,15 @@ func TestRestoreOfAMoment(t *testing.T) {
 		"--revision 7": "revision 7 is not archived. The archive can be restored " + reach,
 		"--point-in-time 2026-03-01T05:15:30+01:00": "2026-03-01T04:15:30Z is not archived. The archive can be restored " + reach,
 		"--revision 0":                                  "--revision is 0: revisions start at 1",
-		"--point-in-time yesterday":                     `--point-in-time "yesterday" is invalid: include the date`,
-		"--point-in-time=":                              `--point-in-time "" is invalid: include the date`,
+		"--point-in-time yesterday":                     `--point-in-time "yesterday" is not a time`,
+		"--point-in-time=":                              `--point-in-time "" is not a time`,
 		"--latest --revision 50":                        "none of the others can be",
 		"--latest --survivor":                           "none of the others can be",
 		"--latest --member demo-1":                      "none of the others can be",
 		"--latest=false":                                "specify what to restore",
 		"--survivor=false":                              "specify what to restore",
 		"--from gone --latest":                          "EtcdBackup default/gone in --from does not exist",
-		"--from new --point-in-time 2026-03-01T03:15Z ": "include the date",
+		"--from new --point-in-time 2026-03-01T03:14Z ": "2026-03-01T03:14:00Z is not archived",
 	} {
 		if _, err := run(t, k, "restore demo "+arguments); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v, want %s", arguments, err, want)
@@ -115,7 +115,7 @@ func TestRestoreOfAMoment(t *testing.T) {
 			}
 		}
 	}
-	if _, err := run(t, kubeWith(t, clusterOf("demo", 3)), "restore demo --latest"); err == nil || !strings.Contains(err.Error(), "has no EtcdBackup to locate its archive") {
+	if _, err := run(t, kubeWith(t, clusterOf("demo", 3)), "restore demo --latest"); err == nil || !strings.Contains(err.Error(), "has no spec.backup to locate its archive") {
 		t.Error(err)
 	}
 }

@@ -49,14 +49,22 @@ type storeFlags struct {
 }
 
 func (p *storeFlags) flags(command *cobra.Command) {
+	command.Flags().StringVar(&p.cluster, "cluster", "", "Use the store in spec.backup of this EtcdCluster")
+	p.fileFlags(command)
+	command.MarkFlagsOneRequired("cluster", "store")
+	command.MarkFlagsMutuallyExclusive("cluster", "store")
+}
+
+func (p *storeFlags) imageFlag(command *cobra.Command) {
+	command.Flags().StringVar(&p.image, "image", "", "Operator image to run. Defaults to the image of the installed operator")
+}
+
+func (p *storeFlags) fileFlags(command *cobra.Command) {
 	flags := command.Flags()
-	flags.StringVar(&p.cluster, "cluster", "", "Use the store in spec.backup of this EtcdCluster")
 	flags.StringVar(&p.file, "store", "", "YAML file with the store, in the format of spec.backup.store. Its Secrets must be in the namespace")
 	flags.StringVar(&p.account, "service-account", "", "ServiceAccount that the pod uses to authenticate to the store")
 	flags.StringSliceVar(&p.pullSecrets, "pull-secret", nil, "Image pull Secret for the pod, in addition to the cluster's")
 	flags.DurationVar(&p.timeout, "timeout", 10*time.Minute, "Maximum time to wait")
-	command.MarkFlagsOneRequired("cluster", "store")
-	command.MarkFlagsMutuallyExclusive("cluster", "store")
 }
 
 // backup is an EtcdBackup in that place, with the settings of the cluster.
@@ -131,7 +139,7 @@ func listCommand(access *access) *cobra.Command {
 		},
 	}
 	from.flags(command)
-	command.Flags().StringVar(&from.image, "image", "", "Operator image to run. Defaults to the image of the installed operator")
+	from.imageFlag(command)
 	command.Flags().StringVar(&prefix, "prefix", "", "List only paths with this prefix, such as <namespace>/<cluster>/")
 	format.flag(command, "all details")
 	return command
@@ -147,7 +155,7 @@ func list(ctx context.Context, k *kube, from *storeFlags, prefix string) ([]task
 	if err != nil {
 		return nil, nil, err
 	}
-	found, err := k.runAgent(ctx, backup, image, prefix)
+	found, err := k.runAgent(ctx, backup, image, task.Task{Name: prefix})
 	return found, backup.Spec.Store, err
 }
 

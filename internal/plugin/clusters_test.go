@@ -57,7 +57,7 @@ func TestNamesAsKubectlPrintsThem(t *testing.T) {
 		"status demo main":                         "usage: kubectl etcd status [CLUSTER]; see ",
 		"backups adopt --name a --cluster b":       "usage: kubectl etcd backups adopt PATH --name NAME (--cluster NAME | --store FILE); see ",
 		"statsu":                                   `unknown command "statsu" for "kubectl etcd": did you mean status?`,
-		"get demo":                                 `unknown command "get" for "kubectl etcd": available commands: backup, backups, compact, `,
+		"list demo":                                `unknown command "list" for "kubectl etcd": available commands: backup, backups, compact, `,
 		"backups lst":                              "did you mean list?",
 		"backups list --image a --cluster etcdcluster/demo": "EtcdCluster default/demo has no spec.backup",
 		"backups list --image a --cluster dmo":              "did you mean demo?",

@@ -35,7 +35,8 @@ func completionCommand(access *access, verb, short string, completion v1alpha1.R
 				return fmt.Errorf("%w; list the restores with kubectl get etcdrestores --namespace %s", err, k.namespace)
 			}
 			name, before := "etcdrestore/"+restore.Name, restore.DeepCopy()
-			if now := stepOfCompletion(restore, phase); now.failed {
+			// A restore of keys can still be undone after it has ended.
+			if now := stepOfCompletion(restore, phase); now.failed && (restore.Spec.Keys == nil || completion != v1alpha1.CompleteByRollBack) {
 				return fmt.Errorf("%s has already ended: %s", name, now.doing)
 			}
 			restore.Spec.Completion = completion
@@ -46,7 +47,16 @@ func completionCommand(access *access, verb, short string, completion v1alpha1.R
 			if !wait {
 				return nil
 			}
-			return k.follow(ctx, restore, name, timeout, out, func() step { return stepOfCompletion(restore, phase) })
+			err = k.follow(ctx, restore, name, timeout, out, func() step {
+				if restore.Spec.Keys != nil && restore.Status.ObservedGeneration < restore.Generation {
+					return step{doing: "waiting for the operator"}
+				}
+				return stepOfCompletion(restore, phase)
+			})
+			if err == nil {
+				printKeyExamples(out, restore.Status.KeyRestore)
+			}
+			return err
 		},
 	}
 	command.Flags().BoolVar(&wait, "wait", false, "Wait until the restore has ended")
@@ -58,5 +68,7 @@ func completionCommand(access *access, verb, short string, completion v1alpha1.R
 func stepOfCompletion(restore *v1alpha1.EtcdRestore, wanted string) step {
 	phase := string(restore.Status.Phase)
 	ended := phase == restoreplan.Completed || phase == restoreplan.RolledBack || phase == restoreplan.Failed
-	return step{doing: describePhase(phase, condition(restore.Status.Conditions, restoreplan.Complete).Message), over: ended, failed: ended && phase != wanted}
+	complete := condition(restore.Status.Conditions, restoreplan.Complete)
+	undoFailed := restore.Spec.Keys != nil && complete.Reason == string(restoreplan.ReasonFailed)
+	return step{doing: describePhase(phase, complete.Message), over: ended, failed: ended && phase != wanted || undoFailed}
 }

@@ -44,7 +44,7 @@ func command(version string, reach *access) *cobra.Command {
 	root.SetFlagErrorFunc(wrongFlag)
 	for _, command := range []func(*access) *cobra.Command{
 		statusCommand, planCommand, logsCommand, backupCommand, restoreCommand, backupsCommand, hibernateCommand, wakeCommand, replaceCommand, restartCommand, defragCommand,
-		moveLeaderCommand, compactCommand, migrateCommand, shellCommand, reportCommand, versionCommand,
+		moveLeaderCommand, compactCommand, migrateCommand, historyCommand, getCommand, diffCommand, recoverCommand, shellCommand, reportCommand, versionCommand,
 	} {
 		root.AddCommand(command(reach))
 	}

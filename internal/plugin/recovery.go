@@ -30,8 +30,11 @@ func recoveryOf(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup, now t
 		known.Point, known.From = latest.Status.CompletedAt, "EtcdBackup "+latest.Name
 	}
 	progress := catalog.ArchiveProgress(cluster)
-	if progress != nil && catalog.BesideArchive(cluster, tried) != nil && (known.Point == nil || known.Point.Before(progress.CompleteUntil)) {
+	if progress != nil && (known.Point == nil || known.Point.Before(progress.CompleteUntil)) {
 		known.Point, known.From = progress.CompleteUntil, "the continuous archive"
+		if catalog.BesideArchive(cluster, tried) == nil {
+			known.From += "; no backup in its store is verified"
+		}
 	}
 	if (resources.Cluster{EtcdCluster: cluster}).Mirrors() { // Clients write there.
 		known.Point, known.From = &metav1.Time{Time: now}, "the mirrored etcd"

@@ -14,6 +14,8 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/catalog"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 )
 
@@ -21,6 +23,7 @@ import (
 type restoreFlags struct {
 	from, name   string
 	target       target
+	keys         keyFlags
 	survivor     bool
 	member       string
 	manual, wait bool
@@ -36,14 +39,21 @@ func restoreCommand(access *access) *cobra.Command {
 		Long: "Create an EtcdRestore. The operator takes a safety backup, stops the members and restores an EtcdBackup onto their volumes. The cluster is unavailable meanwhile. " +
 			"Writes after the backup are discarded. With --manual, the previous data is kept until you run restore confirm or restore rollback.\n\n" +
 			"With a continuous archive, you can restore a point in time, a revision or the last change instead. --from then only selects the archive, and defaults to the cluster's own.\n\n" +
+			"With --prefix or --key, only those keys are restored, and the cluster stays available. By default, only missing keys are written.\n\n" +
 			"With --survivor, a cluster that has lost its quorum recovers from the member with the most recent WAL. Writes that only the other members had are lost.",
 		Example: "  kubectl etcd restore demo --from before-the-upgrade --manual --wait\n" +
 			"  kubectl etcd restore demo --point-in-time 2026-03-01T10:15:30Z --manual --wait\n" +
+			"  kubectl etcd restore demo --prefix /app/ --point-in-time '10m ago' --wait\n" +
 			"  kubectl etcd restore demo --survivor --manual --wait",
 		Args:              cobra.ExactArgs(1),
 		ValidArgsFunction: completeCluster(access),
-		PreRunE:           func(command *cobra.Command, _ []string) error { return flags.target.parse(command) },
+		PreRunE: func(command *cobra.Command, _ []string) error {
+			return errors.Join(flags.keys.check(), flags.target.parse(command))
+		},
 		RunE: onCluster(access, func(ctx context.Context, k *kube, cluster *v1alpha1.EtcdCluster, out io.Writer) error {
+			if flags.keys.given() {
+				return k.restoreKeys(ctx, cluster, &flags, out)
+			}
 			return k.restore(ctx, cluster, &flags, out)
 		}),
 	}
@@ -56,6 +66,7 @@ func restoreCommand(access *access) *cobra.Command {
 	command.Flags().BoolVar(&flags.skipSafety, "skip-safety-backup", false, "Do not back up the current data first. Required to restore a backup without a quorum")
 	command.Flags().BoolVar(&flags.wait, "wait", false, "Wait until the data is restored")
 	command.Flags().DurationVar(&flags.timeout, "timeout", time.Hour, "Maximum time to wait")
+	flags.keys.flags(command)
 	command.MarkFlagsOneRequired("from", "point-in-time", "revision", "latest", "survivor")
 	command.MarkFlagsMutuallyExclusive("point-in-time", "revision", "latest", "survivor")
 	command.MarkFlagsMutuallyExclusive("from", "survivor")
@@ -87,7 +98,9 @@ func (k *kube) restore(ctx context.Context, cluster *v1alpha1.EtcdCluster, flags
 	} else if backup, err := k.backupToRestore(ctx, cluster, nameOf("etcdbackup", flags.from)); err != nil {
 		return err
 	} else {
-		restore.Spec.BackupRef.Name = backup.Name
+		if backup.Name != catalog.OwnArchiveName {
+			restore.Spec.BackupRef.Name = backup.Name
+		}
 		flags.target.set(&restore.Spec)
 		if flags.target.given() {
 			if err := k.checkArchive(ctx, cluster, backup, &flags.target, out); err != nil {
@@ -123,8 +136,10 @@ func (k *kube) backupToRestore(ctx context.Context, cluster *v1alpha1.EtcdCluste
 		if newest := catalog.BesideArchive(cluster, made.Items); newest != nil {
 			return newest, nil
 		}
-		return nil, fmt.Errorf("EtcdCluster %s/%s has no EtcdBackup to locate its archive: pass one from the same store with --from, take one with kubectl etcd backup, or "+
-			"adopt one from the store with kubectl etcd backups adopt", cluster.Namespace, cluster.Name)
+		if cluster.Spec.Backup == nil {
+			return nil, fmt.Errorf("EtcdCluster %s/%s has no spec.backup to locate its archive: pass an EtcdBackup from the same store with --from", cluster.Namespace, cluster.Name)
+		}
+		return catalog.OwnArchive(resources.Cluster{EtcdCluster: cluster}, jobs.Agents{}).EtcdBackup, nil
 	}
 	backup := &v1alpha1.EtcdBackup{}
 	err := k.Get(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: name}, backup)

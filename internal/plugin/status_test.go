@@ -147,7 +147,7 @@ func TestConditionOrder_HasEveryCondition(t *testing.T) {
 	}
 }
 
-// What a restore brings back is never guessed: an archive counts only as far as it is known to be stored, and if it began with a backup that was tried.
+// What a restore brings back is never guessed: an archive counts only as far as it is known to be stored.
 func TestRecovery(t *testing.T) {
 	now := time.Now()
 	cluster := clusterOf("demo", 3)
@@ -167,8 +167,9 @@ func TestRecovery(t *testing.T) {
 		archive *v1alpha1.ArchiveStatus
 		want    string
 	}{
-		{nil, until(time.Second), "all data: there is no verified backup"},
-		{[]v1alpha1.EtcdBackup{untried}, until(time.Second), "all data: there is no verified backup"},
+		{nil, nil, "all data: there is no verified backup"},
+		{nil, until(time.Second), "at most 1s (from the continuous archive; no backup in its store is verified)"},
+		{[]v1alpha1.EtcdBackup{untried}, until(time.Second), "at most 1s (from the continuous archive; no backup in its store is verified)"},
 		{[]v1alpha1.EtcdBackup{tried}, nil, "at most 60m (from EtcdBackup b)"},
 		{[]v1alpha1.EtcdBackup{tried}, until(2 * time.Hour), "at most 60m (from EtcdBackup b)"},
 		{[]v1alpha1.EtcdBackup{untried, tried}, until(40 * time.Second), "at most 40s (from the continuous archive)"},

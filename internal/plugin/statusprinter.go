@@ -19,6 +19,7 @@ import (
 	archiverplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/archiver/plan"
 	drillplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/drill/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/schedule"
+	secondaryplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/secondary/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	migrationplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/notification/notify"
@@ -28,7 +29,7 @@ import (
 // conditionOrder is the order in which conditions are printed. Unknown ones follow.
 var conditionOrder = []string{
 	state.Available, state.Degraded, state.CertificatesValid, state.AuthReady, state.SpaceAvailable, state.MembersSpread, state.Migrated,
-	schedule.BackedUp, archiverplan.Archived, migrationplan.Mirrored, drillplan.Drilled, notificationplan.Notified,
+	schedule.BackedUp, archiverplan.Archived, secondaryplan.Copied, migrationplan.Mirrored, drillplan.Drilled, notificationplan.Notified,
 }
 
 // ANSI colors. They have the same length, so that they keep a column aligned.

@@ -50,7 +50,7 @@ type members struct {
 func newMembers(cluster *v1alpha1.EtcdCluster, pods []corev1.Pod) *members {
 	report := status.ClusterReport(cluster)
 	m := &members{
-		names: resources.Cluster{EtcdCluster: cluster, Domain: domainOf(cluster)}, id: report.ClusterID, leader: report.Leader,
+		names: resources.Cluster{EtcdCluster: cluster, Domain: DomainOf(cluster)}, id: report.ClusterID, leader: report.Leader,
 		figures: map[string]state.Figures{}, away: map[string]string{}, pods: map[string]types.UID{}, users: usersOf(cluster),
 	}
 	m.names.PeersBoth = slices.ContainsFunc(pods, func(pod corev1.Pod) bool { return resources.PeersOf(pod.Spec) != m.names.WantedPeers() })

@@ -292,8 +292,8 @@ func (c *clock) pass(some time.Duration) {
 	c.now = c.now.Add(some)
 }
 
-// domainOf is the DNS domain of the Kubernetes cluster, by what the operator has published; it is the usual one of a new cluster.
-func domainOf(cluster *v1alpha1.EtcdCluster) string {
+// DomainOf is the DNS domain of the Kubernetes cluster, by what the operator has published; it is the usual one of a new cluster.
+func DomainOf(cluster *v1alpha1.EtcdCluster) string {
 	for _, endpoint := range cluster.Status.Endpoints {
 		if _, rest, found := strings.Cut(endpoint, ".svc."); found {
 			domain, _, _ := strings.Cut(rest, ":")
