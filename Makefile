@@ -96,6 +96,10 @@ bench-recovery: ## Measure downtime and lost writes when members are lost, with 
 bench-migration: ## Migrate a running StatefulSet by joining, and measure what its clients notice and the time for 1 GB.
 	@hack/with-cluster.sh go test -tags bench ./test/bench -run TestBenchMigration -v -count 1 -timeout 60m
 
+.PHONY: bench-undo
+bench-undo: ## Find and restore 10,000 deleted keys online, in a database of 1 GB with a million archived changes.
+	@OBJECT_STORE=1 hack/with-cluster.sh go test -tags bench ./test/bench -run TestBenchUndo -v -count 1 -timeout 60m
+
 .PHONY: bench-backup
 bench-backup: ## Time backups of a small cluster and of 1 GB, a restore, their effect on clients, and archiving (BENCH_ROUNDS=3).
 	@OBJECT_STORE=1 hack/with-cluster.sh go test -tags bench ./test/bench -run TestBenchBackup -v -count 1 -timeout 60m

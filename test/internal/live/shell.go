@@ -11,7 +11,9 @@ func (k *Kubernetes) Shell(line string) string {
 	k.T.Helper()
 	ctx, cancel := context.WithTimeout(context.Background(), 10*time.Minute)
 	defer cancel()
-	output, err := exec.CommandContext(ctx, "sh", "-c", line).CombinedOutput()
+	command := exec.CommandContext(ctx, "sh", "-c", line)
+	command.WaitDelay = time.Second // A child of the shell would keep the output open beyond the deadline.
+	output, err := command.CombinedOutput()
 	if err != nil {
 		k.T.Fatalf("%s: %v: %s", line, err, output)
 	}

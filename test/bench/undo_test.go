@@ -1,0 +1,153 @@
+//go:build bench
+
+package bench
+
+import (
+	"context"
+	"crypto/rand"
+	"encoding/json"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	clientv3 "go.etcd.io/etcd/client/v3"
+	"golang.org/x/sync/errgroup"
+	"k8s.io/apimachinery/pkg/api/resource"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/history"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/live"
+)
+
+const deletedKeys, archivedChanges = 10_000, 1_000_000
+
+// TestBenchUndo finds and restores a deleted prefix in a database of 1 GB, whose archive has a million changes after its base backup. The cluster's
+// history is compacted, so everything is read from the store.
+func TestBenchUndo(t *testing.T) {
+	k := live.Connect(t)
+	cluster := k.Cluster("demo", 3)
+	cluster.Spec.Storage.Size = new(resource.MustParse("8Gi"))
+	k.MustCreate(cluster)
+	store := k.StartObjectStore(resource.MustParse("4Gi"))
+	k.WaitSettled("demo", time.Minute)
+	etcd, err := k.Etcd(t.Context(), "demo-client")
+	if err != nil {
+		t.Fatal(err)
+	}
+	fill(k, 1000)
+	putMany(t, etcd, deletedKeys, 1000, func(i int) string { return fmt.Sprintf("/app/%05d", i) })
+	k.Change("demo", func(spec *v1alpha1.EtcdClusterSpec) {
+		spec.Backup = &v1alpha1.BackupSpec{Store: *store.Bucket("undo"), Continuous: &v1alpha1.ContinuousBackup{}}
+	})
+	k.WaitCondition("demo", "Archived", "ArchiverFollows", 5*time.Minute)
+	putMany(t, etcd, archivedChanges, 200, func(i int) string { return fmt.Sprintf("/busy/%05d", i%deletedKeys) })
+	waitArchived(k, etcd, "caught-up")
+	if _, err := etcd.Delete(t.Context(), "/app/", clientv3.WithPrefix()); err != nil {
+		t.Fatal(err)
+	}
+	revision := waitArchived(k, etcd, "deleted")
+	if _, err := etcd.Compact(t.Context(), revision, clientv3.WithCompactPhysical()); err != nil {
+		t.Fatal(err)
+	}
+
+	workload, began := k.StartWorkload("demo", history.Options{}), time.Now()
+	deletion := lastChange(k, "/app/00042")
+	searched := time.Now()
+	ctx, stop := context.WithCancel(t.Context())
+	written := make(chan []string, 1)
+	go func() { written <- writeConcurrently(ctx, etcd) }()
+	k.Plugin("restore demo --prefix /app/ --wait --point-in-time " + deletion.Add(-time.Microsecond).Format(time.RFC3339Nano))
+	restored := time.Now()
+	stop()
+	concurrent, worst := <-written, workload.Finish().Worst()
+	all, err := etcd.Get(t.Context(), "/app/", clientv3.WithPrefix())
+	if err != nil || all.Count != deletedKeys {
+		t.Fatalf("after the restore: %v, or not all %d keys", err, deletedKeys)
+	}
+	values, overwritten := map[string]string{}, 0
+	for _, kv := range all.Kvs {
+		values[string(kv.Key)] = string(kv.Value)
+	}
+	for _, key := range concurrent {
+		if values[key] != "concurrent" {
+			overwritten++
+		}
+	}
+	figures := []Figure{
+		{Name: "history.seconds", Value: searched.Sub(began).Seconds(), Unit: "s"},
+		{Name: "restore.seconds", Value: restored.Sub(searched).Seconds(), Unit: "s"},
+		{Name: "concurrent", Value: float64(len(concurrent)), Unit: "writes"},
+		{Name: "overwritten", Value: float64(overwritten), Unit: "writes"},
+		{Name: "gap.max", Value: worst.LongestGap.Seconds(), Unit: "s"},
+	}
+	for _, figure := range figures {
+		t.Logf("%-18s %10.3f %s", figure.Name, figure.Value, figure.Unit)
+	}
+	if err := WriteResults("undo", figures); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// putMany writes values of a size, half of each random, in transactions of 100 keys.
+func putMany(t *testing.T, etcd *clientv3.Client, count, size int, key func(int) string) {
+	t.Helper()
+	var writes errgroup.Group
+	writes.SetLimit(4)
+	for first := 0; first < count; first += 100 {
+		writes.Go(func() error {
+			var puts []clientv3.Op
+			for i := first; i < first+100; i++ {
+				value := make([]byte, size)
+				_, _ = rand.Read(value[:size/2])
+				puts = append(puts, clientv3.OpPut(key(i), string(value)))
+			}
+			_, err := etcd.Txn(t.Context()).Then(puts...).Commit()
+			return err
+		})
+	}
+	if err := writes.Wait(); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// waitArchived writes a key, waits until that is archived, and returns its revision.
+func waitArchived(k *live.Kubernetes, etcd *clientv3.Client, key string) int64 {
+	k.T.Helper()
+	response, err := etcd.Put(context.Background(), key, "")
+	if err != nil {
+		k.T.Fatal(err)
+	}
+	k.Eventually(key+" is archived", 10*time.Minute, func(context.Context) error {
+		if lastChange(k, key+" --since 1m").IsZero() {
+			return fmt.Errorf("revision %d has no time yet", response.Header.Revision)
+		}
+		return nil
+	})
+	return response.Header.Revision
+}
+
+func lastChange(k *live.Kubernetes, arguments string) time.Time {
+	k.T.Helper()
+	var changes struct{ Items []struct{ Time time.Time } }
+	output := k.Shell(fmt.Sprintf("kubectl etcd history demo %s --output json --namespace %s", arguments, k.Namespace))
+	if err := json.Unmarshal([]byte(output[strings.Index(output, "{"):]), &changes); err != nil {
+		k.T.Fatal(output, err)
+	}
+	if len(changes.Items) == 0 {
+		return time.Time{}
+	}
+	return changes.Items[len(changes.Items)-1].Time
+}
+
+// writeConcurrently writes keys of the restored prefix, from the end at which the restore arrives last, and returns those that were acknowledged.
+func writeConcurrently(ctx context.Context, etcd *clientv3.Client) (keys []string) {
+	for i := deletedKeys - 1; i >= 0 && ctx.Err() == nil; i-- {
+		key := fmt.Sprintf("/app/%05d", i)
+		if _, err := etcd.Put(ctx, key, "concurrent"); err == nil {
+			keys = append(keys, key)
+		}
+		time.Sleep(100 * time.Millisecond)
+	}
+	return keys
+}

@@ -1,0 +1,95 @@
+//go:build e2e
+
+package e2e
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"os"
+	"path/filepath"
+	"time"
+
+	"filippo.io/age"
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/live"
+)
+
+var _ = Describe("An archived cluster under a kube-apiserver", Label("undo"), func() {
+	It("gets a deleted object back online, and is recovered from its secondary store alone", long, func() {
+		k, ctx := live.Connect(GinkgoTB()), context.Background()
+		b := backups{k, k.StartObjectStore(resource.MustParse("128Mi"))}
+		key, err := age.GenerateX25519Identity()
+		Expect(err).NotTo(HaveOccurred())
+		k.MustCreate(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: k.Namespace, Name: "backup-key"}, StringData: map[string]string{"identity.txt": key.String()}})
+		cluster := k.Cluster("demo", 1)
+		cluster.Spec.Backup = &v1alpha1.BackupSpec{
+			Store: *b.store.Bucket("first"), Schedule: "@yearly", Continuous: &v1alpha1.ContinuousBackup{FlushInterval: metav1.Duration{Duration: time.Second}},
+			Encryption: &v1alpha1.BackupEncryption{Recipients: []string{key.Recipient().String()}, IdentitySecret: &v1alpha1.SecretName{Name: "backup-key"}},
+			Secondary:  &v1alpha1.SecondaryStore{Store: *b.store.Bucket("second"), IntervalSeconds: 1},
+		}
+		k.MustCreate(cluster)
+		k.WaitSettled("demo", patience)
+		b.scheduled("demo")
+		b.archives()
+		c := beginControlPlane(b, "demo")
+		c.agrees("its start")
+
+		const path = "/registry/configmaps/default/precious"
+		precious := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "precious"}, Data: map[string]string{"answer": "42"}}
+		Expect(c.api.Create(ctx, precious)).To(Succeed())
+		Expect(c.api.Delete(ctx, precious)).To(Succeed())
+		var history struct {
+			Items []struct {
+				Change string
+				Time   time.Time
+			}
+		}
+		k.Eventually("the history has the time of the deletion", patience, func(context.Context) error {
+			Expect(json.Unmarshal([]byte(k.Shell(fmt.Sprintf("kubectl etcd history %s -o json -n %s 2>/dev/null", path, k.Namespace))), &history)).To(Succeed())
+			if len(history.Items) != 2 || history.Items[1].Change != "delete" || history.Items[1].Time.IsZero() {
+				return fmt.Errorf("it is %+v", history)
+			}
+			return nil
+		})
+		before := history.Items[1].Time.Add(-time.Microsecond).Format(time.RFC3339Nano)
+		Expect(k.Plugin("history demo " + path + " --since '10m ago'")).To(ContainSubstring("--since is "))
+		Expect(k.Plugin("diff demo --prefix /registry/configmaps/default/p --from " + before)).To(And(ContainSubstring("delete "+path), ContainSubstring(`k8s\x00`)))
+		restore := "restore demo --key " + path + " --point-in-time " + before
+		Expect(k.Plugin(restore + " --dry-run")).To(ContainSubstring("create " + path))
+		pods := k.Pods("demo")
+		Expect(k.Plugin(restore + " --name undo --wait")).To(ContainSubstring("1 created"))
+		Expect(c.agrees("the restore").Items).To(ContainElement(And(HaveField("UID", precious.UID), HaveField("Data", precious.Data))))
+		Expect(k.Plugin("restore rollback undo --wait")).To(ContainSubstring("1 deleted"))
+		Expect(c.agrees("the rollback").Items).NotTo(ContainElement(HaveField("Name", "precious")))
+		Expect(k.Pods("demo")["demo-0-0"].UID).To(Equal(pods["demo-0-0"].UID))
+
+		_, err = b.client("demo").Put(ctx, "last", "of all")
+		Expect(err).NotTo(HaveOccurred())
+		k.WaitCondition("demo", "Copied", "CopyUpToDate", patience)
+		other, directory := live.Connect(GinkgoTB()), GinkgoT().TempDir()
+		b.store.Share(other)
+		store, err := json.Marshal(b.store.Bucket("second"))
+		Expect(err).NotTo(HaveOccurred())
+		storeFile, keyFile := filepath.Join(directory, "store.yaml"), filepath.Join(directory, "identity.txt")
+		Expect(os.WriteFile(storeFile, store, 0o600)).To(Succeed())
+		Expect(os.WriteFile(keyFile, []byte(key.String()), 0o600)).To(Succeed())
+		k.Eventually("the secondary store has the last write", patience, func(context.Context) error {
+			output := k.Shell(fmt.Sprintf("kubectl etcd get demo last --store %s --identity-secret backup-key -n %s || true", storeFile, k.Namespace))
+			if matches, _ := ContainSubstring("last\nof all").Match(output); !matches {
+				return fmt.Errorf("it has %s", output)
+			}
+			return nil
+		})
+		Expect(other.Plugin("recover --store " + storeFile)).To(And(ContainSubstring("from the archive"), ContainSubstring("kind: EtcdCluster")))
+		other.Plugin(fmt.Sprintf("recover --store %s --identity-file %s --apply", storeFile, keyFile))
+		there := backups{other, b.store}
+		Expect(there.everything(there.client("demo"))).To(HaveKeyWithValue("last", "of all"))
+	})
+})
