@@ -71,7 +71,7 @@ func run() int {
 	return code
 }
 
-// query runs beside the idle agent of a pod, whose task it shares.
+// query runs next to the idle agent of a pod, whose task it shares.
 func query() int {
 	debug.SetGCPercent(50)
 	var t task.Task

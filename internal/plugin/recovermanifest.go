@@ -35,7 +35,8 @@ func (s storedCluster) path() string {
 
 // archiveIsNewer reports whether the archive has everything that the latest backup has.
 func (s storedCluster) archiveIsNewer() bool {
-	return s.archive != nil && s.archive.Last >= max(s.archive.First, s.backup.Stored.Revision) && (!s.archive.Until.Before(s.backup.Stored.Began) || s.archive.Last == s.backup.Stored.Revision)
+	return s.archive != nil && s.archive.Last >= max(s.archive.First, s.backup.Stored.Revision) &&
+		(!s.archive.Until.Before(s.backup.Stored.Began) || s.archive.Last == s.backup.Stored.Revision)
 }
 
 func (s storedCluster) describe() string {

@@ -7,7 +7,6 @@ import (
 	"crypto/rand"
 	"encoding/json"
 	"fmt"
-	"strings"
 	"testing"
 	"time"
 
@@ -131,7 +130,7 @@ func lastChange(k *live.Kubernetes, arguments string) time.Time {
 	k.T.Helper()
 	var changes struct{ Items []struct{ Time time.Time } }
 	output := k.Shell(fmt.Sprintf("kubectl etcd history demo %s --output json --namespace %s", arguments, k.Namespace))
-	if err := json.Unmarshal([]byte(output[strings.Index(output, "{"):]), &changes); err != nil {
+	if err := json.Unmarshal([]byte(output), &changes); err != nil {
 		k.T.Fatal(output, err)
 	}
 	if len(changes.Items) == 0 {

@@ -46,7 +46,7 @@ func (r Restore) record() record {
 
 func (r record) savePlan(ctx context.Context, plan Plan) error {
 	reader, writer := io.Pipe()
-	defer reader.Close()
+	defer func() { _ = reader.Close() }()
 	go func() { writer.CloseWithError(r.encode(writer, plan)) }()
 	if err := r.store.Put(ctx, path.Join(r.directory, "plan"), reader); err != nil {
 		return fmt.Errorf("storing the undo record: %w", err)

@@ -298,7 +298,7 @@ func TestRestore_RefusesWhatItCouldNotUndo(t *testing.T) {
 	f.expect("")
 	f.run(f.Undo, "")
 	f.run(f.Restore.Run, "create a")
-	if stored, err := os.ReadFile(filepath.Join(f.directory, "default/demo/1/key-restores/r/plan")); err != nil || !strings.HasPrefix(string(stored), "age-") {
+	if stored, err := os.ReadFile(filepath.Join(f.directory, "default", "demo", "1", "key-restores", "r", "plan")); err != nil || !strings.HasPrefix(string(stored), "age-") {
 		t.Errorf("the undo record is not encrypted: %q, %v", stored, err)
 	}
 	f.Written = true

@@ -62,7 +62,7 @@ func (*Pool) ProbePeer(ctx context.Context, peerURL string, own []tls.Certificat
 	if err != nil {
 		return state.PeerUnreachable, errors.New(plainError(err))
 	}
-	defer plain.Close()
+	defer func() { _ = plain.Close() }()
 	if location.Scheme != "https" {
 		return "", nil
 	}

@@ -140,7 +140,8 @@ func (s *source) collision(ctx context.Context, name string) (string, error) {
 		{&policyv1.PodDisruptionBudget{}, []string{name}},
 		{&networkingv1.NetworkPolicy{}, []string{name}},
 		{&corev1.Service{}, []string{c.ClientService(), c.PeerService(), name + "-0"}},
-		{&corev1.Secret{}, []string{c.ServerSecret(), c.ClientSecret(), c.PeerSecret(), c.OperatorSecret(), c.AuthoritySecret(state.PlaneClient), c.AuthoritySecret(state.PlanePeer)}},
+		{&corev1.Secret{}, []string{c.ServerSecret(), c.ClientSecret(), c.PeerSecret(), c.OperatorSecret()}},
+		{&corev1.Secret{}, []string{c.AuthoritySecret(state.PlaneClient), c.AuthoritySecret(state.PlanePeer)}},
 	} {
 		for _, used := range kind.names {
 			exists, err := kube.Read(ctx, s, client.ObjectKey{Namespace: s.Namespace, Name: used}, kind.object)

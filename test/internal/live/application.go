@@ -135,7 +135,7 @@ func (h *holder) start(ctx context.Context, running *sync.WaitGroup) error {
 	h.lease, h.first = lease.ID, put.Header.Revision
 	h.last.Store(h.first)
 	running.Go(func() {
-		for range renewals { //nolint:revive // The channel only has to be drained.
+		for range renewals { // The channel only has to be drained.
 		}
 		h.leaseLost.Store(ctx.Err() == nil)
 	})

@@ -37,7 +37,7 @@ func run(command string) error {
 				log.Print(err)
 			}
 		}
-		return syscall.Exec(etcdBinary, []string{etcdBinary}, os.Environ()) //nolint:gosec // The binary is fixed.
+		return syscall.Exec(etcdBinary, []string{etcdBinary}, os.Environ())
 	case "pre-stop":
 		return remove(func(url string) bool { return url == own })
 	case "pre-upgrade":
@@ -93,7 +93,7 @@ func rejoin(ctx context.Context, client *clientv3.Client, members []*etcdserverp
 	if _, err := client.MemberAdd(ctx, []string{own}); err != nil {
 		return err
 	}
-	if err := os.RemoveAll(os.Getenv("ETCD_DATA_DIR")); err != nil { //nolint:gosec // The chart sets the directory.
+	if err := os.RemoveAll(os.Getenv("ETCD_DATA_DIR")); err != nil {
 		return err
 	}
 	if err := os.Setenv("ETCD_INITIAL_CLUSTER", strings.Join(initial, ",")); err != nil {

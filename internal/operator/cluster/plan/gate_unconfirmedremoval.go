@@ -83,5 +83,6 @@ func holdsMemberData(v *state.View, volume state.Volume) bool {
 // removesOneOfTwo reports whether the operator began a removal that leaves one voter, which is not a majority of two. The spec may have changed since.
 func removesOneOfTwo(v *state.View) bool {
 	before, _ := v.Cluster.Recorded.Condition(state.Progressing)
-	return v.Cluster.Spec.Size <= 1 || v.Migrating() || slices.Contains([]state.Reason{state.ReasonScalingIn, state.ReasonExchanging, state.ReasonReplacing, state.ReasonCleaningUp}, before.Reason)
+	return v.Cluster.Spec.Size <= 1 || v.Migrating() ||
+		slices.Contains([]state.Reason{state.ReasonScalingIn, state.ReasonExchanging, state.ReasonReplacing, state.ReasonCleaningUp}, before.Reason)
 }

@@ -14,20 +14,20 @@ func TestDecide(t *testing.T) {
 	now := time.Date(2030, 1, 1, 12, 0, 0, 0, time.UTC)
 	starting := state.Condition{Status: state.False, Reason: plan.ReasonCopying, Since: now.Add(-2 * time.Minute)}
 	for want, o := range map[string]plan.Observation{
-		"apply False Copying Starting":                                               {},
-		"apply False Copying Copying the existing":                                   {Answered: true, Recorded: starting},
-		"apply False Copying Catching up":                                            {Answered: true, CompleteUntil: now.Add(-time.Hour)},
-		"apply True CopyUpToDate":                                                    {Answered: true, Ready: true, CompleteUntil: now},
-		"apply False CopyFailing The copy is complete only until 2030-01-01T12:00:0": {Answered: true, Ready: true, CompleteUntil: now, Problem: "denied"},
-		"apply False CopyFailing The secondary store has no complete copy: no image": {PodProblem: "no image", Recorded: starting},
-		"delete False CopyFailing The secondary store has no complete copy: same":    {Invalid: "same"},
+		"apply False Copying: Starting":                                               {},
+		"apply False Copying: Copying the existing":                                   {Answered: true, Recorded: starting},
+		"apply False Copying: Catching up":                                            {Answered: true, CompleteUntil: now.Add(-time.Hour)},
+		"apply True CopyUpToDate":                                                     {Answered: true, Ready: true, CompleteUntil: now},
+		"apply False CopyFailing: The copy is complete only until 2030-01-01T12:00:0": {Answered: true, Ready: true, CompleteUntil: now, Problem: "denied"},
+		"apply False CopyFailing: The secondary store has no complete copy: no image": {PodProblem: "no image", Recorded: starting},
+		"delete False CopyFailing: The secondary store has no complete copy: same":    {Invalid: "same"},
 	} {
 		o.Now, o.Wanted, o.Exists = now, true, true
 		d, action := plan.Decide(o), "apply"
 		if d.Delete && !d.Apply {
 			action = "delete"
 		}
-		if got := fmt.Sprintf("%s %s %s %s", action, d.Condition.Status, d.Condition.Reason, d.Condition.Message); !strings.HasPrefix(got, want) {
+		if got := fmt.Sprintf("%s %s %s: %s", action, d.Condition.Status, d.Condition.Reason, d.Condition.Message); !strings.HasPrefix(got, want) {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}
