@@ -66,3 +66,9 @@ func unhealthySource(v *state.View, p plan.Plan) state.Problem {
 	}
 	return state.Problem{}
 }
+
+// isOutsideSource reports whether a migrating cluster has not joined its source yet, or has left it again.
+func isOutsideSource(v *state.View, p plan.Plan) bool {
+	step := cmp.Or(p.Migration, v.MigrationStep(), state.ReasonCheckingSource)
+	return v.Migrating() && len(v.ClusterMembers) == 0 && (step == state.ReasonCheckingSource || step == state.ReasonAborted)
+}

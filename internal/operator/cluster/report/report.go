@@ -3,7 +3,6 @@
 package report
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -34,9 +33,8 @@ func Build(v *state.View, p plan.Plan) state.Report {
 	if p.FixedPhase == "" && p.Blocked.Reason != state.ReasonDataVolumesExist {
 		r.BootstrapMembers = v.Founders
 	}
-	if step := cmp.Or(p.Migration, v.MigrationStep(), state.ReasonCheckingSource); v.Migrating() && len(v.ClusterMembers) == 0 &&
-		(step == state.ReasonCheckingSource || step == state.ReasonAborted) {
-		r.ClusterID = "" // The cluster is not part of the source, and spec.migration may still name another one.
+	if isOutsideSource(v, p) {
+		r.ClusterID = "" // spec.migration may still name another source.
 	}
 	if r.NextOrdinal = v.NextOrdinal(); len(r.BootstrapMembers) == 0 && v.ClusterID == "" {
 		r.NextOrdinal = old.NextOrdinal
