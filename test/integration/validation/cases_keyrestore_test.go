@@ -26,5 +26,8 @@ const longName = "a-name-that-leaves-no-space-for-the-dates"
 var repeatRefusals = []refusal{
 	{name: "a cluster", spec: backupOf("repeat: {schedule: '@daily'}"), want: []string{"repeat requires source"}},
 	{name: "words", spec: backupOf("source: " + outside + ", repeat: {schedule: nightly}"), want: []string{"spec.repeat.schedule", "five fields"}},
+	{name: "a day that never comes", spec: backupOf("source: " + outside + ", repeat: {schedule: '0 0 31 2 *'}"), want: []string{"spec.repeat.schedule", "would never be due"}},
+	{name: "a local time zone", spec: backupOf("source: " + outside + ", repeat: {schedule: '@daily', timeZone: Local}"), want: []string{"spec.repeat.timeZone", "IANA"}},
+	{name: "days", spec: backupOf("source: " + outside + ", repeat: {schedule: '@daily', retention: {keepWithin: 7d}}"), want: []string{"spec.repeat.retention.keepWithin", "7d"}},
 	{name: "a long name", objectName: longName, spec: backupOf("source: " + outside + ", repeat: {schedule: '@daily'}"), want: []string{"at most 40 characters with spec.repeat"}},
 }
