@@ -64,25 +64,28 @@ func (k *kube) podIDs(ctx context.Context, namespace string) (resources.PodIDs, 
 	return operatorkube.OpenShiftIDs(ctx, k.Client, namespace)
 }
 
+// temporaryJob builds the Job of an agent that runs once for a command, and has no owner.
+func (k *kube) temporaryJob(ctx context.Context, name string, agent jobs.Agent) (job *batchv1.Job, err error) {
+	agent.Owner, agent.Namespace, agent.Name = metav1.OwnerReference{Name: name}, k.namespace, name
+	if agent.IDs, err = k.podIDs(ctx, k.namespace); err != nil {
+		return nil, err
+	}
+	if job, err = agent.Job(); err != nil {
+		return nil, err
+	}
+	job.OwnerReferences, job.Spec.BackoffLimit, job.Spec.PodFailurePolicy = nil, new(int32(0)), nil
+	job.Spec.TTLSecondsAfterFinished = new(int32(jobTTL.Seconds()))
+	return job, nil
+}
+
 // runAgent has an agent list the store of a backup, and is what it has found.
 func (k *kube) runAgent(ctx context.Context, backup *v1alpha1.EtcdBackup, image string, list task.Task) ([]task.Found, error) {
 	list.Kind = task.List
 	name := "etcd-list-" + strings.ToLower(rand.Text()[:8])
-	ids, err := k.podIDs(ctx, k.namespace)
+	job, err := k.temporaryJob(ctx, name, jobs.Agent{Image: image, Store: *backup.Spec.Store, Spec: ptr.Deref(backup.Spec.Agent, v1alpha1.AgentSpec{}), Task: list})
 	if err != nil {
 		return nil, err
 	}
-	built := jobs.Agent{
-		Owner: metav1.OwnerReference{Name: name}, Namespace: k.namespace, Name: name, Image: image, IDs: ids,
-		Store: *backup.Spec.Store, Spec: ptr.Deref(backup.Spec.Agent, v1alpha1.AgentSpec{}), Task: list,
-	}
-	job, err := built.Job()
-	if err != nil {
-		return nil, err
-	}
-	job.OwnerReferences = nil
-	job.Spec.BackoffLimit, job.Spec.PodFailurePolicy = ptr.To[int32](0), nil
-	job.Spec.TTLSecondsAfterFinished = ptr.To(int32(jobTTL.Seconds()))
 	if err := k.Create(ctx, job); err != nil {
 		return nil, err
 	}

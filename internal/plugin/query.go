@@ -12,7 +12,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
@@ -26,20 +25,14 @@ type answer struct {
 
 // query runs a query in a temporary pod. Like kubectl etcd shell, it needs pods/exec, and no key or value reaches a log.
 func (k *kube) query(ctx context.Context, agent jobs.Agent, image string, query task.Query) (result answer, err error) {
-	agent.Name, agent.Namespace, agent.Task.Kind = "etcd-query-"+strings.ToLower(rand.Text()[:8]), k.namespace, task.Serve
-	agent.Owner = metav1.OwnerReference{Name: agent.Name}
+	agent.Task.Kind = task.Serve
 	if agent.Image, err = k.agentImage(ctx, image); err != nil {
 		return result, err
 	}
-	if agent.IDs, err = k.podIDs(ctx, k.namespace); err != nil {
-		return result, err
-	}
-	job, err := agent.Job()
+	job, err := k.temporaryJob(ctx, "etcd-query-"+strings.ToLower(rand.Text()[:8]), agent)
 	if err != nil {
 		return result, err
 	}
-	job.OwnerReferences, job.Spec.BackoffLimit, job.Spec.PodFailurePolicy = nil, new(int32(0)), nil
-	job.Spec.TTLSecondsAfterFinished = new(int32(jobTTL.Seconds()))
 	if deadline, has := ctx.Deadline(); has {
 		job.Spec.ActiveDeadlineSeconds = new(int64(time.Until(deadline).Seconds()) + 1)
 	}

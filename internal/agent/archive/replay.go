@@ -122,11 +122,7 @@ type player struct {
 func (p *player) play(ctx context.Context, s objectstore.Store, r Recovery, identities string) error {
 	err := r.fetchAll(ctx, s, func(seg segment, h header, content []byte) error {
 		p.adding, p.whole = false, !h.Until.After(r.Target.Time)
-		err := r.read(h, content, identities, p.visit)
-		if err != nil && !errors.Is(err, ErrUnrecoverable) {
-			err = refused(s, seg.object, err)
-		}
-		return err
+		return refusedUnlessUnrecoverable(s, seg, r.read(h, content, identities, p.visit))
 	})
 	if err != nil {
 		return err
