@@ -100,7 +100,7 @@ type BackupRetention struct {
 	// KeepWithin keeps all backups within this duration before the latest one, such as 72h.
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=32
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^[0-9]') && self.matches('^([0-9]{1,6}([.][0-9]{1,9})?h)?([0-9]{1,6}([.][0-9]{1,9})?m)?([0-9]{1,6}([.][0-9]{1,9})?s)?$') && duration(self) <= duration('876000h')`,message="spec.backup.retention.keepWithin must be a duration of hours, minutes and seconds up to 876000h, e.g. 72h",messageExpression=`'spec.backup.retention.keepWithin is %s, must be a duration of hours, minutes and seconds up to 876000h, e.g. 72h'.format([self])`
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^[0-9]') && self.matches('^([0-9]{1,6}([.][0-9]{1,9})?h)?([0-9]{1,6}([.][0-9]{1,9})?m)?([0-9]{1,6}([.][0-9]{1,9})?s)?$') && duration(self) <= duration('876000h')`,message="retention.keepWithin must be a duration of hours, minutes and seconds up to 876000h, e.g. 72h",messageExpression=`'retention.keepWithin is %s, must be a duration of hours, minutes and seconds up to 876000h, e.g. 72h'.format([self])`
 	// +optional
 	KeepWithin *metav1.Duration `json:"keepWithin,omitempty"`
 

@@ -505,11 +505,11 @@ spec:
                         maxLength: 32
                         type: string
                         x-kubernetes-validations:
-                        - message: spec.backup.retention.keepWithin must be a duration
-                            of hours, minutes and seconds up to 876000h, e.g. 72h
-                          messageExpression: '''spec.backup.retention.keepWithin is
-                            %s, must be a duration of hours, minutes and seconds up
-                            to 876000h, e.g. 72h''.format([self])'
+                        - message: retention.keepWithin must be a duration of hours,
+                            minutes and seconds up to 876000h, e.g. 72h
+                          messageExpression: '''retention.keepWithin is %s, must be
+                            a duration of hours, minutes and seconds up to 876000h,
+                            e.g. 72h''.format([self])'
                           rule: self.matches('^[0-9]') && self.matches('^([0-9]{1,6}([.][0-9]{1,9})?h)?([0-9]{1,6}([.][0-9]{1,9})?m)?([0-9]{1,6}([.][0-9]{1,9})?s)?$')
                             && duration(self) <= duration('876000h')
                     type: object
