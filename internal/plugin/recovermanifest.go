@@ -17,6 +17,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -125,9 +126,18 @@ func (s storedCluster) manifest(located *v1alpha1.EtcdBackup, name, identity str
 	}
 	r.adaptBackup(s.backup.Stored.Recipients, identity)
 	if spec.Security.Auth.Mode == v1alpha1.AuthEnabled {
-		r.notes = append(r.notes, "Authentication is enabled: first create the Secret with the root password from the time of the backup; see docs/access-control.md#lost-passwords")
+		r.notes = append(r.notes, rootPasswordNote(resources.Cluster{EtcdCluster: r.cluster}))
 	}
 	return r, nil
+}
+
+func rootPasswordNote(c resources.Cluster) string {
+	secret := c.RootPassword()
+	note := fmt.Sprintf("Authentication is enabled: Secret %s must have the root password from the time of the backup in the key %s", secret.Name, secret.Key)
+	if _, generated := c.RootSecret(); generated {
+		note += fmt.Sprintf(", and the label %s=%s", resources.LabelCluster, c.Name)
+	}
+	return note
 }
 
 // adaptBackup makes the backup settings of the stored spec fit the store and the key that were given.

@@ -16,6 +16,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/live"
@@ -91,5 +92,37 @@ var _ = Describe("An archived cluster under a kube-apiserver", Label("undo"), fu
 		other.Plugin(fmt.Sprintf("recover --store %s --identity-file %s --apply", storeFile, keyFile))
 		there := backups{other, b.store}
 		Expect(there.everything(there.client("demo"))).To(HaveKeyWithValue("last", "of all"))
+	})
+})
+
+var _ = Describe("A backed up cluster with passwords", Label("undo"), sweep, func() {
+	It("is recovered from its store and its root password", func() {
+		k, other, ctx := live.Connect(GinkgoTB()), live.Connect(GinkgoTB()), context.Background()
+		b := backups{k, k.StartObjectStore(resource.MustParse("128Mi"))}
+		cluster := k.Cluster("demo", 1)
+		cluster.Spec.Security.TLS.Client.Mode, cluster.Spec.Security.Auth.Mode = v1alpha1.ClientTLSDisabled, v1alpha1.AuthEnabled
+		k.MustCreate(cluster)
+		k.WaitCondition("demo", "AuthReady", "AuthEnabled", patience)
+		k.Plugin("shell demo -- put answer 42")
+		k.Change("demo", func(spec *v1alpha1.EtcdClusterSpec) {
+			spec.Backup = &v1alpha1.BackupSpec{Store: *b.store.Bucket("passwords"), Schedule: "@yearly"}
+		})
+		b.scheduled("demo")
+
+		b.store.Share(other)
+		root := &corev1.Secret{}
+		Expect(k.Get(ctx, client.ObjectKey{Namespace: k.Namespace, Name: "demo-root"}, root)).To(Succeed())
+		other.MustCreate(&corev1.Secret{
+			ObjectMeta: metav1.ObjectMeta{Namespace: other.Namespace, Name: root.Name, Labels: map[string]string{"etcd.etcd.io/cluster": "demo"}},
+			Data:       map[string][]byte{"password": root.Data["password"]},
+		})
+		store, err := json.Marshal(b.store.Bucket("passwords"))
+		Expect(err).NotTo(HaveOccurred())
+		storeFile := filepath.Join(GinkgoT().TempDir(), "store.yaml")
+		Expect(os.WriteFile(storeFile, store, 0o600)).To(Succeed())
+		Expect(other.Plugin("recover --store " + storeFile)).To(ContainSubstring("in the key password, and the label etcd.etcd.io/cluster=demo"))
+		other.Plugin("recover --apply --store " + storeFile)
+		other.WaitCondition("demo", "AuthReady", "AuthEnabled", patience)
+		Expect(other.Plugin("get demo answer")).To(ContainSubstring("42"))
 	})
 })
