@@ -50,6 +50,7 @@ func TestBenchUndo(t *testing.T) {
 		t.Fatal(err)
 	}
 
+	peakMemory := sampleAgents(t.Context())
 	workload, began := k.StartWorkload("demo", history.Options{}), time.Now()
 	deletion := lastChange(k, "/app/00042")
 	searched := time.Now()
@@ -79,6 +80,8 @@ func TestBenchUndo(t *testing.T) {
 		{Name: "concurrent", Value: float64(len(concurrent)), Unit: "writes"},
 		{Name: "overwritten", Value: float64(overwritten), Unit: "writes"},
 		{Name: "gap.max", Value: worst.LongestGap.Seconds(), Unit: "s"},
+		{Name: "history.memory.mib", Value: peakMemory("query"), Unit: "MiB"},
+		{Name: "restore.memory.mib", Value: peakMemory("run"), Unit: "MiB"},
 	}
 	for _, figure := range figures {
 		t.Logf("%-18s %10.3f %s", figure.Name, figure.Value, figure.Unit)

@@ -21,8 +21,9 @@ type Row struct {
 	KV       *mvccpb.KeyValue
 }
 
-// releaseEvery is the number of scanned bytes after which their pages are unmapped, so that memory does not grow with the database.
-const releaseEvery = 4 << 20
+// releaseEvery is the number of scanned bytes after which their pages are unmapped, so that memory does not grow with the database. The kernel
+// maps many neighboring pages with each one that is read.
+const releaseEvery = 256 << 10
 
 // Scan downloads a backup to a directory and visits its rows in the order of their revisions. It returns the revision before which the history
 // is compacted.
