@@ -121,9 +121,9 @@ bench-maintenance: ## Overwrite keys continuously with a small quota, then defra
 	@hack/with-cluster.sh go test -tags bench ./test/bench -run TestBenchMaintenance -v -count 1 -timeout 90m
 
 .PHONY: bench-scale
-bench-scale: ## Measure one operator with many clusters, whose nodes and members are simulated (SCALE_CLUSTERS=1000; SCALE_PROFILES=1 writes profiles).
+bench-scale: ## Measure one operator with many clusters, whose nodes and members are simulated (SCALE_CLUSTERS=1000; SCALE_ONLY=Busy; SCALE_PROFILES=1 writes profiles).
 	@hack/build.sh local etcd/3.6 operator
-	@go test -tags bench ./test/bench/scale -run TestBenchScale -v -count 1 -timeout 3h
+	@go test -tags bench ./test/bench/scale -run TestBenchScale$(SCALE_ONLY) -v -count 1 -timeout 3h
 
 ##@ Develop
 

@@ -9,6 +9,7 @@ import (
 	"hash/fnv"
 	"net"
 	"net/http"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -20,6 +21,9 @@ import (
 	"google.golang.org/grpc/keepalive"
 	"google.golang.org/grpc/peer"
 	"google.golang.org/grpc/status"
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
 // stand is what stands in for all members: one server that tells them apart by the address at which it is reached. It holds no data.
@@ -36,6 +40,11 @@ type stand struct {
 	mutex    sync.RWMutex
 	members  map[string]*member  // by IP address
 	clusters map[string]*cluster // by namespace/name
+	// busy makes the revisions and the sizes of all clusters grow from the time of their creation.
+	busy bool
+	// mostRolling is the largest number of clusters that were upgraded at the same time, and removed has the time of each removal by member.
+	mostRolling int
+	removed     map[string]time.Time
 }
 
 // cluster is one etcd cluster.
@@ -43,6 +52,10 @@ type cluster struct {
 	name    string
 	id      uint64
 	members []*member
+	created time.Time
+	// leading is the last leader, and rolling reports whether an upgrade has restarted a member and is not finished.
+	leading *member
+	rolling bool
 	// silent clusters take connections and never say a word, as frozen ones do.
 	silent atomic.Bool
 	// asked is whether anybody has asked one of the members since the last call of forget.
@@ -56,11 +69,16 @@ type member struct {
 	name, peerURL string
 	certificate   *tls.Certificate
 	// up is whether it has started. Until then others only know of it.
-	up bool
+	up, learner bool
+	version     string
+	// lost members do not respond, because their node is gone.
+	lost atomic.Bool
+	// stop closes its listener and its connections.
+	stop context.CancelFunc
 }
 
 func newStand() *stand {
-	s := &stand{grpc: newAccepted(), http: newAccepted(), members: map[string]*member{}, clusters: map[string]*cluster{}}
+	s := &stand{grpc: newAccepted(), http: newAccepted(), members: map[string]*member{}, clusters: map[string]*cluster{}, removed: map[string]time.Time{}}
 	// As etcd does: without it, gRPC takes a client for rude that asks every few seconds whether the connection lasts.
 	s.server = grpc.NewServer(grpc.KeepaliveEnforcementPolicy(keepalive.EnforcementPolicy{MinTime: 5 * time.Second}))
 	etcdserverpb.RegisterMaintenanceServer(s.server, s)
@@ -83,8 +101,9 @@ func (s *stand) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	s.server.ServeHTTP(w, r)
 }
 
-// start starts a member of a cluster at an address. urls are the peer URLs of all members, as --initial-cluster has them.
-func (s *stand) start(key, name, urls, address string, certificate *tls.Certificate) error {
+// start starts the member of a pod at an address. The pod has the peer URLs of all members, as in --initial-cluster.
+func (s *stand) start(pod *corev1.Pod, address string, certificate *tls.Certificate) error {
+	key, name, urls := clusterOf(pod), pod.Labels[resources.LabelMember], pod.Annotations[resources.AnnotationInitialURLs]
 	listener, err := net.Listen("tcp4", net.JoinHostPort(address, "2379"))
 	if err != nil {
 		return err
@@ -93,7 +112,7 @@ func (s *stand) start(key, name, urls, address string, certificate *tls.Certific
 	defer s.mutex.Unlock()
 	c := s.clusters[key]
 	if c == nil {
-		c = &cluster{name: key, id: idOf(key)}
+		c = &cluster{name: key, id: idOf(key), created: time.Now()}
 		for _, founder := range strings.Split(urls, ",") {
 			member, url, _ := strings.Cut(founder, "=")
 			c.members = append(c.members, newMember(c, member, url))
@@ -101,13 +120,21 @@ func (s *stand) start(key, name, urls, address string, certificate *tls.Certific
 		s.clusters[key] = c
 	}
 	for _, m := range c.members {
-		if m.name == name {
-			m.up, m.certificate, s.members[address] = true, certificate, m
-			go s.accept(listener, m)
+		if m.name == name || m.name == "" && slices.Contains(strings.Split(urls, ","), name+"="+m.peerURL) {
+			running, stop := context.WithCancel(context.Background())
+			context.AfterFunc(running, func() { _ = listener.Close() })
+			m.name, m.up, m.stop, m.certificate, s.members[address] = name, true, stop, certificate, m
+			m.version = resources.VersionOf(pod.ObjectMeta, pod.Spec)
+			s.update(c)
+			go s.accept(running, listener, m)
 			return nil
 		}
 	}
 	return fmt.Errorf("%s is none of the members %s of %s", name, urls, key)
+}
+
+func clusterOf(pod *corev1.Pod) string {
+	return pod.Namespace + "/" + pod.Labels[resources.LabelCluster]
 }
 
 func newMember(c *cluster, name, url string) *member {
@@ -121,7 +148,7 @@ func idOf(name string) uint64 {
 }
 
 // accept takes the connections to one member, and hands them on by what the client wants to speak. As etcd does, it serves both on one port.
-func (s *stand) accept(listener net.Listener, m *member) {
+func (s *stand) accept(running context.Context, listener net.Listener, m *member) {
 	config := &tls.Config{MinVersion: tls.VersionTLS12, ClientAuth: tls.RequestClientCert, NextProtos: []string{"h2", "http/1.1"}}
 	if m.certificate != nil {
 		config.Certificates = []tls.Certificate{*m.certificate}
@@ -133,7 +160,7 @@ func (s *stand) accept(listener net.Listener, m *member) {
 		}
 		go func() {
 			m.asked.Store(true)
-			var speaks net.Conn = muted{connection, m.cluster}
+			var speaks net.Conn = muted{connection, m, context.AfterFunc(running, func() { _ = connection.Close() })}
 			if m.certificate == nil {
 				s.grpc.connections <- speaks // Without TLS nobody is told what follows; metrics are not read then.
 				return
@@ -151,14 +178,22 @@ func (s *stand) accept(listener net.Listener, m *member) {
 // muted is a connection of which nothing more is heard once the cluster is silent.
 type muted struct {
 	net.Conn
-	cluster *cluster
+	member *member
+	// forget stops closing the connection with the member.
+	forget func() bool
+}
+
+// Close implements net.Conn.
+func (m muted) Close() error {
+	m.forget()
+	return m.Conn.Close()
 }
 
 // Read implements net.Conn.
 func (m muted) Read(into []byte) (int, error) {
 	for {
 		n, err := m.Conn.Read(into)
-		if err != nil || !m.cluster.silent.Load() {
+		if err != nil || !m.member.silent.Load() && !m.member.lost.Load() {
 			return n, err
 		}
 	}
@@ -189,21 +224,11 @@ func (s *stand) asked(ctx context.Context) (*member, *etcdserverpb.ResponseHeade
 		return nil, nil, status.Errorf(codes.Unavailable, "there is no member at %s", host)
 	}
 	m.asked.Store(true)
-	return m, &etcdserverpb.ResponseHeader{ClusterId: m.cluster.id, MemberId: m.id, Revision: 1, RaftTerm: 2}, nil
-}
-
-// leader is the first member, once a majority runs; 0 before.
-func (c *cluster) leader() uint64 {
-	up := 0
-	for _, m := range c.members {
-		if m.up {
-			up++
-		}
+	header := &etcdserverpb.ResponseHeader{ClusterId: m.cluster.id, MemberId: m.id, Revision: 1, RaftTerm: 2}
+	if s.busy {
+		header.Revision = firstRevision + int64(time.Since(m.created)/time.Second)*writesPerSecond
 	}
-	if up <= len(c.members)/2 || !c.members[0].up {
-		return 0
-	}
-	return c.members[0].id
+	return m, header, nil
 }
 
 // Status implements etcdserverpb.MaintenanceServer.
@@ -214,9 +239,10 @@ func (s *stand) Status(ctx context.Context, _ *etcdserverpb.StatusRequest) (*etc
 	}
 	s.mutex.RLock()
 	defer s.mutex.RUnlock()
+	size, index := 20<<10+(header.Revision-1)*bytesPerWrite, uint64(header.Revision+8) //nolint:gosec // Revisions are positive.
 	return &etcdserverpb.StatusResponse{
-		Header: header, Version: version, StorageVersion: version[:strings.LastIndex(version, ".")] + ".0", Leader: m.leader(),
-		DbSize: 20 << 10, DbSizeInUse: 20 << 10, RaftIndex: 9, RaftAppliedIndex: 9, RaftTerm: 2,
+		Header: header, Version: m.version, StorageVersion: version[:strings.LastIndex(version, ".")] + ".0", Leader: m.leader(), IsLearner: m.learner,
+		DbSize: size, DbSizeInUse: size, RaftIndex: index, RaftAppliedIndex: index, RaftTerm: 2,
 	}, nil
 }
 
@@ -236,8 +262,8 @@ func (s *stand) MemberList(ctx context.Context, _ *etcdserverpb.MemberListReques
 	defer s.mutex.RUnlock()
 	answer := &etcdserverpb.MemberListResponse{Header: header}
 	for _, other := range m.members {
-		listed := &etcdserverpb.Member{ID: other.id, Name: other.name, PeerURLs: []string{other.peerURL}}
-		if other.up {
+		listed := &etcdserverpb.Member{ID: other.id, Name: other.name, PeerURLs: []string{other.peerURL}, IsLearner: other.learner}
+		if other.version != "" {
 			listed.ClientURLs = []string{"https://" + other.name}
 		}
 		answer.Members = append(answer.Members, listed)
@@ -283,11 +309,16 @@ var metricsOfOthers = strings.Repeat("grpc_server_handled_total{grpc_code=\"Abor
 func (s *stand) serveMetrics(w http.ResponseWriter, r *http.Request) {
 	host, _, _ := net.SplitHostPort(r.Context().Value(http.LocalAddrContextKey).(net.Addr).String())
 	s.mutex.RLock()
-	m := s.members[host]
-	s.mutex.RUnlock()
-	for _, other := range m.members {
-		_, _ = fmt.Fprintf(w, "etcd_network_active_peers{Local=\"%x\",Remote=\"%x\"} 1\n", m.id, other.id)
+	var peers strings.Builder
+	if m := s.members[host]; m != nil {
+		for _, other := range m.members {
+			if other.up {
+				fmt.Fprintf(&peers, "etcd_network_active_peers{Local=\"%x\",Remote=\"%x\"} 1\n", m.id, other.id)
+			}
+		}
 	}
+	s.mutex.RUnlock()
+	_, _ = fmt.Fprint(w, peers.String())
 	_, _ = fmt.Fprint(w, metricsOfOthers, "etcd_disk_wal_fsync_duration_seconds_bucket{le=\"0.001\"} 9\netcd_disk_wal_fsync_duration_seconds_bucket{le=\"+Inf\"} 9\n",
 		"etcd_disk_backend_commit_duration_seconds_bucket{le=\"0.001\"} 9\netcd_disk_backend_commit_duration_seconds_bucket{le=\"+Inf\"} 9\n")
 }

@@ -20,6 +20,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/informers"
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/tools/cache"
@@ -34,9 +35,10 @@ import (
 // The process that plays nodes and members is a process of its own, so that its share of the processors is known. It is told by HTTP what to do.
 const (
 	nodesRole    = "ETCD_OPERATOR_BENCH_NODES"
+	busyRole     = "ETCD_OPERATOR_BENCH_BUSY"
 	nodesAddress = "127.0.0.1:9999"
 	podNetwork   = "10.246.0.0/16"
-	onlyNode     = "node-1"
+	nodeCount    = 99
 	onlyVolume   = "volume-1"
 )
 
@@ -44,16 +46,23 @@ const (
 type seen struct {
 	// Clusters is how many clusters somebody has asked.
 	Clusters int
+	// MostRolling and MostBackups are the largest numbers of simultaneous upgrades and backups.
+	MostRolling, MostBackups int
+	// Removed has the time at which each member was removed, by namespace/cluster/member.
+	Removed map[string]time.Time
 }
 
-// nodes plays the controller of StatefulSets, the scheduler and the kubelet. It does what a bench needs: pods start at once and never end.
+// nodes plays the controller of StatefulSets, the scheduler and the kubelet. Pods start and stop at once.
 type nodes struct {
 	kubernetes kubernetes.Interface
 	stand      *stand
 
 	mutex   sync.Mutex
 	started map[string]bool
-	last    netip.Addr
+	lost    map[string]bool
+	// backups is the number of Jobs that take or verify a backup, and mostBackups its peak.
+	backups, mostBackups int
+	last                 netip.Addr
 }
 
 // playNodes runs until the process is killed.
@@ -66,7 +75,9 @@ func playNodes(kubeconfig string) error {
 	if err := addPodNetwork(); err != nil {
 		return err
 	}
-	n := &nodes{stand: newStand(), started: map[string]bool{}, last: netip.MustParsePrefix(podNetwork).Addr()}
+	n := &nodes{stand: newStand(), started: map[string]bool{}, lost: map[string]bool{}, last: netip.MustParsePrefix(podNetwork).Addr()}
+	n.stand.busy = os.Getenv(busyRole) != ""
+	config.ContentType = runtime.ContentTypeProtobuf
 	if n.kubernetes, err = kubernetes.NewForConfig(config); err != nil {
 		return err
 	}
@@ -82,6 +93,9 @@ func playNodes(kubeconfig string) error {
 		}
 	}
 	if _, err := sets.Informer().AddEventHandler(cache.ResourceEventHandlerFuncs{AddFunc: changed, UpdateFunc: func(_, now any) { changed(now) }}); err != nil {
+		return err
+	}
+	if err := n.simulateControllers(factory, queue.Add); err != nil {
 		return err
 	}
 	factory.Start(context.Background().Done())
@@ -126,7 +140,9 @@ func (n *nodes) serve() error {
 	orders.HandleFunc("/seen", func(w http.ResponseWriter, _ *http.Request) {
 		n.stand.mutex.RLock()
 		defer n.stand.mutex.RUnlock()
-		var all seen
+		n.mutex.Lock()
+		all := seen{MostRolling: n.stand.mostRolling, MostBackups: n.mostBackups, Removed: n.stand.removed}
+		n.mutex.Unlock()
 		for _, c := range n.stand.clusters {
 			if c.asked.Load() {
 				all.Clusters++
@@ -148,16 +164,23 @@ func (n *nodes) serve() error {
 			c.silent.Store(true)
 		}
 	})
+	orders.HandleFunc("/lose", func(w http.ResponseWriter, r *http.Request) {
+		if err := n.lose(r.Context(), r.URL.Query()["node"]); err != nil {
+			http.Error(w, err.Error(), http.StatusInternalServerError)
+		}
+	})
 	server := &http.Server{Addr: nodesAddress, Handler: orders, ReadHeaderTimeout: time.Minute}
 	return server.ListenAndServe()
 }
 
-// makeNode makes the node that all pods run on, and the volume that all of them have. Nobody writes to it.
+// makeNode creates the nodes, and the volume that all pods have. Nobody writes to it.
 func (n *nodes) makeNode() error {
-	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: onlyNode}}
-	node.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}}
-	if _, err := n.kubernetes.CoreV1().Nodes().Create(context.Background(), node, metav1.CreateOptions{}); err != nil {
-		return err
+	for i := range nodeCount {
+		node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: nodeName(i)}}
+		node.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}}
+		if _, err := n.kubernetes.CoreV1().Nodes().Create(context.Background(), node, metav1.CreateOptions{}); err != nil {
+			return err
+		}
 	}
 	volume := &corev1.PersistentVolume{ObjectMeta: metav1.ObjectMeta{Name: onlyVolume}}
 	volume.Spec.AccessModes = []corev1.PersistentVolumeAccessMode{corev1.ReadWriteOnce}
@@ -196,7 +219,7 @@ func (n *nodes) startPod(ctx context.Context, set *appsv1.StatefulSet) error {
 	pod := &corev1.Pod{ObjectMeta: *set.Spec.Template.ObjectMeta.DeepCopy(), Spec: *set.Spec.Template.Spec.DeepCopy()}
 	pod.Namespace, pod.Name = set.Namespace, resources.PodName(set.Name)
 	pod.OwnerReferences = []metav1.OwnerReference{*metav1.NewControllerRef(set, appsv1.SchemeGroupVersion.WithKind("StatefulSet"))}
-	pod.Spec.NodeName, pod.Spec.Hostname, pod.Spec.Subdomain = onlyNode, pod.Name, set.Spec.ServiceName
+	pod.Spec.NodeName, pod.Spec.Hostname, pod.Spec.Subdomain = n.schedule(set), pod.Name, set.Spec.ServiceName
 	for i := range set.Spec.VolumeClaimTemplates {
 		template := &set.Spec.VolumeClaimTemplates[i]
 		name := resources.ClaimName(template.Name, set.Name)
@@ -219,13 +242,10 @@ func (n *nodes) startPod(ctx context.Context, set *appsv1.StatefulSet) error {
 	n.last = n.last.Next()
 	address := n.last.String()
 	n.mutex.Unlock()
-	cluster := set.Namespace + "/" + set.Labels[resources.LabelCluster]
-	if err := n.stand.start(cluster, set.Name, pod.Annotations[resources.AnnotationInitialURLs], address, certificate); err != nil {
+	if err := n.stand.start(pod, address, certificate); err != nil {
 		return err
 	}
-	made.Status = runningAt(address, made)
-	_, err = n.kubernetes.CoreV1().Pods(set.Namespace).UpdateStatus(ctx, made, metav1.UpdateOptions{})
-	return err
+	return n.setStatus(ctx, made, runningAt(address, made))
 }
 
 func runningAt(address string, pod *corev1.Pod) corev1.PodStatus {

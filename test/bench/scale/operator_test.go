@@ -28,8 +28,7 @@ const (
 	pprofAddress   = "127.0.0.1:9002"
 )
 
-// operator is the product: the program of the image, as the chart starts it. But it leads without asking: on a busy machine the API server may answer too late for
-// it to go on leading.
+// operator is the product: the program of the image, as the chart starts it.
 type operator struct {
 	*program
 	began time.Time
@@ -42,13 +41,14 @@ type program struct {
 	ended   chan struct{}
 }
 
-func startOperator(env *environment.Environment) (*operator, error) {
+func startOperator(env *environment.Environment, flags ...string) (*operator, error) {
 	program, err := repository.Program("etcd-operator")
 	if err != nil {
 		return nil, err
 	}
-	command := exec.Command(program, "manager", "--operator-namespace=default", "--cluster-domain=cluster.local", "--agent-image=etcd-operator:test", "--leader-elect=false",
+	command := exec.Command(program, "manager", "--operator-namespace=default", "--cluster-domain=cluster.local", "--agent-image=etcd-operator:test",
 		"--metrics-bind-address="+metricsAddress, "--health-probe-bind-address=0")
+	command.Args = append(command.Args, flags...)
 	if os.Getenv("SCALE_PROFILES") != "" {
 		command.Args = append(command.Args, "--pprof-bind-address="+pprofAddress)
 	}

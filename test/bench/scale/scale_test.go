@@ -68,6 +68,7 @@ type scale struct {
 	operator *operator
 	nodes    *program
 	clusters int
+	busy     bool
 	figures  []bench.Figure
 }
 
@@ -81,21 +82,31 @@ func TestBenchScale(t *testing.T) {
 	s.figure("create.seconds", s.create().Seconds(), "s")
 	// The longer a cluster has settled, the less it takes, up to four minutes.
 	time.Sleep(time.Duration(number("SCALE_REST", 240)) * time.Second)
-	s.idle("idle")
+	s.measure("idle", quiet)
 	for i := range silent {
 		s.must(order("/silence?cluster=" + s.name(i) + "/etcd"))
 	}
 	s.figure("silent.clusters", float64(silent), "clusters")
 	time.Sleep(270 * time.Second) // The operator takes up to two minutes to notice, and for two more it looks at them often.
-	s.idle("silent")
+	s.measure("silent", quiet)
 	s.react(silent)
-	s.figure("peak.memory.mb", s.memory().peak/1e6, "MB")
+	s.figure("idle.peak.memory.mb", s.memory().peak/1e6, "MB")
 	s.restart()
 	s.worse("memory.mb", "memory.mb")
 	s.worse("memory.own.mb", "memory.own.mb")
 	s.worse("reads.per.second", "reads.per.second")
 	s.worse("writes.idle", "writes")
-	s.must(bench.WriteResults("scale", s.figures))
+	s.writeResults()
+}
+
+// results are the figures of all benchmarks in this run.
+var results []bench.Figure
+
+func (s *scale) writeResults() {
+	for _, f := range s.figures {
+		results = append(slices.DeleteFunc(results, func(other bench.Figure) bool { return other.Name == f.Name }), f)
+	}
+	s.must(bench.WriteResults("scale", results))
 }
 
 func (s *scale) must(err error) {
@@ -124,7 +135,7 @@ func (s *scale) worse(name, of string) {
 func (*scale) name(i int) string { return fmt.Sprintf("tenant-%04d", i) }
 
 // begin starts Kubernetes, the nodes and the operator.
-func (s *scale) begin() {
+func (s *scale) begin(flags ...string) {
 	ctrllog.SetLogger(logr.Discard())
 	var err error
 	s.env, err = environment.Start(s.Context(), environment.Options{CRDs: []string{"config/crd/bases"}, APIServerOnly: true, AuditLog: true})
@@ -132,10 +143,13 @@ func (s *scale) begin() {
 	s.Cleanup(func() { _ = s.env.Stop() })
 	nodes := exec.Command(os.Args[0])
 	nodes.Env = append(os.Environ(), nodesRole+"="+s.env.Kubeconfig)
+	if s.busy {
+		nodes.Env = append(nodes.Env, busyRole+"=1")
+	}
 	s.nodes, err = startLogged(nodes, filepath.Join(s.env.Logs(), "nodes.log"))
 	s.must(err)
 	s.Cleanup(func() { s.nodes.end(syscall.SIGKILL) })
-	s.operator, err = startOperator(s.env)
+	s.operator, err = startOperator(s.env, flags...)
 	s.must(err)
 	s.Cleanup(func() { s.operator.end(syscall.SIGKILL) })
 	for err := new(usage).readMetrics(); err != nil; err = new(usage).readMetrics() {
@@ -192,15 +206,15 @@ func (s *scale) createOne(namespace string) error {
 	})
 }
 
-// idle measures what the operator takes while nobody wants anything.
-func (s *scale) idle(name string) {
+// measure measures what the operator takes while no spec changes.
+func (s *scale) measure(name string, period time.Duration) {
 	reported := s.statuses()
 	before, err := s.operator.usage(s.nodes.command.Process.Pid)
 	s.must(err)
 	if os.Getenv("SCALE_PROFILES") != "" {
-		s.must(profile("profile", name, int(quiet/time.Second)))
+		s.must(profile("profile", name, int(period/time.Second)))
 	} else {
-		time.Sleep(quiet)
+		time.Sleep(period)
 	}
 	after, err := s.operator.usage(s.nodes.command.Process.Pid)
 	s.must(err)
@@ -209,6 +223,7 @@ func (s *scale) idle(name string) {
 	s.figure(name+".members.cores", (after.members-before.members).Seconds()/took, "cores")
 	s.figure(name+".reads.per.second", float64(after.reads-before.reads)/took, "1/s")
 	s.figure(name+".writes", float64(len(after.writes)-len(before.writes)), "writes")
+	s.figure(name+".writes.per.second", float64(len(after.writes)-len(before.writes))/took, "1/s")
 	if written := after.writes[len(before.writes):]; len(written) > 0 {
 		fmt.Println("   written:", strings.Join(written[:min(len(written), 10)], ", "))
 		s.sayChanges(reported, s.statuses())
@@ -235,10 +250,10 @@ func (s *scale) statuses() map[string]v1alpha1.EtcdClusterStatus {
 }
 
 // sayChanges says what a few statuses have that they did not have before: nothing should change while nothing happens.
-func (*scale) sayChanges(before, after map[string]v1alpha1.EtcdClusterStatus) {
+func (s *scale) sayChanges(before, after map[string]v1alpha1.EtcdClusterStatus) {
 	said := 0
 	for _, namespace := range slices.Sorted(maps.Keys(after)) {
-		if changed := cmp.Diff(before[namespace], after[namespace]); changed != "" && said < 3 {
+		if changed := cmp.Diff(before[namespace], after[namespace]); changed != "" && said < 3 && !s.busy {
 			said++
 			fmt.Printf("   %s: %s\n", namespace, changed)
 		}
