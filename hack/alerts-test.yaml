@@ -222,6 +222,22 @@ tests:
         eval_time: 3h
         exp_samples:
           - {labels: 'ALERTS{alertname="EtcdClusterChangeStuck", alertstate="firing", severity="warning", namespace="a", cluster="demo"}', value: 1}
+  - name: a rollout without progress is named, and a pending change is not stuck
+    interval: 1m
+    input_series:
+      - {series: 'etcd_operator_cluster_rollout{pod="operator", namespace="failing", cluster="demo", phase="Active"}', values: "1x200"}
+      - {series: 'etcd_operator_steps_total{pod="operator", namespace="failing", cluster="demo", step="RestartMember"}', values: "0 1x200"}
+      - {series: 'etcd_operator_cluster_rollout{pod="operator", namespace="slow", cluster="demo", phase="Active"}', values: "1x200"}
+      - {series: 'etcd_operator_steps_total{pod="operator", namespace="slow", cluster="demo", step="PromoteMember"}', values: "0x12 1x12 2x12 3x12"}
+      - {series: 'etcd_operator_cluster_rollout{pod="operator", namespace="queued", cluster="demo", phase="Queued"}', values: "1x200"}
+      - {series: 'etcd_operator_cluster_condition{pod="operator", namespace="queued", cluster="demo", type="Progressing", status="True"}', values: "1x200"}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertname="EtcdRolloutFailing", alertstate="firing"}', eval_time: 15m, exp_samples: []}
+      - expr: ALERTS{alertname="EtcdRolloutFailing", alertstate="firing"}
+        eval_time: 25m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="EtcdRolloutFailing", alertstate="firing", severity="warning", namespace="failing", cluster="demo"}', value: 1}
+      - {expr: 'ALERTS{alertname="EtcdClusterChangeStuck"}', eval_time: 3h, exp_samples: []}
   - name: the condition Available is False for a while, and Unknown elsewhere
     interval: 1m
     input_series:

@@ -11,7 +11,7 @@ set -euo pipefail
 source "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 
 # kubernetes_fields are fields of ours whose types are Kubernetes' own.
-kubernetes_fields='affinity|topologySpreadConstraints|tolerations|volumeMounts|env|resources|securityContext|imagePullSecrets|configMap|secret|emptyDir|projected|persistentVolumeClaim'
+kubernetes_fields='affinity|topologySpreadConstraints|tolerations|volumeMounts|env|resources|securityContext|imagePullSecrets|configMap|secret|emptyDir|projected|persistentVolumeClaim|conditions'
 
 # tighten_quantities FILE: Kubernetes gives quantities a pattern that allows exponents which nobody can read, such as 1e1.5. An object with one would
 # keep the operator from reading all others of its kind.

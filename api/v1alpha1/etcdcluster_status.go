@@ -133,6 +133,10 @@ type EtcdClusterStatus struct {
 	// +optional
 	Notifications *NotificationsStatus `json:"notifications,omitempty"`
 
+	// Rollout is the pending or running change. It is only set with a maintenance window or a rollout limit.
+	// +optional
+	Rollout *RolloutStatus `json:"rollout,omitempty"`
+
 	// Maintenance is the state of compaction and the growth of the databases.
 	// +optional
 	Maintenance *MaintenanceStatus `json:"maintenance,omitempty"`

@@ -202,7 +202,7 @@ type EtcdClusterSpec struct {
 	// +optional
 	Notifications *NotificationsSpec `json:"notifications,omitempty"`
 
-	// Maintenance configures compaction and defragmentation.
+	// Maintenance configures the maintenance window, node drains, compaction and defragmentation.
 	// +optional
 	Maintenance MaintenanceSpec `json:"maintenance,omitzero"`
 

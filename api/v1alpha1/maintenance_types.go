@@ -5,8 +5,17 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// MaintenanceSpec configures compaction and defragmentation.
+// MaintenanceSpec configures the maintenance window, node drains, compaction and defragmentation.
 type MaintenanceSpec struct {
+	// Window limits when voluntary changes restart or replace members. Repairs, scaling and restores never wait.
+	// +optional
+	Window *MaintenanceWindow `json:"window,omitempty"`
+
+	// OnNodeDrain is Evict (the default), or Replace: a new member joins on another node before the drain can finish. Use Replace
+	// with local volumes.
+	// +optional
+	OnNodeDrain NodeDrainPolicy `json:"onNodeDrain,omitempty"`
+
 	// Compaction discards the key history.
 	// +optional
 	Compaction CompactionSpec `json:"compaction,omitzero"`
@@ -15,6 +24,19 @@ type MaintenanceSpec struct {
 	// +optional
 	Defragmentation *DefragmentationSpec `json:"defragmentation,omitempty"`
 }
+
+// NodeDrainPolicy is what happens to a member whose node is cordoned or tainted for removal.
+//
+// +kubebuilder:validation:Enum=Evict;Replace
+type NodeDrainPolicy string
+
+// Policies for node drains.
+const (
+	// NodeDrainEvict allows evictions while the other members have a quorum.
+	NodeDrainEvict NodeDrainPolicy = "Evict"
+	// NodeDrainReplace blocks evictions, and replaces the member.
+	NodeDrainReplace NodeDrainPolicy = "Replace"
+)
 
 // CompactionMode enables or disables compaction by the operator.
 //
@@ -53,7 +75,7 @@ type DefragmentationSpec struct {
 	// +optional
 	FreePercent int32 `json:"freePercent,omitempty"`
 
-	// Window limits when a defragmentation may start. If unset, it may start at any time.
+	// Window limits when a defragmentation may start. Defaults to spec.maintenance.window.
 	// +optional
 	Window *MaintenanceWindow `json:"window,omitempty"`
 }

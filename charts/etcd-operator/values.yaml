@@ -64,6 +64,10 @@ manager:
   clusterDomain: ""
   # -- Number of clusters that are reconciled concurrently.
   concurrentReconciles: 8
+  # -- Number of clusters that may roll out a change at the same time; 0 means no limit. A failing rollout keeps its slot.
+  maxConcurrentRollouts: 0
+  # -- Number of backups that may run at the same time; 0 means no limit.
+  maxConcurrentBackups: 0
   kubeAPI:
     # -- Sustained rate limit for Kubernetes API requests, per second.
     qps: 400

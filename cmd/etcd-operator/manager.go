@@ -26,6 +26,14 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
+// The leader rides out an API server that is unavailable for more than a minute. The first two values are the ones that OpenShift recommends for operators.
+// The short retry period lets a standby replica take over soon after the leader has released the Lease.
+const (
+	leaseDuration = 137 * time.Second
+	renewDeadline = 107 * time.Second
+	retryPeriod   = 2 * time.Second
+)
+
 // managerFlags are the settings of the manager.
 type managerFlags struct {
 	namespaces    []string
@@ -42,6 +50,8 @@ type managerFlags struct {
 	imageRegistry string
 	webhook       webhookFlags
 	concurrency   int
+	maxRollouts   uint16
+	maxBackups    uint16
 	qps           float32
 	burst         int
 }
@@ -70,6 +80,8 @@ func (f *managerFlags) command() *cobra.Command {
 	flags.StringVar(&f.imageRegistry, "image-registry", "", "registry of the etcd images for EtcdClusters without spec.repository; empty means gcr.io")
 	f.webhook.add(flags)
 	flags.IntVar(&f.concurrency, "concurrent-reconciles", 8, "number of EtcdClusters that are reconciled in parallel")
+	flags.Uint16Var(&f.maxRollouts, "max-concurrent-rollouts", 0, "number of EtcdClusters that may roll out a change at the same time; 0 means no limit")
+	flags.Uint16Var(&f.maxBackups, "max-concurrent-backups", 0, "number of EtcdBackups that may run at the same time; 0 means no limit")
 	flags.Float32Var(&f.qps, "kube-api-qps", 400, "requests per second to the API server")
 	flags.IntVar(&f.burst, "kube-api-burst", 800, "requests to the API server in a burst")
 	return command
@@ -110,6 +122,9 @@ func (f *managerFlags) run(ctx context.Context) error {
 		LeaderElectionID:              "etcd-operator.etcd.etcd.io",
 		LeaderElectionNamespace:       f.ownNamespace,
 		LeaderElectionReleaseOnCancel: true,
+		LeaseDuration:                 new(leaseDuration),
+		RenewDeadline:                 new(renewDeadline),
+		RetryPeriod:                   new(retryPeriod),
 		GracefulShutdownTimeout:       &grace,
 	})
 	if err != nil {
@@ -123,7 +138,7 @@ func (f *managerFlags) run(ctx context.Context) error {
 	}
 	options := manager.Options{
 		Domain: f.domain(), Operator: operator, Agents: jobs.Agents{Image: f.agentImage, Version: version, Registry: f.imageRegistry}, Concurrency: f.concurrency,
-		Namespaces: f.namespaces,
+		Namespaces: f.namespaces, MaxRollouts: int(f.maxRollouts), MaxBackups: int(f.maxBackups),
 	}
 	if options.OpenShift, err = kube.IsOpenShift(mgr.GetRESTMapper()); err != nil {
 		return err

@@ -33,6 +33,8 @@ type planned struct {
 	Settled bool     `json:"settled"`
 	Outcome string   `json:"outcome"`
 	Mind    []string `json:"mind,omitempty"`
+	// Pending says what the change waits for before its steps start.
+	Pending string `json:"pending,omitempty"`
 	// Served is whether a quorum serves before the change, and Serves whether one does afterwards.
 	Served bool `json:"served"`
 	Serves bool `json:"serves"`
@@ -133,6 +135,7 @@ func (k *kube) plan(ctx context.Context, change change, version string) (planned
 	plan := planned{
 		Namespace: change.after.Namespace, Name: change.after.Name, Steps: []plannedStep{}, Settled: found.Settled, Outcome: found.Outcome, Mind: found.Assumed,
 		Took: metav1.Duration{Duration: found.Took}, Unserved: metav1.Duration{Duration: found.Unserved}, Served: found.Served, Serves: found.Serves,
+		Pending: found.Pending,
 	}
 	if plan.Changes, err = specChanges(change.before, change.after); err != nil {
 		return planned{}, err
@@ -177,6 +180,9 @@ func (p *planned) print(to io.Writer, all bool) error {
 	fmt.Fprintf(out, "EtcdCluster %s/%s: %s\n", p.Namespace, p.Name, p.summary())
 	for _, change := range p.Changes {
 		fmt.Fprintf(out, "  %s\n", change)
+	}
+	if p.Pending != "" {
+		fmt.Fprintf(out, "\n%s\n", p.Pending)
 	}
 	shown := 0
 	for _, step := range p.Steps {

@@ -44,7 +44,8 @@ func command(version string, reach *access) *cobra.Command {
 	root.SetFlagErrorFunc(wrongFlag)
 	for _, command := range []func(*access) *cobra.Command{
 		statusCommand, planCommand, logsCommand, backupCommand, restoreCommand, backupsCommand, hibernateCommand, wakeCommand, replaceCommand, restartCommand, defragCommand,
-		moveLeaderCommand, compactCommand, migrateCommand, historyCommand, getCommand, diffCommand, recoverCommand, shellCommand, reportCommand, versionCommand,
+		startMaintenanceCommand, moveLeaderCommand, compactCommand, migrateCommand, historyCommand, getCommand, diffCommand, recoverCommand, shellCommand,
+		reportCommand, versionCommand,
 	} {
 		root.AddCommand(command(reach))
 	}

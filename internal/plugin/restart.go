@@ -21,7 +21,7 @@ func restartCommand(access *access) *cobra.Command {
 		Use:   "restart CLUSTER",
 		Short: "Restart all members, one at a time",
 		Long: "Start a rolling restart of all members by setting the annotation " + annotationRestarted + " in spec.podTemplate.metadata. " +
-			"The cluster stays available unless it has a single member.",
+			"The cluster stays available unless it has a single member. The restart waits for the maintenance window, if there is one.",
 		Example:           "  kubectl etcd restart demo",
 		Args:              cobra.ExactArgs(1),
 		ValidArgsFunction: completeCluster(access),

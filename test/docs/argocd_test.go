@@ -38,6 +38,7 @@ func TestArgoCD(t *testing.T) {
 		}{
 			"serves":                 {2, says(state.True, false), "Healthy", "why"},
 			"is being changed":       {2, says(state.False, false), "Progressing", "why"},
+			"has a pending change":   {2, state.Readiness(nil, now, state.Condition{Status: state.False, Reason: state.ReasonWaitingForWindow, Message: "until"}, false), "Suspended", "until"},
 			"does not answer":        {2, says(state.Unknown, false), "Progressing", "why"},
 			"needs a person":         {2, says(state.False, true), "Degraded", "why"},
 			"has just been changed":  {1, says(state.True, false), "Progressing", "the operator has not seen it yet"},
@@ -46,7 +47,7 @@ func TestArgoCD(t *testing.T) {
 		} {
 			var conditions []any
 			for _, said := range c.conditions {
-				conditions = append(conditions, map[string]any{"type": said.Type, "status": string(said.Status), "message": said.Message})
+				conditions = append(conditions, map[string]any{"type": said.Type, "status": string(said.Status), "reason": string(said.Reason), "message": said.Message})
 			}
 			object := map[string]any{"metadata": map[string]any{"generation": 2}, "status": map[string]any{"observedGeneration": c.observed, "conditions": conditions}}
 			if status, message := health(t, script, object); status != c.status || message != c.message {

@@ -51,7 +51,7 @@ func TestConstantsReference(t *testing.T) {
 		},
 		{
 			"docs/reference/annotations.md",
-			[]string{"annotations that people set", "annotations that people may remove", "labels that people select by"},
+			[]string{"annotations that people set", "annotations that people may remove", "labels that people set", "labels that people select by"},
 			[]string{"internal/operator/resources/userlabels.go"},
 		},
 	} {

@@ -39,6 +39,8 @@ func onNodesThatFail(s *v1alpha1.EtcdClusterSpec) {
 }
 
 var _ = Describe("A cluster in use", Label("faults"), whileNodesFail(), func() {
+	It("moves to other nodes when all of its nodes are drained", Label("drain"), replaceAllNodes)
+
 	It("replaces a member whose node is dead", func() {
 		l := beginLife(3, onNodesThatFail)
 		l.RequireLocal("stopping a node")

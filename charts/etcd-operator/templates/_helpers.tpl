@@ -220,10 +220,10 @@ namespaceSelector:
 - apiGroups: [storage.k8s.io]
   resources: [storageclasses]
   verbs: [get, list]
-# See whether a member's node is gone, and how members are spread over nodes and zones.
+# See whether a member's node is gone or being drained, and how members are spread over nodes and zones.
 - apiGroups: [""]
   resources: [nodes]
-  verbs: [list]
+  verbs: [list, watch]
 # See from which nodes a volume can be reached.
 - apiGroups: [""]
   resources: [persistentvolumes]

@@ -237,7 +237,7 @@ spec:
     - name: forPeople
       expression: >-
         request.resource.resource == 'etcdbackups' ? ['etcd.etcd.io/keep']
-        : ['etcd.etcd.io/defragment', 'etcd.etcd.io/replace-members', 'etcd.etcd.io/rotate-authorities', 'etcd.etcd.io/wrong-data']
+        : ['etcd.etcd.io/defragment', 'etcd.etcd.io/maintenance-until', 'etcd.etcd.io/replace-members', 'etcd.etcd.io/rotate-authorities', 'etcd.etcd.io/wrong-data']
     - name: forTheOperator
       expression: >-
         ['etcd.etcd.io/begins-with', 'etcd.etcd.io/mirrors', 'etcd.etcd.io/restore', 'etcd.etcd.io/restore-rests-on', 'etcd.etcd.io/restored-cluster-id',

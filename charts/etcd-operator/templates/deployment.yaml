@@ -91,6 +91,12 @@ spec:
             - --log-level={{ .Values.manager.logLevel }}
             - --log-format={{ .Values.manager.logFormat }}
             - --concurrent-reconciles={{ int .Values.manager.concurrentReconciles }}
+            {{- with .Values.manager.maxConcurrentRollouts }}
+            - --max-concurrent-rollouts={{ int . }}
+            {{- end }}
+            {{- with .Values.manager.maxConcurrentBackups }}
+            - --max-concurrent-backups={{ int . }}
+            {{- end }}
             - --kube-api-qps={{ int .Values.manager.kubeAPI.qps }}
             - --kube-api-burst={{ int .Values.manager.kubeAPI.burst }}
             # Whom the NetworkPolicies of clusters let in. A Deployment's selector never changes.

@@ -67,7 +67,7 @@ spec:
             runbook_url: {{ $runbook }}#etcdclusterunavailable
         - alert: EtcdClusterChangeStuck
           # While clients are given time to follow a change of the authority, the cluster is Ready: nobody has to do anything.
-          expr: max by (namespace, cluster) (etcd_operator_cluster_condition{type="Progressing", status="True"}) == 1 unless on (namespace, cluster) etcd_operator_cluster_condition{type="Ready", status="True"} == 1
+          expr: max by (namespace, cluster) (etcd_operator_cluster_condition{type="Progressing", status="True"}) == 1 unless on (namespace, cluster) (etcd_operator_cluster_condition{type="Ready", status="True"} == 1 or etcd_operator_cluster_rollout{phase!="Active"})
           for: 2h
           labels:
             severity: warning
@@ -75,6 +75,15 @@ spec:
             summary: A change to an etcd cluster is stuck
             description: {{ `'{{ $labels.namespace }}/{{ $labels.cluster }} has not matched its spec for 2 hours. The Progressing condition of the EtcdCluster shows what the operator is waiting for.'` }}
             runbook_url: {{ $runbook }}#etcdclusterchangestuck
+        - alert: EtcdRolloutFailing
+          expr: max by (namespace, cluster) (etcd_operator_cluster_rollout{phase="Active"}) unless on (namespace, cluster) increase(etcd_operator_steps_total{step=~"RestartMember|ResizeMember|PromoteMember"}[5m]) > 0
+          for: 15m
+          labels:
+            severity: warning
+          annotations:
+            summary: The rollout of an etcd cluster is failing
+            description: {{ `'The rollout of {{ $labels.namespace }}/{{ $labels.cluster }} has made no progress for 15 minutes. It keeps its slot, so queued clusters wait. See its Progressing and Degraded conditions.'` }}
+            runbook_url: {{ $runbook }}#etcdrolloutfailing
         - alert: EtcdClusterPaused
           expr: max by (namespace, cluster) (etcd_operator_cluster_paused) == 1 unless on (namespace, cluster) etcd_operator_cluster_size == 0
           for: 2d

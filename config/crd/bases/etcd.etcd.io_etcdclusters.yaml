@@ -1679,7 +1679,8 @@ spec:
                     both, e.g. registry.k8s.io/etcd:3.6.16-0
                   rule: self.matches('^[a-z0-9]([a-zA-Z0-9.-]*[a-zA-Z0-9])?(:[0-9]{1,5})?(/[a-z0-9]+([._-]+[a-z0-9]+)*)*(:[A-Za-z0-9_][A-Za-z0-9_.-]{0,127}(@sha256:[0-9a-f]{64})?|@sha256:[0-9a-f]{64})$')
               maintenance:
-                description: Maintenance configures compaction and defragmentation.
+                description: Maintenance configures the maintenance window, node drains,
+                  compaction and defragmentation.
                 properties:
                   compaction:
                     description: Compaction discards the key history.
@@ -1716,7 +1717,7 @@ spec:
                         type: integer
                       window:
                         description: Window limits when a defragmentation may start.
-                          If unset, it may start at any time.
+                          Defaults to spec.maintenance.window.
                         properties:
                           duration:
                             default: 1h
@@ -1762,6 +1763,61 @@ spec:
                         required:
                         - schedule
                         type: object
+                    type: object
+                  onNodeDrain:
+                    description: |-
+                      OnNodeDrain is Evict (the default), or Replace: a new member joins on another node before the drain can finish. Use Replace
+                      with local volumes.
+                    enum:
+                    - Evict
+                    - Replace
+                    type: string
+                  window:
+                    description: Window limits when voluntary changes restart or replace
+                      members. Repairs, scaling and restores never wait.
+                    properties:
+                      duration:
+                        default: 1h
+                        description: Duration of the window, from 10m.
+                        maxLength: 16
+                        type: string
+                        x-kubernetes-validations:
+                        - message: the duration of a window must be hours and minutes
+                            from 10m to 9999h, e.g. 90m or 3h
+                          rule: self.matches('^([1-9][0-9]{0,3}h([0-9]{1,2}m)?(0s)?|[1-9][0-9]{1,4}m(0s)?)$')
+                      schedule:
+                        description: Schedule is a cron expression for the start of
+                          the window.
+                        maxLength: 128
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'a schedule has five fields as in cron: minute
+                            (0-59), hour (0-23), day of month (1-31), month (1-12)
+                            and day of week (0-7), such as 15 3 * * *; or it is @hourly,
+                            @daily, @weekly or @monthly'
+                          rule: self.matches('(?i)^ *(@(hourly|daily|midnight|weekly|monthly|yearly|annually)|([*?]|[0-5]?[0-9](-[0-5]?[0-9])?)(/0*[1-9][0-9]*)?(,([*?]|[0-5]?[0-9](-[0-5]?[0-9])?)(/0*[1-9][0-9]*)?)*
+                            +([*?]|([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)(/0*[1-9][0-9]*)?(,([*?]|([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)(/0*[1-9][0-9]*)?)*
+                            +([*?]|(0?[1-9]|[12][0-9]|3[01])(-(0?[1-9]|[12][0-9]|3[01]))?)(/0*[1-9][0-9]*)?(,([*?]|(0?[1-9]|[12][0-9]|3[01])(-(0?[1-9]|[12][0-9]|3[01]))?)(/0*[1-9][0-9]*)?)*
+                            +([*?]|(0?[1-9]|1[0-2]|jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)(-(0?[1-9]|1[0-2]|jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec))?)(/0*[1-9][0-9]*)?(,([*?]|(0?[1-9]|1[0-2]|jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)(-(0?[1-9]|1[0-2]|jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec))?)(/0*[1-9][0-9]*)?)*
+                            +([*?]|([0-7]|sun|mon|tue|wed|thu|fri|sat)(-([0-7]|sun|mon|tue|wed|thu|fri|sat))?)(/0*[1-9][0-9]*)?(,([*?]|([0-7]|sun|mon|tue|wed|thu|fri|sat)(-([0-7]|sun|mon|tue|wed|thu|fri|sat))?)(/0*[1-9][0-9]*)?)*)
+                            *$')
+                        - message: 'the schedule would never be due, because its months
+                            do not have its day: every month has the days 1 to 28'
+                          rule: '!self.matches(''(?i)^ *[^ ]+ +[^ ]+ +(3[01]([,-]3[01])*
+                            +(0?2|feb)|31 +(0?[2469]|11|feb|apr|jun|sep|nov)(,(0?[2469]|11|feb|apr|jun|sep|nov))*)
+                            +[*?] *$'')'
+                      timeZone:
+                        description: TimeZone of the schedule. Defaults to UTC.
+                        maxLength: 64
+                        type: string
+                        x-kubernetes-validations:
+                        - message: a time zone is a name of the IANA database, in
+                            its spelling, such as Europe/Berlin, or UTC
+                          rule: self.matches('^[A-Za-z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+){0,2}$')
+                            && self != 'Local' && timestamp('2000-01-01T00:00:00Z').getHours(self)
+                            >= 0
+                    required:
+                    - schedule
                     type: object
                 type: object
               migration:
@@ -6027,49 +6083,29 @@ spec:
                   Conditions include Available (a quorum serves linearizable reads and writes), Progressing (a change is running or waiting)
                   and Degraded (the cluster has a problem). Ready, Reconciling and Stalled summarize them for deployment tools.
                 items:
-                  description: Condition contains details for one aspect of the current
-                    state of this API Resource.
                   properties:
                     lastTransitionTime:
-                      description: |-
-                        lastTransitionTime is the last time the condition transitioned from one status to another.
-                        This should be when the underlying condition changed.  If that is not known, then using the time when the API field changed is acceptable.
                       format: date-time
                       type: string
                     message:
-                      description: |-
-                        message is a human readable message indicating details about the transition.
-                        This may be an empty string.
                       maxLength: 32768
                       type: string
                     observedGeneration:
-                      description: |-
-                        observedGeneration represents the .metadata.generation that the condition was set based upon.
-                        For instance, if .metadata.generation is currently 12, but the .status.conditions[x].observedGeneration is 9, the condition is out of date
-                        with respect to the current state of the instance.
                       format: int64
                       minimum: 0
                       type: integer
                     reason:
-                      description: |-
-                        reason contains a programmatic identifier indicating the reason for the condition's last transition.
-                        Producers of specific condition types may define expected values and meanings for this field,
-                        and whether the values are considered a guaranteed API.
-                        The value should be a CamelCase string.
-                        This field may not be empty.
                       maxLength: 1024
                       minLength: 1
                       pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
                       type: string
                     status:
-                      description: status of the condition, one of True, False, Unknown.
                       enum:
                       - "True"
                       - "False"
                       - Unknown
                       type: string
                     type:
-                      description: type of condition in CamelCase or in foo.example.com/CamelCase.
                       maxLength: 316
                       pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
                       type: string
@@ -6528,6 +6564,30 @@ spec:
                 description: ReadyMembers is the number of healthy voters.
                 format: int32
                 type: integer
+              rollout:
+                description: Rollout is the pending or running change. It is only
+                  set with a maintenance window or a rollout limit.
+                properties:
+                  phase:
+                    description: Phase of the rollout.
+                    enum:
+                    - WaitingForWindow
+                    - Queued
+                    - Active
+                    type: string
+                  since:
+                    description: Since is when the change became due.
+                    format: date-time
+                    type: string
+                  windowOpensAt:
+                    description: WindowOpensAt is the start of the window that it
+                      waits for.
+                    format: date-time
+                    type: string
+                required:
+                - phase
+                - since
+                type: object
               secondary:
                 description: Secondary is the progress of the secondary store.
                 properties:

@@ -26,6 +26,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/metrics"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/slots"
 )
 
 // Reconciler takes backups, verifies them and deletes their data.
@@ -33,19 +34,30 @@ type Reconciler struct {
 	*reconcile.Frame
 	Reader   *Reader
 	Executor *Executor
+	// Slots limits the backups that are taken or verified at the same time.
+	Slots slots.Slots
+
+	granted reconcile.Notifier
 }
 
 // NewReconciler returns the controller of EtcdBackup.
 func NewReconciler(frame *reconcile.Frame, agents jobs.Agents) *Reconciler {
-	return &Reconciler{Frame: frame, Reader: &Reader{Reader: frame.Reader, Agents: agents}, Executor: &Executor{Writer: frame.Writer}}
+	r := &Reconciler{Frame: frame, Reader: &Reader{Reader: frame.Reader, Agents: agents}, Executor: &Executor{Writer: frame.Writer}}
+	r.Slots.Wake = r.granted.Notify
+	return r
 }
 
 // Plan implements [reconcile.Controller].
 func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcile.Result, error) {
+	if err := r.Slots.Load(ctx, r.recordedSlots); err != nil {
+		return nil, err
+	}
 	backup := &v1alpha1.EtcdBackup{}
 	// Read from the API server: an old status would have things done twice.
 	if found, err := r.ReadOwn(ctx, r.Reader.Live, name, backup); !found || err != nil {
 		if err == nil {
+			r.Slots.Release(name)
+			metrics.ForgetBackup(name.Namespace, name.Name)
 			metrics.BackupMissing(name.Namespace, name.Name, "", backupplan.Report{})
 		}
 		return &reconcile.Result{}, err
@@ -54,14 +66,16 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 	if err != nil {
 		return nil, err
 	}
-	decision := backupplan.Decide(observed.Observation)
+	decision := r.decide(ctx, observed)
 	metrics.BackupMissing(name.Namespace, name.Name, backup.Spec.ClusterRef.Name, decision.Report)
 	written := catalog.Status(observed.Object, decision.Report)
+	metrics.Backup(backup, &written)
 	own := backup.Status.DeepCopy()
 	meta.RemoveStatusCondition(&own.Conditions, schedule.BackedUp) // The RepeatReconciler writes it.
 	return &reconcile.Result{
 		Object: backup, Status: &written, Recorded: own, Events: decision.Events, RequeueAfter: decision.RequeueAfter,
 		Steps: []reconcile.Step{func(ctx context.Context) error {
+			r.updateSlot(name, decision.Report)
 			err := r.Executor.Do(ctx, observed, decision.Actions)
 			if !reconcile.IsRefusal(err) {
 				return err
@@ -91,6 +105,7 @@ func (r *Reconciler) Watch(b *builder.Builder, from reconcile.Sources) {
 		Watches(&v1alpha1.EtcdCluster{}, recoveryPoints(from), builder.WithPredicates(changesRecoveryPoints())).
 		Watches(&v1alpha1.EtcdBackup{}, recoveryPoints(from), builder.WithPredicates(changesRecoveryPoints())).
 		Watches(&v1alpha1.EtcdRestore{}, handler.EnqueueRequestsFromMapFunc(backupOfFailedRestore)).
+		WatchesRawSource(&r.granted).
 		WatchesRawSource(jobs.AgentsEnd(from))
 }
 

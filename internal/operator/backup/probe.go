@@ -23,6 +23,7 @@ func (r *Reader) probeTriggers(ctx context.Context, observed *Observed) error {
 	if !b.IsStored() {
 		return nil
 	}
+	observed.FleetSize = r.countClusters(ctx)
 	var all v1alpha1.EtcdRestoreList
 	if err := r.Cache.List(ctx, &all, client.InNamespace(b.Namespace)); err != nil {
 		return fmt.Errorf("listing the EtcdRestores of namespace %s: %w", b.Namespace, err)
@@ -47,6 +48,17 @@ func (r *Reader) probeTriggers(ctx context.Context, observed *Observed) error {
 		}
 	}
 	return nil
+}
+
+// countClusters returns the number of clusters in the cache, which it counts at most once a minute.
+func (r *Reader) countClusters(ctx context.Context) int {
+	r.mutex.Lock()
+	defer r.mutex.Unlock()
+	var all v1alpha1.EtcdClusterList
+	if now := r.Now(); now.Sub(r.countedAt).Abs() >= time.Minute && r.Cache.List(ctx, &all, client.UnsafeDisableDeepCopy) == nil {
+		r.fleetSize, r.countedAt = len(all.Items), now
+	}
+	return r.fleetSize
 }
 
 // RestoreFailedAt returns when a restore failed or was rolled back without being asked to, or the zero time.

@@ -33,6 +33,9 @@ type Reader struct {
 	// turns has, for each cluster, the backup whose verification was restarted within the last minute.
 	mutex sync.Mutex
 	turns map[client.ObjectKey]trialTurn
+	// fleetSize is the number of clusters at countedAt.
+	fleetSize int
+	countedAt time.Time
 }
 
 // Observed is the observation of an EtcdBackup, with what acting on it needs.

@@ -159,6 +159,9 @@ func (w *Executor) restartMember(ctx context.Context, o Observed, step plan.Rest
 		if err := w.checkOthersReady(ctx, o.Desired, target, needs); err != nil {
 			return err
 		}
+		if o.Desired.ReplacesOnDrain() {
+			return w.DeleteUnchanged(ctx, "pod", target)
+		}
 		if done, err := w.evict(ctx, target); done || err != nil {
 			return err
 		}

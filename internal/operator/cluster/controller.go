@@ -48,11 +48,15 @@ type Reconciler struct {
 func NewReconciler(frame *reconcile.Frame, members Etcd, admin EtcdAdmin) *Reconciler {
 	r := &Reconciler{Frame: frame, Executor: &Executor{Writer: frame.Writer, Etcd: admin}}
 	r.Reader = &Reader{Reader: frame.Reader, Etcd: members, Changed: r.Notify}
+	r.Reader.Rollouts.Wake = r.Notify
 	return r
 }
 
 // Plan implements [reconcile.Controller].
 func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcile.Result, error) {
+	if err := r.Reader.Rollouts.Load(ctx, r.recordedRollouts); err != nil {
+		return nil, err
+	}
 	// The events are counted before the caches are read, so that none is missed.
 	cluster, events := &v1alpha1.EtcdCluster{}, r.Reader.memories.Of(name).events.Load()
 	found, err := r.ReadOwn(ctx, r.Client, name, cluster)
@@ -71,7 +75,7 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 		return &reconcile.Result{RequeueAfter: reconcile.Soon}, nil
 	}
 	if r.staysIdle(ctx, mem, cluster) {
-		return &reconcile.Result{RequeueAfter: mem.idle.interval}, nil
+		return &reconcile.Result{RequeueAfter: soonest(mem.idle.interval, mem.idle.Until, r.Reader.Now())}, nil
 	}
 	if correct, err := (&restore.Reader{Reader: r.Reader.Reader}).FalseNotes(ctx, cluster); err != nil || len(correct) > 0 {
 		step := func(ctx context.Context) error {
@@ -81,10 +85,13 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 	}
 	observed, err := r.Reader.Observe(ctx, cluster)
 	if err != nil {
+		if rollout := cluster.Status.Rollout; rollout == nil || rollout.Phase != v1alpha1.RolloutActive {
+			r.Reader.Rollouts.Release(name) // It cannot use a slot, and no status would show that it has one.
+		}
 		return nil, err
 	}
 	observed.Failure, observed.Refused = mem.failure, mem.refused
-	decided, recorded := decision.Decide(observed.Observation), status.ClusterReport(cluster)
+	decided, recorded := r.decide(cluster, &observed), status.ClusterReport(cluster)
 	recordMetrics(cluster, observed, recorded, decided)
 	result := &reconcile.Result{Object: cluster, RequeueAfter: decided.RequeueAfter}
 	if recorded.Phase == "" {
@@ -99,9 +106,11 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 		if cluster.ResourceVersion != version {
 			mem.superseded = version
 		}
+		r.updateSlot(name, decided)
 		watched, others := r.updateIdle(mem, cluster, observed, decided, events)
 		r.Watcher.Watch(name.String(), watched, slices.Concat(others, observed.SourceEndpoints)...)
 		result.RequeueAfter, err = r.execute(ctx, cluster, observed, decided)
+		r.schedule(mem, result, decided)
 		return err
 	}}
 	return result, nil
@@ -117,6 +126,7 @@ func recordMetrics(cluster *v1alpha1.EtcdCluster, observed Observed, recorded st
 	metrics.Size(namespace, name, ptr.Deref(cluster.Spec.Size, 1), decided.Report) // The CRD has a default.
 	metrics.Restoring(namespace, name, decided.Report.IsPlanned(observed.Now))
 	metrics.Paused(namespace, name, cluster.Spec.Paused)
+	metrics.Rollout(namespace, name, decided.Report.Rollout)
 	metrics.Cuts(namespace, name, observed.Etcd.Readings, decided.Cuts)
 }
 
@@ -129,7 +139,7 @@ func (r *Reconciler) Notify(name client.ObjectKey) {
 // Watch implements [reconcile.Controller].
 func (r *Reconciler) Watch(b *builder.Builder, _ reconcile.Sources) {
 	// The operator's own status writes trigger nothing.
-	changed := predicate.Or(predicate.GenerationChangedPredicate{}, predicate.AnnotationChangedPredicate{}, reconcile.DeletionChanged())
+	changed := predicate.Or(predicate.GenerationChangedPredicate{}, predicate.AnnotationChangedPredicate{}, predicate.LabelChangedPredicate{}, reconcile.DeletionChanged())
 	known := predicate.Funcs{CreateFunc: func(event.CreateEvent) bool { return false }}
 	b.For(&v1alpha1.EtcdCluster{}, builder.WithPredicates(changed, known)).WatchesRawSource(&r.members)
 	for _, kind := range kube.OwnedKinds {
@@ -152,6 +162,8 @@ func (r *Reconciler) owner(ctx context.Context, object client.Object) []ctrl.Req
 func (r *Reconciler) forget(name client.ObjectKey) {
 	r.Watcher.Watch(name.String(), nil)
 	r.setIdle(r.Reader.memories.Of(name), nil)
+	r.Reader.Rollouts.Release(name)
+	r.Reader.Drains.forget(name)
 	r.Reader.Forget(name)
 	metrics.Forget(name.Namespace, name.Name)
 }

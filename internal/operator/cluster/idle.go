@@ -67,7 +67,10 @@ func (r *Reconciler) updateIdle(mem *memory, cluster *v1alpha1.EtcdCluster, obse
 	}
 	jitter, statuses := rand.Float64(), observed.Etcd.Statuses //nolint:gosec // It only spreads reconciles over time.
 	idle := &idleState{
-		Rest:  decision.Rest{Since: observed.Now, LookedAt: observed.Now, AtMost: decided.RestsAmong(clusters, jitter), Statuses: statuses},
+		Rest: decision.Rest{
+			Since: observed.Now, LookedAt: observed.Now, AtMost: decided.RestsAmong(clusters, jitter), Statuses: statuses,
+			Until: decided.WindowOpensAt, FleetSize: observed.FleetSize,
+		},
 		valid: true, version: cluster.ResourceVersion, generation: cluster.Generation, events: events,
 		interval: decided.AsksAmong(clusters, before != nil && before.WasQuiet(statuses)),
 	}

@@ -13,7 +13,6 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	archiverplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/archiver/plan"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/schedule"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/inventory"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
@@ -21,16 +20,11 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
-// windowField is the part of the spec that says when members may defragment their databases.
-const windowField = "spec.maintenance.defragmentation.window"
-
 const (
 	// longestRequest is how much counts of what people write into an annotation.
 	longestRequest = 64
 	// archiverNoticed is how long it takes at most until the condition says that an archiver has ceased to keep up.
 	archiverNoticed = 2 * time.Minute
-	// usualWindow is for how long a window is open if the spec does not say it.
-	usualWindow = time.Hour
 )
 
 // maintenance is what decides how databases are kept small. next is the cluster as it is to be next.
@@ -46,23 +40,16 @@ func maintenance(cluster *v1alpha1.EtcdCluster, next resources.Cluster, now time
 		m.ArchiveBehind = !meta.IsStatusConditionTrue(cluster.Status.Conditions, archiverplan.Archived)
 		m.ArchiveLag = task.MostLagIntervals*b.Continuous.FlushInterval.Duration + archiverNoticed
 	}
+	general := readWindow(cluster, "spec.maintenance.window", spec.Window, now)
 	if policy := spec.Defragmentation; policy != nil {
-		m.FreePercent, m.HasWindow = int(cmp.Or(policy.FreePercent, 50)), policy.Window != nil
-		m.WindowOpen = !m.HasWindow
-		if m.HasWindow {
-			m.WindowOpen, m.WindowProblem = windowOpen(*policy.Window, now)
+		window := general
+		if policy.Window != nil {
+			window = readWindow(cluster, "spec.maintenance.defragmentation.window", policy.Window, now)
 		}
+		m.FreePercent, m.HasWindow, m.WindowOpen, m.WindowProblem = int(cmp.Or(policy.FreePercent, 50)), window.exists, !window.closed, window.problem
 	}
+	m.WindowProblem = cmp.Or(general.problem, m.WindowProblem)
 	return m
-}
-
-// windowOpen is whether a window is open, or why nobody knows.
-func windowOpen(window v1alpha1.MaintenanceWindow, now time.Time) (bool, state.Problem) {
-	opens, err := schedule.Parse(windowField, window.Schedule, window.TimeZone)
-	if err != nil {
-		return false, state.Problem{Reason: state.ReasonWindowInvalid, Message: err.Error()}
-	}
-	return now.Sub(schedule.Latest(opens, now)) < cmp.Or(window.Duration.Duration, usualWindow), state.Problem{}
 }
 
 // removesHistory is whether etcd removes history by itself if it was told to keep it for so long: a number, or a duration.

@@ -126,7 +126,8 @@ func compareTemplate(observed *state.Pod, pod *corev1.Pod, workload *appsv1.Stat
 	asked, err := time.Parse(time.RFC3339, wish)
 	// The time alone does not tell: it is by the clock of who asked, and one that is ahead would have the new pod restarted as well.
 	fulfilled := newest || pod.Annotations[annotationRestarted] == wish || !pod.CreationTimestamp.Time.Before(asked)
-	if err == nil && !fulfilled && !asked.After(now) && now.Sub(asked) < restartsWithin || hasRevertedEdits(pod, workload, watchedSince) {
+	observed.Edited = hasRevertedEdits(pod, workload, watchedSince)
+	if err == nil && !fulfilled && !asked.After(now) && now.Sub(asked) < restartsWithin || observed.Edited {
 		observed.MemberHash, observed.RestartHash = "", ""
 	}
 }

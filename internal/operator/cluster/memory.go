@@ -44,6 +44,8 @@ type memory struct {
 	// failure is the last failed step, and refused a failed deletion. The plan runs other steps before it retries a refused deletion, and restarts a
 	// learner whose pod could not be sealed.
 	failure, refused state.Failure
+	// prioritized reports whether the next reconcile was queued for a deadline.
+	prioritized bool
 	// superseded is the resource version that the last status write replaced. The cache has it a little longer, and a plan from it would conflict.
 	superseded string
 

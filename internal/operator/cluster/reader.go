@@ -28,6 +28,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/slots"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/tls"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/tls/certificates"
 )
@@ -58,6 +59,10 @@ type Reader struct {
 	Served func(ctx context.Context, address, name string) *x509.Certificate
 	// Changed, if set, is called when a background comparison of a cluster's data has ended.
 	Changed func(client.ObjectKey)
+	// Rollouts limits the clusters that change at the same time.
+	Rollouts slots.Slots
+	// Drains, if set, triggers reconciles for node drains.
+	Drains *DrainWatch
 
 	memories reconcile.Memory[memory]
 	// nodeList caches the nodes for all clusters.
@@ -126,6 +131,10 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 	observed.Cluster.Spec.MaxLearners = maxLearners(held.Objects, next)
 	observed.Planes = r.tls(c).CheckNewestInUse(ctx, next, held.planes, observed.Endpoints)
 	if observed.Members, err = r.members(ctx, next, held.Objects, observed.Etcd, observed.WatchedSince); err != nil {
+		return Observed{}, err
+	}
+	observed.Rollout, observed.FleetSize = r.rolloutPolicy(next, held.Pods, now), r.memories.Len()
+	if err := r.readDrains(ctx, held.Objects, &observed); err != nil {
 		return Observed{}, err
 	}
 	if err := r.readMigration(ctx, held, &observed); err != nil {

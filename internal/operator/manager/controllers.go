@@ -8,6 +8,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/selection"
 	"k8s.io/client-go/util/workqueue"
@@ -49,6 +50,8 @@ type Options struct {
 	OpenShift bool
 	// Concurrency is the number of objects that each loop works on at the same time.
 	Concurrency int
+	// MaxRollouts and MaxBackups limit how many clusters change, and how many backups run, at the same time. 0 is no limit.
+	MaxRollouts, MaxBackups int
 	// Now is the clock; nil means the real one.
 	Now func() time.Time
 	// WrapEtcd, if set, stands between what is carried out and the members, so that tests can cut it off anywhere.
@@ -66,10 +69,12 @@ func Add(mgr ctrl.Manager, options Options) error {
 	}
 	w := wiring{Options: options, mgr: mgr, sources: reconcile.Sources{Reader: mgr.GetClient(), Agents: agentPods}}
 	pool, sender := etcd.NewPool(), notify.NewSender()
+	backups := backup.NewReconciler(w.frame(), w.Agents)
+	backups.Slots.Limit = w.MaxBackups
 	return errors.Join(
 		mgr.Add(sender),
 		w.addClusters(pool),
-		w.add("etcdbackup", backup.NewReconciler(w.frame(), w.Agents), &v1alpha1.EtcdBackupList{}),
+		w.add("etcdbackup", backups, &v1alpha1.EtcdBackupList{}),
 		w.add("backupschedule", &backup.ScheduleReconciler{Frame: w.frame()}, &v1alpha1.EtcdClusterList{}),
 		w.add("backuprepeat", &backup.RepeatReconciler{ScheduleReconciler: backup.ScheduleReconciler{Frame: w.frame()}}, &v1alpha1.EtcdBackupList{}),
 		w.add("copier", &secondary.Reconciler{Frame: w.frame(), Agents: w.Agents}, &v1alpha1.EtcdClusterList{}),
@@ -108,7 +113,12 @@ func (w wiring) addClusters(pool *etcd.Pool) error {
 	}
 	clusters := cluster.NewReconciler(w.frame(), slotReleasingReader{pool, slots}, slotReleasingAdmin{admin, slots})
 	watcher := etcd.NewWatcher(pool, func(name string) { clusters.Notify(reconcile.KeyOf(name)) })
-	clusters.Watcher = watcher
+	nodes, err := nodeCache(w.mgr)
+	if err != nil {
+		return err
+	}
+	clusters.Watcher, clusters.Reader.Rollouts.Limit = watcher, w.MaxRollouts
+	clusters.Reader.Drains = &cluster.DrainWatch{Nodes: nodes, Changed: clusters.Notify}
 	if err := w.mgr.Add(closer{watcher, pool}); err != nil {
 		return err
 	}
@@ -174,6 +184,24 @@ func watchAgents(mgr ctrl.Manager, namespaces []string) (cache.Cache, error) {
 		return nil, fmt.Errorf("watching the pods of agents: %w", err)
 	}
 	return pods, mgr.Add(pods)
+}
+
+// nodeCache returns a cache that keeps only the names and specs of nodes. It is separate from the manager's, so that the operator starts without the
+// permission to watch nodes.
+func nodeCache(mgr ctrl.Manager) (cache.Cache, error) {
+	nodes, err := cache.New(mgr.GetConfig(), cache.Options{
+		HTTPClient: mgr.GetHTTPClient(), Scheme: mgr.GetScheme(), Mapper: mgr.GetRESTMapper(),
+		DefaultTransform: func(object any) (any, error) {
+			if node, is := object.(*corev1.Node); is {
+				return &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: node.Name, ResourceVersion: node.ResourceVersion}, Spec: node.Spec}, nil
+			}
+			return object, nil
+		},
+	})
+	if err != nil {
+		return nil, fmt.Errorf("creating the cache of nodes: %w", err)
+	}
+	return nodes, mgr.Add(nodes)
 }
 
 // closer closes connections when the manager stops.

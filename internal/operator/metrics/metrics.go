@@ -23,17 +23,20 @@ var (
 	restoring = newGauges("etcd_operator_cluster_restoring",
 		"1 while a cluster is down for an EtcdRestore, is starting after a restore or hibernation, or has no voter yet in a migration. 0 otherwise, and also if the restore is blocked, exceeds an hour or follows an outage, or the start exceeds five minutes.")
 
+	rollout = newGauges("etcd_operator_cluster_rollout",
+		"1 for the phase of a cluster's pending or running change (WaitingForWindow, Queued or Active). Only with a maintenance window or a rollout limit.", "phase")
+
 	leaderChanges = newCounters("etcd_operator_cluster_leader_changes_total",
 		"Leader changes that the operator observed, including planned ones.")
 
 	dbSize = newGauges("etcd_operator_db_size_bytes",
-		"Size of a member's database file, rounded up as in the status, at most a minute old.", "member")
+		"Size of a member's database file, rounded up as in the status, and as old as `status.measuredAt`.", "member")
 
 	unreached = newGauges("etcd_operator_member_unreached_peers",
 		"Number of running peers that a member reports as unreachable. Absent for members that the operator cannot reach.", "member")
 
 	lagRevisions = newGauges("etcd_operator_member_lag_revisions",
-		"Number of revisions by which a member is lagging, at most a minute old. Absent while the member is unreachable.", "member")
+		"Number of revisions by which a member is lagging, as of `status.measuredAt`. Absent while the member is unreachable.", "member")
 	lagSeconds = newGauges("etcd_operator_member_lag_seconds",
 		"Time by which a member is lagging, as far as the operator has observed; 0 if it has the latest revision. Absent while the member is unreachable.", "member")
 	certificateExpiry = newGauges("etcd_operator_certificate_expiry_timestamp_seconds",
@@ -57,7 +60,7 @@ var (
 
 // ofClusters are these and those of incidents: all that goes with a cluster.
 var ofClusters = []*series{
-	members, conditions, size, restoring, leaderChanges, dbSize, unreached, lagRevisions, lagSeconds,
+	members, conditions, size, restoring, rollout, leaderChanges, dbSize, unreached, lagRevisions, lagSeconds,
 	certificateExpiry, archiverReady, mirrorFollows, notificationsArrive, steps, stepFailures, incidents, openIncidents, paused,
 }
 
@@ -131,6 +134,15 @@ func Size(namespace, cluster string, wanted int32, report state.Report) {
 // Restoring publishes whether a cluster is not served as somebody has planned it, see [state.Report.IsPlanned]. Alerts pass over it.
 func Restoring(namespace, cluster string, planned bool) {
 	publish(restoring, namespace, cluster, &planned)
+}
+
+// Rollout publishes the phase of a cluster's voluntary change, if it has one.
+func Rollout(namespace, cluster string, report state.RolloutReport) {
+	if report.Phase == "" {
+		rollout.set(namespace, cluster)
+		return
+	}
+	rollout.set(namespace, cluster, valueOf(1, string(report.Phase)))
 }
 
 // Cuts publishes how many others each member does not reach that says whom it does.

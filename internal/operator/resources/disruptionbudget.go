@@ -11,7 +11,12 @@ import (
 
 // HasDisruptionBudget reports whether the cluster should have a PDB.
 func (c Cluster) HasDisruptionBudget() bool {
-	return c.Voters > 1 && c.Spec.PodDisruptionBudget.Mode != v1alpha1.PodDisruptionBudgetDisabled
+	return (c.Voters > 1 || c.ReplacesOnDrain()) && c.Spec.PodDisruptionBudget.Mode != v1alpha1.PodDisruptionBudgetDisabled
+}
+
+// ReplacesOnDrain reports whether members are replaced instead of evicted when their node is drained. A cluster that has not formed cannot add a member.
+func (c Cluster) ReplacesOnDrain() bool {
+	return c.Spec.Maintenance.OnNodeDrain == v1alpha1.NodeDrainReplace && c.Status.ClusterID != ""
 }
 
 // disruptionBudget lets evictions take no more voters than the quorum can spare. Pods that are not ready are evicted only if enough others
@@ -28,7 +33,7 @@ func (c Cluster) disruptionBudget() *policyv1.PodDisruptionBudget {
 	if c.Status.ClusterID == "" {
 		unready = policyv1.AlwaysAllow
 	}
-	return &policyv1.PodDisruptionBudget{
+	budget := &policyv1.PodDisruptionBudget{
 		TypeMeta:   metav1.TypeMeta{APIVersion: "policy/v1", Kind: "PodDisruptionBudget"},
 		ObjectMeta: c.Meta(c.Name, c.Labels()),
 		Spec: policyv1.PodDisruptionBudgetSpec{
@@ -37,4 +42,9 @@ func (c Cluster) disruptionBudget() *policyv1.PodDisruptionBudget {
 			UnhealthyPodEvictionPolicy: &unready,
 		},
 	}
+	if c.ReplacesOnDrain() {
+		// kubectl drain evicts right after the cordon, so the PDB has to block before the operator knows of the drain.
+		budget.Spec.MinAvailable, budget.Spec.MaxUnavailable = nil, new(intstr.FromInt32(0))
+	}
+	return budget
 }

@@ -14,6 +14,9 @@ const (
 	AnnotationRotateAuthorities = "etcd.etcd.io/rotate-authorities" // On the Secret of an authority it is the value that this was made for.
 	// On an `EtcdCluster`: any new value defragments all members (docs/operations.md#defragmentation).
 	AnnotationDefragment = "etcd.etcd.io/defragment"
+	// On an `EtcdCluster`: a time such as `2030-01-02T15:04:05Z`. Until then, changes wait neither for the maintenance window nor for a
+	// rollout slot (docs/fleet.md#start-a-change-now).
+	AnnotationMaintenanceUntil = "etcd.etcd.io/maintenance-until"
 	// On an `EtcdBackup`: any value except `false` exempts the backup from retention (docs/backup.md).
 	AnnotationKeep = "etcd.etcd.io/keep"
 )
@@ -29,6 +32,13 @@ const (
 	// An EtcdRestore can still be rolled back, and has pinned part of the spec. The operator also removes the annotation if the
 	// EtcdRestore was force-deleted.
 	AnnotationPinnedSpec = "etcd.etcd.io/restore-rests-on" // See [PinnedSpec].
+)
+
+// Labels that people set.
+const (
+	// On an `EtcdCluster`: a whole number, 50 by default. Queued rollouts and backups with a higher priority start first
+	// (docs/fleet.md#limit-simultaneous-rollouts).
+	LabelPriority = "etcd.etcd.io/priority"
 )
 
 // Labels that people select by.

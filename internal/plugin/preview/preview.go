@@ -43,6 +43,8 @@ type Preview struct {
 	// Settled is whether nothing is left to do afterwards. If not, Outcome says what the operator waits for, or what is in the way.
 	Settled bool
 	Outcome string
+	// Pending says what the change waits for before it starts. The times of the steps do not include that wait.
+	Pending string
 	// Assumed are things that are not as they should be, and that the preview takes for granted or passes over.
 	Assumed []string
 }
@@ -78,7 +80,11 @@ func Play(ctx context.Context, live client.Reader, before, cluster *v1alpha1.Etc
 	if err != nil {
 		return nil, err
 	}
-	return p.found, p.run(ctx)
+	err = p.run(ctx)
+	if progress := meta.FindStatusCondition(cluster.Status.Conditions, state.Progressing); progress != nil && progress.Reason == string(state.ReasonWaitingForSlot) {
+		p.found.Pending = cmp.Or(p.found.Pending, progress.Message) // Only the operator knows its slots.
+	}
+	return p.found, err
 }
 
 // play is a preview that is being made.
@@ -156,7 +162,7 @@ func (p *play) round(ctx context.Context) (over bool, err error) {
 	for i := range observed.Members {
 		observed.Members[i].Pod.ProblemSince = time.Time{}
 	}
-	decision := decision.Decide(observed.Observation)
+	decision := p.decide(observed.Observation)
 	said := status.Cluster(decision.Report)
 	said.Backup, cluster.Status = cluster.Status.Backup, said
 	if err := p.Update(ctx, cluster); err != nil {
@@ -178,6 +184,20 @@ func (p *play) round(ctx context.Context) (over bool, err error) {
 	p.pass(roundTime + took)
 	p.acted = p.moment()
 	return false, err
+}
+
+// decide notes when a change starts to wait for the maintenance window, and from then on simulates an open window.
+func (p *play) decide(o state.Observation) decision.Decision {
+	if p.found.Pending == "" {
+		decided := decision.Decide(o)
+		progress, _ := decided.Report.Condition(state.Progressing)
+		if progress.Reason != state.ReasonWaitingForWindow || len(decided.Actions) > 0 {
+			return decided
+		}
+		p.found.Pending = progress.Message
+	}
+	o.Rollout.WindowClosed = false
+	return decision.Decide(o)
 }
 
 // wait lets time pass, the more the longer nothing happens: some steps are due only hours after another. It says whether there is nothing

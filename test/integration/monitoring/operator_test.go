@@ -45,7 +45,7 @@ var (
 		{regexp.MustCompile(`lag_target_seconds$`), 10, 10},
 		{regexp.MustCompile(`_lag_`), 0, 1000},
 		{regexp.MustCompile(`_restoring$`), 0, 0}, // It explains why a cluster is down.
-		{regexp.MustCompile(`_failing$|_failed$|_open$|_unreached_peers$|_paused$|_unconfirmed$`), 0, 1},
+		{regexp.MustCompile(`_failing$|_failed$|_open$|_unreached_peers$|_paused$|_rollout$|_unconfirmed$`), 0, 1},
 	}
 	// troubles are counters that stand still while all is well. Others grow.
 	troubles = regexp.MustCompile(`(failures|changes|errors|breaks|incidents|losses)_total$`)
@@ -64,7 +64,7 @@ func serve(t *testing.T, clusters []string) *operator {
 		"namespace": {"default"}, "cluster": clusters, "health": {"healthy", "unhealthy"},
 		"type": {"Available", "CertificatesValid", "Degraded", "MembersSpread", "Progressing"}, "status": {"True", "False"},
 		"class":    {"certificates", "configuration", "data", "disk", "network", "node", "process", "time", "volume"},
-		"severity": {"critical", "warning"},
+		"severity": {"critical", "warning"}, "phase": {"Active"},
 	}}
 	o.Server = httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		o.asked.Add(1)
@@ -74,6 +74,10 @@ func serve(t *testing.T, clusters []string) *operator {
 					fmt.Fprintf(w, "%s{%s} %g\n", metric[1], labels, o.value(metric[1], line[2], labels))
 				}
 			}
+		}
+		for _, cluster := range clusters { // These come from the kubelets.
+			volume := fmt.Sprintf(`{namespace="default",persistentvolumeclaim="data-%s-0-0"}`, cluster)
+			fmt.Fprintf(w, "kubelet_volume_stats_available_bytes%[1]s 1e9\nkubelet_volume_stats_capacity_bytes%[1]s 4e9\n", volume)
 		}
 		const errors = "controller_runtime_reconcile_errors_total" // It is not the operator's own, but an alert is about it.
 		fmt.Fprintf(w, "%s{controller=\"etcdcluster\"} %g\n", errors, o.value(errors, "counter", ""))

@@ -55,6 +55,8 @@ type operatorOptions struct {
 	outage *outage
 	// openShift makes it use the user IDs of namespaces.
 	openShift bool
+	// maxRollouts and maxBackups are its limits.
+	maxRollouts, maxBackups int
 }
 
 // operate starts an operator that works until the test ends, or stop is called.
@@ -96,7 +98,7 @@ func (s *scene) operateWith(options operatorOptions) *operator {
 	}
 	own := manager.Options{
 		Domain: "cluster.local", Operator: ownPods, Agents: jobs.Agents{Image: "etcd-operator:test", Version: "test"}, Concurrency: 4, Now: options.now,
-		Namespaces: options.namespaces, OpenShift: options.openShift,
+		Namespaces: options.namespaces, OpenShift: options.openShift, MaxRollouts: options.maxRollouts, MaxBackups: options.maxBackups,
 	}
 	if options.installedIn != "" {
 		own.Operator.Namespace = options.installedIn

@@ -202,6 +202,7 @@ func TestTheInstalledOperator(t *testing.T) {
 	i.upgrade("KUBE_FEATURE_WatchListClient", "false")
 	s.changeAuthorities("1")
 	s.tidy(longPatience)
+	s.change(replaceOnDrain)
 	k.collect(s)
 	s.change(isolation(v1alpha1.NetworkPolicyEnabled, v1alpha1.NetworkPeer{Anyone: &v1alpha1.Anyone{}}))
 	s.admitted("anyone may connect", 1, 0, 1)

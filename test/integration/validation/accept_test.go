@@ -298,6 +298,8 @@ backup:
   continuous: {flushInterval: 1s, segmentSize: 64Mi, keepFor: 87600h, baseEvery: 10m}
   secondary: {store: {volume: {claimName: copies}}, keepFor: 8760h, intervalSeconds: 900}
 maintenance:
+  window: {schedule: 0 3 * * SUN, duration: 4h, timeZone: UTC}
+  onNodeDrain: Replace
   compaction: {mode: Periodic, retention: 2h30m}
   defragmentation: {freePercent: 40, window: {schedule: 0 2 * * SAT, duration: 90m, timeZone: Europe/Berlin}}
 `

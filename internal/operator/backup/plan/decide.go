@@ -108,6 +108,8 @@ func (o Observation) storeBackup(d *Decision) {
 		o.wait(d, o.StoreProblem)
 	case kind == Backup && !o.ClusterProblem.IsZero():
 		o.wait(d, o.ClusterProblem)
+	case kind == Backup && o.NoSlot && o.Recorded.StartedAt.IsZero():
+		o.setComplete(d, PhasePending, state.False, state.Problem{Reason: ReasonQueued, Message: "Waiting for a free slot: the operator limits the number of simultaneous backups"})
 	default:
 		d.Report.Path = o.Path
 		if d.Report.StartedAt.IsZero() {

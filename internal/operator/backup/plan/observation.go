@@ -49,6 +49,8 @@ type Observation struct {
 	Size int64
 	// OtherTrial is whether another backup of the cluster is being tried out.
 	OtherTrial bool
+	// NoSlot reports whether the operator limits simultaneous backups, and this one has no slot.
+	NoSlot bool
 	// Verify is whether it is to be tried out, and KeepData whether its data outlives the object.
 	Verify, KeepData bool
 	// Path is where it is, or is to be, in the store.
@@ -57,6 +59,8 @@ type Observation struct {
 	Doubt string
 	// RecoveryPoint reports whether the recovery of its cluster relies on this backup, so that it is probed periodically.
 	RecoveryPoint bool
+	// FleetSize is the number of clusters that the operator manages.
+	FleetSize int
 	// SuspectSince is when a restore from it last failed or, for a recovery point, another backup of the cluster was found missing. Either triggers a probe.
 	SuspectSince time.Time
 	// Encrypted is whether a private key is needed to read it, and Readable whether there is one.

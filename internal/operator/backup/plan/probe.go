@@ -10,6 +10,8 @@ import (
 const (
 	// probeInterval is the time between two probes of a recovery point, and the timeout of a probe.
 	probeInterval = 5 * time.Minute
+	// probeIntervalPerCluster stretches the interval in a fleet of more than 100 clusters, so that about 20 probes start per minute, up to maxFleetInterval.
+	probeIntervalPerCluster, maxFleetInterval = 3 * time.Second, time.Hour
 	// maxProbeInterval limits the backoff for a missing backup, which is probed in case the store was only mounted or configured wrongly.
 	maxProbeInterval = 24 * time.Hour
 )
@@ -64,10 +66,10 @@ func (o Observation) nextProbe(r Report) (wait time.Duration, wanted bool) {
 	if last.IsZero() {
 		last = verified.Since
 	}
-	interval := probeInterval
+	interval := min(max(time.Duration(o.FleetSize)*probeIntervalPerCluster, probeInterval), maxFleetInterval)
 	switch {
 	case r.Missing():
-		interval = min(max(last.Sub(verified.Since), probeInterval), maxProbeInterval)
+		interval = min(max(last.Sub(verified.Since), interval), maxProbeInterval)
 	case !o.SuspectSince.Before(last) && !o.SuspectSince.After(o.Now):
 		return 0, true
 	case !o.RecoveryPoint:

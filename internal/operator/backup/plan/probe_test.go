@@ -39,6 +39,30 @@ func (w *world) probeEnds(agent Agent) {
 	w.step()
 }
 
+func TestProbe_IsLessFrequentInALargeFleet(t *testing.T) {
+	for clusters, want := range map[int]time.Duration{100: 5 * time.Minute, 1000: 50 * time.Minute, 5000: time.Hour} {
+		w := verifiedBackup(t)
+		w.RecoveryPoint, w.FleetSize = true, clusters
+		if after := w.probedAfter(); after != want {
+			t.Errorf("with %d clusters, the backup is probed after %s, want %s", clusters, after, want)
+		}
+	}
+}
+
+func TestBackupSlot(t *testing.T) {
+	w := taken(t, nil)
+	if !w.Recorded.HoldsSlot(w.Now.Add(time.Hour)) {
+		t.Error("a backup that is being verified has no slot")
+	}
+	blocked, _ := w.Recorded.Refused(w.Now, Verify, "quota exceeded")
+	if start := blocked.StartedAt; !blocked.HoldsSlot(start.Add(4*time.Minute)) || blocked.HoldsSlot(start.Add(5*time.Minute)) {
+		t.Error("a blocked backup must keep its slot for five minutes")
+	}
+	if verifiedBackup(t).Recorded.HoldsSlot(w.Now) {
+		t.Error("a completed backup has a slot")
+	}
+}
+
 func TestProbe_MarksAMissingBackupUntilItReturns(t *testing.T) {
 	w := verifiedBackup(t)
 	if after := w.probedAfter(); after != -1 {

@@ -61,6 +61,8 @@ const (
 const (
 	// An agent is taking or verifying the backup.
 	ReasonRunning state.Reason = "AgentRuns"
+	// The backup starts when one of the operator's backup slots is free. See docs/fleet.md#limit-simultaneous-backups.
+	ReasonQueued state.Reason = "WaitingForSlot"
 	// An agent cannot start, or its last attempt failed. The message has the cause. It starts as soon as that is fixed; after an
 	// hour the operator gives up.
 	ReasonBlocked state.Reason = "AgentBlocked"
@@ -117,7 +119,7 @@ func (r Report) Trouble() state.Problem {
 	if said.Status == state.True {
 		said = r.Condition(Verified)
 	}
-	well := []state.Reason{"", ReasonRunning, ReasonDeleting, ReasonVerified, ReasonNotWanted, ReasonNoIdentity, ReasonNotComplete}
+	well := []state.Reason{"", ReasonQueued, ReasonRunning, ReasonDeleting, ReasonVerified, ReasonNotWanted, ReasonNoIdentity, ReasonNotComplete}
 	if slices.Contains(well, said.Reason) {
 		return state.Problem{}
 	}
@@ -132,7 +134,7 @@ func (r Report) readiness(now time.Time) []state.Condition {
 		ready = r.Condition(Verified)
 	}
 	// With these reasons the backup may go on by itself, so that nobody has to be told yet.
-	patient := []state.Reason{ReasonRunning, ReasonDeleting, ReasonClusterUnavailable, ReasonNotShared}
+	patient := []state.Reason{ReasonQueued, ReasonRunning, ReasonDeleting, ReasonClusterUnavailable, ReasonNotShared}
 	switch {
 	case r.Phase == PhaseCompleted && r.Trouble().IsZero():
 		ready = complete
@@ -181,7 +183,7 @@ func changeEvents(old, now Report) []state.Event {
 		if before.Status == c.Status && before.Reason == c.Reason || c.Reason == ReasonNotComplete {
 			continue
 		}
-		normal := c.Status == state.True || slices.Contains([]state.Reason{ReasonRunning, ReasonNotWanted, ReasonDeleting}, c.Reason)
+		normal := c.Status == state.True || slices.Contains([]state.Reason{ReasonQueued, ReasonRunning, ReasonNotWanted, ReasonDeleting}, c.Reason)
 		events = append(events, state.Event{Warning: !normal, Reason: c.Reason, Message: c.Message})
 	}
 	return events

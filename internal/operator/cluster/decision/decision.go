@@ -29,6 +29,11 @@ type Decision struct {
 	// Refused is how a deletion has failed that is still to be made, once nothing else is to be done. The next observation has it again: that other steps
 	// succeed says nothing of this one.
 	Refused state.Failure
+	// WantsSlot reports whether a change would start if the cluster had a rollout slot.
+	WantsSlot bool
+	// Deadline is when the next member on a lost node is due for replacement, and WindowOpensAt when the closed maintenance window opens. Both
+	// may be zero.
+	Deadline, WindowOpensAt time.Time
 }
 
 // Decide decides what happens next. See package plan for its invariants, and docs/architecture for the rules as a
@@ -38,14 +43,17 @@ func Decide(o state.Observation) Decision {
 	p := plan.For(v)
 	r := report.Build(v, p)
 	return Decision{
-		Actions:      p.Actions,
-		Report:       r,
-		Events:       report.Events(v, r),
-		Cuts:         v.Partition.Cuts,
-		RequeueAfter: plan.RequeueAfter(v, p),
-		RestsFor:     restsFor(v, p, r),
-		Meanwhile:    p.Meanwhile,
-		Refused:      p.Refused.Failure,
+		Actions:       p.Actions,
+		Report:        r,
+		Events:        report.Events(v, r),
+		Cuts:          v.Partition.Cuts,
+		RequeueAfter:  plan.RequeueAfter(v, p),
+		RestsFor:      restsFor(v, p, r),
+		Meanwhile:     p.Meanwhile,
+		Refused:       p.Refused.Failure,
+		WantsSlot:     p.Pending.Startable,
+		Deadline:      plan.NextDeadline(v),
+		WindowOpensAt: v.Rollout.OpensAt,
 	}
 }
 

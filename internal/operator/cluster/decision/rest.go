@@ -69,6 +69,10 @@ type Rest struct {
 	Since, LookedAt time.Time
 	// AtMost is for how long it rests at most.
 	AtMost time.Duration
+	// Until, if set, is when it ends at the latest.
+	Until time.Time
+	// FleetSize is the number of clusters that the operator manages.
+	FleetSize int
 	// Statuses are what the members said then.
 	Statuses []state.MemberStatus
 }
@@ -98,7 +102,7 @@ func (r Rest) Asks() []state.MemberStatus {
 func (r Rest) Lasts(now time.Time, statuses []state.MemberStatus) bool {
 	times := max(int(r.AtMost/longestRest), 1)
 	age, longest := now.Sub(r.LookedAt), min(max(r.LookedAt.Sub(r.Since), plan.RequeueSettled)*time.Duration(times), r.AtMost)
-	if age < 0 || age > longest || len(statuses) != len(r.Statuses) || !(state.Etcd{Statuses: statuses}).Agrees() {
+	if age < 0 || age > longest || !r.Until.IsZero() && !now.Before(r.Until) || len(statuses) != len(r.Statuses) || !(state.Etcd{Statuses: statuses}).Agrees() {
 		return false
 	}
 	written := false
@@ -112,7 +116,7 @@ func (r Rest) Lasts(now time.Time, statuses []state.MemberStatus) bool {
 			return false
 		}
 	}
-	return !written || age < report.FiguresEvery
+	return !written || age < report.FiguresEvery(r.FleetSize)
 }
 
 // saysLike is whether a member says the same as before, but for what changes whenever somebody writes.

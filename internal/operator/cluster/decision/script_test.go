@@ -61,6 +61,9 @@ func (w *world) decide(d *datadriven.TestData) string {
 	for _, action := range w.decision.Actions {
 		fmt.Fprintln(&out, w.describe(action))
 	}
+	if phase := w.decision.Report.Rollout.Phase; phase != "" {
+		fmt.Fprintf(&out, "rollout %s, wants a slot: %t\n", phase, w.decision.WantsSlot)
+	}
 	if d.HasArg("steps") {
 		for _, c := range w.decision.Report.Conditions {
 			if c.Type == state.Progressing {

@@ -99,6 +99,8 @@ func (w *world) tellNode(m *state.Member, word string) {
 		m.Node = state.Node{Gone: true, Name: "node-of-" + m.Name, Since: w.Now}
 	case "deleted":
 		m.Node = state.Node{Gone: true, Name: "node-of-" + m.Name}
+	case "draining":
+		m.Node = state.Node{Draining: true, Name: "node-of-" + m.Name}
 	case "back", "unknown":
 		m.Node = state.Node{Name: "node-of-" + m.Name}
 	default:

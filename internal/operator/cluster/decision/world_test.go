@@ -184,6 +184,8 @@ func (w *world) tell(line string) {
 		w.Largest = []state.KeyPrefix{{Prefix: rest, Keys: 1000, Bytes: 300 << 20}}
 	case "maintenance":
 		w.tellMaintenance(strings.Fields(rest))
+	case "rollout":
+		w.tellRollout(strings.Fields(rest))
 	case "stored":
 		w.tellStored(strings.Fields(rest))
 	case "cut":

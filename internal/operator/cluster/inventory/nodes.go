@@ -109,15 +109,8 @@ func allGone(ctx context.Context, r *kube.Reader, terms []corev1.NodeSelectorTer
 // nodeOf returns a node that matches a term of a volume's node affinity. If none matches and the term names single nodes, they were deleted. A wider
 // topology, such as a zone, may get another node soon.
 func nodeOf(ctx context.Context, r *kube.Reader, term corev1.NodeSelectorTerm) (state.Node, error) {
-	selector := labels.NewSelector()
-	for _, expression := range term.MatchExpressions {
-		requirement, _ := labels.NewRequirement(expression.Key, selection.In, expression.Values)
-		if requirement == nil || expression.Operator != corev1.NodeSelectorOpIn {
-			return state.Node{}, nil
-		}
-		selector = selector.Add(*requirement)
-	}
-	if selector.Empty() || len(term.MatchFields) > 0 {
+	selector, ok := selectorOf(term)
+	if !ok {
 		return state.Node{}, nil
 	}
 	node, err := nodeThat(ctx, r, client.MatchingLabelsSelector{Selector: selector}, state.Node{Gone: true})
@@ -136,6 +129,19 @@ func nodeOf(ctx context.Context, r *kube.Reader, term corev1.NodeSelectorTerm) (
 		return state.Node{}, nil
 	}
 	return unlabeledNode(ctx, r, pin)
+}
+
+// selectorOf converts a term of a volume's node affinity, if it only lists values of labels.
+func selectorOf(term corev1.NodeSelectorTerm) (selector labels.Selector, ok bool) {
+	selector = labels.NewSelector()
+	for _, expression := range term.MatchExpressions {
+		requirement, _ := labels.NewRequirement(expression.Key, selection.In, expression.Values)
+		if requirement == nil || expression.Operator != corev1.NodeSelectorOpIn {
+			return nil, false
+		}
+		selector = selector.Add(*requirement)
+	}
+	return selector, !selector.Empty() && len(term.MatchFields) == 0
 }
 
 // nodePin returns the requirement of a term that names single nodes, or an empty one. matched is the name of a node that matches the term, if any.

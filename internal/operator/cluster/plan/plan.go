@@ -30,6 +30,9 @@ type Plan struct {
 	// Meanwhile is as in decision.Decision.
 	Meanwhile time.Duration
 	Refused   refused
+	// Pending is the voluntary change that waits, and Rollout the phase of that change or of the one in progress.
+	Pending Pending
+	Rollout state.RolloutPhase
 }
 
 // For applies the rules to a cluster. It also adds the time of a planned replacement to the problem of that member.
@@ -46,6 +49,7 @@ func For(v *state.View) Plan {
 	if untouched := p.FixedPhase == state.PhaseDeleting || p.FixedPhase == state.PhasePaused; p.Blocked.IsZero() && !untouched {
 		p.Blocked = v.Cluster.Spec.DeferredChanges
 	}
+	p.Rollout = rolloutPhase(v, p)
 	return p
 }
 
@@ -95,7 +99,35 @@ func applyRules(v *state.View) Plan {
 	if p.Blocked.IsZero() {
 		p.Blocked = OutOfReach(v)
 	}
-	// These rules take one member at a time: the first that acts, or waits for what it has begun, is the last that is asked.
+	stopped := applyMemberRules(v, &p)
+	if refused := stopped && p.Progress.IsZero(); !refused {
+		p.Pending = pendingChange(v)
+		p.Pending.Startable = p.Pending.Reason == state.ReasonWaitingForSlot && !stopped && len(waitsForNodes(v)) == 0
+	}
+	if p.Progress.IsZero() && (v.ClusterID == "" || lacksMember(v) || anyStarting(v)) {
+		p.Progress = creationProgress(v)
+	}
+	if soon := RequeueAfter(v, Plan{Progress: p.Progress}); soon < RequeueSettled {
+		p.Meanwhile = soon
+	}
+	p.tryRefused()
+	p.Note = otherPatch(v) + neverMembers(v)
+	if c := p.Auth.Condition; c.Status == state.False {
+		p.reportAuth(state.Problem{Reason: c.Reason, Message: c.Message})
+	}
+	p.reportAuth(authplan.TokenKeyStatus(v.Auth.Tokens))
+	if p.Progress.IsZero() {
+		p.Progress = certificates.Progress
+	}
+	if p.Progress.IsZero() && p.Pending.IsZero() {
+		p.Progress = underWay(v)
+	}
+	return p
+}
+
+// applyMemberRules asks the rules that take one member at a time. The first that acts, or waits for what it has begun, is the last that is asked.
+// It reports whether one did.
+func applyMemberRules(v *state.View, p *Plan) bool {
 	for _, rule := range []func(*state.View, *Plan) bool{
 		regainQuorum,     // Go on without the majority that is lost, if the spec asks for that.
 		removeSource,     // Stop and remove a member of a migration's source that has returned.
@@ -113,29 +145,11 @@ func applyRules(v *state.View) Plan {
 		scale,            // Add or remove a member until there are as many as the spec asks for.
 		defragment,       // Have members give back to the disk what is free in their databases.
 	} {
-		if rule(v, &p) {
-			break
+		if rule(v, p) {
+			return true
 		}
 	}
-	if p.Progress.IsZero() && (v.ClusterID == "" || lacksMember(v) || anyStarting(v)) {
-		p.Progress = creationProgress(v)
-	}
-	if soon := RequeueAfter(v, Plan{Progress: p.Progress}); soon < RequeueSettled {
-		p.Meanwhile = soon
-	}
-	p.tryRefused()
-	p.Note = otherPatch(v) + neverMembers(v)
-	if c := p.Auth.Condition; c.Status == state.False {
-		p.reportAuth(state.Problem{Reason: c.Reason, Message: c.Message})
-	}
-	p.reportAuth(authplan.TokenKeyStatus(v.Auth.Tokens))
-	if p.Progress.IsZero() {
-		p.Progress = certificates.Progress
-	}
-	if p.Progress.IsZero() {
-		p.Progress = underWay(v)
-	}
-	return p
+	return false
 }
 
 // neverMembers tells of a name in an annotation that no member ever had: whoever has mistyped it waits in vain for something to happen.

@@ -15,22 +15,37 @@ type Replacement struct {
 
 // Replacements are the members that cannot become what is asked of them: those whose volumes cannot be changed in
 // place, those that would lose their data by a restart, and those that the user named.
+// While voluntary changes wait, a replacement that has added its new member is finished, and no other one starts.
 func Replacements(v *state.View) []Replacement {
-	var found []Replacement
+	all, voluntary := dueReplacements(v)
+	started := len(all) == len(voluntary) && len(v.Etcd.List.Members) > v.Cluster.Spec.Size
+	if len(voluntary) == 0 || started || v.RestartsWait() == "" {
+		return all
+	}
+	return slices.DeleteFunc(all, func(r Replacement) bool { return !v.MustLeave(r.member) })
+}
+
+// dueReplacements returns all replacements that are due, and those of them that may wait.
+func dueReplacements(v *state.View) (all, voluntary []Replacement) {
 	for _, m := range v.ClusterMembers {
 		if m.Listed == nil {
 			continue
 		}
 		if why := exchangeReason(v, m); why != "" {
-			found = append(found, Replacement{m, why})
+			if all = append(all, Replacement{m, why}); !v.MustLeave(m) {
+				voluntary = append(voluntary, Replacement{m, why})
+			}
 		}
 	}
-	return found
+	return all, voluntary
 }
 
 func exchangeReason(v *state.View, m *state.MemberView) string {
 	if slices.Contains(v.Cluster.Spec.Replace, m.Name) {
 		return "its replacement was requested"
+	}
+	if m.Node.Draining {
+		return fmt.Sprintf("its node %s is being drained", m.Node.Name)
 	}
 	if slices.ContainsFunc(sizedVolumes(v, m), func(volume state.Volume) bool { return !ShrinkRefused(m.Name, volume, m.Status.DBSize).IsZero() }) {
 		// The database would not fit on the smaller volume of a new member.
@@ -88,10 +103,13 @@ func targetSize(v *state.View) int {
 	return target
 }
 
-// nextToExchange is the next member to exchange. One whose pod is overdue comes first: it may stop at any moment.
+// nextToExchange is the next member to exchange. One whose pod is overdue comes first: it may stop at any moment. Then come those that a drain waits for.
 func nextToExchange(exchanges []Replacement) *state.MemberView {
 	if i := slices.IndexFunc(exchanges, func(e Replacement) bool { return e.member.Pod.Overdue }); i >= 0 {
 		return exchanges[i].member
+	}
+	if draining := slices.DeleteFunc(slices.Clone(exchanges), func(e Replacement) bool { return !e.member.Node.Draining }); len(draining) > 0 {
+		exchanges = draining
 	}
 	for _, e := range exchanges {
 		if !e.member.Leads {

@@ -55,6 +55,16 @@ func RequeueAfter(v *state.View, p Plan) time.Duration {
 	return next
 }
 
+// NextDeadline returns when the next member on a lost node is due for replacement. It is zero if no such time is ahead.
+func NextDeadline(v *state.View) (next time.Time) {
+	for _, m := range v.ClusterMembers {
+		if due := v.DueWithoutNode(m); m.Node.Gone && !m.Serves && due.After(v.Now) && (next.IsZero() || due.Before(next)) {
+			next = due
+		}
+	}
+	return next
+}
+
 // failsAgain is whether a member fails again and again: there is nothing new to be seen by looking often.
 func failsAgain(v *state.View, m *state.MemberView) bool {
 	return slices.ContainsFunc(v.Cluster.Recorded.Incidents, func(i state.Incident) bool {

@@ -30,8 +30,8 @@ func defragment(v *state.View, p *Plan) bool {
 		p.Blocked = problem
 	}
 	next, why, due := nextToDefragment(v, p)
-	if next == nil {
-		return false
+	if next == nil || next.Workload.MemberHash != v.Cluster.Spec.MemberHash && v.RestartsWait() != "" {
+		return false // The restart would apply a pending change.
 	}
 	p.Progress = Progress{Reason: state.ReasonDefragmenting, Activity: Defragmenting, Count: due, Total: len(v.ClusterMembers), Cause: why}
 	waiting := waitsForOthers(v, next)

@@ -37,6 +37,9 @@ func prepareDowngrade(v *state.View, p *Plan) bool {
 		p.Blocked, p.Progress = refused, Progress{}
 		return true
 	}
+	if v.RestartsWait() != "" {
+		return false
+	}
 	waiting := ForeignMember(v).list()
 	if len(waiting) == 0 {
 		waiting = waitsForNodes(v)

@@ -44,8 +44,8 @@ func irreparable(v *state.View, m *state.MemberView) state.Problem {
 		// etcd's periodic check blames the member that differs from the leader, which may be the one that is wrong. So the others
 		// have to agree: see IfOthersAgree. A learner has nothing that the others lack.
 		return state.Problem{Reason: state.ReasonDataCorrupt, Message: "it raised the CORRUPT alarm"}
-	case slices.Contains(v.Cluster.Spec.Replace, m.Name) && (m.Listed.Learner || v.UnhealthyFor(m) >= silentGracePeriod):
-		return state.Problem{Reason: state.ReasonReplacementAsked, Message: "its replacement was requested"}
+	case v.MustLeave(m) && (m.Listed.Learner || v.UnhealthyFor(m) >= silentGracePeriod):
+		return state.Problem{Reason: state.ReasonReplacementAsked, Message: exchangeReason(v, m)}
 	case m.Status.Answered && !hasOtherData(m):
 		// A member that answers has its data.
 		return state.Problem{}

@@ -13,22 +13,17 @@ import (
 // rollOut brings the members to what the spec asks: one at a time, those that do not serve first, followers next, the
 // leader last, and only as far as the rest keeps a quorum.
 func rollOut(v *state.View, p *Plan) bool {
-	var pending []*state.MemberView
-	for _, m := range v.ClusterMembers {
-		if m.Workload.Exists() && !m.Workload.Stopped && m.Outdated(v.Cluster.Spec.MemberHash) && !mustExchange(v, m) && !runsLaterMinor(v, m) {
-			pending = append(pending, m)
-		}
+	pending := outdatedMembers(v)
+	if refused := versionRefused(v); len(pending) > 0 && !refused.IsZero() {
+		p.Blocked = refused
+		return true
 	}
-	if len(pending) == 0 {
+	if pending = slices.DeleteFunc(pending, func(m *state.MemberView) bool { return updateWaits(v, m) != "" }); len(pending) == 0 {
 		if m := RestartedFor(v, state.ReasonRollingOut, state.ReasonDowngrading); m != nil {
 			p.Progress = Progress{Reason: state.ReasonRollingOut, Activity: FinishingUpdate, Waiting: unhealthy(m).list()}
 			return true
 		}
 		return false
-	}
-	if refused := versionRefused(v); !refused.IsZero() {
-		p.Blocked = refused
-		return true
 	}
 	if only := pending[0]; alone(v) && targetSize(v) > 1 && only.Serves && state.MinorOf(only.Status.Version) == state.MinorOf(v.Cluster.Spec.Version) {
 		// Others join first, with the new settings: they serve while this one restarts.
@@ -39,6 +34,16 @@ func rollOut(v *state.View, p *Plan) bool {
 		return true
 	}
 	return nextOutdated(v, p, pending)
+}
+
+// outdatedMembers returns the members that a rolling update has yet to restart or resize.
+func outdatedMembers(v *state.View) (outdated []*state.MemberView) {
+	for _, m := range v.ClusterMembers {
+		if m.Workload.Exists() && !m.Workload.Stopped && m.Outdated(v.Cluster.Spec.MemberHash) && !mustExchange(v, m) && !runsLaterMinor(v, m) {
+			outdated = append(outdated, m)
+		}
+	}
+	return outdated
 }
 
 // restartGracePeriod is how long a restart by the rollout may take before the member counts as unhealthy, defragmentGracePeriod how long if it

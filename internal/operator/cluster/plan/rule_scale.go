@@ -116,7 +116,11 @@ func scalingProgress(v *state.View, count int, exchanges []Replacement) Progress
 	size := v.Cluster.Spec.Size
 	switch {
 	case len(exchanges) > 0:
-		return Progress{Reason: state.ReasonExchanging, Activity: ReplacingMembers, Count: len(exchanges), Member: nextToExchange(exchanges).Name, Cause: exchanges[0].why}
+		next, cause := nextToExchange(exchanges), exchanges[0].why
+		if next.Node.Draining {
+			cause = exchangeReason(v, next)
+		}
+		return Progress{Reason: state.ReasonExchanging, Activity: ReplacingMembers, Count: len(exchanges), Member: next.Name, Cause: cause}
 	case count > size:
 		return Progress{Reason: state.ReasonScalingIn, Activity: Scaling, Count: count, Total: size}
 	}

@@ -61,6 +61,8 @@ func progressing(v *state.View, p plan.Plan) state.Condition {
 		return state.Condition{Type: state.Progressing, Status: state.False, Reason: p.Migration, Message: migrationMessages[p.Migration]}
 	case !p.Progress.IsZero():
 		return state.Condition{Type: state.Progressing, Status: state.True, Reason: p.Progress.Reason, Message: message}
+	case !p.Pending.IsZero():
+		return state.Condition{Type: state.Progressing, Status: state.True, Reason: p.Pending.Reason, Message: pendingMessage(v, p.Pending)}
 	case !p.Blocked.IsZero():
 		return state.Condition{Type: state.Progressing, Status: state.False, Reason: p.Blocked.Reason, Message: p.Blocked.Message}
 	}
@@ -98,6 +100,7 @@ func degraded(v *state.View, p plan.Plan) state.Condition {
 		add(state.Problem{Reason: state.ReasonForeignMember, Message: BlockerMessage(foreign)})
 	}
 	add(changedPeerURL(v))
+	add(v.Cluster.Spec.DrainProblem)
 	add(unlessBlocking(p, plan.DeletedClaims(v)))
 	if alarm := v.RaisedAlarm(); alarm != "" && len(why) == 0 && v.Cluster.FrozenFor == "" && !clearsForGone(v, p) {
 		message := fmt.Sprintf("etcd has raised the %s alarm", alarm)

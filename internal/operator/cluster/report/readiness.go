@@ -10,15 +10,19 @@ import (
 )
 
 // readiness follows from the other conditions of a report.
-func readiness(v *state.View, r state.Report) []state.Condition {
+func readiness(v *state.View, r state.Report, p plan.Plan) []state.Condition {
 	available, _ := r.Condition(state.Available)
 	progress, _ := r.Condition(state.Progressing)
 	degraded, _ := r.Condition(state.Degraded)
+	if progress.Reason == p.Pending.Reason && (p.Pending.Members == 0 || degraded.Status == state.True && !isWarning(degraded.Reason)) {
+		// A pending change must not hide a problem, and a cluster that only waits to rotate its CA matches its spec.
+		progress.Status, progress.Reason = state.False, state.ReasonSettled
+	}
 	ready, stalled := progress, false
 	ready.Status = state.False
 	switch {
 	case progress.Reason == state.ReasonDeleting:
-	case degraded.Status == state.True && degraded.Reason != state.ReasonSlowDisk && degraded.Reason != state.ReasonClockDiffers: // With these two all members serve.
+	case degraded.Status == state.True && !isWarning(degraded.Reason):
 		// With a slow disk it may have been degraded for days, and ready.
 		stalled = needsPerson(available, progress, degraded) && min(v.Now.Sub(degraded.Since), unreadyFor(v)) >= state.StalledAfter
 		if progress.Status == state.True && !stalled {
@@ -40,6 +44,11 @@ func readiness(v *state.View, r state.Report) []state.Condition {
 		ready = available
 	}
 	return state.Readiness(v.Cluster.Recorded.Readiness, v.Now, ready, stalled)
+}
+
+// isWarning reports whether all members serve despite a problem.
+func isWarning(reason state.Reason) bool {
+	return reason == state.ReasonSlowDisk || reason == state.ReasonClockDiffers
 }
 
 // hasPendingChanges reports whether the members differ from the spec in their number, their pods or their volumes.

@@ -29,6 +29,7 @@ func Build(v *state.View, p plan.Plan) state.Report {
 		Selector:           v.Cluster.Spec.Selector,
 		MemberCount:        len(v.Etcd.List.Members),
 		MeasuredAt:         v.Now,
+		Rollout:            rolloutReport(v, p),
 	}
 	if p.FixedPhase == "" && p.Blocked.Reason != state.ReasonDataVolumesExist {
 		r.BootstrapMembers = v.Founders
@@ -80,9 +81,9 @@ func Build(v *state.View, p plan.Plan) state.Report {
 	}
 	reportSpace(v, p, &r)
 	reportSpread(v, &r)
-	r.Phase, r.Readiness = phase(v, r, p), readiness(v, r)
+	r.Phase, r.Readiness = phase(v, r, p), readiness(v, r, p)
 	r.Incidents = trackIncidents(old, r, v.Cluster.Spec.Size, v.Now)
-	return keepFigures(r, old, v.Now)
+	return keepFigures(r, old, v.Now, v.FleetSize)
 }
 
 // lastReport is that of a cluster that is being deleted, of which nothing is observed any more.
@@ -91,7 +92,8 @@ func lastReport(v *state.View, p plan.Plan) state.Report {
 	r := old
 	r.Conditions = slices.DeleteFunc(slices.Clone(old.Conditions), func(c state.Condition) bool { return c.Type == state.Progressing })
 	r.SetCondition(progressing(v, p), old, v.Now)
-	r.Phase, r.ObservedGeneration, r.Readiness = state.PhaseDeleting, v.Cluster.Generation, readiness(v, r)
+	r.Phase, r.ObservedGeneration, r.Readiness = state.PhaseDeleting, v.Cluster.Generation, readiness(v, r, p)
+	r.Rollout = state.RolloutReport{}
 	return r
 }
 
@@ -208,37 +210,4 @@ func phase(v *state.View, r state.Report, p plan.Plan) string {
 		return state.PhaseDegraded
 	}
 	return state.PhaseRunning
-}
-
-// FiguresEvery is how often figures that change all the time are reported if nothing else changes.
-const FiguresEvery = time.Minute
-
-// keepFigures keeps the figures of the old report if they are all that changed, unless they are old.
-func keepFigures(r state.Report, old state.Report, now time.Time) state.Report {
-	quiet := withFiguresOf(r, old)
-	changed := !quiet.Equal(old)
-	figuresChanged := !withMeasuredAt(r, old.MeasuredAt).Equal(old)
-	// A clock that was ahead may have measured at a time that is yet to come.
-	age := now.Sub(old.MeasuredAt)
-	if !changed && (!figuresChanged || age >= 0 && age < FiguresEvery) {
-		return old
-	}
-	return r
-}
-
-func withMeasuredAt(r state.Report, at time.Time) state.Report {
-	r.MeasuredAt = at
-	return r
-}
-
-// withFiguresOf is the report with the figures of another one.
-func withFiguresOf(r state.Report, other state.Report) state.Report {
-	r.MeasuredAt, r.Growth = other.MeasuredAt, other.Growth
-	r.Members = slices.Clone(r.Members)
-	for i := range r.Members {
-		if m, known := other.Member(r.Members[i].Name); known {
-			r.Members[i].Figures = m.Figures
-		}
-	}
-	return r
 }

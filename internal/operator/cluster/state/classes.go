@@ -124,6 +124,7 @@ var Troubles = map[Reason]Trouble{
 	ReasonVersionHopRefused:    {Class: ClassConfiguration, Severity: SeverityWarning},
 	ReasonStorageChangeRefused: {Class: ClassConfiguration, Severity: SeverityWarning},
 	ReasonHibernationRefused:   {Class: ClassConfiguration, Severity: SeverityWarning},
+	ReasonNodesForbidden:       {Class: ClassConfiguration, Severity: SeverityWarning},
 	ReasonWindowInvalid:        {Class: ClassConfiguration, Severity: SeverityWarning},
 	ReasonRestoreRefused:       {Class: ClassConfiguration, Severity: SeverityWarning},
 	ReasonRestoreInFlight:      {Class: ClassConfiguration, Severity: SeverityWarning},

@@ -24,6 +24,10 @@ type Observation struct {
 	UnusedVolumes []string
 	// Members is every member that Kubernetes has anything of, in the order of their ordinals.
 	Members []Member
+	// Rollout is when voluntary changes may restart or replace members.
+	Rollout RolloutPolicy
+	// FleetSize is the number of clusters that the operator manages.
+	FleetSize int
 	// Placement is where the members run. It is for the report only.
 	Placement Placement
 	// Planes are the planes that talk TLS, or are to.
@@ -134,6 +138,8 @@ type Spec struct {
 	SnapshotCount int
 	// Replace names the members that the user asked to have replaced, whatever their state.
 	Replace []string
+	// DrainProblem is why members cannot be replaced when their nodes are drained.
+	DrainProblem Problem
 	// Limits are those of which the report warns.
 	Limits Limits
 	// WrongData names the members whose data is wrong by the word of a person.
@@ -219,6 +225,8 @@ type Node struct {
 	Since time.Time
 	// OutOfService is whether somebody has told Kubernetes that its machine is off, by the taint node.kubernetes.io/out-of-service.
 	OutOfService bool
+	// Draining reports whether it is cordoned or tainted for removal. It is only set if spec.maintenance.onNodeDrain is Replace.
+	Draining bool
 }
 
 // StartMode is how a member's etcd would start on an empty volume. On a volume with data the settings that differ are
@@ -277,6 +285,8 @@ type Pod struct {
 	RestartHash string
 	// Start is how its etcd would start on an empty volume if its container started again.
 	Start StartMode
+	// Edited reports whether it has started with manual edits that the operator has reverted in its StatefulSet.
+	Edited bool
 	// StartFixed is whether that cannot be changed while the pod lives.
 	StartFixed bool
 	// ResizeRefused is whether Kubernetes refused, or cannot fulfill, the last change of its CPU and memory in place.

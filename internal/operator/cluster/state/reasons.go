@@ -13,6 +13,10 @@ const (
 	ReasonWaking Reason = "WakingUp"
 	// A rolling update is restarting the members.
 	ReasonRollingOut Reason = "RollingOut"
+	// A change is pending until the maintenance window opens. See docs/fleet.md#maintenance-windows.
+	ReasonWaitingForWindow Reason = "WaitingForWindow"
+	// A change is pending until one of the operator's rollout slots is free. See docs/fleet.md#limit-simultaneous-rollouts.
+	ReasonWaitingForSlot Reason = "WaitingForSlot"
 	// The leadership is being transferred before the leader restarts.
 	ReasonLeaderMoving Reason = "MovingLeader"
 	// Members are being added.
@@ -198,8 +202,10 @@ const (
 	ReasonNoRoom Reason = "NoRoomToDefragment"
 	// Event only: a member could not be defragmented, and keeps running. Its volume is probably full.
 	ReasonNotDefragmented Reason = "DefragmentationFailed"
-	// `maintenance.defragmentation.window` is invalid. Correct it.
+	// A maintenance window, or the annotation `etcd.etcd.io/maintenance-until`, is invalid. Correct it.
 	ReasonWindowInvalid Reason = "WindowInvalid"
+	// `maintenance.onNodeDrain` is `Replace`, but the operator lacks the RBAC permission to list nodes.
+	ReasonNodesForbidden Reason = "NodesForbidden"
 	// A certificate was not renewed in time. Fix its source if the message names one, unset `spec.paused`, or check the operator's
 	// log.
 	ReasonCertificateExpiring Reason = "CertificateExpiring"

@@ -40,6 +40,7 @@ type Report struct {
 	Growth Growth
 	// Largest are the keys that take most, while the database fills.
 	Largest []KeyPrefix
+	Rollout RolloutReport
 }
 
 // Conditions of an EtcdCluster.
@@ -182,7 +183,7 @@ func (r Report) Equal(o Report) bool {
 		r.Version == o.Version && r.Leader == o.Leader && r.MemberCount == o.MemberCount &&
 		r.ReadyMembers == o.ReadyMembers && r.NextOrdinal == o.NextOrdinal && r.Ready == o.Ready && r.Selector == o.Selector &&
 		r.MeasuredAt.Equal(o.MeasuredAt) && r.QuorumLostSince.Equal(o.QuorumLostSince) && slices.Equal(r.BootstrapMembers, o.BootstrapMembers) &&
-		slices.Equal(r.Endpoints, o.Endpoints) && slices.Equal(r.Aliases, o.Aliases) && r.Auth.Equal(o.Auth) && r.sameData(o) &&
+		slices.Equal(r.Endpoints, o.Endpoints) && slices.Equal(r.Aliases, o.Aliases) && r.Auth.Equal(o.Auth) && r.sameData(o) && r.Rollout.equal(o.Rollout) &&
 		slices.EqualFunc(r.Conditions, o.Conditions, Condition.equal) && slices.EqualFunc(r.Readiness, o.Readiness, Condition.equal) &&
 		slices.EqualFunc(r.Incidents, o.Incidents, Incident.equal) &&
 		slices.EqualFunc(r.Members, o.Members, func(a, b MemberReport) bool {

@@ -30,6 +30,7 @@ func ClusterReport(cluster *v1alpha1.EtcdCluster) state.Report {
 		Incidents:          recordedIncidents(status.Incidents),
 		Auth:               recordedAuth(status.Auth),
 		Readiness:          ReadReadiness(status.Conditions),
+		Rollout:            recordedRollout(status.Rollout),
 	}
 	for _, alias := range status.Aliases {
 		report.Aliases = append(report.Aliases, state.AliasAddress(alias))
@@ -80,6 +81,7 @@ func Cluster(report state.Report) v1alpha1.EtcdClusterStatus {
 		Auth:               authStatus(report.Auth),
 		DataCheck:          dataCheckStatus(report),
 		Maintenance:        maintenanceStatus(report),
+		Rollout:            rolloutStatus(report.Rollout),
 	}
 	for _, c := range slices.Concat(report.Conditions, report.Readiness) {
 		WriteCondition(&status.Conditions, c, report.ObservedGeneration)

@@ -49,3 +49,17 @@ func maintenanceStatus(report state.Report) *v1alpha1.MaintenanceStatus {
 	}
 	return status
 }
+
+func recordedRollout(status *v1alpha1.RolloutStatus) state.RolloutReport {
+	if status == nil {
+		return state.RolloutReport{}
+	}
+	return state.RolloutReport{Phase: state.RolloutPhase(status.Phase), Since: status.Since.Time, OpensAt: TimeOf(status.WindowOpensAt)}
+}
+
+func rolloutStatus(report state.RolloutReport) *v1alpha1.RolloutStatus {
+	if report.Phase == "" {
+		return nil
+	}
+	return &v1alpha1.RolloutStatus{Phase: v1alpha1.RolloutPhase(report.Phase), Since: metav1.NewTime(report.Since), WindowOpensAt: TimeTo(report.OpensAt)}
+}

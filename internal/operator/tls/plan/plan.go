@@ -23,13 +23,32 @@ func Writes(v *state.View) (writes []WriteCertificates, doing state.Problem) {
 
 // NextChange returns the next step for the certificates of client TLS or peer TLS, and its description.
 func NextChange(v *state.View, plane state.Plane) (CertificateChange, string) {
+	return nextChange(v, plane, v.RestartsWait() == "")
+}
+
+// RotationWaits reports whether a step of a CA rotation is due that waits for the maintenance window or for a rollout slot.
+func RotationWaits(v *state.View) bool { return v.RestartsWait() != "" && rotationDue(v) }
+
+// RotatesNow reports whether such a step is the next one.
+func RotatesNow(v *state.View) bool { return v.RestartsWait() == "" && rotationDue(v) }
+
+// rotationDue reports whether the next step would change the CAs that members trust, which restarts them.
+func rotationDue(v *state.View) bool {
+	return slices.ContainsFunc(v.Planes, func(plane state.Plane) bool {
+		with, _ := nextChange(v, plane, true)
+		without, _ := nextChange(v, plane, false)
+		return with != without
+	})
+}
+
+func nextChange(v *state.View, plane state.Plane, mayRestart bool) (CertificateChange, string) {
 	switch {
 	case !plane.Problem.IsZero(), plane.EarlierLeaving, plane.LostSecrets != "":
 	case plane.RequestsDue != "":
 		return RequestCertificates, plane.RequestsDue
 	case plane.AuthorityDue != "" && plane.Trust == state.TrustMissing:
 		return MakeAuthority, "creating the CA"
-	case plane.AuthorityDue != "" && !v.Migrating(): // The source would not trust another CA.
+	case plane.AuthorityDue != "" && !v.Migrating() && mayRestart: // The source would not trust another CA.
 		return MakeAuthority, "creating a new CA because " + plane.AuthorityDue
 	case plane.Trust == state.TrustLacksNext:
 		return TrustAuthority, "adding the new CA to the trust bundle"
@@ -38,7 +57,7 @@ func NextChange(v *state.View, plane state.Plane) (CertificateChange, string) {
 	case v.Now.Before(clientDeadline(v, plane)), plane.HasNext && v.Now.Before(plane.NextValidFrom):
 	case plane.HasNext && v.AllUpToDate():
 		return UseAuthority, "all members trust the new CA, switching to it"
-	case !plane.HasNext && plane.Trust == state.TrustHasOld && v.AllUpToDate() && plane.NewestInUse:
+	case !plane.HasNext && plane.Trust == state.TrustHasOld && v.AllUpToDate() && plane.NewestInUse && mayRestart:
 		return DropOldAuthorities, "removing the old CA from the trust bundle"
 	}
 	return "", ""

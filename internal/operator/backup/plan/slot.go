@@ -1,0 +1,18 @@
+package plan
+
+import "time"
+
+// blockedSlotTime is how long after its start a backup whose agent is blocked keeps its slot. The agent retries for an hour, so a few clusters
+// with wrong credentials would otherwise delay the backups of all others.
+const blockedSlotTime = 5 * time.Minute
+
+// IsQueued reports whether the backup waits only for a slot.
+func (r Report) IsQueued() bool {
+	return r.Phase == PhasePending && r.Condition(Complete).Reason == ReasonQueued
+}
+
+// HoldsSlot reports whether the backup is being taken or verified.
+func (r Report) HoldsSlot(now time.Time) bool {
+	working := (r.Phase == PhaseRunning || r.Phase == PhaseVerifying) && !r.StartedAt.IsZero()
+	return working && (r.Trouble().IsZero() || now.Sub(r.StartedAt) < blockedSlotTime)
+}

@@ -1,0 +1,88 @@
+package plan
+
+import (
+	"slices"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	tlsplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/tls/plan"
+)
+
+// Pending is a voluntary change that waits for the maintenance window or for a rollout slot. Unlike a [Progress], it may last for days, and
+// the operator treats the cluster as idle meanwhile.
+type Pending struct {
+	// Reason is empty if nothing is pending.
+	Reason state.Reason
+	// Members is the number of members to update or replace. It is 0 if only a CA rotation is pending.
+	Members int
+	// Startable reports whether the change would start if it had a slot. An unhealthy cluster does not get one, so it cannot block the others.
+	Startable bool
+}
+
+// IsZero reports whether nothing is pending.
+func (p Pending) IsZero() bool { return p.Reason == "" }
+
+// updateWaits returns why an outdated member is not updated now. It is empty if the member may be updated.
+func updateWaits(v *state.View, m *state.MemberView) state.Reason {
+	switch {
+	case needsRepair(v, m):
+		return ""
+	case resizable(v, m):
+		return v.ResizesWait()
+	}
+	return v.RestartsWait()
+}
+
+// needsRepair reports whether the update of a member is not voluntary. A member that is only restarting, or whose node is lost, keeps its old
+// template: otherwise a node failure would carry a pending change into every cluster.
+func needsRepair(v *state.View, m *state.MemberView) bool {
+	unsafe := m.Workload.Start != state.StartSealed || m.Pod.Edited
+	learner := m.Listed != nil && m.Listed.Learner
+	failedRollout := v.Cluster.Recorded.Rollout.Phase == state.RolloutActive && (!m.Serves || !m.Pod.Ready)
+	return unsafe || learner || failedRollout || !m.Serves && !m.Node.Gone && v.UnhealthyFor(m) >= restartGracePeriod
+}
+
+// pendingChange returns the change that waits.
+func pendingChange(v *state.View) (p Pending) {
+	if v.RestartsWait() == "" {
+		return Pending{}
+	}
+	for _, m := range outdatedMembers(v) {
+		if reason := updateWaits(v, m); reason != "" {
+			p.Reason, p.Members = reason, p.Members+1
+		}
+	}
+	if _, voluntary := dueReplacements(v); len(voluntary) > 0 {
+		p.Reason, p.Members = v.RestartsWait(), min(p.Members+len(voluntary), len(v.ClusterMembers))
+	}
+	if p.IsZero() && tlsplan.RotationWaits(v) {
+		p.Reason = v.RestartsWait()
+	}
+	return p
+}
+
+// rolloutPhase returns the phase to report. An active rollout keeps its slot until all members are healthy and ready, so that a bad change stops
+// after as many clusters as there are slots.
+func rolloutPhase(v *state.View, p Plan) state.RolloutPhase {
+	active := v.Cluster.Recorded.Rollout.Phase == state.RolloutActive
+	recovered := v.Etcd.List.Known && !slices.ContainsFunc(v.ClusterMembers, func(m *state.MemberView) bool { return !m.Healthy || !m.Pod.Ready || m.Leaves() })
+	switch {
+	case !v.Rollout.HasWindow && v.Rollout.Limit == 0, v.ClusterID == "", p.FixedPhase == state.PhaseHibernated, p.FixedPhase == state.PhaseDeleting:
+		return ""
+	case active && !recovered:
+		return state.RolloutActive
+	case p.Pending.Reason == state.ReasonWaitingForWindow:
+		return state.RolloutWaitingForWindow
+	case p.Pending.Reason == state.ReasonWaitingForSlot:
+		return state.RolloutQueued
+	case (active || v.ResizesWait() == "" && !p.Progress.IsZero()) && isChanging(v, p, active):
+		return state.RolloutActive
+	}
+	return ""
+}
+
+// isChanging reports whether a voluntary change is unfinished. An active one also covers the short steps between its restarts.
+func isChanging(v *state.View, p Plan, active bool) bool {
+	_, voluntary := dueReplacements(v)
+	between := p.Progress.Reason == state.ReasonRollingOut || p.Progress.Reason == state.ReasonCertificates && len(p.Actions) > 0
+	return len(voluntary) > 0 || len(outdatedMembers(v)) > 0 || tlsplan.RotatesNow(v) || active && between
+}

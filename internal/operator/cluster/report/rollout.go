@@ -1,0 +1,42 @@
+package report
+
+import (
+	"fmt"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+)
+
+// rolloutReport keeps the time at which the change became due through all phases, so that an interrupted rollout continues before later ones start.
+func rolloutReport(v *state.View, p plan.Plan) state.RolloutReport {
+	if p.Rollout == "" {
+		return state.RolloutReport{}
+	}
+	r := state.RolloutReport{Phase: p.Rollout, Since: v.Cluster.Recorded.Rollout.Since}
+	if r.Since.IsZero() {
+		r.Since = v.Now
+	}
+	if r.Phase == state.RolloutWaitingForWindow {
+		r.OpensAt = v.Rollout.OpensAt
+	}
+	return r
+}
+
+// pendingMessage says what is pending, until when, and how to start it. It has no position in the queue, which would change the status of every
+// queued cluster whenever one of them starts.
+func pendingMessage(v *state.View, p plan.Pending) string {
+	change := fmt.Sprintf("An update of %d of %d members", p.Members, len(v.ClusterMembers))
+	if p.Members == 0 {
+		change = "A CA rotation"
+	}
+	until := "the maintenance window opens at " + state.Moment(v.Rollout.OpensAt)
+	switch {
+	case p.Reason == state.ReasonWaitingForSlot:
+		if until = fmt.Sprintf("a rollout slot is free (the operator has %d)", v.Rollout.Limit); !p.Startable {
+			until = "all members are healthy and " + until
+		}
+	case v.Rollout.OpensAt.IsZero():
+		until = "spec.maintenance.window is corrected"
+	}
+	return fmt.Sprintf("%s is pending until %s. To start it now, run: kubectl etcd start-maintenance %s", change, until, v.Cluster.Name)
+}

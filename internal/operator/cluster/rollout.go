@@ -1,0 +1,75 @@
+package cluster
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/slots"
+)
+
+// rolloutPolicy reads when voluntary changes may restart or replace the members of a cluster.
+func (r *Reader) rolloutPolicy(c resources.Cluster, pods []corev1.Pod, now time.Time) state.RolloutPolicy {
+	w := readWindow(c.EtcdCluster, "spec.maintenance.window", c.Spec.Maintenance.Window, now)
+	return state.RolloutPolicy{
+		HasWindow: w.exists, WindowClosed: w.closed, OpensAt: w.opensAt,
+		Limit: r.Rollouts.Limit, NoSlot: !r.Rollouts.Holds(client.ObjectKeyFromObject(c.EtcdCluster)),
+		Immediate: w.forced || disturbsClients(c, pods),
+	}
+}
+
+// disturbsClients reports whether clients fail until a rolling update has finished. Agents and the published endpoints switch between TLS and
+// plain TCP with the spec, and members with different signing keys reject each other's tokens.
+func disturbsClients(c resources.Cluster, pods []corev1.Pod) bool {
+	tokenKey := func(pod corev1.Pod) []string { return resources.TokenKeysOf([]corev1.PodSpec{pod.Spec}) }
+	return slices.ContainsFunc(pods, func(pod corev1.Pod) bool {
+		return resources.TalksTLS(pod.Spec) != c.TalksTLS(state.PlaneClient) || !slices.Equal(tokenKey(pod), tokenKey(pods[0]))
+	})
+}
+
+// recordedRollouts reads from the status of all clusters which of them hold a rollout slot or wait for one.
+func (r *Reconciler) recordedRollouts(ctx context.Context) (recorded []slots.Recorded, err error) {
+	var all v1alpha1.EtcdClusterList
+	if err := r.Client.List(ctx, &all); err != nil {
+		return nil, fmt.Errorf("listing the EtcdClusters that hold a rollout slot: %w", err)
+	}
+	for i := range all.Items {
+		cluster := &all.Items[i]
+		if rollout := cluster.Status.Rollout; rollout != nil && rollout.Phase != v1alpha1.RolloutWaitingForWindow {
+			recorded = append(recorded, slots.Recorded{
+				Name: client.ObjectKeyFromObject(cluster), Holds: rollout.Phase == v1alpha1.RolloutActive,
+				Ticket: slots.Ticket{Priority: slots.PriorityOf(cluster.Labels), Since: rollout.Since.Time},
+			})
+		}
+	}
+	return recorded, nil
+}
+
+// decide decides about a cluster. If only a rollout slot is missing, it queues the cluster, and decides again if a slot is free.
+func (r *Reconciler) decide(cluster *v1alpha1.EtcdCluster, observed *Observed) decision.Decision {
+	decided := decision.Decide(observed.Observation)
+	ticket := slots.Ticket{Priority: slots.PriorityOf(cluster.Labels), Since: decided.Report.Rollout.Since}
+	if decided.WantsSlot && r.Reader.Rollouts.Request(client.ObjectKeyFromObject(cluster), ticket) {
+		observed.Rollout.NoSlot = false
+		return decision.Decide(observed.Observation)
+	}
+	return decided
+}
+
+// updateSlot makes the slots agree with a status that has been written.
+func (r *Reconciler) updateSlot(name client.ObjectKey, decided decision.Decision) {
+	switch {
+	case decided.Report.Rollout.Phase == state.RolloutActive:
+		r.Reader.Rollouts.Take(name)
+	case !decided.WantsSlot:
+		r.Reader.Rollouts.Release(name)
+	}
+}

@@ -1,0 +1,100 @@
+package state
+
+import (
+	"slices"
+	"time"
+)
+
+// RolloutPolicy decides when voluntary changes may restart or replace members. With the zero value, they never wait.
+type RolloutPolicy struct {
+	// HasWindow reports whether the cluster has a maintenance window. While that is closed, OpensAt is its next start, or zero if it is invalid.
+	HasWindow, WindowClosed bool
+	OpensAt                 time.Time
+	// Limit is the operator's number of rollout slots, and NoSlot reports that this cluster holds none of them.
+	Limit  int
+	NoSlot bool
+	// Immediate reports that the user has started the change, or that clients would fail while it waits.
+	Immediate bool
+}
+
+// RolloutPhase is the state of a voluntary change.
+type RolloutPhase string
+
+// Phases of a rollout.
+const (
+	RolloutWaitingForWindow RolloutPhase = "WaitingForWindow"
+	RolloutQueued           RolloutPhase = "Queued"
+	RolloutActive           RolloutPhase = "Active"
+)
+
+// RolloutReport is the status of a voluntary change. It is zero without one, and without a window or a limit.
+type RolloutReport struct {
+	Phase          RolloutPhase
+	Since, OpensAt time.Time
+}
+
+// IsWaiting reports whether the change waits for the window or for a slot.
+func (r RolloutReport) IsWaiting() bool { return r.Phase != "" && r.Phase != RolloutActive }
+
+func (r RolloutReport) equal(o RolloutReport) bool {
+	return r.Phase == o.Phase && r.Since.Equal(o.Since) && r.OpensAt.Equal(o.OpensAt)
+}
+
+// RestartsWait returns why a voluntary change may not restart or replace a member now. It is empty if it may.
+func (v *View) RestartsWait() Reason {
+	if v.Rollout.WindowClosed && !v.rolloutIsUrgent() {
+		return ReasonWaitingForWindow
+	}
+	return v.ResizesWait()
+}
+
+// ResizesWait is the same for a change that restarts nothing, and therefore needs a slot but no window.
+func (v *View) ResizesWait() Reason {
+	if v.Rollout.NoSlot && !v.rolloutIsUrgent() {
+		return ReasonWaitingForSlot
+	}
+	return ""
+}
+
+// rolloutIsUrgent reports whether the cluster is not safe to leave as it is for days.
+func (v *View) rolloutIsUrgent() bool {
+	return v.Rollout.Immediate || v.ClusterID == "" || v.Migrating() || v.needsLargerQuota() || v.isBetweenMinors() || slices.ContainsFunc(v.Planes, v.rotationIsUrgent)
+}
+
+func (v *View) needsLargerQuota() bool {
+	space, _ := v.Cluster.Recorded.Condition(SpaceAvailable)
+	return v.RaisedAlarm() == AlarmNoSpace || space.Status == False && slices.ContainsFunc(v.ClusterMembers, func(m *MemberView) bool {
+		return m.Pod.Quota > 0 && m.Pod.Quota < v.Cluster.Spec.Maintenance.Quota
+	})
+}
+
+// isBetweenMinors reports whether a change of the minor version has to finish. etcd supports mixed minors only during an upgrade, and no member can
+// join during a downgrade. A member that must be replaced also cannot get a replacement before a pending downgrade.
+func (v *View) isBetweenMinors() bool {
+	minors := map[string]bool{}
+	for _, m := range v.ClusterMembers {
+		if !v.AnswersForUs(m) {
+			continue
+		}
+		if m.Status.DowngradeTarget != "" || v.MustLeave(m) && IsLaterMinor(m.Status.Version, v.Cluster.Spec.Version) {
+			return true
+		}
+		minors[MinorOf(m.Status.Version)] = true
+	}
+	return len(minors) > 1
+}
+
+// rotationIsUrgent reports whether a CA rotation could not finish in time if it waited: it gives clients the overlap twice.
+func (v *View) rotationIsUrgent(p Plane) bool {
+	start := v.Now
+	if v.Rollout.OpensAt.After(start) {
+		start = v.Rollout.OpensAt
+	}
+	tooLate := p.Expiring || p.CertificateMissing || !p.Expires.IsZero() && p.Expires.Before(start.Add(2*p.Overlap))
+	return tooLate && (p.AuthorityDue != "" || p.HasNext)
+}
+
+// MustLeave reports whether a member is replaced regardless of its health: the user has named it, or its node is being drained.
+func (v *View) MustLeave(m *MemberView) bool {
+	return m.Node.Draining || slices.Contains(v.Cluster.Spec.Replace, m.Name)
+}

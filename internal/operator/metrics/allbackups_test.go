@@ -1,0 +1,46 @@
+package metrics_test
+
+import (
+	"testing"
+
+	"k8s.io/apimachinery/pkg/api/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/metrics"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+)
+
+func TestBackups_CountUnscheduledOnes(t *testing.T) {
+	const count, last = "etcd_operator_backups", "etcd_operator_backup_last_completed_timestamp_seconds"
+	for name, backup := range map[string]v1alpha1.EtcdBackup{
+		"nightly": made(100, backupplan.PhaseCompleted, metav1.ConditionTrue),
+		"manual":  made(200, backupplan.PhaseCompleted, metav1.ConditionUnknown),
+		"corrupt": made(300, backupplan.PhaseCompleted, metav1.ConditionFalse),
+	} {
+		backup.Namespace, backup.Name, backup.Spec.ClusterRef.Name, backup.Status.StoredSize = "default", name, "demo", new(resource.MustParse("1Ki"))
+		if name == "nightly" {
+			backup.Labels = map[string]string{resources.LabelScheduledFor: "demo"}
+		}
+		metrics.Backup(&backup, &backup.Status)
+	}
+	expect(t, count, map[string]float64{"scheduled Completed": 1, "other Completed": 2})
+	expect(t, last, map[string]float64{"": 200})
+	metrics.ForgetBackup("default", "manual")
+	expect(t, last, map[string]float64{"": 100})
+	metrics.ForgetBackup("default", "nightly")
+	metrics.ForgetBackup("default", "corrupt")
+	expect(t, count, nil)
+	expect(t, last, nil)
+}
+
+func TestRollout_HasOnlyItsCurrentPhase(t *testing.T) {
+	for _, phase := range []state.RolloutPhase{state.RolloutQueued, state.RolloutActive} {
+		metrics.Rollout("default", "demo", state.RolloutReport{Phase: phase})
+		expect(t, "etcd_operator_cluster_rollout", map[string]float64{string(phase): 1})
+	}
+	metrics.Rollout("default", "demo", state.RolloutReport{})
+	expect(t, "etcd_operator_cluster_rollout", nil)
+}
