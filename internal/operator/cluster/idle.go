@@ -63,6 +63,9 @@ func (r *Reconciler) updateIdle(mem *memory, cluster *v1alpha1.EtcdCluster, obse
 		return observed.Endpoints[:1], observed.Endpoints[1:]
 	}
 	if decided.RestsFor == 0 || mem.events.Load() != events {
+		if active := observed.FleetSize - clusters; active > manyClusters {
+			return nil, observed.Endpoints // Their connections would take more memory than the whole idle fleet. They are polled instead.
+		}
 		return observed.Endpoints, nil
 	}
 	jitter, statuses := rand.Float64(), observed.Etcd.Statuses //nolint:gosec // It only spreads reconciles over time.

@@ -17,11 +17,11 @@ import (
 func TestWhoIsWatchedAtRest(t *testing.T) {
 	r, mem, cluster := &Reconciler{}, &memory{}, &v1alpha1.EtcdCluster{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "demo", ResourceVersion: "1", Generation: 1}}
 	began := time.Date(2030, 1, 1, 12, 0, 0, 0, time.UTC)
-	next := 15 * time.Second
+	next, fleetSize := 15*time.Second, 0
 	look := func(what string, after, rests time.Duration, want ...string) {
 		t.Helper()
 		var seen Observed
-		seen.Now = began.Add(after)
+		seen.Now, seen.FleetSize = began.Add(after), fleetSize
 		for _, member := range []string{"demo-0", "demo-1", "demo-2"} {
 			seen.Endpoints = append(seen.Endpoints, etcd.Endpoint{Member: member})
 			seen.Etcd.Statuses = append(seen.Etcd.Statuses, state.MemberStatus{Member: member, Answered: true, ID: member, LeaderID: "demo-1"})
@@ -46,7 +46,9 @@ func TestWhoIsWatchedAtRest(t *testing.T) {
 	}
 	look("it looks after users", time.Minute, 30*time.Second, all...)
 	look("something is to be done", 2*time.Minute, 0, all...)
-	next = time.Minute
+	fleetSize = 3 * manyClusters
+	look("many clusters are changing", 3*time.Minute, 0)
+	next, fleetSize = time.Minute, 0
 	look("no member has answered for minutes", 6*time.Minute, 0, "demo-0")
 	r.idleClusters.Add(-manyClusters)
 	look("the same, and there are few clusters", 7*time.Minute, 0, all...)

@@ -13,7 +13,7 @@ const deadlinePriority = 1
 // schedule makes the next reconcile start no later than a deadline, ahead of other clusters, or when the maintenance window opens.
 func (r *Reconciler) schedule(mem *memory, result *reconcile.Result, decided decision.Decision) {
 	now := r.Reader.Now()
-	regular := soonest(result.RequeueAfter, decided.WindowOpensAt, now)
+	regular := soonest(decided.PollInterval(result.RequeueAfter, r.Reader.memories.Len(), now), decided.WindowOpensAt, now)
 	result.RequeueAfter = soonest(regular, decided.Deadline, now)
 	if due := result.RequeueAfter != regular; due {
 		result.Priority, mem.prioritized = new(deadlinePriority), true

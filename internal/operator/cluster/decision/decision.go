@@ -34,6 +34,8 @@ type Decision struct {
 	// Deadline is when the next member on a lost node is due for replacement, and WindowOpensAt when the closed maintenance window opens. Both
 	// may be zero.
 	Deadline, WindowOpensAt time.Time
+	// AwaitsDeadline reports whether nothing else is wrong or left to do until the deadline.
+	AwaitsDeadline bool
 }
 
 // Decide decides what happens next. See package plan for its invariants, and docs/architecture for the rules as a
@@ -43,17 +45,18 @@ func Decide(o state.Observation) Decision {
 	p := plan.For(v)
 	r := report.Build(v, p)
 	return Decision{
-		Actions:       p.Actions,
-		Report:        r,
-		Events:        report.Events(v, r),
-		Cuts:          v.Partition.Cuts,
-		RequeueAfter:  plan.RequeueAfter(v, p),
-		RestsFor:      restsFor(v, p, r),
-		Meanwhile:     p.Meanwhile,
-		Refused:       p.Refused.Failure,
-		WantsSlot:     p.Pending.Startable,
-		Deadline:      plan.NextDeadline(v),
-		WindowOpensAt: v.Rollout.OpensAt,
+		Actions:        p.Actions,
+		Report:         r,
+		Events:         report.Events(v, r),
+		Cuts:           v.Partition.Cuts,
+		RequeueAfter:   plan.RequeueAfter(v, p),
+		RestsFor:       restsFor(v, p, r),
+		Meanwhile:      p.Meanwhile,
+		Refused:        p.Refused.Failure,
+		WantsSlot:      p.Pending.Startable,
+		Deadline:       plan.NextDeadline(v),
+		AwaitsDeadline: awaitsDeadline(v, p),
+		WindowOpensAt:  v.Rollout.OpensAt,
 	}
 }
 

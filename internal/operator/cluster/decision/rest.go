@@ -145,3 +145,21 @@ func restsFor(v *state.View, p plan.Plan, r state.Report) time.Duration {
 	}
 	return longestRest
 }
+
+func awaitsDeadline(v *state.View, p plan.Plan) bool {
+	otherProblem := slices.ContainsFunc(v.ClusterMembers, func(m *state.MemberView) bool { return !m.Healthy && !m.Node.Gone })
+	return !otherProblem && v.Etcd.List.Known && len(p.Actions) == 0 && p.Progress.IsZero() && !plan.NextDeadline(v).IsZero()
+}
+
+// deadlineLead is how long before a deadline a cluster is reconciled once more. That reconcile waits for the lost member to time out, so the one at
+// the deadline does not have to.
+const deadlineLead = 5 * time.Second
+
+// PollInterval stretches the interval of a cluster that only waits for a deadline, as for idle clusters. The loss of a zone puts every cluster of a
+// large fleet into that state.
+func (d Decision) PollInterval(interval time.Duration, clusters int, now time.Time) time.Duration {
+	if !d.AwaitsDeadline {
+		return interval
+	}
+	return max(interval, min(time.Duration(clusters)*askForEach, askOfMany, d.Deadline.Sub(now)-deadlineLead))
+}

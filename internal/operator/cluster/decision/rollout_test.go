@@ -92,8 +92,17 @@ func TestPendingChange_LeavesTheClusterIdleUntilTheWindowOpens(t *testing.T) {
 
 func TestLostNode_SetsTheDeadline(t *testing.T) {
 	w := worldOf("node demo-2 gone", "pod demo-2 down deleting")
-	if got, want := decision.Decide(w.observe()).Deadline, w.Now.Add(10*time.Minute); !got.Equal(want) {
-		t.Errorf("the deadline is %s, want %s", got, want)
+	d := decision.Decide(w.observe())
+	if want := w.Now.Add(10 * time.Minute); !d.Deadline.Equal(want) {
+		t.Errorf("the deadline is %s, want %s", d.Deadline, want)
+	}
+	small, large := d.PollInterval(d.RequeueAfter, 10, w.Now), d.PollInterval(d.RequeueAfter, 1000, w.Now)
+	if soon := d.PollInterval(d.RequeueAfter, 1000, d.Deadline.Add(-30*time.Second)); small != 5*time.Second || large != time.Minute || soon != 25*time.Second {
+		t.Errorf("it is polled after %s in a small fleet, %s in a large one, and %s there 30 s before the deadline", small, large, soon)
+	}
+	w.tell("answer demo-1 alarm=NOSPACE")
+	if decision.Decide(w.observe()).AwaitsDeadline {
+		t.Error("a cluster with another problem is polled less often")
 	}
 }
 
