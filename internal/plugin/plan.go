@@ -33,7 +33,7 @@ type planned struct {
 	Settled bool     `json:"settled"`
 	Outcome string   `json:"outcome"`
 	Mind    []string `json:"mind,omitempty"`
-	// Pending says what the change waits for before its steps start.
+	// Pending describes what the change waits for before its steps start.
 	Pending string `json:"pending,omitempty"`
 	// Served is whether a quorum serves before the change, and Serves whether one does afterwards.
 	Served bool `json:"served"`

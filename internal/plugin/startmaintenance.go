@@ -20,7 +20,7 @@ func startMaintenanceCommand(access *access) *cobra.Command {
 		Use:   "start-maintenance CLUSTER",
 		Short: "Start a pending change now",
 		Long: "Start a change that waits for the maintenance window or for a rollout slot, by setting the annotation " + resources.AnnotationMaintenanceUntil + ". " +
-			"Other changes also start at once until that time. The spec is not modified.",
+			"Other changes also start immediately until that time. The spec is not modified.",
 		Example:           "  kubectl etcd start-maintenance demo --wait\n  kubectl etcd start-maintenance demo --for 3h",
 		Args:              cobra.ExactArgs(1),
 		ValidArgsFunction: completeCluster(access),

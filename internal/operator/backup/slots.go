@@ -54,7 +54,7 @@ func (r *Reconciler) decide(ctx context.Context, observed Observed) backupplan.D
 	return decided
 }
 
-// updateSlot makes the slots agree with a status that has been written.
+// updateSlot takes or releases the slot according to a status that has been written.
 func (r *Reconciler) updateSlot(name client.ObjectKey, report backupplan.Report) {
 	switch {
 	case report.HoldsSlot(r.Reader.Now()):

@@ -16,7 +16,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
 )
 
-// readDrains marks the members whose nodes are being drained, if the spec asks to replace them.
+// readDrains marks the members whose nodes are being drained, if spec.maintenance.onNodeDrain is Replace.
 func (r *Reader) readDrains(ctx context.Context, held inventory.Objects, observed *Observed) error {
 	c, name := observed.Desired, client.ObjectKeyFromObject(observed.Desired.EtcdCluster)
 	if !c.ReplacesOnDrain() {

@@ -49,9 +49,9 @@ func (w *Executor) evict(ctx context.Context, pod *corev1.Pod) (done bool, err e
 	return false, fmt.Errorf("evicting pod %s/%s: %w", pod.Namespace, pod.Name, err)
 }
 
-// checkOthersReady does the PDB's check for a cluster that has disabled it, or whose PDB blocks all evictions.
-// Otherwise a change that keeps pods from becoming ready while etcd is healthy,
-// such as a crashing sidecar, would reach all members and leave the client Service without endpoints.
+// checkOthersReady does the PDB's check for a cluster that has disabled it, or whose PDB blocks all evictions. Otherwise a change that keeps
+// pods from becoming ready while etcd is healthy, such as a crashing sidecar, would reach all members and leave the client Service without
+// endpoints.
 func (w *Executor) checkOthersReady(ctx context.Context, c resources.Cluster, target *corev1.Pod, needs int) error {
 	if c.Spec.PodDisruptionBudget.Mode != v1alpha1.PodDisruptionBudgetDisabled && !c.ReplacesOnDrain() {
 		return nil

@@ -64,7 +64,7 @@ func (r *Reconciler) decide(cluster *v1alpha1.EtcdCluster, observed *Observed) d
 	return decided
 }
 
-// updateSlot makes the slots agree with a status that has been written.
+// updateSlot takes or releases the slot according to a status that has been written.
 func (r *Reconciler) updateSlot(name client.ObjectKey, decided decision.Decision) {
 	switch {
 	case decided.Report.Rollout.Phase == state.RolloutActive:

@@ -7,15 +7,15 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
 )
 
-// deadlinePriority is the queue priority of a reconcile at a healing deadline. Events have 0.
+// deadlinePriority is the queue priority of the reconciles before and at a healing deadline. Events have 0.
 const deadlinePriority = 1
 
-// schedule makes the next reconcile start no later than a deadline, ahead of other clusters, or when the maintenance window opens.
+// schedule sets the time and the priority of the next reconcile. It starts no later than a deadline or the maintenance window.
 func (r *Reconciler) schedule(mem *memory, result *reconcile.Result, decided decision.Decision) {
 	now := r.Reader.Now()
 	regular := soonest(decided.PollInterval(result.RequeueAfter, r.Reader.memories.Len(), now), decided.WindowOpensAt, now)
 	result.RequeueAfter = soonest(regular, decided.Deadline, now)
-	if due := result.RequeueAfter != regular; due {
+	if result.RequeueAfter != regular || decided.AwaitsDeadline {
 		result.Priority, mem.prioritized = new(deadlinePriority), true
 	} else if mem.prioritized {
 		result.Priority, mem.prioritized = new(0), false // A priority lasts until it is changed.

@@ -32,7 +32,7 @@ var knownBackups = struct {
 	in map[string]map[string]backupFacts
 }{in: map[string]map[string]backupFacts{}}
 
-// Backup publishes an EtcdBackup with a status among those of its cluster.
+// Backup updates the metrics of an EtcdBackup's cluster with the backup's new status.
 func Backup(backup *v1alpha1.EtcdBackup, status *v1alpha1.EtcdBackupStatus) {
 	facts := backupFacts{cluster: backup.Spec.ClusterRef.Name, origin: "other", phase: string(status.Phase)}
 	if facts.cluster == "" || backup.Spec.Source != nil || backup.Spec.Snapshot != nil {

@@ -43,7 +43,7 @@ type Preview struct {
 	// Settled is whether nothing is left to do afterwards. If not, Outcome says what the operator waits for, or what is in the way.
 	Settled bool
 	Outcome string
-	// Pending says what the change waits for before it starts. The times of the steps do not include that wait.
+	// Pending describes what the change waits for before it starts. The times of the steps do not include that wait.
 	Pending string
 	// Assumed are things that are not as they should be, and that the preview takes for granted or passes over.
 	Assumed []string
@@ -159,6 +159,7 @@ func (p *play) round(ctx context.Context) (over bool, err error) {
 		return false, err
 	}
 	observed.WatchedSince = time.Time{} // The time of a preview jumps, and the times in the status are right.
+	observed.Cluster.Spec.DrainProblem = state.Problem{} // The user's RBAC permissions are not the operator's.
 	for i := range observed.Members {
 		observed.Members[i].Pod.ProblemSince = time.Time{}
 	}

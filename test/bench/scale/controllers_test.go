@@ -81,7 +81,7 @@ func (n *nodes) simulateControllers(factory informers.SharedInformerFactory, rec
 		handle(factory.Core().V1().Pods().Informer(), nil, n.stopPod, podGone),
 		handle(factory.Apps().V1().StatefulSets().Informer(), nil, nil, collect),
 		handle(factory.Policy().V1().PodDisruptionBudgets().Informer(), n.allowEviction, n.allowEviction, nil),
-		handle(factory.Batch().V1().Jobs().Informer(), n.runAgent, nil, n.removeAgent),
+		handle(factory.Batch().V1().Jobs().Informer(), n.runAgent, n.removeAgent, nil),
 	)
 }
 
@@ -136,8 +136,16 @@ func (n *nodes) runAgent(ctx context.Context, job *batchv1.Job) error {
 	}}})
 }
 
+// removeAgent finishes the foreground deletion of a Job.
 func (n *nodes) removeAgent(ctx context.Context, job *batchv1.Job) error {
-	return n.kubernetes.CoreV1().Pods(job.Namespace).Delete(ctx, job.Name, metav1.DeleteOptions{})
+	if job.DeletionTimestamp == nil {
+		return nil
+	}
+	if err := client.IgnoreNotFound(n.kubernetes.CoreV1().Pods(job.Namespace).Delete(ctx, job.Name, metav1.DeleteOptions{})); err != nil {
+		return err
+	}
+	_, err := n.kubernetes.BatchV1().Jobs(job.Namespace).Patch(ctx, job.Name, types.MergePatchType, []byte(`{"metadata":{"finalizers":null}}`), metav1.PatchOptions{})
+	return err
 }
 
 func (n *nodes) setStatus(ctx context.Context, pod *corev1.Pod, status corev1.PodStatus) error {

@@ -239,7 +239,7 @@ func (s *stand) Status(ctx context.Context, _ *etcdserverpb.StatusRequest) (*etc
 	}
 	s.mutex.RLock()
 	defer s.mutex.RUnlock()
-	size, index := 20<<10+(header.Revision-1)*bytesPerWrite, uint64(header.Revision+8) //nolint:gosec // Revisions are positive.
+	size, index := 20<<10+(header.Revision-1)*bytesPerWrite, uint64(header.Revision+8)
 	return &etcdserverpb.StatusResponse{
 		Header: header, Version: m.version, StorageVersion: version[:strings.LastIndex(version, ".")] + ".0", Leader: m.leader(), IsLearner: m.learner,
 		DbSize: size, DbSizeInUse: size, RaftIndex: index, RaftAppliedIndex: index, RaftTerm: 2,

@@ -125,8 +125,8 @@ func applyRules(v *state.View) Plan {
 	return p
 }
 
-// applyMemberRules asks the rules that take one member at a time. The first that acts, or waits for what it has begun, is the last that is asked.
-// It reports whether one did.
+// applyMemberRules applies the rules that change one member at a time, until one of them acts or waits for its own work. It reports
+// whether one did.
 func applyMemberRules(v *state.View, p *Plan) bool {
 	for _, rule := range []func(*state.View, *Plan) bool{
 		regainQuorum,     // Go on without the majority that is lost, if the spec asks for that.

@@ -25,7 +25,7 @@ func Replacements(v *state.View) []Replacement {
 	return slices.DeleteFunc(all, func(r Replacement) bool { return !v.MustLeave(r.member) })
 }
 
-// dueReplacements returns all replacements that are due, and those of them that may wait.
+// dueReplacements returns all replacements that are due, and the voluntary ones among them.
 func dueReplacements(v *state.View) (all, voluntary []Replacement) {
 	for _, m := range v.ClusterMembers {
 		if m.Listed == nil {

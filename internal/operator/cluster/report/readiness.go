@@ -12,12 +12,8 @@ import (
 // readiness follows from the other conditions of a report.
 func readiness(v *state.View, r state.Report, p plan.Plan) []state.Condition {
 	available, _ := r.Condition(state.Available)
-	progress, _ := r.Condition(state.Progressing)
 	degraded, _ := r.Condition(state.Degraded)
-	if progress.Reason == p.Pending.Reason && (p.Pending.Members == 0 || degraded.Status == state.True && !isWarning(degraded.Reason)) {
-		// A pending change must not hide a problem, and a cluster that only waits to rotate its CA matches its spec.
-		progress.Status, progress.Reason = state.False, state.ReasonSettled
-	}
+	progress := progressForReadiness(r, p.Pending, degraded)
 	ready, stalled := progress, false
 	ready.Status = state.False
 	switch {
@@ -44,6 +40,16 @@ func readiness(v *state.View, r state.Report, p plan.Plan) []state.Condition {
 		ready = available
 	}
 	return state.Readiness(v.Cluster.Recorded.Readiness, v.Now, ready, stalled)
+}
+
+// progressForReadiness returns the Progressing condition, without a pending change that would hide a problem. A pending CA rotation does not
+// count either, because the cluster matches its spec.
+func progressForReadiness(r state.Report, pending plan.Pending, degraded state.Condition) state.Condition {
+	progress, _ := r.Condition(state.Progressing)
+	if progress.Reason == pending.Reason && (pending.Members == 0 || degraded.Status == state.True && !isWarning(degraded.Reason)) {
+		progress.Status, progress.Reason = state.False, state.ReasonSettled
+	}
+	return progress
 }
 
 // isWarning reports whether all members serve despite a problem.

@@ -22,7 +22,7 @@ func rolloutReport(v *state.View, p plan.Plan) state.RolloutReport {
 	return r
 }
 
-// pendingMessage says what is pending, until when, and how to start it. It has no position in the queue, which would change the status of every
+// pendingMessage describes what is pending, until when, and how to start it. It has no position in the queue, which would change the status of every
 // queued cluster whenever one of them starts.
 func pendingMessage(v *state.View, p plan.Pending) string {
 	change := fmt.Sprintf("An update of %d of %d members", p.Members, len(v.ClusterMembers))
