@@ -103,7 +103,7 @@ var _ = Describe("A backed up cluster with passwords", Label("undo"), sweep, fun
 		cluster.Spec.Security.TLS.Client.Mode, cluster.Spec.Security.Auth.Mode = v1alpha1.ClientTLSDisabled, v1alpha1.AuthEnabled
 		k.MustCreate(cluster)
 		k.WaitCondition("demo", "AuthReady", "AuthEnabled", patience)
-		k.Plugin("shell demo -- put answer 42")
+		k.Shell("kubectl etcd shell demo --namespace " + k.Namespace + " -- put answer 42")
 		k.Change("demo", func(spec *v1alpha1.EtcdClusterSpec) {
 			spec.Backup = &v1alpha1.BackupSpec{Store: *b.store.Bucket("passwords"), Schedule: "@yearly"}
 		})
@@ -114,13 +114,14 @@ var _ = Describe("A backed up cluster with passwords", Label("undo"), sweep, fun
 		Expect(k.Get(ctx, client.ObjectKey{Namespace: k.Namespace, Name: "demo-root"}, root)).To(Succeed())
 		other.MustCreate(&corev1.Secret{
 			ObjectMeta: metav1.ObjectMeta{Namespace: other.Namespace, Name: root.Name, Labels: map[string]string{"etcd.etcd.io/cluster": "demo"}},
+			Type:       corev1.SecretTypeBasicAuth,
 			Data:       map[string][]byte{"password": root.Data["password"]},
 		})
 		store, err := json.Marshal(b.store.Bucket("passwords"))
 		Expect(err).NotTo(HaveOccurred())
 		storeFile := filepath.Join(GinkgoT().TempDir(), "store.yaml")
 		Expect(os.WriteFile(storeFile, store, 0o600)).To(Succeed())
-		Expect(other.Plugin("recover --store " + storeFile)).To(ContainSubstring("in the key password, and the label etcd.etcd.io/cluster=demo"))
+		Expect(other.Plugin("recover --store " + storeFile)).To(ContainSubstring("in the key password, the type kubernetes.io/basic-auth, and the label etcd.etcd.io/cluster=demo"))
 		other.Plugin("recover --apply --store " + storeFile)
 		other.WaitCondition("demo", "AuthReady", "AuthEnabled", patience)
 		Expect(other.Plugin("get demo answer")).To(ContainSubstring("42"))
