@@ -41,7 +41,9 @@ func (l *life) fewestVoters(ctx context.Context) (fewest int) {
 		}
 		var pods corev1.PodList
 		if err := l.List(ctx, &pods, client.InNamespace(l.Namespace), client.MatchingLabels{"etcd.etcd.io/cluster": "demo"}); err == nil {
-			stopped := func(pod corev1.Pod) bool { return pod.DeletionTimestamp != nil || pod.Status.Phase != corev1.PodRunning }
+			stopped := func(pod corev1.Pod) bool {
+				return pod.DeletionTimestamp != nil || pod.Status.Phase != corev1.PodRunning
+			}
 			fewest = min(fewest, len(slices.DeleteFunc(pods.Items, stopped)))
 		}
 	}

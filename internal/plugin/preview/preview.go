@@ -158,7 +158,7 @@ func (p *play) round(ctx context.Context) (over bool, err error) {
 	if err != nil {
 		return false, err
 	}
-	observed.WatchedSince = time.Time{} // The time of a preview jumps, and the times in the status are right.
+	observed.WatchedSince = time.Time{}                  // The time of a preview jumps, and the times in the status are right.
 	observed.Cluster.Spec.DrainProblem = state.Problem{} // The user's RBAC permissions are not the operator's.
 	for i := range observed.Members {
 		observed.Members[i].Pod.ProblemSince = time.Time{}
