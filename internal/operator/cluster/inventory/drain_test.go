@@ -9,7 +9,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
 func TestDrainedNode(t *testing.T) {
@@ -35,7 +34,7 @@ func TestDrainedNode(t *testing.T) {
 		"a pending pod's local volume":  {volumeOn: []string{"cordoned"}, want: "cordoned"},
 		"a volume that another reaches": {volumeOn: []string{"cordoned", "candidate"}},
 	} {
-		pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "demo-0-0", Labels: map[string]string{resources.LabelMember: "demo-0"}}, Spec: corev1.PodSpec{NodeName: test.node}}
+		pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{OwnerReferences: []metav1.OwnerReference{{Name: "demo-0", Controller: new(true)}}}, Spec: corev1.PodSpec{NodeName: test.node}}
 		claims := []corev1.PersistentVolumeClaim{{ObjectMeta: metav1.ObjectMeta{Name: "data-demo-0-0"}, Spec: corev1.PersistentVolumeClaimSpec{VolumeName: "pv"}}}
 		known := Topology{"pv": {{MatchExpressions: []corev1.NodeSelectorRequirement{{Key: corev1.LabelHostname, Operator: corev1.NodeSelectorOpIn, Values: test.volumeOn}}}}}
 		if got, err := DrainedNode(t.Context(), r, known, pod, claims, test.tolerations); err != nil || got != test.want {
