@@ -67,7 +67,7 @@ spec:
             runbook_url: {{ $runbook }}#etcdclusterunavailable
         - alert: EtcdClusterChangeStuck
           # While clients are given time to follow a change of the authority, the cluster is Ready: nobody has to do anything.
-          expr: max by (namespace, cluster) (etcd_operator_cluster_condition{type="Progressing", status="True"}) == 1 unless on (namespace, cluster) (etcd_operator_cluster_condition{type="Ready", status="True"} == 1 or etcd_operator_cluster_rollout{phase!="Active"})
+          expr: max by (namespace, cluster) (etcd_operator_cluster_condition{type="Progressing", status="True"}) == 1 unless on (namespace, cluster) (etcd_operator_cluster_condition{type="Ready", status="True"} == 1 or etcd_operator_cluster_rollout{phase!="Active"} == 1)
           for: 2h
           labels:
             severity: warning
@@ -76,7 +76,7 @@ spec:
             description: {{ `'{{ $labels.namespace }}/{{ $labels.cluster }} has not matched its spec for 2 hours. The Progressing condition of the EtcdCluster shows what the operator is waiting for.'` }}
             runbook_url: {{ $runbook }}#etcdclusterchangestuck
         - alert: EtcdRolloutFailing
-          expr: max by (namespace, cluster) (etcd_operator_cluster_rollout{phase="Active"}) unless on (namespace, cluster) increase(etcd_operator_steps_total{step=~"RestartMember|ResizeMember|PromoteMember"}[5m]) > 0
+          expr: max by (namespace, cluster) (etcd_operator_cluster_rollout{phase="Active"}) == 1 unless on (namespace, cluster) increase(etcd_operator_steps_total{step=~"RestartMember|ResizeMember|PromoteMember"}[5m]) > 0
           for: 15m
           labels:
             severity: warning
