@@ -32,7 +32,7 @@ local-down: ## Remove the local Kubernetes, also after an unclean stop.
 
 .PHONY: test
 test: ## Run every test that needs neither root nor a cluster.
-	@hack/test.sh unit definitions sim
+	@SIM_SHORT=$(if $(CI),,1) hack/test.sh unit definitions sim
 
 .PHONY: test-all
 test-all: ## Run these, the integration and end-to-end tests, and check the coverage (needs root).

@@ -5,7 +5,7 @@
 #
 # "coverage" checks the merged coverage of the last unit and integration tests that collected it: those of the same run, or of one
 # with COVERAGE=1. One kind failing does not keep the others from running. GOTESTFLAGS are added to every `go test`, e.g. GOTESTFLAGS=-race;
-# TEST_TIMEOUT is how long each may take, 60m if left out.
+# TEST_TIMEOUT is how long each may take, 60m if left out. SIM_SHORT=1 shortens the simulator's runs.
 set -euo pipefail
 
 # shellcheck source=hack/cluster.sh
@@ -67,7 +67,7 @@ run() {
           ./test/internal/history ./test/internal/live ./test/internal/specs ./test/internal/summary" \
           -p 5 # Many wait for a real etcd most of the time: two packages at once, as many as there are processors, take two thirds longer.
       ;;
-    sim) go_test sim ./test/sim/... ;;
+    sim) go_test sim ./test/sim/... ${SIM_SHORT:+-short} ;;
     integration)
       hack/build.sh local etcd/3.5 etcd/3.6 etcd/3.7 cert-manager mixin &&
         covered integration "./test/integration/... ./test/internal/environment/..." -tags integration

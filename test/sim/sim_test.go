@@ -26,6 +26,9 @@ func TestSim(t *testing.T) {
 	results := map[string]Result{}
 	t.Run("runs", func(t *testing.T) {
 		for _, run := range runs {
+			if testing.Short() {
+				run.limit /= 2
+			}
 			world := run.world
 			world.Faults, world.Edits = setting(t, "SIM_FAULTS", world.Faults), setting(t, "SIM_EDITS", world.Edits)
 			if sizes := os.Getenv("SIM_SIZES"); sizes != "" && !slices.Contains(strings.Split(sizes, ","), fmt.Sprint(world.Size)) {

@@ -26,6 +26,9 @@ func TestMigration(t *testing.T) {
 			s.faults++
 		}
 		t.Run(s.name, func(t *testing.T) {
+			if testing.Short() && s.name == "plain" {
+				t.Skip("a slow variant of hooks")
+			}
 			t.Parallel()
 			e := &explorer{scenario: s, decide: decision.Decide}
 			complete := e.explore(limit)
