@@ -32,6 +32,9 @@ func (s *source) checkMembers(ctx context.Context, access credentials) error {
 		return err
 	}
 	seen := s.Etcd.Observe(ctx, endpoints)
+	if !seen.List.Known {
+		seen = s.Etcd.Observe(ctx, endpoints) // The first query also connects and logs in, which can exceed its timeout on a busy source.
+	}
 	first := slices.IndexFunc(seen.Statuses, func(status state.MemberStatus) bool { return status.Answered })
 	var auth state.SourceAuth
 	if first >= 0 {

@@ -29,6 +29,8 @@ type situation struct {
 	peers   string
 	auth    state.SourceAuth
 	options migrate.Options
+	// timeouts is the number of queries that get no response.
+	timeouts int
 }
 
 func newSituation(t *testing.T, tls bool) *situation {
@@ -51,6 +53,9 @@ func named(name string) metav1.ObjectMeta { return metav1.ObjectMeta{Namespace: 
 func (s *situation) container() *corev1.Container { return &s.set.Spec.Template.Spec.Containers[0] }
 
 func (s *situation) Observe(_ context.Context, endpoints []etcd.Endpoint) state.Etcd {
+	if s.timeouts--; s.timeouts >= 0 {
+		return state.Etcd{Statuses: make([]state.MemberStatus, len(endpoints))}
+	}
 	seen := state.Etcd{List: state.MemberList{Known: true, ClusterID: "c"}}
 	for _, e := range endpoints {
 		seen.Statuses = append(seen.Statuses, state.MemberStatus{Member: e.Member, Answered: true, ClusterID: "c", ID: e.Member, LeaderID: "old-0", Version: s.version})
@@ -105,6 +110,7 @@ func TestInspect(t *testing.T) {
 			change: func(*situation) {}, wantNot: "NetworkPolicy|--apply-secrets|status:",
 			want: "name: old-cluster|version: 3.5.26|size: 3|max-txn-ops: \"256\"|http://old-2.old.shop.svc:2379|name: old-client|- old-2|retention policy to Retain",
 		},
+		"a slow first login": {change: func(s *situation) { s.timeouts = 1 }, want: "name: old-cluster", wantNot: "error: "},
 		"flags in a shell script": {change: func(s *situation) {
 			s.container().Args = []string{"exec etcd --max-request-bytes 4194304 \\\n --snapshot-count=${COUNT} --auto-compaction-retention='1h'"}
 		}, want: "max-request-bytes: \"4194304\"|auto-compaction-retention: 1h", wantNot: "snapshot-count|does not compact"},
