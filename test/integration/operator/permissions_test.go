@@ -222,7 +222,9 @@ func TestTheInstalledOperator(t *testing.T) {
 	s.grow()
 	s.backUp(k)
 	i.checkSecrets(s, k)
-	s.change(func(spec *v1alpha1.EtcdClusterSpec) { spec.Size, spec.Maintenance.OnNodeDrain = new(int32(1)), v1alpha1.NodeDrainEvict })
+	s.change(func(spec *v1alpha1.EtcdClusterSpec) {
+		spec.Size, spec.Maintenance.OnNodeDrain = new(int32(1)), v1alpha1.NodeDrainEvict
+	})
 	s.tidy(longPatience)
 	s.repeat()
 	s.change(size(0))
