@@ -18,7 +18,7 @@ func readiness(v *state.View, r state.Report, p plan.Plan) []state.Condition {
 	ready.Status = state.False
 	switch {
 	case progress.Reason == state.ReasonDeleting:
-	case degraded.Status == state.True && !isWarning(degraded.Reason):
+	case degraded.Status == state.True && !IsWarning(degraded.Reason):
 		// With a slow disk it may have been degraded for days, and ready.
 		stalled = needsPerson(available, progress, degraded) && min(v.Now.Sub(degraded.Since), unreadyFor(v)) >= state.StalledAfter
 		if progress.Status == state.True && !stalled {
@@ -46,14 +46,14 @@ func readiness(v *state.View, r state.Report, p plan.Plan) []state.Condition {
 // count either, because the cluster matches its spec.
 func progressForReadiness(r state.Report, pending plan.Pending, degraded state.Condition) state.Condition {
 	progress, _ := r.Condition(state.Progressing)
-	if progress.Reason == pending.Reason && (pending.Members == 0 || degraded.Status == state.True && !isWarning(degraded.Reason)) {
+	if progress.Reason == pending.Reason && (pending.Members == 0 || degraded.Status == state.True && !IsWarning(degraded.Reason)) {
 		progress.Status, progress.Reason = state.False, state.ReasonSettled
 	}
 	return progress
 }
 
-// isWarning reports whether all members serve despite a problem.
-func isWarning(reason state.Reason) bool {
+// IsWarning reports whether all members serve despite a problem.
+func IsWarning(reason state.Reason) bool {
 	return reason == state.ReasonSlowDisk || reason == state.ReasonClockDiffers
 }
 
