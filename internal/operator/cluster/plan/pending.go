@@ -70,6 +70,8 @@ func rolloutPhase(v *state.View, p Plan) state.RolloutPhase {
 		return ""
 	case active && !recovered:
 		return state.RolloutActive
+	case p.FixedPhase == state.PhasePaused, p.gated && !active:
+		return ""
 	case p.Pending.Reason == state.ReasonWaitingForWindow:
 		return state.RolloutWaitingForWindow
 	case p.Pending.Reason == state.ReasonWaitingForSlot:

@@ -33,6 +33,8 @@ type Plan struct {
 	// Pending is the voluntary change that waits, and Rollout the phase of that change or of the one in progress.
 	Pending Pending
 	Rollout state.RolloutPhase
+	// gated reports that a gate has stopped the other rules.
+	gated bool
 }
 
 // For applies the rules to a cluster. It also adds the time of a planned replacement to the problem of that member.
@@ -71,6 +73,7 @@ func applyRules(v *state.View) Plan {
 		migrate,            // Join a running etcd and replace its members, instead of bootstrapping.
 	} {
 		if p, shut := gate(v); shut {
+			p.gated = true
 			return p
 		}
 	}
