@@ -104,19 +104,19 @@ func targetSize(v *state.View) int {
 }
 
 // nextToExchange is the next member to exchange. One whose pod is overdue comes first: it may stop at any moment. Then come those that a drain waits for.
-func nextToExchange(exchanges []Replacement) *state.MemberView {
+func nextToExchange(exchanges []Replacement) Replacement {
 	if i := slices.IndexFunc(exchanges, func(e Replacement) bool { return e.member.Pod.Overdue }); i >= 0 {
-		return exchanges[i].member
+		return exchanges[i]
 	}
 	if draining := slices.DeleteFunc(slices.Clone(exchanges), func(e Replacement) bool { return !e.member.Node.Draining }); len(draining) > 0 {
 		exchanges = draining
 	}
 	for _, e := range exchanges {
 		if !e.member.Leads {
-			return e.member
+			return e
 		}
 	}
-	return exchanges[0].member
+	return exchanges[0]
 }
 
 // departing returns the members that the scheduler should ignore when it places a new one: the member that it replaces, and removed members whose pods
@@ -129,7 +129,7 @@ func departing(v *state.View, joining *state.MemberView) []string {
 		}
 	}
 	if others := slices.DeleteFunc(Replacements(v), func(e Replacement) bool { return e.member == joining }); len(others) > 0 {
-		names = append(names, nextToExchange(others).Name)
+		names = append(names, nextToExchange(others).member.Name)
 	}
 	slices.SortFunc(names, state.CompareNames)
 	return names

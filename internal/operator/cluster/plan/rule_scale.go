@@ -98,7 +98,7 @@ func hasStarted(m *state.MemberView) bool {
 
 // removeExchanged removes a member that is exchanged once the one more has joined: one that is away anyway first, the leader last.
 func removeExchanged(v *state.View, p *Plan, exchanges []Replacement) {
-	next := nextToExchange(exchanges)
+	next := nextToExchange(exchanges).member
 	if i := slices.IndexFunc(exchanges, func(e Replacement) bool { return !e.member.Serves }); i >= 0 && v.Voters() == len(v.Etcd.List.Members) {
 		next = exchanges[i].member
 	} else {
@@ -116,11 +116,8 @@ func scalingProgress(v *state.View, count int, exchanges []Replacement) Progress
 	size := v.Cluster.Spec.Size
 	switch {
 	case len(exchanges) > 0:
-		next, cause := nextToExchange(exchanges), exchanges[0].why
-		if next.Node.Draining {
-			cause = exchangeReason(v, next)
-		}
-		return Progress{Reason: state.ReasonExchanging, Activity: ReplacingMembers, Count: len(exchanges), Member: next.Name, Cause: cause}
+		next := nextToExchange(exchanges)
+		return Progress{Reason: state.ReasonExchanging, Activity: ReplacingMembers, Count: len(exchanges), Member: next.member.Name, Cause: next.why}
 	case count > size:
 		return Progress{Reason: state.ReasonScalingIn, Activity: Scaling, Count: count, Total: size}
 	}
