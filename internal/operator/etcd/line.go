@@ -164,12 +164,11 @@ func (l *line) newConnection(ctx context.Context, lasting bool) (*http.ClientCon
 	return transport.NewClientConn(ctx, l.to.Scheme, l.to.Host)
 }
 
-// isSilent is whether the member was asked a moment ago, and has not said anything yet. Nobody has to wait for that at each look: rounds of clusters that answer
-// would have to wait, too.
-func (l *line) isSilent() bool {
+// sinceTimeout returns the time since a query timed out without any response from the member. It is very large if the member has responded since.
+func (l *line) sinceTimeout() time.Duration {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return time.Since(l.silent) < greetedWithin
+	return time.Since(l.silent)
 }
 
 // noteSilence notes whether the member has just not answered in time. One that has answered by the same connection is only late, and is asked again.

@@ -198,14 +198,15 @@ func TestASilentMemberIsWaitedForOnce(t *testing.T) {
 	}
 	defer func() { _ = listener.Close() }()
 	pool, endpoints := newPool(t), []etcd.Endpoint{{Member: "demo-0", Address: "http://" + listener.Addr().String()}}
-	for n := range 4 {
+	for n := range 20 { // A single timeout is remembered for 15 s.
 		began := time.Now()
 		said := pool.Statuses(t.Context(), endpoints)[0]
-		if took := time.Since(began); n > 0 && took > 500*time.Millisecond {
+		if took := time.Since(began); n > 0 && took >= 2*time.Second {
 			t.Errorf("look %d has waited for %s", n, took)
 		}
 		if said.Answered || said.Error != "no response within 2s" {
 			t.Errorf("look %d: %+v", n, said)
 		}
+		time.Sleep(time.Second)
 	}
 }

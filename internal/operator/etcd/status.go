@@ -81,17 +81,24 @@ func commonClusterID(statuses []state.MemberStatus) string {
 	return most
 }
 
+// status does not wait again for a member that timed out recently, which would delay its replacement. It repeats the query in the background
+// before that result expires.
 func (p *Pool) status(ctx context.Context, endpoint Endpoint) state.MemberStatus {
-	status := state.MemberStatus{Member: endpoint.Member}
 	l, err := p.line(endpoint.Address)
 	if err != nil {
-		status.Error = err.Error()
-		return status
+		return state.MemberStatus{Member: endpoint.Member, Error: err.Error()}
 	}
-	if l.isSilent() {
-		status.Error = noAnswer
-		return status
+	switch age := l.sinceTimeout(); {
+	case age >= greetedWithin:
+		return p.queryStatus(ctx, l, endpoint)
+	case age >= greetedWithin/2:
+		go together.Alone("querying an unreachable member", func() { p.queryStatus(l.open, l, endpoint) }) //nolint:contextcheck // It outlives the caller.
 	}
+	return state.MemberStatus{Member: endpoint.Member, Error: noAnswer}
+}
+
+func (p *Pool) queryStatus(ctx context.Context, l *line, endpoint Endpoint) state.MemberStatus {
+	status := state.MemberStatus{Member: endpoint.Member}
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
 	request := &etcdserverpb.StatusRequest{}
