@@ -15,7 +15,7 @@ func (r *Reconciler) schedule(mem *memory, result *reconcile.Result, decided dec
 	now := r.Reader.Now()
 	regular := soonest(decided.PollInterval(result.RequeueAfter, r.Reader.memories.Len(), now), decided.WindowOpensAt, now)
 	result.RequeueAfter = soonest(regular, decided.Deadline, now)
-	if result.RequeueAfter != regular || decided.AwaitsDeadline {
+	if decided.IsUrgentAt(now.Add(result.RequeueAfter)) {
 		result.Priority, mem.prioritized = new(deadlinePriority), true
 	} else if mem.prioritized {
 		result.Priority, mem.prioritized = new(0), false // A priority lasts until it is changed.

@@ -3,6 +3,7 @@ package manager
 import (
 	"context"
 	"sync"
+	"time"
 
 	"k8s.io/client-go/util/workqueue"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -21,6 +22,20 @@ type workerSlots chan struct{}
 
 func (p workerSlots) take()  { p <- struct{}{} }
 func (p workerSlots) leave() { <-p }
+
+// slowResponse is how long a reconcile keeps its slot while it waits for etcd. If fast queries released it too, a busy operator would start dozens of
+// reconciles that then compete with urgent ones.
+const slowResponse = 100 * time.Millisecond
+
+// releaseIfSlow releases the caller's slot unless the returned function is called soon. After that call, the caller has a slot again.
+func (p workerSlots) releaseIfSlow() (reacquire func()) {
+	release := time.AfterFunc(slowResponse, p.leave)
+	return func() {
+		if !release.Stop() {
+			p.take()
+		}
+	}
+}
 
 // slotQueue hands out the next round only when there is a place for it. Otherwise all workers would take rounds out of the queue and then wait for a place: the
 // queue's priorities would count for little, and a hundred rounds would be half done at a time, each with its objects and connections in memory.
@@ -69,21 +84,18 @@ type slotReleasingAdmin struct {
 
 // Observe implements observe.Etcd.
 func (l slotReleasingReader) Observe(ctx context.Context, endpoints []etcd.Endpoint) state.Etcd {
-	l.places.leave()
-	defer l.places.take()
+	defer l.places.releaseIfSlow()()
 	return l.Etcd.Observe(ctx, endpoints)
 }
 
 // Statuses implements observe.Etcd.
 func (l slotReleasingReader) Statuses(ctx context.Context, endpoints []etcd.Endpoint) []state.MemberStatus {
-	l.places.leave()
-	defer l.places.take()
+	defer l.places.releaseIfSlow()()
 	return l.Etcd.Statuses(ctx, endpoints)
 }
 
 // Observe implements act.Etcd.
 func (a slotReleasingAdmin) Observe(ctx context.Context, endpoints []etcd.Endpoint) state.Etcd {
-	a.places.leave()
-	defer a.places.take()
+	defer a.places.releaseIfSlow()()
 	return a.EtcdAdmin.Observe(ctx, endpoints)
 }

@@ -80,6 +80,23 @@ func silentMembersHoldUpNobody(t *testing.T, members mute, only workerSlots, ask
 	}
 }
 
+func TestWorkerSlots_AreReleasedOnlyForSlowResponses(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		for response, want := range map[time.Duration]int{slowResponse / 2: 1, 2 * slowResponse: 0} {
+			slots := make(workerSlots, 1)
+			slots.take()
+			reacquire := slots.releaseIfSlow()
+			time.Sleep(response)
+			waiting := len(slots)
+			reacquire()
+			time.Sleep(time.Second)
+			if waiting != want || len(slots) != 1 {
+				t.Errorf("response after %s: %d slots held while waiting and %d afterwards, want %d and 1", response, waiting, len(slots), want)
+			}
+		}
+	})
+}
+
 // TestRoundsStayQueuedUntilThereIsAPlace: a round that comes late and is urgent goes before those that wait, although there are idle workers for all.
 func TestRoundsStayQueuedUntilThereIsAPlace(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {

@@ -163,3 +163,8 @@ func (d Decision) PollInterval(interval time.Duration, clusters int, now time.Ti
 	}
 	return max(interval, min(time.Duration(clusters)*askForEach, askOfMany, d.Deadline.Sub(now)-deadlineLead))
 }
+
+// IsUrgentAt reports whether a reconcile at that time prepares or meets the deadline, so that it must not wait behind other clusters.
+func (d Decision) IsUrgentAt(at time.Time) bool {
+	return !d.Deadline.IsZero() && d.Deadline.Sub(at) <= deadlineLead
+}

@@ -100,6 +100,9 @@ func TestLostNode_SetsTheDeadline(t *testing.T) {
 	if soon := d.PollInterval(d.RequeueAfter, 1000, d.Deadline.Add(-30*time.Second)); small != 5*time.Second || large != time.Minute || soon != 25*time.Second {
 		t.Errorf("it is polled after %s in a small fleet, %s in a large one, and %s there 30 s before the deadline", small, large, soon)
 	}
+	if d.IsUrgentAt(d.Deadline.Add(-6*time.Second)) || !d.IsUrgentAt(d.Deadline.Add(-5*time.Second)) || (decision.Decision{}).IsUrgentAt(w.Now) {
+		t.Error("only reconciles in the last five seconds before a deadline are urgent")
+	}
 	w.tell("answer demo-1 alarm=NOSPACE")
 	if decision.Decide(w.observe()).AwaitsDeadline {
 		t.Error("a cluster with another problem is polled less often")
