@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"syscall"
+	"time"
 )
 
 // dataFolder is one of the folders that a restore replaces.
@@ -186,6 +187,10 @@ func (t Target) moveAll(ctx context.Context, moves [][2]string) error {
 	return nil
 }
 
+// lockTimeout is how long to wait for the lock of a database. A lock that this process has released by closing the file can last a little longer: a
+// child process has a copy of the descriptor between fork and exec.
+const lockTimeout = time.Second
+
 // lock takes the lock that etcd has on its database, if there is one.
 func (t Target) lock() (unlock func(), err error) {
 	path := databaseOf(t.Data)
@@ -196,11 +201,15 @@ func (t Target) lock() (unlock func(), err error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := syscall.Flock(int(file.Fd()), syscall.LOCK_EX|syscall.LOCK_NB); err != nil {
-		_ = file.Close()
-		return nil, fmt.Errorf("the database %s is in use: %w; stop etcd of %s first", path, err, t.Member)
+	for deadline := time.Now().Add(lockTimeout); ; time.Sleep(lockTimeout / 20) {
+		if err = syscall.Flock(int(file.Fd()), syscall.LOCK_EX|syscall.LOCK_NB); err == nil {
+			return func() { _ = file.Close() }, nil
+		}
+		if time.Now().After(deadline) {
+			_ = file.Close()
+			return nil, fmt.Errorf("the database %s is in use: %w; stop etcd of %s first", path, err, t.Member)
+		}
 	}
-	return func() { _ = file.Close() }, nil
 }
 
 // move renames, and sees to it that it is on the disk: the new name before the old one is gone.
