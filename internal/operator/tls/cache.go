@@ -77,7 +77,7 @@ func (r *certificateReader) secret(key client.ObjectKey) *corev1.Secret {
 
 // certificates is the reader for a cluster: the one of the last look, or a new one.
 func (r *Reader) certificates(c resources.Cluster) *certificateReader {
-	if reader := r.Memory.secrets; reader != nil && r.Now().Sub(reader.readAt).Abs() < kube.ReadSecretsEvery {
+	if reader := r.Memory.secrets.Load(); reader != nil && r.Now().Sub(reader.readAt).Abs() < kube.ReadSecretsEvery {
 		return reader
 	}
 	return &certificateReader{Reader: r.Live, cache: r.Cache, owner: c.EtcdCluster, readAt: r.Now(), secrets: map[client.ObjectKey]*corev1.Secret{}}
@@ -88,9 +88,11 @@ func (r *Reader) remember(reader *certificateReader, recorded state.Report, plan
 	soon := slices.ContainsFunc(recorded.Conditions, func(condition state.Condition) bool {
 		return (condition.Type == state.Progressing && !recorded.Rollout.IsWaiting() || condition.Type == state.Degraded) && condition.Status == state.True
 	})
-	if soon && !slices.ContainsFunc(planes, func(p certificates.Plane) bool { return !p.IsSettled() }) {
-		r.Memory.secrets = reader
-	} else {
-		r.Memory.secrets = nil
+	cached := &r.Memory.secrets
+	if !soon || slices.ContainsFunc(planes, func(p certificates.Plane) bool { return !p.IsSettled() }) {
+		cached.Store(nil)
+	} else if cached.Swap(reader) != reader {
+		// It takes about as much memory as the rest of the cluster, and the next reconcile may be minutes away.
+		time.AfterFunc(kube.ReadSecretsEvery, func() { cached.CompareAndSwap(reader, nil) })
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -39,7 +40,7 @@ type Reader struct {
 
 // Memory is what a Reader caches between reconciles.
 type Memory struct {
-	secrets     *certificateReader
+	secrets     atomic.Pointer[certificateReader]
 	credentials *Credentials
 }
 

@@ -1,0 +1,28 @@
+package tls
+
+import (
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
+)
+
+func TestCachedSecrets_AreReleasedWithoutAnotherReconcile(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		r, degraded := &Reader{Memory: &Memory{}}, state.Report{Conditions: []state.Condition{{Type: state.Degraded, Status: state.True}}}
+		r.remember(&certificateReader{}, degraded, nil)
+		time.Sleep(kube.ReadSecretsEvery / 2)
+		newer := &certificateReader{}
+		r.remember(newer, degraded, nil)
+		time.Sleep(kube.ReadSecretsEvery - time.Second)
+		if r.Memory.secrets.Load() != newer {
+			t.Error("the newer Secrets were released with the older ones")
+		}
+		time.Sleep(2 * time.Second)
+		if r.Memory.secrets.Load() != nil {
+			t.Error("expired Secrets are still in memory")
+		}
+	})
+}
