@@ -201,7 +201,7 @@ func (t Target) lock() (unlock func(), err error) {
 	if err != nil {
 		return nil, err
 	}
-	for deadline := time.Now().Add(lockTimeout); ; time.Sleep(lockTimeout / 20) {
+	for deadline, retry := time.Now().Add(lockTimeout), time.Tick(lockTimeout/20); ; <-retry {
 		if err = syscall.Flock(int(file.Fd()), syscall.LOCK_EX|syscall.LOCK_NB); err == nil {
 			return func() { _ = file.Close() }, nil
 		}
