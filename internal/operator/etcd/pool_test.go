@@ -201,7 +201,7 @@ func TestASilentMemberIsWaitedForOnce(t *testing.T) {
 	for n := range 20 { // A single timeout is remembered for 15 s.
 		began := time.Now()
 		said := pool.Statuses(t.Context(), endpoints)[0]
-		if took := time.Since(began); n > 0 && took >= 2*time.Second {
+		if took := time.Since(began); n > 0 && took > 500*time.Millisecond {
 			t.Errorf("look %d has waited for %s", n, took)
 		}
 		if said.Answered || said.Error != "no response within 2s" {
