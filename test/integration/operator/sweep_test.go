@@ -173,11 +173,14 @@ func TestFailureAtEveryStep(t *testing.T) {
 	}
 }
 
+// fullSweepLanes is the number of clusters that share the writes of a full sweep. A single one would need over an hour.
+const fullSweepLanes = 6
+
 func (w sweep) run(t *testing.T, faults []fault, every int) {
 	every = max(every, w.every)
 	full := fullSweep()
 	if full {
-		every = 1
+		every, w.lanes = 1, fullSweepLanes
 	}
 	likes := w.likes(t)
 	for lane := range w.lanes {
@@ -194,7 +197,8 @@ func (w sweep) run(t *testing.T, faults []fault, every int) {
 				if full {
 					turns = len(faults)
 				}
-				for turn := range turns {
+				// If the first fault does not reach write n, the others would not either.
+				for turn := 0; turn < turns && (turn == 0 || hit > 0); turn++ {
 					for i, stage := range w.stages {
 						if s.endures(faults[(n/every+turn+i)%len(faults)], n, stage, likes[i]) {
 							hit++
