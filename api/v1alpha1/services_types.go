@@ -15,7 +15,7 @@ const (
 
 // ServicesSpec configures the cluster's Services.
 //
-// +kubebuilder:validation:XValidation:rule=`(has(self.memberAddresses) && self.memberAddresses == 'PodNames') == (has(oldSelf.memberAddresses) && oldSelf.memberAddresses == 'PodNames')`,message="memberAddresses cannot be changed: restore into a new cluster",reason=FieldValueForbidden
+// +kubebuilder:validation:XValidation:rule=`(has(self.memberAddresses) && self.memberAddresses == 'PodNames') == (has(oldSelf.memberAddresses) && oldSelf.memberAddresses == 'PodNames')`,message="cannot be changed: restore into a new cluster",fieldPath=".memberAddresses",reason=FieldValueForbidden
 type ServicesSpec struct {
 	// Client configures the client Service, which routes port 2379 to the ready voters.
 	// +kubebuilder:default={}

@@ -24,7 +24,7 @@ var metadataRefusals = []refusal{
 	{name: "a client Service with a member's name", objectName: "numbered", spec: "services: {client: {name: numbered-12}}",
 		want: []string{"spec.services.client.name", "<cluster>-<number>"}},
 	{name: "a renamed client Service", from: "{}", spec: "services: {client: {name: other}}", want: []string{"spec.services.client", "name cannot be changed"}},
-	{name: "other member addresses", from: "{}", spec: "services: {memberAddresses: PodNames}", want: []string{"spec.services", "memberAddresses cannot be changed"}},
+	{name: "other member addresses", from: "{}", spec: "services: {memberAddresses: PodNames}", want: []string{"spec.services.memberAddresses", "cannot be changed"}},
 	{name: "a sidecar named etcd", spec: "podTemplate: {spec: {sidecars: [{name: etcd, image: a}]}}", want: []string{"spec.podTemplate.spec.sidecars[0].name", "must not be named etcd"}},
 	{name: "two containers with one name", spec: "podTemplate: {spec: {sidecars: [{name: a, image: a}], initContainers: [{name: a, image: a}]}}",
 		want: []string{"spec.podTemplate.spec.sidecars", "different names"}},

@@ -4793,8 +4793,8 @@ spec:
                     type: string
                 type: object
                 x-kubernetes-validations:
-                - message: 'memberAddresses cannot be changed: restore into a new
-                    cluster'
+                - fieldPath: .memberAddresses
+                  message: 'cannot be changed: restore into a new cluster'
                   reason: FieldValueForbidden
                   rule: (has(self.memberAddresses)&&self.memberAddresses=='PodNames')==(has(oldSelf.memberAddresses)&&oldSelf.memberAddresses=='PodNames')
               size:
