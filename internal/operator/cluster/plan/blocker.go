@@ -42,6 +42,7 @@ const (
 	OnlyReadyMember    BlockerReason = "OnlyReadyMember"
 	DataUndecided      BlockerReason = "DataUndecided"
 	RemovalLosesQuorum BlockerReason = "RemovalLosesQuorum"
+	CleanupPending     BlockerReason = "CleanupPending"
 	UnreachableVoter   BlockerReason = "UnreachableVoter"
 	StillServing       BlockerReason = "StillServing"
 	ServingUnknown     BlockerReason = "ServingUnknown"

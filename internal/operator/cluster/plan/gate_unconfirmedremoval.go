@@ -55,25 +55,43 @@ func UnconfirmedRemovalProblem(v *state.View) state.Problem {
 }
 
 // droppedVoters returns the former voters that etcd no longer lists, if the listed voters are not a majority of both groups together. It relies on
-// the PVCs instead of the status, which follows the member list. The operator's own removals do not add up, because [cleanUp] marks the PVCs of one
-// removed member before the next member is removed.
+// the PVCs instead of the status, which follows the member list. [cleanupBlocksRemoval] keeps the operator's own removals from adding up.
 func droppedVoters(v *state.View) []*state.MemberView {
-	if !v.Etcd.List.Known || !ForeignMember(v).IsZero() {
-		return nil
-	}
-	var dropped []*state.MemberView
-	for _, m := range v.Leftovers {
-		recorded, _ := v.Cluster.Recorded.Member(m.Name)
-		inMemory := v.Cluster.Spec.InMemory && m.Workload.Exists() && m.Workload.Start == state.StartSealed
-		onDisk := slices.ContainsFunc(m.Volumes, func(volume state.Volume) bool { return holdsMemberData(v, volume) })
-		if recorded.Role != state.RoleLearner && (inMemory || onDisk) {
-			dropped = append(dropped, m)
-		}
-	}
+	dropped := formerVoters(v)
 	if v.Voters() >= state.Quorum(v.Voters()+len(dropped)) || len(dropped) == 1 && removesOneOfTwo(v) {
 		return nil
 	}
 	return dropped
+}
+
+// cleanupBlocksRemoval delays a removal that [droppedVoters] would take for force-new-cluster, because the cleanup of earlier
+// removals has failed. A corrupt member does not wait, because its alarm blocks all writes.
+func cleanupBlocksRemoval(v *state.View, m *state.MemberView) Blocker {
+	former, staying := formerVoters(v), v.Voters()-1
+	dropped := len(former)
+	if hasVoterData(v, m) {
+		dropped++
+	}
+	if len(former) == 0 || v.IsCorrupt(m) || staying >= state.Quorum(staying+dropped) {
+		return Blocker{}
+	}
+	return Blocker{Reason: CleanupPending, Member: former[0].Name}
+}
+
+// formerVoters returns the voters that etcd no longer lists, until [cleanUp] has recorded their removal.
+func formerVoters(v *state.View) []*state.MemberView {
+	if !v.Etcd.List.Known || !ForeignMember(v).IsZero() {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(v.Leftovers), func(m *state.MemberView) bool { return !hasVoterData(v, m) })
+}
+
+// hasVoterData reports whether a member may have writes that it acknowledged as a voter.
+func hasVoterData(v *state.View, m *state.MemberView) bool {
+	recorded, _ := v.Cluster.Recorded.Member(m.Name)
+	inMemory := v.Cluster.Spec.InMemory && m.Workload.Exists() && m.Workload.Start == state.StartSealed
+	onDisk := slices.ContainsFunc(m.Volumes, func(volume state.Volume) bool { return holdsMemberData(v, volume) })
+	return recorded.Role != state.RoleLearner && (inMemory || onDisk)
 }
 
 // holdsMemberData reports whether a PVC has this cluster's data and is not marked as removed.

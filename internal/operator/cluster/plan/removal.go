@@ -14,6 +14,9 @@ func removalBlockedBy(v *state.View, m *state.MemberView) Blocker {
 	if blocker := quorumBlocksRemoval(v, m); !blocker.IsZero() || m.Listed.Learner {
 		return blocker
 	}
+	if blocker := cleanupBlocksRemoval(v, m); !blocker.IsZero() {
+		return blocker
+	}
 	if v.Voters() <= v.Cluster.Spec.Size && !v.IsCorrupt(m) && hasUnheardVoter(v) {
 		return Blocker{Reason: UnreachableVoter, Member: m.Name, Total: v.Voters()}
 	}

@@ -18,6 +18,7 @@ var blockerMessages = map[plan.BlockerReason]string{
 	plan.OnlyReadyMember:    "member {member} has the only ready pod, so the client Service would have no endpoints without it",
 	plan.DataUndecided:      "members have inconsistent data, and the correct copy is not known yet",
 	plan.RemovalLosesQuorum: "removing member {member} would lose the quorum: only {count} of {total} voters would be healthy and in sync",
+	plan.CleanupPending:     "the cleanup of removed member {member} has not finished",
 	plan.UnreachableVoter:   "the {total} voters have a quorum that may include unreachable member {member}, so a replacement is added first",
 	plan.StillServing:       "member {member} is healthy, but another member is not",
 	plan.ServingUnknown:     "the health of member {member} is unknown: {cause}",
