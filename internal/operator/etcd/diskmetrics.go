@@ -39,6 +39,11 @@ func (m DiskMetrics) Since(before DiskMetrics) DiskMetrics {
 	return m
 }
 
+// ResetSince reports whether a counter has decreased. A restart resets the number of writes, and a restore also the raft index.
+func (m DiskMetrics) ResetSince(before DiskMetrics) bool {
+	return m.Fsyncs.Count < before.Fsyncs.Count || m.Applied < before.Applied
+}
+
 func (m *DiskMetrics) add(name, text string) {
 	value := func() float64 {
 		number, _ := strconv.ParseFloat(text, 64)

@@ -51,7 +51,7 @@ func (all diskTrackers) add(read map[string]etcd.Metrics, now time.Time, exclude
 		switch {
 		case metrics.Disk.Learner:
 			delete(all, name)
-		case t == nil || metrics.Disk.Fsyncs.Count < t.last.Fsyncs.Count || now.Before(t.readAt): // It is new, or has restarted.
+		case t == nil || metrics.Disk.ResetSince(t.last) || now.Before(t.readAt): // It is new, or has restarted.
 			all[name] = &diskTracker{Disk: state.Disk{Member: name}, last: metrics.Disk, readAt: now}
 			if slices.Contains(excluded, name) {
 				all[name].State, all[name].Since, all[name].lastSlow = state.DiskRecovering, now, now
@@ -70,7 +70,7 @@ func (all diskTrackers) add(read map[string]etcd.Metrics, now time.Time, exclude
 			}
 		}
 		waits := 2*ahead > len(others) || len(all) == 1 && t.last.Pending > 0 && window.Pending > 0
-		t.noteProgress(window, waits)
+		t.noteProgress(window, waits, caughtUp(read, name))
 		t.judge(window, usual(others, func(m etcd.DiskMetrics) etcd.Writes { return m.Fsyncs }), usual(others, func(m etcd.DiskMetrics) etcd.Writes { return m.Commits }), now)
 	}
 	for name, t := range all {
@@ -80,6 +80,16 @@ func (all diskTrackers) add(read map[string]etcd.Metrics, now time.Time, exclude
 			delete(all, name)
 		}
 	}
+}
+
+// caughtUp reports whether other members were read, and none of them has applied more than this one.
+func caughtUp(read map[string]etcd.Metrics, member string) bool {
+	for _, other := range read {
+		if other.Disk.Applied > read[member].Disk.Applied {
+			return false
+		}
+	}
+	return len(read) > 1
 }
 
 // usual is the median latency of the members that have written; of two, it is the higher one.
@@ -96,10 +106,11 @@ func usual(members map[string]etcd.DiskMetrics, of func(etcd.DiskMetrics) etcd.W
 	return max(means[len(means)/2], time.Microsecond)
 }
 
-// noteProgress records whether the member is stuck. waits reports that it had entries to apply at the previous reading.
-func (t *diskTracker) noteProgress(window etcd.DiskMetrics, waits bool) {
+// noteProgress records whether the member is stuck. waits reports that it had entries to apply at the previous reading, and
+// inSync that it has none now.
+func (t *diskTracker) noteProgress(window etcd.DiskMetrics, waits, inSync bool) {
 	t.Progresses = window.Applied > 0
-	if t.Progresses || !window.HasLeader || window.Busy || !waits && t.stuckSince.IsZero() {
+	if t.Progresses || inSync || !window.HasLeader || window.Busy || !waits && t.stuckSince.IsZero() {
 		t.stuckSince = time.Time{}
 	} else {
 		t.stuckSince = cmp.Or(t.stuckSince, t.readAt)

@@ -8,7 +8,8 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 )
 
-// Each letter is one member during five seconds: f is fast, s slow, x stalled, p partitioned, d defragmenting, i idle, and r restarted.
+// Each letter is one member during five seconds: f is fast, s slow, x stalled, p partitioned, d defragmenting, i idle, r restarted,
+// and n restored with a new raft log.
 // The result is the state of the first member after each reading: . is normal, ? suspect, r recovering, S slow and X stalled.
 //
 //nolint:dupword // Readings repeat.
@@ -28,6 +29,9 @@ func TestDiskTrackers(t *testing.T) {
 		"a defragmentation":     {"fff dff dff dff dff fff", "......"},
 		"an idle cluster":       {"fff iii iii iii iii", "....."},
 		"a restart on new disk": {"fff sff sff sff rff fff", ".??S.."},
+		"a restore":             {"fff iff nnn iii iii", "....."},
+		"a restore, read late":  {"fff fff nii inn iii iii", "......"},
+		"a restore, then a lag": {"fff fff iff nff fff", "....."},
 	} {
 		trackers, now, got := diskTrackers{}, time.Unix(0, 0), ""
 		metrics, newest := map[string]etcd.Metrics{}, uint64(0)
@@ -48,6 +52,8 @@ func TestDiskTrackers(t *testing.T) {
 					m.Pending = 1
 				case 'r':
 					m.Fsyncs = etcd.Writes{}
+				case 'n':
+					m.Applied = 10
 				}
 				metrics[member] = etcd.Metrics{Disk: m}
 			}
