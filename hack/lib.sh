@@ -47,6 +47,12 @@ use_huge_pages() {
   at_exit "echo $before >$setting"
 }
 
+# use_batch_scheduling lets each process that this script starts finish its time slice when another one wakes up. The tests run dozens of
+# servers on a few CPUs, and this halves their context switches. Benchmarks do not use it, because it adds latency.
+use_batch_scheduling() {
+  chrt --batch --pid 0 $$ 2>/dev/null || true
+}
+
 # at_exit COMMAND: runs a command when the script ends, after those that were given before. $status is what the script ends with.
 at_exit() {
   at_exit+=("$1")

@@ -10,6 +10,7 @@ source "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 
 cd "$root"
 require_go
+use_batch_scheduling
 choose_seed
 hack/build.sh tools/test cert-manager
 # Patroni runs on this machine, beside the local cluster. Without these packages its spec is skipped.

@@ -94,6 +94,7 @@ for kind in "$@"; do
 done
 
 use_huge_pages
+use_batch_scheduling
 choose_seed
 rm -rf build/test
 mkdir -p build/test
