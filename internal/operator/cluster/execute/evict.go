@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net/http/httptrace"
 	"strings"
 	"time"
 
@@ -18,9 +19,13 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
-// evictionTimeout bounds an eviction. Where the API server says when to ask again the client waits for that by itself, ten times, which
-// would keep others from being looked after.
-const evictionTimeout = 3 * time.Second
+const (
+	// evictionTimeout bounds the wait for a response. It is long because a canceled eviction can count against the PDB for two
+	// minutes without deleting the pod.
+	evictionTimeout = 15 * time.Second
+	// evictionRetryLimit bounds the retries after a response with Retry-After. The client would block the worker for ten of them.
+	evictionRetryLimit = 3 * time.Second
+)
 
 // evict deletes a pod as far as its disruption budget allows that
 // (https://kubernetes.io/docs/concepts/scheduling-eviction/api-eviction/). Otherwise that is put off. It says that it has done
@@ -35,6 +40,9 @@ func (w *Executor) evict(ctx context.Context, pod *corev1.Pod) (done bool, err e
 	}
 	bounded, cancel := context.WithTimeout(ctx, evictionTimeout)
 	defer cancel()
+	bounded = httptrace.WithClientTrace(bounded, &httptrace.ClientTrace{
+		GotFirstResponseByte: func() { time.AfterFunc(evictionRetryLimit, cancel) },
+	})
 	err = w.Client.SubResource("eviction").Create(bounded, pod, eviction)
 	switch {
 	case err == nil, apierrors.IsNotFound(err):
@@ -44,7 +52,7 @@ func (w *Executor) evict(ctx context.Context, pod *corev1.Pod) (done bool, err e
 	case apierrors.IsTooManyRequests(err):
 		return false, &kube.PostponedError{Err: fmt.Errorf("cannot evict pod %s/%s yet: %s", pod.Namespace, pod.Name, evictionRefusal(err))}
 	case bounded.Err() != nil && ctx.Err() == nil:
-		return false, &kube.PostponedError{Err: fmt.Errorf("cannot evict pod %s/%s yet: the API server delayed the request for more than %s", pod.Namespace, pod.Name, evictionTimeout)}
+		return false, &kube.PostponedError{Err: fmt.Errorf("cannot evict pod %s/%s yet: the API server delayed the request for more than %s", pod.Namespace, pod.Name, evictionRetryLimit)}
 	}
 	return false, fmt.Errorf("evicting pod %s/%s: %w", pod.Namespace, pod.Name, err)
 }

@@ -92,6 +92,32 @@ func TestEvictionThatIsToWait(t *testing.T) {
 		_ = json.NewEncoder(w).Encode(answer.Status())
 	}))
 	t.Cleanup(server.Close)
+	s, actor := evictingAt(t, server)
+	began := time.Now()
+	err := actor.Do(context.Background(), executortest.Observed(), []state.Action{restartZero}, func(state.Action, error) {})
+	if took := time.Since(began); !kube.IsPostponed(err) || len(asked) == 0 || took > 9*time.Second || !s.Exists(t, executortest.Pod("demo-0")) {
+		t.Errorf("after %s and %d questions: %v", took, len(asked), err)
+	}
+}
+
+// A canceled eviction can use up the PDB without deleting the pod.
+func TestEviction_WaitsForASlowAPIServer(t *testing.T) {
+	t.Parallel()
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		time.Sleep(4 * time.Second)
+		w.Header().Set("Content-Type", "application/json")
+		_, _ = w.Write([]byte(`{"apiVersion": "v1", "kind": "Status", "status": "Success"}`))
+	}))
+	defer server.Close()
+	_, actor := evictingAt(t, server)
+	if err := actor.Do(t.Context(), executortest.Observed(), []state.Action{restartZero}, func(state.Action, error) {}); err != nil {
+		t.Error(err)
+	}
+}
+
+// evictingAt returns an executor that sends its evictions to an HTTP server.
+func evictingAt(t *testing.T, server *httptest.Server) (*executortest.Server, execute.Executor) {
+	t.Helper()
 	mapper := meta.NewDefaultRESTMapper(nil)
 	mapper.Add(corev1.SchemeGroupVersion.WithKind("Pod"), meta.RESTScopeNamespace)
 	busy, err := client.New(&rest.Config{Host: server.URL}, client.Options{Scheme: clientgoscheme.Scheme, Mapper: mapper})
@@ -99,12 +125,7 @@ func TestEvictionThatIsToWait(t *testing.T) {
 		t.Fatal(err)
 	}
 	s := executortest.NewServer(t, executortest.Ready(executortest.Pod("demo-0")), executortest.Pod("demo-1"), executortest.Pod("demo-2"))
-	actor := execute.Executor{Writer: &kube.Writer{Client: evictsBy{s, busy}, Live: s}, Etcd: executortest.Three()}
-	began := time.Now()
-	err = actor.Do(context.Background(), executortest.Observed(), []state.Action{restartZero}, func(state.Action, error) {})
-	if took := time.Since(began); !kube.IsPostponed(err) || len(asked) == 0 || took > 9*time.Second || !s.Exists(t, executortest.Pod("demo-0")) {
-		t.Errorf("after %s and %d questions: %v", took, len(asked), err)
-	}
+	return s, execute.Executor{Writer: &kube.Writer{Client: evictsBy{s, busy}, Live: s}, Etcd: executortest.Three()}
 }
 
 // evictsBy is a client that asks another one for evictions.
