@@ -13,6 +13,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"k8s.io/apimachinery/pkg/api/resource"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
@@ -103,6 +104,11 @@ func (s *scene) withoutHistory(key, text string) string {
 	}
 	if s.sizeIsOpen(key) {
 		delete(spec, "resources")
+	}
+	if size, found, _ := unstructured.NestedString(spec, "resources", "requests", "storage"); found {
+		// An expanded PVC has 2Gi where the spec has 2147483648.
+		quantity := resource.MustParse(size)
+		spec["resources"] = quantity.Value()
 	}
 	data, err := json.MarshalIndent(object, "", " ")
 	if err != nil {
