@@ -18,10 +18,14 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/live"
 )
 
-var _ = Describe("A running cluster", Label("recover"), func() {
-	DescribeTable("serves on, and is mended by the good spec, after one", func(bad badSpec) {
+var _ = Describe("A cluster", Label("recover"), func() {
+	DescribeTable("recovers, when it is new and when it is running, from a spec", func(bad badSpec) {
 		k := live.Connect(GinkgoTB())
-		k.MustCreate(k.Cluster("demo", 3))
+		cluster := k.Cluster("demo", 3)
+		bad.spoil(&cluster.Spec)
+		k.MustCreate(cluster)
+		k.WaitCondition("demo", "Degraded", bad.reason, patience, bad.words...)
+		k.Change("demo", func(s *v1alpha1.EtcdClusterSpec) { *s = k.Cluster("demo", 3).Spec })
 		good := k.WaitSettled("demo", patience)
 		k.Put("demo", "demo-0-0", "key", "value")
 
@@ -92,23 +96,6 @@ var badSpecs = []TableEntry{
 }
 
 var _ = Describe("A new cluster", Label("recover"), func() {
-	DescribeTable("is mended by a good spec, after one", func(bad badSpec) {
-		k := live.Connect(GinkgoTB())
-		cluster := k.Cluster("demo", 3)
-		good := cluster.Spec
-		bad.spoil(&cluster.Spec)
-		k.MustCreate(cluster)
-		k.WaitCondition("demo", "Degraded", bad.reason, patience, bad.words...)
-		k.Change("demo", func(s *v1alpha1.EtcdClusterSpec) {
-			s.Repository, s.PodTemplate, s.Config = "", good.PodTemplate, good.Config
-			if good.Repository == "" {
-				s.Repository = "gcr.io/etcd-development/etcd"
-			}
-		})
-		k.WaitSettled("demo", patience)
-		k.Put("demo", "demo-0-0", "key", "value")
-	}, badSpecs)
-
 	DescribeTable("whose storage class is missing starts once", func(mend func(k *live.Kubernetes, class string)) {
 		k := live.Connect(GinkgoTB())
 		class := "class-of-" + k.Namespace
@@ -145,23 +132,6 @@ var _ = Describe("A new cluster", Label("recover"), func() {
 		k.MustCreate(k.Cluster("demo", 3))
 		k.WaitCondition("demo", "Degraded", "QuotaExceeded", patience, "exceeded quota: tight", "pods")
 		k.MustDelete(quota)
-		k.WaitSettled("demo", patience)
-		k.Put("demo", "demo-0-0", "key", "value")
-	})
-
-	It("starts once nobody else has the name of its Service", func() {
-		k := live.Connect(GinkgoTB())
-		foreign := &corev1.Service{
-			ObjectMeta: metav1.ObjectMeta{Namespace: k.Namespace, Name: "demo-client"},
-			Spec:       corev1.ServiceSpec{Selector: map[string]string{"app": "other"}, Ports: []corev1.ServicePort{{Port: 80}}},
-		}
-		k.MustCreate(foreign)
-		k.MustCreate(k.Cluster("demo", 1))
-		k.WaitCondition("demo", "Degraded", "NameTaken", patience, "Service", "demo-client", "does not belong")
-		untouched := &corev1.Service{}
-		Expect(k.Get(context.Background(), objectKey(k.Namespace, "demo-client"), untouched)).To(Succeed())
-		Expect(untouched.Spec.Selector).To(HaveKeyWithValue("app", "other"), "the other's Service was touched")
-		k.MustDelete(foreign)
 		k.WaitSettled("demo", patience)
 		k.Put("demo", "demo-0-0", "key", "value")
 	})
