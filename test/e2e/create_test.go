@@ -95,10 +95,11 @@ var _ = Describe("A new cluster", Label("create"), func() {
 		k.WantValue("one", "one-0-0", "key", "value")
 	})
 
-	It("is not written to while it is idle, and serves without the operator", Serial, func() {
+	// TestAnIdleClusterIsNotWrittenTo checks this in every run, with simulated nodes.
+	It("is not written to while it is idle", Serial, sweep, func() {
 		k := live.Connect(GinkgoTB())
 		k.MustCreate(k.Cluster("demo", 3))
-		before := k.WaitSettled("demo", patience)
+		k.WaitSettled("demo", patience)
 		// What follows from the creation comes to rest first: endpoint slices, the last report.
 		versions := k.ResourceVersionsAtRest(5 * time.Second)
 		const quiet = 25 * time.Second
@@ -107,18 +108,5 @@ var _ = Describe("A new cluster", Label("create"), func() {
 		for name, version := range versions {
 			Expect(now[name]).To(Equal(version), "%s was written to while the cluster was idle", name)
 		}
-
-		k.ScaleOperator(0)
-		DeferCleanup(func() { k.ScaleOperator(1) })
-		k.Put("demo", "demo-1-0", "without", "operator")
-		pod := k.Pods("demo")["demo-2-0"]
-		k.MustDelete(&pod)
-		k.Eventually("the pod is back and reads, without the operator", patience, func(ctx context.Context) error {
-			_, err := k.Exec(ctx, "demo-2-0", "/usr/local/bin/etcdctl", "get", "without")
-			return err
-		})
-		k.ScaleOperator(1)
-		expectSameCluster(k.WaitSettled("demo", patience), before)
-		k.WantValue("demo", "demo-0-0", "without", "operator")
 	})
 })

@@ -298,7 +298,7 @@ var _ = Describe("A cluster in use", Label("life"), func() {
 
 	// The operator ends with a member half joined, and the cluster is deleted before another one is there. No test runs beside one without
 	// an operator.
-	It("is scaled across a killed operator, and leaves nothing when it is deleted with a member half joined", Serial, func() {
+	It("is scaled across a killed operator, serves without one, and leaves nothing when it is deleted with a member half joined", Serial, func() {
 		l := beginLife(1, nil)
 		l.startScalingOut(3)
 		l.KillOperator()
@@ -306,6 +306,19 @@ var _ = Describe("A cluster in use", Label("life"), func() {
 		l.startScalingOut(5)
 		DeferCleanup(func() { l.ScaleOperator(1) })
 		l.ScaleOperator(0)
+
+		l.Put("demo", "demo-1-0", "without", "operator")
+		deleted := l.Pods("demo")["demo-2-0"].UID
+		l.restart("demo-2")
+		l.Eventually("a deleted pod rejoins without the operator", patience, func(ctx context.Context) error {
+			if l.Pods("demo")["demo-2-0"].UID == deleted {
+				return errors.New("the old pod still exists")
+			}
+			_, err := l.Exec(ctx, "demo-2-0", "/usr/local/bin/etcdctl", "get", "without")
+			return err
+		})
+		l.WantValue("demo", "demo-2-0", "without", "operator")
+
 		l.MustDelete(l.before)
 		waitLeft(l.Kubernetes, "demo", 0, "")
 	})
