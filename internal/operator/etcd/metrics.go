@@ -20,6 +20,8 @@ type Metrics struct {
 	Peers []string
 	// Heard are the bytes that it has received from other members, by their IDs.
 	Heard map[string]uint64
+	// SendFailures counts the messages that it could not send to other members, by their IDs.
+	SendFailures map[string]uint64
 	// Probed is how often it has looked whether it can open connections to other members, by their IDs: every 30 seconds, and every five while it
 	// cannot. It does so in two ways at a time (server/etcdserver/api/rafthttp/probing_status.go).
 	Probed map[string]uint64
@@ -30,8 +32,7 @@ type Metrics struct {
 	ClockAheadMin, ClockAheadMax time.Duration
 }
 
-// Peers are the IDs of the members that one of them is connected with. Asked of the leader, they are those that take part, whoever
-// else cannot reach them.
+// Peers returns the IDs of the peers that a member reports as active. For a leader, [Pool.Followers] is more reliable.
 func (p *Pool) Peers(ctx context.Context, endpoint Endpoint) ([]string, error) {
 	metrics, err := p.Metrics(ctx, endpoint)
 	return metrics.Peers, err
@@ -70,7 +71,7 @@ func (p *Pool) Metrics(ctx context.Context, endpoint Endpoint) (Metrics, error) 
 	if answer.StatusCode != http.StatusOK {
 		return Metrics{}, fmt.Errorf("reading the metrics of %s: %s", address, answer.Status)
 	}
-	metrics := Metrics{Peers: []string{}, Heard: map[string]uint64{}, Probed: map[string]uint64{}}
+	metrics := Metrics{Peers: []string{}, Heard: map[string]uint64{}, SendFailures: map[string]uint64{}, Probed: map[string]uint64{}}
 	if at, err := http.ParseTime(answer.Header.Get("Date")); err == nil {
 		// It has said so after it was asked and before it was heard, in whole seconds.
 		metrics.ClockAheadMin, metrics.ClockAheadMax = time.Until(at), at.Add(time.Second).Sub(asked)
@@ -109,6 +110,8 @@ func (m *Metrics) add(line string) {
 		if which != "0" { // These keep connections open, and do not say whose they are.
 			m.Heard[which] = count()
 		}
+	case "etcd_network_peer_sent_failures_total":
+		m.SendFailures[which] = count()
 	case "etcd_network_peer_round_trip_time_seconds_count":
 		m.Probed[which] = count()
 	case "etcd_disk_wal_fsync_duration_seconds_bucket":

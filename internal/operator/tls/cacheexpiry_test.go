@@ -39,6 +39,8 @@ func (silent) Compacted(context.Context, etcd.Endpoint, int64) (bool, error) { r
 
 func (silent) Peers(context.Context, etcd.Endpoint) ([]string, error) { return nil, nil }
 
+func (silent) Followers(context.Context, etcd.Endpoint) ([]string, error) { return nil, nil }
+
 func (silent) Metrics(context.Context, etcd.Endpoint) (etcd.Metrics, error) {
 	return etcd.Metrics{}, errors.New("it does not say")
 }

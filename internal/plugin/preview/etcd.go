@@ -287,7 +287,12 @@ func (m *members) answer(name string) state.MemberStatus {
 	return s
 }
 
-// Peers implements observe.Etcd and act.Etcd.
+// Followers implements observe.Etcd and execute.EtcdAdmin.
+func (m *members) Followers(ctx context.Context, leader etcd.Endpoint) ([]string, error) {
+	return m.Peers(ctx, leader)
+}
+
+// Peers implements observe.Etcd.
 func (m *members) Peers(_ context.Context, endpoint etcd.Endpoint) (ids []string, err error) {
 	m.mutex.Lock()
 	defer m.mutex.Unlock()

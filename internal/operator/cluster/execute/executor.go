@@ -38,8 +38,8 @@ type EtcdAdmin interface {
 	CancelDowngrade(ctx context.Context, address string) error
 	FlushLog(ctx context.Context, address string, entries int) error
 	Hashes(ctx context.Context, endpoints []etcd.Endpoint, revision int64) ([]state.DataHash, error)
-	// Peers are the IDs of the members that one of them is connected with.
-	Peers(ctx context.Context, endpoint etcd.Endpoint) ([]string, error)
+	// Followers returns the IDs of the members that are connected to a leader.
+	Followers(ctx context.Context, leader etcd.Endpoint) ([]string, error)
 	// IsRefusal is whether etcd only refused for now.
 	IsRefusal(err error) bool
 }

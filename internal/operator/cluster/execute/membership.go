@@ -148,7 +148,7 @@ func (w *Executor) connected(ctx context.Context, o observe.Observed, live state
 	if err != nil {
 		return leader, nil, err
 	}
-	if ids, err = w.Etcd.Peers(ctx, endpoint); err != nil {
+	if ids, err = w.Etcd.Followers(ctx, endpoint); err != nil {
 		return leader, nil, &kube.PostponedError{Err: fmt.Errorf("the health of member %s is unknown: %w", member, err)}
 	}
 	return leader, ids, nil

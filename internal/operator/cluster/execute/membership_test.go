@@ -172,10 +172,10 @@ func TestServingMemberStays(t *testing.T) {
 		asked  []string
 		says   string
 	}{
-		"it does not":    {func(*executortest.Members) {}, []string{"Peers " + leaderAddress, remove}, ""},
-		"the others say": {func(l *executortest.Members) { l.Connected = []string{"b", "c"} }, []string{"Peers " + leaderAddress}, "member demo-2 is unreachable from the operator, but still connected to the leader demo-0"},
+		"it does not":    {func(*executortest.Members) {}, []string{"Followers " + leaderAddress, remove}, ""},
+		"the others say": {func(l *executortest.Members) { l.Connected = []string{"b", "c"} }, []string{"Followers " + leaderAddress}, "member demo-2 is unreachable from the operator, but still connected to the leader demo-0"},
 		"it says so":     {func(l *executortest.Members) { l.Live.Statuses[2].Answered = true }, nil, "member demo-2 is healthy, but another member is not"},
-		"nobody can say": {func(l *executortest.Members) { l.Unheard = executortest.ErrBroken }, []string{"Peers " + leaderAddress}, "the health of member demo-2 is unknown: the server is on fire"},
+		"nobody can say": {func(l *executortest.Members) { l.Unheard = executortest.ErrBroken }, []string{"Followers " + leaderAddress}, "the health of member demo-2 is unknown: the server is on fire"},
 		"there are more": {func(l *executortest.Members) {
 			l.Connected = []string{"c"}
 			l.Live.List.Members = append(l.Live.List.Members, state.ListedMember{ID: "d", Name: "demo-3", Started: true})

@@ -43,6 +43,8 @@ type Etcd interface {
 	Statuses(ctx context.Context, endpoints []etcd.Endpoint) []state.MemberStatus
 	// Peers are the IDs of the members that one of them is connected with.
 	Peers(ctx context.Context, endpoint etcd.Endpoint) ([]string, error)
+	// Followers returns the IDs of the members that are connected to a leader.
+	Followers(ctx context.Context, leader etcd.Endpoint) ([]string, error)
 	// Metrics are what a member's own metrics say.
 	Metrics(ctx context.Context, endpoint etcd.Endpoint) (etcd.Metrics, error)
 	// Hashes are those of members' data at a revision, and Compacted is whether what the cluster had then has been compacted.
@@ -237,7 +239,7 @@ func (r *Reader) connected(ctx context.Context, observed Observed) state.Connect
 	if i < 0 {
 		return state.Connected{}
 	}
-	ids, err := r.Etcd.Peers(ctx, observed.Endpoints[i])
+	ids, err := r.Etcd.Followers(ctx, observed.Endpoints[i])
 	if err != nil {
 		return state.Connected{Error: errtext.Line(err)}
 	}

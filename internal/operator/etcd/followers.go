@@ -1,0 +1,42 @@
+package etcd
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+)
+
+const (
+	// followerTimeout is how long a leader must receive nothing from a peer, while sending to it fails, for the peer to count as disconnected.
+	followerTimeout = 2 * time.Second
+	// followerPollInterval is twice etcd's default heartbeat interval.
+	followerPollInterval = 200 * time.Millisecond
+)
+
+// Followers returns the IDs of the members that are connected to a leader.
+//
+// etcd's gauge of active peers alone cannot show that. A joining member counts a peer twice if it has also used a temporary transport to it
+// (rafthttp/remote.go), and then reports that peer as active even after it has stopped. So a peer to which sending has ever failed is
+// also checked against the traffic, which never pauses because a leader sends heartbeats.
+func (p *Pool) Followers(ctx context.Context, leader Endpoint) ([]string, error) {
+	first, err := p.Metrics(ctx, leader)
+	if err != nil {
+		return nil, err
+	}
+	last := first
+	unconfirmed := func(id string) bool { return first.SendFailures[id] > 0 && last.Heard[id] == first.Heard[id] }
+	for deadline := time.Now().Add(followerTimeout); slices.ContainsFunc(last.Peers, unconfirmed) && time.Now().Before(deadline); {
+		select {
+		case <-ctx.Done():
+			return nil, fmt.Errorf("reading the metrics of %s: %w", leader.Address, ctx.Err())
+		case <-time.After(followerPollInterval):
+		}
+		if last, err = p.Metrics(ctx, leader); err != nil {
+			return nil, err
+		}
+	}
+	return slices.DeleteFunc(last.Peers, func(id string) bool {
+		return unconfirmed(id) && last.SendFailures[id] > first.SendFailures[id]
+	}), nil
+}
