@@ -99,6 +99,9 @@ func nextOutdated(v *state.View, p *Plan, pending []*state.MemberView, step func
 		}
 	}
 	next := slices.MinFunc(pending, func(a, b *state.MemberView) int { return cmp.Compare(turn(a), turn(b)) })
+	if i := slices.IndexFunc(pending, func(m *state.MemberView) bool { return mayStartAbandonedMinor(v, m) }); i >= 0 {
+		next = pending[i]
+	}
 	if p.Progress.Waiting = waitsForOthers(v, next); len(p.Progress.Waiting) > 0 {
 		return true
 	}
@@ -107,6 +110,16 @@ func nextOutdated(v *state.View, p *Plan, pending []*state.MemberView, step func
 	}
 	step(v, p, next)
 	return true
+}
+
+// mayStartAbandonedMinor reports whether a deleted pod could return with the minor version of an abandoned upgrade or downgrade. That can be two
+// minor versions away from the updated members, so the template must be replaced, and observed, before any of them restarts.
+func mayStartAbandonedMinor(v *state.View, m *state.MemberView) bool {
+	runs, next, wanted := state.MinorOf(m.Status.Version), state.MinorOf(m.Workload.Version), state.MinorOf(v.Cluster.Spec.Version)
+	if runs == "" || runs == wanted || m.Workload.MemberHash == m.Pod.MemberHash {
+		return false
+	}
+	return !m.Workload.Observed || next != "" && next != runs && next != wanted
 }
 
 // turn is when a member that serves is brought up to date, compared with others: first the one that is being resized, and the leader last. Those whose pods are not
