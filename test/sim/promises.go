@@ -226,7 +226,9 @@ func (w *World) checkHandover(s *State, to int, p *Pass) {
 	if p.late {
 		return
 	}
-	if s.stops(to) || s.Live.Members[to].Claim.Old {
+	// A deletion that the cache does not show yet has the same effect as one just after the transfer.
+	unseen := p.stale && !s.Seen.Members[to].Pod.Deleting
+	if s.stops(to) && !unseen || s.Live.Members[to].Claim.Old {
 		p.broke(LeaderLast, "the leadership went to %s, which is stopping or behind", memberName(to))
 	}
 }
