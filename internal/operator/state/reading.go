@@ -27,13 +27,18 @@ type DurationCount struct {
 
 // Since is what has been counted since an earlier reading.
 func (d Durations) Since(before Durations) Durations {
-	if len(before) != len(d) || d.Total() < before.Total() {
-		// The member was started anew, and counts from its start.
+	if len(before) != len(d) {
 		return d
 	}
 	since := make(Durations, len(d))
+	var shorter uint64
 	for i := range d {
-		since[i] = DurationCount{d[i].AtMost, d[i].Count - min(before[i].Count, d[i].Count)}
+		if d[i].Count < before[i].Count+shorter {
+			// A bucket has shrunk, so the member has restarted. Its total may already exceed the earlier one.
+			return d
+		}
+		shorter = d[i].Count - before[i].Count
+		since[i] = DurationCount{d[i].AtMost, shorter}
 	}
 	return since
 }

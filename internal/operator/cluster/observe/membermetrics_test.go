@@ -163,6 +163,9 @@ func TestWritesOfTheLastMinutes(t *testing.T) {
 		{4 * time.Minute, counted(1002, 1300), counted(2, 200)},
 		// It was started anew.
 		{5 * time.Minute, counted(3, 3), counted(3, 3)},
+		{5 * time.Minute, counted(100, 101), counted(97, 98)},
+		// After this restart it has more writes than before, but fewer slow ones.
+		{5 * time.Minute, counted(500, 500), counted(500, 500)},
 	} {
 		l.Etcd.Readings["demo-1"] = etcd.Metrics{Log: step.log}
 		e, _ := l.after(t, step.passed)
