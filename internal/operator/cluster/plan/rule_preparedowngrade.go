@@ -28,6 +28,9 @@ func prepareDowngrade(v *state.View, p *Plan) bool {
 		asked = ""
 	}
 	if asked != "" && asked != target {
+		if target == state.MinorOf(highest.String()) {
+			withdrawTemplates(v, p, asked)
+		}
 		p.Progress = cancelProgress(v, asked)
 		p.Actions = append(p.Actions, CancelDowngrade{Via: leader.Name})
 		return true
@@ -58,6 +61,16 @@ func prepareDowngrade(v *state.View, p *Plan) bool {
 	}
 	p.Actions = append(p.Actions, EnableDowngrade{Target: target, Via: leader.Name})
 	return true
+}
+
+// withdrawTemplates replaces the templates with the older minor version that no pod uses yet. Canceling a downgrade upgrades the data again, so
+// a pod could not start with them. And if the downgrade is enabled again, they would pass for proof that the member's data is ready.
+func withdrawTemplates(v *state.View, p *Plan, older string) {
+	for _, m := range outdatedMembers(v) {
+		if state.MinorOf(m.Workload.Version) == older && m.Pod.MemberHash != m.Workload.MemberHash && updateWaits(v, m) == "" {
+			bringUpToDate(v, p, m)
+		}
+	}
 }
 
 // cancelProgress says why a downgrade that etcd was told of is canceled.
