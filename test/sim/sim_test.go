@@ -22,6 +22,8 @@ var knownIssues = map[Promise]string{}
 
 func TestSim(t *testing.T) {
 	defer debug.SetGCPercent(debug.SetGCPercent(800))
+	// With the sweep's number of states, that percentage alone lets the heap grow by about 6 GB for each CPU.
+	defer debug.SetMemoryLimit(debug.SetMemoryLimit(8 << 30))
 	var mu sync.Mutex
 	results := map[string]Result{}
 	t.Run("runs", func(t *testing.T) {
