@@ -108,10 +108,14 @@ func (w *World) waitsForLeaving(s *State) bool {
 // checkDelivered checks that the members are those that the spec asks for, and run as it asks.
 func (w *World) checkDelivered(s *State, v *verdict, p *Pass) {
 	cluster := s.Live.Cluster.asRestored()
-	waits := false
+	// Without a quorum, the operator cannot read the member list, and does not delete the PVC of a member that etcd may list.
+	waits, listed := false, s.list()
+	if s.recoverable() < s.quorum() {
+		listed = 0
+	}
 	for m := range s.members() {
 		claim := &s.Live.Members[m].Claim
-		if claim.Exists && !claim.Bound && (s.Formed == 0 || s.list().has(m)) && claim.Storage != cluster.Storage && !w.blockedByVolumes(s, v) {
+		if claim.Exists && !claim.Bound && (s.Formed == 0 || listed.has(m)) && claim.Storage != cluster.Storage && !w.blockedByVolumes(s, v) {
 			waits = true
 			p.broke(Follows, "the claim of %s waits for a volume that the spec does not ask for", memberName(m))
 		}

@@ -167,7 +167,8 @@ func (w *World) checkRestart(s *State, m int, p *Pass) {
 	if w.Minor != 0 && s.Formed != 0 && !p.late && !p.stale {
 		s.checkHop(m, p)
 	}
-	if s.list().size() <= 1 && s.Formed != 0 || w.Size == 1 && s.Formed == 0 {
+	// A learner that was added before a late restart of the only voter does not make that outage worse.
+	if (s.list().size() <= 1 || p.late && s.Voters.size() == 1) && s.Formed != 0 || w.Size == 1 && s.Formed == 0 {
 		return
 	}
 	w.checkContained(s, m, p)
