@@ -85,3 +85,25 @@ func TestMutants(t *testing.T) {
 		})
 	}
 }
+
+// TestMigration_RemovesAReturnedLeader covers a state that takes two faults: a source member returns after the migration, and is elected.
+func TestMigration_RemovesAReturnedLeader(t *testing.T) {
+	t.Parallel()
+	e := &explorer{scenario: scenario{source: 3, size: 3, hooks: true, edits: 1}, decide: decision.Decide}
+	e.explore(limit)
+	migrated := 0
+	for w := range e.paths {
+		if w.stage == state.StageConfirm && e.hasArrived(&w) {
+			w.replicas, w.leader = 1, 0
+			w.members[0] = member{role: voter, pod: running, started: true, caughtUp: true, generation: 1}
+			e.checkConvergence(&w)
+			migrated++
+		}
+	}
+	if migrated == 0 {
+		t.Fatal("no state has a completed migration")
+	}
+	for invariant, path := range e.violations {
+		t.Errorf("violated: %s\n%s", invariant, path)
+	}
+}

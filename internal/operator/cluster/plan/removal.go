@@ -41,7 +41,7 @@ func quorumBlocksRemoval(v *state.View, m *state.MemberView) Blocker {
 	switch {
 	case !v.Etcd.List.Known:
 		return Blocker{Reason: MemberListUnknown}
-	case v.Leader() == nil:
+	case removalVia(v, m) == nil:
 		return Blocker{Reason: LeaderUnknown}
 	case m.Listed.Learner:
 		return Blocker{}

@@ -80,7 +80,7 @@ func stopLastPod(v *state.View, p *Plan) {
 			return
 		}
 		if stop.ID = m.Listed.ID; v.ServingWithout(m.Name) <= state.Quorum(v.Voters()) {
-			stop.RemoveVia = v.Leader().Name
+			stop.RemoveVia = removalVia(v, m).Name
 		}
 	}
 	p.Actions = append(p.Actions, stop)
@@ -100,11 +100,25 @@ func removeSourceMember(v *state.View, p *Plan, m *state.MemberView) {
 
 // removeForMigration removes a member regardless of spec.size.
 func removeForMigration(v *state.View, p *Plan, m *state.MemberView) {
-	remove := RemoveMember{Member: m.Name, ID: m.Listed.ID, Via: v.Leader().Name, ExpectedIDs: v.ListedIDs()}
+	remove := RemoveMember{Member: m.Name, ID: m.Listed.ID, Via: removalVia(v, m).Name, ExpectedIDs: v.ListedIDs()}
 	if !m.Listed.Learner {
 		remove.Needs = state.Quorum(v.Voters() - 1)
 	}
 	p.Actions = append(p.Actions, remove)
+}
+
+// removalVia returns the member that is asked to remove m, or nil if the leader is unknown. That is the leader, with one exception. A member of the
+// source that returns after the migration is not queried, so its leadership cannot be transferred. One of its followers removes it.
+func removalVia(v *state.View, m *state.MemberView) *state.MemberView {
+	if leader := v.Leader(); leader != nil || m.Listed.Source == "" || v.Migrating() {
+		return leader
+	}
+	for _, follower := range v.ClusterMembers {
+		if follower.Serves && follower.Listed != nil && !follower.Listed.Learner && follower.Status.LeaderID == m.Listed.ID {
+			return follower
+		}
+	}
+	return nil
 }
 
 // mustLock reports whether the StatefulSet has to be marked as replaced. The operator scales only a StatefulSet whose pods it has seen as members.
