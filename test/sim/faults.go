@@ -185,7 +185,10 @@ func deleteWorkload(_ *World, s *State, m int, _ *Pass) bool {
 	return could
 }
 
-func removeByHand(w *World, s *State, m int, _ *Pass) bool { return w.removeMember(s, m) }
+func removeByHand(w *World, s *State, m int, _ *Pass) bool {
+	// Like any write, a removal commits only with a quorum that has all earlier writes.
+	return s.count(func(other int) bool { return !s.Live.Members[other].Claim.Old }) >= s.quorum() && w.removeMember(s, m)
+}
 
 func loseReach(_ *World, s *State, m int, _ *Pass) bool {
 	could := s.runs(m) && !s.Nodes[m].Unreachable

@@ -436,7 +436,9 @@ func (s *State) recoverable() int {
 	n := 0
 	for m := range s.members() {
 		member := &s.Live.Members[m]
-		if s.Voters.has(m) && s.hasData(m) && !member.Claim.Deleting && member.Claim.Harm == Intact && (member.Node == Present || s.Nodes[m].Lives) {
+		// A member that a restore has left behind never runs again.
+		leftBehind := s.Live.Cluster.Restored != 0 && member.Claim.Removed
+		if s.Voters.has(m) && s.hasData(m) && !leftBehind && !member.Claim.Deleting && member.Claim.Harm == Intact && (member.Node == Present || s.Nodes[m].Lives) {
 			n++
 		}
 	}
