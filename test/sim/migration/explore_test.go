@@ -133,7 +133,7 @@ func (e *explorer) checkConvergence(from *world) {
 	var passed []world
 	for !e.converged[w] {
 		if slices.Contains(passed, w) {
-			if (w != passed[len(passed)-1] || !e.hasArrived(&w)) && !w.needsRestore() {
+			if (w != passed[len(passed)-1] || !e.hasArrived(&w)) && !e.needsRestore(&w) {
 				progress, _ := e.decide(e.observe(&w)).Report.Condition(v1alpha1.ConditionProgressing)
 				e.violate(converges, from, fmt.Sprintf("then stuck at %s: %s", w.String(), progress.Message))
 			}

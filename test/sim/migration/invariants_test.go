@@ -58,12 +58,11 @@ func (s scenario) hasArrived(w *world) bool {
 }
 
 // needsRestore reports whether lost volumes, or a source that has removed itself, leave no way forward without the user.
-func (w *world) needsRestore() bool {
+func (s scenario) needsRestore(w *world) bool {
 	lost := w.count(func(_ int, m member) bool { return m.role == voter && m.lost })
-	intact := w.voters() - w.sourceVoters() - lost
 	scaledAway := w.count(func(slot int, m member) bool { return m.role == voter && isSource(slot) && slot >= int(w.replicas) })
-	// After the confirmation, two of three new members are as fatal as in any cluster. While a source pod stops, that also
-	// applies if the first of them has been removed but not yet replaced.
-	lostTwo := lost > 1 || lost == 1 && intact == 1 && scaledAway > 0 && !w.hasQuorum()
+	// After the confirmation, two of three new members are as fatal as in any cluster. While a source pod stops, the operator leaves room
+	// for one failure. So a lost volume is also fatal if another fault has just taken a voter out of the member list.
+	lostTwo := lost > 1 || lost == 1 && s.faults > 1 && w.voters() <= s.size+scaledAway && scaledAway > 0 && !w.hasQuorum()
 	return w.voters()-lost < state.Quorum(w.voters()) || w.stage == state.StageConfirm && lostTwo || w.stage == state.StageAbort && w.sourceVoters() == 0
 }
