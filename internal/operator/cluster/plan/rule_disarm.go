@@ -44,7 +44,7 @@ func disarm(v *state.View, p *Plan) bool {
 // isUnfounded is whether the alarm CORRUPT is raised for nothing by now: the member whose data was wrong has been replaced, and all voters hold the
 // same. If it blames a member that can be replaced, that is done all the same: etcd has seen its data differ before.
 func isUnfounded(v *state.View, id string) bool {
-	if blamed := v.ByID[id]; id != state.Nobody && (blamed == nil || v.Voters() < 2 || v.ServingWithout(blamed.Name) >= 2) {
+	if blamed := v.ByID[id]; id != state.Nobody && (blamed == nil || blamed.Listed.Learner || v.Voters() < 2 || v.ServingWithout(blamed.Name) >= 2) {
 		return false
 	}
 	// Nobody writes while the alarm is raised: who has another revision lacks something.

@@ -107,7 +107,7 @@ func removeForMigration(v *state.View, p *Plan, m *state.MemberView) {
 	p.Actions = append(p.Actions, remove)
 }
 
-// removalVia returns the member that is asked to remove m, or nil if the leader is unknown. That is the leader, with one exception. A member of the
+// removalVia returns the member that receives the request to remove m, or nil if the leader is unknown. That is the leader, with one exception. A member of the
 // source that returns after the migration is not queried, so its leadership cannot be transferred. One of its followers removes it.
 func removalVia(v *state.View, m *state.MemberView) *state.MemberView {
 	if leader := v.Leader(); leader != nil || m.Listed.Source == "" || v.Migrating() {
