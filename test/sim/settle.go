@@ -70,6 +70,10 @@ func (w *World) settle(s *State) {
 	if s.Leader != 0 && (!s.serves(int(s.Leader-1)) || !s.Voters.has(int(s.Leader-1)) || s.serving() < s.quorum()) {
 		s.Leader = 0
 	}
+	// Without a status, only the member list and a member's objects show that its name was used.
+	for s.Live.Cluster.Status.Next == 0 && s.Used > 0 && s.Live.Members[s.Used-1].empty() && !s.list().has(int(s.Used-1)) {
+		s.Used--
+	}
 	// The log has no gaps: a write commits only with a quorum that has all writes before it.
 	writes := s.Leader != 0 && s.count(func(m int) bool { return !s.Live.Members[m].Claim.Old }) >= s.quorum()
 	if w.Minor != 0 {
