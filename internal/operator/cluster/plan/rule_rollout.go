@@ -181,7 +181,7 @@ func spreadsBadTemplate(v *state.View, m *state.MemberView) bool {
 	}
 	return slices.ContainsFunc(v.ClusterMembers, func(other *state.MemberView) bool {
 		has := other.Workload.MemberHash == v.Cluster.Spec.MemberHash
-		return other != m && has && !other.Pod.Running && other.Problem.Reason != v1alpha1.ReasonVolumeLost
+		return other != m && has && (!other.Pod.Running || other.Pod.Deleting) && other.Problem.Reason != v1alpha1.ReasonVolumeLost
 	})
 }
 
