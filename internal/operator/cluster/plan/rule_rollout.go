@@ -180,9 +180,17 @@ func spreadsBadTemplate(v *state.View, m *state.MemberView) bool {
 		return false
 	}
 	return slices.ContainsFunc(v.ClusterMembers, func(other *state.MemberView) bool {
-		has := other.Workload.MemberHash == v.Cluster.Spec.MemberHash
+		hash := other.Workload.MemberHash
+		// If the spec has changed again since the other member was updated, it may still be bad.
+		unproven := other.Workload.Exists() && hash != m.Pod.MemberHash && !templateRuns(v, hash)
+		has := hash == v.Cluster.Spec.MemberHash || unproven
 		return other != m && has && (!other.Pod.Running || other.Pod.Deleting) && other.Problem.Reason != v1alpha1.ReasonVolumeLost
 	})
+}
+
+// templateRuns reports whether any member's pod runs with the template that has this hash.
+func templateRuns(v *state.View, hash string) bool {
+	return slices.ContainsFunc(v.ClusterMembers, func(m *state.MemberView) bool { return m.Pod.Running && m.Pod.MemberHash == hash })
 }
 
 // bringUpToDate does the next step for one member, if there is one to do now: its StatefulSet first, which restarts
