@@ -363,7 +363,8 @@ func checkClaim(s *State, m int, p *Pass) {
 // checkContained checks that a member is not moved to a template with which another one does not run.
 func (w *World) checkContained(s *State, m int, p *Pass) {
 	member := &s.Live.Members[m]
-	if !member.Workload.Known.fails() || member.Pod.Template.fails() {
+	// A late restart of a member that is down cannot know that another member has failed since the decision.
+	if !member.Workload.Known.fails() || member.Pod.Template.fails() || p.late && !s.serves(m) {
 		return
 	}
 	s.checkAlone(m, p)
