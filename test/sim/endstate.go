@@ -264,6 +264,10 @@ func (w *World) excused(s *State, v *verdict) bool {
 		// voters, so the same applies if the size is raised at that moment.
 		return true
 	}
+	if v.degraded.Reason == v1alpha1.ReasonRemovalUnconfirmed && s.Voters.size() == 2 && (w.Topics == 0 || w.Topics&Deletions != 0) {
+		// A manual removal right after the operator's own leaves two of four recorded voters, which is no majority either.
+		return true
+	}
 	for m := range s.members() {
 		workload := &s.Live.Members[m].Workload
 		if w.ClassMissing && workload.Exists && workload.Storage != s.Live.Cluster.Storage {
