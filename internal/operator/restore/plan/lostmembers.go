@@ -62,9 +62,22 @@ func (o Observation) membersWhere(condition func(index int, member string) bool)
 	return members
 }
 
-// lostWhileStopping are the members whose pods are overdue on unreachable nodes.
+// lostWhileStopping are the members whose pods are overdue on unreachable nodes. That includes members that the cluster's status lists only since the
+// restore has stopped it: one that was just added, or one whose removal is not confirmed yet.
 func (o Observation) lostWhileStopping() []string {
-	return o.membersWhere(func(_ int, member string) bool { return o.Places[member].Silent != "" && o.Places[member].Overdue })
+	overdue := func(_ int, member string) bool { return o.Places[member].Silent != "" && o.Places[member].Overdue }
+	lost := o.membersWhere(overdue)
+	for i, member := range o.Cluster.Members {
+		if o.joinedSince(member) && !o.isLost(member) && overdue(i, member) {
+			lost = append(lost, member)
+		}
+	}
+	return lost
+}
+
+// joinedSince reports whether the restore has not recorded a member of the cluster.
+func (o Observation) joinedSince(member string) bool {
+	return !slices.Contains(o.Recorded.Members, member) && !slices.Contains(o.Recorded.LeftBehind, member)
 }
 
 // lostWhileFilling are the members whose volumes are not restored, once all others are. A node that returns before then is still used.
@@ -106,8 +119,7 @@ func (o Observation) lostWhileRollingBack() []string {
 		return o.isUnreachable(member) || o.Places[member].Doomed || late && !o.Claims[member].Missing
 	})
 	for _, member := range o.Cluster.Members {
-		joinedSince := !slices.Contains(o.Recorded.Members, member) && !slices.Contains(o.Recorded.LeftBehind, member)
-		if joinedSince && o.Places[member].Silent != "" && !o.doesWithout(RollBack, member) {
+		if o.joinedSince(member) && o.Places[member].Silent != "" && !o.doesWithout(RollBack, member) {
 			lost = append(lost, member)
 		}
 	}

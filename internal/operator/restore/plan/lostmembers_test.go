@@ -78,6 +78,18 @@ func TestNodeLoss_WhileMembersStop(t *testing.T) {
 	}
 }
 
+func TestNodeLoss_OfAMemberListedOnlyAfterTheStop(t *testing.T) {
+	w := newWorld(t, nil)
+	for w.Cluster.StoppedFor == "" {
+		w.step()
+	}
+	w.Cluster.Members = append(slices.Clone(w.Cluster.Members), "demo-3")
+	w.Claims["demo-3"] = Claim{ClusterID: before}
+	w.Places, w.pods = map[string]Place{"demo-3": {Silent: "worker"}}, []string{"demo-3"}
+	w.ends(v1alpha1.RestorePhaseCompleted, after, "continued without demo-3")
+	w.runsWithout("demo-3")
+}
+
 func TestNodeLoss_WhileNewClusterIsRolledBack(t *testing.T) {
 	w := newCluster(t)
 	w.Completion = Manual
