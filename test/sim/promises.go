@@ -378,7 +378,8 @@ func (s *State) checkAlone(m int, p *Pass) {
 	}
 	for other := range s.members() {
 		member := &s.Live.Members[other]
-		if other != m && s.hasData(other) && s.Voters.has(other) && member.Pod.Exists && member.Pod.fails() {
+		// A member whose StatefulSet was deleted no longer shows that its template fails.
+		if other != m && s.hasData(other) && s.Voters.has(other) && member.Workload.Exists && member.Pod.Exists && member.Pod.fails() {
 			p.broke(Contained, "%s is moved to a spec with which %s does not run", memberName(m), memberName(other))
 		}
 	}
