@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -166,7 +167,7 @@ func peersUse(scheme string) func(*scene) {
 	}
 }
 
-// fillToQuota writes until etcd raises the NOSPACE alarm.
+// fillToQuota writes until etcd raises the NOSPACE alarm. How many members raise it depends on timing, so the test then raises it for all.
 func (s *scene) fillToQuota() {
 	connection, value, n := s.connect(), strings.Repeat("x", 1<<20), 0
 	s.eventually("etcd rejects writes", patience, func() error {
@@ -178,5 +179,13 @@ func (s *scene) fillToQuota() {
 		}
 		return nil
 	})
+	ctx, cancel := context.WithTimeout(s.Context(), patience)
+	defer cancel()
+	for _, name := range s.members() {
+		alarm := &pb.AlarmRequest{Action: pb.AlarmRequest_ACTIVATE, MemberID: s.member(name).Header.MemberId, Alarm: pb.AlarmType_NOSPACE}
+		if _, err := pb.NewMaintenanceClient(connection.ActiveConnection()).Alarm(ctx, alarm); err != nil {
+			s.Fatalf("raise the NOSPACE alarm for %s: %v", name, err)
+		}
+	}
 	s.says("Available", "AlarmRaised")
 }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -163,7 +164,15 @@ func (s *scene) crossWith(stop stopper, at pairStage, requests []pairRequest) {
 	}
 	stop.finish(s)
 	s.eventually("three members are available", longPatience, func() error {
-		if c := s.cluster(); c.Status.Leader == "" || c.Status.ReadyMembers < 2 || c.Status.MemberCount < 3 {
+		c := s.cluster()
+		running := c.Status.ReadyMembers
+		for _, m := range c.Status.Members {
+			// The alarm remains until the request's end raises the quota.
+			if !m.Healthy && strings.Contains(m.Message, "NOSPACE") {
+				running++
+			}
+		}
+		if c.Status.Leader == "" || running < 2 || c.Status.MemberCount < 3 {
 			return unmet(summary(c))
 		}
 		return nil
