@@ -223,10 +223,15 @@ func (s *scene) alarm(member string) {
 
 // alarmOf raises the alarm CORRUPT for whoever has, or had, an ID.
 func (s *scene) alarmOf(id uint64, connection *clientv3.Client) error {
+	return s.raiseAlarm(pb.AlarmType_CORRUPT, id, connection)
+}
+
+// raiseAlarm raises an alarm for a member ID.
+func (s *scene) raiseAlarm(alarm pb.AlarmType, id uint64, connection *clientv3.Client) error {
 	ctx, cancel := context.WithTimeout(s.Context(), 10*time.Second)
 	defer cancel()
 	_, err := pb.NewMaintenanceClient(connection.ActiveConnection()).Alarm(ctx, &pb.AlarmRequest{
-		Action: pb.AlarmRequest_ACTIVATE, MemberID: id, Alarm: pb.AlarmType_CORRUPT,
+		Action: pb.AlarmRequest_ACTIVATE, MemberID: id, Alarm: alarm,
 	})
 	return err
 }

@@ -179,11 +179,8 @@ func (s *scene) fillToQuota() {
 		}
 		return nil
 	})
-	ctx, cancel := context.WithTimeout(s.Context(), patience)
-	defer cancel()
 	for _, name := range s.members() {
-		alarm := &pb.AlarmRequest{Action: pb.AlarmRequest_ACTIVATE, MemberID: s.member(name).Header.MemberId, Alarm: pb.AlarmType_NOSPACE}
-		if _, err := pb.NewMaintenanceClient(connection.ActiveConnection()).Alarm(ctx, alarm); err != nil {
+		if err := s.raiseAlarm(pb.AlarmType_NOSPACE, s.member(name).Header.MemberId, connection); err != nil {
 			s.Fatalf("raise the NOSPACE alarm for %s: %v", name, err)
 		}
 	}
