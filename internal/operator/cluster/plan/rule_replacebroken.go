@@ -134,20 +134,26 @@ func provenLost(m *state.MemberView) bool {
 	return hasLostVolume(m) || m.Pod.Problem.Reason == v1alpha1.ReasonVolumeEmpty && !m.Marked()
 }
 
-// cannotJoin says why a member that has never started will not.
+// cannotJoin says why a member that still has to join never will.
 func cannotJoin(v *state.View, m *state.MemberView) state.Problem {
 	switch {
+	case (m.Listed.Learner || !m.Listed.Started) && failsWithOldMemberList(v, m):
+		// A learner that has started must join again if it loses its volume before it is sealed.
+		return state.Problem{Reason: v1alpha1.ReasonCrashLooping, Message: "it cannot join because the member list has changed since it was added"}
 	case m.Listed.Started:
 	case m.Problem.Reason == v1alpha1.ReasonMemberRemoved:
 		return state.Problem{Reason: v1alpha1.ReasonMemberRemoved, Message: "it was removed and added again manually, and etcd rejects the data of a removed member"}
-	case m.Workload.Start == state.StartJoin && m.Problem.Reason == v1alpha1.ReasonCrashLooping && v.FailingFor(m) >= incident.CorruptGracePeriod &&
-		!slices.Equal(m.Workload.InitialCluster, listedNames(v)):
-		// One that was only killed goes on with what it has copied.
-		return state.Problem{Reason: v1alpha1.ReasonCrashLooping, Message: "it cannot join because the member list has changed since it was added"}
 	case m.Listed.Learner && m.Workload.State == state.Missing && (!mayGoBack(v) || !versionRefused(v).IsZero()):
 		return state.Problem{Reason: v1alpha1.ReasonVersionHopRefused, Message: "it was added but cannot start with the current spec.version"}
 	}
 	return state.Problem{}
+}
+
+// failsWithOldMemberList reports whether a joining member keeps crashing with an initial cluster that differs from the member list.
+// The grace period spares a member that was only killed, and continues with the data that it has copied.
+func failsWithOldMemberList(v *state.View, m *state.MemberView) bool {
+	return m.Workload.Start == state.StartJoin && m.Problem.Reason == v1alpha1.ReasonCrashLooping && v.FailingFor(m) >= incident.CorruptGracePeriod &&
+		!slices.Equal(m.Workload.InitialCluster, listedNames(v))
 }
 
 // failsByItself is whether a member's process has been failing for long: on its own data; or, after spec.healing.memberUnhealthyAfter, for any
