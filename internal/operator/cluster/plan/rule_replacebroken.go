@@ -134,7 +134,7 @@ func provenLost(m *state.MemberView) bool {
 	return hasLostVolume(m) || m.Pod.Problem.Reason == v1alpha1.ReasonVolumeEmpty && !m.Marked()
 }
 
-// cannotJoin says why a member that still has to join never will.
+// cannotJoin reports why a member that still has to join never will.
 func cannotJoin(v *state.View, m *state.MemberView) state.Problem {
 	switch {
 	case (m.Listed.Learner || !m.Listed.Started) && failsWithOldMemberList(v, m):
