@@ -22,7 +22,8 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
 )
 
-// writing puts keys, and now and then does other things, until it is stopped.
+// writing puts keys, and now and then does other things, until it is stopped. Stopping waits for the responses to the last requests:
+// etcd may still apply a canceled request after the test has read the final revision.
 func (m *member) writing(t testing.TB) (stop func()) {
 	ctx, cancel := context.WithCancel(t.Context())
 	var writers sync.WaitGroup
@@ -31,10 +32,10 @@ func (m *member) writing(t testing.TB) (stop func()) {
 			for n := 0; ctx.Err() == nil; n++ {
 				key := fmt.Sprintf("busy-%d-%d", w, n%50)
 				if n%7 == 6 {
-					_, _ = m.Delete(ctx, key)
+					_, _ = m.Delete(t.Context(), key)
 					continue
 				}
-				_, _ = m.Put(ctx, key, strings.Repeat("x", n%1000))
+				_, _ = m.Put(t.Context(), key, strings.Repeat("x", n%1000))
 				select {
 				case <-time.After(time.Millisecond):
 				case <-ctx.Done():
