@@ -25,12 +25,13 @@ func only(part string) func(what string) (skip bool) {
 	return func(what string) bool { return !strings.Contains(what, part) }
 }
 
-// strikes waits until an operator has met its end, and stops what is left of it.
+// strikes waits until an operator has met its end, and stops what is left of it. That write can be in the last phase of a restore, so the limit
+// is that of a whole operation.
 func (s *scene) strikes(o *operator, w *writes) {
 	s.Helper()
 	select {
 	case <-w.died:
-	case <-time.After(patience):
+	case <-time.After(longPatience):
 		s.Fatalf("the operator did not come to the write that was to end it, but to %q", w.all())
 	}
 	o.stop()
