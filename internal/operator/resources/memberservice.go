@@ -20,6 +20,8 @@ type MemberServices struct {
 	Enabled bool
 	// Wanted are the members that need a Service, and Unused those whose Service can be deleted.
 	Wanted, Unused []string
+	// Reserved are the Services that were created for members that have not been added.
+	Reserved []string
 	// Required reports whether a peer certificate from an external source must cover the Services.
 	Required bool
 }

@@ -1,6 +1,8 @@
 package resources
 
 import (
+	"slices"
+
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
@@ -32,7 +34,7 @@ func (c Cluster) Obsolete() []client.Object {
 	if !c.isolated() {
 		objects = append(objects, c.networkPolicy())
 	}
-	for _, member := range c.MemberServices.Unused {
+	for _, member := range slices.Concat(c.MemberServices.Unused, c.MemberServices.Reserved) {
 		objects = append(objects, c.MemberService(member))
 	}
 	return objects

@@ -187,6 +187,8 @@ type Object struct {
 	State ObjectState
 	// Optional reports whether members can run while the object cannot be applied.
 	Optional bool
+	// Reserved reports whether an Obsolete object is needed again if a member is added.
+	Reserved bool
 	// OtherCluster is the EtcdCluster that a Foreign object belongs to, if there is one.
 	OtherCluster string
 }

@@ -310,7 +310,7 @@ func (w *world) tellObject(subject string, words []string) {
 		return
 	}
 	kind, name, _ := strings.Cut(words[0], "/")
-	object := state.Object{Kind: kind, Name: name, State: objectStates[words[1]]}
+	object := state.Object{Kind: kind, Name: name, State: objectStates[words[1]], Reserved: slices.Contains(words, "reserved")}
 	i := slices.IndexFunc(w.Objects, func(o state.Object) bool { return o.Kind == kind && o.Name == name })
 	if i < 0 {
 		w.Objects = append(w.Objects, object)

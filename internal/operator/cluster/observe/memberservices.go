@@ -21,10 +21,13 @@ func memberServices(c resources.Cluster, recorded state.Report, held inventory.O
 	services.Wanted = slices.Compact(wanted)
 	for i := range held.Services {
 		name := held.Services[i].Name
-		// The Service of the next member is created before etcd lists that member.
-		ordinal, _ := c.Names().Ordinal(name)
-		if list.Known && ordinal < recorded.NextOrdinal && !slices.Contains(services.Wanted, name) {
+		switch ordinal, _ := c.Names().Ordinal(name); {
+		case !list.Known || slices.Contains(services.Wanted, name):
+		case ordinal < recorded.NextOrdinal:
 			services.Unused = append(services.Unused, name)
+		default:
+			// The Service of the next member is created before etcd lists that member.
+			services.Reserved = append(services.Reserved, name)
 		}
 	}
 	return services

@@ -78,6 +78,10 @@ func TestMemberServices_DeletesOnlyThoseOfRemovedMembers(t *testing.T) {
 	if o := s.Observe(t); !slices.Contains(o.Objects, want) || len(o.Desired.MemberServices.Unused) != 1 {
 		t.Errorf("objects are %v, unused Services %v; want only demo-1 to be deleted", o.Objects, o.Desired.MemberServices.Unused)
 	}
+	next := state.Object{Kind: "Service", Name: "demo-2", State: state.Obsolete, Reserved: true}
+	if o := s.Observe(t); !slices.Contains(o.Objects, next) {
+		t.Errorf("objects are %v; want demo-2 to be reserved for the next member", o.Objects)
+	}
 }
 
 func TestMemberServices_SwitchToExternalCertificate(t *testing.T) {

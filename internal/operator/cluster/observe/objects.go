@@ -54,7 +54,8 @@ func (r *Reader) addObsolete(ctx context.Context, c resources.Cluster, objects [
 		switch {
 		case !exists || live.GetDeletionTimestamp() != nil:
 		case metav1.IsControlledBy(live, c.EtcdCluster):
-			objects = append(objects, state.Object{Kind: kind, Name: live.GetName(), State: state.Obsolete})
+			reserved := kind == "Service" && slices.Contains(c.MemberServices.Reserved, live.GetName())
+			objects = append(objects, state.Object{Kind: kind, Name: live.GetName(), State: state.Obsolete, Reserved: reserved})
 		case c.IsOrphan(live):
 			objects = append(objects, state.Object{Kind: kind, Name: live.GetName(), State: state.Orphaned})
 		}

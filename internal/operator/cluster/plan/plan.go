@@ -114,6 +114,9 @@ func applyRules(v *state.View) Plan {
 	if p.Progress.IsZero() && (v.ClusterID == "" || lacksMember(v) || anyStarting(v)) {
 		p.Progress = creationProgress(v)
 	}
+	if !stopped {
+		p.Actions = append(p.Actions, deleteReserved(v)...)
+	}
 	if soon := RequeueAfter(v, Plan{Progress: p.Progress}); soon < RequeueSettled {
 		p.Meanwhile = soon
 	}

@@ -13,8 +13,22 @@ func applyObjects(v *state.View) []state.Action {
 		case state.Missing, state.Drifted:
 			actions = append(actions, ApplyObject{Kind: object.Kind, Name: object.Name, Optional: object.Optional})
 		case state.Obsolete:
-			actions = append(actions, DeleteObject{Kind: object.Kind, Name: object.Name})
+			if !object.Reserved {
+				actions = append(actions, DeleteObject{Kind: object.Kind, Name: object.Name})
+			}
 		case state.Current, state.Foreign, state.Terminating, state.Orphaned:
+		}
+	}
+	return actions
+}
+
+// deleteReserved deletes the Service of a member that was never added, for example because the spec changed again. It must not be called
+// while a member rule is in progress, which may still add that member.
+func deleteReserved(v *state.View) []state.Action {
+	var actions []state.Action
+	for _, object := range v.Objects {
+		if object.Reserved {
+			actions = append(actions, DeleteObject{Kind: object.Kind, Name: object.Name})
 		}
 	}
 	return actions
