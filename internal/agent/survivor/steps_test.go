@@ -216,6 +216,8 @@ func TestRevivingThatIsKilled(t *testing.T) {
 			settings := m.settings(t)
 			child := exec.Command(os.Args[0], "-test.run=^TestReviveUntilKilled$")
 			child.Env = append(os.Environ(), "REVIVE_UNTIL="+point, "REVIVE_DATA="+m.data, "REVIVE_PEER="+m.Peer, "REVIVE_PROGRAMS="+filepath.Dir(settings.Etcd))
+			// A killed process cannot delete its temporary files.
+			child.Env = append(child.Env, "TMPDIR="+t.TempDir())
 			said, err := child.CombinedOutput()
 			var ended *exec.ExitError
 			if point != "nowhere" && (!errors.As(err, &ended) || ended.Sys().(syscall.WaitStatus).Signal() != syscall.SIGKILL) {
