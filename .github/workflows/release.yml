@@ -50,6 +50,7 @@ jobs:
           # What another workflow has left there must not get into a release.
           cache: false
       - run: hack/vulncheck.sh --required
+      - run: hack/check-etcd-patches.sh
       # All of it is made before anything is published.
       - run: make release
 

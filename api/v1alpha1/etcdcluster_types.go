@@ -80,13 +80,13 @@ type EtcdClusterSpec struct {
 	// +optional
 	Size *int32 `json:"size,omitempty"`
 
-	// Version is the etcd version, such as 3.6.16. The image tag is this version with a leading "v". 3.5, 3.6 and 3.7 are
+	// Version is the etcd version, such as 3.6.18. The image tag is this version with a leading "v". 3.5, 3.6 and 3.7 are
 	// supported. The operator upgrades through every required minor and patch version, and status.version shows the progress. The
 	// lowest downgrade targets are 3.5.26 and 3.6.11.
-	// +kubebuilder:default="3.6.16"
+	// +kubebuilder:default="3.6.18"
 	// +kubebuilder:validation:MinLength=5
 	// +kubebuilder:validation:MaxLength=64
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^3[.][567][.](0|[1-9][0-9]{0,3})(-(0|[1-9][0-9]*|[0-9]*[A-Za-z-][0-9A-Za-z-]*)([.](0|[1-9][0-9]*|[0-9]*[A-Za-z-][0-9A-Za-z-]*))*)?$')`,message="spec.version must be MAJOR.MINOR.PATCH without a leading v, of etcd 3.5, 3.6 or 3.7, e.g. 3.6.16"
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^3[.][567][.](0|[1-9][0-9]{0,3})(-(0|[1-9][0-9]*|[0-9]*[A-Za-z-][0-9A-Za-z-]*)([.](0|[1-9][0-9]*|[0-9]*[A-Za-z-][0-9A-Za-z-]*))*)?$')`,message="spec.version must be MAJOR.MINOR.PATCH without a leading v, of etcd 3.5, 3.6 or 3.7, e.g. 3.6.18"
 	// +kubebuilder:validation:XValidation:rule=`!self.matches('^3[.]5[.]([0-9]|10)(-|$)')`,message="spec.version 3.5.0 to 3.5.10 have no /livez and /readyz, by which pods are probed, and 3.5.0 to 3.5.2 can corrupt data (https://etcd.io/docs/v3.5/op-guide/data_corruption); use 3.5.11 or later"
 	// +kubebuilder:validation:XValidation:rule=`!oldSelf.matches('^3[.][67][.]') || !self.matches('^3[.]5[.]([0-9]|1[0-9]|2[0-5])(-|$)')`,messageExpression=`'spec.version cannot be downgraded from %s to %s: a 3.5 before 3.5.26 can resurrect removed members at the next upgrade (https://etcd.io/docs/v3.6/upgrades/upgrade_3_6/); use 3.5.26 or later'.format([oldSelf, self])`
 	// +kubebuilder:validation:XValidation:rule=`!oldSelf.startsWith('3.7.') || !self.matches('^3[.]6[.]([0-9]|10)(-|$)')`,messageExpression=`'spec.version cannot be downgraded from %s to %s: between 3.6 and 3.7 only 3.6.11 or later is supported by etcd (https://etcd.io/docs/v3.7/upgrades/upgrade_3_7/); use 3.6.11 or later'.format([oldSelf, self])`
@@ -101,10 +101,10 @@ type EtcdClusterSpec struct {
 	// +optional
 	Repository string `json:"repository,omitempty"`
 
-	// Image is a full image name with a tag or digest, such as registry.k8s.io/etcd:3.6.16-0. It overrides repository. It must
+	// Image is a full image name with a tag or digest, such as registry.k8s.io/etcd:3.6.18-0. It overrides repository. It must
 	// contain the same minor version as version, or the members do not start.
 	// +kubebuilder:validation:MaxLength=512
-	// +kubebuilder:validation:XValidation:rule="self.matches('^[a-z0-9]([a-zA-Z0-9.-]*[a-zA-Z0-9])?(:[0-9]{1,5})?(/[a-z0-9]+([._-]+[a-z0-9]+)*)*(:[A-Za-z0-9_][A-Za-z0-9_.-]{0,127}(@sha256:[0-9a-f]{64})?|@sha256:[0-9a-f]{64})$')",message="spec.image must be an image with its tag, its digest or both, e.g. registry.k8s.io/etcd:3.6.16-0"
+	// +kubebuilder:validation:XValidation:rule="self.matches('^[a-z0-9]([a-zA-Z0-9.-]*[a-zA-Z0-9])?(:[0-9]{1,5})?(/[a-z0-9]+([._-]+[a-z0-9]+)*)*(:[A-Za-z0-9_][A-Za-z0-9_.-]{0,127}(@sha256:[0-9a-f]{64})?|@sha256:[0-9a-f]{64})$')",message="spec.image must be an image with its tag, its digest or both, e.g. registry.k8s.io/etcd:3.6.18-0"
 	// +optional
 	Image string `json:"image,omitempty"`
 

@@ -8,7 +8,7 @@ existingCluster: ""
 clusterDomain: cluster.local
 # -- Number of members: 1, 3, 5, 7 or 9.
 replicaCount: 3
-# -- etcd version, such as 3.6.16. Defaults to the operator's default when the cluster is created.
+# -- etcd version, such as 3.6.18. Defaults to the operator's default when the cluster is created.
 version: ""
 
 auth:

@@ -1,13 +1,15 @@
-# Known data and security faults of the etcd versions that the operator accepts, from etcd's changelogs:
+# Known data and security faults of the etcd versions that the operator accepts, from etcd's source and changelogs:
 # https://github.com/etcd-io/etcd/tree/main/CHANGELOG. Run "make generate" after a change, which copies this file into the chart.
 
 # The newest known patch of each minor version.
-latest: [3.5.33, 3.6.16, 3.7.3]
+latest: [3.5.37, 3.6.18, 3.7.5]
 
 # A fault affects the earlier patches of the minor versions in fixedIn. The most serious ones come first.
 faults:
   - text: etcdctl defrag can corrupt the data of a member that is receiving a snapshot
     fixedIn: [3.5.23, 3.6.5]
+  - text: a crash after a defragmentation can bring back the old database
+    fixedIn: [3.5.37, 3.6.18, 3.7.5]
   - text: a transaction can be applied in part
     fixedIn: [3.5.17]
   - text: the revision can decrease after a crash
@@ -24,3 +26,5 @@ faults:
     fixedIn: [3.5.28, 3.6.9]
   - text: watches leak keys that a user may not read (GHSA-xg4h-6gfc-h4m8)
     fixedIn: [3.5.33, 3.6.14, 3.7.1]
+  - text: an empty range_end bypasses read permissions
+    fixedIn: [3.5.37, 3.6.18]

@@ -7,7 +7,7 @@ metadata:
   namespace: default
 spec:
   size: 3
-  version: 3.6.16
+  version: 3.6.18
   storage:
     size: 1Gi
   bootstrap:

@@ -11,7 +11,7 @@ metadata:
 spec:
   containers:
     - name: etcdctl
-      image: gcr.io/etcd-development/etcd:v3.6.16
+      image: gcr.io/etcd-development/etcd:v3.6.18
       # Waits until it is told what to watch, which nobody does.
       command: [/usr/local/bin/etcdctl, watch, --interactive]
       stdin: true

@@ -24,7 +24,7 @@ func main() {
 	cluster := &v1alpha1.EtcdCluster{Spec: v1alpha1.EtcdClusterSpec{Size: new(int32(3))}}
 	flag.StringVar(&cluster.Namespace, "namespace", "default", "namespace of the EtcdCluster")
 	flag.StringVar(&cluster.Name, "name", "demo", "name of the EtcdCluster")
-	flag.StringVar(&cluster.Spec.Version, "version", "3.6.16", "version of etcd")
+	flag.StringVar(&cluster.Spec.Version, "version", "3.6.18", "version of etcd")
 	flag.Parse()
 	if err := create(context.Background(), cluster); err != nil {
 		log.Fatalf("EtcdCluster %s/%s: %v", cluster.Namespace, cluster.Name, err)

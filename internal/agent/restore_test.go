@@ -58,7 +58,7 @@ func TestTheLatestIsWhatTheClusterHas(t *testing.T) {
 	at := func(minutes int) string {
 		return time.Unix(1_700_000_000, 0).Add(time.Duration(minutes) * time.Minute).UTC().Format("20060102T150405.000000000Z")
 	}
-	version := "3.6.16"
+	version := "3.6.18"
 	made := func(name, id string, revision int64) {
 		m := snapshot.Manifest{
 			Format: snapshot.Format, Name: name, Cluster: owner, State: snapshot.State{Revision: revision, LastRevision: revision}, Snapshot: snapshot.Snapshot{Size: 1},
@@ -128,10 +128,10 @@ func TestTheLatestIsWhatTheClusterHas(t *testing.T) {
 		t.Errorf("two have the revision, and it is that of %s: %v", m.Name, err)
 	}
 	// After a downgrade, a base of the later minor is passed over: members would not start with its data.
-	version = "3.7.3"
+	version = "3.7.5"
 	made("base-newer", "c1", 12)
 	put(fmt.Sprintf("archive/%s/bases/%020d-%020d-%s-base-newer", at(0), 12, 12, at(10)), nil)
-	for runs, want := range map[string]string{"3.5.26": "base-newer", "3.6.16": "base-c1", "3.7.3": "base-newer", "": "base-newer"} {
+	for runs, want := range map[string]string{"3.5.26": "base-newer", "3.6.18": "base-c1", "3.7.5": "base-newer", "": "base-newer"} {
 		asked.Restore = &task.Restore{Revision: 14, EtcdVersion: runs}
 		if m, _, err := base(t.Context(), s, asked, nil); err != nil || m.Name != want {
 			t.Errorf("etcd %s is given %s, not %s: %v", runs, m.Name, want, err)

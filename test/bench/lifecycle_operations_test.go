@@ -100,7 +100,7 @@ func inFlight(elections int, gap time.Duration) int {
 }
 
 // nextMinor is what is upgraded to; the image of it is built by hack/etcd/3.7.
-const nextMinor = "3.7.3"
+const nextMinor = "3.7.5"
 
 var operations = []operation{
 	{name: "scale 1 to 3", from: 1, to: 3, run: scaleTo(3), floor: floors.ready,

@@ -83,17 +83,17 @@ func (l *life) wantStorageVersion(minor string) {
 
 var _ = Describe("A cluster in use", Label("versions"), func() {
 	It("is upgraded over two minors, one after the other, and downgraded by one", long, func() {
-		l := beginLifeAt("3.5.33", "3.6.16", "3.7.3")
-		Expect(l.walk("3.7.3")).To(Equal([]string{"3.5", "3.6", "3.7"}), "members have to run one minor after the other")
-		l.walk("3.6.16")
+		l := beginLifeAt("3.5.37", "3.6.18", "3.7.5")
+		Expect(l.walk("3.7.5")).To(Equal([]string{"3.5", "3.6", "3.7"}), "members have to run one minor after the other")
+		l.walk("3.6.18")
 		l.finish(3)
 		Expect(l.ids).To(HaveLen(3), "the members have to stay the same three")
 	})
 
 	// Going back before the cluster version has moved: one member runs the new minor when the spec is put back.
 	It("goes back to its version in the middle of an upgrade", sweep, func() {
-		l := beginLifeAt("3.6.16", "3.7.3")
-		l.Change("demo", func(s *v1alpha1.EtcdClusterSpec) { s.Version = "3.7.3" })
+		l := beginLifeAt("3.6.18", "3.7.5")
+		l.Change("demo", func(s *v1alpha1.EtcdClusterSpec) { s.Version = "3.7.5" })
 		l.Eventually("one member runs 3.7", 2*patience, func(ctx context.Context) error {
 			now, err := l.GetCluster(ctx, "demo")
 			if err != nil {
@@ -106,7 +106,7 @@ var _ = Describe("A cluster in use", Label("versions"), func() {
 			}
 			return fmt.Errorf("members are %+v", now.Status.Members)
 		})
-		l.walk("3.6.16")
+		l.walk("3.6.18")
 		l.finish(3)
 	})
 })

@@ -96,7 +96,7 @@ var soakOperations = []soakStep{
 		return *s.Size
 	}),
 	changing("change the version", func(s *v1alpha1.EtcdClusterSpec) any {
-		s.Version = other(s.Version, live.EtcdVersion(), "3.7.3")
+		s.Version = other(s.Version, live.EtcdVersion(), "3.7.5")
 		return s.Version
 	}),
 	changing("change snapshot-count", func(s *v1alpha1.EtcdClusterSpec) any {

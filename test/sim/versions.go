@@ -30,7 +30,7 @@ const (
 )
 
 // releases are, by minor, the patches that the core knows.
-var releases = [...]string{"3.6.16", "3.5.33", "3.6.16", "3.7.3"}
+var releases = [...]string{"3.6.18", "3.5.37", "3.6.18", "3.7.5"}
 
 // String is MAJOR.MINOR.PATCH.
 func (v Minor) String() string { return releases[v] }

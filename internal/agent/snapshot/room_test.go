@@ -51,7 +51,7 @@ func TestAnImportWithoutRoom(t *testing.T) {
 		"does-not-say.zst": {streamed.Bytes(), true},
 	} {
 		put(t, folder, name, c.content)
-		_, err := snapshot.TakeFile(t.Context(), s, snapshot.File{Name: name, Version: "3.6.16"}, snapshot.Request{Name: "a", Cluster: owner}, snapshot.Scratch{Folder: scratch})
+		_, err := snapshot.TakeFile(t.Context(), s, snapshot.File{Name: name, Version: "3.6.18"}, snapshot.Request{Name: "a", Cluster: owner}, snapshot.Scratch{Folder: scratch})
 		// Another node may have room.
 		if err == nil || errors.Is(err, snapshot.ErrFile) || !strings.Contains(err.Error(), "MiB free, but the import of the file needs ") {
 			t.Errorf("%s: %v", name, err)

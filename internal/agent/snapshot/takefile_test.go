@@ -75,15 +75,15 @@ func TestFilesThatAreRefused(t *testing.T) {
 		content []byte
 		version string
 	}{
-		"it is truncated or corrupt":                   {flipped, "3.6.16"},
-		"truncated or corrupt ":                        {plain[:len(plain)/3], "3.6.16"},
-		"it is truncated: its database has":            {plain[:len(plain)/2/4096*4096], "3.6.16"},
+		"it is truncated or corrupt":                   {flipped, "3.6.18"},
+		"truncated or corrupt ":                        {plain[:len(plain)/3], "3.6.18"},
+		"it is truncated: its database has":            {plain[:len(plain)/2/4096*4096], "3.6.18"},
 		"it was taken from etcd 3.6 instead of 3.5.21": {plain, "3.5.21"},
-		"unpack it, or compress the snapshot with":     {zipped(t, plain, zip.Store), "3.6.16"},
-		"unexpected EOF":                               {gzipped(t, plain)[:1000], "3.6.16"},
-		"unexpected EOF ":                              {zipped(t, plain, zip.Deflate)[:1000], "3.6.16"},
-		"it is not an etcd snapshot":                   {bytes.Repeat([]byte("text"), 4096), "3.6.16"},
-		"it is truncated or corrupt  ":                 {nil, "3.6.16"},
+		"unpack it, or compress the snapshot with":     {zipped(t, plain, zip.Store), "3.6.18"},
+		"unexpected EOF":                               {gzipped(t, plain)[:1000], "3.6.18"},
+		"unexpected EOF ":                              {zipped(t, plain, zip.Deflate)[:1000], "3.6.18"},
+		"it is not an etcd snapshot":                   {bytes.Repeat([]byte("text"), 4096), "3.6.18"},
+		"it is truncated or corrupt  ":                 {nil, "3.6.18"},
 	} {
 		put(t, folder, "file", c.content)
 		_, err := snapshot.TakeFile(t.Context(), s, snapshot.File{Name: "file", Version: c.version}, snapshot.Request{Name: "a", Cluster: owner}, m.scratch(t))
@@ -92,7 +92,7 @@ func TestFilesThatAreRefused(t *testing.T) {
 		}
 	}
 	var differs *snapshot.DiffersError
-	if _, err := snapshot.TakeFile(t.Context(), s, snapshot.File{Name: "none", Version: "3.6.16"}, snapshot.Request{Name: "a", Cluster: owner}, m.scratch(t)); !errors.As(err, &differs) {
+	if _, err := snapshot.TakeFile(t.Context(), s, snapshot.File{Name: "none", Version: "3.6.18"}, snapshot.Request{Name: "a", Cluster: owner}, m.scratch(t)); !errors.As(err, &differs) {
 		t.Errorf("there is none: %v", err)
 	}
 }

@@ -139,12 +139,12 @@ func TestAgentsWithoutTheirCluster(t *testing.T) {
 	if secrets := b.Status.Agent.ImagePullSecrets; len(secrets) != 2 {
 		t.Errorf("the status has the Secrets %v", secrets)
 	}
-	b.Status.Version = "3.6.16"
+	b.Status.Version = "3.6.18"
 	b.Cluster = resources.Cluster{}
 	if after := b.Agent(task.Delete); after.Hash() != before.Hash() {
 		t.Errorf("the agent is %+v, and was %+v", after, before)
 	}
-	if image := b.Agent(task.Verify).EtcdImage; image != "registry.example.com/etcd:v3.6.16" {
+	if image := b.Agent(task.Verify).EtcdImage; image != "registry.example.com/etcd:v3.6.18" {
 		t.Errorf("it is tried with %s", image)
 	}
 }

@@ -138,7 +138,7 @@ func TestABackupInAStoreThatWasLeft(t *testing.T) {
 
 // What a Job has come to is read from its conditions and what its last pod has left.
 func TestAgentsAreObserved(t *testing.T) {
-	stored := `{"backup":{"revision":42,"keys":7,"hash":9,"version":"3.6.16"}}`
+	stored := `{"backup":{"revision":42,"keys":7,"hash":9,"version":"3.6.18"}}`
 	job := readertest.OwnJob("nightly-backup", "EtcdBackup", "b1")
 	ended, failed := readertest.OwnJob("nightly-backup", "EtcdBackup", "b1", batchv1.JobComplete), readertest.OwnJob("nightly-backup", "EtcdBackup", "b1", batchv1.JobFailed)
 	finished := readertest.PodOf(job, "b", 0, 0, stored)
@@ -169,12 +169,12 @@ func TestAgentsAreObserved(t *testing.T) {
 		"has tried again": {[]client.Object{job, readertest.PodOf(job, "a", 2*time.Minute, 1, "{}"), readertest.PodOf(job, "b", time.Minute, 1, `{"problem":"the bucket is away"}`), readertest.PodOf(job, "c", 0, -1, "")},
 			backupplan.Agent{Exists: true, Message: "retrying after a failed attempt: the bucket is away"}},
 		"has ended": {[]client.Object{ended, readertest.PodOf(job, "b", 0, 0, stored), readertest.PodOf(job, "a", time.Minute, 1, "{}")},
-			backupplan.Agent{Exists: true, Ended: true, EndedAt: readertest.Now, Stored: &backupplan.Stored{Revision: 42, Keys: 7, Hash: 9, Version: "3.6.16"}}},
+			backupplan.Agent{Exists: true, Ended: true, EndedAt: readertest.Now, Stored: &backupplan.Stored{Revision: 42, Keys: 7, Hash: 9, Version: "3.6.18"}}},
 		"has ended, its pod is gone": {[]client.Object{ended}, backupplan.Agent{Exists: true, Ended: true, EndedAt: readertest.Now}},
 		"has ended, and its Job does not say so yet": {[]client.Object{job, finished, readertest.PodOf(job, "a", time.Minute, 1, "{}")},
-			backupplan.Agent{Exists: true, Ended: true, EndedAt: readertest.Now, Stored: &backupplan.Stored{Revision: 42, Keys: 7, Hash: 9, Version: "3.6.16"}}},
+			backupplan.Agent{Exists: true, Ended: true, EndedAt: readertest.Now, Stored: &backupplan.Stored{Revision: 42, Keys: 7, Hash: 9, Version: "3.6.18"}}},
 		"has ended, and there is another pod": {[]client.Object{job, readertest.PodOf(job, "a", -time.Minute, -1, ""), finished},
-			backupplan.Agent{Exists: true, Ended: true, EndedAt: readertest.Now, Stored: &backupplan.Stored{Revision: 42, Keys: 7, Hash: 9, Version: "3.6.16"}}},
+			backupplan.Agent{Exists: true, Ended: true, EndedAt: readertest.Now, Stored: &backupplan.Stored{Revision: 42, Keys: 7, Hash: 9, Version: "3.6.18"}}},
 		"has failed": {[]client.Object{failed, readertest.PodOf(job, "a", 0, 3, `{"problem":"it differs","differs":true}`)},
 			backupplan.Agent{Exists: true, Ended: true, Failed: true, Differs: true, EndedAt: readertest.Now, Message: "it differs"}},
 		"has written nothing": {[]client.Object{failed, readertest.PodOf(job, "a", time.Minute, 1, `{"problem":"no bucket","unstored":true}`), readertest.PodOf(job, "b", 0, 1, `{"problem":"no bucket","unstored":true}`)},
@@ -193,9 +193,9 @@ func TestAgentsAreObserved(t *testing.T) {
 		"was on a node that is lost": {[]client.Object{job, readertest.Stopping(readertest.PodOf(job, "a", time.Hour, -1, ""), time.Hour)}, backupplan.Agent{Exists: true, Lost: true}},
 		"stops":                      {[]client.Object{job, readertest.Stopping(readertest.PodOf(job, "a", time.Hour, -1, ""), time.Second)}, backupplan.Agent{Exists: true}},
 		"has ended on a node that is lost": {[]client.Object{job, readertest.Stopping(readertest.PodOf(job, "a", time.Hour, 0, stored), time.Hour)},
-			backupplan.Agent{Exists: true, Ended: true, Stored: &backupplan.Stored{Revision: 42, Keys: 7, Hash: 9, Version: "3.6.16"}}},
+			backupplan.Agent{Exists: true, Ended: true, Stored: &backupplan.Stored{Revision: 42, Keys: 7, Hash: 9, Version: "3.6.18"}}},
 		"has ended on a node that is lost, and is to go": {[]client.Object{goes, readertest.Stopping(readertest.PodOf(job, "a", time.Hour, 0, stored), time.Hour)},
-			backupplan.Agent{Exists: true, Terminating: true, Lost: true, Ended: true, Stored: &backupplan.Stored{Revision: 42, Keys: 7, Hash: 9, Version: "3.6.16"}}},
+			backupplan.Agent{Exists: true, Terminating: true, Lost: true, Ended: true, Stored: &backupplan.Stored{Revision: 42, Keys: 7, Hash: 9, Version: "3.6.18"}}},
 		"of an earlier EtcdBackup, on a node that is lost": {[]client.Object{earlier, readertest.Stopping(readertest.PodOf(earlier, "a", time.Hour, -1, ""), time.Hour)},
 			backupplan.Agent{Exists: true, Terminating: true, Lost: true}},
 		"of somebody else":          {[]client.Object{foreign}, backupplan.Agent{Exists: true, Foreign: true}},

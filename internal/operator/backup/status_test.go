@@ -23,7 +23,7 @@ func TestBackupStatusIsReadAsItIsWritten(t *testing.T) {
 			{Type: v1alpha1.ConditionVerified, Status: state.Unknown, Reason: v1alpha1.ReasonAgentRuns, Message: "not yet", Since: at},
 		},
 		Readiness: []state.Condition{{Type: v1alpha1.ConditionReady, Status: state.False, Reason: v1alpha1.ReasonAgentRuns, Message: "not yet", Since: at}, {Type: v1alpha1.ConditionReconciling, Status: state.True, Reason: v1alpha1.ReasonAgentRuns, Message: "not yet", Since: at}},
-		Stored:    &backupplan.Stored{Ended: at, Member: "demo-0", Version: "3.6.16", ClusterID: "c1", Revision: 42, Keys: 7, Hash: 1 << 31, Size: 3 << 20, StoredSize: 1 << 20, Recipients: []string{"age1"}},
+		Stored:    &backupplan.Stored{Ended: at, Member: "demo-0", Version: "3.6.18", ClusterID: "c1", Revision: 42, Keys: 7, Hash: 1 << 31, Size: 3 << 20, StoredSize: 1 << 20, Recipients: []string{"age1"}},
 	}
 	cluster, backup := &v1alpha1.EtcdCluster{}, &v1alpha1.EtcdBackup{}
 	cluster.Spec.Backup = &v1alpha1.BackupSpec{Store: v1alpha1.BackupStore{Volume: &v1alpha1.VolumeStore{ClaimName: "backups"}}}

@@ -86,7 +86,7 @@ func TestFromNothingToServing(t *testing.T) {
 	if len(s.Writes) > 0 || s.Told() != "" {
 		t.Errorf("nothing has happened; written: %v", s.Writes)
 	}
-	if got := s.Cluster().Status; got.Phase != v1alpha1.PhaseRunning || got.ClusterID != "c1" || got.Leader != "demo-0" || got.Version != "3.6.16" {
+	if got := s.Cluster().Status; got.Phase != v1alpha1.PhaseRunning || got.ClusterID != "c1" || got.Leader != "demo-0" || got.Version != "3.6.18" {
 		t.Errorf("%+v", got)
 	}
 }
@@ -321,7 +321,7 @@ func TestPostponedRestart(t *testing.T) {
 	s.Run()
 	_, _ = s.Reconcile()
 	cluster := s.Cluster()
-	cluster.Spec.Version, cluster.Generation = "3.6.17", 2
+	cluster.Spec.Version, cluster.Generation = "3.6.19", 2
 	if err := s.Update(t.Context(), cluster); err != nil {
 		t.Fatal(err)
 	}
@@ -357,7 +357,7 @@ func TestDisruptionIsTold(t *testing.T) {
 	_, _ = s.Reconcile()
 	s.Told()
 	cluster := s.Cluster()
-	cluster.Spec.Version, cluster.Generation = "3.6.17", 2
+	cluster.Spec.Version, cluster.Generation = "3.6.19", 2
 	if err := s.Update(t.Context(), cluster); err != nil {
 		t.Fatal(err)
 	}

@@ -24,7 +24,7 @@ import (
 // TestImagesOfAnotherMinor: an image that is not of the minor that the spec says ends before it touches the data, whatever it is called. Its last words,
 // of which Kubernetes keeps 2048 bytes, tell the operator why.
 func TestImagesOfAnotherMinor(t *testing.T) {
-	versions := map[string]string{"3.5": "3.5.33", "3.6": "3.6.16", "3.7": "3.7.3"}
+	versions := map[string]string{"3.5": "3.5.37", "3.6": "3.6.18", "3.7": "3.7.5"}
 	for said, version := range versions {
 		for has := range versions {
 			t.Run(said+" has "+has, func(t *testing.T) {

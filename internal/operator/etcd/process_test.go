@@ -75,7 +75,7 @@ func freePort(t *testing.T) int {
 // rendered is the cluster as the operator knows it.
 func (c *cluster) rendered() resources.Cluster {
 	spec := v1alpha1.EtcdClusterSpec{
-		Version: cmp.Or(c.version, "3.6.16"), Repository: "etcd", Image: c.image, Storage: v1alpha1.StorageSpec{Size: new(resource.MustParse("1Gi"))},
+		Version: cmp.Or(c.version, "3.6.18"), Repository: "etcd", Image: c.image, Storage: v1alpha1.StorageSpec{Size: new(resource.MustParse("1Gi"))},
 	}
 	return resources.Cluster{
 		EtcdCluster: &v1alpha1.EtcdCluster{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "demo", UID: "uid"}, Spec: spec},

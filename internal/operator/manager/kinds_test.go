@@ -69,7 +69,7 @@ func TestObjectsAreOwnedKinds(t *testing.T) {
 		verbs[resourceOf(t, kind.Object)] = strings.Fields(kind.Verbs)
 	}
 	cluster := &v1alpha1.EtcdCluster{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "demo"}}
-	cluster.Spec.Version, cluster.Spec.Storage.Size = "3.6.16", new(resource.MustParse("1Gi"))
+	cluster.Spec.Version, cluster.Spec.Storage.Size = "3.6.18", new(resource.MustParse("1Gi"))
 	cluster.Spec.Security.NetworkPolicy.Mode = v1alpha1.NetworkPolicyEnabled
 	all, single := resources.Cluster{EtcdCluster: cluster, Voters: 3}, resources.Cluster{EtcdCluster: &v1alpha1.EtcdCluster{}, Voters: 1}
 	for verb, objects := range map[string][]client.Object{"create": all.Objects(), "patch": all.Objects(), "delete": single.Obsolete()} {

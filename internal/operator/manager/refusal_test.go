@@ -30,7 +30,7 @@ func beginning(t *testing.T) *controllertest.Situation {
 	backup.Spec.ClusterRef.Name = "earlier"
 	backup.Spec.Store = &v1alpha1.BackupStore{Volume: &v1alpha1.VolumeStore{ClaimName: "backups"}}
 	backup.Status = v1alpha1.EtcdBackupStatus{
-		Phase: "Completed", Path: "default/earlier/u/nightly", Version: "3.6.16", CompletedAt: new(metav1.NewTime(controllertest.Noon)),
+		Phase: "Completed", Path: "default/earlier/u/nightly", Version: "3.6.18", CompletedAt: new(metav1.NewTime(controllertest.Noon)),
 		Conditions: []metav1.Condition{{Type: "Complete", Status: metav1.ConditionTrue}, {Type: "Verified", Status: metav1.ConditionTrue}},
 	}
 	s := controllertest.NewSituation(t, cluster, backup, &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "backups"}})

@@ -27,8 +27,8 @@ func TestDeferredChanges(t *testing.T) {
 		"the spec requests nothing, and":     {func(*readertest.Situation) {}, ""},
 		"something that it does not rest on": {func(s *readertest.Situation) { s.Cluster.Spec.PodTemplate.Spec.PriorityClassName = "high" }, ""},
 		"another size and version": {func(s *readertest.Situation) {
-			s.Cluster.Spec.Size, s.Cluster.Spec.Version = new(int32(1)), "3.7.3"
-		}, "spec.size cannot be changed from 3 to 1, spec.version cannot be changed from 3.6.16 to 3.7.3: EtcdRestore undo of EtcdCluster demo is in progress (Restored): run kubectl etcd restore confirm undo, or rollback"},
+			s.Cluster.Spec.Size, s.Cluster.Spec.Version = new(int32(1)), "3.7.5"
+		}, "spec.size cannot be changed from 3 to 1, spec.version cannot be changed from 3.6.18 to 3.7.5: EtcdRestore undo of EtcdCluster demo is in progress (Restored): run kubectl etcd restore confirm undo, or rollback"},
 		"the members that the restore has left behind": {func(s *readertest.Situation) {
 			s.Cluster.Spec.Size = new(int32(5))
 			s.Objects[len(s.Objects)-1].(*v1alpha1.EtcdRestore).Status.LeftBehind = []string{"demo-3", "demo-4"}
@@ -38,7 +38,7 @@ func TestDeferredChanges(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := readertest.NewSituation()
-			s.Cluster.Spec.Size, s.Cluster.Spec.Version, s.Cluster.Annotations = new(int32(3)), "3.6.16", map[string]string{}
+			s.Cluster.Spec.Size, s.Cluster.Spec.Version, s.Cluster.Annotations = new(int32(3)), "3.6.18", map[string]string{}
 			if err := restore.PinnedSpecOf("undo", &s.Cluster.Spec).Note(s.Cluster.Annotations); err != nil {
 				t.Fatal(err)
 			}
@@ -51,7 +51,7 @@ func TestDeferredChanges(t *testing.T) {
 				t.Errorf("DefersOnlyReplacements is %t", only)
 			}
 			spec := seen.Cluster.Spec
-			if spec.DeferredChanges.Message != test.says || spec.Size != 3 || spec.FinalVersion != "3.6.16" || spec.PinnedFor == "" || seen.Desired.WantsAuth() {
+			if spec.DeferredChanges.Message != test.says || spec.Size != 3 || spec.FinalVersion != "3.6.18" || spec.PinnedFor == "" || seen.Desired.WantsAuth() {
 				t.Errorf("%q, size %d, version %s, rests %q", spec.DeferredChanges.Message, spec.Size, spec.FinalVersion, spec.PinnedFor)
 			}
 		})

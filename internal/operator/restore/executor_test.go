@@ -221,7 +221,7 @@ func TestThePinnedSpec(t *testing.T) {
 	} {
 		o := s.ObserveRestore(t)
 		if noted != "" {
-			o.Target.Cluster.Spec.Version = "3.7.3"
+			o.Target.Cluster.Spec.Version = "3.7.5"
 		}
 		if err := s.Restore(o, step.action); err != nil {
 			t.Fatal(err)
@@ -290,7 +290,7 @@ func TestClaimsOfARestore(t *testing.T) {
 	for _, volume := range []string{naming.DataVolume, naming.WALVolume} {
 		claim := &corev1.PersistentVolumeClaim{}
 		s.Read(t, naming.ClaimName(volume, "demo-1"), claim)
-		if note := claim.Annotations; note[naming.AnnotationClusterID] != "c2" || note[naming.AnnotationVersion] != "3.6.16" || note[naming.AnnotationBootstrapMembers] != "demo-0,demo-1" {
+		if note := claim.Annotations; note[naming.AnnotationClusterID] != "c2" || note[naming.AnnotationVersion] != "3.6.18" || note[naming.AnnotationBootstrapMembers] != "demo-0,demo-1" {
 			t.Errorf("%s is marked with %v", claim.Name, note)
 		}
 	}

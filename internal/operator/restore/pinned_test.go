@@ -21,13 +21,13 @@ func TestPinnedSpec_Changes(t *testing.T) {
 		s.Storage.StorageClassName, s.Security.TLS.Client.Mode, s.Security.Auth.Mode = &class, tls, auth
 		return s
 	}
-	found := spec(3, "3.6.16", "fast", v1alpha1.ClientTLSDisabled, v1alpha1.AuthDisabled)
+	found := spec(3, "3.6.18", "fast", v1alpha1.ClientTLSDisabled, v1alpha1.AuthDisabled)
 	cluster := &v1alpha1.EtcdCluster{Spec: found}
 	if same, err := restore.AsRestored(cluster); err != nil || same != cluster {
 		t.Errorf("without a restore: %v", err)
 	}
 	cluster.Annotations = map[string]string{}
-	wanted := spec(5, "3.7.3", "slow", v1alpha1.ClientTLSRequired, v1alpha1.AuthEnabled)
+	wanted := spec(5, "3.7.5", "slow", v1alpha1.ClientTLSRequired, v1alpha1.AuthEnabled)
 	for _, note := range []lifecycle.PinnedSpec{restore.PinnedSpecOf("undo", &found), restore.PinnedSpecOf("undo", &wanted)} {
 		if err := note.Note(cluster.Annotations); err != nil {
 			t.Fatal(err)
@@ -53,12 +53,12 @@ func TestPinnedSpec_Changes(t *testing.T) {
 		t.Errorf("%v: %+v", err, got.Spec)
 	}
 	// A cluster that hibernates has to wake.
-	asleep := spec(0, "3.6.16", "fast", v1alpha1.ClientTLSDisabled, v1alpha1.AuthDisabled)
+	asleep := spec(0, "3.6.18", "fast", v1alpha1.ClientTLSDisabled, v1alpha1.AuthDisabled)
 	cluster.Annotations = map[string]string{}
 	if err := restore.PinnedSpecOf("undo", &asleep).Note(cluster.Annotations); err != nil {
 		t.Fatal(err)
 	}
-	if got, err := restore.AsRestored(cluster); err != nil || *got.Spec.Size != 5 || got.Spec.Version != "3.6.16" {
+	if got, err := restore.AsRestored(cluster); err != nil || *got.Spec.Size != 5 || got.Spec.Version != "3.6.18" {
 		t.Errorf("%v: %+v", err, got.Spec)
 	}
 	cluster.Annotations[v1alpha1.AnnotationPinnedSpec] = "{"
@@ -69,7 +69,7 @@ func TestPinnedSpec_Changes(t *testing.T) {
 
 // TestALargePinnedSpec: Kubernetes takes annotations of 256 KiB in all, and kubectl apply writes the whole spec into one.
 func TestALargePinnedSpec(t *testing.T) {
-	spec := v1alpha1.EtcdClusterSpec{Size: new(int32(3)), Version: "3.6.16"}
+	spec := v1alpha1.EtcdClusterSpec{Size: new(int32(3)), Version: "3.6.18"}
 	for role := range 100 {
 		permits := v1alpha1.AuthRole{Name: v1alpha1.AuthName(fmt.Sprintf("role-%d", role))}
 		for key := range 50 {

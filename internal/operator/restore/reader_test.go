@@ -174,10 +174,10 @@ func TestUnusableBackups(t *testing.T) {
 		}, "Secret renamed in encryption.identitySecret does not exist: create it, or set spec.encryption.identitySecret of EtcdBackup nightly to the Secret with the private key", ""},
 		"one from before others were encrypted": {func(s *readertest.Situation, _ *v1alpha1.EtcdBackup) { encrypts(s, "missing") }, "", ""},
 		"one of a later minor": {func(_ *readertest.Situation, b *v1alpha1.EtcdBackup) { b.Status.Version = "3.7.1" }, "",
-			"EtcdBackup nightly was taken from etcd 3.7.1, whose data etcd 3.6.16 cannot open: the cluster must run the same or a later minor version"},
+			"EtcdBackup nightly was taken from etcd 3.7.1, whose data etcd 3.6.18 cannot open: the cluster must run the same or a later minor version"},
 		"one of the minor before": {func(_ *readertest.Situation, b *v1alpha1.EtcdBackup) { b.Status.Version = "3.5.9" }, "", ""},
 		"one of two minors before": {func(s *readertest.Situation, b *v1alpha1.EtcdBackup) {
-			s.Cluster.Status.Version, b.Status.Version = "3.7.3", "3.5.9"
+			s.Cluster.Status.Version, b.Status.Version = "3.7.5", "3.5.9"
 		}, "", ""},
 		"one that is too old":   {func(_ *readertest.Situation, b *v1alpha1.EtcdBackup) { b.Status.Version = "3.4.30" }, "", "EtcdBackup nightly was taken from etcd 3.4.30"},
 		"one that says nothing": {func(_ *readertest.Situation, b *v1alpha1.EtcdBackup) { b.Status.Version = "new" }, "", "EtcdBackup nightly was taken from etcd new"},

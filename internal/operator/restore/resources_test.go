@@ -21,17 +21,17 @@ import (
 // TestMarkOfARestore: what a claim says of the data before is no longer so.
 func TestMarkOfARestore(t *testing.T) {
 	cluster := &v1alpha1.EtcdCluster{}
-	cluster.Status.Version = "3.6.16"
+	cluster.Status.Version = "3.6.18"
 	r := restorectrl.Target{EtcdRestore: &v1alpha1.EtcdRestore{}, Cluster: resources.Cluster{EtcdCluster: cluster}}
 	r.Status.Members = []string{"demo-0", "demo-1"}
 	for id, want := range map[string]map[string]string{
 		"c2": {
-			naming.AnnotationClusterID: "c2", naming.AnnotationVersion: "3.6.16", naming.AnnotationBootstrapMembers: "demo-0,demo-1", naming.AnnotationOwnerUID: "uid-1",
+			naming.AnnotationClusterID: "c2", naming.AnnotationVersion: "3.6.18", naming.AnnotationBootstrapMembers: "demo-0,demo-1", naming.AnnotationOwnerUID: "uid-1",
 		},
-		state.Unsettled: {naming.AnnotationClusterID: state.Unsettled, naming.AnnotationVersion: "3.5.33", naming.AnnotationSince36: "7", naming.AnnotationOwnerUID: "uid-1"},
+		state.Unsettled: {naming.AnnotationClusterID: state.Unsettled, naming.AnnotationVersion: "3.5.37", naming.AnnotationSince36: "7", naming.AnnotationOwnerUID: "uid-1"},
 	} {
 		claim := &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Annotations: map[string]string{
-			naming.AnnotationClusterID: "c1", naming.AnnotationVersion: "3.5.33", naming.AnnotationSince36: "7", naming.AnnotationRemoved: naming.Removed,
+			naming.AnnotationClusterID: "c1", naming.AnnotationVersion: "3.5.37", naming.AnnotationSince36: "7", naming.AnnotationRemoved: naming.Removed,
 			naming.AnnotationOwnerUID: "uid-1",
 		}}}
 		r.Mark(claim, id)
@@ -185,15 +185,15 @@ func TestPeersOfALostVolume(t *testing.T) {
 // TestTheImageOfARestore is the cluster's, unless the restore names another one, or the cluster's backups do.
 func TestTheImageOfARestore(t *testing.T) {
 	for want, set := range map[string]func(c *v1alpha1.EtcdCluster, r *v1alpha1.EtcdRestore){
-		"etcd:v3.6.16": func(*v1alpha1.EtcdCluster, *v1alpha1.EtcdRestore) {},
-		"example.com/own:v3.6.16": func(_ *v1alpha1.EtcdCluster, r *v1alpha1.EtcdRestore) {
+		"etcd:v3.6.18": func(*v1alpha1.EtcdCluster, *v1alpha1.EtcdRestore) {},
+		"example.com/own:v3.6.18": func(_ *v1alpha1.EtcdCluster, r *v1alpha1.EtcdRestore) {
 			r.Spec.Agent = &v1alpha1.AgentSpec{Repository: "example.com/own"}
 		},
-		"example.com/backups:v3.6.16": func(c *v1alpha1.EtcdCluster, _ *v1alpha1.EtcdRestore) {
+		"example.com/backups:v3.6.18": func(c *v1alpha1.EtcdCluster, _ *v1alpha1.EtcdRestore) {
 			c.Spec.Backup = &v1alpha1.BackupSpec{Agent: &v1alpha1.AgentSpec{Repository: "example.com/backups"}}
 		},
 	} {
-		cluster := &v1alpha1.EtcdCluster{Spec: v1alpha1.EtcdClusterSpec{Version: "3.6.16", Repository: "etcd"}}
+		cluster := &v1alpha1.EtcdCluster{Spec: v1alpha1.EtcdClusterSpec{Version: "3.6.18", Repository: "etcd"}}
 		restore := &v1alpha1.EtcdRestore{}
 		set(cluster, restore)
 		built := restorectrl.Target{EtcdRestore: restore, Cluster: resources.Cluster{EtcdCluster: cluster}, Backup: catalog.Backup{EtcdBackup: &v1alpha1.EtcdBackup{}}}

@@ -17,7 +17,7 @@ func fullReport() state.Report {
 	at := time.Date(2030, 1, 1, 12, 0, 0, 0, time.UTC)
 	return state.Report{
 		ObservedGeneration: 7, Phase: v1alpha1.PhaseRunning, ClusterID: "c1", BootstrapMembers: []string{"demo-0", "demo-1"},
-		Version: "3.6.16", Leader: "demo-1", MemberCount: 2, ReadyMembers: 1, Ready: "1/2",
+		Version: "3.6.18", Leader: "demo-1", MemberCount: 2, ReadyMembers: 1, Ready: "1/2",
 		Endpoints: []string{"http://a:2379"}, Selector: "a=b", MeasuredAt: at, QuorumLostSince: at.Add(-time.Hour),
 		Conditions: []state.Condition{
 			{Type: v1alpha1.ConditionAvailable, Status: state.True, Reason: v1alpha1.ReasonQuorumServes, Message: "m1", Since: at.Add(-time.Hour)},
@@ -43,7 +43,7 @@ func fullReport() state.Report {
 		Largest: []state.KeyPrefix{{Prefix: "/registry/pods/", Keys: 12, Bytes: 1 << 20}},
 		Members: []state.MemberReport{
 			{
-				Name: "demo-0", ID: "1a", Role: state.RoleVoter, Version: "3.6.16", Healthy: true, HealthySince: at, Restarts: 2,
+				Name: "demo-0", ID: "1a", Role: state.RoleVoter, Version: "3.6.18", Healthy: true, HealthySince: at, Restarts: 2,
 				Figures: state.Figures{DBSize: 5 << 20, DBSizeInUse: 64 << 10, Revision: 9, RaftLag: 3, RevisionLag: 2, LagSeconds: 1},
 			},
 			{Name: "demo-1", HealthySince: at.Add(-time.Second), Message: "it is down", Reason: v1alpha1.ReasonMemberDown, DefragmentedAt: at, DefragmentedFor: "monday"},
@@ -96,7 +96,7 @@ func TestEqualSeesEverything(t *testing.T) {
 		"phase":       func(r *state.Report) { r.Phase = v1alpha1.PhaseDegraded },
 		"cluster":     func(r *state.Report) { r.ClusterID = "c2" },
 		"founders":    func(r *state.Report) { r.BootstrapMembers = r.BootstrapMembers[:1] },
-		"version":     func(r *state.Report) { r.Version = "3.6.17" },
+		"version":     func(r *state.Report) { r.Version = "3.6.19" },
 		"leader":      func(r *state.Report) { r.Leader = "demo-0" },
 		"count":       func(r *state.Report) { r.MemberCount++ },
 		"ready count": func(r *state.Report) { r.ReadyMembers++ },

@@ -76,7 +76,7 @@ func TestTheSpecAmidARestore(t *testing.T) {
 		refused string
 	}{
 		"size":              {"Filling", grow, size + filling},
-		"version":           {"Filling", func(c *v1alpha1.EtcdCluster) { c.Spec.Version = "3.7.3" }, "spec.version cannot be changed from 3.6.16 to 3.7.3: " + filling},
+		"version":           {"Filling", func(c *v1alpha1.EtcdCluster) { c.Spec.Version = "3.7.5" }, "spec.version cannot be changed from 3.6.18 to 3.7.5: " + filling},
 		"storage":           {"Filling", func(c *v1alpha1.EtcdCluster) { c.Spec.Storage.Size = new(resource.MustParse("2Gi")) }, "spec.storage cannot be changed: " + filling},
 		"TLS":               {"Filling", func(c *v1alpha1.EtcdCluster) { c.Spec.Security.TLS.Peer.Mode = v1alpha1.PeerTLSRequired }, "spec.security.tls cannot be changed: " + filling},
 		"users":             {"Filling", func(c *v1alpha1.EtcdCluster) { c.Spec.Security.Auth.Mode = v1alpha1.AuthEnabled }, "spec.security.auth cannot be changed: " + filling},

@@ -81,21 +81,21 @@ func TestRefusals(t *testing.T) {
 		change func(*v1alpha1.EtcdClusterSpec)
 		want   string
 	}{
-		"the next minor":                  {[]string{"3.6.16"}, version("3.7.3"), ""},
-		"two minors, by way of the one":   {[]string{"3.5.20"}, version("3.7.3"), ""},
-		"amid an upgrade, back":           {[]string{"3.7.3", "3.6.16"}, version("3.6.16"), ""},
-		"back by two minors":              {[]string{"3.7.3"}, version("3.5.33"), ""},
-		"an older patch":                  {[]string{"3.6.16"}, version("3.6.12"), ""},
+		"the next minor":                  {[]string{"3.6.18"}, version("3.7.5"), ""},
+		"two minors, by way of the one":   {[]string{"3.5.20"}, version("3.7.5"), ""},
+		"amid an upgrade, back":           {[]string{"3.7.5", "3.6.18"}, version("3.6.18"), ""},
+		"back by two minors":              {[]string{"3.7.5"}, version("3.5.37"), ""},
+		"an older patch":                  {[]string{"3.6.18"}, version("3.6.12"), ""},
 		"of members that nobody has seen": {nil, version("3.5.11"), ""},
-		"back too far":                    {[]string{"3.6.16"}, version("3.5.11"), "spec.version is 3.5.11 but a member runs 3.6.16, which can only be downgraded to 3.5.26 or a later 3.5: use one of these versions"},
-		"back too far, by way of another": {[]string{"3.7.3"}, version("3.5.11"), "spec.version is 3.5.11 but a member runs 3.7.3, which can only be downgraded to 3.5.26 or a later 3.5: use one of these versions"},
-		"back too far, amid an upgrade":   {[]string{"3.6.16", "3.7.3"}, version("3.6.2"), "spec.version is 3.6.2 but a member runs 3.7.3, which can only be downgraded to 3.6.11 or a later 3.6: use one of these versions"},
-		"from one that nobody knows":      {[]string{"3.9.0"}, version("3.7.3"), ""},
-		"from one that is none":           {[]string{"three"}, version("3.7.3"), `a member runs the unsupported version "three"`},
-		"a way that nobody knows":         {[]string{"3.10.0"}, version("3.7.3"), ""},
-		"another major":                   {[]string{"4.0.0"}, version("3.7.3"), "spec.version is 3.7.3 but members run 4.0.0: the major version cannot change"},
-		"volumes that the data fits in":   {[]string{"3.6.16"}, func(spec *v1alpha1.EtcdClusterSpec) { spec.Storage.Size = new(resource.MustParse("2Gi")) }, ""},
-		"volumes that the data has left":  {[]string{"3.6.16"}, small, "spec.storage.size is 1280 MiB, but the database of member demo-0 is 1024 MiB and needs 1.5 times that for the WAL and snapshots: increase the size, or compact and defragment first"},
+		"back too far":                    {[]string{"3.6.18"}, version("3.5.11"), "spec.version is 3.5.11 but a member runs 3.6.18, which can only be downgraded to 3.5.26 or a later 3.5: use one of these versions"},
+		"back too far, by way of another": {[]string{"3.7.5"}, version("3.5.11"), "spec.version is 3.5.11 but a member runs 3.7.5, which can only be downgraded to 3.5.26 or a later 3.5: use one of these versions"},
+		"back too far, amid an upgrade":   {[]string{"3.6.18", "3.7.5"}, version("3.6.2"), "spec.version is 3.6.2 but a member runs 3.7.5, which can only be downgraded to 3.6.11 or a later 3.6: use one of these versions"},
+		"from one that nobody knows":      {[]string{"3.9.0"}, version("3.7.5"), ""},
+		"from one that is none":           {[]string{"three"}, version("3.7.5"), `a member runs the unsupported version "three"`},
+		"a way that nobody knows":         {[]string{"3.10.0"}, version("3.7.5"), ""},
+		"another major":                   {[]string{"4.0.0"}, version("3.7.5"), "spec.version is 3.7.5 but members run 4.0.0: the major version cannot change"},
+		"volumes that the data fits in":   {[]string{"3.6.18"}, func(spec *v1alpha1.EtcdClusterSpec) { spec.Storage.Size = new(resource.MustParse("2Gi")) }, ""},
+		"volumes that the data has left":  {[]string{"3.6.18"}, small, "spec.storage.size is 1280 MiB, but the database of member demo-0 is 1024 MiB and needs 1.5 times that for the WAL and snapshots: increase the size, or compact and defragment first"},
 		"drills by no schedule": {nil, func(spec *v1alpha1.EtcdClusterSpec) {
 			spec.Backup = &v1alpha1.BackupSpec{Drill: &v1alpha1.BackupDrill{Schedule: "@daily", TimeZone: "Mars"}}
 		}, `spec.backup.drill.timeZone "Mars" is unknown: use a time zone name such as Europe/Berlin`},
@@ -234,7 +234,7 @@ func TestWarnings(t *testing.T) {
 				test.change(&cluster.Spec)
 				change = nil
 			} else {
-				cluster, objects = demo("3.6.16", "3.6.16"), append(objects, claim("demo-0", "1Gi"), claim("demo-1", "1Gi"))
+				cluster, objects = demo("3.6.18", "3.6.18"), append(objects, claim("demo-0", "1Gi"), claim("demo-1", "1Gi"))
 			}
 			answer, logged := reviewed(t, interceptor.Funcs{}, cluster, change, objects...)
 			check(t, answer, "")
@@ -252,7 +252,7 @@ func TestAReviewThatCannotRead(t *testing.T) {
 		"at creation": nil,
 		"at a change": func(spec *v1alpha1.EtcdClusterSpec) { spec.Storage.Size = new(resource.MustParse("2Gi")) },
 	} {
-		cluster := demo("3.6.16")
+		cluster := demo("3.6.18")
 		cluster.Spec.Security.Auth = v1alpha1.AuthSpec{Mode: v1alpha1.AuthEnabled, Users: []v1alpha1.AuthUser{{Name: "a", PasswordSecret: &v1alpha1.AuthPasswordSecret{Name: "gone", Key: "password"}}}}
 		fails := interceptor.Funcs{
 			Get: func(context.Context, client.WithWatch, client.ObjectKey, client.Object, ...client.GetOption) error {

@@ -43,11 +43,11 @@ func TestAnswers(t *testing.T) {
 	}{
 		"it is made":              {nil, cluster, []string{missing}, ""},
 		"it is changed":           {cluster, changed(func(c *v1alpha1.EtcdCluster) { c.Spec.Paused = true }), []string{missing}, ""},
-		"it is changed too far":   {cluster, changed(func(c *v1alpha1.EtcdCluster) { c.Spec.Version = "3.7.3" }), []string{missing}, refused},
+		"it is changed too far":   {cluster, changed(func(c *v1alpha1.EtcdCluster) { c.Spec.Version = "3.7.5" }), []string{missing}, refused},
 		"it is applied once more": {cluster, cluster, nil, ""},
 		"it has another label":    {cluster, changed(func(c *v1alpha1.EtcdCluster) { c.Labels = map[string]string{"a": "b"} }), nil, ""},
 		"it is being deleted": {cluster, changed(func(c *v1alpha1.EtcdCluster) {
-			c.DeletionTimestamp, c.Spec.Version = &metav1.Time{Time: time.Now()}, "3.7.3"
+			c.DeletionTimestamp, c.Spec.Version = &metav1.Time{Time: time.Now()}, "3.7.5"
 		}), nil, ""},
 		"it is deleted, as by then": {cluster, nil, nil, ""},
 	} {
@@ -103,7 +103,7 @@ func TestAFailureRefusesNothing(t *testing.T) {
 }
 
 func spec() v1alpha1.EtcdClusterSpec {
-	return v1alpha1.EtcdClusterSpec{Size: new(int32(1)), Version: "3.6.16", Storage: v1alpha1.StorageSpec{Size: new(resource.MustParse("1Gi"))}}
+	return v1alpha1.EtcdClusterSpec{Size: new(int32(1)), Version: "3.6.18", Storage: v1alpha1.StorageSpec{Size: new(resource.MustParse("1Gi"))}}
 }
 
 // operator is the user of the operator.

@@ -23,7 +23,7 @@ func TestPlan(t *testing.T) {
 	for name, content := range map[string]string{
 		file: `{apiVersion: v1, kind: Secret, metadata: {name: a}}
 ---
-{apiVersion: etcd.etcd.io/v1alpha1, kind: EtcdCluster, metadata: {name: new}, spec: {size: 1, version: 3.6.16, repository: etcd, storage: {medium: Disk, size: 1Gi, storageClassName: ""}}}
+{apiVersion: etcd.etcd.io/v1alpha1, kind: EtcdCluster, metadata: {name: new}, spec: {size: 1, version: 3.6.18, repository: etcd, storage: {medium: Disk, size: 1Gi, storageClassName: ""}}}
 `, file + ".none": "{apiVersion: v1, kind: Secret, metadata: {name: a}}",
 	} {
 		if err := os.WriteFile(name, []byte(content), 0o600); err != nil {
@@ -94,7 +94,7 @@ func TestAsApplied(t *testing.T) {
 		return read
 	}
 	file := object("{kind: EtcdCluster, metadata: {name: a}, spec: {size: 5}}")
-	live := object(`{kind: EtcdCluster, metadata: {name: a, annotations: {kubectl.kubernetes.io/last-applied-configuration: '{"spec": {"size": 3, "version": "3.6.16"}}'}}, spec: {size: 3, version: 3.6.16, paused: true}}`)
+	live := object(`{kind: EtcdCluster, metadata: {name: a, annotations: {kubectl.kubernetes.io/last-applied-configuration: '{"spec": {"size": 3, "version": "3.6.18"}}'}}, spec: {size: 3, version: 3.6.18, paused: true}}`)
 	patch, options, err := asApplied(file, live)
 	if err != nil || len(options) > 0 {
 		t.Fatal(err, options)

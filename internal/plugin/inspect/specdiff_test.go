@@ -14,7 +14,7 @@ func TestSpecChanges(t *testing.T) {
 	after := plugintest.ClusterOf("demo", 5)
 	after.Spec.Config = map[string]v1alpha1.ConfigValue{"log-level": "\x1b[2J"}
 	changes, err := specChanges(before, after)
-	const want = `[config.log-level (unset) → "\u001b[2J" paused true → (unset) size 3 → 5 version 3.6.14 → 3.6.16]`
+	const want = `[config.log-level (unset) → "\u001b[2J" paused true → (unset) size 3 → 5 version 3.6.14 → 3.6.18]`
 	if got := fmt.Sprint(changes); err != nil || got != want {
 		t.Errorf("got %s, %v\nwant %s", got, err, want)
 	}

@@ -26,9 +26,9 @@ func TestStatus(t *testing.T) {
 	demo := plugintest.ClusterOf("demo", 3)
 	demo.Generation, demo.UID = 2, "uid-1"
 	demo.Status = v1alpha1.EtcdClusterStatus{
-		ObservedGeneration: 1, Phase: "Degraded", Ready: "1/2", Version: "3.6.16", Leader: "demo-0", DBSize: new(resource.MustParse("3Mi")),
+		ObservedGeneration: 1, Phase: "Degraded", Ready: "1/2", Version: "3.6.18", Leader: "demo-0", DBSize: new(resource.MustParse("3Mi")),
 		Members: []v1alpha1.MemberStatus{
-			{Name: "demo-0", Role: "leader", Version: "3.6.16", Healthy: true, DBSize: new(resource.MustParse("3Mi")), DBSizeInUse: new(resource.MustParse("1Mi"))},
+			{Name: "demo-0", Role: "leader", Version: "3.6.18", Healthy: true, DBSize: new(resource.MustParse("3Mi")), DBSizeInUse: new(resource.MustParse("1Mi"))},
 			{Name: "demo-1", Message: "its pod is not scheduled"},
 		},
 		Conditions: []metav1.Condition{
@@ -67,7 +67,7 @@ Activity:             adding a member
 Problems:             QuorumLost
 Runbook:              https://github.com/etcd-k8s-operator/etcd-k8s-operator/blob/v1.0.0/docs/incidents.md#process
 Healthy members:      1/2
-Version:              3.6.16
+Version:              3.6.18
 Endpoint:             https://demo-client.default.svc:2379
 Database:             3Mi of a 8Gi quota (0%)
 Last backup:          newer, 130m ago, not verified
@@ -76,7 +76,7 @@ Data at risk (RPO):   at most 3h1m (from EtcdBackup good)
 Restore time (RTO):   42s (measured by a drill 26h ago)
 
 MEMBER   ROLE     HEALTHY   VERSION   DATABASE   IN USE   LAG   NODE     ZONE     PROBLEM
-demo-0   leader   yes       3.6.16    3Mi        1Mi      0     node-a   zone-1   -
+demo-0   leader   yes       3.6.18    3Mi        1Mi      0     node-a   zone-1   -
 demo-1   -        no        -         -          -        0     -        -        its pod is not scheduled
 
 CONDITION           STATUS    MESSAGE
@@ -93,7 +93,7 @@ Odd                 Unknown   of somebody else
 	}
 	want = `
 NAMESPACE   NAME   STATUS     READY   VERSION   DATABASE   LAST BACKUP   PROBLEMS
-default     demo   Degraded   1/2     3.6.16    3Mi (0%)   130m ago      QuorumLost
+default     demo   Degraded   1/2     3.6.18    3Mi (0%)   130m ago      QuorumLost
 `
 	for _, arguments := range []string{"status", "status --all-namespaces", "status -l !team"} {
 		once := *k // --all-namespaces changes its namespace.

@@ -124,7 +124,7 @@ func TestInspect(t *testing.T) {
 	}{
 		"plain": {
 			change: func(*situation) {}, wantNot: "NetworkPolicy|--apply-secrets|status:",
-			want: "name: old-cluster|version: 3.5.33|size: 3|max-txn-ops: \"256\"|http://old-2.old.shop.svc:2379|name: old-client|- old-2|retention policy to Retain",
+			want: "name: old-cluster|version: 3.5.37|size: 3|max-txn-ops: \"256\"|http://old-2.old.shop.svc:2379|name: old-client|- old-2|retention policy to Retain",
 		},
 		"a slow first login": {change: func(s *situation) { s.timeouts = 1 }, want: "name: old-cluster", wantNot: "error: "},
 		"flags in a shell script": {change: func(s *situation) {

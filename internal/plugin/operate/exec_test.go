@@ -346,7 +346,7 @@ func TestShellLogsIn(t *testing.T) {
 	}}
 	demo.Status.Endpoints = []string{"https://demo-client.default.svc.x:2379", "https://demo-0-0.demo-peer.default.svc.x:2379", "https://demo-1-0.demo-peer.default.svc.x:2379"}
 	member := plugintest.PodOf("demo-0", "a")
-	member.Spec.Containers = []corev1.Container{{Name: "etcd", Image: "mirror.example.com/etcd:v3.6.16"}, {Name: "proxy", Image: "proxy"}}
+	member.Spec.Containers = []corev1.Container{{Name: "etcd", Image: "mirror.example.com/etcd:v3.6.18"}, {Name: "proxy", Image: "proxy"}}
 	k := plugintest.ClientWith(t, demo, member)
 	p := serveExec(t, k, map[string]string{"get": "a value"})
 	var made *batchv1.Job
@@ -369,7 +369,7 @@ func TestShellLogsIn(t *testing.T) {
 	if err != nil || said != "a value" || len(p.ran) != 1 || p.ran[0] != "of-job etcdctl: /usr/local/bin/etcdctl get a" {
 		t.Fatalf("%s, %v, %q", said, err, p.ran)
 	}
-	if image := made.Spec.Template.Spec.Containers[0].Image; image != "mirror.example.com/etcd:v3.6.16" {
+	if image := made.Spec.Template.Spec.Containers[0].Image; image != "mirror.example.com/etcd:v3.6.18" {
 		t.Errorf("the pod has the image %s, and not that of the members, which nodes can pull", image)
 	}
 	mounted := made.Spec.Template.Spec.Volumes[0].Secret.SecretName

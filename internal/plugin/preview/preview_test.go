@@ -21,7 +21,7 @@ import (
 func demo(changes ...func(*v1alpha1.EtcdClusterSpec)) *v1alpha1.EtcdCluster {
 	cluster := &v1alpha1.EtcdCluster{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "demo", UID: "uid-1", Generation: 1}}
 	cluster.Spec = v1alpha1.EtcdClusterSpec{
-		Size: new(int32(3)), Version: "3.6.16", Repository: "etcd",
+		Size: new(int32(3)), Version: "3.6.18", Repository: "etcd",
 		Storage: v1alpha1.StorageSpec{
 			Medium: v1alpha1.StorageMediumDisk, Size: new(resource.MustParse("10Gi")),
 			Retention: v1alpha1.RetentionSpec{WhenDeleted: v1alpha1.RetentionRetain, WhenScaled: v1alpha1.RetentionDelete},
@@ -95,9 +95,9 @@ RestartMember: Restarted member demo-0 to apply its new pod template`
 	}{
 		"nothing":         {change: func(*spec) {}},
 		"another setting": {change: func(s *spec) { s.Config = map[string]v1alpha1.ConfigValue{"snapshot-count": "5000"} }, want: rolled},
-		"the next minor":  {change: func(s *spec) { s.Version = "3.7.3" }, want: rolled},
+		"the next minor":  {change: func(s *spec) { s.Version = "3.7.5" }, want: rolled},
 		"back": {
-			from: func(s *spec) { s.Version = "3.7.3" }, change: func(s *spec) { s.Version = "3.6.16" },
+			from: func(s *spec) { s.Version = "3.7.5" }, change: func(s *spec) { s.Version = "3.6.18" },
 			want: "EnableDowngrade: Enabled the etcd downgrade to 3.6\n" + rolled,
 		},
 		"another setting of a single member": {

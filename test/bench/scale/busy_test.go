@@ -25,7 +25,7 @@ import (
 )
 
 const (
-	nextVersion = "3.6.17"
+	nextVersion = "3.6.19"
 	// slotCount is the operator's limit for both rollouts and backups.
 	slotCount      = 20
 	unhealthyAfter = time.Minute

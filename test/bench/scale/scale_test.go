@@ -35,7 +35,7 @@ import (
 )
 
 const (
-	version = "3.6.16"
+	version = "3.6.18"
 	// quiet is for how long the operator is measured while nothing happens: in that time it looks once at all of each cluster.
 	quiet = 2 * time.Minute
 	// mark is the annotation of client Services by which changes are followed.

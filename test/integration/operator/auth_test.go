@@ -187,13 +187,13 @@ func (s *scene) takes(user, password string, want bool) {
 // Authentication is turned on and off again on a cluster that is written to all the time, with users of all kinds; what is declared is what holds, whoever
 // changes what. These are no subtests: those start after all tests, and two that take minutes would be alone at the end.
 func TestAuth(t *testing.T)        { authComesAndGoes(t, version) }
-func TestAuthWithTLS(t *testing.T) { authComesAndGoes(t, "3.7.3", secured) }
+func TestAuthWithTLS(t *testing.T) { authComesAndGoes(t, "3.7.5", secured) }
 
 func TestAuthWithTLSOfTheOldestMinor(t *testing.T) {
 	if !fullSweep() {
 		t.Skip("TestAuthOutlivesVersionsAndSleep has it, without TLS; SWEEP=full runs this one")
 	}
-	authComesAndGoes(t, "3.5.33", secured)
+	authComesAndGoes(t, "3.5.37", secured)
 }
 
 func authComesAndGoes(t *testing.T, version string, changes ...func(*v1alpha1.EtcdClusterSpec)) {
@@ -461,14 +461,14 @@ func TestAnOperatorThatIsLockedOut(t *testing.T) {
 func TestAuthOutlivesVersionsAndSleep(t *testing.T) {
 	t.Parallel()
 	s := newScene(t)
-	s.needs("3.5.33")
-	s.needs("3.7.3")
+	s.needs("3.5.37")
+	s.needs("3.7.5")
 	s.become(rootLogin)
 	s.operate()
-	s.running(3, authOn, etcdVersion("3.5.33"))
+	s.running(3, authOn, etcdVersion("3.5.37"))
 	s.secures("it is turned on")
 	w := s.write()
-	for _, version := range []string{"3.7.3", "3.5.33"} {
+	for _, version := range []string{"3.7.5", "3.5.37"} {
 		s.change(etcdVersion(version))
 		s.tidy(2 * longPatience)
 		s.secures("all is as declared by " + version)

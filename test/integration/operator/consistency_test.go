@@ -39,7 +39,7 @@ func TestDataThatDiffers(t *testing.T) {
 		found   func(s *scene)
 	}{
 		"compared by schedule": {version, map[string]v1alpha1.ConfigValue{"feature-gates": "InitialCorruptCheck=false"}, (*scene).aDayLater},
-		"compared by etcd 3.5": {"3.5.33", map[string]v1alpha1.ConfigValue{
+		"compared by etcd 3.5": {"3.5.37", map[string]v1alpha1.ConfigValue{
 			"experimental-initial-corrupt-check": "false", "experimental-compact-hash-check-time": "1s",
 		}, (*scene).compact},
 	} {

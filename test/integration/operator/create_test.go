@@ -40,8 +40,8 @@ var creations = []struct {
 	{name: "with settings", size: 3, claims: 3, change: func(spec *v1alpha1.EtcdClusterSpec) {
 		spec.Config = map[string]v1alpha1.ConfigValue{"max-txn-ops": "7", "auto-compaction-mode": "revision", "auto-compaction-retention": "1000"}
 	}},
-	{name: "etcd 3.5", size: 3, claims: 3, change: func(spec *v1alpha1.EtcdClusterSpec) { spec.Version = "3.5.33" }},
-	{name: "etcd 3.7", size: 3, claims: 3, change: func(spec *v1alpha1.EtcdClusterSpec) { spec.Version = "3.7.3" }},
+	{name: "etcd 3.5", size: 3, claims: 3, change: func(spec *v1alpha1.EtcdClusterSpec) { spec.Version = "3.5.37" }},
+	{name: "etcd 3.7", size: 3, claims: 3, change: func(spec *v1alpha1.EtcdClusterSpec) { spec.Version = "3.7.5" }},
 }
 
 func TestCreate(t *testing.T) {

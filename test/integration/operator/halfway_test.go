@@ -169,30 +169,30 @@ func TestMembersComeBackUnderTheirNames(t *testing.T) {
 func TestOlderVolumesAreTakenOver(t *testing.T) {
 	t.Parallel()
 	s := newScene(t)
-	l := s.live(3, retain, etcdVersion("3.5.33"))
+	l := s.live(3, retain, etcdVersion("3.5.37"))
 	s.put("key", "value")
 	names := l.finish()
 	before := s.cluster()
-	s.eventually("the claims say what their members ran", patience, func() error { return s.recordedVersion("3.5.33") })
+	s.eventually("the claims say what their members ran", patience, func() error { return s.recordedVersion("3.5.37") })
 	s.delete(before)
 	var claims []string
 	for _, name := range names {
 		claims = append(claims, "PersistentVolumeClaim "+naming.ClaimName(naming.DataVolume, name))
 	}
 	s.nothingLeft(claims...)
-	s.create(s.demo(3, retain, etcdVersion("3.7.3")))
+	s.create(s.demo(3, retain, etcdVersion("3.7.5")))
 	s.eventually("they start with what they ran", patience, func() error {
-		if version := s.cluster().Status.Version; version != "3.5.33" {
+		if version := s.cluster().Status.Version; version != "3.5.37" {
 			return fmt.Errorf("the version is %q", version)
 		}
 		return nil
 	})
-	s.runs("3.7.3")
+	s.runs("3.7.5")
 	if after := s.cluster(); after.Status.ClusterID != before.Status.ClusterID {
 		guarantee.Violated(t, "the cluster was %s and is %s", before.Status.ClusterID, after.Status.ClusterID)
 	}
 	s.holds("key", "value")
-	s.eventually("the claims say what their members run", patience, func() error { return s.recordedVersion("3.7.3") })
+	s.eventually("the claims say what their members run", patience, func() error { return s.recordedVersion("3.7.5") })
 }
 
 // recordedVersion is nil if all claims say that their members ran a version.

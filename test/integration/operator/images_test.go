@@ -16,7 +16,7 @@ import (
 
 // ofKubernetes is an image as Kubernetes' makers call theirs, and stable one that does not say that it has etcd 3.7.
 const (
-	ofKubernetes = "registry.k8s.io/etcd:3.6.16-0"
+	ofKubernetes = "registry.k8s.io/etcd:3.6.18-0"
 	stable       = "registry.example.com/etcd-stable:stable"
 )
 
@@ -40,7 +40,7 @@ func etcdWithoutVersion() environment.Runner {
 func TestImages(t *testing.T) {
 	t.Parallel()
 	s := newScene(t)
-	l := s.live(3, secured, wholeImage("3.6.16", ofKubernetes))
+	l := s.live(3, secured, wholeImage("3.6.18", ofKubernetes))
 	for member, pod := range s.pods() {
 		if image := pod.Spec.Containers[0].Image; image != ofKubernetes {
 			t.Errorf("%s runs %s", member, image)
@@ -48,12 +48,12 @@ func TestImages(t *testing.T) {
 	}
 	s.discovers()
 
-	s.change(wholeImage("3.6.16", stable))
-	s.says("Degraded", "ImageVersionDiffers", "3.6.16", "set spec.image and spec.version")
+	s.change(wholeImage("3.6.18", stable))
+	s.says("Degraded", "ImageVersionDiffers", "3.6.18", "set spec.image and spec.version")
 	s.eventually("the others serve with what they had", patience, func() error {
 		had := 0
 		for _, m := range s.cluster().Status.Members {
-			if m.Healthy && m.Version == "3.6.16" {
+			if m.Healthy && m.Version == "3.6.18" {
 				had++
 			}
 		}
@@ -62,8 +62,8 @@ func TestImages(t *testing.T) {
 		}
 		return nil
 	})
-	s.change(wholeImage("3.7.3", stable))
-	s.runs("3.7.3")
+	s.change(wholeImage("3.7.5", stable))
+	s.runs("3.7.5")
 	l.finish()
 }
 
@@ -75,7 +75,7 @@ func (s *scene) discovers() {
 		Spec: corev1.PodSpec{
 			RestartPolicy: corev1.RestartPolicyNever,
 			Containers: []corev1.Container{{
-				Name: "etcdctl", Image: "gcr.io/etcd-development/etcd:v3.6.16", TerminationMessagePolicy: corev1.TerminationMessageFallbackToLogsOnError,
+				Name: "etcdctl", Image: "gcr.io/etcd-development/etcd:v3.6.18", TerminationMessagePolicy: corev1.TerminationMessageFallbackToLogsOnError,
 				Command: []string{
 					"/usr/local/bin/etcdctl", "--discovery-srv=demo-peer." + s.namespace + ".svc.cluster.local", "--command-timeout=20s",
 					"--cacert=/tls/ca.crt", "--cert=/tls/tls.crt", "--key=/tls/tls.key", "put", "found", "by DNS",

@@ -224,7 +224,7 @@ func TestMigration_SingleMemberWithPasswordThenUpgrade(t *testing.T) {
 	t.Parallel()
 	s := newScene(t)
 	s.operate()
-	old := s.startSource(source.StatefulSet{Version: "3.5.33", Replicas: 1})
+	old := s.startSource(source.StatefulSet{Version: "3.5.37", Replicas: 1})
 	old.enableAuth()
 	w := s.writeBy(old.client)
 	s.create(s.demo(1, old.join, etcdVersion(version)))
@@ -275,7 +275,7 @@ func TestMigration_UserCertificatesAndAReturningMember(t *testing.T) {
 	s := newScene(t)
 	s.withoutPolicies() // They would keep the source from being scaled up again.
 	s.operate()
-	old := s.startSource(source.StatefulSet{Version: "3.7.3", Replicas: 1, CA: source.NewCA(t)})
+	old := s.startSource(source.StatefulSet{Version: "3.7.5", Replicas: 1, CA: source.NewCA(t)})
 	s.create(s.demo(3, secured, old.join, setMigrationStage(v1alpha1.MigrationConfirm)))
 	old.refusedFor("TLS handshake", "spec.security.tls.peer.source")
 	domain := "." + s.namespace + ".svc.cluster.local"

@@ -66,8 +66,8 @@ var pairRequests = []pairRequest{
 		nothing,
 	},
 	{"scale", operation.Scale, []pairStage{stageHalfway, stageLater}, unchanged, changing(size(5)), changing(size(5)), nothing},
-	{"upgrade", operation.Upgrade, allStages, unchanged, changing(etcdVersion("3.7.3")), nothing, membersRun("3.7.3")},
-	{"downgrade", operation.Downgrade, allStages, etcdVersion("3.7.3"), changing(etcdVersion(version)), nothing, membersRun(version)},
+	{"upgrade", operation.Upgrade, allStages, unchanged, changing(etcdVersion("3.7.5")), nothing, membersRun("3.7.5")},
+	{"downgrade", operation.Downgrade, allStages, etcdVersion("3.7.5"), changing(etcdVersion(version)), nothing, membersRun(version)},
 	{"peer TLS", operation.TLSChange, allStages, unchanged, changing(peerTLS(v1alpha1.PeerTLSRequired)), nothing, peersUse("https")},
 	{"no peer TLS", operation.TLSChange, allStages, peerTLS(v1alpha1.PeerTLSRequired), changing(peerTLS(v1alpha1.PeerTLSDisabled)), nothing, peersUse("http")},
 	{

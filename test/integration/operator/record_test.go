@@ -155,7 +155,7 @@ func (s *scene) prepareUnconfirmedRestore(string) {
 func (s *scene) prepareRestoreWithPendingDowngrade(string) {
 	s.running(1, closedWindow)
 	s.sealed()
-	s.change(etcdVersion("3.5.33"))
+	s.change(etcdVersion("3.5.37"))
 	s.says("Progressing", "WaitingForWindow")
 	s.restoreUnconfirmed()
 }

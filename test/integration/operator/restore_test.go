@@ -228,8 +228,8 @@ func TestChangesBeforeARestoreIsOver(t *testing.T) {
 		t.Errorf("the cluster has %v", has)
 	}
 
-	s.change(func(spec *v1alpha1.EtcdClusterSpec) { spec.Size, spec.Version = ptr.To[int32](1), "3.7.3" })
-	const waits = "spec.size cannot be changed from 3 to 1, spec.version cannot be changed from " + version + " to 3.7.3: " +
+	s.change(func(spec *v1alpha1.EtcdClusterSpec) { spec.Size, spec.Version = ptr.To[int32](1), "3.7.5" })
+	const waits = "spec.size cannot be changed from 3 to 1, spec.version cannot be changed from " + version + " to 3.7.5: " +
 		"EtcdRestore undo of EtcdCluster demo is in progress (Restored): run kubectl etcd restore confirm undo, or rollback"
 	s.says("Progressing", "RestoreInFlight", waits)
 	s.says("Degraded", "RestoreInFlight", waits)
@@ -255,7 +255,7 @@ func TestChangesBeforeARestoreIsOver(t *testing.T) {
 	if has := s.content(); !slices.Equal(has, had) || cluster.Status.ClusterID != before {
 		guarantee.Violated(t, "the cluster is %s and has %v", cluster.Status.ClusterID, has)
 	}
-	if note := cluster.Annotations[v1alpha1.AnnotationPinnedSpec]; note != "" || cluster.Status.Version != "3.7.3" || len(cluster.Status.Members) != 1 {
+	if note := cluster.Annotations[v1alpha1.AnnotationPinnedSpec]; note != "" || cluster.Status.Version != "3.7.5" || len(cluster.Status.Members) != 1 {
 		t.Errorf("noted is %q; the version is %s, and the members are %v", note, cluster.Status.Version, cluster.Status.Members)
 	}
 }

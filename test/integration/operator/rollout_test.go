@@ -110,7 +110,7 @@ func TestUpgradeUnderWrites(t *testing.T) {
 		name     string
 		versions []string
 	}{
-		{"from 3.6 to 3.7", []string{"3.6.16", "3.7.3"}},
+		{"from 3.6 to 3.7", []string{"3.6.18", "3.7.5"}},
 	} {
 		t.Run(upgrade.name, func(t *testing.T) {
 			t.Parallel()
@@ -156,27 +156,27 @@ func (s *scene) upgrade(h *history, version string) {
 func TestAnUpgradeIsTakenBackHalfway(t *testing.T) {
 	t.Parallel()
 	s := newScene(t)
-	s.needs("3.5.33")
+	s.needs("3.5.37")
 	s.operate()
 	h := s.follow()
-	cluster := s.running(3, func(spec *v1alpha1.EtcdClusterSpec) { spec.Version = "3.5.33" })
+	cluster := s.running(3, func(spec *v1alpha1.EtcdClusterSpec) { spec.Version = "3.5.37" })
 	s.sealed()
 	w := s.write()
 	h.mark()
-	s.change(func(spec *v1alpha1.EtcdClusterSpec) { spec.Version = "3.6.16" })
+	s.change(func(spec *v1alpha1.EtcdClusterSpec) { spec.Version = "3.6.18" })
 	s.eventually("one member runs 3.6", patience, func() error {
 		for _, m := range s.cluster().Status.Members {
-			if m.Version == "3.6.16" {
+			if m.Version == "3.6.18" {
 				return nil
 			}
 		}
 		return fmt.Errorf("none does")
 	})
-	s.change(func(spec *v1alpha1.EtcdClusterSpec) { spec.Version = "3.5.33" })
+	s.change(func(spec *v1alpha1.EtcdClusterSpec) { spec.Version = "3.5.37" })
 	after := s.settled()
 	for n := range 3 {
-		if said := s.member(fmt.Sprintf("demo-%d", n)).Version; said != "3.5.33" {
-			t.Errorf("member %d runs %s, not 3.5.33", n, said)
+		if said := s.member(fmt.Sprintf("demo-%d", n)).Version; said != "3.5.37" {
+			t.Errorf("member %d runs %s, not 3.5.37", n, said)
 		}
 	}
 	if fewest, _ := h.since(); fewest < 2 || after.Status.ClusterID != cluster.Status.ClusterID {

@@ -28,7 +28,7 @@ import (
 const patience = 60 * time.Second
 
 // version is the etcd version of most tests.
-const version = "3.6.16"
+const version = "3.6.18"
 
 // scene is a test with a namespace of its own, and short ways to look at it and to change it. Its clusters are called
 // demo unless a test says otherwise.

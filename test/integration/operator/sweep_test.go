@@ -138,9 +138,9 @@ var sweeps = []sweep{
 		}},
 		resizing(0, 3),
 	}},
-	{name: "versions", size: 3, lanes: 1, every: 9, spec: []func(*v1alpha1.EtcdClusterSpec){etcdVersion("3.5.33")}, stages: []stage{
-		tidyStage("up", func(s *scene) { s.change(etcdVersion("3.6.16")) }, 3, etcdVersion("3.6.16")),
-		tidyStage("down", func(s *scene) { s.change(etcdVersion("3.5.33")) }, 3, etcdVersion("3.5.33")),
+	{name: "versions", size: 3, lanes: 1, every: 9, spec: []func(*v1alpha1.EtcdClusterSpec){etcdVersion("3.5.37")}, stages: []stage{
+		tidyStage("up", func(s *scene) { s.change(etcdVersion("3.6.18")) }, 3, etcdVersion("3.6.18")),
+		tidyStage("down", func(s *scene) { s.change(etcdVersion("3.5.37")) }, 3, etcdVersion("3.5.37")),
 	}},
 	{name: "authentication", size: 1, lanes: 2, spec: []func(*v1alpha1.EtcdClusterSpec){authOff}, login: rootLogin, stages: []stage{
 		{name: "on", change: func(s *scene) { s.change(authOn) }, done: (*scene).isAuthOn},

@@ -256,7 +256,7 @@ func (s *scene) checkRestoreWithPendingDowngrade(string) {
 		s.Errorf("the member runs %s while the window is closed, want %s", running, version)
 	}
 	s.change(func(spec *v1alpha1.EtcdClusterSpec) { spec.Maintenance.Window = nil })
-	s.runs("3.5.33")
+	s.runs("3.5.37")
 	s.holds("key", "after the backup")
 }
 

@@ -76,7 +76,7 @@ func (s *scene) shown(member string, port int) *x509.Certificate {
 
 func TestTLS(t *testing.T) {
 	t.Parallel()
-	for _, version := range []string{"3.5.33", "3.6.16", "3.7.3"} {
+	for _, version := range []string{"3.5.37", "3.6.18", "3.7.5"} {
 		t.Run(version, func(t *testing.T) {
 			t.Parallel()
 			s := newScene(t)

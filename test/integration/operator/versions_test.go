@@ -50,8 +50,8 @@ var walks = []struct {
 	name     string
 	versions []string
 }{
-	{"3.5 to 3.7", []string{"3.5.33", "3.7.3"}},
-	{"3.7 to 3.5 and up again", []string{"3.7.3", "3.5.33", "3.6.16"}},
+	{"3.5 to 3.7", []string{"3.5.37", "3.7.5"}},
+	{"3.7 to 3.5 and up again", []string{"3.7.5", "3.5.37", "3.6.18"}},
 }
 
 func TestVersionWalks(t *testing.T) {
@@ -85,26 +85,26 @@ func TestVersionWalks(t *testing.T) {
 func TestADowngradeIsCancelled(t *testing.T) {
 	t.Parallel()
 	s := newScene(t)
-	l := s.live(3, etcdVersion("3.7.3"))
-	s.change(etcdVersion("3.6.16"))
-	s.someRuns("3.6.16")
-	s.change(etcdVersion("3.7.3"))
-	s.runs("3.7.3")
+	l := s.live(3, etcdVersion("3.7.5"))
+	s.change(etcdVersion("3.6.18"))
+	s.someRuns("3.6.18")
+	s.change(etcdVersion("3.7.5"))
+	s.runs("3.7.5")
 	l.finish()
 	// It is not left in force: the way back has to be asked for again, and is open.
-	s.change(etcdVersion("3.6.16"))
-	s.runs("3.6.16")
+	s.change(etcdVersion("3.6.18"))
+	s.runs("3.6.18")
 }
 
 // TestAnUpgradeIsTakenBack: before the last member has moved etcd's cluster version has not, and no downgrade is needed.
 func TestAnUpgradeIsTakenBack(t *testing.T) {
 	t.Parallel()
 	s := newScene(t)
-	l := s.live(3, etcdVersion("3.6.16"))
-	s.change(etcdVersion("3.7.3"))
-	s.someRuns("3.7.3")
-	s.change(etcdVersion("3.6.16"))
-	s.runs("3.6.16")
+	l := s.live(3, etcdVersion("3.6.18"))
+	s.change(etcdVersion("3.7.5"))
+	s.someRuns("3.7.5")
+	s.change(etcdVersion("3.6.18"))
+	s.runs("3.6.18")
 	l.finish()
 	for _, event := range s.events() {
 		if event.Reason == "EnableDowngrade" {
@@ -117,11 +117,11 @@ func TestAnUpgradeIsTakenBack(t *testing.T) {
 func TestAnUpgradeWhileMembersJoin(t *testing.T) {
 	t.Parallel()
 	s := newScene(t)
-	l := s.live(1, etcdVersion("3.6.16"))
+	l := s.live(1, etcdVersion("3.6.18"))
 	s.change(func(spec *v1alpha1.EtcdClusterSpec) {
 		size(3)(spec)
-		etcdVersion("3.7.3")(spec)
+		etcdVersion("3.7.5")(spec)
 	})
-	s.runs("3.7.3")
+	s.runs("3.7.5")
 	l.finish()
 }

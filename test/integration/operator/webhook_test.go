@@ -219,10 +219,10 @@ func (s *scene) checkReviewedChanges(p *person, class string) {
 	if got, err := change(func(c *v1alpha1.EtcdCluster) { c.Spec.Paused = true }); err != nil || len(got) > 0 {
 		s.Errorf("a pause: %q, %v", got, err)
 	}
-	if got, err := change(func(c *v1alpha1.EtcdCluster) { c.Spec.Version = "3.5.33" }); err != nil || len(got) > 0 {
+	if got, err := change(func(c *v1alpha1.EtcdCluster) { c.Spec.Version = "3.5.37" }); err != nil || len(got) > 0 {
 		s.Errorf("a downgrade: %q, %v", got, err)
 	}
-	const refused = "spec.version is 3.5.20 but a member runs 3.6.16, which can only be downgraded to 3.5.26 or a later 3.5: use one of these versions"
+	const refused = "spec.version is 3.5.20 but a member runs 3.6.18, which can only be downgraded to 3.5.26 or a later 3.5: use one of these versions"
 	if _, err := change(func(c *v1alpha1.EtcdCluster) { c.Spec.Version = "3.5.20" }); err == nil || !strings.Contains(err.Error(), refused) {
 		s.Errorf("a downgrade that is too far, amid another: %v, want %s", err, refused)
 	}
@@ -357,7 +357,7 @@ func (s *scene) checkAmidARestore(p *person) {
 		words string
 	}{
 		"another size":    {func() error { return s.changed(p, size(3)) }, "spec.size cannot be changed from 1 to 3: " + inFlight},
-		"another version": {func() error { return s.changed(p, func(spec *v1alpha1.EtcdClusterSpec) { spec.Version = "3.7.3" }) }, "spec.version cannot be changed from " + version + " to 3.7.3: " + inFlight},
+		"another version": {func() error { return s.changed(p, func(spec *v1alpha1.EtcdClusterSpec) { spec.Version = "3.7.5" }) }, "spec.version cannot be changed from " + version + " to 3.7.5: " + inFlight},
 		"kubectl scale": {func() error {
 			scale := &autoscalingv1.Scale{Spec: autoscalingv1.ScaleSpec{Replicas: 3}}
 			return p.SubResource("scale").Update(s.Context(), s.cluster(), client.WithSubResourceBody(scale))

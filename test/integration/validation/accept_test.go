@@ -22,7 +22,7 @@ import (
 
 const defaults = `
 size: 3
-version: 3.6.16
+version: 3.6.18
 repository: gcr.io/etcd-development/etcd
 storage: {medium: Disk, size: 10Gi, retention: {whenDeleted: Retain, whenScaled: Delete}}
 security:
@@ -120,9 +120,9 @@ func requireSpec(t *testing.T, stored *unstructured.Unstructured, want string) {
 // everything uses every field at once.
 const everything = `
 size: 5
-version: 3.6.16
+version: 3.6.18
 repository: registry.example.com:5000/team/etcd
-image: registry.example.com:5000/team/etcd:3.6.16-0@sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef
+image: registry.example.com:5000/team/etcd:3.6.18-0@sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef
 paused: true
 deletionProtection: Enabled
 storage:
@@ -314,14 +314,14 @@ func TestAccepted(t *testing.T) {
 		"size as a number":                 "storage: {size: 1073741824}",
 		"the largest volume":               "storage: {size: 64Ti}",
 		"a prerelease":                     "version: 3.7.0-rc.1",
-		"experimental flags":               "{version: 3.5.33, config: {experimental-initial-corrupt-check: 'true', experimental-corrupt-check-time: 1h}}",
-		"a gate of 3.7":                    "{version: 3.7.3, config: {feature-gates: 'PriorityRequest=true,AllBeta=false'}}",
+		"experimental flags":               "{version: 3.5.37, config: {experimental-initial-corrupt-check: 'true', experimental-corrupt-check-time: 1h}}",
+		"a gate of 3.7":                    "{version: 3.7.5, config: {feature-gates: 'PriorityRequest=true,AllBeta=false'}}",
 		"by revisions":                     "config: {auto-compaction-mode: revision, auto-compaction-retention: '1000'}",
 		"a local registry":                 "repository: localhost:5000/etcd",
 		"the image of Kubernetes' makers":  "image: registry.k8s.io/etcd:3.6.8-0",
-		"an image by its digest":           "{version: 3.7.3, image: 'etcd@sha256:" + strings.Repeat("0a", 32) + "'}",
-		"an image that says no version":    "{version: 3.5.33, image: 'localhost:5000/etcd:stable'}",
-		"an image of a vendor's":           "{version: 3.5.33, image: 'docker.io/bitnami/etcd:3.5.33-debian-12-r0'}",
+		"an image by its digest":           "{version: 3.7.5, image: 'etcd@sha256:" + strings.Repeat("0a", 32) + "'}",
+		"an image that says no version":    "{version: 3.5.37, image: 'localhost:5000/etcd:stable'}",
+		"an image of a vendor's":           "{version: 3.5.37, image: 'docker.io/bitnami/etcd:3.5.37-debian-12-r0'}",
 		"a port of the nodes":              "services: {client: {type: NodePort, nodePort: 32379, externalTrafficPolicy: Local}}",
 		"addresses of IPv6":                "services: {client: {ipFamilies: [IPv6]}}",
 		"warned early":                     "healing: {limits: {diskLatencyMilliseconds: 1, clockDifferenceSeconds: 1}}",
@@ -371,7 +371,7 @@ func TestAccepted(t *testing.T) {
 		"half a size":                      "storage: {size: 1.5Ti}",
 		"applications elsewhere":           "config: {cors: 'https://a.example.com:443,http://localhost:8080'}",
 		"leases that outlive a leader":     "config: {feature-gates: 'LeaseCheckpoint=true,LeaseCheckpointPersist=true'}",
-		"the same with 3.5":                "{version: 3.5.33, config: {experimental-enable-lease-checkpoint: 'true', experimental-enable-lease-checkpoint-persist: 'true'}}",
+		"the same with 3.5":                "{version: 3.5.37, config: {experimental-enable-lease-checkpoint: 'true', experimental-enable-lease-checkpoint-persist: 'true'}}",
 		"all requests traced":              "config: {enable-distributed-tracing: 'true', distributed-tracing-sampling-rate: '1000000'}",
 		"a moment to the second":           "bootstrap: {backupRef: {name: a}, pointInTime: '2026-03-01T10:15:30Z'}",
 		"a moment without quotes":          "bootstrap: {backupRef: {name: a}, pointInTime: 2026-03-01T10:15:30.5+01:00}",

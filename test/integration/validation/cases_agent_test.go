@@ -22,7 +22,7 @@ func agentRefusals(with func(more string) string) []refusal {
 		agent("an account with two dots", "serviceAccountName: a..b", "agent.serviceAccountName", "a..b"),
 		agent("an account with a newline", `serviceAccountName: "a\n"`, "agent.serviceAccountName"),
 		agent("an over-long account", "serviceAccountName: "+strings.Repeat("a", 254), "agent.serviceAccountName", "253"),
-		agent("an image with a tag", "repository: 'example.com/etcd:v3.6.16'", "agent.repository"),
+		agent("an image with a tag", "repository: 'example.com/etcd:v3.6.18'", "agent.repository"),
 		agent("an image with a digest", "repository: 'example.com/etcd@sha256:abc'", "agent.repository"),
 		agent("an image with a flag", "repository: '--privileged'", "agent.repository"),
 		agent("no image", "repository: ''", "agent.repository", "at least 1"),

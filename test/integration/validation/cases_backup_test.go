@@ -77,7 +77,7 @@ var backupRefusals = []refusal{
 	{name: "a drill in words", spec: backed("drill: {schedule: each week}"), want: []string{"spec.backup.drill.schedule", "each week"}},
 	{name: "a drill by an empty schedule", spec: backed("drill: {schedule: ''}"), want: []string{"spec.backup.drill.schedule"}},
 	{name: "a drill in a zone that leaves", spec: backed("drill: {schedule: '@weekly', timeZone: ../../etc/passwd}"), want: []string{"spec.backup.drill.timeZone", "../../etc/passwd"}},
-	{name: "an image with a tag", spec: backed("agent: {repository: 'registry.example.com/etcd:v3.6.16'}"), want: []string{"spec.backup.agent.repository"}},
+	{name: "an image with a tag", spec: backed("agent: {repository: 'registry.example.com/etcd:v3.6.18'}"), want: []string{"spec.backup.agent.repository"}},
 	{name: "data in memory", spec: "{size: 1, storage: {medium: Memory, size: 64Mi}, bootstrap: {backupRef: {name: a}}}", want: []string{"spec.bootstrap", "needs spec.storage.medium Disk"}},
 	{name: "data of nothing", spec: "bootstrap: {}", want: []string{"spec.bootstrap", "must have exactly one of backupRef and source"}},
 	{name: "data of two", spec: "{backup: {store: {volume: {claimName: a}}}, bootstrap: {backupRef: {name: a}, source: " + outside + "}}", want: []string{"spec.bootstrap", "must have exactly one of backupRef and source"}},

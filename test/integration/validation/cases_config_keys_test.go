@@ -34,17 +34,17 @@ var configKeyRefusals = []refusal{
 		want: []string{"spec.config", "log-outputs", "proxy-read-timeout", "do not apply to a member in a pod"}},
 	{name: "help", spec: `config: {help: "true"}`, want: []string{"spec.config", "help", "do not apply"}},
 
-	{name: "experimental with 3.7", spec: "{version: 3.7.3, config: {experimental-corrupt-check-time: 1h}}",
-		want: []string{"spec.config", "experimental-corrupt-check-time", "3.7.3", "use the name without experimental-"}},
-	{name: "experimental on the way to 3.7", from: "{version: 3.6.16, config: {experimental-corrupt-check-time: 1h}}",
-		spec: "{version: 3.7.3, config: {experimental-corrupt-check-time: 1h}}", want: []string{"experimental-corrupt-check-time", "3.7.3", "would not start"}},
-	{name: "feature-gates with 3.5", spec: "{version: 3.5.33, config: {feature-gates: AllBeta=true}}",
-		want: []string{"spec.config", "feature-gates", "3.5.33", "does not know the flag"}},
-	{name: "max-learners with 3.5", spec: "{version: 3.5.33, config: {max-learners: '2'}}", want: []string{"spec.config", "max-learners", "3.5.33"}},
-	{name: "feature-gates on the way back to 3.5", from: "{version: 3.6.16, config: {feature-gates: AllBeta=true}}",
-		spec: "{version: 3.5.33, config: {feature-gates: AllBeta=true}}", want: []string{"feature-gates", "3.5.33", "would not start"}},
-	{name: "a gate of 3.7 with 3.6", spec: "{version: 3.6.16, config: {feature-gates: PriorityRequest=true}}",
-		want: []string{"spec.config[feature-gates]", "PriorityRequest=true", "3.6.16", "from 3.7 on"}},
+	{name: "experimental with 3.7", spec: "{version: 3.7.5, config: {experimental-corrupt-check-time: 1h}}",
+		want: []string{"spec.config", "experimental-corrupt-check-time", "3.7.5", "use the name without experimental-"}},
+	{name: "experimental on the way to 3.7", from: "{version: 3.6.18, config: {experimental-corrupt-check-time: 1h}}",
+		spec: "{version: 3.7.5, config: {experimental-corrupt-check-time: 1h}}", want: []string{"experimental-corrupt-check-time", "3.7.5", "would not start"}},
+	{name: "feature-gates with 3.5", spec: "{version: 3.5.37, config: {feature-gates: AllBeta=true}}",
+		want: []string{"spec.config", "feature-gates", "3.5.37", "does not know the flag"}},
+	{name: "max-learners with 3.5", spec: "{version: 3.5.37, config: {max-learners: '2'}}", want: []string{"spec.config", "max-learners", "3.5.37"}},
+	{name: "feature-gates on the way back to 3.5", from: "{version: 3.6.18, config: {feature-gates: AllBeta=true}}",
+		spec: "{version: 3.5.37, config: {feature-gates: AllBeta=true}}", want: []string{"feature-gates", "3.5.37", "would not start"}},
+	{name: "a gate of 3.7 with 3.6", spec: "{version: 3.6.18, config: {feature-gates: PriorityRequest=true}}",
+		want: []string{"spec.config[feature-gates]", "PriorityRequest=true", "3.6.18", "from 3.7 on"}},
 }
 
 // manyKeys is n entries of a YAML map.

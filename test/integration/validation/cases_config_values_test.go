@@ -22,7 +22,7 @@ var configValueRefusals = []refusal{
 	{name: "heartbeat 0", spec: `config: {heartbeat-interval: "0"}`, want: []string{"spec.config", "heartbeat-interval=0", "at least 1"}},
 	{name: "no learners", spec: `config: {max-learners: "0"}`, want: []string{"spec.config", "max-learners=0", "at least 1"}},
 	{name: "a duration without a unit", spec: `config: {backend-batch-interval: "100"}`, want: []string{"backend-batch-interval=100", "a duration with a unit"}},
-	{name: "a duration in days", spec: `{version: 3.6.16, config: {corrupt-check-time: 1d}}`, want: []string{"corrupt-check-time=1d", "a duration with a unit", "e.g. 500ms"}},
+	{name: "a duration in days", spec: `{version: 3.6.18, config: {corrupt-check-time: 1d}}`, want: []string{"corrupt-check-time=1d", "a duration with a unit", "e.g. 500ms"}},
 	{name: "yes for true", spec: `config: {pre-vote: "yes"}`, want: []string{"pre-vote=yes", "true or false"}},
 	{name: "True", spec: `config: {pre-vote: "True"}`, want: []string{"pre-vote=True", "in lower case"}},
 

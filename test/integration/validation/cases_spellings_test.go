@@ -56,7 +56,7 @@ var spellingRefusals = []refusal{
 	{name: "a setting by both of its names", spec: "config: {corrupt-check-time: 1h, experimental-corrupt-check-time: 2h}", want: []string{"spec.config", "with and without experimental-"}},
 	{name: "a gate and its flag", spec: "config: {feature-gates: CompactHashCheck=true, experimental-compact-hash-check-enabled: 'true'}", want: []string{"spec.config", "keep feature-gates"}},
 	{name: "a gate without the one it needs", spec: "config: {feature-gates: LeaseCheckpointPersist=true}", want: []string{"spec.config", "LeaseCheckpointPersist needs LeaseCheckpoint"}},
-	{name: "a flag without the one it needs", spec: "{version: 3.5.33, config: {experimental-enable-lease-checkpoint-persist: 'true'}}",
+	{name: "a flag without the one it needs", spec: "{version: 3.5.37, config: {experimental-enable-lease-checkpoint-persist: 'true'}}",
 		want: []string{"spec.config", "LeaseCheckpointPersist needs LeaseCheckpoint"}},
 	{name: "TLS from 1.3 up to 1.2", spec: "config: {tls-min-version: TLS1.3, tls-max-version: TLS1.2}", want: []string{"spec.config[tls-min-version]", "etcd would not start"}},
 	{name: "ciphers for TLS 1.3", spec: "config: {tls-min-version: TLS1.3, cipher-suites: TLS_AES_128_GCM_SHA256}", want: []string{"spec.config[tls-min-version]", "cipher-suites"}},

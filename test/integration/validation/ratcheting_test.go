@@ -18,7 +18,7 @@ import (
 // stale is what today's rules refuse in several places.
 const stale = `
 size: 3
-version: 3.7.3
+version: 3.7.5
 config:
   experimental-corrupt-check-time: 1h
   removed-flag: x

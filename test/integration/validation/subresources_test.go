@@ -50,7 +50,7 @@ func TestScale(t *testing.T) {
 func fullStatus() v1alpha1.EtcdClusterStatus {
 	size, now := resource.MustParse("3Gi"), metav1.NewTime(time.Now().Truncate(time.Second))
 	status := v1alpha1.EtcdClusterStatus{
-		ObservedGeneration: 1, Phase: "Running", ClusterID: "cdf818194e3a8c32", Version: "3.6.16", Leader: "main-0",
+		ObservedGeneration: 1, Phase: "Running", ClusterID: "cdf818194e3a8c32", Version: "3.6.18", Leader: "main-0",
 		NextOrdinal: 2147483647, MemberCount: 9, ReadyMembers: 9, Ready: "9/9", DBSize: &size, MeasuredAt: &now, Selector: "etcd.etcd.io/cluster=main",
 		DataCheck: &v1alpha1.DataCheckStatus{ComparedAt: &now, Revision: 1, Differs: true},
 	}
@@ -67,7 +67,7 @@ func fullStatus() v1alpha1.EtcdClusterStatus {
 	for i := range 32 {
 		status.Members = append(status.Members, v1alpha1.MemberStatus{
 			Name: fmt.Sprintf("%s-%d", strings.Repeat("a", 40), i), ID: "ffffffffffffffff",
-			Role: "learner", Version: "3.6.16",
+			Role: "learner", Version: "3.6.18",
 			HealthySince: &now, Message: strings.Repeat("m", 1024), DBSize: &size, DBSizeInUse: &size, Revision: 1, RaftLag: 1, RevisionLag: 1, LagSeconds: 1,
 		})
 	}

@@ -26,7 +26,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/environment"
 )
 
-const image = "registry.example/etcd:v3.6.16"
+const image = "registry.example/etcd:v3.6.18"
 
 var cluster *environment.Environment
 

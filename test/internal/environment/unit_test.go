@@ -86,8 +86,8 @@ func TestFindImage(t *testing.T) {
 	}
 	images := map[string]Runner{"etcd": etcdImage(binaries, 0)}
 	for reference, known := range map[string]bool{
-		"registry.example:5000/team/etcd:v3.6.16": true, "etcd:v3.6.1@sha256:00": true, "registry.example/etcd:3.6.16-0": true,
-		"registry.example/etcd:v3.9.1": false, "registry.example/etcd:v3.6.999": false, "registry.example:5000/etcd": false, "other:v3.6.16": false,
+		"registry.example:5000/team/etcd:v3.6.18": true, "etcd:v3.6.1@sha256:00": true, "registry.example/etcd:3.6.18-0": true,
+		"registry.example/etcd:v3.9.1": false, "registry.example/etcd:v3.6.999": false, "registry.example:5000/etcd": false, "other:v3.6.18": false,
 	} {
 		if _, _, err := findImage(images, reference); (err == nil) != known {
 			t.Errorf("findImage(%q) gives the error %v, want known=%v", reference, err, known)

@@ -127,7 +127,7 @@ func EtcdImage() string {
 	if image := os.Getenv("ETCD_IMAGE"); image != "" {
 		return image
 	}
-	return "gcr.io/etcd-development/etcd:v3.6.16"
+	return "gcr.io/etcd-development/etcd:v3.6.18"
 }
 
 // EtcdVersion is the version of EtcdImage, as the API writes it.

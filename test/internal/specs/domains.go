@@ -85,7 +85,7 @@ var requirements = these("{key: a, operator: Exists}", "{key: example.com/a, ope
 // domains are the values of what the schema alone cannot tell, with everything below. Some are there to be refused.
 var domains = map[string]choices{
 	"spec.size":       these("1", "2", "3", "3", "5").butNot("there would be no pods", "0"),
-	"spec.version":    these("3.5.33", "3.6.14", "3.6.15", "3.6.16", "3.7.3", "3.5.4").butNot("there is no such image", "3.6.100"),
+	"spec.version":    these("3.5.37", "3.6.14", "3.6.15", "3.6.18", "3.7.5", "3.5.4").butNot("there is no such image", "3.6.100"),
 	"spec.repository": these("gcr.io/etcd-development/etcd", "mirror.example.com/etcd", "mirror.example.com/etcd:v3").butNot("there is no such image", "registry.invalid/nothing"),
 	"spec.config": these("{"+quota+"}", "{"+quota+", max-txn-ops: '64'}", "{"+quota+", max-txn-ops: '256', snapshot-count: '500'}",
 		"{"+quota+", auto-compaction-mode: periodic, auto-compaction-retention: 1h}", "{"+quota+", heartbeat-interval: '50', election-timeout: '600'}",

@@ -18,7 +18,7 @@ var (
 func (s scenario) observe(w *world) state.Observation {
 	o := state.Observation{Now: now, Cluster: state.Cluster{
 		Name: "new", UID: "uid", Recorded: w.recorded(),
-		Spec: state.Spec{Size: s.size, Version: "3.6.16", FinalVersion: "3.6.16", MemberHash: "hash", MaxLearners: 2},
+		Spec: state.Spec{Size: s.size, Version: "3.6.18", FinalVersion: "3.6.18", MemberHash: "hash", MaxLearners: 2},
 	}}
 	o.Migration = state.Migration{Stage: w.stage, Checks: state.SourceChecks{Done: true}, Settings: state.MigrationSettings{ServesPlain: true, Quota: 1 << 30}}
 	if !s.external {
@@ -64,7 +64,7 @@ func (w *world) memberStatus(slot int) state.MemberStatus {
 	if !m.runs() || m.unreachable {
 		return state.MemberStatus{Member: nameOf(slot), Error: "connection refused"}
 	}
-	status := state.MemberStatus{Member: nameOf(slot), Answered: true, ClusterID: clusterID, ID: w.idOf(slot), Version: "3.6.16", Learner: m.role == learner}
+	status := state.MemberStatus{Member: nameOf(slot), Answered: true, ClusterID: clusterID, ID: w.idOf(slot), Version: "3.6.18", Learner: m.role == learner}
 	if w.leader != noLeader {
 		status.LeaderID = w.idOf(int(w.leader))
 	}
@@ -89,7 +89,7 @@ func (w *world) observeMember(slot int) state.Member {
 	}
 	volume := state.Volume{Name: "data", Bound: true, OwnerUID: "uid", FoundedBy: "uid", Removed: m.retired, Retained: true, WantRetained: true}
 	if m.marked {
-		volume.ClusterID, volume.Version, volume.Since36 = clusterID, "3.6.16", 1
+		volume.ClusterID, volume.Version, volume.Since36 = clusterID, "3.6.18", 1
 	}
 	if m.lost {
 		volume.Problem = state.Problem{Reason: v1alpha1.ReasonVolumeLost, Message: "the volume is lost"}

@@ -39,8 +39,8 @@ var requested = map[operation.Operation]func(*state.Observation){
 	operation.Scale: nil, operation.Adoption: nil,
 
 	operation.RollingUpdate: outdate,
-	operation.Upgrade:       towards("3.7.3"),
-	operation.Downgrade:     towards("3.5.33"),
+	operation.Upgrade:       towards("3.7.5"),
+	operation.Downgrade:     towards("3.5.37"),
 	operation.TLSChange: func(o *state.Observation) {
 		outdate(o)
 		for i := range o.Members {

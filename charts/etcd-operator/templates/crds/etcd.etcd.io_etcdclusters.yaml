@@ -1465,13 +1465,13 @@ spec:
                 type: object
               image:
                 description: |-
-                  Image is a full image name with a tag or digest, such as registry.k8s.io/etcd:3.6.16-0. It overrides repository. It must
+                  Image is a full image name with a tag or digest, such as registry.k8s.io/etcd:3.6.18-0. It overrides repository. It must
                   contain the same minor version as version, or the members do not start.
                 maxLength: 512
                 type: string
                 x-kubernetes-validations:
                 - message: spec.image must be an image with its tag, its digest or
-                    both, e.g. registry.k8s.io/etcd:3.6.16-0
+                    both, e.g. registry.k8s.io/etcd:3.6.18-0
                   rule: self.matches('^[a-z0-9]([a-zA-Z0-9.-]*[a-zA-Z0-9])?(:[0-9]{1,5})?(/[a-z0-9]+([._-]+[a-z0-9]+)*)*(:[A-Za-z0-9_][A-Za-z0-9_.-]{0,127}(@sha256:[0-9a-f]{64})?|@sha256:[0-9a-f]{64})$')
               maintenance:
                 description: Maintenance configures the maintenance window, node drains,
@@ -5016,9 +5016,9 @@ spec:
                     grow up to the limit''.format([self.autoGrow.limit,self.size])'
                   rule: '!has(self.autoGrow)||!isQuantity(string(self.autoGrow.limit))||!isQuantity(string(self.size))||quantity(string(self.autoGrow.limit)).compareTo(quantity(string(self.size)))>=0'
               version:
-                default: 3.6.16
+                default: 3.6.18
                 description: |-
-                  Version is the etcd version, such as 3.6.16. The image tag is this version with a leading "v". 3.5, 3.6 and 3.7 are
+                  Version is the etcd version, such as 3.6.18. The image tag is this version with a leading "v". 3.5, 3.6 and 3.7 are
                   supported. The operator upgrades through every required minor and patch version, and status.version shows the progress. The
                   lowest downgrade targets are 3.5.26 and 3.6.11.
                 maxLength: 64
@@ -5026,7 +5026,7 @@ spec:
                 type: string
                 x-kubernetes-validations:
                 - message: spec.version must be MAJOR.MINOR.PATCH without a leading
-                    v, of etcd 3.5, 3.6 or 3.7, e.g. 3.6.16
+                    v, of etcd 3.5, 3.6 or 3.7, e.g. 3.6.18
                   rule: self.matches('^3[.][567][.](0|[1-9][0-9]{0,3})(-(0|[1-9][0-9]*|[0-9]*[A-Za-z-][0-9A-Za-z-]*)([.](0|[1-9][0-9]*|[0-9]*[A-Za-z-][0-9A-Za-z-]*))*)?$')
                 - message: spec.version 3.5.0 to 3.5.10 have no /livez and /readyz,
                     by which pods are probed, and 3.5.0 to 3.5.2 can corrupt data

@@ -95,7 +95,7 @@ func (w *world) is(t *testing.T, phase v1alpha1.BackupPhase, complete, verified 
 	}
 }
 
-var stored = &Stored{Ended: now, Member: "demo-1", Version: "3.6.16", Revision: 42, Keys: 7, Size: 3 << 20, StoredSize: 1 << 20}
+var stored = &Stored{Ended: now, Member: "demo-1", Version: "3.6.18", Revision: 42, Keys: 7, Size: 3 << 20, StoredSize: 1 << 20}
 
 // taken is a backup that is complete, and about to be tried out if that is wanted.
 func taken(t *testing.T, change func(*Observation)) *world {
@@ -123,7 +123,7 @@ func TestABackupIsMadeAndTriedOut(t *testing.T) {
 	w.is(t, v1alpha1.BackupPhaseRunning, state.False, state.Unknown)
 	w.ends(task.Backup, Agent{Stored: stored})
 	w.settle(t)
-	w.is(t, v1alpha1.BackupPhaseVerifying, state.True, state.Unknown, "Backed up 7 keys at revision 42 from member demo-1 (etcd 3.6.16): 3 MiB, stored as 1 MiB")
+	w.is(t, v1alpha1.BackupPhaseVerifying, state.True, state.Unknown, "Backed up 7 keys at revision 42 from member demo-1 (etcd 3.6.18): 3 MiB, stored as 1 MiB")
 	if _, there := w.Agents[task.Backup]; there {
 		t.Error("the first agent is left")
 	}

@@ -14,7 +14,7 @@ import (
 // TestARestoreThatDoesNotGetOn: a cluster that has no data, or whose members are stopped, says what keeps it from serving and what to do, and
 // does not call itself healthy.
 func TestARestoreThatDoesNotGetOn(t *testing.T) {
-	begins := state.Observation{Cluster: state.Cluster{Name: "demo", UID: "uid-1", Spec: state.Spec{Size: 3, Bootstrap: "nightly", Version: "3.6.16", FinalVersion: "3.6.16"}}}
+	begins := state.Observation{Cluster: state.Cluster{Name: "demo", UID: "uid-1", Spec: state.Spec{Size: 3, Bootstrap: "nightly", Version: "3.6.18", FinalVersion: "3.6.18"}}}
 	held := restored()
 	held.Cluster.Spec.Size, held.Cluster.Spec.Restore = 0, "undo"
 	later, follows := held, held
@@ -114,7 +114,7 @@ func TestWritesThatARestoreRefuses(t *testing.T) {
 			m.Workload.Stopped, m.Volumes[0].ClusterID, m.Pod = false, "c2", state.Pod{Exists: true, Running: true, Ready: true}
 			o.Etcd.List.Members = append(o.Etcd.List.Members, state.ListedMember{ID: m.Name, Name: m.Name, Started: true})
 			o.Etcd.Statuses = append(o.Etcd.Statuses, state.MemberStatus{
-				Member: m.Name, Answered: true, ID: m.Name, LeaderID: "demo-0", ClusterID: "c2", Version: "3.6.16", ClusterAlarms: []string{"CORRUPT"}, AlarmIDs: []string{blamed},
+				Member: m.Name, Answered: true, ID: m.Name, LeaderID: "demo-0", ClusterID: "c2", Version: "3.6.18", ClusterAlarms: []string{"CORRUPT"}, AlarmIDs: []string{blamed},
 			})
 		}
 		said := decision.Decide(o).Report

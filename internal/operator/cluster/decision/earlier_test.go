@@ -14,7 +14,7 @@ import (
 func TestAnEarlierClusterStillAnswers(t *testing.T) {
 	o := state.Observation{
 		Now:     time.Unix(1_800_000_000, 0),
-		Cluster: state.Cluster{Name: "demo", UID: "uid-2", Spec: state.Spec{Size: 1, Version: "3.6.16", MemberHash: "a", StorageHash: "disk"}},
+		Cluster: state.Cluster{Name: "demo", UID: "uid-2", Spec: state.Spec{Size: 1, Version: "3.6.18", MemberHash: "a", StorageHash: "disk"}},
 		Members: []state.Member{{
 			Name: "demo-0",
 			Pod:  state.Pod{Exists: true, UID: "pod", Running: true, Ready: true, MemberHash: "a"},
@@ -24,7 +24,7 @@ func TestAnEarlierClusterStillAnswers(t *testing.T) {
 		}},
 		Etcd: state.Etcd{
 			List:     state.MemberList{Known: true, ClusterID: "c1", Members: []state.ListedMember{{ID: "m0", Name: "demo-0", Started: true}}},
-			Statuses: []state.MemberStatus{{Member: "demo-0", Answered: true, ClusterID: "c1", ID: "m0", LeaderID: "m0", Version: "3.6.16"}},
+			Statuses: []state.MemberStatus{{Member: "demo-0", Answered: true, ClusterID: "c1", ID: "m0", LeaderID: "m0", Version: "3.6.18"}},
 		},
 	}
 	d := decision.Decide(o)
@@ -47,7 +47,7 @@ func TestAnEarlierClusterStillAnswers(t *testing.T) {
 func TestFoundersOnVolumes(t *testing.T) {
 	o := state.Observation{
 		Now:     time.Unix(1_800_000_000, 0),
-		Cluster: state.Cluster{Name: "demo", UID: "uid-2", Spec: state.Spec{Size: 3, Version: "3.6.16", MemberHash: "a", StorageHash: "disk"}},
+		Cluster: state.Cluster{Name: "demo", UID: "uid-2", Spec: state.Spec{Size: 3, Version: "3.6.18", MemberHash: "a", StorageHash: "disk"}},
 		Members: []state.Member{{Name: "demo-0", Volumes: []state.Volume{{
 			Name: "data-demo-0-0", UID: "claim", Bound: true, OwnerUID: "uid-1", FoundedBy: "uid-1", ClusterID: "c1",
 			Founders: []string{"demo-0"}, StorageHash: "disk", Retained: true, WantRetained: true,

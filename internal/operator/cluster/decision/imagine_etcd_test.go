@@ -86,10 +86,10 @@ func (d dice) status(name, leader string, calm bool) state.MemberStatus {
 	}
 	s := state.MemberStatus{
 		Member: name, Answered: true, ID: "id-" + name, ClusterID: "c1",
-		Version: choose(d, "3.6.16", "3.6.16", "3.6.16", "3.5.30"), DBSize: choose[int64](d, 1<<20, 1<<30), Revision: 100, RaftApplied: 50_000 + uint64(d.IntN(500)),
+		Version: choose(d, "3.6.18", "3.6.18", "3.6.18", "3.5.30"), DBSize: choose[int64](d, 1<<20, 1<<30), Revision: 100, RaftApplied: 50_000 + uint64(d.IntN(500)),
 	}
 	if calm {
-		s.Version = "3.6.16"
+		s.Version = "3.6.18"
 	}
 	if leader != "" && (calm || !d.oneIn(20)) {
 		s.LeaderID = "id-" + leader

@@ -118,7 +118,7 @@ func (d dice) loseMajority(o *state.Observation) {
 
 func (d dice) spec(size int) state.Spec {
 	spec := state.Spec{
-		Size: size, FinalVersion: choose(d, "3.6.16", "3.6.16", "3.6.17", "3.7.3", "3.5.30"),
+		Size: size, FinalVersion: choose(d, "3.6.18", "3.6.18", "3.6.19", "3.7.5", "3.5.30"),
 		MemberHash: choose(d, "b", "b", "b+cpu"), RestartHash: "b", StorageHash: choose(d, "disk", "disk", "disk", "other"), Paused: d.oneIn(40),
 		MaxLearners: choose(d, 1, 2), SnapshotCount: 10_000, UnhealthyAfter: choose(d, 0, 10*time.Minute, 10*time.Minute),
 		KeepRemovedVolumes: d.oneIn(2), InMemory: d.oneIn(12),
@@ -199,7 +199,7 @@ func (d dice) record(o *state.Observation, c cast) {
 			continue
 		}
 		o.Cluster.Recorded.Members = append(o.Cluster.Recorded.Members, state.MemberReport{
-			Name: name, ID: "id-" + name, Version: choose(d, "3.6.16", "3.6.16", "3.5.30"), Healthy: d.oneIn(2), Role: state.RoleVoter,
+			Name: name, ID: "id-" + name, Version: choose(d, "3.6.18", "3.6.18", "3.5.30"), Healthy: d.oneIn(2), Role: state.RoleVoter,
 			HealthySince: o.Now.Add(-choose(d, time.Second, time.Minute, time.Hour)),
 		})
 	}

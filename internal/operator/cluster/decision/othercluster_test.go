@@ -14,10 +14,10 @@ import (
 func TestOtherClusterAnswersFirst(t *testing.T) {
 	o := state.Observation{
 		Now:     time.Unix(1_800_000_000, 0),
-		Cluster: state.Cluster{Name: "demo", UID: "uid-1", Spec: state.Spec{Size: 3, Version: "3.6.16", MemberHash: "a", StorageHash: "disk"}},
+		Cluster: state.Cluster{Name: "demo", UID: "uid-1", Spec: state.Spec{Size: 3, Version: "3.6.18", MemberHash: "a", StorageHash: "disk"}},
 		Etcd: state.Etcd{
 			List:     state.MemberList{Known: true, ClusterID: "c9", Members: []state.ListedMember{{ID: "m9", PeerURL: "http://other-0:2380", Started: true}}},
-			Statuses: []state.MemberStatus{{Member: "demo-0", Answered: true, ClusterID: "c9", ID: "m9", LeaderID: "m9", Version: "3.6.16"}},
+			Statuses: []state.MemberStatus{{Member: "demo-0", Answered: true, ClusterID: "c9", ID: "m9", LeaderID: "m9", Version: "3.6.18"}},
 		},
 	}
 	founders := []string{"demo-0", "demo-1", "demo-2"}
@@ -44,7 +44,7 @@ func TestOtherClusterAnswersFirst(t *testing.T) {
 	// The founder answers from where it is by now.
 	o.Etcd.List.ClusterID = "c1"
 	o.Etcd.List.Members = []state.ListedMember{{ID: "m0", Name: "demo-0", Started: true}, {ID: "m1", Name: "demo-1"}, {ID: "m2", Name: "demo-2"}}
-	o.Etcd.Statuses[0] = state.MemberStatus{Member: "demo-0", Answered: true, ClusterID: "c1", ID: "m0", LeaderID: "m1", Version: "3.6.16"}
+	o.Etcd.Statuses[0] = state.MemberStatus{Member: "demo-0", Answered: true, ClusterID: "c1", ID: "m0", LeaderID: "m1", Version: "3.6.18"}
 	if d := decision.Decide(o); d.Report.ClusterID != "c1" || len(d.Actions) != 1 {
 		t.Errorf("cluster %q, actions %+v", d.Report.ClusterID, d.Actions)
 	}

@@ -17,7 +17,7 @@ func TestRest(t *testing.T) {
 	said := func() []state.MemberStatus {
 		var all []state.MemberStatus
 		for _, name := range []string{"demo-0", "demo-1", "demo-2"} {
-			all = append(all, state.MemberStatus{Member: name, Answered: true, ID: name, LeaderID: "demo-0", ClusterID: "c", Version: "3.6.16", Revision: 7, RaftApplied: 9, DBSize: 1 << 20, DBSizeInUse: 1 << 20})
+			all = append(all, state.MemberStatus{Member: name, Answered: true, ID: name, LeaderID: "demo-0", ClusterID: "c", Version: "3.6.18", Revision: 7, RaftApplied: 9, DBSize: 1 << 20, DBSizeInUse: 1 << 20})
 		}
 		return all
 	}

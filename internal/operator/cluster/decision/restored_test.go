@@ -17,13 +17,13 @@ func restored() state.Observation {
 		Now: time.Unix(1_800_000_000, 0),
 		Cluster: state.Cluster{
 			Name: "demo", UID: "uid-1", Restored: "c2", Recorded: state.Report{ClusterID: "c2", BootstrapMembers: []string{"demo-0", "demo-1"}, NextOrdinal: 3},
-			Spec: state.Spec{Size: 3, Version: "3.6.16", FinalVersion: "3.6.16", MemberHash: "a", StorageHash: "disk"},
+			Spec: state.Spec{Size: 3, Version: "3.6.18", FinalVersion: "3.6.18", MemberHash: "a", StorageHash: "disk"},
 		},
 	}
 	for name, id := range map[string]string{"demo-0": "c2", "demo-1": "c2", "demo-2": "c1"} {
 		o.Members = append(o.Members, state.Member{
 			Name:     name,
-			Workload: state.Workload{State: state.Current, UID: "set", MemberHash: "a", StorageHash: "disk", Start: state.StartSealed, Observed: true, Stopped: true, Version: "3.6.16"},
+			Workload: state.Workload{State: state.Current, UID: "set", MemberHash: "a", StorageHash: "disk", Start: state.StartSealed, Observed: true, Stopped: true, Version: "3.6.18"},
 			Volumes: []state.Volume{{
 				Name: "data-" + name + "-0", UID: "claim", Bound: true, OwnerUID: "uid-1", FoundedBy: "uid-1", ClusterID: id, StorageHash: "disk", Retained: true, WantRetained: true,
 			}},
@@ -97,7 +97,7 @@ func TestAFilledVolumeIsLost(t *testing.T) {
 			List: state.MemberList{Known: true, ClusterID: "c2", Members: []state.ListedMember{
 				{ID: "m0", Name: "demo-0", PeerURL: "http://demo-0", Started: true}, {ID: "m1", Name: "demo-1", PeerURL: "http://demo-1"},
 			}},
-			Statuses: []state.MemberStatus{{Member: "demo-0", Answered: true, ClusterID: "c2", ID: "m0", LeaderID: "m0", Version: "3.6.16"}},
+			Statuses: []state.MemberStatus{{Member: "demo-0", Answered: true, ClusterID: "c2", ID: "m0", LeaderID: "m0", Version: "3.6.18"}},
 		}
 		if apply, made := applied(decision.Decide(o))["demo-1"]; !made || apply.Start != want {
 			t.Errorf("restored %q: %v, %+v", restoredID, made, apply)

@@ -97,7 +97,7 @@ func newWorld() *world {
 	w.Cluster = state.Cluster{
 		Namespace: "default", Name: "demo", UID: "uid-1", Generation: 1,
 		Spec: state.Spec{
-			Size: 3, FinalVersion: "3.6.16", StorageHash: "disk", Selector: "etcd.etcd.io/cluster=demo",
+			Size: 3, FinalVersion: "3.6.18", StorageHash: "disk", Selector: "etcd.etcd.io/cluster=demo",
 			ClientService: "demo-client",
 			MaxLearners:   2, SnapshotCount: 10_000, UnhealthyAfter: 10 * time.Minute,
 			Limits: state.Limits{DiskLatency: 500 * time.Millisecond, ClockDifference: 5 * time.Second},

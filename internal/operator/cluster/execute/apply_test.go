@@ -255,7 +255,7 @@ func (s editedByHand) do(t *testing.T, o observe.Observed, action state.Action) 
 func TestRevertMember_KeepsTheOldTemplate(t *testing.T) {
 	set, o := executortest.MadeZero(state.StartSealed), executortest.Observed()
 	image := set.Spec.Template.Spec.Containers[0].Image
-	set.Spec.Template.Spec.NodeSelector, o.Desired.Spec.Version = map[string]string{"disk": "none"}, "3.7.3"
+	set.Spec.Template.Spec.NodeSelector, o.Desired.Spec.Version = map[string]string{"disk": "none"}, "3.7.5"
 	s := editedByHand{executortest.NewServer(t, set), `{"f:spec":{"f:template":{"f:spec":{"f:nodeSelector":{}}}}}`}
 	s.do(t, o, plan.RevertMember{Member: "demo-0"})
 	if s.Exists(t, set); len(set.Spec.Template.Spec.NodeSelector) > 0 || set.Spec.Template.Spec.Containers[0].Image != image {

@@ -341,7 +341,7 @@ func TestMark(t *testing.T) {
 	if len(got.OwnerReferences) != 1 || got.OwnerReferences[0].Kind != "Other" {
 		t.Errorf("to be kept: %v", got.OwnerReferences)
 	}
-	for _, version = range []string{"3.5.33", "3.6.16"} {
+	for _, version = range []string{"3.5.37", "3.6.18"} {
 		if got = mark("c1", true); got.Annotations[naming.AnnotationVersion] != version {
 			t.Errorf("with %s: %v", version, got.Annotations)
 		}
@@ -358,7 +358,7 @@ func TestMark(t *testing.T) {
 		}
 	}
 	version = ""
-	if got = mark("", true); got.Annotations[naming.AnnotationClusterID] != "c1" || got.Annotations[naming.AnnotationVersion] != "3.6.16" {
+	if got = mark("", true); got.Annotations[naming.AnnotationClusterID] != "c1" || got.Annotations[naming.AnnotationVersion] != "3.6.18" {
 		t.Error("the mark was taken away")
 	}
 }

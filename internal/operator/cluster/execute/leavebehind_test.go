@@ -65,7 +65,7 @@ func TestPodsThatAreAbandoned(t *testing.T) {
 // that does not show that yet.
 func TestAMemberThatIsLeftBehind(t *testing.T) {
 	marked, unmarked := executortest.Claim(naming.ClaimName(naming.DataVolume, "demo-1")), executortest.Claim(naming.ClaimName(naming.DataVolume, "demo-2"))
-	marked.Annotations = map[string]string{naming.AnnotationClusterID: "c1", naming.AnnotationVersion: "3.6.16"}
+	marked.Annotations = map[string]string{naming.AnnotationClusterID: "c1", naming.AnnotationVersion: "3.6.18"}
 	unmarked.Annotations = nil
 	restore := executortest.ARestore()
 	restore.Status.EarlierClusterID = "c0"
@@ -98,7 +98,7 @@ func TestAMemberThatIsLeftBehind(t *testing.T) {
 	if err := runs(); !executortest.IsStale(err) || !strings.Contains(err.Error(), "a restore excluded member demo-1, according to PVC") {
 		t.Errorf("it runs: %v", err)
 	}
-	if err := s.Restore(s.ObserveRestore(t), restoreplan.TakeBackClaims{Member: "demo-1"}); err != nil || notes("demo-1")[naming.AnnotationRemoved] != "" || notes("demo-1")[naming.AnnotationVersion] != "3.6.16" {
+	if err := s.Restore(s.ObserveRestore(t), restoreplan.TakeBackClaims{Member: "demo-1"}); err != nil || notes("demo-1")[naming.AnnotationRemoved] != "" || notes("demo-1")[naming.AnnotationVersion] != "3.6.18" {
 		t.Errorf("%v, %v", notes("demo-1"), err)
 	}
 	if err := runs(); err != nil {

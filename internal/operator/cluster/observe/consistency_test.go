@@ -58,25 +58,25 @@ func (h *hashedData) Compacted(_ context.Context, endpoint etcd.Endpoint, revisi
 // settled is a cluster of three members with which all is well. The first one leads.
 func settled(now time.Time) Observed {
 	cluster := &v1alpha1.EtcdCluster{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "demo", UID: "uid-1"}}
-	cluster.Spec.Version, cluster.Spec.Storage.Size = "3.6.16", new(resource.MustParse("1Gi"))
+	cluster.Spec.Version, cluster.Spec.Storage.Size = "3.6.18", new(resource.MustParse("1Gi"))
 	var o Observed
 	o.Desired = resources.Cluster{EtcdCluster: cluster}
 	o.Now = now
 	o.Cluster = state.Cluster{Namespace: "default", Name: "demo", UID: "uid-1", Recorded: state.Report{ClusterID: "c1"}}
-	o.Cluster.Spec = state.Spec{Size: 3, Version: "3.6.16", FinalVersion: "3.6.16", MemberHash: "h", DataCheckInterval: 24 * time.Hour}
+	o.Cluster.Spec = state.Spec{Size: 3, Version: "3.6.18", FinalVersion: "3.6.18", MemberHash: "h", DataCheckInterval: 24 * time.Hour}
 	o.Cluster.Recorded.Data = state.DataReport{At: now.Add(-24 * time.Hour), Revision: 70}
 	o.Etcd.List = state.MemberList{Known: true, ClusterID: "c1"}
 	for n := range 3 {
 		name, id := fmt.Sprint("demo-", n), fmt.Sprint("id-", n)
 		o.Members = append(o.Members, state.Member{
 			Name:     name,
-			Workload: state.Workload{State: state.Current, MemberHash: "h", Version: "3.6.16", Start: state.StartSealed, Observed: true},
+			Workload: state.Workload{State: state.Current, MemberHash: "h", Version: "3.6.18", Start: state.StartSealed, Observed: true},
 			Pod:      state.Pod{Exists: true, MemberHash: "h", Start: state.StartSealed, Running: true, Started: true, Ready: true},
-			Volumes:  []state.Volume{{Name: "data-" + name, Bound: true, OwnerUID: "uid-1", ClusterID: "c1", Version: "3.6.16", Since36: 1}},
+			Volumes:  []state.Volume{{Name: "data-" + name, Bound: true, OwnerUID: "uid-1", ClusterID: "c1", Version: "3.6.18", Since36: 1}},
 		})
 		o.Etcd.List.Members = append(o.Etcd.List.Members, state.ListedMember{ID: id, Name: name, Started: true})
 		o.Etcd.Statuses = append(o.Etcd.Statuses, state.MemberStatus{
-			Member: name, Answered: true, ClusterID: "c1", ID: id, LeaderID: "id-0", Version: "3.6.16", Revision: int64(100 + n), RaftApplied: 200,
+			Member: name, Answered: true, ClusterID: "c1", ID: id, LeaderID: "id-0", Version: "3.6.18", Revision: int64(100 + n), RaftApplied: 200,
 		})
 		o.Endpoints = append(o.Endpoints, etcd.Endpoint{Member: name})
 	}

@@ -34,7 +34,7 @@ func newLooks(t *testing.T) *looks {
 	for n, id := range []string{"a", "b", "c"} {
 		name := fmt.Sprintf("demo-%d", n)
 		l.Add(l.Workload(t, name), l.Pod(name), l.Claim(name))
-		l.Etcd.Answer.Statuses = append(l.Etcd.Answer.Statuses, state.MemberStatus{Member: name, Answered: true, ID: id, LeaderID: "a", ClusterID: "c1", Version: "3.6.16"})
+		l.Etcd.Answer.Statuses = append(l.Etcd.Answer.Statuses, state.MemberStatus{Member: name, Answered: true, ID: id, LeaderID: "a", ClusterID: "c1", Version: "3.6.18"})
 		l.Etcd.Readings[name] = etcd.Metrics{}
 		listed = append(listed, state.ListedMember{ID: id, PeerURL: l.Render().PeerURL(name), Started: true})
 	}

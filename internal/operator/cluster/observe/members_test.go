@@ -52,11 +52,15 @@ func TestMember(t *testing.T) {
 	}
 }
 
+// versionOfEarlierRelease is the etcd version with which the earlier hashes were recorded.
+const versionOfEarlierRelease = "3.6.16"
+
 // TestMembersOfAnEarlierRelease: with autoGrow its hashes had etcd's quota in them, by the smallest claim that there was. A new operator
 // restarts nobody for that.
 func TestMembersOfAnEarlierRelease(t *testing.T) {
 	const before = "2cf300c0c8"
 	s := readertest.NewSituation()
+	s.Cluster.Spec.Version = versionOfEarlierRelease
 	s.Cluster.Spec.Storage.AutoGrow = &v1alpha1.AutoGrowSpec{Limit: resource.MustParse("9Gi"), ThresholdPercent: 80}
 	set, pod, kept := s.Workload(t, "demo-0"), s.Pod("demo-0"), expanded(s.Claim("demo-1"), "512Mi")
 	set.Annotations[naming.AnnotationMemberHash] = before
@@ -87,6 +91,7 @@ func TestVolumesGrowUnderMembersOfAnEarlierRelease(t *testing.T) {
 		},
 	} {
 		s := readertest.NewSituation()
+		s.Cluster.Spec.Version = versionOfEarlierRelease
 		set, pod := s.Workload(t, "demo-0"), s.Pod("demo-0")
 		set.Annotations[naming.AnnotationMemberHash] = before
 		pod.Annotations[naming.AnnotationMemberHash], pod.Annotations[naming.AnnotationRestartHash] = before, before
@@ -208,7 +213,7 @@ func TestWorkloads(t *testing.T) {
 		"without a word on it": {func(_ *readertest.Situation, w *appsv1.StatefulSet) { delete(w.Annotations, naming.AnnotationStart) }, func(w state.Workload) bool { return w.Start == state.StartSealed }},
 		"that was nudged":      {func(_ *readertest.Situation, w *appsv1.StatefulSet) { w.Annotations[naming.AnnotationRetry] = "17" }, func(w state.Workload) bool { return w.Retry == 17 }},
 		// Applied by an earlier release, or before the spec was changed: that reaches the member when it is rolled.
-		"of an earlier spec": {func(s *readertest.Situation, _ *appsv1.StatefulSet) { s.Cluster.Spec.Version = "3.6.17" }, func(w state.Workload) bool { return w.State == state.Current }},
+		"of an earlier spec": {func(s *readertest.Situation, _ *appsv1.StatefulSet) { s.Cluster.Spec.Version = "3.6.19" }, func(w state.Workload) bool { return w.State == state.Current }},
 		"of another release": {func(_ *readertest.Situation, w *appsv1.StatefulSet) {
 			w.Annotations[naming.AnnotationAppliedHash] = "other"
 		}, func(w state.Workload) bool { return w.State == state.Current }},
@@ -329,7 +334,7 @@ func TestWhomTheLeaderIsConnectedWith(t *testing.T) {
 				member := fmt.Sprintf("demo-%d", n)
 				claim := s.Claim(member)
 				claim.Annotations[naming.AnnotationClusterID] = "c1"
-				status := state.MemberStatus{Member: member, Answered: true, ID: id, LeaderID: "a", ClusterID: "c1", Version: "3.6.16"}
+				status := state.MemberStatus{Member: member, Answered: true, ID: id, LeaderID: "a", ClusterID: "c1", Version: "3.6.18"}
 				if n == 2 && !test.answers {
 					status = state.MemberStatus{Member: member, Error: "context deadline exceeded"}
 				}
@@ -357,7 +362,7 @@ func TestCluster(t *testing.T) {
 	if !o.Now.Equal(readertest.Now.Truncate(time.Second)) || o.Cluster.Generation != 4 || o.Cluster.UID != "uid-1" || o.Cluster.Deleting {
 		t.Errorf("%+v at %s", o.Cluster, o.Now)
 	}
-	if spec := o.Cluster.Spec; spec.Size != 3 || !spec.Paused || spec.Version != "3.6.16" || spec.Selector != "etcd.etcd.io/cluster=demo" || len(spec.Endpoints) != 2 {
+	if spec := o.Cluster.Spec; spec.Size != 3 || !spec.Paused || spec.Version != "3.6.18" || spec.Selector != "etcd.etcd.io/cluster=demo" || len(spec.Endpoints) != 2 {
 		t.Errorf("%+v", spec)
 	}
 	if o.Desired.Voters != 1 {

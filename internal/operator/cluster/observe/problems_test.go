@@ -26,19 +26,19 @@ func ended(code int32, message string) corev1.ContainerState {
 
 // TestWhyAPodDoesNotRun: each of these needs a person, and is told in the words that Kubernetes has for it.
 func TestWhyAPodDoesNotRun(t *testing.T) {
-	const pullError = `rpc error: code = NotFound desc = failed to pull "etcd:v3.6.16": not found`
+	const pullError = `rpc error: code = NotFound desc = failed to pull "etcd:v3.6.18": not found`
 	backOff := waiting("CrashLoopBackOff", "back-off 10s restarting failed container")
 	backOff.RestartCount, backOff.LastTerminationState = 3, ended(1, "first line\nbad flag\n")
 	exited := corev1.ContainerStatus{State: ended(2, "panic: oh no")}
 	again := corev1.ContainerStatus{RestartCount: 1, State: corev1.ContainerState{Running: &corev1.ContainerStateRunning{}}, LastTerminationState: ended(1, "x")}
 	stopped := corev1.ContainerStatus{State: ended(0, "")}
-	// As recorded from 3.6.16, but for what is before.
+	// As recorded from 3.6.18, but for what is before.
 	unsaved := corev1.ContainerStatus{RestartCount: 1, State: ended(2, `go.uber.org/zap.(*Logger).Panic(0x10d2b0476000?, {0x12d2de0?, 0x2000?}, {0x10d2b02b4440, 0x1, 0x1})
 	go.uber.org/zap@v1.27.0/logger.go:285 +0x4b
 go.etcd.io/etcd/server/v3/etcdserver.(*EtcdServer).snapshot(0x10d2afd7d508, 0x10d2afb7a360, 0x1)
-	go.etcd.io/etcd/server/v3@v3.6.16/etcdserver/server.go:2253 +0x987
+	go.etcd.io/etcd/server/v3@v3.6.18/etcdserver/server.go:2253 +0x987
 created by go.etcd.io/etcd/pkg/v3/schedule.NewFIFOScheduler in goroutine 133
-	go.etcd.io/etcd/pkg/v3@v3.6.16/schedule/schedule.go:101 +0x16f`)}
+	go.etcd.io/etcd/pkg/v3@v3.6.18/schedule/schedule.go:101 +0x16f`)}
 	full := corev1.ContainerStatus{RestartCount: 1, State: ended(1, `{"level":"fatal","msg":"failed to create WAL","error":"write wal: no space left on device"}`)}
 
 	for name, test := range map[string]struct {
@@ -46,9 +46,9 @@ created by go.etcd.io/etcd/pkg/v3/schedule.NewFIFOScheduler in goroutine 133
 		reason  state.Reason
 		message string
 	}{
-		"pull fails":                    {waiting("ErrImagePull", pullError), v1alpha1.ReasonImagePullFailed, "pod demo-0-0: image etcd:v3.6.16 cannot be pulled: " + pullError},
-		"pull waits, in the same words": {waiting("ImagePullBackOff", `Back-off pulling image "etcd:v3.6.16": ErrImagePull: `+pullError), v1alpha1.ReasonImagePullFailed, "pod demo-0-0: image etcd:v3.6.16 cannot be pulled: " + pullError},
-		"image name":                    {waiting("InvalidImageName", "couldn't parse"), v1alpha1.ReasonImagePullFailed, "pod demo-0-0: image etcd:v3.6.16 cannot be pulled: couldn't parse"},
+		"pull fails":                    {waiting("ErrImagePull", pullError), v1alpha1.ReasonImagePullFailed, "pod demo-0-0: image etcd:v3.6.18 cannot be pulled: " + pullError},
+		"pull waits, in the same words": {waiting("ImagePullBackOff", `Back-off pulling image "etcd:v3.6.18": ErrImagePull: `+pullError), v1alpha1.ReasonImagePullFailed, "pod demo-0-0: image etcd:v3.6.18 cannot be pulled: " + pullError},
+		"image name":                    {waiting("InvalidImageName", "couldn't parse"), v1alpha1.ReasonImagePullFailed, "pod demo-0-0: image etcd:v3.6.18 cannot be pulled: couldn't parse"},
 		"a Secret is missing":           {waiting("CreateContainerConfigError", `secret "s" not found`), v1alpha1.ReasonContainerConfigError, `pod demo-0-0: its container cannot be created: secret "s" not found`},
 		"it crashes":                    {backOff, v1alpha1.ReasonCrashLooping, "pod demo-0-0: etcd exited with code 1 (Error): last log line: \"bad flag\""},
 		"it has just ended":             {exited, v1alpha1.ReasonCrashLooping, "pod demo-0-0: etcd exited with code 2 (Error): last log line: \"panic: oh no\""},

@@ -20,7 +20,7 @@ func TestAPodThatWaitsForWhatItNames(t *testing.T) {
 		"its volume":              {waiting("ContainerCreating", ""), "extra", "pod demo-0-0: " + volume},
 		"a volume of ours":        {waiting("ContainerCreating", ""), "server-tls", ""},
 		"its variable":            {waiting("CreateContainerConfigError", `secret "lost" not found`), "", "pod demo-0-0: " + variable},
-		"what else is in the way": {waiting("ErrImagePull", "no"), "extra", "pod demo-0-0: image etcd:v3.6.16 cannot be pulled: no"},
+		"what else is in the way": {waiting("ErrImagePull", "no"), "extra", "pod demo-0-0: image etcd:v3.6.18 cannot be pulled: no"},
 	} {
 		s := readertest.NewSituation()
 		s.Cluster.Spec.PodTemplate.Spec.Volumes = []v1alpha1.Volume{{Name: "extra"}}

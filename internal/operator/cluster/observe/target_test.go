@@ -81,7 +81,7 @@ func TestVotersOfTheBudget(t *testing.T) {
 			learner := listed(s, "demo-2")
 			learner.Learner = true
 			s.Lists(listed(s, "demo-0"), listed(s, "demo-1"), learner)
-			s.Cluster.Status.Members = recorded("3.6.16", "voter")
+			s.Cluster.Status.Members = recorded("3.6.18", "voter")
 		}, 2},
 		"a learner may become a voter": {func(s *readertest.Situation) {
 			joins(s, state.MemberStatus{Answered: true, LeaderID: "a", RaftApplied: 9_500})
@@ -96,7 +96,7 @@ func TestVotersOfTheBudget(t *testing.T) {
 			joins(s, state.MemberStatus{Answered: true, LeaderID: "a", RaftApplied: 10_000})
 		}, 3},
 		"by the last report, whoever was promoted since": {func(s *readertest.Situation) {
-			s.Cluster.Status.Members = recorded("3.6.16", "leader", "voter", "learner", "voter", "voter")
+			s.Cluster.Status.Members = recorded("3.6.18", "leader", "voter", "learner", "voter", "voter")
 		}, 5},
 		"the founders":    {func(s *readertest.Situation) { s.Cluster.Status.BootstrapMembers = []string{"demo-0"} }, 1},
 		"those asked for": {func(*readertest.Situation) {}, 3},
@@ -209,11 +209,11 @@ func TestImagesOnTheWay(t *testing.T) {
 		asleep            bool
 		want              string
 	}{
-		"the next minor":                      {old, "3.6.16", "3.7.3", false, wanted},
-		"a minor between":                     {old, "3.5.33", "3.7.3", false, "etcd:v3.6.16"},
-		"a patch that has to come first":      {old, "3.6.5", "3.7.3", false, "etcd:v3.6.16"},
-		"asleep it keeps its minor":           {old, "3.6.16", "3.7.3", true, old},
-		"asleep, with that of the repository": {"", "3.6.16", "3.7.3", true, "etcd:v3.6.16"},
+		"the next minor":                      {old, "3.6.18", "3.7.5", false, wanted},
+		"a minor between":                     {old, "3.5.37", "3.7.5", false, "etcd:v3.6.18"},
+		"a patch that has to come first":      {old, "3.6.5", "3.7.5", false, "etcd:v3.6.18"},
+		"asleep it keeps its minor":           {old, "3.6.18", "3.7.5", true, old},
+		"asleep, with that of the repository": {"", "3.6.18", "3.7.5", true, "etcd:v3.6.18"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := readertest.NewSituation()
@@ -233,25 +233,25 @@ func TestImagesOnTheWay(t *testing.T) {
 			}
 		})
 	}
-	// An image that has another minor than it is said to have begins no way back to where it belongs: with 3.8 that would be 3.7.3.
+	// An image that has another minor than it is said to have begins no way back to where it belongs: with 3.8 that would be 3.7.5.
 	wrong := readertest.NewSituation()
 	wrong.Cluster.Spec.Image = wanted
 	first := wrong.Pod("demo-0")
 	first.Spec.Containers[0].Image = wanted
-	wrong.Etcd.Answer.Statuses = []state.MemberStatus{{Member: "demo-0", Answered: true, Version: "3.8.0"}, {Member: "demo-1", Answered: true, Version: "3.6.16"}}
-	if o := wrong.Add(first).Observe(t); o.Cluster.Spec.Version != "3.6.16" || o.Desired.Names().Image() != wanted {
+	wrong.Etcd.Answer.Statuses = []state.MemberStatus{{Member: "demo-0", Answered: true, Version: "3.8.0"}, {Member: "demo-1", Answered: true, Version: "3.6.18"}}
+	if o := wrong.Add(first).Observe(t); o.Cluster.Spec.Version != "3.6.18" || o.Desired.Names().Image() != wanted {
 		t.Errorf("the next version is %s, of %s", o.Cluster.Spec.Version, o.Desired.Names().Image())
 	}
 	// One that joins while others have moved gets what those run that have not.
 	s := readertest.NewSituation()
-	s.Cluster.Spec.Version, s.Cluster.Spec.Image = "3.6.16", old
+	s.Cluster.Spec.Version, s.Cluster.Spec.Image = "3.6.18", old
 	behind := s.Pod("demo-0")
 	behind.Spec.Containers[0].Image = old
-	s.Cluster.Spec.Version, s.Cluster.Spec.Image = "3.7.3", wanted
+	s.Cluster.Spec.Version, s.Cluster.Spec.Image = "3.7.5", wanted
 	moved := s.Pod("demo-1")
 	moved.Spec.Containers[0].Image = wanted
 	s.Lists(listed(s, "demo-0"), listed(s, "demo-1"))
-	s.Etcd.Answer.Statuses = []state.MemberStatus{{Member: "demo-0", Answered: true, Version: "3.6.16"}, {Member: "demo-1", Answered: true, Version: "3.7.3"}}
+	s.Etcd.Answer.Statuses = []state.MemberStatus{{Member: "demo-0", Answered: true, Version: "3.6.18"}, {Member: "demo-1", Answered: true, Version: "3.7.5"}}
 	if got := s.Add(behind, moved).Observe(t).Desired.Names().Image(); got != old {
 		t.Errorf("a member that joins gets %s", got)
 	}
@@ -263,16 +263,16 @@ func TestWaypoints(t *testing.T) {
 		spec, recorded, answers, want string
 		asleep                        bool
 	}{
-		"nothing runs":                      {"3.7.3", "", "", "3.7.3", false},
-		"a minor at a time":                 {"3.7.3", "3.5.30", "", "3.6.16", false},
-		"the next minor is the last":        {"3.7.3", "3.6.16", "", "3.7.3", false},
-		"what answers counts":               {"3.7.3", "3.5.30", "3.6.16", "3.7.3", false},
-		"first to where it is safe":         {"3.7.3", "3.5.20", "", "3.5.33", false},
-		"back":                              {"3.5.33", "3.7.3", "", "3.6.16", false},
-		"asleep it keeps its minor":         {"3.7.3", "3.6.16", "", "3.6.16", true},
-		"asleep, another patch of a minor":  {"3.6.17", "3.6.16", "", "3.6.17", true},
-		"a patch":                           {"3.6.17", "3.6.16", "3.6.16", "3.6.17", false},
-		"back to the minor before, at once": {"3.6.16", "3.7.3", "3.7.3", "3.6.16", false},
+		"nothing runs":                      {"3.7.5", "", "", "3.7.5", false},
+		"a minor at a time":                 {"3.7.5", "3.5.30", "", "3.6.18", false},
+		"the next minor is the last":        {"3.7.5", "3.6.18", "", "3.7.5", false},
+		"what answers counts":               {"3.7.5", "3.5.30", "3.6.18", "3.7.5", false},
+		"first to where it is safe":         {"3.7.5", "3.5.20", "", "3.5.37", false},
+		"back":                              {"3.5.37", "3.7.5", "", "3.6.18", false},
+		"asleep it keeps its minor":         {"3.7.5", "3.6.18", "", "3.6.18", true},
+		"asleep, another patch of a minor":  {"3.6.19", "3.6.18", "", "3.6.19", true},
+		"a patch":                           {"3.6.19", "3.6.18", "3.6.18", "3.6.19", false},
+		"back to the minor before, at once": {"3.6.18", "3.7.5", "3.7.5", "3.6.18", false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := readertest.NewSituation()
@@ -309,12 +309,12 @@ func TestWaypoints(t *testing.T) {
 		spec, recorded, template, want string
 		joining                        bool
 	}{
-		"a member is away":                         {"3.7.3", "3.6.14", "3.6.14", "3.6.14", false},
-		"a member is away, and was to move":        {"3.7.3", "3.6.14", "3.7.3", "3.7.3", false},
-		"a member is away, and is to have a patch": {"3.6.16", "3.6.14", "3.6.14", "3.6.16", false},
-		"members are to join, and it goes back":    {"3.5.33", "", "3.6.14", "3.6.14", true},
-		"members are to join, and it goes up":      {"3.7.3", "", "3.6.14", "3.6.14", true},
-		"it goes back":                             {"3.5.33", "", "3.6.14", "3.5.33", false},
+		"a member is away":                         {"3.7.5", "3.6.14", "3.6.14", "3.6.14", false},
+		"a member is away, and was to move":        {"3.7.5", "3.6.14", "3.7.5", "3.7.5", false},
+		"a member is away, and is to have a patch": {"3.6.18", "3.6.14", "3.6.14", "3.6.18", false},
+		"members are to join, and it goes back":    {"3.5.37", "", "3.6.14", "3.6.14", true},
+		"members are to join, and it goes up":      {"3.7.5", "", "3.6.14", "3.6.14", true},
+		"it goes back":                             {"3.5.37", "", "3.6.14", "3.5.37", false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := readertest.NewSituation()
@@ -340,10 +340,10 @@ func TestWaypoints(t *testing.T) {
 	}
 	// A silent member is where it was last seen: one of 3.5 holds up the way to 3.7.
 	s := readertest.NewSituation()
-	s.Cluster.Spec.Version = "3.7.3"
-	s.Cluster.Status.Members = recorded("3.5.33", "leader", "voter")
-	s.Etcd.Answer.Statuses = []state.MemberStatus{{Member: "demo-0", Answered: true, Version: "3.6.16"}, {Member: "demo-1", Version: "3.7.3"}}
-	if got := s.Observe(t).Cluster.Spec.Version; got != "3.6.16" {
+	s.Cluster.Spec.Version = "3.7.5"
+	s.Cluster.Status.Members = recorded("3.5.37", "leader", "voter")
+	s.Etcd.Answer.Statuses = []state.MemberStatus{{Member: "demo-0", Answered: true, Version: "3.6.18"}, {Member: "demo-1", Version: "3.7.5"}}
+	if got := s.Observe(t).Cluster.Spec.Version; got != "3.6.18" {
 		t.Error(got)
 	}
 }
@@ -364,27 +364,27 @@ func TestWaypointsOfClaims(t *testing.T) {
 		want    string
 	}{
 		"an earlier one ran it":   {func(s *readertest.Situation) { claim(s, "demo-0") }, "3.5.20"},
-		"it does not say":         {func(s *readertest.Situation) { claim(s, "demo-0", naming.AnnotationVersion, "") }, "3.7.3"},
-		"it says nonsense":        {func(s *readertest.Situation) { claim(s, "demo-0", naming.AnnotationVersion, "new") }, "3.7.3"},
-		"it is of no cluster yet": {func(s *readertest.Situation) { claim(s, "demo-0", naming.AnnotationClusterID, "") }, "3.7.3"},
-		"its member was removed":  {func(s *readertest.Situation) { claim(s, "demo-0", naming.AnnotationRemoved, naming.Removed) }, "3.7.3"},
+		"it does not say":         {func(s *readertest.Situation) { claim(s, "demo-0", naming.AnnotationVersion, "") }, "3.7.5"},
+		"it says nonsense":        {func(s *readertest.Situation) { claim(s, "demo-0", naming.AnnotationVersion, "new") }, "3.7.5"},
+		"it is of no cluster yet": {func(s *readertest.Situation) { claim(s, "demo-0", naming.AnnotationClusterID, "") }, "3.7.5"},
+		"its member was removed":  {func(s *readertest.Situation) { claim(s, "demo-0", naming.AnnotationRemoved, naming.Removed) }, "3.7.5"},
 		"it is of another cluster": {func(s *readertest.Situation) {
 			claim(s, "demo-0", naming.AnnotationClusterID, "c9")
 			s.Cluster.Status.ClusterID = "c1"
-		}, "3.7.3"},
+		}, "3.7.5"},
 		"the newest of several": {func(s *readertest.Situation) {
 			claim(s, "demo-0", naming.AnnotationVersion, "3.6.14")
-			claim(s, "demo-1", naming.AnnotationVersion, "3.5.33")
+			claim(s, "demo-1", naming.AnnotationVersion, "3.5.37")
 		}, "3.6.14"},
 		"the member says more": {func(s *readertest.Situation) {
 			claim(s, "demo-0")
-			s.Etcd.Answer.Statuses = []state.MemberStatus{{Member: "demo-0", Answered: true, Version: "3.6.16"}}
-		}, "3.7.3"},
+			s.Etcd.Answer.Statuses = []state.MemberStatus{{Member: "demo-0", Answered: true, Version: "3.6.18"}}
+		}, "3.7.5"},
 		"the status says more": {func(s *readertest.Situation) {
 			claim(s, "demo-0")
-			s.Cluster.Status.Members = recorded("3.5.33", "voter")
+			s.Cluster.Status.Members = recorded("3.5.37", "voter")
 			s.Add(s.Workload(t, "demo-0"))
-		}, "3.5.33"},
+		}, "3.5.37"},
 		"one answers, another does not yet": {func(s *readertest.Situation) {
 			claim(s, "demo-0")
 			claim(s, "demo-1")
@@ -394,11 +394,11 @@ func TestWaypointsOfClaims(t *testing.T) {
 			claim(s, "demo-1")
 			s.Lists(listed(s, "demo-0"))
 			s.Cluster.Spec.Size = new(int32(1))
-			s.Etcd.Answer.Statuses = []state.MemberStatus{{Member: "demo-0", Answered: true, Version: "3.6.16"}}
-		}, "3.7.3"},
+			s.Etcd.Answer.Statuses = []state.MemberStatus{{Member: "demo-0", Answered: true, Version: "3.6.18"}}
+		}, "3.7.5"},
 	} {
 		s := readertest.NewSituation()
-		s.Cluster.Spec.Version = "3.7.3"
+		s.Cluster.Spec.Version = "3.7.5"
 		test.prepare(s)
 		o := s.Observe(t)
 		if got := o.Cluster.Spec.Version; got != test.want {

@@ -36,7 +36,7 @@ func TestReadWindow(t *testing.T) {
 
 func TestObserveRevision_ReportsWhetherClientTLSIsEnabledOrDisabled(t *testing.T) {
 	clusterWith := func(mode v1alpha1.ClientTLSMode) resources.Cluster {
-		c := resources.Cluster{EtcdCluster: &v1alpha1.EtcdCluster{Spec: v1alpha1.EtcdClusterSpec{Size: new(int32(1)), Version: "3.6.16"}}}
+		c := resources.Cluster{EtcdCluster: &v1alpha1.EtcdCluster{Spec: v1alpha1.EtcdClusterSpec{Size: new(int32(1)), Version: "3.6.18"}}}
 		c.Name, c.Spec.Security.TLS.Client.Mode, c.Spec.Storage.Size = "demo", mode, new(resource.MustParse("1Gi"))
 		return c
 	}

@@ -56,7 +56,7 @@ func NextVersion(wanted string, running RunningVersions) string {
 	if err != nil || running.Mistaken || lowest == nil || target.Major() != lowest.Major() || !wayKnown(lowest, highest, target) {
 		return wanted
 	}
-	next := nextOnTheWay(lowest, highest, target)
+	next := nextOnTheWay(versions, target)
 	if next == nil {
 		return wanted
 	}
@@ -64,17 +64,27 @@ func NextVersion(wanted string, running RunningVersions) string {
 }
 
 // nextOnTheWay is the version that follows on those that run, or nil if the operator knows none that is safe.
-func nextOnTheWay(lowest, highest, target *semver.Version) *semver.Version {
+func nextOnTheWay(versions []*semver.Version, target *semver.Version) *semver.Version {
+	lowest, highest := state.Extremes(versions)
 	floor := upgradeFloors[lowest.Minor()]
 	switch {
 	case target.Minor() > lowest.Minor() && floor != nil && lowest.LessThan(floor):
-		return state.LatestPatches[lowest.Minor()]
+		return intermediate(lowest.Minor(), versions)
 	case target.Minor() > lowest.Minor()+1:
-		return state.LatestPatches[lowest.Minor()+1]
+		return intermediate(lowest.Minor()+1, versions)
 	case target.Minor()+1 < highest.Minor():
-		return state.LatestPatches[highest.Minor()-1]
+		return intermediate(highest.Minor()-1, versions)
 	}
 	return target
+}
+
+// intermediate returns the patch through which a cluster passes a minor version. A safe patch that a member already runs takes precedence over
+// the latest one, so that an operator upgrade in the middle of a step does not restart that member again.
+func intermediate(minor uint64, versions []*semver.Version) *semver.Version {
+	if running, floor := newestOf(minor, versions), upgradeFloors[minor]; running != nil && floor != nil && !running.LessThan(floor) {
+		return running
+	}
+	return state.LatestPatches[minor]
 }
 
 // orStay is the next version, or one that runs already as long as the members cannot go on to the next.

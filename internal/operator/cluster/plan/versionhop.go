@@ -32,7 +32,7 @@ func VersionRefused(wanted string, runs []string) state.Problem {
 func versionHop(want, final string, r knownVersions) state.Problem {
 	target, err := semver.StrictNewVersion(want)
 	if err != nil {
-		return state.Problem{Reason: v1alpha1.ReasonVersionHopRefused, Message: fmt.Sprintf("spec.version %q is invalid: use MAJOR.MINOR.PATCH, such as 3.6.16", want)}
+		return state.Problem{Reason: v1alpha1.ReasonVersionHopRefused, Message: fmt.Sprintf("spec.version %q is invalid: use MAJOR.MINOR.PATCH, such as 3.6.18", want)}
 	}
 	if r.unknown != "" {
 		return state.Problem{Reason: v1alpha1.ReasonVersionHopRefused, Message: fmt.Sprintf("a member runs the unsupported version %q", r.unknown)}

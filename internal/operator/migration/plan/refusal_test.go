@@ -14,7 +14,7 @@ import (
 // joinable is a new cluster whose source has three healthy members.
 func joinable() state.Observation {
 	o := state.Observation{
-		Cluster: state.Cluster{Name: "demo", Spec: state.Spec{Size: 3, Version: "3.5.33", FinalVersion: "3.5.33"}},
+		Cluster: state.Cluster{Name: "demo", Spec: state.Spec{Size: 3, Version: "3.5.37", FinalVersion: "3.5.37"}},
 		Etcd:    state.Etcd{List: state.MemberList{Known: true, ClusterID: "c"}},
 		Aliases: []state.Alias{{Name: "old", State: state.Orphaned}},
 		Migration: state.Migration{
@@ -49,7 +49,7 @@ func TestRefusal_ChangesNothingAndNamesTheCause(t *testing.T) {
 		"3.5.2|mirror":                         func(o *observation) { o.Migration.Statuses[1].Version = "3.5.2" },
 		"different minor":                      func(o *observation) { o.Migration.Statuses[1].Version = "3.6.1" },
 		"being downgraded":                     func(o *observation) { o.Migration.Statuses[1].DowngradeTarget = "3.4" },
-		"use a 3.5 version":                    func(o *observation) { o.Cluster.Spec.FinalVersion = "3.6.16" },
+		"use a 3.5 version":                    func(o *observation) { o.Cluster.Spec.FinalVersion = "3.6.18" },
 		"3.5.26 or later":                      func(o *observation) { o.Cluster.Spec.FinalVersion = "3.5.21" },
 		"auto-TLS|mirror":                      probe(state.PeerAutoTLS),
 		"unreachable: the cause|mirror":        probe(state.PeerUnreachable),
