@@ -18,6 +18,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/subprocess"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -105,7 +106,7 @@ func start(t *testing.T, root, listen string, asked task.Task) *process {
 		p.command.Env = append(p.command.Env, profileVariable+"="+filepath.Join(*profiles, string(asked.Kind)))
 	}
 	p.command.Stdout, p.command.Stderr = &p.out, os.Stderr
-	p.command.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+	p.command.SysProcAttr = subprocess.KillWithParent()
 	if err := p.command.Start(); err != nil {
 		t.Fatal(err)
 	}

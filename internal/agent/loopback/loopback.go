@@ -12,10 +12,14 @@ import (
 // its port to nobody who asks for any port: a socket is bound to it, without listening. Who asks for this very port still gets it, if
 // both allow that an address is reused, as Go and libuv do for whatever listens.
 func Reserve() (address string, release func(), err error) {
-	socket, err := syscall.Socket(syscall.AF_INET, syscall.SOCK_STREAM|syscall.SOCK_CLOEXEC, 0)
+	// The lock keeps a child process from inheriting the socket. Not every system has SOCK_CLOEXEC.
+	syscall.ForkLock.RLock()
+	defer syscall.ForkLock.RUnlock()
+	socket, err := syscall.Socket(syscall.AF_INET, syscall.SOCK_STREAM, 0)
 	if err != nil {
 		return "", nil, fmt.Errorf("reserving a port on 127.0.0.1: %w", err)
 	}
+	syscall.CloseOnExec(socket)
 	release = func() { _ = syscall.Close(socket) }
 	localhost := [4]byte{127, 0, 0, 1}
 	err = errors.Join(

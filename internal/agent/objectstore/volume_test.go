@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/storetest"
 )
 
 func partials(t *testing.T, folder string) (names []string) {
@@ -131,14 +132,7 @@ func TestVolumeAfterACrash(t *testing.T) {
 }
 
 func TestVolumeThatIsFull(t *testing.T) {
-	if os.Geteuid() != 0 {
-		t.Skip("needs root to mount a small file system")
-	}
-	folder := t.TempDir()
-	if err := syscall.Mount("tmpfs", folder, "tmpfs", 0, "size=1m"); err != nil {
-		t.Skipf("needs to mount a small file system: %v", err)
-	}
-	t.Cleanup(func() { _ = syscall.Unmount(folder, 0) })
+	folder := storetest.SmallFileSystem(t, "1m")
 	v, err := objectstore.NewVolume(folder)
 	if err != nil {
 		t.Fatal(err)

@@ -267,7 +267,7 @@ func freeSpace(folder string) (int64, error) {
 	if err := syscall.Statfs(folder, &volume); err != nil {
 		return 0, fmt.Errorf("the free space of %s: %w", folder, err)
 	}
-	return int64(volume.Bavail) * volume.Bsize, nil //nolint:gosec // No volume is that large.
+	return int64(volume.Bavail * uint64(volume.Bsize)), nil //nolint:gosec // No volume is that large.
 }
 
 // EtcdID is what etcd will call the cluster, in hexadecimal. It is computed as etcd does: IDs of members are of their peer URLs and
@@ -352,9 +352,7 @@ func (f *keptFile) Write(p []byte) (int, error) {
 	f.done += int64(n)
 	f.tell(f.done)
 	if f.done-f.begun >= writeBehind {
-		const begin = 2 // SYNC_FILE_RANGE_WRITE of sync_file_range(2): nobody waits for the end.
-		// File systems that cannot do this write when they are told to sync.
-		_ = syscall.SyncFileRange(int(f.Fd()), f.begun, f.done-f.begun, begin)
+		startWriteback(f.File, f.begun, f.done-f.begun)
 		f.begun = f.done
 	}
 	return n, err

@@ -11,6 +11,7 @@ import (
 	"github.com/klauspost/compress/zstd"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/storetest"
 )
 
 // A trial looks for room before it downloads anything.
@@ -25,14 +26,7 @@ func TestATrialWithoutRoom(t *testing.T) {
 
 // An import looks for room before it downloads anything, as far as the file says how much it needs. It never fills the disk, on which members may be.
 func TestAnImportWithoutRoom(t *testing.T) {
-	if os.Geteuid() != 0 {
-		t.Skip("needs root to mount a small file system")
-	}
-	scratch := t.TempDir()
-	if err := syscall.Mount("tmpfs", scratch, "tmpfs", 0, "size=160m"); err != nil {
-		t.Skipf("needs to mount a small file system: %v", err)
-	}
-	t.Cleanup(func() { _ = syscall.Unmount(scratch, 0) })
+	scratch := storetest.SmallFileSystem(t, "160m")
 	s, folder := volume(t)
 	content := make([]byte, 48<<20)
 	var streamed bytes.Buffer
@@ -61,7 +55,7 @@ func TestAnImportWithoutRoom(t *testing.T) {
 			t.Errorf("%s: there are %v, %v", name, there, err)
 		}
 		var disk syscall.Statfs_t
-		if err := syscall.Statfs(scratch, &disk); err != nil || int64(disk.Bavail)*disk.Bsize < 128<<20 {
+		if err := syscall.Statfs(scratch, &disk); err != nil || disk.Bavail*uint64(disk.Bsize) < 128<<20 {
 			t.Errorf("%s: %d blocks are left, %v", name, disk.Bavail, err)
 		}
 		for _, file := range there {

@@ -8,10 +8,11 @@ import (
 	"os"
 	"os/exec"
 	"strconv"
-	"syscall"
 	"time"
 
 	"go.etcd.io/bbolt"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/subprocess"
 )
 
 // restoration makes a data directory of a database, by etcd's own program.
@@ -46,7 +47,7 @@ func (r restoration) run(ctx context.Context, database, data string) error {
 		arguments = append(arguments, "--bump-revision", strconv.FormatUint(r.bump(last), 10), "--mark-compacted")
 	}
 	process := exec.CommandContext(ctx, r.etcdutl, arguments...) //nolint:gosec // The caller's program.
-	process.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+	process.SysProcAttr = subprocess.KillWithParent()
 	if said, err := process.CombinedOutput(); err != nil {
 		return fmt.Errorf("%w: %s", err, LastLine(said))
 	}

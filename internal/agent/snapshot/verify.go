@@ -19,6 +19,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/loopback"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/subprocess"
 )
 
 // scratchLimit is how long a restored etcd may take to serve, and to tell what it has: a minute, and a second more for each MiB of its database, as all
@@ -107,7 +108,7 @@ func start(ctx context.Context, program, data, client, peer string, limit time.D
 	process := exec.CommandContext(ctx, program, "--name", "scratch", "--data-dir", data, "--listen-client-urls", client, "--advertise-client-urls", client, //nolint:gosec // The caller's program.
 		"--listen-peer-urls", peer, "--initial-advertise-peer-urls", peer, "--initial-cluster", "scratch="+peer, "--log-level", "error")
 	process.Stdout, process.Stderr = &said, &said
-	process.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+	process.SysProcAttr = subprocess.KillWithParent()
 	if err := process.Start(); err != nil {
 		return nil, nil, fmt.Errorf("etcd cannot be started on the restored backup: %w", err)
 	}

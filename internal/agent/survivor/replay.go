@@ -13,7 +13,6 @@ import (
 	"path/filepath"
 	"regexp"
 	"strconv"
-	"syscall"
 	"time"
 
 	"go.etcd.io/etcd/api/v3/etcdserverpb"
@@ -21,6 +20,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/subprocess"
 )
 
 // Fields of etcd's InternalRaftRequest (api/etcdserverpb/raft_internal.proto).
@@ -106,7 +106,7 @@ func (s Settings) apply(ctx context.Context, folder string, last uint64, wait ti
 		"--quota-backend-bytes=-1", "--unsafe-no-fsync", "--log-level=error")
 	process.Dir, process.Stdout, process.Stderr = folder, &said, &said
 	process.Env = []string{} // Etcd takes settings from there, too.
-	process.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+	process.SysProcAttr = subprocess.KillWithParent()
 	place, err := os.Open(folder)
 	if err != nil {
 		return err

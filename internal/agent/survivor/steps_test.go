@@ -191,7 +191,7 @@ func TestNoRoom(t *testing.T) {
 		t.Fatal(err)
 	}
 	// The file has a hole as large as what is free.
-	if err := os.Truncate(m.database(), int64(volume.Bavail)*volume.Bsize); err != nil {
+	if err := os.Truncate(m.database(), int64(volume.Bavail*uint64(volume.Bsize))); err != nil {
 		t.Fatal(err)
 	}
 	list := func() (all []string) {

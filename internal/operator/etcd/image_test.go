@@ -7,7 +7,6 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
-	"syscall"
 	"testing"
 	"time"
 
@@ -15,6 +14,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/subprocess"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/inventory"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
@@ -34,7 +34,7 @@ func TestImagesOfAnotherMinor(t *testing.T) {
 				ctx, cancel := context.WithTimeout(t.Context(), startLimit)
 				defer cancel()
 				process := exec.CommandContext(ctx, c.binary, c.arguments(m, state.StartBootstrap)...)
-				process.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+				process.SysProcAttr = subprocess.KillWithParent()
 				process.Env = os.Environ()
 				settings := c.rendered().Objects()[0].(*corev1.ConfigMap)
 				for name, value := range settings.Data {
@@ -80,7 +80,7 @@ func TestMembersOfIPv6(t *testing.T) {
 		}
 	}
 	process := exec.Command(c.binary, arguments...)
-	process.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+	process.SysProcAttr = subprocess.KillWithParent()
 	if err := process.Start(); err != nil {
 		t.Fatal(err)
 	}

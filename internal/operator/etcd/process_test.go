@@ -9,7 +9,6 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
-	"syscall"
 	"testing"
 	"time"
 
@@ -17,6 +16,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/subprocess"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
@@ -113,7 +113,7 @@ func (c *cluster) arguments(m *member, start state.StartMode) []string {
 func (c *cluster) start(m *member, start state.StartMode) {
 	c.t.Helper()
 	m.process = exec.Command(c.binary, c.arguments(m, start)...)
-	m.process.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+	m.process.SysProcAttr = subprocess.KillWithParent()
 	if err := m.process.Start(); err != nil {
 		c.t.Fatal(err)
 	}

@@ -19,6 +19,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/subprocess"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/repository"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/environment"
 )
@@ -66,7 +67,7 @@ func startLogged(command *exec.Cmd, log string) (*program, error) {
 	}
 	defer func() { _ = file.Close() }()
 	command.Stdout, command.Stderr = file, file
-	command.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+	command.SysProcAttr = subprocess.KillWithParent()
 	p, started := &program{command, make(chan struct{})}, make(chan error)
 	go func() {
 		runtime.LockOSThread() // The kernel kills the program when the thread ends that has started it.

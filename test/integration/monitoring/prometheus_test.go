@@ -11,10 +11,10 @@ import (
 	"os/exec"
 	"regexp"
 	"strings"
-	"syscall"
 	"testing"
 	"time"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/subprocess"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/loopback"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/repository"
@@ -154,7 +154,7 @@ func watch(t *testing.T, every time.Duration, clusters map[string][]*etcdtest.Me
 	})
 	process := exec.Command(program(t, "prometheus"), "--config.file="+configuration, "--storage.tsdb.path="+folder+"/data",
 		"--web.listen-address="+p.address, "--log.level=error")
-	process.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+	process.SysProcAttr = subprocess.KillWithParent()
 	process.Stderr = os.Stderr
 	if err := process.Start(); err != nil {
 		t.Fatal(err)

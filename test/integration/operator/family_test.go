@@ -7,9 +7,9 @@ import (
 	"os/exec"
 	"runtime"
 	"strings"
-	"syscall"
 	"testing"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/subprocess"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/environment"
 )
 
@@ -29,7 +29,7 @@ func TestWithoutIPv4(t *testing.T) {
 	defer runtime.UnlockOSThread()
 	again := exec.CommandContext(t.Context(), program, "-test.run=^(TestBackup|TestMembersAreReplacedOnRequest)$/^follower$", "-test.v")
 	again.Env = environment.WithoutIPv4(os.Environ())
-	again.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+	again.SysProcAttr = subprocess.KillWithParent()
 	said, err := again.CombinedOutput()
 	for _, passed := range []string{"--- PASS: TestBackup ", "--- PASS: TestMembersAreReplacedOnRequest/follower "} {
 		if err != nil || !strings.Contains(string(said), passed) {

@@ -1,3 +1,5 @@
+//go:build linux
+
 package environment
 
 // StartCertManager installs the definitions of cert-manager and starts its controllers, for all namespaces and until Stop.

@@ -1,3 +1,5 @@
+//go:build linux
+
 // Package environment runs a real Kubernetes control plane for integration tests, and plays the nodes.
 //
 // kube-apiserver, its etcd and kube-controller-manager are the real programs. What a cluster has besides

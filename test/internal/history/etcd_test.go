@@ -9,13 +9,13 @@ import (
 	"path/filepath"
 	"strings"
 	"sync"
-	"syscall"
 	"testing"
 	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.uber.org/zap"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/subprocess"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/loopback"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/repository"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/seed"
@@ -70,7 +70,7 @@ func (p *processes) start(m *process) {
 	p.t.Helper()
 	m.command = exec.Command(p.binary, "--name="+m.name, "--data-dir="+m.folder, "--initial-cluster="+p.initial, "--log-level=error",
 		"--listen-client-urls="+m.client, "--advertise-client-urls="+m.client, "--listen-peer-urls="+m.peer, "--initial-advertise-peer-urls="+m.peer)
-	m.command.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+	m.command.SysProcAttr = subprocess.KillWithParent()
 	if err := m.command.Start(); err != nil {
 		p.t.Fatal(err)
 	}

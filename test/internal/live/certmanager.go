@@ -5,10 +5,11 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"syscall"
 	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/subprocess"
 )
 
 // StartCertManager runs cert-manager's controllers on this machine, for all namespaces of the cluster and until the test ends; then
@@ -35,7 +36,7 @@ func (k *Kubernetes) StartCertManager() {
 	}
 	var said bytes.Buffer
 	run := exec.Command(program, "--kubeconfig="+os.Getenv("KUBECONFIG"), "-v=2")
-	run.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+	run.SysProcAttr = subprocess.KillWithParent()
 	run.Stdout, run.Stderr = &said, &said
 	if err := run.Start(); err != nil {
 		k.T.Fatalf("starting cert-manager: %v", err)

@@ -7,13 +7,13 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
-	"syscall"
 	"testing"
 	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.uber.org/zap"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/subprocess"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
 )
 
@@ -39,7 +39,7 @@ func startEtcd(t *testing.T, folder string, ports int) *etcd {
 	peer := fmt.Sprintf("http://127.0.0.1:%d", ports+1)
 	e.run = exec.Command(binary, "--name=m", "--data-dir="+folder, "--initial-cluster=m="+peer, "--listen-peer-urls="+peer,
 		"--initial-advertise-peer-urls="+peer, "--listen-client-urls="+e.url(), "--advertise-client-urls="+e.url())
-	e.run.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+	e.run.SysProcAttr = subprocess.KillWithParent()
 	e.run.Stderr = &e.said
 	if err := e.run.Start(); err != nil {
 		t.Fatal(err)
