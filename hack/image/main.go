@@ -12,6 +12,7 @@ import (
 	"os"
 	"os/signal"
 	"path/filepath"
+	"strings"
 
 	"github.com/google/go-containerregistry/pkg/authn"
 	"github.com/google/go-containerregistry/pkg/name"
@@ -36,7 +37,7 @@ func run(ctx context.Context, args []string) error {
 	if len(args) != 3 {
 		return errors.New("usage: image DIRECTORY REFERENCE VERSION")
 	}
-	tag, err := name.NewTag(args[1])
+	tag, err := parseTag(args[1])
 	if err != nil {
 		return fmt.Errorf("the image %q must have the form REGISTRY/NAME:TAG: %w", args[1], err)
 	}
@@ -45,13 +46,33 @@ func run(ctx context.Context, args []string) error {
 		return err
 	}
 	if err := remote.WriteIndex(tag, index, remote.WithContext(ctx), remote.WithAuthFromKeychain(authn.DefaultKeychain)); err != nil {
-		return fmt.Errorf("pushing %s: %w\nTo log in without Docker, run: helm registry login %s --registry-config ~/.docker/config.json", tag, err, tag.RegistryStr())
+		return fmt.Errorf("pushing %s: %w\nTo log in without Docker, run: %s", tag, err, loginCommand(tag))
 	}
 	digest, err := index.Digest()
 	if err == nil {
 		_, err = fmt.Fprintln(os.Stdout, digest)
 	}
 	return err
+}
+
+// parseTag accepts each name of Docker Hub. The library would look for a separate login for the name of its API server.
+func parseTag(reference string) (name.Tag, error) {
+	if rest, found := strings.CutPrefix(reference, "registry-1.docker.io/"); found {
+		reference = "docker.io/" + rest
+	}
+	return name.NewTag(reference)
+}
+
+// loginCommand returns the command that stores a login where the push reads it.
+func loginCommand(tag name.Tag) string {
+	registry, directory := tag.RegistryStr(), "~/.docker"
+	if registry == name.DefaultRegistry {
+		registry = "docker.io" // Helm stores only this name under Docker Hub's key.
+	}
+	if os.Getenv("DOCKER_CONFIG") != "" {
+		directory = `"$DOCKER_CONFIG"`
+	}
+	return fmt.Sprintf("helm registry login %s --registry-config %s/config.json", registry, directory)
 }
 
 func buildIndex(directory, version string) (v1.ImageIndex, error) {
