@@ -18,7 +18,7 @@ TEST_TAGS := integration e2e bench
 help: ## Show this help.
 	@awk 'BEGIN { FS = ":.*##" } \
 		/^##@/ { printf "\n\033[1m%s\033[0m\n", substr($$0, 5) } \
-		/^[a-z0-9-]+:.*##/ { printf "  \033[36m%-18s\033[0m%s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+		/^[a-z0-9-]+:.*##/ { printf "  \033[36m%-22s\033[0m%s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 .PHONY: quickstart
 quickstart: ## From nothing to a running 3-member cluster on a real Kubernetes, without Docker.
@@ -65,11 +65,15 @@ test-sweeps: ## Run the simulator with more states, every fault at every write, 
 SOAK_MINUTES ?= 60
 .PHONY: soak
 soak: ## Apply random operations and faults to clusters under a kube-apiserver and Patroni, for SOAK_MINUTES=60.
-	@SOAK_MINUTES=$(SOAK_MINUTES) hack/test-e2e.sh --label-filter=soak --procs 1 --flake-attempts 1 --timeout 100h --poll-progress-after 100h
+	@TEST_SEED=$${TEST_SEED:-$$RANDOM} SOAK_MINUTES=$(SOAK_MINUTES) hack/test-e2e.sh --label-filter=soak --procs 1 --flake-attempts 1 --timeout 100h --poll-progress-after 100h
 
 .PHONY: test-e2e
 test-e2e: ## Run the end-to-end tests on the local cluster (PROVIDER=kind: on kind; KEEP=1: keep it).
 	@hack/test.sh e2e
+
+.PHONY: test-e2e-conda-forge
+test-e2e-conda-forge: ## Run the quick end-to-end tests on the quickstart's Kubernetes from conda-forge (needs micromamba).
+	@KUBERNETES_FROM=conda-forge hack/test-e2e.sh --label-filter=quick
 
 FUZZ_SECONDS ?= 20
 .PHONY: fuzz
@@ -171,6 +175,10 @@ vet: ## Run go vet, with each build tag.
 	go vet -C test/validator .
 	@for tag in $(TEST_TAGS); do echo "go vet -tags $$tag ./test/..."; go vet -tags $$tag ./test/...; done
 
+.PHONY: vet-darwin
+vet-darwin: ## Check that the code and the tests of make test compile for macOS.
+	source hack/lib.sh && GOOS=darwin go vet ./...
+
 .PHONY: lint
 lint: ## Lint new Go code, the shell scripts and the chart.
 	@hack/lint.sh
@@ -238,11 +246,11 @@ kind-delete: ## Delete the kind cluster.
 
 .PHONY: install
 install: ## Install the chart into the cluster of the current kubeconfig.
-	@hack/build.sh local
+	@hack/build.sh local:helm
 	helm upgrade --install etcd-operator charts/etcd-operator \
 		--namespace etcd-operator-system --create-namespace --set image.tag=$(VERSION) --wait
 
 .PHONY: uninstall
 uninstall: ## Remove the chart from the cluster of the current kubeconfig; clusters and CRDs are kept.
-	@hack/build.sh local
+	@hack/build.sh local:helm
 	helm uninstall etcd-operator --namespace etcd-operator-system --ignore-not-found --wait

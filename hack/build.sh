@@ -2,20 +2,20 @@
 # Builds programs into build/bin: the operator, and the third-party programs that the local cluster and the tests run. Each of
 # those has a Go module of its own under hack/, or a package-lock.json there that names npm packages.
 #
-#   hack/build.sh MODULE...      e.g. hack/build.sh local etcd/3.6 operator validator
+#   hack/build.sh MODULE[:BINARY,...]...      e.g. hack/build.sh local:helm,kubectl etcd/3.6 operator validator
 #
-# A Go module's programs are its `tool` lines. Files beside its go.mod, if there are any, say more:
+# A Go module's binaries are its `tool` lines; all of them are built unless some are named. Optional files beside its go.mod:
 #   ldflags   how they are linked
 #   links     other names of a program: PROGRAM NAME..., one program a line
 #   folders   folders of other modules that come with them: MODULE FOLDER NAME, one a line
 # The result is cached by content (the module's files and the Go version) outside the checkout, so that a second clone builds nothing
-# again. Set ETCD_OPERATOR_CACHE to move the cache.
+# again. Set ETCD_OPERATOR_CACHE to move the cache. Files in build/bin are replaced only if they change, because Go discards the cached
+# result of a test when a file that it used has a new modification time.
 set -euo pipefail
 
 # shellcheck source=hack/lib.sh
 source "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 
-cache=${ETCD_OPERATOR_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/etcd-k8s-operator}
 version=${VERSION:-$(sed -n 's/^appVersion: *//p' "$root/charts/etcd-operator/Chart.yaml")}
 mkdir -p "$cache" "$bin"
 
@@ -74,16 +74,23 @@ compile() {
   return "$status"
 }
 
-# build_go and build_npm FOLDER STAGING: put the programs into the staging folder.
+# tools MODULE: prints the binary and the package of each `tool` line. `go list tool` would download the modules of all of them.
+tools() {
+  sed -nE '/^tool \($/,/^\)$/ s/^\t//p; s/^tool ([^(]+)$/\1/p' "$root/hack/$1/go.mod" |
+    sed -E 'h; s#/v[0-9]+$##; s#.*/##; s#^server$#etcd#; G; s#\n# #'
+}
+
+# build_go DIRECTORY STAGING PACKAGE...: builds the binaries into the staging directory.
 build_go() {
   local dir=$1 staging=$2 ldflags="-s -w" program names name
+  shift 2
   [[ -f $dir/ldflags ]] && ldflags+=" $(tr '\n' ' ' <"$dir/ldflags")"
-  echo "==> building ${dir#"$root/hack/"}: $(cd "$dir" && go list tool | sed -E 's#/v[0-9]+$##; s#.*/##; s#^server$#etcd#' | sort | paste -sd' ')"
-  compile "$dir" -ldflags "$ldflags" -o "$staging/" tool || return 1
+  compile "$dir" -ldflags "$ldflags" -o "$staging/" "$@" || return 1
   # etcd's main package is called server.
   [[ -f $staging/server ]] && mv "$staging/server" "$staging/etcd"
   if [[ -f $dir/links ]]; then
     while read -r program names; do
+      [[ -f $staging/$program ]] || continue
       for name in $names; do ln -s "$program" "$staging/$name"; done
     done <"$dir/links"
   fi
@@ -97,7 +104,6 @@ build_go() {
 build_npm() {
   local dir=$1 packages=$2/${1##*/}
   command -v npm >/dev/null || { echo "hack/build.sh: npm is not installed; install the Debian packages nodejs and npm" >&2; return 1; }
-  echo "==> installing ${dir#"$root/hack/"}"
   mkdir "$packages"
   cp "$dir"/package*.json "$packages"
   # Nothing that is downloaded runs while it is installed.
@@ -111,53 +117,92 @@ cached() {
   echo "$cache/${1//\//-}-$key"
 }
 
+# wanted MODULE[:BINARY,...]: prints the selected binaries, each with its Go package. An npm module is one directory.
+wanted() {
+  local module=${1%%:*} all name
+  if [[ -f $root/hack/$module/package-lock.json ]]; then
+    echo "${module##*/} npm"
+    return
+  fi
+  [[ -f $root/hack/$module/go.mod ]] || die "hack/$module has no go.mod; see hack/README.md for the modules"
+  all=$(tools "$module")
+  [[ $1 == *:* ]] || { echo "$all" && return; }
+  for name in $(tr , ' ' <<<"${1#*:}"); do
+    grep "^$name " <<<"$all" || die "hack/$module has no binary '$name'; it has: $(cut -d' ' -f1 <<<"$all" | paste -sd' ')"
+  done
+}
+
+# build_module MODULE[:BINARY,...]: builds what the cache lacks, and links the module's binaries into build/bin.
 build_module() {
-  local module=$1 dir=$root/hack/$1 out staging began=$SECONDS kind=go target=$bin
-  out=$(cached "$module")
-  [[ -f $dir/package-lock.json ]] && kind=npm
-  if [[ ! -d $out ]]; then
+  local module=${1%%:*} out=${cached[$1]} staging began=$SECONDS kind=go target=$bin file packages
+  read -r -a packages <<<"${missing_packages[$1]:-}"
+  if [[ ${#packages[@]} != 0 ]]; then
+    [[ -f $root/hack/$module/package-lock.json ]] && kind=npm
+    echo "==> building $module:${missing_names[$1]}"
     staging=$(mktemp -d "$cache/.staging-XXXXXX")
-    "build_$kind" "$dir" "$staging" || {
+    "build_$kind" "$root/hack/$module" "$staging" "${packages[@]}" || {
       rm -rf "$staging"
       die "building hack/$module failed; the message is above"
     }
-    chmod 755 "$staging"
-    # Another build of the same content may have finished first: then its result stands.
-    mv -T "$staging" "$out" 2>/dev/null || rm -rf "$staging"
+    mkdir -p "$out"
+    # Directories and links go first, so that a binary in the cache is complete. A concurrent build of the same content may have finished first.
+    while read -r file; do
+      [[ -e $out/$file || -L $out/$file ]] || mv "$staging/$file" "$out/"
+    done < <(cd "$staging" && for file in *; do [[ -f $file && ! -L $file ]] || echo "$file"; done && ls)
+    rm -rf "$staging"
     echo "==> built $module in $((SECONDS - began)) s"
   fi
   # Several versions of etcd are kept side by side, each in a folder of its own.
   [[ $module == etcd/* ]] && target=$bin/etcd-${module#etcd/} && mkdir -p "$target"
-  ln -sf "$out"/* "$target/"
+  for file in "$out"/*; do
+    [[ $(readlink "$target/${file##*/}") == "$file" ]] || ln -sfn "$file" "$target/${file##*/}"
+  done
+}
+
+# build_own NAME DIRECTORY ARGUMENT...: builds binaries that import this checkout, and so are not cached by the content of a module. Go
+# touches its output even if it is up to date, so the output goes to a directory that no test reads.
+build_own() {
+  local name=$1 dir=$2 linked=$root/build/linked/$1 file
+  shift 2
+  mkdir -p "$linked"
+  compile "$dir" -o "$linked/" "$@" || die "building the $name failed; the message is above"
+  for file in "$linked"/*; do
+    cmp -s "$file" "$bin/${file##*/}" || cp --remove-destination "$file" "$bin/"
+  done
 }
 
 require_go
 use_huge_pages
-# While modules are downloaded, the processors have time for the standard library.
-go_build "$root" std &
-for module in "$@"; do
-  dir=$root/hack/$module
-  if [[ $module == operator ]]; then
+# These are indexed by argument.
+declare -A cached=() missing_names=() missing_packages=()
+for argument in "$@"; do
+  [[ $argument != operator && $argument != validator ]] || continue
+  binaries=$(wanted "$argument")
+  cached[$argument]=$(cached "${argument%%:*}")
+  while read -r name package; do
+    [[ -e ${cached[$argument]}/$name ]] || missing_names[$argument]+=" $name" missing_packages[$argument]+=" $package"
+  done <<<"$binaries"
+done
+# Every binary imports net/http, so the CPUs can compile it while modules are downloaded.
+[[ ${#missing_packages[@]} == 0 ]] || go_build "$root" net/http &
+for argument in "$@"; do
+  dir=$root/hack/${argument%%:*}
+  if [[ $argument == operator ]]; then
     weigh "$root" ./cmd/...
-  elif [[ $module == validator ]]; then
+  elif [[ $argument == validator ]]; then
     weigh "$root/test/validator" .
-  elif [[ ! -f $dir/go.mod && ! -f $dir/package-lock.json ]]; then
-    echo "hack/build.sh: hack/$module has no go.mod; see hack/README.md for the modules" >&2
-    exit 2
-  elif [[ -f $dir/go.mod && ! -d $(cached "$module") ]]; then
-    weigh "$dir" tool
+  elif [[ -f $dir/go.mod && ${missing_packages[$argument]:-} ]]; then
+    read -r -a packages <<<"${missing_packages[$argument]}"
+    weigh "$dir" "${packages[@]}"
   fi
 done
 wait
 started=$SECONDS
-for module in "$@"; do
-  if [[ $module == operator ]]; then
+for argument in "$@"; do
+  case $argument in
     # The Dockerfile says what the tag is for.
-    compile "$root" -tags grpcnotrace -ldflags "-s -w -X main.version=$version" -o "$bin/" ./cmd/... || die "building the operator failed; the message is above"
-  elif [[ $module == validator ]]; then
-    # It imports a package of this checkout, so it is not cached by the content of its module.
-    compile "$root/test/validator" -ldflags "-s -w" -o "$bin/" . || die "building test/validator failed; the message is above"
-  else
-    build_module "$module"
-  fi
+    operator) build_own operator "$root" -tags grpcnotrace -ldflags "-s -w -X main.version=$version" ./cmd/... ;;
+    validator) build_own validator "$root/test/validator" -ldflags "-s -w" . ;;
+    *) build_module "$argument" ;;
+  esac
 done

@@ -12,7 +12,6 @@ source "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 
 code=$root/hack/definitions
 chart=$root/charts/etcd-operator
-cache=${ETCD_OPERATOR_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/etcd-k8s-operator}
 
 # checker MINOR: the path of the program for this version. It is built first if the cache does not have it.
 checker() {
@@ -34,7 +33,7 @@ rendered() {
 }
 
 require_go
-build_helm
+"$root/hack/build.sh" local:helm
 
 declare -A files
 for file in "$code"/*.mod; do

@@ -6,12 +6,17 @@
 #   kind   Kubernetes in Docker: hack/kind
 #
 # IP_FAMILY is that of a local cluster: ipv4 (default), ipv6 or dual. It has three nodes, and FAULT_NODES more, which only pods go to that
-# tolerate the taint `fails`: tests let these nodes fail.
+# tolerate the taint `fails`: tests let these nodes fail. KUBERNETES_FROM selects its binaries:
+#
+#   source       (default) the version that hack/local pins, compiled
+#   conda-forge  an earlier version, installed by hack/conda-kubernetes.sh
+#   auto         conda-forge if micromamba can install it, otherwise source
 
 # shellcheck source=hack/lib.sh
 source "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 
 PROVIDER=${PROVIDER:-local}
+KUBERNETES_FROM=${KUBERNETES_FROM:-source}
 KIND_CLUSTER=${KIND_CLUSTER:-etcd-operator}
 NAMESPACE=etcd-operator-system
 read -r -a ETCD_MINORS <<<"${ETCD_MINORS:-3.6}"
@@ -36,6 +41,10 @@ case $PROVIDER in
   kind) export KUBECONFIG=$root/build/kind/kubeconfig ;;
   *) die "PROVIDER is '$PROVIDER'; it must be local or kind" ;;
 esac
+[[ $KUBERNETES_FROM =~ ^(source|conda-forge|auto)$ ]] || die "KUBERNETES_FROM is '$KUBERNETES_FROM'; it must be source, conda-forge or auto"
+[[ $KUBERNETES_FROM != auto ]] || command -v micromamba >/dev/null || KUBERNETES_FROM=source
+# The directory of the local cluster's Kubernetes binaries. cluster_build changes it if they come from conda-forge.
+kubernetes_bin=$bin
 
 # Says at the start what would otherwise fail in the middle.
 cluster_require() {
@@ -69,22 +78,45 @@ cluster_build() {
     if command -v go >/dev/null; then timed "kubectl etcd" go build -C "$root" -ldflags "-X main.version=$version" -o "$bin/" ./cmd/kubectl-etcd; fi
     return
   fi
-  local log
+  local log packages
   log=$(mktemp)
   "$root/hack/local/install-packages.sh" >"$log" 2>&1 &
-  timed "programs: Kubernetes, etcd, the operator" \
-    "$root/hack/build.sh" local "${ETCD_MINORS[@]/#/etcd/}" operator ${OBJECT_STORE:+versitygw}
-  timed "Debian packages" wait $! || { cat "$log" >&2; exit 1; }
+  packages=$!
+  local modules=("${ETCD_MINORS[@]/#/etcd/}" operator ${OBJECT_STORE:+versitygw})
+  if [[ $KUBERNETES_FROM != source ]] && use_conda_kubernetes; then
+    timed "binaries: etcd, the operator, the local cluster" \
+      "$root/hack/build.sh" "local:coredns,local-cluster,pause${CONTROL_PLANE:+,kubernetes}" "${modules[@]}"
+  else
+    timed "binaries: Kubernetes, etcd, the operator" "$root/hack/build.sh" local "${modules[@]}"
+  fi
+  timed "Debian packages" wait "$packages" || { cat "$log" >&2; exit 1; }
   cat "$log"
   rm "$log"
+}
+
+# Installs Kubernetes and Helm from conda-forge, and reports whether that succeeded. kubectl and Helm are linked into build/bin only if the
+# pinned ones are not there: tests replace the links, and must not find them changed in their next run.
+use_conda_kubernetes() {
+  local installed name
+  if ! installed=$("$root/hack/conda-kubernetes.sh"); then
+    [[ $KUBERNETES_FROM == auto ]] || die "Kubernetes could not be installed from conda-forge; unset KUBERNETES_FROM to compile it"
+    say "Kubernetes could not be installed from conda-forge; compiling it instead"
+    return 1
+  fi
+  kubernetes_bin=$installed
+  mkdir -p "$bin"
+  for name in kubectl helm; do
+    [[ -e $bin/$name ]] || ln -sf "$installed/$name" "$bin/"
+  done
 }
 
 cluster_up() {
   case $PROVIDER in
     local)
       timed "local Kubernetes, $((3 + ${FAULT_NODES:-0})) nodes" \
-        "$bin/local-cluster" up ${FAULT_NODES:+--nodes $((3 + FAULT_NODES))} ${IP_FAMILY:+--ip-family "$IP_FAMILY"} \
+        "$bin/local-cluster" up --kubernetes-bin "$kubernetes_bin" ${FAULT_NODES:+--nodes $((3 + FAULT_NODES))} ${IP_FAMILY:+--ip-family "$IP_FAMILY"} \
         ${DNS_CACHE_SECONDS:+--dns-cache-seconds "$DNS_CACHE_SECONDS"}
+      echo "    Kubernetes $(kubectl get node node-1 --output 'jsonpath={.status.nodeInfo.kubeletVersion}')"
       if [[ ${FAULT_NODES:-} ]]; then
         local nodes
         mapfile -t nodes < <(seq -f 'node-%g' 4 $((3 + FAULT_NODES)))

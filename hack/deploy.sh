@@ -14,7 +14,7 @@ repository=${BASH_REMATCH[1]} tag=${BASH_REMATCH[4]:-dev}
 shift
 
 require_go
-command -v helm >/dev/null || build_helm
+command -v helm >/dev/null || "$root/hack/build.sh" local:helm
 helm list --namespace etcd-operator-system >/dev/null || die "cannot reach the cluster of the current kubeconfig; set KUBECONFIG, or select another context"
 digest=$("$root/hack/push-image.sh" "$repository:$tag")
 

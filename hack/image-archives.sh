@@ -7,6 +7,6 @@ export PROVIDER=local
 source "$(dirname "${BASH_SOURCE[0]}")/cluster.sh"
 
 require_go
-"$root/hack/build.sh" local etcd/3.6 operator
+"$root/hack/build.sh" local:local-cluster etcd/3.6 operator
 image_archives
 ls -l "$images"/*.tar

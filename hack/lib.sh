@@ -4,6 +4,8 @@
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 bin=$root/build/bin
 results=$root/build/results
+# shellcheck disable=SC2034 # Used by the scripts that build or install binaries.
+cache=${ETCD_OPERATOR_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/etcd-k8s-operator}
 export PATH=$bin:$PATH
 
 # All builds and tests compile in the same way, so that they share what is compiled. Without what only debuggers read, compilers need
@@ -69,19 +71,14 @@ require_go() {
     die "Go is $version at $(command -v go); install Go 1.26 or newer"
 }
 
-# choose_seed exports the one seed of this run, unless it is set, and prints it once.
+# choose_seed [random]: exports the seed of this run, unless it is set, and prints it once. It is random in CI and on request. Otherwise it
+# is the default of test/fixture/seed, so that Go can reuse the results of unchanged packages.
 choose_seed() {
-  export TEST_SEED=${TEST_SEED:-$((RANDOM * 32768 + RANDOM))}
-  [[ $TEST_SEED =~ ^(0|[1-9][0-9]{0,8}|[1-3][0-9]{9})$ ]] || die "TEST_SEED is '$TEST_SEED'; set it to a number below 4000000000, or unset it for a random seed"
+  [[ -z ${CI:-} && $# == 0 ]] || TEST_SEED=${TEST_SEED:-$((RANDOM * 32768 + RANDOM))}
+  export TEST_SEED=${TEST_SEED:-1}
+  [[ $TEST_SEED =~ ^(0|[1-9][0-9]{0,8}|[1-3][0-9]{9})$ ]] || die "TEST_SEED is '$TEST_SEED'; set it to a number below 4000000000, or unset it"
   [[ ${SEED_PRINTED:-} ]] || say "TEST_SEED=$TEST_SEED reproduces the random choices of this run"
   export SEED_PRINTED=1
-}
-
-# build_helm builds only Helm, for checks that do not need the rest of the local cluster.
-build_helm() {
-  [[ -x $bin/helm ]] && return
-  say "building helm"
-  go -C "$root/hack/local" build -ldflags "-s -w $(tr '\n' ' ' <"$root/hack/local/ldflags")" -o "$bin/" helm.sh/helm/v4/cmd/helm
 }
 
 # require_commands COMMAND=HINT...: names everything that is missing at once.

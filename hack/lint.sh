@@ -30,7 +30,7 @@ done
 
 say "shellcheck and helm lint"
 find hack .ci \( -name '*.sh' -o -path .ci/run \) -print0 | xargs -0 shellcheck --external-sources
-build_helm
+hack/build.sh local:helm
 helm lint --strict charts/etcd-operator
 helm lint --strict charts/etcd-cluster --set requireOperator=false
 exit $failed

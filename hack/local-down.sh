@@ -7,5 +7,5 @@ export PROVIDER=local
 source "$(dirname "${BASH_SOURCE[0]}")/cluster.sh"
 
 cluster_require
-"$root/hack/build.sh" local
+"$root/hack/build.sh" local:local-cluster
 cluster_down

@@ -5,8 +5,11 @@
 #
 #   hack/quickstart.sh                 on the local cluster (no Docker)
 #   PROVIDER=kind hack/quickstart.sh   on kind
+#
+# With micromamba, the local cluster's Kubernetes comes from conda-forge. KUBERNETES_FROM=source compiles the version of the tests instead.
 set -euo pipefail
 
+KUBERNETES_FROM=${KUBERNETES_FROM:-auto}
 # shellcheck source=hack/cluster.sh
 source "$(dirname "${BASH_SOURCE[0]}")/cluster.sh"
 
@@ -48,7 +51,7 @@ write_and_read() {
 
 cluster_require
 [[ $PROVIDER != local ]] ||
-  say "The first run compiles Kubernetes, etcd and the operator and says how long that takes; then a minute more. Later runs take less than one"
+  say "The first run compiles for several minutes and prints the remaining time. Later runs take less than a minute"
 cluster_build
 cluster_up
 load_images

@@ -123,7 +123,7 @@ fi
 mkdir -p "$release"
 for part in "$@"; do
   case $part in
-    manifest | olm | chart) command -v helm >/dev/null || hack/build.sh local ;;
+    manifest | olm | chart) command -v helm >/dev/null || hack/build.sh local:helm ;;
     plugin | sbom) ;;
     *) die "a release has no part '$part'; there are manifest, olm, chart, plugin and sbom" ;;
   esac

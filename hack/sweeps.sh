@@ -29,7 +29,7 @@ tests_of() {
 }
 
 cd "$root"
-choose_seed
+choose_seed random
 export SIM_STATES=500000 SWEEP=full CRASH_SWEEP_EVERY=1 TEST_TIMEOUT=12h SIM_SEED=$TEST_SEED WALK_SEED=$TEST_SEED
 failed=()
 for shard in "$@"; do

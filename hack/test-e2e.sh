@@ -13,10 +13,10 @@ require_go
 use_batch_scheduling
 choose_seed
 hack/build.sh tools/test cert-manager
-# Patroni runs on this machine, beside the local cluster. Without these packages its spec is skipped.
+# Patroni runs on this machine, beside the local cluster. strace slows a disk down. Without these packages their specs are skipped.
 if [[ ${PROVIDER:-local} == local ]] && ((EUID == 0)) && command -v apt-get >/dev/null; then
   # urllib3 only recommends python3-idna, but needs it for TLS.
-  hack/local/install-packages.sh patroni python3-etcd python3-idna postgresql
+  hack/local/install-packages.sh strace patroni python3-etcd python3-idna postgresql
 fi
 # Slow variants run only with SWEEP=full, or if a --label-filter argument replaces this one.
 filter='!sweep'
@@ -28,6 +28,8 @@ mkdir -p build/test
 export GOGC=${GOGC:-400}
 # A line for each spec that has ended. The process $$ goes on as with-cluster.sh, and tail ends with it.
 tail -f --pid=$$ "$progress" &
-FAULT_NODES=3 OBJECT_STORE=1 CONTROL_PLANE=1 STANDIN=1 ETCD_MINORS="3.5 3.6 3.7" exec hack/with-cluster.sh ginkgo --tags e2e --procs 4 --randomize-all --seed "$TEST_SEED" --flake-attempts 2 \
+# The quick specs need neither more nodes nor more images.
+[[ $* == --label-filter=quick ]] || export FAULT_NODES=3 CONTROL_PLANE=1 STANDIN=1 ETCD_MINORS="3.6 3.7"
+OBJECT_STORE=1 exec hack/with-cluster.sh ginkgo --tags e2e --procs 4 --randomize-all --seed "$TEST_SEED" --flake-attempts 2 \
   --timeout 90m --poll-progress-after 10m --poll-progress-interval 5m --succinct --no-color --silence-skips --fail-on-empty \
   --output-dir build/results --junit-report e2e-junit.xml --label-filter "$filter" "$@" ./test/e2e

@@ -5,6 +5,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"os"
@@ -83,6 +84,9 @@ func upCommand(c *cluster.Cluster) *cobra.Command {
 			if c.Bin, err = filepath.Abs(c.Bin); err != nil {
 				return fmt.Errorf("finding the directory of --bin %q: %w", c.Bin, err)
 			}
+			if c.KubernetesBin, err = filepath.Abs(cmp.Or(c.KubernetesBin, c.Bin)); err != nil {
+				return fmt.Errorf("finding the directory of --kubernetes-bin: %w", err)
+			}
 			return c.Up(command.Context(), wanted)
 		}),
 	}
@@ -90,6 +94,7 @@ func upCommand(c *cluster.Cluster) *cobra.Command {
 	command.Flags().StringVar(&family, "ip-family", family, "addresses of nodes, pods and Services: ipv4, ipv6 or dual")
 	command.Flags().IntVar(&c.DNSCacheSeconds, "dns-cache-seconds", 30, "how long CoreDNS caches answers; a running cluster keeps its value")
 	command.Flags().StringVar(&c.Bin, "bin", besideThisProgram(), "directory of the Kubernetes, etcd and CoreDNS programs")
+	command.Flags().StringVar(&c.KubernetesBin, "kubernetes-bin", "", "directory of the Kubernetes binaries, if they are not in --bin; a running cluster keeps its binaries")
 	return command
 }
 

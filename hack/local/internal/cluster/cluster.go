@@ -28,8 +28,10 @@ const MaximumNodes = 9
 type Cluster struct {
 	// State is the directory of everything that the cluster writes.
 	State string
-	// Bin is the directory of the Kubernetes, etcd and CoreDNS programs.
+	// Bin is the directory of the etcd, CoreDNS and pause binaries.
 	Bin string
+	// KubernetesBin is the directory of the Kubernetes binaries in a cluster that Up creates.
+	KubernetesBin string
 	// Nodes is how many nodes there are.
 	Nodes int
 	// IPFamily is IPv4, IPv6 or DualStack.

@@ -106,7 +106,7 @@ func (c *Cluster) kubernetesEtcd() process {
 }
 
 func (c *Cluster) apiServer() process {
-	return controlPlane("kube-apiserver", orderAPIServer, filepath.Join(c.Bin, "kube-apiserver"),
+	return controlPlane("kube-apiserver", orderAPIServer, filepath.Join(c.KubernetesBin, "kube-apiserver"),
 		"--etcd-servers=http://127.0.0.1:2379",
 		"--advertise-address="+c.families()[0].controlPlane, "--secure-port=6443",
 		"--service-cluster-ip-range="+c.list(family.ofServices),
@@ -133,7 +133,7 @@ func (c *Cluster) apiServer() process {
 func (c *Cluster) controllers() []process {
 	kubeconfig := func(name string) string { return "--kubeconfig=" + c.kubeconfigFor(name) }
 	return []process{
-		controlPlane("kube-controller-manager", orderControlPlane, filepath.Join(c.Bin, "kube-controller-manager"),
+		controlPlane("kube-controller-manager", orderControlPlane, filepath.Join(c.KubernetesBin, "kube-controller-manager"),
 			kubeconfig("kube-controller-manager"),
 			"--bind-address=127.0.0.1",
 			"--leader-elect=false",
@@ -144,7 +144,7 @@ func (c *Cluster) controllers() []process {
 			// Every node has a fixed subnet for its pods.
 			"--allocate-node-cidrs=false",
 		),
-		controlPlane("kube-scheduler", orderControlPlane, filepath.Join(c.Bin, "kube-scheduler"),
+		controlPlane("kube-scheduler", orderControlPlane, filepath.Join(c.KubernetesBin, "kube-scheduler"),
 			kubeconfig("kube-scheduler"), "--bind-address=127.0.0.1", "--leader-elect=false"),
 		controlPlane("coredns", orderControlPlane, filepath.Join(c.Bin, "coredns"), "-conf", c.path("Corefile")),
 		controlPlane("provisioner", orderControlPlane, c.Program, "provisioner",
@@ -167,7 +167,7 @@ func (c *Cluster) kubeProxy(owner, namespace, nodeName string) process {
 		name, node = owner+"-kube-proxy", owner
 	}
 	return process{Name: name, Node: node, Namespace: namespace, Order: orderKubeProxy, Arguments: []string{
-		filepath.Join(c.Bin, "kube-proxy"),
+		filepath.Join(c.KubernetesBin, "kube-proxy"),
 		"--kubeconfig=" + c.kubeconfigFor("kube-proxy"),
 		"--hostname-override=" + nodeName,
 		"--proxy-mode=iptables",

@@ -144,7 +144,7 @@ func (c *Cluster) containerd(n node) process {
 
 func (c *Cluster) kubelet(n node) process {
 	return process{Name: n.name + "-kubelet", Node: n.name, Namespace: n.namespace(), Order: orderKubelet, Arguments: []string{
-		filepath.Join(c.Bin, "kubelet"),
+		filepath.Join(c.KubernetesBin, "kubelet"),
 		"--config=" + c.nodePath(n, "kubelet.yaml"),
 		"--kubeconfig=" + c.kubeconfigFor("kubelet-"+n.name),
 		"--root-dir=" + c.nodePath(n, "kubelet"),

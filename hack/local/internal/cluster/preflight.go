@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 )
 
@@ -53,19 +54,13 @@ func (c *Cluster) checkPrograms() error {
 	if len(missing) > 0 {
 		return fmt.Errorf("this machine lacks %s: run hack/local/install-packages.sh", strings.Join(missing, ", "))
 	}
-	for _, name := range []string{
-		"kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "kube-proxy", "coredns", "pause",
-	} {
-		if !isFile(filepath.Join(c.Bin, name)) {
-			missing = append(missing, name)
-		}
+	binaries := []string{c.etcdProgram(), filepath.Join(c.Bin, "coredns"), filepath.Join(c.Bin, "pause")}
+	for _, name := range []string{"kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "kube-proxy"} {
+		binaries = append(binaries, filepath.Join(c.KubernetesBin, name))
 	}
-	if !isFile(c.etcdProgram()) {
-		missing = append(missing, "etcd-3.6/etcd")
-	}
-	if len(missing) > 0 {
-		return fmt.Errorf("%s lacks %s: run hack/build.sh local etcd/3.6, or name another directory "+
-			"with --bin", c.Bin, strings.Join(missing, ", "))
+	if missing = slices.DeleteFunc(binaries, isFile); len(missing) > 0 {
+		return fmt.Errorf("missing binaries %s: run hack/build.sh local etcd/3.6, or name other directories "+
+			"with --bin and --kubernetes-bin", strings.Join(missing, ", "))
 	}
 	return nil
 }
