@@ -26,7 +26,7 @@ import (
 //	act first=2       the same, with an operator that ends after two of them
 //	wake              does so again and again, while members start one after the other, and says in which order
 //
-// Run with -rewrite to write the answers down; then read every one of them.
+// Common phrases are printed as [abbreviations]. Run with -rewrite to write the answers down; then read every one of them.
 func TestScripts(t *testing.T) {
 	datadriven.Walk(t, "testdata", func(t *testing.T, path string) {
 		w := newWorld()
@@ -36,7 +36,7 @@ func TestScripts(t *testing.T) {
 			}
 			switch d.Cmd {
 			case "decide":
-				return w.decide(d)
+				return abbreviate(w.decide(d))
 			case "act":
 				if first, ends := d.Arg("first"); ends {
 					w.decision.Actions = w.decision.Actions[:number(first.SingleVal(t))]
