@@ -17,10 +17,7 @@ import (
 
 // TestImagesOfTheChart: one value says where all images come from, also if another chart includes this one and says it for all. The manager knows the flags.
 func TestImagesOfTheChart(t *testing.T) {
-	helm, err := repository.Program("helm")
-	if err != nil {
-		t.Skip(err)
-	}
+	helm := findHelm(t)
 	for name, test := range map[string]struct{ values, image, registry, secrets string }{
 		"as by default":                 {"image.tag=v1", "ghcr.io/etcd-k8s-operator/etcd-operator:v1", "", ""},
 		"of one's own":                  {"image.tag=v1,imageRegistry=r.example.com:5000/mirror", "r.example.com:5000/mirror/etcd-k8s-operator/etcd-operator:v1", "r.example.com:5000/mirror", ""},
@@ -57,10 +54,7 @@ func TestImagesOfTheChart(t *testing.T) {
 }
 
 func TestChart_OmitsDefaultUserIDsOnOpenShift(t *testing.T) {
-	helm, err := repository.Program("helm")
-	if err != nil {
-		t.Skip(err)
-	}
+	helm := findHelm(t)
 	for arguments, want := range map[string]string{
 		"": "65532",
 		"--api-versions security.openshift.io/v1":                                               "<nil>",
@@ -84,10 +78,7 @@ func TestChart_OmitsDefaultUserIDsOnOpenShift(t *testing.T) {
 
 // TestImagesThatCannotBe: an image that no node could pull is refused before anything is installed, and the answer says where its parts belong.
 func TestImagesThatCannotBe(t *testing.T) {
-	helm, err := repository.Program("helm")
-	if err != nil {
-		t.Skip(err)
-	}
+	helm := findHelm(t)
 	for values, want := range map[string]string{
 		"image.repository=r.example.com:5000/operator:dev":    `image.repository is "r.example.com:5000/operator:dev": write its tag into image.tag`,
 		"image.repository=r.example.com/operator@sha256:abcd": "its digest into image.digest",
@@ -110,10 +101,7 @@ func TestImagesThatCannotBe(t *testing.T) {
 // TestLabelsAreSaidOnce: labels that the chart sets itself, or that several values name, stand in each object once. Otherwise Flux refuses the chart, and a
 // Deployment its own pods.
 func TestLabelsAreSaidOnce(t *testing.T) {
-	helm, err := repository.Program("helm")
-	if err != nil {
-		t.Skip(err)
-	}
+	helm := findHelm(t)
 	labels := `{"app.kubernetes.io/part-of": "platform", "app.kubernetes.io/instance": "mine", "release": "prometheus"}`
 	arguments := []string{"template", "a", "../../charts/etcd-operator", "--set-json", "commonLabels=" + labels, "--set-json", "podLabels=" + labels}
 	for _, part := range []string{"serviceMonitor", "podMonitor", "prometheusRule", "dashboards"} {
@@ -142,4 +130,15 @@ func TestLabelsAreSaidOnce(t *testing.T) {
 	if checked == 0 {
 		t.Error("no object has labels")
 	}
+}
+
+// findHelm returns the path of Helm for a test of the chart. It skips the test if Helm is not built.
+func findHelm(t *testing.T) string {
+	t.Helper()
+	repository.DependOn(t, "charts")
+	helm, err := repository.Program("helm")
+	if err != nil {
+		t.Skip(err)
+	}
+	return helm
 }

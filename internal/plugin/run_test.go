@@ -3,6 +3,7 @@ package plugin
 import (
 	"fmt"
 	"os"
+	"os/signal"
 	"syscall"
 	"testing"
 
@@ -25,6 +26,9 @@ func TestEnds(t *testing.T) {
 		1:   func(*cobra.Command) { _ = syscall.Kill(syscall.Getpid(), syscall.SIGHUP) },
 		141: func(command *cobra.Command) { fmt.Fprintln(command.OutOrStdout(), "a line") },
 	} {
+		if want == 1 && signal.Ignored(syscall.SIGHUP) {
+			continue // Under nohup, a command outlives its terminal.
+		}
 		removed := false
 		root := &cobra.Command{SilenceUsage: true, SilenceErrors: true, RunE: func(command *cobra.Command, _ []string) error {
 			happens(command)

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/repository"
 )
 
 const (
@@ -36,6 +38,7 @@ func TestRecord(t *testing.T) {
 }
 
 func TestReleasedInterfacesAreKept(t *testing.T) {
+	repository.DependOn(t, "api", "cmd", "internal")
 	current, err := Read("../..")
 	if err != nil {
 		t.Fatal(err)

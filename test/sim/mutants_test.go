@@ -67,6 +67,9 @@ func formed(size, faults, edits int) World {
 }
 
 func TestMutants(t *testing.T) {
+	if testing.Short() {
+		t.Skip("mutants test the simulator itself; make test-sim runs them")
+	}
 	for _, mutant := range slices.Concat(mutants, healers, changers, movers, resizers, certifiers, holders, rescuers) {
 		t.Run(strings.ReplaceAll(mutant.name, " ", "-"), func(t *testing.T) {
 			t.Parallel()

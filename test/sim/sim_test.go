@@ -29,7 +29,7 @@ func TestSim(t *testing.T) {
 	t.Run("runs", func(t *testing.T) {
 		for _, run := range runs {
 			if testing.Short() {
-				run.limit /= 2
+				run.limit /= 10
 			}
 			world := run.world
 			world.Faults, world.Edits = setting(t, "SIM_FAULTS", world.Faults), setting(t, "SIM_EDITS", world.Edits)
@@ -102,7 +102,8 @@ type figure struct {
 	Ratio *float64 `json:"ratio,omitempty"`
 }
 
-// writeResults leaves the figures in build/results/sim.json, if everything ran.
+// writeResults prints the totals if everything ran. A run with SIM_STATES also writes its figures to build/results/sim.json; other runs touch
+// no file, so that Go can cache them.
 func writeResults(t *testing.T, results map[string]Result) {
 	t.Helper()
 	var states, transitions, suffixes, depth, broken int
@@ -116,6 +117,9 @@ func writeResults(t *testing.T, results map[string]Result) {
 		return
 	}
 	fmt.Printf("sim: %d states, %d transitions, %d suffixes in all; depth up to %d\n", states, transitions, suffixes, depth)
+	if os.Getenv("SIM_STATES") == "" {
+		return
+	}
 	figures := []figure{
 		{Name: "sim.states", Value: float64(states), Unit: "count"},
 		{Name: "sim.transitions", Value: float64(transitions), Unit: "count"},

@@ -77,6 +77,7 @@ func (a archived) plan(target Target) (string, error) {
 
 // A manifest that cannot be read is that of one backup. An earlier base does, and what is too old is removed nevertheless.
 func TestABaseWithoutAGoodManifest(t *testing.T) {
+	t.Parallel()
 	a, history := newArchived(t), at(0).Format(moment)
 	a.base(history, demo, 10, 0)
 	broken := a.base(history, demo, 13, 60)
@@ -102,6 +103,7 @@ func TestABaseWithoutAGoodManifest(t *testing.T) {
 // Of two archivers that have each begun a history, the one with the newest may have ended first. Only the same cluster of etcd can have a later change in an
 // older history: what a cluster had before a restore is not its latest.
 func TestTheLatestOfTwoArchivers(t *testing.T) {
+	t.Parallel()
 	for id, want := range map[string]string{"a": "base-10 to 30", "b": "base-11 to 20"} {
 		a, restored := newArchived(t), demo
 		restored.EtcdID = id
@@ -119,6 +121,7 @@ func TestTheLatestOfTwoArchivers(t *testing.T) {
 // A cluster was restored, archived, and given back what it had. Its latest is again that of before. Of one that nothing is archived of there is none, and if nobody
 // knows of whom the last history is, an earlier one may be too old.
 func TestTheLatestOfACluster(t *testing.T) {
+	t.Parallel()
 	a, restored := newArchived(t), demo
 	restored.EtcdID = "b"
 	older, newer := at(10).Format(moment), at(100).Format(moment)
@@ -144,6 +147,7 @@ func TestTheLatestOfACluster(t *testing.T) {
 // The archiver's clock was two hours ahead when it received the revisions 13 to 16. What it has received then would be missing at a moment before that, or
 // what came later. Moments before and after are known.
 func TestMomentsOfAWrongClock(t *testing.T) {
+	t.Parallel()
 	a, history := newArchived(t), at(0).Format(moment)
 	a.base(history, demo, 10, 0)
 	for _, s := range [][3]int{{11, 12, 10}, {13, 14, 7215}, {15, 16, 7220}, {17, 18, 25}, {21, 22, 7300}} {
@@ -180,6 +184,7 @@ func TestMomentsOfAWrongClock(t *testing.T) {
 
 // The clock was ahead when the first segment after the only base was stored. That says nothing about revisions: each can be restored, and the last one.
 func TestRevisionsOfAWrongClock(t *testing.T) {
+	t.Parallel()
 	a, history := newArchived(t), at(0).Format(moment)
 	a.base(history, demo, 10, 0)
 	putSegment(t, a, demo, history, 11, 12, 7200)
@@ -194,6 +199,7 @@ func TestRevisionsOfAWrongClock(t *testing.T) {
 // If the clock was ahead when the last segment was stored, the next archiver does not say that it keeps up before it does. The operator would have history
 // removed that is nowhere else.
 func TestAnArchiverAfterAClockThatWasAhead(t *testing.T) {
+	t.Parallel()
 	a, history := newArchived(t), at(0).Format(moment)
 	a.base(history, demo, 10, 0)
 	putSegment(t, a, demo, history, 11, 12, 10)
@@ -214,6 +220,7 @@ func TestAnArchiverAfterAClockThatWasAhead(t *testing.T) {
 // An archiver whose node was cut off comes back, finds that what it needs was compacted, begins a history, and is ended before that has a base. The archiver in
 // its place has gone on with the history before, and so does the next one.
 func TestAHistoryWithoutABaseIsPassedOver(t *testing.T) {
+	t.Parallel()
 	a, older, newer := newArchived(t), at(0).Format(moment), at(1000).Format(moment)
 	a.base(older, demo, 10, 0)
 	putSegment(t, a, demo, older, 11, 24, 1020)
@@ -229,6 +236,7 @@ func TestAHistoryWithoutABaseIsPassedOver(t *testing.T) {
 
 // Pruning keeps the last base until the next history has one. The backup for that may take hours, or fail, and nothing could be restored meanwhile.
 func TestTheLastBaseStaysUntilThereIsAnother(t *testing.T) {
+	t.Parallel()
 	a, older, newer := newArchived(t), at(0).Format(moment), at(1000).Format(moment)
 	a.base(older, demo, 10, 0)
 	putSegment(t, a, demo, older, 11, 14, 10)
@@ -248,6 +256,7 @@ func TestTheLastBaseStaysUntilThereIsAnother(t *testing.T) {
 // The clock was ahead when a segment was stored that is not needed any more. The last one stays all the same, by which an archiver knows the cluster again: else it
 // would begin another history, and leave a gap.
 func TestPruningKeepsTheLastSegment(t *testing.T) {
+	t.Parallel()
 	a, history := newArchived(t), at(0).Format(moment)
 	a.base(history, demo, 10, 0)
 	putSegment(t, a, demo, history, 11, 12, 9000)
@@ -267,6 +276,7 @@ func TestPruningKeepsTheLastSegment(t *testing.T) {
 
 // The archiver's clock is two days behind. By that all would be too old, also what was stored a moment ago.
 func TestPruningByAClockThatIsBehind(t *testing.T) {
+	t.Parallel()
 	now := time.Now()
 	seconds := int(now.Sub(at(0)).Seconds()) - 48*3600
 	a, older, newer := newArchived(t), at(seconds).Format(moment), at(seconds+100).Format(moment)
@@ -282,6 +292,7 @@ func TestPruningByAClockThatIsBehind(t *testing.T) {
 
 // A base that a clock has dated long before it was made seems to be the one to keep. The earlier ones need what came before it.
 func TestPruningAfterAClockThatWasBehind(t *testing.T) {
+	t.Parallel()
 	a, history := newArchived(t), at(0).Format(moment)
 	a.base(history, demo, 10, 50)
 	putSegment(t, a, demo, history, 11, 12, 60)

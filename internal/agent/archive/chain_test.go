@@ -24,6 +24,7 @@ func segments(text string) (all []segment) {
 }
 
 func TestChains(t *testing.T) {
+	t.Parallel()
 	b := base{revision: 10, lastRevision: 12, ended: at(0)}
 	for text, want := range map[string]string{
 		"":                                        "[] 10@0 0",
@@ -53,6 +54,7 @@ func TestChains(t *testing.T) {
 
 // Of overlapping segments in any number, a chain has all revisions, if there is one.
 func TestChainsOfRandomSegments(t *testing.T) {
+	t.Parallel()
 	random := rand.New(rand.NewPCG(1, 2))
 	unbroken := 0
 	for range 20_000 {
@@ -94,6 +96,7 @@ func TestChainsOfRandomSegments(t *testing.T) {
 }
 
 func TestNames(t *testing.T) {
+	t.Parallel()
 	for name, want := range map[string]bool{
 		"00000000000000000011-00000000000000000013-20231114T221320.000000005Z":     true,
 		"00000000000000000011-00000000000000000010-20231114T221320.000000005Z":     true,

@@ -67,6 +67,7 @@ func historiesOf(t testing.TB, s objectstore.Store) map[string]int {
 
 // An archiver that is killed at any time leaves nothing that the next one could not go on from.
 func TestKilledArchivers(t *testing.T) {
+	t.Parallel()
 	s, folder := volume(t)
 	m := newMember(t, "3.6")
 	first, stop := follow(t, m.Client, s, m.options(s))
@@ -98,6 +99,7 @@ func TestKilledArchivers(t *testing.T) {
 
 // Two archivers say the same twice.
 func TestTwoArchivers(t *testing.T) {
+	t.Parallel()
 	s, _ := volume(t)
 	m := newMember(t, "3.6")
 	one, stopOne := follow(t, m.Client, s, m.options(s))
@@ -127,6 +129,7 @@ func TestTwoArchivers(t *testing.T) {
 
 // A member that restarts is waited for, and followed where it was left.
 func TestAMemberThatRestarts(t *testing.T) {
+	t.Parallel()
 	s, _ := volume(t)
 	m := newMember(t, "3.6")
 	a, stop := follow(t, m.Client, s, m.options(s))
@@ -156,6 +159,7 @@ func TestAMemberThatRestarts(t *testing.T) {
 
 // If etcd compacts revisions before they are archived, the archiver begins another history with a new base, and says so.
 func TestCompactionBeyondTheArchive(t *testing.T) {
+	t.Parallel()
 	s, _ := volume(t)
 	m := newMember(t, "3.6")
 	a, stop := follow(t, m.Client, s, m.options(s))
@@ -197,6 +201,7 @@ func TestCompactionBeyondTheArchive(t *testing.T) {
 
 // A kube-apiserver has revisions compacted after some minutes. A first base that takes longer does not keep the archive from beginning.
 func TestCompactionsWhileTheFirstBaseIsMade(t *testing.T) {
+	t.Parallel()
 	s, _ := volume(t)
 	m := newMember(t, "3.6")
 	if _, err := m.Put(t.Context(), "a", "b"); err != nil {
@@ -233,6 +238,7 @@ func TestCompactionsWhileTheFirstBaseIsMade(t *testing.T) {
 // A cluster that was set back to a backup goes on with other data under the same revisions: that is another history, also if
 // etcd calls the cluster the same, and whether it has come less far or farther in the meantime.
 func TestAClusterThatWasSetBack(t *testing.T) {
+	t.Parallel()
 	for _, since := range []int{10, 30} {
 		t.Run(fmt.Sprint(since), func(t *testing.T) {
 			s, _ := volume(t)
@@ -291,6 +297,7 @@ func later(a, b state) state {
 
 // A store that fails now and then, also after it did what it was asked, leaves no gap; one that fails for a while is waited for.
 func TestAStoreThatFails(t *testing.T) {
+	t.Parallel()
 	good, _ := volume(t)
 	s := &faulty{Store: good, random: rand.New(rand.NewPCG(5, 6)), share: 30}
 	m := newMember(t, "3.6")
@@ -322,6 +329,7 @@ func TestAStoreThatFails(t *testing.T) {
 
 // Nobody has to write for it to be known that nothing is lost.
 func TestAnIdleCluster(t *testing.T) {
+	t.Parallel()
 	s, _ := volume(t)
 	m := newMember(t, "3.6")
 	if _, err := m.Put(t.Context(), "a", "b"); err != nil {
@@ -359,6 +367,7 @@ func TestAnIdleCluster(t *testing.T) {
 
 // An archiver that is started again goes on although nobody has ever written to the cluster. Another history would be a gap, of which people are warned.
 func TestAnEmptyCluster(t *testing.T) {
+	t.Parallel()
 	s, _ := volume(t)
 	m := newMember(t, "3.6")
 	for range 2 {
@@ -377,6 +386,7 @@ func TestAnEmptyCluster(t *testing.T) {
 // Changes that were received late have the time of that. A moment in between would be restored without them, and is refused. An archiver that is started
 // again before it has caught up does not say that it has.
 func TestMomentsAtWhichTheArchiverWasBehind(t *testing.T) {
+	t.Parallel()
 	s, folder := volume(t)
 	m := newMember(t, "3.6")
 	o := m.options(s)
@@ -435,6 +445,7 @@ func TestMomentsAtWhichTheArchiverWasBehind(t *testing.T) {
 // If changes are encrypted for another key from now on, or the last base is gone, there is a new base at once: without one, nothing could be restored with
 // the new key alone until the next one is due.
 func TestABaseOfNoUseIsRenewed(t *testing.T) {
+	t.Parallel()
 	s, folder := volume(t)
 	m := newMember(t, "3.6")
 	var keys []*age.X25519Identity
@@ -470,6 +481,7 @@ func TestABaseOfNoUseIsRenewed(t *testing.T) {
 
 // The leader may be killed, and the member that is asked: the others go on, and no revision is missing.
 func TestAClusterThatLosesMembers(t *testing.T) {
+	t.Parallel()
 	s, _ := volume(t)
 	members := etcdtest.Cluster(t, "3.6", 3)
 	first, last := &member{members[0]}, &member{members[2]}

@@ -3,6 +3,7 @@ package archive
 import "testing"
 
 func TestTheLastGap(t *testing.T) {
+	t.Parallel()
 	stretch := func(from, until int, missing int64) Stretch {
 		return Stretch{From: at(from), Until: at(until), Missing: missing}
 	}

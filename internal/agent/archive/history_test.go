@@ -58,14 +58,20 @@ func (m *member) same(t testing.TB, want etcdtest.Data) {
 }
 
 // Whatever a cluster has lived through, it comes back as it was at any revision and at any moment.
-func TestARandomHistoryComesBack(t *testing.T) { tryHistories(t, aRandomHistory) }
+func TestARandomHistoryComesBack(t *testing.T) {
+	t.Parallel()
+	tryHistories(t, aRandomHistory)
+}
 
 // tryHistories tries something with random histories of each minor.
 func tryHistories(t *testing.T, try func(t *testing.T, minor string, seed uint64)) {
 	first := seed.Of(t)
 	for n := range *histories {
 		for _, minor := range minors {
-			t.Run(fmt.Sprintf("%s-%d", minor, n), func(t *testing.T) { try(t, minor, first+uint64(n)) })
+			t.Run(fmt.Sprintf("%s-%d", minor, n), func(t *testing.T) {
+				t.Parallel()
+				try(t, minor, first+uint64(n))
+			})
 		}
 	}
 }

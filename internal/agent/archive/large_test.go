@@ -10,6 +10,7 @@ import (
 // TestALargeClusterWithoutAChange: nothing is received by which the cluster could be known again, and it is not asked for its hash. So the next archiver begins
 // anew.
 func TestALargeClusterWithoutAChange(t *testing.T) {
+	t.Parallel()
 	s, _ := volume(t)
 	m := newMember(t, "3.6")
 	asked := m.Maintenance

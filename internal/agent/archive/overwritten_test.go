@@ -34,7 +34,10 @@ func recoveredWithout(t testing.TB, s objectstore.Store, minor string, target ar
 }
 
 // Without history a cluster comes back as if it had compacted all of it: with the same keys, and what it writes next is the same as well.
-func TestWithoutHistory(t *testing.T) { tryHistories(t, withoutHistory) }
+func TestWithoutHistory(t *testing.T) {
+	t.Parallel()
+	tryHistories(t, withoutHistory)
+}
 
 func withoutHistory(t *testing.T, minor string, seed uint64) {
 	s, _ := volume(t)
@@ -75,6 +78,7 @@ func withoutHistory(t *testing.T, minor string, seed uint64) {
 // A client that has seen all but the last revision goes on to watch from there. It is told of each deletion of that, as by a cluster that has compacted: else it
 // would keep the keys for good.
 func TestDeletionsOfTheLastRevision(t *testing.T) {
+	t.Parallel()
 	for _, minor := range minors {
 		t.Run(minor, func(t *testing.T) {
 			s, _ := volume(t)
@@ -140,6 +144,7 @@ func (m *member) writtenOnce(t *testing.T) etcdtest.Data {
 
 // A cluster that has written more since the last base than its quota allows takes writes after it was recovered: it has compacted most of that, too.
 func TestMoreChangesThanTheQuota(t *testing.T) {
+	t.Parallel()
 	const quota = "--quota-backend-bytes=24000000"
 	s, _ := volume(t)
 	m := &member{etcdtest.Run(t, "3.6", etcdtest.Settings{Flags: []string{quota}})}

@@ -53,6 +53,7 @@ func paths(t testing.TB, folder string) (all []string) {
 
 // A recovery refuses segments that are not what was stored, and says which and why.
 func TestOtherSegmentsAreRefused(t *testing.T) {
+	t.Parallel()
 	s, folder := volume(t)
 	m := newMember(t, "3.6")
 	key, err := age.GenerateX25519Identity()
@@ -138,6 +139,7 @@ func flipped(segment []byte) []byte {
 
 // If the archive lacks a revision, the error says which it has. If it has the revision, the plan reads no more than that needs.
 func TestPlans(t *testing.T) {
+	t.Parallel()
 	s, folder := volume(t)
 	_, err := archive.Plan(t.Context(), s, owner, archive.Target{}, snapshot.Check)
 	if !errors.Is(err, archive.ErrUnrecoverable) || !strings.Contains(err.Error(), "recovering the cluster default/demo to the last revision from directory "+folder) ||
@@ -197,6 +199,7 @@ func TestPlans(t *testing.T) {
 // Whatever is deleted, and wherever that ends, all that has to be kept can be recovered.
 // A base whose snapshot is not what was stored is passed over for an earlier one, and without one the recovery is refused.
 func TestDamagedBases(t *testing.T) {
+	t.Parallel()
 	s, folder := volume(t)
 	m := newMember(t, "3.6")
 	o := m.options(s)
@@ -286,6 +289,7 @@ func TestDamagedBases(t *testing.T) {
 
 // A backup that the store has not kept as it was sent becomes no base: it is said, and another one is made.
 func TestABaseThatTheStoreDamages(t *testing.T) {
+	t.Parallel()
 	s, folder := volume(t)
 	m := newMember(t, "3.6")
 	o := m.options(s)
@@ -320,6 +324,7 @@ func TestABaseThatTheStoreDamages(t *testing.T) {
 }
 
 func TestPrune(t *testing.T) {
+	t.Parallel()
 	s, _ := volume(t)
 	m := newMember(t, "3.6")
 	o := m.options(s)
@@ -430,8 +435,10 @@ func latest(t *testing.T, s objectstore.Store) (last string) {
 
 // On S3 it is the same.
 func TestAnArchiveInABucket(t *testing.T) {
+	t.Parallel()
 	for _, name := range storetest.Servers {
 		t.Run(name, func(t *testing.T) {
+			t.Parallel()
 			s := bucket(t, storetest.StartServer(t, name).URL)
 			m := newMember(t, "3.7")
 			a, stop := follow(t, m.Client, s, m.options(s))
@@ -455,9 +462,14 @@ func TestAnArchiveInABucket(t *testing.T) {
 
 func bucket(t testing.TB, endpoint string) objectstore.Store {
 	t.Helper()
-	t.Setenv("AWS_ACCESS_KEY_ID", storetest.AccessKey)
-	t.Setenv("AWS_SECRET_ACCESS_KEY", storetest.SecretKey)
-	s, err := objectstore.NewS3(task.S3{Endpoint: endpoint, Region: storetest.Region, Bucket: storetest.Bucket, PathStyle: true}, objectstore.Access{})
+	credentials := t.TempDir()
+	for name, value := range map[string]string{"access-key-id": storetest.AccessKey, "secret-access-key": storetest.SecretKey} {
+		if err := os.WriteFile(filepath.Join(credentials, name), []byte(value), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	s, err := objectstore.NewS3(task.S3{Endpoint: endpoint, Region: storetest.Region, Bucket: storetest.Bucket, PathStyle: true},
+		objectstore.Access{CredentialsFolder: credentials})
 	if err != nil {
 		t.Fatal(err)
 	}

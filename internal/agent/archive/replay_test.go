@@ -92,6 +92,7 @@ func rows(t *testing.T, file string) string {
 
 // However segments overlap, each revision is added once, and none after the target.
 func TestOverlappingSegments(t *testing.T) {
+	t.Parallel()
 	c := snapshot.Cluster{Namespace: "default", Name: "demo", UID: "1"}
 	name := at(0).Format(moment)
 	random := rand.New(rand.NewPCG(3, 4))
@@ -138,6 +139,7 @@ func TestOverlappingSegments(t *testing.T) {
 // A lease has the TTL that it was granted, a short one if it was gone, and a long one if that is not known; and it is there only
 // for a key that has it in the end.
 func TestLeases(t *testing.T) {
+	t.Parallel()
 	s, err := objectstore.NewVolume(t.TempDir())
 	if err != nil {
 		t.Fatal(err)
@@ -201,6 +203,7 @@ func TestLeases(t *testing.T) {
 
 // Files that are no database of etcd are refused.
 func TestOtherFilesAreRefused(t *testing.T) {
+	t.Parallel()
 	file := filepath.Join(t.TempDir(), "x")
 	db, err := bolt.Open(file, 0o600, nil)
 	if err != nil {
@@ -229,6 +232,7 @@ func (s *slowStore) Get(ctx context.Context, name string, offset int64) (io.Read
 
 // A key that is changed a thousand times needs no more room than its last row.
 func TestOnlyWhatStaysNeedsRoom(t *testing.T) {
+	t.Parallel()
 	s, err := objectstore.NewVolume(t.TempDir())
 	if err != nil {
 		t.Fatal(err)

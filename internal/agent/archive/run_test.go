@@ -10,6 +10,7 @@ import (
 // The status has the error of a step that fails while an archiver follows, but none of a step that fails because the archiver was told to end:
 // nothing was wrong then.
 func TestStoppingIsNoError(t *testing.T) {
+	t.Parallel()
 	for _, ended := range []bool{false, true} {
 		a, err := New(nil, nil, Options{})
 		if err != nil {
@@ -34,6 +35,7 @@ func TestStoppingIsNoError(t *testing.T) {
 // A batch that cannot be stored is open while the archiver is cut off from the cluster as well, and gets what it has missed once it is back. A restore to a
 // moment in between would lack that, and is refused by what the segment says.
 func TestABatchThatIsOpenWhileTheArchiverFallsBehind(t *testing.T) {
+	t.Parallel()
 	a, err := New(nil, nil, Options{})
 	if err != nil {
 		t.Fatal(err)

@@ -66,6 +66,7 @@ func records(stored []byte, identities string) (all []record, err error) {
 }
 
 func TestASegmentComesBack(t *testing.T) {
+	t.Parallel()
 	key, err := age.GenerateX25519Identity()
 	if err != nil {
 		t.Fatal(err)
@@ -100,6 +101,7 @@ func TestASegmentComesBack(t *testing.T) {
 
 // Not one bit of a segment can be different.
 func TestADamagedSegmentIsRefused(t *testing.T) {
+	t.Parallel()
 	stored := sealed(t)
 	for n := range stored {
 		damaged := bytes.Clone(stored)
@@ -118,6 +120,7 @@ func TestADamagedSegmentIsRefused(t *testing.T) {
 
 // A header may be consistent in itself and still not that of the content, or of another format.
 func TestAHeaderThatIsWrong(t *testing.T) {
+	t.Parallel()
 	key, err := age.GenerateX25519Identity()
 	if err != nil {
 		t.Fatal(err)

@@ -16,6 +16,7 @@ import (
 
 // It is waited until the source is quiet and the target has all, and then they are compared.
 func TestCutOver(t *testing.T) {
+	t.Parallel()
 	source, target := pair(t, "3.6", func(m *etcdtest.Member) { put(t, m, "a", "1") })
 	r := start(t, source.Client, target.Client)
 	writing, stop := context.WithTimeout(t.Context(), time.Second)
@@ -42,6 +43,7 @@ func TestCutOver(t *testing.T) {
 
 // A cut-over that does not end in time says why, and that it can be tried again.
 func TestCutOverIsGivenUp(t *testing.T) {
+	t.Parallel()
 	source, target := pair(t, "3.6", func(m *etcdtest.Member) { put(t, m, "a", "1") })
 	short := mirror.CutOverOptions{Quiet: 300 * time.Millisecond, Limit: time.Second}
 	refused := func(want string) {
@@ -81,6 +83,7 @@ func TestCutOverIsGivenUp(t *testing.T) {
 
 // If the two clusters differ, the cut-over is refused for good.
 func TestCutOverToSomethingElse(t *testing.T) {
+	t.Parallel()
 	source, target := pair(t, "3.6", func(m *etcdtest.Member) { put(t, m, "a", "1") })
 	put(t, source, "a", "2")
 	put(t, target, "a", "3")

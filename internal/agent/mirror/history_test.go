@@ -43,10 +43,14 @@ func (l life) step(ctx context.Context, limit int64) {
 
 // Whatever a source lives through, and whatever interrupts the mirror, the target has the same.
 func TestARandomHistoryIsMirrored(t *testing.T) {
+	t.Parallel()
 	first := seed.Of(t)
 	for n := range *histories {
 		for _, minor := range etcdtest.Minors {
-			t.Run(fmt.Sprintf("%s-%d", minor, n), func(t *testing.T) { aRandomHistory(t, minor, first+uint64(n)) })
+			t.Run(fmt.Sprintf("%s-%d", minor, n), func(t *testing.T) {
+				t.Parallel()
+				aRandomHistory(t, minor, first+uint64(n))
+			})
 		}
 	}
 }

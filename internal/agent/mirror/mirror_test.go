@@ -15,6 +15,7 @@ import (
 
 // Each kind of change is repeated as it was, in each minor.
 func TestEveryKindOfChange(t *testing.T) {
+	t.Parallel()
 	for _, minor := range etcdtest.Minors {
 		t.Run(minor, func(t *testing.T) {
 			source, target := pair(t, minor, func(m *etcdtest.Member) {
@@ -79,6 +80,7 @@ func TestEveryKindOfChange(t *testing.T) {
 
 // A target of another minor has the same.
 func TestAcrossMinors(t *testing.T) {
+	t.Parallel()
 	source := etcdtest.Cluster(t, "3.5", 1)[0]
 	put(t, source, "a", "1")
 	target := etcdtest.Restored(t, "3.6", source.Snapshot(t), "")
@@ -92,6 +94,7 @@ func TestAcrossMinors(t *testing.T) {
 
 // Whoever else writes to the target is found out: at once, also if nothing happens on the source, and after the mirror was away.
 func TestOtherWritersAreFound(t *testing.T) {
+	t.Parallel()
 	write := map[string]func(source, target *etcdtest.Member){
 		"before a revision": func(source, target *etcdtest.Member) { put(t, target, "stranger", "1"); put(t, source, "a", "2") },
 		"idle":              func(_, target *etcdtest.Member) { put(t, target, "stranger", "1") },
@@ -126,6 +129,7 @@ func TestOtherWritersAreFound(t *testing.T) {
 
 // Two mirrors at once write nothing twice, and the second goes on when the first has ended.
 func TestTwoMirrors(t *testing.T) {
+	t.Parallel()
 	source, target := pair(t, "3.6", nil)
 	first, second := start(t, source.Client, target.Client), start(t, source.Client, target.Client)
 	for n := range 100 {
@@ -155,6 +159,7 @@ func TestTwoMirrors(t *testing.T) {
 
 // A mirror cannot repeat revisions that the source has compacted.
 func TestTheSourceIsCompacted(t *testing.T) {
+	t.Parallel()
 	source, target := pair(t, "3.6", func(m *etcdtest.Member) { put(t, m, "a", "1") })
 	for n := range 10 {
 		put(t, source, "a", fmt.Sprint(n))
@@ -169,6 +174,7 @@ func TestTheSourceIsCompacted(t *testing.T) {
 
 // If the target refuses a revision, the error says what to do, and after that the mirror goes on.
 func TestRevisionsThatAreTooLarge(t *testing.T) {
+	t.Parallel()
 	source, target := pair(t, "3.6", nil)
 	var ops []clientv3.Op
 	for n := range 200 {
@@ -202,6 +208,7 @@ func TestRevisionsThatAreTooLarge(t *testing.T) {
 
 // A deletion of more keys than a transaction may have operations is one range, or some.
 func TestADeletionOfManyKeys(t *testing.T) {
+	t.Parallel()
 	source, target := pair(t, "3.6", func(m *etcdtest.Member) {
 		for n := 0; n < 5000; n += 100 {
 			var ops []clientv3.Op
@@ -223,6 +230,7 @@ func TestADeletionOfManyKeys(t *testing.T) {
 
 // Leases do not expire on the target, whoever keeps them alive on the source, and expire with those of the source.
 func TestLeasesLiveAsOnTheSource(t *testing.T) {
+	t.Parallel()
 	var brought *clientv3.LeaseGrantResponse
 	source, target := pair(t, "3.6", func(m *etcdtest.Member) {
 		var err error
@@ -264,6 +272,7 @@ func TestLeasesLiveAsOnTheSource(t *testing.T) {
 
 // A source that is no continuation of the target, and a mirror of a cluster to itself.
 func TestAnotherSource(t *testing.T) {
+	t.Parallel()
 	source, target := pair(t, "3.6", func(m *etcdtest.Member) { put(t, m, "a", "1") })
 	for name, other := range map[string]*etcdtest.Member{"itself": target, "another": etcdtest.Cluster(t, "3.6", 1)[0]} {
 		if name == "another" {
@@ -280,6 +289,7 @@ func TestAnotherSource(t *testing.T) {
 
 // A cluster without any key is a beginning, too.
 func TestEmptyClusters(t *testing.T) {
+	t.Parallel()
 	source, target := pair(t, "3.6", nil)
 	r := start(t, source.Client, target.Client)
 	eventually(t, "it follows", func() bool { return !r.Status().Current.IsZero() })

@@ -18,6 +18,7 @@ import (
 
 // The largest number is found, and with few questions.
 func TestLargestWhere(t *testing.T) {
+	t.Parallel()
 	for limit := 1; limit < 70; limit++ {
 		for good := 1; good <= limit; good++ {
 			asked := 0
@@ -52,6 +53,7 @@ func event(kind mvccpb.Event_EventType, key string) *mvccpb.Event {
 
 // Only deletions in their order are put together, without what is put between them or changed twice.
 func TestAscending(t *testing.T) {
+	t.Parallel()
 	for changes, want := range map[string]int{
 		"-a -b -c": 3, "-b -a": 1, "+c -d": 1, "-d -e +f": 2, "-e -g +f": 1, "+f +g -f": 1, "-g -h -j +i": 2, "-g -x +x0 -x2": 2,
 	} {
@@ -73,6 +75,7 @@ func TestAscending(t *testing.T) {
 
 // A revision comes once, in whatever pieces.
 func TestRevisionCollector(t *testing.T) {
+	t.Parallel()
 	var g revisionCollector
 	var got []string
 	at := func(revision int64) *mvccpb.Event {
@@ -97,6 +100,7 @@ func TestRevisionCollector(t *testing.T) {
 // If a mirror does not know whether a revision was written, it writes it again, and the target has it once. A revision that does not fit is not
 // written.
 func TestARevisionIsWrittenOnce(t *testing.T) {
+	t.Parallel()
 	source := etcdtest.Cluster(t, "3.6", 1)[0]
 	ctx := t.Context()
 	for _, key := range []string{"a", "b", "c", "e"} {
@@ -159,6 +163,7 @@ func TestARevisionIsWrittenOnce(t *testing.T) {
 
 // When a mirror was killed, another one goes on as soon as its lock has expired; nobody renews it for it.
 func TestTheLockOfOneThatWasKilled(t *testing.T) {
+	t.Parallel()
 	source := etcdtest.Cluster(t, "3.6", 1)[0]
 	target := etcdtest.Restored(t, "3.6", source.Snapshot(t), "")
 	killed, next := New(source.Client, target.Client, Options{}), New(source.Client, target.Client, Options{})
@@ -202,6 +207,7 @@ func TestTheLockOfOneThatWasKilled(t *testing.T) {
 
 // Leases are renewed when a third of their time is over, those first that are next to expire.
 func TestDue(t *testing.T) {
+	t.Parallel()
 	now := time.Now()
 	k := newKeeper(nil)
 	k.add(1, 30, now.Add(-9*time.Second))

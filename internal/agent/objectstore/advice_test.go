@@ -18,6 +18,7 @@ import (
 
 // TestABucketInTheNameOfTheHost: whoever forgets pathStyle is told so, and not only that a name does not exist which stands nowhere in the spec.
 func TestABucketInTheNameOfTheHost(t *testing.T) {
+	t.Parallel()
 	const advice = "set pathStyle to true"
 	unknown := func(name string) error { return fmt.Errorf("lookup: %w", &net.DNSError{Name: name, IsNotFound: true}) }
 	missing := minio.ErrorResponse{Code: minio.NoSuchBucket, StatusCode: 404}
@@ -51,6 +52,7 @@ func TestABucketInTheNameOfTheHost(t *testing.T) {
 // TestWhatAStoreDoesNotGiveOut: a rule may have moved old objects to cold storage, or the key be disabled by which a bucket has encrypted them. Neither is
 // the fault of the login.
 func TestWhatAStoreDoesNotGiveOut(t *testing.T) {
+	t.Parallel()
 	s3 := func(code string, status int) error {
 		return (&S3{}).failed("reading", "a", minio.ErrorResponse{Code: code, StatusCode: status})
 	}
@@ -67,6 +69,7 @@ func TestWhatAStoreDoesNotGiveOut(t *testing.T) {
 
 // TestAVolumeThatLetsNobodyWrite: an NFS export that belongs to root says 'permission denied', and not to whom.
 func TestAVolumeThatLetsNobodyWrite(t *testing.T) {
+	t.Parallel()
 	err := (&Volume{folder: "/backups"}).failed("writing", "a", &fs.PathError{Op: "mkdir", Path: "/backups/default", Err: syscall.EACCES})
 	if want := fmt.Sprintf("permission denied: give the agent's user %d or group", os.Getuid()); !strings.Contains(err.Error(), want) || !errors.Is(err, fs.ErrPermission) {
 		t.Errorf("%v, want %s", err, want)

@@ -45,7 +45,7 @@ func nothingLeft() []string { return nil }
 
 // azurite takes seconds to start.
 func TestAzure(t *testing.T) {
-	objectstore.Hurry(t)
+	t.Parallel()
 	server := storetest.StartAzure(t, "", "")
 	t.Run("conforms", func(t *testing.T) { conform(t, newAzure(t, task.Azure{Endpoint: server.URL}, nil), nothingLeft) })
 	t.Run("uploads with faults", func(t *testing.T) { azureUploadWithFaults(t, server) })
@@ -134,7 +134,6 @@ func azureCredentialsFromFiles(t *testing.T, server *storetest.Gateway) {
 
 // The pod's token is exchanged for one that the store takes.
 func azureWorkloadIdentity(t *testing.T, server *storetest.Gateway, certFile, keyFile string, ca []byte) {
-	objectstore.Hurry(t)
 	claims, err := json.Marshal(map[string]any{
 		"aud": "https://storage.azure.com", "iss": "https://sts.windows.net/tenant/", "iat": time.Now().Unix() - 60, "nbf": time.Now().Unix() - 60, "exp": time.Now().Unix() + 3600,
 	})
@@ -213,6 +212,7 @@ func azureWorkloadIdentity(t *testing.T, server *storetest.Gateway, certFile, ke
 }
 
 func TestAzureUploadSaysItsConditions(t *testing.T) {
+	t.Parallel()
 	scopes, condition, sums := 0, "", 0
 	server := serverOf(t, func(w http.ResponseWriter, r *http.Request) {
 		if r.Method != http.MethodPut {
@@ -242,6 +242,7 @@ func TestAzureUploadSaysItsConditions(t *testing.T) {
 
 // Azure takes at most 50,000 blocks. A backup that would need more of 5 MiB is sent in larger ones.
 func TestAzureBlocks(t *testing.T) {
+	t.Parallel()
 	for size, want := range map[int64]int64{200 << 30: part, 300 << 30: 7 << 20} {
 		var mutex sync.Mutex
 		var largest int64
@@ -269,6 +270,7 @@ func TestAzureBlocks(t *testing.T) {
 }
 
 func TestAzureList_SkipsDirectories(t *testing.T) {
+	t.Parallel()
 	blob := func(name, kind string) string {
 		return `<Blob><Name>some/prefix/` + name + `</Name><Properties><Content-Length>0</Content-Length><ResourceType>` + kind +
 			`</ResourceType><Last-Modified>Fri, 02 Jan 2026 03:04:05 GMT</Last-Modified></Properties></Blob>`
@@ -283,6 +285,7 @@ func TestAzureList_SkipsDirectories(t *testing.T) {
 
 // A list comes in pages, whose order is not that of names for all kinds of accounts.
 func TestAzureListOfSeveralPages(t *testing.T) {
+	t.Parallel()
 	blob := func(name string) string {
 		return `<Blob><Name>some/prefix/` + name + `</Name><Properties><Content-Length>1</Content-Length><Last-Modified>Fri, 02 Jan 2026 03:04:05 GMT</Last-Modified></Properties></Blob>`
 	}
@@ -299,6 +302,7 @@ func TestAzureListOfSeveralPages(t *testing.T) {
 }
 
 func TestAzureRetention(t *testing.T) {
+	t.Parallel()
 	for want, header := range map[string][2]string{
 		"it is kept until 2027-01-02T03:04:05Z": {"X-Ms-Immutability-Policy-Until-Date", "Sat, 02 Jan 2027 03:04:05 GMT"},
 		"there is a legal hold on it":           {"X-Ms-Legal-Hold", "true"},
@@ -337,6 +341,7 @@ func azureContainerThatIsNotThere(t *testing.T, server *storetest.Gateway) {
 }
 
 func TestAzureOptionsThatCannotWork(t *testing.T) {
+	t.Parallel()
 	for want, o := range map[string]task.Azure{
 		`the endpoint "h:1" of the Azure store is not a valid server URL; use the form https://account.blob.core.windows.net`: {Account: "a", Endpoint: "h:1"},
 		`the Azure store has no account: set it`: {Container: "c"},

@@ -4,29 +4,31 @@ import (
 	"context"
 	"errors"
 	"net/url"
+	"os"
 	"testing"
 	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/storetest"
 )
 
-// Hurry has requests made again a hundred times sooner for a test, and given up sooner.
-func Hurry(t testing.TB) {
-	t.Helper()
-	shorten(t, &limits.firstPause, &limits.longestPause, &limits.persistence, &limits.cleanup)
+// TestMain sets what parallel tests cannot set for themselves: the S3 credentials, and shorter retries.
+func TestMain(m *testing.M) {
+	if err := errors.Join(os.Setenv("AWS_ACCESS_KEY_ID", storetest.AccessKey), os.Setenv("AWS_SECRET_ACCESS_KEY", storetest.SecretKey)); err != nil {
+		panic(err)
+	}
+	limits.firstPause /= 100
+	limits.longestPause /= 100
+	limits.persistence /= 100
+	limits.cleanup /= 10
+	m.Run()
 }
 
-// Impatient has requests given up a hundred times sooner on which nothing moves.
+// Impatient gives up stalled requests a hundred times sooner. A test that calls it must not be parallel.
 func Impatient(t testing.TB) {
 	t.Helper()
-	shorten(t, &limits.stall, &limits.assembly)
-}
-
-func shorten(t testing.TB, all ...*time.Duration) {
-	t.Helper()
-	for _, limit := range all {
-		before := *limit
-		t.Cleanup(func() { *limit = before })
-		*limit /= 100
-	}
+	stall, assembly := limits.stall, limits.assembly
+	t.Cleanup(func() { limits.stall, limits.assembly = stall, assembly })
+	limits.stall, limits.assembly = stall/100, assembly/100
 }
 
 // GoogleTokens has tokens for Google exchanged by a server of a test.

@@ -90,13 +90,13 @@ func serverOf(t *testing.T, answer http.HandlerFunc) string {
 
 // The server ends uploads, and so refuses what is taken, by itself. Of what was canceled it does not tell.
 func TestGCSConforms(t *testing.T) {
-	objectstore.Hurry(t)
+	t.Parallel()
 	conform(t, newGCS(t, task.GCS{Endpoint: storetest.StartGCS(t, "", "").URL}, nil), func() []string { return nil })
 }
 
 // A fault that passes is not noticed; one that stays is an error and leaves nothing.
 func TestGCSUploadWithFaults(t *testing.T) {
-	objectstore.Hurry(t)
+	t.Parallel()
 	server := storetest.NewResumable(t, storetest.StartGCS(t, "", ""))
 	proxy := storetest.NewProxy(t, &server.Gateway)
 	s := newGCS(t, task.GCS{Endpoint: proxy.URL}, nil)
@@ -130,7 +130,7 @@ func TestGCSUploadWithFaults(t *testing.T) {
 
 // An object smaller than a chunk is uploaded in one request, so a retry can find the object of an earlier attempt.
 func TestGCSUpload_RetriesSmallObject(t *testing.T) {
-	objectstore.Hurry(t)
+	t.Parallel()
 	proxy := storetest.NewProxy(t, storetest.StartGCS(t, "", ""))
 	s := newGCS(t, task.GCS{Endpoint: proxy.URL}, nil)
 	for i, fault := range []storetest.Fault{{Status: 503}, {CutRequest: 10}, {LoseAnswer: true}, {CutResponse: 10}} {
@@ -149,7 +149,7 @@ func TestGCSUpload_RetriesSmallObject(t *testing.T) {
 }
 
 func TestGCSUpload_ResendsPartlyStoredChunk(t *testing.T) {
-	objectstore.Hurry(t)
+	t.Parallel()
 	server := storetest.NewResumable(t, storetest.StartGCS(t, "", ""))
 	server.TruncateNextChunk()
 	s, content := newGCS(t, task.GCS{Endpoint: server.URL}, nil), string(sample(part+1))
@@ -159,12 +159,14 @@ func TestGCSUpload_ResendsPartlyStoredChunk(t *testing.T) {
 }
 
 func TestGCSRequestsWithFaults(t *testing.T) {
+	t.Parallel()
 	proxy := storetest.NewProxy(t, storetest.StartGCS(t, "", ""))
 	requestsWithFaults(t, newGCS(t, task.GCS{Endpoint: proxy.URL}, nil), proxy)
 }
 
 // Whoever was faster is not replaced, and the upload does not stay.
 func TestGCSRaceIsDecidedAtTheEnd(t *testing.T) {
+	t.Parallel()
 	server := storetest.NewResumable(t, storetest.StartGCS(t, "", ""))
 	s := newGCS(t, task.GCS{Endpoint: server.URL}, nil)
 	faster := readerFunc(func([]byte) (int, error) {
@@ -183,6 +185,7 @@ func TestGCSRaceIsDecidedAtTheEnd(t *testing.T) {
 }
 
 func TestGCSWithACustomCA(t *testing.T) {
+	t.Parallel()
 	file, key, ca := certificate(t)
 	o := task.GCS{Endpoint: storetest.StartGCS(t, file, key).URL}
 	withACustomCA(t, newGCS(t, o, nil), func() objectstore.Store { return newGCS(t, o, ca) })
@@ -190,6 +193,7 @@ func TestGCSWithACustomCA(t *testing.T) {
 
 // The first request of an upload decides how the server stores the object, and whether it may take a name.
 func TestGCSUploadBeginsWithItsConditions(t *testing.T) {
+	t.Parallel()
 	var begun *http.Request
 	var body strings.Builder
 	server := serverOf(t, func(w http.ResponseWriter, r *http.Request) {
@@ -221,6 +225,7 @@ func TestGCSUploadBeginsWithItsConditions(t *testing.T) {
 }
 
 func TestGCSRetention(t *testing.T) {
+	t.Parallel()
 	for reason, message := range map[string]string{
 		"retentionPolicyNotMet": "Object 'backups/a' is subject to object retention and cannot be deleted until 2027-01-02T03:04:05Z",
 		"objectUnderActiveHold": "Object 'backups/a' is under active Temporary hold and cannot be deleted, overwritten or archived until hold is removed.",
@@ -237,6 +242,7 @@ func TestGCSRetention(t *testing.T) {
 }
 
 func TestGCSBucketThatIsNotThere(t *testing.T) {
+	t.Parallel()
 	folder := t.TempDir()
 	serviceAccount(t, folder, tokens(t, "token"))
 	s, err := objectstore.NewGCS(task.GCS{Endpoint: storetest.StartGCS(t, "", "").URL, Bucket: "other"}, objectstore.Access{CredentialsFolder: folder})
@@ -261,6 +267,7 @@ func TestGCSBucketThatIsNotThere(t *testing.T) {
 
 // A list comes in pages.
 func TestGCSListOfSeveralPages(t *testing.T) {
+	t.Parallel()
 	server := serverOf(t, func(w http.ResponseWriter, r *http.Request) {
 		if r.URL.Query().Get("pageToken") == "" {
 			_, _ = io.WriteString(w, `{"nextPageToken": "more", "items": [{"name": "some/prefix/a", "size": "1", "updated": "2026-01-02T03:04:05Z"}]}`)
@@ -275,6 +282,7 @@ func TestGCSListOfSeveralPages(t *testing.T) {
 
 // A server that does not know ranges would have a torn download begin anew in its middle.
 func TestGCSServerWithoutRanges(t *testing.T) {
+	t.Parallel()
 	server := serverOf(t, func(w http.ResponseWriter, r *http.Request) { _, _ = io.WriteString(w, "0123456789") })
 	if _, err := newGCS(t, task.GCS{Endpoint: server}, nil).Get(t.Context(), "a", 5); err == nil || !strings.Contains(err.Error(), "200 OK instead of 206") {
 		t.Errorf("the error is %v", err)
@@ -302,6 +310,7 @@ func loginOf(t *testing.T, folder string) func() (string, error) {
 
 // The key is read anew for each request.
 func TestGCSCredentialsFromFiles(t *testing.T) {
+	t.Parallel()
 	folder := t.TempDir()
 	login := loginOf(t, folder)
 	if _, err := login(); !errors.Is(err, os.ErrNotExist) {
@@ -344,6 +353,7 @@ func federated(t *testing.T, file string) {
 }
 
 func TestGCSFederatedIdentityFromASecret(t *testing.T) {
+	t.Parallel()
 	folder := t.TempDir()
 	federated(t, filepath.Join(folder, "service-account.json"))
 	if login, err := loginOf(t, folder)(); err != nil || login != "Bearer federated" {
@@ -408,6 +418,7 @@ func TestGCSCredentialsOfTheEnvironment(t *testing.T) {
 }
 
 func TestGCSOptionsThatCannotWork(t *testing.T) {
+	t.Parallel()
 	for want, o := range map[string]task.GCS{
 		`the endpoint "h:1" of the GCS store is not a valid server URL; use the form https://storage.googleapis.com`: {Endpoint: "h:1"},
 	} {

@@ -37,8 +37,6 @@ func options(endpoint string) task.S3 {
 
 func newS3(t *testing.T, o task.S3, authority []byte) *objectstore.S3 {
 	t.Helper()
-	t.Setenv("AWS_ACCESS_KEY_ID", storetest.AccessKey)
-	t.Setenv("AWS_SECRET_ACCESS_KEY", storetest.SecretKey)
 	s, err := objectstore.NewS3(o, objectstore.Access{CA: authority})
 	if err != nil {
 		t.Fatal(err)
@@ -61,19 +59,23 @@ func uploads(t *testing.T, gateway *storetest.Gateway) func() []string {
 	}
 }
 
+func isPart(number string) func(*http.Request) bool {
+	return func(r *http.Request) bool {
+		return r.Method == http.MethodPut && r.URL.Query().Get("partNumber") == number
+	}
+}
+
+func endsUpload(r *http.Request) bool {
+	return r.Method == http.MethodPost && r.URL.Query().Has("uploadId")
+}
+
 // A fault that passes is not noticed; one that stays is an error and leaves nothing.
 func TestS3UploadWithFaults(t *testing.T) {
-	objectstore.Hurry(t)
+	t.Parallel()
 	gateway := storetest.Start(t, "", "")
 	proxy := storetest.NewProxy(t, gateway)
 	s, left := newS3(t, options(proxy.URL), nil), uploads(t, gateway)
-	isPart := func(number string) func(*http.Request) bool {
-		return func(r *http.Request) bool {
-			return r.Method == http.MethodPut && r.URL.Query().Get("partNumber") == number
-		}
-	}
 	begins := func(r *http.Request) bool { return r.Method == http.MethodPost && r.URL.Query().Has("uploads") }
-	ends := func(r *http.Request) bool { return r.Method == http.MethodPost && r.URL.Query().Has("uploadId") }
 	uploadWithFaults(t, s, proxy, left, map[string]faultCase{
 		"the upload cannot begin for now":      {begins, storetest.Fault{Status: 503, Code: "SlowDown"}, true},
 		"it may not begin":                     {begins, storetest.Fault{Status: 403, Code: "AccessDenied"}, false},
@@ -83,18 +85,24 @@ func TestS3UploadWithFaults(t *testing.T) {
 		"the answer to a part is lost":         {isPart("2"), storetest.Fault{LoseAnswer: true}, true},
 		"the store is full":                    {isPart("2"), storetest.Fault{Status: 507, Code: "QuotaExceeded"}, false},
 		"the login expires within":             {isPart("2"), storetest.Fault{Status: 403, Code: "ExpiredToken"}, false},
-		"the end is refused":                   {ends, storetest.Fault{Status: 403, Code: "AccessDenied"}, false},
-		"the end fails for now":                {ends, storetest.Fault{Status: 200, Code: "InternalError"}, true},
-		"the answer to the end is lost":        {ends, storetest.Fault{LoseAnswer: true}, true},
+		"the end is refused":                   {endsUpload, storetest.Fault{Status: 403, Code: "AccessDenied"}, false},
+		"the end fails for now":                {endsUpload, storetest.Fault{Status: 200, Code: "InternalError"}, true},
+		"the answer to the end is lost":        {endsUpload, storetest.Fault{LoseAnswer: true}, true},
 	})
+}
+
+func TestS3UploadWithDelays(t *testing.T) {
 	objectstore.Impatient(t)
+	gateway := storetest.Start(t, "", "")
+	proxy := storetest.NewProxy(t, gateway)
+	s, left := newS3(t, options(proxy.URL), nil), uploads(t, gateway)
 	uploadWithFaults(t, s, proxy, left, map[string]faultCase{
 		"a part is slow":        {isPart("1"), storetest.Fault{Delay: 300 * time.Millisecond}, true},
 		"a part is never taken": {isPart("1"), storetest.Fault{Delay: 3 * time.Second, CutRequest: 1}, true},
 	})
 	// A server may take minutes to make one object of all parts. If it were asked again meanwhile, it might never come to an end.
 	proxy.Tell(func(r *http.Request) storetest.Fault {
-		if ends(r) {
+		if endsUpload(r) {
 			return storetest.Fault{Delay: 2 * time.Second}
 		}
 		return storetest.Fault{}
@@ -113,6 +121,7 @@ func TestS3UploadWithFaults(t *testing.T) {
 
 // Backblaze B2 and Alibaba OSS refuse to write under a condition, each in its way. Objects do not change there either.
 func TestS3ServersWithoutConditions(t *testing.T) {
+	t.Parallel()
 	gateway := storetest.Start(t, "", "")
 	for provider, status := range map[string]int{"Backblaze": http.StatusNotImplemented, "Alibaba": http.StatusBadRequest} {
 		proxy := storetest.NewProxy(t, gateway)
@@ -144,6 +153,7 @@ func TestS3ServersWithoutConditions(t *testing.T) {
 
 // Amazon is asked where the endpoint says, and for the region of that. Buckets with a dot would not match the server's certificate as part of its name.
 func TestS3AddressesAtAmazon(t *testing.T) {
+	t.Parallel()
 	for endpoint, want := range map[string]string{
 		"https://s3.eu-central-1.amazonaws.com":                 "https://backups.s3.eu-central-1.amazonaws.com/a eu-central-1",
 		"https://s3.dualstack.eu-central-1.amazonaws.com":       "https://backups.s3.dualstack.eu-central-1.amazonaws.com/a eu-central-1",
@@ -167,6 +177,7 @@ func TestS3AddressesAtAmazon(t *testing.T) {
 }
 
 func TestS3WrongRegion(t *testing.T) {
+	t.Parallel()
 	server := serverOf(t, func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("X-Amz-Bucket-Region", "eu-central-1")
 		w.WriteHeader(http.StatusBadRequest)
@@ -185,6 +196,7 @@ func TestS3WrongRegion(t *testing.T) {
 
 // S3 takes at most 10,000 parts. A backup that would need more of 5 MiB is sent in larger ones. Parts are sent side by side.
 func TestS3Parts(t *testing.T) {
+	t.Parallel()
 	proxy := storetest.NewProxy(t, storetest.Start(t, "", ""))
 	s, content := newS3(t, options(proxy.URL), nil), sample(12<<20)
 	for size, want := range map[int64]int64{48 << 30: part, 100 << 30: 11 << 20} {
@@ -225,7 +237,7 @@ func (l long) Size() int64 { return l.size }
 
 // Whoever has reached a server waits for it to come back; whoever has not is told soon.
 func TestS3ServerThatIsAway(t *testing.T) {
-	objectstore.Hurry(t)
+	t.Parallel()
 	proxy := storetest.NewProxy(t, storetest.Start(t, "", ""))
 	busy := func(times int) func(*http.Request) storetest.Fault {
 		return func(*http.Request) storetest.Fault {
@@ -272,6 +284,7 @@ func TestS3DownloadThatStalls(t *testing.T) {
 }
 
 func TestS3DownloadThatIsCut(t *testing.T) {
+	t.Parallel()
 	gateway := storetest.Start(t, "", "")
 	proxy := storetest.NewProxy(t, gateway)
 	s := newS3(t, options(proxy.URL), nil)
@@ -291,6 +304,7 @@ func TestS3DownloadThatIsCut(t *testing.T) {
 
 // Delete refuses an object that object lock protects, and the error says until when.
 func TestS3ObjectLock(t *testing.T) {
+	t.Parallel()
 	gateway := storetest.Start(t, "", "")
 	client := gateway.Admin(t)
 	if err := client.MakeBucket(t.Context(), "locked", minio.MakeBucketOptions{Region: storetest.Region, ObjectLocking: true}); err != nil {
@@ -325,6 +339,7 @@ func TestS3ObjectLock(t *testing.T) {
 
 // A bucket with object lock wants checksums that others need not take the time for.
 func TestS3WantsMD5(t *testing.T) {
+	t.Parallel()
 	gateway := storetest.Start(t, "", "")
 	proxy := storetest.NewProxy(t, gateway)
 	s := newS3(t, options(proxy.URL), nil)
@@ -367,6 +382,7 @@ func TestS3WantsMD5(t *testing.T) {
 
 // The server is asked to encrypt objects of one part and of several.
 func TestS3ServerSideEncryption(t *testing.T) {
+	t.Parallel()
 	proxy := storetest.NewProxy(t, storetest.Start(t, "", ""))
 	for encryption, key := range map[string]string{"AES256": "", "aws:kms": "a-key"} {
 		o := options(proxy.URL)
@@ -502,6 +518,7 @@ func write(t *testing.T, path, content string) {
 
 // TestS3ByTheOtherScheme: https:// for a server without TLS, and http:// for one with it.
 func TestS3ByTheOtherScheme(t *testing.T) {
+	t.Parallel()
 	answer := http.HandlerFunc(func(http.ResponseWriter, *http.Request) { t.Error("a request has come through") })
 	plain, secure := httptest.NewServer(answer), httptest.NewUnstartedServer(answer)
 	secure.Config.ErrorLog = log.New(io.Discard, "", 0)
@@ -519,6 +536,7 @@ func TestS3ByTheOtherScheme(t *testing.T) {
 }
 
 func TestS3WithACustomCA(t *testing.T) {
+	t.Parallel()
 	file, key, ca := certificate(t)
 	gateway := storetest.Start(t, file, key)
 	o := options(gateway.URL)
@@ -568,6 +586,7 @@ func TestS3CredentialsFromFiles(t *testing.T) {
 }
 
 func TestS3OptionsThatCannotWork(t *testing.T) {
+	t.Parallel()
 	for want, o := range map[string]task.S3{
 		`the endpoint "s3.example.com" of the S3 store is not a valid server URL; use the form https://s3.example.com`: {Endpoint: "s3.example.com", Bucket: "b"},
 		`the endpoint "https://h/path" of the S3 store is not a valid server URL; use the form https://s3.example.com`: {Endpoint: "https://h/path", Bucket: "b"},

@@ -20,8 +20,10 @@ import (
 
 // Servers of all makers keep the same promises, as far as they can.
 func TestS3Conforms(t *testing.T) {
+	t.Parallel()
 	for _, name := range storetest.Servers {
 		t.Run(name, func(t *testing.T) {
+			t.Parallel()
 			gateway := storetest.StartServer(t, name)
 			var leftOut []string
 			if name == "rclone" {
@@ -35,6 +37,7 @@ func TestS3Conforms(t *testing.T) {
 // In a bucket whose object lock keeps each version for a day, backups can be written, and hidden by a deletion. What was hidden stays, and its name is
 // free.
 func TestS3BucketThatKeepsVersions(t *testing.T) {
+	t.Parallel()
 	gateway := storetest.StartServer(t, "minio")
 	client := gateway.Admin(t)
 	if err := client.MakeBucket(t.Context(), "locked", minio.MakeBucketOptions{Region: storetest.Region, ObjectLocking: true}); err != nil {
@@ -94,7 +97,6 @@ func TestS3ThroughAProxy(t *testing.T) {
 			t.Errorf("there are %v", names)
 		}
 		// The server of EKS Pod Identity is on the node.
-		objectstore.Hurry(t)
 		token := filepath.Join(t.TempDir(), "token")
 		write(t, token, "of the pod")
 		for name, value := range map[string]string{

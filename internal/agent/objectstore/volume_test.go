@@ -29,6 +29,7 @@ func partials(t *testing.T, folder string) (names []string) {
 }
 
 func TestVolumeConforms(t *testing.T) {
+	t.Parallel()
 	folder := t.TempDir()
 	v, err := objectstore.NewVolume(folder)
 	if err != nil {
@@ -66,6 +67,7 @@ func TestVolumeWithoutHardLinks(t *testing.T) {
 
 // The root of many file systems has a folder of its own, which only root can read.
 func TestVolumeWithLostAndFound(t *testing.T) {
+	t.Parallel()
 	folder := t.TempDir()
 	if err := os.MkdirAll(filepath.Join(folder, "lost+found"), 0o700); err != nil {
 		t.Fatal(err)
@@ -82,6 +84,7 @@ func TestVolumeWithLostAndFound(t *testing.T) {
 }
 
 func TestVolumeThatIsNotMounted(t *testing.T) {
+	t.Parallel()
 	folder := t.TempDir()
 	if _, err := objectstore.NewVolume(filepath.Join(folder, "none")); err == nil || !strings.Contains(err.Error(), "check that its volume is mounted") {
 		t.Errorf("no directory: %v", err)
@@ -117,6 +120,7 @@ func volumeAt(t *testing.T, folder string) *objectstore.Volume {
 
 // The file of a writer that was killed is no object, and does not disturb other writers.
 func TestVolumeAfterACrash(t *testing.T) {
+	t.Parallel()
 	folder := t.TempDir()
 	if err := os.WriteFile(filepath.Join(folder, ".partial-123"), []byte("half"), 0o600); err != nil {
 		t.Fatal(err)
@@ -132,6 +136,7 @@ func TestVolumeAfterACrash(t *testing.T) {
 }
 
 func TestVolumeThatIsFull(t *testing.T) {
+	t.Parallel()
 	folder := storetest.SmallFileSystem(t, "1m")
 	v, err := objectstore.NewVolume(folder)
 	if err != nil {

@@ -80,12 +80,13 @@ func (r *replicas) look(n int) (stepped bool) {
 
 func (r *replicas) check() {
 	r.Helper()
+	roots := r.trusted().Pool()
 	for n, keeper := range r.keepers {
 		shown, err := keeper.GetCertificate(nil)
 		if err != nil {
 			continue
 		}
-		if _, err := shown.Leaf.Verify(x509.VerifyOptions{Roots: r.trusted().Pool(), DNSName: host, CurrentTime: r.now}); err != nil {
+		if _, err := shown.Leaf.Verify(x509.VerifyOptions{Roots: roots, DNSName: host, CurrentTime: r.now}); err != nil {
 			r.Errorf("%v: what replica %d shows is not trusted: %v", r.now, n, err)
 		}
 	}
@@ -163,13 +164,14 @@ func TestRenewals(t *testing.T) {
 			t.Fatalf("a certificate is shown that expires in %v", left)
 		}
 		leaves[r.leaf(0).SerialNumber.String()] = true
-		for _, authority := range r.trusted() {
+		trusted := r.trusted()
+		for _, authority := range trusted {
 			authorities[authority.SerialNumber.String()] = true
 			if r.now.After(authority.NotAfter.Add(24 * time.Hour)) {
 				t.Fatalf("an authority is trusted that has expired at %v", authority.NotAfter)
 			}
 		}
-		most = max(most, len(r.trusted()))
+		most = max(most, len(trusted))
 		// Between two changes of the authority nothing happens within hours.
 		wait := 24 * time.Hour
 		if len(r.secret().Data["next.crt"]) > 0 {

@@ -51,6 +51,9 @@ func TestMigration(t *testing.T) {
 
 // TestMutants shows that the invariants can fail: each operator here is misled in one way.
 func TestMutants(t *testing.T) {
+	if testing.Short() {
+		t.Skip("mutants test the simulator itself; make test-sim runs them")
+	}
 	for invariant, mislead := range map[string]func(*state.Observation){
 		neverBootstraps: func(o *state.Observation) { o.Migration.Stage, o.Etcd = "", state.Etcd{} },
 		sourceUntouched: func(o *state.Observation) { o.Migration.Stage = state.StageConfirm },
