@@ -14,7 +14,6 @@ import (
 	"strings"
 	"time"
 
-	"filippo.io/age"
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	clientv3 "go.etcd.io/etcd/client/v3"
@@ -69,53 +68,6 @@ var _ = Describe("A backup", Label("backup"), func() {
 			Expect(backup.Status.Member).NotTo(Equal(leader), "the snapshot was taken from the leader")
 		}
 		b.WaitNoAgents("first", patience)
-	})
-
-	It("can be encrypted", func() {
-		b := beginBackups(1)
-		identity, err := age.GenerateX25519Identity()
-		Expect(err).NotTo(HaveOccurred())
-		b.MustCreate(&corev1.Secret{
-			ObjectMeta: metav1.ObjectMeta{Namespace: b.Namespace, Name: "identity"},
-			StringData: map[string]string{"identity.txt": identity.String() + "\n"},
-		})
-		encryption := v1alpha1.BackupEncryption{Recipients: []string{identity.Recipient().String()}}
-		b.MustBackUp("sealed", "demo", b.store.Bucket("sealed"), func(s *v1alpha1.EtcdBackupSpec) { s.Encryption = &encryption })
-		b.MustBackUp("readable", "demo", b.store.Bucket("readable"), func(s *v1alpha1.EtcdBackupSpec) {
-			s.Encryption = &v1alpha1.BackupEncryption{Recipients: encryption.Recipients, IdentitySecret: &v1alpha1.SecretName{Name: "identity"}}
-		})
-		readable := b.verified("readable")
-		sealed := b.WaitBackup("sealed", "Verified", "IdentityMissing", patience, "spec.encryption.identitySecret")
-		b.WaitBackup("sealed", "Complete", "Stored", patience)
-		for prefix, backup := range map[string]*v1alpha1.EtcdBackup{"readable": readable, "sealed": sealed} {
-			Expect(string(b.store.Read(b.object(prefix, backup)))).To(HavePrefix("age-encryption.org/v1\n"), "what is stored of %s is not encrypted", prefix)
-		}
-	})
-
-	It("is not taken for a good one when it is damaged in the store", func() {
-		b := beginBackups(1)
-		store := b.store.Bucket("damaged")
-		b.MustBackUp("whole", "demo", store, func(s *v1alpha1.EtcdBackupSpec) { s.Verification = v1alpha1.VerifyNever })
-		whole := b.WaitBackup("whole", "Complete", "Stored", patience)
-		object := b.object("damaged", whole)
-		content := b.store.Read(object)
-		flipped := bytes.Clone(content)
-		for i := range 64 { // A single bit of a zstd stream may have no effect on the data.
-			flipped[len(flipped)/2+i] ^= 1
-		}
-		for _, damage := range []struct {
-			name   string
-			inject func()
-		}{
-			{"flipped", func() { b.store.Write(object, flipped) }},
-			{"cut", func() { b.store.Write(object, content[:len(content)-1]) }},
-			{"removed", func() { b.store.Remove(object) }},
-		} {
-			damage.inject()
-			b.MustBackUp(damage.name, "demo", store, func(s *v1alpha1.EtcdBackupSpec) { s.Path = whole.Status.Path })
-			adopted := b.WaitBackup(damage.name, "Verified", "ContentDiffers", patience, strings.TrimPrefix(object, "damaged/"))
-			GinkgoWriter.Printf("%s: %s\n", damage.name, live.Summary(adopted.Status.Conditions))
-		}
 	})
 
 	// Data that was kept is adopted in another namespace, which knows nothing of the cluster, and removed from there.

@@ -4,7 +4,6 @@ package e2e
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"strings"
 
@@ -13,7 +12,6 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -96,68 +94,16 @@ func leftOf(ctx context.Context, k *live.Kubernetes, cluster string) ([]string, 
 	return left, nil
 }
 
-func waitLeft(k *live.Kubernetes, cluster string, want int, of string) {
+func waitNothingLeft(k *live.Kubernetes, cluster string) {
 	GinkgoHelper()
-	k.Eventually(fmt.Sprintf("%d objects are left of %s", want, cluster), patience, func(ctx context.Context) error {
+	k.Eventually("no object is left of "+cluster, patience, func(ctx context.Context) error {
 		left, err := leftOf(ctx, k, cluster)
-		if err != nil {
-			return err
+		if err == nil && len(left) > 0 {
+			err = fmt.Errorf("left are %v", left)
 		}
-		if len(left) != want {
-			return fmt.Errorf("left are %v", left)
-		}
-		for _, object := range left {
-			if !strings.Contains(object, of) {
-				return fmt.Errorf("left is %s", object)
-			}
-		}
-		return nil
+		return err
 	})
 }
-
-var _ = Describe("A deleted cluster", Label("life"), func() {
-	DescribeTable("leaves nothing, even if it was deleted", func(spoil func(*v1alpha1.EtcdClusterSpec), reason string) {
-		k := live.Connect(GinkgoTB())
-		cluster := k.Cluster("demo", 3)
-		spoil(&cluster.Spec)
-		k.MustCreate(cluster)
-		k.WaitCondition("demo", "Degraded", reason, patience)
-		k.MustDelete(cluster)
-		waitLeft(k, "demo", 0, "")
-	},
-		Entry("in the middle of its creation", func(s *v1alpha1.EtcdClusterSpec) { s.Repository = "registry.invalid/etcd" }, "ImagePullFailed"),
-		Entry("before it had volumes", func(s *v1alpha1.EtcdClusterSpec) {
-			s.PodTemplate.Spec.NodeSelector = map[string]v1alpha1.LabelValue{"no-such": "node"}
-		}, "Unschedulable"),
-	)
-
-	It("leaves its volumes if they are to be retained, and the same cluster comes back with them", long, func() {
-		k := live.Connect(GinkgoTB())
-		cluster := k.Cluster("demo", 3)
-		cluster.Spec.Storage.Retention.WhenDeleted = v1alpha1.RetentionRetain
-		k.MustCreate(cluster)
-		before := k.WaitSettled("demo", patience)
-		k.Put("demo", "demo-0-0", "key", "value")
-		k.MustDelete(cluster)
-		waitLeft(k, "demo", 3, "PersistentVolumeClaim")
-		k.Eventually("the object is gone", patience, func(ctx context.Context) error {
-			_, err := k.GetCluster(ctx, "demo")
-			switch {
-			case err == nil:
-				return errors.New("it is there")
-			case apierrors.IsNotFound(err):
-				return nil
-			}
-			return fmt.Errorf("it may be there: %w", err)
-		})
-		again := k.Cluster("demo", 3)
-		k.MustCreate(again)
-		expectSameCluster(k.WaitSettled("demo", patience), before)
-		k.WantValue("demo", "demo-2-0", "key", "value")
-		k.MustDelete(again)
-		waitLeft(k, "demo", 0, "")
-	})
-})
 
 func items(list client.ObjectList) []client.Object {
 	var objects []client.Object

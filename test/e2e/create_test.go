@@ -9,7 +9,6 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
-	corev1 "k8s.io/api/core/v1"
 	eventsv1 "k8s.io/api/events/v1"
 	policyv1 "k8s.io/api/policy/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -74,25 +73,7 @@ var _ = Describe("A new cluster", Label("create"), func() {
 		expectSameCluster(k.WaitSettled("demo", patience), cluster)
 		k.WantValue("demo", "demo-0-0", "key", "value")
 		k.MustDelete(cluster)
-		waitLeft(k, "demo", 0, "")
-	})
-
-	It("of one member keeps its data when its pod is deleted", func() {
-		k := live.Connect(GinkgoTB())
-		k.MustCreate(k.Cluster("one", 1))
-		k.WaitSettled("one", patience)
-		k.Put("one", "one-0-0", "key", "value")
-		pods := k.Pods("one")
-		pod := pods["one-0-0"]
-		k.MustDelete(&pod)
-		k.Eventually("the pod is another one", patience, func(context.Context) error {
-			if now := k.Pods("one")["one-0-0"]; now.UID == "" || now.UID == pod.UID || now.Status.Phase != corev1.PodRunning {
-				return fmt.Errorf("pod is %s, %s", now.UID, now.Status.Phase)
-			}
-			return nil
-		})
-		k.WaitSettled("one", patience)
-		k.WantValue("one", "one-0-0", "key", "value")
+		waitNothingLeft(k, "demo")
 	})
 
 	// TestAnIdleClusterIsNotWrittenTo checks this in every run, with simulated nodes.

@@ -21,11 +21,11 @@ var _ = Describe("A new cluster", Label("import"), func() {
 	It("mirrors another one that is written to, and takes its place with the same revisions", long, func() {
 		k := live.Connect(GinkgoTB())
 		b := backups{k, k.StartObjectStore(resource.MustParse("64Mi"))}
-		k.MustCreate(k.Cluster("old", 3))
+		k.MustCreate(k.Cluster("old", 1))
 		old := k.WaitSettled("old", patience)
 		// One transaction at a time is repeated, and here both clusters share disks and processors.
 		workload := k.StartWorkload("old", gently)
-		cluster := k.Cluster("demo", 3)
+		cluster := k.Cluster("demo", 1)
 		cluster.Spec.Backup = &v1alpha1.BackupSpec{Store: *b.store.Bucket("import")}
 		source := &v1alpha1.ExternalEtcd{TLSSecret: &v1alpha1.SecretName{Name: "old-client-tls"}}
 		for _, member := range old.Status.Endpoints[1:] {

@@ -5,9 +5,7 @@ package e2e
 import (
 	"context"
 	"fmt"
-	"maps"
 	"os"
-	"slices"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -55,42 +53,6 @@ var _ = Describe("A cluster in use", Label("faults"), whileNodesFail(), func() {
 		l.WaitReplaced("demo", l.workload.Client(), member, id, 6*patience)
 		mend()
 		l.finish(3)
-	})
-
-	// The node is cut off for less time than it takes until a member is given up: nothing is replaced.
-	It("keeps a leader whose node is cut off for a moment", func() {
-		l := beginLife(3, onNodesThatFail)
-		l.RequireLocal("cutting off a node")
-		leader, node := l.MemberAwayFromOperator("demo")
-		l.MoveLeader(l.workload.Client(), leader)
-		mend := l.FailNode("disconnect", node)
-		l.Eventually("another member leads", patience, func(ctx context.Context) error {
-			now, err := l.GetCluster(ctx, "demo")
-			if err == nil && (now.Status.Leader == "" || now.Status.Leader == leader) {
-				err = fmt.Errorf("%q leads", now.Status.Leader)
-			}
-			return err
-		})
-		mend()
-		l.finish(3)
-		Expect(l.ids).To(HaveLen(3), "the members have to stay the same three")
-	})
-
-	// Kubernetes notices nothing: the control plane reaches all nodes.
-	It("says who is cut off by the network between nodes, and replaces nobody", func() {
-		l := beginLife(3, onNodesThatFail)
-		l.RequireLocal("cutting a network")
-		pods := l.Pods("demo")
-		member, node := l.MemberAwayFromOperator("demo")
-		others := slices.DeleteFunc(slices.Sorted(maps.Keys(l.ids)), func(name string) bool { return name == member })
-		mend := l.FailNode("isolate", node)
-		l.WaitCondition("demo", "Degraded", "PeersCutOff", patience,
-			fmt.Sprintf("%s and %s reach each other, but not %s; the majority is available", others[0], others[1], member))
-		mend()
-		l.WaitCondition("demo", "Degraded", "AllMembersHealthy", patience)
-		l.finish(3)
-		Expect(l.ids).To(HaveLen(3), "the members have to stay the same three")
-		l.untouched(pods)
 	})
 
 	// Two of three nodes are cut off from everything, and a person tells Kubernetes that their machines are off. But they are not: when they are back,

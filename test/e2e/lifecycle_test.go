@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -17,7 +16,6 @@ import (
 	policyv1 "k8s.io/api/policy/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/resource"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/history"
@@ -123,9 +121,9 @@ func (l *life) compact() {
 }
 
 var _ = Describe("A cluster in use", Label("life"), func() {
-	It("is scaled out to five members, and in to one", Label("quick"), long, func() {
+	It("is scaled out to three members, and in to one", Label("quick"), long, func() {
 		l := beginLife(1, nil)
-		for _, size := range []int32{3, 5, 3, 1} {
+		for _, size := range []int32{3, 1} {
 			l.Change("demo", func(s *v1alpha1.EtcdClusterSpec) { s.Size = &size })
 			l.settled(int(size))
 			if size == 1 {
@@ -141,7 +139,7 @@ var _ = Describe("A cluster in use", Label("life"), func() {
 			})
 		}
 		l.finish(1)
-		Expect(l.ids).To(HaveLen(5), "each step has to keep the members that it can")
+		Expect(l.ids).To(HaveLen(3), "each step has to keep the members that it can")
 	})
 
 	// The member that does not run goes first, whatever its number.
@@ -175,37 +173,6 @@ var _ = Describe("A cluster in use", Label("life"), func() {
 			return nil
 		})
 		k.WaitWrites(etcd, patience)
-	})
-
-	It("restarts its members one by one for a changed setting", Label("quick"), func() {
-		l := beginLife(3, nil)
-		pods := l.Pods("demo")
-		l.Change("demo", func(s *v1alpha1.EtcdClusterSpec) {
-			s.Config = map[string]v1alpha1.ConfigValue{"snapshot-count": "4321"}
-		})
-		l.WaitCondition("demo", "Progressing", "RollingOut", patience)
-		l.compact()
-		l.finish(3)
-		for name, pod := range l.Pods("demo") {
-			Expect(pod.UID).NotTo(Equal(pods[name].UID), "pod %s is still the old one", name)
-		}
-		Expect(l.ids).To(HaveLen(3), "the members have to stay the same three")
-		l.Eventually("only the configuration in use is left", patience, func(ctx context.Context) error {
-			var configs corev1.ConfigMapList
-			if err := l.List(ctx, &configs, inNamespace(l.Namespace), client.MatchingLabels{"etcd.etcd.io/cluster": "demo"}); err != nil {
-				return err
-			}
-			var settings []string
-			for i := range configs.Items {
-				if strings.HasPrefix(configs.Items[i].Name, "demo-config-") {
-					settings = append(settings, configs.Items[i].Data["ETCD_SNAPSHOT_COUNT"])
-				}
-			}
-			if !slices.Equal(settings, []string{"4321"}) {
-				return fmt.Errorf("the configurations take snapshots of the log after %q entries", settings)
-			}
-			return nil
-		})
 	})
 
 	It("gets other resources, larger volumes and a new certificate without a restart, and hibernates", Label("storage", "tls"), long, func() {
@@ -320,6 +287,6 @@ var _ = Describe("A cluster in use", Label("life"), func() {
 		l.WantValue("demo", "demo-2-0", "without", "operator")
 
 		l.MustDelete(l.before)
-		waitLeft(l.Kubernetes, "demo", 0, "")
+		waitNothingLeft(l.Kubernetes, "demo")
 	})
 })

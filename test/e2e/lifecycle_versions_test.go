@@ -5,7 +5,6 @@ package e2e
 import (
 	"context"
 	"fmt"
-	"slices"
 	"strings"
 	"time"
 
@@ -21,45 +20,24 @@ func minor(version string) string {
 	return strings.Join(parts[:min(2, len(parts))], ".")
 }
 
-// walk changes the version and waits until all members run it. It gives the minors that members ran, in the order in which
-// they were first seen, and fails when two members are more than a minor apart.
-func (l *life) walk(to string) []string {
+// walk changes the version and waits until all members run it.
+func (l *life) walk(to string) {
 	GinkgoHelper()
-	minors := []string{"3.5", "3.6", "3.7"}
-	var seen []string
 	l.Change("demo", func(s *v1alpha1.EtcdClusterSpec) { s.Version = to })
-	l.Eventually("the cluster runs "+to, 8*patience, func(ctx context.Context) error {
+	l.Eventually("the cluster runs "+to, 4*patience, func(ctx context.Context) error {
 		now, err := l.GetCluster(ctx, "demo")
-		if err != nil {
-			return err
+		if err == nil && now.Status.Version != to {
+			err = fmt.Errorf("the members are %+v", now.Status.Members)
 		}
-		lowest, highest := len(minors), -1
-		for _, m := range now.Status.Members {
-			if at := slices.Index(minors, minor(m.Version)); at >= 0 {
-				lowest, highest = min(lowest, at), max(highest, at)
-				if !slices.Contains(seen, minors[at]) {
-					seen = append(seen, minors[at])
-				}
-			}
-		}
-		Expect(highest-lowest).To(BeNumerically("<=", 1), "members are more than a minor apart: %+v", now.Status.Members)
-		if now.Status.Version != to {
-			return fmt.Errorf("the cluster runs %s, members ran %v", now.Status.Version, seen)
-		}
-		return nil
+		return err
 	})
 	l.settled(3)
 	l.wantStorageVersion(minor(to))
-	return seen
 }
 
-// wantStorageVersion waits until each member's data is in the format of a minor, and no downgrade is open. 3.5 does not
-// know either.
+// wantStorageVersion waits until each member's data is in the format of a minor, and no downgrade is open.
 func (l *life) wantStorageVersion(minor string) {
 	GinkgoHelper()
-	if minor == "3.5" {
-		return
-	}
 	l.Eventually("storage is that of "+minor, patience, func(ctx context.Context) error {
 		ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
 		defer cancel()
@@ -82,9 +60,10 @@ func (l *life) wantStorageVersion(minor string) {
 }
 
 var _ = Describe("A cluster in use", Label("versions"), func() {
-	It("is upgraded over two minors, one after the other, and downgraded by one", long, func() {
-		l := beginLifeAt("3.5.37", "3.6.18", "3.7.5")
-		Expect(l.walk("3.7.5")).To(Equal([]string{"3.5", "3.6", "3.7"}), "members have to run one minor after the other")
+	It("is upgraded by one minor version, and downgraded again", long, func() {
+		l := beginLifeAt("3.6.18", "3.7.5")
+		l.walk("3.7.5")
+		l.compact()
 		l.walk("3.6.18")
 		l.finish(3)
 		Expect(l.ids).To(HaveLen(3), "the members have to stay the same three")

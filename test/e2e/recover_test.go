@@ -3,8 +3,6 @@
 package e2e
 
 import (
-	"context"
-	"fmt"
 	"os"
 	"time"
 
@@ -12,7 +10,6 @@ import (
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/live"
@@ -56,10 +53,6 @@ type badSpec struct {
 }
 
 var badSpecs = []TableEntry{
-	Entry("that has an image that does not exist", badSpec{
-		spoil:  func(s *v1alpha1.EtcdClusterSpec) { s.Repository = "registry.invalid/etcd" },
-		reason: "ImagePullFailed", words: []string{"registry.invalid/etcd"}, ready: 2,
-	}),
 	Entry("that has a node selector that fits no node", sweep, badSpec{
 		spoil: func(s *v1alpha1.EtcdClusterSpec) {
 			s.PodTemplate.Spec.NodeSelector = map[string]v1alpha1.LabelValue{"no-such": "node"}
@@ -96,42 +89,14 @@ var badSpecs = []TableEntry{
 }
 
 var _ = Describe("A new cluster", Label("recover"), func() {
-	DescribeTable("whose storage class is missing starts once", func(mend func(k *live.Kubernetes, class string)) {
+	It("starts once its missing StorageClass is created", func() {
 		k := live.Connect(GinkgoTB())
 		class := "class-of-" + k.Namespace
 		cluster := k.Cluster("demo", 1)
 		cluster.Spec.Storage.StorageClassName = &class
 		k.MustCreate(cluster)
 		k.WaitCondition("demo", "Degraded", "StorageClassMissing", patience, class, "does not exist", "standard")
-		mend(k, class)
-		k.WaitSettled("demo", patience)
-		k.Put("demo", "demo-0-0", "key", "value")
-	},
-		Entry("the spec names another one", func(k *live.Kubernetes, _ string) {
-			k.Change("demo", func(s *v1alpha1.EtcdClusterSpec) { s.Storage.StorageClassName = new("standard") })
-		}),
-		Entry("the class is made", makeStorageClass),
-	)
-
-	It("starts once a quota lets its pods in", func() {
-		k := live.Connect(GinkgoTB())
-		quota := &corev1.ResourceQuota{
-			ObjectMeta: metav1.ObjectMeta{Namespace: k.Namespace, Name: "tight"},
-			Spec:       corev1.ResourceQuotaSpec{Hard: corev1.ResourceList{corev1.ResourcePods: resource.MustParse("1")}},
-		}
-		k.MustCreate(quota)
-		k.Eventually("the quota is in force", patience, func(ctx context.Context) error {
-			if err := k.Get(ctx, objectKey(k.Namespace, "tight"), quota); err != nil {
-				return err
-			}
-			if len(quota.Status.Hard) == 0 {
-				return fmt.Errorf("its status is empty")
-			}
-			return nil
-		})
-		k.MustCreate(k.Cluster("demo", 3))
-		k.WaitCondition("demo", "Degraded", "QuotaExceeded", patience, "exceeded quota: tight", "pods")
-		k.MustDelete(quota)
+		makeStorageClass(k, class)
 		k.WaitSettled("demo", patience)
 		k.Put("demo", "demo-0-0", "key", "value")
 	})

@@ -56,7 +56,7 @@ func TestAPolicyThatRemovesAnnotations(t *testing.T) {
 	o := s.operate()
 	s.create(s.demo(1))
 	s.says("Available", "QuorumServes")
-	s.says("Degraded", "StepFailed", "metadata.annotations", "StatefulSet "+s.namespace+"/demo-0", "admission policy")
+	s.says("Degraded", "StepFailed", "metadata.annotations", "StatefulSet "+s.namespace+"/demo-0")
 	applies := func() (count int) {
 		writes, _ := s.requests(o.agent)
 		for _, write := range writes {

@@ -144,7 +144,7 @@ func TestRefusedAdoption_IsReportedAndStopsNeitherHealingNorRenewal(t *testing.T
 	}
 	allow := s.forbidAdoptions()
 	s.operate()
-	s.says("Degraded", "StepFailed", "adopting", "owner references are frozen")
+	s.says("Degraded", "StepFailed", "owner references are frozen")
 
 	s.change(func(spec *v1alpha1.EtcdClusterSpec) { spec.Security.TLS.Client.DNSNames = []string{"etcd.example.com"} })
 	s.eventually("the certificate is reissued", patience, func() error {
@@ -161,7 +161,7 @@ func TestRefusedAdoption_IsReportedAndStopsNeitherHealingNorRenewal(t *testing.T
 		}
 		return nil
 	})
-	s.says("Degraded", "StepFailed", "adopting", "owner references are frozen")
+	s.says("Degraded", "StepFailed", "owner references are frozen")
 
 	allow()
 	s.tidy(patience)

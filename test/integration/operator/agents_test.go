@@ -121,7 +121,7 @@ func TestImportOfAFile(t *testing.T) {
 	s.create(s.demo(3, func(spec *v1alpha1.EtcdClusterSpec) {
 		spec.Bootstrap = &v1alpha1.BootstrapSpec{BackupRef: &v1alpha1.BackupReference{Name: "odl"}, BumpRevision: new(int64(0))}
 	}))
-	s.says("Degraded", "RestoreBlocked", "EtcdBackup odl does not exist")
+	s.says("Degraded", "RestoreBlocked", "EtcdBackup odl")
 	s.becomes("old", "Completed", "Verified", metav1.ConditionTrue)
 	s.change(func(spec *v1alpha1.EtcdClusterSpec) { spec.Bootstrap.BackupRef.Name = "old" })
 	s.settled()

@@ -155,7 +155,7 @@ func TestArchiver(t *testing.T) {
 	s.settled()
 	s.archives()
 	s.tells("ArchiverFollows")
-	s.says("Archived", "ArchiverFollows", "every ")
+	s.says("Archived", "ArchiverFollows")
 	from, c := s.archiveOf(at)
 	w := s.write()
 	written := func(more int64) {
@@ -240,7 +240,7 @@ func TestArchiverAfterARestore(t *testing.T) {
 	s.restoreIs("undo", "Completed")
 	s.settled()
 	s.archives()
-	s.says("Archived", "ArchiveHasGap", "points in time between", "the cluster's data has diverged from the archive")
+	s.says("Archived", "ArchiveHasGap", "diverged")
 	s.tells("ArchiveHasGap")
 	s.put("another", "life")
 	now := s.archived(from, c, s.revision())
@@ -311,7 +311,7 @@ func TestQuorumLoss_ReportsWhatIsStored(t *testing.T) {
 		}
 	}
 	s.forget(members[1:])
-	s.says("Available", "QuorumLost", fmt.Sprintf("To restore the continuous archive (revision %d, complete until", last))
+	s.says("Available", "QuorumLost", fmt.Sprint("revision ", last))
 	message := meta.FindStatusCondition(s.cluster().Status.Conditions, "Available").Message
 	if survivor := strings.Index(message, "--survivor"); survivor < 0 || survivor > strings.Index(message, "--latest") {
 		t.Errorf("the survivor is not the first option: %s", message)

@@ -412,7 +412,7 @@ func TestAuthOfKeptVolumes(t *testing.T) {
 	s.secures("it is on again")
 	s.holds("key", "value")
 	again(authOff)
-	s.says("AuthReady", "AuthNotManaged", "set spec.security.auth.mode to Enabled")
+	s.says("AuthReady", "AuthNotManaged", "spec.security.auth.mode")
 	s.settled()
 	s.holds("key", "value")
 	s.change(authOn)
@@ -444,7 +444,7 @@ func TestAnOperatorThatIsLockedOut(t *testing.T) {
 	}
 	s.delete(own)
 	s.change(func(spec *v1alpha1.EtcdClusterSpec) { spec.Paused = false })
-	s.says("Degraded", "LoginRefused", "rejects the operator's login", "spec.security.auth.rootSecret")
+	s.says("Degraded", "LoginRefused", "spec.security.auth.rootSecret")
 	s.says("AuthReady", "LoginRefused")
 	s.setPassword("root-password", rootLogin.password)
 	s.secures("it is let in again")

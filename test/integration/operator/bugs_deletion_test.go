@@ -177,7 +177,7 @@ func TestBugDeletedObjectsStayVisible(t *testing.T) {
 	s.get(victim, set)
 	s.delete(set, client.PropagationPolicy(metav1.DeletePropagationForeground))
 	s.delete(service)
-	s.says("Available", "QuorumServes", "2 of 3")
+	s.availableWith(2)
 	s.eventually("the member has stopped", patience, func() error {
 		if s.get(victim+"-0", pod); runs(pod) || pod.Status.ContainerStatuses[0].State.Terminated == nil {
 			return errors.New("it runs")
@@ -227,7 +227,7 @@ func TestBugRefusedObjectsDeleteOthers(t *testing.T) {
 	s.change(label("forbidden"))
 	s.says("Degraded", "StepFailed", "not this team")
 	time.Sleep(3 * time.Second)
-	s.says("Available", "QuorumServes", "3 of 3")
+	s.availableWith(3)
 	if tries := len(w.all()) - made; tries > 40 {
 		t.Errorf("%d writes were tried within seconds: %q", tries, w.all()[made:])
 	}

@@ -162,7 +162,7 @@ func TestARollThatABudgetHoldsUp(t *testing.T) {
 	before = s.pods()
 	s.change(settings("92"))
 	pause(false)
-	s.says("Progressing", "RollingOut", "deferred: cannot evict pod "+s.namespace+"/demo-", " yet: ")
+	s.says("Progressing", "RollingOut", "evict", s.namespace+"/demo-")
 	time.Sleep(time.Second)
 	for name, pod := range s.pods() {
 		if before[name] == nil || before[name].UID != pod.UID {

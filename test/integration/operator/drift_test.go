@@ -187,7 +187,7 @@ func TestANameThatIsTaken(t *testing.T) {
 	before := foreign.ResourceVersion
 	s.operate()
 	s.create(s.demo(3))
-	s.says("Degraded", "NameTaken", "Service", "demo-client", "does not belong")
+	s.says("Degraded", "NameTaken", "Service", "demo-client")
 	time.Sleep(2 * time.Second)
 	s.get("demo-client", foreign)
 	if foreign.ResourceVersion != before {
@@ -231,7 +231,7 @@ func TestForcedMember_KeepsAcknowledgedWrites(t *testing.T) {
 		etcd := &set.Spec.Template.Spec.Containers[0]
 		set.Spec.Replicas, etcd.Env = new(int32(1)), append(etcd.Env, corev1.EnvVar{Name: "ETCD_FORCE_NEW_CLUSTER", Value: "true"})
 	})
-	s.says("Degraded", "RemovalUnconfirmed", "demo-1 and demo-2")
+	s.says("Degraded", "RemovalUnconfirmed", "demo-1", "demo-2")
 	pause(false)
 	s.eventually("all PVCs are marked as kept", patience, func() error {
 		for _, claim := range s.claims() {

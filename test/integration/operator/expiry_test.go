@@ -29,11 +29,11 @@ func TestExpiredCAs_ClusterRecoversWithNewOnes(t *testing.T) {
 	})
 	s.put("key", "value")
 	members := s.members()
-	s.says("Available", "CertificateExpired", "expired at", "Put a valid CA into Secret clients")
+	s.says("Available", "CertificateExpired", "Secret clients")
 
 	s.provideCAs(365 * 24 * time.Hour)
-	s.says("Progressing", "WaitingForWindow", "A CA rotation") // Only the removal of the old CAs waits.
-	s.says("Available", "QuorumServes", "3 of 3")
+	s.says("Progressing", "WaitingForWindow", "CA") // Only the removal of the old CAs waits.
+	s.availableWith(3)
 	s.holds("key", "value")
 	if now := s.members(); !slices.Equal(now, members) {
 		t.Errorf("the members were %v and are %v", members, now)

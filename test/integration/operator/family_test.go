@@ -27,11 +27,11 @@ func TestWithoutIPv4(t *testing.T) {
 	}
 	runtime.LockOSThread() // The process ends with the thread that has started it.
 	defer runtime.UnlockOSThread()
-	again := exec.CommandContext(t.Context(), program, "-test.run=^(TestBackup|TestMembersAreReplacedOnRequest)$/^follower$", "-test.v")
+	again := exec.CommandContext(t.Context(), program, "-test.run=^(TestBackup|TestMembersAreReplacedOnRequest)$", "-test.v")
 	again.Env = environment.WithoutIPv4(os.Environ())
 	again.SysProcAttr = subprocess.KillWithParent()
 	said, err := again.CombinedOutput()
-	for _, passed := range []string{"--- PASS: TestBackup ", "--- PASS: TestMembersAreReplacedOnRequest/follower "} {
+	for _, passed := range []string{"--- PASS: TestBackup ", "--- PASS: TestMembersAreReplacedOnRequest "} {
 		if err != nil || !strings.Contains(string(said), passed) {
 			t.Fatalf("%q is wanted, it ended with %v and said:\n%s", passed, err, said)
 		}

@@ -204,7 +204,7 @@ func TestAFullDisk(t *testing.T) {
 				s.put(fmt.Sprintf("large/%d", n), value)
 			}
 			s.says("Degraded", "DiskFull", victim, "spec.storage.size")
-			s.says("Available", "QuorumServes", "2 of 3")
+			s.availableWith(2)
 			// Longer than damaged data is given.
 			time.Sleep(35 * time.Second)
 			s.says("Degraded", "DiskFull", victim)

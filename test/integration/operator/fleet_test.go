@@ -61,7 +61,7 @@ func TestMaintenanceWindow(t *testing.T) {
 	})
 	before := s.pods()
 	s.change(settings("88"))
-	until := "pending until the maintenance window opens at " + opens.Format(time.RFC3339)
+	until := opens.Format(time.RFC3339)
 	s.says("Reconciling", "WaitingForWindow", until)
 	if rollout := s.cluster().Status.Rollout; rollout.Phase != v1alpha1.RolloutWaitingForWindow || !rollout.WindowOpensAt.Time.Equal(opens) {
 		t.Errorf("status.rollout is %+v", rollout)
@@ -71,7 +71,7 @@ func TestMaintenanceWindow(t *testing.T) {
 	}
 
 	s.change(size(3))
-	s.says("Progressing", "WaitingForWindow", "3 of 3 members") // The new members get the current revision.
+	s.waitsForWindow(3) // The new members get the current revision.
 	s.expectSamePods(before)
 	s.kubectlEtcd("start-maintenance", "demo", "--for", "10m", "--wait", "--timeout", patience.String())
 	s.checkTransactionLimit(88)
@@ -79,7 +79,7 @@ func TestMaintenanceWindow(t *testing.T) {
 	// The annotation has expired. An idle cluster wakes up for its window.
 	clock.jump(time.Until(opens) - 8*time.Second)
 	s.change(settings("99"))
-	s.says("Progressing", "WaitingForWindow", "3 of 3 members")
+	s.waitsForWindow(3)
 	l.finish()
 	s.checkTransactionLimit(99)
 	if rollout := s.cluster().Status.Rollout; rollout != nil {

@@ -49,7 +49,7 @@ func TestImages(t *testing.T) {
 	s.discovers()
 
 	s.change(wholeImage("3.6.18", stable))
-	s.says("Degraded", "ImageVersionDiffers", "3.6.18", "set spec.image and spec.version")
+	s.says("Degraded", "ImageVersionDiffers", "3.6.18", "spec.image", "spec.version")
 	s.eventually("the others serve with what they had", patience, func() error {
 		had := 0
 		for _, m := range s.cluster().Status.Members {

@@ -194,7 +194,7 @@ func TestANewClusterWithOtherData(t *testing.T) {
 	})
 	s.changeRestore(name, v1alpha1.CompleteByRollBack)
 	s.restoreIs(name, "Failed", "the cluster is waiting for its initial data")
-	s.says("Progressing", "Restoring", "Waiting for EtcdBackup seed")
+	s.says("Progressing", "Restoring", "EtcdBackup seed")
 	s.get(name, restore)
 	s.delete(restore)
 	s.eventually("another one completes", longPatience, func() error {

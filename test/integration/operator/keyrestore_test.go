@@ -98,7 +98,7 @@ func TestSecondaryStore(t *testing.T) {
 	s.running(1, func(spec *v1alpha1.EtcdClusterSpec) {
 		spec.Backup = &v1alpha1.BackupSpec{Store: store, Secondary: &v1alpha1.SecondaryStore{Store: store, IntervalSeconds: 1}}
 	})
-	s.says("Copied", "CopyFailing", "is the same as spec.backup.store")
+	s.says("Copied", "CopyFailing", "spec.backup.store")
 	s.put("key", "value")
 	s.backup("first")
 	first := s.becomes("first", "Completed", "Verified", metav1.ConditionTrue)

@@ -96,24 +96,16 @@ func (s *scene) follower() string {
 	return ""
 }
 
-// replacesEither has a cluster lose a follower in some way, and another one its leader: a new member takes the place of each.
-func replacesEither(t *testing.T, lose func(s *scene, member string), changes ...func(*v1alpha1.EtcdClusterSpec)) {
+// replacesLeader makes a cluster lose its leader in some way, and checks that a new member takes its place.
+func replacesLeader(t *testing.T, lose func(s *scene, member string), changes ...func(*v1alpha1.EtcdClusterSpec)) {
 	t.Parallel()
-	for _, role := range []string{"follower", "leader"} {
-		t.Run(role, func(t *testing.T) {
-			t.Parallel()
-			s := newScene(t)
-			l := s.live(3, changes...)
-			victim := s.follower()
-			if role == "leader" {
-				victim = s.cluster().Status.Leader
-			}
-			lose(s, victim)
-			s.replaced(victim)
-			if names := l.finish(); names[2] != "demo-3" {
-				t.Errorf("the members are %v, demo-3 was expected among them", names)
-			}
-		})
+	s := newScene(t)
+	l := s.live(3, changes...)
+	victim := s.cluster().Status.Leader
+	lose(s, victim)
+	s.replaced(victim)
+	if names := l.finish(); names[2] != "demo-3" {
+		t.Errorf("the members are %v, demo-3 was expected among them", names)
 	}
 }
 

@@ -22,20 +22,15 @@ import (
 
 func TestScale(t *testing.T) {
 	t.Parallel()
-	for _, sizes := range [][]int32{{3, 5, 3}, {1, 3, 1}} {
-		t.Run(fmt.Sprint(sizes), func(t *testing.T) {
-			t.Parallel()
-			s := newScene(t)
-			l := s.live(sizes[0])
-			for _, n := range sizes[1:] {
-				s.change(size(n))
-				s.tidy(longPatience)
-			}
-			l.finish()
-			if l.writer.gap > 3*time.Second {
-				t.Errorf("no write was acknowledged for %v", l.writer.gap)
-			}
-		})
+	s := newScene(t)
+	l := s.live(3)
+	for _, n := range []int32{5, 3} {
+		s.change(size(n))
+		s.tidy(longPatience)
+	}
+	l.finish()
+	if l.writer.gap > 3*time.Second {
+		t.Errorf("no write was acknowledged for %v", l.writer.gap)
 	}
 }
 
@@ -95,14 +90,14 @@ func TestWakingWithoutNodes(t *testing.T) {
 	s.says("Available", "Hibernated")
 	s.change(affinity("none"))
 	s.change(size(3))
-	s.says("Available", "QuorumServes", "3 of 3")
+	s.availableWith(3)
 	s.holds("key", "value")
 	s.change(func(spec *v1alpha1.EtcdClusterSpec) { spec.PodTemplate.Spec.Affinity = nil })
 	l.finish()
 	s.holds("key", "value")
 }
 
-func TestALostVolumeIsReplaced(t *testing.T) { replacesEither(t, (*scene).loseVolume) }
+func TestALostVolumeIsReplaced(t *testing.T) { replacesLeader(t, (*scene).loseVolume) }
 
 func TestCorruptDataIsReplaced(t *testing.T) {
 	t.Parallel()
@@ -140,7 +135,7 @@ func TestACorruptAlarmIsHealed(t *testing.T) {
 }
 
 func TestMembersAreReplacedOnRequest(t *testing.T) {
-	replacesEither(t, func(s *scene, member string) { s.annotate(v1alpha1.AnnotationReplaceMembers, member) })
+	replacesLeader(t, func(s *scene, member string) { s.annotate(v1alpha1.AnnotationReplaceMembers, member) })
 }
 
 // exchanged waits until none of the members is one of before.

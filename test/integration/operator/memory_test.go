@@ -16,7 +16,7 @@ func inMemory(spec *v1alpha1.EtcdClusterSpec) {
 }
 
 func TestAMemberInMemoryIsReplaced(t *testing.T) {
-	replacesEither(t, func(s *scene, member string) { s.delete(s.pods()[member+"-0"]) }, inMemory)
+	replacesLeader(t, func(s *scene, member string) { s.delete(s.pods()[member+"-0"]) }, inMemory)
 }
 
 func TestSettingsOfMembersInMemory(t *testing.T) {

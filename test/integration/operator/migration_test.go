@@ -228,13 +228,13 @@ func TestMigration_SingleMemberWithPasswordThenUpgrade(t *testing.T) {
 	old.enableAuth()
 	w := s.writeBy(old.client)
 	s.create(s.demo(1, old.join, etcdVersion(version)))
-	old.refusedFor("use a 3.5 version")
+	old.refusedFor("3.5")
 	s.change(etcdVersion(old.Version))
 	old.refusedFor("spec.security.auth.mode")
 	s.change(func(spec *v1alpha1.EtcdClusterSpec) {
 		spec.Security.Auth.Mode, spec.Security.Auth.RootSecret = v1alpha1.AuthEnabled, &v1alpha1.AuthSecret{Name: "app-password"}
 	})
-	old.refusedFor("does not have its root password")
+	old.refusedFor("root password")
 	s.change(func(spec *v1alpha1.EtcdClusterSpec) { spec.Security.Auth.RootSecret.Name = "root-password" })
 	s.says("Migrated", "AwaitingConfirmation")
 	if members := old.members(); len(members) != 2 || !strings.HasSuffix(members[0], "?") {
@@ -285,7 +285,7 @@ func TestMigration_UserCertificatesAndAReturningMember(t *testing.T) {
 	s.change(func(spec *v1alpha1.EtcdClusterSpec) {
 		spec.Security.TLS.Peer.Source = &v1alpha1.PeerCertificateSource{Secrets: &v1alpha1.PeerCertificateSecrets{Member: given}}
 	})
-	old.refusedFor("clients would reject", "spec.security.tls.client.source")
+	old.refusedFor("spec.security.tls.client.source")
 	s.change(func(spec *v1alpha1.EtcdClusterSpec) {
 		spec.Security.TLS.Client.Source = &v1alpha1.ClientCertificateSource{Secrets: &v1alpha1.ClientCertificateSecrets{
 			Server: given, Operator: v1alpha1.CertificateSecret{Name: source.ClientSecret},

@@ -125,7 +125,7 @@ func TestAPolicyOfSomeoneElse(t *testing.T) {
 	s.running(1)
 	untouched()
 	s.change(isolation(v1alpha1.NetworkPolicyEnabled))
-	s.says("Degraded", "NameTaken", "NetworkPolicy demo exists but does not belong to this cluster")
+	s.says("Degraded", "NameTaken", "NetworkPolicy demo")
 	s.change(size(3))
 	s.eventually("three members run", longPatience, func() error {
 		if ready := s.cluster().Status.ReadyMembers; ready != 3 {

@@ -98,7 +98,7 @@ func TestANodeThatComesBackInTime(t *testing.T) {
 	if err := env.StopNode(t.Context(), node); err != nil {
 		t.Fatal(err)
 	}
-	s.says("Available", "QuorumServes", "2 of 3")
+	s.availableWith(2)
 	time.Sleep(5 * time.Second)
 	if err := env.StartNode(t.Context(), node); err != nil {
 		t.Fatal(err)

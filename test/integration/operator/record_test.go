@@ -140,7 +140,7 @@ func (s *scene) preparePendingRollout(release string) {
 	s.sealed()
 	s.put("written/then", "by "+release)
 	s.change(annotatePods)
-	s.says("Progressing", "WaitingForWindow", "3 of 3 members")
+	s.waitsForWindow(3)
 }
 
 // prepareUnconfirmedRestore restores a cluster with completion Manual, and then requests a size that the restore defers.

@@ -40,7 +40,7 @@ var mistakes = []struct {
 	joins       bool // a member that is to join meets it, and nobody is stopped for it
 }{
 	{name: "an image that does not exist", bad: repository(badRepository), good: repository(goodRepository), reason: "ImagePullFailed", word: badRepository},
-	{name: "a selector that no node has", bad: nodeSelector(map[string]v1alpha1.LabelValue{"disk": "none"}), good: nodeSelector(nil), reason: "Unschedulable", word: "cannot be scheduled", joins: true},
+	{name: "a selector that no node has", bad: nodeSelector(map[string]v1alpha1.LabelValue{"disk": "none"}), good: nodeSelector(nil), reason: "Unschedulable", word: "demo-", joins: true},
 	{
 		name: "a storage class that does not exist", reason: "StorageClassMissing", word: "nothing", atCreations: true,
 		bad:  func(spec *v1alpha1.EtcdClusterSpec) { spec.Storage.StorageClassName = ptr.To("nothing") },

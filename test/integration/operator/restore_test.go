@@ -229,10 +229,9 @@ func TestChangesBeforeARestoreIsOver(t *testing.T) {
 	}
 
 	s.change(func(spec *v1alpha1.EtcdClusterSpec) { spec.Size, spec.Version = ptr.To[int32](1), "3.7.5" })
-	const waits = "spec.size cannot be changed from 3 to 1, spec.version cannot be changed from " + version + " to 3.7.5: " +
-		"EtcdRestore undo of EtcdCluster demo is in progress (Restored): run kubectl etcd restore confirm undo, or rollback"
-	s.says("Progressing", "RestoreInFlight", waits)
-	s.says("Degraded", "RestoreInFlight", waits)
+	waits := []string{"spec.size", "spec.version", "EtcdRestore undo", "kubectl etcd restore confirm undo"}
+	s.says("Progressing", "RestoreInFlight", waits...)
+	s.says("Degraded", "RestoreInFlight", waits...)
 	s.annotate(v1alpha1.AnnotationReplaceMembers, "demo-1")
 	s.eventually("the member is replaced, and its volume is there", longPatience, func() error {
 		names := map[string]bool{}
@@ -247,7 +246,7 @@ func TestChangesBeforeARestoreIsOver(t *testing.T) {
 		return nil
 	})
 	s.annotate(v1alpha1.AnnotationReplaceMembers, "")
-	s.says("Progressing", "RestoreInFlight", waits)
+	s.says("Progressing", "RestoreInFlight", waits...)
 
 	s.changeRestore("undo", v1alpha1.CompleteByRollBack)
 	s.restoreIs("undo", "RolledBack")

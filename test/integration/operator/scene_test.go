@@ -196,7 +196,27 @@ func isSettled(c *v1alpha1.EtcdCluster) error {
 		c.Status.ObservedGeneration, c.Generation, c.Status.Phase, c.Status.Ready, summary(c)))
 }
 
-// says waits until a condition has a reason, and a message with all the words.
+// availableWith waits until the cluster has a quorum and this many ready members.
+func (s *scene) availableWith(ready int32) {
+	s.Helper()
+	s.eventually(fmt.Sprintf("the cluster is available with %d members", ready), patience, func() error {
+		cluster := s.cluster()
+		available := meta.FindStatusCondition(cluster.Status.Conditions, "Available")
+		if available == nil || available.Reason != "QuorumServes" || cluster.Status.ReadyMembers != ready {
+			return unmet(cluster.Status.Ready + " are ready: " + summary(cluster))
+		}
+		return nil
+	})
+}
+
+// waitsForWindow waits until an update of all members is pending until the maintenance window opens.
+func (s *scene) waitsForWindow(members int) {
+	s.Helper()
+	s.says("Progressing", "WaitingForWindow", fmt.Sprintf("%d of %[1]d", members))
+}
+
+// says waits until a condition has a reason, and a message with all the words. Pass facts, such as names, fields, commands and errors of
+// other programs. The scenarios and the unit tests check the wording.
 func (s *scene) says(kind, reason string, words ...string) time.Duration {
 	s.Helper()
 	return s.eventually(fmt.Sprintf("%s has the reason %s", kind, reason), patience, func() error {

@@ -386,7 +386,7 @@ func TestAClusterWaitsForCertManager(t *testing.T) {
 	s.create(s.demo(1, secured, issuedBy("clients", "peers"), func(spec *v1alpha1.EtcdClusterSpec) {
 		spec.Security.Auth.Users = []v1alpha1.AuthUser{withPassword("app")}
 	}))
-	s.says("Degraded", "CertificateSourceNotReady", "Secret demo-server-tls-issued does not exist; cert-manager reports for CertificateRequest demo-server-tls-1",
+	s.says("Degraded", "CertificateSourceNotReady", "Secret demo-server-tls-issued", "CertificateRequest demo-server-tls-1",
 		`Ready is False: Referenced "Issuer" not found: issuer.cert-manager.io "clients" not found`)
 	s.authorityIssuer("clients")
 	s.authorityIssuer("peers")

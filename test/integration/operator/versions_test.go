@@ -45,40 +45,31 @@ func (s *scene) someRuns(version string) {
 	})
 }
 
-// walks are ways from one version to others, each told by spec.version alone.
-var walks = []struct {
-	name     string
-	versions []string
-}{
-	{"3.5 to 3.7", []string{"3.5.37", "3.7.5"}},
-	{"3.7 to 3.5 and up again", []string{"3.7.5", "3.5.37", "3.6.18"}},
-}
-
+// TestVersionWalks upgrades a cluster across two minor versions and downgrades it again, each with one change of spec.version.
 func TestVersionWalks(t *testing.T) {
 	t.Parallel()
-	for _, walk := range walks {
-		t.Run(walk.name, func(t *testing.T) {
-			t.Parallel()
-			s := newScene(t)
-			l := s.live(3, etcdVersion(walk.versions[0]))
-			h := s.follow()
-			s.eventually("the history knows all pods", patience, func() error {
-				if counts := h.counts(); len(counts) < 9 {
-					return fmt.Errorf("it knows %v", counts)
-				}
-				return nil
-			})
-			h.mark()
-			for _, version := range walk.versions[1:] {
-				s.change(etcdVersion(version))
-				s.runs(version)
-			}
-			if fewest, _ := h.since(); fewest < 2 {
-				guarantee.Violated(t, "at the worst moment %d members ran", fewest)
-			}
-			l.finish()
-		})
+	s := newScene(t)
+	l := s.live(3, etcdVersion("3.5.37"))
+	h := s.follow()
+	s.eventually("the history knows all pods", patience, func() error {
+		if counts := h.counts(); len(counts) < 9 {
+			return fmt.Errorf("it knows %v", counts)
+		}
+		return nil
+	})
+	for _, version := range []string{"3.7.5", "3.5.37"} {
+		h.mark()
+		s.change(etcdVersion(version))
+		s.runs(version)
+		fewest, stopped := h.since()
+		if fewest < 2 {
+			guarantee.Violated(t, "on the way to %s, only %d members ran at some time", version, fewest)
+		}
+		if len(stopped) != 6 {
+			t.Errorf("on the way to %s, the pods %v were stopped; want each once for each minor version", version, stopped)
+		}
 	}
+	l.finish()
 }
 
 // TestADowngradeIsCancelled: the version goes up again after the first member has gone back.

@@ -77,7 +77,7 @@ func (p *prober) run(ctx context.Context, started time.Time, quick bool, report 
 		}
 		pause := period
 		if quick {
-			pause = min(period, quickPeriod)
+			pause = min(period, max(quickPeriod, time.Since(started)/10)) // A container that stays unready is probed less often.
 		}
 		if !sleep(ctx, pause) {
 			return

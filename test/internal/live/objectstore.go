@@ -221,14 +221,6 @@ func (s *ObjectStore) Read(object string) []byte {
 	return content
 }
 
-// Write makes an object, or another one of what there is.
-func (s *ObjectStore) Write(object string, content []byte) {
-	s.kubernetes.T.Helper()
-	if err := s.put(context.Background(), object, content); err != nil {
-		s.kubernetes.T.Fatalf("writing %s: %v", object, err)
-	}
-}
-
 // Remove removes an object.
 func (s *ObjectStore) Remove(object string) {
 	s.kubernetes.T.Helper()
