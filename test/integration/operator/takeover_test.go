@@ -48,6 +48,9 @@ var samples = []sample{
 		"downgrade", "restore-with-pending-downgrade.tar.gz",
 		(*scene).prepareRestoreWithPendingDowngrade, (*scene).checkRestoreWithPendingDowngrade,
 	},
+	{"undelete", "undelete.tar.gz", (*scene).prepareUndelete, (*scene).checkUndelete},
+	{"hibernated", "hibernated.tar.gz", (*scene).prepareHibernated, (*scene).checkHibernated},
+	{"excluded", "excluded-member.tar.gz", (*scene).prepareExcludedMember, (*scene).checkExcludedMember},
 }
 
 func (s sample) namespace(release string) string {
@@ -85,7 +88,8 @@ var restarts = regexp.MustCompile(
 	`^(delete|create|deletecollection) pods\b|^patch pods \S+ resize$|^(create|update|delete) statefulsets\b`)
 
 // takeOver starts the operator on a replayed cluster, calls await, and checks that no member has restarted and no pod template has changed.
-func (s *scene) takeOver(await func()) {
+// It returns the operator's clock.
+func (s *scene) takeOver(await func()) *skewed {
 	s.Helper()
 	s.eventually("all members are ready, as they were before the operator was upgraded", patience, func() error {
 		if ready := s.readyPods(); len(ready) != len(s.workloads()) || len(ready) == 0 {
@@ -95,12 +99,7 @@ func (s *scene) takeOver(await func()) {
 	})
 	lives, templates := s.readyPods(), s.templates()
 	s.markStatusStale()
-	// An upgraded operator runs in the same namespace as before. Since 3669cea, the chart records that namespace.
-	share := &corev1.ConfigMap{}
-	if _, err := kube.Read(s.Context(), env.Client, s.key(kube.ShareConfigMap), share); err != nil {
-		s.Fatal(err)
-	}
-	o := s.operateWith(operatorOptions{installedIn: share.Data["operatorNamespace"]})
+	o, clock := s.upgradeOperator()
 	s.eventually("the operator reports all members as ready", patience, func() error {
 		if cluster := s.cluster(); int(cluster.Status.ReadyMembers) != len(lives) {
 			return unmet(summary(cluster))
@@ -127,6 +126,17 @@ func (s *scene) takeOver(await func()) {
 	if len(writes) == 0 {
 		s.Error("the audit log does not show what the operator wrote")
 	}
+	return clock
+}
+
+// upgradeOperator starts today's operator in the namespace of the release's operator. Since 3669cea, the chart records that namespace.
+func (s *scene) upgradeOperator() (*operator, *skewed) {
+	s.Helper()
+	share, clock := &corev1.ConfigMap{}, &skewed{}
+	if _, err := kube.Read(s.Context(), env.Client, s.key(kube.ShareConfigMap), share); err != nil {
+		s.Fatal(err)
+	}
+	return s.operateWith(operatorOptions{installedIn: share.Data["operatorNamespace"], now: clock.now}), clock
 }
 
 // markStatusStale resets status.readyMembers, so that a test can tell the status of today's operator from the recorded one.
@@ -229,7 +239,7 @@ func (s *scene) checkMigrated(string) {
 // checkPendingRollout checks that a change of the pod template still waits for the maintenance window, and starts once it may.
 func (s *scene) checkPendingRollout(release string) {
 	s.takeOver(func() {})
-	s.says("Progressing", "WaitingForWindow", "3 of 3 members")
+	s.waitsForWindow(3)
 	s.change(func(spec *v1alpha1.EtcdClusterSpec) { spec.Maintenance.Window = nil })
 	s.podsAreAnnotated()
 	s.settled()
