@@ -29,8 +29,9 @@ tests_of() {
 }
 
 cd "$root"
-choose_seed random
-export SIM_STATES=500000 SWEEP=full CRASH_SWEEP_EVERY=1 TEST_TIMEOUT=12h SIM_SEED=$TEST_SEED WALK_SEED=$TEST_SEED
+export SWEEP=full
+choose_seed
+export SIM_STATES=500000 CRASH_SWEEP_EVERY=1 TEST_TIMEOUT=12h SIM_SEED=$TEST_SEED WALK_SEED=$TEST_SEED
 failed=()
 for shard in "$@"; do
   say "shard $shard"
