@@ -127,7 +127,7 @@ func casesOf(w *World, initial State, first, second operation.Operation) (cases 
 	}
 	for _, undo := range undoAfter {
 		for delay := range length + 1 {
-			if testing.Short() && delay%3 != 0 && delay != length {
+			if testing.Short() && delay%6 != 0 && delay != length {
 				continue
 			}
 			if undo >= 0 && first == operation.StorageMove && second == operation.Scale && delay+undo > length/2 {

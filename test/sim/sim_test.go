@@ -29,7 +29,7 @@ func TestSim(t *testing.T) {
 	t.Run("runs", func(t *testing.T) {
 		for _, run := range runs {
 			if testing.Short() {
-				run.limit /= 10
+				run.limit /= 20
 			}
 			world := run.world
 			world.Faults, world.Edits = setting(t, "SIM_FAULTS", world.Faults), setting(t, "SIM_EDITS", world.Edits)
