@@ -39,6 +39,7 @@ func (p *Plane) findAuthorityDue() {
 		}
 		return
 	}
+	request := p.cluster.Annotations[v1alpha1.AnnotationRotateAuthorities] // Removing it requests nothing.
 	switch {
 	case newest == nil:
 		p.AuthorityDue = "there is no CA"
@@ -46,7 +47,7 @@ func (p *Plane) findAuthorityDue() {
 		p.AuthorityDue = "no CA is trusted yet"
 	case !newest.CanSign():
 		p.AuthorityDue = "the current CA cannot sign certificates for this source"
-	case p.AuthoritySecret.Annotations[v1alpha1.AnnotationRotateAuthorities] != p.cluster.Annotations[v1alpha1.AnnotationRotateAuthorities]:
+	case request != "" && request != p.AuthoritySecret.Annotations[v1alpha1.AnnotationRotateAuthorities]:
 		p.AuthorityDue = fmt.Sprintf("the annotation %s requests a rotation", v1alpha1.AnnotationRotateAuthorities)
 	case !p.now.Before(pki.ChangeAt(newest.Bundle[0])):
 		p.AuthorityDue = "the current CA has passed two thirds of its lifetime"

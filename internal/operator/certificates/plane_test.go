@@ -68,6 +68,10 @@ func TestRounds(t *testing.T) {
 	if plane := examine(); !plane.IsSettled() {
 		t.Errorf("in the end: %+v", plane.Plane)
 	}
+	c.Annotations = nil
+	if plane := examine(); !plane.IsSettled() {
+		t.Errorf("removing the annotation has started another rotation: %+v", plane.Plane)
+	}
 }
 
 // TestAnAuthorityMadeBeforeItsCluster: somebody has made the Secret of the authority for a cluster that is yet to come. It is not taken for the cluster's
