@@ -17,6 +17,9 @@ const (
 	// On an `EtcdCluster`: a time such as `2030-01-02T15:04:05Z`. Until then, changes wait neither for the maintenance window nor for a
 	// rollout slot (docs/fleet.md#start-a-change-now).
 	AnnotationMaintenanceUntil = "etcd.etcd.io/maintenance-until"
+	// On an `EtcdCluster`: `true` lets restarts, restores and rollbacks stop members although the preflight check expects that they cannot
+	// start again (docs/troubleshooting.md#a-restart-is-blocked).
+	AnnotationSkipPreflight = "etcd.etcd.io/skip-preflight"
 	// On an `EtcdBackup`: any value except `false` exempts the backup from retention (docs/backup.md).
 	AnnotationKeep = "etcd.etcd.io/keep"
 )

@@ -185,6 +185,9 @@ const (
 	ReasonQuotaExceeded = "QuotaExceeded"
 	// An admission webhook rejects the pod. The message has its error.
 	ReasonPodRefused = "PodRefused"
+	// A member is not restarted, because its new pod would be rejected or could not reach its volumes. It keeps serving. See
+	// docs/troubleshooting.md#a-restart-is-blocked.
+	ReasonRestartBlocked = "RestartBlocked"
 	// etcd lists a member that the operator did not add. Remove it. See docs/troubleshooting.md#a-foreign-member-is-listed.
 	ReasonForeignMember = "ForeignMember"
 	// A member's peer URL was changed with `etcdctl member update`, so new members cannot join. Revert it with the command in the
@@ -244,7 +247,7 @@ const (
 	ReasonRestoreInFlight = "RestoreInFlight"
 	// The restore of this cluster is blocked. The message has the cause.
 	//
-	// On an EtcdRestore: An agent cannot start, the API server rejects a request, or a rollback is stuck. See
+	// On an EtcdRestore: An agent or a member could not start, the API server rejects a request, or a rollback is stuck. See
 	// docs/troubleshooting.md#a-restore-does-not-finish.
 	ReasonRestoreBlocked = "RestoreBlocked"
 	// The restore of this cluster failed. The message has the cause.

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"os"
 	goruntime "runtime"
-	"slices"
 	"strings"
 	"time"
 	_ "time/tzdata"
@@ -184,7 +183,7 @@ func (f *managerFlags) operator() (resources.Operator, error) {
 	if len(own) > 0 && f.ownNamespace == "" {
 		return resources.Operator{}, fmt.Errorf("--operator-labels=%q requires a namespace: set --operator-namespace or POD_NAMESPACE", f.ownLabels)
 	}
-	return resources.Operator{Namespace: f.ownNamespace, Labels: own, Registry: f.imageRegistry}, nil
+	return resources.Operator{Namespace: f.ownNamespace, Labels: own, Registry: f.imageRegistry, Image: f.agentImage}, nil
 }
 
 func (f *managerFlags) domain() string {
@@ -210,9 +209,9 @@ func domainOf(resolvConf *bufio.Scanner) string {
 		if len(fields) == 0 || fields[0] != "search" {
 			continue
 		}
-		// The last one: in a namespace called svc the first begins with it, too.
-		for _, search := range slices.Backward(fields[1:]) {
-			if domain, ok := strings.CutPrefix(search, "svc."); ok {
+		// The node's own entries follow, and may name another cluster. In a namespace called svc, the first entry also starts with "svc.".
+		for i := 2; i < len(fields); i++ {
+			if domain, ok := strings.CutPrefix(fields[i], "svc."); ok && strings.HasSuffix(fields[i-1], "."+fields[i]) {
 				return strings.TrimSuffix(domain, ".")
 			}
 		}

@@ -10,7 +10,7 @@ import (
 
 var (
 	demoManifests = regexp.MustCompile("(?s)kind: EtcdCluster\nmetadata:\\s+\\{?name: demo[\\s}].*?(?:```|\nEOF|\n---)")
-	demoPatches   = regexp.MustCompile(`(?s)kubectl patch etcdcluster demo --type merge (?:--patch '[^']*'|--patch-file /dev/stdin <<EOF.*?\nEOF)`)
+	demoPatches   = regexp.MustCompile(`(?s)kubectl patch etcdcluster demo --field-manager etcd-admin --type merge (?:--patch '[^']*'|--patch-file /dev/stdin <<EOF.*?\nEOF)`)
 	specFields    = regexp.MustCompile(`\b(version|store)"?:`)
 )
 

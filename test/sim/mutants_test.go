@@ -25,6 +25,7 @@ type mutant struct {
 var mutants = []mutant{
 	{"restarts whatever is outdated", KeepsQuorum, formed(3, 1, 1), restartAny, true},
 	{"restarts who serves while another is away", KeepsCopies, formed(3, 1, 1), restartAny, true},
+	{"restarts without the preflight check", CanReturn, changing(1, 1, 1, Specs|Quotas), skipsPreflight, false},
 	{"restarts two at once", OneDisruption, formed(3, 0, 1), restartTwo, false},
 	{"restarts the leader first", LeaderLast, formed(3, 0, 1), restartLeader, false},
 	{"never moves the leadership", Delivers, formed(3, 0, 1), without(isA[plan.MoveLeader]), false},
@@ -174,6 +175,11 @@ func restartLeader(o state.Observation) decision.Decision {
 		}
 	}
 	return d
+}
+
+func skipsPreflight(o state.Observation) decision.Decision {
+	o.Preflight = nil
+	return decision.Decide(o)
 }
 
 func allCaughtUp(o state.Observation) decision.Decision {

@@ -36,7 +36,7 @@ func (w *World) visible(s *State) Kube {
 // clusters that members said they belong to, in Claim.Harm whose data differs, in Unreachable the members that it asked in vain, in Cut those that know no leader, and in
 // Lives those that do not answer and that the leader is connected with.
 func (w *World) view(s *State, unready bool) State {
-	v := State{Live: s.Seen, Next: s.Next, Certificates: s.Certificates}
+	v := State{Live: s.Seen, Next: s.Next, Certificates: s.Certificates, Quota: s.Quota}
 	if !s.Stale {
 		v.Live = w.visible(s)
 	}
@@ -179,7 +179,7 @@ func (w *World) observation(v *State) state.Observation {
 	if w.HelpsItself {
 		w.observeLoss(v, &o)
 	}
-	o.Etcd.List = w.list(v)
+	o.Etcd.List, o.Preflight = w.list(v), v.preflight()
 	if due := plan.ComparesData(o); len(due.Members) > 0 {
 		o.Compared = state.Comparison{At: now, Revision: 1}
 		for _, name := range due.Members {

@@ -20,6 +20,8 @@ const (
 	// KeepsCopies: who serves is restarted only while all others do, and removed only if as many others do as are asked for. Neither
 	// what Kubernetes says of pods and nodes, nor silence, is a reason to take one of them.
 	KeepsCopies Promise = "as many members serve as before"
+	// CanReturn: a healthy member is stopped voluntarily only if its next pod can be created.
+	CanReturn Promise = "a stopped member can return"
 	// LetsElect: a restart leaves enough processes for an election that is under way, once a cluster is recorded.
 	LetsElect Promise = "lets members elect"
 	// OneAtATime: no member is taken down while another is still down by our doing.
@@ -167,6 +169,7 @@ func (w *World) checkRestart(s *State, m int, p *Pass) {
 	if w.Minor != 0 && s.Formed != 0 && !p.late && !p.stale {
 		s.checkHop(m, p)
 	}
+	s.checkReturns(m, p)
 	// A learner that was added before a late restart of the only voter does not make that outage worse.
 	if (s.list().size() <= 1 || p.late && s.Voters.size() == 1) && s.Formed != 0 || w.Size == 1 && s.Formed == 0 {
 		return

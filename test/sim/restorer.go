@@ -90,6 +90,9 @@ func (w *World) restore(s *State, cut Cut, p *Pass) bool {
 			p.say("held up before %s", describeRestore(action))
 			return true
 		}
+		if step.Kind == StoppingCluster {
+			s.checkClusterReturns(p)
+		}
 		done := w.actRestore(s, action, step, p)
 		p.say("%s", describeRestore(action))
 		if !done {
@@ -111,6 +114,9 @@ func (w *World) observeRestore(s *State) restoreplan.Observation {
 		},
 	}
 	o.Recorded.Lost = spelled(r.Lost)
+	if s.Quota {
+		o.Preflight = quotaExceeded
+	}
 	if r.Held {
 		o.Recorded.StoppedAt = now
 	}

@@ -33,6 +33,7 @@ var restorers = []struct {
 	blind   bool
 }{
 	{"fills volumes before members have stopped", SwapsAlone, restored(changing(3, 0, 1, Restoring), 1), believes(func(o *restoreplan.Observation) { o.Cluster.Stopped = true }), false},
+	{"stops without the preflight check", CanReturn, restored(changing(1, 1, 1, Restoring|Quotas), 1), believes(func(o *restoreplan.Observation) { o.Preflight = "" }), false},
 	{"lets the cluster go before all volumes are filled", SwapsAlone, midway(v1alpha1.RestorePhaseFilling, changing(3, 0, 1, Restoring)), believes(allEnded(restoreplan.Fill)), false},
 	{"leaves one member its former data", OneData, midway(v1alpha1.RestorePhaseFilling, changing(3, 0, 0, Restoring)), leavesOne, false},
 	{"lets the cluster go before all volumes are given back", SwapsAlone, midway(v1alpha1.RestorePhaseRestored, changing(3, 0, 1, Restoring)), believes(allEnded(restoreplan.RollBack)), false},

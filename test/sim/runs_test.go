@@ -106,6 +106,8 @@ var runs = []run{
 	{"3-plain-tls-remade", secured(World{Size: 3, Faults: 1, Edits: 3, Incarnations: 2, Formed: true, Retain: true, Topics: Certs | Remaking | Cuts}), 30_000},
 	// Clusters that are given other data.
 	{"1-restore", restored(changing(1, 1, 3, Restoring|Crashes|RestoreCuts), 2), 30_000},
+	{"1-restore-quota", restored(changing(1, 1, 2, Restoring|Quotas), 1), 10_000},
+	{"1-restore-back-quota", midway(v1alpha1.RestorePhaseRestored, changing(1, 1, 2, Restoring|Quotas)), 10_000},
 	{"3-restore-no-fault", restored(changing(3, 0, 3, Restoring|Specs), 1), 30_000},
 	{"3-restore", restored(changing(3, 2, 2, Restoring|Crashes|Cuts|RestoreCuts), 1), 30_000},
 	{"3-restore-losses", restored(changing(3, 2, 2, Restoring|Losses|Deletions), 1), 30_000},

@@ -149,10 +149,14 @@ namespaceSelector:
 - apiGroups: [batch]
   resources: [jobs]
   verbs: [list, watch, create, delete]
-# Read the members' state; mark a member's pod so that it never starts on an empty volume; restart a member that is down or the only one.
+# Read the members' state; mark a member's pod so that it never starts on an empty volume; restart a member that is down or the only one; check in a dry run that its next pod would be admitted.
 - apiGroups: [""]
   resources: [pods]
-  verbs: [get, list, watch, patch, delete]
+  verbs: [get, list, watch, create, patch, delete]
+# Check that the next pods fit into the quotas once the old ones have stopped.
+- apiGroups: [""]
+  resources: [resourcequotas]
+  verbs: [list]
 # Restart one of several members, if the PDB allows it.
 - apiGroups: [""]
   resources: [pods/eviction]
@@ -224,7 +228,7 @@ namespaceSelector:
 - apiGroups: [storage.k8s.io]
   resources: [storageclasses]
   verbs: [get, list]
-# See whether a member's node is gone or being drained, and how members are spread over nodes and zones.
+# See whether a member's node is gone, being drained or closed to its next pod, and how members are spread over nodes and zones.
 - apiGroups: [""]
   resources: [nodes]
   verbs: [list, watch]

@@ -196,6 +196,38 @@ spec:
   policyName: {{ include "etcd-operator.clusterName" . }}-secrets
   validationActions: [Deny]
 ---
+# RBAC cannot limit a permission to dry runs.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: {{ include "etcd-operator.clusterName" . }}-pods
+  labels:
+    {{- include "etcd-operator.labels" . | nindent 4 }}
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+      - apiGroups: [""]
+        apiVersions: [v1]
+        operations: [CREATE]
+        resources: [pods]
+  matchConditions:
+    - name: the-operator-writes
+      expression: "request.userInfo.username == 'system:serviceaccount:{{ .Release.Namespace }}:{{ include "etcd-operator.serviceAccountName" . }}'"
+  validations:
+    - expression: request.?dryRun.orValue(false)
+      message: the etcd operator may only create pods in a dry run
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: {{ include "etcd-operator.clusterName" . }}-pods
+  labels:
+    {{- include "etcd-operator.labels" . | nindent 4 }}
+spec:
+  policyName: {{ include "etcd-operator.clusterName" . }}-pods
+  validationActions: [Deny]
+---
 # Drills make EtcdClusters and delete them. The operator makes and deletes no others, and makes none into that of a drill.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -296,7 +328,8 @@ spec:
     - name: forPeople
       expression: >-
         request.resource.resource == 'etcdbackups' ? ['etcd.etcd.io/keep']
-        : ['etcd.etcd.io/defragment', 'etcd.etcd.io/maintenance-until', 'etcd.etcd.io/replace-members', 'etcd.etcd.io/rotate-authorities', 'etcd.etcd.io/wrong-data']
+        : ['etcd.etcd.io/defragment', 'etcd.etcd.io/maintenance-until', 'etcd.etcd.io/replace-members', 'etcd.etcd.io/rotate-authorities',
+        'etcd.etcd.io/skip-preflight', 'etcd.etcd.io/wrong-data']
     - name: forTheOperator
       expression: >-
         ['etcd.etcd.io/begins-with', 'etcd.etcd.io/mirrors', 'etcd.etcd.io/restore', 'etcd.etcd.io/restore-rests-on', 'etcd.etcd.io/restored-cluster-id',

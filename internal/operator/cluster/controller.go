@@ -93,7 +93,7 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 		return nil, err
 	}
 	observed.Failure, observed.Refused = mem.failure, mem.refused
-	decided, recorded := r.decide(cluster, &observed), status.ClusterReport(cluster)
+	decided, recorded := r.decide(ctx, cluster, &observed), status.ClusterReport(cluster)
 	recordMetrics(cluster, observed, recorded, decided)
 	result := &reconcile.Result{Object: cluster, RequeueAfter: decided.RequeueAfter}
 	if recorded.Phase == "" {

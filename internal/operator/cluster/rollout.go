@@ -9,7 +9,9 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/preflight"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/slots"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
 // recordedRollouts reads from the status of all clusters which of them hold a rollout slot or wait for one.
@@ -31,12 +33,15 @@ func (r *Reconciler) recordedRollouts(ctx context.Context) (recorded []slots.Rec
 }
 
 // decide decides about a cluster. If only a rollout slot is missing, it queues the cluster, and decides again if a slot is free.
-func (r *Reconciler) decide(cluster *v1alpha1.EtcdCluster, observed *observe.Observed) decision.Decision {
-	decided := decision.Decide(observed.Observation)
+func (r *Reconciler) decide(ctx context.Context, cluster *v1alpha1.EtcdCluster, observed *observe.Observed) decision.Decision {
+	check := func(next state.Successor) string {
+		return preflight.Check{Reader: r.Reader.Reader, API: r.Client, Cluster: observed.Desired}.Restart(ctx, next)
+	}
+	decided := decision.Checked(observed.Observation, check)
 	ticket := slots.Ticket{Priority: slots.PriorityOf(cluster.Labels), Since: decided.Report.Rollout.Since}
 	if decided.WantsSlot && r.Reader.Rollouts.Request(client.ObjectKeyFromObject(cluster), ticket) {
 		observed.Rollout.NoSlot = false
-		return decision.Decide(observed.Observation)
+		return decision.Checked(observed.Observation, check)
 	}
 	return decided
 }

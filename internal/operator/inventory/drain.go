@@ -65,7 +65,7 @@ func possibleNodes(ctx context.Context, r *kube.Reader, known Topology, pod *cor
 		if err != nil || len(terms) != 1 {
 			return nil, err
 		}
-		if selector, ok := selectorOf(terms[0]); ok {
+		if selector, ok := SelectorOf(terms[0]); ok {
 			return client.MatchingLabelsSelector{Selector: selector}, nil
 		}
 	}

@@ -109,7 +109,7 @@ func allGone(ctx context.Context, r *kube.Reader, terms []corev1.NodeSelectorTer
 // nodeOf returns a node that matches a term of a volume's node affinity. If none matches and the term names single nodes, they were deleted. A wider
 // topology, such as a zone, may get another node soon.
 func nodeOf(ctx context.Context, r *kube.Reader, term corev1.NodeSelectorTerm) (state.Node, error) {
-	selector, ok := selectorOf(term)
+	selector, ok := SelectorOf(term)
 	if !ok {
 		return state.Node{}, nil
 	}
@@ -131,8 +131,8 @@ func nodeOf(ctx context.Context, r *kube.Reader, term corev1.NodeSelectorTerm) (
 	return unlabeledNode(ctx, r, pin)
 }
 
-// selectorOf converts a term of a volume's node affinity, if it only lists values of labels.
-func selectorOf(term corev1.NodeSelectorTerm) (selector labels.Selector, ok bool) {
+// SelectorOf converts a term of a volume's node affinity, if it only lists values of labels.
+func SelectorOf(term corev1.NodeSelectorTerm) (selector labels.Selector, ok bool) {
 	selector = labels.NewSelector()
 	for _, expression := range term.MatchExpressions {
 		requirement, _ := labels.NewRequirement(expression.Key, selection.In, expression.Values)

@@ -60,6 +60,8 @@ type Agent struct {
 	Keys int64
 	// Database is the size of the database that it keeps in its emptyDir volume; nil if there is none, or the size is unknown.
 	Database *resource.Quantity
+	// MemberLimits are the limits of a member whose data it works on. It gets them if its namespace requires limits.
+	MemberLimits corev1.ResourceList
 	// Volumes are those of a member that it works on; nil without.
 	Volumes *MemberVolumes
 }

@@ -14,18 +14,26 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 )
 
-// Start makes the Job of an agent.
-func Start(ctx context.Context, w *kube.Writer, agent Agent) error {
+// Prepare returns the Job of an agent, with the IDs and limits that its namespace requires.
+func Prepare(ctx context.Context, w *kube.Writer, agent Agent) (job *batchv1.Job, err error) {
 	hash := agent.Hash() // It is compared with the hash of an agent whose IDs are not known yet.
-	var err error
 	if agent.IDs, err = w.PodIDs(ctx, agent.Namespace); err != nil {
-		return err
+		return nil, err
 	}
-	job, err := agent.Job()
+	if job, err = agent.Job(); err != nil {
+		return nil, err
+	}
+	metav1.SetMetaDataAnnotation(&job.ObjectMeta, naming.AnnotationAgentHash, hash)
+	kube.AddRequiredLimits(ctx, w.Client, job, &job.Spec.Template, agent.MemberLimits)
+	return job, nil
+}
+
+// Start creates the Job of an agent.
+func Start(ctx context.Context, w *kube.Writer, agent Agent) error {
+	job, err := Prepare(ctx, w, agent)
 	if err != nil {
 		return err
 	}
-	metav1.SetMetaDataAnnotation(&job.ObjectMeta, naming.AnnotationAgentHash, hash)
 	err = w.Client.Create(ctx, job, client.FieldOwner(naming.FieldManager))
 	if apierrors.IsAlreadyExists(err) {
 		return &kube.StaleError{What: fmt.Sprintf("Job %s already exists", agent.Name)}

@@ -25,7 +25,7 @@ type OwnedKind struct {
 // OwnedKinds are all of them. The caches and the watches are made from this table.
 var OwnedKinds = []OwnedKind{
 	{&appsv1.StatefulSet{}, v1alpha1.LabelCluster, "get list watch create patch delete"},
-	{&corev1.Pod{}, v1alpha1.LabelCluster, "get list watch patch delete"},
+	{&corev1.Pod{}, v1alpha1.LabelCluster, "get list watch create patch delete"},
 	{&corev1.PersistentVolumeClaim{}, v1alpha1.LabelCluster, "get list watch create patch delete"},
 	{&corev1.Service{}, v1alpha1.LabelCluster, "get list watch create patch delete"},
 	{&corev1.ConfigMap{}, v1alpha1.LabelCluster, "get list watch create patch delete"},

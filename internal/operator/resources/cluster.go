@@ -36,9 +36,10 @@ type Cluster struct {
 	CompactsByDefault bool
 	// Reconnecting reports whether a voter has started and is not connected to all others yet.
 	Reconnecting bool
-	// ExcludesPods reports whether a pod is out of the client Service because of its disk. SlowPods counts the ready pods with a slow or stalled disk.
+	// ExcludesPods reports whether a pod is out of the client Service because of its disk.
 	ExcludesPods bool
-	SlowPods     int
+	// StalledPods counts the pods that are ready although a stalled disk keeps their members from voting.
+	StalledPods int
 	// Trust are the certificates that members trust, by plane.
 	Trust map[state.PlaneName]string
 	// TokenKey is the name of the JWT signing key in its Secret. It is empty with simple tokens.

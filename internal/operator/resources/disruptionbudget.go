@@ -20,13 +20,13 @@ func (c Cluster) ReplacesOnDrain() bool {
 }
 
 // BlocksEvictions reports whether the PDB may reject the eviction of a pod that the quorum can spare.
-func (c Cluster) BlocksEvictions() bool { return c.ReplacesOnDrain() || c.SlowPods > 0 }
+func (c Cluster) BlocksEvictions() bool { return c.ReplacesOnDrain() || c.StalledPods > 0 }
 
 // disruptionBudget lets evictions take no more voters than the quorum can spare. Pods that are not ready are evicted only if enough others
 // are: during an election, or if probes are slow, none is ready, and all may vote. A cluster that has not been formed has no data to lose, and
 // may never be ready, as with a wrong setting. A single member has no budget. Their nodes would be impossible to drain.
 func (c Cluster) disruptionBudget() *policyv1.PodDisruptionBudget {
-	needed := min(state.Quorum(c.Voters)+c.SlowPods, max(c.Voters, 1))
+	needed := min(state.Quorum(c.Voters)+c.StalledPods, max(c.Voters, 1))
 	if c.Reconnecting && !c.MemberServices.Enabled {
 		// A restarted pod is ready as soon as it reaches the leader, while DNS may still hide it from the other members.
 		needed = c.Voters

@@ -22,6 +22,8 @@ type Operator struct {
 	Labels map[string]string
 	// Registry has etcd's images for clusters that name no other; empty if that is etcd's own.
 	Registry string
+	// Image is the image of the agents. It may be empty.
+	Image string
 }
 
 // isolated is whether a NetworkPolicy says who may connect. It would block the members of a migration's source.

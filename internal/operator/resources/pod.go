@@ -197,9 +197,15 @@ func (c Cluster) AddedVolumes() (volumes []corev1.Volume) {
 	return volumes
 }
 
-// AddsVolume is whether the spec adds a volume of a name to the pods.
-func (c Cluster) AddsVolume(name string) bool {
-	return slices.ContainsFunc(c.Spec.PodTemplate.Spec.Volumes, func(v v1alpha1.Volume) bool { return v.Name == name })
+// AddedToPod returns the parts of a member's pod in which the spec can refer to other objects.
+func (c Cluster) AddedToPod() *corev1.PodSpec {
+	etcd := corev1.Container{Name: naming.ContainerName, Env: c.Spec.PodTemplate.Spec.Env}
+	return &corev1.PodSpec{InitContainers: c.addedContainers(), Containers: []corev1.Container{etcd}, Volumes: c.AddedVolumes()}
+}
+
+// IsOwnVolume reports whether the operator provides a volume of a member's pod.
+func IsOwnVolume(name string) bool {
+	return slices.Contains([]string{naming.DataVolume, naming.WALVolume, TrustVolume, serverVolume, peerVolume, signingKeyVolume}, name)
 }
 
 // Affinity prefers another host for every member. It is soft: three members on two hosts are better than two.

@@ -35,6 +35,9 @@ func (c Cluster) peerService() *corev1.Service {
 	if c.CompactsByDefault {
 		service.Annotations = map[string]string{naming.AnnotationDefaultCompaction: string(state.CompactionPeriodic)}
 	}
+	if c.Operator.Image != "" {
+		metav1.SetMetaDataAnnotation(&service.ObjectMeta, naming.AnnotationAgentImage, c.Operator.Image)
+	}
 	service.Spec.Ports = append(service.Spec.Ports, c.discoveryPorts()...)
 	service.Spec.IPFamilyPolicy = c.memberIPFamilyPolicy()
 	return service

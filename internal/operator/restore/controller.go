@@ -60,6 +60,12 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 	refusal := r.refusals.Of(name)
 	observed.Refusal = *refusal
 	decision := restoreplan.Decide(observed.Observation)
+	if observed.NeedsPreflight(decision) {
+		if observed.Preflight, err = r.preflight(ctx, observed); err != nil {
+			return nil, err
+		}
+		decision = restoreplan.Decide(observed.Observation)
+	}
 	if !naming.IsDrill(restore) { // The metrics of drills tell when one has failed.
 		metrics.Restore(restore, decision.Report.Phase, decision.Report.Condition.Reason)
 	}

@@ -174,7 +174,7 @@ func (r Target) Agent(key restoreplan.AgentKey, member string) jobs.Agent {
 // volumes are there, or are to be made there.
 func (r Target) addMemberVolumes(agent *jobs.Agent, member string) {
 	pod := r.Cluster.Spec.PodTemplate.Spec
-	agent.Spec.NodeSelector = pod.NodeSelector
+	agent.Spec.NodeSelector, agent.MemberLimits = pod.NodeSelector, r.Cluster.Resources().Limits
 	agent.Spec.Tolerations = union(pod.Tolerations, agent.Spec.Tolerations)
 	agent.Volumes = &jobs.MemberVolumes{Data: naming.ClaimName(naming.DataVolume, member), Security: pod.SecurityContext}
 	if r.SeparateWAL[member] {

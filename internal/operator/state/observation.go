@@ -42,6 +42,8 @@ type Observation struct {
 	Auth Auth
 	// Backup is the EtcdBackup that is being made; empty if none is. It is looked up only if that decides something, see [AsksBackups].
 	Backup string
+	// Preflight has the results of the preflight checks that the plan has requested: why a pod could not start, or nothing if it could.
+	Preflight map[Successor]string
 	// FinalBackup is the backup before hibernation.
 	FinalBackup FinalBackup
 	// Largest are the keys that take most. They are asked for only while the database fills. They are for the report only.

@@ -17,6 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 )
 
 // JobTTL is how long the Job of a plugin stays that was killed before it removed it.
@@ -28,23 +29,40 @@ const PodPollInterval = 500 * time.Millisecond
 // OperatorLabels are those of the operator if its chart has installed it.
 var OperatorLabels = client.MatchingLabels{"app.kubernetes.io/part-of": "etcd-k8s-operator", "app.kubernetes.io/component": "manager"}
 
-// AgentImage is the image of the operator that is installed, which has the agent's program, unless another one is given.
-func (k *Client) AgentImage(ctx context.Context, given string) (string, error) {
-	if given != "" {
-		return given, nil
+// AgentImage returns the image in --image, or else the installed operator's image, which contains the agent.
+func (k *Client) AgentImage(ctx context.Context) (string, error) {
+	if k.Pods.Image != "" {
+		return k.Pods.Image, nil
 	}
-	var all, archivers appsv1.DeploymentList
-	if err := k.List(ctx, &all, OperatorLabels); err != nil {
-		// Not everybody may look into other namespaces. An archiver or a mirror has the same image.
-		if failed := k.List(ctx, &archivers, client.InNamespace(k.Namespace), client.HasLabels{v1alpha1.LabelAgentOf}); failed != nil || len(archivers.Items) == 0 {
-			return "", fmt.Errorf("finding the operator's image: %w; get the image name from your administrator and pass it with --image", err)
+	var operators appsv1.DeploymentList
+	err := k.List(ctx, &operators, OperatorLabels)
+	if len(operators.Items) > 0 {
+		return operators.Items[0].Spec.Template.Spec.Containers[0].Image, nil
+	}
+	if image := k.imageInNamespace(ctx); image != "" {
+		return image, nil
+	}
+	if err != nil {
+		return "", fmt.Errorf("finding the operator's image: %w; get the image name from your administrator and pass it with --image", err)
+	}
+	return "", errors.New("cannot find an operator that was installed by its chart: pass the operator's image with --image")
+}
+
+// imageInNamespace finds the operator's image on a peer Service. Earlier operators reveal it only by an archiver or a mirror.
+func (k *Client) imageInNamespace(ctx context.Context) string {
+	var services corev1.ServiceList
+	if k.List(ctx, &services, client.InNamespace(k.Namespace), client.HasLabels{v1alpha1.LabelCluster}) == nil {
+		for i := range services.Items {
+			if image := services.Items[i].Annotations[naming.AnnotationAgentImage]; image != "" {
+				return image
+			}
 		}
-		all = archivers
 	}
-	if len(all.Items) == 0 {
-		return "", errors.New("cannot find an operator that was installed by its chart: pass the operator's image with --image")
+	var agents appsv1.DeploymentList
+	if k.List(ctx, &agents, client.InNamespace(k.Namespace), client.HasLabels{v1alpha1.LabelAgentOf}) != nil || len(agents.Items) == 0 {
+		return ""
 	}
-	return all.Items[0].Spec.Template.Spec.Containers[0].Image, nil
+	return agents.Items[0].Spec.Template.Spec.Containers[0].Image
 }
 
 // DeleteJob removes a Job with its pods, also if the plugin was told to stop.
@@ -102,7 +120,7 @@ func (k *Client) whyNoPod(ctx context.Context, job *batchv1.Job) (newest string)
 	}
 	for i := range events.Items {
 		if events.Items[i].Reason == "FailedCreate" {
-			newest = events.Items[i].Message
+			newest = events.Items[i].Message + "; --requests and --limits set the pod's resources"
 		}
 	}
 	return newest

@@ -15,6 +15,10 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kinds"
 )
 
+// FieldManager owns the fields that the plugin and the commands in the manual set. Flux removes the fields of every manager whose name begins
+// with "kubectl", as the default of kubectl-etcd would.
+const FieldManager = "etcd-admin"
+
 // Access is how Kubernetes is reached.
 type Access struct {
 	Connect func() (*Client, error)
@@ -38,6 +42,10 @@ type Client struct {
 	Clientset kubernetes.Interface
 	Config    *rest.Config
 	Namespace string
+	// NamespaceGiven reports whether the namespace comes from --namespace instead of the kubeconfig.
+	NamespaceGiven bool
+	// Pods has the flags of a command that runs pods.
+	Pods PodOptions
 	// Notes is where is told what a command waits for; nil if nowhere.
 	Notes io.Writer
 }
@@ -53,12 +61,13 @@ func (c *Kubeconfig) Connect() (*Client, error) {
 	// Warnings of the webhook and of admission policies are shown to the person who runs the command.
 	config.WarningHandler = rest.NewWarningWriter(os.Stderr, rest.WarningWriterOptions{Deduplicate: true})
 	k := &Client{Config: config, Notes: os.Stderr}
-	if k.Namespace, _, err = c.ToRawKubeConfigLoader().Namespace(); err != nil {
+	if k.Namespace, k.NamespaceGiven, err = c.ToRawKubeConfigLoader().Namespace(); err != nil {
 		return nil, err
 	}
 	if k.Client, err = client.New(config, client.Options{Scheme: kinds.Scheme()}); err != nil {
 		return nil, err
 	}
+	k.Client = client.WithFieldOwner(k.Client, FieldManager)
 	k.Clientset, err = kubernetes.NewForConfig(config)
 	return k, err
 }

@@ -116,3 +116,12 @@ func TestReadClusters_AcceptsFilesSavedOnWindows(t *testing.T) {
 		}
 	}
 }
+
+func TestPlan_RejectsAnotherNamespace(t *testing.T) {
+	file := plugintest.SavedAs(t, "{apiVersion: etcd.etcd.io/v1alpha1, kind: EtcdCluster, metadata: {name: new, namespace: shop}}", false)
+	k := plugintest.ClientWith(t)
+	k.NamespaceGiven = true
+	if output, err := run(t, k, "plan -f "+file); err == nil || !strings.Contains(err.Error(), "metadata.namespace shop, but --namespace is default") {
+		t.Errorf("got %q, %v", output, err)
+	}
+}

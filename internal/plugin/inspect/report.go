@@ -256,7 +256,7 @@ func (r *report) summaries(ctx context.Context) error {
 	} else {
 		versions += "Kubernetes " + server.GitVersion + "\n"
 	}
-	if image, err := r.AgentImage(ctx, ""); err != nil {
+	if image, err := r.AgentImage(ctx); err != nil {
 		r.lacks("the version of the operator", err)
 	} else {
 		versions += "operator " + image + "\n"

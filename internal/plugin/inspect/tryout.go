@@ -66,6 +66,10 @@ func tryOut(ctx context.Context, k *cli.Client, object *unstructured.Unstructure
 	if object.GetNamespace() == "" {
 		object.SetNamespace(k.Namespace)
 	}
+	if k.NamespaceGiven && object.GetNamespace() != k.Namespace {
+		return change{}, fmt.Errorf("EtcdCluster %s has metadata.namespace %s, but --namespace is %s: kubectl apply rejects that, so remove one of them",
+			object.GetName(), object.GetNamespace(), k.Namespace)
+	}
 	live := &unstructured.Unstructured{}
 	live.SetGroupVersionKind(object.GroupVersionKind())
 	err := k.Get(ctx, client.ObjectKeyFromObject(object), live)

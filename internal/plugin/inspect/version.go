@@ -17,7 +17,7 @@ func versionCommand(access *cli.Access) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			image, err := k.AgentImage(command.Context(), "")
+			image, err := k.AgentImage(command.Context())
 			if err != nil {
 				image = "unknown (it is not installed, or you may not list Deployments in all namespaces)"
 			}

@@ -16,6 +16,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	operatorkube "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
@@ -93,7 +94,7 @@ func openAsRoot(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdCluste
 			}
 		}
 	}
-	if err := k.Create(ctx, job); err != nil {
+	if err := k.CreateJob(ctx, job); err != nil {
 		return nil, fmt.Errorf("creating a pod to log in to EtcdCluster %s/%s: %w", cluster.Namespace, cluster.Name, err)
 	}
 	remove := func() { k.DeleteJob(ctx, job) }
@@ -121,6 +122,7 @@ func sessionJob(cluster *v1alpha1.EtcdCluster, member string) *batchv1.Job {
 		}
 	}
 	root := built.RootPassword()
+	agent := ptr.Deref(ptr.Deref(cluster.Spec.Backup, v1alpha1.BackupSpec{}).Agent, v1alpha1.AgentSpec{})
 	container := corev1.Container{
 		Name: "etcdctl", Image: built.Image(), ImagePullPolicy: cluster.Spec.PodTemplate.Spec.ImagePullPolicy, Stdin: true,
 		Command: []string{etcdctlProgram, "watch", "--interactive"}, // It waits for what to watch, which nobody tells it.
@@ -131,6 +133,7 @@ func sessionJob(cluster *v1alpha1.EtcdCluster, member string) *batchv1.Job {
 				LocalObjectReference: corev1.LocalObjectReference{Name: root.Name}, Key: root.Key,
 			}}},
 		},
+		Resources:                jobs.Agent{Spec: agent}.Resources(),
 		TerminationMessagePolicy: corev1.TerminationMessageFallbackToLogsOnError,
 		SecurityContext: &corev1.SecurityContext{
 			AllowPrivilegeEscalation: ptr.To(false), ReadOnlyRootFilesystem: ptr.To(true), Capabilities: &corev1.Capabilities{Drop: []corev1.Capability{"ALL"}},

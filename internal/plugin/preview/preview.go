@@ -16,6 +16,7 @@ import (
 	"sync"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
@@ -29,6 +30,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/lifecycle"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/status"
@@ -74,7 +76,8 @@ const (
 )
 
 // Play plays what the operator does once a cluster is as it is given. before is the cluster as it is; nil if it is new.
-func Play(ctx context.Context, live client.Reader, before, cluster *v1alpha1.EtcdCluster) (*Preview, error) {
+// Besides reading, it only sends dry runs.
+func Play(ctx context.Context, live client.Client, before, cluster *v1alpha1.EtcdCluster) (*Preview, error) {
 	var delays []string
 	if before != nil {
 		delays = lifecycle.Delays(lifecycle.Of(before).InProgress(), before, cluster)
@@ -92,6 +95,11 @@ func Play(ctx context.Context, live client.Reader, before, cluster *v1alpha1.Etc
 	if progress := meta.FindStatusCondition(cluster.Status.Conditions, v1alpha1.ConditionProgressing); progress != nil && progress.Reason == v1alpha1.ReasonWaitingForSlot {
 		p.found.Pending = cmp.Or(p.found.Pending, progress.Message) // Only the operator knows its slots.
 	}
+	// The operator may see more than the user, such as the nodes.
+	degraded := meta.FindStatusCondition(cluster.Status.Conditions, v1alpha1.ConditionDegraded)
+	if degraded != nil && degraded.Reason == v1alpha1.ReasonRestartBlocked && p.outcome != v1alpha1.ReasonRestartBlocked {
+		p.found.Assumed = append(p.found.Assumed, "the operator currently reports: "+degraded.Message)
+	}
 	return p.found, err
 }
 
@@ -101,6 +109,7 @@ type play struct {
 	reader   *observe.Reader
 	executor *execute.Executor
 	found    *Preview
+	checks   preflights
 	// started is when the change was made, acted when the operator has last done something.
 	started, acted time.Time
 	// last are the steps of the last round, and tries is how often they were tried.
@@ -110,7 +119,7 @@ type play struct {
 	outcome state.Reason
 }
 
-func begin(ctx context.Context, live client.Reader, before, wanted *v1alpha1.EtcdCluster) (*play, error) {
+func begin(ctx context.Context, live client.Client, before, wanted *v1alpha1.EtcdCluster) (*play, error) {
 	started := time.Now().Truncate(time.Second)
 	w, err := newWorld(ctx, &questions{live: live, answers: map[string]answer{}}, before, wanted, started)
 	if err != nil {
@@ -120,6 +129,11 @@ func begin(ctx context.Context, live client.Reader, before, wanted *v1alpha1.Etc
 		world: w, found: &Preview{Assumed: w.etcd.absent(), Served: w.etcd.serves()}, started: started, acted: started,
 		reader:   &observe.Reader{Reader: &kube.Reader{Cache: w.kubernetes, Live: w.kubernetes, Domain: w.etcd.names.Domain, Now: w.moment}, Etcd: w.etcd, Served: w.served},
 		executor: &execute.Executor{Writer: &kube.Writer{Client: w.kubernetes, Live: w.kubernetes}, Etcd: w.etcd},
+		checks:   preflights{live: live, results: map[state.Successor]string{}},
+	}
+	peers := &corev1.Service{}
+	if w.Get(ctx, client.ObjectKey{Namespace: wanted.Namespace, Name: naming.Of(wanted).PeerService()}, peers) == nil {
+		p.reader.Operator.Image = peers.Annotations[naming.AnnotationAgentImage]
 	}
 	return p, nil
 }
@@ -172,7 +186,7 @@ func (p *play) round(ctx context.Context) (over bool, err error) {
 		observed.Members[i].Pod.ProblemSince = time.Time{}
 	}
 	observed.FinalBackup.Stored = true // Backups are not simulated.
-	decision := p.decide(observed.Observation)
+	decision := p.decide(observed.Observation, func(next state.Successor) string { return p.checks.result(ctx, observed.Desired, next) })
 	p.noteSideEffects(decision)
 	said := status.Cluster(decision.Report)
 	said.Backup, cluster.Status = cluster.Status.Backup, said
@@ -198,9 +212,9 @@ func (p *play) round(ctx context.Context) (over bool, err error) {
 }
 
 // decide notes when a change starts to wait for the maintenance window, and from then on simulates an open window.
-func (p *play) decide(o state.Observation) decision.Decision {
+func (p *play) decide(o state.Observation, check func(state.Successor) string) decision.Decision {
 	if p.found.Pending == "" {
-		decided := decision.Decide(o)
+		decided := decision.Checked(o, check)
 		progress, _ := decided.Report.Condition(v1alpha1.ConditionProgressing)
 		if progress.Reason != v1alpha1.ReasonWaitingForWindow || len(decided.Actions) > 0 {
 			return decided
@@ -208,7 +222,7 @@ func (p *play) decide(o state.Observation) decision.Decision {
 		p.found.Pending = progress.Message
 	}
 	o.Rollout.WindowClosed = false
-	return decision.Decide(o)
+	return decision.Checked(o, check)
 }
 
 // wait lets time pass, the more the longer nothing happens: some steps are due only hours after another. It says whether there is nothing

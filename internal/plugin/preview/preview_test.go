@@ -38,13 +38,13 @@ func demo(changes ...func(*v1alpha1.EtcdClusterSpec)) *v1alpha1.EtcdCluster {
 }
 
 // nothing is a Kubernetes without objects.
-func nothing(t *testing.T) client.Reader {
+func nothing(t *testing.T) client.Client {
 	t.Helper()
 	return fake.NewClientBuilder().WithScheme(kinds.Scheme()).Build()
 }
 
 // played plays a change to its end.
-func played(t *testing.T, live client.Reader, before, cluster *v1alpha1.EtcdCluster) *play {
+func played(t *testing.T, live client.Client, before, cluster *v1alpha1.EtcdCluster) *play {
 	t.Helper()
 	p, err := begin(t.Context(), live, before, cluster)
 	if err == nil {
@@ -240,18 +240,18 @@ func TestPlayWaking(t *testing.T) {
 
 // counted counts the questions that it answers.
 type counted struct {
-	client.Reader
+	client.Client
 	asked map[string]int
 }
 
 func (c counted) Get(ctx context.Context, name client.ObjectKey, object client.Object, options ...client.GetOption) error {
 	c.asked[fmt.Sprintf("%T %s", object, name)]++
-	return c.Reader.Get(ctx, name, object, options...)
+	return c.Client.Get(ctx, name, object, options...)
 }
 
 func (c counted) List(ctx context.Context, list client.ObjectList, options ...client.ListOption) error {
 	c.asked[fmt.Sprintf("%T %v", list, (&client.ListOptions{}).ApplyOptions(options))]++
-	return c.Reader.List(ctx, list, options...)
+	return c.Client.List(ctx, list, options...)
 }
 
 // The API server may be far away, and a preview that waits for days plays many rounds.

@@ -24,6 +24,9 @@ import (
 // temporaryJob builds the Job of an agent that runs once for a command, and has no owner.
 func temporaryJob(ctx context.Context, k *cli.Client, name string, agent jobs.Agent) (job *batchv1.Job, err error) {
 	agent.Owner, agent.Namespace, agent.Name = metav1.OwnerReference{Name: name}, k.Namespace, name
+	if agent.Image, err = k.AgentImage(ctx); err != nil {
+		return nil, err
+	}
 	if agent.IDs, err = operatorkube.DetectPodIDs(ctx, k.Client, k.Namespace); err != nil {
 		return nil, err
 	}
@@ -36,14 +39,14 @@ func temporaryJob(ctx context.Context, k *cli.Client, name string, agent jobs.Ag
 }
 
 // runAgent has an agent list the store of a backup, and is what it has found.
-func runAgent(ctx context.Context, k *cli.Client, backup *v1alpha1.EtcdBackup, image string, list task.Task) ([]task.Found, error) {
+func runAgent(ctx context.Context, k *cli.Client, backup *v1alpha1.EtcdBackup, list task.Task) ([]task.Found, error) {
 	list.Kind = task.List
 	name := "etcd-list-" + strings.ToLower(rand.Text()[:8])
-	job, err := temporaryJob(ctx, k, name, jobs.Agent{Image: image, Store: *backup.Spec.Store, Spec: ptr.Deref(backup.Spec.Agent, v1alpha1.AgentSpec{}), Task: list})
+	job, err := temporaryJob(ctx, k, name, jobs.Agent{Store: *backup.Spec.Store, Spec: ptr.Deref(backup.Spec.Agent, v1alpha1.AgentSpec{}), Task: list})
 	if err != nil {
 		return nil, err
 	}
-	if err := k.Create(ctx, job); err != nil {
+	if err := k.CreateJob(ctx, job); err != nil {
 		return nil, err
 	}
 	defer k.DeleteJob(ctx, job)

@@ -116,11 +116,7 @@ func archived(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdCluster,
 	if backup.Name == catalog.OwnArchiveName {
 		prefix = path.Join(of.Namespace, of.Name, of.UID, "base-")
 	}
-	image, err := k.AgentImage(ctx, "")
-	if err != nil {
-		return nil, err
-	}
-	found, err := runAgent(ctx, k, built.EtcdBackup, image, task.Task{Name: prefix})
+	found, err := runAgent(ctx, k, built.EtcdBackup, task.Task{Name: prefix})
 	if err == nil && len(found) == 0 {
 		err = fmt.Errorf("the store has no backup %s", prefix)
 	}

@@ -30,7 +30,7 @@ func backupsCommand(access *cli.Access) *cobra.Command {
 		Use: "backups", Short: "List and adopt the backups in a store",
 		Args: cli.OnlyCommands, RunE: func(command *cobra.Command, _ []string) error { return command.Help() },
 	}
-	group.AddCommand(listCommand(access), adoptCommand(access))
+	group.AddCommand(cli.RunsAgents(listCommand)(access), adoptCommand(access))
 	return group
 }
 
@@ -39,9 +39,9 @@ const defaultRegion = "us-east-1"
 
 // storeFlags say in which store backups are.
 type storeFlags struct {
-	cluster, file, image, account string
-	pullSecrets                   []string
-	timeout                       time.Duration
+	cluster, file, account string
+	pullSecrets            []string
+	timeout                time.Duration
 }
 
 func (p *storeFlags) flags(command *cobra.Command) {
@@ -49,10 +49,6 @@ func (p *storeFlags) flags(command *cobra.Command) {
 	p.fileFlags(command)
 	command.MarkFlagsOneRequired("cluster", "store")
 	command.MarkFlagsMutuallyExclusive("cluster", "store")
-}
-
-func (p *storeFlags) imageFlag(command *cobra.Command) {
-	command.Flags().StringVar(&p.image, "image", "", "Operator image to run. Defaults to the image of the installed operator")
 }
 
 func (p *storeFlags) fileFlags(command *cobra.Command) {
@@ -135,7 +131,6 @@ func listCommand(access *cli.Access) *cobra.Command {
 		},
 	}
 	from.flags(command)
-	from.imageFlag(command)
 	command.Flags().StringVar(&prefix, "prefix", "", "List only paths with this prefix, such as <namespace>/<cluster>/")
 	format.Flag(command, "all details")
 	return command
@@ -147,11 +142,7 @@ func list(ctx context.Context, k *cli.Client, from *storeFlags, prefix string) (
 	if err != nil {
 		return nil, nil, err
 	}
-	image, err := k.AgentImage(ctx, from.image)
-	if err != nil {
-		return nil, nil, err
-	}
-	found, err := runAgent(ctx, k, backup, image, task.Task{Name: prefix})
+	found, err := runAgent(ctx, k, backup, task.Task{Name: prefix})
 	return found, backup.Spec.Store, err
 }
 

@@ -194,7 +194,7 @@ func TestImageOfAgents(t *testing.T) {
 				return under.List(ctx, list, options...)
 			},
 		})
-		image, err := k.AgentImage(t.Context(), "")
+		image, err := k.AgentImage(t.Context())
 		if image != want || (want == "") != (err != nil) {
 			t.Errorf("%q, %v, want %q", image, err, want)
 		}
@@ -215,10 +215,10 @@ func TestJobWithoutAPod(t *testing.T) {
 		k.Notes = &notes
 		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 		defer cancel()
-		if _, _, err := k.PodOf(ctx, job, ended); err == nil || !strings.HasSuffix(err.Error(), "; exceeded quota: small") {
+		if _, _, err := k.PodOf(ctx, job, ended); err == nil || !strings.Contains(err.Error(), "; exceeded quota: small") {
 			t.Error(err)
 		}
-		if notes.String() != "waiting for Job default/etcd-list-x: exceeded quota: small\n" {
+		if notes.String() != "waiting for Job default/etcd-list-x: exceeded quota: small; --requests and --limits set the pod's resources\n" {
 			t.Errorf("%q", &notes)
 		}
 	})

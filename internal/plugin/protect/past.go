@@ -92,7 +92,6 @@ func (p *pastFlags) command(access *cli.Access, command *cobra.Command) *cobra.C
 	flags.BoolVar(&p.showSecrets, "show-secrets", false, "Print the data of Kubernetes Secrets")
 	p.where.flags(command)
 	p.store.fileFlags(command)
-	p.store.imageFlag(command)
 	p.format.Flag(command, "all details, with binary data in base64")
 	return command
 }
@@ -170,7 +169,7 @@ func (p *pastFlags) run(command *cobra.Command, access *cli.Access, args []strin
 	if p.identity != "" {
 		agent.IdentitySecrets = []string{p.identity}
 	}
-	result, err := runQuery(ctx, k, agent, p.store.image, p.query)
+	result, err := runQuery(ctx, k, agent, p.query)
 	result.notes, result.renderer = append(notes, result.notes...), p.renderer
 	if object := result.object(p.query); err == nil && p.format != "" && object != nil {
 		result.printNotes(command.ErrOrStderr())

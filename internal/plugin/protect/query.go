@@ -28,11 +28,8 @@ type answer struct {
 }
 
 // runQuery runs a query in a temporary pod. Like kubectl etcd shell, it needs pods/exec, and no key or value reaches a log.
-func runQuery(ctx context.Context, k *cli.Client, agent jobs.Agent, image string, query task.Query) (result answer, err error) {
+func runQuery(ctx context.Context, k *cli.Client, agent jobs.Agent, query task.Query) (result answer, err error) {
 	agent.Task.Kind = task.Serve
-	if agent.Image, err = k.AgentImage(ctx, image); err != nil {
-		return result, err
-	}
 	job, err := temporaryJob(ctx, k, "etcd-query-"+strings.ToLower(rand.Text()[:8]), agent)
 	if err != nil {
 		return result, err
@@ -40,7 +37,7 @@ func runQuery(ctx context.Context, k *cli.Client, agent jobs.Agent, image string
 	if deadline, has := ctx.Deadline(); has {
 		job.Spec.ActiveDeadlineSeconds = new(int64(time.Until(deadline).Seconds()) + 1)
 	}
-	if err := k.Create(ctx, job); err != nil {
+	if err := k.CreateJob(ctx, job); err != nil {
 		return result, fmt.Errorf("creating a pod to read the keys: %w", err)
 	}
 	defer k.DeleteJob(ctx, job)

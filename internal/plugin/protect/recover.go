@@ -47,7 +47,6 @@ func recoverCommand(access *cli.Access) *cobra.Command {
 		},
 	}
 	flags.store.fileFlags(command)
-	flags.store.imageFlag(command)
 	command.Flags().StringVar(&flags.name, "name", "", "Name of the new EtcdCluster. Defaults to the stored name")
 	command.Flags().StringVar(&flags.identity, "identity-secret", "", "Secret with the age private key in identity.txt. Defaults to the one in the stored spec")
 	command.Flags().StringVar(&flags.identityFile, "identity-file", "", "File with the age private key, from which --apply creates that Secret")
@@ -63,11 +62,7 @@ func recoverCluster(ctx context.Context, k *cli.Client, wanted string, flags *re
 	if err != nil {
 		return err
 	}
-	image, err := k.AgentImage(ctx, flags.store.image)
-	if err != nil {
-		return err
-	}
-	found, err := runAgent(ctx, k, located, image, task.Task{ListSpecs: true})
+	found, err := runAgent(ctx, k, located, task.Task{ListSpecs: true})
 	if err != nil {
 		return err
 	}

@@ -98,7 +98,7 @@ func previewKeys(ctx context.Context, k *cli.Client, agent jobs.Agent, flags *re
 	ctx, cancel := context.WithTimeoutCause(ctx, flags.timeout, fmt.Errorf("timed out after %s (--timeout)", flags.timeout))
 	defer cancel()
 	query := task.Query{Kind: task.Preview}
-	result, err := runQuery(ctx, k, agent, "", query)
+	result, err := runQuery(ctx, k, agent, query)
 	if err != nil {
 		return err
 	}

@@ -84,7 +84,7 @@ func (f *usageFlags) run(ctx context.Context, k *cli.Client, cluster *v1alpha1.E
 	case f.since != "":
 		agent.Database.Set(max(agent.Database.Value(), catalog.DatabaseSize(c)))
 	}
-	result, err := runQuery(ctx, k, agent, "", query)
+	result, err := runQuery(ctx, k, agent, query)
 	if result.printNotes(notes); err != nil {
 		return err
 	}

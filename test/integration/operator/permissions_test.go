@@ -318,6 +318,7 @@ func (i *installation) checkSecretWrites(s *scene) {
 	anotherCluster.Name = "other"
 	drilled := cluster.DeepCopy()
 	drilled.Labels = map[string]string{v1alpha1.LabelDrillOf: "demo"}
+	pod := &corev1.Pod{ObjectMeta: named("any"), Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "any", Image: "any"}}}}
 	changed := foreign.DeepCopy()
 	changed.Data = map[string][]byte{corev1.TLSCertKey: nil, corev1.TLSPrivateKeyKey: []byte("other")}
 	for what, err := range map[string]error{
@@ -329,6 +330,7 @@ func (i *installation) checkSecretWrites(s *scene) {
 		"changes a Secret of somebody else": thief.Update(s.Context(), changed),
 		"changes another's root password":   thief.Update(s.Context(), withLabel(another, cluster.Name)),
 		"makes a cluster":                   thief.Create(s.Context(), anotherCluster),
+		"creates a pod":                     thief.Create(s.Context(), pod),
 		"deletes a Secret":                  thief.Delete(s.Context(), foreign),
 		"deletes a cluster":                 thief.Delete(s.Context(), cluster),
 		"makes a cluster into a drill":      thief.Patch(s.Context(), drilled, client.MergeFrom(cluster)),

@@ -91,7 +91,8 @@ func TestAnnotations(t *testing.T) {
 		return kubectl(t, arguments...)
 	}
 	const warning = "an EtcdCluster has no annotation etcd.etcd.io/replace-member, so it has no effect; supported annotations: etcd.etcd.io/defragment, " +
-		"etcd.etcd.io/maintenance-until, etcd.etcd.io/replace-members, etcd.etcd.io/rotate-authorities, etcd.etcd.io/wrong-data"
+		"etcd.etcd.io/maintenance-until, etcd.etcd.io/replace-members, etcd.etcd.io/rotate-authorities, etcd.etcd.io/skip-preflight, " +
+		"etcd.etcd.io/wrong-data"
 	said := ""
 	for deadline := time.Now().Add(time.Minute); !strings.Contains(said, warning); time.Sleep(200 * time.Millisecond) {
 		if said = annotate(cluster, "etcd.etcd.io/replace-member", "example.com/any"); time.Now().After(deadline) {

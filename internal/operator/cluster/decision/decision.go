@@ -34,6 +34,8 @@ type Decision struct {
 	// Deadline is when the next member on a lost node is due for replacement, and WindowOpensAt when the closed maintenance window opens. Both
 	// may be zero.
 	Deadline, WindowOpensAt time.Time
+	// Unchecked is a pod for which the decision assumes that it passes the preflight check, see [Checked].
+	Unchecked state.Successor
 	// AwaitsDeadline reports whether nothing else is wrong or left to do until the deadline.
 	AwaitsDeadline bool
 }
@@ -61,6 +63,20 @@ func Decide(o state.Observation) Decision {
 		Deadline:       plan.NextDeadline(v),
 		AwaitsDeadline: awaitsDeadline(v, p),
 		WindowOpensAt:  v.Rollout.OpensAt,
+		Unchecked:      p.Unchecked,
+	}
+}
+
+// Checked is [Decide] with the preflight checks that the decision depends on. check returns why a pod could not start, and is only called
+// before a voluntary restart.
+func Checked(o state.Observation, check func(state.Successor) string) Decision {
+	o.Preflight = map[state.Successor]string{}
+	for {
+		decided := Decide(o)
+		if decided.Unchecked == (state.Successor{}) {
+			return decided
+		}
+		o.Preflight[decided.Unchecked] = check(decided.Unchecked)
 	}
 }
 

@@ -20,6 +20,7 @@ import (
 //	decide            tells the statements below it, decides, and writes the report as the operator would
 //	decide steps      the same, printing only the steps and what is being done
 //	decide events     the same, printing the events as well
+//	decide checks     the same, printing the preflight checks as well
 //	decide incidents  the same, printing only the incidents and the events
 //	decide readiness  the same, printing only what deployment tools are told, and what they make of it
 //	act               carries the steps of the last decision out, and says what etcd refuses
@@ -53,12 +54,19 @@ func TestScripts(t *testing.T) {
 
 func (w *world) decide(d *datadriven.TestData) string {
 	before := w.Cluster.Recorded
-	w.decision = decision.Decide(w.observe())
+	w.checked = nil
+	w.decision = decision.Checked(w.observe(), func(next state.Successor) string {
+		w.checked = append(w.checked, next)
+		return w.rejections[next.Member]
+	})
 	w.Cluster.Recorded, w.Refused = w.decision.Report, w.decision.Refused
 	if d.HasArg("readiness") {
 		return w.readiness()
 	}
 	var out strings.Builder
+	if d.HasArg("checks") {
+		fmt.Fprintf(&out, "preflight checks: %+v\n", w.checked)
+	}
 	for _, action := range w.decision.Actions {
 		fmt.Fprintln(&out, w.describe(action))
 	}

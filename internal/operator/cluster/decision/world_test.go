@@ -46,9 +46,12 @@ type world struct {
 	templates map[string]string
 	network   network
 	// tls is whether members are to talk TLS to each other.
-	tls      bool
-	pods     int
-	decision decision.Decision
+	tls bool
+	// rejections are the results of the preflight check by member, and checked the pods that the last decision has checked.
+	rejections map[string]string
+	checked    []state.Successor
+	pods       int
+	decision   decision.Decision
 }
 
 // answer is what a member says when it is asked, as far as it is not the usual.
@@ -93,6 +96,7 @@ type alarm struct{ member, kind string }
 
 func newWorld() *world {
 	w := &world{answers: map[string]*answer{}, templates: map[string]string{}, hashes: map[string]string{}, hash: "a"}
+	w.rejections = map[string]string{}
 	w.Now = time.Date(2030, 1, 1, 12, 0, 0, 0, time.UTC)
 	w.Cluster = state.Cluster{
 		Namespace: "default", Name: "demo", UID: "uid-1", Generation: 1,
@@ -208,6 +212,11 @@ func (w *world) tell(line string) {
 		w.tellRestore(rest)
 	case "etcd":
 		w.tellEtcd(strings.Fields(rest))
+	case "preflight":
+		names, cause, _ := strings.Cut(rest, " ")
+		for _, name := range expand(names) {
+			w.rejections[name] = cause
+		}
 	case "listed":
 		names, words, _ := strings.Cut(rest, " ")
 		for _, name := range expand(names) {

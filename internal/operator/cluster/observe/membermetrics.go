@@ -133,15 +133,15 @@ func (r *Reader) readAll(ctx context.Context, known *metricsState, observed *Obs
 	known.add(read)
 }
 
-// slowPods reports whether a pod is out of the client Service, and counts the ready pods whose disks are slow or stalled.
-func slowPods(o state.Observation) (excludes bool, slow int) {
+// slowPods reports whether a pod is out of the client Service, and counts the ready pods whose disks are stalled.
+func slowPods(o state.Observation) (excludes bool, stalled int) {
 	for _, m := range o.Members {
 		excludes = excludes || m.Pod.Excluded && !m.Pod.Deleting
-		if m.Pod.Ready && !m.Pod.Deleting && slices.ContainsFunc(o.Etcd.Disks, func(d state.Disk) bool { return d.Member == m.Name && d.State >= state.DiskSlow }) {
-			slow++
+		if m.Pod.Ready && !m.Pod.Deleting && slices.ContainsFunc(o.Etcd.Disks, func(d state.Disk) bool { return d.Member == m.Name && d.State == state.DiskStalled }) {
+			stalled++
 		}
 	}
-	return excludes, slow
+	return excludes, stalled
 }
 
 // add works out what follows from the newest metrics.

@@ -10,6 +10,8 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
@@ -57,7 +59,7 @@ func (r *Reader) members(ctx context.Context, c resources.Cluster, held inventor
 		newest := ""
 		if i := slices.IndexFunc(held.Workloads, func(w appsv1.StatefulSet) bool { return w.Name == inventory.MemberOf(pod) }); i >= 0 {
 			newest = held.Workloads[i].Status.UpdateRevision
-			compareTemplate(&m.Pod, pod, &held.Workloads[i], r.Now(), watchedSince)
+			compareTemplate(&m.Pod, pod, &held.Workloads[i], r.Now(), unreadySince(c, r.Now()), watchedSince)
 		}
 		m.Pod.MemberHash, m.Pod.RestartHash = current(m.Pod.MemberHash, m.Pod.RestartHash)
 		placed[m.Name] = pod.Spec.NodeName != "" && m.Pod.MemberHash == wantedHash
@@ -116,9 +118,17 @@ const annotationRestarted = "kubectl.kubernetes.io/restartedAt"
 // somebody tried long ago.
 const restartsWithin = 24 * time.Hour
 
+// unreadySince returns since when the cluster has not been Ready, or now if it is. A requested restart does not expire while it is pending.
+func unreadySince(c resources.Cluster, now time.Time) time.Time {
+	if ready := meta.FindStatusCondition(c.Status.Conditions, v1alpha1.ConditionReady); ready != nil && ready.Status != metav1.ConditionTrue {
+		return ready.LastTransitionTime.Time
+	}
+	return now
+}
+
 // compareTemplate finds out what the annotations of a pod do not say. An admission policy may have removed them: then the pod has what the template of its
 // StatefulSet asks for, if it was made from that. And it is outdated if somebody has asked for a restart since it was made.
-func compareTemplate(observed *state.Pod, pod *corev1.Pod, workload *appsv1.StatefulSet, now, watchedSince time.Time) {
+func compareTemplate(observed *state.Pod, pod *corev1.Pod, workload *appsv1.StatefulSet, now, pendingSince, watchedSince time.Time) {
 	template, revision := workload.Spec.Template.Annotations, workload.Status.UpdateRevision
 	newest := revision != "" && pod.Labels[appsv1.ControllerRevisionHashLabelKey] == revision
 	if observed.MemberHash == "" && newest {
@@ -129,7 +139,7 @@ func compareTemplate(observed *state.Pod, pod *corev1.Pod, workload *appsv1.Stat
 	// The time alone does not tell: it is by the clock of who asked, and one that is ahead would have the new pod restarted as well.
 	fulfilled := newest || pod.Annotations[annotationRestarted] == wish || !pod.CreationTimestamp.Time.Before(asked)
 	observed.Edited = hasRevertedEdits(pod, workload, watchedSince)
-	if err == nil && !fulfilled && !asked.After(now) && now.Sub(asked) < restartsWithin || observed.Edited {
+	if err == nil && !fulfilled && !asked.After(now) && pendingSince.Sub(asked) < restartsWithin || observed.Edited {
 		observed.MemberHash, observed.RestartHash = "", ""
 	}
 }

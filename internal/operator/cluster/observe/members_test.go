@@ -410,6 +410,7 @@ func TestWhatAPodDoesNotSay(t *testing.T) {
 		stripped  bool
 		revision  string
 		days      int
+		pending   bool
 		outdated  bool
 	}{
 		"as it was made":                             {},
@@ -423,11 +424,16 @@ func TestWhatAPodDoesNotSay(t *testing.T) {
 		"to be restarted, without annotations":       {restarted: at(-1), stripped: true, revision: "r1", outdated: true},
 		"to be restarted at no time":                 {restarted: "now"},
 		"to be restarted, long before this release":  {restarted: at(-25 * 60), days: 2},
+		"pending for more than a day":                {restarted: at(-25 * 60), days: 2, pending: true, outdated: true},
 	} {
 		s := readertest.NewSituation()
 		set, pod := s.Workload(t, "demo-0"), s.Pod("demo-0")
 		set.Status.UpdateRevision = "r2"
 		pod.Annotations, pod.CreationTimestamp = maps.Clone(set.Spec.Template.Annotations), metav1.NewTime(readertest.Now.Add(-10*time.Minute).AddDate(0, 0, -test.days))
+		if test.pending {
+			since := metav1.NewTime(readertest.Now.Add(-25 * time.Hour))
+			s.Cluster.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionReady, Status: metav1.ConditionFalse, LastTransitionTime: since}}
+		}
 		if test.stripped {
 			pod.Annotations, pod.Labels[appsv1.ControllerRevisionHashLabelKey] = nil, test.revision
 		}

@@ -7,6 +7,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/auth"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/certificates"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/notification"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
@@ -27,8 +28,7 @@ func (r *Reader) MissingObjects(ctx context.Context, c resources.Cluster) (probl
 			add(r.classMissing(ctx, walClassField, storage.WAL.StorageClassName), nil)
 		}
 	}
-	problems = append(problems, r.Missing(ctx, c.Namespace, references(c, c.Spec.PodTemplate.Spec.Env, c.AddedVolumes()))...)
-	problems = append(problems, r.Missing(ctx, c.Namespace, containerReferences(c))...)
+	problems = append(problems, r.Missing(ctx, c.Namespace, kube.MemberReferences(c.AddedToPod()))...)
 	problems = append(problems, r.Missing(ctx, c.Namespace, notification.NotificationReferences(c.Spec.Notifications))...)
 	if _, made := c.Names().RootSecret(); c.WantsAuth() && !made {
 		add(auth.PasswordProblem(ctx, r.Reader, c, state.RootUser, c.Names().RootPassword()))

@@ -149,7 +149,7 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 	observed.Etcd.Disconnected, observed.Etcd.PeersError = r.disconnectedVoters(ctx, observed)
 	observed.Desired.Reconnecting = len(observed.Etcd.Disconnected) > 0
 	r.readMetrics(ctx, &mem.metrics, &observed)
-	observed.Desired.ExcludesPods, observed.Desired.SlowPods = slowPods(observed.Observation)
+	observed.Desired.ExcludesPods, observed.Desired.StalledPods = slowPods(observed.Observation)
 	if observed.Objects, err = r.objects(ctx, observed.Desired); err != nil {
 		return Observed{}, err
 	}

@@ -8,7 +8,7 @@ type Blocker struct {
 	// Member is the member that blocks the step, and Members are several.
 	Member  string
 	Members []string
-	// Other names a second object: a peer, the leader, a node, an EtcdBackup or an EtcdRestore.
+	// Other names a second object: a peer, the leader, a node, the EtcdCluster, an EtcdBackup or an EtcdRestore.
 	Other string
 	// Count of Total voters are healthy, or would be after the step.
 	Count, Total int

@@ -50,8 +50,14 @@ func UnconfirmedRemovalProblem(v *state.View) state.Problem {
 	}
 	return state.Problem{Reason: v1alpha1.ReasonRemovalUnconfirmed, Message: fmt.Sprintf(
 		"etcd dropped %s from its member list without a majority, as force-new-cluster does; acknowledged writes may be missing. No data was deleted. "+
-			"See docs/troubleshooting.md#members-were-dropped, or accept the loss: kubectl --namespace %s annotate --overwrite etcdcluster %s etcd.etcd.io/replace-members=%s",
-		state.Enumerate(names), v.Cluster.Namespace, v.Cluster.Name, strings.Join(names, ","))}
+			"See docs/troubleshooting.md#members-were-dropped, or accept the loss: %s",
+		state.Enumerate(names), annotateCommand(v, v1alpha1.AnnotationReplaceMembers, strings.Join(names, ",")))}
+}
+
+// annotateCommand returns the command that sets an annotation of the cluster. Flux would remove it without the field manager.
+func annotateCommand(v *state.View, name, value string) string {
+	return fmt.Sprintf("kubectl --namespace %s annotate --field-manager etcd-admin --overwrite etcdcluster %s %s=%s",
+		v.Cluster.Namespace, v.Cluster.Name, name, value)
 }
 
 // droppedVoters returns the former voters that etcd no longer lists, if the listed voters are not a majority of both groups together. It relies on

@@ -34,6 +34,8 @@ type Plan struct {
 	// Pending is the voluntary change that waits, and Rollout the phase of that change or of the one in progress.
 	Pending Pending
 	Rollout v1alpha1.RolloutPhase
+	// Unchecked is a pod for which the plan assumes that it passes the preflight check. The caller runs the check and plans again.
+	Unchecked state.Successor
 	// gated reports that a gate has stopped the other rules.
 	gated bool
 }

@@ -1,6 +1,7 @@
 package plan
 
 import (
+	"slices"
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
@@ -38,6 +39,11 @@ type Progress struct {
 
 // IsZero reports whether nothing is in progress.
 func (p Progress) IsZero() bool { return p.Reason == "" }
+
+// WaitsForSlowDisk reports whether the next step waits for nothing but slow members.
+func (p Progress) WaitsForSlowDisk() bool {
+	return len(p.Waiting) > 0 && !slices.ContainsFunc(p.Waiting, func(b Blocker) bool { return b.Reason != MemberSlow })
+}
 
 // Activity is the kind of a [Progress].
 type Activity string

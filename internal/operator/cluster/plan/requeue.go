@@ -30,7 +30,7 @@ func RequeueAfter(v *state.View, p Plan) time.Duration {
 		return requeueBusy
 	case p.FixedPhase != "":
 		return RequeueSettled
-	case !p.Blocked.IsZero() && p.Progress.IsZero():
+	case !p.Blocked.IsZero() && p.Progress.IsZero(), p.Blocked.Reason == v1alpha1.ReasonRestartBlocked && len(p.Actions) == 0:
 		return requeueBlocked
 	case slices.ContainsFunc(p.Actions, func(a state.Action) bool { return a.Describe().Unwatched }):
 		return requeueSoon

@@ -76,9 +76,12 @@ func leaveSlowLeader(v *state.View, p *Plan) bool {
 
 // slowOthers returns a blocker for each other member that is slow. Without the member, every write would wait for such a disk.
 func slowOthers(v *state.View, m *state.MemberView) (blockers []Blocker) {
+	if v.Cluster.Spec.SlowMembers == v1alpha1.SlowMembersReport {
+		return nil
+	}
 	for _, other := range v.ClusterMembers {
 		if other != m && other.Disk.State == state.DiskSlow && m.Disk.State != state.DiskSlow {
-			blockers = append(blockers, Blocker{Reason: MemberSlow, Member: other.Name})
+			blockers = append(blockers, Blocker{Reason: MemberSlow, Member: other.Name, Other: v.Cluster.Name})
 		}
 	}
 	return blockers

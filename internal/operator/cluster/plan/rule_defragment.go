@@ -48,6 +48,8 @@ func defragment(v *state.View, p *Plan) bool {
 		return true
 	}
 	switch {
+	case preflightBlocks(v, p, next, false):
+		return false
 	case next.Leads && !alone(v):
 		moveLeader(v, p, next)
 	case next.Workload.Defragments && next.Workload.Observed && next.Pod.Exists && !next.Pod.Deleting:

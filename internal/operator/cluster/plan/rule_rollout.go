@@ -103,9 +103,9 @@ func nextOutdated(v *state.View, p *Plan, pending []*state.MemberView, step func
 		next = pending[i]
 	}
 	if p.Progress.Waiting = waitsForOthers(v, next); len(p.Progress.Waiting) > 0 {
-		return true
+		return !p.Progress.WaitsForSlowDisk() // A later rule may replace the slow member.
 	}
-	if p.Progress.Waiting = restartBlockedBy(v, next).list(); len(p.Progress.Waiting) > 0 {
+	if p.Progress.Waiting = restartBlockedBy(v, next).list(); len(p.Progress.Waiting) > 0 || preflightBlocksUpdate(v, p, next) {
 		return false
 	}
 	step(v, p, next)
@@ -126,7 +126,7 @@ func mayStartAbandonedMinor(v *state.View, m *state.MemberView) bool {
 // ready come before those whose are: the disruption budget may spare none of these before, as after a bad probe has reached one member.
 func turn(m *state.MemberView) int {
 	switch {
-	case m.Pod.Resizing != "":
+	case m.Pod.Resizing != "", m.Pod.ResizeRefused:
 		return 0
 	case (!m.Pod.Ready || m.Disk.State == state.DiskSlow) && !m.Leads:
 		return 1

@@ -43,6 +43,9 @@ var blockerMessages = map[plan.BlockerReason]string{
 	plan.BackupRunning:     "EtcdBackup {other} is running",
 	plan.StorageTooNew:     "the storage version of member {member} is still {storageVersion}",
 
+	plan.MemberSlow: "the disk of member {member} is slow, so all writes would wait for it. Fix the disk, run kubectl etcd replace {other} {member}, " +
+		"or set spec.healing.slowMembers to Report to continue regardless",
+
 	plan.PodUnready:          "the pod of member {member} is not ready",
 	plan.AliasSwitching:      "Service {other} is being switched to the new members",
 	plan.NameUnresolved:      "{other} does not resolve to the new members yet; check the cluster DNS if this persists",
@@ -63,7 +66,6 @@ var blockerMessages = map[plan.BlockerReason]string{
 	plan.NodesUnreachable:      "{members} may still be running on an unreachable node" + noDeadline,
 	plan.DataMayReturn:         "the data of {members} may be recoverable, for example if a volume is mounted incorrectly" + noDeadline,
 	plan.MajorityMayReturn:     "enough members may still recover; set spec.healing.quorumLossAfter to limit the wait",
-	plan.MemberSlow:            "the disk of member {member} is slow, so all writes would wait for it; fix the disk, or replace the member",
 	plan.OperatorMayBeCutOff:   "all members are unreachable, so the operator itself may be partitioned from them",
 	plan.MembersNotStarted:     "{members} has not started yet, so the state of its data is unknown" + noDeadline,
 	plan.VolumesMayBeUnmounted: "the volume of {members} is empty although its PVC records data, so its disk may not be mounted" + noDeadline,

@@ -42,8 +42,14 @@ type lostMajority struct {
 	back, gone []string
 	// needed is how many of all voters have to serve.
 	needed, voters int
+	// misconfigured counts the members that cannot start with their pod template. A restore would start them with the same one.
+	misconfigured int
 	// starting is whether those that are away seem to be about to start.
 	starting bool
+}
+
+var templateProblems = []state.Reason{
+	v1alpha1.ReasonContainerConfigError, v1alpha1.ReasonImagePullFailed, v1alpha1.ReasonPodRefused, v1alpha1.ReasonQuotaExceeded,
 }
 
 func countVoters(v *state.View) lostMajority {
@@ -64,6 +70,9 @@ func countVoters(v *state.View) lostMajority {
 		}
 		lost.back = append(lost.back, fmt.Sprintf("%s (%s)", m.Name, m.Problem.Message))
 		lost.starting = lost.starting && state.IsStartupReason(m.Problem.Reason)
+		if slices.Contains(templateProblems, m.Problem.Reason) {
+			lost.misconfigured++
+		}
 	}
 	if missing := foundersWithoutClaims(v); missing > 0 {
 		lost.voters += missing
@@ -120,7 +129,7 @@ func waysOut(v *state.View, lost lostMajority) []string {
 	case missing <= len(lost.back):
 		ways = append(ways, fmt.Sprintf("To recover without data loss, bring back %d of the members that may recover. To see what blocks them: %s describe pods --selector %s", missing, kubectl, v.Cluster.Spec.Selector))
 	}
-	if missing <= 0 || lost.starting || v.Cluster.Spec.InMemory {
+	if missing <= lost.misconfigured || lost.starting || v.Cluster.Spec.InMemory {
 		return ways
 	}
 	restore, survivor := restoreWay(v, lost), survivorWay(v, lost)

@@ -18,11 +18,11 @@ func readiness(v *state.View, r state.Report, p plan.Plan) []state.Condition {
 	progress := progressForReadiness(r, p.Pending, degraded)
 	ready, stalled := progress, false
 	ready.Status = state.False
+	degradedFor := min(v.Now.Sub(degraded.Since), unreadyFor(v)) // With a slow disk it may have been degraded for days, and ready.
 	switch {
 	case progress.Reason == v1alpha1.ReasonDeleting:
 	case degraded.Status == state.True && !IsWarning(degraded.Reason):
-		// With a slow disk it may have been degraded for days, and ready.
-		stalled = needsPerson(available, progress, degraded) && min(v.Now.Sub(degraded.Since), unreadyFor(v)) >= incident.StalledAfter
+		stalled = needsPerson(available, progress, degraded) && degradedFor >= incident.StalledAfter
 		if progress.Status == state.True && !stalled {
 			break
 		}
@@ -32,6 +32,8 @@ func readiness(v *state.View, r state.Report, p plan.Plan) []state.Condition {
 		if ready.Status = state.False; available.Status == state.Unknown {
 			ready.Status = state.Unknown
 		}
+	case p.Progress.WaitsForSlowDisk():
+		stalled = slowDiskStalls(v, degradedFor)
 	case progress.Reason == v1alpha1.ReasonHibernated && available.Reason == v1alpha1.ReasonHibernated:
 		ready.Status = state.True
 	case progress.Reason == v1alpha1.ReasonPaused && (available.Status == state.False || hasPendingChanges(v)):
@@ -43,6 +45,11 @@ func readiness(v *state.View, r state.Report, p plan.Plan) []state.Condition {
 		ready = available
 	}
 	return state.Readiness(v.Cluster.Recorded.Readiness, v.Now, ready, stalled)
+}
+
+// slowDiskStalls reports whether a change that waits for a slow disk needs the user.
+func slowDiskStalls(v *state.View, waited time.Duration) bool {
+	return v.Cluster.Spec.SlowMembers != v1alpha1.SlowMembersReplace && waited >= incident.StalledAfter
 }
 
 // progressForReadiness returns the Progressing condition, without a pending change that would hide a problem. A pending CA rotation does not

@@ -82,6 +82,8 @@ type Observation struct {
 	// Claims are those of the members, by member.
 	Claims map[string]Claim
 	Agents map[AgentKey]Agent
+	// Preflight is why the pods that are needed after the members stop could not start, see [Observation.NeedsPreflight].
+	Preflight string
 	// Refusal is what the API server said when it refused the last step, as for a quota; empty if it did not.
 	Refusal string
 	// Recorded is the status as it was last written.

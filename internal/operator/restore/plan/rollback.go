@@ -52,6 +52,9 @@ func (o Observation) rollBack(d *Decision, why string) {
 		d.Actions = append(d.Actions, ResumeCluster{ClusterID: o.Recorded.EarlierID})
 		say("the members keep their current data")
 		return
+	case o.preflightBlocks(d):
+		o.keepNotes(d)
+		return
 	case o.Cluster.StoppedFor == "":
 		d.Actions = append(d.Actions, StopCluster{})
 		say("waiting for all members to stop")

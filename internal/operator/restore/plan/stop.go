@@ -54,6 +54,8 @@ func (o Observation) stopCluster(d *Decision) {
 		// The members would not stop, and refuse writes.
 		o.report(d, v1alpha1.RestorePhaseStopping, v1alpha1.ReasonWaiting, isPaused)
 		return
+	case o.preflightBlocks(d):
+		return
 	}
 	d.Actions = append(d.Actions, StopCluster{Freeze: c.Serves})
 	d.Report.StoppedAt = o.Now
