@@ -2,7 +2,7 @@
 version: 2
 updates:
   - package-ecosystem: gomod
-    directories: [/, /test/validator, /hack/tools/*, /hack/local, /hack/image, /hack/etcd/*, /hack/definitions, /hack/cert-manager, /hack/olm-bundle, /hack/versitygw, /hack/fake-gcs-server]
+    directories: [/, /test/validator, /hack/tools/*, /hack/local, /hack/image, /hack/etcd/*, /hack/definitions, /hack/cert-manager, /hack/flux, /hack/olm-bundle, /hack/versitygw, /hack/fake-gcs-server]
     schedule:
       interval: weekly
     cooldown:

@@ -69,7 +69,7 @@ run() {
       ;;
     sim) go_test sim ./test/sim/... ${SIM_SHORT:+-short} ;;
     integration)
-      hack/build.sh local etcd/3.5 etcd/3.6 etcd/3.7 cert-manager mixin && go test -C hack/image . &&
+      hack/build.sh local etcd/3.5 etcd/3.6 etcd/3.7 cert-manager flux mixin && go test -C hack/image . &&
         covered integration "./test/integration/... ./test/internal/environment/..." -tags integration
       ;;
     e2e) hack/test-e2e.sh "${flags[@]}" ;;
