@@ -3,7 +3,6 @@
 package e2e
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -25,7 +24,6 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/history"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/live"
 )
@@ -264,18 +262,13 @@ func (b backups) plugin(store *v1alpha1.BackupStore, args ...string) string {
 	Expect(err).NotTo(HaveOccurred())
 	file := filepath.Join(b.T.TempDir(), "store.yaml")
 	Expect(os.WriteFile(file, content, 0o600)).To(Succeed())
-	var out bytes.Buffer
-	command := plugin.Command("test")
-	command.SetOut(&out)
-	command.SetArgs(slices.Concat([]string{"backups"}, args, []string{"--namespace", b.Namespace, "--store", file, "--timeout", patience.String()}))
-	Expect(command.ExecuteContext(context.Background())).To(Succeed())
-	return out.String()
+	return b.Plugin(fmt.Sprintf("backups %s --store %s --timeout %s", strings.Join(args, " "), file, patience))
 }
 
 // lists has the plugin list what is in a store, which has to be one backup, and known as something.
 func (b backups) lists(store *v1alpha1.BackupStore, path, known string) {
 	GinkgoHelper()
-	lines := strings.Split(strings.TrimSpace(b.plugin(store, "list")), "\n")
+	lines := strings.Split(strings.TrimSpace(b.plugin(store, "list", live.ImageFlag(), "2>/dev/null")), "\n")
 	Expect(lines).To(HaveLen(2), "a headline and one backup are wanted")
 	Expect(strings.TrimSpace(lines[1])).To(And(HavePrefix(path+" "), HaveSuffix(" "+known)))
 	b.Eventually("the agent that has listed is removed", patience, func(ctx context.Context) error {

@@ -39,7 +39,7 @@ var _ = Describe("A member with a bad disk", Label("disks"), func() {
 			return nil
 		})
 		Expect(k.Plugin("status demo")).To(MatchRegexp(`disk of member %s is slow: a write takes \d+ms`, sick))
-		Eventually(k.Shell, patience, time.Second).WithArguments("kubectl get pdb demo --output jsonpath={.spec.minAvailable} --namespace " + k.Namespace).Should(Equal("3"))
+		Expect(k.Shell("kubectl get pdb demo --output jsonpath={.spec.minAvailable}")).To(Equal("2"), "the slow member's node must be drainable")
 		Expect(k.Pods("demo")[sick+"-0"].UID).To(Equal(pods[sick+"-0"].UID))
 
 		speedUp()

@@ -164,7 +164,7 @@ var _ = Describe("A cluster in use", Label("life"), func() {
 		Expect(err).NotTo(HaveOccurred())
 		DeferCleanup(etcd.Close)
 		id := k.MustMembers(etcd)["demo-0"]
-		k.Annotate("demo", "etcd.etcd.io/replace-members", "demo-0")
+		k.Plugin("replace demo demo-0")
 		k.WaitReplaced("demo", etcd, "demo-0", id, 2*patience)
 		k.Eventually("the Service of the removed member is deleted", patience, func(ctx context.Context) error {
 			if err := k.Get(ctx, objectKey(k.Namespace, "demo-0"), &corev1.Service{}); !apierrors.IsNotFound(err) {
@@ -207,8 +207,7 @@ var _ = Describe("A cluster in use", Label("life"), func() {
 		l.untouched(pods)
 
 		By("hibernating")
-		asleep, awake := int32(0), int32(3)
-		l.Change("demo", func(s *v1alpha1.EtcdClusterSpec) { s.Size = &asleep })
+		l.Plugin("hibernate demo --wait")
 		l.Eventually("no pod is left, all claims are", 2*patience, func(ctx context.Context) error {
 			var claims corev1.PersistentVolumeClaimList
 			if err := l.List(ctx, &claims, inNamespace(l.Namespace)); err != nil {
@@ -223,7 +222,7 @@ var _ = Describe("A cluster in use", Label("life"), func() {
 			}
 			return err
 		})
-		l.Change("demo", func(s *v1alpha1.EtcdClusterSpec) { s.Size = &awake })
+		l.Plugin("wake demo")
 		l.finish(3)
 		Expect(l.ids).To(HaveLen(3), "the members have to stay the same three")
 	})

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"maps"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -68,11 +67,11 @@ func (m migration) finish() {
 }
 
 // refuses runs a command that must fail, and returns its output.
-func refuses(format string, args ...any) string {
+func refuses(k *live.Kubernetes, format string, args ...any) string {
 	GinkgoHelper()
-	output, err := exec.CommandContext(context.Background(), "sh", "-c", fmt.Sprintf(format, args...)).CombinedOutput()
+	output, err := k.TryShell(fmt.Sprintf(format, args...))
 	Expect(err).To(HaveOccurred(), "%s", output)
-	return string(output)
+	return output
 }
 
 func enableAuth(etcd *clientv3.Client, password string) {
@@ -108,7 +107,7 @@ var _ = Describe("A migration by joining", Label("migration"), func() {
 
 		k.Shell("kubectl etcd migrate statefulset/old --name demo --namespace " + k.Namespace + " | kubectl apply --filename -")
 		k.WaitCondition("demo", "Available", "QuorumServes", patience)
-		Expect(refuses("kubectl delete etcdcluster demo --namespace %s", k.Namespace)).To(ContainSubstring("migrate abort"))
+		Expect(refuses(k, "kubectl delete etcdcluster demo --namespace %s", k.Namespace)).To(ContainSubstring("migrate abort"))
 		k.Plugin("migrate abort demo --wait")
 		Expect(k.MustMembers(m.Client())).To(Equal(members))
 		Expect(k.Get(context.Background(), objectKey(k.Namespace, source.Name), set)).To(Succeed())
@@ -136,21 +135,22 @@ var _ = Describe("A migration by joining", Label("migration"), func() {
 		release := fmt.Sprintf("shop %s --namespace %s --set image=%s,rootPassword=secret", standInChart, k.Namespace, os.Getenv("STANDIN_IMAGE"))
 		m := beginBitnamiMigration(k, release)
 
-		Expect(refuses("kubectl etcd migrate statefulset/shop-etcd --name shop-etcd --namespace %s", k.Namespace)).To(ContainSubstring("--name"))
+		Expect(refuses(k, "kubectl etcd migrate statefulset/shop-etcd --name shop-etcd --namespace %s", k.Namespace)).To(ContainSubstring("--name"))
 		Expect(k.Plugin("migrate statefulset/shop-etcd --name demo")).To(And(ContainSubstring("kind: NetworkPolicy"), ContainSubstring("preStop"), Not(ContainSubstring(": secret"))))
 		k.Plugin("migrate statefulset/shop-etcd --name demo --apply")
 		Expect(m.memberNames()).To(HaveLen(6))
-		Expect(refuses("helm upgrade %s", release)).To(ContainSubstring("would remove the members of EtcdCluster demo"))
+		Expect(refuses(k, "helm upgrade %s", release)).To(ContainSubstring("would remove the members of EtcdCluster demo"))
 
 		k.Plugin("migrate confirm demo")
 		k.WaitCondition("demo", "Migrated", "Migrated", 3*patience)
-		Expect(refuses("helm upgrade --no-hooks --take-ownership --force-conflicts %s", release)).To(And(ContainSubstring("cannot be scaled up"), ContainSubstring("selector")))
+		Expect(refuses(k, "helm upgrade --no-hooks --take-ownership --force-conflicts %s", release)).To(And(ContainSubstring("cannot be scaled up"), ContainSubstring("selector")))
 		uninstall := regexp.MustCompile(`helm uninstall .*`).FindString(k.Plugin("migrate confirm demo --wait"))
 		Expect(k.Shell("kubectl get networkpolicies --output name --namespace " + k.Namespace)).NotTo(ContainSubstring("demo-migration"))
-		Expect(refuses("helm upgrade %s", release)).To(ContainSubstring("would remove the members of EtcdCluster demo"))
+		Expect(refuses(k, "helm upgrade %s", release)).To(ContainSubstring("would remove the members of EtcdCluster demo"))
 		k.Shell(uninstall + " --wait=legacy")
 		Expect(k.Get(context.Background(), objectKey(k.Namespace, "shop-etcd"), &corev1.Secret{})).To(Succeed(), "clients read their password from it")
 		k.WaitCondition("demo", "AuthReady", "AuthEnabled", patience)
+		k.Plugin("migrate confirm demo --wait") // As it has advised: a namespace's admin cannot see the policy that protects the cluster from the source.
 		Expect(k.WaitSettled("demo", patience).Spec.Migration).To(BeNil())
 		m.finish()
 	})
@@ -172,9 +172,9 @@ var _ = Describe("A migration by joining", Label("migration"), func() {
 		const takeOver = " --reset-then-reuse-values --set etcd.existingCluster=demo --take-ownership --force-conflicts"
 
 		k.Plugin("migrate statefulset/shop-etcd --name demo --apply")
-		Expect(refuses("helm upgrade %s%s", replaced, takeOver)).To(ContainSubstring("has not completed"))
+		Expect(refuses(k, "helm upgrade %s%s", replaced, takeOver)).To(ContainSubstring("has not completed"))
 		Expect(k.Plugin("migrate confirm demo --wait")).To(ContainSubstring("--set etcd.enabled=false"))
-		Expect(refuses("helm upgrade %s", replaced)).To(ContainSubstring("set existingCluster to demo"))
+		Expect(refuses(k, "helm upgrade %s", replaced)).To(ContainSubstring("set existingCluster to demo"))
 		k.Shell("helm upgrade " + replaced + takeOver)
 		Expect(k.Get(context.Background(), objectKey(k.Namespace, "shop-etcd"), &corev1.Secret{})).To(Succeed(), "clients read their password from it")
 		Expect(k.WaitSettled("demo", 3*patience).Spec.Security.TLS.Peer.Mode).To(Equal(v1alpha1.PeerTLSRequired))

@@ -66,8 +66,8 @@ func replaceAllNodes() {
 	for name := range old {
 		node := old[name].Spec.NodeName
 		Expect(node).To(BeElementOf("node-4", "node-5", "node-6"))
-		DeferCleanup(func() { l.Shell("kubectl uncordon " + node) })
-		Expect(l.Shell("kubectl drain " + node + " --pod-selector etcd.etcd.io/cluster --delete-emptydir-data --timeout 5m")).To(ContainSubstring("disruption budget"))
+		DeferCleanup(func() { l.AsClusterAdmin().Shell("kubectl uncordon " + node) })
+		Expect(l.AsClusterAdmin().Shell("kubectl drain " + node + " --pod-selector etcd.etcd.io/cluster --delete-emptydir-data --timeout 5m")).To(ContainSubstring("disruption budget"))
 		l.FailNode("stop", node)
 	}
 	result := l.finish(3)

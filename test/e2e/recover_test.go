@@ -27,6 +27,9 @@ var _ = Describe("A cluster", Label("recover"), func() {
 		k.Put("demo", "demo-0-0", "key", "value")
 
 		k.Change("demo", bad.spoil)
+		if bad.guarded {
+			bad.reason = v1alpha1.ReasonRestartBlocked
+		}
 		k.WaitCondition("demo", "Degraded", bad.reason, patience, bad.words...)
 		k.WaitCondition("demo", "Available", "QuorumServes", patience)
 		// Another member must not follow the first one into trouble.
@@ -50,6 +53,8 @@ type badSpec struct {
 	words  []string
 	// ready is how many of three members are ready with it: one is stopped for it, or none, if it meets one that is to join.
 	ready int
+	// guarded reports whether the preflight check keeps the change from a running cluster.
+	guarded bool
 }
 
 var badSpecs = []TableEntry{
@@ -59,16 +64,17 @@ var badSpecs = []TableEntry{
 		},
 		reason: "Unschedulable", words: []string{"-0 cannot be scheduled"}, ready: 3,
 	}),
-	Entry("that asks for more memory than any node has", sweep, badSpec{
+	Entry("that asks for more memory than its quota allows", sweep, badSpec{
 		spoil: func(s *v1alpha1.EtcdClusterSpec) {
-			s.PodTemplate.Spec.Resources = &corev1.ResourceRequirements{Requests: corev1.ResourceList{corev1.ResourceMemory: resource.MustParse("64Ti")}}
+			s.PodTemplate.Spec.Resources = &corev1.ResourceRequirements{Limits: live.CPUAndMemory("1", "64Ti")}
 		},
-		reason: "Unschedulable", words: []string{"nsufficient memory"}, ready: 2,
+		reason: "QuotaExceeded", words: []string{"limits.memory"}, ready: 3, guarded: true,
 	}),
 	Entry("that has a memory limit that etcd does not fit into", badSpec{
 		spoil: func(s *v1alpha1.EtcdClusterSpec) {
 			tight := corev1.ResourceList{corev1.ResourceMemory: resource.MustParse("10Mi")}
 			s.PodTemplate.Spec.Resources = &corev1.ResourceRequirements{Requests: tight, Limits: tight}
+			s.Config = map[string]v1alpha1.ConfigValue{"max-txn-ops": "256"} // The kubelet would refuse to lower the limit in place.
 		},
 		reason: "CrashLooping", words: []string{"exited with code"}, ready: 2,
 	}),
@@ -84,7 +90,7 @@ var badSpecs = []TableEntry{
 				LocalObjectReference: corev1.LocalObjectReference{Name: "no-such-secret"}, Key: "token",
 			}}}}
 		},
-		reason: "ContainerConfigError", words: []string{"no-such-secret"}, ready: 2,
+		reason: "ContainerConfigError", words: []string{"no-such-secret"}, ready: 3, guarded: true,
 	}),
 }
 

@@ -185,7 +185,7 @@ func (s *soak) operatorUsage() (usage operatorUsage) {
 	Expect(pods.Items).To(HaveLen(1))
 	// The lowest of several samples leaves out reconciles that happen to be running.
 	for sample := range 10 {
-		metrics := k.Shell(fmt.Sprintf("kubectl get --raw /api/v1/namespaces/%s/pods/%s:8080/proxy/metrics", live.OperatorNamespace, pods.Items[0].Name))
+		metrics := k.AsClusterAdmin().Shell(fmt.Sprintf("kubectl get --raw /api/v1/namespaces/%s/pods/%s:8080/proxy/metrics", live.OperatorNamespace, pods.Items[0].Name))
 		value := func(name string) float64 {
 			line := regexp.MustCompile(`(?m)^` + name + ` \S+$`).FindString(metrics)
 			number, err := strconv.ParseFloat(strings.TrimPrefix(line, name+" "), 64)

@@ -34,6 +34,7 @@ var sweep = Label("sweep")
 
 func TestEndToEnd(t *testing.T) {
 	live.ShortestPause = 400 * time.Millisecond // Polling would take a good part of the API server's CPU time.
+	live.Strict = true
 	RegisterFailHandler(Fail)
 	RunSpecs(t, "End to end")
 }

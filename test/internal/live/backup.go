@@ -100,5 +100,5 @@ func (k *Kubernetes) KillOperator() {
 	for i := range pods.Items {
 		k.Kill(&pods.Items[i])
 	}
-	k.Shell("kubectl delete lease etcd-operator.etcd.etcd.io --ignore-not-found --namespace " + OperatorNamespace) // It would take minutes to expire.
+	k.AsClusterAdmin().Shell("kubectl delete lease etcd-operator.etcd.etcd.io --ignore-not-found --namespace " + OperatorNamespace) // It would take minutes to expire.
 }

@@ -43,6 +43,10 @@ type Kubernetes struct {
 	T      testing.TB
 	// Namespace is the test's own; it enforces the "restricted" pod security standard.
 	Namespace string
+
+	// clusterAdmin and kubeconfig are set in a strict namespace.
+	clusterAdmin *Kubernetes
+	kubeconfig   string
 }
 
 // Connect connects to the running cluster and makes a namespace for the test, which goes when the test ends.
@@ -60,6 +64,9 @@ func Connect(t testing.TB) *Kubernetes {
 	}
 	k := &Kubernetes{WithWatch: c, Config: config, T: t}
 	k.makeNamespace()
+	if Strict {
+		k.restrict()
+	}
 	return k
 }
 

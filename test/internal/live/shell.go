@@ -9,15 +9,24 @@ import (
 // Shell runs a command line, as a person does who reads it in a status or in the documentation, and gives what it printed.
 func (k *Kubernetes) Shell(line string) string {
 	k.T.Helper()
+	output, err := k.TryShell(line)
+	if err != nil {
+		k.T.Fatalf("%s: %v: %s", line, err, output)
+	}
+	return output
+}
+
+// TryShell runs a command line that may fail.
+func (k *Kubernetes) TryShell(line string) (string, error) {
 	ctx, cancel := context.WithTimeout(context.Background(), 10*time.Minute)
 	defer cancel()
 	command := exec.CommandContext(ctx, "sh", "-c", line)
 	command.WaitDelay = time.Second // A child of the shell would keep the output open beyond the deadline.
-	output, err := command.CombinedOutput()
-	if err != nil {
-		k.T.Fatalf("%s: %v: %s", line, err, output)
+	if k.kubeconfig != "" {
+		command.Env = append(command.Environ(), "KUBECONFIG="+k.kubeconfig)
 	}
-	return string(output)
+	output, err := command.CombinedOutput()
+	return string(output), err
 }
 
 // TakeOutOfService tells Kubernetes that the machine of a node is off, until the function that it gives is called, or the test ends.
@@ -28,10 +37,10 @@ func (k *Kubernetes) TakeOutOfService(node string) (end func()) {
 	end = func() {
 		if !ended {
 			ended = true
-			k.Shell(taint + "-")
+			k.AsClusterAdmin().Shell(taint + "-")
 		}
 	}
 	k.T.Cleanup(end)
-	k.Shell(taint)
+	k.AsClusterAdmin().Shell(taint)
 	return end
 }
