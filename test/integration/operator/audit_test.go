@@ -39,7 +39,7 @@ func (r request) String() string {
 func (s *scene) requests(agent string) (writes, events []string) {
 	s.Helper()
 	for _, r := range s.audited(`"userAgent":"` + agent + `"`) {
-		if r.Stage != "ResponseComplete" || slices.Contains([]string{"get", "list", "watch"}, r.Verb) {
+		if r.Stage != "ResponseComplete" || slices.Contains([]string{"get", "list", "watch"}, r.Verb) || strings.Contains(r.URI, "dryRun=All") {
 			continue
 		}
 		if r.ObjectRef.Resource == "events" {

@@ -17,13 +17,15 @@ func TestPreflight_KeepsTheOnlyMemberOnACordonedNode(t *testing.T) {
 	t.Parallel()
 	s := newScene(t)
 	s.operate()
-	nodes, place := s.pool(1)
-	cordon := func(on bool) {
-		s.patch(&corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: nodes[0]}}, fmt.Sprintf(`{"spec": {"unschedulable": %t}}`, on))
-	}
-	cause, store := "node "+nodes[0]+" is cordoned", s.store()
+	_, place := s.pool(2) // The agent that checks a backup needs a node too.
+	store := s.store()
 	s.running(1, place, func(spec *v1alpha1.EtcdClusterSpec) { spec.Backup = &v1alpha1.BackupSpec{Store: store} })
 	s.sealed()
+	node := s.pods()["demo-0-0"].Spec.NodeName
+	cause := "node " + node + " is cordoned"
+	cordon := func(on bool) {
+		s.patch(&corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: node}}, fmt.Sprintf(`{"spec": {"unschedulable": %t}}`, on))
+	}
 	s.backup("good", func(spec *v1alpha1.EtcdBackupSpec) { spec.Verification = v1alpha1.VerifyNever })
 	s.becomes("good", "Completed", "Complete", metav1.ConditionTrue)
 	s.put("key", "after the backup")

@@ -221,6 +221,9 @@ func (w *writes) newClient(config *rest.Config, options client.Options) (client.
 	}
 	return interceptor.NewClient(inner, interceptor.Funcs{
 		Create: func(ctx context.Context, c client.WithWatch, o client.Object, options ...client.CreateOption) error {
+			if len((&client.CreateOptions{}).ApplyOptions(options).DryRun) > 0 {
+				return c.Create(ctx, o, options...)
+			}
 			return w.do(ctx, "create "+describe(o), func(ctx context.Context) error { return c.Create(ctx, o, options...) })
 		},
 		Update: func(ctx context.Context, c client.WithWatch, o client.Object, options ...client.UpdateOption) error {
