@@ -9,7 +9,7 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
-	eventsv1 "k8s.io/api/events/v1"
+	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -51,13 +51,13 @@ var _ = Describe("A new cluster", Label("create"), func() {
 			return nil
 		})
 		k.Eventually("events tell the story", patience, func(ctx context.Context) error {
-			var events eventsv1.EventList
+			var events corev1.EventList
 			if err := k.List(ctx, &events, client.InNamespace(k.Namespace)); err != nil {
 				return err
 			}
 			seen := map[string]bool{}
 			for i := range events.Items {
-				if events.Items[i].Regarding.Kind == "EtcdCluster" {
+				if events.Items[i].InvolvedObject.Kind == "EtcdCluster" {
 					seen[events.Items[i].Reason] = true
 				}
 			}
