@@ -215,7 +215,7 @@ func TestJobWithoutAPod(t *testing.T) {
 		k.Notes = &notes
 		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 		defer cancel()
-		if _, _, err := k.PodOf(ctx, job, ended); err == nil || !strings.Contains(err.Error(), "; exceeded quota: small") {
+		if _, _, err := k.PodOf(ctx, job, ended); err == nil || !strings.HasSuffix(err.Error(), "; exceeded quota: small; --requests and --limits set the pod's resources") {
 			t.Error(err)
 		}
 		if notes.String() != "waiting for Job default/etcd-list-x: exceeded quota: small; --requests and --limits set the pod's resources\n" {
