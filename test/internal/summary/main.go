@@ -69,6 +69,11 @@ func (r *results) tell(to io.Writer) bool {
 	for _, t := range flaky {
 		_, _ = fmt.Fprintf(to, "\nFlaky, it failed %d times before it passed: %s: %s\n%s\n", t.failures, t.suite, t.name, strings.TrimSpace(t.firstOutput))
 	}
+	for _, t := range leaves {
+		if t.outcome == fail && !t.violated {
+			_, _ = fmt.Fprintf(to, "\nFailed: %s: %s\n%.1500s\n", t.suite, t.name, strings.TrimSpace(t.firstOutput))
+		}
+	}
 	for _, t := range violations {
 		_, _ = fmt.Fprintf(to, "\nA violated guarantee fails the run, even if the retry passed: %s: %s\n%.4000s\n", t.suite, t.name, strings.TrimSpace(t.firstOutput))
 	}

@@ -27,7 +27,8 @@ func TestSummary(t *testing.T) {
 {"Action":"fail","Package":"p"}
 {"Action":"output","Package":"p","Test":"TestA","Output":"in time\n"}
 {"Action":"pass","Package":"p","Test":"TestA","Elapsed":2}`)
-	read("e2e", `{"Action":"fail","Package":"e","Test":"A cluster serves","Elapsed":3}
+	read("e2e", `{"Action":"output","Package":"e","Test":"A cluster serves","Output":"no leader"}
+{"Action":"fail","Package":"e","Test":"A cluster serves","Elapsed":3}
 {"Action":"skip","Package":"e","Test":"A cluster sleeps"}`)
 	var told strings.Builder
 	if !r.tell(&told) {
@@ -41,6 +42,9 @@ func TestSummary(t *testing.T) {
 
 Flaky, it failed 1 times before it passed: unit: TestA
 it was late
+
+Failed: e2e: A cluster serves
+no leader
 
 1 flaky
 3 passed, 1 failed
