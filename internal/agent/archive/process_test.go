@@ -89,7 +89,10 @@ func until(t testing.TB, a *archive.Archiver, what string, is func(archive.Statu
 func (m *member) archived(t testing.TB, a *archive.Archiver) {
 	t.Helper()
 	want := m.Revision(t)
-	until(t, a, fmt.Sprintf("revision %d is stored", want), func(s archive.Status) bool { return s.Revision >= want })
+	// The deadline applies to each segment, because the time for a large backlog depends on the machine.
+	for stored := int64(0); stored < want; {
+		stored = until(t, a, fmt.Sprintf("revision %d is stored", want), func(s archive.Status) bool { return s.Revision > stored }).Revision
+	}
 }
 
 // recovered replays a target and starts etcd on it.
