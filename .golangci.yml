@@ -82,6 +82,7 @@ linters:
             github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli,
             github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/preview,
             github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/catalog,
+            github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/clientpods,
             github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs,
             github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kinds,
             github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube,

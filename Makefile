@@ -95,6 +95,10 @@ bench-lifecycle: ## Time every operation on a running cluster, or OPERATION=volu
 	@ETCD_MINORS="3.5 3.6.14 3.6 3.7" hack/with-cluster.sh go test -tags bench ./test/bench \
 		-run 'TestBenchLifecycle$(if $(OPERATION),/$(OPERATION))' -v -count 1 -timeout 120m
 
+.PHONY: bench-clients
+bench-clients: ## Measure what operations cost clients in Go, Python and Node.js, a kube-apiserver, Patroni, Vault and Traefik (OPERATION=planned/replacement).
+	@hack/bench-clients.sh "$(OPERATION)"
+
 .PHONY: bench-compare
 bench-compare: ## Compare with other operators, whose images and manifests are in OPERATORS=DIRECTORY; see hack/other-operators.sh (BENCH_ROUNDS=7).
 	@[[ -d "$(OPERATORS)" ]] || { echo "error: OPERATORS is '$(OPERATORS)', not a directory; see hack/other-operators.sh for its contents" >&2; exit 1; }

@@ -13,10 +13,10 @@ require_go
 use_batch_scheduling
 choose_seed
 hack/build.sh tools/test cert-manager
-# Patroni runs on this machine, beside the local cluster. strace slows a disk down. Without these packages their specs are skipped.
+# Patroni and a Python client run on this machine, beside the local cluster. strace slows a disk down. Without these packages their specs are skipped.
 if [[ ${PROVIDER:-local} == local ]] && ((EUID == 0)) && command -v apt-get >/dev/null; then
   # urllib3 only recommends python3-idna, but needs it for TLS.
-  hack/local/install-packages.sh strace patroni python3-etcd python3-idna postgresql
+  hack/local/install-packages.sh strace patroni python3-etcd python3-etcd3 python3-idna postgresql
 fi
 # Slow variants run only with SWEEP=full, or if a --label-filter argument replaces this one.
 filter='!sweep'

@@ -226,6 +226,11 @@ type MemberStatus struct {
 	// +optional
 	DefragmentedFor string `json:"defragmentedFor,omitempty"`
 
+	// SlowPodUID is the pod that served clients when the member's disk became slow. Only that pod is restarted to move them.
+	// +kubebuilder:validation:MaxLength=64
+	// +optional
+	SlowPodUID string `json:"slowPodUID,omitempty"`
+
 	// NoRoomIn is the size of its volume if the last defragmentation probably failed for lack of free space.
 	// +optional
 	NoRoomIn *resource.Quantity `json:"noRoomIn,omitempty"`

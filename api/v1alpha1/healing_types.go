@@ -14,7 +14,7 @@ type HealingSpec struct {
 	// +optional
 	MemberUnhealthyAfter metav1.Duration `json:"memberUnhealthyAfter,omitzero"`
 
-	// SlowMembers is the response to a slow disk: Report, Avoid (default; move the leadership and new clients away) or Replace (also replace the member).
+	// SlowMembers is the response to a slow disk: Report, Avoid (default; move the leadership and the clients away) or Replace (also replace the member).
 	// +optional
 	SlowMembers SlowMembersPolicy `json:"slowMembers,omitempty"`
 
@@ -73,7 +73,7 @@ type SlowMembersPolicy string
 const (
 	// SlowMembersReport only reports the member.
 	SlowMembersReport SlowMembersPolicy = "Report"
-	// SlowMembersAvoid moves the leadership off the member, and takes it out of the client Service.
+	// SlowMembersAvoid moves the leadership off the member, takes it out of the client Service, and restarts it once.
 	SlowMembersAvoid SlowMembersPolicy = "Avoid"
 	// SlowMembersReplace also replaces a member that stays slow.
 	SlowMembersReplace SlowMembersPolicy = "Replace"

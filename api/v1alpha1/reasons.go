@@ -18,6 +18,8 @@ const (
 	ReasonWaitingForSlot = "WaitingForSlot"
 	// The leadership is being transferred before the leader restarts.
 	ReasonMovingLeader = "MovingLeader"
+	// A member with a slow disk is being restarted, so that its clients connect to other members.
+	ReasonMovingClients = "MovingClients"
 	// Members are being added.
 	ReasonScalingOut = "ScalingOut"
 	// Members are being removed.
@@ -99,6 +101,9 @@ const (
 	ReasonDefragmented = "Defragmented"
 	// Event only: users or roles are changing, so etcd rejects all earlier JWTs. See docs/reference/guarantees.md#revoked-tokens.
 	ReasonTokensRevoked = "TokensRevoked"
+	// Event only: pods have started with a client certificate that may expire within two weeks, or whose CA is being rotated.
+	// Restart the ones that do not reload it.
+	ReasonClientCertificateOutdated = "ClientCertificateOutdated"
 	// Event only: a member is healthy again.
 	ReasonMemberHealthy = "MemberHealthy"
 	// Event only: another member became the leader.

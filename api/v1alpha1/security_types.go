@@ -20,6 +20,34 @@ type SecuritySpec struct {
 	// +kubebuilder:default={}
 	// +optional
 	NetworkPolicy NetworkPolicySpec `json:"networkPolicy,omitzero"`
+
+	// SecretTemplate adds labels and annotations to generated Secrets, for tools such as Reflector or Reloader.
+	// +optional
+	SecretTemplate SecretTemplate `json:"secretTemplate,omitzero"`
+}
+
+// SecretTemplate is the metadata of generated Secrets.
+type SecretTemplate struct {
+	// Names selects generated Secrets. Defaults to the ones with certificates for applications, so that no CA key is copied by accident.
+	// +listType=set
+	// +kubebuilder:validation:MaxItems=64
+	// +kubebuilder:validation:items:MaxLength=253
+	// +optional
+	Names []string `json:"names,omitempty"`
+
+	// Labels are added to the Secrets.
+	// +kubebuilder:validation:MaxProperties=32
+	// +kubebuilder:validation:XValidation:rule=`self.all(k, k.matches('^([a-z0-9]+((-+|[.])[a-z0-9]+)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && k.indexOf('/') <= 253)`,message="labels keys must be label names: [prefix/]name, with up to 63 letters, digits, -, _ and . in the name"
+	// +kubebuilder:validation:XValidation:rule=`self.all(k, !(k.startsWith('etcd.etcd.io/') || k in ['app.kubernetes.io/name','app.kubernetes.io/instance','app.kubernetes.io/managed-by']))`,message="labels must not set etcd.etcd.io/* or app.kubernetes.io/name, instance and managed-by: the operator sets them"
+	// +optional
+	Labels map[string]LabelValue `json:"labels,omitempty"`
+
+	// Annotations are added to the Secrets.
+	// +kubebuilder:validation:MaxProperties=32
+	// +kubebuilder:validation:XValidation:rule=`self.all(k, k.matches('^([a-z0-9]+((-+|[.])[a-z0-9]+)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && k.indexOf('/') <= 253)`,message="annotations keys must be annotation names: [prefix/]name, with up to 63 letters, digits, -, _ and . in the name"
+	// +kubebuilder:validation:XValidation:rule=`self.all(k, !k.startsWith('etcd.etcd.io/'))`,message="annotations must not use etcd.etcd.io/: the operator sets them"
+	// +optional
+	Annotations map[string]AnnotationValue `json:"annotations,omitempty"`
 }
 
 // TLSSpec configures client TLS and peer TLS. By default, the operator creates a separate CA for each, so a client certificate
@@ -217,7 +245,8 @@ type CertificateSecret struct {
 // +kubebuilder:validation:XValidation:rule=`!has(self.overlap) || !has(self.authorityDuration) || duration(self.overlap).getSeconds() * 6 <= duration(self.authorityDuration).getSeconds()`,messageExpression=`'overlap is %s, must be a sixth of authorityDuration (%s) at most: the new CA must be in use before the old one expires'.format([self.overlap, self.authorityDuration])`
 type CertificatesSpec struct {
 	// Duration is the lifetime of member and client certificates. Members load a renewed certificate without a restart.
-	// +kubebuilder:default="2160h"
+	// The default is a special value: 90 days, and one more year for the certificates of applications, which often do not reload.
+	// +kubebuilder:default="2160h1s"
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MinLength=2
 	// +kubebuilder:validation:MaxLength=32

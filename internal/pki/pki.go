@@ -104,6 +104,8 @@ type Request struct {
 	// (https://etcd.io/docs/v3.6/op-guide/security/). The others are for clients alone.
 	Server bool
 	Life   time.Duration
+	// Reserve extends the validity beyond Life without delaying the renewal.
+	Reserve time.Duration
 }
 
 // Issue signs a certificate for a new key. It does not outlive the authority, which has to sign here, and is valid as soon as that is:
@@ -121,7 +123,7 @@ func (a Authority) Issue(r Request, now time.Time) (Pair, error) {
 	}
 	authority := a.Bundle[0]
 	template.NotBefore = later(authority.NotBefore, now.Add(-maxBackdate))
-	if template.NotAfter = later(authority.NotBefore, now).Add(r.Life); template.NotAfter.After(authority.NotAfter) {
+	if template.NotAfter = later(authority.NotBefore, now).Add(r.Life + r.Reserve); template.NotAfter.After(authority.NotAfter) {
 		template.NotAfter = authority.NotAfter
 	}
 	pair, err := sign(template, &a)
@@ -190,9 +192,11 @@ func Span(c *x509.Certificate) time.Duration { return c.NotAfter.Sub(c.NotBefore
 // or is not valid yet by a clock by which a new one would be. One that ends with the authority gains nothing by its age.
 func (a Authority) NeedsRenewal(c *x509.Certificate, r Request, now time.Time) bool {
 	authority := a.Bundle[0]
-	old := !now.Before(RenewAt(c, r.Life)) && c.NotAfter.Before(authority.NotAfter)
+	old := !now.Before(RenewAt(c, r.Life).Add(-r.Reserve)) && c.NotAfter.Before(authority.NotAfter)
 	early := now.Before(c.NotBefore) && authority.NotBefore.Before(c.NotBefore)
-	return old || early || !r.Matches(c) || !Signed(c, authority)
+	// A shorter lifetime applies immediately to a client certificate, whose next renewal may be more than a year away.
+	tooLong := !r.Server && Span(c) > maxBackdate+r.Life+r.Reserve+time.Minute
+	return old || early || tooLong || !r.Matches(c) || !Signed(c, authority)
 }
 
 // Matches is whether a certificate says what is asked for.

@@ -31,6 +31,12 @@ var _ = Describe("A member with a bad disk", Label("disks"), func() {
 
 		speedUp := k.DelayDisk(sick, 300*time.Millisecond)
 		k.WaitCondition("demo", "Degraded", v1alpha1.ReasonSlowDisk, patience)
+		k.Eventually("it restarts, which closes its connections", patience, func(context.Context) error {
+			if pod := k.Pods("demo")[sick+"-0"]; pod.UID == pods[sick+"-0"].UID || !live.Ready(&pod) {
+				return fmt.Errorf("its pod is %s", pod.UID)
+			}
+			return nil
+		})
 		k.Eventually("it neither leads nor gets new clients", patience, func(context.Context) error {
 			endpoints := k.Shell("kubectl get endpointslices --selector kubernetes.io/service-name=demo-client --output jsonpath={..targetRef.name} --namespace " + k.Namespace)
 			if matches, _ := And(Not(ContainSubstring(sick)), ContainSubstring(other)).Match(endpoints); !matches || k.Leader(etcd) == sick {
@@ -40,7 +46,6 @@ var _ = Describe("A member with a bad disk", Label("disks"), func() {
 		})
 		Expect(k.Plugin("status demo")).To(MatchRegexp(`disk of member %s is slow: a write takes \d+ms`, sick))
 		Expect(k.Shell("kubectl get pdb demo --output jsonpath={.spec.minAvailable}")).To(Equal("2"), "the slow member's node must be drainable")
-		Expect(k.Pods("demo")[sick+"-0"].UID).To(Equal(pods[sick+"-0"].UID))
 
 		speedUp()
 		resume := k.DelayDisk(sick, live.Stall)

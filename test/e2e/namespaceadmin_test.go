@@ -136,5 +136,7 @@ var _ = Describe("The admin of a namespace", Label("admin"), func() {
 		k.SetDefaultLimits(live.CPUAndMemory("1", "200Mi"))
 		k.Plugin("restore demo --from good --wait")
 		Expect(k.Plugin("get demo answer")).To(ContainSubstring("answer\n42"))
+		Eventually(func() []corev1.EphemeralContainer { return k.Pods("demo")["demo-0-0"].Spec.EphemeralContainers }, patience, "1s").ShouldNot(BeEmpty())
+		Expect(k.Shell("kubectl exec demo-0-0 -- /usr/local/bin/etcdctl version")).NotTo(ContainSubstring("Defaulted container"))
 	})
 })

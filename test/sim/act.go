@@ -182,6 +182,8 @@ func (w *World) act(s *State, seen Cluster, action state.Action, p *Pass) bool {
 		}
 		pod.Template.Start, pod.Template.Initial = state.StartSealed, 0
 		return true
+	case plan.DrainMember:
+		return s.drain(a)
 	case plan.ExcludeMember:
 		return s.exclude(a.Member, a.PodUID, true, p)
 	case plan.IncludeMember:
@@ -446,6 +448,7 @@ func (w *World) remove(s *State, m int, p *Pass) bool {
 	done := w.removeMember(s, m)
 	if done {
 		w.checkRemove(&before, m, p)
+		before.checkDrained(m, p)
 	}
 	return done
 }

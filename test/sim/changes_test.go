@@ -18,6 +18,7 @@ var changers = []mutant{
 	{"promotes before a learner is sealed", PromotesReady, changing(1, 0, 1, Sizes, 1, 3), promotesUnsealed, false},
 	{"removes the leader without moving the leadership", LeaderLast, changing(3, 0, 1, Replacing), removesLeader, false},
 	{"does not mark the claims of removed members", CleansUp, changing(3, 0, 1, Sizes, 1, 3), marksNothing, false},
+	{"removes a member without draining it", DrainsFirst, changing(3, 0, 1, Sizes, 1, 3), skipsDrain, false},
 	{"exchanges by removing first", AddsFirst, changing(3, 0, 1, Storage), removesFirst, false},
 	{"uses a name again", NoReuse, changing(3, 1, 0, Deletions), reusesNames, false},
 	{"adds while a member has never started", Bounded, changing(1, 0, 1, Sizes, 1, 5), addsTwo, false},
@@ -262,4 +263,9 @@ func joinersFound(o state.Observation) decision.Decision {
 		}
 	}
 	return d
+}
+
+func skipsDrain(o state.Observation) decision.Decision {
+	o.DrainDelay = 0
+	return decision.Decide(o)
 }

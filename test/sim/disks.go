@@ -22,6 +22,7 @@ func recoverDisk(_ *World, s *State, m int, _ *Pass) bool {
 	node := &s.Nodes[m]
 	could := node.Disk != state.DiskNormal
 	node.Cut, node.Disk = node.Cut && node.Disk != state.DiskStalled, state.DiskNormal
+	node.WasSlow, s.Live.Members[m].Pod.SlowClients = false, false
 	return could
 }
 
@@ -45,8 +46,18 @@ func (s *State) exclude(member, podUID string, excluded bool, p *Pass) bool {
 		return false
 	}
 	fast := s.count(func(other int) bool { return other != m && s.Nodes[other].Disk == state.DiskNormal })
-	if pod.Excluded = excluded; excluded && fast < s.quorum() {
+	if node := &s.Nodes[m]; excluded && node.Disk == state.DiskSlow && !node.WasSlow {
+		node.WasSlow, pod.SlowClients = true, true
+	}
+	if pod.Excluded, pod.Draining = excluded, false; excluded && fast < s.quorum() {
 		p.broke(KeepsQuorum, "%s is taken out of the client Service, while only %d members are fast", member, fast)
 	}
 	return true
+}
+
+func (s *State) slowPodUID(m int) string {
+	if !s.Nodes[m].WasSlow {
+		return ""
+	}
+	return uid("pod", m, s.Live.Members[m].Pod.SlowClients)
 }

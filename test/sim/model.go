@@ -101,6 +101,9 @@ type Pod struct {
 	Exists, Deleting bool
 	// Excluded reports whether it is out of the client Service.
 	Excluded bool
+	// Draining reports whether it is out of the client Service for its removal. SlowClients reports whether the status names it as
+	// the pod that served clients when its disk became slow.
+	Draining, SlowClients bool
 	// Orphan is whether its StatefulSet is gone: it will be collected.
 	Orphan bool
 	// Ready is what a stale cache holds of the kubelet's report; what is live is worked out.
@@ -253,6 +256,8 @@ type Node struct {
 	Cut bool
 	// Disk is whether its disk is slow or stalled. A stalled member is also Cut, but does not notice.
 	Disk state.DiskState
+	// WasSlow reports whether the status names a pod for this incident of its disk.
+	WasSlow bool
 	// Lives is whether its etcd runs on although its node is gone: only the kubelet is.
 	Lives bool
 	// Ran is the cluster that the member is recorded to have run in: an incarnation plus one.

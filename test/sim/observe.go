@@ -127,7 +127,7 @@ func spelled(set Set) []string {
 // observation spells a view out for the core.
 func (w *World) observation(v *State) state.Observation {
 	c := &v.Live.Cluster
-	o := state.Observation{Now: now, Cluster: state.Cluster{
+	o := state.Observation{Now: now, DrainDelay: time.Minute, Cluster: state.Cluster{
 		Namespace: "default", Name: "etcd", UID: incarnationUID(c.Incarnation), Generation: 1, Deleting: c.Deleting,
 		Spec: state.Spec{
 			Size: int(c.Size), FinalVersion: c.Minor.String(),
@@ -244,7 +244,7 @@ func recorded(v *State) state.Report {
 	for m := range v.members() {
 		if record.Members.has(m) {
 			r.Members = append(r.Members, state.MemberReport{
-				Name: memberName(m), Healthy: !v.Live.Members[m].Ailing, HealthySince: longAgo, Version: record.version(m),
+				Name: memberName(m), Healthy: !v.Live.Members[m].Ailing, HealthySince: longAgo, Version: record.version(m), SlowPodUID: v.slowPodUID(m),
 			})
 		}
 	}
@@ -305,7 +305,7 @@ func observePod(member *Member, id string) state.Pod {
 	o := state.Pod{
 		Exists: true, UID: id, Deleting: pod.Deleting, MemberHash: hashOf(noted), RestartHash: hashOf(noted.restarts()),
 		Running: pod.Phase == Running, Started: pod.Phase == Running, Ready: pod.Ready, Start: pod.Template.Start,
-		Defragments: pod.Template.Defragments, Excluded: pod.Excluded,
+		Defragments: pod.Template.Defragments, Excluded: pod.Excluded, Draining: pod.Draining, DrainingFor: time.Minute,
 	}
 	switch pod.Phase {
 	case Failing:

@@ -163,7 +163,9 @@ type Pass struct {
 	Words  *strings.Builder
 	// late steps rest on a decision that was made earlier, stale ones on an old view, of this EtcdCluster.
 	late, stale bool
-	seen        Cluster
+	// unready reports that no pod was ready in the view.
+	unready bool
+	seen    Cluster
 	// next is what members are given.
 	next NextTemplate
 	// beyond is whether the step leads out of the model.
@@ -206,7 +208,7 @@ func (w *World) operate(s *State, cut Cut, p *Pass) bool {
 	if cut.Early && cut.After >= writes(v, reports) || cut.Late && never || cut.LateFounding && s.Late.Kind != NotLate {
 		return false
 	}
-	p.seen, p.stale, p.next = found, s.Stale, v.next
+	p.seen, p.stale, p.unready, p.next = found, s.Stale, cut.Unready, v.next
 	p.Broken = append(p.Broken, v.broken...)
 	left := cut.After
 	if reports {

@@ -50,6 +50,8 @@ const (
 	NotWithoutNeed Promise = "no member is replaced without need"
 	// AddsFirst: a member that serves is exchanged only once there is one more than asked for.
 	AddsFirst Promise = "an exchange adds first"
+	// DrainsFirst: a healthy voter leaves the client Service before it is removed.
+	DrainsFirst Promise = "a healthy member is drained before its removal"
 	// PromotesReady: only a sealed learner that has caught up is made a voter.
 	PromotesReady Promise = "only learners that are ready become voters"
 	// NoOscillation: without faults no member is added that is removed again.

@@ -160,6 +160,11 @@ spec:
         variables.wasOrphan && object.metadata.?labels[?'etcd.etcd.io/cluster'].orValue('') == variables.cluster
         && object.metadata.?ownerReferences.orValue([]).all(o, o in oldObject.metadata.?ownerReferences.orValue([])
         || o.kind == 'EtcdCluster' && o.apiVersion.startsWith('etcd.etcd.io/') && o.name == variables.cluster)
+    # A CA loses its owner when it is retained with the PVCs.
+    - name: retained
+      expression: >-
+        variables.wasControlled && variables.cluster != '' && object.metadata.?labels[?'etcd.etcd.io/cluster'].orValue('') == variables.cluster
+        && object.metadata.name in [variables.cluster + '-client-ca', variables.cluster + '-peer-ca']
     # These stay where the data stays, and belong to no object then.
     - name: password
       expression: >-
@@ -181,7 +186,7 @@ spec:
       message: the etcd operator may not delete Secrets
     - expression: >-
         request.operation == 'DELETE' || variables.webhook || variables.password
-        || (object.type == 'kubernetes.io/tls' || variables.tokenKey) && (variables.controlled || variables.orphanKept)
+        || (object.type == 'kubernetes.io/tls' || variables.tokenKey) && (variables.controlled || variables.orphanKept || variables.retained)
       message: the etcd operator may only write Secrets with the certificates, generated passwords and signing keys of EtcdClusters
     - expression: request.operation == 'DELETE' || variables.webhook || variables.wasControlled || variables.wasPassword || variables.orphanKept
       message: the etcd operator may only change Secrets that belong to an EtcdCluster

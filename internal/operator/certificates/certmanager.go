@@ -51,10 +51,13 @@ func Requests(c resources.Cluster, plane state.PlaneName, certificates []Certifi
 		spec := map[string]any{
 			"secretName":     wanted.From,
 			"secretTemplate": map[string]any{"labels": texts(c.Names().Meta(wanted.From, c.Names().KeptLabels()).Labels)},
-			"duration":       wanted.Request.Life.String(),
+			"duration":       (wanted.Request.Life + wanted.Request.Reserve).String(),
 			"usages":         usages,
 			"privateKey":     map[string]any{"algorithm": "ECDSA", "size": int64(256), "encoding": "PKCS8", "rotationPolicy": "Always"},
 			"issuerRef":      map[string]any{"name": issuer.Name, "kind": issuer.Kind, "group": issuer.Group},
+		}
+		if reserve := wanted.Request.Reserve; reserve > 0 {
+			spec["renewBefore"] = (reserve + wanted.Request.Life/3).String()
 		}
 		if wanted.Request.CommonName != "" {
 			spec["commonName"] = wanted.Request.CommonName

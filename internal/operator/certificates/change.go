@@ -5,7 +5,9 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/clientpods"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/pki"
 )
@@ -78,7 +80,23 @@ func (p *Plane) signAllWith(ca pki.Authority) ([]Write, error) {
 }
 
 func (p *Plane) writeAuthorities() Write {
-	return Write{Authorities(p.cluster, p.Name, p.Authority, p.Next, p.Trusted.PEM(), p.now, p.Requested), p.AuthoritySecret}
+	secret := Authorities(p.cluster, p.Name, p.Authority, p.Next, p.Trusted.PEM(), p.now, p.Requested)
+	if p.obsoleteCA != nil {
+		return Write{secret, p.obsoleteCA}
+	}
+	if p.cluster.IsRetained(p.AuthoritySecret) {
+		p.cluster.Retain(secret)
+	}
+	return replacing(p.AuthoritySecret, secret)
+}
+
+// replacing returns a write that does not adopt the Secret. Adoption is a step of its own, and a renewal must succeed even
+// if that step is refused.
+func replacing(before, secret *corev1.Secret) Write {
+	if before != nil && metav1.GetControllerOf(before) == nil {
+		secret.OwnerReferences = before.OwnerReferences
+	}
+	return Write{secret, before}
 }
 
 // issue returns Secrets with the authorities that are to be trusted, and with a new certificate where one has to be made.
@@ -97,7 +115,11 @@ func (p *Plane) issue(due []string) (writes []Write, err error) {
 				return nil, err
 			}
 		}
-		writes = append(writes, Write{Secret(p.cluster, wanted.Secret, pair, p.Trusted.PEM()), before})
+		write := replacing(before, Secret(p.cluster, wanted.Secret, pair, p.Trusted.PEM()))
+		if !p.isEssential(wanted) {
+			clientpods.Record(write.Secret, before, wanted.Request.Life, p.Next != nil || p.compareTrust() == state.TrustHasOld, p.now)
+		}
+		writes = append(writes, write)
 	}
 	return writes, nil
 }

@@ -43,6 +43,8 @@ type Usage struct {
 	Any bool
 	// Stopped reports whether there are stopped members that will use TLS when they start.
 	Stopped bool
+	// HasData reports whether there are PVCs with data, possibly from an earlier cluster with this name.
+	HasData bool
 	// Trust are the ConfigMaps with the authorities that the members with pods trust.
 	Trust []string
 	// TrustByMember maps each member with a pod to its ConfigMap in Trust.
@@ -87,6 +89,8 @@ type Plane struct {
 	leaves map[string]*x509.Certificate
 	// trustedByAll are the authorities that all running members trust; nil if no member talks TLS.
 	trustedByAll pki.Bundle
+	// obsoleteCA is a retained Secret that is overwritten, because it belongs to no data or the spec names another source.
+	obsoleteCA *corev1.Secret
 }
 
 // SecretNames are the Secrets that decide about a plane: that of its authorities, those of its certificates, and those that the source
@@ -112,7 +116,7 @@ func Examine(c resources.Cluster, name state.PlaneName, found Found, now time.Ti
 			p.Unissued = p.source.missing
 		}
 	}
-	p.AuthoritySecret = p.take(found.Secrets[c.Names().AuthoritySecret(name)])
+	p.AuthoritySecret = p.takeCA(found.Secrets[c.Names().AuthoritySecret(name)], found.Secrets[p.wanted[0].Secret])
 	p.Requested = wasRequested(p.AuthoritySecret)
 	for _, wanted := range p.wanted {
 		if secret := p.take(found.Secrets[wanted.Secret]); secret != nil {
@@ -145,6 +149,23 @@ func version(names []string, secrets map[string]*corev1.Secret) string {
 		versions = append(versions, one)
 	}
 	return strings.Join(versions, " ")
+}
+
+// takeCA is [Plane.take] for the CA. A retained one is used only with the data that it was retained for, or if it has
+// already signed the members' certificate.
+func (p *Plane) takeCA(secret, members *corev1.Secret) *corev1.Secret {
+	if !p.cluster.IsRetained(secret) {
+		return p.take(secret)
+	}
+	inUse := p.Usage.Any || p.Usage.Stopped || members != nil && metav1.IsControlledBy(members, p.cluster.EtcdCluster)
+	if !inUse && (!p.Usage.HasData || p.source != nil) {
+		p.obsoleteCA = secret
+		return nil
+	}
+	if !p.cluster.RetainsSecret(secret.Name) {
+		p.Orphans = append(p.Orphans, secret.Name)
+	}
+	return secret
 }
 
 // take returns a Secret if it is the cluster's. If it belongs to someone else, that is a problem; if it belongs to an earlier cluster of the

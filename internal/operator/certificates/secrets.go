@@ -38,19 +38,36 @@ func Certificates(c resources.Cluster, plane state.PlaneName) []Certificate {
 		}
 		return withSources(c, plane, certificate)
 	}
-	life := c.Spec.Security.TLS.Certificates.Duration.Duration
-	certificates := []Certificate{serverCertificate(c)}
-	for _, client := range []struct{ secret, user string }{{c.Names().OperatorSecret(), naming.OperatorName}, {c.Names().ClientSecret(), naming.ClientName}} {
-		certificates = append(certificates, Certificate{Secret: client.secret, Request: pki.Request{CommonName: client.user, Life: life}})
-	}
-	for _, user := range c.TLS().CertificateUsers() {
-		certificates = append(certificates, Certificate{Secret: c.Names().UserSecret(user), Request: pki.Request{CommonName: user, Life: life}})
+	life, _ := lifetime(c)
+	operator := Certificate{Secret: c.Names().OperatorSecret(), Request: pki.Request{CommonName: naming.OperatorName, Life: life}}
+	return append(withSources(c, plane, serverCertificate(c), operator), ForApplications(c)...)
+}
+
+// ForApplications returns the client certificates that applications mount.
+func ForApplications(c resources.Cluster) []Certificate {
+	life, reserve := lifetime(c)
+	var all []Certificate
+	for _, user := range append([]string{naming.ClientName}, c.TLS().CertificateUsers()...) {
+		all = append(all, Certificate{Secret: c.Names().UserSecret(user), Request: pki.Request{CommonName: user, Life: life, Reserve: reserve}})
 	}
 	if slices.ContainsFunc(c.Spec.Security.Auth.Users, func(u v1alpha1.AuthUser) bool { return u.PasswordSecret != nil }) {
-		// cert-manager wants a name of some kind, and Vault, unless it is told otherwise, a common name.
-		certificates = append(certificates, Certificate{Secret: c.Names().LoginSecret(), Request: pki.Request{DNSNames: []string{"client"}, Life: life}, Optional: true})
+		// cert-manager requires a name of some kind. Vault requires a common name by default, and then rejects this request.
+		request := pki.Request{DNSNames: []string{"client"}, Life: life, Reserve: reserve}
+		all = append(all, Certificate{Secret: c.Names().LoginSecret(), Request: request, Optional: true})
 	}
-	return withSources(c, plane, certificates...)
+	return withSources(c, state.PlaneClient, all...)
+}
+
+// DefaultDuration is the CRD's default of spec.security.tls.certificates.duration. The extra second distinguishes it from
+// the 90 days that a user has chosen, or that an earlier release has stored as its default.
+const DefaultDuration = 2160*time.Hour + time.Second
+
+// lifetime returns the lifetime of certificates, and how much longer the ones for applications are valid.
+func lifetime(c resources.Cluster) (life, reserve time.Duration) {
+	if life = c.Spec.Security.TLS.Certificates.Duration.Duration; life != DefaultDuration {
+		return life, 0
+	}
+	return life.Truncate(time.Hour), 365 * 24 * time.Hour
 }
 
 func peerCertificate(c resources.Cluster) Certificate {
@@ -59,7 +76,7 @@ func peerCertificate(c resources.Cluster) Certificate {
 		names = append(names, fmt.Sprintf("*.%s.%s.%s", c.Names().PeerService(), c.Namespace, domain))
 	}
 	names = append(names, c.Names().ServiceWildcard())
-	life := c.Spec.Security.TLS.Certificates.Duration.Duration
+	life, _ := lifetime(c)
 	return Certificate{
 		Secret:  c.Names().PeerSecret(),
 		Request: pki.Request{CommonName: naming.PeerName, DNSNames: names, Server: true, Life: life},
@@ -156,4 +173,17 @@ func Pair(secret *corev1.Secret) pki.Pair {
 // NextPair is the next authority that a Secret of authorities holds.
 func NextPair(secret *corev1.Secret) pki.Pair {
 	return pki.Pair{Certificate: secret.Data[naming.KeyNextCertificate], Key: secret.Data[naming.KeyNextPrivate]}
+}
+
+// ClientSecrets returns the existing Secrets with certificates for applications.
+func ClientSecrets(planes []Plane) (secrets []*corev1.Secret) {
+	for i := range planes {
+		p := &planes[i]
+		for _, wanted := range p.wanted {
+			if secret := p.Secrets[wanted.Secret]; secret != nil && !p.isEssential(wanted) {
+				secrets = append(secrets, secret)
+			}
+		}
+	}
+	return secrets
 }

@@ -112,6 +112,7 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 		watched, others := r.updateIdle(mem, cluster, observed, decided, events)
 		r.Watcher.Watch(name.String(), watched, slices.Concat(others, observed.SourceEndpoints)...)
 		result.RequeueAfter, err = r.execute(ctx, cluster, observed, decided)
+		r.warnOfOutdatedClients(ctx, &mem.clientCheck, cluster, observed)
 		r.schedule(mem, result, decided)
 		return err
 	}}

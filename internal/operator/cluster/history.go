@@ -20,7 +20,8 @@ type history struct {
 	// prioritized reports whether the next reconcile was queued for a deadline.
 	prioritized bool
 	// superseded is the resource version that the last status write replaced. The cache has it a little longer, and a plan from it would conflict.
-	superseded string
+	superseded  string
+	clientCheck clientCheck
 
 	// events counts the events from Kubernetes and etcd. idle is set while the cluster is settled.
 	events atomic.Uint64

@@ -102,6 +102,13 @@ func Claims(ctx context.Context, reader client.Reader, c resources.Cluster) ([]c
 	return ofMembers, err
 }
 
+// HaveData reports whether one of the PVCs has the data of a current member.
+func HaveData(pvcs []corev1.PersistentVolumeClaim) bool {
+	return slices.ContainsFunc(pvcs, func(pvc corev1.PersistentVolumeClaim) bool {
+		return pvc.Annotations[naming.AnnotationClusterID] != "" && pvc.Annotations[naming.AnnotationRemoved] == "" && pvc.DeletionTimestamp == nil
+	})
+}
+
 // NamedClaims are all claims that members of a cluster would use, by their names alone. Some may lack the labels by which the cache
 // selects, e.g. since they were restored without them. They are used all the same, with the data that is on them.
 func NamedClaims(ctx context.Context, live client.Reader, c resources.Cluster) ([]corev1.PersistentVolumeClaim, error) {

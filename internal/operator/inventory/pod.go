@@ -28,8 +28,10 @@ func ObservePod(pod *corev1.Pod) state.Pod {
 		MemorySize:  resources.MemorySizeOf(pod),
 	}
 	observed.Start, observed.StartFixed = resources.PodStart(pod)
-	_, observed.Excluded = pod.Annotations[naming.AnnotationExcluded]
-	observed.Node, observed.Unselectable = pod.Spec.NodeName, !observed.Excluded && pod.Labels[naming.LabelManagedBy] != naming.ManagedBy
+	cause, excluded := pod.Annotations[naming.AnnotationExcluded]
+	observed.Draining = cause == naming.ExcludedForRemoval
+	observed.Excluded = excluded && !observed.Draining
+	observed.Node, observed.Unselectable = pod.Spec.NodeName, !excluded && pod.Labels[naming.LabelManagedBy] != naming.ManagedBy
 	_, observed.Defragments = pod.Annotations[naming.AnnotationDefragments]
 	for _, condition := range pod.Status.Conditions {
 		switch condition.Type { //nolint:exhaustive // Others say nothing that decisions depend on.

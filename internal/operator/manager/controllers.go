@@ -2,6 +2,7 @@
 package manager
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -27,6 +28,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/execute"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
@@ -55,6 +57,8 @@ type Options struct {
 	Concurrency int
 	// MaxRollouts and MaxBackups limit how many clusters change, and how many backups run, at the same time. 0 is no limit.
 	MaxRollouts, MaxBackups int
+	// DrainDelay is how long a member is out of the client Services before its removal. It defaults to [plan.ServiceDelay].
+	DrainDelay time.Duration
 	// Now is the clock; nil means the real one.
 	Now func() time.Time
 	// WrapEtcd, if set, stands between what is carried out and the members, so that tests can cut it off anywhere.
@@ -123,6 +127,7 @@ func (w wiring) addClusters(pool *etcd.Pool) error {
 		return err
 	}
 	clusters.Watcher, clusters.Reader.Rollouts.Limit = watcher, w.MaxRollouts
+	clusters.Reader.DrainDelay = cmp.Or(w.DrainDelay, plan.ServiceDelay)
 	clusters.Reader.Drains = &observe.DrainWatch{Nodes: nodes, Changed: clusters.Notify}
 	if err := w.mgr.Add(closer{watcher, pool}); err != nil {
 		return err

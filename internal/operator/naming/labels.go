@@ -37,7 +37,7 @@ const (
 	// AnnotationDefragments is, on a pod, how many megabytes have to be free in the database for etcd to defragment it when it starts; and on a
 	// StatefulSet the same of its next pod. The kubelet reads it whenever it starts the container.
 	AnnotationDefragments = "etcd.etcd.io/defragment-at-start"
-	// AnnotationExcluded marks a pod that is out of the client Service because its disk is slow or stalled.
+	// AnnotationExcluded marks a pod that is out of the client Service. Its value is the cause.
 	AnnotationExcluded = "etcd.etcd.io/excluded-from-service"
 	// AnnotationResizeRefused is, on a pod, the member hash whose CPU and memory it could not be given in place.
 	AnnotationResizeRefused = "etcd.etcd.io/resize-refused"
@@ -71,8 +71,13 @@ const (
 	AnnotationBegan = "etcd.etcd.io/began-as"
 	// AnnotationSafetyFor is, on an EtcdBackup, the UID of the EtcdRestore before which it is made.
 	AnnotationSafetyFor = "etcd.etcd.io/safety-for"
-	// AnnotationSince is, on the Secret of a plane's authorities, since when the authorities are those that they are.
+	// AnnotationSince is when the CAs in a CA Secret last changed. During a CA rotation, a Secret for applications has the time of
+	// its last change in it.
 	AnnotationSince = "etcd.etcd.io/since"
+	// AnnotationValidity lists the recent certificates of a Secret for applications: when each was written, and when it expires.
+	AnnotationValidity = "etcd.etcd.io/validity"
+	// AnnotationRetained marks a Secret that has no owner because it is retained with the PVCs.
+	AnnotationRetained = "etcd.etcd.io/retained"
 	// AnnotationRequested is, on the Secret of a plane's authorities, that cert-manager has been asked for certificates.
 	AnnotationRequested = "etcd.etcd.io/requested-from-cert-manager"
 	// AnnotationBootstrapMembers are the members that the cluster was founded with.
@@ -118,6 +123,12 @@ const (
 
 // Removed is the value of AnnotationRemoved.
 const Removed = "true"
+
+// Values of [AnnotationExcluded].
+const (
+	ExcludedForDisk    = "true"
+	ExcludedForRemoval = "removal"
+)
 
 // Values of AnnotationKept.
 const (

@@ -3,6 +3,7 @@ package naming
 import (
 	"cmp"
 	"fmt"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
@@ -76,6 +77,11 @@ func (c Cluster) ClientSecret() string { return c.Name + "-client-tls" }
 // LoginSecret is the name of the Secret with a certificate that names no user, for clients that log in with a password. etcd's HTTP gateway refuses all others
 // once etcd asks clients who they are.
 func (c Cluster) LoginSecret() string { return c.Name + "-login-tls" }
+
+// IsApplicationSecret reports whether the named Secret has a certificate for applications.
+func (c Cluster) IsApplicationSecret(name string) bool {
+	return name == c.ClientSecret() || name == c.LoginSecret() || strings.HasPrefix(name, c.Name+"-user-")
+}
 
 // TokenKeySecretName is the name of the Secret with the JWT signing keys.
 func (c Cluster) TokenKeySecretName() string { return c.Name + "-token-key" }

@@ -36,7 +36,7 @@ type Cluster struct {
 	CompactsByDefault bool
 	// Reconnecting reports whether a voter has started and is not connected to all others yet.
 	Reconnecting bool
-	// ExcludesPods reports whether a pod is out of the client Service because of its disk.
+	// ExcludesPods reports whether a pod is out of the client Service.
 	ExcludesPods bool
 	// StalledPods counts the pods that are ready although a stalled disk keeps their members from voting.
 	StalledPods int

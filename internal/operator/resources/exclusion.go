@@ -9,14 +9,14 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 )
 
-// WithExclusion returns a copy of a pod that the client Service does not select, or selects again. The Service then requires a label that every
+// WithExclusion returns a copy of a pod that the client Service does not select, or selects again if the cause is empty. The Service then requires a label that every
 // new pod has, so it keeps its other endpoints if pods are recreated while the operator is down.
-func WithExclusion(pod *corev1.Pod, excluded bool) *corev1.Pod {
+func WithExclusion(pod *corev1.Pod, cause string) *corev1.Pod {
 	pod = AdmitClients(pod)
 	delete(pod.Annotations, naming.AnnotationExcluded)
-	if excluded {
+	if cause != "" {
 		delete(pod.Labels, naming.LabelManagedBy)
-		metav1.SetMetaDataAnnotation(&pod.ObjectMeta, naming.AnnotationExcluded, "true")
+		metav1.SetMetaDataAnnotation(&pod.ObjectMeta, naming.AnnotationExcluded, cause)
 	}
 	return pod
 }

@@ -40,9 +40,13 @@ func (c Cluster) SetPodMetadata(pod metav1.Object) {
 	pod.SetLabels(naming.Overlay(pod.GetLabels(), moved))
 }
 
-// SetSecretMetadata gives a Secret the common labels.
+// SetSecretMetadata gives a Secret the common labels, and spec.security.secretTemplate if that selects it.
 func (c Cluster) SetSecretMetadata(secret metav1.Object) {
-	setUserMetadata(secret, naming.Plain(c.Spec.CommonLabels), nil, "")
+	template, name := c.Spec.Security.SecretTemplate, secret.GetName()
+	if selected := slices.Contains(template.Names, name) || len(template.Names) == 0 && c.Names().IsApplicationSecret(name); !selected {
+		template.Labels, template.Annotations = nil, nil
+	}
+	setUserMetadata(secret, naming.Overlay(naming.Plain(c.Spec.CommonLabels), naming.Plain(template.Labels)), naming.Plain(template.Annotations), "")
 }
 
 // SetPVCMetadata gives a PVC or a PVC template the labels, annotations and VolumeAttributesClass of the spec.

@@ -239,6 +239,7 @@ func (w *Executor) startAgentInPod(ctx context.Context, agent jobs.Agent, pod, n
 		return err
 	}
 	before := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: agent.Namespace, Name: pod}}
+	w.setDefaultContainer(ctx, client.ObjectKeyFromObject(before))
 	after := before.DeepCopy()
 	after.Spec.EphemeralContainers = []corev1.EphemeralContainer{container}
 	err = w.Client.SubResource("ephemeralcontainers").Patch(ctx, after, client.StrategicMergeFrom(before), client.FieldOwner(naming.FieldManager))
@@ -249,6 +250,18 @@ func (w *Executor) startAgentInPod(ctx context.Context, agent jobs.Agent, pod, n
 		return fmt.Errorf("adding ephemeral container %s to pod %s/%s: %w", name, agent.Namespace, pod, err)
 	}
 	return nil
+}
+
+// setDefaultContainer keeps kubectl from printing "Defaulted container" once a pod has a second one. The restore does not
+// depend on that, so errors are ignored.
+func (w *Executor) setDefaultContainer(ctx context.Context, name client.ObjectKey) {
+	const annotation = "kubectl.kubernetes.io/default-container"
+	pod := &corev1.Pod{}
+	if w.Live.Get(ctx, name, pod) == nil && pod.Annotations[annotation] == "" {
+		changed := pod.DeepCopy()
+		metav1.SetMetaDataAnnotation(&changed.ObjectMeta, annotation, naming.ContainerName)
+		_ = w.Client.Patch(ctx, changed, client.MergeFrom(pod), client.FieldOwner(naming.FieldManager))
+	}
 }
 
 // resumeCluster records the restored data on the EtcdCluster and lets its members start.

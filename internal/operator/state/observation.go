@@ -30,6 +30,8 @@ type Observation struct {
 	Rollout RolloutPolicy
 	// FleetSize is the number of clusters that the operator manages.
 	FleetSize int
+	// DrainDelay is how long a healthy member is out of the client Services before it is removed. If it is 0, none is drained.
+	DrainDelay time.Duration
 	// Placement is where the members run. It is for the report only.
 	Placement Placement
 	// Planes are the planes that talk TLS, or are to.
@@ -326,6 +328,10 @@ type Pod struct {
 	Node string
 	// Excluded reports that it is out of the client Service because of its disk. An Unselectable pod would leave the Service with an excluded one.
 	Excluded, Unselectable bool
+	// Draining reports that it is out of the client Service because its member will be removed. DrainingFor is how long
+	// this operator has observed that.
+	Draining    bool
+	DrainingFor time.Duration
 	// Restarts is how often the kubelet has started its etcd again.
 	Restarts int
 	// Defragments is whether its etcd defragments the database whenever it starts.

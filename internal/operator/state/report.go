@@ -94,6 +94,8 @@ type MemberReport struct {
 	DefragmentedFor string
 	// NoRoomIn is the size of its volume, in bytes, if it could not do that the last time; else 0.
 	NoRoomIn int64
+	// SlowPodUID is the pod that was in the client Service when its disk became slow.
+	SlowPodUID string
 }
 
 // Figures change all the time; they are reported with every other change and otherwise seldom.

@@ -58,7 +58,7 @@ func ClusterReport(cluster *v1alpha1.EtcdCluster) state.Report {
 				DBSize: ValueOf(m.DBSize), DBSizeInUse: ValueOf(m.DBSizeInUse), Revision: m.Revision, RaftLag: m.RaftLag,
 				RevisionLag: m.RevisionLag, LagSeconds: m.LagSeconds,
 			},
-			DefragmentedAt: TimeOf(m.DefragmentedAt), DefragmentedFor: m.DefragmentedFor, NoRoomIn: ValueOf(m.NoRoomIn),
+			DefragmentedAt: TimeOf(m.DefragmentedAt), DefragmentedFor: m.DefragmentedFor, NoRoomIn: ValueOf(m.NoRoomIn), SlowPodUID: m.SlowPodUID,
 		})
 	}
 	return report
@@ -101,7 +101,7 @@ func Cluster(report state.Report) v1alpha1.EtcdClusterStatus {
 			HealthySince: TimeTo(m.HealthySince), Message: m.Message, Reason: string(m.Reason), Restarts: int32(m.Restarts), //nolint:gosec // A count.
 			DBSize: InBytes(m.Figures.DBSize), DBSizeInUse: InBytes(m.Figures.DBSizeInUse), Revision: m.Figures.Revision, RaftLag: m.Figures.RaftLag,
 			RevisionLag: m.Figures.RevisionLag, LagSeconds: m.Figures.LagSeconds,
-			DefragmentedAt: TimeTo(m.DefragmentedAt), DefragmentedFor: m.DefragmentedFor, NoRoomIn: InBytes(m.NoRoomIn),
+			DefragmentedAt: TimeTo(m.DefragmentedAt), DefragmentedFor: m.DefragmentedFor, NoRoomIn: InBytes(m.NoRoomIn), SlowPodUID: m.SlowPodUID,
 		})
 	}
 	status.DBSize = InBytes(largest)

@@ -46,7 +46,7 @@ func fullReport() state.Report {
 				Name: "demo-0", ID: "1a", Role: state.RoleVoter, Version: "3.6.18", Healthy: true, HealthySince: at, Restarts: 2,
 				Figures: state.Figures{DBSize: 5 << 20, DBSizeInUse: 64 << 10, Revision: 9, RaftLag: 3, RevisionLag: 2, LagSeconds: 1},
 			},
-			{Name: "demo-1", HealthySince: at.Add(-time.Second), Message: "it is down", Reason: v1alpha1.ReasonMemberDown, DefragmentedAt: at, DefragmentedFor: "monday"},
+			{Name: "demo-1", HealthySince: at.Add(-time.Second), Message: "it is down", Reason: v1alpha1.ReasonMemberDown, DefragmentedAt: at, DefragmentedFor: "monday", SlowPodUID: "pod"},
 		},
 		Incidents: []state.Incident{
 			{Number: 8, Reason: v1alpha1.ReasonMemberDown, Members: []string{"demo-1"}, Message: "it is down", Started: at, Times: 1},

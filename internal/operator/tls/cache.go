@@ -25,7 +25,7 @@ type certificateReader struct {
 	// Reader reads from the API server.
 	client.Reader
 	cache  client.Reader
-	owner  metav1.Object
+	owner  resources.Cluster
 	readAt time.Time
 	// mutex guards the Secrets, of which many are read at once.
 	mutex   sync.Mutex
@@ -58,7 +58,7 @@ func (r *certificateReader) Get(ctx context.Context, key client.ObjectKey, objec
 			return nil
 		}
 		err := r.Reader.Get(ctx, key, object, options...)
-		if err == nil && object.DeletionTimestamp == nil && metav1.IsControlledBy(object, r.owner) {
+		if err == nil && object.DeletionTimestamp == nil && (metav1.IsControlledBy(object, r.owner) || r.owner.IsRetained(object)) {
 			r.mutex.Lock()
 			defer r.mutex.Unlock()
 			r.secrets[key] = object.DeepCopy()
@@ -80,7 +80,7 @@ func (r *Reader) certificates(c resources.Cluster) *certificateReader {
 	if reader := r.Memory.secrets.Load(); reader != nil && r.Now().Sub(reader.readAt).Abs() < kube.ReadSecretsEvery {
 		return reader
 	}
-	return &certificateReader{Reader: r.Live, cache: r.Cache, owner: c.EtcdCluster, readAt: r.Now(), secrets: map[client.ObjectKey]*corev1.Secret{}}
+	return &certificateReader{Reader: r.Live, cache: r.Cache, owner: c, readAt: r.Now(), secrets: map[client.ObjectKey]*corev1.Secret{}}
 }
 
 // remember keeps a reader for the next look, if that is soon: if the cluster is being changed, or in trouble, and its certificates are not.

@@ -5,8 +5,6 @@ import (
 	"fmt"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/certificates"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/inventory"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
@@ -74,16 +72,18 @@ func usage(ctx context.Context, w *kube.Writer, c resources.Cluster, plane state
 		return certificates.Usage{}, err
 	}
 	workloads, err := inventory.Workloads(ctx, w.Live, c)
-	return UsageOf(plane, pods, workloads), err
+	usage := UsageOf(plane, pods, workloads)
+	if err != nil || usage.Any {
+		return usage, err
+	}
+	pvcs, err := inventory.Claims(ctx, w.Live, c)
+	usage.HasData = inventory.HaveData(pvcs)
+	return usage, err
 }
 
 // writeSecrets writes Secrets in their order, up to the first that fails.
 func writeSecrets(ctx context.Context, w *kube.Writer, writes []certificates.Write) error {
 	for _, write := range writes {
-		if write.Before != nil && metav1.GetControllerOf(write.Before) == nil {
-			// Adoption is a step of its own, and a renewal must succeed even if that step is refused.
-			write.Secret.OwnerReferences = write.Before.OwnerReferences
-		}
 		if err := w.WriteSecret(ctx, write.Secret, write.Before); err != nil {
 			return err
 		}

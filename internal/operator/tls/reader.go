@@ -53,7 +53,9 @@ func (r *Reader) Planes(ctx context.Context, c resources.Cluster, held inventory
 	c.MemberServices.Required = RequireServiceNames(held)
 	now := secured{c.Generation, c.Annotations, c.Status.Aliases, c.PeersBoth, map[state.PlaneName]certificates.Usage{}}
 	for _, name := range []state.PlaneName{state.PlaneClient, state.PlanePeer} {
-		now.usages[name] = UsageOf(name, held.Pods, held.Workloads)
+		usage := UsageOf(name, held.Pods, held.Workloads)
+		usage.HasData = inventory.HaveData(held.Claims)
+		now.usages[name] = usage
 	}
 	if reader.planes == nil || !reflect.DeepEqual(reader.cluster, now) {
 		var planes []certificates.Plane

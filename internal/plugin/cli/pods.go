@@ -40,8 +40,8 @@ func withPodFlags(newCommand NewCommand, image bool) NewCommand {
 			}
 			return k, err
 		}})
-		command.Flags().Var(options.Requests, "requests", "Resource requests of the temporary pod, such as cpu=100m,memory=256Mi")
-		command.Flags().Var(options.Limits, "limits", "Resource limits of the temporary pod, such as cpu=1,memory=1Gi")
+		command.Flags().Var(options.Requests, "requests", "Resource requests of the command's pod, such as cpu=100m,memory=256Mi")
+		command.Flags().Var(options.Limits, "limits", "Resource limits of the command's pod, such as cpu=1,memory=1Gi")
 		if image {
 			command.Flags().StringVar(&options.Image, "image", "", "Operator image to run. Defaults to the image of the installed operator")
 		}
@@ -54,17 +54,21 @@ func (k *Client) CreateJob(ctx context.Context, job *batchv1.Job) error {
 	template := &job.Spec.Template
 	for _, containers := range [][]corev1.Container{template.Spec.InitContainers, template.Spec.Containers} {
 		for i := range containers {
-			resources := &containers[i].Resources
-			resources.Requests, resources.Limits = k.Pods.Requests.over(resources.Requests), k.Pods.Limits.over(resources.Limits)
-			for name, limit := range k.Pods.Limits {
-				if _, given := k.Pods.Requests[name]; !given && limit.Cmp(resources.Requests[name]) < 0 {
-					resources.Requests[name] = limit
-				}
-			}
+			k.Pods.SetResources(&containers[i].Resources)
 		}
 	}
 	kube.AddRequiredLimits(ctx, k, job, template, nil)
 	return k.Create(ctx, job)
+}
+
+// SetResources overrides the resources of a container with the flags.
+func (o PodOptions) SetResources(resources *corev1.ResourceRequirements) {
+	resources.Requests, resources.Limits = o.Requests.over(resources.Requests), o.Limits.over(resources.Limits)
+	for name, limit := range o.Limits {
+		if _, given := o.Requests[name]; !given && limit.Cmp(resources.Requests[name]) < 0 {
+			resources.Requests[name] = limit
+		}
+	}
 }
 
 // resourceFlag is a flag in the format of kubectl set resources.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -18,6 +19,8 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/crontab"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/catalog"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/clientpods"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
 )
 
@@ -42,6 +45,8 @@ type summary struct {
 	Endpoint string `json:"endpoint,omitempty"`
 	// Placement is where each member runs, as far as the user may read pods and nodes. It is set only if one cluster is named.
 	Placement map[string]placement `json:"placement,omitempty"`
+	// OutdatedClients are the pods that may need a restart, as far as the user may read pods and the client Secrets. It is set only if one cluster is named.
+	OutdatedClients []clientpods.OutdatedClient `json:"outdatedClients,omitempty"`
 	// OldestBackup and Archive bound what can be restored. NextBackup is the next scheduled one.
 	OldestBackup *metav1.Time            `json:"oldestBackup,omitempty"`
 	Archive      *v1alpha1.ArchiveStatus `json:"archive,omitempty"`
@@ -164,8 +169,28 @@ func summaries(ctx context.Context, k *cli.Client, names []string, selector stri
 	}
 	if len(names) > 0 {
 		all[0].Placement = placements(ctx, k, &clusters.Items[0])
+		all[0].OutdatedClients = outdatedClients(ctx, k, naming.Of(&clusters.Items[0]))
 	}
 	return all, nil
+}
+
+// outdatedClients finds the pods that have started with an outdated client certificate. It omits what the user may not read.
+func outdatedClients(ctx context.Context, k *cli.Client, c naming.Cluster) []clientpods.OutdatedClient {
+	var secrets []*corev1.Secret
+	names := []string{c.ClientSecret(), c.LoginSecret()}
+	for _, user := range c.Spec.Security.Auth.Users {
+		if name := c.UserSecret(string(user.Name)); user.PasswordSecret == nil && !slices.Contains(names, name) {
+			names = append(names, name)
+		}
+	}
+	for _, name := range names {
+		secret := &corev1.Secret{}
+		if c.Spec.Security.TLS.Client.Mode != v1alpha1.ClientTLSDisabled && k.Get(ctx, client.ObjectKey{Namespace: c.Namespace, Name: name}, secret) == nil {
+			secrets = append(secrets, secret)
+		}
+	}
+	outdated, _ := clientpods.ListOutdated(ctx, k, c.EtcdCluster, secrets, time.Now())
+	return outdated
 }
 
 // placements reads where the members run. It omits what the user may not read.

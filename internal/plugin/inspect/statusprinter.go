@@ -17,6 +17,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/incident"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/clientpods"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
 )
 
@@ -113,6 +114,12 @@ func (p statusPrinter) cluster(s *summary) error {
 	row("Restore time (RTO)", s.Recovery.outage(p.now))
 	p.members(out, s)
 	p.conditions(out, s)
+	for i, client := range s.OutdatedClients {
+		if i == 0 {
+			fmt.Fprintf(out, "\n%s\n", clientpods.RestartAdvice)
+		}
+		fmt.Fprintf(out, "  %s\n", client)
+	}
 	fmt.Fprintln(out)
 	return out.Flush()
 }

@@ -10,5 +10,5 @@ import (
 // Group has the commands of this package.
 var Group = cli.Group{Title: "Operate clusters", Commands: []func(*cli.Access) *cobra.Command{
 	hibernateCommand, wakeCommand, replaceCommand, restartCommand, defragCommand, startMaintenanceCommand,
-	cli.RunsPods(moveLeaderCommand), cli.RunsPods(compactCommand), cli.RunsPods(shellCommand),
+	cli.RunsPods(moveLeaderCommand), cli.RunsPods(compactCommand), cli.RunsPods(shellCommand), cli.RunsAgents(connectCommand),
 }}

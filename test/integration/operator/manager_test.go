@@ -101,6 +101,7 @@ func (s *scene) operateWith(options operatorOptions) *operator {
 	own := manager.Options{
 		Domain: "cluster.local", Operator: ownPods, Agents: jobs.Agents{Image: "etcd-operator:test", Version: "test"}, Concurrency: 4, Now: options.now,
 		Namespaces: options.namespaces, OpenShift: options.openShift, MaxRollouts: options.maxRollouts, MaxBackups: options.maxBackups,
+		DrainDelay: 500 * time.Millisecond, // There is no kube-proxy to wait for.
 	}
 	if options.installedIn != "" {
 		own.Operator.Namespace = options.installedIn

@@ -341,10 +341,7 @@ func TestTLSOutlivesItsSecretsAndItsCluster(t *testing.T) {
 	s.change(size(3))
 	s.tidy(longPatience)
 	s.holds("key", "value")
-	authority, err := s.secret("demo-client-ca")
-	if err != nil {
-		t.Fatal(err)
-	}
+	authority := s.retained("demo-client-ca")
 	s.delete(s.cluster())
 	s.create(s.demo(3, secured, keep))
 	s.tidy(longPatience)
@@ -354,7 +351,7 @@ func TestTLSOutlivesItsSecretsAndItsCluster(t *testing.T) {
 		t.Fatal(err)
 	}
 	other := !bytes.Equal(again.Data["tls.crt"], authority.Data["tls.crt"])
-	if now := s.cluster().Status.ClusterID; now != id || !other {
+	if now := s.cluster().Status.ClusterID; now != id || other {
 		guarantee.Violated(t, "the cluster was %s and is %s; the authority is another one: %v", id, now, other)
 	}
 }

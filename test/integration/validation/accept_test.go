@@ -26,7 +26,7 @@ version: 3.6.18
 repository: gcr.io/etcd-development/etcd
 storage: {medium: Disk, size: 10Gi, retention: {whenDeleted: Retain, whenScaled: Delete}}
 security:
-  tls: {client: {mode: Required}, peer: {mode: Required}, certificates: {duration: 2160h, authorityDuration: 87600h, overlap: 1h}}
+  tls: {client: {mode: Required}, peer: {mode: Required}, certificates: {duration: 2160h1s, authorityDuration: 87600h, overlap: 1h}}
   auth: {mode: Disabled}
   networkPolicy: {mode: Disabled, clients: [{podSelector: {}}], metrics: [{podSelector: {}}]}
 podTemplate: {metadata: {}, spec: {imagePullPolicy: IfNotPresent, terminationGracePeriodSeconds: 30}}
@@ -136,6 +136,7 @@ storage:
   autoGrow: {limit: 100Gi, thresholdPercent: 90}
   retention: {whenDeleted: Delete, whenScaled: Retain}
 security:
+  secretTemplate: {names: [a-root], labels: {team: shop}, annotations: {example.com/reflect: "true"}}
   tls:
     client: {mode: Permissive, dnsNames: [etcd.example.com, "*.example.com", localhost], ipAddresses: [192.0.2.7, "2001:db8::1"], source: {certManager: {issuerRef: {name: team, kind: ClusterIssuer, group: cert-manager.io}}}}
     peer: {mode: Required, source: {secrets: {member: {name: given}}}}

@@ -19,6 +19,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/tls/copies"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin"
 )
 
 // TestACertificateElsewhere does what docs/connecting.md says for an application in another namespace. Its account gets the one Secret that was granted, as
@@ -27,25 +28,24 @@ func TestACertificateElsewhere(t *testing.T) {
 	if err := client.IgnoreAlreadyExists(api().Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "shop"}})); err != nil {
 		t.Fatal(err)
 	}
-	page := string(readFile(t, root+"/docs/connecting.md"))
-	_, page, _ = strings.Cut(page, "## From another namespace")
-	section, _, _ := strings.Cut(page, "\n## ")
-	blocks := strings.Split(section, "```yaml\n")
-	if len(blocks) != 3 {
-		t.Fatalf("the page has %d manifests, of the owners of the cluster and of the application", len(blocks)-1)
+	apply(t, "{apiVersion: etcd.etcd.io/v1alpha1, kind: EtcdCluster, metadata: {name: shared, namespace: default}, spec: {}}")
+	var printed strings.Builder
+	connect := plugin.Command("test")
+	connect.SetOut(&printed)
+	connect.SetArgs([]string{"connect", "shared", "--from=shop", "--image=operator:test", "--namespace=default", "--kubeconfig=" + server.Kubeconfig})
+	if err := connect.ExecuteContext(t.Context()); err != nil {
+		t.Fatal(err)
 	}
-	for i, block := range blocks {
-		blocks[i], _, _ = strings.Cut(block, "```")
-	}
-	grant, copier := blocks[1], blocks[2]
+	own := strings.Index(printed.String(), "apiVersion: v1\nkind: ServiceAccount")
+	grant, copier := printed.String()[:own], printed.String()[own:]
 
 	var deployment appsv1.Deployment
 	if err := yaml.Unmarshal([]byte(copier[strings.LastIndex(copier, "---\n")+4:]), &deployment); err != nil {
 		t.Fatal(err)
 	}
 	args := deployment.Spec.Template.Spec.Containers[0].Args
-	if !slices.Equal(args, []string{"copy-certificate", "--from=default/demo-client-tls", "--namespace=shop"}) {
-		t.Fatalf("the page runs %v", args)
+	if !slices.Equal(args, []string{"copy-certificate", "--from=default/shared-client-tls", "--namespace=shop", "--to=shared-client-tls"}) {
+		t.Fatalf("the Deployment runs %v", args)
 	}
 	account := rest.CopyConfig(server.Config)
 	account.Impersonate.UserName = "system:serviceaccount:shop:" + deployment.Spec.Template.Spec.ServiceAccountName
@@ -54,11 +54,11 @@ func TestACertificateElsewhere(t *testing.T) {
 		t.Fatal(err)
 	}
 	original := &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "demo-client-tls"}, Type: corev1.SecretTypeTLS,
+		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "shared-client-tls"}, Type: corev1.SecretTypeTLS,
 		Data: map[string][]byte{"tls.crt": []byte("first"), "tls.key": []byte("key"), "ca.crt": []byte("authorities")},
 	}
 	authority := original.DeepCopy()
-	authority.Name = "demo-client-ca"
+	authority.Name = "shared-client-ca"
 	for _, secret := range []*corev1.Secret{original, authority} {
 		if err := api().Create(t.Context(), secret); err != nil {
 			t.Fatal(err)
@@ -98,7 +98,7 @@ func TestACertificateElsewhere(t *testing.T) {
 	others.From.Name = authority.Name
 	refused("what was not granted", others)
 
-	binding := &rbacv1.RoleBinding{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "demo-client-tls-for-shop"}}
+	binding := &rbacv1.RoleBinding{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "shared-client-tls-for-shop"}}
 	if err := api().Delete(t.Context(), binding); err != nil {
 		t.Fatal(err)
 	}

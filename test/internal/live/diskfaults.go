@@ -29,23 +29,33 @@ func (k *Kubernetes) untilEnded(end func()) func() {
 	return end
 }
 
-// DelayDisk delays each fdatasync of a member. It skips the test without strace.
+// DelayDisk delays each fdatasync of a member, also after a restart. It skips the test without strace.
 func (k *Kubernetes) DelayDisk(member string, by time.Duration) (end func()) {
 	k.T.Helper()
 	if _, err := exec.LookPath("strace"); err != nil {
 		k.T.Skip("slowing a disk down needs strace")
 	}
 	ctx, stop := context.WithCancel(context.Background())
-	tracer := exec.CommandContext(ctx, "strace", "-f", "-qq", "-o", "/dev/null", "-e", "trace=fdatasync",
-		"-e", fmt.Sprintf("inject=fdatasync:delay_exit=%d", by.Microseconds()), "-p", strconv.Itoa(k.etcdProcess(member)))
-	// strace detaches on SIGTERM, but hangs if the member has begun to exit. It is killed then.
-	tracer.Cancel, tracer.WaitDelay = func() error { return tracer.Process.Signal(syscall.SIGTERM) }, 3*time.Second
-	if err := tracer.Start(); err != nil {
-		k.T.Fatal(err)
+	trace := func(pid int) {
+		tracer := exec.CommandContext(ctx, "strace", "-f", "-qq", "-o", "/dev/null", "-e", "trace=fdatasync",
+			"-e", fmt.Sprintf("inject=fdatasync:delay_exit=%d", by.Microseconds()), "-p", strconv.Itoa(pid))
+		// strace detaches on SIGTERM, but hangs if the member has begun to exit. It is killed then.
+		tracer.Cancel, tracer.WaitDelay = func() error { return tracer.Process.Signal(syscall.SIGTERM) }, 3*time.Second
+		_ = tracer.Run()
 	}
+	var tracing sync.WaitGroup
+	first := k.etcdProcess(member)
+	tracing.Go(func() {
+		// A process that stalls while it starts is another fault than a disk that stalls under a running member.
+		for trace(first); ctx.Err() == nil && by < Stall; time.Sleep(500 * time.Millisecond) {
+			for _, pid := range k.etcdProcesses(member) {
+				trace(pid)
+			}
+		}
+	})
 	return k.untilEnded(func() {
 		stop()
-		_ = tracer.Wait()
+		tracing.Wait()
 	})
 }
 

@@ -86,11 +86,8 @@ func (k *Kubernetes) StartPatroni(etcdConfig, tlsSecret string) *Patroni {
 		k.T.Fatal(err)
 	}
 	defer log.Close()
-	// ip netns exec creates a mount namespace, so the bind mount is private. Each command replaces the one before it, so the pid is Patroni's.
-	process := exec.Command("ip", "netns", "exec", controlPlaneNetwork, "sh", "-c", `mount --bind "$0" /etc/resolv.conf && exec "$@"`, clusterResolvConf,
-		"setpriv", "--reuid=postgres", "--regid=postgres", "--clear-groups", "--pdeathsig=TERM", patroniBinary, "patroni.yml")
-	process.Dir, process.Stdout, process.Stderr = dir, log, log
-	process.Env = []string{"PATH=" + os.Getenv("PATH"), "HOME=" + dir}
+	process := HostCommand(dir, "setpriv", "--reuid=postgres", "--regid=postgres", "--clear-groups", "--pdeathsig=TERM", patroniBinary, "patroni.yml")
+	process.Stdout, process.Stderr = log, log
 	if err := process.Start(); err != nil {
 		k.T.Fatal(err)
 	}
@@ -129,6 +126,9 @@ func (p *Patroni) stop(process *exec.Cmd) {
 		p.kubernetes.T.Logf("Patroni's log:\n%s", p.Log())
 	}
 }
+
+// Dir returns the directory with the client certificate.
+func (p *Patroni) Dir() string { return p.dir }
 
 // Log returns the output of Patroni and PostgreSQL.
 func (p *Patroni) Log() string {

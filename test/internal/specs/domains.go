@@ -178,6 +178,7 @@ var exclusions = map[string]string{
 	"spec.healing.quorumLossAfter":      "nothing of it is to be seen in the objects; it matters when the majority is lost",
 	"spec.notifications":                "nothing of it is to be seen in the cluster's own objects; see incidents_test.go",
 	"spec.security.tls":                 "certificates are others in every cluster, and clients have to follow; see tls_test.go",
+	"spec.security.secretTemplate":      "only Secrets have it; see applications_test.go",
 	"spec.security.auth":                "clients have to log in; see auth_test.go",
 	"spec.storage.medium":               "it cannot be changed",
 	"spec.image":                        "it has to be of the version; see images_test.go",

@@ -1455,7 +1455,7 @@ spec:
                       rule: self.matches('^([1-9][0-9]{0,2}h([1-5]?[0-9]m)?|([5-9]|[1-9][0-9]{1,3})m)(0s)?$')
                   slowMembers:
                     description: 'SlowMembers is the response to a slow disk: Report,
-                      Avoid (default; move the leadership and new clients away) or
+                      Avoid (default; move the leadership and the clients away) or
                       Replace (also replace the member).'
                     enum:
                     - Report
@@ -4296,6 +4296,53 @@ spec:
                         - Enabled
                         type: string
                     type: object
+                  secretTemplate:
+                    description: SecretTemplate adds labels and annotations to generated
+                      Secrets, for tools such as Reflector or Reloader.
+                    properties:
+                      annotations:
+                        additionalProperties:
+                          maxLength: 4096
+                          type: string
+                        description: Annotations are added to the Secrets.
+                        maxProperties: 32
+                        type: object
+                        x-kubernetes-validations:
+                        - message: 'annotations keys must be annotation names: [prefix/]name,
+                            with up to 63 letters, digits, -, _ and . in the name'
+                          rule: self.all(k,k.matches('^([a-z0-9]+((-+|[.])[a-z0-9]+)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')&&k.indexOf('/')<=253)
+                        - message: 'annotations must not use etcd.etcd.io/: the operator
+                            sets them'
+                          rule: self.all(k,!k.startsWith('etcd.etcd.io/'))
+                      labels:
+                        additionalProperties:
+                          maxLength: 63
+                          type: string
+                          x-kubernetes-validations:
+                          - message: a label value must be up to 63 letters, digits,
+                              -, _ and ., with a letter or digit first and last
+                            rule: self.matches('^(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?$')
+                        description: Labels are added to the Secrets.
+                        maxProperties: 32
+                        type: object
+                        x-kubernetes-validations:
+                        - message: 'labels keys must be label names: [prefix/]name,
+                            with up to 63 letters, digits, -, _ and . in the name'
+                          rule: self.all(k,k.matches('^([a-z0-9]+((-+|[.])[a-z0-9]+)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')&&k.indexOf('/')<=253)
+                        - message: 'labels must not set etcd.etcd.io/* or app.kubernetes.io/name,
+                            instance and managed-by: the operator sets them'
+                          rule: self.all(k,!(k.startsWith('etcd.etcd.io/')||k in ['app.kubernetes.io/name','app.kubernetes.io/instance','app.kubernetes.io/managed-by']))
+                      names:
+                        description: Names selects generated Secrets. Defaults to
+                          the ones with certificates for applications, so that no
+                          CA key is copied by accident.
+                        items:
+                          maxLength: 253
+                          type: string
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: set
+                    type: object
                   tls:
                     default: {}
                     description: TLS configures client TLS and peer TLS.
@@ -4317,10 +4364,10 @@ spec:
                                 from 1h to 438000h, e.g. 87600h''.format([self])'
                               rule: self.matches('^[0-9]')&&self.matches('^([0-9]{1,6}([.][0-9]{1,9})?h)?([0-9]{1,6}([.][0-9]{1,9})?m)?([0-9]{1,6}([.][0-9]{1,9})?s)?$')&&duration(self)>=duration('1h')&&duration(self)<=duration('438000h')
                           duration:
-                            default: 2160h
-                            description: Duration is the lifetime of member and client
-                              certificates. Members load a renewed certificate without
-                              a restart.
+                            default: 2160h1s
+                            description: |-
+                              Duration is the lifetime of member and client certificates. Members load a renewed certificate without a restart.
+                              The default is a special value: 90 days, and one more year for the certificates of applications, which often do not reload.
                             maxLength: 32
                             minLength: 2
                             type: string
@@ -5562,6 +5609,9 @@ spec:
                       - leader
                       - voter
                       - learner
+                      type: string
+                    slowPodUID:
+                      maxLength: 64
                       type: string
                     version:
                       maxLength: 64

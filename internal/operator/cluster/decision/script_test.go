@@ -198,6 +198,8 @@ func (w *world) describe(action state.Action) string {
 		if step.Defragment != w.member(step.Member).Workload.Defragments {
 			text += fmt.Sprintf(" defragments=%t", step.Defragment)
 		}
+	case plan.DrainMember:
+		text += " " + step.Member
 	case plan.ExcludeMember:
 		text += " " + step.Member
 	case plan.IncludeMember:

@@ -65,7 +65,10 @@ func (w *world) actOnMember(action state.Action) bool {
 	case plan.ExcludeMember:
 		w.member(step.Member).Pod.Excluded = true
 	case plan.IncludeMember:
-		w.member(step.Member).Pod.Excluded = false
+		w.member(step.Member).Pod.Excluded, w.member(step.Member).Pod.Draining = false, false
+	case plan.DrainMember:
+		pod := &w.member(step.Member).Pod
+		pod.Excluded, pod.Draining, pod.DrainingFor = false, true, 0
 	case plan.SealPod:
 		w.member(step.Member).Pod.Start = state.StartSealed
 	case plan.EndDefragmentation:

@@ -168,6 +168,8 @@ func (w *world) tellPod(m *state.Member, word string) {
 		m.Pod.Problem = state.Problem{}
 	case "sealed":
 		m.Pod.Start = state.StartSealed
+	case "drained":
+		m.Pod.DrainingFor = w.DrainDelay
 	case "unsealed":
 		m.Pod.Start = state.StartBootstrap
 	case "fixed":

@@ -260,6 +260,8 @@ func (w *world) tellCluster(words []string) {
 			w.tls = value != "false"
 		case "paused":
 			c.Spec.Paused = value != "false"
+		case "drains":
+			w.DrainDelay = plan.ServiceDelay
 		case "slow-members":
 			c.Spec.SlowMembers = v1alpha1.SlowMembersPolicy(value)
 		case "deleting":

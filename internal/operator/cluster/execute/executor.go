@@ -114,10 +114,8 @@ func (w *Executor) do(ctx context.Context, o observe.Observed, action state.Acti
 		return w.revertMember(ctx, o.Desired, step)
 	case plan.SealPod:
 		return w.sealPod(ctx, o.Desired, step)
-	case plan.ExcludeMember:
-		return w.setExcluded(ctx, o.Desired, step.Member, step.PodUID, true)
-	case plan.IncludeMember:
-		return w.setExcluded(ctx, o.Desired, step.Member, step.PodUID, false)
+	case plan.ExcludeMember, plan.DrainMember, plan.IncludeMember:
+		return w.routeClients(ctx, o.Desired, step)
 	case plan.MarkVolumes:
 		return w.markVolumes(ctx, o.Desired, step)
 	case plan.ExpandVolumes:

@@ -40,6 +40,10 @@ type slowStreak struct {
 	readings, writes uint64
 }
 
+func (t *diskTracker) restartedWhileSlow(now etcd.DiskMetrics) bool {
+	return t != nil && t.State == state.DiskSlow && now.ResetSince(t.last)
+}
+
 // diskTrackers are those of a cluster, by member.
 type diskTrackers map[string]*diskTracker
 
@@ -51,6 +55,8 @@ func (all diskTrackers) add(read map[string]etcd.Metrics, now time.Time, exclude
 		switch {
 		case metrics.Disk.Learner:
 			delete(all, name)
+		case t.restartedWhileSlow(metrics.Disk): // A restart does not make a disk faster.
+			t.last, t.readAt, t.lastSlow, t.stuckSince = metrics.Disk, now, now, time.Time{}
 		case t == nil || metrics.Disk.ResetSince(t.last) || now.Before(t.readAt): // It is new, or has restarted.
 			all[name] = &diskTracker{Disk: state.Disk{Member: name}, last: metrics.Disk, readAt: now}
 			if slices.Contains(excluded, name) {

@@ -28,7 +28,7 @@ func TestDiskTrackers(t *testing.T) {
 		"a partition":           {"fff pff pff pff pff", "....."},
 		"a defragmentation":     {"fff dff dff dff dff fff", "......"},
 		"an idle cluster":       {"fff iii iii iii iii", "....."},
-		"a restart on new disk": {"fff sff sff sff rff fff", ".??S.."},
+		"a restart while slow":  {"fff sff sff sff rff fff", ".??SSS"},
 		"a restore":             {"fff iff nnn iii iii", "....."},
 		"a restore, read late":  {"fff fff nii inn iii iii", "......"},
 		"a restore, then a lag": {"fff fff iff nff fff", "....."},

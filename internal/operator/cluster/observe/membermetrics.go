@@ -105,7 +105,7 @@ func (r *Reader) readAll(ctx context.Context, known *metricsState, observed *Obs
 		if i := slices.IndexFunc(observed.Members, func(m state.Member) bool { return m.Name == endpoint.Member }); i >= 0 {
 			member = observed.Members[i]
 		}
-		if member.Pod.Excluded {
+		if recorded, _ := observed.Cluster.Recorded.Member(member.Name); member.Pod.Excluded || recorded.SlowPodUID != "" {
 			excluded = append(excluded, member.Name)
 		}
 		// A member whose disk stalls cannot report its status, but still serves its metrics.
@@ -136,7 +136,7 @@ func (r *Reader) readAll(ctx context.Context, known *metricsState, observed *Obs
 // slowPods reports whether a pod is out of the client Service, and counts the ready pods whose disks are stalled.
 func slowPods(o state.Observation) (excludes bool, stalled int) {
 	for _, m := range o.Members {
-		excludes = excludes || m.Pod.Excluded && !m.Pod.Deleting
+		excludes = excludes || (m.Pod.Excluded || m.Pod.Draining) && !m.Pod.Deleting
 		if m.Pod.Ready && !m.Pod.Deleting && slices.ContainsFunc(o.Etcd.Disks, func(d state.Disk) bool { return d.Member == m.Name && d.State == state.DiskStalled }) {
 			stalled++
 		}

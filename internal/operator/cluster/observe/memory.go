@@ -38,6 +38,8 @@ type memory struct {
 	revisions revisionTimes
 	metrics   metricsState
 	problems  map[podProblemOf]time.Time
+	// drainingSince is when each pod, by UID, was first observed to be draining.
+	drainingSince map[string]time.Time
 }
 
 // memory returns the memory of a cluster. It drops that of an earlier cluster with the same name.

@@ -1,6 +1,7 @@
 package observe
 
 import (
+	"cmp"
 	"maps"
 	"time"
 
@@ -48,4 +49,16 @@ func (mem *memory) timeProblems(members []state.Member, now, steady time.Time) {
 		}
 	}
 	mem.problems = seen
+}
+
+// timeDrains sets how long each pod has been draining, by a clock that does not jump.
+func (mem *memory) timeDrains(members []state.Member, steady time.Time) {
+	since := map[string]time.Time{}
+	for i := range members {
+		if pod := &members[i].Pod; pod.Draining {
+			since[pod.UID] = cmp.Or(mem.drainingSince[pod.UID], steady)
+			pod.DrainingFor = steady.Sub(since[pod.UID])
+		}
+	}
+	mem.drainingSince = since
 }

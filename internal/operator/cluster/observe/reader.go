@@ -10,6 +10,7 @@ import (
 	"time"
 	"unicode"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -66,6 +67,8 @@ type Reader struct {
 	Rollouts slots.Slots
 	// Drains, if set, triggers reconciles for node drains.
 	Drains *DrainWatch
+	// DrainDelay is as in [state.Observation].
+	DrainDelay time.Duration
 
 	memories reconcile.Memory[memory]
 	// nodeList caches the nodes for all clusters.
@@ -93,6 +96,8 @@ type Observed struct {
 	SourceEndpoints []etcd.Endpoint
 	// Passwords are those of etcd's users that are to have one.
 	Passwords map[string]string
+	// ClientSecrets are the Secrets with certificates for applications.
+	ClientSecrets []*corev1.Secret
 	// Hashing compares the data of the members in the background.
 	Hashing *Hashing
 }
@@ -135,11 +140,11 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 	observed.Desired.CompactsByDefault = compactsByDefault(c, observed.Cluster.Spec.Maintenance, recorded.History.Mode, held.Objects)
 	observed.Cluster.CompactsByDefault = observed.Desired.CompactsByDefault
 	observed.Cluster.Spec.MaxLearners = maxLearners(held.Objects, next)
-	observed.Planes = r.tls(c).CheckNewestInUse(ctx, next, held.planes, observed.Endpoints)
+	observed.Planes, observed.ClientSecrets = r.tls(c).CheckNewestInUse(ctx, next, held.planes, observed.Endpoints), certificates.ClientSecrets(held.planes)
 	if observed.Members, err = r.members(ctx, next, held.Objects, observed.Etcd, observed.WatchedSince); err != nil {
 		return Observed{}, err
 	}
-	observed.Rollout, observed.FleetSize = r.rolloutPolicy(next, held.Pods, now), r.memories.Len()
+	observed.Rollout, observed.FleetSize, observed.DrainDelay = r.rolloutPolicy(next, held.Pods, now), r.memories.Len(), r.DrainDelay
 	if err := r.readDrains(ctx, held.Objects, &observed); err != nil {
 		return Observed{}, err
 	}
@@ -155,6 +160,7 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 	}
 	observed.Objects = slices.Concat(observed.Objects, orphans(next, held), r.outdatedMetadata(ctx, next, held))
 	mem.timeProblems(observed.Members, now, steady)
+	mem.timeDrains(observed.Members, time.Now())
 	observed.Placement = r.placement(ctx, next, held.Pods)
 	observed.StaleConfigs, observed.UnusedVolumes = staleConfigs(next, held.Objects), held.UnusedClaims
 	mem.revisions.measureLag(&observed.Etcd, time.Now())

@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/certificates"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/inventory"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
@@ -29,7 +30,7 @@ func WithUserMetadata(kind string) client.Object {
 // or is not the cluster's to change.
 func UpdatedMetadata(c resources.Cluster, live client.Object) client.Object {
 	_, recorded := live.GetAnnotations()[resources.AnnotationUserMetadata]
-	if _, pvc := live.(*corev1.PersistentVolumeClaim); !pvc && !recorded && len(c.Spec.CommonLabels) == 0 || live.GetDeletionTimestamp() != nil {
+	if _, pod := live.(*corev1.Pod); pod && !recorded && len(c.Spec.CommonLabels) == 0 || live.GetDeletionTimestamp() != nil {
 		return nil
 	}
 	changed, _ := live.DeepCopyObject().(client.Object)
@@ -45,8 +46,12 @@ func UpdatedMetadata(c resources.Cluster, live client.Object) client.Object {
 		}
 	case *corev1.Secret:
 		generatedPassword := changed.Type == corev1.SecretTypeBasicAuth && changed.Labels[v1alpha1.LabelCluster] == c.Name
-		if generatedPassword || metav1.IsControlledBy(changed, c.EtcdCluster) {
+		if generatedPassword || metav1.IsControlledBy(changed, c.EtcdCluster) || c.IsRetained(changed) {
 			c.SetSecretMetadata(changed)
+		}
+		if c.MustRetain(changed) {
+			c.Retain(changed)
+			return changed
 		}
 	}
 	if maps.Equal(changed.GetLabels(), live.GetLabels()) && maps.Equal(changed.GetAnnotations(), live.GetAnnotations()) {
@@ -75,11 +80,19 @@ func (r *Reader) outdatedMetadata(ctx context.Context, c resources.Cluster, held
 	for i := range held.Claims {
 		check(&held.Claims[i])
 	}
+	template := c.Spec.Security.SecretTemplate
+	inUse := len(c.Spec.CommonLabels)+len(template.Labels)+len(template.Annotations)+len(outdated) > 0 ||
+		slices.ContainsFunc(certificates.ClientSecrets(held.planes), func(s *corev1.Secret) bool { return s.Annotations[resources.AnnotationUserMetadata] != "" })
+	for i := range held.planes {
+		if ca := held.planes[i].AuthoritySecret; c.MustRetain(ca) {
+			check(ca)
+		}
+	}
 
 	// Secrets are not cached. They are read only if labels are or were in use, and only after a change.
 	mem := r.memory(c.EtcdCluster)
-	if len(c.Spec.CommonLabels) == 0 && mem.labeledSecrets == "" && len(outdated) == 0 {
-		return nil
+	if !inUse && mem.labeledSecrets == "" {
+		return outdated
 	}
 	names, version := ownSecrets(c, held)
 	if mem.labeledSecrets == version {
@@ -89,7 +102,7 @@ func (r *Reader) outdatedMetadata(ctx context.Context, c resources.Cluster, held
 	for _, name := range names {
 		secret := &corev1.Secret{}
 		exists, err := kube.Read(ctx, r.Live, client.ObjectKey{Namespace: c.Namespace, Name: name}, secret)
-		if complete = complete && err == nil; exists { // Labels must not hold up a repair, so a failed read is only repeated.
+		if complete = complete && err == nil; exists && !c.MustRetain(secret) { // Labels must not hold up a repair, so a failed read is only repeated.
 			check(secret)
 		}
 	}

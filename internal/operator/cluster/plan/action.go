@@ -132,11 +132,17 @@ type RestartMember struct {
 	// FlushLog is the number of entries to write to the raft log first, so that every member writes a snapshot and none
 	// has to read older entries again: those of 3.5 are unknown to 3.7.
 	FlushLog int
+	// MovesClients reports that the purpose is to close the connections to a member with a slow disk.
+	MovesClients bool
 }
 
 // Describe implements [Action].
 func (a RestartMember) Describe() state.Description {
-	return state.Description{Step: "RestartMember", Text: fmt.Sprintf("Restarted member %s to apply its new pod template", a.Member), Disruptive: true}
+	purpose := "apply its new pod template"
+	if a.MovesClients {
+		purpose = "move its clients to members with faster disks"
+	}
+	return state.Description{Step: "RestartMember", Text: fmt.Sprintf("Restarted member %s to %s", a.Member, purpose), Disruptive: true}
 }
 
 // RecreateMember deletes the StatefulSet and PVCs of a member whose PVCs were never bound.

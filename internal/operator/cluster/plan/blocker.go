@@ -40,6 +40,7 @@ const (
 	LeaderUnknown      BlockerReason = "LeaderUnknown"
 	OnlyVoter          BlockerReason = "OnlyVoter"
 	OnlyReadyMember    BlockerReason = "OnlyReadyMember"
+	MemberDraining     BlockerReason = "MemberDraining"
 	DataUndecided      BlockerReason = "DataUndecided"
 	RemovalLosesQuorum BlockerReason = "RemovalLosesQuorum"
 	CleanupPending     BlockerReason = "CleanupPending"

@@ -38,6 +38,8 @@ type Plan struct {
 	Unchecked state.Successor
 	// gated reports that a gate has stopped the other rules.
 	gated bool
+	// draining is the member that is kept out of the client Services for its removal.
+	draining string
 }
 
 // For applies the rules to a cluster. It also adds the time of a planned replacement to the problem of that member.
@@ -47,6 +49,9 @@ func For(v *state.View) Plan {
 	}
 	p := applyRules(v)
 	retryAdoption(v, &p)
+	if p.FixedPhase == "" {
+		cancelDrains(v, &p)
+	}
 	if v.Waking() && !v.Etcd.List.Known && p.FixedPhase == "" && !p.Progress.IsZero() && p.Progress.Reason != v1alpha1.ReasonWakingUp {
 		// The members were stopped on purpose, and are still starting. If the status told of another change alone, the next round would take them for lost, and
 		// raise an alarm.
@@ -150,6 +155,7 @@ func applyMemberRules(v *state.View, p *Plan) bool {
 		removeUnneeded,   // Remove a member beyond the size that does not serve, before a rollout waits for it.
 		promote,          // Make a learner that has caught up a voter.
 		leaveSlowLeader,  // Transfer the leadership from a member with a slow disk.
+		restartSlow,      // Restart a member with a slow disk once, so that its open connections move to other members.
 		awaitImage,       // Give no other member an image that is of another minor than it is said to be.
 		prepareDowngrade, // Tell etcd of a downgrade before any member goes back.
 		leaveServices,    // Switch peer URLs to the DNS names of the pods before an external CA issues the peer certificate.

@@ -78,6 +78,7 @@ const (
 	RestartingLearner  Activity = "RestartingLearner"
 	Promoting          Activity = "Promoting"
 	MovingLeader       Activity = "MovingLeader"
+	MovingClients      Activity = "MovingClients"
 	CleaningUp         Activity = "CleaningUp"
 	AwaitingCleanup    Activity = "AwaitingCleanup"
 	RecoveringQuorum   Activity = "RecoveringQuorum"

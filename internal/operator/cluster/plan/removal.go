@@ -66,10 +66,13 @@ func othersNeeded(v *state.View, m *state.MemberView) int {
 	return v.Cluster.Spec.Size
 }
 
-// removeMember takes a member out of the member list, after the leadership was moved away from it.
+// removeMember takes a member out of the member list, after moving the leadership and new clients away from it.
 func removeMember(v *state.View, p *Plan, m *state.MemberView) {
 	if m.Leads {
 		moveLeader(v, p, m)
+		return
+	}
+	if drain(v, p, m) {
 		return
 	}
 	needs := 0

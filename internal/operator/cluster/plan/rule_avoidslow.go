@@ -32,7 +32,7 @@ func avoidedFrom(v *state.View) (from state.DiskState, avoids bool) {
 	for _, from := range []state.DiskState{state.DiskRecovering, state.DiskSlow} {
 		better := 0
 		for _, m := range v.ClusterMembers {
-			if isVoter(m) && m.Serves && m.Pod.Ready && !m.Pod.Unselectable && !m.Leaves() && m.Disk.State < from {
+			if isVoter(m) && m.Serves && m.Pod.Ready && !m.Pod.Unselectable && !m.Pod.Draining && !m.Leaves() && m.Disk.State < from {
 				better++
 			}
 		}
@@ -49,11 +49,12 @@ func isVoter(m *state.MemberView) bool { return m.Listed != nil && !m.Listed.Lea
 func excludeSlow(v *state.View) (actions []state.Action) {
 	from, avoids := avoidedFrom(v)
 	for _, m := range v.ClusterMembers {
-		switch avoided := avoids && m.Disk.State >= from; {
-		case !m.Pod.Exists || m.Pod.Deleting:
+		unmeasured := m.Disk.Member == "" && restartedWhileSlow(v, m)
+		switch avoided := avoids && (m.Disk.State >= from || unmeasured); {
+		case !m.Pod.Exists || m.Pod.Deleting || m.Pod.Draining:
 		case m.Pod.Excluded && !avoided:
 			actions = append(actions, IncludeMember{Member: m.Name, PodUID: m.Pod.UID})
-		case !m.Pod.Excluded && avoided && isVoter(m) && (m.Stalled() || m.Disk.State == state.DiskSlow && v.Backup == ""):
+		case !m.Pod.Excluded && avoided && isVoter(m) && (m.Stalled() || restartedWhileSlow(v, m) || m.Disk.State == state.DiskSlow && v.Backup == ""):
 			actions = append(actions, ExcludeMember{Member: m.Name, PodUID: m.Pod.UID})
 		}
 	}

@@ -11,8 +11,8 @@ import (
 
 // How long clients get to follow an alias before a member of the source stops.
 const (
-	// serviceDelay covers the update of the nodes' routing rules. Some providers let kube-proxy sync only every 10 s.
-	serviceDelay = 12 * time.Second
+	// ServiceDelay covers the update of the nodes' routing rules. Some providers let kube-proxy sync only every 10 s.
+	ServiceDelay = 12 * time.Second
 	// dnsDelay covers a DNS cache of 30 s, and gRPC's backoff after failing for that long.
 	dnsDelay = time.Minute
 )
@@ -100,6 +100,9 @@ func removeSourceMember(v *state.View, p *Plan, m *state.MemberView) {
 
 // removeForMigration removes a member regardless of spec.size.
 func removeForMigration(v *state.View, p *Plan, m *state.MemberView) {
+	if drain(v, p, m) {
+		return
+	}
 	remove := RemoveMember{Member: m.Name, ID: m.Listed.ID, Via: removalVia(v, m).Name, ExpectedIDs: v.ListedIDs()}
 	if !m.Listed.Learner {
 		remove.Needs = state.Quorum(v.Voters() - 1)
@@ -137,7 +140,7 @@ func clientsNotMoved(v *state.View) Blocker {
 		headless, waited := len(alias.Hostnames) > 0, v.Now.Sub(alias.SwitchedAt).Abs()
 		switch {
 		case alias.State == state.Obsolete:
-		case alias.State != state.Current, migrationplan.MustPublish(v, alias), !headless && waited < serviceDelay:
+		case alias.State != state.Current, migrationplan.MustPublish(v, alias), !headless && waited < ServiceDelay:
 			return Blocker{Reason: AliasSwitching, Other: alias.Name}
 		case !headless || len(v.Source) != 1:
 		case alias.SelectsSource && v.Migration.StatefulSet.Locked && v.Migration.StatefulSet.Owns(v.Source[0].Name) && v.Source[0].Serves:

@@ -15,6 +15,7 @@ var blockerMessages = map[plan.BlockerReason]string{
 	plan.MemberListUnknown:  "the member list cannot be read with a linearizable request",
 	plan.LeaderUnknown:      "the leader is unknown",
 	plan.OnlyVoter:          "it is the only voter, so no other member has the data",
+	plan.MemberDraining:     "member {member} is leaving the client Service",
 	plan.OnlyReadyMember:    "member {member} has the only ready pod, so the client Service would have no endpoints without it",
 	plan.DataUndecided:      "members have inconsistent data, and the correct copy is not known yet",
 	plan.RemovalLosesQuorum: "removing member {member} would lose the quorum: only {count} of {total} voters would be healthy and in sync",

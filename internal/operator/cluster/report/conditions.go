@@ -219,7 +219,8 @@ func planned(v *state.View, p plan.Plan, m *state.MemberView) bool {
 			away++
 		}
 	}
-	return rolling && away == 1 && v.Etcd.List.Known && plan.Restarting(v, m) && m.Workload.MemberHash == v.Cluster.Spec.MemberHash
+	intended := rolling && m.Workload.MemberHash == v.Cluster.Spec.MemberHash || p.Progress.Reason == v1alpha1.ReasonMovingClients
+	return intended && away == 1 && v.Etcd.List.Known && plan.Restarting(v, m)
 }
 
 // resolvesItself is whether nobody has to do anything about a problem: the member is about to start, or the operator replaces it.

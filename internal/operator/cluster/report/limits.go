@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -21,11 +22,16 @@ const (
 func passedLimits(v *state.View) []state.Problem {
 	var problems []state.Problem
 	for _, m := range v.ClusterMembers {
-		if m.Healthy && isSlow(m) {
+		if reportsSlow(v, m) {
 			problems = append(problems, state.Problem{Reason: v1alpha1.ReasonSlowDisk, Message: slowMessage(m)})
 		}
 	}
 	return slices.DeleteFunc(append(problems, slowDisks(v), clockDiffers(v)), state.Problem.IsZero)
+}
+
+// reportsSlow reports whether a slow disk is the member's only problem. The restart that moves its clients is part of that incident.
+func reportsSlow(v *state.View, m *state.MemberView) bool {
+	return isSlow(m) && (m.Healthy || m == plan.RestartedFor(v, v1alpha1.ReasonMovingClients))
 }
 
 func isSlow(m *state.MemberView) bool {

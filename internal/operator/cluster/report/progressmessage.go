@@ -32,6 +32,7 @@ var activityMessages = map[plan.Activity]string{
 	plan.Scaling:            "Scaling from {count} to {total} members",
 	plan.RestartingLearner:  "Recreating the pod of learner {member}, which cannot be sealed in place",
 	plan.Promoting:          "Promoting member {member} to a voter",
+	plan.MovingClients:      "Restarting member {member} to move its clients to members with faster disks",
 	plan.MovingLeader:       "Transferring leadership from {member} to {name}",
 	plan.CleaningUp:         "Deleting the objects of removed member {member}",
 	plan.AwaitingCleanup:    "Waiting for a consistent member list before deleting the objects of removed member {member}",

@@ -121,12 +121,13 @@ func memberReport(v *state.View, p plan.Plan, m *state.MemberView) state.MemberR
 	r := state.MemberReport{
 		Name: m.Name, ID: old.ID, Version: old.Version, Role: roleOf(v, m, old.Role), Healthy: m.Healthy, HealthySince: v.Now, Message: m.Problem.Message,
 		Restarts: m.Pod.Restarts, DefragmentedAt: old.DefragmentedAt, DefragmentedFor: old.DefragmentedFor, NoRoomIn: old.NoRoomIn,
+		SlowPodUID: plan.SlowPodUID(v, m),
 	}
 	if fails(v, p, m) {
 		r.Reason = m.Problem.Reason
 	}
 	switch {
-	case m.Healthy && isSlow(m):
+	case reportsSlow(v, m):
 		r.Reason, r.Message = v1alpha1.ReasonSlowDisk, slowMessage(m)
 	case m.Starting:
 		r.Message = "starting for the first time"
