@@ -88,6 +88,21 @@ func (all diskTrackers) add(read map[string]etcd.Metrics, now time.Time, exclude
 	}
 }
 
+// findHung marks a slow disk as stalled if its member has stopped responding to both the operator and its kubelet. A stall
+// can block etcd while it holds a lock that its metrics need, so there may be no reading that shows it.
+func (all diskTrackers) findHung(o state.Observation) {
+	for _, m := range o.Members {
+		t := all[m.Name]
+		if t == nil || t.State != state.DiskSlow || o.Now.Sub(t.readAt) < stalledAfter || !o.Etcd.List.Known {
+			continue
+		}
+		sameProcess := m.Pod.Running && !m.Pod.Deleting && m.Pod.RunningSince.Before(t.readAt)
+		if sameProcess && !m.Pod.Ready && !m.Node.Gone && !responds(o.Etcd, m.Name) {
+			t.State, t.Latency, t.Progresses, t.lastSlow = state.DiskStalled, stalledAfter, false, o.Now
+		}
+	}
+}
+
 // caughtUp reports whether other members were read, and none of them has applied more than this one.
 func caughtUp(read map[string]etcd.Metrics, member string) bool {
 	for _, other := range read {

@@ -129,6 +129,7 @@ func (r *Reader) readAll(ctx context.Context, known *metricsState, observed *Obs
 		known.disks = diskTrackers{}
 	}
 	known.disks.add(read, observed.Now, excluded)
+	known.disks.findHung(observed.Observation)
 	maps.DeleteFunc(read, func(member string, _ etcd.Metrics) bool { return !responds(observed.Etcd, member) })
 	known.add(read)
 }
