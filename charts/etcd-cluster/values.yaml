@@ -25,8 +25,9 @@ auth:
     # -- Require mutual TLS from clients. Their certificate is in the Secret `<name>-client-tls`.
     secureTransport: false
   peer:
-    # -- Use mutual TLS between members.
-    secureTransport: true
+    # -- (bool) Use mutual TLS between members.
+    # @default -- `true`; an `existingCluster` keeps its setting
+    secureTransport: null
 
 persistence:
   # -- Store data on PVCs. If false, data is kept in memory and lost with the pods.

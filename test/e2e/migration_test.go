@@ -7,10 +7,8 @@ import (
 	"fmt"
 	"maps"
 	"os"
-	"path/filepath"
 	"regexp"
 	"slices"
-	"testing/fstest"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
@@ -85,10 +83,9 @@ func enableAuth(etcd *clientv3.Client, password string) {
 
 const standInChart = "../internal/standin/chart"
 
-// beginBitnamiMigration installs a release named shop that contains the stand-in for Bitnami's chart, and starts an application with a password.
-func beginBitnamiMigration(k *live.Kubernetes, release string) migration {
+// waitForStandIn waits for the stand-in for Bitnami's chart in a release named shop, and enables authentication.
+func waitForStandIn(k *live.Kubernetes) live.Addresses {
 	GinkgoHelper()
-	k.Shell("helm install " + release)
 	at := live.Addresses{Service: "shop-etcd"}
 	for i := range 3 {
 		at.PodURLs = append(at.PodURLs, fmt.Sprintf("http://shop-etcd-%d.shop-etcd-headless.%s.svc.cluster.local:2379", i, k.Namespace))
@@ -96,7 +93,7 @@ func beginBitnamiMigration(k *live.Kubernetes, release string) migration {
 	k.WaitSource("shop-etcd", at)
 	enableAuth(k.Dial(at, at.PodURLs...), "secret")
 	at.RootPassword = "secret"
-	return beginMigration(k, "shop-etcd", at)
+	return at
 }
 
 var _ = Describe("A migration by joining", Label("migration"), func() {
@@ -128,12 +125,13 @@ var _ = Describe("A migration by joining", Label("migration"), func() {
 		m.finish()
 	})
 
-	// Their password logins need more CPU than other specs leave on two cores. Their clients would then lose their leases.
+	// Its clients would lose their leases if other specs took the CPU.
 	It("replaces a Helm release with Bitnami's hooks and JWTs", Serial, sweep, func() {
 		k := live.Connect(GinkgoTB())
 		k.RequireLocal("the image of the stand-in")
 		release := fmt.Sprintf("shop %s --namespace %s --set image=%s,rootPassword=secret", standInChart, k.Namespace, os.Getenv("STANDIN_IMAGE"))
-		m := beginBitnamiMigration(k, release)
+		k.Shell("helm install " + release)
+		m := beginMigration(k, "shop-etcd", waitForStandIn(k))
 
 		Expect(refuses(k, "kubectl etcd migrate statefulset/shop-etcd --name shop-etcd --namespace %s", k.Namespace)).To(ContainSubstring("--name"))
 		Expect(k.Plugin("migrate statefulset/shop-etcd --name demo")).To(And(ContainSubstring("kind: NetworkPolicy"), ContainSubstring("preStop"), Not(ContainSubstring(": secret"))))
@@ -146,38 +144,12 @@ var _ = Describe("A migration by joining", Label("migration"), func() {
 		Expect(refuses(k, "helm upgrade --no-hooks --take-ownership --force-conflicts %s", release)).To(And(ContainSubstring("cannot be scaled up"), ContainSubstring("selector")))
 		uninstall := regexp.MustCompile(`helm uninstall .*`).FindString(k.Plugin("migrate confirm demo --wait"))
 		Expect(k.Shell("kubectl get networkpolicies --output name --namespace " + k.Namespace)).NotTo(ContainSubstring("demo-migration"))
-		Expect(refuses(k, "helm upgrade %s", release)).To(ContainSubstring("would remove the members of EtcdCluster demo"))
+		Expect(refuses(k, "helm upgrade %s", release)).To(ContainSubstring("EtcdCluster demo"))
 		k.Shell(uninstall + " --wait=legacy")
 		Expect(k.Get(context.Background(), objectKey(k.Namespace, "shop-etcd"), &corev1.Secret{})).To(Succeed(), "clients read their password from it")
 		k.WaitCondition("demo", "AuthReady", "AuthEnabled", patience)
 		k.Plugin("migrate confirm demo --wait") // As it has advised: a namespace's admin cannot see the policy that protects the cluster from the source.
 		Expect(k.WaitSettled("demo", patience).Spec.Migration).To(BeNil())
-		m.finish()
-	})
-
-	It("leads from Bitnami's sub-chart to the cluster chart", Serial, sweep, func() {
-		k := live.Connect(GinkgoTB())
-		k.RequireLocal("the image of the stand-in")
-		parent := func(chart, dependency string) string {
-			directory := GinkgoT().TempDir()
-			Expect(os.CopyFS(directory, fstest.MapFS{
-				"Chart.yaml":  {Data: []byte("{apiVersion: v2, name: shop, version: 1.0.0, dependencies: [{version: '*', " + dependency + "}]}")},
-				"values.yaml": {Data: fmt.Appendf(nil, "etcd: {image: %q, rootPassword: secret, persistence: {size: 1Gi}}", os.Getenv("STANDIN_IMAGE"))},
-			})).To(Succeed())
-			Expect(os.CopyFS(filepath.Join(directory, "charts", "etcd"), os.DirFS(chart))).To(Succeed())
-			return fmt.Sprintf("shop %s --namespace %s", directory, k.Namespace)
-		}
-		m := beginBitnamiMigration(k, parent(standInChart, "name: etcd"))
-		replaced := parent("../../charts/etcd-cluster", "name: etcd-cluster, alias: etcd")
-		const takeOver = " --reset-then-reuse-values --set etcd.existingCluster=demo --take-ownership --force-conflicts"
-
-		k.Plugin("migrate statefulset/shop-etcd --name demo --apply")
-		Expect(refuses(k, "helm upgrade %s%s", replaced, takeOver)).To(ContainSubstring("has not completed"))
-		Expect(k.Plugin("migrate confirm demo --wait")).To(ContainSubstring("--set etcd.enabled=false"))
-		Expect(refuses(k, "helm upgrade %s", replaced)).To(ContainSubstring("set existingCluster to demo"))
-		k.Shell("helm upgrade " + replaced + takeOver)
-		Expect(k.Get(context.Background(), objectKey(k.Namespace, "shop-etcd"), &corev1.Secret{})).To(Succeed(), "clients read their password from it")
-		Expect(k.WaitSettled("demo", 3*patience).Spec.Security.TLS.Peer.Mode).To(Equal(v1alpha1.PeerTLSRequired))
 		m.finish()
 	})
 

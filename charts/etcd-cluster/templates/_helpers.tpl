@@ -58,7 +58,7 @@ this chart ignores, expects that Secret even if it sets no password.
 {{- /* OpenShift restricts the endpoints that the hostnames need. */}}
 {{- if and $pods (le (len $fullname) 54) (or .Values.existingCluster (not (.Capabilities.APIVersions.Has "security.openshift.io/v1"))) }}
 {{- $headless := printf "%s-headless" $fullname }}
-{{- $_ := set $aliases $headless (dict "name" $headless "hostnames" $pods) }}
+{{- $_ := set $aliases $headless (dict "name" $headless "hostnames" (concat (dig $headless "hostnames" list $aliases) $pods | uniq)) }}
 {{- end }}
 {{- $sorted := list }}
 {{- range $aliases }}{{ $sorted = append $sorted . }}{{ end }}

@@ -34,9 +34,11 @@
 {{- else if include "etcd-cluster.hasSecret" . }}
 {{- $_ := set $auth "rootSecret" (dict "name" (include "etcd-cluster.fullname" .) "key" "etcd-root-password") }}
 {{- end }}
-{{- $tls := dict
-  "client" (dict "mode" (ternary "Required" "Disabled" $values.auth.client.secureTransport))
-  "peer" (dict "mode" (ternary "Required" "Disabled" $values.auth.peer.secureTransport)) }}
+{{- $tls := dict "client" (dict "mode" (ternary "Required" "Disabled" $values.auth.client.secureTransport)) }}
+{{- $peerTLS := toString ($values.auth.peer).secureTransport }}
+{{- if or (has $peerTLS (list "true" "false")) (not $values.existingCluster) }}
+{{- $_ := set $tls "peer" (dict "mode" (ternary "Disabled" "Required" (eq $peerTLS "false"))) }}
+{{- end }}
 
 {{- $pullSecrets := list }}
 {{- range $global.imagePullSecrets }}
@@ -67,6 +69,10 @@
   "repository" (and $global.imageRegistry (printf "%s/etcd-development/etcd" (trimSuffix "/" (toString $global.imageRegistry))))
   "config" (include "etcd-cluster.strings" $config | fromJson)
   "commonLabels" (include "etcd-cluster.strings" $values.commonLabels | fromJson))) }}
+{{- $object := dict "spec" (mergeOverwrite $spec $values.spec) }}
+{{- if $values.existingCluster }}
+{{- include "etcd-cluster.takeOver" (list $object .) }}
+{{- end }}
 apiVersion: etcd.etcd.io/v1alpha1
 kind: EtcdCluster
 metadata:
@@ -74,5 +80,21 @@ metadata:
   namespace: {{ .Release.Namespace }}
   labels:
     {{- include "etcd-cluster.labels" . | nindent 4 }}
+  {{- with $object.annotations }}
+  annotations:
+    {{- toYaml . | nindent 4 }}
+  {{- end }}
 spec:
-  {{- toYaml (mergeOverwrite $spec $values.spec) | nindent 2 }}
+  {{- toYaml $object.spec | nindent 2 }}
+{{- with $object.record }}
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: {{ $values.existingCluster }}-chart-values
+  namespace: {{ $.Release.Namespace }}
+  labels:
+    {{- include "etcd-cluster.labels" $ | nindent 4 }}
+data:
+  spec: {{ quote . }}
+{{- end }}

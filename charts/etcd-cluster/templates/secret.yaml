@@ -1,6 +1,12 @@
 {{- if include "etcd-cluster.hasSecret" . }}
 {{- $given := .Values.auth.rbac.rootPassword }}
 {{- $stored := dig "data" "etcd-root-password" "" (lookup "v1" "Secret" .Release.Namespace (include "etcd-cluster.fullname" .)) }}
+{{- $name := include "etcd-cluster.name" . }}
+{{- if and (not $given) (not $stored) (lookup "v1" "Secret" .Release.Namespace (printf "%s-operator-auth" $name)) }}
+{{- fail (printf "EtcdCluster %s has data with a root password that a generated one would replace: set auth.rbac.rootPassword or auth.rbac.existingSecret. If the data is gone, delete Secret %s-operator-auth" $name $name) }}
+{{- else if and (not $given) (not $stored) .Values.spec.bootstrap }}
+{{- fail "the data in spec.bootstrap may have a root password that a generated one would replace: set auth.rbac.rootPassword or auth.rbac.existingSecret" }}
+{{- end }}
 apiVersion: v1
 kind: Secret
 metadata:
@@ -8,9 +14,11 @@ metadata:
   namespace: {{ .Release.Namespace }}
   labels:
     {{- include "etcd-cluster.labels" . | nindent 4 }}
-  {{- if not $given }}
+  {{- if or (not $given) .Values.existingCluster }}
   annotations:
+    {{- if not $given }}
     etcd-cluster/generated: "true"
+    {{- end }}
     # The PVCs outlive the release, and their data needs this password.
     helm.sh/resource-policy: keep
   {{- end }}

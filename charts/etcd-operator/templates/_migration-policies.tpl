@@ -86,6 +86,59 @@ spec:
     parameterNotFoundAction: Allow
   validationActions: [Deny]
 ---
+# A rollback or an uninstall during a migration would restart or stop the members that have the majority.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: {{ $name }}-source-release
+  labels:
+    {{- include "etcd-operator.labels" . | nindent 4 }}
+spec:
+  failurePolicy: Ignore
+  paramKind:
+    apiVersion: etcd.etcd.io/v1alpha1
+    kind: EtcdCluster
+  matchConstraints:
+    resourceRules:
+      - {apiGroups: [apps], apiVersions: [v1], operations: [UPDATE, DELETE], resources: [statefulsets]}
+      - {apiGroups: [""], apiVersions: [v1], operations: [DELETE], resources: [services]}
+    objectSelector:
+      matchExpressions:
+        - {key: app.kubernetes.io/managed-by, operator: In, values: [Helm]}
+    {{- with include "etcd-operator.watched" . }}
+    {{- . | nindent 4 }}
+    {{- end }}
+  variables:
+    - name: joined
+      expression: >-
+        params.?status.?conditions.orValue([]).exists(c,
+        c.type == 'Migrated' && c.reason in ['JoiningSource', 'AwaitingConfirmation', 'RemovingSource', 'Aborting'])
+    - name: source
+      expression: >-
+        request.resource.resource == 'services' ? params.spec.?services.?aliases.orValue([]).exists(alias, alias.name == request.name)
+        : params.spec.?migration.?statefulSet == optional.of(request.name)
+    - name: disrupts
+      expression: >-
+        request.operation == 'DELETE' || request.options.?fieldManager.orValue('').startsWith('helm') && object.spec != oldObject.spec
+  validations:
+    - expression: "!(variables.joined && variables.source && variables.disrupts) || namespaceObject.status.phase == 'Terminating'"
+      messageExpression: >-
+        request.kind.kind + ' ' + request.name + ' is being migrated to EtcdCluster ' + params.metadata.name +
+        ': first run kubectl etcd migrate confirm ' + params.metadata.name + ' --wait, or migrate abort'
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: {{ $name }}-source-release
+  labels:
+    {{- include "etcd-operator.labels" . | nindent 4 }}
+spec:
+  policyName: {{ $name }}-source-release
+  paramRef:
+    selector: {}
+    parameterNotFoundAction: Allow
+  validationActions: [Deny]
+---
 # A Helm upgrade or a GitOps sync would start the removed members again, with stale data.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -121,6 +174,55 @@ metadata:
     {{- include "etcd-operator.labels" . | nindent 4 }}
 spec:
   policyName: {{ $name }}-source-pods
+  validationActions: [Deny]
+---
+# So would kubectl scale, or a new StatefulSet, which lacks that label. Its pods reach the cluster by their own names, and add themselves as voters.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: {{ $name }}-source-names
+  labels:
+    {{- include "etcd-operator.labels" . | nindent 4 }}
+spec:
+  failurePolicy: Ignore
+  paramKind:
+    apiVersion: etcd.etcd.io/v1alpha1
+    kind: EtcdCluster
+  matchConstraints:
+    resourceRules:
+      - {apiGroups: [apps], apiVersions: [v1], operations: [CREATE, UPDATE], resources: [statefulsets, statefulsets/scale]}
+    objectSelector:
+      matchExpressions:
+        - {key: etcd.etcd.io/cluster, operator: DoesNotExist}
+    {{- with include "etcd-operator.watched" . }}
+    {{- . | nindent 4 }}
+    {{- end }}
+  matchConditions:
+    - name: adds-pods
+      expression: "object.spec.?replicas.orValue(0) > (oldObject == null ? 0 : oldObject.spec.?replicas.orValue(0))"
+  variables:
+    - name: replaced
+      expression: >-
+        !has(params.spec.migration) ||
+        params.?status.?conditions.orValue([]).exists(c, c.type == 'Migrated' && c.reason in ['RemovingSource', 'Migrated'])
+  validations:
+    - expression: >-
+        !variables.replaced || !params.spec.?services.?aliases.orValue([]).exists(alias, (request.name + '-0') in alias.?hostnames.orValue([]))
+      messageExpression: >-
+        'StatefulSet ' + request.name + ' cannot be scaled up: the names of its pods belong to EtcdCluster ' + params.metadata.name +
+        ', which has replaced it. Remove it from its Helm release or from Git, and do not roll back to a revision that has it'
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: {{ $name }}-source-names
+  labels:
+    {{- include "etcd-operator.labels" . | nindent 4 }}
+spec:
+  policyName: {{ $name }}-source-names
+  paramRef:
+    selector: {}
+    parameterNotFoundAction: Allow
   validationActions: [Deny]
 ---
 # They would also point the Services back at those members.

@@ -160,11 +160,11 @@ spec:
         variables.wasOrphan && object.metadata.?labels[?'etcd.etcd.io/cluster'].orValue('') == variables.cluster
         && object.metadata.?ownerReferences.orValue([]).all(o, o in oldObject.metadata.?ownerReferences.orValue([])
         || o.kind == 'EtcdCluster' && o.apiVersion.startsWith('etcd.etcd.io/') && o.name == variables.cluster)
-    # A CA loses its owner when it is retained with the PVCs.
+    # A CA or a signing key loses its owner when it is retained with the PVCs.
     - name: retained
       expression: >-
         variables.wasControlled && variables.cluster != '' && object.metadata.?labels[?'etcd.etcd.io/cluster'].orValue('') == variables.cluster
-        && object.metadata.name in [variables.cluster + '-client-ca', variables.cluster + '-peer-ca']
+        && object.metadata.name in [variables.cluster + '-client-ca', variables.cluster + '-peer-ca', variables.cluster + '-token-key']
     # These stay where the data stays, and belong to no object then.
     - name: password
       expression: >-

@@ -51,7 +51,11 @@ func writeTokenKeys(ctx context.Context, w *kube.Writer, c resources.Cluster) er
 		}
 		keys.Needed[c.TokenKeyName(key)] = key
 	}
-	return w.WriteSecret(ctx, c.TokenKeySecret(keys.Needed), keys.Secret)
+	secret := c.TokenKeySecret(keys.Needed)
+	if keys.retained {
+		c.Retain(secret)
+	}
+	return w.WriteSecret(ctx, secret, keys.Secret)
 }
 
 func randomSecret() string {

@@ -7,6 +7,7 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
+	"encoding/json"
 	"fmt"
 	"slices"
 	"time"
@@ -53,6 +54,8 @@ type State struct {
 	Passwords map[string]string
 	// TokenKey is the name of the JWT signing key for pod templates.
 	TokenKey string
+	// TokenSecret has the signing keys. It may be nil.
+	TokenSecret *corev1.Secret
 	// Login is how the operator logs in; nil if it has no password.
 	Login *etcd.Login
 	// secrets are those of others that were read, by name, and versions those of all that were.
@@ -76,7 +79,9 @@ func (r *Reader) Read(ctx context.Context, c resources.Cluster, held inventory.O
 	if err != nil {
 		return nil, err
 	}
-	a.Tokens, a.TokenKey = keys.Tokens, keys.next
+	a.Tokens, a.TokenKey, a.TokenSecret = keys.Tokens, keys.next, keys.Secret
+	hadKey := len(resources.TokenKeysOf(held.PodSpecs(c))) > 0 || keys.AwaitsFirstKey && inventory.HaveData(held.Claims)
+	a.Tokens.Lost = hadKey && keys.SecretDue != "" && keys.Secret == nil && keys.Given == nil
 	return a, nil
 }
 
@@ -169,8 +174,19 @@ func (r *Reader) readGeneratedPassword(ctx context.Context, c resources.Cluster,
 	case a.Wanted && AuthSecretDue(c, secret):
 		a.SecretsDue = append(a.SecretsDue, name)
 	}
-	a.addPassword(user, secret, KeyPassword)
+	if a.addPassword(user, secret, KeyPassword) && user == state.RootUser && isGenerated(secret) {
+		a.GeneratedRoot = name
+	}
 	return nil
+}
+
+// isGenerated reports whether the operator has written the password in a Secret. A user who changes it becomes the manager
+// of that field. Unlike an annotation, this also works for the Secrets of earlier releases.
+func isGenerated(secret *corev1.Secret) bool {
+	return slices.ContainsFunc(secret.ManagedFields, func(entry metav1.ManagedFieldsEntry) bool {
+		fields, _ := json.Marshal(entry.FieldsV1)
+		return entry.Manager == naming.FieldManager && bytes.Contains(fields, []byte(`"f:`+KeyPassword+`"`))
+	})
 }
 
 // addPassword takes a password down if it can be used, and tells whether.

@@ -31,6 +31,8 @@ type TokenKeys struct {
 	Given []byte
 	// next is the name of the key for pod templates.
 	next string
+	// retained reports whether the Secret has no owner on purpose.
+	retained bool
 }
 
 // ReadTokenKeys reads the signing keys and the members that use them, without a cache.
@@ -49,9 +51,9 @@ func readTokenKeys(ctx context.Context, live client.Reader, c resources.Cluster,
 	if keys.Secret, keys.Problem, err = ReadAuthSecret(ctx, live, c, c.Names().TokenKeySecretName()); err != nil {
 		return keys, err
 	}
-	var stored map[string][]byte
-	if keys.Secret != nil {
-		stored = keys.Secret.Data
+	stored, err := keys.readStored(ctx, live, c, len(members) > 0)
+	if err != nil {
+		return keys, err
 	}
 	current, mounted := c.CurrentTokenKey(stored), resources.TokenKeysOf(members)
 	keys.Needed = map[string][]byte{}
@@ -65,7 +67,7 @@ func readTokenKeys(ctx context.Context, live client.Reader, c resources.Cluster,
 			return keys, err
 		}
 	}
-	if keys.Problem.IsZero() && (current == "" || len(keys.Needed) < len(stored) || !metav1.IsControlledBy(keys.Secret, c.EtcdCluster)) {
+	if keys.Problem.IsZero() && (current == "" || len(keys.Needed) < len(stored) || !keys.retained && !metav1.IsControlledBy(keys.Secret, c.EtcdCluster)) {
 		keys.SecretDue = c.Names().TokenKeySecretName()
 	}
 	// Until the new key is stored, members keep their pod templates.
@@ -74,6 +76,21 @@ func readTokenKeys(ctx context.Context, live client.Reader, c resources.Cluster,
 	}
 	keys.JWT, keys.AwaitsFirstKey = true, current == "" && len(members) == 0
 	return keys, nil
+}
+
+// readStored returns the keys in the Secret, and records whether it is retained. Retained keys count only together with their
+// data, because a new database must not accept the tokens of an earlier one.
+func (k *TokenKeys) readStored(ctx context.Context, live client.Reader, c resources.Cluster, hasMembers bool) (map[string][]byte, error) {
+	if k.Secret == nil {
+		return nil, nil
+	}
+	if c.IsRetained(k.Secret) && !hasMembers {
+		if pvcs, err := inventory.Claims(ctx, live, c); err != nil || !inventory.HaveData(pvcs) {
+			return nil, err
+		}
+	}
+	k.retained = c.IsRetained(k.Secret) && c.RetainsSecret(k.Secret.Name)
+	return k.Secret.Data, nil
 }
 
 // readSigningKey reads the user's signing key, if the spec names one. etcd would not start with a key that it cannot parse.

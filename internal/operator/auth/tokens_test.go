@@ -43,7 +43,7 @@ func TestTokens_TypeAndSigningKey(t *testing.T) {
 		"existing cluster gets its key":      {auth: jwt, mounted: []string{""}, stored: stored, want: state.Tokens{JWT: true}, wantKey: first},
 		"authentication is disabled":         {mounted: []string{first}, stored: stored, want: state.Tokens{JWT: true}, wantKey: first},
 		"back to simple tokens":              {auth: simple, mounted: []string{first}, stored: stored},
-		"lost Secret":                        {auth: unset, mounted: []string{first}, want: due, wantKey: first},
+		"lost Secret":                        {auth: unset, mounted: []string{first}, want: state.Tokens{JWT: true, Lost: true, SecretDue: due.SecretDue}, wantKey: first},
 		"edited key":                         {auth: unset, mounted: []string{first}, stored: map[string][]byte{first: []byte("x")}, want: due, wantKey: first},
 		"new key version":                    {auth: enabled(v1alpha1.AuthTokens{KeyVersion: 1}), mounted: []string{first}, stored: stored, want: due, wantKey: first},
 		"old key in use": {

@@ -46,6 +46,10 @@ func ClusterProblem(backup *v1alpha1.EtcdBackup, c resources.Cluster) state.Prob
 	if slices.ContainsFunc(c.Status.Members, GivesSnapshots) {
 		return state.Problem{}
 	}
+	if c.Lifecycle().Migrating() {
+		return state.Problem{Reason: v1alpha1.ReasonClusterUnavailable, Message: fmt.Sprintf(
+			"EtcdCluster %s is being migrated, and has no voter of its own yet: the backup will start at the latest after kubectl etcd migrate confirm %s", name, c.Name)}
+	}
 	return state.Problem{Reason: v1alpha1.ReasonClusterUnavailable, Message: fmt.Sprintf("EtcdCluster %s has no healthy voter: the backup will start when it has one", name)}
 }
 

@@ -19,12 +19,21 @@ import (
 // Metadata by which deployment tools track an object. Without it, and with KeepAnnotations, they do not delete the Service with the old release.
 var (
 	trackingLabels      = []string{"helm.sh/chart", "kustomize.toolkit.fluxcd.io/name", "kustomize.toolkit.fluxcd.io/namespace", "argocd.argoproj.io/instance"}
-	trackingAnnotations = []string{"meta.helm.sh/release-name", "meta.helm.sh/release-namespace", "argocd.argoproj.io/tracking-id"}
+	trackingAnnotations = []string{"meta.helm.sh/release-namespace", "argocd.argoproj.io/tracking-id"}
 )
 
 // KeepAnnotations keep Helm, Argo CD and Flux from deleting an object that has left their manifests.
 var KeepAnnotations = map[string]string{
 	"helm.sh/resource-policy": "keep", "argocd.argoproj.io/sync-options": "Prune=false,Delete=false", "kustomize.toolkit.fluxcd.io/prune": "disabled",
+}
+
+const helmReleaseName = "meta.helm.sh/release-name"
+
+// ReleaseNotice replaces the name of the Helm release on an object of a replaced source. Helm quotes it when it refuses to
+// install that object again, and its own message would only suggest taking ownership.
+func ReleaseNotice(cluster string) string {
+	return "EtcdCluster " + cluster + " has replaced this etcd: disable the etcd chart with the values that kubectl etcd migrate printed, " +
+		"and do not pass --take-ownership for it"
 }
 
 // newAliasService returns the Service for an alias that has none, with the address that it had before.
@@ -48,6 +57,9 @@ func asAlias(c resources.Cluster, alias v1alpha1.ServiceAlias, live *corev1.Serv
 		c.Adopt(service)
 		maps.DeleteFunc(service.Labels, func(key, _ string) bool { return slices.Contains(trackingLabels, key) })
 		maps.DeleteFunc(service.Annotations, func(key, _ string) bool { return slices.Contains(trackingAnnotations, key) })
+		if service.Annotations[helmReleaseName] != "" {
+			service.Annotations[helmReleaseName] = ReleaseNotice(c.Name)
+		}
 		for key, value := range KeepAnnotations {
 			metav1.SetMetaDataAnnotation(&service.ObjectMeta, key, value)
 		}

@@ -156,7 +156,7 @@ func (a access) endpoint(location *url.URL, address string) etcd.Endpoint {
 // each named after the member that responded there.
 func (s Source) Identify(c resources.Cluster, seen *state.Etcd) (state.Migration, []etcd.Endpoint) {
 	m, endpoints := s.migration, slices.Clone(s.Endpoints)
-	if m.Stage == "" {
+	if m.Stage == "" && len(c.Spec.Services.Aliases) == 0 {
 		return m, nil
 	}
 	own := max(len(seen.Statuses)-len(endpoints), 0)
@@ -166,7 +166,10 @@ func (s Source) Identify(c resources.Cluster, seen *state.Etcd) (state.Migration
 		l := &seen.List.Members[i]
 		isOurs := c.Names().MemberOf(l.PeerURL) != "" || slices.ContainsFunc(seen.Statuses, func(s state.MemberStatus) bool { return s.ID == l.ID })
 		name := sourceName(*l, m.StatefulSet)
-		if isOurs || !c.Lifecycle().Migrating() && !m.StatefulSet.Owns(name) {
+		if !c.Lifecycle().Migrating() && !m.StatefulSet.Owns(name) {
+			name = podBehindAlias(c, l.PeerURL)
+		}
+		if isOurs || name == "" {
 			continue
 		}
 		if slices.ContainsFunc(seen.List.Members[:i], func(other state.ListedMember) bool { return other.Source == name }) {
@@ -180,6 +183,23 @@ func (s Source) Identify(c resources.Cluster, seen *state.Etcd) (state.Migration
 		}
 	}
 	return m, endpoints
+}
+
+// podBehindAlias returns the first label of a peer URL whose DNS name belongs to one of the cluster's headless aliases, and
+// otherwise "". Such a name leads to the client Service, so the member can never be reached.
+func podBehindAlias(c resources.Cluster, peerURL string) string {
+	location, err := url.Parse(peerURL)
+	if err != nil {
+		return ""
+	}
+	pod, domain, _ := strings.Cut(location.Hostname(), ".")
+	for _, alias := range c.Spec.Services.Aliases {
+		inNamespace := alias.Name + "." + c.Namespace
+		if len(alias.Hostnames) > 0 && (domain == alias.Name || domain == inNamespace || strings.HasPrefix(domain+".", inNamespace+".svc.")) {
+			return pod
+		}
+	}
+	return ""
 }
 
 // plainName matches the member names that are safe in --initial-cluster and in messages.

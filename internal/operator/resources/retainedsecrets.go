@@ -12,15 +12,15 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
-// RetainsSecret reports whether a Secret has a generated CA that must outlive the EtcdCluster together with the PVCs, so
-// that the certificates of clients stay valid for that data.
+// RetainsSecret reports whether a Secret has a generated CA or a signing key that must outlive the EtcdCluster together
+// with the PVCs, so that the certificates and tokens of clients stay valid for that data.
 func (c Cluster) RetainsSecret(name string) bool {
 	isCA := func(plane state.PlaneName) bool {
 		return name == c.Names().AuthoritySecret(plane) && !c.TLS().hasSource(plane) && c.TLS().GivenCA(plane) == ""
 	}
 	storage := c.Spec.Storage
 	keepsData := storage.Retention.WhenDeleted == v1alpha1.RetentionRetain && storage.Medium != v1alpha1.StorageMediumMemory
-	return keepsData && (isCA(state.PlaneClient) || isCA(state.PlanePeer))
+	return keepsData && (isCA(state.PlaneClient) || isCA(state.PlanePeer) || name == c.Names().TokenKeySecretName())
 }
 
 // MustRetain reports whether a Secret would be deleted with the EtcdCluster, although there is data that needs it.

@@ -27,7 +27,7 @@ const (
 // in again in time: Patroni 3.0 demotes its primary. With etcd's default that would happen every five minutes.
 const defaultTokenTTL = "31536000"
 
-// TokenKeySecret builds the Secret with the given JWT signing keys. It is deleted with the cluster, because no data depends on the keys.
+// TokenKeySecret builds the Secret with the given JWT signing keys.
 func (c Cluster) TokenKeySecret(keys map[string][]byte) *corev1.Secret {
 	return &corev1.Secret{
 		TypeMeta:   metav1.TypeMeta{APIVersion: "v1", Kind: "Secret"},
@@ -59,12 +59,16 @@ func (c Settings) TokenMethod() string {
 
 // CurrentTokenKey returns the name of the stored key for the key version in the spec, or "" if there is none.
 func (c Cluster) CurrentTokenKey(keys map[string][]byte) string {
+	tokens, copied := c.Spec.Security.Auth.Tokens, ""
 	for _, name := range slices.Sorted(maps.Keys(keys)) {
-		if name == c.TokenKeyName(keys[name]) {
+		switch wanted := c.TokenKeyName(keys[name]); {
+		case name == wanted:
 			return name
+		case tokens.SigningKey == nil && strings.HasPrefix(name, wanted+"-"):
+			copied = name // A manifest that no longer names the user's key does not replace it with a generated one.
 		}
 	}
-	return ""
+	return copied
 }
 
 // WantsJWT reports whether members should issue JWTs, given the specs of their pods and pod templates. If the token type is unset,

@@ -26,6 +26,8 @@ type Auth struct {
 	Roles []AuthRole
 	// SecretsDue are the operator's own Secrets of passwords that have to be written.
 	SecretsDue []string
+	// GeneratedRoot is the Secret with the root password if the operator has generated that password, and otherwise empty.
+	GeneratedRoot string
 	// Problem is what cannot be done as asked.
 	Problem Problem
 	// TrailingNewlines names the users whose password ends in a newline, with their Secrets.
@@ -39,6 +41,8 @@ type Tokens struct {
 	JWT bool
 	// AwaitsFirstKey reports that the cluster has neither members nor a key.
 	AwaitsFirstKey bool
+	// Lost reports that the cluster has existing data or members, and neither a stored key nor one in the spec.
+	Lost bool
 	// SecretDue is the name of the key's Secret if it must be written, and Problem is why it cannot be.
 	SecretDue string
 	Problem   Problem

@@ -162,7 +162,7 @@ func (v *View) adjustSpecForMigration() {
 
 // findSource assesses the listed members of the source. Their votes count in all guards.
 func (v *View) findSource() {
-	if v.Migration.Stage == "" {
+	if v.listedSources() == 0 {
 		return
 	}
 	all, set := Etcd{Statuses: slices.Concat(v.Migration.Statuses, v.Etcd.Statuses)}, v.Migration.StatefulSet

@@ -91,6 +91,9 @@ func migrate(ctx context.Context, k *cli.Client, flags *migrateFlags, out io.Wri
 	if err := createAll(ctx, k, append(objects, plan.Manifest()...), out); err != nil {
 		return err
 	}
+	if err := plan.removal.editRevisions(ctx, k, plan.removal.hold); err != nil {
+		fmt.Fprintf(out, "Warning: uninstalling the source's release would delete Secrets that it needs: %v\n", err)
+	}
 	return followMigration(ctx, k, plan.Cluster.Name, v1alpha1.ReasonAwaitingConfirmation, flags.timeout, out)
 }
 

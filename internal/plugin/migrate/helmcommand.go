@@ -2,6 +2,7 @@ package migrate
 
 import (
 	"cmp"
+	"encoding/json"
 	"fmt"
 	"maps"
 	"regexp"
@@ -11,6 +12,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
@@ -20,6 +23,7 @@ import (
 // removalStep returns the step that removes the source after the migration.
 func (r *removal) removalStep() string {
 	name, namespace := r.release.Name, r.release.Namespace
+	flux := client.ObjectKey{Namespace: r.set.Labels[fluxNamespace], Name: r.set.Labels[fluxName]}
 	switch {
 	case name == "":
 		return fmt.Sprintf("Remove StatefulSet %[1]s and its Services from your manifests, and run: kubectl delete statefulset %[1]s --namespace %s",
@@ -28,6 +32,8 @@ func (r *removal) removalStep() string {
 		return fmt.Sprintf("Uninstall Helm release %s. If etcd is a sub-chart, disable it instead, and set the application's external etcd to %s", name, r.clientURL())
 	case r.sharesChart:
 		return fmt.Sprintf("Remove StatefulSet %s and its Services from the chart of Helm release %s, and upgrade the release", r.set.Name, name)
+	case !strings.Contains(r.chart, "/") && flux.Name != "":
+		return fmt.Sprintf("Set spec.uninstall.disableHooks in HelmRelease %s, resume it, and remove it from Git", flux)
 	case !strings.Contains(r.chart, "/"):
 		return fmt.Sprintf("Uninstall the source: helm uninstall %s --namespace %s%s", name, namespace, r.hookFlag())
 	}
@@ -36,16 +42,38 @@ func (r *removal) removalStep() string {
 	if len(values) == 0 {
 		step += ", and add the values that set the application's external etcd to " + r.clientURL()
 	}
+	values = slices.Insert(values, 0, r.condition(path)+"=false")
+	if flux.Name != "" {
+		return fmt.Sprintf("%s. Add this to spec.values of HelmRelease %s, and resume it:\n%s", step, flux, valuesFile(values))
+	}
 	command := fmt.Sprintf(`helm upgrade %s "$CHART" --version %s --namespace %s --reuse-values`, name, shellQuote(chart.Version), namespace)
-	for _, value := range slices.Insert(values, 0, r.condition(path)+"=false") {
+	for _, value := range values {
 		command += " --set " + shellQuote(value)
 	}
-	return fmt.Sprintf("%s. With CHART set to the location of the chart %q, run: %s", step, chart.Name, command)
+	return fmt.Sprintf("%s. Every later upgrade needs these values, so add them to your values file:\n%s\nWith CHART set to the location of the chart %q, run: %s",
+		step, valuesFile(values), chart.Name, command)
+}
+
+// valuesFile converts the arguments of --set to indented YAML.
+func valuesFile(values []string) string {
+	file := map[string]any{}
+	for _, assignment := range values {
+		path, text, _ := strings.Cut(assignment, "=")
+		var value any = text
+		if item, isList := strings.CutPrefix(text, "{"); isList {
+			value = []any{strings.TrimSuffix(item, "}")}
+		} else {
+			_ = json.Unmarshal([]byte(text), &value) // Anything but a number or a boolean stays a string.
+		}
+		_ = unstructured.SetNestedField(file, value, strings.Split(path, ".")...) // No path is a prefix of another one.
+	}
+	text, _ := yaml.Marshal(file)
+	return "  " + strings.ReplaceAll(strings.TrimSpace(string(text)), "\n", "\n  ")
 }
 
 // hookFlag skips delete hooks: kamaji-etcd's deletes the Secrets with its certificates.
 func (r *removal) hookFlag() string {
-	for _, hook := range r.revisions[len(r.revisions)-1].Hooks {
+	for _, hook := range slices.MaxFunc(r.revisions, func(a, b *helmRelease) int { return a.Version - b.Version }).Hooks {
 		if slices.Contains(hook.Events, "pre-delete") || slices.Contains(hook.Events, "post-delete") {
 			return " --no-hooks"
 		}

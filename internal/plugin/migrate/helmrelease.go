@@ -2,17 +2,21 @@ package migrate
 
 import (
 	"bytes"
+	"cmp"
 	"compress/gzip"
 	"context"
 	"encoding/base64"
 	"encoding/json"
 	"errors"
 	"fmt"
+	"reflect"
 	"regexp"
 	"slices"
 	"strings"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
@@ -20,9 +24,10 @@ import (
 
 // helmRelease is a revision of a Helm release, as Helm 3 and 4 store it in a Secret.
 type helmRelease struct {
-	Version  int    `json:"version"`
-	Manifest string `json:"manifest"`
-	Chart    struct {
+	Namespace string `json:"namespace"`
+	Version   int    `json:"version"`
+	Manifest  string `json:"manifest"`
+	Chart     struct {
 		Metadata struct {
 			Name         string `json:"name"`
 			Version      string `json:"version"`
@@ -43,25 +48,41 @@ type helmRelease struct {
 	fields map[string]json.RawMessage
 }
 
-// readRevisions returns the revisions that Helm's next command may use, oldest first: the deployed one, and failed ones after it.
-func readRevisions(ctx context.Context, from client.Reader, release client.ObjectKey) (revisions []*helmRelease, err error) {
+// findRevisions returns the revisions of a StatefulSet's Helm release. Flux stores them in the namespace of the
+// HelmRelease by default, and with storageNamespace anywhere.
+func findRevisions(ctx context.Context, from client.Reader, set *appsv1.StatefulSet) ([]*helmRelease, error) {
+	release := client.ObjectKey{Namespace: cmp.Or(set.Annotations[helmReleaseNamespace], set.Namespace), Name: set.Annotations[helmReleaseName]}
+	var failed error
+	for _, storage := range slices.Compact([]string{cmp.Or(set.Labels[fluxNamespace], release.Namespace), release.Namespace, metav1.NamespaceAll}) {
+		revisions, err := readRevisions(ctx, from, storage, release)
+		if len(revisions) > 0 {
+			return revisions, nil
+		}
+		failed = cmp.Or(failed, err)
+	}
+	return nil, cmp.Or(failed, fmt.Errorf("no Secret stores Helm release %s", release))
+}
+
+// readRevisions returns the revisions of a release that are stored in a namespace: the deployed one, then the newest first.
+func readRevisions(ctx context.Context, from client.Reader, storage string, release client.ObjectKey) (revisions []*helmRelease, err error) {
 	var secrets corev1.SecretList
-	if err := from.List(ctx, &secrets, client.InNamespace(release.Namespace), client.MatchingLabels{"owner": "helm", "name": release.Name}); err != nil {
+	if err := from.List(ctx, &secrets, client.InNamespace(storage), client.MatchingLabels{"owner": "helm", "name": release.Name}); err != nil {
 		return nil, fmt.Errorf("listing the Secrets of Helm release %s: %w", release, err)
 	}
 	for i := range secrets.Items {
-		if secrets.Items[i].Labels["status"] == "superseded" {
-			continue
-		}
 		revision := &helmRelease{secret: &secrets.Items[i]}
 		if err := revision.decode(); err != nil {
 			return nil, fmt.Errorf("decoding Secret %s of Helm release %s: %w", revision.secret.Name, release, err)
 		}
-		revisions = append(revisions, revision)
+		if revision.Namespace == release.Namespace {
+			revisions = append(revisions, revision)
+		}
 	}
-	slices.SortFunc(revisions, func(a, b *helmRelease) int { return a.Version - b.Version })
-	deployed := slices.IndexFunc(revisions, func(r *helmRelease) bool { return r.secret.Labels["status"] == "deployed" })
-	return revisions[max(deployed, 0):], nil
+	slices.SortFunc(revisions, func(a, b *helmRelease) int { return b.Version - a.Version })
+	if i := slices.IndexFunc(revisions, func(r *helmRelease) bool { return r.secret.Labels["status"] == "deployed" }); i > 0 {
+		revisions = slices.Concat(revisions[i:i+1], revisions[:i], revisions[i+1:])
+	}
+	return revisions, nil
 }
 
 func (r *helmRelease) decode() error {
@@ -98,15 +119,17 @@ func (r *helmRelease) documents() (documents []document) {
 	return documents
 }
 
-// keep sets Helm's resource policy on objects in the stored manifest. helm uninstall reads the policy there, not from the live objects.
-func (r *helmRelease) keep(ctx context.Context, to client.Writer, kept []string) error {
+// edit changes the objects in the stored manifest, and removes the ones for which change returns false.
+func (r *helmRelease) edit(ctx context.Context, to client.Writer, change func(document) bool) error {
 	var manifest strings.Builder
 	changed := false
 	for _, d := range r.documents() {
-		if slices.Contains(kept, describe(d.object)) && d.object.GetAnnotations()[helmPolicy] != "keep" {
-			annotations := d.object.GetAnnotations()
-			setKey(&annotations, helmPolicy, "keep")
-			d.object.SetAnnotations(annotations)
+		before := d.object.DeepCopy()
+		if d.object.GetKind() != "" && !change(d) {
+			changed = true
+			continue
+		}
+		if !reflect.DeepEqual(before, d.object) {
 			text, err := yaml.Marshal(d.object.Object)
 			if err != nil {
 				return err

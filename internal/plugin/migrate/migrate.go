@@ -54,6 +54,8 @@ type Plan struct {
 	Findings []string
 	// LastSteps follow the confirmation.
 	LastSteps []string
+
+	removal *removal
 }
 
 // source is the StatefulSet that is inspected.
@@ -111,6 +113,7 @@ func (s *source) inspect(ctx context.Context) (err error) {
 	}
 	s.findManagers(ctx)
 	old := inspectRemoval(ctx, s.Reader, s.plan.Cluster, s.set)
+	s.plan.removal = old
 	s.plan.Findings, s.plan.LastSteps = append(s.plan.Findings, old.notes...), old.steps(migration.PodNames(s.set))
 	return s.allowTraffic(ctx)
 }

@@ -29,7 +29,7 @@ func (p *Plan) Print(to io.Writer, command string) error {
 	}
 	fmt.Fprintln(to, "\n# Steps:")
 	for i, step := range p.steps(command) {
-		fmt.Fprintf(to, "#   %d. %s\n", i+1, step)
+		fmt.Fprintf(to, "#   %d. %s\n", i+1, strings.ReplaceAll(step, "\n", "\n#      "))
 	}
 	return nil
 }

@@ -19,8 +19,15 @@ import (
 
 // Annotations of Helm.
 const (
-	helmPolicy      = "helm.sh/resource-policy"
-	helmReleaseName = "meta.helm.sh/release-name"
+	helmPolicy           = "helm.sh/resource-policy"
+	helmReleaseName      = "meta.helm.sh/release-name"
+	helmReleaseNamespace = "meta.helm.sh/release-namespace"
+)
+
+// Labels of the objects of a Flux HelmRelease.
+const (
+	fluxName      = "helm.toolkit.fluxcd.io/name"
+	fluxNamespace = "helm.toolkit.fluxcd.io/namespace"
 )
 
 // keptKinds are the objects of an etcd chart that clients or data depend on. A DataStore is Kamaji's reference to an etcd.
@@ -33,6 +40,8 @@ type removal struct {
 	// release has no name if Helm does not manage the source.
 	release   client.ObjectKey
 	revisions []*helmRelease
+	// unreadable is why the revisions of the release are unknown.
+	unreadable error
 	// chart is the path of the StatefulSet's chart in the release, or empty if the release cannot be read. sharesChart reports whether that chart has
 	// other workloads.
 	chart       string
@@ -53,12 +62,12 @@ func inspectRemoval(ctx context.Context, from client.Reader, cluster *v1alpha1.E
 	for _, secret := range references(&set.Spec.Template.Spec).secrets {
 		r.addKept("v1", "Secret", secret)
 	}
-	var releaseErr error
 	if r.release.Name != "" {
-		r.revisions, releaseErr = readRevisions(ctx, from, r.release)
+		r.revisions, r.unreadable = findRevisions(ctx, from, set)
 	}
 	users, usersErr := listWorkloads(ctx, from, cluster, set)
 	if len(r.revisions) > 0 {
+		r.release.Namespace = r.revisions[0].secret.Namespace
 		r.readManifest(users)
 	}
 	for _, user := range users {
@@ -66,16 +75,17 @@ func inspectRemoval(ctx context.Context, from client.Reader, cluster *v1alpha1.E
 			r.notes = append(r.notes, fmt.Sprintf("%s uses %s.", user.name, strings.Join(used, ", ")))
 		}
 	}
-	if len(r.kept) > 0 {
+	if r.unreadable != nil {
+		r.notes = append(r.notes, fmt.Sprintf("Check yourself what an uninstall or a rollback of the release deletes, such as %s: %v.",
+			strings.Join(r.keptNames(), ", "), r.unreadable))
+	} else if len(r.kept) > 0 {
 		r.notes = append(r.notes, "migrate confirm keeps Helm, Argo CD and Flux from deleting "+strings.Join(r.keptNames(), ", ")+".")
 	}
 	if len(r.deleted) > 0 {
 		r.notes = append(r.notes, "Removing the source's chart deletes "+strings.Join(r.deleted, ", ")+".")
 	}
-	for _, err := range []error{releaseErr, usersErr} {
-		if err != nil {
-			r.notes = append(r.notes, fmt.Sprintf("Check yourself what depends on the source: %v.", err))
-		}
+	if usersErr != nil {
+		r.notes = append(r.notes, fmt.Sprintf("Check yourself what depends on the source: %v.", usersErr))
 	}
 	return r
 }
@@ -127,25 +137,34 @@ func (r *removal) readManifest(users []workload) {
 
 // protect annotates the kept objects, so that no deployment tool deletes them with the source.
 func (r *removal) protect(ctx context.Context, to client.Writer) error {
-	// Helm 4 does not uninstall an object that has lost the annotation with its release, even if a failed upgrade has stored a new manifest.
-	annotations := map[string]any{helmReleaseName: nil}
-	for key, value := range migration.KeepAnnotations {
-		annotations[key] = value
-	}
-	patch, err := json.Marshal(map[string]any{"metadata": map[string]any{"annotations": annotations}})
-	if err != nil {
-		return err
-	}
-	var errs []error
+	// An object that stays in a manifest keeps its release. The others get a notice, with which Helm refuses to install them again.
+	stays := map[string]bool{}
+	errs := []error{r.unreadable, r.editRevisions(ctx, to, func(d document) bool {
+		stays[describe(d.object)] = r.disown(d)
+		return stays[describe(d.object)]
+	})}
 	for _, object := range r.kept {
-		if err := client.IgnoreNotFound(to.Patch(ctx, object.DeepCopy(), client.RawPatch(types.MergePatchType, patch))); err != nil {
-			errs = append(errs, fmt.Errorf("annotating %s: %w", describe(object), err))
+		annotations := map[string]any{annotationHeld: nil}
+		for key, value := range migration.KeepAnnotations {
+			annotations[key] = value
 		}
-	}
-	for _, revision := range r.revisions {
-		errs = append(errs, revision.keep(ctx, to, r.keptNames()))
+		if kept, rendered := stays[describe(object)]; rendered && !kept || r.unreadable != nil {
+			annotations[helmReleaseName] = migration.ReleaseNotice(r.cluster.Name)
+		}
+		errs = append(errs, annotateLive(ctx, to, object, annotations))
 	}
 	return errors.Join(errs...)
+}
+
+func annotateLive(ctx context.Context, to client.Writer, object *unstructured.Unstructured, annotations map[string]any) error {
+	patch, err := json.Marshal(map[string]any{"metadata": map[string]any{"annotations": annotations}})
+	if err == nil {
+		err = client.IgnoreNotFound(to.Patch(ctx, object.DeepCopy(), client.RawPatch(types.MergePatchType, patch)))
+	}
+	if err != nil {
+		return fmt.Errorf("annotating %s: %w", describe(object), err)
+	}
+	return nil
 }
 
 // steps are what is left to the user after the confirmation. pods are the source's pods.

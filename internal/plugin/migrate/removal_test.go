@@ -36,7 +36,7 @@ func newOldRelease(t *testing.T, chart, fields string, more ...string) oldReleas
 		kind, name, _ := strings.Cut(object, " ")
 		manifest += "---\n# Source: " + chart + "/templates/all.yaml\napiVersion: v1\nkind: " + kind + "\nmetadata: {name: " + name + "}\n"
 	}
-	record := map[string]any{"version": 1, "manifest": manifest, "unknown": "stays"}
+	record := map[string]any{"version": 1, "namespace": "shop", "manifest": manifest, "unknown": "stays"}
 	err := yaml.Unmarshal([]byte(fields), &record)
 	text, _ := yaml.Marshal(record)
 	text, _ = yaml.YAMLToJSON(text)
@@ -131,7 +131,7 @@ Removing the source's chart deletes PodDisruptionBudget shop-etcd, StatefulSet s
 	for _, d := range stored.documents() {
 		policies = append(policies, d.object.GetKind()+"="+d.object.GetAnnotations()[helmPolicy])
 	}
-	if got := strings.Join(policies, " "); got != "Secret=keep Service=keep PodDisruptionBudget= StatefulSet=" || string(stored.fields["unknown"]) != `"stays"` {
+	if got := strings.Join(policies, " "); got != "PodDisruptionBudget= StatefulSet=" || string(stored.fields["unknown"]) != `"stays"` {
 		t.Errorf("the stored release has the policies %s, and the unknown field %s", got, stored.fields["unknown"])
 	}
 }

@@ -69,6 +69,9 @@ func setStage(cluster *v1alpha1.EtcdCluster, stage v1alpha1.MigrationStage) erro
 	case stage == v1alpha1.MigrationConfirm && !slices.Contains(joined, reason):
 		return fmt.Errorf("EtcdCluster %s/%s has not joined its source; see kubectl etcd status %[2]s --namespace %[1]s", cluster.Namespace, cluster.Name)
 	}
+	if stage == v1alpha1.MigrationConfirm && cluster.Annotations[helmReleaseName] == "" {
+		setKey(&cluster.Annotations, helmPolicy, "keep") // A release that takes the cluster over must not delete it.
+	}
 	cluster.Spec.Migration.Stage = stage
 	return nil
 }
@@ -86,9 +89,14 @@ func (c *stageChange) set(ctx context.Context, stage v1alpha1.MigrationStage, en
 }
 
 func (c *stageChange) abort(ctx context.Context) error {
-	if err := c.set(ctx, v1alpha1.MigrationAbort, v1alpha1.ReasonAborted); err != nil || !c.waits.Enabled {
+	if err := c.set(ctx, v1alpha1.MigrationAbort, v1alpha1.ReasonAborted); err != nil {
 		return err
 	}
+	if !c.waits.Enabled {
+		fmt.Fprintln(c.out, "Repeat this command with --wait to clean up")
+		return nil
+	}
+	c.finishRelease(ctx, false)
 	fmt.Fprintf(c.out, "To clean up, run: kubectl delete etcdcluster %[1]s --namespace %[2]s && kubectl delete secret,networkpolicy --selector %[3]s=%[1]s --namespace %[2]s\n",
 		c.cluster.Name, c.Namespace, labelCreatedFor)
 	return nil
@@ -108,20 +116,20 @@ func (c *stageChange) confirm(ctx context.Context) error {
 		fmt.Fprintln(c.out, "Repeat this command with --wait to clean up, and to see how to remove the source")
 		return nil
 	}
-	if err == nil {
+	if err == nil && c.finishRelease(ctx, true) {
 		c.cleanUp(ctx, old != nil)
 	}
 	if old != nil {
 		fmt.Fprintln(c.out, "\nNext steps:")
 		for i, step := range old.steps(c.sourcePods()) {
-			fmt.Fprintf(c.out, "  %d. %s\n", i+1, step)
+			fmt.Fprintf(c.out, "  %d. %s\n", i+1, strings.ReplaceAll(step, "\n", "\n     "))
 		}
 	}
 	return nil
 }
 
-// protectClients returns nil if the source has no StatefulSet, or no longer.
-func (c *stageChange) protectClients(ctx context.Context) (*removal, error) {
+// inspectSource returns nil if the source has no StatefulSet, or no longer.
+func (c *stageChange) inspectSource(ctx context.Context) (*removal, error) {
 	name, set := c.cluster.Spec.Migration.StatefulSet, &appsv1.StatefulSet{}
 	if name == "" {
 		return nil, nil
@@ -129,7 +137,27 @@ func (c *stageChange) protectClients(ctx context.Context) (*removal, error) {
 	if exists, err := kube.Read(ctx, c.Client.Client, client.ObjectKey{Namespace: c.Namespace, Name: name}, set); !exists {
 		return nil, err
 	}
-	old := inspectRemoval(ctx, c.Client.Client, c.cluster, set)
+	return inspectRemoval(ctx, c.Client.Client, c.cluster, set), nil
+}
+
+// finishRelease adapts the source's Helm release to the end of the migration, and reports whether that succeeded.
+func (c *stageChange) finishRelease(ctx context.Context, replaced bool) bool {
+	old, err := c.inspectSource(ctx)
+	if old != nil {
+		err = old.finish(ctx, c.Client.Client, replaced)
+	}
+	if err != nil {
+		fmt.Fprintf(c.out, "Warning: cannot update the source's Helm release. Fix this, and repeat the command: %v\n", err)
+	}
+	return err == nil
+}
+
+// protectClients keeps what the clients use from being deleted with the source. It returns nil if there is no source.
+func (c *stageChange) protectClients(ctx context.Context) (*removal, error) {
+	old, err := c.inspectSource(ctx)
+	if old == nil {
+		return nil, err
+	}
 	for _, note := range old.notes {
 		fmt.Fprintln(c.out, "Note:", note)
 	}

@@ -7,6 +7,7 @@ import (
 	"crypto/tls"
 	"errors"
 	"fmt"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -408,8 +409,19 @@ func TestAuthOfKeptVolumes(t *testing.T) {
 		s.gone(old)
 		s.create(s.demo(1, append(changes, keep)...))
 	}
-	again(authOn)
+	key := s.retained("demo-token-key").Data
+	again(authOn, func(spec *v1alpha1.EtcdClusterSpec) { spec.Security.Auth.RootSecret = nil })
+	s.says("AuthReady", v1alpha1.ReasonRootPasswordUnknown, "demo-root")
+	s.says("Ready", v1alpha1.ReasonRootPasswordUnknown)
+	s.takes("root", rootLogin.password, true)
+	if !reflect.DeepEqual(s.retained("demo-token-key").Data, key) {
+		t.Error("the signing key was replaced")
+	}
+	s.setPassword("demo-root", "a new one")
+	s.takes("root", "a new one", true)
+	s.change(authOn)
 	s.secures("it is on again")
+	s.takes("root", rootLogin.password, true)
 	s.holds("key", "value")
 	again(authOff)
 	s.says("AuthReady", "AuthNotManaged", "spec.security.auth.mode")

@@ -308,6 +308,20 @@ func TestMigration_UserCertificatesAndAReturningMember(t *testing.T) {
 		}
 		return nil
 	})
+
+	s.change(func(spec *v1alpha1.EtcdClusterSpec) {
+		spec.Migration, spec.Services.Aliases = nil, append(spec.Services.Aliases, v1alpha1.ServiceAlias{Name: "pods", Hostnames: []string{"old-0"}})
+	})
+	s.eventually("an old pod adds itself after the migration", patience, func() error {
+		_, err := old.client.MemberAdd(t.Context(), []string{"https://old-1.pods" + domain + ":2380"})
+		return err
+	})
+	s.eventually("it is removed too", patience, func() error {
+		if members := old.members(); len(members) != 3 {
+			return unmet(fmt.Sprint(members))
+		}
+		return nil
+	})
 }
 
 func TestMigration_RefusesAutoTLS(t *testing.T) {

@@ -29,6 +29,8 @@ type Plan struct {
 	untried bool
 	// undeclared are the users and roles that nobody asked for and the operator did not make.
 	undeclared []string
+	// rootUnknown is set if the data has another root password than the generated one.
+	rootUnknown state.Problem
 }
 
 // Decide brings etcd's users and roles to what is asked for. It goes on whatever else is waited for: who is to lose access
@@ -124,6 +126,8 @@ func changeAuth(v *state.View, a *Plan) {
 		a.setCondition(state.False, v1alpha1.ReasonChangingAuth, "Verifying passwords")
 	case !v.Auth.Problem.IsZero():
 		a.setCondition(state.False, v.Auth.Problem.Reason, v.Auth.Problem.Message)
+	case !a.rootUnknown.IsZero():
+		a.setCondition(state.False, a.rootUnknown.Reason, a.rootUnknown.Message)
 	case v.Auth.Store.Read && v.Auth.Store.Enabled:
 		a.Report.Revision, a.Report.Hash = v.Auth.Store.Revision, v.Auth.Hash
 		a.setCondition(state.True, v1alpha1.ReasonAuthEnabled, a.summary(v.Auth))
@@ -212,6 +216,9 @@ func (a *Plan) reconcile(auth state.Auth) {
 		later = append(later, a.reconcileRole(wanted, findRole(store.Roles, wanted.Name))...)
 	}
 	for _, wanted := range auth.Users {
+		if wanted.Name == state.RootUser && a.keepsRootPassword(auth, old) {
+			continue
+		}
 		if store.Enabled || !isOwn(wanted.Name) {
 			later = append(later, a.reconcileUser(wanted, findUser(store.Users, wanted.Name), loginOf(old, wanted.Name), store.Enabled)...)
 		}

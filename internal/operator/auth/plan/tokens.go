@@ -17,6 +17,10 @@ func TokenKeyActions(t state.Tokens) []state.Action {
 
 // TokenKeyStatus returns the pending work on the signing key, or the problem that prevents it.
 func TokenKeyStatus(t state.Tokens) state.Problem {
+	if t.Lost {
+		return state.Problem{Reason: v1alpha1.ReasonChangingAuth, Message: "Generating a JWT signing key, because Secret " + t.SecretDue +
+			" is missing. Clients must log in again, unless you supply the previous key in spec.security.auth.tokens.signingKey"}
+	}
 	if t.SecretDue != "" {
 		return state.Problem{Reason: v1alpha1.ReasonChangingAuth, Message: "Updating the JWT signing key in Secret " + t.SecretDue}
 	}

@@ -88,6 +88,9 @@ func (r *Reader) outdatedMetadata(ctx context.Context, c resources.Cluster, held
 			check(ca)
 		}
 	}
+	if c.MustRetain(held.auth.TokenSecret) {
+		check(held.auth.TokenSecret)
+	}
 
 	// Secrets are not cached. They are read only if labels are or were in use, and only after a change.
 	mem := r.memory(c.EtcdCluster)

@@ -24,7 +24,7 @@ const (
 func removeSource(v *state.View, p *Plan) bool {
 	set := v.Migration.StatefulSet
 	scales := set.Locked && len(set.Pods) > 0
-	if v.Migration.Stage != state.StageConfirm || !v.Etcd.List.Known || len(v.Source) == 0 && !scales {
+	if v.Migrating() && v.Migration.Stage != state.StageConfirm || !v.Etcd.List.Known || len(v.Source) == 0 && !scales {
 		return false
 	}
 	if removeStoppedSource(v, p) {

@@ -13,6 +13,8 @@ securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
 env:
   - {name: ETCD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
   - {name: ETCD_ON_K8S, value: "yes"}
+  # With the default cost, logins take more CPU than concurrent specs leave on two cores.
+  - {name: ETCD_BCRYPT_COST, value: "4"}
   - {name: ETCD_DATA_DIR, value: /bitnami/etcd/data}
   - {name: ETCD_ROOT_PASSWORD, valueFrom: {secretKeyRef: {name: {{ $name }}, key: etcd-root-password}}}
   - {name: ETCD_AUTH_TOKEN, value: "jwt,priv-key=/opt/bitnami/etcd/certs/token/jwt-token.pem,sign-method=RS256,ttl=10m"}
@@ -75,6 +77,7 @@ kind: StatefulSet
 metadata: {name: {{ $name }}}
 spec:
   replicas: 3
+  revisionHistoryLimit: {{ .Values.revisionHistoryLimit | default 10 }}
   serviceName: {{ $name }}-headless
   podManagementPolicy: Parallel
   selector: {matchLabels: {{ $selector }}}
