@@ -50,7 +50,8 @@ func followRunbook(k *live.Kubernetes, directory, command string) {
 	GinkgoHelper()
 	switch {
 	case strings.Contains(command, "FILE"):
-		k.Shell("kubectl get etcdcluster demo --output yaml > " + directory + "/FILE")
+		// Like kubectl apply, the plan rejects an outdated resource version, and the operator may write the status at any time.
+		k.Shell("kubectl get etcdcluster demo --output yaml | sed '/^  resourceVersion:/d' > " + directory + "/FILE")
 	case strings.HasSuffix(command, "member remove ID"):
 		foreign, err := k.EtcdOf("demo", "demo-1").MemberAddAsLearner(context.Background(), []string{"https://foreign.invalid:2380"})
 		Expect(err).NotTo(HaveOccurred())
