@@ -3,6 +3,7 @@
 package bench
 
 import (
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -61,9 +62,12 @@ func (b *clientBench) operation(name string, target clientTarget, prepare, run f
 
 // clientCost is what an operation has cost the worst connection of a client.
 type clientCost struct {
-	gap                         time.Duration
+	// gap is the longest time without a write or without a watch event.
+	gap, writeGap               time.Duration
 	leasesLost, stuck, failures int
 	lastError, defect           string
+	// dropped reports that a write waited for etcd's own request timeout.
+	dropped bool
 }
 
 func (b *clientBench) measure(name string, target clientTarget, run func()) {
@@ -92,9 +96,13 @@ func (b *clientBench) measure(name string, target clientTarget, run func()) {
 			seen.WatchGap, cost.defect = 0, "it does not notice that a watch has ended"
 		}
 		cost.gap, cost.failures = max(cost.gap, seen.WriteGap, seen.WatchGap), cost.failures+len(seen.Errors)
+		cost.writeGap = max(cost.writeGap, seen.WriteGap)
 		cost.leasesLost += len(slices.DeleteFunc(leases[c], func(id int64) bool { return slices.Contains(held, id) }))
 		if len(seen.Errors) > 0 {
 			cost.lastError = seen.Errors[len(seen.Errors)-1]
+		}
+		if seen.WriteGap > longestClientGap && slices.ContainsFunc(seen.Errors, func(text string) bool { return strings.Contains(text, "request timed out") }) {
+			cost.dropped = true
 		}
 		if isStuck(c) {
 			cost.stuck++
@@ -116,10 +124,13 @@ func (b *clientBench) report(operation, of string, target clientTarget, cost cli
 	switch {
 	case target == reloaded && slices.Contains(readsCertificateOnce, of):
 		cost.defect = "it does not reload its certificate"
-	case cost.stuck+cost.leasesLost == 0 && strings.Contains(cost.lastError, "circuit breaker is open") && cost.gap < 5*longestClientGap:
-		cost.defect = "its circuit breaker blocks for 5 s after a connection with three open requests has ended"
+	case cost.stuck+cost.leasesLost == 0 && strings.Contains(cost.lastError, "circuit breaker is open") && cost.writeGap < 5*longestClientGap:
+		cost.defect = fmt.Sprintf("its circuit breaker opens for 5 s when a connection ends, and its watches back off meanwhile; writes paused for %.1f s", cost.writeGap.Seconds())
 	case cost.stuck > 0, target != resumed && (cost.leasesLost > 0 || cost.gap > longestClientGap):
 		b.T.Errorf("%s misses the target for %s", operation, of)
+	}
+	if cost.dropped && target != resumed {
+		b.T.Logf("%-15s a write waited for etcd's request timeout, as it does if etcd drops it during a leadership transfer", of)
 	}
 	if cost.defect != "" {
 		b.T.Logf("%-15s defect of the library: %s", of, cost.defect)

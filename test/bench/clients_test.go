@@ -100,8 +100,11 @@ func (b *clientBench) plannedOperations() {
 }
 
 func (b *clientBench) migration() {
-	at := b.StartSource(source.StatefulSet{Namespace: b.Namespace, Version: live.EtcdVersion(), Replicas: 3, CA: source.NewCA(b.T)})
-	b.Name, b.Etcd = source.Name, b.Dial(at, "https://"+b.ClusterIP(at.Service)+":2379")
+	b.Name = source.Name
+	at := b.StartSource(source.StatefulSet{
+		Namespace: b.Namespace, Version: live.EtcdVersion(), Replicas: 3, CA: source.NewCA(b.T), ServerNames: []string{b.Host()},
+	})
+	b.Etcd = b.Dial(at, "https://"+b.ClusterIP(at.Service)+":2379")
 	b.startLibraries()
 	b.connections = append(b.connections, b.StartApplications()...)
 	b.Plugin("migrate statefulset/old --name demo --apply")

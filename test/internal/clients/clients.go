@@ -51,8 +51,8 @@ func (t Target) read(path string) string {
 	return string(content)
 }
 
-// host is fully qualified, because these processes have no DNS search path.
-func (t Target) host() string { return t.Name + "-client." + t.Namespace + ".svc.cluster.local" }
+// Host returns the name that the clients connect to. It is fully qualified, because these processes have no DNS search path.
+func (t Target) Host() string { return t.Name + "-client." + t.Namespace + ".svc.cluster.local" }
 
 // example returns the first code block in a language below a heading of the manual, adapted to the target.
 func (t Target) example(heading, language, dir string) string {
@@ -61,7 +61,7 @@ func (t Target) example(heading, language, dir string) string {
 	if block == nil {
 		t.T.Fatalf("docs/connecting.md has no example for %s", heading)
 	}
-	return strings.NewReplacer("demo-client.default.svc.cluster.local", t.host(), "demo-client.default.svc", t.host(), "/etc/etcd-tls", dir).Replace(block[1])
+	return strings.NewReplacer("demo-client.default.svc.cluster.local", t.Host(), "demo-client.default.svc", t.Host(), "/etc/etcd-tls", dir).Replace(block[1])
 }
 
 // every calls a function repeatedly until the test ends.

@@ -39,7 +39,7 @@ func (t Target) probeCommand(library, dir string) []string {
 		if !strings.Contains(t.read(probes+"main.go"), t.example(Go, "go", dir)) {
 			t.T.Fatal("the Go example in docs/connecting.md differs from " + probes + "main.go")
 		}
-		return []string{t.inCheckout("build/bin/probes"), "https://" + t.host() + ":2379", dir}
+		return []string{t.inCheckout("build/bin/probes"), "https://" + t.Host() + ":2379", dir}
 	}
 	if library == PythonGRPC || library == PythonHTTP {
 		t.must(os.WriteFile(filepath.Join(dir, "probe.py"), []byte(t.example(library, "python", dir)+t.read(probes+"probe.py")), 0o600))
@@ -71,7 +71,11 @@ func (t Target) StartLibrary(library string) (connections []*Connection) {
 		t.must(err)
 		kill, lines := t.start(library, process), bufio.NewScanner(output)
 		deadline := time.AfterFunc(time.Minute, kill)
-		if connected := lines.Scan(); !deadline.Stop() || !connected || !strings.HasPrefix(lines.Text(), "member ") || reached[lines.Text()] {
+		connected := lines.Scan()
+		if !deadline.Stop() {
+			t.T.Fatalf("%s has not connected within a minute; see its log in build/results/clients, and those of the members", library)
+		}
+		if !connected || !strings.HasPrefix(lines.Text(), "member ") || reached[lines.Text()] {
 			kill()
 			continue
 		}
