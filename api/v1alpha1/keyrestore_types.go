@@ -2,8 +2,9 @@ package v1alpha1
 
 // KeyRestoreSpec selects the keys that are restored into the running cluster.
 //
-// +kubebuilder:validation:XValidation:rule="has(self.names) || has(self.prefixes) || has(self.object)",message="spec.keys selects no keys: set names or prefixes, or object"
-// +kubebuilder:validation:XValidation:rule="!has(self.object) || !has(self.names) && !has(self.prefixes) && self.mode == 'Missing'",message="spec.keys.object restores only missing objects: remove names, prefixes and mode"
+// +kubebuilder:validation:XValidation:rule="has(self.names) || has(self.prefixes) || has(self.object) || has(self.deleted)",message="spec.keys selects no keys: set names or prefixes, or object, or deleted"
+// +kubebuilder:validation:XValidation:rule="!has(self.object) || !has(self.names) && !has(self.prefixes) && self.mode != 'Exact'",message="spec.keys.object restores one object: remove names and prefixes, and use the mode Missing or Overwrite"
+// +kubebuilder:validation:XValidation:rule="!has(self.deleted) || !has(self.object) && !has(self.names) && !has(self.prefixes) && self.mode == 'Missing'",message="spec.keys.deleted restores only deleted objects: remove object, names, prefixes and mode"
 type KeyRestoreSpec struct {
 	// Names are single keys. Write a byte that is not printable as \xHH, as kubectl etcd history prints it.
 	// +listType=atomic
@@ -23,9 +24,14 @@ type KeyRestoreSpec struct {
 	Prefixes []string `json:"prefixes,omitempty"`
 
 	// Object is a deleted Kubernetes object to restore with its dependents, or a namespace with its contents. Without pointInTime,
-	// revision or backupRef, it is restored as it was just before its last deletion began.
+	// revision or backupRef, it is restored as it was just before its last deletion began. With the mode Overwrite, an object that exists
+	// gets its earlier content back, by default from before its last change.
 	// +optional
 	Object *KubernetesObject `json:"object,omitempty"`
+
+	// Deleted selects several deleted Kubernetes objects, which are restored like object.
+	// +optional
+	Deleted *DeletedObjects `json:"deleted,omitempty"`
 
 	// BackupRef is the EtcdBackup to read the keys from. With pointInTime or revision, it only identifies the archive, and defaults
 	// to the cluster's own.
@@ -75,6 +81,58 @@ type KubernetesObject struct {
 	EtcdPrefix string `json:"etcdPrefix,omitempty"`
 }
 
+// DeletedObjects selects deleted objects of a Kubernetes control plane. An object is selected if its name, its Helm release or the period matches.
+//
+// +kubebuilder:validation:XValidation:rule="has(self.objects) || has(self.helmRelease) || has(self.since) || has(self.firstRevision)",message="spec.keys.deleted selects no objects: set objects, helmRelease, since or firstRevision"
+// +kubebuilder:validation:XValidation:rule="!has(self.until) || has(self.since) && self.since <= self.until",message="spec.keys.deleted.until requires an earlier time in since"
+// +kubebuilder:validation:XValidation:rule="has(self.firstRevision) == has(self.lastRevision) && (!has(self.firstRevision) || self.firstRevision <= self.lastRevision && !has(self.since))",message="spec.keys.deleted.firstRevision requires a lastRevision that is not lower, and cannot be combined with since"
+// +kubebuilder:validation:XValidation:rule="!has(self.objects) || self.objects.all(o, !has(o.etcdPrefix))",message="spec.keys.deleted.objects cannot have their own etcdPrefix: set spec.keys.deleted.etcdPrefix"
+type DeletedObjects struct {
+	// Objects are restored with their dependents.
+	// +listType=atomic
+	// +kubebuilder:validation:MinItems=1
+	// +kubebuilder:validation:MaxItems=100
+	// +optional
+	Objects []KubernetesObject `json:"objects,omitempty"`
+
+	// HelmRelease is an uninstalled Helm release. It is restored with its history and its cluster-scoped objects.
+	// +kubebuilder:validation:MaxLength=53
+	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$`
+	// +optional
+	HelmRelease string `json:"helmRelease,omitempty"`
+
+	// Since selects the deletions that began at this time or later, except for those that controllers perform routinely.
+	// +kubebuilder:validation:XValidation:rule="self >= timestamp('2000-01-01T00:00:00Z')",message="spec.keys.deleted.since must be a time after 2000, such as 2026-03-01T10:15:30Z"
+	// +optional
+	Since *Moment `json:"since,omitempty"`
+
+	// Until is the end of that period. Defaults to the present.
+	// +optional
+	Until *Moment `json:"until,omitempty"`
+
+	// FirstRevision is the start of the period as a revision, as kubectl etcd history --deleted prints it.
+	// +kubebuilder:validation:Minimum=1
+	// +optional
+	FirstRevision int64 `json:"firstRevision,omitempty"`
+
+	// LastRevision is the end of the period as a revision.
+	// +kubebuilder:validation:Minimum=1
+	// +optional
+	LastRevision int64 `json:"lastRevision,omitempty"`
+
+	// Namespace is the default for objects, and the namespace in which the Helm release is stored. It also limits the period to the deletions
+	// in this namespace, and to the cluster-scoped objects that were deleted with them.
+	// +kubebuilder:validation:MaxLength=63
+	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
+	// +optional
+	Namespace string `json:"namespace,omitempty"`
+
+	// EtcdPrefix is the --etcd-prefix of the kube-apiserver, with the same default as for a single object.
+	// +kubebuilder:validation:MaxLength=1024
+	// +optional
+	EtcdPrefix string `json:"etcdPrefix,omitempty"`
+}
+
 // KeyRestoreMode is how a restore treats keys that exist.
 //
 // +kubebuilder:validation:Enum=Missing;Overwrite;Exact
@@ -116,7 +174,7 @@ type KeyRestoreStatus struct {
 	// +optional
 	Created int64 `json:"created,omitempty"`
 
-	// Overwritten is the number of keys whose value was replaced.
+	// Overwritten is the number of keys whose value was replaced, including Kubernetes objects whose deletion was canceled.
 	// +optional
 	Overwritten int64 `json:"overwritten,omitempty"`
 
@@ -143,7 +201,7 @@ type KeyRestoreStatus struct {
 	// +optional
 	Examples []string `json:"examples,omitempty"`
 
-	// Warnings say which Kubernetes objects cannot return, and why.
+	// Warnings name the Kubernetes objects that were not restored, or that a rollback has kept, and why.
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=10
 	// +kubebuilder:validation:items:MaxLength=256

@@ -37,6 +37,9 @@ func (a Agent) Query(ctx context.Context, t task.Task, input io.Reader) error {
 	if result.Usage != nil {
 		err = errors.Join(err, lines.Encode(task.Reply{Usage: result.Usage}))
 	}
+	for _, burst := range result.Bursts {
+		err = errors.Join(err, lines.Encode(task.Reply{Burst: &burst}))
+	}
 	for _, gap := range result.Gaps {
 		err = errors.Join(err, lines.Encode(task.Reply{Gap: &gap}))
 	}
@@ -63,7 +66,7 @@ func (a Agent) query(ctx context.Context, t task.Task, query task.Query) (keys.A
 		switch {
 		case err == nil:
 			defer func() { _ = sources.Live.Close() }()
-		case sources.Store == nil || query.Kind == task.Preview || query.Kind == task.MeasureUsage:
+		case sources.Store == nil || query.Kind == task.Preview || query.Kind == task.PreviewRollback || query.Kind == task.MeasureUsage:
 			return keys.Answer{}, err
 		default:
 			notes = append(notes, "Read only the store, because the cluster is unreachable: "+errtext.Line(err))
@@ -97,16 +100,26 @@ func answer(ctx context.Context, sources keys.Sources, t task.Task, query task.Q
 		return measureUsage(ctx, sources, query)
 	case task.Preview:
 		plan, err := keyRestore(t, sources).Plan(ctx)
-		result := keys.Answer{Notes: []string{fmt.Sprintf("Read %s; %d keys are unchanged", plan.Source, plan.Unchanged)}}
-		for _, warning := range plan.Warnings {
-			result.Notes = append(result.Notes, "Warning: "+warning)
-		}
-		for _, step := range plan.Steps {
-			result.Changes = append(result.Changes, task.Change{Kind: step.Kind, Key: step.Key, Object: step.Object})
-		}
-		return result, err
+		plan.Notes = append([]string{fmt.Sprintf("Read %s; %d keys are unchanged", plan.Source, plan.Unchanged)}, plan.Notes...)
+		return preview(plan), err
+	case task.PreviewRollback:
+		plan, err := keyRestore(t, sources).PlanUndo(ctx)
+		return preview(plan), err
+	case task.ListDeletions:
+		return sources.Bursts(ctx, *query.Deleted)
 	}
 	return keys.Answer{}, fmt.Errorf("unknown query %q: the plugin and the operator have different versions", query.Kind)
+}
+
+func preview(plan keys.Plan) keys.Answer {
+	result := keys.Answer{Notes: plan.Notes}
+	for _, warning := range plan.Warnings {
+		result.Notes = append(result.Notes, "Warning: "+warning)
+	}
+	for _, step := range plan.Steps {
+		result.Changes = append(result.Changes, task.Change{Kind: step.Kind, Key: step.Key, Object: step.Object})
+	}
+	return result
 }
 
 // storedSources opens the store of a task, if it has one.

@@ -15,7 +15,10 @@ const (
 	Namespaces = "namespaces"
 	CRDs       = "apiextensions.k8s.io/customresourcedefinitions"
 	Services   = "services/specs"
+	Endpoints  = "services/endpoints"
 	PVs        = "persistentvolumes"
+	PVCs       = "persistentvolumeclaims"
+	Pods       = "pods"
 )
 
 // Key is the location of an object.

@@ -3,21 +3,17 @@ package kubeobject
 import (
 	"bytes"
 	"encoding/json"
-	"errors"
-	"fmt"
 	"slices"
 	"strings"
+	"time"
 
-	"google.golang.org/protobuf/encoding/protowire"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/utils/ptr"
 )
 
 // The beginnings of values in protobuf, and of values that are encrypted at rest.
 const protobufMagic, encryptedMagic = "k8s\x00", "k8s:enc:"
-
-// The protobuf fields of the metadata and the status, in all kinds that have a spec and a status.
-const metadataField, statusField protowire.Number = 1, 3
 
 // Object is a stored Kubernetes object whose metadata is decoded. Its body stays as it was stored, so fields of newer versions survive.
 type Object struct {
@@ -77,60 +73,24 @@ func (o *Object) Decode(into interface{ Unmarshal(data []byte) error }) error {
 	return json.Unmarshal(o.body, into)
 }
 
-// WithOwners encodes the object with other owner references.
-func (o *Object) WithOwners(owners []metav1.OwnerReference) ([]byte, error) {
-	changed := o.PartialObjectMetadata
-	changed.OwnerReferences = owners
-	if !o.IsProtobuf() {
-		var fields map[string]json.RawMessage
-		err := json.Unmarshal(o.body, &fields)
-		if err == nil {
-			fields["metadata"], err = json.Marshal(changed.ObjectMeta)
+// LastWritten returns the latest time that kube-apiserver has recorded in the metadata. This version was written then or later.
+func (o *Object) LastWritten() time.Time {
+	latest := o.CreationTimestamp.Time
+	for _, entry := range o.ManagedFields {
+		if entry.Time != nil && entry.Time.After(latest) {
+			latest = entry.Time.Time
 		}
-		if err != nil {
-			return nil, fmt.Errorf("encoding %s: %w", o, err)
-		}
-		return json.Marshal(fields)
 	}
-	metadata, err := changed.Marshal()
-	envelope := *o.envelope
-	envelope.Raw = slices.Concat(metadata, withoutFields(o.body, metadataField))
-	encoded, failed := envelope.Marshal()
-	return append([]byte(protobufMagic), encoded...), errors.Join(err, failed)
+	if requested := o.DeletionRequested(); requested.After(latest) {
+		return requested
+	}
+	return latest
 }
 
-// SameContent reports whether two versions of an object differ only in what controllers maintain: the metadata and the status.
-func (o *Object) SameContent(other *Object) bool {
-	return other != nil && o.UID == other.UID && o.Generation == other.Generation && (o.Generation > 0 || bytes.Equal(o.content(), other.content()))
-}
-
-// content is the body of an object that has no generation, without its metadata and status.
-func (o *Object) content() []byte {
-	if !o.IsProtobuf() {
-		var fields map[string]any
-		if json.Unmarshal(o.body, &fields) != nil {
-			return o.body
-		}
-		delete(fields, "metadata")
-		delete(fields, "status")
-		return fmt.Append(nil, fields)
+// DeletionRequested returns when the deletion of a terminating object was requested, or zero.
+func (o *Object) DeletionRequested() time.Time {
+	if o.DeletionTimestamp == nil {
+		return time.Time{}
 	}
-	if o.Is("Namespace", "Node", "Service", "PersistentVolume", "PersistentVolumeClaim", "ResourceQuota", "HorizontalPodAutoscaler", "Pod") {
-		return withoutFields(o.body, metadataField, statusField)
-	}
-	return withoutFields(o.body, metadataField)
-}
-
-func withoutFields(message []byte, numbers ...protowire.Number) (rest []byte) {
-	for len(message) > 0 {
-		number, _, length := protowire.ConsumeField(message)
-		if length < 0 {
-			return append(rest, message...)
-		}
-		if !slices.Contains(numbers, number) {
-			rest = append(rest, message[:length]...)
-		}
-		message = message[length:]
-	}
-	return rest
+	return o.DeletionTimestamp.Add(-time.Duration(ptr.Deref(o.DeletionGracePeriodSeconds, 0)) * time.Second)
 }

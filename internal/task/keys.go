@@ -70,6 +70,10 @@ const (
 	MeasureUsage QueryKind = "Usage"
 	// Preview lists what the [KeyRestore] of the agent's task would do.
 	Preview QueryKind = "Preview"
+	// PreviewRollback lists what undoing that restore would do.
+	PreviewRollback QueryKind = "PreviewRollback"
+	// ListDeletions lists the bursts of deleted Kubernetes objects in the period of Deleted.
+	ListDeletions QueryKind = "Deletions"
 )
 
 // Query is a question about the past. It reaches the agent on the standard input of "etcd-agent query", which writes a line with a [Reply] for each
@@ -78,9 +82,10 @@ type Query struct {
 	Kind     QueryKind `json:"kind"`
 	Selector Selector  `json:"selector"`
 	// Object selects the key of a Kubernetes object too. If Selector has keys, the cluster need not contain Kubernetes data.
-	Object *Object `json:"object,omitempty"`
-	From   Point   `json:"from,omitzero"`
-	To     Point   `json:"to,omitzero"`
+	Object  *Object  `json:"object,omitempty"`
+	Deleted *Deleted `json:"deleted,omitempty"`
+	From    Point    `json:"from,omitzero"`
+	To      Point    `json:"to,omitzero"`
 	// Depth is the number of levels of prefixes in a usage.
 	Depth int `json:"depth,omitempty"`
 	// Values includes the values in a history.
@@ -94,6 +99,7 @@ type Reply struct {
 	Change *Change `json:"change,omitempty"`
 	Gap    *Gap    `json:"gap,omitempty"`
 	Usage  *Usage  `json:"usage,omitempty"`
+	Burst  *Burst  `json:"burst,omitempty"`
 	// Problem and End are the last line of a query that has failed or succeeded.
 	Problem string `json:"problem,omitempty"`
 	End     bool   `json:"end,omitempty"`
@@ -162,10 +168,13 @@ type KeyRestore struct {
 	ClusterID string   `json:"clusterID"`
 	Selector  Selector `json:"selector"`
 	// Object is restored with its dependents, instead of Selector. Without From, it is restored as it was before its last deletion.
-	Object *Object   `json:"object,omitempty"`
-	From   Point     `json:"from,omitzero"`
-	Policy KeyPolicy `json:"policy,omitzero"`
-	DryRun bool      `json:"dryRun,omitempty"`
+	// With Policy.Overwrite, an object that exists gets its earlier content.
+	Object *Object `json:"object,omitempty"`
+	// Deleted selects several objects instead.
+	Deleted *Deleted  `json:"deleted,omitempty"`
+	From    Point     `json:"from,omitzero"`
+	Policy  KeyPolicy `json:"policy,omitzero"`
+	DryRun  bool      `json:"dryRun,omitempty"`
 	// Quota is etcd's quota in bytes. Members report it themselves from 3.6 on.
 	Quota int64 `json:"quota,omitempty"`
 	// Written reports that the restore is known to have written keys, so that undoing it fails without the undo record.
@@ -184,6 +193,6 @@ type KeyOutcome struct {
 	Leased      int64  `json:"leased,omitempty"`
 	// Examples are the first keys with their [ChangeKind], conflicts first.
 	Examples []string `json:"examples,omitempty"`
-	// Warnings say which Kubernetes objects cannot return, and why.
+	// Warnings name the Kubernetes objects that were not restored, or that an undo has kept, and why.
 	Warnings []string `json:"warnings,omitempty"`
 }

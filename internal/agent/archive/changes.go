@@ -133,6 +133,12 @@ func Spans(ctx context.Context, s objectstore.Store, c snapshot.Cluster) ([]Span
 	return spans, nil
 }
 
+// Since returns the span without the segments that end before a revision.
+func (p Span) Since(revision int64) Span {
+	p.recovery.segments = slices.DeleteFunc(slices.Clone(p.recovery.segments), func(seg segment) bool { return seg.last < revision })
+	return p
+}
+
 // Rows visits at least the changes that were written between two times. A zero time is no limit. It skips the segments that cannot have one.
 func (p Span) Rows(ctx context.Context, s objectstore.Store, identities string, since, until time.Time, visit func(snapshot.Row, Timing)) error {
 	r := p.recovery

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"math"
@@ -22,17 +23,23 @@ import (
 type Answer struct {
 	Changes []task.Change
 	// Notes say what was read, and Gaps which changes are unknown.
-	Notes []string
-	Gaps  []task.Gap
-	Usage *task.Usage
+	Notes  []string
+	Gaps   []task.Gap
+	Usage  *task.Usage
+	Bursts []task.Burst
 }
 
-// history collects the changes of the selected keys from sources that may overlap.
+// history reads the changes of the selected keys from sources that may overlap.
 type history struct {
 	Sources
 	Answer
-	query   task.Query
-	changes map[changeID]version
+	query task.Query
+	// first is the first revision that is needed.
+	first int64
+	// visit can get a change more than once, and in any order. when has only its times.
+	visit func(etcdID string, row snapshot.Row, when task.Change)
+	// unknown has the revisions of the gaps.
+	unknown []hole
 }
 
 type changeID struct {
@@ -49,59 +56,105 @@ type version struct {
 
 // History lists the changes of the selected keys in the order of their revisions. Only the archive has times. The live cluster and then the backups
 // supply the revisions that it lacks, and the rest is reported as gaps.
-func (s Sources) History(ctx context.Context, query task.Query) (_ Answer, err error) {
-	h := &history{Sources: s, query: query, changes: map[changeID]version{}}
-	var spans []archive.Span
-	if s.Store != nil {
-		if spans, err = archive.Spans(ctx, s.Store, s.Cluster); err != nil {
+func (s Sources) History(ctx context.Context, query task.Query) (Answer, error) {
+	changes := map[changeID]version{}
+	h := &history{Sources: s, query: query, visit: func(etcdID string, row snapshot.Row, when task.Change) {
+		if id := (changeID{etcdID, string(row.KV.Key), row.Revision}); changes[id].Revision == 0 {
+			changes[id] = versionOf(row, when, query.Values)
+		}
+	}}
+	if err := h.read(ctx); err != nil {
+		return Answer{}, err
+	}
+	versions := slices.SortedFunc(maps.Values(changes), func(a, b version) int {
+		return cmp.Or(cmp.Compare(a.Revision, b.Revision), bytes.Compare(a.Key, b.Key))
+	})
+	if query.Values {
+		if err := s.addOverwritten(ctx, versions); err != nil {
 			return Answer{}, err
 		}
 	}
+	h.Changes = withManagers(versions)
+	return h.Answer, nil
+}
+
+// addOverwritten sets the previous value in the first change of each key, if a source still has it.
+func (s Sources) addOverwritten(ctx context.Context, versions []version) error {
+	firsts, seen := map[string]int{}, map[string]bool{}
+	var selector task.Selector
+	for i, v := range versions {
+		if key := string(v.Key); !seen[key] && v.Kind != task.Create {
+			firsts[key], selector.Keys = i, append(selector.Keys, key)
+		}
+		seen[string(v.Key)] = true
+	}
+	if len(firsts) == 0 {
+		return nil
+	}
+	before, err := s.At(ctx, scopeOfKeys(selector.Keys), task.Point{Revision: versions[firsts[selector.Keys[0]]].Revision - 1})
+	if errors.Is(err, ErrUnavailable) {
+		return nil
+	}
+	for key, was := range before.Keys {
+		if v := &versions[firsts[key]]; v.Kind == task.Remove || was.Version == v.number-1 {
+			v.Previous = was.Bytes
+		}
+	}
+	return err
+}
+
+func (h *history) read(ctx context.Context) (err error) {
+	var spans []archive.Span
+	if h.Store != nil {
+		if spans, err = archive.Spans(ctx, h.Store, h.Cluster); err != nil {
+			return err
+		}
+	}
 	if err := h.readArchive(ctx, spans); err != nil {
-		return Answer{}, err
+		return err
 	}
 	present := archive.Span{First: math.MaxInt64}
-	if s.Live != nil {
-		if present.EtcdID, present.Last, err = position(ctx, s.Live); err != nil {
-			return Answer{}, err
+	if h.Live != nil {
+		if present.EtcdID, present.Last, err = position(ctx, h.Live); err != nil {
+			return err
 		}
 		present.First = present.Last + 1
 	} else if len(spans) > 0 {
 		present.EtcdID = spans[len(spans)-1].EtcdID
 	}
 	for _, hole := range holesBetween(append(spans, present)) {
-		if h.overlaps(hole.after, hole.before) {
+		if hole.first = max(hole.first, h.first); h.overlaps(hole.after, hole.before) {
 			if err := h.fill(ctx, hole, present.EtcdID); err != nil {
-				return Answer{}, err
+				return err
 			}
 		}
 	}
-	h.Changes = withManagers(slices.SortedFunc(maps.Values(h.changes), func(a, b version) int {
-		return cmp.Or(cmp.Compare(a.Revision, b.Revision), bytes.Compare(a.Key, b.Key))
-	}))
-	return h.Answer, nil
+	return nil
 }
 
-// add records a change. when has its time, or the limits of its time.
+// add visits a change if it is selected. when has its time, or the limits of its time.
 func (h *history) add(etcdID string, row snapshot.Row, when task.Change) {
-	if !h.query.Selector.Matches(row.KV.Key) {
-		return
+	when.Time, when.After, when.Before = roundUp(when.Time), when.After.Truncate(time.Millisecond), roundUp(when.Before)
+	if row.Revision >= h.first && h.query.Selector.Matches(row.KV.Key) && h.overlaps(cmp.Or(when.Time, when.After), cmp.Or(when.Time, when.Before)) {
+		h.visit(etcdID, row, when)
 	}
-	change, id := when, changeID{etcdID, string(row.KV.Key), row.Revision}
-	change.Time, change.After, change.Before = roundUp(when.Time), when.After.Truncate(time.Millisecond), roundUp(when.Before)
-	if _, known := h.changes[id]; known || !h.overlaps(cmp.Or(change.Time, change.After), cmp.Or(change.Time, change.Before)) {
-		return
-	}
-	change.Kind, change.Key, change.Revision, change.Size, change.Lease = task.Update, []byte(id.key), row.Revision, len(row.KV.Value), row.KV.Lease
+}
+
+func (h *history) addGap(unknown hole) {
+	h.Gaps, h.unknown = append(h.Gaps, unknown.gap()), append(h.unknown, unknown)
+}
+
+func versionOf(row snapshot.Row, change task.Change, withValue bool) version {
+	change.Kind, change.Key, change.Revision, change.Size, change.Lease = task.Update, bytes.Clone(row.KV.Key), row.Revision, len(row.KV.Value), row.KV.Lease
 	if row.Deleted {
 		change.Kind = task.Remove
 	} else if row.KV.Version == 1 {
 		change.Kind = task.Create
 	}
-	if h.query.Values {
+	if withValue {
 		change.Value = bytes.Clone(row.KV.Value)
 	}
-	h.changes[id] = version{Change: change, number: row.KV.Version, managers: managersOf(row.KV.Value)}
+	return version{Change: change, number: row.KV.Version, managers: managersOf(row.KV.Value)}
 }
 
 // roundUp rounds to the precision in which times are shown, so that the state at a shown time includes its change.
@@ -124,7 +177,7 @@ func (h *history) readArchive(ctx context.Context, spans []archive.Span) error {
 			h.Notes = append(h.Notes, fmt.Sprintf("Read the archive, which covers %s to %s", human.Time(span.From), human.Time(span.Until)))
 		}
 		since := h.query.From.Time.Add(-time.Millisecond)
-		err := span.Rows(ctx, h.Store, h.Identities, since, h.query.To.Time, func(row snapshot.Row, at archive.Timing) {
+		err := span.Since(h.first).Rows(ctx, h.Store, h.Identities, since, h.query.To.Time, func(row snapshot.Row, at archive.Timing) {
 			if at.Earliest.IsZero() {
 				h.add(span.EtcdID, row, task.Change{Time: at.Received})
 			} else {
@@ -141,7 +194,7 @@ func (h *history) readArchive(ctx context.Context, spans []archive.Span) error {
 // fill reads the revisions of a hole, and reports those that no source has.
 func (h *history) fill(ctx context.Context, hole hole, liveID string) (err error) {
 	if hole.replaced {
-		h.Gaps = append(h.Gaps, hole.gap())
+		h.addGap(hole)
 	}
 	if h.Live != nil && hole.etcdID == liveID && hole.first <= hole.last {
 		if hole.last, err = h.readLive(ctx, hole); err != nil {
@@ -160,7 +213,7 @@ func (h *history) fill(ctx context.Context, hole hole, liveID string) (err error
 		}
 	}
 	if hole.first <= hole.last && h.overlaps(hole.after, hole.before) {
-		h.Gaps = append(h.Gaps, hole.gap())
+		h.addGap(hole)
 	}
 	return nil
 }
@@ -205,7 +258,7 @@ func (h *history) readBackups(ctx context.Context, rest hole) (hole, error) {
 			h.Notes = append(h.Notes, fmt.Sprintf("Read the backup %s, which has all changes from revision %d to %d, and the last value of each key before",
 				m.Name, compacted+1, m.State.Revision))
 			if compacted >= rest.first {
-				h.Gaps = append(h.Gaps, hole{first: rest.first, last: min(compacted, rest.last), after: rest.after, before: m.Ended}.gap())
+				h.addGap(hole{first: rest.first, last: min(compacted, rest.last), after: rest.after, before: m.Ended})
 			}
 		}
 		rest.first, rest.after = m.State.Revision+1, m.Begun

@@ -24,10 +24,8 @@ type Location struct {
 
 // Locate finds the keys of an object. It uses the present state of the cluster, or the last one in the store.
 func (s Sources) Locate(ctx context.Context, object task.Object) (location Location, err error) {
-	if location.Prefix = kubeobject.CleanPrefix(object.Prefix); object.Prefix == "" {
-		if location.Prefix, err = s.detectPrefix(ctx); err != nil {
-			return location, err
-		}
+	if location.Prefix, err = s.etcdPrefix(ctx, object.Prefix); err != nil {
+		return location, err
 	}
 	directories, err := s.directoriesOf(ctx, location.Prefix, kubeobject.ParseKind(object.Kind))
 	for _, directory := range directories {
@@ -38,7 +36,11 @@ func (s Sources) Locate(ctx context.Context, object task.Object) (location Locat
 	return location, err
 }
 
-func (s Sources) detectPrefix(ctx context.Context) (string, error) {
+// etcdPrefix returns the --etcd-prefix that the user has specified, or detects it.
+func (s Sources) etcdPrefix(ctx context.Context, specified string) (string, error) {
+	if specified != "" {
+		return kubeobject.CleanPrefix(specified), nil
+	}
 	usual := kubeobject.Key{Directory: kubeobject.Namespaces, Name: "kube-system"}.In(kubeobject.DefaultPrefix)
 	if s.Live != nil {
 		if found, err := get(ctx, s.Live, usual); err != nil || found.Count > 0 {

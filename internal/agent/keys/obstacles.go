@@ -2,82 +2,184 @@ package keys
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject"
 )
 
-// transient are the directories of objects that describe running processes. Their controllers recreate them.
-var transient = []string{"pods", "events", "leases", "endpointslices", "services/endpoints"}
-
-// isLeftToControllers reports whether an object is transient. The endpoints of a Service without a selector are not: a user wrote them.
-func (u *undeletion) isLeftToControllers(s stored) bool {
-	switch s.key.Directory {
-	case "endpointslices":
-		return s.Object == nil || strings.HasSuffix(s.Labels["endpointslice.kubernetes.io/managed-by"], "-controller.k8s.io")
-	case "services/endpoints":
-		service := u.members[kubeobject.Key{Directory: kubeobject.Services, Namespace: s.key.Namespace, Name: s.key.Name}.In(u.prefix)]
-		return len(serviceOf(service.Object).Spec.Selector) > 0
+// dropBlocked leaves out the members that cannot return, and then those that depend on them.
+func (u *undeletion) dropBlocked() {
+	for dropped := true; dropped; {
+		alive := map[types.UID]bool{}
+		for _, live := range u.objects {
+			if live.Object != nil && !live.terminating {
+				alive[live.UID] = true
+			}
+		}
+		for _, m := range u.returning {
+			if m.Object != nil {
+				alive[m.UID] = true
+			}
+		}
+		dropped = false
+		for _, path := range slices.Sorted(maps.Keys(u.returning)) {
+			m := u.returning[path]
+			obstacle, orphaned := u.obstacle(m.stored, alive), u.isOrphaned(m.stored, alive)
+			switch {
+			case obstacle != "":
+				u.warn(m.stored, "cannot return: "+obstacle)
+			case !orphaned:
+				continue
+			case m.Is("PersistentVolumeClaim") && !isOwnedByPod(m.Object) && u.disown(m):
+				continue
+			case !isOwnedByPod(m.Object) || m.Is("PersistentVolumeClaim"):
+				owner := m.OwnerReferences[0]
+				u.warn(m.stored, fmt.Sprintf("cannot return without its owner %s/%s, which is gone or was replaced", strings.ToLower(owner.Kind), owner.Name))
+			}
+			delete(u.returning, path)
+			dropped = true
+		}
 	}
-	return slices.Contains(transient, s.key.Directory)
 }
 
-// obstacle returns why a missing object cannot return.
-func (u *undeletion) obstacle(s stored) string {
+// isOrphaned reports whether the garbage collector would delete an object again.
+func (u *undeletion) isOrphaned(s stored, alive map[types.UID]bool) bool {
+	owners := ownersOf(s.Object)
+	return len(owners) > 0 && !slices.ContainsFunc(owners, func(uid types.UID) bool { return alive[uid] }) &&
+		!slices.ContainsFunc(u.ownerPaths(s), func(path string) bool {
+			return u.objects[path].exists() && u.objects[path].Object == nil || isEncrypted(u.returning[path].Bytes)
+		})
+}
+
+// disown lets a PVC return without its owner, because its data is of use to another one.
+func (u *undeletion) disown(m member) bool {
+	value, err := m.WithOwners(nil)
+	if err == nil {
+		m.Bytes, m.Object = value, kubeobject.Parse(value)
+		u.returning[m.path] = m
+	}
+	return err == nil
+}
+
+// obstacle returns why an object cannot return.
+func (u *undeletion) obstacle(s stored, alive map[types.UID]bool) string {
+	live := u.objects[s.path]
 	for _, address := range addressesOf(s.Object) {
-		if other := u.addresses[address]; other != "" {
+		if other := u.addresses[address]; other != "" && !live.exists() {
 			return fmt.Sprintf("Service %s has its %s now; print it with kubectl etcd get, and create it without that", other, address)
 		}
 	}
-	available := func(key kubeobject.Key) bool {
-		live, exists := u.present[key.In(u.prefix)]
-		_, member := u.members[key.In(u.prefix)]
-		return exists && !isTerminating(live.Object) || !exists && member
+	for _, path := range u.containersOf(s.key) {
+		container := u.parse(path, Value{})
+		switch {
+		case u.objects[path].exists() && !u.objects[path].terminating, u.returning[path].exists():
+		case container.key.Directory == kubeobject.Namespaces:
+			return fmt.Sprintf("its namespace is deleted; undelete namespace/%s too", container.key.Name)
+		default:
+			return fmt.Sprintf("its CRD is deleted; undelete crd/%s too", container.key.Name)
+		}
 	}
-	if s.key.Namespace != "" && !available(kubeobject.Key{Directory: kubeobject.Namespaces, Name: s.key.Namespace}) {
-		return fmt.Sprintf("its namespace is deleted; undelete namespace/%s", s.key.Namespace)
-	}
-	if !s.key.IsBuiltIn() && !available(crdOf(s.key)) {
-		return fmt.Sprintf("its CRD is deleted; undelete crd/%s first", s.key.Resource())
+	claim := claimOf(s.Object)
+	switch policy := volumeOf(s.Object).Spec.PersistentVolumeReclaimPolicy; {
+	case deletesData(s.Object) && !live.exists():
+		return fmt.Sprintf("its reclaim policy %s deleted the data, so PVC %s will be Lost; restore the volume from its own backup", policy, claim.Name)
+	case deletesData(s.Object) && !alive[claim.UID]:
+		return fmt.Sprintf("its PVC %s/%s does not return", claim.Namespace, claim.Name)
+	case u.isReinstalled(s):
+		return "its Helm release was installed again"
 	}
 	return ""
 }
 
-// warnsOfVolume reports whether the data of a bound PersistentVolume is lost to its PVC. The PVC still returns, and stays Lost: without it, a
-// StatefulSet would start on an empty volume.
-func (u *undeletion) warnsOfVolume(was, live stored, exists bool) bool {
-	volume, claim := volumeOf(was.Object), claimOf(was.Object)
-	policy := volume.Spec.PersistentVolumeReclaimPolicy
-	if exists {
-		volume = volumeOf(live.Object)
-		policy = volume.Spec.PersistentVolumeReclaimPolicy
-	}
-	switch holder := claimOf(live.Object); {
-	case claim.UID == "":
-		return false
-	case exists && holder.UID != "" && holder.UID != claim.UID:
-		u.warn(was, fmt.Sprintf("is bound to PVC %s/%s now, so PVC %s will be Lost", holder.Namespace, holder.Name, claim.Name))
-	case policy != corev1.PersistentVolumeReclaimRetain && (!exists || volume.Status.Phase != corev1.VolumeBound):
-		u.warn(was, fmt.Sprintf("cannot return: its reclaim policy %s deleted the data, so PVC %s will be Lost; restore the volume from its own backup", policy, claim.Name))
-	default:
+// isReinstalled reports whether a record would be mixed with those of a newer release of the same name.
+func (u *undeletion) isReinstalled(s stored) bool {
+	record, is := releaseRecordOf(s.key)
+	if !is {
 		return false
 	}
-	return true
+	for path, live := range u.objects {
+		other, is := releaseRecordOf(live.key)
+		if is && other.release == record.release && live.Created > s.Created && !live.is(u.members[path].stored) &&
+			(u.members[path].exists() || other.number < record.number || u.objects[s.path].exists()) {
+			return true
+		}
+	}
+	return false
 }
 
-func serviceOf(object *kubeobject.Object) (service corev1.Service) {
-	if object != nil && object.Is("Service") {
-		_ = object.Decode(&service) // One that cannot be decoded has no addresses.
+// checkCleanups refuses an undelete after which a controller could delete data. Any restored object may be what a controller lacks to run its
+// finalizer, and nothing shows which controller that is. Deletions that were stuck long before the selected ones do not depend on them.
+func (u *undeletion) checkCleanups() error {
+	var names []string
+	var volume string
+	start := u.start()
+	since := start
+	for _, path := range slices.Sorted(maps.Keys(u.objects)) {
+		live := u.objects[path]
+		if !live.terminating || u.returning[path].exists() || cleanupFinalizer(live.Object) == "" && !isReclaimed(live.Object) {
+			continue
+		}
+		began := live.DeletionRequested()
+		if released := volumeOf(live.Object).Status.LastPhaseTransitionTime; released != nil && isReclaimed(live.Object) {
+			began = released.Time
+		}
+		if !u.members[path].exists() && !began.IsZero() && began.Before(start.Add(-lookBack)) {
+			continue
+		}
+		if isReclaimed(live.Object) {
+			volume = live.key.Name
+		} else if names = append(names, argumentFor(live.stored)); began.Before(since) {
+			since = began
+		}
 	}
-	return service
+	switch {
+	case len(u.returning) == 0:
+	case len(names) > 0:
+		return fmt.Errorf("%w: a restored controller could run the finalizer of %s, and delete external data. "+
+			"To cancel that deletion too, add these names to the command, or --since %s. If it is intended, wait until it has ended",
+			ErrRefused, listed(names, 3), human.Time(since))
+	case volume != "":
+		return fmt.Errorf("%w: a restored controller could delete the data of persistentvolume/%[2]s, which has lost its PVC. To keep the data, run in that control plane: "+
+			`kubectl patch persistentvolume %[2]s --patch '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'`, ErrRefused, volume)
+	}
+	return nil
+}
+
+// start returns a time that is not later than the first selected deletion.
+func (u *undeletion) start() (start time.Time) {
+	if u.state == nil {
+		return withEffects(u.roots...)[0].root().when.earliest
+	}
+	for _, d := range u.all {
+		if d.Object != nil {
+			start = later(start, d.LastWritten())
+		}
+	}
+	return start
+}
+
+// argumentFor names an object as kubectl etcd undelete accepts it, whatever --in is.
+func argumentFor(s stored) string {
+	return human.ShellQuote(strings.ReplaceAll(s.key.Resource()+"/"+s.key.Namespace+"/"+s.key.Name, "//", "/"))
+}
+
+func listed(names []string, limit int) string {
+	if len(names) > limit {
+		return fmt.Sprintf("%s and %d more", strings.Join(names[:limit], ", "), len(names)-limit)
+	}
+	return strings.Join(names, ", ")
 }
 
 // addressesOf lists what kube-apiserver has allocated for a Service.
 func addressesOf(object *kubeobject.Object) (addresses []string) {
-	spec := serviceOf(object).Spec
+	spec := serviceOf(object)
 	for _, ip := range append(spec.ClusterIPs, spec.ClusterIP) {
 		if ip != "" && ip != corev1.ClusterIPNone {
 			addresses = append(addresses, "ClusterIP "+ip)

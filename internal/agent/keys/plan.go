@@ -18,8 +18,9 @@ import (
 type Plan struct {
 	Source    string `json:"source"`
 	Unchanged int64  `json:"unchanged"`
-	// Warnings say which Kubernetes objects cannot return.
+	// Warnings name the Kubernetes objects that are not restored, or that a rollback keeps. Notes are only for a preview.
 	Warnings []string `json:"warnings,omitempty"`
+	Notes    []string `json:"-"`
 	Steps    []Step   `json:"-"`
 }
 
@@ -38,6 +39,8 @@ type Step struct {
 	// Created is the revision at which the key was first created, and Object the kind and name of an undeleted Kubernetes object.
 	Created int64  `json:"created,omitempty"`
 	Object  string `json:"object,omitempty"`
+	// Terminating reports that the step cancels the deletion of an object. It is then conditional on the object's identity, and is never undone.
+	Terminating bool `json:"terminating,omitempty"`
 }
 
 // name identifies the step for users.
@@ -128,12 +131,13 @@ func (p Plan) Outcome() task.KeyOutcome {
 			}
 		}
 	}
-	for i, warning := range p.Warnings {
-		if i == warningCount-1 && len(p.Warnings) > warningCount {
-			outcome.Warnings = append(outcome.Warnings, fmt.Sprintf("%d more; kubectl etcd undelete --dry-run lists all", len(p.Warnings)-i))
-			break
-		}
-		outcome.Warnings = append(outcome.Warnings, shorten(task.EscapeKey(warning), warningLength))
+	complete := len(p.Warnings) < warningCount
+	for _, warning := range p.Warnings[:min(len(p.Warnings), warningCount-1)] {
+		warning = task.EscapeKey(warning)
+		outcome.Warnings, complete = append(outcome.Warnings, shorten(warning, warningLength)), complete && len(warning) <= warningLength
+	}
+	if !complete {
+		outcome.Warnings = append(outcome.Warnings, "this list is shortened; kubectl etcd restore rollback NAME --dry-run prints all warnings, and changes nothing")
 	}
 	return outcome
 }

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"path"
+	"slices"
 	"strings"
 	"time"
 
@@ -18,8 +19,8 @@ import (
 )
 
 const (
-	// recordFormat is the version of undo records. See docs/architecture/backup.md.
-	recordFormat    = 1
+	// recordFormat is the newest version of undo records. See docs/architecture/backup.md.
+	recordFormat    = 2
 	recordDirectory = "key-restores"
 	recordLifetime  = 7 * 24 * time.Hour
 )
@@ -79,7 +80,11 @@ func (r record) encode(to io.Writer, plan Plan) (err error) {
 		return err
 	}
 	values := json.NewEncoder(compressed)
-	err = values.Encode(recordHeader{Format: recordFormat, Plan: plan, Count: len(plan.Steps)})
+	header := recordHeader{Format: 1, Plan: plan, Count: len(plan.Steps)}
+	if slices.ContainsFunc(plan.Steps, func(step Step) bool { return step.Terminating }) {
+		header.Format = recordFormat // An earlier operator would take such a step for an ordinary update.
+	}
+	err = values.Encode(header)
 	for i := 0; i < len(plan.Steps) && err == nil; i++ {
 		err = values.Encode(plan.Steps[i])
 	}
@@ -154,8 +159,8 @@ func (r record) decode(stored io.Reader) (Plan, error) {
 	if err := values.Decode(&header); err != nil {
 		return Plan{}, err
 	}
-	if header.Format != recordFormat {
-		return Plan{}, fmt.Errorf("%w: it has format %d, but this operator reads format %d", ErrRefused, header.Format, recordFormat)
+	if header.Format < 1 || header.Format > recordFormat {
+		return Plan{}, fmt.Errorf("%w: it has format %d, but this operator reads formats 1 to %d", ErrRefused, header.Format, recordFormat)
 	}
 	for range header.Count {
 		var step Step

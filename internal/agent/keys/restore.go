@@ -4,11 +4,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -48,7 +48,7 @@ func (r Restore) Run(ctx context.Context) (task.KeyOutcome, error) {
 			return task.KeyOutcome{}, err
 		}
 	}
-	if err := r.verify(ctx, plan.Steps, revisions); err != nil {
+	if err := r.verify(ctx, &plan, revisions); err != nil {
 		return task.KeyOutcome{}, err
 	}
 	return plan.outcomeAfter(revisions), nil
@@ -57,8 +57,8 @@ func (r Restore) Run(ctx context.Context) (task.KeyOutcome, error) {
 // Plan reads the past and compares it with the cluster. It writes nothing.
 func (r Restore) Plan(ctx context.Context) (Plan, error) {
 	compare := r.planKeys
-	if r.Object != nil {
-		compare = r.planUndelete
+	if r.Object != nil || r.Deleted != nil {
+		compare = r.planObjects
 	}
 	plan, err := compare(ctx)
 	if err != nil {
@@ -77,49 +77,94 @@ func (r Restore) planKeys(ctx context.Context) (Plan, error) {
 		return plan, err
 	}
 	_, dependents := stagesOf(plan.Steps).dependents()
-	return plan, r.Pace.awaitCollector(ctx, len(dependents), time.Time{})
+	return plan, pause(ctx, r.Pace.collecting(len(dependents)))
 }
 
 // Undo reverts the writes of the restore, also of one that was interrupted. A key that has changed since is a conflict.
 func (r Restore) Undo(ctx context.Context) (task.KeyOutcome, error) {
-	plan, revisions, err := r.record().load(ctx)
-	switch {
-	case errors.Is(err, objectstore.ErrNotFound) && r.Written:
-		return task.KeyOutcome{}, fmt.Errorf("%w: the undo record is not in the store, which keeps it for %s: %w", ErrRefused, recordLifetime, err)
-	case errors.Is(err, objectstore.ErrNotFound):
-		return task.KeyOutcome{}, nil // The plan is stored before the first write.
-	case err != nil:
-		return task.KeyOutcome{}, err
+	undo, objects, err := r.planUndo(ctx, true)
+	if err == nil {
+		err = r.reopenNamespaces(ctx, objects.steps)
 	}
-	if err := r.checkClusterID(ctx); err != nil {
-		return task.KeyOutcome{}, err
+	if err == nil {
+		err = objects.run(ctx, r.Etcd)
 	}
-	if revisions == nil {
-		if revisions, err = r.findWrites(ctx, plan.Steps); err != nil {
-			return task.KeyOutcome{}, err
-		}
-		if err := r.record().saveRevisions(ctx, revisions); err != nil {
-			return task.KeyOutcome{}, err
-		}
-	}
-	var undo Plan
-	for i, step := range plan.Steps {
-		if revisions[i] > 0 && step.object() == nil {
-			undo.Steps = append(undo.Steps, step.inverse(revisions[i]))
-		}
-	}
-	if err := checkQuota(ctx, r.Etcd, undo.Steps, r.Quota); err != nil {
-		return task.KeyOutcome{}, err
-	}
-	objects, err := r.removeObjects(ctx, plan.Steps, revisions)
 	if err != nil {
 		return task.KeyOutcome{}, err
 	}
-	if revisions, err = write(ctx, r.Etcd, undo.Steps, true); err != nil {
+	revisions, err := write(ctx, r.Etcd, undo.Steps, true)
+	if err != nil {
 		return task.KeyOutcome{}, err
 	}
-	undo.Steps = append(undo.Steps, objects...)
+	objects.addTo(&undo)
 	return undo.outcomeAfter(revisions), nil
+}
+
+// PlanUndo returns what [Restore.Undo] would do. It writes nothing.
+func (r Restore) PlanUndo(ctx context.Context) (Plan, error) {
+	undo, objects, err := r.planUndo(ctx, false)
+	if err != nil {
+		return Plan{}, err
+	}
+	for i, step := range undo.Steps {
+		current, err := get(ctx, r.Etcd, string(step.Key), clientv3.WithKeysOnly())
+		if err != nil {
+			return Plan{}, err
+		}
+		if len(current.Kvs) == 0 && step.Compared != 0 && step.Kind != task.Remove || len(current.Kvs) > 0 && current.Kvs[0].ModRevision != step.Compared {
+			undo.Steps[i].Kind = task.Conflict
+		}
+	}
+	objects.addTo(&undo)
+	return undo, nil
+}
+
+// planUndo returns the inverse of the writes, except for the Kubernetes objects that were created. With save, it completes the undo record of an
+// interrupted restore.
+func (r Restore) planUndo(ctx context.Context, save bool) (undo Plan, objects objectRollback, err error) {
+	plan, revisions, err := r.record().load(ctx)
+	switch {
+	case errors.Is(err, objectstore.ErrNotFound) && r.Written:
+		return undo, objects, fmt.Errorf("%w: the undo record is not in the store, which keeps it for %s: %w", ErrRefused, recordLifetime, err)
+	case errors.Is(err, objectstore.ErrNotFound):
+		return undo, objects, nil // The plan is stored before the first write.
+	case err != nil:
+		return undo, objects, err
+	}
+	for _, warning := range plan.Warnings {
+		undo.Notes = append(undo.Notes, "Warning of the restore: "+warning)
+	}
+	if err = r.checkClusterID(ctx); err == nil && revisions == nil {
+		if revisions, err = r.findWrites(ctx, plan.Steps); err == nil && save {
+			err = r.record().saveRevisions(ctx, revisions)
+		}
+	}
+	for i := 0; i < len(plan.Steps) && err == nil; i++ {
+		if step := plan.Steps[i]; revisions[i] > 0 && !step.createsObject() && !step.Terminating {
+			step, err = r.inverseOf(ctx, step, revisions[i])
+			undo.Steps = append(undo.Steps, step)
+		}
+	}
+	if err == nil {
+		err = checkQuota(ctx, r.Etcd, undo.Steps, r.Quota)
+	}
+	if err == nil {
+		objects, err = r.planObjectRollback(ctx, plan.Steps, revisions)
+	}
+	return undo, objects, err
+}
+
+// inverseOf is like [Step.inverse], but a controller may have updated the status of an overwritten Kubernetes object.
+func (r Restore) inverseOf(ctx context.Context, step Step, revision int64) (Step, error) {
+	written := kubeobject.Parse(step.Value)
+	if step.Object == "" || written == nil {
+		return step.inverse(revision), nil
+	}
+	live, err := controlPlane("").readObject(ctx, r.Etcd, string(step.Key))
+	if err != nil || !written.SameContent(live.Object) || isTerminating(live.Object) {
+		return step.inverse(revision), err
+	}
+	return revertStep(live, stored{Value: Value{Bytes: step.Previous}, Object: kubeobject.Parse(step.Previous)})
 }
 
 // findWrites finds the steps that an interrupted restore has written.

@@ -1,5 +1,5 @@
 // Package keys reads selected keys as they were in the past, and restores them into a running cluster. Its memory grows with the selected keys
-// only.
+// only, and for Kubernetes objects with the number of objects.
 package keys
 
 import (
@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"go.etcd.io/etcd/api/v3/mvccpb"
@@ -47,12 +48,42 @@ type Scope struct {
 	KeysOnly bool
 }
 
+// scopeOfKeys selects keys, of which there must be at least one. Many keys are read as the range of their common prefix.
+func scopeOfKeys(keys []string) Scope {
+	const few = 100
+	if len(keys) <= few {
+		return Scope{Selector: task.Selector{Keys: keys}}
+	}
+	sorted := slices.Sorted(slices.Values(keys))
+	prefix := sorted[0]
+	for !strings.HasPrefix(sorted[len(sorted)-1], prefix) {
+		prefix = prefix[:len(prefix)-1]
+	}
+	return Scope{
+		Selector: task.Selector{Prefixes: []string{prefix}},
+		Keep: func(key, _ []byte) bool {
+			_, found := slices.BinarySearch(sorted, string(key))
+			return found
+		},
+		Skip: func(key string) string {
+			if next, _ := slices.BinarySearch(sorted, key+"\x00"); next < len(sorted) {
+				return sorted[next]
+			}
+			return clientv3.GetPrefixRangeEnd(prefix)
+		},
+	}
+}
+
 func (s Scope) keeps(kv *mvccpb.KeyValue) bool { return s.Keep == nil || s.Keep(kv.Key, kv.Value) }
 
 // Value is the state of one key.
 type Value struct {
-	Bytes                    []byte
-	Lease, Revision, Created int64
+	Bytes                             []byte
+	Lease, Revision, Created, Version int64
+}
+
+func valueOf(kv *mvccpb.KeyValue, revision int64) Value {
+	return Value{Bytes: bytes.Clone(kv.Value), Lease: kv.Lease, Revision: revision, Created: kv.CreateRevision, Version: kv.Version}
 }
 
 // State has the selected keys at one point in the history.
@@ -71,7 +102,7 @@ func (s State) apply(scope Scope, row snapshot.Row) {
 	case row.Deleted || !scope.keeps(row.KV):
 		delete(s.Keys, string(row.KV.Key))
 	default:
-		s.Keys[string(row.KV.Key)] = Value{Bytes: bytes.Clone(row.KV.Value), Lease: row.KV.Lease, Revision: row.Revision, Created: row.KV.CreateRevision}
+		s.Keys[string(row.KV.Key)] = valueOf(row.KV, row.Revision)
 	}
 }
 
@@ -286,6 +317,6 @@ func (s Sources) fromLive(ctx context.Context, scope Scope, revision int64) (sta
 	}
 	state = State{Keys: map[string]Value{}, Revision: revision, Source: fmt.Sprintf("revision %d from the live cluster", revision)}
 	return state, scanLive(ctx, s.Live, scope, revision, func(kv *mvccpb.KeyValue) {
-		state.Keys[string(kv.Key)] = Value{Bytes: kv.Value, Lease: kv.Lease, Revision: kv.ModRevision, Created: kv.CreateRevision}
+		state.Keys[string(kv.Key)] = valueOf(kv, kv.ModRevision)
 	})
 }

@@ -19,18 +19,21 @@ type stages struct {
 	encrypted []int
 	// namespaces come last: until a namespace exists, kube-apiserver lets no controller create or change anything in it.
 	namespaces []int
-	// others are all steps that do not create a Kubernetes object.
+	// terminating are objects whose deletion is canceled.
+	terminating []int
+	// others are all other steps that do not create a Kubernetes object.
 	others []int
 	// objects has the metadata of the steps that create an unencrypted object.
 	objects map[int]*kubeobject.Object
 }
 
-// passiveKinds are written first, in this order. The token controller deletes a Secret without its ServiceAccount, and a PersistentVolume without
-// its PVC is released.
+// passiveKinds are written first, in this order. A PersistentVolume without its PVC is released, and the token controller deletes a Secret without
+// its ServiceAccount.
 var passiveKinds = [][]string{
-	{"CustomResourceDefinition", "ServiceAccount"},
-	{"ConfigMap", "ControllerRevision", "LimitRange", "NetworkPolicy", "PersistentVolumeClaim", "ResourceQuota", "Role", "RoleBinding", "Secret"},
+	{"PersistentVolumeClaim"},
 	{"PersistentVolume"},
+	{"CustomResourceDefinition", "ServiceAccount"},
+	{"ConfigMap", "ControllerRevision", "LimitRange", "NetworkPolicy", "ResourceQuota", "Role", "RoleBinding", "Secret"},
 }
 
 func stagesOf(steps []Step) stages {
@@ -46,6 +49,8 @@ func stagesOf(steps []Step) stages {
 	for i, step := range steps {
 		object, encrypted := s.objects[i], step.Kind == task.Create && isEncrypted(step.Value)
 		switch {
+		case step.Terminating:
+			s.terminating = append(s.terminating, i)
 		case object == nil && !encrypted:
 			s.others = append(s.others, i)
 		case encrypted && isNamespace(step.Key), !encrypted && object.Is("Namespace"):

@@ -1,270 +1,327 @@
 package keys
 
 import (
-	"bytes"
 	"context"
 	"fmt"
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
-	"go.etcd.io/etcd/api/v3/mvccpb"
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
-// undeletion compares a family with the present.
+// undeletion compares the selected objects with the present.
 type undeletion struct {
-	*family
-	// present has the live members, owners, namespaces and CRDs.
-	present map[string]stored
-	// addresses are the Services that use each ClusterIP and node port.
-	addresses map[string]string
-	// returning are the members that will be written.
-	returning map[string]stored
-	plan      Plan
+	*selection
+	present
+	advice commands
+	// in is the namespace that the user assumes. Objects in others are named with theirs.
+	in string
+	// members are the selected objects as they were, and returning are those that will be written.
+	members, returning map[string]member
+	plan               Plan
 }
 
-// planUndelete plans the restore of a deleted Kubernetes object.
-func (r Restore) planUndelete(ctx context.Context) (Plan, error) {
-	target := Sources{Live: r.Etcd}
-	location, err := target.Locate(ctx, *r.Object)
+type member struct {
+	stored
+	// deletion is nil for a terminating object whose deletion is not in the history.
+	deletion *deletion
+}
+
+func (r Restore) commands(q request) commands {
+	return commands{r.Target.Namespace, r.Target.Name, q.controlPlane}
+}
+
+// planUndelete plans the restore of deleted Kubernetes objects. It first waits until their deletion has ended, or is stuck.
+func (r Restore) planUndelete(ctx context.Context, q request) (Plan, error) {
+	const maxAttempts = 50
+	now, err := q.readPresent(ctx, r.Etcd, nil)
 	if err != nil {
 		return Plan{}, err
 	}
-	point, deleted := r.From, deletion{}
-	if point == (task.Point{}) {
-		if err := r.checkDeleted(ctx, location); err != nil {
+	for attempt := 1; ; attempt++ {
+		u, err := r.selectObjects(ctx, q, now)
+		if err != nil {
 			return Plan{}, err
 		}
-		if deleted, err = r.Sources.findDeletion(ctx, *r.Object, location.Keys); err != nil {
-			return Plan{}, err
+		if !r.DryRun {
+			if err := r.Pace.awaitControllers(ctx, u.collectorRequests(), u.lastChange()); err != nil {
+				return Plan{}, err
+			}
+			if now, err = q.readPresent(ctx, r.Etcd, nil); err != nil {
+				return Plan{}, err
+			}
+			if u.hasProgressed(now) && attempt < maxAttempts {
+				continue
+			}
 		}
-		point.Revision = deleted.began - 1
+		u.present = now
+		return u.decide(ctx, r)
 	}
-	u := &undeletion{returning: map[string]stored{}}
-	if u.family, err = r.Sources.readFamily(ctx, *r.Object, location, point); err != nil {
-		return Plan{}, err
-	}
-	if !r.DryRun {
-		if err := r.Pace.awaitCollector(ctx, u.collectorRequests(), deleted.ended); err != nil {
-			return Plan{}, err
-		}
-	}
-	if err := u.readPresent(ctx, target); err != nil {
-		return Plan{}, err
-	}
-	return u.decide()
 }
 
-// checkDeleted refuses an object that exists. A namespace that was created again can still get its contents back.
-func (r Restore) checkDeleted(ctx context.Context, location Location) error {
-	var problem error
-	err := scanLive(ctx, r.Etcd, Scope{Selector: task.Selector{Keys: location.Keys}}, 0, func(kv *mvccpb.KeyValue) {
-		if isTerminating(kubeobject.Parse(kv.Value)) {
-			problem = fmt.Errorf("%w: %s %s", ErrRefused, r.Object, stillTerminating)
-		} else if !isNamespace(kv.Key) {
-			problem = fmt.Errorf("%w: %s exists; to see its earlier versions, run kubectl etcd history", ErrRefused, r.Object)
-		}
-	})
+func (r Restore) selectObjects(ctx context.Context, q request, now present) (u *undeletion, err error) {
+	u = &undeletion{present: now, advice: r.commands(q), in: q.Namespace, members: map[string]member{}, returning: map[string]member{}}
+	if r.From != (task.Point{}) {
+		u.selection, err = r.selectAt(ctx, q, now, r.From)
+	} else {
+		u.selection, err = r.selectDeleted(ctx, q, now)
+	}
 	if err != nil {
-		return err
+		return nil, err
 	}
-	return problem
+	if len(u.roots) == 1 && u.roots[0].namespace() != "" {
+		u.in = u.roots[0].namespace()
+	}
+	for _, d := range withEffects(u.roots...) {
+		u.addMember(d)
+	}
+	return u, nil
 }
 
-const stillTerminating = "is still being deleted; try again when it is gone"
+// selectDeleted searches the history. If that has a gap, it uses the state before the deletion instead.
+func (r Restore) selectDeleted(ctx context.Context, q request, now present) (*selection, error) {
+	for _, t := range q.targets {
+		for _, path := range t.paths {
+			if named := q.parse(path, Value{}); named.key.Directory == kubeobject.Pods || slices.Contains(transientDirectories, named.key.Directory) {
+				return nil, errTransient(t.name)
+			}
+			// A namespace that was created again can still get its contents back.
+			if live := now.objects[path]; live.exists() && !live.terminating && live.key.Directory != kubeobject.Namespaces {
+				return nil, fmt.Errorf("%w: %s exists; to get its previous content back, run: %s", ErrRefused, t.name, r.commands(q).revert(live.stored, ""))
+			}
+		}
+	}
+	s, err := r.selectInHistory(ctx, q, now)
+	if err != nil {
+		return nil, err
+	}
+	gap, incomplete := s.firstGap(q)
+	switch {
+	case len(s.roots) == 0 && incomplete:
+		return nil, fmt.Errorf("%w: the history of that period is incomplete, because %s; name the objects, and specify a backup with --from", ErrUnavailable, gap.gap().Cause)
+	case len(s.roots) == 0:
+		return nil, fmt.Errorf("%w: nothing was deleted in that period; to list recent deletions, run: %s", ErrUnavailable, r.commands(q).format("history", "--deleted", q.Namespace))
+	case incomplete && !q.HasPeriod() && len(s.roots) == 1:
+		before, err := r.selectAt(ctx, q, now, task.Point{Revision: s.roots[0].root().began - 1})
+		if err == nil {
+			before.source = s.describe()
+		}
+		return before, err
+	case incomplete:
+		s.warnings = append(s.warnings, "deleted objects may be missing from this undelete, because "+gap.gap().Cause)
+	}
+	return s, s.checkLatest(r.commands(q))
+}
 
-func isTerminating(object *kubeobject.Object) bool {
-	return object != nil && object.DeletionTimestamp != nil
+// checkLatest refuses a namespace that has returned since its deletion and has lost objects since then: the user probably means these.
+func (s *selection) checkLatest(advice commands) error {
+	for _, root := range s.named {
+		if root.key.Directory != kubeobject.Namespaces || root.returned == 0 {
+			continue
+		}
+		for _, b := range slices.Backward(s.bursts()) {
+			if b = b.in(root.key.Name); len(b) > 0 && b[0].began > root.returned && s.summarize(b, "").Missing > 0 {
+				return fmt.Errorf("%w: %s exists. To undo the deletion of objects in it at %s, run: %s. To undo its own deletion at %s, add --revision %d",
+					ErrRefused, root, b[0].when, advice.format("undelete", b.flag(), root.key.Name), root.when, root.root().began-1)
+			}
+		}
+	}
+	return nil
+}
+
+// addMember must be called in the order of the deletions. If a key was deleted twice, the first object returns, in its latest version.
+func (u *undeletion) addMember(d *deletion) {
+	was := u.earlier(d)
+	first, again := u.members[d.path]
+	switch {
+	case !was.exists():
+	case !again || first.deletion.restored && first.deletion.release == "":
+		u.members[d.path] = member{was, d}
+	case !sameObject(first.stored, was) && !d.isRoutine():
+		u.warnings = append(u.warnings, fmt.Sprintf("%s was created and deleted again at %s; only the first one returns", was.nameOutside(u.in), d.when))
+	}
 }
 
 // collectorRequests estimates the work of the garbage collector after the deletion: it reads each dependent, and deletes it unless the namespace
 // controller has done so.
 func (u *undeletion) collectorRequests() (requests int) {
-	for _, member := range u.members {
-		if len(ownersOf(member.Object)) > 0 {
-			requests++
-		}
-	}
-	if u.isNamespace() {
-		return requests
-	}
-	return 2 * requests
-}
-
-func (u *undeletion) readPresent(ctx context.Context, target Sources) error {
-	ownerNames := map[string]bool{}
-	for _, member := range u.members {
-		if member.Object != nil {
-			for _, owner := range member.OwnerReferences {
-				ownerNames[owner.Name] = true
+	for _, m := range u.members {
+		if len(ownersOf(m.Object)) > 0 {
+			if requests++; !u.inMember(m.key) {
+				requests++
 			}
 		}
 	}
-	u.present, u.addresses = map[string]stored{}, map[string]string{}
-	_, revision, err := position(ctx, target.Live)
-	if err != nil {
-		return err
-	}
-	all := objectScope(u.prefix, u.namespace, func(kubeobject.Key, []byte) bool { return true })
-	err = scanLive(ctx, target.Live, all, revision, func(kv *mvccpb.KeyValue) {
-		key, _ := kubeobject.ParseKey(u.prefix, string(kv.Key))
-		if _, member := u.members[string(kv.Key)]; member || ownerNames[key.Name] || key.Directory == kubeobject.Namespaces {
-			u.present[string(kv.Key)] = u.parse(string(kv.Key), Value{Bytes: kv.Value})
-		} else if key.Directory == kubeobject.CRDs || slices.Contains(u.unreadable, string(kv.Key)) {
-			u.present[string(kv.Key)] = stored{key: key}
-		}
-	})
-	if err != nil {
-		return err
-	}
-	services := Scope{Selector: task.Selector{Prefixes: []string{u.prefix + "/" + kubeobject.Services + "/"}}}
-	return scanLive(ctx, target.Live, services, revision, func(kv *mvccpb.KeyValue) {
-		service := u.parse(string(kv.Key), Value{Bytes: kv.Value})
-		for _, address := range addressesOf(service.Object) {
-			u.addresses[address] = service.key.Namespace + "/" + service.key.Name
-		}
-	})
+	return requests
 }
 
-func (u *undeletion) decide() (Plan, error) {
-	u.plan = Plan{Source: u.source}
-	root := u.members[u.root]
-	if problem := u.rootProblem(root); problem != "" {
-		return Plan{}, fmt.Errorf("%w: %s %s", ErrRefused, root, problem)
-	}
-	for _, key := range slices.Sorted(maps.Keys(u.members)) {
-		u.compare(key, u.members[key])
-	}
-	u.dropOrphans()
-	if _, exists := u.present[u.root]; !exists && u.returning[u.root].Revision == 0 {
-		return Plan{}, fmt.Errorf("%w: %s", ErrRefused, u.warningAbout(root))
-	}
-	for _, key := range slices.Sorted(maps.Keys(u.returning)) {
-		s := u.returning[key]
-		u.plan.Steps = append(u.plan.Steps, Step{Kind: task.Create, Key: []byte(key), Value: s.Bytes, Created: s.Created, Object: s.String()})
-	}
-	for _, key := range u.unreadable {
-		if _, exists := u.present[key]; !exists {
-			u.warn(u.parse(key, Value{}), "is gone too, but it is encrypted at rest, so its owner is unknown; undelete it by name if it is needed")
-		}
-	}
-	return u.plan, nil
+// inMember reports whether the Namespace or the CRD of an object is selected.
+func (u *undeletion) inMember(key kubeobject.Key) bool {
+	return slices.ContainsFunc(u.containersOf(key), func(path string) bool { return u.members[path].exists() })
 }
 
-func (u *undeletion) rootProblem(root stored) string {
-	live, exists := u.present[u.root]
-	switch {
-	case isTerminating(root.Object):
-		return "was already being deleted at " + u.source + "; specify an earlier time or revision"
-	case isTerminating(live.Object):
-		return stillTerminating
-	case exists && !u.isNamespace() && !sameObject(root, live):
-		return "exists again as another object; delete that one first"
-	case u.isLeftToControllers(root):
-		return "is not restored, because its controller or its node manages it; print it with kubectl etcd get, and create it again"
+// lastChange returns a time by which the selected deletions had made their last step, or zero if that is unknown.
+func (u *undeletion) lastChange() (last time.Time) {
+	for _, m := range u.members {
+		last = later(last, m.deletion.changed.latest)
 	}
-	return ""
+	return last
 }
 
-func sameObject(a, b stored) bool {
-	if a.Object == nil || b.Object == nil {
-		return bytes.Equal(a.Bytes, b.Bytes)
-	}
-	return a.UID == b.UID
-}
-
-// compare decides about one member, except for its owners.
-func (u *undeletion) compare(key string, member stored) {
-	live, exists := u.present[key]
-	switch {
-	case isTerminating(member.Object), member.Lease != 0: // It would be gone anyway.
-	case u.isLeftToControllers(member):
-		if member.key.Directory == "pods" && member.Object != nil && len(member.OwnerReferences) == 0 && !exists {
-			u.warn(member, "has no controller that recreates it; print it with kubectl etcd get, and create it again")
-		}
-	case member.key.Directory == kubeobject.PVs && u.warnsOfVolume(member, live, exists):
-	case exists && isTerminating(live.Object):
-		u.warn(member, stillTerminating)
-	case exists && sameObject(member, live):
-		u.plan.Unchanged++
-	case exists:
-		u.plan.Steps = append(u.plan.Steps, Step{Kind: task.Conflict, Key: []byte(key), Object: member.String()})
-	default:
-		if obstacle := u.obstacle(member); obstacle != "" {
-			u.warn(member, "cannot return: "+obstacle)
-		} else {
-			u.returning[key] = member
+// hasProgressed reports whether the deletion has reached more objects since they were selected.
+func (u *undeletion) hasProgressed(now present) bool {
+	uids := map[types.UID]bool{}
+	for _, m := range u.members {
+		if m.Object != nil {
+			uids[m.UID] = true
 		}
 	}
-}
-
-// dropOrphans leaves out the members that the garbage collector would delete again, because none of their owners exists or returns.
-func (u *undeletion) dropOrphans() {
-	for dropped := true; dropped; {
-		alive, pods := map[types.UID]bool{}, map[types.UID]bool{}
-		for _, objects := range []map[string]stored{u.present, u.returning, u.members} {
-			for key, s := range objects {
-				if s.Object != nil {
-					live, exists := u.present[key]
-					alive[s.UID] = alive[s.UID] || exists && sameObject(s, live) && !isTerminating(live.Object) || sameObject(s, u.returning[key])
-					pods[s.UID] = s.Is("Pod")
-				}
-			}
+	for path, was := range u.objects {
+		if is := now.objects[path]; was.isTransient() || is.exists() && is.terminating == was.terminating {
+			continue
 		}
-		dropped = false
-		for _, key := range slices.Sorted(maps.Keys(u.returning)) {
-			member := u.returning[key]
-			owners := ownersOf(member.Object)
-			if len(owners) == 0 || slices.ContainsFunc(owners, func(uid types.UID) bool { return alive[uid] }) || u.hasEncryptedOwner(member) {
-				continue
-			}
-			delete(u.returning, key)
-			if dropped = true; !pods[owners[0]] || member.Is("PersistentVolumeClaim") {
-				owner := member.OwnerReferences[0]
-				u.warn(member, fmt.Sprintf("cannot return without its owner %s/%s, which is gone or was replaced", strings.ToLower(owner.Kind), owner.Name))
-			}
-		}
-	}
-}
-
-// hasEncryptedOwner recognizes an owner by its kind and name, because its UID cannot be read.
-func (u *undeletion) hasEncryptedOwner(member stored) bool {
-	for _, owner := range member.OwnerReferences {
-		kind := kubeobject.ParseKind(owner.Kind + "." + strings.Split(owner.APIVersion, "/")[0])
-		directories := kind.Guess()
-		if directory, is := kind.BuiltIn(); is {
-			directories = []string{directory}
-		}
-		for _, directory := range directories {
-			for _, namespace := range []string{member.key.Namespace, ""} {
-				key := kubeobject.Key{Directory: directory, Namespace: namespace, Name: owner.Name}.In(u.prefix)
-				if isEncrypted(u.present[key].Bytes) || isEncrypted(u.returning[key].Bytes) {
-					return true
-				}
-			}
+		deleting := slices.ContainsFunc(u.containersOf(was.key), func(path string) bool { return u.members[path].exists() && u.objects[path].terminating })
+		if deleting || u.members[path].exists() || slices.ContainsFunc(parentsOf(was.Object), func(uid types.UID) bool { return uids[uid] }) {
+			return true
 		}
 	}
 	return false
 }
 
-func isEncrypted(value []byte) bool {
-	_, encrypted := kubeobject.Encryption(value)
-	return encrypted
+func (u *undeletion) decide(ctx context.Context, r Restore) (Plan, error) {
+	u.plan = Plan{Source: u.describe(), Warnings: u.warnings}
+	u.addTerminating()
+	if err := u.checkNamed(); err != nil {
+		return Plan{}, err
+	}
+	var conflicts []member
+	for _, path := range slices.Sorted(maps.Keys(u.members)) {
+		if m := u.members[path]; !u.compare(m) {
+			conflicts = append(conflicts, m)
+		}
+	}
+	u.dropBlocked()
+	for _, d := range u.named {
+		if live := u.objects[d.path]; d.release == "" && (!live.exists() || live.terminating) && !u.returning[d.path].exists() {
+			return Plan{}, fmt.Errorf("%w: %s", ErrRefused, u.warningAbout(d.stored))
+		}
+	}
+	if err := u.checkCleanups(); err != nil {
+		return Plan{}, err
+	}
+	if err := u.explainConflicts(ctx, r, conflicts); err != nil {
+		return Plan{}, err
+	}
+	for _, path := range slices.Sorted(maps.Keys(u.returning)) {
+		step, err := u.stepFor(ctx, r, u.returning[path])
+		if err != nil {
+			return Plan{}, err
+		}
+		u.plan.Steps = append(u.plan.Steps, step)
+	}
+	u.nameOthers()
+	u.addNotes()
+	return u.plan, nil
+}
+
+// addTerminating adds all objects that are still being deleted in a selected Namespace or CRD, also if their deletion began before.
+func (u *undeletion) addTerminating() {
+	for path, live := range u.objects {
+		if !live.terminating || u.members[path].exists() || !u.inMember(live.key) || live.isTransient() {
+			continue
+		}
+		m := member{stored: live.stored}
+		if known := u.byPath[path]; len(known) > 0 && live.is(u.earlier(known[len(known)-1])) {
+			m = member{u.earlier(known[len(known)-1]), known[len(known)-1]}
+		}
+		u.members[path] = m
+	}
+}
+
+func (u *undeletion) checkNamed() error {
+	for _, d := range u.named {
+		switch live := u.objects[d.path]; {
+		case d.release != "":
+		case d.isLeftToControllers():
+			return errTransient(d.String())
+		case d.Object == nil && d.isContainer() && u.state == nil:
+			return fmt.Errorf("%w: %s is encrypted at rest, so the start of its deletion is unknown; specify a time or a revision", ErrUnavailable, d)
+		case live.exists() && d.key.Directory != kubeobject.Namespaces && d.key.Directory != kubeobject.PVCs && !live.is(d.stored):
+			return fmt.Errorf("%w: %s exists again as another object; to give that the earlier content, run: %s", ErrRefused, d, u.advice.revert(d.stored, u.pointOf(d)))
+		}
+	}
+	return nil
+}
+
+func errTransient(name string) error {
+	return fmt.Errorf("%w: %s is not restored, because its controller or its node manages it; print it with kubectl etcd get, and create it again", ErrRefused, name)
+}
+
+// compare decides about one member, except for what it depends on. It reports false if another object has its name.
+func (u *undeletion) compare(m member) bool {
+	live := u.objects[m.path]
+	switch {
+	case m.isTransient(), m.deletion != nil && m.deletion.managed:
+		if m.isBarePod() && (!live.exists() || live.terminating) {
+			u.warn(m.stored, barePodAdvice)
+		}
+	case live.exists() && !live.is(m.stored):
+		return false
+	case live.terminating, live.exists() && u.isMarkedInvisibly(m):
+		u.returning[m.path] = m
+	case live.exists():
+		u.plan.Unchanged++
+	case isTerminating(m.Object): // It would be gone anyway.
+	default:
+		u.returning[m.path] = m
+	}
+	return true
+}
+
+// isMarkedInvisibly reports whether a deletion has changed an object without a readable deletionTimestamp: it is encrypted, or the record of a release.
+func (u *undeletion) isMarkedInvisibly(m member) bool {
+	return u.state == nil && m.deletion != nil && m.deletion.returned == 0 && !u.objects[m.path].has(m.Bytes) && (m.Object == nil || m.deletion.release != "")
+}
+
+func (u *undeletion) stepFor(ctx context.Context, r Restore, m member) (step Step, err error) {
+	step = Step{Kind: task.Create, Key: []byte(m.path), Value: m.Bytes, Created: m.Created, Object: m.nameOutside(u.in)}
+	switch live := u.objects[m.path]; {
+	case !live.exists():
+	case m.deletion != nil && m.deletion.release != "" && !live.terminating:
+		current, err := u.readObject(ctx, r.Etcd, m.path)
+		step.Kind, step.Compared, step.Version, step.Previous = task.Update, current.Revision, current.Version, current.Bytes
+		return step, err
+	case isTerminating(m.Object):
+		step.Value, err = live.WithoutDeletion(!live.isContainer())
+		fallthrough
+	default:
+		step.Kind, step.Terminating, step.Created = task.Update, true, live.Created
+	}
+	return step, err
+}
+
+// pointOf returns the flag that selects the state before a deletion.
+func (u *undeletion) pointOf(d *deletion) string {
+	if u.state != nil && strings.Contains(u.state.Source, " from the backup ") {
+		return "--from BACKUP"
+	}
+	return fmt.Sprint("--revision ", d.root().began-1)
 }
 
 func (u *undeletion) warn(about stored, text string) {
-	u.plan.Warnings = append(u.plan.Warnings, about.String()+" "+text)
+	u.plan.Warnings = append(u.plan.Warnings, about.nameOutside(u.in)+" "+text)
 }
 
 func (u *undeletion) warningAbout(s stored) string {
 	for _, warning := range u.plan.Warnings {
-		if strings.HasPrefix(warning, s.String()+" ") {
+		if strings.HasPrefix(warning, s.nameOutside(u.in)+" ") {
 			return warning
 		}
 	}
-	return s.String() + " cannot return"
+	return s.nameOutside(u.in) + " cannot return"
 }

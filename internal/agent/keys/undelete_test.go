@@ -192,11 +192,14 @@ func TestUndelete_FindsDependents(t *testing.T) {
 		{"secret", "password", "secrets/", "create secrets/password"},
 		{
 			"crd", "widgets.example.com", "apiextensions example.com/ configmaps/shop/settings",
-			"create customresourcedefinition/widgets.example.com, create configmap/settings, create widget/gear",
+			"create customresourcedefinition/widgets.example.com, create configmap/settings in shop, create widget/gear in shop",
 		},
 	} {
 		t.Run(test.kind, func(t *testing.T) {
 			f := newShop(t, test.kind, test.name)
+			if test.kind == "crd" {
+				f.Object.Namespace = ""
+			}
 			f.remove(append(strings.Fields(test.deleted), "services/")...)
 			f.run(f.Restore.Run, test.want)
 		})
@@ -227,12 +230,8 @@ func TestUndelete_SaysWhatCannotReturn(t *testing.T) {
 func TestUndelete_Refuses(t *testing.T) {
 	f := newShop(t, "", "")
 	f.deleteShop()
-	terminating := &corev1.Namespace{ObjectMeta: meta("", "stuck")}
-	terminating.DeletionTimestamp = new(metav1.Now())
-	f.store("namespaces/stuck", terminating)
 	deleted := f.objects()
 	for object, want := range map[task.Object]string{
-		{Kind: "ns", Name: "stuck"}:                           "is still being deleted",
 		{Kind: "ns", Name: "shp"}:                             "the history has no deletion of ns/shp",
 		{Kind: "cm", Name: "0", Namespace: "shop2"}:           "cm/0 exists",
 		{Kind: "deploy", Name: "web", Namespace: "shop"}:      "undelete namespace/shop",

@@ -1,110 +1,131 @@
 package keys
 
 import (
+	"cmp"
 	"context"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
-	"sync"
 
 	"go.etcd.io/etcd/api/v3/mvccpb"
 	clientv3 "go.etcd.io/etcd/client/v3"
-	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
-// removeObjects deletes the Kubernetes objects that a restore has created, owners first, so that no controller replaces a dependent. It returns a
-// step for each. Controllers update the status of most objects, so only an object whose content has changed is a conflict.
-func (r Restore) removeObjects(ctx context.Context, steps []Step, revisions []int64) ([]Step, error) {
-	s := stagesOf(steps)
-	maps.DeleteFunc(s.objects, func(i int, _ *kubeobject.Object) bool { return revisions[i] <= 0 })
-	changed := func(i int, kv *mvccpb.KeyValue) bool {
-		current := kubeobject.Parse(kv.Value)
-		return kv.CreateRevision > revisions[i] || !isTerminating(current) && !s.objects[i].SameContent(current)
-	}
-	kept, err := r.objectsToKeep(ctx, steps, s, changed)
+// objectRollback deletes the Kubernetes objects that a restore has created, except for those that must stay.
+type objectRollback struct {
+	steps     []Step
+	revisions []int64
+	// kept has the reason for each step whose object stays.
+	kept map[int]string
+}
+
+// createsObject reports whether a step creates a Kubernetes object, which may be encrypted.
+func (s Step) createsObject() bool {
+	return s.object() != nil || s.Kind == task.Create && isEncrypted(s.Value)
+}
+
+func (r Restore) planObjectRollback(ctx context.Context, steps []Step, revisions []int64) (objectRollback, error) {
+	o := objectRollback{steps: steps, revisions: revisions, kept: map[int]string{}}
+	planes, err := r.controlPlanesOf(ctx, steps)
 	if err != nil {
-		return nil, err
+		return o, err
 	}
-	batches := slices.Concat(s.passive, s.active, [][]int{s.namespaces})
-	undone := make([]Step, len(steps))
-	for _, batch := range slices.Backward(batches) {
+	for _, plane := range planes {
+		uses := newUses(plane, o)
+		now, err := plane.readPresent(ctx, r.Etcd, uses.inspect)
+		if err != nil {
+			return o, err
+		}
+		maps.Copy(o.kept, uses.mustStay(now))
+	}
+	return o, nil
+}
+
+// controlPlanesOf finds the control planes of restored objects. A key has up to four segments after its --etcd-prefix.
+func (r Restore) controlPlanesOf(ctx context.Context, steps []Step) (planes []controlPlane, err error) {
+	tried := map[string]bool{}
+	for _, step := range steps {
+		segments := strings.Split(string(step.Key), "/")
+		for n := max(len(segments)-4, 1); n <= len(segments)-2 && step.createsObject(); n++ {
+			if prefix := strings.Join(segments[:n], "/"); !tried[prefix] {
+				tried[prefix] = true
+				namespaces, err := get(ctx, r.Etcd, prefix+"/"+kubeobject.Namespaces+"/", clientv3.WithPrefix(), clientv3.WithCountOnly())
+				if err != nil {
+					return nil, err
+				}
+				if namespaces.Count > 0 && !slices.ContainsFunc(planes, func(p controlPlane) bool { return strings.HasPrefix(prefix, string(p)+"/") }) {
+					planes = append(planes, controlPlane(prefix))
+				}
+			}
+		}
+	}
+	return planes, nil
+}
+
+// hasChanged reports whether a restored object was changed or replaced. Controllers update the status of most objects, so that does not count.
+func (o objectRollback) hasChanged(i int, current stored) bool {
+	if was := o.steps[i].object(); was != nil {
+		return current.Created > o.revisions[i] || !isTerminating(current.Object) && !was.SameContent(current.Object)
+	}
+	return current.Revision != o.revisions[i]
+}
+
+// order returns the steps in batches, owners first, so that no controller replaces a dependent.
+func (o objectRollback) order() (batches [][]int) {
+	s := stagesOf(o.steps)
+	for _, batch := range slices.Backward(slices.Concat(s.passive, s.active, [][]int{s.encrypted, s.namespaces})) {
+		batches = append(batches, slices.DeleteFunc(batch, func(i int) bool { return o.revisions[i] <= 0 }))
+	}
+	return batches
+}
+
+// run deletes the objects. One that has changed meanwhile stays, and is an error, because what it uses must stay too: the next attempt plans again.
+func (o objectRollback) run(ctx context.Context, etcd *clientv3.Client) error {
+	for _, batch := range o.order() {
 		err := inParallel(ctx, batch, func(ctx context.Context, i int) error {
-			if s.objects[i] == nil {
+			if o.kept[i] != "" {
 				return nil
 			}
-			undone[i] = Step{Kind: task.Remove, Key: steps[i].Key, Object: steps[i].Object}
-			_, err := modify(ctx, r.Etcd, steps[i].Key, func(kv *mvccpb.KeyValue) (*clientv3.Op, error) {
-				if kept[i] || changed(i, kv) {
-					undone[i].Kind = task.Conflict
-					return nil, nil
+			_, err := modify(ctx, etcd, o.steps[i].Key, func(kv *mvccpb.KeyValue) (*clientv3.Op, error) {
+				if o.hasChanged(i, stored{Value: valueOf(kv, kv.ModRevision), Object: kubeobject.Parse(kv.Value)}) {
+					return nil, fmt.Errorf("%s was changed during the rollback", o.steps[i].name())
 				}
 				return new(clientv3.OpDelete(string(kv.Key))), nil
 			})
 			return err
 		})
 		if err != nil {
-			return nil, err
+			return err
 		}
 	}
-	return slices.DeleteFunc(undone, func(step Step) bool { return step.Kind == "" }), nil
+	return nil
 }
 
-// objectsToKeep returns the changed objects with their owners and namespaces, and the namespaces in which users have created objects since.
-func (r Restore) objectsToKeep(ctx context.Context, steps []Step, s stages, changed func(int, *mvccpb.KeyValue) bool) (map[int]bool, error) {
-	var mutex sync.Mutex
-	var queue []int
-	err := inParallel(ctx, slices.Collect(maps.Keys(s.objects)), func(ctx context.Context, i int) error {
-		current, err := get(ctx, r.Etcd, string(steps[i].Key))
-		keep := err == nil && len(current.Kvs) > 0 && changed(i, current.Kvs[0])
-		if err == nil && !keep && s.objects[i].Is("Namespace") {
-			keep, err = r.hasOtherObjects(ctx, steps, s, i)
-		}
-		if keep {
-			mutex.Lock()
-			defer mutex.Unlock()
-			queue = append(queue, i)
-		}
-		return err
-	})
-	byUID, namespaces := map[types.UID]int{}, map[string]int{}
-	for i, object := range s.objects {
-		if byUID[object.UID] = i; object.Is("Namespace") {
-			namespaces[object.Name] = i
-		}
-	}
-	kept := map[int]bool{}
-	for ; len(queue) > 0; queue = queue[1:] {
-		if kept[queue[0]] {
+// addTo adds a step for each object to the plan of a rollback, and a warning for each reason to keep some.
+func (o objectRollback) addTo(plan *Plan) {
+	var reasons []string
+	names := map[string][]string{}
+	for i, step := range o.steps {
+		if o.revisions[i] <= 0 || !step.createsObject() && !step.Terminating {
 			continue
 		}
-		object := s.objects[queue[0]]
-		kept[queue[0]] = true
-		if i, restored := namespaces[object.Namespace]; restored {
-			queue = append(queue, i)
+		undo, reason := Step{Kind: task.Remove, Key: step.Key, Object: step.Object}, o.kept[i]
+		if step.Terminating {
+			reason = "a rollback never resumes a deletion"
 		}
-		for _, uid := range ownersOf(object) {
-			if i, restored := byUID[uid]; restored {
-				queue = append(queue, i)
+		if reason != "" {
+			if undo.Kind = task.Conflict; names[reason] == nil {
+				reasons = append(reasons, reason)
 			}
+			names[reason] = append(names[reason], cmp.Or(step.Object, string(step.Key)))
 		}
+		plan.Steps = append(plan.Steps, undo)
 	}
-	return kept, err
-}
-
-// hasOtherObjects reports whether a restored namespace has an object that would outlive the rollback.
-func (r Restore) hasOtherObjects(ctx context.Context, steps []Step, s stages, namespace int) (found bool, err error) {
-	name, restored := s.objects[namespace].Name, map[string]bool{}
-	for _, i := range slices.Concat(slices.Collect(maps.Keys(s.objects)), s.encrypted) {
-		restored[string(steps[i].Key)] = true
+	for _, reason := range reasons {
+		plan.Warnings = append(plan.Warnings, fmt.Sprintf("kept, because %s: %s", reason, strings.Join(names[reason], ", ")))
 	}
-	prefix := strings.TrimSuffix(string(steps[namespace].Key), "/"+kubeobject.Namespaces+"/"+name)
-	scope := objectScope(prefix, name, func(key kubeobject.Key, value []byte) bool {
-		recreated := key.Directory != "pods" && slices.Contains(transient, key.Directory)
-		return key.Namespace == name && !recreated && !restored[key.In(prefix)] && len(ownersOf(kubeobject.Parse(value))) == 0
-	})
-	err = scanLive(ctx, r.Etcd, scope, 0, func(*mvccpb.KeyValue) { found = true })
-	return found, err
 }

@@ -83,8 +83,7 @@ func (s Step) writtenAt(current []*mvccpb.KeyValue, revision int64) int64 {
 		return revision
 	case len(current) == 1 && s.Kind != task.Remove && current[0].Version == s.Version+1 && current[0].Lease == s.Lease && bytes.Equal(current[0].Value, s.Value):
 		return current[0].ModRevision
-	case len(current) == 1 && s.object() != nil &&
-		sameObject(stored{Object: s.object()}, stored{Value: Value{Bytes: current[0].Value}, Object: kubeobject.Parse(current[0].Value)}):
+	case len(current) == 1 && (s.object() != nil || s.Terminating && !isTerminating(kubeobject.Parse(current[0].Value))) && s.isOf(current[0]):
 		return current[0].ModRevision // A controller may have updated it, but only a restore can write its UID.
 	}
 	return changedMeanwhile

@@ -3,11 +3,8 @@ package keys
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
-	"strings"
-	"sync"
 	"time"
 
 	"go.etcd.io/etcd/api/v3/mvccpb"
@@ -16,11 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
-
-// ErrVanished reports Kubernetes objects that were deleted again right after their restore.
-var ErrVanished = errors.New("restored objects were deleted again")
 
 // Pace is how long a restore of Kubernetes objects waits for the controllers, which it cannot observe. The zero value does not wait.
 type Pace struct {
@@ -28,16 +21,22 @@ type Pace struct {
 	Observe, Verify time.Duration
 	// Request is the time that the garbage collector needs for each request.
 	Request time.Duration
+	// Settle is the time after which a deletion that has made no progress has ended or is stuck. The namespace controller starts after 5 s.
+	Settle time.Duration
 }
 
 // ControllerPace suits a kube-controller-manager with its default rate limit.
-var ControllerPace = Pace{Observe: time.Second, Verify: 3 * time.Second, Request: time.Second / 40}
+var ControllerPace = Pace{Observe: time.Second, Verify: 3 * time.Second, Request: time.Second / 40, Settle: 7 * time.Second}
 
-// awaitCollector waits until the garbage collector has processed a deletion that ended at a time, or now if that is zero. It remembers deleted
-// owners, and would delete a restored dependent that is still in its queue.
-func (p Pace) awaitCollector(ctx context.Context, requests int, deleted time.Time) error {
-	const limit = 5 * time.Minute
-	return pause(ctx, time.Until(cmp.Or(deleted, time.Now()).Add(min(time.Duration(requests)*p.Request, limit))))
+// collecting is how long the garbage collector needs for a deletion. It remembers deleted owners, and would delete a restored dependent that is
+// still in its queue.
+func (p Pace) collecting(requests int) time.Duration {
+	return min(time.Duration(requests)*p.Request, 5*time.Minute)
+}
+
+// awaitControllers waits until the controllers have processed a deletion whose last step was at a time, or now if that is zero.
+func (p Pace) awaitControllers(ctx context.Context, requests int, deleted time.Time) error {
+	return pause(ctx, time.Until(cmp.Or(deleted, time.Now()).Add(max(p.collecting(requests), p.Settle))))
 }
 
 func pause(ctx context.Context, duration time.Duration) error {
@@ -53,6 +52,7 @@ func pause(ctx context.Context, duration time.Duration) error {
 type stagedWriter struct {
 	stages
 	etcd      *clientv3.Client
+	pace      Pace
 	steps     []Step
 	resumed   bool
 	revisions []int64
@@ -62,10 +62,18 @@ type stagedWriter struct {
 // writeInStages is like [write], and keeps Kubernetes controllers from deleting or replacing the restored objects. Each is written without its
 // owner references, which are added once the garbage collector knows the object and its owners.
 func (r Restore) writeInStages(ctx context.Context, steps []Step, resumed bool) ([]int64, error) {
-	w := &stagedWriter{stages: stagesOf(steps), etcd: r.Etcd, steps: steps, resumed: resumed, revisions: make([]int64, len(steps))}
+	w := &stagedWriter{stages: stagesOf(steps), etcd: r.Etcd, pace: r.Pace, steps: steps, resumed: resumed, revisions: make([]int64, len(steps))}
 	ofNamespaces, ofOthers := w.dependents()
-	for _, batch := range w.passive {
-		w.write(ctx, batch)
+	w.stopDeletions(ctx)
+	for n, batch := range w.passive {
+		if w.write(ctx, batch); n == 0 {
+			w.cancelDeletions(ctx, w.terminatingOf("PersistentVolume"))
+		}
+	}
+	// Workload controllers do not retry a pod that a terminating namespace has rejected.
+	if reopened := w.terminatingOf("Namespace"); len(reopened) > 0 {
+		w.cancelDeletions(ctx, reopened)
+		w.pause(ctx, r.Pace.Observe)
 	}
 	for n, batch := range w.active {
 		// An owner's controller adopts its dependents at once.
@@ -115,12 +123,9 @@ func (w *stagedWriter) write(ctx context.Context, batch []int) {
 
 // attach restores the owner references. An object that no controller has changed meanwhile gets its exact former value.
 func (w *stagedWriter) attach(ctx context.Context, batch []int) {
-	if w.err != nil {
-		return
-	}
-	w.err = inParallel(ctx, batch, func(ctx context.Context, i int) error {
+	w.each(ctx, batch, func(ctx context.Context, i int) (int64, error) {
 		if w.revisions[i] <= 0 {
-			return nil
+			return w.revisions[i], nil
 		}
 		revision, err := modify(ctx, w.etcd, w.steps[i].Key, func(kv *mvccpb.KeyValue) (*clientv3.Op, error) {
 			value, err := withOwnersOf(w.steps[i], kv)
@@ -129,9 +134,18 @@ func (w *stagedWriter) attach(ctx context.Context, batch []int) {
 			}
 			return new(clientv3.OpPut(string(kv.Key), string(value), clientv3.WithLease(clientv3.LeaseID(kv.Lease)))), err
 		})
-		w.revisions[i] = max(w.revisions[i], revision)
-		return err
+		return max(w.revisions[i], revision), err
 	})
+}
+
+// each runs a write for each step of a batch, and records its revision.
+func (w *stagedWriter) each(ctx context.Context, batch []int, write func(context.Context, int) (int64, error)) {
+	if w.err == nil {
+		w.err = inParallel(ctx, batch, func(ctx context.Context, i int) (err error) {
+			w.revisions[i], err = write(ctx, i)
+			return err
+		})
+	}
 }
 
 // withOwnersOf returns the current value with the step's owner references, or nil if it needs none.
@@ -186,38 +200,4 @@ func inParallel(ctx context.Context, indexes []int, do func(context.Context, int
 		group.Go(func() error { return do(ctx, i) })
 	}
 	return group.Wait()
-}
-
-// verify fails if a restored Kubernetes object is gone, replaced or being deleted. Controllers may replace transient objects.
-func (r Restore) verify(ctx context.Context, steps []Step, revisions []int64) error {
-	var written []int
-	for i, step := range steps {
-		object := step.object()
-		if revisions[i] > 0 && (object != nil && !object.Is("Pod", "Event", "Lease", "EndpointSlice") || step.Kind == task.Create && isEncrypted(step.Value)) {
-			written = append(written, i)
-		}
-	}
-	if len(written) == 0 {
-		return nil
-	}
-	if err := pause(ctx, r.Pace.Verify); err != nil {
-		return err
-	}
-	var mutex sync.Mutex
-	var vanished []string
-	err := inParallel(ctx, written, func(ctx context.Context, i int) error {
-		current, err := get(ctx, r.Etcd, string(steps[i].Key))
-		if err == nil && (len(current.Kvs) == 0 || current.Kvs[0].CreateRevision > revisions[i] || isTerminating(kubeobject.Parse(current.Kvs[0].Value))) {
-			mutex.Lock()
-			defer mutex.Unlock()
-			vanished = append(vanished, steps[i].name())
-		}
-		return err
-	})
-	if slices.Sort(vanished); err == nil && len(vanished) > 0 {
-		const shown = 3
-		err = fmt.Errorf("%d of %d %w, such as %s; restore them together with their owners from before the deletion began, or stop the controller that deletes them",
-			len(vanished), len(written), ErrVanished, strings.Join(vanished[:min(shown, len(vanished))], ", "))
-	}
-	return err
 }

@@ -61,7 +61,10 @@ func (b Backup) KeyRestoreAgent(restore *v1alpha1.EtcdRestore, target resources.
 		},
 	}
 	if o := keys.Object; o != nil {
-		agent.Task.Keys.Object = &task.Object{Kind: o.Kind, Name: o.Name, Namespace: o.Namespace, Prefix: o.EtcdPrefix}
+		agent.Task.Keys.Object = new(taskObject(*o))
+	}
+	if keys.Deleted != nil {
+		agent.Task.Keys.Deleted = taskDeleted(*keys.Deleted)
 	}
 	switch from := &agent.Task.Keys.From; {
 	case restore.Spec.PointInTime != nil:
@@ -80,6 +83,28 @@ func (b Backup) KeyRestoreAgent(restore *v1alpha1.EtcdRestore, target resources.
 		agent.Task.Recipients = encryption.Recipients
 	}
 	return agent
+}
+
+// KeyRollbackAgent returns the agent that undoes an EtcdRestore with spec.keys.
+func (b Backup) KeyRollbackAgent(restore *v1alpha1.EtcdRestore, target resources.Cluster) jobs.Agent {
+	agent, done := b.KeyRestoreAgent(restore, target), restore.Status.KeyRestore
+	agent.Task.Kind, agent.Task.Keys.Written = task.UndoKeys, done != nil && done.Created+done.Overwritten+done.Deleted > 0
+	return agent
+}
+
+func taskObject(o v1alpha1.KubernetesObject) task.Object {
+	return task.Object{Kind: o.Kind, Name: o.Name, Namespace: o.Namespace, Prefix: o.EtcdPrefix}
+}
+
+func taskDeleted(d v1alpha1.DeletedObjects) *task.Deleted {
+	deleted := &task.Deleted{
+		HelmRelease: d.HelmRelease, FirstRevision: d.FirstRevision, LastRevision: d.LastRevision, Namespace: d.Namespace, Prefix: d.EtcdPrefix,
+		Since: ptr.Deref(d.Since, v1alpha1.Moment{}).Time, Until: ptr.Deref(d.Until, v1alpha1.Moment{}).Time,
+	}
+	for _, o := range d.Objects {
+		deleted.Objects = append(deleted.Objects, taskObject(o))
+	}
+	return deleted
 }
 
 // BackupOf returns the name of the EtcdBackup that a restore reads, if it names one.

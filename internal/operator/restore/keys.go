@@ -85,12 +85,12 @@ func (r *Reconciler) stepKeysJob(ctx context.Context, o observedKeys, status v1a
 
 func (o observedKeys) agent(restore *v1alpha1.EtcdRestore, undo bool) jobs.Agent {
 	agent := o.source.KeyRestoreAgent(restore, o.cluster)
+	if agent.Task.Kind = task.RestoreKeys; undo {
+		agent = o.source.KeyRollbackAgent(restore, o.cluster)
+	}
 	agent.Owner = *metav1.NewControllerRef(restore, v1alpha1.GroupVersion.WithKind("EtcdRestore"))
 	agent.Owner.BlockOwnerDeletion = nil
-	agent.Name, agent.Task.Kind = restoreplan.KeysJobName(restore.Name, undo), task.RestoreKeys
-	if done := restore.Status.KeyRestore; undo {
-		agent.Task.Kind, agent.Task.Keys.Written = task.UndoKeys, done != nil && done.Created+done.Overwritten+done.Deleted > 0
-	}
+	agent.Name = restoreplan.KeysJobName(restore.Name, undo)
 	return agent
 }
 

@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
@@ -46,9 +47,9 @@ func (r *removal) removalStep() string {
 	if flux.Name != "" {
 		return fmt.Sprintf("%s. Add this to spec.values of HelmRelease %s, and resume it:\n%s", step, flux, valuesFile(values))
 	}
-	command := fmt.Sprintf(`helm upgrade %s "$CHART" --version %s --namespace %s --reuse-values`, name, shellQuote(chart.Version), namespace)
+	command := fmt.Sprintf(`helm upgrade %s "$CHART" --version %s --namespace %s --reuse-values`, name, human.ShellQuote(chart.Version), namespace)
 	for _, value := range values {
-		command += " --set " + shellQuote(value)
+		command += " --set " + human.ShellQuote(value)
 	}
 	return fmt.Sprintf("%s. Every later upgrade needs these values, so add them to your values file:\n%s\nWith CHART set to the location of the chart %q, run: %s",
 		step, valuesFile(values), chart.Name, command)
@@ -152,13 +153,4 @@ func (r *removal) clientURL() string {
 		return fmt.Sprintf("https://%s:%d", host, port)
 	}
 	return fmt.Sprintf("http://%s:%d", host, port)
-}
-
-var plainWord = regexp.MustCompile(`^[-A-Za-z0-9_.=:/+]+$`)
-
-func shellQuote(word string) string {
-	if plainWord.MatchString(word) {
-		return word
-	}
-	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
 }

@@ -21,7 +21,7 @@ func rollbackCommand(access *cli.Access) *cobra.Command {
 
 // completionCommand sets spec.completion of an EtcdRestore, which should then end in a phase.
 func completionCommand(access *cli.Access, verb, short string, completion v1alpha1.RestoreCompletion, phase v1alpha1.RestorePhase) *cobra.Command {
-	var wait bool
+	var wait, dryRun bool
 	var timeout time.Duration
 	command := &cobra.Command{
 		Use: verb + " RESTORE", Short: short, Example: "  kubectl etcd restore " + verb + " undo --wait", Args: cobra.ExactArgs(1),
@@ -39,7 +39,17 @@ func completionCommand(access *cli.Access, verb, short string, completion v1alph
 			if now := stepOfCompletion(restore, phase); now.Failed && (restore.Spec.Keys == nil || completion != v1alpha1.CompleteByRollBack) {
 				return fmt.Errorf("%s has already ended: %s", name, now.Doing)
 			}
+			if dryRun && restore.Spec.Keys != nil {
+				return previewRollback(ctx, k, restore, timeout, out)
+			}
 			restore.Spec.Completion = completion
+			if dryRun {
+				err := k.Patch(ctx, restore, client.MergeFrom(before), client.DryRunAll)
+				if err == nil {
+					fmt.Fprintf(out, "Dry run; a rollback would return the whole cluster to its data from before %s, and discard any writes since the restore\n", name)
+				}
+				return err
+			}
 			if err := k.Patch(ctx, restore, client.MergeFrom(before)); err != nil {
 				return err
 			}
@@ -58,6 +68,9 @@ func completionCommand(access *cli.Access, verb, short string, completion v1alph
 			}
 			return err
 		},
+	}
+	if completion == v1alpha1.CompleteByRollBack {
+		command.Flags().BoolVar(&dryRun, "dry-run", false, "List what the rollback would delete and what it would keep, and change nothing")
 	}
 	command.Flags().BoolVar(&wait, "wait", false, "Wait until the restore has ended")
 	command.Flags().DurationVar(&timeout, "timeout", time.Hour, "Maximum time to wait")

@@ -2,6 +2,7 @@ package protect
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -16,11 +17,12 @@ import (
 	"k8s.io/client-go/kubernetes/scheme"
 	"sigs.k8s.io/yaml"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
-var kindAndName = regexp.MustCompile(`^([A-Za-z][-A-Za-z0-9.]*)/([^/]+)$`)
+var kindAndName = regexp.MustCompile(`^([A-Za-z][-A-Za-z0-9.]*)/(?:([-a-z0-9]+)/)?([^/]+)$`)
 
 // objectFlags say where a Kubernetes object is. --namespace is the namespace of the EtcdCluster, which is usually in another Kubernetes cluster.
 type objectFlags struct{ namespace, prefix string }
@@ -40,7 +42,26 @@ func (f *objectFlags) parse(argument string) (*task.Object, error) {
 	if strings.Contains(f.namespace, "/") {
 		return nil, errors.New("--in must be the name of a namespace")
 	}
-	return &task.Object{Kind: parts[1], Name: parts[2], Namespace: f.namespace, Prefix: f.prefix}, nil
+	return &task.Object{Kind: parts[1], Name: parts[3], Namespace: cmp.Or(parts[2], f.namespace), Prefix: f.prefix}, nil
+}
+
+func (f *objectFlags) parseForSpec(argument string) (*v1alpha1.KubernetesObject, error) {
+	object, err := f.parse(argument)
+	if err != nil {
+		return nil, err
+	}
+	return &v1alpha1.KubernetesObject{Kind: object.Kind, Name: object.Name, Namespace: object.Namespace, EtcdPrefix: object.Prefix}, nil
+}
+
+// looksLikeObject reports whether a key is probably meant as KIND/NAME.
+func looksLikeObject(key string) bool {
+	parts := kindAndName.FindStringSubmatch(key)
+	if parts == nil || parts[2] != "" {
+		return false
+	}
+	kind := kubeobject.ParseKind(parts[1])
+	_, builtIn := kind.BuiltIn()
+	return builtIn || kind.Custom()
 }
 
 // decode returns the fields of a stored Kubernetes object as kubectl get shows them, or nil for any other value.

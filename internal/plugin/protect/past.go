@@ -1,6 +1,7 @@
 package protect
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -13,7 +14,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/catalog"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
@@ -28,14 +28,20 @@ const pastHelp = "\n\nFor a Kubernetes object, write KIND/NAME as for kubectl, a
 func historyCommand(access *cli.Access) *cobra.Command {
 	p := &pastFlags{query: task.Query{Kind: task.History}}
 	command := p.command(access, &cobra.Command{
-		Use:     "history [CLUSTER] (KEY | KIND/NAME | --prefix PREFIX)",
-		Short:   "List the changes of keys",
-		Long:    "List the changes of keys with their time, revision and kind. Only the continuous archive has times; the live cluster and backups add the changes that it lacks.",
-		Example: "  kubectl etcd history demo /app/config\n  kubectl etcd history demo deployment/web --in shop --values\n  kubectl etcd history demo --prefix /app/ --since '1h ago'",
+		Use:   "history [CLUSTER] (KEY | KIND/NAME | --prefix PREFIX | --deleted)",
+		Short: "List the changes of keys, or recent deletions of Kubernetes objects",
+		Long: "List the changes of keys with their time, revision and kind. Only the continuous archive has times; the live cluster and backups add the changes that it lacks.\n\n" +
+			"With --deleted, list the deletions of Kubernetes objects instead, by default of the last hour. They are grouped into bursts, each with the command that undoes it. " +
+			"What controllers delete routinely is left out.",
+		Example: "  kubectl etcd history demo /app/config\n  kubectl etcd history demo deployment/web --in shop --values\n  kubectl etcd history demo --prefix /app/ --since '1h ago'\n" +
+			"  kubectl etcd history demo --deleted --since 1h --in shop",
 	})
 	p.pointFlags(command, &p.query.From, "since", "", "List only changes from this time on")
 	p.pointFlags(command, &p.query.To, "until", "", "List only changes up to this time")
 	command.Flags().BoolVar(&p.query.Values, "values", false, "Include the values, or the diffs of Kubernetes objects")
+	command.Flags().BoolVar(&p.deleted, "deleted", false, "List the deletions of Kubernetes objects. --in limits them to a namespace")
+	command.MarkFlagsMutuallyExclusive("deleted", "prefix")
+	command.MarkFlagsMutuallyExclusive("deleted", "values")
 	return command
 }
 
@@ -73,6 +79,7 @@ type pastFlags struct {
 	format   cli.Output
 	points   []pointFlags
 	where    objectFlags
+	deleted  bool
 	renderer
 }
 
@@ -109,13 +116,7 @@ func (p *pastFlags) pointFlags(command *cobra.Command, point *task.Point, timeFl
 
 // parse completes the query. It returns the cluster's name if that is given, and how the times were read.
 func (p *pastFlags) parse(command *cobra.Command, args []string, now time.Time) (cluster string, notes []string, err error) {
-	if selector := &p.query.Selector; len(args) == 2 || len(args) == 1 && len(selector.Prefixes) == 0 {
-		selector.Keys, args = args[len(args)-1:], args[:len(args)-1]
-	}
-	if selector := p.query.Selector; len(selector.Keys)+len(selector.Prefixes) == 0 || slices.Contains(selector.Keys, "") {
-		return "", nil, fmt.Errorf("specify a key or --prefix; see kubectl etcd %s --help", command.Name())
-	}
-	if err := p.parseObject(); err != nil {
+	if args, err = p.parseKey(command, args); err != nil {
 		return "", nil, err
 	}
 	for _, flags := range p.points {
@@ -129,24 +130,43 @@ func (p *pastFlags) parse(command *cobra.Command, args []string, now time.Time) 
 			notes = append(notes, fmt.Sprintf("--%s is %s", flag.Name, describeTime(flags.point.Time)))
 		}
 	}
+	if p.deleted {
+		p.query = task.Query{Kind: task.ListDeletions, Deleted: &task.Deleted{
+			Since: cmp.Or(p.query.From.Time, cmp.Or(p.query.To.Time, now).Add(-time.Hour)), Until: p.query.To.Time, Namespace: p.where.namespace, Prefix: p.where.prefix,
+		}}
+	}
 	return strings.Join(args, ""), notes, nil
+}
+
+// parseKey selects the key or the object in the arguments, and returns the others.
+func (p *pastFlags) parseKey(command *cobra.Command, args []string) ([]string, error) {
+	if p.deleted && len(args) == 2 {
+		return nil, fmt.Errorf("--deleted lists all deletions; for those of %s, omit it", escape([]byte(args[1])))
+	} else if p.deleted {
+		return args, nil
+	}
+	if selector := &p.query.Selector; len(args) == 2 || len(args) == 1 && len(selector.Prefixes) == 0 {
+		selector.Keys, args = args[len(args)-1:], args[:len(args)-1]
+	}
+	if selector := p.query.Selector; len(selector.Keys)+len(selector.Prefixes) == 0 || slices.Contains(selector.Keys, "") {
+		return nil, fmt.Errorf("specify a key or --prefix; see kubectl etcd %s --help", command.Name())
+	}
+	return args, p.parseObject()
 }
 
 // parseObject decides whether the key argument is a Kubernetes object. Without a flag that says so, one such as namespace/shop selects both the key
 // and the object.
 func (p *pastFlags) parseObject() error {
 	selector := &p.query.Selector
-	object, err := p.where.parse(strings.Join(selector.Keys, ""))
+	key := strings.Join(selector.Keys, "")
+	object, err := p.where.parse(key)
 	*selector = selector.Unescaped()
 	if p.where.given() {
 		p.query.Object, selector.Keys = object, nil
 		return err
 	}
-	if object != nil {
-		kind := kubeobject.ParseKind(object.Kind)
-		if _, builtIn := kind.BuiltIn(); builtIn || kind.Custom() {
-			p.query.Object = object
-		}
+	if looksLikeObject(key) {
+		p.query.Object = object
 	}
 	return nil
 }

@@ -70,6 +70,13 @@ func TestPast_RefusesBadArguments(t *testing.T) {
 		"history demo":                           "demo is the name of a cluster",
 		"get demo /app/a --in shop":              "is not a Kubernetes object",
 		"undelete namespace/shop":                "undelete CLUSTER KIND/NAME",
+		"undelete demo --burst 9-8":              "is not a range of revisions",
+		"undelete demo --burst 1-2 --since 1h":   "none of the others can be",
+		"undelete demo cm/a --until 1h":          "--until requires an earlier time in --since",
+		"history demo cm/a --deleted":            "--deleted lists all deletions",
+		"restore demo cm/a --latest":             "--latest does not apply to a Kubernetes object",
+		"restore demo --revision 5 --in shop":    "require a Kubernetes object",
+		"restore demo":                           "at least one of the flags",
 		"undelete demo shop":                     "is not a Kubernetes object",
 		"get gone /app/a":                        "To read the backups of a deleted cluster, pass --store",
 		"get demo /app/a --revision 0":           "revisions start at 1",
@@ -104,8 +111,11 @@ func TestRestoreKeys_CreatesAnEtcdRestore(t *testing.T) {
 
 func TestRestoreKeys_KeepsBinaryKeysAndObjects(t *testing.T) {
 	for arguments, want := range map[string]string{
-		"restore demo --key /\xff --key /\\xfe --key a\\x2db --revision 5": `"names":["/\\xff","/\\xfe","a\\x2db"]`,
-		"undelete demo deploy/web --in shop --etcd-prefix /t --wait=false": `"object":{"kind":"deploy","name":"web","namespace":"shop","etcdPrefix":"/t"}`,
+		"restore demo --key /\xff --key /\\xfe --key a\\x2db --revision 5":        `"names":["/\\xff","/\\xfe","a\\x2db"]`,
+		"undelete demo deploy/web --in shop --etcd-prefix /t --wait=false":        `"object":{"kind":"deploy","name":"web","namespace":"shop","etcdPrefix":"/t"}`,
+		"undelete demo cm/a cm/other/b --helm-release web --in shop --wait=false": `"deleted":{"objects":[{"kind":"cm","name":"a","namespace":"shop"},{"kind":"cm","name":"b","namespace":"other"}],"helmRelease":"web","namespace":"shop"}`,
+		"restore demo cm/a --in shop":                                             `"object":{"kind":"cm","name":"a","namespace":"shop"},"backupRef":{"name":"new"},"mode":"Overwrite"`,
+		"restore demo --key cm/a --in shop":                                       `"keys":{"object":{"kind":"cm","name":"a","namespace":"shop"}`,
 	} {
 		k, created := archivedCluster(t, true), &v1alpha1.EtcdRestore{}
 		output, err := run(t, k, arguments+" --from new --name undo")
@@ -126,6 +136,33 @@ func TestAnswer_NeverReportsNoChangesInAGap(t *testing.T) {
 		if text := fmt.Sprint(out.String(), err); !strings.Contains(text, "gap") || strings.Contains(text, "No changes") {
 			t.Errorf("%s: got %s", kind, text)
 		}
+	}
+}
+
+func TestAnswer_PrintsTheOverwrittenValue(t *testing.T) {
+	settings := func(color string) []byte {
+		return storedobject.Encode(t, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "settings", UID: "1"}, Data: map[string]string{"color": color}})
+	}
+	for want, change := range map[string]task.Change{
+		"-  color: blue\n+  color: green": {Kind: task.Update, Previous: settings("blue"), Value: settings("green")},
+		"-  color: blue":                  {Kind: task.Remove, Previous: settings("blue")},
+		"previous version is unknown":     {Kind: task.Update, Value: settings("green")},
+		"  - blue\n  + green":             {Kind: task.Update, Previous: []byte("blue"), Value: []byte("green")},
+	} {
+		var out strings.Builder
+		if err := (answer{changes: []task.Change{change}}).print(&out, task.Query{Kind: task.History, Values: true}); err != nil || !strings.Contains(out.String(), want) {
+			t.Errorf("got %s, %v; want %s", out.String(), err, want)
+		}
+	}
+}
+
+func TestAnswer_PrintsBursts(t *testing.T) {
+	burst := task.Burst{Deleted: []string{"clusterrole/a\x1b[2J"}, Kinds: map[string]int{"secrets": 2, "clusterroles": 1}, Missing: 1, Undo: "kubectl etcd undelete demo --burst 5-7"}
+	var out strings.Builder
+	err := answer{bursts: []task.Burst{burst}}.print(&out, task.Query{Kind: task.ListDeletions})
+	const want = "\nTime:     unknown\nDeleted:  clusterrole/a\\x1b[2J\nObjects:  clusterroles 1, secrets 2 (2 of 3 exist again)\nUndo:     kubectl etcd undelete demo --burst 5-7\n"
+	if err != nil || out.String() != want {
+		t.Errorf("got %q, %v", out.String(), err)
 	}
 }
 

@@ -16,6 +16,8 @@ type pastDocument struct {
 	// Gaps are the periods whose changes are unknown.
 	Gaps  []task.Gap `json:"gaps,omitempty"`
 	Items []pastItem `json:"items"`
+	// Bursts replaces the items in a list of deletions.
+	Bursts []task.Burst `json:"bursts,omitempty"`
 }
 
 // pastItem has each key and value either as text, or in base64 if it is binary or has control characters.
@@ -42,7 +44,7 @@ type pastItem struct {
 }
 
 func (a answer) document(query task.Query) pastDocument {
-	document := pastDocument{From: query.From, To: query.To, Notes: append([]string{}, a.notes...), Gaps: a.gaps, Items: []pastItem{}}
+	document := pastDocument{From: query.From, To: query.To, Notes: append([]string{}, a.notes...), Gaps: a.gaps, Items: []pastItem{}, Bursts: a.bursts}
 	for _, c := range a.changes {
 		item := pastItem{Change: c.Kind, Size: c.Size, Revision: c.Revision, Time: c.Time, After: c.After, Before: c.Before, Manager: c.Manager}
 		item.Key, item.KeyBase64 = textOrBytes(c.Key)
@@ -52,7 +54,7 @@ func (a answer) document(query task.Query) pastDocument {
 		if query.Values && c.Kind != task.Remove && item.Object == nil {
 			item.Value, item.ValueBase64 = textOrBytes(c.Value)
 		}
-		if query.Kind == task.Diff && c.Kind != task.Create && item.PreviousObject == nil {
+		if (query.Kind == task.Diff && c.Kind != task.Create || c.Previous != nil) && item.PreviousObject == nil {
 			item.Previous, item.PreviousBase64 = textOrBytes(c.Previous)
 		}
 		if c.Lease != 0 {

@@ -65,6 +65,9 @@ func historyTime(at time.Time) string { return at.Local().Format("2006-01-02 15:
 
 // print writes the changes for people.
 func (a answer) print(to io.Writer, query task.Query) error {
+	if query.Kind == task.ListDeletions {
+		return a.printBursts(to)
+	}
 	if len(a.changes) == 0 {
 		return a.printNothing(to, query)
 	}
@@ -108,6 +111,8 @@ func (a answer) printNothing(to io.Writer, query task.Query) error {
 		text = "The two states that were read are equal, but the changes in a gap are unknown."
 	case query.Kind == task.Diff:
 		text = "The two states are equal."
+	case query.Kind == task.Preview, query.Kind == task.PreviewRollback:
+		text = "No key would change."
 	case len(a.gaps) > 0:
 		text = "The history is incomplete: no change is recorded, but there may have been some in a gap."
 	}
@@ -153,12 +158,30 @@ func (a answer) printHistory(to io.Writer, values bool) error {
 	if err := out.Flush(); err != nil {
 		return err
 	}
+	a.printDiffs(buffered)
+	return buffered.Flush()
+}
+
+// printDiffs prints how each Kubernetes object changed, and what the first change of any other key has overwritten.
+func (a answer) printDiffs(to io.Writer) {
 	previous := map[string][]byte{}
 	for _, c := range a.changes {
-		if isKubernetes(c.Value) {
-			fmt.Fprintf(buffered, "\nRevision %d: %s %s\n%s", c.Revision, c.Kind, task.EscapeKey(string(c.Key)), a.diff(previous[string(c.Key)], c.Value))
+		was, known := previous[string(c.Key)]
+		if !known {
+			was = c.Previous
+		}
+		heading := fmt.Sprintf("\nRevision %d: %s %s\n", c.Revision, c.Kind, task.EscapeKey(string(c.Key)))
+		switch {
+		case isKubernetes(c.Value) && c.Kind == task.Update && was == nil:
+			_, text := a.pair(nil, c.Value)
+			fmt.Fprint(to, heading, "# The previous version is unknown. This is the new one.\n", text)
+		case isKubernetes(c.Value), isKubernetes(c.Previous):
+			fmt.Fprint(to, heading, a.diff(was, c.Value))
+		case c.Previous != nil:
+			fmt.Fprint(to, heading)
+			printLines(to, "  - ", c.Previous)
+			printLines(to, "  + ", c.Value)
 		}
 		previous[string(c.Key)] = c.Value
 	}
-	return buffered.Flush()
 }

@@ -24,6 +24,7 @@ type answer struct {
 	changes []task.Change
 	gaps    []task.Gap
 	usage   *task.Usage
+	bursts  []task.Burst
 	renderer
 }
 
@@ -75,6 +76,8 @@ func parseReplies(output io.Reader) (result answer, err error) {
 			return result, nil
 		case reply.Usage != nil:
 			result.usage = reply.Usage
+		case reply.Burst != nil:
+			result.bursts = append(result.bursts, *reply.Burst)
 		case reply.Gap != nil:
 			result.gaps = append(result.gaps, *reply.Gap)
 		case reply.Change != nil:

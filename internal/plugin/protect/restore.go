@@ -31,29 +31,38 @@ type restoreFlags struct {
 
 func restoreCommand(access *cli.Access) *cobra.Command {
 	var flags restoreFlags
+	run := cli.OnCluster(access, func(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdCluster, out io.Writer) error {
+		if flags.keys.given() {
+			return restoreKeys(ctx, k, cluster, &flags, out)
+		}
+		return restore(ctx, k, cluster, &flags, out)
+	})
 	command := &cobra.Command{
-		Use:   "restore CLUSTER --from BACKUP | --point-in-time TIME | --revision REVISION | --latest | --survivor",
+		Use:   "restore CLUSTER [KIND/NAME] --from BACKUP | --point-in-time TIME | --revision REVISION | --latest | --survivor",
 		Short: "Restore a backup or a point in time, or recover from quorum loss",
 		Long: "Create an EtcdRestore. The operator takes a safety backup, stops the members and restores an EtcdBackup onto their volumes. The cluster is unavailable meanwhile. " +
 			"Writes after the backup are discarded. With --manual, the previous data is kept until you run restore confirm or restore rollback.\n\n" +
 			"With a continuous archive, you can restore a point in time, a revision or the last change instead. --from then only selects the archive, and defaults to the cluster's own.\n\n" +
 			"With --prefix or --key, only those keys are restored, and the cluster stays available. By default, only missing keys are written.\n\n" +
+			"With KIND/NAME, one Kubernetes object gets its earlier content back, by default from before its last change. The cluster stays available.\n\n" +
 			"With --survivor, a cluster that has lost its quorum recovers from the member with the most recent WAL. Writes that only the other members had are lost.",
 		Example: "  kubectl etcd restore demo --from before-the-upgrade --manual --wait\n" +
 			"  kubectl etcd restore demo --point-in-time 2026-03-01T10:15:30Z --manual --wait\n" +
 			"  kubectl etcd restore demo --prefix /app/ --point-in-time '10m ago' --wait\n" +
+			"  kubectl etcd restore demo configmap/settings --in shop --wait\n" +
 			"  kubectl etcd restore demo --survivor --manual --wait",
-		Args:              cobra.ExactArgs(1),
+		Args:              cobra.RangeArgs(1, 2),
 		ValidArgsFunction: cli.CompleteCluster(access),
-		PreRunE: func(command *cobra.Command, _ []string) error {
+		PreRunE: func(command *cobra.Command, args []string) error {
+			if err := flags.keys.parseObject(command, args[1:]); err != nil {
+				return err
+			}
+			if flags.keys.spec.Object == nil {
+				command.MarkFlagsOneRequired("from", "point-in-time", "revision", "latest", "survivor")
+			}
 			return errors.Join(flags.keys.check(), flags.target.parse(command))
 		},
-		RunE: cli.OnCluster(access, func(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdCluster, out io.Writer) error {
-			if flags.keys.given() {
-				return restoreKeys(ctx, k, cluster, &flags, out)
-			}
-			return restore(ctx, k, cluster, &flags, out)
-		}),
+		RunE: func(command *cobra.Command, args []string) error { return run(command, args[:1]) },
 	}
 	command.Flags().StringVar(&flags.from, "from", "", "EtcdBackup to restore")
 	flags.target.flags(command)
@@ -65,7 +74,6 @@ func restoreCommand(access *cli.Access) *cobra.Command {
 	command.Flags().BoolVar(&flags.wait, "wait", false, "Wait until the data is restored")
 	command.Flags().DurationVar(&flags.timeout, "timeout", time.Hour, "Maximum time to wait")
 	flags.keys.flags(command)
-	command.MarkFlagsOneRequired("from", "point-in-time", "revision", "latest", "survivor")
 	command.MarkFlagsMutuallyExclusive("point-in-time", "revision", "latest", "survivor")
 	command.MarkFlagsMutuallyExclusive("from", "survivor")
 	command.MarkFlagsMutuallyExclusive("from", "member")

@@ -5,6 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
+	"time"
 
 	"github.com/spf13/cobra"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -20,6 +22,7 @@ import (
 type keyFlags struct {
 	spec                   v1alpha1.KeyRestoreSpec
 	overwrite, deleteNewer bool
+	where                  objectFlags
 }
 
 func (f *keyFlags) flags(command *cobra.Command) {
@@ -29,7 +32,8 @@ func (f *keyFlags) flags(command *cobra.Command) {
 	flags.BoolVar(&f.overwrite, "overwrite", false, "With --prefix or --key: also overwrite keys that have another value")
 	flags.BoolVar(&f.deleteNewer, "delete-newer", false, "With --prefix or --key: like --overwrite, and also delete keys that were created later")
 	flags.StringVar((*string)(&f.spec.Leases), "leases", "", "With --prefix or --key: Skip (default), Reattach or Detach keys with leases")
-	flags.BoolVar(&f.spec.DryRun, "dry-run", false, "With --prefix or --key: list what would change, and change nothing")
+	flags.BoolVar(&f.spec.DryRun, "dry-run", false, "With KIND/NAME, --prefix or --key: list what would change, and change nothing")
+	f.where.flags(command)
 	for _, selects := range []string{"prefix", "key"} {
 		for _, other := range []string{"latest", "survivor", "member", "manual", "skip-safety-backup"} {
 			command.MarkFlagsMutuallyExclusive(selects, other)
@@ -37,13 +41,42 @@ func (f *keyFlags) flags(command *cobra.Command) {
 	}
 }
 
-func (f *keyFlags) given() bool { return len(f.spec.Prefixes)+len(f.spec.Names) > 0 }
+func (f *keyFlags) given() bool {
+	return len(f.spec.Prefixes)+len(f.spec.Names) > 0 || f.spec.Object != nil
+}
+
+// parseObject selects the Kubernetes object in the arguments after the cluster, or in --key if a flag says where it is.
+func (f *keyFlags) parseObject(command *cobra.Command, names []string) (err error) {
+	if len(names) == 0 && len(f.spec.Names) == 1 && f.where.given() {
+		names, f.spec.Names = f.spec.Names, nil
+	}
+	if i := slices.IndexFunc(f.spec.Names, looksLikeObject); i >= 0 {
+		fmt.Fprintf(command.ErrOrStderr(), "Warning: --key selects the etcd key %[1]s. For the Kubernetes object, replace --key %[1]s with %[1]s --in NAMESPACE\n",
+			escape([]byte(f.spec.Names[i])))
+	}
+	if len(names) == 0 && f.where.given() {
+		return errors.New("--in and --etcd-prefix require a Kubernetes object: write KIND/NAME after the cluster")
+	} else if len(names) == 0 {
+		return nil
+	}
+	for _, flag := range []string{"latest", "survivor", "member", "manual", "skip-safety-backup", "delete-newer", "leases"} {
+		if command.Flags().Changed(flag) {
+			return fmt.Errorf("--%s does not apply to a Kubernetes object", flag)
+		}
+	}
+	if f.given() {
+		return errors.New("restore either a Kubernetes object, or --key and --prefix")
+	}
+	f.spec.Object, err = f.where.parseForSpec(names[0])
+	f.overwrite = true
+	return err
+}
 
 // check refuses options without keys: the whole cluster would be restored instead.
 func (f *keyFlags) check() error {
 	switch leases := f.spec.Leases; {
 	case !f.given() && (f.overwrite || f.deleteNewer || f.spec.DryRun || leases != ""):
-		return errors.New("--dry-run, --overwrite, --delete-newer and --leases require --prefix or --key")
+		return errors.New("--dry-run, --overwrite, --delete-newer and --leases require --prefix or --key, or KIND/NAME")
 	case leases != "" && leases != v1alpha1.LeasesSkip && leases != v1alpha1.LeasesReattach && leases != v1alpha1.LeasesDetach:
 		return fmt.Errorf("--leases is %q: use Skip, Reattach or Detach", leases)
 	}
@@ -62,21 +95,13 @@ func restoreKeys(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdClust
 	} else if flags.keys.overwrite {
 		restore.Spec.Keys.Mode = v1alpha1.RestoreOverwrite
 	}
-	target := catalog.Live(cluster)
-	source := catalog.OwnArchive(target, jobs.Agents{})
-	if flags.from != "" {
-		backup, err := backupToRestore(ctx, k, cluster, cli.NameOf("etcdbackup", flags.from))
-		if err != nil {
-			return err
-		}
-		if source.EtcdBackup, restore.Spec.Keys.BackupRef.Name = backup, backup.Name; backup.Spec.ClusterRef.Name != cluster.Name {
-			source.Cluster = catalog.Live(nil)
-		}
-	} else if cluster.Spec.Backup == nil {
-		return fmt.Errorf("EtcdCluster %s/%s has no store for the undo record: set spec.backup.store", cluster.Namespace, cluster.Name)
+	restore.Spec.Keys.BackupRef.Name = cli.NameOf("etcdbackup", flags.from)
+	source, err := keySource(ctx, k, cluster, restore)
+	if err != nil {
+		return err
 	}
 	if restore.Spec.Keys.DryRun {
-		return previewKeys(ctx, k, source.KeyRestoreAgent(restore, target), flags, out)
+		return previewKeys(ctx, k, source.KeyRestoreAgent(restore, catalog.Live(cluster)), task.Preview, flags.timeout, out)
 	}
 	// An API server with an older CRD must not drop spec.keys.
 	if err := k.Create(ctx, restore, client.FieldValidation("Strict")); err != nil {
@@ -93,16 +118,45 @@ func restoreKeys(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdClust
 	return nil
 }
 
+// keySource returns the backup or the archive that a restore of keys reads. Its store also has the undo record.
+func keySource(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdCluster, restore *v1alpha1.EtcdRestore) (source catalog.Backup, err error) {
+	source = catalog.OwnArchive(catalog.Live(cluster), jobs.Agents{})
+	if name := restore.Spec.Keys.BackupRef.Name; name != "" {
+		if source.EtcdBackup, err = backupToRestore(ctx, k, cluster, name); err == nil && source.Spec.ClusterRef.Name != cluster.Name {
+			source.Cluster = catalog.Live(nil)
+		}
+	} else if cluster.Spec.Backup == nil {
+		err = fmt.Errorf("EtcdCluster %s/%s has no store for the undo record: set spec.backup.store", cluster.Namespace, cluster.Name)
+	}
+	return source, err
+}
+
+// previewRollback lists what the rollback of a restore of keys would do.
+func previewRollback(ctx context.Context, k *cli.Client, restore *v1alpha1.EtcdRestore, timeout time.Duration, out io.Writer) error {
+	cluster, err := k.GetCluster(ctx, restore.Spec.ClusterRef.Name)
+	if err != nil {
+		return err
+	}
+	source, err := keySource(ctx, k, cluster, restore)
+	if err != nil {
+		return err
+	}
+	return previewKeys(ctx, k, source.KeyRollbackAgent(restore, catalog.Live(cluster)), task.PreviewRollback, timeout, out)
+}
+
 // previewKeys lists every key, which the status of a dry run has no space for.
-func previewKeys(ctx context.Context, k *cli.Client, agent jobs.Agent, flags *restoreFlags, out io.Writer) error {
-	ctx, cancel := context.WithTimeoutCause(ctx, flags.timeout, fmt.Errorf("timed out after %s (--timeout)", flags.timeout))
+func previewKeys(ctx context.Context, k *cli.Client, agent jobs.Agent, kind task.QueryKind, timeout time.Duration, out io.Writer) error {
+	ctx, cancel := context.WithTimeoutCause(ctx, timeout, fmt.Errorf("timed out after %s (--timeout)", timeout))
 	defer cancel()
-	query := task.Query{Kind: task.Preview}
+	query, operation := task.Query{Kind: kind}, "restore"
+	if kind == task.PreviewRollback {
+		operation = "rollback"
+	}
 	result, err := runQuery(ctx, k, agent, query)
 	if err != nil {
 		return err
 	}
-	result.notes = append(result.notes, "Dry run; a restore would do the following. It skips the keys marked conflict or leased")
+	result.notes = append(result.notes, "Dry run; a "+operation+" would do the following. It skips the keys marked conflict or leased")
 	result.printNotes(out)
 	return result.print(out, query)
 }

@@ -3,7 +3,10 @@ package protect
 import (
 	"context"
 	"errors"
+	"fmt"
 	"io"
+	"regexp"
+	"strconv"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -12,32 +15,42 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
 )
 
+// undeleteFlags select what is undeleted, apart from the names.
+type undeleteFlags struct {
+	where                        objectFlags
+	release, burst, since, until string
+}
+
 func undeleteCommand(access *cli.Access) *cobra.Command {
 	var flags restoreFlags
-	var where objectFlags
+	var selected undeleteFlags
 	run := cli.OnCluster(access, func(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdCluster, out io.Writer) error {
 		return restoreKeys(ctx, k, cluster, &flags, out)
 	})
 	command := &cobra.Command{
-		Use:   "undelete CLUSTER KIND/NAME",
-		Short: "Restore a deleted Kubernetes namespace or object",
-		Long: "Restore an object of a Kubernetes control plane that stores its data in the cluster, with its dependents and their UIDs. A namespace returns with its " +
-			"contents and their PersistentVolumes. Pods, Events, Leases and EndpointSlices are left to their controllers, and existing objects are never changed.\n\n" +
+		Use:   "undelete CLUSTER [KIND/NAME...] [--helm-release NAME] [--burst FIRST-LAST | --since TIME]",
+		Short: "Restore deleted Kubernetes objects, namespaces or Helm releases",
+		Long: "Restore objects of a Kubernetes control plane that stores its data in the cluster, with their dependents and their UIDs. A namespace returns with its " +
+			"contents and their PersistentVolumes. A deletion that is stuck is canceled. Pods, Events, Leases and EndpointSlices are left to their controllers, " +
+			"and other existing objects are never changed.\n\n" +
+			"kubectl etcd history --deleted lists recent deletions with the command for each. Write KIND/NAMESPACE/NAME for an object outside of --in.\n\n" +
 			"By default, the objects return as they were just before the deletion began. The command creates an EtcdRestore, which kubectl etcd restore rollback reverts.",
-		Example: "  kubectl etcd undelete demo namespace/shop --dry-run\n  kubectl etcd undelete demo namespace/shop\n" +
-			"  kubectl etcd undelete demo deployment/web --in shop",
-		Args:              cobra.ExactArgs(2),
+		Example: "  kubectl etcd undelete demo namespace/shop --dry-run\n  kubectl etcd undelete demo deployment/web service/web --in shop\n" +
+			"  kubectl etcd undelete demo --helm-release web --in shop\n  kubectl etcd undelete demo --since '10m ago' --in shop",
+		Args:              cobra.MinimumNArgs(1),
 		ValidArgsFunction: cli.CompleteCluster(access),
 		RunE: func(command *cobra.Command, args []string) error {
-			object, err := where.parse(args[1])
-			if err := errors.Join(err, flags.target.parse(command)); err != nil {
+			if err := errors.Join(selected.parse(command, args[1:], &flags.keys.spec), flags.target.parse(command)); err != nil {
 				return err
 			}
-			flags.keys.spec.Object = &v1alpha1.KubernetesObject{Kind: object.Kind, Name: object.Name, Namespace: object.Namespace, EtcdPrefix: object.Prefix}
 			return run(command, args[:1])
 		},
 	}
-	where.flags(command)
+	selected.where.flags(command)
+	command.Flags().StringVar(&selected.release, "helm-release", "", "Helm release that was uninstalled from the namespace in --in")
+	command.Flags().StringVar(&selected.burst, "burst", "", "Undo the deletions that began in these revisions, as kubectl etcd history --deleted prints them")
+	command.Flags().StringVar(&selected.since, "since", "", "Undo the deletions from this time on, such as '10m ago'. --in limits them to a namespace")
+	command.Flags().StringVar(&selected.until, "until", "", "With --since: undo only the deletions up to this time")
 	command.Flags().BoolVar(&flags.keys.spec.DryRun, "dry-run", false, "List what would return and what cannot, and change nothing")
 	command.Flags().StringVar(&flags.target.moment, "point-in-time", "", "Time at which the object still existed, such as '10m ago'")
 	command.Flags().Int64Var(&flags.target.revision, "revision", 0, "Revision at which the object still existed")
@@ -45,6 +58,60 @@ func undeleteCommand(access *cli.Access) *cobra.Command {
 	nameFlag(command, &flags.name, "Name of the EtcdRestore. Defaults to the cluster's name with a random suffix")
 	command.Flags().BoolVar(&flags.wait, "wait", true, "Wait until the objects are restored and verified")
 	command.Flags().DurationVar(&flags.timeout, "timeout", time.Hour, "Maximum time to wait")
-	command.MarkFlagsMutuallyExclusive("point-in-time", "revision")
+	command.MarkFlagsMutuallyExclusive("point-in-time", "revision", "burst", "since")
+	command.MarkFlagsMutuallyExclusive("from", "burst", "since")
 	return command
+}
+
+var burstRevisions = regexp.MustCompile(`^([1-9][0-9]{0,17})-([1-9][0-9]{0,17})$`)
+
+// parse sets spec.keys.object for a single name, which earlier operators understand too, and otherwise spec.keys.deleted.
+func (f *undeleteFlags) parse(command *cobra.Command, names []string, spec *v1alpha1.KeyRestoreSpec) (err error) {
+	if len(names) == 1 && f.release+f.burst+f.since+f.until == "" {
+		spec.Object, err = f.where.parseForSpec(names[0])
+		return err
+	}
+	if len(names) == 0 && f.release+f.burst+f.since == "" {
+		return errors.New("specify what to undelete, as in kubectl etcd undelete CLUSTER KIND/NAME, or with --helm-release, --burst or --since; " +
+			"kubectl etcd history CLUSTER --deleted lists recent deletions")
+	}
+	deleted := &v1alpha1.DeletedObjects{HelmRelease: f.release, Namespace: f.where.namespace, EtcdPrefix: f.where.prefix}
+	for _, name := range names {
+		object, err := f.where.parseForSpec(name)
+		if err != nil {
+			return err
+		}
+		object.EtcdPrefix = ""
+		deleted.Objects = append(deleted.Objects, *object)
+	}
+	if parts := burstRevisions.FindStringSubmatch(f.burst); parts != nil {
+		deleted.FirstRevision, _ = strconv.ParseInt(parts[1], 10, 64) // The pattern limits the digits.
+		deleted.LastRevision, _ = strconv.ParseInt(parts[2], 10, 64)
+	}
+	if command.Flags().Changed("burst") && (deleted.FirstRevision == 0 || deleted.LastRevision < deleted.FirstRevision) {
+		return fmt.Errorf("--burst %q is not a range of revisions such as 516-530; kubectl etcd history --deleted prints it", f.burst)
+	}
+	spec.Deleted = deleted
+	return f.parsePeriod(command, deleted)
+}
+
+func (f *undeleteFlags) parsePeriod(command *cobra.Command, deleted *v1alpha1.DeletedObjects) error {
+	for _, limit := range []struct {
+		flag, text string
+		field      **v1alpha1.Moment
+	}{{"since", f.since, &deleted.Since}, {"until", f.until, &deleted.Until}} {
+		if !command.Flags().Changed(limit.flag) {
+			continue
+		}
+		at, err := parseTime(limit.flag, limit.text, time.Now())
+		if err != nil {
+			return err
+		}
+		fmt.Fprintf(command.ErrOrStderr(), "--%s is %s\n", limit.flag, describeTime(at))
+		*limit.field = v1alpha1.NewMoment(at)
+	}
+	if deleted.Until != nil && (deleted.Since == nil || deleted.Since.After(deleted.Until.Time)) {
+		return errors.New("--until requires an earlier time in --since")
+	}
+	return nil
 }

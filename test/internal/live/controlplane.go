@@ -2,6 +2,7 @@ package live
 
 import (
 	"crypto/rand"
+	"encoding/base64"
 	"fmt"
 	"os"
 	"strings"
@@ -27,6 +28,17 @@ type ControlPlane struct {
 // StartControlPlane starts a kube-apiserver that keeps its objects in a cluster, as docs/connecting.md#kubernetes-control-planes says.
 func (k *Kubernetes) StartControlPlane(cluster string) *ControlPlane {
 	k.T.Helper()
+	return k.StartControlPlaneWith(cluster, "{identity: {}}")
+}
+
+// EncryptedSecrets returns a provider that encrypts Secrets at rest.
+func EncryptedSecrets() string {
+	return fmt.Sprintf("{aescbc: {keys: [{name: key1, secret: %s}]}}", base64.StdEncoding.EncodeToString([]byte(rand.Text()[:16])))
+}
+
+// StartControlPlaneWith is like [Kubernetes.StartControlPlane], with a provider of an EncryptionConfiguration for Secrets.
+func (k *Kubernetes) StartControlPlaneWith(cluster, provider string) *ControlPlane {
+	k.T.Helper()
 	const name, port, own, etcd = "control-plane", 6443, "/control-plane", "/etcd"
 	authority, err := pki.NewAuthority(name, time.Now(), 24*time.Hour)
 	if err != nil {
@@ -39,6 +51,7 @@ func (k *Kubernetes) StartControlPlane(cluster string) *ControlPlane {
 	token := strings.ToLower(rand.Text())
 	k.MustCreate(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: k.Namespace, Name: name}, Data: map[string][]byte{
 		naming.KeyCertificate: certificate.Certificate, naming.KeyPrivate: certificate.Key, "tokens.csv": []byte(token + ",admin,admin,system:masters\n"),
+		"encryption.yaml": []byte("apiVersion: apiserver.config.k8s.io/v1\nkind: EncryptionConfiguration\nresources: [{resources: [secrets], providers: [" + provider + "]}]\n"),
 	}})
 	c := &ControlPlane{kubernetes: k, server: &server{
 		name: name, image: os.Getenv("KUBE_APISERVER_IMAGE"), port: port, health: "/readyz",
@@ -50,7 +63,7 @@ func (k *Kubernetes) StartControlPlane(cluster string) *ControlPlane {
 			"--token-auth-file=" + own + "/tokens.csv", "--authorization-mode=RBAC", "--anonymous-auth=true",
 			"--service-account-issuer=https://kubernetes.default.svc", "--service-account-key-file=" + own + "/tls.crt",
 			"--service-account-signing-key-file=" + own + "/tls.key", "--service-cluster-ip-range=10.97.0.0/16",
-			"--endpoint-reconciler-type=none",
+			"--endpoint-reconciler-type=none", "--encryption-provider-config=" + own + "/encryption.yaml",
 		},
 		files: map[string]corev1.VolumeSource{
 			own:  {Secret: &corev1.SecretVolumeSource{SecretName: name}},

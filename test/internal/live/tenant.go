@@ -2,6 +2,7 @@ package live
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -11,11 +12,15 @@ import (
 	"net/url"
 	"os"
 	"os/exec"
+	"path"
 	"path/filepath"
+	"reflect"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/rest"
 )
 
@@ -43,7 +48,7 @@ func (c *ControlPlane) StartControllers() *Tenant {
 		"clusters": [{"name": "t", "cluster": {"server": %q}}]}`, server.URL))
 	ctx, stop := context.WithCancel(context.Background())
 	manager := exec.CommandContext(ctx, binary, "--kubeconfig", config, "--leader-elect=false", "--secure-port=0", "--controllers",
-		"namespace,garbagecollector,serviceaccount,deployment,replicaset,statefulset,endpointslice,pvc-protection,pv-protection,persistentvolume-binder")
+		"namespace,garbagecollector,serviceaccount,deployment,replicaset,statefulset,job,ttl-after-finished,endpointslice,pvc-protection,pv-protection,persistentvolume-binder")
 	err = manager.Start()
 	t.k.T.Cleanup(func() {
 		stop()
@@ -69,6 +74,45 @@ func (t *Tenant) write(name, content string) string {
 func (t *Tenant) Kubectl(arguments string) string {
 	t.k.T.Helper()
 	return t.k.Shell(fmt.Sprintf("kubectl --kubeconfig %[1]s/config --cache-dir %[1]s/cache --namespace shop %s", t.directory, arguments))
+}
+
+// Helm runs Helm for the tenant's namespace shop.
+func (t *Tenant) Helm(arguments string) string {
+	t.k.T.Helper()
+	return t.k.Shell(fmt.Sprintf("KUBECACHEDIR=%[1]s/cache helm --kubeconfig %[1]s/config --namespace shop %s", t.directory, arguments))
+}
+
+// Dump returns every object that an undelete restores, by its kind, namespace and name. It omits the status, and metadata that changes with each write.
+func (t *Tenant) Dump() map[string]map[string]any {
+	t.k.T.Helper()
+	transient := regexp.MustCompile(`^(pods|events|leases|endpoints|endpointslices|ipaddresses|componentstatuses)(\.|$)`)
+	resources := slices.DeleteFunc(strings.Fields(t.Kubectl("api-resources --verbs list --output name")), transient.MatchString)
+	var list struct{ Items []map[string]any }
+	if err := json.Unmarshal([]byte(t.Kubectl("get --all-namespaces --output json "+strings.Join(resources, ",")+" 2>/dev/null")), &list); err != nil {
+		t.k.T.Fatal(err)
+	}
+	dump := map[string]map[string]any{}
+	for _, fields := range list.Items {
+		object := unstructured.Unstructured{Object: fields}
+		object.SetResourceVersion("")
+		object.SetGeneration(0)
+		delete(fields, "status")
+		dump[path.Join(object.GetKind(), object.GetNamespace(), object.GetName())] = fields
+	}
+	return dump
+}
+
+// WaitQuiet waits until the controllers have stopped changing the objects of a dump.
+func (t *Tenant) WaitQuiet() {
+	t.k.T.Helper()
+	last := t.Dump()
+	t.k.Eventually("the tenant's controllers are idle", 2*time.Minute, func(context.Context) error {
+		previous := last
+		if last = t.Dump(); !reflect.DeepEqual(previous, last) {
+			return errors.New("the objects still change")
+		}
+		return nil
+	})
 }
 
 const widgets = `

@@ -349,6 +349,104 @@ spec:
                     required:
                     - name
                     type: object
+                  deleted:
+                    description: Deleted selects several deleted Kubernetes objects,
+                      which are restored like object.
+                    properties:
+                      etcdPrefix:
+                        description: EtcdPrefix is the --etcd-prefix of the kube-apiserver,
+                          with the same default as for a single object.
+                        maxLength: 1024
+                        type: string
+                      firstRevision:
+                        description: FirstRevision is the start of the period as a
+                          revision, as kubectl etcd history --deleted prints it.
+                        format: int64
+                        minimum: 1
+                        type: integer
+                      helmRelease:
+                        description: HelmRelease is an uninstalled Helm release. It
+                          is restored with its history and its cluster-scoped objects.
+                        maxLength: 53
+                        pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                        type: string
+                      lastRevision:
+                        description: LastRevision is the end of the period as a revision.
+                        format: int64
+                        minimum: 1
+                        type: integer
+                      namespace:
+                        description: |-
+                          Namespace is the default for objects, and the namespace in which the Helm release is stored. It also limits the period to the deletions
+                          in this namespace, and to the cluster-scoped objects that were deleted with them.
+                        maxLength: 63
+                        pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                        type: string
+                      objects:
+                        description: Objects are restored with their dependents.
+                        items:
+                          properties:
+                            etcdPrefix:
+                              description: EtcdPrefix is the --etcd-prefix of the
+                                kube-apiserver. Defaults to /registry, or to the prefix
+                                of the only control plane in the cluster.
+                              maxLength: 1024
+                              type: string
+                            kind:
+                              description: Kind is a kind or a resource as kubectl
+                                accepts it, such as Namespace, deploy or widgets.example.com.
+                              maxLength: 317
+                              pattern: ^[A-Za-z][-A-Za-z0-9.]*$
+                              type: string
+                            name:
+                              description: Name of the object.
+                              maxLength: 253
+                              pattern: ^[^/]+$
+                              type: string
+                            namespace:
+                              description: Namespace of the object in that control
+                                plane. Defaults to default, and is ignored for cluster-scoped
+                                kinds.
+                              maxLength: 63
+                              pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                              type: string
+                          required:
+                          - kind
+                          - name
+                          type: object
+                        maxItems: 100
+                        minItems: 1
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      since:
+                        description: Since selects the deletions that began at this
+                          time or later, except for those that controllers perform
+                          routinely.
+                        format: date-time
+                        type: string
+                        x-kubernetes-validations:
+                        - message: spec.keys.deleted.since must be a time after 2000,
+                            such as 2026-03-01T10:15:30Z
+                          rule: self>=timestamp('2000-01-01T00:00:00Z')
+                      until:
+                        description: Until is the end of that period. Defaults to
+                          the present.
+                        format: date-time
+                        type: string
+                    type: object
+                    x-kubernetes-validations:
+                    - message: 'spec.keys.deleted selects no objects: set objects,
+                        helmRelease, since or firstRevision'
+                      rule: has(self.objects)||has(self.helmRelease)||has(self.since)||has(self.firstRevision)
+                    - message: spec.keys.deleted.until requires an earlier time in
+                        since
+                      rule: '!has(self.until)||has(self.since)&&self.since<=self.until'
+                    - message: spec.keys.deleted.firstRevision requires a lastRevision
+                        that is not lower, and cannot be combined with since
+                      rule: has(self.firstRevision)==has(self.lastRevision)&&(!has(self.firstRevision)||self.firstRevision<=self.lastRevision&&!has(self.since))
+                    - message: 'spec.keys.deleted.objects cannot have their own etcdPrefix:
+                        set spec.keys.deleted.etcdPrefix'
+                      rule: '!has(self.objects)||self.objects.all(o,!has(o.etcdPrefix))'
                   dryRun:
                     description: DryRun reports in the status what would change, and
                       writes nothing.
@@ -387,7 +485,8 @@ spec:
                   object:
                     description: |-
                       Object is a deleted Kubernetes object to restore with its dependents, or a namespace with its contents. Without pointInTime,
-                      revision or backupRef, it is restored as it was just before its last deletion began.
+                      revision or backupRef, it is restored as it was just before its last deletion began. With the mode Overwrite, an object that exists
+                      gets its earlier content back, by default from before its last change.
                     properties:
                       etcdPrefix:
                         description: EtcdPrefix is the --etcd-prefix of the kube-apiserver.
@@ -428,11 +527,15 @@ spec:
                     x-kubernetes-list-type: atomic
                 type: object
                 x-kubernetes-validations:
-                - message: 'spec.keys selects no keys: set names or prefixes, or object'
-                  rule: has(self.names)||has(self.prefixes)||has(self.object)
-                - message: 'spec.keys.object restores only missing objects: remove
-                    names, prefixes and mode'
-                  rule: '!has(self.object)||!has(self.names)&&!has(self.prefixes)&&self.mode==''Missing'''
+                - message: 'spec.keys selects no keys: set names or prefixes, or object,
+                    or deleted'
+                  rule: has(self.names)||has(self.prefixes)||has(self.object)||has(self.deleted)
+                - message: 'spec.keys.object restores one object: remove names and
+                    prefixes, and use the mode Missing or Overwrite'
+                  rule: '!has(self.object)||!has(self.names)&&!has(self.prefixes)&&self.mode!=''Exact'''
+                - message: 'spec.keys.deleted restores only deleted objects: remove
+                    object, names, prefixes and mode'
+                  rule: '!has(self.deleted)||!has(self.object)&&!has(self.names)&&!has(self.prefixes)&&self.mode==''Missing'''
               latest:
                 description: Latest restores the last change that is archived when
                   the restore starts. It is rejected if the backup is newer.
@@ -497,7 +600,10 @@ spec:
                 or latest: to read a backup, set keys.backupRef'
               rule: '!has(self.keys)||!has(self.backupRef)&&!has(self.survivor)&&!has(self.leaveBehind)&&!(has(self.latest)&&self.latest)'
             - message: keys requires pointInTime, revision or keys.backupRef
-              rule: '!has(self.keys)||has(self.keys.backupRef)||has(self.keys.object)||has(self.revision)||has(self.pointInTime)'
+              rule: '!has(self.keys)||has(self.keys.backupRef)||has(self.keys.object)||has(self.keys.deleted)||has(self.revision)||has(self.pointInTime)'
+            - message: a period in keys.deleted cannot be combined with pointInTime,
+                revision or keys.backupRef
+              rule: '!has(self.keys)||!has(self.keys.deleted)||!has(self.keys.deleted.since)&&!has(self.keys.deleted.firstRevision)||!has(self.keys.backupRef)&&!has(self.revision)&&!has(self.pointInTime)'
             - message: 'keys cannot be changed, and survivor cannot be added or removed:
                 create another EtcdRestore'
               rule: has(self.keys)==has(oldSelf.keys)&&(!has(self.keys)||self.keys==oldSelf.keys)&&has(self.survivor)==has(oldSelf.survivor)
@@ -647,7 +753,7 @@ spec:
                     type: integer
                   overwritten:
                     description: Overwritten is the number of keys whose value was
-                      replaced.
+                      replaced, including Kubernetes objects whose deletion was canceled.
                     format: int64
                     type: integer
                   source:
@@ -660,8 +766,8 @@ spec:
                     format: int64
                     type: integer
                   warnings:
-                    description: Warnings say which Kubernetes objects cannot return,
-                      and why.
+                    description: Warnings name the Kubernetes objects that were not
+                      restored, or that a rollback has kept, and why.
                     items:
                       maxLength: 256
                       type: string

@@ -188,7 +188,7 @@ func (c KeyCounts) String() (text string) {
 		}
 	}
 	if text = cmp.Or(text, "no matching keys"); len(c.Warnings) > 0 {
-		text += ". Not everything can return: see status.keyRestore.warnings"
+		text += ". Some objects need attention: see status.keyRestore.warnings"
 	}
 	return text
 }

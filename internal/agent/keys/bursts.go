@@ -1,0 +1,134 @@
+package keys
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
+)
+
+const (
+	// burstGap is the longest pause within a burst. It is longer than [clockResolution].
+	burstGap = 15 * time.Second
+	// The history is read from lookBack, or lookBackRevisions, before a selected deletion. That finds its cause, and what was deleted shortly before.
+	lookBack, lookBackRevisions = 15 * time.Minute, 20_000
+)
+
+// burst has requested deletions that began in quick succession.
+type burst []*deletion
+
+// bursts groups the deletions that have no cause and are not routine.
+func (l *deletionLog) bursts() (bursts []burst) {
+	var last *deletion
+	for _, d := range l.all {
+		if d.cause != nil || d.isRoutine() || isTerminating(d.Object) {
+			continue
+		}
+		if last == nil || !d.when.follows(last.when) {
+			bursts = append(bursts, nil)
+		}
+		bursts[len(bursts)-1], last = append(bursts[len(bursts)-1], d), d
+	}
+	return bursts
+}
+
+// in returns the part of a burst that has deleted something in a namespace, with the cluster-scoped objects of the same burst.
+func (b burst) in(namespace string) burst {
+	affects := func(d *deletion) bool {
+		return slices.ContainsFunc(withEffects(d), func(effect *deletion) bool { return effect.namespace() == namespace })
+	}
+	switch {
+	case namespace == "":
+		return b
+	case !slices.ContainsFunc(b, affects):
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(b), func(d *deletion) bool { return d.namespace() != "" && !affects(d) })
+}
+
+// flag selects the burst in kubectl etcd undelete.
+func (b burst) flag() string { return fmt.Sprintf("--burst %d-%d", b[0].began, b[len(b)-1].began) }
+
+// isIn reports whether a deletion may have begun in the selected period.
+func (d *deletion) isIn(selected task.Deleted) bool {
+	if selected.FirstRevision > 0 {
+		return selected.FirstRevision <= d.began && d.began <= selected.LastRevision
+	}
+	return !d.when.latest.Before(selected.Since) && (selected.Until.IsZero() || !d.when.earliest.After(selected.Until))
+}
+
+func windowOf(selected task.Deleted) window {
+	if selected.FirstRevision > 0 {
+		return window{first: selected.FirstRevision - lookBackRevisions, last: selected.LastRevision}
+	}
+	return window{since: selected.Since.Add(-lookBack), until: selected.Until}
+}
+
+// Bursts lists the recent deletions of Kubernetes objects.
+func (s Sources) Bursts(ctx context.Context, selected task.Deleted) (Answer, error) {
+	prefix, err := s.etcdPrefix(ctx, selected.Prefix)
+	if err != nil {
+		return Answer{}, err
+	}
+	log, err := s.readDeletions(ctx, controlPlane(prefix), windowOf(selected))
+	if err != nil {
+		return Answer{}, err
+	}
+	answer, advice := Answer{Notes: log.notes}, commands{s.Cluster.Namespace, s.Cluster.Name, log.controlPlane}
+	for _, unknown := range log.gaps {
+		if gap := unknown.gap(); gap.Until.IsZero() || gap.Until.After(selected.Since) {
+			answer.Gaps = append(answer.Gaps, gap)
+		}
+	}
+	for _, b := range log.bursts() {
+		if b = b.in(selected.Namespace); slices.ContainsFunc(withEffects(b...), func(d *deletion) bool { return d.isIn(selected) }) {
+			summary := log.summarize(b, selected.Namespace)
+			summary.Undo = advice.format("undelete", b.flag(), selected.Namespace)
+			answer.Bursts = append(answer.Bursts, summary)
+		}
+	}
+	return answer, nil
+}
+
+func (l *deletionLog) summarize(b burst, namespace string) task.Burst {
+	summary := task.Burst{
+		Time: b[0].when.earliest, Estimated: b[0].when.estimated(), FirstRevision: b[0].began, LastRevision: b[len(b)-1].began, Kinds: map[string]int{},
+	}
+	for _, d := range b {
+		summary.Deleted = append(summary.Deleted, d.nameOutside(namespace))
+	}
+	counted := map[string]bool{}
+	for _, d := range slices.Backward(withEffects(b...)) {
+		if counted[d.path] || d.isLeftToControllers() || !l.earlier(d).exists() {
+			continue
+		}
+		counted[d.path] = true
+		summary.Kinds[d.key.Resource()]++
+		if d.returned == 0 {
+			summary.Missing++
+		}
+	}
+	return summary
+}
+
+// commands formats the plugin's commands for the control plane in an EtcdCluster.
+type commands struct {
+	namespace, cluster string
+	plane              controlPlane
+}
+
+// format returns a command. in is the namespace in the control plane, or empty.
+func (c commands) format(verb, arguments, in string) string {
+	command := fmt.Sprintf("kubectl etcd %s %s %s", verb, c.cluster, arguments)
+	if in != "" {
+		command += " --in " + human.ShellQuote(in)
+	}
+	if c.plane != kubeobject.DefaultPrefix {
+		command += " --etcd-prefix " + human.ShellQuote(c.plane.flag())
+	}
+	return command + " -n " + c.namespace
+}

@@ -1,0 +1,108 @@
+package keys
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
+)
+
+// planObjects plans the restore of Kubernetes objects. With overwrite, an object that exists gets its earlier content.
+func (r Restore) planObjects(ctx context.Context) (Plan, error) {
+	q, err := r.parseRequest(ctx)
+	if err != nil {
+		return Plan{}, err
+	}
+	if r.Policy.Overwrite {
+		for _, path := range q.targets[0].paths {
+			if live, err := q.readObject(ctx, r.Etcd, path); err != nil {
+				return Plan{}, err
+			} else if live.exists() && !isTerminating(live.Object) {
+				return r.planRevert(ctx, q, live)
+			}
+		}
+	}
+	return r.planUndelete(ctx, q)
+}
+
+func (r Restore) planRevert(ctx context.Context, q request, live stored) (Plan, error) {
+	point, change := r.From, ""
+	if point == (task.Point{}) {
+		last, err := r.Sources.lastOverwrite(ctx, live)
+		if err != nil {
+			return Plan{}, err
+		}
+		point.Revision, change = last.Revision-1, ", before its last change"
+		if !last.Time.IsZero() {
+			change += " at " + human.Time(last.Time)
+		}
+	}
+	state, err := r.Sources.At(ctx, scopeOfKeys([]string{live.path}), point)
+	if err != nil {
+		return Plan{}, err
+	}
+	was, plan := q.parse(live.path, state.Keys[live.path]), Plan{Source: state.Source + change}
+	if !was.exists() {
+		return Plan{}, fmt.Errorf("%w: %s did not exist at %s; see kubectl etcd history", ErrUnavailable, live, state.Source)
+	}
+	if problem := revertProblem(live, was); problem != "" {
+		return Plan{}, fmt.Errorf("%w: %s %s; print it with kubectl etcd get --revision %d, and apply what you need with kubectl", ErrRefused, live, problem, state.Revision)
+	}
+	step, err := revertStep(live, was)
+	plan.Steps = []Step{step}
+	return plan, err
+}
+
+// revertStep gives a live object the content of another version. An encrypted one is replaced whole.
+func revertStep(live, was stored) (step Step, err error) {
+	step = Step{
+		Kind: task.Update, Key: []byte(live.path), Value: was.Bytes, Object: live.String(),
+		Compared: live.Revision, Version: live.Version, Previous: live.Bytes,
+	}
+	if live.Object != nil && was.Object != nil {
+		step.Value, err = live.WithContentOf(was.Object)
+	}
+	return step, err
+}
+
+// revertProblem returns why a write that bypasses kube-apiserver's validation is not safe.
+func revertProblem(live, was stored) string {
+	switch {
+	case live.isTransient(), live.key.Directory == kubeobject.PVs, live.key.Directory == kubeobject.PVCs, live.key.Directory == kubeobject.CRDs:
+		return "is of a kind whose changes kube-apiserver must validate"
+	case isTerminating(was.Object):
+		return "was being deleted then"
+	case !slices.Equal(addressesOf(live.Object), addressesOf(was.Object)):
+		return "had another ClusterIP or other node ports, which only kube-apiserver can allocate"
+	}
+	return ""
+}
+
+// lastOverwrite finds the last change of an object's content or labels. Controllers update the status and annotations more often.
+func (s Sources) lastOverwrite(ctx context.Context, live stored) (task.Change, error) {
+	for _, since := range []time.Time{time.Now().Add(-time.Hour), time.Now().Add(-24 * time.Hour), {}} {
+		history, err := s.History(ctx, task.Query{Selector: task.Selector{Keys: []string{live.path}}, From: task.Point{Time: since}, Values: true})
+		if err != nil {
+			return task.Change{}, err
+		}
+		for i, change := range slices.Backward(history.Changes) {
+			if i > 0 {
+				change.Previous = history.Changes[i-1].Value
+			}
+			if change.Previous != nil && (live.Object == nil || !live.Equivalent(kubeobject.Parse(change.Previous))) {
+				return change, nil
+			}
+		}
+	}
+	return task.Change{}, fmt.Errorf("%w: the history has no earlier content of %s; specify a time or a backup", ErrUnavailable, live)
+}
+
+// revert returns the command that gives an object its content at a point, or from before its last change.
+func (c commands) revert(s stored, point string) string {
+	return c.format("restore", strings.TrimSpace(human.ShellQuote(s.key.Resource()+"/"+s.key.Name)+" "+point), s.key.Namespace)
+}
