@@ -37,7 +37,7 @@ type deletionLog struct {
 	all    []*deletion
 	byPath map[string][]*deletion
 	gaps   []hole
-	// notes and source say what was read.
+	// notes and source describe what was read.
 	notes  []string
 	source string
 }

@@ -181,7 +181,7 @@ func (h helmHistory) uninstallAround(path string, record releaseRecord, i int) (
 	return d, last
 }
 
-// isPruned reports whether a record was deleted to make room for the next one.
+// isPruned reports whether a record was deleted because the next one exceeds --history-max.
 func (h helmHistory) isPruned(record releaseRecord, d *deletion) bool {
 	return slices.ContainsFunc(h.releases[record.release], func(other releaseRecord) bool {
 		return other.number > record.number && slices.ContainsFunc(h.records[other], func(v keyVersion) bool {

@@ -48,7 +48,7 @@ func (u *undeletion) explainVolume(claim member, live stored) {
 	if name == "" || name == current || !u.objects[path].exists() && !u.returning[path].exists() {
 		return
 	}
-	u.warn(claim.stored, fmt.Sprintf("was created again without its data, which is still on persistentvolume/%s. The next two warnings say how to get it back", name))
+	u.warn(claim.stored, fmt.Sprintf("was created again without its data, which is still on persistentvolume/%s. The next two warnings explain how to get it back", name))
 	keep := ""
 	if current != "" {
 		keep = fmt.Sprintf(" set the reclaim policy of persistentvolume/%s to Retain, which keeps the data written since,", current)
@@ -120,14 +120,14 @@ func (u *undeletion) warnOfVolumes() {
 		case holder.UID != "" && holder.UID != claim.UID:
 			u.warn(live.stored, fmt.Sprintf("is bound to PVC %s/%s now, so PVC %s will be Lost", holder.Namespace, holder.Name, claim.Name))
 		case isReclaimed(live.Object):
-			u.warn(live.stored, "was released with the reclaim policy Delete, so its provisioner may have begun to delete the data; check the volume")
+			u.warn(live.stored, "was released with the reclaim policy Delete, so its provisioner may have started to delete the data; check the volume")
 		case !live.exists() && !u.members[volume].exists():
 			u.warn(claim.stored, fmt.Sprintf("will be Lost, because persistentvolume/%s was deleted", name))
 		}
 	}
 }
 
-// addNotes says which deletions were chosen, and which of them are still in progress.
+// addNotes reports which deletions were chosen, and which of them are still in progress.
 func (u *undeletion) addNotes() {
 	if u.state == nil && len(u.roots) > 1 {
 		for _, d := range u.roots {

@@ -98,7 +98,7 @@ func (u *undeletion) obstacle(s stored, alive map[types.UID]bool) string {
 	return ""
 }
 
-// isReinstalled reports whether a record would be mixed with those of a newer release of the same name.
+// isReinstalled reports whether a record would be mixed with the records of a newer release of the same name.
 func (u *undeletion) isReinstalled(s stored) bool {
 	record, is := releaseRecordOf(s.key)
 	if !is {

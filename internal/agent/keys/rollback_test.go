@@ -70,6 +70,17 @@ func TestRollback_KeepsWhatRemainingObjectsNeed(t *testing.T) {
 	}
 }
 
+// An aggregated API server stores objects, but no Namespaces.
+func TestRollback_KeepsAChangedObjectOutsideAControlPlane(t *testing.T) {
+	f := newFixture(t, "3.6")
+	f.write("a=" + widget("", "a", "") + " b=" + widget("", "b", ""))
+	f.mark()
+	f.write("a b")
+	f.run(f.Restore.Run, "create a, create b")
+	f.write("a=" + widget("", "a", `,"generation":2`))
+	f.run(f.Undo, "conflict a, delete b")
+}
+
 func TestRollback_KeepsThePVCOfAStatefulSetWithoutPods(t *testing.T) {
 	f := newShop(t, "pvc", "data-db-0")
 	f.store("persistentvolumeclaims/shop/data-db-0", &corev1.PersistentVolumeClaim{ObjectMeta: meta("shop", "data-db-0")})

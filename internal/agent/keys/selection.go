@@ -144,7 +144,10 @@ func (s Sources) windowFor(ctx context.Context, q request, now present, since ti
 				from, next = next, i+1
 			}
 		}
-		began := later(cmp.Or(changes[from].Time, changes[from].After).Add(-lookBack), since)
+		began := cmp.Or(changes[from].Time, changes[from].After, since)
+		if !began.IsZero() {
+			began = began.Add(-lookBack)
+		}
 		if w.first = min(w.first, changes[from].Revision-lookBackRevisions); began.Before(w.since) {
 			w.since = began
 		}
@@ -248,7 +251,7 @@ func (r Restore) selectAt(ctx context.Context, q request, now present, point tas
 	return s, nil
 }
 
-// describe says which revision is restored, and where it was read.
+// describe returns the revision that is restored, and where it was read.
 func (s *selection) describe() string {
 	if s.state != nil {
 		return s.source

@@ -164,7 +164,7 @@ func (s stored) isBarePod() bool {
 	return s.Object != nil && s.Is("Pod") && len(s.OwnerReferences) == 0
 }
 
-// expires reports whether an object asks Kubernetes to delete it after some time, or is history that a controller prunes.
+// expires reports whether Kubernetes deletes an object after some time, or whether it is history that a controller prunes.
 func expires(object *kubeobject.Object) bool {
 	if object == nil {
 		return false

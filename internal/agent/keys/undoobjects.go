@@ -30,6 +30,20 @@ func (s Step) createsObject() bool {
 
 func (r Restore) planObjectRollback(ctx context.Context, steps []Step, revisions []int64) (objectRollback, error) {
 	o := objectRollback{steps: steps, revisions: revisions, kept: map[int]string{}}
+	changed := make([]bool, len(steps))
+	err := inParallel(ctx, slices.Concat(o.order()...), func(ctx context.Context, i int) error {
+		current, err := controlPlane("").readObject(ctx, r.Etcd, string(steps[i].Key))
+		changed[i] = current.exists() && o.hasChanged(i, current)
+		return err
+	})
+	if err != nil {
+		return o, err
+	}
+	for i := range changed {
+		if changed[i] {
+			o.kept[i] = "of a change since the restore"
+		}
+	}
 	planes, err := r.controlPlanesOf(ctx, steps)
 	if err != nil {
 		return o, err

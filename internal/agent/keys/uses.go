@@ -59,8 +59,8 @@ func newUses(plane controlPlane, rollback objectRollback) *uses {
 // inspect looks at a whole live object.
 func (u *uses) inspect(live stored) {
 	if i, restored := u.restored[live.path]; restored {
-		if finalizer := cleanupFinalizer(live.Object); u.rollback.hasChanged(i, live) {
-			u.kept[live.path] = "of a change since the restore"
+		if finalizer := cleanupFinalizer(live.Object); u.rollback.kept[i] != "" {
+			u.kept[live.path] = u.rollback.kept[i]
 		} else if finalizer != "" {
 			u.kept[live.path] = "the finalizer " + finalizer + " may guard external data"
 		}

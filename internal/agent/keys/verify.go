@@ -15,8 +15,8 @@ import (
 // ErrVanished reports Kubernetes objects that were deleted again right after their restore.
 var ErrVanished = errors.New("restored objects were deleted again")
 
-// verify fails if a restored Kubernetes object is gone, replaced or being deleted. It only warns if the object asks for that, or may do so because
-// it is encrypted. Controllers may replace transient objects.
+// verify fails if a restored Kubernetes object is gone, replaced or being deleted. It only warns if the object expires, or is encrypted and may
+// have lost its owner. Controllers may replace transient objects.
 func (r Restore) verify(ctx context.Context, plan *Plan, revisions []int64) error {
 	var written []int
 	objects := map[int]*kubeobject.Object{}
@@ -53,7 +53,7 @@ func (r Restore) verify(ctx context.Context, plan *Plan, revisions []int64) erro
 	for _, i := range written {
 		switch {
 		case !gone[i]:
-		case objects[i] == nil && len(written) > 1, asksForDeletion(objects[i], goneByUID, 0):
+		case objects[i] == nil && len(written) > 1, hasExpired(objects[i], goneByUID, 0):
 			expired = append(expired, plan.Steps[i].name())
 		default:
 			vanished = append(vanished, plan.Steps[i].name())
@@ -69,8 +69,8 @@ func (r Restore) verify(ctx context.Context, plan *Plan, revisions []int64) erro
 	return nil
 }
 
-// asksForDeletion reports whether an object or a deleted owner expires. The limit ends cycles.
-func asksForDeletion(object *kubeobject.Object, gone map[types.UID]*kubeobject.Object, depth int) bool {
+// hasExpired reports whether an object or a deleted owner expires. The limit ends cycles.
+func hasExpired(object *kubeobject.Object, gone map[types.UID]*kubeobject.Object, depth int) bool {
 	const limit = 8
-	return expires(object) || depth < limit && slices.ContainsFunc(ownersOf(object), func(uid types.UID) bool { return asksForDeletion(gone[uid], gone, depth+1) })
+	return expires(object) || depth < limit && slices.ContainsFunc(ownersOf(object), func(uid types.UID) bool { return hasExpired(gone[uid], gone, depth+1) })
 }

@@ -32,7 +32,7 @@ func historyCommand(access *cli.Access) *cobra.Command {
 		Short: "List the changes of keys, or recent deletions of Kubernetes objects",
 		Long: "List the changes of keys with their time, revision and kind. Only the continuous archive has times; the live cluster and backups add the changes that it lacks.\n\n" +
 			"With --deleted, list the deletions of Kubernetes objects instead, by default of the last hour. They are grouped into bursts, each with the command that undoes it. " +
-			"What controllers delete routinely is left out.",
+			"What controllers delete routinely is omitted.",
 		Example: "  kubectl etcd history demo /app/config\n  kubectl etcd history demo deployment/web --in shop --values\n  kubectl etcd history demo --prefix /app/ --since '1h ago'\n" +
 			"  kubectl etcd history demo --deleted --since 1h --in shop",
 	})
@@ -141,7 +141,7 @@ func (p *pastFlags) parse(command *cobra.Command, args []string, now time.Time) 
 // parseKey selects the key or the object in the arguments, and returns the others.
 func (p *pastFlags) parseKey(command *cobra.Command, args []string) ([]string, error) {
 	if p.deleted && len(args) == 2 {
-		return nil, fmt.Errorf("--deleted lists all deletions; for those of %s, omit it", escape([]byte(args[1])))
+		return nil, fmt.Errorf("--deleted lists all deletions; for the changes of %s, omit it", escape([]byte(args[1])))
 	} else if p.deleted {
 		return args, nil
 	}
