@@ -6,7 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"path/filepath"
-	"strings"
+	"regexp"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -95,7 +95,7 @@ func (m *mistakes) undoDeleteCRD(encrypted bool) {
 	Expect(output).To(And(ContainSubstring("create widget/gear in shop"), ContainSubstring("update widget/ledger in books")))
 	if encrypted {
 		Expect(output).To(MatchRegexp(`also deleted at .*secrets/password-0 in shop`))
-		m.k.Shell(strings.Split(output[strings.Index(output, "unless you run"):], `"`)[1])
+		m.k.Shell(regexp.MustCompile(`unless you run "(.*?)"`).FindStringSubmatch(output)[1])
 	}
 	m.expectUndone()
 }

@@ -119,19 +119,10 @@ func (h helmHistory) beginsUninstall(record releaseRecord, previous stored, i in
 	if events := h.hookAfter[previous.Revision]; events != "" && !h.deleteHookAfter(previous.Revision) && events != "test" {
 		return false
 	}
-	next := revisionAt(versions, i+1)
-	first := slices.IndexFunc(h.deletions, func(d *deletion) bool {
-		return write.Revision < d.began && d.began < next && d.when.follows(write.when) && d.Object != nil && record.contains(d.stored)
-	})
-	if first < 0 {
-		first = slices.IndexFunc(h.deletions, func(d *deletion) bool {
-			return write.Revision < d.began && d.began <= next && d.when.follows(write.when) && d.Object == nil && d.key.Namespace == record.namespace
-		})
-	}
-	if first < 0 {
+	deleted := h.deletedAfter(record, write, revisionAt(versions, i+1))
+	if deleted == nil {
 		return false
 	}
-	deleted := h.deletions[first]
 	between := func(revision int64) bool {
 		return write.Version == 2 && write.Created < revision && revision < write.Revision
 	}
@@ -139,6 +130,20 @@ func (h helmHistory) beginsUninstall(record releaseRecord, previous stored, i in
 		superseded := slices.ContainsFunc(h.records[other], func(v keyVersion) bool { return v.Version > 1 && between(v.Revision) })
 		return other.number < record.number && superseded || other.number > record.number && existsAt(h.records[other], deleted.began)
 	})
+}
+
+// deletedAfter returns an object of a release that was deleted right after a write of its record and before the next one. It prefers an unencrypted one.
+func (h helmHistory) deletedAfter(record releaseRecord, write keyVersion, next int64) (encrypted *deletion) {
+	for _, d := range h.deletions {
+		switch {
+		case d.began <= write.Revision || d.began > next || !d.when.follows(write.when):
+		case d.Object != nil && record.contains(d.stored):
+			return d
+		case d.Object == nil && d.key.Namespace == record.namespace:
+			encrypted = cmp.Or(encrypted, d)
+		}
+	}
+	return encrypted
 }
 
 func (h helmHistory) deleteHookAfter(revision int64) bool {

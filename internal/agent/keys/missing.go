@@ -67,17 +67,8 @@ func (u *undeletion) nameOthers() {
 	for _, d := range u.roots {
 		roots[d.root()] = true
 	}
-	missing := func(deletions []*deletion, everywhere bool) (names []string) {
-		for _, d := range deletions {
-			live, was := u.objects[d.path], u.earlier(d)
-			if !u.members[d.path].exists() && (!live.exists() || live.terminating) && was.exists() && !d.isLeftToControllers() && (everywhere || namespaces[d.namespace()]) {
-				names = append(names, was.nameOutside(u.in))
-			}
-		}
-		return slices.Compact(names)
-	}
 	if u.state != nil {
-		if names := missing(slices.DeleteFunc(slices.Clone(u.all), (*deletion).isRoutine), false); len(names) > 0 {
+		if names := u.missing(slices.DeleteFunc(slices.Clone(u.all), (*deletion).isRoutine), namespaces, false); len(names) > 0 {
 			u.plan.Warnings = append(u.plan.Warnings, "also deleted since then, and not restored unless you name them: "+strings.Join(names, ", "))
 		}
 		return
@@ -86,7 +77,7 @@ func (u *undeletion) nameOthers() {
 	near := func(d *deletion) bool { return !d.when.latest.Before(from) && !d.when.earliest.After(until) }
 	for _, b := range u.bursts() {
 		same := slices.ContainsFunc(b, func(d *deletion) bool { return roots[d] })
-		if names := missing(withEffects(b...), same); len(names) > 0 && (same || slices.ContainsFunc(b, near)) {
+		if names := u.missing(withEffects(b...), namespaces, same); len(names) > 0 && (same || slices.ContainsFunc(b, near)) {
 			u.plan.Warnings = append(u.plan.Warnings, fmt.Sprintf("also deleted at %s, and not restored unless you run %q: %s",
 				b[0].when, u.advice.format("undelete", b.flag(), ""), strings.Join(names, ", ")))
 		}
@@ -96,6 +87,17 @@ func (u *undeletion) nameOthers() {
 			u.warn(d.stored, "was also deleted, and "+barePodAdvice)
 		}
 	}
+}
+
+// missing names the deleted objects that are not selected and have not returned, in some namespaces or everywhere.
+func (u *undeletion) missing(deletions []*deletion, namespaces map[string]bool, everywhere bool) (names []string) {
+	for _, d := range deletions {
+		live, was := u.objects[d.path], u.earlier(d)
+		if !u.members[d.path].exists() && (!live.exists() || live.terminating) && was.exists() && !d.isLeftToControllers() && (everywhere || namespaces[d.namespace()]) {
+			names = append(names, was.nameOutside(u.in))
+		}
+	}
+	return slices.Compact(names)
 }
 
 // end returns a time that is not earlier than the last step of the selected deletions.

@@ -23,6 +23,10 @@ type window struct {
 	last  int64
 }
 
+func (w window) isLate(revision int64, when task.Change) bool {
+	return w.last > 0 && revision > w.last || !w.until.IsZero() && cmp.Or(when.Time, when.After).After(w.until)
+}
+
 // survey is a first pass over the history. It finds the keys of deleted objects, so that the values of no others are held in memory.
 type survey struct {
 	controlPlane
@@ -79,14 +83,13 @@ func (s *survey) observe(_ string, row snapshot.Row, when task.Change) {
 			s.hooks = append(s.hooks, hook{row.Revision, events})
 		}
 	}
-	late := s.last > 0 && row.Revision > s.last || !s.until.IsZero() && cmp.Or(when.Time, when.After).After(s.until)
 	switch _, isRecord := releaseRecordOf(key); {
 	case slices.Contains(transientDirectories, key.Directory):
 	case key.Directory == kubeobject.Pods && len(ownersOf(object)) > 0:
 		s.ignored[path] = 0
 	case row.Deleted || isRecord || isTerminating(object):
 		s.marks[path] = append(s.marks[path], row.Revision)
-	case row.KV.Version == 1 && late:
+	case row.KV.Version == 1 && s.isLate(row.Revision, when):
 		if from, known := s.ignored[path]; !known || row.Revision < from {
 			s.ignored[path] = row.Revision
 		}

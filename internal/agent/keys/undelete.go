@@ -115,7 +115,8 @@ func (r Restore) selectDeleted(ctx context.Context, q request, now present) (*se
 	case incomplete:
 		s.warnings = append(s.warnings, "deleted objects may be missing from this undelete, because "+gap.gap().Cause)
 	}
-	return s, s.checkLatest(r.commands(q))
+	err = s.checkLatest(r.commands(q))
+	return s, err
 }
 
 // checkLatest refuses a namespace that has returned since its deletion and has lost objects since then: the user probably means these.

@@ -43,6 +43,11 @@ func (r Restore) verify(ctx context.Context, plan *Plan, revisions []int64) erro
 	if err != nil {
 		return err
 	}
+	return plan.reportGone(written, objects, gone)
+}
+
+// reportGone turns the written steps whose objects are gone into an error or a warning.
+func (p *Plan) reportGone(written []int, objects map[int]*kubeobject.Object, gone []bool) error {
 	goneByUID := map[types.UID]*kubeobject.Object{}
 	for i, object := range objects {
 		if gone[i] && object != nil {
@@ -54,9 +59,9 @@ func (r Restore) verify(ctx context.Context, plan *Plan, revisions []int64) erro
 		switch {
 		case !gone[i]:
 		case objects[i] == nil && len(written) > 1, hasExpired(objects[i], goneByUID, 0):
-			expired = append(expired, plan.Steps[i].name())
+			expired = append(expired, p.Steps[i].name())
 		default:
-			vanished = append(vanished, plan.Steps[i].name())
+			vanished = append(vanished, p.Steps[i].name())
 		}
 	}
 	if len(vanished) > 0 {
@@ -64,7 +69,7 @@ func (r Restore) verify(ctx context.Context, plan *Plan, revisions []int64) erro
 			len(vanished), len(written), ErrVanished, strings.Join(vanished[:min(3, len(vanished))], ", "))
 	}
 	if len(expired) > 0 {
-		plan.Warnings = slices.Insert(plan.Warnings, 0, "restored, and deleted again by Kubernetes because of an expiry or a missing owner: "+strings.Join(expired, ", "))
+		p.Warnings = slices.Insert(p.Warnings, 0, "restored, and deleted again by Kubernetes because of an expiry or a missing owner: "+strings.Join(expired, ", "))
 	}
 	return nil
 }

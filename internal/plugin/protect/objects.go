@@ -56,7 +56,7 @@ func (f *objectFlags) parseForSpec(argument string) (*v1alpha1.KubernetesObject,
 // looksLikeObject reports whether a key is probably meant as KIND/NAME.
 func looksLikeObject(key string) bool {
 	parts := kindAndName.FindStringSubmatch(key)
-	if parts == nil || parts[2] != "" {
+	if len(parts) == 0 || parts[2] != "" {
 		return false
 	}
 	kind := kubeobject.ParseKind(parts[1])
