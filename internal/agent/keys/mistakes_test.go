@@ -6,7 +6,6 @@ import (
 	"path"
 	"slices"
 	"strings"
-	"sync/atomic"
 	"testing"
 	"time"
 
@@ -129,17 +128,7 @@ func TestUndelete_CancelsAStuckDeletionBeforeWorkloadsReturn(t *testing.T) {
 func TestUndelete_FinishesAStuckNamespaceAfterACrashAtEveryWrite(t *testing.T) {
 	f := newShop(t, "ns", "shop")
 	f.store(ledger, widget("shop", "ledger", withFinalizer))
-	before, healthy := f.objects(), f.Etcd.KV
-	for crashAt, done := int64(0), false; !done; crashAt++ {
-		f.hang()
-		left := &atomic.Int64{}
-		left.Store(crashAt)
-		f.ID, f.Etcd.KV = fmt.Sprint(crashAt), crashingKV{healthy, left}
-		_, err := f.Restore.Run(t.Context())
-		f.Etcd.KV, done = healthy, err == nil
-		f.outcome(f.Restore.Run)
-		f.expectObjects(before, "web-1-a", "of-pod")
-	}
+	f.crashAtEveryWrite(f.hang, 8)
 }
 
 func TestUndelete_CancelsADeletionWithoutHistory(t *testing.T) {

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject"
@@ -85,7 +84,7 @@ func revertProblem(live, was stored) string {
 
 // lastOverwrite finds the last change of an object's content or labels. Controllers update the status and annotations more often.
 func (s Sources) lastOverwrite(ctx context.Context, live stored) (task.Change, error) {
-	for _, since := range []time.Time{time.Now().Add(-time.Hour), time.Now().Add(-24 * time.Hour), {}} {
+	for _, since := range searchStarts() {
 		history, err := s.History(ctx, task.Query{Selector: task.Selector{Keys: []string{live.path}}, From: task.Point{Time: since}, Values: true})
 		if err != nil {
 			return task.Change{}, err

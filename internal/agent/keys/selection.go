@@ -95,10 +95,15 @@ func (t target) lastDeletion(log *deletionLog) (last *deletion, err error) {
 	return last, nil
 }
 
-// selectInHistory finds the requested deletions. It searches the recent history first, because the archive may be large.
+// searchStarts returns the times from which a search reads the history in turn. The recent history comes first, because the archive may be large.
+func searchStarts() []time.Time {
+	return []time.Time{time.Now().Add(-time.Hour), time.Now().Add(-24 * time.Hour), {}}
+}
+
+// selectInHistory finds the requested deletions.
 func (r Restore) selectInHistory(ctx context.Context, q request, now present) (s *selection, err error) {
 	var missing *target
-	for _, since := range []time.Time{time.Now().Add(-time.Hour), time.Now().Add(-24 * time.Hour), {}} {
+	for _, since := range searchStarts() {
 		w, found, err := r.Sources.windowFor(ctx, q, now, since)
 		if err != nil {
 			return nil, err
@@ -218,7 +223,7 @@ func (r Restore) selectAt(ctx context.Context, q request, now present, point tas
 		namespaces[t.release.namespace] = true
 	}
 	state, err := r.Sources.At(ctx, q.objectScope(func(path string, key kubeobject.Key, value []byte) bool {
-		if key.Directory == kubeobject.Pods || slices.Contains(transientDirectories, key.Directory) {
+		if isTransientKind(key) {
 			return slices.ContainsFunc(q.targets, func(t target) bool { return slices.Contains(t.paths, path) }) || q.parse(path, Value{Bytes: value}).isBarePod()
 		}
 		return namespaces[key.Namespace] || !now.objects[path].has(value)

@@ -151,12 +151,16 @@ var transientDirectories = []string{
 	"events", "leases", "ipaddresses", "volumeattachments", "csistoragecapacities", "resourceslices", "podcertificaterequests", "leasecandidates",
 }
 
+func isTransientKind(key kubeobject.Key) bool {
+	return key.Directory == kubeobject.Pods || slices.Contains(transientDirectories, key.Directory)
+}
+
 // isTransient reports whether an object is left to its controller. EndpointSlices that a user wrote are not.
 func (s stored) isTransient() bool {
 	if s.key.Directory == "endpointslices" {
 		return s.Object == nil || strings.HasSuffix(s.Labels["endpointslice.kubernetes.io/managed-by"], "-controller.k8s.io")
 	}
-	return s.Lease != 0 || s.key.Directory == kubeobject.Pods || slices.Contains(transientDirectories, s.key.Directory)
+	return s.Lease != 0 || isTransientKind(s.key)
 }
 
 // isBarePod reports whether an object is a pod that no controller recreates.

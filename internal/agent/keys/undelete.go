@@ -87,7 +87,7 @@ func (r Restore) selectObjects(ctx context.Context, q request, now present) (u *
 func (r Restore) selectDeleted(ctx context.Context, q request, now present) (*selection, error) {
 	for _, t := range q.targets {
 		for _, path := range t.paths {
-			if named := q.parse(path, Value{}); named.key.Directory == kubeobject.Pods || slices.Contains(transientDirectories, named.key.Directory) {
+			if isTransientKind(q.parse(path, Value{}).key) {
 				return nil, errTransient(t.name)
 			}
 			// A namespace that was created again can still get its contents back.

@@ -253,16 +253,22 @@ func TestUndelete_Refuses(t *testing.T) {
 
 func TestUndelete_ResumesAfterACrashAtEveryWrite(t *testing.T) {
 	f := newShop(t, "ns", "shop")
+	f.crashAtEveryWrite(f.deleteShop, 10)
+}
+
+// crashAtEveryWrite repeats a mistake, and interrupts its undelete one write later each time. The next attempt must create a number of objects.
+func (f *fixture) crashAtEveryWrite(mistake func(), created int64) {
+	f.Helper()
 	before, healthy := f.objects(), f.Etcd.KV
 	for crashAt, done := int64(0), false; !done; crashAt++ {
-		f.deleteShop()
+		mistake()
 		left := &atomic.Int64{}
 		left.Store(crashAt)
 		f.ID, f.Etcd.KV = fmt.Sprint(crashAt), crashingKV{healthy, left}
-		_, err := f.Restore.Run(t.Context())
+		_, err := f.Restore.Run(f.Context())
 		f.Etcd.KV, done = healthy, err == nil
-		if outcome := f.outcome(f.Restore.Run); outcome.Created != 10 {
-			t.Errorf("after a crash at write %d: %+v", crashAt, outcome)
+		if outcome := f.outcome(f.Restore.Run); outcome.Created != created {
+			f.Errorf("after a crash at write %d: %+v", crashAt, outcome)
 		}
 		f.expectObjects(before, "web-1-a", "of-pod")
 	}
