@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration/plan"
@@ -69,8 +70,26 @@ func StopSourceMember(ctx context.Context, w *kube.Writer, c resources.Cluster, 
 			return &kube.StaleError{What: fmt.Sprintf("StatefulSet %s has been scaled", set.Name)}
 		}
 		set.Spec.Replicas = new(ptr.Deref(set.Spec.Replicas, 1) - 1)
+		if step.RemoveVia != "" {
+			// The StatefulSet must be scaled even if this fails, or the removed member is restarted.
+			if err := killPod(ctx, w, set, step.Pod); err != nil {
+				log.FromContext(ctx).Error(err, "the pod of the removed member stops with its own grace period", "pod", step.Pod)
+			}
+		}
 		return nil
 	})
+}
+
+// killPod deletes the pod of a removed member with the shortest grace period. After SIGTERM, etcd keeps open watches
+// for 7 s, although a removed member has no events for them. The kubelet may ignore a grace period that is shortened
+// later, so this runs before the StatefulSet deletes the pod.
+func killPod(ctx context.Context, w *kube.Writer, set *appsv1.StatefulSet, name string) error {
+	pod := &corev1.Pod{}
+	exists, err := kube.Read(ctx, w.Live, client.ObjectKey{Namespace: set.Namespace, Name: name}, pod)
+	if !exists || !metav1.IsControlledBy(pod, set) {
+		return err
+	}
+	return w.DeleteExactly(ctx, "Pod", pod, pod.UID, client.GracePeriodSeconds(1))
 }
 
 // changeStatefulSet patches the source's StatefulSet. Every patch also retains its PVCs, which Kubernetes could otherwise delete with the pods.
