@@ -10,6 +10,7 @@ import (
 	"time"
 	_ "time/tzdata"
 
+	"github.com/KimMachineGun/automemlimit/memlimit"
 	"github.com/spf13/cobra"
 	"go.uber.org/zap/zapcore"
 	"k8s.io/apimachinery/pkg/labels"
@@ -91,7 +92,10 @@ func (f *managerFlags) run(ctx context.Context) error {
 	if err := f.setLogger(); err != nil {
 		return err
 	}
-	manager.TuneGC(ctx, manager.MemoryLimitFile)
+	// A fifth of the container's limit is left for the binary and the kernel. An explicit GOMEMLIMIT takes precedence.
+	if _, err := memlimit.Set(memlimit.WithRatio(0.8)); err != nil {
+		ctrl.Log.Info("GOMEMLIMIT is not set, because the container's memory limit is unknown", "cause", err.Error())
+	}
 	if f.profiles == "0" {
 		goruntime.MemProfileRate = 0 // What Go notes for profiles takes some megabytes.
 	}

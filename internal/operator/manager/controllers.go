@@ -161,7 +161,7 @@ func (w wiring) add(name string, c reconcile.Controller, kind client.ObjectList,
 
 // CacheOptions keep objects that others made out of the caches, and what takes memory for nothing.
 func CacheOptions(namespaces []string) cache.Options {
-	options := cache.Options{DefaultTransform: new(packer).transform, ByObject: map[client.Object]cache.ByObject{}}
+	options := cache.Options{DefaultTransform: keepForeignEdits, ByObject: map[client.Object]cache.ByObject{}}
 	for _, kind := range kube.OwnedKinds {
 		options.ByObject[kind.Object] = withLabel(kind.Label)
 	}
@@ -172,6 +172,25 @@ func CacheOptions(namespaces []string) cache.Options {
 		}
 	}
 	return options
+}
+
+// keepForeignEdits drops the managed fields of a cached object, except those that show an edit of an object that the
+// operator applies.
+func keepForeignEdits(cached any) (any, error) {
+	object, is := cached.(client.Object)
+	if !is {
+		return cached, nil
+	}
+	var edits []metav1.ManagedFieldsEntry
+	for _, entry := range object.GetManagedFields() {
+		if object.GetAnnotations()[naming.AnnotationAppliedHash] != "" && resources.IsForeignEdit(entry) {
+			edits = append(edits, entry)
+		}
+	}
+	if len(edits) != len(object.GetManagedFields()) { // The cache may transform an object again while others read it.
+		object.SetManagedFields(edits)
+	}
+	return object, nil
 }
 
 // withLabel selects the objects that have a label.
