@@ -1,7 +1,6 @@
 package etcd
 
 import (
-	"context"
 	"crypto/tls"
 	"net"
 	"testing"
@@ -50,12 +49,12 @@ func TestAnAddressPassesOn(t *testing.T) {
 		t.Error("its credentials are kept although it is gone")
 	}
 	// Somebody asks before its credentials are known again.
-	without, err := pool.line(member.Address)
+	without, _, err := pool.client(member.Address)
 	if err != nil {
 		t.Fatal(err)
 	}
 	pool.SetCredentials([]Endpoint{member})
-	if with, err := pool.line(member.Address); err != nil || with == without {
+	if with, _, err := pool.client(member.Address); err != nil || with == without {
 		t.Errorf("it is still talked to without credentials: %v", err)
 	}
 }
@@ -83,16 +82,3 @@ func TestAPanicWhileAMemberIsWatched(t *testing.T) {
 	}
 }
 
-// TestAWatchThatEndsAsItBegins: nobody reads the headers of its request while they are written. Only the race detector tells.
-func TestAWatchThatEndsAsItBegins(t *testing.T) {
-	pool := NewPool()
-	t.Cleanup(pool.Close)
-	watcher := NewWatcher(pool, func(string) {})
-	over, cancel := context.WithCancel(t.Context())
-	cancel()
-	for range 100 {
-		if err := watcher.stream(over, "http://127.0.0.1:1", func() {}); err == nil {
-			t.Fatal("it goes on")
-		}
-	}
-}

@@ -44,16 +44,15 @@ func (p *Pool) Metrics(ctx context.Context, endpoint Endpoint) (Metrics, error) 
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
 	address := endpoint.Address
-	// To compress its answer would cost etcd more than to make it.
-	ask := (&http.Client{Transport: &http.Transport{DisableKeepAlives: true, DisableCompression: true}}).Do
-	if strings.HasPrefix(address, "https:") {
-		// Without TLS, etcd takes a connection like that of the line for one of gRPC, which has no metrics.
-		l, err := p.line(address)
-		if err != nil {
-			return Metrics{}, fmt.Errorf("reading the metrics of %s: %w", address, err)
-		}
-		ask = l.Do
+	p.mu.Lock()
+	credentials := p.credentials[address]
+	p.mu.Unlock()
+	secured, err := credentials.settings()
+	if err != nil {
+		return Metrics{}, fmt.Errorf("reading the metrics of %s: %w", address, err)
 	}
+	// Compressing the response would cost etcd more than generating it.
+	transport := &http.Transport{DisableKeepAlives: true, DisableCompression: true, TLSClientConfig: secured}
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, address+"/metrics", http.NoBody)
 	if err != nil {
 		return Metrics{}, fmt.Errorf("reading the metrics of %s: %w", address, err)
@@ -63,7 +62,7 @@ func (p *Pool) Metrics(ctx context.Context, endpoint Endpoint) (Metrics, error) 
 		request.Host = net.JoinHostPort(endpoint.Host, request.URL.Port())
 	}
 	asked := time.Now()
-	answer, err := ask(request)
+	answer, err := transport.RoundTrip(request)
 	if err != nil {
 		return Metrics{}, fmt.Errorf("reading the metrics of %s: %s", address, plainError(err))
 	}

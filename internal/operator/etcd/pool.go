@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"net"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
@@ -69,7 +70,6 @@ const unusedFor = time.Second
 // Pool holds the connections to members.
 type Pool struct {
 	mu      sync.Mutex
-	lines   map[string]*line
 	clients map[string]*sharedClient
 	// credentials are the newest of each address.
 	credentials map[string]*Credentials
@@ -78,11 +78,13 @@ type Pool struct {
 	closed   bool
 }
 
-// sharedClient is etcd's own client of one member, for all that is not asked all the time. It is closed when it is not used.
+// sharedClient is the client of one member. It is closed when it is not used.
 type sharedClient struct {
 	*clientv3.Client
 	users   int
 	closing *time.Timer
+	// timedOut reports whether the last status query timed out before the member had accepted the connection.
+	timedOut atomic.Bool
 }
 
 // errClosed is what is left of a pool that is closed.
@@ -94,7 +96,7 @@ var errNoEtcd = errors.New("the response is not from etcd")
 // NewPool makes an empty pool.
 func NewPool() *Pool {
 	return &Pool{
-		lines: map[string]*line{}, clients: map[string]*sharedClient{},
+		clients: map[string]*sharedClient{},
 		credentials: map[string]*Credentials{}, sessions: map[string]*session{},
 	}
 }
@@ -119,42 +121,21 @@ func (p *Pool) SetCredentials(endpoints []Endpoint) {
 	}
 }
 
-// disconnect forgets the connections to an address. The caller holds the mutex, and closes them without it: that may take long, and all other clusters need
-// the pool.
+// disconnect forgets the connection to an address. The caller holds the mutex, and closes it without the mutex: that may
+// take long, and all other clusters need the pool.
 func (p *Pool) disconnect(address string) (end func()) {
-	line, client := p.lines[address], p.clients[address]
-	delete(p.lines, address)
+	client := p.clients[address]
 	delete(p.clients, address)
 	return func() {
-		if line != nil {
-			line.close()
-		}
 		if client != nil {
 			_ = client.Close()
 		}
 	}
 }
 
-// line gives the line to an address.
-func (p *Pool) line(address string) (*line, error) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	if p.closed {
-		return nil, errClosed
-	}
-	if l := p.lines[address]; l != nil {
-		return l, nil
-	}
-	l, err := newLine(address, p.credentials[address])
-	if err != nil {
-		return nil, err
-	}
-	p.lines[address] = l
-	return l, nil
-}
 
-// client gives etcd's own client for an address, which is re-made by itself. The caller calls done after its last use.
-func (p *Pool) client(address string) (c *clientv3.Client, done func(), err error) {
+// client returns the client for an address, which reconnects automatically. The caller calls done after its last use.
+func (p *Pool) client(address string) (c *sharedClient, done func(), err error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.closed {
@@ -171,23 +152,58 @@ func (p *Pool) client(address string) (c *clientv3.Client, done func(), err erro
 		p.clients[address] = shared
 	}
 	shared.users++
-	return shared.Client, func() {
+	return shared, func() {
 		p.mu.Lock()
 		defer p.mu.Unlock()
 		shared.users--
-		shared.closing.Reset(unusedFor)
+		if shared.timedOut.Load() {
+			shared.closing.Reset(greetedWithin) // A new client would wait for the member again.
+		} else {
+			shared.closing.Reset(unusedFor)
+		}
 	}, nil
 }
 
 func (p *Pool) closeUnused(address string, shared *sharedClient) {
 	p.mu.Lock()
-	if shared.users > 0 || p.clients[address] != shared {
-		p.mu.Unlock()
-		return // It is closed after that, or was.
+	unused := shared.users == 0
+	if unused && p.clients[address] == shared {
+		delete(p.clients, address)
 	}
-	delete(p.clients, address)
 	p.mu.Unlock()
-	_ = shared.Close()
+	if unused {
+		_ = shared.Close()
+	}
+}
+
+// unshare leaves a client to its current users. Later requests open another connection.
+func (p *Pool) unshare(address string, shared *sharedClient) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.clients[address] == shared {
+		delete(p.clients, address)
+	}
+}
+
+// send sends one request, and does not log in. Unlike the methods of etcd's client, it does not wait for a member that
+// refuses connections.
+func (p *Pool) send(ctx context.Context, address, method string, request, response any) error {
+	c, done, err := p.client(address)
+	if err != nil {
+		return err
+	}
+	defer done()
+	return c.ActiveConnection().Invoke(ctx, method, request, response, withoutLogin{})
+}
+
+// query is [Pool.send] with a login if the member requires one. Each attempt gets [callTimeout], and the login has its
+// own timeout.
+func (p *Pool) query(ctx context.Context, address, method string, request, response any) error {
+	return p.loggedIn(ctx, address, func() error {
+		ctx, cancel := context.WithTimeout(ctx, callTimeout)
+		defer cancel()
+		return p.send(ctx, address, method, request, response)
+	})
 }
 
 func (p *Pool) newClient(address string) (*clientv3.Client, error) {
@@ -199,7 +215,6 @@ func (p *Pool) newClient(address string) (*clientv3.Client, error) {
 	config := clientv3.Config{
 		Endpoints:            []string{address},
 		TLS:                  secured,
-		DialTimeout:          callTimeout,
 		DialKeepAliveTime:    5 * time.Second,
 		DialKeepAliveTimeout: 3 * time.Second,
 		MaxUnaryRetries:      1,
@@ -238,9 +253,6 @@ func (p *Pool) Close() {
 	p.mu.Lock()
 	p.closed = true
 	var open []func()
-	for address := range p.lines {
-		open = append(open, p.disconnect(address))
-	}
 	for address := range p.clients {
 		open = append(open, p.disconnect(address))
 	}

@@ -24,8 +24,8 @@ import (
 // ProbeAuth reports how an etcd authenticates clients, and whether it accepts a root password.
 func (p *Pool) ProbeAuth(ctx context.Context, address, rootPassword string) (auth state.SourceAuth) {
 	// Unlike [Pool.AuthStatus], this may be the first query that needs a login.
-	status, err := ask[etcdserverpb.AuthStatusRequest, etcdserverpb.AuthStatusResponse](ctx, p, address, etcdserverpb.Auth_AuthStatus_FullMethodName,
-		&etcdserverpb.AuthStatusRequest{})
+	status := &etcdserverpb.AuthStatusResponse{}
+	err := p.query(ctx, address, etcdserverpb.Auth_AuthStatus_FullMethodName, &etcdserverpb.AuthStatusRequest{}, status)
 	if auth.Enabled = status.GetEnabled(); auth.Enabled && rootPassword != "" {
 		var token string
 		if token, err = p.authenticate(ctx, address, UserPassword{User: state.RootUser, Password: rootPassword}); err == nil {

@@ -12,6 +12,7 @@ import (
 
 	"go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
+	clientv3 "go.etcd.io/etcd/client/v3"
 	"google.golang.org/grpc"
 )
 
@@ -133,10 +134,13 @@ func (b bearer) GetRequestMetadata(context.Context, ...string) (map[string]strin
 // RequireTransportSecurity implements credentials.PerRPCCredentials. Without TLS a token is as visible as all that is read by it.
 func (bearer) RequireTransportSecurity() bool { return false }
 
+// withoutLogin marks a request whose caller decides about the login.
+type withoutLogin struct{ grpc.EmptyCallOption }
+
 // loggedIn does the same for a call of gRPC's client.
 func (b bearer) loggedIn(ctx context.Context, method string, request, answer any, connection *grpc.ClientConn, call grpc.UnaryInvoker, options ...grpc.CallOption) error {
 	invoke := func() error { return call(ctx, method, request, answer, connection, options...) }
-	if method == etcdserverpb.Auth_Authenticate_FullMethodName {
+	if method == etcdserverpb.Auth_Authenticate_FullMethodName || slices.Contains(options, grpc.CallOption(withoutLogin{})) {
 		return invoke()
 	}
 	return b.pool.loggedIn(ctx, b.address, invoke)
@@ -282,8 +286,9 @@ func (p *Pool) authenticate(ctx context.Context, address string, as UserPassword
 	}
 	limited, cancel := context.WithTimeout(ctx, loginTimeout)
 	defer cancel()
-	request := &etcdserverpb.AuthenticateRequest{Name: as.User, Password: as.Password}
-	answer, err := send[etcdserverpb.AuthenticateRequest, etcdserverpb.AuthenticateResponse](limited, p, address, etcdserverpb.Auth_Authenticate_FullMethodName, request)
+	request, answer := &etcdserverpb.AuthenticateRequest{Name: as.User, Password: as.Password}, &etcdserverpb.AuthenticateResponse{}
+	// Without a leader, a login would wait for its timeout.
+	err := p.send(clientv3.WithRequireLeader(limited), address, etcdserverpb.Auth_Authenticate_FullMethodName, request, answer)
 	if err != nil && ctx.Err() == nil && limited.Err() != nil {
 		return "", errSlowLogin
 	}
@@ -302,7 +307,7 @@ var errSlowLogin = fmt.Errorf("the login took longer than %s: give etcd more CPU
 func (p *Pool) checkResponds(ctx context.Context, address string) error {
 	ctx, cancel := context.WithTimeout(ctx, callTimeout/2)
 	defer cancel()
-	_, err := send[etcdserverpb.StatusRequest, etcdserverpb.StatusResponse](ctx, p, address, etcdserverpb.Maintenance_Status_FullMethodName, &etcdserverpb.StatusRequest{})
+	err := p.send(ctx, address, etcdserverpb.Maintenance_Status_FullMethodName, &etcdserverpb.StatusRequest{}, &etcdserverpb.StatusResponse{})
 	if err != nil && !isAboutLogin(err) {
 		return rpctypes.Error(err)
 	}

@@ -9,6 +9,7 @@ import (
 
 	"go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
+	"google.golang.org/grpc/connectivity"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/together"
@@ -81,37 +82,29 @@ func commonClusterID(statuses []state.MemberStatus) string {
 	return most
 }
 
-// status does not wait again for a member that timed out recently, which would delay its replacement. It repeats the query in the background
-// before that result expires.
+// status does not wait again for a member that has not accepted the connection since the last query, which would delay
+// its replacement.
 func (p *Pool) status(ctx context.Context, endpoint Endpoint) state.MemberStatus {
-	l, err := p.line(endpoint.Address)
+	status := state.MemberStatus{Member: endpoint.Member, Error: noAnswer}
+	c, done, err := p.client(endpoint.Address)
 	if err != nil {
 		return state.MemberStatus{Member: endpoint.Member, Error: err.Error()}
 	}
-	switch age := l.sinceTimeout(); {
-	case age >= greetedWithin:
-		return p.queryStatus(ctx, l, endpoint)
-	case age >= greetedWithin/2:
-		go together.Alone("querying an unreachable member", func() { p.queryStatus(l.open, l, endpoint) }) //nolint:contextcheck // It outlives the caller.
+	defer done()
+	if c.timedOut.Load() && c.ActiveConnection().GetState() == connectivity.Connecting {
+		return status
 	}
-	return state.MemberStatus{Member: endpoint.Member, Error: noAnswer}
-}
-
-func (p *Pool) queryStatus(ctx context.Context, l *line, endpoint Endpoint) state.MemberStatus {
-	status := state.MemberStatus{Member: endpoint.Member}
-	request := &etcdserverpb.StatusRequest{}
-	answer, err := ask[etcdserverpb.StatusRequest, etcdserverpb.StatusResponse](ctx, p, endpoint.Address, etcdserverpb.Maintenance_Status_FullMethodName, request)
+	answer := &etcdserverpb.StatusResponse{}
+	err = p.query(ctx, endpoint.Address, etcdserverpb.Maintenance_Status_FullMethodName, &etcdserverpb.StatusRequest{}, answer)
 	if err == nil && answer.Header == nil {
 		err = errNoEtcd
 	}
+	c.timedOut.Store(err != nil && plainError(err) == noAnswer && c.ActiveConnection().GetState() != connectivity.Ready)
 	if err != nil {
 		status.Error, status.Refused = plainError(err), isRefused(err)
-	}
-	l.noteSilence(status.Error == noAnswer)
-	if err != nil {
 		return status
 	}
-	status.Answered = true
+	status.Answered, status.Error = true, ""
 	status.ClusterID, status.ID = ID(answer.Header.ClusterId), ID(answer.Header.MemberId)
 	if answer.Leader != 0 {
 		status.LeaderID = ID(answer.Leader)
@@ -152,8 +145,8 @@ func splitErrors(status *state.MemberStatus, errors []string, self uint64) {
 
 // MemberList reads the member list linearizably: an answer proves that a quorum agrees on it.
 func (p *Pool) MemberList(ctx context.Context, address string) (state.MemberList, error) {
-	request := &etcdserverpb.MemberListRequest{Linearizable: true}
-	answer, err := ask[etcdserverpb.MemberListRequest, etcdserverpb.MemberListResponse](ctx, p, address, etcdserverpb.Cluster_MemberList_FullMethodName, request)
+	answer := &etcdserverpb.MemberListResponse{}
+	err := p.query(ctx, address, etcdserverpb.Cluster_MemberList_FullMethodName, &etcdserverpb.MemberListRequest{Linearizable: true}, answer)
 	if err == nil && answer.Header == nil {
 		err = errNoEtcd
 	}

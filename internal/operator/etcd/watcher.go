@@ -6,9 +6,9 @@ import (
 	"sync"
 	"time"
 
-	"connectrpc.com/connect"
 	"go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
+	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/together"
 )
@@ -149,35 +149,38 @@ func isLearner(err error) bool {
 	return err != nil && rpctypes.ErrorDesc(err) == rpctypes.ErrorDesc(rpctypes.ErrGRPCNotSupportedForLearner)
 }
 
-// stream returns when the watch ends, and why. It speaks the protocol itself: etcd's client would hide a lost connection by
-// making the watch again. It asks for one watch and says no more, which lets etcd go on: to be able to say more would take 16 KiB for each member.
+// stream returns when the watch ends, and why. It uses the stream directly, because etcd's client would hide a lost
+// connection by creating the watch again.
 func (w *Watcher) stream(ctx context.Context, address string, created func()) error {
-	l, err := w.pool.line(address)
+	c, done, err := w.pool.client(address)
+	if err != nil {
+		return err
+	}
+	defer done()
+	watching, cancel := context.WithCancel(clientv3.WithRequireLeader(ctx))
+	defer cancel()
+	token := w.pool.token(address)
+	stream, err := etcdserverpb.NewWatchClient(c.ActiveConnection()).Watch(watching)
 	if err != nil {
 		return err
 	}
 	create := &etcdserverpb.WatchCreateRequest{Key: []byte(watchedKey)}
-	request := connect.NewRequest(&etcdserverpb.WatchRequest{RequestUnion: &etcdserverpb.WatchRequest_CreateRequest{CreateRequest: create}})
-	token := w.pool.token(address)
-	w.pool.showToken(request.Header(), address)
-	request.Header().Set(rpctypes.MetadataRequireLeaderKey, rpctypes.MetadataHasLeader)
-	stream, err := connect.NewClient[etcdserverpb.WatchRequest, etcdserverpb.WatchResponse](watchLine{l}, address+etcdserverpb.Watch_Watch_FullMethodName, connect.WithGRPC()).
-		CallServerStream(ctx, request)
-	if err != nil {
-		return asOfGRPC(err)
-	}
-	defer func() { _ = stream.Close() }()
-	for stream.Receive() {
-		answer := stream.Msg()
-		if answer.Canceled {
+	// If this fails, Recv returns the cause.
+	_ = stream.Send(&etcdserverpb.WatchRequest{RequestUnion: &etcdserverpb.WatchRequest_CreateRequest{CreateRequest: create}})
+	for {
+		switch answer, err := stream.Recv(); {
+		case err != nil:
+			return err
+		case answer.Canceled:
 			if isAboutLogin(errors.New(answer.CancelReason)) {
 				w.pool.refresh(ctx, address, token)
 			}
 			return nil
-		}
-		if answer.Created {
+		case answer.Created:
+			if w.pool.checkResponds(ctx, address) != nil {
+				w.pool.unshare(address, c) // With max-concurrent-streams=1, the watch blocks all other requests.
+			}
 			created()
 		}
 	}
-	return asOfGRPC(stream.Err())
 }
