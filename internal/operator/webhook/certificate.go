@@ -7,7 +7,9 @@ import (
 	"crypto/x509"
 	"errors"
 	"fmt"
+	"maps"
 	"path/filepath"
+	"reflect"
 	"slices"
 	"sync/atomic"
 	"time"
@@ -15,43 +17,26 @@ import (
 	admissionv1 "k8s.io/api/admissionregistration/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/certificates"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/metrics"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/pki"
 )
 
-// The lives of what is made.
 const (
-	authorityLife = 5 * 365 * 24 * time.Hour
-	leafLife      = 90 * 24 * time.Hour
+	caName   = "etcd-operator-webhook"
+	caLife   = 5 * 365 * 24 * time.Hour
+	leafLife = 90 * 24 * time.Hour
+	// pollInterval is how often each replica reads the Secret, and stepInterval how soon it does so after a change.
+	pollInterval, stepInterval = 10 * time.Second, time.Second
+	// trustDelay is how long API servers get to load a new CA before the replicas serve a certificate from it.
+	trustDelay = 30 * time.Second
+	// The keys of the signing CA in the Secret.
+	keySigner, keySignerKey = "signer.crt", "signer.key"
 )
-
-// lookEvery is how often the Secret is read, and so how soon all replicas show a new certificate. lookSoon is how soon after a step.
-const (
-	lookEvery = 10 * time.Second
-	lookSoon  = time.Second
-)
-
-// trustDelay is how long API servers are given to hear that an authority is trusted, before a certificate that it has signed is shown to
-// them.
-const trustDelay = 30 * time.Second
-
-// The keys of the Secret, beside those of the certificate that is shown: the authority that signs, the next one, and whom the API
-// server is to trust.
-const (
-	keySigner    = "signer.crt"
-	keySignerKey = "signer.key"
-	keyNext      = "next.crt"
-	keyNextKey   = "next.key"
-	keyTrust     = "ca.crt"
-)
-
-// authorityName is the common name of the authorities.
-const authorityName = "etcd-operator-webhook"
 
 // FromFiles shows the certificate in a folder, as it is at each handshake.
 func FromFiles(folder string) func(*tls.ClientHelloInfo) (*tls.Certificate, error) {
@@ -93,11 +78,11 @@ func (*CertificateKeeper) NeedLeaderElection() bool { return false }
 func (k *CertificateKeeper) Start(ctx context.Context) error {
 	log := ctrl.Log.WithName("webhook")
 	for {
-		wait := lookEvery
+		wait := pollInterval
 		stepped, err := k.Step(ctx)
 		switch {
 		case stepped, apierrors.IsConflict(err), apierrors.IsAlreadyExists(err):
-			wait = lookSoon
+			wait = stepInterval
 		case err != nil && ctx.Err() == nil:
 			log.Error(err, "failed to reconcile the webhook's certificate")
 		}
@@ -122,42 +107,39 @@ func (k *CertificateKeeper) Step(ctx context.Context) (stepped bool, err error) 
 	if client.IgnoreNotFound(err) != nil {
 		return false, fmt.Errorf("reading Secret %s/%s: %w", k.Namespace, k.Service, err)
 	}
-	held, trusted := read(secret), trustedBy(configuration)
+	before := configuration.DeepCopy()
+	var trusted pki.Bundle
+	if len(configuration.Webhooks) > 0 {
+		trusted, _ = pki.ParseBundle(configuration.Webhooks[0].ClientConfig.CABundle)
+	}
 	if text := trusted.PEM(); k.since.IsZero() || !bytes.Equal(text, k.trusted) {
 		k.trusted, k.since = text, k.Now()
 	}
-	due, err := k.nextContent(held, trusted)
-	switch {
+	switch data, err := k.renewed(secret, trusted); {
 	case err != nil:
 		return false, err
-	case !due.equal(held):
-		return true, k.write(ctx, secret, due)
+	case !maps.EqualFunc(data, secret.Data, bytes.Equal):
+		return true, k.write(ctx, secret, data)
 	}
-	trusting := configuration.DeepCopy()
-	for i := range trusting.Webhooks {
-		trusting.Webhooks[i].ClientConfig.CABundle = held.trust.PEM()
+	for i := range configuration.Webhooks {
+		configuration.Webhooks[i].ClientConfig.CABundle = secret.Data[naming.KeyAuthority]
 	}
-	if !sameTrust(trusting, configuration) {
-		patch := client.StrategicMergeFrom(configuration, client.MergeFromWithOptimisticLock{})
-		if err := k.Client.Patch(ctx, trusting, patch, client.FieldOwner(naming.FieldManager)); err != nil {
-			return false, fmt.Errorf("writing the CA bundle to ValidatingWebhookConfiguration %s: %w", k.Configuration, err)
-		}
-		return true, nil
+	if reflect.DeepEqual(configuration, before) {
+		return false, k.serve(certificates.Pair(secret), trusted)
 	}
-	return false, k.show(held.leaf, trusted)
+	patch := client.StrategicMergeFrom(before, client.MergeFromWithOptimisticLock{})
+	if err := k.Client.Patch(ctx, configuration, patch, client.FieldOwner(naming.FieldManager)); err != nil {
+		return false, fmt.Errorf("writing the CA bundle to ValidatingWebhookConfiguration %s: %w", k.Configuration, err)
+	}
+	return true, nil
 }
 
-// trustPropagated is whether all API servers have heard which authorities the configuration trusts.
-func (k *CertificateKeeper) trustPropagated() bool { return k.Now().Sub(k.since) >= trustDelay }
-
-// show shows a certificate that the API server trusts. A replica that shows none, or one that has expired, does not wait until all API
-// servers have heard of it.
-func (k *CertificateKeeper) show(leaf pki.Pair, trusted pki.Bundle) error {
+// serve switches to a certificate once all API servers trust it. A replica without a valid certificate does not wait.
+func (k *CertificateKeeper) serve(leaf pki.Pair, trusted pki.Bundle) error {
 	if err := trusted.Accepts(leaf, k.request(), k.Now()); err != nil {
 		return fmt.Errorf("the API server would not trust the webhook's certificate: %w", err)
 	}
-	before := k.shown.Load()
-	if before != nil && k.Now().Before(before.Leaf.NotAfter) && !k.trustPropagated() {
+	if before := k.shown.Load(); before != nil && k.Now().Before(before.Leaf.NotAfter) && k.Now().Sub(k.since) < trustDelay {
 		return nil
 	}
 	pair, err := tls.X509KeyPair(leaf.Certificate, leaf.Key)
@@ -169,120 +151,44 @@ func (k *CertificateKeeper) show(leaf pki.Pair, trusted pki.Bundle) error {
 	return nil
 }
 
-// nextContent is what the Secret should have by now.
-//
-// An authority is followed by another one in two steps: first it is trusted as well, then, once all API servers have had the time to hear
-// of that, it signs. An authority that has signed is trusted until it expires, since some replica may still show a certificate of it; its
-// key is forgotten.
-func (k *CertificateKeeper) nextContent(h secretContent, trusted pki.Bundle) (secretContent, error) {
-	now := k.Now()
-	var err error
-	switch {
-	case !signs(h.signer, now):
-		h.next, h.trust = pki.Authority{}, h.trust.With(trusted...)
-		if h.signer, err = pki.NewAuthority(authorityName, now, authorityLife); err != nil {
-			return h, err
+// renewed returns the data of the Secret, with a new CA or certificate if one is due or unusable. Earlier CAs stay trusted
+// until they expire, because a replica may still serve a certificate from them.
+func (k *CertificateKeeper) renewed(secret *corev1.Secret, configured pki.Bundle) (map[string][]byte, error) {
+	now, leaf := k.Now(), certificates.Pair(secret)
+	trusted, _ := pki.ParseBundle(secret.Data[naming.KeyAuthority])
+	ca, err := pki.ParseAuthority(pki.Pair{Certificate: secret.Data[keySigner], Key: secret.Data[keySignerKey]})
+	if err != nil || !ca.CanSign() || !now.Before(pki.ChangeAt(ca.Bundle[0])) {
+		trusted = trusted.With(configured...)
+		if ca, err = pki.NewAuthority(caName, now, caLife); err != nil {
+			return nil, err
 		}
-	case now.Before(pki.ChangeAt(h.signer.Bundle[0])):
-	case !signs(h.next, now):
-		if h.next, err = pki.NewAuthority(authorityName, now, authorityLife); err != nil {
-			return h, err
+	}
+	if parsed, err := pki.ParseLeaf(leaf); err != nil || ca.NeedsRenewal(parsed, k.request(), now) {
+		if leaf, err = ca.Issue(k.request(), now); err != nil {
+			return nil, err
 		}
-	case trusted.Covers(h.next.Bundle) && k.trustPropagated():
-		h.signer, h.next = h.next, pki.Authority{}
 	}
-	h.trust = alive(h.trust.With(h.signer.Bundle...).With(h.next.Bundle...), now)
-	leaf, err := pki.ParseLeaf(h.leaf)
-	if err == nil && !h.signer.NeedsRenewal(leaf, k.request(), now) {
-		return h, nil
-	}
-	h.leaf, err = h.signer.Issue(k.request(), now)
-	return h, err
+	trusted = slices.DeleteFunc(trusted.With(ca.Bundle...), func(c *x509.Certificate) bool { return !now.Before(c.NotAfter) })
+	return map[string][]byte{
+		naming.KeyCertificate: leaf.Certificate, naming.KeyPrivate: leaf.Key, naming.KeyAuthority: trusted.PEM(),
+		keySigner: ca.Certificate, keySignerKey: ca.Key,
+	}, nil
 }
 
-// request is what the certificate is to say: the name by which the API server knows the Service.
+// request describes the certificate, which is for the name of the Service.
 func (k *CertificateKeeper) request() pki.Request {
-	name := k.Service + "." + k.Namespace + ".svc"
-	return pki.Request{CommonName: k.Service, DNSNames: []string{name}, Server: true, Life: leafLife}
+	return pki.Request{CommonName: k.Service, DNSNames: []string{k.Service + "." + k.Namespace + ".svc"}, Server: true, Life: leafLife}
 }
 
-func (k *CertificateKeeper) write(ctx context.Context, read *corev1.Secret, due secretContent) error {
-	secret := read.DeepCopy()
-	secret.Data = due.data()
-	if read.ResourceVersion != "" {
-		if err := k.Client.Update(ctx, secret, client.FieldOwner(naming.FieldManager)); err != nil {
-			return fmt.Errorf("writing Secret %s/%s: %w", k.Namespace, k.Service, err)
-		}
-		return nil
+func (k *CertificateKeeper) write(ctx context.Context, secret *corev1.Secret, data map[string][]byte) (err error) {
+	if secret.Data = data; secret.ResourceVersion != "" {
+		err = k.Client.Update(ctx, secret, client.FieldOwner(naming.FieldManager))
+	} else {
+		secret.Namespace, secret.Name, secret.Type = k.Namespace, k.Service, corev1.SecretTypeTLS
+		err = k.Client.Create(ctx, secret, client.FieldOwner(naming.FieldManager))
 	}
-	secret.ObjectMeta = metav1.ObjectMeta{Namespace: k.Namespace, Name: k.Service}
-	secret.Type = corev1.SecretTypeTLS
-	if err := k.Client.Create(ctx, secret, client.FieldOwner(naming.FieldManager)); err != nil {
-		return fmt.Errorf("creating Secret %s/%s: %w", k.Namespace, k.Service, err)
+	if err != nil {
+		return fmt.Errorf("writing Secret %s/%s: %w", k.Namespace, k.Service, err)
 	}
 	return nil
-}
-
-// secretContent are the authorities and the certificate in the Secret. Parts that cannot be used count as missing.
-type secretContent struct {
-	signer, next pki.Authority
-	leaf         pki.Pair
-	trust        pki.Bundle
-}
-
-func read(secret *corev1.Secret) (h secretContent) {
-	of := func(certificate, key string) pki.Pair {
-		return pki.Pair{Certificate: secret.Data[certificate], Key: secret.Data[key]}
-	}
-	h.signer, _ = pki.ParseAuthority(of(keySigner, keySignerKey))
-	h.next, _ = pki.ParseAuthority(of(keyNext, keyNextKey))
-	h.trust, _ = pki.ParseBundle(secret.Data[keyTrust])
-	h.leaf = of(corev1.TLSCertKey, corev1.TLSPrivateKeyKey)
-	return h
-}
-
-func (h secretContent) data() map[string][]byte {
-	data := map[string][]byte{
-		corev1.TLSCertKey: h.leaf.Certificate, corev1.TLSPrivateKeyKey: h.leaf.Key, keyTrust: h.trust.PEM(),
-		keySigner: h.signer.Certificate, keySignerKey: h.signer.Key,
-	}
-	if h.next.CanSign() {
-		data[keyNext], data[keyNextKey] = h.next.Certificate, h.next.Key
-	}
-	return data
-}
-
-func (h secretContent) equal(other secretContent) bool {
-	mine, others := h.data(), other.data()
-	for _, key := range []string{corev1.TLSCertKey, corev1.TLSPrivateKeyKey, keyTrust, keySigner, keySignerKey, keyNext, keyNextKey} {
-		if !bytes.Equal(mine[key], others[key]) {
-			return false
-		}
-	}
-	return true
-}
-
-// signs is whether an authority can sign.
-func signs(a pki.Authority, now time.Time) bool {
-	return a.CanSign() && now.Before(a.Bundle[0].NotAfter)
-}
-
-// alive are the certificates of a bundle that have not expired.
-func alive(bundle pki.Bundle, now time.Time) pki.Bundle {
-	return slices.DeleteFunc(slices.Clone(bundle), func(c *x509.Certificate) bool { return !now.Before(c.NotAfter) })
-}
-
-// trustedBy are the authorities that the API server trusts for all webhooks of a configuration.
-func trustedBy(configuration *admissionv1.ValidatingWebhookConfiguration) pki.Bundle {
-	if len(configuration.Webhooks) == 0 {
-		return nil
-	}
-	trusted, _ := pki.ParseBundle(configuration.Webhooks[0].ClientConfig.CABundle)
-	return trusted
-}
-
-func sameTrust(a, b *admissionv1.ValidatingWebhookConfiguration) bool {
-	return slices.EqualFunc(a.Webhooks, b.Webhooks, func(x, y admissionv1.ValidatingWebhook) bool {
-		return bytes.Equal(x.ClientConfig.CABundle, y.ClientConfig.CABundle)
-	})
 }

@@ -1,6 +1,7 @@
 package webhook_test
 
 import (
+	"bytes"
 	"context"
 	"crypto/tls"
 	"crypto/x509"
@@ -174,7 +175,7 @@ func TestRenewals(t *testing.T) {
 		most = max(most, len(trusted))
 		// Between two changes of the authority nothing happens within hours.
 		wait := 24 * time.Hour
-		if len(r.secret().Data["next.crt"]) > 0 {
+		if !bytes.Equal(r.secret().Data["ca.crt"], trusted.PEM()) {
 			wait = 10 * time.Second
 		}
 		r.now = r.now.Add(wait)
@@ -214,9 +215,6 @@ func TestANewAuthorityWaits(t *testing.T) {
 	r.pass(r.now.Add(time.Minute))
 	if pki.Signed(r.leaf(0), first[0]) || !r.trusted().Covers(first) {
 		t.Error("the new authority does not sign, or the old one is trusted no more while a replica may show what it signed")
-	}
-	if len(r.secret().Data["next.key"]) > 0 {
-		t.Error("there is one more authority")
 	}
 }
 
