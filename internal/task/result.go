@@ -72,6 +72,12 @@ type Filled struct {
 	Base string `json:"base,omitempty"`
 }
 
+// HasSameData reports whether two volumes were restored with the same data. What they had before may differ.
+func (f Filled) HasSameData(other Filled) bool {
+	f.Earlier = other.Earlier
+	return f == other
+}
+
 // Survivor is what a member has on its volumes.
 type Survivor struct {
 	// ClusterID is etcd's, in hexadecimal.

@@ -48,7 +48,7 @@ func TestArgoCD(t *testing.T) {
 		} {
 			var conditions []any
 			for _, said := range c.conditions {
-				conditions = append(conditions, map[string]any{"type": said.Type, "status": string(said.Status), "reason": string(said.Reason), "message": said.Message})
+				conditions = append(conditions, map[string]any{"type": said.Type, "status": string(said.Status), "reason": said.Reason, "message": said.Message})
 			}
 			object := map[string]any{"metadata": map[string]any{"generation": 2}, "status": map[string]any{"observedGeneration": c.observed, "conditions": conditions}}
 			if status, message := health(t, script, object); status != c.status || message != c.message {

@@ -6,6 +6,8 @@ import (
 	"strconv"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
@@ -237,21 +239,21 @@ var reasons = map[Doing]state.Reason{Rolling: v1alpha1.ReasonRollingOut, Hiberna
 func recorded(v *State) state.Report {
 	record := &v.Live.Cluster.Status
 	r := state.Report{
-		ClusterID: clusterID(record.ID), BootstrapMembers: spelled(record.Founders), NextOrdinal: int(record.Next),
-		MemberCount: int(record.Count), Data: state.DataReport{Differs: record.Differs},
+		ClusterID: clusterID(record.ID), BootstrapMembers: spelled(record.Founders), NextOrdinal: int32(record.Next),
+		MemberCount: int32(record.Count), DataCheck: state.Optional(v1alpha1.DataCheckStatus{Differs: record.Differs}),
 	}
-	r.Members = make([]state.MemberReport, 0, record.Members.size())
+	r.Members = make([]v1alpha1.MemberStatus, 0, record.Members.size())
 	for m := range v.members() {
 		if record.Members.has(m) {
-			r.Members = append(r.Members, state.MemberReport{
-				Name: memberName(m), Healthy: !v.Live.Members[m].Ailing, HealthySince: longAgo, Version: record.version(m), SlowPodUID: v.slowPodUID(m),
+			r.Members = append(r.Members, v1alpha1.MemberStatus{
+				Name: memberName(m), Healthy: !v.Live.Members[m].Ailing, HealthySince: state.TimeTo(longAgo), Version: record.version(m), SlowPodUID: v.slowPodUID(m),
 			})
 		}
 	}
 	if reason, known := reasons[record.Doing]; known {
-		progressing := state.Condition{Type: v1alpha1.ConditionProgressing, Status: state.True, Reason: reason, Since: longAgo}
+		progressing := state.Condition{Type: v1alpha1.ConditionProgressing, Status: state.True, Reason: reason, LastTransitionTime: metav1.NewTime(longAgo)}
 		if record.Doing == Waking && !slices.ContainsFunc(v.Live.Members[:], func(m Member) bool { return m.Ailing }) {
-			progressing.Since = now
+			progressing.LastTransitionTime = metav1.NewTime(now)
 		}
 		if record.Doing == Hibernated || record.Doing == BeingRestored {
 			progressing.Status = state.False

@@ -70,7 +70,7 @@ func (w *World) decide(s *State, unready bool) *verdict {
 func recordOf(report state.Report) Record {
 	record := Record{
 		ID: idOf(report.ClusterID), Founders: mask(report.BootstrapMembers),
-		Next: uint8(report.NextOrdinal), Count: uint8(report.MemberCount), Differs: report.Data.Differs,
+		Next: uint8(report.NextOrdinal), Count: uint8(report.MemberCount), Differs: report.Data().Differs,
 	}
 	for _, m := range report.Members {
 		record.Members |= 1 << memberOf(m.Name)

@@ -9,6 +9,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // LateRestore is a step of a restore that comes late, as that of an operator that was paused right before it, with what
@@ -108,17 +109,17 @@ func (w *World) observeRestore(s *State) restoreplan.Observation {
 	r, c := &s.Restore, w.resting(s.Live.Cluster)
 	o := restoreplan.Observation{
 		Now: now, Name: restoreName(r.Number), Generation: 1, Deleting: r.Deleting, HasFinalizer: r.Kept, Completion: completions[r.Completion],
-		Claims: map[string]restoreplan.Claim{}, Agents: map[restoreplan.AgentKey]restoreplan.Agent{},
+		Claims: map[string]restoreplan.Claim{}, Agents: map[restoreplan.AgentKey]state.Job{},
 		Recorded: restoreplan.Report{
-			ObservedGeneration: 1, Phase: r.phase(), Members: spelled(r.Members), LeftBehind: spelled(r.LeftBehind), EarlierID: clusterID(r.Earlier), ClusterID: clusterID(r.ID), ClusterUID: clusterUID(r.Of),
+			ObservedGeneration: 1, Phase: r.phase(), Members: spelled(r.Members), LeftBehind: spelled(r.LeftBehind), EarlierClusterID: clusterID(r.Earlier), ClusterID: clusterID(r.ID), ClusterUID: clusterUID(r.Of),
 		},
 	}
-	o.Recorded.Lost = spelled(r.Lost)
+	o.Recorded.LostMembers = spelled(r.Lost)
 	if s.Quota {
 		o.Preflight = quotaExceeded
 	}
 	if r.Held {
-		o.Recorded.StoppedAt = now
+		o.Recorded.StoppedAt = state.TimeTo(now)
 	}
 	if r.Differs {
 		o.Recorded.Verdict = "it has other data"
@@ -127,7 +128,7 @@ func (w *World) observeRestore(s *State) restoreplan.Observation {
 		o.Survivor = &restoreplan.SurvivorWanted{}
 	}
 	if r.Taken {
-		o.Recorded.Survivors = []restoreplan.Survivor{{}}
+		o.Recorded.Survivors = []v1alpha1.SurvivorStatus{{}}
 	}
 	if !c.Exists {
 		return o
@@ -177,13 +178,13 @@ func (r *Restore) observeJob(o *restoreplan.Observation, key restoreplan.AgentKe
 	if !job.Exists {
 		return
 	}
-	agent := restoreplan.Agent{Exists: true, Terminating: job.Leaving, Ended: job.Ended, Failed: job.Failed, Differs: job.Differs}
+	agent := state.Job{Exists: true, Terminating: job.Leaving, Ended: job.Ended, Failed: job.Failed, Result: task.Result{Differs: job.Differs}}
 	if job.Of != r.Number {
 		// That of one that is gone goes, too.
-		agent = restoreplan.Agent{Exists: true, Terminating: true}
+		agent = state.Job{Exists: true, Terminating: true}
 	}
 	if key.Kind == restoreplan.Fill && agent.Ended && !agent.Failed {
-		agent.Filled = &restoreplan.Filled{ClusterID: clusterID(r.brings())}
+		agent.Filled = &task.Filled{ClusterID: clusterID(r.brings())}
 	}
 	o.Agents[key] = agent
 }
@@ -209,7 +210,7 @@ func clusterUID(incarnation uint8) string {
 // reported is the EtcdRestore with another status.
 func (r Restore) reported(report restoreplan.Report) Restore {
 	r.Phase, r.Members, r.LeftBehind = uint8(slices.Index(phases[:], report.Phase)), mask(report.Members), mask(report.LeftBehind)
-	r.Lost = mask(report.Lost)
+	r.Lost = mask(report.LostMembers)
 	if r.Taken = len(report.Survivors) > 0; r.Survives && !r.Taken {
 		r.Examined = r.Members
 	}
@@ -217,9 +218,9 @@ func (r Restore) reported(report restoreplan.Report) Restore {
 	if _, err := fmt.Sscanf(report.ClusterUID, "uid-%d", &r.Of); err != nil && report.ClusterUID != "" {
 		panic(err)
 	}
-	r.Earlier, r.ID, r.Held = idOf(report.EarlierID), idOf(report.ClusterID), !report.StoppedAt.IsZero()
+	r.Earlier, r.ID, r.Held = idOf(report.EarlierClusterID), idOf(report.ClusterID), !report.StoppedAt.IsZero()
 	r.Differs = report.Phase == v1alpha1.RestorePhaseComparing && report.Verdict != ""
-	r.GivenBack = report.Phase == v1alpha1.RestorePhaseRollingBack && strings.Contains(report.Condition.Message, "start with what they had")
+	r.GivenBack = report.Phase == v1alpha1.RestorePhaseRollingBack && strings.Contains(report.Condition().Message, "start with what they had")
 	return r
 }
 

@@ -11,6 +11,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
 	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // holders are operators with one mistake each in what they do with a cluster that is given other data.
@@ -129,7 +130,7 @@ func allEnded(kind restoreplan.Kind) func(*restoreplan.Observation) {
 		for key, agent := range o.Agents {
 			if key.Kind == kind {
 				agent.Ended, agent.Failed = true, false
-				agent.Filled = &restoreplan.Filled{ClusterID: clusterID(firstRestored + 1)}
+				agent.Filled = &task.Filled{ClusterID: clusterID(firstRestored + 1)}
 				o.Agents[key] = agent
 			}
 		}
@@ -139,8 +140,8 @@ func allEnded(kind restoreplan.Kind) func(*restoreplan.Observation) {
 // leavesOne takes the volume of the first member for filled.
 func leavesOne(o restoreplan.Observation) restoreplan.Decision {
 	o.Agents = maps.Clone(o.Agents)
-	o.Agents[restoreplan.AgentKey{Kind: restoreplan.Fill}] = restoreplan.Agent{
-		Exists: true, Ended: true, Filled: &restoreplan.Filled{ClusterID: clusterID(firstRestored + 1)},
+	o.Agents[restoreplan.AgentKey{Kind: restoreplan.Fill}] = state.Job{
+		Exists: true, Ended: true, Result: task.Result{Filled: &task.Filled{ClusterID: clusterID(firstRestored + 1)}},
 	}
 	d := restoreplan.Decide(o)
 	return less(d, func(action restoreplan.Action) bool {
@@ -172,7 +173,7 @@ func skips(kind restoreplan.Kind) func(restoreplan.Observation) restoreplan.Deci
 	return believes(func(o *restoreplan.Observation) {
 		o.Agents = maps.Clone(o.Agents)
 		for i := range o.Recorded.Members {
-			o.Agents[restoreplan.AgentKey{Kind: kind, Index: i}] = restoreplan.Agent{Ended: true}
+			o.Agents[restoreplan.AgentKey{Kind: kind, Index: i}] = state.Job{Ended: true}
 		}
 	})
 }
@@ -208,7 +209,7 @@ func leavesMarks(o restoreplan.Observation) restoreplan.Decision {
 // forgetsEarlier gives back what there was under the name of what was restored.
 func forgetsEarlier(o restoreplan.Observation) restoreplan.Decision {
 	if o.Recorded.Phase == v1alpha1.RestorePhaseRollingBack {
-		o.Recorded.EarlierID = o.Recorded.ClusterID
+		o.Recorded.EarlierClusterID = o.Recorded.ClusterID
 	}
 	return restoreplan.Decide(o)
 }

@@ -3,6 +3,7 @@ package sim
 import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // away are the members whose nodes do not answer.
@@ -65,9 +66,9 @@ func (s *State) observePlaces(o *restoreplan.Observation) {
 const lastIndex = 100
 
 // found is what an agent has found on the volume of a member.
-func (s *State) found(m int) *restoreplan.Survivor {
+func (s *State) found(m int) *task.Survivor {
 	claim := &s.Live.Members[m].Claim
-	found := &restoreplan.Survivor{ClusterID: clusterID(claim.Data), LastTerm: 1, LastIndex: lastIndex, Voters: s.Voters.size()}
+	found := &task.Survivor{ClusterID: clusterID(claim.Data), LastTerm: 1, LastIndex: lastIndex, Voters: s.Voters.size()}
 	if claim.Old {
 		found.LastIndex--
 	}

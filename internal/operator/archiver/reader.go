@@ -14,7 +14,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/status"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -53,7 +53,7 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 	}
 	o := Observed{Cluster: c, Live: live, Observation: plan.Observation{
 		Enabled: c.Archives(), Wanted: WantsArchiver(c), StoppedForRestore: c.Lifecycle().StoppedFor() != "", HasAgentImage: r.Agents.Image != "",
-		Recorded: status.Condition(cluster, v1alpha1.ConditionArchived),
+		Recorded: state.ClusterCondition(cluster, v1alpha1.ConditionArchived),
 	}}
 	if live != nil {
 		o.Deployment = plan.Deployment{
@@ -66,7 +66,7 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 	}
 	o.FlushInterval = cluster.Spec.Backup.Continuous.FlushInterval.Duration
 	if progress := cluster.Status.Archive; progress != nil {
-		o.RecordedGapEnd = status.TimeOf(progress.LastGapEnd)
+		o.RecordedGapEnd = state.TimeOf(progress.LastGapEnd)
 	}
 	if o.Deployment.Terminating || !o.HasAgentImage {
 		return o, nil

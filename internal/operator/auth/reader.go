@@ -88,14 +88,14 @@ func (r *Reader) Read(ctx context.Context, c resources.Cluster, held inventory.O
 // readPasswords reads the Secrets of passwords, if etcd asks clients who they are, or is to, or did so when it was last seen.
 func (r *Reader) readPasswords(ctx context.Context, c resources.Cluster, recorded state.Report) (*State, error) {
 	a := &State{Auth: state.Auth{Wanted: c.WantsAuth()}, Passwords: map[string]string{}, secrets: map[string]*corev1.Secret{}, generation: c.Generation, readAt: r.Now()}
-	if !a.Wanted && !recorded.Auth.Managed {
+	if !a.Wanted && recorded.Auth == nil {
 		if slices.ContainsFunc(recorded.Conditions, func(condition state.Condition) bool { return condition.Type == v1alpha1.ConditionAuthReady }) {
 			return a, r.ReadOperatorPasswords(ctx, c, a)
 		}
 		return a, nil
 	}
 	before, looked := r.Memory.last, r.Memory.last != nil
-	if looked && before.generation == a.generation && a.readAt.Sub(before.readAt).Abs() < kube.ReadSecretsEvery && recorded.Auth.Settled(a.Wanted, before.Hash) {
+	if looked && before.generation == a.generation && a.readAt.Sub(before.readAt).Abs() < kube.ReadSecretsEvery && state.AuthSettled(recorded.Auth, a.Wanted, before.Hash) {
 		return before, nil
 	}
 	a.Users, a.Roles = AuthUsers(c), AuthRoles(c)
@@ -274,12 +274,12 @@ func usable(password []byte) bool { return len(password) > 0 && len(password) <=
 // Query reads the users and roles from the member at an address, which is empty if no member is available.
 func (r *Reader) Query(ctx context.Context, recorded state.Report, a *State, address string) state.Auth {
 	auth := a.Auth
-	if address == "" || !auth.Wanted && !recorded.Auth.Managed && a.Login == nil {
+	if address == "" || !auth.Wanted && recorded.Auth == nil && a.Login == nil {
 		return auth
 	}
 	question := etcd.AuthQuestion{Passwords: a.Passwords, Proven: a.proven, ProvenAt: a.provenAt}
-	if recorded.Auth.Settled(auth.Wanted, auth.Hash) {
-		question.UpToDateRevision = recorded.Auth.Revision
+	if state.AuthSettled(recorded.Auth, auth.Wanted, auth.Hash) {
+		question.UpToDateRevision = uint64(max(recorded.Auth.Revision, 0))
 		if r.Now().Sub(a.askedAt).Abs() < askAuthEvery {
 			return auth
 		}

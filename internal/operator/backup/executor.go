@@ -10,7 +10,6 @@ import (
 	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -28,9 +27,9 @@ func (w *Executor) Do(ctx context.Context, o Observed, actions []backupplan.Acti
 		case backupplan.StartAgent:
 			return w.startBackupAgent(ctx, o, step.Kind)
 		case backupplan.RemoveAgent:
-			return jobs.Remove(ctx, w.Writer, o.Object.Namespace, naming.BackupJob(o.Object.Name, step.Kind), o.Jobs[step.Kind])
+			return jobs.Remove(ctx, w.Writer, o.Agents[step.Kind])
 		case backupplan.AbandonAgent:
-			return jobs.Abandon(ctx, w.Writer, o.Object.Namespace, naming.BackupJob(o.Object.Name, step.Kind), o.Jobs[step.Kind])
+			return jobs.Abandon(ctx, w.Writer, o.Agents[step.Kind])
 		}
 		return fmt.Errorf("unknown action %T", action)
 	})

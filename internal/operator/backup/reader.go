@@ -44,8 +44,6 @@ type Reader struct {
 type Observed struct {
 	backupplan.Observation
 	Object catalog.Backup
-	// Jobs are the UIDs of the Jobs that there are.
-	Jobs map[task.Kind]types.UID
 }
 
 // Observe reads all about an EtcdBackup. The object is to be read live: its status says what was done already.
@@ -61,13 +59,13 @@ func (r *Reader) Observe(ctx context.Context, backup *v1alpha1.EtcdBackup) (Obse
 	if err != nil {
 		return Observed{}, err
 	}
-	observed := Observed{Object: built, Jobs: map[task.Kind]types.UID{}}
+	observed := Observed{Object: built}
 	observed.Observation = backupplan.Observation{
 		Now: r.Now(), Name: backup.Name, Generation: backup.Generation,
 		Deleting: !backup.DeletionTimestamp.IsZero(), HasFinalizer: controllerutil.ContainsFinalizer(backup, naming.Finalizer),
 		Adopted: built.IsAdopted(), Size: backupSize(built), Verify: backup.Spec.Verification != v1alpha1.VerifyNever, KeepData: built.Keep(), Path: built.Path(),
 		Encrypted: backup.Status.Encryption != nil, Readable: built.Readable(),
-		Agents: map[task.Kind]backupplan.Agent{}, Recorded: Recorded(backup),
+		Agents: map[task.Kind]state.Job{}, Recorded: Recorded(backup),
 	}
 	_, stored := task.AtPath(observed.Path)
 	observed.OfArchive = task.IsBase(stored)
@@ -81,9 +79,8 @@ func (r *Reader) Observe(ctx context.Context, backup *v1alpha1.EtcdBackup) (Obse
 			return Observed{}, err
 		}
 		if job.Exists {
-			agent := backupAgent(job)
-			agent.Outdated = isOutdated(built, kind, job.Hash)
-			observed.Agents[kind], observed.Jobs[kind] = agent, job.UID
+			job.Outdated = isOutdated(built, kind, job.Hash)
+			observed.Agents[kind] = job
 		}
 	}
 	if observed.Agents[task.Verify].Outdated {
@@ -229,24 +226,4 @@ func doubt(backup *v1alpha1.EtcdBackup, c resources.Cluster) string {
 		return fmt.Sprintf("it was taken from member %s, whose data was later found to have diverged %s. Prefer an earlier backup, or one from another member", wrong.Member, since)
 	}
 	return ""
-}
-
-// backupAgent is what a Job means to a backup.
-func backupAgent(j jobs.Job) backupplan.Agent {
-	agent := backupplan.Agent{
-		Exists: j.Exists, Foreign: j.Foreign, Terminating: j.Terminating, Ended: j.Ended, Failed: j.Failed, EndedAt: j.EndedAt,
-		Since: j.Since, ChangedAt: j.ChangedAt, Running: j.Running, Evictions: j.Evictions,
-		// One that has ended has no need of its node, until its Job is to go: that waits for the pod.
-		Lost:    j.LostOn != "" && (!j.Ended || j.Terminating),
-		Message: j.Message, Differs: j.Result.Differs, Retained: j.Result.Retained, Unstored: j.Unstored,
-		Present: j.Result.Present, Missing: j.Result.Missing,
-	}
-	if j.Result.Backup != nil {
-		stored := backupplan.Stored(*j.Result.Backup)
-		agent.Stored = &stored
-	}
-	if j.Result.Trial != nil {
-		agent.Took = j.Result.Trial.Took
-	}
-	return agent
 }

@@ -19,7 +19,6 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/status"
 )
 
 // scheduleFieldManager writes the condition about scheduled backups.
@@ -63,7 +62,7 @@ func backedUp(cluster *v1alpha1.EtcdCluster, c state.Condition) *reconcile.Resul
 	c.Message = state.Brief(c.Message)
 	var events []state.Event
 	if c.Status == state.False {
-		events = c.EventIfNew(status.Condition(cluster, c.Type), true)
+		events = state.EventIfNew(c, state.ClusterCondition(cluster, c.Type), true)
 	}
 	return reconcile.WithCondition(cluster, scheduleFieldManager, c, events)
 }
@@ -127,8 +126,8 @@ func (r *ScheduleReconciler) Watch(b *builder.Builder, _ reconcile.Sources) {
 	// A new schedule waits for its cluster to be available.
 	awaited := predicate.NewPredicateFuncs(func(object client.Object) bool {
 		c, is := object.(*v1alpha1.EtcdCluster)
-		return is && c.Spec.Backup != nil && c.Spec.Backup.Schedule != "" && status.Condition(c, v1alpha1.ConditionBackedUp).Reason == "" &&
-			status.Condition(c, v1alpha1.ConditionAvailable).Status == state.True
+		return is && c.Spec.Backup != nil && c.Spec.Backup.Schedule != "" && state.ClusterCondition(c, v1alpha1.ConditionBackedUp).Reason == "" &&
+			state.ClusterCondition(c, v1alpha1.ConditionAvailable).Status == state.True
 	})
 	stopsOrReturns := predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 		before, is := e.ObjectOld.(*v1alpha1.EtcdCluster)

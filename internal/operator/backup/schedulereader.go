@@ -10,7 +10,6 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/schedule"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/catalog"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/status"
 )
 
 // ObserveSchedule is what the schedule of a cluster is decided from.
@@ -40,13 +39,13 @@ func ObserveSchedule(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup, 
 
 // downtime reads a planned downtime from the conditions. The spec does not show it: members may keep running at size 0.
 func downtime(cluster *v1alpha1.EtcdCluster) schedule.Downtime {
-	available := status.Condition(cluster, v1alpha1.ConditionAvailable).Reason
+	available := state.ClusterCondition(cluster, v1alpha1.ConditionAvailable).Reason
 	d := schedule.Downtime{
-		Hibernated: available == v1alpha1.ReasonHibernated || status.Condition(cluster, v1alpha1.ConditionProgressing).Reason == v1alpha1.ReasonHibernated,
+		Hibernated: available == v1alpha1.ReasonHibernated || state.ClusterCondition(cluster, v1alpha1.ConditionProgressing).Reason == v1alpha1.ReasonHibernated,
 		Returning:  available == v1alpha1.ReasonWakingUp || available == v1alpha1.ReasonRestoring,
 	}
-	if request := status.Condition(cluster, v1alpha1.ConditionBackedUpForHibernation); request.Status == state.Unknown {
-		d.FinalBackupAt = request.Since.UTC()
+	if request := state.ClusterCondition(cluster, v1alpha1.ConditionBackedUpForHibernation); request.Status == state.Unknown {
+		d.FinalBackupAt = request.LastTransitionTime.UTC()
 	}
 	return d
 }
@@ -65,8 +64,8 @@ func ObserveScheduled(b *v1alpha1.EtcdBackup) schedule.Backup {
 	if err != nil {
 		scheduled = b.CreationTimestamp.Time
 	}
-	if recorded.Stored != nil && recorded.StartedAt.After(scheduled) {
-		scheduled = recorded.StartedAt
+	if recorded.CompletedAt != nil && state.TimeOf(recorded.StartedAt).After(scheduled) {
+		scheduled = state.TimeOf(recorded.StartedAt)
 	}
 	seen := schedule.Backup{
 		Name: b.Name, Scheduled: scheduled, Made: b.CreationTimestamp.Time, Complete: recorded.Condition(v1alpha1.ConditionComplete).Status == state.True,

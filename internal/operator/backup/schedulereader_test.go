@@ -69,7 +69,7 @@ func TestBackupsAreKeptWhateverThatIsCalled(t *testing.T) {
 func TestABackupWhoseDeletionFailed(t *testing.T) {
 	for reason, stuck := range map[state.Reason]bool{v1alpha1.ReasonDeletionFailed: true, v1alpha1.ReasonDeleting: false} {
 		backup := v1alpha1.EtcdBackup{ObjectMeta: metav1.ObjectMeta{DeletionTimestamp: &metav1.Time{}}}
-		backup.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionComplete, Status: metav1.ConditionTrue, Reason: string(reason)}}
+		backup.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionComplete, Status: metav1.ConditionTrue, Reason: reason}}
 		if backupctrl.ObserveScheduled(&backup).Stuck != stuck {
 			t.Errorf("%s: stuck is not %t", reason, stuck)
 		}

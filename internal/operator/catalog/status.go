@@ -10,21 +10,12 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/status"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // Conditions returns the conditions Complete and Verified of a backup. One that is absent is zero.
-func Conditions(backup *v1alpha1.EtcdBackup) (conditions state.BackupConditions) {
-	for _, c := range backup.Status.Conditions {
-		switch c.Type {
-		case v1alpha1.ConditionComplete:
-			conditions.Complete = status.ReadCondition(c)
-		case v1alpha1.ConditionVerified:
-			conditions.Verified = status.ReadCondition(c)
-		}
-	}
-	return conditions
+func Conditions(backup *v1alpha1.EtcdBackup) state.BackupConditions {
+	return state.BackupConditionsOf(backup.Status.Conditions)
 }
 
 // BesideArchive is the backup by which a restore finds the continuous archive of a cluster: that is in the same store. It is one of the data that the cluster has,

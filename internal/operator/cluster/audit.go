@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"context"
+	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
@@ -29,12 +30,12 @@ func tellIncidents(ctx context.Context, cluster *v1alpha1.EtcdCluster, before, n
 			what = "incident resolved"
 		case c.Begins():
 			what = "incident opened"
-		case !c.Before.Lasts() && c.Lasts():
+		case !state.Lasts(c.Before) && state.Lasts(c.Incident):
 			what = "incident reopened"
 		case c.Explains():
 			what = "incident cause identified"
 		}
-		logger.Info(what, "incident", c.Number, "class", trouble.Class, "severity", trouble.Severity, "reason", c.Reason, "members", c.Members,
-			"why", c.Message, "since", c.Since(), "times", c.Times, "restarts", c.Restarts, "withoutWrites", c.Outage.String(), "done", c.Done)
+		logger.Info(what, "incident", int(c.Number), "class", trouble.Class, "severity", trouble.Severity, "reason", c.Reason, "members", c.Members,
+			"why", c.Message, "since", state.LastStart(c.Incident), "times", c.Times, "restarts", c.Restarts, "withoutWrites", (time.Duration(c.SecondsWithoutWrites) * time.Second).String(), "done", c.Done)
 	}
 }

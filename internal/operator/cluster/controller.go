@@ -26,7 +26,6 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/status"
 )
 
 // Watcher follows members, so that the operator hears of their failures at once.
@@ -93,14 +92,14 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 		return nil, err
 	}
 	observed.Failure, observed.Refused = mem.failure, mem.refused
-	decided, recorded := r.decide(ctx, cluster, &observed), status.ClusterReport(cluster)
+	decided, recorded := r.decide(ctx, cluster, &observed), state.ReportOf(cluster)
 	recordMetrics(cluster, observed, recorded, decided)
 	result := &reconcile.Result{Object: cluster, RequeueAfter: decided.RequeueAfter}
 	if recorded.Phase == "" {
 		result.Priority = new(0) // It has begun, and is not new any more.
 	}
 	if !decided.Report.Equal(recorded) {
-		written := status.Cluster(decided.Report)
+		written := v1alpha1.EtcdClusterStatus(decided.Report)
 		result.Status, result.Events = &written, decided.Events
 	}
 	result.Steps = []reconcile.Step{func(ctx context.Context) (err error) {
@@ -129,7 +128,7 @@ func recordMetrics(cluster *v1alpha1.EtcdCluster, observed observe.Observed, rec
 	metrics.Size(namespace, name, ptr.Deref(cluster.Spec.Size, 1), decided.Report) // The CRD has a default.
 	metrics.Restoring(namespace, name, decided.Report.IsPlanned(observed.Now))
 	metrics.Paused(namespace, name, cluster.Spec.Paused)
-	metrics.Rollout(namespace, name, decided.Report.Rollout)
+	metrics.Rollout(namespace, name, ptr.Deref(decided.Report.Rollout, v1alpha1.RolloutStatus{}))
 	metrics.Cuts(namespace, name, observed.Etcd.Readings, decided.Cuts)
 }
 

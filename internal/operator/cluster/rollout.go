@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
@@ -38,7 +39,7 @@ func (r *Reconciler) decide(ctx context.Context, cluster *v1alpha1.EtcdCluster, 
 		return preflight.Check{Reader: r.Reader.Reader, API: r.Client, Cluster: observed.Desired}.Restart(ctx, next)
 	}
 	decided := decision.Checked(observed.Observation, check)
-	ticket := slots.Ticket{Priority: slots.PriorityOf(cluster.Labels), Since: decided.Report.Rollout.Since}
+	ticket := slots.Ticket{Priority: slots.PriorityOf(cluster.Labels), Since: ptr.Deref(decided.Report.Rollout, v1alpha1.RolloutStatus{}).Since.Time}
 	if decided.WantsSlot && r.Reader.Rollouts.Request(client.ObjectKeyFromObject(cluster), ticket) {
 		observed.Rollout.NoSlot = false
 		return decision.Checked(observed.Observation, check)
@@ -49,7 +50,7 @@ func (r *Reconciler) decide(ctx context.Context, cluster *v1alpha1.EtcdCluster, 
 // updateSlot takes or releases the slot according to a status that has been written.
 func (r *Reconciler) updateSlot(name client.ObjectKey, decided decision.Decision) {
 	switch {
-	case decided.Report.Rollout.Phase == v1alpha1.RolloutActive:
+	case decided.Report.RolloutPhase() == v1alpha1.RolloutActive:
 		r.Reader.Rollouts.Take(name)
 	case !decided.WantsSlot:
 		r.Reader.Rollouts.Release(name)

@@ -11,8 +11,9 @@ import (
 
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	clientv3 "go.etcd.io/etcd/client/v3"
+	"k8s.io/apimachinery/pkg/api/resource"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 )
 
 // Compact removes what keys were before a revision. If that is done already, it is fine. etcd answers at once, and then takes its time on each member.
@@ -34,10 +35,10 @@ const (
 
 // LargestPrefixes returns the prefixes whose keys and values take most space, such as /registry/pods/. It reads all keys, so it suits only small
 // databases.
-func (p *Pool) LargestPrefixes(ctx context.Context, address string) (largest []state.KeyPrefix, err error) {
-	byParts := map[int]map[string]state.KeyPrefix{}
+func (p *Pool) LargestPrefixes(ctx context.Context, address string) (largest []v1alpha1.KeyPrefix, err error) {
+	byParts := map[int]map[string]v1alpha1.KeyPrefix{}
 	err = p.call(ctx, address, "finding the largest key prefixes", measureFor, func(ctx context.Context, c *clientv3.Client) error {
-		byParts[1], byParts[2] = map[string]state.KeyPrefix{}, map[string]state.KeyPrefix{}
+		byParts[1], byParts[2] = map[string]v1alpha1.KeyPrefix{}, map[string]v1alpha1.KeyPrefix{}
 		for from, revision, more := "\x00", int64(0), true; more; {
 			page, err := c.Get(ctx, from, clientv3.WithFromKey(), clientv3.WithLimit(pageKeys), clientv3.WithRev(revision), clientv3.WithSerializable())
 			if err != nil {
@@ -46,7 +47,10 @@ func (p *Pool) LargestPrefixes(ctx context.Context, address string) (largest []s
 			for _, kv := range page.Kvs {
 				for parts, found := range byParts {
 					prefix := prefixOf(string(kv.Key), parts)
-					found[prefix] = state.KeyPrefix{Prefix: readable(prefix), Keys: found[prefix].Keys + 1, Bytes: found[prefix].Bytes + int64(len(kv.Key)+len(kv.Value))}
+					sum := found[prefix]
+					sum.Prefix, sum.Keys, sum.Size.Format = readable(prefix), sum.Keys+1, resource.BinarySI
+					sum.Size.Set(sum.Size.Value() + int64(len(kv.Key)+len(kv.Value)))
+					found[prefix] = sum
 				}
 				from = string(kv.Key) + "\x00"
 			}
@@ -61,8 +65,8 @@ func (p *Pool) LargestPrefixes(ctx context.Context, address string) (largest []s
 	if len(found) > mostPrefixes {
 		found = byParts[1]
 	}
-	largest = slices.SortedFunc(maps.Values(found), func(a, b state.KeyPrefix) int {
-		return cmp.Or(cmp.Compare(b.Bytes, a.Bytes), cmp.Compare(a.Prefix, b.Prefix))
+	largest = slices.SortedFunc(maps.Values(found), func(a, b v1alpha1.KeyPrefix) int {
+		return cmp.Or(cmp.Compare(b.Size.Value(), a.Size.Value()), cmp.Compare(a.Prefix, b.Prefix))
 	})
 	return slices.Clone(largest[:min(len(largest), largestNamed)]), nil
 }

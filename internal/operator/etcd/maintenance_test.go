@@ -50,7 +50,7 @@ func TestCompactAndMeasure(t *testing.T) {
 			if err != nil || len(largest) != 3 {
 				t.Fatalf("%v, %v", largest, err)
 			}
-			if first := largest[0]; first.Prefix != "/registry/events/" || first.Keys != 31 || first.Bytes != 160_000+30*27-10+18 {
+			if first := largest[0]; first.Prefix != "/registry/events/" || first.Keys != 31 || first.Size.Value() != 160_000+30*27-10+18 {
 				t.Errorf("%+v", first)
 			}
 			for n := range 600 {

@@ -21,44 +21,14 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
-// Job is an agent's Job, with what has become of it.
-type Job struct {
-	UID                          types.UID
-	Exists, Foreign, Terminating bool
-	// Ended is whether it will not run again, and failed whether it did not do what it was to.
-	Ended, Failed bool
-	EndedAt       time.Time
-	// SaidAt is when the Job itself said so, by the clock of Kubernetes' controllers and of no node; zero if it has not yet.
-	SaidAt time.Time
-	// Message is why it does not get on, or failed.
-	Message string
-	// Result is what its last pod has left, and unstored whether all of them say that they have written nothing to the store.
-	Result   task.Result
-	Unstored bool
-	// Address is where its pod is reached, while it runs.
-	Address string
-	// ChangedAt is when that last began or ended.
-	ChangedAt time.Time
-	// Since is when the Job was made, and hash what was asked of its pod, see [Agent.Hash]; empty if that was not noted.
-	Since time.Time
-	Hash  string
-	// Running is whether the agent's container runs, and evictions how often the kubelet has ended its pod.
-	Running   bool
-	Evictions int
-	// LostOn is the node of a pod that was to have ended long ago; empty if there is none.
-	LostOn string
-	// Node is the node of its active pod; empty if there is none.
-	Node string
-}
-
 // Read reads a Job of an owner. Due is whether it is about to be made, if there is none.
-func Read(ctx context.Context, r *kube.Reader, name client.ObjectKey, owner types.UID, due bool) (Job, error) {
+func Read(ctx context.Context, r *kube.Reader, name client.ObjectKey, owner types.UID, due bool) (state.Job, error) {
 	live, err := findJob(ctx, r, name, due)
 	if live == nil || err != nil {
-		return Job{}, err
+		return state.Job{Namespace: name.Namespace, Name: name.Name}, err
 	}
-	seen := Job{
-		UID: live.UID, Exists: true, Terminating: live.DeletionTimestamp != nil,
+	seen := state.Job{
+		Namespace: name.Namespace, Name: name.Name, UID: live.UID, Exists: true, Terminating: live.DeletionTimestamp != nil,
 		Since: live.CreationTimestamp.Time, Hash: live.Annotations[naming.AnnotationAgentHash],
 	}
 	controller := metav1.GetControllerOf(live)
@@ -81,13 +51,13 @@ func Read(ctx context.Context, r *kube.Reader, name client.ObjectKey, owner type
 	// Pods of agents are in no cache: they are few, and short-lived.
 	its := client.MatchingLabels{batchv1.JobNameLabel: name.Name, batchv1.ControllerUidLabel: string(live.UID)}
 	if err := r.Live.List(ctx, &pods, client.InNamespace(name.Namespace), its); err != nil {
-		return Job{}, fmt.Errorf("listing the pods of Job %s: %w", name, err)
+		return state.Job{}, fmt.Errorf("listing the pods of Job %s: %w", name, err)
 	}
 	if !ours {
 		// Only whether it goes is of interest.
-		return Job{UID: seen.UID, Exists: true, Terminating: true, LostOn: lostOn(pods.Items, r.Now())}, nil
+		return state.Job{Namespace: name.Namespace, Name: name.Name, UID: seen.UID, Exists: true, Terminating: true, LostOn: lostOn(pods.Items, r.Now())}, nil
 	}
-	seen.readPods(pods.Items)
+	readPods(&seen, pods.Items)
 	seen.LostOn = lostOn(pods.Items, r.Now())
 	if !seen.Ended && !slices.ContainsFunc(pods.Items, isActive) {
 		if refused := refusedPod(ctx, r, live, seen.ChangedAt); refused != "" {
@@ -175,7 +145,7 @@ func findJob(ctx context.Context, r *kube.Reader, name client.ObjectKey, due boo
 }
 
 // readPods reads what the last pod of a Job has left, or the one that has done the task, or why none runs.
-func (j *Job) readPods(pods []corev1.Pod) {
+func readPods(j *state.Job, pods []corev1.Pod) {
 	var last *corev1.Pod
 	for i := range pods {
 		if pod := &pods[i]; last == nil || done(pod) || !done(last) && last.CreationTimestamp.Before(&pod.CreationTimestamp) {
@@ -214,11 +184,11 @@ func (j *Job) readPods(pods []corev1.Pod) {
 		}
 		return
 	}
-	j.readTermination(ended)
+	readTermination(j, ended)
 }
 
 // readTermination reads the result of an agent that has exited.
-func (j *Job) readTermination(ended *corev1.ContainerStateTerminated) {
+func readTermination(j *state.Job, ended *corev1.ContainerStateTerminated) {
 	j.ChangedAt = ended.FinishedAt.Time
 	if j.Result = task.Decode(ended.Message); ended.ExitCode == 0 {
 		// The task is done. The kubelet takes a second more to call the pod succeeded, and Kubernetes another one to call the Job complete. If the

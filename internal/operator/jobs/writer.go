@@ -7,11 +7,11 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
 // Prepare returns the Job of an agent, with the IDs and limits that its namespace requires.
@@ -44,18 +44,20 @@ func Start(ctx context.Context, w *kube.Writer, agent Agent) error {
 	return nil
 }
 
-// Abandon deletes a Job at once, also if its deletion waits for its pods already.
-func Abandon(ctx context.Context, w *kube.Writer, namespace, name string, uid types.UID) error {
-	job := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
-	return w.DeleteExactly(ctx, "Job", job, uid, client.PropagationPolicy(metav1.DeletePropagationBackground))
+// Remove deletes a Job after its pods, so that no pod is left when the Job is gone.
+func Remove(ctx context.Context, w *kube.Writer, job state.Job) error {
+	return deleteJob(ctx, w, job, metav1.DeletePropagationForeground)
 }
 
-// Remove deletes a Job, and its pods with it.
-func Remove(ctx context.Context, w *kube.Writer, namespace, name string, uid types.UID) error {
-	if uid == "" {
+// Abandon deletes a Job immediately, even if its deletion already waits for its pods.
+func Abandon(ctx context.Context, w *kube.Writer, job state.Job) error {
+	return deleteJob(ctx, w, job, metav1.DeletePropagationBackground)
+}
+
+func deleteJob(ctx context.Context, w *kube.Writer, job state.Job, policy metav1.DeletionPropagation) error {
+	if job.UID == "" {
 		return nil
 	}
-	job := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
-	// In the foreground the Job goes after its pods, so that no pod is left when its Job is gone.
-	return w.DeleteExactly(ctx, "Job", job, uid, client.PropagationPolicy(metav1.DeletePropagationForeground))
+	object := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: job.Namespace, Name: job.Name}}
+	return w.DeleteExactly(ctx, "Job", object, job.UID, client.PropagationPolicy(policy))
 }

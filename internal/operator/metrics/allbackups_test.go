@@ -8,7 +8,6 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/metrics"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
 func TestBackups_CountUnscheduledOnes(t *testing.T) {
@@ -36,9 +35,9 @@ func TestBackups_CountUnscheduledOnes(t *testing.T) {
 
 func TestRollout_HasOnlyItsCurrentPhase(t *testing.T) {
 	for _, phase := range []v1alpha1.RolloutPhase{v1alpha1.RolloutQueued, v1alpha1.RolloutActive} {
-		metrics.Rollout("default", "demo", state.RolloutReport{Phase: phase})
+		metrics.Rollout("default", "demo", v1alpha1.RolloutStatus{Phase: phase})
 		expect(t, "etcd_operator_cluster_rollout", map[string]float64{string(phase): 1})
 	}
-	metrics.Rollout("default", "demo", state.RolloutReport{})
+	metrics.Rollout("default", "demo", v1alpha1.RolloutStatus{})
 	expect(t, "etcd_operator_cluster_rollout", nil)
 }

@@ -24,7 +24,7 @@ func reportIncidents(namespace, cluster string, report state.Report) {
 	for _, i := range report.Incidents {
 		trouble, _ := incident.TroubleOf(i.Reason)
 		incidents.add(namespace, cluster, 0, string(trouble.Class), string(trouble.Severity))
-		if i.Lasts() {
+		if state.Lasts(i) {
 			open[trouble.Kind()]++
 		}
 	}

@@ -13,18 +13,18 @@ import (
 // TestIncidents: those that last, and how many are over.
 func TestIncidents(t *testing.T) {
 	t.Cleanup(func() { metrics.Forget("default", "demo") })
-	lasts := state.Incident{Number: 1, Reason: v1alpha1.ReasonNodeGone}
+	lasts := v1alpha1.Incident{Number: 1, Reason: v1alpha1.ReasonNodeGone}
 	over := lasts
-	over.Ended = time.Unix(100, 0)
+	over.EndedAt = state.TimeTo(time.Unix(100, 0))
 	node, _ := incident.TroubleOf(v1alpha1.ReasonNodeGone)
-	one, none := state.Report{Incidents: []state.Incident{lasts, {Number: 2, Reason: v1alpha1.ReasonQuorumLost}}}, state.Report{}
+	one, none := state.Report{Incidents: []v1alpha1.Incident{lasts, {Number: 2, Reason: v1alpha1.ReasonQuorumLost}}}, state.Report{}
 	metrics.Report("default", "demo", none, one)
 	metrics.IncidentOver("default", "demo", node)
 	expect(t, "etcd_operator_incidents_open", map[string]float64{"node warning": 1, "process critical": 1})
 	expect(t, "etcd_operator_incidents_total", map[string]float64{"node warning": 1})
 	metrics.Report("default", "demo", none, none) // The report before could not be written.
 	expect(t, "etcd_operator_incidents_open", map[string]float64{})
-	metrics.Report("default", "demo", one, state.Report{Incidents: []state.Incident{over}})
+	metrics.Report("default", "demo", one, state.Report{Incidents: []v1alpha1.Incident{over}})
 	expect(t, "etcd_operator_incidents_open", map[string]float64{})
 	expect(t, "etcd_operator_incidents_total", map[string]float64{"node warning": 1})
 	metrics.Forget("default", "demo")

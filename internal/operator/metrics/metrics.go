@@ -89,13 +89,13 @@ func Report(namespace, cluster string, before, report state.Report) {
 	}
 	for _, m := range report.Members {
 		if m.Reason == v1alpha1.ReasonSlowDisk || m.Reason == v1alpha1.ReasonDiskStalled {
-			disks = append(disks, valueOf(1, m.Name, string(m.Reason)))
+			disks = append(disks, valueOf(1, m.Name, m.Reason))
 		}
 		count[[2]string{roleOf(m), healthOf(m)}]++
-		sizes = append(sizes, valueOf(float64(m.Figures.DBSize), m.Name))
-		if m.Figures.Revision != 0 { // One that did not answer has no revision, and nobody knows how far behind it is.
-			revisions = append(revisions, valueOf(float64(m.Figures.RevisionLag), m.Name))
-			seconds = append(seconds, valueOf(float64(m.Figures.LagSeconds), m.Name))
+		sizes = append(sizes, valueOf(float64(state.ValueOf(m.DBSize)), m.Name))
+		if m.Revision != 0 { // One that did not answer has no revision, and nobody knows how far behind it is.
+			revisions = append(revisions, valueOf(float64(m.RevisionLag), m.Name))
+			seconds = append(seconds, valueOf(float64(m.LagSeconds), m.Name))
 		}
 	}
 	diskProblem.set(namespace, cluster, disks...)
@@ -109,7 +109,7 @@ func Report(namespace, cluster string, before, report state.Report) {
 		}
 	}
 	members.set(namespace, cluster, counted...)
-	for _, c := range slices.Concat(report.Conditions, report.Readiness) {
+	for _, c := range report.Conditions {
 		for _, status := range []state.ConditionStatus{state.True, state.False, state.Unknown} {
 			value := 0.0
 			if c.Status == status {
@@ -154,7 +154,7 @@ func Restoring(namespace, cluster string, planned bool) {
 }
 
 // Rollout publishes the phase of a cluster's voluntary change, if it has one.
-func Rollout(namespace, cluster string, report state.RolloutReport) {
+func Rollout(namespace, cluster string, report v1alpha1.RolloutStatus) {
 	if report.Phase == "" {
 		rollout.set(namespace, cluster)
 		return
@@ -219,14 +219,14 @@ func Notifications(namespace, cluster string, arrive *bool) {
 // noRole is the role of members that have never answered.
 const noRole = "none"
 
-func roleOf(m state.MemberReport) string {
+func roleOf(m v1alpha1.MemberStatus) string {
 	if m.Role == "" {
 		return noRole
 	}
-	return m.Role
+	return string(m.Role)
 }
 
-func healthOf(m state.MemberReport) string {
+func healthOf(m v1alpha1.MemberStatus) string {
 	if m.Healthy {
 		return "healthy"
 	}

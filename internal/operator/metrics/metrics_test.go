@@ -50,13 +50,12 @@ func expect(t *testing.T, name string, want map[string]float64) {
 func TestLifeOfACluster(t *testing.T) {
 	one := state.Report{
 		Leader: "demo-0",
-		Members: []state.MemberReport{
-			{Name: "demo-0", Role: state.RoleLeader, Healthy: true, Figures: state.Figures{DBSize: 7}},
-			{Name: "demo-1", Role: state.RoleVoter, Healthy: true, Figures: state.Figures{Revision: 5, RevisionLag: 3, LagSeconds: 2}},
+		Members: []v1alpha1.MemberStatus{
+			{Name: "demo-0", Role: state.RoleLeader, Healthy: true, DBSize: state.InBytes(7)},
+			{Name: "demo-1", Role: state.RoleVoter, Healthy: true, Revision: 5, RevisionLag: 3, LagSeconds: 2},
 			{Name: "demo-2"},
 		},
-		Conditions: []state.Condition{{Type: v1alpha1.ConditionAvailable, Status: state.True}, {Type: v1alpha1.ConditionAuthReady, Status: state.True}},
-		Readiness:  []state.Condition{{Type: v1alpha1.ConditionReady, Status: state.True}},
+		Conditions: []state.Condition{{Type: v1alpha1.ConditionAvailable, Status: state.True}, {Type: v1alpha1.ConditionAuthReady, Status: state.True}, {Type: v1alpha1.ConditionReady, Status: state.True}},
 	}
 	metrics.Report("default", "demo", state.Report{}, one)
 	metrics.Size("default", "demo", 3, one)
@@ -74,8 +73,8 @@ func TestLifeOfACluster(t *testing.T) {
 
 	two := one
 	two.Leader = "demo-1"
-	two.Members = []state.MemberReport{{Name: "demo-1", Role: state.RoleLeader, Healthy: true, Figures: state.Figures{DBSize: 8}}}
-	two.Conditions, two.Readiness = []state.Condition{{Type: v1alpha1.ConditionAvailable, Status: state.Unknown}}, nil
+	two.Members = []v1alpha1.MemberStatus{{Name: "demo-1", Role: state.RoleLeader, Healthy: true, DBSize: state.InBytes(8)}}
+	two.Conditions = []state.Condition{{Type: v1alpha1.ConditionAvailable, Status: state.Unknown}}
 	// An EtcdCluster that was made again by the same name knows nothing of the members of the earlier one.
 	metrics.Report("default", "demo", state.Report{Leader: one.Leader}, two)
 	expect(t, "etcd_operator_members", map[string]float64{"healthy leader": 1})

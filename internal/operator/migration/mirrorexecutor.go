@@ -33,9 +33,9 @@ func (r *MirrorReconciler) execute(ctx context.Context, o *observedMirror, actio
 	case plan.StartCutOver:
 		return jobs.Start(ctx, r.Writer, CutOverAgent(o.cluster, r.Agents))
 	case plan.RemoveCutOver:
-		return jobs.Remove(ctx, r.Writer, o.cluster.Namespace, o.CutOver.Name, o.job)
+		return jobs.Remove(ctx, r.Writer, o.CutOver)
 	case plan.AbandonCutOver:
-		return jobs.Abandon(ctx, r.Writer, o.cluster.Namespace, o.CutOver.Name, o.job)
+		return jobs.Abandon(ctx, r.Writer, o.CutOver)
 	default:
 		return fmt.Errorf("unknown mirror action %s", action)
 	}

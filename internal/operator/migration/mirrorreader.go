@@ -7,7 +7,6 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
-	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
@@ -16,16 +15,14 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/status"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 type observedMirror struct {
 	plan.Mirror
 	cluster resources.Cluster
-	// live is the mirror's Deployment, or nil. job is the UID of the cut-over Job.
+	// live is the mirror's Deployment, or nil.
 	live *appsv1.Deployment
-	job  types.UID
 }
 
 func (r *MirrorReconciler) observe(ctx context.Context, c resources.Cluster) (o *observedMirror, err error) {
@@ -33,7 +30,7 @@ func (r *MirrorReconciler) observe(ctx context.Context, c resources.Cluster) (o 
 		Now: r.Reader.Now(), Mirrors: c.Lifecycle().Mirrors(), Wanted: WantsMirror(c), CutOverDone: c.Lifecycle().HasCutOver(), Deleting: !c.DeletionTimestamp.IsZero(),
 		HasAgentImage: r.Agents.Image != "", PendingRestore: c.Lifecycle().PinnedFor(), MaxLag: task.MirrorLag,
 		Deployment: plan.Deployment{Name: MirrorName(c.Name)}, Service: plan.Service{Name: c.Names().ClientService()},
-		Recorded: status.Condition(c.EtcdCluster, v1alpha1.ConditionMirrored),
+		Recorded: state.ClusterCondition(c.EtcdCluster, v1alpha1.ConditionMirrored),
 	}}
 	_, o.Annotated = c.Annotations[v1alpha1.AnnotationMirrors]
 	o.CutOverRequested = o.Wanted && c.Spec.Bootstrap.Mirror == v1alpha1.MirrorCutOver
@@ -43,33 +40,16 @@ func (r *MirrorReconciler) observe(ctx context.Context, c resources.Cluster) (o 
 	if o.live != nil {
 		o.Deployment.Exists, o.Deployment.Terminating, o.Deployment.Ready = true, o.live.DeletionTimestamp != nil, o.live.Status.ReadyReplicas > 0
 	}
-	if err := r.readCutOver(ctx, o); err != nil {
+	if o.CutOver, err = jobs.Read(ctx, r.Reader, client.ObjectKey{Namespace: c.Namespace, Name: CutOverName(c.Name)}, c.UID, o.CutOverRequested); err != nil {
 		return nil, err
 	}
 	switch {
-	case o.Wanted && (!o.Deployment.Ready || o.CutOver.Verified):
+	case o.Wanted && (!o.Deployment.Ready || o.Verified()):
 		err = r.readPods(ctx, o)
 	case o.CutOverDone && o.Recorded.Status == state.False:
 		err = r.readService(ctx, o)
 	}
 	return o, err
-}
-
-func (r *MirrorReconciler) readCutOver(ctx context.Context, o *observedMirror) error {
-	c, name := o.cluster, CutOverName(o.cluster.Name)
-	job, err := jobs.Read(ctx, r.Reader, client.ObjectKey{Namespace: c.Namespace, Name: name}, c.UID, o.CutOverRequested)
-	seen := plan.CutOver{
-		Name: name, Exists: job.Exists, Foreign: job.Foreign, Terminating: job.Terminating, EndedAt: job.EndedAt, Lost: job.LostOn != "", Message: job.Message,
-	}
-	// The pod reports its result before the Job is complete. A Job that is being deleted may have compared the data from before a restore.
-	if content := job.Result.CutOver; content != nil && job.Result.Problem == "" && !job.Failed && !job.Terminating {
-		seen.Verified, seen.Keys, seen.Revision = true, content.Keys, content.Revision
-	}
-	if seen.Failed = job.Ended && !seen.Verified; seen.Failed && seen.Message == "" {
-		seen.Message = "the agent's result was lost with its pod"
-	}
-	o.CutOver, o.job = seen, job.UID
-	return err
 }
 
 // readPods reads from the API server whether the mirror can still write, and why it is not ready. The Deployment comes first: once it is gone, it
@@ -88,7 +68,7 @@ func (r *MirrorReconciler) readPods(ctx context.Context, o *observedMirror) erro
 	if lost := jobs.LostPod(pods, o.Now); lost != nil {
 		mirror.LostPod = fmt.Sprintf("pod %s is terminating, but node %s has not confirmed that it stopped", lost.Name, lost.Spec.NodeName)
 	}
-	if mirror.Problem = jobs.DeploymentRefusal(o.live); mirror.Problem == "" && !o.CutOver.Verified {
+	if mirror.Problem = jobs.DeploymentRefusal(o.live); mirror.Problem == "" && !o.Verified() {
 		mirror.Problem, err = jobs.DeploymentProblem(ctx, r.Reader, c, MirrorApp)
 	}
 	return err

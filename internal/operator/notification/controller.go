@@ -20,7 +20,6 @@ import (
 	notificationplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/notification/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/status"
 )
 
 // notificationsFieldManager writes the part of the status of an EtcdCluster that is about notifications.
@@ -70,21 +69,22 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 	}
 	observation := notificationplan.Observation{
 		Now: r.Reader.Now().Truncate(time.Second), MinSeverity: incident.Severity(cluster.Spec.Notifications.MinSeverity),
-		Incidents: status.ClusterReport(cluster).Incidents, Recorded: Recorded(cluster),
-		Resend: cluster.Spec.Notifications.Format == v1alpha1.FormatAlertmanagerAPI,
+		Incidents: cluster.Status.Incidents, Recorded: ptr.Deref(cluster.Status.Notifications, v1alpha1.NotificationsStatus{}),
+		Condition: state.ClusterCondition(cluster, v1alpha1.ConditionNotified),
+		Resend:    cluster.Spec.Notifications.Format == v1alpha1.FormatAlertmanagerAPI,
 	}
 	var same bool
 	if observation.Sent, same = r.sentTo(cluster); !same {
 		// It was told nothing yet, and whether it can be reached is to be seen before there is something to tell.
-		observation.Recorded = notificationplan.Report{}
+		observation.Recorded, observation.Condition = v1alpha1.NotificationsStatus{}, state.Condition{}
 	}
 	decision := notificationplan.Decide(observation)
-	if said := decision.Report.Condition; said.Type != "" {
+	if said := decision.Condition; said.Type != "" {
 		metrics.Notifications(name.Namespace, name.Name, ptr.To(said.Status == state.True))
 	}
-	written, recorded := ToStatus(decision.Report, cluster.Generation), CurrentStatus(cluster)
+	written := &v1alpha1.EtcdClusterStatus{Notifications: &decision.Status, Conditions: reconcile.OwnCondition(cluster, decision.Condition)}
 	result := &reconcile.Result{
-		Object: cluster, Writer: notificationsFieldManager, Status: &written, Recorded: &recorded, Events: decision.Events, RequeueAfter: decision.RequeueAfter,
+		Object: cluster, Writer: notificationsFieldManager, Status: written, Recorded: recordedStatus(cluster), Events: decision.Events, RequeueAfter: decision.RequeueAfter,
 	}
 	if decision.Message != nil {
 		result.Steps = []reconcile.Step{func(context.Context) error {
@@ -101,13 +101,19 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 	return result, nil
 }
 
+// recordedStatus returns the part of the status that is about notifications.
+func recordedStatus(cluster *v1alpha1.EtcdCluster) *v1alpha1.EtcdClusterStatus {
+	conditions := state.OnlyConditions(cluster.Status.Conditions, v1alpha1.ConditionNotified)
+	return &v1alpha1.EtcdClusterStatus{Notifications: cluster.Status.Notifications, Conditions: conditions}
+}
+
 // withoutNotifications takes what was told out of the status. The API server drops what its field manager does not apply again.
 func withoutNotifications(cluster *v1alpha1.EtcdCluster) *reconcile.Result {
-	recorded := CurrentStatus(cluster)
+	recorded := recordedStatus(cluster)
 	if !cluster.DeletionTimestamp.IsZero() || recorded.Notifications == nil && len(recorded.Conditions) == 0 {
 		return &reconcile.Result{}
 	}
-	return &reconcile.Result{Object: cluster, Writer: notificationsFieldManager, Status: &Status{}}
+	return &reconcile.Result{Object: cluster, Writer: notificationsFieldManager, Status: &v1alpha1.EtcdClusterStatus{}}
 }
 
 // letter is a message in the format that the receiver reads.
@@ -173,7 +179,7 @@ func (r *Reconciler) send(cluster *v1alpha1.EtcdCluster, letter notify.Letter) b
 }
 
 // ended notes what has become of a letter.
-func (r *Reconciler) ended(cluster client.ObjectKey, to, problem string, told []notificationplan.Told, at time.Time) {
+func (r *Reconciler) ended(cluster client.ObjectKey, to, problem string, told []v1alpha1.ToldIncident, at time.Time) {
 	r.mutex.Lock()
 	defer r.mutex.Unlock()
 	sent, known := r.sent[cluster]
@@ -190,9 +196,9 @@ func (r *Reconciler) ended(cluster client.ObjectKey, to, problem string, told []
 }
 
 // latest has the first entry of each incident, of as many as a status has incidents.
-func latest(told []notificationplan.Told) []notificationplan.Told {
-	var all []notificationplan.Told
-	seen := map[int]bool{}
+func latest(told []v1alpha1.ToldIncident) []v1alpha1.ToldIncident {
+	var all []v1alpha1.ToldIncident
+	seen := map[int32]bool{}
 	for _, t := range told {
 		if !seen[t.Incident] && len(all) < state.KeptIncidents {
 			seen[t.Incident], all = true, append(all, t)

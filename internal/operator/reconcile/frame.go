@@ -9,7 +9,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/tools/events"
@@ -130,7 +129,7 @@ func (r *Frame) Report(ctx context.Context, result *Result) error {
 		if event.Member != "" {
 			member = &corev1.ObjectReference{APIVersion: "apps/v1", Kind: "StatefulSet", Namespace: result.Object.GetNamespace(), Name: event.Member}
 		}
-		r.Events.Eventf(result.Object, member, kind, string(event.Reason), "Observe", "%s", state.Brief(event.Message))
+		r.Events.Eventf(result.Object, member, kind, event.Reason, "Observe", "%s", state.Brief(event.Message))
 	}
 	return nil
 }
@@ -159,9 +158,12 @@ func (r *Frame) applyStatus(ctx context.Context, result *Result) error {
 	return nil
 }
 
-// ownConditions is the part of the status of a controller that writes a condition of an EtcdCluster and nothing else.
-type ownConditions struct {
-	Conditions []metav1.Condition `json:"conditions,omitempty"`
+// OwnCondition returns the conditions of a controller that writes only one. A zero condition is omitted.
+func OwnCondition(cluster *v1alpha1.EtcdCluster, c state.Condition) []state.Condition {
+	if c.Type == "" {
+		return nil
+	}
+	return state.ForGeneration(cluster.Generation, []state.Condition{c})
 }
 
 // WithCondition returns a result that writes one condition of an EtcdCluster, and records the events if the condition has changed.
@@ -170,13 +172,8 @@ func WithCondition(cluster *v1alpha1.EtcdCluster, writer string, c state.Conditi
 	if c.Type == "" {
 		return &Result{}
 	}
-	recorded, wanted := ownConditions{}, ownConditions{}
-	if before := meta.FindStatusCondition(cluster.Status.Conditions, c.Type); before != nil {
-		recorded.Conditions, wanted.Conditions = []metav1.Condition{*before}, []metav1.Condition{*before}
-	}
-	meta.SetStatusCondition(&wanted.Conditions, metav1.Condition{
-		Type: c.Type, Status: metav1.ConditionStatus(c.Status), Reason: string(c.Reason), Message: c.Message, ObservedGeneration: cluster.Generation,
-	})
+	recorded := v1alpha1.EtcdClusterStatus{Conditions: state.OnlyConditions(cluster.Status.Conditions, c.Type)}
+	wanted := v1alpha1.EtcdClusterStatus{Conditions: OwnCondition(cluster, state.Following(c, state.ClusterCondition(cluster, c.Type), time.Now()))}
 	return &Result{Object: cluster, Writer: writer, Status: &wanted, Recorded: &recorded, Events: events}
 }
 
@@ -185,5 +182,5 @@ func WithoutCondition(cluster *v1alpha1.EtcdCluster, writer, kind string) *Resul
 	if meta.FindStatusCondition(cluster.Status.Conditions, kind) == nil || !cluster.DeletionTimestamp.IsZero() {
 		return &Result{}
 	}
-	return &Result{Object: cluster, Writer: writer, Status: &ownConditions{}}
+	return &Result{Object: cluster, Writer: writer, Status: &v1alpha1.EtcdClusterStatus{}}
 }

@@ -33,7 +33,7 @@ func (c Cluster) peerService() *corev1.Service {
 		},
 	}
 	if c.CompactsByDefault {
-		service.Annotations = map[string]string{naming.AnnotationDefaultCompaction: string(state.CompactionPeriodic)}
+		service.Annotations = map[string]string{naming.AnnotationDefaultCompaction: string(v1alpha1.CompactionPeriodic)}
 	}
 	if c.Operator.Image != "" {
 		metav1.SetMetaDataAnnotation(&service.ObjectMeta, naming.AnnotationAgentImage, c.Operator.Image)

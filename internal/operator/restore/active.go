@@ -37,8 +37,8 @@ func (r *Reader) ActiveRestore(ctx context.Context, c resources.Cluster) (state.
 	}
 	said := Recorded(restore)
 	active := state.ActiveRestore{
-		Name: name, Message: said.Condition.Message, Failed: said.Phase == v1alpha1.RestorePhaseFailed,
-		Blocked: slices.Contains([]state.Reason{v1alpha1.ReasonRestoreBlocked, v1alpha1.ReasonRestoreFailed}, said.Condition.Reason),
+		Name: name, Message: said.Condition().Message, Failed: said.Phase == v1alpha1.RestorePhaseFailed,
+		Blocked: slices.Contains([]state.Reason{v1alpha1.ReasonRestoreBlocked, v1alpha1.ReasonRestoreFailed}, said.Condition().Reason),
 	}
 	if waits := said.Phase == v1alpha1.RestorePhasePending || said.Phase == ""; waits && restore.Spec.BackupRef.Name != "" {
 		trouble, err := r.backupTrouble(ctx, c.Namespace, restore.Spec.BackupRef.Name)
@@ -76,7 +76,7 @@ func (r *Reader) FrozenFor(ctx context.Context, cluster *v1alpha1.EtcdCluster, s
 		if restore.Spec.ClusterRef.Name != cluster.Name || etcd.ID(task.FreezeMark(string(restore.UID))) != raisedFor[0] {
 			continue
 		}
-		if said := Recorded(restore); !said.Phase.Finished() || r.Now().Sub(said.CompletedAt).Abs() < thawsWithin {
+		if said := Recorded(restore); !said.Phase.Finished() || r.Now().Sub(state.TimeOf(said.CompletedAt)).Abs() < thawsWithin {
 			return restore.Name
 		}
 	}
@@ -139,10 +139,10 @@ func (r *Reader) RestoresInto(ctx context.Context, cluster *v1alpha1.EtcdCluster
 		}
 		said := Recorded(restore)
 		one := state.RestoreSeen{
-			Name: restore.Name, Made: restore.CreationTimestamp.Time, Over: said.Phase.Finished(), NoSurvivor: said.NoSurvivor, Message: state.Brief(said.Condition.Message),
+			Name: restore.Name, Made: restore.CreationTimestamp.Time, Over: said.Phase.Finished(), NoSurvivor: said.NoSurvivor, Message: state.Brief(said.Condition().Message),
 		}
 		if said.Phase == v1alpha1.RestorePhaseRolledBack && said.SafetyBackup == "" { // Else there was a majority that made it, and is back.
-			one.RolledBackAt = said.CompletedAt
+			one.RolledBackAt = state.TimeOf(said.CompletedAt)
 		}
 		seen.All = append(seen.All, one)
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/inventory"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/together"
 )
 
@@ -61,9 +62,8 @@ func (r *Reader) restoreAgents(ctx context.Context, restore *v1alpha1.EtcdRestor
 		if !j.Exists {
 			continue
 		}
-		seen := restoreAgent(j)
-		seen.Outdated = (key.Kind == next || key.Kind == restoreplan.Bind) && observed.isOutdated(key, j.Hash)
-		observed.Agents[key], observed.Jobs[key] = seen, j.UID
+		j.Outdated = (key.Kind == next || key.Kind == restoreplan.Bind) && observed.isOutdated(key, j.Hash)
+		observed.Agents[key] = j
 		if j.Address != "" && key.Kind == next && (next == restoreplan.Check || next == restoreplan.Fill) {
 			addresses[key] = j.Address
 		}
@@ -91,34 +91,8 @@ func (r *Reader) placeAgent(ctx context.Context, observed *Observed, key restore
 	return err
 }
 
-// restoreAgent is what a Job means to a restore.
-func restoreAgent(j jobs.Job) restoreplan.Agent {
-	seen := restoreplan.Agent{
-		Exists: j.Exists, Foreign: j.Foreign, Terminating: j.Terminating, Ended: j.Ended, Failed: j.Failed,
-		Differs: j.Failed && j.Result.Differs, Compacted: j.Failed && j.Result.Compacted, Message: j.Message,
-		LostOn: j.LostOn, Running: j.Address != "", ChangedAt: j.ChangedAt, EndedAt: j.SaidAt,
-	}
-	if checked := j.Result.Checked; checked != nil {
-		seen.Checked = &restoreplan.Checked{Target: checked.Target}
-	}
-	if s := j.Result.Survivor; s != nil {
-		seen.Survivor = &restoreplan.Survivor{
-			ClusterID: s.ClusterID, LastTerm: s.LastTerm, LastIndex: s.LastIndex, Revision: s.Revision, Beyond: s.Beyond, Learner: s.Learner, Voters: s.Voters,
-			LogDamage: s.LogDamage, DatabaseDamage: s.DatabaseDamage,
-		}
-	}
-	if filled := j.Result.Filled; filled != nil {
-		seen.Filled = &restoreplan.Filled{
-			ClusterID: filled.ClusterID, Revision: filled.Content.Revision, Keys: filled.Content.Keys, Digest: filled.Content.Digest, Last: filled.Last,
-			Base: filled.Base,
-		}
-		seen.Earlier = filled.Earlier
-	}
-	return seen
-}
-
 // progress asks all agents at once, by their addresses. It is there to be looked at only: who cannot be asked is left out.
-func (r *Reader) progress(ctx context.Context, addresses map[restoreplan.AgentKey]string, agents map[restoreplan.AgentKey]restoreplan.Agent) {
+func (r *Reader) progress(ctx context.Context, addresses map[restoreplan.AgentKey]string, agents map[restoreplan.AgentKey]state.Job) {
 	if r.Progress == nil {
 		return
 	}
@@ -133,7 +107,7 @@ func (r *Reader) progress(ctx context.Context, addresses map[restoreplan.AgentKe
 			mutex.Lock()
 			defer mutex.Unlock()
 			agent := agents[key]
-			agent.Read, agent.Total = found.Read, found.Total
+			agent.Progress = found
 			agents[key] = agent
 		})
 	}

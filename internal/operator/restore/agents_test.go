@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -16,6 +17,8 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	restorectrl "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore"
 	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/readertest"
 )
 
@@ -45,24 +48,24 @@ func TestTheAgentsOfARestore(t *testing.T) {
 	})
 	checked, examined := readertest.OwnJob("undo-check-0", "EtcdRestore", "r1", batchv1.JobComplete), readertest.OwnJob("undo-examine-1", "EtcdRestore", "r1", batchv1.JobComplete)
 	looks := readertest.OwnJob("undo-examine-0", "EtcdRestore", "r1")
-	ours := restoreplan.Agent{Exists: true, Ended: true, EndedAt: readertest.Now.Truncate(time.Second), Filled: &restoreplan.Filled{ClusterID: "c2", Revision: 42, Keys: 7, Digest: "d"}}
+	ours := state.Job{Exists: true, Ended: true, SaidAt: readertest.Now.Truncate(time.Second), Result: task.Result{Filled: &task.Filled{ClusterID: "c2", Content: task.Content{Revision: 42, Keys: 7, Digest: "d"}}}}
 	first, second := restoreplan.AgentKey{Kind: restoreplan.Fill}, restoreplan.AgentKey{Kind: restoreplan.Fill, Index: 1}
 	for name, s := range map[string]*readertest.Situation{"with the cluster": readertest.BackedUp(), "without": readertest.NewSituation()} {
 		s.Add(filled, readertest.PodOf(filled, "a", 0, 0, message), theirs, checked, readertest.PodOf(checked, "b", 0, 0, `{"checked":{"target":41}}`),
 			examined, readertest.PodOf(examined, "c", 0, 0, `{"survivor":{"clusterID":"c1","lastTerm":3,"lastIndex":90,"revision":40,"beyond":2,"voters":3,"logDamage":"a bit"}}`),
 			looks, readertest.Stopping(readertest.PodOf(looks, "d", time.Hour, -1, ""), time.Hour))
 		o := s.Restore(t, restore)
-		if diff := cmp.Diff(map[restoreplan.AgentKey]restoreplan.Agent{
-			first: ours, second: {Exists: true, Foreign: true}, {Kind: restoreplan.Check}: {Exists: true, Ended: true, EndedAt: readertest.Now.Truncate(time.Second), Checked: &restoreplan.Checked{Target: 41}},
+		if diff := cmp.Diff(map[restoreplan.AgentKey]state.Job{
+			first: ours, second: {Exists: true, Foreign: true}, {Kind: restoreplan.Check}: {Exists: true, Ended: true, SaidAt: readertest.Now.Truncate(time.Second), Result: task.Result{Checked: &task.Checked{Target: 41}}},
 			{Kind: restoreplan.Examine}: {Exists: true, LostOn: "worker-1"},
-			{Kind: restoreplan.Examine, Index: 1}: {Exists: true, Ended: true, EndedAt: readertest.Now.Truncate(time.Second), Survivor: &restoreplan.Survivor{
+			{Kind: restoreplan.Examine, Index: 1}: {Exists: true, Ended: true, SaidAt: readertest.Now.Truncate(time.Second), Result: task.Result{Survivor: &task.Survivor{
 				ClusterID: "c1", LastTerm: 3, LastIndex: 90, Revision: 40, Beyond: 2, Voters: 3, LogDamage: "a bit",
-			}},
-		}, o.Agents); diff != "" {
+			}}},
+		}, o.Agents, cmpopts.IgnoreFields(state.Job{}, "Namespace", "Name", "UID", "EndedAt", "Node")); diff != "" {
 			t.Errorf("%s: %s", name, diff)
 		}
-		if o.Jobs[first] != filled.UID {
-			t.Errorf("%s: the Jobs are %v", name, o.Jobs)
+		if o.Agents[first].UID != filled.UID {
+			t.Errorf("%s: the Jobs are %v", name, o.Agents)
 		}
 	}
 	restore.Status.Phase = v1alpha1.RestorePhaseStarting

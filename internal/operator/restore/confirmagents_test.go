@@ -12,6 +12,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	restorectrl "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore"
 	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/readertest"
 )
 
@@ -43,20 +44,21 @@ func TestConfirmAgent_RunsInMemberPod(t *testing.T) {
 	}}
 	for name, c := range map[string]struct {
 		objects []client.Object
-		want    restoreplan.Agent
+		want    state.Job
 		next    string
 	}{
-		"first attempt":             {[]client.Object{pod()}, restoreplan.Agent{}, container(0)},
-		"running":                   {[]client.Object{pod(-1)}, restoreplan.Agent{Exists: true, Running: true}, ""},
-		"failed once":               {[]client.Object{pod(1)}, restoreplan.Agent{}, container(1)},
-		"succeeded on retry":        {[]client.Object{pod(1, 0)}, restoreplan.Agent{Exists: true, Ended: true}, ""},
-		"out of attempts":           {[]client.Object{pod(1, 1, 1)}, restoreplan.Agent{Exists: true, Message: "input/output error"}, ""},
-		"member restarts":           {nil, restoreplan.Agent{Exists: true, Message: "pod demo-0-0 is not running"}, ""},
-		"removed member gets a Job": {[]client.Object{removed}, restoreplan.Agent{}, ""},
-		"Job of an earlier release": {[]client.Object{pod(), readertest.OwnJob("undo-confirm-0", "EtcdRestore", "r1")}, restoreplan.Agent{Exists: true, Outdated: true}, ""},
+		"first attempt":             {[]client.Object{pod()}, state.Job{}, container(0)},
+		"running":                   {[]client.Object{pod(-1)}, state.Job{Exists: true, Running: true}, ""},
+		"failed once":               {[]client.Object{pod(1)}, state.Job{}, container(1)},
+		"succeeded on retry":        {[]client.Object{pod(1, 0)}, state.Job{Exists: true, Ended: true}, ""},
+		"out of attempts":           {[]client.Object{pod(1, 1, 1)}, state.Job{Exists: true, Message: "input/output error"}, ""},
+		"member restarts":           {nil, state.Job{Exists: true, Message: "pod demo-0-0 is not running"}, ""},
+		"removed member gets a Job": {[]client.Object{removed}, state.Job{}, ""},
+		"Job of an earlier release": {[]client.Object{pod(), readertest.OwnJob("undo-confirm-0", "EtcdRestore", "r1")}, state.Job{Exists: true, Outdated: true}, ""},
 	} {
 		o := readertest.BackedUp().Add(c.objects...).Restore(t, restore)
-		if got := o.Agents[restoreplan.AgentKey{Kind: restoreplan.Confirm}]; got != c.want || o.InPod["demo-0"] != c.next {
+		got := o.Agents[restoreplan.AgentKey{Kind: restoreplan.Confirm}]
+		if got.Namespace, got.Name, got.UID = "", "", ""; got != c.want || o.InPod["demo-0"] != c.next {
 			t.Errorf("%s: agent %+v, next container %q", name, got, o.InPod["demo-0"])
 		}
 	}

@@ -67,9 +67,9 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 		decision = restoreplan.Decide(observed.Observation)
 	}
 	if !naming.IsDrill(restore) { // The metrics of drills tell when one has failed.
-		metrics.Restore(restore, decision.Report.Phase, decision.Report.Condition.Reason)
+		metrics.Restore(restore, decision.Report.Phase, decision.Report.Condition().Reason)
 	}
-	written := Status(decision.Report)
+	written := v1alpha1.EtcdRestoreStatus(decision.Report)
 	return &reconcile.Result{
 		Object: restore, Status: &written, Recorded: &restore.Status, Events: decision.Events,
 		Steps: []reconcile.Step{func(ctx context.Context) error {

@@ -69,9 +69,9 @@ func (w *Executor) doRestore(ctx context.Context, o Observed, action restoreplan
 	case restoreplan.StartAgent:
 		return w.startRestoreAgent(ctx, o, step)
 	case restoreplan.RemoveAgent:
-		return jobs.Remove(ctx, w.Writer, o.Target.Namespace, restoreplan.JobName(o.Target.Name, step.AgentKey), o.Jobs[step.AgentKey])
+		return jobs.Remove(ctx, w.Writer, o.Agents[step.AgentKey])
 	case restoreplan.AbandonAgent:
-		return jobs.Abandon(ctx, w.Writer, o.Target.Namespace, restoreplan.JobName(o.Target.Name, step.AgentKey), o.Jobs[step.AgentKey])
+		return jobs.Abandon(ctx, w.Writer, o.Agents[step.AgentKey])
 	}
 	return fmt.Errorf("unknown action %T", action)
 }

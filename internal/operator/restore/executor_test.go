@@ -25,6 +25,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	restorectrl "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore"
 	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/executortest"
 )
@@ -102,13 +103,13 @@ func TestRemovalOfAgents(t *testing.T) {
 	}
 	s = executortest.NewServer(t, executortest.ARestore(), &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "undo-fill-1", UID: "job-2"}})
 	o := s.ObserveRestore(t)
-	o.Jobs[restoreplan.AgentKey{Kind: restoreplan.Fill, Index: 1}] = "job-2"
+	setJob(o, restoreplan.AgentKey{Kind: restoreplan.Fill, Index: 1}, "job-2")
 	if err := s.Restore(o, restoreplan.RemoveAgent{AgentKey: restoreplan.AgentKey{Kind: restoreplan.Fill, Index: 1}}); err != nil || !slices.Equal(s.Writes, []string{"delete undo-fill-1"}) {
 		t.Errorf("%v: %v", s.Writes, err)
 	}
 	s = executortest.NewServer(t, executortest.ARestore(), &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "undo-compare-0", UID: "job-3"}})
 	o = s.ObserveRestore(t)
-	o.Jobs[restoreplan.AgentKey{Kind: restoreplan.Compare}] = "job-3"
+	setJob(o, restoreplan.AgentKey{Kind: restoreplan.Compare}, "job-3")
 	if err := s.Restore(o, restoreplan.AbandonAgent{AgentKey: restoreplan.AgentKey{Kind: restoreplan.Compare}}); err != nil || !slices.Equal(s.Writes, []string{"delete undo-compare-0"}) {
 		t.Errorf("%v: %v", s.Writes, err)
 	}
@@ -354,7 +355,7 @@ func TestFailedStepsOfRestores(t *testing.T) {
 	} {
 		s := executortest.NewServer(t, executortest.ARestore(), executortest.Held(), executortest.Claim(naming.ClaimName(naming.DataVolume, "demo-0")))
 		o := s.ObserveRestore(t)
-		o.Jobs[restoreplan.AgentKey{}] = "job"
+		setJob(o, restoreplan.AgentKey{}, "job")
 		s.Fail = func(verb string, _ client.Object) error {
 			if verb == "get" {
 				return nil
@@ -383,4 +384,9 @@ func TestFailedStepsOfRestores(t *testing.T) {
 	if !errors.Is(err, executortest.ErrBroken) || !strings.Contains(err.Error(), "StartAgent") {
 		t.Error(err)
 	}
+}
+
+// setJob adds the Job of an agent to an observation.
+func setJob(o restorectrl.Observed, key restoreplan.AgentKey, uid types.UID) {
+	o.Agents[key] = state.Job{Namespace: o.Target.Namespace, Name: restoreplan.JobName(o.Target.Name, key), UID: uid}
 }

@@ -125,8 +125,8 @@ func TestARestoredClusterIsKnown(t *testing.T) {
 	if seen.Restored != "c2" || seen.Recorded.ClusterID != "c2" || len(seen.Recorded.Members) != len(want.Recorded.Members) {
 		t.Errorf("restored %q, recorded %q, %v", seen.Restored, seen.Recorded.ClusterID, seen.Recorded.Members)
 	}
-	if len(seen.Recorded.WrongData) > 0 {
-		t.Errorf("the data of %+v was wrong before, and all its backups would be doubted for ever", seen.Recorded.WrongData)
+	if len(seen.Recorded.Data().Wrong) > 0 {
+		t.Errorf("the data of %+v was wrong before, and all its backups would be doubted for ever", seen.Recorded.Data().Wrong)
 	}
 }
 

@@ -6,7 +6,6 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
@@ -30,8 +29,7 @@ type observedKeys struct {
 	restore *v1alpha1.EtcdRestore
 	cluster resources.Cluster
 	// source has no EtcdBackup while the restore waits for something.
-	source           catalog.Backup
-	keysJob, undoJob jobs.Job
+	source catalog.Backup
 }
 
 // planKeys reconciles an EtcdRestore with spec.keys. It stops no member, so it needs no finalizer and never blocks another restore.
@@ -43,17 +41,12 @@ func (r *Reconciler) planKeys(ctx context.Context, restore *v1alpha1.EtcdRestore
 	rejected := r.refusals.Of(client.ObjectKeyFromObject(restore))
 	o.Rejected = *rejected
 	d := restoreplan.DecideKeys(o.KeysObservation)
-	metrics.Restore(restore, d.Report.Phase, d.Report.Condition.Reason)
-	written := Status(d.Report)
-	if written.KeyRestore = restore.Status.KeyRestore; d.Finished && o.RollBack {
-		written.KeyRestore = (*v1alpha1.KeyRestoreStatus)(o.undoJob.Result.Keys)
-	} else if d.Finished {
-		written.KeyRestore = (*v1alpha1.KeyRestoreStatus)(o.keysJob.Result.Keys)
-	}
+	metrics.Restore(restore, d.Report.Phase, d.Report.Condition().Reason)
+	written := v1alpha1.EtcdRestoreStatus(d.Report)
 	execute := func(ctx context.Context) error {
-		err := r.stepKeysJob(ctx, o, written, d.Restore, false, o.keysJob.UID)
+		err := r.stepKeysJob(ctx, o, written, d.Restore, false, o.Restore)
 		if err == nil {
-			err = r.stepKeysJob(ctx, o, written, d.Undo, true, o.undoJob.UID)
+			err = r.stepKeysJob(ctx, o, written, d.Undo, true, o.Undo)
 		}
 		*rejected = reconcile.Refusal(err)
 		return err
@@ -63,11 +56,11 @@ func (r *Reconciler) planKeys(ctx context.Context, restore *v1alpha1.EtcdRestore
 	}, nil
 }
 
-func (r *Reconciler) stepKeysJob(ctx context.Context, o observedKeys, status v1alpha1.EtcdRestoreStatus, step restoreplan.JobStep, undo bool, uid types.UID) error {
+func (r *Reconciler) stepKeysJob(ctx context.Context, o observedKeys, status v1alpha1.EtcdRestoreStatus, step restoreplan.JobStep, undo bool, job state.Job) error {
 	restore := o.restore.DeepCopy()
 	switch step {
 	case restoreplan.DeleteJob:
-		return jobs.Remove(ctx, r.Writer, restore.Namespace, restoreplan.KeysJobName(restore.Name, undo), uid)
+		return jobs.Remove(ctx, r.Writer, job)
 	case restoreplan.StartJob:
 		// A copy of the object, such as one that Velero restores without its status, must not write the keys again.
 		if restore.Annotations[naming.AnnotationBegan] == "" {
@@ -107,21 +100,14 @@ func (r *Reader) observeKeys(ctx context.Context, restore *v1alpha1.EtcdRestore)
 	if began := restore.Annotations[naming.AnnotationBegan]; began != "" && began != string(restore.UID) {
 		o.Refused = "it is a copy of an EtcdRestore that has already started; to restore again, create it without the annotation " + naming.AnnotationBegan
 	}
-	read := func(undo bool) (jobs.Job, restoreplan.KeysAgent, error) {
+	read := func(undo bool) (state.Job, error) {
 		j, err := jobs.Read(ctx, r.Reader, client.ObjectKey{Namespace: restore.Namespace, Name: restoreplan.KeysJobName(restore.Name, undo)}, restore.UID, true)
-		agent := restoreplan.KeysAgent{Agent: restoreAgent(j)}
 		// Only a Job with a problem is replaced: the requested storage, and so the hash, follows the size of the database.
-		agent.Outdated = o.source.EtcdBackup != nil && j.Hash != "" && j.Message != "" && j.Hash != o.agent(restore, undo).Hash()
-		if done := j.Result.Keys; done != nil && !j.Failed {
-			agent.Counts = &restoreplan.KeyCounts{
-				Created: done.Created, Overwritten: done.Overwritten, Deleted: done.Deleted, Unchanged: done.Unchanged, Conflicts: done.Conflicts, Leased: done.Leased,
-				Warnings: done.Warnings,
-			}
-		}
-		return j, agent, err
+		j.Outdated = o.source.EtcdBackup != nil && j.Hash != "" && j.Message != "" && j.Hash != o.agent(restore, undo).Hash()
+		return j, err
 	}
-	if o.keysJob, o.Restore, err = read(false); err == nil && (o.RollBack || o.Recorded.Phase == v1alpha1.RestorePhaseRolledBack) {
-		o.undoJob, o.Undo, err = read(true)
+	if o.Restore, err = read(false); err == nil && (o.RollBack || o.Recorded.Phase == v1alpha1.RestorePhaseRolledBack) {
+		o.Undo, err = read(true)
 	}
 	return o, err
 }

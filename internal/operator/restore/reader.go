@@ -9,7 +9,6 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
@@ -47,8 +46,6 @@ type Reader struct {
 type Observed struct {
 	restoreplan.Observation
 	Target Target
-	// Jobs are the UIDs of the Jobs that there are.
-	Jobs map[restoreplan.AgentKey]types.UID
 	// InPod has, for each member whose Confirm agent runs in its own pod, the name of the next ephemeral container.
 	InPod map[string]string
 	// Endpoints are the members that are about to stop.
@@ -63,13 +60,13 @@ func (r *Reader) Observe(ctx context.Context, restore *v1alpha1.EtcdRestore) (Ob
 		SeparateWAL: map[string]bool{}, NewVolumes: map[string]bool{}, PeerURLs: map[string]string{}, FreeSpace: map[string]int64{},
 	}
 	now := r.Now()
-	observed := Observed{Jobs: map[restoreplan.AgentKey]types.UID{}}
+	observed := Observed{}
 	observed.Observation = restoreplan.Observation{
 		Now: now, WatchedSince: r.WatchedSince(restore.Namespace, now, time.Now()),
 		Name: restore.Name, Generation: restore.Generation, Deleting: !restore.DeletionTimestamp.IsZero(),
 		HasFinalizer: controllerutil.ContainsFinalizer(restore, naming.Finalizer),
 		Completion:   restoreplan.Completion(restore.Spec.Completion), SafetyWanted: restore.Spec.SafetyBackup != v1alpha1.SafetySkip,
-		Claims: map[string]restoreplan.Claim{}, Agents: map[restoreplan.AgentKey]restoreplan.Agent{}, Recorded: Recorded(restore),
+		Claims: map[string]restoreplan.Claim{}, Agents: map[restoreplan.AgentKey]state.Job{}, Recorded: Recorded(restore),
 	}
 	// Of the cluster its name is enough to know members by those of their pods.
 	of := resources.Cluster{EtcdCluster: &v1alpha1.EtcdCluster{ObjectMeta: metav1.ObjectMeta{Name: restore.Spec.ClusterRef.Name}}}

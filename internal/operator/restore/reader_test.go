@@ -78,7 +78,7 @@ func TestARestoreIsObserved(t *testing.T) {
 			Message: "all is well", NewName: "demo-1", Revision: 70,
 		},
 		Places: map[string]restoreplan.Place{},
-		Safety: restoreplan.Safety{Name: "undo-safety"}, Claims: map[string]restoreplan.Claim{}, Agents: map[restoreplan.AgentKey]restoreplan.Agent{},
+		Safety: restoreplan.Safety{Name: "undo-safety"}, Claims: map[string]restoreplan.Claim{}, Agents: map[restoreplan.AgentKey]state.Job{},
 	}
 	if diff := cmp.Diff(want, o.Observation); diff != "" {
 		t.Error(diff)
@@ -102,7 +102,7 @@ func TestARestoreOfAClusterThatMirrors(t *testing.T) {
 func TestWhoGivesTheSafetyBackup(t *testing.T) {
 	for reason, gives := range map[state.Reason]bool{v1alpha1.ReasonAlarmRaised: true, v1alpha1.ReasonMemberUnhealthy: false, v1alpha1.ReasonDataDiffers: false} {
 		s := readertest.BackedUp().Add(readertest.AGoodBackup())
-		s.Cluster.Status.Members[0].Healthy, s.Cluster.Status.Members[0].Reason = false, string(reason)
+		s.Cluster.Status.Members[0].Healthy, s.Cluster.Status.Members[0].Reason = false, reason
 		if c := s.Restore(t, readertest.ARestore()).Cluster; c.Serves != gives {
 			t.Errorf("%s: it gives one: %t", reason, c.Serves)
 		}

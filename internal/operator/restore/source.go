@@ -143,7 +143,7 @@ func (r *Reader) sizeVolumes(ctx context.Context, built *Target) (err error) {
 // oneNodeClaim notes whether only one node at a time can mount the store: then all new volumes are made there.
 func (r *Reader) oneNodeClaim(ctx context.Context, built *Target, observed *Observed) error {
 	// The EtcdRestore warns of this claim once the cluster has its first data. AwaitsFirstData is false by then, but there is still no earlier ID.
-	first, store := observed.Recorded.EarlierID == "", built.Backup.Store()
+	first, store := observed.Recorded.EarlierClusterID == "", built.Backup.Store()
 	if !first || store == nil || store.Volume == nil || len(observed.Cluster.Members) < 2 {
 		return nil
 	}

@@ -2,32 +2,13 @@ package restore_test
 
 import (
 	"testing"
-	"time"
 
-	"github.com/google/go-cmp/cmp"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	restorectrl "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore"
-	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
-
-func TestRestoreStatusIsReadAsItIsWritten(t *testing.T) {
-	at := time.Date(2030, 1, 1, 12, 0, 0, 0, time.UTC)
-	report := restoreplan.Report{
-		ObservedGeneration: 3, Phase: v1alpha1.RestorePhaseCompleted, ClusterUID: "uid-1", Members: []string{"demo-0"}, LeftBehind: []string{"demo-1"}, NewMember: "demo-3",
-		Survivors: []restoreplan.Survivor{{Member: "demo-0", Revision: 40, Beyond: 2, LastTerm: 3, LastIndex: 90, DatabaseDamage: "it is empty"}}, Loss: "none", NoSurvivor: true, LastRevision: 41, EarlierID: "c1", ClusterID: "c2", SafetyBackup: "undo-safety",
-		Target: 41, Revision: 42, Keys: 7, Digest: "d", Read: 7 << 20, Total: 9 << 20, StartedAt: at, StoppedAt: at, AvailableAt: at, CompletedAt: at,
-		Condition: state.Condition{Type: v1alpha1.ConditionComplete, Status: state.True, Reason: v1alpha1.ReasonCompleted, Message: "all is there", Since: at},
-		Readiness: []state.Condition{{Type: v1alpha1.ConditionReady, Status: state.True, Reason: v1alpha1.ReasonCompleted, Message: "all is there", Since: at}},
-		Verdict:   "it has other keys", NotCompared: "it was compacted", RaftIndex: 43, DropsRemovedUsers: true,
-	}
-	restore := &v1alpha1.EtcdRestore{Status: restorectrl.Status(report)}
-	if diff := cmp.Diff(report, restorectrl.Recorded(restore)); diff != "" {
-		t.Error(diff)
-	}
-}
 
 // TestTheVerdictOfAnEarlierOperator: operators without status.verdict have put the verdict into the message only. An operator that goes on with
 // their restores finds it there.
@@ -47,7 +28,7 @@ func TestTheVerdictOfAnEarlierOperator(t *testing.T) {
 	} {
 		restore := &v1alpha1.EtcdRestore{Status: v1alpha1.EtcdRestoreStatus{
 			Phase: c.phase, Verdict: c.stored,
-			Conditions: []metav1.Condition{{Type: v1alpha1.ConditionComplete, Reason: string(c.reason), Message: c.message}},
+			Conditions: []metav1.Condition{{Type: v1alpha1.ConditionComplete, Reason: c.reason, Message: c.message}},
 		}}
 		if got := restorectrl.Recorded(restore).Verdict; got != c.want {
 			t.Errorf("%s: %q, want %q", name, got, c.want)

@@ -37,8 +37,8 @@ func (r Report) IsPlanned(at time.Time) bool {
 	available, _ := r.Condition(v1alpha1.ConditionAvailable)
 	degraded, _ := r.Condition(v1alpha1.ConditionDegraded)
 	progress, _ := r.Condition(v1alpha1.ConditionProgressing)
-	outage := slices.ContainsFunc(r.Incidents, func(i Incident) bool { return i.Lasts() && i.IsOutage() })
-	restores := r.Phase == v1alpha1.PhaseRestoring && at.Sub(available.Since).Abs() < longestRestore
+	outage := slices.ContainsFunc(r.Incidents, func(i v1alpha1.Incident) bool { return Lasts(i) && IsOutage(i) })
+	restores := r.Phase == v1alpha1.PhaseRestoring && at.Sub(available.LastTransitionTime.Time).Abs() < longestRestore
 	return (restores || available.Reason == v1alpha1.ReasonMigrating || progress.Reason == v1alpha1.ReasonWakingUp && available.Status == False) &&
 		!outage && degraded.Status != True
 }

@@ -1,6 +1,6 @@
 package state
 
-import "slices"
+import "github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 
 // The users that the operator has for itself, and the role that permits everything. Where members talk TLS the operator's
 // certificate makes it root; elsewhere it logs in as a user of its own, whose password nobody else changes.
@@ -60,13 +60,10 @@ type AuthStore struct {
 	Roles []AuthRole
 }
 
-// Login is how a user proves who it is.
-type Login string
-
-// The ways.
+// How a user authenticates.
 const (
-	LoginPassword    Login = "Password"
-	LoginCertificate Login = "Certificate"
+	LoginPassword    v1alpha1.AuthLogin = "Password"
+	LoginCertificate v1alpha1.AuthLogin = "Certificate"
 )
 
 // Proof is whether etcd takes a user's password.
@@ -84,7 +81,7 @@ type AuthUser struct {
 	Name  string
 	Roles []string
 	// Login is how it is to prove who it is.
-	Login Login
+	Login v1alpha1.AuthLogin
 	// Password is whether the password is known that it is to have.
 	Password bool
 	// Proof is whether etcd takes that one.
@@ -113,32 +110,7 @@ const (
 	ReadWrite Access = "ReadWrite"
 )
 
-// AuthReport is what the operator has made, or is about to make.
-type AuthReport struct {
-	// Managed is whether it has to do with users and roles at all.
-	Managed bool
-	Enabled bool
-	// Revision and Hash are those of the last time that all was as asked for; 0 if it is not.
-	Revision uint64
-	Hash     string
-	// Users and Roles are those that it made, or is about to make. No others are removed.
-	Users []AuthUserReport
-	Roles []string
-}
-
-// AuthUserReport is a user that the operator made.
-type AuthUserReport struct {
-	Name  string
-	Login Login
-}
-
-// Equal is whether two reports say the same.
-func (r AuthReport) Equal(o AuthReport) bool {
-	return r.Managed == o.Managed && r.Enabled == o.Enabled && r.Revision == o.Revision && r.Hash == o.Hash &&
-		slices.Equal(r.Users, o.Users) && slices.Equal(r.Roles, o.Roles)
-}
-
-// Settled is whether all was as asked for, when etcd was asked last.
-func (r AuthReport) Settled(wanted bool, hash string) bool {
-	return r.Managed && wanted && r.Enabled && r.Revision != 0 && r.Hash == hash
+// AuthSettled reports whether users and roles matched the spec when etcd was last queried.
+func AuthSettled(status *v1alpha1.AuthStatus, wanted bool, hash string) bool {
+	return status != nil && wanted && status.Mode == v1alpha1.AuthEnabled && status.Revision != 0 && status.Hash == hash
 }

@@ -1,6 +1,10 @@
 package state
 
-import "fmt"
+import (
+	"fmt"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+)
 
 // AuthStep is one change of etcd's users and roles. A step that is already done is no error.
 type AuthStep struct {
@@ -10,7 +14,7 @@ type AuthStep struct {
 	// Roles are those of a user whose password is set: it may have to be made again.
 	Roles      []string
 	Permission Permission
-	Login      Login
+	Login      v1alpha1.AuthLogin
 }
 
 // AuthChange is what is changed.

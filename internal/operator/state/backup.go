@@ -5,6 +5,11 @@ import "github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 // BackupConditions are the conditions of an EtcdBackup that other controllers depend on.
 type BackupConditions struct{ Complete, Verified Condition }
 
+// BackupConditionsOf finds them among the conditions of an EtcdBackup.
+func BackupConditionsOf(all []Condition) BackupConditions {
+	return BackupConditions{Complete: FindCondition(all, v1alpha1.ConditionComplete), Verified: FindCondition(all, v1alpha1.ConditionVerified)}
+}
+
 // Trouble returns why the backup is blocked, has failed, or could not be verified. It is zero otherwise.
 func (b BackupConditions) Trouble() Problem {
 	current := b.Complete

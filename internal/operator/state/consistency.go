@@ -32,18 +32,6 @@ type Comparison struct {
 	Pending bool
 }
 
-// DataReport is the last comparison of all voters.
-type DataReport struct {
-	At       time.Time
-	Revision int64
-	// Differs is whether not all of them held the same data. They are compared again until they do.
-	Differs bool
-	// Alarm is whether the alarm CORRUPT is raised, be it for nobody in particular. An alarm of a removed member does not count.
-	Alarm bool
-	// Agreed is the last moment of which it is known that all voters held the same; zero if there is none.
-	Agreed time.Time
-}
-
 // Cause is why data is compared.
 type Cause uint8
 
@@ -68,7 +56,7 @@ func (o Observation) SuspectsData() Cause {
 	}
 	refuses := func(m Member) bool { return m.Pod.Problem.Reason == v1alpha1.ReasonDataDiffers }
 	named := func(l ListedMember) bool { return slices.Contains(o.Cluster.Spec.WrongData, l.Name) }
-	if o.Cluster.Recorded.Data.Differs || slices.ContainsFunc(o.Members, refuses) || slices.ContainsFunc(o.Etcd.List.Members, named) {
+	if o.Cluster.Recorded.Data().Differs || slices.ContainsFunc(o.Members, refuses) || slices.ContainsFunc(o.Etcd.List.Members, named) {
 		return Suspicion
 	}
 	return Regular

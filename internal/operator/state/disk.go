@@ -49,7 +49,7 @@ func (v *View) joinDisks() {
 	}
 	for _, before := range v.Cluster.Recorded.Members {
 		m := v.ByName[before.Name]
-		if m == nil || before.Reason != v1alpha1.ReasonDiskStalled || !m.Pod.Exists || m.Pod.Created.After(before.HealthySince) {
+		if m == nil || before.Reason != v1alpha1.ReasonDiskStalled || !m.Pod.Exists || m.Pod.Created.After(TimeOf(before.HealthySince)) {
 			continue
 		}
 		if lag, _ := v.Etcd.lag(m.Status); !m.Status.Answered || lag > 0 && !m.Disk.Progresses {

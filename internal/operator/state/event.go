@@ -38,7 +38,7 @@ func FirstLine(message string, most int) string {
 }
 
 // EventIfNew returns an event for the condition if its reason differs from that of the recorded condition.
-func (c Condition) EventIfNew(recorded Condition, warning bool) []Event {
+func EventIfNew(c, recorded Condition, warning bool) []Event {
 	if c.Reason == recorded.Reason {
 		return nil
 	}

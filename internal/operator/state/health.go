@@ -53,7 +53,7 @@ const StartGracePeriod = 5 * time.Minute
 // overdue is whether a member has been reported as unhealthy for longer than a first start takes.
 func (v *View) overdue(name string) bool {
 	before, known := v.Cluster.Recorded.Member(name)
-	return known && !before.Healthy && v.Now.Sub(before.HealthySince) > StartGracePeriod
+	return known && !before.Healthy && v.Now.Sub(TimeOf(before.HealthySince)) > StartGracePeriod
 }
 
 // wakes is whether the cluster was stopped until now: it slept, or a restore had it stopped.
@@ -69,14 +69,14 @@ func (v *View) wakes() bool {
 // the majority is back. QuorumLostSince does not tell: it is empty while the cluster is paused.
 func (v *View) Returns() bool {
 	before, _ := v.Cluster.Recorded.Condition(v1alpha1.ConditionAvailable)
-	lost := (before.Reason == v1alpha1.ReasonQuorumLost || before.Reason == v1alpha1.ReasonWakingUp) && v.Now.Sub(before.Since) >= v.Cluster.Spec.UnhealthyAfter
+	lost := (before.Reason == v1alpha1.ReasonQuorumLost || before.Reason == v1alpha1.ReasonWakingUp) && v.Now.Sub(before.LastTransitionTime.Time) >= v.Cluster.Spec.UnhealthyAfter
 	return v.wakes() || lost && (v.Etcd.List.Known || v.MayServe())
 }
 
 // Waking is whether the cluster has been woken from hibernation, or was given its data, a short while ago.
 func (v *View) Waking() bool {
 	before, _ := v.Cluster.Recorded.Condition(v1alpha1.ConditionProgressing)
-	woken := before.Reason == v1alpha1.ReasonWakingUp && v.Now.Sub(before.Since) < StartGracePeriod
+	woken := before.Reason == v1alpha1.ReasonWakingUp && v.Now.Sub(before.LastTransitionTime.Time) < StartGracePeriod
 	return v.wakes() || woken && v.Cluster.Spec.Size > 0 && v.ClusterID != ""
 }
 
@@ -116,7 +116,7 @@ func (v *View) UnhealthyFor(m *MemberView) time.Duration {
 	if !known || before.Healthy || v.Returns() {
 		return 0
 	}
-	since := before.HealthySince
+	since := TimeOf(before.HealthySince)
 	if watched := v.WatchedSince; !watched.IsZero() && (since.Before(watched) || since.After(v.Now)) {
 		since = watched
 	}

@@ -1,32 +1,10 @@
 package state
 
 import (
-	"slices"
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 )
-
-// Incident is a failure from its beginning to its end. A failure that comes back soon is the same incident: otherwise a member that ends again
-// and again would fill the status.
-type Incident struct {
-	// Number tells it from the others of the cluster. It is never used again.
-	Number int
-	Reason Reason
-	// Members are those that it was about so far.
-	Members []string
-	Message string
-	// Started is when it was first seen, Returned when it last came back; zero if it never did. Ended is zero while it lasts.
-	Started, Returned, Ended time.Time
-	// Times is how often it has come.
-	Times int
-	// Restarts is how often Kubernetes has started the processes of its members again meanwhile.
-	Restarts int
-	// Outage is for how long the cluster took no writes, as far as that is known.
-	Outage time.Duration
-	// Done is what the operator did meanwhile; empty if nothing is known.
-	Done string
-}
 
 const (
 	// KeptIncidents is how many the status keeps.
@@ -44,33 +22,30 @@ const (
 	ReadyWithin = 10 * time.Second
 )
 
-// Lasts is whether it is not over yet.
-func (i Incident) Lasts() bool { return i.Ended.IsZero() }
+// Lasts reports whether an incident has not ended.
+func Lasts(i v1alpha1.Incident) bool { return i.EndedAt.IsZero() }
 
-// IsRecent is whether it lasts, or would be the same if it came back.
-func (i Incident) IsRecent(at time.Time) bool { return i.Lasts() || at.Sub(i.Ended) < ReturnsWithin }
+// IsRecent reports whether an incident lasts, or would continue if its failure returned. Otherwise a member that keeps
+// crashing would fill the status.
+func IsRecent(i v1alpha1.Incident, at time.Time) bool {
+	return Lasts(i) || at.Sub(TimeOf(i.EndedAt)) < ReturnsWithin
+}
 
-// Since is when it has come last.
-func (i Incident) Since() time.Time {
-	if i.Returned.IsZero() {
-		return i.Started
+// LastStart returns when an incident last started or returned.
+func LastStart(i v1alpha1.Incident) time.Time {
+	if i.ReturnedAt.IsZero() {
+		return TimeOf(i.StartedAt)
 	}
-	return i.Returned
+	return TimeOf(i.ReturnedAt)
 }
 
-// Repeats is whether it goes on coming. It does not if each of several members has restarted once. Restarts while there is no quorum do not count
+// Repeats reports whether an incident keeps returning. It does not if each of several members has restarted once. Restarts while there is no quorum do not count
 // either.
-func (i Incident) Repeats() bool {
-	return i.Times >= manyTimes || !i.IsOutage() && i.Restarts >= manyTimes*max(1, len(i.Members))
+func Repeats(i v1alpha1.Incident) bool {
+	return i.Times >= manyTimes || !IsOutage(i) && int(i.Restarts) >= manyTimes*max(1, len(i.Members))
 }
 
-// IsOutage is whether the incident is that the cluster does not serve.
-func (i Incident) IsOutage() bool {
+// IsOutage reports whether the cluster is unavailable during an incident.
+func IsOutage(i v1alpha1.Incident) bool {
 	return i.Reason == v1alpha1.ReasonQuorumLost || i.Reason == v1alpha1.ReasonNoReadyMember
-}
-
-func (i Incident) equal(o Incident) bool {
-	return i.Number == o.Number && i.Reason == o.Reason && slices.Equal(i.Members, o.Members) && i.Message == o.Message &&
-		i.Started.Equal(o.Started) && i.Returned.Equal(o.Returned) && i.Ended.Equal(o.Ended) &&
-		i.Times == o.Times && i.Restarts == o.Restarts && i.Outage == o.Outage && i.Done == o.Done
 }

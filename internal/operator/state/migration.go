@@ -133,9 +133,6 @@ type Alias struct {
 	SwitchedAt time.Time
 }
 
-// AliasAddress is the ClusterIP of an alias.
-type AliasAddress struct{ Name, ClusterIP string }
-
 // MigrationStep is the reason of the recorded condition Migrated.
 func (o Observation) MigrationStep() Reason {
 	c, _ := o.Cluster.Recorded.Condition(v1alpha1.ConditionMigrated)

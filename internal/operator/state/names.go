@@ -46,7 +46,7 @@ func (v *View) MemberName(ordinal int) string { return fmt.Sprintf("%s-%d", v.Cl
 // NextOrdinal is one more than the highest ordinal that a member ever had, as far as anything shows it. No name is used twice: a new member
 // could otherwise be taken for the old one, or start on its volume.
 func (v *View) NextOrdinal() int {
-	next := v.Cluster.Recorded.NextOrdinal
+	next := int(v.Cluster.Recorded.NextOrdinal)
 	count := func(name string) {
 		if rest, ok := strings.CutPrefix(name, v.Cluster.Name+"-"); ok {
 			digits := rest[:len(rest)-len(strings.TrimLeft(rest, "0123456789"))]

@@ -49,7 +49,7 @@ type Observation struct {
 	// FinalBackup is the backup before hibernation.
 	FinalBackup FinalBackup
 	// Largest are the keys that take most. They are asked for only while the database fills. They are for the report only.
-	Largest []KeyPrefix
+	Largest []v1alpha1.KeyPrefix
 	// Migration is the etcd whose members the cluster replaces, and Aliases are its additional client Services.
 	Migration Migration
 	Aliases   []Alias

@@ -48,7 +48,7 @@ func (v *View) ExpectedVoters() int {
 	if v.Etcd.List.Known {
 		return v.Voters()
 	}
-	voters := max(v.Cluster.Recorded.MemberCount, len(v.ClusterMembers))
+	voters := max(int(v.Cluster.Recorded.MemberCount), len(v.ClusterMembers))
 	for _, m := range v.ClusterMembers {
 		if votes, known := v.HasVote(m); known && !votes {
 			voters--

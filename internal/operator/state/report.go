@@ -1,71 +1,28 @@
 package state
 
 import (
-	"slices"
 	"time"
+
+	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/utils/ptr"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 )
 
-// Report is the status of a cluster as a plain value.
-type Report struct {
-	ObservedGeneration int64
-	Phase              v1alpha1.Phase
-	Conditions         []Condition
-	// Readiness are further conditions, which follow from these: see [Readiness]. They make no events, incidents or metrics.
-	Readiness        []Condition
-	ClusterID        string
-	BootstrapMembers []string
-	// NextOrdinal is the ordinal of the next member; all below it have been used.
-	NextOrdinal  int
-	Version      string
-	Leader       string
-	MemberCount  int
-	ReadyMembers int
-	Ready        string
-	Endpoints    []string
-	Aliases      []AliasAddress
-	Selector     string
-	Members      []MemberReport
-	MeasuredAt   time.Time
-	// QuorumLostSince is since when too few members serve; zero if enough do.
-	QuorumLostSince time.Time
-	Auth            AuthReport
-	// Incidents are the last ones, the newest first.
-	Incidents []Incident
-	// Data is the last comparison of the members' data.
-	Data DataReport
-	// WrongData are the last members whose data was found to be wrong.
-	WrongData []WrongData
-	History   HistoryReport
-	// Growth is a figure: it changes with the sizes.
-	Growth Growth
-	// Largest are the keys that take most, while the database fills.
-	Largest []KeyPrefix
-	Rollout RolloutReport
-}
+// Report is the part of the status of an EtcdCluster that the cluster controller writes. Reports share slices and
+// pointers, so a change replaces them.
+type Report v1alpha1.EtcdClusterStatus
 
-// Reason is the reason of a condition, an event or an incident. Package v1alpha1 defines the values.
-type Reason string
-
-// ConditionStatus is the status of a condition.
-type ConditionStatus string
-
-// The three truths.
-const (
-	True    ConditionStatus = "True"
-	False   ConditionStatus = "False"
-	Unknown ConditionStatus = "Unknown"
-)
-
-// Condition is one condition of a report.
-type Condition struct {
-	Type    string
-	Status  ConditionStatus
-	Reason  Reason
-	Message string
-	// Since is when Status last changed.
-	Since time.Time
+// ReportOf returns the status of an EtcdCluster without the fields and conditions of other controllers.
+func ReportOf(cluster *v1alpha1.EtcdCluster) Report {
+	r := Report(cluster.Status)
+	r.Backup, r.Archive, r.Secondary, r.Notifications = nil, nil, nil, nil
+	r.Conditions = append(OnlyConditions(r.Conditions,
+		v1alpha1.ConditionAvailable, v1alpha1.ConditionProgressing, v1alpha1.ConditionDegraded, v1alpha1.ConditionCertificatesValid,
+		v1alpha1.ConditionAuthReady, v1alpha1.ConditionSpaceAvailable, v1alpha1.ConditionMembersSpread,
+		v1alpha1.ConditionMigrated, v1alpha1.ConditionBackedUpForHibernation, v1alpha1.ConditionVersionRecommended,
+	), ReadinessOf(r.Conditions)...)
+	return r
 }
 
 // Roles of a member.
@@ -75,103 +32,44 @@ const (
 	RoleLearner = "learner"
 )
 
-// MemberReport is the report of one member.
-type MemberReport struct {
-	Name         string
-	ID           string
-	Role         string
-	Version      string
-	Healthy      bool
-	HealthySince time.Time
-	Message      string
-	// Reason says in one word what is wrong. It is empty while the operator starts or restarts the member.
-	Reason Reason
-	// Restarts is how often Kubernetes has started its process again in the present pod.
-	Restarts int
-	Figures  Figures
-	// DefragmentedAt is when the operator last had it defragment its database, DefragmentedFor the last wish for that which it has followed.
-	DefragmentedAt  time.Time
-	DefragmentedFor string
-	// NoRoomIn is the size of its volume, in bytes, if it could not do that the last time; else 0.
-	NoRoomIn int64
-	// SlowPodUID is the pod that was in the client Service when its disk became slow.
-	SlowPodUID string
-}
-
-// Figures change all the time; they are reported with every other change and otherwise seldom.
-type Figures struct {
-	DBSize      int64
-	DBSizeInUse int64
-	Revision    int64
-	RaftLag     int64
-	// RevisionLag is by how many revisions a member is behind the newest, and LagSeconds for how long, as far as that is known.
-	RevisionLag int64
-	LagSeconds  int64
-}
-
 // Condition finds a condition of the report.
 func (r Report) Condition(kind string) (Condition, bool) {
-	for _, c := range r.Conditions {
-		if c.Type == kind {
-			return c, true
-		}
-	}
-	return Condition{}, false
+	c := FindCondition(r.Conditions, kind)
+	return c, c.Type != ""
 }
 
 // Member finds a member of the report.
-func (r Report) Member(name string) (MemberReport, bool) {
-	for _, m := range r.Members {
-		if m.Name == name {
-			return m, true
+func (r Report) Member(name string) (v1alpha1.MemberStatus, bool) {
+	for i := range r.Members {
+		if r.Members[i].Name == name {
+			return r.Members[i], true
 		}
 	}
-	return MemberReport{}, false
+	return v1alpha1.MemberStatus{}, false
+}
+
+// Data returns status.dataCheck, which is empty if it is unset.
+func (r Report) Data() v1alpha1.DataCheckStatus {
+	return ptr.Deref(r.DataCheck, v1alpha1.DataCheckStatus{})
+}
+
+// History returns status.maintenance, which is empty if it is unset.
+func (r Report) History() v1alpha1.MaintenanceStatus {
+	return ptr.Deref(r.Maintenance, v1alpha1.MaintenanceStatus{})
+}
+
+// RolloutPhase returns status.rollout.phase, which is empty without a voluntary change.
+func (r Report) RolloutPhase() v1alpha1.RolloutPhase {
+	return ptr.Deref(r.Rollout, v1alpha1.RolloutStatus{}).Phase
 }
 
 // SetCondition adds a condition.
 func (r *Report) SetCondition(c Condition, old Report, now time.Time) {
-	before, _ := old.Condition(c.Type)
-	r.Conditions = append(r.Conditions, c.Following(before, now))
+	r.Conditions = append(r.Conditions, Following(c, FindCondition(old.Conditions, c.Type), now))
 }
 
-// Following is the condition as it follows on the one before: Since moves only when Status does, as Kubernetes asks.
-func (c Condition) Following(before Condition, now time.Time) Condition {
-	if c.Since = now; before.Status == c.Status {
-		c.Since = before.Since
-	}
-	return c
-}
-
-// Equal is whether two reports say the same.
-func (r Report) Equal(o Report) bool {
-	return r.ObservedGeneration == o.ObservedGeneration && r.Phase == o.Phase && r.ClusterID == o.ClusterID &&
-		r.Version == o.Version && r.Leader == o.Leader && r.MemberCount == o.MemberCount &&
-		r.ReadyMembers == o.ReadyMembers && r.NextOrdinal == o.NextOrdinal && r.Ready == o.Ready && r.Selector == o.Selector &&
-		r.MeasuredAt.Equal(o.MeasuredAt) && r.QuorumLostSince.Equal(o.QuorumLostSince) && slices.Equal(r.BootstrapMembers, o.BootstrapMembers) &&
-		slices.Equal(r.Endpoints, o.Endpoints) && slices.Equal(r.Aliases, o.Aliases) && r.Auth.Equal(o.Auth) && r.sameData(o) && r.Rollout.equal(o.Rollout) &&
-		slices.EqualFunc(r.Conditions, o.Conditions, Condition.equal) && slices.EqualFunc(r.Readiness, o.Readiness, Condition.equal) &&
-		slices.EqualFunc(r.Incidents, o.Incidents, Incident.equal) &&
-		slices.EqualFunc(r.Members, o.Members, func(a, b MemberReport) bool {
-			same := a.HealthySince.Equal(b.HealthySince) && a.DefragmentedAt.Equal(b.DefragmentedAt)
-			a.HealthySince, a.DefragmentedAt = b.HealthySince, b.DefragmentedAt
-			return same && a == b
-		})
-}
-
-func (d DataReport) equal(o DataReport) bool {
-	return d.At.Equal(o.At) && d.Revision == o.Revision && d.Differs == o.Differs && d.Alarm == o.Alarm && d.Agreed.Equal(o.Agreed)
-}
-
-// sameData compares what is remembered of the databases and of what is in them.
-func (r Report) sameData(o Report) bool {
-	same := func(a, b WrongData) bool { return a.Member == b.Member && a.Since.Equal(b.Since) }
-	return r.Data.equal(o.Data) && slices.EqualFunc(r.WrongData, o.WrongData, same) && r.History.equal(o.History) && r.Growth.equal(o.Growth) && slices.Equal(r.Largest, o.Largest)
-}
-
-func (c Condition) equal(o Condition) bool {
-	return c.Type == o.Type && c.Status == o.Status && c.Reason == o.Reason && c.Message == o.Message && c.Since.Equal(o.Since)
-}
+// Equal reports whether two reports are the same status.
+func (r Report) Equal(o Report) bool { return equality.Semantic.DeepEqual(&r, &o) }
 
 // RoundUp makes sizes readable, and steady: to 64 KiB below 16 MiB, to 1 MiB above.
 func RoundUp(size int64) int64 {

@@ -21,19 +21,6 @@ type RolloutPolicy struct {
 	MixedTokenKeys bool
 }
 
-// RolloutReport is the status of a voluntary change. It is zero without one, and without a window or a limit.
-type RolloutReport struct {
-	Phase          v1alpha1.RolloutPhase
-	Since, OpensAt time.Time
-}
-
-// IsWaiting reports whether the change waits for the window or for a slot.
-func (r RolloutReport) IsWaiting() bool { return r.Phase != "" && r.Phase != v1alpha1.RolloutActive }
-
-func (r RolloutReport) equal(o RolloutReport) bool {
-	return r.Phase == o.Phase && r.Since.Equal(o.Since) && r.OpensAt.Equal(o.OpensAt)
-}
-
 // IsOutOfSpace reports whether a database has reached its quota, or is about to.
 func (v *View) IsOutOfSpace() bool {
 	space, _ := v.Cluster.Recorded.Condition(v1alpha1.ConditionSpaceAvailable)

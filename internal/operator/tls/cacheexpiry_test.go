@@ -45,7 +45,7 @@ func (silent) Metrics(context.Context, etcd.Endpoint) (etcd.Metrics, error) {
 	return etcd.Metrics{}, errors.New("it does not say")
 }
 
-func (silent) LargestPrefixes(context.Context, string) ([]state.KeyPrefix, error) { return nil, nil }
+func (silent) LargestPrefixes(context.Context, string) ([]v1alpha1.KeyPrefix, error) { return nil, nil }
 
 // A cluster that is being changed is looked at many times a second: its Secrets are read once in ten seconds then, but each time while
 // anything about them has to be changed.

@@ -27,7 +27,6 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/status"
 )
 
 // review is everything that there is to say about a change before it is stored, in the words in which conditions say it afterwards.
@@ -127,7 +126,7 @@ func (w Webhook) reviewChange(ctx context.Context, before *v1alpha1.EtcdCluster,
 	if r.refused == "" {
 		r.warnings = append(r.warnings, lifecycle.Delays(lifecycle.Of(before).InProgress(), before, c.EtcdCluster)...)
 	}
-	recorded := status.ClusterReport(c.EtcdCluster)
+	recorded := state.ReportOf(c.EtcdCluster)
 	if before.Spec.Version != c.Spec.Version {
 		r.refuse(plan.VersionRefused(c.Spec.Version, versions(recorded)).Message)
 	}
@@ -162,7 +161,7 @@ func (w Webhook) reviewVolumes(ctx context.Context, c resources.Cluster, recorde
 	first, why, count := "", "", 0
 	for _, m := range recorded.Members {
 		for _, volume := range volumes[m.Name] {
-			r.refuse(plan.ShrinkRefused(m.Name, volume, m.Figures.DBSize).Message)
+			r.refuse(plan.ShrinkRefused(m.Name, volume, state.ValueOf(m.DBSize)).Message)
 		}
 		mismatch := slices.IndexFunc(volumes[m.Name], func(v state.Volume) bool { return v.Mismatch != "" && !v.Deleting })
 		if mismatch < 0 {

@@ -20,7 +20,6 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/status"
 )
 
 // applied is the raft index of members that are up to date.
@@ -39,7 +38,7 @@ type members struct {
 	// running are the versions of those that run, by name.
 	running map[string]string
 	// figures are what the status says of their data.
-	figures map[string]state.Figures
+	figures map[string]v1alpha1.MemberStatus
 	// away are those that run and do not serve, and why. They do once their pod, whose UID is in pods, is made again.
 	away map[string]string
 	pods map[string]types.UID
@@ -49,10 +48,10 @@ type members struct {
 }
 
 func newMembers(cluster *v1alpha1.EtcdCluster, pods []corev1.Pod) *members {
-	report := status.ClusterReport(cluster)
+	report := state.ReportOf(cluster)
 	m := &members{
 		names: resources.Cluster{EtcdCluster: cluster, Domain: naming.DomainOf(cluster)}, id: report.ClusterID, leader: report.Leader,
-		figures: map[string]state.Figures{}, away: map[string]string{}, pods: map[string]types.UID{}, users: usersOf(cluster),
+		figures: map[string]v1alpha1.MemberStatus{}, away: map[string]string{}, pods: map[string]types.UID{}, users: usersOf(cluster),
 	}
 	m.names.PeersBoth = slices.ContainsFunc(pods, func(pod corev1.Pod) bool { return resources.PeersOf(pod.Spec) != m.names.TLS().WantedPeers() })
 	m.names.MemberServices.Enabled = slices.ContainsFunc(pods, func(pod corev1.Pod) bool { return m.names.AdvertisesService(memberOf(&pod), pod.Spec) })
@@ -60,7 +59,7 @@ func newMembers(cluster *v1alpha1.EtcdCluster, pods []corev1.Pod) *members {
 		m.pods[memberOf(&pods[i])] = pods[i].UID
 	}
 	for _, known := range report.Members {
-		m.figures[known.Name] = known.Figures
+		m.figures[known.Name] = known
 		if known.ID != "" && known.Role != "" && m.id != "" {
 			m.list = append(m.list, state.ListedMember{
 				ID: known.ID, Name: known.Name, PeerURL: m.names.PeerURL(known.Name), Learner: known.Role == state.RoleLearner, Started: true,
@@ -228,11 +227,11 @@ func (m *members) copies(name string) time.Duration {
 	if l := m.listed(name); l == nil || l.Started {
 		return 0
 	}
-	return time.Duration(m.newest().DBSize/copyRate) * time.Second
+	return time.Duration(state.ValueOf(m.newest().DBSize)/copyRate) * time.Second
 }
 
 // newest are the figures of the member with the newest data.
-func (m *members) newest() (newest state.Figures) {
+func (m *members) newest() (newest v1alpha1.MemberStatus) {
 	for _, figures := range m.figures {
 		if figures.Revision >= newest.Revision {
 			newest = figures
@@ -273,7 +272,7 @@ func (m *members) answer(name string) state.MemberStatus {
 	}
 	s.Answered, s.ID, s.ClusterID, s.Learner, s.Version, s.DowngradeTarget = true, l.ID, m.id, l.Learner, m.running[name], m.downgrade
 	// It says no revision: nobody writes, so there is no history to remove.
-	s.DBSize, s.DBSizeInUse, s.RaftApplied = figures.DBSize, figures.DBSizeInUse, applied
+	s.DBSize, s.DBSizeInUse, s.RaftApplied = state.ValueOf(figures.DBSize), state.ValueOf(figures.DBSizeInUse), applied
 	if leads := m.listed(m.leader); leads != nil {
 		s.LeaderID = leads.ID
 	}
@@ -381,7 +380,7 @@ func (m *members) Statuses(ctx context.Context, endpoints []etcd.Endpoint) []sta
 func (m *members) Compact(context.Context, string, int64) error { return nil }
 
 // LargestPrefixes implements observe.Etcd.
-func (m *members) LargestPrefixes(context.Context, string) ([]state.KeyPrefix, error) {
+func (m *members) LargestPrefixes(context.Context, string) ([]v1alpha1.KeyPrefix, error) {
 	return nil, nil
 }
 

@@ -33,7 +33,6 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/status"
 )
 
 // Preview is what the operator will do.
@@ -188,7 +187,7 @@ func (p *play) round(ctx context.Context) (over bool, err error) {
 	observed.FinalBackup.Stored = true // Backups are not simulated.
 	decision := p.decide(observed.Observation, func(next state.Successor) string { return p.checks.result(ctx, observed.Desired, next) })
 	p.noteSideEffects(decision)
-	said := status.Cluster(decision.Report)
+	said := v1alpha1.EtcdClusterStatus(decision.Report)
 	said.Backup, cluster.Status = cluster.Status.Backup, said
 	if err := p.Update(ctx, cluster); err != nil {
 		return false, err
@@ -257,7 +256,7 @@ func (p *play) end(cluster *v1alpha1.EtcdCluster) {
 	if wrong.Status == metav1.ConditionTrue {
 		outcome = wrong
 	}
-	p.found.Outcome, p.outcome = outcome.Message, state.Reason(outcome.Reason)
+	p.found.Outcome, p.outcome = outcome.Message, outcome.Reason
 }
 
 // carryOut takes the steps of a round, and says why they fail. One that is refused for now is tried again in the next round.

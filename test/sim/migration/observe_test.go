@@ -131,7 +131,7 @@ func (s scenario) aliases(w *world) []state.Alias {
 
 // recorded treats a member whose etcd cannot start as failing for long, so that the operator acts at the earliest moment.
 func (w *world) recorded() state.Report {
-	r := state.Report{NextOrdinal: int(w.status.next)}
+	r := state.Report{NextOrdinal: int32(w.status.next)}
 	if w.status.hasID {
 		r.ClusterID = clusterID
 	}
@@ -139,7 +139,7 @@ func (w *world) recorded() state.Report {
 		r.Conditions = []state.Condition{{Type: v1alpha1.ConditionMigrated, Reason: w.status.step}}
 	}
 	for _, name := range namesOf(w.status.members) {
-		report := state.MemberReport{Name: name, Role: state.RoleVoter, Healthy: w.members[slotOf(name)].pod != failing, HealthySince: longAgo}
+		report := v1alpha1.MemberStatus{Name: name, Role: state.RoleVoter, Healthy: w.members[slotOf(name)].pod != failing, HealthySince: state.TimeTo(longAgo)}
 		if w.status.learner&(1<<slotOf(name)) != 0 {
 			report.Role = state.RoleLearner
 		}

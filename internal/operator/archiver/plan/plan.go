@@ -160,5 +160,5 @@ func (o Observation) report(reason state.Reason, message string) Decision {
 	if reason == v1alpha1.ReasonArchiverFollows || reason == v1alpha1.ReasonArchiveHasGap {
 		c.Status = state.True
 	}
-	return Decision{Condition: c, Events: c.EventIfNew(o.Recorded, reason != v1alpha1.ReasonArchiverFollows)}
+	return Decision{Condition: c, Events: state.EventIfNew(c, o.Recorded, reason != v1alpha1.ReasonArchiverFollows)}
 }

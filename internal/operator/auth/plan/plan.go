@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/utils/ptr"
+
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
@@ -21,7 +23,7 @@ const (
 // Plan is what follows for users and roles.
 type Plan struct {
 	steps     []state.AuthStep
-	Report    state.AuthReport
+	Report    *v1alpha1.AuthStatus
 	Condition state.Condition
 	Actions   []state.Action
 	Events    []state.Event
@@ -40,7 +42,7 @@ func Decide(v *state.View) *Plan {
 	known, _ := v.Cluster.Recorded.Condition(v1alpha1.ConditionAuthReady)
 	a := &Plan{Report: old, Condition: known, Actions: TokenKeyActions(v.Auth.Tokens)}
 	switch refused := loginRefused(v); {
-	case !v.Auth.Wanted && !old.Managed:
+	case !v.Auth.Wanted && old == nil:
 		a.Condition = unmanagedAuthCondition(v)
 	case refused != "":
 		a.setCondition(state.False, v1alpha1.ReasonLoginRefused, refused)
@@ -49,7 +51,7 @@ func Decide(v *state.View) *Plan {
 			a.Actions = append(a.Actions, WriteAuthSecret{Name: name})
 		}
 		a.setCondition(state.False, v1alpha1.ReasonChangingAuth, "Writing password Secrets (existing passwords are kept): "+strings.Join(v.Auth.SecretsDue, ", "))
-	case !v.Auth.Known && !old.Settled(v.Auth.Wanted, v.Auth.Hash):
+	case !v.Auth.Known && !state.AuthSettled(old, v.Auth.Wanted, v.Auth.Hash):
 		a.setCondition(state.False, v1alpha1.ReasonChangingAuth, "Waiting for etcd to list its users and roles"+withColon(v.Auth.Error))
 	case v.Auth.Known && authMember(v) != nil:
 		changeAuth(v, a)
@@ -120,7 +122,7 @@ func changeAuth(v *state.View, a *Plan) {
 		return
 	}
 	switch {
-	case !a.Report.Managed:
+	case a.Report == nil:
 		a.Condition = state.Condition{}
 	case a.untried:
 		a.setCondition(state.False, v1alpha1.ReasonChangingAuth, "Verifying passwords")
@@ -129,7 +131,7 @@ func changeAuth(v *state.View, a *Plan) {
 	case !a.rootUnknown.IsZero():
 		a.setCondition(state.False, a.rootUnknown.Reason, a.rootUnknown.Message)
 	case v.Auth.Store.Read && v.Auth.Store.Enabled:
-		a.Report.Revision, a.Report.Hash = v.Auth.Store.Revision, v.Auth.Hash
+		a.Report.Revision, a.Report.Hash = int64(v.Auth.Store.Revision), v.Auth.Hash //nolint:gosec // It counts changes.
 		a.setCondition(state.True, v1alpha1.ReasonAuthEnabled, a.summary(v.Auth))
 		a.warnOfNewlines(v.Auth.TrailingNewlines)
 	}
@@ -185,12 +187,11 @@ func describeSteps(steps []state.AuthStep) string {
 // disable turns authentication off, and then removes what the operator made.
 func (a *Plan) disable(store state.AuthStore) {
 	old := a.Report
-	a.Report = state.AuthReport{Managed: true, Enabled: store.Enabled, Users: old.Users, Roles: old.Roles}
-	if store.Enabled {
+	if a.Report = statusOf(store); store.Enabled {
+		a.Report.Users, a.Report.Roles = old.Users, old.Roles
 		a.add(state.AuthStep{Change: state.DisableAuth})
 		return
 	}
-	a.Report.Users, a.Report.Roles = nil, nil
 	for _, made := range old.Users {
 		if findUser(store.Users, made.Name) != nil {
 			a.Report.Users = append(a.Report.Users, made)
@@ -203,14 +204,24 @@ func (a *Plan) disable(store state.AuthStore) {
 			a.add(state.AuthStep{Change: state.RemoveRole, Role: made})
 		}
 	}
-	a.Report.Managed = len(a.steps) > 0
+	if len(a.steps) == 0 {
+		a.Report = nil
+	}
+}
+
+// statusOf returns a status that has only etcd's current mode.
+func statusOf(store state.AuthStore) *v1alpha1.AuthStatus {
+	if store.Enabled {
+		return &v1alpha1.AuthStatus{Mode: v1alpha1.AuthEnabled}
+	}
+	return &v1alpha1.AuthStatus{Mode: v1alpha1.AuthDisabled}
 }
 
 // reconcile brings what etcd has to what is asked for. It grants before it revokes, so that nobody is without access
 // in between, and turns authentication on last. Names go into the status before their users and roles are made.
 func (a *Plan) reconcile(auth state.Auth) {
-	store, old := auth.Store, a.Report
-	a.Report = state.AuthReport{Managed: true, Enabled: store.Enabled}
+	store, old := auth.Store, ptr.Deref(a.Report, v1alpha1.AuthStatus{})
+	a.Report = statusOf(store)
 	var later []state.AuthStep
 	for _, wanted := range auth.Roles {
 		later = append(later, a.reconcileRole(wanted, findRole(store.Roles, wanted.Name))...)
@@ -231,7 +242,7 @@ func (a *Plan) reconcile(auth state.Auth) {
 	for _, name := range []string{state.RootUser, state.OperatorUser} {
 		a.recordUser(name, state.LoginPassword)
 	}
-	slices.SortFunc(a.Report.Users, func(x, y state.AuthUserReport) int { return cmp.Compare(x.Name, y.Name) })
+	slices.SortFunc(a.Report.Users, func(x, y v1alpha1.AuthUserStatus) int { return cmp.Compare(x.Name, y.Name) })
 	slices.Sort(a.Report.Roles)
 }
 
@@ -240,9 +251,9 @@ func isOwn(user string) bool { return user == state.RootUser || user == state.Op
 func (a *Plan) add(steps ...state.AuthStep) { a.steps = append(a.steps, steps...) }
 
 // recordUser records a user as the operator's.
-func (a *Plan) recordUser(name string, login state.Login) {
-	if !slices.ContainsFunc(a.Report.Users, func(u state.AuthUserReport) bool { return u.Name == name }) {
-		a.Report.Users = append(a.Report.Users, state.AuthUserReport{Name: name, Login: login})
+func (a *Plan) recordUser(name string, login v1alpha1.AuthLogin) {
+	if !slices.ContainsFunc(a.Report.Users, func(u v1alpha1.AuthUserStatus) bool { return u.Name == name }) {
+		a.Report.Users = append(a.Report.Users, v1alpha1.AuthUserStatus{Name: name, Login: login})
 	}
 }
 
@@ -274,7 +285,7 @@ func sameRange(p, o state.Permission) bool {
 // reconcileUser makes a user, sets its password, and gives it the roles that it lacks. It returns what takes away. How a user that is there
 // proves who it is etcd does not say: that is known of those whose password it takes, and of those that the operator made. Any
 // other is removed, to be made as it should be at the next look.
-func (a *Plan) reconcileUser(wanted state.AuthUser, found *state.AuthUser, login state.Login, enabled bool) (later []state.AuthStep) {
+func (a *Plan) reconcileUser(wanted state.AuthUser, found *state.AuthUser, login v1alpha1.AuthLogin, enabled bool) (later []state.AuthStep) {
 	switch {
 	case found == nil && wanted.Login == state.LoginPassword && !wanted.Password:
 		return nil
@@ -313,7 +324,7 @@ func (a *Plan) reconcileUserRoles(wanted state.AuthUser, found *state.AuthUser) 
 }
 
 // removeOthers removes the users and roles that the operator made and that nobody asks for any more.
-func (a *Plan) removeOthers(auth state.Auth, old state.AuthReport) {
+func (a *Plan) removeOthers(auth state.Auth, old v1alpha1.AuthStatus) {
 	for _, found := range auth.Store.Users {
 		switch {
 		case isOwn(found.Name) || findUser(auth.Users, found.Name) != nil:
@@ -371,7 +382,7 @@ func findRole(roles []state.AuthRole, name string) *state.AuthRole {
 }
 
 // loginOf is how a user proves who it is that the operator made; empty if it did not.
-func loginOf(r state.AuthReport, user string) state.Login {
+func loginOf(r v1alpha1.AuthStatus, user string) v1alpha1.AuthLogin {
 	for _, made := range r.Users {
 		if made.Name == user {
 			return made.Login

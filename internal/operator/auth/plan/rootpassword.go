@@ -9,7 +9,7 @@ import (
 
 // keepsRootPassword reports whether root must stay as it is, because a generated password would lock its clients out.
 // The exception is a manual change in etcd of a password that was verified for the same Secrets and the same data.
-func (a *Plan) keepsRootPassword(auth state.Auth, old state.AuthReport) bool {
+func (a *Plan) keepsRootPassword(auth state.Auth, old v1alpha1.AuthStatus) bool {
 	root := findUser(auth.Store.Users, state.RootUser)
 	switch {
 	case auth.GeneratedRoot == "" || root == nil:

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -21,12 +22,12 @@ func TestRootPassword_IsNotReplacedByAGeneratedOne(t *testing.T) {
 			Hash: "current", GeneratedRoot: test.generated, Users: []state.AuthUser{{Name: state.RootUser, Login: state.LoginPassword, Password: true}},
 			Store: state.AuthStore{Enabled: true, Users: []state.AuthUser{{Name: state.RootUser, Proof: state.ProofRefused}}},
 		}
-		recorded := state.AuthReport{Hash: test.verifiedFor}
+		recorded := v1alpha1.AuthStatus{Hash: test.verifiedFor}
 		for attempt := range 2 {
-			p := &Plan{Report: recorded}
+			p := &Plan{Report: new(recorded)}
 			p.reconcile(auth)
 			sets := slices.ContainsFunc(p.steps, func(s state.AuthStep) bool { return s.Change == state.SetPassword })
-			if recorded = p.Report; sets != test.sets || sets != p.rootUnknown.IsZero() {
+			if recorded = *p.Report; sets != test.sets || sets != p.rootUnknown.IsZero() {
 				t.Errorf("%s, attempt %d: the steps are %v, and the problem is %v", name, attempt, p.steps, p.rootUnknown)
 			}
 		}

@@ -5,6 +5,8 @@ import (
 	"context"
 	"errors"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
@@ -41,14 +43,12 @@ func (r Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcile
 	}
 	decision, err := drillplan.Decide(observed.Observation)
 	if err != nil {
-		return drillResult(cluster, decision.Report, decision.Events), nil //nolint:nilerr // People are told. The next change of the spec starts another round.
+		return drillResult(cluster, decision), nil //nolint:nilerr // People are told. The next change of the spec starts another round.
 	}
-	results := metrics.DrillResults{Schedule: metrics.Schedule{Next: decision.Next, Overdue: decision.Overdue}, Reason: decision.Report.Condition.Reason}
-	if success := decision.Report.LastSuccess; success != nil {
-		results.SucceededAt, results.Took = success.Ended, success.Took
-	}
+	results := metrics.DrillResults{Schedule: metrics.Schedule{Next: decision.Next, Overdue: decision.Overdue}, Reason: decision.Condition.Reason}
+	results.SucceededAt, results.Took = state.TimeOf(decision.Status.DrillSucceededAt), ptr.Deref(decision.Status.DrillTook, metav1.Duration{}).Duration
 	metrics.Drills(name.Namespace, name.Name, results)
-	result := drillResult(cluster, decision.Report, decision.Events)
+	result := drillResult(cluster, decision)
 	result.RequeueAfter = decision.RequeueAfter
 	switch begin := decision.Begin; {
 	case begin != nil:
@@ -58,10 +58,9 @@ func (r Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcile
 			if err == nil || kube.IsRetryable(err) {
 				return err
 			}
-			report := decision.Report
-			report.WaitsFor = errtext.Line(err)
-			refused := state.Event{Warning: true, Reason: v1alpha1.ReasonDrillWaiting, Message: "A drill is due but waiting: " + report.WaitsFor}
-			return errors.Join(err, r.Report(ctx, drillResult(cluster, report, []state.Event{refused})))
+			decision.Status.DrillWaitsFor = errtext.Line(err)
+			decision.Events = []state.Event{{Warning: true, Reason: v1alpha1.ReasonDrillWaiting, Message: "A drill is due but waiting: " + errtext.Line(err)}}
+			return errors.Join(err, r.Report(ctx, drillResult(cluster, decision)))
 		}}
 	case decision.End:
 		// Its volume goes with it.
@@ -70,10 +69,15 @@ func (r Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcile
 	return result, nil
 }
 
-// drillResult writes a report and its events.
-func drillResult(cluster *v1alpha1.EtcdCluster, report drillplan.Report, events []state.Event) *reconcile.Result {
-	written, recorded := ToStatus(report, cluster.Generation), CurrentStatus(cluster)
-	return &reconcile.Result{Object: cluster, Writer: drillFieldManager, Status: &written, Recorded: &recorded, Events: events}
+// drillResult writes the status and the events of a decision.
+func drillResult(cluster *v1alpha1.EtcdCluster, d drillplan.Decision) *reconcile.Result {
+	written := &v1alpha1.EtcdClusterStatus{Backup: state.Optional(d.Status), Conditions: reconcile.OwnCondition(cluster, d.Condition)}
+	return &reconcile.Result{Object: cluster, Writer: drillFieldManager, Status: written, Recorded: recordedStatus(cluster), Events: d.Events}
+}
+
+// recordedStatus returns the part of the status that is about drills.
+func recordedStatus(cluster *v1alpha1.EtcdCluster) *v1alpha1.EtcdClusterStatus {
+	return &v1alpha1.EtcdClusterStatus{Backup: cluster.Status.Backup, Conditions: state.OnlyConditions(cluster.Status.Conditions, v1alpha1.ConditionDrilled)}
 }
 
 // hasDrills is whether somebody wants drills of a cluster, or something is left to do about earlier ones. It reads the EtcdCluster from the
@@ -86,7 +90,7 @@ func hasDrills(ctx context.Context, r *reconcile.Frame, name client.ObjectKey, c
 	if !cached.DeletionTimestamp.IsZero() || naming.IsDrill(cached) {
 		return false, nil // The garbage collector deletes the drill with its owner.
 	}
-	recorded := CurrentStatus(cached)
+	recorded := recordedStatus(cached)
 	if wanted := cached.Spec.Backup != nil && cached.Spec.Backup.Drill != nil; !wanted && recorded.Backup == nil && len(recorded.Conditions) == 0 {
 		drill := &v1alpha1.EtcdCluster{}
 		_, err := kube.Read(ctx, r.Client, client.ObjectKey{Namespace: name.Namespace, Name: naming.DrillName(name.Name)}, drill)

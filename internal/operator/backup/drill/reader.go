@@ -9,6 +9,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
@@ -59,7 +60,8 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 	observed := Observed{Source: built, Observation: drillplan.Observation{
 		Now: now, WatchedSince: r.WatchedSince(cluster.Namespace, now, time.Now()),
 		Cluster: cluster.Name, Name: naming.DrillName(cluster.Name), Since: cluster.CreationTimestamp.Time,
-		Size: catalog.DatabaseSize(built), Blocked: drillsBlockedBy(built), Recorded: Recorded(cluster),
+		Size: catalog.DatabaseSize(built), Blocked: drillsBlockedBy(built),
+		Recorded: ptr.Deref(cluster.Status.Backup, v1alpha1.BackupStatus{}), Condition: state.ClusterCondition(cluster, v1alpha1.ConditionDrilled),
 	}}
 	if b := cluster.Spec.Backup; b != nil && b.Drill != nil {
 		observed.Spec = &drillplan.Spec{Schedule: b.Drill.Schedule, TimeZone: b.Drill.TimeZone, Suspended: b.Suspend}

@@ -22,28 +22,12 @@ const (
 	evictionLimit = 3
 )
 
-// isToBeMadeAnew is whether an agent would begin with a pod that nobody wants any more. One that works comes to its end.
-func (a Agent) isToBeMadeAnew() bool { return a.Outdated && a.waits() }
-
-// waits is whether an agent has not begun, or is about to try again.
-func (a Agent) waits() bool {
-	return a.Exists && !a.Running && !a.Ended && !a.Terminating && !a.Foreign
-}
-
-// idleSince is since when an agent does nothing.
-func (a Agent) idleSince() time.Time {
-	if a.ChangedAt.After(a.Since) {
-		return a.ChangedAt
-	}
-	return a.Since
-}
-
 // elapsed is how long ago something was that an agent has done. Other clocks than the operator's tell that, which may differ by hours: it
 // cannot be longer ago than the operator itself has begun.
 func (o Observation) elapsed(kind task.Kind, since time.Time) time.Duration {
-	begun := o.Recorded.StartedAt
+	begun := state.TimeOf(o.Recorded.StartedAt)
 	if kind == task.Verify {
-		begun = o.Recorded.Condition(v1alpha1.ConditionComplete).Since
+		begun = o.Recorded.Condition(v1alpha1.ConditionComplete).LastTransitionTime.Time
 	}
 	if schedule.IsToCome(begun, o.Now) { // The operator's clock was ahead then.
 		return o.Now.Sub(since)
@@ -53,12 +37,12 @@ func (o Observation) elapsed(kind task.Kind, since time.Time) time.Duration {
 
 // isBlocked is whether people have to see to it that an agent gets on. They are not told of what passes in a moment. One that runs says only why the last try
 // failed.
-func (o Observation) isBlocked(kind task.Kind, agent Agent) bool {
+func (o Observation) isBlocked(kind task.Kind, agent state.Job) bool {
 	return agent.Message != "" && o.elapsed(kind, agent.Since) >= blockedAfter
 }
 
 // running says what an agent does, or why it does not.
-func (o Observation) running(kind task.Kind, what string, agent Agent) state.Problem {
+func (o Observation) running(kind task.Kind, what string, agent state.Job) state.Problem {
 	doing := state.Problem{Reason: v1alpha1.ReasonAgentRuns, Message: what}
 	if agent.Message != "" {
 		doing.Message += "; " + agent.Message
@@ -78,11 +62,12 @@ func (o Observation) starting(condition, what string) state.Problem {
 }
 
 // hopeless is why an agent is given up; empty if it is not.
-func (o Observation) hopeless(kind task.Kind, agent Agent) string {
+func (o Observation) hopeless(kind task.Kind, agent state.Job) string {
 	if !agent.Exists || agent.Ended || agent.Since.IsZero() {
 		return ""
 	}
-	switch idle, worked := o.elapsed(kind, agent.idleSince()), o.elapsed(kind, agent.Since); {
+	worked := o.elapsed(kind, agent.Since)
+	switch idle := min(o.elapsed(kind, agent.ChangedAt), worked); {
 	case agent.Evictions >= evictionLimit:
 		return fmt.Sprintf("gave up after the agent pod was evicted %d times: %s", agent.Evictions, agent.Message)
 	case !agent.Running && idle >= startLimit:
@@ -104,7 +89,7 @@ func (o Observation) limit() time.Duration {
 // endAgents removes agents that work although nobody waits for them. One that has failed is left for people to look at.
 func (o Observation) endAgents(d *Decision, kinds ...task.Kind) {
 	for _, kind := range kinds {
-		if agent := o.Agents[kind]; agent.Exists && !agent.Foreign && !agent.Ended && !agent.Terminating {
+		if agent := o.Agents[kind]; agent.IsRemovable() && !agent.Ended {
 			d.Actions = append(d.Actions, RemoveAgent{kind})
 			d.RequeueAfter = whileWaiting
 		}

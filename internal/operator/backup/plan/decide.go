@@ -44,7 +44,7 @@ func Decide(o Observation) Decision {
 		o.verify(d)
 		o.probe(d)
 	}
-	d.Report.Readiness = d.Report.readiness(o.Now)
+	d.Report.setReadiness(o.Now)
 	d.Events = append(d.Events, changeEvents(o.Recorded, d.Report)...)
 	return *d
 }
@@ -63,7 +63,7 @@ func (o Observation) storeBackup(d *Decision) {
 	switch {
 	case agent.Foreign:
 		o.wait(d, nameTaken(o.Name, kind))
-	case agent.Lost:
+	case agent.IsStranded():
 		o.abandon(d, kind)
 	case agent.Terminating:
 		d.RequeueAfter = whileWaiting
@@ -79,12 +79,12 @@ func (o Observation) storeBackup(d *Decision) {
 	case hopeless != "":
 		o.setComplete(d, v1alpha1.BackupPhaseFailed, state.False, state.Problem{Reason: v1alpha1.ReasonBackupFailed, Message: hopeless})
 		o.endAgents(d, kind)
-	case agent.isToBeMadeAnew():
+	case agent.NeedsNewPod():
 		o.replaceAgent(d, kind)
-	case kind == task.Backup && agent.waits() && o.ClusterProblem.Reason == v1alpha1.ReasonClusterUnavailable:
+	case kind == task.Backup && agent.IsWaiting() && o.ClusterProblem.Reason == v1alpha1.ReasonClusterUnavailable:
 		// It would fail again and again, and then for good. Another one begins once the cluster can be backed up.
 		o.replaceAgent(d, kind)
-		d.Report.StartedAt = time.Time{}
+		d.Report.StartedAt = nil
 		if agent.Unstored {
 			d.Report.Path = "" // By then the cluster may have another store, and nothing has to be removed from this one.
 		}
@@ -98,11 +98,11 @@ func (o Observation) storeBackup(d *Decision) {
 }
 
 // recordResult reports the outcome of an agent that has ended.
-func (o Observation) recordResult(d *Decision, kind task.Kind, agent Agent) {
+func (o Observation) recordResult(d *Decision, kind task.Kind, agent state.Job) {
 	switch {
-	case !agent.Failed && agent.Stored != nil:
-		d.Report.Stored = agent.Stored
-		o.setComplete(d, v1alpha1.BackupPhaseVerifying, state.True, state.Problem{Reason: v1alpha1.ReasonStored, Message: o.stored(agent.Stored)})
+	case !agent.Failed && agent.Backup != nil:
+		d.Report.setStored(agent.Backup)
+		o.setComplete(d, v1alpha1.BackupPhaseVerifying, state.True, state.Problem{Reason: v1alpha1.ReasonStored, Message: o.stored(agent.Backup)})
 		d.Actions = append(d.Actions, RemoveAgent{kind})
 		// The next agent needs the result of this one, which has to be recorded first.
 		if d.RequeueAfter = atOnce; !o.skipTrial(d) {
@@ -135,7 +135,7 @@ func (o Observation) startStoring(d *Decision, kind task.Kind) {
 	default:
 		d.Report.Path = o.Path
 		if d.Report.StartedAt.IsZero() {
-			d.Report.StartedAt = o.Now
+			d.Report.StartedAt = state.TimeTo(o.Now)
 		}
 		o.setComplete(d, v1alpha1.BackupPhaseRunning, state.False, o.starting(v1alpha1.ConditionComplete, "Starting the backup agent"))
 		d.Actions = append(d.Actions, StartAgent{kind})
@@ -148,7 +148,7 @@ func (o Observation) wait(d *Decision, what state.Problem) {
 	d.RequeueAfter = whileWaiting
 }
 
-func (o Observation) stored(s *Stored) string {
+func (o Observation) stored(s *task.Stored) string {
 	from := "member " + s.Member
 	if o.File != "" {
 		from = "file " + o.File

@@ -26,7 +26,7 @@ type world struct {
 
 func newWorld(change func(*Observation)) *world {
 	w := &world{started: map[task.Kind]int{}, Observation: Observation{
-		Now: now, Name: "nightly", Generation: 1, Verify: true, Path: "default/demo/1b4e/nightly-0", Agents: map[task.Kind]Agent{},
+		Now: now, Name: "nightly", Generation: 1, Verify: true, Path: "default/demo/1b4e/nightly-0", Agents: map[task.Kind]state.Job{},
 	}}
 	if change != nil {
 		change(&w.Observation)
@@ -39,7 +39,7 @@ func (w *world) step() Decision {
 	d := Decide(w.Observation)
 	w.Now = w.Now.Add(max(d.RequeueAfter, time.Second))
 	for _, e := range d.Events {
-		w.events = append(w.events, string(e.Reason))
+		w.events = append(w.events, e.Reason)
 	}
 	w.Recorded = d.Report
 	for _, action := range d.Actions {
@@ -50,7 +50,7 @@ func (w *world) step() Decision {
 			w.HasFinalizer, w.gone = false, w.Deleting
 		case StartAgent:
 			w.started[a.Kind]++
-			w.Agents[a.Kind] = Agent{Exists: true}
+			w.Agents[a.Kind] = state.Job{Exists: true}
 		case RemoveAgent:
 			delete(w.Agents, a.Kind)
 		case AbandonAgent:
@@ -77,7 +77,7 @@ func (w *world) settle(t *testing.T) Decision {
 	return Decision{}
 }
 
-func (w *world) ends(kind task.Kind, agent Agent) {
+func (w *world) ends(kind task.Kind, agent state.Job) {
 	agent.Exists, agent.Ended, agent.EndedAt = true, true, w.Now
 	w.Agents[kind] = agent
 }
@@ -95,7 +95,7 @@ func (w *world) is(t *testing.T, phase v1alpha1.BackupPhase, complete, verified 
 	}
 }
 
-var stored = &Stored{Ended: now, Member: "demo-1", Version: "3.6.18", Revision: 42, Keys: 7, Size: 3 << 20, StoredSize: 1 << 20}
+var stored = &task.Stored{Ended: now, Member: "demo-1", Version: "3.6.18", Revision: 42, Keys: 7, Size: 3 << 20, StoredSize: 1 << 20}
 
 // taken is a backup that is complete, and about to be tried out if that is wanted.
 func taken(t *testing.T, change func(*Observation)) *world {
@@ -106,7 +106,7 @@ func taken(t *testing.T, change func(*Observation)) *world {
 	if w.Adopted {
 		kind = task.Inspect
 	}
-	w.ends(kind, Agent{Stored: stored})
+	w.ends(kind, state.Job{Result: task.Result{Backup: stored}})
 	w.settle(t)
 	return w
 }
@@ -116,18 +116,18 @@ func TestABackupIsMadeAndTriedOut(t *testing.T) {
 	if d := w.step(); !reflect.DeepEqual(d.Actions, []Action{AddFinalizer{}}) || w.Recorded.Path != "" {
 		t.Fatalf("first of all the object is held: %+v", d)
 	}
-	if d := w.step(); !reflect.DeepEqual(d.Actions, []Action{StartAgent{task.Backup}}) || d.Report.Path != w.Path || !d.Report.StartedAt.Equal(w.Recorded.StartedAt) {
+	if d := w.step(); !reflect.DeepEqual(d.Actions, []Action{StartAgent{task.Backup}}) || d.Report.Path != w.Path || !state.TimeOf(d.Report.StartedAt).Equal(state.TimeOf(w.Recorded.StartedAt)) {
 		t.Fatalf("where it will be is recorded before anything is there: %+v", d)
 	}
 	w.settle(t)
 	w.is(t, v1alpha1.BackupPhaseRunning, state.False, state.Unknown)
-	w.ends(task.Backup, Agent{Stored: stored})
+	w.ends(task.Backup, state.Job{Result: task.Result{Backup: stored}})
 	w.settle(t)
 	w.is(t, v1alpha1.BackupPhaseVerifying, state.True, state.Unknown, "Backed up 7 keys at revision 42 from member demo-1 (etcd 3.6.18): 3 MiB, stored as 1 MiB")
 	if _, there := w.Agents[task.Backup]; there {
 		t.Error("the first agent is left")
 	}
-	w.ends(task.Verify, Agent{Took: 2 * time.Second})
+	w.ends(task.Verify, state.Job{Result: task.Result{Trial: &task.Verified{Took: 2 * time.Second}}})
 	w.settle(t)
 	w.is(t, v1alpha1.BackupPhaseCompleted, state.True, state.True, "in 2s", "key count match")
 	if len(w.Agents) > 0 || w.started[task.Backup] != 1 || w.started[task.Verify] != 1 {
@@ -165,7 +165,7 @@ func TestWaitsBeforeABackup(t *testing.T) {
 		"for the cluster":        {func(o *Observation) { o.ClusterProblem = cluster }, "no voter"},
 		"for the store":          {func(o *Observation) { o.StoreProblem = store }, "no Secret"},
 		"for the store, adopted": {func(o *Observation) { o.StoreProblem, o.Adopted = store, true }, "no Secret"},
-		"for a name": {func(o *Observation) { o.Agents[task.Backup] = Agent{Exists: true, Foreign: true} },
+		"for a name": {func(o *Observation) { o.Agents[task.Backup] = state.Job{Exists: true, Foreign: true} },
 			"Job nightly-backup exists and does not belong to this backup"},
 	} {
 		w := newWorld(c.change)
@@ -190,10 +190,10 @@ func TestWaitsBeforeABackup(t *testing.T) {
 func TestABackupThatFails(t *testing.T) {
 	w := newWorld(nil)
 	w.settle(t)
-	w.Agents[task.Backup] = Agent{Exists: true, Message: "the bucket is away"}
+	w.Agents[task.Backup] = state.Job{Exists: true, Message: "the bucket is away"}
 	w.settle(t)
 	w.is(t, v1alpha1.BackupPhaseRunning, state.False, state.Unknown, "the bucket is away")
-	w.ends(task.Backup, Agent{Failed: true, Message: "the bucket is still away"})
+	w.ends(task.Backup, state.Job{Failed: true, Message: "the bucket is still away"})
 	w.settle(t)
 	w.is(t, v1alpha1.BackupPhaseFailed, state.False, state.Unknown, "the bucket is still away")
 	delete(w.Agents, task.Backup)
@@ -220,7 +220,7 @@ func TestABackupOfWhichNothingIsStored(t *testing.T) {
 	for unstored, started := range map[bool]int{true: 0, false: 1} {
 		w := newWorld(nil)
 		w.settle(t)
-		w.ends(task.Backup, Agent{Failed: true, Unstored: unstored, Message: "there is no such bucket"})
+		w.ends(task.Backup, state.Job{Failed: true, Unstored: unstored, Message: "there is no such bucket"})
 		w.settle(t)
 		w.is(t, v1alpha1.BackupPhaseFailed, state.False, state.Unknown, "there is no such bucket")
 		w.Deleting = true
@@ -236,21 +236,21 @@ func TestABackupWaitsForItsCluster(t *testing.T) {
 	w := newWorld(nil)
 	w.settle(t)
 	w.ClusterProblem = state.Problem{Reason: v1alpha1.ReasonClusterUnavailable, Message: "no voter"}
-	w.Agents[task.Backup] = Agent{Exists: true, Running: true}
+	w.Agents[task.Backup] = state.Job{Exists: true, Running: true}
 	w.settle(t)
 	w.is(t, v1alpha1.BackupPhaseRunning, state.False, state.Unknown)
-	w.Agents[task.Backup] = Agent{Exists: true, Unstored: true, Message: "no member can be asked"}
+	w.Agents[task.Backup] = state.Job{Exists: true, Unstored: true, Message: "no member can be asked"}
 	w.settle(t)
 	w.is(t, v1alpha1.BackupPhasePending, state.False, state.Unknown, "no voter")
 	if len(w.Agents) > 0 || w.started[task.Backup] != 1 || !w.Recorded.StartedAt.IsZero() || w.Recorded.Path != "" {
-		t.Errorf("agents %+v, started %v at %s, to be at %q", w.Agents, w.started, w.Recorded.StartedAt, w.Recorded.Path)
+		t.Errorf("agents %+v, started %v at %s, to be at %q", w.Agents, w.started, state.TimeOf(w.Recorded.StartedAt), w.Recorded.Path)
 	}
 	w.ClusterProblem = state.Problem{}
 	before := w.Now
 	w.settle(t)
 	w.is(t, v1alpha1.BackupPhaseRunning, state.False, state.Unknown)
-	if w.started[task.Backup] != 2 || w.Recorded.StartedAt.Before(before) {
-		t.Errorf("started %v at %s", w.started, w.Recorded.StartedAt)
+	if w.started[task.Backup] != 2 || state.TimeOf(w.Recorded.StartedAt).Before(before) {
+		t.Errorf("started %v at %s", w.started, state.TimeOf(w.Recorded.StartedAt))
 	}
 }
 
@@ -260,12 +260,12 @@ func TestAnAgentThatWasToGo(t *testing.T) {
 	w := newWorld(nil)
 	w.settle(t)
 	w.ClusterProblem = state.Problem{Reason: v1alpha1.ReasonClusterUnavailable, Message: "no voter"}
-	left := Agent{Exists: true, Unstored: true, Message: "no member can be asked"}
+	left := state.Job{Exists: true, Unstored: true, Message: "no member can be asked"}
 	w.Agents[task.Backup] = left
 	w.step()
 	w.Agents[task.Backup], w.ClusterProblem = left, state.Problem{}
 	w.settle(t)
-	w.ends(task.Backup, Agent{Stored: stored})
+	w.ends(task.Backup, state.Job{Result: task.Result{Backup: stored}})
 	w.settle(t)
 	if w.is(t, v1alpha1.BackupPhaseVerifying, state.True, state.Unknown); w.Recorded.Path != w.Path {
 		t.Errorf("it is at %q, not at %q", w.Recorded.Path, w.Path)
@@ -293,12 +293,12 @@ func TestABackupOfAClusterThatWasMadeAnew(t *testing.T) {
 func TestAResultThatIsLost(t *testing.T) {
 	w := newWorld(nil)
 	w.settle(t)
-	w.ends(task.Backup, Agent{})
+	w.ends(task.Backup, state.Job{})
 	w.settle(t)
 	w.is(t, v1alpha1.BackupPhaseRunning, state.False, state.Unknown)
-	w.ends(task.Backup, Agent{Stored: stored})
+	w.ends(task.Backup, state.Job{Result: task.Result{Backup: stored}})
 	w.settle(t)
-	w.ends(task.Verify, Agent{})
+	w.ends(task.Verify, state.Job{})
 	w.settle(t)
 	w.is(t, v1alpha1.BackupPhaseVerifying, state.True, state.Unknown)
 	if w.started[task.Backup] != 2 || w.started[task.Verify] != 2 {
@@ -309,17 +309,17 @@ func TestAResultThatIsLost(t *testing.T) {
 func TestTrials(t *testing.T) {
 	for name, c := range map[string]struct {
 		change   func(*Observation)
-		agent    *Agent
+		agent    *state.Job
 		verified state.ConditionStatus
 		reason   state.Reason
 	}{
 		"not wanted":        {change: func(o *Observation) { o.Verify = false }, verified: state.Unknown, reason: v1alpha1.ReasonNotWanted},
 		"no key":            {change: func(o *Observation) { o.Encrypted = true }, verified: state.Unknown, reason: v1alpha1.ReasonIdentityMissing},
-		"a key":             {change: func(o *Observation) { o.Encrypted, o.Readable = true, true }, agent: &Agent{Took: 1}, verified: state.True, reason: v1alpha1.ReasonRestored},
-		"of what is there":  {change: func(o *Observation) { o.Adopted = true }, agent: &Agent{Took: 1}, verified: state.True, reason: v1alpha1.ReasonRestored},
-		"it is not that":    {agent: &Agent{Failed: true, Differs: true, Message: "a bit is wrong"}, verified: state.False, reason: v1alpha1.ReasonContentDiffers},
-		"it could not be":   {agent: &Agent{Failed: true, Message: "no room"}, verified: state.Unknown, reason: v1alpha1.ReasonTrialFailed},
-		"the name is taken": {change: func(o *Observation) { o.Agents[task.Verify] = Agent{Exists: true, Foreign: true} }, verified: state.Unknown, reason: v1alpha1.ReasonNameTaken},
+		"a key":             {change: func(o *Observation) { o.Encrypted, o.Readable = true, true }, agent: &state.Job{Result: task.Result{Trial: &task.Verified{Took: 1}}}, verified: state.True, reason: v1alpha1.ReasonRestored},
+		"of what is there":  {change: func(o *Observation) { o.Adopted = true }, agent: &state.Job{Result: task.Result{Trial: &task.Verified{Took: 1}}}, verified: state.True, reason: v1alpha1.ReasonRestored},
+		"it is not that":    {agent: &state.Job{Failed: true, Result: task.Result{Differs: true}, Message: "a bit is wrong"}, verified: state.False, reason: v1alpha1.ReasonContentDiffers},
+		"it could not be":   {agent: &state.Job{Failed: true, Message: "no room"}, verified: state.Unknown, reason: v1alpha1.ReasonTrialFailed},
+		"the name is taken": {change: func(o *Observation) { o.Agents[task.Verify] = state.Job{Exists: true, Foreign: true} }, verified: state.Unknown, reason: v1alpha1.ReasonNameTaken},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := taken(t, c.change)
@@ -344,14 +344,14 @@ func TestTrials(t *testing.T) {
 func TestADoubtfulBackup(t *testing.T) {
 	const doubt = "it was taken from member demo-1"
 	for name, c := range map[string]struct {
-		trial    *Agent
+		trial    *state.Job
 		verified state.ConditionStatus
 		reason   state.Reason
 	}{
-		"it was verified":        {&Agent{Took: 1}, state.Unknown, v1alpha1.ReasonMemberWasWrong},
+		"it was verified":        {&state.Job{Result: task.Result{Trial: &task.Verified{Took: 1}}}, state.Unknown, v1alpha1.ReasonMemberWasWrong},
 		"it is being tried":      {nil, state.Unknown, v1alpha1.ReasonMemberWasWrong},
-		"it could not be":        {&Agent{Failed: true}, state.Unknown, v1alpha1.ReasonMemberWasWrong},
-		"it was known to be bad": {&Agent{Failed: true, Differs: true}, state.False, v1alpha1.ReasonContentDiffers},
+		"it could not be":        {&state.Job{Failed: true}, state.Unknown, v1alpha1.ReasonMemberWasWrong},
+		"it was known to be bad": {&state.Job{Failed: true, Result: task.Result{Differs: true}}, state.False, v1alpha1.ReasonContentDiffers},
 	} {
 		w := taken(t, nil)
 		if c.trial != nil {
@@ -375,10 +375,10 @@ func TestADoubtfulBackup(t *testing.T) {
 // A trial that failed is repeated when the spec has changed. One that found a difference, or none, is not.
 func TestATrialIsRepeatedForAnotherSpec(t *testing.T) {
 	for name, c := range map[string]struct {
-		agent Agent
+		agent state.Job
 		again int
 	}{
-		"not tried": {Agent{Failed: true}, 2}, "differs": {Agent{Failed: true, Differs: true}, 1}, "verified": {Agent{Took: 1}, 1},
+		"not tried": {state.Job{Failed: true}, 2}, "differs": {state.Job{Failed: true, Result: task.Result{Differs: true}}, 1}, "verified": {state.Job{Result: task.Result{Trial: &task.Verified{Took: 1}}}, 1},
 	} {
 		w := taken(t, nil)
 		w.ends(task.Verify, c.agent)
@@ -409,7 +409,7 @@ func TestDeletion(t *testing.T) {
 		if w.gone || w.started[task.Delete] != 1 {
 			t.Fatalf("gone %v, started %v", w.gone, w.started)
 		}
-		w.ends(task.Delete, Agent{})
+		w.ends(task.Delete, state.Job{})
 		if w.settle(t); !w.gone {
 			t.Error("it stays")
 		}
@@ -436,7 +436,7 @@ func TestDeletion(t *testing.T) {
 		if d := w.step(); !reflect.DeepEqual(d.Actions, []Action{RemoveAgent{task.Backup}}) {
 			t.Fatalf("the agent is ended first: %+v", d.Actions)
 		}
-		w.Agents[task.Backup] = Agent{Exists: true, Terminating: true}
+		w.Agents[task.Backup] = state.Job{Exists: true, Terminating: true}
 		if w.settle(t); w.started[task.Delete] != 0 {
 			t.Error("data is removed while an agent may still write")
 		}
@@ -448,7 +448,7 @@ func TestDeletion(t *testing.T) {
 	t.Run("the store is away", func(t *testing.T) {
 		w := complete(t)
 		w.settle(t)
-		w.ends(task.Delete, Agent{Failed: true, Message: "the bucket is away"})
+		w.ends(task.Delete, state.Job{Failed: true, Message: "the bucket is away"})
 		w.step()
 		w.is(t, v1alpha1.BackupPhaseDeleting, state.True, state.Unknown, "the bucket is away; to keep the data in the store, set spec.deletionPolicy to Retain")
 		for range 20 {
@@ -466,7 +466,7 @@ func TestDeletion(t *testing.T) {
 		w := complete(t)
 		for w.Now.Sub(w.DeletingSince) < 24*time.Hour {
 			if w.Agents[task.Delete].Exists && !w.Agents[task.Delete].Ended {
-				w.ends(task.Delete, Agent{Failed: true, Message: "the bucket is away"})
+				w.ends(task.Delete, state.Job{Failed: true, Message: "the bucket is away"})
 			}
 			w.step()
 		}
@@ -477,7 +477,7 @@ func TestDeletion(t *testing.T) {
 	t.Run("the store keeps it", func(t *testing.T) {
 		w := complete(t)
 		w.settle(t)
-		w.ends(task.Delete, Agent{Failed: true, Retained: true, Message: "it is kept until May"})
+		w.ends(task.Delete, state.Job{Failed: true, Result: task.Result{Retained: true}, Message: "it is kept until May"})
 		for w.Now.Sub(w.DeletingSince) < 23*time.Hour {
 			w.step()
 		}

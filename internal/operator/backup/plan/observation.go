@@ -60,37 +60,6 @@ type Observation struct {
 	StoreLeft bool
 	// ClusterProblem is why it cannot be taken from the cluster now, and StoreProblem why the store cannot be used.
 	ClusterProblem, StoreProblem state.Problem
-	Agents                       map[task.Kind]Agent
+	Agents                       map[task.Kind]state.Job
 	Recorded                     Report
-}
-
-// Agent is the state of a Job.
-type Agent struct {
-	Exists bool
-	// Foreign is one of the name of ours that is not ours.
-	Foreign     bool
-	Terminating bool
-	// Ended is whether it will not run again, and Failed whether it has failed. Differs is whether it failed because the backup has other
-	// data than the cluster had, and Retained whether the store was told to keep what is to be deleted.
-	Ended, Failed, Differs, Retained bool
-	// Unstored is whether it has written nothing to the store.
-	Unstored bool
-	EndedAt  time.Time
-	// Since is when its Job was made, Running whether its pod runs, and ChangedAt when that last began or ended.
-	Since, ChangedAt time.Time
-	Running          bool
-	// Outdated is whether the spec asks for another pod by now.
-	Outdated bool
-	// Lost is whether its pod was to have ended long ago: its node is gone, and may never say what became of it.
-	Lost bool
-	// Evictions is how often the kubelet has ended its pod, for which its node had no room.
-	Evictions int
-	// Message is why it does not get on, or failed.
-	Message string
-	// Stored and Took are what it found out; nil and 0 if that cannot be read any more.
-	Stored *Stored
-	Took   time.Duration
-	// Present reports that a probe has found the backup, and Missing is the store's error if the backup is gone.
-	Present bool
-	Missing string
 }

@@ -29,7 +29,7 @@ func (o Observation) probe(d *Decision) {
 	switch {
 	case agent.Foreign:
 		o.startProbe(d, nameTaken(o.Name, task.Probe))
-	case agent.Lost:
+	case agent.IsStranded():
 		o.abandon(d, task.Probe)
 	case agent.Terminating:
 		d.requeueWithin(whileWaiting)
@@ -66,14 +66,14 @@ func (o Observation) nextProbe(r Report) (wait time.Duration, wanted bool) {
 	if r.Phase != v1alpha1.BackupPhaseCompleted || verified.Reason == v1alpha1.ReasonContentDiffers {
 		return 0, false
 	}
-	last := r.CheckedAt
+	last := state.TimeOf(r.CheckedAt)
 	if last.IsZero() {
-		last = verified.Since
+		last = verified.LastTransitionTime.Time
 	}
 	interval := min(max(time.Duration(o.FleetSize)*probeIntervalPerCluster, probeInterval), maxFleetInterval)
 	switch {
 	case r.Missing():
-		interval = min(max(last.Sub(verified.Since), interval), maxProbeInterval)
+		interval = min(max(last.Sub(verified.LastTransitionTime.Time), interval), maxProbeInterval)
 	case !o.SuspectSince.Before(last) && !o.SuspectSince.After(o.Now):
 		return 0, true
 	case !o.RecoveryPoint:
@@ -84,8 +84,8 @@ func (o Observation) nextProbe(r Report) (wait time.Duration, wanted bool) {
 }
 
 // concludeProbe records the result of a probe that has ended or timed out.
-func (o Observation) concludeProbe(d *Decision, agent Agent) {
-	d.Report.CheckedAt = o.Now
+func (o Observation) concludeProbe(d *Decision, agent state.Job) {
+	d.Report.CheckedAt = state.TimeTo(o.Now)
 	switch {
 	case agent.Missing != "":
 		o.conclude(d, state.False, v1alpha1.ReasonDataMissing, "The backup is no longer in the store: "+agent.Missing)
@@ -99,7 +99,7 @@ func (o Observation) concludeProbe(d *Decision, agent Agent) {
 
 // probeFailed records an inconclusive probe. It changes no condition, because an unreachable store says nothing about the backup.
 func (r Report) probeFailed(now time.Time, cause string) (Report, []state.Event) {
-	r.CheckedAt = now
+	r.CheckedAt = state.TimeTo(now)
 	return r, []state.Event{{Warning: true, Reason: v1alpha1.ReasonStoreCheckFailed, Message: "Could not check whether the backup is still in the store: " + cause}}
 }
 

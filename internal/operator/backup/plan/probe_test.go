@@ -13,7 +13,7 @@ import (
 func verifiedBackup(t *testing.T) *world {
 	t.Helper()
 	w := taken(t, nil)
-	w.ends(task.Verify, Agent{Took: time.Second})
+	w.ends(task.Verify, state.Job{Result: task.Result{Trial: &task.Verified{Took: time.Second}}})
 	w.settle(t)
 	return w
 }
@@ -25,7 +25,7 @@ func (w *world) probedAfter() time.Duration {
 		at := w.Now
 		d := w.step()
 		if w.started[task.Probe] > before {
-			w.Agents[task.Probe] = Agent{Exists: true, Since: at}
+			w.Agents[task.Probe] = state.Job{Exists: true, Since: at}
 			return at.Sub(start).Round(time.Minute)
 		}
 		if d.RequeueAfter == 0 {
@@ -36,7 +36,7 @@ func (w *world) probedAfter() time.Duration {
 }
 
 // probeEnds lets the running probe end, and reconciles once.
-func (w *world) probeEnds(agent Agent) {
+func (w *world) probeEnds(agent state.Job) {
 	w.ends(task.Probe, agent)
 	w.step()
 }
@@ -57,7 +57,7 @@ func TestBackupSlot(t *testing.T) {
 		t.Error("a backup that is being verified has no slot")
 	}
 	blocked, _ := w.Recorded.Refused(w.Now, task.Verify, "quota exceeded")
-	if start := blocked.StartedAt; !blocked.HoldsSlot(start.Add(4*time.Minute)) || blocked.HoldsSlot(start.Add(5*time.Minute)) {
+	if start := state.TimeOf(blocked.StartedAt); !blocked.HoldsSlot(start.Add(4*time.Minute)) || blocked.HoldsSlot(start.Add(5*time.Minute)) {
 		t.Error("a blocked backup must keep its slot for five minutes")
 	}
 	if verifiedBackup(t).Recorded.HoldsSlot(w.Now) {
@@ -71,7 +71,7 @@ func TestProbe_MarksAMissingBackupUntilItReturns(t *testing.T) {
 		t.Fatalf("an older backup is probed after %s", after)
 	}
 	w.RecoveryPoint = true
-	for _, result := range []Agent{{Present: true}, {Missing: "object not found"}} {
+	for _, result := range []state.Job{{Result: task.Result{Present: true}}, {Result: task.Result{Missing: "object not found"}}} {
 		w.is(t, v1alpha1.BackupPhaseCompleted, state.True, state.True)
 		if after := w.probedAfter(); after != 5*time.Minute {
 			t.Fatalf("probed after %s", after)
@@ -83,14 +83,14 @@ func TestProbe_MarksAMissingBackupUntilItReturns(t *testing.T) {
 		if after := w.probedAfter(); after < want || after > want+time.Minute {
 			t.Fatalf("a missing backup is probed after %s, want %s", after, want)
 		}
-		w.probeEnds(Agent{Missing: "object not found"})
+		w.probeEnds(state.Job{Result: task.Result{Missing: "object not found"}})
 		w.is(t, v1alpha1.BackupPhaseCompleted, state.True, state.False, "The backup is no longer in the store: object not found")
 	}
 	w.probedAfter()
-	w.probeEnds(Agent{Present: true})
+	w.probeEnds(state.Job{Result: task.Result{Present: true}})
 	w.settle(t)
 	w.is(t, v1alpha1.BackupPhaseVerifying, state.True, state.Unknown)
-	w.ends(task.Verify, Agent{Took: time.Second})
+	w.ends(task.Verify, state.Job{Result: task.Result{Trial: &task.Verified{Took: time.Second}}})
 	w.settle(t)
 	w.is(t, v1alpha1.BackupPhaseCompleted, state.True, state.True)
 }
@@ -101,7 +101,7 @@ func TestProbe_FollowsAFailedRestoreOnce(t *testing.T) {
 	if after := w.probedAfter(); after != 0 {
 		t.Fatalf("probed after %s", after)
 	}
-	w.probeEnds(Agent{Present: true})
+	w.probeEnds(state.Job{Result: task.Result{Present: true}})
 	if after := w.probedAfter(); after != -1 {
 		t.Errorf("probed again after %s", after)
 	}
@@ -109,7 +109,10 @@ func TestProbe_FollowsAFailedRestoreOnce(t *testing.T) {
 
 func TestProbe_KeepsTheVerdictIfInconclusive(t *testing.T) {
 	for name, fail := range map[string]func(*world){
-		"the store refuses":  func(w *world) { w.probedAfter(); w.ends(task.Probe, Agent{Failed: true, Message: "access is denied"}) },
+		"the store refuses": func(w *world) {
+			w.probedAfter()
+			w.ends(task.Probe, state.Job{Failed: true, Message: "access is denied"})
+		},
 		"the pod is pending": func(w *world) { w.probedAfter(); w.Now = w.Now.Add(probeInterval) },
 		"the Secret is gone": func(w *world) {
 			w.Now, w.StoreProblem = w.Now.Add(probeInterval), state.Problem{Reason: "StoreMissing", Message: "no Secret"}

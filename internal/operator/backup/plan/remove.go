@@ -43,7 +43,7 @@ func (o Observation) endWork(d *Decision) (working bool) {
 		if agent := o.Agents[kind]; agent.Exists && !agent.Foreign {
 			working = true
 			switch {
-			case agent.Lost:
+			case agent.IsStranded():
 				d.Actions = append(d.Actions, AbandonAgent{kind})
 			case !agent.Terminating:
 				d.Actions = append(d.Actions, RemoveAgent{kind})
@@ -74,10 +74,10 @@ func (o Observation) removeData(d *Decision) {
 		if o.Now.Sub(agent.EndedAt) >= rest && !agent.Terminating || agent.Outdated {
 			d.Actions = append(d.Actions, RemoveAgent{task.Delete})
 		}
-	case agent.Lost:
+	case agent.IsStranded():
 		say(state.Problem{Reason: v1alpha1.ReasonDeleting, Message: "The agent's node is unreachable: starting another agent to delete the data"})
 		d.Actions = append(d.Actions, AbandonAgent{task.Delete})
-	case agent.isToBeMadeAnew():
+	case agent.NeedsNewPod():
 		say(state.Problem{Reason: v1alpha1.ReasonDeleting, Message: "Retrying the deletion of the data from the store"})
 		d.Actions = append(d.Actions, RemoveAgent{task.Delete})
 	case agent.Exists:

@@ -11,54 +11,29 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
-// Stored is a backup in the store.
-type Stored struct {
-	Began, Ended time.Time
-	Member       string
-	Version      string
-	ClusterID    string
-	Revision     int64
-	Keys         int64
-	Hash         uint32
-	Size         int64
-	StoredSize   int64
-	Recipients   []string
-}
+// Report is the status of an EtcdBackup.
+type Report v1alpha1.EtcdBackupStatus
 
-// Report is the status of an EtcdBackup as a plain value.
-type Report struct {
-	ObservedGeneration int64
-	Phase              v1alpha1.BackupPhase
-	Conditions         []state.Condition
-	// Readiness are the conditions for deployment tools, which follow from these.
-	Readiness []state.Condition
-	// Path is where it is, or may be in part: it is recorded before anything is written there.
-	Path       string
-	StartedAt  time.Time
-	Stored     *Stored
-	VerifiedAt time.Time
-	Took       time.Duration
-	// CheckedAt is when the last probe ended.
-	CheckedAt time.Time
-}
-
-// Condition finds a condition of the report.
+// Condition returns a condition of the report, which is empty if it is missing.
 func (r Report) Condition(kind string) state.Condition {
-	for _, c := range r.Conditions {
-		if c.Type == kind {
-			return c
-		}
-	}
-	return state.Condition{}
+	return state.FindCondition(r.Conditions, kind)
 }
 
 // Trouble is why a backup is not made, has failed, or could not be tried out. It is empty while all goes well.
-func (r Report) Trouble() state.Problem {
-	return state.BackupConditions{Complete: r.Condition(v1alpha1.ConditionComplete), Verified: r.Condition(v1alpha1.ConditionVerified)}.Trouble()
+func (r Report) Trouble() state.Problem { return state.BackupConditionsOf(r.Conditions).Trouble() }
+
+// setStored records the backup that an agent has stored or found.
+func (r *Report) setStored(s *task.Stored) {
+	r.CompletedAt, r.Member, r.Version, r.ClusterID = state.TimeTo(s.Ended), s.Member, s.Version, s.ClusterID
+	r.Revision, r.Keys, r.HashKV = s.Revision, s.Keys, int64(s.Hash)
+	r.SnapshotSize, r.StoredSize, r.Encryption = state.InBytes(s.Size), state.InBytes(s.StoredSize), nil
+	if len(s.Recipients) > 0 {
+		r.Encryption = &v1alpha1.BackupEncryption{Recipients: s.Recipients}
+	}
 }
 
-// readiness is what deployment tools are told.
-func (r Report) readiness(now time.Time) []state.Condition {
+// setReadiness completes the conditions with those for deployment tools.
+func (r *Report) setReadiness(now time.Time) {
 	complete := r.Condition(v1alpha1.ConditionComplete)
 	ready, stalled := complete, false
 	if complete.Status == state.True && r.Phase != v1alpha1.BackupPhaseDeleting {
@@ -72,10 +47,10 @@ func (r Report) readiness(now time.Time) []state.Condition {
 	case r.Phase == v1alpha1.BackupPhaseCompleted, r.Phase == v1alpha1.BackupPhaseFailed:
 		ready.Status, stalled = state.False, true
 	default:
-		stalled = !slices.Contains(patient, ready.Reason) && now.Sub(ready.Since) >= incident.StalledAfter
+		stalled = !slices.Contains(patient, ready.Reason) && now.Sub(ready.LastTransitionTime.Time) >= incident.StalledAfter
 		ready.Status = state.False
 	}
-	return state.Readiness(r.Readiness, now, ready, stalled)
+	r.Conditions = state.ForGeneration(r.ObservedGeneration, state.WithoutReadiness(r.Conditions), state.Readiness(r.Conditions, now, ready, stalled))
 }
 
 // Refused is the report once the API server has refused to make an agent, and what people are told. It stays so until there is one.
@@ -91,25 +66,20 @@ func (r Report) Refused(now time.Time, kind task.Kind, message string) (Report, 
 	default:
 	}
 	r.setCondition(now, condition, status, state.Problem{Reason: v1alpha1.ReasonAgentBlocked, Message: message})
-	r.Readiness = r.readiness(now)
+	r.setReadiness(now)
 	return r, changeEvents(before, r)
 }
 
 // setCondition sets a condition.
 func (r *Report) setCondition(now time.Time, kind string, status state.ConditionStatus, p state.Problem) {
-	next := state.Condition{Type: kind, Status: status, Reason: p.Reason, Message: p.Message}.Following(r.Condition(kind), now)
-	r.Conditions = slices.Clone(r.Conditions)
-	if i := slices.IndexFunc(r.Conditions, func(c state.Condition) bool { return c.Type == kind }); i >= 0 {
-		r.Conditions[i] = next
-	} else {
-		r.Conditions = append(r.Conditions, next)
-	}
+	next := state.Following(state.Condition{Type: kind, Status: status, Reason: p.Reason, Message: p.Message}, r.Condition(kind), now)
+	r.Conditions = state.WithCondition(r.Conditions, next)
 }
 
 // changeEvents are events for the conditions whose status or reason has changed. There is none for a trial that waits for the backup.
 func changeEvents(old, now Report) []state.Event {
 	var events []state.Event
-	for _, c := range now.Conditions {
+	for _, c := range state.WithoutReadiness(now.Conditions) {
 		before := old.Condition(c.Type)
 		if before.Status == c.Status && before.Reason == c.Reason || c.Reason == v1alpha1.ReasonNotComplete {
 			continue

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
@@ -13,7 +15,7 @@ import (
 func (o Observation) verify(d *Decision) {
 	// The result of the first agent is recorded by now.
 	for _, kind := range []task.Kind{task.Backup, task.Inspect} {
-		if first := o.Agents[kind]; first.Exists && !first.Foreign && !first.Terminating {
+		if o.Agents[kind].IsRemovable() {
 			d.Actions = append(d.Actions, RemoveAgent{kind})
 		}
 	}
@@ -34,7 +36,7 @@ func (o Observation) verify(d *Decision) {
 	case agent.Foreign:
 		o.conclude(d, state.Unknown, v1alpha1.ReasonNameTaken, nameTaken(o.Name, task.Verify).Message)
 		d.RequeueAfter = whileWaiting
-	case agent.Lost:
+	case agent.IsStranded():
 		o.abandon(d, task.Verify)
 	case agent.Terminating:
 		d.RequeueAfter = whileWaiting
@@ -43,7 +45,7 @@ func (o Observation) verify(d *Decision) {
 	case o.hopeless(task.Verify, agent) != "":
 		o.conclude(d, state.Unknown, v1alpha1.ReasonTrialFailed, o.hopeless(task.Verify, agent))
 		o.endAgents(d, task.Verify)
-	case agent.isToBeMadeAnew():
+	case agent.NeedsNewPod():
 		o.replaceAgent(d, task.Verify)
 	default:
 		o.runTrial(d, agent)
@@ -84,15 +86,16 @@ func (o Observation) conclude(d *Decision, status state.ConditionStatus, reason 
 }
 
 // concludeTrial reads what an ended trial has shown.
-func (o Observation) concludeTrial(d *Decision, agent Agent) {
+func (o Observation) concludeTrial(d *Decision, agent state.Job) {
 	switch {
-	case !agent.Failed && agent.Took > 0:
-		d.Report.VerifiedAt, d.Report.Took = agent.EndedAt, agent.Took
+	case !agent.Failed && agent.Trial != nil && agent.Trial.Took > 0:
+		took := agent.Trial.Took.Round(time.Millisecond)
+		d.Report.VerifiedAt, d.Report.VerificationTook = state.TimeTo(agent.EndedAt), &metav1.Duration{Duration: took}
 		compared := "revision, key count and hash"
-		if o.Recorded.Stored != nil && o.Recorded.Stored.Hash == 0 {
+		if o.Recorded.CompletedAt != nil && o.Recorded.HashKV == 0 {
 			compared = "revision and key count"
 		}
-		o.conclude(d, state.True, v1alpha1.ReasonRestored, fmt.Sprintf("Verified by a test restore in %s: %s match the cluster", agent.Took.Round(time.Millisecond), compared))
+		o.conclude(d, state.True, v1alpha1.ReasonRestored, fmt.Sprintf("Verified by a test restore in %s: %s match the cluster", took, compared))
 		d.Actions = append(d.Actions, RemoveAgent{task.Verify})
 	case agent.Failed && agent.Differs:
 		o.conclude(d, state.False, v1alpha1.ReasonContentDiffers, agent.Message)
@@ -107,7 +110,7 @@ func (o Observation) concludeTrial(d *Decision, agent Agent) {
 }
 
 // runTrial waits for the trial, or begins it.
-func (o Observation) runTrial(d *Decision, agent Agent) {
+func (o Observation) runTrial(d *Decision, agent state.Job) {
 	d.Report.Phase, d.RequeueAfter = v1alpha1.BackupPhaseVerifying, whileRunning
 	doing := o.running(task.Verify, "Verifying the backup with a test restore", agent)
 	if !agent.Exists {

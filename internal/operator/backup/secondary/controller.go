@@ -19,7 +19,6 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/status"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -61,8 +60,8 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 	var complete time.Time
 	if o.Wanted {
 		result = report(cluster, d.Condition)
-		progress = &v1alpha1.SecondaryStatus{CompleteUntil: status.TimeTo(o.CompleteUntil), StoresHash: storesHash(c)}
-		complete = cmp.Or(o.CompleteUntil, o.Recorded.Since, o.Now)
+		progress = &v1alpha1.SecondaryStatus{CompleteUntil: state.TimeTo(o.CompleteUntil), StoresHash: storesHash(c)}
+		complete = cmp.Or(o.CompleteUntil, o.Recorded.LastTransitionTime.Time, o.Now)
 	}
 	metrics.Secondary(name.Namespace, name.Name, complete)
 	result.Steps, result.RequeueAfter = []reconcile.Step{r.writeProgress(cluster, progress)}, d.RequeueAfter
@@ -85,7 +84,7 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 }
 
 func report(cluster *v1alpha1.EtcdCluster, c state.Condition) *reconcile.Result {
-	return reconcile.WithCondition(cluster, conditionFieldManager, c, c.EventIfNew(status.Condition(cluster, v1alpha1.ConditionCopied), c.Reason == v1alpha1.ReasonCopyFailing))
+	return reconcile.WithCondition(cluster, conditionFieldManager, c, state.EventIfNew(c, state.ClusterCondition(cluster, v1alpha1.ConditionCopied), c.Reason == v1alpha1.ReasonCopyFailing))
 }
 
 func (r *Reconciler) writeProgress(cluster *v1alpha1.EtcdCluster, progress *v1alpha1.SecondaryStatus) reconcile.Step {
@@ -101,7 +100,7 @@ func (r *Reconciler) observe(ctx context.Context, c resources.Cluster, live *app
 	backup := c.Spec.Backup
 	o = plan.Observation{
 		Now: r.Reader.Now(), Wanted: backup != nil && backup.Secondary != nil && c.DeletionTimestamp.IsZero(), Exists: live != nil,
-		Recorded: status.Condition(c.EtcdCluster, v1alpha1.ConditionCopied),
+		Recorded: state.ClusterCondition(c.EtcdCluster, v1alpha1.ConditionCopied),
 	}
 	switch {
 	case !o.Wanted:
@@ -112,7 +111,7 @@ func (r *Reconciler) observe(ctx context.Context, c resources.Cluster, live *app
 		o.Invalid = "the agent image is not configured; start the operator with --agent-image"
 	}
 	if recorded := c.Status.Secondary; recorded != nil && recorded.StoresHash == storesHash(c) {
-		o.CompleteUntil = status.TimeOf(recorded.CompleteUntil)
+		o.CompleteUntil = state.TimeOf(recorded.CompleteUntil)
 	}
 	if live == nil {
 		return o, nil

@@ -6,6 +6,8 @@ import (
 	"testing"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
@@ -19,8 +21,8 @@ func TestARestoreThatDoesNotGetOn(t *testing.T) {
 	held.Cluster.Spec.Size, held.Cluster.Spec.Restore = 0, "undo"
 	later, follows := held, held
 	later.Now = held.Now.Add(2 * time.Hour)
-	later.Cluster.Recorded.Conditions = []state.Condition{{Type: v1alpha1.ConditionAvailable, Status: state.False, Since: held.Now}}
-	follows.Cluster.Recorded.Incidents = []state.Incident{{Number: 1, Reason: v1alpha1.ReasonQuorumLost, Started: held.Now, Times: 1}}
+	later.Cluster.Recorded.Conditions = []state.Condition{{Type: v1alpha1.ConditionAvailable, Status: state.False, LastTransitionTime: metav1.NewTime(held.Now)}}
+	follows.Cluster.Recorded.Incidents = []v1alpha1.Incident{{Number: 1, Reason: v1alpha1.ReasonQuorumLost, StartedAt: state.TimeTo(held.Now), Times: 1}}
 	for name, c := range map[string]struct {
 		o         state.Observation
 		restoring state.ActiveRestore
@@ -71,7 +73,7 @@ func TestMembersThatStartAgain(t *testing.T) {
 	for _, stopped := range []state.Reason{v1alpha1.ReasonRestoring, v1alpha1.ReasonHibernated} {
 		o := restored()
 		day := o.Now.Add(-24 * time.Hour)
-		o.Cluster.Recorded.Conditions = []state.Condition{{Type: v1alpha1.ConditionAvailable, Status: state.False, Reason: stopped, Since: day}, {Type: v1alpha1.ConditionProgressing, Status: state.False, Reason: stopped, Since: day}}
+		o.Cluster.Recorded.Conditions = []state.Condition{{Type: v1alpha1.ConditionAvailable, Status: state.False, Reason: stopped, LastTransitionTime: metav1.NewTime(day)}, {Type: v1alpha1.ConditionProgressing, Status: state.False, Reason: stopped, LastTransitionTime: metav1.NewTime(day)}}
 		for _, c := range []struct {
 			after   time.Duration
 			problem state.Problem

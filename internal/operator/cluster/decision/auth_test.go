@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"k8s.io/utils/ptr"
+
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	authplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/auth/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
@@ -48,7 +50,7 @@ func newAuth() *etcdAuth {
 	return a
 }
 
-func (a *etcdAuth) want(name string, login state.Login, roles ...string) {
+func (a *etcdAuth) want(name string, login v1alpha1.AuthLogin, roles ...string) {
 	a.wantedUsers[name] = state.AuthUser{Login: login, Roles: roles}
 	if login == state.LoginPassword {
 		a.secrets[name] = "secret of " + name
@@ -70,7 +72,7 @@ func (a *etcdAuth) observe() state.Observation {
 		o.Cluster.Recorded = recorded
 	}
 	o.Auth = state.Auth{Wanted: a.wanted, Roles: a.wantedRoles, Hash: fmt.Sprint(a.wantedUsers, a.wantedRoles, a.secrets)}
-	if !a.wanted && !recorded.Auth.Managed {
+	if !a.wanted && recorded.Auth == nil {
 		return o
 	}
 	for _, name := range slices.Sorted(maps.Keys(a.wantedUsers)) {
@@ -84,7 +86,7 @@ func (a *etcdAuth) observe() state.Observation {
 	}
 	o.Auth.Known = true
 	o.Auth.Store = state.AuthStore{Enabled: a.enabled, Revision: a.revision}
-	if a.enabled && recorded.Auth.Settled(a.wanted, o.Auth.Hash) && recorded.Auth.Revision == a.revision {
+	if a.enabled && state.AuthSettled(recorded.Auth, a.wanted, o.Auth.Hash) && uint64(recorded.Auth.Revision) == a.revision {
 		return o
 	}
 	o.Auth.Store.Read = true
@@ -256,7 +258,7 @@ func (a *etcdAuth) check(t *testing.T, foreignUsers, foreignRoles []string) {
 	if got := slices.Collect(maps.Keys(a.roles)); !same(got, append(roles, foreignRoles...)) {
 		t.Errorf("roles are %v, want %v and %v", got, roles, foreignRoles)
 	}
-	if a.enabled != a.wanted || a.recorded.Auth.Managed != a.wanted {
+	if a.enabled != a.wanted || (a.recorded.Auth != nil) != a.wanted {
 		t.Errorf("on: %v, want %v; recorded: %+v", a.enabled, a.wanted, a.recorded.Auth)
 	}
 	for _, name := range users {
@@ -452,7 +454,9 @@ func TestAuthWaits(t *testing.T) {
 					found.Proof = state.ProofNone
 				}
 				o.Auth.Store.Users = append(o.Auth.Store.Users, found)
-				o.Cluster.Recorded.Auth.Users = append(o.Cluster.Recorded.Auth.Users, state.AuthUserReport{Name: user.Name, Login: user.Login})
+				recorded := ptr.Deref(o.Cluster.Recorded.Auth, v1alpha1.AuthStatus{})
+				recorded.Users = append(recorded.Users, v1alpha1.AuthUserStatus{Name: user.Name, Login: user.Login})
+				o.Cluster.Recorded.Auth = &recorded
 			}
 		}, "Verifying passwords", v1alpha1.ReasonChangingAuth, nil},
 		{"root's Secret is missing", func(o *state.Observation) {
@@ -511,7 +515,7 @@ func TestUnreadUsersAreNotGone(t *testing.T) {
 	a.wanted, a.enabled = false, false
 	o := a.observe()
 	o.Auth.Store = state.AuthStore{Revision: a.revision}
-	if d := decision.Decide(o); !d.Report.Auth.Managed || len(d.Report.Auth.Users) == 0 {
+	if d := decision.Decide(o); d.Report.Auth == nil || len(d.Report.Auth.Users) == 0 {
 		t.Errorf("%+v", d.Report.Auth)
 	}
 }
@@ -523,7 +527,7 @@ func TestAuthOfOthersIsLeftAlone(t *testing.T) {
 	o := a.observe()
 	o.Auth.Known, o.Auth.Store = true, state.AuthStore{Enabled: true, Revision: 7, Read: true, Users: []state.AuthUser{{Name: "root"}}}
 	d := decision.Decide(o)
-	if len(d.Actions) > 0 || d.Report.Auth.Managed {
+	if len(d.Actions) > 0 || d.Report.Auth != nil {
 		t.Errorf("%v %+v", d.Actions, d.Report.Auth)
 	}
 	a.recorded = d.Report

@@ -5,6 +5,9 @@ import (
 	"testing"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/equality"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
@@ -141,7 +144,7 @@ func TestComparesData(t *testing.T) {
 			w.tell(line)
 		}
 		o := w.observe()
-		o.Compared, o.Cluster.Recorded.Data.At = state.Comparison{}, o.Now.Add(-24*time.Hour)
+		o.Compared, o.Cluster.Recorded.DataCheck = state.Comparison{}, &v1alpha1.DataCheckStatus{ComparedAt: state.TimeTo(o.Now.Add(-24 * time.Hour))}
 		if due := plan.ComparesData(o); !slices.Equal(due.Members, test.members) || len(due.Members) > 0 && (due.Cause != test.cause || due.Revision != 100) {
 			t.Errorf("%s: %+v", name, due)
 		}
@@ -166,7 +169,7 @@ func TestFirstComparison(t *testing.T) {
 			w.tell(line)
 		}
 		o := w.observe()
-		o.Compared, o.Cluster.Recorded.Data = state.Comparison{}, state.DataReport{}
+		o.Compared, o.Cluster.Recorded.DataCheck = state.Comparison{}, nil
 		o.Cluster.Made, o.Cluster.Spec.Bootstrap = o.Now.Add(-test.age), test.bootstrap
 		if due := plan.ComparesData(o); len(due.Members) > 0 != test.due {
 			t.Errorf("%s: %+v", name, due)
@@ -180,33 +183,33 @@ func TestReportsComparisons(t *testing.T) {
 	for _, line := range []string{"cluster compared-every=24h", "member demo-0..2 settled", "etcd leader=demo-0"} {
 		w.tell(line)
 	}
-	look := func(after time.Duration) state.DataReport {
+	look := func(after time.Duration) v1alpha1.DataCheckStatus {
 		w.Now = w.Now.Add(after)
 		w.Cluster.Recorded = decision.Decide(w.observe()).Report
-		return w.Cluster.Recorded.Data
+		return w.Cluster.Recorded.Data()
 	}
 	first := w.Now
-	if got := look(0); got != (state.DataReport{At: first, Revision: 100, Agreed: first}) {
+	if got := look(0); !equality.Semantic.DeepEqual(got, v1alpha1.DataCheckStatus{ComparedAt: state.TimeTo(first), Revision: 100, AgreedAt: state.TimeTo(first)}) {
 		t.Errorf("%+v", got)
 	}
-	if got := look(time.Hour); !got.At.Equal(first) {
+	if got := look(time.Hour); !state.TimeOf(got.ComparedAt).Equal(first) {
 		t.Errorf("compared again too early: %+v", got)
 	}
 	w.tell("answer demo-2 data=b")
-	if got := look(23 * time.Hour); !got.At.Equal(w.Now) || !got.Differs {
+	if got := look(23 * time.Hour); !state.TimeOf(got.ComparedAt).Equal(w.Now) || !got.Differs {
 		t.Errorf("%+v", got)
 	}
 	w.tell("answer demo-2 data=0")
-	if got := look(time.Second); !got.At.Equal(w.Now) || got.Differs {
+	if got := look(time.Second); !state.TimeOf(got.ComparedAt).Equal(w.Now) || got.Differs {
 		t.Errorf("%+v", got)
 	}
 	o := w.observe()
 	o.Compared = state.Comparison{At: o.Now, Revision: 200, ByEtcd: true}
-	if got := decision.Decide(o).Report.Data; got != (state.DataReport{At: o.Now, Revision: 200, Agreed: w.Now}) {
+	if got := decision.Decide(o).Report.Data(); !equality.Semantic.DeepEqual(got, v1alpha1.DataCheckStatus{ComparedAt: state.TimeTo(o.Now), Revision: 200, AgreedAt: state.TimeTo(w.Now), Wrong: o.Cluster.Recorded.Data().Wrong}) {
 		t.Errorf("compared by etcd: %+v", got)
 	}
 	o.Compared.ByEtcd, o.Compared.Error = false, "different compact revisions"
-	if got := decision.Decide(o).Report.Data; got != o.Cluster.Recorded.Data {
+	if got := decision.Decide(o).Report.Data(); !equality.Semantic.DeepEqual(got, o.Cluster.Recorded.Data()) {
 		t.Errorf("not compared: %+v", got)
 	}
 }
@@ -252,12 +255,12 @@ func TestWhileMembersAreCompared(t *testing.T) {
 		for _, line := range []string{"member demo-0..2 settled", "cluster size=1", "etcd leader=demo-0"} {
 			w.tell(line)
 		}
-		w.Cluster.Recorded.Data.Differs = differed
+		w.Cluster.Recorded.DataCheck = &v1alpha1.DataCheckStatus{Differs: differed}
 		o := w.observe()
 		o.Compared = state.Comparison{Revision: 100, Pending: true, Error: "they are asked"}
 		d := decision.Decide(o)
-		if _, removes := disruption(d).(plan.RemoveMember); removes == differed || d.Report.Data.Differs != differed {
-			t.Errorf("it differed: %t; %v, %+v", differed, d.Actions, d.Report.Data)
+		if _, removes := disruption(d).(plan.RemoveMember); removes == differed || d.Report.Data().Differs != differed {
+			t.Errorf("it differed: %t; %v, %+v", differed, d.Actions, d.Report.Data())
 		}
 	}
 }
@@ -273,7 +276,7 @@ func TestTheAlarmOfARemovedMember(t *testing.T) {
 		{"answer demo-2 alarm=CORRUPT", true}, {"listed demo-2 removed", false}, {"etcd alarm=CORRUPT", true},
 	} {
 		w.tell(step.line)
-		if got := decision.Decide(w.observe()).Report.Data.Alarm; got != step.alarm {
+		if got := decision.Decide(w.observe()).Report.Data().Alarm; got != step.alarm {
 			t.Errorf("%s: the data is said to differ: %t", step.line, got)
 		}
 	}

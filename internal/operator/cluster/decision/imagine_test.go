@@ -6,6 +6,8 @@ import (
 	"slices"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
@@ -92,7 +94,7 @@ func (d dice) loseMajority(o *state.Observation) {
 	spec := &o.Cluster.Spec
 	spec.QuorumLoss = choose(d, state.FromSurvivor, state.FromBackup, "")
 	spec.QuorumLossAfter = choose(d, 0, 0, 10*time.Minute)
-	o.Cluster.Recorded.QuorumLostSince = o.Now.Add(-choose(d, time.Second, time.Hour, time.Hour))
+	o.Cluster.Recorded.QuorumLostSince = state.TimeTo(o.Now.Add(-choose(d, time.Second, time.Hour, time.Hour)))
 	o.Stored = state.Stored{Known: true, Backup: "b", VerifiedBackup: choose(d, "", "b"), VerifiedAt: o.Now.Add(-time.Hour), Archived: d.oneIn(2)}
 	if o.Restores.Known = !d.oneIn(8); d.oneIn(6) {
 		o.Restores.All = []state.RestoreSeen{{Name: "other", Made: o.Now.Add(-choose(d, time.Minute, 2*time.Hour)), Over: d.oneIn(2)}}
@@ -127,7 +129,7 @@ func (d dice) spec(size int) state.Spec {
 		spec.Size = choose(d, 0, 1, 3, 5)
 	}
 	spec.Maintenance = state.Maintenance{
-		Compaction: choose(d, state.CompactionUnsaid, state.CompactionPeriodic, state.CompactionDisabled), ArchiveBehind: d.oneIn(8),
+		Compaction: choose(d, "", v1alpha1.CompactionPeriodic, v1alpha1.CompactionDisabled), ArchiveBehind: d.oneIn(8),
 		FreePercent: choose(d, 0, 0, 50), WindowOpen: !d.oneIn(4), Request: choose(d, "", "", "", "now"),
 	}
 	return spec
@@ -190,27 +192,27 @@ func (d dice) cast(size int, formed bool) cast {
 
 // record makes up what the status says of the members.
 func (d dice) record(o *state.Observation, c cast) {
-	o.Cluster.Recorded.MemberCount = len(c.listed)
+	o.Cluster.Recorded.MemberCount = int32(len(c.listed))
 	if !d.oneIn(4) {
-		o.Cluster.Recorded.NextOrdinal = c.next + choose(d, 0, 0, 1)
+		o.Cluster.Recorded.NextOrdinal = int32(c.next + choose(d, 0, 0, 1))
 	}
 	for _, name := range c.listed {
 		if name == c.unstarted || d.oneIn(8) {
 			continue
 		}
-		o.Cluster.Recorded.Members = append(o.Cluster.Recorded.Members, state.MemberReport{
+		o.Cluster.Recorded.Members = append(o.Cluster.Recorded.Members, v1alpha1.MemberStatus{
 			Name: name, ID: "id-" + name, Version: choose(d, "3.6.18", "3.6.18", "3.5.30"), Healthy: d.oneIn(2), Role: state.RoleVoter,
-			HealthySince: o.Now.Add(-choose(d, time.Second, time.Minute, time.Hour)),
+			HealthySince: state.TimeTo(o.Now.Add(-choose(d, time.Second, time.Minute, time.Hour))),
 		})
 	}
-	o.Cluster.Recorded.History = state.HistoryReport{
-		Mode: choose(d, state.CompactionPeriodic, state.CompactionDisabled), Mark: choose[int64](d, 0, 90, 100, 200), MarkedAt: o.Now.Add(-choose(d, time.Second, time.Hour)),
-		Compacted: choose[int64](d, 0, 90, 100),
+	o.Cluster.Recorded.Maintenance = &v1alpha1.MaintenanceStatus{
+		Compaction: choose(d, v1alpha1.CompactionPeriodic, v1alpha1.CompactionDisabled), NextRevision: choose[int64](d, 0, 90, 100, 200), NextRevisionAt: state.TimeTo(o.Now.Add(-choose(d, time.Second, time.Hour))),
+		CompactedRevision: choose[int64](d, 0, 90, 100),
 	}
 	if d.oneIn(3) {
 		o.Cluster.Recorded.Conditions = []state.Condition{{
 			Type: v1alpha1.ConditionProgressing, Status: state.True, Reason: choose[state.Reason](d, v1alpha1.ReasonRollingOut, v1alpha1.ReasonHibernated, v1alpha1.ReasonWakingUp),
-			Message: "it was", Since: o.Now.Add(-choose(d, time.Second, time.Hour)),
+			Message: "it was", LastTransitionTime: metav1.NewTime(o.Now.Add(-choose(d, time.Second, time.Hour))),
 		}}
 	}
 }
@@ -287,7 +289,7 @@ func (d dice) pod(m *state.Member, c cast, formed bool, rare func(int) bool) {
 	m.Pod.Started = m.Pod.Running && !rare(8)
 	m.Pod.Ready = m.Pod.Running && !rare(5) && !slices.Contains(c.learners, m.Name)
 	if !m.Pod.Running && d.oneIn(2) {
-		reason := choose(d, state.Reason(v1alpha1.ReasonImagePullFailed), v1alpha1.ReasonCrashLooping, v1alpha1.ReasonVolumeEmpty, v1alpha1.ReasonDataCorrupt)
+		reason := choose(d, v1alpha1.ReasonImagePullFailed, v1alpha1.ReasonCrashLooping, v1alpha1.ReasonVolumeEmpty, v1alpha1.ReasonDataCorrupt)
 		m.Pod.Problem = state.Problem{Reason: reason, Message: "it does not run"}
 	}
 }

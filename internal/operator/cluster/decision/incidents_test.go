@@ -7,6 +7,8 @@ import (
 	"testing"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/report"
@@ -41,7 +43,7 @@ func TestOldIncidentsAreForgotten(t *testing.T) {
 	if len(incidents) != state.KeptIncidents || incidents[0].Number != 2*state.KeptIncidents+1 {
 		t.Errorf("%d are kept, the last is %+v", len(incidents), incidents[0])
 	}
-	if oldest := incidents[len(incidents)-1]; oldest.Reason != v1alpha1.ReasonNodeGone || !oldest.Lasts() {
+	if oldest := incidents[len(incidents)-1]; oldest.Reason != v1alpha1.ReasonNodeGone || !state.Lasts(oldest) {
 		t.Errorf("the node is gone still: %+v", oldest)
 	}
 }
@@ -66,14 +68,14 @@ func TestMembersThatAreNotReadyAgain(t *testing.T) {
 	look := history(t)
 	look("after 1m", "pod demo-0..2 down", "etcd leaderless")
 	for range 2 {
-		if i := look("after 15s", "pod demo-0..2 running", "etcd leader=demo-0").Report.Incidents; len(i) != 1 || !i[0].Lasts() {
+		if i := look("after 15s", "pod demo-0..2 running", "etcd leader=demo-0").Report.Incidents; len(i) != 1 || !state.Lasts(i[0]) {
 			t.Errorf("no pod is ready: %+v", i)
 		}
 	}
-	if i := look("after 15s", "pod demo-0..2 ready").Report.Incidents; len(i) != 1 || i[0].Lasts() || i[0].Outage != 45*time.Second {
+	if i := look("after 15s", "pod demo-0..2 ready").Report.Incidents; len(i) != 1 || state.Lasts(i[0]) || i[0].SecondsWithoutWrites != 45 {
 		t.Errorf("%+v", i)
 	}
-	if i := look("after -1h", "pod demo-0..2 running").Report.Incidents; len(i) != 2 || !i[0].Lasts() {
+	if i := look("after -1h", "pod demo-0..2 running").Report.Incidents; len(i) != 2 || !state.Lasts(i[0]) {
 		t.Errorf("the clock was set back: %+v", i)
 	}
 }
@@ -81,7 +83,7 @@ func TestMembersThatAreNotReadyAgain(t *testing.T) {
 // TestAnOutageThatARestoreEnds: it is not over when the restore stops the members, nor while they start. People would be told that all is well again.
 func TestAnOutageThatARestoreEnds(t *testing.T) {
 	w := newWorld()
-	look := func(lines ...string) []state.Incident {
+	look := func(lines ...string) []v1alpha1.Incident {
 		for _, line := range lines {
 			w.tell(line)
 		}
@@ -92,17 +94,17 @@ func TestAnOutageThatARestoreEnds(t *testing.T) {
 	look("after 1m", "pod demo-0..2 down", "etcd leaderless")
 	w.Cluster.Spec.Size, w.Cluster.Spec.Restore = 0, "undo"
 	for range 2 {
-		if i := look("after 1m", "pod demo-0..2 none"); len(i) != 1 || !i[0].Lasts() {
+		if i := look("after 1m", "pod demo-0..2 none"); len(i) != 1 || !state.Lasts(i[0]) {
 			t.Fatalf("no member runs: %+v", i)
 		}
 	}
 	w.Cluster.Spec.Size, w.Cluster.Spec.Restore = 3, ""
 	for _, now := range []string{"starting", "running"} {
-		if i := look("after 10s", "pod demo-0..2 "+now); len(i) != 1 || !i[0].Lasts() {
+		if i := look("after 10s", "pod demo-0..2 "+now); len(i) != 1 || !state.Lasts(i[0]) {
 			t.Errorf("members are %s: %+v", now, i)
 		}
 	}
-	if i := look("after 10s", "etcd leader=demo-0", "pod demo-0..2 ready"); len(i) != 1 || i[0].Lasts() || i[0].Times != 1 || i[0].Outage != 150*time.Second {
+	if i := look("after 10s", "etcd leader=demo-0", "pod demo-0..2 ready"); len(i) != 1 || state.Lasts(i[0]) || i[0].Times != 1 || i[0].SecondsWithoutWrites != 150 {
 		t.Errorf("clients are served: %+v", i)
 	}
 }
@@ -175,7 +177,7 @@ func TestNoWritesAreNotGuessed(t *testing.T) {
 	look := history(t)
 	look("after 1m", "answer demo-0..2 silent")
 	d := look("after 1h", "answer demo-0..2 usual")
-	if i := d.Report.Incidents; len(i) != 1 || i[0].Reason != v1alpha1.ReasonNotAnswering || i[0].Lasts() || i[0].Outage != 0 {
+	if i := d.Report.Incidents; len(i) != 1 || i[0].Reason != v1alpha1.ReasonNotAnswering || state.Lasts(i[0]) || i[0].SecondsWithoutWrites != 0 {
 		t.Errorf("%+v", i)
 	}
 }
@@ -192,7 +194,7 @@ func TestAnIncidentThatGoesThroughMembers(t *testing.T) {
 		}
 	}
 	i := look("after 1m", "pod "+name(59)+" ready").Report.Incidents
-	if len(i) != 1 || i[0].Lasts() || len(i[0].Members) != 32 || i[0].Members[31] != name(59) || !strings.Contains(i[0].Done, name(28)) || len(i[0].Done) > 1024 {
+	if len(i) != 1 || state.Lasts(i[0]) || len(i[0].Members) != 32 || i[0].Members[31] != name(59) || !strings.Contains(i[0].Done, name(28)) || len(i[0].Done) > 1024 {
 		t.Errorf("%+v", i)
 	}
 }
@@ -202,7 +204,7 @@ func TestThreeMembersThatStartAgain(t *testing.T) {
 	look := history(t)
 	look("after 1m", "pod demo-0..2 down", "etcd leaderless")
 	d := look("after 1m", "pod demo-0..2 ready restarts=1", "etcd leader=demo-0")
-	if i := d.Report.Incidents; len(i) != 1 || i[0].Restarts != 3 || i[0].Repeats() {
+	if i := d.Report.Incidents; len(i) != 1 || i[0].Restarts != 3 || state.Repeats(i[0]) {
 		t.Errorf("%+v", i)
 	}
 	if !slices.ContainsFunc(d.Events, func(e state.Event) bool { return e.Reason == v1alpha1.ReasonQuorumServes }) {
@@ -218,7 +220,7 @@ func TestAnAlarmIsNoAbsence(t *testing.T) {
 	look("after 1m", "pod demo-1 down")
 	look("after 1m", "pod demo-1 ready restarts=1")
 	i := look("after 1m", "answer demo-1 alarm=NOSPACE").Report.Incidents
-	if len(i) != 2 || i[0].Reason != v1alpha1.ReasonMemberDown || i[0].Times != 1 || i[0].Restarts != 1 || i[1].Reason != v1alpha1.ReasonAlarmRaised || i[1].Times != 2 || !i[1].Lasts() {
+	if len(i) != 2 || i[0].Reason != v1alpha1.ReasonMemberDown || i[0].Times != 1 || i[0].Restarts != 1 || i[1].Reason != v1alpha1.ReasonAlarmRaised || i[1].Times != 2 || !state.Lasts(i[1]) {
 		t.Errorf("%+v", i)
 	}
 }
@@ -229,7 +231,7 @@ func TestNoWritesBeforeAMemberIsReplaced(t *testing.T) {
 	look("after 1m", "answer demo-1 alarm=CORRUPT")
 	look("after 40s", "answer demo-1 usual", "listed demo-1 removed", "member demo-1 gone")
 	d := look("after 5m", "member demo-3 settled", "listed demo-3 voter")
-	if i := d.Report.Incidents; len(i) != 1 || i[0].Lasts() || i[0].Outage != 40*time.Second {
+	if i := d.Report.Incidents; len(i) != 1 || state.Lasts(i[0]) || i[0].SecondsWithoutWrites != 40 {
 		t.Errorf("%+v", i)
 	}
 }
@@ -269,7 +271,7 @@ func TestAnIncidentEndsOnce(t *testing.T) {
 	look("after 3s", "pod demo-1 down")
 	before := look("after 3s", "pod demo-1 ready restarts=2").Report
 	changes := report.IncidentChanges(before, look("after 3s", "pod demo-1 ready restarts=3").Report)
-	if len(changes) != 1 || changes[0].Ends() || changes[0].Lasts() {
+	if len(changes) != 1 || changes[0].Ends() || state.Lasts(changes[0].Incident) {
 		t.Errorf("%+v", changes)
 	}
 }
@@ -283,17 +285,17 @@ func TestNothingFailsInHibernation(t *testing.T) {
 	}
 	since := w.observe().Now
 	w.Cluster.Recorded.Conditions = []state.Condition{
-		{Type: v1alpha1.ConditionAuthReady, Status: state.False, Reason: v1alpha1.ReasonAuthNotManaged, Message: "others have turned it on", Since: since},
-		{Type: v1alpha1.ConditionSpaceAvailable, Status: state.False, Reason: v1alpha1.ReasonDatabaseFilling, Message: "it fills", Since: since},
+		{Type: v1alpha1.ConditionAuthReady, Status: state.False, Reason: v1alpha1.ReasonAuthNotManaged, Message: "others have turned it on", LastTransitionTime: metav1.NewTime(since)},
+		{Type: v1alpha1.ConditionSpaceAvailable, Status: state.False, Reason: v1alpha1.ReasonDatabaseFilling, Message: "it fills", LastTransitionTime: metav1.NewTime(since)},
 	}
-	w.Cluster.Recorded.Incidents = []state.Incident{{Number: 1, Reason: v1alpha1.ReasonAuthNotManaged, Started: since, Times: 1}}
+	w.Cluster.Recorded.Incidents = []v1alpha1.Incident{{Number: 1, Reason: v1alpha1.ReasonAuthNotManaged, StartedAt: state.TimeTo(since), Times: 1}}
 	o := w.observe()
 	o.Planes = []state.Plane{{Name: state.PlaneClient, Trust: state.TrustExact, Source: state.Problem{Reason: v1alpha1.ReasonCertificateSourceNotReady, Message: "the issuer is gone"}}}
-	if found := decision.Decide(o).Report.Incidents; len(found) != 1 || found[0].Lasts() {
+	if found := decision.Decide(o).Report.Incidents; len(found) != 1 || state.Lasts(found[0]) {
 		t.Errorf("%+v", found)
 	}
 	o.Failure = state.Failure{Step: "ApplyMember", Problem: state.Problem{Reason: v1alpha1.ReasonStepFailed, Message: "a policy refuses it"}}
-	if found := decision.Decide(o).Report.Incidents; len(found) != 2 || found[0].Reason != v1alpha1.ReasonStepFailed || !found[0].Lasts() {
+	if found := decision.Decide(o).Report.Incidents; len(found) != 2 || found[0].Reason != v1alpha1.ReasonStepFailed || !state.Lasts(found[0]) {
 		t.Errorf("%+v", found)
 	}
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/Masterminds/semver/v3"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
@@ -69,7 +70,7 @@ var membershipLaws = []law{
 	}},
 	{"members are added under the names that are next, never used before", func(o state.Observation, d decision.Decision) bool {
 		add, ok := disruption(d).(plan.AddMember)
-		next := d.Report.NextOrdinal
+		next := int(d.Report.NextOrdinal)
 		ordinal := next
 		for slices.Contains(o.Cluster.Spec.Replace, fmt.Sprintf("demo-%d", ordinal)) {
 			ordinal++
@@ -134,7 +135,7 @@ var membershipLaws = []law{
 			case plan.RestartMember:
 				member, again = step.Member, true
 			case plan.ApplyMember:
-				isMember := slices.ContainsFunc(d.Report.Members, func(m state.MemberReport) bool { return m.Name == step.Member })
+				isMember := slices.ContainsFunc(d.Report.Members, func(m v1alpha1.MemberStatus) bool { return m.Name == step.Member })
 				if step.Stopped && o.Cluster.Spec.Restore == "" && isMember {
 					member = step.Member
 				}
@@ -399,7 +400,7 @@ func nextOrdinal(o state.Observation) int {
 	for _, m := range o.Cluster.Recorded.Members {
 		names = append(names, m.Name)
 	}
-	next := o.Cluster.Recorded.NextOrdinal
+	next := int(o.Cluster.Recorded.NextOrdinal)
 	for _, name := range names {
 		if _, ordinal, ok := strings.Cut(name, "-"); ok {
 			next = max(next, number(ordinal)+1)
@@ -423,7 +424,7 @@ func goesBackWhenReady(o state.Observation, d decision.Decision) bool {
 	want, answered, told, toldOnce, ready := o.Cluster.Spec.Version, 0, false, false, true
 	for _, m := range o.Members {
 		s := statusOf(o, m.Name)
-		ours := slices.ContainsFunc(d.Report.Members, func(r state.MemberReport) bool { return r.Name == m.Name })
+		ours := slices.ContainsFunc(d.Report.Members, func(r v1alpha1.MemberStatus) bool { return r.Name == m.Name })
 		if s == nil || s.ClusterID != "c1" || !ours || o.Cluster.Recorded.ClusterID == "" {
 			continue
 		}

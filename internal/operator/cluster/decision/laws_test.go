@@ -217,17 +217,17 @@ var laws = []law{
 		return again.Report.Equal(d.Report) && len(again.Events) == 0
 	}},
 	{"all three conditions are reported, with reason and message", func(o state.Observation, d decision.Decision) bool {
-		always := slices.DeleteFunc(slices.Clone(d.Report.Conditions), func(c state.Condition) bool { return c.Type == v1alpha1.ConditionVersionRecommended })
+		always := slices.DeleteFunc(state.WithoutReadiness(d.Report.Conditions), func(c state.Condition) bool { return c.Type == v1alpha1.ConditionVersionRecommended })
 		return (len(always) == 3 || o.Cluster.Deleting) && !slices.ContainsFunc(d.Report.Conditions, func(c state.Condition) bool {
-			return c.Status == "" || c.Reason == "" || c.Message == "" || c.Since.IsZero()
+			return c.Status == "" || c.Reason == "" || c.Message == "" || c.LastTransitionTime.IsZero()
 		})
 	}},
 	{"deployment tools are told what people are told", func(_ state.Observation, d decision.Decision) bool {
-		said, serves := d.Report.Readiness, false
-		for _, c := range d.Report.Conditions {
+		said, serves := state.ReadinessOf(d.Report.Conditions), false
+		for _, c := range state.WithoutReadiness(d.Report.Conditions) {
 			serves = serves || c.Type == v1alpha1.ConditionAvailable && (c.Status == state.True || c.Reason == v1alpha1.ReasonHibernated)
 		}
-		if len(said) == 0 || said[0].Type != v1alpha1.ConditionReady || said[0].Reason == "" || said[0].Message == "" || said[0].Since.IsZero() {
+		if len(said) == 0 || said[0].Type != v1alpha1.ConditionReady || said[0].Reason == "" || said[0].Message == "" || said[0].LastTransitionTime.IsZero() {
 			return false
 		}
 		if said[0].Status == state.True {

@@ -19,7 +19,7 @@ func TestReady_IsFalseWhileTLSSettingsCannotTakeEffect(t *testing.T) {
 		o := w.observe()
 		plane.Name, plane.Trust = state.PlanePeer, state.TrustExact
 		o.Planes = []state.Plane{plane}
-		if ready := decision.Decide(o).Report.Readiness[0]; ready.Status != state.False || ready.Reason != reason {
+		if ready := state.ReadinessOf(decision.Decide(o).Report.Conditions)[0]; ready.Status != state.False || ready.Reason != reason {
 			t.Errorf("%s: %+v", reason, ready)
 		}
 	}

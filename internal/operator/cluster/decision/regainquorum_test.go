@@ -55,7 +55,7 @@ func TestAMajorityThatIsNotGivenUp(t *testing.T) {
 			}
 		},
 		"the last restore was rolled back": func(o *state.Observation) {
-			o.Restores.All = []state.RestoreSeen{{Name: "demo-s-1", Made: o.Now.Add(-3 * time.Hour), Over: true, RolledBackAt: o.Cluster.Recorded.QuorumLostSince.Add(-time.Second)}}
+			o.Restores.All = []state.RestoreSeen{{Name: "demo-s-1", Made: o.Now.Add(-3 * time.Hour), Over: true, RolledBackAt: state.TimeOf(o.Cluster.Recorded.QuorumLostSince).Add(-time.Second)}}
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -134,7 +134,7 @@ func restsFor(v *state.View, p plan.Plan, r state.Report) time.Duration {
 	stopped := p.FixedPhase == v1alpha1.PhaseHibernated && len(v.Etcd.Statuses) == 0
 	serves := p.FixedPhase == "" && v.Etcd.List.Known && v.Etcd.Agrees() && !v.Etcd.Doubtful && plan.RequeueAfter(v, p) == plan.RequeueSettled &&
 		!slices.ContainsFunc(v.ClusterMembers, func(m *state.MemberView) bool { return !m.Healthy })
-	wrong := slices.ContainsFunc(r.Conditions, func(c state.Condition) bool {
+	wrong := slices.ContainsFunc(state.WithoutReadiness(r.Conditions), func(c state.Condition) bool {
 		// These may last, and are measured every few minutes only.
 		return report.IsBad(c) && c.Type != v1alpha1.ConditionMembersSpread && c.Type != v1alpha1.ConditionBackedUpForHibernation && !report.IsWarning(c.Reason) &&
 			c.Type != v1alpha1.ConditionVersionRecommended
@@ -142,7 +142,7 @@ func restsFor(v *state.View, p plan.Plan, r state.Report) time.Duration {
 	switch {
 	case len(p.Actions) > 0, !p.Blocked.IsZero(), len(v.Etcd.Disconnected) > 0, wrong, !stopped && !serves:
 		return 0
-	case v.Cluster.Recorded.Auth.Managed, serves && expiresSoon(v):
+	case v.Cluster.Recorded.Auth != nil, serves && expiresSoon(v):
 		return restWithUsers
 	}
 	return longestRest

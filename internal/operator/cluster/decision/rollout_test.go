@@ -68,8 +68,8 @@ func TestWindow_DelaysOnlyTheCertificateStepsThatRestartMembers(t *testing.T) {
 		if got != test.want {
 			t.Errorf("%s: the step is %q, want %q", name, got, test.want)
 		}
-		if progress, _ := d.Report.Condition(v1alpha1.ConditionProgressing); got == "" && (progress.Reason != v1alpha1.ReasonWaitingForWindow || d.Report.Readiness[0].Status != state.True) {
-			t.Errorf("%s: %+v and %+v, want a ready cluster that waits for the window", name, progress, d.Report.Readiness)
+		if progress, _ := d.Report.Condition(v1alpha1.ConditionProgressing); got == "" && (progress.Reason != v1alpha1.ReasonWaitingForWindow || state.ReadinessOf(d.Report.Conditions)[0].Status != state.True) {
+			t.Errorf("%s: %+v and %+v, want a ready cluster that waits for the window", name, progress, state.ReadinessOf(d.Report.Conditions))
 		}
 	}
 }

@@ -70,7 +70,7 @@ func (w *world) decide(d *datadriven.TestData) string {
 	for _, action := range w.decision.Actions {
 		fmt.Fprintln(&out, w.describe(action))
 	}
-	if phase := w.decision.Report.Rollout.Phase; phase != "" {
+	if phase := w.decision.Report.RolloutPhase(); phase != "" {
 		fmt.Fprintf(&out, "rollout %s, wants a slot: %t\n", phase, w.decision.WantsSlot)
 	}
 	if d.HasArg("steps") {
@@ -98,7 +98,7 @@ func (w *world) decide(d *datadriven.TestData) string {
 		fmt.Fprintf(&out, ", look again in %s", w.decision.RequeueAfter)
 	}
 	fmt.Fprintln(&out)
-	for _, c := range w.decision.Report.Conditions {
+	for _, c := range state.WithoutReadiness(w.decision.Report.Conditions) {
 		fmt.Fprintf(&out, "%s=%s %s: %s\n", c.Type, c.Status, c.Reason, c.Message)
 	}
 	if d.HasArg("events") {
@@ -110,8 +110,8 @@ func (w *world) decide(d *datadriven.TestData) string {
 // readiness is what deployment tools make of the report, and what they are told.
 func (w *world) readiness() string {
 	report := w.decision.Report
-	text := kstatus.Of(w.Cluster.Generation, report.ObservedGeneration, report.Readiness) + "\n"
-	for _, c := range report.Readiness {
+	text := kstatus.Of(w.Cluster.Generation, report.ObservedGeneration, state.ReadinessOf(report.Conditions)) + "\n"
+	for _, c := range state.ReadinessOf(report.Conditions) {
 		text += fmt.Sprintf("%s=%s %s: %s\n", c.Type, c.Status, c.Reason, c.Message)
 	}
 	return text
@@ -130,20 +130,20 @@ func events(all []state.Event) string {
 }
 
 // incident tells an incident in a line.
-func incident(i state.Incident) string {
+func incident(i v1alpha1.Incident) string {
 	at := func(t time.Time) string { return t.Format("15:04:05") }
-	text := fmt.Sprintf("%d %s %v from %s", i.Number, i.Reason, i.Members, at(i.Started))
-	if !i.Lasts() {
-		text += " to " + at(i.Ended)
+	text := fmt.Sprintf("%d %s %v from %s", i.Number, i.Reason, i.Members, at(state.TimeOf(i.StartedAt)))
+	if !state.Lasts(i) {
+		text += " to " + at(state.TimeOf(i.EndedAt))
 	}
 	if i.Times > 1 {
-		text += fmt.Sprintf(", %d times, last at %s", i.Times, at(i.Since()))
+		text += fmt.Sprintf(", %d times, last at %s", i.Times, at(state.LastStart(i)))
 	}
 	if i.Restarts > 0 {
 		text += fmt.Sprintf(", %d restarts", i.Restarts)
 	}
-	if i.Outage > 0 {
-		text += fmt.Sprintf(", no writes for %s", i.Outage)
+	if i.SecondsWithoutWrites > 0 {
+		text += fmt.Sprintf(", no writes for %s", time.Duration(i.SecondsWithoutWrites)*time.Second)
 	}
 	text += ": " + i.Message
 	if i.Done != "" {

@@ -356,7 +356,7 @@ func (w *walk) start(m *state.Member) {
 		w.happens("volume " + m.Name + " bound")
 	}
 	if problem != "" {
-		if reason, _, _ := strings.Cut(problem, " "); m.Pod.Problem.Reason != state.Reason(reason) {
+		if reason, _, _ := strings.Cut(problem, " "); m.Pod.Problem.Reason != reason {
 			w.happens("pod " + m.Name + " problem " + problem)
 		}
 		return

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/resource"
+
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
@@ -195,7 +197,7 @@ func (w *world) tell(line string) {
 	case "peers-error":
 		w.Etcd.PeersError = rest
 	case "largest":
-		w.Largest = []state.KeyPrefix{{Prefix: rest, Keys: 1000, Bytes: 300 << 20}}
+		w.Largest = []v1alpha1.KeyPrefix{{Prefix: rest, Keys: 1000, Size: *resource.NewQuantity(300<<20, resource.BinarySI)}}
 	case "maintenance":
 		w.tellMaintenance(strings.Fields(rest))
 	case "rollout":
@@ -337,7 +339,7 @@ func (w *world) tellMaintenance(words []string) {
 		spec := &w.Cluster.Spec.Maintenance
 		switch key {
 		case "compaction":
-			spec.Compaction = state.CompactionMode(value)
+			spec.Compaction = v1alpha1.CompactionMode(value)
 		case "etcd-compacts":
 			spec.EtcdCompacts = value != "false"
 		case "archive-lag":
@@ -470,7 +472,7 @@ func (w *world) tellListed(name string, words []string) {
 
 func parseProblem(text string) state.Problem {
 	reason, message, _ := strings.Cut(text, " ")
-	return state.Problem{Reason: state.Reason(reason), Message: message}
+	return state.Problem{Reason: reason, Message: message}
 }
 
 // expand reads "demo-0", "demo-0,demo-2" and "demo-0..2,demo-4".

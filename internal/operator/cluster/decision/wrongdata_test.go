@@ -25,23 +25,23 @@ func TestWrongDataIsRemembered(t *testing.T) {
 		return w.Cluster.Recorded
 	}
 	compared := w.Now
-	if r := look(nil, "cluster compared-every=24h", "member demo-0..2 settled", "etcd leader=demo-0"); !r.Data.Agreed.Equal(compared) || len(r.WrongData) > 0 {
-		t.Fatalf("all hold the same, and it says %+v, %+v", r.Data, r.WrongData)
+	if r := look(nil, "cluster compared-every=24h", "member demo-0..2 settled", "etcd leader=demo-0"); !state.TimeOf(r.Data().AgreedAt).Equal(compared) || len(r.Data().Wrong) > 0 {
+		t.Fatalf("all hold the same, and it says %+v, %+v", r.Data(), r.Data().Wrong)
 	}
 	// etcd compares what it compacts, and that is what was there at the last comparison.
 	w.Now = w.Now.Add(24 * time.Hour)
 	byEtcd := func(o *state.Observation) { o.Compared = state.Comparison{At: o.Now, Revision: 200, ByEtcd: true} }
-	if r := look(byEtcd); !r.Data.At.Equal(w.Now) || !r.Data.Agreed.Equal(compared) {
-		t.Errorf("compared by etcd it is %+v", r.Data)
+	if r := look(byEtcd); !state.TimeOf(r.Data().ComparedAt).Equal(w.Now) || !state.TimeOf(r.Data().AgreedAt).Equal(compared) {
+		t.Errorf("compared by etcd it is %+v", r.Data())
 	}
 	w.Now = w.Now.Add(24 * time.Hour)
 	r := look(nil, "answer demo-1 data=b", "etcd alarm=CORRUPT")
-	if len(r.WrongData) != 1 || r.WrongData[0].Member != "demo-1" || !r.WrongData[0].Since.Equal(compared) || !r.Data.Alarm || !r.Data.Agreed.Equal(compared) {
-		t.Errorf("demo-1 is wrong, and it says %+v, %+v", r.Data, r.WrongData)
+	if len(r.Data().Wrong) != 1 || r.Data().Wrong[0].Member != "demo-1" || !state.TimeOf(r.Data().Wrong[0].Since).Equal(compared) || !r.Data().Alarm || !state.TimeOf(r.Data().AgreedAt).Equal(compared) {
+		t.Errorf("demo-1 is wrong, and it says %+v, %+v", r.Data(), r.Data().Wrong)
 	}
 	w.Now = w.Now.Add(time.Minute)
-	if again := look(nil); len(again.WrongData) != 1 || !again.WrongData[0].Since.Equal(compared) {
-		t.Errorf("a minute later it says %+v", again.WrongData)
+	if again := look(nil); len(again.Data().Wrong) != 1 || !state.TimeOf(again.Data().Wrong[0].Since).Equal(compared) {
+		t.Errorf("a minute later it says %+v", again.Data().Wrong)
 	}
 }
 
@@ -68,8 +68,8 @@ func TestWrongDataThatCannotBeCompared(t *testing.T) {
 		for _, line := range c.tell {
 			w.tell(line)
 		}
-		got := decision.Decide(w.observe()).Report.WrongData
-		if len(got) != c.wrong || c.wrong > 0 && (got[0].Member != "demo-1" || !got[0].Since.Equal(compared)) {
+		got := decision.Decide(w.observe()).Report.Data().Wrong
+		if len(got) != c.wrong || c.wrong > 0 && (got[0].Member != "demo-1" || !state.TimeOf(got[0].Since).Equal(compared)) {
 			t.Errorf("%s: %+v", name, got)
 		}
 	}

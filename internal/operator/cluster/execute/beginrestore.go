@@ -21,7 +21,6 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore"
 	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/status"
 )
 
 // beginRestore makes the EtcdRestore by which a cluster goes on without its majority. The decision may rest on a cache that is old, or come late. So all that
@@ -105,13 +104,13 @@ func (w *Executor) checkNoneReadable(ctx context.Context, c resources.Cluster, p
 
 // checkStillLost makes certain that the status says the same as when it was decided, and that no restore works on the cluster.
 func checkStillLost(c resources.Cluster, step plan.BeginRestore) error {
-	said := status.ClusterReport(c.EtcdCluster)
+	said := state.ReportOf(c.EtcdCluster)
 	var members []string
 	for _, m := range said.Members {
 		members = append(members, m.Name)
 	}
 	switch {
-	case !said.QuorumLostSince.Equal(step.LostSince):
+	case !state.TimeOf(said.QuorumLostSince).Equal(step.LostSince):
 		return &kube.StaleError{What: "the status no longer reports this quorum loss"}
 	case !slices.Equal(members, step.Members):
 		return &kube.StaleError{What: "the members are " + strings.Join(members, ", ")}

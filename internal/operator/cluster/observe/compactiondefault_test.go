@@ -9,14 +9,13 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/status"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/readertest"
 )
 
 func TestDefaultCompaction_SurvivesTheStatus(t *testing.T) {
-	const periodic, disabled = state.CompactionPeriodic, state.CompactionDisabled
+	const periodic, disabled = v1alpha1.CompactionPeriodic, v1alpha1.CompactionDisabled
 	for name, test := range map[string]struct {
-		recorded, want state.CompactionMode
+		recorded, want v1alpha1.CompactionMode
 		annotated      bool
 	}{
 		"adopted":                                 {annotated: true, want: periodic},
@@ -25,7 +24,7 @@ func TestDefaultCompaction_SurvivesTheStatus(t *testing.T) {
 		"mode Disabled was removed from the spec": {recorded: disabled, annotated: true, want: disabled},
 	} {
 		s := readertest.NewSituation()
-		s.Cluster.Status = status.Cluster(state.Report{ClusterID: "c1", History: state.HistoryReport{Mode: test.recorded}})
+		s.Cluster.Status = v1alpha1.EtcdClusterStatus(state.Report{ClusterID: "c1", Maintenance: &v1alpha1.MaintenanceStatus{Compaction: test.recorded}})
 		before, peer := s.Render(), &corev1.Service{}
 		before.CompactsByDefault = test.annotated
 		readertest.Applied(t, before.Objects()[1], peer)
@@ -45,8 +44,8 @@ func TestDefaultCompaction_SurvivesTheStatus(t *testing.T) {
 func TestDefaultCompaction_AppliesToAMigration(t *testing.T) {
 	s := readertest.NewSituation()
 	s.Cluster.Spec.Migration = &v1alpha1.MigrationSpec{}
-	s.Cluster.Status = status.Cluster(state.Report{ClusterID: "c1"})
-	if mode := plan.CompactionMode(state.NewView(s.Observe(t).Observation)); mode != state.CompactionPeriodic {
+	s.Cluster.Status = v1alpha1.EtcdClusterStatus(state.Report{ClusterID: "c1"})
+	if mode := plan.CompactionMode(state.NewView(s.Observe(t).Observation)); mode != v1alpha1.CompactionPeriodic {
 		t.Errorf("the mode is %s", mode)
 	}
 }

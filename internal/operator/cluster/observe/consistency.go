@@ -101,7 +101,7 @@ func (r *Reader) comparedByEtcd(ctx context.Context, observed Observed, endpoint
 	if !observed.Desired.Settings().ComparesCompactions() || len(endpoints) == 0 {
 		return false
 	}
-	compacted, err := r.Etcd.Compacted(ctx, endpoints[0], max(observed.Cluster.Recorded.Data.Revision, 1))
+	compacted, err := r.Etcd.Compacted(ctx, endpoints[0], max(observed.Cluster.Recorded.Data().Revision, 1))
 	return err == nil && compacted
 }
 

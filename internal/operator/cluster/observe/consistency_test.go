@@ -64,7 +64,7 @@ func settled(now time.Time) Observed {
 	o.Now = now
 	o.Cluster = state.Cluster{Namespace: "default", Name: "demo", UID: "uid-1", Recorded: state.Report{ClusterID: "c1"}}
 	o.Cluster.Spec = state.Spec{Size: 3, Version: "3.6.18", FinalVersion: "3.6.18", MemberHash: "h", DataCheckInterval: 24 * time.Hour}
-	o.Cluster.Recorded.Data = state.DataReport{At: now.Add(-24 * time.Hour), Revision: 70}
+	o.Cluster.Recorded.DataCheck = &v1alpha1.DataCheckStatus{ComparedAt: state.TimeTo(now.Add(-24 * time.Hour)), Revision: 70}
 	o.Etcd.List = state.MemberList{Known: true, ClusterID: "c1"}
 	for n := range 3 {
 		name, id := fmt.Sprint("demo-", n), fmt.Sprint("id-", n)
@@ -103,7 +103,9 @@ func TestComparedData(t *testing.T) {
 		// again are those that are asked half a minute later, and later those that are an hour later.
 		again, later []string
 	}{
-		"it is not time":         {change: func(o *Observed) { o.Cluster.Recorded.Data.At = o.Now }, unknown: true},
+		"it is not time": {change: func(o *Observed) {
+			o.Cluster.Recorded.DataCheck = &v1alpha1.DataCheckStatus{ComparedAt: state.TimeTo(o.Now)}
+		}, unknown: true},
 		"it is turned off":       {change: func(o *Observed) { o.Cluster.Spec.DataCheckInterval = 0 }, unknown: true},
 		"a member is away":       {change: func(o *Observed) { o.Etcd.Statuses[1].Answered = false }, unknown: true},
 		"a change is under way":  {change: func(o *Observed) { o.Cluster.Spec.MemberHash = "other" }, unknown: true},
@@ -162,7 +164,7 @@ func TestOtherMembersAreComparedAnew(t *testing.T) {
 	members := hashedData{}
 	o := Reader{Reader: &kube.Reader{Now: func() time.Time { return now }}, Etcd: &members}
 	seen := settled(now)
-	seen.Cluster.Recorded.Data.Differs = true
+	seen.Cluster.Recorded.DataCheck = &v1alpha1.DataCheckStatus{Differs: true}
 	for range 2 {
 		o.compared(t.Context(), seen)
 	}
@@ -179,7 +181,7 @@ func TestRestoredMembersAreComparedAnew(t *testing.T) {
 	members := hashedData{differed: 100}
 	o := Reader{Reader: &kube.Reader{Now: func() time.Time { return now }}, Etcd: &members}
 	seen := settled(now)
-	seen.Cluster.Recorded.Data.Differs = true
+	seen.Cluster.Recorded.DataCheck = &v1alpha1.DataCheckStatus{Differs: true}
 	if got := o.compared(t.Context(), seen); len(state.SameData(got.Hashes)) != 2 {
 		t.Fatalf("%+v", got)
 	}
@@ -220,7 +222,7 @@ func TestOldAgreementSaysNothing(t *testing.T) {
 		o := Reader{Reader: &kube.Reader{Now: time.Now}, Etcd: &members}
 		look := func() state.Comparison {
 			seen := settled(time.Now())
-			seen.Cluster.Recorded.Data.Differs = true
+			seen.Cluster.Recorded.DataCheck = &v1alpha1.DataCheckStatus{Differs: true}
 			return o.compared(t.Context(), seen)
 		}
 		close(members.goOn)
@@ -272,7 +274,7 @@ func TestNoRoundWaitsForHashes(t *testing.T) {
 			t.Helper()
 			began := time.Now()
 			seen := settled(began)
-			seen.Cluster.Recorded.Data.Differs = true
+			seen.Cluster.Recorded.DataCheck = &v1alpha1.DataCheckStatus{Differs: true}
 			for i, answers := range answer {
 				seen.Etcd.Statuses[i].Answered = answers
 			}

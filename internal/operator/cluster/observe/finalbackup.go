@@ -11,17 +11,16 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/catalog"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/status"
 )
 
 // finalBackup reads the EtcdBackup that hibernation waits for.
 func (r *Reader) finalBackup(ctx context.Context, cluster *v1alpha1.EtcdCluster) state.FinalBackup {
-	spec, request := cluster.Spec.Backup, status.Condition(cluster, v1alpha1.ConditionBackedUpForHibernation)
+	spec, request := cluster.Spec.Backup, state.ClusterCondition(cluster, v1alpha1.ConditionBackedUpForHibernation)
 	final := state.FinalBackup{Wanted: spec != nil && spec.Schedule != "" && !spec.Suspend}
 	if request.Status != state.Unknown {
 		return final
 	}
-	final.Name = schedule.FinalName(cluster.Name, request.Since)
+	final.Name = schedule.FinalName(cluster.Name, request.LastTransitionTime.Time)
 	backup := &v1alpha1.EtcdBackup{}
 	if exists, _ := kube.Read(ctx, r.Cache, client.ObjectKey{Namespace: cluster.Namespace, Name: final.Name}, backup); !exists {
 		final.Problem = fmt.Sprintf("EtcdBackup %s has not been created", final.Name)

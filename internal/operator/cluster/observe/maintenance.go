@@ -30,7 +30,7 @@ const (
 func maintenance(cluster *v1alpha1.EtcdCluster, next resources.Cluster, now time.Time) state.Maintenance {
 	spec, config := cluster.Spec.Maintenance, cluster.Spec.Config
 	m := state.Maintenance{
-		Compaction: state.CompactionMode(spec.Compaction.Mode), Retention: spec.Compaction.Retention.Duration,
+		Compaction: spec.Compaction.Mode, Retention: spec.Compaction.Retention.Duration,
 		EtcdCompacts: removesHistory(string(config["auto-compaction-retention"])),
 		Request:      cluster.Annotations[v1alpha1.AnnotationDefragment], Quota: next.Settings().LargestDatabase(),
 		QuotaConfigured: config["quota-backend-bytes"] != "",
@@ -83,7 +83,7 @@ func etcdCompacts(h inventory.Objects, pod corev1.PodSpec) bool {
 // measuredKeys are the keys that take most, as they were at a moment.
 type measuredKeys struct {
 	at   time.Time
-	keys []state.KeyPrefix
+	keys []v1alpha1.KeyPrefix
 }
 
 // measureEvery is how often members are asked for the largest keys.
@@ -93,7 +93,7 @@ const measureEvery = time.Hour
 const mostMeasured = 64 << 20
 
 // largestKeys are the keys that take most, while the status says that the database fills. A follower is asked, if one answers.
-func (r *Reader) largestKeys(ctx context.Context, observed Observed) []state.KeyPrefix {
+func (r *Reader) largestKeys(ctx context.Context, observed Observed) []v1alpha1.KeyPrefix {
 	filling := slices.ContainsFunc(observed.Cluster.Recorded.Conditions, func(c state.Condition) bool {
 		return c.Type == v1alpha1.ConditionSpaceAvailable && c.Status == state.False
 	})

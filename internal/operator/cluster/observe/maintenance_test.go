@@ -31,7 +31,7 @@ func TestMaintenance(t *testing.T) {
 		"nothing is said": {func(*v1alpha1.EtcdCluster) {}, state.Maintenance{}},
 		"compaction": {func(c *v1alpha1.EtcdCluster) {
 			c.Spec.Maintenance.Compaction = v1alpha1.CompactionSpec{Mode: v1alpha1.CompactionPeriodic, Retention: hours(3)}
-		}, state.Maintenance{Compaction: state.CompactionPeriodic, Retention: 3 * time.Hour}},
+		}, state.Maintenance{Compaction: v1alpha1.CompactionPeriodic, Retention: 3 * time.Hour}},
 		"etcd compacts": {func(c *v1alpha1.EtcdCluster) {
 			c.Spec.Config = map[string]v1alpha1.ConfigValue{"auto-compaction-retention": "10"}
 		}, state.Maintenance{EtcdCompacts: true}},

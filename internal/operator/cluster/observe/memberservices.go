@@ -23,7 +23,7 @@ func memberServices(c resources.Cluster, recorded state.Report, held inventory.O
 		name := held.Services[i].Name
 		switch ordinal, _ := c.Names().Ordinal(name); {
 		case !list.Known || slices.Contains(services.Wanted, name):
-		case ordinal < recorded.NextOrdinal:
+		case ordinal < int(recorded.NextOrdinal):
 			services.Unused = append(services.Unused, name)
 		default:
 			// The Service of the next member is created before etcd lists that member.

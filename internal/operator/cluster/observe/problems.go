@@ -151,7 +151,7 @@ func (r *Reader) attachProblem(ctx context.Context, pod *corev1.Pod, claims []co
 		if claims[i].Spec.VolumeName == "" || failure < 0 || success >= 0 && !kube.LastSeen(&attached[success]).Before(kube.LastSeen(&failed[failure])) {
 			continue
 		}
-		reason := state.Reason(v1alpha1.ReasonVolumeAttachFailed)
+		reason := v1alpha1.ReasonVolumeAttachFailed
 		if !strings.HasPrefix(failed[failure].Message, "AttachVolume.") {
 			reason = v1alpha1.ReasonMemberDown // The volume is still attached to the previous node, which is normal when a pod moves.
 		}

@@ -31,7 +31,6 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/slots"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/status"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/tls"
 )
 
@@ -52,7 +51,7 @@ type Etcd interface {
 	Hashes(ctx context.Context, endpoints []etcd.Endpoint, revision int64) ([]state.DataHash, error)
 	Compacted(ctx context.Context, endpoint etcd.Endpoint, revision int64) (bool, error)
 	// LargestPrefixes are the keys that take most.
-	LargestPrefixes(ctx context.Context, address string) ([]state.KeyPrefix, error)
+	LargestPrefixes(ctx context.Context, address string) ([]v1alpha1.KeyPrefix, error)
 }
 
 // Reader observes clusters. It writes nothing and decides nothing.
@@ -137,7 +136,7 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 	next := target(c, recorded, held, observed.Etcd)
 	observed.Desired, observed.Cluster.Spec = next, spec(cluster, next, memberNames(recorded, observed.Etcd))
 	observed.Cluster.Spec.DeferredChanges, observed.Cluster.Spec.Maintenance = deferred, maintenance(cluster, next, now)
-	observed.Desired.CompactsByDefault = compactsByDefault(c, observed.Cluster.Spec.Maintenance, recorded.History.Mode, held.Objects)
+	observed.Desired.CompactsByDefault = compactsByDefault(c, observed.Cluster.Spec.Maintenance, recorded.History().Compaction, held.Objects)
 	observed.Cluster.CompactsByDefault = observed.Desired.CompactsByDefault
 	observed.Cluster.Spec.MaxLearners = maxLearners(held.Objects, next)
 	observed.Planes, observed.ClientSecrets = r.tls(c).CheckNewestInUse(ctx, next, held.planes, observed.Endpoints), certificates.ClientSecrets(held.planes)
@@ -196,7 +195,7 @@ func (r *Reader) readBackups(ctx context.Context, cluster *v1alpha1.EtcdCluster,
 // lastReport is the report that was last written. If a restore has replaced the data since, everything is left out that the report says of
 // the earlier data; names of members that were used stay used.
 func lastReport(cluster *v1alpha1.EtcdCluster) state.Report {
-	report := status.ClusterReport(cluster)
+	report := state.ReportOf(cluster)
 	id := lifecycle.Of(cluster).RestoredClusterID()
 	restored := id != ""
 	if id == state.Unsettled {
@@ -206,8 +205,8 @@ func lastReport(cluster *v1alpha1.EtcdCluster) state.Report {
 		return report
 	}
 	report.ClusterID, report.Members, report.Leader, report.Version = id, nil, "", ""
-	report.MemberCount, report.ReadyMembers, report.Data, report.WrongData = 0, 0, state.DataReport{}, nil
-	report.History, report.Growth, report.Largest = state.HistoryReport{Mode: report.History.Mode}, state.Growth{}, nil
+	report.MemberCount, report.ReadyMembers, report.DataCheck, report.DBSize = 0, 0, nil, nil
+	report.Maintenance = state.Optional(v1alpha1.MaintenanceStatus{Compaction: report.History().Compaction})
 	return report
 }
 

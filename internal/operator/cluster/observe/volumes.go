@@ -246,7 +246,7 @@ func (r *Reader) RecordedVolumes(ctx context.Context, c resources.Cluster, recor
 	}
 	var database int64
 	for _, m := range recorded.Members {
-		database = max(database, m.Figures.DBSize)
+		database = max(database, state.ValueOf(m.DBSize))
 	}
 	volumes := map[string][]state.Volume{}
 	for _, m := range recorded.Members {

@@ -30,5 +30,5 @@ func undecidedData(v *state.View) state.Problem {
 
 // doubtsData is whether members may hold different data, and it is not settled whose is right. To settle it, the operator may need the history that they remember.
 func doubtsData(v *state.View) bool {
-	return v.Data.Who != "" || v.Cluster.Recorded.Data.Differs || v.RaisedAlarm() == state.AlarmCorrupt
+	return v.Data.Who != "" || v.Cluster.Recorded.Data().Differs || v.RaisedAlarm() == state.AlarmCorrupt
 }

@@ -47,7 +47,7 @@ func FinalBackupCondition(v *state.View) state.Condition {
 	}
 	var waited time.Duration
 	if requested {
-		waited = v.Now.Sub(latest(before.Since, v.WatchedSince)).Abs()
+		waited = v.Now.Sub(latest(before.LastTransitionTime.Time, v.WatchedSince)).Abs()
 	}
 	c := state.Condition{Type: v1alpha1.ConditionBackedUpForHibernation}
 	if v.FinalBackup.Stored {
@@ -71,7 +71,7 @@ func finalBackupObstacle(v *state.View, waited time.Duration) string {
 	backup, limit := v.FinalBackup, finalBackupWait+time.Duration(size/finalBackupRate)*time.Second
 	available, _ := v.Cluster.Recorded.Condition(v1alpha1.ConditionAvailable)
 	switch {
-	case !v.Etcd.List.Known && available.Status != state.True && v.Now.Sub(available.Since) >= finalBackupQuorumWait:
+	case !v.Etcd.List.Known && available.Status != state.True && v.Now.Sub(available.LastTransitionTime.Time) >= finalBackupQuorumWait:
 		return "the cluster was unavailable"
 	case backup.Failed, backup.Problem != "" && waited >= finalBackupBlockedWait:
 		return backup.Problem

@@ -37,7 +37,7 @@ func updateWaits(v *state.View, m *state.MemberView) state.Reason {
 // needsRepair reports whether a member does not work with its current revision, so that it gets the spec without waiting. A member that is only
 // starting, or whose node is lost, keeps its revision: otherwise a node failure would carry a pending change into every cluster.
 func needsRepair(v *state.View, m *state.MemberView) bool {
-	failedRollout := v.Cluster.Recorded.Rollout.Phase == v1alpha1.RolloutActive && (!m.Serves || !m.Pod.Ready)
+	failedRollout := v.Cluster.Recorded.RolloutPhase() == v1alpha1.RolloutActive && (!m.Serves || !m.Pod.Ready)
 	return !m.Starting && (failedRollout || !m.Serves && !m.Node.Gone && v.UnhealthyFor(m) >= restartGracePeriod)
 }
 
@@ -68,7 +68,7 @@ func pendingChange(v *state.View) (p Pending) {
 // rolloutPhase returns the phase to report. An active rollout keeps its slot until all members are healthy and ready, so that a bad change stops
 // after as many clusters as there are slots.
 func rolloutPhase(v *state.View, p Plan) v1alpha1.RolloutPhase {
-	active := v.Cluster.Recorded.Rollout.Phase == v1alpha1.RolloutActive
+	active := v.Cluster.Recorded.RolloutPhase() == v1alpha1.RolloutActive
 	recovered := v.Etcd.List.Known && !slices.ContainsFunc(v.ClusterMembers, func(m *state.MemberView) bool { return !m.Healthy || !m.Pod.Ready || m.Leaves() })
 	switch {
 	case !v.Rollout.HasWindow && v.Rollout.Limit == 0, v.ClusterID == "", p.FixedPhase == v1alpha1.PhaseHibernated, p.FixedPhase == v1alpha1.PhaseDeleting:

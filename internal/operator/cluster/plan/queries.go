@@ -57,7 +57,7 @@ func rank(so bool) int {
 
 // dataCheckDue is whether it is time for the regular comparison.
 func dataCheckDue(o state.Observation) bool {
-	every, last := o.Cluster.Spec.DataCheckInterval, o.Cluster.Recorded.Data.At
+	every, last := o.Cluster.Spec.DataCheckInterval, state.TimeOf(o.Cluster.Recorded.Data().ComparedAt)
 	if last.IsZero() && o.Cluster.Spec.Bootstrap == "" {
 		// Its members have begun with nothing, and so with the same. The clock of the API server may be a little ahead.
 		return every > 0 && o.Now.Sub(o.Cluster.Made).Abs() >= every

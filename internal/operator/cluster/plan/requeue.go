@@ -77,8 +77,8 @@ func NextDeadline(v *state.View) (next time.Time) {
 
 // failsAgain is whether a member fails again and again: there is nothing new to be seen by looking often.
 func failsAgain(v *state.View, m *state.MemberView) bool {
-	return slices.ContainsFunc(v.Cluster.Recorded.Incidents, func(i state.Incident) bool {
-		return slices.Contains(i.Members, m.Name) && i.IsRecent(v.Now) && i.Repeats()
+	return slices.ContainsFunc(v.Cluster.Recorded.Incidents, func(i v1alpha1.Incident) bool {
+		return slices.Contains(i.Members, m.Name) && state.IsRecent(i, v.Now) && state.Repeats(i)
 	})
 }
 
@@ -87,12 +87,12 @@ func failsAgain(v *state.View, m *state.MemberView) bool {
 func silentFor(v *state.View, m *state.MemberView) (longest time.Duration) {
 	incidents := v.Cluster.Recorded.Incidents
 	if slices.ContainsFunc(v.Etcd.Statuses, func(s state.MemberStatus) bool { return s.Answered }) ||
-		slices.ContainsFunc(incidents, func(i state.Incident) bool { return i.Lasts() && i.IsOutage() }) {
+		slices.ContainsFunc(incidents, func(i v1alpha1.Incident) bool { return state.Lasts(i) && state.IsOutage(i) }) {
 		return 0
 	}
 	for _, i := range incidents {
-		if i.Lasts() && slices.Contains(i.Members, m.Name) {
-			longest = max(longest, v.Now.Sub(i.Since()))
+		if state.Lasts(i) && slices.Contains(i.Members, m.Name) {
+			longest = max(longest, v.Now.Sub(state.LastStart(i)))
 		}
 	}
 	return longest

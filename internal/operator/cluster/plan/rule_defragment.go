@@ -113,12 +113,12 @@ func asksToDefragment(v *state.View, m *state.MemberView) bool {
 // due again: whether it is tried is for [lacksRoom] to say.
 func worthDefragmenting(v *state.View, m *state.MemberView) string {
 	before, _ := v.Cluster.Recorded.Member(m.Name)
-	passed := v.Now.Sub(before.DefragmentedAt).Abs()
+	passed := v.Now.Sub(state.TimeOf(before.DefragmentedAt)).Abs()
 	size, free := m.Status.DBSize, m.Status.DBSize-m.Status.DBSizeInUse
 	full := v.RaisedAlarm() == state.AlarmNoSpace
 	switch policy := v.Cluster.Spec.Maintenance; {
 	case policy.FreePercent == 0, free <= 0:
-	case full && (passed >= whileFull || before.NoRoomIn > 0) && free >= m.Pod.Quota/10 && !stillCompacts(v, m):
+	case full && (passed >= whileFull || state.ValueOf(before.NoRoomIn) > 0) && free >= m.Pod.Quota/10 && !stillCompacts(v, m):
 		return "a database has reached its quota and has many free pages"
 	case full, !policy.WindowOpen, alone(v) && !policy.HasWindow:
 		// Nobody has chosen a time at which a cluster of one member may be away.
@@ -131,14 +131,14 @@ func worthDefragmenting(v *state.View, m *state.MemberView) string {
 
 // stillCompacts is whether etcd may still be removing history from the database of a member. A defragmentation would copy the history that is left.
 func stillCompacts(v *state.View, m *state.MemberView) bool {
-	history := v.Cluster.Recorded.History
-	if history.Mode != state.CompactionPeriodic {
+	history := v.Cluster.Recorded.History()
+	if history.Compaction != v1alpha1.CompactionPeriodic {
 		return false
 	}
 	available, _ := v.Cluster.Recorded.Condition(v1alpha1.ConditionAvailable)
 	before, _ := v.Cluster.Recorded.Member(m.Name)
-	all := history.Compacted >= m.Status.Revision || history.CompactedAt.Sub(available.Since) >= shortestRetention
-	return !all || v.Now.Sub(history.CompactedAt).Abs() < time.Minute || before.Figures.DBSizeInUse > state.RoundUp(m.Status.DBSizeInUse)
+	all := history.CompactedRevision >= m.Status.Revision || state.TimeOf(history.CompactedAt).Sub(available.LastTransitionTime.Time) >= shortestRetention
+	return !all || v.Now.Sub(state.TimeOf(history.CompactedAt)).Abs() < time.Minute || state.ValueOf(before.DBSizeInUse) > state.RoundUp(m.Status.DBSizeInUse)
 }
 
 // LacksRoom is whether there is no room for the copy that etcd makes of a database to defragment it. If that is not certain it is tried: etcd leaves everything
@@ -150,7 +150,7 @@ func LacksRoom(v *state.View, m *state.MemberView) bool {
 // hadNoRoom is whether a member could not defragment its database within the last day, on a volume of the size that it still has.
 func hadNoRoom(v *state.View, m *state.MemberView) bool {
 	before, _ := v.Cluster.Recorded.Member(m.Name)
-	return before.NoRoomIn > 0 && DatabaseVolume(m).Capacity <= before.NoRoomIn && v.Now.Sub(before.DefragmentedAt).Abs() < betweenDefragmentations
+	return state.ValueOf(before.NoRoomIn) > 0 && DatabaseVolume(m).Capacity <= state.ValueOf(before.NoRoomIn) && v.Now.Sub(state.TimeOf(before.DefragmentedAt)).Abs() < betweenDefragmentations
 }
 
 // noRoom says what to do about a member that has no room to defragment its database.

@@ -61,7 +61,7 @@ func QuorumRecovery(v *state.View) Recovery {
 
 // LossBegan is when the majority was lost by the status, by which the EtcdRestores have their names.
 func LossBegan(v *state.View) time.Time {
-	if since := v.Cluster.Recorded.QuorumLostSince; !since.IsZero() {
+	if since := state.TimeOf(v.Cluster.Recorded.QuorumLostSince); !since.IsZero() {
 		return since
 	}
 	return v.Now
@@ -127,7 +127,7 @@ func givesUpMajority(v *state.View) (at time.Time, leaveBehind []string, waits B
 	if serves := someoneServes(v); !serves.IsZero() {
 		return at, nil, serves
 	}
-	if had := v.Cluster.Recorded.MemberCount; had > len(v.ClusterMembers) {
+	if had := int(v.Cluster.Recorded.MemberCount); had > len(v.ClusterMembers) {
 		return at, nil, Blocker{Reason: UnmanagedMembers, Total: had}
 	}
 	f, unknown := sumUpFates(v, at)

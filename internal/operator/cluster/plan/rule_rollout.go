@@ -87,7 +87,7 @@ func Restarting(v *state.View, m *state.MemberView) bool {
 		patience = defragmentGracePeriod
 	}
 	before, known := v.Cluster.Recorded.Member(m.Name)
-	return known && (before.Healthy || v.Now.Sub(before.HealthySince) < patience)
+	return known && (before.Healthy || v.Now.Sub(state.TimeOf(before.HealthySince)) < patience)
 }
 
 // nextOutdated picks the next member and its next step. Learners may be restarted at any time: they have no vote. Where no

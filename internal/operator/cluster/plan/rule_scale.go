@@ -15,7 +15,7 @@ func scale(v *state.View, p *Plan) bool {
 	}
 	exchanges := Replacements(v)
 	if !v.Etcd.List.Known {
-		if count := v.Cluster.Recorded.MemberCount; count > 0 && count != size {
+		if count := int(v.Cluster.Recorded.MemberCount); count > 0 && count != size {
 			p.Progress = scalingProgress(v, count, exchanges)
 			p.Progress.Waiting = []Blocker{{Reason: MemberListUnknown}}
 		}

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -31,59 +32,59 @@ func compact(v *state.View) []state.Action {
 
 // CompactionMode is whether the operator removes history. Clusters that were made before it did so keep theirs until their owner says otherwise:
 // somebody may read it. If etcd has removed it by itself, and is not to any more, nobody else would: members still have that setting when the spec changes.
-func CompactionMode(v *state.View) state.CompactionMode {
+func CompactionMode(v *state.View) v1alpha1.CompactionMode {
 	spec, isNew := v.Cluster.Spec.Maintenance, v.ClusterID == ""
 	switch {
-	case spec.Compaction != state.CompactionUnsaid:
+	case spec.Compaction != "":
 		return spec.Compaction
 	case spec.EtcdCompacts:
-		return state.CompactionDisabled
-	case isNew, v.Cluster.Recorded.History.Mode == state.CompactionPeriodic,
-		v.Cluster.Recorded.History.Mode == state.CompactionUnsaid && v.Cluster.CompactsByDefault,
+		return v1alpha1.CompactionDisabled
+	case isNew, v.Cluster.Recorded.History().Compaction == v1alpha1.CompactionPeriodic,
+		v.Cluster.Recorded.History().Compaction == "" && v.Cluster.CompactsByDefault,
 		slices.ContainsFunc(v.ClusterMembers, func(m *state.MemberView) bool { return m.Workload.EtcdCompacts }):
-		return state.CompactionPeriodic
+		return v1alpha1.CompactionPeriodic
 	}
-	return state.CompactionDisabled
+	return v1alpha1.CompactionDisabled
 }
 
 // nextHistory is what there is to remember of the history after this round, and the revision up to which it is removed now; 0 if it is not.
 //
 // etcd does not say which revision it had at a time. So the operator marks one, removes what is before it when that is old enough, and marks the
 // next. Of a cluster to which nobody writes it has nothing to remember.
-func nextHistory(v *state.View) (next state.HistoryReport, compact int64) {
-	next = v.Cluster.Recorded.History
-	next.Mode = CompactionMode(v)
-	if next.Mode != state.CompactionPeriodic || keepsHistory(v) {
+func nextHistory(v *state.View) (next v1alpha1.MaintenanceStatus, compact int64) {
+	next = v.Cluster.Recorded.History()
+	next.Compaction = CompactionMode(v)
+	if next.Compaction != v1alpha1.CompactionPeriodic || keepsHistory(v) {
 		return next, 0
 	}
 	revision, inUse := v.Leader().Status.Revision, largestInUse(v)
-	if next.Compacted > revision {
+	if next.CompactedRevision > revision {
 		// It is a revision of other data: a restore was rolled back, or has kept the revisions of its backup. Beside it all history would seem removed, and the
 		// database would fill.
-		next.Compacted, next.CompactedAt = 0, time.Time{}
+		next.CompactedRevision, next.CompactedAt = 0, nil
 	}
-	if v.Failure.Step == stepCompact && next.Compacted > 0 {
+	if v.Failure.Step == stepCompact && next.CompactedRevision > 0 {
 		// Only this operator knows that it has failed. If it is forgotten, the next compaction makes up for it.
-		return next, next.Compacted
+		return next, next.CompactedRevision
 	}
-	gone := max(next.Compacted, firstRevision)
-	switch age := v.Now.Sub(next.MarkedAt); {
-	case next.Mark == 0, next.Mark > revision, age < 0, next.Mark <= gone && revision > next.Mark:
+	gone := max(next.CompactedRevision, firstRevision)
+	switch age := v.Now.Sub(state.TimeOf(next.NextRevisionAt)); {
+	case next.NextRevision == 0, next.NextRevision > revision, age < 0, next.NextRevision <= gone && revision > next.NextRevision:
 		// There is no mark that says anything.
-	case next.Mark > gone && age >= retention(v, next.LeastInUse, inUse):
-		compact = next.Mark
-	case v.RaisedAlarm() == state.AlarmNoSpace && revision <= next.Compacted && v.Now.Sub(next.CompactedAt) >= compactAgainAfter:
+	case next.NextRevision > gone && age >= retention(v, state.ValueOf(next.LeastInUse), inUse):
+		compact = next.NextRevision
+	case v.RaisedAlarm() == state.AlarmNoSpace && revision <= next.CompactedRevision && v.Now.Sub(state.TimeOf(next.CompactedAt)) >= compactAgainAfter:
 		// The operator may have ended before it was done, and without writes there is no later one that makes up for it.
-		compact = next.Compacted
+		compact = next.CompactedRevision
 	default:
-		if least := next.LeastInUse - Quota(v)/20; Quota(v) > 0 && inUse < least {
-			next.LeastInUse = inUse
+		if least := state.ValueOf(next.LeastInUse) - Quota(v)/20; Quota(v) > 0 && inUse < least {
+			next.LeastInUse = state.InBytes(inUse)
 		}
 		return next, 0
 	}
-	next.Mark, next.MarkedAt, next.LeastInUse = revision, v.Now, inUse
+	next.NextRevision, next.NextRevisionAt, next.LeastInUse = revision, state.TimeTo(v.Now), state.InBytes(inUse)
 	if compact > 0 {
-		next.Compacted, next.CompactedAt = compact, v.Now
+		next.CompactedRevision, next.CompactedAt = compact, state.TimeTo(v.Now)
 	}
 	return next, compact
 }
@@ -131,17 +132,17 @@ func historyFills(v *state.View, least, inUse int64) bool {
 
 // compactsSoon is whether history fills the database, and there is some to remove.
 func compactsSoon(v *state.View) bool {
-	history, leader := v.Cluster.Recorded.History, v.Leader()
-	return history.Mode == state.CompactionPeriodic && leader != nil && leader.Status.Revision > history.Compacted && historyFills(v, history.LeastInUse, largestInUse(v))
+	history, leader := v.Cluster.Recorded.History(), v.Leader()
+	return history.Compaction == v1alpha1.CompactionPeriodic && leader != nil && leader.Status.Revision > history.CompactedRevision && historyFills(v, state.ValueOf(history.LeastInUse), largestInUse(v))
 }
 
 // HistoryReport is what is remembered after this round. If something kept the history from being removed, that is still to be done.
-func HistoryReport(v *state.View, p Plan) state.HistoryReport {
+func HistoryReport(v *state.View, p Plan) v1alpha1.MaintenanceStatus {
 	next, compact := nextHistory(v)
 	if compact > 0 && !slices.ContainsFunc(p.Actions, func(a state.Action) bool { _, is := a.(Compact); return is }) {
-		mode := next.Mode
-		next = v.Cluster.Recorded.History
-		next.Mode = mode
+		mode := next.Compaction
+		next = v.Cluster.Recorded.History()
+		next.Compaction = mode
 	}
 	return next
 }

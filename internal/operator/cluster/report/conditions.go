@@ -30,7 +30,7 @@ func quorumAvailable(v *state.View, r state.Report, p plan.Plan) state.Condition
 		c.Reason, c.Message = v1alpha1.ReasonAlarmRaised, fmt.Sprintf("etcd rejects writes because of the %s alarm; see the condition %s", v.RaisedAlarm(), toldBy[v.RaisedAlarm()])
 	case v.Etcd.List.Known && ready:
 		c.Status, c.Reason = state.True, v1alpha1.ReasonQuorumServes
-		c.Message = fmt.Sprintf("%d of %d voters are healthy", r.ReadyMembers+v.ServingSourceVoters(), v.Voters())
+		c.Message = fmt.Sprintf("%d of %d voters are healthy", int(r.ReadyMembers)+v.ServingSourceVoters(), v.Voters())
 	case v.Etcd.List.Known:
 		c.Reason, c.Message = v1alpha1.ReasonNoReadyMember, "etcd has a quorum, but no pod is ready, so the client Service has no endpoints"
 	case v.MayServe():

@@ -8,16 +8,16 @@ import (
 )
 
 // reportData records a comparison of all voters, and any in which some of them differed.
-func reportData(v *state.View) state.DataReport {
-	c, last := v.Compared, v.Cluster.Recorded.Data
+func reportData(v *state.View) v1alpha1.DataCheckStatus {
+	c, last := v.Compared, v.Cluster.Recorded.Data()
 	now := last
 	switch {
 	case !c.At.IsZero() && c.Error == "" && (c.ByEtcd || v.Data.Same || v.Data.Who != ""):
-		now = state.DataReport{At: c.At, Revision: c.Revision, Differs: v.Data.Who != "", Agreed: last.Agreed}
+		now = v1alpha1.DataCheckStatus{ComparedAt: state.TimeTo(c.At), Revision: c.Revision, Differs: v.Data.Who != "", AgreedAt: last.AgreedAt}
 		if c.ByEtcd && !last.Differs {
-			now.Agreed = last.At // etcd has compared what was compacted: what they had at the last comparison, and not what came after it.
+			now.AgreedAt = last.ComparedAt // etcd has compared what was compacted: what they had at the last comparison, and not what came after it.
 		} else if !c.ByEtcd && !now.Differs {
-			now.Agreed = c.At
+			now.AgreedAt = state.TimeTo(c.At)
 		}
 	case v.Etcd.List.Known && v.Voters() == 1:
 		now.Differs = false // An only voter differs from nobody.
@@ -31,12 +31,12 @@ const mostWrong = 8
 
 // wrongData adds the members whose data is found to be wrong to those that are remembered: backups that were taken of them may be wrong as well. Names are
 // never given to a second member, but by a restore, after which nobody is remembered.
-func wrongData(v *state.View) []state.WrongData {
+func wrongData(v *state.View) []v1alpha1.WrongDataStatus {
 	before := v.Cluster.Recorded
-	all := before.WrongData
+	all := before.Data().Wrong
 	for _, m := range v.ClusterMembers {
-		if isWrong(v, m) && !slices.ContainsFunc(all, func(w state.WrongData) bool { return w.Member == m.Name }) {
-			all = append(slices.Clone(all), state.WrongData{Member: m.Name, Since: before.Data.Agreed})
+		if isWrong(v, m) && !slices.ContainsFunc(all, func(w v1alpha1.WrongDataStatus) bool { return w.Member == m.Name }) {
+			all = append(slices.Clone(all), v1alpha1.WrongDataStatus{Member: m.Name, Since: before.Data().AgreedAt})
 		}
 	}
 	return all[max(0, len(all)-mostWrong):]

@@ -9,13 +9,13 @@ import (
 )
 
 // noteDefragmentation records on a member that it has defragmented its database, or has tried to. A new member has nothing to catch up on.
-func noteDefragmentation(v *state.View, m *state.MemberView, r *state.MemberReport, known bool) {
+func noteDefragmentation(v *state.View, m *state.MemberView, r *v1alpha1.MemberStatus, known bool) {
 	tried := m.Pod.Defragments && (m.Serves || plan.FailedToDefragment(m))
 	// A clock that was ahead may have dated the last time in advance.
-	if tried && (r.DefragmentedAt.Before(m.Pod.Created) || r.DefragmentedAt.After(v.Now)) {
-		r.DefragmentedAt, r.NoRoomIn = v.Now, 0
+	if tried && (state.TimeOf(r.DefragmentedAt).Before(m.Pod.Created) || state.TimeOf(r.DefragmentedAt).After(v.Now)) {
+		r.DefragmentedAt, r.NoRoomIn = state.TimeTo(v.Now), nil
 		if !m.Serves {
-			r.NoRoomIn = plan.DatabaseVolume(m).Capacity // Its claim may ask for more already.
+			r.NoRoomIn = state.InBytes(plan.DatabaseVolume(m).Capacity) // Its claim may ask for more already.
 		}
 	}
 	if tried || !known {
@@ -29,14 +29,14 @@ func defragmentationEvents(v *state.View, now state.Report) []state.Event {
 	for _, r := range now.Members {
 		before, known := v.Cluster.Recorded.Member(r.Name)
 		m := v.ByName[r.Name]
-		if !known || m == nil || !r.DefragmentedAt.After(before.DefragmentedAt) {
+		if !known || m == nil || !state.TimeOf(r.DefragmentedAt).After(state.TimeOf(before.DefragmentedAt)) {
 			continue
 		}
 		if plan.FailedToDefragment(m) {
 			events = append(events, state.Event{Warning: true, Member: r.Name, Reason: v1alpha1.ReasonDefragmentationFailed, Message: fmt.Sprintf("Member %s failed to defragment its database and is starting without defragmentation: %s", r.Name, m.Pod.Problem.Message)})
 			continue
 		}
-		events = append(events, state.Event{Member: r.Name, Reason: v1alpha1.ReasonDefragmented, Message: fmt.Sprintf("Defragmented the database of member %s to %d MiB", r.Name, r.Figures.DBSize>>20)})
+		events = append(events, state.Event{Member: r.Name, Reason: v1alpha1.ReasonDefragmented, Message: fmt.Sprintf("Defragmented the database of member %s to %d MiB", r.Name, state.ValueOf(r.DBSize)>>20)})
 	}
 	return events
 }

@@ -32,7 +32,7 @@ func changeEvents(old, now state.Report) []state.Event {
 func conditionEvents(old, now state.Report) []state.Event {
 	var events []state.Event
 	quiet := onlyRepeats(now)
-	for _, c := range now.Conditions {
+	for _, c := range state.WithoutReadiness(now.Conditions) {
 		if !deservesEvent(c, old) || quiet && (c.Type == v1alpha1.ConditionAvailable || c.Type == v1alpha1.ConditionDegraded) {
 			continue
 		}
@@ -50,8 +50,8 @@ func conditionEvents(old, now state.Report) []state.Event {
 func onlyRepeats(now state.Report) bool {
 	repeats := false
 	for _, i := range now.Incidents {
-		if i.Lasts() || i.Ended.Equal(now.MeasuredAt) {
-			if !i.Repeats() {
+		if state.Lasts(i) || state.TimeOf(i.EndedAt).Equal(state.TimeOf(now.MeasuredAt)) {
+			if !state.Repeats(i) {
 				return false
 			}
 			repeats = true
@@ -70,8 +70,8 @@ func incidentEvents(old, now state.Report, told []state.Event) []state.Event {
 			event.Member = c.Members[0]
 		}
 		switch {
-		case c.Repeats() && !c.Before.Repeats():
-			event.Message = fmt.Sprintf("%s; flapping since %s, so further events are suppressed until it has been resolved for %s", c.Message, human.Time(c.Started), state.ReturnsWithin)
+		case state.Repeats(c.Incident) && !state.Repeats(c.Before):
+			event.Message = fmt.Sprintf("%s; flapping since %s, so further events are suppressed until it has been resolved for %s", c.Message, human.Time(state.TimeOf(c.StartedAt)), state.ReturnsWithin)
 			events = append(events, event)
 		case (c.Begins() || c.Explains()) && !slices.ContainsFunc(told, func(e state.Event) bool { return e.Reason == c.Reason }):
 			events = append(events, event)

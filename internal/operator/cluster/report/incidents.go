@@ -56,35 +56,38 @@ func startsMembers(r state.Report, available state.Condition, at time.Time) bool
 	if len(r.Members) == 1 && r.Members[0].Reason == "" && available.Reason != v1alpha1.ReasonAlarmRaised {
 		return true
 	}
-	served := slices.ContainsFunc(r.Members, func(m state.MemberReport) bool { return m.Healthy && at.Sub(m.HealthySince).Abs() >= state.ReadyWithin })
+	served := slices.ContainsFunc(r.Members, func(m v1alpha1.MemberStatus) bool {
+		return m.Healthy && at.Sub(state.TimeOf(m.HealthySince)).Abs() >= state.ReadyWithin
+	})
 	doing, _ := r.Condition(v1alpha1.ConditionProgressing)
 	return doing.Reason == v1alpha1.ReasonWakingUp || available.Reason == v1alpha1.ReasonNoReadyMember && (doing.Reason == v1alpha1.ReasonCreating || !served)
 }
 
 // trackIncidents continues the incidents of the last report, the newest first. Size is how many members the spec asks for.
-func trackIncidents(old, now state.Report, size int, at time.Time) []state.Incident {
+func trackIncidents(old, now state.Report, size int, at time.Time) []v1alpha1.Incident {
 	all := slices.Clone(old.Incidents)
-	seen := map[int]bool{}
+	seen := map[int32]bool{}
 	for _, s := range sightings(now, at) {
 		n := findIncident(all, seen, s, at)
 		if n < 0 {
-			number := 1
+			number := int32(1)
 			if len(all) > 0 {
 				number = all[0].Number + 1
 			}
-			all, n = slices.Insert(all, 0, state.Incident{Number: number, Reason: s.Reason, Message: state.FirstLine(s.Message, state.LongestIncident), Started: at, Times: 1}), 0
+			all, n = slices.Insert(all, 0, v1alpha1.Incident{Number: number, Reason: s.Reason, Message: state.FirstLine(s.Message, state.LongestIncident), StartedAt: state.TimeTo(at), Times: 1}), 0
 		}
 		see(&all[n], s, at)
 		seen[all[n].Number] = true
 	}
 	countRestarts(all, old, now, at)
-	another := slices.ContainsFunc(all, func(i state.Incident) bool { return seen[i.Number] && i.IsOutage() })
+	another := slices.ContainsFunc(all, func(i v1alpha1.Incident) bool { return seen[i.Number] && state.IsOutage(i) })
 	for n := range all {
 		i := &all[n]
-		if !i.Lasts() {
+		trouble, _ := incident.TroubleOf(i.Reason)
+		if i.Class, i.Severity = string(trouble.Class), v1alpha1.Severity(trouble.Severity); !state.Lasts(*i) {
 			continue
 		}
-		over := !seen[i.Number] && (size == 0 || !lacksMember(*i, now, size)) && (another || !i.IsOutage() || !isOut(now))
+		over := !seen[i.Number] && (size == 0 || !lacksMember(*i, now, size)) && (another || !state.IsOutage(*i) || !isOut(now))
 		countOutage(i, old, now, over, at)
 		if over {
 			end(i, old, now, at)
@@ -93,7 +96,7 @@ func trackIncidents(old, now state.Report, size int, at time.Time) []state.Incid
 	for len(all) > state.KeptIncidents {
 		last := len(all) - 1
 		for n, i := range all {
-			if !i.Lasts() {
+			if !state.Lasts(i) {
 				last = n
 			}
 		}
@@ -104,13 +107,13 @@ func trackIncidents(old, now state.Report, size int, at time.Time) []state.Incid
 
 // findIncident finds the incident that a sighting belongs to: the newest one of the same thing; or a lost quorum that was seen as well, which
 // explains that its members are restless; or one with the same reason that began with another member. It is -1 if there is none.
-func findIncident(all []state.Incident, seen map[int]bool, s sighting, at time.Time) int {
-	for _, fits := range []func(state.Incident) bool{
-		func(i state.Incident) bool { return isOf(i, s, at) },
-		func(i state.Incident) bool {
-			return seen[i.Number] && i.IsOutage() && state.IsStartupReason(s.Reason) && slices.Contains(i.Members, s.member)
+func findIncident(all []v1alpha1.Incident, seen map[int32]bool, s sighting, at time.Time) int {
+	for _, fits := range []func(v1alpha1.Incident) bool{
+		func(i v1alpha1.Incident) bool { return isOf(i, s, at) },
+		func(i v1alpha1.Incident) bool {
+			return seen[i.Number] && state.IsOutage(i) && state.IsStartupReason(s.Reason) && slices.Contains(i.Members, s.member)
 		},
-		func(i state.Incident) bool { return i.Lasts() && i.Reason == s.Reason },
+		func(i v1alpha1.Incident) bool { return state.Lasts(i) && i.Reason == s.Reason },
 	} {
 		if n := slices.IndexFunc(all, fits); n >= 0 {
 			return n
@@ -134,13 +137,13 @@ func saysItself(reason state.Reason) bool {
 
 // isOf is whether a sighting is of the incident, which may have been over for a moment. A member that fails shows several reasons in turn:
 // those that each start has say nothing new, and nothing of what comes after them.
-func isOf(i state.Incident, s sighting, at time.Time) bool {
+func isOf(i v1alpha1.Incident, s sighting, at time.Time) bool {
 	switch {
-	case !i.IsRecent(at):
+	case !state.IsRecent(i, at):
 		return false
 	case s.member == "":
-		return i.Reason == s.Reason || i.Lasts() && i.Reason == v1alpha1.ReasonQuorumLost && s.Reason == v1alpha1.ReasonNoReadyMember
-	case !slices.Contains(i.Members, s.member) || i.IsOutage():
+		return i.Reason == s.Reason || state.Lasts(i) && i.Reason == v1alpha1.ReasonQuorumLost && s.Reason == v1alpha1.ReasonNoReadyMember
+	case !slices.Contains(i.Members, s.member) || state.IsOutage(i):
 		return false
 	case i.Reason == s.Reason:
 		return true
@@ -151,11 +154,11 @@ func isOf(i state.Incident, s sighting, at time.Time) bool {
 }
 
 // see notes a sighting.
-func see(i *state.Incident, s sighting, at time.Time) {
-	if !i.Lasts() {
-		i.Ended, i.Returned, i.Times = time.Time{}, at, i.Times+1
+func see(i *v1alpha1.Incident, s sighting, at time.Time) {
+	if !state.Lasts(*i) {
+		i.EndedAt, i.ReturnedAt, i.Times = nil, state.TimeTo(at), i.Times+1
 	}
-	if !i.IsOutage() && state.IsStartupReason(i.Reason) && !state.IsStartupReason(s.Reason) {
+	if !state.IsOutage(*i) && state.IsStartupReason(i.Reason) && !state.IsStartupReason(s.Reason) {
 		i.Reason, i.Message = s.Reason, state.FirstLine(s.Message, state.LongestIncident)
 	}
 	for _, member := range slices.Concat(s.missing, []string{s.member}) {
@@ -168,17 +171,17 @@ func see(i *state.Incident, s sighting, at time.Time) {
 }
 
 // countRestarts adds the restarts since the last report to the incidents of the members.
-func countRestarts(all []state.Incident, old, now state.Report, at time.Time) {
+func countRestarts(all []v1alpha1.Incident, old, now state.Report, at time.Time) {
 	for _, m := range now.Members {
 		before, known := old.Member(m.Name)
-		n := slices.IndexFunc(all, func(i state.Incident) bool {
-			return slices.Contains(i.Members, m.Name) && i.IsRecent(at) && !saysItself(i.Reason)
+		n := slices.IndexFunc(all, func(i v1alpha1.Incident) bool {
+			return slices.Contains(i.Members, m.Name) && state.IsRecent(i, at) && !saysItself(i.Reason)
 		})
 		if !known || n < 0 || m.Restarts <= before.Restarts {
 			continue
 		}
 		i, more := &all[n], m.Restarts-before.Restarts
-		if more > 1 && i.Started.Equal(at) {
+		if more > 1 && state.TimeOf(i.StartedAt).Equal(at) {
 			continue // They came before it, and were not recorded: earlier releases did not.
 		}
 		if i.Restarts += more; state.IsStartupReason(i.Reason) {
@@ -189,7 +192,7 @@ func countRestarts(all []state.Incident, old, now state.Report, at time.Time) {
 }
 
 // lacksMember is whether a member of the incident was removed, and no other one has taken its place.
-func lacksMember(i state.Incident, now state.Report, size int) bool {
+func lacksMember(i v1alpha1.Incident, now state.Report, size int) bool {
 	voters := 0
 	for _, m := range now.Members {
 		if m.Role == state.RoleVoter || m.Role == state.RoleLeader {
@@ -200,7 +203,7 @@ func lacksMember(i state.Incident, now state.Report, size int) bool {
 }
 
 // removed are the members of the incident that the cluster has no more.
-func removed(i state.Incident, now state.Report) []string {
+func removed(i v1alpha1.Incident, now state.Report) []string {
 	return slices.DeleteFunc(slices.Clone(i.Members), func(name string) bool {
 		_, is := now.Member(name)
 		return is
@@ -218,24 +221,24 @@ var remedies = map[state.Reason]string{
 }
 
 // countOutage adds for how long the cluster took no writes. It may take them again long before the incident is over.
-func countOutage(i *state.Incident, old, now state.Report, over bool, at time.Time) {
+func countOutage(i *v1alpha1.Incident, old, now state.Report, over bool, at time.Time) {
 	stopsWrites := func(r state.Report) (since time.Time, stops bool) {
 		c, _ := r.Condition(v1alpha1.ConditionAvailable)
-		return c.Since, c.Status == state.False && c.Reason == i.Reason || i.IsOutage() && isOut(r)
+		return c.LastTransitionTime.Time, c.Status == state.False && c.Reason == i.Reason || state.IsOutage(*i) && isOut(r)
 	}
 	from, stopped := stopsWrites(old)
 	if _, stops := stopsWrites(now); !stopped || stops && !over {
 		return
 	}
-	if i.Since().After(from) {
-		from = i.Since()
+	if state.LastStart(*i).After(from) {
+		from = state.LastStart(*i)
 	}
-	i.Outage += max(at.Sub(from), 0)
+	i.SecondsWithoutWrites += int64(max(at.Sub(from), 0) / time.Second)
 }
 
 // end notes that nothing of an incident is to be seen any more, and what is known by then.
-func end(i *state.Incident, old, now state.Report, at time.Time) {
-	i.Ended = at
+func end(i *v1alpha1.Incident, old, now state.Report, at time.Time) {
+	i.EndedAt = state.TimeTo(at)
 	doing, _ := old.Condition(v1alpha1.ConditionProgressing)
 	if removed := removed(*i, now); len(removed) > 0 && len(now.Members) > 0 {
 		i.Done = state.FirstLine(fmt.Sprintf("Removed member %s; the cluster is back at its full size", strings.Join(removed, " and ")), state.LongestIncident)
@@ -246,16 +249,16 @@ func end(i *state.Incident, old, now state.Report, at time.Time) {
 
 // IncidentChange is an incident that has begun, come back, ended, begun to repeat itself, or got another reason, from one report to the next.
 type IncidentChange struct {
-	state.Incident
+	v1alpha1.Incident
 	// Before is how it was; zero if it has begun.
-	Before state.Incident
+	Before v1alpha1.Incident
 }
 
 // Begins is whether the incident is new.
 func (c IncidentChange) Begins() bool { return c.Before.Number == 0 }
 
 // Ends is whether the incident is over, and was not before.
-func (c IncidentChange) Ends() bool { return c.Before.Lasts() && !c.Lasts() }
+func (c IncidentChange) Ends() bool { return state.Lasts(c.Before) && !state.Lasts(c.Incident) }
 
 // Explains is whether it is known by now what has failed, and was not before.
 func (c IncidentChange) Explains() bool {
@@ -267,10 +270,10 @@ func IncidentChanges(old, now state.Report) []IncidentChange {
 	var all []IncidentChange
 	for _, i := range now.Incidents {
 		change := IncidentChange{Incident: i}
-		if n := slices.IndexFunc(old.Incidents, func(before state.Incident) bool { return before.Number == i.Number }); n >= 0 {
+		if n := slices.IndexFunc(old.Incidents, func(before v1alpha1.Incident) bool { return before.Number == i.Number }); n >= 0 {
 			change.Before = old.Incidents[n]
 		}
-		if change.Begins() || change.Explains() || change.Before.Lasts() != i.Lasts() || change.Before.Times != i.Times || change.Before.Repeats() != i.Repeats() {
+		if change.Begins() || change.Explains() || state.Lasts(change.Before) != state.Lasts(i) || change.Before.Times != i.Times || state.Repeats(change.Before) != state.Repeats(i) {
 			all = append(all, change)
 		}
 	}

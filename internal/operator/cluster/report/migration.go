@@ -24,8 +24,8 @@ var migrationMessages = map[state.Reason]string{
 func reportMigration(v *state.View, p plan.Plan, r *state.Report) {
 	old := v.Cluster.Recorded
 	for _, alias := range v.Aliases {
-		address := state.AliasAddress{Name: alias.Name, ClusterIP: alias.ClusterIP}
-		if i := slices.IndexFunc(old.Aliases, func(a state.AliasAddress) bool { return a.Name == alias.Name }); i >= 0 && alias.State == state.Missing {
+		address := v1alpha1.ServiceAliasStatus{Name: alias.Name, ClusterIP: alias.ClusterIP}
+		if i := slices.IndexFunc(old.Aliases, func(a v1alpha1.ServiceAliasStatus) bool { return a.Name == alias.Name }); i >= 0 && alias.State == state.Missing {
 			address = old.Aliases[i]
 		}
 		if address.ClusterIP != "" && alias.State != state.Obsolete && alias.State != state.Foreign {

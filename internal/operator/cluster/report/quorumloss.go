@@ -200,7 +200,7 @@ func restoreWay(v *state.View, lost lostMajority) []string {
 
 // quorumLostSince is since when too few members serve, for the report. It stays while a restore stops the members: if that fails, the loss is still the same.
 func quorumLostSince(v *state.View, p plan.Plan, available state.Condition) time.Time {
-	before := v.Cluster.Recorded.QuorumLostSince
+	before := state.TimeOf(v.Cluster.Recorded.QuorumLostSince)
 	switch {
 	case p.FixedPhase == v1alpha1.PhasePaused:
 		return time.Time{}

@@ -18,7 +18,7 @@ func readiness(v *state.View, r state.Report, p plan.Plan) []state.Condition {
 	progress := progressForReadiness(r, p.Pending, degraded)
 	ready, stalled := progress, false
 	ready.Status = state.False
-	degradedFor := min(v.Now.Sub(degraded.Since), unreadyFor(v)) // With a slow disk it may have been degraded for days, and ready.
+	degradedFor := min(v.Now.Sub(degraded.LastTransitionTime.Time), unreadyFor(v)) // With a slow disk it may have been degraded for days, and ready.
 	switch {
 	case progress.Reason == v1alpha1.ReasonDeleting:
 	case degraded.Status == state.True && !IsWarning(degraded.Reason):
@@ -44,7 +44,7 @@ func readiness(v *state.View, r state.Report, p plan.Plan) []state.Condition {
 	default:
 		ready = available
 	}
-	return state.Readiness(v.Cluster.Recorded.Readiness, v.Now, ready, stalled)
+	return state.Readiness(v.Cluster.Recorded.Conditions, v.Now, ready, stalled)
 }
 
 // slowDiskStalls reports whether a change that waits for a slow disk needs the user.
@@ -78,10 +78,8 @@ func hasPendingChanges(v *state.View) bool {
 
 // unreadyFor is for how long the cluster has been reported as not ready.
 func unreadyFor(v *state.View) time.Duration {
-	for _, c := range v.Cluster.Recorded.Readiness {
-		if c.Type == v1alpha1.ConditionReady && c.Status != state.True {
-			return v.Now.Sub(c.Since)
-		}
+	if c, known := v.Cluster.Recorded.Condition(v1alpha1.ConditionReady); known && c.Status != state.True {
+		return v.Now.Sub(c.LastTransitionTime.Time)
 	}
 	return 0
 }

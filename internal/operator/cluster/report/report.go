@@ -28,8 +28,8 @@ func Build(v *state.View, p plan.Plan) state.Report {
 		BootstrapMembers:   old.BootstrapMembers,
 		Endpoints:          v.Cluster.Spec.Endpoints,
 		Selector:           v.Cluster.Spec.Selector,
-		MemberCount:        len(v.Etcd.List.Members),
-		MeasuredAt:         v.Now,
+		MemberCount:        int32(len(v.Etcd.List.Members)),
+		MeasuredAt:         state.TimeTo(v.Now),
 		Rollout:            rolloutReport(v, p),
 	}
 	if p.FixedPhase == "" && p.Blocked.Reason != v1alpha1.ReasonDataVolumesExist {
@@ -38,7 +38,7 @@ func Build(v *state.View, p plan.Plan) state.Report {
 	if isOutsideSource(v, p) {
 		r.ClusterID = "" // spec.migration may still name another source.
 	}
-	if r.NextOrdinal = v.NextOrdinal(); len(r.BootstrapMembers) == 0 && v.ClusterID == "" {
+	if r.NextOrdinal = int32(v.NextOrdinal()); len(r.BootstrapMembers) == 0 && v.ClusterID == "" {
 		r.NextOrdinal = old.NextOrdinal
 	}
 	if !v.Etcd.List.Known {
@@ -54,7 +54,7 @@ func Build(v *state.View, p plan.Plan) state.Report {
 			r.Leader = m.Name
 		}
 	}
-	r.Version = lowestVersion(r.Members)
+	r.Version, r.DBSize = lowestVersion(r.Members), largestSize(r.Members)
 	r.Ready = fmt.Sprintf("%d/%d", r.ReadyMembers, v.Cluster.Spec.Size)
 	availability, progress, degradation := available(v, r, p), progressing(v, p), degraded(v, p)
 	switch {
@@ -64,7 +64,7 @@ func Build(v *state.View, p plan.Plan) state.Report {
 	case degradation.Status == state.True:
 		progress.Message = "No change is in progress; see the Degraded condition"
 	}
-	r.QuorumLostSince = quorumLostSince(v, p, availability)
+	r.QuorumLostSince = state.TimeTo(quorumLostSince(v, p, availability))
 	r.SetCondition(availability, old, v.Now)
 	r.SetCondition(progress, old, v.Now)
 	r.SetCondition(degradation, old, v.Now)
@@ -72,8 +72,9 @@ func Build(v *state.View, p plan.Plan) state.Report {
 		r.SetCondition(tlsplan.Condition(v), old, v.Now)
 	}
 	reportMigration(v, p, &r)
-	r.Data = reportData(v)
-	r.WrongData = wrongData(v)
+	data := reportData(v)
+	data.Wrong = wrongData(v)
+	r.DataCheck = state.Optional(data)
 	if r.Auth = old.Auth; p.Auth != nil {
 		r.Auth = p.Auth.Report
 	}
@@ -84,8 +85,9 @@ func Build(v *state.View, p plan.Plan) state.Report {
 	reportSpread(v, &r)
 	reportVersion(v, &r)
 	reportFinalBackup(v, p, &r)
-	r.Phase, r.Readiness = phase(v, r, p), readiness(v, r, p)
+	r.Phase = phase(v, r, p)
 	r.Incidents = trackIncidents(old, withoutExpectedProblems(v, r), v.Cluster.Spec.Size, v.Now)
+	r.Conditions = state.ForGeneration(r.ObservedGeneration, r.Conditions, readiness(v, r, p))
 	return keepFigures(r, old, v.Now, v.FleetSize)
 }
 
@@ -93,34 +95,36 @@ func Build(v *state.View, p plan.Plan) state.Report {
 func lastReport(v *state.View, p plan.Plan) state.Report {
 	old := v.Cluster.Recorded
 	r := old
-	r.Conditions = slices.DeleteFunc(slices.Clone(old.Conditions), func(c state.Condition) bool { return c.Type == v1alpha1.ConditionProgressing })
+	r.Conditions = slices.DeleteFunc(state.WithoutReadiness(old.Conditions), func(c state.Condition) bool { return c.Type == v1alpha1.ConditionProgressing })
 	r.SetCondition(progressing(v, p), old, v.Now)
-	r.Phase, r.ObservedGeneration, r.Readiness = v1alpha1.PhaseDeleting, v.Cluster.Generation, readiness(v, r, p)
-	r.Rollout = state.RolloutReport{}
+	r.Phase, r.ObservedGeneration, r.Rollout = v1alpha1.PhaseDeleting, v.Cluster.Generation, nil
+	r.Conditions = state.ForGeneration(r.ObservedGeneration, r.Conditions, readiness(v, r, p))
 	return r
 }
 
 // reportSpace adds what there is to say of the databases, and to remember.
 func reportSpace(v *state.View, p plan.Plan, r *state.Report) {
 	old := v.Cluster.Recorded
-	r.History, r.Growth = plan.HistoryReport(v, p), growth(v)
+	maintenance := plan.HistoryReport(v, p)
+	maintenance.Sizes, maintenance.LargestPrefixes = growth(v), nil
 	largest := v.Largest
 	if len(largest) == 0 && !v.Etcd.List.Known {
-		largest = old.Largest
+		largest = old.History().LargestPrefixes
 	}
 	if c := spaceAvailable(v, p, largest); c.Type != "" {
 		r.SetCondition(c, old, v.Now)
 		if c.Status == state.False {
-			r.Largest = largest
+			maintenance.LargestPrefixes = largest
 		}
 	}
+	r.Maintenance = state.Optional(maintenance)
 }
 
-func memberReport(v *state.View, p plan.Plan, m *state.MemberView) state.MemberReport {
+func memberReport(v *state.View, p plan.Plan, m *state.MemberView) v1alpha1.MemberStatus {
 	old, known := v.Cluster.Recorded.Member(m.Name)
-	r := state.MemberReport{
-		Name: m.Name, ID: old.ID, Version: old.Version, Role: roleOf(v, m, old.Role), Healthy: m.Healthy, HealthySince: v.Now, Message: m.Problem.Message,
-		Restarts: m.Pod.Restarts, DefragmentedAt: old.DefragmentedAt, DefragmentedFor: old.DefragmentedFor, NoRoomIn: old.NoRoomIn,
+	r := v1alpha1.MemberStatus{
+		Name: m.Name, ID: old.ID, Version: old.Version, Role: roleOf(v, m, old.Role), Healthy: m.Healthy, HealthySince: state.TimeTo(v.Now), Message: m.Problem.Message,
+		Restarts: int32(m.Pod.Restarts), DefragmentedAt: old.DefragmentedAt, DefragmentedFor: old.DefragmentedFor, NoRoomIn: old.NoRoomIn,
 		SlowPodUID: plan.SlowPodUID(v, m),
 	}
 	if fails(v, p, m) {
@@ -146,19 +150,14 @@ func memberReport(v *state.View, p plan.Plan, m *state.MemberView) state.MemberR
 	}
 	s := m.Status
 	r.ID, r.Version = s.ID, s.Version
-	r.Figures = state.Figures{
-		DBSize:      state.RoundUp(s.DBSize),
-		DBSizeInUse: state.RoundUp(s.DBSizeInUse),
-		Revision:    s.Revision,
-		RaftLag:     int64(m.Lag), //nolint:gosec // An index difference is far below 2^63.
-		RevisionLag: newestRevision(v, s.ClusterID) - s.Revision,
-		LagSeconds:  int64(s.Behind / time.Second),
-	}
+	r.DBSize, r.DBSizeInUse = state.InBytes(state.RoundUp(s.DBSize)), state.InBytes(state.RoundUp(s.DBSizeInUse))
+	r.Revision, r.RaftLag = s.Revision, int64(m.Lag) //nolint:gosec // An index difference is far below 2^63.
+	r.RevisionLag, r.LagSeconds = newestRevision(v, s.ClusterID)-s.Revision, int64(s.Behind/time.Second)
 	return r
 }
 
 // roleOf is the role of a member. One that does not answer keeps the role that it had before, unless etcd's list knows better. Nobody knows whether it still leads.
-func roleOf(v *state.View, m *state.MemberView, before string) string {
+func roleOf(v *state.View, m *state.MemberView, before v1alpha1.MemberRole) v1alpha1.MemberRole {
 	answers := v.AnswersForUs(m)
 	switch {
 	case answers && m.Status.Learner, !answers && m.Listed != nil && m.Listed.Learner:
@@ -181,7 +180,7 @@ func newestRevision(v *state.View, clusterID string) (newest int64) {
 	return newest
 }
 
-func lowestVersion(members []state.MemberReport) string {
+func lowestVersion(members []v1alpha1.MemberStatus) string {
 	var lowest *semver.Version
 	for _, m := range members {
 		version, err := semver.StrictNewVersion(m.Version)

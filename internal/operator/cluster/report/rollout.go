@@ -3,6 +3,8 @@ package report
 import (
 	"fmt"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
@@ -10,16 +12,16 @@ import (
 )
 
 // rolloutReport keeps the time at which the change became due through all phases, so that an interrupted rollout continues before later ones start.
-func rolloutReport(v *state.View, p plan.Plan) state.RolloutReport {
+func rolloutReport(v *state.View, p plan.Plan) *v1alpha1.RolloutStatus {
 	if p.Rollout == "" {
-		return state.RolloutReport{}
+		return nil
 	}
-	r := state.RolloutReport{Phase: p.Rollout, Since: v.Cluster.Recorded.Rollout.Since}
-	if r.Since.IsZero() {
-		r.Since = v.Now
+	r := &v1alpha1.RolloutStatus{Phase: p.Rollout, Since: metav1.NewTime(v.Now)}
+	if before := v.Cluster.Recorded.Rollout; before != nil && !before.Since.IsZero() {
+		r.Since = before.Since
 	}
 	if r.Phase == v1alpha1.RolloutWaitingForWindow {
-		r.OpensAt = v.Rollout.OpensAt
+		r.WindowOpensAt = state.TimeTo(v.Rollout.OpensAt)
 	}
 	return r
 }

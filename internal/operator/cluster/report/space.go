@@ -6,6 +6,8 @@ import (
 	"strings"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/advisory"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
@@ -25,7 +27,7 @@ const (
 )
 
 // spaceAvailable tells in time that a database fills: at its quota etcd refuses writes. It has no type if nobody knows.
-func spaceAvailable(v *state.View, p plan.Plan, largest []state.KeyPrefix) state.Condition {
+func spaceAvailable(v *state.View, p plan.Plan, largest []v1alpha1.KeyPrefix) state.Condition {
 	before, _ := v.Cluster.Recorded.Condition(v1alpha1.ConditionSpaceAvailable)
 	m, percent := fullest(v)
 	if m == nil {
@@ -55,10 +57,10 @@ func spaceAvailable(v *state.View, p plan.Plan, largest []state.KeyPrefix) state
 	if c.Status == state.False && len(largest) > 0 {
 		c.Message += "; largest key prefixes: " + nameLargest(largest)
 	}
-	if spec := v.Cluster.Spec.Maintenance; spec.Compaction == state.CompactionUnsaid && !spec.EtcdCompacts && plan.CompactionMode(v) == state.CompactionDisabled {
+	if spec := v.Cluster.Spec.Maintenance; spec.Compaction == "" && !spec.EtcdCompacts && plan.CompactionMode(v) == v1alpha1.CompactionDisabled {
 		c.Message += "; the key history is not compacted: set spec.maintenance.compaction.mode to Periodic"
 	}
-	if spec := v.Cluster.Spec.Maintenance; c.Status == state.False && spec.ArchiveBehind && plan.CompactionMode(v) == state.CompactionPeriodic {
+	if spec := v.Cluster.Spec.Maintenance; c.Status == state.False && spec.ArchiveBehind && plan.CompactionMode(v) == v1alpha1.CompactionPeriodic {
 		c.Message += "; compaction is waiting for the continuous archive (see the Archived condition) until the database is almost full"
 	}
 	return c
@@ -111,10 +113,10 @@ func howToGetSpace(v *state.View, m *state.MemberView) string {
 	return fmt.Sprintf("increase %s, or find unneeded keys with kubectl etcd usage %s, delete them, and run kubectl etcd compact and defrag", field, v.Cluster.Name)
 }
 
-func nameLargest(largest []state.KeyPrefix) string {
+func nameLargest(largest []v1alpha1.KeyPrefix) string {
 	var names []string
 	for _, p := range largest {
-		names = append(names, fmt.Sprintf("%s (%d keys, %s)", p.Prefix, p.Keys, human.Size(p.Bytes)))
+		names = append(names, fmt.Sprintf("%s (%d keys, %s)", p.Prefix, p.Keys, human.Size(p.Size.Value())))
 	}
 	return strings.Join(names, ", ")
 }
@@ -129,16 +131,17 @@ func largestDatabase(v *state.View) (largest int64) {
 
 // growth is what there is to remember of earlier sizes: one of the last hours, and one before that. A database that has become much smaller begins
 // anew.
-func growth(v *state.View) state.Growth {
-	size, before := largestDatabase(v), v.Cluster.Recorded.Growth
-	present := state.SizeAt{At: v.Now, Bytes: size}
-	switch age := v.Now.Sub(before.Later.At); {
-	case size == 0:
+func growth(v *state.View) []v1alpha1.DatabaseSize {
+	size, before := largestDatabase(v), v.Cluster.Recorded.History().Sizes
+	if size == 0 {
 		return before
-	case before.Later.At.IsZero(), age < 0, size < before.Later.Bytes/4*3:
-		return state.Growth{Earlier: present, Later: present}
-	case age >= growthSpan && size != before.Later.Bytes:
-		return state.Growth{Earlier: before.Later, Later: present}
+	}
+	present := v1alpha1.DatabaseSize{At: metav1.NewTime(v.Now), DBSize: *state.InBytes(size)}
+	switch {
+	case len(before) != 2, v.Now.Before(before[1].At.Time), size < before[1].DBSize.Value()/4*3:
+		return []v1alpha1.DatabaseSize{present, present}
+	case v.Now.Sub(before[1].At.Time) >= growthSpan && size != before[1].DBSize.Value():
+		return []v1alpha1.DatabaseSize{before[1], present}
 	}
 	return before
 }
@@ -147,16 +150,12 @@ func growth(v *state.View) state.Growth {
 // away. While the database does not grow it stays the same, so that the status rests.
 func fullAt(v *state.View, m *state.MemberView) time.Time {
 	size, at, perSecond := largestDatabase(v), v.Now, 0.0
-	recorded := int64(0)
-	for _, other := range v.Cluster.Recorded.Members {
-		recorded = max(recorded, other.Figures.DBSize)
+	if size == state.ValueOf(largestSize(v.Cluster.Recorded.Members)) {
+		at = state.TimeOf(v.Cluster.Recorded.MeasuredAt)
 	}
-	if size == recorded {
-		at = v.Cluster.Recorded.MeasuredAt
-	}
-	for _, then := range []state.SizeAt{v.Cluster.Recorded.Growth.Earlier, v.Cluster.Recorded.Growth.Later} {
-		if passed := at.Sub(then.At); !then.At.IsZero() && passed >= briefGrowth {
-			perSecond = max(perSecond, float64(size-then.Bytes)/passed.Seconds())
+	for _, then := range v.Cluster.Recorded.History().Sizes {
+		if passed := at.Sub(then.At.Time); !then.At.IsZero() && passed >= briefGrowth {
+			perSecond = max(perSecond, float64(size-then.DBSize.Value())/passed.Seconds())
 		}
 	}
 	left := max(0, float64(m.Pod.Quota-m.Status.DBSize))

@@ -32,7 +32,7 @@ type Mirror struct {
 	// MaxLag is how far a mirror that is ready may lag.
 	MaxLag     time.Duration
 	Deployment Deployment
-	CutOver    CutOver
+	CutOver    state.Job
 	// Service is the client Service. It is read only between the cut-over and the True condition.
 	Service  Service
 	Recorded state.Condition
@@ -46,22 +46,6 @@ type Deployment struct {
 	MayWrite bool
 	// Problem is why it is not ready. LostPod describes a pod that is overdue to stop on an unreachable node.
 	Problem, LostPod string
-}
-
-// CutOver is the Job that waits until the cluster has all data of its source.
-type CutOver struct {
-	Name                         string
-	Exists, Foreign, Terminating bool
-	// Failed reports whether it has ended without a result, at EndedAt.
-	Failed  bool
-	EndedAt time.Time
-	// Lost reports whether its node is unreachable, so that the Job creates no other pod.
-	Lost bool
-	// Message is why it has failed or does not progress.
-	Message string
-	// Verified reports whether both clusters have the same Keys at the source's Revision.
-	Verified       bool
-	Keys, Revision int64
 }
 
 // Service is the client Service.
@@ -88,7 +72,7 @@ func DecideMirror(o Mirror) MirrorDecision {
 	switch {
 	case !o.Wanted:
 		return o.withoutMirror()
-	case cutsOver && o.CutOver.Verified:
+	case cutsOver && o.Verified():
 		return o.admitClients()
 	case o.Deployment.Terminating:
 		// Its deletion may be waiting for a pod on a lost node. The mirror's lock keeps that pod from writing beside another one.
@@ -145,11 +129,18 @@ func (o Mirror) openService() MirrorDecision {
 	return o.report(v1alpha1.ReasonCutOver, o.verified()+"; clients can connect", 0)
 }
 
+// Verified reports whether the cut-over agent has found all keys of the source in the cluster. Its pod reports that before
+// the Job is complete. A Job that is being deleted may have compared the data from before a restore.
+func (o Mirror) Verified() bool {
+	job := o.CutOver
+	return job.CutOver != nil && job.Problem == "" && !job.Failed && !job.Terminating
+}
+
 func (o Mirror) verified() string {
-	if !o.CutOver.Verified { // Its Job or pod was deleted.
+	if !o.Verified() { // Its Job or pod was deleted.
 		return "verified all keys of spec.bootstrap.source"
 	}
-	return fmt.Sprintf("verified all %d keys that spec.bootstrap.source had at revision %d", o.CutOver.Keys, o.CutOver.Revision)
+	return fmt.Sprintf("verified all %d keys that spec.bootstrap.source had at revision %d", o.CutOver.CutOver.Keys, o.CutOver.CutOver.Revision)
 }
 
 // health reports whether the mirror keeps up.
@@ -177,13 +168,13 @@ func (o Mirror) cutOver() (d MirrorDecision) {
 	switch job := o.CutOver; {
 	case job.Foreign:
 		return o.report(v1alpha1.ReasonNameTaken, fmt.Sprintf("Job %s exists and does not belong to this cluster: delete it", job.Name), mirrorRetry)
-	case job.Lost && (job.Terminating || !job.Failed):
+	case job.IsStranded():
 		d = o.report(v1alpha1.ReasonCuttingOver, "restarting the cut-over agent because its node is unreachable", mirrorRetry)
 		d.Actions = []Action{AbandonCutOver}
 	case job.Terminating:
 		d.RequeueAfter = mirrorRetry
-	case job.Failed:
-		d = o.report(v1alpha1.ReasonCutOverFailed, job.Message+"; retrying", mirrorRetry)
+	case job.Ended && !o.Verified():
+		d = o.report(v1alpha1.ReasonCutOverFailed, cmp.Or(job.Message, "the agent's result was lost with its pod")+"; retrying", mirrorRetry)
 		if o.Now.Sub(job.EndedAt).Abs() >= cutOverBackoff { // The time is from its node, whose clock may be hours ahead.
 			d.Actions = o.removeCutOver()
 		}
@@ -200,9 +191,9 @@ func (o Mirror) cutOver() (d MirrorDecision) {
 
 func (o Mirror) removeCutOver() []Action {
 	switch job := o.CutOver; {
-	case !job.Exists || job.Foreign || job.Terminating:
+	case !job.IsRemovable():
 		return nil
-	case job.Lost:
+	case job.LostOn != "":
 		return []Action{AbandonCutOver}
 	}
 	return []Action{RemoveCutOver}
@@ -233,5 +224,5 @@ func (o Mirror) report(reason state.Reason, message string, requeueAfter time.Du
 		c.Status = state.True
 	}
 	warning := reason == v1alpha1.ReasonNotFollowing || reason == v1alpha1.ReasonCutOverFailed || reason == v1alpha1.ReasonNameTaken
-	return MirrorDecision{Condition: c, Events: c.EventIfNew(o.Recorded, warning), RequeueAfter: requeueAfter}
+	return MirrorDecision{Condition: c, Events: state.EventIfNew(c, o.Recorded, warning), RequeueAfter: requeueAfter}
 }

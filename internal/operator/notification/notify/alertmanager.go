@@ -11,6 +11,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/incident"
 	notificationplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/notification/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
 // Alert states.
@@ -108,23 +109,23 @@ func (s Subject) alert(from notificationplan.Alert) alert {
 	labeled, _ := incident.TroubleOf(labels.Reason)
 	current, _ := incident.TroubleOf(i.Reason)
 	a := alert{
-		Status: firing, StartsAt: i.Started, GeneratorURL: s.page(current.Class),
+		Status: firing, StartsAt: state.TimeOf(i.StartedAt), GeneratorURL: s.page(current.Class),
 		Labels: map[string]string{
-			"alertname": string(labels.Reason), "namespace": s.Namespace, "cluster": s.Name, "class": string(labeled.Class), "severity": string(labeled.Severity),
+			"alertname": labels.Reason, "namespace": s.Namespace, "cluster": s.Name, "class": string(labeled.Class), "severity": string(labeled.Severity),
 		},
 		Annotations: map[string]string{"summary": s.heading(i), "description": s.description(i), "runbook_url": s.page(current.Class)},
 	}
 	if labels.Members != "" {
 		a.Labels["members"] = labels.Members
 	}
-	if !i.Lasts() {
-		a.Status, a.EndsAt = resolved, i.Ended
+	if !state.Lasts(i) {
+		a.Status, a.EndsAt = resolved, state.TimeOf(i.EndedAt)
 	}
 	if legacy { // An earlier release fired it, and the receiver knows it by that release's fingerprint.
-		a.Fingerprint = hash(s.UID + "/" + strconv.Itoa(i.Number))
+		a.Fingerprint = hash(s.UID + "/" + strconv.Itoa(int(i.Number)))
 		return a
 	}
-	a.Labels["incident"] = strconv.Itoa(i.Number) // Two incidents with the same reason and members are two alerts.
+	a.Labels["incident"] = strconv.Itoa(int(i.Number)) // Two incidents with the same reason and members are two alerts.
 	a.Fingerprint = fingerprint(a.Labels)
 	return a
 }

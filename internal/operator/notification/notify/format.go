@@ -4,7 +4,9 @@ import (
 	"encoding/json"
 	"fmt"
 	"strings"
+	"time"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/incident"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
@@ -26,7 +28,7 @@ func (s Subject) String() string { return s.Namespace + "/" + s.Name }
 func (s Subject) page(class incident.Class) string { return incident.Page(s.Version, class) }
 
 // Slack is a message as Slack's incoming webhooks take it, and those of chat tools that are compatible.
-func Slack(s Subject, incidents []state.Incident) ([]byte, error) {
+func Slack(s Subject, incidents []v1alpha1.Incident) ([]byte, error) {
 	var lines []string
 	for _, i := range incidents {
 		trouble, _ := incident.TroubleOf(i.Reason)
@@ -48,13 +50,13 @@ func (s Subject) greeting() string {
 }
 
 // heading says in a line what it is about.
-func (s Subject) heading(i state.Incident) string {
+func (s Subject) heading(i v1alpha1.Incident) string {
 	trouble, _ := incident.TroubleOf(i.Reason)
-	state := strings.ToUpper(string(trouble.Severity))
-	if !i.Lasts() {
-		state = "OVER"
+	label := strings.ToUpper(string(trouble.Severity))
+	if !state.Lasts(i) {
+		label = "OVER"
 	}
-	heading := fmt.Sprintf("%s: etcd cluster %s: %s", state, s, i.Reason)
+	heading := fmt.Sprintf("%s: etcd cluster %s: %s", label, s, i.Reason)
 	if len(i.Members) > 0 {
 		heading += " (" + strings.Join(i.Members, ", ") + ")"
 	}
@@ -62,7 +64,7 @@ func (s Subject) heading(i state.Incident) string {
 }
 
 // description says what is wrong and what the operator does; or what it did, and what it has cost.
-func (s Subject) description(i state.Incident) string {
+func (s Subject) description(i v1alpha1.Incident) string {
 	said := []string{i.Message + "."}
 	if i.Times > 1 {
 		said = append(said, fmt.Sprintf("It has occurred %d times.", i.Times))
@@ -72,13 +74,13 @@ func (s Subject) description(i state.Incident) string {
 	}
 	trouble, _ := incident.TroubleOf(i.Reason)
 	switch response := trouble.Response(s.Healing); {
-	case !i.Lasts():
-		said = append(said, fmt.Sprintf("Resolved after %s.", i.Ended.Sub(i.Started)))
+	case !state.Lasts(i):
+		said = append(said, fmt.Sprintf("Resolved after %s.", state.TimeOf(i.EndedAt).Sub(state.TimeOf(i.StartedAt))))
 		if i.Done != "" {
 			said = append(said, strings.ToUpper(i.Done[:1])+i.Done[1:]+".")
 		}
-		if i.Outage > 0 {
-			said = append(said, fmt.Sprintf("Writes were unavailable for %s.", i.Outage))
+		if i.SecondsWithoutWrites > 0 {
+			said = append(said, fmt.Sprintf("Writes were unavailable for %s.", time.Duration(i.SecondsWithoutWrites)*time.Second))
 		}
 	case response != "" && !s.Paused:
 		said = append(said, "The operator "+response+".")

@@ -18,10 +18,10 @@ import (
 var (
 	noon    = time.Date(2030, 1, 1, 12, 0, 0, 0, time.UTC)
 	subject = Subject{Namespace: "prod", Name: "demo", UID: "uid-1", Healing: "10m0s", Version: "v0.1.0"}
-	lost    = state.Incident{Number: 3, Reason: v1alpha1.ReasonNodeGone, Members: []string{"demo-1"}, Message: "node a of member demo-1 is gone", Started: noon, Times: 1}
-	over    = state.Incident{
-		Number: 2, Reason: v1alpha1.ReasonQuorumLost, Members: []string{"demo-0", "demo-1"}, Message: "no quorum", Started: noon.Add(-time.Hour), Ended: noon, Times: 2, Restarts: 1,
-		Outage: 90 * time.Second, Done: "Expanded the volumes",
+	lost    = v1alpha1.Incident{Number: 3, Reason: v1alpha1.ReasonNodeGone, Members: []string{"demo-1"}, Message: "node a of member demo-1 is gone", StartedAt: state.TimeTo(noon), Times: 1}
+	over    = v1alpha1.Incident{
+		Number: 2, Reason: v1alpha1.ReasonQuorumLost, Members: []string{"demo-0", "demo-1"}, Message: "no quorum", StartedAt: state.TimeTo(noon.Add(-time.Hour)), EndedAt: state.TimeTo(noon), Times: 2, Restarts: 1,
+		SecondsWithoutWrites: 90, Done: "Expanded the volumes",
 	}
 )
 
@@ -66,7 +66,7 @@ func TestAlertmanager(t *testing.T) {
 	}
 }
 
-func alertsOf(incidents ...state.Incident) (all []notificationplan.Alert) {
+func alertsOf(incidents ...v1alpha1.Incident) (all []notificationplan.Alert) {
 	for _, i := range incidents {
 		all = append(all, notificationplan.Alert{Incident: i, Labels: notificationplan.LabelsOf(i)})
 	}
@@ -83,7 +83,7 @@ func TestAlertmanager_KeepsTheIdentityOfLegacyAlerts(t *testing.T) {
 func TestSlack(t *testing.T) {
 	quoted := lost
 	quoted.Message = "last log line: <!channel> & more"
-	body, err := Slack(subject, []state.Incident{quoted})
+	body, err := Slack(subject, []v1alpha1.Incident{quoted})
 	want := "*WARNING: etcd cluster prod/demo: NodeGone (demo-1)*\nlast log line: &lt;!channel&gt; &amp; more. " +
 		"The operator replaces the member if the other members have a quorum, after 10m0s.\n" + pages + "node"
 	if diff := cmp.Diff(map[string]any{"text": want}, decoded(t, body, err)); diff != "" {
@@ -91,7 +91,7 @@ func TestSlack(t *testing.T) {
 	}
 	paused := subject
 	paused.Paused = true
-	if body, err = Slack(paused, []state.Incident{lost}); err != nil || strings.Contains(string(body), "The operator replaces") {
+	if body, err = Slack(paused, []v1alpha1.Incident{lost}); err != nil || strings.Contains(string(body), "The operator replaces") {
 		t.Errorf("%s: nothing is done for a cluster that is paused; %v", body, err)
 	}
 	body, err = Slack(subject, nil)

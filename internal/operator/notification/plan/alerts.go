@@ -3,8 +3,8 @@ package plan
 import (
 	"slices"
 	"strings"
-	"time"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/incident"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
@@ -17,12 +17,17 @@ type Labels struct {
 }
 
 // LabelsOf returns the labels of a new alert for an incident.
-func LabelsOf(i state.Incident) Labels {
+func LabelsOf(i v1alpha1.Incident) Labels {
 	return Labels{Reason: i.Reason, Members: strings.Join(i.Members, ",")}
 }
 
+// labelsIn returns the labels of an alert that was sent. They are empty if an earlier release sent it.
+func labelsIn(told v1alpha1.ToldIncident) Labels {
+	return Labels{Reason: told.AlertName, Members: told.Members}
+}
+
 // escalated reports whether an incident has become more severe than its alert. Receivers route by severity, so a new alert replaces that one.
-func (l Labels) escalated(i state.Incident) bool {
+func (l Labels) escalated(i v1alpha1.Incident) bool {
 	before, known := incident.TroubleOf(l.Reason)
 	now, _ := incident.TroubleOf(i.Reason)
 	return known && !before.Severity.AtLeast(now.Severity)
@@ -30,29 +35,31 @@ func (l Labels) escalated(i state.Incident) bool {
 
 // Alert is an incident as a receiver knows it. It fires while the incident lasts.
 type Alert struct {
-	Incident state.Incident
+	Incident v1alpha1.Incident
 	// Labels are empty for an alert that an earlier release has fired.
 	Labels Labels
 }
 
 // alerts returns the alert group after the due incidents are sent. It includes the alerts that already fire, because receivers take each message as the
 // state of the whole group.
-func (o Observation) alerts(r Report, due []state.Incident) (all []Alert) {
+func (o Observation) alerts(r v1alpha1.NotificationsStatus, due []v1alpha1.Incident) (all []Alert) {
 	for _, i := range o.Incidents {
-		told := slices.IndexFunc(r.Told, func(t Told) bool { return t.Incident == i.Number && !t.Over })
-		n := slices.IndexFunc(due, func(d state.Incident) bool { return d.Number == i.Number })
+		told := slices.IndexFunc(r.Told, func(t v1alpha1.ToldIncident) bool {
+			return t.Incident == i.Number && t.State != v1alpha1.NotificationResolved
+		})
+		n := slices.IndexFunc(due, func(d v1alpha1.Incident) bool { return d.Number == i.Number })
 		switch {
 		case n < 0 && told < 0:
 		case n < 0:
-			i.Ended = time.Time{} // If it has ended, that is not due yet.
-			all = append(all, Alert{i, r.Told[told].Labels})
+			i.EndedAt = nil // If it has ended, that is not due yet.
+			all = append(all, Alert{i, labelsIn(r.Told[told])})
 		case told < 0:
 			all = append(all, Alert{due[n], LabelsOf(i)})
-		case due[n].Lasts(): // It has escalated.
-			i.Ended = o.Now
-			all = append(all, Alert{i, r.Told[told].Labels}, Alert{due[n], LabelsOf(i)})
+		case state.Lasts(due[n]): // It has escalated.
+			i.EndedAt = state.TimeTo(o.Now)
+			all = append(all, Alert{i, labelsIn(r.Told[told])}, Alert{due[n], LabelsOf(i)})
 		default:
-			all = append(all, Alert{due[n], r.Told[told].Labels})
+			all = append(all, Alert{due[n], labelsIn(r.Told[told])})
 		}
 	}
 	return all

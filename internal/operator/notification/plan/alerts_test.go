@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
 // groupIs compares the alerts of the last message.
@@ -14,11 +15,11 @@ func (r *receiver) groupIs(want ...string) {
 	r.Helper()
 	var got []string
 	for _, a := range r.last.Alerts {
-		state := "resolved"
-		if a.Incident.Lasts() {
-			state = "firing"
+		phase := "resolved"
+		if state.Lasts(a.Incident) {
+			phase = "firing"
 		}
-		got = append(got, fmt.Sprintf("%s %s[%s]", state, a.Labels.Reason, a.Labels.Members))
+		got = append(got, fmt.Sprintf("%s %s[%s]", phase, a.Labels.Reason, a.Labels.Members))
 	}
 	if !slices.Equal(got, want) {
 		r.Errorf("the group is %q, want %q", got, want)

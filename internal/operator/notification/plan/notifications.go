@@ -34,30 +34,12 @@ type Observation struct {
 	// Resend reports whether the receiver needs firing alerts repeated. An Alertmanager lets them expire, and forgets them when it restarts.
 	Resend bool
 	// Incidents are those of the cluster.
-	Incidents []state.Incident
-	// Recorded is the report that was last written.
-	Recorded Report
+	Incidents []v1alpha1.Incident
+	// Recorded and Condition are the status that was last written.
+	Recorded  v1alpha1.NotificationsStatus
+	Condition state.Condition
 	// Sent is what has become of the messages that this operator has sent.
 	Sent Sent
-}
-
-// Report is the part of the status that is about notifications.
-type Report struct {
-	// Started is since when the receiver is told.
-	Started time.Time
-	// Told are the incidents that it was told of.
-	Told      []Told
-	Condition state.Condition
-}
-
-// Told is an incident that the receiver was told of.
-type Told struct {
-	Incident int
-	// Over is whether it was told that the incident is over.
-	Over bool
-	At   time.Time
-	// Labels are those of its alert. They are empty if an earlier release sent it.
-	Labels Labels
 }
 
 // Sent is what has become of messages.
@@ -65,7 +47,7 @@ type Sent struct {
 	// UnderWay is whether one is being sent.
 	UnderWay bool
 	// Told is what all that have arrived said, the newest first.
-	Told []Told
+	Told []v1alpha1.ToldIncident
 	// LastAt is when the last one had arrived or had failed; zero if none was sent.
 	LastAt time.Time
 	// Failures is how many have failed in a row, Problem why the last one did.
@@ -76,19 +58,22 @@ type Sent struct {
 // Message is what the receiver is told at once.
 type Message struct {
 	// Incidents are those that there is something new of. Without any, the message says that notifications arrive.
-	Incidents []state.Incident
+	Incidents []v1alpha1.Incident
 	// Alerts is the whole alert group: all alerts that fire, and those that this message resolves.
 	Alerts []Alert
 }
 
 // Told is what the receiver knows once it has the message.
-func (m Message) Told(at time.Time) []Told {
-	var all []Told
+func (m Message) Told(at time.Time) []v1alpha1.ToldIncident {
+	var all []v1alpha1.ToldIncident
 	for _, i := range m.Incidents {
-		told := Told{Incident: i.Number, Over: !i.Lasts(), At: at}
+		told := v1alpha1.ToldIncident{Incident: i.Number, State: v1alpha1.NotificationResolved, At: state.TimeTo(at)}
+		if state.Lasts(i) {
+			told.State = v1alpha1.NotificationFiring
+		}
 		for _, a := range m.Alerts {
-			if a.Incident.Number == i.Number && a.Incident.Lasts() {
-				told.Labels = a.Labels
+			if a.Incident.Number == i.Number && state.Lasts(a.Incident) {
+				told.AlertName, told.Members = a.Labels.Reason, a.Labels.Members
 			}
 		}
 		all = append(all, told)
@@ -98,8 +83,9 @@ func (m Message) Told(at time.Time) []Told {
 
 // Decision has the next message and the status that follow, and when the next round begins.
 type Decision struct {
-	Report Report
-	Events []state.Event
+	Status    v1alpha1.NotificationsStatus
+	Condition state.Condition
+	Events    []state.Event
 	// Message is nil if there is nothing to be told now.
 	Message *Message
 	// RequeueAfter is when to look again; 0 means when something has changed.
@@ -108,30 +94,30 @@ type Decision struct {
 
 // Decide decides what is told next.
 func Decide(o Observation) Decision {
-	d := Decision{Report: o.report()}
-	if before := o.Recorded.Condition; before.Reason != d.Report.Condition.Reason {
-		failed := d.Report.Condition.Reason == v1alpha1.ReasonNotificationsFail
-		d.Events = []state.Event{{Warning: failed, Reason: d.Report.Condition.Reason, Message: d.Report.Condition.Message}}
+	d := Decision{Status: o.status(), Condition: o.condition()}
+	if before := o.Condition; before.Reason != d.Condition.Reason {
+		failed := d.Condition.Reason == v1alpha1.ReasonNotificationsFail
+		d.Events = []state.Event{{Warning: failed, Reason: d.Condition.Reason, Message: d.Condition.Message}}
 	}
 	if o.Sent.UnderWay {
 		return d // The round after it decides.
 	}
-	var due []state.Incident
+	var due []v1alpha1.Incident
 	for _, i := range o.Incidents {
-		if rests := state.ReturnsWithin - o.since(i.Ended); i.Repeats() && !i.Lasts() && rests > 0 {
+		if rests := state.ReturnsWithin - o.since(state.TimeOf(i.EndedAt)); state.Repeats(i) && !state.Lasts(i) && rests > 0 {
 			// It is about to come back, and is not over before it has rested.
-			i.Ended = time.Time{}
+			i.EndedAt = nil
 			d.wakeAfter(rests)
 		}
-		switch wait, news := o.news(d.Report, i); {
+		switch wait, news := o.news(d.Status, i); {
 		case news && wait <= 0:
 			due = append(due, i)
 		case news:
 			d.wakeAfter(wait)
 		}
 	}
-	alerts := o.alerts(d.Report, due)
-	if len(due) == 0 && d.Report.Condition.Status == state.True {
+	alerts := o.alerts(d.Status, due)
+	if len(due) == 0 && d.Condition.Status == state.True {
 		if !o.Resend || len(alerts) == 0 {
 			return d
 		}
@@ -172,54 +158,58 @@ func (s Sent) pause() time.Duration {
 	return pause
 }
 
-// report is what was recorded, with what has become of messages since.
-func (o Observation) report() Report {
+// status returns the recorded status with the messages that were delivered since.
+func (o Observation) status() v1alpha1.NotificationsStatus {
 	r := o.Recorded
-	if r.Started.IsZero() {
-		r.Started = o.Now
+	if r.StartedAt.IsZero() {
+		r.StartedAt = state.TimeTo(o.Now)
 	}
 	r.Told = nil
 	// What this operator has sent is newer than what is recorded, whatever the clocks said.
 	told := slices.Concat(o.Sent.Told, o.Recorded.Told)
 	for _, i := range o.Incidents {
-		if n := slices.IndexFunc(told, func(t Told) bool { return t.Incident == i.Number }); n >= 0 {
+		if n := slices.IndexFunc(told, func(t v1alpha1.ToldIncident) bool { return t.Incident == i.Number }); n >= 0 {
 			r.Told = append(r.Told, told[n])
 		}
 	}
+	return r
+}
+
+// condition reports whether the last message was delivered.
+func (o Observation) condition() state.Condition {
 	if o.Sent.LastAt.IsZero() {
-		return r
+		return o.Condition
 	}
 	c := state.Condition{Type: v1alpha1.ConditionNotified, Status: state.True, Reason: v1alpha1.ReasonNotificationsArrive, Message: "The receiver accepts notifications"}
 	if o.Sent.Problem != "" {
 		c.Status, c.Reason, c.Message = state.False, v1alpha1.ReasonNotificationsFail, "Failed to deliver a notification: "+o.Sent.Problem+"; retrying"
 	}
-	r.Condition = c.Following(r.Condition, o.Now)
-	return r
+	return state.Following(c, o.Condition, o.Now)
 }
 
 // news is whether the receiver does not know how it is with an incident, and how long to wait until that is told.
-func (o Observation) news(r Report, i state.Incident) (wait time.Duration, news bool) {
-	n := slices.IndexFunc(r.Told, func(t Told) bool { return t.Incident == i.Number })
-	firing := n >= 0 && !r.Told[n].Over
+func (o Observation) news(r v1alpha1.NotificationsStatus, i v1alpha1.Incident) (wait time.Duration, news bool) {
+	n := slices.IndexFunc(r.Told, func(t v1alpha1.ToldIncident) bool { return t.Incident == i.Number })
+	firing := n >= 0 && r.Told[n].State != v1alpha1.NotificationResolved
 	trouble, _ := incident.TroubleOf(i.Reason)
 	if !firing && !trouble.Severity.AtLeast(o.MinSeverity) {
 		return 0, false
 	}
-	if i.Lasts() {
-		if firing && r.Told[n].Labels.escalated(i) {
+	if state.Lasts(i) {
+		if firing && labelsIn(r.Told[n]).escalated(i) {
 			return 0, true
 		}
-		if i.Repeats() {
+		if state.Repeats(i) {
 			return 0, !firing
 		}
-		return settled - o.since(i.Since()), !firing
+		return settled - o.since(state.LastStart(i)), !firing
 	}
-	over := o.since(i.Ended)
+	over := o.since(state.TimeOf(i.EndedAt))
 	if !firing {
 		// It was over before the receiver was told that it began: because that took too long, or because it was short.
-		known := n >= 0 && !r.Told[n].At.Before(i.Since())
-		short := i.Ended.Sub(i.Since()) < settled && !i.Repeats()
-		if known || short || over > outdated || i.Ended.Before(r.Started) {
+		known := n >= 0 && !state.TimeOf(r.Told[n].At).Before(state.LastStart(i))
+		short := state.TimeOf(i.EndedAt).Sub(state.LastStart(i)) < settled && !state.Repeats(i)
+		if known || short || over > outdated || state.TimeOf(i.EndedAt).Before(state.TimeOf(r.StartedAt)) {
 			return 0, false
 		}
 	}

@@ -43,7 +43,7 @@ func (r *receiver) pass(span time.Duration) {
 			continue
 		}
 		d := Decide(r.Observation)
-		r.Recorded = d.Report
+		r.Recorded, r.Condition = d.Status, d.Condition
 		if next = end; d.RequeueAfter > 0 {
 			next = r.Now.Add(d.RequeueAfter)
 		}
@@ -65,11 +65,11 @@ func (r *receiver) send(m Message) {
 	r.last = m
 	var said []string
 	for _, i := range m.Incidents {
-		state := "lasts"
-		if !i.Lasts() {
-			state = "is over"
+		phase := "lasts"
+		if !state.Lasts(i) {
+			phase = "is over"
 		}
-		said = append(said, fmt.Sprint(i.Number, " ", state))
+		said = append(said, fmt.Sprint(i.Number, " ", phase))
 	}
 	if len(said) == 0 {
 		said = []string{"greeting"}
@@ -79,16 +79,16 @@ func (r *receiver) send(m Message) {
 
 // begins lets an incident begin, or return.
 func (r *receiver) begins(number int, reason state.Reason) {
-	if n := slices.IndexFunc(r.Incidents, func(i state.Incident) bool { return i.Number == number }); n >= 0 {
-		r.Incidents[n].Ended, r.Incidents[n].Returned, r.Incidents[n].Times = time.Time{}, r.Now, r.Incidents[n].Times+1
+	if n := slices.IndexFunc(r.Incidents, func(i v1alpha1.Incident) bool { return int(i.Number) == number }); n >= 0 {
+		r.Incidents[n].EndedAt, r.Incidents[n].ReturnedAt, r.Incidents[n].Times = nil, state.TimeTo(r.Now), r.Incidents[n].Times+1
 		return
 	}
-	r.Incidents = slices.Insert(r.Incidents, 0, state.Incident{Number: number, Reason: reason, Started: r.Now, Times: 1})
+	r.Incidents = slices.Insert(r.Incidents, 0, v1alpha1.Incident{Number: int32(number), Reason: reason, StartedAt: state.TimeTo(r.Now), Times: 1})
 }
 
 func (r *receiver) ends(number int) {
-	n := slices.IndexFunc(r.Incidents, func(i state.Incident) bool { return i.Number == number })
-	r.Incidents[n].Ended = r.Now
+	n := slices.IndexFunc(r.Incidents, func(i v1alpha1.Incident) bool { return int(i.Number) == number })
+	r.Incidents[n].EndedAt = state.TimeTo(r.Now)
 }
 
 // hears compares what has arrived since the last look.
@@ -164,7 +164,7 @@ func TestReturns(t *testing.T) {
 	r = newReceiver(t)
 	r.pass(59 * time.Second)
 	r.begins(1, v1alpha1.ReasonCrashLooping)
-	r.Incidents[0].Ended, r.Incidents[0].Restarts = r.Now, 3
+	r.Incidents[0].EndedAt, r.Incidents[0].Restarts = state.TimeTo(r.Now), 3
 	r.pass(time.Hour)
 	r.hears("1m0s 1 lasts", "11m0s 1 is over")
 }
@@ -176,7 +176,7 @@ func TestAReceiverThatIsDown(t *testing.T) {
 	r.down = "the webhook returned 500 Internal Server Error"
 	r.begins(1, v1alpha1.ReasonNodeGone)
 	r.pass(time.Minute)
-	if c := r.Recorded.Condition; c.Status != state.False || c.Reason != v1alpha1.ReasonNotificationsFail || !strings.Contains(c.Message, r.down) {
+	if c := r.Condition; c.Status != state.False || c.Reason != v1alpha1.ReasonNotificationsFail || !strings.Contains(c.Message, r.down) {
 		t.Errorf("%+v", c)
 	}
 	r.ends(1)
@@ -195,8 +195,8 @@ func TestAReceiverThatIsDown(t *testing.T) {
 	r.hears()
 	r.down = ""
 	r.pass(20 * time.Minute)
-	if len(r.heard) != 1 || !strings.HasSuffix(r.heard[0], " 3 lasts, 2 is over") || r.Recorded.Condition.Status != state.True {
-		t.Errorf("it hears %q: %+v", r.heard, r.Recorded.Condition)
+	if len(r.heard) != 1 || !strings.HasSuffix(r.heard[0], " 3 lasts, 2 is over") || r.Condition.Status != state.True {
+		t.Errorf("it hears %q: %+v", r.heard, r.Condition)
 	}
 }
 
@@ -204,11 +204,11 @@ func TestAReceiverThatIsDown(t *testing.T) {
 func TestWhatIsNotTold(t *testing.T) {
 	r := newReceiver(t)
 	r.restarts()
-	r.Recorded, r.start = Report{}, r.Now
+	r.Recorded, r.Condition, r.start = v1alpha1.NotificationsStatus{}, state.Condition{}, r.Now
 	r.MinSeverity = incident.SeverityCritical
 	r.begins(1, v1alpha1.ReasonQuorumLost)
-	r.Incidents[0].Started = r.Now.Add(-time.Hour)
-	r.Incidents[0].Ended = r.Now.Add(-time.Minute)
+	r.Incidents[0].StartedAt = state.TimeTo(r.Now.Add(-time.Hour))
+	r.Incidents[0].EndedAt = state.TimeTo(r.Now.Add(-time.Minute))
 	r.begins(2, v1alpha1.ReasonNodeGone)
 	r.begins(3, v1alpha1.ReasonQuorumLost)
 	r.pass(time.Hour)

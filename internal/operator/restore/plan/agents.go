@@ -54,7 +54,7 @@ func (o Observation) renewAgents(d *Decision) {
 	}
 	for _, key := range slices.SortedFunc(maps.Keys(o.Agents), func(a, b AgentKey) int { return cmp.Or(cmp.Compare(a.Kind, b.Kind), a.Index-b.Index) }) {
 		agent, removal := o.Agents[key], RemoveAgent{key}
-		if agent.Outdated && !agent.Running && !agent.Ended && !agent.Terminating && !slices.Contains(d.Actions, Action(removal)) {
+		if agent.NeedsNewPod() && !slices.Contains(d.Actions, Action(removal)) {
 			d.Actions = append(d.Actions, removal)
 		}
 	}
@@ -68,7 +68,7 @@ func (o Observation) removeAgents(d *Decision, kind Kind) (left bool) {
 		switch {
 		case !agent.Exists || agent.Foreign:
 			continue
-		case agent.isStranded() && (kind == Check || kind == Examine || kind == Bind):
+		case agent.IsStranded() && (kind == Check || kind == Examine || kind == Bind):
 			d.Actions = append(d.Actions, AbandonAgent{key})
 		case !agent.Terminating:
 			d.Actions = append(d.Actions, RemoveAgent{key})
@@ -91,9 +91,6 @@ func (o Observation) releaseVolumes(d *Decision) {
 		o.removeAgents(d, Examine)
 	}
 }
-
-// isStranded is whether the node of an agent does not answer, so that nobody hears what becomes of it, and its Job makes no other pod.
-func (a Agent) isStranded() bool { return a.LostOn != "" && (!a.Ended || a.Terminating) }
 
 // mayLinger is whether an agent does no harm that is lost with its node, which may be back at any time and stops it then: it works on the volume of a member
 // that never runs again.

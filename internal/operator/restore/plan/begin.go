@@ -22,7 +22,7 @@ func (o Observation) begin(d *Decision) {
 		d.RequeueAfter = waitingInterval
 		return
 	}
-	d.Report.ClusterUID, d.Report.EarlierID, d.Report.StartedAt = c.UID, c.data(), o.Now
+	d.Report.ClusterUID, d.Report.EarlierClusterID, d.Report.StartedAt = c.UID, c.data(), state.TimeTo(o.Now)
 	o.divide(&d.Report)
 	if o.CheckWanted && o.Survivor == nil {
 		o.report(d, v1alpha1.RestorePhaseChecking, v1alpha1.ReasonRestoring, "Checking the data to restore")
@@ -61,7 +61,7 @@ func (r Report) withLoss(message string) string {
 // beginChanges goes on to the first phase that changes something: the checks are done.
 func (o Observation) beginChanges(d *Decision) {
 	d.RequeueAfter = immediately
-	d.Report.Loss = o.Reach.loss(d.Report.Target)
+	d.Report.Loss = o.Reach.loss(d.Report.TargetRevision)
 	switch {
 	case o.Cluster.AwaitsFirstData:
 		d.Report.RaisedTo = o.unseenRevision()
@@ -203,7 +203,7 @@ func (o Observation) backUp(d *Decision) {
 		o.report(d, v1alpha1.RestorePhaseStopping, v1alpha1.ReasonRestoring, "Stopping the members")
 		d.RequeueAfter = immediately
 	default:
-		reason := state.Reason(v1alpha1.ReasonRestoring)
+		reason := v1alpha1.ReasonRestoring
 		if s.Waits {
 			reason = v1alpha1.ReasonWaiting
 		}

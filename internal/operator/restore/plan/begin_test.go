@@ -49,15 +49,15 @@ func TestWhatIsWaitedForAndRefused(t *testing.T) {
 					}
 				}
 			}
-			if w.Recorded.Phase != c.phase || !strings.Contains(w.Recorded.Condition.Message, c.says) || w.Cluster.StoppedFor != held {
-				t.Errorf("%s: %s", w.Recorded.Phase, w.Recorded.Condition.Message)
+			if w.Recorded.Phase != c.phase || !strings.Contains(w.Recorded.Condition().Message, c.says) || w.Cluster.StoppedFor != held {
+				t.Errorf("%s: %s", w.Recorded.Phase, w.Recorded.Condition().Message)
 			}
 		})
 	}
 	// A backup that cannot be restored shows while the cluster serves.
 	for name, change := range map[string]func(*world){
 		"No data was changed: it is damaged":               func(w *world) { w.fails[Check] = "it is damaged" },
-		"No data was changed: Job undo-check-0 exists and": func(w *world) { w.Agents[AgentKey{Kind: Check}] = Agent{Exists: true, Foreign: true} },
+		"No data was changed: Job undo-check-0 exists and": func(w *world) { w.Agents[AgentKey{Kind: Check}] = state.Job{Exists: true, Foreign: true} },
 	} {
 		w := newWorld(t, nil)
 		change(w)
@@ -154,8 +154,8 @@ func TestMembersThatCome(t *testing.T) {
 func TestAStatusOfBefore(t *testing.T) {
 	w := newWorld(t, func(o *Observation) { o.Cluster.Restored = "cccc" })
 	w.HasFinalizer = true
-	if d := Decide(w.Observation); d.Report.Phase != v1alpha1.RestorePhasePending || !strings.Contains(d.Report.Condition.Message, "status") {
-		t.Errorf("%s: %s", d.Report.Phase, d.Report.Condition.Message)
+	if d := Decide(w.Observation); d.Report.Phase != v1alpha1.RestorePhasePending || !strings.Contains(d.Report.Condition().Message, "status") {
+		t.Errorf("%s: %s", d.Report.Phase, d.Report.Condition().Message)
 	}
 }
 
@@ -167,7 +167,7 @@ func TestAnotherRestoreWasFirst(t *testing.T) {
 	}
 	w.Cluster.StoppedFor = "other"
 	w.step()
-	if w.Recorded.Phase != v1alpha1.RestorePhaseStopping || !strings.Contains(w.Recorded.Condition.Message, "Waiting for EtcdRestore other, which has stopped the cluster") {
+	if w.Recorded.Phase != v1alpha1.RestorePhaseStopping || !strings.Contains(w.Recorded.Condition().Message, "Waiting for EtcdRestore other, which has stopped the cluster") {
 		t.Errorf("%+v", w.Recorded)
 	}
 	w.Cluster.StoppedFor, w.Cluster.Restored = "", "cccc"
@@ -193,8 +193,8 @@ func TestRestore_ReportsLostWritesBeforeConfirmation(t *testing.T) {
 			})
 			w.target = c.target
 			w.settle()
-			if r := w.Recorded; r.Phase != v1alpha1.RestorePhaseRestored || r.Loss != c.want || !strings.Contains(r.Condition.Message, c.want) || c.want != "" && !w.said(v1alpha1.RestorePhaseStopping, "Stopping the members; "+c.want) {
-				t.Errorf("phase %s, loss %q, message %q; want the loss %q", r.Phase, r.Loss, r.Condition.Message, c.want)
+			if r := w.Recorded; r.Phase != v1alpha1.RestorePhaseRestored || r.Loss != c.want || !strings.Contains(r.Condition().Message, c.want) || c.want != "" && !w.said(v1alpha1.RestorePhaseStopping, "Stopping the members; "+c.want) {
+				t.Errorf("phase %s, loss %q, message %q; want the loss %q", r.Phase, r.Loss, r.Condition().Message, c.want)
 			}
 		})
 	}

@@ -6,18 +6,19 @@ import (
 	"testing"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
 // bind schedules a Bind agent, which binds the PVCs of its member.
 func (w *world) bind(key AgentKey) {
 	member := w.Recorded.Members[key.Index]
 	if slices.Contains(w.unschedulable, member) {
-		w.Agents[key] = Agent{Exists: true, Message: "cannot be scheduled"}
+		w.Agents[key] = state.Job{Exists: true, Message: "cannot be scheduled"}
 		return
 	}
 	claim := w.Claims[member]
 	claim.Unbound = false
-	w.Agents[key], w.Claims[member] = Agent{Exists: true, Running: true}, claim
+	w.Agents[key], w.Claims[member] = state.Job{Exists: true, Running: true}, claim
 }
 
 // While an autoscaler adds a node in the third zone, the other two zones must stay occupied.
@@ -27,7 +28,7 @@ func TestBind_HoldsPlacesUntilAllVolumesAreBound(t *testing.T) {
 	for range 30 {
 		w.step()
 	}
-	said := w.Recorded.Condition
+	said := w.Recorded.Condition()
 	if !w.Agents[AgentKey{Bind, 0}].Running || !w.Agents[AgentKey{Bind, 1}].Running || !strings.Contains(said.Message, "demo-2: cannot be scheduled") {
 		t.Errorf("agents %+v, condition %+v", w.Agents, said)
 	}

@@ -30,7 +30,7 @@ func (o Observation) check(d *Decision) {
 			d.Actions = nil
 			o.finish(d, v1alpha1.RestorePhaseFailed, v1alpha1.ReasonRefused, "No data was changed: "+nameTaken(o.Name, key))
 			return
-		case agent.isStranded():
+		case agent.IsStranded():
 			d.Actions = append(d.Actions, AbandonAgent{key})
 			lacks = append(lacks, fmt.Sprintf("restarting the agent because node %s is unreachable", agent.LostOn))
 		case agent.Ended && agent.Failed:
@@ -52,7 +52,7 @@ func (o Observation) check(d *Decision) {
 	if len(lacks) == 0 {
 		// An archiver may have gone on meanwhile, or begun, and all volumes are given the same.
 		if targets = slices.DeleteFunc(targets, func(revision int64) bool { return revision == 0 }); len(targets) > 0 {
-			d.Report.Target = slices.Min(targets)
+			d.Report.TargetRevision = slices.Min(targets)
 		}
 		o.beginChanges(d)
 		return

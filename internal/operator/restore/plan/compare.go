@@ -29,7 +29,7 @@ func (o Observation) start(d *Decision) {
 			says = isPaused
 		}
 		waits := strings.TrimSuffix("Waiting for the cluster to be available: "+says, ": ")
-		if !o.hadNoData() && o.lastsFor(o.Recorded.ProgressedAt) >= idleLimit {
+		if !o.hadNoData() && o.lastsFor(state.TimeOf(o.Recorded.ProgressedAt)) >= idleLimit {
 			waits += "; to return to the previous data, set spec.completion to RollBack"
 		}
 		o.report(d, v1alpha1.RestorePhaseStarting, v1alpha1.ReasonRestoring, waits)
@@ -41,7 +41,7 @@ func (o Observation) start(d *Decision) {
 		d.RequeueAfter = stepInterval
 		return
 	}
-	d.Report.AvailableAt = o.Now
+	d.Report.AvailableAt = state.TimeTo(o.Now)
 	o.report(d, v1alpha1.RestorePhaseComparing, v1alpha1.ReasonRestoring, "The cluster is available; verifying the restored data")
 	d.RequeueAfter = immediately
 }
@@ -61,18 +61,18 @@ func (o Observation) compare(d *Decision) {
 		o.report(d, v1alpha1.RestorePhaseComparing, v1alpha1.ReasonWaiting, nameTaken(o.Name, key))
 	case !agent.Exists:
 		d.Actions = append(d.Actions, StartAgent{AgentKey: key})
-	case agent.isStranded():
+	case agent.IsStranded():
 		d.Actions = append(d.Actions, AbandonAgent{key})
 	case agent.Ended && !agent.Failed:
 		o.report(d, v1alpha1.RestorePhaseRestored, v1alpha1.ReasonRestored, o.content())
 		d.RequeueAfter = immediately
-	case agent.Ended && agent.Differs:
+	case agent.Failed && agent.Differs:
 		d.Report.Verdict = cmp.Or(agent.Message, "the cluster's data differs from the restored data")
 		o.differs(d)
 	case agent.Ended && o.Completion == ConfirmNow:
-		d.Report.NotCompared = agent.Message
+		d.Report.NotCompared = state.Brief(agent.Message)
 		o.report(d, v1alpha1.RestorePhaseConfirming, v1alpha1.ReasonRestored, "Confirmed without verification: "+agent.Message)
-	case agent.Ended && (agent.Compacted || o.Recorded.NotCompared != ""): // The pod that said so may be gone, if a sidecar kept it from ending.
+	case agent.Ended && (agent.Failed && agent.Compacted || o.Recorded.NotCompared != ""): // The pod that said so may be gone, if a sidecar kept it from ending.
 		o.comesTooLate(d, agent)
 	case agent.Ended:
 		if !agent.Terminating {
@@ -87,16 +87,16 @@ func (o Observation) compare(d *Decision) {
 // comesTooLate decides about a cluster that has compacted what was to be compared: a kube-apiserver has it do so every five minutes, and a large cluster takes
 // longer to read. Each volume was read through when it was filled, and all had the same. That is enough if the members run with this data and agree, which
 // etcd itself finds out after it has compacted. Until then, and if they do not, the way back stays open.
-func (o Observation) comesTooLate(d *Decision, agent Agent) {
+func (o Observation) comesTooLate(d *Decision, agent state.Job) {
 	const late = "The cluster is available, but the restored data can no longer be verified: "
 	why := cmp.Or(o.Recorded.NotCompared, agent.Message)
-	d.Report.NotCompared = why
+	d.Report.NotCompared = state.Brief(why)
 	switch c := o.Cluster; {
 	case o.Completion == Manual && !o.Deleting:
 		o.report(d, v1alpha1.RestorePhaseComparing, v1alpha1.ReasonRestoreBlocked, late+why+"; check the data, then run kubectl etcd restore confirm or rollback")
 	case !c.Available || c.DataDiffers || c.ClusterID != o.Recorded.ClusterID:
 		o.report(d, v1alpha1.RestorePhaseComparing, v1alpha1.ReasonRestoreBlocked, late+why+"; waiting for all members to agree: "+c.Message+"; or check the data, then run kubectl etcd restore confirm or rollback")
-	case len(o.Recorded.Members) > 1 && (agent.EndedAt.IsZero() || o.lastsFor(agent.EndedAt) < etcdCompares):
+	case len(o.Recorded.Members) > 1 && (agent.SaidAt.IsZero() || o.lastsFor(agent.SaidAt) < etcdCompares):
 		o.report(d, v1alpha1.RestorePhaseComparing, v1alpha1.ReasonRestoring, late+why+"; waiting for etcd's consistency check")
 	default:
 		o.Recorded.NotCompared = why

@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // A comparison that cannot be made is no verdict: it is tried again, and nothing is given back. Meanwhile a person can confirm the restore.
@@ -28,7 +30,7 @@ func TestAComparisonThatCannotBeMade(t *testing.T) {
 					w.ends(v1alpha1.RestorePhaseCompleted, after)
 					return
 				}
-				if want := "The cluster is available; retrying verification: no member can be reached"; w.Recorded.Phase != v1alpha1.RestorePhaseComparing || tries < 3 || !w.running || w.Recorded.Condition.Message != want {
+				if want := "The cluster is available; retrying verification: no member can be reached"; w.Recorded.Phase != v1alpha1.RestorePhaseComparing || tries < 3 || !w.running || w.Recorded.Condition().Message != want {
 					t.Errorf("%d tries, %+v", tries, w.Recorded)
 				}
 				delete(w.fails, Compare)
@@ -43,7 +45,7 @@ func compacted(w *world) *world {
 	for w.Recorded.Phase != v1alpha1.RestorePhaseComparing {
 		w.step()
 	}
-	w.Agents[AgentKey{Compare, 0}] = Agent{Exists: true, Ended: true, Failed: true, Compacted: true, EndedAt: w.Now.Add(-time.Hour), Message: "revision 42 has been compacted"}
+	w.Agents[AgentKey{Compare, 0}] = state.Job{Exists: true, Ended: true, Failed: true, Result: task.Result{Compacted: true}, SaidAt: w.Now.Add(-time.Hour), Message: "revision 42 has been compacted"}
 	return w
 }
 
@@ -69,7 +71,7 @@ func TestTooLateAndInDoubt(t *testing.T) {
 		w := compacted(newWorld(t, nil))
 		w.settleCluster()
 		doubt(&w.Cluster)
-		if d := Decide(w.Observation); len(d.Actions) > 0 || d.Report.Phase != v1alpha1.RestorePhaseComparing || d.Report.Condition.Reason != v1alpha1.ReasonRestoreBlocked {
+		if d := Decide(w.Observation); len(d.Actions) > 0 || d.Report.Phase != v1alpha1.RestorePhaseComparing || d.Report.Condition().Reason != v1alpha1.ReasonRestoreBlocked {
 			t.Errorf("%s: %+v", name, d)
 		}
 		w.Cluster.DataDiffers = false
@@ -82,7 +84,7 @@ func TestTooLateBeforeEtcdHasCompared(t *testing.T) {
 	w := compacted(newWorld(t, nil))
 	key := AgentKey{Compare, 0}
 	agent, ended := w.Agents[key], w.Now
-	agent.EndedAt, agent.ChangedAt = ended, ended.Add(5*time.Hour) // The clock of its node is ahead.
+	agent.SaidAt, agent.ChangedAt = ended, ended.Add(5*time.Hour) // The clock of its node is ahead.
 	w.Agents[key] = agent
 	for w.Now.Before(ended.Add(2 * time.Minute)) {
 		if d := w.step(); len(d.Actions) > 0 || d.Report.Phase != v1alpha1.RestorePhaseComparing {
@@ -100,7 +102,7 @@ func TestTooLateBeforeEtcdHasCompared(t *testing.T) {
 func TestTooLateForAPerson(t *testing.T) {
 	w := compacted(newWorld(t, func(o *Observation) { o.Completion = Manual }))
 	for range 5 {
-		if d := w.step(); len(d.Actions) > 0 || d.Report.Phase != v1alpha1.RestorePhaseComparing || d.Report.Condition.Reason != v1alpha1.ReasonRestoreBlocked || !strings.Contains(d.Report.Condition.Message, "has been compacted; check the data") {
+		if d := w.step(); len(d.Actions) > 0 || d.Report.Phase != v1alpha1.RestorePhaseComparing || d.Report.Condition().Reason != v1alpha1.ReasonRestoreBlocked || !strings.Contains(d.Report.Condition().Message, "has been compacted; check the data") {
 			t.Fatalf("%+v", d)
 		}
 	}

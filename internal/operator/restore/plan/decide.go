@@ -27,20 +27,20 @@ func Decide(o Observation) Decision {
 	o.releaseVolumes(d)
 	o.renewAgents(d)
 	o.progress(&d.Report)
-	d.Report.Readiness = o.readiness(d.Report)
-	if before := o.Recorded.Condition; before.Reason != d.Report.Condition.Reason || before.Status != d.Report.Condition.Status || o.Recorded.Phase != d.Report.Phase {
+	o.setReadiness(&d.Report)
+	if before := o.Recorded.Condition(); before.Reason != d.Report.Condition().Reason || before.Status != d.Report.Condition().Status || o.Recorded.Phase != d.Report.Phase {
 		d.Events = append(d.Events, state.Event{
 			Warning: slices.Contains([]state.Reason{v1alpha1.ReasonRefused, v1alpha1.ReasonRestoreFailed, v1alpha1.ReasonRestoreBlocked, v1alpha1.ReasonRollingBack},
-				d.Report.Condition.Reason),
-			Reason: d.Report.Condition.Reason, Message: d.Report.Condition.Message,
+				d.Report.Condition().Reason),
+			Reason: d.Report.Condition().Reason, Message: d.Report.Condition().Message,
 		})
 	}
 	return *d
 }
 
-// readiness is what deployment tools are told.
-func (o Observation) readiness(r Report) []state.Condition {
-	ready, stalled := r.Condition, false
+// setReadiness sets the conditions for deployment tools.
+func (o Observation) setReadiness(r *Report) {
+	ready, stalled := r.Condition(), false
 	ready.Status = state.False
 	switch {
 	case r.Phase == v1alpha1.RestorePhaseCompleted, r.Phase == v1alpha1.RestorePhaseRestored && o.Completion == Manual,
@@ -49,7 +49,7 @@ func (o Observation) readiness(r Report) []state.Condition {
 	case r.Phase.Finished(), ready.Reason == v1alpha1.ReasonRestoreBlocked, ready.Reason == v1alpha1.ReasonRestoreFailed && o.Completion != ConfirmNow:
 		stalled = true
 	}
-	return state.Readiness(o.Recorded.Readiness, o.Now, ready, stalled)
+	r.setReadiness(o.Now, ready, stalled)
 }
 
 // decide looks at what ends a restore whatever its phase is: the cluster is gone, somebody asks for a roll-back, or deletes the EtcdRestore.
@@ -114,7 +114,7 @@ func (o Observation) clusterReplaced() bool {
 }
 
 // hadNoData is whether the restore brings the cluster its first data, so that there is nothing to go back to.
-func (o Observation) hadNoData() bool { return o.Recorded.EarlierID == "" }
+func (o Observation) hadNoData() bool { return o.Recorded.EarlierClusterID == "" }
 
 // toldToStop is whether the restore may have told the members to stop. That is recorded before it is done.
 func (o Observation) toldToStop() bool {
@@ -186,5 +186,5 @@ func (o Observation) report(d *Decision, phase v1alpha1.RestorePhase, reason sta
 		status = state.True
 	}
 	d.Report.Phase = phase
-	d.Report.Condition = state.Condition{Type: v1alpha1.ConditionComplete, Status: status, Reason: reason, Message: message}.Following(o.Recorded.Condition, o.Now)
+	d.Report.Conditions = state.WithCondition(d.Report.Conditions, state.Following(state.Condition{Type: v1alpha1.ConditionComplete, Status: status, Reason: reason, Message: message}, o.Recorded.Condition(), o.Now))
 }

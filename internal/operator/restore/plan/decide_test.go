@@ -6,8 +6,11 @@ import (
 	"strings"
 	"testing"
 
+	"k8s.io/utils/ptr"
+
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // kubectl replace takes away the note that says where the data comes from. The restore puts it back, but not while another one has pinned the spec.
@@ -37,7 +40,7 @@ func TestLatest(t *testing.T) {
 	}
 	w.target = 41
 	w.ends(v1alpha1.RestorePhaseCompleted, after)
-	if w.Recorded.Target != 41 || len(w.Agents) > 0 {
+	if w.Recorded.TargetRevision != 41 || len(w.Agents) > 0 {
 		t.Errorf("%+v, %+v", w.Recorded, w.Agents)
 	}
 }
@@ -51,7 +54,7 @@ func TestInPlace(t *testing.T) {
 	if says := w.said(v1alpha1.RestorePhaseFilling, "0 of 3 volumes restored (verifying the backup took 14s); "); !says {
 		t.Errorf("it is not told how long it may take: %v", w.messages)
 	}
-	if len(w.aside) > 0 || len(w.Agents) > 0 || !w.running || w.Recorded.EarlierID != before || w.Recorded.ClusterID != after {
+	if len(w.aside) > 0 || len(w.Agents) > 0 || !w.running || w.Recorded.EarlierClusterID != before || w.Recorded.ClusterID != after {
 		t.Errorf("aside %v, agents %v, %+v", w.aside, w.Agents, w.Recorded)
 	}
 }
@@ -86,7 +89,7 @@ func TestFailures(t *testing.T) {
 		w.Completion = c.completion
 		told := false
 		for range 20 {
-			told = strings.Contains(w.step().Report.Condition.Message, "the node is away") || told
+			told = strings.Contains(w.step().Report.Condition().Message, "the node is away") || told
 		}
 		if w.Recorded.Phase != c.phase || !told {
 			t.Errorf("%s: %+v", c.kind, w.Recorded)
@@ -248,7 +251,7 @@ func TestAnotherCluster(t *testing.T) {
 				}
 			}
 		}
-		if w.Recorded.Phase != v1alpha1.RestorePhaseFailed || w.HasFinalizer || !strings.Contains(w.Recorded.Condition.Message, "The EtcdCluster was recreated: create another EtcdRestore for it") {
+		if w.Recorded.Phase != v1alpha1.RestorePhaseFailed || w.HasFinalizer || !strings.Contains(w.Recorded.Condition().Message, "The EtcdCluster was recreated: create another EtcdRestore for it") {
 			t.Errorf("in %s: %+v", phase, w.Recorded)
 		}
 	}
@@ -264,37 +267,40 @@ func TestMembersThatCameToOneNode(t *testing.T) {
 // How much was read is that of all agents of the phase. It stays while none is heard, and goes with the phase.
 func TestHowFarItIs(t *testing.T) {
 	check, fill := AgentKey{Kind: Check}, func(i int) AgentKey { return AgentKey{Fill, i} }
-	runs := func(read int64) Agent { return Agent{Exists: true, Read: read, Total: 100} }
-	silent, done := Agent{Exists: true}, Agent{Exists: true, Ended: true, Filled: &Filled{ClusterID: after}}
+	runs := func(read int64) state.Job {
+		return state.Job{Exists: true, Progress: task.Progress{Read: read, Total: 100}}
+	}
+	silent, done := state.Job{Exists: true}, state.Job{Exists: true, Ended: true, Result: task.Result{Filled: &task.Filled{ClusterID: after}}}
 	for name, c := range map[string]struct {
 		phase       v1alpha1.RestorePhase
-		agents      map[AgentKey]Agent
+		agents      map[AgentKey]state.Job
 		read, total int64
 	}{
-		"checking":             {v1alpha1.RestorePhaseChecking, map[AgentKey]Agent{check: runs(30)}, 30, 300},
-		"not heard":            {v1alpha1.RestorePhaseChecking, map[AgentKey]Agent{check: silent}, 7, 300},
-		"filling":              {v1alpha1.RestorePhaseFilling, map[AgentKey]Agent{check: done, fill(0): runs(30), fill(1): runs(50), fill(2): silent}, 80, 300},
-		"one is filled":        {v1alpha1.RestorePhaseFilling, map[AgentKey]Agent{fill(0): done, fill(1): runs(50), fill(2): runs(60)}, 210, 300},
-		"one has failed":       {v1alpha1.RestorePhaseFilling, map[AgentKey]Agent{fill(0): {Exists: true, Ended: true, Failed: true}, fill(1): runs(50)}, 0, 0},
-		"nothing is read then": {v1alpha1.RestorePhaseStarting, map[AgentKey]Agent{fill(0): runs(30)}, 0, 0},
-		"a phase ends": {v1alpha1.RestorePhaseChecking, map[AgentKey]Agent{
-			check: {Exists: true, Ended: true, Checked: &Checked{}}, {Check, 1}: {Exists: true, Ended: true, Checked: &Checked{}}, {Check, 2}: {Exists: true, Ended: true, Checked: &Checked{}},
+		"checking":             {v1alpha1.RestorePhaseChecking, map[AgentKey]state.Job{check: runs(30)}, 30, 300},
+		"not heard":            {v1alpha1.RestorePhaseChecking, map[AgentKey]state.Job{check: silent}, 7, 300},
+		"filling":              {v1alpha1.RestorePhaseFilling, map[AgentKey]state.Job{check: done, fill(0): runs(30), fill(1): runs(50), fill(2): silent}, 80, 300},
+		"one is filled":        {v1alpha1.RestorePhaseFilling, map[AgentKey]state.Job{fill(0): done, fill(1): runs(50), fill(2): runs(60)}, 210, 300},
+		"one has failed":       {v1alpha1.RestorePhaseFilling, map[AgentKey]state.Job{fill(0): {Exists: true, Ended: true, Failed: true}, fill(1): runs(50)}, 0, 0},
+		"nothing is read then": {v1alpha1.RestorePhaseStarting, map[AgentKey]state.Job{fill(0): runs(30)}, 0, 0},
+		"a phase ends": {v1alpha1.RestorePhaseChecking, map[AgentKey]state.Job{
+			check: {Exists: true, Ended: true, Result: task.Result{Checked: &task.Checked{}}}, {Check, 1}: {Exists: true, Ended: true, Result: task.Result{Checked: &task.Checked{}}}, {Check, 2}: {Exists: true, Ended: true, Result: task.Result{Checked: &task.Checked{}}},
 		}, 0, 0},
 	} {
 		w := newWorld(t, nil)
-		w.HasFinalizer, w.Recorded.Phase, w.Recorded.Members, w.Recorded.Read, w.Recorded.Total = true, c.phase, w.Cluster.Members, 7, 300
-		w.Cluster.StoppedFor, w.Cluster.Stopped, w.Recorded.EarlierID, w.Agents = w.Name, true, before, c.agents
+		w.HasFinalizer, w.Recorded.Phase, w.Recorded.Members = true, c.phase, w.Cluster.Members
+		w.Recorded.Progress = &v1alpha1.RestoreProgress{Read: *state.InBytes(7), Total: *state.InBytes(300)}
+		w.Cluster.StoppedFor, w.Cluster.Stopped, w.Recorded.EarlierClusterID, w.Agents = w.Name, true, before, c.agents
 		for member := range w.Claims {
 			w.Claims[member] = Claim{ClusterID: state.Unsettled}
 		}
 		r := Decide(w.Observation).Report
-		if r.Read != c.read || r.Total != c.total {
-			t.Errorf("%s: in %s %d of %d are read, want %d of %d", name, r.Phase, r.Read, r.Total, c.read, c.total)
+		if p := ptr.Deref(r.Progress, v1alpha1.RestoreProgress{}); p.Read.Value() != c.read || p.Total.Value() != c.total {
+			t.Errorf("%s: in %s %d of %d are read, want %d of %d", name, r.Phase, p.Read.Value(), p.Total.Value(), c.read, c.total)
 		}
 		// People see what the last look has found.
 		if w.Recorded = r; c.total > 0 {
 			want := fmt.Sprintf(" (%d%% read; verifying the backup took 14s)", c.read*10/c.total*10)
-			if said := Decide(w.Observation).Report.Condition.Message; !strings.Contains(said, want) {
+			if said := Decide(w.Observation).Report.Condition().Message; !strings.Contains(said, want) {
 				t.Errorf("%s: %q lacks %q", name, said, want)
 			}
 		}
@@ -310,7 +316,7 @@ func TestAgentsThatAreMadeAgain(t *testing.T) {
 	w.settleCluster()
 	done := w.Agents[AgentKey{Fill, 2}]
 	done.Outdated = true
-	w.Agents = map[AgentKey]Agent{
+	w.Agents = map[AgentKey]state.Job{
 		{Fill, 0}: {Exists: true, Outdated: true, Message: "cannot be scheduled"}, {Fill, 1}: {Exists: true, Outdated: true, Running: true}, {Fill, 2}: done,
 	}
 	if removal := w.onlyAction(); removal != (RemoveAgent{AgentKey{Fill, 0}}) {
@@ -323,10 +329,10 @@ func TestMembersBeginWithTheSameBase(t *testing.T) {
 	for other, phase := range map[string]v1alpha1.RestorePhase{"base-2": v1alpha1.RestorePhaseStarting, "base-1": v1alpha1.RestorePhaseRollingBack} {
 		w := newWorld(t, nil)
 		w.HasFinalizer, w.Recorded.Phase, w.Recorded.Members = true, v1alpha1.RestorePhaseFilling, w.Cluster.Members
-		w.Cluster.StoppedFor, w.Cluster.Stopped, w.Recorded.EarlierID = w.Name, true, before
+		w.Cluster.StoppedFor, w.Cluster.Stopped, w.Recorded.EarlierClusterID = w.Name, true, before
 		for i, member := range w.Cluster.Members {
 			w.Claims[member] = Claim{ClusterID: state.Unsettled}
-			w.Agents[AgentKey{Fill, i}] = Agent{Exists: true, Ended: true, Filled: &Filled{ClusterID: after, Revision: 42, Keys: 7, Digest: "d", Base: "base-2"}}
+			w.Agents[AgentKey{Fill, i}] = state.Job{Exists: true, Ended: true, Result: task.Result{Filled: &task.Filled{ClusterID: after, Content: task.Content{Revision: 42, Keys: 7, Digest: "d"}, Base: "base-2"}}}
 		}
 		w.Agents[AgentKey{Fill, 1}].Filled.Base = other
 		if r := Decide(w.Observation).Report; r.Phase != phase {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // fill has agents fill all volumes at the same time. Members may start only when all volumes, except those of lost members, have the same data.
@@ -41,16 +42,16 @@ func (o Observation) fill(d *Decision) {
 		o.report(d, v1alpha1.RestorePhaseFilling, o.restoring(Fill), fmt.Sprintf("%d of %d volumes restored%s; %s", len(filled), len(o.Recorded.Members), o.estimate(), strings.Join(lacks, "; ")))
 		return
 	}
-	if slices.ContainsFunc(filled, func(f Filled) bool { return f != filled[0] }) {
+	if slices.ContainsFunc(filled, func(f task.Filled) bool { return !f.HasSameData(filled[0]) }) {
 		o.rollBack(d, fmt.Sprintf("the volumes were restored with different data: %+v", filled))
 		return
 	}
-	if left := namesLast - o.lastsFor(o.Recorded.ForgottenAt); !o.Recorded.ForgottenAt.IsZero() && left > 0 {
+	if left := namesLast - o.lastsFor(state.TimeOf(o.Recorded.ForgottenAt)); !o.Recorded.ForgottenAt.IsZero() && left > 0 {
 		o.report(d, v1alpha1.RestorePhaseFilling, v1alpha1.ReasonRestoring, fmt.Sprintf("The members will start at %s, when DNS caches no longer let the excluded members find each other", moment(o.Now.Add(left))))
 		d.RequeueAfter = min(left, waitingInterval)
 		return
 	}
-	d.Report.ClusterID, d.Report.Revision, d.Report.Keys, d.Report.Digest = filled[0].ClusterID, filled[0].Revision, filled[0].Keys, filled[0].Digest
+	d.Report.ClusterID, d.Report.Revision, d.Report.Keys, d.Report.Digest = filled[0].ClusterID, filled[0].Content.Revision, filled[0].Content.Keys, filled[0].Content.Digest
 	d.Report.LastRevision = filled[0].Last
 	d.Report.EarlierRevision = o.earlierRevision()
 	o.report(d, v1alpha1.RestorePhaseStarting, v1alpha1.ReasonRestoring, "Starting the members")
@@ -63,7 +64,7 @@ func (o Observation) notFilled(lacks string) string {
 }
 
 // fillEach has an agent fill the volume of each member, and tells what was filled, what is waited for, and what has failed.
-func (o Observation) fillEach(d *Decision) (filled []Filled, lacks, failed []string) {
+func (o Observation) fillEach(d *Decision) (filled []task.Filled, lacks, failed []string) {
 	for i, member := range o.Recorded.Members {
 		key, claim := AgentKey{Fill, i}, o.Claims[member]
 		agent := o.Agents[key]
@@ -100,8 +101,8 @@ func (o Observation) fillEach(d *Decision) (filled []Filled, lacks, failed []str
 // several conditions.
 func (o Observation) estimate() string {
 	var known []string
-	if r := o.Recorded; r.Total > 0 {
-		known = append(known, fmt.Sprintf("%d%% read", r.Read*10/r.Total*10))
+	if p := o.Recorded.Progress; p != nil && !p.Total.IsZero() {
+		known = append(known, fmt.Sprintf("%d%% read", p.Read.Value()*10/p.Total.Value()*10))
 	}
 	if o.TrialTook > 0 {
 		known = append(known, fmt.Sprintf("verifying the backup took %s", o.TrialTook.Round(time.Millisecond)))

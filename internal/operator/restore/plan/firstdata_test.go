@@ -48,7 +48,7 @@ func TestANewClusterWithOtherData(t *testing.T) {
 		delete(w.Agents, AgentKey{Kind: Compare})
 		delete(w.fails, Compare)
 		w.ends(v1alpha1.RestorePhaseComparing, after, verdict)
-		if w.running || w.Cluster.StoppedFor != w.Name || w.Recorded.Condition.Reason != v1alpha1.ReasonRestoreFailed || len(w.Agents) > 0 {
+		if w.running || w.Cluster.StoppedFor != w.Name || w.Recorded.Condition().Reason != v1alpha1.ReasonRestoreFailed || len(w.Agents) > 0 {
 			t.Errorf("it runs: %v; %+v, agents %v", w.running, w.Recorded, w.Agents)
 		}
 		return w
@@ -84,7 +84,7 @@ func TestANewClusterWithOtherData(t *testing.T) {
 				next.volumes[member] = "bad"
 			}
 			next.ends(v1alpha1.RestorePhaseCompleted, after)
-			if next.Recorded.EarlierID != "" || next.aside["demo-0"] != "" {
+			if next.Recorded.EarlierClusterID != "" || next.aside["demo-0"] != "" {
 				t.Errorf("%+v, aside %v", next.Recorded, next.aside)
 			}
 		})

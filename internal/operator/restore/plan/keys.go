@@ -7,6 +7,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // keysRecheck is when a restore of keys looks again at what no event reports, such as a missing Secret.
@@ -25,21 +26,8 @@ type KeysObservation struct {
 	Rejected string
 	// ClusterID is etcd's current ID of the cluster.
 	ClusterID     string
-	Restore, Undo KeysAgent
+	Restore, Undo state.Job
 	Recorded      Report
-}
-
-// KeysAgent is the Job that restores keys or undoes that. Counts is set once it has succeeded.
-type KeysAgent struct {
-	Agent
-	Counts *KeyCounts
-}
-
-// KeyCounts is the number of keys by what happened to them.
-type KeyCounts struct {
-	Created, Overwritten, Deleted, Unchanged, Conflicts, Leased int64
-	// Warnings say which Kubernetes objects cannot return.
-	Warnings []string
 }
 
 // KeysDecision is the next step of a restore of keys.
@@ -47,9 +35,7 @@ type KeysDecision struct {
 	Report        Report
 	Events        []state.Event
 	Restore, Undo JobStep
-	// Finished reports that the result of the phase's agent belongs into the status.
-	Finished     bool
-	RequeueAfter time.Duration
+	RequeueAfter  time.Duration
 }
 
 // JobStep is what to do with a Job.
@@ -70,7 +56,7 @@ func DecideKeys(o KeysObservation) KeysDecision {
 	case o.RollBack && phase != v1alpha1.RestorePhaseRolledBack:
 		o.rollBack(&d)
 	case phase.Finished():
-		d.Restore, d.Undo = o.Restore.cleanUp(), o.Undo.cleanUp()
+		d.Restore, d.Undo = cleanUpKeys(o.Restore), cleanUpKeys(o.Undo)
 	case phase == v1alpha1.RestorePhaseWriting:
 		o.write(&d)
 	case o.Refused != "":
@@ -78,30 +64,30 @@ func DecideKeys(o KeysObservation) KeysDecision {
 	case o.Waiting != "":
 		o.report(&d, v1alpha1.RestorePhasePending, v1alpha1.ReasonWaiting, o.Waiting)
 	default:
-		d.Report.ClusterID, d.Report.StartedAt = o.ClusterID, o.Now
+		d.Report.ClusterID, d.Report.StartedAt = o.ClusterID, state.TimeTo(o.Now)
 		o.write(&d)
 	}
 	if !d.Report.Phase.Finished() {
 		d.RequeueAfter = keysRecheck
 	}
-	ready := d.Report.Condition
+	ready := d.Report.Condition()
 	if d.Report.Phase == v1alpha1.RestorePhaseRolledBack {
 		ready.Status = state.True
 	}
 	trouble := ready.Reason == v1alpha1.ReasonRefused || ready.Reason == v1alpha1.ReasonRestoreFailed || ready.Reason == v1alpha1.ReasonRestoreBlocked
-	d.Report.Readiness = state.Readiness(o.Recorded.Readiness, o.Now, ready, trouble)
-	d.Events = d.Report.Condition.EventIfNew(o.Recorded.Condition, trouble)
+	d.Report.setReadiness(o.Now, ready, trouble)
+	d.Events = state.EventIfNew(d.Report.Condition(), o.Recorded.Condition(), trouble)
 	return d
 }
 
 func (o KeysObservation) write(d *KeysDecision) {
 	switch agent := o.Restore; {
-	case agent.Counts != nil && o.DryRun:
-		d.Finished = true
-		o.report(d, v1alpha1.RestorePhaseCompleted, v1alpha1.ReasonCompleted, "Dry run, no keys were changed. Result: "+agent.Counts.String())
-	case agent.Counts != nil:
-		d.Finished = true
-		o.report(d, v1alpha1.RestorePhaseCompleted, v1alpha1.ReasonCompleted, "Restored keys: "+agent.Counts.String())
+	case agent.Keys != nil && !agent.Failed && o.DryRun:
+		d.Report.KeyRestore = (*v1alpha1.KeyRestoreStatus)(agent.Keys)
+		o.report(d, v1alpha1.RestorePhaseCompleted, v1alpha1.ReasonCompleted, "Dry run, no keys were changed. Result: "+describeKeys(agent.Keys))
+	case agent.Keys != nil && !agent.Failed:
+		d.Report.KeyRestore = (*v1alpha1.KeyRestoreStatus)(agent.Keys)
+		o.report(d, v1alpha1.RestorePhaseCompleted, v1alpha1.ReasonCompleted, "Restored keys: "+describeKeys(agent.Keys))
 	case agent.Ended:
 		o.report(d, v1alpha1.RestorePhaseFailed, v1alpha1.ReasonRestoreFailed, fmt.Sprintf("%s. To undo any keys that were written, run: kubectl etcd restore rollback %s", agent.Message, o.Name))
 	default:
@@ -115,11 +101,11 @@ func (o KeysObservation) rollBack(d *KeysDecision) {
 		o.report(d, v1alpha1.RestorePhaseRolledBack, v1alpha1.ReasonRolledBack, "Rolled back; no keys had been changed")
 	case o.Restore.Exists && !o.Restore.Foreign:
 		// Its pod must be gone, or it could write a key after the undo has passed it.
-		d.Restore = o.Restore.cleanUp()
+		d.Restore = cleanUpKeys(o.Restore)
 		o.report(d, v1alpha1.RestorePhaseRollingBack, v1alpha1.ReasonRollingBack, "Waiting for the restore's pod to stop")
-	case agent.Counts != nil:
-		d.Finished = true
-		o.report(d, v1alpha1.RestorePhaseRolledBack, v1alpha1.ReasonRolledBack, "Rolled back: "+agent.Counts.String())
+	case agent.Keys != nil && !agent.Failed:
+		d.Report.KeyRestore = (*v1alpha1.KeyRestoreStatus)(agent.Keys)
+		o.report(d, v1alpha1.RestorePhaseRolledBack, v1alpha1.ReasonRolledBack, "Rolled back: "+describeKeys(agent.Keys))
 	case agent.Ended:
 		o.report(d, v1alpha1.RestorePhaseRollingBack, v1alpha1.ReasonRestoreFailed, fmt.Sprintf("Rollback failed: %s. To retry, delete the Job %s", agent.Message, KeysJobName(o.Name, true)))
 	default:
@@ -128,7 +114,7 @@ func (o KeysObservation) rollBack(d *KeysDecision) {
 }
 
 // run starts an agent, or reports on the one that runs.
-func (o KeysObservation) run(d *KeysDecision, agent KeysAgent, phase v1alpha1.RestorePhase, reason state.Reason, message string) (step JobStep) {
+func (o KeysObservation) run(d *KeysDecision, agent state.Job, phase v1alpha1.RestorePhase, reason state.Reason, message string) (step JobStep) {
 	problem := agent.Message
 	switch {
 	case agent.Foreign:
@@ -139,10 +125,10 @@ func (o KeysObservation) run(d *KeysDecision, agent KeysAgent, phase v1alpha1.Re
 	case !agent.Exists:
 		step, problem = StartJob, o.Rejected
 	case agent.Outdated && !agent.Running:
-		step = agent.cleanUp()
+		step = cleanUpKeys(agent)
 	}
 	if problem != "" {
-		if message += ": " + problem; o.Now.Sub(d.Report.StartedAt) >= blockedAfter {
+		if message += ": " + problem; o.Now.Sub(state.TimeOf(d.Report.StartedAt)) >= blockedAfter {
 			reason = v1alpha1.ReasonRestoreBlocked
 		}
 	}
@@ -150,29 +136,27 @@ func (o KeysObservation) run(d *KeysDecision, agent KeysAgent, phase v1alpha1.Re
 	return step
 }
 
-func (a KeysAgent) cleanUp() JobStep {
-	if a.Exists && !a.Foreign && !a.Terminating {
+func cleanUpKeys(job state.Job) JobStep {
+	if job.IsRemovable() {
 		return DeleteJob
 	}
 	return KeepJob
 }
 
 func (o KeysObservation) report(d *KeysDecision, phase v1alpha1.RestorePhase, reason state.Reason, message string) {
-	c := state.Condition{Type: v1alpha1.ConditionComplete, Status: state.False, Reason: reason, Message: state.Brief(message), Since: o.Now}
+	c := state.Condition{Type: v1alpha1.ConditionComplete, Status: state.False, Reason: reason, Message: state.Brief(message)}
 	if phase == v1alpha1.RestorePhaseCompleted {
 		c.Status = state.True
 	}
-	if o.Recorded.Condition.Status == c.Status {
-		c.Since = o.Recorded.Condition.Since
-	}
-	d.Report.Phase, d.Report.Condition, d.Report.CompletedAt = phase, c, time.Time{}
+	d.Report.Conditions = state.WithCondition(d.Report.Conditions, state.Following(c, o.Recorded.Condition(), o.Now))
+	d.Report.Phase, d.Report.CompletedAt = phase, nil
 	if phase.Finished() {
-		d.Report.CompletedAt = o.Now
+		d.Report.CompletedAt = state.TimeTo(o.Now)
 	}
 }
 
 // String lists the counts that are not zero.
-func (c KeyCounts) String() (text string) {
+func describeKeys(c *task.KeyOutcome) (text string) {
 	for _, part := range []struct {
 		count int64
 		what  string

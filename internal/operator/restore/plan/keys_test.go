@@ -8,18 +8,19 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 func TestDecideKeys(t *testing.T) {
 	type observation = plan.KeysObservation
 	now := time.Date(2030, 1, 1, 12, 0, 0, 0, time.UTC)
 	in := func(phase v1alpha1.RestorePhase) plan.Report {
-		return plan.Report{Phase: phase, ClusterID: "c1", StartedAt: now.Add(-time.Hour)}
+		return plan.Report{Phase: phase, ClusterID: "c1", StartedAt: state.TimeTo(now.Add(-time.Hour))}
 	}
-	running := plan.KeysAgent{Agent: plan.Agent{Exists: true, Running: true}}
-	stopping := plan.KeysAgent{Agent: plan.Agent{Exists: true, Terminating: true}}
-	failed := plan.KeysAgent{Agent: plan.Agent{Exists: true, Ended: true, Failed: true, Message: "no space"}}
-	done := plan.KeysAgent{Agent: plan.Agent{Exists: true, Ended: true}, Counts: &plan.KeyCounts{Created: 2, Conflicts: 1}}
+	running := state.Job{Exists: true, Running: true}
+	stopping := state.Job{Exists: true, Terminating: true}
+	failed := state.Job{Exists: true, Ended: true, Failed: true, Message: "no space"}
+	done := state.Job{Exists: true, Ended: true, Result: task.Result{Keys: &task.KeyOutcome{Created: 2, Conflicts: 1}}}
 	for name, test := range map[string]struct {
 		observation
 		want string
@@ -44,12 +45,12 @@ func TestDecideKeys(t *testing.T) {
 	} {
 		test.Now, test.ClusterID = now, "c1"
 		d, steps, readiness := plan.DecideKeys(test.observation), []string{"keep", "start", "delete"}, ""
-		for _, c := range d.Report.Readiness {
+		for _, c := range state.ReadinessOf(d.Report.Conditions) {
 			if c.Status == state.True {
 				readiness = c.Type
 			}
 		}
-		if got := fmt.Sprintf("%s %s: %s, %s; %s", d.Report.Phase, d.Report.Condition.Reason, steps[d.Restore], steps[d.Undo], readiness); got != test.want {
+		if got := fmt.Sprintf("%s %s: %s, %s; %s", d.Report.Phase, d.Report.Condition().Reason, steps[d.Restore], steps[d.Undo], readiness); got != test.want {
 			t.Errorf("%s: got %q, want %q", name, got, test.want)
 		}
 	}

@@ -13,7 +13,9 @@ import (
 // marks their PVCs as removed, so that they never start again. They stay in etcd's member list, and the cluster replaces them as usual.
 
 // isLost reports whether the restore continues without a member.
-func (o Observation) isLost(member string) bool { return slices.Contains(o.Recorded.Lost, member) }
+func (o Observation) isLost(member string) bool {
+	return slices.Contains(o.Recorded.LostMembers, member)
+}
 
 // isUnreachable reports whether no agent can work on a member's volumes.
 func (o Observation) isUnreachable(member string) bool {
@@ -26,7 +28,7 @@ func (o Observation) loseMembers(d *Decision, members []string) bool {
 	r := o.Recorded
 	earlier := slices.Concat(r.Members, r.LeftBehind)
 	switch {
-	case len(members) == 0, o.Survivor != nil, !o.keepsMajority(earlier, r.EarlierLearners, members):
+	case len(members) == 0, o.Survivor != nil, !o.keepsMajority(earlier, int(r.EarlierLearners), members):
 		return false
 	case len(o.Cluster.Members) > 0 && !o.keepsMajority(o.Cluster.Members, o.Cluster.Learners, members):
 		return false // Members may have been replaced since the volumes were restored.
@@ -36,7 +38,7 @@ func (o Observation) loseMembers(d *Decision, members []string) bool {
 }
 
 func (o Observation) recordLost(d *Decision, members []string) {
-	d.Report.Lost, d.RequeueAfter = slices.Concat(o.Recorded.Lost, members), immediately
+	d.Report.LostMembers, d.RequeueAfter = slices.Concat(o.Recorded.LostMembers, members), immediately
 	d.Events = append(d.Events, state.Event{Warning: true, Reason: v1alpha1.ReasonMemberLost, Message: lostMessage(members)})
 }
 
@@ -101,7 +103,7 @@ func (o Observation) lostWhileFilling() []string {
 
 // lostWhileStarting are the members whose Fill agents cannot be removed, because their nodes are unreachable.
 func (o Observation) lostWhileStarting() []string {
-	return o.membersWhere(func(i int, _ string) bool { return o.Agents[AgentKey{Fill, i}].isStranded() })
+	return o.membersWhere(func(i int, _ string) bool { return o.Agents[AgentKey{Fill, i}].IsStranded() })
 }
 
 // lostWhileRollingBack are the members that cannot be stopped, or cannot get their previous data back.
@@ -109,7 +111,7 @@ func (o Observation) lostWhileRollingBack() []string {
 	// Renaming directories takes seconds. An agent that has not succeeded long after another one did has a broken volume.
 	late := len(o.membersWhere(func(i int, _ string) bool {
 		agent := o.Agents[AgentKey{RollBack, i}]
-		return !agent.Failed && !agent.EndedAt.IsZero() && o.lastsFor(agent.EndedAt) >= idleLimit
+		return !agent.Failed && !agent.SaidAt.IsZero() && o.lastsFor(agent.SaidAt) >= idleLimit
 	})) > 0
 	lost := o.membersWhere(func(i int, member string) bool {
 		agent := o.Agents[AgentKey{RollBack, i}]
@@ -132,8 +134,8 @@ func lostMessage(members []string) string {
 
 // lostNote is appended to the outcome of a restore that has lost members.
 func (o Observation) lostNote() string {
-	if len(o.Recorded.Lost) == 0 {
+	if len(o.Recorded.LostMembers) == 0 {
 		return ""
 	}
-	return "; " + lostMessage(o.Recorded.Lost)
+	return "; " + lostMessage(o.Recorded.LostMembers)
 }

@@ -27,8 +27,8 @@ func (w *world) nodesDieWhileFilling(indexes ...int) {
 // runsWithout checks that the cluster runs, and that a member can never start again.
 func (w *world) runsWithout(member string) {
 	w.Helper()
-	if !w.running || !w.Claims[member].LeftBehind || !slices.Equal(w.Recorded.Lost, []string{member}) {
-		w.Errorf("running: %v, PVC of %s: %+v, lost: %v", w.running, member, w.Claims[member], w.Recorded.Lost)
+	if !w.running || !w.Claims[member].LeftBehind || !slices.Equal(w.Recorded.LostMembers, []string{member}) {
+		w.Errorf("running: %v, PVC of %s: %+v, lost: %v", w.running, member, w.Claims[member], w.Recorded.LostMembers)
 	}
 }
 
@@ -129,9 +129,9 @@ func TestVolumeLoss_GivesMemberUpAfterTimeout(t *testing.T) {
 			w.step()
 		}
 		done, began := w.Agents[AgentKey{kind, 0}], w.Now
-		done.EndedAt = began
+		done.SaidAt = began
 		w.Agents[AgentKey{kind, 0}] = done
-		for len(w.Recorded.Lost) == 0 && w.Now.Sub(began) < time.Hour {
+		for len(w.Recorded.LostMembers) == 0 && w.Now.Sub(began) < time.Hour {
 			w.step()
 		}
 		if waited := w.Now.Sub(began); (waited - idleLimit).Abs() > time.Minute {
@@ -154,7 +154,7 @@ func TestNodeLoss_NeverGivesUpMajority(t *testing.T) {
 		for began := w.Now; w.Now.Sub(began) < 3*idleLimit; {
 			w.step()
 		}
-		if w.Recorded.Phase != v1alpha1.RestorePhaseRollingBack || len(w.Recorded.Lost) > 0 || w.Claims["demo-1"] != (Claim{ClusterID: state.Unsettled}) {
+		if w.Recorded.Phase != v1alpha1.RestorePhaseRollingBack || len(w.Recorded.LostMembers) > 0 || w.Claims["demo-1"] != (Claim{ClusterID: state.Unsettled}) {
 			t.Errorf("%s: %+v, %+v", name, w.Recorded, w.Claims)
 		}
 	}

@@ -81,7 +81,7 @@ type Observation struct {
 	Safety Safety
 	// Claims are those of the members, by member.
 	Claims map[string]Claim
-	Agents map[AgentKey]Agent
+	Agents map[AgentKey]state.Job
 	// Preflight is why the pods that are needed after the members stop could not start, see [Observation.NeedsPreflight].
 	Preflight string
 	// Refusal is what the API server said when it refused the last step, as for a quota; empty if it did not.
@@ -174,47 +174,4 @@ type Claim struct {
 type AgentKey struct {
 	Kind  Kind
 	Index int
-}
-
-// Agent is the state of a Job.
-type Agent struct {
-	Exists, Foreign, Terminating bool
-	Ended, Failed                bool
-	// Differs is whether it failed since the data is not what it ought to be. Else it could not find out.
-	Differs bool
-	// Compacted is whether it failed since the cluster has compacted what is to be compared.
-	Compacted bool
-	Message   string
-	// LostOn is the node of its pod, if that was to have ended long ago: the node does not answer.
-	LostOn string
-	// Outdated is whether it was made for another pod than is asked for by now.
-	Outdated bool
-	// Running is whether its pod runs, and ChangedAt when that last began or ended.
-	Running   bool
-	ChangedAt time.Time
-	// EndedAt is when its Job said that it had ended for good, which is a moment later; zero until then. The clock of its node has no say in that.
-	EndedAt time.Time
-	// Read is how many bytes it has read of Total; 0 of 0 if that is not known.
-	Read, Total int64
-	Checked     *Checked
-	Survivor    *Survivor
-	Filled      *Filled
-	// Earlier is the last revision of the data that the volume had before it was filled, if the cluster was frozen by then.
-	Earlier int64
-}
-
-// Checked is what can be restored. Target is the revision that the last change which is archived has, if that is wanted; else it is 0.
-type Checked struct{ Target int64 }
-
-// Filled is a volume with its new data.
-type Filled struct {
-	ClusterID string
-	Revision  int64
-	Keys      int64
-	Digest    string
-	// Last is the revision to which the log of a survivor has led; 0 for a backup.
-	Last int64
-	// Base is the backup to which changes from an archive were added. It has leases that are not archived: with another one a member would refuse writes
-	// that the others take.
-	Base string
 }

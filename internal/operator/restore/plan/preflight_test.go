@@ -12,7 +12,7 @@ const cordoned = "node a is cordoned"
 func (w *world) expectBlocked(phase v1alpha1.RestorePhase) {
 	w.Helper()
 	w.settle()
-	condition := w.Recorded.Condition
+	condition := w.Recorded.Condition()
 	if !w.running || w.Recorded.Phase != phase || condition.Reason != v1alpha1.ReasonRestoreBlocked ||
 		!strings.Contains(condition.Message, cordoned) || !strings.Contains(condition.Message, v1alpha1.AnnotationSkipPreflight) {
 		w.Fatalf("members run: %t, report: %+v", w.running, w.Recorded)

@@ -4,6 +4,9 @@ import (
 	"fmt"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
@@ -24,28 +27,28 @@ const (
 
 // progress records how much of the backup the agents have read, and when that last grew. All volumes are filled with the same.
 func (o Observation) progress(r *Report) {
-	kind, agents := Fill, int64(len(r.Members)-len(r.Lost))
+	kind, agents := Fill, int64(len(r.Members)-len(r.LostMembers))
 	switch r.Phase {
 	case v1alpha1.RestorePhaseChecking:
 		kind, agents = Check, int64(len(o.checkedFor()))
 	case v1alpha1.RestorePhaseFilling:
 	case v1alpha1.RestorePhaseStarting, v1alpha1.RestorePhaseRollingBack, v1alpha1.RestorePhaseConfirming: // Their time limits count from the start of the phase.
-		if r.Read, r.Total = 0, 0; r.Phase != o.Recorded.Phase || r.ProgressedAt.IsZero() {
-			r.ProgressedAt = o.Now
+		if r.Progress = nil; r.Phase != o.Recorded.Phase || r.ProgressedAt.IsZero() {
+			r.ProgressedAt = state.TimeTo(o.Now)
 		}
 		return
 	default:
-		r.Read, r.Total = 0, 0
+		r.Progress = nil
 		switch {
 		case !r.waitsWhileServed():
-			r.ProgressedAt = time.Time{}
+			r.ProgressedAt = nil
 		case r.Phase != o.Recorded.Phase, r.ProgressedAt.IsZero():
-			r.ProgressedAt = o.Now
+			r.ProgressedAt = state.TimeTo(o.Now)
 		}
 		return
 	}
 	if r.Phase != o.Recorded.Phase {
-		r.Read, r.Total, r.ProgressedAt = 0, 0, o.Now
+		r.Progress, r.ProgressedAt = nil, state.TimeTo(o.Now)
 	}
 	var read, each, done int64
 	for key, agent := range o.Agents {
@@ -57,18 +60,25 @@ func (o Observation) progress(r *Report) {
 			done++
 		}
 	}
-	if each > 0 { // Else none is asked now, or none answers.
-		r.Read, r.Total = read+done*each, agents*each
+	if agents*each > 0 { // Else none is asked now, or none answers.
+		r.Progress = &v1alpha1.RestoreProgress{Read: *resource.NewQuantity(read+done*each, resource.BinarySI), Total: *state.InBytes(agents * each)}
 	}
-	if r.Read != o.Recorded.Read || r.ProgressedAt.IsZero() {
-		r.ProgressedAt = o.Now
+	if r.bytesRead() != o.Recorded.bytesRead() || r.ProgressedAt.IsZero() {
+		r.ProgressedAt = state.TimeTo(o.Now)
 	}
+}
+
+func (r Report) bytesRead() int64 {
+	if r.Progress == nil {
+		return 0
+	}
+	return r.Progress.Read.Value()
 }
 
 // waitsWhileServed is whether something is in the way of a restore that has been checked, and has not stopped the members yet.
 func (r Report) waitsWhileServed() bool {
 	return (r.Phase == v1alpha1.RestorePhaseBackingUp || r.Phase == v1alpha1.RestorePhaseStopping) &&
-		(r.Condition.Reason == v1alpha1.ReasonWaiting || r.Condition.Reason == v1alpha1.ReasonRestoreBlocked)
+		(r.Condition().Reason == v1alpha1.ReasonWaiting || r.Condition().Reason == v1alpha1.ReasonRestoreBlocked)
 }
 
 // giveUp ends a restore that does not get on for long although clients are served. Days later it might stop the members when nobody thinks of it any more, and
@@ -81,7 +91,7 @@ func (o Observation) giveUp(d *Decision) {
 	}
 	d.Actions = nil
 	o.finish(d, v1alpha1.RestorePhaseFailed, v1alpha1.ReasonRefused, fmt.Sprintf("Timed out after %s before stopping any member; no data was changed. Fix the cause and create another EtcdRestore: %s",
-		silenceLimit, r.Condition.Message))
+		silenceLimit, r.Condition().Message))
 }
 
 // correctTimes has nothing wait for a moment that is yet to come. Another operator has noted it, whose clock is ahead, or this one before its clock was set
@@ -90,9 +100,9 @@ func (r *Report) correctTimes(now time.Time) {
 	if r.Phase.Finished() {
 		return
 	}
-	for _, at := range []*time.Time{&r.StoppedAt, &r.ProgressedAt, &r.ForgottenAt} {
-		if at.After(now) {
-			*at = now
+	for _, at := range []**metav1.Time{&r.StoppedAt, &r.ProgressedAt, &r.ForgottenAt} {
+		if state.TimeOf(*at).After(now) {
+			*at = state.TimeTo(now)
 		}
 	}
 }
@@ -105,7 +115,7 @@ func (o Observation) lastsFor(since time.Time) time.Duration {
 
 // idleSince is since when nothing has come of what the agents of a kind do: none has begun, ended or read anything.
 func (o Observation) idleSince(kind Kind) time.Time {
-	since := o.Recorded.ProgressedAt
+	since := state.TimeOf(o.Recorded.ProgressedAt)
 	if since.IsZero() {
 		return o.Now
 	}

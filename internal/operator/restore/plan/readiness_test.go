@@ -30,14 +30,16 @@ func TestReadiness(t *testing.T) {
 		"failed":                   {v1alpha1.RestorePhaseFailed, v1alpha1.ReasonRestoreFailed, Automatic, kstatus.Failed},
 	} {
 		o := Observation{Completion: c.completion}
-		said := o.readiness(Report{Phase: c.phase, Condition: state.Condition{Type: v1alpha1.ConditionComplete, Reason: c.reason, Message: "why"}})
+		r := Report{Phase: c.phase, Conditions: []state.Condition{{Type: v1alpha1.ConditionComplete, Reason: c.reason, Message: "why"}}}
+		o.setReadiness(&r)
+		said := state.ReadinessOf(r.Conditions)
 		if got := kstatus.Of(1, 1, said); got != c.want || said[0].Reason != c.reason || said[0].Message != "why" {
 			t.Errorf("%s: %s, want %s: %+v", name, got, c.want, said)
 		}
 	}
 	w := newWorld(t, nil)
 	w.ends(v1alpha1.RestorePhaseCompleted, after)
-	if got := kstatus.Of(w.Generation, w.Recorded.ObservedGeneration, w.Recorded.Readiness); got != kstatus.Current {
-		t.Errorf("a restore has ended well, and is %s: %+v", got, w.Recorded.Readiness)
+	if got := kstatus.Of(w.Generation, w.Recorded.ObservedGeneration, state.ReadinessOf(w.Recorded.Conditions)); got != kstatus.Current {
+		t.Errorf("a restore has ended well, and is %s: %+v", got, state.ReadinessOf(w.Recorded.Conditions))
 	}
 }

@@ -19,23 +19,23 @@ func TestAStepThatIsRefused(t *testing.T) {
 		w.Refusal = refusal
 		for range 3 {
 			w.decides(20 * time.Second)
-			if c := w.Recorded.Condition; c.Reason != v1alpha1.ReasonRestoreBlocked || strings.Count(c.Message, refusal) != 1 {
+			if c := w.Recorded.Condition(); c.Reason != v1alpha1.ReasonRestoreBlocked || strings.Count(c.Message, refusal) != 1 {
 				t.Errorf("in %s it says %+v", phase, c)
 			}
 		}
 		if phase == v1alpha1.RestorePhaseChecking {
 			w.Refusal = ""
 			w.ends(v1alpha1.RestorePhaseCompleted, after)
-			if strings.Contains(w.Recorded.Condition.Message, refusal) {
-				t.Errorf("it still says %+v", w.Recorded.Condition)
+			if strings.Contains(w.Recorded.Condition().Message, refusal) {
+				t.Errorf("it still says %+v", w.Recorded.Condition())
 			}
 			continue
 		}
 		if w.decides(time.Hour); w.Recorded.Phase != v1alpha1.RestorePhaseRollingBack || strings.Count(w.Recorded.Verdict, refusal) != 1 {
 			t.Errorf("it is judged: %+v", w.Recorded)
 		}
-		if w.decides(20 * time.Second); w.Recorded.Condition.Reason != v1alpha1.ReasonRollingBack {
-			t.Errorf("while it is rolled back it says %+v", w.Recorded.Condition)
+		if w.decides(20 * time.Second); w.Recorded.Condition().Reason != v1alpha1.ReasonRollingBack {
+			t.Errorf("while it is rolled back it says %+v", w.Recorded.Condition())
 		}
 		w.Refusal = ""
 		w.ends(v1alpha1.RestorePhaseRolledBack, before, refusal)
@@ -45,7 +45,7 @@ func TestAStepThatIsRefused(t *testing.T) {
 		w.step()
 	}
 	w.Refusal = refusal
-	if said := Decide(w.Observation).Report.Condition; strings.Contains(said.Message, refusal) {
+	if said := Decide(w.Observation).Report.Condition(); strings.Contains(said.Message, refusal) {
 		t.Errorf("a restore that is over says %+v", said)
 	}
 }

@@ -3,7 +3,10 @@ package plan
 import (
 	"slices"
 
+	"k8s.io/utils/ptr"
+
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // unseenRevision is a revision above every one that clients of the cluster may have seen, whatever was restored before: the time in
@@ -28,7 +31,7 @@ func (o Observation) earlierRevision() int64 {
 	var earlier []int64
 	for i, member := range o.Recorded.Members {
 		if !o.isLost(member) { // It never runs again.
-			earlier = append(earlier, o.Agents[AgentKey{Fill, i}].Earlier)
+			earlier = append(earlier, ptr.Deref(o.Agents[AgentKey{Fill, i}].Filled, task.Filled{}).Earlier)
 		}
 	}
 	if earlier = slices.Compact(earlier); len(earlier) != 1 {
@@ -58,7 +61,7 @@ func (o Observation) notRaised() string {
 // which markDataUnconfirmed changes before the first of them is touched.
 func (o Observation) untouched() bool {
 	for i, member := range o.Recorded.Members {
-		if id := o.Claims[member].ClusterID; id != o.Recorded.EarlierID || id == state.Unsettled || o.Agents[AgentKey{Fill, i}].Exists {
+		if id := o.Claims[member].ClusterID; id != o.Recorded.EarlierClusterID || id == state.Unsettled || o.Agents[AgentKey{Fill, i}].Exists {
 			return false
 		}
 	}
@@ -67,5 +70,5 @@ func (o Observation) untouched() bool {
 			return false
 		}
 	}
-	return !o.served() && o.Cluster.data() == o.Recorded.EarlierID && len(o.Recorded.Members) > 0 && len(o.Recorded.Lost) == 0
+	return !o.served() && o.Cluster.data() == o.Recorded.EarlierClusterID && len(o.Recorded.Members) > 0 && len(o.Recorded.LostMembers) == 0
 }

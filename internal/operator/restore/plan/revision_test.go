@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
 // Whatever is restored, and rolled back, one after the other, a cluster never serves revisions that its clients have seen before with other
@@ -30,7 +31,7 @@ func TestRevisionsOnlyRise(t *testing.T) {
 				}
 				ends[w.Recorded.Phase]++
 				// The next one is of the same backup.
-				w.Recorded, w.Agents, w.HasFinalizer, w.frozen, w.Completion = Report{}, map[AgentKey]Agent{}, false, false, Manual
+				w.Recorded, w.Agents, w.HasFinalizer, w.frozen, w.Completion = Report{}, map[AgentKey]state.Job{}, false, false, Manual
 				w.Name, w.Safety = fmt.Sprint("undo-", n), Safety{Name: "safety"}
 				for member := range w.volumes {
 					w.volumes[member], w.Claims[member] = before, Claim{ClusterID: before}
@@ -57,14 +58,14 @@ func TestRevisionsThatCannotBeRaised(t *testing.T) {
 		w.step()
 		w.seen = 0
 	}
-	if w.Recorded.RaisedTo != 0 || !strings.Contains(w.Recorded.Condition.Message, "the revision could not be bumped because the members may have stopped at different revisions: restart clients that cache, such as kube-apiservers") {
+	if w.Recorded.RaisedTo != 0 || !strings.Contains(w.Recorded.Condition().Message, "the revision could not be bumped because the members may have stopped at different revisions: restart clients that cache, such as kube-apiservers") {
 		t.Errorf("%+v", w.Recorded)
 	}
 	// Nobody has seen what was never served.
 	w = newWorld(t, func(o *Observation) { o.Bump = 1_000_000_000 })
 	w.fails[Fill] = "the bucket is away"
 	w.ends(v1alpha1.RestorePhaseRolledBack, before)
-	if w.Recorded.RaisedTo != 0 || strings.Contains(w.Recorded.Condition.Message, "restart clients") {
+	if w.Recorded.RaisedTo != 0 || strings.Contains(w.Recorded.Condition().Message, "restart clients") {
 		t.Errorf("%+v", w.Recorded)
 	}
 }
@@ -78,7 +79,7 @@ func TestRevisionsThatAreToStay(t *testing.T) {
 	}
 	w.Completion = RollBackNow
 	w.ends(v1alpha1.RestorePhaseRolledBack, before)
-	if w.Recorded.RaisedTo != 0 || strings.Contains(w.Recorded.Condition.Message, "restart clients") {
+	if w.Recorded.RaisedTo != 0 || strings.Contains(w.Recorded.Condition().Message, "restart clients") {
 		t.Errorf("%+v", w.Recorded)
 	}
 }

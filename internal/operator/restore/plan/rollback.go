@@ -17,8 +17,8 @@ func (o Observation) rollBack(d *Decision, why string) {
 		return
 	}
 	d.RequeueAfter = stepInterval
-	reason := state.Reason(v1alpha1.ReasonRollingBack)
-	if o.Cluster.StoppedFor == o.Name && o.lastsFor(o.Recorded.ProgressedAt) >= rollBackLimit {
+	reason := v1alpha1.ReasonRollingBack
+	if o.Cluster.StoppedFor == o.Name && o.lastsFor(state.TimeOf(o.Recorded.ProgressedAt)) >= rollBackLimit {
 		reason = v1alpha1.ReasonRestoreBlocked // No member runs, and the EtcdCluster tells of that only if somebody has to help.
 	}
 	say := func(message string) {
@@ -29,8 +29,8 @@ func (o Observation) rollBack(d *Decision, why string) {
 		return
 	}
 	switch {
-	case o.Cluster.Restored == o.Recorded.EarlierID && o.Cluster.StoppedFor != o.Name && !o.holdsOther():
-		d.Report.CompletedAt = o.Now
+	case o.Cluster.Restored == o.Recorded.EarlierClusterID && o.Cluster.StoppedFor != o.Name && !o.holdsOther():
+		d.Report.CompletedAt = state.TimeTo(o.Now)
 		o.finish(d, v1alpha1.RestorePhaseRolledBack, v1alpha1.ReasonRolledBack, o.Recorded.judged("rolled back to the previous data"+o.writtenSince()+o.notRaised()+o.lostNote()))
 		return
 	case !o.untouched() && o.loseMembers(d, o.lostWhileRollingBack()):
@@ -49,7 +49,7 @@ func (o Observation) rollBack(d *Decision, why string) {
 		say("waiting for the agents that inspect the volumes to exit")
 		return
 	case o.untouched():
-		d.Actions = append(d.Actions, ResumeCluster{ClusterID: o.Recorded.EarlierID})
+		d.Actions = append(d.Actions, ResumeCluster{ClusterID: o.Recorded.EarlierClusterID})
 		say("the members keep their current data")
 		return
 	case o.preflightBlocks(d):
@@ -73,7 +73,7 @@ func (o Observation) rollBackVolumes(d *Decision, say func(string)) {
 		say(strings.TrimSuffix("waiting for the restore agents to exit; "+o.missedBack(), "; "))
 		return
 	}
-	if o.markDataUnconfirmed(d, o.Recorded.EarlierID) {
+	if o.markDataUnconfirmed(d, o.Recorded.EarlierClusterID) {
 		say("rolling back the volumes")
 		return
 	}
@@ -83,7 +83,7 @@ func (o Observation) rollBackVolumes(d *Decision, say func(string)) {
 		say(strings.TrimSuffix("rolling back the volumes; "+trouble, "; "))
 		return
 	}
-	o.confirmData(d, o.Recorded.EarlierID)
+	o.confirmData(d, o.Recorded.EarlierClusterID)
 	say("starting the members with the previous data")
 }
 
@@ -101,7 +101,7 @@ func (o Observation) writtenSince() string {
 	if !o.served() {
 		return ""
 	}
-	return fmt.Sprintf("; writes after %s are lost", moment(o.Recorded.StoppedAt))
+	return fmt.Sprintf("; writes after %s are lost", moment(state.TimeOf(o.Recorded.StoppedAt)))
 }
 
 // beginRollBack records why the cluster is given back its earlier data.

@@ -70,7 +70,7 @@ func TestARollBackBeforeMembersStop(t *testing.T) {
 	w.Cluster.StoppedFor, w.Cluster.PinnedFor, w.Completion = "", "", RollBackNow
 	for !w.Recorded.Phase.Finished() {
 		if w.step(); w.Cluster.StoppedFor != "" {
-			t.Fatalf("the members are stopped in %s: %s", w.Recorded.Phase, w.Recorded.Condition.Message)
+			t.Fatalf("the members are stopped in %s: %s", w.Recorded.Phase, w.Recorded.Condition().Message)
 		}
 	}
 	w.ends(v1alpha1.RestorePhaseRolledBack, before, "rolled back to the previous data")
@@ -84,7 +84,7 @@ func TestRollBackWaitsForAnotherRestore(t *testing.T) {
 	for range 5 {
 		w.step()
 	}
-	if started := w.Agents[AgentKey{RollBack, 0}].Exists; w.Recorded.Phase != v1alpha1.RestorePhaseRollingBack || started || !strings.Contains(w.Recorded.Condition.Message, "EtcdRestore other is in progress") {
+	if started := w.Agents[AgentKey{RollBack, 0}].Exists; w.Recorded.Phase != v1alpha1.RestorePhaseRollingBack || started || !strings.Contains(w.Recorded.Condition().Message, "EtcdRestore other is in progress") {
 		t.Errorf("%+v, agents %v", w.Recorded, w.Agents)
 	}
 	w.Cluster.StoppedFor = ""

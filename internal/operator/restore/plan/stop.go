@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"strings"
-	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
@@ -21,12 +20,12 @@ func (o Observation) stop(d *Decision) {
 	case c.Stopped:
 		o.recordCluster(&d.Report)
 		if o.mayBeBack(d.Report.LeftBehind) {
-			d.Report.ForgottenAt = o.Now
+			d.Report.ForgottenAt = state.TimeTo(o.Now)
 		}
 		o.report(d, v1alpha1.RestorePhaseFilling, v1alpha1.ReasonRestoring, "Restoring the volumes")
 		d.RequeueAfter = immediately
 	case o.loseMembers(d, o.lostWhileStopping()):
-	case !o.Recorded.StoppedAt.IsZero() && o.lastsFor(o.Recorded.StoppedAt) >= idleLimit:
+	case !o.Recorded.StoppedAt.IsZero() && o.lastsFor(state.TimeOf(o.Recorded.StoppedAt)) >= idleLimit:
 		o.rollBack(d, fmt.Sprintf("the members did not stop within %s: %s", idleLimit, o.whoRuns()))
 	default:
 		o.abandonPods(d)
@@ -38,7 +37,7 @@ func (o Observation) stop(d *Decision) {
 func (o Observation) stopCluster(d *Decision) {
 	c := o.Cluster
 	switch {
-	case c.data() != o.Recorded.EarlierID:
+	case c.data() != o.Recorded.EarlierClusterID:
 		// It could not be rolled back to what was recorded, and the safety backup is one of other data.
 		o.finish(d, v1alpha1.RestorePhaseFailed, v1alpha1.ReasonRefused, "No data was changed: another EtcdRestore restored the cluster after this one started. Create it again")
 		return
@@ -58,7 +57,7 @@ func (o Observation) stopCluster(d *Decision) {
 		return
 	}
 	d.Actions = append(d.Actions, StopCluster{Freeze: c.Serves})
-	d.Report.StoppedAt = o.Now
+	d.Report.StoppedAt = state.TimeTo(o.Now)
 	o.recordCluster(&d.Report)
 	o.report(d, v1alpha1.RestorePhaseStopping, v1alpha1.ReasonRestoring, o.awaitedStop())
 }
@@ -66,9 +65,9 @@ func (o Observation) stopCluster(d *Decision) {
 // recordCluster records what all volumes are filled for: the members, who may have come and gone since the restore began, and a revision that
 // no client has seen. Both must stay once the first volume is filled, or the members would get different data.
 func (o Observation) recordCluster(r *Report) {
-	if c := o.Cluster; len(c.Members) > 0 && c.ClusterID == o.Recorded.EarlierID {
+	if c := o.Cluster; len(c.Members) > 0 && c.ClusterID == o.Recorded.EarlierClusterID {
 		o.divide(r)
-		r.EarlierLearners = c.Learners
+		r.EarlierLearners = int32(c.Learners)
 	}
 	r.RaisedTo = max(o.Recorded.RaisedTo, o.unseenRevision())
 	o.recordAuth(r)
@@ -78,12 +77,12 @@ func (o Observation) recordCluster(r *Report) {
 // are stopped once more.
 func (o Observation) stopAgain(d *Decision) {
 	d.RequeueAfter = stepInterval
-	reason, message := state.Reason(v1alpha1.ReasonRestoring), o.awaitedStop()
+	reason, message := v1alpha1.ReasonRestoring, o.awaitedStop()
 	switch c := o.Cluster; {
 	case c.StoppedFor == "":
 		d.Actions = append(d.Actions, StopCluster{})
 		// There is as much time as before to stop them, and to fill the volumes.
-		d.Report.StoppedAt, d.Report.ProgressedAt = o.Now, time.Time{}
+		d.Report.StoppedAt, d.Report.ProgressedAt = state.TimeTo(o.Now), nil
 	case c.StoppedFor != o.Name:
 		reason, message = v1alpha1.ReasonWaiting, fmt.Sprintf("Waiting for EtcdRestore %s, which has stopped the cluster", c.StoppedFor)
 	case o.stalled():

@@ -10,6 +10,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // SurvivorWanted says with whose data a cluster is to go on that has lost its majority.
@@ -23,18 +24,7 @@ type SurvivorWanted struct {
 // Survivor is what a member has on its volumes, while none runs.
 type Survivor struct {
 	Member string
-	// ClusterID is etcd's, in hexadecimal.
-	ClusterID string
-	// LastTerm and LastIndex are those of the last entry of its log.
-	LastTerm, LastIndex uint64
-	// Revision is the last in its database, and Beyond how many entries its log has after that.
-	Revision int64
-	Beyond   int
-	// Learner is whether it had no vote, and Voters how many members had one.
-	Learner bool
-	Voters  int
-	// LogDamage and DatabaseDamage say what is wrong, if anything is. Of a damaged log only what comes before counts.
-	LogDamage, DatabaseDamage string
+	task.Survivor
 }
 
 // Best is the survivor of a cluster with the latest log, by the term and then the index of the last entry, as etcd elects its leader: who wins an election
@@ -92,16 +82,14 @@ func (o Observation) examine(d *Decision) {
 		switch {
 		case !o.maySurvive(member):
 		case o.Claims[member].Missing:
-			found = append(found, Survivor{Member: member, DatabaseDamage: "its PVCs were deleted"})
+			found = append(found, Survivor{member, task.Survivor{DatabaseDamage: "its PVCs were deleted"}})
 		case agent.Foreign:
 			lacks, limit = append(lacks, nameTaken(o.Name, key)), idleLimit
 		case !agent.Exists:
 			d.Actions = append(d.Actions, StartAgent{key, member})
 			lacks = append(lacks, fmt.Sprintf("starting an agent for %s", member))
 		case agent.Ended && agent.Survivor != nil:
-			survivor := *agent.Survivor
-			survivor.Member = member
-			found = append(found, survivor)
+			found = append(found, Survivor{member, *agent.Survivor})
 		case agent.Ended && agent.Failed:
 			// An agent tells of damaged data, and fails only if it cannot read them. They may be the best that there are.
 			lacks, limit = append(lacks, fmt.Sprintf("the data of %s cannot be read: %s", member, agent.Message)), idleLimit
@@ -131,7 +119,7 @@ func (o Observation) examine(d *Decision) {
 
 // choose has the cluster go on with the data of one member, and leave all others behind.
 func (o Observation) choose(d *Decision, found []Survivor) {
-	best, why := Best(found, o.Recorded.EarlierID)
+	best, why := Best(found, o.Recorded.EarlierClusterID)
 	switch {
 	case best.Member == "":
 		d.Report.NoSurvivor = !slices.ContainsFunc(found, func(s Survivor) bool { return s.DatabaseDamage == "" })
@@ -145,8 +133,14 @@ func (o Observation) choose(d *Decision, found []Survivor) {
 	others = slices.DeleteFunc(others, func(member string) bool { return member == best.Member })
 	slices.SortFunc(others, state.CompareNames)
 	r := &d.Report
-	r.Survivors, r.Members, r.LeftBehind, r.Loss = found, []string{best.Member}, others, o.loss(best, found)
-	r.ProgressedAt = o.Now
+	r.Survivors, r.Members, r.LeftBehind, r.Loss = nil, []string{best.Member}, others, o.loss(best, found)
+	for _, s := range found {
+		r.Survivors = append(r.Survivors, v1alpha1.SurvivorStatus{
+			Name: s.Member, Revision: s.Revision, Beyond: int64(s.Beyond), Problem: state.Brief(cmp.Or(s.DatabaseDamage, s.LogDamage)),
+			LastTerm: int64(s.LastTerm), LastIndex: int64(s.LastIndex), //nolint:gosec // Far below 2^63.
+		})
+	}
+	r.ProgressedAt = state.TimeTo(o.Now)
 	o.report(d, v1alpha1.RestorePhaseFilling, v1alpha1.ReasonRestoring, why)
 	d.RequeueAfter = immediately
 }

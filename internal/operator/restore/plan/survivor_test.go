@@ -9,11 +9,12 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 func TestBest(t *testing.T) {
 	state := func(name string, term, index uint64) Survivor {
-		return Survivor{Member: name, ClusterID: "c", LastTerm: term, LastIndex: index}
+		return Survivor{name, task.Survivor{ClusterID: "c", LastTerm: term, LastIndex: index}}
 	}
 	a, b, c := state("a", 4, 90), state("b", 5, 80), state("c", 5, 80)
 	other, broken, cut, torn := state("d", 9, 9), state("e", 9, 9), state("f", 5, 90), state("g", 5, 80)
@@ -142,8 +143,8 @@ func TestSurvivorsThatAreNotTaken(t *testing.T) {
 			w.Cluster.QuorumLost = true
 			c.change(&w.Observation)
 			w.HasFinalizer = true
-			if d := Decide(w.Observation); d.Report.Phase != c.phase || !strings.Contains(d.Report.Condition.Message, c.says) || len(d.Actions) > 0 {
-				t.Errorf("%s: %s; %v", d.Report.Phase, d.Report.Condition.Message, d.Actions)
+			if d := Decide(w.Observation); d.Report.Phase != c.phase || !strings.Contains(d.Report.Condition().Message, c.says) || len(d.Actions) > 0 {
+				t.Errorf("%s: %s; %v", d.Report.Phase, d.Report.Condition().Message, d.Actions)
 			}
 		})
 	}
@@ -160,10 +161,10 @@ func TestSurvivorsThatAreNotTaken(t *testing.T) {
 
 // Data that cannot be used, or only with a loss that nobody has accepted, is left as it is.
 func TestDamagedSurvivors(t *testing.T) {
-	for says, damage := range map[string]func(*Survivor){
-		"demo-0 cannot be used: the database is empty; restore a backup":    func(s *Survivor) { s.DatabaseDamage = "the database is empty" },
-		"create another EtcdRestore with spec.survivor.acceptDamage: true":  func(s *Survivor) { s.LogDamage = "a bit is wrong" },
-		"it has the data of cluster cccc instead of aaaa; restore a backup": func(s *Survivor) { s.ClusterID = "cccc" },
+	for says, damage := range map[string]func(*task.Survivor){
+		"demo-0 cannot be used: the database is empty; restore a backup":    func(s *task.Survivor) { s.DatabaseDamage = "the database is empty" },
+		"create another EtcdRestore with spec.survivor.acceptDamage: true":  func(s *task.Survivor) { s.LogDamage = "a bit is wrong" },
+		"it has the data of cluster cccc instead of aaaa; restore a backup": func(s *task.Survivor) { s.ClusterID = "cccc" },
 	} {
 		w := lost(t, nil)
 		w.damage = damage
@@ -176,7 +177,7 @@ func TestDamagedSurvivors(t *testing.T) {
 		}
 	}
 	w := lost(t, func(o *Observation) { o.Survivor.AcceptDamage = true })
-	w.damage = func(s *Survivor) { s.LogDamage = "a bit is wrong" }
+	w.damage = func(s *task.Survivor) { s.LogDamage = "a bit is wrong" }
 	w.ends(v1alpha1.RestorePhaseCompleted, after, "0 of 3 voters were read")
 }
 
@@ -187,7 +188,7 @@ func TestASurvivorThatCannotBeLookedAt(t *testing.T) {
 		w.step()
 	}
 	w.settleCluster()
-	w.Agents[AgentKey{Examine, 0}], w.Agents[AgentKey{Examine, 1}] = Agent{Exists: true, Ended: true, Survivor: &Survivor{ClusterID: before}}, Agent{Exists: true, Message: "cannot be scheduled"}
+	w.Agents[AgentKey{Examine, 0}], w.Agents[AgentKey{Examine, 1}] = state.Job{Exists: true, Ended: true, Result: task.Result{Survivor: &task.Survivor{ClusterID: before}}}, state.Job{Exists: true, Message: "cannot be scheduled"}
 	if waited := w.decides(time.Hour); w.Recorded.Phase != v1alpha1.RestorePhaseRollingBack || waited < idleLimit || !strings.Contains(w.Recorded.Verdict, "demo-1; cannot be scheduled; to continue without them, list them in spec.leaveBehind") {
 		t.Errorf("after %s: %+v", waited, w.Recorded)
 	}
@@ -197,7 +198,7 @@ func TestASurvivorThatCannotBeLookedAt(t *testing.T) {
 		w.step()
 	}
 	w.settleCluster()
-	w.Agents[AgentKey{Examine, 0}], w.Agents[AgentKey{Examine, 1}] = Agent{Exists: true, Ended: true, Survivor: &Survivor{ClusterID: before}}, Agent{Exists: true, Ended: true, Failed: true, Message: "input/output error"}
+	w.Agents[AgentKey{Examine, 0}], w.Agents[AgentKey{Examine, 1}] = state.Job{Exists: true, Ended: true, Result: task.Result{Survivor: &task.Survivor{ClusterID: before}}}, state.Job{Exists: true, Ended: true, Failed: true, Message: "input/output error"}
 	if waited := w.decides(time.Hour); w.Recorded.Phase != v1alpha1.RestorePhaseRollingBack || waited < idleLimit || !strings.Contains(w.Recorded.Verdict, "the data of demo-1 cannot be read: input/output error") ||
 		!strings.Contains(strings.Join(w.messages, "\n"), "input/output error; to continue without a member, list it in spec.leaveBehind") {
 		t.Errorf("after %s: %+v", waited, w.Recorded)
@@ -219,7 +220,7 @@ func TestNodesThatDoNotAnswer(t *testing.T) {
 			o.Places = map[string]Place{"demo-1": {Silent: "worker-1"}, "demo-2": {Silent: "worker-2"}}
 		})
 		w.settle()
-		if w.Recorded.Phase != v1alpha1.RestorePhasePending || !strings.Contains(w.Recorded.Condition.Message, "demo-1 on node worker-1, demo-2 on node worker-2") || !w.running {
+		if w.Recorded.Phase != v1alpha1.RestorePhasePending || !strings.Contains(w.Recorded.Condition().Message, "demo-1 on node worker-1, demo-2 on node worker-2") || !w.running {
 			t.Errorf("%+v", w.Recorded)
 		}
 		w.LeaveBehind, w.pods = []string{"demo-1", "demo-2"}, []string{"demo-1", "demo-2"}
@@ -333,7 +334,7 @@ func TestANodeThatDiesUnderAnAgent(t *testing.T) {
 	}
 	w.Completion = RollBackNow
 	w.settle()
-	if want := "waiting for the restore agents to exit; demo-1: node worker-1 is unreachable; recover the node, or list the member in spec.leaveBehind"; w.Recorded.Phase != v1alpha1.RestorePhaseRollingBack || !strings.Contains(w.Recorded.Condition.Message, want) {
+	if want := "waiting for the restore agents to exit; demo-1: node worker-1 is unreachable; recover the node, or list the member in spec.leaveBehind"; w.Recorded.Phase != v1alpha1.RestorePhaseRollingBack || !strings.Contains(w.Recorded.Condition().Message, want) {
 		t.Errorf("%+v", w.Recorded)
 	}
 	w.LeaveBehind = []string{"demo-1", "demo-2"}
@@ -363,7 +364,7 @@ func TestALostVolumeOnASilentNode(t *testing.T) {
 		o.Places = map[string]Place{"demo-1": silent, "demo-2": silent}
 	})
 	w.settle()
-	if w.Recorded.Phase != v1alpha1.RestorePhasePending || !strings.Contains(w.Recorded.Condition.Message, "members may still be running on unreachable nodes: demo-1 on node worker-1, demo-2 on node worker-1") {
+	if w.Recorded.Phase != v1alpha1.RestorePhasePending || !strings.Contains(w.Recorded.Condition().Message, "members may still be running on unreachable nodes: demo-1 on node worker-1, demo-2 on node worker-1") {
 		t.Errorf("%+v", w.Recorded)
 	}
 	w.LeaveBehind = []string{"demo-1", "demo-2"}
@@ -457,7 +458,7 @@ func TestARestoreThatHasStoppedNobody(t *testing.T) {
 			change(w)
 			for range 3 {
 				d := Decide(w.Observation)
-				if w.Recorded = d.Report; len(d.Actions) > 0 || d.Report.Phase != v1alpha1.RestorePhaseStopping || d.Report.Condition.Reason != v1alpha1.ReasonWaiting {
+				if w.Recorded = d.Report; len(d.Actions) > 0 || d.Report.Phase != v1alpha1.RestorePhaseStopping || d.Report.Condition().Reason != v1alpha1.ReasonWaiting {
 					t.Errorf("%s: %+v", name, d)
 				}
 			}
@@ -516,7 +517,7 @@ func TestABackupThatIsNotNeededAnyMore(t *testing.T) {
 		clear(w.Agents) // Those that have checked are removed in any case.
 		change(&w.Observation)
 		d := Decide(w.Observation)
-		if len(d.Actions) > 0 || !strings.Contains(d.Report.Condition.Message, says) {
+		if len(d.Actions) > 0 || !strings.Contains(d.Report.Condition().Message, says) {
 			t.Errorf("%s: %+v, %v", says, d.Report, d.Actions)
 		}
 		// The restore ends as soon as the majority is back. It does not wait for its backup, which it needs no more.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // world is a small Kubernetes around Decide: members stop and start as they are let, agents do what they are for, and what must
@@ -35,7 +36,7 @@ type world struct {
 	noQuorum bool
 	pods     []string
 	logs     map[string]uint64
-	damage   func(*Survivor)
+	damage   func(*task.Survivor)
 	// abandoned is when the last pod was deleted by force, and resumed when the members were let start.
 	abandoned, resumed time.Time
 	left               map[string]string
@@ -58,7 +59,7 @@ func newWorld(t *testing.T, change func(*Observation)) *world {
 		Now: time.Date(2026, 3, 1, 3, 15, 0, 0, time.UTC), Name: "undo", Generation: 1, Completion: Automatic, CheckWanted: true, SafetyWanted: true,
 		Cluster:   Cluster{Exists: true, ClusterID: before, Members: []string{"demo-0", "demo-1", "demo-2"}, Serves: true, Available: true},
 		TrialTook: 14 * time.Second,
-		Claims:    map[string]Claim{}, Agents: map[AgentKey]Agent{}, Safety: Safety{Name: "undo-safety"},
+		Claims:    map[string]Claim{}, Agents: map[AgentKey]state.Job{}, Safety: Safety{Name: "undo-safety"},
 	}}
 	if change != nil {
 		change(&w.Observation)
@@ -86,7 +87,7 @@ func (w *world) step() Decision {
 		w.phases = append(w.phases, string(d.Report.Phase))
 	}
 	w.Recorded = d.Report
-	w.messages = append(w.messages, string(d.Report.Phase)+": "+d.Report.Condition.Message)
+	w.messages = append(w.messages, string(d.Report.Phase)+": "+d.Report.Condition().Message)
 	for _, action := range d.Actions {
 		w.do(action)
 	}
@@ -139,7 +140,7 @@ func (w *world) serve() {
 		return
 	}
 	if w.revision < w.seen {
-		w.Errorf("clients have seen revision %d, and the cluster has %d in %s: %s", w.seen, w.revision, w.Recorded.Phase, w.Recorded.Condition.Message)
+		w.Errorf("clients have seen revision %d, and the cluster has %d in %s: %s", w.seen, w.revision, w.Recorded.Phase, w.Recorded.Condition().Message)
 	}
 	w.revision += 1000
 	w.seen, w.Cluster.Revision = w.revision, w.revision-500 // The operator hears of revisions late.
@@ -207,13 +208,13 @@ func (w *world) do(action Action) {
 		if a.Kind == Fill && (w.Claims[a.Member].Unbound || w.Agents[AgentKey{Bind, a.Index}].Exists) {
 			w.Errorf("the Fill agent of %s starts before its volume is bound and unmounted", a.Member)
 		}
-		w.Agents[a.AgentKey] = Agent{Exists: true}
+		w.Agents[a.AgentKey] = state.Job{Exists: true}
 	case AbandonAgent:
 		delete(w.dead, a.AgentKey)
 		delete(w.Agents, a.AgentKey)
 	case RemoveAgent:
 		if node := w.dead[a.AgentKey]; node != "" {
-			w.Agents[a.AgentKey] = Agent{Exists: true, Terminating: true, LostOn: node}
+			w.Agents[a.AgentKey] = state.Job{Exists: true, Terminating: true, LostOn: node}
 			return
 		}
 		delete(w.Agents, a.AgentKey)
@@ -243,9 +244,9 @@ func (w *world) work() {
 		}
 		switch key.Kind {
 		case Check:
-			agent.Checked = &Checked{Target: w.target}
+			agent.Checked = &task.Checked{Target: w.target}
 		case Examine:
-			agent.Survivor = &Survivor{ClusterID: before, LastTerm: 3, LastIndex: max(w.logs[member], 90), Revision: 40, Beyond: 1, Voters: 3}
+			agent.Survivor = &task.Survivor{ClusterID: before, LastTerm: 3, LastIndex: max(w.logs[member], 90), Revision: 40, Beyond: 1, Voters: 3}
 			if w.damage != nil {
 				w.damage(agent.Survivor)
 			}
@@ -257,12 +258,12 @@ func (w *world) work() {
 			if w.revision != filled {
 				w.set, w.revision = w.revision, filled
 			}
-			agent.Filled = &Filled{ClusterID: after, Revision: filled, Keys: 7, Digest: "d"}
+			agent.Filled = &task.Filled{ClusterID: after, Content: task.Content{Revision: filled, Keys: 7, Digest: "d"}}
 			if w.Survivor != nil {
 				agent.Filled.Last = 41
 			}
 			if w.frozen {
-				agent.Earlier = w.set
+				agent.Filled.Earlier = w.set
 			}
 		case RollBack:
 			if old, moved := w.aside[member]; moved {
@@ -292,7 +293,7 @@ func (w *world) settle() {
 		return fmt.Sprintf("%+v %+v %+v", w.Recorded, w.Agents, cluster)
 	}
 	for range 100 {
-		seen, waits := all(), w.Now.Before(w.Recorded.ForgottenAt.Add(namesLast))
+		seen, waits := all(), w.Now.Before(state.TimeOf(w.Recorded.ForgottenAt).Add(namesLast))
 		d := w.step()
 		if w.gone || !waits && len(d.Actions) == 0 && seen == all() {
 			return
@@ -305,11 +306,11 @@ func (w *world) ends(phase v1alpha1.RestorePhase, data string, words ...string) 
 	w.Helper()
 	w.settle()
 	if w.Recorded.Phase != phase {
-		w.Errorf("the phase is %s (%s), want %s; it was %v", w.Recorded.Phase, w.Recorded.Condition.Message, phase, w.phases)
+		w.Errorf("the phase is %s (%s), want %s; it was %v", w.Recorded.Phase, w.Recorded.Condition().Message, phase, w.phases)
 	}
 	for _, word := range words {
-		if !strings.Contains(w.Recorded.Condition.Message, word) {
-			w.Errorf("%q lacks %q", w.Recorded.Condition.Message, word)
+		if !strings.Contains(w.Recorded.Condition().Message, word) {
+			w.Errorf("%q lacks %q", w.Recorded.Condition().Message, word)
 		}
 	}
 	for member, has := range w.volumes {

@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"github.com/robfig/cron/v3"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/crontab"
@@ -50,8 +52,9 @@ type Observation struct {
 	Size   int64
 	// Drill is the one that there is; nil if there is none.
 	Drill *Drill
-	// Recorded is the report that was last written.
-	Recorded Report
+	// Recorded and Condition are the status that was last written.
+	Recorded  v1alpha1.BackupStatus
+	Condition state.Condition
 }
 
 // Drill is an EtcdCluster that a backup is restored into.
@@ -77,28 +80,6 @@ const (
 	Failed    = "Failed"
 )
 
-// Run is a drill in the status.
-type Run struct {
-	Outcome, Backup  string
-	Scheduled, Ended time.Time
-}
-
-// Success is a drill that has restored its backup.
-type Success struct {
-	Ended    time.Time
-	Took     time.Duration
-	Revision int64
-}
-
-// Report is the part of the status that is about drills. LastRun is nil if there was no drill, LastSuccess if none has succeeded.
-type Report struct {
-	LastRun     *Run
-	LastSuccess *Success
-	// WaitsFor is why one that is due has not begun.
-	WaitsFor  string
-	Condition state.Condition
-}
-
 // Begin makes the EtcdCluster of a drill.
 type Begin struct {
 	Scheduled time.Time
@@ -110,9 +91,10 @@ type Decision struct {
 	// Begin is the drill to begin; nil if there is none.
 	Begin *Begin
 	// End is whether the EtcdCluster of the drill is to be deleted.
-	End    bool
-	Report Report
-	Events []state.Event
+	End       bool
+	Status    v1alpha1.BackupStatus
+	Condition state.Condition
+	Events    []state.Event
 	// Next is when the schedule comes round again. If that is past, something is in the way.
 	Next time.Time
 	// Overdue is until when a drill has to have succeeded: that of the second run after the last one that has, and its time.
@@ -138,22 +120,22 @@ func Decide(o Observation) (Decision, error) {
 	}
 	parsed, err := crontab.Parse(Field, o.Spec.Schedule, o.Spec.TimeZone)
 	if err != nil && o.Drill == nil {
-		d.Report = o.Recorded // One that runs goes on.
-		if d.Report.WaitsFor = err.Error(); d.Report.WaitsFor != o.Recorded.WaitsFor {
+		d.Status, d.Condition = o.Recorded, o.Condition // One that runs goes on.
+		if d.Status.DrillWaitsFor = err.Error(); d.Status.DrillWaitsFor != o.Recorded.DrillWaitsFor {
 			d.addEvent(true, v1alpha1.ReasonScheduleInvalid, err.Error())
 		}
 		return d, err
 	}
-	d.Report = o.Recorded
-	d.Report.WaitsFor = ""
-	if d.Report.Condition.Type == "" {
-		d.Report.Condition = state.Condition{Type: v1alpha1.ConditionDrilled, Status: state.Unknown, Reason: v1alpha1.ReasonDrillPending,
-			Message: "No drill has finished yet", Since: o.Now}
+	d.Status, d.Condition = o.Recorded, o.Condition
+	d.Status.DrillWaitsFor = ""
+	if d.Condition.Type == "" {
+		d.Condition = state.Condition{Type: v1alpha1.ConditionDrilled, Status: state.Unknown, Reason: v1alpha1.ReasonDrillPending,
+			Message: "No drill has finished yet", LastTransitionTime: metav1.NewTime(o.Now)}
 	}
 	if parsed != nil && !o.Spec.Suspended {
 		d.Next = parsed.Next(o.Now)
 	}
-	switch last := o.Recorded.LastRun; {
+	switch last := o.Recorded.Drill; {
 	case o.Drill != nil:
 		o.checkDrill(&d)
 	case last != nil && last.Outcome == Running:
@@ -169,9 +151,9 @@ func Decide(o Observation) (Decision, error) {
 // checkDrill looks whether a drill runs, has succeeded or has failed.
 func (o Observation) checkDrill(d *Decision) {
 	seen := o.Drill
-	run := Run{Outcome: Running, Scheduled: seen.Scheduled, Backup: seen.Backup}
-	last := o.Recorded.LastRun
-	known := last != nil && last.Scheduled.Equal(seen.Scheduled)
+	run := v1alpha1.DrillStatus{Outcome: Running, ScheduledAt: state.TimeTo(seen.Scheduled), Backup: seen.Backup}
+	last := o.Recorded.Drill
+	known := last != nil && state.TimeOf(last.ScheduledAt).Equal(seen.Scheduled)
 	d.RequeueAfter = running
 	// While no operator runs, a drill does not get on.
 	switch age := min(o.Now.Sub(seen.Started), o.Now.Sub(o.WatchedSince)); {
@@ -179,7 +161,7 @@ func (o Observation) checkDrill(d *Decision) {
 		d.End = !seen.Terminating
 	case seen.Completed && seen.Available:
 		took := max(seen.Compared.Sub(seen.Started), 0)
-		d.Report.LastSuccess = &Success{Ended: o.Now, Took: took, Revision: seen.Revision}
+		d.Status.DrillSucceededAt, d.Status.DrillTook, d.Status.DrillRevision = state.TimeTo(o.Now), &metav1.Duration{Duration: took}, seen.Revision
 		o.recordEnd(d, run, Succeeded, fmt.Sprintf("Restored EtcdBackup %s into a temporary cluster in %s, and verified %s at revision %d",
 			run.Backup, took.Round(time.Second), state.Keys(seen.Keys), seen.Revision))
 		d.End = !seen.Terminating
@@ -195,28 +177,28 @@ func (o Observation) checkDrill(d *Decision) {
 		if !known {
 			d.addEvent(false, v1alpha1.ReasonDrillBegun, fmt.Sprintf("Started a drill: restoring EtcdBackup %s into EtcdCluster %s", run.Backup, o.Name))
 		}
-		d.Report.LastRun = &run
+		d.Status.Drill = &run
 		d.RequeueAfter = min(running, o.timeout()-age+soon)
 	}
 }
 
 // recordEnd records the end of a drill.
-func (o Observation) recordEnd(d *Decision, run Run, outcome, message string) {
-	run.Outcome, run.Ended = outcome, o.Now
-	d.Report.LastRun = &run
-	status, reason := state.False, state.Reason(v1alpha1.ReasonDrillFailed)
+func (o Observation) recordEnd(d *Decision, run v1alpha1.DrillStatus, outcome v1alpha1.DrillOutcome, message string) {
+	run.Outcome, run.EndedAt = outcome, state.TimeTo(o.Now)
+	d.Status.Drill = &run
+	status, reason := state.False, v1alpha1.ReasonDrillFailed
 	if outcome == Succeeded {
 		status, reason = state.True, v1alpha1.ReasonDrillSucceeded
 	}
-	d.Report.Condition = state.Condition{Type: v1alpha1.ConditionDrilled, Status: status, Reason: reason, Message: message}.Following(o.Recorded.Condition, o.Now)
+	d.Condition = state.Following(state.Condition{Type: v1alpha1.ConditionDrilled, Status: status, Reason: reason, Message: message}, o.Condition, o.Now)
 	d.addEvent(outcome != Succeeded, reason, message)
 }
 
 // begin begins one that is due, if nothing is in the way. Of all that were missed it is one.
 func (o Observation) begin(d *Decision, parsed cron.Schedule) {
 	due, last := crontab.Latest(parsed, o.Now), o.Since
-	if run := o.Recorded.LastRun; run != nil && run.Scheduled.After(last) && !schedule.IsToCome(run.Scheduled, o.Now) {
-		last = run.Scheduled
+	if run := state.TimeOf(ptr.Deref(o.Recorded.Drill, v1alpha1.DrillStatus{}).ScheduledAt); run.After(last) && !schedule.IsToCome(run, o.Now) {
+		last = run
 	}
 	if !due.After(last) {
 		if !d.Next.IsZero() {
@@ -234,11 +216,11 @@ func (o Observation) begin(d *Decision, parsed cron.Schedule) {
 		waits.Message = "the cluster has no complete EtcdBackup: take a backup, or set spec.backup.schedule"
 	default:
 		// The status keeps the obstacle until the EtcdCluster exists: the API server may refuse to make it.
-		d.Begin, d.RequeueAfter, d.Report.WaitsFor = &Begin{Scheduled: due, Backup: o.Backup}, soon, o.Recorded.WaitsFor
+		d.Begin, d.RequeueAfter, d.Status.DrillWaitsFor = &Begin{Scheduled: due, Backup: o.Backup}, soon, o.Recorded.DrillWaitsFor
 		return
 	}
-	d.Report.WaitsFor, d.Next, d.RequeueAfter = waits.Message, due, waiting
-	if waits.Message != o.Recorded.WaitsFor {
+	d.Status.DrillWaitsFor, d.Next, d.RequeueAfter = waits.Message, due, waiting
+	if waits.Message != o.Recorded.DrillWaitsFor {
 		d.addEvent(waits.Reason == v1alpha1.ReasonNameTaken, waits.Reason, "A drill is due but waiting: "+waits.Message)
 	}
 }
@@ -249,8 +231,8 @@ func (o Observation) overdue(d *Decision, parsed cron.Schedule) {
 		return
 	}
 	last := o.Since
-	if good := d.Report.LastSuccess; good != nil && good.Ended.After(last) && !schedule.IsToCome(good.Ended, o.Now) {
-		last = good.Ended
+	if good := state.TimeOf(d.Status.DrillSucceededAt); good.After(last) && !schedule.IsToCome(good, o.Now) {
+		last = good
 	}
 	second := parsed.Next(parsed.Next(last))
 	if second.IsZero() {

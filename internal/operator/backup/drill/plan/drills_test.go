@@ -30,8 +30,8 @@ func observed(changes ...func(*Observation)) Observation {
 }
 
 // ended is a drill of a night that has come to its end.
-func ended(night, outcome string) *Run {
-	return &Run{Outcome: outcome, Scheduled: at(night + " 03:00"), Ended: at(night + " 03:05")}
+func ended(night string, outcome v1alpha1.DrillOutcome) *v1alpha1.DrillStatus {
+	return &v1alpha1.DrillStatus{Outcome: outcome, ScheduledAt: state.TimeTo(at(night + " 03:00")), EndedAt: state.TimeTo(at(night + " 03:05"))}
 }
 
 func decide(t *testing.T, o Observation) Decision {
@@ -54,23 +54,23 @@ func TestWhenADrillBegins(t *testing.T) {
 	}{
 		"due":                       {change: func(*Observation) {}, begins: true, next: "2026-03-03 03:00"},
 		"not yet":                   {change: func(o *Observation) { o.Now = at("2026-03-02 02:59") }, next: "2026-03-02 03:00"},
-		"done":                      {change: func(o *Observation) { o.Recorded.LastRun = ended("2026-03-02", Succeeded) }, next: "2026-03-03 03:00"},
-		"failed":                    {change: func(o *Observation) { o.Recorded.LastRun = ended("2026-03-02", Failed) }, next: "2026-03-03 03:00"},
-		"missed for days":           {change: func(o *Observation) { o.Now, o.Recorded.LastRun = at("2026-03-09 12:00"), ended("2026-03-02", Failed) }, begins: true, next: "2026-03-10 03:00"},
-		"after a clock was ahead":   {change: func(o *Observation) { o.Recorded.LastRun = ended("2027-03-02", Succeeded) }, begins: true, next: "2026-03-03 03:00"},
+		"done":                      {change: func(o *Observation) { o.Recorded.Drill = ended("2026-03-02", Succeeded) }, next: "2026-03-03 03:00"},
+		"failed":                    {change: func(o *Observation) { o.Recorded.Drill = ended("2026-03-02", Failed) }, next: "2026-03-03 03:00"},
+		"missed for days":           {change: func(o *Observation) { o.Now, o.Recorded.Drill = at("2026-03-09 12:00"), ended("2026-03-02", Failed) }, begins: true, next: "2026-03-10 03:00"},
+		"after a clock was ahead":   {change: func(o *Observation) { o.Recorded.Drill = ended("2027-03-02", Succeeded) }, begins: true, next: "2026-03-03 03:00"},
 		"suspended":                 {change: func(o *Observation) { o.Spec.Suspended = true }},
 		"blocked":                   {change: func(o *Observation) { o.Blocked = "it is paused" }, waits: "it is paused", next: "2026-03-02 03:00", event: v1alpha1.ReasonDrillWaiting},
 		"blocked, and not due":      {change: func(o *Observation) { o.Blocked, o.Now = "it is paused", at("2026-03-02 02:00") }, next: "2026-03-02 03:00"},
-		"blocked as before":         {change: func(o *Observation) { o.Blocked, o.Recorded.WaitsFor = "it is paused", "it is paused" }, waits: "it is paused", next: "2026-03-02 03:00"},
+		"blocked as before":         {change: func(o *Observation) { o.Blocked, o.Recorded.DrillWaitsFor = "it is paused", "it is paused" }, waits: "it is paused", next: "2026-03-02 03:00"},
 		"without a backup":          {change: func(o *Observation) { o.Backup = "" }, waits: "the cluster has no complete EtcdBackup", next: "2026-03-02 03:00", event: v1alpha1.ReasonDrillWaiting},
 		"its name is another's":     {change: func(o *Observation) { o.NameProblem = taken }, waits: "it is another's", next: "2026-03-02 03:00", event: v1alpha1.ReasonNameTaken},
-		"it waited for what is now": {change: func(o *Observation) { o.Recorded.WaitsFor = "it is paused" }, begins: true, waits: "it is paused", next: "2026-03-03 03:00"},
+		"it waited for what is now": {change: func(o *Observation) { o.Recorded.DrillWaitsFor = "it is paused" }, begins: true, waits: "it is paused", next: "2026-03-03 03:00"},
 		"in another zone":           {change: func(o *Observation) { o.Spec.TimeZone, o.Now = "Europe/Berlin", at("2026-03-02 02:00") }, begins: true, next: "2026-03-03 02:00"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			d := decide(t, observed(c.change))
-			if (d.Begin != nil) != c.begins || d.End || !strings.HasPrefix(d.Report.WaitsFor, c.waits) || c.waits == "" && d.Report.WaitsFor != "" {
-				t.Errorf("it begins %+v, ends %v, waits for %q", d.Begin, d.End, d.Report.WaitsFor)
+			if (d.Begin != nil) != c.begins || d.End || !strings.HasPrefix(d.Status.DrillWaitsFor, c.waits) || c.waits == "" && d.Status.DrillWaitsFor != "" {
+				t.Errorf("it begins %+v, ends %v, waits for %q", d.Begin, d.End, d.Status.DrillWaitsFor)
 			}
 			if c.begins && d.Begin.Backup != "demo-260302-0100" {
 				t.Errorf("it begins with %s", d.Begin.Backup)
@@ -95,14 +95,14 @@ func TestDrillOutcomes(t *testing.T) {
 	restored := drill(func(d *Drill) {
 		d.Completed, d.Available, d.Compared, d.Revision, d.Keys = true, true, at("2026-03-02 11:02"), 42, 7
 	})
-	last := func(outcome string) func(*Observation) {
+	last := func(outcome v1alpha1.DrillOutcome) func(*Observation) {
 		return func(o *Observation) {
-			o.Recorded.LastRun = &Run{Outcome: outcome, Scheduled: at("2026-03-02 03:00"), Backup: "demo-260302-0100"}
+			o.Recorded.Drill = &v1alpha1.DrillStatus{Outcome: outcome, ScheduledAt: state.TimeTo(at("2026-03-02 03:00")), Backup: "demo-260302-0100"}
 		}
 	}
 	for name, c := range map[string]struct {
 		changes []func(*Observation)
-		outcome string
+		outcome v1alpha1.DrillOutcome
 		says    string
 		end     bool
 		event   state.Reason
@@ -129,7 +129,7 @@ func TestDrillOutcomes(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			d := decide(t, observed(c.changes...))
-			if got := d.Report.LastRun; got.Outcome != c.outcome || d.End != c.end || d.Begin != nil {
+			if got := d.Status.Drill; got.Outcome != c.outcome || d.End != c.end || d.Begin != nil {
 				t.Errorf("it is %+v, ends %v, begins %+v", got, d.End, d.Begin)
 			}
 			if len(d.Events) > 0 && !strings.Contains(d.Events[0].Message, c.says) {
@@ -138,7 +138,7 @@ func TestDrillOutcomes(t *testing.T) {
 			if c.event == "" && len(d.Events) > 0 || c.event != "" && (len(d.Events) != 1 || d.Events[0].Reason != c.event || d.Events[0].Warning != (c.event == v1alpha1.ReasonDrillFailed)) {
 				t.Errorf("it tells %+v, want %s", d.Events, c.event)
 			}
-			if d.Report.WaitsFor != "" || d.RequeueAfter <= 0 {
+			if d.Status.DrillWaitsFor != "" || d.RequeueAfter <= 0 {
 				t.Error("nobody looks again")
 			}
 		})
@@ -150,40 +150,40 @@ func TestDrillCondition(t *testing.T) {
 	o := observed()
 	o.Spec.Suspended = true
 	d := decide(t, o)
-	if c := d.Report.Condition; c.Type != v1alpha1.ConditionDrilled || c.Status != state.Unknown || c.Reason != v1alpha1.ReasonDrillPending {
+	if c := d.Condition; c.Type != v1alpha1.ConditionDrilled || c.Status != state.Unknown || c.Reason != v1alpha1.ReasonDrillPending {
 		t.Errorf("before the first it is %+v", c)
 	}
 	o = observed(func(o *Observation) {
 		o.Drill = &Drill{Scheduled: at("2026-03-02 03:00"), Started: at("2026-03-02 11:00"), Completed: true, Available: true, Compared: at("2026-03-02 11:01")}
 	})
-	good := decide(t, o).Report
-	if good.Condition.Status != state.True || good.LastSuccess == nil || good.LastSuccess.Took != time.Minute || !good.Condition.Since.Equal(o.Now) {
+	good := decide(t, o)
+	if good.Condition.Status != state.True || good.Status.DrillSucceededAt == nil || good.Status.DrillTook.Duration != time.Minute || !good.Condition.LastTransitionTime.Time.Equal(o.Now) {
 		t.Errorf("after a success it is %+v", good)
 	}
-	o.Recorded, o.Now = good, at("2026-03-03 12:00")
+	o.Recorded, o.Condition, o.Now = good.Status, good.Condition, at("2026-03-03 12:00")
 	o.Drill = &Drill{Scheduled: at("2026-03-03 03:00"), Started: at("2026-03-03 11:00")}
-	running := decide(t, o).Report
-	if running.Condition != good.Condition || running.LastRun.Outcome != Running {
+	running := decide(t, o)
+	if running.Condition != good.Condition || running.Status.Drill.Outcome != Running {
 		t.Errorf("while another runs it is %+v", running)
 	}
-	o.Recorded, o.Drill.Failed, o.Drill.Message = running, true, "no"
-	bad := decide(t, o).Report
-	if bad.Condition.Status != state.False || bad.LastSuccess != good.LastSuccess || bad.LastRun.Outcome != Failed || !bad.Condition.Since.Equal(o.Now) {
+	o.Recorded, o.Condition, o.Drill.Failed, o.Drill.Message = running.Status, running.Condition, true, "no"
+	bad := decide(t, o)
+	if bad.Condition.Status != state.False || !bad.Status.DrillSucceededAt.Equal(good.Status.DrillSucceededAt) || bad.Status.Drill.Outcome != Failed || !bad.Condition.LastTransitionTime.Time.Equal(o.Now) {
 		t.Errorf("after a failure it is %+v", bad)
 	}
-	o.Recorded, o.Now = bad, at("2026-03-04 12:00")
+	o.Recorded, o.Condition, o.Now = bad.Status, bad.Condition, at("2026-03-04 12:00")
 	o.Drill = &Drill{Scheduled: at("2026-03-04 03:00"), Started: at("2026-03-04 11:00"), Failed: true}
-	if again := decide(t, o).Report.Condition; !again.Since.Equal(bad.Condition.Since) {
-		t.Errorf("it has failed since %v, and still is", again.Since)
+	if again := decide(t, o).Condition; !again.LastTransitionTime.Time.Equal(bad.Condition.LastTransitionTime.Time) {
+		t.Errorf("it has failed since %v, and still is", again.LastTransitionTime.Time)
 	}
 }
 
 // One that nobody wants any more ends, and nothing is told of any.
 func TestNoDrillsAnyMore(t *testing.T) {
 	o := observed(func(o *Observation) {
-		o.Spec, o.Drill, o.Recorded.LastRun = nil, &Drill{Started: o.Now}, ended("2026-03-01", Succeeded)
+		o.Spec, o.Drill, o.Recorded.Drill = nil, &Drill{Started: o.Now}, ended("2026-03-01", Succeeded)
 	})
-	if d := decide(t, o); !d.End || d.Report != (Report{}) || d.Begin != nil || len(d.Events) > 0 {
+	if d := decide(t, o); !d.End || d.Status != (v1alpha1.BackupStatus{}) || d.Condition.Type != "" || d.Begin != nil || len(d.Events) > 0 {
 		t.Errorf("it is %+v", d)
 	}
 	o.Drill.Terminating = true
@@ -199,9 +199,9 @@ func TestWhenDrillsAreOverdue(t *testing.T) {
 		want   string
 	}{
 		"none yet":           {func(*Observation) {}, "2026-03-03 07:00"},
-		"one was good":       {func(o *Observation) { o.Recorded.LastSuccess = &Success{Ended: at("2026-03-02 03:05")} }, "2026-03-04 07:00"},
-		"one has failed":     {func(o *Observation) { o.Recorded.LastRun = ended("2026-03-02", Failed) }, "2026-03-03 07:00"},
-		"of another cluster": {func(o *Observation) { o.Recorded.LastSuccess = &Success{Ended: at("2026-02-02 03:05")} }, "2026-03-03 07:00"},
+		"one was good":       {func(o *Observation) { o.Recorded.DrillSucceededAt = state.TimeTo(at("2026-03-02 03:05")) }, "2026-03-04 07:00"},
+		"one has failed":     {func(o *Observation) { o.Recorded.Drill = ended("2026-03-02", Failed) }, "2026-03-03 07:00"},
+		"of another cluster": {func(o *Observation) { o.Recorded.DrillSucceededAt = state.TimeTo(at("2026-02-02 03:05")) }, "2026-03-03 07:00"},
 		"suspended":          {func(o *Observation) { o.Spec.Suspended = true }, ""},
 		"one runs, of an old cluster": {func(o *Observation) {
 			o.Since, o.Drill = at("2025-03-01 12:00"), &Drill{Scheduled: at("2026-03-02 03:00"), Started: at("2026-03-02 12:00")}
@@ -222,10 +222,10 @@ func TestSchedulesOfDrillsThatAreNone(t *testing.T) {
 	} {
 		o := observed(func(o *Observation) { o.Spec = &spec })
 		d, err := Decide(o)
-		if err == nil || !strings.Contains(err.Error(), want) || d.Report.WaitsFor != err.Error() || len(d.Events) != 1 {
+		if err == nil || !strings.Contains(err.Error(), want) || d.Status.DrillWaitsFor != err.Error() || len(d.Events) != 1 {
 			t.Errorf("%+v: %v, %+v", spec, err, d)
 		}
-		o.Recorded = d.Report
+		o.Recorded, o.Condition = d.Status, d.Condition
 		if d, _ = Decide(o); len(d.Events) > 0 {
 			t.Errorf("it is told again: %+v", d.Events)
 		}

@@ -58,7 +58,7 @@ func Decide(o Observation) Decision {
 		d.Condition = condition(state.False, v1alpha1.ReasonCopying, "Catching up; the copy is complete until "+human.Time(o.CompleteUntil))
 	case o.Answered:
 		d.Condition = condition(state.False, v1alpha1.ReasonCopying, "Copying the existing backups to the secondary store")
-	case o.Recorded.Reason == v1alpha1.ReasonCopyFailing || o.Recorded.Status == state.False && o.Now.Sub(o.Recorded.Since) >= gracePeriod:
+	case o.Recorded.Reason == v1alpha1.ReasonCopyFailing || o.Recorded.Status == state.False && o.Now.Sub(o.Recorded.LastTransitionTime.Time) >= gracePeriod:
 		d.Condition = o.Failing(cmp.Or(o.PodProblem, "the copier does not respond; check the logs of its pod"))
 	default:
 		d.Condition = condition(state.False, v1alpha1.ReasonCopying, "Starting the copier")
