@@ -4,6 +4,7 @@
 //
 // A client-side kubectl apply stores the whole CRD in an annotation, and annotations are limited to 256 KiB. The command therefore removes
 // descriptions that users find elsewhere, and the spaces in CEL expressions. The API reference keeps all descriptions.
+// It also adds the rules for spec.config that follow from flags.txt.
 package main
 
 import (
@@ -62,7 +63,13 @@ func edit(path string) error {
 	}
 	spec := object(crd["spec"])
 	for _, version := range list(spec["versions"]) {
-		editSchema(fmt.Sprint(object(spec["names"])["kind"]), object(object(object(version)["schema"])["openAPIV3Schema"]))
+		kind, schema := fmt.Sprint(object(spec["names"])["kind"]), object(object(object(version)["schema"])["openAPIV3Schema"])
+		if kind == "EtcdCluster" {
+			if err := addFlagRules(object(object(schema["properties"])["spec"])); err != nil {
+				return err
+			}
+		}
+		editSchema(kind, schema)
 	}
 	if content, err = yaml.Marshal(crd); err != nil {
 		return err

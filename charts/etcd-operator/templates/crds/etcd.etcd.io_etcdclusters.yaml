@@ -1253,32 +1253,6 @@ spec:
                 - messageExpression: '''spec.config values must not be empty or hold
                     control characters such as newlines: %s''.format([self.filter(k,size(self[k])==0||self[k].matches(''[\\x00-\\x1f\\x7f]''))])'
                   rule: self.all(k,size(self[k])>0&&!self[k].matches('[\\x00-\\x1f\\x7f]'))
-                - message: 'spec.config: a whole number of at most 9 digits, e.g.
-                    10000'
-                  messageExpression: '''spec.config: %s must be a whole number of
-                    at most 9 digits, e.g. 10000''.format([[''auth-token-ttl'',''backend-batch-limit'',''bcrypt-cost'',''bootstrap-defrag-threshold-megabytes'',''compaction-batch-limit'',''distributed-tracing-sampling-rate'',''election-timeout'',''experimental-bootstrap-defrag-threshold-megabytes'',''experimental-compaction-batch-limit'',''experimental-distributed-tracing-sampling-rate'',''experimental-snapshot-catchup-entries'',''heartbeat-interval'',''max-concurrent-streams'',''max-learners'',''max-request-bytes'',''max-snapshots'',''max-txn-ops'',''max-wals'',''snapshot-catchup-entries'',''snapshot-count''].filter(k,k
-                    in self&&!(self[k].matches(''^[0-9]{1,9}$''))).map(k,k+''=''+self[k])])'
-                  rule: '[''auth-token-ttl'',''backend-batch-limit'',''bcrypt-cost'',''bootstrap-defrag-threshold-megabytes'',''compaction-batch-limit'',''distributed-tracing-sampling-rate'',''election-timeout'',''experimental-bootstrap-defrag-threshold-megabytes'',''experimental-compaction-batch-limit'',''experimental-distributed-tracing-sampling-rate'',''experimental-snapshot-catchup-entries'',''heartbeat-interval'',''max-concurrent-streams'',''max-learners'',''max-request-bytes'',''max-snapshots'',''max-txn-ops'',''max-wals'',''snapshot-catchup-entries'',''snapshot-count''].all(k,!(k
-                    in self)||self[k].matches(''^[0-9]{1,9}$''))'
-                - message: 'spec.config: a duration with a unit (ms, s, m, h), e.g.
-                    500ms or 1h30m'
-                  messageExpression: '''spec.config: %s must be a duration with a
-                    unit (ms, s, m, h), e.g. 500ms or 1h30m''.format([[''backend-batch-interval'',''compact-hash-check-time'',''compaction-sleep-interval'',''corrupt-check-time'',''downgrade-check-time'',''experimental-compact-hash-check-time'',''experimental-compaction-sleep-interval'',''experimental-corrupt-check-time'',''experimental-downgrade-check-time'',''experimental-warning-apply-duration'',''experimental-warning-unary-request-duration'',''experimental-watch-progress-notify-interval'',''grpc-keepalive-interval'',''grpc-keepalive-min-time'',''grpc-keepalive-timeout'',''raft-read-timeout'',''raft-write-timeout'',''warning-apply-duration'',''warning-unary-request-duration'',''watch-progress-notify-interval''].filter(k,k
-                    in self&&!(self[k].matches(''^(0|([0-9]{1,9}([.][0-9]{1,9})?(ns|us|ms|s|m|h)){1,4})$''))).map(k,k+''=''+self[k])])'
-                  rule: '[''backend-batch-interval'',''compact-hash-check-time'',''compaction-sleep-interval'',''corrupt-check-time'',''downgrade-check-time'',''experimental-compact-hash-check-time'',''experimental-compaction-sleep-interval'',''experimental-corrupt-check-time'',''experimental-downgrade-check-time'',''experimental-warning-apply-duration'',''experimental-warning-unary-request-duration'',''experimental-watch-progress-notify-interval'',''grpc-keepalive-interval'',''grpc-keepalive-min-time'',''grpc-keepalive-timeout'',''raft-read-timeout'',''raft-write-timeout'',''warning-apply-duration'',''warning-unary-request-duration'',''watch-progress-notify-interval''].all(k,!(k
-                    in self)||self[k].matches(''^(0|([0-9]{1,9}([.][0-9]{1,9})?(ns|us|ms|s|m|h)){1,4})$''))'
-                - message: 'spec.config: true or false, in lower case'
-                  messageExpression: '''spec.config: %s must be true or false, in
-                    lower case''.format([[''enable-distributed-tracing'',''enable-grpc-gateway'',''experimental-compact-hash-check-enabled'',''experimental-enable-distributed-tracing'',''experimental-enable-lease-checkpoint'',''experimental-enable-lease-checkpoint-persist'',''experimental-initial-corrupt-check'',''experimental-memory-mlock'',''experimental-stop-grpc-service-on-defrag'',''experimental-txn-mode-write-with-shared-buffer'',''initial-election-tick-advance'',''memory-mlock'',''pre-vote'',''socket-reuse-address'',''socket-reuse-port'',''unsafe-no-fsync''].filter(k,k
-                    in self&&!(self[k] in [''true'',''false''])).map(k,k+''=''+self[k])])'
-                  rule: '[''enable-distributed-tracing'',''enable-grpc-gateway'',''experimental-compact-hash-check-enabled'',''experimental-enable-distributed-tracing'',''experimental-enable-lease-checkpoint'',''experimental-enable-lease-checkpoint-persist'',''experimental-initial-corrupt-check'',''experimental-memory-mlock'',''experimental-stop-grpc-service-on-defrag'',''experimental-txn-mode-write-with-shared-buffer'',''initial-election-tick-advance'',''memory-mlock'',''pre-vote'',''socket-reuse-address'',''socket-reuse-port'',''unsafe-no-fsync''].all(k,!(k
-                    in self)||self[k] in [''true'',''false''])'
-                - message: 'spec.config: at least 1, since etcd cannot work with 0'
-                  messageExpression: '''spec.config: %s must be at least 1, since
-                    etcd cannot work with 0''.format([[''heartbeat-interval'',''max-concurrent-streams'',''max-learners'',''max-request-bytes'',''max-txn-ops''].filter(k,k
-                    in self&&!(!self[k].matches(''^0+$''))).map(k,k+''=''+self[k])])'
-                  rule: '[''heartbeat-interval'',''max-concurrent-streams'',''max-learners'',''max-request-bytes'',''max-txn-ops''].all(k,!(k
-                    in self)||!self[k].matches(''^0+$''))'
                 - message: spec.config[auto-compaction-mode] must be one of periodic,
                     revision
                   messageExpression: '''spec.config[auto-compaction-mode] is %s, must
@@ -1337,11 +1311,6 @@ spec:
                     in self ? self[''heartbeat-interval'']:''100'')<=int(''election-timeout''
                     in self ? self[''election-timeout'']:''1000'')&&int(''election-timeout''
                     in self ? self[''election-timeout'']:''1000'')<=50000)'
-                - message: 'spec.config must not set a flag both with and without
-                    experimental- before its name: etcd would not start; keep the
-                    one without'
-                  rule: '[''bootstrap-defrag-threshold-megabytes'',''compact-hash-check-time'',''compaction-batch-limit'',''compaction-sleep-interval'',''corrupt-check-time'',''distributed-tracing-address'',''distributed-tracing-instance-id'',''distributed-tracing-sampling-rate'',''distributed-tracing-service-name'',''downgrade-check-time'',''enable-distributed-tracing'',''memory-mlock'',''snapshot-catchup-entries'',''warning-apply-duration'',''warning-unary-request-duration'',''watch-progress-notify-interval''].all(k,!(k
-                    in self)||!(''experimental-''+k in self))'
                 - message: 'spec.config must not set the same feature in feature-gates
                     and in an experimental- flag: etcd would not start; keep feature-gates'
                   rule: '!(''feature-gates'' in self)||[[''experimental-compact-hash-check-enabled'',''CompactHashCheck''],[''experimental-initial-corrupt-check'',''InitialCorruptCheck''],[''experimental-enable-lease-checkpoint'',''LeaseCheckpoint''],[''experimental-enable-lease-checkpoint-persist'',''LeaseCheckpointPersist''],[''experimental-stop-grpc-service-on-defrag'',''StopGRPCServiceOnDefrag''],[''experimental-txn-mode-write-with-shared-buffer'',''TxnModeWriteWithSharedBuffer'']].all(p,!(p[0]
@@ -1369,6 +1338,37 @@ spec:
                     a path, separated by commas, e.g. https://app.example.com:443
                   rule: '!(''cors'' in self)||self[''cors''].matches(''^([*]|https?://[^,/
                     ]+:[0-9]{1,5}(,https?://[^,/ ]+:[0-9]{1,5})*)$'')'
+                - message: 'spec.config: a whole number of at most 9 digits, e.g.
+                    10000'
+                  messageExpression: '''spec.config: %s must be a whole number of
+                    at most 9 digits, e.g. 10000''.format([[''auth-token-ttl'',''backend-batch-limit'',''bcrypt-cost'',''bootstrap-defrag-threshold-megabytes'',''compaction-batch-limit'',''distributed-tracing-sampling-rate'',''election-timeout'',''experimental-bootstrap-defrag-threshold-megabytes'',''experimental-compaction-batch-limit'',''experimental-distributed-tracing-sampling-rate'',''experimental-snapshot-catchup-entries'',''heartbeat-interval'',''max-concurrent-streams'',''max-learners'',''max-request-bytes'',''max-snapshots'',''max-txn-ops'',''max-wals'',''snapshot-catchup-entries'',''snapshot-count''].filter(k,k
+                    in self&&!(self[k].matches(''^[0-9]{1,9}$''))).map(k,k+''=''+self[k])])'
+                  rule: '[''auth-token-ttl'',''backend-batch-limit'',''bcrypt-cost'',''bootstrap-defrag-threshold-megabytes'',''compaction-batch-limit'',''distributed-tracing-sampling-rate'',''election-timeout'',''experimental-bootstrap-defrag-threshold-megabytes'',''experimental-compaction-batch-limit'',''experimental-distributed-tracing-sampling-rate'',''experimental-snapshot-catchup-entries'',''heartbeat-interval'',''max-concurrent-streams'',''max-learners'',''max-request-bytes'',''max-snapshots'',''max-txn-ops'',''max-wals'',''snapshot-catchup-entries'',''snapshot-count''].all(k,!(k
+                    in self)||self[k].matches(''^[0-9]{1,9}$''))'
+                - message: 'spec.config: a duration with a unit (ms, s, m, h), e.g.
+                    500ms or 1h30m'
+                  messageExpression: '''spec.config: %s must be a duration with a
+                    unit (ms, s, m, h), e.g. 500ms or 1h30m''.format([[''backend-batch-interval'',''compact-hash-check-time'',''compaction-sleep-interval'',''corrupt-check-time'',''downgrade-check-time'',''experimental-compact-hash-check-time'',''experimental-compaction-sleep-interval'',''experimental-corrupt-check-time'',''experimental-downgrade-check-time'',''experimental-warning-apply-duration'',''experimental-warning-unary-request-duration'',''experimental-watch-progress-notify-interval'',''grpc-keepalive-interval'',''grpc-keepalive-min-time'',''grpc-keepalive-timeout'',''raft-read-timeout'',''raft-write-timeout'',''warning-apply-duration'',''warning-unary-request-duration'',''watch-progress-notify-interval''].filter(k,k
+                    in self&&!(self[k].matches(''^(0|([0-9]{1,9}([.][0-9]{1,9})?(ns|us|ms|s|m|h)){1,4})$''))).map(k,k+''=''+self[k])])'
+                  rule: '[''backend-batch-interval'',''compact-hash-check-time'',''compaction-sleep-interval'',''corrupt-check-time'',''downgrade-check-time'',''experimental-compact-hash-check-time'',''experimental-compaction-sleep-interval'',''experimental-corrupt-check-time'',''experimental-downgrade-check-time'',''experimental-warning-apply-duration'',''experimental-warning-unary-request-duration'',''experimental-watch-progress-notify-interval'',''grpc-keepalive-interval'',''grpc-keepalive-min-time'',''grpc-keepalive-timeout'',''raft-read-timeout'',''raft-write-timeout'',''warning-apply-duration'',''warning-unary-request-duration'',''watch-progress-notify-interval''].all(k,!(k
+                    in self)||self[k].matches(''^(0|([0-9]{1,9}([.][0-9]{1,9})?(ns|us|ms|s|m|h)){1,4})$''))'
+                - message: 'spec.config: true or false, in lower case'
+                  messageExpression: '''spec.config: %s must be true or false, in
+                    lower case''.format([[''enable-distributed-tracing'',''enable-grpc-gateway'',''experimental-compact-hash-check-enabled'',''experimental-enable-distributed-tracing'',''experimental-enable-lease-checkpoint'',''experimental-enable-lease-checkpoint-persist'',''experimental-initial-corrupt-check'',''experimental-memory-mlock'',''experimental-stop-grpc-service-on-defrag'',''experimental-txn-mode-write-with-shared-buffer'',''initial-election-tick-advance'',''memory-mlock'',''pre-vote'',''socket-reuse-address'',''socket-reuse-port'',''unsafe-no-fsync''].filter(k,k
+                    in self&&!(self[k] in [''true'',''false''])).map(k,k+''=''+self[k])])'
+                  rule: '[''enable-distributed-tracing'',''enable-grpc-gateway'',''experimental-compact-hash-check-enabled'',''experimental-enable-distributed-tracing'',''experimental-enable-lease-checkpoint'',''experimental-enable-lease-checkpoint-persist'',''experimental-initial-corrupt-check'',''experimental-memory-mlock'',''experimental-stop-grpc-service-on-defrag'',''experimental-txn-mode-write-with-shared-buffer'',''initial-election-tick-advance'',''memory-mlock'',''pre-vote'',''socket-reuse-address'',''socket-reuse-port'',''unsafe-no-fsync''].all(k,!(k
+                    in self)||self[k] in [''true'',''false''])'
+                - message: 'spec.config: at least 1, since etcd cannot work with 0'
+                  messageExpression: '''spec.config: %s must be at least 1, since
+                    etcd cannot work with 0''.format([[''heartbeat-interval'',''max-concurrent-streams'',''max-learners'',''max-request-bytes'',''max-txn-ops''].filter(k,k
+                    in self&&!(!self[k].matches(''^0+$''))).map(k,k+''=''+self[k])])'
+                  rule: '[''heartbeat-interval'',''max-concurrent-streams'',''max-learners'',''max-request-bytes'',''max-txn-ops''].all(k,!(k
+                    in self)||!self[k].matches(''^0+$''))'
+                - message: 'spec.config must not set a flag both with and without
+                    experimental- before its name: etcd would not start; keep the
+                    one without'
+                  rule: '[''bootstrap-defrag-threshold-megabytes'',''compact-hash-check-time'',''compaction-batch-limit'',''compaction-sleep-interval'',''corrupt-check-time'',''distributed-tracing-address'',''distributed-tracing-instance-id'',''distributed-tracing-sampling-rate'',''distributed-tracing-service-name'',''downgrade-check-time'',''enable-distributed-tracing'',''memory-mlock'',''snapshot-catchup-entries'',''warning-apply-duration'',''warning-unary-request-duration'',''watch-progress-notify-interval''].all(k,!(k
+                    in self)||!(''experimental-''+k in self))'
               deletionProtection:
                 default: Disabled
                 description: |-
@@ -5110,14 +5110,6 @@ spec:
               rule: '!has(self.config)||!(''unsafe-no-fsync'' in self.config)||self.config[''unsafe-no-fsync'']!=''true''||self.storage.medium==''Memory''||(oldSelf.hasValue()&&has(oldSelf.value().config)&&oldSelf.value().config==self.config)'
             - fieldPath: .config
               messageExpression: '''spec.config must not set %s with spec.version
-                %s: etcd 3.5 does not know the flag and would not start; remove it
-                (or use the name with experimental- before it, where there is one)''.format([self.config.filter(k,k
-                in [''bootstrap-defrag-threshold-megabytes'',''compact-hash-check-time'',''compaction-batch-limit'',''compaction-sleep-interval'',''corrupt-check-time'',''distributed-tracing-address'',''distributed-tracing-instance-id'',''distributed-tracing-sampling-rate'',''distributed-tracing-service-name'',''downgrade-check-time'',''enable-distributed-tracing'',''experimental-warning-unary-request-duration'',''feature-gates'',''max-learners'',''memory-mlock'',''snapshot-catchup-entries'',''warning-apply-duration'',''warning-unary-request-duration'',''watch-progress-notify-interval'']),self.version])'
-              optionalOldSelf: true
-              rule: '!has(self.config)||!self.version.startsWith(''3.5.'')||(oldSelf.hasValue()&&has(oldSelf.value().config)&&oldSelf.value().config==self.config&&oldSelf.value().version==self.version)||self.config.all(k,!(k
-                in [''bootstrap-defrag-threshold-megabytes'',''compact-hash-check-time'',''compaction-batch-limit'',''compaction-sleep-interval'',''corrupt-check-time'',''distributed-tracing-address'',''distributed-tracing-instance-id'',''distributed-tracing-sampling-rate'',''distributed-tracing-service-name'',''downgrade-check-time'',''enable-distributed-tracing'',''experimental-warning-unary-request-duration'',''feature-gates'',''max-learners'',''memory-mlock'',''snapshot-catchup-entries'',''warning-apply-duration'',''warning-unary-request-duration'',''watch-progress-notify-interval'']))'
-            - fieldPath: .config
-              messageExpression: '''spec.config must not set %s with spec.version
                 %s: etcd 3.7 has no experimental- flags and would not start; use the
                 name without experimental-, or feature-gates''.format([self.config.filter(k,k.startsWith(''experimental-'')),self.version])'
               optionalOldSelf: true
@@ -5171,6 +5163,14 @@ spec:
               message: 'spec.migration cannot be added to an existing cluster: create
                 another EtcdCluster'
               rule: '!has(self.migration)||has(oldSelf.migration)'
+            - fieldPath: .config
+              messageExpression: '''spec.config must not set %s with spec.version
+                %s: etcd 3.5 does not know the flag and would not start; remove it
+                (or use the name with experimental- before it, where there is one)''.format([self.config.filter(k,k
+                in [''bootstrap-defrag-threshold-megabytes'',''compact-hash-check-time'',''compaction-batch-limit'',''compaction-sleep-interval'',''corrupt-check-time'',''distributed-tracing-address'',''distributed-tracing-instance-id'',''distributed-tracing-sampling-rate'',''distributed-tracing-service-name'',''downgrade-check-time'',''enable-distributed-tracing'',''experimental-warning-unary-request-duration'',''feature-gates'',''max-learners'',''memory-mlock'',''snapshot-catchup-entries'',''warning-apply-duration'',''warning-unary-request-duration'',''watch-progress-notify-interval'']),self.version])'
+              optionalOldSelf: true
+              rule: '!has(self.config)||!self.version.startsWith(''3.5.'')||(oldSelf.hasValue()&&has(oldSelf.value().config)&&oldSelf.value().config==self.config&&oldSelf.value().version==self.version)||self.config.all(k,!(k
+                in [''bootstrap-defrag-threshold-megabytes'',''compact-hash-check-time'',''compaction-batch-limit'',''compaction-sleep-interval'',''corrupt-check-time'',''distributed-tracing-address'',''distributed-tracing-instance-id'',''distributed-tracing-sampling-rate'',''distributed-tracing-service-name'',''downgrade-check-time'',''enable-distributed-tracing'',''experimental-warning-unary-request-duration'',''feature-gates'',''max-learners'',''memory-mlock'',''snapshot-catchup-entries'',''warning-apply-duration'',''warning-unary-request-duration'',''watch-progress-notify-interval'']))'
           status:
             default:
               observedGeneration: -1
