@@ -1,6 +1,7 @@
 package decision
 
 import (
+	"reflect"
 	"slices"
 	"time"
 
@@ -120,12 +121,10 @@ func (r Rest) Lasts(now time.Time, statuses []state.MemberStatus) bool {
 	return !written || age < report.FiguresEvery(r.FleetSize)
 }
 
-// saysLike is whether a member says the same as before, but for what changes whenever somebody writes.
-func saysLike(s state.MemberStatus, o state.MemberStatus) bool {
-	return s.Member == o.Member && s.Answered == o.Answered && s.Listens == o.Listens && s.Error == o.Error && s.Refused == o.Refused &&
-		s.ClusterID == o.ClusterID && s.ID == o.ID && s.LeaderID == o.LeaderID && s.RaftTerm == o.RaftTerm && s.Learner == o.Learner &&
-		s.Version == o.Version && s.StorageVersion == o.StorageVersion && s.DowngradeTarget == o.DowngradeTarget &&
-		slices.Equal(s.Alarms, o.Alarms) && slices.Equal(s.ClusterAlarms, o.ClusterAlarms) && slices.Equal(s.AlarmIDs, o.AlarmIDs) && slices.Equal(s.Errors, o.Errors)
+// saysLike reports whether a member's status is unchanged, apart from the fields that change with every write.
+func saysLike(s, before state.MemberStatus) bool {
+	s.DBSize, s.DBSizeInUse, s.Revision, s.Behind, s.RaftApplied = before.DBSize, before.DBSizeInUse, before.Revision, before.Behind, before.RaftApplied
+	return reflect.DeepEqual(s, before)
 }
 
 // restsFor is for how long a cluster rests with which nothing is left to do, and nothing is wrong: whoever has mended that, in a Secret or in etcd's member
