@@ -68,6 +68,7 @@ nav:
       - architecture/README.md
       - architecture/rules.md
       - architecture/backup.md
+      - architecture/formats.md
       - architecture/decisions.md
       - development/testing.md
       - development/benchmarks.md

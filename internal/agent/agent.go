@@ -176,7 +176,7 @@ func load(ctx context.Context, s objectstore.Store, t task.Task) (snapshot.Manif
 func classifyError(err error) error {
 	var differs *snapshot.DiffersError
 	switch {
-	case errors.Is(err, archive.ErrUnrecoverable), errors.Is(err, objectstore.ErrCold):
+	case errors.Is(err, archive.ErrUnrecoverable), errors.Is(err, objectstore.ErrCold), errors.Is(err, snapshot.ErrUnknownVersion):
 		return &FinalError{Err: err}
 	case errors.As(err, &differs), errors.Is(err, snapshot.ErrNoBackup), errors.Is(err, snapshot.ErrUnusable):
 		return &FinalError{Err: err, Differs: true}

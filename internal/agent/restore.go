@@ -137,7 +137,12 @@ func (a Agent) rollBack(ctx context.Context, t task.Task) error {
 	if err := snapshot.RollBack(ctx, target); err != nil {
 		return err
 	}
-	if err := survivor.RaiseIndex(target.Data, target.WAL, t.Restore.RaftIndex); err != nil || target.RaiseTo == 0 {
+	err := survivor.RaiseIndex(target.Data, target.WAL, t.Restore.RaftIndex)
+	if errors.Is(err, snapshot.ErrUnknownVersion) && target.RaiseTo == 0 {
+		log.Print("etcd-agent: rolled back without raising the raft index: ", err) // An error would keep the cluster stopped.
+		return nil
+	}
+	if err != nil || target.RaiseTo == 0 {
 		return err
 	}
 	return snapshot.RaiseRevision(target)

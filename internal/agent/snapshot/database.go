@@ -19,6 +19,9 @@ var (
 // OpenDatabase opens a database of etcd, which no etcd may have open, to change it; it is made if there is none. There is no list of free pages
 // in it, as etcd keeps it. Whoever changes it has to bring it to the disk.
 func OpenDatabase(path string) (*bbolt.DB, error) {
+	if err := CheckVersion(path); err != nil {
+		return nil, err
+	}
 	db, err := bbolt.Open(path, 0o600, &bbolt.Options{Timeout: time.Second, NoFreelistSync: true, FreelistType: bbolt.FreelistMapType, NoSync: true, NoGrowSync: true})
 	if err != nil {
 		return nil, fmt.Errorf("%s is not an etcd database: %w", path, err)

@@ -15,6 +15,9 @@ import (
 // remembers each page: with 8 GB that takes longer than the changes, and more than 100 MB of memory. What is added comes after all that is there. The
 // changes have to be committed: etcd then finds the free pages when it starts.
 func OpenSnapshot(path string) (*bbolt.DB, error) {
+	if err := CheckVersion(path); err != nil {
+		return nil, err
+	}
 	if err := claimPages(path); err != nil {
 		return nil, fmt.Errorf("%s is not an etcd database: %w", path, err)
 	}

@@ -30,6 +30,9 @@ func RaiseRevision(t Target) error {
 	if _, err := os.Lstat(path); errors.Is(err, fs.ErrNotExist) {
 		return nil // The member had nothing.
 	}
+	if err := CheckVersion(path); err != nil {
+		return err
+	}
 	// Unlike what is prepared, this database is the only one that the member has: each change is on the disk before the next.
 	db, err := bbolt.Open(path, 0o600, &bbolt.Options{Timeout: time.Second, NoFreelistSync: true, FreelistType: bbolt.FreelistMapType})
 	if err != nil {
@@ -79,6 +82,9 @@ func (t Target) EarlierRevision(mark uint64) (revision int64, frozen bool, err e
 	}
 	if !exists(path) {
 		return 0, false, nil
+	}
+	if err := CheckVersion(path); err != nil {
+		return 0, false, err
 	}
 	db, err := bbolt.Open(path, 0o600, &bbolt.Options{ReadOnly: true, Timeout: time.Second})
 	if err != nil {

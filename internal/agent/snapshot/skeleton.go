@@ -36,6 +36,9 @@ func MakeData(ctx context.Context, etcdutl, database, data string, arguments ...
 // brought into the database. Of the keys it looks for the last revision only, and adds one if that is to be raised
 // (etcdutl/snapshot/v3_snapshot.go). Nothing of it may be on the disk yet.
 func (r restoration) run(ctx context.Context, database, data string) error {
+	if err := CheckVersion(database); err != nil {
+		return err
+	}
 	skeleton := database + ".skeleton"
 	last, err := r.strip(database, skeleton)
 	if err != nil {

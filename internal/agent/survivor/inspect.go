@@ -70,6 +70,9 @@ func Inspect(data, wal string) (State, error) {
 	}
 	snapshots := filepath.Join(data, "member", "snap")
 	database := filepath.Join(snapshots, "db")
+	if err := snapshot.CheckVersion(database); err != nil {
+		return State{}, err
+	}
 	content, err := readDatabase(database)
 	if err != nil {
 		return State{}, err

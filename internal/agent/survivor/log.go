@@ -12,6 +12,8 @@ import (
 	"slices"
 
 	"google.golang.org/protobuf/encoding/protowire"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
 )
 
 // The records of etcd's log (server/storage/wal).
@@ -227,6 +229,9 @@ func (l *raftLog) add(kind uint64, data []byte, after uint64) error {
 			l.beyond = append(l.beyond, e)
 		}
 		l.last = e.position
+	case crcRecord:
+	default:
+		return fmt.Errorf("%s has a record of the unknown type %d: %w", l.end.path, kind, snapshot.ErrUnknownVersion)
 	}
 	return nil
 }

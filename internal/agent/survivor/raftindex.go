@@ -15,6 +15,8 @@ import (
 
 	"go.etcd.io/bbolt"
 	"google.golang.org/protobuf/encoding/protowire"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
 )
 
 // Names in etcd's database. indexOffsetKey is ours: it holds the total by which raft indexes have been shifted. Members that join later
@@ -44,6 +46,9 @@ func RaiseIndex(data, walDir string, floor uint64) (err error) {
 	path := filepath.Join(snapDir, "db")
 	if _, err := os.Stat(path); floor == 0 || errors.Is(err, fs.ErrNotExist) {
 		return nil
+	}
+	if err := snapshot.CheckVersion(path); err != nil {
+		return err
 	}
 	db, err := bbolt.Open(path, 0o600, &bbolt.Options{Timeout: time.Second, NoFreelistSync: true, FreelistType: bbolt.FreelistMapType})
 	if err != nil {

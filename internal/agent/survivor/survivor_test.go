@@ -19,6 +19,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/survivor"
 	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/guarantee"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/loopback"
@@ -95,7 +96,8 @@ func best(states ...survivor.State) (name, reason string) {
 	var found []restoreplan.Survivor
 	for _, s := range states {
 		found = append(found, restoreplan.Survivor{
-			Member: s.Name(), ClusterID: s.ClusterID, LastTerm: s.LastTerm, LastIndex: s.LastIndex, LogDamage: s.LogDamage, DatabaseDamage: s.DatabaseDamage,
+			Member:   s.Name(),
+			Survivor: task.Survivor{ClusterID: s.ClusterID, LastTerm: s.LastTerm, LastIndex: s.LastIndex, LogDamage: s.LogDamage, DatabaseDamage: s.DatabaseDamage},
 		})
 	}
 	chosen, reason := restoreplan.Best(found, states[0].ClusterID)
