@@ -42,7 +42,7 @@ type program struct {
 	ended   chan struct{}
 }
 
-func startOperator(env *environment.Environment, flags ...string) (*operator, error) {
+func startOperator(env *environment.Environment, clusters int, flags ...string) (*operator, error) {
 	program, err := repository.Program("etcd-operator")
 	if err != nil {
 		return nil, err
@@ -53,7 +53,7 @@ func startOperator(env *environment.Environment, flags ...string) (*operator, er
 	if os.Getenv("SCALE_PROFILES") != "" {
 		command.Args = append(command.Args, "--pprof-bind-address="+pprofAddress)
 	}
-	command.Env = append(os.Environ(), "KUBECONFIG="+env.Kubeconfig)
+	command.Env = append(os.Environ(), "KUBECONFIG="+env.Kubeconfig, fmt.Sprint("GOMEMLIMIT=", memoryLimit(clusters)/5*4))
 	began := time.Now()
 	started, err := startLogged(command, filepath.Join(env.Logs(), "etcd-operator.log"))
 	return &operator{started, began, env.Logs()}, err
@@ -264,3 +264,6 @@ func get(url string) (io.ReadCloser, error) {
 	}
 	return answer.Body, nil
 }
+
+// memoryLimit is the documented limit of the operator's container, in bytes. The operator sets GOMEMLIMIT to four fifths of it.
+func memoryLimit(clusters int) int { return (256 + max(clusters-200, 0)/2) << 20 }

@@ -149,7 +149,7 @@ func (s *scale) begin(flags ...string) {
 	s.nodes, err = startLogged(nodes, filepath.Join(s.env.Logs(), "nodes.log"))
 	s.must(err)
 	s.Cleanup(func() { s.nodes.end(syscall.SIGKILL) })
-	s.operator, err = startOperator(s.env, flags...)
+	s.operator, err = startOperator(s.env, s.clusters, flags...)
 	s.must(err)
 	s.Cleanup(func() { s.operator.end(syscall.SIGKILL) })
 	for err := new(usage).readMetrics(); err != nil; err = new(usage).readMetrics() {
@@ -220,6 +220,9 @@ func (s *scale) measure(name string, period time.Duration) {
 	s.must(err)
 	took := after.at.Sub(before.at).Seconds()
 	s.figure(name+".cores", (after.operator-before.operator).Seconds()/took, "cores")
+	if cores := (after.operator - before.operator).Seconds() / took; cores > 0.3 {
+		s.Errorf("the operator needs %.2f cores; the target is 0.3", cores)
+	}
 	s.figure(name+".members.cores", (after.members-before.members).Seconds()/took, "cores")
 	s.figure(name+".reads.per.second", float64(after.reads-before.reads)/took, "1/s")
 	s.figure(name+".writes", float64(len(after.writes)-len(before.writes)), "writes")
@@ -297,7 +300,7 @@ func (s *scale) restart() {
 	s.operator.end(syscall.SIGTERM)
 	s.must(order("/forget"))
 	var err error
-	s.operator, err = startOperator(s.env)
+	s.operator, err = startOperator(s.env, s.clusters)
 	s.must(err)
 	for {
 		seen, err := whatMembersSaw()
@@ -322,5 +325,8 @@ func (s *scale) restart() {
 func (s *scale) memory() residentMemory {
 	resident, err := memory(s.operator.command.Process.Pid)
 	s.must(err)
+	if limit := memoryLimit(s.clusters); resident.peak > float64(limit) {
+		s.Errorf("the operator had %.0f MiB of memory, but the documented limit is %d MiB", resident.peak/(1<<20), limit>>20)
+	}
 	return resident
 }
