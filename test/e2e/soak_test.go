@@ -81,7 +81,13 @@ type soakedCluster struct {
 	checkApplication func()
 
 	acknowledged, lost int
-	withoutQuorum      time.Duration
+	// withoutQuorum is the time in which no client could write, and unexplained the part of it outside of faults.
+	withoutQuorum, unexplained time.Duration
+
+	// logs and faults are those of the current batch, and hit has the time of each member's last fault in it.
+	logs   *live.MemberLogs
+	faults []*fault
+	hit    map[string]time.Time
 }
 
 func startSoak() *soak {
@@ -134,6 +140,7 @@ func (s *soak) runBatch() {
 	GinkgoHelper()
 	for _, c := range s.clusters {
 		c.workload = c.StartWorkload("demo", soakLoad)
+		c.logs, c.faults, c.hit = c.HoldMemberLogs(), nil, map[string]time.Time{}
 	}
 	b := &batch{soak: s}
 	for _, step := range s.drawSteps() {
@@ -165,6 +172,7 @@ func (c *soakedCluster) check() {
 	Expect(err).NotTo(HaveOccurred())
 	c.acknowledged, c.lost, c.withoutQuorum = c.acknowledged+result.Worst().Writes, c.lost+lost, c.withoutQuorum+result.Unavailable
 	c.workload.Finish()
+	c.checkOutages(result.Outages)
 	c.workload.Disconnect()
 }
 
@@ -218,6 +226,7 @@ func (s *soak) report() {
 		add(c.name+".writes.acknowledged", float64(c.acknowledged), "count")
 		add(c.name+".writes.lost", float64(c.lost), "count")
 		add(c.name+".without.quorum", c.withoutQuorum.Seconds(), "s")
+		add(c.name+".without.quorum.unexplained", c.unexplained.Seconds(), "s")
 	}
 	add("patroni.failovers", float64(s.failovers), "count")
 	for i, usage := range s.usage {

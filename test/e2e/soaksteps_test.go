@@ -164,16 +164,19 @@ var memberFaults = []soakStep{
 		if !b.RunsEtcd(member) {
 			return member + ", which is not running"
 		}
+		b.recordFault(member, "")
 		b.KillEtcd(member)
 		return member
 	}},
 	{"delete the pod of", func(b *batch) string {
 		member := b.member()
+		b.recordFault(member, "")
 		b.restart(member)
 		return member
 	}},
 	{"delete the volume of", func(b *batch) string {
 		member := b.member()
+		b.recordFault(member, "")
 		b.Shell(fmt.Sprintf("kubectl delete --namespace %s --ignore-not-found --wait=false pvc/data-%s-0 pod/%[2]s-0", b.Namespace, member))
 		return member
 	}},
@@ -185,7 +188,11 @@ var nodeFaults = []soakStep{failingNode("stop"), failingNode("disconnect"), fail
 func failingNode(action string) soakStep {
 	return soakStep{action, func(b *batch) string {
 		node := fmt.Sprint("node-", 4+b.choices.IntN(3))
-		b.repairs = append(b.repairs, b.FailNode(action, node))
+		var ends []func()
+		for _, c := range b.soak.clusters {
+			ends = append(ends, c.recordFault("", node))
+		}
+		b.repairs = slices.Concat(b.repairs, []func(){b.FailNode(action, node)}, ends)
 		return node
 	}}
 }

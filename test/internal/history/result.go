@@ -18,8 +18,9 @@ type Figures struct {
 	Errors map[string]int
 	// LongestGap is the longest time without an acknowledged write, and GapAt when it began.
 	LongestGap, GapAt time.Duration
-	// LongGaps is the sum of all gaps of over a second.
+	// LongGaps is the sum of all gaps of over a second, and longGaps has their starts and ends.
 	LongGaps time.Duration
+	longGaps [][2]time.Duration
 	// P50, P99 and Max are how long acknowledged writes took.
 	P50, P99, Max time.Duration
 }
@@ -35,6 +36,8 @@ type Result struct {
 	Elections int
 	// Unavailable is the total length of all periods of over a second in which no client's heartbeat was acknowledged.
 	Unavailable time.Duration
+	// Outages are those periods.
+	Outages []Period
 	// Stall is by how much this process itself was late to write: gaps shorter than it say nothing of the cluster.
 	Stall time.Duration
 }
@@ -51,7 +54,11 @@ func (r *Run) Stop() Result {
 		Clients: map[string]Figures{}, Operations: len(r.beats) + len(r.operations), Duration: r.stopped.Sub(r.started),
 		Elections: int(r.highestTerm - r.lowestTerm), Stall: time.Duration(r.stall.Load()),
 	}
-	result.Unavailable = figures(r.beats, nil, result.Duration).LongGaps
+	all := figures(r.beats, nil, result.Duration)
+	result.Unavailable = all.LongGaps
+	for _, gap := range all.longGaps {
+		result.Outages = append(result.Outages, Period{r.started.Add(gap[0]), r.started.Add(gap[1])})
+	}
 	for _, client := range r.cluster.Clients {
 		of := func(all []record.Operation) []record.Operation {
 			return slices.DeleteFunc(slices.Clone(all), func(o record.Operation) bool { return o.Client != client.Name })
@@ -120,7 +127,7 @@ func figures(beats, operations []record.Operation, duration time.Duration) Figur
 			f.LongestGap, f.GapAt = end-last, last
 		}
 		if end-last > time.Second {
-			f.LongGaps += end - last
+			f.LongGaps, f.longGaps = f.LongGaps+end-last, append(f.longGaps, [2]time.Duration{last, end})
 		}
 		last = end
 	}
