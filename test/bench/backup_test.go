@@ -43,7 +43,10 @@ func TestBenchBackup(t *testing.T) {
 		fill(k, size)
 		b.backUp(fmt.Sprintf("%d-mb", size))
 	}
-	b.restore()
+	t.Run("restore", func(t *testing.T) {
+		b.Kubernetes = k.For(t)
+		b.restore()
+	})
 	if err := WriteResults("backup", b.figures); err != nil {
 		t.Fatal(err)
 	}
@@ -103,6 +106,11 @@ func (b *backupBench) backUp(name string) {
 		b.figure(name+"-busy-"+line.key+"-p99", "ms", milliseconds(w.P99))
 		b.figure(name+"-busy-"+line.key+"-longest-gap", "s", w.LongestGap.Seconds())
 		b.figure(name+"-busy-"+line.key+"-failed-writes", "writes", float64(w.Failed))
+	}
+	b.figures = append(b.figures, Against(name+"-busy-p99", milliseconds(with.P99), milliseconds(savesBusy.P99), "ms"))
+	// An empty database is saved too quickly for a percentile.
+	if savedBusy > 5*time.Second && (with.Failed > savesBusy.Failed || with.P99 > savesBusy.P99) {
+		b.T.Errorf("a backup cost clients %d failed writes and a p99 of %s, but etcdctl %d and %s", with.Failed, with.P99, savesBusy.Failed, savesBusy.P99)
 	}
 }
 

@@ -16,11 +16,12 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/history"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/live"
 )
 
 // floors are what pods need for themselves, measured on hand-written StatefulSets with the same image, flags, probes and
-// volumes as the operator's. They are plain, and the operator's clusters and their clients talk TLS, as users get it.
+// volumes as the operator's, and with the same clients and watches. They have no TLS, unlike the operator's clusters.
 type floors struct {
 	// Ready is from the creation of one pod with an empty volume to its readiness.
 	Ready time.Duration
@@ -30,6 +31,8 @@ type floors struct {
 	Killed time.Duration
 	// Rollout is that of a StatefulSet of three, one pod at a time.
 	Rollout time.Duration
+	// RolloutClients is what the clients saw during it.
+	RolloutClients history.Result
 	// Resize and Expand are for three pods and three volumes at once. They are 0 where nodes or volumes cannot.
 	Resize, Expand time.Duration
 	// Stop and Wake are those of three pods at once.
@@ -39,9 +42,6 @@ type floors struct {
 func (f floors) ready() time.Duration   { return f.Ready }
 func (f floors) restart() time.Duration { return f.Restart }
 func (f floors) rollout() time.Duration { return f.Rollout }
-
-// killed is what the redundancy may be gone for after the end of a pod.
-func (f floors) killed() time.Duration { return f.Restart + 5*time.Second }
 
 // measureFloors measures all floors.
 func measureFloors(k *live.Kubernetes, name string) floors {
@@ -53,6 +53,7 @@ func measureFloors(k *live.Kubernetes, name string) floors {
 		k.MustCreate(object)
 	}
 	waitReplicas(k, set, 3)
+	clients := startFloorClients(k, name)
 	var gone, restart []time.Duration
 	for n := range 3 {
 		g, r := deleteAndWait(k, fmt.Sprintf("%s-%d", name, n))
@@ -67,14 +68,33 @@ func measureFloors(k *live.Kubernetes, name string) floors {
 		f.Killed = floorKilled(k, name+"-0")
 		waitReplicas(k, set, 3)
 	}
-	f.Rollout = floorRollout(k, set)
 	f.Resize, f.Expand = floorResize(k, set), floorExpand(k, set)
+	clients.Stop()
+	clients.Disconnect()
+	clients = startFloorClients(k, name)
+	gaps := k.StartMemberGaps(name, 5*heartbeat)
+	time.Sleep(leadIn)
+	f.Rollout = floorRollout(k, set)
+	time.Sleep(leadOut)
+	gaps.Stop()
+	f.RolloutClients = clients.Stop()
+	clients.Disconnect()
 	f.Stop, f.Wake = floorScale(k, set, 0), floorScale(k, set, 3)
 	for _, object := range append(services, set) {
 		k.MustDelete(object)
 	}
 	waitGone(k, name)
 	return f
+}
+
+// startFloorClients starts the workload of the measured operations on the baseline.
+func startFloorClients(k *live.Kubernetes, name string) *live.Workload {
+	k.T.Helper()
+	endpoints := []string{fmt.Sprintf("http://%s-client.%s.svc.cluster.local:2379", name, k.Namespace)}
+	for n := range 3 {
+		endpoints = append(endpoints, fmt.Sprintf("http://%s-%d.%[1]s-peer.%[3]s.svc.cluster.local:2379", name, n, k.Namespace))
+	}
+	return k.StartWorkloadAt(name, endpoints, history.Options{Heartbeat: heartbeat})
 }
 
 // floorReady is one pod with a cluster of its own.

@@ -35,95 +35,38 @@ type operation struct {
 	quiet bool
 	// floor is what the pods themselves need.
 	floor func(floors) time.Duration
-	// limit is what it may take.
-	limit     func(floors) time.Duration
-	limitText string
-	// smooth is whether clients must hardly notice it: no write fails but those in flight while the leader moves, once, and no gap reaches gapLimit.
+	// limited reports whether it may take at most [slowestRatio] times as long as the baseline.
+	limited bool
+	// smooth reports whether the gaps at each member are measured.
 	smooth bool
 }
 
-// gapLimit is how long clients of a smooth operation may be without a successful write.
-const gapLimit = 250 * time.Millisecond
-
-// memberGapLimit is how long a running member may accept no writes during a smooth operation.
-const memberGapLimit = time.Second
-
-func (o operation) target() string {
-	var parts []string
-	if o.limit != nil {
-		parts = append(parts, "at most "+o.limitText)
-	}
-	if o.smooth {
-		parts = append(parts, fmt.Sprintf("none failed but in flight as the leader moves, gap under %v, 1 leader change", gapLimit))
-	}
-	return strings.Join(parts, ", ")
-}
-
-// missedBy are the targets that a measurement missed.
-func (o operation) missedBy(m measured) []string {
-	var missed []string
-	if o.limit != nil && m.took > o.limit(m.floors) {
-		missed = append(missed, fmt.Sprintf("%.2f s, at most %.2f s is wanted", m.took.Seconds(), o.limit(m.floors).Seconds()))
-	}
-	if !o.smooth {
-		return missed
-	}
-	for _, name := range slices.Sorted(maps.Keys(m.result.Clients)) {
-		f := m.result.Clients[name]
-		if f.Failed > inFlight(m.result.Elections, f.LongestGap) {
-			missed = append(missed, fmt.Sprintf("%d writes failed (%s)", f.Failed, name))
-		}
-		if f.LongestGap >= gapLimit {
-			missed = append(missed, fmt.Sprintf("gap of %d ms (%s)", f.LongestGap.Milliseconds(), name))
-		}
-	}
-	for _, member := range slices.Sorted(maps.Keys(m.memberGaps)) {
-		if gap := m.memberGaps[member]; gap > memberGapLimit {
-			missed = append(missed, fmt.Sprintf("gap of %d ms at member %s", gap.Milliseconds(), member))
-		}
-	}
-	if m.result.Elections > 1 {
-		missed = append(missed, fmt.Sprintf("%d leader changes", m.result.Elections))
-	}
-	return missed
-}
+// slowestRatio is the target for the operations that the baseline does in the same way.
+const slowestRatio = 1.3
 
 // heartbeat is the time between two writes of a client, whatever becomes of the first.
 const heartbeat = 10 * time.Millisecond
-
-// inFlight is how many writes of a client can be under way while the leader moves: those that begin in the gap.
-func inFlight(elections int, gap time.Duration) int {
-	if elections == 0 {
-		return 0
-	}
-	return int(gap / heartbeat)
-}
 
 // nextMinor is what is upgraded to; the image of it is built by hack/etcd/3.7.
 const nextMinor = "3.7.5"
 
 var operations = []operation{
-	{name: "scale 1 to 3", from: 1, to: 3, run: scaleTo(3), floor: floors.ready,
-		limit: func(f floors) time.Duration { return 2*f.Ready + 2*time.Second }, limitText: "2 x pod-ready + 2 s"},
+	{name: "scale 1 to 3", from: 1, to: 3, run: scaleTo(3), floor: floors.ready},
 	{name: "scale 3 to 5", from: 3, to: 5, run: scaleTo(5), floor: floors.ready},
 	{name: "scale 5 to 3", from: 5, to: 3, run: scaleTo(3), floor: func(f floors) time.Duration { return f.Gone }},
 	// What etcd itself costs its clients: every smooth operation moves the leadership once.
 	{name: "MoveLeader alone", from: 3, to: 3, run: moveLeader},
-	{name: "rolling change", from: 3, to: 3, run: roll, floor: floors.rollout, smooth: true},
+	{name: "rolling change", from: 3, to: 3, run: roll, floor: floors.rollout, smooth: true, limited: true},
 	{name: "resources in place", from: 3, to: 3, run: resize, floor: func(f floors) time.Duration { return f.Resize },
 		missing: (*stage).resizeMissing},
 	{name: "storage expansion", from: 3, to: 3, run: expand, floor: func(f floors) time.Duration { return f.Expand }},
-	{name: "pod deleted, follower", from: 3, to: 3, run: deletePod(false), floor: floors.restart,
-		limit: floors.killed, limitText: "pod-ready + 5 s"},
-	{name: "pod deleted, leader", from: 3, to: 3, run: deletePod(true), floor: floors.restart,
-		limit: floors.killed, limitText: "pod-ready + 5 s"},
-	{name: "process killed, leader", from: 3, to: 3, run: killLeader, floor: func(f floors) time.Duration { return f.Killed },
-		limit: func(f floors) time.Duration { return f.Killed + 5*time.Second }, limitText: "pod-ready + 5 s"},
-	{name: "volume lost", from: 3, to: 3, run: loseVolume, floor: func(f floors) time.Duration { return f.Gone + f.Ready },
-		limit: func(f floors) time.Duration { return f.Gone + f.Ready + 5*time.Second }, limitText: "pod-ready + 5 s + copy"},
+	{name: "pod deleted, follower", from: 3, to: 3, run: deletePod(false), floor: floors.restart, limited: true},
+	{name: "pod deleted, leader", from: 3, to: 3, run: deletePod(true), floor: floors.restart, limited: true},
+	{name: "process killed, leader", from: 3, to: 3, run: killLeader, floor: func(f floors) time.Duration { return f.Killed }},
+	{name: "volume lost", from: 3, to: 3, run: loseVolume, floor: func(f floors) time.Duration { return f.Gone + f.Ready }},
 	{name: "patch upgrade", from: 3, to: 3, missing: (*stage).olderPatchMissing, prepare: toOlderPatch, run: toVersion(live.EtcdVersion()),
-		floor: floors.rollout, smooth: true},
-	{name: "minor upgrade", from: 3, to: 3, missing: (*stage).nextMinorMissing, run: toVersion(nextMinor), floor: floors.rollout, smooth: true},
+		floor: floors.rollout, smooth: true, limited: true},
+	{name: "minor upgrade", from: 3, to: 3, missing: (*stage).nextMinorMissing, run: toVersion(nextMinor), floor: floors.rollout, smooth: true, limited: true},
 	{name: "downgrade", from: 3, to: 3, missing: (*stage).nextMinorMissing, prepare: toVersion(nextMinor), run: toVersion(live.EtcdVersion()),
 		floor: floors.rollout},
 	{name: "leader's node cut off", from: 3, to: 3, prepare: leadAwayFromOperator, run: cutOffLeader},

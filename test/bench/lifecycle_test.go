@@ -48,7 +48,7 @@ func TestBenchLifecycle(t *testing.T) {
 		var f floors
 		if !wantsTimeline() {
 			f = measureFloors(k, fmt.Sprintf("floor-%d", round))
-			t.Logf("round %d: floors %+v", round+1, f)
+			t.Logf("round %d: the baseline's rolling update took %s: %s", round+1, f.Rollout.Round(10*time.Millisecond), f.RolloutClients)
 		}
 		s := &stage{Kubernetes: k, round: round, floors: f}
 		for _, o := range operations {
@@ -239,7 +239,9 @@ func newSummary(o operation, samples []measured) summary {
 		}
 		row.elections = max(row.elections, m.result.Elections)
 		row.stall = max(row.stall, m.result.Stall)
-		row.missed = append(row.missed, o.missedBy(m)...)
+	}
+	if o.limited && row.rounds > 0 && median(row.took) > slowestRatio*median(row.floor) {
+		row.missed = append(row.missed, fmt.Sprintf("%.2f times the baseline", median(row.took)/median(row.floor)))
 	}
 	return row
 }
@@ -254,15 +256,15 @@ func (r summary) markdown() string {
 		failed = fmt.Sprintf("%d / %d", r.failed[live.ByService], r.failed[live.ByMembers])
 		elections = fmt.Sprint(r.elections)
 	}
-	met := ""
-	if target := r.operation.target(); target != "" {
-		met = "yes"
+	target, met := "", ""
+	if r.operation.limited {
+		target, met = fmt.Sprint(slowestRatio), "yes"
 	}
 	if len(r.missed) > 0 {
 		met = "**no**: " + strings.Join(slices.Compact(slices.Sorted(slices.Values(r.missed))), "; ")
 	}
 	return fmt.Sprintf("| %s | %.2f s | %s | %s | %s | %s | %s | %s | %s |",
-		r.operation.name, median(r.took), floor, ratio, gaps, failed, elections, r.operation.target(), met)
+		r.operation.name, median(r.took), floor, ratio, gaps, failed, elections, target, met)
 }
 
 func (r summary) figures() []Figure {

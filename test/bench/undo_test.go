@@ -22,6 +22,9 @@ import (
 
 const deletedKeys, archivedChanges = 10_000, 1_000_000
 
+// slowestUndo is the target for a restore, as a multiple of [writePlainly].
+const slowestUndo = 1.5
+
 // TestBenchUndo finds and restores a deleted prefix in a database of 1 GB, whose archive has a million changes after its base backup. The cluster's
 // history is compacted, so everything is read from the store.
 func TestBenchUndo(t *testing.T) {
@@ -61,7 +64,12 @@ func TestBenchUndo(t *testing.T) {
 	k.Plugin("restore demo --prefix /app/ --wait --point-in-time " + deletion.Add(-time.Microsecond).Format(time.RFC3339Nano))
 	restored := time.Now()
 	stop()
-	concurrent, worst := <-written, workload.Finish().Worst()
+	concurrent := <-written
+	plain := writePlainly(t, etcd)
+	worst := workload.Finish().Worst()
+	if ratio := restored.Sub(searched).Seconds() / plain.Seconds(); ratio > slowestUndo {
+		t.Errorf("the restore took %.2f times as long as writing the keys; the target is %.1f", ratio, slowestUndo)
+	}
 	all, err := etcd.Get(t.Context(), "/app/", clientv3.WithPrefix())
 	if err != nil || all.Count != deletedKeys {
 		t.Fatalf("after the restore: %v, or not all %d keys", err, deletedKeys)
@@ -77,20 +85,41 @@ func TestBenchUndo(t *testing.T) {
 	}
 	figures := []Figure{
 		{Name: "history.seconds", Value: searched.Sub(began).Seconds(), Unit: "s"},
-		{Name: "restore.seconds", Value: restored.Sub(searched).Seconds(), Unit: "s"},
+		Against("restore.seconds", restored.Sub(searched).Seconds(), plain.Seconds(), "s"),
 		{Name: "concurrent", Value: float64(len(concurrent)), Unit: "writes"},
 		{Name: "overwritten", Value: float64(overwritten), Unit: "writes"},
 		{Name: "gap.max", Value: worst.LongestGap.Seconds(), Unit: "s"},
 		{Name: "history.memory.mib", Value: peakMemory("query"), Unit: "MiB"},
 		{Name: "restore.memory.mib", Value: peakMemory("run"), Unit: "MiB"},
 	}
-	figures = append(figures, undeleteNamespace(k, etcd)...)
+	t.Logf("writing the keys with 16 clients took %.1f s", plain.Seconds())
+	t.Run("namespace", func(t *testing.T) { figures = append(figures, undeleteNamespace(k.For(t), etcd)...) })
 	for _, figure := range figures {
 		t.Logf("%-18s %10.3f %s", figure.Name, figure.Value, figure.Unit)
 	}
 	if err := WriteResults("undo", figures); err != nil {
 		t.Fatal(err)
 	}
+}
+
+// writePlainly is the baseline: 16 clients write as many keys as the restore, of the same size.
+func writePlainly(t *testing.T, etcd *clientv3.Client) time.Duration {
+	t.Helper()
+	var writes errgroup.Group
+	writes.SetLimit(16)
+	began := time.Now()
+	for i := range deletedKeys {
+		writes.Go(func() error {
+			value := make([]byte, 1000)
+			_, _ = rand.Read(value[:500])
+			_, err := etcd.Put(t.Context(), fmt.Sprintf("/baseline/%05d", i), string(value))
+			return err
+		})
+	}
+	if err := writes.Wait(); err != nil {
+		t.Fatal(err)
+	}
+	return time.Since(began)
 }
 
 // undeleteNamespace restores a namespace with 1,000 objects under a running controller manager, again from the store alone.

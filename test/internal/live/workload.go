@@ -46,6 +46,14 @@ func (k *Kubernetes) StartWorkload(cluster string, options history.Options) *Wor
 	if len(found.Status.Endpoints) < 2 {
 		k.T.Fatalf("status.endpoints of %s is %v, want the Service and its members", cluster, found.Status.Endpoints)
 	}
+	return k.StartWorkloadAt(cluster, found.Status.Endpoints, options)
+}
+
+// StartWorkloadAt is [Kubernetes.StartWorkload] for any etcd with a Service named CLUSTER-client.
+func (k *Kubernetes) StartWorkloadAt(cluster string, endpoints []string, options history.Options) *Workload {
+	k.T.Helper()
+	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
+	defer cancel()
 	credentials, err := k.credentials(ctx, cluster+"-client")
 	if err != nil {
 		k.T.Fatal(err)
@@ -54,7 +62,7 @@ func (k *Kubernetes) StartWorkload(cluster string, options history.Options) *Wor
 	for _, name := range []string{ByService, ByMembers} {
 		config := clientv3.Config{DialTimeout: 5 * time.Second, DialKeepAliveTime: 10 * time.Second, DialKeepAliveTimeout: 2 * time.Second, PermitWithoutStream: true}
 		if name == ByMembers {
-			config.Endpoints = found.Status.Endpoints
+			config.Endpoints = endpoints
 		}
 		client, err := k.etcd(ctx, cluster+"-client", config)
 		if err != nil {
