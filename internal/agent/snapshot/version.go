@@ -23,7 +23,7 @@ func CheckVersion(path string) (unknown error) {
 	defer func() { _ = recover() }()
 	db, err := bbolt.Open(path, 0o600, &bbolt.Options{ReadOnly: true, Timeout: time.Second})
 	if err != nil {
-		return nil //nolint:nilerr // See above.
+		return nil
 	}
 	defer func() { _ = db.Close() }()
 	return db.View(func(tx *bbolt.Tx) error {

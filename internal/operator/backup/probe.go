@@ -40,7 +40,8 @@ func (r *Reader) probeTriggers(ctx context.Context, observed *Observed) error {
 	}
 	for i := range others {
 		other := Recorded(&others[i])
-		if at := other.Condition(v1alpha1.ConditionVerified).LastTransitionTime.Time; other.Missing() && others[i].Spec.ClusterRef == b.Spec.ClusterRef && at.After(observed.SuspectSince) {
+		at := other.Condition(v1alpha1.ConditionVerified).LastTransitionTime.Time
+		if other.Missing() && others[i].Spec.ClusterRef == b.Spec.ClusterRef && at.After(observed.SuspectSince) {
 			observed.SuspectSince = at
 		}
 	}

@@ -35,7 +35,7 @@ func tellIncidents(ctx context.Context, cluster *v1alpha1.EtcdCluster, before, n
 		case c.Explains():
 			what = "incident cause identified"
 		}
-		logger.Info(what, "incident", int(c.Number), "class", trouble.Class, "severity", trouble.Severity, "reason", c.Reason, "members", c.Members,
+		logger.Info(what, "incident", c.Number, "class", trouble.Class, "severity", trouble.Severity, "reason", c.Reason, "members", c.Members,
 			"why", c.Message, "since", state.LastStart(c.Incident), "times", c.Times, "restarts", c.Restarts, "withoutWrites", (time.Duration(c.SecondsWithoutWrites) * time.Second).String(), "done", c.Done)
 	}
 }

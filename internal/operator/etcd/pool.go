@@ -96,7 +96,7 @@ var errNoEtcd = errors.New("the response is not from etcd")
 // NewPool makes an empty pool.
 func NewPool() *Pool {
 	return &Pool{
-		clients: map[string]*sharedClient{},
+		clients:     map[string]*sharedClient{},
 		credentials: map[string]*Credentials{}, sessions: map[string]*session{},
 	}
 }
@@ -132,7 +132,6 @@ func (p *Pool) disconnect(address string) (end func()) {
 		}
 	}
 }
-
 
 // client returns the client for an address, which reconnects automatically. The caller calls done after its last use.
 func (p *Pool) client(address string) (c *sharedClient, done func(), err error) {

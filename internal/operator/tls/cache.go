@@ -86,7 +86,8 @@ func (r *Reader) certificates(c resources.Cluster) *certificateReader {
 // remember keeps a reader for the next look, if that is soon: if the cluster is being changed, or in trouble, and its certificates are not.
 func (r *Reader) remember(reader *certificateReader, recorded state.Report, planes []certificates.Plane) {
 	soon := slices.ContainsFunc(recorded.Conditions, func(condition state.Condition) bool {
-		return (condition.Type == v1alpha1.ConditionProgressing && (recorded.Rollout == nil || recorded.Rollout.Phase == v1alpha1.RolloutActive) || condition.Type == v1alpha1.ConditionDegraded) && condition.Status == state.True
+		waits := recorded.Rollout != nil && recorded.Rollout.Phase != v1alpha1.RolloutActive
+		return (condition.Type == v1alpha1.ConditionProgressing && !waits || condition.Type == v1alpha1.ConditionDegraded) && condition.Status == state.True
 	})
 	cached := &r.Memory.secrets
 	if !soon || slices.ContainsFunc(planes, func(p certificates.Plane) bool { return !p.IsSettled() }) {

@@ -84,7 +84,8 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 }
 
 func report(cluster *v1alpha1.EtcdCluster, c state.Condition) *reconcile.Result {
-	return reconcile.WithCondition(cluster, conditionFieldManager, c, state.EventIfNew(c, state.ClusterCondition(cluster, v1alpha1.ConditionCopied), c.Reason == v1alpha1.ReasonCopyFailing))
+	events := state.EventIfNew(c, state.ClusterCondition(cluster, v1alpha1.ConditionCopied), c.Reason == v1alpha1.ReasonCopyFailing)
+	return reconcile.WithCondition(cluster, conditionFieldManager, c, events)
 }
 
 func (r *Reconciler) writeProgress(cluster *v1alpha1.EtcdCluster, progress *v1alpha1.SecondaryStatus) reconcile.Step {

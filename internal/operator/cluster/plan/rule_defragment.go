@@ -150,7 +150,8 @@ func LacksRoom(v *state.View, m *state.MemberView) bool {
 // hadNoRoom is whether a member could not defragment its database within the last day, on a volume of the size that it still has.
 func hadNoRoom(v *state.View, m *state.MemberView) bool {
 	before, _ := v.Cluster.Recorded.Member(m.Name)
-	return state.ValueOf(before.NoRoomIn) > 0 && DatabaseVolume(m).Capacity <= state.ValueOf(before.NoRoomIn) && v.Now.Sub(state.TimeOf(before.DefragmentedAt)).Abs() < betweenDefragmentations
+	tooSmall := state.ValueOf(before.NoRoomIn)
+	return tooSmall > 0 && DatabaseVolume(m).Capacity <= tooSmall && v.Now.Sub(state.TimeOf(before.DefragmentedAt)).Abs() < betweenDefragmentations
 }
 
 // noRoom says what to do about a member that has no room to defragment its database.

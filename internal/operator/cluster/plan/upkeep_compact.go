@@ -133,7 +133,8 @@ func historyFills(v *state.View, least, inUse int64) bool {
 // compactsSoon is whether history fills the database, and there is some to remove.
 func compactsSoon(v *state.View) bool {
 	history, leader := v.Cluster.Recorded.History(), v.Leader()
-	return history.Compaction == v1alpha1.CompactionPeriodic && leader != nil && leader.Status.Revision > history.CompactedRevision && historyFills(v, state.ValueOf(history.LeastInUse), largestInUse(v))
+	return history.Compaction == v1alpha1.CompactionPeriodic && leader != nil && leader.Status.Revision > history.CompactedRevision &&
+		historyFills(v, state.ValueOf(history.LeastInUse), largestInUse(v))
 }
 
 // HistoryReport is what is remembered after this round. If something kept the history from being removed, that is still to be done.

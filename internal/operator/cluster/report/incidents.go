@@ -74,7 +74,8 @@ func trackIncidents(old, now state.Report, size int, at time.Time) []v1alpha1.In
 			if len(all) > 0 {
 				number = all[0].Number + 1
 			}
-			all, n = slices.Insert(all, 0, v1alpha1.Incident{Number: number, Reason: s.Reason, Message: state.FirstLine(s.Message, state.LongestIncident), StartedAt: state.TimeTo(at), Times: 1}), 0
+			message := state.FirstLine(s.Message, state.LongestIncident)
+			all, n = slices.Insert(all, 0, v1alpha1.Incident{Number: number, Reason: s.Reason, Message: message, StartedAt: state.TimeTo(at), Times: 1}), 0
 		}
 		see(&all[n], s, at)
 		seen[all[n].Number] = true
@@ -273,7 +274,8 @@ func IncidentChanges(old, now state.Report) []IncidentChange {
 		if n := slices.IndexFunc(old.Incidents, func(before v1alpha1.Incident) bool { return before.Number == i.Number }); n >= 0 {
 			change.Before = old.Incidents[n]
 		}
-		if change.Begins() || change.Explains() || state.Lasts(change.Before) != state.Lasts(i) || change.Before.Times != i.Times || state.Repeats(change.Before) != state.Repeats(i) {
+		if change.Begins() || change.Explains() || state.Lasts(change.Before) != state.Lasts(i) ||
+			change.Before.Times != i.Times || state.Repeats(change.Before) != state.Repeats(i) {
 			all = append(all, change)
 		}
 	}

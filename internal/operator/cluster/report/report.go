@@ -28,7 +28,7 @@ func Build(v *state.View, p plan.Plan) state.Report {
 		BootstrapMembers:   old.BootstrapMembers,
 		Endpoints:          v.Cluster.Spec.Endpoints,
 		Selector:           v.Cluster.Spec.Selector,
-		MemberCount:        int32(len(v.Etcd.List.Members)),
+		MemberCount:        int32(len(v.Etcd.List.Members)), //nolint:gosec // At most 32 members.
 		MeasuredAt:         state.TimeTo(v.Now),
 		Rollout:            rolloutReport(v, p),
 	}
@@ -38,7 +38,7 @@ func Build(v *state.View, p plan.Plan) state.Report {
 	if isOutsideSource(v, p) {
 		r.ClusterID = "" // spec.migration may still name another source.
 	}
-	if r.NextOrdinal = int32(v.NextOrdinal()); len(r.BootstrapMembers) == 0 && v.ClusterID == "" {
+	if r.NextOrdinal = int32(v.NextOrdinal()); len(r.BootstrapMembers) == 0 && v.ClusterID == "" { //nolint:gosec // It counts members.
 		r.NextOrdinal = old.NextOrdinal
 	}
 	if !v.Etcd.List.Known {
@@ -124,8 +124,8 @@ func memberReport(v *state.View, p plan.Plan, m *state.MemberView) v1alpha1.Memb
 	old, known := v.Cluster.Recorded.Member(m.Name)
 	r := v1alpha1.MemberStatus{
 		Name: m.Name, ID: old.ID, Version: old.Version, Role: roleOf(v, m, old.Role), Healthy: m.Healthy, HealthySince: state.TimeTo(v.Now), Message: m.Problem.Message,
-		Restarts: int32(m.Pod.Restarts), DefragmentedAt: old.DefragmentedAt, DefragmentedFor: old.DefragmentedFor, NoRoomIn: old.NoRoomIn,
-		SlowPodUID: plan.SlowPodUID(v, m),
+		DefragmentedAt: old.DefragmentedAt, DefragmentedFor: old.DefragmentedFor, NoRoomIn: old.NoRoomIn,
+		SlowPodUID: plan.SlowPodUID(v, m), Restarts: int32(m.Pod.Restarts), //nolint:gosec // Kubernetes counts them in an int32.
 	}
 	if fails(v, p, m) {
 		r.Reason = m.Problem.Reason

@@ -186,5 +186,6 @@ func (o Observation) report(d *Decision, phase v1alpha1.RestorePhase, reason sta
 		status = state.True
 	}
 	d.Report.Phase = phase
-	d.Report.Conditions = state.WithCondition(d.Report.Conditions, state.Following(state.Condition{Type: v1alpha1.ConditionComplete, Status: status, Reason: reason, Message: message}, o.Recorded.Condition(), o.Now))
+	c := state.Condition{Type: v1alpha1.ConditionComplete, Status: status, Reason: reason, Message: message}
+	d.Report.Conditions = state.WithCondition(d.Report.Conditions, state.Following(c, o.Recorded.Condition(), o.Now))
 }

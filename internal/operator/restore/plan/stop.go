@@ -67,7 +67,7 @@ func (o Observation) stopCluster(d *Decision) {
 func (o Observation) recordCluster(r *Report) {
 	if c := o.Cluster; len(c.Members) > 0 && c.ClusterID == o.Recorded.EarlierClusterID {
 		o.divide(r)
-		r.EarlierLearners = int32(c.Learners)
+		r.EarlierLearners = int32(c.Learners) //nolint:gosec // At most 16 members.
 	}
 	r.RaisedTo = max(o.Recorded.RaisedTo, o.unseenRevision())
 	o.recordAuth(r)
