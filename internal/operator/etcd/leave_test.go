@@ -81,4 +81,3 @@ func TestAPanicWhileAMemberIsWatched(t *testing.T) {
 		t.Error("it is not watched any more")
 	}
 }
-

@@ -214,7 +214,7 @@ func (p *Pool) newClient(address string) (*clientv3.Client, error) {
 	config := clientv3.Config{
 		Endpoints:            []string{address},
 		TLS:                  secured,
-		DialKeepAliveTime:    5 * time.Second,
+		DialKeepAliveTime:    10 * time.Second,
 		DialKeepAliveTimeout: 3 * time.Second,
 		MaxUnaryRetries:      1,
 		Logger:               zap.NewNop(),
@@ -242,9 +242,11 @@ func (p *Pool) Forget(address string) {
 	end()
 }
 
-// reach opens a connection to a member's machine.
+// reach opens a connection to a member's machine. TCP keepalive notices a network partition within 8 s, whereas gRPC
+// sends its own pings at most every 10 s.
 func reach(ctx context.Context, address string) (net.Conn, error) {
-	return (&net.Dialer{Timeout: reachedWithin}).DialContext(ctx, "tcp", address)
+	keepAlive := net.KeepAliveConfig{Enable: true, Idle: 5 * time.Second, Interval: 3 * time.Second, Count: 1}
+	return (&net.Dialer{Timeout: reachedWithin, KeepAliveConfig: keepAlive}).DialContext(ctx, "tcp", address)
 }
 
 // Close closes all connections. There are no new ones afterwards.

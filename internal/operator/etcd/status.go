@@ -176,10 +176,10 @@ func plainError(err error) string {
 		{"connection refused", "connection refused"}, {"no route to host", "no route to host"}, {"connection reset by peer", "connection reset by peer"},
 		{"i/o timeout", noAnswer}, {"context deadline exceeded", noAnswer},
 		// Without a quorum a member that starts listens, and answers nobody.
-		{"use of closed network connection", noAnswer}, {"client connection lost", noAnswer},
+		{"use of closed network connection", noAnswer}, {"connection timed out", noAnswer}, {"keepalive ping failed", noAnswer},
 		// One that does not want a connection may end it before it is asked, or while it is.
 		{"broken pipe", "connection reset by peer"}, {"EOF", "connection reset by peer"}, {"connection is unavailable", "connection reset by peer"},
-		{"http2: client conn ", "connection reset by peer"}, {"looked like an HTTP/1.1 header", errNoEtcd.Error()},
+		{"looked like an HTTP/1.1 header", errNoEtcd.Error()},
 		{"certificate", "TLS certificate verification failed"},
 	} {
 		if strings.Contains(text, known.part) {
