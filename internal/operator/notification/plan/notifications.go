@@ -95,10 +95,7 @@ type Decision struct {
 // Decide decides what is told next.
 func Decide(o Observation) Decision {
 	d := Decision{Status: o.status(), Condition: o.condition()}
-	if before := o.Condition; before.Reason != d.Condition.Reason {
-		failed := d.Condition.Reason == v1alpha1.ReasonNotificationsFail
-		d.Events = []state.Event{{Warning: failed, Reason: d.Condition.Reason, Message: d.Condition.Message}}
-	}
+	d.Events = state.EventIfNew(d.Condition, o.Condition, d.Condition.Reason == v1alpha1.ReasonNotificationsFail)
 	if o.Sent.UnderWay {
 		return d // The round after it decides.
 	}
