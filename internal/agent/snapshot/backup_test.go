@@ -145,13 +145,6 @@ func TestOtherBackupsAreRefused(t *testing.T) {
 		}
 	}
 	cut := func(b []byte) []byte { return b[:len(b)/2] }
-	flip := func(b []byte) []byte {
-		// A single bit of a zstd stream may have no effect on the decompressed data, which is then rightly accepted.
-		for i := range 64 {
-			b[len(b)/2+i] ^= 1
-		}
-		return b
-	}
 	more := func(b []byte) []byte { return append(b, 0) }
 	damaged := func(name string) string {
 		return fmt.Sprintf("the object %q in directory %s does not match the backup %q: ", objects[name], folder, name)
@@ -163,10 +156,10 @@ func TestOtherBackupsAreRefused(t *testing.T) {
 	}{
 		"cut off":              {"plain", "", edit("plain", cut), []string{damaged("plain"), "; choose another backup"}},
 		"empty":                {"plain", "", edit("plain", func([]byte) []byte { return nil }), []string{damaged("plain"), "; choose another backup"}},
-		"bits are wrong":       {"plain", "", edit("plain", flip), []string{damaged("plain"), "; choose another backup"}},
+		"bits are wrong":       {"plain", "", edit("plain", flipBits), []string{damaged("plain"), "; choose another backup"}},
 		"something is added":   {"plain", "", edit("plain", more), []string{damaged("plain"), "; choose another backup"}},
 		"encrypted, cut off":   {"secret", key.String(), edit("secret", cut), []string{damaged("secret"), "; choose another backup"}},
-		"encrypted, bits":      {"secret", key.String(), edit("secret", flip), []string{damaged("secret"), "; choose another backup"}},
+		"encrypted, bits":      {"secret", key.String(), edit("secret", flipBits), []string{damaged("secret"), "; choose another backup"}},
 		"the wrong key":        {"secret", identity(t).String(), nil, []string{"encrypted for " + key.Recipient().String() + ", and no matching private key was provided"}},
 		"no key":               {"secret", "", nil, []string{"encrypted for " + key.Recipient().String(), "provide a key that starts with AGE-SECRET-KEY-"}},
 		"another's content":    {"plain", "", func(t *testing.T) { replace(t, path("other", "snapshot"), path("plain", "snapshot")) }, []string{damaged("plain"), "; choose another backup"}},
@@ -458,4 +451,13 @@ func TestDigestsOfFileAndClusterAgree(t *testing.T) {
 			}
 		})
 	}
+}
+
+// flipBits damages a stored snapshot. A single bit of a zstd stream may have no effect on the decompressed data, which
+// is then rightly accepted.
+func flipBits(b []byte) []byte {
+	for i := range 64 {
+		b[len(b)/2+i] ^= 1
+	}
+	return b
 }

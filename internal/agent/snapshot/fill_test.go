@@ -305,7 +305,7 @@ func TestFillingThatIsRefused(t *testing.T) {
 			rewrite(t, snap, func(b []byte) []byte { return b[:len(b)/2] })
 		}, "choose another backup"},
 		"damaged": {func(t *testing.T, _ *snapshot.Manifest, _ *snapshot.Target) {
-			rewrite(t, snap, func(b []byte) []byte { b[len(b)/2] ^= 1; return b })
+			rewrite(t, snap, flipBits)
 		}, "choose another backup"},
 		"another's": {func(_ *testing.T, m *snapshot.Manifest, _ *snapshot.Target) {
 			m.Snapshot.SHA256 = strings.Repeat("0", 64)
