@@ -186,5 +186,5 @@ func (a Agent) cutOver(ctx context.Context, t task.Task) (task.Result, error) {
 	if err != nil {
 		return task.Result{}, classifyMirrorError(fmt.Errorf("cutting over to %s/%s: %w", t.Cluster.Namespace, t.Cluster.Name, err))
 	}
-	return task.Result{CutOver: new(task.Content(both))}, nil
+	return task.Result{CutOver: &both}, nil
 }

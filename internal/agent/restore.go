@@ -84,7 +84,7 @@ func (a Agent) checkRoom(t task.Task, base snapshot.Manifest, added int64) error
 func (a Agent) fill(ctx context.Context, s objectstore.Store, t task.Task) (task.Result, error) {
 	target := a.target(t)
 	if t.Restore != nil {
-		target.Declared = (*snapshot.Declared)(t.Restore.Declared)
+		target.Declared = t.Restore.Declared
 	}
 	earlier, frozen, baseName := int64(0), false, ""
 	err := a.withRestoreSource(ctx, s, t, func(from *restoreSource) (err error) {
@@ -124,7 +124,7 @@ func (a Agent) fill(ctx context.Context, s objectstore.Store, t task.Task) (task
 			"the volume had revision %d, but the restored data has only %d, so clients would keep stale data: the operator's clock is behind; correct it and create another EtcdRestore",
 			earlier, content.Revision)}
 	}
-	filled := &task.Filled{ClusterID: target.EtcdID(), Content: task.Content(content), Base: baseName}
+	filled := &task.Filled{ClusterID: target.EtcdID(), Content: content, Base: baseName}
 	if frozen {
 		filled.Earlier = earlier
 	}
@@ -342,7 +342,7 @@ func (a Agent) compare(ctx context.Context, t task.Task) (task.Result, error) {
 	if err != nil {
 		return task.Result{}, err
 	}
-	if task.Content(has) != want {
+	if has != want {
 		return task.Result{}, &FinalError{Differs: true, Err: fmt.Errorf(
 			"the restored cluster has %d keys with digest %s at revision %d according to member %s, but its volumes were restored with %d keys and digest %s",
 			has.Keys, has.Digest, want.Revision, member.Name, want.Keys, want.Digest)}

@@ -61,5 +61,5 @@ func (a Agent) revive(ctx context.Context, t task.Task) (task.Result, error) {
 	if err != nil {
 		return task.Result{}, err
 	}
-	return task.Result{Filled: &task.Filled{ClusterID: revived.ClusterID, Content: task.Content(content), Last: revived.Last}}, nil
+	return task.Result{Filled: &task.Filled{ClusterID: revived.ClusterID, Content: content, Last: revived.Last}}, nil
 }

@@ -18,3 +18,11 @@ func Size(bytes int64) string {
 	}
 	return strings.TrimSuffix(strconv.FormatFloat(size, 'f', 1, 64), ".0") + " " + units[0]
 }
+
+// Shorten truncates a text after a number of bytes, and marks that with an ellipsis.
+func Shorten(text string, length int) string {
+	if len(text) <= length {
+		return text
+	}
+	return strings.ToValidUTF8(text[:length], "") + "…"
+}

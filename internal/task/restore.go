@@ -61,7 +61,8 @@ type Origin struct {
 	Moment   time.Time `json:"moment,omitzero"`
 }
 
-// Content stands for what a cluster has at a revision.
+// Content identifies all keys of a cluster at a revision, with their values, versions, revisions and leases. Digest is
+// the sum of their hashes, so it does not depend on their order.
 type Content struct {
 	Revision int64  `json:"revision"`
 	Keys     int64  `json:"keys"`

@@ -4,7 +4,8 @@ import (
 	"encoding/json"
 	"fmt"
 	"time"
-	"unicode/utf8"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
 )
 
 // ExitFinal is the exit code for what would fail again, however often it is tried. Others are worth another try.
@@ -125,16 +126,7 @@ func (r Result) Encode() []byte {
 	return content
 }
 
-func shorten(problem string) string {
-	if len(problem) <= longestProblem {
-		return problem
-	}
-	cut := longestProblem
-	for !utf8.RuneStart(problem[cut]) {
-		cut--
-	}
-	return problem[:cut] + "…"
-}
+func shorten(problem string) string { return human.Shorten(problem, longestProblem) }
 
 // Decode reads a termination message. A message that is no result is the problem: the last words of the program that ran.
 func Decode(message string) Result {

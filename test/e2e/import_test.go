@@ -13,6 +13,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/guarantee"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/live"
 )
@@ -64,7 +65,7 @@ var _ = Describe("A new cluster", Label("import"), func() {
 })
 
 // digest is all that an etcd has.
-func (b backups) digest(etcd *clientv3.Client) snapshot.Content {
+func (b backups) digest(etcd *clientv3.Client) task.Content {
 	GinkgoHelper()
 	ctx, cancel := context.WithTimeout(context.Background(), patience)
 	defer cancel()

@@ -6,11 +6,11 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 
 	"go.etcd.io/etcd/api/v3/mvccpb"
 	clientv3 "go.etcd.io/etcd/client/v3"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -127,24 +127,17 @@ func (p Plan) Outcome() task.KeyOutcome {
 				continue
 			}
 			if *group.count++; len(outcome.Examples) < exampleCount {
-				outcome.Examples = append(outcome.Examples, string(step.Kind)+" "+shorten(step.name(), exampleLength))
+				outcome.Examples = append(outcome.Examples, string(step.Kind)+" "+human.Shorten(step.name(), exampleLength))
 			}
 		}
 	}
 	complete := len(p.Warnings) < warningCount
 	for _, warning := range p.Warnings[:min(len(p.Warnings), warningCount-1)] {
 		warning = task.EscapeKey(warning)
-		outcome.Warnings, complete = append(outcome.Warnings, shorten(warning, warningLength)), complete && len(warning) <= warningLength
+		outcome.Warnings, complete = append(outcome.Warnings, human.Shorten(warning, warningLength)), complete && len(warning) <= warningLength
 	}
 	if !complete {
 		outcome.Warnings = append(outcome.Warnings, "this list is shortened; kubectl etcd restore rollback NAME --dry-run prints all warnings, and changes nothing")
 	}
 	return outcome
-}
-
-func shorten(text string, length int) string {
-	if len(text) <= length {
-		return text
-	}
-	return strings.ToValidUTF8(text[:length], "") + "..."
 }

@@ -8,7 +8,7 @@ import (
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // CutOverOptions say how long it is waited.
@@ -32,35 +32,35 @@ func (o CutOverOptions) withDefaults() CutOverOptions {
 
 // CutOver waits until nobody writes to the source any more and the target has all of it, while a mirror runs elsewhere, and
 // compares them. It is what both have. An error is [Final] if they differ; others are worth another try.
-func CutOver(ctx context.Context, source, target *clientv3.Client, o CutOverOptions) (snapshot.Content, error) {
+func CutOver(ctx context.Context, source, target *clientv3.Client, o CutOverOptions) (task.Content, error) {
 	o = o.withDefaults()
 	deadline := time.Now().Add(o.Limit)
 	for {
 		revision, err := waitUntilQuiet(ctx, source, target, o, deadline)
 		if err != nil {
-			return snapshot.Content{}, err
+			return task.Content{}, err
 		}
 		sourceContent, targetContent, err := digests(ctx, source, target, revision)
 		if err != nil {
-			return snapshot.Content{}, err
+			return task.Content{}, err
 		}
 		if sourceContent != targetContent {
-			return snapshot.Content{}, fmt.Errorf("%w: %s", ErrDiverged, differ(sourceContent, targetContent))
+			return task.Content{}, fmt.Errorf("%w: %s", ErrDiverged, differ(sourceContent, targetContent))
 		}
 		// Revisions that were written meanwhile have to be compared as well.
 		after, err := ask(ctx, source)
 		if err != nil {
-			return snapshot.Content{}, fmt.Errorf("querying the revision of the source: %w", err)
+			return task.Content{}, fmt.Errorf("querying the revision of the source: %w", err)
 		}
 		reached, err := ask(ctx, target)
 		if err != nil {
-			return snapshot.Content{}, fmt.Errorf("querying the revision of the target: %w", err)
+			return task.Content{}, fmt.Errorf("querying the revision of the target: %w", err)
 		}
 		if after.revision == revision && reached.revision == revision {
 			return sourceContent, nil
 		}
 		if time.Now().After(deadline) {
-			return snapshot.Content{}, fmt.Errorf(
+			return task.Content{}, fmt.Errorf(
 				"the source is still receiving writes: it went from revision %d to %d during verification. Stop its clients and retry", revision, after.revision)
 		}
 	}

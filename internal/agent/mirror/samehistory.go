@@ -18,6 +18,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/stream"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // eventLimit is how long a member may take to send what a revision did. It needs about 100 ms.
@@ -133,7 +134,7 @@ func (m *Mirror) compare(ctx context.Context, revision int64) error {
 }
 
 // digests are what both have at a revision.
-func digests(ctx context.Context, source, target *clientv3.Client, revision int64) (sourceContent, targetContent snapshot.Content, err error) {
+func digests(ctx context.Context, source, target *clientv3.Client, revision int64) (sourceContent, targetContent task.Content, err error) {
 	var sourceErr, targetErr error
 	var reading sync.WaitGroup
 	reading.Go(func() { sourceContent, sourceErr = snapshot.DigestCluster(ctx, source, revision) })
@@ -148,7 +149,7 @@ func digests(ctx context.Context, source, target *clientv3.Client, revision int6
 	return sourceContent, targetContent, errors.Join(sourceErr, targetErr)
 }
 
-func differ(source, target snapshot.Content) string {
+func differ(source, target task.Content) string {
 	return fmt.Sprintf("at revision %d the source has %d keys with the digest %s, and the target %d with %s",
 		source.Revision, source.Keys, source.Digest, target.Keys, target.Digest)
 }

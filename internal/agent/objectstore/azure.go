@@ -87,9 +87,6 @@ func (a *Azure) doBlob(ctx context.Context, name string, request func(*blockblob
 // Put implements Store. The server makes the object visible when it gets the list of its blocks, under the condition that
 // the name is free. Blocks that are in no list cannot be removed; the server does so after a week.
 func (a *Azure) Put(ctx context.Context, name string, from io.Reader) error {
-	if err := checkName(name); err != nil {
-		return err
-	}
 	return a.failed("writing", name, putNew(ctx, a, name, from, func(from *content) error { return a.write(ctx, name, from) }))
 }
 

@@ -118,9 +118,6 @@ func (g *GCS) key(name string) string { return path.Join(g.options.Prefix, name)
 // Put implements Store. The server makes the object visible when the upload is finished, under the condition that the name
 // is free. An upload that failed is canceled.
 func (g *GCS) Put(ctx context.Context, name string, from io.Reader) error {
-	if err := checkName(name); err != nil {
-		return err
-	}
 	return g.failed("writing", name, putNew(ctx, g, name, from, func(from *content) error { return g.write(ctx, name, from) }))
 }
 

@@ -92,9 +92,6 @@ func (s *S3) key(name string) string { return path.Join(s.options.Prefix, name) 
 // Put implements Store. The server makes the object visible when it has all parts, under the condition that the name is
 // free. The parts of an upload that failed are removed.
 func (s *S3) Put(ctx context.Context, name string, from io.Reader) error {
-	if err := checkName(name); err != nil {
-		return err
-	}
 	return s.failed("writing", name, putNew(ctx, s, name, from, func(from *content) error { return s.write(ctx, name, from) }))
 }
 

@@ -176,8 +176,8 @@ func fill(from io.Reader, buffer []byte) (int, error) {
 	}
 }
 
-// putNew has something written if its name is free. The look comes before the condition at the end of the upload: it
-// spares the upload, and not all servers know the condition.
+// putNew writes an object if Stat finds its name valid and unused. That avoids a needless upload, and not all servers
+// support the condition at the end of one.
 func putNew(ctx context.Context, s Store, name string, from io.Reader, write func(*content) error) error {
 	switch _, err := s.Stat(ctx, name); {
 	case err == nil:

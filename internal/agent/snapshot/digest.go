@@ -11,15 +11,9 @@ import (
 
 	"go.etcd.io/bbolt"
 	"go.etcd.io/etcd/api/v3/mvccpb"
-)
 
-// Content stands for all keys of a cluster at a revision: with values, versions, revisions and leases.
-type Content struct {
-	Revision int64
-	Keys     int64
-	// Digest does not depend on the order of the keys: it is the sum of their hashes.
-	Digest string
-}
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
+)
 
 // digest adds up hashes of keys.
 type digest struct {
@@ -49,33 +43,33 @@ func (d *digest) add(kv *mvccpb.KeyValue) {
 	d.keys++
 }
 
-func (d *digest) content(revision int64) Content {
-	return Content{Revision: revision, Keys: d.keys, Digest: hex.EncodeToString(d.sum[:])}
+func (d *digest) content(revision int64) task.Content {
+	return task.Content{Revision: revision, Keys: d.keys, Digest: hex.EncodeToString(d.sum[:])}
 }
 
 // DigestFile tells what is in etcd's database of a data directory, which no etcd may have open. Its memory grows with the keys that were changed since
 // etcd has last compacted: up to 50 bytes for each.
-func DigestFile(data string) (Content, error) {
+func DigestFile(data string) (task.Content, error) {
 	path := databaseOf(data)
 	db, err := bbolt.Open(path, 0o600, &bbolt.Options{ReadOnly: true, Timeout: time.Second})
 	if err != nil {
-		return Content{}, fmt.Errorf("the database %s cannot be read: %w", path, err)
+		return task.Content{}, fmt.Errorf("the database %s cannot be read: %w", path, err)
 	}
 	defer func() { _ = db.Close() }()
 	ReadAround(db)
-	var found Content
+	var found task.Content
 	err = db.View(func(tx *bbolt.Tx) error {
 		found, err = digestRows(tx)
 		return err
 	})
 	if err != nil {
-		return Content{}, fmt.Errorf("the database %s: %w", path, err)
+		return task.Content{}, fmt.Errorf("the database %s: %w", path, err)
 	}
 	return found, nil
 }
 
 // digestRows goes through the rows of the keys. They are in the order of revisions: the first that is met from the end is what became of a key.
-func digestRows(tx *bbolt.Tx) (Content, error) {
+func digestRows(tx *bbolt.Tx) (task.Content, error) {
 	d, last := newDigest(), int64(0)
 	var compacted int64
 	if meta := tx.Bucket(metaBucket); meta != nil {
@@ -87,10 +81,10 @@ func digestRows(tx *bbolt.Tx) (Content, error) {
 	for name, row := rows.Last(); name != nil; name, row = rows.Prev() {
 		// See [RowName].
 		if len(name) < 17 {
-			return Content{}, fmt.Errorf("its row %x is not a revision", name)
+			return task.Content{}, fmt.Errorf("its row %x is not a revision", name)
 		}
 		if err := ReadRow(row, &kv); err != nil {
-			return Content{}, fmt.Errorf("its row %x is not a key: %w", name, err)
+			return task.Content{}, fmt.Errorf("its row %x is not a key: %w", name, err)
 		}
 		revision, deleted := RevisionOf(name), len(name) > 17
 		last = max(last, revision)

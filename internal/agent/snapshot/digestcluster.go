@@ -9,6 +9,8 @@ import (
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 const (
@@ -20,7 +22,7 @@ const (
 )
 
 // DigestCluster tells what a cluster serves at a revision.
-func DigestCluster(ctx context.Context, client *clientv3.Client, revision int64) (Content, error) {
+func DigestCluster(ctx context.Context, client *clientv3.Client, revision int64) (task.Content, error) {
 	all := clientv3.RetryKVClient(client)
 	some := clientv3.NewKVFromKVClient(smallAnswers{all}, client)
 	found, err := digestPages(revision, func(from, end string, limit int64) (*clientv3.GetResponse, error) {
@@ -31,7 +33,7 @@ func DigestCluster(ctx context.Context, client *clientv3.Client, revision int64)
 		return kv.Get(ctx, from, clientv3.WithRange(end), clientv3.WithRev(revision), clientv3.WithLimit(limit))
 	})
 	if err != nil {
-		return Content{}, fmt.Errorf("the keys of the cluster at revision %d: %w", revision, err)
+		return task.Content{}, fmt.Errorf("the keys of the cluster at revision %d: %w", revision, err)
 	}
 	return found, nil
 }
@@ -45,7 +47,7 @@ func (s smallAnswers) Range(ctx context.Context, r *etcdserverpb.RangeRequest, o
 
 // digestPages gets all keys, page by page. With each page, etcd up to 3.6 counts how many keys there are from its beginning to the end of the range
 // that is asked for. So that this does not grow with the square of their number, a range is about as long as the page before needed.
-func digestPages(revision int64, get func(from, end string, limit int64) (*clientv3.GetResponse, error)) (Content, error) {
+func digestPages(revision int64, get func(from, end string, limit int64) (*clientv3.GetResponse, error)) (task.Content, error) {
 	const first, beyondAll = "\x00", "\x00"
 	d, limit := newDigest(), int64(pageOfKeys)
 	from, common, span := first, 0, 256
@@ -57,7 +59,7 @@ func digestPages(revision int64, get func(from, end string, limit int64) (*clien
 			continue
 		}
 		if err != nil {
-			return Content{}, err
+			return task.Content{}, err
 		}
 		size := 0
 		for _, kv := range page.Kvs {

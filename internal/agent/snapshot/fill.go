@@ -18,6 +18,7 @@ import (
 	"syscall"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // margin is what etcd needs on a volume beside the database: a segment of its WAL, and the one it makes in advance.
@@ -48,7 +49,7 @@ type Target struct {
 	// DisableAuth turns authentication off in what is restored, for a cluster that is to ask nobody.
 	DisableAuth bool
 	// Declared, if set, are the users and roles in the current spec. Those removed from the spec since the backup are not restored.
-	Declared *Declared
+	Declared *task.Declared
 	// Etcdutl is the program of the minor that the cluster will have.
 	Etcdutl string
 	// Prepare, if there is one, may change the database after it was downloaded and checked. Added is how many bytes that adds, at least.
@@ -99,7 +100,7 @@ type Source struct {
 // after an error, and after it was killed: what is prepared already is recognized, and what is unfinished is made anew. Before, it
 // removes what earlier restores have left, which takes space.
 func Fill(ctx context.Context, s objectstore.Store, m Manifest, identities string, t Target) error {
-	removed, err := t.Declared.removedSince(m)
+	removed, err := removedSince(m, t.Declared)
 	if err != nil {
 		return err
 	}
@@ -184,7 +185,7 @@ func (t Target) fill(ctx context.Context, from Source) error {
 			return err
 		}
 		// The staging itself has to be found again, too.
-		if err := syncOne(filepath.Dir(p.live)); err != nil {
+		if err := SyncPath(filepath.Dir(p.live)); err != nil {
 			return err
 		}
 	}
@@ -313,7 +314,7 @@ func (t Target) mark(f filled) error {
 	if err := os.WriteFile(unfinished, content, 0o600); err != nil {
 		return err
 	}
-	if err := syncOne(unfinished); err != nil {
+	if err := SyncPath(unfinished); err != nil {
 		return err
 	}
 	return move(unfinished, t.markerPath())

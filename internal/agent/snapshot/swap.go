@@ -139,7 +139,7 @@ func (t Target) remove() (marked bool, err error) {
 	switch err := os.Remove(t.markerPath()); {
 	case err == nil:
 		marked = true
-		if err := syncOne(t.Staging()); err != nil {
+		if err := SyncPath(t.Staging()); err != nil {
 			return marked, err
 		}
 	case !errors.Is(err, fs.ErrNotExist):
@@ -151,7 +151,7 @@ func (t Target) remove() (marked bool, err error) {
 				return marked, err
 			}
 		}
-		if err := syncOne(filepath.Dir(p.live)); err != nil {
+		if err := SyncPath(filepath.Dir(p.live)); err != nil {
 			return marked, err
 		}
 	}
@@ -176,7 +176,7 @@ func (t Target) moveAll(ctx context.Context, moves [][2]string) error {
 			if err := os.Mkdir(folder, 0o700); err != nil {
 				return err
 			}
-			if err := syncOne(filepath.Dir(folder)); err != nil {
+			if err := SyncPath(filepath.Dir(folder)); err != nil {
 				return err
 			}
 		}
@@ -217,10 +217,10 @@ func move(from, to string) error {
 	if err := os.Rename(from, to); err != nil {
 		return err
 	}
-	if err := syncOne(filepath.Dir(to)); err != nil {
+	if err := SyncPath(filepath.Dir(to)); err != nil {
 		return err
 	}
-	return syncOne(filepath.Dir(from))
+	return SyncPath(filepath.Dir(from))
 }
 
 // exists takes what cannot be looked at for there: then nothing is put in its place.
@@ -235,11 +235,12 @@ func syncAll(folder string) error {
 		if err != nil {
 			return err
 		}
-		return syncOne(path)
+		return SyncPath(path)
 	})
 }
 
-func syncOne(path string) error {
+// SyncPath flushes a file or a directory to disk.
+func SyncPath(path string) error {
 	file, err := os.Open(path)
 	if err != nil {
 		return err

@@ -9,6 +9,8 @@ import (
 	"go.etcd.io/bbolt"
 	"go.etcd.io/etcd/api/v3/authpb"
 	"google.golang.org/protobuf/proto"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // Buckets in etcd's database (server/storage/schema/bucket.go).
@@ -17,15 +19,9 @@ var (
 	rolesBucket = []byte("authRoles")
 )
 
-// Declared lists the users and roles in the spec of an EtcdCluster.
-type Declared struct {
-	Cluster      string
-	Users, Roles []string
-}
-
 // removedSince returns the users and roles that the spec had at the time of the backup and no longer has. The spec of a cluster with
 // another name does not show what was removed.
-func (now *Declared) removedSince(m Manifest) (removed Declared, err error) {
+func removedSince(m Manifest, now *task.Declared) (removed task.Declared, err error) {
 	if now == nil || now.Cluster != m.Cluster.Name || len(m.Spec) == 0 {
 		return removed, nil
 	}
@@ -59,7 +55,7 @@ func (now *Declared) removedSince(m Manifest) (removed Declared, err error) {
 
 // deleteUsersAndRoles deletes users and roles from a database that no etcd has open. Like etcd, it also revokes the roles from the
 // remaining users. The auth revision stays, so the JWTs of those users remain valid.
-func deleteUsersAndRoles(database string, removed Declared) (err error) {
+func deleteUsersAndRoles(database string, removed task.Declared) (err error) {
 	if len(removed.Users)+len(removed.Roles) == 0 {
 		return nil
 	}

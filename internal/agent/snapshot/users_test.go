@@ -8,6 +8,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 func TestFill_DropsUsersAndRolesRemovedFromSpec(t *testing.T) {
@@ -40,7 +41,7 @@ func TestFill_DropsUsersAndRolesRemovedFromSpec(t *testing.T) {
 	} {
 		target := targets(t, source.programs)[0]
 		target.InitialCluster = map[string][]string{target.Member: target.InitialCluster[target.Member]}
-		target.Declared = &snapshot.Declared{Cluster: cluster, Users: []string{"kept"}, Roles: []string{"kept"}}
+		target.Declared = &task.Declared{Cluster: cluster, Users: []string{"kept"}, Roles: []string{"kept"}}
 		if err := errors.Join(snapshot.Fill(t.Context(), s, made, "", target), snapshot.Swap(t.Context(), target)); err != nil {
 			t.Fatal(err)
 		}

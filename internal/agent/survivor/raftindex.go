@@ -180,13 +180,13 @@ func activateStagedWAL(walDir string) error {
 	if err != nil || len(staged) == 0 {
 		return err
 	}
-	if err := errors.Join(removeAll(filepath.Join(walDir, "*.wal")), syncDirectory(walDir)); err != nil {
+	if err := errors.Join(removeAll(filepath.Join(walDir, "*.wal")), snapshot.SyncPath(walDir)); err != nil {
 		return err
 	}
 	if err := os.Rename(staged[0], strings.TrimSuffix(staged[0], stagedSuffix)); err != nil {
 		return err
 	}
-	return syncDirectory(walDir)
+	return snapshot.SyncPath(walDir)
 }
 
 func removeAll(pattern string) error {
@@ -205,15 +205,7 @@ func writeSynced(path string, write func(*bufio.Writer)) error {
 	}
 	to := bufio.NewWriterSize(file, 1<<20)
 	write(to)
-	return errors.Join(to.Flush(), file.Sync(), file.Close(), syncDirectory(filepath.Dir(path)))
-}
-
-func syncDirectory(path string) error {
-	directory, err := os.Open(path)
-	if err != nil {
-		return err
-	}
-	return errors.Join(directory.Sync(), directory.Close())
+	return errors.Join(to.Flush(), file.Sync(), file.Close(), snapshot.SyncPath(filepath.Dir(path)))
 }
 
 func appendBytes(message []byte, field protowire.Number, value []byte) []byte {

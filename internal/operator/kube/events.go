@@ -9,19 +9,15 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/fields"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
 )
 
 // longestMessage bounds what is quoted from elsewhere.
 const longestMessage = 400
 
 // Shorten truncates text from Kubernetes for a status message.
-func Shorten(text string) string {
-	text = strings.TrimSpace(text)
-	if len(text) > longestMessage {
-		return strings.ToValidUTF8(text[:longestMessage], "") + "…"
-	}
-	return text
-}
+func Shorten(text string) string { return human.Shorten(strings.TrimSpace(text), longestMessage) }
 
 // WarningsLast is for how long a warning counts.
 const WarningsLast = 20 * time.Minute

@@ -16,6 +16,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/guarantee"
 )
 
@@ -77,7 +78,7 @@ func (s *scene) letsIn() (members int) {
 }
 
 // digest is all that an etcd has.
-func (s *scene) digest(connection *clientv3.Client) snapshot.Content {
+func (s *scene) digest(connection *clientv3.Client) task.Content {
 	s.Helper()
 	now, err := connection.Get(s.Context(), "x")
 	if err != nil {
