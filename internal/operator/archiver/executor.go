@@ -26,13 +26,7 @@ func (r *Reconciler) execute(o Observed, d plan.Decision) *reconcile.Result {
 	if !d.ApplyDeployment {
 		return result
 	}
-	apply := func(ctx context.Context) error {
-		wanted, err := Deployment(o.Cluster, r.Reader.Agents)
-		if err != nil {
-			return err
-		}
-		return jobs.ApplyDeployment(ctx, r.Writer, o.Cluster, wanted, o.Live)
-	}
+	apply := r.Reader.Agents.ApplyStep(r.Writer, o.Cluster, Deployment, o.Live)
 	return jobs.ApplyAndReport(r.Frame, result, apply, func(cause string) *reconcile.Result {
 		return conditionResult(cluster, plan.Refused(o.Observation, cause))
 	})

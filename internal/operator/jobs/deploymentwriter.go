@@ -39,6 +39,20 @@ func RemoveDeployment(ctx context.Context, w *kube.Writer, live *appsv1.Deployme
 	return w.DeleteExactly(ctx, "Deployment", live, live.UID, client.PropagationPolicy(metav1.DeletePropagationBackground))
 }
 
+// DeploymentBuilder returns the desired Deployment of an archiver, a copier or a mirror.
+type DeploymentBuilder func(resources.Cluster, Agents) (*appsv1.Deployment, error)
+
+// ApplyStep returns a step that builds and applies a Deployment.
+func (a Agents) ApplyStep(w *kube.Writer, c resources.Cluster, build DeploymentBuilder, live *appsv1.Deployment) reconcile.Step {
+	return func(ctx context.Context) error {
+		wanted, err := build(c, a)
+		if err != nil {
+			return err
+		}
+		return ApplyDeployment(ctx, w, c, wanted, live)
+	}
+}
+
 // ApplyAndReport has the Deployment of an archiver or a mirror be as it is to, and then reports what was seen of it, or why it cannot be so. Only one of the two is
 // reported: each change of the status starts another round, and the two would replace each other for ever.
 func ApplyAndReport(r *reconcile.Frame, seen *reconcile.Result, apply reconcile.Step, refused func(why string) *reconcile.Result) *reconcile.Result {

@@ -55,7 +55,8 @@ func (r *MirrorReconciler) Plan(ctx context.Context, name client.ObjectKey) (*re
 	if !d.ApplyDeployment {
 		return result, nil
 	}
-	return jobs.ApplyAndReport(r.Frame, result, func(ctx context.Context) error { return r.apply(ctx, o) }, func(cause string) *reconcile.Result {
+	apply := r.Agents.ApplyStep(r.Writer, o.cluster, MirrorDeployment, o.live)
+	return jobs.ApplyAndReport(r.Frame, result, apply, func(cause string) *reconcile.Result {
 		return conditionResult(cluster, plan.MirrorRefused(o.Mirror, cause))
 	}), nil
 }

@@ -14,14 +14,6 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
-func (r *MirrorReconciler) apply(ctx context.Context, o *observedMirror) error {
-	wanted, err := MirrorDeployment(o.cluster, r.Agents)
-	if err != nil {
-		return err
-	}
-	return jobs.ApplyDeployment(ctx, r.Writer, o.cluster, wanted, o.live)
-}
-
 func (r *MirrorReconciler) execute(ctx context.Context, o *observedMirror, action plan.Action) error {
 	switch action {
 	case plan.AdmitClients:

@@ -71,13 +71,7 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 	if !d.Apply {
 		return result, nil
 	}
-	apply := func(ctx context.Context) error {
-		wanted, err := deployment(c, r.Agents)
-		if err != nil {
-			return err
-		}
-		return jobs.ApplyDeployment(ctx, r.Writer, c, wanted, live)
-	}
+	apply := r.Agents.ApplyStep(r.Writer, c, deployment, live)
 	return jobs.ApplyAndReport(r.Frame, result, apply, func(cause string) *reconcile.Result {
 		return report(cluster, o.Failing("cannot apply the copier's Deployment: "+cause))
 	}), nil
