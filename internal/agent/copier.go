@@ -12,6 +12,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"k8s.io/apimachinery/pkg/util/wait"
+
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/secondary"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/errtext"
@@ -64,7 +66,8 @@ func (a Agent) copy(ctx context.Context, primary objectstore.Store, t task.Task)
 }
 
 func copyLoop(ctx context.Context, copier *secondary.Copier, interval time.Duration, progress *atomic.Pointer[task.Copied], report func(error)) {
-	for tidied := time.Now(); ; {
+	tidied := time.Now()
+	wait.UntilWithContext(ctx, func(ctx context.Context) {
 		started, next := time.Now(), task.Copied{Until: progress.Load().Until}
 		expired, err := copier.Sync(ctx, started)
 		if err == nil {
@@ -80,10 +83,5 @@ func copyLoop(ctx context.Context, copier *secondary.Copier, interval time.Durat
 			next.Problem = errtext.Line(err)
 		}
 		progress.Store(&next)
-		select {
-		case <-ctx.Done():
-			return
-		case <-time.After(interval):
-		}
-	}
+	}, interval)
 }

@@ -235,10 +235,8 @@ func (s Sources) awaitArchive(ctx context.Context, at time.Time) (revision int64
 		if passed && current == last.Last {
 			return current, nil
 		}
-		select {
-		case <-ctx.Done():
-			return 0, ctx.Err()
-		case <-time.After(time.Second):
+		if err := pause(ctx, time.Second); err != nil {
+			return 0, err
 		}
 	}
 	return 0, nil

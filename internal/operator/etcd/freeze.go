@@ -11,6 +11,7 @@ import (
 	"go.etcd.io/etcd/api/v3/etcdserverpb"
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"google.golang.org/grpc"
+	"k8s.io/apimachinery/pkg/util/wait"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
@@ -48,19 +49,14 @@ func Freeze(ctx context.Context, endpoints []Endpoint, mark uint64, snapshotCoun
 	if err := pool.alarm(ctx, endpoints, etcdserverpb.AlarmRequest_ACTIVATE, mark); err != nil {
 		return err
 	}
-	patience, cancel := context.WithTimeout(ctx, freezeGracePeriod)
-	defer cancel()
-	for {
-		unaware := func(s state.MemberStatus) bool { return !slices.Contains(s.AlarmIDs, ID(mark)) }
-		if !slices.ContainsFunc(pool.Observe(patience, endpoints).Statuses, unaware) {
-			return nil
-		}
-		select {
-		case <-patience.Done():
-			return errors.New("not all members have applied the alarm that blocks writes")
-		case <-time.After(20 * time.Millisecond):
-		}
+	unaware := func(s state.MemberStatus) bool { return !slices.Contains(s.AlarmIDs, ID(mark)) }
+	applied := func(ctx context.Context) (bool, error) {
+		return !slices.ContainsFunc(pool.Observe(ctx, endpoints).Statuses, unaware), nil
 	}
+	if wait.PollUntilContextTimeout(ctx, 20*time.Millisecond, freezeGracePeriod, true, applied) != nil {
+		return errors.New("not all members have applied the alarm that blocks writes")
+	}
+	return nil
 }
 
 // Unfreeze takes that back.

@@ -9,6 +9,7 @@ import (
 	"go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	clientv3 "go.etcd.io/etcd/client/v3"
+	"k8s.io/apimachinery/pkg/util/wait"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/together"
 )
@@ -122,7 +123,7 @@ func (w *Watcher) Close() {
 // an operator that has just started would look at each of its clusters twice.
 func (w *Watcher) follow(ctx context.Context, cluster, address string, serves bool) {
 	up, learns, began := false, false, time.Now()
-	for ctx.Err() == nil {
+	wait.UntilWithContext(ctx, func(ctx context.Context) {
 		err := w.stream(ctx, address, func() {
 			up = true
 			if !serves || time.Since(began) > callTimeout {
@@ -136,11 +137,7 @@ func (w *Watcher) follow(ctx context.Context, cluster, address string, serves bo
 			w.notify(cluster)
 		}
 		up = false
-		select {
-		case <-ctx.Done():
-		case <-time.After(rewatchEvery):
-		}
-	}
+	}, rewatchEvery)
 }
 
 // isLearner is whether a member refuses a watch since it has no vote yet. Nothing else tells that it has begun to answer: it does so seconds after

@@ -4,11 +4,10 @@ import (
 	"errors"
 	"fmt"
 	"hash/maphash"
-	"sync"
 	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
@@ -32,20 +31,19 @@ const (
 	toldFrom     = 8 * time.Second
 )
 
-// contests remember what was written last to each object, by its UID. To forget one only means to write once more.
-type contests struct {
-	mutex   sync.Mutex
-	objects map[types.UID]contest
-	// cleared is when those were last dropped that count no more.
-	cleared time.Time
-}
-
-// contest is how often in a row the same was written to an object. Most objects are written once, so that a thousand clusters leave many: written only stands
-// for what that was.
+// contest counts how often in a row the same content was written to an object. written is the hash of that content.
 type contest struct {
 	written uint64
 	last    time.Time
 	times   int
+}
+
+// lastWrite returns the contest of an object. Forgetting one only costs another write.
+func (w *Writer) lastWrite(live client.Object) contest {
+	w.initialize.Do(func() { w.contests = cache.NewExpiring() })
+	found, _ := w.contests.Get(live.GetUID())
+	last, _ := found.(contest)
+	return last
 }
 
 // seed is for what stands for texts that were written.
@@ -86,10 +84,8 @@ func (w *Writer) MayWriteAgain(live client.Object, written string, describe func
 	if live.GetUID() == "" {
 		return nil
 	}
-	w.contests.mutex.Lock()
-	defer w.contests.mutex.Unlock()
 	now, text := time.Now(), maphash.String(seed, written)
-	before := w.contests.objects[live.GetUID()]
+	before := w.lastWrite(live)
 	if before.written != text {
 		before = contest{written: text}
 	}
@@ -102,34 +98,16 @@ func (w *Writer) MayWriteAgain(live client.Object, written string, describe func
 	} else if since >= max(2*pause, time.Minute) {
 		before.times = 0
 	}
-	w.contests.clear(now)
-	w.contests.objects[live.GetUID()] = contest{written: text, last: now, times: before.times + 1}
+	w.contests.Set(live.GetUID(), contest{written: text, last: now, times: before.times + 1}, 2*longestPause)
 	return nil
 }
 
 // NotWritten takes back that something was written to an object: the API server has refused it, and nobody has taken anything away.
 func (w *Writer) NotWritten(live client.Object) {
-	w.contests.mutex.Lock()
-	defer w.contests.mutex.Unlock()
-	if counted := w.contests.objects[live.GetUID()]; counted.times > 0 {
+	if counted := w.lastWrite(live); counted.times > 0 {
 		counted.times--
-		w.contests.objects[live.GetUID()] = counted
+		w.contests.Set(live.GetUID(), counted, 2*longestPause)
 	}
-}
-
-// clear drops those that count no more, now and then. Many objects are gone since.
-func (c *contests) clear(now time.Time) {
-	if now.Sub(c.cleared) < longestPause {
-		return
-	}
-	c.cleared = now
-	left := map[types.UID]contest{} // A map that was large keeps its memory.
-	for uid, last := range c.objects {
-		if now.Sub(last.last) < 2*longestPause {
-			left[uid] = last
-		}
-	}
-	c.objects = left
 }
 
 // IsContested is whether others keep changing an object. It is there, so that what follows goes on.

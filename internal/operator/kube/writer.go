@@ -4,10 +4,12 @@ import (
 	"context"
 	"fmt"
 	"strings"
+	"sync"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 	"sigs.k8s.io/controller-runtime/pkg/log"
@@ -68,7 +70,8 @@ type Writer struct {
 	OpenShift bool
 
 	// contests limit how often an object is rewritten that another client keeps changing.
-	contests contests
+	contests   *cache.Expiring
+	initialize sync.Once
 }
 
 // DeleteExactly deletes the object with a UID, unless that is gone; another one of its name stays.
