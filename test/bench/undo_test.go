@@ -8,9 +8,11 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
+	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"golang.org/x/sync/errgroup"
 	"k8s.io/apimachinery/pkg/api/resource"
@@ -49,10 +51,7 @@ func TestBenchUndo(t *testing.T) {
 	if _, err := etcd.Delete(t.Context(), "/app/", clientv3.WithPrefix()); err != nil {
 		t.Fatal(err)
 	}
-	revision := waitArchived(k, etcd, "deleted")
-	if _, err := etcd.Compact(t.Context(), revision, clientv3.WithCompactPhysical()); err != nil {
-		t.Fatal(err)
-	}
+	compactAll(k, waitArchived(k, etcd, "deleted"))
 
 	peakMemory := sampleAgents(t.Context())
 	workload, began := k.StartWorkload("demo", history.Options{}), time.Now()
@@ -66,9 +65,12 @@ func TestBenchUndo(t *testing.T) {
 	stop()
 	concurrent := <-written
 	plain := writePlainly(t, etcd)
+	recent := restoreFromHistory(k, etcd)
 	worst := workload.Finish().Worst()
-	if ratio := restored.Sub(searched).Seconds() / plain.Seconds(); ratio > slowestUndo {
-		t.Errorf("the restore took %.2f times as long as writing the keys; the target is %.1f", ratio, slowestUndo)
+	for source, took := range map[string]time.Duration{"the store": restored.Sub(searched), "etcd's history": recent} {
+		if ratio := took.Seconds() / plain.Seconds(); ratio > slowestUndo {
+			t.Errorf("the restore from %s took %.2f times as long as writing the keys; the target is %.1f", source, ratio, slowestUndo)
+		}
 	}
 	all, err := etcd.Get(t.Context(), "/app/", clientv3.WithPrefix())
 	if err != nil || all.Count != deletedKeys {
@@ -86,6 +88,7 @@ func TestBenchUndo(t *testing.T) {
 	figures := []Figure{
 		{Name: "history.seconds", Value: searched.Sub(began).Seconds(), Unit: "s"},
 		Against("restore.seconds", restored.Sub(searched).Seconds(), plain.Seconds(), "s"),
+		Against("restore.recent.seconds", recent.Seconds(), plain.Seconds(), "s"),
 		{Name: "concurrent", Value: float64(len(concurrent)), Unit: "writes"},
 		{Name: "overwritten", Value: float64(overwritten), Unit: "writes"},
 		{Name: "gap.max", Value: worst.LongestGap.Seconds(), Unit: "s"},
@@ -122,15 +125,28 @@ func writePlainly(t *testing.T, etcd *clientv3.Client) time.Duration {
 	return time.Since(began)
 }
 
+// restoreFromHistory deletes the keys of the baseline, and times their restore before any compaction.
+func restoreFromHistory(k *live.Kubernetes, etcd *clientv3.Client) time.Duration {
+	k.T.Helper()
+	deleted, err := etcd.Delete(k.T.Context(), "/baseline/", clientv3.WithPrefix())
+	if err != nil {
+		k.T.Fatal(err)
+	}
+	began := time.Now()
+	output := k.Plugin(fmt.Sprint("restore demo --prefix /baseline/ --wait --revision ", deleted.Header.Revision-1))
+	if !strings.Contains(output, fmt.Sprint(deletedKeys, " created")) {
+		k.T.Fatal("not all keys were restored")
+	}
+	return time.Since(began)
+}
+
 // undeleteNamespace restores a namespace with 1,000 objects under a running controller manager, again from the store alone.
 func undeleteNamespace(k *live.Kubernetes, etcd *clientv3.Client) []Figure {
 	tenant := k.StartControlPlane("demo").StartControllers()
 	tenant.CreateShop(300, 692)
 	before := tenant.ShopObjects()
 	tenant.Kubectl("delete namespace shop")
-	if _, err := etcd.Compact(k.T.Context(), waitArchived(k, etcd, "namespace-deleted"), clientv3.WithCompactPhysical()); err != nil {
-		k.T.Fatal(err)
-	}
+	compactAll(k, waitArchived(k, etcd, "namespace-deleted"))
 	peakMemory, workload, began := sampleAgents(k.T.Context()), k.StartWorkload("demo", history.Options{}), time.Now()
 	k.Plugin("undelete demo namespace/shop")
 	took := time.Since(began)
@@ -145,6 +161,19 @@ func undeleteNamespace(k *live.Kubernetes, etcd *clientv3.Client) []Figure {
 		{Name: "undelete.objects", Value: float64(len(before)), Unit: "objects"},
 		{Name: "undelete.lost", Value: float64(len(slices.DeleteFunc(before, func(o string) bool { return slices.Contains(after, o) }))), Unit: "objects"},
 		{Name: "undelete.memory.mib", Value: peakMemory("run"), Unit: "MiB"},
+	}
+}
+
+// compactAll waits until every member has finished a compaction, which would otherwise slow down the restore but not
+// its baseline. A physical compaction waits only for the member that receives it, even if it is a repetition.
+func compactAll(k *live.Kubernetes, revision int64) {
+	k.T.Helper()
+	for member := range 3 {
+		output, err := k.TryShell(fmt.Sprintf("kubectl exec --namespace %s demo-%d-0 -- "+
+			"/usr/local/bin/etcdctl compact --physical --command-timeout 5m %d", k.Namespace, member, revision))
+		if err != nil && !strings.Contains(output, rpctypes.ErrCompacted.Error()) {
+			k.T.Fatal(output, err)
+		}
 	}
 }
 
