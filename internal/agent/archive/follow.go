@@ -45,20 +45,11 @@ type Options struct {
 }
 
 func (o Options) withDefaults() Options {
-	set := func(value *time.Duration, otherwise time.Duration) {
-		if *value == 0 {
-			*value = otherwise
-		}
-	}
-	set(&o.FlushEvery, 5*time.Second)
-	set(&o.IdleEvery, time.Minute)
-	set(&o.BaseAge, 24*time.Hour)
-	if o.FlushBytes == 0 {
-		o.FlushBytes = 8 << 20
-	}
-	if o.BaseBytes == 0 {
-		o.BaseBytes = 4 << 30
-	}
+	o.FlushEvery = cmp.Or(o.FlushEvery, 5*time.Second)
+	o.IdleEvery = cmp.Or(o.IdleEvery, time.Minute)
+	o.BaseAge = cmp.Or(o.BaseAge, 24*time.Hour)
+	o.FlushBytes = cmp.Or(o.FlushBytes, 8<<20)
+	o.BaseBytes = cmp.Or(o.BaseBytes, 4<<30)
 	return o
 }
 

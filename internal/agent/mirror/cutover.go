@@ -1,6 +1,7 @@
 package mirror
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -19,14 +20,9 @@ type CutOverOptions struct {
 }
 
 func (o CutOverOptions) withDefaults() CutOverOptions {
-	set := func(value *time.Duration, otherwise time.Duration) {
-		if *value == 0 {
-			*value = otherwise
-		}
-	}
-	set(&o.Quiet, time.Second)
-	set(&o.Limit, time.Minute)
-	set(&o.PollEvery, 100*time.Millisecond)
+	o.Quiet = cmp.Or(o.Quiet, time.Second)
+	o.Limit = cmp.Or(o.Limit, time.Minute)
+	o.PollEvery = cmp.Or(o.PollEvery, 100*time.Millisecond)
 	return o
 }
 

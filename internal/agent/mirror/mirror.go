@@ -4,6 +4,7 @@
 package mirror
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -25,14 +26,9 @@ type Options struct {
 }
 
 func (o Options) withDefaults() Options {
-	set := func(value *time.Duration, otherwise time.Duration) {
-		if *value == 0 {
-			*value = otherwise
-		}
-	}
-	set(&o.PollEvery, time.Second)
-	set(&o.LeasesEvery, 5*time.Second)
-	set(&o.CompactEvery, 10*time.Second)
+	o.PollEvery = cmp.Or(o.PollEvery, time.Second)
+	o.LeasesEvery = cmp.Or(o.LeasesEvery, 5*time.Second)
+	o.CompactEvery = cmp.Or(o.CompactEvery, 10*time.Second)
 	if o.Now == nil {
 		o.Now = time.Now
 	}
