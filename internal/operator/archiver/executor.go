@@ -41,10 +41,8 @@ func conditionResult(cluster *v1alpha1.EtcdCluster, d plan.Decision) *reconcile.
 
 // writeProgress returns a step that writes status.archive if it has changed.
 func (r *Reconciler) writeProgress(cluster *v1alpha1.EtcdCluster, progress *v1alpha1.ArchiveStatus) reconcile.Step {
-	type part struct {
-		Archive *v1alpha1.ArchiveStatus `json:"archive,omitempty"`
-	}
 	return func(ctx context.Context) error {
-		return r.Report(ctx, &reconcile.Result{Object: cluster, Writer: progressFieldManager, Status: &part{progress}, Recorded: &part{cluster.Status.Archive}})
+		wanted, recorded := v1alpha1.EtcdClusterStatus{Archive: progress}, v1alpha1.EtcdClusterStatus{Archive: cluster.Status.Archive}
+		return r.Report(ctx, &reconcile.Result{Object: cluster, Writer: progressFieldManager, Status: &wanted, Recorded: &recorded})
 	}
 }

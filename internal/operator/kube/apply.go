@@ -136,19 +136,10 @@ func (w *Writer) adopt(ctx context.Context, c resources.Cluster, live client.Obj
 	}
 	before, _ := live.DeepCopyObject().(client.Object)
 	c.Adopt(live)
-	var err error
-	if _, isSecret := live.(*corev1.Secret); isSecret {
-		err = w.Client.Update(ctx, live, client.FieldOwner(naming.FieldManager)) // The operator has no permission to patch Secrets.
-	} else {
-		err = w.Patch(ctx, before, live)
+	if err := w.Patch(ctx, before, live); err != nil || metav1.IsControlledBy(live, c.EtcdCluster) {
+		return err
 	}
-	if err == nil && !metav1.IsControlledBy(live, c.EtcdCluster) {
-		err = errors.New("an admission policy has removed the owner reference")
-	}
-	if err != nil {
-		return fmt.Errorf("adopting %s %s/%s: %w", naming.KindOf(live), live.GetNamespace(), live.GetName(), err)
-	}
-	return nil
+	return fmt.Errorf("adopting %s %s: an admission policy has removed the owner reference", naming.KindOf(live), client.ObjectKeyFromObject(live))
 }
 
 // prepareApply checks that an object may be applied now, and reverts its edits first, because the apply may start a pod.
@@ -195,7 +186,7 @@ func (w *Writer) Revert(ctx context.Context, live client.Object, edits resources
 	}
 	edits.Reverted.SetGroupVersionKind(kinds[0])
 	if err := w.Patch(ctx, live, edits.Reverted); err != nil {
-		return fmt.Errorf("reverting %s of %s %s/%s: %w", strings.Join(paths, ", "), kind, live.GetNamespace(), live.GetName(), err)
+		return fmt.Errorf("reverting %s: %w", strings.Join(paths, ", "), err)
 	}
 	live.SetResourceVersion(edits.Reverted.GetResourceVersion())
 	log.FromContext(ctx).Info("reverted fields that another client had set", "kind", kind, "object", live.GetName(), "fields", paths)

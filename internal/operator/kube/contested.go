@@ -1,6 +1,7 @@
 package kube
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"hash/maphash"
@@ -67,15 +68,22 @@ func (w *Writer) mayApplyAgain(applied *unstructured.Unstructured, live client.O
 	})
 }
 
-// MayPatchAgain says whether a change of an object has to be written at all, and whether it may be written now.
-func (w *Writer) MayPatchAgain(live, changed client.Object) (due bool, err error) {
+// PatchIfChanged is like [Writer.Patch], but skips an empty patch, and backs off if another client keeps reverting it.
+func (w *Writer) PatchIfChanged(ctx context.Context, live, changed client.Object) error {
 	patch, err := client.MergeFrom(live).Data(changed)
 	if err != nil || string(patch) == "{}" {
-		return false, err
+		return err
 	}
-	return true, w.MayWriteAgain(live, string(patch), func() ContestedError {
+	err = w.MayWriteAgain(live, string(patch), func() ContestedError {
 		return ContestedError{What: fmt.Sprintf("%s %s/%s", naming.KindOf(live), live.GetNamespace(), live.GetName()), Field: "metadata"}
 	})
+	if err != nil {
+		return err
+	}
+	if err = w.Patch(ctx, live, changed); err != nil {
+		w.NotWritten(live)
+	}
+	return err
 }
 
 // MayWriteAgain says whether something may be written to an object now, if the same was written to it before. If the object does not have it any more,

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"sync"
 
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -42,10 +43,19 @@ func (w *Writer) Delete(ctx context.Context, object client.Object) error {
 	return nil
 }
 
-// Patch changes an object, unless it has changed since it was read.
-func (w *Writer) Patch(ctx context.Context, before, changed client.Object, options ...client.PatchOption) error {
-	patch := client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})
-	return w.Client.Patch(ctx, changed, patch, append(options, client.FieldOwner(naming.FieldManager))...)
+// Patch changes an object, unless it has changed since it was read. The options do not apply to Secrets, which the
+// operator may only update.
+func (w *Writer) Patch(ctx context.Context, before, changed client.Object, options ...client.PatchOption) (err error) {
+	if _, isSecret := changed.(*corev1.Secret); isSecret {
+		err = w.Client.Update(ctx, changed, client.FieldOwner(naming.FieldManager))
+	} else {
+		patch := client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})
+		err = w.Client.Patch(ctx, changed, patch, append(options, client.FieldOwner(naming.FieldManager))...)
+	}
+	if err != nil {
+		return fmt.Errorf("updating %s %s: %w", naming.KindOf(before), client.ObjectKeyFromObject(before), err)
+	}
+	return nil
 }
 
 // InOrder carries out the actions of a decision, until one fails.

@@ -161,10 +161,7 @@ func writeSlice(ctx context.Context, w *kube.Writer, c resources.Cluster, now ti
 	changed.Endpoints, changed.OwnerReferences = wanted.Endpoints, wanted.OwnerReferences
 	delete(changed.Annotations, naming.AnnotationSwitchedAt)
 	markSwitched(&changed.ObjectMeta, now)
-	if err := w.Patch(ctx, live, changed); err != nil {
-		return fmt.Errorf("patching EndpointSlice %s/%s: %w", c.Namespace, live.Name, err)
-	}
-	return nil
+	return w.Patch(ctx, live, changed)
 }
 
 func writeEndpoints(ctx context.Context, w *kube.Writer, wanted *endpoints) error {
@@ -177,8 +174,5 @@ func writeEndpoints(ctx context.Context, w *kube.Writer, wanted *endpoints) erro
 	}
 	changed := live.DeepCopy()
 	changed.Labels, changed.OwnerReferences, changed.Subsets = wanted.Labels, wanted.OwnerReferences, wanted.Subsets
-	if err := w.Patch(ctx, live, changed); err != nil {
-		return fmt.Errorf("patching Endpoints %s/%s: %w", live.Namespace, live.Name, err)
-	}
-	return nil
+	return w.Patch(ctx, live, changed)
 }

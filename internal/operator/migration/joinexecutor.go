@@ -64,10 +64,7 @@ func applyAlias(ctx context.Context, w *kube.Writer, c resources.Cluster, now ti
 	}
 	changed := asAlias(c, alias, live, step.KeepSelector)
 	markSwitched(&changed.ObjectMeta, now)
-	if err := w.Patch(ctx, live, changed); err != nil {
-		return fmt.Errorf("patching Service %s/%s: %w", c.Namespace, alias.Name, err)
-	}
-	return nil
+	return w.Patch(ctx, live, changed)
 }
 
 // createAlias creates a Service with its previous ClusterIP. The API server releases that address shortly after the deletion. If another

@@ -39,8 +39,5 @@ func blockClients(ctx context.Context, w *kube.Writer, c resources.Cluster, bloc
 	if delete(c.Annotations, v1alpha1.AnnotationMirrors); block {
 		metav1.SetMetaDataAnnotation(&c.ObjectMeta, v1alpha1.AnnotationMirrors, "true")
 	}
-	if err := w.Patch(ctx, before, c.EtcdCluster); err != nil {
-		return fmt.Errorf("updating the annotation %s of EtcdCluster %s/%s: %w", v1alpha1.AnnotationMirrors, c.Namespace, c.Name, err)
-	}
-	return nil
+	return w.Patch(ctx, before, c.EtcdCluster)
 }

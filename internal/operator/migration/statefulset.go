@@ -107,8 +107,5 @@ func changeStatefulSet(ctx context.Context, w *kube.Writer, c resources.Cluster,
 	}
 	const retain = appsv1.RetainPersistentVolumeClaimRetentionPolicyType
 	changed.Spec.PersistentVolumeClaimRetentionPolicy = &appsv1.StatefulSetPersistentVolumeClaimRetentionPolicy{WhenDeleted: retain, WhenScaled: retain}
-	if err := w.Patch(ctx, live, changed); err != nil {
-		return fmt.Errorf("patching StatefulSet %s/%s: %w", c.Namespace, name, err)
-	}
-	return nil
+	return w.Patch(ctx, live, changed)
 }

@@ -19,7 +19,7 @@ func (w *Executor) CorrectNotes(ctx context.Context, cluster *v1alpha1.EtcdClust
 		}
 	}
 	if err := w.Patch(ctx, cluster, changed); err != nil {
-		return fmt.Errorf("correcting the restore annotations of EtcdCluster %s/%s: %w", cluster.Namespace, cluster.Name, err)
+		return fmt.Errorf("correcting the restore annotations: %w", err)
 	}
 	log.FromContext(ctx).Info("corrected outdated restore annotations", "annotations", right)
 	return nil

@@ -135,10 +135,7 @@ func (w *Executor) annotateCluster(ctx context.Context, o Observed, change func(
 	if err := change(cluster.Annotations); err != nil {
 		return fmt.Errorf("annotating EtcdCluster %s/%s with the spec that a restore depends on: %w", cluster.Namespace, cluster.Name, err)
 	}
-	if err := w.Patch(ctx, before, cluster, options...); err != nil {
-		return fmt.Errorf("annotating EtcdCluster %s/%s for a restore: %w", cluster.Namespace, cluster.Name, err)
-	}
-	return nil
+	return w.Patch(ctx, before, cluster, options...)
 }
 
 // makeSafetyBackup makes the EtcdBackup. It has no owner: it outlives the restore, and its data outlives it.
@@ -181,7 +178,7 @@ func (w *Executor) noteOnClaims(ctx context.Context, o Observed, member string, 
 		before := claim.DeepCopy()
 		note(claim)
 		if err := w.Patch(ctx, before, claim); err != nil {
-			return fmt.Errorf("annotating PVC %s with its cluster ID: %w", client.ObjectKeyFromObject(claim), err)
+			return err
 		}
 	}
 	return nil

@@ -83,11 +83,9 @@ func report(cluster *v1alpha1.EtcdCluster, c state.Condition) *reconcile.Result 
 }
 
 func (r *Reconciler) writeProgress(cluster *v1alpha1.EtcdCluster, progress *v1alpha1.SecondaryStatus) reconcile.Step {
-	type part struct {
-		Secondary *v1alpha1.SecondaryStatus `json:"secondary,omitempty"`
-	}
 	return func(ctx context.Context) error {
-		return r.Report(ctx, &reconcile.Result{Object: cluster, Writer: progressFieldManager, Status: &part{progress}, Recorded: &part{cluster.Status.Secondary}})
+		wanted, recorded := v1alpha1.EtcdClusterStatus{Secondary: progress}, v1alpha1.EtcdClusterStatus{Secondary: cluster.Status.Secondary}
+		return r.Report(ctx, &reconcile.Result{Object: cluster, Writer: progressFieldManager, Status: &wanted, Recorded: &recorded})
 	}
 }
 

@@ -372,14 +372,7 @@ func (w *Executor) patchClaim(ctx context.Context, c resources.Cluster, volume s
 		claim.Annotations = map[string]string{}
 	}
 	change(claim)
-	if due, err := w.MayPatchAgain(before, claim); !due || err != nil {
-		return err
-	}
-	if err := w.Patch(ctx, before, claim); err != nil {
-		w.NotWritten(before)
-		return fmt.Errorf("updating PVC %s/%s: %w", claim.Namespace, claim.Name, err)
-	}
-	return nil
+	return w.PatchIfChanged(ctx, before, claim)
 }
 
 // setRetained makes a claim outlive its EtcdCluster, or go with it.

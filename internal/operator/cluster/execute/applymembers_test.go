@@ -417,12 +417,12 @@ func TestDeleteConfig(t *testing.T) {
 func TestWritesThatFail(t *testing.T) {
 	set := &appsv1.StatefulSet{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "demo-0", UID: "w"}}
 	for want, action := range map[string]state.Action{
-		"RestartMember: deleting pod default/demo-0-0: the server is on fire":           plan.RestartMember{Member: "demo-0", PodUID: "pod-of-demo-0", OnlyIfNoneReady: true},
-		"RecreateMember: deleting StatefulSet default/demo-0: the server is on fire":    plan.RecreateMember{Member: "demo-0", WorkloadUID: "w"},
-		"RecreateMember: deleting PVC default/data-demo-0-0: the server is on fire":     plan.RecreateMember{Member: "demo-0", Volumes: []state.Volume{executortest.Volume("data-demo-0-0")}},
-		"MarkVolumes: updating PVC default/data-demo-0-0: the server is on fire":        plan.MarkVolumes{Volumes: []state.Volume{executortest.Volume("data-demo-0-0")}},
-		"DeleteConfig: deleting ConfigMap default/demo-config-0: the server is on fire": plan.DeleteConfig{Config: state.StaleConfig{Name: "demo-config-0"}},
-		"ApplyObject: applying Service default/demo-peer: the server is on fire":        executortest.ApplyPeer,
+		"RestartMember: deleting pod default/demo-0-0: the server is on fire":                      plan.RestartMember{Member: "demo-0", PodUID: "pod-of-demo-0", OnlyIfNoneReady: true},
+		"RecreateMember: deleting StatefulSet default/demo-0: the server is on fire":               plan.RecreateMember{Member: "demo-0", WorkloadUID: "w"},
+		"RecreateMember: deleting PVC default/data-demo-0-0: the server is on fire":                plan.RecreateMember{Member: "demo-0", Volumes: []state.Volume{executortest.Volume("data-demo-0-0")}},
+		"MarkVolumes: updating PersistentVolumeClaim default/data-demo-0-0: the server is on fire": plan.MarkVolumes{Volumes: []state.Volume{executortest.Volume("data-demo-0-0")}},
+		"DeleteConfig: deleting ConfigMap default/demo-config-0: the server is on fire":            plan.DeleteConfig{Config: state.StaleConfig{Name: "demo-config-0"}},
+		"ApplyObject: applying Service default/demo-peer: the server is on fire":                   executortest.ApplyPeer,
 	} {
 		s := executortest.NewServer(t, executortest.Pod("demo-0"), set.DeepCopy(), executortest.Claim("data-demo-0-0"))
 		s.Fail = func(verb string, _ client.Object) error {

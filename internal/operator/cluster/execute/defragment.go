@@ -2,7 +2,6 @@ package execute
 
 import (
 	"context"
-	"fmt"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
@@ -20,8 +19,5 @@ func (w *Executor) endDefragmentation(ctx context.Context, c resources.Cluster, 
 	}
 	changed := pod.DeepCopy()
 	delete(changed.Annotations, naming.AnnotationDefragments)
-	if err := w.Patch(ctx, pod, changed); err != nil {
-		return fmt.Errorf("disabling defragmentation at startup for pod %s/%s: %w", pod.Namespace, pod.Name, err)
-	}
-	return nil
+	return w.Patch(ctx, pod, changed)
 }

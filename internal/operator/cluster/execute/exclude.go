@@ -29,13 +29,5 @@ func (w *Executor) setExcluded(ctx context.Context, c resources.Cluster, member,
 	if err != nil {
 		return err
 	}
-	changed := resources.WithExclusion(pod, cause)
-	if due, err := w.MayPatchAgain(pod, changed); !due || err != nil {
-		return err
-	}
-	if err := w.Patch(ctx, pod, changed); err != nil {
-		w.NotWritten(pod)
-		return fmt.Errorf("labeling pod %s/%s: %w", pod.Namespace, pod.Name, err)
-	}
-	return nil
+	return w.PatchIfChanged(ctx, pod, resources.WithExclusion(pod, cause))
 }

@@ -50,8 +50,8 @@ func (w *Executor) resizeMember(ctx context.Context, c resources.Cluster, step p
 	name := client.ObjectKeyFromObject(pod)
 	note := map[string]string{naming.AnnotationMemberHash: c.MemberHash()}
 	if resized := withResources(pod, c.Resources()); !equality.Semantic.DeepEqual(pod.Spec.Containers, resized.Spec.Containers) {
-		if pod, err = w.annotate(ctx, pod, map[string]string{naming.AnnotationMemberHash: naming.Resizing}); err != nil {
-			return fmt.Errorf("annotating pod %s before the resize: %w", name, err)
+		if err := w.annotate(ctx, pod, map[string]string{naming.AnnotationMemberHash: naming.Resizing}); err != nil {
+			return err
 		}
 		resized = withResources(pod, c.Resources())
 		patch := client.MergeFromWithOptions(pod, client.MergeFromWithOptimisticLock{})
@@ -66,10 +66,7 @@ func (w *Executor) resizeMember(ctx context.Context, c resources.Cluster, step p
 			pod = resized
 		}
 	}
-	if _, err := w.annotate(ctx, pod, note); err != nil {
-		return fmt.Errorf("annotating pod %s after the resize: %w", name, err)
-	}
-	return nil
+	return w.annotate(ctx, pod, note)
 }
 
 // withResources is a pod whose etcd has other CPU and memory.
@@ -96,10 +93,7 @@ func (w *Executor) sealPod(ctx context.Context, c resources.Cluster, step plan.S
 		return &kube.StaleError{What: fmt.Sprintf("pod %s cannot be sealed", pod.Name)}
 	}
 	sealed := c.StartAnnotations(resources.Member{Name: step.Member, Start: state.StartSealed})
-	if _, err := w.annotate(ctx, pod, sealed); err != nil {
-		return fmt.Errorf("sealing pod %s/%s: %w", pod.Namespace, pod.Name, err)
-	}
-	return nil
+	return w.annotate(ctx, pod, sealed)
 }
 
 // livePod reads the pod of a member, if it is still the one with that UID.
@@ -118,18 +112,11 @@ func (w *Executor) livePod(ctx context.Context, c resources.Cluster, member, uid
 	return pod, nil
 }
 
-// annotate writes annotations on a pod, if it is just as it was read, and returns what has come of it.
-func (w *Executor) annotate(ctx context.Context, pod *corev1.Pod, annotations map[string]string) (*corev1.Pod, error) {
-	changed := pod.DeepCopy()
+// annotate writes annotations on a pod, if it is just as it was read, and updates pod.
+func (w *Executor) annotate(ctx context.Context, pod *corev1.Pod, annotations map[string]string) error {
+	before := pod.DeepCopy()
 	for key, value := range annotations {
-		metav1.SetMetaDataAnnotation(&changed.ObjectMeta, key, value)
+		metav1.SetMetaDataAnnotation(&pod.ObjectMeta, key, value)
 	}
-	if due, err := w.MayPatchAgain(pod, changed); !due || err != nil {
-		return changed, err
-	}
-	if err := w.Patch(ctx, pod, changed); err != nil {
-		w.NotWritten(pod)
-		return nil, err
-	}
-	return changed, nil
+	return w.PatchIfChanged(ctx, before, pod)
 }

@@ -125,7 +125,7 @@ func TestResizeCutOff(t *testing.T) {
 		}
 		return nil
 	}
-	if _, err := s.Do(executortest.Three(), resizeZero); err == nil || err.Error() != "ResizeMember: annotating pod default/demo-0-0 after the resize: the server is on fire" {
+	if _, err := s.Do(executortest.Three(), resizeZero); err == nil || err.Error() != "ResizeMember: updating Pod default/demo-0-0: the server is on fire" {
 		t.Error(err)
 	}
 	if cpu, hash, _ := resizedPod(t, s); cpu[1] != "100m" || hash != naming.Resizing {

@@ -345,10 +345,10 @@ func TestOnlyVolumesOfRemovedMembersGo(t *testing.T) {
 // TestMembershipWritesThatFail: the error says what it was about.
 func TestMembershipWritesThatFail(t *testing.T) {
 	for want, action := range map[string]state.Action{
-		"DeleteMember: deleting StatefulSet default/demo-9: the server is on fire": deleteNine,
-		"RetireVolumes: updating PVC default/data-demo-9-0: the server is on fire": retireNine,
-		"DeleteVolumes: deleting PVC default/data-demo-9-0: the server is on fire": dropNine,
-		"DeleteObject: deleting NetworkPolicy default/demo: the server is on fire": dropPolicy,
+		"DeleteMember: deleting StatefulSet default/demo-9: the server is on fire":                   deleteNine,
+		"RetireVolumes: updating PersistentVolumeClaim default/data-demo-9-0: the server is on fire": retireNine,
+		"DeleteVolumes: deleting PVC default/data-demo-9-0: the server is on fire":                   dropNine,
+		"DeleteObject: deleting NetworkPolicy default/demo: the server is on fire":                   dropPolicy,
 	} {
 		data := removedClaim("data-demo-9-0")
 		if strings.HasPrefix(want, "RetireVolumes") {
