@@ -87,7 +87,8 @@ mkdir "$work/previous"
 git -C "$root" archive "$previous" | tar --extract --directory "$work/previous"
 SOURCE=$work/previous VERSION=$previous ARCHITECTURES=$(go env GOARCH) "$root/hack/push-image.sh" "$repository:$previous"
 operator "$work/previous/charts/etcd-operator" --set-string "image.repository=$repository,image.tag=$previous"
-create old '{storage: {size: 1Gi}}'
+# The nodes have no image for the default version of an earlier release.
+create old "{version: ${etcd_version#v}, storage: {size: 1Gi}}"
 before=$(pods)
 
 say "upgrade to $version"
