@@ -147,7 +147,9 @@ check_operator_permissions() {
   may "$account" "$namespace" yes create pods/eviction
   may "$account" "$namespace" yes patch pods/resize
   may "$account" "$namespace" yes patch pods/ephemeralcontainers
-  may "$account" "$namespace" no create,update pods
+  # The preflight check creates pods, and a policy allows that only as a dry run.
+  may "$account" "$namespace" yes create pods
+  may "$account" "$namespace" no update pods
   may "$account" "$namespace" yes get,list,watch,create,patch,delete persistentvolumeclaims
   may "$account" "$namespace" yes get,list,watch,create,patch,delete etcdbackups.etcd.etcd.io
   may "$account" "$namespace" yes get,list,watch,create,patch,delete etcdrestores.etcd.etcd.io
