@@ -51,6 +51,9 @@ var samples = []sample{
 	{"undelete", "undelete.tar.gz", (*scene).prepareUndelete, (*scene).checkUndelete},
 	{"hibernated", "hibernated.tar.gz", (*scene).prepareHibernated, (*scene).checkHibernated},
 	{"excluded", "excluded-member.tar.gz", (*scene).prepareExcludedMember, (*scene).checkExcludedMember},
+	{"canceled", "canceled-deletion.tar.gz", (*scene).prepareCanceledDeletion, (*scene).checkCanceledDeletion},
+	{"retained", "retained.tar.gz", (*scene).prepareRetained, (*scene).checkRetained},
+	{"helm", "helm-release.tar.gz", (*scene).prepareHelmRelease, (*scene).checkHelmRelease},
 }
 
 func (s sample) namespace(release string) string {
@@ -71,6 +74,9 @@ func TestTakeover(t *testing.T) {
 		for _, file := range recorded {
 			release := filepath.Base(filepath.Dir(file))
 			t.Run(release+"/"+strings.TrimSuffix(sample.file, ".tar.gz"), func(t *testing.T) {
+				if release == "2e3798b6" && sample.name != "release" && !fullSweep() {
+					t.Skip("d875e75f has the same sample; SWEEP=full runs this one")
+				}
 				t.Parallel()
 				env.MakeNamespace(t, sample.namespace(release))
 				s := newSceneIn(t, sample.namespace(release))

@@ -76,3 +76,41 @@ func (s *scene) checkUndelete(string) {
 	}
 	mustExist("/registry/namespaces/kube-system")
 }
+
+// terminatingKey is the key of the object whose deletion the recorded undelete has canceled.
+const terminatingKey = "/registry/configmaps/default/held"
+
+// prepareCanceledDeletion restores an object that is still terminating, which writes an undo record of format 2.
+func (s *scene) prepareCanceledDeletion(string) {
+	endpoint := s.running(1, continuous(s.store())).Status.Endpoints[1]
+	s.sealed()
+	s.keepsUp()
+	s.Run("kube-apiserver", func(t *testing.T) {
+		configMaps := env.APIServer(t, endpoint, "6445").CoreV1().ConfigMaps("default")
+		held := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "held", Finalizers: []string{"example.com/hold"}}}
+		s.eventually("the ConfigMap is created", patience, func() error {
+			_, err := configMaps.Create(t.Context(), held, metav1.CreateOptions{})
+			return err
+		})
+		if err := configMaps.Delete(t.Context(), held.Name, metav1.DeleteOptions{}); err != nil {
+			t.Fatal(err)
+		}
+	})
+	s.restore("undelete", "", func(spec *v1alpha1.EtcdRestoreSpec) {
+		spec.Keys = &v1alpha1.KeyRestoreSpec{Object: &v1alpha1.KubernetesObject{Kind: "ConfigMap", Name: "held"}}
+	})
+	s.restoreIs("undelete", "Completed", "1 overwritten")
+	s.settled()
+}
+
+// checkCanceledDeletion rolls that undelete back. The record says that the object must not become terminating again.
+func (s *scene) checkCanceledDeletion(string) {
+	s.takeOver(func() {})
+	before, err := s.connect().Get(s.Context(), terminatingKey)
+	if err != nil || before.Count != 1 {
+		s.Fatalf("reading %s: %v, %v", terminatingKey, before, err)
+	}
+	s.changeRestore("undelete", v1alpha1.CompleteByRollBack)
+	s.restoreIs("undelete", "RolledBack")
+	s.holds(terminatingKey, string(before.Kvs[0].Value))
+}

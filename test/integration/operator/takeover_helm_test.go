@@ -1,0 +1,52 @@
+//go:build integration
+
+package operator
+
+import (
+	"os/exec"
+	"path/filepath"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+)
+
+// upgradeRelease installs or upgrades a release of the cluster chart for the existing cluster.
+func (s *scene) upgradeRelease(values string) {
+	s.Helper()
+	helm := exec.CommandContext(s.Context(), filepath.Join(root, "build", "bin", "helm"),
+		"upgrade", "shop", filepath.Join(root, "charts", "etcd-cluster"), "--install", "--take-ownership", "--force-conflicts",
+		"--kubeconfig", env.Kubeconfig, "--namespace", s.namespace, "--set", "existingCluster=demo,auth.rbac.create=false,"+values)
+	if output, err := helm.CombinedOutput(); err != nil {
+		s.Fatalf("helm upgrade with %s: %v: %s", values, err, output)
+	}
+}
+
+// prepareHelmRelease hands a running cluster over to a Helm release, and changes a value.
+func (s *scene) prepareHelmRelease(release string) {
+	s.running(1, func(spec *v1alpha1.EtcdClusterSpec) {
+		spec.Config = map[string]v1alpha1.ConfigValue{"max-txn-ops": "256"}
+	})
+	s.sealed()
+	s.put("written/then", "by "+release)
+	s.upgradeRelease("pdb.create=true")
+	s.upgradeRelease("pdb.create=false")
+	s.settled()
+}
+
+// checkHelmRelease upgrades that release with today's chart: first with the same values, and then with a changed one.
+func (s *scene) checkHelmRelease(release string) {
+	want := s.cluster().Spec
+	s.takeOver(func() {
+		s.upgradeRelease("pdb.create=false")
+		if diff := cmp.Diff(want, s.settled().Spec); diff != "" {
+			s.Errorf("the same values changed the spec:\n%s", diff)
+		}
+	})
+	s.upgradeRelease("pdb.create=true")
+	want.PodDisruptionBudget.Mode = "Enabled"
+	if diff := cmp.Diff(want, s.settled().Spec); diff != "" {
+		s.Errorf("the spec differs from the values:\n%s", diff)
+	}
+	s.holds("written/then", "by "+release)
+}
