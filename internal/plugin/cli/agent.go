@@ -3,21 +3,16 @@ package cli
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"slices"
 	"strings"
 	"time"
 
-	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 )
 
 // JobTTL is how long the Job of a plugin stays that was killed before it removed it.
@@ -25,45 +20,6 @@ const JobTTL = 10 * time.Minute
 
 // PodPollInterval is the time between two reads of a pod that is starting or ending.
 const PodPollInterval = 500 * time.Millisecond
-
-// OperatorLabels are those of the operator if its chart has installed it.
-var OperatorLabels = client.MatchingLabels{"app.kubernetes.io/part-of": "etcd-k8s-operator", "app.kubernetes.io/component": "manager"}
-
-// AgentImage returns the image in --image, or else the installed operator's image, which contains the agent.
-func (k *Client) AgentImage(ctx context.Context) (string, error) {
-	if k.Pods.Image != "" {
-		return k.Pods.Image, nil
-	}
-	var operators appsv1.DeploymentList
-	err := k.List(ctx, &operators, OperatorLabels)
-	if len(operators.Items) > 0 {
-		return operators.Items[0].Spec.Template.Spec.Containers[0].Image, nil
-	}
-	if image := k.imageInNamespace(ctx); image != "" {
-		return image, nil
-	}
-	if err != nil {
-		return "", fmt.Errorf("finding the operator's image: %w; get the image name from your administrator and pass it with --image", err)
-	}
-	return "", errors.New("cannot find an operator that was installed by its chart: pass the operator's image with --image")
-}
-
-// imageInNamespace finds the operator's image on a peer Service. Earlier operators reveal it only by an archiver or a mirror.
-func (k *Client) imageInNamespace(ctx context.Context) string {
-	var services corev1.ServiceList
-	if k.List(ctx, &services, client.InNamespace(k.Namespace), client.HasLabels{v1alpha1.LabelCluster}) == nil {
-		for i := range services.Items {
-			if image := services.Items[i].Annotations[naming.AnnotationAgentImage]; image != "" {
-				return image
-			}
-		}
-	}
-	var agents appsv1.DeploymentList
-	if k.List(ctx, &agents, client.InNamespace(k.Namespace), client.HasLabels{v1alpha1.LabelAgentOf}) != nil || len(agents.Items) == 0 {
-		return ""
-	}
-	return agents.Items[0].Spec.Template.Spec.Containers[0].Image
-}
 
 // DeleteJob removes a Job with its pods, also if the plugin was told to stop.
 func (k *Client) DeleteJob(ctx context.Context, job *batchv1.Job) {

@@ -59,8 +59,8 @@ func (c *Kubeconfig) Connect() (*Client, error) {
 	// As many requests as kubectl makes. With client-go's own limit some plans took a minute.
 	config.QPS, config.Burst = 50, 300
 	// Warnings of the webhook and of admission policies are shown to the person who runs the command.
-	config.WarningHandler = rest.NewWarningWriter(os.Stderr, rest.WarningWriterOptions{Deduplicate: true})
-	k := &Client{Config: config, Notes: os.Stderr}
+	config.WarningHandler = rest.NewWarningWriter(escaping{os.Stderr}, rest.WarningWriterOptions{Deduplicate: true})
+	k := &Client{Config: config, Notes: escaping{os.Stderr}}
 	if k.Namespace, k.NamespaceGiven, err = c.ToRawKubeConfigLoader().Namespace(); err != nil {
 		return nil, err
 	}

@@ -24,7 +24,8 @@ func Run(root *cobra.Command) int {
 	ctx, end := context.WithCancelCause(told)
 	defer end(nil)
 	signal.Ignore(syscall.SIGPIPE) // It would end the plugin at once.
-	root.SetOut(&printed{to: os.Stdout, unread: func() { end(errNobodyReads) }})
+	root.SetOut(escaping{&printed{to: os.Stdout, unread: func() { end(errNobodyReads) }}})
+	root.SetErr(escaping{os.Stderr})
 	err := root.ExecuteContext(ctx)
 	switch code := ExitCode(err); {
 	case errors.Is(context.Cause(ctx), errNobodyReads):
@@ -32,7 +33,7 @@ func Run(root *cobra.Command) int {
 	case code > 0:
 		return code // A program in a pod has said itself what is wrong.
 	case err != nil:
-		fmt.Fprintln(os.Stderr, "error:", Explain(err))
+		fmt.Fprintln(root.ErrOrStderr(), "error:", Explain(err))
 		return 1
 	}
 	return 0
@@ -64,7 +65,7 @@ func (p *printed) Write(text []byte) (int, error) {
 
 // HasColor reports whether the output is a terminal, and the user has not opted out (https://no-color.org).
 func HasColor(out io.Writer) bool {
-	if wrapped, is := out.(*printed); is {
+	if wrapped, is := Raw(out).(*printed); is {
 		out = wrapped.to
 	}
 	file, is := out.(*os.File)

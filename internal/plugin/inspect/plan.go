@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
-	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
@@ -162,11 +161,10 @@ func plan(ctx context.Context, k *cli.Client, change change, version string) (pl
 
 // otherVersion is the version of the operator, if it is known and not that of the plugin.
 func otherVersion(ctx context.Context, k *cli.Client, own string) string {
-	var all appsv1.DeploymentList
-	if err := k.List(ctx, &all, cli.OperatorLabels); err != nil || len(all.Items) == 0 {
+	image, err := k.AgentImage(ctx)
+	if err != nil {
 		return "" // Not everybody may read it.
 	}
-	image := all.Items[0].Spec.Template.Spec.Containers[0].Image
 	tag := image[strings.LastIndex(image, ":")+1:]
 	if !isRelease(own) || !isRelease(tag) || strings.TrimPrefix(tag, "v") == strings.TrimPrefix(own, "v") {
 		return ""

@@ -32,7 +32,8 @@ func TestPlan(t *testing.T) {
 	}
 	operator := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: "system", Name: "etcd-operator", Labels: cli.OperatorLabels}}
 	operator.Spec.Template.Spec.Containers = []corev1.Container{{Name: "manager", Image: "example.com:5000/operator:v0.9.0"}}
-	k := plugintest.ClientWith(t, plugintest.ClusterOf("demo", 3), operator)
+	k := plugintest.ClientWith(t, append(plugintest.OperatorRBAC("system", "etcdclusters"),
+		plugintest.ClusterOf("demo", 3), operator)...)
 	said, err := run(t, k, "plan -f "+file)
 	if want := `EtcdCluster default/new: about 13s, available afterwards
 

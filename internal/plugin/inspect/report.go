@@ -157,7 +157,7 @@ func (r *report) objects(ctx context.Context, kind schema.GroupVersionKind, whic
 		if !r.isAbout(object) {
 			continue
 		}
-		withoutSecrets(object.Object)
+		withoutSecrets(object.Object, func(string) {})
 		content, err := yaml.Marshal(object.Object)
 		if err != nil {
 			return err
@@ -194,26 +194,22 @@ func (r *report) isAbout(object *unstructured.Unstructured) bool {
 
 // operator writes what there is of the operator, which may be in a namespace that the user cannot read.
 func (r *report) operator(ctx context.Context) error {
-	if err := r.objects(ctx, appsv1.SchemeGroupVersion.WithKind("Deployment"), cli.OperatorLabels); err != nil {
-		return err
+	operator, err := r.Operator(ctx)
+	if err != nil {
+		r.lacks("the operator's Deployment", err)
+		return nil
 	}
-	var all appsv1.DeploymentList
-	if err := r.List(ctx, &all, cli.OperatorLabels); err != nil {
-		return nil //nolint:nilerr // It was noted above.
+	namespace := client.InNamespace(operator.Namespace)
+	var pods corev1.PodList
+	if err := r.List(ctx, &pods, namespace, client.MatchingLabels(operator.Spec.Selector.MatchLabels)); err != nil {
+		r.lacks("the operator's pods", err)
 	}
-	for i := range all.Items {
-		var pods corev1.PodList
-		if err := r.List(ctx, &pods, client.InNamespace(all.Items[i].Namespace), client.MatchingLabels(all.Items[i].Spec.Selector.MatchLabels)); err != nil {
-			r.lacks("the operator's pods", err)
-			continue
-		}
-		for n := range pods.Items {
-			if err := r.logs(ctx, &pods.Items[n], all.Items[i].Spec.Template.Spec.Containers[0].Name); err != nil {
-				return err
-			}
+	for i := range pods.Items {
+		if err := r.logs(ctx, &pods.Items[i], operator.Spec.Template.Spec.Containers[0].Name); err != nil {
+			return err
 		}
 	}
-	return nil
+	return r.objects(ctx, appsv1.SchemeGroupVersion.WithKind("Deployment"), namespace, cli.OperatorLabels)
 }
 
 // logs writes the log of a container, and that of the one before if it has started again.
@@ -278,7 +274,7 @@ func (r *report) file(name string, content []byte) error {
 	r.files++
 	file, err := r.zip.CreateHeader(&zip.FileHeader{Name: name, Method: zip.Deflate, Modified: time.Now()})
 	if err == nil {
-		_, err = io.WriteString(file, r.secrets.leaveOut(string(content)))
+		_, err = io.WriteString(file, cli.Escape(r.secrets.leaveOut(string(content))))
 	}
 	return err
 }

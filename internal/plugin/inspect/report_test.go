@@ -49,7 +49,8 @@ func TestReport(t *testing.T) {
 	ofOthers := &corev1.Event{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "of-others"}, InvolvedObject: corev1.ObjectReference{Name: "theirs"}}
 	backups := []*v1alpha1.EtcdBackup{{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "ours"}}, {ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "theirs"}}}
 	backups[0].Spec.ClusterRef.Name, backups[1].Spec.ClusterRef.Name = "demo", "demo-two"
-	k := plugintest.ClientWith(t, demo, plugintest.ClusterOf("other", 1), backups[0], backups[1], pod, password, operator, runs, event, ofBackup, ofOthers)
+	k := plugintest.ClientWith(t, append(plugintest.OperatorRBAC("system", "etcdclusters"),
+		demo, plugintest.ClusterOf("other", 1), backups[0], backups[1], pod, password, operator, runs, event, ofBackup, ofOthers)...)
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.URL.Path == "/version" {
 			w.Header().Set("Content-Type", "application/json")

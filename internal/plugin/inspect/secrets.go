@@ -4,11 +4,13 @@ import (
 	"cmp"
 	"context"
 	"encoding/base64"
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
@@ -35,6 +37,9 @@ var looksSecret = []struct {
 	{regexp.MustCompile(`AGE-SECRET-KEY-1[0-9A-Z]+`), leftOut},
 	{regexp.MustCompile(`(?i)(bearer|basic) [a-z0-9._~+/-]{8,}=*`), "$1 " + leftOut},
 	{regexp.MustCompile(`://[^/@\s"']+:[^/@\s"']+@`), "://" + leftOut + "@"},
+	// etcd logs the keys of slow and failed requests, and rejected tokens.
+	{regexp.MustCompile(`("(?:request|request content|key|range_begin|range_end|range-end|token)": ?)"(?:[^"\\]|\\.)*"`), `$1"` + leftOut + `"`},
+	{regexp.MustCompile(`"\{(?:range_begin|key):(?:[^"\\]|\\.)*"`), `"` + leftOut + `"`},
 }
 
 // read learns what is secret: the variables of the cluster's pods, and all that the Secrets of its namespace have but for what is public by its
@@ -46,8 +51,8 @@ func (s *secrets) read(ctx context.Context, k *cli.Client, cluster *v1alpha1.Etc
 			found = append(found, value, base64.StdEncoding.EncodeToString([]byte(value)))
 		}
 	}
-	for _, variable := range cluster.Spec.PodTemplate.Spec.Env {
-		add(variable.Value)
+	if spec, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&cluster.Spec); err == nil {
+		withoutSecrets(spec, add)
 	}
 	var all corev1.SecretList
 	err := k.List(ctx, &all, client.InNamespace(cluster.Namespace))
@@ -76,33 +81,48 @@ func (s *secrets) leaveOut(text string) string {
 	return s.replacer.Replace(text)
 }
 
-// withoutSecrets takes out of an object what may be secret: the values of variables, what programs that others have added to a pod are told,
-// and what kubectl has noted of all this.
-func withoutSecrets(object map[string]any) {
+// withoutSecrets removes from an object what may be secret: the values of variables, the commands of other containers
+// than ours, termination messages, the annotations of other tools, and the names of keys. It passes each variable's value to found.
+func withoutSecrets(object map[string]any, found func(string)) {
+	delete(object, "managedFields")
+	own := []any{naming.ContainerName, jobs.AgentContainer, "manager"}
+	if object["image"] != nil && !slices.Contains(own, object["name"]) {
+		for _, field := range []string{"command", "args", "lifecycle", "livenessProbe", "readinessProbe", "startupProbe"} {
+			delete(object, field)
+		}
+	}
 	for key, value := range object {
-		switch typed := value.(type) {
-		case map[string]any:
-			if key == "annotations" {
-				delete(typed, annotationLastApplied)
-			}
-			withoutSecrets(typed)
-		case []any:
-			for _, item := range typed {
-				item, is := item.(map[string]any)
-				if !is {
-					continue
-				}
-				if _, has := item["value"]; key == "env" && has {
-					item["value"] = leftOut
-				}
-				own := []any{naming.ContainerName, jobs.AgentContainer, "manager"}
-				if _, has := item["image"]; has && (key == "containers" || key == "initContainers") && !slices.Contains(own, item["name"]) {
-					delete(item, "command")
-					delete(item, "args")
-				}
-				withoutSecrets(item)
+		items, isList := value.([]any)
+		if !isList {
+			items = []any{value}
+		}
+		for _, item := range items {
+			if fields, is := item.(map[string]any); is {
+				redactFields(key, fields, found)
+				withoutSecrets(fields, found)
 			}
 		}
 	}
-	delete(object, "managedFields")
+}
+
+// secretFields are the fields that may be secret, by the name of their parent.
+var secretFields = map[string][]string{
+	"env": {"value"}, "terminated": {"message"}, "keys": {"names", "prefixes"}, "keyRestore": {"examples"},
+}
+
+// publicAnnotation matches the annotations of the operator, and those of Kubernetes about volumes.
+var publicAnnotation = regexp.MustCompile(`^(etcd\.etcd|(pv|volume)\.kubernetes)\.io/`)
+
+func redactFields(parent string, fields map[string]any, found func(string)) {
+	delete(fields, annotationLastApplied)
+	for name, value := range fields {
+		if text, is := value.(string); is && parent == "env" && name == "value" {
+			found(text)
+		}
+		// Some of the operator's annotations have a part of the spec as JSON.
+		public := publicAnnotation.MatchString(name) && !strings.HasPrefix(fmt.Sprint(value), "{")
+		if slices.Contains(secretFields[parent], name) || parent == "annotations" && !public {
+			fields[name] = leftOut
+		}
+	}
 }

@@ -49,7 +49,16 @@ func (p statusPrinter) paint(color, text string) string {
 	if !p.color {
 		return text
 	}
-	return "\x1b[" + color + "m" + text + "\x1b[0m"
+	return colorMark + "[" + color + "m" + text + colorMark + "[0m"
+}
+
+// colorMark stands for the ESC of our own colors until the text is escaped. It is not UTF-8, so no API object has it.
+const colorMark = "\xfe"
+
+// Write implements io.Writer.
+func (p statusPrinter) Write(text []byte) (int, error) {
+	_, err := io.WriteString(cli.Raw(p.out), strings.ReplaceAll(cli.Escape(string(text)), colorMark, "\x1b"))
+	return len(text), err
 }
 
 func (p statusPrinter) phase(s *summary) string {
@@ -64,7 +73,7 @@ func (p statusPrinter) phase(s *summary) string {
 
 // list prints one line for each cluster.
 func (p statusPrinter) list(all []summary, namespace string) error {
-	out := tabwriter.NewWriter(p.out, 0, 0, 3, ' ', 0)
+	out := tabwriter.NewWriter(p, 0, 0, 3, ' ', 0)
 	switch {
 	case len(all) > 0:
 		fmt.Fprintf(out, "NAMESPACE\tNAME\t%s\tREADY\tVERSION\tDATABASE\tLAST BACKUP\tPROBLEMS\n", p.paint(plain, "STATUS"))
@@ -86,7 +95,7 @@ func (p statusPrinter) list(all []summary, namespace string) error {
 
 // cluster prints the details of one cluster.
 func (p statusPrinter) cluster(s *summary) error {
-	out := tabwriter.NewWriter(p.out, 0, 0, 3, ' ', 0)
+	out := tabwriter.NewWriter(p, 0, 0, 3, ' ', 0)
 	fmt.Fprintf(out, "EtcdCluster %s/%s: %s\n\n", s.Namespace, s.Name, p.phase(s))
 	row := func(title, value string) {
 		if value != "" {

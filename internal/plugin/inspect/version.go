@@ -19,7 +19,7 @@ func versionCommand(access *cli.Access) *cobra.Command {
 			}
 			image, err := k.AgentImage(command.Context())
 			if err != nil {
-				image = "unknown (it is not installed, or you may not list Deployments in all namespaces)"
+				image = "unknown (it is not installed, or this namespace has no cluster and you may not read ClusterRoleBindings)"
 			}
 			_, err = fmt.Fprintln(command.OutOrStdout(), "Operator:", image)
 			return err

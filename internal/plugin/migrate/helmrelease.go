@@ -16,7 +16,6 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
@@ -48,19 +47,36 @@ type helmRelease struct {
 	fields map[string]json.RawMessage
 }
 
-// findRevisions returns the revisions of a StatefulSet's Helm release. Flux stores them in the namespace of the
-// HelmRelease by default, and with storageNamespace anywhere.
+// findRevisions returns the revisions of a StatefulSet's Helm release, which may be stored in another namespace. Each
+// side must name the other. Otherwise one team could supply the release of another, or have an administrator edit it.
 func findRevisions(ctx context.Context, from client.Reader, set *appsv1.StatefulSet) ([]*helmRelease, error) {
 	release := client.ObjectKey{Namespace: cmp.Or(set.Annotations[helmReleaseNamespace], set.Namespace), Name: set.Annotations[helmReleaseName]}
+	installsSet := func(r *helmRelease) bool {
+		return r.Namespace == set.Namespace || slices.ContainsFunc(r.documents(), func(d document) bool {
+			return describe(d.object) == "StatefulSet "+set.Name && d.object.GetNamespace() == set.Namespace
+		})
+	}
 	var failed error
-	for _, storage := range slices.Compact([]string{cmp.Or(set.Labels[fluxNamespace], release.Namespace), release.Namespace, metav1.NamespaceAll}) {
+	for _, storage := range slices.Compact([]string{cmp.Or(fluxStorage(ctx, from, set), release.Namespace), release.Namespace}) {
 		revisions, err := readRevisions(ctx, from, storage, release)
-		if len(revisions) > 0 {
+		if slices.ContainsFunc(revisions, installsSet) {
 			return revisions, nil
 		}
 		failed = cmp.Or(failed, err)
 	}
 	return nil, cmp.Or(failed, fmt.Errorf("no Secret stores Helm release %s", release))
+}
+
+// fluxStorage returns the namespace in which Flux stores a StatefulSet's release, or "" if Flux does not manage it.
+func fluxStorage(ctx context.Context, from client.Reader, set *appsv1.StatefulSet) string {
+	name, release := client.ObjectKey{Namespace: set.Labels[fluxNamespace], Name: set.Labels[fluxName]}, &unstructured.Unstructured{}
+	release.SetAPIVersion("helm.toolkit.fluxcd.io/v2")
+	release.SetKind("HelmRelease")
+	if name.Name == "" || from.Get(ctx, name, release) != nil {
+		return name.Namespace
+	}
+	storage, _, _ := unstructured.NestedString(release.Object, "spec", "storageNamespace")
+	return cmp.Or(storage, name.Namespace)
 }
 
 // readRevisions returns the revisions of a release that are stored in a namespace: the deployed one, then the newest first.

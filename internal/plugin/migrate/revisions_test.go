@@ -37,8 +37,15 @@ func TestRevisions_AreFoundInAnotherNamespace(t *testing.T) {
 	stored := inspectRemoval(t.Context(), r, r.cluster, r.set).revisions[0].secret
 	moved := stored.DeepCopy()
 	moved.Namespace, moved.ResourceVersion = "releases", ""
-	if err := errors.Join(r.Delete(t.Context(), stored), r.Create(t.Context(), moved)); err != nil {
+	flux := &unstructured.Unstructured{Object: map[string]any{
+		"apiVersion": "helm.toolkit.fluxcd.io/v2", "kind": "HelmRelease",
+		"metadata": map[string]any{"namespace": "flux-system", "name": "shop"}, "spec": map[string]any{"storageNamespace": "releases"},
+	}}
+	if err := errors.Join(r.Delete(t.Context(), stored), r.Create(t.Context(), moved), r.Create(t.Context(), flux)); err != nil {
 		t.Fatal(err)
+	}
+	if found, _ := findRevisions(t.Context(), r, r.set); len(found) > 0 {
+		t.Error("a namespace that the StatefulSet does not name has supplied its release")
 	}
 	const values = "\n  etcd:\n    enabled: false\n  externalEtcd:\n    port: 2379\n    servers:\n    - shop-etcd.shop.svc.example.internal"
 	for _, namespace := range []string{"releases", "flux-system"} {
@@ -55,5 +62,13 @@ func TestRevisions_OfAnotherReleaseWithTheSameNamePromiseNothing(t *testing.T) {
 	old := inspectRemoval(t.Context(), r, r.cluster, r.set)
 	if notes := strings.Join(old.notes, "\n"); strings.Contains(notes, "keeps Helm") || old.protect(t.Context(), r) == nil {
 		t.Errorf("the protection is reported as complete:\n%s", notes)
+	}
+}
+
+func TestRevisions_AreNotFoundForAStatefulSetOfAnotherTeam(t *testing.T) {
+	r := newOldRelease(t, "etcd", "")
+	r.set.Annotations[helmReleaseNamespace], r.set.Namespace = r.set.Namespace, "analytics"
+	if found, _ := findRevisions(t.Context(), r, r.set); len(found) > 0 {
+		t.Error("the migration would edit a release that has not installed the StatefulSet")
 	}
 }

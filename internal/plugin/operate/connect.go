@@ -58,7 +58,7 @@ func connectCommand(access *cli.Access) *cobra.Command {
 		ValidArgsFunction: cli.CompleteCluster(access),
 		RunE: cli.OnCluster(access, func(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdCluster, out io.Writer) error {
 			c := naming.Of(cluster)
-			if err := to.complete(ctx, k, c, user); err != nil {
+			if err := to.complete(ctx, k, c, user, access.Version); err != nil {
 				return err
 			}
 			var manifests strings.Builder
@@ -84,7 +84,7 @@ func connectCommand(access *cli.Access) *cobra.Command {
 }
 
 // complete validates the flags, and adds the values that depend on the cluster.
-func (to *connection) complete(ctx context.Context, k *cli.Client, c naming.Cluster, user string) (err error) {
+func (to *connection) complete(ctx context.Context, k *cli.Client, c naming.Cluster, user, version string) (err error) {
 	switch {
 	case len(validation.IsDNS1123Label(to.App)) > 0:
 		return fmt.Errorf("--from is %q: set it to the namespace of the application", to.App)
@@ -113,8 +113,23 @@ func (to *connection) complete(ctx context.Context, k *cli.Client, c naming.Clus
 		return err
 	}
 	to.Copy, to.ID, to.Resources = cmp.Or(to.Copy, to.Secret), naming.Hash(c.Namespace+"/"+to.Secret), string(encoded)
-	to.Image, err = k.AgentImage(ctx)
+	to.Image, err = imageForApplication(ctx, k, to.App, version)
 	return err
+}
+
+// imageForApplication returns the image for a pod in the application's namespace. The cluster's namespace must not choose it,
+// and can only confirm that the published image of the plugin's version is in use.
+func imageForApplication(ctx context.Context, k *cli.Client, namespace, version string) (string, error) {
+	application := *k
+	application.Namespace = namespace
+	image, err := application.AgentImage(ctx)
+	if err == nil {
+		return image, nil
+	}
+	if image, _ = k.AgentImage(ctx); image != "ghcr.io/etcd-k8s-operator/etcd-operator:"+version {
+		return "", fmt.Errorf("%w. Namespace %s reports the image %q", err, k.Namespace, image)
+	}
+	return image, nil
 }
 
 // certificateOf returns the Secret with the certificate that a user presents.

@@ -36,7 +36,7 @@ func shellCommand(access *cli.Access) *cobra.Command {
 					return err
 				}
 				defer session.close()
-				with := cli.Streams{In: command.InOrStdin(), Out: out, Err: command.ErrOrStderr()}
+				with := cli.Streams{In: command.InOrStdin(), Out: cli.Raw(out), Err: cli.Raw(command.ErrOrStderr())}
 				if len(args) > 1 {
 					asked := withoutProgram(args[1:])
 					if !mayRead(asked) {

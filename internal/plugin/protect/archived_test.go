@@ -37,7 +37,8 @@ func archivedCluster(t *testing.T, mayList bool) *cli.Client {
 	}
 	operator := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: "system", Name: "operator", Labels: cli.OperatorLabels}}
 	operator.Spec.Template.Spec.Containers = []corev1.Container{{Image: "operator:1"}}
-	k := plugintest.ClientWith(t, cluster, operator, backup("old", "b", at.Add(-time.Hour)), backup("new", "b", at), backup("elsewhere", "c", at.Add(time.Hour)))
+	k := plugintest.ClientWith(t, append(plugintest.OperatorRBAC("system", "etcdclusters"),
+		cluster, operator, backup("old", "b", at.Add(-time.Hour)), backup("new", "b", at), backup("elsewhere", "c", at.Add(time.Hour)))...)
 	inner, is := k.Client.(client.WithWatch)
 	if !is {
 		t.Fatal("the fake client does not watch")

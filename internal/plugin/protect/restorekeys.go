@@ -171,6 +171,9 @@ func printKeyExamples(out io.Writer, done *v1alpha1.KeyRestoreStatus) {
 	if more := done.Created + done.Overwritten + done.Deleted + done.Conflicts + done.Leased - int64(len(done.Examples)); more > 0 {
 		fmt.Fprintf(out, "  and %d more\n", more)
 	}
+	if done.Conflicts+done.Leased > 0 {
+		fmt.Fprintln(out, "To list the skipped keys, repeat the command with --dry-run")
+	}
 	for _, warning := range done.Warnings {
 		fmt.Fprintln(out, "Warning: "+escape([]byte(warning)))
 	}
