@@ -432,16 +432,26 @@ spec:
   matchConditions:
     - name: not-the-operator
       expression: "request.userInfo.username != 'system:serviceaccount:{{ .Release.Namespace }}:{{ include "etcd-operator.serviceAccountName" . }}'"
-    - name: replaces-the-data
-      expression: "!has(object.spec.keys) && (oldObject == null || object.spec != oldObject.spec)"
-  validations:
-    - expression: >-
+  variables:
+    # Metadata counts too, since an owner reference can delete a restore and so roll it back. Users who may delete it can change that.
+    - name: permitted
+      expression: >-
         authorizer.group('etcd.etcd.io').resource('etcdclusters').subresource('restore')
-        .namespace(request.namespace).name(object.spec.clusterRef.name).check('create').allowed()
+        .namespace(request.namespace).name(object.spec.clusterRef.name).check('create').allowed() ||
+        oldObject != null && object.spec == oldObject.spec && authorizer.requestResource.check('delete').allowed()
+    - name: requirement
+      expression: "' of EtcdCluster ' + object.spec.clusterRef.name + ' requires the permission to create etcdclusters/restore; '"
+  validations:
+    - expression: has(object.spec.keys) || variables.permitted
       reason: Forbidden
-      messageExpression: >-
-        'replacing the data of EtcdCluster ' + object.spec.clusterRef.name + ' requires the permission to create etcdclusters/restore; ' +
-        'to restore only some keys, set spec.keys'
+      messageExpression: "'replacing the data' + variables.requirement + 'to restore only some keys, set spec.keys'"
+    - expression: >-
+        object.spec.?keys.?prefixes.orValue([]).all(p, size(p) > 1 && !'/registry/'.startsWith(p)) || variables.permitted
+      reason: Forbidden
+      messageExpression: "'restoring all keys' + variables.requirement + 'use longer prefixes in spec.keys.prefixes'"
+    - expression: "!has(object.spec.agent) && (oldObject == null || !has(oldObject.spec.agent)) || variables.permitted"
+      reason: Forbidden
+      messageExpression: "'configuring the pod for a restore' + variables.requirement + 'remove spec.agent'"
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -12,8 +12,10 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -161,6 +163,24 @@ func TestRestrictedRestores(t *testing.T) {
 	}
 	if err := errors.Join(try("etcd-key-restorer", keys), try("etcd-editor", all)); err != nil {
 		t.Error(err)
+	}
+	for fields, allowed := range map[string]bool{
+		"keys: {prefixes: [/a/], mode: Exact}": true, "keys: {prefixes: [/registry/pods/]}": true,
+		"keys: {prefixes: [''], mode: Exact}": false, "keys: {prefixes: [/a/, /]}": false, "keys: {prefixes: [/registry]}": false,
+		"keys: {names: [a]}, agent: {serviceAccountName: other}": false,
+	} {
+		spec := "{clusterRef: {name: demo}, revision: 1, " + fields + "}"
+		if err := try("etcd-key-restorer", spec); (err == nil) != allowed || try("etcd-editor", spec) != nil {
+			t.Errorf("%s: %v; want it allowed for an editor, and for a key restorer: %v", fields, err, allowed)
+		}
+	}
+	whole := objectOf(t, "EtcdRestore", newName(), all)
+	if err := create(t, whole); err != nil {
+		t.Fatal(err)
+	}
+	patch := client.RawPatch(types.MergePatchType, []byte(`{"metadata": {"finalizers": ["example.com/hold"]}}`))
+	if err := clients["etcd-key-restorer"].Patch(t.Context(), whole, patch, client.DryRunAll); !apierrors.IsForbidden(err) {
+		t.Errorf("a key restorer changes the metadata of a full restore: %v", err)
 	}
 }
 
