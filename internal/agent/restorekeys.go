@@ -40,6 +40,7 @@ func (a Agent) restoreKeys(ctx context.Context, t task.Task) (task.Result, error
 	if err := keys.RemoveExpiredRecords(ctx, sources.Store, cluster(task.Task{Cluster: t.Keys.Target}), time.Now()); err != nil {
 		log.Print("etcd-agent: ", err)
 	}
+	outcome.Examples = t.Keys.Selector.Redact(outcome.Examples)
 	return task.Result{Keys: &outcome}, nil
 }
 

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"unicode"
@@ -68,4 +69,23 @@ func (s *Selector) UnmarshalJSON(data []byte) error {
 	err := json.Unmarshal(data, &plain)
 	*s = Selector(plain).Unescaped()
 	return err
+}
+
+// Redact cuts the keys in [KeyOutcome.Examples] down to what the selector already shows. Every viewer of the namespace
+// can read an agent's result, and the rest of a key may be secret.
+func (s Selector) Redact(examples []string) (redacted []string) {
+	shown := s.Escaped()
+	for _, example := range examples {
+		kind, key, _ := strings.Cut(example, " ")
+		if len(shown.Prefixes) > 0 && !slices.Contains(shown.Keys, key) {
+			example = kind + " …"
+			if i := slices.IndexFunc(shown.Prefixes, func(prefix string) bool { return strings.HasPrefix(key, prefix) }); i >= 0 {
+				example = kind + " " + shown.Prefixes[i] + "…"
+			}
+		}
+		if !slices.Contains(redacted, example) {
+			redacted = append(redacted, example)
+		}
+	}
+	return redacted
 }

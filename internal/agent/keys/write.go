@@ -65,9 +65,9 @@ func (s Step) write(ctx context.Context, etcd *clientv3.Client, resumed bool) (r
 	case errors.Is(err, rpctypes.ErrLeaseNotFound):
 		return leaseExpired, nil
 	case errors.Is(err, rpctypes.ErrNoSpace), errors.Is(err, rpctypes.ErrRequestTooLarge):
-		return 0, fmt.Errorf("%w: %q: %w", ErrRefused, key, err)
+		return 0, fmt.Errorf("%w: writing a key with %d bytes: %w", ErrRefused, len(s.Value), err)
 	case err != nil:
-		return 0, fmt.Errorf("writing the key %q: %w", key, err)
+		return 0, fmt.Errorf("writing a key: %w", err)
 	case response.Succeeded:
 		return response.Header.Revision, nil
 	case resumed:

@@ -94,8 +94,8 @@ func (m *Mirror) commit(ctx context.Context, t transaction, events []*mvccpb.Eve
 	case !done.Succeeded && done.Header.Revision >= revision:
 		return nil, m.checkWritten(ctx, events)
 	case !done.Succeeded:
-		return nil, fmt.Errorf("%w: the target is at revision %d, and its keys differ from the source's before %d, for example %q",
-			ErrDiverged, done.Header.Revision, revision, events[0].Kv.Key)
+		return nil, fmt.Errorf("%w: the target is at revision %d, and its keys differ from the source's before %d",
+			ErrDiverged, done.Header.Revision, revision)
 	case done.Header.Revision != revision:
 		return nil, fmt.Errorf("%w: revision %d of the source became %d on the target, so another client is writing to it", ErrDiverged, revision, done.Header.Revision)
 	}
@@ -262,7 +262,7 @@ func (m *Mirror) hasOnlyKeys(ctx context.Context, first, last []byte, keys int64
 	defer cancel()
 	got, err := m.target.Get(ctx, string(first), clientv3.WithRange(string(last)+"\x00"), clientv3.WithCountOnly())
 	if err != nil {
-		return false, fmt.Errorf("counting the keys of the target from %q to %q: %w", first, last, err)
+		return false, fmt.Errorf("counting the keys of the target: %w", err)
 	}
 	return got.Count == keys, nil
 }

@@ -75,7 +75,7 @@ func TestFromNothingToServing(t *testing.T) {
 		t.Fatal(err)
 	}
 	s.Told()
-	if endpoints := s.Etcd.Watched["default/demo"]; len(endpoints) != 1 || endpoints[0].Address != "http://10.0.0.1:2379" {
+	if endpoints := s.Etcd.Watched["default/demo"]; len(endpoints) != 1 || endpoints[0].Address != "http://10.0.0.1:2379#uid-1" {
 		t.Errorf("watched: %v", endpoints)
 	}
 	for range 3 {

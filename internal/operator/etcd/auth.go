@@ -100,7 +100,7 @@ func (p *Pool) logsIn(ctx context.Context, address, user, password string) (proo
 	case errorContains(err, loginFailedText):
 		return state.ProofRefused, nil
 	}
-	return state.ProofNone, fmt.Errorf("logging in as %s on %s: %w", user, address, err)
+	return state.ProofNone, fmt.Errorf("logging in as %s on %s: %w", user, URL(address), err)
 }
 
 func (p *Pool) users(ctx context.Context, address string) (users []state.AuthUser, err error) {

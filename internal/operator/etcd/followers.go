@@ -29,7 +29,7 @@ func (p *Pool) Followers(ctx context.Context, leader Endpoint) ([]string, error)
 	for deadline := time.Now().Add(followerTimeout); slices.ContainsFunc(last.Peers, unconfirmed) && time.Now().Before(deadline); {
 		select {
 		case <-ctx.Done():
-			return nil, fmt.Errorf("reading the metrics of %s: %w", leader.Address, ctx.Err())
+			return nil, fmt.Errorf("reading the metrics of %s: %w", URL(leader.Address), ctx.Err())
 		case <-time.After(followerPollInterval):
 		}
 		if last, err = p.Metrics(ctx, leader); err != nil {

@@ -53,7 +53,7 @@ func (p *Pool) hashesAt(ctx context.Context, endpoints []Endpoint, revision int6
 			return nil, err
 		}
 		err = p.call(ctx, endpoint.Address, "hashing the keys", limit, func(ctx context.Context, c *clientv3.Client) error {
-			answer, err := c.HashKV(ctx, endpoint.Address, revision)
+			answer, err := c.HashKV(ctx, URL(endpoint.Address), revision)
 			if err == nil && answer.Header == nil {
 				err = errNoEtcd
 			}
@@ -77,7 +77,7 @@ func (p *Pool) hashesAt(ctx context.Context, endpoints []Endpoint, revision int6
 // hashLimit is for how long a member may take to hash what it has.
 func (p *Pool) hashLimit(ctx context.Context, endpoint Endpoint) (limit time.Duration, err error) {
 	err = p.call(ctx, endpoint.Address, "querying the database size", callTimeout, func(ctx context.Context, c *clientv3.Client) error {
-		answer, err := c.Status(ctx, endpoint.Address)
+		answer, err := c.Status(ctx, URL(endpoint.Address))
 		if err == nil {
 			limit = hashTimeout + time.Duration(answer.DbSizeInUse/slowestRead)*time.Second
 		}

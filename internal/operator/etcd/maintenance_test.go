@@ -59,6 +59,15 @@ func TestCompactAndMeasure(t *testing.T) {
 			if largest, err = pool.LargestPrefixes(ctx, m.Endpoint); err != nil || largest[0].Prefix != "tenant/" || largest[0].Keys != 600 {
 				t.Errorf("too many prefixes to look at: %v, %v", largest, err)
 			}
+			put("/sessions/secret-id", 900_000)
+			put("secret/user", 900_000)
+			for n := range 10 {
+				put(fmt.Sprint("/tokens/secret7/", n), 90_000)
+			}
+			largest, err = pool.LargestPrefixes(ctx, m.Endpoint)
+			if err != nil || largest[0].Prefix != "(other keys)" || largest[1].Prefix != "/tokens/" || largest[2].Prefix != "tenant/" {
+				t.Errorf("the prefixes must have no part that identifies a key: %v, %v", largest, err)
+			}
 		})
 	}
 }

@@ -50,7 +50,7 @@ func (p *Pool) call(ctx context.Context, address, what string, timeout time.Dura
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	if err := ask(ctx, c.Client); err != nil {
-		return fmt.Errorf("%s on %s: %w", what, address, rpctypes.Error(err))
+		return fmt.Errorf("%s on %s: %w", what, URL(address), rpctypes.Error(err))
 	}
 	return nil
 }

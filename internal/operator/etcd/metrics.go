@@ -43,9 +43,9 @@ func (p *Pool) Peers(ctx context.Context, endpoint Endpoint) ([]string, error) {
 func (p *Pool) Metrics(ctx context.Context, endpoint Endpoint) (Metrics, error) {
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
-	address := endpoint.Address
+	address := URL(endpoint.Address)
 	p.mu.Lock()
-	credentials := p.credentials[address]
+	credentials := p.credentials[endpoint.Address]
 	p.mu.Unlock()
 	secured, err := credentials.settings()
 	if err != nil {

@@ -25,7 +25,7 @@ const callTimeout = 2 * time.Second
 type Endpoint struct {
 	// Member is the member's name.
 	Member string
-	// Address is the client URL, by IP address: names of new members take a while to resolve.
+	// Address is an [Address]. Its URL has an IP address, because the names of new members take a while to resolve.
 	Address string
 	// Host is what plain HTTP requests have to name, where etcd does not let in all of them (host-whitelist); empty if any will do.
 	Host string
@@ -144,7 +144,7 @@ func (p *Pool) client(address string) (c *sharedClient, done func(), err error) 
 	if shared == nil {
 		made, err := p.newClient(address)
 		if err != nil {
-			return nil, nil, fmt.Errorf("creating an etcd client for %s: %w", address, err)
+			return nil, nil, fmt.Errorf("creating an etcd client for %s: %w", URL(address), err)
 		}
 		shared = &sharedClient{Client: made}
 		shared.closing = time.AfterFunc(unusedFor, func() { p.closeUnused(address, shared) })
@@ -212,7 +212,7 @@ func (p *Pool) newClient(address string) (*clientv3.Client, error) {
 	}
 	bearer := bearer{p, address}
 	config := clientv3.Config{
-		Endpoints:            []string{address},
+		Endpoints:            []string{URL(address)},
 		TLS:                  secured,
 		DialKeepAliveTime:    10 * time.Second,
 		DialKeepAliveTimeout: 3 * time.Second,

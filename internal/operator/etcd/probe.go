@@ -60,7 +60,7 @@ func (*Pool) HasV2Data(ctx context.Context, endpoint Endpoint) (bool, error) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, 5*callTimeout)
 	defer cancel()
-	request, err := http.NewRequestWithContext(ctx, http.MethodGet, endpoint.Address+"/v2/keys", http.NoBody)
+	request, err := http.NewRequestWithContext(ctx, http.MethodGet, URL(endpoint.Address)+"/v2/keys", http.NoBody)
 	if err != nil {
 		return false, err
 	}

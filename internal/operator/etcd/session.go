@@ -228,8 +228,8 @@ func isAboutLogin(err error) bool {
 	return errorContains(err, noUserText) || isTokenRejected(err) || errorContains(err, deniedText) || errorContains(err, userMissingText)
 }
 
-// isRefused is whether a member does not let the operator in, whatever it waits for.
-func isRefused(err error) bool {
+// IsLoginRefused is whether a member does not let the operator in, whatever it waits for.
+func IsLoginRefused(err error) bool {
 	return isAboutLogin(err) && !isTokenRejected(err) || errorContains(err, loginFailedText)
 }
 

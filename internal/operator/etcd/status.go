@@ -101,7 +101,7 @@ func (p *Pool) status(ctx context.Context, endpoint Endpoint) state.MemberStatus
 	}
 	c.timedOut.Store(err != nil && plainError(err) == noAnswer && c.ActiveConnection().GetState() != connectivity.Ready)
 	if err != nil {
-		status.Error, status.Refused = plainError(err), isRefused(err)
+		status.Error, status.Refused = plainError(err), IsLoginRefused(err)
 		return status
 	}
 	status.Answered, status.Error = true, ""
@@ -151,7 +151,7 @@ func (p *Pool) MemberList(ctx context.Context, address string) (state.MemberList
 		err = errNoEtcd
 	}
 	if err != nil {
-		return state.MemberList{}, fmt.Errorf("member list from %s: %w", address, rpctypes.Error(err))
+		return state.MemberList{}, fmt.Errorf("member list from %s: %w", URL(address), rpctypes.Error(err))
 	}
 	list := state.MemberList{Known: true, ClusterID: ID(answer.Header.ClusterId)}
 	for _, m := range answer.Members {

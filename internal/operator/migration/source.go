@@ -78,7 +78,7 @@ func (r *Reader) Source(ctx context.Context, c resources.Cluster) (source Source
 		if host == "" {
 			host = r.qualify(ctx, c, location.Hostname())
 		}
-		source.Endpoints = append(source.Endpoints, access.endpoint(location, net.JoinHostPort(host, location.Port())))
+		source.Endpoints = append(source.Endpoints, access.endpoint(c, location, net.JoinHostPort(host, location.Port())))
 	}
 	return source, nil
 }
@@ -135,8 +135,8 @@ func (r *Reader) access(ctx context.Context, c resources.Cluster) (a access, fau
 }
 
 // endpoint returns the endpoint for a URL that is reached at another host and port.
-func (a access) endpoint(location *url.URL, address string) etcd.Endpoint {
-	endpoint := etcd.Endpoint{Member: location.String(), Address: location.Scheme + "://" + address, Login: a.login}
+func (a access) endpoint(c resources.Cluster, location *url.URL, address string) etcd.Endpoint {
+	endpoint := etcd.Endpoint{Member: location.String(), Address: etcd.Address(string(c.UID), location.Scheme+"://"+address), Login: a.login}
 	if a.trusted == nil {
 		return endpoint
 	}

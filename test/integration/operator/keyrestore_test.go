@@ -68,7 +68,7 @@ func TestKeyRestore_AndPointInTimeWithoutAnEtcdBackup(t *testing.T) {
 			spec.PointInTime, spec.Keys = before, &v1alpha1.KeyRestoreSpec{Prefixes: []string{"/app/"}, DryRun: dryRun}
 		})
 		result := s.restoreIs(name, "Completed", "1 created, 1 skipped as conflicts").Status.KeyRestore
-		if !slices.Equal(result.Examples, []string{"conflict /app/b", "create /app/a"}) || !strings.HasSuffix(result.Source, "from the archive") {
+		if !slices.Equal(result.Examples, []string{"conflict /app/…", "create /app/…"}) || !strings.HasSuffix(result.Source, "from the archive") {
 			t.Errorf("the status is %+v", result)
 		}
 	}

@@ -31,7 +31,7 @@ func (r *Reader) endpoints(c resources.Cluster, held inKubernetes) []etcd.Endpoi
 		}
 		endpoint := etcd.Endpoint{
 			Member:  inventory.MemberOf(pod),
-			Address: "http://" + net.JoinHostPort(pod.Status.PodIP, strconv.Itoa(naming.ClientPort)),
+			Address: etcd.Address(string(c.UID), "http://"+net.JoinHostPort(pod.Status.PodIP, strconv.Itoa(naming.ClientPort))),
 			Host:    hostOf(held.Objects, pod.Spec),
 		}
 		if resources.TalksTLS(pod.Spec) && credentials != nil {

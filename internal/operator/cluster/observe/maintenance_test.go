@@ -146,7 +146,7 @@ func TestWhoFillsTheDatabase(t *testing.T) {
 		t.Errorf("there is space, and it has %v, asked of %v", got, s.Etcd.Measured)
 	}
 	s.Cluster.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionSpaceAvailable, Status: metav1.ConditionFalse, Reason: "DatabaseFilling"}}
-	if got := s.Observe(t).Largest; len(got) != 1 || !slices.Equal(s.Etcd.Measured, []string{"http://10.0.0.2:2379"}) {
+	if got := s.Observe(t).Largest; len(got) != 1 || !slices.Equal(s.Etcd.Measured, []string{"http://10.0.0.2:2379#uid-1"}) {
 		t.Errorf("%v, asked of %v", got, s.Etcd.Measured)
 	}
 }

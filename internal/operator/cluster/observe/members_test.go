@@ -245,8 +245,8 @@ func TestEndpoints(t *testing.T) {
 	removed.DeletionTimestamp, removed.Finalizers = overdue.DeletionTimestamp, overdue.Finalizers
 	o := s.Add(unready, six, starting, down, stopping, overdue, s.Workload(t, "demo-5"), removed).Observe(t)
 	want := []etcd.Endpoint{
-		{Member: "demo-0", Address: "http://[fd00::1]:2379"}, {Member: "demo-1", Address: "http://10.0.0.1:2379"},
-		{Member: "demo-5", Address: "http://10.0.0.1:2379"},
+		{Member: "demo-0", Address: "http://[fd00::1]:2379#uid-1"}, {Member: "demo-1", Address: "http://10.0.0.1:2379#uid-1"},
+		{Member: "demo-5", Address: "http://10.0.0.1:2379#uid-1"},
 	}
 	for _, m := range o.Members {
 		if pod := m.Pod; pod.Overdue != (m.Name > "demo-4") || pod.Deleting != (m.Name > "demo-3") {
