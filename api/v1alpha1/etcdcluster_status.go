@@ -242,6 +242,11 @@ type AuthStatus struct {
 	// +optional
 	Mode AuthMode `json:"mode,omitempty"`
 
+	// ClientsBlocked is true while the client Service and the aliases have no endpoints, because etcd does not enforce
+	// authentication for new or restored data yet.
+	// +optional
+	ClientsBlocked bool `json:"clientsBlocked,omitempty"`
+
 	// Revision is etcd's auth revision at which users and roles matched the spec, or 0 if they do not match.
 	// +optional
 	Revision int64 `json:"revision,omitempty"`

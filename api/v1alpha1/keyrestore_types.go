@@ -194,7 +194,8 @@ type KeyRestoreStatus struct {
 	// +optional
 	Leased int64 `json:"leased,omitempty"`
 
-	// Examples lists up to 20 keys with what happened to them, conflicts first.
+	// Examples lists up to 20 keys with what happened to them, conflicts first. Keys may be secret, so they are cut
+	// after the prefix that selected them.
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=20
 	// +kubebuilder:validation:items:MaxLength=256

@@ -149,7 +149,7 @@ type DatabaseSize struct {
 
 // KeyPrefix describes the keys with a common prefix.
 type KeyPrefix struct {
-	// Prefix of the keys.
+	// Prefix is a directory that at least ten keys share, or "(other keys)".
 	// +kubebuilder:validation:MaxLength=128
 	Prefix string `json:"prefix"`
 

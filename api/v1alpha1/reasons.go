@@ -46,6 +46,8 @@ const (
 	ReasonChangingCertificates = "ChangingCertificates"
 	// Users and roles are being updated.
 	ReasonChangingAuth = "ChangingAuth"
+	// The client Service and the aliases have no endpoints until etcd enforces authentication for new or restored data.
+	ReasonAwaitingAuth = "AwaitingAuth"
 	// Objects of a removed member, or of an earlier cluster with this name, are being deleted. If this takes long, check whether a
 	// pod still uses the PVC.
 	ReasonCleaningUp = "CleaningUp"

@@ -733,8 +733,9 @@ spec:
                     format: int64
                     type: integer
                   examples:
-                    description: Examples lists up to 20 keys with what happened to
-                      them, conflicts first.
+                    description: |-
+                      Examples lists up to 20 keys with what happened to them, conflicts first. Keys may be secret, so they are cut
+                      after the prefix that selected them.
                     items:
                       maxLength: 256
                       type: string

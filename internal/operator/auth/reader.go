@@ -228,7 +228,7 @@ func passwordMissing(user string, from v1alpha1.AuthPasswordSecret, secret *core
 	text := fmt.Sprintf("has no password of 1 to %d bytes in the key %s", longestPassword, from.Key)
 	switch {
 	case secret == nil:
-		text = "does not exist"
+		text = "does not exist; create it with the key " + from.Key
 	case usable(secret.Data[from.Key]):
 		return state.Problem{}
 	}
@@ -285,7 +285,7 @@ func (r *Reader) Query(ctx context.Context, recorded state.Report, a *State, add
 		}
 	}
 	store, err := r.Etcd.ReadAuth(ctx, address, question)
-	if err != nil {
+	if auth.Enforced = store.Enabled || etcd.IsLoginRefused(err); err != nil {
 		auth.Error = errtext.Line(err)
 		return auth
 	}

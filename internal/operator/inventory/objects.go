@@ -25,8 +25,8 @@ type Objects struct {
 	Claims    []corev1.PersistentVolumeClaim
 	Configs   []corev1.ConfigMap
 	Services  []corev1.Service
-	// PeerService is nil if it does not exist.
-	PeerService *corev1.Service
+	// PeerService and ClientService are nil if they do not exist.
+	PeerService, ClientService *corev1.Service
 	// Aliases are the Services that have the alias label.
 	Aliases []corev1.Service
 	// UnusedClaims are the names of the PVCs of further replicas.
@@ -51,10 +51,13 @@ func ReadObjects(ctx context.Context, r *kube.Reader, c resources.Cluster) (Obje
 	if err := ListOurs(ctx, r.Cache, c, "Services", &services); err != nil {
 		return Objects{}, err
 	}
-	var peer *corev1.Service
-	if i := slices.IndexFunc(services.Items, func(s corev1.Service) bool { return s.Name == c.Names().PeerService() }); i >= 0 {
-		peer = new(services.Items[i])
+	named := func(name string) *corev1.Service {
+		if i := slices.IndexFunc(services.Items, func(s corev1.Service) bool { return s.Name == name }); i >= 0 {
+			return new(services.Items[i])
+		}
+		return nil
 	}
+	peer, clients := named(c.Names().PeerService()), named(c.Names().ClientService())
 	// Anyone can set a label. So a member's object needs its name as well, and a pod its owner. Pods whose StatefulSet is gone count: they
 	// are in the way of the next one.
 	held := Objects{
@@ -64,7 +67,7 @@ func ReadObjects(ctx context.Context, r *kube.Reader, c resources.Cluster) (Obje
 		Aliases:   slices.DeleteFunc(slices.Clone(services.Items), func(s corev1.Service) bool { return s.Labels[naming.LabelAlias] == "" }),
 		Services:  slices.DeleteFunc(services.Items, func(s corev1.Service) bool { return !isMember(c, s.Name) }),
 	}
-	held.PeerService = peer
+	held.PeerService, held.ClientService = peer, clients
 	if c.Status.ClusterID == "" && len(held.Workloads) < int(*c.Spec.Size) {
 		// A cluster may be founded next, beside whatever the cache does not show.
 		held.Claims, err = NamedClaims(ctx, r.Live, c)

@@ -105,6 +105,8 @@ const (
 	AnnotationMemberService = "etcd.etcd.io/member-service"
 	// AnnotationDefaultCompaction is "Periodic" on the peer Service of a cluster that is compacted unless its spec sets another mode.
 	AnnotationDefaultCompaction = "etcd.etcd.io/default-compaction"
+	// LabelAwaitsAuth is in the selector of the client Services until etcd enforces authentication. No pod has it.
+	LabelAwaitsAuth = "etcd.etcd.io/awaits-auth"
 	// AnnotationAgentImage is the operator's image, on the peer Service. The plugin reads it if the user has no access to the operator's namespace.
 	AnnotationAgentImage = "etcd.etcd.io/agent-image"
 	// AnnotationSince36 is, on a claim, the raft index that the cluster had when its member was first seen to run etcd 3.6 or

@@ -38,6 +38,8 @@ type Cluster struct {
 	Reconnecting bool
 	// ExcludesPods reports whether a pod is out of the client Service.
 	ExcludesPods bool
+	// BlocksClients reports whether the client Services must select no pod, because authentication is not enforced yet.
+	BlocksClients bool
 	// StalledPods counts the pods that are ready although a stalled disk keeps their members from voting.
 	StalledPods int
 	// Trust are the certificates that members trust, by plane.

@@ -119,6 +119,9 @@ func (c Cluster) ClientSelector() map[string]string {
 		// No pod has it: clients wait until the cluster has all that the source has.
 		selector[v1alpha1.AnnotationMirrors] = "ended"
 	}
+	if c.BlocksClients {
+		selector[naming.LabelAwaitsAuth] = "true"
+	}
 	if naming.IsDrill(c) {
 		// The Service leads to no pod, so that no client writes to a cluster that is deleted after the drill. A cluster cannot have this name.
 		selector[v1alpha1.LabelDrillOf] = "no_cluster"

@@ -1,6 +1,10 @@
 package state
 
-import "github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+import (
+	"slices"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+)
 
 // The users that the operator has for itself, and the role that permits everything. Where members talk TLS the operator's
 // certificate makes it root; elsewhere it logs in as a user of its own, whose password nobody else changes.
@@ -19,6 +23,12 @@ type Auth struct {
 	Error string
 	// Store is what it said.
 	Store AuthStore
+	// Enforced reports that etcd has confirmed that authentication is enabled, or has rejected the operator's login.
+	Enforced bool
+	// BlocksClients reports that the client Services must not select the members, because their data would be open.
+	// OutdatedService is a Service whose selector does not match that yet.
+	BlocksClients   bool
+	OutdatedService string
 	// Hash stands for what is asked for, and for the Secrets of passwords as they are now.
 	Hash string
 	// Users and Roles are those that are asked for, those of the operator among the users.
@@ -112,5 +122,26 @@ const (
 
 // AuthSettled reports whether users and roles matched the spec when etcd was last queried.
 func AuthSettled(status *v1alpha1.AuthStatus, wanted bool, hash string) bool {
-	return status != nil && wanted && status.Mode == v1alpha1.AuthEnabled && status.Revision != 0 && status.Hash == hash
+	return status != nil && wanted && status.Mode == v1alpha1.AuthEnabled && !status.ClientsBlocked && status.Revision != 0 && status.Hash == hash
+}
+
+// AwaitsPasswords reports whether a cluster without members lacks a password that is needed to enable authentication.
+func (o Observation) AwaitsPasswords() bool {
+	lacks := func(u AuthUser) bool { return (u.Name == RootUser || u.Name == OperatorUser) && !u.Password }
+	return o.Auth.BlocksClients && slices.ContainsFunc(o.Auth.Users, lacks) &&
+		!slices.ContainsFunc(o.Members, func(m Member) bool { return m.Workload.Exists() })
+}
+
+// IsOpen reports whether clients are served without authentication, although the spec enables it.
+func (o Observation) IsOpen() bool {
+	source, recorded := o.Migration.Checks, o.Cluster.Recorded.Auth
+	switch {
+	case !o.Auth.Wanted || o.Auth.BlocksClients || o.Auth.Enforced:
+		return false
+	case o.Auth.Known:
+		return !o.Auth.Store.Enabled
+	case source.Done:
+		return !source.Auth.Enabled && source.Auth.Error == ""
+	}
+	return recorded != nil && recorded.Mode == v1alpha1.AuthDisabled
 }

@@ -204,7 +204,7 @@ func TestWarnings(t *testing.T) {
 				{Name: "a", PasswordSecret: password("there")}, {Name: "b", PasswordSecret: password("gone")}, {Name: "c", PasswordSecret: password("other")}, {Name: "d"},
 			}}
 		}, []string{
-			"the password of user b is missing: Secret gone does not exist",
+			"the password of user b is missing: Secret gone does not exist; create it with the key password",
 			"the password of user c is missing: Secret other has no password of 1 to 72 bytes in the key password",
 		}},
 		"authentication without users": {[]client.Object{class("fast", true)}, false, func(spec *v1alpha1.EtcdClusterSpec) {

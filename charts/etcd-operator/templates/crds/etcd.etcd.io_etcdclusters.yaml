@@ -5222,6 +5222,8 @@ spec:
                 description: Auth is the state of authentication. It is set while
                   authentication is enabled or changing.
                 properties:
+                  clientsBlocked:
+                    type: boolean
                   hash:
                     maxLength: 64
                     type: string

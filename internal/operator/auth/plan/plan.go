@@ -51,12 +51,30 @@ func Decide(v *state.View) *Plan {
 			a.Actions = append(a.Actions, WriteAuthSecret{Name: name})
 		}
 		a.setCondition(state.False, v1alpha1.ReasonChangingAuth, "Writing password Secrets (existing passwords are kept): "+strings.Join(v.Auth.SecretsDue, ", "))
+	case v.AwaitsPasswords():
+		a.setCondition(state.False, v.Auth.Problem.Reason, v.Auth.Problem.Message)
 	case !v.Auth.Known && !state.AuthSettled(old, v.Auth.Wanted, v.Auth.Hash):
 		a.setCondition(state.False, v1alpha1.ReasonChangingAuth, "Waiting for etcd to list its users and roles"+withColon(v.Auth.Error))
 	case v.Auth.Known && authMember(v) != nil:
 		changeAuth(v, a)
 	}
+	a.Condition = WarnIfOpen(v, a.Condition)
 	return a
+}
+
+// openWarning starts the message of AuthReady while a cluster serves without authentication.
+const openWarning = "The cluster is still open to all clients, because authentication is not enforced yet"
+
+// WarnIfOpen returns the condition AuthReady with a warning, if the cluster is open although its spec enables authentication.
+func WarnIfOpen(v *state.View, c state.Condition) state.Condition {
+	if !v.IsOpen() || strings.HasPrefix(c.Message, openWarning) {
+		return c
+	}
+	if c.Status != state.False {
+		c = state.Condition{Type: v1alpha1.ConditionAuthReady, Status: state.False, Reason: v1alpha1.ReasonChangingAuth}
+	}
+	c.Message = openWarning + withColon(c.Message)
+	return c
 }
 
 // authMember is the member that is asked for changes: one that serves, a follower if there is one, since passwords are hashed by the member that

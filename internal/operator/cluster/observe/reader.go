@@ -134,6 +134,8 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 	}
 	observed.Cluster.FrozenFor = restores.FrozenFor(ctx, cluster, observed.Etcd)
 	next := target(c, recorded, held, observed.Etcd)
+	next.BlocksClients = auth.BlocksClients(c, held.Objects, observed.Auth.Enforced || refused(observed.Etcd))
+	observed.Auth.BlocksClients, observed.Auth.OutdatedService = next.BlocksClients, auth.OutdatedService(next, held.Objects)
 	observed.Desired, observed.Cluster.Spec = next, spec(cluster, next, memberNames(recorded, observed.Etcd))
 	observed.Cluster.Spec.DeferredChanges, observed.Cluster.Spec.Maintenance = deferred, maintenance(cluster, next, now)
 	observed.Desired.CompactsByDefault = compactsByDefault(c, observed.Cluster.Spec.Maintenance, recorded.History().Compaction, held.Objects)

@@ -78,6 +78,7 @@ func applyRules(v *state.View) Plan {
 		hibernate,          // Stop all members if the size is 0, or while a restore replaces their data.
 		certificates,       // Wait for certificates without which no member can start.
 		tokenKey,           // Store the JWT signing key before the first member starts.
+		authentication,     // Start no member whose data clients could reach without authentication.
 		unconfirmedRemoval, // Delete nothing if voters were dropped from the member list without a majority.
 		migrate,            // Join a running etcd and replace its members, instead of bootstrapping.
 	} {

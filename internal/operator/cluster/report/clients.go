@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/utils/ptr"
+
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
@@ -30,7 +32,22 @@ func available(v *state.View, r state.Report, p plan.Plan) state.Condition {
 	if obstacle := clientServiceProblem(v); !obstacle.IsZero() && c.Status != state.False {
 		c.Status, c.Reason, c.Message = state.False, obstacle.Reason, obstacle.Message
 	}
+	if blocked := v.Auth.BlocksClients != (v.Auth.OutdatedService != ""); blocked && c.Status != state.False || v.AwaitsPasswords() {
+		c.Status, c.Reason = state.False, v1alpha1.ReasonAwaitingAuth
+		c.Message = strings.TrimSuffix("Clients are blocked until etcd enforces authentication: "+cmp.Or(v.Auth.Problem.Message, v.Auth.Error), ": ")
+	}
 	return c
+}
+
+// authStatus records that clients are blocked even if a gate has stopped the other rules, so before any member starts.
+func authStatus(v *state.View, p plan.Plan) *v1alpha1.AuthStatus {
+	known := v.Cluster.Recorded.Auth
+	if p.Auth != nil {
+		known = p.Auth.Report
+	}
+	status := ptr.Deref(known, v1alpha1.AuthStatus{})
+	status.ClientsBlocked = v.Auth.BlocksClients
+	return state.Optional(status)
 }
 
 // expiryProblems returns the expired certificates of a cluster that is not stopped, and the members that reject their

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	authplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/auth/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
@@ -264,5 +265,5 @@ func authReady(v *state.View, p plan.Plan) state.Condition {
 		return p.Auth.Condition
 	}
 	known, _ := v.Cluster.Recorded.Condition(v1alpha1.ConditionAuthReady)
-	return known
+	return authplan.WarnIfOpen(v, known)
 }

@@ -100,7 +100,8 @@ func IsBad(c state.Condition) bool {
 }
 
 // plannedDowntime are the reasons for which a cluster is unavailable on purpose.
-var plannedDowntime = []state.Reason{v1alpha1.ReasonHibernated, v1alpha1.ReasonRestoring, v1alpha1.ReasonMigrating, v1alpha1.ReasonWakingUp, v1alpha1.ReasonRollingOut}
+var plannedDowntime = []state.Reason{v1alpha1.ReasonHibernated, v1alpha1.ReasonRestoring, v1alpha1.ReasonMigrating, v1alpha1.ReasonWakingUp, v1alpha1.ReasonRollingOut,
+	v1alpha1.ReasonAwaitingAuth}
 
 // recoveries tells of the members that have become healthy. For those that have become unhealthy there is a condition.
 func recoveries(old, now state.Report) []state.Event {

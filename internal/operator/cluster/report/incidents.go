@@ -127,7 +127,7 @@ func findIncident(all []v1alpha1.Incident, seen map[int32]bool, s sighting, at t
 func isOut(r state.Report) bool {
 	c, _ := r.Condition(v1alpha1.ConditionAvailable)
 	return c.Status == state.False && slices.Contains([]state.Reason{v1alpha1.ReasonQuorumLost, v1alpha1.ReasonNoReadyMember,
-		v1alpha1.ReasonRestoring, v1alpha1.ReasonWakingUp}, c.Reason)
+		v1alpha1.ReasonRestoring, v1alpha1.ReasonWakingUp, v1alpha1.ReasonAwaitingAuth}, c.Reason)
 }
 
 // saysItself is whether only a member that runs can have a problem. Such a problem neither explains why a member is away, nor follows from it.

@@ -71,7 +71,7 @@ func IsWarning(reason state.Reason) bool {
 func hasPendingChanges(v *state.View) bool {
 	spec := v.Cluster.Spec
 	resized := len(v.ClusterMembers) != spec.Size
-	return resized || spec.Version != spec.FinalVersion || len(plan.Replacements(v)) > 0 || slices.ContainsFunc(v.ClusterMembers, func(m *state.MemberView) bool {
+	return resized || v.IsOpen() || spec.Version != spec.FinalVersion || len(plan.Replacements(v)) > 0 || slices.ContainsFunc(v.ClusterMembers, func(m *state.MemberView) bool {
 		return m.Outdated(spec.MemberHash) || slices.ContainsFunc(m.Volumes, plan.ShouldGrow)
 	})
 }

@@ -75,9 +75,7 @@ func Build(v *state.View, p plan.Plan) state.Report {
 	data := reportData(v)
 	data.Wrong = wrongData(v)
 	r.DataCheck = state.Optional(data)
-	if r.Auth = old.Auth; p.Auth != nil {
-		r.Auth = p.Auth.Report
-	}
+	r.Auth = authStatus(v, p)
 	if c := authReady(v, p); c.Type != "" {
 		r.SetCondition(c, old, v.Now)
 	}
