@@ -99,13 +99,13 @@ serviceAccount:
   # -- Annotations of the ServiceAccount.
   annotations: {}
 
-# -- Resource requests and limits of the operator. The memory limit is enough for about 200 clusters; add 1Mi for every two more.
+# -- Resource requests and limits of the operator. The memory limit is enough for 200 clusters and 10,000 EtcdBackups; see docs/production.md.
 resources:
   requests:
     cpu: 50m
     memory: 64Mi
   limits:
-    memory: 256Mi
+    memory: 384Mi
 
 # -- Pod security context. The default satisfies the "restricted" Pod Security Standard. On OpenShift, IDs of 65532 are omitted, so that it assigns its own.
 podSecurityContext:

@@ -22,6 +22,7 @@ import (
 	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/catalog"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/metrics"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
@@ -42,7 +43,7 @@ type Reconciler struct {
 // NewReconciler returns the controller of EtcdBackup.
 func NewReconciler(frame *reconcile.Frame, agents jobs.Agents) *Reconciler {
 	r := &Reconciler{Frame: frame, Reader: &Reader{Reader: frame.Reader, Agents: agents}, Executor: &Executor{Writer: frame.Writer}}
-	r.Slots.Wake = r.granted.Notify
+	r.Slots.Wake, r.Reader.Summaries.Frame = r.granted.Notify, frame
 	return r
 }
 
@@ -56,7 +57,7 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 	if found, err := r.ReadOwn(ctx, r.Reader.Live, name, backup); !found || err != nil {
 		if err == nil {
 			r.Slots.Release(name)
-			metrics.ForgetBackup(name.Namespace, name.Name)
+			metrics.BackupMissing(name.Namespace, name.Name, "", nil)
 		}
 		return &reconcile.Result{}, err
 	}
@@ -66,7 +67,7 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 	}
 	decision := r.decide(ctx, observed)
 	written := Status(observed.Object, decision.Report)
-	metrics.Backup(backup, &written)
+	metrics.BackupMissing(name.Namespace, name.Name, backup.Spec.ClusterRef.Name, written.Conditions)
 	own := backup.Status.DeepCopy()
 	meta.RemoveStatusCondition(&own.Conditions, v1alpha1.ConditionBackedUp) // The RepeatReconciler writes it.
 	return &reconcile.Result{
@@ -99,8 +100,7 @@ func (r *Reconciler) Watch(b *builder.Builder, from reconcile.Sources) {
 	b.For(&v1alpha1.EtcdBackup{}, builder.WithPredicates(reconcile.FinalizerChanges())).
 		Owns(&batchv1.Job{}).
 		Watches(&v1alpha1.EtcdCluster{}, backupsOf(from), builder.WithPredicates(concernsBackups())).
-		Watches(&v1alpha1.EtcdCluster{}, recoveryPoints(from), builder.WithPredicates(changesRecoveryPoints())).
-		Watches(&v1alpha1.EtcdBackup{}, recoveryPoints(from), builder.WithPredicates(changesRecoveryPoints())).
+		WatchesRawSource(&r.Reader.Summaries.changed).
 		Watches(&v1alpha1.EtcdRestore{}, handler.EnqueueRequestsFromMapFunc(backupOfFailedRestore)).
 		WatchesRawSource(&r.granted).
 		WatchesRawSource(jobs.AgentsEnd(from))
@@ -137,14 +137,10 @@ func foundWrongData(before, now *v1alpha1.EtcdCluster) bool {
 // backupsOf starts rounds of the backups of a cluster.
 func backupsOf(s reconcile.Sources) handler.EventHandler {
 	return handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, cluster client.Object) (requests []ctrl.Request) {
-		var all v1alpha1.EtcdBackupList
-		if err := s.Reader.List(ctx, &all, client.InNamespace(cluster.GetNamespace())); err != nil {
-			return nil // The caches are not there yet, and all backups are looked at then.
-		}
-		for i := range all.Items {
-			if backup := &all.Items[i]; backup.Spec.ClusterRef.Name == cluster.GetName() {
-				requests = append(requests, ctrl.Request{NamespacedName: client.ObjectKeyFromObject(backup)})
-			}
+		// It only fails before the cache has synced, and all backups are reconciled then.
+		all, _ := kube.Backups(ctx, s.Reader, cluster.GetNamespace(), kube.BackupsByCluster, cluster.GetName())
+		for i := range all {
+			requests = append(requests, ctrl.Request{NamespacedName: client.ObjectKeyFromObject(&all[i])})
 		}
 		return requests
 	})

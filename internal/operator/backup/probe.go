@@ -2,16 +2,16 @@ package backup
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/catalog"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 )
 
 // probeTriggers reads from the cache why a stored backup needs a probe: its cluster relies on it, or there are signs that the store has lost data.
@@ -21,31 +21,17 @@ func (r *Reader) probeTriggers(ctx context.Context, observed *Observed) error {
 		return nil
 	}
 	observed.FleetSize = r.countClusters(ctx)
-	var all v1alpha1.EtcdRestoreList
-	if err := r.Cache.List(ctx, &all, client.InNamespace(b.Namespace)); err != nil {
-		return fmt.Errorf("listing the EtcdRestores of namespace %s: %w", b.Namespace, err)
+	points := r.Summaries.recoveryPoints(client.ObjectKey{Namespace: b.Namespace, Name: b.Spec.ClusterRef.Name})
+	if observed.RecoveryPoint = slices.Contains(points.names, b.Name); observed.RecoveryPoint {
+		observed.SuspectSince = points.lastLoss
 	}
-	for i := range all.Items {
-		if at := RestoreFailedAt(&all.Items[i]); all.Items[i].Spec.BackupRef.Name == b.Name && at.After(observed.SuspectSince) {
+	restores, err := kube.Restores(ctx, r.Cache, b.Namespace, kube.RestoresByBackup, b.Name)
+	for i := range restores {
+		if at := RestoreFailedAt(&restores[i]); restores[i].Spec.BackupRef.Name == b.Name && at.After(observed.SuspectSince) {
 			observed.SuspectSince = at
 		}
 	}
-	if b.Cluster.EtcdCluster == nil {
-		return nil
-	}
-	others, err := catalog.CachedBackups(ctx, r.Cache, b.Namespace)
-	observed.RecoveryPoint = slices.Contains(catalog.RecoveryPoints(b.Cluster.EtcdCluster, others), b.Name)
-	if !observed.RecoveryPoint {
-		return err
-	}
-	for i := range others {
-		other := Recorded(&others[i])
-		at := other.Condition(v1alpha1.ConditionVerified).LastTransitionTime.Time
-		if other.Missing() && others[i].Spec.ClusterRef == b.Spec.ClusterRef && at.After(observed.SuspectSince) {
-			observed.SuspectSince = at
-		}
-	}
-	return nil
+	return err
 }
 
 // countClusters returns the number of clusters in the cache, which it counts at most once a minute.
@@ -66,4 +52,13 @@ func RestoreFailedAt(restore *v1alpha1.EtcdRestore) time.Time {
 		return time.Time{}
 	}
 	return stalled.LastTransitionTime.Time
+}
+
+// backupOfFailedRestore enqueues the backup of a failed restore, whose data may be missing.
+func backupOfFailedRestore(_ context.Context, object client.Object) []ctrl.Request {
+	restore, is := object.(*v1alpha1.EtcdRestore)
+	if !is || restore.Spec.BackupRef.Name == "" || RestoreFailedAt(restore).IsZero() {
+		return nil
+	}
+	return []ctrl.Request{{NamespacedName: client.ObjectKey{Namespace: restore.Namespace, Name: restore.Spec.BackupRef.Name}}}
 }

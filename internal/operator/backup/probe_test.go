@@ -1,12 +1,16 @@
 package backup_test
 
 import (
+	"context"
+	"errors"
 	"testing"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/readertest"
 )
 
@@ -27,11 +31,29 @@ func TestProbeTriggers(t *testing.T) {
 	failed.Spec.BackupRef.Name = "restored"
 	failed.Status.Conditions = []metav1.Condition{{Type: "Stalled", Status: metav1.ConditionTrue, LastTransitionTime: metav1.NewTime(at)}}
 	s := readertest.BackedUp().Add(missing, newest, verified, old, restored, failed)
+	reader := s.BackupReader(t)
+	reader.Summaries.Frame = &reconcile.Frame{Reader: reader.Reader}
+	if _, err := reader.Summaries.Plan(t.Context(), client.ObjectKey{Namespace: "default", Name: "demo"}); err != nil {
+		t.Fatal(err)
+	}
+	reader.Cache = withoutBackupLists{reader.Cache}
 	for b, want := range map[*v1alpha1.EtcdBackup]struct{ recoveryPoint, suspect bool }{
 		missing: {}, newest: {true, true}, verified: {true, true}, old: {}, restored: {false, true},
 	} {
-		if got := backup(t, s, b); got.RecoveryPoint != want.recoveryPoint || got.SuspectSince.Equal(at) != want.suspect {
+		if got, err := reader.Observe(t.Context(), b); err != nil {
+			t.Fatal(err)
+		} else if got.RecoveryPoint != want.recoveryPoint || got.SuspectSince.Equal(at) != want.suspect {
 			t.Errorf("%s: recovery point %v, suspect since %s; want %+v", b.Name, got.RecoveryPoint, got.SuspectSince, want)
 		}
 	}
+}
+
+// withoutBackupLists fails a reconcile of one backup that lists the others, which would make their total cost quadratic.
+type withoutBackupLists struct{ client.Reader }
+
+func (r withoutBackupLists) List(ctx context.Context, list client.ObjectList, options ...client.ListOption) error {
+	if _, is := list.(*v1alpha1.EtcdBackupList); is {
+		return errors.New("EtcdBackups were listed")
+	}
+	return r.Reader.List(ctx, list, options...)
 }

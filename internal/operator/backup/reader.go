@@ -31,6 +31,8 @@ import (
 type Reader struct {
 	*kube.Reader
 	Agents jobs.Agents
+	// Summaries knows the backups that each cluster relies on.
+	Summaries SummaryReconciler
 
 	// turns has, for each cluster, the backup whose verification was restarted within the last minute.
 	mutex sync.Mutex
@@ -142,15 +144,14 @@ const turnLasts = time.Minute
 
 // otherTrial is whether another backup of the same cluster is being tried out, or is about to be: the operator looks at several backups at the same moment.
 func (r *Reader) otherTrial(ctx context.Context, backup *v1alpha1.EtcdBackup) (bool, error) {
-	var all v1alpha1.EtcdBackupList
-	if err := r.Cache.List(ctx, &all, client.InNamespace(backup.Namespace)); err != nil {
-		return false, fmt.Errorf("listing the EtcdBackups of namespace %s: %w", backup.Namespace, err)
+	verifying, err := kube.Backups(ctx, r.Cache, backup.Namespace, kube.BackupsByPhase, string(v1alpha1.BackupPhaseVerifying))
+	if err != nil {
+		return false, err
 	}
-	runs := slices.ContainsFunc(all.Items, func(other v1alpha1.EtcdBackup) bool {
-		verifying := other.Status.Phase == v1alpha1.BackupPhaseVerifying
+	runs := slices.ContainsFunc(verifying, func(other v1alpha1.EtcdBackup) bool {
 		hasAgent := slices.Contains([]state.Reason{v1alpha1.ReasonAgentRuns, v1alpha1.ReasonAgentBlocked}, Recorded(&other).Condition(v1alpha1.ConditionVerified).Reason)
 		// One that waits for a Secret may do so for ever.
-		return other.UID != backup.UID && other.Spec.ClusterRef == backup.Spec.ClusterRef && verifying && hasAgent
+		return other.UID != backup.UID && other.Spec.ClusterRef == backup.Spec.ClusterRef && hasAgent
 	})
 	if runs || Recorded(backup).Condition(v1alpha1.ConditionVerified).Reason != v1alpha1.ReasonTrialFailed {
 		return runs, nil
@@ -192,7 +193,7 @@ func due(o backupplan.Observation, kind task.Kind) bool {
 	case task.Delete:
 		return o.Deleting
 	case task.Verify:
-		return !o.Deleting && complete
+		return !o.Deleting && complete && o.Recorded.Condition(v1alpha1.ConditionVerified).Status != state.True
 	case task.Backup, task.Inspect:
 		return !complete && o.Adopted == (kind == task.Inspect)
 	default: // A second probe is harmless, and the API server refuses its name.

@@ -366,9 +366,11 @@ func TestWhoSharesTheData(t *testing.T) {
 	}
 	other := func(namespace string, store *v1alpha1.BackupStore, path string) *v1alpha1.EtcdBackup {
 		b := &v1alpha1.EtcdBackup{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "other", UID: "b2"}}
-		b.Status.Store, b.Status.Path = store, path
+		b.Status.Store, b.Status.Path, b.Status.CompletedAt = store, path, &metav1.Time{Time: readertest.Now}
 		return b
 	}
+	unread := other("prod", bucket("b"), path)
+	unread.Status.CompletedAt = nil
 	for name, c := range map[string]struct {
 		store *v1alpha1.BackupStore
 		other *v1alpha1.EtcdBackup
@@ -381,6 +383,7 @@ func TestWhoSharesTheData(t *testing.T) {
 		"of another namespace":      {bucket("a"), other("prod", bucket("b"), path), "prod/other"},
 		"a volume of the same name": {volume("backups"), other("prod", volume("backups"), path), ""},
 		"on another volume":         {volume("backups"), other("default", volume("old"), path), ""},
+		"a team without access":     {bucket("a"), unread, ""},
 		"other data":                {volume("backups"), other("default", volume("backups"), path+"-2"), ""},
 	} {
 		going := readertest.ABackup(func(b *v1alpha1.EtcdBackup) {
@@ -544,6 +547,28 @@ func TestDoubtfulBackups(t *testing.T) {
 		})).Doubt
 		if (got == "") != (c.want == "") || !strings.Contains(got, c.want) {
 			t.Errorf("%s: %q, want %q", name, got, c.want)
+		}
+	}
+}
+
+func TestSharedBackup_GetsNoCredentialsThatItsOwnerLacks(t *testing.T) {
+	secret := func(namespace, key string) *corev1.Secret {
+		return &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "s3"}, Data: map[string][]byte{"access-key-id": []byte(key)}}
+	}
+	for ours, used := range map[string]bool{"theirs": true, "our own": false, "": false} {
+		shared := readertest.ABackup(func(b *v1alpha1.EtcdBackup) {
+			b.Namespace, b.Spec.SharedWith, b.Status.CompletedAt = "prod", []string{"default"}, &metav1.Time{Time: readertest.Now}
+			b.Status.Store = &v1alpha1.BackupStore{S3: &v1alpha1.S3Store{Bucket: "b", Endpoint: "https://prod.invalid"}}
+			if ours != "" {
+				b.Status.Store.S3.CredentialsSecret = &v1alpha1.SecretName{Name: "s3"}
+			}
+		})
+		from := readertest.ABackup(func(b *v1alpha1.EtcdBackup) {
+			b.Spec.From = &v1alpha1.SharedBackup{Namespace: "prod", Name: shared.Name}
+		})
+		o := backup(t, readertest.BackedUp().Add(shared, secret("prod", "theirs"), secret("default", ours)), from)
+		if (o.Object.Store() != nil) != used {
+			t.Errorf("with the credentials %q, the store is %v: %s", ours, o.Object.Store(), o.StoreProblem.Message)
 		}
 	}
 }

@@ -2,7 +2,6 @@ package backup
 
 import (
 	"context"
-	"fmt"
 	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -12,6 +11,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/schedule"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/metrics"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
 )
@@ -32,11 +32,11 @@ func (r *RepeatReconciler) Plan(ctx context.Context, name client.ObjectKey) (*re
 		metrics.ForgetBackups(name.Namespace, subject)
 		return about(first, reconcile.WithoutCondition(asCluster(first), scheduleFieldManager, v1alpha1.ConditionBackedUp)), nil
 	}
-	var copies v1alpha1.EtcdBackupList
-	if err := r.Reader.Live.List(ctx, &copies, client.InNamespace(name.Namespace), client.MatchingLabels{v1alpha1.LabelRepeats: name.Name}); err != nil {
-		return nil, fmt.Errorf("listing the repetitions of EtcdBackup %s: %w", name, err)
+	copies, err := kube.Backups(ctx, r.Client, name.Namespace, kube.BackupsByRepeated, name.Name)
+	if err != nil {
+		return nil, err
 	}
-	cluster, all := asCluster(first), slices.Concat([]v1alpha1.EtcdBackup{*first}, copies.Items)
+	cluster, all := asCluster(first), slices.Concat([]v1alpha1.EtcdBackup{*first}, copies)
 	observed := ObserveSchedule(cluster, all, r.Reader.Now())
 	for i := range observed.Backups {
 		observed.Backups[i].Cluster = "" // Each backup of an external etcd has a directory of its own.

@@ -14,6 +14,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/schedule"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/catalog"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/metrics"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
@@ -38,13 +39,13 @@ func (r *ScheduleReconciler) Plan(ctx context.Context, name client.ObjectKey) (*
 		metrics.ForgetBackups(name.Namespace, name.Name)
 		return reconcile.WithoutCondition(cluster, scheduleFieldManager, v1alpha1.ConditionBackedUp), nil
 	}
-	// Read from the API server: the caches may not show a backup yet that was made a moment ago.
-	var made v1alpha1.EtcdBackupList
-	if err := r.Reader.Live.List(ctx, &made, client.InNamespace(name.Namespace), client.MatchingLabels{v1alpha1.LabelScheduledFor: name.Name}); err != nil {
-		return nil, fmt.Errorf("listing the EtcdBackups of %s: %w", name, err)
+	// If the cache lacks a backup that was just created, the next one has the same name.
+	made, err := kube.Backups(ctx, r.Client, name.Namespace, kube.BackupsBySchedule, name.Name)
+	if err != nil {
+		return nil, err
 	}
-	observed := ObserveSchedule(cluster, made.Items, r.Reader.Now())
-	if err := r.markUsed(ctx, cluster, made.Items, observed.Backups); err != nil {
+	observed := ObserveSchedule(cluster, made, r.Reader.Now())
+	if err := r.markUsed(ctx, cluster, made, observed.Backups); err != nil {
 		return nil, err
 	}
 	decision, err := schedule.Decide(observed)
@@ -52,8 +53,8 @@ func (r *ScheduleReconciler) Plan(ctx context.Context, name client.ObjectKey) (*
 	if err != nil {
 		return result, nil //nolint:nilerr // People are told. The next change of the spec starts another round.
 	}
-	metrics.Backups(cluster, made.Items, metrics.Schedule{Next: decision.Next, Overdue: decision.Overdue})
-	result.Steps, result.RequeueAfter = r.scheduleSteps(cluster, made.Items, decision), decision.RequeueAfter
+	metrics.Backups(cluster, made, metrics.Schedule{Next: decision.Next, Overdue: decision.Overdue})
+	result.Steps, result.RequeueAfter = r.scheduleSteps(cluster, made, decision), decision.RequeueAfter
 	return result, nil
 }
 
@@ -109,7 +110,10 @@ func (r *ScheduleReconciler) scheduleSteps(cluster *v1alpha1.EtcdCluster, made [
 func (r *ScheduleReconciler) deletions(made []v1alpha1.EtcdBackup, d schedule.Decision) (steps []reconcile.Step) {
 	for i := range made {
 		if slices.Contains(d.Delete, made[i].Name) {
-			steps = append(steps, func(ctx context.Context) error { return r.Writer.Delete(ctx, &made[i]) })
+			// The cache may not show yet that the user wants to keep it.
+			steps = append(steps, func(ctx context.Context) error {
+				return r.Writer.DeleteUnchanged(ctx, "EtcdBackup", made[i].DeepCopy())
+			})
 		}
 	}
 	return steps

@@ -17,7 +17,7 @@ import (
 // recordedSlots reads from the status of all backups which of them hold a slot or wait for one.
 func (r *Reconciler) recordedSlots(ctx context.Context) (recorded []slots.Recorded, err error) {
 	var all v1alpha1.EtcdBackupList
-	if err := r.Client.List(ctx, &all); err != nil {
+	if err := r.Client.List(ctx, &all, client.UnsafeDisableDeepCopy); err != nil {
 		return nil, fmt.Errorf("listing the EtcdBackups that hold a slot: %w", err)
 	}
 	for i := range all.Items {

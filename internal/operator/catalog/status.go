@@ -22,14 +22,14 @@ func Conditions(backup *v1alpha1.EtcdBackup) state.BackupConditions {
 // if there is any. It is nil if none is in that store: by one in another the archive would be found from which this one has moved, and which ends there.
 func BesideArchive(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup) *v1alpha1.EtcdBackup {
 	origin := Origin(cluster)
-	beside := slices.DeleteFunc(slices.Clone(made), func(b v1alpha1.EtcdBackup) bool {
+	beside := func(b *v1alpha1.EtcdBackup) bool {
 		// Those of an earlier EtcdCluster lead to another archive.
-		return !isMadeOf(cluster, &b) || cluster.Spec.Backup == nil || !jobs.SameStore(&cluster.Spec.Backup.Store, b.Status.Store)
-	})
-	own := slices.DeleteFunc(slices.Clone(beside), func(b v1alpha1.EtcdBackup) bool {
-		return b.Name != origin.Backup && !slices.Contains(origin.ClusterIDs, b.Status.ClusterID)
-	})
-	return cmp.Or(NewestBackup(cluster, own), NewestBackup(cluster, beside))
+		return isMadeOf(cluster, b) && cluster.Spec.Backup != nil && jobs.SameStore(&cluster.Spec.Backup.Store, b.Status.Store)
+	}
+	own := func(b *v1alpha1.EtcdBackup) bool {
+		return (b.Name == origin.Backup || slices.Contains(origin.ClusterIDs, b.Status.ClusterID)) && beside(b)
+	}
+	return cmp.Or(newestThat(cluster, made, own), newestThat(cluster, made, beside))
 }
 
 // LatestBackup is the backup that has the latest of what a cluster has: none that was made before a restore, unless that is what the cluster was given then. It
@@ -37,8 +37,7 @@ func BesideArchive(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup) *v
 func LatestBackup(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup) *v1alpha1.EtcdBackup {
 	origin := Origin(cluster)
 	for _, id := range origin.ClusterIDs {
-		own := slices.DeleteFunc(slices.Clone(made), func(b v1alpha1.EtcdBackup) bool { return b.Status.ClusterID != id })
-		if newest := NewestBackup(cluster, own); newest != nil {
+		if newest := newestThat(cluster, made, func(b *v1alpha1.EtcdBackup) bool { return b.Status.ClusterID == id }); newest != nil {
 			return newest
 		}
 	}
@@ -87,6 +86,10 @@ func isMadeOf(cluster *v1alpha1.EtcdCluster, b *v1alpha1.EtcdBackup) bool {
 // EtcdCluster of the name, prove nothing about this one, unless it was made again on the same volumes. Nor does the safety backup of a restore that has given
 // the cluster other data since: it has what was to be replaced, unless it was restored itself.
 func NewestBackup(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup) *v1alpha1.EtcdBackup {
+	return newestThat(cluster, made, func(*v1alpha1.EtcdBackup) bool { return true })
+}
+
+func newestThat(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup, matches func(*v1alpha1.EtcdBackup) bool) *v1alpha1.EtcdBackup {
 	id, given := cluster.Status.ClusterID, Origin(cluster).Backup
 	var newest *v1alpha1.EtcdBackup
 	for i := range made {
@@ -96,7 +99,7 @@ func NewestBackup(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup) *v1
 		if !ours || replaced || !canBeRestored(b) {
 			continue
 		}
-		if newest == nil || newest.Status.CompletedAt.Before(b.Status.CompletedAt) {
+		if (newest == nil || newest.Status.CompletedAt.Before(b.Status.CompletedAt)) && matches(b) {
 			newest = b
 		}
 	}

@@ -2,7 +2,6 @@ package catalog
 
 import (
 	"context"
-	"fmt"
 	"slices"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -18,8 +17,8 @@ import (
 // Stored looks up what the data of a cluster can be restored from. It reads the caches only. If they cannot be read, the status says nothing of
 // backups, and members are mended all the same.
 func Stored(ctx context.Context, r *kube.Reader, cluster *v1alpha1.EtcdCluster) state.Stored {
-	var made v1alpha1.EtcdBackupList
-	if err := r.Cache.List(ctx, &made, client.InNamespace(cluster.Namespace)); err != nil {
+	made, err := CachedBackups(ctx, r.Cache, cluster)
+	if err != nil {
 		return state.Stored{}
 	}
 	stored := state.Stored{Known: true}
@@ -52,8 +51,8 @@ func Stored(ctx context.Context, r *kube.Reader, cluster *v1alpha1.EtcdCluster) 
 		}
 		return found
 	}
-	tried := TriedBackups(cluster, made.Items)
-	if found := latest(made.Items); found != nil {
+	tried := TriedBackups(cluster, made)
+	if found := latest(made); found != nil {
 		stored.Backup, stored.BackupAt, stored.BackupRevision = found.Name, found.Status.CompletedAt.Time, ComparableRevision(cluster, found)
 		stored.Verified = slices.ContainsFunc(tried, func(b v1alpha1.EtcdBackup) bool { return b.Name == found.Name })
 	}
@@ -72,25 +71,27 @@ func ComparableRevision(cluster *v1alpha1.EtcdCluster, b *v1alpha1.EtcdBackup) i
 	return b.Status.Revision
 }
 
-// CachedBackups returns the EtcdBackups of a namespace without copying them, since there may be thousands. The caller must not modify them.
-func CachedBackups(ctx context.Context, cache client.Reader, namespace string) ([]v1alpha1.EtcdBackup, error) {
-	var all v1alpha1.EtcdBackupList
-	if err := cache.List(ctx, &all, client.InNamespace(namespace), client.UnsafeDisableDeepCopy); err != nil {
-		return nil, fmt.Errorf("listing the EtcdBackups of namespace %s: %w", namespace, err)
+// CachedBackups returns the EtcdBackups of a cluster, and the one that it was restored from. The caller must not modify them.
+func CachedBackups(ctx context.Context, cache client.Reader, cluster *v1alpha1.EtcdCluster) ([]v1alpha1.EtcdBackup, error) {
+	all, err := kube.Backups(ctx, cache, cluster.Namespace, kube.BackupsByCluster, cluster.Name)
+	name, given := client.ObjectKey{Namespace: cluster.Namespace, Name: Origin(cluster).Backup}, v1alpha1.EtcdBackup{}
+	if err != nil || name.Name == "" {
+		return all, err
 	}
-	return all.Items, nil
+	exists, err := kube.Read(ctx, cache, name, &given)
+	if exists && given.Spec.ClusterRef.Name != cluster.Name {
+		all = append(all, given)
+	}
+	return all, err
 }
 
 // RunningBackup is the EtcdBackup that an agent is making of a cluster; empty if there is none.
 func RunningBackup(ctx context.Context, r *kube.Reader, c resources.Cluster) (string, error) {
-	var made v1alpha1.EtcdBackupList
-	if err := r.Cache.List(ctx, &made, client.InNamespace(c.Namespace)); err != nil {
-		return "", fmt.Errorf("listing the EtcdBackups of %s/%s: %w", c.Namespace, c.Name, err)
-	}
-	for i := range made.Items {
-		if b := &made.Items[i]; b.Spec.ClusterRef.Name == c.Name && b.Spec.Source == nil && b.Status.Phase == v1alpha1.BackupPhaseRunning {
+	running, err := kube.Backups(ctx, r.Cache, c.Namespace, kube.BackupsByPhase, string(v1alpha1.BackupPhaseRunning))
+	for i := range running {
+		if b := &running[i]; b.Spec.ClusterRef.Name == c.Name && b.Spec.Source == nil {
 			return b.Name, nil
 		}
 	}
-	return "", nil
+	return "", err
 }

@@ -91,6 +91,16 @@ func SamePlace(a, b *v1alpha1.BackupStore) bool {
 	return alike(a, b, func(field string) bool { return slices.Contains(placeFields, field) })
 }
 
+// HasEndpoint reports whether a store has another endpoint than its provider's default.
+func HasEndpoint(store *v1alpha1.BackupStore) bool {
+	for _, described := range fieldsOf(store, func(field string) bool { return field == "endpoint" }) {
+		if fields, _ := described.(map[string]any); len(fields) > 0 {
+			return true
+		}
+	}
+	return false
+}
+
 // alike is whether two stores are of the same kind, and have the same fields of those that count.
 func alike(a, b *v1alpha1.BackupStore, counts func(field string) bool) bool {
 	return a != nil && b != nil && reflect.DeepEqual(fieldsOf(a, counts), fieldsOf(b, counts))

@@ -74,6 +74,11 @@ func Add(mgr ctrl.Manager, options Options) error {
 	if err != nil {
 		return err
 	}
+	for _, index := range kube.Indexes {
+		if err := mgr.GetFieldIndexer().IndexField(context.Background(), index.Kind, index.Name, index.Values); err != nil {
+			return fmt.Errorf("indexing %ss by %s: %w", naming.KindOf(index.Kind), index.Name, err)
+		}
+	}
 	w := wiring{Options: options, mgr: mgr, sources: reconcile.Sources{Reader: mgr.GetClient(), Agents: agentPods}, watchdog: &watchdog{}}
 	pool, sender := etcd.NewPool(), notify.NewSender()
 	backups := backup.NewReconciler(w.frame(), w.Agents)
@@ -83,6 +88,7 @@ func Add(mgr ctrl.Manager, options Options) error {
 		mgr.Add(sender),
 		w.addClusters(pool),
 		w.add("etcdbackup", backups, &v1alpha1.EtcdBackupList{}),
+		w.add("backupsummary", &backups.Reader.Summaries, &v1alpha1.EtcdClusterList{}),
 		w.add("backupschedule", &backup.ScheduleReconciler{Frame: w.frame()}, &v1alpha1.EtcdClusterList{}),
 		w.add("backuprepeat", &backup.RepeatReconciler{ScheduleReconciler: backup.ScheduleReconciler{Frame: w.frame()}}, &v1alpha1.EtcdBackupList{}),
 		w.add("copier", &secondary.Reconciler{Frame: w.frame(), Agents: w.Agents}, &v1alpha1.EtcdClusterList{}),
@@ -161,7 +167,7 @@ func (w wiring) add(name string, c reconcile.Controller, kind client.ObjectList,
 
 // CacheOptions keep objects that others made out of the caches, and what takes memory for nothing.
 func CacheOptions(namespaces []string) cache.Options {
-	options := cache.Options{DefaultTransform: keepForeignEdits, ByObject: map[client.Object]cache.ByObject{}}
+	options := cache.Options{DefaultTransform: trimForCache, ByObject: map[client.Object]cache.ByObject{}}
 	for _, kind := range kube.OwnedKinds {
 		options.ByObject[kind.Object] = withLabel(kind.Label)
 	}
@@ -172,25 +178,6 @@ func CacheOptions(namespaces []string) cache.Options {
 		}
 	}
 	return options
-}
-
-// keepForeignEdits drops the managed fields of a cached object, except those that show an edit of an object that the
-// operator applies.
-func keepForeignEdits(cached any) (any, error) {
-	object, is := cached.(client.Object)
-	if !is {
-		return cached, nil
-	}
-	var edits []metav1.ManagedFieldsEntry
-	for _, entry := range object.GetManagedFields() {
-		if object.GetAnnotations()[naming.AnnotationAppliedHash] != "" && resources.IsForeignEdit(entry) {
-			edits = append(edits, entry)
-		}
-	}
-	if len(edits) != len(object.GetManagedFields()) { // The cache may transform an object again while others read it.
-		object.SetManagedFields(edits)
-	}
-	return object, nil
 }
 
 // withLabel selects the objects that have a label.
@@ -207,7 +194,7 @@ func withLabel(label string) cache.ByObject {
 func watchAgents(mgr ctrl.Manager, namespaces []string) (cache.Cache, error) {
 	options := CacheOptions(namespaces)
 	options.HTTPClient, options.Scheme, options.Mapper = mgr.GetHTTPClient(), mgr.GetScheme(), mgr.GetRESTMapper()
-	options.ByObject, options.DefaultTransform = map[client.Object]cache.ByObject{&corev1.Pod{}: withLabel(naming.LabelAgentFor)}, cache.TransformStripManagedFields()
+	options.ByObject, options.DefaultTransform = map[client.Object]cache.ByObject{&corev1.Pod{}: withLabel(naming.LabelAgentFor)}, trimAgentPod
 	pods, err := cache.New(mgr.GetConfig(), options)
 	if err != nil {
 		return nil, fmt.Errorf("watching the pods of agents: %w", err)

@@ -1,6 +1,7 @@
 package metrics_test
 
 import (
+	"slices"
 	"testing"
 
 	"k8s.io/apimachinery/pkg/api/resource"
@@ -12,6 +13,7 @@ import (
 
 func TestBackups_CountUnscheduledOnes(t *testing.T) {
 	const count, last = "etcd_operator_backups", "etcd_operator_backup_last_completed_timestamp_seconds"
+	var all []v1alpha1.EtcdBackup
 	for name, backup := range map[string]v1alpha1.EtcdBackup{
 		"nightly": made(100, v1alpha1.BackupPhaseCompleted, metav1.ConditionTrue),
 		"manual":  made(200, v1alpha1.BackupPhaseCompleted, metav1.ConditionUnknown),
@@ -21,14 +23,14 @@ func TestBackups_CountUnscheduledOnes(t *testing.T) {
 		if name == "nightly" {
 			backup.Labels = map[string]string{v1alpha1.LabelScheduledFor: "demo"}
 		}
-		metrics.Backup(&backup, &backup.Status)
+		all = append(all, backup)
 	}
+	metrics.AllBackups("default", "demo", all)
 	expect(t, count, map[string]float64{"scheduled Completed": 1, "other Completed": 2})
 	expect(t, last, map[string]float64{"": 200})
-	metrics.ForgetBackup("default", "manual")
+	metrics.AllBackups("default", "demo", slices.DeleteFunc(all, func(b v1alpha1.EtcdBackup) bool { return b.Name == "manual" }))
 	expect(t, last, map[string]float64{"": 100})
-	metrics.ForgetBackup("default", "nightly")
-	metrics.ForgetBackup("default", "corrupt")
+	metrics.AllBackups("default", "demo", nil)
 	expect(t, count, nil)
 	expect(t, last, nil)
 }

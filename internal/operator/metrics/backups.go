@@ -47,8 +47,8 @@ var backupMissing = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 	Help: "When an EtcdBackup was found missing from its store. Only while it is missing.",
 }, []string{"namespace", "cluster", "backup"})
 
-// backupIsMissing publishes since when the data of an EtcdBackup has been missing, and removes the series otherwise.
-func backupIsMissing(namespace, name, cluster string, conditions []metav1.Condition) {
+// BackupMissing publishes since when the data of an EtcdBackup has been missing, and removes the series otherwise.
+func BackupMissing(namespace, name, cluster string, conditions []metav1.Condition) {
 	if verified := meta.FindStatusCondition(conditions, v1alpha1.ConditionVerified); verified != nil && verified.Reason == v1alpha1.ReasonDataMissing {
 		backupMissing.WithLabelValues(namespace, cluster, name).Set(float64(verified.LastTransitionTime.Unix()))
 		return

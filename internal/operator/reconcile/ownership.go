@@ -49,7 +49,7 @@ func WatchShares(b *builder.Builder, from client.Reader, kind client.ObjectList)
 			return nil
 		}
 		all, _ := kind.DeepCopyObject().(client.ObjectList)
-		err := from.List(ctx, all, client.InNamespace(share.GetNamespace()))
+		err := from.List(ctx, all, client.InNamespace(share.GetNamespace()), client.UnsafeDisableDeepCopy)
 		if err == nil {
 			err = meta.EachListItem(all, func(item runtime.Object) error {
 				object, _ := item.(client.Object)

@@ -67,13 +67,13 @@ func (r *Reader) FrozenFor(ctx context.Context, cluster *v1alpha1.EtcdCluster, s
 	if raisedFor = slices.Compact(raisedFor); len(raisedFor) != 1 {
 		return ""
 	}
-	var made v1alpha1.EtcdRestoreList
-	if err := r.Cache.List(ctx, &made, client.InNamespace(cluster.Namespace)); err != nil {
+	made, err := kube.Restores(ctx, r.Cache, cluster.Namespace, kube.RestoresByCluster, cluster.Name)
+	if err != nil {
 		return "" // It is told as any alarm.
 	}
-	for i := range made.Items {
-		restore := &made.Items[i]
-		if restore.Spec.ClusterRef.Name != cluster.Name || etcd.ID(task.FreezeMark(string(restore.UID))) != raisedFor[0] {
+	for i := range made {
+		restore := &made[i]
+		if etcd.ID(task.FreezeMark(string(restore.UID))) != raisedFor[0] {
 			continue
 		}
 		if said := Recorded(restore); !said.Phase.Finished() || r.Now().Sub(state.TimeOf(said.CompletedAt)).Abs() < thawsWithin {
@@ -127,14 +127,14 @@ func (r *Reader) RestoresInto(ctx context.Context, cluster *v1alpha1.EtcdCluster
 	if policy := cluster.Spec.Healing.QuorumLoss; policy == "" || policy == v1alpha1.QuorumLossManual {
 		return state.Restores{}
 	}
-	var made v1alpha1.EtcdRestoreList
-	if err := r.Cache.List(ctx, &made, client.InNamespace(cluster.Namespace)); err != nil {
+	made, err := kube.Restores(ctx, r.Cache, cluster.Namespace, kube.RestoresByCluster, cluster.Name)
+	if err != nil {
 		return state.Restores{}
 	}
 	seen := state.Restores{Known: true}
-	for i := range made.Items {
-		restore := &made.Items[i]
-		if restore.Spec.ClusterRef.Name != cluster.Name || restore.Spec.Keys != nil {
+	for i := range made {
+		restore := &made[i]
+		if restore.Spec.Keys != nil {
 			continue
 		}
 		said := Recorded(restore)

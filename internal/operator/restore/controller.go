@@ -12,8 +12,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/catalog"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/metrics"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
@@ -92,15 +92,11 @@ func hasLostNote(restore *v1alpha1.EtcdRestore, object client.Object) bool {
 // Watch implements [reconcile.Controller].
 func (*Reconciler) Watch(b *builder.Builder, from reconcile.Sources) {
 	// waiting finds the restores that are not over and wait for an object.
-	waiting := func(waitsFor func(*v1alpha1.EtcdRestore, client.Object) bool) handler.EventHandler {
+	waiting := func(by kube.Index) handler.EventHandler {
 		return handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, object client.Object) (requests []ctrl.Request) {
-			var all v1alpha1.EtcdRestoreList
-			if err := from.Reader.List(ctx, &all, client.InNamespace(object.GetNamespace())); err != nil {
-				return nil // Each restore looks again by itself after a while.
-			}
-			for i := range all.Items {
-				restore := &all.Items[i]
-				if !restore.Status.Phase.Finished() && waitsFor(restore, object) || hasLostNote(restore, object) {
+			all, _ := kube.Restores(ctx, from.Reader, object.GetNamespace(), by, object.GetName()) // Each restore is also requeued.
+			for i := range all {
+				if restore := &all[i]; !restore.Status.Phase.Finished() || hasLostNote(restore, object) {
 					requests = append(requests, ctrl.Request{NamespacedName: client.ObjectKeyFromObject(restore)})
 				}
 			}
@@ -110,10 +106,6 @@ func (*Reconciler) Watch(b *builder.Builder, from reconcile.Sources) {
 	b.For(&v1alpha1.EtcdRestore{}, builder.WithPredicates(reconcile.FinalizerChanges())).
 		Owns(&batchv1.Job{}).
 		WatchesRawSource(jobs.AgentsEnd(from)).
-		Watches(&v1alpha1.EtcdCluster{}, waiting(func(r *v1alpha1.EtcdRestore, cluster client.Object) bool {
-			return r.Spec.ClusterRef.Name == cluster.GetName()
-		})).
-		Watches(&v1alpha1.EtcdBackup{}, waiting(func(r *v1alpha1.EtcdRestore, backup client.Object) bool {
-			return catalog.BackupOf(r) == backup.GetName() || r.Status.SafetyBackup == backup.GetName()
-		}))
+		Watches(&v1alpha1.EtcdCluster{}, waiting(kube.RestoresByCluster)).
+		Watches(&v1alpha1.EtcdBackup{}, waiting(kube.RestoresByBackup))
 }

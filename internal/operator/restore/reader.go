@@ -154,17 +154,27 @@ func lostQuorumAfterConfirmation(c resources.Cluster) bool {
 
 // blockedBy is another EtcdRestore into the same cluster that comes first: one that works on it, or that was made before.
 func (r *Reader) blockedBy(ctx context.Context, restore *v1alpha1.EtcdRestore) (state.Problem, error) {
-	others, err := r.UnfinishedRestores(ctx, restore.Namespace, restore.Spec.ClusterRef.Name)
-	if err != nil {
-		return state.Problem{}, err
-	}
-	for i := range others {
-		other := &others[i]
-		if other.Name != restore.Name && (restoreplan.Begun(other.Status.Phase) || before(other, restore)) {
-			return state.Problem{Reason: v1alpha1.ReasonWaiting, Message: NotOver(other)}, nil
+	first := func(others []v1alpha1.EtcdRestore, err error) (state.Problem, error) {
+		var found *v1alpha1.EtcdRestore
+		for i := range others {
+			other := &others[i]
+			blocks := other.Name != restore.Name && other.Spec.Keys == nil && !other.Status.Phase.Finished() &&
+				(restoreplan.Begun(other.Status.Phase) || before(other, restore))
+			if blocks && (found == nil || other.Name < found.Name) {
+				found = other
+			}
 		}
+		if found == nil {
+			return state.Problem{}, err
+		}
+		return state.Problem{Reason: v1alpha1.ReasonWaiting, Message: NotOver(found)}, nil
 	}
-	return state.Problem{}, nil
+	// The cache is enough to keep waiting. Only the restore that is next in line queries the API server.
+	cluster := restore.Spec.ClusterRef.Name
+	if waits, err := first(kube.Restores(ctx, r.Cache, restore.Namespace, kube.RestoresByCluster, cluster)); err != nil || !waits.IsZero() {
+		return waits, err
+	}
+	return first(r.UnfinishedRestores(ctx, restore.Namespace, cluster))
 }
 
 // before is whether an EtcdRestore was made before another one. One that is still to be made has no time.

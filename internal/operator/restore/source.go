@@ -90,7 +90,7 @@ func (r *Reader) ownArchive(ctx context.Context, built *Target, observed *Observ
 			"EtcdCluster %s has no spec.backup, so its archive cannot be located: set spec.backup.store, or create an EtcdRestore with spec.backupRef", c.Name)}
 		return nil
 	}
-	backups, err := catalog.CachedBackups(ctx, r.Cache, c.Namespace)
+	backups, err := catalog.CachedBackups(ctx, r.Cache, c.EtcdCluster)
 	if err != nil {
 		return err
 	}

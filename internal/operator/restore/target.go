@@ -126,16 +126,13 @@ func (r *Reader) clusterToRestore(ctx context.Context, c resources.Cluster) (res
 // revisionBefore is the highest revision that EtcdRestores have given earlier EtcdClusters of the name, whose clients may connect to this one. Several restores in a
 // row raise revisions to ones that are ahead of the clock.
 func (r *Reader) revisionBefore(ctx context.Context, c resources.Cluster) (highest int64, err error) {
-	var all v1alpha1.EtcdRestoreList
-	if err := r.Live.List(ctx, &all, client.InNamespace(c.Namespace)); err != nil {
-		return 0, fmt.Errorf("listing the EtcdRestores of namespace %s: %w", c.Namespace, err)
-	}
-	for i := range all.Items {
-		if restore := &all.Items[i]; restore.Spec.ClusterRef.Name == c.Name && restore.Status.ClusterUID != string(c.UID) {
+	all, err := kube.Restores(ctx, r.Cache, c.Namespace, kube.RestoresByCluster, c.Name)
+	for i := range all {
+		if restore := &all[i]; restore.Status.ClusterUID != string(c.UID) {
 			highest = max(highest, restore.Status.Revision, restore.Status.RaisedTo)
 		}
 	}
-	return highest, nil
+	return highest, err
 }
 
 // scheduled finds the members whose pods have a node.

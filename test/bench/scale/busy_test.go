@@ -46,6 +46,7 @@ func TestBenchScaleBusy(t *testing.T) {
 	f.figure("busy.clusters", float64(f.clusters), "clusters")
 	f.create()
 	f.phase("backups", f.backUpAndRenew)
+	f.forEach(func(namespace string) error { return f.copyBackup(namespace, 1, backupsPerCluster) })
 	time.Sleep(time.Duration(number("SCALE_REST", 60)) * time.Second)
 	f.measure("busy", time.Duration(number("SCALE_STEADY", 600))*time.Second)
 	f.phase("upgrade", f.upgrade)
@@ -116,7 +117,7 @@ func (f fleet) await(condition func(*v1alpha1.EtcdClusterStatus) bool, polled fu
 func (f fleet) backUpAndRenew() {
 	expiry := time.Now().UTC().AddDate(0, 0, 20)
 	f.forEach(func(namespace string) error { return f.ageCertificates(namespace, expiry) })
-	f.patchAll(`{"backup":{"schedule":"@yearly","store":{"s3":{"bucket":"backups","endpoint":"http://127.0.0.1:1"}}},"healing":{"memberUnhealthyAfter":"1m"}}`)
+	f.patchAll(`{"backup":{"schedule":"@yearly","retention":{"keepLast":10000},"store":{"s3":{"bucket":"backups","endpoint":"http://127.0.0.1:1"}}},"healing":{"memberUnhealthyAfter":"1m"}}`)
 	f.await(func(status *v1alpha1.EtcdClusterStatus) bool {
 		certificates := meta.FindStatusCondition(status.Conditions, "CertificatesValid")
 		return meta.IsStatusConditionTrue(status.Conditions, "BackedUp") && !strings.Contains(certificates.Message, expiry.Format(time.RFC3339))

@@ -94,6 +94,8 @@ type usage struct {
 	// reads are requests to the API server that change nothing, writes those that do, but for the lease.
 	reads  int
 	writes []string
+	// backupReconciles counts the reconciles of EtcdBackups.
+	backupReconciles int
 	// heap is what the operator holds in its heap, garbage that was not collected yet included, spans the pages that it is spread over, and stacks what its
 	// goroutines do, in bytes.
 	heap, spans, stacks float64
@@ -163,6 +165,8 @@ func (u *usage) readMetrics() error {
 		switch {
 		case strings.HasPrefix(name, "rest_client_requests_total{") && strings.Contains(name, `method="GET"`):
 			u.reads += int(value)
+		case strings.HasPrefix(name, `controller_runtime_reconcile_total{controller="etcdbackup",`):
+			u.backupReconciles += int(value)
 		case name == "go_memstats_heap_alloc_bytes":
 			u.heap = value
 		case name == "go_memstats_heap_inuse_bytes":
@@ -266,4 +270,4 @@ func get(url string) (io.ReadCloser, error) {
 }
 
 // memoryLimit is the documented limit of the operator's container, in bytes. The operator sets GOMEMLIMIT to four fifths of it.
-func memoryLimit(clusters int) int { return (256 + max(clusters-200, 0)/2) << 20 }
+func memoryLimit(clusters int) int { return (384 + max(clusters-200, 0)) << 20 }

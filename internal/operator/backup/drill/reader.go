@@ -76,13 +76,13 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 	if observed.Volume, err = inventory.LargestVolume(ctx, r.Reader, built); err != nil {
 		return observed, err
 	}
-	var made v1alpha1.EtcdBackupList
-	if err := r.Live.List(ctx, &made, client.InNamespace(cluster.Namespace)); err != nil {
-		return observed, fmt.Errorf("listing the EtcdBackups of %s/%s: %w", cluster.Namespace, cluster.Name, err)
+	made, err := catalog.CachedBackups(ctx, r.Cache, cluster)
+	if err != nil {
+		return observed, err
 	}
-	latest := catalog.LatestBackup(cluster, made.Items)
+	latest := catalog.LatestBackup(cluster, made)
 	if cluster.Spec.Backup.Continuous != nil {
-		latest = catalog.BesideArchive(cluster, made.Items) // The drill restores the last change of the archive.
+		latest = catalog.BesideArchive(cluster, made) // The drill restores the last change of the archive.
 	}
 	if latest != nil {
 		observed.Backup = latest.Name
