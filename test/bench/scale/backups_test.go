@@ -30,6 +30,7 @@ func TestBenchScaleBackups(t *testing.T) {
 	f.begin()
 	f.create()
 	f.backUpAndRenew()
+	f.must(f.copyBackup(f.name(0), 0, 0)) // Waits for its verification, which needs the operator.
 	existing, cpu := 1, map[int]time.Duration{}
 	for _, count := range []int{1000, 10000} {
 		f.operator.end(syscall.SIGTERM)
@@ -66,7 +67,7 @@ func (f fleet) copyBackup(namespace string, from, to int) error {
 		return len(all.Items) > 0 && all.Items[0].Status.Phase == v1alpha1.BackupPhaseCompleted, err
 	})
 	if err != nil {
-		return fmt.Errorf("waiting for the backup in namespace %s: %w", namespace, err)
+		return fmt.Errorf("waiting for the backup in namespace %s: %w: %+v", namespace, err, all.Items)
 	}
 	storage, err := clientv3.New(clientv3.Config{Endpoints: []string{"http://127.0.0.1:2379"}, Logger: zap.NewNop()})
 	if err != nil {
