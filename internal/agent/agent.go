@@ -120,6 +120,8 @@ func (a Agent) doWithStore(ctx context.Context, t task.Task) (task.Result, error
 		return task.Result{}, a.remove(ctx, s, t)
 	case task.List:
 		return task.Result{}, a.list(ctx, s, t)
+	case task.Survey:
+		return a.survey(ctx, s, t)
 	case task.Check:
 		return a.check(ctx, s, t)
 	case task.Fill:

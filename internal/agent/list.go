@@ -3,6 +3,9 @@ package agent
 import (
 	"context"
 	"encoding/json"
+	"errors"
+	"slices"
+	"strings"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/archive"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
@@ -12,57 +15,88 @@ import (
 
 // list tells all backups whose paths begin with the name of the task, and how far the archives of their clusters reach.
 func (a Agent) list(ctx context.Context, s objectstore.Store, t task.Task) error {
-	all, err := snapshot.ListComplete(ctx, s, t.Name)
+	objects, err := s.List(ctx, t.Name)
 	if err != nil {
 		return err
 	}
-	out, count := json.NewEncoder(a.Output), 0
-	write := func(found task.Found) error {
-		count++
-		return out.Encode(found)
+	all, err := listing{s, t.Name, objects}.describe(ctx, t.ListSpecs)
+	if err != nil {
+		return err
 	}
-	latest := latestWithSpec(all, t.ListSpecs)
-	seen := map[snapshot.Cluster]bool{}
+	out := json.NewEncoder(a.Output)
 	for _, found := range all {
-		described := &task.FoundBackup{Path: found.Path, Stored: describe(found.Manifest)}
-		if m := latest[found.Manifest.Cluster.Folder()]; m.Name == found.Manifest.Name {
+		if err := out.Encode(found); err != nil {
+			return err
+		}
+	}
+	return out.Encode(task.Found{End: &task.FoundEnd{Count: len(all)}})
+}
+
+// listing is a store whose objects under a prefix have been listed. An archive can have too many to list them twice.
+type listing struct {
+	objectstore.Store
+
+	prefix  string
+	objects []objectstore.Object
+}
+
+// List implements objectstore.Store.
+func (l listing) List(ctx context.Context, prefix string) ([]objectstore.Object, error) {
+	if !strings.HasPrefix(prefix, l.prefix) {
+		return l.Store.List(ctx, prefix)
+	}
+	return slices.DeleteFunc(slices.Clone(l.objects), func(o objectstore.Object) bool { return !strings.HasPrefix(o.Name, prefix) }), nil
+}
+
+// describe returns the backups and archives. With details, it adds the specs and the links.
+func (l listing) describe(ctx context.Context, details bool) (all []task.Found, err error) {
+	backups, err := snapshot.ListComplete(ctx, l, l.prefix)
+	if err != nil {
+		return nil, err
+	}
+	latest := latestWithSpec(backups, details)
+	for _, b := range backups {
+		m := b.Manifest
+		described := &task.FoundBackup{Path: b.Path, Stored: describe(m), Modified: b.Modified, Imported: len(m.Spec) == 0 && !task.IsBase(m.Name)}
+		if latest[m.Cluster.Folder()].Name == m.Name {
 			described.Spec = m.Spec
 		}
-		if found.Err != nil {
-			described.Problem = found.Err.Error()
+		if b.Err != nil {
+			described.Problem = b.Err.Error()
 		}
-		if err := write(task.Found{Backup: described}); err != nil {
-			return err
-		}
-		// Bases are backups as well: there is no archive without one.
-		c, _, err := snapshot.ParsePath(found.Path)
-		if err != nil || seen[c] {
-			continue
-		}
-		seen[c] = true
-		stretches, err := archive.Stretches(ctx, s, c)
-		if err != nil {
-			return err
-		}
-		owner := task.Cluster{Namespace: c.Namespace, Name: c.Name, UID: c.UID}
-		if t.ListSpecs {
-			spec, stored, err := archive.LastSpec(ctx, s, c)
-			if err == nil && spec != nil {
-				err = write(task.Found{Spec: &task.FoundSpec{Cluster: owner, Stored: stored, Spec: spec}})
-			}
+		all = append(all, task.Found{Backup: described})
+	}
+	seen := map[task.Cluster]bool{}
+	for _, object := range l.objects {
+		if owner, directory := task.AtPath(object.Name); directory != "" && !seen[owner] {
+			seen[owner] = true
+			found, err := l.describeCluster(ctx, owner, details)
 			if err != nil {
-				return err
+				return nil, err
 			}
-		}
-		for _, r := range stretches {
-			if err := write(task.Found{Archive: &task.FoundArchive{
-				Cluster: owner, First: r.First, Last: r.Last, From: r.From, Until: r.Until, Missing: r.Missing,
-			}}); err != nil {
-				return err
-			}
+			all = append(all, found...)
 		}
 	}
-	return out.Encode(task.Found{End: &task.FoundEnd{Count: count}})
+	return all, nil
+}
+
+func (l listing) describeCluster(ctx context.Context, owner task.Cluster, details bool) (all []task.Found, err error) {
+	c := cluster(task.Task{Cluster: owner})
+	ranges, err := archive.Stretches(ctx, l, c)
+	for _, r := range ranges {
+		all = append(all, task.Found{Archive: &task.FoundArchive{
+			Cluster: owner, First: r.First, Last: r.Last, From: r.From, Until: r.Until, Missing: r.Missing,
+		}})
+	}
+	if err != nil || !details {
+		return all, err
+	}
+	spec, stored, err := archive.LastSpec(ctx, l, c)
+	if spec != nil {
+		all = append(all, task.Found{Spec: &task.FoundSpec{Cluster: owner, Stored: stored, Spec: spec}})
+	}
+	links, errLinks := readLinks(ctx, l, owner)
+	return append(all, links...), errors.Join(err, errLinks)
 }
 
 // latestWithSpec returns the latest usable backup of each cluster that has a spec, if specs are wanted.

@@ -10,6 +10,7 @@ type Found struct {
 	Backup  *FoundBackup  `json:"backup,omitempty"`
 	Archive *FoundArchive `json:"archive,omitempty"`
 	Spec    *FoundSpec    `json:"spec,omitempty"`
+	Link    *Link         `json:"link,omitempty"`
 	// End says that nothing follows.
 	End *FoundEnd `json:"end,omitempty"`
 }
@@ -26,6 +27,10 @@ type FoundBackup struct {
 	Path    string `json:"path"`
 	Stored  Stored `json:"stored"`
 	Problem string `json:"problem,omitempty"`
+	// Modified is when its manifest was stored.
+	Modified time.Time `json:"modified,omitzero"`
+	// Imported reports that it has the data of an external etcd or of a file.
+	Imported bool `json:"imported,omitempty"`
 	// Spec is the stored spec of the EtcdCluster. See [Task.ListSpecs].
 	Spec json.RawMessage `json:"spec,omitempty"`
 }

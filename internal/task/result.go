@@ -35,6 +35,8 @@ type Result struct {
 	// CutOver is what a cluster and the one that it has mirrored both have.
 	CutOver *Content  `json:"cutOver,omitempty"`
 	Trial   *Verified `json:"verified,omitempty"`
+	// Survey is what a survey has found.
+	Survey *SurveyResult `json:"survey,omitempty"`
 	// Keys is what a restore of keys, or its undo, has done.
 	Keys *KeyOutcome `json:"keys,omitempty"`
 }

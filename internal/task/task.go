@@ -29,6 +29,8 @@ const (
 	Delete Kind = "Delete"
 	// List writes what the store has to the standard output: a [Found] on each line, and at last one with the end.
 	List Kind = "List"
+	// Survey records a cluster's [Link]s, and finds the data of earlier clusters with its name.
+	Survey Kind = "Survey"
 	// Check reads all that a restore needs through, and looks whether a member's volume has room for it, if one is given.
 	Check Kind = "Check"
 	// Examine tells what a member has on its volumes, while none runs.
@@ -94,6 +96,8 @@ type Task struct {
 	Keys *KeyRestore `json:"keys,omitempty"`
 	// Secondary is where and how a copier copies.
 	Secondary *Secondary `json:"secondary,omitempty"`
+	// Survey has the inputs of a survey.
+	Survey *SurveyInput `json:"survey,omitempty"`
 	// ListSpecs includes the stored spec with the latest backup of each cluster in a list.
 	ListSpecs bool `json:"listSpecs,omitempty"`
 }

@@ -95,7 +95,7 @@ func (u *union) plan(ctx context.Context, c snapshot.Cluster, keepFor time.Durat
 	for _, name := range slices.Sorted(maps.Keys(u.objects)) {
 		if _, is := backupOf(name); is {
 			manifests = append(manifests, u.objects[name])
-		} else if archive.Contains(c, name) {
+		} else if archive.Contains(c, name) || path.Dir(name) == path.Join(c.Folder(), task.LinkDirectory) {
 			archived = append(archived, u.objects[name])
 		}
 	}

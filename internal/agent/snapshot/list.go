@@ -17,6 +17,8 @@ type Listed struct {
 	// Path is <namespace>/<cluster>/<uid>/<name>, as ParsePath takes it.
 	Path     string
 	Manifest Manifest
+	// Modified is when the manifest was stored.
+	Modified time.Time
 	// Err is why the manifest cannot be used, if it cannot.
 	Err error
 }
@@ -69,7 +71,7 @@ func loadAll(ctx context.Context, s objectstore.Store, objects []objectstore.Obj
 		case err != nil && !isOfOne(err):
 			return nil, err
 		}
-		all = append(all, Listed{Path: cluster.folder(name), Manifest: m, Err: err})
+		all = append(all, Listed{Path: cluster.folder(name), Manifest: m, Modified: object.Modified, Err: err})
 	}
 	slices.SortFunc(all, func(a, b Listed) int { return strings.Compare(a.Path, b.Path) })
 	return all, nil
