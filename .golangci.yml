@@ -78,6 +78,7 @@ linters:
             github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human,
             github.com/etcd-k8s-operator/etcd-k8s-operator/internal/incident,
             github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject,
+            github.com/etcd-k8s-operator/etcd-k8s-operator/internal/lineage,
             github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task,
             github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli,
             github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/preview,

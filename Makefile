@@ -126,7 +126,7 @@ bench-usage: ## Measure kubectl etcd usage on a database of 1 GB with a million 
 	@OBJECT_STORE=1 hack/with-cluster.sh go test -tags bench ./test/bench -run TestBenchUsage -v -count 1 -timeout 30m
 
 .PHONY: bench-backup
-bench-backup: ## Time backups of a small cluster and of 1 GB, a restore, their effect on clients, and archiving (BENCH_ROUNDS=3).
+bench-backup: ## Time backups of a small cluster and of 1 GB, their effect on clients, a recovery from the store, and archiving (BENCH_ROUNDS=3). Needs zstd.
 	@OBJECT_STORE=1 hack/with-cluster.sh go test -tags bench ./test/bench -run TestBenchBackup -v -count 1 -timeout 60m
 	@go test ./internal/agent/archive -run TestArchivingCost -cost -bench Replay -v -count 1
 

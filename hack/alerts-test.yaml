@@ -539,3 +539,13 @@ tests:
         exp_samples:
           - {labels: 'ALERTS{alertname="EtcdMemberDiskProblem", alertstate="firing", severity="warning", class="disk", namespace="a", cluster="demo", member="demo-1", reason="DiskStalled"}', value: 1}
       - {expr: 'ALERTS{alertname="EtcdMemberDiskProblem", alertstate="firing"}', eval_time: 5m, exp_samples: []}
+  - name: earlier data, until it is dismissed
+    interval: 1m
+    input_series:
+      - {series: 'etcd_operator_cluster_earlier_data{namespace="a", cluster="demo"}', values: "1x6 stale"}
+    promql_expr_test:
+      - expr: ALERTS{alertname="EtcdEarlierDataFound", alertstate="firing"}
+        eval_time: 6m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="EtcdEarlierDataFound", alertstate="firing", severity="warning", namespace="a", cluster="demo"}', value: 1}
+      - {expr: 'ALERTS{alertname="EtcdEarlierDataFound"}', eval_time: 8m, exp_samples: []}

@@ -53,6 +53,11 @@ type BackupSpec struct {
 	// +optional
 	Continuous *ContinuousBackup `json:"continuous,omitempty"`
 
+	// InitialData is what the cluster starts with if it has no volumes. Latest continues from the newest backup or archived change
+	// that its namespace and name have in the store. Defaults to Empty.
+	// +optional
+	InitialData InitialData `json:"initialData,omitempty"`
+
 	// Secondary copies the backups and the archive to a second store.
 	// +optional
 	Secondary *SecondaryStore `json:"secondary,omitempty"`

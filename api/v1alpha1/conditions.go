@@ -47,6 +47,9 @@ const (
 	ConditionArchived = "Archived"
 	// `True`: the secondary store has all backups and the archive. `False`: it is lagging. See docs/backup.md#secondary-store.
 	ConditionCopied = "Copied"
+	// `False`: the store has data of an earlier cluster with this name that this one does not continue, or a new cluster cannot decide what to
+	// start with. See docs/disaster-recovery.md#earlier-data.
+	ConditionDataContinued = "DataContinued"
 	// `True`: the cluster has all data of the source and accepts clients. `False`: it is still mirroring. See docs/migration.md.
 	ConditionMirrored = "Mirrored"
 	// `True`: the last scheduled backup is stored. `False`: it failed or cannot start. `Unknown`: none has finished yet. Present

@@ -119,6 +119,10 @@ type EtcdClusterStatus struct {
 	// +optional
 	Archive *ArchiveStatus `json:"archive,omitempty"`
 
+	// Recovery relates the cluster to earlier ones in its store.
+	// +optional
+	Recovery *RecoveryStatus `json:"recovery,omitempty"`
+
 	// Secondary is the progress of the secondary store.
 	// +optional
 	Secondary *SecondaryStatus `json:"secondary,omitempty"`
@@ -241,6 +245,10 @@ type AuthStatus struct {
 	// Mode is the last observed authentication mode.
 	// +optional
 	Mode AuthMode `json:"mode,omitempty"`
+
+	// TokenType is the type of the tokens that the members issue.
+	// +optional
+	TokenType AuthTokenType `json:"tokenType,omitempty"`
 
 	// ClientsBlocked is true while the client Service and the aliases have no endpoints, because etcd does not enforce
 	// authentication for new or restored data yet.

@@ -380,6 +380,24 @@ const (
 	ReasonCopyFailing = "CopyFailing"
 )
 
+// Reasons of DataContinued.
+const (
+	// The operator is looking for data of earlier clusters in the store.
+	ReasonCheckingStore = "CheckingStore"
+	// The store has no data of earlier clusters, or all of it is continued or dismissed.
+	ReasonNoEarlierData = "NoEarlierData"
+	// The cluster continues the data in the message.
+	ReasonContinued = "Continued"
+	// The cluster runs on existing PVCs, so `spec.bootstrap` was not used.
+	ReasonBootstrapNotUsed = "BootstrapNotUsed"
+	// The store has data that the cluster does not continue. The message has the commands that restore or dismiss it.
+	ReasonEarlierDataFound = "EarlierDataFound"
+	// The earlier cluster has recently written to its archive. A new cluster waits until that has stopped.
+	ReasonEarlierClusterActive = "EarlierClusterActive"
+	// The store, its newest data or the private key cannot be used. The operator retries.
+	ReasonStoreUnusable = "StoreUnusable"
+)
+
 // Reasons of Mirrored.
 const (
 	// The cluster does not have its initial data yet, or is stopped.

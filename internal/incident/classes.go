@@ -108,6 +108,8 @@ var troubles = map[string]Trouble{
 	v1alpha1.ReasonRestoreFailed:     {Class: ClassData, Severity: SeverityCritical},
 
 	v1alpha1.ReasonRemovalUnconfirmed: {Class: ClassData, Severity: SeverityCritical},
+	v1alpha1.ReasonEarlierDataFound:   {Class: ClassData, Severity: SeverityCritical},
+	v1alpha1.ReasonStoreUnusable:      {Class: ClassData, Severity: SeverityWarning},
 
 	v1alpha1.ReasonCertificateNotYetValid:    {Class: ClassTime, Severity: SeverityWarning},
 	v1alpha1.ReasonCertificateExpiring:       {Class: ClassCertificates, Severity: SeverityCritical, Remedy: "renews the certificate as soon as possible"},

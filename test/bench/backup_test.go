@@ -10,7 +10,6 @@ import (
 	"testing"
 	"time"
 
-	"golang.org/x/sync/errgroup"
 	"k8s.io/apimachinery/pkg/api/resource"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
@@ -29,8 +28,8 @@ const agentMemory = 64 << 20
 const most = 3
 
 // TestBenchBackup times backups into an S3 server in the same Kubernetes, from the API call until they are whole and until they
-// were tried out, what clients notice of it, and a new cluster that begins with one. Under the same conditions it has etcdctl save a snapshot of
-// the same member to its volume, and etcdutl restore that.
+// were tried out, and what clients notice of it. Under the same conditions it has etcdctl save a snapshot of
+// the same member to its volume.
 func TestBenchBackup(t *testing.T) {
 	k := live.Connect(t)
 	cluster := k.Cluster("demo", 3)
@@ -43,10 +42,6 @@ func TestBenchBackup(t *testing.T) {
 		fill(k, size)
 		b.backUp(fmt.Sprintf("%d-mb", size))
 	}
-	t.Run("restore", func(t *testing.T) {
-		b.Kubernetes = k.For(t)
-		b.restore()
-	})
 	if err := WriteResults("backup", b.figures); err != nil {
 		t.Fatal(err)
 	}
@@ -198,72 +193,6 @@ func (b *backupBench) run(pod string, command ...string) error {
 		return fmt.Errorf("%v in %s: %w: %s", command, pod, err, out)
 	}
 	return nil
-}
-
-// byHand times what etcd's own programs take to bring a snapshot to three volumes and to make data directories of it, all at the same time.
-func (b *backupBench) byHand(round int) time.Duration {
-	b.T.Helper()
-	began, from := time.Now(), b.member()
-	var filling errgroup.Group
-	for _, pod := range []string{"demo-0-0", "demo-1-0", "demo-2-0"} {
-		filling.Go(func() error {
-			if err := b.run(pod, "/usr/local/bin/etcdctl", "--endpoints="+from, "snapshot", "save", savedFile); err != nil {
-				return err
-			}
-			return b.run(pod, "/usr/local/bin/etcdutl", "snapshot", "restore", savedFile, "--data-dir", fmt.Sprint("/var/lib/etcd/by-hand-", round))
-		})
-	}
-	if err := filling.Wait(); err != nil {
-		b.T.Fatal(err)
-	}
-	return time.Since(began)
-}
-
-// restore times new clusters that are empty and ones that begin with the backup, and what etcd's own programs take for one volume and for three. Members of real
-// clusters have machines of their own: for that the clusters of one member stand.
-func (b *backupBench) restore() {
-	available := func(name string, members int32, bootstrap *v1alpha1.BootstrapSpec) time.Duration {
-		cluster := b.Cluster(name, members)
-		cluster.Spec.Storage.Size = new(resource.MustParse("8Gi"))
-		cluster.Spec.Bootstrap = bootstrap
-		began := time.Now()
-		b.MustCreate(cluster)
-		b.WaitCondition(name, "Available", "QuorumServes", backupLimit)
-		took := time.Since(began)
-		b.DeleteAndWait(cluster, time.Minute)
-		return took
-	}
-	with := &v1alpha1.BootstrapSpec{BackupRef: &v1alpha1.BackupReference{Name: "1000-mb-0"}}
-	var etcdutl, byHand, empty, restored, emptyOne, restoredOne []time.Duration
-	for round := range min(rounds(), most) {
-		etcdutl = append(etcdutl, b.timed("/usr/local/bin/etcdutl", "snapshot", "restore", savedFile, "--data-dir", fmt.Sprint("/var/lib/etcd/restored-", round)))
-		byHand = append(byHand, b.byHand(round))
-		empty, restored = append(empty, available("empty", 3, nil)), append(restored, available("twin", 3, with))
-		emptyOne, restoredOne = append(emptyOne, available("empty-one", 1, nil)), append(restoredOne, available("twin-one", 1, with))
-	}
-	fmt.Printf("\nrestore of 1000 MB, %d rounds  median   samples (s)\n", len(restored))
-	for _, line := range []struct {
-		what, key string
-		samples   []time.Duration
-	}{
-		{"etcdutl snapshot restore", "etcdutl", etcdutl}, {"three volumes by hand", "by-hand", byHand},
-		{"an empty cluster", "empty-cluster", empty}, {"a cluster with the data", "available", restored},
-		{"an empty one of 1 member", "empty-cluster-of-one", emptyOne}, {"one with the data", "available-of-one", restoredOne},
-	} {
-		fmt.Printf("  %-24s %6.2f s   %s\n", line.what, median(line.samples), row(line.samples))
-		b.figure("restore-"+line.key, "s", median(line.samples))
-	}
-	for _, line := range []struct {
-		what, key string
-		ratio     float64
-	}{
-		{"to empty and etcdutl", "restore-to-etcdutl-and-create", median(restored) / (median(etcdutl) + median(empty))},
-		{"the same for 1 member", "restore-of-one-to-etcdutl-and-create", median(restoredOne) / (median(etcdutl) + median(emptyOne))},
-		{"to empty and by hand", "restore-to-by-hand-and-create", median(restored) / (median(byHand) + median(empty))},
-	} {
-		fmt.Printf("  %-24s %6.2f\n", line.what, line.ratio)
-		b.figure(line.key, "ratio", line.ratio)
-	}
 }
 
 func milliseconds(d time.Duration) float64 { return float64(d.Microseconds()) / 1000 }

@@ -49,7 +49,12 @@ type controlPlane struct {
 
 func beginControlPlane(b backups, cluster string) *controlPlane {
 	GinkgoHelper()
-	c := &controlPlane{backups: b, server: b.StartControlPlane(cluster), acknowledged: map[string]int{}}
+	return useControlPlane(b, b.StartControlPlane(cluster))
+}
+
+func useControlPlane(b backups, server *live.ControlPlane) *controlPlane {
+	GinkgoHelper()
+	c := &controlPlane{backups: b, server: server, acknowledged: map[string]int{}}
 	var err error
 	c.api, err = client.New(c.server.Config, client.Options{})
 	Expect(err).NotTo(HaveOccurred())

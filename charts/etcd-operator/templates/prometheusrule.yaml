@@ -297,6 +297,15 @@ spec:
             summary: A restore of an etcd cluster has failed
             description: {{ `'EtcdRestore {{ $labels.namespace }}/{{ $labels.restore }} of {{ $labels.cluster }} failed. Its Complete condition shows the cause, and whether the cluster has its previous data. Fix the cause and create another EtcdRestore. Delete this one to resolve the alert.'` }}
             runbook_url: {{ $runbook }}#etcdrestorefailed
+        - alert: EtcdEarlierDataFound
+          expr: max by (namespace, cluster) (etcd_operator_cluster_earlier_data) > 0
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: An etcd cluster does not continue the data in its store
+            description: {{ `'The store of {{ $labels.namespace }}/{{ $labels.cluster }} has data of an earlier cluster with this name. kubectl etcd status shows the commands that restore or dismiss it.'` }}
+            runbook_url: {{ $runbook }}#etcdearlierdatafound
         - alert: EtcdRestoreUnconfirmed
           expr: max by (namespace, cluster, restore) (etcd_operator_restore_unconfirmed) == 1
           for: 2d

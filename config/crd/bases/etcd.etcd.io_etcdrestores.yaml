@@ -615,8 +615,9 @@ spec:
               rule: has(self.revision)==has(oldSelf.revision)&&(!has(self.revision)||self.revision==oldSelf.revision)&&has(self.pointInTime)==has(oldSelf.pointInTime)&&(!has(self.pointInTime)||self.pointInTime==oldSelf.pointInTime)&&has(self.latest)==has(oldSelf.latest)&&(!has(self.latest)||self.latest==oldSelf.latest)
             - message: 'bumpRevision cannot be changed: create another EtcdRestore'
               rule: has(self.bumpRevision)==has(oldSelf.bumpRevision)&&(!has(self.bumpRevision)||self.bumpRevision==oldSelf.bumpRevision)
-            - message: 'safetyBackup cannot be changed: create another EtcdRestore'
-              rule: has(self.safetyBackup)==has(oldSelf.safetyBackup)&&(!has(self.safetyBackup)||self.safetyBackup==oldSelf.safetyBackup)
+            - message: 'safetyBackup cannot be changed, except to Skip for a rollback:
+                create another EtcdRestore'
+              rule: has(self.safetyBackup)==has(oldSelf.safetyBackup)&&(!has(self.safetyBackup)||self.safetyBackup==oldSelf.safetyBackup||self.safetyBackup=='Skip'&&self.completion=='RollBack')
             - message: 'revision, pointInTime and latest are mutually exclusive: set
                 one of them'
               rule: '[has(self.revision),has(self.pointInTime),has(self.latest)&&self.latest].filter(said,said).size()<=1'

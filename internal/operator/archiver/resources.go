@@ -1,7 +1,6 @@
 package archiver
 
 import (
-	"encoding/json"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -35,7 +34,6 @@ func Deployment(c resources.Cluster, agents jobs.Agents) (*appsv1.Deployment, er
 	if spec.Encryption != nil {
 		agent.Task.Recipients = spec.Encryption.Recipients
 	}
-	// It was read from JSON.
-	agent.Task.Spec, _ = json.Marshal(c.Spec) //nolint:errchkjson // As above.
+	agent.Task.Spec = c.Lifecycle().StoredSpec()
 	return jobs.Deployment(c, agent, naming.ArchiverApp)
 }

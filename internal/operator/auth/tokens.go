@@ -45,8 +45,8 @@ func ReadTokenKeys(ctx context.Context, live client.Reader, c resources.Cluster)
 }
 
 func readTokenKeys(ctx context.Context, live client.Reader, c resources.Cluster, members []corev1.PodSpec) (keys TokenKeys, err error) {
-	if !c.WantsJWT(members) {
-		return keys, nil
+	if wanted, err := inventory.WantsJWT(ctx, live, c, members); !wanted || err != nil {
+		return keys, err
 	}
 	if keys.Secret, keys.Problem, err = ReadAuthSecret(ctx, live, c, c.Names().TokenKeySecretName()); err != nil {
 		return keys, err

@@ -4,7 +4,6 @@ package catalog
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -225,8 +224,7 @@ func (b Backup) addBackupInputs(agent *jobs.Agent) {
 	}
 	jobs.AddMemberAccess(b.Cluster, agent)
 	agent.Task.Doubtful = b.Annotations[naming.AnnotationSafetyFor] != ""
-	// It was read from JSON.
-	agent.Task.Spec, _ = json.Marshal(b.Cluster.Spec) //nolint:errchkjson // As above.
+	agent.Task.Spec = b.Cluster.Lifecycle().StoredSpec()
 }
 
 // AnnotationScheduledAt is, on an EtcdBackup that a schedule made, when it was due.

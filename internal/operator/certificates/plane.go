@@ -151,14 +151,19 @@ func version(names []string, secrets map[string]*corev1.Secret) string {
 	return strings.Join(versions, " ")
 }
 
-// takeCA is [Plane.take] for the CA. A retained one is used only with the data that it was retained for, or if it has
-// already signed the members' certificate.
+// takeCA is [Plane.take] for the CA. A retained one is used only if the cluster has its data or may get it from a store,
+// or if it has already signed the members' certificate.
 func (p *Plane) takeCA(secret, members *corev1.Secret) *corev1.Secret {
+	mayContinue := p.cluster.Lifecycle().MayContinue()
 	if !p.cluster.IsRetained(secret) {
+		if secret != nil && mayContinue && p.source == nil && p.cluster.IsOrphan(secret) { // The user has put a saved copy back.
+			p.Orphans = append(p.Orphans, secret.Name)
+			return secret
+		}
 		return p.take(secret)
 	}
 	inUse := p.Usage.Any || p.Usage.Stopped || members != nil && metav1.IsControlledBy(members, p.cluster.EtcdCluster)
-	if !inUse && (!p.Usage.HasData || p.source != nil) {
+	if !inUse && (!p.Usage.HasData && !mayContinue || p.source != nil) {
 		p.obsoleteCA = secret
 		return nil
 	}

@@ -3,6 +3,7 @@ package inventory
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -216,5 +217,15 @@ func UsesSimpleTokens(ctx context.Context, r *kube.Reader, c resources.Cluster) 
 		return false, nil
 	}
 	members, err := MemberPodSpecs(ctx, r.Live, c)
-	return !c.WantsJWT(members), err
+	jwt, errJWT := WantsJWT(ctx, r.Live, c, members)
+	return !jwt, errors.Join(err, errJWT)
+}
+
+// WantsJWT reports whether members should issue JWTs. Without members, it reads the PVCs for the previous token type.
+func WantsJWT(ctx context.Context, live client.Reader, c resources.Cluster, members []corev1.PodSpec) (bool, error) {
+	if len(members) > 0 || !c.WantsAuth() {
+		return c.WantsJWT(members, ""), nil
+	}
+	pvcs, err := Claims(ctx, live, c)
+	return c.WantsJWT(members, c.Lifecycle().Remembered(pvcs).TokenType), err
 }

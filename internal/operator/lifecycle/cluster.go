@@ -26,7 +26,7 @@ func (c Cluster) StoppedFor() string { return c.Annotations[v1alpha1.AnnotationR
 // AwaitsFirstData is whether the cluster waits for the data of a backup to begin with.
 func (c Cluster) AwaitsFirstData() bool {
 	first := c.Status.ClusterID == "" && c.RestoredClusterID() == ""
-	return c.Spec.Bootstrap != nil && (first || c.FirstDataDiffers())
+	return c.Bootstrap() != nil && (first || c.FirstDataDiffers())
 }
 
 // FirstDataDiffers is whether the cluster was given its first data and this has turned out to differ from the backup.
@@ -51,10 +51,10 @@ func (c Cluster) RestoredRevision() int64 {
 
 // BeginsWith stands for the data that spec.bootstrap asks for; empty without that.
 func (c Cluster) BeginsWith() string {
-	if c.Spec.Bootstrap == nil {
+	if c.Bootstrap() == nil {
 		return ""
 	}
-	asked := *c.Spec.Bootstrap
+	asked := *c.Bootstrap()
 	if asked.Mirror != "" {
 		asked.Mirror = v1alpha1.MirrorFollow // The cut-over comes later.
 	}
@@ -63,7 +63,7 @@ func (c Cluster) BeginsWith() string {
 
 // BootstrapBackup is the EtcdBackup whose data the cluster begins with; empty if it begins with nothing.
 func (c Cluster) BootstrapBackup() string {
-	switch bootstrap := c.Spec.Bootstrap; {
+	switch bootstrap := c.Bootstrap(); {
 	case bootstrap == nil:
 		return ""
 	case bootstrap.BackupRef != nil:
@@ -97,7 +97,7 @@ func (c Cluster) Rests() bool {
 // saved before puts the annotation back.
 func (c Cluster) Mirrors() bool {
 	_, noted := c.Annotations[v1alpha1.AnnotationMirrors]
-	return noted && c.Spec.Bootstrap != nil && c.Spec.Bootstrap.Source != nil && !c.HasCutOver()
+	return noted && c.Bootstrap() != nil && c.Bootstrap().Source != nil && !c.HasCutOver()
 }
 
 // Migrating reports whether the cluster has not replaced all members of the source in spec.migration yet.

@@ -37,6 +37,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/notification"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/notification/notify"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/recovery"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore"
 )
@@ -93,6 +94,7 @@ func Add(mgr ctrl.Manager, options Options) error {
 		w.add("backuprepeat", &backup.RepeatReconciler{ScheduleReconciler: backup.ScheduleReconciler{Frame: w.frame()}}, &v1alpha1.EtcdBackupList{}),
 		w.add("copier", &secondary.Reconciler{Frame: w.frame(), Agents: w.Agents}, &v1alpha1.EtcdClusterList{}),
 		w.add("etcdrestore", restore.NewReconciler(w.frame(), w.Agents, pool, observe.Endpoints), &v1alpha1.EtcdRestoreList{}),
+		w.add("recovery", recovery.NewReconciler(w.frame(), w.Agents), &v1alpha1.EtcdClusterList{}),
 		w.add("bootstrap", migration.BootstrapReconciler{Frame: w.frame()}, &v1alpha1.EtcdClusterList{}),
 		w.add("archiver", archiver.NewReconciler(w.frame(), w.Agents), &v1alpha1.EtcdClusterList{}),
 		w.add("mirror", &migration.MirrorReconciler{Frame: w.frame(), Agents: w.Agents}, &v1alpha1.EtcdClusterList{}),

@@ -29,7 +29,7 @@ func (r BootstrapReconciler) Plan(ctx context.Context, name client.ObjectKey) (*
 	if found, err := r.ReadOwn(ctx, r.Client, name, c.EtcdCluster); !found || err != nil {
 		return &reconcile.Result{}, err
 	}
-	if !c.Lifecycle().AwaitsFirstData() || c.DeletionTimestamp != nil || c.Lifecycle().IsStopped() {
+	if !c.Lifecycle().AwaitsFirstData() || c.Lifecycle().AwaitsStore() || c.DeletionTimestamp != nil || c.Lifecycle().IsStopped() {
 		return &reconcile.Result{}, nil
 	}
 	o, err := r.observe(ctx, c)
@@ -52,13 +52,13 @@ type observedBootstrap struct {
 }
 
 func (r BootstrapReconciler) observe(ctx context.Context, c resources.Cluster) (*observedBootstrap, error) {
-	o, spec := &observedBootstrap{cluster: c}, c.Spec.Bootstrap
+	o, spec := &observedBootstrap{cluster: c}, c.Lifecycle().Bootstrap()
 	waits, err := inventory.AwaitsFirstData(ctx, r.Reader, c)
 	if o.HasVolumes = !waits; o.HasVolumes || err != nil {
 		return o, err
 	}
 	_, o.MirrorAnnotated = c.Annotations[v1alpha1.AnnotationMirrors]
-	o.WantsMirror, o.Imports = spec.Mirror != "", spec.Source != nil
+	o.WantsMirror, o.Imports = spec.Mirror != "", spec.Source != nil || c.Lifecycle().Recovery().Source != nil
 	if o.Imports {
 		if o.Backup, err = r.read(ctx, c, c.Lifecycle().BootstrapBackup(), &o.backup); err != nil {
 			return o, err
@@ -102,7 +102,7 @@ func (BootstrapReconciler) Watch(b *builder.Builder, _ reconcile.Sources) {
 		CreateFunc: func(event.CreateEvent) bool { return false }, UpdateFunc: func(event.UpdateEvent) bool { return false },
 		GenericFunc: func(event.GenericEvent) bool { return false },
 	})
-	changed := predicate.Or(predicate.GenerationChangedPredicate{}, predicate.AnnotationChangedPredicate{})
+	changed := predicate.Or(predicate.GenerationChangedPredicate{}, predicate.AnnotationChangedPredicate{}, reconcile.RecoveryChanged())
 	b.For(&v1alpha1.EtcdCluster{}, builder.WithPredicates(changed)).
 		Owns(&v1alpha1.EtcdBackup{}, builder.MatchEveryOwner, deletions).
 		Owns(&v1alpha1.EtcdRestore{}, builder.MatchEveryOwner, deletions)

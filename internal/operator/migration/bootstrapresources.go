@@ -20,8 +20,13 @@ func beginsAlike(live, wanted *v1alpha1.EtcdRestore) bool {
 		ptr.Deref(a.BumpRevision, 0) == ptr.Deref(b.BumpRevision, 0)
 }
 
-// firstBackup is the EtcdBackup of the etcd outside.
+// firstBackup is the EtcdBackup of the external etcd, or of the earlier cluster in the store.
 func firstBackup(c resources.Cluster) *v1alpha1.EtcdBackup {
+	if source := c.Lifecycle().Recovery().Source; source != nil {
+		backup := c.Lifecycle().EarlierBackup(*source)
+		backup.OwnerReferences = []metav1.OwnerReference{c.ClaimOwner()}
+		return backup
+	}
 	return &v1alpha1.EtcdBackup{
 		ObjectMeta: metav1.ObjectMeta{Namespace: c.Namespace, Name: c.Lifecycle().BootstrapBackup(), OwnerReferences: []metav1.OwnerReference{c.ClaimOwner()}},
 		Spec: v1alpha1.EtcdBackupSpec{
@@ -32,7 +37,7 @@ func firstBackup(c resources.Cluster) *v1alpha1.EtcdBackup {
 
 // firstRestore is the EtcdRestore by which a cluster gets its first data.
 func firstRestore(c resources.Cluster) *v1alpha1.EtcdRestore {
-	bootstrap := c.Spec.Bootstrap
+	bootstrap := c.Lifecycle().Bootstrap()
 	restore := &v1alpha1.EtcdRestore{
 		ObjectMeta: metav1.ObjectMeta{
 			Namespace: c.Namespace, Name: naming.BootstrapRestore(c.Name), OwnerReferences: []metav1.OwnerReference{c.ClaimOwner()},
@@ -54,7 +59,7 @@ func firstRestore(c resources.Cluster) *v1alpha1.EtcdRestore {
 // have seen later revisions than the backup has. The clients of an etcd outside are stopped before the import, and go on with its revisions,
 // unless this cluster has served them since, and is given its first data anew. A mirror, too, goes on with these revisions, and nobody else is let in.
 func bumpOf(c resources.Cluster) int64 {
-	bootstrap := c.Spec.Bootstrap
+	bootstrap := c.Lifecycle().Bootstrap()
 	switch {
 	case bootstrap.Mirror != "":
 		return 0

@@ -107,6 +107,8 @@ const (
 	AnnotationDefaultCompaction = "etcd.etcd.io/default-compaction"
 	// LabelAwaitsAuth is in the selector of the client Services until etcd enforces authentication. No pod has it.
 	LabelAwaitsAuth = "etcd.etcd.io/awaits-auth"
+	// AnnotationRecord is, on a PVC, the part of the status that must outlive the EtcdCluster.
+	AnnotationRecord = "etcd.etcd.io/record"
 	// AnnotationAgentImage is the operator's image, on the peer Service. The plugin reads it if the user has no access to the operator's namespace.
 	AnnotationAgentImage = "etcd.etcd.io/agent-image"
 	// AnnotationSince36 is, on a claim, the raft index that the cluster had when its member was first seen to run etcd 3.6 or

@@ -25,7 +25,7 @@ var notHashed = strings.Fields(`
 	bootstrap.backupRef bootstrap.revision bootstrap.pointInTime bootstrap.latest bootstrap.bumpRevision bootstrap.source
 	bootstrap.mirror migration.source migration.statefulSet migration.stage
 	backup.store backup.encryption backup.agent backup.schedule backup.timeZone backup.suspend backup.verification
-	backup.retention backup.drill backup.continuous backup.secondary
+	backup.retention backup.drill backup.continuous backup.secondary backup.initialData
 	healing.memberUnhealthyAfter healing.slowMembers healing.limits healing.dataCheckInterval healing.quorumLoss
 	healing.quorumLossAfter
 	notifications.urlSecret notifications.caSecret notifications.format notifications.minSeverity

@@ -72,8 +72,9 @@ func (c Cluster) CurrentTokenKey(keys map[string][]byte) string {
 }
 
 // WantsJWT reports whether members should issue JWTs, given the specs of their pods and pod templates. If the token type is unset,
-// existing members keep theirs, so that neither an operator upgrade nor enabling authentication restarts them.
-func (c Cluster) WantsJWT(members []corev1.PodSpec) bool {
+// existing members keep theirs, so that neither an operator upgrade nor enabling authentication restarts them. Existing data
+// keeps the type that is remembered for it.
+func (c Cluster) WantsJWT(members []corev1.PodSpec, remembered v1alpha1.AuthTokenType) bool {
 	auth := c.Spec.Security.Auth
 	switch {
 	case auth.Tokens.Type != "":
@@ -82,6 +83,8 @@ func (c Cluster) WantsJWT(members []corev1.PodSpec) bool {
 		return true
 	case len(members) > 0:
 		return len(TokenKeysOf(members)) > 0
+	case remembered != "":
+		return remembered == v1alpha1.AuthTokenJWT
 	case c.Spec.Migration != nil:
 		return false // The source would reject tokens that are signed with a generated key.
 	}

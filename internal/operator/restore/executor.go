@@ -46,7 +46,9 @@ func (w *Executor) doRestore(ctx context.Context, o Observed, action restoreplan
 	case restoreplan.RemoveFinalizer:
 		return w.SetFinalizer(ctx, o.Target.EtcdRestore, false)
 	case restoreplan.BackUp:
-		return w.makeSafetyBackup(ctx, o)
+		return w.makeSafetyBackup(ctx, o, o.Target.SafetyBackup())
+	case restoreplan.BackUpDiscarded:
+		return w.makeSafetyBackup(ctx, o, o.Discarded.Name)
 	case restoreplan.StopCluster:
 		return w.stopCluster(ctx, o, step.Freeze)
 	case restoreplan.CommitRestore:
@@ -139,10 +141,10 @@ func (w *Executor) annotateCluster(ctx context.Context, o Observed, change func(
 }
 
 // makeSafetyBackup makes the EtcdBackup. It has no owner: it outlives the restore, and its data outlives it.
-func (w *Executor) makeSafetyBackup(ctx context.Context, o Observed) error {
+func (w *Executor) makeSafetyBackup(ctx context.Context, o Observed, name string) error {
 	backup := &v1alpha1.EtcdBackup{
 		ObjectMeta: metav1.ObjectMeta{
-			Namespace: o.Target.Namespace, Name: o.Target.SafetyBackup(),
+			Namespace: o.Target.Namespace, Name: name,
 			Annotations: map[string]string{naming.AnnotationSafetyFor: string(o.Target.UID)},
 		},
 		Spec: v1alpha1.EtcdBackupSpec{ClusterRef: o.Target.Spec.ClusterRef, DeletionPolicy: v1alpha1.BackupRetain, Verification: v1alpha1.VerifyNever, Agent: o.Target.Spec.Agent},

@@ -127,7 +127,7 @@ func unasked(r Target, c restoreplan.Cluster) string {
 	case !c.Exists || c.AwaitsFirstData:
 	case r.Cluster.Lifecycle().Migrating() && !lostQuorumAfterConfirmation(r.Cluster) && operation.During(operation.Migration, OperationOf(r.EtcdRestore)) == operation.Refused:
 		return "the EtcdCluster is being migrated, and its source would keep the previous data: confirm the migration and wait until it has completed"
-	case r.Cluster.Spec.Bootstrap != nil && r.Name == naming.BootstrapRestore(r.Cluster.Name):
+	case r.Cluster.Lifecycle().Bootstrap() != nil && r.Name == naming.BootstrapRestore(r.Cluster.Name):
 		return "it was created to bootstrap the EtcdCluster, which now has data: to replace that data, create an EtcdRestore with another name"
 	case began != "" && began != string(r.UID):
 		return fmt.Sprintf("it is a copy of an EtcdRestore that has already started: to restore again, create it without the annotation %s", naming.AnnotationBegan)

@@ -169,15 +169,26 @@ func startsWithData(version, made string) bool {
 	return from.Minor() >= 5 || runs.Minor() == from.Minor()+1
 }
 
-// safety is what has become of the backup that is made before.
+// safety reads the backups that are taken before the restore and before its rollback.
 func (r *Reader) safety(ctx context.Context, built Target, observed *Observed) error {
-	observed.Safety.Name = built.SafetyBackup()
+	hasStore := built.Cluster.Spec.Backup != nil || built.Backup.EtcdBackup != nil
+	if hasStore && built.Status.Phase == v1alpha1.RestorePhaseRollingBack {
+		// It outlives the EtcdRestore, whose name may be used again.
+		name := built.Name[:min(len(built.Name), 30)] + "-" + naming.Hash(built.UID) + task.DiscardedSuffix
+		if err := r.readSafety(ctx, built, name, &observed.Discarded); err != nil {
+			return err
+		}
+	}
+	return r.readSafety(ctx, built, built.SafetyBackup(), &observed.Safety)
+}
+
+func (r *Reader) readSafety(ctx context.Context, built Target, name string, s *restoreplan.Safety) error {
+	s.Name = name
 	backup := &v1alpha1.EtcdBackup{}
-	if exists, err := kube.Read(ctx, r.Live, client.ObjectKey{Namespace: built.Namespace, Name: observed.Safety.Name}, backup); !exists {
+	if exists, err := kube.Read(ctx, r.Live, client.ObjectKey{Namespace: built.Namespace, Name: name}, backup); !exists {
 		return err
 	}
 	complete := catalog.Conditions(backup).Complete
-	s := &observed.Safety
 	s.Exists, s.Foreign, s.Message = true, backup.Annotations[naming.AnnotationSafetyFor] != string(built.UID), complete.Message
 	s.Complete, s.Failed = complete.Status == state.True, backup.Status.Phase == v1alpha1.BackupPhaseFailed
 	s.Waits = backup.Status.Phase == v1alpha1.BackupPhasePending && complete.Reason != v1alpha1.ReasonAgentRuns

@@ -110,6 +110,8 @@ type Cluster struct {
 	// Restored is etcd's ID of the cluster whose data a restore has last given it, or given back to it; empty if none has, and [Unsettled]
 	// if these were its first and are not what they ought to be.
 	Restored string
+	// StoreCheck is the progress or the result of the store check, while that has to decide the initial data.
+	StoreCheck Problem
 	// ActiveRestore is the EtcdRestore that it waits for, if it does.
 	ActiveRestore ActiveRestore
 	// FrozenFor is the EtcdRestore that has had etcd refuse writes by the alarm CORRUPT for no member, so that all members stop with the same keys. It is empty if
@@ -358,6 +360,8 @@ type Volume struct {
 	Unlabeled bool
 	// Claimable is whether the claim has a label by which deployment tools may take it for their own, and delete it.
 	Claimable bool
+	// StaleRecord reports whether the copy of the status on the PVC is out of date.
+	StaleRecord bool
 	// OwnerUID is the UID of the EtcdCluster object that it was made for.
 	OwnerUID string
 	// CopyOf is another EtcdCluster that the claim was made for, if that exists: what is here is a copy of its data. It is empty for claims of removed members.
@@ -512,7 +516,7 @@ type MemberStatus struct {
 // is made before; volumes that it has filled so far do not count. If volumes of an earlier EtcdCluster exist, their data is used and the
 // backup is ignored.
 func (o Observation) AwaitsData() bool {
-	if o.Cluster.Spec.Bootstrap == "" || o.Cluster.Recorded.ClusterID != "" {
+	if o.Cluster.Spec.Bootstrap == "" && o.Cluster.StoreCheck.IsZero() || o.Cluster.Recorded.ClusterID != "" {
 		return false
 	}
 	return o.Cluster.Restored == Unsettled || !slices.ContainsFunc(o.Members, func(m Member) bool {

@@ -16,7 +16,7 @@ type Report v1alpha1.EtcdClusterStatus
 // ReportOf returns the status of an EtcdCluster without the fields and conditions of other controllers.
 func ReportOf(cluster *v1alpha1.EtcdCluster) Report {
 	r := Report(cluster.Status)
-	r.Backup, r.Archive, r.Secondary, r.Notifications = nil, nil, nil, nil
+	r.Backup, r.Archive, r.Secondary, r.Recovery, r.Notifications = nil, nil, nil, nil, nil
 	r.Conditions = append(OnlyConditions(r.Conditions,
 		v1alpha1.ConditionAvailable, v1alpha1.ConditionProgressing, v1alpha1.ConditionDegraded, v1alpha1.ConditionCertificatesValid,
 		v1alpha1.ConditionAuthReady, v1alpha1.ConditionSpaceAvailable, v1alpha1.ConditionMembersSpread,

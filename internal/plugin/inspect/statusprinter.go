@@ -26,7 +26,7 @@ var conditionOrder = []string{
 	v1alpha1.ConditionAvailable, v1alpha1.ConditionDegraded, v1alpha1.ConditionCertificatesValid, v1alpha1.ConditionAuthReady,
 	v1alpha1.ConditionSpaceAvailable, v1alpha1.ConditionMembersSpread, v1alpha1.ConditionVersionRecommended, v1alpha1.ConditionMigrated,
 	v1alpha1.ConditionBackedUp, v1alpha1.ConditionBackedUpForHibernation, v1alpha1.ConditionArchived, v1alpha1.ConditionCopied,
-	v1alpha1.ConditionMirrored, v1alpha1.ConditionDrilled, v1alpha1.ConditionNotified,
+	v1alpha1.ConditionDataContinued, v1alpha1.ConditionMirrored, v1alpha1.ConditionDrilled, v1alpha1.ConditionNotified,
 }
 
 // ANSI colors. They have the same length, so that they keep a column aligned.

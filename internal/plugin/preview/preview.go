@@ -184,7 +184,8 @@ func (p *play) round(ctx context.Context) (over bool, err error) {
 	for i := range observed.Members {
 		observed.Members[i].Pod.ProblemSince = time.Time{}
 	}
-	observed.FinalBackup.Stored = true // Backups are not simulated.
+	observed.FinalBackup.Stored = true            // Backups are not simulated.
+	observed.Cluster.StoreCheck = state.Problem{} // The plan of a new cluster assumes an empty store.
 	decision := p.decide(observed.Observation, func(next state.Successor) string { return p.checks.result(ctx, observed.Desired, next) })
 	p.noteSideEffects(decision)
 	said := v1alpha1.EtcdClusterStatus(decision.Report)

@@ -52,6 +52,21 @@ func (t *target) parse(command *cobra.Command) (err error) {
 
 func (t *target) given() bool { return t.latest || t.revision != 0 || !t.at.IsZero() }
 
+// describe names the data that is restored, given the backup that has it or locates the archive.
+func (t *target) describe(backup *v1alpha1.EtcdBackup) string {
+	switch {
+	case t.latest:
+		return "the last archived change"
+	case t.revision != 0:
+		return fmt.Sprint("archived revision ", t.revision)
+	case !t.at.IsZero():
+		return "the data of " + describeTime(t.at)
+	case backup.Status.CompletedAt == nil:
+		return "EtcdBackup " + backup.Name
+	}
+	return fmt.Sprintf("the %s in EtcdBackup %s of %s", cli.Count(int(backup.Status.Keys), "key"), backup.Name, describeTime(backup.Status.CompletedAt.Time))
+}
+
 func (t *target) set(spec *v1alpha1.EtcdRestoreSpec) {
 	spec.Revision, spec.Latest = t.revision, t.latest
 	if !t.at.IsZero() {

@@ -21,7 +21,7 @@ func rollbackCommand(access *cli.Access) *cobra.Command {
 
 // completionCommand sets spec.completion of an EtcdRestore, which should then end in a phase.
 func completionCommand(access *cli.Access, verb, short string, completion v1alpha1.RestoreCompletion, phase v1alpha1.RestorePhase) *cobra.Command {
-	var wait, dryRun bool
+	var wait, dryRun, skipSafety bool
 	var timeout time.Duration
 	command := &cobra.Command{
 		Use: verb + " RESTORE", Short: short, Example: "  kubectl etcd restore " + verb + " undo --wait", Args: cobra.ExactArgs(1),
@@ -42,7 +42,9 @@ func completionCommand(access *cli.Access, verb, short string, completion v1alph
 			if dryRun && restore.Spec.Keys != nil {
 				return previewRollback(ctx, k, restore, timeout, out)
 			}
-			restore.Spec.Completion = completion
+			if restore.Spec.Completion = completion; skipSafety {
+				restore.Spec.SafetyBackup = v1alpha1.SafetySkip
+			}
 			if dryRun {
 				err := k.Patch(ctx, restore, client.MergeFrom(before), client.DryRunAll)
 				if err == nil {
@@ -70,6 +72,7 @@ func completionCommand(access *cli.Access, verb, short string, completion v1alph
 		},
 	}
 	if completion == v1alpha1.CompleteByRollBack {
+		command.Flags().BoolVar(&skipSafety, "skip-safety-backup", false, "Roll back even if the current data cannot be backed up")
 		command.Flags().BoolVar(&dryRun, "dry-run", false, "List what the rollback would delete and what it would keep, and change nothing")
 	}
 	command.Flags().BoolVar(&wait, "wait", false, "Wait until the restore has ended")

@@ -83,7 +83,6 @@ func TestPast_RefusesBadArguments(t *testing.T) {
 		"get demo /app/a --revision 1 --at 1h":   "none of the others can be",
 		"diff demo --prefix /app/":               "at least one of the flags",
 		"diff demo --prefix /app/ --from monday": `--from "monday" is not a time`,
-		"restore demo --revision 5 --dry-run":    "require --prefix or --key",
 		"restore demo --latest --prefix /app/":   "none of the others can be",
 		"restore demo --revision 5 --key a":      "has no store for the undo record",
 	} {

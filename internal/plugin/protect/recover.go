@@ -9,6 +9,7 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 	corev1 "k8s.io/api/core/v1"
@@ -17,6 +18,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/lifecycle"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
@@ -25,18 +28,23 @@ type recoverFlags struct {
 	store                        storeFlags
 	name, identity, identityFile string
 	apply                        bool
+	earlier                      earlierFlags
 }
 
 func recoverCommand(access *cli.Access) *cobra.Command {
 	var flags recoverFlags
 	command := &cobra.Command{
-		Use:   "recover [NAME | NAMESPACE/NAME | NAMESPACE/NAME/UID] --store FILE",
+		Use:   "recover [NAME | NAMESPACE/NAME | NAMESPACE/NAME/UID] --store FILE | --continue UID | --dismiss UID | --ignore-store",
 		Short: "Recreate a lost cluster from its store",
 		Long: "Find the clusters in a store, and print the manifest that recreates one: its stored spec, bootstrapped from the most recent backup or archived change. " +
-			"With --apply, create it and wait until it is available. The argument is needed only if the store has several clusters.",
+			"With --apply, create it and wait until it is available. The argument is needed only if the store has several clusters.\n\n" +
+			"For an EtcdCluster that exists, --continue, --dismiss and --ignore-store decide about the earlier data that kubectl etcd status reports.",
 		Example: "  kubectl etcd recover --store store.yaml\n  kubectl etcd recover demo --store store.yaml --identity-file identity.txt --apply",
 		Args:    cobra.MaximumNArgs(1),
 		RunE: func(command *cobra.Command, args []string) error {
+			if flags.store.file == "" {
+				return flags.earlier.run(command, access, args, flags.store.timeout)
+			}
 			ctx, cancel := context.WithTimeoutCause(command.Context(), flags.store.timeout, fmt.Errorf("timed out after %s (--timeout)", flags.store.timeout))
 			defer cancel()
 			k, err := access.Connect()
@@ -51,9 +59,7 @@ func recoverCommand(access *cli.Access) *cobra.Command {
 	command.Flags().StringVar(&flags.identity, "identity-secret", "", "Secret with the age private key in identity.txt. Defaults to the one in the stored spec")
 	command.Flags().StringVar(&flags.identityFile, "identity-file", "", "File with the age private key, from which --apply creates that Secret")
 	command.Flags().BoolVar(&flags.apply, "apply", false, "Create the cluster and wait until it is available")
-	if err := command.MarkFlagRequired("store"); err != nil {
-		panic(err) // The flag is defined above.
-	}
+	flags.earlier.flags(command)
 	return command
 }
 
@@ -70,11 +76,14 @@ func recoverCluster(ctx context.Context, k *cli.Client, wanted string, flags *re
 	if err != nil {
 		return err
 	}
-	recovered, err := stored.manifest(located, cmp.Or(flags.name, stored.cluster.Name), flags.identity)
+	recovered, err := stored.manifest(located, cmp.Or(flags.name, stored.Name), flags.identity)
 	if err != nil {
 		return err
 	}
 	if !flags.apply {
+		if err := checkNoPVCs(ctx, k, recovered.cluster); err != nil {
+			recovered.notes = append(recovered.notes, "Warning: "+err.Error())
+		}
 		return recovered.print(out)
 	}
 	for _, note := range recovered.notes {
@@ -87,8 +96,13 @@ func recoverCluster(ctx context.Context, k *cli.Client, wanted string, flags *re
 func applyRecovered(ctx context.Context, k *cli.Client, recovered recoveredCluster, flags *recoverFlags, out io.Writer) error {
 	cluster, backup := recovered.cluster, recovered.backup
 	if err := k.Create(ctx, cluster.DeepCopy(), client.DryRunAll); apierrors.IsAlreadyExists(err) {
-		return fmt.Errorf("EtcdCluster %s/%s already exists: choose another name with --name, or use kubectl etcd restore", cluster.Namespace, cluster.Name)
+		from, _ := task.AtPath(backup.Spec.Path)
+		return fmt.Errorf("EtcdCluster %[1]s/%[2]s already exists: choose another name with --name, or replace its data with: "+
+			"kubectl etcd recover %[2]s --namespace %[1]s --continue %[3]s", cluster.Namespace, cluster.Name, from.UID)
 	} else if err != nil {
+		return err
+	}
+	if err := checkNoPVCs(ctx, k, cluster); err != nil {
 		return err
 	}
 	if encryption := backup.Spec.Encryption; encryption != nil {
@@ -106,9 +120,45 @@ func applyRecovered(ctx context.Context, k *cli.Client, recovered recoveredClust
 		return err
 	}
 	fmt.Fprintf(out, "etcdbackup/%s created\netcdcluster/%s created\n", backup.Name, cluster.Name)
-	return k.Follow(ctx, cluster, "etcdcluster/"+cluster.Name, flags.store.timeout, out, func() cli.Step {
+	// spec.bootstrap has the user's choice, and the store in the spec may be lost.
+	if err := choose(ctx, k, cluster, lifecycle.IgnoreStore); err != nil {
+		return err
+	}
+	return followRecovery(ctx, k, cluster, flags.store.timeout, out)
+}
+
+// checkNoPVCs fails if a new cluster would start from existing PVCs instead of the backup.
+func checkNoPVCs(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdCluster) error {
+	var pvcs corev1.PersistentVolumeClaimList
+	if err := k.List(ctx, &pvcs, client.InNamespace(cluster.Namespace)); err != nil {
+		return fmt.Errorf("checking for PVCs of an earlier cluster: %w", err)
+	}
+	var names []string
+	for i := range pvcs.Items {
+		if _, ours := naming.Of(cluster).MemberOfClaim(pvcs.Items[i].Name); ours && pvcs.Items[i].DeletionTimestamp == nil {
+			names = append(names, pvcs.Items[i].Name)
+		}
+	}
+	if len(names) == 0 {
+		return nil
+	}
+	return fmt.Errorf("the cluster would start from existing PVCs instead of the backup. Choose another name with --name, "+
+		"or if their data is not needed, run: kubectl delete pvc --namespace %s %s", cluster.Namespace, strings.Join(names, " "))
+}
+
+// followRecovery waits until a new cluster is ready with restored data.
+func followRecovery(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdCluster, timeout time.Duration, out io.Writer) error {
+	return k.Follow(ctx, cluster, "etcdcluster/"+cluster.Name, timeout, out, func() cli.Step {
 		ready, stalled := cli.Condition(cluster.Status.Conditions, v1alpha1.ConditionReady), cli.Condition(cluster.Status.Conditions, v1alpha1.ConditionStalled)
-		return cli.Step{Doing: cmp.Or(ready.Message, "waiting for the operator"), Done: ready.Status == metav1.ConditionTrue, Failed: stalled.Status == metav1.ConditionTrue}
+		if cluster.Status.ClusterID != "" && lifecycle.Of(cluster).RestoredClusterID() == "" {
+			return cli.Step{Doing: "nothing was restored, because the cluster has started from existing PVCs", Failed: true}
+		}
+		// The status may be from before the user's choice.
+		answered := stalled.Reason == v1alpha1.ReasonEarlierDataFound || stalled.Reason == v1alpha1.ReasonStoreUnusable
+		return cli.Step{
+			Doing: cmp.Or(ready.Message, "waiting for the operator"), Failed: stalled.Status == metav1.ConditionTrue && !answered,
+			Done: ready.Status == metav1.ConditionTrue && lifecycle.Of(cluster).PinnedFor() == "",
+		}
 	})
 }
 

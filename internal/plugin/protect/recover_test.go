@@ -26,8 +26,8 @@ func TestChooseCluster_NeverGuesses(t *testing.T) {
 	for wanted, want := range map[string]string{
 		"": "has 3 matching", "demo": "has 2 matching", "a/demo": "has 2 matching", "a/demo/1": "a/demo/1", "other": "b/other/3", "dem": `no cluster "dem"`,
 	} {
-		if got, err := chooseCluster(all, wanted); err == nil && got.path() != want || err != nil && !strings.Contains(err.Error(), want) {
-			t.Errorf("%q: got %s, %v; want %s", wanted, got.path(), err, want)
+		if got, err := chooseCluster(all, wanted); err == nil && got.Path() != want || err != nil && !strings.Contains(err.Error(), want) {
+			t.Errorf("%q: got %s, %v; want %s", wanted, got.Path(), err, want)
 		}
 	}
 }

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"maps"
 	"path"
 	"slices"
 	"strings"
@@ -19,6 +18,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/lineage"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
@@ -26,73 +26,64 @@ import (
 
 // storedCluster is the most recent data of one cluster in a store.
 type storedCluster struct {
-	cluster task.Cluster
-	backup  task.FoundBackup
-	// spec is the spec in the latest backup that has one, which ended at specTime.
-	spec     json.RawMessage
-	specTime time.Time
-	// archivedSpec is the last spec that its archiver has stored; nil if there is none.
-	archivedSpec *task.FoundSpec
-	// archive is the stretch of its archive that ends last; nil if there is none.
-	archive *task.FoundArchive
-}
+	*lineage.Cluster
 
-func (s storedCluster) path() string {
-	return path.Join(s.cluster.Namespace, s.cluster.Name, s.cluster.UID)
-}
-
-// archiveIsNewer reports whether the archive has everything that the latest backup has.
-func (s storedCluster) archiveIsNewer() bool {
-	return s.archive != nil && s.archive.Last >= max(s.archive.First, s.backup.Stored.Revision) &&
-		(!s.archive.Until.Before(s.backup.Stored.Began) || s.archive.Last == s.backup.Stored.Revision)
+	// all are the clusters in the store.
+	all []*lineage.Cluster
 }
 
 func (s storedCluster) describe() string {
-	if s.archiveIsNewer() {
-		return fmt.Sprintf("revision %d of %s, from the archive", s.archive.Last, human.Time(s.archive.Until))
+	source := "the archive"
+	if !s.Archived() {
+		source = "the backup " + path.Base(s.Backup.Path)
 	}
-	return fmt.Sprintf("revision %d of %s, from the backup %s", s.backup.Stored.Revision, human.Time(s.backup.Stored.Ended), path.Base(s.backup.Path))
+	return fmt.Sprintf("revision %d of %s, from %s", s.Revision(), human.Time(s.Time()), source)
 }
 
-func storedClusters(found []task.Found) []storedCluster {
-	all := map[task.Cluster]storedCluster{}
-	for _, f := range found {
-		if b := f.Backup; b != nil && b.Problem == "" {
-			cluster, _ := task.AtPath(b.Path)
-			s := all[cluster]
-			if s.cluster = cluster; b.Stored.Ended.After(s.backup.Stored.Ended) {
-				s.backup = *b
-			}
-			if len(b.Spec) > 0 {
-				s.spec, s.specTime = b.Spec, b.Stored.Ended
-			}
-			all[cluster] = s
-		}
+// origin describes how the cluster relates to the others.
+func (s storedCluster) origin() string {
+	origin := "started empty"
+	var spec v1alpha1.EtcdClusterSpec
+	_ = json.Unmarshal(s.Spec().Spec, &spec)
+	switch i, link := slices.IndexFunc(s.all, s.Continues), slices.IndexFunc(s.Links, func(l task.Link) bool { return !l.Dismissed }); {
+	case i >= 0:
+		origin = "continues " + s.all[i].UID
+	case link >= 0:
+		origin = "restored from older data of " + s.Links[link].Earlier.UID
+	case spec.Bootstrap != nil || spec.Migration != nil || len(s.Spec().Spec) == 0:
+		origin = "origin not recorded"
 	}
-	for _, f := range found {
-		if f.Spec != nil {
-			if s, has := all[f.Spec.Cluster]; has {
-				s.archivedSpec = f.Spec
-				all[s.cluster] = s
-			}
-		}
-		if f.Archive == nil {
-			continue
-		}
-		if s, has := all[f.Archive.Cluster]; has && (s.archive == nil || f.Archive.Until.After(s.archive.Until)) {
-			s.archive = f.Archive
-			all[s.cluster] = s
-		}
+	if slices.ContainsFunc(s.all, func(other *lineage.Cluster) bool { return other.Dismisses(s.Cluster) }) {
+		origin += ", dismissed"
 	}
-	return slices.SortedFunc(maps.Values(all), func(a, b storedCluster) int { return strings.Compare(a.path(), b.path()) })
+	return origin
 }
 
-// chooseCluster never guesses: the most recent cluster of a name may be an empty one that was created after the loss.
+// storedClusters returns the clusters that can be recovered, newest first.
+func storedClusters(found []task.Found) (stored []storedCluster) {
+	all := lineage.Clusters(found)
+	for _, c := range all {
+		if c.Restorable() {
+			stored = append(stored, storedCluster{c, all})
+		}
+	}
+	return stored
+}
+
+// chooseCluster never guesses: the most recent cluster of a name may be one that was created by accident after the loss.
 func chooseCluster(all []storedCluster, wanted string) (storedCluster, error) {
 	matches := slices.DeleteFunc(slices.Clone(all), func(s storedCluster) bool {
-		return !slices.Contains([]string{"", s.cluster.Name, s.cluster.Namespace + "/" + s.cluster.Name, s.path()}, strings.TrimSuffix(wanted, "/"))
+		return !slices.Contains([]string{"", s.Name, s.Namespace + "/" + s.Name, s.Path()}, strings.TrimSuffix(wanted, "/"))
 	})
-	problem := fmt.Sprintf("the store has %d matching clusters; pass one of these as the argument:", len(matches))
+	problem := fmt.Sprintf("the store has %d matching clusters, newest first; pass one of these as the argument:", len(matches))
+	if len(matches) > 1 {
+		heads := slices.DeleteFunc(lineage.Heads(all[0].all, task.Cluster{}, ""), func(head *lineage.Cluster) bool {
+			return !slices.ContainsFunc(matches, func(s storedCluster) bool { return s.Namespace == head.Namespace && s.Name == head.Name })
+		})
+		if len(heads) == 1 && heads[0].Restorable() && !heads[0].Empty() {
+			return storedCluster{heads[0], all[0].all}, nil
+		}
+	}
 	switch {
 	case len(matches) == 1:
 		return matches[0], nil
@@ -102,7 +93,7 @@ func chooseCluster(all []storedCluster, wanted string) (storedCluster, error) {
 		problem, matches = fmt.Sprintf("the store has no cluster %q; it has:", wanted), all
 	}
 	for _, s := range matches {
-		problem += "\n  " + escape(fmt.Appendf(nil, "%s   %d keys in the last backup; %s", s.path(), s.backup.Stored.Keys, s.describe()))
+		problem += "\n  " + escape(fmt.Appendf(nil, "%s   %d keys in the last backup; %s; %s", s.Path(), s.Backup.Stored.Keys, s.describe(), s.origin()))
 	}
 	return storedCluster{}, errors.New(problem)
 }
@@ -116,19 +107,19 @@ type recoveredCluster struct {
 
 // manifest builds the objects. located has the store and the agent settings of the command line.
 func (s storedCluster) manifest(located *v1alpha1.EtcdBackup, name, identity string) (r recoveredCluster, err error) {
-	r.notes = []string{fmt.Sprintf("Recovers %s to %s", s.path(), s.describe())}
+	r.notes = []string{fmt.Sprintf("Recovers %s to %s", s.Path(), s.describe())}
 	r.cluster = &v1alpha1.EtcdCluster{
 		TypeMeta: metav1.TypeMeta{APIVersion: v1alpha1.GroupVersion.String(), Kind: "EtcdCluster"}, ObjectMeta: metav1.ObjectMeta{Namespace: located.Namespace, Name: name},
 	}
 	spec := &r.cluster.Spec
-	stored, storedAt := s.spec, s.specTime
-	if s.archivedSpec != nil && s.archivedSpec.Stored.After(storedAt) {
-		stored, storedAt = s.archivedSpec.Spec, s.archivedSpec.Stored
+	if problem := s.Problem(); problem != "" {
+		r.notes = append(r.notes, "Newer data of this cluster cannot be restored: "+problem)
 	}
+	stored, storedAt := s.Spec().Spec, s.Spec().Stored
 	if len(stored) == 0 {
-		spec.Version, r.notes = s.backup.Stored.Version, append(r.notes, "The store has no spec for this cluster, so the defaults are used")
+		spec.Version, r.notes = s.Backup.Stored.Version, append(r.notes, "The store has no spec for this cluster, so the defaults are used")
 	} else if err := json.Unmarshal(stored, spec); err != nil {
-		return r, fmt.Errorf("the stored spec of %s is invalid: %w", s.path(), err)
+		return r, fmt.Errorf("the stored spec of %s is invalid: %w", s.Path(), err)
 	} else {
 		r.notes = append(r.notes, s.specNote(storedAt))
 	}
@@ -138,24 +129,41 @@ func (s storedCluster) manifest(located *v1alpha1.EtcdBackup, name, identity str
 	}
 	r.backup = located.DeepCopy()
 	r.backup.TypeMeta, r.backup.Name = metav1.TypeMeta{APIVersion: v1alpha1.GroupVersion.String(), Kind: "EtcdBackup"}, name+"-recovered"
-	r.backup.Spec.ClusterRef.Name, r.backup.Spec.Path = name, s.backup.Path
+	r.backup.Spec.ClusterRef.Name, r.backup.Spec.Path = name, s.Backup.Path
 	spec.Bootstrap = &v1alpha1.BootstrapSpec{BackupRef: &v1alpha1.BackupReference{Name: r.backup.Name}}
-	if s.archiveIsNewer() {
+	if s.Archived() {
 		// A revision, unlike latest, is what the user has seen, and does not move while the original cluster still writes.
-		spec.Bootstrap.Revision = s.archive.Last
+		spec.Bootstrap.Revision = s.Revision()
 	}
-	r.adaptBackup(s.backup.Stored.Recipients, identity)
+	r.adaptBackup(s.Backup.Stored.Recipients, identity)
+	r.continueLatest(s)
 	// Users and passwords are not archived. They return as they were in a backup, and the operator then applies the spec.
 	var backedUp v1alpha1.EtcdClusterSpec
-	if json.Unmarshal(s.spec, &backedUp) == nil && backedUp.Security.Auth.Mode == v1alpha1.AuthEnabled {
+	if json.Unmarshal(s.BackupSpec.Spec, &backedUp) == nil && backedUp.Security.Auth.Mode == v1alpha1.AuthEnabled {
 		r.notes = append(r.notes, rootPasswordNote(naming.Of(r.cluster)))
 	}
 	return r, nil
 }
 
+// continueLatest makes the manifest safe to keep in Git: after another loss, newer data takes precedence over spec.bootstrap.
+// The clusters that the user has passed over now must not, so they are dismissed.
+func (r *recoveredCluster) continueLatest(chosen storedCluster) {
+	r.cluster.Spec.Backup.InitialData = v1alpha1.InitialDataLatest
+	var dismissed []string
+	for _, head := range lineage.Heads(chosen.all, task.Cluster{}, "") {
+		if head != chosen.Cluster && head.Namespace == r.cluster.Namespace && head.Name == r.cluster.Name {
+			dismissed = append(dismissed, head.UID)
+			r.notes = append(r.notes, fmt.Sprintf("Does not use %s (%s). It stays in the store", head.Path(), storedCluster{Cluster: head}.describe()))
+		}
+	}
+	if len(dismissed) > 0 {
+		r.cluster.Annotations = map[string]string{v1alpha1.AnnotationDismiss: strings.Join(dismissed, ",")}
+	}
+}
+
 func (s storedCluster) specNote(stored time.Time) string {
 	note := fmt.Sprintf("The spec was stored at %s, %s ago", human.Time(stored), duration.HumanDuration(max(time.Since(stored), 0)))
-	if s.archivedSpec == nil {
+	if s.ArchivedSpec.Spec == nil {
 		note += "; later changes of it are not in the store"
 	}
 	return note

@@ -9,11 +9,13 @@ import (
 
 	"github.com/spf13/cobra"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/catalog"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/lifecycle"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
 )
 
@@ -26,6 +28,7 @@ type restoreFlags struct {
 	member       string
 	manual, wait bool
 	skipSafety   bool
+	confirmation confirmation
 	timeout      time.Duration
 }
 
@@ -74,6 +77,7 @@ func restoreCommand(access *cli.Access) *cobra.Command {
 	command.Flags().BoolVar(&flags.wait, "wait", false, "Wait until the data is restored")
 	command.Flags().DurationVar(&flags.timeout, "timeout", time.Hour, "Maximum time to wait")
 	flags.keys.flags(command)
+	flags.confirmation.flag(command)
 	command.MarkFlagsMutuallyExclusive("point-in-time", "revision", "latest", "survivor")
 	command.MarkFlagsMutuallyExclusive("from", "survivor")
 	command.MarkFlagsMutuallyExclusive("from", "member")
@@ -92,6 +96,11 @@ func restore(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdCluster, 
 	if !flags.survivor && flags.from == "" && !flags.target.given() { // As with --latest=false.
 		return errors.New("specify what to restore with --from, --point-in-time, --revision, --latest or --survivor")
 	}
+	available := cli.Condition(cluster.Status.Conditions, v1alpha1.ConditionAvailable).Status == metav1.ConditionTrue
+	if flags.target.latest && flags.from == "" && available && len(lifecycle.Of(cluster).Recovery().Earlier) > 0 {
+		return errors.New("--latest would only restore the data that the cluster already has. " +
+			cli.Condition(cluster.Status.Conditions, v1alpha1.ConditionDataContinued).Message)
+	}
 	if flags.skipSafety {
 		restore.Spec.SafetyBackup = v1alpha1.SafetySkip
 	} else if !flags.survivor && cli.Condition(cluster.Status.Conditions, v1alpha1.ConditionAvailable).Reason == v1alpha1.ReasonQuorumLost {
@@ -99,6 +108,7 @@ func restore(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdCluster, 
 		return fmt.Errorf("EtcdCluster %s/%s has no quorum, so no safety backup can be taken; see kubectl etcd status %s --namespace %s for recovery options",
 			cluster.Namespace, cluster.Name, cluster.Name, cluster.Namespace)
 	}
+	source := "the data of a surviving member"
 	if flags.survivor {
 		restore.Spec.Survivor = &v1alpha1.SurvivorSource{Member: cli.MemberNamed(cluster, flags.member)}
 	} else if backup, err := backupToRestore(ctx, k, cluster, cli.NameOf("etcdbackup", flags.from)); err != nil {
@@ -108,7 +118,7 @@ func restore(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdCluster, 
 			restore.Spec.BackupRef.Name = backup.Name
 		}
 		flags.target.set(&restore.Spec)
-		if flags.target.given() {
+		if source = flags.target.describe(backup); flags.target.given() {
 			if err := checkArchive(ctx, k, cluster, backup, &flags.target, out); err != nil {
 				return err
 			}
@@ -116,6 +126,17 @@ func restore(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdCluster, 
 	}
 	if flags.manual {
 		restore.Spec.Completion = v1alpha1.CompleteManually
+	}
+	return createRestore(ctx, k, restore, previewRestore(restore, source), flags, out)
+}
+
+func createRestore(ctx context.Context, k *cli.Client, restore *v1alpha1.EtcdRestore, preview string, flags *restoreFlags, out io.Writer) error {
+	if flags.keys.spec.DryRun {
+		fmt.Fprint(out, "Dry run; nothing is changed. ", preview)
+		return k.Create(ctx, restore, client.DryRunAll)
+	}
+	if err := flags.confirmation.ask(preview); err != nil {
+		return err
 	}
 	if err := k.Create(ctx, restore); err != nil {
 		return err

@@ -32,7 +32,7 @@ func (f *keyFlags) flags(command *cobra.Command) {
 	flags.BoolVar(&f.overwrite, "overwrite", false, "With --prefix or --key: also overwrite keys that have another value")
 	flags.BoolVar(&f.deleteNewer, "delete-newer", false, "With --prefix or --key: like --overwrite, and also delete keys that were created later")
 	flags.StringVar((*string)(&f.spec.Leases), "leases", "", "With --prefix or --key: Skip (default), Reattach or Detach keys with leases")
-	flags.BoolVar(&f.spec.DryRun, "dry-run", false, "With KIND/NAME, --prefix or --key: list what would change, and change nothing")
+	flags.BoolVar(&f.spec.DryRun, "dry-run", false, "Show what would change, and change nothing")
 	f.where.flags(command)
 	for _, selects := range []string{"prefix", "key"} {
 		for _, other := range []string{"latest", "survivor", "member", "manual", "skip-safety-backup"} {
@@ -75,8 +75,8 @@ func (f *keyFlags) parseObject(command *cobra.Command, names []string) (err erro
 // check refuses options without keys: the whole cluster would be restored instead.
 func (f *keyFlags) check() error {
 	switch leases := f.spec.Leases; {
-	case !f.given() && (f.overwrite || f.deleteNewer || f.spec.DryRun || leases != ""):
-		return errors.New("--dry-run, --overwrite, --delete-newer and --leases require --prefix or --key, or KIND/NAME")
+	case !f.given() && (f.overwrite || f.deleteNewer || leases != ""):
+		return errors.New("--overwrite, --delete-newer and --leases require --prefix or --key, or KIND/NAME")
 	case leases != "" && leases != v1alpha1.LeasesSkip && leases != v1alpha1.LeasesReattach && leases != v1alpha1.LeasesDetach:
 		return fmt.Errorf("--leases is %q: use Skip, Reattach or Detach", leases)
 	}

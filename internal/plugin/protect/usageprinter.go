@@ -11,6 +11,7 @@ import (
 	"golang.org/x/term"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -18,7 +19,7 @@ import (
 const shownPrefixes, shownBelow, barWidth = 15, 3, 20
 
 func isTerminal(out io.Writer) bool {
-	file, is := out.(*os.File)
+	file, is := cli.Raw(out).(*os.File)
 	return is && term.IsTerminal(int(file.Fd()))
 }
 

@@ -110,7 +110,7 @@ func (n *nodes) allowEviction(ctx context.Context, budget *policyv1.PodDisruptio
 func (n *nodes) countBackups(job *batchv1.Job, change int) {
 	n.mutex.Lock()
 	defer n.mutex.Unlock()
-	if !strings.HasSuffix(job.Name, "-probe") {
+	if !strings.HasSuffix(job.Name, "-probe") && !strings.HasSuffix(job.Name, "-survey") {
 		n.backups += change
 		n.mostBackups = max(n.mostBackups, n.backups)
 	}
@@ -128,7 +128,7 @@ func (n *nodes) runAgent(ctx context.Context, job *batchv1.Job) error {
 	began := time.Now()
 	time.Sleep(agentTime)
 	n.countBackups(job, -1)
-	result := task.Result{Present: true, Trial: &task.Verified{Took: agentTime}, Backup: &task.Stored{
+	result := task.Result{Present: true, Survey: &task.SurveyResult{}, Trial: &task.Verified{Took: agentTime}, Backup: &task.Stored{
 		Began: began, Ended: time.Now(), Member: "etcd-1", Version: version, ClusterID: strconv.FormatUint(idOf(job.Namespace+"/etcd"), 16),
 		Revision: firstRevision, Keys: 1000, Size: 25e6, StoredSize: 5e6,
 	}}

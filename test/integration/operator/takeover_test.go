@@ -282,7 +282,7 @@ func (s *scene) rollsBack() {
 	id := s.restoreIs("unconfirmed", "Restored").Status.EarlierClusterID
 	s.holds("key", "in the backup")
 	s.changeRestore("unconfirmed", v1alpha1.CompleteByRollBack)
-	s.restoreIs("unconfirmed", "RolledBack")
+	s.restoreIs("unconfirmed", "RolledBack", "except for those in EtcdBackup unconfirmed-")
 	s.eventually("the cluster has its previous ID "+id, patience, func() error {
 		if cluster := s.cluster(); cluster.Status.ClusterID != id || cluster.Status.ReadyMembers == 0 {
 			return unmet(cluster.Status.ClusterID + ": " + summary(cluster))

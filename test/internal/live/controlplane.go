@@ -39,6 +39,12 @@ func EncryptedSecrets() string {
 // StartControlPlaneWith is like [Kubernetes.StartControlPlane], with a provider of an EncryptionConfiguration for Secrets.
 func (k *Kubernetes) StartControlPlaneWith(cluster, provider string) *ControlPlane {
 	k.T.Helper()
+	return k.StartControlPlaneFor(k.Namespace, cluster, provider)
+}
+
+// StartControlPlaneFor starts a kube-apiserver for a cluster in any namespace. It needs a copy of the client certificate.
+func (k *Kubernetes) StartControlPlaneFor(namespace, cluster, provider string) *ControlPlane {
+	k.T.Helper()
 	const name, port, own, etcd = "control-plane", 6443, "/control-plane", "/etcd"
 	authority, err := pki.NewAuthority(name, time.Now(), 24*time.Hour)
 	if err != nil {
@@ -57,7 +63,7 @@ func (k *Kubernetes) StartControlPlaneWith(cluster, provider string) *ControlPla
 		name: name, image: os.Getenv("KUBE_APISERVER_IMAGE"), port: port, health: "/readyz",
 		args: []string{
 			"/usr/local/bin/kube-apiserver",
-			fmt.Sprintf("--etcd-servers=https://%s-client.%s.svc:2379", cluster, k.Namespace),
+			fmt.Sprintf("--etcd-servers=https://%s-client.%s.svc:2379", cluster, namespace),
 			"--etcd-cafile=" + etcd + "/ca.crt", "--etcd-certfile=" + etcd + "/tls.crt", "--etcd-keyfile=" + etcd + "/tls.key",
 			fmt.Sprintf("--secure-port=%d", port), "--tls-cert-file=" + own + "/tls.crt", "--tls-private-key-file=" + own + "/tls.key",
 			"--token-auth-file=" + own + "/tokens.csv", "--authorization-mode=RBAC", "--anonymous-auth=true",

@@ -52,6 +52,18 @@ type Kubernetes struct {
 // Connect connects to the running cluster and makes a namespace for the test, which goes when the test ends.
 func Connect(t testing.TB) *Kubernetes {
 	t.Helper()
+	return connectTo(t, "")
+}
+
+// LoseNamespace deletes the namespace, and returns a client for a new one with the same name.
+func (k *Kubernetes) LoseNamespace() *Kubernetes {
+	k.T.Helper()
+	k.AsClusterAdmin().DeleteAndWait(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: k.Namespace}}, 3*time.Minute)
+	return connectTo(k.T, k.Namespace)
+}
+
+func connectTo(t testing.TB, namespace string) *Kubernetes {
+	t.Helper()
 	config, err := clientcmd.BuildConfigFromFlags("", os.Getenv("KUBECONFIG"))
 	if err != nil {
 		t.Fatalf("KUBECONFIG=%q gives no cluster (%v): run these tests by make test-e2e or hack/with-cluster.sh", os.Getenv("KUBECONFIG"), err)
@@ -62,7 +74,7 @@ func Connect(t testing.TB) *Kubernetes {
 	if err != nil {
 		t.Fatal(err)
 	}
-	k := &Kubernetes{WithWatch: c, Config: config, T: t}
+	k := &Kubernetes{WithWatch: c, Config: config, T: t, Namespace: namespace}
 	k.makeNamespace()
 	if Strict {
 		k.restrict()
@@ -72,6 +84,7 @@ func Connect(t testing.TB) *Kubernetes {
 
 func (k *Kubernetes) makeNamespace() {
 	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{
+		Name:         k.Namespace,
 		GenerateName: "etcd-test-",
 		Labels:       map[string]string{"pod-security.kubernetes.io/enforce": "restricted"},
 	}}

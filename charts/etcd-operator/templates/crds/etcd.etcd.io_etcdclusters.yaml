@@ -395,6 +395,14 @@ spec:
                     required:
                     - recipients
                     type: object
+                  initialData:
+                    description: |-
+                      InitialData is what the cluster starts with if it has no volumes. Latest continues from the newest backup or archived change
+                      that its namespace and name have in the store. Defaults to Empty.
+                    enum:
+                    - Empty
+                    - Latest
+                    type: string
                   retention:
                     default:
                       keepLast: 7
@@ -1075,7 +1083,7 @@ spec:
               bootstrap:
                 description: |-
                   Bootstrap is the initial data of a new cluster, which is empty by default. It can be corrected until the cluster has its
-                  data. After that, only a mirror can be cut over.
+                  data, and removed afterwards. It is ignored if PVCs of an earlier cluster exist.
                 properties:
                   backupRef:
                     description: BackupRef is the EtcdBackup to bootstrap from.
@@ -5130,11 +5138,15 @@ spec:
               reason: FieldValueInvalid
               rule: '!has(self.bootstrap)||self.storage.medium!=''Memory'''
             - fieldPath: .bootstrap
-              message: 'spec.bootstrap cannot be added or removed: use an EtcdRestore
-                to replace the data, or create another EtcdCluster'
+              message: 'spec.bootstrap cannot be added: use an EtcdRestore to replace
+                the data, or create another EtcdCluster'
               optionalOldSelf: true
               reason: FieldValueForbidden
-              rule: '!oldSelf.hasValue()||has(self.bootstrap)==has(oldSelf.value().bootstrap)'
+              rule: '!oldSelf.hasValue()||!has(self.bootstrap)||has(oldSelf.value().bootstrap)'
+            - fieldPath: .backup.initialData
+              message: spec.backup.initialData Latest needs spec.storage.medium Disk,
+                not Memory
+              rule: '!has(self.backup)||!has(self.backup.initialData)||self.backup.initialData!=''Latest''||self.storage.medium!=''Memory'''
             - fieldPath: .bootstrap.mirror
               message: 'spec.bootstrap.mirror cannot return to Follow: clients may
                 have written since the cut-over; create another cluster'
@@ -5242,6 +5254,11 @@ spec:
                     maxItems: 1000
                     type: array
                     x-kubernetes-list-type: atomic
+                  tokenType:
+                    enum:
+                    - JWT
+                    - Simple
+                    type: string
                   users:
                     items:
                       properties:
@@ -5702,6 +5719,84 @@ spec:
                 description: ReadyMembers is the number of healthy voters.
                 format: int32
                 type: integer
+              recovery:
+                description: Recovery relates the cluster to earlier ones in its store.
+                properties:
+                  checkedAt:
+                    format: date-time
+                    type: string
+                  earlier:
+                    items:
+                      properties:
+                        archived:
+                          type: boolean
+                        backup:
+                          type: string
+                        compaction:
+                          enum:
+                          - Periodic
+                          - Disabled
+                          type: string
+                        keys:
+                          format: int64
+                          type: integer
+                        revision:
+                          format: int64
+                          type: integer
+                        time:
+                          format: date-time
+                          type: string
+                        tokenType:
+                          enum:
+                          - JWT
+                          - Simple
+                          type: string
+                        uid:
+                          type: string
+                      required:
+                      - uid
+                      type: object
+                    maxItems: 4
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  hash:
+                    type: string
+                  initialData:
+                    enum:
+                    - Empty
+                    - Latest
+                    type: string
+                  source:
+                    properties:
+                      archived:
+                        type: boolean
+                      backup:
+                        type: string
+                      compaction:
+                        enum:
+                        - Periodic
+                        - Disabled
+                        type: string
+                      keys:
+                        format: int64
+                        type: integer
+                      revision:
+                        format: int64
+                        type: integer
+                      time:
+                        format: date-time
+                        type: string
+                      tokenType:
+                        enum:
+                        - JWT
+                        - Simple
+                        type: string
+                      uid:
+                        type: string
+                    required:
+                    - uid
+                    type: object
+                type: object
               rollout:
                 description: Rollout is the pending or running change. It is only
                   set with a maintenance window or a rollout limit.
@@ -5786,6 +5881,12 @@ spec:
             Abort and then delete the EtcdCluster
           optionalOldSelf: true
           rule: '!(has(self.spec.migration) ? self.spec.size==0:oldSelf.hasValue()&&has(oldSelf.value().spec.migration))||has(self.status)&&has(self.status.conditions)&&self.status.conditions.exists(c,c.type==''Migrated''&&c.status==''True'')'
+        - fieldPath: .spec.bootstrap
+          message: spec.bootstrap cannot be removed until the cluster has its data,
+            and a mirror has cut over
+          optionalOldSelf: true
+          reason: FieldValueForbidden
+          rule: '!oldSelf.hasValue()||has(self.spec.bootstrap)||!has(oldSelf.value().spec.bootstrap)||has(self.status)&&has(self.status.clusterID)&&(!has(oldSelf.value().spec.bootstrap.mirror)||has(self.status.conditions)&&self.status.conditions.all(c,c.type!=''Mirrored''||c.status==''True''))'
     served: true
     storage: true
     subresources:

@@ -345,6 +345,9 @@ func (w *Executor) markVolumes(ctx context.Context, c resources.Cluster, step pl
 			} else {
 				delete(claim.Annotations, naming.AnnotationKept)
 			}
+			if claim.Annotations[naming.AnnotationRecord] = c.Lifecycle().RecordFor(claim); claim.Annotations[naming.AnnotationRecord] == "" {
+				delete(claim.Annotations, naming.AnnotationRecord)
+			}
 			resources.RecordPeers(claim, volume.Peers)
 			setRetained(claim, c, volume.WantRetained)
 		})

@@ -27,6 +27,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/recovery"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/slots"
@@ -116,7 +117,7 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 	observed.Cluster = state.Cluster{
 		Namespace: cluster.Namespace, Name: cluster.Name, UID: string(cluster.UID),
 		Generation: cluster.Generation, Made: cluster.CreationTimestamp.Time, Deleting: !cluster.DeletionTimestamp.IsZero(), Recorded: recorded,
-		Restored: c.Lifecycle().RestoredClusterID(), DefersOnlyReplacements: onlyReplacements,
+		Restored: c.Lifecycle().RestoredClusterID(), DefersOnlyReplacements: onlyReplacements, StoreCheck: recovery.Awaited(cluster),
 	}
 	if observed.Cluster.Deleting {
 		mem.hashing.stop()
@@ -126,6 +127,8 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 	if err != nil {
 		return Observed{}, err
 	}
+	recorded = c.Lifecycle().Recall(recorded, held.Claims)
+	observed.Cluster.Recorded = recorded
 	if observed.Cluster.ActiveRestore, err = restores.ActiveRestore(ctx, c); err != nil {
 		return Observed{}, err
 	}

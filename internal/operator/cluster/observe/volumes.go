@@ -41,6 +41,7 @@ func (r *Reader) volume(ctx context.Context, c resources.Cluster, claim *corev1.
 		Deleting:     claim.DeletionTimestamp != nil,
 		Bound:        claim.Status.Phase != corev1.ClaimPending && claim.Status.Phase != "" || claim.Spec.VolumeName != "",
 		HasSource:    resources.HasSource(claim),
+		StaleRecord:  claim.Annotations[naming.AnnotationRecord] != c.Lifecycle().RecordFor(claim),
 		Claimable:    c.Names().MayBePruned(claim),
 		OwnerUID:     claim.Annotations[naming.AnnotationOwnerUID],
 		StorageHash:  claim.Annotations[naming.AnnotationStorageHash],

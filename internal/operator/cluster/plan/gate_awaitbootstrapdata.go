@@ -2,6 +2,7 @@ package plan
 
 import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/incident"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -16,8 +17,15 @@ func awaitBootstrapData(v *state.View) (Plan, bool) {
 		return written, true
 	}
 	doing := Progress{Reason: v1alpha1.ReasonRestoring, Activity: AwaitingBootstrapData, Name: v.Cluster.Spec.Bootstrap, Cause: v.Cluster.ActiveRestore.Message}
-	return Plan{
+	p := Plan{
 		FixedPhase: v1alpha1.PhaseRestoring, Actions: append(written.Actions, applyObjects(v)...),
 		Progress: doing, Blocked: v.Cluster.ActiveRestore.Problem(),
-	}, true
+	}
+	if check := v.Cluster.StoreCheck; !check.IsZero() {
+		p.Progress = delegated(state.Problem{Reason: v1alpha1.ReasonRestoring, Message: check.Message})
+		if _, needsUser := incident.TroubleOf(check.Reason); needsUser {
+			p.Blocked = check
+		}
+	}
+	return p, true
 }

@@ -74,5 +74,5 @@ func markable(v *state.View, volume state.Volume, ran bool) bool {
 // isMarkedFully is whether everything is recorded on a volume that may be marked: whose data it holds, whether it outlives
 // the EtcdCluster, and that it is this EtcdCluster's, which may have taken it over from an earlier one, and nobody else's.
 func isMarkedFully(v *state.View, volume state.Volume) bool {
-	return !volume.LacksClusterID() && volume.Retained == volume.WantRetained && volume.OwnerUID == v.Cluster.UID && !volume.Claimable
+	return !volume.LacksClusterID() && volume.Retained == volume.WantRetained && volume.OwnerUID == v.Cluster.UID && !volume.Claimable && !volume.StaleRecord
 }

@@ -47,6 +47,11 @@ func authStatus(v *state.View, p plan.Plan) *v1alpha1.AuthStatus {
 	}
 	status := ptr.Deref(known, v1alpha1.AuthStatus{})
 	status.ClientsBlocked = v.Auth.BlocksClients
+	if status.Mode != "" {
+		if status.TokenType = v1alpha1.AuthTokenSimple; v.Auth.Tokens.JWT {
+			status.TokenType = v1alpha1.AuthTokenJWT
+		}
+	}
 	return state.Optional(status)
 }
 

@@ -14,7 +14,7 @@ var activityMessages = map[plan.Activity]string{
 	plan.Hibernated:              "Hibernated: spec.size is 0",
 	plan.BackingUpForHibernation: "Taking a backup before hibernation; set spec.backup.suspend to skip it",
 	plan.StoppedForRestore:       "Stopped for EtcdRestore {name}",
-	plan.AwaitingBootstrapData:   "Waiting for EtcdBackup {name} from spec.bootstrap to be restored",
+	plan.AwaitingBootstrapData:   "Waiting for EtcdBackup {name} to be restored",
 	plan.Adopting:                "Adopting objects that have no owner: {count} left, including {name}",
 	plan.AwaitingOldMembers:      "Waiting for the members of an earlier cluster with this name to be deleted",
 	plan.AwaitingOldCertificates: "Waiting for the members and certificates of an earlier cluster with this name to be deleted",

@@ -20,7 +20,7 @@ type Bootstrap struct {
 	HasVolumes bool
 	// WantsMirror reports whether the spec requests a mirror, and MirrorAnnotated whether the annotation that keeps clients away is set.
 	WantsMirror, MirrorAnnotated bool
-	// Imports reports whether the data comes from an external etcd, so that a Backup has to be taken before the Restore.
+	// Imports reports whether the data comes from an external etcd or an earlier cluster, so that a Backup has to be created before the Restore.
 	Imports         bool
 	Backup, Restore Object
 }

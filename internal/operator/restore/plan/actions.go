@@ -26,6 +26,9 @@ type RemoveFinalizer struct{}
 // BackUp makes the safety backup.
 type BackUp struct{}
 
+// BackUpDiscarded takes the backup before a rollback.
+type BackUpDiscarded struct{ BackUp }
+
 // StopCluster has all members stop, and pins the part of the cluster's spec that the restore depends on. With Freeze etcd changes no key
 // from right before, so that all members stop with the same keys; if that fails, they stop all the same.
 type StopCluster struct{ Freeze bool }

@@ -43,8 +43,7 @@ func (o Observation) setReadiness(r *Report) {
 	ready, stalled := r.Condition(), false
 	ready.Status = state.False
 	switch {
-	case r.Phase == v1alpha1.RestorePhaseCompleted, r.Phase == v1alpha1.RestorePhaseRestored && o.Completion == Manual,
-		r.Phase == v1alpha1.RestorePhaseRolledBack && o.Completion == RollBackNow:
+	case r.Phase == v1alpha1.RestorePhaseCompleted, r.Phase == v1alpha1.RestorePhaseRolledBack && o.Completion == RollBackNow:
 		ready.Status = state.True
 	case r.Phase.Finished(), ready.Reason == v1alpha1.ReasonRestoreBlocked, ready.Reason == v1alpha1.ReasonRestoreFailed && o.Completion != ConfirmNow:
 		stalled = true

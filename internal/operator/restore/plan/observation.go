@@ -79,6 +79,8 @@ type Observation struct {
 	BlockedBy state.Problem
 	// Safety is the safety backup.
 	Safety Safety
+	// Discarded is the backup before a rollback. It has no name if there is no store for it.
+	Discarded Safety
 	// Claims are those of the members, by member.
 	Claims map[string]Claim
 	Agents map[AgentKey]state.Job

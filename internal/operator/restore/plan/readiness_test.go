@@ -20,7 +20,7 @@ func TestReadiness(t *testing.T) {
 		"fills volumes":            {v1alpha1.RestorePhaseFilling, v1alpha1.ReasonRestoring, Automatic, kstatus.InProgress},
 		"its agents do not run":    {v1alpha1.RestorePhaseFilling, v1alpha1.ReasonRestoreBlocked, Automatic, kstatus.Failed},
 		"restored, and cleans up":  {v1alpha1.RestorePhaseConfirming, v1alpha1.ReasonRestored, Automatic, kstatus.InProgress},
-		"restored, as asked":       {v1alpha1.RestorePhaseRestored, v1alpha1.ReasonRestored, Manual, kstatus.Current},
+		"restored, not confirmed":  {v1alpha1.RestorePhaseRestored, v1alpha1.ReasonRestored, Manual, kstatus.InProgress},
 		"completed":                {v1alpha1.RestorePhaseCompleted, v1alpha1.ReasonCompleted, Automatic, kstatus.Current},
 		"cluster's data":           {v1alpha1.RestorePhaseComparing, v1alpha1.ReasonRestoreFailed, Manual, kstatus.Failed},
 		"has other data, as known": {v1alpha1.RestorePhaseComparing, v1alpha1.ReasonRestoreFailed, ConfirmNow, kstatus.InProgress},

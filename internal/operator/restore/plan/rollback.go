@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
@@ -52,7 +53,7 @@ func (o Observation) rollBack(d *Decision, why string) {
 		d.Actions = append(d.Actions, ResumeCluster{ClusterID: o.Recorded.EarlierClusterID})
 		say("the members keep their current data")
 		return
-	case o.preflightBlocks(d):
+	case o.awaitsDiscardedBackup(d), o.preflightBlocks(d):
 		o.keepNotes(d)
 		return
 	case o.Cluster.StoppedFor == "":
@@ -65,6 +66,27 @@ func (o Observation) rollBack(d *Decision, why string) {
 		return
 	}
 	o.rollBackVolumes(d, say)
+}
+
+// awaitsDiscardedBackup backs up the writes that a rollback is about to discard, and reports whether it must wait for that.
+// If the backup cannot be taken, only a rollback that skips safety backups, or that ends the serving of wrong data, proceeds.
+func (o Observation) awaitsDiscardedBackup(d *Decision) bool {
+	s := o.Discarded
+	optional := !o.SafetyWanted || !o.Deleting && o.Completion != RollBackNow
+	stuck := s.Failed || s.Foreign || s.Waits || o.Refusal != "" || o.lastsFor(state.TimeOf(o.Recorded.ProgressedAt)) >= rollBackLimit
+	if s.Name == "" || s.Complete && !s.Foreign || !o.runsRestored() || !o.Cluster.Serves || stuck && optional {
+		return false
+	}
+	if d.RequeueAfter = time.Second; !s.Exists {
+		d.Actions = append(d.Actions, BackUpDiscarded{})
+	}
+	reason, message := v1alpha1.ReasonRollingBack, "backing up the current data as EtcdBackup "+s.Name
+	if stuck {
+		reason = v1alpha1.ReasonRestoreBlocked
+		message += ": " + s.Message + ". Delete it to retry, or run: kubectl etcd restore rollback " + o.Name + " --skip-safety-backup"
+	}
+	o.report(d, v1alpha1.RestorePhaseRollingBack, reason, o.Recorded.judged(message))
+	return true
 }
 
 // rollBackVolumes puts the previous data back while no member runs, and then starts the members.
@@ -100,6 +122,9 @@ func (o Observation) holdsOther() bool {
 func (o Observation) writtenSince() string {
 	if !o.served() {
 		return ""
+	}
+	if s := o.Discarded; s.Complete && !s.Foreign {
+		return fmt.Sprintf("; writes after %s are lost, except for those in EtcdBackup %s", moment(state.TimeOf(o.Recorded.StoppedAt)), s.Name)
 	}
 	return fmt.Sprintf("; writes after %s are lost", moment(state.TimeOf(o.Recorded.StoppedAt)))
 }

@@ -1,0 +1,77 @@
+package v1alpha1
+
+import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+)
+
+// InitialData is what a cluster without volumes starts with.
+//
+// +kubebuilder:validation:Enum=Empty;Latest
+type InitialData string
+
+// Values of spec.backup.initialData.
+const (
+	// InitialDataEmpty starts empty, or from spec.bootstrap.
+	InitialDataEmpty InitialData = "Empty"
+	// InitialDataLatest continues from the newest data in the store.
+	InitialDataLatest InitialData = "Latest"
+)
+
+// RecoveryStatus relates the cluster to earlier clusters with its namespace and name in the store.
+type RecoveryStatus struct {
+	// InitialData is what was decided for spec.backup.initialData.
+	// +optional
+	InitialData InitialData `json:"initialData,omitempty"`
+
+	// Source is the data that the cluster continues, if initialData is Latest.
+	// +optional
+	Source *StoredData `json:"source,omitempty"`
+
+	// Earlier lists the data that no cluster continues, newest first.
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=4
+	// +optional
+	Earlier []StoredData `json:"earlier,omitempty"`
+
+	// CheckedAt is when the store was last checked.
+	// +optional
+	CheckedAt *metav1.Time `json:"checkedAt,omitempty"`
+
+	// Hash identifies the inputs of that check.
+	// +optional
+	Hash string `json:"hash,omitempty"`
+}
+
+// StoredData is the newest data of one EtcdCluster in a store.
+type StoredData struct {
+	// UID of that EtcdCluster.
+	UID string `json:"uid"`
+
+	// Backup is the name of its latest backup in the store.
+	// +optional
+	Backup string `json:"backup,omitempty"`
+
+	// Keys in that backup.
+	// +optional
+	Keys int64 `json:"keys,omitempty"`
+
+	// Revision of the data.
+	// +optional
+	Revision int64 `json:"revision,omitempty"`
+
+	// Archived is true if the revision is from the archive.
+	// +optional
+	Archived bool `json:"archived,omitempty"`
+
+	// Time of the data.
+	// +optional
+	Time metav1.Time `json:"time,omitzero"`
+
+	// Compaction mode that the cluster had.
+	// +optional
+	Compaction CompactionMode `json:"compaction,omitempty"`
+
+	// TokenType that the cluster had.
+	// +optional
+	TokenType AuthTokenType `json:"tokenType,omitempty"`
+}

@@ -1,0 +1,99 @@
+package lifecycle
+
+import (
+	"cmp"
+	"encoding/json"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+)
+
+// Record is what the operator remembers about a cluster's data, or has chosen for it, and cannot observe again. Each PVC has
+// a copy, so that it outlives the status.
+type Record struct {
+	Users       []v1alpha1.AuthUserStatus `json:"users,omitempty"`
+	Roles       []string                  `json:"roles,omitempty"`
+	TokenType   v1alpha1.AuthTokenType    `json:"tokenType,omitempty"`
+	Compaction  v1alpha1.CompactionMode   `json:"compaction,omitempty"`
+	NextOrdinal int32                     `json:"nextOrdinal,omitempty"`
+}
+
+func recordOn(pvc *corev1.PersistentVolumeClaim) (record Record) {
+	_ = json.Unmarshal([]byte(pvc.Annotations[naming.AnnotationRecord]), &record) // Earlier releases wrote none.
+	return record
+}
+
+// RecordFor returns the annotation that a PVC should have. It keeps what the status does not have.
+func (c Cluster) RecordFor(pvc *corev1.PersistentVolumeClaim) string {
+	record, auth := recordOn(pvc), ptr.Deref(c.Status.Auth, v1alpha1.AuthStatus{})
+	switch {
+	case auth.Mode == v1alpha1.AuthDisabled && c.Spec.Security.Auth.Mode != v1alpha1.AuthEnabled:
+		record.Users, record.Roles, record.TokenType = nil, nil, "" // They are being removed.
+	case len(auth.Users) > 0:
+		record.Users, record.Roles, record.TokenType = auth.Users, auth.Roles, cmp.Or(auth.TokenType, record.TokenType)
+	}
+	if c.Status.ClusterID != "" || pvc.Annotations[naming.AnnotationFoundedBy] == string(c.UID) {
+		record.Compaction, record.NextOrdinal = cmp.Or(c.compaction(), record.Compaction), max(c.Status.NextOrdinal, record.NextOrdinal)
+	}
+	text, _ := json.Marshal(record) //nolint:errchkjson // It has only strings and numbers.
+	return strings.TrimPrefix(string(text), "{}")
+}
+
+// compaction returns the compaction mode in the status, unless that is only Disabled because etcd compacts.
+func (c Cluster) compaction() v1alpha1.CompactionMode {
+	if c.Status.Maintenance == nil || c.Spec.Config["auto-compaction-retention"] != "" {
+		return ""
+	}
+	return c.Status.Maintenance.Compaction
+}
+
+// Remembered returns the record of the data on the PVCs, or else of the data from the store.
+func (c Cluster) Remembered(pvcs []corev1.PersistentVolumeClaim) (record Record) {
+	if source := c.Recovery().Source; source != nil {
+		record.Compaction, record.TokenType = source.Compaction, source.TokenType
+	}
+	for i := range pvcs {
+		pvc := &pvcs[i]
+		owner := pvc.Annotations[naming.AnnotationOwnerUID]
+		leaving := pvc.DeletionTimestamp != nil || owner != string(c.UID) && slices.ContainsFunc(pvc.OwnerReferences,
+			func(reference metav1.OwnerReference) bool { return string(reference.UID) == owner })
+		if found := recordOn(pvc); !leaving && pvc.Annotations[naming.AnnotationRemoved] == "" && found.NextOrdinal > record.NextOrdinal {
+			record = found
+		}
+	}
+	return record
+}
+
+// Recall adds to a status what it has lost with an earlier EtcdCluster.
+func (c Cluster) Recall(status state.Report, pvcs []corev1.PersistentVolumeClaim) state.Report {
+	auth := ptr.Deref(status.Auth, v1alpha1.AuthStatus{})
+	if len(auth.Users) == 0 && c.Spec.Security.Auth.Mode == v1alpha1.AuthEnabled {
+		record := c.Remembered(pvcs)
+		auth.Users, auth.Roles = record.Users, record.Roles
+		status.Auth = state.Optional(auth)
+	}
+	if c.Status.ClusterID == "" {
+		record, maintenance := c.Remembered(pvcs), status.History()
+		maintenance.Compaction = cmp.Or(record.Compaction, maintenance.Compaction)
+		status.Maintenance, status.NextOrdinal = state.Optional(maintenance), max(status.NextOrdinal, record.NextOrdinal)
+	}
+	return status
+}
+
+// StoredSpec returns the spec for backups and archives, with the defaults that the operator has chosen.
+func (c Cluster) StoredSpec() json.RawMessage {
+	spec := c.Spec
+	spec.Maintenance.Compaction.Mode = cmp.Or(spec.Maintenance.Compaction.Mode, c.compaction())
+	if tokens := &spec.Security.Auth.Tokens; c.Status.Auth != nil && tokens.SigningKey == nil {
+		tokens.Type = cmp.Or(tokens.Type, c.Status.Auth.TokenType)
+	}
+	text, _ := json.Marshal(spec) //nolint:errchkjson // It was read from JSON.
+	return text
+}

@@ -1,0 +1,77 @@
+package plan
+
+import (
+	"fmt"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/duration"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+)
+
+func condition(status state.ConditionStatus, reason state.Reason, message string) state.Condition {
+	return state.Condition{Type: v1alpha1.ConditionDataContinued, Status: status, Reason: reason, Message: message}
+}
+
+func (o Observation) command(flags string) string {
+	return fmt.Sprintf("kubectl etcd recover %s --namespace %s %s", o.Name, o.Namespace, flags)
+}
+
+func describeData(data v1alpha1.StoredData) string {
+	if data.Archived {
+		return fmt.Sprintf("archived revision %d of %s", data.Revision, human.Time(data.Time.Time))
+	}
+	return fmt.Sprintf("a backup of %s with %s", human.Time(data.Time.Time), state.Keys(data.Keys))
+}
+
+func describeSource(data v1alpha1.StoredData, created time.Time) state.Condition {
+	return condition(state.True, v1alpha1.ReasonContinued, fmt.Sprintf("Continues cluster %s from %s, which was %s old when this cluster was created",
+		data.UID, describeData(data), duration.HumanDuration(max(created.Sub(data.Time.Time), 0))))
+}
+
+// describeRunning returns the condition of a cluster that has its data. It is zero if there is nothing to report.
+func (o Observation) describeRunning(earlier []v1alpha1.StoredData) state.Condition {
+	const unused = "The cluster runs on the PVCs of an earlier EtcdCluster, so spec.bootstrap was not used"
+	switch {
+	case len(earlier) > 0:
+		lines := []string{"The store has data of an earlier cluster that this one does not continue"}
+		for _, data := range earlier {
+			lines = append(lines, "To replace the current data with "+describeData(data)+", run: "+o.command("--continue "+data.UID),
+				"If it is not wanted, run: "+o.command("--dismiss "+data.UID))
+		}
+		if o.BootstrapUnused {
+			lines = append(lines, unused)
+		}
+		return condition(state.False, v1alpha1.ReasonEarlierDataFound, strings.Join(lines, "\n"))
+	case o.BootstrapUnused:
+		return condition(state.True, v1alpha1.ReasonBootstrapNotUsed, unused+". Remove it, or restore its backup with kubectl etcd restore")
+	case o.Recorded.Source != nil:
+		return describeSource(*o.Recorded.Source, o.Created)
+	case o.Hash == "":
+		return state.Condition{}
+	}
+	return condition(state.True, v1alpha1.ReasonNoEarlierData, "The store has no other data for this cluster to continue")
+}
+
+func (o Observation) describeFailure(cause string) state.Condition {
+	if !o.Waiting {
+		return condition(state.Unknown, v1alpha1.ReasonStoreUnusable, "Cannot check the store for data to continue: "+cause)
+	}
+	return condition(state.False, v1alpha1.ReasonStoreUnusable,
+		"Waiting for the data in the store: "+cause+"\nFix the cause. To start without that data instead, run: "+o.command("--ignore-store"))
+}
+
+func (o Observation) describeDoubt(reason state.Reason, doubt string, data v1alpha1.StoredData) state.Condition {
+	return condition(state.False, reason, doubt+"\nTo start with "+describeData(data)+", run: "+o.command("--continue "+data.UID))
+}
+
+func (o Observation) describeChoices(earlier []v1alpha1.StoredData) state.Condition {
+	lines := []string{"The store has data of several earlier clusters that do not continue one another"}
+	for _, data := range earlier {
+		lines = append(lines, "To start with "+describeData(data)+", run: "+o.command("--continue "+data.UID))
+	}
+	return condition(state.False, v1alpha1.ReasonEarlierDataFound, strings.Join(lines, "\n"))
+}

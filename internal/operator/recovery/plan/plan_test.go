@@ -1,0 +1,54 @@
+package plan
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"k8s.io/utils/ptr"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
+)
+
+func TestDecide_InitialData(t *testing.T) {
+	found := func(earlier ...task.EarlierData) state.Job {
+		return state.Job{Exists: true, Ended: true, Result: task.Result{Survey: &task.SurveyResult{Earlier: earlier}}}
+	}
+	a, b := task.EarlierData{UID: "a", ArchiveIdle: new(time.Hour)}, task.EarlierData{UID: "b"}
+	active, locked := task.EarlierData{UID: "a", ArchiveIdle: new(time.Minute)}, task.EarlierData{UID: "a", Problem: "wrong key"}
+	incomplete, outdated := task.EarlierData{UID: "a", Problem: "a gap", Incomplete: true}, found()
+	outdated.Outdated = true
+	for name, test := range map[string]struct {
+		o Observation
+		// want is the decision and its source, and advice the end of the message.
+		want, advice string
+	}{
+		"an empty store":            {Observation{Job: found()}, "Empty", ""},
+		"another store was empty":   {Observation{Job: outdated}, "", ""},
+		"one cluster":               {Observation{Job: found(a)}, "Latest a", "created"},
+		"a missing Secret":          {Observation{Problem: "no Secret"}, "", "--ignore-store"},
+		"a lost result":             {Observation{Job: state.Job{Exists: true, Ended: true}}, "", "--ignore-store"},
+		"the store is ignored":      {Observation{Problem: "no Secret", IgnoreStore: true}, "Empty", ""},
+		"a wrong key":               {Observation{Job: found(locked), Choice: "a"}, "", "--ignore-store"},
+		"unreadable newer data":     {Observation{Job: found(incomplete)}, "", "--continue a"},
+		"older data is accepted":    {Observation{Job: found(incomplete), Choice: "a"}, "Latest a", ""},
+		"an active archiver":        {Observation{Job: found(active)}, "", "--continue a"},
+		"an active one is chosen":   {Observation{Job: found(active), Choice: "a"}, "Latest a", ""},
+		"several clusters":          {Observation{Job: found(a, b)}, "", "--continue b"},
+		"one of several is chosen":  {Observation{Job: found(a, b), Choice: "b"}, "Latest b", ""},
+		"bootstrap names that one":  {Observation{Job: found(a), BootstrapFrom: "a"}, "Empty", ""},
+		"newer data than bootstrap": {Observation{Job: found(b), BootstrapFrom: "a"}, "Latest b", ""},
+	} {
+		test.o.Waiting, test.o.Hash = true, "inputs"
+		d := Decide(test.o)
+		got := strings.TrimSpace(string(d.Status.InitialData) + " " + ptr.Deref(d.Status.Source, v1alpha1.StoredData{}).UID)
+		if got != test.want || !strings.HasSuffix(d.Condition.Message, test.advice) {
+			t.Errorf("%s: %q, %s; want %q, %s", name, got, d.Condition.Message, test.want, test.advice)
+		}
+		if test.o.Waiting = false; Decide(test.o).Status.InitialData != "" {
+			t.Errorf("%s: initial data was chosen for a running cluster", name)
+		}
+	}
+}

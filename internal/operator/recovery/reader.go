@@ -1,0 +1,123 @@
+package recovery
+
+import (
+	"cmp"
+	"context"
+
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/catalog"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/inventory"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/lifecycle"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/recovery/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
+)
+
+func (r *Reconciler) observe(ctx context.Context, c resources.Cluster, waiting bool) (o plan.Observation, agent jobs.Agent, err error) {
+	life := c.Lifecycle()
+	o = plan.Observation{
+		Now: r.Reader.Now(), Created: c.CreationTimestamp.Time, Namespace: c.Namespace, Name: c.Name, Waiting: waiting,
+		Choice: life.Choice(), IgnoreStore: life.Choice() == lifecycle.IgnoreStore,
+		Recorded: life.Recovery(), Condition: state.ClusterCondition(c.EtcdCluster, v1alpha1.ConditionDataContinued),
+	}
+	bootstrap, err := r.bootstrapOrigin(ctx, c)
+	if err != nil {
+		return o, agent, err
+	}
+	from, _ := task.AtPath(bootstrap.Path)
+	o.BootstrapFrom = from.UID
+	if c.Spec.Bootstrap != nil && !waiting && life.RestoredClusterID() == "" {
+		pvcs, err := inventory.Claims(ctx, r.Reader.Cache, c)
+		if o.BootstrapUnused = life.HasEarlierClaims(pvcs); err != nil {
+			return o, agent, err
+		}
+	}
+	if c.Spec.Backup != nil {
+		links, err := r.links(ctx, c, bootstrap)
+		if err != nil {
+			return o, agent, err
+		}
+		agent = surveyAgent(c, r.agents, links, waiting)
+		o.Hash = naming.Hash([]any{agent.Store, agent.Secondary, agent.Spec, agent.IdentitySecrets, agent.Task.Survey, o.Choice, o.BootstrapUnused})
+		o.FlushInterval = ptr.Deref(c.Spec.Backup.Continuous, v1alpha1.ContinuousBackup{}).FlushInterval.Duration
+	}
+	wait, needed := o.NextCheck()
+	due := needed && wait <= 0
+	o.Job, err = jobs.Read(ctx, r.Reader, client.ObjectKey{Namespace: c.Namespace, Name: jobName(c)}, c.UID, due && waiting)
+	if due {
+		o.Job.Outdated = o.Job.Exists && o.Job.Hash != agent.Hash()
+		o.Problem = catalog.StoreProblem(ctx, r.Reader, catalog.OwnArchive(c, r.agents), nil).Message
+		for _, name := range agent.IdentitySecrets {
+			key := kube.Reference{Field: "spec.backup.encryption.identitySecret", Kind: "Secret", Name: name, Keys: []string{task.KeyIdentity}}
+			o.Problem = cmp.Or(o.Problem, cmp.Or(r.Reader.Missing(ctx, c.Namespace, []kube.Reference{key})...).Message)
+		}
+	}
+	return o, agent, err
+}
+
+// bootstrapOrigin returns the data that the cluster is bootstrapped from, as far as its EtcdBackup and EtcdRestore still exist.
+// The ClusterIDs are set once it has been restored.
+func (r *Reconciler) bootstrapOrigin(ctx context.Context, c resources.Cluster) (origin task.Origin, err error) {
+	origin.Backup = c.Lifecycle().BootstrapBackup()
+	restore, backup := &v1alpha1.EtcdRestore{}, &v1alpha1.EtcdBackup{}
+	if _, err := kube.Read(ctx, r.Client, client.ObjectKey{Namespace: c.Namespace, Name: naming.BootstrapRestore(c.Name)}, restore); err != nil {
+		return origin, err
+	}
+	if restore.Status.ClusterUID == string(c.UID) && restore.Status.AvailableAt != nil {
+		origin = task.Origin{
+			ClusterIDs: []string{restore.Status.ClusterID}, Backup: restore.Spec.BackupRef.Name,
+			Revision: cmp.Or(restore.Spec.Revision, restore.Status.TargetRevision), Moment: ptr.Deref(restore.Spec.PointInTime, v1alpha1.Moment{}).Time,
+		}
+	}
+	if origin.Backup != "" {
+		_, err = kube.Read(ctx, r.Client, client.ObjectKey{Namespace: c.Namespace, Name: origin.Backup}, backup)
+	}
+	origin.Path = cmp.Or(backup.Status.Path, backup.Spec.Path)
+	return origin, err
+}
+
+// links returns what the store must record: the clusters whose data this one was given, and the dismissed ones.
+func (r *Reconciler) links(ctx context.Context, c resources.Cluster, bootstrap task.Origin) (links []task.Link, err error) {
+	own := task.Cluster{Namespace: c.Namespace, Name: c.Name, UID: string(c.UID)}
+	for _, uid := range c.Lifecycle().Dismissed() {
+		links = append(links, task.Link{Cluster: own, Earlier: task.Cluster{Namespace: c.Namespace, Name: c.Name, UID: uid}, Dismissed: true})
+	}
+	for _, origin := range []task.Origin{bootstrap, catalog.Origin(c.EtcdCluster)} {
+		earlier, _ := task.AtPath(origin.Path)
+		if origin.Path == "" || earlier == own || len(origin.ClusterIDs) == 0 {
+			continue
+		}
+		if origin.Revision == 0 && origin.Moment.IsZero() {
+			backup := &v1alpha1.EtcdBackup{}
+			if _, err := kube.Read(ctx, r.Client, client.ObjectKey{Namespace: c.Namespace, Name: origin.Backup}, backup); err != nil {
+				return nil, err
+			}
+			origin.Revision = backup.Status.Revision
+		}
+		links = append(links, task.Link{Cluster: own, Earlier: earlier, Revision: origin.Revision, ClusterID: origin.ClusterIDs[0]})
+	}
+	return links, nil
+}
+
+func jobName(c resources.Cluster) string { return c.Name + "-survey" }
+
+func surveyAgent(c resources.Cluster, agents jobs.Agents, links []task.Link, waiting bool) jobs.Agent {
+	agent, spec := jobs.ClusterAgent(c, agents, jobName(c)), c.Spec.Backup
+	agent.Task.Members, agent.TLSSecret, agent.LoginSecret = nil, "", "" // It never connects to etcd.
+	agent.Store, agent.Task.Kind, agent.Task.Survey = spec.Store, task.Survey, &task.SurveyInput{ClusterID: c.Status.ClusterID, Links: links}
+	if !waiting {
+		return agent
+	}
+	agent.Task.Survey.Version, agent.IdentitySecrets = c.Spec.Version, catalog.OwnArchive(c, agents).Identities(c)
+	if spec.Secondary != nil {
+		agent.Secondary, agent.Task.Secondary = &spec.Secondary.Store, &task.Secondary{Store: jobs.StoreOf(spec.Secondary.Store).Described}
+	}
+	return agent
+}
