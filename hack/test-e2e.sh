@@ -16,7 +16,7 @@ hack/build.sh tools/test cert-manager
 # Patroni and a Python client run on this machine, beside the local cluster. strace slows a disk down. Without these packages their specs are skipped.
 if [[ ${PROVIDER:-local} == local ]] && ((EUID == 0)) && command -v apt-get >/dev/null; then
   # urllib3 only recommends python3-idna, but needs it for TLS.
-  hack/local/install-packages.sh strace patroni python3-etcd python3-etcd3 python3-idna postgresql
+  hack/local/install-packages.sh e2fsprogs strace patroni python3-etcd python3-etcd3 python3-idna postgresql
 fi
 # The specs with Helm 3 are among the slow variants.
 if [[ ${SWEEP:-} == full || $* == *helm* ]] && [[ ! -x build/helm3/bin/helm ]] && command -v micromamba >/dev/null; then
@@ -30,10 +30,12 @@ mkdir -p build/test
 : >"$progress"
 # Kubernetes collects garbage a quarter as often as it would: tests have more memory than processors.
 export GOGC=${GOGC:-400}
+# Volumes are file systems of their PVC's size where there are loop devices. SIZED_VOLUMES=0 makes them directories.
+if losetup --find >/dev/null 2>&1; then export SIZED_VOLUMES=${SIZED_VOLUMES:-1}; fi
 # A line for each spec that has ended. The process $$ goes on as with-cluster.sh, and tail ends with it.
 tail -f --pid=$$ "$progress" &
 # The quick specs need neither more nodes nor more images.
-[[ $* == --label-filter=quick ]] || export FAULT_NODES=3 CONTROL_PLANE=1 STANDIN=1 ETCD_MINORS="3.6 3.7"
+[[ $* == --label-filter=quick ]] || export FAULT_NODES=3 CONTROL_PLANE=1 STANDIN=1 ETCD_MINORS="${SWEEP:+3.5 }3.6 3.7"
 OBJECT_STORE=1 exec hack/with-cluster.sh ginkgo --tags e2e --procs 4 --randomize-all --seed "$TEST_SEED" --flake-attempts 2 \
   --timeout 90m --poll-progress-after 10m --poll-progress-interval 5m --succinct --no-color --silence-skips --fail-on-empty \
   --output-dir build/results --junit-report e2e-junit.xml --label-filter "$filter" "$@" ./test/e2e

@@ -3,6 +3,8 @@
 package main
 
 import (
+	"os"
+
 	"github.com/spf13/cobra"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/hack/local/internal/proxy"
@@ -16,7 +18,7 @@ func provisionerCommand() *cobra.Command {
 	command := &cobra.Command{
 		Use: "provisioner", Hidden: true, Args: cobra.NoArgs, Short: "Make, resize and remove volumes",
 		RunE: func(command *cobra.Command, _ []string) error {
-			return storage.Run(command.Context(), kubeconfig, volumes, kubelets)
+			return storage.Run(command.Context(), kubeconfig, volumes, os.Getenv("SIZED_VOLUMES") == "1", kubelets)
 		},
 	}
 	command.Flags().StringVar(&kubeconfig, "kubeconfig", "", "kubeconfig of the cluster")

@@ -68,8 +68,10 @@ func (c *Cluster) start(p process) error {
 	command.Env = []string{
 		"PATH=" + toolPath, "HOME=/root", stateVariable + "=" + c.State, nodeVariable + "=" + p.Node,
 	}
-	if often := os.Getenv("GOGC"); often != "" {
-		command.Env = append(command.Env, "GOGC="+often)
+	for _, name := range []string{"GOGC", "SIZED_VOLUMES"} {
+		if value := os.Getenv(name); value != "" {
+			command.Env = append(command.Env, name+"="+value)
+		}
 	}
 	// A session of its own keeps the terminal's interrupt away.
 	command.SysProcAttr = &syscall.SysProcAttr{Setsid: true}

@@ -150,15 +150,15 @@ func (p *nodePlugin) NodeUnpublishVolume(_ context.Context, request *csi.NodeUnp
 	return &csi.NodeUnpublishVolumeResponse{}, nil
 }
 
-// NodeExpandVolume implements CSI. A directory has no size, so it only decides whether to refuse.
-func (p *nodePlugin) NodeExpandVolume(_ context.Context, request *csi.NodeExpandVolumeRequest) (*csi.NodeExpandVolumeResponse, error) {
+// NodeExpandVolume implements CSI.
+func (p *nodePlugin) NodeExpandVolume(ctx context.Context, request *csi.NodeExpandVolumeRequest) (*csi.NodeExpandVolumeResponse, error) {
 	p.mutex.Lock()
 	defer p.mutex.Unlock()
 	size := request.GetCapacityRange().GetRequiredBytes()
 	if limit, limited := p.expandableUpTo[request.GetVolumePath()]; limited && size > limit {
 		return nil, status.Error(codes.FailedPrecondition, "the file system cannot be resized while it is in use")
 	}
-	return &csi.NodeExpandVolumeResponse{CapacityBytes: size}, nil
+	return &csi.NodeExpandVolumeResponse{CapacityBytes: size}, p.volumes.expand(ctx, request.GetVolumeId(), size)
 }
 
 func bindMount(source, target string, readOnly bool) error {

@@ -4,6 +4,7 @@ package storage
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -20,7 +21,9 @@ const ProvisionerName = "etcd-operator.local/folder"
 
 // folders makes and removes the folders below root.
 type folders struct {
-	root   string
+	root string
+	// sized gives each volume a file system of its size.
+	sized  bool
 	client kubernetes.Interface
 }
 
@@ -42,6 +45,11 @@ func (f *folders) Provision(
 	path := filepath.Join(f.root, at.name, options.PVName)
 	if err := os.MkdirAll(path, 0o777); err != nil {
 		return fail("making the folder of volume %s: %w", options.PVName, err)
+	}
+	if f.sized {
+		if err := fileSystem(path).create(ctx, options.PVC.Spec.Resources.Requests.Storage().Value()); err != nil {
+			return fail("creating the file system of volume %s: %w", options.PVName, err)
+		}
 	}
 	// Open to all users whatever the umask, as the usual local provisioners do: pods without an fsGroup write too.
 	if err := os.Chmod(path, 0o777); err != nil {
@@ -78,15 +86,26 @@ func volume(options controller.ProvisionOptions, at location, path string) *core
 }
 
 // Delete removes the folder of a released volume.
-func (f *folders) Delete(_ context.Context, volume *corev1.PersistentVolume) error {
+func (f *folders) Delete(ctx context.Context, volume *corev1.PersistentVolume) error {
 	path := directoryOf(volume)
 	if err := f.checkDirectory(path); err != nil {
 		return fmt.Errorf("volume %s: %w: remove the volume by hand", volume.Name, err)
 	}
-	if err := os.RemoveAll(path); err != nil {
+	if err := errors.Join(fileSystem(path).remove(ctx), os.RemoveAll(path)); err != nil {
 		return fmt.Errorf("removing the folder of volume %s: %w", volume.Name, err)
 	}
 	return nil
+}
+
+// expand grows the file system of a volume, if it has one.
+func (f *folders) expand(ctx context.Context, path string, size int64) error {
+	if f == nil || !f.sized {
+		return nil
+	}
+	if err := f.checkDirectory(path); err != nil {
+		return err
+	}
+	return fileSystem(path).resize(ctx, size)
 }
 
 // directoryOf returns the directory of a volume; empty if the volume is of another type.

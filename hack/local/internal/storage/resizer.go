@@ -19,11 +19,12 @@ import (
 // provisionedByAnnotation is where Kubernetes notes which provisioner a volume came from.
 const provisionedByAnnotation = "pv.kubernetes.io/provisioned-by"
 
-// resizer expands volumes. A directory has no size, so only the objects change. For CSI volumes it writes the status that the CSI external-resizer
+// resizer expands volumes. For CSI volumes it writes the status that the CSI external-resizer
 // writes, and the kubelet finishes the expansion.
 type resizer struct {
-	client kubernetes.Interface
-	claims corelisters.PersistentVolumeClaimLister
+	client  kubernetes.Interface
+	claims  corelisters.PersistentVolumeClaimLister
+	volumes *folders
 }
 
 // wantsMore says whether a bound claim asks for more than it has.
@@ -62,6 +63,9 @@ func (r resizer) resize(ctx context.Context, key cache.ObjectName) error {
 	if volume.Spec.CSI != nil {
 		return r.report(ctx, claim, wanted, corev1.PersistentVolumeClaimNodeResizePending,
 			corev1.PersistentVolumeClaimFileSystemResizePending, "Waiting for user to (re-)start a pod to finish file system resize of volume on node.")
+	}
+	if err := r.volumes.expand(ctx, directoryOf(volume), wanted.Value()); err != nil {
+		return err
 	}
 	claim.Status.Capacity[corev1.ResourceStorage], claim.Status.Conditions = wanted, nil
 	_, err = r.client.CoreV1().PersistentVolumeClaims(key.Namespace).UpdateStatus(ctx, claim, metav1.UpdateOptions{})

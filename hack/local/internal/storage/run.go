@@ -16,7 +16,7 @@ import (
 )
 
 // Run provisions, attaches, mounts, resizes and removes volumes until the context ends. kubelets has the kubelets' root directories by node name.
-func Run(ctx context.Context, kubeconfig, root string, kubelets map[string]string) error {
+func Run(ctx context.Context, kubeconfig, root string, sized bool, kubelets map[string]string) error {
 	config, err := clientcmd.BuildConfigFromFlags("", kubeconfig)
 	if err != nil {
 		return fmt.Errorf("reading kubeconfig %q: %w", kubeconfig, err)
@@ -28,9 +28,9 @@ func Run(ctx context.Context, kubeconfig, root string, kubelets map[string]strin
 		return fmt.Errorf("making a client from kubeconfig %q: %w", kubeconfig, err)
 	}
 	factory := informers.NewSharedInformerFactory(client, 0)
-	claims, volumes := factory.Core().V1().PersistentVolumeClaims(), &folders{root: root, client: client}
+	claims, volumes := factory.Core().V1().PersistentVolumeClaims(), &folders{root: root, sized: sized, client: client}
 	if err := errors.Join(
-		reconcileEach(ctx, claims.Informer(), resizer{client, claims.Lister()}.resize),
+		reconcileEach(ctx, claims.Informer(), resizer{client, claims.Lister(), volumes}.resize),
 		reconcileEach(ctx, factory.Storage().V1().VolumeAttachments().Informer(), attacher{client}.reconcile),
 		serveNodePlugins(ctx, client, volumes, kubelets),
 	); err != nil {
