@@ -62,6 +62,8 @@ var corruptTexts = []string{
 	"but self identifies as ", "has unexpected type/flags: ",
 	// storage/backend.go, in 3.5 etcdserver/backend.go: there is a snapshot, the database is older or not there.
 	"failed to find database snapshot file (snap: snapshot file doesn't exist)",
+	// The panic that follows, and its stack frame: from 3.6 on, the stack trace fills the termination message.
+	"failed to recover v3 backend from snapshot", "/etcdserver.recoverSnapshot(",
 	// etcdserver/bootstrap.go, in 3.5 etcdserver/server.go. From the sources.
 	") of the backend is missing",
 }
@@ -111,6 +113,7 @@ func logWithoutOwner(message string) bool {
 // (etcdserver/server.go) Kubernetes keeps only the end of the stack: that volume cannot be written to, and the usual cause is assumed.
 func diskFull(message string) bool {
 	return strings.Contains(message, "no space left on device") || strings.Contains(message, "disk quota exceeded") ||
+		strings.Contains(message, "panic: failed to create WAL") ||
 		strings.Contains(message, "zap.(*Logger).Panic(") && strings.Contains(message, "etcdserver.(*EtcdServer).snapshot(")
 }
 
