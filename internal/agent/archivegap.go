@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/archive"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/errtext"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -51,12 +52,16 @@ func (g *gapFinder) answer(status func() archive.Status) http.HandlerFunc {
 		g.mutex.Lock()
 		found, certain, lost, lostAt := g.last, g.certain, g.lost, g.lostAt
 		g.mutex.Unlock()
+		now, problem := status(), ""
+		if now.Err != nil {
+			problem = errtext.Line(now.Err)
+		}
 		if !certain || found.IsOpen() { // For an open one the archiver ends at once.
-			http.Error(w, "it is not known yet whether the archive has a gap", http.StatusServiceUnavailable)
+			w.WriteHeader(http.StatusServiceUnavailable)
+			_ = json.NewEncoder(w).Encode(task.Archived{Problem: problem})
 			return
 		}
-		now := status()
-		said := task.Archived{EtcdID: now.EtcdID, Revision: now.Revision, Until: now.Current, GapFrom: found.From, GapUntil: found.Until}
+		said := task.Archived{EtcdID: now.EtcdID, Revision: now.Revision, Until: now.Current, GapFrom: found.From, GapUntil: found.Until, Problem: problem}
 		if broken := now.Broken; broken != nil && !found.From.IsZero() {
 			said.Why = broken.Error()
 		}

@@ -32,6 +32,8 @@ type Archived struct {
 	Why string `json:"why,omitempty"`
 	// Missing is set while the store lacks data that is needed to restore Revision.
 	Missing string `json:"missing,omitempty"`
+	// Problem is the error that interrupts the archiver. It is also set in an answer with the status 503.
+	Problem string `json:"problem,omitempty"`
 	// LostAt is when this archiver last found data missing from the store, and Lost what that was. Earlier points in time may not be restorable.
 	LostAt time.Time `json:"lostAt,omitzero"`
 	Lost   string    `json:"lost,omitempty"`

@@ -24,7 +24,7 @@ const archivedLimit = 1 << 16
 func AskArchived(ctx context.Context, address string) (task.Archived, error) {
 	var said task.Archived
 	if err := jobs.AskAgent(ctx, address, task.ArchivedPath, archivedLimit, &said); err != nil {
-		return task.Archived{}, err
+		return task.Archived{Problem: said.Problem}, err
 	}
 	return said, nil
 }
@@ -69,10 +69,14 @@ func (r *Reader) ArchiveOf(ctx context.Context, c resources.Cluster, live *appsv
 	}
 	for i := range pods {
 		if pod := &pods[i]; !now.Known && !jobs.HasSuccessor(pod) && pod.Status.PodIP != "" {
-			if said, err := r.Archived(ctx, pod.Status.PodIP); err == nil {
+			said, err := r.Archived(ctx, pod.Status.PodIP)
+			if now.Problem = said.Problem; err == nil {
 				now.Archived, now.Known, now.Counts = said, true, archiverAsked
 			}
 		}
+	}
+	if now.Known && live.Status.ReadyReplicas == 0 {
+		now.Counts = plan.GracePeriod // Its error may come after retries.
 	}
 	if quorumLost && now.Known || now.Missing != "" {
 		now.Counts = firstArchiverTry // The recovery options depend on the answer, and an upload in progress may change it.

@@ -1,6 +1,7 @@
 package archiver
 
 import (
+	"cmp"
 	"context"
 	"time"
 
@@ -80,6 +81,7 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 	o.Archive = plan.Archive{Known: o.Answer.Known, NextQuery: o.Answer.Counts, Missing: o.Answer.Missing, Gap: o.Answer.gap()}
 	if o.LaggingFor >= plan.GracePeriod {
 		o.Problem, err = jobs.DeploymentProblem(ctx, r.Reader, c, naming.ArchiverApp)
+		o.Problem = cmp.Or(state.Brief(o.Answer.Problem), o.Problem)
 	}
 	return o, err
 }

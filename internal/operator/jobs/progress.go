@@ -49,10 +49,11 @@ func AskAgent(ctx context.Context, address, path string, limit int64, into any) 
 		return failed(err)
 	}
 	defer func() { _ = answer.Body.Close() }()
+	err = json.NewDecoder(io.LimitReader(answer.Body, limit)).Decode(into) // An error status may come with its cause.
 	if answer.StatusCode != http.StatusOK {
 		return failed(errors.New(answer.Status))
 	}
-	if err := json.NewDecoder(io.LimitReader(answer.Body, limit)).Decode(into); err != nil {
+	if err != nil {
 		return failed(err)
 	}
 	return nil

@@ -151,7 +151,10 @@ func isOf(i v1alpha1.Incident, s sighting, at time.Time) bool {
 	case saysItself(i.Reason) || saysItself(s.Reason):
 		return false
 	}
-	return state.IsStartupReason(s.Reason) || state.IsStartupReason(i.Reason) && len(i.Members) == 1
+	// A resolved incident reopens without its own reason only if that reason comes and goes with restarts.
+	recurs := state.Lasts(i) || i.Reason == v1alpha1.ReasonCrashLooping || i.Reason == v1alpha1.ReasonDiskFull || i.Reason == v1alpha1.ReasonNodeGone
+	unexplained := state.IsStartupReason(i.Reason) && (state.Lasts(i) || i.Reason != v1alpha1.ReasonVolumePending)
+	return state.IsStartupReason(s.Reason) && (recurs || unexplained) || unexplained && len(i.Members) == 1
 }
 
 // see notes a sighting.
