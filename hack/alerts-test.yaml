@@ -549,3 +549,13 @@ tests:
         exp_samples:
           - {labels: 'ALERTS{alertname="EtcdEarlierDataFound", alertstate="firing", severity="warning", namespace="a", cluster="demo"}', value: 1}
       - {expr: 'ALERTS{alertname="EtcdEarlierDataFound"}', eval_time: 8m, exp_samples: []}
+  - name: a restore does not fit, until the volumes are expanded
+    interval: 1m
+    input_series:
+      - {series: 'etcd_operator_cluster_condition{namespace="a", cluster="demo", type="RestoreFits", status="False"}', values: "1x11 stale"}
+    promql_expr_test:
+      - expr: ALERTS{alertname="EtcdRestoreDoesNotFit", alertstate="firing"}
+        eval_time: 11m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="EtcdRestoreDoesNotFit", alertstate="firing", severity="warning", namespace="a", cluster="demo"}', value: 1}
+      - {expr: 'ALERTS{alertname="EtcdRestoreDoesNotFit"}', eval_time: 13m, exp_samples: []}

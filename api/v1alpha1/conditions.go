@@ -29,9 +29,12 @@ const (
 	// `True`: authentication is enabled, and users match the spec. `False`: users are being changed, or the change is blocked.
 	// Present only if authentication is enabled or requested. See docs/access-control.md#users-and-roles.
 	ConditionAuthReady = "AuthReady"
-	// `True`: the databases have enough space. `False`: a database has reached 80 % of its quota; at 100 % etcd rejects writes. See
+	// `True`: the databases have enough space. `False`: a database has reached 80 % of its quota or of what its volume holds. See
 	// docs/operations.md#when-the-database-fills.
 	ConditionSpaceAvailable = "SpaceAvailable"
+	// `False`: the volumes lack the space for a restore in place. Absent otherwise. It does not affect `Ready`. See
+	// docs/storage.md#quota.
+	ConditionRestoreFits = "RestoreFits"
 	// `False`: one node or zone hosts a majority of the members, although three or more are available. It does not affect `Ready`.
 	// Absent with fewer than three members or nodes, or if the operator cannot list nodes. See docs/production.md#placement.
 	ConditionMembersSpread = "MembersSpread"

@@ -125,6 +125,10 @@ type MaintenanceStatus struct {
 	// +optional
 	LeastInUse *resource.Quantity `json:"leastInUse,omitempty"`
 
+	// Quota is the smallest quota that a member runs with.
+	// +optional
+	Quota *resource.Quantity `json:"quota,omitempty"`
+
 	// Sizes are earlier sizes of the largest database, used to estimate its growth.
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=2

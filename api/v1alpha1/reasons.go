@@ -209,6 +209,10 @@ const (
 	ReasonDatabaseFilling = "DatabaseFilling"
 	// A database has reached its quota, and etcd rejects writes. See docs/operations.md#clear-nospace.
 	ReasonDatabaseFull = "DatabaseFull"
+	// The volume will be full before the database reaches its quota. Increase `storage.size`. See docs/storage.md#quota.
+	ReasonVolumeTooSmall = "VolumeTooSmall"
+	// A restore in place would not fit beside the current data. Increase `storage.size` to the size in the message.
+	ReasonNoSpaceToRestore = "NoSpaceToRestore"
 	// The volume has no space for the copy of the database that defragmentation needs. Increase `storage.size`.
 	ReasonNoRoomToDefragment = "NoRoomToDefragment"
 	// Event only: a member could not be defragmented, and keeps running. Its volume is probably full.
@@ -244,7 +248,7 @@ const (
 	ReasonDataVolumesExist = "DataVolumesExist"
 	// etcd cannot move directly from the running version to `version`. Set the version in the message.
 	ReasonVersionHopRefused = "VersionHopRefused"
-	// The new volumes would be smaller than 1.5 times the database. Request more space, or compact and defragment first
+	// The new volumes would be too small for the database. Request more space, or compact and defragment first
 	// (docs/operations.md#compaction).
 	ReasonStorageChangeRefused = "StorageChangeRefused"
 	// Hibernation would lose the data, because it is stored in memory. Revert `size`.

@@ -36,8 +36,8 @@ type StorageSpec struct {
 	Medium StorageMedium `json:"medium,omitempty"`
 
 	// Size of each member's data volume, from 64Mi to 64Ti. A larger size expands the PVCs if the StorageClass allows it. A smaller
-	// size replaces the members one at a time, unless it is the default. etcd's quota defaults to 80% of this size and at most 8
-	// GiB; the rest is for the WAL and snapshots.
+	// size replaces the members one at a time, unless it is the default. etcd's quota defaults to 20% to 42% of this size and at
+	// most 8 GiB; the rest is for the WAL and a second copy of the database. Below 512Mi, the WAL may not fit.
 	// +kubebuilder:default="10Gi"
 	// +optional
 	Size *resource.Quantity `json:"size,omitempty"`
@@ -119,7 +119,7 @@ type AutoGrowSpec struct {
 	// +required
 	Limit resource.Quantity `json:"limit"`
 
-	// ThresholdPercent triggers an expansion, from 50 to 95. It is the database size as a percentage of 80% of the volume.
+	// ThresholdPercent triggers an expansion, from 50 to 95. It is the database size as a percentage of the default quota for the volume.
 	// +kubebuilder:default=80
 	// +kubebuilder:validation:Minimum=50
 	// +kubebuilder:validation:Maximum=95

@@ -2041,6 +2041,11 @@ func (in *MaintenanceStatus) DeepCopyInto(out *MaintenanceStatus) {
 		x := (*in).DeepCopy()
 		*out = &x
 	}
+	if in.Quota != nil {
+		in, out := &in.Quota, &out.Quota
+		x := (*in).DeepCopy()
+		*out = &x
+	}
 	if in.Sizes != nil {
 		in, out := &in.Sizes, &out.Sizes
 		*out = make([]DatabaseSize, len(*in))

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"log"
+	"os"
 	"path"
 	"path/filepath"
 	"slices"
@@ -125,6 +126,9 @@ func (a Agent) fill(ctx context.Context, s objectstore.Store, t task.Task) (task
 			earlier, content.Revision)}
 	}
 	filled := &task.Filled{ClusterID: target.EtcdID(), Content: content, Base: baseName}
+	if database, err := os.Stat(filepath.Join(target.Data, "member", "snap", "db")); err == nil {
+		filled.Size = database.Size()
+	}
 	if frozen {
 		filled.Earlier = earlier
 	}

@@ -93,6 +93,8 @@ var troubles = map[string]Trouble{
 	v1alpha1.ReasonVolumeEmpty:        {Class: ClassVolume, Severity: SeverityWarning, Remedy: replaces, After: CorruptGracePeriod},
 	v1alpha1.ReasonClaimDeleted:       {Class: ClassVolume, Severity: SeverityCritical},
 	v1alpha1.ReasonDiskFull:           {Class: ClassVolume, Severity: SeverityWarning},
+	v1alpha1.ReasonVolumeTooSmall:     {Class: ClassVolume, Severity: SeverityWarning},
+	v1alpha1.ReasonNoSpaceToRestore:   {Class: ClassVolume, Severity: SeverityWarning},
 	v1alpha1.ReasonVolumePending:      {Class: ClassVolume, Severity: SeverityWarning},
 	v1alpha1.ReasonNoRoomToDefragment: {Class: ClassVolume, Severity: SeverityWarning},
 

@@ -73,11 +73,13 @@ type Filled struct {
 	Last int64 `json:"last,omitempty"`
 	// Base is the backup to which changes from an archive were added.
 	Base string `json:"base,omitempty"`
+	// Size is the size of the restored database in bytes. It may differ between members.
+	Size int64 `json:"size,omitempty"`
 }
 
 // HasSameData reports whether two volumes were restored with the same data. What they had before may differ.
 func (f Filled) HasSameData(other Filled) bool {
-	f.Earlier = other.Earlier
+	f.Earlier, f.Size = other.Earlier, other.Size
 	return f == other
 }
 

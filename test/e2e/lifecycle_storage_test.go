@@ -91,20 +91,19 @@ var _ = Describe("A cluster in use", Label("storage"), func() {
 	// The database fills more than half of the quota, so that the volumes grow by half, and then no more.
 	It("expands its volumes by itself when they fill up", sweep, func() {
 		l := beginLife(3, func(s *v1alpha1.EtcdClusterSpec) {
-			size := resource.MustParse("64Mi")
+			size := resource.MustParse("512Mi")
 			s.Storage.Size = &size
-			s.Config = map[string]v1alpha1.ConfigValue{"quota-backend-bytes": "62914560"}
 			s.Storage.AutoGrow = &v1alpha1.AutoGrowSpec{Limit: resource.MustParse("1Gi"), ThresholdPercent: 50}
 		})
 		pods := l.Pods("demo")
 		value := strings.Repeat("x", 256<<10)
-		for n := range 120 {
+		for n := range 220 {
 			l.Eventually("a large value is written", patience, func(ctx context.Context) error {
 				_, err := l.workload.Client().Put(ctx, fmt.Sprintf("large/%d", n), value)
 				return err
 			})
 		}
-		l.grown("96Mi")
+		l.grown("768Mi")
 		l.finish(3)
 		l.untouched(pods)
 	})

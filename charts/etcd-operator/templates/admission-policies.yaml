@@ -338,7 +338,7 @@ spec:
     - name: forTheOperator
       expression: >-
         ['etcd.etcd.io/begins-with', 'etcd.etcd.io/mirrors', 'etcd.etcd.io/restore', 'etcd.etcd.io/restore-rests-on', 'etcd.etcd.io/restored-cluster-id',
-        'etcd.etcd.io/restored-from', 'etcd.etcd.io/restored-revision', 'etcd.etcd.io/safety-for', 'etcd.etcd.io/scheduled-at']
+        'etcd.etcd.io/restored-from', 'etcd.etcd.io/restored-revision', 'etcd.etcd.io/restored-size', 'etcd.etcd.io/safety-for', 'etcd.etcd.io/scheduled-at']
     - name: unknown
       expression: >-
         !has(object.metadata.annotations) ? [] : object.metadata.annotations.filter(name, name.startsWith('etcd.etcd.io/')

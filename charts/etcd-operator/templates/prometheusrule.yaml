@@ -297,6 +297,15 @@ spec:
             summary: A restore of an etcd cluster has failed
             description: {{ `'EtcdRestore {{ $labels.namespace }}/{{ $labels.restore }} of {{ $labels.cluster }} failed. Its Complete condition shows the cause, and whether the cluster has its previous data. Fix the cause and create another EtcdRestore. Delete this one to resolve the alert.'` }}
             runbook_url: {{ $runbook }}#etcdrestorefailed
+        - alert: EtcdRestoreDoesNotFit
+          expr: max by (namespace, cluster) (etcd_operator_cluster_condition{type="RestoreFits", status="False"}) == 1
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: The volumes of an etcd cluster are too small for a restore
+            description: {{ `'A restore in place may not fit on the volumes of {{ $labels.namespace }}/{{ $labels.cluster }}. kubectl etcd status shows the size that they need.'` }}
+            runbook_url: {{ $runbook }}#etcdrestoredoesnotfit
         - alert: EtcdEarlierDataFound
           expr: max by (namespace, cluster) (etcd_operator_cluster_earlier_data) > 0
           for: 5m

@@ -18,14 +18,9 @@ import (
 	"syscall"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/sizing"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
-
-// margin is what etcd needs on a volume beside the database: a segment of its WAL, and the one it makes in advance.
-const margin = 128 << 20
-
-// growth is by what part of itself a database may grow until what was there before is deleted.
-const growth = 10
 
 // Target is whose volumes are filled, and for which cluster. All members of it are given the same, except for the name.
 type Target struct {
@@ -246,9 +241,9 @@ func (t Target) progress(stage string, done, total int64) {
 func (t Target) checkSpace(database int64) error {
 	data := database + t.Added
 	for _, p := range t.dataFolders() {
-		folder, needed := filepath.Dir(p.live), int64(margin)
+		folder, needed := filepath.Dir(p.live), int64(sizing.NewWAL)
 		if p.live == t.Data {
-			needed += data + data/growth
+			needed = sizing.ForRestore(data)
 		}
 		free, err := freeSpace(folder)
 		if err != nil {
@@ -256,7 +251,7 @@ func (t Target) checkSpace(database int64) error {
 		}
 		if free += t.leftovers(folder); free < needed {
 			return fmt.Errorf("the volume of %s has %d MiB free, but needs %d MiB: %d MiB for the data, 10%% for growth, and %d MiB for the WAL; %w",
-				folder, free>>20, needed>>20, data>>20, margin>>20, ErrNoRoom)
+				folder, free>>20, needed>>20, data>>20, sizing.NewWAL>>20, ErrNoRoom)
 		}
 	}
 	return nil

@@ -13,6 +13,7 @@ import (
 	"github.com/klauspost/compress/zstd"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/sizing"
 )
 
 // checkNode refuses a scratch folder that has no room for an etcd with so much data. Members may be on the same disk: it must not get full.
@@ -21,7 +22,7 @@ func checkNode(folder, what string, data int64) error {
 	if err != nil {
 		return err
 	}
-	if needed := data + margin; free < needed {
+	if needed := data + sizing.NewWAL; free < needed {
 		return fmt.Errorf("the node's disk has %d MiB free, but %s needs %d MiB: free up space, or choose another node with the agent's nodeSelector",
 			free>>20, what, needed>>20)
 	}
@@ -38,9 +39,9 @@ func CheckTarget(m Manifest, t Target, free int64) error {
 		return fmt.Errorf("the image has no etcdutl, which creates data directories: %w; use the official etcd image, or one with all its binaries", err)
 	}
 	data := m.Snapshot.Size + t.Added
-	if needed := data + data/growth + margin; free > 0 && free < needed {
+	if needed := sizing.ForRestore(data); free > 0 && free < needed {
 		return fmt.Errorf("the volume has at most %d MiB free, but needs %d MiB: %d MiB for the data, 10%% for growth, and %d MiB for the WAL; %w",
-			free>>20, needed>>20, data>>20, margin>>20, ErrNoRoom)
+			free>>20, needed>>20, data>>20, sizing.NewWAL>>20, ErrNoRoom)
 	}
 	return nil
 }

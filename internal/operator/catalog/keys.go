@@ -54,7 +54,7 @@ func (b Backup) KeyRestoreAgent(restore *v1alpha1.EtcdRestore, target resources.
 	agent.Spec = ptr.Deref(restore.Spec.Agent, agent.Spec)
 	agent.Task.Keys = &task.KeyRestore{
 		ID: string(restore.UID), Target: task.Cluster{Namespace: target.Namespace, Name: target.Name, UID: string(target.UID)}, ClusterID: restore.Status.ClusterID,
-		Selector: task.Selector{Keys: keys.Names, Prefixes: keys.Prefixes}.Unescaped(), DryRun: keys.DryRun, Quota: target.Settings().LargestDatabase(),
+		Selector: task.Selector{Keys: keys.Names, Prefixes: keys.Prefixes}.Unescaped(), DryRun: keys.DryRun, Quota: target.Settings().CurrentQuota(),
 		Policy: task.KeyPolicy{
 			Overwrite: keys.Mode == v1alpha1.RestoreOverwrite || keys.Mode == v1alpha1.RestoreExact, DeleteNewer: keys.Mode == v1alpha1.RestoreExact,
 			Leases: string(keys.Leases),

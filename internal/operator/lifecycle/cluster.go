@@ -49,6 +49,12 @@ func (c Cluster) RestoredRevision() int64 {
 	return revision
 }
 
+// RestoredSize returns the size of the database that was restored last, or 0.
+func (c Cluster) RestoredSize() int64 {
+	size, _ := strconv.ParseInt(c.Annotations[naming.AnnotationRestoredSize], 10, 64) // Unset is 0.
+	return size
+}
+
 // BeginsWith stands for the data that spec.bootstrap asks for; empty without that.
 func (c Cluster) BeginsWith() string {
 	if c.Bootstrap() == nil {

@@ -23,6 +23,7 @@ type Record struct {
 	TokenType   v1alpha1.AuthTokenType    `json:"tokenType,omitempty"`
 	Compaction  v1alpha1.CompactionMode   `json:"compaction,omitempty"`
 	NextOrdinal int32                     `json:"nextOrdinal,omitempty"`
+	Quota       int64                     `json:"quota,omitempty"`
 }
 
 func recordOn(pvc *corev1.PersistentVolumeClaim) (record Record) {
@@ -41,6 +42,7 @@ func (c Cluster) RecordFor(pvc *corev1.PersistentVolumeClaim) string {
 	}
 	if c.Status.ClusterID != "" || pvc.Annotations[naming.AnnotationFoundedBy] == string(c.UID) {
 		record.Compaction, record.NextOrdinal = cmp.Or(c.compaction(), record.Compaction), max(c.Status.NextOrdinal, record.NextOrdinal)
+		record.Quota = cmp.Or(state.ValueOf(state.Report(c.Status).History().Quota), record.Quota)
 	}
 	text, _ := json.Marshal(record) //nolint:errchkjson // It has only strings and numbers.
 	return strings.TrimPrefix(string(text), "{}")

@@ -57,6 +57,8 @@ const (
 	// AnnotationRestoredRevision is, on an EtcdCluster, the highest revision that a restore has given it. After a roll-back its members may have lower ones,
 	// and clients may have seen this one and later ones.
 	AnnotationRestoredRevision = "etcd.etcd.io/restored-revision"
+	// AnnotationRestoredSize is, on an EtcdCluster, the size in bytes of the database that was restored last.
+	AnnotationRestoredSize = "etcd.etcd.io/restored-size"
 	// AnnotationBeginsWith is, on the EtcdRestore that brings an EtcdCluster its first data, and with these on the EtcdCluster, for which spec.bootstrap that
 	// is.
 	AnnotationBeginsWith = "etcd.etcd.io/begins-with"

@@ -18,6 +18,8 @@ type Cluster struct {
 	IDs PodIDs
 	// VolumeSize is that of the smallest data volume there is, in bytes; 0 if there is none yet.
 	VolumeSize int64
+	// MinQuota keeps the default quota above a database that has outgrown the budget of its volume.
+	MinQuota int64
 	// Database is the size of the largest database that a member reports, in bytes; 0 if none does.
 	Database int64
 	// Voters is the number of voters that the disruption budget protects.
@@ -60,7 +62,7 @@ func (c Cluster) Lifecycle() lifecycle.Cluster { return lifecycle.Of(c.EtcdClust
 
 // Settings returns the configuration of etcd.
 func (c Cluster) Settings() Settings {
-	return Settings{Cluster: c.Names(), VolumeSize: c.VolumeSize, TokenKey: c.TokenKey}
+	return Settings{Cluster: c.Names(), VolumeSize: c.VolumeSize, MinQuota: c.MinQuota, TokenKey: c.TokenKey}
 }
 
 // TLS returns the TLS configuration of the members.

@@ -308,11 +308,11 @@ func TestSnapshotCount(t *testing.T) {
 	if got, told := c.Settings().SnapshotCount(), settings(t, c)["ETCD_SNAPSHOT_COUNT"]; got != 500 || told != "500" {
 		t.Errorf("asked for 500, got %d, told %q", got, told)
 	}
-	// Only 3.6 has to get its log behind a snapshot, before 3.7.
+	// The default of the other minors would let the WAL fill the volume.
 	for _, version := range []string{"3.5.30", "3.7.3"} {
 		c = resourcetest.Plain()
 		c.Spec.Version = version
-		if told, ok := settings(t, c)["ETCD_SNAPSHOT_COUNT"]; ok {
+		if told := settings(t, c)["ETCD_SNAPSHOT_COUNT"]; told != "1000" {
 			t.Errorf("%s is told %s", version, told)
 		}
 	}
@@ -429,7 +429,7 @@ func TestQuotaOfGrownVolumes(t *testing.T) {
 	c.Spec.Storage.Size, c.VolumeSize = resourcetest.Quantity("5Gi"), 8<<30
 	before := c.Settings().LargestDatabase()
 	c.Spec.Storage.AutoGrow = &v1alpha1.AutoGrowSpec{Limit: *resourcetest.Quantity("50Gi"), ThresholdPercent: 80}
-	if after := c.Settings().LargestDatabase(); before != 4<<30 || after != 8<<30/5*4 {
+	if after := c.Settings().LargestDatabase(); before != 1985<<20 || after != 3301<<20 {
 		t.Errorf("the quota is %d, and %d if volumes grow by themselves", before, after)
 	}
 }

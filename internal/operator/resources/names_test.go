@@ -111,7 +111,7 @@ func TestLivenessOutlastsDefragmentation(t *testing.T) {
 		seconds     int32
 	}{
 		"the smallest volume":      {"64Mi", "", 30},
-		"the default":              {"10Gi", "", 325},
+		"the default":              {"10Gi", "", 165},
 		"a large volume":           {"64Ti", "", 325},
 		"a quota of the user's":    {"200Gi", "107374182400", 4095},
 		"etcd's own quota":         {"200Gi", "2147483648", 80},
@@ -131,7 +131,7 @@ func TestLivenessOutlastsDefragmentation(t *testing.T) {
 }
 
 func TestQuotaLeavesRoom(t *testing.T) {
-	for size, want := range map[string]string{"64Mi": "53687088", "1Gi": "858993456", "10Gi": "8589934592", "64Ti": "8589934592"} {
+	for size, want := range map[string]string{"64Mi": "10485760", "1Gi": "333447168", "10Gi": "4381999104", "64Ti": "8589934592"} {
 		c := resourcetest.Plain()
 		c.Spec.Storage.Size = resourcetest.Quantity(size)
 		if got := settings(t, c)["ETCD_QUOTA_BACKEND_BYTES"]; got != want {

@@ -1,7 +1,6 @@
 package resources
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -12,12 +11,14 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/sizing"
 )
 
 // Settings derives the configuration of etcd from the spec. [Cluster] describes the fields.
 type Settings struct {
 	naming.Cluster
 	VolumeSize int64
+	MinQuota   int64
 	TokenKey   string
 }
 
@@ -38,7 +39,10 @@ func (c Settings) configMapWith(settings map[string]string) *corev1.ConfigMap {
 
 // settings are those of spec.config, and the operator's defaults for those that it leaves out.
 func (c Settings) settings() map[string]string {
-	flags := map[string]string{quotaFlag: c.grownQuota()}
+	budget := c.Budget()
+	flags := map[string]string{
+		quotaFlag: fmt.Sprint(c.defaultQuota()), "max-wals": fmt.Sprint(budget.MaxWALs), "snapshot-count": fmt.Sprint(budget.SnapshotCount),
+	}
 	gates := c.corruptionGates()
 	if c.Minor() == "3.5" {
 		flags["experimental-initial-corrupt-check"] = "true"
@@ -48,9 +52,6 @@ func (c Settings) settings() map[string]string {
 			flags["feature-gates"] = gates
 		}
 		flags["max-learners"] = strconv.Itoa(learnersAtOnce)
-	}
-	if c.Minor() == "3.6" {
-		flags["snapshot-count"] = strconv.Itoa(snapshotCount)
 	}
 	if c.TokenKey != "" {
 		flags["auth-token"] = c.tokenSetting()
@@ -137,17 +138,12 @@ func LearnersOf(settings *corev1.ConfigMap) int {
 	return 1
 }
 
-// snapshotCount is the number of log entries after which a member of 3.6 writes a snapshot. etcd's own default is 10,000; a
-// tenth of that costs little, since the snapshot is small from 3.6 on, and lets the log be brought behind a snapshot in a moment
-// before 3.7 starts, see core.RestartMember.
-const snapshotCount = 1000
-
-// SnapshotCount is the number of log entries after which a member of 3.6 writes a snapshot.
+// SnapshotCount is the largest number of log entries after which a member of 3.6 writes a snapshot, whatever its volume.
 func (c Settings) SnapshotCount() int {
 	if n, err := strconv.Atoi(string(c.Spec.Config["snapshot-count"])); err == nil {
 		return n
 	}
-	return snapshotCount
+	return sizing.MaxSnapshotCount
 }
 
 // Knows is whether the version to run next knows a setting. The API refuses those that the version of the spec does not
@@ -179,63 +175,9 @@ var newIn36 = []string{
 	"warning-apply-duration", "warning-unary-request-duration", "watch-progress-notify-interval",
 }
 
-// quotaFlag and quotaVariable are the setting of etcd's quota.
-const (
-	quotaFlag     = "quota-backend-bytes"
-	quotaVariable = "ETCD_QUOTA_BACKEND_BYTES"
-)
-
-// quota is that for the smallest volume, or for the size in the spec if that is smaller.
-func (c Settings) quota() string {
-	size := c.Spec.Storage.Size.Value()
-	if c.VolumeSize > 0 {
-		size = min(size, c.VolumeSize)
-	}
-	return quotaFor(size)
-}
-
-// quotaFor leaves a fifth of a volume to the log and to snapshots, and is at most 8 GiB, etcd's suggested maximum
-// (https://etcd.io/docs/v3.6/dev-guide/limit/#storage-size-limit).
-func quotaFor(volume int64) string {
-	const suggestedMaximum = 8 << 30
-	return fmt.Sprint(min(volume/5*4, suggestedMaximum))
-}
-
-// grownQuota is the quota of members that start next. It is larger than by the size in the spec if the volumes were to grow by themselves, and have.
-func (c Settings) grownQuota() string {
-	if c.Spec.Storage.AutoGrow != nil && c.VolumeSize > c.Spec.Storage.Size.Value() {
-		return quotaFor(c.VolumeSize)
-	}
-	return c.quota()
-}
-
-// QuotaOf is etcd's quota by these settings, in bytes. etcd takes 0 for its default of 2 GiB.
-func QuotaOf(settings *corev1.ConfigMap) int64 {
-	const usual = 2 << 30
-	quota, err := strconv.ParseInt(settings.Data[quotaVariable], 10, 64)
-	if err != nil {
-		return 0
-	}
-	return cmp.Or(quota, usual)
-}
-
 // RetentionOf is for how long etcd keeps history by these settings before it removes it by itself; empty if it is not told to.
 func RetentionOf(settings *corev1.ConfigMap) string {
 	return settings.Data[variableOf("auto-compaction-retention")]
-}
-
-// earlierQuotas are those that members may have been made with, and none. The volumes may have grown since, and so may their size in the
-// spec: what a pod had then is in its settings, unless the user has set another quota there. The operator's quota followed the smallest of the volumes.
-func (c Settings) earlierQuotas(made Made) []string {
-	quotas := []string{""}
-	for _, settings := range made.Settings {
-		quotas = append(quotas, settings[quotaVariable])
-	}
-	for _, c.VolumeSize = range append([]int64{0}, made.Volumes...) {
-		quotas = append(quotas, c.quota())
-	}
-	slices.Sort(quotas)
-	return slices.Compact(quotas)
 }
 
 // minorFlags keep an image from starting as another minor than it is said to have: each is unknown to another one, has no effect, and is read
@@ -267,12 +209,4 @@ func (c Settings) ConfigMap() string { return c.configMapName(c.settings()) }
 
 func (c Settings) configMapName(settings map[string]string) string {
 	return fmt.Sprintf("%s-config-%s", c.Name, naming.Hash(settings))
-}
-
-// LargestDatabase is what the database of a member can grow to, in bytes: etcd's quota, or the whole volume if that is none.
-func (c Settings) LargestDatabase() int64 {
-	if quota, err := strconv.ParseInt(c.settings()[quotaVariable], 10, 64); err == nil && quota > 0 {
-		return quota
-	}
-	return max(c.Spec.Storage.Size.Value(), c.VolumeSize)
 }

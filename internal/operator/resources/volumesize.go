@@ -3,18 +3,22 @@ package resources
 import (
 	"k8s.io/apimachinery/pkg/api/resource"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/sizing"
 )
 
-// GrownSize is the size that a volume should have: that of the spec. With autoGrow it is half as much again whenever the database has
-// filled the given part of the four fifths of the volume that it may use. A volume that has grown does not shrink.
-func GrownSize(auto *v1alpha1.AutoGrowSpec, wanted *resource.Quantity, has, database int64) *resource.Quantity {
+// GrownSize returns the size that a data volume should have. With autoGrow, it grows by half when the database reaches the
+// threshold of the space that it may use. A volume that has grown does not shrink.
+func (c Settings) GrownSize(wanted *resource.Quantity, has, database int64) *resource.Quantity {
+	auto := c.Spec.Storage.AutoGrow
 	if auto == nil || wanted == nil {
 		return wanted
 	}
 	size := max(wanted.Value(), has)
-	if limit := auto.Limit.Value(); size < limit && database*100 >= size/5*4*int64(auto.ThresholdPercent) {
+	budget := c.BudgetFor(size)
+	// A quota above the budget, as from an earlier release, counts as far as the volume can hold it with etcd's default WAL.
+	full := sizing.For(sizing.Volumes{Data: size, WAL: budget.WAL, WALFiles: sizing.DefaultWALFiles}).Full
+	space := max(budget.Capacity(), min(max(c.LargestDatabase(), c.CurrentQuota()), full, size/5*4))
+	if limit := auto.Limit.Value(); size < limit && database*100 >= space*int64(auto.ThresholdPercent) {
 		size = min(size/2*3, limit)
 	}
 	return resource.NewQuantity(size, resource.BinarySI)
@@ -24,11 +28,11 @@ func GrownSize(auto *v1alpha1.AutoGrowSpec, wanted *resource.Quantity, has, data
 // larger since their data needs that. Nor does it have to grow at once: where volumes cannot, the member would be exchanged for another one like it.
 func (c Cluster) newVolumeSize() *resource.Quantity {
 	storage, size := c.Spec.Storage, c.Spec.Storage.Size
-	if c.VolumeSize > size.Value() && (storage.AutoGrow != nil || !state.HoldsDatabase(size.Value(), c.Database)) {
+	if c.VolumeSize > size.Value() && (storage.AutoGrow != nil || !c.Settings().BudgetFor(size.Value()).Holds(c.Database)) {
 		size = resource.NewQuantity(c.VolumeSize, resource.BinarySI)
 	}
 	for {
-		grown := GrownSize(storage.AutoGrow, size, size.Value(), c.Database)
+		grown := c.Settings().GrownSize(size, size.Value(), c.Database)
 		if grown.Cmp(*size) <= 0 {
 			return size
 		}

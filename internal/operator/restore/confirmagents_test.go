@@ -67,7 +67,7 @@ func TestConfirmAgent_RunsInMemberPod(t *testing.T) {
 func TestFreeSpace_IsEstimatedWhileClusterIsAvailable(t *testing.T) {
 	claim := &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "data-demo-0-0"}}
 	claim.Status.Capacity = corev1.ResourceList{corev1.ResourceStorage: resource.MustParse("1Gi")}
-	for available, want := range map[metav1.ConditionStatus]int64{metav1.ConditionTrue: 424 << 20, metav1.ConditionFalse: 0} {
+	for available, want := range map[metav1.ConditionStatus]int64{metav1.ConditionTrue: 424<<20 - 64_000_000, metav1.ConditionFalse: 0} {
 		s := readertest.BackedUp().Add(claim)
 		s.Cluster.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionAvailable, Status: available}}
 		s.Cluster.Status.Members[0].DBSize = new(resource.MustParse("600Mi"))

@@ -270,6 +270,9 @@ func (w *Executor) resumeCluster(ctx context.Context, o Observed, step restorepl
 		if revision := o.Recorded.Revision; revision > o.Target.Cluster.Lifecycle().RestoredRevision() {
 			notes[naming.AnnotationRestoredRevision] = strconv.FormatInt(revision, 10)
 		}
+		if size := o.RestoredSize(); size > 0 {
+			notes[naming.AnnotationRestoredSize] = strconv.FormatInt(size, 10)
+		}
 		if delete(notes, naming.AnnotationBeginsWith); o.Target.Annotations[naming.AnnotationBeginsWith] != "" {
 			notes[naming.AnnotationBeginsWith] = o.Target.Annotations[naming.AnnotationBeginsWith]
 		}

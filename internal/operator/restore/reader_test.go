@@ -397,8 +397,8 @@ func TestVolumesThatARestoreMakes(t *testing.T) {
 	for want, change := range map[string]func(s *readertest.Situation){
 		"10Gi": func(*readertest.Situation) {},
 		"60Gi": func(s *readertest.Situation) { s.Add(grown) },
-		"51840Mi": func(s *readertest.Situation) {
-			s.Cluster.Spec.Storage.AutoGrow = &v1alpha1.AutoGrowSpec{Limit: resource.MustParse("90Gi"), ThresholdPercent: 80}
+		"116640Mi": func(s *readertest.Situation) {
+			s.Cluster.Spec.Storage.AutoGrow = &v1alpha1.AutoGrowSpec{Limit: resource.MustParse("200Gi"), ThresholdPercent: 80}
 		},
 	} {
 		s, backup := readertest.BackedUp(), readertest.AGoodBackup()

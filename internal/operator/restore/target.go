@@ -151,7 +151,7 @@ func (r *Reader) scheduled(ctx context.Context, built *Target) error {
 	return nil
 }
 
-// maxFreeSpace is the capacity of a member's data PVC less its database; 0 if that is unknown. It is only used to avoid a useless outage, so it
+// maxFreeSpace is the capacity of a member's data PVC less its database and WAL; 0 if that is unknown. It is only used to avoid a useless outage, so it
 // is also 0 for an unavailable cluster: some volumes hold more than their capacity, and the Fill agent measures the actual free space.
 func maxFreeSpace(c resources.Cluster, member string, claim *corev1.PersistentVolumeClaim) int64 {
 	free := claim.Status.Capacity.Storage().Value()
@@ -160,7 +160,7 @@ func maxFreeSpace(c resources.Cluster, member string, claim *corev1.PersistentVo
 	}
 	for i := range c.Status.Members {
 		if m := &c.Status.Members[i]; m.Name == member && m.DBSize != nil {
-			free -= m.DBSize.Value()
+			free = c.Settings().BudgetFor(free).MaxFree(m.DBSize.Value())
 		}
 	}
 	return max(free, 1)

@@ -54,6 +54,3 @@ func (v *View) markRemounts() {
 		}
 	}
 }
-
-// HoldsDatabase is whether a volume has room for a database with its log and a snapshot.
-func HoldsDatabase(volume, database int64) bool { return volume >= database/2*3 }

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/sizing"
 )
 
 // Maintenance is the part of the spec that keeps databases small, with what else decides about it.
@@ -29,4 +30,8 @@ type Maintenance struct {
 	Quota int64
 	// QuotaConfigured reports that spec.config sets the quota, which then does not grow with the volume.
 	QuotaConfigured bool
+	// Volumes are the sizes from which the default quota follows.
+	Volumes sizing.Volumes
+	// HasBackups reports whether the cluster has a store or a backup.
+	HasBackups bool
 }

@@ -19,7 +19,7 @@ func ReportOf(cluster *v1alpha1.EtcdCluster) Report {
 	r.Backup, r.Archive, r.Secondary, r.Recovery, r.Notifications = nil, nil, nil, nil, nil
 	r.Conditions = append(OnlyConditions(r.Conditions,
 		v1alpha1.ConditionAvailable, v1alpha1.ConditionProgressing, v1alpha1.ConditionDegraded, v1alpha1.ConditionCertificatesValid,
-		v1alpha1.ConditionAuthReady, v1alpha1.ConditionSpaceAvailable, v1alpha1.ConditionMembersSpread,
+		v1alpha1.ConditionAuthReady, v1alpha1.ConditionSpaceAvailable, v1alpha1.ConditionRestoreFits, v1alpha1.ConditionMembersSpread,
 		v1alpha1.ConditionMigrated, v1alpha1.ConditionBackedUpForHibernation, v1alpha1.ConditionVersionRecommended,
 	), ReadinessOf(r.Conditions)...)
 	return r

@@ -7,6 +7,8 @@ import "slices"
 type Revision struct {
 	// Quota is etcd's quota in bytes, or 0 if it is unknown.
 	Quota int64
+	// WALFiles is max-wals. It is 0 in the revisions of releases that did not budget volumes.
+	WALFiles int64
 	// TrustsCAs reports whether the trust bundle has the current CAs.
 	TrustsCAs bool
 	// OtherClientTLS reports whether client TLS is enabled although the spec disables it, or the reverse.

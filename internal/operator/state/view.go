@@ -83,6 +83,7 @@ func NewView(o Observation) *View {
 	v.findMembers()
 	v.markRemounts()
 	v.joinEtcd()
+	v.markLargerQuotas()
 	v.joinDisks()
 	v.Data = v.judgeData()
 	for _, m := range v.ClusterMembers {

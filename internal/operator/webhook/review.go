@@ -82,6 +82,7 @@ func (w Webhook) reviewSpec(ctx context.Context, before, wanted *v1alpha1.EtcdCl
 		r.refuse(drill.DrillRefused(wanted))
 		r.reviewSchedule(drillplan.Field, b.Drill.Schedule, b.Drill.TimeZone)
 	}
+	r.warn(state.VolumeTooSmall(c.Settings().Budget()))
 	missing, err := (&observe.Reader{Reader: w.Reader}).MissingObjects(ctx, c)
 	r.fail(err)
 	for _, problem := range missing {
@@ -161,7 +162,7 @@ func (w Webhook) reviewVolumes(ctx context.Context, c resources.Cluster, recorde
 	first, why, count := "", "", 0
 	for _, m := range recorded.Members {
 		for _, volume := range volumes[m.Name] {
-			r.refuse(plan.ShrinkRefused(m.Name, volume, state.ValueOf(m.DBSize)).Message)
+			r.refuse(plan.ShrinkRefused(m.Name, volume, state.ValueOf(m.DBSize), c.Settings().Budget().Volumes).Message)
 		}
 		mismatch := slices.IndexFunc(volumes[m.Name], func(v state.Volume) bool { return v.Mismatch != "" && !v.Deleting })
 		if mismatch < 0 {

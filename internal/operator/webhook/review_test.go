@@ -94,8 +94,8 @@ func TestRefusals(t *testing.T) {
 		"from one that is none":           {[]string{"three"}, version("3.7.5"), `a member runs the unsupported version "three"`},
 		"a way that nobody knows":         {[]string{"3.10.0"}, version("3.7.5"), ""},
 		"another major":                   {[]string{"4.0.0"}, version("3.7.5"), "spec.version is 3.7.5 but members run 4.0.0: the major version cannot change"},
-		"volumes that the data fits in":   {[]string{"3.6.18"}, func(spec *v1alpha1.EtcdClusterSpec) { spec.Storage.Size = new(resource.MustParse("2Gi")) }, ""},
-		"volumes that the data has left":  {[]string{"3.6.18"}, small, "spec.storage.size is 1280 MiB, but the database of member demo-0 is 1024 MiB and needs 1.5 times that for the WAL and snapshots: increase the size, or compact and defragment first"},
+		"volumes that the data fits in":   {[]string{"3.6.18"}, func(spec *v1alpha1.EtcdClusterSpec) { spec.Storage.Size = new(resource.MustParse("4Gi")) }, ""},
+		"volumes that the data has left":  {[]string{"3.6.18"}, small, "spec.storage.size is 1280 MiB, but the database of member demo-0 is 1024 MiB: increase spec.storage.size to at least 4Gi, or compact and defragment first"},
 		"drills by no schedule": {nil, func(spec *v1alpha1.EtcdClusterSpec) {
 			spec.Backup = &v1alpha1.BackupSpec{Drill: &v1alpha1.BackupDrill{Schedule: "@daily", TimeZone: "Mars"}}
 		}, `spec.backup.drill.timeZone "Mars" is unknown: use a time zone name such as Europe/Berlin`},

@@ -244,7 +244,7 @@ func summarize(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup) summar
 		Endpoint: endpoint, OldestBackup: oldestBackup(cluster, made), Archive: catalog.ArchiveProgress(cluster), NextBackup: next,
 		Namespace: cluster.Namespace, Name: cluster.Name, Phase: said.Phase, Ready: said.Ready, Version: said.Version, Leader: said.Leader,
 		Members: append([]v1alpha1.MemberStatus{}, said.Members...), DBSize: said.DBSize,
-		Quota:    *resource.NewQuantity(catalog.Live(cluster).Settings().LargestDatabase(), resource.BinarySI),
+		Quota:    *resource.NewQuantity(catalog.Live(cluster).Settings().CurrentQuota(), resource.BinarySI),
 		NextStep: nextStep(cluster), NewestBackup: newestBackup(cluster, made), Recovery: recoveryOf(cluster, made, time.Now()),
 		Conditions: append([]metav1.Condition{}, said.Conditions...), UpToDate: said.ObservedGeneration == cluster.Generation,
 	}

@@ -24,7 +24,7 @@ import (
 // conditionOrder is the order in which conditions are printed. Unknown ones follow.
 var conditionOrder = []string{
 	v1alpha1.ConditionAvailable, v1alpha1.ConditionDegraded, v1alpha1.ConditionCertificatesValid, v1alpha1.ConditionAuthReady,
-	v1alpha1.ConditionSpaceAvailable, v1alpha1.ConditionMembersSpread, v1alpha1.ConditionVersionRecommended, v1alpha1.ConditionMigrated,
+	v1alpha1.ConditionSpaceAvailable, v1alpha1.ConditionRestoreFits, v1alpha1.ConditionMembersSpread, v1alpha1.ConditionVersionRecommended, v1alpha1.ConditionMigrated,
 	v1alpha1.ConditionBackedUp, v1alpha1.ConditionBackedUpForHibernation, v1alpha1.ConditionArchived, v1alpha1.ConditionCopied,
 	v1alpha1.ConditionDataContinued, v1alpha1.ConditionMirrored, v1alpha1.ConditionDrilled, v1alpha1.ConditionNotified,
 }
@@ -207,6 +207,9 @@ func (s *summary) restorable() string {
 	}
 	if s.Archive != nil && s.Archive.CompleteUntil != nil {
 		parts = append(parts, fmt.Sprintf("archive until %s (ranges: kubectl etcd backups list --cluster %s)", human.Time(s.Archive.CompleteUntil.Time), s.Name))
+	}
+	if meta.IsStatusConditionFalse(s.Conditions, v1alpha1.ConditionRestoreFits) && len(parts) > 0 {
+		parts = slices.Insert(parts, 0, "NOT in place, because a restore does not fit on the volumes")
 	}
 	return strings.Join(parts, "; ")
 }

@@ -52,6 +52,7 @@ func (s *source) checkMembers(ctx context.Context, access credentials) error {
 	if first >= 0 {
 		spec.Version = joinerVersion(seen.Statuses[first].Version)
 		s.plan.Summary = s.summary(seen.Statuses[first], auth)
+		s.fitVolumes(seen.Statuses[first].DBSize)
 	}
 	view := s.view(seen, endpoints, auth, access)
 	view.Migration.Checks.V2 = migration.CheckV2(ctx, s.Etcd.HasV2Data, seen.Statuses, endpoints)
@@ -120,6 +121,14 @@ func (s *source) host(ctx context.Context, pod *corev1.Pod) string {
 func isRoot(pair pki.Pair) bool {
 	leaf, err := pki.ParseLeaf(pair)
 	return err == nil && leaf.Subject.CommonName == state.RootUser
+}
+
+// fitVolumes enlarges the new volumes if the source's size is too small for its database.
+func (s *source) fitVolumes(database int64) {
+	if budget := (resources.Cluster{EtcdCluster: s.plan.Cluster}).Settings().Budget(); !budget.Holds(database) || budget.TooSmall() {
+		s.plan.Cluster.Spec.Storage.Size = state.InBytes(budget.SizeFor(database))
+		s.note("The new volumes are larger than the source's, to leave space for the WAL and for a restore.")
+	}
 }
 
 // joinerVersion is the newest known patch release of the source's minor version.

@@ -19,6 +19,13 @@ func (p *play) noteSideEffects(decided decision.Decision) {
 			note(event.Message)
 		}
 	}
+	for _, c := range decided.Report.Conditions {
+		if c.Reason == v1alpha1.ReasonVolumeTooSmall || c.Reason == v1alpha1.ReasonNoSpaceToRestore {
+			if len(decided.Actions) == 0 { // Otherwise the change may be the remedy.
+				note(c.Message)
+			}
+		}
+	}
 	if _, backsUp := decided.Report.Condition(v1alpha1.ConditionBackedUpForHibernation); backsUp && len(decided.Actions) > 0 {
 		note("the members stop only after a final backup, whose duration is not included")
 	}

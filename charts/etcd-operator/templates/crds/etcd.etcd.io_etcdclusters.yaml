@@ -4908,8 +4908,8 @@ spec:
                       thresholdPercent:
                         default: 80
                         description: ThresholdPercent triggers an expansion, from
-                          50 to 95. It is the database size as a percentage of 80%
-                          of the volume.
+                          50 to 95. It is the database size as a percentage of the
+                          default quota for the volume.
                         format: int32
                         maximum: 95
                         minimum: 50
@@ -4978,8 +4978,8 @@ spec:
                     default: 10Gi
                     description: |-
                       Size of each member's data volume, from 64Mi to 64Ti. A larger size expands the PVCs if the StorageClass allows it. A smaller
-                      size replaces the members one at a time, unless it is the default. etcd's quota defaults to 80% of this size and at most 8
-                      GiB; the rest is for the WAL and snapshots.
+                      size replaces the members one at a time, unless it is the default. etcd's quota defaults to 20% to 42% of this size and at
+                      most 8 GiB; the rest is for the WAL and a second copy of the database. Below 512Mi, the WAL may not fit.
                     pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,2}))?$
                     x-kubernetes-int-or-string: true
                   storageClassName:
@@ -5531,6 +5531,12 @@ spec:
                   nextRevisionAt:
                     format: date-time
                     type: string
+                  quota:
+                    anyOf:
+                    - type: integer
+                    - type: string
+                    pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,2}))?$
+                    x-kubernetes-int-or-string: true
                   sizes:
                     items:
                       properties:

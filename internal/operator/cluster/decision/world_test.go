@@ -358,6 +358,10 @@ func (w *world) tellMaintenance(words []string) {
 			spec.Request = value
 		case "quota":
 			w.quota, spec.Quota = int64(number(value))<<20, int64(number(value))<<20
+		case "backups":
+			spec.HasBackups = true
+		case "volume":
+			spec.Volumes.Data = int64(number(value)) << 20
 		case "next-quota":
 			spec.Quota = int64(number(value)) << 20
 		default:

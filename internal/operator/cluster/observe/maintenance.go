@@ -33,7 +33,8 @@ func maintenance(cluster *v1alpha1.EtcdCluster, next resources.Cluster, now time
 		Compaction: spec.Compaction.Mode, Retention: spec.Compaction.Retention.Duration,
 		EtcdCompacts: removesHistory(string(config["auto-compaction-retention"])),
 		Request:      cluster.Annotations[v1alpha1.AnnotationDefragment], Quota: next.Settings().LargestDatabase(),
-		QuotaConfigured: config["quota-backend-bytes"] != "",
+		QuotaConfigured: config["quota-backend-bytes"] != "", Volumes: next.Settings().Budget().Volumes,
+		HasBackups: cluster.Spec.Backup != nil || cluster.Status.Backup != nil,
 	}
 	m.Request = strings.ToValidUTF8(m.Request[:min(len(m.Request), longestRequest)], "")
 	if b := cluster.Spec.Backup; b != nil && b.Continuous != nil {
@@ -59,17 +60,6 @@ func removesHistory(retention string) bool {
 	}
 	period, err := time.ParseDuration(retention)
 	return err == nil && period > 0
-}
-
-// quotaOf is etcd's quota by the settings that a pod runs with, in bytes; 0 if they are not known.
-func quotaOf(h inventory.Objects, pod corev1.PodSpec) int64 {
-	names := inventory.ConfigsOf(pod)
-	for i := range h.Configs {
-		if quota := resources.QuotaOf(&h.Configs[i]); quota > 0 && slices.Contains(names, h.Configs[i].Name) {
-			return quota
-		}
-	}
-	return 0
 }
 
 // etcdCompacts is whether etcd removes history by itself by the settings that a pod runs with.

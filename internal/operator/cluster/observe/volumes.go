@@ -114,7 +114,7 @@ func (r *Reader) compareVolume(ctx context.Context, c resources.Cluster, claim *
 		}
 		class, usual = c.Spec.Storage.WAL.StorageClassName, v1alpha1.DefaultWALVolumeSize
 	} else {
-		wanted = resources.GrownSize(c.Spec.Storage.AutoGrow, wanted, v.Size, database)
+		wanted = c.Settings().GrownSize(wanted, v.Size, database)
 	}
 	if size := claim.Spec.Resources.Requests.Storage(); wanted.Cmp(*size) < 0 {
 		shrinks, err := r.shrinks(ctx, c, claim, wanted, usual)

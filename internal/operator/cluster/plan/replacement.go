@@ -69,7 +69,9 @@ func exchangeReason(v *state.View, m *state.MemberView) string {
 	if slowForTooLong(v, m) {
 		return "its disk has been slow for longer than spec.healing.memberUnhealthyAfter"
 	}
-	if slices.ContainsFunc(sizedVolumes(v, m), func(volume state.Volume) bool { return !ShrinkRefused(m.Name, volume, m.Status.DBSize).IsZero() }) {
+	if slices.ContainsFunc(sizedVolumes(v, m), func(volume state.Volume) bool {
+		return !ShrinkRefused(m.Name, volume, m.Status.DBSize, v.Cluster.Spec.Maintenance.Volumes).IsZero()
+	}) {
 		// The database would not fit on the smaller volume of a new member.
 		return ""
 	}

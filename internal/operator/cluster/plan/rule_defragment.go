@@ -17,8 +17,6 @@ const (
 	// it is whileFull. If a defragmentation brought nothing, members would restart all the time.
 	betweenDefragmentations = 24 * time.Hour
 	whileFull               = 10 * time.Minute
-	// logRoom is what the write-ahead log may take at least of a volume, in bytes.
-	logRoom = 128 << 20
 )
 
 // defragment has members give back to the disk what is free in their databases, one after the other, the leader last. Each restarts, and defragments
@@ -166,13 +164,8 @@ func noRoom(m *state.MemberView) state.Problem {
 
 // volumeTooSmall is whether there is certainly no room for the copy, by the sizes of the volume and the database.
 func volumeTooSmall(m *state.MemberView) bool {
-	ownLog := slices.ContainsFunc(m.Volumes, func(v state.Volume) bool { return v.OnlyLog })
-	size := DatabaseVolume(m).Size
-	room := size
-	if !ownLog {
-		room -= min(logRoom, size/4)
-	}
-	return size > 0 && room < m.Status.DBSize+m.Status.DBSizeInUse
+	budget, known := state.BudgetOf(m)
+	return known && budget.MaxFree(m.Status.DBSize) < m.Status.DBSizeInUse
 }
 
 // defragmentsNext is whether a member is to defragment its database the next time that it starts, for whatever reason it does. While nobody hears it

@@ -121,11 +121,22 @@ func hasOtherData(m *state.MemberView) bool {
 
 // tellReplacement adds to the problem of a member when it is replaced for that, as long as this has to last first.
 func tellReplacement(v *state.View, m *state.MemberView) {
+	if mayHaveDamagedData(v, m) {
+		m.Problem.Message += fmt.Sprintf(". If its data is damaged, run: kubectl etcd replace %s %s", v.Cluster.Name, m.Name)
+	}
 	failing, without := v.FailingFor(m), !m.Status.Answered || hasOtherData(m)
 	if m.Listed == nil || !without || v.Cluster.Spec.Size == 0 || dataIsLost(v, m, failing) || !dataIsLost(v, m, incident.CorruptGracePeriod) || !removalBlockedBy(v, m).IsZero() {
 		return
 	}
 	m.Problem.Message += fmt.Sprintf("; unless it recovers, the member will be replaced at %s", v.Now.Add(incident.CorruptGracePeriod-failing).UTC().Format(time.RFC3339))
+}
+
+// mayHaveDamagedData reports whether a voter keeps crashing, or runs and never serves, although others serve with the same
+// settings. That proves nothing about its data, so the user decides.
+func mayHaveDamagedData(v *state.View, m *state.MemberView) bool {
+	hangs := m.Pod.Running && !m.Pod.Ready && !m.Pod.Defragments && state.IsStartupReason(m.Problem.Reason)
+	return isVoter(m) && (hangs || m.Problem.Reason == v1alpha1.ReasonCrashLooping) && v.UnhealthyFor(m) >= restartGracePeriod &&
+		provenSettings(v, m) && !v.MustLeave(m)
 }
 
 // provenLost is whether the volume is certain to be another one: Kubernetes has lost it, or etcd finds nothing on one whose

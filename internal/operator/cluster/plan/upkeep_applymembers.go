@@ -29,12 +29,20 @@ func applyMembers(v *state.View) []state.Action {
 		case m.Workload.State == state.Missing:
 		case m.Workload.MemberHash != v.Cluster.Spec.MemberHash && m.Workload.HasAdditions:
 			actions = append(actions, RevertMember{Member: m.Name})
-		case m.Workload.State == state.Drifted && m.Workload.MemberHash == v.Cluster.Spec.MemberHash,
+		case templateIsStale(v, m),
 			m.Workload.Exists() && (sealsNow(v, m) || m.Workload.Defragments != defragmentsNext(v, m)):
 			actions = append(actions, applyMember(v, m))
 		}
 	}
 	return actions
+}
+
+// templateIsStale reports whether a StatefulSet at the spec's revision has drifted, or lacks the quota of expanded volumes. One
+// from an earlier release waits for a rolling update, so that an operator upgrade restarts no member.
+func templateIsStale(v *state.View, m *state.MemberView) bool {
+	spec, w := v.Cluster.Spec, m.Workload
+	expanded := w.Exists() && w.Quota > 0 && w.Quota < spec.Maintenance.Quota && !spec.Maintenance.QuotaConfigured && !spec.InMemory
+	return w.MemberHash == spec.MemberHash && (w.State == state.Drifted || expanded && w.WALFiles > 0)
 }
 
 // RevertMember removes the fields that other clients have added to the StatefulSet of a member that waits for a rolling update.

@@ -94,7 +94,7 @@ func deservesEvent(c state.Condition, old state.Report) bool {
 func IsBad(c state.Condition) bool {
 	return c.Type == v1alpha1.ConditionDegraded && c.Status == state.True ||
 		(c.Type == v1alpha1.ConditionCertificatesValid || c.Type == v1alpha1.ConditionSpaceAvailable || c.Type == v1alpha1.ConditionMembersSpread) && c.Status == state.False ||
-		c.Reason == v1alpha1.ReasonFinalBackupSkipped || c.Reason == v1alpha1.ReasonKnownFaults ||
+		c.Reason == v1alpha1.ReasonFinalBackupSkipped || c.Reason == v1alpha1.ReasonKnownFaults || c.Reason == v1alpha1.ReasonNoSpaceToRestore ||
 		c.Type == v1alpha1.ConditionAuthReady && (c.Status == state.False && !authplan.IsAuthProgress(c.Reason) || c.Reason == v1alpha1.ReasonPasswordEndsInNewline) ||
 		c.Type == v1alpha1.ConditionAvailable && c.Status != state.True && !slices.Contains(plannedDowntime, c.Reason)
 }

@@ -42,7 +42,7 @@ type lostMajority struct {
 	back, gone []string
 	// needed is how many of all voters have to serve.
 	needed, voters int
-	// misconfigured counts the members that cannot start with their pod template. A restore would start them with the same one.
+	// misconfigured counts the members that cannot start with their pod template or volume size. A restore changes neither.
 	misconfigured int
 	// starting is whether those that are away seem to be about to start.
 	starting bool
@@ -50,6 +50,7 @@ type lostMajority struct {
 
 var templateProblems = []state.Reason{
 	v1alpha1.ReasonContainerConfigError, v1alpha1.ReasonImagePullFailed, v1alpha1.ReasonPodRefused, v1alpha1.ReasonQuotaExceeded,
+	v1alpha1.ReasonDiskFull,
 }
 
 func countVoters(v *state.View) lostMajority {
@@ -129,7 +130,9 @@ func waysOut(v *state.View, lost lostMajority) []string {
 	case missing <= len(lost.back):
 		ways = append(ways, fmt.Sprintf("To recover without data loss, bring back %d of the members that may recover. To see what blocks them: %s describe pods --selector %s", missing, kubectl, v.Cluster.Spec.Selector))
 	}
-	if missing <= lost.misconfigured || lost.starting || v.Cluster.Spec.InMemory {
+	// Members that have not served for this long are not about to start.
+	stuck := len(lost.back) > 0 && !v.Cluster.Recorded.QuorumLostSince.IsZero() && v.Now.Sub(plan.LossBegan(v)) > state.StartGracePeriod
+	if missing <= lost.misconfigured || lost.starting && !stuck || v.Cluster.Spec.InMemory {
 		return ways
 	}
 	restore, survivor := restoreWay(v, lost), survivorWay(v, lost)
@@ -152,7 +155,8 @@ func bestSurvivor(v *state.View, lost lostMajority) (member string, revision int
 
 // survivorWay says how to go on with the data of a member that is left, or may be reached, and what is known of those that answer.
 func survivorWay(v *state.View, lost lostMajority) []string {
-	if len(lost.left)+len(lost.back) == 0 {
+	damaged := slices.ContainsFunc(v.ClusterMembers, func(m *state.MemberView) bool { return m.Problem.Reason == v1alpha1.ReasonDataCorrupt })
+	if len(lost.left)+len(lost.back) == 0 && !damaged { // A stale database can be completed from the WAL.
 		return nil
 	}
 	known := ""

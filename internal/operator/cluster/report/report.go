@@ -115,6 +115,12 @@ func reportSpace(v *state.View, p plan.Plan, r *state.Report) {
 			maintenance.LargestPrefixes = largest
 		}
 	}
+	if c := restoreFits(v); c.Type != "" {
+		r.SetCondition(c, old, v.Now)
+	}
+	if maintenance.Quota = old.History().Quota; plan.Quota(v) > 0 {
+		maintenance.Quota = state.InBytes(plan.Quota(v))
+	}
 	r.Maintenance = state.Optional(maintenance)
 }
 

@@ -13,6 +13,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/sizing"
 )
 
 const (
@@ -30,9 +31,18 @@ const (
 func spaceAvailable(v *state.View, p plan.Plan, largest []v1alpha1.KeyPrefix) state.Condition {
 	before, _ := v.Cluster.Recorded.Condition(v1alpha1.ConditionSpaceAvailable)
 	m, percent := fullest(v)
+	if small := volumeProblem(v); !small.IsZero() && v.RaisedAlarm() != state.AlarmNoSpace && percent < fillingFrom {
+		return state.Condition{Type: v1alpha1.ConditionSpaceAvailable, Status: state.False, Reason: small.Reason, Message: small.Message}
+	}
 	if m == nil {
 		return before
 	}
+	return quotaCondition(v, p, before, largest)
+}
+
+// quotaCondition compares the fullest database with its quota.
+func quotaCondition(v *state.View, p plan.Plan, before state.Condition, largest []v1alpha1.KeyPrefix) state.Condition {
+	m, percent := fullest(v)
 	from := fillingFrom
 	if before.Status == state.False {
 		from = fillingUntil
@@ -104,13 +114,14 @@ func howToGetSpace(v *state.View, m *state.MemberView) string {
 	case free >= m.Status.DBSize/3:
 		return "it is mostly free pages: run kubectl etcd defrag, or set spec.maintenance.defragmentation"
 	case quota > m.Pod.Quota:
-		return fmt.Sprintf("members get a quota of %d MiB at their next restart", quota>>20)
+		return fmt.Sprintf("members get a quota of %d MiB at their next restart: run kubectl etcd restart %s", quota>>20, v.Cluster.Name)
 	}
-	field := "spec.storage.size"
-	if v.Cluster.Spec.Maintenance.QuotaConfigured {
-		field = "quota-backend-bytes in spec.config"
+	budget := sizing.For(v.Cluster.Spec.Maintenance.Volumes)
+	more := state.SizeAdvice(budget, m.Pod.Quota)
+	if v.Cluster.Spec.Maintenance.QuotaConfigured || m.Pod.Quota >= sizing.MaxQuota {
+		more = "increase quota-backend-bytes in spec.config"
 	}
-	return fmt.Sprintf("increase %s, or find unneeded keys with kubectl etcd usage %s, delete them, and run kubectl etcd compact and defrag", field, v.Cluster.Name)
+	return fmt.Sprintf("%s, or find unneeded keys with kubectl etcd usage %s, delete them, and run kubectl etcd compact and defrag", more, v.Cluster.Name)
 }
 
 func nameLargest(largest []v1alpha1.KeyPrefix) string {

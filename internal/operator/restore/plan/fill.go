@@ -151,3 +151,13 @@ func (o Observation) confirmData(d *Decision, id string) bool {
 	}
 	return marked
 }
+
+// RestoredSize returns the size of the largest restored database, or 0 if no agent has reported one.
+func (o Observation) RestoredSize() (size int64) {
+	for _, agent := range o.Agents {
+		if agent.Filled != nil {
+			size = max(size, agent.Filled.Size)
+		}
+	}
+	return size
+}
