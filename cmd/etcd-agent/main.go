@@ -4,6 +4,7 @@
 //	etcd-agent run             does the task of the environment
 //	etcd-agent query           answers the query on its standard input
 //	etcd-agent install FILE    copies the program itself to FILE
+//	etcd-agent copy FROM TO    copies a volume; copy-back keeps the data that TO already has
 package main
 
 import (
@@ -18,6 +19,7 @@ import (
 	"syscall"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/errtext"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
@@ -30,6 +32,12 @@ func execute(arguments []string) int {
 		return run()
 	case len(arguments) == 1 && arguments[0] == "query":
 		return query()
+	case len(arguments) == 3 && (arguments[0] == "copy" || arguments[0] == "copy-back"):
+		if err := snapshot.CopyVolume(arguments[1], arguments[2], arguments[0] == "copy-back"); err != nil {
+			fmt.Fprintln(os.Stderr, "etcd-agent:", err)
+			return 1
+		}
+		return 0
 	case len(arguments) == 2 && arguments[0] == "install":
 		if err := install(arguments[1]); err != nil {
 			fmt.Fprintln(os.Stderr, "etcd-agent: installing "+arguments[1]+":", err)

@@ -147,10 +147,10 @@ var _ = Describe("A cluster on small volumes", Label("storage"), func() {
 			s.Config = map[string]v1alpha1.ConfigValue{"quota-backend-bytes": "429496728", "max-wals": "5", "snapshot-count": "10000"}
 		})
 		Expect(f.write(2000, 2000, 0)).NotTo(Succeed())
-		f.WaitCondition("demo", "Degraded", v1alpha1.ReasonDiskFull, patience, `max-wals: "1"`, `snapshot-count: "10"`)
-		f.Change("demo", func(s *v1alpha1.EtcdClusterSpec) {
-			s.Storage.Size, s.Config["max-wals"], s.Config["snapshot-count"] = new(resource.MustParse("2Gi")), "1", "10"
-		})
+		f.WaitCondition("demo", "Available", v1alpha1.ReasonQuorumLost, patience, "kubectl etcd expand demo")
+		f.Change("demo", func(s *v1alpha1.EtcdClusterSpec) { s.Storage.Size = new(resource.MustParse("2Gi")) })
+		_, _ = f.TryShell("timeout 8 kubectl etcd expand demo --namespace " + f.Namespace) // An interruption.
+		f.Plugin("expand demo")
 		f.expectAllWrites()
 		f.WaitSettled("demo", 4*patience)
 		f.expectAllWrites()

@@ -66,7 +66,7 @@ var _ = Describe("After the loss of its namespace, a cluster", Label("restore", 
 		}
 		outside.MustCreate(savedSecret(k, "demo-client-tls", outside.Namespace))
 		c := useControlPlane(backups{outside, store}, outside.StartControlPlaneFor(k.Namespace, "demo", "{identity: {}}"))
-		c.etcd = outside.Dial(live.Addresses{TLSSecret: "demo-client-tls"}, "https://demo-client."+k.Namespace+".svc.cluster.local:2379")
+		c.etcd = k.Dial(live.Addresses{Service: "demo-client", TLSSecret: "demo-client-tls"}, "https://demo-client."+k.Namespace+".svc.cluster.local:2379")
 		_, err = c.etcd.Put(ctx, "first", "write")
 		Expect(err).NotTo(HaveOccurred())
 		var emptyReads atomic.Int64

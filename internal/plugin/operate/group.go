@@ -9,6 +9,6 @@ import (
 
 // Group has the commands of this package.
 var Group = cli.Group{Title: "Operate clusters", Commands: []func(*cli.Access) *cobra.Command{
-	hibernateCommand, wakeCommand, replaceCommand, restartCommand, defragCommand, startMaintenanceCommand,
+	hibernateCommand, wakeCommand, replaceCommand, restartCommand, defragCommand, startMaintenanceCommand, cli.RunsAgents(expandCommand),
 	cli.RunsPods(moveLeaderCommand), cli.RunsPods(compactCommand), cli.RunsPods(shellCommand), cli.RunsAgents(connectCommand),
 }}

@@ -22,6 +22,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/sizing"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/readertest"
 )
 
@@ -267,7 +268,7 @@ func TestAutoGrowTakenAway(t *testing.T) {
 	s.Cluster.Spec.Storage.StorageClassName = new("fast")
 	got := s.Add(claim).Observe(t)
 	volume := got.Members[0].Volumes[0]
-	if refused := plan.ShrinkRefused("demo-0", volume, gib); !refused.IsZero() || !strings.Contains(volume.Mismatch, "but the spec requests fast") {
+	if refused := plan.ShrinkRefused("demo-0", volume, gib, sizing.Volumes{}); !refused.IsZero() || !strings.Contains(volume.Mismatch, "but the spec requests fast") {
 		t.Errorf("refused: %q, misfit %q", refused.Message, volume.Mismatch)
 	}
 	joins := got.Desired.StatefulSet(resources.Member{Name: "demo-3", Start: state.StartJoin})

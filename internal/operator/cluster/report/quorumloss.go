@@ -125,6 +125,9 @@ func waysOut(v *state.View, lost lostMajority) []string {
 	switch {
 	case missing <= 0:
 		ways = append(ways, fmt.Sprintf("Enough members are running, but they cannot elect a leader. Check their logs for network errors: %s logs --selector %s --tail=20", kubectl, v.Cluster.Spec.Selector))
+	case slices.ContainsFunc(v.ClusterMembers, func(m *state.MemberView) bool { return m.Problem.Reason == v1alpha1.ReasonDiskFull }):
+		ways = append(ways, fmt.Sprintf("To recover without data loss, increase the size of the volumes. If they cannot be expanded, then run: kubectl etcd expand %s --namespace %s",
+			v.Cluster.Name, v.Cluster.Namespace))
 	case v.Waking() && lost.starting:
 		return []string{"The operator is starting the members. No action is needed"}
 	case missing <= len(lost.back):

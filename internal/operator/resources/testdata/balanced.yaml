@@ -3,19 +3,20 @@ apiVersion: v1
 data:
   ETCD_FEATURE_GATES: InitialCorruptCheck=true,CompactHashCheck=true
   ETCD_MAX_LEARNERS: "2"
-  ETCD_QUOTA_BACKEND_BYTES: "8589934592"
+  ETCD_MAX_WALS: "5"
+  ETCD_QUOTA_BACKEND_BYTES: "4381999104"
   ETCD_SNAPSHOT_COUNT: "1000"
 immutable: true
 kind: ConfigMap
 metadata:
   annotations:
-    etcd.etcd.io/applied-hash: 47a0804401
+    etcd.etcd.io/applied-hash: 135a24e04a
   labels:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: etcd-operator
     app.kubernetes.io/name: etcd
     etcd.etcd.io/cluster: demo
-  name: demo-config-3eae03e416
+  name: demo-config-f9d3e147f0
   namespace: default
   ownerReferences:
   - apiVersion: etcd.etcd.io/v1alpha1
@@ -149,7 +150,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    etcd.etcd.io/applied-hash: ac34c2b502
+    etcd.etcd.io/applied-hash: b22d5bde8d
     etcd.etcd.io/member-hash: 6c404ad1da
     etcd.etcd.io/start: sealed
     etcd.etcd.io/storage-hash: 287706429f
@@ -226,14 +227,14 @@ spec:
               fieldPath: metadata.annotations['etcd.etcd.io/initial-cluster-state']
         envFrom:
         - configMapRef:
-            name: demo-config-3eae03e416
+            name: demo-config-f9d3e147f0
         image: gcr.io/etcd-development/etcd:v3.6.16
         lifecycle:
           preStop:
             sleep:
               seconds: 2
         livenessProbe:
-          failureThreshold: 65
+          failureThreshold: 33
           httpGet:
             path: /livez
             port: metrics

@@ -4,19 +4,20 @@ data:
   ETCD_FEATURE_GATES: InitialCorruptCheck=true,CompactHashCheck=true,StopGRPCServiceOnDefrag=true
   ETCD_LOG_LEVEL: warn
   ETCD_MAX_LEARNERS: "2"
+  ETCD_MAX_WALS: "3"
   ETCD_QUOTA_BACKEND_BYTES: "1073741824"
-  ETCD_SNAPSHOT_COUNT: "1000"
+  ETCD_SNAPSHOT_COUNT: "512"
 immutable: true
 kind: ConfigMap
 metadata:
   annotations:
-    etcd.etcd.io/applied-hash: e6444694dc
+    etcd.etcd.io/applied-hash: 4a9331e692
   labels:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: etcd-operator
     app.kubernetes.io/name: etcd
     etcd.etcd.io/cluster: demo
-  name: demo-config-9596dc762f
+  name: demo-config-e413c8ce4c
   namespace: default
   ownerReferences:
   - apiVersion: etcd.etcd.io/v1alpha1
@@ -218,7 +219,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    etcd.etcd.io/applied-hash: ff25f0b289
+    etcd.etcd.io/applied-hash: 4044ee9a2a
     etcd.etcd.io/member-hash: 227683ae23
     etcd.etcd.io/start: sealed
     etcd.etcd.io/storage-hash: b877b514bf
@@ -304,7 +305,7 @@ spec:
               fieldPath: metadata.annotations['etcd.etcd.io/initial-cluster-state']
         envFrom:
         - configMapRef:
-            name: demo-config-9596dc762f
+            name: demo-config-e413c8ce4c
         image: gcr.io/etcd-development/etcd:v3.6.16
         imagePullPolicy: Always
         lifecycle:

@@ -3,18 +3,20 @@ apiVersion: v1
 data:
   ETCD_FEATURE_GATES: InitialCorruptCheck=true,CompactHashCheck=true,FastLeaseKeepAlive=true
   ETCD_MAX_LEARNERS: "2"
-  ETCD_QUOTA_BACKEND_BYTES: "8589934592"
+  ETCD_MAX_WALS: "5"
+  ETCD_QUOTA_BACKEND_BYTES: "4381999104"
+  ETCD_SNAPSHOT_COUNT: "1000"
 immutable: true
 kind: ConfigMap
 metadata:
   annotations:
-    etcd.etcd.io/applied-hash: e4021a9dc4
+    etcd.etcd.io/applied-hash: 32184adb6a
   labels:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: etcd-operator
     app.kubernetes.io/name: etcd
     etcd.etcd.io/cluster: demo
-  name: demo-config-06e524d47b
+  name: demo-config-d3e247291a
   namespace: default
   ownerReferences:
   - apiVersion: etcd.etcd.io/v1alpha1
@@ -158,7 +160,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    etcd.etcd.io/applied-hash: d4226757ab
+    etcd.etcd.io/applied-hash: 49cef22e95
     etcd.etcd.io/member-hash: 8b074ae635
     etcd.etcd.io/start: sealed
     etcd.etcd.io/storage-hash: 287706429f
@@ -252,14 +254,14 @@ spec:
           value: /var/lib/etcd-tls/server-tls/tls.key
         envFrom:
         - configMapRef:
-            name: demo-config-06e524d47b
+            name: demo-config-d3e247291a
         image: registry.example.com/etcd:3.7.3-0
         lifecycle:
           preStop:
             sleep:
               seconds: 2
         livenessProbe:
-          failureThreshold: 65
+          failureThreshold: 33
           httpGet:
             path: /livez
             port: metrics

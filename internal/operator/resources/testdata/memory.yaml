@@ -3,20 +3,21 @@ apiVersion: v1
 data:
   ETCD_FEATURE_GATES: InitialCorruptCheck=true,CompactHashCheck=true
   ETCD_MAX_LEARNERS: "2"
-  ETCD_QUOTA_BACKEND_BYTES: "214748364"
-  ETCD_SNAPSHOT_COUNT: "1000"
+  ETCD_MAX_WALS: "2"
+  ETCD_QUOTA_BACKEND_BYTES: "44040192"
+  ETCD_SNAPSHOT_COUNT: "100"
   ETCD_UNSAFE_NO_FSYNC: "true"
 immutable: true
 kind: ConfigMap
 metadata:
   annotations:
-    etcd.etcd.io/applied-hash: 88cfefa1b5
+    etcd.etcd.io/applied-hash: 865ca1874e
   labels:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: etcd-operator
     app.kubernetes.io/name: etcd
     etcd.etcd.io/cluster: demo
-  name: demo-config-3ef5573ac3
+  name: demo-config-40ef4606ff
   namespace: default
   ownerReferences:
   - apiVersion: etcd.etcd.io/v1alpha1
@@ -110,7 +111,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    etcd.etcd.io/applied-hash: 0c15afa7af
+    etcd.etcd.io/applied-hash: d4a954c01f
     etcd.etcd.io/initial-cluster: demo-0
     etcd.etcd.io/member-hash: 6f600c8a45
     etcd.etcd.io/start: bootstrap
@@ -188,7 +189,7 @@ spec:
               fieldPath: metadata.annotations['etcd.etcd.io/initial-cluster-state']
         envFrom:
         - configMapRef:
-            name: demo-config-3ef5573ac3
+            name: demo-config-40ef4606ff
         image: gcr.io/etcd-development/etcd:v3.6.16
         lifecycle:
           preStop:

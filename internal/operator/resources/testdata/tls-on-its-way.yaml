@@ -3,18 +3,20 @@ apiVersion: v1
 data:
   ETCD_EXPERIMENTAL_COMPACT_HASH_CHECK_ENABLED: "true"
   ETCD_EXPERIMENTAL_INITIAL_CORRUPT_CHECK: "true"
-  ETCD_QUOTA_BACKEND_BYTES: "8589934592"
+  ETCD_MAX_WALS: "5"
+  ETCD_QUOTA_BACKEND_BYTES: "4381999104"
+  ETCD_SNAPSHOT_COUNT: "1000"
 immutable: true
 kind: ConfigMap
 metadata:
   annotations:
-    etcd.etcd.io/applied-hash: 0d304254da
+    etcd.etcd.io/applied-hash: 0b7a327ea8
   labels:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: etcd-operator
     app.kubernetes.io/name: etcd
     etcd.etcd.io/cluster: demo
-  name: demo-config-90e4c949a1
+  name: demo-config-b3ff9ea71d
   namespace: default
   ownerReferences:
   - apiVersion: etcd.etcd.io/v1alpha1
@@ -158,7 +160,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    etcd.etcd.io/applied-hash: 3b56b8fc94
+    etcd.etcd.io/applied-hash: a2fb887245
     etcd.etcd.io/initial-cluster: demo-0,demo-3
     etcd.etcd.io/member-hash: 6800d9ee00
     etcd.etcd.io/start: join
@@ -251,14 +253,14 @@ spec:
           value: /var/lib/etcd-tls/server-tls/tls.key
         envFrom:
         - configMapRef:
-            name: demo-config-90e4c949a1
+            name: demo-config-b3ff9ea71d
         image: gcr.io/etcd-development/etcd:v3.5.33
         lifecycle:
           preStop:
             sleep:
               seconds: 2
         livenessProbe:
-          failureThreshold: 65
+          failureThreshold: 33
           httpGet:
             path: /livez
             port: metrics

@@ -3,19 +3,20 @@ apiVersion: v1
 data:
   ETCD_EXPERIMENTAL_COMPACT_HASH_CHECK_ENABLED: "true"
   ETCD_EXPERIMENTAL_INITIAL_CORRUPT_CHECK: "false"
-  ETCD_QUOTA_BACKEND_BYTES: "8589934592"
+  ETCD_MAX_WALS: "5"
+  ETCD_QUOTA_BACKEND_BYTES: "4381999104"
   ETCD_SNAPSHOT_COUNT: "5000"
 immutable: true
 kind: ConfigMap
 metadata:
   annotations:
-    etcd.etcd.io/applied-hash: c0a7373d88
+    etcd.etcd.io/applied-hash: 762f9dacbe
   labels:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: etcd-operator
     app.kubernetes.io/name: etcd
     etcd.etcd.io/cluster: demo
-  name: demo-config-23fb6d68a9
+  name: demo-config-c29bcb7446
   namespace: default
   ownerReferences:
   - apiVersion: etcd.etcd.io/v1alpha1
@@ -135,7 +136,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    etcd.etcd.io/applied-hash: 3a1f6554e6
+    etcd.etcd.io/applied-hash: 12be315c7b
     etcd.etcd.io/member-hash: fc08979ce3
     etcd.etcd.io/start: sealed
     etcd.etcd.io/storage-hash: 287706429f
@@ -212,14 +213,14 @@ spec:
               fieldPath: metadata.annotations['etcd.etcd.io/initial-cluster-state']
         envFrom:
         - configMapRef:
-            name: demo-config-23fb6d68a9
+            name: demo-config-c29bcb7446
         image: gcr.io/etcd-development/etcd:v3.5.30
         lifecycle:
           preStop:
             sleep:
               seconds: 2
         livenessProbe:
-          failureThreshold: 65
+          failureThreshold: 33
           httpGet:
             path: /livez
             port: metrics
