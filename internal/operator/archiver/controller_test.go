@@ -393,3 +393,21 @@ func TestArchiver_ReportsMissingData(t *testing.T) {
 		t.Errorf("with a new base: %q, status.archive %+v", got, a.Cluster().Status.Archive)
 	}
 }
+
+func TestArchived_NamesTheErrorOfARunningArchiver(t *testing.T) {
+	a := newArchiving(t)
+	a.reconciler.Reader.Archived = func(context.Context, string) (task.Archived, error) {
+		return task.Archived{Problem: "InvalidAccessKeyId"}, errors.New("503 Service Unavailable")
+	}
+	a.look()
+	pod := &corev1.Pod{ObjectMeta: a.deployment().Spec.Template.ObjectMeta, Status: corev1.PodStatus{PodIP: "127.0.0.1"}}
+	pod.Namespace, pod.Name = "default", "archiver"
+	if err := a.Create(t.Context(), pod); err != nil {
+		t.Fatal(err)
+	}
+	a.now = a.now.Add(time.Minute)
+	a.look()
+	if told := a.Told(); !strings.Contains(told, "InvalidAccessKeyId") {
+		t.Errorf("the event is %q", told)
+	}
+}

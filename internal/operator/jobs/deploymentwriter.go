@@ -21,16 +21,28 @@ func ApplyDeployment(ctx context.Context, w *kube.Writer, c resources.Cluster, w
 	}
 	wanted = wanted.DeepCopy()
 	wanted.Spec.Template.Spec.SecurityContext = ids.Security(nil)
-	if live != nil {
-		applied, err := resources.Applied(wanted)
-		if err != nil {
-			return err
-		}
-		if holds, err := resources.IsApplied(live, applied); holds || err != nil {
-			return err
+	if live != nil && DeploymentRefusal(live) == "" {
+		limited := wanted.DeepCopy()
+		kube.KeepRequiredLimits(&limited.Spec.Template, &live.Spec.Template)
+		if isApplied(live, wanted) || isApplied(live, limited) {
+			return nil
 		}
 	}
+	kube.AddRequiredLimits(ctx, w.Client, wanted, &wanted.Spec.Template, nil)
+	if live != nil && isApplied(live, wanted) {
+		return nil
+	}
 	return w.Apply(ctx, c, wanted)
+}
+
+// isApplied reports false after an error, which the next apply returns.
+func isApplied(live, wanted *appsv1.Deployment) bool {
+	applied, err := resources.Applied(wanted)
+	if err != nil {
+		return false
+	}
+	holds, err := resources.IsApplied(live, applied)
+	return holds && err == nil
 }
 
 // RemoveDeployment ends the archiver of a cluster, which stores what it still has, or a mirror that another one is to follow. Nobody waits for its pod, which may

@@ -3,6 +3,7 @@ package kube
 import (
 	"context"
 	"regexp"
+	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -62,6 +63,16 @@ func AddRequiredLimits(ctx context.Context, api client.Writer, controller client
 			if !has {
 				limit = fallbackLimits[name]
 			}
+			addLimit(template.Spec.InitContainers, name, limit)
+			addLimit(template.Spec.Containers, name, limit)
+		}
+	}
+}
+
+// KeepRequiredLimits adds the limits that [AddRequiredLimits] would have given to a live template, without a dry run.
+func KeepRequiredLimits(template, live *corev1.PodTemplateSpec) {
+	for name, limit := range fallbackLimits {
+		if slices.ContainsFunc(live.Spec.Containers, func(c corev1.Container) bool { _, has := c.Resources.Limits[name]; return has }) {
 			addLimit(template.Spec.InitContainers, name, limit)
 			addLimit(template.Spec.Containers, name, limit)
 		}

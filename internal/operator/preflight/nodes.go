@@ -21,6 +21,9 @@ const nodePageSize = 20
 // nodes checks that a node accepts a pod, among those that its volumes and its node affinity allow. If no such node exists, an autoscaler may add
 // one, unless the volumes are on a single node.
 func (c Check) nodes(ctx context.Context, pod *corev1.Pod) string {
+	if c.anyNode {
+		return ""
+	}
 	volumes, selector := c.volumeAffinities(ctx, pod)
 	if len(volumes) == 0 && len(pod.Spec.NodeSelector) == 0 && (pod.Spec.Affinity == nil || pod.Spec.Affinity.NodeAffinity == nil) {
 		return ""

@@ -8,7 +8,9 @@ package preflight
 import (
 	"cmp"
 	"context"
+	"regexp"
 	"slices"
+	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
@@ -30,18 +32,24 @@ type Check struct {
 	Reader  *kube.Reader
 	API     client.Writer
 	Cluster resources.Cluster
+
+	anyNode bool
 }
 
 // Restart checks the pod that would replace the pod of one member.
 func (c Check) Restart(ctx context.Context, next state.Successor) string {
 	set, current := &appsv1.StatefulSet{}, corev1.Pod{}
-	if c.isSkipped() || !c.read(ctx, next.Member, set) || !c.read(ctx, naming.PodName(next.Member), &current) {
+	if c.isSkipped() || !c.read(ctx, next.Member, set) {
 		return ""
+	}
+	var stopping []corev1.Pod
+	if c.anyNode = next.AnyNode; c.read(ctx, naming.PodName(next.Member), &current) {
+		stopping = append(stopping, current)
 	}
 	if next.FromSpec {
 		set.Spec.Template = c.Cluster.FitTo(set).StatefulSet(resources.Member{Name: next.Member, Start: state.StartSealed}).Spec.Template
 	}
-	return c.members(ctx, []corev1.Pod{current}, []appsv1.StatefulSet{*set})
+	return c.members(ctx, stopping, []appsv1.StatefulSet{*set})
 }
 
 // Stop checks the pods that are needed after all members have stopped: the Jobs' pods, which can run one at a time, and then the
@@ -101,8 +109,22 @@ func (c Check) job(ctx context.Context, stopping []corev1.Pod, job *batchv1.Job)
 	if job.UID != "" {
 		pod.OwnerReferences = ownedBy(job, "batch/v1", "Job")
 	}
-	return c.pods(ctx, stopping, pod)
+	cause := c.pods(ctx, stopping, pod)
+	if cause == "" {
+		return ""
+	}
+	// The Job does not exist, so a webhook that reads a pod's owner fails. Another policy may require an owner.
+	pod.OwnerReferences = nil
+	switch ownerless := c.pods(ctx, stopping, pod); {
+	case !aboutOwner.MatchString(ownerless):
+		return ownerless
+	case strings.Contains(cause, "not found") && cause != ownerless:
+		return ""
+	}
+	return cause
 }
+
+var aboutOwner = regexp.MustCompile(`(?i)owner|naked|bare pod|standalone|controller`)
 
 // pods checks pods that run at the same time, after others have stopped.
 func (c Check) pods(ctx context.Context, stopping []corev1.Pod, pods ...*corev1.Pod) string {

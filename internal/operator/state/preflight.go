@@ -7,6 +7,8 @@ type Successor struct {
 	Member string
 	// FromSpec reports whether it is built from the spec, because the member's StatefulSet has not been updated yet.
 	FromSpec bool
+	// AnyNode skips the check of the nodes, because the member stays on its node or gets new volumes.
+	AnyNode bool
 }
 
 // PreflightOverride ends every message of a failed preflight check.

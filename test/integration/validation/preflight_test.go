@@ -4,20 +4,25 @@ package validation
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"strings"
 	"testing"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
+	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/archiver"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/preflight"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
@@ -215,4 +220,36 @@ func TestAddRequiredLimits(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestPreflight_IgnoresAMissingOwner(t *testing.T) {
+	c, set := newMember(t)
+	job := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: c.Namespace, Name: "fill"}}
+	job.Spec.Template.Spec = corev1.PodSpec{RestartPolicy: corev1.RestartPolicyNever, Containers: []corev1.Container{{Name: "agent", Image: "any"}}}
+	check := preflight.Check{Reader: &kube.Reader{Live: api()}, API: api(), Cluster: c}
+	addManifest(t, c.Namespace, strings.NewReplacer(`"false"`, `"!has(object.metadata.ownerReferences)"`, "pods need a cost center", "owner not found").Replace(policyManifest))
+	addManifest(t, c.Namespace, bindingManifest)
+	awaitResult(t, "owner not found", func() string { return check.Restart(t.Context(), state.Successor{Member: set.Name}) })
+	result := func() string { return check.Stop(t.Context(), nil, []*batchv1.Job{job}) }
+	awaitResult(t, "", result)
+	addManifest(t, c.Namespace, fmt.Sprintf(quotaManifest, "limits.memory: 1Gi", "limits.memory: 0"))
+	awaitResult(t, "must specify limits.memory", result)
+}
+
+func TestApplyDeployment_AddsRequiredLimits(t *testing.T) {
+	c, _ := newMember(t)
+	c.Spec.Backup = &v1alpha1.BackupSpec{
+		Store: v1alpha1.BackupStore{Volume: &v1alpha1.VolumeStore{ClaimName: "backups"}}, Continuous: &v1alpha1.ContinuousBackup{SegmentSize: c.Spec.Storage.Size},
+	}
+	addManifest(t, c.Namespace, fmt.Sprintf(quotaManifest, "limits.cpu: 9", "limits.cpu: 0"))
+	awaitResult(t, "cpu 1", func() string {
+		live := &appsv1.Deployment{}
+		err := errors.Join(
+			jobs.Agents{Image: "any"}.ApplyStep(&kube.Writer{Client: api(), Live: api()}, c, archiver.Deployment, nil)(t.Context()),
+			api().Get(t.Context(), client.ObjectKey{Namespace: c.Namespace, Name: "demo-archiver"}, live))
+		if err != nil {
+			return err.Error()
+		}
+		return fmt.Sprintf("cpu %s", live.Spec.Template.Spec.Containers[0].Resources.Limits.Cpu())
+	})
 }

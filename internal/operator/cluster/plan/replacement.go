@@ -21,7 +21,7 @@ type Replacement struct {
 func Replacements(v *state.View) []Replacement {
 	all, voluntary := dueReplacements(v)
 	started := len(all) == len(voluntary) && len(v.Etcd.List.Members) > v.Cluster.Spec.Size
-	if len(voluntary) == 0 || started || v.Waits(replacementOperation(v)) == "" {
+	if len(voluntary) == 0 || started || v.Waits(replacementOperation(v)) == "" && !specIsRejected(v) {
 		return all
 	}
 	return slices.DeleteFunc(all, func(r Replacement) bool { return isVoluntary(v, r.member) })

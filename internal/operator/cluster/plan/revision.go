@@ -27,7 +27,7 @@ func revisionOf(v *state.View, m *state.MemberView) *state.MemberView {
 // joinsAtCurrentRevision reports whether new members get the revision of the others, because the rolling update waits. In
 // a migration, the source's members are the ones that serve, and a new member is how a corrected spec is tried.
 func joinsAtCurrentRevision(v *state.View) bool {
-	return v.Waits(operation.RollingUpdate) != "" && !v.Migrating()
+	return (v.Waits(operation.RollingUpdate) != "" || specIsRejected(v)) && !v.Migrating()
 }
 
 // representative returns the member whose revision is the safest for one that has no StatefulSet, or nil if none has the

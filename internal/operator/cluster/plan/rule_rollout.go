@@ -94,9 +94,14 @@ func Restarting(v *state.View, m *state.MemberView) bool {
 // voter can be spared, the number of members is seen to first.
 func nextOutdated(v *state.View, p *Plan, pending []*state.MemberView, step func(*state.View, *Plan, *state.MemberView) bool) bool {
 	for _, m := range pending {
-		if sparable(v, m) && mayRestart(v, m) && !spreadsBadTemplate(v, m) && !returnsWithOtherMinor(v, m) && !suffersDataLoss(v, m) && step(v, p, m) {
+		if sparable(v, m) && mayRestart(v, m) && !spreadsBadTemplate(v, m) && !returnsWithOtherMinor(v, m) && !suffersDataLoss(v, m) &&
+			!keepsRevision(v, p, m) && step(v, p, m) {
 			return true
 		}
+	}
+	if p.Blocked.Reason == v1alpha1.ReasonRestartBlocked {
+		p.Progress = Progress{}
+		return false
 	}
 	next := slices.MinFunc(pending, func(a, b *state.MemberView) int { return cmp.Compare(turn(a), turn(b)) })
 	if i := slices.IndexFunc(pending, func(m *state.MemberView) bool { return mayStartAbandonedMinor(v, m) }); i >= 0 {
