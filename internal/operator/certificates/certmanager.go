@@ -1,14 +1,18 @@
 package certificates
 
 import (
+	"crypto/x509"
 	"slices"
+	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/pki"
 )
 
 // CertManagerCertificate is the kind of objects by which cert-manager is asked for certificates
@@ -31,10 +35,29 @@ func withSources(c resources.Cluster, plane state.PlaneName, certificates ...Cer
 	}
 	if c.TLS().Issuer(plane) != nil {
 		for i := range certificates {
-			certificates[i].From = certificates[i].Secret + "-issued"
+			// Issuers such as Vault refuse a certificate that would outlive their CA.
+			certificates[i].From, certificates[i].Request.Reserve = certificates[i].Secret+"-issued", 0
 		}
 	}
 	return certificates
+}
+
+// keepReserves keeps the long lifetime of the certificates that cert-manager has issued with it, while their CAs allow that.
+func (p *Plane) keepReserves(secrets map[string]*corev1.Secret) []Certificate {
+	life, reserve := lifetime(p.cluster)
+	wanted := slices.Clone(p.wanted)
+	for i := range wanted {
+		issued := secrets[wanted[i].From]
+		if issued == nil {
+			continue
+		}
+		chain, err := pki.ParseBundle(slices.Concat(issued.Data[naming.KeyCertificate], []byte("\n"), issued.Data[naming.KeyAuthority]))
+		endsEarly := func(ca *x509.Certificate) bool { return ca.NotAfter.Before(p.now.Add(2*life + reserve)) }
+		if err == nil && (pki.Span(chain[0])-life-reserve).Abs() < 24*time.Hour && !slices.ContainsFunc(chain[1:], endsEarly) {
+			wanted[i].Request.Reserve = reserve
+		}
+	}
+	return wanted
 }
 
 // Requests are the objects that ask cert-manager for certificates of a plane; none if another source is asked for.

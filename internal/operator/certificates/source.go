@@ -159,7 +159,7 @@ func (p *Plane) compareRequests(found Found) error {
 			existing[found.Requests[i].GetName()] = &found.Requests[i]
 		}
 	}
-	for _, request := range Requests(p.cluster, p.Name, p.wanted) {
+	for _, request := range Requests(p.cluster, p.Name, p.keepReserves(found.Secrets)) {
 		current, err := isCurrent(existing[request.GetName()], request)
 		if err != nil {
 			return err
