@@ -25,6 +25,7 @@ func ObservePod(pod *corev1.Pod) state.Pod {
 		RestartHash: pod.Annotations[naming.AnnotationRestartHash],
 		Problem:     PodProblem(pod),
 		Resizing:    resizing(pod),
+		Proxy:       peerProxy(pod),
 		MemorySize:  resources.MemorySizeOf(pod),
 	}
 	observed.Start, observed.StartFixed = resources.PodStart(pod)
@@ -158,8 +159,7 @@ func containerProblem(pod *corev1.Pod, status *corev1.ContainerStatus) state.Pro
 	}
 	if status.State.Running == nil && ended != nil && (status.RestartCount > 0 || ended.ExitCode != 0) {
 		if diskFull(ended.Message) {
-			return state.Problem{Reason: v1alpha1.ReasonDiskFull, Message: fmt.Sprintf("pod %s: etcd exited because its volume is full: increase spec.storage.size, or spec.storage.wal.size for a separate WAL volume. "+
-				`If it cannot be expanded, also set max-wals: "1" and snapshot-count: "10" in spec.config until the members have been replaced`, pod.Name)}
+			return state.Problem{Reason: v1alpha1.ReasonDiskFull, Message: fmt.Sprintf("pod %s: etcd exited because its volume is full: increase spec.storage.size, or spec.storage.wal.size for a separate WAL volume", pod.Name)}
 		}
 		if unknownSetting(ended.Message) {
 			return state.Problem{Reason: v1alpha1.ReasonImageVersionDiffers, Message: fmt.Sprintf(

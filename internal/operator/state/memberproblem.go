@@ -11,6 +11,19 @@ import (
 // memberProblem says why a member is not healthy, or nothing if it is.
 func (v *View) memberProblem(m *MemberView) Problem {
 	s := m.Status
+	if m.Pod.Proxy != "" && s.LeaderID == "" && len(v.ClusterMembers) > 1 && !m.Pod.Ready && !m.Node.Gone && v.UnhealthyFor(m) >= proxyGracePeriod &&
+		(m.Pod.Running || m.Pod.Problem.Reason == v1alpha1.ReasonCrashLooping && !v.HasRun(m)) {
+		return Problem{v1alpha1.ReasonContainerConfigError, m.Pod.Proxy}
+	}
+	return v.statusProblem(m)
+}
+
+// proxyGracePeriod is how long a member may take to find a leader before its proxy is reported.
+const proxyGracePeriod = 30 * time.Second
+
+// statusProblem returns the problem that follows from a member's response, or from the lack of one.
+func (v *View) statusProblem(m *MemberView) Problem {
+	s := m.Status
 	if !s.Answered {
 		return v.absenceProblem(m)
 	}

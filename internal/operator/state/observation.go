@@ -317,6 +317,8 @@ type Pod struct {
 	// Resizing is what its last change of CPU and memory in place waits for; empty if there is none. One that the node puts off
 	// until it has more is not waited for.
 	Resizing string
+	// Proxy describes a proxy through which etcd connects to its peers.
+	Proxy string
 	// Created is when it was made.
 	Created time.Time
 	// Running is whether its etcd process runs, and RunningSince when it was started.
