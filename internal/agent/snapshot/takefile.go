@@ -1,22 +1,18 @@
 package snapshot
 
 import (
-	"bufio"
 	"cmp"
-	"compress/flate"
-	"compress/gzip"
 	"context"
-	"encoding/binary"
 	"errors"
 	"fmt"
 	"io"
 	"os"
 	"path"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
-	"github.com/klauspost/compress/zstd"
 	"go.etcd.io/bbolt"
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.uber.org/zap"
@@ -111,6 +107,9 @@ func fetchSnapshot(ctx context.Context, s objectstore.Store, name, to string) (w
 	download := &download{ctx: ctx, store: s, object: name}
 	defer download.close()
 	plain, err := unpack(download)
+	if err == nil {
+		plain, err = untar(plain)
+	}
 	if err != nil {
 		return false, download.firstError(fmt.Errorf("%w: %w", ErrFile, err))
 	}
@@ -140,43 +139,6 @@ const checksumSize = 32
 
 // importing is what needs room on the disk of a node.
 const importing = "the import of the file"
-
-// gzipMagic, zstdMagic and zipMagic are the first bytes of files that gzip, zstd and zip have compressed.
-const gzipMagic, zstdMagic, zipMagic = "\x1f\x8b", "\x28\xb5\x2f\xfd", "PK\x03\x04"
-
-// unpack reads what is compressed by gzip, zstd or zip, or is not.
-func unpack(from io.Reader) (io.Reader, error) {
-	buffered := bufio.NewReader(from)
-	begins, err := buffered.Peek(4)
-	if err != nil && !errors.Is(err, io.EOF) {
-		return nil, err
-	}
-	switch {
-	case strings.HasPrefix(string(begins), gzipMagic):
-		return gzip.NewReader(buffered)
-	case string(begins) == zstdMagic:
-		return zstd.NewReader(buffered, zstd.WithDecoderConcurrency(1))
-	case string(begins) == zipMagic:
-		return unzip(buffered)
-	}
-	return buffered, nil
-}
-
-// unzip reads the first file of a zip archive: K3s and RKE2 compress each snapshot to one. The file follows upon a header of 30 bytes, its name and an
-// extra field (https://pkware.cachefly.net/webdocs/casestudies/APPNOTE.TXT, 4.3.7).
-func unzip(from *bufio.Reader) (io.Reader, error) {
-	header := make([]byte, 30)
-	if _, err := io.ReadFull(from, header); err != nil {
-		return nil, err
-	}
-	number := func(at int) int { return int(binary.LittleEndian.Uint16(header[at:])) }
-	const encrypted, deflated = 1, 8
-	if number(6)&encrypted != 0 || number(8) != deflated {
-		return nil, errors.New("it is a zip archive whose first entry is encrypted, a directory, or compressed with an unsupported method: unpack it, or compress the snapshot with gzip")
-	}
-	_, err := from.Discard(number(26) + number(28))
-	return flate.NewReader(from), err
-}
 
 // checkDatabase refuses what is no database of etcd, or was made of another version than is said. If it is not known to be whole, it is looked through.
 func checkDatabase(file, version string, whole bool) error {
@@ -209,11 +171,19 @@ func checkDatabase(file, version string, whole bool) error {
 			return fmt.Errorf("%w: it is not an etcd snapshot", ErrFile)
 		}
 		// The version of the whole cluster, as 3.5.0: its minor.
-		if ran := string(cluster.Get([]byte("clusterVersion"))); ran != "" && minorOf(ran) != minorOf(version) {
+		if ran := string(cluster.Get([]byte("clusterVersion"))); ran != "" && readerOf(ran) != readerOf(version) {
 			return fmt.Errorf("%w: it was taken from etcd %s instead of %s: create another EtcdBackup with the correct spec.snapshot.version", ErrFile, minorOf(ran), version)
 		}
 		return nil
 	})
+}
+
+// readerOf returns the minor that imports the data of a version.
+func readerOf(version string) string {
+	if minor := minorOf(version); !slices.Contains([]string{"3.0", "3.1", "3.2", "3.3", "3.4"}, minor) {
+		return minor
+	}
+	return "3.5"
 }
 
 // minorOf is 3.5 of 3.5.21.

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/Masterminds/semver/v3"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/validation"
 	"k8s.io/utils/ptr"
@@ -16,6 +17,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -198,6 +200,7 @@ func (b Backup) Agent(kind task.Kind) jobs.Agent {
 
 // etcdImage is an image with an etcd version for its agents: that of the cluster, unless their spec names a repository.
 func (b Backup) etcdImage(version string) string {
+	version = readerVersion(version)
 	c, named := b.Cluster.EtcdCluster, ptr.Deref(b.Spec.Agent, v1alpha1.AgentSpec{}).Repository
 	if c != nil && c.Spec.Backup != nil && b.Spec.Agent == nil {
 		named = ptr.Deref(c.Spec.Backup.Agent, v1alpha1.AgentSpec{}).Repository
@@ -207,6 +210,16 @@ func (b Backup) etcdImage(version string) string {
 		image = b.Cluster.Names().ImageOf(version)
 	}
 	return naming.Mirrored(b.Agents.Registry, image)
+}
+
+// readerVersion returns a version with an official image that reads the data of another. Images before 3.5 have no etcdutl,
+// and a distribution's version, such as 3.5.21-k3s1, has no image.
+func readerVersion(written string) string {
+	version, err := semver.NewVersion(written)
+	if err != nil || version.Minor() >= 5 && version.Prerelease()+version.Metadata() == "" {
+		return written
+	}
+	return cmp.Or(state.LatestPatches[max(version.Minor(), 5)], version).String()
 }
 
 // addBackupInputs adds what an agent needs that makes a backup.
