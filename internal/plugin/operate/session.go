@@ -80,6 +80,9 @@ func (s *session) run(ctx context.Context, args []string, with cli.Streams) erro
 
 // openAsRoot makes a pod for a session. pods are those of the members.
 func openAsRoot(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdCluster, member string, pods []corev1.Pod) (*session, error) {
+	if member != "" && len(endpointsOf(cluster, member)) == 0 {
+		return nil, fmt.Errorf("EtcdCluster %s/%s has no endpoint for member %s yet; retry when it is a voter", cluster.Namespace, cluster.Name, member)
+	}
 	ids, err := operatorkube.DetectPodIDs(ctx, k.Client, cluster.Namespace)
 	if err != nil {
 		return nil, err
@@ -102,7 +105,8 @@ func openAsRoot(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdCluste
 	defer cancel()
 	pod, container, err := k.PodOf(starting, job, func(s *corev1.ContainerStatus) bool { return s.State.Running != nil || s.State.Terminated != nil })
 	if err == nil && container.State.Terminated != nil {
-		err = fmt.Errorf("etcdctl cannot connect to EtcdCluster %s/%s as root: %s", cluster.Namespace, cluster.Name, problemOf(container.State.Terminated.Message))
+		err = fmt.Errorf("etcdctl cannot connect to EtcdCluster %s/%s as root: %s", cluster.Namespace, cluster.Name,
+			cmp.Or(problemOf(container.State.Terminated.Message), fmt.Sprint("exit code ", container.State.Terminated.ExitCode)))
 	}
 	if err != nil {
 		remove()
@@ -111,16 +115,18 @@ func openAsRoot(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdCluste
 	return &session{Client: k, pod: pod.Name, container: container.Name, close: remove}, nil
 }
 
+// endpointsOf returns the client URL of a member, or of all members if it is empty.
+func endpointsOf(cluster *v1alpha1.EtcdCluster, member string) []string {
+	all := cluster.Status.Endpoints[min(1, len(cluster.Status.Endpoints)):] // The first one is the Service's.
+	return slices.DeleteFunc(slices.Clone(all), func(url string) bool {
+		return member != "" && !strings.Contains(url, "://"+naming.PodName(member)+".") && !naming.Of(cluster).IsServiceURL(member, url)
+	})
+}
+
 // sessionJob is a pod that does nothing but wait, until etcdctl is run in it. All that is secret it gets from Secrets by name.
 func sessionJob(cluster *v1alpha1.EtcdCluster, member string) *batchv1.Job {
 	built := naming.Of(cluster)
-	endpoints := cluster.Status.Endpoints[min(1, len(cluster.Status.Endpoints)):] // The first one is that of the Service.
-	for _, endpoint := range endpoints {
-		if strings.Contains(endpoint, "://"+naming.PodName(member)+".") {
-			endpoints = []string{endpoint}
-			break
-		}
-	}
+	endpoints := endpointsOf(cluster, member)
 	root := built.RootPassword()
 	agent := ptr.Deref(ptr.Deref(cluster.Spec.Backup, v1alpha1.BackupSpec{}).Agent, v1alpha1.AgentSpec{})
 	container := corev1.Container{
@@ -169,7 +175,7 @@ func (s *session) ask(ctx context.Context, args ...string) (string, error) {
 	var out, problems bytes.Buffer
 	err := s.run(ctx, args, cli.Streams{Out: &out, Err: &problems})
 	if cli.ExitCode(err) > 0 {
-		return "", fmt.Errorf("etcdctl %s in pod %s/%s: %s", args[0], s.Namespace, s.pod, problemOf(problems.String()))
+		return "", fmt.Errorf("etcdctl %s in pod %s/%s: %s", args[0], s.Namespace, s.pod, cmp.Or(problemOf(problems.String()), err.Error()))
 	}
 	return out.String(), err
 }
