@@ -17,6 +17,7 @@ type Deleted struct {
 	LastRevision  int64     `json:"lastRevision,omitempty"`
 	Namespace     string    `json:"namespace,omitempty"`
 	Prefix        string    `json:"prefix,omitempty"`
+	Intended      []string  `json:"intended,omitempty"`
 }
 
 // HasPeriod reports whether a period is selected, by times or by revisions.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
@@ -21,11 +22,11 @@ const (
 // burst has requested deletions that began in quick succession.
 type burst []*deletion
 
-// bursts groups the deletions that have no cause and are not routine.
-func (l *deletionLog) bursts() (bursts []burst) {
+// bursts groups the deletions that have no cause and are not routine. With a namespace, it ignores those that do not affect it.
+func (l *deletionLog) bursts(namespace string) (bursts []burst) {
 	var last *deletion
 	for _, d := range l.all {
-		if d.cause != nil || d.isRoutine() || isTerminating(d.Object) {
+		if d.cause != nil || d.isRoutine() || isTerminating(d.Object) || !d.affects(namespace) {
 			continue
 		}
 		if last == nil || !d.when.follows(last.when) {
@@ -36,22 +37,21 @@ func (l *deletionLog) bursts() (bursts []burst) {
 	return bursts
 }
 
-// in returns the part of a burst that has deleted something in a namespace, with the cluster-scoped objects of the same burst.
-func (b burst) in(namespace string) burst {
-	affects := func(d *deletion) bool {
-		return slices.ContainsFunc(withEffects(d), func(effect *deletion) bool { return effect.namespace() == namespace })
-	}
-	switch {
-	case namespace == "":
-		return b
-	case !slices.ContainsFunc(b, affects):
-		return nil
-	}
-	return slices.DeleteFunc(slices.Clone(b), func(d *deletion) bool { return d.namespace() != "" && !affects(d) })
+// affects reports whether a deletion has deleted something in a namespace. Every deletion affects the empty one.
+func (d *deletion) affects(namespace string) bool {
+	return namespace == "" || slices.ContainsFunc(withEffects(d), func(effect *deletion) bool { return effect.namespace() == namespace })
 }
 
-// flag selects the burst in kubectl etcd undelete.
-func (b burst) flag() string { return fmt.Sprintf("--burst %d-%d", b[0].began, b[len(b)-1].began) }
+// arguments select the burst in kubectl etcd undelete. With a namespace, a cluster-scoped object returns only by name.
+func (b burst) arguments(namespace string) string {
+	arguments := []string{fmt.Sprintf("--burst %d-%d", b[0].began, b[len(b)-1].began)}
+	for _, d := range b {
+		if namespace != "" && d.namespace() == "" && d.returned == 0 {
+			arguments = append(arguments, argumentFor(d.stored))
+		}
+	}
+	return strings.Join(arguments, " ")
+}
 
 // isIn reports whether a deletion may have begun in the selected period.
 func (d *deletion) isIn(selected task.Deleted) bool {
@@ -84,10 +84,10 @@ func (s Sources) Bursts(ctx context.Context, selected task.Deleted) (Answer, err
 			answer.Gaps = append(answer.Gaps, gap)
 		}
 	}
-	for _, b := range log.bursts() {
-		if b = b.in(selected.Namespace); slices.ContainsFunc(withEffects(b...), func(d *deletion) bool { return d.isIn(selected) }) {
+	for _, b := range log.bursts(selected.Namespace) {
+		if slices.ContainsFunc(withEffects(b...), func(d *deletion) bool { return d.isIn(selected) }) {
 			summary := log.summarize(b, selected.Namespace)
-			summary.Undo = advice.format("undelete", b.flag(), selected.Namespace)
+			summary.Undo = advice.format("undelete", b.arguments(selected.Namespace), selected.Namespace)
 			answer.Bursts = append(answer.Bursts, summary)
 		}
 	}

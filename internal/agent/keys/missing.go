@@ -75,11 +75,12 @@ func (u *undeletion) nameOthers() {
 	}
 	from, until := u.start().Add(-shortly), u.end().Add(burstGap)
 	near := func(d *deletion) bool { return !d.when.latest.Before(from) && !d.when.earliest.After(until) }
-	for _, b := range u.bursts() {
+	for _, b := range u.bursts("") {
+		b = slices.DeleteFunc(b, func(d *deletion) bool { return !roots[d] && !near(d) }) // In a busy control plane, a burst never ends.
 		same := slices.ContainsFunc(b, func(d *deletion) bool { return roots[d] })
-		if names := u.missing(withEffects(b...), namespaces, same); len(names) > 0 && (same || slices.ContainsFunc(b, near)) {
+		if names := u.missing(withEffects(b...), namespaces, same); len(names) > 0 {
 			u.plan.Warnings = append(u.plan.Warnings, fmt.Sprintf("also deleted at %s, and not restored unless you run %q: %s",
-				b[0].when, u.advice.format("undelete", b.flag(), ""), strings.Join(names, ", ")))
+				b[0].when, u.advice.format("undelete", b.arguments(""), ""), strings.Join(names, ", ")))
 		}
 	}
 	for _, d := range u.all {

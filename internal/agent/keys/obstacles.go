@@ -115,7 +115,7 @@ func (u *undeletion) isReinstalled(s stored) bool {
 }
 
 // checkCleanups refuses an undelete after which a controller could delete data. Any restored object may be what a controller lacks to run its
-// finalizer, and nothing shows which controller that is. Deletions that were stuck long before the selected ones do not depend on them.
+// finalizer, and nothing shows which controller that is.
 func (u *undeletion) checkCleanups() error {
 	var names []string
 	var volume string
@@ -130,7 +130,7 @@ func (u *undeletion) checkCleanups() error {
 		if released := volumeOf(live.Object).Status.LastPhaseTransitionTime; released != nil && isReclaimed(live.Object) {
 			began = released.Time
 		}
-		if !u.members[path].exists() && !began.IsZero() && began.Before(start.Add(-lookBack)) {
+		if slices.Contains(u.intended, qualifiedName(live.stored)) || u.isUnrelated(live.stored, began, start) {
 			continue
 		}
 		if isReclaimed(live.Object) {
@@ -143,13 +143,23 @@ func (u *undeletion) checkCleanups() error {
 	case len(u.returning) == 0:
 	case len(names) > 0:
 		return fmt.Errorf("%w: a restored controller could run the finalizer of %s, and delete external data. "+
-			"To cancel that deletion too, add these names to the command, or --since %s. If it is intended, wait until it has ended",
-			ErrRefused, listed(names, 3), human.Time(since))
+			"To cancel that deletion too, add these names to the command, or --since %s. If it is intended, add --intended %s",
+			ErrRefused, listed(names, 3), human.Time(since), strings.Join(names[:min(len(names), 3)], ","))
 	case volume != "":
-		return fmt.Errorf("%w: a restored controller could delete the data of persistentvolume/%[2]s, which has lost its PVC. To keep the data, run in that control plane: "+
+		return fmt.Errorf("%w: a restored controller could delete the data of persistentvolume/%[2]s, which has lost its PVC. "+
+			"If that is intended, add --intended persistentvolumes/%[2]s. To keep the data, run in that control plane: "+
 			`kubectl patch persistentvolume %[2]s --patch '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'`, ErrRefused, volume)
 	}
 	return nil
+}
+
+// isUnrelated reports whether a pending deletion began long before the selected ones, or long after them in another namespace.
+func (u *undeletion) isUnrelated(s stored, began, start time.Time) bool {
+	if u.members[s.path].exists() || began.IsZero() {
+		return false
+	}
+	elsewhere := !slices.ContainsFunc(u.roots, func(d *deletion) bool { return d.affects(s.namespace()) })
+	return began.Before(start.Add(-lookBack)) || elsewhere && u.state == nil && !u.end().IsZero() && began.After(u.end().Add(lookBack))
 }
 
 // start returns a time that is not later than the first selected deletion.
@@ -166,8 +176,10 @@ func (u *undeletion) start() (start time.Time) {
 }
 
 // argumentFor names an object as kubectl etcd undelete accepts it, whatever --in is.
-func argumentFor(s stored) string {
-	return human.ShellQuote(strings.ReplaceAll(s.key.Resource()+"/"+s.key.Namespace+"/"+s.key.Name, "//", "/"))
+func argumentFor(s stored) string { return human.ShellQuote(qualifiedName(s)) }
+
+func qualifiedName(s stored) string {
+	return strings.ReplaceAll(s.key.Resource()+"/"+s.key.Namespace+"/"+s.key.Name, "//", "/")
 }
 
 func listed(names []string, limit int) string {

@@ -192,9 +192,9 @@ func (s *selection) choosePeriod(q request) {
 	if !q.HasPeriod() {
 		return
 	}
-	for _, b := range s.bursts() {
-		for _, d := range b.in(q.Namespace) {
-			if d.isIn(q.Deleted) {
+	for _, b := range s.bursts(q.Namespace) {
+		for _, d := range b {
+			if d.isIn(q.Deleted) && (q.Namespace == "" || d.namespace() != "") {
 				s.roots = append(s.roots, d)
 			}
 		}

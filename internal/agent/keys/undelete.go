@@ -21,6 +21,8 @@ type undeletion struct {
 	advice commands
 	// in is the namespace that the user assumes. Objects in others are named with theirs.
 	in string
+	// intended are the pending deletions that the user has acknowledged.
+	intended []string
 	// members are the selected objects as they were, and returning are those that will be written.
 	members, returning map[string]member
 	plan               Plan
@@ -65,7 +67,7 @@ func (r Restore) planUndelete(ctx context.Context, q request) (Plan, error) {
 }
 
 func (r Restore) selectObjects(ctx context.Context, q request, now present) (u *undeletion, err error) {
-	u = &undeletion{present: now, advice: r.commands(q), in: q.Namespace, members: map[string]member{}, returning: map[string]member{}}
+	u = &undeletion{present: now, advice: r.commands(q), in: q.Namespace, intended: q.Intended, members: map[string]member{}, returning: map[string]member{}}
 	if r.From != (task.Point{}) {
 		u.selection, err = r.selectAt(ctx, q, now, r.From)
 	} else {
@@ -125,10 +127,10 @@ func (s *selection) checkLatest(advice commands) error {
 		if root.key.Directory != kubeobject.Namespaces || root.returned == 0 {
 			continue
 		}
-		for _, b := range slices.Backward(s.bursts()) {
-			if b = b.in(root.key.Name); len(b) > 0 && b[0].began > root.returned && s.summarize(b, "").Missing > 0 {
+		for _, b := range slices.Backward(s.bursts(root.key.Name)) {
+			if b[0].began > root.returned && s.summarize(b, "").Missing > 0 {
 				return fmt.Errorf("%w: %s exists. To undo the deletion of objects in it at %s, run: %s. To undo its own deletion at %s, add --revision %d",
-					ErrRefused, root, b[0].when, advice.format("undelete", b.flag(), root.key.Name), root.when, root.root().began-1)
+					ErrRefused, root, b[0].when, advice.format("undelete", b.arguments(root.key.Name), root.key.Name), root.when, root.root().began-1)
 			}
 		}
 	}
