@@ -22,8 +22,10 @@ auth:
     # -- Key of the password in that Secret.
     existingSecretPasswordKey: etcd-root-password
   client:
-    # -- Require mutual TLS from clients. Their certificate is in the Secret `<name>-client-tls`.
+    # -- Require TLS from clients. Their certificate and the CA are in the Secret `<name>-client-tls`.
     secureTransport: false
+    # -- With TLS, require a client certificate. Bitnami's default is `false`.
+    enableAuthentication: true
   peer:
     # -- (bool) Use mutual TLS between members.
     # @default -- `true`; an `existingCluster` keeps its setting

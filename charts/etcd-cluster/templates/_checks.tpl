@@ -7,7 +7,7 @@
     "affinity" "topologySpreadConstraints" "priorityClassName" "spec" "requireOperator" "clusterDomain"))
   (list "auth." $values.auth (list "rbac" "client" "peer"))
   (list "auth.rbac." $values.auth.rbac (list "create" "enabled" "rootPassword" "existingSecret" "existingSecretPasswordKey"))
-  (list "auth.client." $values.auth.client (list "secureTransport"))
+  (list "auth.client." $values.auth.client (list "secureTransport" "enableAuthentication"))
   (list "auth.peer." $values.auth.peer (list "secureTransport"))
   (list "persistence." $values.persistence (list "enabled" "size" "storageClass" "labels" "annotations"))
   (list "service." $values.service (list "type" "annotations" "port"))

@@ -35,6 +35,17 @@
 {{- $_ := set $auth "rootSecret" (dict "name" (include "etcd-cluster.fullname" .) "key" "etcd-root-password") }}
 {{- end }}
 {{- $tls := dict "client" (dict "mode" (ternary "Required" "Disabled" $values.auth.client.secureTransport)) }}
+{{- $annotations := dict }}
+{{- if and $values.auth.client.secureTransport (eq (toString $values.auth.client.enableAuthentication) "false") }}
+{{- /* Earlier versions of this chart ignored the value, so it opens a cluster only if it has been true before. */}}
+{{- $live := lookup "etcd.etcd.io/v1alpha1" "EtcdCluster" .Release.Namespace (include "etcd-cluster.name" .) }}
+{{- $client := dig "spec" "security" "tls" "client" dict $live }}
+{{- if or (ne (get $client "mode") "Required") (eq (get $client "clientCertificates") "Disabled") (dig "metadata" "annotations" "etcd-cluster/client-certificates" "" $live) }}
+{{- $_ := set $tls.client "clientCertificates" "Disabled" }}
+{{- end }}
+{{- else if $values.auth.client.secureTransport }}
+{{- $_ := set $annotations "etcd-cluster/client-certificates" "chosen" }}
+{{- end }}
 {{- $peerTLS := toString ($values.auth.peer).secureTransport }}
 {{- if or (has $peerTLS (list "true" "false")) (not $values.existingCluster) }}
 {{- $_ := set $tls "peer" (dict "mode" (ternary "Disabled" "Required" (eq $peerTLS "false"))) }}
@@ -69,7 +80,7 @@
   "repository" (and $global.imageRegistry (printf "%s/etcd-development/etcd" (trimSuffix "/" (toString $global.imageRegistry))))
   "config" (include "etcd-cluster.strings" $config | fromJson)
   "commonLabels" (include "etcd-cluster.strings" $values.commonLabels | fromJson))) }}
-{{- $object := dict "spec" (mergeOverwrite $spec $values.spec) }}
+{{- $object := dict "spec" (mergeOverwrite $spec $values.spec) "annotations" $annotations }}
 {{- if $values.existingCluster }}
 {{- include "etcd-cluster.takeOver" (list $object .) }}
 {{- end }}

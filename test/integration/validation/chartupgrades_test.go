@@ -1,0 +1,129 @@
+//go:build integration
+
+package validation
+
+import (
+	"maps"
+	"math/rand/v2"
+	"os"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+)
+
+// chartChoices are values of the cluster chart with the field that each sets. The first option is the initial state.
+var chartChoices = []struct {
+	field   string
+	options [][2]string
+}{
+	{"{.spec.size}", [][2]string{{"replicaCount=1", "1"}, {"", "3"}, {"replicaCount=5", "5"}}},
+	{"{.spec.security.auth.mode}", [][2]string{{"auth.rbac.create=false", "Disabled"}, {"", "Enabled"}}},
+	{"{.spec.storage.size}", [][2]string{{"persistence.size=1Gi", "1Gi"}, {"", "8Gi"}, {"spec.storage.size=2Gi", "2Gi"}}},
+	{"{.spec.config.auto-compaction-retention}", [][2]string{{"autoCompactionRetention=1h", "1h"}, {"", ""}, {"autoCompactionRetention=2h", "2h"}}},
+	{"{.spec.podTemplate.metadata.labels.team}", [][2]string{{"", ""}, {"podLabels.team=a", "a"}, {"podLabels.team=b", "b"}}},
+	{"{.spec.podTemplate.spec.tolerations[*].key}", [][2]string{{"tolerations[0].key=a", "a"}, {"", ""}}},
+	{"{.spec.security.tls.client.mode}{.spec.security.tls.client.clientCertificates}", [][2]string{
+		{"", "Disabled"}, {"auth.client.secureTransport=true", "Required"},
+		{"auth.client.secureTransport=true,auth.client.enableAuthentication=false", "RequiredDisabled"},
+	}},
+}
+
+// chartRelease is a release of the cluster chart whose cluster is called demo.
+type chartRelease struct {
+	*testing.T
+	namespace, fixed string
+}
+
+func (r chartRelease) run(program string, args ...string) (string, error) {
+	return ask(r.T, newName(), program, append(args, "--namespace", r.namespace)...) // The input defeats the cache.
+}
+
+func (r chartRelease) upgrade(chosen []int, more ...string) (string, error) {
+	args := []string{"upgrade", "demo", clusterChart, "--install", "--take-ownership", "--force-conflicts", "--history-max=0", "--set", r.fixed}
+	for i, choice := range chartChoices {
+		args = append(args, "--set="+choice.options[chosen[i]][0])
+	}
+	return r.run("helm", append(args, more...)...)
+}
+
+func (r chartRelease) expect(chosen []int) {
+	r.Helper()
+	fields, want := "jsonpath=", ""
+	for i, choice := range chartChoices {
+		fields, want = fields+choice.field+";", want+choice.options[chosen[i]][1]+";"
+	}
+	if got, err := r.run("kubectl", "get", "etcdcluster/demo", "--output", fields); got != want {
+		r.Fatalf("the cluster has %s, and the values say %s: %v", got, want, err)
+	}
+}
+
+// walk upgrades the release with random values, also after a failure, and rolls it back.
+func (r chartRelease) walk(random *rand.Rand, steps int) {
+	chosen, deployed := make([]int, len(chartChoices)), map[int][]int{}
+	for revision := 1; revision <= steps; revision++ {
+		var output string
+		var err error
+		switch kind := random.IntN(4); {
+		case revision == 3 || revision > 3 && kind == 0:
+			if output, err := r.upgrade(chosen, "--set", "version=mistyped"); err == nil {
+				r.Fatalf("a mistyped version was accepted: %s", output)
+			}
+			continue
+		case revision > 4 && kind == 1:
+			to := slices.Sorted(maps.Keys(deployed))[random.IntN(len(deployed))]
+			chosen = slices.Clone(deployed[to])
+			output, err = r.run("helm", "rollback", "demo", strconv.Itoa(to), "--force-conflicts", "--history-max=0")
+		default:
+			output, err = r.upgrade(chosen)
+		}
+		if err != nil {
+			r.Fatalf("revision %d with %v: %v: %s", revision, chosen, err, output)
+		}
+		r.expect(chosen)
+		deployed[revision] = slices.Clone(chosen)
+		for i, choice := range chartChoices {
+			chosen[i] = random.IntN(len(choice.options))
+		}
+	}
+}
+
+func TestClusterChart_MatchesItsValuesAfterEachSuccess(t *testing.T) {
+	seed, _ := strconv.ParseUint(os.Getenv("TEST_SEED"), 10, 64)
+	steps := 10
+	if os.Getenv("SWEEP") == "full" {
+		steps = 60
+	}
+	for _, fixed := range []string{"fullnameOverride=demo", "existingCluster=demo"} {
+		t.Run(fixed, func(t *testing.T) {
+			r := chartRelease{t, newName(), fixed}
+			kubectl(t, "create", "namespace", r.namespace)
+			if strings.HasPrefix(fixed, "existing") {
+				apply(t, `{apiVersion: etcd.etcd.io/v1alpha1, kind: EtcdCluster, metadata: {name: demo, namespace: `+r.namespace+`},
+					spec: {size: 1, storage: {size: 1Gi}, config: {auto-compaction-retention: 1h}, security: {tls: {client: {mode: Disabled}}},
+					podTemplate: {spec: {tolerations: [{key: a}]}}}}`)
+			}
+			r.walk(rand.New(rand.NewPCG(seed, 0)), steps)
+		})
+	}
+}
+
+func TestClusterChart_DoesNotOpenAnEarlierRelease(t *testing.T) {
+	r := chartRelease{t, newName(), "fullnameOverride=demo"}
+	kubectl(t, "create", "namespace", r.namespace)
+	mutual, open := []int{0, 0, 0, 0, 0, 0, 1}, []int{0, 0, 0, 0, 0, 0, 2}
+	if output, err := r.upgrade(mutual); err != nil {
+		t.Fatal(err, output)
+	}
+	kubectl(t, "annotate", "etcdcluster/demo", "--namespace", r.namespace, "etcd-cluster/client-certificates-")
+	for range 2 {
+		if output, err := r.upgrade(open); !strings.Contains(output, "Clients still need a certificate") {
+			t.Fatal(err, output)
+		}
+		r.expect(mutual)
+	}
+	if output, err := r.upgrade(open, "--set", "spec.security.tls.client.clientCertificates=Disabled"); err != nil {
+		t.Fatal(err, output)
+	}
+	r.expect(open)
+}
