@@ -121,11 +121,18 @@ type DeletedObjects struct {
 	LastRevision int64 `json:"lastRevision,omitempty"`
 
 	// Namespace is the default for objects, and the namespace in which the Helm release is stored. It also limits the period to the deletions
-	// in this namespace, and to the cluster-scoped objects that were deleted with them.
+	// in this namespace. Cluster-scoped objects then have to be named.
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
 	// +optional
 	Namespace string `json:"namespace,omitempty"`
+
+	// Intended names pending deletions that a restored controller may finish, as a refused restore lists them.
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=100
+	// +kubebuilder:validation:items:MaxLength=1024
+	// +optional
+	Intended []string `json:"intended,omitempty"`
 
 	// EtcdPrefix is the --etcd-prefix of the kube-apiserver, with the same default as for a single object.
 	// +kubebuilder:validation:MaxLength=1024

@@ -238,6 +238,8 @@ const (
 	ReasonLoginRefused = "LoginRefused"
 	// Authentication was enabled outside the operator. Set `spec.security.auth.mode` to `Enabled`.
 	ReasonAuthNotManaged = "AuthNotManaged"
+	// Clients need neither a certificate nor a password. Set `spec.security.auth.mode` to `Enabled`.
+	ReasonOpenToAllClients = "OpenToAllClients"
 	// The data has another root password than the one that the operator has generated. It stays until you supply a password.
 	ReasonRootPasswordUnknown = "RootPasswordUnknown"
 	// An object that the cluster needs already exists and has another owner. Use another cluster name, or delete the object if it

@@ -5,6 +5,7 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 // SecuritySpec configures TLS, authentication and the NetworkPolicy.
 //
 // +kubebuilder:validation:XValidation:rule=`!has(self.auth) || !has(self.auth.users) || self.auth.mode != 'Enabled' || self.tls.client.mode != 'Disabled' || self.auth.users.all(u, has(u.passwordSecret))`,messageExpression=`'users: %s have no passwordSecret and authenticate with certificates, which needs spec.security.tls.client.mode Permissive or Required'.format([self.auth.users.filter(u, !has(u.passwordSecret)).map(u, u.name)])`
+// +kubebuilder:validation:XValidation:rule=`!has(self.auth) || !has(self.auth.users) || self.auth.mode != 'Enabled' || !has(self.tls.client.clientCertificates) || self.tls.client.clientCertificates != 'Disabled' || self.auth.users.all(u, has(u.passwordSecret))`,message="every user in spec.security.auth.users needs a passwordSecret, because spec.security.tls.client.clientCertificates is Disabled"
 type SecuritySpec struct {
 	// TLS configures client TLS and peer TLS.
 	// +kubebuilder:default={}
@@ -86,6 +87,19 @@ const (
 	ClientTLSRequired ClientTLSMode = "Required"
 )
 
+// ClientCertificateMode controls whether TLS clients present a certificate.
+//
+// +kubebuilder:validation:Enum=Required;Disabled
+type ClientCertificateMode string
+
+// Modes of client certificates.
+const (
+	// ClientCertificatesRequired is mutual TLS.
+	ClientCertificatesRequired ClientCertificateMode = "Required"
+	// ClientCertificatesDisabled ignores client certificates.
+	ClientCertificatesDisabled ClientCertificateMode = "Disabled"
+)
+
 // ClientTLS configures TLS between clients and members.
 type ClientTLS struct {
 	// Mode is Required (mutual TLS), Disabled (plain TCP), or Permissive (both on the same port, to migrate the clients of a
@@ -93,6 +107,11 @@ type ClientTLS struct {
 	// +kubebuilder:default=Required
 	// +optional
 	Mode ClientTLSMode `json:"mode,omitempty"`
+
+	// ClientCertificates is Required (the default) or Disabled. With Disabled, TLS clients only verify the server, and log in with
+	// a password.
+	// +optional
+	ClientCertificates ClientCertificateMode `json:"clientCertificates,omitempty"`
 
 	// Source of the certificates. Defaults to a CA that the operator creates. It can be changed on a running cluster: the members
 	// trust both CAs during the change.

@@ -125,6 +125,24 @@ var _ = Describe("A migration by joining", Label("migration"), func() {
 		m.finish()
 	})
 
+	It("keeps the clients of a source with TLS and passwords", sweep, func() {
+		k := live.Connect(GinkgoTB())
+		at := k.StartSource(source.StatefulSet{
+			Namespace: k.Namespace, Version: live.EtcdVersion(), Replicas: 1, CA: source.NewCA(GinkgoTB()), NoClientCertificates: true,
+		})
+		enableAuth(k.Dial(at, at.PodURLs...), "secret")
+		k.Shell("kubectl create secret generic login --from-literal password=secret --namespace " + k.Namespace)
+		at.RootPassword = "secret"
+		etcd := k.Dial(at, at.PodURLs...)
+		Expect(etcd.Put(context.Background(), "from", "the source")).NotTo(BeNil())
+
+		k.Plugin("migrate statefulset/old --name demo --root-secret login --apply")
+		k.Plugin("migrate confirm demo --wait")
+		Expect(k.WaitSettled("demo", patience).Spec.Security.TLS.Client.ClientCertificates).To(Equal(v1alpha1.ClientCertificatesDisabled))
+		k.WaitWrites(etcd, patience)
+		Expect(k.Shell("kubectl etcd shell demo --namespace " + k.Namespace + " -- get from")).To(ContainSubstring("the source"))
+	})
+
 	// Its clients would lose their leases if other specs took the CPU.
 	It("replaces a Helm release with Bitnami's hooks and JWTs", Serial, sweep, func() {
 		k := live.Connect(GinkgoTB())

@@ -4404,6 +4404,14 @@ spec:
                         description: Client configures TLS between clients and members,
                           on port 2379.
                         properties:
+                          clientCertificates:
+                            description: |-
+                              ClientCertificates is Required (the default) or Disabled. With Disabled, TLS clients only verify the server, and log in with
+                              a password.
+                            enum:
+                            - Required
+                            - Disabled
+                            type: string
                           dnsNames:
                             description: DNSNames are additional names in the server
                               certificate, such as the name of a load balancer.
@@ -4656,6 +4664,9 @@ spec:
                     with certificates, which needs spec.security.tls.client.mode Permissive
                     or Required''.format([self.auth.users.filter(u,!has(u.passwordSecret)).map(u,u.name)])'
                   rule: '!has(self.auth)||!has(self.auth.users)||self.auth.mode!=''Enabled''||self.tls.client.mode!=''Disabled''||self.auth.users.all(u,has(u.passwordSecret))'
+                - message: every user in spec.security.auth.users needs a passwordSecret,
+                    because spec.security.tls.client.clientCertificates is Disabled
+                  rule: '!has(self.auth)||!has(self.auth.users)||self.auth.mode!=''Enabled''||!has(self.tls.client.clientCertificates)||self.tls.client.clientCertificates!=''Disabled''||self.auth.users.all(u,has(u.passwordSecret))'
               services:
                 default: {}
                 description: Services configures the client Service.

@@ -365,6 +365,15 @@ spec:
                         maxLength: 53
                         pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
                         type: string
+                      intended:
+                        description: Intended names pending deletions that a restored
+                          controller may finish, as a refused restore lists them.
+                        items:
+                          maxLength: 1024
+                          type: string
+                        maxItems: 100
+                        type: array
+                        x-kubernetes-list-type: atomic
                       lastRevision:
                         description: LastRevision is the end of the period as a revision.
                         format: int64
@@ -373,7 +382,7 @@ spec:
                       namespace:
                         description: |-
                           Namespace is the default for objects, and the namespace in which the Helm release is stored. It also limits the period to the deletions
-                          in this namespace, and to the cluster-scoped objects that were deleted with them.
+                          in this namespace. Cluster-scoped objects then have to be named.
                         maxLength: 63
                         pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                         type: string

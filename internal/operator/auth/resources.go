@@ -31,7 +31,7 @@ func AuthUserOf(c resources.Cluster, secret string) string {
 func ShutsOut(c resources.Cluster) state.Problem {
 	users, refuses := c.Spec.Security.Auth.Users, "with spec.security.auth.mode Enabled, etcd rejects clients that are not declared as users: declare "
 	named := slices.ContainsFunc(users, func(u v1alpha1.AuthUser) bool { return u.Name == naming.ClientName })
-	made := c.TLS().TalksTLS(state.PlaneClient) &&
+	made := c.TLS().TalksTLS(state.PlaneClient) && !c.TLS().IgnoresClientCertificates() &&
 		slices.ContainsFunc(certificates.Certificates(c, state.PlaneClient), func(made certificates.Certificate) bool { return made.Secret == c.Names().ClientSecret() })
 	switch {
 	case made && !named:

@@ -99,7 +99,7 @@ func taskObject(o v1alpha1.KubernetesObject) task.Object {
 func taskDeleted(d v1alpha1.DeletedObjects) *task.Deleted {
 	deleted := &task.Deleted{
 		HelmRelease: d.HelmRelease, FirstRevision: d.FirstRevision, LastRevision: d.LastRevision, Namespace: d.Namespace, Prefix: d.EtcdPrefix,
-		Since: ptr.Deref(d.Since, v1alpha1.Moment{}).Time, Until: ptr.Deref(d.Until, v1alpha1.Moment{}).Time,
+		Since: ptr.Deref(d.Since, v1alpha1.Moment{}).Time, Until: ptr.Deref(d.Until, v1alpha1.Moment{}).Time, Intended: d.Intended,
 	}
 	for _, o := range d.Objects {
 		deleted.Objects = append(deleted.Objects, taskObject(o))

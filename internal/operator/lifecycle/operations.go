@@ -61,7 +61,8 @@ func Requests(before, after *v1alpha1.EtcdCluster) (requests []Request) {
 	was.Storage.Retention = is.Storage.Retention // It only affects deletions.
 	add(operation.StorageMove, "spec.storage", was.Storage, is.Storage, "")
 	tlsWas, tlsIs := was.Security.TLS, is.Security.TLS
-	add(operation.TLSChange, "spec.security.tls", []any{tlsWas.Client.Mode, tlsWas.Peer}, []any{tlsIs.Client.Mode, tlsIs.Peer}, "")
+	add(operation.TLSChange, "spec.security.tls",
+		[]any{tlsWas.Client.Mode, tlsWas.Client.ClientCertificates, tlsWas.Peer}, []any{tlsIs.Client.Mode, tlsIs.Client.ClientCertificates, tlsIs.Peer}, "")
 	add(operation.CARotation, "spec.security.tls.client.source", tlsWas.Client.Source, tlsIs.Client.Source, "")
 	annotated := func(op operation.Operation, key string) {
 		if value := after.Annotations[key]; value != "" {

@@ -39,7 +39,8 @@ func Settings(c resources.Cluster, rootCertificate bool) state.MigrationSettings
 	return state.MigrationSettings{
 		PeerTLS: c.TLS().WantedPeers() == state.PeersTLS, SourceTLS: c.Spec.Migration.Source.TLSSecret != nil,
 		ServesTLS: c.TLS().TalksTLS(state.PlaneClient), ServesPlain: c.Spec.Security.TLS.Client.Mode != v1alpha1.ClientTLSRequired,
-		RootCertificate: rootCertificate, TokenMethod: c.Settings().TokenMethod(), TokenKeyGiven: c.Spec.Security.Auth.Tokens.SigningKey != nil,
+		RootCertificate: rootCertificate && !c.TLS().IgnoresClientCertificates(),
+		TokenMethod:     c.Settings().TokenMethod(), TokenKeyGiven: c.Spec.Security.Auth.Tokens.SigningKey != nil,
 		Quota: c.Settings().LargestDatabase(),
 	}
 }
@@ -125,13 +126,13 @@ func (r *Reader) clientTrust(ctx context.Context, c resources.Cluster, joiner Jo
 	switch {
 	case err != nil || trusted == nil || source.trusted == nil:
 		return "", err
-	case len(source.client.Certificate) == 0:
-		return "the source accepts TLS clients without a certificate, and the new members would not: give its clients certificates, and add one to spec.migration.source.tlsSecret", nil
+	case len(source.client.Certificate) == 0 && !c.TLS().IgnoresClientCertificates():
+		return "the source accepts TLS clients without a certificate, and the new members would not: set spec.security.tls.client.clientCertificates to Disabled", nil
 	}
 	if err := source.trusted.Accepts(server, pki.Request{Server: true}, r.Now()); err != nil {
 		return fmt.Sprintf("the source's clients would reject the new server certificate: %v. %s", err, advice), nil
 	}
-	if err := trusted.Accepts(source.client, pki.Request{}, r.Now()); err != nil {
+	if err := trusted.Accepts(source.client, pki.Request{}, r.Now()); err != nil && !c.TLS().IgnoresClientCertificates() {
 		return fmt.Sprintf("the new members would reject the source's client certificates: %v. %s", err, advice), nil
 	}
 	return "", nil

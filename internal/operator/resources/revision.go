@@ -3,6 +3,7 @@ package resources
 import (
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -43,7 +44,7 @@ func (c Cluster) At(r Revision) Cluster {
 	if tag := strings.LastIndex(etcd.Image, ":v"+spec.Version); spec.Image == "" && tag > 0 {
 		spec.Repository = etcd.Image[:tag]
 	}
-	spec.Security.TLS.Client.Mode = clientModeOf(*ran)
+	setClientTLS(&spec.Security.TLS.Client, *ran)
 	switch PeersOf(*ran) {
 	case state.PeersPlain:
 		c.PeersBoth, spec.Security.TLS.Peer.Mode = false, v1alpha1.PeerTLSDisabled
@@ -73,7 +74,7 @@ func (c Cluster) StatefulSetAt(r Revision, member Member) (*appsv1.StatefulSet, 
 	}
 	ran := c.At(r)
 	if member.Urgent.ClientTLS {
-		ran.Spec.Security.TLS.Client.Mode = c.Spec.Security.TLS.Client.Mode
+		ran.Spec.Security.TLS.Client = c.Spec.Security.TLS.Client
 	}
 	if slices.ContainsFunc(ran.TLS().Planes(), func(plane state.PlaneName) bool { return c.Trust[plane] == "" }) {
 		ran.trustID = trustIDOf(r.Spec.Template.Spec) // The spec disables TLS, so the current bundle lacks the CA.
@@ -107,14 +108,14 @@ func (c Cluster) StatefulSetAt(r Revision, member Member) (*appsv1.StatefulSet, 
 // amendable identifies the parts of a revision that [Cluster.StatefulSetAt] may change.
 func (r Revision) amendable() string {
 	pod := r.Spec.Template.Spec
-	return strings.Join([]string{r.SettingsName(), trustIDOf(pod), string(clientModeOf(pod))}, " ")
+	return strings.Join([]string{r.SettingsName(), trustIDOf(pod), string(clientModeOf(pod)), strconv.FormatBool(IgnoresClientCertificates(pod))}, " ")
 }
 
 // isAmended reports whether the current CAs and the urgent changes are all that a revision lacks to match the spec.
 func (c Cluster) isAmended(r Revision, member Member) bool {
 	c.EtcdCluster, c.trustID = c.DeepCopy(), trustIDOf(r.Spec.Template.Spec)
 	if member.Urgent.ClientTLS {
-		c.Spec.Security.TLS.Client.Mode = clientModeOf(r.Spec.Template.Spec)
+		setClientTLS(&c.Spec.Security.TLS.Client, r.Spec.Template.Spec)
 	}
 	matches := func() bool { return c.MemberHash() == r.Annotations[naming.AnnotationMemberHash] }
 	if matches() || !member.Urgent.Quota || c.Spec.Config == nil {

@@ -118,7 +118,11 @@ func (c TLS) tlsHash() string {
 	if len(c.Planes()) == 0 {
 		return ""
 	}
-	return fmt.Sprintf("client %s, peers %s, trust %s", c.Spec.Security.TLS.Client.Mode, c.Peers(), c.trustHash())
+	mode := c.Spec.Security.TLS.Client.Mode
+	if c.IgnoresClientCertificates() {
+		mode += " without certificates"
+	}
+	return fmt.Sprintf("client %s, peers %s, trust %s", mode, c.Peers(), c.trustHash())
 }
 
 // tlsVolumes are the volumes of certificates, with where they are mounted.
@@ -158,8 +162,10 @@ func (c TLS) tlsArgs() []string {
 	var args []string
 	if c.TalksTLS(state.PlaneClient) {
 		args = append(args,
-			"--cert-file="+tlsFile(serverVolume, naming.KeyCertificate), "--key-file="+tlsFile(serverVolume, naming.KeyPrivate),
-			"--trusted-ca-file="+tlsFile(TrustVolume, TrustKey(state.PlaneClient)), "--client-cert-auth=true")
+			"--cert-file="+tlsFile(serverVolume, naming.KeyCertificate), "--key-file="+tlsFile(serverVolume, naming.KeyPrivate))
+		if !c.IgnoresClientCertificates() { // A trusted CA alone makes etcd require a certificate.
+			args = append(args, "--trusted-ca-file="+tlsFile(TrustVolume, TrustKey(state.PlaneClient)), clientCertAuth)
+		}
 	}
 	if c.TalksTLS(state.PlanePeer) {
 		skip := "--peer-skip-client-san-verification=true"
@@ -208,6 +214,25 @@ func (c TLS) clientScheme() string {
 
 // TalksTLS is whether the members that are made from a template offer TLS to clients.
 func TalksTLS(pod corev1.PodSpec) bool { return clientModeOf(pod) != v1alpha1.ClientTLSDisabled }
+
+const clientCertAuth = "--client-cert-auth=true"
+
+// IgnoresClientCertificates reports whether the spec has client TLS without client certificates.
+func (c TLS) IgnoresClientCertificates() bool {
+	return c.Spec.Security.TLS.Client.ClientCertificates == v1alpha1.ClientCertificatesDisabled && c.TalksTLS(state.PlaneClient)
+}
+
+// IgnoresClientCertificates reports whether a pod has client TLS without client certificates.
+func IgnoresClientCertificates(pod corev1.PodSpec) bool {
+	return TalksTLS(pod) && !slices.Contains(args(pod), clientCertAuth)
+}
+
+// setClientTLS gives a spec the client TLS modes of a pod.
+func setClientTLS(spec *v1alpha1.ClientTLS, pod corev1.PodSpec) {
+	if spec.Mode, spec.ClientCertificates = clientModeOf(pod), ""; IgnoresClientCertificates(pod) {
+		spec.ClientCertificates = v1alpha1.ClientCertificatesDisabled
+	}
+}
 
 // clientModeOf returns the client TLS mode of a pod.
 func clientModeOf(pod corev1.PodSpec) v1alpha1.ClientTLSMode {

@@ -52,6 +52,7 @@ func AsRestored(cluster *v1alpha1.EtcdCluster) (*v1alpha1.EtcdCluster, error) {
 	spec.Storage, spec.Security.Auth = p.Storage, p.Auth
 	// The previous data has the peer URLs that fit the peer certificate. Client certificates may change, or they could expire.
 	spec.Security.TLS.Client.Mode, spec.Security.TLS.Peer = p.TLS.Client.Mode, p.TLS.Peer
+	spec.Security.TLS.Client.ClientCertificates = p.TLS.Client.ClientCertificates
 	if !naming.SameMinor(spec.Version, p.Version) { // Another patch or image may be what repairs a member that does not start.
 		spec.Version, spec.Image = p.Version, p.Image
 	}

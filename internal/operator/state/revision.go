@@ -11,8 +11,10 @@ type Revision struct {
 	WALFiles int64
 	// TrustsCAs reports whether the trust bundle has the current CAs.
 	TrustsCAs bool
-	// OtherClientTLS reports whether client TLS is enabled although the spec disables it, or the reverse.
+	// OtherClientTLS reports whether client TLS or client certificates are enabled although the spec disables them, or the reverse.
 	OtherClientTLS bool
+	// IgnoresClientCertificates reports whether TLS clients need no certificate.
+	IgnoresClientCertificates bool
 }
 
 // AllTrustCAs reports whether every member runs with the current trust bundle, even if other changes are pending.

@@ -17,6 +17,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/crontab"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/auth"
+	authplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/auth/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/drill"
 	drillplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/drill/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/schedule"
@@ -81,6 +82,9 @@ func (w Webhook) reviewSpec(ctx context.Context, before, wanted *v1alpha1.EtcdCl
 	if b := wanted.Spec.Backup; b != nil && b.Drill != nil {
 		r.refuse(drill.DrillRefused(wanted))
 		r.reviewSchedule(drillplan.Field, b.Drill.Schedule, b.Drill.TimeZone)
+	}
+	if c.TLS().IgnoresClientCertificates() && !c.WantsAuth() {
+		r.warn(state.Problem{Reason: v1alpha1.ReasonOpenToAllClients, Message: authplan.OpenToAll})
 	}
 	r.warn(state.VolumeTooSmall(c.Settings().Budget()))
 	missing, err := (&observe.Reader{Reader: w.Reader}).MissingObjects(ctx, c)

@@ -3,6 +3,7 @@ package migrate
 import (
 	"cmp"
 	"context"
+	"crypto/x509"
 	"errors"
 	"fmt"
 	"maps"
@@ -49,7 +50,7 @@ func (s *source) readCredentials(ctx context.Context) (access credentials, err e
 		return access, nil
 	}
 	if s.settings["trusted-ca-file"] == "" {
-		return access, errors.New("it accepts TLS clients without a certificate, and the new members would not: set its trusted-ca-file and give its clients certificates first")
+		tls.Client.ClientCertificates = v1alpha1.ClientCertificatesDisabled
 	}
 	tls.Client.Mode = v1alpha1.ClientTLSRequired
 	tls.Client.Source, err = s.clientCertificates(ctx, &access)
@@ -86,6 +87,11 @@ func (s *source) findCA(ctx context.Context, flag string) (trusted pki.Bundle, c
 		}
 		keys = slices.AppendSeq(keys, maps.Values(given.Data))
 	}
+	if flag == "cert-file" {
+		if trusted = issuersOf(trusted, keys); trusted == nil {
+			return nil, nil, errors.New("the CA of its server certificate is not in the same Secret: put it in a Secret, with its key if you have it, and pass --ca-secret")
+		}
+	}
 	for _, certificate := range trusted {
 		for _, key := range keys {
 			if found, err := pki.ParseAuthority(pki.Pair{Certificate: pki.Bundle{certificate}.PEM(), Key: key}); err == nil && found.CanSign() {
@@ -94,6 +100,19 @@ func (s *source) findCA(ctx context.Context, flag string) (trusted pki.Bundle, c
 		}
 	}
 	return trusted, nil, nil
+}
+
+// issuersOf returns the certificates in some files that have signed a certificate of a chain.
+func issuersOf(chain pki.Bundle, files [][]byte) (issuers pki.Bundle) {
+	for _, file := range files {
+		candidates, _ := pki.ParseBundle(file) // Other files are keys.
+		for _, ca := range candidates {
+			if slices.ContainsFunc(chain, func(c *x509.Certificate) bool { return c.CheckSignatureFrom(ca) == nil }) {
+				issuers = issuers.With(ca)
+			}
+		}
+	}
+	return issuers
 }
 
 func (s *source) peerCertificates(ctx context.Context) (*v1alpha1.PeerCertificateSource, error) {
@@ -110,7 +129,11 @@ func (s *source) peerCertificates(ctx context.Context) (*v1alpha1.PeerCertificat
 
 func (s *source) clientCertificates(ctx context.Context, access *credentials) (from *v1alpha1.ClientCertificateSource, err error) {
 	var ca *pki.Authority
-	if access.trusted, ca, err = s.findCA(ctx, "trusted-ca-file"); err != nil {
+	flag := "trusted-ca-file"
+	if s.settings[flag] == "" {
+		flag = "cert-file"
+	}
+	if access.trusted, ca, err = s.findCA(ctx, flag); err != nil {
 		return nil, err
 	}
 	if ca != nil {

@@ -40,7 +40,8 @@ func (s *source) checkMembers(ctx context.Context, access credentials) error {
 	if first >= 0 {
 		auth = s.Etcd.ProbeAuth(ctx, endpoints[first].Address, access.rootPassword)
 	}
-	if seen.Statuses[0].Refused || auth.RootPassword == state.ProofRefused && access.trusted == nil || auth.Enabled && access.rootPassword == "" && !isRoot(access.certificate) {
+	mutual := access.trusted != nil && s.settings["trusted-ca-file"] != ""
+	if seen.Statuses[0].Refused || lacksRoot(auth, access, mutual) {
 		return errors.New("it uses authentication, and its root password is unknown or wrong: put it in the key password of a Secret, and pass --root-secret")
 	}
 	if auth.Enabled {
@@ -121,6 +122,11 @@ func (s *source) host(ctx context.Context, pod *corev1.Pod) string {
 func isRoot(pair pki.Pair) bool {
 	leaf, err := pki.ParseLeaf(pair)
 	return err == nil && leaf.Subject.CommonName == state.RootUser
+}
+
+// lacksRoot reports whether neither a password nor a client certificate gives access as root.
+func lacksRoot(auth state.SourceAuth, access credentials, mutualTLS bool) bool {
+	return auth.RootPassword == state.ProofRefused && !mutualTLS || auth.Enabled && access.rootPassword == "" && (!mutualTLS || !isRoot(access.certificate))
 }
 
 // fitVolumes enlarges the new volumes if the source's size is too small for its database.

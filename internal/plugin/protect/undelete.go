@@ -19,6 +19,7 @@ import (
 type undeleteFlags struct {
 	where                        objectFlags
 	release, burst, since, until string
+	intended                     []string
 }
 
 func undeleteCommand(access *cli.Access) *cobra.Command {
@@ -51,6 +52,7 @@ func undeleteCommand(access *cli.Access) *cobra.Command {
 	command.Flags().StringVar(&selected.burst, "burst", "", "Undo the deletions that began in these revisions, as kubectl etcd history --deleted prints them")
 	command.Flags().StringVar(&selected.since, "since", "", "Undo the deletions from this time on, such as '10m ago'. --in limits them to a namespace")
 	command.Flags().StringVar(&selected.until, "until", "", "With --since: undo only the deletions up to this time")
+	command.Flags().StringSliceVar(&selected.intended, "intended", nil, "Pending deletions that a restored controller may finish, as a refusal names them")
 	command.Flags().BoolVar(&flags.keys.spec.DryRun, "dry-run", false, "List what would return and what cannot, and change nothing")
 	command.Flags().StringVar(&flags.target.moment, "point-in-time", "", "Time at which the object still existed, such as '10m ago'")
 	command.Flags().Int64Var(&flags.target.revision, "revision", 0, "Revision at which the object still existed")
@@ -67,7 +69,7 @@ var burstRevisions = regexp.MustCompile(`^([1-9][0-9]{0,17})-([1-9][0-9]{0,17})$
 
 // parse sets spec.keys.object for a single name, which earlier operators understand too, and otherwise spec.keys.deleted.
 func (f *undeleteFlags) parse(command *cobra.Command, names []string, spec *v1alpha1.KeyRestoreSpec) (err error) {
-	if len(names) == 1 && f.release+f.burst+f.since+f.until == "" {
+	if len(names) == 1 && f.release+f.burst+f.since+f.until == "" && len(f.intended) == 0 {
 		spec.Object, err = f.where.parseForSpec(names[0])
 		return err
 	}
@@ -75,7 +77,7 @@ func (f *undeleteFlags) parse(command *cobra.Command, names []string, spec *v1al
 		return errors.New("specify what to undelete, as in kubectl etcd undelete CLUSTER KIND/NAME, or with --helm-release, --burst or --since; " +
 			"kubectl etcd history CLUSTER --deleted lists recent deletions")
 	}
-	deleted := &v1alpha1.DeletedObjects{HelmRelease: f.release, Namespace: f.where.namespace, EtcdPrefix: f.where.prefix}
+	deleted := &v1alpha1.DeletedObjects{HelmRelease: f.release, Namespace: f.where.namespace, EtcdPrefix: f.where.prefix, Intended: f.intended}
 	for _, name := range names {
 		object, err := f.where.parseForSpec(name)
 		if err != nil {

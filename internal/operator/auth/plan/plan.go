@@ -46,6 +46,8 @@ func Decide(v *state.View) *Plan {
 		a.Condition = unmanagedAuthCondition(v)
 	case refused != "":
 		a.setCondition(state.False, v1alpha1.ReasonLoginRefused, refused)
+	case !v.Auth.Wanted && slices.ContainsFunc(v.ClusterMembers, awaitsCertificates):
+		a.setCondition(state.False, v1alpha1.ReasonChangingAuth, "Authentication will be disabled after the change of client TLS")
 	case len(v.Auth.SecretsDue) > 0:
 		for _, name := range v.Auth.SecretsDue {
 			a.Actions = append(a.Actions, WriteAuthSecret{Name: name})
@@ -105,9 +107,20 @@ func (a *Plan) setCondition(status state.ConditionStatus, reason state.Reason, m
 	a.Condition = state.Condition{Type: v1alpha1.ConditionAuthReady, Status: status, Reason: reason, Message: message}
 }
 
+// OpenToAll is the warning for client TLS with neither client certificates nor authentication.
+const OpenToAll = "Any client can read and write all keys, because client certificates are disabled: set spec.security.auth.mode to Enabled"
+
+// awaitsCertificates reports whether passwords are all that protects a member until it restarts with another client TLS mode.
+func awaitsCertificates(m *state.MemberView) bool {
+	return m.Pod.IgnoresClientCertificates && m.Pod.OtherClientTLS || m.Workload.IgnoresClientCertificates && m.Workload.OtherClientTLS
+}
+
 // unmanagedAuthCondition tells of authentication that the operator has not turned on, and does not turn off.
 func unmanagedAuthCondition(v *state.View) state.Condition {
 	if !v.Auth.Known || !v.Auth.Store.Enabled {
+		if slices.ContainsFunc(v.ClusterMembers, func(m *state.MemberView) bool { return m.Workload.IgnoresClientCertificates }) {
+			return state.Condition{Type: v1alpha1.ConditionAuthReady, Status: state.False, Reason: v1alpha1.ReasonOpenToAllClients, Message: OpenToAll}
+		}
 		return state.Condition{}
 	}
 	return state.Condition{Type: v1alpha1.ConditionAuthReady, Status: state.False, Reason: v1alpha1.ReasonAuthNotManaged, Message: "Authentication was enabled outside the operator: set spec.security.auth.mode to Enabled. After that, Disabled turns it off"}

@@ -38,7 +38,7 @@ func (r *Reader) endpoints(c resources.Cluster, held inKubernetes) []etcd.Endpoi
 			endpoint.Address = "https" + strings.TrimPrefix(endpoint.Address, "http")
 			endpoint.Credentials = credentials.ForMember(c.Names().Host(endpoint.Member))
 		}
-		if endpoint.Credentials == nil || !credentials.IsRoot {
+		if endpoint.Credentials == nil || !credentials.IsRoot || resources.IgnoresClientCertificates(pod.Spec) {
 			endpoint.Login = held.auth.Login
 		}
 		reachable = append(reachable, endpoint)

@@ -208,9 +208,11 @@ func madeWith(held inventory.Objects) resources.Made {
 // observeRevision compares a pod or a pod template with the parts of the spec that can be urgent.
 func observeRevision(c resources.Cluster, held inventory.Objects, pod corev1.PodSpec) state.Revision {
 	return state.Revision{
-		Quota:          resources.QuotaOf(settingsOf(held, pod)),
-		WALFiles:       resources.WALFilesOf(settingsOf(held, pod)),
-		TrustsCAs:      c.TLS().TrustsCAs(pod, held.Configs),
-		OtherClientTLS: resources.TalksTLS(pod) != c.TLS().TalksTLS(state.PlaneClient),
+		Quota:     resources.QuotaOf(settingsOf(held, pod)),
+		WALFiles:  resources.WALFilesOf(settingsOf(held, pod)),
+		TrustsCAs: c.TLS().TrustsCAs(pod, held.Configs),
+		OtherClientTLS: resources.TalksTLS(pod) != c.TLS().TalksTLS(state.PlaneClient) ||
+			resources.IgnoresClientCertificates(pod) != c.TLS().IgnoresClientCertificates(),
+		IgnoresClientCertificates: resources.IgnoresClientCertificates(pod),
 	}
 }

@@ -34,7 +34,20 @@ func target(c resources.Cluster, recorded state.Report, held inKubernetes, etcd 
 		next.EtcdCluster = c.DeepCopy()
 		next.Spec.Version, next.Spec.Image = version, imageOf(version, held.Objects, etcd)
 	}
+	if awaitsAuth(c, recorded, held.Workloads) {
+		next.EtcdCluster = next.DeepCopy()
+		next.Spec.Security.TLS.Client.ClientCertificates = v1alpha1.ClientCertificatesRequired
+	}
 	return next
+}
+
+// awaitsAuth reports whether the members must keep requiring client certificates, because passwords are not enforced yet.
+func awaitsAuth(c resources.Cluster, recorded state.Report, workloads []appsv1.StatefulSet) bool {
+	enforced := recorded.Auth != nil && recorded.Auth.Mode == v1alpha1.AuthEnabled
+	return c.TLS().IgnoresClientCertificates() && c.WantsAuth() && !enforced && !c.Lifecycle().Migrating() &&
+		slices.ContainsFunc(workloads, func(w appsv1.StatefulSet) bool {
+			return resources.TalksTLS(w.Spec.Template.Spec) && !resources.IgnoresClientCertificates(w.Spec.Template.Spec)
+		})
 }
 
 // imageOf is the image by which members run a version on the way, if the spec has named it before; else it is that of the repository. The one

@@ -24,7 +24,7 @@ func (p *Plan) reportAuth(c state.Problem) {
 		if p.Progress.IsZero() {
 			p.Progress = delegated(c)
 		}
-	case c.Reason != v1alpha1.ReasonAuthNotManaged && p.Blocked.IsZero():
+	case c.Reason != v1alpha1.ReasonAuthNotManaged && c.Reason != v1alpha1.ReasonOpenToAllClients && p.Blocked.IsZero():
 		p.Blocked = c
 	}
 }

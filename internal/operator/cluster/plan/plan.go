@@ -115,6 +115,7 @@ func applyRules(v *state.View) Plan {
 		p.Blocked = OutOfReach(v)
 	}
 	stopped := applyMemberRules(v, &p)
+	checkNewMembers(v, &p)
 	if refused := stopped && p.Progress.IsZero(); !refused {
 		p.Pending = pendingChange(v)
 		p.Pending.Startable = p.Pending.Reason == v1alpha1.ReasonWaitingForSlot && !stopped && len(waitsForNodes(v)) == 0
