@@ -136,7 +136,7 @@ func restsFor(v *state.View, p plan.Plan, r state.Report) time.Duration {
 	wrong := slices.ContainsFunc(state.WithoutReadiness(r.Conditions), func(c state.Condition) bool {
 		// These may last, and are measured every few minutes only.
 		return report.IsBad(c) && c.Type != v1alpha1.ConditionMembersSpread && c.Type != v1alpha1.ConditionBackedUpForHibernation && !report.IsWarning(c.Reason) &&
-			c.Type != v1alpha1.ConditionVersionRecommended
+			c.Type != v1alpha1.ConditionVersionRecommended && c.Type != v1alpha1.ConditionRestoreFits && c.Reason != v1alpha1.ReasonOpenToAllClients
 	})
 	switch {
 	case len(p.Actions) > 0, !p.Blocked.IsZero(), len(v.Etcd.Disconnected) > 0, wrong, !stopped && !serves:
