@@ -19,6 +19,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/execute"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/requeue"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/metrics"
@@ -71,12 +72,13 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 		r.forget(name)
 		return r.SayOtherOperator(ctx, name)
 	}
-	mem, version := r.history(cluster), cluster.ResourceVersion
-	if mem.superseded == version {
+	mem := r.history(cluster)
+	if mem.superseded == cluster.ResourceVersion {
 		return &reconcile.Result{RequeueAfter: reconcile.Soon}, nil
 	}
 	if r.staysIdle(ctx, mem, cluster) {
-		return &reconcile.Result{RequeueAfter: soonest(mem.idle.interval, mem.idle.Until, r.Reader.Now())}, nil
+		after, _ := requeue.Next(requeue.Situation{Need: requeue.Need{RequeueAfter: mem.idle.interval, WindowOpensAt: mem.idle.Until}, Now: r.Reader.Now()})
+		return &reconcile.Result{RequeueAfter: after}, nil
 	}
 	if correct, err := (&restore.Reader{Reader: r.Reader.Reader}).FalseNotes(ctx, cluster); err != nil || len(correct) > 0 {
 		step := func(ctx context.Context) error {
@@ -92,9 +94,15 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 		return nil, err
 	}
 	observed.Failure, observed.Refused = mem.failure, mem.refused
-	decided, recorded := r.decide(ctx, cluster, &observed), state.ReportOf(cluster)
+	decided := r.decide(ctx, cluster, &observed)
+	return r.resultOf(cluster, observed, decided, events), nil
+}
+
+// resultOf returns the status and the step for a decision, whose observation began at an event count.
+func (r *Reconciler) resultOf(cluster *v1alpha1.EtcdCluster, observed observe.Observed, decided decision.Decision, events uint64) *reconcile.Result {
+	mem, name, version, recorded := r.history(cluster), client.ObjectKeyFromObject(cluster), cluster.ResourceVersion, state.ReportOf(cluster)
 	recordMetrics(cluster, observed, recorded, decided)
-	result := &reconcile.Result{Object: cluster, RequeueAfter: decided.RequeueAfter}
+	result := &reconcile.Result{Object: cluster}
 	if recorded.Phase == "" {
 		result.Priority = new(0) // It has begun, and is not new any more.
 	}
@@ -102,7 +110,7 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 		written := v1alpha1.EtcdClusterStatus(decided.Report)
 		result.Status, result.Events = &written, decided.Events
 	}
-	result.Steps = []reconcile.Step{func(ctx context.Context) (err error) {
+	result.FinalStep = func(ctx context.Context) (ctrl.Result, error) {
 		tellIncidents(ctx, cluster, recorded, decided.Report)
 		if cluster.ResourceVersion != version {
 			mem.superseded = version
@@ -110,12 +118,11 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 		r.updateSlot(name, decided)
 		watched, others := r.updateIdle(mem, cluster, observed, decided, events)
 		r.Watcher.Watch(name.String(), watched, slices.Concat(others, observed.SourceEndpoints)...)
-		result.RequeueAfter, err = r.execute(ctx, cluster, observed, decided)
+		next, err := r.execute(ctx, cluster, observed, decided)
 		r.warnOfOutdatedClients(ctx, &mem.clientCheck, cluster, observed)
-		r.schedule(mem, result, decided)
-		return err
-	}}
-	return result, nil
+		return next, err
+	}
+	return result
 }
 
 func recordMetrics(cluster *v1alpha1.EtcdCluster, observed observe.Observed, recorded state.Report, decided decision.Decision) {

@@ -3,9 +3,9 @@ package cluster
 import (
 	"context"
 	"errors"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
@@ -13,6 +13,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/observe"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/requeue"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/metrics"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
@@ -20,21 +21,36 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
+// deadlinePriority is the queue priority of the reconciles before and at a healing deadline. Events have 0.
+const deadlinePriority = 1
+
 // execute runs the actions of a decision, records how they ended, and returns when to reconcile again.
-func (r *Reconciler) execute(ctx context.Context, cluster *v1alpha1.EtcdCluster, observed observe.Observed, decided decision.Decision) (time.Duration, error) {
+func (r *Reconciler) execute(ctx context.Context, cluster *v1alpha1.EtcdCluster, observed observe.Observed, decided decision.Decision) (ctrl.Result, error) {
 	mem, before := r.history(cluster), observed.Failure
 	mem.refused = decided.Refused
 	aside, err := r.carryOut(ctx, cluster, observed, decided)
-	switch {
-	case kube.IsRetryable(err):
-		return pause(mem.failure.PostponedSince, observed.Now, err), nil
+	s := requeue.Situation{Need: decided.Need, Now: r.Reader.Now(), FleetSize: observed.FleetSize, PostponedSince: mem.failure.PostponedSince}
+	switch s.Retry = reconcile.RetryAfter(err); {
+	case s.Retry > 0:
+		err = nil
 	case aside && decided.Meanwhile > 0 && (before.Step != "" && before.PostponedSince.IsZero() || observed.Refused.Step != ""):
 		// The step has failed before and may always fail. Returning the error would delay the members by a growing backoff.
-		return decided.Meanwhile, nil
+		s.KeepsFailing, err = true, nil
 	case err == nil:
 		mem.failure = state.Failure{}
 	}
-	return decided.RequeueAfter, err
+	if mem.idle != nil && mem.idle.watchesDisks {
+		s.DiskInterval = mem.idle.interval
+	}
+	after, urgent := requeue.Next(s)
+	next := ctrl.Result{RequeueAfter: after}
+	if urgent {
+		next.Priority = new(deadlinePriority)
+	} else if mem.prioritized {
+		next.Priority = new(0) // A priority lasts until it is changed.
+	}
+	mem.prioritized = urgent
+	return next, err
 }
 
 // carryOut takes the steps of a decision. A failed one is aside if all others were tried, and no member waits for it.
@@ -59,21 +75,6 @@ func isAwaited(action state.Action, err error) bool {
 	_, makes := action.(plan.ApplyMember)
 	about := action.Describe()
 	return about.Disruptive && !about.Optional || makes && !errors.As(err, &contested)
-}
-
-// longestPause is the longest time between two tries of a step that etcd goes on refusing, or that goes on not fitting what is there.
-const longestPause = 10 * time.Second
-
-// pause is when the operator tries a step again that was put off: the longer that lasts, the more seldom.
-func pause(since, now time.Time, err error) time.Duration {
-	shortest := reconcile.Soon
-	if kube.IsPostponed(err) {
-		shortest = reconcile.AskAgain
-	}
-	if since.IsZero() {
-		return shortest
-	}
-	return min(max(now.Sub(since)/5, shortest), longestPause)
 }
 
 // acted records one action that was carried out, or was not.

@@ -9,18 +9,19 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/requeue"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
-// manyClusters is the number of idle clusters from which the operator closes its connections to them and queries only their leaders. An open
+// manyClusters is the number of clusters from which the operator closes its connections to the idle ones and queries only their leaders. An open
 // connection takes about 90 KB. Kubernetes still reports failed readiness probes and lost nodes.
 const manyClusters = 100
 
 // idleState is the last full observation of a cluster after which nothing was left to do. Until something happens, the controller only queries the
 // status of the members, which is many times cheaper.
 type idleState struct {
-	decision.Rest
+	requeue.Rest
 	// valid is false once something is known to have happened.
 	valid bool
 	// version and generation are those of the EtcdCluster, and events the count at the start of the observation.
@@ -63,7 +64,7 @@ func (r *Reconciler) staysIdle(ctx context.Context, mem *history, cluster *v1alp
 // watchDisks shortens the interval of a cluster that is written to, so that a slow disk is noticed in time.
 func (idle *idleState) watchDisks(written bool) {
 	if written && idle.queriesAll && len(idle.queried) > 1 {
-		idle.interval, idle.watchesDisks = min(idle.interval, observe.ReadBusyEvery(idle.FleetSize)), true
+		idle.interval, idle.watchesDisks = min(idle.interval, requeue.Metrics.For(idle.FleetSize)), true
 	}
 }
 
@@ -73,14 +74,14 @@ func (r *Reconciler) updateIdle(mem *history, cluster *v1alpha1.EtcdCluster, obs
 	decided decision.Decision, events uint64) (watched, others []etcd.Endpoint) {
 	before := mem.idle
 	r.setIdle(mem, nil)
-	clusters := int(r.idleClusters.Load()) + 1
+	clusters := observed.FleetSize
 	many := clusters > manyClusters
-	if many && decided.IsLongSilent() && len(observed.Endpoints) > 0 {
+	if many && decided.IsUnreachable() && len(observed.Endpoints) > 0 {
 		// Each watch would retry its TLS handshake and hold it in memory. One is enough to notice that the cluster is reachable again.
 		return observed.Endpoints[:1], observed.Endpoints[1:]
 	}
 	if decided.RestsFor == 0 || mem.events.Load() != events {
-		if active := observed.FleetSize - clusters; active > manyClusters {
+		if active := clusters - 1 - int(r.idleClusters.Load()); active > manyClusters {
 			return nil, observed.Endpoints // Their connections would take more memory than the whole idle fleet. They are polled instead.
 		}
 		return observed.Endpoints, nil
@@ -88,7 +89,7 @@ func (r *Reconciler) updateIdle(mem *history, cluster *v1alpha1.EtcdCluster, obs
 	jitter, statuses := rand.Float64(), observed.Etcd.Statuses //nolint:gosec // It only spreads reconciles over time.
 	quiet := before != nil && before.WasQuiet(statuses)
 	idle := &idleState{
-		Rest: decision.Rest{
+		Rest: requeue.Rest{
 			Since: observed.Now, LookedAt: observed.Now, AtMost: decided.RestsAmong(clusters, jitter), Statuses: statuses,
 			Until: decided.WindowOpensAt, FleetSize: observed.FleetSize,
 		},

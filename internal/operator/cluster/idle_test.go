@@ -10,6 +10,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/observe"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/requeue"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
@@ -27,7 +28,7 @@ func TestWhoIsWatchedAtRest(t *testing.T) {
 			seen.Endpoints = append(seen.Endpoints, etcd.Endpoint{Member: member})
 			seen.Etcd.Statuses = append(seen.Etcd.Statuses, state.MemberStatus{Member: member, Answered: true, ID: member, LeaderID: "demo-1"})
 		}
-		watched, others := r.updateIdle(mem, cluster, seen, decision.Decision{RestsFor: rests, RequeueAfter: next}, mem.events.Load())
+		watched, others := r.updateIdle(mem, cluster, seen, decision.Decision{Need: requeue.Need{RestsFor: rests, RequeueAfter: next}}, mem.events.Load())
 		var names []string
 		for _, endpoint := range watched {
 			names = append(names, endpoint.Member)
@@ -40,6 +41,7 @@ func TestWhoIsWatchedAtRest(t *testing.T) {
 	look("there are few clusters", -2*time.Minute, 2*time.Minute, all...)
 	look("for a minute", -time.Minute, 2*time.Minute, all...)
 	r.idleClusters.Add(manyClusters)
+	fleetSize = manyClusters + 1
 	mem.events.Add(1)
 	look("it settles", 0, 2*time.Minute)
 	if asked := mem.idle.queried; len(asked) != 1 || asked[0].Member != "demo-1" {
@@ -49,9 +51,9 @@ func TestWhoIsWatchedAtRest(t *testing.T) {
 	look("something is to be done", 2*time.Minute, 0, all...)
 	fleetSize = 3 * manyClusters
 	look("many clusters are changing", 3*time.Minute, 0)
-	next, fleetSize = time.Minute, 0
+	next, fleetSize = time.Minute, manyClusters+1
 	look("no member has answered for minutes", 6*time.Minute, 0, "demo-0")
-	r.idleClusters.Add(-manyClusters)
+	fleetSize = 1
 	look("the same, and there are few clusters", 7*time.Minute, 0, all...)
 }
 
@@ -68,7 +70,7 @@ func TestUpdateIdle_WatchesDisksUnlessQuiet(t *testing.T) {
 			observed.Endpoints = append(observed.Endpoints, etcd.Endpoint{Member: member})
 			observed.Etcd.Statuses = append(observed.Etcd.Statuses, state.MemberStatus{Member: member, Answered: true, Revision: step.revision})
 		}
-		r.updateIdle(mem, cluster, observed, decision.Decision{RestsFor: 2 * time.Minute, RequeueAfter: 15 * time.Second}, 0)
+		r.updateIdle(mem, cluster, observed, decision.Decision{Need: requeue.Need{RestsFor: 2 * time.Minute, RequeueAfter: 15 * time.Second}}, 0)
 		if mem.idle.interval != step.want {
 			t.Errorf("a %s cluster is polled every %s, want %s", step.name, mem.idle.interval, step.want)
 		}

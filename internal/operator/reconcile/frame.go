@@ -2,6 +2,7 @@
 package reconcile
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"time"
@@ -44,6 +45,8 @@ type Result struct {
 	Events []state.Event
 	// Steps are taken in their order, until one fails.
 	Steps []Step
+	// FinalStep, if set, follows them. Its result takes the place of RequeueAfter and Priority.
+	FinalStep func(context.Context) (ctrl.Result, error)
 	// RequeueAfter is when the next reconcile begins if nothing else starts one before; 0 means never.
 	RequeueAfter time.Duration
 	// Priority is that of the next reconcile; nil leaves it as it was.
@@ -85,16 +88,26 @@ func (r Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.R
 		}
 		err = step(ctx)
 	}
-	next := ctrl.Result{RequeueAfter: min(result.RequeueAfter, longestWait), Priority: result.Priority}
-	switch {
-	case kube.IsPostponed(err):
-		next.RequeueAfter = AskAgain
-	case kube.IsRetryable(err):
-		next.RequeueAfter = Soon
-	case err != nil:
-		return ctrl.Result{Priority: result.Priority}, err
+	next := ctrl.Result{RequeueAfter: result.RequeueAfter}
+	if err == nil && result.FinalStep != nil {
+		next, err = result.FinalStep(ctx)
+	}
+	next.Priority = cmp.Or(next.Priority, result.Priority)
+	if next.RequeueAfter = cmp.Or(RetryAfter(err), min(next.RequeueAfter, longestWait)); err != nil && RetryAfter(err) == 0 {
+		return ctrl.Result{Priority: next.Priority}, err
 	}
 	return next, nil
+}
+
+// RetryAfter returns when to retry after an error that is expected to pass, and otherwise 0.
+func RetryAfter(err error) time.Duration {
+	switch {
+	case kube.IsPostponed(err):
+		return AskAgain
+	case kube.IsRetryable(err):
+		return Soon
+	}
+	return 0
 }
 
 // longestWait is the longest time between two reconciles for which a controller wants to wait. The next backup may be due in a month, and timers do not hear of a clock that

@@ -3,10 +3,12 @@
 package decision
 
 import (
-	"time"
+	"slices"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/report"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/requeue"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -20,24 +22,14 @@ type Decision struct {
 	Events []state.Event
 	// Cuts are the members that do not reach each other.
 	Cuts []state.Cut
-	// RequeueAfter is when to look again if nothing happens before.
-	RequeueAfter time.Duration
-	// RestsFor is for how long at most the members alone are asked how they are, unless something happens, see [Rest]. It is 0 if something is left to do.
-	RestsFor time.Duration
-	// Meanwhile is when to look after the members again while a step fails that none of them waits for; 0 if all is well with them.
-	Meanwhile time.Duration
+	requeue.Need
 	// Refused is how a deletion has failed that is still to be made, once nothing else is to be done. The next observation has it again: that other steps
 	// succeed says nothing of this one.
 	Refused state.Failure
 	// WantsSlot reports whether a change would start if the cluster had a rollout slot.
 	WantsSlot bool
-	// Deadline is when the next member on a lost node is due for replacement, and WindowOpensAt when the closed maintenance window opens. Both
-	// may be zero.
-	Deadline, WindowOpensAt time.Time
 	// Unchecked is a pod for which the decision assumes that it passes the preflight check, see [Checked].
 	Unchecked state.Successor
-	// AwaitsDeadline reports whether nothing else is wrong or left to do until the deadline.
-	AwaitsDeadline bool
 }
 
 // Decide decides what happens next. See package plan for its invariants, and docs/architecture for the rules as a
@@ -51,19 +43,14 @@ func Decide(o state.Observation) Decision {
 		events = append(events, p.Auth.Events...)
 	}
 	return Decision{
-		Actions:        p.Actions,
-		Report:         r,
-		Events:         events,
-		Cuts:           v.Partition.Cuts,
-		RequeueAfter:   plan.RequeueAfter(v, p),
-		RestsFor:       restsFor(v, p, r),
-		Meanwhile:      p.Meanwhile,
-		Refused:        p.Refused.Failure,
-		WantsSlot:      p.Pending.Startable,
-		Deadline:       plan.NextDeadline(v),
-		AwaitsDeadline: awaitsDeadline(v, p),
-		WindowOpensAt:  v.Rollout.OpensAt,
-		Unchecked:      p.Unchecked,
+		Actions:   p.Actions,
+		Report:    r,
+		Events:    events,
+		Cuts:      v.Partition.Cuts,
+		Need:      requeue.NeedOf(v, p, hasProblem(r)),
+		Refused:   p.Refused.Failure,
+		WantsSlot: p.Pending.Startable,
+		Unchecked: p.Unchecked,
 	}
 }
 
@@ -80,5 +67,11 @@ func Checked(o state.Observation, check func(state.Successor) string) Decision {
 	}
 }
 
-// IsLongSilent is whether no member has answered for minutes. Nothing else has the operator look less often than at a settled cluster.
-func (d Decision) IsLongSilent() bool { return d.RequeueAfter > plan.RequeueSettled }
+// hasProblem reports whether a status has a problem whose end the user waits to see.
+func hasProblem(r state.Report) bool {
+	return slices.ContainsFunc(state.WithoutReadiness(r.Conditions), func(c state.Condition) bool {
+		// These may last, and are measured every few minutes only.
+		return report.IsBad(c) && c.Type != v1alpha1.ConditionMembersSpread && c.Type != v1alpha1.ConditionBackedUpForHibernation && !report.IsWarning(c.Reason) &&
+			c.Type != v1alpha1.ConditionVersionRecommended && c.Type != v1alpha1.ConditionRestoreFits && c.Reason != v1alpha1.ReasonOpenToAllClients
+	})
+}

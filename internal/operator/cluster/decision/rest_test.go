@@ -8,6 +8,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/requeue"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -51,12 +52,12 @@ func TestRest(t *testing.T) {
 		if c.change != nil {
 			c.change(now)
 		}
-		rest := decision.Rest{Since: looked.Add(-c.quiet), LookedAt: looked, AtMost: 2 * time.Minute, Statuses: said()}
+		rest := requeue.Rest{Since: looked.Add(-c.quiet), LookedAt: looked, AtMost: 2 * time.Minute, Statuses: said()}
 		if got := rest.Lasts(looked.Add(c.after), now); got != c.lasts {
 			t.Errorf("%s: it lasts: %v", name, got)
 		}
 	}
-	if (decision.Rest{LookedAt: looked, AtMost: 2 * time.Minute, Statuses: said()}).Lasts(looked, said()[:2]) {
+	if (requeue.Rest{LookedAt: looked, AtMost: 2 * time.Minute, Statuses: said()}).Lasts(looked, said()[:2]) {
 		t.Error("there is a member less")
 	}
 }
@@ -80,7 +81,7 @@ func TestWhoIsAskedAtRest(t *testing.T) {
 		"users are looked after": {30 * time.Second, "demo-1", 3},
 		"the leader is not seen": {2 * time.Minute, "demo-3", 3},
 	} {
-		rest := decision.Rest{Since: looked, LookedAt: looked, AtMost: c.atMost, Statuses: said(c.leader)}
+		rest := requeue.Rest{Since: looked, LookedAt: looked, AtMost: c.atMost, Statuses: said(c.leader)}
 		rest.Statuses = rest.Asks()
 		if len(rest.Statuses) != c.asked || c.asked == 1 && rest.Statuses[0].Member != c.leader {
 			t.Errorf("%s: asked are %+v", name, rest.Statuses)
@@ -111,7 +112,7 @@ func TestNothingThatMembersSayIsMissed(t *testing.T) {
 		default:
 			field.SetInt(7)
 		}
-		rest := decision.Rest{LookedAt: looked, AtMost: 2 * time.Minute, Statuses: []state.MemberStatus{said}}
+		rest := requeue.Rest{LookedAt: looked, AtMost: 2 * time.Minute, Statuses: []state.MemberStatus{said}}
 		if name := kind.Field(i).Name; rest.Lasts(looked, []state.MemberStatus{now}) != slices.Contains(figures, name) {
 			t.Errorf("%s has changed, and the rest lasts: %v", name, slices.Contains(figures, name))
 		}
@@ -157,7 +158,7 @@ func TestManyClustersRestLongerFromTheStart(t *testing.T) {
 		2 * time.Minute:  {15 * time.Second, 30 * time.Second, time.Minute, 2 * time.Minute},
 		10 * time.Minute: {75 * time.Second, 450 * time.Second, 1050 * time.Second, 1650 * time.Second},
 	} {
-		rest := decision.Rest{Since: settled, LookedAt: settled, AtMost: atMost}
+		rest := requeue.Rest{Since: settled, LookedAt: settled, AtMost: atMost}
 		for _, looked := range want {
 			if at := settled.Add(looked); !rest.Lasts(at, nil) || rest.Lasts(at.Add(time.Second), nil) {
 				t.Errorf("a cluster that rests for %s at most is not looked at %s after it has settled", atMost, looked)
@@ -187,7 +188,7 @@ func TestRestsGrowWithTheNumberOfClusters(t *testing.T) {
 		{30 * time.Second, 5000, 1, 30 * time.Second}, // Its users are looked after.
 		{0, 5000, 1, 0},
 	} {
-		if got := (decision.Decision{RestsFor: c.alone}).RestsAmong(c.clusters, c.chance); got != c.want {
+		if got := (requeue.Need{RestsFor: c.alone}).RestsAmong(c.clusters, c.chance); got != c.want {
 			t.Errorf("one of %d clusters that would rest for %s alone rests for %s, want %s", c.clusters, c.alone, got, c.want)
 		}
 	}
@@ -196,18 +197,18 @@ func TestRestsGrowWithTheNumberOfClusters(t *testing.T) {
 // TestMembersOfManyClustersAreAskedLessOften: a database can fill up meanwhile, so it is a minute at most.
 func TestMembersOfManyClustersAreAskedLessOften(t *testing.T) {
 	for clusters, want := range map[int]time.Duration{1: 15 * time.Second, 250: 15 * time.Second, 500: 30 * time.Second, 5000: time.Minute} {
-		if got := (decision.Decision{RequeueAfter: 15 * time.Second}).AsksAmong(clusters, false); got != want {
+		if got := (requeue.Need{RequeueAfter: 15 * time.Second}).AsksAmong(clusters, false); got != want {
 			t.Errorf("of %d clusters each is asked every %s, want %s", clusters, got, want)
 		}
 	}
-	if got := (decision.Decision{}).AsksAmong(1000, true); got != 0 {
+	if got := (requeue.Need{}).AsksAmong(1000, true); got != 0 {
 		t.Errorf("a cluster that sleeps is asked every %s", got)
 	}
 }
 
 // TestQuietClustersAreAskedHalfAsOften, unless the operator has few, or has to set back within a minute what others change of their users.
 func TestQuietClustersAreAskedHalfAsOften(t *testing.T) {
-	rest := decision.Rest{Statuses: []state.MemberStatus{{Member: "demo-1", Revision: 7}}}
+	rest := requeue.Rest{Statuses: []state.MemberStatus{{Member: "demo-1", Revision: 7}}}
 	for _, c := range []struct {
 		clusters    int
 		revision    int64
@@ -220,7 +221,7 @@ func TestQuietClustersAreAskedHalfAsOften(t *testing.T) {
 		{125, 7, 2 * time.Minute, 15 * time.Second},
 	} {
 		quiet := rest.WasQuiet([]state.MemberStatus{{Member: "demo-0", Revision: c.revision}, {Member: "demo-1", Revision: 7}})
-		if got := (decision.Decision{RequeueAfter: 15 * time.Second, RestsFor: c.rests}).AsksAmong(c.clusters, quiet); got != c.want {
+		if got := (requeue.Need{RequeueAfter: 15 * time.Second, RestsFor: c.rests}).AsksAmong(c.clusters, quiet); got != c.want {
 			t.Errorf("one of %d clusters that rests for %s, and has gone from revision 7 to %d, is asked every %s, want %s", c.clusters, c.rests, c.revision, got, c.want)
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/requeue"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	tlsplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/tls/plan"
 )
@@ -84,7 +85,7 @@ func TestPendingChange_LeavesTheClusterIdleUntilTheWindowOpens(t *testing.T) {
 	if d.RestsFor == 0 || !d.WindowOpensAt.Equal(w.Rollout.OpensAt) {
 		t.Fatalf("the cluster is idle for %s, until %s", d.RestsFor, d.WindowOpensAt)
 	}
-	rest := decision.Rest{LookedAt: d.WindowOpensAt.Add(-time.Second), AtMost: d.RestsFor, Until: d.WindowOpensAt, Statuses: o.Etcd.Statuses}
+	rest := requeue.Rest{LookedAt: d.WindowOpensAt.Add(-time.Second), AtMost: d.RestsFor, Until: d.WindowOpensAt, Statuses: o.Etcd.Statuses}
 	rest.Since = rest.LookedAt
 	if !rest.Lasts(rest.LookedAt, o.Etcd.Statuses) || rest.Lasts(d.WindowOpensAt, o.Etcd.Statuses) {
 		t.Error("the cluster must be idle before the window, and not when it opens")
@@ -97,12 +98,18 @@ func TestLostNode_SetsTheDeadline(t *testing.T) {
 	if want := w.Now.Add(10 * time.Minute); !d.Deadline.Equal(want) {
 		t.Errorf("the deadline is %s, want %s", d.Deadline, want)
 	}
-	small, large := d.PollInterval(d.RequeueAfter, 10, w.Now), d.PollInterval(d.RequeueAfter, 1000, w.Now)
-	if soon := d.PollInterval(d.RequeueAfter, 1000, d.Deadline.Add(-30*time.Second)); small != 5*time.Second || large != time.Minute || soon != 25*time.Second {
-		t.Errorf("it is polled after %s in a small fleet, %s in a large one, and %s there 30 s before the deadline", small, large, soon)
-	}
-	if d.IsUrgentAt(d.Deadline.Add(-6*time.Second)) || !d.IsUrgentAt(d.Deadline.Add(-5*time.Second)) || (decision.Decision{}).IsUrgentAt(w.Now) {
-		t.Error("only reconciles in the last five seconds before a deadline are urgent")
+	for _, test := range []struct {
+		fleetSize  int
+		left, want time.Duration
+		urgent     bool
+	}{
+		{10, 10 * time.Minute, 5 * time.Second, false}, {1000, 10 * time.Minute, time.Minute, false}, {1000, 30 * time.Second, 25 * time.Second, true},
+		{10, 11 * time.Second, 5 * time.Second, false}, {10, 2 * time.Second, 2 * time.Second, true},
+	} {
+		after, urgent := requeue.Next(requeue.Situation{Need: d.Need, FleetSize: test.fleetSize, Now: d.Deadline.Add(-test.left)})
+		if after != test.want || urgent != test.urgent {
+			t.Errorf("%+v: the next reconcile is in %s, urgent: %t", test, after, urgent)
+		}
 	}
 	w.tell("answer demo-1 alarm=NOSPACE")
 	if decision.Decide(w.observe()).AwaitsDeadline {

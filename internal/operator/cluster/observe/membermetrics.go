@@ -8,16 +8,10 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/requeue"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/together"
-)
-
-// How often the members' metrics are read: while they do not agree, or do not reach each other, and while all is well. etcd has to make them
-// for each reading, see TestMetricsCostLittle in package etcd.
-const (
-	readInTrouble = 5 * time.Second
-	readAtRest    = 5 * time.Minute
 )
 
 // heardLately is how old earlier metrics may be to tell of whom a member hears: of one that has just ended it did within the last minutes.
@@ -51,11 +45,6 @@ type metricsAt struct {
 	at time.Time
 }
 
-// ReadBusyEvery is how often the metrics of a cluster that is written to are read: those of at most 200 clusters in a minute.
-func ReadBusyEvery(fleetSize int) time.Duration {
-	return min(max(time.Duration(fleetSize)*time.Minute/200, readInTrouble), readAtRest).Truncate(time.Second)
-}
-
 // readMetrics adds what the members' metrics say. The first look at a cluster reads them, too.
 func (r *Reader) readMetrics(ctx context.Context, known *metricsState, observed *Observed) {
 	if known.isDue(observed.Observation) && len(observed.Endpoints) > 0 {
@@ -65,13 +54,13 @@ func (r *Reader) readMetrics(ctx context.Context, known *metricsState, observed 
 }
 
 func (s *metricsState) isDue(o state.Observation) bool {
-	every := readAtRest
+	every := requeue.Metrics.Max
 	disks := s.disks.disks()
 	switch {
 	case s.suspicious || !o.Etcd.Agrees() || state.Etcd{Disks: disks}.HasSuspectDisk():
-		every = readInTrouble
+		every = requeue.Metrics.Min
 	case sumApplied(o.Etcd) != s.applied || slices.ContainsFunc(disks, func(d state.Disk) bool { return d.State != state.DiskNormal }):
-		every = ReadBusyEvery(o.FleetSize)
+		every = requeue.Metrics.For(o.FleetSize)
 	}
 	age := o.Now.Sub(s.readAt)
 	return age < 0 || age >= every
@@ -99,7 +88,7 @@ func (r *Reader) readAll(ctx context.Context, known *metricsState, observed *Obs
 	read, mutex := map[string]etcd.Metrics{}, sync.Mutex{}
 	var reading together.Group
 	var excluded []string
-	retries := !observed.Now.Before(known.retryAt) || known.retryAt.Sub(observed.Now) > readAtRest
+	retries := !observed.Now.Before(known.retryAt) || known.retryAt.Sub(observed.Now) > requeue.Metrics.Max
 	for _, endpoint := range observed.Endpoints {
 		var member state.Member
 		if i := slices.IndexFunc(observed.Members, func(m state.Member) bool { return m.Name == endpoint.Member }); i >= 0 {
@@ -177,7 +166,7 @@ func (s *metricsState) add(read map[string]etcd.Metrics) {
 		s.readings = append(s.readings, r)
 	}
 	maps.DeleteFunc(s.members, func(_ string, m *memberMetrics) bool {
-		return s.readAt.Sub(m.recent[len(m.recent)-1].at) > 2*readAtRest
+		return s.readAt.Sub(m.recent[len(m.recent)-1].at) > 2*requeue.Metrics.Max
 	})
 }
 
@@ -217,7 +206,7 @@ func (m *memberMetrics) countWrites(now metricsAt) (log, database state.Duration
 	switch age := now.at.Sub(m.counting.at); {
 	case m.counting.at.IsZero():
 		m.counting = now
-	case age < 0 || age >= readAtRest:
+	case age < 0 || age >= requeue.Metrics.Max:
 		m.counted.Log, m.counted.Database = now.Log.Since(m.counting.Log), now.Database.Since(m.counting.Database)
 		m.counting = now
 	}

@@ -370,7 +370,7 @@ func TestVolumeOfTheLog(t *testing.T) {
 			if volumes[0].Mismatch != test.data || test.has && volumes[1].Mismatch != test.log {
 				t.Errorf("%+v", volumes)
 			}
-			if refused := plan.ShrinkRefused("demo-0", volumes[len(volumes)-1], 9*gib); test.has && !refused.IsZero() {
+			if refused := plan.ShrinkRefused("demo-0", volumes[len(volumes)-1], 9*gib, sizing.Volumes{}); test.has && !refused.IsZero() {
 				t.Errorf("the database is not on the volume of the log: %s", refused.Message)
 			}
 		})

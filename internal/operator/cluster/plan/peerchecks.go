@@ -23,9 +23,9 @@ func peerBlockers(v *state.View) (blockers []Blocker) {
 	return blockers
 }
 
-// peerCheckStalls reports whether a plan only waits for peer connections that are overdue or cannot be read. That can last for minutes, and frequent
+// PeerCheckStalls reports whether a plan only waits for peer connections that are overdue or cannot be read. That can last for minutes, and frequent
 // reconciles do not shorten it.
-func peerCheckStalls(v *state.View, p Plan) bool {
+func PeerCheckStalls(v *state.View, p Plan) bool {
 	waiting := peerBlockers(v)
 	if len(waiting) == 0 || len(p.Actions) > 0 || !p.Progress.IsZero() && len(p.Progress.Waiting) != len(waiting) {
 		return false

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	authplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/auth/plan"
@@ -28,9 +27,9 @@ type Plan struct {
 	Auth *authplan.Plan
 	// Migration is the reason of the condition Migrated; empty if it does not change.
 	Migration state.Reason
-	// Meanwhile is as in decision.Decision.
-	Meanwhile time.Duration
-	Refused   refused
+	// MemberProgress is the progress of the rules for members alone. It is nil if a gate has kept them from running.
+	MemberProgress *Progress
+	Refused        refused
 	// Pending is the voluntary change that waits, and Rollout the phase of that change or of the one in progress.
 	Pending Pending
 	Rollout v1alpha1.RolloutPhase
@@ -126,9 +125,7 @@ func applyRules(v *state.View) Plan {
 	if !stopped {
 		p.Actions = append(p.Actions, deleteReserved(v)...)
 	}
-	if soon := RequeueAfter(v, Plan{Progress: p.Progress}); soon < RequeueSettled {
-		p.Meanwhile = soon
-	}
+	p.MemberProgress = new(p.Progress)
 	p.tryRefused()
 	p.Note = otherPatch(v) + neverMembers(v)
 	if c := p.Auth.Condition; c.Status == state.False {

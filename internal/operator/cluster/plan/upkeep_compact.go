@@ -130,8 +130,8 @@ func historyFills(v *state.View, least, inUse int64) bool {
 	return quota > 0 && inUse >= quota/2 && inUse-least >= quota/10
 }
 
-// compactsSoon is whether history fills the database, and there is some to remove.
-func compactsSoon(v *state.View) bool {
+// CompactsSoon is whether history fills the database, and there is some to remove.
+func CompactsSoon(v *state.View) bool {
 	history, leader := v.Cluster.Recorded.History(), v.Leader()
 	return history.Compaction == v1alpha1.CompactionPeriodic && leader != nil && leader.Status.Revision > history.CompactedRevision &&
 		historyFills(v, state.ValueOf(history.LeastInUse), largestInUse(v))

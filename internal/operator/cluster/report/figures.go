@@ -7,14 +7,9 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/requeue"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
-
-// FiguresEvery returns how often sizes and revisions are reported if nothing else changes: every minute with up to 100 clusters, and
-// otherwise for 100 clusters per minute, but at least every ten minutes.
-func FiguresEvery(fleetSize int) time.Duration {
-	return min(max(time.Duration(fleetSize)*time.Minute/100, time.Minute), 10*time.Minute)
-}
 
 // figuresMatter reports whether a database has changed its size by a tenth, or the lag of a member has changed.
 func figuresMatter(r, old state.Report) bool {
@@ -30,9 +25,9 @@ func keepFigures(r state.Report, old state.Report, now time.Time, fleetSize int)
 	if !withFiguresOf(r, old).Equal(old) {
 		return r
 	}
-	age, every := now.Sub(state.TimeOf(old.MeasuredAt)), FiguresEvery(fleetSize)
+	age, every := now.Sub(state.TimeOf(old.MeasuredAt)), requeue.Figures.For(fleetSize)
 	if figuresMatter(r, old) {
-		every = time.Minute
+		every = requeue.Figures.Min
 	}
 	undated := r
 	// A clock that was ahead may have measured at a time that is yet to come.

@@ -1,42 +1,60 @@
-package plan
+package requeue
 
 import (
 	"slices"
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	tlsplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/tls/plan"
 )
 
-// How long until the next look if nothing happens before: events of Kubernetes and of etcd come first, these are
-// the fallback.
-const (
-	RequeueSettled = 15 * time.Second
-	requeueBusy    = time.Second
-	requeueSoon    = 20 * time.Millisecond
-	requeueBlocked = 5 * time.Second
-	// lookOftenFor is for how long a cluster of which nobody answers is looked at that often, and requeueSilent how seldom it is in the end.
-	lookOftenFor  = 2 * time.Minute
-	requeueSilent = time.Minute
-)
+// Need is how much attention a cluster needs, regardless of the fleet.
+type Need struct {
+	// RequeueAfter is the regular interval. Meanwhile replaces the backoff of a failing step while members change, or is 0.
+	RequeueAfter, Meanwhile time.Duration
+	// RestsFor is how long the cluster may be idle, see [Rest]. It is 0 if something is left to do.
+	RestsFor time.Duration
+	// Deadline is when the next member on a lost node is due for replacement, and WindowOpensAt when the closed maintenance window opens. Both
+	// may be zero.
+	Deadline, WindowOpensAt time.Time
+	// AwaitsDeadline reports whether nothing else is wrong or left to do until the deadline.
+	AwaitsDeadline bool
+}
 
-// RequeueAfter is the fallback to events.
-func RequeueAfter(v *state.View, p Plan) time.Duration {
+// NeedOf returns the need of a cluster with a plan. A cluster whose status has a problem is never idle.
+func NeedOf(v *state.View, p plan.Plan, hasProblem bool) Need {
+	need := Need{
+		RequeueAfter: interval(v, p), RestsFor: restsFor(v, p, hasProblem),
+		Deadline: nextDeadline(v), WindowOpensAt: v.Rollout.OpensAt, AwaitsDeadline: awaitsDeadline(v, p),
+	}
+	if p.MemberProgress != nil {
+		if soon := interval(v, plan.Plan{Progress: *p.MemberProgress}); soon < settled {
+			need.Meanwhile = soon
+		}
+	}
+	return need
+}
+
+// IsUnreachable reports whether no member has responded for minutes.
+func (d Need) IsUnreachable() bool { return d.RequeueAfter > settled }
+
+func interval(v *state.View, p plan.Plan) time.Duration {
 	switch {
 	case p.FixedPhase == v1alpha1.PhaseDeleting || p.FixedPhase == v1alpha1.PhaseHibernated && len(v.ClusterMembers) == 0:
 		return 0
 	case p.FixedPhase != "" && len(p.Actions) > 0:
-		return requeueBusy
+		return busy
 	case p.FixedPhase != "":
-		return RequeueSettled
+		return settled
 	case !p.Blocked.IsZero() && p.Progress.IsZero(), p.Blocked.Reason == v1alpha1.ReasonRestartBlocked && len(p.Actions) == 0:
-		return requeueBlocked
+		return blocked
 	case slices.ContainsFunc(p.Actions, func(a state.Action) bool { return a.Describe().Unwatched }):
-		return requeueSoon
+		return unwatched
 	case len(p.Actions) == 0 && (p.Migration == v1alpha1.ReasonAwaitingConfirmation || p.Progress.Reason == v1alpha1.ReasonBackingUp):
-		return requeueBlocked
-	case peerCheckStalls(v, p):
+		return blocked
+	case plan.PeerCheckStalls(v, p):
 	case len(p.Actions) > 0 || !p.Progress.IsZero() || len(v.Etcd.Disconnected) > 0:
 		return busyInterval(v)
 	}
@@ -46,27 +64,27 @@ func RequeueAfter(v *state.View, p Plan) time.Duration {
 // idleInterval returns the time until the next reconcile while no change is in progress.
 func idleInterval(v *state.View) time.Duration {
 	if v.Etcd.HasSuspectDisk() {
-		return requeueBlocked
+		return blocked
 	}
-	next := RequeueSettled
+	next := settled
 	for _, m := range v.ClusterMembers {
 		if m.Healthy {
 			continue
 		}
 		silent := silentFor(v, m)
-		if silent < lookOftenFor && !failsAgain(v, m) {
-			return requeueBlocked
+		if silent < unreachableAfter && !failsAgain(v, m) {
+			return blocked
 		}
-		next = max(next, min(silent/4, requeueSilent))
+		next = max(next, min(silent/4, unreachable))
 	}
-	if compactsSoon(v) {
-		return requeueBlocked // Within a quarter of a minute clients can write a good part of a small quota.
+	if plan.CompactsSoon(v) {
+		return blocked // Within a quarter of a minute clients can write a good part of a small quota.
 	}
 	return next
 }
 
-// NextDeadline returns when the next member on a lost node is due for replacement. It is zero if no such time is ahead.
-func NextDeadline(v *state.View) (next time.Time) {
+// nextDeadline returns when the next member on a lost node is due for replacement. It is zero if no such time is ahead.
+func nextDeadline(v *state.View) (next time.Time) {
 	for _, m := range v.ClusterMembers {
 		if due := v.DueWithoutNode(m); m.Node.Gone && !m.Serves && due.After(v.Now) && (next.IsZero() || due.Before(next)) {
 			next = due
@@ -101,12 +119,17 @@ func silentFor(v *state.View, m *state.MemberView) (longest time.Duration) {
 // busyInterval is how soon to look while something is under way: seldom if a person, or a client, has to act first.
 func busyInterval(v *state.View) time.Duration {
 	if tlsplan.WaitsForClients(v) {
-		return requeueBlocked
+		return blocked
 	}
 	for _, m := range v.ClusterMembers {
 		if !m.Pod.Problem.IsZero() || !m.Workload.Problem.IsZero() || m.Problem.Reason == v1alpha1.ReasonStorageClassMissing {
-			return requeueBlocked
+			return blocked
 		}
 	}
-	return requeueBusy
+	return busy
+}
+
+func awaitsDeadline(v *state.View, p plan.Plan) bool {
+	otherProblem := slices.ContainsFunc(v.ClusterMembers, func(m *state.MemberView) bool { return !m.Healthy && !m.Node.Gone })
+	return !otherProblem && v.Etcd.List.Known && len(p.Actions) == 0 && p.Progress.IsZero() && !nextDeadline(v).IsZero()
 }
