@@ -6,7 +6,7 @@ import (
 	"runtime/debug"
 	"strings"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/past"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/usage"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
@@ -16,7 +16,7 @@ import (
 const usageMemory = 48 << 20
 
 // measureUsage reports what fills the backup in From, or the live database, and its growth since the backup in To.
-func measureUsage(ctx context.Context, sources keys.Sources, query task.Query) (keys.Answer, error) {
+func measureUsage(ctx context.Context, sources past.Sources, query task.Query) (past.Answer, error) {
 	defer debug.SetMemoryLimit(debug.SetMemoryLimit(usageMemory))
 	m := &usage.Measurement{Prefix: strings.Join(query.Selector.Prefixes, ""), Depth: query.Depth}
 	readBackup := func(name string, read func(context.Context, *snapshot.Copy) error) error {
@@ -40,10 +40,10 @@ func measureUsage(ctx context.Context, sources keys.Sources, query task.Query) (
 		err = readBackup(m.Since, m.Compare)
 	}
 	if err != nil {
-		return keys.Answer{}, err
+		return past.Answer{}, err
 	}
 	result, cutTo := m.Result()
-	answer := keys.Answer{Usage: &result}
+	answer := past.Answer{Usage: &result}
 	if cutTo >= 0 && cutTo < query.Depth+strings.Count(strings.TrimPrefix(m.Prefix, "/"), "/") {
 		answer.Notes = []string{fmt.Sprintf("There are too many prefixes to list those with more than %d parts; select some with --prefix", cutTo)}
 	}

@@ -10,7 +10,9 @@ import (
 	"io"
 	"path"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/objects"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/past"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/writeback"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/errtext"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
@@ -19,7 +21,7 @@ import (
 // Query answers the [task.Query] in its input. The task says where the cluster and its store are. A failed query is reported in the output.
 func (a Agent) Query(ctx context.Context, t task.Task, input io.Reader) error {
 	var query task.Query
-	var result keys.Answer
+	var result past.Answer
 	_, err := survive(t.Kind, func() (_ task.Result, err error) {
 		if err = json.NewDecoder(input).Decode(&query); err == nil {
 			result, err = a.query(ctx, t, query)
@@ -49,15 +51,15 @@ func (a Agent) Query(ctx context.Context, t task.Task, input io.Reader) error {
 	return errors.Join(err, lines.Encode(task.Reply{End: true}), buffered.Flush())
 }
 
-func (a Agent) query(ctx context.Context, t task.Task, query task.Query) (keys.Answer, error) {
+func (a Agent) query(ctx context.Context, t task.Task, query task.Query) (past.Answer, error) {
 	var notes []string
 	sources, err := a.storedSources(t)
 	if err != nil {
-		return keys.Answer{}, err
+		return past.Answer{}, err
 	}
 	if t.Cluster.UID == "" {
 		if sources.Cluster, err = latestCluster(ctx, sources); err != nil {
-			return keys.Answer{}, err
+			return past.Answer{}, err
 		}
 		notes = append(notes, "Read the cluster "+sources.Cluster.Folder())
 	}
@@ -67,15 +69,15 @@ func (a Agent) query(ctx context.Context, t task.Task, query task.Query) (keys.A
 		case err == nil:
 			defer func() { _ = sources.Live.Close() }()
 		case sources.Store == nil || query.Kind == task.Preview || query.Kind == task.PreviewRollback || query.Kind == task.MeasureUsage:
-			return keys.Answer{}, err
+			return past.Answer{}, err
 		default:
 			notes = append(notes, "Read only the store, because the cluster is unreachable: "+errtext.Line(err))
 		}
 	}
 	if query.Object != nil {
-		location, err := sources.Locate(ctx, *query.Object)
-		if err != nil && (len(query.Selector.Keys) == 0 || !errors.Is(err, keys.ErrNoControlPlane)) {
-			return keys.Answer{}, err
+		location, err := objects.Reader{Sources: sources}.Locate(ctx, *query.Object)
+		if err != nil && (len(query.Selector.Keys) == 0 || !errors.Is(err, objects.ErrNoControlPlane)) {
+			return past.Answer{}, err
 		}
 		if query.Selector.Keys = append(query.Selector.Keys, location.Keys...); err == nil {
 			notes = append(notes, fmt.Sprintf("Looked for %s under %s/, in namespace %s unless it is cluster-scoped", query.Object, location.Prefix, cmp.Or(query.Object.Namespace, "default")))
@@ -88,7 +90,7 @@ func (a Agent) query(ctx context.Context, t task.Task, query task.Query) (keys.A
 	return result, err
 }
 
-func answer(ctx context.Context, sources keys.Sources, t task.Task, query task.Query) (keys.Answer, error) {
+func answer(ctx context.Context, sources past.Sources, t task.Task, query task.Query) (past.Answer, error) {
 	switch query.Kind {
 	case task.History:
 		return sources.History(ctx, query)
@@ -106,13 +108,13 @@ func answer(ctx context.Context, sources keys.Sources, t task.Task, query task.Q
 		plan, err := keyRestore(t, sources).PlanUndo(ctx)
 		return preview(plan), err
 	case task.ListDeletions:
-		return sources.Bursts(ctx, *query.Deleted)
+		return objects.Reader{Sources: sources}.Bursts(ctx, *query.Deleted)
 	}
-	return keys.Answer{}, fmt.Errorf("unknown query %q: the plugin and the operator have different versions", query.Kind)
+	return past.Answer{}, fmt.Errorf("unknown query %q: the plugin and the operator have different versions", query.Kind)
 }
 
-func preview(plan keys.Plan) keys.Answer {
-	result := keys.Answer{Notes: plan.Notes}
+func preview(plan writeback.Plan) past.Answer {
+	result := past.Answer{Notes: plan.Notes}
 	for _, warning := range plan.Warnings {
 		result.Notes = append(result.Notes, "Warning: "+warning)
 	}
@@ -123,8 +125,8 @@ func preview(plan keys.Plan) keys.Answer {
 }
 
 // storedSources opens the store of a task, if it has one.
-func (a Agent) storedSources(t task.Task) (sources keys.Sources, err error) {
-	sources = keys.Sources{Cluster: cluster(t), Scratch: a.path(task.Scratch)}
+func (a Agent) storedSources(t task.Task) (sources past.Sources, err error) {
+	sources = past.Sources{Cluster: cluster(t), Scratch: a.path(task.Scratch)}
 	if t.Store == (task.Store{Login: t.Store.Login}) {
 		return sources, nil
 	}
@@ -136,7 +138,7 @@ func (a Agent) storedSources(t task.Task) (sources keys.Sources, err error) {
 }
 
 // latestCluster finds the UID of a cluster that is gone. Of several with the same name, it is the one with the latest backup.
-func latestCluster(ctx context.Context, sources keys.Sources) (snapshot.Cluster, error) {
+func latestCluster(ctx context.Context, sources past.Sources) (snapshot.Cluster, error) {
 	name := path.Join(sources.Cluster.Namespace, sources.Cluster.Name)
 	all, err := snapshot.List(ctx, sources.Store, name+"/")
 	var latest snapshot.Manifest

@@ -7,6 +7,9 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/objects"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/past"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/writeback"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
@@ -31,8 +34,8 @@ func (a Agent) restoreKeys(ctx context.Context, t task.Task) (task.Result, error
 	}
 	outcome, err := run(ctx)
 	switch {
-	case errors.Is(err, keys.ErrRefused), errors.Is(err, keys.ErrUnavailable), errors.Is(err, keys.ErrVanished),
-		errors.Is(err, keys.ErrNoControlPlane), errors.Is(err, snapshot.ErrIdentity):
+	case errors.Is(err, writeback.ErrRefused), errors.Is(err, past.ErrUnavailable), errors.Is(err, writeback.ErrVanished),
+		errors.Is(err, objects.ErrNoControlPlane), errors.Is(err, snapshot.ErrIdentity):
 		return task.Result{}, &FinalError{Err: err}
 	case err != nil:
 		return task.Result{}, classifyError(err)
@@ -44,8 +47,8 @@ func (a Agent) restoreKeys(ctx context.Context, t task.Task) (task.Result, error
 	return task.Result{Keys: &outcome}, nil
 }
 
-func keyRestore(t task.Task, sources keys.Sources) keys.Restore {
-	restore := keys.Restore{KeyRestore: *t.Keys, Etcd: sources.Live, Sources: sources, Recipients: t.Recipients, Pace: keys.ControllerPace}
+func keyRestore(t task.Task, sources past.Sources) keys.Restore {
+	restore := keys.Restore{KeyRestore: *t.Keys, Etcd: sources.Live, Sources: sources, Recipients: t.Recipients, Pace: writeback.ControllerPace}
 	if t.Cluster != t.Keys.Target {
 		restore.Sources.Live = nil // The revisions of another cluster mean nothing in this one.
 	}

@@ -8,12 +8,13 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/objects"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // undoLastBurst runs the command that "history --deleted --in shop" prints last.
 func (f *fixture) undoLastBurst() {
-	answer, err := f.Sources.Bursts(f.Context(), task.Deleted{Since: time.Now().Add(-time.Hour), Namespace: "shop"})
+	answer, err := (objects.Reader{Sources: f.Sources}).Bursts(f.Context(), task.Deleted{Since: time.Now().Add(-time.Hour), Namespace: "shop"})
 	f.check(err)
 	b := answer.Bursts[len(answer.Bursts)-1]
 	f.Logf("%d bursts; the last began %s ago and has %v", len(answer.Bursts), time.Since(b.Time).Round(time.Minute), b.Deleted)

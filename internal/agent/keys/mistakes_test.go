@@ -15,7 +15,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/objects"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/past"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/writeback"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/guarantee"
@@ -76,7 +78,7 @@ func (f *fixture) writesSince(revision int64) (names []string) {
 	return names
 }
 
-func (f *fixture) expectWarnings(want ...string) keys.Plan {
+func (f *fixture) expectWarnings(want ...string) writeback.Plan {
 	f.Helper()
 	plan, err := f.Plan(f.Context())
 	f.check(err)
@@ -91,7 +93,7 @@ func (f *fixture) expectWarnings(want ...string) keys.Plan {
 func (f *fixture) expectRefusal(want string) {
 	f.Helper()
 	before := f.objects()
-	if _, err := f.Restore.Run(f.Context()); !errors.Is(err, keys.ErrRefused) || !strings.Contains(err.Error(), want) {
+	if _, err := f.Restore.Run(f.Context()); !errors.Is(err, writeback.ErrRefused) || !strings.Contains(err.Error(), want) {
 		guarantee.Violated(f, "got %v, want a refusal with %q", err, want)
 	}
 	f.expectObjects(before)
@@ -219,7 +221,7 @@ func TestBursts_GroupDeletionsAndLeaveOutRoutineOnes(t *testing.T) {
 	f.tick(50 * time.Second)
 
 	list := func(namespace string) (lines []string, last task.Burst) {
-		answer, err := f.Sources.Bursts(t.Context(), task.Deleted{Since: time.Now().Add(-time.Hour), Namespace: namespace})
+		answer, err := (objects.Reader{Sources: f.Sources}).Bursts(t.Context(), task.Deleted{Since: time.Now().Add(-time.Hour), Namespace: namespace})
 		f.check(err)
 		for _, last = range answer.Bursts {
 			lines = append(lines, fmt.Sprint(time.Since(last.Time).Round(time.Minute), last.Deleted, last.Kinds))
@@ -302,7 +304,7 @@ func TestUndelete_RefusesAPeriodThatIsCompacted(t *testing.T) {
 	_, err := f.member.Compact(t.Context(), f.member.Revision(t))
 	f.check(err)
 	f.Object, f.Deleted = nil, &task.Deleted{Since: time.Now().Add(-time.Minute)}
-	if _, err := f.Restore.Run(t.Context()); !errors.Is(err, keys.ErrUnavailable) || !strings.Contains(err.Error(), "incomplete") {
+	if _, err := f.Restore.Run(t.Context()); !errors.Is(err, past.ErrUnavailable) || !strings.Contains(err.Error(), "incomplete") {
 		t.Errorf("got %v", err)
 	}
 }

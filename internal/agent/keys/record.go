@@ -14,6 +14,7 @@ import (
 	"filippo.io/age"
 	"github.com/klauspost/compress/zstd"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/writeback"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
 )
@@ -36,7 +37,7 @@ type record struct {
 // recordHeader is the first JSON value of a stored plan. Each step follows as a value of its own.
 type recordHeader struct {
 	Format int `json:"format"`
-	Plan
+	writeback.Plan
 	Count int `json:"steps"`
 }
 
@@ -45,7 +46,7 @@ func (r Restore) record() record {
 	return record{store: r.Sources.Store, directory: directory, recipients: r.Recipients, identities: r.Sources.Identities}
 }
 
-func (r record) savePlan(ctx context.Context, plan Plan) error {
+func (r record) savePlan(ctx context.Context, plan writeback.Plan) error {
 	reader, writer := io.Pipe()
 	defer func() { _ = reader.Close() }()
 	go func() { writer.CloseWithError(r.encode(writer, plan)) }()
@@ -62,7 +63,7 @@ func (r record) savePlan(ctx context.Context, plan Plan) error {
 	return err
 }
 
-func (r record) encode(to io.Writer, plan Plan) (err error) {
+func (r record) encode(to io.Writer, plan writeback.Plan) (err error) {
 	if len(r.recipients) > 0 {
 		recipients, failed := age.ParseRecipients(strings.NewReader(strings.Join(r.recipients, "\n")))
 		if failed != nil {
@@ -81,7 +82,7 @@ func (r record) encode(to io.Writer, plan Plan) (err error) {
 	}
 	values := json.NewEncoder(compressed)
 	header := recordHeader{Format: 1, Plan: plan, Count: len(plan.Steps)}
-	if slices.ContainsFunc(plan.Steps, func(step Step) bool { return step.Terminating }) {
+	if slices.ContainsFunc(plan.Steps, func(step writeback.Step) bool { return step.Terminating }) {
 		header.Format = recordFormat // An earlier operator would take such a step for an ordinary update.
 	}
 	err = values.Encode(header)
@@ -122,20 +123,20 @@ func (r record) saveRevisions(ctx context.Context, revisions []int64) error {
 }
 
 // load returns [objectstore.ErrNotFound] if there is no plan, and no revisions if the restore has not finished.
-func (r record) load(ctx context.Context) (plan Plan, revisions []int64, err error) {
+func (r record) load(ctx context.Context) (plan writeback.Plan, revisions []int64, err error) {
 	body, err := r.store.Get(ctx, path.Join(r.directory, "plan"), 0)
 	if err != nil {
-		return Plan{}, nil, err
+		return writeback.Plan{}, nil, err
 	}
 	defer body.Close()
 	if plan, err = r.decode(body); err != nil {
-		return Plan{}, nil, fmt.Errorf("the undo record %s: %w", r.directory, err)
+		return writeback.Plan{}, nil, fmt.Errorf("the undo record %s: %w", r.directory, err)
 	}
 	written, err := r.store.Get(ctx, path.Join(r.directory, "revisions"), 0)
 	if errors.Is(err, objectstore.ErrNotFound) {
 		return plan, nil, nil
 	} else if err != nil {
-		return Plan{}, nil, err
+		return writeback.Plan{}, nil, err
 	}
 	defer written.Close()
 	if err = json.NewDecoder(written).Decode(&revisions); err == nil && len(revisions) != len(plan.Steps) {
@@ -144,28 +145,28 @@ func (r record) load(ctx context.Context) (plan Plan, revisions []int64, err err
 	return plan, revisions, err
 }
 
-func (r record) decode(stored io.Reader) (Plan, error) {
+func (r record) decode(stored io.Reader) (writeback.Plan, error) {
 	plain, err := r.decrypt(stored)
 	if err != nil {
-		return Plan{}, err
+		return writeback.Plan{}, err
 	}
 	unpacked, err := zstd.NewReader(plain, zstd.WithDecoderConcurrency(1))
 	if err != nil {
-		return Plan{}, err
+		return writeback.Plan{}, err
 	}
 	defer unpacked.Close()
 	var header recordHeader
 	values := json.NewDecoder(unpacked)
 	if err := values.Decode(&header); err != nil {
-		return Plan{}, err
+		return writeback.Plan{}, err
 	}
 	if header.Format < 1 || header.Format > recordFormat {
-		return Plan{}, fmt.Errorf("%w: it has format %d, but this operator reads formats 1 to %d", ErrRefused, header.Format, recordFormat)
+		return writeback.Plan{}, fmt.Errorf("%w: it has format %d, but this operator reads formats 1 to %d", writeback.ErrRefused, header.Format, recordFormat)
 	}
 	for range header.Count {
-		var step Step
+		var step writeback.Step
 		if err := values.Decode(&step); err != nil {
-			return Plan{}, err
+			return writeback.Plan{}, err
 		}
 		header.Steps = append(header.Steps, step)
 	}

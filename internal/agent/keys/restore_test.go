@@ -17,6 +17,8 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/past"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/writeback"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
@@ -48,7 +50,7 @@ func newFixture(t *testing.T, minor string, flags ...string) *fixture {
 			Selector: task.Selector{Prefixes: []string{"/app/"}},
 		},
 		Etcd: etcdtest.Connect(t, f.member.Endpoint), Recipients: []string{key.Recipient().String()},
-		Sources: keys.Sources{Live: f.member.Client, Store: store, Identities: key.String()},
+		Sources: past.Sources{Live: f.member.Client, Store: store, Identities: key.String()},
 	}
 	return f
 }
@@ -274,7 +276,7 @@ func TestRestore_StaysWithinEtcdsLimits(t *testing.T) {
 				f.ID = fmt.Sprint("again-", round)
 				_, err = f.Restore.Run(t.Context())
 			}
-			if !errors.Is(err, keys.ErrRefused) || !strings.Contains(err.Error(), "increase the quota") {
+			if !errors.Is(err, writeback.ErrRefused) || !strings.Contains(err.Error(), "increase the quota") {
 				t.Errorf("got %v, want a refusal before the quota is reached", err)
 			}
 			f.write("client=1")
@@ -293,7 +295,7 @@ func TestRestore_RefusesWhatItCouldNotUndo(t *testing.T) {
 	if _, err := withoutKey.Run(t.Context()); !errors.Is(err, snapshot.ErrIdentity) {
 		t.Errorf("without the private key: %v", err)
 	}
-	if _, err := replaced.Run(t.Context()); !errors.Is(err, keys.ErrRefused) {
+	if _, err := replaced.Run(t.Context()); !errors.Is(err, writeback.ErrRefused) {
 		t.Errorf("with another cluster ID: %v", err)
 	}
 	f.expect("")
@@ -303,7 +305,7 @@ func TestRestore_RefusesWhatItCouldNotUndo(t *testing.T) {
 		t.Errorf("the undo record is not encrypted: %q, %v", stored, err)
 	}
 	f.Written = true
-	for days, want := range []error{6: nil, 8: keys.ErrRefused} {
+	for days, want := range []error{6: nil, 8: writeback.ErrRefused} {
 		f.check(keys.RemoveExpiredRecords(t.Context(), f.Sources.Store, snapshot.Cluster{Namespace: "default", Name: "demo", UID: "1"}, time.Now().AddDate(0, 0, days).Add(-time.Hour)))
 		if _, err := f.Undo(t.Context()); !errors.Is(err, want) {
 			t.Errorf("after %d days: got %v, want %v", days, err, want)

@@ -19,7 +19,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/objects"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/writeback"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/guarantee"
@@ -245,7 +246,7 @@ func TestUndelete_Refuses(t *testing.T) {
 	}
 	_, err := f.member.Put(t.Context(), "/kamaji/b/namespaces/kube-system", "")
 	f.check(err)
-	if _, err := f.Sources.Locate(t.Context(), task.Object{Kind: "ns", Name: "shop"}); err == nil || !strings.Contains(err.Error(), "--etcd-prefix: /kamaji/a, /kamaji/b") {
+	if _, err := (objects.Reader{Sources: f.Sources}).Locate(t.Context(), task.Object{Kind: "ns", Name: "shop"}); err == nil || !strings.Contains(err.Error(), "--etcd-prefix: /kamaji/a, /kamaji/b") {
 		t.Errorf("with two control planes: %v", err)
 	}
 	f.expectObjects(deleted)
@@ -284,7 +285,7 @@ func TestRestore_FailsIfAnObjectVanishes(t *testing.T) {
 			f.remove("replicasets/") // As the garbage collector does without the Deployment.
 		}
 	}}
-	if _, err := f.Restore.Run(t.Context()); !errors.Is(err, keys.ErrVanished) || !strings.Contains(err.Error(), "web-1") {
+	if _, err := f.Restore.Run(t.Context()); !errors.Is(err, writeback.ErrVanished) || !strings.Contains(err.Error(), "web-1") {
 		t.Errorf("got %v", err)
 	}
 }

@@ -1,7 +1,6 @@
-package keys
+package objects
 
 import (
-	"bytes"
 	"context"
 	"hash/maphash"
 	"strings"
@@ -10,6 +9,7 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/past"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
@@ -30,9 +30,9 @@ type liveObject struct {
 var digestSeed = maphash.MakeSeed()
 
 // objectScope selects the objects of a control plane, except for Events.
-func (c controlPlane) objectScope(keep func(path string, key kubeobject.Key, value []byte) bool) Scope {
+func (c controlPlane) objectScope(keep func(path string, key kubeobject.Key, value []byte) bool) past.Scope {
 	events := string(c) + "/events/"
-	return Scope{
+	return past.Scope{
 		Selector: task.Selector{Prefixes: []string{string(c) + "/"}},
 		Keep: func(path, value []byte) bool {
 			key, is := kubeobject.ParseKey(string(c), string(path))
@@ -50,19 +50,19 @@ func (c controlPlane) objectScope(keep func(path string, key kubeobject.Key, val
 // readPresent reads the live objects. If inspect is not nil, it gets each of them whole.
 func (c controlPlane) readPresent(ctx context.Context, etcd *clientv3.Client, inspect func(stored)) (present, error) {
 	p := present{objects: map[string]liveObject{}, addresses: map[string]string{}}
-	_, revision, err := position(ctx, etcd)
+	_, revision, err := past.Position(ctx, etcd)
 	if err != nil {
 		return p, err
 	}
-	return p, scanLive(ctx, etcd, c.objectScope(nil), revision, func(kv *mvccpb.KeyValue) {
-		live := liveObject{stored: c.parse(string(kv.Key), valueOf(kv, kv.ModRevision)), digest: maphash.Bytes(digestSeed, kv.Value)}
+	return p, past.ScanLive(ctx, etcd, c.objectScope(nil), revision, func(kv *mvccpb.KeyValue) {
+		live := liveObject{stored: c.parse(string(kv.Key), past.ValueOf(kv, kv.ModRevision)), digest: maphash.Bytes(digestSeed, kv.Value)}
 		if inspect != nil {
 			inspect(live.stored)
 		}
 		for _, address := range addressesOf(live.Object) {
 			p.addresses[address] = live.key.Namespace + "/" + live.key.Name
 		}
-		if live.terminating = isTerminating(live.Object); !live.terminating && live.key.Directory != kubeobject.PVs {
+		if live.terminating = kubeobject.IsTerminating(live.Object); !live.terminating && live.key.Directory != kubeobject.PVs {
 			live.Bytes, live.Object = nil, identityOf(live.Object)
 		}
 		p.objects[live.path] = live
@@ -88,19 +88,13 @@ func (l liveObject) is(other stored) bool {
 	return l.exists() && (l.has(other.Bytes) || sameObject(l.stored, other))
 }
 
-// sameObject compares the UIDs. An encrypted object is the same if its key was not deleted in between, or if a restore wrote the same bytes.
-func sameObject(a, b stored) bool {
-	if a.Object == nil || b.Object == nil {
-		return a.Created > 0 && a.Created == b.Created || len(a.Bytes) > 0 && bytes.Equal(a.Bytes, b.Bytes)
-	}
-	return a.UID == b.UID
-}
+func sameObject(a, b stored) bool { return past.SameObject(a.Value, b.Value, a.Object, b.Object) }
 
 // readObject returns the whole live object, which may not exist.
 func (c controlPlane) readObject(ctx context.Context, etcd *clientv3.Client, path string) (stored, error) {
-	current, err := get(ctx, etcd, path)
+	current, err := past.Get(ctx, etcd, path)
 	if err != nil || len(current.Kvs) == 0 {
 		return stored{}, err
 	}
-	return c.parse(path, valueOf(current.Kvs[0], current.Kvs[0].ModRevision)), nil
+	return c.parse(path, past.ValueOf(current.Kvs[0], current.Kvs[0].ModRevision)), nil
 }

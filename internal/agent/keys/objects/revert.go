@@ -1,4 +1,4 @@
-package keys
+package objects
 
 import (
 	"context"
@@ -6,22 +6,24 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/past"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/writeback"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
-// planObjects plans the restore of Kubernetes objects. With overwrite, an object that exists gets its earlier content.
-func (r Restore) planObjects(ctx context.Context) (Plan, error) {
+// Plan plans the restore of Kubernetes objects. With overwrite, an object that exists gets its earlier content.
+func (r Planner) Plan(ctx context.Context) (writeback.Plan, error) {
 	q, err := r.parseRequest(ctx)
 	if err != nil {
-		return Plan{}, err
+		return writeback.Plan{}, err
 	}
 	if r.Policy.Overwrite {
 		for _, path := range q.targets[0].paths {
 			if live, err := q.readObject(ctx, r.Etcd, path); err != nil {
-				return Plan{}, err
-			} else if live.exists() && !isTerminating(live.Object) {
+				return writeback.Plan{}, err
+			} else if live.exists() && !kubeobject.IsTerminating(live.Object) {
 				return r.planRevert(ctx, q, live)
 			}
 		}
@@ -29,37 +31,37 @@ func (r Restore) planObjects(ctx context.Context) (Plan, error) {
 	return r.planUndelete(ctx, q)
 }
 
-func (r Restore) planRevert(ctx context.Context, q request, live stored) (Plan, error) {
+func (r Planner) planRevert(ctx context.Context, q request, live stored) (writeback.Plan, error) {
 	point, change := r.From, ""
 	if point == (task.Point{}) {
 		last, err := r.Sources.lastOverwrite(ctx, live)
 		if err != nil {
-			return Plan{}, err
+			return writeback.Plan{}, err
 		}
 		point.Revision, change = last.Revision-1, ", before its last change"
 		if !last.Time.IsZero() {
 			change += " at " + human.Time(last.Time)
 		}
 	}
-	state, err := r.Sources.At(ctx, scopeOfKeys([]string{live.path}), point)
+	state, err := r.Sources.At(ctx, past.ScopeOfKeys([]string{live.path}), point)
 	if err != nil {
-		return Plan{}, err
+		return writeback.Plan{}, err
 	}
-	was, plan := q.parse(live.path, state.Keys[live.path]), Plan{Source: state.Source + change}
+	was, plan := q.parse(live.path, state.Keys[live.path]), writeback.Plan{Source: state.Source + change}
 	if !was.exists() {
-		return Plan{}, fmt.Errorf("%w: %s did not exist at %s; see kubectl etcd history", ErrUnavailable, live, state.Source)
+		return writeback.Plan{}, fmt.Errorf("%w: %s did not exist at %s; see kubectl etcd history", past.ErrUnavailable, live, state.Source)
 	}
 	if problem := revertProblem(live, was); problem != "" {
-		return Plan{}, fmt.Errorf("%w: %s %s; print it with kubectl etcd get --revision %d, and apply what you need with kubectl", ErrRefused, live, problem, state.Revision)
+		return writeback.Plan{}, fmt.Errorf("%w: %s %s; print it with kubectl etcd get --revision %d, and apply what you need with kubectl", writeback.ErrRefused, live, problem, state.Revision)
 	}
 	step, err := revertStep(live, was)
-	plan.Steps = []Step{step}
+	plan.Steps = []writeback.Step{step}
 	return plan, err
 }
 
 // revertStep gives a live object the content of another version. An encrypted one is replaced whole.
-func revertStep(live, was stored) (step Step, err error) {
-	step = Step{
+func revertStep(live, was stored) (step writeback.Step, err error) {
+	step = writeback.Step{
 		Kind: task.Update, Key: []byte(live.path), Value: was.Bytes, Object: live.String(),
 		Compared: live.Revision, Version: live.Version, Previous: live.Bytes,
 	}
@@ -74,7 +76,7 @@ func revertProblem(live, was stored) string {
 	switch {
 	case live.isTransient(), live.key.Directory == kubeobject.PVs, live.key.Directory == kubeobject.PVCs, live.key.Directory == kubeobject.CRDs:
 		return "is of a kind whose changes kube-apiserver must validate"
-	case isTerminating(was.Object):
+	case kubeobject.IsTerminating(was.Object):
 		return "was being deleted then"
 	case !slices.Equal(addressesOf(live.Object), addressesOf(was.Object)):
 		return "had another ClusterIP or other node ports, which only kube-apiserver can allocate"
@@ -83,7 +85,7 @@ func revertProblem(live, was stored) string {
 }
 
 // lastOverwrite finds the last change of an object's content or labels. Controllers update the status and annotations more often.
-func (s Sources) lastOverwrite(ctx context.Context, live stored) (task.Change, error) {
+func (s Reader) lastOverwrite(ctx context.Context, live stored) (task.Change, error) {
 	for _, since := range searchStarts() {
 		history, err := s.History(ctx, task.Query{Selector: task.Selector{Keys: []string{live.path}}, From: task.Point{Time: since}, Values: true})
 		if err != nil {
@@ -98,10 +100,23 @@ func (s Sources) lastOverwrite(ctx context.Context, live stored) (task.Change, e
 			}
 		}
 	}
-	return task.Change{}, fmt.Errorf("%w: the history has no earlier content of %s; specify a time or a backup", ErrUnavailable, live)
+	return task.Change{}, fmt.Errorf("%w: the history has no earlier content of %s; specify a time or a backup", past.ErrUnavailable, live)
 }
 
 // revert returns the command that gives an object its content at a point, or from before its last change.
 func (c commands) revert(s stored, point string) string {
 	return c.format("restore", strings.TrimSpace(human.ShellQuote(s.key.Resource()+"/"+s.key.Name)+" "+point), s.key.Namespace)
+}
+
+// InverseOf is like [Step.inverse], but a controller may have updated the status of an overwritten Kubernetes object.
+func (r Planner) InverseOf(ctx context.Context, step writeback.Step, revision int64) (writeback.Step, error) {
+	written := kubeobject.Parse(step.Value)
+	if step.Object == "" || written == nil {
+		return step.Inverse(revision), nil
+	}
+	live, err := controlPlane("").readObject(ctx, r.Etcd, string(step.Key))
+	if err != nil || !written.SameContent(live.Object) || kubeobject.IsTerminating(live.Object) {
+		return step.Inverse(revision), err
+	}
+	return revertStep(live, stored{Value: past.Value{Bytes: step.Previous}, Object: kubeobject.Parse(step.Previous)})
 }

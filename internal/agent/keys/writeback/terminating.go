@@ -1,4 +1,4 @@
-package keys
+package writeback
 
 import (
 	"bytes"
@@ -8,6 +8,7 @@ import (
 	"go.etcd.io/etcd/api/v3/mvccpb"
 	clientv3 "go.etcd.io/etcd/client/v3"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/past"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject"
 )
 
@@ -29,7 +30,7 @@ func (w *stagedWriter) stopDeletions(ctx context.Context) {
 		}
 	}
 	w.each(ctx, namespaces, func(ctx context.Context, i int) (int64, error) {
-		return modify(ctx, w.etcd, w.steps[i].Key, func(kv *mvccpb.KeyValue) (*clientv3.Op, error) {
+		return Modify(ctx, w.etcd, w.steps[i].Key, func(kv *mvccpb.KeyValue) (*clientv3.Op, error) {
 			current := kubeobject.Parse(kv.Value)
 			if !w.steps[i].isOf(kv) || current.DeletionTimestamp == nil {
 				return nil, nil
@@ -59,12 +60,12 @@ func (w *stagedWriter) cancelDeletions(ctx context.Context, batch []int) {
 
 // cancelDeletion writes the earlier version over a terminating object, or creates it if its deletion has ended meanwhile. It can be repeated.
 func (s Step) cancelDeletion(ctx context.Context, etcd *clientv3.Client) (revision int64, err error) {
-	written, err := modify(ctx, etcd, s.Key, func(kv *mvccpb.KeyValue) (*clientv3.Op, error) {
+	written, err := Modify(ctx, etcd, s.Key, func(kv *mvccpb.KeyValue) (*clientv3.Op, error) {
 		current := kubeobject.Parse(kv.Value)
 		switch revision = kv.ModRevision; {
 		case !s.isOf(kv):
 			revision = changedMeanwhile
-		case isTerminating(current), current == nil && !bytes.Equal(kv.Value, s.Value):
+		case kubeobject.IsTerminating(current), current == nil && !bytes.Equal(kv.Value, s.Value):
 			return new(clientv3.OpPut(string(kv.Key), string(s.Value))), nil
 		}
 		return nil, nil
@@ -74,7 +75,7 @@ func (s Step) cancelDeletion(ctx context.Context, etcd *clientv3.Client) (revisi
 		return written, err
 	case revision != 0:
 		return revision, nil
-	case deletesData(kubeobject.Parse(s.Value)):
+	case kubeobject.DeletesData(kubeobject.Parse(s.Value)):
 		return changedMeanwhile, nil // Its data is gone.
 	}
 	return s.write(ctx, etcd, false)
@@ -82,18 +83,17 @@ func (s Step) cancelDeletion(ctx context.Context, etcd *clientv3.Client) (revisi
 
 // isOf reports whether a key still has the object that the step restores.
 func (s Step) isOf(kv *mvccpb.KeyValue) bool {
-	return sameObject(stored{Value: Value{Bytes: s.Value, Created: s.Created}, Object: kubeobject.Parse(s.Value)},
-		stored{Value: Value{Bytes: kv.Value, Created: kv.CreateRevision}, Object: kubeobject.Parse(kv.Value)})
+	return past.SameObject(past.Value{Bytes: s.Value, Created: s.Created}, past.ValueOf(kv, kv.ModRevision), kubeobject.Parse(s.Value), kubeobject.Parse(kv.Value))
 }
 
-// reopenNamespaces finishes what an interrupted restore has begun for terminating Namespaces. Otherwise nothing could be created in them again.
-func (r Restore) reopenNamespaces(ctx context.Context, steps []Step) error {
+// ReopenNamespaces finishes what an interrupted restore has begun for terminating Namespaces. Otherwise nothing could be created in them again.
+func (r Writer) ReopenNamespaces(ctx context.Context, steps []Step) error {
 	for _, step := range steps {
 		if !step.Terminating || !isNamespace(step.Key) {
 			continue
 		}
-		_, err := modify(ctx, r.Etcd, step.Key, func(kv *mvccpb.KeyValue) (*clientv3.Op, error) {
-			if current := kubeobject.Parse(kv.Value); !step.isOf(kv) || !isTerminating(current) || current.DeletionTimestamp != nil {
+		_, err := Modify(ctx, r.Etcd, step.Key, func(kv *mvccpb.KeyValue) (*clientv3.Op, error) {
+			if current := kubeobject.Parse(kv.Value); !step.isOf(kv) || !kubeobject.IsTerminating(current) || current.DeletionTimestamp != nil {
 				return nil, nil
 			}
 			return new(clientv3.OpPut(string(kv.Key), string(step.Value))), nil

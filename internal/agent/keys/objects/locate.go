@@ -1,4 +1,4 @@
-package keys
+package objects
 
 import (
 	"cmp"
@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/past"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
@@ -23,7 +24,7 @@ type Location struct {
 }
 
 // Locate finds the keys of an object. It uses the present state of the cluster, or the last one in the store.
-func (s Sources) Locate(ctx context.Context, object task.Object) (location Location, err error) {
+func (s Reader) Locate(ctx context.Context, object task.Object) (location Location, err error) {
 	if location.Prefix, err = s.etcdPrefix(ctx, object.Prefix); err != nil {
 		return location, err
 	}
@@ -37,17 +38,17 @@ func (s Sources) Locate(ctx context.Context, object task.Object) (location Locat
 }
 
 // etcdPrefix returns the --etcd-prefix that the user has specified, or detects it.
-func (s Sources) etcdPrefix(ctx context.Context, specified string) (string, error) {
+func (s Reader) etcdPrefix(ctx context.Context, specified string) (string, error) {
 	if specified != "" {
 		return kubeobject.CleanPrefix(specified), nil
 	}
 	usual := kubeobject.Key{Directory: kubeobject.Namespaces, Name: "kube-system"}.In(kubeobject.DefaultPrefix)
 	if s.Live != nil {
-		if found, err := get(ctx, s.Live, usual); err != nil || found.Count > 0 {
+		if found, err := past.Get(ctx, s.Live, usual); err != nil || found.Count > 0 {
 			return kubeobject.DefaultPrefix, err
 		}
 	}
-	found, err := s.At(ctx, Scope{Selector: task.Selector{Prefixes: []string{"/"}}, KeysOnly: true, Keep: func(key, _ []byte) bool {
+	found, err := s.At(ctx, past.Scope{Selector: task.Selector{Prefixes: []string{"/"}}, KeysOnly: true, Keep: func(key, _ []byte) bool {
 		_, is := kubeobject.PrefixOf(string(key))
 		return is
 	}}, task.Point{})
@@ -68,11 +69,11 @@ func (s Sources) etcdPrefix(ctx context.Context, specified string) (string, erro
 	return "", fmt.Errorf("%w: the cluster has %d control planes; specify one with --etcd-prefix: %s", ErrNoControlPlane, len(prefixes), strings.Join(prefixes, ", "))
 }
 
-func (s Sources) directoriesOf(ctx context.Context, prefix string, kind kubeobject.Kind) ([]string, error) {
+func (s Reader) directoriesOf(ctx context.Context, prefix string, kind kubeobject.Kind) ([]string, error) {
 	if directory, is := kind.BuiltIn(); is {
 		return []string{directory}, nil
 	}
-	crds, err := s.At(ctx, Scope{Selector: task.Selector{Prefixes: []string{prefix + "/" + kubeobject.CRDs + "/"}}, Keep: func(_, value []byte) bool {
+	crds, err := s.At(ctx, past.Scope{Selector: task.Selector{Prefixes: []string{prefix + "/" + kubeobject.CRDs + "/"}}, Keep: func(_, value []byte) bool {
 		_, defines := kind.DefinedBy(value)
 		return defines
 	}}, task.Point{})

@@ -1,4 +1,4 @@
-package keys
+package writeback
 
 import (
 	"cmp"
@@ -12,6 +12,7 @@ import (
 	"golang.org/x/sync/errgroup"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/past"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject"
 )
 
@@ -28,29 +29,26 @@ type Pace struct {
 // ControllerPace suits a kube-controller-manager with its default rate limit.
 var ControllerPace = Pace{Observe: time.Second, Verify: 3 * time.Second, Request: time.Second / 40, Settle: 7 * time.Second}
 
-// collecting is how long the garbage collector needs for a deletion. It remembers deleted owners, and would delete a restored dependent that is
+// Collecting is how long the garbage collector needs for a deletion. It remembers deleted owners, and would delete a restored dependent that is
 // still in its queue.
-func (p Pace) collecting(requests int) time.Duration {
+func (p Pace) Collecting(requests int) time.Duration {
 	return min(time.Duration(requests)*p.Request, 5*time.Minute)
 }
 
-// awaitControllers waits until the controllers have processed a deletion whose last step was at a time, or now if that is zero.
-func (p Pace) awaitControllers(ctx context.Context, requests int, deleted time.Time) error {
-	return pause(ctx, time.Until(cmp.Or(deleted, time.Now()).Add(max(p.collecting(requests), p.Settle))))
+// AwaitControllers waits until the controllers have processed a deletion whose last step was at a time, or now if that is zero.
+func (p Pace) AwaitControllers(ctx context.Context, requests int, deleted time.Time) error {
+	return past.Pause(ctx, time.Until(cmp.Or(deleted, time.Now()).Add(max(p.Collecting(requests), p.Settle))))
 }
 
-func pause(ctx context.Context, duration time.Duration) error {
-	select {
-	case <-ctx.Done():
-		return ctx.Err()
-	case <-time.After(duration):
-		return nil
-	}
+// Writer writes the steps of a plan to a cluster.
+type Writer struct {
+	Etcd *clientv3.Client
+	Pace Pace
 }
 
 // stagedWriter writes the steps of a plan in their stages. After an error it does nothing more.
 type stagedWriter struct {
-	stages
+	Stages
 	etcd      *clientv3.Client
 	pace      Pace
 	steps     []Step
@@ -59,13 +57,13 @@ type stagedWriter struct {
 	err       error
 }
 
-// writeInStages is like [write], and keeps Kubernetes controllers from deleting or replacing the restored objects. Each is written without its
+// WriteInStages is like [write], and keeps Kubernetes controllers from deleting or replacing the restored objects. Each is written without its
 // owner references, which are added once the garbage collector knows the object and its owners.
-func (r Restore) writeInStages(ctx context.Context, steps []Step, resumed bool) ([]int64, error) {
-	w := &stagedWriter{stages: stagesOf(steps), etcd: r.Etcd, pace: r.Pace, steps: steps, resumed: resumed, revisions: make([]int64, len(steps))}
-	ofNamespaces, ofOthers := w.dependents()
+func (r Writer) WriteInStages(ctx context.Context, steps []Step, resumed bool) ([]int64, error) {
+	w := &stagedWriter{Stages: StagesOf(steps), etcd: r.Etcd, pace: r.Pace, steps: steps, resumed: resumed, revisions: make([]int64, len(steps))}
+	ofNamespaces, ofOthers := w.Dependents()
 	w.stopDeletions(ctx)
-	for n, batch := range w.passive {
+	for n, batch := range w.Passive {
 		if w.write(ctx, batch); n == 0 {
 			w.cancelDeletions(ctx, w.terminatingOf("PersistentVolume"))
 		}
@@ -75,14 +73,14 @@ func (r Restore) writeInStages(ctx context.Context, steps []Step, resumed bool) 
 		w.cancelDeletions(ctx, reopened)
 		w.pause(ctx, r.Pace.Observe)
 	}
-	for n, batch := range w.active {
+	for n, batch := range w.Active {
 		// An owner's controller adopts its dependents at once.
-		if len(ofOthers) > 0 && !w.guarded(batch) && (n > 0 || len(slices.Concat(w.passive...)) > 0) {
+		if len(ofOthers) > 0 && !w.guarded(batch) && (n > 0 || len(slices.Concat(w.Passive...)) > 0) {
 			w.pause(ctx, r.Pace.Observe)
 		}
 		w.write(ctx, batch)
 	}
-	for _, i := range w.encrypted {
+	for _, i := range w.Encrypted {
 		w.write(ctx, []int{i})
 	}
 	w.write(ctx, w.others)
@@ -90,7 +88,7 @@ func (r Restore) writeInStages(ctx context.Context, steps []Step, resumed bool) 
 		w.pause(ctx, 2*r.Pace.Observe)
 		w.attach(ctx, ofOthers)
 	}
-	w.write(ctx, w.namespaces)
+	w.write(ctx, w.Namespaces)
 	if len(ofNamespaces) > 0 {
 		w.pause(ctx, r.Pace.Observe)
 		w.attach(ctx, ofNamespaces)
@@ -100,21 +98,21 @@ func (r Restore) writeInStages(ctx context.Context, steps []Step, resumed bool) 
 
 func (w *stagedWriter) pause(ctx context.Context, duration time.Duration) {
 	if w.err == nil {
-		w.err = pause(ctx, duration)
+		w.err = past.Pause(ctx, duration)
 	}
 }
 
 func (w *stagedWriter) write(ctx context.Context, batch []int) {
 	steps := make([]Step, len(batch))
 	for n, i := range batch {
-		if steps[n] = w.steps[i]; w.err == nil && len(ownersOf(w.objects[i])) > 0 {
-			steps[n].Value, w.err = w.steps[i].object().WithOwners(nil)
+		if steps[n] = w.steps[i]; w.err == nil && len(kubeobject.OwnersOf(w.objects[i])) > 0 {
+			steps[n].Value, w.err = w.steps[i].CreatedObject().WithOwners(nil)
 		}
 	}
 	if w.err != nil {
 		return
 	}
-	revisions, err := write(ctx, w.etcd, steps, w.resumed)
+	revisions, err := Write(ctx, w.etcd, steps, w.resumed)
 	for n, i := range batch {
 		w.revisions[i] = revisions[n]
 	}
@@ -127,7 +125,7 @@ func (w *stagedWriter) attach(ctx context.Context, batch []int) {
 		if w.revisions[i] <= 0 {
 			return w.revisions[i], nil
 		}
-		revision, err := modify(ctx, w.etcd, w.steps[i].Key, func(kv *mvccpb.KeyValue) (*clientv3.Op, error) {
+		revision, err := Modify(ctx, w.etcd, w.steps[i].Key, func(kv *mvccpb.KeyValue) (*clientv3.Op, error) {
 			value, err := withOwnersOf(w.steps[i], kv)
 			if value == nil {
 				return nil, err
@@ -141,7 +139,7 @@ func (w *stagedWriter) attach(ctx context.Context, batch []int) {
 // each runs a write for each step of a batch, and records its revision.
 func (w *stagedWriter) each(ctx context.Context, batch []int, write func(context.Context, int) (int64, error)) {
 	if w.err == nil {
-		w.err = inParallel(ctx, batch, func(ctx context.Context, i int) (err error) {
+		w.err = InParallel(ctx, batch, func(ctx context.Context, i int) (err error) {
 			w.revisions[i], err = write(ctx, i)
 			return err
 		})
@@ -150,13 +148,13 @@ func (w *stagedWriter) each(ctx context.Context, batch []int, write func(context
 
 // withOwnersOf returns the current value with the step's owner references, or nil if it needs none.
 func withOwnersOf(step Step, kv *mvccpb.KeyValue) ([]byte, error) {
-	was, is := step.object(), kubeobject.Parse(kv.Value)
+	was, is := step.CreatedObject(), kubeobject.Parse(kv.Value)
 	if is == nil || is.UID != was.UID {
 		return nil, nil
 	}
 	owners, adopted := slices.Clone(is.OwnerReferences), metav1.GetControllerOfNoCopy(is) != nil
 	for _, owner := range was.OwnerReferences {
-		if !slices.Contains(ownersOf(is), owner.UID) && (!adopted || owner.Controller == nil || !*owner.Controller) {
+		if !slices.Contains(kubeobject.OwnersOf(is), owner.UID) && (!adopted || owner.Controller == nil || !*owner.Controller) {
 			owners = append(owners, owner)
 		}
 	}
@@ -169,13 +167,13 @@ func withOwnersOf(step Step, kv *mvccpb.KeyValue) ([]byte, error) {
 	return is.WithOwners(owners)
 }
 
-// modify applies the operation that change returns for the current state of a key, and retries if a client is faster. It returns the revision of
+// Modify applies the operation that change returns for the current state of a key, and retries if a client is faster. It returns the revision of
 // the write, or 0 if the key is missing or change returns no operation.
-func modify(ctx context.Context, etcd *clientv3.Client, key []byte, change func(*mvccpb.KeyValue) (*clientv3.Op, error)) (int64, error) {
-	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
+func Modify(ctx context.Context, etcd *clientv3.Client, key []byte, change func(*mvccpb.KeyValue) (*clientv3.Op, error)) (int64, error) {
+	ctx, cancel := context.WithTimeout(ctx, past.RequestTimeout)
 	defer cancel()
 	for {
-		current, err := get(ctx, etcd, string(key))
+		current, err := past.Get(ctx, etcd, string(key))
 		if err != nil || len(current.Kvs) == 0 {
 			return 0, err
 		}
@@ -193,7 +191,8 @@ func modify(ctx context.Context, etcd *clientv3.Client, key []byte, change func(
 	}
 }
 
-func inParallel(ctx context.Context, indexes []int, do func(context.Context, int) error) error {
+// InParallel calls do for each index, with limited concurrency.
+func InParallel(ctx context.Context, indexes []int, do func(context.Context, int) error) error {
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(inFlight)
 	for _, i := range indexes {

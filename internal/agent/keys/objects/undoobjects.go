@@ -1,4 +1,4 @@
-package keys
+package objects
 
 import (
 	"cmp"
@@ -11,27 +11,25 @@ import (
 	"go.etcd.io/etcd/api/v3/mvccpb"
 	clientv3 "go.etcd.io/etcd/client/v3"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/past"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/writeback"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
-// objectRollback deletes the Kubernetes objects that a restore has created, except for those that must stay.
-type objectRollback struct {
-	steps     []Step
+// Rollback deletes the Kubernetes objects that a restore has created, except for those that must stay.
+type Rollback struct {
+	Steps     []writeback.Step
 	revisions []int64
 	// kept has the reason for each step whose object stays.
 	kept map[int]string
 }
 
-// createsObject reports whether a step creates a Kubernetes object, which may be encrypted.
-func (s Step) createsObject() bool {
-	return s.object() != nil || s.Kind == task.Create && isEncrypted(s.Value)
-}
-
-func (r Restore) planObjectRollback(ctx context.Context, steps []Step, revisions []int64) (objectRollback, error) {
-	o := objectRollback{steps: steps, revisions: revisions, kept: map[int]string{}}
+// PlanRollback decides which of the created objects are deleted again.
+func (r Planner) PlanRollback(ctx context.Context, steps []writeback.Step, revisions []int64) (Rollback, error) {
+	o := Rollback{Steps: steps, revisions: revisions, kept: map[int]string{}}
 	changed := make([]bool, len(steps))
-	err := inParallel(ctx, slices.Concat(o.order()...), func(ctx context.Context, i int) error {
+	err := writeback.InParallel(ctx, slices.Concat(o.order()...), func(ctx context.Context, i int) error {
 		current, err := controlPlane("").readObject(ctx, r.Etcd, string(steps[i].Key))
 		changed[i] = current.exists() && o.hasChanged(i, current)
 		return err
@@ -60,14 +58,14 @@ func (r Restore) planObjectRollback(ctx context.Context, steps []Step, revisions
 }
 
 // controlPlanesOf finds the control planes of restored objects. A key has up to four segments after its --etcd-prefix.
-func (r Restore) controlPlanesOf(ctx context.Context, steps []Step) (planes []controlPlane, err error) {
+func (r Planner) controlPlanesOf(ctx context.Context, steps []writeback.Step) (planes []controlPlane, err error) {
 	tried := map[string]bool{}
 	for _, step := range steps {
 		segments := strings.Split(string(step.Key), "/")
-		for n := max(len(segments)-4, 1); n <= len(segments)-2 && step.createsObject(); n++ {
+		for n := max(len(segments)-4, 1); n <= len(segments)-2 && step.CreatesObject(); n++ {
 			if prefix := strings.Join(segments[:n], "/"); !tried[prefix] {
 				tried[prefix] = true
-				namespaces, err := get(ctx, r.Etcd, prefix+"/"+kubeobject.Namespaces+"/", clientv3.WithPrefix(), clientv3.WithCountOnly())
+				namespaces, err := past.Get(ctx, r.Etcd, prefix+"/"+kubeobject.Namespaces+"/", clientv3.WithPrefix(), clientv3.WithCountOnly())
 				if err != nil {
 					return nil, err
 				}
@@ -81,32 +79,32 @@ func (r Restore) controlPlanesOf(ctx context.Context, steps []Step) (planes []co
 }
 
 // hasChanged reports whether a restored object was changed or replaced. Controllers update the status of most objects, so that does not count.
-func (o objectRollback) hasChanged(i int, current stored) bool {
-	if was := o.steps[i].object(); was != nil {
-		return current.Created > o.revisions[i] || !isTerminating(current.Object) && !was.SameContent(current.Object)
+func (o Rollback) hasChanged(i int, current stored) bool {
+	if was := o.Steps[i].CreatedObject(); was != nil {
+		return current.Created > o.revisions[i] || !kubeobject.IsTerminating(current.Object) && !was.SameContent(current.Object)
 	}
 	return current.Revision != o.revisions[i]
 }
 
 // order returns the steps in batches, owners first, so that no controller replaces a dependent.
-func (o objectRollback) order() (batches [][]int) {
-	s := stagesOf(o.steps)
-	for _, batch := range slices.Backward(slices.Concat(s.passive, s.active, [][]int{s.encrypted, s.namespaces})) {
+func (o Rollback) order() (batches [][]int) {
+	s := writeback.StagesOf(o.Steps)
+	for _, batch := range slices.Backward(slices.Concat(s.Passive, s.Active, [][]int{s.Encrypted, s.Namespaces})) {
 		batches = append(batches, slices.DeleteFunc(batch, func(i int) bool { return o.revisions[i] <= 0 }))
 	}
 	return batches
 }
 
-// run deletes the objects. One that has changed meanwhile stays, and is an error, because what it uses must stay too: the next attempt plans again.
-func (o objectRollback) run(ctx context.Context, etcd *clientv3.Client) error {
+// Run deletes the objects. One that has changed meanwhile stays, and is an error, because what it uses must stay too: the next attempt plans again.
+func (o Rollback) Run(ctx context.Context, etcd *clientv3.Client) error {
 	for _, batch := range o.order() {
-		err := inParallel(ctx, batch, func(ctx context.Context, i int) error {
+		err := writeback.InParallel(ctx, batch, func(ctx context.Context, i int) error {
 			if o.kept[i] != "" {
 				return nil
 			}
-			_, err := modify(ctx, etcd, o.steps[i].Key, func(kv *mvccpb.KeyValue) (*clientv3.Op, error) {
-				if o.hasChanged(i, stored{Value: valueOf(kv, kv.ModRevision), Object: kubeobject.Parse(kv.Value)}) {
-					return nil, fmt.Errorf("%s was changed during the rollback", o.steps[i].name())
+			_, err := writeback.Modify(ctx, etcd, o.Steps[i].Key, func(kv *mvccpb.KeyValue) (*clientv3.Op, error) {
+				if o.hasChanged(i, stored{Value: past.ValueOf(kv, kv.ModRevision), Object: kubeobject.Parse(kv.Value)}) {
+					return nil, fmt.Errorf("%s was changed during the rollback", o.Steps[i].Name())
 				}
 				return new(clientv3.OpDelete(string(kv.Key))), nil
 			})
@@ -119,15 +117,15 @@ func (o objectRollback) run(ctx context.Context, etcd *clientv3.Client) error {
 	return nil
 }
 
-// addTo adds a step for each object to the plan of a rollback, and a warning for each reason to keep some.
-func (o objectRollback) addTo(plan *Plan) {
+// AddTo adds a step for each object to the plan of a rollback, and a warning for each reason to keep some.
+func (o Rollback) AddTo(plan *writeback.Plan) {
 	var reasons []string
 	names := map[string][]string{}
-	for i, step := range o.steps {
-		if o.revisions[i] <= 0 || !step.createsObject() && !step.Terminating {
+	for i, step := range o.Steps {
+		if o.revisions[i] <= 0 || !step.CreatesObject() && !step.Terminating {
 			continue
 		}
-		undo, reason := Step{Kind: task.Remove, Key: step.Key, Object: step.Object}, o.kept[i]
+		undo, reason := writeback.Step{Kind: task.Remove, Key: step.Key, Object: step.Object}, o.kept[i]
 		if step.Terminating {
 			reason = "a rollback never resumes a deletion"
 		}

@@ -1,4 +1,4 @@
-package keys
+package objects
 
 import (
 	"context"
@@ -7,17 +7,14 @@ import (
 	"strings"
 	"time"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/past"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
-const (
-	// burstGap is the longest pause within a burst. It is longer than [clockResolution].
-	burstGap = 15 * time.Second
-	// The history is read from lookBack, or lookBackRevisions, before a selected deletion. That finds its cause, and what was deleted shortly before.
-	lookBack, lookBackRevisions = 15 * time.Minute, 20_000
-)
+// The history is read from lookBack, or lookBackRevisions, before a selected deletion. That finds its cause, and what was deleted shortly before.
+const lookBack, lookBackRevisions = 15 * time.Minute, 20_000
 
 // burst has requested deletions that began in quick succession.
 type burst []*deletion
@@ -26,10 +23,10 @@ type burst []*deletion
 func (l *deletionLog) bursts(namespace string) (bursts []burst) {
 	var last *deletion
 	for _, d := range l.all {
-		if d.cause != nil || d.isRoutine() || isTerminating(d.Object) || !d.affects(namespace) {
+		if d.cause != nil || d.isRoutine() || kubeobject.IsTerminating(d.Object) || !d.affects(namespace) {
 			continue
 		}
-		if last == nil || !d.when.follows(last.when) {
+		if last == nil || !d.when.Follows(last.when) {
 			bursts = append(bursts, nil)
 		}
 		bursts[len(bursts)-1], last = append(bursts[len(bursts)-1], d), d
@@ -58,7 +55,7 @@ func (d *deletion) isIn(selected task.Deleted) bool {
 	if selected.FirstRevision > 0 {
 		return selected.FirstRevision <= d.began && d.began <= selected.LastRevision
 	}
-	return !d.when.latest.Before(selected.Since) && (selected.Until.IsZero() || !d.when.earliest.After(selected.Until))
+	return !d.when.Latest.Before(selected.Since) && (selected.Until.IsZero() || !d.when.Earliest.After(selected.Until))
 }
 
 func windowOf(selected task.Deleted) window {
@@ -69,18 +66,18 @@ func windowOf(selected task.Deleted) window {
 }
 
 // Bursts lists the recent deletions of Kubernetes objects.
-func (s Sources) Bursts(ctx context.Context, selected task.Deleted) (Answer, error) {
+func (s Reader) Bursts(ctx context.Context, selected task.Deleted) (past.Answer, error) {
 	prefix, err := s.etcdPrefix(ctx, selected.Prefix)
 	if err != nil {
-		return Answer{}, err
+		return past.Answer{}, err
 	}
 	log, err := s.readDeletions(ctx, controlPlane(prefix), windowOf(selected))
 	if err != nil {
-		return Answer{}, err
+		return past.Answer{}, err
 	}
-	answer, advice := Answer{Notes: log.notes}, commands{s.Cluster.Namespace, s.Cluster.Name, log.controlPlane}
+	answer, advice := past.Answer{Notes: log.notes}, commands{s.Cluster.Namespace, s.Cluster.Name, log.controlPlane}
 	for _, unknown := range log.gaps {
-		if gap := unknown.gap(); gap.Until.IsZero() || gap.Until.After(selected.Since) {
+		if gap := unknown.Gap(); gap.Until.IsZero() || gap.Until.After(selected.Since) {
 			answer.Gaps = append(answer.Gaps, gap)
 		}
 	}
@@ -96,7 +93,7 @@ func (s Sources) Bursts(ctx context.Context, selected task.Deleted) (Answer, err
 
 func (l *deletionLog) summarize(b burst, namespace string) task.Burst {
 	summary := task.Burst{
-		Time: b[0].when.earliest, Estimated: b[0].when.estimated(), FirstRevision: b[0].began, LastRevision: b[len(b)-1].began, Kinds: map[string]int{},
+		Time: b[0].when.Earliest, Estimated: b[0].when.Estimated(), FirstRevision: b[0].began, LastRevision: b[len(b)-1].began, Kinds: map[string]int{},
 	}
 	for _, d := range b {
 		summary.Deleted = append(summary.Deleted, d.nameOutside(namespace))

@@ -1,4 +1,5 @@
-package keys
+// Package writeback writes keys back conditionally, in an order that Kubernetes' controllers tolerate.
+package writeback
 
 import (
 	"bytes"
@@ -10,6 +11,7 @@ import (
 	"go.etcd.io/etcd/api/v3/mvccpb"
 	clientv3 "go.etcd.io/etcd/client/v3"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/past"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
@@ -43,21 +45,22 @@ type Step struct {
 	Terminating bool `json:"terminating,omitempty"`
 }
 
-// name identifies the step for users.
-func (s Step) name() string { return task.EscapeKey(cmp.Or(s.Object, string(s.Key))) }
+// Name identifies the step for users.
+func (s Step) Name() string { return task.EscapeKey(cmp.Or(s.Object, string(s.Key))) }
 
-func (s Step) writes() bool { return s.Kind != task.Conflict && s.Kind != task.Leased }
+// Writes reports whether the step changes its key.
+func (s Step) Writes() bool { return s.Kind != task.Conflict && s.Kind != task.Leased }
 
 // Compare plans the restore of a past state, whose keys it consumes. It compares with one revision of the cluster.
-func Compare(ctx context.Context, etcd *clientv3.Client, selector task.Selector, past State, policy task.KeyPolicy) (Plan, error) {
-	_, revision, err := position(ctx, etcd)
+func Compare(ctx context.Context, etcd *clientv3.Client, selector task.Selector, earlier past.State, policy task.KeyPolicy) (Plan, error) {
+	_, revision, err := past.Position(ctx, etcd)
 	if err != nil {
 		return Plan{}, err
 	}
-	plan := Plan{Source: past.Source}
-	err = scanLive(ctx, etcd, Scope{Selector: selector}, revision, func(kv *mvccpb.KeyValue) {
-		was, existed := past.Keys[string(kv.Key)]
-		delete(past.Keys, string(kv.Key))
+	plan := Plan{Source: earlier.Source}
+	err = past.ScanLive(ctx, etcd, past.Scope{Selector: selector}, revision, func(kv *mvccpb.KeyValue) {
+		was, existed := earlier.Keys[string(kv.Key)]
+		delete(earlier.Keys, string(kv.Key))
 		switch {
 		case existed && bytes.Equal(was.Bytes, kv.Value):
 			plan.Unchanged++
@@ -66,20 +69,20 @@ func Compare(ctx context.Context, etcd *clientv3.Client, selector task.Selector,
 		case existed:
 			plan.Steps = append(plan.Steps, Step{Kind: task.Conflict, Key: kv.Key})
 		case policy.DeleteNewer:
-			plan.Steps = append(plan.Steps, newStep(task.Remove, kv, Value{}, policy))
+			plan.Steps = append(plan.Steps, newStep(task.Remove, kv, past.Value{}, policy))
 		}
 	})
 	if err != nil {
 		return Plan{}, err
 	}
-	for key, was := range past.Keys {
+	for key, was := range earlier.Keys {
 		plan.Steps = append(plan.Steps, newStep(task.Create, &mvccpb.KeyValue{Key: []byte(key)}, was, policy))
 	}
 	slices.SortFunc(plan.Steps, func(a, b Step) int { return bytes.Compare(a.Key, b.Key) })
 	return plan, plan.skipExpiredLeases(ctx, etcd)
 }
 
-func newStep(kind task.ChangeKind, current *mvccpb.KeyValue, was Value, policy task.KeyPolicy) Step {
+func newStep(kind task.ChangeKind, current *mvccpb.KeyValue, was past.Value, policy task.KeyPolicy) Step {
 	step := Step{
 		Kind: kind, Key: current.Key, Value: was.Bytes, Created: was.Created,
 		Compared: current.ModRevision, Version: current.Version, Previous: current.Value, PreviousLease: current.Lease,
@@ -97,7 +100,7 @@ func (p Plan) skipExpiredLeases(ctx context.Context, etcd *clientv3.Client) erro
 	alive := map[int64]bool{0: true}
 	for i, step := range p.Steps {
 		if _, known := alive[step.Lease]; !known {
-			limited, cancel := context.WithTimeout(ctx, requestTimeout)
+			limited, cancel := context.WithTimeout(ctx, past.RequestTimeout)
 			lease, err := etcd.TimeToLive(limited, clientv3.LeaseID(step.Lease))
 			cancel()
 			if err != nil {
@@ -127,7 +130,7 @@ func (p Plan) Outcome() task.KeyOutcome {
 				continue
 			}
 			if *group.count++; len(outcome.Examples) < exampleCount {
-				outcome.Examples = append(outcome.Examples, string(step.Kind)+" "+human.Shorten(step.name(), exampleLength))
+				outcome.Examples = append(outcome.Examples, string(step.Kind)+" "+human.Shorten(step.Name(), exampleLength))
 			}
 		}
 	}

@@ -1,4 +1,4 @@
-package keys
+package objects
 
 import (
 	"bytes"
@@ -9,6 +9,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/past"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject"
 )
 
@@ -24,7 +25,7 @@ var referableDirectories = []string{
 // uses decides which restored objects of a control plane a rollback must keep.
 type uses struct {
 	controlPlane
-	rollback objectRollback
+	rollback Rollback
 	// restored has the step of each object that the restore has created. byName has those that others can refer to.
 	restored map[string]int
 	byName   map[string][]stored
@@ -39,14 +40,14 @@ type uses struct {
 	byUID map[types.UID]string
 }
 
-func newUses(plane controlPlane, rollback objectRollback) *uses {
+func newUses(plane controlPlane, rollback Rollback) *uses {
 	u := &uses{
 		controlPlane: plane, rollback: rollback, restored: map[string]int{}, byName: map[string][]stored{},
 		references: map[string][]string{}, revived: map[string]bool{}, kept: map[string]string{}, keptWhole: map[string]bool{}, byUID: map[types.UID]string{},
 	}
-	for i, step := range rollback.steps {
-		s := plane.parse(string(step.Key), Value{})
-		if u.revived[s.path] = step.Terminating; rollback.revisions[i] <= 0 || !step.createsObject() || s.key.Name == "" {
+	for i, step := range rollback.Steps {
+		s := plane.parse(string(step.Key), past.Value{})
+		if u.revived[s.path] = step.Terminating; rollback.revisions[i] <= 0 || !step.CreatesObject() || s.key.Name == "" {
 			continue
 		}
 		if u.restored[s.path] = i; !s.key.IsBuiltIn() || slices.Contains(referableDirectories, s.key.Directory) {
@@ -93,7 +94,7 @@ func mayUse(user, used stored, mentions map[string]bool) bool {
 	case user.Object == nil:
 		return local
 	case user.key.Directory == kubeobject.PVs && used.key.Directory == kubeobject.PVCs:
-		return deletesData(user.Object) && mentions[used.key.Namespace]
+		return kubeobject.DeletesData(user.Object) && mentions[used.key.Namespace]
 	case binding != strings.HasSuffix(used.key.Directory, "roles"):
 		return false // The subjects of a binding need not exist, and only bindings use roles.
 	case user.key.Directory == "statefulsets" && used.key.Directory == kubeobject.PVCs && local && strings.Contains(used.key.Name, "-"+user.key.Name+"-"):
@@ -146,7 +147,7 @@ func (u *uses) going() map[string]bool {
 	for grown := true; grown; {
 		grown = false
 		for path, live := range u.objects {
-			owners := ownersOf(live.Object)
+			owners := kubeobject.OwnersOf(live.Object)
 			// Pods are still there when a rollback is repeated, or while they shut down.
 			orphaned := !slices.ContainsFunc(owners, stays) && (slices.ContainsFunc(owners, goes) || len(owners) > 0 && live.isTransient())
 			if _, restored := u.restored[path]; !restored && !going[path] && orphaned {
@@ -162,7 +163,7 @@ func (u *uses) checkGoing(s stored, going map[string]bool) {
 	_, restored := u.restored[s.path]
 	holdsData := s.isContainer() || s.key.Directory == kubeobject.PVCs || s.key.Directory == kubeobject.PVs || cleanupFinalizer(s.Object) != ""
 	switch {
-	case restored && deletesData(s.Object):
+	case restored && kubeobject.DeletesData(s.Object):
 		u.keep(s.path, "of the reclaim policy")
 	case restored:
 		for _, uid := range parentsOf(s.Object) {
@@ -177,7 +178,7 @@ func (u *uses) checkGoing(s stored, going map[string]bool) {
 
 // keepOwners keeps the restored objects from which an object descends. It removes the owners from going, which ends cycles.
 func (u *uses) keepOwners(s stored, going map[string]bool, reason string) {
-	for _, uid := range ownersOf(s.Object) {
+	for _, uid := range kubeobject.OwnersOf(s.Object) {
 		if owner := u.byUID[uid]; going[owner] {
 			going[owner] = false
 			u.keep(owner, reason)
@@ -193,8 +194,8 @@ func (u *uses) keepFor(s stored) {
 	if (u.kept[s.path] != "" || u.revived[s.path]) && slices.Contains(workloadDirectories, s.key.Directory) && !u.keptWhole[s.key.Namespace] {
 		u.keptWhole[s.key.Namespace] = true
 		for path, i := range u.restored {
-			other := u.parse(path, Value{})
-			binding := other.key.Directory == "clusterrolebindings" && bytes.Contains(u.rollback.steps[i].Value, []byte(s.key.Namespace))
+			other := u.parse(path, past.Value{})
+			binding := other.key.Directory == "clusterrolebindings" && bytes.Contains(u.rollback.Steps[i].Value, []byte(s.key.Namespace))
 			if other.key.Namespace == s.key.Namespace || binding {
 				u.keep(path, reason)
 			}
@@ -209,7 +210,7 @@ func (u *uses) keepFor(s stored) {
 		}
 	}
 	if u.kept[s.path] != "" {
-		for _, uid := range ownersOf(s.Object) {
+		for _, uid := range kubeobject.OwnersOf(s.Object) {
 			u.keep(u.byUID[uid], reason)
 		}
 		for _, path := range u.ownerPaths(s) {

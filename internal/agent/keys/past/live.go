@@ -1,6 +1,7 @@
-package keys
+package past
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -12,20 +13,22 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 const (
-	// requestTimeout limits each request. Without a limit, etcd's client waits forever for an unreachable member.
-	requestTimeout = 30 * time.Second
+	// RequestTimeout limits each request. Without a limit, etcd's client waits forever for an unreachable member.
+	RequestTimeout = 30 * time.Second
 	// A range is read in pages of about pageBytes, and of at most pageKeys.
 	pageBytes, pageKeys = 4 << 20, 2000
 	// progressInterval is how often a watch is asked whether it has caught up.
 	progressInterval = 100 * time.Millisecond
 )
 
-func get(ctx context.Context, etcd *clientv3.Client, key string, options ...clientv3.OpOption) (*clientv3.GetResponse, error) {
-	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
+// Get reads keys with a timeout.
+func Get(ctx context.Context, etcd *clientv3.Client, key string, options ...clientv3.OpOption) (*clientv3.GetResponse, error) {
+	ctx, cancel := context.WithTimeout(ctx, RequestTimeout)
 	defer cancel()
 	response, err := etcd.Get(ctx, key, options...)
 	if err != nil {
@@ -34,9 +37,9 @@ func get(ctx context.Context, etcd *clientv3.Client, key string, options ...clie
 	return response, nil
 }
 
-// position returns the cluster's ID and its current revision.
-func position(ctx context.Context, etcd *clientv3.Client) (id string, revision int64, err error) {
-	response, err := get(ctx, etcd, "\x00", clientv3.WithCountOnly())
+// Position returns the cluster's ID and its current revision.
+func Position(ctx context.Context, etcd *clientv3.Client) (id string, revision int64, err error) {
+	response, err := Get(ctx, etcd, "\x00", clientv3.WithCountOnly())
 	if err != nil {
 		return "", 0, err
 	}
@@ -57,8 +60,8 @@ func rangesOf(selector task.Selector) (ranges []keyRange) {
 	return ranges
 }
 
-// scanLive visits the keys of a scope at a revision, or with 0 as they are when each is read.
-func scanLive(ctx context.Context, etcd *clientv3.Client, scope Scope, revision int64, visit func(*mvccpb.KeyValue)) error {
+// ScanLive visits the keys of a scope at a revision, or with 0 as they are when each is read.
+func ScanLive(ctx context.Context, etcd *clientv3.Client, scope Scope, revision int64, visit func(*mvccpb.KeyValue)) error {
 	const firstLimit = 8
 	for _, r := range rangesOf(scope.Selector) {
 		for limit, more := firstLimit, true; more; {
@@ -66,7 +69,7 @@ func scanLive(ctx context.Context, etcd *clientv3.Client, scope Scope, revision 
 			if scope.KeysOnly {
 				options = append(options, clientv3.WithKeysOnly())
 			}
-			page, err := get(ctx, etcd, r.start, options...)
+			page, err := Get(ctx, etcd, r.start, options...)
 			if err != nil {
 				return err
 			}
@@ -96,7 +99,7 @@ func watchLive(ctx context.Context, etcd *clientv3.Client, r keyRange, first, la
 	defer func() { _ = watcher.Close() }()
 	responses, ask := watcher.Watch(ctx, r.start, clientv3.WithRange(r.end), clientv3.WithRev(first)), time.NewTicker(progressInterval)
 	defer ask.Stop()
-	for heard := time.Now(); time.Since(heard) < 2*requestTimeout; {
+	for heard := time.Now(); time.Since(heard) < 2*RequestTimeout; {
 		select {
 		case <-ask.C:
 			if err := watcher.RequestProgress(ctx); err != nil {
@@ -124,5 +127,14 @@ func watchLive(ctx context.Context, etcd *clientv3.Client, r keyRange, first, la
 			}
 		}
 	}
-	return 0, fmt.Errorf("the watch of the cluster got no response for %s", 2*requestTimeout)
+	return 0, fmt.Errorf("the watch of the cluster got no response for %s", 2*RequestTimeout)
+}
+
+// SameObject compares the UIDs of two parsed values. An encrypted object is the same if its key was not deleted in between, or if a restore
+// wrote the same bytes.
+func SameObject(a, b Value, parsedA, parsedB *kubeobject.Object) bool {
+	if parsedA == nil || parsedB == nil {
+		return a.Created > 0 && a.Created == b.Created || len(a.Bytes) > 0 && bytes.Equal(a.Bytes, b.Bytes)
+	}
+	return parsedA.UID == parsedB.UID
 }

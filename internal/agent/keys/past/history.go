@@ -1,4 +1,4 @@
-package keys
+package past
 
 import (
 	"bytes"
@@ -29,17 +29,17 @@ type Answer struct {
 	Bursts []task.Burst
 }
 
-// history reads the changes of the selected keys from sources that may overlap.
-type history struct {
+// HistoryReader reads the changes of the selected keys from sources that may overlap.
+type HistoryReader struct {
 	Sources
 	Answer
-	query task.Query
-	// first is the first revision that is needed.
-	first int64
-	// visit can get a change more than once, and in any order. when has only its times.
-	visit func(etcdID string, row snapshot.Row, when task.Change)
-	// unknown has the revisions of the gaps.
-	unknown []hole
+	Query task.Query
+	// First is the first revision that is needed.
+	First int64
+	// Visit can get a change more than once, and in any order. when has only its times.
+	Visit func(etcdID string, row snapshot.Row, when task.Change)
+	// Unknown has the revisions of the gaps.
+	Unknown []Hole
 }
 
 type changeID struct {
@@ -58,12 +58,12 @@ type version struct {
 // supply the revisions that it lacks, and the rest is reported as gaps.
 func (s Sources) History(ctx context.Context, query task.Query) (Answer, error) {
 	changes := map[changeID]version{}
-	h := &history{Sources: s, query: query, visit: func(etcdID string, row snapshot.Row, when task.Change) {
+	h := &HistoryReader{Sources: s, Query: query, Visit: func(etcdID string, row snapshot.Row, when task.Change) {
 		if id := (changeID{etcdID, string(row.KV.Key), row.Revision}); changes[id].Revision == 0 {
 			changes[id] = versionOf(row, when, query.Values)
 		}
 	}}
-	if err := h.read(ctx); err != nil {
+	if err := h.Read(ctx); err != nil {
 		return Answer{}, err
 	}
 	versions := slices.SortedFunc(maps.Values(changes), func(a, b version) int {
@@ -91,7 +91,7 @@ func (s Sources) addOverwritten(ctx context.Context, versions []version) error {
 	if len(firsts) == 0 {
 		return nil
 	}
-	before, err := s.At(ctx, scopeOfKeys(selector.Keys), task.Point{Revision: versions[firsts[selector.Keys[0]]].Revision - 1})
+	before, err := s.At(ctx, ScopeOfKeys(selector.Keys), task.Point{Revision: versions[firsts[selector.Keys[0]]].Revision - 1})
 	if errors.Is(err, ErrUnavailable) {
 		return nil
 	}
@@ -103,7 +103,8 @@ func (s Sources) addOverwritten(ctx context.Context, versions []version) error {
 	return err
 }
 
-func (h *history) read(ctx context.Context) (err error) {
+// Read visits the changes in all sources.
+func (h *HistoryReader) Read(ctx context.Context) (err error) {
 	var spans []archive.Span
 	if h.Store != nil {
 		if spans, err = archive.Spans(ctx, h.Store, h.Cluster); err != nil {
@@ -115,7 +116,7 @@ func (h *history) read(ctx context.Context) (err error) {
 	}
 	present := archive.Span{First: math.MaxInt64}
 	if h.Live != nil {
-		if present.EtcdID, present.Last, err = position(ctx, h.Live); err != nil {
+		if present.EtcdID, present.Last, err = Position(ctx, h.Live); err != nil {
 			return err
 		}
 		present.First = present.Last + 1
@@ -123,7 +124,7 @@ func (h *history) read(ctx context.Context) (err error) {
 		present.EtcdID = spans[len(spans)-1].EtcdID
 	}
 	for _, hole := range holesBetween(append(spans, present)) {
-		if hole.first = max(hole.first, h.first); h.overlaps(hole.after, hole.before) {
+		if hole.First = max(hole.First, h.First); h.overlaps(hole.after, hole.Before) {
 			if err := h.fill(ctx, hole, present.EtcdID); err != nil {
 				return err
 			}
@@ -133,15 +134,15 @@ func (h *history) read(ctx context.Context) (err error) {
 }
 
 // add visits a change if it is selected. when has its time, or the limits of its time.
-func (h *history) add(etcdID string, row snapshot.Row, when task.Change) {
+func (h *HistoryReader) add(etcdID string, row snapshot.Row, when task.Change) {
 	when.Time, when.After, when.Before = roundUp(when.Time), when.After.Truncate(time.Millisecond), roundUp(when.Before)
-	if row.Revision >= h.first && h.query.Selector.Matches(row.KV.Key) && h.overlaps(cmp.Or(when.Time, when.After), cmp.Or(when.Time, when.Before)) {
-		h.visit(etcdID, row, when)
+	if row.Revision >= h.First && h.Query.Selector.Matches(row.KV.Key) && h.overlaps(cmp.Or(when.Time, when.After), cmp.Or(when.Time, when.Before)) {
+		h.Visit(etcdID, row, when)
 	}
 }
 
-func (h *history) addGap(unknown hole) {
-	h.Gaps, h.unknown = append(h.Gaps, unknown.gap()), append(h.unknown, unknown)
+func (h *HistoryReader) addGap(unknown Hole) {
+	h.Gaps, h.Unknown = append(h.Gaps, unknown.Gap()), append(h.Unknown, unknown)
 }
 
 func versionOf(row snapshot.Row, change task.Change, withValue bool) version {
@@ -163,11 +164,11 @@ func roundUp(at time.Time) time.Time {
 }
 
 // overlaps reports whether a period overlaps with the query's. A zero time is no limit.
-func (h *history) overlaps(from, until time.Time) bool {
-	return (until.IsZero() || !roundUp(until).Before(h.query.From.Time)) && (h.query.To.Time.IsZero() || !from.After(h.query.To.Time))
+func (h *HistoryReader) overlaps(from, until time.Time) bool {
+	return (until.IsZero() || !roundUp(until).Before(h.Query.From.Time)) && (h.Query.To.Time.IsZero() || !from.After(h.Query.To.Time))
 }
 
-func (h *history) readArchive(ctx context.Context, spans []archive.Span) error {
+func (h *HistoryReader) readArchive(ctx context.Context, spans []archive.Span) error {
 	for _, span := range spans {
 		// A span also has the changes that were written while its base backup was taken, before its start.
 		if !h.overlaps(time.Time{}, span.Until) {
@@ -176,8 +177,8 @@ func (h *history) readArchive(ctx context.Context, spans []archive.Span) error {
 		if h.overlaps(span.From, span.Until) {
 			h.Notes = append(h.Notes, fmt.Sprintf("Read the archive, which covers %s to %s", human.Time(span.From), human.Time(span.Until)))
 		}
-		since := h.query.From.Time.Add(-time.Millisecond)
-		err := span.Since(h.first).Rows(ctx, h.Store, h.Identities, since, h.query.To.Time, func(row snapshot.Row, at archive.Timing) {
+		since := h.Query.From.Time.Add(-time.Millisecond)
+		err := span.Since(h.First).Rows(ctx, h.Store, h.Identities, since, h.Query.To.Time, func(row snapshot.Row, at archive.Timing) {
 			if at.Earliest.IsZero() {
 				h.add(span.EtcdID, row, task.Change{Time: at.Received})
 			} else {
@@ -192,27 +193,27 @@ func (h *history) readArchive(ctx context.Context, spans []archive.Span) error {
 }
 
 // fill reads the revisions of a hole, and reports those that no source has.
-func (h *history) fill(ctx context.Context, hole hole, liveID string) (err error) {
-	if hole.replaced {
+func (h *HistoryReader) fill(ctx context.Context, hole Hole, liveID string) (err error) {
+	if hole.Replaced {
 		h.addGap(hole)
 	}
-	if h.Live != nil && hole.etcdID == liveID && hole.first <= hole.last {
-		if hole.last, err = h.readLive(ctx, hole); err != nil {
+	if h.Live != nil && hole.etcdID == liveID && hole.First <= hole.Last {
+		if hole.Last, err = h.readLive(ctx, hole); err != nil {
 			return err
 		}
 	}
-	if hole.replaced || hole.first > hole.last {
+	if hole.Replaced || hole.First > hole.Last {
 		return nil
 	}
 	// Each backup has to be downloaded, so those from before the archive are read only for a period that reaches back to them.
-	beforeArchive := hole.after.IsZero() && !hole.before.IsZero()
-	askedFor := !h.query.From.Time.IsZero() || !h.query.To.Time.IsZero() && h.query.To.Time.Before(hole.before)
+	beforeArchive := hole.after.IsZero() && !hole.Before.IsZero()
+	askedFor := !h.Query.From.Time.IsZero() || !h.Query.To.Time.IsZero() && h.Query.To.Time.Before(hole.Before)
 	if h.Store != nil && (!beforeArchive || askedFor) {
 		if hole, err = h.readBackups(ctx, hole); err != nil {
 			return err
 		}
 	}
-	if hole.first <= hole.last && h.overlaps(hole.after, hole.before) {
+	if hole.First <= hole.Last && h.overlaps(hole.after, hole.Before) {
 		h.addGap(hole)
 	}
 	return nil
@@ -220,35 +221,35 @@ func (h *history) fill(ctx context.Context, hole hole, liveID string) (err error
 
 // readLive reads the end of a hole, and returns the last revision that is compacted. etcd loads all changes since the start of a watch into
 // memory, so the archive is preferred where both have them.
-func (h *history) readLive(ctx context.Context, hole hole) (compacted int64, err error) {
-	first := hole.first
-	for _, r := range rangesOf(h.query.Selector) {
-		first, err = watchLive(ctx, h.Live, r, first, hole.last, func(row snapshot.Row) {
-			h.add(hole.etcdID, row, task.Change{After: hole.after, Before: hole.before})
+func (h *HistoryReader) readLive(ctx context.Context, hole Hole) (compacted int64, err error) {
+	first := hole.First
+	for _, r := range rangesOf(h.Query.Selector) {
+		first, err = watchLive(ctx, h.Live, r, first, hole.Last, func(row snapshot.Row) {
+			h.add(hole.etcdID, row, task.Change{After: hole.after, Before: hole.Before})
 		})
 		if err != nil {
 			return 0, err
 		}
 	}
-	if first <= hole.last {
-		h.Notes = append(h.Notes, fmt.Sprintf("Read revisions %d to %d from the live cluster, which does not record times", first, hole.last))
+	if first <= hole.Last {
+		h.Notes = append(h.Notes, fmt.Sprintf("Read revisions %d to %d from the live cluster, which does not record times", first, hole.Last))
 	}
-	return min(first-1, hole.last), nil
+	return min(first-1, hole.Last), nil
 }
 
 // readBackups reads a hole from its start, and returns the part after the last backup.
-func (h *history) readBackups(ctx context.Context, rest hole) (hole, error) {
+func (h *HistoryReader) readBackups(ctx context.Context, rest Hole) (Hole, error) {
 	backups, err := h.backups(ctx)
 	if err != nil {
 		return rest, err
 	}
 	for _, m := range backups {
-		if rest.first > rest.last || m.State.Revision < rest.first || !rest.after.IsZero() && m.Ended.Before(rest.after) {
+		if rest.First > rest.Last || m.State.Revision < rest.First || !rest.after.IsZero() && m.Ended.Before(rest.after) {
 			continue
 		}
 		if h.overlaps(rest.after, m.Ended) {
 			compacted, err := snapshot.Scan(ctx, h.Store, m, h.Identities, h.Scratch, func(row snapshot.Row) {
-				if rest.first <= row.Revision && row.Revision <= rest.last {
+				if rest.First <= row.Revision && row.Revision <= rest.Last {
 					h.add(m.Cluster.EtcdID, row, task.Change{After: rest.after, Before: m.Ended})
 				}
 			})
@@ -257,11 +258,11 @@ func (h *history) readBackups(ctx context.Context, rest hole) (hole, error) {
 			}
 			h.Notes = append(h.Notes, fmt.Sprintf("Read the backup %s, which has all changes from revision %d to %d, and the last value of each key before",
 				m.Name, compacted+1, m.State.Revision))
-			if compacted >= rest.first {
-				h.addGap(hole{first: rest.first, last: min(compacted, rest.last), after: rest.after, before: m.Ended})
+			if compacted >= rest.First {
+				h.addGap(Hole{First: rest.First, Last: min(compacted, rest.Last), after: rest.after, Before: m.Ended})
 			}
 		}
-		rest.first, rest.after = m.State.Revision+1, m.Begun
+		rest.First, rest.after = m.State.Revision+1, m.Begun
 	}
 	return rest, nil
 }

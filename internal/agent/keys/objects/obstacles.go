@@ -1,4 +1,4 @@
-package keys
+package objects
 
 import (
 	"fmt"
@@ -10,6 +10,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/past"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/writeback"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject"
 )
@@ -51,10 +53,10 @@ func (u *undeletion) dropBlocked() {
 
 // isOrphaned reports whether the garbage collector would delete an object again.
 func (u *undeletion) isOrphaned(s stored, alive map[types.UID]bool) bool {
-	owners := ownersOf(s.Object)
+	owners := kubeobject.OwnersOf(s.Object)
 	return len(owners) > 0 && !slices.ContainsFunc(owners, func(uid types.UID) bool { return alive[uid] }) &&
 		!slices.ContainsFunc(u.ownerPaths(s), func(path string) bool {
-			return u.objects[path].exists() && u.objects[path].Object == nil || isEncrypted(u.returning[path].Bytes)
+			return u.objects[path].exists() && u.objects[path].Object == nil || kubeobject.IsEncrypted(u.returning[path].Bytes)
 		})
 }
 
@@ -77,7 +79,7 @@ func (u *undeletion) obstacle(s stored, alive map[types.UID]bool) string {
 		}
 	}
 	for _, path := range u.containersOf(s.key) {
-		container := u.parse(path, Value{})
+		container := u.parse(path, past.Value{})
 		switch {
 		case u.objects[path].exists() && !u.objects[path].terminating, u.returning[path].exists():
 		case container.key.Directory == kubeobject.Namespaces:
@@ -87,10 +89,10 @@ func (u *undeletion) obstacle(s stored, alive map[types.UID]bool) string {
 		}
 	}
 	claim := claimOf(s.Object)
-	switch policy := volumeOf(s.Object).Spec.PersistentVolumeReclaimPolicy; {
-	case deletesData(s.Object) && !live.exists():
+	switch policy := kubeobject.VolumeOf(s.Object).Spec.PersistentVolumeReclaimPolicy; {
+	case kubeobject.DeletesData(s.Object) && !live.exists():
 		return fmt.Sprintf("its reclaim policy %s deleted the data, so PVC %s will be Lost; restore the volume from its own backup", policy, claim.Name)
-	case deletesData(s.Object) && !alive[claim.UID]:
+	case kubeobject.DeletesData(s.Object) && !alive[claim.UID]:
 		return fmt.Sprintf("its PVC %s/%s does not return", claim.Namespace, claim.Name)
 	case u.isReinstalled(s):
 		return "its Helm release was installed again"
@@ -123,17 +125,17 @@ func (u *undeletion) checkCleanups() error {
 	since := start
 	for _, path := range slices.Sorted(maps.Keys(u.objects)) {
 		live := u.objects[path]
-		if !live.terminating || u.returning[path].exists() || cleanupFinalizer(live.Object) == "" && !isReclaimed(live.Object) {
+		if !live.terminating || u.returning[path].exists() || cleanupFinalizer(live.Object) == "" && !kubeobject.IsReclaimed(live.Object) {
 			continue
 		}
 		began := live.DeletionRequested()
-		if released := volumeOf(live.Object).Status.LastPhaseTransitionTime; released != nil && isReclaimed(live.Object) {
+		if released := kubeobject.VolumeOf(live.Object).Status.LastPhaseTransitionTime; released != nil && kubeobject.IsReclaimed(live.Object) {
 			began = released.Time
 		}
 		if slices.Contains(u.intended, qualifiedName(live.stored)) || u.isUnrelated(live.stored, began, start) {
 			continue
 		}
-		if isReclaimed(live.Object) {
+		if kubeobject.IsReclaimed(live.Object) {
 			volume = live.key.Name
 		} else if names = append(names, argumentFor(live.stored)); began.Before(since) {
 			since = began
@@ -144,11 +146,11 @@ func (u *undeletion) checkCleanups() error {
 	case len(names) > 0:
 		return fmt.Errorf("%w: a restored controller could run the finalizer of %s, and delete external data. "+
 			"To cancel that deletion too, add these names to the command, or --since %s. If it is intended, add --intended %s",
-			ErrRefused, listed(names, 3), human.Time(since), strings.Join(names[:min(len(names), 3)], ","))
+			writeback.ErrRefused, listed(names, 3), human.Time(since), strings.Join(names[:min(len(names), 3)], ","))
 	case volume != "":
 		return fmt.Errorf("%w: a restored controller could delete the data of persistentvolume/%[2]s, which has lost its PVC. "+
 			"If that is intended, add --intended persistentvolumes/%[2]s. To keep the data, run in that control plane: "+
-			`kubectl patch persistentvolume %[2]s --patch '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'`, ErrRefused, volume)
+			`kubectl patch persistentvolume %[2]s --patch '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'`, writeback.ErrRefused, volume)
 	}
 	return nil
 }
@@ -165,11 +167,11 @@ func (u *undeletion) isUnrelated(s stored, began, start time.Time) bool {
 // start returns a time that is not later than the first selected deletion.
 func (u *undeletion) start() (start time.Time) {
 	if u.state == nil {
-		return withEffects(u.roots...)[0].root().when.earliest
+		return withEffects(u.roots...)[0].root().when.Earliest
 	}
 	for _, d := range u.all {
 		if d.Object != nil {
-			start = later(start, d.LastWritten())
+			start = past.Later(start, d.LastWritten())
 		}
 	}
 	return start

@@ -1,4 +1,4 @@
-package keys
+package writeback
 
 import (
 	"context"
@@ -9,19 +9,20 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/past"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject"
 )
 
 // ErrVanished reports Kubernetes objects that were deleted again right after their restore.
 var ErrVanished = errors.New("restored objects were deleted again")
 
-// verify fails if a restored Kubernetes object is gone, replaced or being deleted. It only warns if the object expires, or is encrypted and may
+// Verify fails if a restored Kubernetes object is gone, replaced or being deleted. It only warns if the object expires, or is encrypted and may
 // have lost its owner. Controllers may replace transient objects.
-func (r Restore) verify(ctx context.Context, plan *Plan, revisions []int64) error {
+func (r Writer) Verify(ctx context.Context, plan *Plan, revisions []int64) error {
 	var written []int
 	objects := map[int]*kubeobject.Object{}
 	for i, step := range plan.Steps {
-		if revisions[i] <= 0 || !step.createsObject() && !step.Terminating {
+		if revisions[i] <= 0 || !step.CreatesObject() && !step.Terminating {
 			continue
 		}
 		if object := kubeobject.Parse(step.Value); object == nil || !object.Is("Pod", "Event", "Lease", "EndpointSlice") {
@@ -31,13 +32,13 @@ func (r Restore) verify(ctx context.Context, plan *Plan, revisions []int64) erro
 	if len(written) == 0 {
 		return nil
 	}
-	if err := pause(ctx, r.Pace.Verify); err != nil {
+	if err := past.Pause(ctx, r.Pace.Verify); err != nil {
 		return err
 	}
 	gone := make([]bool, len(plan.Steps))
-	err := inParallel(ctx, written, func(ctx context.Context, i int) error {
-		current, err := get(ctx, r.Etcd, string(plan.Steps[i].Key))
-		gone[i] = err == nil && (len(current.Kvs) == 0 || current.Kvs[0].CreateRevision > revisions[i] || isTerminating(kubeobject.Parse(current.Kvs[0].Value)))
+	err := InParallel(ctx, written, func(ctx context.Context, i int) error {
+		current, err := past.Get(ctx, r.Etcd, string(plan.Steps[i].Key))
+		gone[i] = err == nil && (len(current.Kvs) == 0 || current.Kvs[0].CreateRevision > revisions[i] || kubeobject.IsTerminating(kubeobject.Parse(current.Kvs[0].Value)))
 		return err
 	})
 	if err != nil {
@@ -59,9 +60,9 @@ func (p *Plan) reportGone(written []int, objects map[int]*kubeobject.Object, gon
 		switch {
 		case !gone[i]:
 		case objects[i] == nil && len(written) > 1, hasExpired(objects[i], goneByUID, 0):
-			expired = append(expired, p.Steps[i].name())
+			expired = append(expired, p.Steps[i].Name())
 		default:
-			vanished = append(vanished, p.Steps[i].name())
+			vanished = append(vanished, p.Steps[i].Name())
 		}
 	}
 	if len(vanished) > 0 {
@@ -77,5 +78,5 @@ func (p *Plan) reportGone(written []int, objects map[int]*kubeobject.Object, gon
 // hasExpired reports whether an object or a deleted owner expires. The limit ends cycles.
 func hasExpired(object *kubeobject.Object, gone map[types.UID]*kubeobject.Object, depth int) bool {
 	const limit = 8
-	return expires(object) || depth < limit && slices.ContainsFunc(ownersOf(object), func(uid types.UID) bool { return hasExpired(gone[uid], gone, depth+1) })
+	return kubeobject.Expires(object) || depth < limit && slices.ContainsFunc(kubeobject.OwnersOf(object), func(uid types.UID) bool { return hasExpired(gone[uid], gone, depth+1) })
 }

@@ -1,4 +1,4 @@
-package keys
+package objects
 
 import (
 	"cmp"
@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/past"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject"
 )
 
@@ -78,7 +79,7 @@ func (l *deletionLog) findUninstalls(timelines map[string][]keyVersion, hooks []
 	paths := map[string]releaseRecord{}
 	var writes []int64
 	for path, versions := range timelines {
-		if record, is := releaseRecordOf(l.parse(path, Value{}).key); is {
+		if record, is := releaseRecordOf(l.parse(path, past.Value{}).key); is {
 			paths[path], h.records[record], h.releases[record.release] = record, versions, append(h.releases[record.release], record)
 			for _, v := range versions {
 				writes = append(writes, v.Revision)
@@ -136,7 +137,7 @@ func (h helmHistory) beginsUninstall(record releaseRecord, previous stored, i in
 func (h helmHistory) deletedAfter(record releaseRecord, write keyVersion, next int64) (encrypted *deletion) {
 	for _, d := range h.deletions {
 		switch {
-		case d.began <= write.Revision || d.began > next || !d.when.follows(write.when):
+		case d.began <= write.Revision || d.began > next || !d.when.Follows(write.when):
 		case d.Object != nil && record.contains(d.stored):
 			return d
 		case d.Object == nil && d.key.Namespace == record.namespace:
@@ -178,7 +179,7 @@ func (h helmHistory) uninstallAround(path string, record releaseRecord, i int) (
 	// Encrypted objects hide their annotations.
 	for _, other := range h.deletions {
 		_, isRecord := releaseRecordOf(other.key)
-		during := d.began < other.began && other.began <= end && (last < len(versions) || other.when.follows(d.changed))
+		during := d.began < other.began && other.began <= end && (last < len(versions) || other.when.Follows(d.changed))
 		if during && other.Object == nil && !isRecord && namespaces[other.key.Namespace] {
 			other.followFrom(d)
 		}
@@ -190,7 +191,7 @@ func (h helmHistory) uninstallAround(path string, record releaseRecord, i int) (
 func (h helmHistory) isPruned(record releaseRecord, d *deletion) bool {
 	return slices.ContainsFunc(h.releases[record.release], func(other releaseRecord) bool {
 		return other.number > record.number && slices.ContainsFunc(h.records[other], func(v keyVersion) bool {
-			return v.Version == 1 && v.Revision > d.began && v.when.follows(d.when) && (d.returned == 0 || !d.restored)
+			return v.Version == 1 && v.Revision > d.began && v.when.Follows(d.when) && (d.returned == 0 || !d.restored)
 		})
 	})
 }

@@ -1,4 +1,4 @@
-package keys
+package objects
 
 import (
 	"context"
@@ -10,6 +10,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/past"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/writeback"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
@@ -25,7 +27,7 @@ type undeletion struct {
 	intended []string
 	// members are the selected objects as they were, and returning are those that will be written.
 	members, returning map[string]member
-	plan               Plan
+	plan               writeback.Plan
 }
 
 type member struct {
@@ -34,28 +36,28 @@ type member struct {
 	deletion *deletion
 }
 
-func (r Restore) commands(q request) commands {
+func (r Planner) commands(q request) commands {
 	return commands{r.Target.Namespace, r.Target.Name, q.controlPlane}
 }
 
 // planUndelete plans the restore of deleted Kubernetes objects. It first waits until their deletion has ended, or is stuck.
-func (r Restore) planUndelete(ctx context.Context, q request) (Plan, error) {
+func (r Planner) planUndelete(ctx context.Context, q request) (writeback.Plan, error) {
 	const maxAttempts = 50
 	now, err := q.readPresent(ctx, r.Etcd, nil)
 	if err != nil {
-		return Plan{}, err
+		return writeback.Plan{}, err
 	}
 	for attempt := 1; ; attempt++ {
 		u, err := r.selectObjects(ctx, q, now)
 		if err != nil {
-			return Plan{}, err
+			return writeback.Plan{}, err
 		}
 		if !r.DryRun {
-			if err := r.Pace.awaitControllers(ctx, u.collectorRequests(), u.lastChange()); err != nil {
-				return Plan{}, err
+			if err := r.Pace.AwaitControllers(ctx, u.collectorRequests(), u.lastChange()); err != nil {
+				return writeback.Plan{}, err
 			}
 			if now, err = q.readPresent(ctx, r.Etcd, nil); err != nil {
-				return Plan{}, err
+				return writeback.Plan{}, err
 			}
 			if u.hasProgressed(now) && attempt < maxAttempts {
 				continue
@@ -66,7 +68,7 @@ func (r Restore) planUndelete(ctx context.Context, q request) (Plan, error) {
 	}
 }
 
-func (r Restore) selectObjects(ctx context.Context, q request, now present) (u *undeletion, err error) {
+func (r Planner) selectObjects(ctx context.Context, q request, now present) (u *undeletion, err error) {
 	u = &undeletion{present: now, advice: r.commands(q), in: q.Namespace, intended: q.Intended, members: map[string]member{}, returning: map[string]member{}}
 	if r.From != (task.Point{}) {
 		u.selection, err = r.selectAt(ctx, q, now, r.From)
@@ -86,15 +88,15 @@ func (r Restore) selectObjects(ctx context.Context, q request, now present) (u *
 }
 
 // selectDeleted searches the history. If that has a gap, it uses the state before the deletion instead.
-func (r Restore) selectDeleted(ctx context.Context, q request, now present) (*selection, error) {
+func (r Planner) selectDeleted(ctx context.Context, q request, now present) (*selection, error) {
 	for _, t := range q.targets {
 		for _, path := range t.paths {
-			if isTransientKind(q.parse(path, Value{}).key) {
+			if isTransientKind(q.parse(path, past.Value{}).key) {
 				return nil, errTransient(t.name)
 			}
 			// A namespace that was created again can still get its contents back.
 			if live := now.objects[path]; live.exists() && !live.terminating && live.key.Directory != kubeobject.Namespaces {
-				return nil, fmt.Errorf("%w: %s exists; to get its previous content back, run: %s", ErrRefused, t.name, r.commands(q).revert(live.stored, ""))
+				return nil, fmt.Errorf("%w: %s exists; to get its previous content back, run: %s", writeback.ErrRefused, t.name, r.commands(q).revert(live.stored, ""))
 			}
 		}
 	}
@@ -105,9 +107,9 @@ func (r Restore) selectDeleted(ctx context.Context, q request, now present) (*se
 	gap, incomplete := s.firstGap(q)
 	switch {
 	case len(s.roots) == 0 && incomplete:
-		return nil, fmt.Errorf("%w: the history of that period is incomplete, because %s; name the objects, and specify a backup with --from", ErrUnavailable, gap.gap().Cause)
+		return nil, fmt.Errorf("%w: the history of that period is incomplete, because %s; name the objects, and specify a backup with --from", past.ErrUnavailable, gap.Gap().Cause)
 	case len(s.roots) == 0:
-		return nil, fmt.Errorf("%w: nothing was deleted in that period; to list recent deletions, run: %s", ErrUnavailable, r.commands(q).format("history", "--deleted", q.Namespace))
+		return nil, fmt.Errorf("%w: nothing was deleted in that period; to list recent deletions, run: %s", past.ErrUnavailable, r.commands(q).format("history", "--deleted", q.Namespace))
 	case incomplete && !q.HasPeriod() && len(s.roots) == 1:
 		before, err := r.selectAt(ctx, q, now, task.Point{Revision: s.roots[0].root().began - 1})
 		if err == nil {
@@ -115,7 +117,7 @@ func (r Restore) selectDeleted(ctx context.Context, q request, now present) (*se
 		}
 		return before, err
 	case incomplete:
-		s.warnings = append(s.warnings, "deleted objects may be missing from this undelete, because "+gap.gap().Cause)
+		s.warnings = append(s.warnings, "deleted objects may be missing from this undelete, because "+gap.Gap().Cause)
 	}
 	err = s.checkLatest(r.commands(q))
 	return s, err
@@ -130,7 +132,7 @@ func (s *selection) checkLatest(advice commands) error {
 		for _, b := range slices.Backward(s.bursts(root.key.Name)) {
 			if b[0].began > root.returned && s.summarize(b, "").Missing > 0 {
 				return fmt.Errorf("%w: %s exists. To undo the deletion of objects in it at %s, run: %s. To undo its own deletion at %s, add --revision %d",
-					ErrRefused, root, b[0].when, advice.format("undelete", b.arguments(root.key.Name), root.key.Name), root.when, root.root().began-1)
+					writeback.ErrRefused, root, b[0].when, advice.format("undelete", b.arguments(root.key.Name), root.key.Name), root.when, root.root().began-1)
 			}
 		}
 	}
@@ -154,7 +156,7 @@ func (u *undeletion) addMember(d *deletion) {
 // controller has done so.
 func (u *undeletion) collectorRequests() (requests int) {
 	for _, m := range u.members {
-		if len(ownersOf(m.Object)) > 0 {
+		if len(kubeobject.OwnersOf(m.Object)) > 0 {
 			if requests++; !u.inMember(m.key) {
 				requests++
 			}
@@ -171,7 +173,7 @@ func (u *undeletion) inMember(key kubeobject.Key) bool {
 // lastChange returns a time by which the selected deletions had made their last step, or zero if that is unknown.
 func (u *undeletion) lastChange() (last time.Time) {
 	for _, m := range u.members {
-		last = later(last, m.deletion.changed.latest)
+		last = past.Later(last, m.deletion.changed.Latest)
 	}
 	return last
 }
@@ -196,11 +198,11 @@ func (u *undeletion) hasProgressed(now present) bool {
 	return false
 }
 
-func (u *undeletion) decide(ctx context.Context, r Restore) (Plan, error) {
-	u.plan = Plan{Source: u.describe(), Warnings: u.warnings}
+func (u *undeletion) decide(ctx context.Context, r Planner) (writeback.Plan, error) {
+	u.plan = writeback.Plan{Source: u.describe(), Warnings: u.warnings}
 	u.addTerminating()
 	if err := u.checkNamed(); err != nil {
-		return Plan{}, err
+		return writeback.Plan{}, err
 	}
 	var conflicts []member
 	for _, path := range slices.Sorted(maps.Keys(u.members)) {
@@ -211,19 +213,19 @@ func (u *undeletion) decide(ctx context.Context, r Restore) (Plan, error) {
 	u.dropBlocked()
 	for _, d := range u.named {
 		if live := u.objects[d.path]; d.release == "" && (!live.exists() || live.terminating) && !u.returning[d.path].exists() {
-			return Plan{}, fmt.Errorf("%w: %s", ErrRefused, u.warningAbout(d.stored))
+			return writeback.Plan{}, fmt.Errorf("%w: %s", writeback.ErrRefused, u.warningAbout(d.stored))
 		}
 	}
 	if err := u.checkCleanups(); err != nil {
-		return Plan{}, err
+		return writeback.Plan{}, err
 	}
 	if err := u.explainConflicts(ctx, r, conflicts); err != nil {
-		return Plan{}, err
+		return writeback.Plan{}, err
 	}
 	for _, path := range slices.Sorted(maps.Keys(u.returning)) {
 		step, err := u.stepFor(ctx, r, u.returning[path])
 		if err != nil {
-			return Plan{}, err
+			return writeback.Plan{}, err
 		}
 		u.plan.Steps = append(u.plan.Steps, step)
 	}
@@ -253,16 +255,16 @@ func (u *undeletion) checkNamed() error {
 		case d.isLeftToControllers():
 			return errTransient(d.String())
 		case d.Object == nil && d.isContainer() && u.state == nil:
-			return fmt.Errorf("%w: %s is encrypted at rest, so the start of its deletion is unknown; specify a time or a revision", ErrUnavailable, d)
+			return fmt.Errorf("%w: %s is encrypted at rest, so the start of its deletion is unknown; specify a time or a revision", past.ErrUnavailable, d)
 		case live.exists() && d.key.Directory != kubeobject.Namespaces && d.key.Directory != kubeobject.PVCs && !live.is(d.stored):
-			return fmt.Errorf("%w: %s exists again as another object; to give that the earlier content, run: %s", ErrRefused, d, u.advice.revert(d.stored, u.pointOf(d)))
+			return fmt.Errorf("%w: %s exists again as another object; to give that the earlier content, run: %s", writeback.ErrRefused, d, u.advice.revert(d.stored, u.pointOf(d)))
 		}
 	}
 	return nil
 }
 
 func errTransient(name string) error {
-	return fmt.Errorf("%w: %s is not restored, because its controller or its node manages it; print it with kubectl etcd get, and create it again", ErrRefused, name)
+	return fmt.Errorf("%w: %s is not restored, because its controller or its node manages it; print it with kubectl etcd get, and create it again", writeback.ErrRefused, name)
 }
 
 // compare decides about one member, except for what it depends on. It reports false if another object has its name.
@@ -279,7 +281,7 @@ func (u *undeletion) compare(m member) bool {
 		u.returning[m.path] = m
 	case live.exists():
 		u.plan.Unchanged++
-	case isTerminating(m.Object): // It would be gone anyway.
+	case kubeobject.IsTerminating(m.Object): // It would be gone anyway.
 	default:
 		u.returning[m.path] = m
 	}
@@ -291,15 +293,15 @@ func (u *undeletion) isMarkedInvisibly(m member) bool {
 	return u.state == nil && m.deletion != nil && m.deletion.returned == 0 && !u.objects[m.path].has(m.Bytes) && (m.Object == nil || m.deletion.release != "")
 }
 
-func (u *undeletion) stepFor(ctx context.Context, r Restore, m member) (step Step, err error) {
-	step = Step{Kind: task.Create, Key: []byte(m.path), Value: m.Bytes, Created: m.Created, Object: m.nameOutside(u.in)}
+func (u *undeletion) stepFor(ctx context.Context, r Planner, m member) (step writeback.Step, err error) {
+	step = writeback.Step{Kind: task.Create, Key: []byte(m.path), Value: m.Bytes, Created: m.Created, Object: m.nameOutside(u.in)}
 	switch live := u.objects[m.path]; {
 	case !live.exists():
 	case m.deletion != nil && m.deletion.release != "" && !live.terminating:
 		current, err := u.readObject(ctx, r.Etcd, m.path)
 		step.Kind, step.Compared, step.Version, step.Previous = task.Update, current.Revision, current.Version, current.Bytes
 		return step, err
-	case isTerminating(m.Object):
+	case kubeobject.IsTerminating(m.Object):
 		step.Value, err = live.WithoutDeletion(!live.isContainer())
 		fallthrough
 	default:

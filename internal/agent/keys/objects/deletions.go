@@ -1,4 +1,4 @@
-package keys
+package objects
 
 import (
 	"bytes"
@@ -8,6 +8,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/past"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject"
 )
 
@@ -21,7 +22,7 @@ type deletion struct {
 	// restored reports that the same object has returned.
 	restored bool
 	// when is the time of began, and changed the time of the last step.
-	when, changed period
+	when, changed past.Period
 	// effects are the deletions that followed from this one. cause is the earliest deletion of which this one is an effect.
 	effects []*deletion
 	cause   *deletion
@@ -36,7 +37,7 @@ type deletionLog struct {
 	controlPlane
 	all    []*deletion
 	byPath map[string][]*deletion
-	gaps   []hole
+	gaps   []past.Hole
 	// notes and source describe what was read.
 	notes  []string
 	source string
@@ -47,7 +48,7 @@ func (l *deletionLog) add(timelines map[string][]keyVersion, hooks []hook) {
 	before := len(l.all)
 	for _, containers := range []bool{true, false} {
 		for _, path := range slices.Sorted(maps.Keys(timelines)) {
-			if l.parse(path, Value{}).isContainer() == containers {
+			if l.parse(path, past.Value{}).isContainer() == containers {
 				l.addKey(path, timelines[path])
 			}
 		}
@@ -67,7 +68,7 @@ func (l *deletionLog) addKey(path string, versions []keyVersion) {
 	var previous stored
 	for _, v := range versions {
 		current := l.parse(path, v.Value)
-		deleting := v.removed || isTerminating(current.Object)
+		deleting := v.removed || kubeobject.IsTerminating(current.Object)
 		if current.Object == nil && v.Version > 1 && previous.exists() {
 			deleting = len(l.deletedContainers(current.key, v.Revision)) > 0 && (open == nil || !bytes.Equal(open.Bytes, v.Bytes))
 		}
@@ -139,7 +140,7 @@ func (d *deletion) parentAmong(candidates []*deletion) *deletion {
 		}
 	}
 	for _, parent := range candidates {
-		if parent.began > d.began && parent.Created < d.began && parent.when.follows(d.when) {
+		if parent.began > d.began && parent.Created < d.began && parent.when.Follows(d.when) {
 			return parent
 		}
 	}
@@ -186,7 +187,7 @@ func withEffects(roots ...*deletion) []*deletion {
 // was created later. A PersistentVolume has its last version, whose reclaim policy decided about the data.
 func (l *deletionLog) earlier(d *deletion) stored {
 	limit := d.root().began
-	if d.Revision < limit || d.versions == nil || isTerminating(d.Object) || d.key.Directory == kubeobject.PVs {
+	if d.Revision < limit || d.versions == nil || kubeobject.IsTerminating(d.Object) || d.key.Directory == kubeobject.PVs {
 		return d.stored
 	}
 	for _, v := range slices.Backward(d.versions) {
@@ -202,7 +203,7 @@ func (d *deletion) isLeftToControllers() bool { return d.managed || d.isTransien
 // isRoutine reports whether a deletion without a cause is the normal work of a controller or of Helm.
 func (d *deletion) isRoutine() bool {
 	switch {
-	case d.isLeftToControllers(), d.pruned, expires(d.Object):
+	case d.isLeftToControllers(), d.pruned, kubeobject.Expires(d.Object):
 		return true
 	case d.Object == nil:
 		return false

@@ -1,4 +1,4 @@
-package keys
+package objects
 
 import (
 	"context"
@@ -8,6 +8,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/past"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/writeback"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
@@ -18,9 +20,9 @@ const shortly = 2 * time.Minute
 const barePodAdvice = "has no controller that recreates it; print it with kubectl etcd get, and create it again"
 
 // explainConflicts reports the members whose names other objects have taken, and how to get their data back.
-func (u *undeletion) explainConflicts(ctx context.Context, r Restore, conflicts []member) error {
+func (u *undeletion) explainConflicts(ctx context.Context, r Planner, conflicts []member) error {
 	for _, m := range conflicts {
-		u.plan.Steps = append(u.plan.Steps, Step{Kind: task.Conflict, Key: []byte(m.path), Object: m.nameOutside(u.in)})
+		u.plan.Steps = append(u.plan.Steps, writeback.Step{Kind: task.Conflict, Key: []byte(m.path), Object: m.nameOutside(u.in)})
 	}
 	// Volumes come first, because the status has only the first warnings.
 	for _, volumes := range []bool{true, false} {
@@ -34,7 +36,7 @@ func (u *undeletion) explainConflicts(ctx context.Context, r Restore, conflicts 
 				return err
 			case volumes:
 				u.explainVolume(m, live)
-			case !m.isContainer() && len(ownersOf(m.Object)) == 0 && (m.Object == nil || !m.Equivalent(live.Object)) && revertProblem(live, m.stored) == "":
+			case !m.isContainer() && len(kubeobject.OwnersOf(m.Object)) == 0 && (m.Object == nil || !m.Equivalent(live.Object)) && revertProblem(live, m.stored) == "":
 				u.warn(m.stored, "was created again, and its earlier content is lost unless you run: "+u.advice.revert(m.stored, u.pointOf(m.deletion)))
 			}
 		}
@@ -73,8 +75,8 @@ func (u *undeletion) nameOthers() {
 		}
 		return
 	}
-	from, until := u.start().Add(-shortly), u.end().Add(burstGap)
-	near := func(d *deletion) bool { return !d.when.latest.Before(from) && !d.when.earliest.After(until) }
+	from, until := u.start().Add(-shortly), u.end().Add(past.BurstGap)
+	near := func(d *deletion) bool { return !d.when.Latest.Before(from) && !d.when.Earliest.After(until) }
 	for _, b := range u.bursts("") {
 		b = slices.DeleteFunc(b, func(d *deletion) bool { return !roots[d] && !near(d) }) // In a busy control plane, a burst never ends.
 		same := slices.ContainsFunc(b, func(d *deletion) bool { return roots[d] })
@@ -104,7 +106,7 @@ func (u *undeletion) missing(deletions []*deletion, namespaces map[string]bool, 
 // end returns a time that is not earlier than the last step of the selected deletions.
 func (u *undeletion) end() (end time.Time) {
 	for _, d := range withEffects(u.roots...) {
-		if end = later(end, d.changed.latest); u.objects[d.path].terminating {
+		if end = past.Later(end, d.changed.Latest); u.objects[d.path].terminating {
 			return time.Now()
 		}
 	}
@@ -122,7 +124,7 @@ func (u *undeletion) warnOfVolumes() {
 		case name == "":
 		case holder.UID != "" && holder.UID != claim.UID:
 			u.warn(live.stored, fmt.Sprintf("is bound to PVC %s/%s now, so PVC %s will be Lost", holder.Namespace, holder.Name, claim.Name))
-		case isReclaimed(live.Object):
+		case kubeobject.IsReclaimed(live.Object):
 			u.warn(live.stored, "was released with the reclaim policy Delete, so its provisioner may have started to delete the data; check the volume")
 		case !live.exists() && !u.members[volume].exists():
 			u.warn(claim.stored, fmt.Sprintf("will be Lost, because persistentvolume/%s was deleted", name))
@@ -137,7 +139,7 @@ func (u *undeletion) addNotes() {
 			u.plan.Notes = append(u.plan.Notes, fmt.Sprintf("The deletion of %s began at %s, in revision %d", d.nameOutside(u.in), d.when, d.began))
 		}
 	}
-	if slices.ContainsFunc(u.plan.Steps, func(step Step) bool { return step.Terminating }) {
+	if slices.ContainsFunc(u.plan.Steps, func(step writeback.Step) bool { return step.Terminating }) {
 		u.plan.Notes = append(u.plan.Notes, "Objects marked update are still being deleted. The undelete cancels that first, and a rollback does not resume it")
 	}
 }

@@ -1,4 +1,4 @@
-package keys
+package past
 
 import (
 	"bytes"
@@ -41,8 +41,8 @@ func (s Sources) Diff(ctx context.Context, query task.Query) (Answer, error) {
 	}
 	spans, err := archive.Spans(ctx, s.Store, s.Cluster)
 	for _, h := range holesBetween(spans) {
-		if !h.after.IsZero() && h.first <= max(from.Revision, to.Revision) && h.last > min(from.Revision, to.Revision) {
-			answer.Gaps = append(answer.Gaps, h.gap())
+		if !h.after.IsZero() && h.First <= max(from.Revision, to.Revision) && h.Last > min(from.Revision, to.Revision) {
+			answer.Gaps = append(answer.Gaps, h.Gap())
 		}
 	}
 	return answer, err

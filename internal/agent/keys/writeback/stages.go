@@ -1,4 +1,4 @@
-package keys
+package writeback
 
 import (
 	"cmp"
@@ -11,14 +11,14 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
-// stages is the order in which a restore writes its steps, each given by its index. See docs/architecture/backup.md for the reasons.
-type stages struct {
-	// passive are objects on which no controller acts, in batches. active are the others, dependents before their owners.
-	passive, active [][]int
-	// encrypted are objects whose owners cannot be read, in the order of their creation.
-	encrypted []int
-	// namespaces come last: until a namespace exists, kube-apiserver lets no controller create or change anything in it.
-	namespaces []int
+// Stages is the order in which a restore writes its steps, each given by its index. See docs/architecture/backup.md for the reasons.
+type Stages struct {
+	// Passive are objects on which no controller acts, in batches. active are the others, dependents before their owners.
+	Passive, Active [][]int
+	// Encrypted are objects whose owners cannot be read, in the order of their creation.
+	Encrypted []int
+	// Namespaces come last: until a namespace exists, kube-apiserver lets no controller create or change anything in it.
+	Namespaces []int
 	// terminating are objects whose deletion is canceled.
 	terminating []int
 	// others are all other steps that do not create a Kubernetes object.
@@ -36,30 +36,31 @@ var passiveKinds = [][]string{
 	{"ConfigMap", "ControllerRevision", "LimitRange", "NetworkPolicy", "ResourceQuota", "Role", "RoleBinding", "Secret"},
 }
 
-func stagesOf(steps []Step) stages {
-	s := stages{objects: map[int]*kubeobject.Object{}, passive: make([][]int, len(passiveKinds))}
+// StagesOf orders the steps.
+func StagesOf(steps []Step) Stages {
+	s := Stages{objects: map[int]*kubeobject.Object{}, Passive: make([][]int, len(passiveKinds))}
 	byUID := map[types.UID]*kubeobject.Object{}
 	for i, step := range steps {
-		if object := step.object(); object != nil {
+		if object := step.CreatedObject(); object != nil {
 			object.ManagedFields = nil
 			s.objects[i], byUID[object.UID] = object, object
 		}
 	}
 	byDepth := map[int][]int{}
 	for i, step := range steps {
-		object, encrypted := s.objects[i], step.Kind == task.Create && isEncrypted(step.Value)
+		object, encrypted := s.objects[i], step.Kind == task.Create && kubeobject.IsEncrypted(step.Value)
 		switch {
 		case step.Terminating:
 			s.terminating = append(s.terminating, i)
 		case object == nil && !encrypted:
 			s.others = append(s.others, i)
 		case encrypted && isNamespace(step.Key), !encrypted && object.Is("Namespace"):
-			s.namespaces = append(s.namespaces, i)
+			s.Namespaces = append(s.Namespaces, i)
 		case encrypted:
-			s.encrypted = append(s.encrypted, i)
+			s.Encrypted = append(s.Encrypted, i)
 		default:
 			if batch := slices.IndexFunc(passiveKinds, func(kinds []string) bool { return object.Is(kinds...) }); batch >= 0 {
-				s.passive[batch] = append(s.passive[batch], i)
+				s.Passive[batch] = append(s.Passive[batch], i)
 			} else {
 				depth := depthOf(object, byUID, 0)
 				byDepth[depth] = append(byDepth[depth], i)
@@ -67,16 +68,16 @@ func stagesOf(steps []Step) stages {
 		}
 	}
 	for _, depth := range slices.Backward(slices.Sorted(maps.Keys(byDepth))) {
-		s.active = append(s.active, byDepth[depth])
+		s.Active = append(s.Active, byDepth[depth])
 	}
-	slices.SortStableFunc(s.encrypted, func(a, b int) int { return cmp.Compare(steps[a].Created, steps[b].Created) })
+	slices.SortStableFunc(s.Encrypted, func(a, b int) int { return cmp.Compare(steps[a].Created, steps[b].Created) })
 	return s
 }
 
 // depthOf is the length of an object's longest chain of restored owners. The limit ends cycles.
 func depthOf(object *kubeobject.Object, byUID map[types.UID]*kubeobject.Object, above int) (depth int) {
 	const limit = 8
-	for _, uid := range ownersOf(object) {
+	for _, uid := range kubeobject.OwnersOf(object) {
 		if owner := byUID[uid]; owner != nil && above < limit {
 			depth = max(depth, 1+depthOf(owner, byUID, above+1))
 		}
@@ -84,24 +85,24 @@ func depthOf(object *kubeobject.Object, byUID map[types.UID]*kubeobject.Object, 
 	return depth
 }
 
-// object returns the unencrypted Kubernetes object that the step creates, if any.
-func (s Step) object() *kubeobject.Object {
+// CreatedObject returns the unencrypted Kubernetes object that the step creates, if any.
+func (s Step) CreatedObject() *kubeobject.Object {
 	if s.Kind != task.Create {
 		return nil
 	}
 	return kubeobject.Parse(s.Value)
 }
 
-// dependents returns the objects that have owners: those of which a restored namespace is one, and the others.
-func (s stages) dependents() (ofNamespaces, ofOthers []int) {
+// Dependents returns the objects that have owners: those of which a restored namespace is one, and the others.
+func (s Stages) Dependents() (ofNamespaces, ofOthers []int) {
 	namespaces := map[types.UID]bool{}
-	for _, i := range s.namespaces {
+	for _, i := range s.Namespaces {
 		if object := s.objects[i]; object != nil {
 			namespaces[object.UID] = true
 		}
 	}
 	for _, i := range slices.Sorted(maps.Keys(s.objects)) {
-		switch owners := ownersOf(s.objects[i]); {
+		switch owners := kubeobject.OwnersOf(s.objects[i]); {
 		case len(owners) == 0:
 		case namespaces[s.objects[i].UID], slices.ContainsFunc(owners, func(uid types.UID) bool { return namespaces[uid] }):
 			ofNamespaces = append(ofNamespaces, i)
@@ -113,8 +114,13 @@ func (s stages) dependents() (ofNamespaces, ofOthers []int) {
 }
 
 // guarded reports whether the namespaces of all objects in a batch are still to be written.
-func (s stages) guarded(batch []int) bool {
+func (s Stages) guarded(batch []int) bool {
 	return !slices.ContainsFunc(batch, func(i int) bool {
-		return !slices.ContainsFunc(s.namespaces, func(n int) bool { return s.objects[n] != nil && s.objects[n].Name == s.objects[i].Namespace })
+		return !slices.ContainsFunc(s.Namespaces, func(n int) bool { return s.objects[n] != nil && s.objects[n].Name == s.objects[i].Namespace })
 	})
+}
+
+// CreatesObject reports whether a step creates a Kubernetes object, which may be encrypted.
+func (s Step) CreatesObject() bool {
+	return s.CreatedObject() != nil || s.Kind == task.Create && kubeobject.IsEncrypted(s.Value)
 }

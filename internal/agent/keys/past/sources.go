@@ -1,6 +1,5 @@
-// Package keys reads selected keys as they were in the past, and restores them into a running cluster. Its memory grows with the selected keys
-// only, and for Kubernetes objects with the number of objects.
-package keys
+// Package past reads selected keys as they were, from the live history, the archive or a backup.
+package past
 
 import (
 	"bytes"
@@ -48,8 +47,8 @@ type Scope struct {
 	KeysOnly bool
 }
 
-// scopeOfKeys selects keys, of which there must be at least one. Many keys are read as the range of their common prefix.
-func scopeOfKeys(keys []string) Scope {
+// ScopeOfKeys selects keys, of which there must be at least one. Many keys are read as the range of their common prefix.
+func ScopeOfKeys(keys []string) Scope {
 	const few = 100
 	if len(keys) <= few {
 		return Scope{Selector: task.Selector{Keys: keys}}
@@ -82,7 +81,8 @@ type Value struct {
 	Lease, Revision, Created, Version int64
 }
 
-func valueOf(kv *mvccpb.KeyValue, revision int64) Value {
+// ValueOf copies the value of a key.
+func ValueOf(kv *mvccpb.KeyValue, revision int64) Value {
 	return Value{Bytes: bytes.Clone(kv.Value), Lease: kv.Lease, Revision: revision, Created: kv.CreateRevision, Version: kv.Version}
 }
 
@@ -102,7 +102,7 @@ func (s State) apply(scope Scope, row snapshot.Row) {
 	case row.Deleted || !scope.keeps(row.KV):
 		delete(s.Keys, string(row.KV.Key))
 	default:
-		s.Keys[string(row.KV.Key)] = valueOf(row.KV, row.Revision)
+		s.Keys[string(row.KV.Key)] = ValueOf(row.KV, row.Revision)
 	}
 }
 
@@ -228,14 +228,14 @@ func (s Sources) awaitArchive(ctx context.Context, at time.Time) (revision int64
 			return 0, nil
 		}
 		passed := time.Now().After(at)
-		id, current, err := position(ctx, s.Live)
+		id, current, err := Position(ctx, s.Live)
 		if err != nil || id != last.EtcdID {
 			return 0, err
 		}
 		if passed && current == last.Last {
 			return current, nil
 		}
-		if err := pause(ctx, time.Second); err != nil {
+		if err := Pause(ctx, time.Second); err != nil {
 			return 0, err
 		}
 	}
@@ -253,7 +253,7 @@ func (s Sources) fromArchive(ctx context.Context, scope Scope, recovery archive.
 		return State{}, err
 	}
 	if s.Live != nil {
-		if id, _, err := position(ctx, s.Live); err == nil && id == recovery.Base.Cluster.EtcdID {
+		if id, _, err := Position(ctx, s.Live); err == nil && id == recovery.Base.Cluster.EtcdID {
 			if state, err := s.fromLive(ctx, scope, revision); !isOutsideHistory(err) {
 				return state, err
 			}
@@ -309,12 +309,22 @@ func (s Sources) backups(ctx context.Context) ([]snapshot.Manifest, error) {
 // fromLive reads a revision of the live cluster, or with 0 the present.
 func (s Sources) fromLive(ctx context.Context, scope Scope, revision int64) (state State, err error) {
 	if revision == 0 {
-		if _, revision, err = position(ctx, s.Live); err != nil {
+		if _, revision, err = Position(ctx, s.Live); err != nil {
 			return State{}, err
 		}
 	}
 	state = State{Keys: map[string]Value{}, Revision: revision, Source: fmt.Sprintf("revision %d from the live cluster", revision)}
-	return state, scanLive(ctx, s.Live, scope, revision, func(kv *mvccpb.KeyValue) {
-		state.Keys[string(kv.Key)] = valueOf(kv, kv.ModRevision)
+	return state, ScanLive(ctx, s.Live, scope, revision, func(kv *mvccpb.KeyValue) {
+		state.Keys[string(kv.Key)] = ValueOf(kv, kv.ModRevision)
 	})
+}
+
+// Pause sleeps, unless the context ends first.
+func Pause(ctx context.Context, duration time.Duration) error {
+	select {
+	case <-ctx.Done():
+		return ctx.Err()
+	case <-time.After(duration):
+		return nil
+	}
 }

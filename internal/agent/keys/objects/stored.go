@@ -1,17 +1,16 @@
-package keys
+package objects
 
 import (
 	"cmp"
 	"slices"
 	"strings"
 
-	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/utils/ptr"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/past"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject"
 )
 
@@ -23,7 +22,7 @@ type stored struct {
 	// path is the etcd key.
 	path string
 	key  kubeobject.Key
-	Value
+	past.Value
 	*kubeobject.Object
 }
 
@@ -32,7 +31,7 @@ func (c controlPlane) flag() string { return cmp.Or(string(c), "/") }
 
 func (c controlPlane) path(key kubeobject.Key) string { return key.In(string(c)) }
 
-func (c controlPlane) parse(path string, value Value) stored {
+func (c controlPlane) parse(path string, value past.Value) stored {
 	key, _ := kubeobject.ParseKey(string(c), path)
 	return stored{path: path, key: key, Value: value, Object: kubeobject.Parse(value.Bytes)}
 }
@@ -97,36 +96,6 @@ func (s stored) namespace() string {
 	return s.key.Namespace
 }
 
-func isEncrypted(value []byte) bool {
-	_, encrypted := kubeobject.Encryption(value)
-	return encrypted
-}
-
-// isTerminating reports whether the deletion of an object is in progress. For a PersistentVolume, it begins when its PVC is gone and its reclaim
-// policy applies. A Namespace is terminating until its phase is Active again.
-func isTerminating(object *kubeobject.Object) bool {
-	switch {
-	case object == nil:
-		return false
-	case object.DeletionTimestamp != nil:
-		return true
-	case object.Is("Namespace"):
-		return decode[corev1.Namespace](object, "Namespace").Status.Phase == corev1.NamespaceTerminating
-	}
-	return isReclaimed(object)
-}
-
-func isReclaimed(object *kubeobject.Object) bool {
-	phase := volumeOf(object).Status.Phase
-	return (phase == corev1.VolumeReleased || phase == corev1.VolumeFailed) && deletesData(object)
-}
-
-// deletesData reports whether an object is a PersistentVolume whose data is deleted with its PVC.
-func deletesData(object *kubeobject.Object) bool {
-	volume := volumeOf(object).Spec
-	return volume.ClaimRef != nil && volume.ClaimRef.UID != "" && volume.PersistentVolumeReclaimPolicy != corev1.PersistentVolumeReclaimRetain
-}
-
 // orderingFinalizers only order deletions in Kubernetes. Any other finalizer may delete external data.
 var orderingFinalizers = []string{
 	metav1.FinalizerDeleteDependents, metav1.FinalizerOrphanDependents, batchv1.JobTrackingFinalizer,
@@ -168,30 +137,9 @@ func (s stored) isBarePod() bool {
 	return s.Object != nil && s.Is("Pod") && len(s.OwnerReferences) == 0
 }
 
-// expires reports whether Kubernetes deletes an object after some time, or whether it is history that a controller prunes.
-func expires(object *kubeobject.Object) bool {
-	if object == nil {
-		return false
-	}
-	scaledDown := ptr.Deref(decode[appsv1.ReplicaSet](object, "ReplicaSet").Spec.Replicas, 1) == 0
-	return object.Is("CertificateSigningRequest") || (scaledDown || object.Is("Job", "ControllerRevision")) && len(object.OwnerReferences) > 0 ||
-		decode[batchv1.Job](object, "Job").Spec.TTLSecondsAfterFinished != nil ||
-		decode[corev1.Secret](object, "Secret").Type == corev1.SecretTypeBootstrapToken
-}
-
-func ownersOf(object *kubeobject.Object) (owners []types.UID) {
-	if object == nil {
-		return nil
-	}
-	for _, owner := range object.OwnerReferences {
-		owners = append(owners, owner.UID)
-	}
-	return owners
-}
-
 // parentsOf returns the objects after whose deletion Kubernetes deletes this one: its owners, the PVC of a volume, and the ServiceAccount of a token.
 func parentsOf(object *kubeobject.Object) []types.UID {
-	parents := ownersOf(object)
+	parents := kubeobject.OwnersOf(object)
 	if object == nil {
 		return nil
 	}
@@ -203,23 +151,8 @@ func parentsOf(object *kubeobject.Object) []types.UID {
 	return parents
 }
 
-// decode returns the zero value for an object of another kind, and for one that cannot be decoded.
-func decode[T any, P interface {
-	*T
-	Unmarshal([]byte) error
-}](object *kubeobject.Object, kind string) (typed T) {
-	if object != nil && object.Is(kind) {
-		_ = object.Decode(P(&typed))
-	}
-	return typed
-}
-
-func volumeOf(object *kubeobject.Object) corev1.PersistentVolume {
-	return decode[corev1.PersistentVolume](object, "PersistentVolume")
-}
-
 func claimOf(object *kubeobject.Object) corev1.ObjectReference {
-	if claim := volumeOf(object).Spec.ClaimRef; claim != nil {
+	if claim := kubeobject.VolumeOf(object).Spec.ClaimRef; claim != nil {
 		return *claim
 	}
 	return corev1.ObjectReference{}
@@ -227,9 +160,9 @@ func claimOf(object *kubeobject.Object) corev1.ObjectReference {
 
 // volumeNameOf returns the PersistentVolume of a PVC.
 func volumeNameOf(object *kubeobject.Object) string {
-	return decode[corev1.PersistentVolumeClaim](object, "PersistentVolumeClaim").Spec.VolumeName
+	return kubeobject.Decode[corev1.PersistentVolumeClaim](object, "PersistentVolumeClaim").Spec.VolumeName
 }
 
 func serviceOf(object *kubeobject.Object) corev1.ServiceSpec {
-	return decode[corev1.Service](object, "Service").Spec
+	return kubeobject.Decode[corev1.Service](object, "Service").Spec
 }

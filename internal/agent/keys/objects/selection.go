@@ -1,4 +1,5 @@
-package keys
+// Package objects selects the Kubernetes objects that a restore writes, by their owners, finalizers and Helm releases.
+package objects
 
 import (
 	"cmp"
@@ -10,9 +11,21 @@ import (
 	"strings"
 	"time"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/past"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/writeback"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
+
+// Reader finds Kubernetes objects and their deletions in the past.
+type Reader struct{ past.Sources }
+
+// Planner plans the restore of Kubernetes objects, and its rollback.
+type Planner struct {
+	task.KeyRestore
+	writeback.Writer
+	Sources Reader
+}
 
 // request is what the user wants undeleted.
 type request struct {
@@ -35,18 +48,18 @@ type selection struct {
 	// named are the roots that the user has named, and must therefore return.
 	roots, named []*deletion
 	// state is set if the objects were read at one point, and not found in the history.
-	state    *State
+	state    *past.State
 	warnings []string
 }
 
-func (r Restore) parseRequest(ctx context.Context) (request, error) {
+func (r Planner) parseRequest(ctx context.Context) (request, error) {
 	var q request
 	if r.Deleted != nil {
 		q.Deleted = *r.Deleted
 	} else {
 		q.Deleted = task.Deleted{Objects: []task.Object{*r.Object}, Namespace: r.Object.Namespace, Prefix: r.Object.Prefix}
 	}
-	live := Sources{Live: r.Etcd}
+	live := Reader{past.Sources{Live: r.Etcd}}
 	prefix, err := live.etcdPrefix(ctx, q.Prefix)
 	if err != nil {
 		return q, err
@@ -87,7 +100,7 @@ func (t target) lastDeletion(log *deletionLog) (last *deletion, err error) {
 			last = d
 		case d.release != "" || !slices.Contains(t.paths, d.path):
 		case last != nil && last.path != d.path:
-			return nil, fmt.Errorf("%w: %s matches the keys %s and %s; add the API group to the kind", ErrRefused, t.name, last.path, d.path)
+			return nil, fmt.Errorf("%w: %s matches the keys %s and %s; add the API group to the kind", writeback.ErrRefused, t.name, last.path, d.path)
 		default:
 			last = d
 		}
@@ -101,7 +114,7 @@ func searchStarts() []time.Time {
 }
 
 // selectInHistory finds the requested deletions.
-func (r Restore) selectInHistory(ctx context.Context, q request, now present) (s *selection, err error) {
+func (r Planner) selectInHistory(ctx context.Context, q request, now present) (s *selection, err error) {
 	var missing *target
 	for _, since := range searchStarts() {
 		w, found, err := r.Sources.windowFor(ctx, q, now, since)
@@ -123,11 +136,11 @@ func (r Restore) selectInHistory(ctx context.Context, q request, now present) (s
 		}
 	}
 	return nil, fmt.Errorf("%w: the history has no deletion of %s; check its name and --in, or specify a time or a backup in which it existed. To list recent deletions, run: %s",
-		ErrUnavailable, missing.name, r.commands(q).format("history", "--deleted", q.Namespace))
+		past.ErrUnavailable, missing.name, r.commands(q).format("history", "--deleted", q.Namespace))
 }
 
 // windowFor returns the part of the history that has the period, and the deletions of the targets since a time. It reports whether it has found all.
-func (s Sources) windowFor(ctx context.Context, q request, now present, since time.Time) (w window, found bool, err error) {
+func (s Reader) windowFor(ctx context.Context, q request, now present, since time.Time) (w window, found bool, err error) {
 	w = window{since: time.Now(), first: math.MaxInt64}
 	if q.HasPeriod() {
 		w = windowOf(q.Deleted)
@@ -173,13 +186,13 @@ func (s *selection) chooseTargets(q request, now present, lastAttempt bool) (mis
 			return nil, err
 		}
 		terminating := slices.IndexFunc(t.paths, func(path string) bool { return now.objects[path].terminating })
-		known := d != nil && !isTerminating(d.Object) && (terminating < 0 || d.returned == 0)
+		known := d != nil && !kubeobject.IsTerminating(d.Object) && (terminating < 0 || d.returned == 0)
 		if !known && (terminating < 0 || !lastAttempt) {
 			return &t, nil
 		}
 		if !known {
 			d = &deletion{stored: now.objects[t.paths[terminating]].stored, began: now.objects[t.paths[terminating]].Revision}
-			d.when = period{d.DeletionRequested(), d.DeletionRequested()}
+			d.when = past.Period{Earliest: d.DeletionRequested(), Latest: d.DeletionRequested()}
 			s.warnings = append(s.warnings, fmt.Sprintf("the history does not reach back to the deletion of %s, so only objects that still exist are kept. "+
 				"For the others, repeat the command with --from BACKUP", d))
 		}
@@ -202,10 +215,10 @@ func (s *selection) choosePeriod(q request) {
 }
 
 // firstGap returns a gap in which a selected deletion may have had effects.
-func (s *selection) firstGap(q request) (gap hole, found bool) {
-	i := slices.IndexFunc(s.gaps, func(gap hole) bool {
-		inPeriod := q.FirstRevision > 0 && gap.last >= q.FirstRevision || !q.Since.IsZero() && (gap.before.IsZero() || gap.before.After(q.Since))
-		return inPeriod || slices.ContainsFunc(s.roots, func(d *deletion) bool { return d.versions != nil && d.began < gap.first })
+func (s *selection) firstGap(q request) (gap past.Hole, found bool) {
+	i := slices.IndexFunc(s.gaps, func(gap past.Hole) bool {
+		inPeriod := q.FirstRevision > 0 && gap.Last >= q.FirstRevision || !q.Since.IsZero() && (gap.Before.IsZero() || gap.Before.After(q.Since))
+		return inPeriod || slices.ContainsFunc(s.roots, func(d *deletion) bool { return d.versions != nil && d.began < gap.First })
 	})
 	if i < 0 {
 		return gap, false
@@ -214,17 +227,17 @@ func (s *selection) firstGap(q request) (gap hole, found bool) {
 }
 
 // selectAt reads the targets at a point. Every object that has changed since then counts as deleted, and the comparison with the present decides.
-func (r Restore) selectAt(ctx context.Context, q request, now present, point task.Point) (*selection, error) {
+func (r Planner) selectAt(ctx context.Context, q request, now present, point task.Point) (*selection, error) {
 	namespaces := map[string]bool{"": true}
 	for _, t := range q.targets {
 		for _, path := range t.paths {
-			namespaces[q.parse(path, Value{}).namespace()] = true
+			namespaces[q.parse(path, past.Value{}).namespace()] = true
 		}
 		namespaces[t.release.namespace] = true
 	}
 	state, err := r.Sources.At(ctx, q.objectScope(func(path string, key kubeobject.Key, value []byte) bool {
 		if isTransientKind(key) {
-			return slices.ContainsFunc(q.targets, func(t target) bool { return slices.Contains(t.paths, path) }) || q.parse(path, Value{Bytes: value}).isBarePod()
+			return slices.ContainsFunc(q.targets, func(t target) bool { return slices.Contains(t.paths, path) }) || q.parse(path, past.Value{Bytes: value}).isBarePod()
 		}
 		return namespaces[key.Namespace] || !now.objects[path].has(value)
 	}), point)
@@ -242,12 +255,12 @@ func (r Restore) selectAt(ctx context.Context, q request, now present, point tas
 		})
 		switch {
 		case len(found) == 0:
-			return nil, fmt.Errorf("%w: %s did not exist at %s; check its name and namespace, and see kubectl etcd history", ErrUnavailable, t.name, state.Source)
+			return nil, fmt.Errorf("%w: %s did not exist at %s; check its name and namespace, and see kubectl etcd history", past.ErrUnavailable, t.name, state.Source)
 		case t.release.name != "":
 		case len(found) > 1:
-			return nil, fmt.Errorf("%w: %s matches the keys %s and %s; add the API group to the kind", ErrRefused, t.name, found[0].path, found[1].path)
-		case isTerminating(found[0].Object):
-			return nil, fmt.Errorf("%w: %s was already being deleted at %s; specify an earlier time or revision", ErrRefused, found[0], state.Source)
+			return nil, fmt.Errorf("%w: %s matches the keys %s and %s; add the API group to the kind", writeback.ErrRefused, t.name, found[0].path, found[1].path)
+		case kubeobject.IsTerminating(found[0].Object):
+			return nil, fmt.Errorf("%w: %s was already being deleted at %s; specify an earlier time or revision", writeback.ErrRefused, found[0], state.Source)
 		default:
 			s.named = append(s.named, found[0])
 		}

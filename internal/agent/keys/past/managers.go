@@ -1,4 +1,4 @@
-package keys
+package past
 
 import (
 	"slices"

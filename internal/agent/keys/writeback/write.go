@@ -1,4 +1,4 @@
-package keys
+package writeback
 
 import (
 	"bytes"
@@ -12,6 +12,7 @@ import (
 	"golang.org/x/sync/errgroup"
 	"golang.org/x/sync/semaphore"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/past"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
@@ -28,15 +29,15 @@ const (
 	leaseExpired     = -2
 )
 
-// write runs the steps, and returns the revision at which each was written. Every key has its own transaction: that stays within etcd's limits, and
+// Write runs the steps, and returns the revision at which each was written. Every key has its own transaction: that stays within etcd's limits, and
 // clients such as kube-apiserver, which resume a watch after the revision of the last event, cannot miss another event of the same revision.
 //
 // resumed means that an earlier attempt may have written some of the steps.
-func write(ctx context.Context, etcd *clientv3.Client, steps []Step, resumed bool) ([]int64, error) {
+func Write(ctx context.Context, etcd *clientv3.Client, steps []Step, resumed bool) ([]int64, error) {
 	revisions, room := make([]int64, len(steps)), semaphore.NewWeighted(inFlightBytes)
 	writes, limited := errgroup.WithContext(ctx)
 	for i, step := range steps {
-		if !step.writes() {
+		if !step.Writes() {
 			continue
 		}
 		size := min(max(int64(len(step.Value)), inFlightBytes/inFlight), inFlightBytes)
@@ -53,7 +54,7 @@ func write(ctx context.Context, etcd *clientv3.Client, steps []Step, resumed boo
 }
 
 func (s Step) write(ctx context.Context, etcd *clientv3.Client, resumed bool) (revision int64, err error) {
-	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
+	ctx, cancel := context.WithTimeout(ctx, past.RequestTimeout)
 	defer cancel()
 	key := string(s.Key)
 	operation := clientv3.OpPut(key, string(s.Value), clientv3.WithLease(clientv3.LeaseID(s.Lease)))
@@ -71,26 +72,26 @@ func (s Step) write(ctx context.Context, etcd *clientv3.Client, resumed bool) (r
 	case response.Succeeded:
 		return response.Header.Revision, nil
 	case resumed:
-		return s.writtenAt(response.Responses[0].GetResponseRange().Kvs, response.Header.Revision), nil
+		return s.WrittenAt(response.Responses[0].GetResponseRange().Kvs, response.Header.Revision), nil
 	}
 	return changedMeanwhile, nil
 }
 
-// writtenAt recognizes the result of the step in the state of its key at a revision.
-func (s Step) writtenAt(current []*mvccpb.KeyValue, revision int64) int64 {
+// WrittenAt recognizes the result of the step in the state of its key at a revision.
+func (s Step) WrittenAt(current []*mvccpb.KeyValue, revision int64) int64 {
 	switch {
 	case len(current) == 0 && s.Kind == task.Remove:
 		return revision
 	case len(current) == 1 && s.Kind != task.Remove && current[0].Version == s.Version+1 && current[0].Lease == s.Lease && bytes.Equal(current[0].Value, s.Value):
 		return current[0].ModRevision
-	case len(current) == 1 && (s.object() != nil || s.Terminating && !isTerminating(kubeobject.Parse(current[0].Value))) && s.isOf(current[0]):
+	case len(current) == 1 && (s.CreatedObject() != nil || s.Terminating && !kubeobject.IsTerminating(kubeobject.Parse(current[0].Value))) && s.isOf(current[0]):
 		return current[0].ModRevision // A controller may have updated it, but only a restore can write its UID.
 	}
 	return changedMeanwhile
 }
 
-// inverse returns the step that undoes this one, which was written at a revision.
-func (s Step) inverse(revision int64) Step {
+// Inverse returns the step that undoes this one, which was written at a revision.
+func (s Step) Inverse(revision int64) Step {
 	undo := Step{Kind: task.Update, Key: s.Key, Object: s.Object, Value: s.Previous, Lease: s.PreviousLease, Compared: revision, Version: s.Version + 1}
 	switch s.Kind {
 	case task.Create:
@@ -102,8 +103,8 @@ func (s Step) inverse(revision int64) Step {
 	return undo
 }
 
-// outcomeAfter counts the steps that were not written as conflicts, or as left alone because of their lease.
-func (p Plan) outcomeAfter(revisions []int64) task.KeyOutcome {
+// OutcomeAfter counts the steps that were not written as conflicts, or as left alone because of their lease.
+func (p Plan) OutcomeAfter(revisions []int64) task.KeyOutcome {
 	for i, revision := range revisions {
 		switch revision {
 		case changedMeanwhile:
@@ -115,17 +116,17 @@ func (p Plan) outcomeAfter(revisions []int64) task.KeyOutcome {
 	return p.Outcome()
 }
 
-// checkQuota refuses steps that could fill the database: etcd would then reject the writes of all clients. Free pages do not count as free
+// CheckQuota refuses steps that could fill the database: etcd would then reject the writes of all clients. Free pages do not count as free
 // space, because etcd cannot always reuse them. quota is used if the member reports none.
-func checkQuota(ctx context.Context, etcd *clientv3.Client, steps []Step, quota int64) error {
+func CheckQuota(ctx context.Context, etcd *clientv3.Client, steps []Step, quota int64) error {
 	const rowOverhead, pageOverhead, maxPercent = 64, 2, 95
 	var needed int64
 	for _, step := range steps {
-		if step.writes() {
+		if step.Writes() {
 			needed += pageOverhead * int64(len(step.Key)+len(step.Value)+rowOverhead)
 		}
 	}
-	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
+	ctx, cancel := context.WithTimeout(ctx, past.RequestTimeout)
 	defer cancel()
 	status, err := etcd.Status(ctx, etcd.Endpoints()[0])
 	if err != nil {
