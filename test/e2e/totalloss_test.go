@@ -85,7 +85,7 @@ var _ = Describe("After the loss of its namespace, a cluster", Label("restore", 
 				k = k.LoseNamespace()
 			}()
 			apply(v1alpha1.ReasonContinued)
-			Expect(c.agrees(loss).Items).To(ContainElements(HaveField("Name", "first-loss"), HaveField("Name", loss)), guarantee.Marker+"archived writes are lost")
+			Expect(c.agrees(loss).Items).To(And(ContainElement(HaveField("Name", "first-loss")), ContainElement(HaveField("Name", loss))), guarantee.Marker+"archived writes are lost")
 			Expect(emptyReads.Load()).To(BeZero(), guarantee.Marker+"a client has read an empty cluster")
 		}
 	})
