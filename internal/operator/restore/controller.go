@@ -18,6 +18,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/keys"
 	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 )
 
@@ -51,7 +52,8 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 		return &reconcile.Result{}, nil
 	}
 	if restore.Spec.Keys != nil {
-		return r.planKeys(ctx, restore)
+		keyRestores := keys.Reconciler{Frame: r.Frame, Agents: r.Reader.Agents, UnfinishedRestores: r.Reader.UnfinishedRestores}
+		return keyRestores.Plan(ctx, restore, Recorded(restore), r.refusals.Of(name))
 	}
 	observed, err := r.Reader.Observe(ctx, restore)
 	if err != nil {

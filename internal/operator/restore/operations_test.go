@@ -2,7 +2,9 @@ package restore
 
 import (
 	"testing"
+	"time"
 
+	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -12,7 +14,9 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/operation"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/keys"
 	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 )
 
@@ -55,13 +59,13 @@ func restoreFor(o operation.Operation, name string) *v1alpha1.EtcdRestore {
 func readerOf(t *testing.T, objects ...client.Object) *Reader {
 	t.Helper()
 	scheme := runtime.NewScheme()
-	for _, add := range []func(*runtime.Scheme) error{v1alpha1.AddToScheme, corev1.AddToScheme} {
+	for _, add := range []func(*runtime.Scheme) error{v1alpha1.AddToScheme, corev1.AddToScheme, batchv1.AddToScheme} {
 		if err := add(scheme); err != nil {
 			t.Fatal(err)
 		}
 	}
 	server := fake.NewClientBuilder().WithScheme(scheme).WithObjects(objects...).Build()
-	return &Reader{Reader: &kube.Reader{Cache: server, Live: server}}
+	return &Reader{Reader: &kube.Reader{Cache: server, Live: server, Now: time.Now}}
 }
 
 func TestKeyRestore_DuringEachOperation(t *testing.T) {
@@ -69,9 +73,15 @@ func TestKeyRestore_DuringEachOperation(t *testing.T) {
 	const proceeds = "EtcdCluster demo has no store for the undo record: set its spec.backup.store"
 	for first := range operation.Count {
 		cluster, restores := inProgress(first)
-		waiting, err := readerOf(t, append(restores, cluster)...).keysTarget(t.Context(), &observedKeys{restore: restoreFor(operation.KeyRestore, "keys")})
-		if want := operation.During(first, operation.KeyRestore); err != nil || (waiting == proceeds) != (want == operation.Proceeds) {
-			t.Errorf("during the %s, the verdict is %q, but it reports %q, %v", first, want, waiting, err)
+		reader := readerOf(t, append(restores, cluster)...)
+		keyRestores := keys.Reconciler{Frame: &reconcile.Frame{Reader: reader.Reader}, UnfinishedRestores: reader.UnfinishedRestores}
+		result, err := keyRestores.Plan(t.Context(), restoreFor(operation.KeyRestore, "keys"), restoreplan.Report{}, new(string))
+		if err != nil {
+			t.Fatal(err)
+		}
+		waiting := result.Status.(*v1alpha1.EtcdRestoreStatus).Conditions[0].Message
+		if want := operation.During(first, operation.KeyRestore); (waiting == proceeds) != (want == operation.Proceeds) {
+			t.Errorf("during the %s, the verdict is %q, but it reports %q", first, want, waiting)
 		}
 	}
 }

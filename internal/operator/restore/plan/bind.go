@@ -19,7 +19,7 @@ func (o Observation) bindVolumes(d *Decision) bool {
 	message := "Waiting for the agents that bind the PVCs to exit"
 	if o.Cluster.RequiresPlacement && len(unbound) > 0 && len(filling) == 0 {
 		// A zone may be down. A member without a volume has no data to lose, and its replacement joins when it can be scheduled.
-		if o.lastsFor(o.idleSince(Bind)) >= blockedAfter && o.boundArePlaced(unbound) && o.keepsMajority(o.Recorded.Members, 0, unbound) {
+		if o.lastsFor(o.idleSince(Bind)) >= BlockedAfter && o.boundArePlaced(unbound) && o.keepsMajority(o.Recorded.Members, 0, unbound) {
 			o.recordLost(d, unbound)
 			return true
 		}

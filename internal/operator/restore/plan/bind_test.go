@@ -39,7 +39,7 @@ func TestBind_HoldsPlacesUntilAllVolumesAreBound(t *testing.T) {
 func TestBind_StartsMajorityWhenZoneStaysDown(t *testing.T) {
 	w := newCluster(t)
 	w.Cluster.RequiresPlacement, w.unschedulable = true, []string{"demo-2"}
-	for began := w.Now; w.Now.Sub(began) < 2*blockedAfter; {
+	for began := w.Now; w.Now.Sub(began) < 2*BlockedAfter; {
 		w.step()
 	}
 	w.ends(v1alpha1.RestorePhaseCompleted, after)

@@ -48,7 +48,7 @@ func (o Observation) setReadiness(r *Report) {
 	case r.Phase.Finished(), ready.Reason == v1alpha1.ReasonRestoreBlocked, ready.Reason == v1alpha1.ReasonRestoreFailed && o.Completion != ConfirmNow:
 		stalled = true
 	}
-	r.setReadiness(o.Now, ready, stalled)
+	r.SetReadiness(o.Now, ready, stalled)
 }
 
 // decide looks at what ends a restore whatever its phase is: the cluster is gone, somebody asks for a roll-back, or deletes the EtcdRestore.

@@ -17,8 +17,8 @@ const (
 	idleLimit = 10 * time.Minute
 	// silenceLimit is for agents that work on what they have read, or cannot be asked.
 	silenceLimit = time.Hour
-	// blockedAfter is when the status says that a restore is blocked.
-	blockedAfter = time.Minute
+	// BlockedAfter is when the status says that a restore is blocked.
+	BlockedAfter = time.Minute
 	// rollBackLimit is how long it takes to give a cluster back what it had, if nothing is in the way: members stop, and folders are renamed.
 	rollBackLimit = 3 * time.Minute
 	// confirmLimit is how long a restore tries to delete the previous data.
@@ -146,7 +146,7 @@ func (o Observation) stalled() bool {
 
 // restoring is the reason to report while agents of a kind are waited for: whether a person has to help them.
 func (o Observation) restoring(kind Kind) state.Reason {
-	if o.Now.Sub(o.idleSince(kind)) < blockedAfter {
+	if o.Now.Sub(o.idleSince(kind)) < BlockedAfter {
 		return v1alpha1.ReasonRestoring
 	}
 	for key, agent := range o.Agents {

@@ -17,8 +17,8 @@ func (r Report) Condition() state.Condition {
 	return state.FindCondition(r.Conditions, v1alpha1.ConditionComplete)
 }
 
-// setReadiness completes the conditions with those for deployment tools.
-func (r *Report) setReadiness(now time.Time, ready state.Condition, stalled bool) {
+// SetReadiness completes the conditions with those for deployment tools.
+func (r *Report) SetReadiness(now time.Time, ready state.Condition, stalled bool) {
 	complete := state.OnlyConditions(r.Conditions, v1alpha1.ConditionComplete)
 	r.Conditions = state.ForGeneration(r.ObservedGeneration, complete, state.Readiness(r.Conditions, now, ready, stalled))
 }

@@ -6,16 +6,17 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/keys/plan"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
-func TestDecideKeys(t *testing.T) {
-	type observation = plan.KeysObservation
+func TestDecide(t *testing.T) {
+	type observation = plan.Observation
 	now := time.Date(2030, 1, 1, 12, 0, 0, 0, time.UTC)
-	in := func(phase v1alpha1.RestorePhase) plan.Report {
-		return plan.Report{Phase: phase, ClusterID: "c1", StartedAt: state.TimeTo(now.Add(-time.Hour))}
+	in := func(phase v1alpha1.RestorePhase) restoreplan.Report {
+		return restoreplan.Report{Phase: phase, ClusterID: "c1", StartedAt: state.TimeTo(now.Add(-time.Hour))}
 	}
 	running := state.Job{Exists: true, Running: true}
 	stopping := state.Job{Exists: true, Terminating: true}
@@ -44,7 +45,7 @@ func TestDecideKeys(t *testing.T) {
 		"keeps a failed undo":         {observation{Recorded: in(v1alpha1.RestorePhaseRollingBack), RollBack: true, Undo: failed}, "RollingBack RestoreFailed: keep, keep; Stalled"},
 	} {
 		test.Now, test.ClusterID = now, "c1"
-		d, steps, readiness := plan.DecideKeys(test.observation), []string{"keep", "start", "delete"}, ""
+		d, steps, readiness := plan.Decide(test.observation), []string{"keep", "start", "delete"}, ""
 		for _, c := range state.ReadinessOf(d.Report.Conditions) {
 			if c.Status == state.True {
 				readiness = c.Type

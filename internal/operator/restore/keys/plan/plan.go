@@ -1,3 +1,4 @@
+// Package plan decides the next step of an EtcdRestore with spec.keys. It does no I/O.
 package plan
 
 import (
@@ -6,6 +7,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
@@ -13,8 +15,8 @@ import (
 // keysRecheck is when a restore of keys looks again at what no event reports, such as a missing Secret.
 const keysRecheck = 10 * time.Second
 
-// KeysObservation is the state of an EtcdRestore with spec.keys.
-type KeysObservation struct {
+// Observation is the state of an EtcdRestore with spec.keys.
+type Observation struct {
 	Now        time.Time
 	Name       string
 	Generation int64
@@ -27,12 +29,12 @@ type KeysObservation struct {
 	// ClusterID is etcd's current ID of the cluster.
 	ClusterID     string
 	Restore, Undo state.Job
-	Recorded      Report
+	Recorded      restoreplan.Report
 }
 
-// KeysDecision is the next step of a restore of keys.
-type KeysDecision struct {
-	Report        Report
+// Decision is the next step of a restore of keys.
+type Decision struct {
+	Report        restoreplan.Report
 	Events        []state.Event
 	Restore, Undo JobStep
 	RequeueAfter  time.Duration
@@ -48,9 +50,9 @@ const (
 	DeleteJob
 )
 
-// DecideKeys plans the next step of a restore of keys. A phase is recorded before its Job starts, and a Job is deleted only after its result is.
-func DecideKeys(o KeysObservation) KeysDecision {
-	d := KeysDecision{Report: o.Recorded}
+// Decide plans the next step of a restore of keys. A phase is recorded before its Job starts, and a Job is deleted only after its result is.
+func Decide(o Observation) Decision {
+	d := Decision{Report: o.Recorded}
 	d.Report.ObservedGeneration = o.Generation
 	switch phase := o.Recorded.Phase; {
 	case o.RollBack && phase != v1alpha1.RestorePhaseRolledBack:
@@ -75,12 +77,12 @@ func DecideKeys(o KeysObservation) KeysDecision {
 		ready.Status = state.True
 	}
 	trouble := ready.Reason == v1alpha1.ReasonRefused || ready.Reason == v1alpha1.ReasonRestoreFailed || ready.Reason == v1alpha1.ReasonRestoreBlocked
-	d.Report.setReadiness(o.Now, ready, trouble)
+	d.Report.SetReadiness(o.Now, ready, trouble)
 	d.Events = state.EventIfNew(d.Report.Condition(), o.Recorded.Condition(), trouble)
 	return d
 }
 
-func (o KeysObservation) write(d *KeysDecision) {
+func (o Observation) write(d *Decision) {
 	switch agent := o.Restore; {
 	case agent.Keys != nil && !agent.Failed && o.DryRun:
 		d.Report.KeyRestore = (*v1alpha1.KeyRestoreStatus)(agent.Keys)
@@ -95,7 +97,7 @@ func (o KeysObservation) write(d *KeysDecision) {
 	}
 }
 
-func (o KeysObservation) rollBack(d *KeysDecision) {
+func (o Observation) rollBack(d *Decision) {
 	switch agent := o.Undo; {
 	case o.Recorded.ClusterID == "" || o.DryRun:
 		o.report(d, v1alpha1.RestorePhaseRolledBack, v1alpha1.ReasonRolledBack, "Rolled back; no keys had been changed")
@@ -107,14 +109,14 @@ func (o KeysObservation) rollBack(d *KeysDecision) {
 		d.Report.KeyRestore = (*v1alpha1.KeyRestoreStatus)(agent.Keys)
 		o.report(d, v1alpha1.RestorePhaseRolledBack, v1alpha1.ReasonRolledBack, "Rolled back: "+describeKeys(agent.Keys))
 	case agent.Ended:
-		o.report(d, v1alpha1.RestorePhaseRollingBack, v1alpha1.ReasonRestoreFailed, fmt.Sprintf("Rollback failed: %s. To retry, delete the Job %s", agent.Message, KeysJobName(o.Name, true)))
+		o.report(d, v1alpha1.RestorePhaseRollingBack, v1alpha1.ReasonRestoreFailed, fmt.Sprintf("Rollback failed: %s. To retry, delete the Job %s", agent.Message, JobName(o.Name, true)))
 	default:
 		d.Undo = o.run(d, agent, v1alpha1.RestorePhaseRollingBack, v1alpha1.ReasonRollingBack, "Undoing the writes of the restore")
 	}
 }
 
 // run starts an agent, or reports on the one that runs.
-func (o KeysObservation) run(d *KeysDecision, agent state.Job, phase v1alpha1.RestorePhase, reason state.Reason, message string) (step JobStep) {
+func (o Observation) run(d *Decision, agent state.Job, phase v1alpha1.RestorePhase, reason state.Reason, message string) (step JobStep) {
 	problem := agent.Message
 	switch {
 	case agent.Foreign:
@@ -128,7 +130,7 @@ func (o KeysObservation) run(d *KeysDecision, agent state.Job, phase v1alpha1.Re
 		step = cleanUpKeys(agent)
 	}
 	if problem != "" {
-		if message += ": " + problem; o.Now.Sub(state.TimeOf(d.Report.StartedAt)) >= blockedAfter {
+		if message += ": " + problem; o.Now.Sub(state.TimeOf(d.Report.StartedAt)) >= restoreplan.BlockedAfter {
 			reason = v1alpha1.ReasonRestoreBlocked
 		}
 	}
@@ -143,7 +145,7 @@ func cleanUpKeys(job state.Job) JobStep {
 	return KeepJob
 }
 
-func (o KeysObservation) report(d *KeysDecision, phase v1alpha1.RestorePhase, reason state.Reason, message string) {
+func (o Observation) report(d *Decision, phase v1alpha1.RestorePhase, reason state.Reason, message string) {
 	c := state.Condition{Type: v1alpha1.ConditionComplete, Status: state.False, Reason: reason, Message: state.Brief(message)}
 	if phase == v1alpha1.RestorePhaseCompleted {
 		c.Status = state.True
@@ -177,8 +179,8 @@ func describeKeys(c *task.KeyOutcome) (text string) {
 	return text
 }
 
-// KeysJobName is the name of the Job that restores keys, or of the one that undoes that.
-func KeysJobName(restore string, undo bool) string {
+// JobName is the name of the Job that restores keys, or of the one that undoes that.
+func JobName(restore string, undo bool) string {
 	if undo {
 		return restore + "-undo"
 	}

@@ -1,4 +1,5 @@
-package restore
+// Package keys reconciles the EtcdRestores that restore selected keys into a running cluster.
+package keys
 
 import (
 	"context"
@@ -18,29 +19,38 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/operation"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/keys/plan"
 	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
+// Reconciler is the part of the restore controller for spec.keys.
+type Reconciler struct {
+	*reconcile.Frame
+	Agents jobs.Agents
+	// UnfinishedRestores lists the restores that are replacing all data of a cluster.
+	UnfinishedRestores func(ctx context.Context, namespace, cluster string) ([]v1alpha1.EtcdRestore, error)
+}
+
 // observedKeys is the observation of an EtcdRestore with spec.keys, with what its steps need.
 type observedKeys struct {
-	restoreplan.KeysObservation
+	plan.Observation
 	restore *v1alpha1.EtcdRestore
 	cluster resources.Cluster
 	// source has no EtcdBackup while the restore waits for something.
 	source catalog.Backup
 }
 
-// planKeys reconciles an EtcdRestore with spec.keys. It stops no member, so it needs no finalizer and never blocks another restore.
-func (r *Reconciler) planKeys(ctx context.Context, restore *v1alpha1.EtcdRestore) (*reconcile.Result, error) {
-	o, err := r.Reader.observeKeys(ctx, restore)
+// Plan reconciles an EtcdRestore with spec.keys. It stops no member, so it needs no finalizer and never blocks another restore.
+// rejected keeps the API server's last error between reconciles.
+func (r Reconciler) Plan(ctx context.Context, restore *v1alpha1.EtcdRestore, recorded restoreplan.Report, rejected *string) (*reconcile.Result, error) {
+	o, err := r.observeKeys(ctx, restore, recorded)
 	if err != nil {
 		return nil, err
 	}
-	rejected := r.refusals.Of(client.ObjectKeyFromObject(restore))
 	o.Rejected = *rejected
-	d := restoreplan.DecideKeys(o.KeysObservation)
+	d := plan.Decide(o.Observation)
 	metrics.Restore(restore, d.Report.Phase, d.Report.Condition().Reason)
 	written := v1alpha1.EtcdRestoreStatus(d.Report)
 	execute := func(ctx context.Context) error {
@@ -56,12 +66,12 @@ func (r *Reconciler) planKeys(ctx context.Context, restore *v1alpha1.EtcdRestore
 	}, nil
 }
 
-func (r *Reconciler) stepKeysJob(ctx context.Context, o observedKeys, status v1alpha1.EtcdRestoreStatus, step restoreplan.JobStep, undo bool, job state.Job) error {
+func (r Reconciler) stepKeysJob(ctx context.Context, o observedKeys, status v1alpha1.EtcdRestoreStatus, step plan.JobStep, undo bool, job state.Job) error {
 	restore := o.restore.DeepCopy()
 	switch step {
-	case restoreplan.DeleteJob:
+	case plan.DeleteJob:
 		return jobs.Remove(ctx, r.Writer, job)
-	case restoreplan.StartJob:
+	case plan.StartJob:
 		// A copy of the object, such as one that Velero restores without its status, must not write the keys again.
 		if restore.Annotations[naming.AnnotationBegan] == "" {
 			metav1.SetMetaDataAnnotation(&restore.ObjectMeta, naming.AnnotationBegan, string(restore.UID))
@@ -83,13 +93,13 @@ func (o observedKeys) agent(restore *v1alpha1.EtcdRestore, undo bool) jobs.Agent
 	}
 	agent.Owner = *metav1.NewControllerRef(restore, v1alpha1.GroupVersion.WithKind("EtcdRestore"))
 	agent.Owner.BlockOwnerDeletion = nil
-	agent.Name = restoreplan.KeysJobName(restore.Name, undo)
+	agent.Name = plan.JobName(restore.Name, undo)
 	return agent
 }
 
-func (r *Reader) observeKeys(ctx context.Context, restore *v1alpha1.EtcdRestore) (o observedKeys, err error) {
-	o = observedKeys{restore: restore, KeysObservation: restoreplan.KeysObservation{
-		Now: r.Now(), Name: restore.Name, Generation: restore.Generation, Recorded: Recorded(restore),
+func (r Reconciler) observeKeys(ctx context.Context, restore *v1alpha1.EtcdRestore, recorded restoreplan.Report) (o observedKeys, err error) {
+	o = observedKeys{restore: restore, Observation: plan.Observation{
+		Now: r.Reader.Now(), Name: restore.Name, Generation: restore.Generation, Recorded: recorded,
 		DryRun: restore.Spec.Keys.DryRun, RollBack: restore.Spec.Completion == v1alpha1.CompleteByRollBack || restore.Status.Phase == v1alpha1.RestorePhaseRollingBack,
 	}}
 	if !o.Recorded.Phase.Finished() || o.RollBack {
@@ -101,7 +111,7 @@ func (r *Reader) observeKeys(ctx context.Context, restore *v1alpha1.EtcdRestore)
 		o.Refused = "it is a copy of an EtcdRestore that has already started; to restore again, create it without the annotation " + naming.AnnotationBegan
 	}
 	read := func(undo bool) (state.Job, error) {
-		j, err := jobs.Read(ctx, r.Reader, client.ObjectKey{Namespace: restore.Namespace, Name: restoreplan.KeysJobName(restore.Name, undo)}, restore.UID, true)
+		j, err := jobs.Read(ctx, r.Reader, client.ObjectKey{Namespace: restore.Namespace, Name: plan.JobName(restore.Name, undo)}, restore.UID, true)
 		// Only a Job with a problem is replaced: the requested storage, and so the hash, follows the size of the database.
 		j.Outdated = o.source.EtcdBackup != nil && j.Hash != "" && j.Message != "" && j.Hash != o.agent(restore, undo).Hash()
 		return j, err
@@ -113,18 +123,18 @@ func (r *Reader) observeKeys(ctx context.Context, restore *v1alpha1.EtcdRestore)
 }
 
 // keysTarget reads the cluster and the source of a restore of keys, and returns why no agent can start.
-func (r *Reader) keysTarget(ctx context.Context, o *observedKeys) (waiting string, err error) {
+func (r Reconciler) keysTarget(ctx context.Context, o *observedKeys) (waiting string, err error) {
 	name, cluster := client.ObjectKey{Namespace: o.restore.Namespace, Name: o.restore.Spec.ClusterRef.Name}, &v1alpha1.EtcdCluster{}
-	if exists, err := kube.Read(ctx, r.Cache, name, cluster); !exists {
+	if exists, err := kube.Read(ctx, r.Reader.Cache, name, cluster); !exists {
 		return fmt.Sprintf("EtcdCluster %s in spec.clusterRef does not exist: create it, or delete this object", name.Name), err
 	}
-	o.cluster, o.ClusterID = r.Cluster(cluster), cluster.Status.ClusterID
+	o.cluster, o.ClusterID = r.Reader.Cluster(cluster), cluster.Status.ClusterID
 	others, err := r.UnfinishedRestores(ctx, name.Namespace, name.Name)
 	switch decision := o.cluster.Lifecycle().InProgress().With(operation.Restore, len(others) > 0).Decide(operation.KeyRestore); {
 	case err != nil:
 		return "", err
 	case !decision.Proceeds() && len(others) > 0:
-		return NotOver(&others[0]), nil
+		return restoreplan.NotOver(others[0].Name, name.Name, others[0].Status.Phase), nil
 	case o.cluster.Lifecycle().Mirrors():
 		return fmt.Sprintf("EtcdCluster %s mirrors another etcd and accepts no writes until it has cut over", name.Name), nil
 	case !decision.Proceeds():
@@ -138,11 +148,11 @@ func (r *Reader) keysTarget(ctx context.Context, o *observedKeys) (waiting strin
 	return r.keysSource(ctx, o)
 }
 
-func (r *Reader) keysSource(ctx context.Context, o *observedKeys) (waiting string, err error) {
+func (r Reconciler) keysSource(ctx context.Context, o *observedKeys) (waiting string, err error) {
 	source, spec := catalog.OwnArchive(o.cluster, r.Agents), o.restore.Spec
 	if name := spec.Keys.BackupRef.Name; name != "" {
 		backup := &v1alpha1.EtcdBackup{}
-		if exists, err := kube.Read(ctx, r.Cache, client.ObjectKey{Namespace: o.restore.Namespace, Name: name}, backup); !exists {
+		if exists, err := kube.Read(ctx, r.Reader.Cache, client.ObjectKey{Namespace: o.restore.Namespace, Name: name}, backup); !exists {
 			return fmt.Sprintf("EtcdBackup %s in spec.keys.backupRef does not exist: create it, or delete this object", name), err
 		}
 		recorded := catalog.Conditions(backup)
