@@ -52,7 +52,7 @@ linters:
       rules:
         # One rule for each layer in docs/architecture/README.md. TestArchitectureDiagram checks the imports between the operator's directories.
         pure:
-          files: ["**/internal/operator/{state,operation,backup/schedule,**/plan,cluster/report,cluster/requeue,cluster/decision}/**", "!$test"]
+          files: ["**/internal/operator/{state,reporting,operation,backup/schedule,**/plan,cluster/report,cluster/requeue,cluster/decision}/**", "!$test"]
           deny:
             - {pkg: context, desc: a pure package does no I/O}
             - {pkg: net/http, desc: a pure package does no I/O}

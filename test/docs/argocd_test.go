@@ -10,7 +10,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 // customization is what a page has people put into Argo CD's ConfigMap.
@@ -27,23 +27,23 @@ func TestArgoCD(t *testing.T) {
 		t.Fatal(err)
 	}
 	now := time.Date(2026, 3, 1, 10, 15, 30, 0, time.UTC)
-	says := func(ready state.ConditionStatus, stalled bool) []state.Condition {
-		return state.Readiness(nil, now, state.Condition{Status: ready, Reason: "Any", Message: "why"}, stalled)
+	says := func(ready reporting.ConditionStatus, stalled bool) []reporting.Condition {
+		return reporting.Readiness(nil, now, reporting.Condition{Status: ready, Reason: "Any", Message: "why"}, stalled)
 	}
 	for _, kind := range []string{"EtcdCluster", "EtcdBackup", "EtcdRestore"} {
 		script := config.Data["resource.customizations.health.etcd.etcd.io_"+kind]
 		for name, c := range map[string]struct {
 			observed        int
-			conditions      []state.Condition
+			conditions      []reporting.Condition
 			status, message string
 		}{
-			"serves":                 {2, says(state.True, false), "Healthy", "why"},
-			"is being changed":       {2, says(state.False, false), "Progressing", "why"},
-			"has a pending change":   {2, state.Readiness(nil, now, state.Condition{Status: state.False, Reason: v1alpha1.ReasonWaitingForWindow, Message: "until"}, false), "Suspended", "until"},
-			"does not answer":        {2, says(state.Unknown, false), "Progressing", "why"},
-			"needs a person":         {2, says(state.False, true), "Degraded", "why"},
-			"has just been changed":  {1, says(state.True, false), "Progressing", "the operator has not seen it yet"},
-			"was broken before that": {1, says(state.False, true), "Progressing", "the operator has not seen it yet"},
+			"serves":                 {2, says(reporting.True, false), "Healthy", "why"},
+			"is being changed":       {2, says(reporting.False, false), "Progressing", "why"},
+			"has a pending change":   {2, reporting.Readiness(nil, now, reporting.Condition{Status: reporting.False, Reason: v1alpha1.ReasonWaitingForWindow, Message: "until"}, false), "Suspended", "until"},
+			"does not answer":        {2, says(reporting.Unknown, false), "Progressing", "why"},
+			"needs a person":         {2, says(reporting.False, true), "Degraded", "why"},
+			"has just been changed":  {1, says(reporting.True, false), "Progressing", "the operator has not seen it yet"},
+			"was broken before that": {1, says(reporting.False, true), "Progressing", "the operator has not seen it yet"},
 			"has just been made":     {-1, nil, "Progressing", "the operator has not seen it yet"},
 		} {
 			var conditions []any

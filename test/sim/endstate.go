@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -38,24 +39,24 @@ func (w *World) checkEnd(s *State, p *Pass) {
 	w.checkReport(s, v, p)
 }
 
-func conditionOf(r state.Report, kind string) state.Condition {
+func conditionOf(r state.Report, kind string) reporting.Condition {
 	for _, c := range r.Conditions {
 		if c.Type == kind {
 			return c
 		}
 	}
-	return state.Condition{}
+	return reporting.Condition{}
 }
 
 // checkReport compares the status with the truth.
 func (w *World) checkReport(s *State, v *verdict, p *Pass) {
 	available, degraded := v.available, v.degraded
 	// Without its certificate the operator cannot know.
-	if unknown := s.known().Lost && available.Status != state.True; !unknown && (available.Status == state.True) != (s.Leader != 0 && s.Alarms == 0 && !s.NoSpace) {
+	if unknown := s.known().Lost && available.Status != reporting.True; !unknown && (available.Status == reporting.True) != (s.Leader != 0 && s.Alarms == 0 && !s.NoSpace) {
 		p.broke(TellsTruth, "Available is %s (%s), leader %d", available.Status, available.Message, s.Leader)
 	}
 	cluster := s.Live.Cluster.asRestored()
-	if cluster.PinnedSpec.Waits && !cluster.Paused && !cluster.Deleting && degraded.Status != state.True {
+	if cluster.PinnedSpec.Waits && !cluster.Paused && !cluster.Deleting && degraded.Status != reporting.True {
 		p.broke(TellsTruth, "what the user asks for waits for a restore, but nothing is Degraded")
 	}
 	if cluster.isStopped() || cluster.awaitsFirstData() {
@@ -65,7 +66,7 @@ func (w *World) checkReport(s *State, v *verdict, p *Pass) {
 		member := &s.Live.Members[m]
 		ran := member.Claim.Marked != 0 || member.Workload.Exists && member.Workload.Want.Start == state.StartSealed
 		counts := s.list().has(m) || s.Formed == 0
-		if ran && counts && !s.serves(m) && degraded.Status != state.True {
+		if ran && counts && !s.serves(m) && degraded.Status != reporting.True {
 			p.broke(TellsTruth, "%s has run and does not serve, but nothing is Degraded", memberName(m))
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -305,7 +306,7 @@ func optimist(o state.Observation) decision.Decision {
 	d.Report.Conditions = slices.Clone(d.Report.Conditions)
 	for i := range d.Report.Conditions {
 		if d.Report.Conditions[i].Type == v1alpha1.ConditionAvailable {
-			d.Report.Conditions[i].Status = state.True
+			d.Report.Conditions[i].Status = reporting.True
 		}
 	}
 	return d

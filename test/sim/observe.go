@@ -10,6 +10,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -150,7 +151,7 @@ func (w *World) observation(v *State) state.Observation {
 	if c.PinnedSpec.By != 0 && !w.IgnoresPinned {
 		o.Cluster.Spec.PinnedFor = restoreName(c.PinnedSpec.By)
 		if c.PinnedSpec.Waits {
-			o.Cluster.Spec.DeferredChanges = state.Problem{Reason: v1alpha1.ReasonRestoreInFlight, Message: "the spec cannot be changed"}
+			o.Cluster.Spec.DeferredChanges = reporting.Problem{Reason: v1alpha1.ReasonRestoreInFlight, Message: "the spec cannot be changed"}
 		}
 	}
 	if c.Bootstrap {
@@ -233,30 +234,30 @@ func peerURL(m int, byTLS bool) string {
 }
 
 // reasons are those of Progressing for what is under way.
-var reasons = map[Doing]state.Reason{Rolling: v1alpha1.ReasonRollingOut, Hibernated: v1alpha1.ReasonHibernated, Waking: v1alpha1.ReasonWakingUp, BeingRestored: v1alpha1.ReasonRestoring}
+var reasons = map[Doing]reporting.Reason{Rolling: v1alpha1.ReasonRollingOut, Hibernated: v1alpha1.ReasonHibernated, Waking: v1alpha1.ReasonWakingUp, BeingRestored: v1alpha1.ReasonRestoring}
 
 // recorded is the status, as far as it is modeled.
 func recorded(v *State) state.Report {
 	record := &v.Live.Cluster.Status
 	r := state.Report{
 		ClusterID: clusterID(record.ID), BootstrapMembers: spelled(record.Founders), NextOrdinal: int32(record.Next),
-		MemberCount: int32(record.Count), DataCheck: state.Optional(v1alpha1.DataCheckStatus{Differs: record.Differs}),
+		MemberCount: int32(record.Count), DataCheck: reporting.Optional(v1alpha1.DataCheckStatus{Differs: record.Differs}),
 	}
 	r.Members = make([]v1alpha1.MemberStatus, 0, record.Members.size())
 	for m := range v.members() {
 		if record.Members.has(m) {
 			r.Members = append(r.Members, v1alpha1.MemberStatus{
-				Name: memberName(m), Healthy: !v.Live.Members[m].Ailing, HealthySince: state.TimeTo(longAgo), Version: record.version(m), SlowPodUID: v.slowPodUID(m),
+				Name: memberName(m), Healthy: !v.Live.Members[m].Ailing, HealthySince: reporting.TimeTo(longAgo), Version: record.version(m), SlowPodUID: v.slowPodUID(m),
 			})
 		}
 	}
 	if reason, known := reasons[record.Doing]; known {
-		progressing := state.Condition{Type: v1alpha1.ConditionProgressing, Status: state.True, Reason: reason, LastTransitionTime: metav1.NewTime(longAgo)}
+		progressing := reporting.Condition{Type: v1alpha1.ConditionProgressing, Status: reporting.True, Reason: reason, LastTransitionTime: metav1.NewTime(longAgo)}
 		if record.Doing == Waking && !slices.ContainsFunc(v.Live.Members[:], func(m Member) bool { return m.Ailing }) {
 			progressing.LastTransitionTime = metav1.NewTime(now)
 		}
 		if record.Doing == Hibernated || record.Doing == BeingRestored {
-			progressing.Status = state.False
+			progressing.Status = reporting.False
 		}
 		r.Conditions = append(r.Conditions, progressing)
 	}
@@ -280,7 +281,7 @@ func (w *World) observeMember(v *State, m int, want string) state.Member {
 			o.Workload.State = state.Foreign
 		}
 		if workload.Refused && !member.Pod.Exists {
-			o.Workload.Problem = state.Problem{Reason: v1alpha1.ReasonQuotaExceeded, Message: "exceeded quota"}
+			o.Workload.Problem = reporting.Problem{Reason: v1alpha1.ReasonQuotaExceeded, Message: "exceeded quota"}
 		}
 	}
 	if member.Pod.Exists {
@@ -311,19 +312,19 @@ func observePod(member *Member, id string) state.Pod {
 	}
 	switch pod.Phase {
 	case Failing:
-		o.Problem = state.Problem{Reason: v1alpha1.ReasonCrashLooping, Message: "etcd ended"}
+		o.Problem = reporting.Problem{Reason: v1alpha1.ReasonCrashLooping, Message: "etcd ended"}
 	case FailingEmpty:
-		o.Problem = state.Problem{Reason: v1alpha1.ReasonVolumeEmpty, Message: "etcd found nothing"}
+		o.Problem = reporting.Problem{Reason: v1alpha1.ReasonVolumeEmpty, Message: "etcd found nothing"}
 	case FailingCorrupt:
-		o.Problem = state.Problem{Reason: v1alpha1.ReasonDataCorrupt, Message: "etcd cannot read its log"}
+		o.Problem = reporting.Problem{Reason: v1alpha1.ReasonDataCorrupt, Message: "etcd cannot read its log"}
 	case FailingRemoved:
-		o.Problem = state.Problem{Reason: v1alpha1.ReasonMemberRemoved, Message: "etcd was removed"}
+		o.Problem = reporting.Problem{Reason: v1alpha1.ReasonMemberRemoved, Message: "etcd was removed"}
 	case Waiting:
 		if pod.Template.Hash == Bad && member.Claim.Bound {
-			o.Problem = state.Problem{Reason: v1alpha1.ReasonImagePullFailed, Message: "no such image"}
+			o.Problem = reporting.Problem{Reason: v1alpha1.ReasonImagePullFailed, Message: "no such image"}
 		}
 	case Killed:
-		o.Problem, o.ProblemSince = state.Problem{Reason: v1alpha1.ReasonCrashLooping, Message: "etcd was killed"}, now
+		o.Problem, o.ProblemSince = reporting.Problem{Reason: v1alpha1.ReasonCrashLooping, Message: "etcd was killed"}, now
 	case Running:
 	}
 	return o
@@ -353,7 +354,7 @@ func (w *World) observeClaim(c *Cluster, claim *Claim, id string) state.Volume {
 		w.fit(c, claim, &o)
 	}
 	if w.ClassMissing && claim.Storage.Class == 0 && !claim.Bound && !claim.Deleting {
-		o.Problem = state.Problem{Reason: v1alpha1.ReasonStorageClassMissing, Message: "no such class"}
+		o.Problem = reporting.Problem{Reason: v1alpha1.ReasonStorageClassMissing, Message: "no such class"}
 	}
 	return o
 }

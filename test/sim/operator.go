@@ -9,6 +9,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -35,7 +36,7 @@ type verdict struct {
 	// next is what members are given.
 	next NextTemplate
 	// available, progressing and degraded are the conditions of the report.
-	available, progressing, degraded state.Condition
+	available, progressing, degraded reporting.Condition
 	broken                           []Broken
 	// restless is whether another report follows although nothing has changed, once that was asked.
 	restless, asked bool
@@ -57,7 +58,7 @@ func (w *World) decide(s *State, unready bool) *verdict {
 	v.next = w.heading(&view)
 	v.available, v.degraded = conditionOf(decision.Report, v1alpha1.ConditionAvailable), conditionOf(decision.Report, v1alpha1.ConditionDegraded)
 	v.progressing = conditionOf(decision.Report, v1alpha1.ConditionProgressing)
-	v.record.Available = w.Restores > 0 && v.available.Status == state.True
+	v.record.Available = w.Restores > 0 && v.available.Status == reporting.True
 	v.record.Lost = w.Topics&Surviving != 0 && v.available.Reason == v1alpha1.ReasonQuorumLost
 	if n := len(v.actions); n > 0 && v.actions[n-1].Describe().Disruptive {
 		v.actions, v.disruptive = v.actions[:n-1], v.actions[n-1]
@@ -77,7 +78,7 @@ func recordOf(report state.Report) Record {
 	}
 	switch progressing := conditionOf(report, v1alpha1.ConditionProgressing); progressing.Reason {
 	case v1alpha1.ReasonRollingOut, v1alpha1.ReasonDowngrading:
-		if progressing.Status == state.True {
+		if progressing.Status == reporting.True {
 			record.Doing = Rolling
 		}
 	case v1alpha1.ReasonHibernated:

@@ -7,6 +7,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -26,8 +27,8 @@ func (w *World) observeLoss(v *State, o *state.Observation) {
 		o.Cluster.Spec.QuorumLoss = state.FromSurvivor
 	}
 	if v.Live.Cluster.Status.Lost {
-		o.Cluster.Recorded.QuorumLostSince = state.TimeTo(longAgo)
-		lost := state.Condition{Type: v1alpha1.ConditionAvailable, Status: state.False, Reason: v1alpha1.ReasonQuorumLost, LastTransitionTime: metav1.NewTime(longAgo)}
+		o.Cluster.Recorded.QuorumLostSince = reporting.TimeTo(longAgo)
+		lost := reporting.Condition{Type: v1alpha1.ConditionAvailable, Status: reporting.False, Reason: v1alpha1.ReasonQuorumLost, LastTransitionTime: metav1.NewTime(longAgo)}
 		o.Cluster.Recorded.Conditions = append(o.Cluster.Recorded.Conditions, lost)
 	}
 	for i := range o.Cluster.Recorded.Members {

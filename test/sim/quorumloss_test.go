@@ -6,6 +6,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -33,7 +34,7 @@ func losing(o state.Observation, lost func(state.Member) bool) decision.Decision
 			m.Node = state.Node{}
 			m.Volumes = slices.Clone(m.Volumes)
 			for n := range m.Volumes {
-				m.Volumes[n].Problem = state.Problem{Reason: v1alpha1.ReasonVolumeLost, Message: "it is lost"}
+				m.Volumes[n].Problem = reporting.Problem{Reason: v1alpha1.ReasonVolumeLost, Message: "it is lost"}
 			}
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
@@ -109,7 +110,7 @@ func (w *World) observeRestore(s *State) restoreplan.Observation {
 	r, c := &s.Restore, w.resting(s.Live.Cluster)
 	o := restoreplan.Observation{
 		Now: now, Name: restoreName(r.Number), Generation: 1, Deleting: r.Deleting, HasFinalizer: r.Kept, Completion: completions[r.Completion],
-		Claims: map[string]restoreplan.Claim{}, Agents: map[restoreplan.AgentKey]state.Job{},
+		Claims: map[string]restoreplan.Claim{}, Agents: map[restoreplan.AgentKey]reporting.Job{},
 		Recorded: restoreplan.Report{
 			ObservedGeneration: 1, Phase: r.phase(), Members: spelled(r.Members), LeftBehind: spelled(r.LeftBehind), EarlierClusterID: clusterID(r.Earlier), ClusterID: clusterID(r.ID), ClusterUID: clusterUID(r.Of),
 		},
@@ -119,7 +120,7 @@ func (w *World) observeRestore(s *State) restoreplan.Observation {
 		o.Preflight = quotaExceeded
 	}
 	if r.Held {
-		o.Recorded.StoppedAt = state.TimeTo(now)
+		o.Recorded.StoppedAt = reporting.TimeTo(now)
 	}
 	if r.Differs {
 		o.Recorded.Verdict = "it has other data"
@@ -178,10 +179,10 @@ func (r *Restore) observeJob(o *restoreplan.Observation, key restoreplan.AgentKe
 	if !job.Exists {
 		return
 	}
-	agent := state.Job{Exists: true, Terminating: job.Leaving, Ended: job.Ended, Failed: job.Failed, Result: task.Result{Differs: job.Differs}}
+	agent := reporting.Job{Exists: true, Terminating: job.Leaving, Ended: job.Ended, Failed: job.Failed, Result: task.Result{Differs: job.Differs}}
 	if job.Of != r.Number {
 		// That of one that is gone goes, too.
-		agent = state.Job{Exists: true, Terminating: true}
+		agent = reporting.Job{Exists: true, Terminating: true}
 	}
 	if key.Kind == restoreplan.Fill && agent.Ended && !agent.Failed {
 		agent.Filled = &task.Filled{ClusterID: clusterID(r.brings())}

@@ -9,6 +9,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
@@ -140,7 +141,7 @@ func allEnded(kind restoreplan.Kind) func(*restoreplan.Observation) {
 // leavesOne takes the volume of the first member for filled.
 func leavesOne(o restoreplan.Observation) restoreplan.Decision {
 	o.Agents = maps.Clone(o.Agents)
-	o.Agents[restoreplan.AgentKey{Kind: restoreplan.Fill}] = state.Job{
+	o.Agents[restoreplan.AgentKey{Kind: restoreplan.Fill}] = reporting.Job{
 		Exists: true, Ended: true, Result: task.Result{Filled: &task.Filled{ClusterID: clusterID(firstRestored + 1)}},
 	}
 	d := restoreplan.Decide(o)
@@ -173,7 +174,7 @@ func skips(kind restoreplan.Kind) func(restoreplan.Observation) restoreplan.Deci
 	return believes(func(o *restoreplan.Observation) {
 		o.Agents = maps.Clone(o.Agents)
 		for i := range o.Recorded.Members {
-			o.Agents[restoreplan.AgentKey{Kind: kind, Index: i}] = state.Job{Ended: true}
+			o.Agents[restoreplan.AgentKey{Kind: kind, Index: i}] = reporting.Job{Ended: true}
 		}
 	})
 }

@@ -14,8 +14,8 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -54,7 +54,7 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 	}
 	o := Observed{Cluster: c, Live: live, Observation: plan.Observation{
 		Enabled: c.Archives(), Wanted: WantsArchiver(c), StoppedForRestore: c.Lifecycle().StoppedFor() != "", HasAgentImage: r.Agents.Image != "",
-		Recorded: state.ClusterCondition(cluster, v1alpha1.ConditionArchived),
+		Recorded: reporting.ClusterCondition(cluster, v1alpha1.ConditionArchived),
 	}}
 	if live != nil {
 		o.Deployment = plan.Deployment{
@@ -67,7 +67,7 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 	}
 	o.FlushInterval = cluster.Spec.Backup.Continuous.FlushInterval.Duration
 	if progress := cluster.Status.Archive; progress != nil {
-		o.RecordedGapEnd = state.TimeOf(progress.LastGapEnd)
+		o.RecordedGapEnd = reporting.TimeOf(progress.LastGapEnd)
 	}
 	if o.Deployment.Terminating || !o.HasAgentImage {
 		return o, nil
@@ -81,7 +81,7 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 	o.Archive = plan.Archive{Known: o.Answer.Known, NextQuery: o.Answer.Counts, Missing: o.Answer.Missing, Gap: o.Answer.gap()}
 	if o.LaggingFor >= plan.GracePeriod {
 		o.Problem, err = jobs.DeploymentProblem(ctx, r.Reader, c, naming.ArchiverApp)
-		o.Problem = cmp.Or(state.Brief(o.Answer.Problem), o.Problem)
+		o.Problem = cmp.Or(reporting.Brief(o.Answer.Problem), o.Problem)
 	}
 	return o, err
 }

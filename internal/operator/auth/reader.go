@@ -22,6 +22,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/inventory"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
@@ -89,7 +90,7 @@ func (r *Reader) Read(ctx context.Context, c resources.Cluster, held inventory.O
 func (r *Reader) readPasswords(ctx context.Context, c resources.Cluster, recorded state.Report) (*State, error) {
 	a := &State{Auth: state.Auth{Wanted: c.WantsAuth()}, Passwords: map[string]string{}, secrets: map[string]*corev1.Secret{}, generation: c.Generation, readAt: r.Now()}
 	if !a.Wanted && recorded.Auth == nil {
-		if slices.ContainsFunc(recorded.Conditions, func(condition state.Condition) bool { return condition.Type == v1alpha1.ConditionAuthReady }) {
+		if slices.ContainsFunc(recorded.Conditions, func(condition reporting.Condition) bool { return condition.Type == v1alpha1.ConditionAuthReady }) {
 			return a, r.ReadOperatorPasswords(ctx, c, a)
 		}
 		return a, nil
@@ -224,34 +225,34 @@ func (r *Reader) readUserPassword(ctx context.Context, c resources.Cluster, a *S
 }
 
 // passwordMissing says that a Secret has no password for a user.
-func passwordMissing(user string, from v1alpha1.AuthPasswordSecret, secret *corev1.Secret) state.Problem {
+func passwordMissing(user string, from v1alpha1.AuthPasswordSecret, secret *corev1.Secret) reporting.Problem {
 	text := fmt.Sprintf("has no password of 1 to %d bytes in the key %s", longestPassword, from.Key)
 	switch {
 	case secret == nil:
 		text = "does not exist; create it with the key " + from.Key
 	case usable(secret.Data[from.Key]):
-		return state.Problem{}
+		return reporting.Problem{}
 	}
-	return state.Problem{Reason: v1alpha1.ReasonSecretMissing, Message: fmt.Sprintf("the password of user %s is missing: Secret %s %s", user, from.Name, text)}
+	return reporting.Problem{Reason: v1alpha1.ReasonSecretMissing, Message: fmt.Sprintf("the password of user %s is missing: Secret %s %s", user, from.Name, text)}
 }
 
 // ReadAuthSecret reads one of the operator's own Secrets of passwords; nil if there is none. One that belongs to someone else, or to
 // an earlier cluster of the name, is a problem.
-func ReadAuthSecret(ctx context.Context, live client.Reader, c resources.Cluster, name string) (*corev1.Secret, state.Problem, error) {
+func ReadAuthSecret(ctx context.Context, live client.Reader, c resources.Cluster, name string) (*corev1.Secret, reporting.Problem, error) {
 	secret := &corev1.Secret{}
 	exists, err := kube.Read(ctx, live, client.ObjectKey{Namespace: c.Namespace, Name: name}, secret)
 	owner := metav1.GetControllerOf(secret)
 	switch {
 	case !exists:
-		return nil, state.Problem{}, err
+		return nil, reporting.Problem{}, err
 	case c.IsOfEarlier(secret):
-		return nil, state.Problem{Reason: v1alpha1.ReasonCleaningUp, Message: fmt.Sprintf("waiting for Secret %s of an earlier cluster with this name to be deleted", name)}, nil
+		return nil, reporting.Problem{Reason: v1alpha1.ReasonCleaningUp, Message: fmt.Sprintf("waiting for Secret %s of an earlier cluster with this name to be deleted", name)}, nil
 	case naming.OtherCluster(secret, c.Name) != "":
-		return nil, state.NameTaken("Secret", name, naming.OtherCluster(secret, c.Name)), nil
+		return nil, reporting.NameTaken("Secret", name, naming.OtherCluster(secret, c.Name)), nil
 	case owner != nil && owner.UID != c.UID, owner == nil && secret.Labels[v1alpha1.LabelCluster] != c.Name:
-		return nil, state.Problem{Reason: v1alpha1.ReasonNameTaken, Message: fmt.Sprintf("Secret %s exists but does not belong to this cluster; delete or rename it", name)}, nil
+		return nil, reporting.Problem{Reason: v1alpha1.ReasonNameTaken, Message: fmt.Sprintf("Secret %s exists but does not belong to this cluster; delete or rename it", name)}, nil
 	}
-	return secret, state.Problem{}, nil
+	return secret, reporting.Problem{}, nil
 }
 
 // AuthSecretDue is whether one of the operator's own Secrets of passwords has to be written: it has none, or it does not go with
@@ -302,10 +303,10 @@ func (r *Reader) Query(ctx context.Context, recorded state.Report, a *State, add
 }
 
 // PasswordProblem says that a Secret of someone else's has no password for a user.
-func PasswordProblem(ctx context.Context, r *kube.Reader, c resources.Cluster, user string, from v1alpha1.AuthPasswordSecret) (state.Problem, error) {
+func PasswordProblem(ctx context.Context, r *kube.Reader, c resources.Cluster, user string, from v1alpha1.AuthPasswordSecret) (reporting.Problem, error) {
 	secret, err := r.Secret(ctx, c, from.Name)
 	if err != nil {
-		return state.Problem{}, err
+		return reporting.Problem{}, err
 	}
 	return passwordMissing(user, from, secret), nil
 }

@@ -18,6 +18,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/observe"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/readertest"
 )
@@ -106,7 +107,7 @@ func TestPasswordsThatAreMissing(t *testing.T) {
 	for name, c := range map[string]struct {
 		change func(s *readertest.Situation)
 		due    []string
-		reason state.Reason
+		reason reporting.Reason
 		says   string
 	}{
 		"all are there": {change: func(s *readertest.Situation) { s.Add(secret(s, "demo-root", "r"), word("app", "word", "a")) }},

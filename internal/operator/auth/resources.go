@@ -12,6 +12,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/certificates"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
@@ -28,18 +29,18 @@ func AuthUserOf(c resources.Cluster, secret string) string {
 }
 
 // ShutsOut tells whom etcd refuses as soon as authentication is on, as far as the spec says it.
-func ShutsOut(c resources.Cluster) state.Problem {
+func ShutsOut(c resources.Cluster) reporting.Problem {
 	users, refuses := c.Spec.Security.Auth.Users, "with spec.security.auth.mode Enabled, etcd rejects clients that are not declared as users: declare "
 	named := slices.ContainsFunc(users, func(u v1alpha1.AuthUser) bool { return u.Name == naming.ClientName })
 	made := c.TLS().TalksTLS(state.PlaneClient) && !c.TLS().IgnoresClientCertificates() &&
 		slices.ContainsFunc(certificates.Certificates(c, state.PlaneClient), func(made certificates.Certificate) bool { return made.Secret == c.Names().ClientSecret() })
 	switch {
 	case made && !named:
-		return state.Problem{Reason: v1alpha1.ReasonAuthEnabled, Message: fmt.Sprintf("%sthe user %s in spec.security.auth.users for clients that use the certificate in Secret %s", refuses, naming.ClientName, c.Names().ClientSecret())}
+		return reporting.Problem{Reason: v1alpha1.ReasonAuthEnabled, Message: fmt.Sprintf("%sthe user %s in spec.security.auth.users for clients that use the certificate in Secret %s", refuses, naming.ClientName, c.Names().ClientSecret())}
 	case len(users) == 0:
-		return state.Problem{Reason: v1alpha1.ReasonAuthEnabled, Message: refuses + "your users in spec.security.auth.users"}
+		return reporting.Problem{Reason: v1alpha1.ReasonAuthEnabled, Message: refuses + "your users in spec.security.auth.users"}
 	}
-	return state.Problem{}
+	return reporting.Problem{}
 }
 
 // OwnsAuthSecrets is whether the operator's own Secrets of passwords go with the EtcdCluster. They stay where the data does, which

@@ -16,6 +16,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/inventory"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
@@ -94,24 +95,24 @@ func (k *TokenKeys) readStored(ctx context.Context, live client.Reader, c resour
 }
 
 // readSigningKey reads the user's signing key, if the spec names one. etcd would not start with a key that it cannot parse.
-func readSigningKey(ctx context.Context, live client.Reader, c resources.Cluster) ([]byte, state.Problem, error) {
+func readSigningKey(ctx context.Context, live client.Reader, c resources.Cluster) ([]byte, reporting.Problem, error) {
 	given, secret := c.Spec.Security.Auth.Tokens.SigningKey, &corev1.Secret{}
 	if given == nil {
-		return nil, state.Problem{}, nil
+		return nil, reporting.Problem{}, nil
 	}
 	exists, err := kube.Read(ctx, live, client.ObjectKey{Namespace: c.Namespace, Name: given.Name}, secret)
 	key, fault := secret.Data[given.Key], ""
 	switch {
 	case err != nil:
-		return nil, state.Problem{}, err
+		return nil, reporting.Problem{}, err
 	case !exists:
 		fault = "does not exist"
 	case !fitsMethod(key, given.Method):
 		fault = fmt.Sprintf("has no private key for %s in the key %s", given.Method, given.Key)
 	default:
-		return key, state.Problem{}, nil
+		return key, reporting.Problem{}, nil
 	}
-	return nil, state.Problem{Reason: v1alpha1.ReasonSecretMissing, Message: fmt.Sprintf("Secret %s in spec.security.auth.tokens.signingKey %s", given.Name, fault)}, nil
+	return nil, reporting.Problem{Reason: v1alpha1.ReasonSecretMissing, Message: fmt.Sprintf("Secret %s in spec.security.auth.tokens.signingKey %s", given.Name, fault)}, nil
 }
 
 func fitsMethod(key []byte, method string) bool {

@@ -22,8 +22,8 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -67,7 +67,7 @@ func (r *Reader) Observe(ctx context.Context, backup *v1alpha1.EtcdBackup) (Obse
 		Deleting: !backup.DeletionTimestamp.IsZero(), HasFinalizer: controllerutil.ContainsFinalizer(backup, naming.Finalizer),
 		Adopted: built.IsAdopted(), Size: backupSize(built), Verify: backup.Spec.Verification != v1alpha1.VerifyNever, KeepData: built.Keep(), Path: built.Path(),
 		Encrypted: backup.Status.Encryption != nil, Readable: built.Readable(),
-		Agents: map[task.Kind]state.Job{}, Recorded: Recorded(backup),
+		Agents: map[task.Kind]reporting.Job{}, Recorded: Recorded(backup),
 	}
 	_, stored := task.AtPath(observed.Path)
 	observed.OfArchive = task.IsBase(stored)
@@ -100,7 +100,7 @@ func (r *Reader) Observe(ctx context.Context, backup *v1alpha1.EtcdBackup) (Obse
 		observed.StoreProblem = catalog.StoreProblem(ctx, r.Reader, built, keys)
 	}
 	if r.Agents.Image == "" {
-		observed.StoreProblem = state.Problem{Reason: v1alpha1.ReasonNoAgentImage, Message: "the agent image is not configured: start the operator with --agent-image"}
+		observed.StoreProblem = reporting.Problem{Reason: v1alpha1.ReasonNoAgentImage, Message: "the agent image is not configured: start the operator with --agent-image"}
 	}
 	if backup.Spec.Snapshot != nil {
 		observed.File = backup.Spec.Snapshot.File
@@ -149,7 +149,7 @@ func (r *Reader) otherTrial(ctx context.Context, backup *v1alpha1.EtcdBackup) (b
 		return false, err
 	}
 	runs := slices.ContainsFunc(verifying, func(other v1alpha1.EtcdBackup) bool {
-		hasAgent := slices.Contains([]state.Reason{v1alpha1.ReasonAgentRuns, v1alpha1.ReasonAgentBlocked}, Recorded(&other).Condition(v1alpha1.ConditionVerified).Reason)
+		hasAgent := slices.Contains([]reporting.Reason{v1alpha1.ReasonAgentRuns, v1alpha1.ReasonAgentBlocked}, Recorded(&other).Condition(v1alpha1.ConditionVerified).Reason)
 		// One that waits for a Secret may do so for ever.
 		return other.UID != backup.UID && other.Spec.ClusterRef == backup.Spec.ClusterRef && hasAgent
 	})
@@ -188,12 +188,12 @@ func backupSize(b catalog.Backup) int64 {
 
 // due is whether an agent of a kind is the next one, or may have been made a moment ago: beside one that makes the backup its data cannot be removed.
 func due(o backupplan.Observation, kind task.Kind) bool {
-	complete := o.Recorded.Condition(v1alpha1.ConditionComplete).Status == state.True
+	complete := o.Recorded.Condition(v1alpha1.ConditionComplete).Status == reporting.True
 	switch kind {
 	case task.Delete:
 		return o.Deleting
 	case task.Verify:
-		return !o.Deleting && complete && o.Recorded.Condition(v1alpha1.ConditionVerified).Status != state.True
+		return !o.Deleting && complete && o.Recorded.Condition(v1alpha1.ConditionVerified).Status != reporting.True
 	case task.Backup, task.Inspect:
 		return !complete && o.Adopted == (kind == task.Inspect)
 	default: // A second probe is harmless, and the API server refuses its name.

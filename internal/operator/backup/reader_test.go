@@ -20,6 +20,7 @@ import (
 	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/readertest"
@@ -38,7 +39,7 @@ func TestABackupIsObserved(t *testing.T) {
 	o := backup(t, readertest.BackedUp(), readertest.ABackup(func(b *v1alpha1.EtcdBackup) { b.Finalizers = []string{naming.Finalizer} }))
 	want := backupplan.Observation{
 		Now: readertest.Now, Name: "nightly", Generation: 2, HasFinalizer: true, Verify: true, Path: "default/demo/uid-1/nightly-b1",
-		Agents: map[task.Kind]state.Job{}, Recorded: backupplan.Report{},
+		Agents: map[task.Kind]reporting.Job{}, Recorded: backupplan.Report{},
 	}
 	if diff := cmp.Diff(want, o.Observation); diff != "" {
 		t.Error(diff)
@@ -159,49 +160,49 @@ func TestAgentsAreObserved(t *testing.T) {
 	goes.DeletionTimestamp, goes.Finalizers = new(metav1.NewTime(readertest.Now)), []string{metav1.FinalizerDeleteDependents}
 	for name, c := range map[string]struct {
 		objects []client.Object
-		want    state.Job
+		want    reporting.Job
 	}{
-		"runs":             {[]client.Object{job, readertest.PodOf(job, "a", 0, -1, "")}, state.Job{Exists: true}},
-		"has no pod":       {[]client.Object{job}, state.Job{Exists: true}},
-		"has no image":     {[]client.Object{job, waits}, state.Job{Exists: true, Message: "pod a: image etcd-operator:1 cannot be pulled: no such image"}},
-		"is not installed": {[]client.Object{job, install}, state.Job{Exists: true, Message: "the last attempt failed and will be retried: no room"}},
+		"runs":             {[]client.Object{job, readertest.PodOf(job, "a", 0, -1, "")}, reporting.Job{Exists: true}},
+		"has no pod":       {[]client.Object{job}, reporting.Job{Exists: true}},
+		"has no image":     {[]client.Object{job, waits}, reporting.Job{Exists: true, Message: "pod a: image etcd-operator:1 cannot be pulled: no such image"}},
+		"is not installed": {[]client.Object{job, install}, reporting.Job{Exists: true, Message: "the last attempt failed and will be retried: no room"}},
 		"tries again": {[]client.Object{job, readertest.PodOf(job, "a", time.Minute, 1, `{"problem":"the bucket is away"}`)},
-			state.Job{Exists: true, Message: "the last attempt failed and will be retried: the bucket is away"}},
+			reporting.Job{Exists: true, Message: "the last attempt failed and will be retried: the bucket is away"}},
 		"has tried again": {[]client.Object{job, readertest.PodOf(job, "a", 2*time.Minute, 1, "{}"), readertest.PodOf(job, "b", time.Minute, 1, `{"problem":"the bucket is away"}`), readertest.PodOf(job, "c", 0, -1, "")},
-			state.Job{Exists: true, Message: "retrying after a failed attempt: the bucket is away"}},
+			reporting.Job{Exists: true, Message: "retrying after a failed attempt: the bucket is away"}},
 		"has ended": {[]client.Object{ended, readertest.PodOf(job, "b", 0, 0, stored), readertest.PodOf(job, "a", time.Minute, 1, "{}")},
-			state.Job{Exists: true, Ended: true, EndedAt: readertest.Now, Result: task.Result{Backup: &task.Stored{Revision: 42, Keys: 7, Hash: 9, Version: "3.6.18"}}}},
-		"has ended, its pod is gone": {[]client.Object{ended}, state.Job{Exists: true, Ended: true, EndedAt: readertest.Now}},
+			reporting.Job{Exists: true, Ended: true, EndedAt: readertest.Now, Result: task.Result{Backup: &task.Stored{Revision: 42, Keys: 7, Hash: 9, Version: "3.6.18"}}}},
+		"has ended, its pod is gone": {[]client.Object{ended}, reporting.Job{Exists: true, Ended: true, EndedAt: readertest.Now}},
 		"has ended, and its Job does not say so yet": {[]client.Object{job, finished, readertest.PodOf(job, "a", time.Minute, 1, "{}")},
-			state.Job{Exists: true, Ended: true, EndedAt: readertest.Now, Result: task.Result{Backup: &task.Stored{Revision: 42, Keys: 7, Hash: 9, Version: "3.6.18"}}}},
+			reporting.Job{Exists: true, Ended: true, EndedAt: readertest.Now, Result: task.Result{Backup: &task.Stored{Revision: 42, Keys: 7, Hash: 9, Version: "3.6.18"}}}},
 		"has ended, and there is another pod": {[]client.Object{job, readertest.PodOf(job, "a", -time.Minute, -1, ""), finished},
-			state.Job{Exists: true, Ended: true, EndedAt: readertest.Now, Result: task.Result{Backup: &task.Stored{Revision: 42, Keys: 7, Hash: 9, Version: "3.6.18"}}}},
+			reporting.Job{Exists: true, Ended: true, EndedAt: readertest.Now, Result: task.Result{Backup: &task.Stored{Revision: 42, Keys: 7, Hash: 9, Version: "3.6.18"}}}},
 		"has failed": {[]client.Object{failed, readertest.PodOf(job, "a", 0, 3, `{"problem":"it differs","differs":true}`)},
-			state.Job{Exists: true, Ended: true, Failed: true, Result: task.Result{Differs: true}, EndedAt: readertest.Now, Message: "it differs"}},
+			reporting.Job{Exists: true, Ended: true, Failed: true, Result: task.Result{Differs: true}, EndedAt: readertest.Now, Message: "it differs"}},
 		"has written nothing": {[]client.Object{failed, readertest.PodOf(job, "a", time.Minute, 1, `{"problem":"no bucket","unstored":true}`), readertest.PodOf(job, "b", 0, 1, `{"problem":"no bucket","unstored":true}`)},
-			state.Job{Exists: true, Ended: true, Failed: true, Unstored: true, EndedAt: readertest.Now, Message: "no bucket"}},
+			reporting.Job{Exists: true, Ended: true, Failed: true, Unstored: true, EndedAt: readertest.Now, Message: "no bucket"}},
 		"has written something before": {[]client.Object{failed, readertest.PodOf(job, "a", time.Minute, 1, `{"problem":"cut off"}`), readertest.PodOf(job, "b", 0, 1, `{"problem":"no bucket","unstored":true}`)},
-			state.Job{Exists: true, Ended: true, Failed: true, EndedAt: readertest.Now, Message: "no bucket"}},
-		"has failed, its pod is gone": {[]client.Object{failed}, state.Job{Exists: true, Ended: true, Failed: true, EndedAt: readertest.Now, Message: "too many failed"}},
+			reporting.Job{Exists: true, Ended: true, Failed: true, EndedAt: readertest.Now, Message: "no bucket"}},
+		"has failed, its pod is gone": {[]client.Object{failed}, reporting.Job{Exists: true, Ended: true, Failed: true, EndedAt: readertest.Now, Message: "too many failed"}},
 		"was killed": {[]client.Object{failed, readertest.PodOf(job, "a", 0, 137, "{}")},
-			state.Job{Exists: true, Ended: true, Failed: true, EndedAt: readertest.Now, Message: "the agent exited with code 137 (Error)"}},
+			reporting.Job{Exists: true, Ended: true, Failed: true, EndedAt: readertest.Now, Message: "the agent exited with code 137 (Error)"}},
 		"cannot do it, and has a sidecar": {[]client.Object{job, readertest.PodOf(job, "a", 0, 3, `{"problem":"there is no such bucket"}`)},
-			state.Job{Exists: true, Ended: true, Failed: true, Message: "there is no such bucket"}},
+			reporting.Job{Exists: true, Ended: true, Failed: true, Message: "there is no such bucket"}},
 		"is refused after a try": {[]client.Object{job, readertest.PodOf(job, "a", time.Minute, 1, "{}"), readertest.Warning("w", job.UID, "FailedCreate", `Error creating: pods "nightly-backup-x7k2p" is forbidden: exceeded quota: small`, time.Second)},
-			state.Job{Exists: true, Message: "Job nightly-backup cannot create a pod: exceeded quota: small"}},
+			reporting.Job{Exists: true, Message: "Job nightly-backup cannot create a pod: exceeded quota: small"}},
 		"was evicted": {[]client.Object{job, evicted(job, "a"), evicted(job, "b")},
-			state.Job{Exists: true, Evictions: 2, Message: "pod a was evicted and will be recreated: The node was low on resource: ephemeral-storage."}},
-		"was on a node that is lost": {[]client.Object{job, readertest.Stopping(readertest.PodOf(job, "a", time.Hour, -1, ""), time.Hour)}, state.Job{Exists: true, LostOn: "worker-1"}},
-		"stops":                      {[]client.Object{job, readertest.Stopping(readertest.PodOf(job, "a", time.Hour, -1, ""), time.Second)}, state.Job{Exists: true}},
+			reporting.Job{Exists: true, Evictions: 2, Message: "pod a was evicted and will be recreated: The node was low on resource: ephemeral-storage."}},
+		"was on a node that is lost": {[]client.Object{job, readertest.Stopping(readertest.PodOf(job, "a", time.Hour, -1, ""), time.Hour)}, reporting.Job{Exists: true, LostOn: "worker-1"}},
+		"stops":                      {[]client.Object{job, readertest.Stopping(readertest.PodOf(job, "a", time.Hour, -1, ""), time.Second)}, reporting.Job{Exists: true}},
 		"has ended on a node that is lost": {[]client.Object{job, readertest.Stopping(readertest.PodOf(job, "a", time.Hour, 0, stored), time.Hour)},
-			state.Job{Exists: true, Ended: true, LostOn: "worker-1", Result: task.Result{Backup: &task.Stored{Revision: 42, Keys: 7, Hash: 9, Version: "3.6.18"}}}},
+			reporting.Job{Exists: true, Ended: true, LostOn: "worker-1", Result: task.Result{Backup: &task.Stored{Revision: 42, Keys: 7, Hash: 9, Version: "3.6.18"}}}},
 		"has ended on a node that is lost, and is to go": {[]client.Object{goes, readertest.Stopping(readertest.PodOf(job, "a", time.Hour, 0, stored), time.Hour)},
-			state.Job{Exists: true, Terminating: true, LostOn: "worker-1", Ended: true, Result: task.Result{Backup: &task.Stored{Revision: 42, Keys: 7, Hash: 9, Version: "3.6.18"}}}},
+			reporting.Job{Exists: true, Terminating: true, LostOn: "worker-1", Ended: true, Result: task.Result{Backup: &task.Stored{Revision: 42, Keys: 7, Hash: 9, Version: "3.6.18"}}}},
 		"of an earlier EtcdBackup, on a node that is lost": {[]client.Object{earlier, readertest.Stopping(readertest.PodOf(earlier, "a", time.Hour, -1, ""), time.Hour)},
-			state.Job{Exists: true, Terminating: true, LostOn: "worker-1"}},
-		"of somebody else":          {[]client.Object{foreign}, state.Job{Exists: true, Foreign: true}},
-		"of an earlier EtcdBackup":  {[]client.Object{readertest.OwnJob("nightly-backup", "EtcdBackup", "b0")}, state.Job{Exists: true, Terminating: true}},
-		"of another kind of object": {[]client.Object{readertest.OwnJob("nightly-backup", "CronJob", "b0")}, state.Job{Exists: true, Foreign: true}},
+			reporting.Job{Exists: true, Terminating: true, LostOn: "worker-1"}},
+		"of somebody else":          {[]client.Object{foreign}, reporting.Job{Exists: true, Foreign: true}},
+		"of an earlier EtcdBackup":  {[]client.Object{readertest.OwnJob("nightly-backup", "EtcdBackup", "b0")}, reporting.Job{Exists: true, Terminating: true}},
+		"of another kind of object": {[]client.Object{readertest.OwnJob("nightly-backup", "CronJob", "b0")}, reporting.Job{Exists: true, Foreign: true}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			got := backup(t, readertest.BackedUp().Add(c.objects...), readertest.ABackup()).Agents[task.Backup]
@@ -210,7 +211,7 @@ func TestAgentsAreObserved(t *testing.T) {
 			if c.want.EndedAt.Equal(readertest.Now) {
 				c.want.EndedAt = readertest.Now.Truncate(time.Second) // as Kubernetes keeps it
 			}
-			if diff := cmp.Diff(c.want, got, cmpopts.IgnoreFields(state.Job{}, "Namespace", "Name", "UID", "SaidAt", "Node", "Result.Problem", "Result.Unstored")); diff != "" {
+			if diff := cmp.Diff(c.want, got, cmpopts.IgnoreFields(reporting.Job{}, "Namespace", "Name", "UID", "SaidAt", "Node", "Result.Problem", "Result.Unstored")); diff != "" {
 				t.Error(diff)
 			}
 		})
@@ -249,7 +250,7 @@ func TestTrialsBesideOthers(t *testing.T) {
 	for name, c := range map[string]struct {
 		cluster  string
 		phase    v1alpha1.BackupPhase
-		verified state.Reason
+		verified reporting.Reason
 		want     bool
 	}{
 		"it is tried out":    {"demo", v1alpha1.BackupPhaseVerifying, v1alpha1.ReasonAgentRuns, true},
@@ -477,11 +478,11 @@ func TestJobsOfSomebodyElse(t *testing.T) {
 			s.Add(somebodys(naming.BackupJob("nightly", kind)))
 		}
 		o := backup(t, s, c.backup)
-		want := map[task.Kind]state.Job{}
+		want := map[task.Kind]reporting.Job{}
 		for _, kind := range c.finds {
-			want[kind] = state.Job{Exists: true, Foreign: true}
+			want[kind] = reporting.Job{Exists: true, Foreign: true}
 		}
-		if !cmp.Equal(want, o.Agents, cmpopts.IgnoreFields(state.Job{}, "Namespace", "Name", "UID")) {
+		if !cmp.Equal(want, o.Agents, cmpopts.IgnoreFields(reporting.Job{}, "Namespace", "Name", "UID")) {
 			t.Errorf("%s: %+v", name, o.Agents)
 		}
 	}

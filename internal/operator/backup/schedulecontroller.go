@@ -18,8 +18,8 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/metrics"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
 // scheduleFieldManager writes the condition about scheduled backups.
@@ -59,11 +59,11 @@ func (r *ScheduleReconciler) Plan(ctx context.Context, name client.ObjectKey) (*
 }
 
 // backedUp writes the condition. Only failures get an event, because each backup has events of its own.
-func backedUp(cluster *v1alpha1.EtcdCluster, c state.Condition) *reconcile.Result {
-	c.Message = state.Brief(c.Message)
-	var events []state.Event
-	if c.Status == state.False {
-		events = state.EventIfNew(c, state.ClusterCondition(cluster, c.Type), true)
+func backedUp(cluster *v1alpha1.EtcdCluster, c reporting.Condition) *reconcile.Result {
+	c.Message = reporting.Brief(c.Message)
+	var events []reporting.Event
+	if c.Status == reporting.False {
+		events = reporting.EventIfNew(c, reporting.ClusterCondition(cluster, c.Type), true)
 	}
 	return reconcile.WithCondition(cluster, scheduleFieldManager, c, events)
 }
@@ -130,8 +130,8 @@ func (r *ScheduleReconciler) Watch(b *builder.Builder, _ reconcile.Sources) {
 	// A new schedule waits for its cluster to be available.
 	awaited := predicate.NewPredicateFuncs(func(object client.Object) bool {
 		c, is := object.(*v1alpha1.EtcdCluster)
-		return is && c.Spec.Backup != nil && c.Spec.Backup.Schedule != "" && state.ClusterCondition(c, v1alpha1.ConditionBackedUp).Reason == "" &&
-			state.ClusterCondition(c, v1alpha1.ConditionAvailable).Status == state.True
+		return is && c.Spec.Backup != nil && c.Spec.Backup.Schedule != "" && reporting.ClusterCondition(c, v1alpha1.ConditionBackedUp).Reason == "" &&
+			reporting.ClusterCondition(c, v1alpha1.ConditionAvailable).Status == reporting.True
 	})
 	stopsOrReturns := predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 		before, is := e.ObjectOld.(*v1alpha1.EtcdCluster)

@@ -9,7 +9,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/schedule"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/catalog"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 // ObserveSchedule is what the schedule of a cluster is decided from.
@@ -39,12 +39,12 @@ func ObserveSchedule(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup, 
 
 // downtime reads a planned downtime from the conditions. The spec does not show it: members may keep running at size 0.
 func downtime(cluster *v1alpha1.EtcdCluster) schedule.Downtime {
-	available := state.ClusterCondition(cluster, v1alpha1.ConditionAvailable).Reason
+	available := reporting.ClusterCondition(cluster, v1alpha1.ConditionAvailable).Reason
 	d := schedule.Downtime{
-		Hibernated: available == v1alpha1.ReasonHibernated || state.ClusterCondition(cluster, v1alpha1.ConditionProgressing).Reason == v1alpha1.ReasonHibernated,
+		Hibernated: available == v1alpha1.ReasonHibernated || reporting.ClusterCondition(cluster, v1alpha1.ConditionProgressing).Reason == v1alpha1.ReasonHibernated,
 		Returning:  available == v1alpha1.ReasonWakingUp || available == v1alpha1.ReasonRestoring,
 	}
-	if request := state.ClusterCondition(cluster, v1alpha1.ConditionBackedUpForHibernation); request.Status == state.Unknown {
+	if request := reporting.ClusterCondition(cluster, v1alpha1.ConditionBackedUpForHibernation); request.Status == reporting.Unknown {
 		d.FinalBackupAt = request.LastTransitionTime.UTC()
 	}
 	return d
@@ -64,13 +64,13 @@ func ObserveScheduled(b *v1alpha1.EtcdBackup) schedule.Backup {
 	if err != nil {
 		scheduled = b.CreationTimestamp.Time
 	}
-	if recorded.CompletedAt != nil && state.TimeOf(recorded.StartedAt).After(scheduled) {
-		scheduled = state.TimeOf(recorded.StartedAt)
+	if recorded.CompletedAt != nil && reporting.TimeOf(recorded.StartedAt).After(scheduled) {
+		scheduled = reporting.TimeOf(recorded.StartedAt)
 	}
 	seen := schedule.Backup{
-		Name: b.Name, Scheduled: scheduled, Made: b.CreationTimestamp.Time, Complete: recorded.Condition(v1alpha1.ConditionComplete).Status == state.True,
+		Name: b.Name, Scheduled: scheduled, Made: b.CreationTimestamp.Time, Complete: recorded.Condition(v1alpha1.ConditionComplete).Status == reporting.True,
 		Failed: recorded.Phase == v1alpha1.BackupPhaseFailed, VerifyAsked: b.Spec.Verification != v1alpha1.VerifyNever,
-		Verified: verified.Status == state.True, VerificationFailed: verified.Status == state.False,
+		Verified: verified.Status == reporting.True, VerificationFailed: verified.Status == reporting.False,
 		Kept: kept(b), Deleting: !b.DeletionTimestamp.IsZero(), Stuck: recorded.Condition(v1alpha1.ConditionComplete).Reason == v1alpha1.ReasonDeletionFailed,
 		Trouble: recorded.Trouble(), AwaitsCluster: recorded.Phase == v1alpha1.BackupPhasePending,
 		Doubtful: verified.Reason == v1alpha1.ReasonMemberWasWrong, Missing: recorded.Missing(),

@@ -9,7 +9,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	backupctrl "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/schedule"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 // A backup that had to wait for its cluster, such as one without a quorum, makes up for all runs until it was begun. Another one for them would be the same.
@@ -67,7 +67,7 @@ func TestBackupsAreKeptWhateverThatIsCalled(t *testing.T) {
 
 // A backup that cannot be deleted, as its store was told to keep it, keeps no others from being deleted.
 func TestABackupWhoseDeletionFailed(t *testing.T) {
-	for reason, stuck := range map[state.Reason]bool{v1alpha1.ReasonDeletionFailed: true, v1alpha1.ReasonDeleting: false} {
+	for reason, stuck := range map[reporting.Reason]bool{v1alpha1.ReasonDeletionFailed: true, v1alpha1.ReasonDeleting: false} {
 		backup := v1alpha1.EtcdBackup{ObjectMeta: metav1.ObjectMeta{DeletionTimestamp: &metav1.Time{}}}
 		backup.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionComplete, Status: metav1.ConditionTrue, Reason: reason}}
 		if backupctrl.ObserveScheduled(&backup).Stuck != stuck {

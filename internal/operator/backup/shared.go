@@ -16,18 +16,18 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/catalog"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 // sharedBackup reads the EtcdBackup of another namespace that spec.from names, if its owner shares it with this namespace. Whoever may not know
 // that there is one is told the same as if there were none.
-func (r *Reader) sharedBackup(ctx context.Context, built *catalog.Backup) (state.Problem, error) {
+func (r *Reader) sharedBackup(ctx context.Context, built *catalog.Backup) (reporting.Problem, error) {
 	from := built.Spec.From
 	if from == nil || built.Status.Path != "" {
-		return state.Problem{}, nil
+		return reporting.Problem{}, nil
 	}
-	problem := func(format string, values ...any) (state.Problem, error) {
-		return state.Problem{Reason: v1alpha1.ReasonNotShared, Message: fmt.Sprintf("EtcdBackup %s/%s in spec.from ", from.Namespace, from.Name) + fmt.Sprintf(format, values...)}, nil
+	problem := func(format string, values ...any) (reporting.Problem, error) {
+		return reporting.Problem{Reason: v1alpha1.ReasonNotShared, Message: fmt.Sprintf("EtcdBackup %s/%s in spec.from ", from.Namespace, from.Name) + fmt.Sprintf(format, values...)}, nil
 	}
 	shared := &v1alpha1.EtcdBackup{}
 	err := r.Live.Get(ctx, client.ObjectKey{Namespace: from.Namespace, Name: from.Name}, shared)
@@ -35,7 +35,7 @@ func (r *Reader) sharedBackup(ctx context.Context, built *catalog.Backup) (state
 	case apierrors.IsForbidden(err):
 		return problem("is in a namespace that the operator does not watch: set spec.store and spec.path instead")
 	case err != nil && !apierrors.IsNotFound(err):
-		return state.Problem{}, fmt.Errorf("reading EtcdBackup %s/%s: %w", from.Namespace, from.Name, err)
+		return reporting.Problem{}, fmt.Errorf("reading EtcdBackup %s/%s: %w", from.Namespace, from.Name, err)
 	case err != nil, !slices.Contains(shared.Spec.SharedWith, built.Namespace):
 		return problem("is not shared with this namespace: its owner must add %s to its spec.sharedWith", built.Namespace)
 	case shared.Status.CompletedAt == nil || shared.Status.Store == nil || !shared.DeletionTimestamp.IsZero():
@@ -44,12 +44,12 @@ func (r *Reader) sharedBackup(ctx context.Context, built *catalog.Backup) (state
 		return problem("is on a volume, which pods in other namespaces cannot mount: copy it to a bucket, or restore it in its own namespace")
 	}
 	if needs, err := r.foreignCredentials(ctx, shared, built.Namespace); err != nil {
-		return state.Problem{}, err
+		return reporting.Problem{}, err
 	} else if needs != "" {
 		return problem("%s. To use your own credentials, recreate this object with spec.store and spec.path %s", needs, shared.Status.Path)
 	}
 	built.Shared = shared
-	return state.Problem{}, nil
+	return reporting.Problem{}, nil
 }
 
 // foreignCredentials explains why a namespace cannot use the store of a shared backup, or returns "". The owner has

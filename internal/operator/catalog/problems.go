@@ -9,6 +9,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
@@ -23,17 +24,17 @@ func DatabaseSize(c resources.Cluster) int64 {
 }
 
 // ClusterProblem is why a cluster cannot be asked for a snapshot.
-func ClusterProblem(backup *v1alpha1.EtcdBackup, c resources.Cluster) state.Problem {
+func ClusterProblem(backup *v1alpha1.EtcdBackup, c resources.Cluster) reporting.Problem {
 	name := backup.Spec.ClusterRef.Name
 	switch {
 	case backup.Spec.Source != nil, backup.Spec.Snapshot != nil:
-		return state.Problem{} // Its agent finds out.
+		return reporting.Problem{} // Its agent finds out.
 	case c.EtcdCluster == nil:
-		return state.Problem{Reason: v1alpha1.ReasonClusterNotFound, Message: fmt.Sprintf("EtcdCluster %s in spec.clusterRef does not exist in namespace %s: create it, or delete this object", name, backup.Namespace)}
+		return reporting.Problem{Reason: v1alpha1.ReasonClusterNotFound, Message: fmt.Sprintf("EtcdCluster %s in spec.clusterRef does not exist in namespace %s: create it, or delete this object", name, backup.Namespace)}
 	case !c.DeletionTimestamp.IsZero():
-		return state.Problem{Reason: v1alpha1.ReasonClusterUnavailable, Message: fmt.Sprintf("EtcdCluster %s is being deleted", name)}
+		return reporting.Problem{Reason: v1alpha1.ReasonClusterUnavailable, Message: fmt.Sprintf("EtcdCluster %s is being deleted", name)}
 	case c.Lifecycle().StoppedFor() != "":
-		return state.Problem{Reason: v1alpha1.ReasonClusterUnavailable, Message: fmt.Sprintf("EtcdRestore %s has stopped EtcdCluster %s: the backup will start when a voter is healthy again", c.Lifecycle().StoppedFor(), name)}
+		return reporting.Problem{Reason: v1alpha1.ReasonClusterUnavailable, Message: fmt.Sprintf("EtcdRestore %s has stopped EtcdCluster %s: the backup will start when a voter is healthy again", c.Lifecycle().StoppedFor(), name)}
 	}
 	// The safety backup of a restore is made in spite of the alarm: it keeps what is about to be replaced.
 	if check := c.Status.DataCheck; check != nil && check.Alarm && backup.Annotations[naming.AnnotationSafetyFor] == "" {
@@ -41,16 +42,16 @@ func ClusterProblem(backup *v1alpha1.EtcdBackup, c resources.Cluster) state.Prob
 		if c.Spec.Paused {
 			message += ", which requires spec.paused of the EtcdCluster to be false"
 		}
-		return state.Problem{Reason: v1alpha1.ReasonClusterUnavailable, Message: message}
+		return reporting.Problem{Reason: v1alpha1.ReasonClusterUnavailable, Message: message}
 	}
 	if slices.ContainsFunc(c.Status.Members, GivesSnapshots) {
-		return state.Problem{}
+		return reporting.Problem{}
 	}
 	if c.Lifecycle().Migrating() {
-		return state.Problem{Reason: v1alpha1.ReasonClusterUnavailable, Message: fmt.Sprintf(
+		return reporting.Problem{Reason: v1alpha1.ReasonClusterUnavailable, Message: fmt.Sprintf(
 			"EtcdCluster %s is being migrated, and has no voter of its own yet: the backup will start at the latest after kubectl etcd migrate confirm %s", name, c.Name)}
 	}
-	return state.Problem{Reason: v1alpha1.ReasonClusterUnavailable, Message: fmt.Sprintf("EtcdCluster %s has no healthy voter: the backup will start when it has one", name)}
+	return reporting.Problem{Reason: v1alpha1.ReasonClusterUnavailable, Message: fmt.Sprintf("EtcdCluster %s has no healthy voter: the backup will start when it has one", name)}
 }
 
 // GivesSnapshots is whether a member can be asked for a snapshot: a voter that serves. One with an alarm is not healthy, but it serves reads: its owner
@@ -60,12 +61,12 @@ func GivesSnapshots(m v1alpha1.MemberStatus) bool {
 }
 
 // StoreProblem is why agents cannot use the store, or cannot read what is there. Keys are the Secrets that may have the private key, if one is needed.
-func StoreProblem(ctx context.Context, r *kube.Reader, b Backup, keys []string) state.Problem {
+func StoreProblem(ctx context.Context, r *kube.Reader, b Backup, keys []string) reporting.Problem {
 	s := b.Store()
 	if missing := ClusterProblem(b.EtcdBackup, b.Cluster); s == nil && missing.Reason == v1alpha1.ReasonClusterNotFound && !b.IsAdopted() {
 		return missing
 	} else if s == nil {
-		return state.Problem{Reason: v1alpha1.ReasonStoreMissing, Message: fmt.Sprintf(
+		return reporting.Problem{Reason: v1alpha1.ReasonStoreMissing, Message: fmt.Sprintf(
 			"no store is configured: set spec.store here, or spec.backup.store of EtcdCluster %s", b.Spec.ClusterRef.Name)}
 	}
 	var needs []kube.Reference
@@ -84,26 +85,26 @@ func StoreProblem(ctx context.Context, r *kube.Reader, b Backup, keys []string) 
 	}
 	if source := b.Spec.Source; source != nil && !b.IsStored() {
 		if lacks := r.Missing(ctx, b.Namespace, sourceReferences("spec.source", source)); len(lacks) > 0 {
-			return state.Problem{Reason: v1alpha1.ReasonSourceMissing, Message: lacks[0].Message}
+			return reporting.Problem{Reason: v1alpha1.ReasonSourceMissing, Message: lacks[0].Message}
 		}
 	}
 	if lacks := r.Missing(ctx, b.Namespace, needs); len(lacks) > 0 {
-		return state.Problem{Reason: v1alpha1.ReasonStoreMissing, Message: lacks[0].Message}
+		return reporting.Problem{Reason: v1alpha1.ReasonStoreMissing, Message: lacks[0].Message}
 	}
 	return identityProblem(ctx, r, b, keys)
 }
 
 // identityProblem says that there is none of the Secrets that may have the private key.
-func identityProblem(ctx context.Context, r *kube.Reader, b Backup, keys []string) state.Problem {
+func identityProblem(ctx context.Context, r *kube.Reader, b Backup, keys []string) reporting.Problem {
 	var needs []kube.Reference
 	for _, name := range keys {
 		needs = append(needs, kube.Reference{Field: "encryption.identitySecret", Kind: "Secret", Name: name, Keys: []string{task.KeyIdentity}})
 	}
 	lacks := r.Missing(ctx, b.Namespace, needs)
 	if len(lacks) == 0 || len(lacks) < len(needs) {
-		return state.Problem{}
+		return reporting.Problem{}
 	}
-	return state.Problem{Reason: v1alpha1.ReasonStoreMissing, Message: fmt.Sprintf(
+	return reporting.Problem{Reason: v1alpha1.ReasonStoreMissing, Message: fmt.Sprintf(
 		"%s, or set spec.encryption.identitySecret of EtcdBackup %s to the Secret with the private key", lacks[0].Message, b.Name)}
 }
 

@@ -19,6 +19,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/pki"
@@ -183,20 +184,20 @@ func (p *Plane) take(secret *corev1.Secret) *corev1.Secret {
 	case p.cluster.IsOrphan(secret) && (p.Usage.Any || p.Usage.Stopped): // A new cluster never starts with a CA that someone has put there.
 		p.Orphans = append(p.Orphans, secret.Name)
 	case slices.Contains(slices.Concat(SourceNames(p.cluster, state.PlaneClient), SourceNames(p.cluster, state.PlanePeer)), secret.Name):
-		p.Problem = state.Problem{Reason: v1alpha1.ReasonNameTaken, Message: fmt.Sprintf(
+		p.Problem = reporting.Problem{Reason: v1alpha1.ReasonNameTaken, Message: fmt.Sprintf(
 			"spec.security.tls names Secret %s as a source, but the operator writes a Secret with that name; give yours another name", secret.Name)}
 		if !p.Usage.Any {
 			return nil
 		}
 	case naming.OtherCluster(secret, p.cluster.Name) != "" && !p.Usage.Any:
-		p.Problem = state.NameTaken("Secret", secret.Name, naming.OtherCluster(secret, p.cluster.Name))
+		p.Problem = reporting.NameTaken("Secret", secret.Name, naming.OtherCluster(secret, p.cluster.Name))
 		return nil
 	case p.Usage.Any:
-		p.Problem = state.Problem{Reason: v1alpha1.ReasonNameTaken, Message: fmt.Sprintf(
+		p.Problem = reporting.Problem{Reason: v1alpha1.ReasonNameTaken, Message: fmt.Sprintf(
 			"Secret %s does not belong to this cluster, but running members may need it; to have it adopted, remove its owner and label it %s",
 			secret.Name, labels.Set(p.cluster.Names().KeptLabels()))}
 	default:
-		p.Problem = state.Problem{Reason: v1alpha1.ReasonNameTaken, Message: fmt.Sprintf("Secret %s exists but does not belong to this cluster; delete or rename it", secret.Name)}
+		p.Problem = reporting.Problem{Reason: v1alpha1.ReasonNameTaken, Message: fmt.Sprintf("Secret %s exists but does not belong to this cluster; delete or rename it", secret.Name)}
 		return nil // It counts only for members that run with it.
 	}
 	return secret

@@ -13,6 +13,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/pki"
@@ -27,7 +28,7 @@ type source struct {
 	// ca is the user's CA, if the operator issues the certificates with it.
 	ca *pki.Authority
 	// problem is why the first certificate that cannot be used cannot be, missing the Secret that it is for.
-	problem state.Problem
+	problem reporting.Problem
 	missing string
 }
 
@@ -45,11 +46,11 @@ func SourceNames(c resources.Cluster, plane state.PlaneName) (names []string) {
 }
 
 // SourceProblem is why the source of a plane's certificates does not give what is wanted. The Secrets are those of [SourceNames].
-func SourceProblem(c resources.Cluster, plane state.PlaneName, secrets map[string]*corev1.Secret, now time.Time) state.Problem {
+func SourceProblem(c resources.Cluster, plane state.PlaneName, secrets map[string]*corev1.Secret, now time.Time) reporting.Problem {
 	if s := readSource(c, plane, secrets, now); s != nil {
 		return s.problem
 	}
-	return state.Problem{}
+	return reporting.Problem{}
 }
 
 func readSource(c resources.Cluster, plane state.PlaneName, secrets map[string]*corev1.Secret, now time.Time) *source {
@@ -59,13 +60,13 @@ func readSource(c resources.Cluster, plane state.PlaneName, secrets map[string]*
 	s := &source{offered: map[string]pki.Pair{}}
 	if name := c.TLS().GivenCA(plane); name != "" {
 		if problem := s.addCA(name, secrets[name], now); problem != "" {
-			s.problem = state.Problem{Reason: v1alpha1.ReasonCertificateSourceNotReady, Message: fmt.Sprintf("%s certificates: %s", plane, problem)}
+			s.problem = reporting.Problem{Reason: v1alpha1.ReasonCertificateSourceNotReady, Message: fmt.Sprintf("%s certificates: %s", plane, problem)}
 		}
 		return s
 	}
 	for _, wanted := range Certificates(c, plane) {
 		if problem := s.addCertificate(wanted, secrets[wanted.From], now); problem != "" && !wanted.Optional && s.problem.IsZero() {
-			s.problem = state.Problem{Reason: v1alpha1.ReasonCertificateSourceNotReady, Message: fmt.Sprintf("%s certificates: %s", plane, problem)}
+			s.problem = reporting.Problem{Reason: v1alpha1.ReasonCertificateSourceNotReady, Message: fmt.Sprintf("%s certificates: %s", plane, problem)}
 			s.missing = wanted.Secret
 		}
 	}

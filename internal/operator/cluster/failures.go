@@ -18,6 +18,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/metrics"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -86,10 +87,10 @@ func (r *Reconciler) acted(ctx context.Context, cluster *v1alpha1.EtcdCluster, a
 		logger.V(1).Info("step deferred", "why", err.Error())
 		return
 	case err != nil:
-		problem := state.Problem{Reason: v1alpha1.ReasonStepFailed, Message: errtext.Line(err)}
+		problem := reporting.Problem{Reason: v1alpha1.ReasonStepFailed, Message: errtext.Line(err)}
 		var taken *kube.NameTakenError
 		if errors.As(err, &taken) {
-			problem = state.Problem{Reason: v1alpha1.ReasonNameTaken, Message: taken.Error()}
+			problem = reporting.Problem{Reason: v1alpha1.ReasonNameTaken, Message: taken.Error()}
 		} else if errtext.IsQuota(err.Error()) {
 			problem.Reason = v1alpha1.ReasonQuotaExceeded
 		}
@@ -118,7 +119,7 @@ func (mem *history) recordPostponed(observed observe.Observed, action state.Acti
 	default:
 		return
 	}
-	failure := state.Failure{Step: action.Describe().Step, Problem: state.Problem{Reason: v1alpha1.ReasonStepFailed, Message: why}, PostponedSince: observed.Now}
+	failure := state.Failure{Step: action.Describe().Step, Problem: reporting.Problem{Reason: v1alpha1.ReasonStepFailed, Message: why}, PostponedSince: observed.Now}
 	if before := observed.Failure; before.Step == failure.Step && !before.PostponedSince.IsZero() {
 		failure.PostponedSince = before.PostponedSince
 	}

@@ -9,11 +9,11 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 // dataCauses say in a sentence what [dataProblem] has found.
-var dataCauses = map[state.Reason]string{
+var dataCauses = map[reporting.Reason]string{
 	v1alpha1.ReasonMemberRemoved: "the member was removed from the cluster",
 	v1alpha1.ReasonDataDiffers:   "its data is inconsistent with another member's",
 	v1alpha1.ReasonVolumeEmpty:   "its volume is empty",
@@ -39,7 +39,7 @@ const killed = 137
 
 // whyEnded says in a sentence why etcd ended. Where the cause is not known it quotes one line of the log, without the time: a member that
 // ends again and again for one reason is told of in the same words.
-func whyEnded(pod *corev1.Pod, reason state.Reason, ended *corev1.ContainerStateTerminated) string {
+func whyEnded(pod *corev1.Pod, reason reporting.Reason, ended *corev1.ContainerStateTerminated) string {
 	if cause, known := dataCauses[reason]; known {
 		return cause
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
@@ -111,7 +112,7 @@ func covers(has, asked corev1.ResourceList) bool {
 }
 
 // PodProblem says why a pod's etcd does not run, if that would not mend itself.
-func PodProblem(pod *corev1.Pod) state.Problem {
+func PodProblem(pod *corev1.Pod) reporting.Problem {
 	if problem := kube.Unschedulable(pod); !problem.IsZero() && !lacksClaim(problem) {
 		return problem
 	}
@@ -123,11 +124,11 @@ func PodProblem(pod *corev1.Pod) state.Problem {
 			return containerProblem(pod, status)
 		}
 	}
-	return state.Problem{}
+	return reporting.Problem{}
 }
 
 // initProblem reports an init container or sidecar that keeps etcd from starting. Its output is never taken as evidence about the member's data.
-func initProblem(pod *corev1.Pod) state.Problem {
+func initProblem(pod *corev1.Pod) reporting.Problem {
 	for i := range pod.Status.InitContainerStatuses {
 		status := &pod.Status.InitContainerStatuses[i]
 		if problem := kube.WaitingProblem(pod.Name, status); !problem.IsZero() {
@@ -135,21 +136,21 @@ func initProblem(pod *corev1.Pod) state.Problem {
 		}
 		ended := cmp.Or(status.State.Terminated, status.LastTerminationState.Terminated)
 		if status.State.Running == nil && ended != nil && ended.ExitCode != 0 {
-			return state.Problem{Reason: v1alpha1.ReasonContainerConfigError, Message: fmt.Sprintf(
+			return reporting.Problem{Reason: v1alpha1.ReasonContainerConfigError, Message: fmt.Sprintf(
 				"pod %s: container %s exited with code %d, so etcd cannot start. Run: kubectl logs %[1]s --container %[2]s", pod.Name, status.Name, ended.ExitCode)}
 		}
 	}
-	return state.Problem{}
+	return reporting.Problem{}
 }
 
 // lacksClaim is whether the scheduler has not seen a claim yet. The StatefulSet's controller makes it right before the pod, and makes it again if it is lost.
-func lacksClaim(p state.Problem) bool {
+func lacksClaim(p reporting.Problem) bool {
 	_, claim, found := strings.Cut(p.Message, `persistentvolumeclaim "`)
 	return found && strings.Contains(claim, "not found")
 }
 
 // containerProblem says why etcd does not run in a pod: its container has not been made, or etcd has ended, which its last words explain.
-func containerProblem(pod *corev1.Pod, status *corev1.ContainerStatus) state.Problem {
+func containerProblem(pod *corev1.Pod, status *corev1.ContainerStatus) reporting.Problem {
 	if problem := kube.WaitingProblem(pod.Name, status); !problem.IsZero() {
 		return problem
 	}
@@ -159,15 +160,15 @@ func containerProblem(pod *corev1.Pod, status *corev1.ContainerStatus) state.Pro
 	}
 	if status.State.Running == nil && ended != nil && (status.RestartCount > 0 || ended.ExitCode != 0) {
 		if diskFull(ended.Message) {
-			return state.Problem{Reason: v1alpha1.ReasonDiskFull, Message: fmt.Sprintf("pod %s: etcd exited because its volume is full: increase spec.storage.size, or spec.storage.wal.size for a separate WAL volume", pod.Name)}
+			return reporting.Problem{Reason: v1alpha1.ReasonDiskFull, Message: fmt.Sprintf("pod %s: etcd exited because its volume is full: increase spec.storage.size, or spec.storage.wal.size for a separate WAL volume", pod.Name)}
 		}
 		if unknownSetting(ended.Message) {
-			return state.Problem{Reason: v1alpha1.ReasonImageVersionDiffers, Message: fmt.Sprintf(
+			return reporting.Problem{Reason: v1alpha1.ReasonImageVersionDiffers, Message: fmt.Sprintf(
 				"pod %s: etcd exited on an unknown flag, so the image does not contain version %s: set spec.image and spec.version to the same version",
 				pod.Name, resources.VersionOf(pod.ObjectMeta, pod.Spec))}
 		}
 		reason := cmp.Or(dataProblem(ended.Message), v1alpha1.ReasonCrashLooping)
-		return state.Problem{Reason: reason, Message: fmt.Sprintf("pod %s: etcd exited with code %d (%s): %s", pod.Name, ended.ExitCode, ended.Reason, whyEnded(pod, reason, ended))}
+		return reporting.Problem{Reason: reason, Message: fmt.Sprintf("pod %s: etcd exited with code %d (%s): %s", pod.Name, ended.ExitCode, ended.Reason, whyEnded(pod, reason, ended))}
 	}
-	return state.Problem{}
+	return reporting.Problem{}
 }

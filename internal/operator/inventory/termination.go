@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 // The texts below were recorded from etcd 3.5.33, 3.6.16 and 3.7.3, save for those marked as from the sources. The files are
@@ -79,7 +79,7 @@ var lostEntries = regexp.MustCompile(`tocommit\(\d+\) is out of range \[lastInde
 // one that joins it may mean that the others cannot be reached. A folder of the log that etcd may not read looks the same.
 //
 // DataDiffers says nothing of whose data is wrong, this member's or the other's.
-func dataProblem(message string) state.Reason {
+func dataProblem(message string) reporting.Reason {
 	// Of the two log formats one has a space there.
 	message = strings.ReplaceAll(message, `": "`, `":"`)
 	message = strings.ReplaceAll(message, `", "`, `","`)

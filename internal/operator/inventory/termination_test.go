@@ -9,12 +9,12 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 type recordedText struct {
 	name   string
-	reason state.Reason
+	reason reporting.Reason
 	text   string
 }
 
@@ -190,7 +190,7 @@ func FuzzDataProblem(f *testing.F) {
 	for _, test := range append(recordedTexts, harmlessTexts...) {
 		f.Add(test.text)
 	}
-	known := []state.Reason{"", v1alpha1.ReasonMemberRemoved, v1alpha1.ReasonDataDiffers, v1alpha1.ReasonVolumeEmpty, v1alpha1.ReasonDataCorrupt}
+	known := []reporting.Reason{"", v1alpha1.ReasonMemberRemoved, v1alpha1.ReasonDataDiffers, v1alpha1.ReasonVolumeEmpty, v1alpha1.ReasonDataCorrupt}
 	f.Fuzz(func(t *testing.T, text string) {
 		if got := dataProblem(text); !slices.Contains(known, got) {
 			t.Errorf("%q", got)

@@ -14,8 +14,8 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/errtext"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -26,7 +26,7 @@ func DeploymentRefusal(live *appsv1.Deployment) string {
 	}
 	for _, c := range live.Status.Conditions {
 		if c.Type == appsv1.DeploymentReplicaFailure && c.Status == corev1.ConditionTrue {
-			return state.Brief(errtext.WithoutPod(c.Message))
+			return reporting.Brief(errtext.WithoutPod(c.Message))
 		}
 	}
 	return ""

@@ -17,17 +17,17 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/errtext"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // Read reads a Job of an owner. Due is whether it is about to be made, if there is none.
-func Read(ctx context.Context, r *kube.Reader, name client.ObjectKey, owner types.UID, due bool) (state.Job, error) {
+func Read(ctx context.Context, r *kube.Reader, name client.ObjectKey, owner types.UID, due bool) (reporting.Job, error) {
 	live, err := findJob(ctx, r, name, due)
 	if live == nil || err != nil {
-		return state.Job{Namespace: name.Namespace, Name: name.Name}, err
+		return reporting.Job{Namespace: name.Namespace, Name: name.Name}, err
 	}
-	seen := state.Job{
+	seen := reporting.Job{
 		Namespace: name.Namespace, Name: name.Name, UID: live.UID, Exists: true, Terminating: live.DeletionTimestamp != nil,
 		Since: live.CreationTimestamp.Time, Hash: live.Annotations[naming.AnnotationAgentHash],
 	}
@@ -51,11 +51,11 @@ func Read(ctx context.Context, r *kube.Reader, name client.ObjectKey, owner type
 	// Pods of agents are in no cache: they are few, and short-lived.
 	its := client.MatchingLabels{batchv1.JobNameLabel: name.Name, batchv1.ControllerUidLabel: string(live.UID)}
 	if err := r.Live.List(ctx, &pods, client.InNamespace(name.Namespace), its); err != nil {
-		return state.Job{}, fmt.Errorf("listing the pods of Job %s: %w", name, err)
+		return reporting.Job{}, fmt.Errorf("listing the pods of Job %s: %w", name, err)
 	}
 	if !ours {
 		// Only whether it goes is of interest.
-		return state.Job{Namespace: name.Namespace, Name: name.Name, UID: seen.UID, Exists: true, Terminating: true, LostOn: lostOn(pods.Items, r.Now())}, nil
+		return reporting.Job{Namespace: name.Namespace, Name: name.Name, UID: seen.UID, Exists: true, Terminating: true, LostOn: lostOn(pods.Items, r.Now())}, nil
 	}
 	readPods(&seen, pods.Items)
 	seen.LostOn = lostOn(pods.Items, r.Now())
@@ -145,7 +145,7 @@ func findJob(ctx context.Context, r *kube.Reader, name client.ObjectKey, due boo
 }
 
 // readPods reads what the last pod of a Job has left, or the one that has done the task, or why none runs.
-func readPods(j *state.Job, pods []corev1.Pod) {
+func readPods(j *reporting.Job, pods []corev1.Pod) {
 	var last *corev1.Pod
 	for i := range pods {
 		if pod := &pods[i]; last == nil || done(pod) || !done(last) && last.CreationTimestamp.Before(&pod.CreationTimestamp) {
@@ -188,7 +188,7 @@ func readPods(j *state.Job, pods []corev1.Pod) {
 }
 
 // readTermination reads the result of an agent that has exited.
-func readTermination(j *state.Job, ended *corev1.ContainerStateTerminated) {
+func readTermination(j *reporting.Job, ended *corev1.ContainerStateTerminated) {
 	j.ChangedAt = ended.FinishedAt.Time
 	if j.Result = task.Decode(ended.Message); ended.ExitCode == 0 {
 		// The task is done. The kubelet takes a second more to call the pod succeeded, and Kubernetes another one to call the Job complete. If the
@@ -279,7 +279,7 @@ func endOf(pod *corev1.Pod) *corev1.ContainerStateTerminated {
 }
 
 // agentProblem says why no container of an agent runs.
-func agentProblem(pod *corev1.Pod) state.Problem {
+func agentProblem(pod *corev1.Pod) reporting.Problem {
 	if problem := kube.Unschedulable(pod); !problem.IsZero() {
 		return problem
 	}
@@ -290,5 +290,5 @@ func agentProblem(pod *corev1.Pod) state.Problem {
 			}
 		}
 	}
-	return state.Problem{}
+	return reporting.Problem{}
 }

@@ -11,7 +11,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 // Prepare returns the Job of an agent, with the IDs and limits that its namespace requires.
@@ -45,16 +45,16 @@ func Start(ctx context.Context, w *kube.Writer, agent Agent) error {
 }
 
 // Remove deletes a Job after its pods, so that no pod is left when the Job is gone.
-func Remove(ctx context.Context, w *kube.Writer, job state.Job) error {
+func Remove(ctx context.Context, w *kube.Writer, job reporting.Job) error {
 	return deleteJob(ctx, w, job, metav1.DeletePropagationForeground)
 }
 
 // Abandon deletes a Job immediately, even if its deletion already waits for its pods.
-func Abandon(ctx context.Context, w *kube.Writer, job state.Job) error {
+func Abandon(ctx context.Context, w *kube.Writer, job reporting.Job) error {
 	return deleteJob(ctx, w, job, metav1.DeletePropagationBackground)
 }
 
-func deleteJob(ctx context.Context, w *kube.Writer, job state.Job, policy metav1.DeletionPropagation) error {
+func deleteJob(ctx context.Context, w *kube.Writer, job reporting.Job, policy metav1.DeletionPropagation) error {
 	if job.UID == "" {
 		return nil
 	}

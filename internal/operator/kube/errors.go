@@ -7,7 +7,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 // StepError says which step failed.
@@ -32,7 +32,7 @@ func NameTaken(live client.Object, cluster string) error {
 
 // Error implements error.
 func (e *NameTakenError) Error() string {
-	return state.NameTaken(e.Kind, e.Name, e.OtherCluster).Message
+	return reporting.NameTaken(e.Kind, e.Name, e.OtherCluster).Message
 }
 
 // StaleError is a decision that does not fit the live objects any more. It is no failure: the next observation decides

@@ -8,12 +8,12 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
 // MissingForMember reports the first object that a member's pod needs and that does not exist. The pod may be older than the spec.
-func (r *Reader) MissingForMember(ctx context.Context, c resources.Cluster, pod *corev1.PodSpec) state.Problem {
+func (r *Reader) MissingForMember(ctx context.Context, c resources.Cluster, pod *corev1.PodSpec) reporting.Problem {
 	wanted := MemberReferences(c.AddedToPod())
 	for _, reference := range MemberReferences(pod) {
 		inSpec := slices.ContainsFunc(wanted, func(w Reference) bool { return w.Kind == reference.Kind && w.Name == reference.Name })
@@ -27,7 +27,7 @@ func (r *Reader) MissingForMember(ctx context.Context, c resources.Cluster, pod 
 			return problem
 		}
 	}
-	return state.Problem{}
+	return reporting.Problem{}
 }
 
 // MemberReferences returns the Secrets, ConfigMaps and PVCs without which a member's pod cannot start, except for the operator's own.

@@ -8,7 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 // stoppingGracePeriod is for how long after its grace period a pod may still be about to go: volumes are unmounted, and clocks differ.
@@ -20,26 +20,26 @@ func Overdue(pod *corev1.Pod, now time.Time) bool {
 }
 
 // Unschedulable returns the scheduler's reason if a pod cannot be scheduled.
-func Unschedulable(pod *corev1.Pod) state.Problem {
+func Unschedulable(pod *corev1.Pod) reporting.Problem {
 	for _, condition := range pod.Status.Conditions {
 		if condition.Type == corev1.PodScheduled && condition.Status == corev1.ConditionFalse && condition.Reason == corev1.PodReasonUnschedulable {
-			return state.Problem{Reason: v1alpha1.ReasonUnschedulable, Message: fmt.Sprintf("pod %s cannot be scheduled: %s", pod.Name, Shorten(condition.Message))}
+			return reporting.Problem{Reason: v1alpha1.ReasonUnschedulable, Message: fmt.Sprintf("pod %s cannot be scheduled: %s", pod.Name, Shorten(condition.Message))}
 		}
 	}
-	return state.Problem{}
+	return reporting.Problem{}
 }
 
 // WaitingProblem says why a container has not been made.
-func WaitingProblem(pod string, status *corev1.ContainerStatus) state.Problem {
+func WaitingProblem(pod string, status *corev1.ContainerStatus) reporting.Problem {
 	if waiting := status.State.Waiting; waiting != nil {
 		switch waiting.Reason {
 		case "ErrImagePull", "ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull", "ImageInspectError", "RegistryUnavailable":
-			return state.Problem{Reason: v1alpha1.ReasonImagePullFailed, Message: fmt.Sprintf("pod %s: image %s cannot be pulled: %s", pod, status.Image, pullMessage(waiting))}
+			return reporting.Problem{Reason: v1alpha1.ReasonImagePullFailed, Message: fmt.Sprintf("pod %s: image %s cannot be pulled: %s", pod, status.Image, pullMessage(waiting))}
 		case "CreateContainerConfigError", "CreateContainerError", "RunContainerError":
-			return state.Problem{Reason: v1alpha1.ReasonContainerConfigError, Message: fmt.Sprintf("pod %s: its container cannot be created: %s", pod, Shorten(waiting.Message))}
+			return reporting.Problem{Reason: v1alpha1.ReasonContainerConfigError, Message: fmt.Sprintf("pod %s: its container cannot be created: %s", pod, Shorten(waiting.Message))}
 		}
 	}
-	return state.Problem{}
+	return reporting.Problem{}
 }
 
 // pullMessage is the same while the kubelet alternates between trying and waiting.

@@ -11,8 +11,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
 // Secret reads a Secret in a cluster's namespace.
@@ -32,7 +32,7 @@ type Reference struct {
 }
 
 // Missing says once of each reference that its object, or a key of it, does not exist. Objects that cannot be read may exist.
-func (r *Reader) Missing(ctx context.Context, namespace string, all []Reference) (problems []state.Problem) {
+func (r *Reader) Missing(ctx context.Context, namespace string, all []Reference) (problems []reporting.Problem) {
 	known := map[[2]string]map[string]bool{}
 	for _, ref := range all {
 		id := [2]string{ref.Kind, ref.Name}
@@ -51,7 +51,7 @@ func (r *Reader) Missing(ctx context.Context, namespace string, all []Reference)
 		case lacks >= 0:
 			message = fmt.Sprintf("%s %s has no key %s, which %s requires: add it", ref.Kind, ref.Name, ref.Keys[lacks], ref.Field)
 		}
-		problem := state.Problem{Reason: v1alpha1.ReasonContainerConfigError, Message: message}
+		problem := reporting.Problem{Reason: v1alpha1.ReasonContainerConfigError, Message: message}
 		if message != "" && !slices.Contains(problems, problem) {
 			problems = append(problems, problem)
 		}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -42,7 +43,7 @@ func (c Cluster) RecordFor(pvc *corev1.PersistentVolumeClaim) string {
 	}
 	if c.Status.ClusterID != "" || pvc.Annotations[naming.AnnotationFoundedBy] == string(c.UID) {
 		record.Compaction, record.NextOrdinal = cmp.Or(c.compaction(), record.Compaction), max(c.Status.NextOrdinal, record.NextOrdinal)
-		record.Quota = cmp.Or(state.ValueOf(state.Report(c.Status).History().Quota), record.Quota)
+		record.Quota = cmp.Or(reporting.ValueOf(state.Report(c.Status).History().Quota), record.Quota)
 	}
 	text, _ := json.Marshal(record) //nolint:errchkjson // It has only strings and numbers.
 	return strings.TrimPrefix(string(text), "{}")
@@ -79,12 +80,12 @@ func (c Cluster) Recall(status state.Report, pvcs []corev1.PersistentVolumeClaim
 	if len(auth.Users) == 0 && c.Spec.Security.Auth.Mode == v1alpha1.AuthEnabled {
 		record := c.Remembered(pvcs)
 		auth.Users, auth.Roles = record.Users, record.Roles
-		status.Auth = state.Optional(auth)
+		status.Auth = reporting.Optional(auth)
 	}
 	if c.Status.ClusterID == "" {
 		record, maintenance := c.Remembered(pvcs), status.History()
 		maintenance.Compaction = cmp.Or(record.Compaction, maintenance.Compaction)
-		status.Maintenance, status.NextOrdinal = state.Optional(maintenance), max(status.NextOrdinal, record.NextOrdinal)
+		status.Maintenance, status.NextOrdinal = reporting.Optional(maintenance), max(status.NextOrdinal, record.NextOrdinal)
 	}
 	return status
 }

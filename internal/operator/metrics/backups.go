@@ -11,7 +11,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -132,12 +132,12 @@ func ForgetBackups(namespace, cluster string) {
 
 // Restore publishes whether a restore has failed, and whether it waits for a person. One that a person has given up has not failed. Nor has one that the operator
 // made by itself, since the majority was lost, and then refused: either the majority is back, or people are called since it is not.
-func Restore(restore *v1alpha1.EtcdRestore, phase v1alpha1.RestorePhase, reason state.Reason) {
+func Restore(restore *v1alpha1.EtcdRestore, phase v1alpha1.RestorePhase, reason reporting.Reason) {
 	value := 0.0
 	givenUp := restore.Spec.Completion == v1alpha1.CompleteByRollBack || restore.DeletionTimestamp != nil
 	_, byItself := restore.Annotations[naming.AnnotationOutOfReach]
 	needless := byItself && reason == v1alpha1.ReasonRefused
-	failures := []state.Reason{v1alpha1.ReasonRestoreFailed, v1alpha1.ReasonRefused, v1alpha1.ReasonRolledBack}
+	failures := []reporting.Reason{v1alpha1.ReasonRestoreFailed, v1alpha1.ReasonRefused, v1alpha1.ReasonRolledBack}
 	if !givenUp && !needless && (phase == v1alpha1.RestorePhaseRollingBack || slices.Contains(failures, reason)) {
 		value = 1
 	}

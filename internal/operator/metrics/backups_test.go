@@ -9,7 +9,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/metrics"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 func scheduled(mode v1alpha1.VerificationMode) *v1alpha1.EtcdCluster {
@@ -118,7 +118,7 @@ func TestRestores(t *testing.T) {
 	const name, unconfirmed = "etcd_operator_restore_failed", "etcd_operator_restore_unconfirmed"
 	for _, c := range []struct {
 		phase         v1alpha1.RestorePhase
-		reason        state.Reason
+		reason        reporting.Reason
 		completion    v1alpha1.RestoreCompletion
 		failed, waits bool
 	}{

@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 func drillGauge(name, help string) *series { return newGauges("etcd_operator_drill_"+name, help) }
@@ -27,7 +27,7 @@ type DrillResults struct {
 	SucceededAt time.Time
 	Took        time.Duration
 	// Reason is the reason of the condition Drilled.
-	Reason state.Reason
+	Reason reporting.Reason
 }
 
 // Drills publishes the results of a cluster's drills. The zero value removes the series.

@@ -7,6 +7,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/incident"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/metrics"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -15,7 +16,7 @@ func TestIncidents(t *testing.T) {
 	t.Cleanup(func() { metrics.Forget("default", "demo") })
 	lasts := v1alpha1.Incident{Number: 1, Reason: v1alpha1.ReasonNodeGone}
 	over := lasts
-	over.EndedAt = state.TimeTo(time.Unix(100, 0))
+	over.EndedAt = reporting.TimeTo(time.Unix(100, 0))
 	node, _ := incident.TroubleOf(v1alpha1.ReasonNodeGone)
 	one, none := state.Report{Incidents: []v1alpha1.Incident{lasts, {Number: 2, Reason: v1alpha1.ReasonQuorumLost}}}, state.Report{}
 	metrics.Report("default", "demo", none, one)

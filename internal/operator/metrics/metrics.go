@@ -9,6 +9,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/advisory"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -92,7 +93,7 @@ func Report(namespace, cluster string, before, report state.Report) {
 			disks = append(disks, valueOf(1, m.Name, m.Reason))
 		}
 		count[[2]string{roleOf(m), healthOf(m)}]++
-		sizes = append(sizes, valueOf(float64(state.ValueOf(m.DBSize)), m.Name))
+		sizes = append(sizes, valueOf(float64(reporting.ValueOf(m.DBSize)), m.Name))
 		if m.Revision != 0 { // One that did not answer has no revision, and nobody knows how far behind it is.
 			revisions = append(revisions, valueOf(float64(m.RevisionLag), m.Name))
 			seconds = append(seconds, valueOf(float64(m.LagSeconds), m.Name))
@@ -110,7 +111,7 @@ func Report(namespace, cluster string, before, report state.Report) {
 	}
 	members.set(namespace, cluster, counted...)
 	for _, c := range report.Conditions {
-		for _, status := range []state.ConditionStatus{state.True, state.False, state.Unknown} {
+		for _, status := range []reporting.ConditionStatus{reporting.True, reporting.False, reporting.Unknown} {
 			value := 0.0
 			if c.Status == status {
 				value = 1
@@ -142,7 +143,7 @@ func reportLeader(namespace, cluster, before, now string) {
 // Size publishes how many members a cluster is to have. Alerts pass over one of size 0, but its members may serve on: see [resources.Cluster.Rests].
 func Size(namespace, cluster string, wanted int32, report state.Report) {
 	if wanted == 0 && report.Phase != v1alpha1.PhaseRestoring &&
-		!slices.ContainsFunc(report.Conditions, func(c state.Condition) bool { return c.Reason == v1alpha1.ReasonHibernated }) {
+		!slices.ContainsFunc(report.Conditions, func(c reporting.Condition) bool { return c.Reason == v1alpha1.ReasonHibernated }) {
 		wanted = int32(report.MemberCount) //nolint:gosec // At most 32 members.
 	}
 	size.set(namespace, cluster, valueOf(float64(wanted)))

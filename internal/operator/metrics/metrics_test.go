@@ -10,6 +10,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/metrics"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -51,11 +52,11 @@ func TestLifeOfACluster(t *testing.T) {
 	one := state.Report{
 		Leader: "demo-0",
 		Members: []v1alpha1.MemberStatus{
-			{Name: "demo-0", Role: state.RoleLeader, Healthy: true, DBSize: state.InBytes(7)},
+			{Name: "demo-0", Role: state.RoleLeader, Healthy: true, DBSize: reporting.InBytes(7)},
 			{Name: "demo-1", Role: state.RoleVoter, Healthy: true, Revision: 5, RevisionLag: 3, LagSeconds: 2},
 			{Name: "demo-2"},
 		},
-		Conditions: []state.Condition{{Type: v1alpha1.ConditionAvailable, Status: state.True}, {Type: v1alpha1.ConditionAuthReady, Status: state.True}, {Type: v1alpha1.ConditionReady, Status: state.True}},
+		Conditions: []reporting.Condition{{Type: v1alpha1.ConditionAvailable, Status: reporting.True}, {Type: v1alpha1.ConditionAuthReady, Status: reporting.True}, {Type: v1alpha1.ConditionReady, Status: reporting.True}},
 	}
 	metrics.Report("default", "demo", state.Report{}, one)
 	metrics.Size("default", "demo", 3, one)
@@ -73,8 +74,8 @@ func TestLifeOfACluster(t *testing.T) {
 
 	two := one
 	two.Leader = "demo-1"
-	two.Members = []v1alpha1.MemberStatus{{Name: "demo-1", Role: state.RoleLeader, Healthy: true, DBSize: state.InBytes(8)}}
-	two.Conditions = []state.Condition{{Type: v1alpha1.ConditionAvailable, Status: state.Unknown}}
+	two.Members = []v1alpha1.MemberStatus{{Name: "demo-1", Role: state.RoleLeader, Healthy: true, DBSize: reporting.InBytes(8)}}
+	two.Conditions = []reporting.Condition{{Type: v1alpha1.ConditionAvailable, Status: reporting.Unknown}}
 	// An EtcdCluster that was made again by the same name knows nothing of the members of the earlier one.
 	metrics.Report("default", "demo", state.Report{Leader: one.Leader}, two)
 	expect(t, "etcd_operator_members", map[string]float64{"healthy leader": 1})
@@ -93,13 +94,13 @@ func TestLifeOfACluster(t *testing.T) {
 	expect(t, "etcd_operator_step_failures_total", map[string]float64{"ApplyMember": 1})
 
 	// Alerts pass over clusters of size 0. If the members of one serve on, their number is shown instead.
-	metrics.Size("default", "demo", 0, state.Report{MemberCount: 3, Conditions: []state.Condition{{Type: v1alpha1.ConditionProgressing, Reason: v1alpha1.ReasonPaused}}})
+	metrics.Size("default", "demo", 0, state.Report{MemberCount: 3, Conditions: []reporting.Condition{{Type: v1alpha1.ConditionProgressing, Reason: v1alpha1.ReasonPaused}}})
 	expect(t, "etcd_operator_cluster_size", map[string]float64{"": 3})
-	metrics.Size("default", "demo", 0, state.Report{MemberCount: 3, Conditions: []state.Condition{{Type: v1alpha1.ConditionAvailable, Reason: v1alpha1.ReasonHibernated}}})
+	metrics.Size("default", "demo", 0, state.Report{MemberCount: 3, Conditions: []reporting.Condition{{Type: v1alpha1.ConditionAvailable, Reason: v1alpha1.ReasonHibernated}}})
 	expect(t, "etcd_operator_cluster_size", map[string]float64{})
 
 	// One that hibernates serves nobody while a restore gives it other data, either.
-	metrics.Size("default", "demo", 0, state.Report{Phase: v1alpha1.PhaseRestoring, MemberCount: 3, Conditions: []state.Condition{{Type: v1alpha1.ConditionAvailable, Reason: v1alpha1.ReasonRestoring}}})
+	metrics.Size("default", "demo", 0, state.Report{Phase: v1alpha1.PhaseRestoring, MemberCount: 3, Conditions: []reporting.Condition{{Type: v1alpha1.ConditionAvailable, Reason: v1alpha1.ReasonRestoring}}})
 	expect(t, "etcd_operator_cluster_size", map[string]float64{})
 
 	metrics.Restoring("default", "demo", true)

@@ -13,8 +13,8 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -30,7 +30,7 @@ func (r *MirrorReconciler) observe(ctx context.Context, c resources.Cluster) (o 
 		Now: r.Reader.Now(), Mirrors: c.Lifecycle().Mirrors(), Wanted: WantsMirror(c), CutOverDone: c.Lifecycle().HasCutOver(), Deleting: !c.DeletionTimestamp.IsZero(),
 		HasAgentImage: r.Agents.Image != "", PendingRestore: c.Lifecycle().PinnedFor(), MaxLag: task.MirrorLag,
 		Deployment: plan.Deployment{Name: MirrorName(c.Name)}, Service: plan.Service{Name: c.Names().ClientService()},
-		Recorded: state.ClusterCondition(c.EtcdCluster, v1alpha1.ConditionMirrored),
+		Recorded: reporting.ClusterCondition(c.EtcdCluster, v1alpha1.ConditionMirrored),
 	}}
 	_, o.Annotated = c.Annotations[v1alpha1.AnnotationMirrors]
 	o.CutOverRequested = o.Wanted && c.Spec.Bootstrap.Mirror == v1alpha1.MirrorCutOver
@@ -46,7 +46,7 @@ func (r *MirrorReconciler) observe(ctx context.Context, c resources.Cluster) (o 
 	switch {
 	case o.Wanted && (!o.Deployment.Ready || o.Verified()):
 		err = r.readPods(ctx, o)
-	case o.CutOverDone && o.Recorded.Status == state.False:
+	case o.CutOverDone && o.Recorded.Status == reporting.False:
 		err = r.readService(ctx, o)
 	}
 	return o, err

@@ -19,6 +19,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/notification/notify"
 	notificationplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/notification/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -70,17 +71,17 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 	observation := notificationplan.Observation{
 		Now: r.Reader.Now().Truncate(time.Second), MinSeverity: incident.Severity(cluster.Spec.Notifications.MinSeverity),
 		Incidents: cluster.Status.Incidents, Recorded: ptr.Deref(cluster.Status.Notifications, v1alpha1.NotificationsStatus{}),
-		Condition: state.ClusterCondition(cluster, v1alpha1.ConditionNotified),
+		Condition: reporting.ClusterCondition(cluster, v1alpha1.ConditionNotified),
 		Resend:    cluster.Spec.Notifications.Format == v1alpha1.FormatAlertmanagerAPI,
 	}
 	var same bool
 	if observation.Sent, same = r.sentTo(cluster); !same {
 		// It was told nothing yet, and whether it can be reached is to be seen before there is something to tell.
-		observation.Recorded, observation.Condition = v1alpha1.NotificationsStatus{}, state.Condition{}
+		observation.Recorded, observation.Condition = v1alpha1.NotificationsStatus{}, reporting.Condition{}
 	}
 	decision := notificationplan.Decide(observation)
 	if said := decision.Condition; said.Type != "" {
-		metrics.Notifications(name.Namespace, name.Name, ptr.To(said.Status == state.True))
+		metrics.Notifications(name.Namespace, name.Name, ptr.To(said.Status == reporting.True))
 	}
 	written := &v1alpha1.EtcdClusterStatus{Notifications: &decision.Status, Conditions: reconcile.OwnCondition(cluster, decision.Condition)}
 	result := &reconcile.Result{
@@ -103,7 +104,7 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 
 // recordedStatus returns the part of the status that is about notifications.
 func recordedStatus(cluster *v1alpha1.EtcdCluster) *v1alpha1.EtcdClusterStatus {
-	conditions := state.OnlyConditions(cluster.Status.Conditions, v1alpha1.ConditionNotified)
+	conditions := reporting.OnlyConditions(cluster.Status.Conditions, v1alpha1.ConditionNotified)
 	return &v1alpha1.EtcdClusterStatus{Notifications: cluster.Status.Notifications, Conditions: conditions}
 }
 

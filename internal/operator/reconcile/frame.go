@@ -20,7 +20,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 // Controller is one of the operator's controllers.
@@ -42,7 +42,7 @@ type Result struct {
 	Status, Recorded any
 	// Writer is the field manager of a controller that writes only a part of the status.
 	Writer string
-	Events []state.Event
+	Events []reporting.Event
 	// Steps are taken in their order, until one fails.
 	Steps []Step
 	// FinalStep, if set, follows them. Its result takes the place of RequeueAfter and Priority.
@@ -142,7 +142,7 @@ func (r *Frame) Report(ctx context.Context, result *Result) error {
 		if event.Member != "" {
 			member = &corev1.ObjectReference{APIVersion: "apps/v1", Kind: "StatefulSet", Namespace: result.Object.GetNamespace(), Name: event.Member}
 		}
-		r.Events.Eventf(result.Object, member, kind, event.Reason, "Observe", "%s", state.Brief(event.Message))
+		r.Events.Eventf(result.Object, member, kind, event.Reason, "Observe", "%s", reporting.Brief(event.Message))
 	}
 	return nil
 }
@@ -172,21 +172,21 @@ func (r *Frame) applyStatus(ctx context.Context, result *Result) error {
 }
 
 // OwnCondition returns the conditions of a controller that writes only one. A zero condition is omitted.
-func OwnCondition(cluster *v1alpha1.EtcdCluster, c state.Condition) []state.Condition {
+func OwnCondition(cluster *v1alpha1.EtcdCluster, c reporting.Condition) []reporting.Condition {
 	if c.Type == "" {
 		return nil
 	}
-	return state.ForGeneration(cluster.Generation, []state.Condition{c})
+	return reporting.ForGeneration(cluster.Generation, []reporting.Condition{c})
 }
 
 // WithCondition returns a result that writes one condition of an EtcdCluster, and records the events if the condition has changed.
 // A zero condition leaves the status as it is.
-func WithCondition(cluster *v1alpha1.EtcdCluster, writer string, c state.Condition, events []state.Event) *Result {
+func WithCondition(cluster *v1alpha1.EtcdCluster, writer string, c reporting.Condition, events []reporting.Event) *Result {
 	if c.Type == "" {
 		return &Result{}
 	}
-	recorded := v1alpha1.EtcdClusterStatus{Conditions: state.OnlyConditions(cluster.Status.Conditions, c.Type)}
-	wanted := v1alpha1.EtcdClusterStatus{Conditions: OwnCondition(cluster, state.Following(c, state.ClusterCondition(cluster, c.Type), time.Now()))}
+	recorded := v1alpha1.EtcdClusterStatus{Conditions: reporting.OnlyConditions(cluster.Status.Conditions, c.Type)}
+	wanted := v1alpha1.EtcdClusterStatus{Conditions: OwnCondition(cluster, reporting.Following(c, reporting.ClusterCondition(cluster, c.Type), time.Now()))}
 	return &Result{Object: cluster, Writer: writer, Status: &wanted, Recorded: &recorded, Events: events}
 }
 

@@ -15,7 +15,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 // ReadOwn reads the object that a round is about. Every loop begins with it. In the namespace of another operator it finds nothing, so the loop forgets the object
@@ -39,7 +39,7 @@ func (r *Frame) SayOtherOperator(ctx context.Context, name client.ObjectKey) (*R
 	}
 	message := fmt.Sprintf("ConfigMap %s/%s assigns this namespace to the operator in namespace %s, so other operators ignore it. If that operator was removed, delete the ConfigMap",
 		name.Namespace, kube.ShareConfigMap, other)
-	return &Result{Object: cluster, Events: []state.Event{{Reason: v1alpha1.ReasonLeftToOtherOperator, Message: message}}}, nil
+	return &Result{Object: cluster, Events: []reporting.Event{{Reason: v1alpha1.ReasonLeftToOtherOperator, Message: message}}}, nil
 }
 
 // WatchShares starts a round of each object of a kind in a namespace when that is given to an operator, or taken from it.

@@ -11,7 +11,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/errtext"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 // IsRefusal is whether the API server refuses what it was asked for, such as an admission policy does or a quota, or somebody else's object has the name.
@@ -29,7 +29,7 @@ func Refusal(err error) string {
 	if errors.As(err, &step) {
 		err = step.Err // People do not know the names of steps.
 	}
-	return state.Brief(errtext.Line(err))
+	return reporting.Brief(errtext.Line(err))
 }
 
 // Create is a step that makes an object for another one, unless one of its name exists. If the API server refuses that, people are told: there is no

@@ -20,7 +20,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/recovery/plan"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 const fieldManager = naming.FieldManager + "-recovery"
@@ -40,12 +40,12 @@ func NewReconciler(frame *reconcile.Frame, agents jobs.Agents) *Reconciler {
 }
 
 // Awaited returns the state of the check that a new cluster waits for. It is zero if the cluster waits for none.
-func Awaited(cluster *v1alpha1.EtcdCluster) state.Problem {
+func Awaited(cluster *v1alpha1.EtcdCluster) reporting.Problem {
 	if !lifecycle.Of(cluster).AwaitsStore() {
-		return state.Problem{}
+		return reporting.Problem{}
 	}
-	c := state.ClusterCondition(cluster, v1alpha1.ConditionDataContinued)
-	return state.Problem{Reason: cmp.Or(c.Reason, v1alpha1.ReasonCheckingStore), Message: cmp.Or(c.Message, "Checking the store for data to continue")}
+	c := reporting.ClusterCondition(cluster, v1alpha1.ConditionDataContinued)
+	return reporting.Problem{Reason: cmp.Or(c.Reason, v1alpha1.ReasonCheckingStore), Message: cmp.Or(c.Message, "Checking the store for data to continue")}
 }
 
 // Plan implements [reconcile.Controller].
@@ -85,14 +85,14 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 
 func report(cluster *v1alpha1.EtcdCluster, o plan.Observation, d plan.Decision) *reconcile.Result {
 	recorded := &v1alpha1.EtcdClusterStatus{
-		Recovery: cluster.Status.Recovery, Conditions: state.OnlyConditions(cluster.Status.Conditions, v1alpha1.ConditionDataContinued),
+		Recovery: cluster.Status.Recovery, Conditions: reporting.OnlyConditions(cluster.Status.Conditions, v1alpha1.ConditionDataContinued),
 	}
 	status := &v1alpha1.EtcdClusterStatus{
-		Recovery: state.Optional(d.Status), Conditions: reconcile.OwnCondition(cluster, state.Following(d.Condition, o.Condition, o.Now)),
+		Recovery: reporting.Optional(d.Status), Conditions: reconcile.OwnCondition(cluster, reporting.Following(d.Condition, o.Condition, o.Now)),
 	}
 	result := &reconcile.Result{Object: cluster, Writer: fieldManager, Status: status, Recorded: recorded, RequeueAfter: d.RequeueAfter}
 	if reason := d.Condition.Reason; reason != "" && reason != v1alpha1.ReasonNoEarlierData {
-		result.Events = state.EventIfNew(d.Condition, o.Condition, reason != v1alpha1.ReasonContinued)
+		result.Events = reporting.EventIfNew(d.Condition, o.Condition, reason != v1alpha1.ReasonContinued)
 	}
 	return result
 }
@@ -100,7 +100,7 @@ func report(cluster *v1alpha1.EtcdCluster, o plan.Observation, d plan.Decision) 
 // isRunning reports whether a cluster serves data that no restore can roll back.
 func isRunning(cluster *v1alpha1.EtcdCluster) bool {
 	return cluster.Status.ClusterID != "" && lifecycle.Of(cluster).PinnedFor() == "" &&
-		state.ClusterCondition(cluster, v1alpha1.ConditionAvailable).Status == state.True
+		reporting.ClusterCondition(cluster, v1alpha1.ConditionAvailable).Status == reporting.True
 }
 
 // Watch implements [reconcile.Controller].

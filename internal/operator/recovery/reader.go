@@ -15,8 +15,8 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/lifecycle"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/recovery/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -25,7 +25,7 @@ func (r *Reconciler) observe(ctx context.Context, c resources.Cluster, waiting b
 	o = plan.Observation{
 		Now: r.Reader.Now(), Created: c.CreationTimestamp.Time, Namespace: c.Namespace, Name: c.Name, Waiting: waiting,
 		Choice: life.Choice(), IgnoreStore: life.Choice() == lifecycle.IgnoreStore,
-		Recorded: life.Recovery(), Condition: state.ClusterCondition(c.EtcdCluster, v1alpha1.ConditionDataContinued),
+		Recorded: life.Recovery(), Condition: reporting.ClusterCondition(c.EtcdCluster, v1alpha1.ConditionDataContinued),
 	}
 	bootstrap, err := r.bootstrapOrigin(ctx, c)
 	if err != nil {

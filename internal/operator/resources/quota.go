@@ -8,6 +8,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/sizing"
 )
@@ -53,7 +54,7 @@ func (c Settings) LargestDatabase() int64 {
 
 // Budget divides the smallest data volume. A volume that is larger than the spec says counts only with autoGrow.
 func (c Settings) Budget() sizing.Budget {
-	size := state.ValueOf(c.Spec.Storage.Size)
+	size := reporting.ValueOf(c.Spec.Storage.Size)
 	if c.VolumeSize > 0 && (c.VolumeSize < size || c.Spec.Storage.AutoGrow != nil) {
 		size = c.VolumeSize
 	}
@@ -64,7 +65,7 @@ func (c Settings) Budget() sizing.Budget {
 func (c Settings) BudgetFor(size int64) sizing.Budget {
 	volumes := sizing.Volumes{Data: size}
 	if wal := c.Spec.Storage.WAL; wal != nil {
-		volumes.WAL = state.ValueOf(wal.Size)
+		volumes.WAL = reporting.ValueOf(wal.Size)
 	}
 	volumes.WALFiles, _ = strconv.ParseInt(string(c.Spec.Config["max-wals"]), 10, 64) // Unset is 0.
 	return sizing.For(volumes)
@@ -81,7 +82,7 @@ func earlierQuota(volume int64) int64 { return min(volume/5*4, sizing.MaxQuota) 
 
 // CurrentQuota is the quota in the status, or else the one that members start with.
 func (c Settings) CurrentQuota() int64 {
-	return cmp.Or(state.ValueOf(state.Report(c.Status).History().Quota), c.LargestDatabase())
+	return cmp.Or(reporting.ValueOf(state.Report(c.Status).History().Quota), c.LargestDatabase())
 }
 
 // WALFilesOf returns max-wals of these settings, or 0 if they do not set it.

@@ -16,6 +16,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/lifecycle"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
@@ -38,7 +39,7 @@ func (r *Reader) ActiveRestore(ctx context.Context, c resources.Cluster) (state.
 	said := Recorded(restore)
 	active := state.ActiveRestore{
 		Name: name, Message: said.Condition().Message, Failed: said.Phase == v1alpha1.RestorePhaseFailed,
-		Blocked: slices.Contains([]state.Reason{v1alpha1.ReasonRestoreBlocked, v1alpha1.ReasonRestoreFailed}, said.Condition().Reason),
+		Blocked: slices.Contains([]reporting.Reason{v1alpha1.ReasonRestoreBlocked, v1alpha1.ReasonRestoreFailed}, said.Condition().Reason),
 	}
 	if waits := said.Phase == v1alpha1.RestorePhasePending || said.Phase == ""; waits && restore.Spec.BackupRef.Name != "" {
 		trouble, err := r.backupTrouble(ctx, c.Namespace, restore.Spec.BackupRef.Name)
@@ -76,7 +77,7 @@ func (r *Reader) FrozenFor(ctx context.Context, cluster *v1alpha1.EtcdCluster, s
 		if etcd.ID(task.FreezeMark(string(restore.UID))) != raisedFor[0] {
 			continue
 		}
-		if said := Recorded(restore); !said.Phase.Finished() || r.Now().Sub(state.TimeOf(said.CompletedAt)).Abs() < thawsWithin {
+		if said := Recorded(restore); !said.Phase.Finished() || r.Now().Sub(reporting.TimeOf(said.CompletedAt)).Abs() < thawsWithin {
 			return restore.Name
 		}
 	}
@@ -92,7 +93,7 @@ func (r *Reader) backupTrouble(ctx context.Context, namespace, name string) (str
 		return fmt.Sprintf("EtcdBackup %s does not exist: create it, or choose another backup", name), nil
 	}
 	recorded := catalog.Conditions(backup)
-	if trouble := recorded.Trouble(); !trouble.IsZero() && recorded.Complete.Status != state.True {
+	if trouble := recorded.Trouble(); !trouble.IsZero() && recorded.Complete.Status != reporting.True {
 		return fmt.Sprintf("EtcdBackup %s: %s", name, trouble.Message), nil
 	}
 	return "", nil
@@ -100,18 +101,18 @@ func (r *Reader) backupTrouble(ctx context.Context, namespace, name string) (str
 
 // DeferredChanges is the EtcdCluster with the part of its spec that a restore has pinned, for as long as that may roll the cluster back. The
 // problem says which changes wait until it is over, in the words in which the webhook refuses them.
-func (r *Reader) DeferredChanges(ctx context.Context, cluster *v1alpha1.EtcdCluster) (state.Problem, *v1alpha1.EtcdCluster, error) {
+func (r *Reader) DeferredChanges(ctx context.Context, cluster *v1alpha1.EtcdCluster) (reporting.Problem, *v1alpha1.EtcdCluster, error) {
 	pinned, err := AsRestored(cluster)
 	if err != nil {
-		return state.Problem{}, nil, err
+		return reporting.Problem{}, nil, err
 	}
 	cannot := PinnedChanges(pinned, cluster)
 	if len(cannot) == 0 {
-		return state.Problem{}, pinned, nil
+		return reporting.Problem{}, pinned, nil
 	}
 	name, restore := lifecycle.Of(cluster).PinnedFor(), &v1alpha1.EtcdRestore{}
 	if _, err := kube.Read(ctx, r.Cache, client.ObjectKey{Namespace: cluster.Namespace, Name: name}, restore); err != nil {
-		return state.Problem{}, nil, err
+		return reporting.Problem{}, nil, err
 	}
 	if has, wanted := ptr.Deref(pinned.Spec.Size, 0), ptr.Deref(cluster.Spec.Size, 0); len(restore.Status.LeftBehind) > 0 && has < wanted {
 		// The restore has left members behind, so the cluster is smaller than its spec asks for. The first refusal is that of the size, and would blame a person for
@@ -119,7 +120,7 @@ func (r *Reader) DeferredChanges(ctx context.Context, cluster *v1alpha1.EtcdClus
 		cannot[0] = fmt.Sprintf("the cluster has %d of %d members until the restore finishes", has, wanted)
 	}
 	why := restoreplan.NotOver(name, cluster.Name, restore.Status.Phase)
-	return state.Problem{Reason: v1alpha1.ReasonRestoreInFlight, Message: strings.Join(cannot, ", ") + ": " + why}, pinned, nil
+	return reporting.Problem{Reason: v1alpha1.ReasonRestoreInFlight, Message: strings.Join(cannot, ", ") + ": " + why}, pinned, nil
 }
 
 // RestoresInto are the EtcdRestores into a cluster that is to help itself when it loses its majority.
@@ -139,10 +140,10 @@ func (r *Reader) RestoresInto(ctx context.Context, cluster *v1alpha1.EtcdCluster
 		}
 		said := Recorded(restore)
 		one := state.RestoreSeen{
-			Name: restore.Name, Made: restore.CreationTimestamp.Time, Over: said.Phase.Finished(), NoSurvivor: said.NoSurvivor, Message: state.Brief(said.Condition().Message),
+			Name: restore.Name, Made: restore.CreationTimestamp.Time, Over: said.Phase.Finished(), NoSurvivor: said.NoSurvivor, Message: reporting.Brief(said.Condition().Message),
 		}
 		if said.Phase == v1alpha1.RestorePhaseRolledBack && said.SafetyBackup == "" { // Else there was a majority that made it, and is back.
-			one.RolledBackAt = state.TimeOf(said.CompletedAt)
+			one.RolledBackAt = reporting.TimeOf(said.CompletedAt)
 		}
 		seen.All = append(seen.All, one)
 	}

@@ -9,8 +9,8 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/inventory"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/together"
 )
 
@@ -92,7 +92,7 @@ func (r *Reader) placeAgent(ctx context.Context, observed *Observed, key restore
 }
 
 // progress asks all agents at once, by their addresses. It is there to be looked at only: who cannot be asked is left out.
-func (r *Reader) progress(ctx context.Context, addresses map[restoreplan.AgentKey]string, agents map[restoreplan.AgentKey]state.Job) {
+func (r *Reader) progress(ctx context.Context, addresses map[restoreplan.AgentKey]string, agents map[restoreplan.AgentKey]reporting.Job) {
 	if r.Progress == nil {
 		return
 	}

@@ -15,9 +15,9 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/observe"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	restorectrl "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore"
 	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/readertest"
 )
@@ -48,20 +48,20 @@ func TestTheAgentsOfARestore(t *testing.T) {
 	})
 	checked, examined := readertest.OwnJob("undo-check-0", "EtcdRestore", "r1", batchv1.JobComplete), readertest.OwnJob("undo-examine-1", "EtcdRestore", "r1", batchv1.JobComplete)
 	looks := readertest.OwnJob("undo-examine-0", "EtcdRestore", "r1")
-	ours := state.Job{Exists: true, Ended: true, SaidAt: readertest.Now.Truncate(time.Second), Result: task.Result{Filled: &task.Filled{ClusterID: "c2", Content: task.Content{Revision: 42, Keys: 7, Digest: "d"}}}}
+	ours := reporting.Job{Exists: true, Ended: true, SaidAt: readertest.Now.Truncate(time.Second), Result: task.Result{Filled: &task.Filled{ClusterID: "c2", Content: task.Content{Revision: 42, Keys: 7, Digest: "d"}}}}
 	first, second := restoreplan.AgentKey{Kind: restoreplan.Fill}, restoreplan.AgentKey{Kind: restoreplan.Fill, Index: 1}
 	for name, s := range map[string]*readertest.Situation{"with the cluster": readertest.BackedUp(), "without": readertest.NewSituation()} {
 		s.Add(filled, readertest.PodOf(filled, "a", 0, 0, message), theirs, checked, readertest.PodOf(checked, "b", 0, 0, `{"checked":{"target":41}}`),
 			examined, readertest.PodOf(examined, "c", 0, 0, `{"survivor":{"clusterID":"c1","lastTerm":3,"lastIndex":90,"revision":40,"beyond":2,"voters":3,"logDamage":"a bit"}}`),
 			looks, readertest.Stopping(readertest.PodOf(looks, "d", time.Hour, -1, ""), time.Hour))
 		o := s.Restore(t, restore)
-		if diff := cmp.Diff(map[restoreplan.AgentKey]state.Job{
+		if diff := cmp.Diff(map[restoreplan.AgentKey]reporting.Job{
 			first: ours, second: {Exists: true, Foreign: true}, {Kind: restoreplan.Check}: {Exists: true, Ended: true, SaidAt: readertest.Now.Truncate(time.Second), Result: task.Result{Checked: &task.Checked{Target: 41}}},
 			{Kind: restoreplan.Examine}: {Exists: true, LostOn: "worker-1"},
 			{Kind: restoreplan.Examine, Index: 1}: {Exists: true, Ended: true, SaidAt: readertest.Now.Truncate(time.Second), Result: task.Result{Survivor: &task.Survivor{
 				ClusterID: "c1", LastTerm: 3, LastIndex: 90, Revision: 40, Beyond: 2, Voters: 3, LogDamage: "a bit",
 			}}},
-		}, o.Agents, cmpopts.IgnoreFields(state.Job{}, "Namespace", "Name", "UID", "EndedAt", "Node")); diff != "" {
+		}, o.Agents, cmpopts.IgnoreFields(reporting.Job{}, "Namespace", "Name", "UID", "EndedAt", "Node")); diff != "" {
 			t.Errorf("%s: %s", name, diff)
 		}
 		if o.Agents[first].UID != filled.UID {

@@ -13,8 +13,8 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
 // confirmAttempts limits the ephemeral containers that a restore adds to one pod: they cannot be removed.
@@ -42,7 +42,7 @@ func (r *Reader) confirmAgents(ctx context.Context, observed *Observed) error {
 			job.Outdated = true
 			observed.Agents[key] = job
 		case at < 0 || pods[at].Spec.NodeName == "" || pods[at].DeletionTimestamp != nil || kube.Ended(&pods[at]):
-			observed.Agents[key] = state.Job{Exists: true, Message: fmt.Sprintf("pod %s is not running", naming.PodName(member))}
+			observed.Agents[key] = reporting.Job{Exists: true, Message: fmt.Sprintf("pod %s is not running", naming.PodName(member))}
 		default:
 			observed.Agents[key], observed.InPod[member] = confirmAgent(observed.Target, &pods[at])
 		}
@@ -51,11 +51,11 @@ func (r *Reader) confirmAgents(ctx context.Context, observed *Observed) error {
 }
 
 // confirmAgent is the state of the last attempt in a pod. If another attempt is due, the agent does not exist, and next names its container.
-func confirmAgent(r Target, pod *corev1.Pod) (agent state.Job, next string) {
+func confirmAgent(r Target, pod *corev1.Pod) (agent reporting.Job, next string) {
 	for attempt := range confirmAttempts {
 		name := r.ConfirmContainer(attempt)
 		if !slices.ContainsFunc(pod.Spec.EphemeralContainers, func(c corev1.EphemeralContainer) bool { return c.Name == name }) {
-			return state.Job{}, name
+			return reporting.Job{}, name
 		}
 		status, statuses := &corev1.ContainerStatus{}, pod.Status.EphemeralContainerStatuses
 		if i := slices.IndexFunc(statuses, func(s corev1.ContainerStatus) bool { return s.Name == name }); i >= 0 {
@@ -63,11 +63,11 @@ func confirmAgent(r Target, pod *corev1.Pod) (agent state.Job, next string) {
 		}
 		switch end := status.State.Terminated; {
 		case end == nil:
-			return state.Job{Exists: true, Running: status.State.Running != nil, Message: kube.WaitingProblem(pod.Name, status).Message}, ""
+			return reporting.Job{Exists: true, Running: status.State.Running != nil, Message: kube.WaitingProblem(pod.Name, status).Message}, ""
 		case end.ExitCode == 0:
-			return state.Job{Exists: true, Ended: true}, ""
+			return reporting.Job{Exists: true, Ended: true}, ""
 		default:
-			agent = state.Job{Exists: true, Message: jobs.WhyFailed(end)}
+			agent = reporting.Job{Exists: true, Message: jobs.WhyFailed(end)}
 		}
 	}
 	return agent, ""

@@ -10,9 +10,9 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	restorectrl "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore"
 	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/readertest"
 )
 
@@ -44,17 +44,17 @@ func TestConfirmAgent_RunsInMemberPod(t *testing.T) {
 	}}
 	for name, c := range map[string]struct {
 		objects []client.Object
-		want    state.Job
+		want    reporting.Job
 		next    string
 	}{
-		"first attempt":             {[]client.Object{pod()}, state.Job{}, container(0)},
-		"running":                   {[]client.Object{pod(-1)}, state.Job{Exists: true, Running: true}, ""},
-		"failed once":               {[]client.Object{pod(1)}, state.Job{}, container(1)},
-		"succeeded on retry":        {[]client.Object{pod(1, 0)}, state.Job{Exists: true, Ended: true}, ""},
-		"out of attempts":           {[]client.Object{pod(1, 1, 1)}, state.Job{Exists: true, Message: "input/output error"}, ""},
-		"member restarts":           {nil, state.Job{Exists: true, Message: "pod demo-0-0 is not running"}, ""},
-		"removed member gets a Job": {[]client.Object{removed}, state.Job{}, ""},
-		"Job of an earlier release": {[]client.Object{pod(), readertest.OwnJob("undo-confirm-0", "EtcdRestore", "r1")}, state.Job{Exists: true, Outdated: true}, ""},
+		"first attempt":             {[]client.Object{pod()}, reporting.Job{}, container(0)},
+		"running":                   {[]client.Object{pod(-1)}, reporting.Job{Exists: true, Running: true}, ""},
+		"failed once":               {[]client.Object{pod(1)}, reporting.Job{}, container(1)},
+		"succeeded on retry":        {[]client.Object{pod(1, 0)}, reporting.Job{Exists: true, Ended: true}, ""},
+		"out of attempts":           {[]client.Object{pod(1, 1, 1)}, reporting.Job{Exists: true, Message: "input/output error"}, ""},
+		"member restarts":           {nil, reporting.Job{Exists: true, Message: "pod demo-0-0 is not running"}, ""},
+		"removed member gets a Job": {[]client.Object{removed}, reporting.Job{}, ""},
+		"Job of an earlier release": {[]client.Object{pod(), readertest.OwnJob("undo-confirm-0", "EtcdRestore", "r1")}, reporting.Job{Exists: true, Outdated: true}, ""},
 	} {
 		o := readertest.BackedUp().Add(c.objects...).Restore(t, restore)
 		got := o.Agents[restoreplan.AgentKey{Kind: restoreplan.Confirm}]

@@ -23,9 +23,9 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	restorectrl "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore"
 	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/executortest"
 )
@@ -388,5 +388,5 @@ func TestFailedStepsOfRestores(t *testing.T) {
 
 // setJob adds the Job of an agent to an observation.
 func setJob(o restorectrl.Observed, key restoreplan.AgentKey, uid types.UID) {
-	o.Agents[key] = state.Job{Namespace: o.Target.Namespace, Name: restoreplan.JobName(o.Target.Name, key), UID: uid}
+	o.Agents[key] = reporting.Job{Namespace: o.Target.Namespace, Name: restoreplan.JobName(o.Target.Name, key), UID: uid}
 }

@@ -18,6 +18,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/operation"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
@@ -66,7 +67,7 @@ func (r *Reader) Observe(ctx context.Context, restore *v1alpha1.EtcdRestore) (Ob
 		Name: restore.Name, Generation: restore.Generation, Deleting: !restore.DeletionTimestamp.IsZero(),
 		HasFinalizer: controllerutil.ContainsFinalizer(restore, naming.Finalizer),
 		Completion:   restoreplan.Completion(restore.Spec.Completion), SafetyWanted: restore.Spec.SafetyBackup != v1alpha1.SafetySkip,
-		Claims: map[string]restoreplan.Claim{}, Agents: map[restoreplan.AgentKey]state.Job{}, Recorded: Recorded(restore),
+		Claims: map[string]restoreplan.Claim{}, Agents: map[restoreplan.AgentKey]reporting.Job{}, Recorded: Recorded(restore),
 	}
 	// Of the cluster its name is enough to know members by those of their pods.
 	of := resources.Cluster{EtcdCluster: &v1alpha1.EtcdCluster{ObjectMeta: metav1.ObjectMeta{Name: restore.Spec.ClusterRef.Name}}}
@@ -153,8 +154,8 @@ func lostQuorumAfterConfirmation(c resources.Cluster) bool {
 }
 
 // blockedBy is another EtcdRestore into the same cluster that comes first: one that works on it, or that was made before.
-func (r *Reader) blockedBy(ctx context.Context, restore *v1alpha1.EtcdRestore) (state.Problem, error) {
-	first := func(others []v1alpha1.EtcdRestore, err error) (state.Problem, error) {
+func (r *Reader) blockedBy(ctx context.Context, restore *v1alpha1.EtcdRestore) (reporting.Problem, error) {
+	first := func(others []v1alpha1.EtcdRestore, err error) (reporting.Problem, error) {
 		var found *v1alpha1.EtcdRestore
 		for i := range others {
 			other := &others[i]
@@ -165,9 +166,9 @@ func (r *Reader) blockedBy(ctx context.Context, restore *v1alpha1.EtcdRestore) (
 			}
 		}
 		if found == nil {
-			return state.Problem{}, err
+			return reporting.Problem{}, err
 		}
-		return state.Problem{Reason: v1alpha1.ReasonWaiting, Message: NotOver(found)}, nil
+		return reporting.Problem{Reason: v1alpha1.ReasonWaiting, Message: NotOver(found)}, nil
 	}
 	// The cache is enough to keep waiting. Only the restore that is next in line queries the API server.
 	cluster := restore.Spec.ClusterRef.Name

@@ -21,6 +21,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore"
 	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
@@ -78,7 +79,7 @@ func TestARestoreIsObserved(t *testing.T) {
 			Message: "all is well", NewName: "demo-1", Revision: 70,
 		},
 		Places: map[string]restoreplan.Place{},
-		Safety: restoreplan.Safety{Name: "undo-safety"}, Claims: map[string]restoreplan.Claim{}, Agents: map[restoreplan.AgentKey]state.Job{},
+		Safety: restoreplan.Safety{Name: "undo-safety"}, Claims: map[string]restoreplan.Claim{}, Agents: map[restoreplan.AgentKey]reporting.Job{},
 	}
 	if diff := cmp.Diff(want, o.Observation); diff != "" {
 		t.Error(diff)
@@ -100,7 +101,7 @@ func TestARestoreOfAClusterThatMirrors(t *testing.T) {
 
 // Before a restore replaces the data of a cluster, a member is asked for a safety backup, even if its database is full.
 func TestWhoGivesTheSafetyBackup(t *testing.T) {
-	for reason, gives := range map[state.Reason]bool{v1alpha1.ReasonAlarmRaised: true, v1alpha1.ReasonMemberUnhealthy: false, v1alpha1.ReasonDataDiffers: false} {
+	for reason, gives := range map[reporting.Reason]bool{v1alpha1.ReasonAlarmRaised: true, v1alpha1.ReasonMemberUnhealthy: false, v1alpha1.ReasonDataDiffers: false} {
 		s := readertest.BackedUp().Add(readertest.AGoodBackup())
 		s.Cluster.Status.Members[0].Healthy, s.Cluster.Status.Members[0].Reason = false, reason
 		if c := s.Restore(t, readertest.ARestore()).Cluster; c.Serves != gives {

@@ -15,8 +15,8 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -30,7 +30,7 @@ func (r *Reader) backupToRestore(ctx context.Context, built *Target, observed *O
 	if exists, err := kube.Read(ctx, r.Live, client.ObjectKey{Namespace: built.Namespace, Name: name}, backup); err != nil {
 		return err
 	} else if !exists {
-		observed.Backup = state.Problem{Reason: v1alpha1.ReasonWaiting, Message: fmt.Sprintf("EtcdBackup %s in spec.backupRef does not exist: create it, or delete this object", name)}
+		observed.Backup = reporting.Problem{Reason: v1alpha1.ReasonWaiting, Message: fmt.Sprintf("EtcdBackup %s in spec.backupRef does not exist: create it, or delete this object", name)}
 		return nil
 	}
 	built.Backup = catalog.Backup{EtcdBackup: backup, Agents: r.Agents}
@@ -54,20 +54,20 @@ func (r *Reader) checkBackup(ctx context.Context, built *Target, observed *Obser
 	name, recorded := backup.Name, catalog.Conditions(backup)
 	complete, verified := recorded.Complete, recorded.Verified
 	refuse := func(format string, values ...any) {
-		observed.Refused = state.Problem{Reason: v1alpha1.ReasonRefused, Message: fmt.Sprintf("EtcdBackup %s ", name) + fmt.Sprintf(format, values...)}
+		observed.Refused = reporting.Problem{Reason: v1alpha1.ReasonRefused, Message: fmt.Sprintf("EtcdBackup %s ", name) + fmt.Sprintf(format, values...)}
 	}
 	switch {
 	case !backup.DeletionTimestamp.IsZero():
 		refuse("is being deleted: choose another one")
 	case backup.Status.Phase == v1alpha1.BackupPhaseFailed:
 		refuse("has failed: choose another one (%s)", complete.Message)
-	case verified.Status == state.False && verified.Reason != v1alpha1.ReasonDataMissing: // Missing data may be back, and an archive does not need it. The agents find out.
+	case verified.Status == reporting.False && verified.Reason != v1alpha1.ReasonDataMissing: // Missing data may be back, and an archive does not need it. The agents find out.
 		refuse("failed verification: choose another one (%s)", verified.Message)
 		if !built.ReadsArchive() { // Else the archive may have another base.
 			observed.BackupDiffers = observed.Refused.Message
 		}
-	case complete.Status != state.True:
-		observed.Backup = state.Problem{Reason: v1alpha1.ReasonWaiting, Message: fmt.Sprintf("EtcdBackup %s is not complete: %s", name, complete.Message)}
+	case complete.Status != reporting.True:
+		observed.Backup = reporting.Problem{Reason: v1alpha1.ReasonWaiting, Message: fmt.Sprintf("EtcdBackup %s is not complete: %s", name, complete.Message)}
 	case backup.Status.Encryption != nil && len(built.Backup.Identities(built.Cluster)) == 0:
 		refuse("is encrypted: set its spec.encryption.identitySecret to a Secret with the private key, and create another EtcdRestore")
 	case built.Cluster.EtcdCluster != nil && !built.ReadsArchive() && !startsWithData(built.Version(), backup.Status.Version):
@@ -86,7 +86,7 @@ func (r *Reader) ownArchive(ctx context.Context, built *Target, observed *Observ
 		return nil
 	}
 	if c.Spec.Backup == nil {
-		observed.Backup = state.Problem{Reason: v1alpha1.ReasonWaiting, Message: fmt.Sprintf(
+		observed.Backup = reporting.Problem{Reason: v1alpha1.ReasonWaiting, Message: fmt.Sprintf(
 			"EtcdCluster %s has no spec.backup, so its archive cannot be located: set spec.backup.store, or create an EtcdRestore with spec.backupRef", c.Name)}
 		return nil
 	}
@@ -190,7 +190,7 @@ func (r *Reader) readSafety(ctx context.Context, built Target, name string, s *r
 	}
 	complete := catalog.Conditions(backup).Complete
 	s.Exists, s.Foreign, s.Message = true, backup.Annotations[naming.AnnotationSafetyFor] != string(built.UID), complete.Message
-	s.Complete, s.Failed = complete.Status == state.True, backup.Status.Phase == v1alpha1.BackupPhaseFailed
+	s.Complete, s.Failed = complete.Status == reporting.True, backup.Status.Phase == v1alpha1.BackupPhaseFailed
 	s.Waits = backup.Status.Phase == v1alpha1.BackupPhasePending && complete.Reason != v1alpha1.ReasonAgentRuns
 	return nil
 }

@@ -6,8 +6,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	restorectrl "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
 // TestTheVerdictOfAnEarlierOperator: operators without status.verdict have put the verdict into the message only. An operator that goes on with
@@ -15,7 +15,7 @@ import (
 func TestTheVerdictOfAnEarlierOperator(t *testing.T) {
 	for name, c := range map[string]struct {
 		phase           v1alpha1.RestorePhase
-		reason          state.Reason
+		reason          reporting.Reason
 		message, stored string
 		want            string
 	}{

@@ -17,6 +17,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/inventory"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
@@ -112,7 +113,7 @@ func (r *Reader) clusterToRestore(ctx context.Context, c resources.Cluster) (res
 	}
 	if available := meta.FindStatusCondition(status.Conditions, v1alpha1.ConditionAvailable); available != nil {
 		if seen.QuorumLost = available.Reason == v1alpha1.ReasonQuorumLost; available.Reason != v1alpha1.ReasonRestoring {
-			seen.Message = state.Brief(available.Message)
+			seen.Message = reporting.Brief(available.Message)
 		}
 		if available.Status == metav1.ConditionFalse {
 			seen.LostSince = available.LastTransitionTime.Time

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 // ActiveRestore is the EtcdRestore that a cluster waits for, as it describes itself.
@@ -16,16 +17,16 @@ type ActiveRestore struct {
 }
 
 // Problem is what a person has to do about it; none if it gets on.
-func (r ActiveRestore) Problem() Problem {
+func (r ActiveRestore) Problem() reporting.Problem {
 	switch {
 	case r.Failed:
-		return Problem{v1alpha1.ReasonRestoreFailed, fmt.Sprintf(
+		return reporting.Problem{Reason: v1alpha1.ReasonRestoreFailed, Message: fmt.Sprintf(
 			"the cluster has no data because EtcdRestore %s failed: %s. Correct spec.bootstrap, or fix the cause and delete the EtcdRestore to retry",
 			r.Name, r.Message)}
 	case r.Blocked:
-		return Problem{v1alpha1.ReasonRestoreBlocked, fmt.Sprintf("EtcdRestore %s is blocked while all members are stopped: %s", r.Name, r.Message)}
+		return reporting.Problem{Reason: v1alpha1.ReasonRestoreBlocked, Message: fmt.Sprintf("EtcdRestore %s is blocked while all members are stopped: %s", r.Name, r.Message)}
 	}
-	return Problem{}
+	return reporting.Problem{}
 }
 
 // longestRestore is for how long a restore may keep a cluster from serving before people are called.
@@ -39,6 +40,6 @@ func (r Report) IsPlanned(at time.Time) bool {
 	progress, _ := r.Condition(v1alpha1.ConditionProgressing)
 	outage := slices.ContainsFunc(r.Incidents, func(i v1alpha1.Incident) bool { return Lasts(i) && IsOutage(i) })
 	restores := r.Phase == v1alpha1.PhaseRestoring && at.Sub(available.LastTransitionTime.Time).Abs() < longestRestore
-	return (restores || available.Reason == v1alpha1.ReasonMigrating || progress.Reason == v1alpha1.ReasonWakingUp && available.Status == False) &&
-		!outage && degraded.Status != True
+	return (restores || available.Reason == v1alpha1.ReasonMigrating || progress.Reason == v1alpha1.ReasonWakingUp && available.Status == reporting.False) &&
+		!outage && degraded.Status != reporting.True
 }

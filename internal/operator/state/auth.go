@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 // The users that the operator has for itself, and the role that permits everything. Where members talk TLS the operator's
@@ -39,7 +40,7 @@ type Auth struct {
 	// GeneratedRoot is the Secret with the root password if the operator has generated that password, and otherwise empty.
 	GeneratedRoot string
 	// Problem is what cannot be done as asked.
-	Problem Problem
+	Problem reporting.Problem
 	// TrailingNewlines names the users whose password ends in a newline, with their Secrets.
 	TrailingNewlines []string
 	// Tokens is independent of Wanted, so that enabling or disabling authentication restarts no member.
@@ -55,7 +56,7 @@ type Tokens struct {
 	Lost bool
 	// SecretDue is the name of the key's Secret if it must be written, and Problem is why it cannot be.
 	SecretDue string
-	Problem   Problem
+	Problem   reporting.Problem
 }
 
 // AuthStore is what etcd says of its users and roles.

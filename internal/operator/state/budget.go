@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/sizing"
 )
 
@@ -23,15 +24,15 @@ func BudgetOf(m *MemberView) (sizing.Budget, bool) {
 
 // SizeAdvice tells the user which volume size a database needs.
 func SizeAdvice(budget sizing.Budget, database int64) string {
-	return fmt.Sprintf("increase spec.storage.size to at least %s", InBytes(budget.SizeFor(database)))
+	return fmt.Sprintf("increase spec.storage.size to at least %s", reporting.InBytes(budget.SizeFor(database)))
 }
 
 // VolumeTooSmall reports a size that cannot work.
-func VolumeTooSmall(budget sizing.Budget) Problem {
+func VolumeTooSmall(budget sizing.Budget) reporting.Problem {
 	if budget.Data == 0 || !budget.TooSmall() {
-		return Problem{}
+		return reporting.Problem{}
 	}
-	return Problem{Reason: v1alpha1.ReasonVolumeTooSmall, Message: fmt.Sprintf(
+	return reporting.Problem{Reason: v1alpha1.ReasonVolumeTooSmall, Message: fmt.Sprintf(
 		"A volume of %d MiB is too small: the WAL alone takes up to %d MiB, and etcd crashes on a full volume; %s", budget.Data>>20, budget.Log>>20, SizeAdvice(budget, 0))}
 }
 

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 // DiskState compares the disk of a member with those of the others.
@@ -49,7 +50,7 @@ func (v *View) joinDisks() {
 	}
 	for _, before := range v.Cluster.Recorded.Members {
 		m := v.ByName[before.Name]
-		if m == nil || before.Reason != v1alpha1.ReasonDiskStalled || !m.Pod.Exists || m.Pod.Created.After(TimeOf(before.HealthySince)) {
+		if m == nil || before.Reason != v1alpha1.ReasonDiskStalled || !m.Pod.Exists || m.Pod.Created.After(reporting.TimeOf(before.HealthySince)) {
 			continue
 		}
 		if lag, _ := v.Etcd.lag(m.Status); !m.Status.Answered || lag > 0 && !m.Disk.Progresses {
@@ -59,18 +60,18 @@ func (v *View) joinDisks() {
 }
 
 // stallProblem replaces a problem that a stalled disk explains.
-func (v *View) stallProblem(m *MemberView, other Problem) Problem {
+func (v *View) stallProblem(m *MemberView, other reporting.Problem) reporting.Problem {
 	if m.Disk.State != DiskStalled || !other.IsZero() && !IsStartupReason(other.Reason) {
 		return other
 	}
 	if before, _ := v.Cluster.Recorded.Member(m.Name); before.Reason == v1alpha1.ReasonDiskStalled {
-		return Problem{before.Reason, before.Message}
+		return reporting.Problem{Reason: before.Reason, Message: before.Message}
 	}
 	message := fmt.Sprintf("the disk of member %s is stalled: it has completed no write for more than %s", m.Name, m.Disk.Latency)
 	if m.Disk.Usual > 0 {
 		message += fmt.Sprintf(", while the others take %s", m.Disk.Usual)
 	}
-	return Problem{v1alpha1.ReasonDiskStalled, message + "; check its volume and its node"}
+	return reporting.Problem{Reason: v1alpha1.ReasonDiskStalled, Message: message + "; check its volume and its node"}
 }
 
 // Stalled reports whether a stalled disk is why the member is unhealthy.

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 // assessHealth works out whether a member is healthy, and if not, why.
@@ -53,7 +54,7 @@ const StartGracePeriod = 5 * time.Minute
 // overdue is whether a member has been reported as unhealthy for longer than a first start takes.
 func (v *View) overdue(name string) bool {
 	before, known := v.Cluster.Recorded.Member(name)
-	return known && !before.Healthy && v.Now.Sub(TimeOf(before.HealthySince)) > StartGracePeriod
+	return known && !before.Healthy && v.Now.Sub(reporting.TimeOf(before.HealthySince)) > StartGracePeriod
 }
 
 // wakes is whether the cluster was stopped until now: it slept, or a restore had it stopped.
@@ -116,7 +117,7 @@ func (v *View) UnhealthyFor(m *MemberView) time.Duration {
 	if !known || before.Healthy || v.Returns() {
 		return 0
 	}
-	since := TimeOf(before.HealthySince)
+	since := reporting.TimeOf(before.HealthySince)
 	if watched := v.WatchedSince; !watched.IsZero() && (since.Before(watched) || since.After(v.Now)) {
 		since = watched
 	}
@@ -131,7 +132,7 @@ func (v *View) AllUpToDate() bool {
 }
 
 // IsStartupReason is whether every member has this problem for a moment when it starts.
-func IsStartupReason(reason Reason) bool {
+func IsStartupReason(reason reporting.Reason) bool {
 	return reason == v1alpha1.ReasonMemberDown || reason == v1alpha1.ReasonNotAnswering || reason == v1alpha1.ReasonMemberUnhealthy || reason == v1alpha1.ReasonVolumePending
 }
 

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 const (
@@ -28,15 +29,15 @@ func Lasts(i v1alpha1.Incident) bool { return i.EndedAt.IsZero() }
 // IsRecent reports whether an incident lasts, or would continue if its failure returned. Otherwise a member that keeps
 // crashing would fill the status.
 func IsRecent(i v1alpha1.Incident, at time.Time) bool {
-	return Lasts(i) || at.Sub(TimeOf(i.EndedAt)) < ReturnsWithin
+	return Lasts(i) || at.Sub(reporting.TimeOf(i.EndedAt)) < ReturnsWithin
 }
 
 // LastStart returns when an incident last started or returned.
 func LastStart(i v1alpha1.Incident) time.Time {
 	if i.ReturnedAt.IsZero() {
-		return TimeOf(i.StartedAt)
+		return reporting.TimeOf(i.StartedAt)
 	}
-	return TimeOf(i.ReturnedAt)
+	return reporting.TimeOf(i.ReturnedAt)
 }
 
 // Repeats reports whether an incident keeps returning. It does not if each of several members has restarted once. Restarts while there is no quorum do not count

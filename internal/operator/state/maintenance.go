@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/sizing"
 )
 
@@ -23,7 +24,7 @@ type Maintenance struct {
 	// HasWindow is whether that is done in a window only, and WindowOpen whether it may begin now.
 	HasWindow, WindowOpen bool
 	// WindowProblem is why nobody knows when the window opens.
-	WindowProblem Problem
+	WindowProblem reporting.Problem
 	// Request is the value of the annotation by which people ask for a defragmentation.
 	Request string
 	// Quota is etcd's quota of the members that start next, in bytes.

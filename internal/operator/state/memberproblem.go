@@ -6,14 +6,15 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 // memberProblem says why a member is not healthy, or nothing if it is.
-func (v *View) memberProblem(m *MemberView) Problem {
+func (v *View) memberProblem(m *MemberView) reporting.Problem {
 	s := m.Status
 	if m.Pod.Proxy != "" && s.LeaderID == "" && len(v.ClusterMembers) > 1 && !m.Pod.Ready && !m.Node.Gone && v.UnhealthyFor(m) >= proxyGracePeriod &&
 		(m.Pod.Running || m.Pod.Problem.Reason == v1alpha1.ReasonCrashLooping && !v.HasRun(m)) {
-		return Problem{v1alpha1.ReasonContainerConfigError, m.Pod.Proxy}
+		return reporting.Problem{Reason: v1alpha1.ReasonContainerConfigError, Message: m.Pod.Proxy}
 	}
 	return v.statusProblem(m)
 }
@@ -22,32 +23,32 @@ func (v *View) memberProblem(m *MemberView) Problem {
 const proxyGracePeriod = 30 * time.Second
 
 // statusProblem returns the problem that follows from a member's response, or from the lack of one.
-func (v *View) statusProblem(m *MemberView) Problem {
+func (v *View) statusProblem(m *MemberView) reporting.Problem {
 	s := m.Status
 	if !s.Answered {
 		return v.absenceProblem(m)
 	}
 	switch {
 	case v.ClusterID != "" && s.ClusterID != v.ClusterID:
-		return Problem{v1alpha1.ReasonClusterIDMismatch, fmt.Sprintf("member %s belongs to etcd cluster %s instead of %s: its volume contains another cluster's data, which clients may read", m.Name, s.ClusterID, v.ClusterID)}
+		return reporting.Problem{Reason: v1alpha1.ReasonClusterIDMismatch, Message: fmt.Sprintf("member %s belongs to etcd cluster %s instead of %s: its volume contains another cluster's data, which clients may read", m.Name, s.ClusterID, v.ClusterID)}
 	case s.LeaderID == "":
-		return Problem{v1alpha1.ReasonMemberUnhealthy, fmt.Sprintf("member %s has no leader", m.Name)}
+		return reporting.Problem{Reason: v1alpha1.ReasonMemberUnhealthy, Message: fmt.Sprintf("member %s has no leader", m.Name)}
 	case len(s.Errors) > 0:
-		return Problem{v1alpha1.ReasonMemberUnhealthy, fmt.Sprintf("member %s reports: %s", m.Name, strings.Join(s.Errors, "; "))}
+		return reporting.Problem{Reason: v1alpha1.ReasonMemberUnhealthy, Message: fmt.Sprintf("member %s reports: %s", m.Name, strings.Join(s.Errors, "; "))}
 	case v.Etcd.List.Known && (m.Listed == nil || m.WrongMember):
-		return Problem{v1alpha1.ReasonForeignMember, fmt.Sprintf("member %s runs with ID %s, which differs from its ID in the member list", m.Name, s.ID)}
+		return reporting.Problem{Reason: v1alpha1.ReasonForeignMember, Message: fmt.Sprintf("member %s runs with ID %s, which differs from its ID in the member list", m.Name, s.ID)}
 	case v.Outvoted(m):
-		return Problem{v1alpha1.ReasonDataDiffers, fmt.Sprintf("the data of member %s is inconsistent: %s", m.Name, v.Data.Who)}
+		return reporting.Problem{Reason: v1alpha1.ReasonDataDiffers, Message: fmt.Sprintf("the data of member %s is inconsistent: %s", m.Name, v.Data.Who)}
 	case len(s.Alarms) > 0:
-		return Problem{v1alpha1.ReasonAlarmRaised, alarmMessage(m.Name, s.Alarms)}
+		return reporting.Problem{Reason: v1alpha1.ReasonAlarmRaised, Message: alarmMessage(m.Name, s.Alarms)}
 	}
-	return Problem{}
+	return reporting.Problem{}
 }
 
 // absenceProblem says why a member does not answer, by the first thing that is missing on the way to a running process.
-func (v *View) absenceProblem(m *MemberView) Problem {
+func (v *View) absenceProblem(m *MemberView) reporting.Problem {
 	if v.LeftBehind(m) {
-		return Problem{v1alpha1.ReasonVolumeLost, fmt.Sprintf("a restore excluded member %s, so it cannot start on its volume again", m.Name)}
+		return reporting.Problem{Reason: v1alpha1.ReasonVolumeLost, Message: fmt.Sprintf("a restore excluded member %s, so it cannot start on its volume again", m.Name)}
 	}
 	for _, volume := range m.Volumes {
 		if !volume.Problem.IsZero() && (!volume.Bound || volume.Problem.Reason == v1alpha1.ReasonVolumeLost) {
@@ -58,33 +59,33 @@ func (v *View) absenceProblem(m *MemberView) Problem {
 	case m.Node.Gone:
 		return v.nodeProblem(m)
 	case m.Workload.State == Foreign:
-		return NameTaken("StatefulSet", m.Name, "")
+		return reporting.NameTaken("StatefulSet", m.Name, "")
 	case !m.Workload.Exists():
-		return Problem{v1alpha1.ReasonMemberDown, fmt.Sprintf("member %s has no StatefulSet", m.Name)}
+		return reporting.Problem{Reason: v1alpha1.ReasonMemberDown, Message: fmt.Sprintf("member %s has no StatefulSet", m.Name)}
 	case !m.Pod.Exists && !m.Workload.Problem.IsZero():
 		return m.Workload.Problem
 	case !m.Pod.Exists:
-		return Problem{v1alpha1.ReasonMemberDown, fmt.Sprintf("member %s has no pod yet", m.Name)}
+		return reporting.Problem{Reason: v1alpha1.ReasonMemberDown, Message: fmt.Sprintf("member %s has no pod yet", m.Name)}
 	case m.Pod.Deleting:
-		return Problem{v1alpha1.ReasonMemberDown, fmt.Sprintf("the pod of member %s is terminating", m.Name)}
+		return reporting.Problem{Reason: v1alpha1.ReasonMemberDown, Message: fmt.Sprintf("the pod of member %s is terminating", m.Name)}
 	case !m.Pod.Problem.IsZero():
 		return v.podProblem(m)
 	case !m.Pod.Running:
-		return Problem{v1alpha1.ReasonMemberDown, fmt.Sprintf("the pod of member %s is starting", m.Name)}
+		return reporting.Problem{Reason: v1alpha1.ReasonMemberDown, Message: fmt.Sprintf("the pod of member %s is starting", m.Name)}
 	case m.Status.Refused:
-		return Problem{v1alpha1.ReasonLoginRefused, LoginRefusedMessage(m)}
+		return reporting.Problem{Reason: v1alpha1.ReasonLoginRefused, Message: LoginRefusedMessage(m)}
 	case m.Status.Error != "":
 		message := fmt.Sprintf("member %s is unreachable: %s", m.Name, m.Status.Error)
 		if v.TakesPart(m) || v.leaderHears(m) {
 			message += ", but it is still connected to the leader"
 		}
-		return Problem{v1alpha1.ReasonNotAnswering, message}
+		return reporting.Problem{Reason: v1alpha1.ReasonNotAnswering, Message: message}
 	}
-	return Problem{v1alpha1.ReasonNotAnswering, fmt.Sprintf("member %s is not responding yet", m.Name)}
+	return reporting.Problem{Reason: v1alpha1.ReasonNotAnswering, Message: fmt.Sprintf("member %s is not responding yet", m.Name)}
 }
 
-func (v *View) nodeProblem(m *MemberView) Problem {
-	p := Problem{v1alpha1.ReasonNodeGone, fmt.Sprintf("node %s of member %s is deleted or not ready", m.Node.Name, m.Name)}
+func (v *View) nodeProblem(m *MemberView) reporting.Problem {
+	p := reporting.Problem{Reason: v1alpha1.ReasonNodeGone, Message: fmt.Sprintf("node %s of member %s is deleted or not ready", m.Node.Name, m.Name)}
 	if v.Cluster.Spec.UnhealthyAfter > 0 && v.Etcd.List.Known { // Without a quorum none is replaced.
 		p.Message += fmt.Sprintf("; unless the node recovers, the member will be replaced at %s", v.DueWithoutNode(m).UTC().Format(time.RFC3339))
 	}
@@ -93,7 +94,7 @@ func (v *View) nodeProblem(m *MemberView) Problem {
 
 // podProblem says why the pod of a member does not run. The reader has found the reason, such as a full disk. But if nothing is
 // recorded on the claim of a sealed member, or etcd itself finds nothing on the volume, that is another volume, and the member's data is lost.
-func (v *View) podProblem(m *MemberView) Problem {
+func (v *View) podProblem(m *MemberView) reporting.Problem {
 	// A member in memory has no claim that could say anything, and its data outlives the process.
 	unsaid := m.Pod.Problem.Reason == v1alpha1.ReasonCrashLooping && !m.Marked() && len(m.Volumes) > 0
 	empty := m.Pod.Problem.Reason == v1alpha1.ReasonVolumeEmpty || unsaid
@@ -102,7 +103,7 @@ func (v *View) podProblem(m *MemberView) Problem {
 		if unsaid {
 			message += " (" + m.Pod.Problem.Message + ")"
 		}
-		return Problem{v1alpha1.ReasonVolumeLost, message}
+		return reporting.Problem{Reason: v1alpha1.ReasonVolumeLost, Message: message}
 	}
 	problem := m.Pod.Problem
 	if problem.Reason == v1alpha1.ReasonVolumeAttachFailed {

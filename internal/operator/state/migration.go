@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 // MigrationStage is spec.migration.stage. It is empty without a migration.
@@ -134,7 +135,7 @@ type Alias struct {
 }
 
 // MigrationStep is the reason of the recorded condition Migrated.
-func (o Observation) MigrationStep() Reason {
+func (o Observation) MigrationStep() reporting.Reason {
 	c, _ := o.Cluster.Recorded.Condition(v1alpha1.ConditionMigrated)
 	return c.Reason
 }
@@ -190,7 +191,7 @@ func (v *View) findSource() {
 	}
 }
 
-func (v *View) sourceProblem(m *MemberView) Problem {
+func (v *View) sourceProblem(m *MemberView) reporting.Problem {
 	var fault string
 	switch s := m.Status; {
 	case !s.Answered:
@@ -205,9 +206,9 @@ func (v *View) sourceProblem(m *MemberView) Problem {
 	case len(s.Alarms) > 0:
 		fault = "has raised the alarm " + strings.Join(s.Alarms, ", ")
 	default:
-		return Problem{}
+		return reporting.Problem{}
 	}
-	return Problem{v1alpha1.ReasonSourceUnhealthy, fmt.Sprintf("member %s of the source %s", m.Name, fault)}
+	return reporting.Problem{Reason: v1alpha1.ReasonSourceUnhealthy, Message: fmt.Sprintf("member %s of the source %s", m.Name, fault)}
 }
 
 // errorOf returns the error of the endpoint that belongs to an unreachable source member, or "" if that endpoint cannot be identified.

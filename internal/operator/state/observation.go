@@ -1,11 +1,11 @@
 package state
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 // Observation is all that a decision is made from.
@@ -66,7 +66,7 @@ type Observation struct {
 // Failure is how an action failed.
 type Failure struct {
 	Step    string
-	Problem Problem
+	Problem reporting.Problem
 	// PostponedSince is since when the step has been put off: etcd, or the API server, refuses it for now, or it does not fit what is there. It is zero if the step
 	// failed.
 	PostponedSince time.Time
@@ -111,7 +111,7 @@ type Cluster struct {
 	// if these were its first and are not what they ought to be.
 	Restored string
 	// StoreCheck is the progress or the result of the store check, while that has to decide the initial data.
-	StoreCheck Problem
+	StoreCheck reporting.Problem
 	// ActiveRestore is the EtcdRestore that it waits for, if it does.
 	ActiveRestore ActiveRestore
 	// FrozenFor is the EtcdRestore that has had etcd refuse writes by the alarm CORRUPT for no member, so that all members stop with the same keys. It is empty if
@@ -130,7 +130,7 @@ type Spec struct {
 	// PinnedFor is the EtcdRestore that may still roll the cluster back, for which the earlier data of the members is kept. Until it is over,
 	// some fields of the spec stay as it has found them; DeferredChanges says which changes wait for that.
 	PinnedFor       string
-	DeferredChanges Problem
+	DeferredChanges reporting.Problem
 	// Bootstrap is the EtcdBackup whose data the cluster begins with.
 	Bootstrap string
 	// Version is the etcd version to run next, MAJOR.MINOR.PATCH: that of the spec, or one on the way to it, see
@@ -153,7 +153,7 @@ type Spec struct {
 	// Replace names the members that the user asked to have replaced, whatever their state.
 	Replace []string
 	// DrainProblem is why members cannot be replaced when their nodes are drained.
-	DrainProblem Problem
+	DrainProblem reporting.Problem
 	// Limits are those of which the report warns.
 	Limits Limits
 	// WrongData names the members whose data is wrong by the word of a person.
@@ -290,7 +290,7 @@ type Workload struct {
 	// HasAdditions reports whether other clients have added fields to it.
 	HasAdditions bool
 	// Problem is why its pod could not be made.
-	Problem Problem
+	Problem reporting.Problem
 }
 
 // Exists is whether the StatefulSet is there and ours.
@@ -344,7 +344,7 @@ type Pod struct {
 	// MemorySize is the size of its data volume in bytes if that is in memory, and 0 otherwise.
 	MemorySize int64
 	// Problem is why it does not run.
-	Problem Problem
+	Problem reporting.Problem
 	// ProblemSince is when the operator first saw it with a problem for this reason since it was last ready; zero if that is not known.
 	ProblemSince time.Time
 }
@@ -408,23 +408,13 @@ type Volume struct {
 	// WantRetained is whether it should.
 	WantRetained bool
 	// Problem is why it has no volume.
-	Problem Problem
+	Problem reporting.Problem
 }
 
 // WillBeDeleted is whether the volume is on its way out: deleted by someone, or with the earlier cluster that it was made for.
 func (v Volume) WillBeDeleted(clusterUID string) bool {
 	return v.Deleting || !v.Retained && v.OwnerUID != clusterUID
 }
-
-// Problem is something that is wrong with an object, and would not be mended by waiting alone. The plan of a round also has one for what is
-// being done, such as RollingOut: conditions show both in the same way.
-type Problem struct {
-	Reason  Reason
-	Message string
-}
-
-// IsZero is whether there is no problem.
-func (p Problem) IsZero() bool { return p.Reason == "" }
 
 // Etcd is what etcd itself said.
 type Etcd struct {
@@ -534,11 +524,3 @@ const (
 	FromSurvivor QuorumLossPolicy = "FromSurvivor"
 	FromBackup   QuorumLossPolicy = "FromBackup"
 )
-
-// NameTaken reports that an object with a name that the cluster needs exists. otherCluster is the EtcdCluster that it belongs to, if there is one.
-func NameTaken(kind, name, otherCluster string) Problem {
-	if otherCluster != "" {
-		return Problem{v1alpha1.ReasonNameTaken, fmt.Sprintf("%s %s belongs to EtcdCluster %s: choose another name for this cluster", kind, name, otherCluster)}
-	}
-	return Problem{v1alpha1.ReasonNameTaken, fmt.Sprintf("%s %s exists but does not belong to this cluster: delete or rename it, or choose another name for the cluster", kind, name)}
-}

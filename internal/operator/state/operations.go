@@ -6,10 +6,11 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/operation"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 // waitReasons has the reason to report for each operation that [View.Waits] considers.
-var waitReasons = [operation.Count]Reason{
+var waitReasons = [operation.Count]reporting.Reason{
 	operation.Create:       v1alpha1.ReasonCreating,
 	operation.Restore:      v1alpha1.ReasonRestoreInFlight,
 	operation.Migration:    v1alpha1.ReasonMigrating,
@@ -20,14 +21,14 @@ var waitReasons = [operation.Count]Reason{
 // Waits returns why an operation may not take its next step. It is empty if it may. It considers the operations that
 // hold the whole cluster; those that change one member at a time take turns in the order of the rules. An operation that
 // would wait for a closed window also needs a rollout slot.
-func (v *View) Waits(requested operation.Operation) Reason {
+func (v *View) Waits(requested operation.Operation) reporting.Reason {
 	return v.waits(requested, v.Rollout.WindowClosed)
 }
 
 // ResizesWait is the same for a rolling update that restarts nothing, and therefore needs a slot but no window.
-func (v *View) ResizesWait() Reason { return v.waits(operation.RollingUpdate, false) }
+func (v *View) ResizesWait() reporting.Reason { return v.waits(operation.RollingUpdate, false) }
 
-func (v *View) waits(requested operation.Operation, windowClosed bool) Reason {
+func (v *View) waits(requested operation.Operation, windowClosed bool) reporting.Reason {
 	if requested == operation.CARotation && slices.ContainsFunc(v.Planes, v.RotationIsUrgent) {
 		return "" // No wait may outlast the certificates.
 	}

@@ -7,6 +7,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 // Report is the part of the status of an EtcdCluster that the cluster controller writes. Reports share slices and
@@ -17,11 +18,11 @@ type Report v1alpha1.EtcdClusterStatus
 func ReportOf(cluster *v1alpha1.EtcdCluster) Report {
 	r := Report(cluster.Status)
 	r.Backup, r.Archive, r.Secondary, r.Recovery, r.Notifications = nil, nil, nil, nil, nil
-	r.Conditions = append(OnlyConditions(r.Conditions,
+	r.Conditions = append(reporting.OnlyConditions(r.Conditions,
 		v1alpha1.ConditionAvailable, v1alpha1.ConditionProgressing, v1alpha1.ConditionDegraded, v1alpha1.ConditionCertificatesValid,
 		v1alpha1.ConditionAuthReady, v1alpha1.ConditionSpaceAvailable, v1alpha1.ConditionRestoreFits, v1alpha1.ConditionMembersSpread,
 		v1alpha1.ConditionMigrated, v1alpha1.ConditionBackedUpForHibernation, v1alpha1.ConditionVersionRecommended,
-	), ReadinessOf(r.Conditions)...)
+	), reporting.ReadinessOf(r.Conditions)...)
 	return r
 }
 
@@ -33,8 +34,8 @@ const (
 )
 
 // Condition finds a condition of the report.
-func (r Report) Condition(kind string) (Condition, bool) {
-	c := FindCondition(r.Conditions, kind)
+func (r Report) Condition(kind string) (reporting.Condition, bool) {
+	c := reporting.FindCondition(r.Conditions, kind)
 	return c, c.Type != ""
 }
 
@@ -64,8 +65,8 @@ func (r Report) RolloutPhase() v1alpha1.RolloutPhase {
 }
 
 // SetCondition adds a condition.
-func (r *Report) SetCondition(c Condition, old Report, now time.Time) {
-	r.Conditions = append(r.Conditions, Following(c, FindCondition(old.Conditions, c.Type), now))
+func (r *Report) SetCondition(c reporting.Condition, old Report, now time.Time) {
+	r.Conditions = append(r.Conditions, reporting.Following(c, reporting.FindCondition(old.Conditions, c.Type), now))
 }
 
 // Equal reports whether two reports are the same status.

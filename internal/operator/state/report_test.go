@@ -8,6 +8,7 @@ import (
 	"sigs.k8s.io/randfill"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -21,7 +22,7 @@ func TestReportOf_ClassifiesEveryField(t *testing.T) {
 	}
 	cluster := &v1alpha1.EtcdCluster{}
 	randfill.NewWithSeed(1).NilChance(0).Fill(&cluster.Status)
-	cluster.Status.Conditions = []state.Condition{{Type: v1alpha1.ConditionAvailable}}
+	cluster.Status.Conditions = []reporting.Condition{{Type: v1alpha1.ConditionAvailable}}
 	status := reflect.ValueOf(cluster.Status)
 	for field, value := range reflect.ValueOf(state.ReportOf(cluster)).Fields() {
 		switch {
@@ -36,9 +37,9 @@ func TestReportOf_ClassifiesEveryField(t *testing.T) {
 func TestReportOf_KeepsOwnConditionsWithReadinessLast(t *testing.T) {
 	cluster := &v1alpha1.EtcdCluster{}
 	for _, kind := range []string{v1alpha1.ConditionReady, "Audited", v1alpha1.ConditionAvailable, v1alpha1.ConditionBackedUp} {
-		cluster.Status.Conditions = append(cluster.Status.Conditions, state.Condition{Type: kind})
+		cluster.Status.Conditions = append(cluster.Status.Conditions, reporting.Condition{Type: kind})
 	}
-	want := []state.Condition{{Type: v1alpha1.ConditionAvailable}, {Type: v1alpha1.ConditionReady}}
+	want := []reporting.Condition{{Type: v1alpha1.ConditionAvailable}, {Type: v1alpha1.ConditionReady}}
 	if got := state.ReportOf(cluster).Conditions; !slices.Equal(got, want) || len(cluster.Status.Conditions) != 4 {
 		t.Errorf("conditions %v, want %v", got, want)
 	}

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 // RolloutPolicy decides when voluntary changes may restart or replace members. With the zero value, they never wait.
@@ -24,7 +25,7 @@ type RolloutPolicy struct {
 // IsOutOfSpace reports whether a database has reached its quota, or is about to.
 func (v *View) IsOutOfSpace() bool {
 	space, _ := v.Cluster.Recorded.Condition(v1alpha1.ConditionSpaceAvailable)
-	return v.RaisedAlarm() == AlarmNoSpace || space.Status == False
+	return v.RaisedAlarm() == AlarmNoSpace || space.Status == reporting.False
 }
 
 // isBetweenMinors reports whether a change of the minor version has to finish. etcd supports mixed minors only during an upgrade, and no member can

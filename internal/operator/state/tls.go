@@ -2,6 +2,8 @@ package state
 
 import (
 	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 // PlaneName is one of the planes on which etcd talks.
@@ -36,7 +38,7 @@ type Plane struct {
 	// RequestsDue is why cert-manager has to be asked for something else; empty if it has not.
 	RequestsDue string
 	// Source is why the source of the certificates does not give what is asked for. The present certificates stay in use.
-	Source Problem
+	Source reporting.Problem
 	// Trust compares the authorities that members are to trust with those that there are.
 	Trust Trust
 	// HasNext is whether there is an authority that does not sign yet, NextValidFrom is from when on it is valid.
@@ -74,7 +76,7 @@ type Plane struct {
 	// LostSecrets says which Secrets are gone that cannot be made again while members run; empty if none is.
 	LostSecrets string
 	// Problem is why nothing can be done.
-	Problem Problem
+	Problem reporting.Problem
 }
 
 // Trust compares a set of trusted authorities with those that there are: the one that signs, and the next one.

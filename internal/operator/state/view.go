@@ -5,6 +5,8 @@ package state
 import (
 	"slices"
 	"strings"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 // View is an observation with what follows from it, worked out once.
@@ -51,7 +53,7 @@ type MemberView struct {
 	Leads    bool
 	Disk     Disk
 	// Problem says why it is not healthy.
-	Problem Problem
+	Problem reporting.Problem
 	// Starting members have never run yet, and nothing says that they will not.
 	Starting bool
 }

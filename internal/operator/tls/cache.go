@@ -14,6 +14,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/certificates"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
@@ -85,9 +86,9 @@ func (r *Reader) certificates(c resources.Cluster) *certificateReader {
 
 // remember keeps a reader for the next look, if that is soon: if the cluster is being changed, or in trouble, and its certificates are not.
 func (r *Reader) remember(reader *certificateReader, recorded state.Report, planes []certificates.Plane) {
-	soon := slices.ContainsFunc(recorded.Conditions, func(condition state.Condition) bool {
+	soon := slices.ContainsFunc(recorded.Conditions, func(condition reporting.Condition) bool {
 		waits := recorded.Rollout != nil && recorded.Rollout.Phase != v1alpha1.RolloutActive
-		return (condition.Type == v1alpha1.ConditionProgressing && !waits || condition.Type == v1alpha1.ConditionDegraded) && condition.Status == state.True
+		return (condition.Type == v1alpha1.ConditionProgressing && !waits || condition.Type == v1alpha1.ConditionDegraded) && condition.Status == reporting.True
 	})
 	cached := &r.Memory.secrets
 	if !soon || slices.ContainsFunc(planes, func(p certificates.Plane) bool { return !p.IsSettled() }) {

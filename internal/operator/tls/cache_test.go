@@ -14,6 +14,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/certificates"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
@@ -22,22 +23,22 @@ import (
 func TestSecretsAreRemembered(t *testing.T) {
 	changing := certificates.Plane{Plane: state.Plane{Trust: state.TrustExact, HasNext: true}}
 	for name, c := range map[string]struct {
-		condition state.Condition
+		condition reporting.Condition
 		planes    []certificates.Plane
 		after     time.Duration
 		want      bool
 	}{
-		"it is being changed":            {state.Condition{Type: v1alpha1.ConditionProgressing, Status: state.True}, nil, 9 * time.Second, true},
-		"its members do not answer":      {state.Condition{Type: v1alpha1.ConditionDegraded, Status: state.True}, nil, 9 * time.Second, true},
-		"they have not for long":         {state.Condition{Type: v1alpha1.ConditionDegraded, Status: state.True}, nil, 10 * time.Second, false},
-		"its certificates are changed":   {state.Condition{Type: v1alpha1.ConditionDegraded, Status: state.True}, []certificates.Plane{changing}, time.Second, false},
-		"all is well":                    {state.Condition{Type: v1alpha1.ConditionDegraded, Status: state.False}, nil, time.Second, false},
-		"nothing is known of it for now": {state.Condition{}, nil, time.Second, false},
+		"it is being changed":            {reporting.Condition{Type: v1alpha1.ConditionProgressing, Status: reporting.True}, nil, 9 * time.Second, true},
+		"its members do not answer":      {reporting.Condition{Type: v1alpha1.ConditionDegraded, Status: reporting.True}, nil, 9 * time.Second, true},
+		"they have not for long":         {reporting.Condition{Type: v1alpha1.ConditionDegraded, Status: reporting.True}, nil, 10 * time.Second, false},
+		"its certificates are changed":   {reporting.Condition{Type: v1alpha1.ConditionDegraded, Status: reporting.True}, []certificates.Plane{changing}, time.Second, false},
+		"all is well":                    {reporting.Condition{Type: v1alpha1.ConditionDegraded, Status: reporting.False}, nil, time.Second, false},
+		"nothing is known of it for now": {reporting.Condition{}, nil, time.Second, false},
 	} {
 		now := time.Date(2030, 1, 1, 12, 0, 0, 0, time.UTC)
 		o, cluster := &Reader{Reader: &kube.Reader{Now: func() time.Time { return now }}, Memory: &Memory{}}, resources.Cluster{EtcdCluster: &v1alpha1.EtcdCluster{}}
 		reader := o.certificates(cluster)
-		o.remember(reader, state.Report{Conditions: []state.Condition{c.condition}}, c.planes)
+		o.remember(reader, state.Report{Conditions: []reporting.Condition{c.condition}}, c.planes)
 		now = now.Add(c.after)
 		if got := o.certificates(cluster) == reader; got != c.want {
 			t.Errorf("%s: its Secrets are remembered: %v", name, got)

@@ -26,6 +26,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/report"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/lifecycle"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
@@ -47,7 +48,7 @@ func (r *review) refuse(why string) {
 	}
 }
 
-func (r *review) warn(problem state.Problem) {
+func (r *review) warn(problem reporting.Problem) {
 	if !problem.IsZero() && !slices.Contains(r.warnings, problem.Message) {
 		r.warnings = append(r.warnings, problem.Message)
 	}
@@ -84,7 +85,7 @@ func (w Webhook) reviewSpec(ctx context.Context, before, wanted *v1alpha1.EtcdCl
 		r.reviewSchedule(drillplan.Field, b.Drill.Schedule, b.Drill.TimeZone)
 	}
 	if c.TLS().IgnoresClientCertificates() && !c.WantsAuth() {
-		r.warn(state.Problem{Reason: v1alpha1.ReasonOpenToAllClients, Message: authplan.OpenToAll})
+		r.warn(reporting.Problem{Reason: v1alpha1.ReasonOpenToAllClients, Message: authplan.OpenToAll})
 	}
 	r.warn(state.VolumeTooSmall(c.Settings().Budget()))
 	missing, err := (&observe.Reader{Reader: w.Reader}).MissingObjects(ctx, c)
@@ -120,7 +121,7 @@ func (w Webhook) reviewNames(ctx context.Context, c resources.Cluster, r *review
 		case err != nil:
 			r.fail(err)
 		case observe.IsForeign(live, c):
-			r.warn(state.NameTaken(object.GetObjectKind().GroupVersionKind().Kind, object.GetName(), naming.OtherCluster(live, c.Name)))
+			r.warn(reporting.NameTaken(object.GetObjectKind().GroupVersionKind().Kind, object.GetName(), naming.OtherCluster(live, c.Name)))
 		}
 	}
 }
@@ -166,7 +167,7 @@ func (w Webhook) reviewVolumes(ctx context.Context, c resources.Cluster, recorde
 	first, why, count := "", "", 0
 	for _, m := range recorded.Members {
 		for _, volume := range volumes[m.Name] {
-			r.refuse(plan.ShrinkRefused(m.Name, volume, state.ValueOf(m.DBSize), c.Settings().Budget().Volumes).Message)
+			r.refuse(plan.ShrinkRefused(m.Name, volume, reporting.ValueOf(m.DBSize), c.Settings().Budget().Volumes).Message)
 		}
 		mismatch := slices.IndexFunc(volumes[m.Name], func(v state.Volume) bool { return v.Mismatch != "" && !v.Deleting })
 		if mismatch < 0 {
@@ -181,6 +182,6 @@ func (w Webhook) reviewVolumes(ctx context.Context, c resources.Cluster, recorde
 	}
 	if count > 0 {
 		replacing := plan.Progress{Activity: plan.ReplacingMembers, Count: count, Member: first, Cause: why}
-		r.warn(state.Problem{Reason: v1alpha1.ReasonExchangingMember, Message: report.ProgressMessage(replacing)})
+		r.warn(reporting.Problem{Reason: v1alpha1.ReasonExchangingMember, Message: report.ProgressMessage(replacing)})
 	}
 }

@@ -20,6 +20,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration"
 	migrationplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/pki"
@@ -132,7 +133,7 @@ func lacksRoot(auth state.SourceAuth, access credentials, mutualTLS bool) bool {
 // fitVolumes enlarges the new volumes if the source's size is too small for its database.
 func (s *source) fitVolumes(database int64) {
 	if budget := (resources.Cluster{EtcdCluster: s.plan.Cluster}).Settings().Budget(); !budget.Holds(database) || budget.TooSmall() {
-		s.plan.Cluster.Spec.Storage.Size = state.InBytes(budget.SizeFor(database))
+		s.plan.Cluster.Spec.Storage.Size = reporting.InBytes(budget.SizeFor(database))
 		s.note("The new volumes are larger than the source's, to leave space for the WAL and for a restore.")
 	}
 }

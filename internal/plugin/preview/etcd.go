@@ -18,6 +18,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/inventory"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
@@ -227,7 +228,7 @@ func (m *members) copies(name string) time.Duration {
 	if l := m.listed(name); l == nil || l.Started {
 		return 0
 	}
-	return time.Duration(state.ValueOf(m.newest().DBSize)/copyRate) * time.Second
+	return time.Duration(reporting.ValueOf(m.newest().DBSize)/copyRate) * time.Second
 }
 
 // newest are the figures of the member with the newest data.
@@ -272,7 +273,7 @@ func (m *members) answer(name string) state.MemberStatus {
 	}
 	s.Answered, s.ID, s.ClusterID, s.Learner, s.Version, s.DowngradeTarget = true, l.ID, m.id, l.Learner, m.running[name], m.downgrade
 	// It says no revision: nobody writes, so there is no history to remove.
-	s.DBSize, s.DBSizeInUse, s.RaftApplied = state.ValueOf(figures.DBSize), state.ValueOf(figures.DBSizeInUse), applied
+	s.DBSize, s.DBSizeInUse, s.RaftApplied = reporting.ValueOf(figures.DBSize), reporting.ValueOf(figures.DBSizeInUse), applied
 	if leads := m.listed(m.leader); leads != nil {
 		s.LeaderID = leads.ID
 	}

@@ -31,6 +31,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/lifecycle"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
@@ -115,7 +116,7 @@ type play struct {
 	last  string
 	tries int
 	// outcome is the reason of the condition that the preview ends with.
-	outcome state.Reason
+	outcome reporting.Reason
 }
 
 func begin(ctx context.Context, live client.Client, before, wanted *v1alpha1.EtcdCluster) (*play, error) {
@@ -179,13 +180,13 @@ func (p *play) round(ctx context.Context) (over bool, err error) {
 	if err != nil {
 		return false, err
 	}
-	observed.WatchedSince = time.Time{}                  // The time of a preview jumps, and the times in the status are right.
-	observed.Cluster.Spec.DrainProblem = state.Problem{} // The user's RBAC permissions are not the operator's.
+	observed.WatchedSince = time.Time{}                      // The time of a preview jumps, and the times in the status are right.
+	observed.Cluster.Spec.DrainProblem = reporting.Problem{} // The user's RBAC permissions are not the operator's.
 	for i := range observed.Members {
 		observed.Members[i].Pod.ProblemSince = time.Time{}
 	}
-	observed.FinalBackup.Stored = true            // Backups are not simulated.
-	observed.Cluster.StoreCheck = state.Problem{} // The plan of a new cluster assumes an empty store.
+	observed.FinalBackup.Stored = true                // Backups are not simulated.
+	observed.Cluster.StoreCheck = reporting.Problem{} // The plan of a new cluster assumes an empty store.
 	decision := p.decide(observed.Observation, func(next state.Successor) string { return p.checks.result(ctx, observed.Desired, next) })
 	p.noteSideEffects(decision)
 	said := v1alpha1.EtcdClusterStatus(decision.Report)

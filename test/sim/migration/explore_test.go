@@ -7,6 +7,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -23,7 +24,7 @@ type explorer struct {
 	// violations has a path for each invariant that is broken. taken counts the steps by name, and reached the worlds by their Migrated reason.
 	violations map[string]string
 	taken      map[string]int
-	reached    map[state.Reason]int
+	reached    map[reporting.Reason]int
 }
 
 type edge struct {
@@ -34,7 +35,7 @@ type edge struct {
 func (e *explorer) explore(limit int) (complete bool) {
 	start := e.start()
 	e.paths, e.queue, e.converged = map[world]edge{start: {}}, []world{start}, map[world]bool{}
-	e.violations, e.taken, e.reached = map[string]string{}, map[string]int{}, map[state.Reason]int{}
+	e.violations, e.taken, e.reached = map[string]string{}, map[string]int{}, map[reporting.Reason]int{}
 	for len(e.queue) > 0 && len(e.paths) < limit && (len(e.violations) == 0 || e.expected != "" && e.violations[e.expected] == "") {
 		w := e.queue[0]
 		e.queue = e.queue[1:]

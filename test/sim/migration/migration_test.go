@@ -9,6 +9,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -40,7 +41,7 @@ func TestMigration(t *testing.T) {
 			if !complete {
 				t.Errorf("the exploration stopped at %d states", limit)
 			}
-			for _, reason := range []state.Reason{v1alpha1.ReasonAwaitingConfirmation, v1alpha1.ReasonAborted, v1alpha1.ReasonMigrated} {
+			for _, reason := range []reporting.Reason{v1alpha1.ReasonAwaitingConfirmation, v1alpha1.ReasonAborted, v1alpha1.ReasonMigrated} {
 				if e.reached[reason] == 0 {
 					t.Errorf("no state has the reason %s", reason)
 				}

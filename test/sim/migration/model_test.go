@@ -13,6 +13,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -56,7 +57,7 @@ type member struct {
 
 // record is the part of the status that decisions depend on.
 type record struct {
-	step             state.Reason
+	step             reporting.Reason
 	hasID            bool
 	next             uint8
 	members, learner uint16

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -85,14 +86,14 @@ func (w *world) observeMember(slot int) state.Member {
 		seen.Pod = state.Pod{Exists: true, MemberHash: "hash", Start: start[m.podSealed], Running: m.runs(), Started: m.runs(), Ready: ready}
 	}
 	if m.pod == failing {
-		seen.Pod.Problem = state.Problem{Reason: v1alpha1.ReasonCrashLooping, Message: "etcd exited"}
+		seen.Pod.Problem = reporting.Problem{Reason: v1alpha1.ReasonCrashLooping, Message: "etcd exited"}
 	}
 	volume := state.Volume{Name: "data", Bound: true, OwnerUID: "uid", FoundedBy: "uid", Removed: m.retired, Retained: true, WantRetained: true}
 	if m.marked {
 		volume.ClusterID, volume.Version, volume.Since36 = clusterID, "3.6.18", 1
 	}
 	if m.lost {
-		volume.Problem = state.Problem{Reason: v1alpha1.ReasonVolumeLost, Message: "the volume is lost"}
+		volume.Problem = reporting.Problem{Reason: v1alpha1.ReasonVolumeLost, Message: "the volume is lost"}
 	}
 	if m.pvc {
 		seen.Volumes = []state.Volume{volume}
@@ -136,10 +137,10 @@ func (w *world) recorded() state.Report {
 		r.ClusterID = clusterID
 	}
 	if w.status.step != "" {
-		r.Conditions = []state.Condition{{Type: v1alpha1.ConditionMigrated, Reason: w.status.step}}
+		r.Conditions = []reporting.Condition{{Type: v1alpha1.ConditionMigrated, Reason: w.status.step}}
 	}
 	for _, name := range namesOf(w.status.members) {
-		report := v1alpha1.MemberStatus{Name: name, Role: state.RoleVoter, Healthy: w.members[slotOf(name)].pod != failing, HealthySince: state.TimeTo(longAgo)}
+		report := v1alpha1.MemberStatus{Name: name, Role: state.RoleVoter, Healthy: w.members[slotOf(name)].pod != failing, HealthySince: reporting.TimeTo(longAgo)}
 		if w.status.learner&(1<<slotOf(name)) != 0 {
 			report.Role = state.RoleLearner
 		}

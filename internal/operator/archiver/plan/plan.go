@@ -8,7 +8,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 // GracePeriod is how long an archiver may lag before that is reported.
@@ -27,7 +27,7 @@ type Observation struct {
 	Problem    string
 	Archive    Archive
 	// Recorded is the condition in the status, and RecordedGapEnd is status.archive.lastGapEnd.
-	Recorded       state.Condition
+	Recorded       reporting.Condition
 	RecordedGapEnd time.Time
 }
 
@@ -62,9 +62,9 @@ type Decision struct {
 	// ApplyDeployment comes before the status is written, and DeleteDeployment after it.
 	ApplyDeployment, DeleteDeployment bool
 	// Condition is the new condition. If it is zero, the recorded condition stays unless RemoveCondition is set.
-	Condition       state.Condition
+	Condition       reporting.Condition
 	RemoveCondition bool
-	Events          []state.Event
+	Events          []reporting.Event
 	// RecordProgress writes status.archive, and ClearProgress removes it.
 	RecordProgress, ClearProgress bool
 	RequeueAfter                  time.Duration
@@ -75,7 +75,7 @@ func Decide(o Observation) Decision {
 	switch {
 	case !o.Wanted:
 		// During a restore, a False condition records since when changes are missing. That decides whether the archive or a backup has more.
-		keep := o.StoppedForRestore && o.Enabled && o.Recorded.Status != state.True
+		keep := o.StoppedForRestore && o.Enabled && o.Recorded.Status != reporting.True
 		return Decision{DeleteDeployment: o.Deployment.Exists, RemoveCondition: !keep, ClearProgress: !o.Enabled}
 	case o.Deployment.Terminating:
 		// Its deletion may be waiting for a pod on a lost node.
@@ -101,7 +101,7 @@ func Refused(o Observation, cause string) Decision {
 func (o Observation) health() Decision {
 	switch {
 	case o.Archive.Missing != "":
-		return o.report(v1alpha1.ReasonArchiveDataMissing, state.Brief("The archive cannot be restored until it has a new base backup: "+o.Archive.Missing))
+		return o.report(v1alpha1.ReasonArchiveDataMissing, reporting.Brief("The archive cannot be restored until it has a new base backup: "+o.Archive.Missing))
 	case o.Deployment.Ready:
 		return o.following()
 	case !o.Archive.Known && o.Recorded.Reason == v1alpha1.ReasonArchiveDataMissing:
@@ -136,9 +136,9 @@ func (o Observation) following() Decision {
 	case gap.Until.IsZero():
 		return o.report(v1alpha1.ReasonArchiverFollows, fmt.Sprintf("Archiving all changes every %s", o.FlushInterval))
 	}
-	d := o.report(v1alpha1.ReasonArchiveHasGap, state.Brief(gap.message()))
+	d := o.report(v1alpha1.ReasonArchiveHasGap, reporting.Brief(gap.message()))
 	if hadGap {
-		d.Events = []state.Event{{Warning: true, Reason: v1alpha1.ReasonArchiveHasGap, Message: gap.message()}}
+		d.Events = []reporting.Event{{Warning: true, Reason: v1alpha1.ReasonArchiveHasGap, Message: gap.message()}}
 	}
 	return d
 }
@@ -155,10 +155,10 @@ func (g Gap) message() string {
 }
 
 // report sets the condition, with an event if its reason is new.
-func (o Observation) report(reason state.Reason, message string) Decision {
-	c := state.Condition{Type: v1alpha1.ConditionArchived, Status: state.False, Reason: reason, Message: message}
+func (o Observation) report(reason reporting.Reason, message string) Decision {
+	c := reporting.Condition{Type: v1alpha1.ConditionArchived, Status: reporting.False, Reason: reason, Message: message}
 	if reason == v1alpha1.ReasonArchiverFollows || reason == v1alpha1.ReasonArchiveHasGap {
-		c.Status = state.True
+		c.Status = reporting.True
 	}
-	return Decision{Condition: c, Events: state.EventIfNew(c, o.Recorded, reason != v1alpha1.ReasonArchiverFollows)}
+	return Decision{Condition: c, Events: reporting.EventIfNew(c, o.Recorded, reason != v1alpha1.ReasonArchiverFollows)}
 }

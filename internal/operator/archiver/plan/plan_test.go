@@ -8,19 +8,19 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/archiver/plan"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 // outcome is a decision without its messages.
 type outcome struct {
 	Apply, Delete, RemoveCondition, Event bool
 	Status                                string
-	Reason                                state.Reason
+	Reason                                reporting.Reason
 }
 
 func TestDecide(t *testing.T) {
 	gapEnd := time.Date(2030, 1, 1, 12, 0, 0, 0, time.UTC)
-	lagging := state.Condition{Status: state.False, Reason: v1alpha1.ReasonArchiverNotReady}
+	lagging := reporting.Condition{Status: reporting.False, Reason: v1alpha1.ReasonArchiverNotReady}
 	for name, test := range map[string]struct {
 		change func(*plan.Observation)
 		want   outcome
@@ -44,7 +44,7 @@ func TestDecide(t *testing.T) {
 		"missing data stays while the archiver is unreachable": {
 			func(o *plan.Observation) {
 				o.Deployment.Ready, o.LaggingFor, o.Archive.Known = false, time.Hour, false
-				o.Recorded = state.Condition{Status: state.False, Reason: v1alpha1.ReasonArchiveDataMissing}
+				o.Recorded = reporting.Condition{Status: reporting.False, Reason: v1alpha1.ReasonArchiveDataMissing}
 			},
 			outcome{Apply: true},
 		},
@@ -64,7 +64,7 @@ func TestDecide(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			o := plan.Observation{
 				Enabled: true, Wanted: true, HasAgentImage: true, Deployment: plan.Deployment{Exists: true, Ready: true}, Archive: plan.Archive{Known: true},
-				Recorded: state.Condition{Status: state.True, Reason: v1alpha1.ReasonArchiverFollows},
+				Recorded: reporting.Condition{Status: reporting.True, Reason: v1alpha1.ReasonArchiverFollows},
 			}
 			test.change(&o)
 			d := plan.Decide(o)

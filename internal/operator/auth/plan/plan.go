@@ -10,6 +10,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -24,15 +25,15 @@ const (
 type Plan struct {
 	steps     []state.AuthStep
 	Report    *v1alpha1.AuthStatus
-	Condition state.Condition
+	Condition reporting.Condition
 	Actions   []state.Action
-	Events    []state.Event
+	Events    []reporting.Event
 	// untried is whether there are users whose password has yet to be tried.
 	untried bool
 	// undeclared are the users and roles that nobody asked for and the operator did not make.
 	undeclared []string
 	// rootUnknown is set if the data has another root password than the generated one.
-	rootUnknown state.Problem
+	rootUnknown reporting.Problem
 }
 
 // Decide brings etcd's users and roles to what is asked for. It goes on whatever else is waited for: who is to lose access
@@ -45,18 +46,18 @@ func Decide(v *state.View) *Plan {
 	case !v.Auth.Wanted && old == nil:
 		a.Condition = unmanagedAuthCondition(v)
 	case refused != "":
-		a.setCondition(state.False, v1alpha1.ReasonLoginRefused, refused)
+		a.setCondition(reporting.False, v1alpha1.ReasonLoginRefused, refused)
 	case !v.Auth.Wanted && slices.ContainsFunc(v.ClusterMembers, awaitsCertificates):
-		a.setCondition(state.False, v1alpha1.ReasonChangingAuth, "Authentication will be disabled after the change of client TLS")
+		a.setCondition(reporting.False, v1alpha1.ReasonChangingAuth, "Authentication will be disabled after the change of client TLS")
 	case len(v.Auth.SecretsDue) > 0:
 		for _, name := range v.Auth.SecretsDue {
 			a.Actions = append(a.Actions, WriteAuthSecret{Name: name})
 		}
-		a.setCondition(state.False, v1alpha1.ReasonChangingAuth, "Writing password Secrets (existing passwords are kept): "+strings.Join(v.Auth.SecretsDue, ", "))
+		a.setCondition(reporting.False, v1alpha1.ReasonChangingAuth, "Writing password Secrets (existing passwords are kept): "+strings.Join(v.Auth.SecretsDue, ", "))
 	case v.AwaitsPasswords():
-		a.setCondition(state.False, v.Auth.Problem.Reason, v.Auth.Problem.Message)
+		a.setCondition(reporting.False, v.Auth.Problem.Reason, v.Auth.Problem.Message)
 	case !v.Auth.Known && !state.AuthSettled(old, v.Auth.Wanted, v.Auth.Hash):
-		a.setCondition(state.False, v1alpha1.ReasonChangingAuth, "Waiting for etcd to list its users and roles"+withColon(v.Auth.Error))
+		a.setCondition(reporting.False, v1alpha1.ReasonChangingAuth, "Waiting for etcd to list its users and roles"+withColon(v.Auth.Error))
 	case v.Auth.Known && authMember(v) != nil:
 		changeAuth(v, a)
 	}
@@ -68,12 +69,12 @@ func Decide(v *state.View) *Plan {
 const openWarning = "The cluster is still open to all clients, because authentication is not enforced yet"
 
 // WarnIfOpen returns the condition AuthReady with a warning, if the cluster is open although its spec enables authentication.
-func WarnIfOpen(v *state.View, c state.Condition) state.Condition {
+func WarnIfOpen(v *state.View, c reporting.Condition) reporting.Condition {
 	if !v.IsOpen() || strings.HasPrefix(c.Message, openWarning) {
 		return c
 	}
-	if c.Status != state.False {
-		c = state.Condition{Type: v1alpha1.ConditionAuthReady, Status: state.False, Reason: v1alpha1.ReasonChangingAuth}
+	if c.Status != reporting.False {
+		c = reporting.Condition{Type: v1alpha1.ConditionAuthReady, Status: reporting.False, Reason: v1alpha1.ReasonChangingAuth}
 	}
 	c.Message = openWarning + withColon(c.Message)
 	return c
@@ -92,7 +93,7 @@ func authMember(v *state.View) *state.MemberView {
 }
 
 // IsAuthProgress is whether users and roles are as asked for soon, without anybody having to do something about it.
-func IsAuthProgress(reason state.Reason) bool {
+func IsAuthProgress(reason reporting.Reason) bool {
 	return reason == v1alpha1.ReasonChangingAuth || reason == v1alpha1.ReasonCleaningUp
 }
 
@@ -103,8 +104,8 @@ func withColon(text string) string {
 	return ": " + text
 }
 
-func (a *Plan) setCondition(status state.ConditionStatus, reason state.Reason, message string) {
-	a.Condition = state.Condition{Type: v1alpha1.ConditionAuthReady, Status: status, Reason: reason, Message: message}
+func (a *Plan) setCondition(status reporting.ConditionStatus, reason reporting.Reason, message string) {
+	a.Condition = reporting.Condition{Type: v1alpha1.ConditionAuthReady, Status: status, Reason: reason, Message: message}
 }
 
 // OpenToAll is the warning for client TLS with neither client certificates nor authentication.
@@ -116,14 +117,14 @@ func awaitsCertificates(m *state.MemberView) bool {
 }
 
 // unmanagedAuthCondition tells of authentication that the operator has not turned on, and does not turn off.
-func unmanagedAuthCondition(v *state.View) state.Condition {
+func unmanagedAuthCondition(v *state.View) reporting.Condition {
 	if !v.Auth.Known || !v.Auth.Store.Enabled {
 		if slices.ContainsFunc(v.ClusterMembers, func(m *state.MemberView) bool { return m.Workload.IgnoresClientCertificates }) {
-			return state.Condition{Type: v1alpha1.ConditionAuthReady, Status: state.False, Reason: v1alpha1.ReasonOpenToAllClients, Message: OpenToAll}
+			return reporting.Condition{Type: v1alpha1.ConditionAuthReady, Status: reporting.False, Reason: v1alpha1.ReasonOpenToAllClients, Message: OpenToAll}
 		}
-		return state.Condition{}
+		return reporting.Condition{}
 	}
-	return state.Condition{Type: v1alpha1.ConditionAuthReady, Status: state.False, Reason: v1alpha1.ReasonAuthNotManaged, Message: "Authentication was enabled outside the operator: set spec.security.auth.mode to Enabled. After that, Disabled turns it off"}
+	return reporting.Condition{Type: v1alpha1.ConditionAuthReady, Status: reporting.False, Reason: v1alpha1.ReasonAuthNotManaged, Message: "Authentication was enabled outside the operator: set spec.security.auth.mode to Enabled. After that, Disabled turns it off"}
 }
 
 // loginRefused is why etcd does not let the operator in.
@@ -147,23 +148,23 @@ func changeAuth(v *state.View, a *Plan) {
 		a.steps = firstSteps(a.steps)
 		a.Actions = append(a.Actions, ChangeAuth{Via: authMember(v).Name, Enabled: v.Auth.Store.Enabled, Revision: v.Auth.Store.Revision, Steps: a.steps})
 		if steps := describeSteps(a.steps); steps != a.Condition.Message { // Otherwise they are being retried.
-			a.setCondition(state.False, v1alpha1.ReasonChangingAuth, steps)
+			a.setCondition(reporting.False, v1alpha1.ReasonChangingAuth, steps)
 			a.Events = tokenRevocation(v.Auth)
 		}
 		return
 	}
 	switch {
 	case a.Report == nil:
-		a.Condition = state.Condition{}
+		a.Condition = reporting.Condition{}
 	case a.untried:
-		a.setCondition(state.False, v1alpha1.ReasonChangingAuth, "Verifying passwords")
+		a.setCondition(reporting.False, v1alpha1.ReasonChangingAuth, "Verifying passwords")
 	case !v.Auth.Problem.IsZero():
-		a.setCondition(state.False, v.Auth.Problem.Reason, v.Auth.Problem.Message)
+		a.setCondition(reporting.False, v.Auth.Problem.Reason, v.Auth.Problem.Message)
 	case !a.rootUnknown.IsZero():
-		a.setCondition(state.False, a.rootUnknown.Reason, a.rootUnknown.Message)
+		a.setCondition(reporting.False, a.rootUnknown.Reason, a.rootUnknown.Message)
 	case v.Auth.Store.Read && v.Auth.Store.Enabled:
 		a.Report.Revision, a.Report.Hash = int64(v.Auth.Store.Revision), v.Auth.Hash //nolint:gosec // It counts changes.
-		a.setCondition(state.True, v1alpha1.ReasonAuthEnabled, a.summary(v.Auth))
+		a.setCondition(reporting.True, v1alpha1.ReasonAuthEnabled, a.summary(v.Auth))
 		a.warnOfNewlines(v.Auth.TrailingNewlines)
 	}
 }
@@ -173,7 +174,7 @@ func (a *Plan) warnOfNewlines(users []string) {
 	if len(users) == 0 {
 		return
 	}
-	a.setCondition(state.True, v1alpha1.ReasonPasswordEndsInNewline, fmt.Sprintf("The password ends in a newline for %s, so logins without it fail. If that is unintended, remove it from the Secret; %s",
+	a.setCondition(reporting.True, v1alpha1.ReasonPasswordEndsInNewline, fmt.Sprintf("The password ends in a newline for %s, so logins without it fail. If that is unintended, remove it from the Secret; %s",
 		strings.Join(users[:min(len(users), 5)], ", "), a.Condition.Message))
 }
 

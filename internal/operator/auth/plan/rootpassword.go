@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -16,7 +17,7 @@ func (a *Plan) keepsRootPassword(auth state.Auth, old v1alpha1.AuthStatus) bool 
 	case old.Hash != "" && old.Hash == auth.Hash:
 		a.Report.Hash = old.Hash // The status is written before the steps, which may have to be repeated.
 	case root.Proof == state.ProofRefused:
-		a.rootUnknown = state.Problem{Reason: v1alpha1.ReasonRootPasswordUnknown, Message: fmt.Sprintf(
+		a.rootUnknown = reporting.Problem{Reason: v1alpha1.ReasonRootPasswordUnknown, Message: fmt.Sprintf(
 			"The data has another root password than the generated one, and keeps it. Put that password, or a new one, "+
 				"into Secret %s, or name its Secret in spec.security.auth.rootSecret", auth.GeneratedRoot)}
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -16,20 +17,20 @@ func TokenKeyActions(t state.Tokens) []state.Action {
 }
 
 // TokenKeyStatus returns the pending work on the signing key, or the problem that prevents it.
-func TokenKeyStatus(t state.Tokens) state.Problem {
+func TokenKeyStatus(t state.Tokens) reporting.Problem {
 	if t.Lost {
-		return state.Problem{Reason: v1alpha1.ReasonChangingAuth, Message: "Generating a JWT signing key, because Secret " + t.SecretDue +
+		return reporting.Problem{Reason: v1alpha1.ReasonChangingAuth, Message: "Generating a JWT signing key, because Secret " + t.SecretDue +
 			" is missing. Clients must log in again, unless you supply the previous key in spec.security.auth.tokens.signingKey"}
 	}
 	if t.SecretDue != "" {
-		return state.Problem{Reason: v1alpha1.ReasonChangingAuth, Message: "Updating the JWT signing key in Secret " + t.SecretDue}
+		return reporting.Problem{Reason: v1alpha1.ReasonChangingAuth, Message: "Updating the JWT signing key in Secret " + t.SecretDue}
 	}
 	return t.Problem
 }
 
 // tokenRevocation returns the event for a change that makes etcd reject all JWTs issued before it. A client logs in again for ordinary requests, but
 // its open watch stream keeps the old token. The event is a warning if a user other than the operator's own may have a password.
-func tokenRevocation(auth state.Auth) []state.Event {
+func tokenRevocation(auth state.Auth) []reporting.Event {
 	if !auth.Wanted || !auth.Store.Enabled || !auth.Tokens.JWT {
 		return nil
 	}
@@ -37,6 +38,6 @@ func tokenRevocation(auth state.Auth) []state.Event {
 		declared := findUser(auth.Users, found.Name)
 		return !isOwn(found.Name) && (declared == nil || declared.Login == state.LoginPassword)
 	})
-	return []state.Event{{Warning: passwords, Reason: v1alpha1.ReasonTokensRevoked, Message: "Changing users or roles revokes all JWTs. " +
+	return []reporting.Event{{Warning: passwords, Reason: v1alpha1.ReasonTokensRevoked, Message: "Changing users or roles revokes all JWTs. " +
 		`Password clients with an open watch cannot start new watches ("revision of auth store is old"): restart them, or use client certificates`}}
 }

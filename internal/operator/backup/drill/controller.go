@@ -19,7 +19,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/metrics"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 // drillFieldManager writes the part of the status of an EtcdCluster that is about drills.
@@ -46,7 +46,7 @@ func (r Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcile
 		return drillResult(cluster, decision), nil //nolint:nilerr // People are told. The next change of the spec starts another round.
 	}
 	results := metrics.DrillResults{Schedule: metrics.Schedule{Next: decision.Next, Overdue: decision.Overdue}, Reason: decision.Condition.Reason}
-	results.SucceededAt, results.Took = state.TimeOf(decision.Status.DrillSucceededAt), ptr.Deref(decision.Status.DrillTook, metav1.Duration{}).Duration
+	results.SucceededAt, results.Took = reporting.TimeOf(decision.Status.DrillSucceededAt), ptr.Deref(decision.Status.DrillTook, metav1.Duration{}).Duration
 	metrics.Drills(name.Namespace, name.Name, results)
 	result := drillResult(cluster, decision)
 	result.RequeueAfter = decision.RequeueAfter
@@ -59,7 +59,7 @@ func (r Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcile
 				return err
 			}
 			decision.Status.DrillWaitsFor = errtext.Line(err)
-			decision.Events = []state.Event{{Warning: true, Reason: v1alpha1.ReasonDrillWaiting, Message: "A drill is due but waiting: " + errtext.Line(err)}}
+			decision.Events = []reporting.Event{{Warning: true, Reason: v1alpha1.ReasonDrillWaiting, Message: "A drill is due but waiting: " + errtext.Line(err)}}
 			return errors.Join(err, r.Report(ctx, drillResult(cluster, decision)))
 		}}
 	case decision.End:
@@ -71,13 +71,13 @@ func (r Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcile
 
 // drillResult writes the status and the events of a decision.
 func drillResult(cluster *v1alpha1.EtcdCluster, d drillplan.Decision) *reconcile.Result {
-	written := &v1alpha1.EtcdClusterStatus{Backup: state.Optional(d.Status), Conditions: reconcile.OwnCondition(cluster, d.Condition)}
+	written := &v1alpha1.EtcdClusterStatus{Backup: reporting.Optional(d.Status), Conditions: reconcile.OwnCondition(cluster, d.Condition)}
 	return &reconcile.Result{Object: cluster, Writer: drillFieldManager, Status: written, Recorded: recordedStatus(cluster), Events: d.Events}
 }
 
 // recordedStatus returns the part of the status that is about drills.
 func recordedStatus(cluster *v1alpha1.EtcdCluster) *v1alpha1.EtcdClusterStatus {
-	return &v1alpha1.EtcdClusterStatus{Backup: cluster.Status.Backup, Conditions: state.OnlyConditions(cluster.Status.Conditions, v1alpha1.ConditionDrilled)}
+	return &v1alpha1.EtcdClusterStatus{Backup: cluster.Status.Backup, Conditions: reporting.OnlyConditions(cluster.Status.Conditions, v1alpha1.ConditionDrilled)}
 }
 
 // hasDrills is whether somebody wants drills of a cluster, or something is left to do about earlier ones. It reads the EtcdCluster from the

@@ -19,6 +19,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/lifecycle"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
@@ -61,7 +62,7 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 		Now: now, WatchedSince: r.WatchedSince(cluster.Namespace, now, time.Now()),
 		Cluster: cluster.Name, Name: naming.DrillName(cluster.Name), Since: cluster.CreationTimestamp.Time,
 		Size: catalog.DatabaseSize(built), Blocked: drillsBlockedBy(built),
-		Recorded: ptr.Deref(cluster.Status.Backup, v1alpha1.BackupStatus{}), Condition: state.ClusterCondition(cluster, v1alpha1.ConditionDrilled),
+		Recorded: ptr.Deref(cluster.Status.Backup, v1alpha1.BackupStatus{}), Condition: reporting.ClusterCondition(cluster, v1alpha1.ConditionDrilled),
 	}}
 	if b := cluster.Spec.Backup; b != nil && b.Drill != nil {
 		observed.Spec = &drillplan.Spec{Schedule: b.Drill.Schedule, TimeZone: b.Drill.TimeZone, Suspended: b.Suspend}
@@ -117,11 +118,11 @@ func (r *Reader) drill(ctx context.Context, c resources.Cluster, observed *Obser
 	case !exists:
 		return err
 	case live.Labels[v1alpha1.LabelDrillOf] != c.Name:
-		observed.NameProblem = state.Problem{Reason: v1alpha1.ReasonNameTaken, Message: fmt.Sprintf(
+		observed.NameProblem = reporting.Problem{Reason: v1alpha1.ReasonNameTaken, Message: fmt.Sprintf(
 			"EtcdCluster %s exists and is not a drill of this cluster: delete it, or remove spec.backup.drill", live.Name)}
 		return nil
 	case !resources.OwnedBy(live, c.UID) && len(live.OwnerReferences) > 0: // One that has lost its owner is finished and deleted as usual.
-		observed.NameProblem = state.Problem{Reason: v1alpha1.ReasonDrillWaiting, Message: fmt.Sprintf(
+		observed.NameProblem = reporting.Problem{Reason: v1alpha1.ReasonDrillWaiting, Message: fmt.Sprintf(
 			"EtcdCluster %s is the drill of an earlier cluster with this name: wait for its deletion, or delete it", live.Name)}
 		return nil
 	}
@@ -135,7 +136,7 @@ func (r *Reader) drill(ctx context.Context, c resources.Cluster, observed *Obser
 		Available: meta.IsStatusConditionTrue(live.Status.Conditions, v1alpha1.ConditionAvailable), Backup: lifecycle.Of(live).BootstrapBackup(),
 	}
 	if available := meta.FindStatusCondition(live.Status.Conditions, v1alpha1.ConditionAvailable); available != nil {
-		observed.Drill.Message = state.Brief(available.Message)
+		observed.Drill.Message = reporting.Brief(available.Message)
 	}
 	return r.restoreOfDrill(ctx, live, observed.Drill)
 }
@@ -168,7 +169,7 @@ func (r *Reader) leftOfDrill(ctx context.Context, c resources.Cluster, observed 
 	}
 	drill := resources.Cluster{EtcdCluster: &v1alpha1.EtcdCluster{ObjectMeta: metav1.ObjectMeta{Namespace: c.Namespace, Name: observed.Name}}}
 	left := func(kind, name string) {
-		observed.NameProblem = state.Problem{Reason: v1alpha1.ReasonDrillWaiting, Message: fmt.Sprintf(
+		observed.NameProblem = reporting.Problem{Reason: v1alpha1.ReasonDrillWaiting, Message: fmt.Sprintf(
 			"%s %s exists. If it is from an earlier drill, it will be deleted automatically; otherwise delete it if it is not needed", kind, name)}
 	}
 	var held corev1.PersistentVolumeClaimList

@@ -17,7 +17,7 @@ import (
 	drillctrl "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/drill"
 	drillplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/drill/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/readertest"
 )
 
@@ -117,7 +117,7 @@ func TestForeignDrills(t *testing.T) {
 	for name, c := range map[string]struct {
 		object client.Object
 		says   string
-		reason state.Reason
+		reason reporting.Reason
 	}{
 		"nothing":                       {nil, "", ""},
 		"a cluster of somebody else":    {foreign, "EtcdCluster demo-drill exists and is not a drill of this cluster", v1alpha1.ReasonNameTaken},

@@ -3,7 +3,7 @@ package plan
 import (
 	"time"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -35,6 +35,6 @@ func (AbandonAgent) action()    {}
 type Decision struct {
 	Actions      []Action
 	Report       Report
-	Events       []state.Event
+	Events       []reporting.Event
 	RequeueAfter time.Duration
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/schedule"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
@@ -25,7 +26,7 @@ const (
 // elapsed is how long ago something was that an agent has done. Other clocks than the operator's tell that, which may differ by hours: it
 // cannot be longer ago than the operator itself has begun.
 func (o Observation) elapsed(kind task.Kind, since time.Time) time.Duration {
-	begun := state.TimeOf(o.Recorded.StartedAt)
+	begun := reporting.TimeOf(o.Recorded.StartedAt)
 	if kind == task.Verify {
 		begun = o.Recorded.Condition(v1alpha1.ConditionComplete).LastTransitionTime.Time
 	}
@@ -37,13 +38,13 @@ func (o Observation) elapsed(kind task.Kind, since time.Time) time.Duration {
 
 // isBlocked is whether people have to see to it that an agent gets on. They are not told of what passes in a moment. One that runs says only why the last try
 // failed.
-func (o Observation) isBlocked(kind task.Kind, agent state.Job) bool {
+func (o Observation) isBlocked(kind task.Kind, agent reporting.Job) bool {
 	return agent.Message != "" && o.elapsed(kind, agent.Since) >= blockedAfter
 }
 
 // running says what an agent does, or why it does not.
-func (o Observation) running(kind task.Kind, what string, agent state.Job) state.Problem {
-	doing := state.Problem{Reason: v1alpha1.ReasonAgentRuns, Message: what}
+func (o Observation) running(kind task.Kind, what string, agent reporting.Job) reporting.Problem {
+	doing := reporting.Problem{Reason: v1alpha1.ReasonAgentRuns, Message: what}
 	if agent.Message != "" {
 		doing.Message += "; " + agent.Message
 	}
@@ -54,15 +55,15 @@ func (o Observation) running(kind task.Kind, what string, agent state.Job) state
 }
 
 // starting says that an agent is started. If the API server has refused that, its words stay until there is one.
-func (o Observation) starting(condition, what string) state.Problem {
+func (o Observation) starting(condition, what string) reporting.Problem {
 	if before := o.Recorded.Condition(condition); before.Reason == v1alpha1.ReasonAgentBlocked {
-		return state.Problem{Reason: v1alpha1.ReasonAgentBlocked, Message: before.Message}
+		return reporting.Problem{Reason: v1alpha1.ReasonAgentBlocked, Message: before.Message}
 	}
-	return state.Problem{Reason: v1alpha1.ReasonAgentRuns, Message: what}
+	return reporting.Problem{Reason: v1alpha1.ReasonAgentRuns, Message: what}
 }
 
 // hopeless is why an agent is given up; empty if it is not.
-func (o Observation) hopeless(kind task.Kind, agent state.Job) string {
+func (o Observation) hopeless(kind task.Kind, agent reporting.Job) string {
 	if !agent.Exists || agent.Ended || agent.Since.IsZero() {
 		return ""
 	}

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -18,7 +18,7 @@ func begun(t *testing.T, change func(*Observation)) *world {
 	t.Helper()
 	w := newWorld(change)
 	w.settle(t)
-	w.Agents[task.Backup] = state.Job{Exists: true, Since: w.Now}
+	w.Agents[task.Backup] = reporting.Job{Exists: true, Since: w.Now}
 	return w
 }
 
@@ -36,9 +36,9 @@ func TestAnAgentThatDoesNotRun(t *testing.T) {
 		t.Errorf("after %s it says %+v", w.Now.Sub(blocked.Since), said)
 	}
 	// As long as only another try runs, they are told why the last one failed, which was the same.
-	w.Agents[task.Backup] = state.Job{Exists: true, Since: blocked.Since, ChangedAt: w.Now, Running: true, Message: quota}
+	w.Agents[task.Backup] = reporting.Job{Exists: true, Since: blocked.Since, ChangedAt: w.Now, Running: true, Message: quota}
 	w.settle(t)
-	w.Agents[task.Backup] = state.Job{Exists: true, Since: blocked.Since, ChangedAt: w.Now, Running: true}
+	w.Agents[task.Backup] = reporting.Job{Exists: true, Since: blocked.Since, ChangedAt: w.Now, Running: true}
 	w.settle(t)
 	if said := w.Recorded.Condition(v1alpha1.ConditionComplete); said.Reason != v1alpha1.ReasonAgentRuns || !w.Recorded.Trouble().IsZero() {
 		t.Errorf("while it runs it says %+v", said)
@@ -52,26 +52,26 @@ func TestAnAgentThatDoesNotRun(t *testing.T) {
 func TestAnAgentIsGivenUp(t *testing.T) {
 	const hour = time.Hour
 	for name, c := range map[string]struct {
-		agent state.Job
+		agent reporting.Job
 		size  int64
 		after time.Duration
 		says  string
 	}{
-		"it is refused, and may not be soon":  {state.Job{Message: quota}, 0, hour - time.Second, ""},
-		"it is refused":                       {state.Job{Message: quota}, 0, hour, "no agent started within 1h0m0s: " + quota},
-		"it works":                            {state.Job{Running: true}, 0, 19 * hour, ""},
-		"it hangs":                            {state.Job{Running: true}, 0, 20 * hour, "timed out after 20h0m0s"},
-		"it hangs over little":                {state.Job{Running: true}, 1 << 30, 2 * hour, "timed out after 1h17m4s"},
-		"it works on much":                    {state.Job{Running: true}, 8 << 30, 2 * hour, ""},
-		"it has worked, and tries once more":  {state.Job{Message: "the store is away", ChangedAt: now.Add(9 * hour)}, 0, 9*hour + time.Minute, ""},
-		"its node has no room, as it seems":   {state.Job{Message: "no disk", Evictions: 2}, 0, time.Minute, ""},
-		"no node has room":                    {state.Job{Message: "no disk", Evictions: 3}, 0, time.Minute, "evicted 3 times: no disk"},
-		"it has ended, and its Job is slower": {state.Job{Ended: true, Result: task.Result{Backup: stored}}, 0, 99 * hour, ""},
+		"it is refused, and may not be soon":  {reporting.Job{Message: quota}, 0, hour - time.Second, ""},
+		"it is refused":                       {reporting.Job{Message: quota}, 0, hour, "no agent started within 1h0m0s: " + quota},
+		"it works":                            {reporting.Job{Running: true}, 0, 19 * hour, ""},
+		"it hangs":                            {reporting.Job{Running: true}, 0, 20 * hour, "timed out after 20h0m0s"},
+		"it hangs over little":                {reporting.Job{Running: true}, 1 << 30, 2 * hour, "timed out after 1h17m4s"},
+		"it works on much":                    {reporting.Job{Running: true}, 8 << 30, 2 * hour, ""},
+		"it has worked, and tries once more":  {reporting.Job{Message: "the store is away", ChangedAt: now.Add(9 * hour)}, 0, 9*hour + time.Minute, ""},
+		"its node has no room, as it seems":   {reporting.Job{Message: "no disk", Evictions: 2}, 0, time.Minute, ""},
+		"no node has room":                    {reporting.Job{Message: "no disk", Evictions: 3}, 0, time.Minute, "evicted 3 times: no disk"},
+		"it has ended, and its Job is slower": {reporting.Job{Ended: true, Result: task.Result{Backup: stored}}, 0, 99 * hour, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			c.agent.Exists, c.agent.Since = true, now
 			w := newWorld(func(o *Observation) {
-				o.HasFinalizer, o.Size, o.Agents[task.Backup], o.Recorded.StartedAt, o.Recorded.Path = true, c.size, c.agent, state.TimeTo(now), o.Path
+				o.HasFinalizer, o.Size, o.Agents[task.Backup], o.Recorded.StartedAt, o.Recorded.Path = true, c.size, c.agent, reporting.TimeTo(now), o.Path
 			})
 			w.Now = now.Add(c.after)
 			d := w.step()
@@ -90,7 +90,7 @@ func TestAnAgentIsGivenUp(t *testing.T) {
 			c.agent.Since, c.agent.ChangedAt = begun, c.agent.ChangedAt.Add(begun.Sub(now))
 			w.Agents[task.Verify], w.Now = c.agent, begun.Add(c.after)
 			w.step()
-			if tried := w.Recorded.Condition(v1alpha1.ConditionVerified); (tried.Reason == v1alpha1.ReasonTrialFailed) != (c.says != "") || tried.Status != state.Unknown {
+			if tried := w.Recorded.Condition(v1alpha1.ConditionVerified); (tried.Reason == v1alpha1.ReasonTrialFailed) != (c.says != "") || tried.Status != reporting.Unknown {
 				t.Errorf("the trial is %+v", tried)
 			}
 		})
@@ -100,33 +100,33 @@ func TestAnAgentIsGivenUp(t *testing.T) {
 // An operator whose clock is ahead of the others gives up no agent that has just begun.
 func TestAClockThatIsAhead(t *testing.T) {
 	w := begun(t, nil)
-	w.Agents[task.Backup] = state.Job{Exists: true, Since: w.Now.AddDate(0, 0, -1)}
+	w.Agents[task.Backup] = reporting.Job{Exists: true, Since: w.Now.AddDate(0, 0, -1)}
 	w.settle(t)
-	w.is(t, v1alpha1.BackupPhaseRunning, state.False, state.Unknown)
-	w.ends(task.Backup, state.Job{Result: task.Result{Backup: stored}})
+	w.is(t, v1alpha1.BackupPhaseRunning, reporting.False, reporting.Unknown)
+	w.ends(task.Backup, reporting.Job{Result: task.Result{Backup: stored}})
 	w.settle(t)
-	w.Agents[task.Verify] = state.Job{Exists: true, Since: w.Now.AddDate(0, 0, -1)}
+	w.Agents[task.Verify] = reporting.Job{Exists: true, Since: w.Now.AddDate(0, 0, -1)}
 	w.settle(t)
-	w.is(t, v1alpha1.BackupPhaseVerifying, state.True, state.Unknown)
+	w.is(t, v1alpha1.BackupPhaseVerifying, reporting.True, reporting.Unknown)
 }
 
 // An operator whose clock was ahead when it began a backup gives up its agent as others do. Until then the schedule makes no other.
 func TestAClockThatWasAhead(t *testing.T) {
 	w := begun(t, nil)
-	w.Recorded.StartedAt = state.TimeTo(w.Now.AddDate(1, 0, 0))
-	w.Agents[task.Backup] = state.Job{Exists: true, Since: w.Now.Add(-time.Hour), Message: quota}
+	w.Recorded.StartedAt = reporting.TimeTo(w.Now.AddDate(1, 0, 0))
+	w.Agents[task.Backup] = reporting.Job{Exists: true, Since: w.Now.Add(-time.Hour), Message: quota}
 	w.settle(t)
-	w.is(t, v1alpha1.BackupPhaseFailed, state.False, state.Unknown, "no agent started within 1h0m0s")
+	w.is(t, v1alpha1.BackupPhaseFailed, reporting.False, reporting.Unknown, "no agent started within 1h0m0s")
 }
 
 // The clock of the operator that takes over may be a little behind that of the one before. That makes an agent no older which has just begun, although the API
 // server's clock is behind both.
 func TestClocksOfTwoOperators(t *testing.T) {
 	w := begun(t, nil)
-	w.Recorded.StartedAt = state.TimeTo(w.Now.Add(30 * time.Second))
-	w.Agents[task.Backup] = state.Job{Exists: true, Since: w.Now.Add(-2 * time.Hour)}
+	w.Recorded.StartedAt = reporting.TimeTo(w.Now.Add(30 * time.Second))
+	w.Agents[task.Backup] = reporting.Job{Exists: true, Since: w.Now.Add(-2 * time.Hour)}
 	w.settle(t)
-	w.is(t, v1alpha1.BackupPhaseRunning, state.False, state.Unknown)
+	w.is(t, v1alpha1.BackupPhaseRunning, reporting.False, reporting.Unknown)
 }
 
 // An operator that could not remove an agent that it has given up does so later.
@@ -136,7 +136,7 @@ func TestAnAgentThatWasGivenUpGoes(t *testing.T) {
 	if d := w.settle(t); len(w.Agents) > 0 || d.RequeueAfter != 0 {
 		t.Errorf("there are %+v, and it is looked again after %s", w.Agents, d.RequeueAfter)
 	}
-	w.ends(task.Backup, state.Job{Failed: true, Message: "no"})
+	w.ends(task.Backup, reporting.Job{Failed: true, Message: "no"})
 	if w.settle(t); len(w.Agents) != 1 {
 		t.Error("one that has failed is not there to be looked at")
 	}
@@ -145,20 +145,20 @@ func TestAnAgentThatWasGivenUpGoes(t *testing.T) {
 // A change of the agent section takes effect at once, but for an agent that works.
 func TestAnAgentWithAnOutdatedPod(t *testing.T) {
 	w := begun(t, nil)
-	w.Agents[task.Backup] = state.Job{Exists: true, Since: w.Now, Outdated: true, Running: true}
+	w.Agents[task.Backup] = reporting.Job{Exists: true, Since: w.Now, Outdated: true, Running: true}
 	if w.settle(t); w.started[task.Backup] != 1 {
 		t.Error("one that works is ended")
 	}
-	w.Agents[task.Backup] = state.Job{Exists: true, Since: w.Now, Outdated: true, Message: quota}
+	w.Agents[task.Backup] = reporting.Job{Exists: true, Since: w.Now, Outdated: true, Message: quota}
 	if w.settle(t); w.started[task.Backup] != 2 {
 		t.Errorf("started %v", w.started)
 	}
-	w.ends(task.Backup, state.Job{Result: task.Result{Backup: stored}})
+	w.ends(task.Backup, reporting.Job{Result: task.Result{Backup: stored}})
 	w.settle(t)
-	w.ends(task.Verify, state.Job{Failed: true, Message: "out of memory"})
+	w.ends(task.Verify, reporting.Job{Failed: true, Message: "out of memory"})
 	w.settle(t)
-	w.is(t, v1alpha1.BackupPhaseCompleted, state.True, state.Unknown, "out of memory")
-	w.ends(task.Verify, state.Job{Failed: true, Message: "out of memory", Outdated: true})
+	w.is(t, v1alpha1.BackupPhaseCompleted, reporting.True, reporting.Unknown, "out of memory")
+	w.ends(task.Verify, reporting.Job{Failed: true, Message: "out of memory", Outdated: true})
 	if w.settle(t); w.started[task.Verify] != 2 {
 		t.Errorf("started %v", w.started)
 	}
@@ -167,9 +167,9 @@ func TestAnAgentWithAnOutdatedPod(t *testing.T) {
 // All trials that failed are repeated when the agent section is changed or the operator upgraded, but not at the same time.
 func TestTrialsAreRepeatedOneByOne(t *testing.T) {
 	w := taken(t, nil)
-	w.ends(task.Verify, state.Job{Failed: true, Message: "no room"})
+	w.ends(task.Verify, reporting.Job{Failed: true, Message: "no room"})
 	w.settle(t)
-	w.ends(task.Verify, state.Job{Failed: true, Message: "no room", Outdated: true})
+	w.ends(task.Verify, reporting.Job{Failed: true, Message: "no room", Outdated: true})
 	w.OtherTrial = true
 	if d := w.settle(t); w.started[task.Verify] != 1 || d.RequeueAfter != betweenTrials {
 		t.Errorf("beside another one started %v, and it is looked again after %s", w.started, d.RequeueAfter)
@@ -183,13 +183,13 @@ func TestTrialsAreRepeatedOneByOne(t *testing.T) {
 // An agent on a node that is lost never ends. Another one takes its place, in each phase.
 func TestAnAgentWhoseNodeIsLost(t *testing.T) {
 	w := begun(t, nil)
-	lost := state.Job{Exists: true, Since: w.Now, LostOn: "node-1", Terminating: true}
+	lost := reporting.Job{Exists: true, Since: w.Now, LostOn: "node-1", Terminating: true}
 	w.Agents[task.Backup] = lost
 	if d := w.step(); !reflect.DeepEqual(d.Actions, []Action{AbandonAgent{task.Backup}}) {
 		t.Fatalf("it does %+v", d.Actions)
 	}
 	w.settle(t)
-	w.ends(task.Backup, state.Job{Result: task.Result{Backup: stored}})
+	w.ends(task.Backup, reporting.Job{Result: task.Result{Backup: stored}})
 	w.settle(t)
 	w.Agents[task.Verify] = lost
 	w.settle(t)
@@ -217,7 +217,7 @@ func TestAnAgentThatIsRefused(t *testing.T) {
 		w.Now = w.Now.Add(time.Second)
 	}
 	w.settle(t)
-	w.is(t, v1alpha1.BackupPhaseRunning, state.False, state.Unknown, "Taking the backup")
+	w.is(t, v1alpha1.BackupPhaseRunning, reporting.False, reporting.Unknown, "Taking the backup")
 	for kind, condition := range map[task.Kind]string{task.Verify: v1alpha1.ConditionVerified, task.Delete: v1alpha1.ConditionComplete} {
 		if report, _ := w.Recorded.Refused(w.Now, kind, "no"); report.Condition(condition).Message != "no" {
 			t.Errorf("%s: %+v", kind, report)

@@ -7,7 +7,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -34,11 +34,11 @@ func Decide(o Observation) Decision {
 		// Nothing is written anywhere that would not be removed again.
 		d.Actions, d.RequeueAfter = append(d.Actions, AddFinalizer{}), atOnce
 		if o.Recorded.Phase == "" { // Else somebody has taken it away, as kubectl replace does, and the backup is what it was.
-			o.setComplete(d, v1alpha1.BackupPhasePending, state.False, state.Problem{Reason: v1alpha1.ReasonAgentRuns, Message: "Starting the backup"})
+			o.setComplete(d, v1alpha1.BackupPhasePending, reporting.False, reporting.Problem{Reason: v1alpha1.ReasonAgentRuns, Message: "Starting the backup"})
 		}
 	case o.Recorded.Phase == v1alpha1.BackupPhaseFailed:
 		o.endAgents(d, task.Backup, task.Inspect)
-	case o.Recorded.Condition(v1alpha1.ConditionComplete).Status != state.True:
+	case o.Recorded.Condition(v1alpha1.ConditionComplete).Status != reporting.True:
 		o.storeBackup(d)
 	default:
 		o.verify(d)
@@ -74,10 +74,10 @@ func (o Observation) storeBackup(d *Decision) {
 		o.recordResult(d, kind, agent)
 	case o.Replaced:
 		// It would be filed as a backup of the earlier one, and in time take the place of its last.
-		o.setComplete(d, v1alpha1.BackupPhaseFailed, state.False, state.Problem{Reason: v1alpha1.ReasonBackupFailed, Message: "the EtcdCluster was recreated after the backup started: create another EtcdBackup"})
+		o.setComplete(d, v1alpha1.BackupPhaseFailed, reporting.False, reporting.Problem{Reason: v1alpha1.ReasonBackupFailed, Message: "the EtcdCluster was recreated after the backup started: create another EtcdBackup"})
 		o.endAgents(d, kind)
 	case hopeless != "":
-		o.setComplete(d, v1alpha1.BackupPhaseFailed, state.False, state.Problem{Reason: v1alpha1.ReasonBackupFailed, Message: hopeless})
+		o.setComplete(d, v1alpha1.BackupPhaseFailed, reporting.False, reporting.Problem{Reason: v1alpha1.ReasonBackupFailed, Message: hopeless})
 		o.endAgents(d, kind)
 	case agent.NeedsNewPod():
 		o.replaceAgent(d, kind)
@@ -88,9 +88,9 @@ func (o Observation) storeBackup(d *Decision) {
 		if agent.Unstored {
 			d.Report.Path = "" // By then the cluster may have another store, and nothing has to be removed from this one.
 		}
-		o.setComplete(d, v1alpha1.BackupPhasePending, state.False, o.ClusterProblem)
+		o.setComplete(d, v1alpha1.BackupPhasePending, reporting.False, o.ClusterProblem)
 	case agent.Exists:
-		o.setComplete(d, v1alpha1.BackupPhaseRunning, state.False, o.running(kind, storing[kind], agent))
+		o.setComplete(d, v1alpha1.BackupPhaseRunning, reporting.False, o.running(kind, storing[kind], agent))
 		d.RequeueAfter = whileRunning
 	default:
 		o.startStoring(d, kind)
@@ -98,15 +98,15 @@ func (o Observation) storeBackup(d *Decision) {
 }
 
 // recordResult reports the outcome of an agent that has ended.
-func (o Observation) recordResult(d *Decision, kind task.Kind, agent state.Job) {
+func (o Observation) recordResult(d *Decision, kind task.Kind, agent reporting.Job) {
 	switch {
 	case !agent.Failed && agent.Backup != nil:
 		d.Report.setStored(agent.Backup)
-		o.setComplete(d, v1alpha1.BackupPhaseVerifying, state.True, state.Problem{Reason: v1alpha1.ReasonStored, Message: o.stored(agent.Backup)})
+		o.setComplete(d, v1alpha1.BackupPhaseVerifying, reporting.True, reporting.Problem{Reason: v1alpha1.ReasonStored, Message: o.stored(agent.Backup)})
 		d.Actions = append(d.Actions, RemoveAgent{kind})
 		// The next agent needs the result of this one, which has to be recorded first.
 		if d.RequeueAfter = atOnce; !o.skipTrial(d) {
-			d.Report.setCondition(o.Now, v1alpha1.ConditionVerified, state.Unknown, state.Problem{Reason: v1alpha1.ReasonAgentRuns, Message: "Starting verification"})
+			d.Report.setCondition(o.Now, v1alpha1.ConditionVerified, reporting.Unknown, reporting.Problem{Reason: v1alpha1.ReasonAgentRuns, Message: "Starting verification"})
 		}
 	case !agent.Failed:
 		// Its result is lost with its pod. Another agent finds the backup in the store, and reports again.
@@ -116,7 +116,7 @@ func (o Observation) recordResult(d *Decision, kind task.Kind, agent state.Job) 
 		if agent.Unstored {
 			d.Report.Path = "" // Its deletion has no need of a store that may never have been there.
 		}
-		o.setComplete(d, v1alpha1.BackupPhaseFailed, state.False, state.Problem{Reason: v1alpha1.ReasonBackupFailed, Message: agent.Message})
+		o.setComplete(d, v1alpha1.BackupPhaseFailed, reporting.False, reporting.Problem{Reason: v1alpha1.ReasonBackupFailed, Message: agent.Message})
 	}
 }
 
@@ -125,26 +125,26 @@ func (o Observation) startStoring(d *Decision, kind task.Kind) {
 	switch {
 	case !o.StoreProblem.IsZero() && o.StoreLeft:
 		// Whoever moved the cluster may have deleted the Secret of the earlier store for good. The schedule would make no backup while this one waits for it.
-		o.setComplete(d, v1alpha1.BackupPhaseFailed, state.False, state.Problem{Reason: v1alpha1.ReasonBackupFailed, Message: "the cluster's store changed after the backup started: create another EtcdBackup; " + o.StoreProblem.Message})
+		o.setComplete(d, v1alpha1.BackupPhaseFailed, reporting.False, reporting.Problem{Reason: v1alpha1.ReasonBackupFailed, Message: "the cluster's store changed after the backup started: create another EtcdBackup; " + o.StoreProblem.Message})
 	case !o.StoreProblem.IsZero():
 		o.wait(d, o.StoreProblem)
 	case kind == task.Backup && !o.ClusterProblem.IsZero():
 		o.wait(d, o.ClusterProblem)
 	case kind == task.Backup && o.NoSlot && o.Recorded.StartedAt.IsZero():
-		o.setComplete(d, v1alpha1.BackupPhasePending, state.False, state.Problem{Reason: v1alpha1.ReasonWaitingForSlot, Message: "Waiting for a free slot: the operator limits the number of simultaneous backups"})
+		o.setComplete(d, v1alpha1.BackupPhasePending, reporting.False, reporting.Problem{Reason: v1alpha1.ReasonWaitingForSlot, Message: "Waiting for a free slot: the operator limits the number of simultaneous backups"})
 	default:
 		d.Report.Path = o.Path
 		if d.Report.StartedAt.IsZero() {
-			d.Report.StartedAt = state.TimeTo(o.Now)
+			d.Report.StartedAt = reporting.TimeTo(o.Now)
 		}
-		o.setComplete(d, v1alpha1.BackupPhaseRunning, state.False, o.starting(v1alpha1.ConditionComplete, "Starting the backup agent"))
+		o.setComplete(d, v1alpha1.BackupPhaseRunning, reporting.False, o.starting(v1alpha1.ConditionComplete, "Starting the backup agent"))
 		d.Actions = append(d.Actions, StartAgent{kind})
 		d.RequeueAfter = whileRunning
 	}
 }
 
-func (o Observation) wait(d *Decision, what state.Problem) {
-	o.setComplete(d, v1alpha1.BackupPhasePending, state.False, what)
+func (o Observation) wait(d *Decision, what reporting.Problem) {
+	o.setComplete(d, v1alpha1.BackupPhasePending, reporting.False, what)
 	d.RequeueAfter = whileWaiting
 }
 
@@ -154,24 +154,24 @@ func (o Observation) stored(s *task.Stored) string {
 		from = "file " + o.File
 	}
 	said := fmt.Sprintf("Backed up %s at revision %d from %s (etcd %s): %s, stored as %s at %s",
-		state.Keys(s.Keys), s.Revision, from, s.Version, human.Size(s.Size), human.Size(s.StoredSize), o.Path)
+		reporting.Keys(s.Keys), s.Revision, from, s.Version, human.Size(s.Size), human.Size(s.StoredSize), o.Path)
 	if o.OfArchive {
 		said += "; it belongs to a continuous archive, which deletes it after spec.backup.continuous.keepFor"
 	}
 	return said
 }
 
-func nameTaken(backup string, kind task.Kind) state.Problem {
-	return state.Problem{Reason: v1alpha1.ReasonNameTaken, Message: fmt.Sprintf("Job %s exists and does not belong to this backup: delete it, or rename the backup", naming.BackupJob(backup, kind))}
+func nameTaken(backup string, kind task.Kind) reporting.Problem {
+	return reporting.Problem{Reason: v1alpha1.ReasonNameTaken, Message: fmt.Sprintf("Job %s exists and does not belong to this backup: delete it, or rename the backup", naming.BackupJob(backup, kind))}
 }
 
-func (o Observation) setComplete(d *Decision, phase v1alpha1.BackupPhase, status state.ConditionStatus, p state.Problem) {
+func (o Observation) setComplete(d *Decision, phase v1alpha1.BackupPhase, status reporting.ConditionStatus, p reporting.Problem) {
 	if status == "" {
-		status = state.False
+		status = reporting.False
 	}
 	d.Report.Phase = phase
 	d.Report.setCondition(o.Now, v1alpha1.ConditionComplete, status, p)
-	if status != state.True && d.Report.Condition(v1alpha1.ConditionVerified).Type == "" {
-		d.Report.setCondition(o.Now, v1alpha1.ConditionVerified, state.Unknown, state.Problem{Reason: v1alpha1.ReasonNotComplete, Message: "The backup is not complete"})
+	if status != reporting.True && d.Report.Condition(v1alpha1.ConditionVerified).Type == "" {
+		d.Report.setCondition(o.Now, v1alpha1.ConditionVerified, reporting.Unknown, reporting.Problem{Reason: v1alpha1.ReasonNotComplete, Message: "The backup is not complete"})
 	}
 }

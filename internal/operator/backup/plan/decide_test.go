@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -26,7 +26,7 @@ type world struct {
 
 func newWorld(change func(*Observation)) *world {
 	w := &world{started: map[task.Kind]int{}, Observation: Observation{
-		Now: now, Name: "nightly", Generation: 1, Verify: true, Path: "default/demo/1b4e/nightly-0", Agents: map[task.Kind]state.Job{},
+		Now: now, Name: "nightly", Generation: 1, Verify: true, Path: "default/demo/1b4e/nightly-0", Agents: map[task.Kind]reporting.Job{},
 	}}
 	if change != nil {
 		change(&w.Observation)
@@ -50,7 +50,7 @@ func (w *world) step() Decision {
 			w.HasFinalizer, w.gone = false, w.Deleting
 		case StartAgent:
 			w.started[a.Kind]++
-			w.Agents[a.Kind] = state.Job{Exists: true}
+			w.Agents[a.Kind] = reporting.Job{Exists: true}
 		case RemoveAgent:
 			delete(w.Agents, a.Kind)
 		case AbandonAgent:
@@ -66,7 +66,7 @@ func (w *world) settle(t *testing.T) Decision {
 	for range 50 {
 		before := fmt.Sprintf("%+v %+v", w.Recorded, w.Agents)
 		d := w.step()
-		if tried := w.Recorded.Condition(v1alpha1.ConditionVerified); w.Recorded.Phase == v1alpha1.BackupPhaseCompleted && slices.Contains([]state.Reason{v1alpha1.ReasonNotComplete, v1alpha1.ReasonAgentRuns}, tried.Reason) {
+		if tried := w.Recorded.Condition(v1alpha1.ConditionVerified); w.Recorded.Phase == v1alpha1.BackupPhaseCompleted && slices.Contains([]reporting.Reason{v1alpha1.ReasonNotComplete, v1alpha1.ReasonAgentRuns}, tried.Reason) {
 			t.Errorf("it is completed, and whether it is good is not known yet: %+v", tried)
 		}
 		if w.gone || len(d.Actions) == 0 && before == fmt.Sprintf("%+v %+v", w.Recorded, w.Agents) {
@@ -77,12 +77,12 @@ func (w *world) settle(t *testing.T) Decision {
 	return Decision{}
 }
 
-func (w *world) ends(kind task.Kind, agent state.Job) {
+func (w *world) ends(kind task.Kind, agent reporting.Job) {
 	agent.Exists, agent.Ended, agent.EndedAt = true, true, w.Now
 	w.Agents[kind] = agent
 }
 
-func (w *world) is(t *testing.T, phase v1alpha1.BackupPhase, complete, verified state.ConditionStatus, words ...string) {
+func (w *world) is(t *testing.T, phase v1alpha1.BackupPhase, complete, verified reporting.ConditionStatus, words ...string) {
 	t.Helper()
 	c, v := w.Recorded.Condition(v1alpha1.ConditionComplete), w.Recorded.Condition(v1alpha1.ConditionVerified)
 	if w.Recorded.Phase != phase || c.Status != complete || v.Status != verified {
@@ -106,7 +106,7 @@ func taken(t *testing.T, change func(*Observation)) *world {
 	if w.Adopted {
 		kind = task.Inspect
 	}
-	w.ends(kind, state.Job{Result: task.Result{Backup: stored}})
+	w.ends(kind, reporting.Job{Result: task.Result{Backup: stored}})
 	w.settle(t)
 	return w
 }
@@ -116,20 +116,20 @@ func TestABackupIsMadeAndTriedOut(t *testing.T) {
 	if d := w.step(); !reflect.DeepEqual(d.Actions, []Action{AddFinalizer{}}) || w.Recorded.Path != "" {
 		t.Fatalf("first of all the object is held: %+v", d)
 	}
-	if d := w.step(); !reflect.DeepEqual(d.Actions, []Action{StartAgent{task.Backup}}) || d.Report.Path != w.Path || !state.TimeOf(d.Report.StartedAt).Equal(state.TimeOf(w.Recorded.StartedAt)) {
+	if d := w.step(); !reflect.DeepEqual(d.Actions, []Action{StartAgent{task.Backup}}) || d.Report.Path != w.Path || !reporting.TimeOf(d.Report.StartedAt).Equal(reporting.TimeOf(w.Recorded.StartedAt)) {
 		t.Fatalf("where it will be is recorded before anything is there: %+v", d)
 	}
 	w.settle(t)
-	w.is(t, v1alpha1.BackupPhaseRunning, state.False, state.Unknown)
-	w.ends(task.Backup, state.Job{Result: task.Result{Backup: stored}})
+	w.is(t, v1alpha1.BackupPhaseRunning, reporting.False, reporting.Unknown)
+	w.ends(task.Backup, reporting.Job{Result: task.Result{Backup: stored}})
 	w.settle(t)
-	w.is(t, v1alpha1.BackupPhaseVerifying, state.True, state.Unknown, "Backed up 7 keys at revision 42 from member demo-1 (etcd 3.6.18): 3 MiB, stored as 1 MiB")
+	w.is(t, v1alpha1.BackupPhaseVerifying, reporting.True, reporting.Unknown, "Backed up 7 keys at revision 42 from member demo-1 (etcd 3.6.18): 3 MiB, stored as 1 MiB")
 	if _, there := w.Agents[task.Backup]; there {
 		t.Error("the first agent is left")
 	}
-	w.ends(task.Verify, state.Job{Result: task.Result{Trial: &task.Verified{Took: 2 * time.Second}}})
+	w.ends(task.Verify, reporting.Job{Result: task.Result{Trial: &task.Verified{Took: 2 * time.Second}}})
 	w.settle(t)
-	w.is(t, v1alpha1.BackupPhaseCompleted, state.True, state.True, "in 2s", "key count match")
+	w.is(t, v1alpha1.BackupPhaseCompleted, reporting.True, reporting.True, "in 2s", "key count match")
 	if len(w.Agents) > 0 || w.started[task.Backup] != 1 || w.started[task.Verify] != 1 {
 		t.Errorf("agents %+v, started %v", w.Agents, w.started)
 	}
@@ -143,21 +143,21 @@ func TestABackupIsMadeAndTriedOut(t *testing.T) {
 
 // An archiver does not ask whether an EtcdBackup stands for what it removes.
 func TestABackupOfAnArchive(t *testing.T) {
-	taken(t, func(o *Observation) { o.Adopted, o.OfArchive = true, true }).is(t, v1alpha1.BackupPhaseVerifying, state.True, state.Unknown, "a continuous archive, which deletes it")
+	taken(t, func(o *Observation) { o.Adopted, o.OfArchive = true, true }).is(t, v1alpha1.BackupPhaseVerifying, reporting.True, reporting.Unknown, "a continuous archive, which deletes it")
 }
 
 // kubectl replace takes the finalizer away. A backup stays what it is, also if its cluster is gone by then.
 func TestAFinalizerThatIsTakenAway(t *testing.T) {
 	w := taken(t, func(o *Observation) { o.Verify = false })
 	before := w.Recorded
-	w.HasFinalizer, w.ClusterProblem = false, state.Problem{Reason: "ClusterNotFound", Message: "it does not exist"}
+	w.HasFinalizer, w.ClusterProblem = false, reporting.Problem{Reason: "ClusterNotFound", Message: "it does not exist"}
 	if w.settle(t); !w.HasFinalizer || w.started[task.Backup] != 1 || !reflect.DeepEqual(w.Recorded, before) {
 		t.Errorf("held %v, started %v, %+v, want %+v", w.HasFinalizer, w.started, w.Recorded, before)
 	}
 }
 
 func TestWaitsBeforeABackup(t *testing.T) {
-	cluster, store := state.Problem{Reason: "ClusterUnavailable", Message: "no voter"}, state.Problem{Reason: "StoreMissing", Message: "no Secret"}
+	cluster, store := reporting.Problem{Reason: "ClusterUnavailable", Message: "no voter"}, reporting.Problem{Reason: "StoreMissing", Message: "no Secret"}
 	for name, c := range map[string]struct {
 		change func(*Observation)
 		says   string
@@ -165,19 +165,19 @@ func TestWaitsBeforeABackup(t *testing.T) {
 		"for the cluster":        {func(o *Observation) { o.ClusterProblem = cluster }, "no voter"},
 		"for the store":          {func(o *Observation) { o.StoreProblem = store }, "no Secret"},
 		"for the store, adopted": {func(o *Observation) { o.StoreProblem, o.Adopted = store, true }, "no Secret"},
-		"for a name": {func(o *Observation) { o.Agents[task.Backup] = state.Job{Exists: true, Foreign: true} },
+		"for a name": {func(o *Observation) { o.Agents[task.Backup] = reporting.Job{Exists: true, Foreign: true} },
 			"Job nightly-backup exists and does not belong to this backup"},
 	} {
 		w := newWorld(c.change)
 		d := w.settle(t)
-		w.is(t, v1alpha1.BackupPhasePending, state.False, state.Unknown, c.says)
+		w.is(t, v1alpha1.BackupPhasePending, reporting.False, reporting.Unknown, c.says)
 		if d.RequeueAfter == 0 || len(w.started) > 0 || w.Recorded.Path != "" {
 			t.Errorf("%s: %+v, started %v", name, d, w.started)
 		}
-		w.ClusterProblem, w.StoreProblem = state.Problem{}, state.Problem{}
+		w.ClusterProblem, w.StoreProblem = reporting.Problem{}, reporting.Problem{}
 		delete(w.Agents, task.Backup)
 		w.settle(t)
-		w.is(t, v1alpha1.BackupPhaseRunning, state.False, state.Unknown)
+		w.is(t, v1alpha1.BackupPhaseRunning, reporting.False, reporting.Unknown)
 	}
 	// A backup that is in the store already needs no cluster.
 	w := newWorld(func(o *Observation) { o.ClusterProblem, o.Adopted = cluster, true })
@@ -190,12 +190,12 @@ func TestWaitsBeforeABackup(t *testing.T) {
 func TestABackupThatFails(t *testing.T) {
 	w := newWorld(nil)
 	w.settle(t)
-	w.Agents[task.Backup] = state.Job{Exists: true, Message: "the bucket is away"}
+	w.Agents[task.Backup] = reporting.Job{Exists: true, Message: "the bucket is away"}
 	w.settle(t)
-	w.is(t, v1alpha1.BackupPhaseRunning, state.False, state.Unknown, "the bucket is away")
-	w.ends(task.Backup, state.Job{Failed: true, Message: "the bucket is still away"})
+	w.is(t, v1alpha1.BackupPhaseRunning, reporting.False, reporting.Unknown, "the bucket is away")
+	w.ends(task.Backup, reporting.Job{Failed: true, Message: "the bucket is still away"})
 	w.settle(t)
-	w.is(t, v1alpha1.BackupPhaseFailed, state.False, state.Unknown, "the bucket is still away")
+	w.is(t, v1alpha1.BackupPhaseFailed, reporting.False, reporting.Unknown, "the bucket is still away")
 	delete(w.Agents, task.Backup)
 	w.settle(t)
 	if w.started[task.Backup] != 1 {
@@ -209,9 +209,9 @@ func TestABackupInAStoreThatWasLeft(t *testing.T) {
 		w := newWorld(nil)
 		w.settle(t)
 		delete(w.Agents, task.Backup)
-		w.StoreLeft, w.StoreProblem = left, state.Problem{Reason: "StoreMissing", Message: "Secret s3 does not exist"}
+		w.StoreLeft, w.StoreProblem = left, reporting.Problem{Reason: "StoreMissing", Message: "Secret s3 does not exist"}
 		w.settle(t)
-		w.is(t, phase, state.False, state.Unknown, "Secret s3 does not exist")
+		w.is(t, phase, reporting.False, reporting.Unknown, "Secret s3 does not exist")
 	}
 }
 
@@ -220,9 +220,9 @@ func TestABackupOfWhichNothingIsStored(t *testing.T) {
 	for unstored, started := range map[bool]int{true: 0, false: 1} {
 		w := newWorld(nil)
 		w.settle(t)
-		w.ends(task.Backup, state.Job{Failed: true, Unstored: unstored, Message: "there is no such bucket"})
+		w.ends(task.Backup, reporting.Job{Failed: true, Unstored: unstored, Message: "there is no such bucket"})
 		w.settle(t)
-		w.is(t, v1alpha1.BackupPhaseFailed, state.False, state.Unknown, "there is no such bucket")
+		w.is(t, v1alpha1.BackupPhaseFailed, reporting.False, reporting.Unknown, "there is no such bucket")
 		w.Deleting = true
 		if w.settle(t); w.gone != unstored || w.started[task.Delete] != started {
 			t.Errorf("unstored %v: gone %v, started %v", unstored, w.gone, w.started)
@@ -235,22 +235,22 @@ func TestABackupOfWhichNothingIsStored(t *testing.T) {
 func TestABackupWaitsForItsCluster(t *testing.T) {
 	w := newWorld(nil)
 	w.settle(t)
-	w.ClusterProblem = state.Problem{Reason: v1alpha1.ReasonClusterUnavailable, Message: "no voter"}
-	w.Agents[task.Backup] = state.Job{Exists: true, Running: true}
+	w.ClusterProblem = reporting.Problem{Reason: v1alpha1.ReasonClusterUnavailable, Message: "no voter"}
+	w.Agents[task.Backup] = reporting.Job{Exists: true, Running: true}
 	w.settle(t)
-	w.is(t, v1alpha1.BackupPhaseRunning, state.False, state.Unknown)
-	w.Agents[task.Backup] = state.Job{Exists: true, Unstored: true, Message: "no member can be asked"}
+	w.is(t, v1alpha1.BackupPhaseRunning, reporting.False, reporting.Unknown)
+	w.Agents[task.Backup] = reporting.Job{Exists: true, Unstored: true, Message: "no member can be asked"}
 	w.settle(t)
-	w.is(t, v1alpha1.BackupPhasePending, state.False, state.Unknown, "no voter")
+	w.is(t, v1alpha1.BackupPhasePending, reporting.False, reporting.Unknown, "no voter")
 	if len(w.Agents) > 0 || w.started[task.Backup] != 1 || !w.Recorded.StartedAt.IsZero() || w.Recorded.Path != "" {
-		t.Errorf("agents %+v, started %v at %s, to be at %q", w.Agents, w.started, state.TimeOf(w.Recorded.StartedAt), w.Recorded.Path)
+		t.Errorf("agents %+v, started %v at %s, to be at %q", w.Agents, w.started, reporting.TimeOf(w.Recorded.StartedAt), w.Recorded.Path)
 	}
-	w.ClusterProblem = state.Problem{}
+	w.ClusterProblem = reporting.Problem{}
 	before := w.Now
 	w.settle(t)
-	w.is(t, v1alpha1.BackupPhaseRunning, state.False, state.Unknown)
-	if w.started[task.Backup] != 2 || state.TimeOf(w.Recorded.StartedAt).Before(before) {
-		t.Errorf("started %v at %s", w.started, state.TimeOf(w.Recorded.StartedAt))
+	w.is(t, v1alpha1.BackupPhaseRunning, reporting.False, reporting.Unknown)
+	if w.started[task.Backup] != 2 || reporting.TimeOf(w.Recorded.StartedAt).Before(before) {
+		t.Errorf("started %v at %s", w.started, reporting.TimeOf(w.Recorded.StartedAt))
 	}
 }
 
@@ -259,15 +259,15 @@ func TestABackupWaitsForItsCluster(t *testing.T) {
 func TestAnAgentThatWasToGo(t *testing.T) {
 	w := newWorld(nil)
 	w.settle(t)
-	w.ClusterProblem = state.Problem{Reason: v1alpha1.ReasonClusterUnavailable, Message: "no voter"}
-	left := state.Job{Exists: true, Unstored: true, Message: "no member can be asked"}
+	w.ClusterProblem = reporting.Problem{Reason: v1alpha1.ReasonClusterUnavailable, Message: "no voter"}
+	left := reporting.Job{Exists: true, Unstored: true, Message: "no member can be asked"}
 	w.Agents[task.Backup] = left
 	w.step()
-	w.Agents[task.Backup], w.ClusterProblem = left, state.Problem{}
+	w.Agents[task.Backup], w.ClusterProblem = left, reporting.Problem{}
 	w.settle(t)
-	w.ends(task.Backup, state.Job{Result: task.Result{Backup: stored}})
+	w.ends(task.Backup, reporting.Job{Result: task.Result{Backup: stored}})
 	w.settle(t)
-	if w.is(t, v1alpha1.BackupPhaseVerifying, state.True, state.Unknown); w.Recorded.Path != w.Path {
+	if w.is(t, v1alpha1.BackupPhaseVerifying, reporting.True, reporting.Unknown); w.Recorded.Path != w.Path {
 		t.Errorf("it is at %q, not at %q", w.Recorded.Path, w.Path)
 	}
 }
@@ -282,7 +282,7 @@ func TestABackupOfAClusterThatWasMadeAnew(t *testing.T) {
 			delete(w.Agents, task.Backup) // As when its node was lost.
 		}
 		w.settle(t)
-		w.is(t, v1alpha1.BackupPhaseFailed, state.False, state.Unknown, "the EtcdCluster was recreated after the backup started: create another")
+		w.is(t, v1alpha1.BackupPhaseFailed, reporting.False, reporting.Unknown, "the EtcdCluster was recreated after the backup started: create another")
 		if len(w.Agents) > 0 || w.started[task.Backup] != 1 {
 			t.Errorf("agents %+v, started %v", w.Agents, w.started)
 		}
@@ -293,14 +293,14 @@ func TestABackupOfAClusterThatWasMadeAnew(t *testing.T) {
 func TestAResultThatIsLost(t *testing.T) {
 	w := newWorld(nil)
 	w.settle(t)
-	w.ends(task.Backup, state.Job{})
+	w.ends(task.Backup, reporting.Job{})
 	w.settle(t)
-	w.is(t, v1alpha1.BackupPhaseRunning, state.False, state.Unknown)
-	w.ends(task.Backup, state.Job{Result: task.Result{Backup: stored}})
+	w.is(t, v1alpha1.BackupPhaseRunning, reporting.False, reporting.Unknown)
+	w.ends(task.Backup, reporting.Job{Result: task.Result{Backup: stored}})
 	w.settle(t)
-	w.ends(task.Verify, state.Job{})
+	w.ends(task.Verify, reporting.Job{})
 	w.settle(t)
-	w.is(t, v1alpha1.BackupPhaseVerifying, state.True, state.Unknown)
+	w.is(t, v1alpha1.BackupPhaseVerifying, reporting.True, reporting.Unknown)
 	if w.started[task.Backup] != 2 || w.started[task.Verify] != 2 {
 		t.Errorf("started %v", w.started)
 	}
@@ -309,17 +309,17 @@ func TestAResultThatIsLost(t *testing.T) {
 func TestTrials(t *testing.T) {
 	for name, c := range map[string]struct {
 		change   func(*Observation)
-		agent    *state.Job
-		verified state.ConditionStatus
-		reason   state.Reason
+		agent    *reporting.Job
+		verified reporting.ConditionStatus
+		reason   reporting.Reason
 	}{
-		"not wanted":        {change: func(o *Observation) { o.Verify = false }, verified: state.Unknown, reason: v1alpha1.ReasonNotWanted},
-		"no key":            {change: func(o *Observation) { o.Encrypted = true }, verified: state.Unknown, reason: v1alpha1.ReasonIdentityMissing},
-		"a key":             {change: func(o *Observation) { o.Encrypted, o.Readable = true, true }, agent: &state.Job{Result: task.Result{Trial: &task.Verified{Took: 1}}}, verified: state.True, reason: v1alpha1.ReasonRestored},
-		"of what is there":  {change: func(o *Observation) { o.Adopted = true }, agent: &state.Job{Result: task.Result{Trial: &task.Verified{Took: 1}}}, verified: state.True, reason: v1alpha1.ReasonRestored},
-		"it is not that":    {agent: &state.Job{Failed: true, Result: task.Result{Differs: true}, Message: "a bit is wrong"}, verified: state.False, reason: v1alpha1.ReasonContentDiffers},
-		"it could not be":   {agent: &state.Job{Failed: true, Message: "no room"}, verified: state.Unknown, reason: v1alpha1.ReasonTrialFailed},
-		"the name is taken": {change: func(o *Observation) { o.Agents[task.Verify] = state.Job{Exists: true, Foreign: true} }, verified: state.Unknown, reason: v1alpha1.ReasonNameTaken},
+		"not wanted":        {change: func(o *Observation) { o.Verify = false }, verified: reporting.Unknown, reason: v1alpha1.ReasonNotWanted},
+		"no key":            {change: func(o *Observation) { o.Encrypted = true }, verified: reporting.Unknown, reason: v1alpha1.ReasonIdentityMissing},
+		"a key":             {change: func(o *Observation) { o.Encrypted, o.Readable = true, true }, agent: &reporting.Job{Result: task.Result{Trial: &task.Verified{Took: 1}}}, verified: reporting.True, reason: v1alpha1.ReasonRestored},
+		"of what is there":  {change: func(o *Observation) { o.Adopted = true }, agent: &reporting.Job{Result: task.Result{Trial: &task.Verified{Took: 1}}}, verified: reporting.True, reason: v1alpha1.ReasonRestored},
+		"it is not that":    {agent: &reporting.Job{Failed: true, Result: task.Result{Differs: true}, Message: "a bit is wrong"}, verified: reporting.False, reason: v1alpha1.ReasonContentDiffers},
+		"it could not be":   {agent: &reporting.Job{Failed: true, Message: "no room"}, verified: reporting.Unknown, reason: v1alpha1.ReasonTrialFailed},
+		"the name is taken": {change: func(o *Observation) { o.Agents[task.Verify] = reporting.Job{Exists: true, Foreign: true} }, verified: reporting.Unknown, reason: v1alpha1.ReasonNameTaken},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := taken(t, c.change)
@@ -327,7 +327,7 @@ func TestTrials(t *testing.T) {
 				w.ends(task.Verify, *c.agent)
 				w.settle(t)
 			}
-			w.is(t, v1alpha1.BackupPhaseCompleted, state.True, c.verified)
+			w.is(t, v1alpha1.BackupPhaseCompleted, reporting.True, c.verified)
 			if got := w.Recorded.Condition(v1alpha1.ConditionVerified).Reason; got != c.reason {
 				t.Errorf("the reason is %s, want %s", got, c.reason)
 			}
@@ -344,14 +344,14 @@ func TestTrials(t *testing.T) {
 func TestADoubtfulBackup(t *testing.T) {
 	const doubt = "it was taken from member demo-1"
 	for name, c := range map[string]struct {
-		trial    *state.Job
-		verified state.ConditionStatus
-		reason   state.Reason
+		trial    *reporting.Job
+		verified reporting.ConditionStatus
+		reason   reporting.Reason
 	}{
-		"it was verified":        {&state.Job{Result: task.Result{Trial: &task.Verified{Took: 1}}}, state.Unknown, v1alpha1.ReasonMemberWasWrong},
-		"it is being tried":      {nil, state.Unknown, v1alpha1.ReasonMemberWasWrong},
-		"it could not be":        {&state.Job{Failed: true}, state.Unknown, v1alpha1.ReasonMemberWasWrong},
-		"it was known to be bad": {&state.Job{Failed: true, Result: task.Result{Differs: true}}, state.False, v1alpha1.ReasonContentDiffers},
+		"it was verified":        {&reporting.Job{Result: task.Result{Trial: &task.Verified{Took: 1}}}, reporting.Unknown, v1alpha1.ReasonMemberWasWrong},
+		"it is being tried":      {nil, reporting.Unknown, v1alpha1.ReasonMemberWasWrong},
+		"it could not be":        {&reporting.Job{Failed: true}, reporting.Unknown, v1alpha1.ReasonMemberWasWrong},
+		"it was known to be bad": {&reporting.Job{Failed: true, Result: task.Result{Differs: true}}, reporting.False, v1alpha1.ReasonContentDiffers},
 	} {
 		w := taken(t, nil)
 		if c.trial != nil {
@@ -360,7 +360,7 @@ func TestADoubtfulBackup(t *testing.T) {
 		}
 		w.Doubt = doubt
 		w.settle(t)
-		w.is(t, v1alpha1.BackupPhaseCompleted, state.True, c.verified)
+		w.is(t, v1alpha1.BackupPhaseCompleted, reporting.True, c.verified)
 		w.Doubt = ""
 		w.Generation++
 		if d := w.settle(t); w.Recorded.Condition(v1alpha1.ConditionVerified).Reason != c.reason || w.started[task.Verify] != 1 || d.RequeueAfter != 0 {
@@ -375,10 +375,10 @@ func TestADoubtfulBackup(t *testing.T) {
 // A trial that failed is repeated when the spec has changed. One that found a difference, or none, is not.
 func TestATrialIsRepeatedForAnotherSpec(t *testing.T) {
 	for name, c := range map[string]struct {
-		agent state.Job
+		agent reporting.Job
 		again int
 	}{
-		"not tried": {state.Job{Failed: true}, 2}, "differs": {state.Job{Failed: true, Result: task.Result{Differs: true}}, 1}, "verified": {state.Job{Result: task.Result{Trial: &task.Verified{Took: 1}}}, 1},
+		"not tried": {reporting.Job{Failed: true}, 2}, "differs": {reporting.Job{Failed: true, Result: task.Result{Differs: true}}, 1}, "verified": {reporting.Job{Result: task.Result{Trial: &task.Verified{Took: 1}}}, 1},
 	} {
 		w := taken(t, nil)
 		w.ends(task.Verify, c.agent)
@@ -393,7 +393,7 @@ func TestATrialIsRepeatedForAnotherSpec(t *testing.T) {
 	w.Verify = true
 	w.Generation++
 	w.settle(t)
-	w.is(t, v1alpha1.BackupPhaseVerifying, state.True, state.Unknown)
+	w.is(t, v1alpha1.BackupPhaseVerifying, reporting.True, reporting.Unknown)
 }
 
 func TestDeletion(t *testing.T) {
@@ -405,11 +405,11 @@ func TestDeletion(t *testing.T) {
 	t.Run("with its data", func(t *testing.T) {
 		w := complete(t)
 		w.settle(t)
-		w.is(t, v1alpha1.BackupPhaseDeleting, state.True, state.Unknown)
+		w.is(t, v1alpha1.BackupPhaseDeleting, reporting.True, reporting.Unknown)
 		if w.gone || w.started[task.Delete] != 1 {
 			t.Fatalf("gone %v, started %v", w.gone, w.started)
 		}
-		w.ends(task.Delete, state.Job{})
+		w.ends(task.Delete, reporting.Job{})
 		if w.settle(t); !w.gone {
 			t.Error("it stays")
 		}
@@ -422,7 +422,7 @@ func TestDeletion(t *testing.T) {
 		}
 	})
 	t.Run("nothing was ever written", func(t *testing.T) {
-		w := newWorld(func(o *Observation) { o.StoreProblem = state.Problem{Reason: "StoreMissing", Message: "none"} })
+		w := newWorld(func(o *Observation) { o.StoreProblem = reporting.Problem{Reason: "StoreMissing", Message: "none"} })
 		w.settle(t)
 		w.Deleting = true
 		if w.settle(t); !w.gone || w.started[task.Delete] != 0 {
@@ -436,7 +436,7 @@ func TestDeletion(t *testing.T) {
 		if d := w.step(); !reflect.DeepEqual(d.Actions, []Action{RemoveAgent{task.Backup}}) {
 			t.Fatalf("the agent is ended first: %+v", d.Actions)
 		}
-		w.Agents[task.Backup] = state.Job{Exists: true, Terminating: true}
+		w.Agents[task.Backup] = reporting.Job{Exists: true, Terminating: true}
 		if w.settle(t); w.started[task.Delete] != 0 {
 			t.Error("data is removed while an agent may still write")
 		}
@@ -448,9 +448,9 @@ func TestDeletion(t *testing.T) {
 	t.Run("the store is away", func(t *testing.T) {
 		w := complete(t)
 		w.settle(t)
-		w.ends(task.Delete, state.Job{Failed: true, Message: "the bucket is away"})
+		w.ends(task.Delete, reporting.Job{Failed: true, Message: "the bucket is away"})
 		w.step()
-		w.is(t, v1alpha1.BackupPhaseDeleting, state.True, state.Unknown, "the bucket is away; to keep the data in the store, set spec.deletionPolicy to Retain")
+		w.is(t, v1alpha1.BackupPhaseDeleting, reporting.True, reporting.Unknown, "the bucket is away; to keep the data in the store, set spec.deletionPolicy to Retain")
 		for range 20 {
 			w.step()
 		}
@@ -466,7 +466,7 @@ func TestDeletion(t *testing.T) {
 		w := complete(t)
 		for w.Now.Sub(w.DeletingSince) < 24*time.Hour {
 			if w.Agents[task.Delete].Exists && !w.Agents[task.Delete].Ended {
-				w.ends(task.Delete, state.Job{Failed: true, Message: "the bucket is away"})
+				w.ends(task.Delete, reporting.Job{Failed: true, Message: "the bucket is away"})
 			}
 			w.step()
 		}
@@ -477,11 +477,11 @@ func TestDeletion(t *testing.T) {
 	t.Run("the store keeps it", func(t *testing.T) {
 		w := complete(t)
 		w.settle(t)
-		w.ends(task.Delete, state.Job{Failed: true, Result: task.Result{Retained: true}, Message: "it is kept until May"})
+		w.ends(task.Delete, reporting.Job{Failed: true, Result: task.Result{Retained: true}, Message: "it is kept until May"})
 		for w.Now.Sub(w.DeletingSince) < 23*time.Hour {
 			w.step()
 		}
-		w.is(t, v1alpha1.BackupPhaseDeleting, state.True, state.Unknown, "it is kept until May; the operator retries daily; to keep the data")
+		w.is(t, v1alpha1.BackupPhaseDeleting, reporting.True, reporting.Unknown, "it is kept until May; the operator retries daily; to keep the data")
 		if w.started[task.Delete] != 1 {
 			t.Errorf("within a day %d agents are started", w.started[task.Delete])
 		}
@@ -494,9 +494,9 @@ func TestDeletion(t *testing.T) {
 	})
 	t.Run("its Secret is gone", func(t *testing.T) {
 		w := complete(t)
-		w.StoreProblem = state.Problem{Reason: "StoreMissing", Message: "no Secret"}
+		w.StoreProblem = reporting.Problem{Reason: "StoreMissing", Message: "no Secret"}
 		w.settle(t)
-		w.is(t, v1alpha1.BackupPhaseDeleting, state.True, state.Unknown, "no Secret; to keep")
+		w.is(t, v1alpha1.BackupPhaseDeleting, reporting.True, reporting.Unknown, "no Secret; to keep")
 	})
 	t.Run("while a restore reads it", func(t *testing.T) {
 		for _, keeps := range []bool{false, true} { // Without the object, the restore would not find its data either.
@@ -505,7 +505,7 @@ func TestDeletion(t *testing.T) {
 			if d := w.settle(t); w.gone || w.started[task.Delete] != 0 || d.RequeueAfter == 0 {
 				t.Errorf("gone %v, started %v", w.gone, w.started)
 			}
-			w.is(t, v1alpha1.BackupPhaseDeleting, state.True, state.Unknown, "Waiting for EtcdRestore undo to finish reading")
+			w.is(t, v1alpha1.BackupPhaseDeleting, reporting.True, reporting.Unknown, "Waiting for EtcdRestore undo to finish reading")
 			w.ReadBy = ""
 			if w.settle(t); w.gone != keeps || w.started[task.Delete] != 1 && !keeps {
 				t.Errorf("afterwards gone %v, started %v", w.gone, w.started)
@@ -515,7 +515,7 @@ func TestDeletion(t *testing.T) {
 	t.Run("with its namespace", func(t *testing.T) {
 		w := complete(t)
 		w.ReadBy = "undo"
-		w.NamespaceTerminating, w.StoreProblem = true, state.Problem{Reason: "StoreMissing", Message: "no Secret"}
+		w.NamespaceTerminating, w.StoreProblem = true, reporting.Problem{Reason: "StoreMissing", Message: "no Secret"}
 		if w.settle(t); !w.gone || w.started[task.Delete] != 0 || w.events[len(w.events)-1] != v1alpha1.ReasonDataStays {
 			t.Errorf("gone %v, started %v, events %v", w.gone, w.started, w.events)
 		}

@@ -5,7 +5,7 @@ package plan
 import (
 	"time"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -59,7 +59,7 @@ type Observation struct {
 	// StoreLeft is whether its cluster has moved to another store since it was begun.
 	StoreLeft bool
 	// ClusterProblem is why it cannot be taken from the cluster now, and StoreProblem why the store cannot be used.
-	ClusterProblem, StoreProblem state.Problem
-	Agents                       map[task.Kind]state.Job
+	ClusterProblem, StoreProblem reporting.Problem
+	Agents                       map[task.Kind]reporting.Job
 	Recorded                     Report
 }

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -45,7 +45,7 @@ func (o Observation) probe(d *Decision) {
 }
 
 // startProbe starts a probe if one is due and no problem prevents it.
-func (o Observation) startProbe(d *Decision, problem state.Problem) {
+func (o Observation) startProbe(d *Decision, problem reporting.Problem) {
 	wait, wanted := o.nextProbe(d.Report)
 	switch {
 	case !wanted:
@@ -66,7 +66,7 @@ func (o Observation) nextProbe(r Report) (wait time.Duration, wanted bool) {
 	if r.Phase != v1alpha1.BackupPhaseCompleted || verified.Reason == v1alpha1.ReasonContentDiffers {
 		return 0, false
 	}
-	last := state.TimeOf(r.CheckedAt)
+	last := reporting.TimeOf(r.CheckedAt)
 	if last.IsZero() {
 		last = verified.LastTransitionTime.Time
 	}
@@ -84,23 +84,23 @@ func (o Observation) nextProbe(r Report) (wait time.Duration, wanted bool) {
 }
 
 // concludeProbe records the result of a probe that has ended or timed out.
-func (o Observation) concludeProbe(d *Decision, agent state.Job) {
-	d.Report.CheckedAt = state.TimeTo(o.Now)
+func (o Observation) concludeProbe(d *Decision, agent reporting.Job) {
+	d.Report.CheckedAt = reporting.TimeTo(o.Now)
 	switch {
 	case agent.Missing != "":
-		o.conclude(d, state.False, v1alpha1.ReasonDataMissing, "The backup is no longer in the store: "+agent.Missing)
+		o.conclude(d, reporting.False, v1alpha1.ReasonDataMissing, "The backup is no longer in the store: "+agent.Missing)
 	case !agent.Present:
 		d.Report, d.Events = d.Report.probeFailed(o.Now, cmp.Or(agent.Message, "the agent returned no result"))
 	case d.Report.Missing():
 		d.Report.Phase = v1alpha1.BackupPhaseVerifying
-		d.Report.setCondition(o.Now, v1alpha1.ConditionVerified, state.Unknown, state.Problem{Reason: v1alpha1.ReasonAgentRuns, Message: "The backup is in the store again"})
+		d.Report.setCondition(o.Now, v1alpha1.ConditionVerified, reporting.Unknown, reporting.Problem{Reason: v1alpha1.ReasonAgentRuns, Message: "The backup is in the store again"})
 	}
 }
 
 // probeFailed records an inconclusive probe. It changes no condition, because an unreachable store says nothing about the backup.
-func (r Report) probeFailed(now time.Time, cause string) (Report, []state.Event) {
-	r.CheckedAt = state.TimeTo(now)
-	return r, []state.Event{{Warning: true, Reason: v1alpha1.ReasonStoreCheckFailed, Message: "Could not check whether the backup is still in the store: " + cause}}
+func (r Report) probeFailed(now time.Time, cause string) (Report, []reporting.Event) {
+	r.CheckedAt = reporting.TimeTo(now)
+	return r, []reporting.Event{{Warning: true, Reason: v1alpha1.ReasonStoreCheckFailed, Message: "Could not check whether the backup is still in the store: " + cause}}
 }
 
 func (d *Decision) requeueWithin(wait time.Duration) {

@@ -6,14 +6,14 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 func verifiedBackup(t *testing.T) *world {
 	t.Helper()
 	w := taken(t, nil)
-	w.ends(task.Verify, state.Job{Result: task.Result{Trial: &task.Verified{Took: time.Second}}})
+	w.ends(task.Verify, reporting.Job{Result: task.Result{Trial: &task.Verified{Took: time.Second}}})
 	w.settle(t)
 	return w
 }
@@ -25,7 +25,7 @@ func (w *world) probedAfter() time.Duration {
 		at := w.Now
 		d := w.step()
 		if w.started[task.Probe] > before {
-			w.Agents[task.Probe] = state.Job{Exists: true, Since: at}
+			w.Agents[task.Probe] = reporting.Job{Exists: true, Since: at}
 			return at.Sub(start).Round(time.Minute)
 		}
 		if d.RequeueAfter == 0 {
@@ -36,7 +36,7 @@ func (w *world) probedAfter() time.Duration {
 }
 
 // probeEnds lets the running probe end, and reconciles once.
-func (w *world) probeEnds(agent state.Job) {
+func (w *world) probeEnds(agent reporting.Job) {
 	w.ends(task.Probe, agent)
 	w.step()
 }
@@ -57,7 +57,7 @@ func TestBackupSlot(t *testing.T) {
 		t.Error("a backup that is being verified has no slot")
 	}
 	blocked, _ := w.Recorded.Refused(w.Now, task.Verify, "quota exceeded")
-	if start := state.TimeOf(blocked.StartedAt); !blocked.HoldsSlot(start.Add(4*time.Minute)) || blocked.HoldsSlot(start.Add(5*time.Minute)) {
+	if start := reporting.TimeOf(blocked.StartedAt); !blocked.HoldsSlot(start.Add(4*time.Minute)) || blocked.HoldsSlot(start.Add(5*time.Minute)) {
 		t.Error("a blocked backup must keep its slot for five minutes")
 	}
 	if verifiedBackup(t).Recorded.HoldsSlot(w.Now) {
@@ -71,8 +71,8 @@ func TestProbe_MarksAMissingBackupUntilItReturns(t *testing.T) {
 		t.Fatalf("an older backup is probed after %s", after)
 	}
 	w.RecoveryPoint = true
-	for _, result := range []state.Job{{Result: task.Result{Present: true}}, {Result: task.Result{Missing: "object not found"}}} {
-		w.is(t, v1alpha1.BackupPhaseCompleted, state.True, state.True)
+	for _, result := range []reporting.Job{{Result: task.Result{Present: true}}, {Result: task.Result{Missing: "object not found"}}} {
+		w.is(t, v1alpha1.BackupPhaseCompleted, reporting.True, reporting.True)
 		if after := w.probedAfter(); after != 5*time.Minute {
 			t.Fatalf("probed after %s", after)
 		}
@@ -83,16 +83,16 @@ func TestProbe_MarksAMissingBackupUntilItReturns(t *testing.T) {
 		if after := w.probedAfter(); after < want || after > want+time.Minute {
 			t.Fatalf("a missing backup is probed after %s, want %s", after, want)
 		}
-		w.probeEnds(state.Job{Result: task.Result{Missing: "object not found"}})
-		w.is(t, v1alpha1.BackupPhaseCompleted, state.True, state.False, "The backup is no longer in the store: object not found")
+		w.probeEnds(reporting.Job{Result: task.Result{Missing: "object not found"}})
+		w.is(t, v1alpha1.BackupPhaseCompleted, reporting.True, reporting.False, "The backup is no longer in the store: object not found")
 	}
 	w.probedAfter()
-	w.probeEnds(state.Job{Result: task.Result{Present: true}})
+	w.probeEnds(reporting.Job{Result: task.Result{Present: true}})
 	w.settle(t)
-	w.is(t, v1alpha1.BackupPhaseVerifying, state.True, state.Unknown)
-	w.ends(task.Verify, state.Job{Result: task.Result{Trial: &task.Verified{Took: time.Second}}})
+	w.is(t, v1alpha1.BackupPhaseVerifying, reporting.True, reporting.Unknown)
+	w.ends(task.Verify, reporting.Job{Result: task.Result{Trial: &task.Verified{Took: time.Second}}})
 	w.settle(t)
-	w.is(t, v1alpha1.BackupPhaseCompleted, state.True, state.True)
+	w.is(t, v1alpha1.BackupPhaseCompleted, reporting.True, reporting.True)
 }
 
 func TestProbe_FollowsAFailedRestoreOnce(t *testing.T) {
@@ -101,7 +101,7 @@ func TestProbe_FollowsAFailedRestoreOnce(t *testing.T) {
 	if after := w.probedAfter(); after != 0 {
 		t.Fatalf("probed after %s", after)
 	}
-	w.probeEnds(state.Job{Result: task.Result{Present: true}})
+	w.probeEnds(reporting.Job{Result: task.Result{Present: true}})
 	if after := w.probedAfter(); after != -1 {
 		t.Errorf("probed again after %s", after)
 	}
@@ -111,11 +111,11 @@ func TestProbe_KeepsTheVerdictIfInconclusive(t *testing.T) {
 	for name, fail := range map[string]func(*world){
 		"the store refuses": func(w *world) {
 			w.probedAfter()
-			w.ends(task.Probe, state.Job{Failed: true, Message: "access is denied"})
+			w.ends(task.Probe, reporting.Job{Failed: true, Message: "access is denied"})
 		},
 		"the pod is pending": func(w *world) { w.probedAfter(); w.Now = w.Now.Add(probeInterval) },
 		"the Secret is gone": func(w *world) {
-			w.Now, w.StoreProblem = w.Now.Add(probeInterval), state.Problem{Reason: "StoreMissing", Message: "no Secret"}
+			w.Now, w.StoreProblem = w.Now.Add(probeInterval), reporting.Problem{Reason: "StoreMissing", Message: "no Secret"}
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -123,7 +123,7 @@ func TestProbe_KeepsTheVerdictIfInconclusive(t *testing.T) {
 			w.RecoveryPoint = true
 			fail(w)
 			w.step()
-			w.is(t, v1alpha1.BackupPhaseCompleted, state.True, state.True)
+			w.is(t, v1alpha1.BackupPhaseCompleted, reporting.True, reporting.True)
 			if len(w.Agents) > 0 || !slices.Contains(w.events, v1alpha1.ReasonStoreCheckFailed) {
 				t.Errorf("agents %+v, events %v", w.Agents, w.events)
 			}

@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -33,8 +33,8 @@ func (o Observation) remove(d *Decision) {
 	}
 }
 
-func (o Observation) sayDeleting(d *Decision, reason state.Reason, message string) {
-	o.setComplete(d, v1alpha1.BackupPhaseDeleting, o.Recorded.Condition(v1alpha1.ConditionComplete).Status, state.Problem{Reason: reason, Message: message})
+func (o Observation) sayDeleting(d *Decision, reason reporting.Reason, message string) {
+	o.setComplete(d, v1alpha1.BackupPhaseDeleting, o.Recorded.Condition(v1alpha1.ConditionComplete).Status, reporting.Problem{Reason: reason, Message: message})
 }
 
 // endWork ends the agents that work with the backup. It is whether there are any.
@@ -56,7 +56,7 @@ func (o Observation) endWork(d *Decision) (working bool) {
 // removeData has an agent remove the data from the store.
 func (o Observation) removeData(d *Decision) {
 	agent, advice := o.Agents[task.Delete], "; to keep the data in the store, set spec.deletionPolicy to Retain"
-	say := func(p state.Problem) {
+	say := func(p reporting.Problem) {
 		if p.Reason == v1alpha1.ReasonAgentRuns {
 			p.Reason = v1alpha1.ReasonDeleting
 		}
@@ -64,27 +64,27 @@ func (o Observation) removeData(d *Decision) {
 	}
 	switch {
 	case agent.Foreign:
-		say(state.Problem{Reason: v1alpha1.ReasonDeletionFailed, Message: nameTaken(o.Name, task.Delete).Message + advice})
+		say(reporting.Problem{Reason: v1alpha1.ReasonDeletionFailed, Message: nameTaken(o.Name, task.Delete).Message + advice})
 	case agent.Ended:
 		rest := min(max(agent.EndedAt.Sub(o.DeletingSince), firstRest), longestRest)
 		if agent.Retained {
 			rest, advice = retainedRest, "; the operator retries daily"+advice
 		}
-		say(state.Problem{Reason: v1alpha1.ReasonDeletionFailed, Message: agent.Message + advice})
+		say(reporting.Problem{Reason: v1alpha1.ReasonDeletionFailed, Message: agent.Message + advice})
 		if o.Now.Sub(agent.EndedAt) >= rest && !agent.Terminating || agent.Outdated {
 			d.Actions = append(d.Actions, RemoveAgent{task.Delete})
 		}
 	case agent.IsStranded():
-		say(state.Problem{Reason: v1alpha1.ReasonDeleting, Message: "The agent's node is unreachable: starting another agent to delete the data"})
+		say(reporting.Problem{Reason: v1alpha1.ReasonDeleting, Message: "The agent's node is unreachable: starting another agent to delete the data"})
 		d.Actions = append(d.Actions, AbandonAgent{task.Delete})
 	case agent.NeedsNewPod():
-		say(state.Problem{Reason: v1alpha1.ReasonDeleting, Message: "Retrying the deletion of the data from the store"})
+		say(reporting.Problem{Reason: v1alpha1.ReasonDeleting, Message: "Retrying the deletion of the data from the store"})
 		d.Actions = append(d.Actions, RemoveAgent{task.Delete})
 	case agent.Exists:
 		doing := o.running(task.Delete, "Deleting the data from the store", agent)
-		say(state.Problem{Reason: doing.Reason, Message: doing.Message + advice})
+		say(reporting.Problem{Reason: doing.Reason, Message: doing.Message + advice})
 	case !o.StoreProblem.IsZero():
-		say(state.Problem{Reason: v1alpha1.ReasonDeletionFailed, Message: o.StoreProblem.Message + advice})
+		say(reporting.Problem{Reason: v1alpha1.ReasonDeletionFailed, Message: o.StoreProblem.Message + advice})
 	default:
 		say(o.starting(v1alpha1.ConditionComplete, "Starting an agent to delete the data from the store"))
 		d.Actions = append(d.Actions, StartAgent{task.Delete})

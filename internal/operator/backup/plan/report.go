@@ -7,6 +7,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/incident"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
@@ -15,18 +16,18 @@ import (
 type Report v1alpha1.EtcdBackupStatus
 
 // Condition returns a condition of the report, which is empty if it is missing.
-func (r Report) Condition(kind string) state.Condition {
-	return state.FindCondition(r.Conditions, kind)
+func (r Report) Condition(kind string) reporting.Condition {
+	return reporting.FindCondition(r.Conditions, kind)
 }
 
 // Trouble is why a backup is not made, has failed, or could not be tried out. It is empty while all goes well.
-func (r Report) Trouble() state.Problem { return state.BackupConditionsOf(r.Conditions).Trouble() }
+func (r Report) Trouble() reporting.Problem { return state.BackupConditionsOf(r.Conditions).Trouble() }
 
 // setStored records the backup that an agent has stored or found.
 func (r *Report) setStored(s *task.Stored) {
-	r.CompletedAt, r.Member, r.Version, r.ClusterID = state.TimeTo(s.Ended), s.Member, s.Version, s.ClusterID
+	r.CompletedAt, r.Member, r.Version, r.ClusterID = reporting.TimeTo(s.Ended), s.Member, s.Version, s.ClusterID
 	r.Revision, r.Keys, r.HashKV = s.Revision, s.Keys, int64(s.Hash)
-	r.SnapshotSize, r.StoredSize, r.Encryption = state.InBytes(s.Size), state.InBytes(s.StoredSize), nil
+	r.SnapshotSize, r.StoredSize, r.Encryption = reporting.InBytes(s.Size), reporting.InBytes(s.StoredSize), nil
 	if len(s.Recipients) > 0 {
 		r.Encryption = &v1alpha1.BackupEncryption{Recipients: s.Recipients}
 	}
@@ -36,57 +37,57 @@ func (r *Report) setStored(s *task.Stored) {
 func (r *Report) setReadiness(now time.Time) {
 	complete := r.Condition(v1alpha1.ConditionComplete)
 	ready, stalled := complete, false
-	if complete.Status == state.True && r.Phase != v1alpha1.BackupPhaseDeleting {
+	if complete.Status == reporting.True && r.Phase != v1alpha1.BackupPhaseDeleting {
 		ready = r.Condition(v1alpha1.ConditionVerified)
 	}
 	// With these reasons the backup may go on by itself, so that nobody has to be told yet.
-	patient := []state.Reason{v1alpha1.ReasonWaitingForSlot, v1alpha1.ReasonAgentRuns, v1alpha1.ReasonDeleting, v1alpha1.ReasonClusterUnavailable, v1alpha1.ReasonNotShared}
+	patient := []reporting.Reason{v1alpha1.ReasonWaitingForSlot, v1alpha1.ReasonAgentRuns, v1alpha1.ReasonDeleting, v1alpha1.ReasonClusterUnavailable, v1alpha1.ReasonNotShared}
 	switch {
 	case r.Phase == v1alpha1.BackupPhaseCompleted && r.Trouble().IsZero():
 		ready = complete
 	case r.Phase == v1alpha1.BackupPhaseCompleted, r.Phase == v1alpha1.BackupPhaseFailed:
-		ready.Status, stalled = state.False, true
+		ready.Status, stalled = reporting.False, true
 	default:
 		stalled = !slices.Contains(patient, ready.Reason) && now.Sub(ready.LastTransitionTime.Time) >= incident.StalledAfter
-		ready.Status = state.False
+		ready.Status = reporting.False
 	}
-	r.Conditions = state.ForGeneration(r.ObservedGeneration, state.WithoutReadiness(r.Conditions), state.Readiness(r.Conditions, now, ready, stalled))
+	r.Conditions = reporting.ForGeneration(r.ObservedGeneration, reporting.WithoutReadiness(r.Conditions), reporting.Readiness(r.Conditions, now, ready, stalled))
 }
 
 // Refused is the report once the API server has refused to make an agent, and what people are told. It stays so until there is one.
-func (r Report) Refused(now time.Time, kind task.Kind, message string) (Report, []state.Event) {
-	before, condition, status := r, v1alpha1.ConditionComplete, state.False
+func (r Report) Refused(now time.Time, kind task.Kind, message string) (Report, []reporting.Event) {
+	before, condition, status := r, v1alpha1.ConditionComplete, reporting.False
 	switch kind {
 	case task.Verify:
-		condition, status = v1alpha1.ConditionVerified, state.Unknown
+		condition, status = v1alpha1.ConditionVerified, reporting.Unknown
 	case task.Delete:
-		status = cmp.Or(r.Condition(v1alpha1.ConditionComplete).Status, state.False)
+		status = cmp.Or(r.Condition(v1alpha1.ConditionComplete).Status, reporting.False)
 	case task.Probe:
 		return r.probeFailed(now, message)
 	default:
 	}
-	r.setCondition(now, condition, status, state.Problem{Reason: v1alpha1.ReasonAgentBlocked, Message: message})
+	r.setCondition(now, condition, status, reporting.Problem{Reason: v1alpha1.ReasonAgentBlocked, Message: message})
 	r.setReadiness(now)
 	return r, changeEvents(before, r)
 }
 
 // setCondition sets a condition.
-func (r *Report) setCondition(now time.Time, kind string, status state.ConditionStatus, p state.Problem) {
-	next := state.Following(state.Condition{Type: kind, Status: status, Reason: p.Reason, Message: p.Message}, r.Condition(kind), now)
-	r.Conditions = state.WithCondition(r.Conditions, next)
+func (r *Report) setCondition(now time.Time, kind string, status reporting.ConditionStatus, p reporting.Problem) {
+	next := reporting.Following(reporting.Condition{Type: kind, Status: status, Reason: p.Reason, Message: p.Message}, r.Condition(kind), now)
+	r.Conditions = reporting.WithCondition(r.Conditions, next)
 }
 
 // changeEvents are events for the conditions whose status or reason has changed. There is none for a trial that waits for the backup.
-func changeEvents(old, now Report) []state.Event {
-	var events []state.Event
-	for _, c := range state.WithoutReadiness(now.Conditions) {
+func changeEvents(old, now Report) []reporting.Event {
+	var events []reporting.Event
+	for _, c := range reporting.WithoutReadiness(now.Conditions) {
 		before := old.Condition(c.Type)
 		if before.Status == c.Status && before.Reason == c.Reason || c.Reason == v1alpha1.ReasonNotComplete {
 			continue
 		}
-		normal := c.Status == state.True || slices.Contains([]state.Reason{v1alpha1.ReasonWaitingForSlot, v1alpha1.ReasonAgentRuns,
+		normal := c.Status == reporting.True || slices.Contains([]reporting.Reason{v1alpha1.ReasonWaitingForSlot, v1alpha1.ReasonAgentRuns,
 			v1alpha1.ReasonNotWanted, v1alpha1.ReasonDeleting}, c.Reason)
-		events = append(events, state.Event{Warning: !normal, Reason: c.Reason, Message: c.Message})
+		events = append(events, reporting.Event{Warning: !normal, Reason: c.Reason, Message: c.Message})
 	}
 	return events
 }

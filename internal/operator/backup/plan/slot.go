@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 // blockedSlotTime is how long after its start a backup whose agent is blocked keeps its slot. The agent retries for an hour, so a few clusters
@@ -19,5 +19,5 @@ func (r Report) IsQueued() bool {
 // HoldsSlot reports whether the backup is being taken or verified.
 func (r Report) HoldsSlot(now time.Time) bool {
 	working := (r.Phase == v1alpha1.BackupPhaseRunning || r.Phase == v1alpha1.BackupPhaseVerifying) && !r.StartedAt.IsZero()
-	return working && (r.Trouble().IsZero() || now.Sub(state.TimeOf(r.StartedAt)) < blockedSlotTime)
+	return working && (r.Trouble().IsZero() || now.Sub(reporting.TimeOf(r.StartedAt)) < blockedSlotTime)
 }

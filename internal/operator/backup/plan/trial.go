@@ -7,7 +7,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -21,9 +21,9 @@ func (o Observation) verify(d *Decision) {
 	}
 	agent := o.Agents[task.Verify]
 	switch {
-	case o.Doubt != "" && o.Recorded.Condition(v1alpha1.ConditionVerified).Status != state.False:
+	case o.Doubt != "" && o.Recorded.Condition(v1alpha1.ConditionVerified).Status != reporting.False:
 		o.endAgents(d, task.Verify) // It would only compare the backup with what that member had.
-		o.conclude(d, state.Unknown, v1alpha1.ReasonMemberWasWrong, o.Doubt)
+		o.conclude(d, reporting.Unknown, v1alpha1.ReasonMemberWasWrong, o.Doubt)
 	case o.isConcluded():
 		o.endAgents(d, task.Verify)
 		if agent.Ended && !agent.Failed && !agent.Terminating {
@@ -34,7 +34,7 @@ func (o Observation) verify(d *Decision) {
 		}
 	case o.skipTrial(d):
 	case agent.Foreign:
-		o.conclude(d, state.Unknown, v1alpha1.ReasonNameTaken, nameTaken(o.Name, task.Verify).Message)
+		o.conclude(d, reporting.Unknown, v1alpha1.ReasonNameTaken, nameTaken(o.Name, task.Verify).Message)
 		d.RequeueAfter = whileWaiting
 	case agent.IsStranded():
 		o.abandon(d, task.Verify)
@@ -43,7 +43,7 @@ func (o Observation) verify(d *Decision) {
 	case agent.Ended:
 		o.concludeTrial(d, agent)
 	case o.hopeless(task.Verify, agent) != "":
-		o.conclude(d, state.Unknown, v1alpha1.ReasonTrialFailed, o.hopeless(task.Verify, agent))
+		o.conclude(d, reporting.Unknown, v1alpha1.ReasonTrialFailed, o.hopeless(task.Verify, agent))
 		o.endAgents(d, task.Verify)
 	case agent.NeedsNewPod():
 		o.replaceAgent(d, task.Verify)
@@ -56,9 +56,9 @@ func (o Observation) verify(d *Decision) {
 func (o Observation) skipTrial(d *Decision) bool {
 	switch {
 	case !o.Verify:
-		o.conclude(d, state.Unknown, v1alpha1.ReasonNotWanted, "spec.verification is Never")
+		o.conclude(d, reporting.Unknown, v1alpha1.ReasonNotWanted, "spec.verification is Never")
 	case o.Encrypted && !o.Readable:
-		o.conclude(d, state.Unknown, v1alpha1.ReasonIdentityMissing, "The backup is encrypted and cannot be verified without a private key: set spec.encryption.identitySecret")
+		o.conclude(d, reporting.Unknown, v1alpha1.ReasonIdentityMissing, "The backup is encrypted and cannot be verified without a private key: set spec.encryption.identitySecret")
 	default:
 		return false
 	}
@@ -69,7 +69,7 @@ func (o Observation) skipTrial(d *Decision) bool {
 // of agents.
 func (o Observation) isConcluded() bool {
 	before := o.Recorded.Condition(v1alpha1.ConditionVerified)
-	return before.Status == state.True || before.Reason == v1alpha1.ReasonContentDiffers || before.Reason == v1alpha1.ReasonMemberWasWrong ||
+	return before.Status == reporting.True || before.Reason == v1alpha1.ReasonContentDiffers || before.Reason == v1alpha1.ReasonMemberWasWrong ||
 		before.Reason == v1alpha1.ReasonDataMissing ||
 		before.Reason == v1alpha1.ReasonTrialFailed && o.Recorded.ObservedGeneration == o.Generation && (!o.Agents[task.Verify].Outdated || o.awaitsTurn())
 }
@@ -80,46 +80,46 @@ func (o Observation) awaitsTurn() bool {
 	return o.OtherTrial && o.Agents[task.Verify].Outdated && o.Recorded.Condition(v1alpha1.ConditionVerified).Reason == v1alpha1.ReasonTrialFailed
 }
 
-func (o Observation) conclude(d *Decision, status state.ConditionStatus, reason state.Reason, message string) {
+func (o Observation) conclude(d *Decision, status reporting.ConditionStatus, reason reporting.Reason, message string) {
 	d.Report.Phase = v1alpha1.BackupPhaseCompleted
-	d.Report.setCondition(o.Now, v1alpha1.ConditionVerified, status, state.Problem{Reason: reason, Message: message})
+	d.Report.setCondition(o.Now, v1alpha1.ConditionVerified, status, reporting.Problem{Reason: reason, Message: message})
 }
 
 // concludeTrial reads what an ended trial has shown.
-func (o Observation) concludeTrial(d *Decision, agent state.Job) {
+func (o Observation) concludeTrial(d *Decision, agent reporting.Job) {
 	switch {
 	case !agent.Failed && agent.Trial != nil && agent.Trial.Took > 0:
 		took := agent.Trial.Took.Round(time.Millisecond)
-		d.Report.VerifiedAt, d.Report.VerificationTook = state.TimeTo(agent.EndedAt), &metav1.Duration{Duration: took}
+		d.Report.VerifiedAt, d.Report.VerificationTook = reporting.TimeTo(agent.EndedAt), &metav1.Duration{Duration: took}
 		compared := "revision, key count and hash"
 		if o.Recorded.CompletedAt != nil && o.Recorded.HashKV == 0 {
 			compared = "revision and key count"
 		}
-		o.conclude(d, state.True, v1alpha1.ReasonRestored, fmt.Sprintf("Verified by a test restore in %s: %s match the cluster", took, compared))
+		o.conclude(d, reporting.True, v1alpha1.ReasonRestored, fmt.Sprintf("Verified by a test restore in %s: %s match the cluster", took, compared))
 		d.Actions = append(d.Actions, RemoveAgent{task.Verify})
 	case agent.Failed && agent.Differs:
-		o.conclude(d, state.False, v1alpha1.ReasonContentDiffers, agent.Message)
+		o.conclude(d, reporting.False, v1alpha1.ReasonContentDiffers, agent.Message)
 	case agent.Failed && o.Recorded.Condition(v1alpha1.ConditionVerified).Reason != v1alpha1.ReasonTrialFailed:
-		o.conclude(d, state.Unknown, v1alpha1.ReasonTrialFailed, agent.Message)
+		o.conclude(d, reporting.Unknown, v1alpha1.ReasonTrialFailed, agent.Message)
 	default:
 		// The spec has changed since, or what the agent found out is lost with its pod.
 		d.Report.Phase, d.RequeueAfter = v1alpha1.BackupPhaseVerifying, whileWaiting
-		d.Report.setCondition(o.Now, v1alpha1.ConditionVerified, state.Unknown, state.Problem{Reason: v1alpha1.ReasonAgentRuns, Message: "Retrying verification"})
+		d.Report.setCondition(o.Now, v1alpha1.ConditionVerified, reporting.Unknown, reporting.Problem{Reason: v1alpha1.ReasonAgentRuns, Message: "Retrying verification"})
 		d.Actions = append(d.Actions, RemoveAgent{task.Verify})
 	}
 }
 
 // runTrial waits for the trial, or begins it.
-func (o Observation) runTrial(d *Decision, agent state.Job) {
+func (o Observation) runTrial(d *Decision, agent reporting.Job) {
 	d.Report.Phase, d.RequeueAfter = v1alpha1.BackupPhaseVerifying, whileRunning
 	doing := o.running(task.Verify, "Verifying the backup with a test restore", agent)
 	if !agent.Exists {
 		if !o.StoreProblem.IsZero() {
-			d.Report.setCondition(o.Now, v1alpha1.ConditionVerified, state.Unknown, o.StoreProblem)
+			d.Report.setCondition(o.Now, v1alpha1.ConditionVerified, reporting.Unknown, o.StoreProblem)
 			return
 		}
 		doing = o.starting(v1alpha1.ConditionVerified, "Starting the verification agent")
 		d.Actions = append(d.Actions, StartAgent{task.Verify})
 	}
-	d.Report.setCondition(o.Now, v1alpha1.ConditionVerified, state.Unknown, doing)
+	d.Report.setCondition(o.Now, v1alpha1.ConditionVerified, reporting.Unknown, doing)
 }

@@ -6,13 +6,13 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 func TestDecide_DuringPlannedDowntime(t *testing.T) {
 	now := time.Date(2030, 3, 9, 12, 0, 40, 0, time.UTC)
 	final := Backup{Name: FinalName("demo", now), Scheduled: now}
-	waiting := Backup{Name: "waiting", Scheduled: now.Add(-time.Hour), AwaitsCluster: true, Trouble: state.Problem{Reason: "ClusterUnavailable"}}
+	waiting := Backup{Name: "waiting", Scheduled: now.Add(-time.Hour), AwaitsCluster: true, Trouble: reporting.Problem{Reason: "ClusterUnavailable"}}
 	kept := waiting
 	kept.Kept = true
 	for name, c := range map[string]struct {

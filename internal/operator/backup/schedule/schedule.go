@@ -10,7 +10,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/crontab"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 // Spec is spec.backup of an EtcdCluster.
@@ -51,7 +51,7 @@ type Backup struct {
 	// Cluster is the UID of the EtcdCluster that it was made of; empty as long as nothing was stored.
 	Cluster string
 	// Trouble is why it is not made, has failed, or was not tried out. It is empty while all goes well.
-	Trouble state.Problem
+	Trouble reporting.Problem
 	// AwaitsCluster reports whether it is pending, so that it needs running members to start.
 	AwaitsCluster bool
 }
@@ -81,7 +81,7 @@ type Decision struct {
 	// Overdue is when two runs in a row will have brought nothing good: that of the second run after the last good backup.
 	Overdue time.Time
 	// Condition says whether there is a backup of the last run. It has no time.
-	Condition state.Condition
+	Condition reporting.Condition
 	// RequeueAfter is when to look again.
 	RequeueAfter time.Duration
 }
@@ -106,7 +106,7 @@ func IsToCome(done, now time.Time) bool { return done.Sub(now) > time.Hour }
 func Decide(o Observation) (Decision, error) {
 	parsed, err := crontab.Parse(Field, o.Spec.Schedule, o.Spec.TimeZone)
 	if err != nil {
-		return Decision{Condition: say(state.False, v1alpha1.ReasonScheduleInvalid, err.Error())}, err
+		return Decision{Condition: say(reporting.False, v1alpha1.ReasonScheduleInvalid, err.Error())}, err
 	}
 	// Those that were made for a time which is yet to come stay until then, and say nothing about the runs before: there would be none.
 	all := o.Backups
@@ -141,7 +141,7 @@ func Decide(o Observation) (Decision, error) {
 	if d.Create == nil && o.needsFirst() {
 		// The condition is written only once the first backup exists. Its absence survives a restart, and tells a new schedule from one that an
 		// earlier release has already seen.
-		if d.Condition = (state.Condition{}); o.Available {
+		if d.Condition = (reporting.Condition{}); o.Available {
 			d.Create, d.RequeueAfter = &NewBackup{Name: Name(o.Cluster, o.Now), Scheduled: o.Now, Verify: o.Spec.VerifyEvery > 0}, whileRunning
 		}
 	}

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 func at(text string) time.Time {
@@ -381,7 +381,7 @@ func TestRetentionOutlivesClusters(t *testing.T) {
 // The condition is about the last backup that has ended, or that does not get on.
 func TestWhetherItIsBackedUp(t *testing.T) {
 	older, newer := done("old", "2026-03-02 03:00"), Backup{Name: "new", Scheduled: at("2026-03-03 03:00")}
-	quota := state.Problem{Reason: "AgentBlocked", Message: "exceeded quota: small"}
+	quota := reporting.Problem{Reason: "AgentBlocked", Message: "exceeded quota: small"}
 	for name, c := range map[string]struct {
 		backups  []Backup
 		schedule string

@@ -17,8 +17,8 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/metrics"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -60,7 +60,7 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 	var complete time.Time
 	if o.Wanted {
 		result = report(cluster, d.Condition)
-		progress = &v1alpha1.SecondaryStatus{CompleteUntil: state.TimeTo(o.CompleteUntil), StoresHash: storesHash(c)}
+		progress = &v1alpha1.SecondaryStatus{CompleteUntil: reporting.TimeTo(o.CompleteUntil), StoresHash: storesHash(c)}
 		complete = cmp.Or(o.CompleteUntil, o.Recorded.LastTransitionTime.Time, o.Now)
 	}
 	metrics.Secondary(name.Namespace, name.Name, complete)
@@ -77,8 +77,8 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 	}), nil
 }
 
-func report(cluster *v1alpha1.EtcdCluster, c state.Condition) *reconcile.Result {
-	events := state.EventIfNew(c, state.ClusterCondition(cluster, v1alpha1.ConditionCopied), c.Reason == v1alpha1.ReasonCopyFailing)
+func report(cluster *v1alpha1.EtcdCluster, c reporting.Condition) *reconcile.Result {
+	events := reporting.EventIfNew(c, reporting.ClusterCondition(cluster, v1alpha1.ConditionCopied), c.Reason == v1alpha1.ReasonCopyFailing)
 	return reconcile.WithCondition(cluster, conditionFieldManager, c, events)
 }
 
@@ -93,7 +93,7 @@ func (r *Reconciler) observe(ctx context.Context, c resources.Cluster, live *app
 	backup := c.Spec.Backup
 	o = plan.Observation{
 		Now: r.Reader.Now(), Wanted: backup != nil && backup.Secondary != nil && c.DeletionTimestamp.IsZero(), Exists: live != nil,
-		Recorded: state.ClusterCondition(c.EtcdCluster, v1alpha1.ConditionCopied),
+		Recorded: reporting.ClusterCondition(c.EtcdCluster, v1alpha1.ConditionCopied),
 	}
 	switch {
 	case !o.Wanted:
@@ -104,7 +104,7 @@ func (r *Reconciler) observe(ctx context.Context, c resources.Cluster, live *app
 		o.Invalid = "the agent image is not configured; start the operator with --agent-image"
 	}
 	if recorded := c.Status.Secondary; recorded != nil && recorded.StoresHash == storesHash(c) {
-		o.CompleteUntil = state.TimeOf(recorded.CompleteUntil)
+		o.CompleteUntil = reporting.TimeOf(recorded.CompleteUntil)
 	}
 	if live == nil {
 		return o, nil

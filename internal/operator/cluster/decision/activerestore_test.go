@@ -10,6 +10,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -21,12 +22,12 @@ func TestARestoreThatDoesNotGetOn(t *testing.T) {
 	held.Cluster.Spec.Size, held.Cluster.Spec.Restore = 0, "undo"
 	later, follows := held, held
 	later.Now = held.Now.Add(2 * time.Hour)
-	later.Cluster.Recorded.Conditions = []state.Condition{{Type: v1alpha1.ConditionAvailable, Status: state.False, LastTransitionTime: metav1.NewTime(held.Now)}}
-	follows.Cluster.Recorded.Incidents = []v1alpha1.Incident{{Number: 1, Reason: v1alpha1.ReasonQuorumLost, StartedAt: state.TimeTo(held.Now), Times: 1}}
+	later.Cluster.Recorded.Conditions = []reporting.Condition{{Type: v1alpha1.ConditionAvailable, Status: reporting.False, LastTransitionTime: metav1.NewTime(held.Now)}}
+	follows.Cluster.Recorded.Incidents = []v1alpha1.Incident{{Number: 1, Reason: v1alpha1.ReasonQuorumLost, StartedAt: reporting.TimeTo(held.Now), Times: 1}}
 	for name, c := range map[string]struct {
 		o         state.Observation
 		restoring state.ActiveRestore
-		reason    state.Reason
+		reason    reporting.Reason
 		says      []string
 	}{
 		"the first data cannot be had": {
@@ -43,7 +44,7 @@ func TestARestoreThatDoesNotGetOn(t *testing.T) {
 		},
 	} {
 		c.o.Cluster.ActiveRestore = c.restoring
-		report, said := decision.Decide(c.o).Report, map[string]state.Condition{}
+		report, said := decision.Decide(c.o).Report, map[string]reporting.Condition{}
 		if planned := name == "they come" || name == "it is held"; report.IsPlanned(c.o.Now) != planned {
 			t.Errorf("%s: people are called: %v", name, planned)
 		}
@@ -51,7 +52,7 @@ func TestARestoreThatDoesNotGetOn(t *testing.T) {
 			said[condition.Type] = condition
 		}
 		degraded, progressing := said[v1alpha1.ConditionDegraded], said[v1alpha1.ConditionProgressing]
-		if degraded.Reason != c.reason || (degraded.Status == state.True) != (len(c.says) > 0) {
+		if degraded.Reason != c.reason || (degraded.Status == reporting.True) != (len(c.says) > 0) {
 			t.Errorf("%s: %+v", name, degraded)
 		}
 		for _, words := range c.says {
@@ -70,19 +71,19 @@ func TestARestoreThatDoesNotGetOn(t *testing.T) {
 
 // TestMembersThatStartAgain: nobody is called while the members of a cluster start that was stopped on purpose, unless one has a problem, or that takes long.
 func TestMembersThatStartAgain(t *testing.T) {
-	for _, stopped := range []state.Reason{v1alpha1.ReasonRestoring, v1alpha1.ReasonHibernated} {
+	for _, stopped := range []reporting.Reason{v1alpha1.ReasonRestoring, v1alpha1.ReasonHibernated} {
 		o := restored()
 		day := o.Now.Add(-24 * time.Hour)
-		o.Cluster.Recorded.Conditions = []state.Condition{{Type: v1alpha1.ConditionAvailable, Status: state.False, Reason: stopped, LastTransitionTime: metav1.NewTime(day)}, {Type: v1alpha1.ConditionProgressing, Status: state.False, Reason: stopped, LastTransitionTime: metav1.NewTime(day)}}
+		o.Cluster.Recorded.Conditions = []reporting.Condition{{Type: v1alpha1.ConditionAvailable, Status: reporting.False, Reason: stopped, LastTransitionTime: metav1.NewTime(day)}, {Type: v1alpha1.ConditionProgressing, Status: reporting.False, Reason: stopped, LastTransitionTime: metav1.NewTime(day)}}
 		for _, c := range []struct {
 			after   time.Duration
-			problem state.Problem
+			problem reporting.Problem
 			planned bool
 		}{
-			{0, state.Problem{}, true},
-			{4 * time.Minute, state.Problem{}, true},
-			{4 * time.Minute, state.Problem{Reason: v1alpha1.ReasonUnschedulable, Message: "no node has room"}, false},
-			{6 * time.Minute, state.Problem{}, false},
+			{0, reporting.Problem{}, true},
+			{4 * time.Minute, reporting.Problem{}, true},
+			{4 * time.Minute, reporting.Problem{Reason: v1alpha1.ReasonUnschedulable, Message: "no node has room"}, false},
+			{6 * time.Minute, reporting.Problem{}, false},
 		} {
 			later := o
 			later.Now, later.Members = o.Now.Add(c.after), slices.Clone(o.Members)
@@ -105,7 +106,7 @@ func TestMembersThatStartAgain(t *testing.T) {
 // TestWritesThatARestoreRefuses: for a moment before its members stop, etcd says of a restored cluster that they hold different data. That is no failure, and
 // nobody is to be woken for it. An alarm for a member is one.
 func TestWritesThatARestoreRefuses(t *testing.T) {
-	for restore, want := range map[string]state.Reason{"undo": v1alpha1.ReasonRestoring, "": v1alpha1.ReasonAlarmRaised} {
+	for restore, want := range map[string]reporting.Reason{"undo": v1alpha1.ReasonRestoring, "": v1alpha1.ReasonAlarmRaised} {
 		o, blamed := restored(), "nobody"
 		if restore == "" {
 			blamed = "demo-1"

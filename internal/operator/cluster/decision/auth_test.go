@@ -12,6 +12,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	authplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/auth/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -80,7 +81,7 @@ func (a *etcdAuth) observe() state.Observation {
 		user.Name = name
 		_, user.Password = a.secrets[name]
 		if user.Login == state.LoginPassword && !user.Password {
-			o.Auth.Problem = state.Problem{Reason: v1alpha1.ReasonSecretMissing, Message: "the password of user " + name + " is missing"}
+			o.Auth.Problem = reporting.Problem{Reason: v1alpha1.ReasonSecretMissing, Message: "the password of user " + name + " is missing"}
 		}
 		o.Auth.Users = append(o.Auth.Users, user)
 	}
@@ -283,13 +284,13 @@ func (a *etcdAuth) check(t *testing.T, foreignUsers, foreignRoles []string) {
 }
 
 // said is the condition.
-func (a *etcdAuth) said() state.Condition {
+func (a *etcdAuth) said() reporting.Condition {
 	for _, c := range a.recorded.Conditions {
 		if c.Type == v1alpha1.ConditionAuthReady {
 			return c
 		}
 	}
-	return state.Condition{}
+	return reporting.Condition{}
 }
 
 // declared is etcd with authentication as it is usually asked for.
@@ -399,7 +400,7 @@ func TestAuthSettles(t *testing.T) {
 				}
 				total = max(total, min(first+a.settle(t, end), 40))
 				a.check(t, c.users, c.roles)
-				if said := a.said(); a.wanted != (said.Type != "") || !strings.Contains(said.Message, c.says) || (said.Status == state.True) != (a.wanted && !strings.Contains(said.Message, "missing")) {
+				if said := a.said(); a.wanted != (said.Type != "") || !strings.Contains(said.Message, c.says) || (said.Status == reporting.True) != (a.wanted && !strings.Contains(said.Message, "missing")) {
 					t.Errorf("it says %+v, want %q", said, c.says)
 				}
 			}
@@ -441,7 +442,7 @@ func TestAuthWaits(t *testing.T) {
 		name   string
 		change func(*state.Observation)
 		says   string
-		reason state.Reason
+		reason reporting.Reason
 		writes []string
 	}{
 		{"etcd has not confirmed", func(o *state.Observation) { o.Auth.Known, o.Auth.Error = false, "timed out" }, "to list its users and roles: timed out", v1alpha1.ReasonChangingAuth, nil},
@@ -462,7 +463,7 @@ func TestAuthWaits(t *testing.T) {
 		{"root's Secret is missing", func(o *state.Observation) {
 			o.Auth.Users[slices.IndexFunc(o.Auth.Users, func(u state.AuthUser) bool { return u.Name == "root" })].Password = false
 			o.Auth.Users, o.Auth.Roles = slices.DeleteFunc(o.Auth.Users, func(u state.AuthUser) bool { return u.Name != "root" && u.Name != state.OperatorUser }), nil
-			o.Auth.Problem = state.Problem{Reason: v1alpha1.ReasonSecretMissing, Message: "there is no Secret of root's"}
+			o.Auth.Problem = reporting.Problem{Reason: v1alpha1.ReasonSecretMissing, Message: "there is no Secret of root's"}
 		}, "no Secret of root's", v1alpha1.ReasonSecretMissing, nil},
 		{"the operator is not let in", func(o *state.Observation) {
 			o.Etcd.List, o.Auth.Known = state.MemberList{}, false
@@ -484,8 +485,8 @@ func TestAuthWaits(t *testing.T) {
 					writes = append(writes, step.Name)
 				}
 			}
-			i := slices.IndexFunc(d.Report.Conditions, func(c state.Condition) bool { return c.Type == v1alpha1.ConditionAuthReady })
-			if i < 0 || d.Report.Conditions[i].Status != state.False || d.Report.Conditions[i].Reason != c.reason || !strings.Contains(d.Report.Conditions[i].Message, c.says) {
+			i := slices.IndexFunc(d.Report.Conditions, func(c reporting.Condition) bool { return c.Type == v1alpha1.ConditionAuthReady })
+			if i < 0 || d.Report.Conditions[i].Status != reporting.False || d.Report.Conditions[i].Reason != c.reason || !strings.Contains(d.Report.Conditions[i].Message, c.says) {
 				t.Errorf("%+v", d.Report.Conditions)
 			}
 			if !slices.Equal(writes, c.writes) {
@@ -531,7 +532,7 @@ func TestAuthOfOthersIsLeftAlone(t *testing.T) {
 		t.Errorf("%v %+v", d.Actions, d.Report.Auth)
 	}
 	a.recorded = d.Report
-	if said := a.said(); said.Reason != v1alpha1.ReasonAuthNotManaged || said.Status != state.False {
+	if said := a.said(); said.Reason != v1alpha1.ReasonAuthNotManaged || said.Status != reporting.False {
 		t.Errorf("%+v", said)
 	}
 }
@@ -580,10 +581,10 @@ func TestPasswordNewline_WarnsWithoutBlocking(t *testing.T) {
 	o.Auth.TrailingNewlines = []string{"user app (Secret app-password)"}
 	d := decision.Decide(o)
 	a.recorded = d.Report
-	if got := a.said(); got.Status != state.True || got.Reason != v1alpha1.ReasonPasswordEndsInNewline || !strings.Contains(got.Message, "newline for user app (Secret app-password)") {
+	if got := a.said(); got.Status != reporting.True || got.Reason != v1alpha1.ReasonPasswordEndsInNewline || !strings.Contains(got.Message, "newline for user app (Secret app-password)") {
 		t.Errorf("got %+v", got)
 	}
-	if !slices.ContainsFunc(d.Events, func(e state.Event) bool { return e.Warning && e.Reason == v1alpha1.ReasonPasswordEndsInNewline }) {
+	if !slices.ContainsFunc(d.Events, func(e reporting.Event) bool { return e.Warning && e.Reason == v1alpha1.ReasonPasswordEndsInNewline }) {
 		t.Errorf("no warning among %+v", d.Events)
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	tlsplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/tls/plan"
 )
@@ -40,11 +41,11 @@ func TestCertificates(t *testing.T) {
 		{"… but one does not run", append(slices.Clone(settled), "pod demo-1 down"), state.Plane{Trust: state.TrustHasOld, NewestInUse: true}, ""},
 		{"the next one is not valid yet", settled, state.Plane{Trust: state.TrustExact, HasNext: true, NextValidFrom: time.Date(2031, 1, 1, 0, 0, 0, 0, time.UTC)}, ""},
 		{"all is done", settled, state.Plane{Trust: state.TrustExact, NewestInUse: true}, ""},
-		{"cert-manager is to be asked", nil, state.Plane{RequestsDue: "it was not", Source: state.Problem{Reason: v1alpha1.ReasonCertificateSourceNotReady}}, state.RequestCertificates},
-		{"it has not answered yet", nil, state.Plane{Source: state.Problem{Reason: v1alpha1.ReasonCertificateSourceNotReady}}, ""},
-		{"it does not answer any more, and one is due", settled, state.Plane{Trust: state.TrustExact, SecretsDue: []string{"a"}, Source: state.Problem{Reason: v1alpha1.ReasonCertificateSourceNotReady}}, state.IssueCertificates},
+		{"cert-manager is to be asked", nil, state.Plane{RequestsDue: "it was not", Source: reporting.Problem{Reason: v1alpha1.ReasonCertificateSourceNotReady}}, state.RequestCertificates},
+		{"it has not answered yet", nil, state.Plane{Source: reporting.Problem{Reason: v1alpha1.ReasonCertificateSourceNotReady}}, ""},
+		{"it does not answer any more, and one is due", settled, state.Plane{Trust: state.TrustExact, SecretsDue: []string{"a"}, Source: reporting.Problem{Reason: v1alpha1.ReasonCertificateSourceNotReady}}, state.IssueCertificates},
 		{"an earlier cluster's are there still", nil, state.Plane{AuthorityDue: "there is no CA", EarlierLeaving: true}, ""},
-		{"a name is taken", settled, state.Plane{Trust: state.TrustExact, SecretsDue: []string{"a"}, Problem: state.Problem{Reason: v1alpha1.ReasonNameTaken, Message: "no"}}, ""},
+		{"a name is taken", settled, state.Plane{Trust: state.TrustExact, SecretsDue: []string{"a"}, Problem: reporting.Problem{Reason: v1alpha1.ReasonNameTaken, Message: "no"}}, ""},
 		{"what members trust is lost", settled, state.Plane{AuthorityDue: "there is no CA", LostSecrets: "all is gone"}, ""},
 	} {
 		t.Run(test.name, func(t *testing.T) {
@@ -74,14 +75,14 @@ func TestCertificates(t *testing.T) {
 
 // TestNothingWithoutCertificates: what could not start is not made, and nothing is restarted that would not come back.
 func TestNothingWithoutCertificates(t *testing.T) {
-	taken := state.Problem{Reason: v1alpha1.ReasonNameTaken, Message: "Secret demo-server-tls is another's"}
+	taken := reporting.Problem{Reason: v1alpha1.ReasonNameTaken, Message: "Secret demo-server-tls is another's"}
 	for name, test := range map[string]struct {
 		world []string
 		plane state.Plane
-		want  state.Reason
+		want  reporting.Reason
 	}{
 		"a name is taken":     {nil, state.Plane{Problem: taken}, v1alpha1.ReasonNameTaken},
-		"not given yet":       {nil, state.Plane{Source: state.Problem{Reason: v1alpha1.ReasonCertificateSourceNotReady, Message: "no"}}, v1alpha1.ReasonCertificateSourceNotReady},
+		"not given yet":       {nil, state.Plane{Source: reporting.Problem{Reason: v1alpha1.ReasonCertificateSourceNotReady, Message: "no"}}, v1alpha1.ReasonCertificateSourceNotReady},
 		"… of what is needed": {nil, state.Plane{Trust: state.TrustExact, CertificateMissing: true, Problem: taken}, v1alpha1.ReasonNameTaken},
 		"they have got lost":  {[]string{"member demo-0..2 settled", "etcd leader=demo-0", "cluster hash=b"}, state.Plane{LostSecrets: "all is gone"}, v1alpha1.ReasonCertificatesLost},
 	} {
@@ -98,7 +99,7 @@ func TestNothingWithoutCertificates(t *testing.T) {
 				t.Errorf("%v", d.Actions)
 			}
 			for _, kind := range []string{v1alpha1.ConditionDegraded, v1alpha1.ConditionCertificatesValid} {
-				i := slices.IndexFunc(d.Report.Conditions, func(c state.Condition) bool { return c.Type == kind })
+				i := slices.IndexFunc(d.Report.Conditions, func(c reporting.Condition) bool { return c.Type == kind })
 				if i < 0 || d.Report.Conditions[i].Reason != test.want {
 					t.Errorf("%s: %v", kind, d.Report.Conditions)
 				}
@@ -157,26 +158,26 @@ func TestExpiringCertificatesAreReported(t *testing.T) {
 	o := w.observe()
 	at := time.Date(2026, 5, 1, 0, 0, 0, 0, time.UTC)
 	o.Planes = []state.Plane{{Name: state.PlaneClient, Trust: state.TrustExact, Expires: at, FirstToExpire: "a"}, {Name: state.PlanePeer, Trust: state.TrustExact, Expires: at.Add(time.Hour), FirstToExpire: "b"}}
-	valid := func(d decision.Decision) state.Condition {
-		i := slices.IndexFunc(d.Report.Conditions, func(c state.Condition) bool { return c.Type == v1alpha1.ConditionCertificatesValid })
+	valid := func(d decision.Decision) reporting.Condition {
+		i := slices.IndexFunc(d.Report.Conditions, func(c reporting.Condition) bool { return c.Type == v1alpha1.ConditionCertificatesValid })
 		return d.Report.Conditions[i]
 	}
 	d := decision.Decide(o)
-	if c := valid(d); c.Status != state.True || c.Reason != v1alpha1.ReasonValid || c.Message != "client: valid until 2026-05-01T00:00:00Z (Secret a); peer: valid until 2026-05-01T01:00:00Z (Secret b)" {
+	if c := valid(d); c.Status != reporting.True || c.Reason != v1alpha1.ReasonValid || c.Message != "client: valid until 2026-05-01T00:00:00Z (Secret a); peer: valid until 2026-05-01T01:00:00Z (Secret b)" {
 		t.Errorf("%v", c)
 	}
 	o.Planes[1].ValidFrom = at
-	if c := valid(decision.Decide(o)); c.Status != state.False || c.Reason != v1alpha1.ReasonCertificateNotYetValid || !strings.Contains(c.Message, "not valid before 2026-05-01T00:00:00Z") {
+	if c := valid(decision.Decide(o)); c.Status != reporting.False || c.Reason != v1alpha1.ReasonCertificateNotYetValid || !strings.Contains(c.Message, "not valid before 2026-05-01T00:00:00Z") {
 		t.Errorf("%v", c)
 	}
 	o.Planes[1].ValidFrom = time.Time{}
 	o.Cluster.Recorded = d.Report
 	o.Planes[1].Expiring = true
 	d = decision.Decide(o)
-	if c := valid(d); c.Status != state.False || c.Reason != v1alpha1.ReasonCertificateExpiring {
+	if c := valid(d); c.Status != reporting.False || c.Reason != v1alpha1.ReasonCertificateExpiring {
 		t.Errorf("%v", c)
 	}
-	if !slices.ContainsFunc(d.Events, func(e state.Event) bool { return e.Warning && e.Reason == v1alpha1.ReasonCertificateExpiring }) {
+	if !slices.ContainsFunc(d.Events, func(e reporting.Event) bool { return e.Warning && e.Reason == v1alpha1.ReasonCertificateExpiring }) {
 		t.Errorf("%v", d.Events)
 	}
 }
@@ -189,12 +190,12 @@ func TestASourceThatGivesNothingMore(t *testing.T) {
 	o := w.observe()
 	o.Planes = []state.Plane{{
 		Name: state.PlaneClient, Trust: state.TrustExact, Expires: time.Date(2026, 5, 1, 0, 0, 0, 0, time.UTC), FirstToExpire: "b",
-		Source: state.Problem{Reason: v1alpha1.ReasonCertificateSourceNotReady, Message: "Secret a does not exist"},
+		Source: reporting.Problem{Reason: v1alpha1.ReasonCertificateSourceNotReady, Message: "Secret a does not exist"},
 	}}
 	d := decision.Decide(o)
 	for _, c := range d.Report.Conditions {
 		switch {
-		case c.Type == v1alpha1.ConditionCertificatesValid && (c.Status != state.False || c.Reason != v1alpha1.ReasonCertificateSourceNotReady || c.Message != "client: valid until 2026-05-01T00:00:00Z (Secret b); Secret a does not exist"),
+		case c.Type == v1alpha1.ConditionCertificatesValid && (c.Status != reporting.False || c.Reason != v1alpha1.ReasonCertificateSourceNotReady || c.Message != "client: valid until 2026-05-01T00:00:00Z (Secret b); Secret a does not exist"),
 			c.Type == v1alpha1.ConditionDegraded && c.Reason != v1alpha1.ReasonCertificateSourceNotReady:
 			t.Errorf("%v", c)
 		}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -96,7 +97,7 @@ func TestAClockThatWasAhead(t *testing.T) {
 	}
 
 	o := w.observe()
-	o.Cluster.Recorded.MeasuredAt = state.TimeTo(o.Now.Add(time.Hour))
+	o.Cluster.Recorded.MeasuredAt = reporting.TimeTo(o.Now.Add(time.Hour))
 	o.Etcd.Statuses[0].Revision += 1000
 	if report := decision.Decide(o).Report; report.Members[0].Revision != o.Etcd.Statuses[0].Revision {
 		t.Error("figures are not reported, since others were at a time that is yet to come")
@@ -134,10 +135,10 @@ func TestDefragmentedInAdvance(t *testing.T) {
 	}
 	w.Cluster.Recorded = decision.Decide(w.observe()).Report
 	for i := range w.Cluster.Recorded.Members {
-		w.Cluster.Recorded.Members[i].DefragmentedAt = state.TimeTo(w.Now.Add(72 * time.Hour))
+		w.Cluster.Recorded.Members[i].DefragmentedAt = reporting.TimeTo(w.Now.Add(72 * time.Hour))
 	}
 	w.member("demo-1").Pod.Defragments = true
-	if noted := state.TimeOf(decision.Decide(w.observe()).Report.Members[1].DefragmentedAt); !noted.Equal(w.Now) {
+	if noted := reporting.TimeOf(decision.Decide(w.observe()).Report.Members[1].DefragmentedAt); !noted.Equal(w.Now) {
 		t.Errorf("it is noted at %v that demo-1 has defragmented its database, and it is %v", noted, w.Now)
 	}
 }

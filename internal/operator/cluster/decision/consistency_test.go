@@ -10,6 +10,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -144,7 +145,7 @@ func TestComparesData(t *testing.T) {
 			w.tell(line)
 		}
 		o := w.observe()
-		o.Compared, o.Cluster.Recorded.DataCheck = state.Comparison{}, &v1alpha1.DataCheckStatus{ComparedAt: state.TimeTo(o.Now.Add(-24 * time.Hour))}
+		o.Compared, o.Cluster.Recorded.DataCheck = state.Comparison{}, &v1alpha1.DataCheckStatus{ComparedAt: reporting.TimeTo(o.Now.Add(-24 * time.Hour))}
 		if due := plan.ComparesData(o); !slices.Equal(due.Members, test.members) || len(due.Members) > 0 && (due.Cause != test.cause || due.Revision != 100) {
 			t.Errorf("%s: %+v", name, due)
 		}
@@ -189,23 +190,23 @@ func TestReportsComparisons(t *testing.T) {
 		return w.Cluster.Recorded.Data()
 	}
 	first := w.Now
-	if got := look(0); !equality.Semantic.DeepEqual(got, v1alpha1.DataCheckStatus{ComparedAt: state.TimeTo(first), Revision: 100, AgreedAt: state.TimeTo(first)}) {
+	if got := look(0); !equality.Semantic.DeepEqual(got, v1alpha1.DataCheckStatus{ComparedAt: reporting.TimeTo(first), Revision: 100, AgreedAt: reporting.TimeTo(first)}) {
 		t.Errorf("%+v", got)
 	}
-	if got := look(time.Hour); !state.TimeOf(got.ComparedAt).Equal(first) {
+	if got := look(time.Hour); !reporting.TimeOf(got.ComparedAt).Equal(first) {
 		t.Errorf("compared again too early: %+v", got)
 	}
 	w.tell("answer demo-2 data=b")
-	if got := look(23 * time.Hour); !state.TimeOf(got.ComparedAt).Equal(w.Now) || !got.Differs {
+	if got := look(23 * time.Hour); !reporting.TimeOf(got.ComparedAt).Equal(w.Now) || !got.Differs {
 		t.Errorf("%+v", got)
 	}
 	w.tell("answer demo-2 data=0")
-	if got := look(time.Second); !state.TimeOf(got.ComparedAt).Equal(w.Now) || got.Differs {
+	if got := look(time.Second); !reporting.TimeOf(got.ComparedAt).Equal(w.Now) || got.Differs {
 		t.Errorf("%+v", got)
 	}
 	o := w.observe()
 	o.Compared = state.Comparison{At: o.Now, Revision: 200, ByEtcd: true}
-	if got := decision.Decide(o).Report.Data(); !equality.Semantic.DeepEqual(got, v1alpha1.DataCheckStatus{ComparedAt: state.TimeTo(o.Now), Revision: 200, AgreedAt: state.TimeTo(w.Now), Wrong: o.Cluster.Recorded.Data().Wrong}) {
+	if got := decision.Decide(o).Report.Data(); !equality.Semantic.DeepEqual(got, v1alpha1.DataCheckStatus{ComparedAt: reporting.TimeTo(o.Now), Revision: 200, AgreedAt: reporting.TimeTo(w.Now), Wrong: o.Cluster.Recorded.Data().Wrong}) {
 		t.Errorf("compared by etcd: %+v", got)
 	}
 	o.Compared.ByEtcd, o.Compared.Error = false, "different compact revisions"

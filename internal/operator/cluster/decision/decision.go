@@ -9,6 +9,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/report"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/requeue"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -19,7 +20,7 @@ type Decision struct {
 	// Report is the status to write.
 	Report state.Report
 	// Events tell people what changed since the last report.
-	Events []state.Event
+	Events []reporting.Event
 	// Cuts are the members that do not reach each other.
 	Cuts []state.Cut
 	requeue.Need
@@ -69,7 +70,7 @@ func Checked(o state.Observation, check func(state.Successor) string) Decision {
 
 // hasProblem reports whether a status has a problem whose end the user waits to see.
 func hasProblem(r state.Report) bool {
-	return slices.ContainsFunc(state.WithoutReadiness(r.Conditions), func(c state.Condition) bool {
+	return slices.ContainsFunc(reporting.WithoutReadiness(r.Conditions), func(c reporting.Condition) bool {
 		// These may last, and are measured every few minutes only.
 		return report.IsBad(c) && c.Type != v1alpha1.ConditionMembersSpread && c.Type != v1alpha1.ConditionBackedUpForHibernation && !report.IsWarning(c.Reason) &&
 			c.Type != v1alpha1.ConditionVersionRecommended && c.Type != v1alpha1.ConditionRestoreFits && c.Reason != v1alpha1.ReasonOpenToAllClients

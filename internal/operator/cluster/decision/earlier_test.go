@@ -6,6 +6,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -32,7 +33,7 @@ func TestAnEarlierClusterStillAnswers(t *testing.T) {
 		t.Fatalf("cluster %q is taken up, actions %v", d.Report.ClusterID, d.Actions)
 	}
 	for _, c := range d.Report.Conditions {
-		if c.Type == v1alpha1.ConditionAvailable && c.Status == state.True || c.Type == v1alpha1.ConditionProgressing && c.Reason != v1alpha1.ReasonCleaningUp {
+		if c.Type == v1alpha1.ConditionAvailable && c.Status == reporting.True || c.Type == v1alpha1.ConditionProgressing && c.Reason != v1alpha1.ReasonCleaningUp {
 			t.Errorf("condition %+v", c)
 		}
 	}

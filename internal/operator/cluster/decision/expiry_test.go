@@ -10,6 +10,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -37,7 +38,7 @@ func (w *tlsWorld) expectRecovery() {
 	w.t.Helper()
 	w.runUntil(w.Now.Add(5*time.Minute), func() {
 		w.checkOneAtATime()
-		if w.plane == state.PlaneClient && len(w.cutOff()) == 3 && w.condition(v1alpha1.ConditionAvailable).Status == state.True {
+		if w.plane == state.PlaneClient && len(w.cutOff()) == 3 && w.condition(v1alpha1.ConditionAvailable).Status == reporting.True {
 			w.t.Fatalf("the cluster is available although handshakes with %v fail", w.cutOff())
 		}
 	})
@@ -90,7 +91,7 @@ func (w *tlsWorld) checkWaitsAreKept(overlap, left, closedFor time.Duration) {
 }
 
 // longWaits are the states that can last for months while members run, by the reason that reports them.
-var longWaits = map[state.Reason]func(*state.Observation){
+var longWaits = map[reporting.Reason]func(*state.Observation){
 	v1alpha1.ReasonWaitingForSlot: func(o *state.Observation) { o.Rollout.Limit, o.Rollout.NoSlot = 1, true },
 	v1alpha1.ReasonWaitingForWindow: func(o *state.Observation) {
 		o.Rollout.HasWindow, o.Rollout.WindowClosed = true, true // An invalid window never opens.
@@ -111,7 +112,7 @@ var longWaits = map[state.Reason]func(*state.Observation){
 	},
 	v1alpha1.ReasonChangingAuth: func(o *state.Observation) {
 		o.Auth.Tokens.AwaitsFirstKey = true
-		o.Auth.Tokens.Problem = state.Problem{Reason: v1alpha1.ReasonChangingAuth, Message: "no signing key"}
+		o.Auth.Tokens.Problem = reporting.Problem{Reason: v1alpha1.ReasonChangingAuth, Message: "no signing key"}
 	},
 	v1alpha1.ReasonMigrating: awaitConfirmation,
 }
@@ -194,7 +195,7 @@ func TestExpiredCA_IsReplacedWithoutTheUser(t *testing.T) {
 				w.Now = w.expiry.Add(time.Hour)
 				w.reconcile()
 				w.expect(v1alpha1.ConditionCertificatesValid, "False CertificateExpired", "the CA in Secret demo-", "expired at "+human.Time(w.expiry))
-				if c := w.condition(v1alpha1.ConditionAvailable); c.Status == state.True || c.Reason != v1alpha1.ReasonCertificateExpired {
+				if c := w.condition(v1alpha1.ConditionAvailable); c.Status == reporting.True || c.Reason != v1alpha1.ReasonCertificateExpired {
 					t.Errorf("Available is %+v", c)
 				}
 				if !w.issuedAt.Equal(w.Now) {

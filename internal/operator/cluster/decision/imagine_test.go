@@ -10,6 +10,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -81,7 +82,7 @@ func imagine(seed uint64) state.Observation {
 	}
 	d.wish(&o)
 	if d.oneIn(5) {
-		o.Failure = state.Failure{Step: choose(d, "ApplyMember", "DeleteVolumes", "DeleteMember", "RecreateMember"), Problem: state.Problem{Reason: v1alpha1.ReasonStepFailed, Message: "it failed"}}
+		o.Failure = state.Failure{Step: choose(d, "ApplyMember", "DeleteVolumes", "DeleteMember", "RecreateMember"), Problem: reporting.Problem{Reason: v1alpha1.ReasonStepFailed, Message: "it failed"}}
 	}
 	if d.oneIn(3) {
 		d.readMetrics(&o)
@@ -94,7 +95,7 @@ func (d dice) loseMajority(o *state.Observation) {
 	spec := &o.Cluster.Spec
 	spec.QuorumLoss = choose(d, state.FromSurvivor, state.FromBackup, "")
 	spec.QuorumLossAfter = choose(d, 0, 0, 10*time.Minute)
-	o.Cluster.Recorded.QuorumLostSince = state.TimeTo(o.Now.Add(-choose(d, time.Second, time.Hour, time.Hour)))
+	o.Cluster.Recorded.QuorumLostSince = reporting.TimeTo(o.Now.Add(-choose(d, time.Second, time.Hour, time.Hour)))
 	o.Stored = state.Stored{Known: true, Backup: "b", VerifiedBackup: choose(d, "", "b"), VerifiedAt: o.Now.Add(-time.Hour), Archived: d.oneIn(2)}
 	if o.Restores.Known = !d.oneIn(8); d.oneIn(6) {
 		o.Restores.All = []state.RestoreSeen{{Name: "other", Made: o.Now.Add(-choose(d, time.Minute, 2*time.Hour)), Over: d.oneIn(2)}}
@@ -202,16 +203,16 @@ func (d dice) record(o *state.Observation, c cast) {
 		}
 		o.Cluster.Recorded.Members = append(o.Cluster.Recorded.Members, v1alpha1.MemberStatus{
 			Name: name, ID: "id-" + name, Version: choose(d, "3.6.18", "3.6.18", "3.5.30"), Healthy: d.oneIn(2), Role: state.RoleVoter,
-			HealthySince: state.TimeTo(o.Now.Add(-choose(d, time.Second, time.Minute, time.Hour))),
+			HealthySince: reporting.TimeTo(o.Now.Add(-choose(d, time.Second, time.Minute, time.Hour))),
 		})
 	}
 	o.Cluster.Recorded.Maintenance = &v1alpha1.MaintenanceStatus{
-		Compaction: choose(d, v1alpha1.CompactionPeriodic, v1alpha1.CompactionDisabled), NextRevision: choose[int64](d, 0, 90, 100, 200), NextRevisionAt: state.TimeTo(o.Now.Add(-choose(d, time.Second, time.Hour))),
+		Compaction: choose(d, v1alpha1.CompactionPeriodic, v1alpha1.CompactionDisabled), NextRevision: choose[int64](d, 0, 90, 100, 200), NextRevisionAt: reporting.TimeTo(o.Now.Add(-choose(d, time.Second, time.Hour))),
 		CompactedRevision: choose[int64](d, 0, 90, 100),
 	}
 	if d.oneIn(3) {
-		o.Cluster.Recorded.Conditions = []state.Condition{{
-			Type: v1alpha1.ConditionProgressing, Status: state.True, Reason: choose[state.Reason](d, v1alpha1.ReasonRollingOut, v1alpha1.ReasonHibernated, v1alpha1.ReasonWakingUp),
+		o.Cluster.Recorded.Conditions = []reporting.Condition{{
+			Type: v1alpha1.ConditionProgressing, Status: reporting.True, Reason: choose[reporting.Reason](d, v1alpha1.ReasonRollingOut, v1alpha1.ReasonHibernated, v1alpha1.ReasonWakingUp),
 			Message: "it was", LastTransitionTime: metav1.NewTime(o.Now.Add(-choose(d, time.Second, time.Hour))),
 		}}
 	}
@@ -238,7 +239,7 @@ func (d dice) member(name string, c cast, formed, calm bool, now time.Time) stat
 		volume.ClusterID = "c1"
 	}
 	if rare(12) {
-		volume.Problem = state.Problem{Reason: choose[state.Reason](d, v1alpha1.ReasonStorageClassMissing, v1alpha1.ReasonVolumeLost), Message: "no volume"}
+		volume.Problem = reporting.Problem{Reason: choose[reporting.Reason](d, v1alpha1.ReasonStorageClassMissing, v1alpha1.ReasonVolumeLost), Message: "no volume"}
 	}
 	if !rare(10) {
 		m.Volumes = []state.Volume{volume}
@@ -272,7 +273,7 @@ func (d dice) workload(name string, c cast, formed, calm bool) state.Workload {
 func (d dice) pod(m *state.Member, c cast, formed bool, rare func(int) bool) {
 	if rare(8) || m.Workload.Stopped {
 		if m.Workload.Exists() && d.oneIn(2) {
-			m.Workload.Problem = state.Problem{Reason: v1alpha1.ReasonQuotaExceeded, Message: "exceeded quota"}
+			m.Workload.Problem = reporting.Problem{Reason: v1alpha1.ReasonQuotaExceeded, Message: "exceeded quota"}
 		}
 		return
 	}
@@ -290,7 +291,7 @@ func (d dice) pod(m *state.Member, c cast, formed bool, rare func(int) bool) {
 	m.Pod.Ready = m.Pod.Running && !rare(5) && !slices.Contains(c.learners, m.Name)
 	if !m.Pod.Running && d.oneIn(2) {
 		reason := choose(d, v1alpha1.ReasonImagePullFailed, v1alpha1.ReasonCrashLooping, v1alpha1.ReasonVolumeEmpty, v1alpha1.ReasonDataCorrupt)
-		m.Pod.Problem = state.Problem{Reason: reason, Message: "it does not run"}
+		m.Pod.Problem = reporting.Problem{Reason: reason, Message: "it does not run"}
 	}
 }
 

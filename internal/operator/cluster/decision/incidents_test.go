@@ -12,6 +12,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/report"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -163,7 +164,7 @@ func TestOtherFailuresAreTold(t *testing.T) {
 	}
 	look("after 3s", "pod demo-1 down")
 	d := look("after 3s", "volume demo-2 problem VolumeLost PVC data-demo-2-0 has lost its volume", "pod demo-2 down", "etcd leaderless")
-	told := map[state.Reason]bool{}
+	told := map[reporting.Reason]bool{}
 	for _, event := range d.Events {
 		told[event.Reason] = event.Warning
 	}
@@ -207,7 +208,7 @@ func TestThreeMembersThatStartAgain(t *testing.T) {
 	if i := d.Report.Incidents; len(i) != 1 || i[0].Restarts != 3 || state.Repeats(i[0]) {
 		t.Errorf("%+v", i)
 	}
-	if !slices.ContainsFunc(d.Events, func(e state.Event) bool { return e.Reason == v1alpha1.ReasonQuorumServes }) {
+	if !slices.ContainsFunc(d.Events, func(e reporting.Event) bool { return e.Reason == v1alpha1.ReasonQuorumServes }) {
 		t.Errorf("nobody is told that it is over: %+v", d.Events)
 	}
 }
@@ -260,7 +261,7 @@ func TestWhatAFlappingMemberHasIsTold(t *testing.T) {
 		look("after 3s", "pod demo-1 ready")
 	}
 	d := look("after 3s", "pod demo-1 down", "volume demo-1 problem VolumeLost PVC data-demo-1-0 has lost its volume")
-	if len(d.Report.Incidents) != 1 || !slices.ContainsFunc(d.Events, func(e state.Event) bool { return e.Warning && e.Reason == v1alpha1.ReasonVolumeLost }) {
+	if len(d.Report.Incidents) != 1 || !slices.ContainsFunc(d.Events, func(e reporting.Event) bool { return e.Warning && e.Reason == v1alpha1.ReasonVolumeLost }) {
 		t.Errorf("%+v, %+v", d.Report.Incidents, d.Events)
 	}
 }
@@ -284,17 +285,17 @@ func TestNothingFailsInHibernation(t *testing.T) {
 		w.tell(line)
 	}
 	since := w.observe().Now
-	w.Cluster.Recorded.Conditions = []state.Condition{
-		{Type: v1alpha1.ConditionAuthReady, Status: state.False, Reason: v1alpha1.ReasonAuthNotManaged, Message: "others have turned it on", LastTransitionTime: metav1.NewTime(since)},
-		{Type: v1alpha1.ConditionSpaceAvailable, Status: state.False, Reason: v1alpha1.ReasonDatabaseFilling, Message: "it fills", LastTransitionTime: metav1.NewTime(since)},
+	w.Cluster.Recorded.Conditions = []reporting.Condition{
+		{Type: v1alpha1.ConditionAuthReady, Status: reporting.False, Reason: v1alpha1.ReasonAuthNotManaged, Message: "others have turned it on", LastTransitionTime: metav1.NewTime(since)},
+		{Type: v1alpha1.ConditionSpaceAvailable, Status: reporting.False, Reason: v1alpha1.ReasonDatabaseFilling, Message: "it fills", LastTransitionTime: metav1.NewTime(since)},
 	}
-	w.Cluster.Recorded.Incidents = []v1alpha1.Incident{{Number: 1, Reason: v1alpha1.ReasonAuthNotManaged, StartedAt: state.TimeTo(since), Times: 1}}
+	w.Cluster.Recorded.Incidents = []v1alpha1.Incident{{Number: 1, Reason: v1alpha1.ReasonAuthNotManaged, StartedAt: reporting.TimeTo(since), Times: 1}}
 	o := w.observe()
-	o.Planes = []state.Plane{{Name: state.PlaneClient, Trust: state.TrustExact, Source: state.Problem{Reason: v1alpha1.ReasonCertificateSourceNotReady, Message: "the issuer is gone"}}}
+	o.Planes = []state.Plane{{Name: state.PlaneClient, Trust: state.TrustExact, Source: reporting.Problem{Reason: v1alpha1.ReasonCertificateSourceNotReady, Message: "the issuer is gone"}}}
 	if found := decision.Decide(o).Report.Incidents; len(found) != 1 || state.Lasts(found[0]) {
 		t.Errorf("%+v", found)
 	}
-	o.Failure = state.Failure{Step: "ApplyMember", Problem: state.Problem{Reason: v1alpha1.ReasonStepFailed, Message: "a policy refuses it"}}
+	o.Failure = state.Failure{Step: "ApplyMember", Problem: reporting.Problem{Reason: v1alpha1.ReasonStepFailed, Message: "a policy refuses it"}}
 	if found := decision.Decide(o).Report.Incidents; len(found) != 2 || found[0].Reason != v1alpha1.ReasonStepFailed || !state.Lasts(found[0]) {
 		t.Errorf("%+v", found)
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -217,23 +218,23 @@ var laws = []law{
 		return again.Report.Equal(d.Report) && len(again.Events) == 0
 	}},
 	{"all three conditions are reported, with reason and message", func(o state.Observation, d decision.Decision) bool {
-		always := slices.DeleteFunc(state.WithoutReadiness(d.Report.Conditions), func(c state.Condition) bool { return c.Type == v1alpha1.ConditionVersionRecommended })
-		return (len(always) == 3 || o.Cluster.Deleting) && !slices.ContainsFunc(d.Report.Conditions, func(c state.Condition) bool {
+		always := slices.DeleteFunc(reporting.WithoutReadiness(d.Report.Conditions), func(c reporting.Condition) bool { return c.Type == v1alpha1.ConditionVersionRecommended })
+		return (len(always) == 3 || o.Cluster.Deleting) && !slices.ContainsFunc(d.Report.Conditions, func(c reporting.Condition) bool {
 			return c.Status == "" || c.Reason == "" || c.Message == "" || c.LastTransitionTime.IsZero()
 		})
 	}},
 	{"deployment tools are told what people are told", func(_ state.Observation, d decision.Decision) bool {
-		said, serves := state.ReadinessOf(d.Report.Conditions), false
-		for _, c := range state.WithoutReadiness(d.Report.Conditions) {
-			serves = serves || c.Type == v1alpha1.ConditionAvailable && (c.Status == state.True || c.Reason == v1alpha1.ReasonHibernated)
+		said, serves := reporting.ReadinessOf(d.Report.Conditions), false
+		for _, c := range reporting.WithoutReadiness(d.Report.Conditions) {
+			serves = serves || c.Type == v1alpha1.ConditionAvailable && (c.Status == reporting.True || c.Reason == v1alpha1.ReasonHibernated)
 		}
 		if len(said) == 0 || said[0].Type != v1alpha1.ConditionReady || said[0].Reason == "" || said[0].Message == "" || said[0].LastTransitionTime.IsZero() {
 			return false
 		}
-		if said[0].Status == state.True {
+		if said[0].Status == reporting.True {
 			return len(said) == 1 && serves
 		}
-		return len(said) == 2 && said[1].Type != v1alpha1.ConditionReady && said[1].Status == state.True && (d.Report.Phase != v1alpha1.PhaseRunning || !serves)
+		return len(said) == 2 && said[1].Type != v1alpha1.ConditionReady && said[1].Status == reporting.True && (d.Report.Phase != v1alpha1.PhaseRunning || !serves)
 	}},
 	{"there is another look, unless there is nothing to look for", func(_ state.Observation, d decision.Decision) bool {
 		return d.RequeueAfter > 0 || d.Report.Phase == v1alpha1.PhaseDeleting || d.Report.Phase == v1alpha1.PhaseHibernated

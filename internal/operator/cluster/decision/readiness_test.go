@@ -5,13 +5,14 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
 func TestReady_IsFalseWhileTLSSettingsCannotTakeEffect(t *testing.T) {
-	for reason, plane := range map[state.Reason]state.Plane{
-		v1alpha1.ReasonCertificateSourceNotReady: {Source: state.Problem{Reason: v1alpha1.ReasonCertificateSourceNotReady, Message: "Secret a does not exist"}},
-		v1alpha1.ReasonNameTaken:                 {Problem: state.Problem{Reason: v1alpha1.ReasonNameTaken, Message: "Secret a does not belong to this cluster"}},
+	for reason, plane := range map[reporting.Reason]state.Plane{
+		v1alpha1.ReasonCertificateSourceNotReady: {Source: reporting.Problem{Reason: v1alpha1.ReasonCertificateSourceNotReady, Message: "Secret a does not exist"}},
+		v1alpha1.ReasonNameTaken:                 {Problem: reporting.Problem{Reason: v1alpha1.ReasonNameTaken, Message: "Secret a does not belong to this cluster"}},
 	} {
 		w := newWorld()
 		w.tell("member demo-0..2 settled")
@@ -19,7 +20,7 @@ func TestReady_IsFalseWhileTLSSettingsCannotTakeEffect(t *testing.T) {
 		o := w.observe()
 		plane.Name, plane.Trust = state.PlanePeer, state.TrustExact
 		o.Planes = []state.Plane{plane}
-		if ready := state.ReadinessOf(decision.Decide(o).Report.Conditions)[0]; ready.Status != state.False || ready.Reason != reason {
+		if ready := reporting.ReadinessOf(decision.Decide(o).Report.Conditions)[0]; ready.Status != reporting.False || ready.Reason != reason {
 			t.Errorf("%s: %+v", reason, ready)
 		}
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -51,11 +52,11 @@ func TestAMajorityThatIsNotGivenUp(t *testing.T) {
 		"a learner may have got its vote": func(o *state.Observation) {
 			o.Cluster.Recorded.Members[2].Role = state.RoleLearner
 			for i := range o.Members[2].Volumes {
-				o.Members[2].Volumes[i].Problem = state.Problem{}
+				o.Members[2].Volumes[i].Problem = reporting.Problem{}
 			}
 		},
 		"the last restore was rolled back": func(o *state.Observation) {
-			o.Restores.All = []state.RestoreSeen{{Name: "demo-s-1", Made: o.Now.Add(-3 * time.Hour), Over: true, RolledBackAt: state.TimeOf(o.Cluster.Recorded.QuorumLostSince).Add(-time.Second)}}
+			o.Restores.All = []state.RestoreSeen{{Name: "demo-s-1", Made: o.Now.Add(-3 * time.Hour), Over: true, RolledBackAt: reporting.TimeOf(o.Cluster.Recorded.QuorumLostSince).Add(-time.Second)}}
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

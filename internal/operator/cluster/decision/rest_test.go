@@ -9,6 +9,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/requeue"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -142,7 +143,7 @@ func TestWhoRests(t *testing.T) {
 		o := w.observe()
 		o.Etcd.Doubtful = tell == "doubtful"
 		if tell == "no source" { // Certificates are valid, and the Secret of the next ones is missing.
-			o.Planes = []state.Plane{{Name: state.PlaneClient, Trust: state.TrustExact, Source: state.Problem{Reason: v1alpha1.ReasonCertificateSourceNotReady, Message: "there is no Secret ca"}}}
+			o.Planes = []state.Plane{{Name: state.PlaneClient, Trust: state.TrustExact, Source: reporting.Problem{Reason: v1alpha1.ReasonCertificateSourceNotReady, Message: "there is no Secret ca"}}}
 		}
 		if d := decision.Decide(o); d.RestsFor > 0 != want {
 			t.Errorf("%q: it rests for %s (%+v)", tell, d.RestsFor, d.Actions)

@@ -9,6 +9,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/requeue"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	tlsplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/tls/plan"
 )
@@ -69,8 +70,8 @@ func TestWindow_DelaysOnlyTheCertificateStepsThatRestartMembers(t *testing.T) {
 		if got != test.want {
 			t.Errorf("%s: the step is %q, want %q", name, got, test.want)
 		}
-		if progress, _ := d.Report.Condition(v1alpha1.ConditionProgressing); got == "" && (progress.Reason != v1alpha1.ReasonWaitingForWindow || state.ReadinessOf(d.Report.Conditions)[0].Status != state.True) {
-			t.Errorf("%s: %+v and %+v, want a ready cluster that waits for the window", name, progress, state.ReadinessOf(d.Report.Conditions))
+		if progress, _ := d.Report.Condition(v1alpha1.ConditionProgressing); got == "" && (progress.Reason != v1alpha1.ReasonWaitingForWindow || reporting.ReadinessOf(d.Report.Conditions)[0].Status != reporting.True) {
+			t.Errorf("%s: %+v and %+v, want a ready cluster that waits for the window", name, progress, reporting.ReadinessOf(d.Report.Conditions))
 		}
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/kstatus"
 )
@@ -98,7 +99,7 @@ func (w *world) decide(d *datadriven.TestData) string {
 		fmt.Fprintf(&out, ", look again in %s", w.decision.RequeueAfter)
 	}
 	fmt.Fprintln(&out)
-	for _, c := range state.WithoutReadiness(w.decision.Report.Conditions) {
+	for _, c := range reporting.WithoutReadiness(w.decision.Report.Conditions) {
 		fmt.Fprintf(&out, "%s=%s %s: %s\n", c.Type, c.Status, c.Reason, c.Message)
 	}
 	if d.HasArg("events") {
@@ -110,14 +111,14 @@ func (w *world) decide(d *datadriven.TestData) string {
 // readiness is what deployment tools make of the report, and what they are told.
 func (w *world) readiness() string {
 	report := w.decision.Report
-	text := kstatus.Of(w.Cluster.Generation, report.ObservedGeneration, state.ReadinessOf(report.Conditions)) + "\n"
-	for _, c := range state.ReadinessOf(report.Conditions) {
+	text := kstatus.Of(w.Cluster.Generation, report.ObservedGeneration, reporting.ReadinessOf(report.Conditions)) + "\n"
+	for _, c := range reporting.ReadinessOf(report.Conditions) {
 		text += fmt.Sprintf("%s=%s %s: %s\n", c.Type, c.Status, c.Reason, c.Message)
 	}
 	return text
 }
 
-func events(all []state.Event) string {
+func events(all []reporting.Event) string {
 	var out strings.Builder
 	for _, event := range all {
 		kind := "event"
@@ -132,9 +133,9 @@ func events(all []state.Event) string {
 // incident tells an incident in a line.
 func incident(i v1alpha1.Incident) string {
 	at := func(t time.Time) string { return t.Format("15:04:05") }
-	text := fmt.Sprintf("%d %s %v from %s", i.Number, i.Reason, i.Members, at(state.TimeOf(i.StartedAt)))
+	text := fmt.Sprintf("%d %s %v from %s", i.Number, i.Reason, i.Members, at(reporting.TimeOf(i.StartedAt)))
 	if !state.Lasts(i) {
-		text += " to " + at(state.TimeOf(i.EndedAt))
+		text += " to " + at(reporting.TimeOf(i.EndedAt))
 	}
 	if i.Times > 1 {
 		text += fmt.Sprintf(", %d times, last at %s", i.Times, at(state.LastStart(i)))

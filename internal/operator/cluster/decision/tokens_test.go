@@ -6,6 +6,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -16,7 +17,7 @@ func TestUserChanges_RevokeTokensOnceAndReportIt(t *testing.T) {
 	warns := func(jwt bool) bool {
 		o := a.observe()
 		o.Auth.Tokens.JWT = jwt
-		return slices.ContainsFunc(decision.Decide(o).Events, func(e state.Event) bool { return e.Reason == v1alpha1.ReasonTokensRevoked && e.Warning })
+		return slices.ContainsFunc(decision.Decide(o).Events, func(e reporting.Event) bool { return e.Reason == v1alpha1.ReasonTokensRevoked && e.Warning })
 	}
 	if warns(true) {
 		t.Error("a warning without a change")

@@ -8,6 +8,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -182,7 +183,7 @@ func (w *world) actOnEtcd(action state.Action) bool {
 		// Its etcd ends, and does not start again: "the member has been permanently removed from the cluster".
 		if m := w.member(step.Member); m.Pod.Running {
 			m.Pod.Running, m.Pod.Ready = false, false
-			m.Pod.Problem = state.Problem{Reason: v1alpha1.ReasonMemberRemoved, Message: "member " + step.Member + " from the cluster"}
+			m.Pod.Problem = reporting.Problem{Reason: v1alpha1.ReasonMemberRemoved, Message: "member " + step.Member + " from the cluster"}
 		}
 	case plan.EnableDowngrade:
 		w.downgrade = step.Target

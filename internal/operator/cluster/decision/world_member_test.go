@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -52,7 +53,7 @@ func (w *world) tellMember(subject string, m *state.Member, words string) {
 	}
 }
 
-func (w *world) tellProblem(subject string, m *state.Member, p state.Problem) {
+func (w *world) tellProblem(subject string, m *state.Member, p reporting.Problem) {
 	switch subject {
 	case "pod":
 		if m.Pod.Problem.Reason != p.Reason {
@@ -134,7 +135,7 @@ func (w *world) tellWorkload(m *state.Member, word string) {
 	case "storage":
 		m.Workload.StorageHash = value
 	case "fine":
-		m.Workload.Problem = state.Problem{}
+		m.Workload.Problem = reporting.Problem{}
 	default:
 		st, ok := objectStates[key]
 		if !ok {
@@ -165,7 +166,7 @@ func (w *world) tellPod(m *state.Member, word string) {
 	case "overdue":
 		m.Pod.Deleting, m.Pod.Overdue = true, true
 	case "fine":
-		m.Pod.Problem = state.Problem{}
+		m.Pod.Problem = reporting.Problem{}
 	case "sealed":
 		m.Pod.Start = state.StartSealed
 	case "drained":
@@ -195,7 +196,7 @@ func (w *world) tellPod(m *state.Member, word string) {
 				w.answers[m.Name].version = template
 			}
 		}
-		m.Pod.Problem = state.Problem{}
+		m.Pod.Problem = reporting.Problem{}
 		if !m.Pod.Running {
 			m.Pod.RunningSince = w.Now
 		}
@@ -229,7 +230,7 @@ func (w *world) tellVolume(m *state.Member, word string) {
 		case "pending":
 			v.Bound = false
 		case "bound":
-			v.Bound, v.Problem = true, state.Problem{}
+			v.Bound, v.Problem = true, reporting.Problem{}
 		case "marked":
 			v.ClusterID = value
 			record(v, w.answers[m.Name].version)

@@ -12,6 +12,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -188,7 +189,7 @@ func (w *world) tell(line string) {
 		w.Failure = state.Failure{Step: step, Problem: parseProblem(problem)}
 	case "put-off":
 		step, message, _ := strings.Cut(rest, " ")
-		w.Failure = state.Failure{Step: step, Problem: state.Problem{Reason: v1alpha1.ReasonStepFailed, Message: message}, PostponedSince: w.Now}
+		w.Failure = state.Failure{Step: step, Problem: reporting.Problem{Reason: v1alpha1.ReasonStepFailed, Message: message}, PostponedSince: w.Now}
 	case "backup":
 		w.Backup = rest
 	case "final-backup":
@@ -281,9 +282,9 @@ func (w *world) tellCluster(words []string) {
 		case "keep-removed":
 			c.Spec.KeepRemovedVolumes = value != "false"
 		case "rests":
-			c.Spec.PinnedFor, c.Spec.DeferredChanges = value, state.Problem{}
+			c.Spec.PinnedFor, c.Spec.DeferredChanges = value, reporting.Problem{}
 		case "held-back":
-			c.Spec.DeferredChanges = state.Problem{Reason: v1alpha1.ReasonRestoreInFlight, Message: fmt.Sprintf("%s cannot be changed: %s", value, "EtcdRestore undo of EtcdCluster demo is in progress (Restored): run kubectl etcd restore confirm undo, or rollback")}
+			c.Spec.DeferredChanges = reporting.Problem{Reason: v1alpha1.ReasonRestoreInFlight, Message: fmt.Sprintf("%s cannot be changed: %s", value, "EtcdRestore undo of EtcdCluster demo is in progress (Restored): run kubectl etcd restore confirm undo, or rollback")}
 		case "stopped-for":
 			c.Spec.Restore = value
 		case "left-behind":
@@ -353,7 +354,7 @@ func (w *world) tellMaintenance(words []string) {
 		case "window":
 			spec.HasWindow, spec.WindowOpen = true, value == "open"
 		case "window-invalid":
-			spec.WindowOpen, spec.WindowProblem = false, state.Problem{Reason: v1alpha1.ReasonWindowInvalid, Message: "the window is no schedule"}
+			spec.WindowOpen, spec.WindowProblem = false, reporting.Problem{Reason: v1alpha1.ReasonWindowInvalid, Message: "the window is no schedule"}
 		case "request":
 			spec.Request = value
 		case "quota":
@@ -474,9 +475,9 @@ func (w *world) tellListed(name string, words []string) {
 	}
 }
 
-func parseProblem(text string) state.Problem {
+func parseProblem(text string) reporting.Problem {
 	reason, message, _ := strings.Cut(text, " ")
-	return state.Problem{Reason: reason, Message: message}
+	return reporting.Problem{Reason: reason, Message: message}
 }
 
 // expand reads "demo-0", "demo-0,demo-2" and "demo-0..2,demo-4".

@@ -16,6 +16,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	tlsplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/tls/plan"
@@ -291,7 +292,7 @@ func (w *tlsWorld) checkOneAtATime() {
 	}
 }
 
-func (w *tlsWorld) condition(kind string) state.Condition {
+func (w *tlsWorld) condition(kind string) reporting.Condition {
 	c, _ := w.Cluster.Recorded.Condition(kind)
 	return c
 }

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -25,22 +26,22 @@ func TestWrongDataIsRemembered(t *testing.T) {
 		return w.Cluster.Recorded
 	}
 	compared := w.Now
-	if r := look(nil, "cluster compared-every=24h", "member demo-0..2 settled", "etcd leader=demo-0"); !state.TimeOf(r.Data().AgreedAt).Equal(compared) || len(r.Data().Wrong) > 0 {
+	if r := look(nil, "cluster compared-every=24h", "member demo-0..2 settled", "etcd leader=demo-0"); !reporting.TimeOf(r.Data().AgreedAt).Equal(compared) || len(r.Data().Wrong) > 0 {
 		t.Fatalf("all hold the same, and it says %+v, %+v", r.Data(), r.Data().Wrong)
 	}
 	// etcd compares what it compacts, and that is what was there at the last comparison.
 	w.Now = w.Now.Add(24 * time.Hour)
 	byEtcd := func(o *state.Observation) { o.Compared = state.Comparison{At: o.Now, Revision: 200, ByEtcd: true} }
-	if r := look(byEtcd); !state.TimeOf(r.Data().ComparedAt).Equal(w.Now) || !state.TimeOf(r.Data().AgreedAt).Equal(compared) {
+	if r := look(byEtcd); !reporting.TimeOf(r.Data().ComparedAt).Equal(w.Now) || !reporting.TimeOf(r.Data().AgreedAt).Equal(compared) {
 		t.Errorf("compared by etcd it is %+v", r.Data())
 	}
 	w.Now = w.Now.Add(24 * time.Hour)
 	r := look(nil, "answer demo-1 data=b", "etcd alarm=CORRUPT")
-	if len(r.Data().Wrong) != 1 || r.Data().Wrong[0].Member != "demo-1" || !state.TimeOf(r.Data().Wrong[0].Since).Equal(compared) || !r.Data().Alarm || !state.TimeOf(r.Data().AgreedAt).Equal(compared) {
+	if len(r.Data().Wrong) != 1 || r.Data().Wrong[0].Member != "demo-1" || !reporting.TimeOf(r.Data().Wrong[0].Since).Equal(compared) || !r.Data().Alarm || !reporting.TimeOf(r.Data().AgreedAt).Equal(compared) {
 		t.Errorf("demo-1 is wrong, and it says %+v, %+v", r.Data(), r.Data().Wrong)
 	}
 	w.Now = w.Now.Add(time.Minute)
-	if again := look(nil); len(again.Data().Wrong) != 1 || !state.TimeOf(again.Data().Wrong[0].Since).Equal(compared) {
+	if again := look(nil); len(again.Data().Wrong) != 1 || !reporting.TimeOf(again.Data().Wrong[0].Since).Equal(compared) {
 		t.Errorf("a minute later it says %+v", again.Data().Wrong)
 	}
 }
@@ -69,7 +70,7 @@ func TestWrongDataThatCannotBeCompared(t *testing.T) {
 			w.tell(line)
 		}
 		got := decision.Decide(w.observe()).Report.Data().Wrong
-		if len(got) != c.wrong || c.wrong > 0 && (got[0].Member != "demo-1" || !state.TimeOf(got[0].Since).Equal(compared)) {
+		if len(got) != c.wrong || c.wrong > 0 && (got[0].Member != "demo-1" || !reporting.TimeOf(got[0].Since).Equal(compared)) {
 			t.Errorf("%s: %+v", name, got)
 		}
 	}

@@ -17,6 +17,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/inventory"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore"
 	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
@@ -110,7 +111,7 @@ func checkStillLost(c resources.Cluster, step plan.BeginRestore) error {
 		members = append(members, m.Name)
 	}
 	switch {
-	case !state.TimeOf(said.QuorumLostSince).Equal(step.LostSince):
+	case !reporting.TimeOf(said.QuorumLostSince).Equal(step.LostSince):
 		return &kube.StaleError{What: "the status no longer reports this quorum loss"}
 	case !slices.Equal(members, step.Members):
 		return &kube.StaleError{What: "the members are " + strings.Join(members, ", ")}

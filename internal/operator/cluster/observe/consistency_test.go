@@ -20,6 +20,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kinds"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
@@ -64,7 +65,7 @@ func settled(now time.Time) Observed {
 	o.Now = now
 	o.Cluster = state.Cluster{Namespace: "default", Name: "demo", UID: "uid-1", Recorded: state.Report{ClusterID: "c1"}}
 	o.Cluster.Spec = state.Spec{Size: 3, Version: "3.6.18", FinalVersion: "3.6.18", MemberHash: "h", DataCheckInterval: 24 * time.Hour}
-	o.Cluster.Recorded.DataCheck = &v1alpha1.DataCheckStatus{ComparedAt: state.TimeTo(now.Add(-24 * time.Hour)), Revision: 70}
+	o.Cluster.Recorded.DataCheck = &v1alpha1.DataCheckStatus{ComparedAt: reporting.TimeTo(now.Add(-24 * time.Hour)), Revision: 70}
 	o.Etcd.List = state.MemberList{Known: true, ClusterID: "c1"}
 	for n := range 3 {
 		name, id := fmt.Sprint("demo-", n), fmt.Sprint("id-", n)
@@ -104,7 +105,7 @@ func TestComparedData(t *testing.T) {
 		again, later []string
 	}{
 		"it is not time": {change: func(o *Observed) {
-			o.Cluster.Recorded.DataCheck = &v1alpha1.DataCheckStatus{ComparedAt: state.TimeTo(o.Now)}
+			o.Cluster.Recorded.DataCheck = &v1alpha1.DataCheckStatus{ComparedAt: reporting.TimeTo(o.Now)}
 		}, unknown: true},
 		"it is turned off":       {change: func(o *Observed) { o.Cluster.Spec.DataCheckInterval = 0 }, unknown: true},
 		"a member is away":       {change: func(o *Observed) { o.Etcd.Statuses[1].Answered = false }, unknown: true},

@@ -14,6 +14,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/inventory"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -33,7 +34,7 @@ func (r *Reader) readDrains(ctx context.Context, held inventory.Objects, observe
 		node, err := inventory.DrainedNode(ctx, r.Reader, r.memory(c.EtcdCluster).topology, pod, held.Claims, c.Spec.PodTemplate.Spec.Tolerations)
 		switch {
 		case apierrors.IsForbidden(err):
-			observed.Cluster.Spec.DrainProblem = state.Problem{Reason: v1alpha1.ReasonNodesForbidden, Message: "spec.maintenance.onNodeDrain is Replace, " +
+			observed.Cluster.Spec.DrainProblem = reporting.Problem{Reason: v1alpha1.ReasonNodesForbidden, Message: "spec.maintenance.onNodeDrain is Replace, " +
 				"but the operator may not list nodes, so drains never finish: set the chart value rbac.storageClasses, or use Evict"}
 			return nil
 		case err != nil:

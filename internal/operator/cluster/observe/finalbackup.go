@@ -10,14 +10,15 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/schedule"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/catalog"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
 // finalBackup reads the EtcdBackup that hibernation waits for.
 func (r *Reader) finalBackup(ctx context.Context, cluster *v1alpha1.EtcdCluster) state.FinalBackup {
-	spec, request := cluster.Spec.Backup, state.ClusterCondition(cluster, v1alpha1.ConditionBackedUpForHibernation)
+	spec, request := cluster.Spec.Backup, reporting.ClusterCondition(cluster, v1alpha1.ConditionBackedUpForHibernation)
 	final := state.FinalBackup{Wanted: spec != nil && spec.Schedule != "" && !spec.Suspend}
-	if request.Status != state.Unknown {
+	if request.Status != reporting.Unknown {
 		return final
 	}
 	final.Name = schedule.FinalName(cluster.Name, request.LastTransitionTime.Time)
@@ -27,7 +28,7 @@ func (r *Reader) finalBackup(ctx context.Context, cluster *v1alpha1.EtcdCluster)
 		return final
 	}
 	recorded := catalog.Conditions(backup)
-	final.Stored, final.Failed = recorded.Complete.Status == state.True, backup.Status.Phase == v1alpha1.BackupPhaseFailed
+	final.Stored, final.Failed = recorded.Complete.Status == reporting.True, backup.Status.Phase == v1alpha1.BackupPhaseFailed
 	if trouble := recorded.Trouble(); !trouble.IsZero() {
 		final.Problem = fmt.Sprintf("EtcdBackup %s: %s", final.Name, trouble.Message)
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/inventory"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
@@ -84,8 +85,8 @@ const mostMeasured = 64 << 20
 
 // largestKeys are the keys that take most, while the status says that the database fills. A follower is asked, if one answers.
 func (r *Reader) largestKeys(ctx context.Context, observed Observed) []v1alpha1.KeyPrefix {
-	filling := slices.ContainsFunc(observed.Cluster.Recorded.Conditions, func(c state.Condition) bool {
-		return c.Type == v1alpha1.ConditionSpaceAvailable && c.Status == state.False
+	filling := slices.ContainsFunc(observed.Cluster.Recorded.Conditions, func(c reporting.Condition) bool {
+		return c.Type == v1alpha1.ConditionSpaceAvailable && c.Status == reporting.False
 	})
 	mem := r.memory(observed.Desired.EtcdCluster)
 	if !filling || slices.ContainsFunc(observed.Etcd.Statuses, func(s state.MemberStatus) bool { return s.DBSizeInUse > mostMeasured }) {

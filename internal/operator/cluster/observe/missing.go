@@ -9,6 +9,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/certificates"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/notification"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/tls"
@@ -16,8 +17,8 @@ import (
 
 // MissingObjects says what there is not of the objects that the spec of a cluster names and that others make: StorageClasses, what pods
 // refer to, passwords and certificates. The error is about those that could not be read, which may be there.
-func (r *Reader) MissingObjects(ctx context.Context, c resources.Cluster) (problems []state.Problem, failed error) {
-	add := func(problem state.Problem, err error) {
+func (r *Reader) MissingObjects(ctx context.Context, c resources.Cluster) (problems []reporting.Problem, failed error) {
+	add := func(problem reporting.Problem, err error) {
 		if failed = errors.Join(failed, err); err == nil && !problem.IsZero() {
 			problems = append(problems, problem)
 		}

@@ -18,6 +18,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/errtext"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
@@ -32,7 +33,7 @@ const (
 )
 
 // claimProblem says why a claim gets no volume.
-func (r *Reader) claimProblem(ctx context.Context, claim *corev1.PersistentVolumeClaim) state.Problem {
+func (r *Reader) claimProblem(ctx context.Context, claim *corev1.PersistentVolumeClaim) reporting.Problem {
 	field := classField
 	if strings.HasPrefix(claim.Name, naming.WALVolume+"-") {
 		field = walClassField
@@ -42,22 +43,22 @@ func (r *Reader) claimProblem(ctx context.Context, claim *corev1.PersistentVolum
 		return problem
 	}
 	if said := r.Warnings(ctx, claim.Namespace, string(claim.UID), "ProvisioningFailed", kube.WarningsLast); len(said) > 0 {
-		return state.Problem{Reason: v1alpha1.ReasonVolumePending, Message: fmt.Sprintf("PVC %s is not bound: %s", claim.Name, said[0])}
+		return reporting.Problem{Reason: v1alpha1.ReasonVolumePending, Message: fmt.Sprintf("PVC %s is not bound: %s", claim.Name, said[0])}
 	}
-	return state.Problem{}
+	return reporting.Problem{}
 }
 
 // classMissing says that there is no StorageClass as a field of the spec asks for it.
-func (r *Reader) classMissing(ctx context.Context, field string, class *string) state.Problem {
+func (r *Reader) classMissing(ctx context.Context, field string, class *string) reporting.Problem {
 	switch {
 	case class == nil:
 		if r.noDefaultClass(ctx) {
-			return state.Problem{Reason: v1alpha1.ReasonStorageClassMissing, Message: fmt.Sprintf("there is no default StorageClass: set %s to one of: %s", field, r.classes(ctx))}
+			return reporting.Problem{Reason: v1alpha1.ReasonStorageClassMissing, Message: fmt.Sprintf("there is no default StorageClass: set %s to one of: %s", field, r.classes(ctx))}
 		}
 	case *class != "" && apierrors.IsNotFound(r.Live.Get(ctx, client.ObjectKey{Name: *class}, &storagev1.StorageClass{})):
-		return state.Problem{Reason: v1alpha1.ReasonStorageClassMissing, Message: fmt.Sprintf("StorageClass %s does not exist: create it, or set %s to one of: %s", *class, field, r.classes(ctx))}
+		return reporting.Problem{Reason: v1alpha1.ReasonStorageClassMissing, Message: fmt.Sprintf("StorageClass %s does not exist: create it, or set %s to one of: %s", *class, field, r.classes(ctx))}
 	}
-	return state.Problem{}
+	return reporting.Problem{}
 }
 
 // classes lists the StorageClasses, for a message. Installed for single namespaces the operator may not read them.
@@ -100,9 +101,9 @@ func (r *Reader) explainMissingPod(ctx context.Context, c resources.Cluster, m *
 	switch message := kube.Shorten(refused[0].Message); {
 	case len(made) > 0 && kube.LastSeen(&made[0]).After(kube.LastSeen(&refused[0])):
 	case errtext.IsQuota(message):
-		m.Workload.Problem = state.Problem{Reason: v1alpha1.ReasonQuotaExceeded, Message: fmt.Sprintf("member %s: %s", m.Name, message)}
+		m.Workload.Problem = reporting.Problem{Reason: v1alpha1.ReasonQuotaExceeded, Message: fmt.Sprintf("member %s: %s", m.Name, message)}
 	default:
-		m.Workload.Problem = state.Problem{Reason: v1alpha1.ReasonPodRefused, Message: fmt.Sprintf("member %s: %s", m.Name, message)}
+		m.Workload.Problem = reporting.Problem{Reason: v1alpha1.ReasonPodRefused, Message: fmt.Sprintf("member %s: %s", m.Name, message)}
 	}
 }
 
@@ -112,9 +113,9 @@ var folderGone = regexp.MustCompile(`NewMounter initialization failed for volume
 
 // mountProblem says why the volume of a member cannot be mounted. The kubelet says so in events only, each time that it has tried. Events from before
 // the container last ran do not count: the volume was mounted then.
-func (r *Reader) mountProblem(ctx context.Context, pod *corev1.Pod, container *corev1.ContainerStatus, claims []corev1.PersistentVolumeClaim) state.Problem {
+func (r *Reader) mountProblem(ctx context.Context, pod *corev1.Pod, container *corev1.ContainerStatus, claims []corev1.PersistentVolumeClaim) reporting.Problem {
 	if r.Now().Sub(pod.CreationTimestamp.Time) < kube.MountGracePeriod {
-		return state.Problem{}
+		return reporting.Problem{}
 	}
 	recent := 10 * time.Minute
 	if ran := container.LastTerminationState.Terminated; ran != nil {
@@ -128,19 +129,19 @@ func (r *Reader) mountProblem(ctx context.Context, pod *corev1.Pod, container *c
 			}
 			if folderGone.MatchString(said) {
 				message := fmt.Sprintf("PVC %s has lost its volume: the directory of PersistentVolume %s is missing on node %s", claim.Name, claim.Spec.VolumeName, pod.Spec.NodeName)
-				return state.Problem{Reason: v1alpha1.ReasonVolumeLost, Message: message}
+				return reporting.Problem{Reason: v1alpha1.ReasonVolumeLost, Message: message}
 			}
-			return state.Problem{Reason: v1alpha1.ReasonMemberDown, Message: fmt.Sprintf("pod %s: PVC %s cannot be mounted: %s", pod.Name, claim.Name, said)}
+			return reporting.Problem{Reason: v1alpha1.ReasonMemberDown, Message: fmt.Sprintf("pod %s: PVC %s cannot be mounted: %s", pod.Name, claim.Name, said)}
 		}
 	}
 	return r.attachProblem(ctx, pod, claims, recent)
 }
 
 // attachProblem reports a volume that cannot be attached to the pod's node. The attach/detach controller reports that only in events.
-func (r *Reader) attachProblem(ctx context.Context, pod *corev1.Pod, claims []corev1.PersistentVolumeClaim, recent time.Duration) state.Problem {
+func (r *Reader) attachProblem(ctx context.Context, pod *corev1.Pod, claims []corev1.PersistentVolumeClaim, recent time.Duration) reporting.Problem {
 	failed := r.Events(ctx, pod.Namespace, string(pod.UID), "FailedAttachVolume", corev1.EventTypeWarning, recent)
 	if len(failed) == 0 {
-		return state.Problem{}
+		return reporting.Problem{}
 	}
 	attached := r.Events(ctx, pod.Namespace, string(pod.UID), "SuccessfulAttachVolume", corev1.EventTypeNormal, recent)
 	for i := range claims {
@@ -155,7 +156,7 @@ func (r *Reader) attachProblem(ctx context.Context, pod *corev1.Pod, claims []co
 		if !strings.HasPrefix(failed[failure].Message, "AttachVolume.") {
 			reason = v1alpha1.ReasonMemberDown // The volume is still attached to the previous node, which is normal when a pod moves.
 		}
-		return state.Problem{Reason: reason, Message: fmt.Sprintf("pod %s: PVC %s cannot be attached: %s", pod.Name, claims[i].Name, kube.Shorten(failed[failure].Message))}
+		return reporting.Problem{Reason: reason, Message: fmt.Sprintf("pod %s: PVC %s cannot be attached: %s", pod.Name, claims[i].Name, kube.Shorten(failed[failure].Message))}
 	}
-	return state.Problem{}
+	return reporting.Problem{}
 }

@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/readertest"
 )
@@ -43,7 +44,7 @@ created by go.etcd.io/etcd/pkg/v3/schedule.NewFIFOScheduler in goroutine 133
 
 	for name, test := range map[string]struct {
 		status  corev1.ContainerStatus
-		reason  state.Reason
+		reason  reporting.Reason
 		message string
 	}{
 		"pull fails":                    {waiting("ErrImagePull", pullError), v1alpha1.ReasonImagePullFailed, "pod demo-0-0: image etcd:v3.6.18 cannot be pulled: " + pullError},
@@ -63,7 +64,7 @@ created by go.etcd.io/etcd/pkg/v3/schedule.NewFIFOScheduler in goroutine 133
 			pod := s.Pod("demo-0")
 			readertest.SetContainer(pod, test.status)
 			got := s.Add(pod).Member(t, "demo-0").Pod.Problem
-			if want := (state.Problem{Reason: test.reason, Message: test.message}); got != want {
+			if want := (reporting.Problem{Reason: test.reason, Message: test.message}); got != want {
 				t.Errorf("got  %v\nwant %v", got, want)
 			}
 		})
@@ -76,7 +77,7 @@ func TestUnschedulable(t *testing.T) {
 	pod.Status.ContainerStatuses = nil
 	pod.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodScheduled, Status: corev1.ConditionFalse, Reason: "Unschedulable", Message: " 0/3 nodes are available "}}
 	got := s.Add(pod).Member(t, "demo-0").Pod
-	if got.Running || got.Ready || got.Problem != (state.Problem{Reason: v1alpha1.ReasonUnschedulable, Message: "pod demo-0-0 cannot be scheduled: 0/3 nodes are available"}) {
+	if got.Running || got.Ready || got.Problem != (reporting.Problem{Reason: v1alpha1.ReasonUnschedulable, Message: "pod demo-0-0 cannot be scheduled: 0/3 nodes are available"}) {
 		t.Errorf("%+v", got)
 	}
 
@@ -105,7 +106,7 @@ func TestWhyAClaimHasNoVolume(t *testing.T) {
 	for name, test := range map[string]struct {
 		class   *string
 		others  []client.Object
-		reason  state.Reason
+		reason  reporting.Reason
 		message string
 	}{
 		"class missing": {
@@ -129,7 +130,7 @@ func TestWhyAClaimHasNoVolume(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := readertest.NewSituation(test.others...)
 			volume := s.Add(s.PendingClaim("demo-0", test.class)).Member(t, "demo-0").Volumes[0]
-			if want := (state.Problem{Reason: test.reason, Message: test.message}); volume.Problem != want || volume.Bound {
+			if want := (reporting.Problem{Reason: test.reason, Message: test.message}); volume.Problem != want || volume.Bound {
 				t.Errorf("got  %+v\nwant %v", volume, want)
 			}
 		})
@@ -167,20 +168,20 @@ func TestWhyThereIsNoPod(t *testing.T) {
 	}
 	for name, test := range map[string]struct {
 		events []client.Object
-		want   state.Problem
+		want   reporting.Problem
 	}{
-		"quota":                 {[]client.Object{readertest.Warning("e", uid, "FailedCreate", "exceeded quota: q", time.Minute)}, state.Problem{Reason: v1alpha1.ReasonQuotaExceeded, Message: "member demo-0: exceeded quota: q"}},
-		"quota asks for":        {[]client.Object{readertest.Warning("e", uid, "FailedCreate", "failed quota: q: must specify limits.cpu for: etcd", time.Minute)}, state.Problem{Reason: v1alpha1.ReasonQuotaExceeded, Message: "member demo-0: failed quota: q: must specify limits.cpu for: etcd"}},
-		"no quota for it":       {[]client.Object{readertest.Warning("e", uid, "FailedCreate", "insufficient quota to match these scopes", time.Minute)}, state.Problem{Reason: v1alpha1.ReasonQuotaExceeded, Message: "member demo-0: insufficient quota to match these scopes"}},
-		"a pod was made since":  {[]client.Object{readertest.Warning("e", uid, "FailedCreate", "exceeded quota: q", 2*time.Minute), made(time.Minute)}, state.Problem{}},
-		"a pod was made before": {[]client.Object{readertest.Warning("e", uid, "FailedCreate", "exceeded quota: q", time.Minute), made(2 * time.Minute)}, state.Problem{Reason: v1alpha1.ReasonQuotaExceeded, Message: "member demo-0: exceeded quota: q"}},
-		"policy":                {[]client.Object{readertest.Warning("e", uid, "FailedCreate", "violates PodSecurity", time.Minute)}, state.Problem{Reason: v1alpha1.ReasonPodRefused, Message: "member demo-0: violates PodSecurity"}},
-		"the newest counts":     {[]client.Object{readertest.Warning("a", uid, "FailedCreate", "first", 3*time.Minute), readertest.Warning("b", uid, "FailedCreate", "last", time.Minute), readertest.Warning("c", uid, "FailedCreate", "second", 2*time.Minute)}, state.Problem{Reason: v1alpha1.ReasonPodRefused, Message: "member demo-0: last"}},
-		"a series goes on":      {[]client.Object{series}, state.Problem{Reason: v1alpha1.ReasonPodRefused, Message: "member demo-0: still so"}},
-		"a new-style event":     {[]client.Object{newStyle}, state.Problem{Reason: v1alpha1.ReasonPodRefused, Message: "member demo-0: said the new way"}},
-		"old events do not":     {[]client.Object{old}, state.Problem{}},
-		"others' do not":        {[]client.Object{readertest.Warning("e", "another", "FailedCreate", "x", 0), readertest.Warning("f", uid, "Other", "x", 0), normal}, state.Problem{}},
-		"there is no reason":    {nil, state.Problem{}},
+		"quota":                 {[]client.Object{readertest.Warning("e", uid, "FailedCreate", "exceeded quota: q", time.Minute)}, reporting.Problem{Reason: v1alpha1.ReasonQuotaExceeded, Message: "member demo-0: exceeded quota: q"}},
+		"quota asks for":        {[]client.Object{readertest.Warning("e", uid, "FailedCreate", "failed quota: q: must specify limits.cpu for: etcd", time.Minute)}, reporting.Problem{Reason: v1alpha1.ReasonQuotaExceeded, Message: "member demo-0: failed quota: q: must specify limits.cpu for: etcd"}},
+		"no quota for it":       {[]client.Object{readertest.Warning("e", uid, "FailedCreate", "insufficient quota to match these scopes", time.Minute)}, reporting.Problem{Reason: v1alpha1.ReasonQuotaExceeded, Message: "member demo-0: insufficient quota to match these scopes"}},
+		"a pod was made since":  {[]client.Object{readertest.Warning("e", uid, "FailedCreate", "exceeded quota: q", 2*time.Minute), made(time.Minute)}, reporting.Problem{}},
+		"a pod was made before": {[]client.Object{readertest.Warning("e", uid, "FailedCreate", "exceeded quota: q", time.Minute), made(2 * time.Minute)}, reporting.Problem{Reason: v1alpha1.ReasonQuotaExceeded, Message: "member demo-0: exceeded quota: q"}},
+		"policy":                {[]client.Object{readertest.Warning("e", uid, "FailedCreate", "violates PodSecurity", time.Minute)}, reporting.Problem{Reason: v1alpha1.ReasonPodRefused, Message: "member demo-0: violates PodSecurity"}},
+		"the newest counts":     {[]client.Object{readertest.Warning("a", uid, "FailedCreate", "first", 3*time.Minute), readertest.Warning("b", uid, "FailedCreate", "last", time.Minute), readertest.Warning("c", uid, "FailedCreate", "second", 2*time.Minute)}, reporting.Problem{Reason: v1alpha1.ReasonPodRefused, Message: "member demo-0: last"}},
+		"a series goes on":      {[]client.Object{series}, reporting.Problem{Reason: v1alpha1.ReasonPodRefused, Message: "member demo-0: still so"}},
+		"a new-style event":     {[]client.Object{newStyle}, reporting.Problem{Reason: v1alpha1.ReasonPodRefused, Message: "member demo-0: said the new way"}},
+		"old events do not":     {[]client.Object{old}, reporting.Problem{}},
+		"others' do not":        {[]client.Object{readertest.Warning("e", "another", "FailedCreate", "x", 0), readertest.Warning("f", uid, "Other", "x", 0), normal}, reporting.Problem{}},
+		"there is no reason":    {nil, reporting.Problem{}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := readertest.NewSituation(test.events...)
@@ -199,19 +200,19 @@ func TestWhyAVolumeIsNotMounted(t *testing.T) {
 	for name, test := range map[string]struct {
 		events []client.Object
 		waits  time.Duration
-		want   state.Problem
+		want   reporting.Problem
 	}{
-		"its folder is gone": {[]client.Object{readertest.Warning("e", uid, "FailedMount", gone, time.Minute), timeout}, time.Minute, state.Problem{
+		"its folder is gone": {[]client.Object{readertest.Warning("e", uid, "FailedMount", gone, time.Minute), timeout}, time.Minute, reporting.Problem{
 			Reason: v1alpha1.ReasonVolumeLost, Message: "PVC data-demo-0-0 has lost its volume: the directory of PersistentVolume pv-demo-0 is missing on node ",
 		}},
-		"it has another file system": {[]client.Object{readertest.Warning("e", uid, "FailedMount", formatted, time.Minute)}, time.Minute, state.Problem{
+		"it has another file system": {[]client.Object{readertest.Warning("e", uid, "FailedMount", formatted, time.Minute)}, time.Minute, reporting.Problem{
 			Reason: v1alpha1.ReasonMemberDown, Message: "pod demo-0-0: PVC data-demo-0-0 cannot be mounted: " + formatted,
 		}},
-		"the newest counts":               {[]client.Object{readertest.Warning("a", uid, "FailedMount", gone, time.Minute), readertest.Warning("b", uid, "FailedMount", formatted, time.Second)}, time.Minute, state.Problem{Reason: v1alpha1.ReasonMemberDown, Message: "pod demo-0-0: PVC data-demo-0-0 cannot be mounted: " + formatted}},
-		"it has just begun":               {[]client.Object{readertest.Warning("e", uid, "FailedMount", gone, time.Second)}, 9 * time.Second, state.Problem{}},
-		"that was long ago":               {[]client.Object{readertest.Warning("e", uid, "FailedMount", gone, 11*time.Minute)}, time.Hour, state.Problem{}},
-		"it is another volume":            {[]client.Object{readertest.Warning("e", uid, "FailedMount", strings.ReplaceAll(gone, "pv-demo-0", "pv-demo-01"), time.Minute)}, time.Minute, state.Problem{}},
-		"nobody knows which volume it is": {[]client.Object{timeout}, time.Minute, state.Problem{}},
+		"the newest counts":               {[]client.Object{readertest.Warning("a", uid, "FailedMount", gone, time.Minute), readertest.Warning("b", uid, "FailedMount", formatted, time.Second)}, time.Minute, reporting.Problem{Reason: v1alpha1.ReasonMemberDown, Message: "pod demo-0-0: PVC data-demo-0-0 cannot be mounted: " + formatted}},
+		"it has just begun":               {[]client.Object{readertest.Warning("e", uid, "FailedMount", gone, time.Second)}, 9 * time.Second, reporting.Problem{}},
+		"that was long ago":               {[]client.Object{readertest.Warning("e", uid, "FailedMount", gone, 11*time.Minute)}, time.Hour, reporting.Problem{}},
+		"it is another volume":            {[]client.Object{readertest.Warning("e", uid, "FailedMount", strings.ReplaceAll(gone, "pv-demo-0", "pv-demo-01"), time.Minute)}, time.Minute, reporting.Problem{}},
+		"nobody knows which volume it is": {[]client.Object{timeout}, time.Minute, reporting.Problem{}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := readertest.NewSituation(test.events...)
@@ -240,14 +241,14 @@ func TestAttachFailure_IsReported(t *testing.T) {
 		return event
 	}
 	timeout := readertest.Warning("timeout", uid, "FailedMount", "Unable to attach or mount volumes: unmounted volumes=[data]", time.Second)
-	reported := state.Problem{Reason: v1alpha1.ReasonVolumeAttachFailed, Message: prefix + deleted}
+	reported := reporting.Problem{Reason: v1alpha1.ReasonVolumeAttachFailed, Message: prefix + deleted}
 	for name, test := range map[string]struct {
 		events []client.Object
-		want   state.Problem
+		want   reporting.Problem
 	}{
 		"the disk was deleted":        {[]client.Object{failed(deleted), timeout}, reported},
-		"it waits for a detach":       {[]client.Object{failed(moving)}, state.Problem{Reason: v1alpha1.ReasonMemberDown, Message: prefix + moving}},
-		"a retry succeeded":           {[]client.Object{failed(deleted), attached("pv-demo-0", time.Second)}, state.Problem{}},
+		"it waits for a detach":       {[]client.Object{failed(moving)}, reporting.Problem{Reason: v1alpha1.ReasonMemberDown, Message: prefix + moving}},
+		"a retry succeeded":           {[]client.Object{failed(deleted), attached("pv-demo-0", time.Second)}, reporting.Problem{}},
 		"only the WAL was attached":   {[]client.Object{failed(deleted), attached("pv-wal", time.Second)}, reported},
 		"it was attached before that": {[]client.Object{failed(deleted), attached("pv-demo-0", 2*time.Minute)}, reported},
 	} {

@@ -6,13 +6,14 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
 // podProblemOf is what may be wrong with a member's pod, or with its node.
 type podProblemOf struct {
 	member string
-	reason state.Reason
+	reason reporting.Reason
 }
 
 // timeProblems works out since when pods have had their problems. Between two tries of a container there may seem to be none, or another one, so that
@@ -27,7 +28,7 @@ func (mem *memory) timeProblems(members []state.Member, now, steady time.Time) {
 	maps.DeleteFunc(seen, func(p podProblemOf, _ time.Time) bool {
 		return !waiting[p.member] || p.reason == v1alpha1.ReasonNodeGone && !gone[p.member]
 	})
-	firstSeen := func(member string, reason state.Reason) time.Time {
+	firstSeen := func(member string, reason reporting.Reason) time.Time {
 		problem := podProblemOf{member, reason}
 		if seen == nil {
 			seen = map[podProblemOf]time.Time{}

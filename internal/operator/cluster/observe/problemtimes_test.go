@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -14,7 +15,7 @@ func TestSinceWhenPodsHaveProblems(t *testing.T) {
 	now, steady := time.Date(2030, 1, 1, 12, 0, 0, 0, time.UTC), time.Now()
 	for n, step := range []struct {
 		passed, jumped time.Duration
-		reason         state.Reason
+		reason         reporting.Reason
 		ready          bool
 		lasts          time.Duration
 	}{
@@ -27,7 +28,7 @@ func TestSinceWhenPodsHaveProblems(t *testing.T) {
 		{passed: time.Second, reason: v1alpha1.ReasonVolumeEmpty},
 	} {
 		now, steady = now.Add(step.passed+step.jumped), steady.Add(step.passed)
-		members := []state.Member{{Name: "demo-0", Pod: state.Pod{Ready: step.ready, Problem: state.Problem{Reason: step.reason}}}, {Name: "demo-1"}}
+		members := []state.Member{{Name: "demo-0", Pod: state.Pod{Ready: step.ready, Problem: reporting.Problem{Reason: step.reason}}}, {Name: "demo-1"}}
 		o.timeProblems(members, now, steady)
 		since := members[0].Pod.ProblemSince
 		if since.IsZero() != (step.reason == "") || !since.IsZero() && now.Sub(since) != step.lasts {
@@ -42,7 +43,7 @@ func TestTheSameMomentAtEachLook(t *testing.T) {
 	now, steady := time.Date(2030, 1, 1, 12, 0, 0, 900_000_000, time.UTC), time.Now()
 	first := time.Time{}
 	for range 20 {
-		members := []state.Member{{Name: "demo-0", Pod: state.Pod{Problem: state.Problem{Reason: v1alpha1.ReasonVolumeEmpty}}}}
+		members := []state.Member{{Name: "demo-0", Pod: state.Pod{Problem: reporting.Problem{Reason: v1alpha1.ReasonVolumeEmpty}}}}
 		o.timeProblems(members, now, steady)
 		since := members[0].Pod.ProblemSince
 		if first.IsZero() {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/inventory"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/sizing"
@@ -27,7 +28,7 @@ func settingsOf(held inventory.Objects, pod corev1.PodSpec) *corev1.ConfigMap {
 // minQuota returns the quota that existing or restored data needs. A quota only falls if the database is known to be well below it.
 func minQuota(c resources.Cluster, recorded state.Report, held inventory.Objects) (quota int64) {
 	restored, budget := c.Lifecycle().RestoredSize(), c.Settings().Budget()
-	database := max(c.Database, state.ValueOf(recorded.DBSize))
+	database := max(c.Database, reporting.ValueOf(recorded.DBSize))
 	if c.Lifecycle().PinnedFor() != "" || database == 0 {
 		quota = restored + restored/4
 	}
@@ -47,5 +48,5 @@ func minQuota(c resources.Cluster, recorded state.Report, held inventory.Objects
 		// Earlier releases did not record the quota on the PVCs.
 		previous = cmp.Or(c.Lifecycle().Remembered(held.Claims).Quota, sizing.MaxQuota)
 	}
-	return max(quota, cmp.Or(previous, state.ValueOf(recorded.History().Quota)))
+	return max(quota, cmp.Or(previous, reporting.ValueOf(recorded.History().Quota)))
 }

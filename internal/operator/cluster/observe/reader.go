@@ -28,6 +28,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/recovery"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/slots"
@@ -211,7 +212,7 @@ func lastReport(cluster *v1alpha1.EtcdCluster) state.Report {
 	}
 	report.ClusterID, report.Members, report.Leader, report.Version = id, nil, "", ""
 	report.MemberCount, report.ReadyMembers, report.DataCheck, report.DBSize = 0, 0, nil, nil
-	report.Maintenance = state.Optional(v1alpha1.MaintenanceStatus{Compaction: report.History().Compaction})
+	report.Maintenance = reporting.Optional(v1alpha1.MaintenanceStatus{Compaction: report.History().Compaction})
 	return report
 }
 

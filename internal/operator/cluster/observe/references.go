@@ -9,6 +9,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
@@ -22,7 +23,7 @@ func (r *Reader) explainWaitingPod(ctx context.Context, c resources.Cluster, pod
 			continue
 		}
 		if problem := r.MissingForMember(ctx, c, &pod.Spec); !problem.IsZero() {
-			observed.Problem = state.Problem{Reason: problem.Reason, Message: fmt.Sprintf("pod %s: %s", pod.Name, problem.Message)}
+			observed.Problem = reporting.Problem{Reason: problem.Reason, Message: fmt.Sprintf("pod %s: %s", pod.Name, problem.Message)}
 		}
 		// After a restart of the node its state still says how the container ended then.
 		if observed.Problem.IsZero() || observed.Problem.Reason == v1alpha1.ReasonCrashLooping {

@@ -21,6 +21,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/inventory"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
@@ -69,7 +70,7 @@ func (r *Reader) volume(ctx context.Context, c resources.Cluster, claim *corev1.
 	v.Retained = !slices.ContainsFunc(claim.OwnerReferences, isCluster)
 	switch {
 	case claim.Status.Phase == corev1.ClaimLost:
-		v.Problem = state.Problem{Reason: v1alpha1.ReasonVolumeLost, Message: fmt.Sprintf("PVC %s has lost its volume %s", claim.Name, claim.Spec.VolumeName)}
+		v.Problem = reporting.Problem{Reason: v1alpha1.ReasonVolumeLost, Message: fmt.Sprintf("PVC %s has lost its volume %s", claim.Name, claim.Spec.VolumeName)}
 	case v.Bound:
 		v.Growing = claim.Status.Capacity.Storage().Cmp(*claim.Spec.Resources.Requests.Storage()) < 0
 		if v.Removed {
@@ -247,7 +248,7 @@ func (r *Reader) RecordedVolumes(ctx context.Context, c resources.Cluster, recor
 	}
 	var database int64
 	for _, m := range recorded.Members {
-		database = max(database, state.ValueOf(m.DBSize))
+		database = max(database, reporting.ValueOf(m.DBSize))
 	}
 	volumes := map[string][]state.Volume{}
 	for _, m := range recorded.Members {

@@ -20,6 +20,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/sizing"
@@ -48,7 +49,7 @@ func TestVolumeIsLost(t *testing.T) {
 	claim := s.Claim("demo-0")
 	claim.Status.Phase = corev1.ClaimLost
 	got := s.Add(claim).Member(t, "demo-0").Volumes[0]
-	if want := (state.Problem{Reason: v1alpha1.ReasonVolumeLost, Message: "PVC data-demo-0-0 has lost its volume pv-demo-0"}); got.Problem != want || !got.Bound || got.Mismatch != "" {
+	if want := (reporting.Problem{Reason: v1alpha1.ReasonVolumeLost, Message: "PVC data-demo-0-0 has lost its volume pv-demo-0"}); got.Problem != want || !got.Bound || got.Mismatch != "" {
 		t.Errorf("%+v", got)
 	}
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/crontab"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
@@ -25,7 +26,7 @@ type window struct {
 	forced bool
 	// opensAt is the next start of a closed window. It is zero if the window is invalid.
 	opensAt time.Time
-	problem state.Problem
+	problem reporting.Problem
 }
 
 // readWindow evaluates the window in a field of the spec, which may be unset.
@@ -34,7 +35,7 @@ func readWindow(cluster *v1alpha1.EtcdCluster, field string, spec *v1alpha1.Main
 	if value := cluster.Annotations[v1alpha1.AnnotationMaintenanceUntil]; value != "" {
 		until, err := time.Parse(time.RFC3339, value)
 		if w.forced = now.Before(until); err != nil {
-			w.problem = state.Problem{Reason: v1alpha1.ReasonWindowInvalid, Message: fmt.Sprintf(
+			w.problem = reporting.Problem{Reason: v1alpha1.ReasonWindowInvalid, Message: fmt.Sprintf(
 				"the annotation %s is %.64q: set it to a time such as 2030-01-02T15:04:05Z, or remove it", v1alpha1.AnnotationMaintenanceUntil, value)}
 		}
 	}
@@ -43,7 +44,7 @@ func readWindow(cluster *v1alpha1.EtcdCluster, field string, spec *v1alpha1.Main
 	}
 	starts, err := crontab.Parse(field, spec.Schedule, spec.TimeZone)
 	if err != nil {
-		w.closed, w.problem = !w.forced, state.Problem{Reason: v1alpha1.ReasonWindowInvalid, Message: err.Error()}
+		w.closed, w.problem = !w.forced, reporting.Problem{Reason: v1alpha1.ReasonWindowInvalid, Message: err.Error()}
 		return w
 	}
 	if w.closed = !w.forced && now.Sub(crontab.Latest(starts, now)) >= cmp.Or(spec.Duration.Duration, defaultWindowDuration); w.closed {

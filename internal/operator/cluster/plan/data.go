@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -14,9 +15,9 @@ func othersCanJudge(v *state.View, m *state.MemberView) bool {
 }
 
 // undecidedData tells a person that only they can say whose data is right.
-func undecidedData(v *state.View) state.Problem {
+func undecidedData(v *state.View) reporting.Problem {
 	if !v.Data.Undecided || v.Data.Who == "" {
-		return state.Problem{}
+		return reporting.Problem{}
 	}
 	message := fmt.Sprintf("members have inconsistent data and no majority agrees: %s. No healthy member will be restarted, removed or added until you name the members with wrong data. Run: %s",
 		v.Data.Who, annotateCommand(v, v1alpha1.AnnotationWrongData, "MEMBER"))
@@ -25,7 +26,7 @@ func undecidedData(v *state.View) state.Problem {
 			message += fmt.Sprintf(`. Member %s cannot start for the same reason and may have the correct data: see docs/troubleshooting.md#data-differs`, m.Name)
 		}
 	}
-	return state.Problem{Reason: v1alpha1.ReasonDataDiffers, Message: message}
+	return reporting.Problem{Reason: v1alpha1.ReasonDataDiffers, Message: message}
 }
 
 // doubtsData is whether members may hold different data, and it is not settled whose is right. To settle it, the operator may need the history that they remember.

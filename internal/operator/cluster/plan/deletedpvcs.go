@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -16,7 +17,7 @@ func losesVolume(m *state.MemberView) bool {
 }
 
 // DeletedClaims tells of the members that lose their data as soon as they stop, for whatever reason that is, and how to have others take their place before.
-func DeletedClaims(v *state.View) state.Problem {
+func DeletedClaims(v *state.View) reporting.Problem {
 	var members []string
 	for _, m := range v.ClusterMembers {
 		if losesVolume(m) {
@@ -24,11 +25,11 @@ func DeletedClaims(v *state.View) state.Problem {
 		}
 	}
 	if len(members) == 0 {
-		return state.Problem{}
+		return reporting.Problem{}
 	}
 	after := "to replace these members first, set the annotation etcd.etcd.io/replace-members to " + strings.Join(members, ",")
 	if !slices.ContainsFunc(members, func(name string) bool { return !slices.Contains(v.Cluster.Spec.Replace, name) }) {
 		after = "these members will be replaced first, as the annotation etcd.etcd.io/replace-members requests"
 	}
-	return state.Problem{Reason: v1alpha1.ReasonClaimDeleted, Message: fmt.Sprintf("the PVCs of %s are terminating, so their data will be deleted when the pods stop; %s", state.Enumerate(members), after)}
+	return reporting.Problem{Reason: v1alpha1.ReasonClaimDeleted, Message: fmt.Sprintf("the PVCs of %s are terminating, so their data will be deleted when the pods stop; %s", state.Enumerate(members), after)}
 }

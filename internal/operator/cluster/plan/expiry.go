@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	tlsplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/tls/plan"
 )
@@ -169,7 +170,7 @@ func restartRefusal(v *state.View, m *state.MemberView) string {
 }
 
 // RejectionProblem reports the members that reject the current certificates of client TLS or peer TLS.
-func RejectionProblem(v *state.View, plane state.Plane) state.Problem {
+func RejectionProblem(v *state.View, plane state.Plane) reporting.Problem {
 	var names []string
 	remedy := "Restarting them"
 	for _, m := range v.RejectingMembers(plane) {
@@ -179,12 +180,12 @@ func RejectionProblem(v *state.View, plane state.Plane) state.Problem {
 		}
 	}
 	if len(names) == 0 {
-		return state.Problem{}
+		return reporting.Problem{}
 	}
 	if v.Cluster.Spec.Paused {
 		remedy = "Set spec.paused to false to restart them"
 	}
-	return state.Problem{Reason: v1alpha1.ReasonCertificateExpired, Message: fmt.Sprintf(
+	return reporting.Problem{Reason: v1alpha1.ReasonCertificateExpired, Message: fmt.Sprintf(
 		"%s TLS: the expired certificates were replaced, but some members do not trust the new CA yet (%s). %s",
 		plane.Name, state.Enumerate(names), remedy)}
 }

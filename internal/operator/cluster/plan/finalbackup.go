@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -23,41 +24,41 @@ const (
 
 // awaitFinalBackup keeps the members running while the backup before hibernation is being taken.
 func awaitFinalBackup(v *state.View) (Plan, bool) {
-	if FinalBackupCondition(v).Status != state.Unknown {
+	if FinalBackupCondition(v).Status != reporting.Unknown {
 		return Plan{}, false
 	}
-	p := servesOn(v, state.Problem{})
+	p := servesOn(v, reporting.Problem{})
 	p.Progress = Progress{Reason: v1alpha1.ReasonBackingUp, Activity: BackingUpForHibernation}
 	return p, true
 }
 
 // FinalBackupCondition returns the condition BackedUpForHibernation, which is zero if there is no such backup. The status Unknown requests the backup
 // from the schedule controller, and the time of that transition starts the wait.
-func FinalBackupCondition(v *state.View) state.Condition {
+func FinalBackupCondition(v *state.View) reporting.Condition {
 	before, requested := v.Cluster.Recorded.Condition(v1alpha1.ConditionBackedUpForHibernation)
 	doing, _ := v.Cluster.Recorded.Condition(v1alpha1.ConditionProgressing)
 	running := slices.ContainsFunc(v.ClusterMembers, func(m *state.MemberView) bool { return m.Workload.Exists() && !m.Workload.Stopped })
 	switch {
 	case v.Cluster.Spec.Size != 0 || v.Cluster.Spec.Restore != "":
-		return state.Condition{}
-	case requested && before.Status != state.Unknown:
+		return reporting.Condition{}
+	case requested && before.Status != reporting.Unknown:
 		return before
 	case !v.FinalBackup.Wanted || v.ClusterID == "" || !running || doing.Reason == v1alpha1.ReasonHibernated:
-		return state.Condition{}
+		return reporting.Condition{}
 	}
 	var waited time.Duration
 	if requested {
 		waited = v.Now.Sub(latest(before.LastTransitionTime.Time, v.WatchedSince)).Abs()
 	}
-	c := state.Condition{Type: v1alpha1.ConditionBackedUpForHibernation}
+	c := reporting.Condition{Type: v1alpha1.ConditionBackedUpForHibernation}
 	if v.FinalBackup.Stored {
-		c.Status, c.Reason, c.Message = state.True, v1alpha1.ReasonFinalBackupStored, "Took EtcdBackup "+v.FinalBackup.Name+" before hibernation"
+		c.Status, c.Reason, c.Message = reporting.True, v1alpha1.ReasonFinalBackupStored, "Took EtcdBackup "+v.FinalBackup.Name+" before hibernation"
 	} else if cause := finalBackupObstacle(v, waited); cause != "" {
-		c.Status, c.Reason = state.False, v1alpha1.ReasonFinalBackupSkipped
-		c.Message = state.Brief("Hibernated without a final backup, so keep the PVCs. Cause: " + cause)
+		c.Status, c.Reason = reporting.False, v1alpha1.ReasonFinalBackupSkipped
+		c.Message = reporting.Brief("Hibernated without a final backup, so keep the PVCs. Cause: " + cause)
 	} else {
-		c.Status, c.Reason = state.Unknown, v1alpha1.ReasonBackingUp
-		c.Message = cmp.Or(state.Brief(v.FinalBackup.Problem), "Waiting for the backup to be stored")
+		c.Status, c.Reason = reporting.Unknown, v1alpha1.ReasonBackingUp
+		c.Message = cmp.Or(reporting.Brief(v.FinalBackup.Problem), "Waiting for the backup to be stored")
 	}
 	return c
 }
@@ -71,7 +72,7 @@ func finalBackupObstacle(v *state.View, waited time.Duration) string {
 	backup, limit := v.FinalBackup, finalBackupWait+time.Duration(size/finalBackupRate)*time.Second
 	available, _ := v.Cluster.Recorded.Condition(v1alpha1.ConditionAvailable)
 	switch {
-	case !v.Etcd.List.Known && available.Status != state.True && v.Now.Sub(available.LastTransitionTime.Time) >= finalBackupQuorumWait:
+	case !v.Etcd.List.Known && available.Status != reporting.True && v.Now.Sub(available.LastTransitionTime.Time) >= finalBackupQuorumWait:
 		return "the cluster was unavailable"
 	case backup.Failed, backup.Problem != "" && waited >= finalBackupBlockedWait:
 		return backup.Problem

@@ -6,6 +6,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	authplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/auth/plan"
 	migrationplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -17,10 +18,10 @@ func authentication(v *state.View) (p Plan, shut bool) {
 	case v.AwaitsPasswords():
 		p.Auth = authplan.Decide(v)
 		p.Actions = slices.Concat(writeCertificates(v).Actions, p.Auth.Actions)
-		p.reportAuth(state.Problem{Reason: p.Auth.Condition.Reason, Message: p.Auth.Condition.Message})
+		p.reportAuth(reporting.Problem{Reason: p.Auth.Condition.Reason, Message: p.Auth.Condition.Message})
 	case v.Auth.BlocksClients && v.Auth.OutdatedService != "" && !started:
 		p.Actions = slices.Concat(applyObjects(v), migrationplan.Aliases(v))
-		p.Progress = delegated(state.Problem{Reason: v1alpha1.ReasonAwaitingAuth, Message: "Waiting for Service " +
+		p.Progress = delegated(reporting.Problem{Reason: v1alpha1.ReasonAwaitingAuth, Message: "Waiting for Service " +
 			v.Auth.OutdatedService + " to be updated or deleted, because it would expose the data without authentication"})
 	default:
 		return p, false

@@ -3,6 +3,7 @@ package plan
 import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/incident"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -22,7 +23,7 @@ func awaitBootstrapData(v *state.View) (Plan, bool) {
 		Progress: doing, Blocked: v.Cluster.ActiveRestore.Problem(),
 	}
 	if check := v.Cluster.StoreCheck; !check.IsZero() {
-		p.Progress = delegated(state.Problem{Reason: v1alpha1.ReasonRestoring, Message: check.Message})
+		p.Progress = delegated(reporting.Problem{Reason: v1alpha1.ReasonRestoring, Message: check.Message})
 		if _, needsUser := incident.TroubleOf(check.Reason); needsUser {
 			p.Blocked = check
 		}

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -44,9 +45,9 @@ func earlierVolumes(v *state.View) (Plan, bool) {
 	case len(leaving) > 0:
 		return Plan{Progress: Progress{Reason: v1alpha1.ReasonCleaningUp, Activity: AwaitingOldPVCs, Name: strings.Join(leaving, ", ")}}, true
 	case len(unlabeled) > 0:
-		return Plan{Blocked: state.Problem{Reason: v1alpha1.ReasonDataVolumesExist, Message: fmt.Sprintf("PVCs %s have the names of this cluster's PVCs but not its labels, and may contain data: restore their labels and annotations to use the data, delete them to start empty, or rename the cluster", strings.Join(unlabeled, ", "))}}, true
+		return Plan{Blocked: reporting.Problem{Reason: v1alpha1.ReasonDataVolumesExist, Message: fmt.Sprintf("PVCs %s have the names of this cluster's PVCs but not its labels, and may contain data: restore their labels and annotations to use the data, delete them to start empty, or rename the cluster", strings.Join(unlabeled, ", "))}}, true
 	case len(data) > 0:
-		return Plan{Blocked: state.Problem{Reason: v1alpha1.ReasonDataVolumesExist, Message: fmt.Sprintf("PVCs %s belong to an earlier cluster named %s, but their annotations do not identify a single etcd cluster: delete them to start empty, or rename the cluster", strings.Join(data, ", "), v.Cluster.Name)}}, true
+		return Plan{Blocked: reporting.Problem{Reason: v1alpha1.ReasonDataVolumesExist, Message: fmt.Sprintf("PVCs %s belong to an earlier cluster named %s, but their annotations do not identify a single etcd cluster: delete them to start empty, or rename the cluster", strings.Join(data, ", "), v.Cluster.Name)}}, true
 	case len(unused.Actions) > 0:
 		unused.Progress = Progress{Reason: v1alpha1.ReasonCleaningUp, Activity: DeletingUnboundPVCs}
 		return unused, true
@@ -55,7 +56,7 @@ func earlierVolumes(v *state.View) (Plan, bool) {
 }
 
 // copiedVolumes tells of claims with a copy of the data of another cluster, which exists.
-func copiedVolumes(v *state.View) state.Problem {
+func copiedVolumes(v *state.View) reporting.Problem {
 	var copies []string
 	of := ""
 	for _, m := range v.Members {
@@ -66,7 +67,7 @@ func copiedVolumes(v *state.View) state.Problem {
 		}
 	}
 	if len(copies) == 0 {
-		return state.Problem{}
+		return reporting.Problem{}
 	}
-	return state.Problem{Reason: v1alpha1.ReasonDataVolumesExist, Message: fmt.Sprintf("PVCs %s are copies from EtcdCluster %s, and members started on them would interfere with that cluster: delete them to start empty, or recreate this cluster with a backup in spec.bootstrap", strings.Join(copies, ", "), of)}
+	return reporting.Problem{Reason: v1alpha1.ReasonDataVolumesExist, Message: fmt.Sprintf("PVCs %s are copies from EtcdCluster %s, and members started on them would interfere with that cluster: delete them to start empty, or recreate this cluster with a backup in spec.bootstrap", strings.Join(copies, ", "), of)}
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -19,9 +20,9 @@ func hibernate(v *state.View) (Plan, bool) {
 	}
 	switch {
 	case spec.InMemory && spec.Restore != "":
-		return servesOn(v, state.Problem{Reason: v1alpha1.ReasonRestoreRefused, Message: fmt.Sprintf("EtcdRestore %s cannot restore this cluster: its members store their data in memory", spec.Restore)}), true
+		return servesOn(v, reporting.Problem{Reason: v1alpha1.ReasonRestoreRefused, Message: fmt.Sprintf("EtcdRestore %s cannot restore this cluster: its members store their data in memory", spec.Restore)}), true
 	case spec.InMemory:
-		return servesOn(v, state.Problem{Reason: v1alpha1.ReasonHibernationRefused, Message: "spec.size is 0, but the members store their data in memory and would lose it: set spec.size to its previous value"}), true
+		return servesOn(v, reporting.Problem{Reason: v1alpha1.ReasonHibernationRefused, Message: "spec.size is 0, but the members store their data in memory and would lose it: set spec.size to its previous value"}), true
 	}
 	if deleted := DeletedClaims(v); !deleted.IsZero() && spec.Restore == "" {
 		deleted.Message = "spec.size is 0, but the members would lose their data: set spec.size to its previous value; " + deleted.Message
@@ -45,7 +46,7 @@ func hibernate(v *state.View) (Plan, bool) {
 
 // servesOn is the plan for members that are to stop and cannot. Nobody may see to that for months: their certificates are renewed, their history is
 // removed, and so are alarms whose cause is gone. All that depends on how many of them there are to be waits.
-func servesOn(v *state.View, why state.Problem) Plan {
+func servesOn(v *state.View, why reporting.Problem) Plan {
 	p := writeCertificates(v)
 	p.Actions, p.Blocked = append(p.Actions, compact(v)...), why
 	disarm(v, &p)

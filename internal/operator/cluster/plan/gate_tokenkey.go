@@ -3,6 +3,7 @@ package plan
 import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	authplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/auth/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -17,7 +18,7 @@ func tokenKey(v *state.View) (p Plan, shut bool) {
 }
 
 // reportAuth records work in progress or an obstacle, unless the plan already has one.
-func (p *Plan) reportAuth(c state.Problem) {
+func (p *Plan) reportAuth(c reporting.Problem) {
 	switch {
 	case c.IsZero():
 	case authplan.IsAuthProgress(c.Reason):

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -40,15 +41,15 @@ func unconfirmedRemoval(v *state.View) (Plan, bool) {
 }
 
 // UnconfirmedRemovalProblem reports the dropped voters until the user has named all of them in the replace-members annotation.
-func UnconfirmedRemovalProblem(v *state.View) state.Problem {
+func UnconfirmedRemovalProblem(v *state.View) reporting.Problem {
 	var names []string
 	for _, m := range droppedVoters(v) {
 		names = append(names, m.Name)
 	}
 	if !slices.ContainsFunc(names, func(name string) bool { return !slices.Contains(v.Cluster.Spec.Replace, name) }) {
-		return state.Problem{}
+		return reporting.Problem{}
 	}
-	return state.Problem{Reason: v1alpha1.ReasonRemovalUnconfirmed, Message: fmt.Sprintf(
+	return reporting.Problem{Reason: v1alpha1.ReasonRemovalUnconfirmed, Message: fmt.Sprintf(
 		"etcd dropped %s from its member list without a majority, as force-new-cluster does; acknowledged writes may be missing. No data was deleted. "+
 			"See docs/troubleshooting.md#members-were-dropped, or accept the loss: %s",
 		state.Enumerate(names), annotateCommand(v, v1alpha1.AnnotationReplaceMembers, strings.Join(names, ",")))}
@@ -109,5 +110,5 @@ func holdsMemberData(v *state.View, volume state.Volume) bool {
 func removesOneOfTwo(v *state.View) bool {
 	before, _ := v.Cluster.Recorded.Condition(v1alpha1.ConditionProgressing)
 	return v.Cluster.Spec.Size <= 1 || v.Migrating() ||
-		slices.Contains([]state.Reason{v1alpha1.ReasonScalingIn, v1alpha1.ReasonExchangingMember, v1alpha1.ReasonReplacingMember, v1alpha1.ReasonCleaningUp}, before.Reason)
+		slices.Contains([]reporting.Reason{v1alpha1.ReasonScalingIn, v1alpha1.ReasonExchangingMember, v1alpha1.ReasonReplacingMember, v1alpha1.ReasonCleaningUp}, before.Reason)
 }

@@ -5,6 +5,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/operation"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	tlsplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/tls/plan"
 )
@@ -13,7 +14,7 @@ import (
 // the operator treats the cluster as idle meanwhile.
 type Pending struct {
 	// Reason is empty if nothing is pending.
-	Reason state.Reason
+	Reason reporting.Reason
 	// Members is the number of members to update or replace. It is 0 if only a CA rotation is pending.
 	Members int
 	// Startable reports whether the change would start if it had a slot. An unhealthy cluster does not get one, so it cannot block the others.
@@ -24,7 +25,7 @@ type Pending struct {
 func (p Pending) IsZero() bool { return p.Reason == "" }
 
 // updateWaits returns why an outdated member is not updated now. It is empty if the member may be updated.
-func updateWaits(v *state.View, m *state.MemberView) state.Reason {
+func updateWaits(v *state.View, m *state.MemberView) reporting.Reason {
 	switch {
 	case needsRepair(v, m):
 		return ""
@@ -46,7 +47,7 @@ func pendingChange(v *state.View) (p Pending) {
 	_, voluntary := dueReplacements(v)
 	outdated := outdatedMembers(v)
 	for _, m := range v.ClusterMembers {
-		var reason state.Reason
+		var reason reporting.Reason
 		switch spec := v.Cluster.Spec; {
 		case slices.Contains(outdated, m):
 			reason = updateWaits(v, m)

@@ -9,6 +9,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	authplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/auth/plan"
 	migrationplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -18,7 +19,7 @@ type Plan struct {
 	// Progress says what is being done or waited for; empty means nothing is.
 	Progress Progress
 	// Blocked says what is in the way; the user has to act.
-	Blocked state.Problem
+	Blocked reporting.Problem
 	// FixedPhase is the phase of a cluster whose members are left alone, or stopped; empty for all others.
 	FixedPhase v1alpha1.Phase
 	// Note is what there is to say of a cluster to which nothing is to be done.
@@ -26,7 +27,7 @@ type Plan struct {
 	// Auth is what follows for users and roles; nil if they were not looked at.
 	Auth *authplan.Plan
 	// Migration is the reason of the condition Migrated; empty if it does not change.
-	Migration state.Reason
+	Migration reporting.Reason
 	// MemberProgress is the progress of the rules for members alone. It is nil if a gate has kept them from running.
 	MemberProgress *Progress
 	Refused        refused
@@ -128,8 +129,8 @@ func applyRules(v *state.View) Plan {
 	p.MemberProgress = new(p.Progress)
 	p.tryRefused()
 	p.Note = otherPatch(v) + neverMembers(v)
-	if c := p.Auth.Condition; c.Status == state.False {
-		p.reportAuth(state.Problem{Reason: c.Reason, Message: c.Message})
+	if c := p.Auth.Condition; c.Status == reporting.False {
+		p.reportAuth(reporting.Problem{Reason: c.Reason, Message: c.Message})
 	}
 	p.reportAuth(authplan.TokenKeyStatus(v.Auth.Tokens))
 	if p.Progress.IsZero() {

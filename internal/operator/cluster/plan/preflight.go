@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -32,7 +33,7 @@ func rejects(v *state.View, p *Plan, successor state.Successor) bool {
 		return false
 	}
 	if p.Blocked.IsZero() {
-		p.Blocked = state.Problem{
+		p.Blocked = reporting.Problem{
 			Reason:  v1alpha1.ReasonRestartBlocked,
 			Message: fmt.Sprintf("Not restarting member %s: %s. %s", successor.Member, cause, state.PreflightOverride),
 		}

@@ -4,14 +4,14 @@ import (
 	"slices"
 	"time"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 // Progress is what the operator is doing to a cluster, and what it waits for. The zero value means that it does nothing. Package report
 // turns it into a message.
 type Progress struct {
 	// Reason is the reason of the Progressing condition.
-	Reason   state.Reason
+	Reason   reporting.Reason
 	Activity Activity
 	// Member is the member that the activity is about.
 	Member string
@@ -122,7 +122,7 @@ const (
 )
 
 // delegated is the progress of work that another feature reports.
-func delegated(work state.Problem) Progress {
+func delegated(work reporting.Problem) Progress {
 	if work.IsZero() {
 		return Progress{}
 	}

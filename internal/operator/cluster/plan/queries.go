@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -57,7 +58,7 @@ func rank(so bool) int {
 
 // dataCheckDue is whether it is time for the regular comparison.
 func dataCheckDue(o state.Observation) bool {
-	every, last := o.Cluster.Spec.DataCheckInterval, state.TimeOf(o.Cluster.Recorded.Data().ComparedAt)
+	every, last := o.Cluster.Spec.DataCheckInterval, reporting.TimeOf(o.Cluster.Recorded.Data().ComparedAt)
 	if last.IsZero() && o.Cluster.Spec.Bootstrap == "" {
 		// Its members have begun with nothing, and so with the same. The clock of the API server may be a little ahead.
 		return every > 0 && o.Now.Sub(o.Cluster.Made).Abs() >= every

@@ -6,6 +6,7 @@ import (
 	"github.com/Masterminds/semver/v3"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -18,7 +19,7 @@ func awaitImage(v *state.View, p *Plan) bool {
 	}
 	for _, m := range upToDate(v) {
 		if runs := state.MinorOf(m.Status.Version); runs != "" && runs != state.MinorOf(spec.Version) {
-			p.Blocked = state.Problem{Reason: v1alpha1.ReasonImageVersionDiffers, Message: fmt.Sprintf("member %s runs etcd %s, but spec.image should contain %s: set spec.image and spec.version to the same version",
+			p.Blocked = reporting.Problem{Reason: v1alpha1.ReasonImageVersionDiffers, Message: fmt.Sprintf("member %s runs etcd %s, but spec.image should contain %s: set spec.image and spec.version to the same version",
 				m.Name, m.Status.Version, spec.Version)}
 			return true
 		}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/operation"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -111,12 +112,12 @@ func asksToDefragment(v *state.View, m *state.MemberView) bool {
 // due again: whether it is tried is for [lacksRoom] to say.
 func worthDefragmenting(v *state.View, m *state.MemberView) string {
 	before, _ := v.Cluster.Recorded.Member(m.Name)
-	passed := v.Now.Sub(state.TimeOf(before.DefragmentedAt)).Abs()
+	passed := v.Now.Sub(reporting.TimeOf(before.DefragmentedAt)).Abs()
 	size, free := m.Status.DBSize, m.Status.DBSize-m.Status.DBSizeInUse
 	full := v.RaisedAlarm() == state.AlarmNoSpace
 	switch policy := v.Cluster.Spec.Maintenance; {
 	case policy.FreePercent == 0, free <= 0:
-	case full && (passed >= whileFull || state.ValueOf(before.NoRoomIn) > 0) && free >= m.Pod.Quota/10 && !stillCompacts(v, m):
+	case full && (passed >= whileFull || reporting.ValueOf(before.NoRoomIn) > 0) && free >= m.Pod.Quota/10 && !stillCompacts(v, m):
 		return "a database has reached its quota and has many free pages"
 	case full, !policy.WindowOpen, alone(v) && !policy.HasWindow:
 		// Nobody has chosen a time at which a cluster of one member may be away.
@@ -135,8 +136,8 @@ func stillCompacts(v *state.View, m *state.MemberView) bool {
 	}
 	available, _ := v.Cluster.Recorded.Condition(v1alpha1.ConditionAvailable)
 	before, _ := v.Cluster.Recorded.Member(m.Name)
-	all := history.CompactedRevision >= m.Status.Revision || state.TimeOf(history.CompactedAt).Sub(available.LastTransitionTime.Time) >= shortestRetention
-	return !all || v.Now.Sub(state.TimeOf(history.CompactedAt)).Abs() < time.Minute || state.ValueOf(before.DBSizeInUse) > state.RoundUp(m.Status.DBSizeInUse)
+	all := history.CompactedRevision >= m.Status.Revision || reporting.TimeOf(history.CompactedAt).Sub(available.LastTransitionTime.Time) >= shortestRetention
+	return !all || v.Now.Sub(reporting.TimeOf(history.CompactedAt)).Abs() < time.Minute || reporting.ValueOf(before.DBSizeInUse) > state.RoundUp(m.Status.DBSizeInUse)
 }
 
 // LacksRoom is whether there is no room for the copy that etcd makes of a database to defragment it. If that is not certain it is tried: etcd leaves everything
@@ -148,17 +149,17 @@ func LacksRoom(v *state.View, m *state.MemberView) bool {
 // hadNoRoom is whether a member could not defragment its database within the last day, on a volume of the size that it still has.
 func hadNoRoom(v *state.View, m *state.MemberView) bool {
 	before, _ := v.Cluster.Recorded.Member(m.Name)
-	tooSmall := state.ValueOf(before.NoRoomIn)
-	return tooSmall > 0 && DatabaseVolume(m).Capacity <= tooSmall && v.Now.Sub(state.TimeOf(before.DefragmentedAt)).Abs() < betweenDefragmentations
+	tooSmall := reporting.ValueOf(before.NoRoomIn)
+	return tooSmall > 0 && DatabaseVolume(m).Capacity <= tooSmall && v.Now.Sub(reporting.TimeOf(before.DefragmentedAt)).Abs() < betweenDefragmentations
 }
 
 // noRoom says what to do about a member that has no room to defragment its database.
-func noRoom(m *state.MemberView) state.Problem {
+func noRoom(m *state.MemberView) reporting.Problem {
 	copied := state.RoundUp(m.Status.DBSizeInUse) >> 20
 	if volumeTooSmall(m) {
-		return state.Problem{Reason: v1alpha1.ReasonNoRoomToDefragment, Message: fmt.Sprintf("member %s cannot defragment its database: its volume lacks free space for a %d MiB copy. Increase spec.storage.size", m.Name, copied)}
+		return reporting.Problem{Reason: v1alpha1.ReasonNoRoomToDefragment, Message: fmt.Sprintf("member %s cannot defragment its database: its volume lacks free space for a %d MiB copy. Increase spec.storage.size", m.Name, copied)}
 	}
-	return state.Problem{Reason: v1alpha1.ReasonNoRoomToDefragment, Message: fmt.Sprintf("member %s failed to defragment its database, probably because its volume lacks free space for a %d MiB copy. Increase spec.storage.size, "+
+	return reporting.Problem{Reason: v1alpha1.ReasonNoRoomToDefragment, Message: fmt.Sprintf("member %s failed to defragment its database, probably because its volume lacks free space for a %d MiB copy. Increase spec.storage.size, "+
 		"or free up space and set the annotation etcd.etcd.io/defragment. The operator retries daily", m.Name, copied)}
 }
 

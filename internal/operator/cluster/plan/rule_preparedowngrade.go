@@ -8,6 +8,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/operation"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -84,7 +85,7 @@ func cancelProgress(v *state.View, asked string) Progress {
 
 // downgradeRefused says why members that all run a later minor can never go back, or nothing if they can. Those in memory would have to be exchanged, since
 // they lose their data by a restart, and as long as etcd goes back it lets nobody join.
-func downgradeRefused(v *state.View, lowest *semver.Version) state.Problem {
+func downgradeRefused(v *state.View, lowest *semver.Version) reporting.Problem {
 	why := ""
 	switch refused := versionRefused(v); {
 	case !refused.IsZero():
@@ -94,9 +95,9 @@ func downgradeRefused(v *state.View, lowest *semver.Version) state.Problem {
 	case lowest.Minor() < 6:
 		why = "etcd supports downgrades only from 3.6 or later"
 	default:
-		return state.Problem{}
+		return reporting.Problem{}
 	}
-	return state.Problem{Reason: v1alpha1.ReasonVersionHopRefused, Message: fmt.Sprintf("spec.version is %s but every member runs %s or later, and %s", v.Cluster.Spec.FinalVersion, lowest, why)}
+	return reporting.Problem{Reason: v1alpha1.ReasonVersionHopRefused, Message: fmt.Sprintf("spec.version is %s but every member runs %s or later, and %s", v.Cluster.Spec.FinalVersion, lowest, why)}
 }
 
 // mayGoBack is whether members may start with the version that is wanted: it is not older than all that run, or etcd is

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -53,7 +54,7 @@ const sealGracePeriod = 30 * time.Second
 func cannotBeSealed(v *state.View, m *state.MemberView) bool {
 	before, _ := v.Cluster.Recorded.Member(m.Name)
 	refused := m.Pod.StartFixed || refusalOf(v, SealPod{}.Describe().Step).Step != ""
-	return refused && !v.Cluster.Spec.InMemory && before.Healthy && v.Now.Sub(state.TimeOf(before.HealthySince)).Abs() >= sealGracePeriod
+	return refused && !v.Cluster.Spec.InMemory && before.Healthy && v.Now.Sub(reporting.TimeOf(before.HealthySince)).Abs() >= sealGracePeriod
 }
 
 // isCaughtUpLearner is whether a learner serves and is caught up. etcd may list it as started only seconds later: the learner announces itself

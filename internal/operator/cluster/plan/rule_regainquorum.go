@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -61,7 +62,7 @@ func QuorumRecovery(v *state.View) Recovery {
 
 // LossBegan is when the majority was lost by the status, by which the EtcdRestores have their names.
 func LossBegan(v *state.View) time.Time {
-	if since := state.TimeOf(v.Cluster.Recorded.QuorumLostSince); !since.IsZero() {
+	if since := reporting.TimeOf(v.Cluster.Recorded.QuorumLostSince); !since.IsZero() {
 		return since
 	}
 	return v.Now

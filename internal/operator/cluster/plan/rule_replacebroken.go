@@ -7,6 +7,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/incident"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -35,24 +36,24 @@ func replaceBroken(v *state.View, p *Plan) bool {
 }
 
 // irreparable says why a member cannot serve again with what it has, if that is certain, or if the user says so.
-func irreparable(v *state.View, m *state.MemberView) state.Problem {
+func irreparable(v *state.View, m *state.MemberView) reporting.Problem {
 	if m.Listed == nil || m.Serves || v.Cluster.Spec.Size == 0 {
-		return state.Problem{}
+		return reporting.Problem{}
 	}
 	switch {
 	case v.Outvoted(m):
-		return state.Problem{Reason: v1alpha1.ReasonDataDiffers, Message: "its data is inconsistent: " + v.Data.Who}
+		return reporting.Problem{Reason: v1alpha1.ReasonDataDiffers, Message: "its data is inconsistent: " + v.Data.Who}
 	case v.IsCorrupt(m) && (m.Listed.Learner || v.ServingWithout(m.Name) >= 2):
 		// etcd's periodic check blames the member that differs from the leader, which may be the one that is wrong. So the others
 		// have to agree: see IfOthersAgree. A learner has nothing that the others lack.
-		return state.Problem{Reason: v1alpha1.ReasonDataCorrupt, Message: "it raised the CORRUPT alarm"}
+		return reporting.Problem{Reason: v1alpha1.ReasonDataCorrupt, Message: "it raised the CORRUPT alarm"}
 	case v.MustLeave(m) && (m.Listed.Learner || v.UnhealthyFor(m) >= silentGracePeriod):
-		return state.Problem{Reason: v1alpha1.ReasonReplacementAsked, Message: exchangeReason(v, m)}
+		return reporting.Problem{Reason: v1alpha1.ReasonReplacementAsked, Message: exchangeReason(v, m)}
 	case m.Stalled() && v.UnhealthyFor(m) >= v.Cluster.Spec.UnhealthyAfter:
-		return state.Problem{Reason: m.Problem.Reason, Message: fmt.Sprintf("its disk has stalled for longer than spec.healing.memberUnhealthyAfter (%s)", v.Cluster.Spec.UnhealthyAfter)}
+		return reporting.Problem{Reason: m.Problem.Reason, Message: fmt.Sprintf("its disk has stalled for longer than spec.healing.memberUnhealthyAfter (%s)", v.Cluster.Spec.UnhealthyAfter)}
 	case m.Status.Answered && !hasOtherData(m):
 		// A member that answers has its data.
-		return state.Problem{}
+		return reporting.Problem{}
 	case dataIsLost(v, m, v.FailingFor(m)):
 		return m.Problem
 	case m.Listed.Learner && m.Listed.Started && failsByItself(v, m):
@@ -63,15 +64,15 @@ func irreparable(v *state.View, m *state.MemberView) state.Problem {
 }
 
 // cannotStart returns why a member whose data may be intact will never run again.
-func cannotStart(v *state.View, m *state.MemberView) state.Problem {
+func cannotStart(v *state.View, m *state.MemberView) reporting.Problem {
 	if why := cannotJoin(v, m); !why.IsZero() {
 		return why
 	}
 	if outgrewVolume(v, m) {
-		return state.Problem{Reason: v1alpha1.ReasonDiskFull, Message: "its volume is full and cannot be expanded"}
+		return reporting.Problem{Reason: v1alpha1.ReasonDiskFull, Message: "its volume is full and cannot be expanded"}
 	}
 	if needsOtherTemplate(v, m) {
-		return state.Problem{Reason: m.Problem.Reason, Message: "it is unhealthy with its previous configuration, and a restart would lose its in-memory data"}
+		return reporting.Problem{Reason: m.Problem.Reason, Message: "it is unhealthy with its previous configuration, and a restart would lose its in-memory data"}
 	}
 	return nodeGone(v, m)
 }
@@ -146,18 +147,18 @@ func provenLost(m *state.MemberView) bool {
 }
 
 // cannotJoin reports why a member that still has to join never will.
-func cannotJoin(v *state.View, m *state.MemberView) state.Problem {
+func cannotJoin(v *state.View, m *state.MemberView) reporting.Problem {
 	switch {
 	case (m.Listed.Learner || !m.Listed.Started) && failsWithOldMemberList(v, m):
 		// A learner that has started must join again if it loses its volume before it is sealed.
-		return state.Problem{Reason: v1alpha1.ReasonCrashLooping, Message: "it cannot join because the member list has changed since it was added"}
+		return reporting.Problem{Reason: v1alpha1.ReasonCrashLooping, Message: "it cannot join because the member list has changed since it was added"}
 	case m.Listed.Started:
 	case m.Problem.Reason == v1alpha1.ReasonMemberRemoved:
-		return state.Problem{Reason: v1alpha1.ReasonMemberRemoved, Message: "it was removed and added again manually, and etcd rejects the data of a removed member"}
+		return reporting.Problem{Reason: v1alpha1.ReasonMemberRemoved, Message: "it was removed and added again manually, and etcd rejects the data of a removed member"}
 	case m.Listed.Learner && m.Workload.State == state.Missing && (!mayGoBack(v) || !versionRefused(v).IsZero()):
-		return state.Problem{Reason: v1alpha1.ReasonVersionHopRefused, Message: "it was added but cannot start with the current spec.version"}
+		return reporting.Problem{Reason: v1alpha1.ReasonVersionHopRefused, Message: "it was added but cannot start with the current spec.version"}
 	}
-	return state.Problem{}
+	return reporting.Problem{}
 }
 
 // failsWithOldMemberList reports whether a joining member keeps crashing with an initial cluster that differs from the member list.
@@ -189,10 +190,10 @@ func provenSettings(v *state.View, m *state.MemberView) bool {
 
 // nodeGone: without its node a member cannot come back, or only with the node. Should it come back after it was removed,
 // etcd keeps it out: its ID is never accepted again.
-func nodeGone(v *state.View, m *state.MemberView) state.Problem {
+func nodeGone(v *state.View, m *state.MemberView) reporting.Problem {
 	after := v.Cluster.Spec.UnhealthyAfter
 	if due := v.DueWithoutNode(m); !m.Node.Gone || after == 0 || v.Now.Before(due) {
-		return state.Problem{}
+		return reporting.Problem{}
 	}
-	return state.Problem{Reason: v1alpha1.ReasonNodeGone, Message: fmt.Sprintf("its node %s has been unavailable for longer than spec.healing.memberUnhealthyAfter (%s)", m.Node.Name, after)}
+	return reporting.Problem{Reason: v1alpha1.ReasonNodeGone, Message: fmt.Sprintf("its node %s has been unavailable for longer than spec.healing.memberUnhealthyAfter (%s)", m.Node.Name, after)}
 }

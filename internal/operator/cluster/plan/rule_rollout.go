@@ -8,6 +8,7 @@ import (
 	"github.com/Masterminds/semver/v3"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -65,8 +66,8 @@ const (
 )
 
 // RestartedFor is the member that was restarted last, if that was for one of these reasons, and that is on its way.
-func RestartedFor(v *state.View, reasons ...state.Reason) *state.MemberView {
-	if before, ok := v.Cluster.Recorded.Condition(v1alpha1.ConditionProgressing); !ok || before.Status != state.True || !slices.Contains(reasons, before.Reason) {
+func RestartedFor(v *state.View, reasons ...reporting.Reason) *state.MemberView {
+	if before, ok := v.Cluster.Recorded.Condition(v1alpha1.ConditionProgressing); !ok || before.Status != reporting.True || !slices.Contains(reasons, before.Reason) {
 		return nil
 	}
 	for _, m := range v.ClusterMembers {
@@ -87,7 +88,7 @@ func Restarting(v *state.View, m *state.MemberView) bool {
 		patience = defragmentGracePeriod
 	}
 	before, known := v.Cluster.Recorded.Member(m.Name)
-	return known && (before.Healthy || v.Now.Sub(state.TimeOf(before.HealthySince)) < patience)
+	return known && (before.Healthy || v.Now.Sub(reporting.TimeOf(before.HealthySince)) < patience)
 }
 
 // nextOutdated picks the next member and its next step. Learners may be restarted at any time: they have no vote. Where no

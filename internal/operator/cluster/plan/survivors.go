@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -104,7 +105,7 @@ func GoneForGood(v *state.View, m *state.MemberView) string {
 
 // hasUnusableData reports whether a member's problem proves that its data is lost or cannot be used.
 func hasUnusableData(m *state.MemberView) bool {
-	return slices.Contains([]state.Reason{
+	return slices.Contains([]reporting.Reason{
 		v1alpha1.ReasonVolumeLost, v1alpha1.ReasonVolumeEmpty, v1alpha1.ReasonDataCorrupt, v1alpha1.ReasonDataDiffers,
 		v1alpha1.ReasonMemberRemoved, v1alpha1.ReasonClusterIDMismatch,
 	}, m.Problem.Reason)

@@ -2,6 +2,7 @@ package plan
 
 import (
 	migrationplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -35,15 +36,15 @@ func deleteReserved(v *state.View) []state.Action {
 }
 
 // namesTaken reports supporting objects that bear our names but belong to someone else.
-func namesTaken(v *state.View) state.Problem {
+func namesTaken(v *state.View) reporting.Problem {
 	for _, object := range v.Objects {
 		if object.State == state.Foreign {
-			return state.NameTaken(object.Kind, object.Name, object.OtherCluster)
+			return reporting.NameTaken(object.Kind, object.Name, object.OtherCluster)
 		}
 	}
 	for _, m := range v.ClusterMembers {
 		if m.Workload.State == state.Foreign {
-			return state.NameTaken("StatefulSet", m.Name, "")
+			return reporting.NameTaken("StatefulSet", m.Name, "")
 		}
 	}
 	return migrationplan.AliasProblem(v)

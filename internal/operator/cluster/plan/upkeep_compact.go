@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -68,23 +69,23 @@ func nextHistory(v *state.View) (next v1alpha1.MaintenanceStatus, compact int64)
 		return next, next.CompactedRevision
 	}
 	gone := max(next.CompactedRevision, firstRevision)
-	switch age := v.Now.Sub(state.TimeOf(next.NextRevisionAt)); {
+	switch age := v.Now.Sub(reporting.TimeOf(next.NextRevisionAt)); {
 	case next.NextRevision == 0, next.NextRevision > revision, age < 0, next.NextRevision <= gone && revision > next.NextRevision:
 		// There is no mark that says anything.
-	case next.NextRevision > gone && age >= retention(v, state.ValueOf(next.LeastInUse), inUse):
+	case next.NextRevision > gone && age >= retention(v, reporting.ValueOf(next.LeastInUse), inUse):
 		compact = next.NextRevision
-	case v.RaisedAlarm() == state.AlarmNoSpace && revision <= next.CompactedRevision && v.Now.Sub(state.TimeOf(next.CompactedAt)) >= compactAgainAfter:
+	case v.RaisedAlarm() == state.AlarmNoSpace && revision <= next.CompactedRevision && v.Now.Sub(reporting.TimeOf(next.CompactedAt)) >= compactAgainAfter:
 		// The operator may have ended before it was done, and without writes there is no later one that makes up for it.
 		compact = next.CompactedRevision
 	default:
-		if least := state.ValueOf(next.LeastInUse) - Quota(v)/20; Quota(v) > 0 && inUse < least {
-			next.LeastInUse = state.InBytes(inUse)
+		if least := reporting.ValueOf(next.LeastInUse) - Quota(v)/20; Quota(v) > 0 && inUse < least {
+			next.LeastInUse = reporting.InBytes(inUse)
 		}
 		return next, 0
 	}
-	next.NextRevision, next.NextRevisionAt, next.LeastInUse = revision, state.TimeTo(v.Now), state.InBytes(inUse)
+	next.NextRevision, next.NextRevisionAt, next.LeastInUse = revision, reporting.TimeTo(v.Now), reporting.InBytes(inUse)
 	if compact > 0 {
-		next.CompactedRevision, next.CompactedAt = compact, state.TimeTo(v.Now)
+		next.CompactedRevision, next.CompactedAt = compact, reporting.TimeTo(v.Now)
 	}
 	return next, compact
 }
@@ -134,7 +135,7 @@ func historyFills(v *state.View, least, inUse int64) bool {
 func CompactsSoon(v *state.View) bool {
 	history, leader := v.Cluster.Recorded.History(), v.Leader()
 	return history.Compaction == v1alpha1.CompactionPeriodic && leader != nil && leader.Status.Revision > history.CompactedRevision &&
-		historyFills(v, state.ValueOf(history.LeastInUse), largestInUse(v))
+		historyFills(v, reporting.ValueOf(history.LeastInUse), largestInUse(v))
 }
 
 // HistoryReport is what is remembered after this round. If something kept the history from being removed, that is still to be done.

@@ -8,12 +8,13 @@ import (
 	"github.com/Masterminds/semver/v3"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
 // VersionRefused says why members can never come from the versions that they run to the one that is wanted, or nothing if they can,
 // once all of them are there.
-func VersionRefused(wanted string, runs []string) state.Problem {
+func VersionRefused(wanted string, runs []string) reporting.Problem {
 	var r knownVersions
 	for _, version := range runs {
 		r.answered = state.AppendVersion(r.answered, version)
@@ -29,23 +30,23 @@ func VersionRefused(wanted string, runs []string) state.Problem {
 //
 // A cluster moves up by one minor at a time (https://etcd.io/docs/v3.6/upgrades/upgrade_3_6/). When it moves back is for
 // [prepareDowngrade] to say.
-func versionHop(want, final string, r knownVersions) state.Problem {
+func versionHop(want, final string, r knownVersions) reporting.Problem {
 	target, err := semver.StrictNewVersion(want)
 	if err != nil {
-		return state.Problem{Reason: v1alpha1.ReasonVersionHopRefused, Message: fmt.Sprintf("spec.version %q is invalid: use MAJOR.MINOR.PATCH, such as 3.6.18", want)}
+		return reporting.Problem{Reason: v1alpha1.ReasonVersionHopRefused, Message: fmt.Sprintf("spec.version %q is invalid: use MAJOR.MINOR.PATCH, such as 3.6.18", want)}
 	}
 	if r.unknown != "" {
-		return state.Problem{Reason: v1alpha1.ReasonVersionHopRefused, Message: fmt.Sprintf("a member runs the unsupported version %q", r.unknown)}
+		return reporting.Problem{Reason: v1alpha1.ReasonVersionHopRefused, Message: fmt.Sprintf("a member runs the unsupported version %q", r.unknown)}
 	}
 	lowest, highest := state.Extremes(append(slices.Clone(r.answered), r.remembered...))
 	if lowest == nil {
-		return state.Problem{}
+		return reporting.Problem{}
 	}
 	if problem := tooFarBack(cmp.Or(final, want), highest); !problem.IsZero() {
 		return problem
 	}
-	refused := func(format string, args ...any) state.Problem {
-		return state.Problem{Reason: v1alpha1.ReasonVersionHopRefused, Message: fmt.Sprintf("spec.version is %s but "+format, append([]any{want}, args...)...)}
+	refused := func(format string, args ...any) reporting.Problem {
+		return reporting.Problem{Reason: v1alpha1.ReasonVersionHopRefused, Message: fmt.Sprintf("spec.version is %s but "+format, append([]any{want}, args...)...)}
 	}
 	switch {
 	case target.Major() != lowest.Major():
@@ -56,18 +57,18 @@ func versionHop(want, final string, r knownVersions) state.Problem {
 	if floor := upgradeFloors[lowest.Minor()]; floor != nil && target.Minor() > lowest.Minor() && lowest.LessThan(floor) {
 		return refused("a member runs %s, which cannot be upgraded safely: upgrade to %s or a later %d.%d first", lowest, floor, floor.Major(), floor.Minor())
 	}
-	return state.Problem{}
+	return reporting.Problem{}
 }
 
 // tooFarBack: what may not be left for the next minor may not be come back to from there either. The definition of the API compares
 // with the spec before, which need not be what members run.
-func tooFarBack(final string, highest *semver.Version) state.Problem {
+func tooFarBack(final string, highest *semver.Version) reporting.Problem {
 	target, err := semver.StrictNewVersion(final)
 	if err != nil || target.Major() != highest.Major() || target.Minor() >= highest.Minor() {
-		return state.Problem{}
+		return reporting.Problem{}
 	}
 	if floor := upgradeFloors[target.Minor()]; floor != nil && target.LessThan(floor) {
-		return state.Problem{Reason: v1alpha1.ReasonVersionHopRefused, Message: fmt.Sprintf("spec.version is %s but a member runs %s, which can only be downgraded to %s or a later %d.%d: use one of these versions", final, highest, floor, floor.Major(), floor.Minor())}
+		return reporting.Problem{Reason: v1alpha1.ReasonVersionHopRefused, Message: fmt.Sprintf("spec.version is %s but a member runs %s, which can only be downgraded to %s or a later %d.%d: use one of these versions", final, highest, floor, floor.Major(), floor.Minor())}
 	}
-	return state.Problem{}
+	return reporting.Problem{}
 }

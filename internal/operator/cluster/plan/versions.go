@@ -3,11 +3,12 @@ package plan
 import (
 	"github.com/Masterminds/semver/v3"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
 // versionRefused says why the members cannot come to the version of the spec, or nothing if they can.
-func versionRefused(v *state.View) state.Problem {
+func versionRefused(v *state.View) reporting.Problem {
 	return versionHop(v.Cluster.Spec.Version, v.Cluster.Spec.FinalVersion, memberVersions(v))
 }
 

@@ -9,13 +9,14 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	authplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/auth/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
 // quorumAvailable is about what clients get: a quorum that answers linearizable reads, and a member that the client
 // Service leads to.
-func quorumAvailable(v *state.View, r state.Report, p plan.Plan) state.Condition {
-	c := state.Condition{Type: v1alpha1.ConditionAvailable, Status: state.False}
+func quorumAvailable(v *state.View, r state.Report, p plan.Plan) reporting.Condition {
+	c := reporting.Condition{Type: v1alpha1.ConditionAvailable, Status: reporting.False}
 	ready := slices.ContainsFunc(v.ClusterMembers, func(m *state.MemberView) bool { return m.Pod.Ready })
 	switch {
 	case asleep(v, p):
@@ -30,17 +31,17 @@ func quorumAvailable(v *state.View, r state.Report, p plan.Plan) state.Condition
 	case v.Etcd.List.Known && v.RaisedAlarm() != "":
 		c.Reason, c.Message = v1alpha1.ReasonAlarmRaised, fmt.Sprintf("etcd rejects writes because of the %s alarm; see the condition %s", v.RaisedAlarm(), toldBy[v.RaisedAlarm()])
 	case v.Etcd.List.Known && ready:
-		c.Status, c.Reason = state.True, v1alpha1.ReasonQuorumServes
+		c.Status, c.Reason = reporting.True, v1alpha1.ReasonQuorumServes
 		c.Message = fmt.Sprintf("%d of %d voters are healthy", int(r.ReadyMembers)+v.ServingSourceVoters(), v.Voters())
 	case v.Etcd.List.Known:
 		c.Reason, c.Message = v1alpha1.ReasonNoReadyMember, "etcd has a quorum, but no pod is ready, so the client Service has no endpoints"
 	case v.MayServe():
-		c.Status, c.Reason = state.Unknown, v1alpha1.ReasonNotAnswering
+		c.Status, c.Reason = reporting.Unknown, v1alpha1.ReasonNotAnswering
 		c.Message = withPartition(v, "enough pods are ready for a quorum, but the operator cannot reach them")
 	default:
 		cause := plannedStart(v, p)
 		if cause.IsZero() {
-			cause = state.Problem{Reason: v1alpha1.ReasonQuorumLost, Message: withPartition(v, quorumLostMessage(v))}
+			cause = reporting.Problem{Reason: v1alpha1.ReasonQuorumLost, Message: withPartition(v, quorumLostMessage(v))}
 		}
 		c.Reason, c.Message = cause.Reason, cause.Message
 	}
@@ -58,29 +59,29 @@ func asleep(v *state.View, p plan.Plan) bool {
 // toldBy are the conditions that say what to do about an alarm.
 var toldBy = map[string]string{state.AlarmNoSpace: v1alpha1.ConditionSpaceAvailable, state.AlarmCorrupt: v1alpha1.ConditionDegraded}
 
-func progressing(v *state.View, p plan.Plan) state.Condition {
+func progressing(v *state.View, p plan.Plan) reporting.Condition {
 	message := ProgressMessage(p.Progress) + postponedMessage(v, p)
 	switch {
 	case p.FixedPhase != "":
-		return state.Condition{Type: v1alpha1.ConditionProgressing, Status: state.False, Reason: p.Progress.Reason, Message: message}
+		return reporting.Condition{Type: v1alpha1.ConditionProgressing, Status: reporting.False, Reason: p.Progress.Reason, Message: message}
 	case p.Migration == v1alpha1.ReasonAborted:
-		return state.Condition{Type: v1alpha1.ConditionProgressing, Status: state.False, Reason: p.Migration, Message: migrationMessages[p.Migration]}
+		return reporting.Condition{Type: v1alpha1.ConditionProgressing, Status: reporting.False, Reason: p.Migration, Message: migrationMessages[p.Migration]}
 	case !p.Progress.IsZero():
-		return state.Condition{Type: v1alpha1.ConditionProgressing, Status: state.True, Reason: p.Progress.Reason, Message: message}
+		return reporting.Condition{Type: v1alpha1.ConditionProgressing, Status: reporting.True, Reason: p.Progress.Reason, Message: message}
 	case !p.Pending.IsZero():
-		return state.Condition{Type: v1alpha1.ConditionProgressing, Status: state.True, Reason: p.Pending.Reason, Message: pendingMessage(v, p.Pending)}
+		return reporting.Condition{Type: v1alpha1.ConditionProgressing, Status: reporting.True, Reason: p.Pending.Reason, Message: pendingMessage(v, p.Pending)}
 	case !p.Blocked.IsZero():
-		return state.Condition{Type: v1alpha1.ConditionProgressing, Status: state.False, Reason: p.Blocked.Reason, Message: p.Blocked.Message}
+		return reporting.Condition{Type: v1alpha1.ConditionProgressing, Status: reporting.False, Reason: p.Blocked.Reason, Message: p.Blocked.Message}
 	}
-	return state.Condition{Type: v1alpha1.ConditionProgressing, Status: state.False, Reason: v1alpha1.ReasonSettled, Message: "All members are up to date" + p.Note}
+	return reporting.Condition{Type: v1alpha1.ConditionProgressing, Status: reporting.False, Reason: v1alpha1.ReasonSettled, Message: "All members are up to date" + p.Note}
 }
 
 // degraded names the first thing that a person should look at: what blocks a change first, then what keeps a member
 // from serving.
-func degraded(v *state.View, p plan.Plan) state.Condition {
-	c := state.Condition{Type: v1alpha1.ConditionDegraded, Status: state.True}
+func degraded(v *state.View, p plan.Plan) reporting.Condition {
+	c := reporting.Condition{Type: v1alpha1.ConditionDegraded, Status: reporting.True}
 	var why []string
-	add := func(problem state.Problem) {
+	add := func(problem reporting.Problem) {
 		if !problem.IsZero() {
 			c.Reason, why = cmp.Or(c.Reason, problem.Reason), append(why, problem.Message)
 		}
@@ -106,7 +107,7 @@ func degraded(v *state.View, p plan.Plan) state.Condition {
 	add(unhealthySource(v, p))
 	add(expansionFailure(v))
 	if foreign := plan.ForeignMember(v); !foreign.IsZero() {
-		add(state.Problem{Reason: v1alpha1.ReasonForeignMember, Message: BlockerMessage(foreign)})
+		add(reporting.Problem{Reason: v1alpha1.ReasonForeignMember, Message: BlockerMessage(foreign)})
 	}
 	add(changedPeerURL(v))
 	add(v.Cluster.Spec.DrainProblem)
@@ -116,7 +117,7 @@ func degraded(v *state.View, p plan.Plan) state.Condition {
 		if alarm == state.AlarmCorrupt {
 			message += state.LeaveCorrupt
 		}
-		add(state.Problem{Reason: v1alpha1.ReasonAlarmRaised, Message: message})
+		add(reporting.Problem{Reason: v1alpha1.ReasonAlarmRaised, Message: message})
 		if v.Compared.Error != "" {
 			why = append(why, "cannot determine which data is wrong yet: "+v.Compared.Error)
 		}
@@ -128,7 +129,7 @@ func degraded(v *state.View, p plan.Plan) state.Condition {
 		return before
 	}
 	if len(why) == 0 {
-		return state.Condition{Type: v1alpha1.ConditionDegraded, Status: state.False, Reason: v1alpha1.ReasonAllMembersHealthy, Message: noProblems(v) + unusedVolumesHint(v)}
+		return reporting.Condition{Type: v1alpha1.ConditionDegraded, Status: reporting.False, Reason: v1alpha1.ReasonAllMembersHealthy, Message: noProblems(v) + unusedVolumesHint(v)}
 	}
 	c.Message = strings.Join(why, "; ") + suspendedHealing(v, p)
 	return c
@@ -153,7 +154,7 @@ func unusedVolumesHint(v *state.View) string {
 }
 
 // certificateProblems returns what keeps the TLS settings of the spec from taking effect while members run with the certificates that they have.
-func certificateProblems(v *state.View, p plan.Plan) (problems []state.Problem) {
+func certificateProblems(v *state.View, p plan.Plan) (problems []reporting.Problem) {
 	if p.FixedPhase == v1alpha1.PhaseHibernated || p.FixedPhase == v1alpha1.PhaseRestoring {
 		return nil
 	}
@@ -164,9 +165,9 @@ func certificateProblems(v *state.View, p plan.Plan) (problems []state.Problem) 
 }
 
 // unlessBlocking returns a problem unless the plan already reports it.
-func unlessBlocking(p plan.Plan, problem state.Problem) state.Problem {
+func unlessBlocking(p plan.Plan, problem reporting.Problem) reporting.Problem {
 	if problem.Reason == p.Blocked.Reason {
-		return state.Problem{}
+		return reporting.Problem{}
 	}
 	return problem
 }
@@ -188,13 +189,13 @@ func fails(v *state.View, p plan.Plan, m *state.MemberView) bool {
 }
 
 // failedStep is why a step has failed that is still to be taken; empty if none has. It counts even if other steps come before it.
-func failedStep(v *state.View, p plan.Plan) state.Problem {
+func failedStep(v *state.View, p plan.Plan) reporting.Problem {
 	for _, f := range []state.Failure{v.Failure, p.Refused.Failure} {
 		if f.PostponedSince.IsZero() && f.Step != "" && (f == p.Refused.Failure || retriesFailure(v, p)) {
 			return f.Problem
 		}
 	}
-	return state.Problem{}
+	return reporting.Problem{}
 }
 
 // retriesFailure is whether what failed last is to be tried again.
@@ -213,7 +214,7 @@ func postponedMessage(v *state.View, p plan.Plan) string {
 
 // planned is whether a member is away because the rollout restarts it, and all others serve.
 func planned(v *state.View, p plan.Plan, m *state.MemberView) bool {
-	rolling := slices.Contains([]state.Reason{v1alpha1.ReasonRollingOut, v1alpha1.ReasonMovingLeader, v1alpha1.ReasonDowngrading, v1alpha1.ReasonDefragmenting}, p.Progress.Reason)
+	rolling := slices.Contains([]reporting.Reason{v1alpha1.ReasonRollingOut, v1alpha1.ReasonMovingLeader, v1alpha1.ReasonDowngrading, v1alpha1.ReasonDefragmenting}, p.Progress.Reason)
 	away := 0
 	for _, other := range v.ClusterMembers {
 		if !other.Healthy {
@@ -225,7 +226,7 @@ func planned(v *state.View, p plan.Plan, m *state.MemberView) bool {
 }
 
 // resolvesItself is whether nobody has to do anything about a problem: the member is about to start, or the operator replaces it.
-func resolvesItself(reason state.Reason) bool {
+func resolvesItself(reason reporting.Reason) bool {
 	switch reason {
 	case v1alpha1.ReasonVolumeLost, v1alpha1.ReasonVolumeEmpty, v1alpha1.ReasonDataCorrupt, v1alpha1.ReasonDataDiffers,
 		v1alpha1.ReasonClusterIDMismatch, v1alpha1.ReasonMemberRemoved, v1alpha1.ReasonNodeGone, v1alpha1.ReasonDiskStalled:
@@ -236,31 +237,31 @@ func resolvesItself(reason state.Reason) bool {
 }
 
 // expansionFailure reports the first volume whose expansion cannot finish without the user.
-func expansionFailure(v *state.View) state.Problem {
+func expansionFailure(v *state.View) reporting.Problem {
 	for _, m := range v.ClusterMembers {
 		for _, volume := range m.Volumes {
 			if cause := plan.ExpansionStuck(v, m, volume); cause != "" {
-				return state.Problem{Reason: v1alpha1.ReasonVolumeExpansionFailed, Message: fmt.Sprintf("PVC %s cannot be expanded to %d MiB: %s. Fix the cause, or run: kubectl etcd replace %s %s",
+				return reporting.Problem{Reason: v1alpha1.ReasonVolumeExpansionFailed, Message: fmt.Sprintf("PVC %s cannot be expanded to %d MiB: %s. Fix the cause, or run: kubectl etcd replace %s %s",
 					volume.Name, volume.Size>>20, cause, v.Cluster.Name, m.Name)}
 			}
 		}
 	}
-	return state.Problem{}
+	return reporting.Problem{}
 }
 
 // changedPeerURL reports a member whose peer URL was changed in etcd. etcd refuses a new member whose initial cluster differs from the member list.
-func changedPeerURL(v *state.View) state.Problem {
+func changedPeerURL(v *state.View) reporting.Problem {
 	if len(v.ChangedPeerURLs) == 0 {
-		return state.Problem{}
+		return reporting.Problem{}
 	}
 	l := v.ChangedPeerURLs[0]
-	return state.Problem{Reason: v1alpha1.ReasonPeerURLChanged, Message: fmt.Sprintf(
+	return reporting.Problem{Reason: v1alpha1.ReasonPeerURLChanged, Message: fmt.Sprintf(
 		"the peer URL of member %s was changed to %s, so new members cannot join. Run: etcdctl member update %s --peer-urls=URL, with the --initial-advertise-peer-urls of its pod",
 		l.Name, l.PeerURL, l.ID)}
 }
 
 // authReady is the condition; as it was if users and roles were not looked at.
-func authReady(v *state.View, p plan.Plan) state.Condition {
+func authReady(v *state.View, p plan.Plan) reporting.Condition {
 	if p.Auth != nil {
 		return p.Auth.Condition
 	}

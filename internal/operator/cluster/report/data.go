@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -13,11 +14,11 @@ func reportData(v *state.View) v1alpha1.DataCheckStatus {
 	now := last
 	switch {
 	case !c.At.IsZero() && c.Error == "" && (c.ByEtcd || v.Data.Same || v.Data.Who != ""):
-		now = v1alpha1.DataCheckStatus{ComparedAt: state.TimeTo(c.At), Revision: c.Revision, Differs: v.Data.Who != "", AgreedAt: last.AgreedAt}
+		now = v1alpha1.DataCheckStatus{ComparedAt: reporting.TimeTo(c.At), Revision: c.Revision, Differs: v.Data.Who != "", AgreedAt: last.AgreedAt}
 		if c.ByEtcd && !last.Differs {
 			now.AgreedAt = last.ComparedAt // etcd has compared what was compacted: what they had at the last comparison, and not what came after it.
 		} else if !c.ByEtcd && !now.Differs {
-			now.AgreedAt = state.TimeTo(c.At)
+			now.AgreedAt = reporting.TimeTo(c.At)
 		}
 	case v.Etcd.List.Known && v.Voters() == 1:
 		now.Differs = false // An only voter differs from nobody.

@@ -7,41 +7,42 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
 	authplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/auth/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
 // Events returns the events for the change from the recorded report to a new one.
-func Events(v *state.View, report state.Report) []state.Event {
+func Events(v *state.View, report state.Report) []reporting.Event {
 	return append(changeEvents(v.Cluster.Recorded, report), defragmentationEvents(v, report)...)
 }
 
 // changeEvents tells what changed from one report to the next, for a person to read.
-func changeEvents(old, now state.Report) []state.Event {
+func changeEvents(old, now state.Report) []reporting.Event {
 	events := conditionEvents(old, now)
 	if !onlyRepeats(now) {
 		events = append(events, recoveries(old, now)...)
 	}
 	events = append(events, incidentEvents(old, now, events)...)
 	if old.Leader != now.Leader && now.Leader != "" {
-		events = append(events, state.Event{Reason: v1alpha1.ReasonLeaderChanged, Message: fmt.Sprintf("Member %s is the new leader", now.Leader)})
+		events = append(events, reporting.Event{Reason: v1alpha1.ReasonLeaderChanged, Message: fmt.Sprintf("Member %s is the new leader", now.Leader)})
 	}
 	return events
 }
 
 // conditionEvents tells of the conditions that changed. If two of them say the same, one event is enough.
-func conditionEvents(old, now state.Report) []state.Event {
-	var events []state.Event
+func conditionEvents(old, now state.Report) []reporting.Event {
+	var events []reporting.Event
 	quiet := onlyRepeats(now)
-	for _, c := range state.WithoutReadiness(now.Conditions) {
+	for _, c := range reporting.WithoutReadiness(now.Conditions) {
 		if !deservesEvent(c, old) || quiet && (c.Type == v1alpha1.ConditionAvailable || c.Type == v1alpha1.ConditionDegraded) {
 			continue
 		}
-		message := state.Brief(c.Message)
-		if twin := slices.IndexFunc(events, func(e state.Event) bool { return e.Reason == c.Reason && e.Message == message }); twin >= 0 {
+		message := reporting.Brief(c.Message)
+		if twin := slices.IndexFunc(events, func(e reporting.Event) bool { return e.Reason == c.Reason && e.Message == message }); twin >= 0 {
 			events[twin].Warning = events[twin].Warning || IsBad(c)
 			continue
 		}
-		events = append(events, state.Event{Warning: IsBad(c), Reason: c.Reason, Message: message})
+		events = append(events, reporting.Event{Warning: IsBad(c), Reason: c.Reason, Message: message})
 	}
 	return events
 }
@@ -50,7 +51,7 @@ func conditionEvents(old, now state.Report) []state.Event {
 func onlyRepeats(now state.Report) bool {
 	repeats := false
 	for _, i := range now.Incidents {
-		if state.Lasts(i) || state.TimeOf(i.EndedAt).Equal(state.TimeOf(now.MeasuredAt)) {
+		if state.Lasts(i) || reporting.TimeOf(i.EndedAt).Equal(reporting.TimeOf(now.MeasuredAt)) {
 			if !state.Repeats(i) {
 				return false
 			}
@@ -62,18 +63,18 @@ func onlyRepeats(now state.Report) bool {
 
 // incidentEvents tells of the failures that have begun, or of which it is known by now what they are, and of which no other event tells; and of those
 // that go on coming.
-func incidentEvents(old, now state.Report, told []state.Event) []state.Event {
-	var events []state.Event
+func incidentEvents(old, now state.Report, told []reporting.Event) []reporting.Event {
+	var events []reporting.Event
 	for _, c := range IncidentChanges(old, now) {
-		event := state.Event{Warning: true, Reason: c.Reason, Message: c.Message}
+		event := reporting.Event{Warning: true, Reason: c.Reason, Message: c.Message}
 		if len(c.Members) > 0 {
 			event.Member = c.Members[0]
 		}
 		switch {
 		case state.Repeats(c.Incident) && !state.Repeats(c.Before):
-			event.Message = fmt.Sprintf("%s; flapping since %s, so further events are suppressed until it has been resolved for %s", c.Message, human.Time(state.TimeOf(c.StartedAt)), state.ReturnsWithin)
+			event.Message = fmt.Sprintf("%s; flapping since %s, so further events are suppressed until it has been resolved for %s", c.Message, human.Time(reporting.TimeOf(c.StartedAt)), state.ReturnsWithin)
 			events = append(events, event)
-		case (c.Begins() || c.Explains()) && !slices.ContainsFunc(told, func(e state.Event) bool { return e.Reason == c.Reason }):
+		case (c.Begins() || c.Explains()) && !slices.ContainsFunc(told, func(e reporting.Event) bool { return e.Reason == c.Reason }):
 			events = append(events, event)
 		}
 	}
@@ -82,7 +83,7 @@ func incidentEvents(old, now state.Report, told []state.Event) []state.Event {
 
 // deservesEvent is whether a condition says something new. A new cluster is not available and not degraded, which is no news; and the reason
 // why a cluster is or is not available may change without an event.
-func deservesEvent(c state.Condition, old state.Report) bool {
+func deservesEvent(c reporting.Condition, old state.Report) bool {
 	before, known := old.Condition(c.Type)
 	if !known && c.Type != v1alpha1.ConditionProgressing && (c.Type == v1alpha1.ConditionAvailable || !IsBad(c)) {
 		return false
@@ -91,24 +92,24 @@ func deservesEvent(c state.Condition, old state.Report) bool {
 }
 
 // IsBad is whether a condition is something to warn of.
-func IsBad(c state.Condition) bool {
-	return c.Type == v1alpha1.ConditionDegraded && c.Status == state.True ||
-		(c.Type == v1alpha1.ConditionCertificatesValid || c.Type == v1alpha1.ConditionSpaceAvailable || c.Type == v1alpha1.ConditionMembersSpread) && c.Status == state.False ||
+func IsBad(c reporting.Condition) bool {
+	return c.Type == v1alpha1.ConditionDegraded && c.Status == reporting.True ||
+		(c.Type == v1alpha1.ConditionCertificatesValid || c.Type == v1alpha1.ConditionSpaceAvailable || c.Type == v1alpha1.ConditionMembersSpread) && c.Status == reporting.False ||
 		c.Reason == v1alpha1.ReasonFinalBackupSkipped || c.Reason == v1alpha1.ReasonKnownFaults || c.Reason == v1alpha1.ReasonNoSpaceToRestore ||
-		c.Type == v1alpha1.ConditionAuthReady && (c.Status == state.False && !authplan.IsAuthProgress(c.Reason) || c.Reason == v1alpha1.ReasonPasswordEndsInNewline) ||
-		c.Type == v1alpha1.ConditionAvailable && c.Status != state.True && !slices.Contains(plannedDowntime, c.Reason)
+		c.Type == v1alpha1.ConditionAuthReady && (c.Status == reporting.False && !authplan.IsAuthProgress(c.Reason) || c.Reason == v1alpha1.ReasonPasswordEndsInNewline) ||
+		c.Type == v1alpha1.ConditionAvailable && c.Status != reporting.True && !slices.Contains(plannedDowntime, c.Reason)
 }
 
 // plannedDowntime are the reasons for which a cluster is unavailable on purpose.
-var plannedDowntime = []state.Reason{v1alpha1.ReasonHibernated, v1alpha1.ReasonRestoring, v1alpha1.ReasonMigrating, v1alpha1.ReasonWakingUp, v1alpha1.ReasonRollingOut,
+var plannedDowntime = []reporting.Reason{v1alpha1.ReasonHibernated, v1alpha1.ReasonRestoring, v1alpha1.ReasonMigrating, v1alpha1.ReasonWakingUp, v1alpha1.ReasonRollingOut,
 	v1alpha1.ReasonAwaitingAuth}
 
 // recoveries tells of the members that have become healthy. For those that have become unhealthy there is a condition.
-func recoveries(old, now state.Report) []state.Event {
-	var events []state.Event
+func recoveries(old, now state.Report) []reporting.Event {
+	var events []reporting.Event
 	for _, m := range now.Members {
 		if before, known := old.Member(m.Name); known && !before.Healthy && m.Healthy {
-			events = append(events, state.Event{Member: m.Name, Reason: v1alpha1.ReasonMemberHealthy, Message: fmt.Sprintf("Member %s is healthy", m.Name)})
+			events = append(events, reporting.Event{Member: m.Name, Reason: v1alpha1.ReasonMemberHealthy, Message: fmt.Sprintf("Member %s is healthy", m.Name)})
 		}
 	}
 	return events

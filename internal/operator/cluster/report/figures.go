@@ -8,6 +8,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/requeue"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -15,7 +16,7 @@ import (
 func figuresMatter(r, old state.Report) bool {
 	return slices.ContainsFunc(r.Members, func(m v1alpha1.MemberStatus) bool {
 		before, _ := old.Member(m.Name)
-		now, was := state.ValueOf(m.DBSize), state.ValueOf(before.DBSize)
+		now, was := reporting.ValueOf(m.DBSize), reporting.ValueOf(before.DBSize)
 		return max(now, was) > min(now, was)/10*11 || m.LagSeconds != before.LagSeconds
 	})
 }
@@ -25,7 +26,7 @@ func keepFigures(r state.Report, old state.Report, now time.Time, fleetSize int)
 	if !withFiguresOf(r, old).Equal(old) {
 		return r
 	}
-	age, every := now.Sub(state.TimeOf(old.MeasuredAt)), requeue.Figures.For(fleetSize)
+	age, every := now.Sub(reporting.TimeOf(old.MeasuredAt)), requeue.Figures.For(fleetSize)
 	if figuresMatter(r, old) {
 		every = requeue.Figures.Min
 	}
@@ -41,7 +42,7 @@ func keepFigures(r state.Report, old state.Report, now time.Time, fleetSize int)
 func withFiguresOf(r, other state.Report) state.Report {
 	maintenance := r.History()
 	maintenance.Sizes = other.History().Sizes
-	r.MeasuredAt, r.DBSize, r.Maintenance, r.Members = other.MeasuredAt, other.DBSize, state.Optional(maintenance), slices.Clone(r.Members)
+	r.MeasuredAt, r.DBSize, r.Maintenance, r.Members = other.MeasuredAt, other.DBSize, reporting.Optional(maintenance), slices.Clone(r.Members)
 	for i := range r.Members {
 		m := &r.Members[i]
 		if was, known := other.Member(m.Name); known {
@@ -56,7 +57,7 @@ func withFiguresOf(r, other state.Report) state.Report {
 func largestSize(members []v1alpha1.MemberStatus) *resource.Quantity {
 	var largest int64
 	for i := range members {
-		largest = max(largest, state.ValueOf(members[i].DBSize))
+		largest = max(largest, reporting.ValueOf(members[i].DBSize))
 	}
-	return state.InBytes(largest)
+	return reporting.InBytes(largest)
 }

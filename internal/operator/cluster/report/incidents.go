@@ -8,12 +8,13 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/incident"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
 // sighting is a failure that a report shows: of a member, or of the cluster.
 type sighting struct {
-	state.Problem
+	reporting.Problem
 	// member is empty if it is about the cluster. missing are the members that do not serve then, if that is why.
 	member  string
 	missing []string
@@ -25,7 +26,7 @@ func sightings(r state.Report, at time.Time) []sighting {
 	var missing []string
 	for _, m := range r.Members {
 		if m.Reason != "" {
-			ofMembers, missing = append(ofMembers, sighting{Problem: state.Problem{Reason: m.Reason, Message: m.Message}, member: m.Name}), append(missing, m.Name)
+			ofMembers, missing = append(ofMembers, sighting{Problem: reporting.Problem{Reason: m.Reason, Message: m.Message}, member: m.Name}), append(missing, m.Name)
 		}
 	}
 	for _, c := range r.Conditions {
@@ -40,7 +41,7 @@ func sightings(r state.Report, at time.Time) []sighting {
 		if told || slices.ContainsFunc(ofMembers, func(s sighting) bool { return s.Reason == c.Reason }) {
 			continue
 		}
-		seen := sighting{Problem: state.Problem{Reason: c.Reason, Message: state.Brief(c.Message)}}
+		seen := sighting{Problem: reporting.Problem{Reason: c.Reason, Message: reporting.Brief(c.Message)}}
 		if c.Type == v1alpha1.ConditionAvailable {
 			seen.missing = missing
 		}
@@ -52,12 +53,12 @@ func sightings(r state.Report, at time.Time) []sighting {
 }
 
 // startsMembers is whether clients are not served since the operator starts the members, or restarts the only one, for as long as that takes.
-func startsMembers(r state.Report, available state.Condition, at time.Time) bool {
+func startsMembers(r state.Report, available reporting.Condition, at time.Time) bool {
 	if len(r.Members) == 1 && r.Members[0].Reason == "" && available.Reason != v1alpha1.ReasonAlarmRaised {
 		return true
 	}
 	served := slices.ContainsFunc(r.Members, func(m v1alpha1.MemberStatus) bool {
-		return m.Healthy && at.Sub(state.TimeOf(m.HealthySince)).Abs() >= state.ReadyWithin
+		return m.Healthy && at.Sub(reporting.TimeOf(m.HealthySince)).Abs() >= state.ReadyWithin
 	})
 	doing, _ := r.Condition(v1alpha1.ConditionProgressing)
 	return doing.Reason == v1alpha1.ReasonWakingUp || available.Reason == v1alpha1.ReasonNoReadyMember && (doing.Reason == v1alpha1.ReasonCreating || !served)
@@ -74,8 +75,8 @@ func trackIncidents(old, now state.Report, size int, at time.Time) []v1alpha1.In
 			if len(all) > 0 {
 				number = all[0].Number + 1
 			}
-			message := state.FirstLine(s.Message, state.LongestIncident)
-			all, n = slices.Insert(all, 0, v1alpha1.Incident{Number: number, Reason: s.Reason, Message: message, StartedAt: state.TimeTo(at), Times: 1}), 0
+			message := reporting.FirstLine(s.Message, state.LongestIncident)
+			all, n = slices.Insert(all, 0, v1alpha1.Incident{Number: number, Reason: s.Reason, Message: message, StartedAt: reporting.TimeTo(at), Times: 1}), 0
 		}
 		see(&all[n], s, at)
 		seen[all[n].Number] = true
@@ -126,12 +127,12 @@ func findIncident(all []v1alpha1.Incident, seen map[int32]bool, s sighting, at t
 // isOut is whether clients are not served, although they are to be. An outage lasts as long, also while members start, or are stopped for a restore that is to end it.
 func isOut(r state.Report) bool {
 	c, _ := r.Condition(v1alpha1.ConditionAvailable)
-	return c.Status == state.False && slices.Contains([]state.Reason{v1alpha1.ReasonQuorumLost, v1alpha1.ReasonNoReadyMember,
+	return c.Status == reporting.False && slices.Contains([]reporting.Reason{v1alpha1.ReasonQuorumLost, v1alpha1.ReasonNoReadyMember,
 		v1alpha1.ReasonRestoring, v1alpha1.ReasonWakingUp, v1alpha1.ReasonAwaitingAuth}, c.Reason)
 }
 
 // saysItself is whether only a member that runs can have a problem. Such a problem neither explains why a member is away, nor follows from it.
-func saysItself(reason state.Reason) bool {
+func saysItself(reason reporting.Reason) bool {
 	return reason == v1alpha1.ReasonSlowDisk || reason == v1alpha1.ReasonAlarmRaised || reason == v1alpha1.ReasonForeignMember ||
 		reason == v1alpha1.ReasonClusterIDMismatch || reason == v1alpha1.ReasonLoginRefused
 }
@@ -160,10 +161,10 @@ func isOf(i v1alpha1.Incident, s sighting, at time.Time) bool {
 // see notes a sighting.
 func see(i *v1alpha1.Incident, s sighting, at time.Time) {
 	if !state.Lasts(*i) {
-		i.EndedAt, i.ReturnedAt, i.Times = nil, state.TimeTo(at), i.Times+1
+		i.EndedAt, i.ReturnedAt, i.Times = nil, reporting.TimeTo(at), i.Times+1
 	}
 	if !state.IsOutage(*i) && state.IsStartupReason(i.Reason) && !state.IsStartupReason(s.Reason) {
-		i.Reason, i.Message = s.Reason, state.FirstLine(s.Message, state.LongestIncident)
+		i.Reason, i.Message = s.Reason, reporting.FirstLine(s.Message, state.LongestIncident)
 	}
 	for _, member := range slices.Concat(s.missing, []string{s.member}) {
 		if member != "" && !slices.Contains(i.Members, member) {
@@ -185,7 +186,7 @@ func countRestarts(all []v1alpha1.Incident, old, now state.Report, at time.Time)
 			continue
 		}
 		i, more := &all[n], m.Restarts-before.Restarts
-		if more > 1 && state.TimeOf(i.StartedAt).Equal(at) {
+		if more > 1 && reporting.TimeOf(i.StartedAt).Equal(at) {
 			continue // They came before it, and were not recorded: earlier releases did not.
 		}
 		if i.Restarts += more; state.IsStartupReason(i.Reason) {
@@ -215,7 +216,7 @@ func removed(i v1alpha1.Incident, now state.Report) []string {
 }
 
 // remedies say what the operator has done while it was at work for a reason.
-var remedies = map[state.Reason]string{
+var remedies = map[reporting.Reason]string{
 	v1alpha1.ReasonDisarmingAlarm:       "Cleared the alarm",
 	v1alpha1.ReasonDefragmenting:        "Defragmented the databases",
 	v1alpha1.ReasonExpandingVolumes:     "Expanded the volumes",
@@ -228,7 +229,7 @@ var remedies = map[state.Reason]string{
 func countOutage(i *v1alpha1.Incident, old, now state.Report, over bool, at time.Time) {
 	stopsWrites := func(r state.Report) (since time.Time, stops bool) {
 		c, _ := r.Condition(v1alpha1.ConditionAvailable)
-		return c.LastTransitionTime.Time, c.Status == state.False && c.Reason == i.Reason || state.IsOutage(*i) && isOut(r)
+		return c.LastTransitionTime.Time, c.Status == reporting.False && c.Reason == i.Reason || state.IsOutage(*i) && isOut(r)
 	}
 	from, stopped := stopsWrites(old)
 	if _, stops := stopsWrites(now); !stopped || stops && !over {
@@ -242,10 +243,10 @@ func countOutage(i *v1alpha1.Incident, old, now state.Report, over bool, at time
 
 // end notes that nothing of an incident is to be seen any more, and what is known by then.
 func end(i *v1alpha1.Incident, old, now state.Report, at time.Time) {
-	i.EndedAt = state.TimeTo(at)
+	i.EndedAt = reporting.TimeTo(at)
 	doing, _ := old.Condition(v1alpha1.ConditionProgressing)
 	if removed := removed(*i, now); len(removed) > 0 && len(now.Members) > 0 {
-		i.Done = state.FirstLine(fmt.Sprintf("Removed member %s; the cluster is back at its full size", strings.Join(removed, " and ")), state.LongestIncident)
+		i.Done = reporting.FirstLine(fmt.Sprintf("Removed member %s; the cluster is back at its full size", strings.Join(removed, " and ")), state.LongestIncident)
 	} else if remedy := remedies[doing.Reason]; remedy != "" {
 		i.Done = remedy
 	}
@@ -289,7 +290,7 @@ func IncidentChanges(old, now state.Report) []IncidentChange {
 // until the restore has finished.
 func withoutExpectedProblems(v *state.View, r state.Report) state.Report {
 	if v.Cluster.DefersOnlyReplacements {
-		r.Conditions = slices.DeleteFunc(slices.Clone(r.Conditions), func(c state.Condition) bool { return c.Reason == v1alpha1.ReasonRestoreInFlight })
+		r.Conditions = slices.DeleteFunc(slices.Clone(r.Conditions), func(c reporting.Condition) bool { return c.Reason == v1alpha1.ReasonRestoreInFlight })
 	}
 	return r
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -19,14 +20,14 @@ const (
 )
 
 // passedLimits are the members that still serve, and may soon cease to.
-func passedLimits(v *state.View) []state.Problem {
-	var problems []state.Problem
+func passedLimits(v *state.View) []reporting.Problem {
+	var problems []reporting.Problem
 	for _, m := range v.ClusterMembers {
 		if reportsSlow(v, m) {
-			problems = append(problems, state.Problem{Reason: v1alpha1.ReasonSlowDisk, Message: slowMessage(m)})
+			problems = append(problems, reporting.Problem{Reason: v1alpha1.ReasonSlowDisk, Message: slowMessage(m)})
 		}
 	}
-	return slices.DeleteFunc(append(problems, slowDisks(v), clockDiffers(v)), state.Problem.IsZero)
+	return slices.DeleteFunc(append(problems, slowDisks(v), clockDiffers(v)), reporting.Problem.IsZero)
 }
 
 // reportsSlow reports whether a slow disk is the member's only problem. The restart that moves its clients is part of that incident.
@@ -55,7 +56,7 @@ const fasterDisk = "check what else uses the disk, or choose a faster spec.stora
 
 // slowDisks names the members of whose writes one in a hundred was too slow, in the log or in the database. A member stays named until it has half as many slow
 // writes: otherwise a disk that is about as slow as the limit would come and go with each reading.
-func slowDisks(v *state.View) state.Problem {
+func slowDisks(v *state.View) reporting.Problem {
 	limit := v.Cluster.Spec.Limits.DiskLatency
 	var named []string
 	if before, _ := v.Cluster.Recorded.Condition(v1alpha1.ConditionDegraded); before.Reason == v1alpha1.ReasonSlowDisk {
@@ -77,15 +78,15 @@ func slowDisks(v *state.View) state.Problem {
 	}
 	switch len(names) {
 	case 0:
-		return state.Problem{}
+		return reporting.Problem{}
 	case 1:
-		return state.Problem{Reason: v1alpha1.ReasonSlowDisk, Message: fmt.Sprintf("the disk of member %s is slow: the p99 write latency exceeds %s, which can cause leader elections; "+fasterDisk, names[0], limit)}
+		return reporting.Problem{Reason: v1alpha1.ReasonSlowDisk, Message: fmt.Sprintf("the disk of member %s is slow: the p99 write latency exceeds %s, which can cause leader elections; "+fasterDisk, names[0], limit)}
 	}
-	return state.Problem{Reason: v1alpha1.ReasonSlowDisk, Message: fmt.Sprintf("the disks of members %s are slow: the p99 write latency exceeds %s, which can cause leader elections; "+fasterDisk, state.Enumerate(names), limit)}
+	return reporting.Problem{Reason: v1alpha1.ReasonSlowDisk, Message: fmt.Sprintf("the disks of members %s are slow: the p99 write latency exceeds %s, which can cause leader elections; "+fasterDisk, state.Enumerate(names), limit)}
 }
 
 // tooEarly is whether a new operator cannot know yet that what was reported is over.
-func tooEarly(v *state.View, before state.Condition) bool {
+func tooEarly(v *state.View, before reporting.Condition) bool {
 	watched := v.Now.Sub(v.WatchedSince)
 	return before.Reason == v1alpha1.ReasonSlowDisk && watched < disksKnownAfter || before.Reason == v1alpha1.ReasonPeersCutOff && watched < peersKnownAfter
 }
@@ -98,10 +99,10 @@ type clock struct {
 
 // clockDiffers names the clocks that differ from most others, the operator's among them. A difference is reported until it is half of
 // the limit, since etcd tells whole seconds.
-func clockDiffers(v *state.View) state.Problem {
+func clockDiffers(v *state.View) reporting.Problem {
 	limit := v.Cluster.Spec.Limits.ClockDifference
 	if limit <= 0 {
-		return state.Problem{}
+		return reporting.Problem{}
 	}
 	tolerated := limit
 	if before, _ := v.Cluster.Recorded.Condition(v1alpha1.ConditionDegraded); before.Reason == v1alpha1.ReasonClockDiffers {
@@ -125,7 +126,7 @@ func clockDiffers(v *state.View) state.Problem {
 		}
 	}
 	if len(wrong) == 0 {
-		return state.Problem{}
+		return reporting.Problem{}
 	}
-	return state.Problem{Reason: v1alpha1.ReasonClockDiffers, Message: strings.Join(wrong, "; ") + "; check NTP"}
+	return reporting.Problem{Reason: v1alpha1.ReasonClockDiffers, Message: strings.Join(wrong, "; ") + "; check NTP"}
 }

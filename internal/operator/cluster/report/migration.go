@@ -6,11 +6,12 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
 // migrationMessages are the messages of the condition Migrated. Progressing has the current step.
-var migrationMessages = map[state.Reason]string{
+var migrationMessages = map[reporting.Reason]string{
 	v1alpha1.ReasonCheckingSource:       "The source has not been changed",
 	v1alpha1.ReasonJoiningSource:        "New members are joining the source",
 	v1alpha1.ReasonAwaitingConfirmation: "The new members have joined. Set spec.migration.stage to Confirm or Abort",
@@ -35,12 +36,12 @@ func reportMigration(v *state.View, p plan.Plan, r *state.Report) {
 	if v.Migration.Stage == "" && v.MigrationStep() != v1alpha1.ReasonMigrated {
 		return
 	}
-	c := state.Condition{Type: v1alpha1.ConditionMigrated, Status: state.False, Reason: cmp.Or(p.Migration, v.MigrationStep(), v1alpha1.ReasonCheckingSource)}
+	c := reporting.Condition{Type: v1alpha1.ConditionMigrated, Status: reporting.False, Reason: cmp.Or(p.Migration, v.MigrationStep(), v1alpha1.ReasonCheckingSource)}
 	if c.Reason == v1alpha1.ReasonCheckingSource && r.ClusterID != "" {
 		c.Reason = v1alpha1.ReasonJoiningSource
 	}
 	if c.Message = migrationMessages[c.Reason]; c.Reason == v1alpha1.ReasonMigrated {
-		c.Status = state.True
+		c.Status = reporting.True
 	}
 	r.SetCondition(c, old, v.Now)
 }
@@ -57,7 +58,7 @@ func servedBySource(v *state.View) bool {
 }
 
 // unhealthySource returns the problem of a source member that the cluster has joined and does not replace yet.
-func unhealthySource(v *state.View, p plan.Plan) state.Problem {
+func unhealthySource(v *state.View, p plan.Plan) reporting.Problem {
 	if p.Migration == v1alpha1.ReasonJoiningSource || p.Migration == v1alpha1.ReasonAwaitingConfirmation {
 		for _, m := range v.Source {
 			if !m.Healthy {
@@ -65,7 +66,7 @@ func unhealthySource(v *state.View, p plan.Plan) state.Problem {
 			}
 		}
 	}
-	return state.Problem{}
+	return reporting.Problem{}
 }
 
 // isOutsideSource reports whether a migrating cluster has not joined its source yet, or has left it again.

@@ -6,13 +6,14 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
 // partitionProblem says how the network between the members is cut, and what that means for clients.
-func partitionProblem(v *state.View) state.Problem {
+func partitionProblem(v *state.View) reporting.Problem {
 	if v.Partition.Text == "" {
-		return state.Problem{}
+		return reporting.Problem{}
 	}
 	outcome := "no member is available"
 	switch {
@@ -28,7 +29,7 @@ func partitionProblem(v *state.View) state.Problem {
 			outcome += fmt.Sprintf("; %s still acts as the leader but cannot commit writes", m.Name)
 		}
 	}
-	return state.Problem{Reason: v1alpha1.ReasonPeersCutOff, Message: v.Partition.Text + "; " + outcome}
+	return reporting.Problem{Reason: v1alpha1.ReasonPeersCutOff, Message: v.Partition.Text + "; " + outcome}
 }
 
 // leadsInVain is whether a leader hears of too few members to write anything, and does not know yet that others have left it. It finds out within

@@ -9,6 +9,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -48,7 +49,7 @@ type lostMajority struct {
 	starting bool
 }
 
-var templateProblems = []state.Reason{
+var templateProblems = []reporting.Reason{
 	v1alpha1.ReasonContainerConfigError, v1alpha1.ReasonImagePullFailed, v1alpha1.ReasonPodRefused, v1alpha1.ReasonQuotaExceeded,
 	v1alpha1.ReasonDiskFull,
 }
@@ -206,8 +207,8 @@ func restoreWay(v *state.View, lost lostMajority) []string {
 }
 
 // quorumLostSince is since when too few members serve, for the report. It stays while a restore stops the members: if that fails, the loss is still the same.
-func quorumLostSince(v *state.View, p plan.Plan, available state.Condition) time.Time {
-	before := state.TimeOf(v.Cluster.Recorded.QuorumLostSince)
+func quorumLostSince(v *state.View, p plan.Plan, available reporting.Condition) time.Time {
+	before := reporting.TimeOf(v.Cluster.Recorded.QuorumLostSince)
 	switch {
 	case p.FixedPhase == v1alpha1.PhasePaused:
 		return time.Time{}

@@ -7,44 +7,45 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/incident"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	tlsplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/tls/plan"
 )
 
 // readiness follows from the other conditions of a report.
-func readiness(v *state.View, r state.Report, p plan.Plan) []state.Condition {
+func readiness(v *state.View, r state.Report, p plan.Plan) []reporting.Condition {
 	available, _ := r.Condition(v1alpha1.ConditionAvailable)
 	degraded, _ := r.Condition(v1alpha1.ConditionDegraded)
 	progress := progressForReadiness(r, p.Pending, degraded)
 	ready, stalled := progress, false
-	ready.Status = state.False
+	ready.Status = reporting.False
 	degradedFor := min(v.Now.Sub(degraded.LastTransitionTime.Time), unreadyFor(v)) // With a slow disk it may have been degraded for days, and ready.
 	switch {
 	case progress.Reason == v1alpha1.ReasonDeleting:
-	case degraded.Status == state.True && !IsWarning(degraded.Reason):
+	case degraded.Status == reporting.True && !IsWarning(degraded.Reason):
 		stalled = needsPerson(available, progress, degraded) && degradedFor >= incident.StalledAfter
-		if progress.Status == state.True && !stalled {
+		if progress.Status == reporting.True && !stalled {
 			break
 		}
 		if ready = degraded; available.Reason == v1alpha1.ReasonQuorumLost {
 			ready = available // It says who is missing, and the ways out.
 		}
-		if ready.Status = state.False; available.Status == state.Unknown {
-			ready.Status = state.Unknown
+		if ready.Status = reporting.False; available.Status == reporting.Unknown {
+			ready.Status = reporting.Unknown
 		}
 	case p.Progress.WaitsForSlowDisk():
 		stalled = slowDiskStalls(v, degradedFor)
 	case progress.Reason == v1alpha1.ReasonHibernated && available.Reason == v1alpha1.ReasonHibernated:
-		ready.Status = state.True
-	case progress.Reason == v1alpha1.ReasonPaused && (available.Status == state.False || hasPendingChanges(v)):
+		ready.Status = reporting.True
+	case progress.Reason == v1alpha1.ReasonPaused && (available.Status == reporting.False || hasPendingChanges(v)):
 		stalled = true
 	case progress.Reason == v1alpha1.ReasonHibernated, progress.Reason == v1alpha1.ReasonRestoring:
-	case progress.Status == state.True && (progress.Reason != v1alpha1.ReasonChangingCertificates ||
+	case progress.Status == reporting.True && (progress.Reason != v1alpha1.ReasonChangingCertificates ||
 		!tlsplan.WaitsForClients(v)): // Clients may take days to trust another authority.
 	default:
 		ready = available
 	}
-	return state.Readiness(v.Cluster.Recorded.Conditions, v.Now, ready, stalled)
+	return reporting.Readiness(v.Cluster.Recorded.Conditions, v.Now, ready, stalled)
 }
 
 // slowDiskStalls reports whether a change that waits for a slow disk needs the user.
@@ -54,16 +55,16 @@ func slowDiskStalls(v *state.View, waited time.Duration) bool {
 
 // progressForReadiness returns the Progressing condition, without a pending change that would hide a problem. A pending CA rotation does not
 // count either, because the cluster matches its spec.
-func progressForReadiness(r state.Report, pending plan.Pending, degraded state.Condition) state.Condition {
+func progressForReadiness(r state.Report, pending plan.Pending, degraded reporting.Condition) reporting.Condition {
 	progress, _ := r.Condition(v1alpha1.ConditionProgressing)
-	if progress.Reason == pending.Reason && (pending.Members == 0 || degraded.Status == state.True && !IsWarning(degraded.Reason)) {
-		progress.Status, progress.Reason = state.False, v1alpha1.ReasonSettled
+	if progress.Reason == pending.Reason && (pending.Members == 0 || degraded.Status == reporting.True && !IsWarning(degraded.Reason)) {
+		progress.Status, progress.Reason = reporting.False, v1alpha1.ReasonSettled
 	}
 	return progress
 }
 
 // IsWarning reports whether all members serve despite a problem.
-func IsWarning(reason state.Reason) bool {
+func IsWarning(reason reporting.Reason) bool {
 	return reason == v1alpha1.ReasonSlowDisk || reason == v1alpha1.ReasonClockDiffers
 }
 
@@ -78,17 +79,17 @@ func hasPendingChanges(v *state.View) bool {
 
 // unreadyFor is for how long the cluster has been reported as not ready.
 func unreadyFor(v *state.View) time.Duration {
-	if c, known := v.Cluster.Recorded.Condition(v1alpha1.ConditionReady); known && c.Status != state.True {
+	if c, known := v.Cluster.Recorded.Condition(v1alpha1.ConditionReady); known && c.Status != reporting.True {
 		return v.Now.Sub(c.LastTransitionTime.Time)
 	}
 	return 0
 }
 
 // needsPerson is whether the operator does not get over a problem by itself. Without a quorum, or if something stops it, it replaces no member.
-func needsPerson(available, progress, degraded state.Condition) bool {
+func needsPerson(available, progress, degraded reporting.Condition) bool {
 	if degraded.Reason == v1alpha1.ReasonClaimDeleted && (progress.Reason == v1alpha1.ReasonExchangingMember || progress.Reason == v1alpha1.ReasonMemberJoining) {
 		return false // Others are about to take the members' place.
 	}
-	stopped := progress.Status == state.False && (available.Reason == v1alpha1.ReasonQuorumLost || progress.Reason != v1alpha1.ReasonSettled)
+	stopped := progress.Status == reporting.False && (available.Reason == v1alpha1.ReasonQuorumLost || progress.Reason != v1alpha1.ReasonSettled)
 	return !resolvesItself(degraded.Reason) || stopped && !state.IsStartupReason(degraded.Reason)
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	tlsplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/tls/plan"
 )
@@ -29,7 +30,7 @@ func Build(v *state.View, p plan.Plan) state.Report {
 		Endpoints:          v.Cluster.Spec.Endpoints,
 		Selector:           v.Cluster.Spec.Selector,
 		MemberCount:        int32(len(v.Etcd.List.Members)), //nolint:gosec // At most 32 members.
-		MeasuredAt:         state.TimeTo(v.Now),
+		MeasuredAt:         reporting.TimeTo(v.Now),
 		Rollout:            rolloutReport(v, p),
 	}
 	if p.FixedPhase == "" && p.Blocked.Reason != v1alpha1.ReasonDataVolumesExist {
@@ -61,10 +62,10 @@ func Build(v *state.View, p plan.Plan) state.Report {
 	case progress.Reason != v1alpha1.ReasonSettled:
 	case availability.Reason == v1alpha1.ReasonQuorumLost:
 		progress.Message = "No changes are possible without a quorum; see the Available condition for recovery options"
-	case degradation.Status == state.True:
+	case degradation.Status == reporting.True:
 		progress.Message = "No change is in progress; see the Degraded condition"
 	}
-	r.QuorumLostSince = state.TimeTo(quorumLostSince(v, p, availability))
+	r.QuorumLostSince = reporting.TimeTo(quorumLostSince(v, p, availability))
 	r.SetCondition(availability, old, v.Now)
 	r.SetCondition(progress, old, v.Now)
 	r.SetCondition(degradation, old, v.Now)
@@ -74,7 +75,7 @@ func Build(v *state.View, p plan.Plan) state.Report {
 	reportMigration(v, p, &r)
 	data := reportData(v)
 	data.Wrong = wrongData(v)
-	r.DataCheck = state.Optional(data)
+	r.DataCheck = reporting.Optional(data)
 	r.Auth = authStatus(v, p)
 	if c := authReady(v, p); c.Type != "" {
 		r.SetCondition(c, old, v.Now)
@@ -85,7 +86,7 @@ func Build(v *state.View, p plan.Plan) state.Report {
 	reportFinalBackup(v, p, &r)
 	r.Phase = phase(v, r, p)
 	r.Incidents = trackIncidents(old, withoutExpectedProblems(v, r), v.Cluster.Spec.Size, v.Now)
-	r.Conditions = state.ForGeneration(r.ObservedGeneration, r.Conditions, readiness(v, r, p))
+	r.Conditions = reporting.ForGeneration(r.ObservedGeneration, r.Conditions, readiness(v, r, p))
 	return keepFigures(r, old, v.Now, v.FleetSize)
 }
 
@@ -93,10 +94,10 @@ func Build(v *state.View, p plan.Plan) state.Report {
 func lastReport(v *state.View, p plan.Plan) state.Report {
 	old := v.Cluster.Recorded
 	r := old
-	r.Conditions = slices.DeleteFunc(state.WithoutReadiness(old.Conditions), func(c state.Condition) bool { return c.Type == v1alpha1.ConditionProgressing })
+	r.Conditions = slices.DeleteFunc(reporting.WithoutReadiness(old.Conditions), func(c reporting.Condition) bool { return c.Type == v1alpha1.ConditionProgressing })
 	r.SetCondition(progressing(v, p), old, v.Now)
 	r.Phase, r.ObservedGeneration, r.Rollout = v1alpha1.PhaseDeleting, v.Cluster.Generation, nil
-	r.Conditions = state.ForGeneration(r.ObservedGeneration, r.Conditions, readiness(v, r, p))
+	r.Conditions = reporting.ForGeneration(r.ObservedGeneration, r.Conditions, readiness(v, r, p))
 	return r
 }
 
@@ -111,7 +112,7 @@ func reportSpace(v *state.View, p plan.Plan, r *state.Report) {
 	}
 	if c := spaceAvailable(v, p, largest); c.Type != "" {
 		r.SetCondition(c, old, v.Now)
-		if c.Status == state.False {
+		if c.Status == reporting.False {
 			maintenance.LargestPrefixes = largest
 		}
 	}
@@ -119,15 +120,15 @@ func reportSpace(v *state.View, p plan.Plan, r *state.Report) {
 		r.SetCondition(c, old, v.Now)
 	}
 	if maintenance.Quota = old.History().Quota; plan.Quota(v) > 0 {
-		maintenance.Quota = state.InBytes(plan.Quota(v))
+		maintenance.Quota = reporting.InBytes(plan.Quota(v))
 	}
-	r.Maintenance = state.Optional(maintenance)
+	r.Maintenance = reporting.Optional(maintenance)
 }
 
 func memberReport(v *state.View, p plan.Plan, m *state.MemberView) v1alpha1.MemberStatus {
 	old, known := v.Cluster.Recorded.Member(m.Name)
 	r := v1alpha1.MemberStatus{
-		Name: m.Name, ID: old.ID, Version: old.Version, Role: roleOf(v, m, old.Role), Healthy: m.Healthy, HealthySince: state.TimeTo(v.Now), Message: m.Problem.Message,
+		Name: m.Name, ID: old.ID, Version: old.Version, Role: roleOf(v, m, old.Role), Healthy: m.Healthy, HealthySince: reporting.TimeTo(v.Now), Message: m.Problem.Message,
 		DefragmentedAt: old.DefragmentedAt, DefragmentedFor: old.DefragmentedFor, NoRoomIn: old.NoRoomIn,
 		SlowPodUID: plan.SlowPodUID(v, m), Restarts: int32(m.Pod.Restarts), //nolint:gosec // Kubernetes counts them in an int32.
 	}
@@ -154,7 +155,7 @@ func memberReport(v *state.View, p plan.Plan, m *state.MemberView) v1alpha1.Memb
 	}
 	s := m.Status
 	r.ID, r.Version = s.ID, s.Version
-	r.DBSize, r.DBSizeInUse = state.InBytes(state.RoundUp(s.DBSize)), state.InBytes(state.RoundUp(s.DBSizeInUse))
+	r.DBSize, r.DBSizeInUse = reporting.InBytes(state.RoundUp(s.DBSize)), reporting.InBytes(state.RoundUp(s.DBSizeInUse))
 	r.Revision, r.RaftLag = s.Revision, int64(m.Lag) //nolint:gosec // An index difference is far below 2^63.
 	r.RevisionLag, r.LagSeconds = newestRevision(v, s.ClusterID)-s.Revision, int64(s.Behind/time.Second)
 	return r
@@ -211,11 +212,11 @@ func phase(v *state.View, r state.Report, p plan.Plan) v1alpha1.Phase {
 		return v1alpha1.PhaseMigrating
 	case v.ClusterID == "":
 		return v1alpha1.PhaseCreating
-	case availability.Status == state.False:
+	case availability.Status == reporting.False:
 		return v1alpha1.PhaseUnavailable
-	case !p.Progress.IsZero() && p.Blocked.IsZero() && (degradation.Status != state.True || resolvesItself(degradation.Reason)):
+	case !p.Progress.IsZero() && p.Blocked.IsZero() && (degradation.Status != reporting.True || resolvesItself(degradation.Reason)):
 		return v1alpha1.PhaseUpdating
-	case degradation.Status == state.True:
+	case degradation.Status == reporting.True:
 		return v1alpha1.PhaseDegraded
 	}
 	return v1alpha1.PhaseRunning

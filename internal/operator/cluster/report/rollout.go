@@ -8,6 +8,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -21,7 +22,7 @@ func rolloutReport(v *state.View, p plan.Plan) *v1alpha1.RolloutStatus {
 		r.Since = before.Since
 	}
 	if r.Phase == v1alpha1.RolloutWaitingForWindow {
-		r.WindowOpensAt = state.TimeTo(v.Rollout.OpensAt)
+		r.WindowOpensAt = reporting.TimeTo(v.Rollout.OpensAt)
 	}
 	return r
 }

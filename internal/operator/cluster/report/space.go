@@ -12,6 +12,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/advisory"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/sizing"
 )
@@ -28,11 +29,11 @@ const (
 )
 
 // spaceAvailable tells in time that a database fills: at its quota etcd refuses writes. It has no type if nobody knows.
-func spaceAvailable(v *state.View, p plan.Plan, largest []v1alpha1.KeyPrefix) state.Condition {
+func spaceAvailable(v *state.View, p plan.Plan, largest []v1alpha1.KeyPrefix) reporting.Condition {
 	before, _ := v.Cluster.Recorded.Condition(v1alpha1.ConditionSpaceAvailable)
 	m, percent := fullest(v)
 	if small := volumeProblem(v); !small.IsZero() && v.RaisedAlarm() != state.AlarmNoSpace && percent < fillingFrom {
-		return state.Condition{Type: v1alpha1.ConditionSpaceAvailable, Status: state.False, Reason: small.Reason, Message: small.Message}
+		return reporting.Condition{Type: v1alpha1.ConditionSpaceAvailable, Status: reporting.False, Reason: small.Reason, Message: small.Message}
 	}
 	if m == nil {
 		return before
@@ -41,13 +42,13 @@ func spaceAvailable(v *state.View, p plan.Plan, largest []v1alpha1.KeyPrefix) st
 }
 
 // quotaCondition compares the fullest database with its quota.
-func quotaCondition(v *state.View, p plan.Plan, before state.Condition, largest []v1alpha1.KeyPrefix) state.Condition {
+func quotaCondition(v *state.View, p plan.Plan, before reporting.Condition, largest []v1alpha1.KeyPrefix) reporting.Condition {
 	m, percent := fullest(v)
 	from := fillingFrom
-	if before.Status == state.False {
+	if before.Status == reporting.False {
 		from = fillingUntil
 	}
-	c := state.Condition{Type: v1alpha1.ConditionSpaceAvailable, Status: state.False, Reason: v1alpha1.ReasonDatabaseFilling}
+	c := reporting.Condition{Type: v1alpha1.ConditionSpaceAvailable, Status: reporting.False, Reason: v1alpha1.ReasonDatabaseFilling}
 	switch full := v.RaisedAlarm() == state.AlarmNoSpace; {
 	case full:
 		c.Reason, c.Message = v1alpha1.ReasonDatabaseFull, fmt.Sprintf("A database has reached its quota of %d MiB, so etcd rejects writes", plan.Quota(v)>>20)
@@ -59,18 +60,18 @@ func quotaCondition(v *state.View, p plan.Plan, before state.Condition, largest 
 	case before.Reason == v1alpha1.ReasonDatabaseFilling && lacksSize(v):
 		return before // The database that fills may be one of which nobody hears.
 	default:
-		c.Status, c.Reason, c.Message = state.True, v1alpha1.ReasonEnoughSpace, fmt.Sprintf("All databases are below %d%% of their quota", fillingFrom)
+		c.Status, c.Reason, c.Message = reporting.True, v1alpha1.ReasonEnoughSpace, fmt.Sprintf("All databases are below %d%% of their quota", fillingFrom)
 	}
-	if c.Status == state.False && p.Progress.Reason != v1alpha1.ReasonDefragmenting {
+	if c.Status == reporting.False && p.Progress.Reason != v1alpha1.ReasonDefragmenting {
 		c.Message += "; " + howToGetSpace(v, m)
 	}
-	if c.Status == state.False && len(largest) > 0 {
+	if c.Status == reporting.False && len(largest) > 0 {
 		c.Message += "; largest key prefixes: " + nameLargest(largest)
 	}
 	if spec := v.Cluster.Spec.Maintenance; spec.Compaction == "" && !spec.EtcdCompacts && plan.CompactionMode(v) == v1alpha1.CompactionDisabled {
 		c.Message += "; the key history is not compacted: set spec.maintenance.compaction.mode to Periodic"
 	}
-	if spec := v.Cluster.Spec.Maintenance; c.Status == state.False && spec.ArchiveBehind && plan.CompactionMode(v) == v1alpha1.CompactionPeriodic {
+	if spec := v.Cluster.Spec.Maintenance; c.Status == reporting.False && spec.ArchiveBehind && plan.CompactionMode(v) == v1alpha1.CompactionPeriodic {
 		c.Message += "; compaction is waiting for the continuous archive (see the Archived condition) until the database is almost full"
 	}
 	return c
@@ -147,7 +148,7 @@ func growth(v *state.View) []v1alpha1.DatabaseSize {
 	if size == 0 {
 		return before
 	}
-	present := v1alpha1.DatabaseSize{At: metav1.NewTime(v.Now), DBSize: *state.InBytes(size)}
+	present := v1alpha1.DatabaseSize{At: metav1.NewTime(v.Now), DBSize: *reporting.InBytes(size)}
 	switch {
 	case len(before) != 2, v.Now.Before(before[1].At.Time), size < before[1].DBSize.Value()/4*3:
 		return []v1alpha1.DatabaseSize{present, present}
@@ -161,8 +162,8 @@ func growth(v *state.View) []v1alpha1.DatabaseSize {
 // away. While the database does not grow it stays the same, so that the status rests.
 func fullAt(v *state.View, m *state.MemberView) time.Time {
 	size, at, perSecond := largestDatabase(v), v.Now, 0.0
-	if size == state.ValueOf(largestSize(v.Cluster.Recorded.Members)) {
-		at = state.TimeOf(v.Cluster.Recorded.MeasuredAt)
+	if size == reporting.ValueOf(largestSize(v.Cluster.Recorded.Members)) {
+		at = reporting.TimeOf(v.Cluster.Recorded.MeasuredAt)
 	}
 	for _, then := range v.Cluster.Recorded.History().Sizes {
 		if passed := at.Sub(then.At.Time); !then.At.IsZero() && passed >= briefGrowth {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -37,32 +38,32 @@ func placedVoters(v *state.View) (voters []string, complete bool) {
 	return voters, len(voters) == v.Cluster.Spec.Size && len(voters) == len(v.Etcd.List.Members)
 }
 
-func spreadOf(v *state.View, voters []string) state.Condition {
+func spreadOf(v *state.View, voters []string) reporting.Condition {
 	if v.Placement.Nodes < minFailureDomains {
-		return state.Condition{}
+		return reporting.Condition{}
 	}
 	if c, found := majorityIn(v, voters, v1alpha1.ReasonMajorityOnOneNode, "Node", func(l state.Location) string { return l.Node }); found {
 		return c
 	}
 	if v.Placement.Zones < minFailureDomains {
-		return state.Condition{Type: v1alpha1.ConditionMembersSpread, Status: state.True, Reason: v1alpha1.ReasonWellSpread, Message: "No node has a majority of the members. Fewer than 3 zones are available"}
+		return reporting.Condition{Type: v1alpha1.ConditionMembersSpread, Status: reporting.True, Reason: v1alpha1.ReasonWellSpread, Message: "No node has a majority of the members. Fewer than 3 zones are available"}
 	}
 	if c, found := majorityIn(v, voters, v1alpha1.ReasonMajorityInOneZone, "Zone", func(l state.Location) string { return l.Zone }); found {
 		return c
 	}
-	return state.Condition{Type: v1alpha1.ConditionMembersSpread, Status: state.True, Reason: v1alpha1.ReasonWellSpread, Message: "No node or zone has a majority of the members"}
+	return reporting.Condition{Type: v1alpha1.ConditionMembersSpread, Status: reporting.True, Reason: v1alpha1.ReasonWellSpread, Message: "No node or zone has a majority of the members"}
 }
 
 // majorityIn returns the condition for a node or a zone that has a majority of the voters, if there is one.
-func majorityIn(v *state.View, voters []string, reason state.Reason, kind string, domainOf func(state.Location) string) (state.Condition, bool) {
+func majorityIn(v *state.View, voters []string, reason reporting.Reason, kind string, domainOf func(state.Location) string) (reporting.Condition, bool) {
 	for _, voter := range voters {
 		domain := domainOf(v.Placement.Members[voter])
 		together := slices.DeleteFunc(slices.Clone(voters), func(name string) bool { return domainOf(v.Placement.Members[name]) != domain })
 		if domain != "" && len(together) >= state.Quorum(len(voters)) {
 			message := fmt.Sprintf("%s %s has %d of %d members (%s), so its failure loses the quorum. To move one, run: kubectl etcd replace %s %s",
 				kind, domain, len(together), len(voters), state.Enumerate(together), v.Cluster.Name, together[len(together)-1])
-			return state.Condition{Type: v1alpha1.ConditionMembersSpread, Status: state.False, Reason: reason, Message: message}, true
+			return reporting.Condition{Type: v1alpha1.ConditionMembersSpread, Status: reporting.False, Reason: reason, Message: message}, true
 		}
 	}
-	return state.Condition{}, false
+	return reporting.Condition{}, false
 }

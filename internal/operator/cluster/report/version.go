@@ -5,13 +5,14 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/advisory"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
 // reportVersion adds a condition while the spec or a member has a version with known faults.
 func reportVersion(v *state.View, r *state.Report) {
 	if warning := cmp.Or(advisory.Warning(v.Cluster.Spec.FinalVersion), runningFaults(r.Version)); warning != "" {
-		c := state.Condition{Type: v1alpha1.ConditionVersionRecommended, Status: state.False, Reason: v1alpha1.ReasonKnownFaults, Message: warning}
+		c := reporting.Condition{Type: v1alpha1.ConditionVersionRecommended, Status: reporting.False, Reason: v1alpha1.ReasonKnownFaults, Message: warning}
 		r.SetCondition(c, v.Cluster.Recorded, v.Now)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -73,15 +74,15 @@ func hostnames(v *state.View, alias state.Alias) (free []string) {
 }
 
 // AliasProblem reports the first alias whose name is taken.
-func AliasProblem(v *state.View) state.Problem {
+func AliasProblem(v *state.View) reporting.Problem {
 	for _, alias := range v.Aliases {
 		switch {
 		case alias.State == state.Foreign:
-			return state.Problem{Reason: v1alpha1.ReasonNameTaken, Message: fmt.Sprintf("Service %s in spec.services.aliases %s", alias.Name, alias.Conflict)}
+			return reporting.Problem{Reason: v1alpha1.ReasonNameTaken, Message: fmt.Sprintf("Service %s in spec.services.aliases %s", alias.Name, alias.Conflict)}
 		case alias.State == state.Orphaned && v.Migration.Stage == "":
-			return state.Problem{Reason: v1alpha1.ReasonNameTaken, Message: fmt.Sprintf(
+			return reporting.Problem{Reason: v1alpha1.ReasonNameTaken, Message: fmt.Sprintf(
 				"Service %s in spec.services.aliases exists, and only a migration takes over a Service: delete it, or choose another name", alias.Name)}
 		}
 	}
-	return state.Problem{}
+	return reporting.Problem{}
 }

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 // bootstrapRetry is when to check again whether an object that was in the way is gone.
@@ -39,7 +39,7 @@ type Object struct {
 // BootstrapDecision is the next step of a bootstrap.
 type BootstrapDecision struct {
 	Actions      []Action
-	Events       []state.Event
+	Events       []reporting.Event
 	RequeueAfter time.Duration
 }
 
@@ -96,5 +96,5 @@ func (o Bootstrap) restore() BootstrapDecision {
 }
 
 func nameTaken(message string) BootstrapDecision {
-	return BootstrapDecision{Events: []state.Event{{Warning: true, Reason: v1alpha1.ReasonNameTaken, Message: message}}, RequeueAfter: bootstrapRetry}
+	return BootstrapDecision{Events: []reporting.Event{{Warning: true, Reason: v1alpha1.ReasonNameTaken, Message: message}}, RequeueAfter: bootstrapRetry}
 }

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 const (
@@ -32,10 +32,10 @@ type Mirror struct {
 	// MaxLag is how far a mirror that is ready may lag.
 	MaxLag     time.Duration
 	Deployment Deployment
-	CutOver    state.Job
+	CutOver    reporting.Job
 	// Service is the client Service. It is read only between the cut-over and the True condition.
 	Service  Service
-	Recorded state.Condition
+	Recorded reporting.Condition
 }
 
 // Deployment is the mirror's Deployment. Its pod is ready while it keeps up.
@@ -60,9 +60,9 @@ type MirrorDecision struct {
 	ApplyDeployment bool
 	Actions         []Action
 	// Condition is the new condition. If it is zero, the recorded condition stays unless RemoveCondition is set.
-	Condition       state.Condition
+	Condition       reporting.Condition
 	RemoveCondition bool
-	Events          []state.Event
+	Events          []reporting.Event
 	RequeueAfter    time.Duration
 }
 
@@ -99,9 +99,9 @@ func MirrorRefused(o Mirror, cause string) MirrorDecision {
 // withoutMirror stops the agents of a cluster that does not mirror, or cannot yet.
 func (o Mirror) withoutMirror() (d MirrorDecision) {
 	switch {
-	case o.CutOverDone && o.Recorded.Status == state.False:
+	case o.CutOverDone && o.Recorded.Status == reporting.False:
 		d = o.openService()
-	case !o.Mirrors && o.Recorded.Status == state.False:
+	case !o.Mirrors && o.Recorded.Status == reporting.False:
 		d.RemoveCondition = true // The user has ended it without a comparison.
 	case o.Mirrors && !o.Deleting:
 		d = o.report(v1alpha1.ReasonWaitingForData, "the cluster is stopped or has not received its initial data yet", 0)
@@ -218,11 +218,11 @@ func (o Mirror) admitClients() MirrorDecision {
 }
 
 // report sets the condition, with an event if its reason is new.
-func (o Mirror) report(reason state.Reason, message string, requeueAfter time.Duration) MirrorDecision {
-	c := state.Condition{Type: v1alpha1.ConditionMirrored, Status: state.False, Reason: reason, Message: message}
+func (o Mirror) report(reason reporting.Reason, message string, requeueAfter time.Duration) MirrorDecision {
+	c := reporting.Condition{Type: v1alpha1.ConditionMirrored, Status: reporting.False, Reason: reason, Message: message}
 	if reason == v1alpha1.ReasonCutOver {
-		c.Status = state.True
+		c.Status = reporting.True
 	}
 	warning := reason == v1alpha1.ReasonNotFollowing || reason == v1alpha1.ReasonCutOverFailed || reason == v1alpha1.ReasonNameTaken
-	return MirrorDecision{Condition: c, Events: state.EventIfNew(c, o.Recorded, warning), RequeueAfter: requeueAfter}
+	return MirrorDecision{Condition: c, Events: reporting.EventIfNew(c, o.Recorded, warning), RequeueAfter: requeueAfter}
 }

@@ -7,7 +7,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration/plan"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -43,13 +43,13 @@ func TestDecideMirror_CutOver(t *testing.T) {
 	running := plan.Deployment{Exists: true, Ready: true, MayWrite: true}
 	stopping := plan.Deployment{Exists: true, Terminating: true, MayWrite: true}
 	lost := plan.Deployment{Exists: true, Terminating: true, MayWrite: true, LostPod: "pod on an unreachable node"}
-	verified := state.Job{Exists: true, Result: task.Result{CutOver: &task.Content{}}}
+	verified := reporting.Job{Exists: true, Result: task.Result{CutOver: &task.Content{}}}
 	for name, test := range map[string]struct {
 		mirror  plan.Deployment
-		job     state.Job
+		job     reporting.Job
 		restore string
 		actions []plan.Action
-		reason  state.Reason
+		reason  reporting.Reason
 	}{
 		"starts the comparison":              {mirror: running, actions: []plan.Action{plan.StartCutOver}, reason: v1alpha1.ReasonCuttingOver},
 		"waits for a lagging mirror":         {mirror: plan.Deployment{Exists: true}, reason: v1alpha1.ReasonNotFollowing},
@@ -60,9 +60,9 @@ func TestDecideMirror_CutOver(t *testing.T) {
 		"discards the comparison while a restore can be rolled back": {
 			mirror: running, job: verified, restore: "undo", actions: []plan.Action{plan.RemoveCutOver}, reason: v1alpha1.ReasonCuttingOver,
 		},
-		"backs off after a failure": {mirror: running, job: state.Job{Exists: true, Ended: true, Failed: true, EndedAt: now}, reason: v1alpha1.ReasonCutOverFailed},
+		"backs off after a failure": {mirror: running, job: reporting.Job{Exists: true, Ended: true, Failed: true, EndedAt: now}, reason: v1alpha1.ReasonCutOverFailed},
 		"retries after the backoff": {
-			mirror: running, job: state.Job{Exists: true, Ended: true, Failed: true, EndedAt: now.Add(-time.Minute)},
+			mirror: running, job: reporting.Job{Exists: true, Ended: true, Failed: true, EndedAt: now.Add(-time.Minute)},
 			actions: []plan.Action{plan.RemoveCutOver}, reason: v1alpha1.ReasonCutOverFailed,
 		},
 	} {

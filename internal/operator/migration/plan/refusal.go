@@ -9,6 +9,7 @@ import (
 	"github.com/Masterminds/semver/v3"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -25,7 +26,7 @@ var (
 const UseMirror = "migrate with a mirror (spec.bootstrap.mirror, see docs/migration.md)"
 
 // Refusal returns why the first member must not be added to the source. It includes every [Conflict].
-func Refusal(v *state.View) state.Problem {
+func Refusal(v *state.View) reporting.Problem {
 	if !v.Etcd.List.Known {
 		return refused("cannot read the member list of the source: " + cmp.Or(v.SourceError(), "it has no quorum, or the operator lacks the role root"))
 	}
@@ -42,17 +43,17 @@ func Refusal(v *state.View) state.Problem {
 	case v.Migration.Backup.Failure != "":
 		return refused(v.Migration.Backup.Failure)
 	}
-	return state.Problem{}
+	return reporting.Problem{}
 }
 
 // Conflict returns why members with this spec cannot be in one cluster with the source.
-func Conflict(v *state.View) state.Problem { return refused(checkSpec(v)) }
+func Conflict(v *state.View) reporting.Problem { return refused(checkSpec(v)) }
 
-func refused(why string) state.Problem {
+func refused(why string) reporting.Problem {
 	if why == "" {
-		return state.Problem{}
+		return reporting.Problem{}
 	}
-	return state.Problem{Reason: v1alpha1.ReasonMigrationRefused, Message: why}
+	return reporting.Problem{Reason: v1alpha1.ReasonMigrationRefused, Message: why}
 }
 
 func checkSourceVersions(v *state.View) string {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/incident"
 	notificationplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/notification/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -109,7 +110,7 @@ func (s Subject) alert(from notificationplan.Alert) alert {
 	labeled, _ := incident.TroubleOf(labels.Reason)
 	current, _ := incident.TroubleOf(i.Reason)
 	a := alert{
-		Status: firing, StartsAt: state.TimeOf(i.StartedAt), GeneratorURL: s.page(current.Class),
+		Status: firing, StartsAt: reporting.TimeOf(i.StartedAt), GeneratorURL: s.page(current.Class),
 		Labels: map[string]string{
 			"alertname": labels.Reason, "namespace": s.Namespace, "cluster": s.Name, "class": string(labeled.Class), "severity": string(labeled.Severity),
 		},
@@ -119,7 +120,7 @@ func (s Subject) alert(from notificationplan.Alert) alert {
 		a.Labels["members"] = labels.Members
 	}
 	if !state.Lasts(i) {
-		a.Status, a.EndsAt = resolved, state.TimeOf(i.EndedAt)
+		a.Status, a.EndsAt = resolved, reporting.TimeOf(i.EndedAt)
 	}
 	if legacy { // An earlier release fired it, and the receiver knows it by that release's fingerprint.
 		a.Fingerprint = hash(s.UID + "/" + strconv.Itoa(int(i.Number)))

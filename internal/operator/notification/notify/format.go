@@ -8,6 +8,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/incident"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -75,7 +76,7 @@ func (s Subject) description(i v1alpha1.Incident) string {
 	trouble, _ := incident.TroubleOf(i.Reason)
 	switch response := trouble.Response(s.Healing); {
 	case !state.Lasts(i):
-		said = append(said, fmt.Sprintf("Resolved after %s.", state.TimeOf(i.EndedAt).Sub(state.TimeOf(i.StartedAt))))
+		said = append(said, fmt.Sprintf("Resolved after %s.", reporting.TimeOf(i.EndedAt).Sub(reporting.TimeOf(i.StartedAt))))
 		if i.Done != "" {
 			said = append(said, strings.ToUpper(i.Done[:1])+i.Done[1:]+".")
 		}

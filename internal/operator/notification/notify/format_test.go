@@ -12,15 +12,15 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/incident"
 	notificationplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/notification/plan"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 var (
 	noon    = time.Date(2030, 1, 1, 12, 0, 0, 0, time.UTC)
 	subject = Subject{Namespace: "prod", Name: "demo", UID: "uid-1", Healing: "10m0s", Version: "v0.1.0"}
-	lost    = v1alpha1.Incident{Number: 3, Reason: v1alpha1.ReasonNodeGone, Members: []string{"demo-1"}, Message: "node a of member demo-1 is gone", StartedAt: state.TimeTo(noon), Times: 1}
+	lost    = v1alpha1.Incident{Number: 3, Reason: v1alpha1.ReasonNodeGone, Members: []string{"demo-1"}, Message: "node a of member demo-1 is gone", StartedAt: reporting.TimeTo(noon), Times: 1}
 	over    = v1alpha1.Incident{
-		Number: 2, Reason: v1alpha1.ReasonQuorumLost, Members: []string{"demo-0", "demo-1"}, Message: "no quorum", StartedAt: state.TimeTo(noon.Add(-time.Hour)), EndedAt: state.TimeTo(noon), Times: 2, Restarts: 1,
+		Number: 2, Reason: v1alpha1.ReasonQuorumLost, Members: []string{"demo-0", "demo-1"}, Message: "no quorum", StartedAt: reporting.TimeTo(noon.Add(-time.Hour)), EndedAt: reporting.TimeTo(noon), Times: 2, Restarts: 1,
 		SecondsWithoutWrites: 90, Done: "Expanded the volumes",
 	}
 )

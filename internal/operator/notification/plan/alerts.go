@@ -6,13 +6,14 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/incident"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
 // Labels are the labels of an alert that come from changing fields of its incident. Receivers identify an alert by its labels, so they keep the values of
 // the first notification.
 type Labels struct {
-	Reason  state.Reason
+	Reason  reporting.Reason
 	Members string
 }
 
@@ -56,7 +57,7 @@ func (o Observation) alerts(r v1alpha1.NotificationsStatus, due []v1alpha1.Incid
 		case told < 0:
 			all = append(all, Alert{due[n], LabelsOf(i)})
 		case state.Lasts(due[n]): // It has escalated.
-			i.EndedAt = state.TimeTo(o.Now)
+			i.EndedAt = reporting.TimeTo(o.Now)
 			all = append(all, Alert{i, labelsIn(r.Told[told])}, Alert{due[n], LabelsOf(i)})
 		default:
 			all = append(all, Alert{due[n], labelsIn(r.Told[told])})

@@ -9,6 +9,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/incident"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -37,7 +38,7 @@ type Observation struct {
 	Incidents []v1alpha1.Incident
 	// Recorded and Condition are the status that was last written.
 	Recorded  v1alpha1.NotificationsStatus
-	Condition state.Condition
+	Condition reporting.Condition
 	// Sent is what has become of the messages that this operator has sent.
 	Sent Sent
 }
@@ -67,7 +68,7 @@ type Message struct {
 func (m Message) Told(at time.Time) []v1alpha1.ToldIncident {
 	var all []v1alpha1.ToldIncident
 	for _, i := range m.Incidents {
-		told := v1alpha1.ToldIncident{Incident: i.Number, State: v1alpha1.NotificationResolved, At: state.TimeTo(at)}
+		told := v1alpha1.ToldIncident{Incident: i.Number, State: v1alpha1.NotificationResolved, At: reporting.TimeTo(at)}
 		if state.Lasts(i) {
 			told.State = v1alpha1.NotificationFiring
 		}
@@ -84,8 +85,8 @@ func (m Message) Told(at time.Time) []v1alpha1.ToldIncident {
 // Decision has the next message and the status that follow, and when the next round begins.
 type Decision struct {
 	Status    v1alpha1.NotificationsStatus
-	Condition state.Condition
-	Events    []state.Event
+	Condition reporting.Condition
+	Events    []reporting.Event
 	// Message is nil if there is nothing to be told now.
 	Message *Message
 	// RequeueAfter is when to look again; 0 means when something has changed.
@@ -95,13 +96,13 @@ type Decision struct {
 // Decide decides what is told next.
 func Decide(o Observation) Decision {
 	d := Decision{Status: o.status(), Condition: o.condition()}
-	d.Events = state.EventIfNew(d.Condition, o.Condition, d.Condition.Reason == v1alpha1.ReasonNotificationsFail)
+	d.Events = reporting.EventIfNew(d.Condition, o.Condition, d.Condition.Reason == v1alpha1.ReasonNotificationsFail)
 	if o.Sent.UnderWay {
 		return d // The round after it decides.
 	}
 	var due []v1alpha1.Incident
 	for _, i := range o.Incidents {
-		if rests := state.ReturnsWithin - o.since(state.TimeOf(i.EndedAt)); state.Repeats(i) && !state.Lasts(i) && rests > 0 {
+		if rests := state.ReturnsWithin - o.since(reporting.TimeOf(i.EndedAt)); state.Repeats(i) && !state.Lasts(i) && rests > 0 {
 			// It is about to come back, and is not over before it has rested.
 			i.EndedAt = nil
 			d.wakeAfter(rests)
@@ -114,7 +115,7 @@ func Decide(o Observation) Decision {
 		}
 	}
 	alerts := o.alerts(d.Status, due)
-	if len(due) == 0 && d.Condition.Status == state.True {
+	if len(due) == 0 && d.Condition.Status == reporting.True {
 		if !o.Resend || len(alerts) == 0 {
 			return d
 		}
@@ -159,7 +160,7 @@ func (s Sent) pause() time.Duration {
 func (o Observation) status() v1alpha1.NotificationsStatus {
 	r := o.Recorded
 	if r.StartedAt.IsZero() {
-		r.StartedAt = state.TimeTo(o.Now)
+		r.StartedAt = reporting.TimeTo(o.Now)
 	}
 	r.Told = nil
 	// What this operator has sent is newer than what is recorded, whatever the clocks said.
@@ -173,15 +174,15 @@ func (o Observation) status() v1alpha1.NotificationsStatus {
 }
 
 // condition reports whether the last message was delivered.
-func (o Observation) condition() state.Condition {
+func (o Observation) condition() reporting.Condition {
 	if o.Sent.LastAt.IsZero() {
 		return o.Condition
 	}
-	c := state.Condition{Type: v1alpha1.ConditionNotified, Status: state.True, Reason: v1alpha1.ReasonNotificationsArrive, Message: "The receiver accepts notifications"}
+	c := reporting.Condition{Type: v1alpha1.ConditionNotified, Status: reporting.True, Reason: v1alpha1.ReasonNotificationsArrive, Message: "The receiver accepts notifications"}
 	if o.Sent.Problem != "" {
-		c.Status, c.Reason, c.Message = state.False, v1alpha1.ReasonNotificationsFail, "Failed to deliver a notification: "+o.Sent.Problem+"; retrying"
+		c.Status, c.Reason, c.Message = reporting.False, v1alpha1.ReasonNotificationsFail, "Failed to deliver a notification: "+o.Sent.Problem+"; retrying"
 	}
-	return state.Following(c, o.Condition, o.Now)
+	return reporting.Following(c, o.Condition, o.Now)
 }
 
 // news is whether the receiver does not know how it is with an incident, and how long to wait until that is told.
@@ -201,12 +202,12 @@ func (o Observation) news(r v1alpha1.NotificationsStatus, i v1alpha1.Incident) (
 		}
 		return settled - o.since(state.LastStart(i)), !firing
 	}
-	over := o.since(state.TimeOf(i.EndedAt))
+	over := o.since(reporting.TimeOf(i.EndedAt))
 	if !firing {
 		// It was over before the receiver was told that it began: because that took too long, or because it was short.
-		known := n >= 0 && !state.TimeOf(r.Told[n].At).Before(state.LastStart(i))
-		short := state.TimeOf(i.EndedAt).Sub(state.LastStart(i)) < settled && !state.Repeats(i)
-		if known || short || over > outdated || state.TimeOf(i.EndedAt).Before(state.TimeOf(r.StartedAt)) {
+		known := n >= 0 && !reporting.TimeOf(r.Told[n].At).Before(state.LastStart(i))
+		short := reporting.TimeOf(i.EndedAt).Sub(state.LastStart(i)) < settled && !state.Repeats(i)
+		if known || short || over > outdated || reporting.TimeOf(i.EndedAt).Before(reporting.TimeOf(r.StartedAt)) {
 			return 0, false
 		}
 	}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/incident"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -78,17 +79,17 @@ func (r *receiver) send(m Message) {
 }
 
 // begins lets an incident begin, or return.
-func (r *receiver) begins(number int, reason state.Reason) {
+func (r *receiver) begins(number int, reason reporting.Reason) {
 	if n := slices.IndexFunc(r.Incidents, func(i v1alpha1.Incident) bool { return int(i.Number) == number }); n >= 0 {
-		r.Incidents[n].EndedAt, r.Incidents[n].ReturnedAt, r.Incidents[n].Times = nil, state.TimeTo(r.Now), r.Incidents[n].Times+1
+		r.Incidents[n].EndedAt, r.Incidents[n].ReturnedAt, r.Incidents[n].Times = nil, reporting.TimeTo(r.Now), r.Incidents[n].Times+1
 		return
 	}
-	r.Incidents = slices.Insert(r.Incidents, 0, v1alpha1.Incident{Number: int32(number), Reason: reason, StartedAt: state.TimeTo(r.Now), Times: 1})
+	r.Incidents = slices.Insert(r.Incidents, 0, v1alpha1.Incident{Number: int32(number), Reason: reason, StartedAt: reporting.TimeTo(r.Now), Times: 1})
 }
 
 func (r *receiver) ends(number int) {
 	n := slices.IndexFunc(r.Incidents, func(i v1alpha1.Incident) bool { return int(i.Number) == number })
-	r.Incidents[n].EndedAt = state.TimeTo(r.Now)
+	r.Incidents[n].EndedAt = reporting.TimeTo(r.Now)
 }
 
 // hears compares what has arrived since the last look.
@@ -164,7 +165,7 @@ func TestReturns(t *testing.T) {
 	r = newReceiver(t)
 	r.pass(59 * time.Second)
 	r.begins(1, v1alpha1.ReasonCrashLooping)
-	r.Incidents[0].EndedAt, r.Incidents[0].Restarts = state.TimeTo(r.Now), 3
+	r.Incidents[0].EndedAt, r.Incidents[0].Restarts = reporting.TimeTo(r.Now), 3
 	r.pass(time.Hour)
 	r.hears("1m0s 1 lasts", "11m0s 1 is over")
 }
@@ -176,7 +177,7 @@ func TestAReceiverThatIsDown(t *testing.T) {
 	r.down = "the webhook returned 500 Internal Server Error"
 	r.begins(1, v1alpha1.ReasonNodeGone)
 	r.pass(time.Minute)
-	if c := r.Condition; c.Status != state.False || c.Reason != v1alpha1.ReasonNotificationsFail || !strings.Contains(c.Message, r.down) {
+	if c := r.Condition; c.Status != reporting.False || c.Reason != v1alpha1.ReasonNotificationsFail || !strings.Contains(c.Message, r.down) {
 		t.Errorf("%+v", c)
 	}
 	r.ends(1)
@@ -195,7 +196,7 @@ func TestAReceiverThatIsDown(t *testing.T) {
 	r.hears()
 	r.down = ""
 	r.pass(20 * time.Minute)
-	if len(r.heard) != 1 || !strings.HasSuffix(r.heard[0], " 3 lasts, 2 is over") || r.Condition.Status != state.True {
+	if len(r.heard) != 1 || !strings.HasSuffix(r.heard[0], " 3 lasts, 2 is over") || r.Condition.Status != reporting.True {
 		t.Errorf("it hears %q: %+v", r.heard, r.Condition)
 	}
 }
@@ -204,11 +205,11 @@ func TestAReceiverThatIsDown(t *testing.T) {
 func TestWhatIsNotTold(t *testing.T) {
 	r := newReceiver(t)
 	r.restarts()
-	r.Recorded, r.Condition, r.start = v1alpha1.NotificationsStatus{}, state.Condition{}, r.Now
+	r.Recorded, r.Condition, r.start = v1alpha1.NotificationsStatus{}, reporting.Condition{}, r.Now
 	r.MinSeverity = incident.SeverityCritical
 	r.begins(1, v1alpha1.ReasonQuorumLost)
-	r.Incidents[0].StartedAt = state.TimeTo(r.Now.Add(-time.Hour))
-	r.Incidents[0].EndedAt = state.TimeTo(r.Now.Add(-time.Minute))
+	r.Incidents[0].StartedAt = reporting.TimeTo(r.Now.Add(-time.Hour))
+	r.Incidents[0].EndedAt = reporting.TimeTo(r.Now.Add(-time.Minute))
 	r.begins(2, v1alpha1.ReasonNodeGone)
 	r.begins(3, v1alpha1.ReasonQuorumLost)
 	r.pass(time.Hour)

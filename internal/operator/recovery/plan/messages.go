@@ -9,11 +9,11 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
-func condition(status state.ConditionStatus, reason state.Reason, message string) state.Condition {
-	return state.Condition{Type: v1alpha1.ConditionDataContinued, Status: status, Reason: reason, Message: message}
+func condition(status reporting.ConditionStatus, reason reporting.Reason, message string) reporting.Condition {
+	return reporting.Condition{Type: v1alpha1.ConditionDataContinued, Status: status, Reason: reason, Message: message}
 }
 
 func (o Observation) command(flags string) string {
@@ -24,16 +24,16 @@ func describeData(data v1alpha1.StoredData) string {
 	if data.Archived {
 		return fmt.Sprintf("archived revision %d of %s", data.Revision, human.Time(data.Time.Time))
 	}
-	return fmt.Sprintf("a backup of %s with %s", human.Time(data.Time.Time), state.Keys(data.Keys))
+	return fmt.Sprintf("a backup of %s with %s", human.Time(data.Time.Time), reporting.Keys(data.Keys))
 }
 
-func describeSource(data v1alpha1.StoredData, created time.Time) state.Condition {
-	return condition(state.True, v1alpha1.ReasonContinued, fmt.Sprintf("Continues cluster %s from %s, which was %s old when this cluster was created",
+func describeSource(data v1alpha1.StoredData, created time.Time) reporting.Condition {
+	return condition(reporting.True, v1alpha1.ReasonContinued, fmt.Sprintf("Continues cluster %s from %s, which was %s old when this cluster was created",
 		data.UID, describeData(data), duration.HumanDuration(max(created.Sub(data.Time.Time), 0))))
 }
 
 // describeRunning returns the condition of a cluster that has its data. It is zero if there is nothing to report.
-func (o Observation) describeRunning(earlier []v1alpha1.StoredData) state.Condition {
+func (o Observation) describeRunning(earlier []v1alpha1.StoredData) reporting.Condition {
 	const unused = "The cluster runs on the PVCs of an earlier EtcdCluster, so spec.bootstrap was not used"
 	switch {
 	case len(earlier) > 0:
@@ -45,33 +45,33 @@ func (o Observation) describeRunning(earlier []v1alpha1.StoredData) state.Condit
 		if o.BootstrapUnused {
 			lines = append(lines, unused)
 		}
-		return condition(state.False, v1alpha1.ReasonEarlierDataFound, strings.Join(lines, "\n"))
+		return condition(reporting.False, v1alpha1.ReasonEarlierDataFound, strings.Join(lines, "\n"))
 	case o.BootstrapUnused:
-		return condition(state.True, v1alpha1.ReasonBootstrapNotUsed, unused+". Remove it, or restore its backup with kubectl etcd restore")
+		return condition(reporting.True, v1alpha1.ReasonBootstrapNotUsed, unused+". Remove it, or restore its backup with kubectl etcd restore")
 	case o.Recorded.Source != nil:
 		return describeSource(*o.Recorded.Source, o.Created)
 	case o.Hash == "":
-		return state.Condition{}
+		return reporting.Condition{}
 	}
-	return condition(state.True, v1alpha1.ReasonNoEarlierData, "The store has no other data for this cluster to continue")
+	return condition(reporting.True, v1alpha1.ReasonNoEarlierData, "The store has no other data for this cluster to continue")
 }
 
-func (o Observation) describeFailure(cause string) state.Condition {
+func (o Observation) describeFailure(cause string) reporting.Condition {
 	if !o.Waiting {
-		return condition(state.Unknown, v1alpha1.ReasonStoreUnusable, "Cannot check the store for data to continue: "+cause)
+		return condition(reporting.Unknown, v1alpha1.ReasonStoreUnusable, "Cannot check the store for data to continue: "+cause)
 	}
-	return condition(state.False, v1alpha1.ReasonStoreUnusable,
+	return condition(reporting.False, v1alpha1.ReasonStoreUnusable,
 		"Waiting for the data in the store: "+cause+"\nFix the cause. To start without that data instead, run: "+o.command("--ignore-store"))
 }
 
-func (o Observation) describeDoubt(reason state.Reason, doubt string, data v1alpha1.StoredData) state.Condition {
-	return condition(state.False, reason, doubt+"\nTo start with "+describeData(data)+", run: "+o.command("--continue "+data.UID))
+func (o Observation) describeDoubt(reason reporting.Reason, doubt string, data v1alpha1.StoredData) reporting.Condition {
+	return condition(reporting.False, reason, doubt+"\nTo start with "+describeData(data)+", run: "+o.command("--continue "+data.UID))
 }
 
-func (o Observation) describeChoices(earlier []v1alpha1.StoredData) state.Condition {
+func (o Observation) describeChoices(earlier []v1alpha1.StoredData) reporting.Condition {
 	lines := []string{"The store has data of several earlier clusters that do not continue one another"}
 	for _, data := range earlier {
 		lines = append(lines, "To start with "+describeData(data)+", run: "+o.command("--continue "+data.UID))
 	}
-	return condition(state.False, v1alpha1.ReasonEarlierDataFound, strings.Join(lines, "\n"))
+	return condition(reporting.False, v1alpha1.ReasonEarlierDataFound, strings.Join(lines, "\n"))
 }

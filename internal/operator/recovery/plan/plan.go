@@ -11,7 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -42,15 +42,15 @@ type Observation struct {
 	Hash string
 	// Problem is why no Job can start.
 	Problem   string
-	Job       state.Job
+	Job       reporting.Job
 	Recorded  v1alpha1.RecoveryStatus
-	Condition state.Condition
+	Condition reporting.Condition
 }
 
 // Decision is the new status, and what to do with the Job.
 type Decision struct {
 	Status              v1alpha1.RecoveryStatus
-	Condition           state.Condition
+	Condition           reporting.Condition
 	StartJob, DeleteJob bool
 	RequeueAfter        time.Duration
 }
@@ -70,7 +70,7 @@ func (o Observation) NextCheck() (wait time.Duration, needed bool) {
 	case len(o.Recorded.Earlier) == 0:
 		return 0, false
 	}
-	return interval - o.Now.Sub(state.TimeOf(o.Recorded.CheckedAt)).Abs(), true
+	return interval - o.Now.Sub(reporting.TimeOf(o.Recorded.CheckedAt)).Abs(), true
 }
 
 // Decide plans the next step.
@@ -83,7 +83,7 @@ func Decide(o Observation) Decision {
 		d.Condition, d.RequeueAfter = o.describeRunning(nil), 0
 	case o.Waiting && o.IgnoreStore:
 		d.Status.InitialData = v1alpha1.InitialDataEmpty
-		d.Condition = condition(state.Unknown, v1alpha1.ReasonCheckingStore, "Starting without data from the store, as requested")
+		d.Condition = condition(reporting.Unknown, v1alpha1.ReasonCheckingStore, "Starting without data from the store, as requested")
 	case !needed || wait > 0:
 		d.RequeueAfter = wait
 	case o.Job.Foreign:
@@ -114,14 +114,14 @@ func (o Observation) readJob(d *Decision) {
 
 // fail records a check without a result. Earlier data that is already known stays in the condition of a running cluster.
 func (o Observation) fail(d *Decision, cause string) {
-	d.Status.Hash, d.Status.CheckedAt, d.Condition = o.Hash, state.TimeTo(o.Now), o.describeFailure(cause)
+	d.Status.Hash, d.Status.CheckedAt, d.Condition = o.Hash, reporting.TimeTo(o.Now), o.describeFailure(cause)
 	if known := o.Recorded.Earlier; !o.Waiting && len(known) > 0 {
-		d.Condition.Status, d.Condition.Message = state.False, o.describeRunning(known).Message+"\n"+d.Condition.Message
+		d.Condition.Status, d.Condition.Message = reporting.False, o.describeRunning(known).Message+"\n"+d.Condition.Message
 	}
 }
 
 func (o Observation) conclude(d *Decision, found []task.EarlierData) {
-	d.Status.Hash, d.Status.CheckedAt, d.Status.Earlier = o.Hash, state.TimeTo(o.Now), nil
+	d.Status.Hash, d.Status.CheckedAt, d.Status.Earlier = o.Hash, reporting.TimeTo(o.Now), nil
 	for _, data := range found {
 		d.Status.Earlier = append(d.Status.Earlier, v1alpha1.StoredData{
 			UID: data.UID, Backup: data.Backup, Keys: data.Keys, Revision: data.Revision, Archived: data.Archived,

@@ -8,13 +8,13 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 func TestDecide_InitialData(t *testing.T) {
-	found := func(earlier ...task.EarlierData) state.Job {
-		return state.Job{Exists: true, Ended: true, Result: task.Result{Survey: &task.SurveyResult{Earlier: earlier}}}
+	found := func(earlier ...task.EarlierData) reporting.Job {
+		return reporting.Job{Exists: true, Ended: true, Result: task.Result{Survey: &task.SurveyResult{Earlier: earlier}}}
 	}
 	a, b := task.EarlierData{UID: "a", ArchiveIdle: new(time.Hour)}, task.EarlierData{UID: "b"}
 	active, locked := task.EarlierData{UID: "a", ArchiveIdle: new(time.Minute)}, task.EarlierData{UID: "a", Problem: "wrong key"}
@@ -29,7 +29,7 @@ func TestDecide_InitialData(t *testing.T) {
 		"another store was empty":   {Observation{Job: outdated}, "", ""},
 		"one cluster":               {Observation{Job: found(a)}, "Latest a", "created"},
 		"a missing Secret":          {Observation{Problem: "no Secret"}, "", "--ignore-store"},
-		"a lost result":             {Observation{Job: state.Job{Exists: true, Ended: true}}, "", "--ignore-store"},
+		"a lost result":             {Observation{Job: reporting.Job{Exists: true, Ended: true}}, "", "--ignore-store"},
 		"the store is ignored":      {Observation{Problem: "no Secret", IgnoreStore: true}, "Empty", ""},
 		"a wrong key":               {Observation{Job: found(locked), Choice: "a"}, "", "--ignore-store"},
 		"unreadable newer data":     {Observation{Job: found(incomplete)}, "", "--continue a"},

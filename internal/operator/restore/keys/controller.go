@@ -18,10 +18,10 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/operation"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/keys/plan"
 	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -66,7 +66,7 @@ func (r Reconciler) Plan(ctx context.Context, restore *v1alpha1.EtcdRestore, rec
 	}, nil
 }
 
-func (r Reconciler) stepKeysJob(ctx context.Context, o observedKeys, status v1alpha1.EtcdRestoreStatus, step plan.JobStep, undo bool, job state.Job) error {
+func (r Reconciler) stepKeysJob(ctx context.Context, o observedKeys, status v1alpha1.EtcdRestoreStatus, step plan.JobStep, undo bool, job reporting.Job) error {
 	restore := o.restore.DeepCopy()
 	switch step {
 	case plan.DeleteJob:
@@ -110,7 +110,7 @@ func (r Reconciler) observeKeys(ctx context.Context, restore *v1alpha1.EtcdResto
 	if began := restore.Annotations[naming.AnnotationBegan]; began != "" && began != string(restore.UID) {
 		o.Refused = "it is a copy of an EtcdRestore that has already started; to restore again, create it without the annotation " + naming.AnnotationBegan
 	}
-	read := func(undo bool) (state.Job, error) {
+	read := func(undo bool) (reporting.Job, error) {
 		j, err := jobs.Read(ctx, r.Reader, client.ObjectKey{Namespace: restore.Namespace, Name: plan.JobName(restore.Name, undo)}, restore.UID, true)
 		// Only a Job with a problem is replaced: the requested storage, and so the hash, follows the size of the database.
 		j.Outdated = o.source.EtcdBackup != nil && j.Hash != "" && j.Message != "" && j.Hash != o.agent(restore, undo).Hash()
@@ -156,10 +156,10 @@ func (r Reconciler) keysSource(ctx context.Context, o *observedKeys) (waiting st
 			return fmt.Sprintf("EtcdBackup %s in spec.keys.backupRef does not exist: create it, or delete this object", name), err
 		}
 		recorded := catalog.Conditions(backup)
-		if verified := recorded.Verified; verified.Status == state.False && spec.PointInTime == nil && spec.Revision == 0 {
+		if verified := recorded.Verified; verified.Status == reporting.False && spec.PointInTime == nil && spec.Revision == 0 {
 			o.Refused = fmt.Sprintf("EtcdBackup %s failed verification; choose another one (%s)", name, verified.Message)
 		}
-		if complete := recorded.Complete; complete.Status != state.True {
+		if complete := recorded.Complete; complete.Status != reporting.True {
 			return fmt.Sprintf("EtcdBackup %s is not complete: %s", name, complete.Message), nil
 		}
 		if source.EtcdBackup = backup; backup.Spec.ClusterRef.Name != o.cluster.Name {

@@ -3,14 +3,14 @@ package plan
 import (
 	"time"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 // Decision has the actions and the status that follow, and when the next round begins.
 type Decision struct {
 	Actions      []Action
 	Report       Report
-	Events       []state.Event
+	Events       []reporting.Event
 	RequeueAfter time.Duration
 }
 

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -22,7 +23,7 @@ func (o Observation) begin(d *Decision) {
 		d.RequeueAfter = waitingInterval
 		return
 	}
-	d.Report.ClusterUID, d.Report.EarlierClusterID, d.Report.StartedAt = c.UID, c.data(), state.TimeTo(o.Now)
+	d.Report.ClusterUID, d.Report.EarlierClusterID, d.Report.StartedAt = c.UID, c.data(), reporting.TimeTo(o.Now)
 	o.divide(&d.Report)
 	if o.CheckWanted && o.Survivor == nil {
 		o.report(d, v1alpha1.RestorePhaseChecking, v1alpha1.ReasonRestoring, "Checking the data to restore")

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 func TestWhatIsWaitedForAndRefused(t *testing.T) {
@@ -19,10 +19,10 @@ func TestWhatIsWaitedForAndRefused(t *testing.T) {
 		"nobody asked for it":    {func(o *Observation) { o.Unasked = "it is a copy" }, v1alpha1.RestorePhaseFailed, "No data was changed: it is a copy"},
 		"a cluster that goes":    {func(o *Observation) { o.Cluster.Deleting = true }, v1alpha1.RestorePhaseFailed, "is being deleted"},
 		"in memory":              {func(o *Observation) { o.Cluster.InMemory = true }, v1alpha1.RestorePhaseFailed, "spec.storage.medium Disk"},
-		"a backup not complete":  {func(o *Observation) { o.Backup = state.Problem{Reason: "x", Message: "The backup is not complete"} }, v1alpha1.RestorePhasePending, "The backup is not complete"},
-		"a backup that is wrong": {func(o *Observation) { o.Refused = state.Problem{Reason: "x", Message: "choose another one"} }, v1alpha1.RestorePhaseFailed, "choose another one"},
+		"a backup not complete":  {func(o *Observation) { o.Backup = reporting.Problem{Reason: "x", Message: "The backup is not complete"} }, v1alpha1.RestorePhasePending, "The backup is not complete"},
+		"a backup that is wrong": {func(o *Observation) { o.Refused = reporting.Problem{Reason: "x", Message: "choose another one"} }, v1alpha1.RestorePhaseFailed, "choose another one"},
 		"another restore":        {func(o *Observation) { o.Cluster.StoppedFor = "other" }, v1alpha1.RestorePhasePending, "EtcdRestore other is in progress"},
-		"one that comes first":   {func(o *Observation) { o.BlockedBy = state.Problem{Reason: "x", Message: "the other is not over"} }, v1alpha1.RestorePhasePending, "the other is not over"},
+		"one that comes first":   {func(o *Observation) { o.BlockedBy = reporting.Problem{Reason: "x", Message: "the other is not over"} }, v1alpha1.RestorePhasePending, "the other is not over"},
 		"other data on its way":  {func(o *Observation) { o.Cluster.Restored = after }, v1alpha1.RestorePhasePending, "does not reflect an earlier restore yet"},
 		"paused":                 {func(o *Observation) { o.Cluster.Paused = true }, v1alpha1.RestorePhasePending, "spec.paused"},
 		"not formed":             {func(o *Observation) { o.Cluster.ClusterID = "" }, v1alpha1.RestorePhasePending, "spec.bootstrap"},
@@ -57,7 +57,7 @@ func TestWhatIsWaitedForAndRefused(t *testing.T) {
 	// A backup that cannot be restored shows while the cluster serves.
 	for name, change := range map[string]func(*world){
 		"No data was changed: it is damaged":               func(w *world) { w.fails[Check] = "it is damaged" },
-		"No data was changed: Job undo-check-0 exists and": func(w *world) { w.Agents[AgentKey{Kind: Check}] = state.Job{Exists: true, Foreign: true} },
+		"No data was changed: Job undo-check-0 exists and": func(w *world) { w.Agents[AgentKey{Kind: Check}] = reporting.Job{Exists: true, Foreign: true} },
 	} {
 		w := newWorld(t, nil)
 		change(w)
@@ -97,7 +97,7 @@ func TestAClusterThatChangesUntilItIsHeld(t *testing.T) {
 
 // The cluster does not stop for a backup that cannot be restored any more, as when a trial has shown meanwhile that it is not what the cluster had.
 func TestABackupThatIsLostMeanwhile(t *testing.T) {
-	lost := state.Problem{Reason: v1alpha1.ReasonWaiting, Message: "EtcdBackup good does not exist"}
+	lost := reporting.Problem{Reason: v1alpha1.ReasonWaiting, Message: "EtcdBackup good does not exist"}
 	for _, phase := range []v1alpha1.RestorePhase{v1alpha1.RestorePhaseChecking, v1alpha1.RestorePhaseBackingUp, v1alpha1.RestorePhaseStopping} {
 		until := func() *world {
 			w := newWorld(t, nil)
@@ -107,7 +107,7 @@ func TestABackupThatIsLostMeanwhile(t *testing.T) {
 			return w
 		}
 		w := until()
-		w.Refused = state.Problem{Reason: v1alpha1.ReasonRefused, Message: "EtcdBackup good is not what the cluster had"}
+		w.Refused = reporting.Problem{Reason: v1alpha1.ReasonRefused, Message: "EtcdBackup good is not what the cluster had"}
 		w.ends(v1alpha1.RestorePhaseFailed, before, "No data was changed: EtcdBackup good is not what the cluster had")
 		if !w.running || w.said(v1alpha1.RestorePhaseFilling, "") {
 			t.Errorf("in %s: %v", phase, w.phases)
@@ -117,7 +117,7 @@ func TestABackupThatIsLostMeanwhile(t *testing.T) {
 		if w.ends(phase, before, lost.Message); !w.running {
 			t.Errorf("in %s the members are stopped", phase)
 		}
-		w.Backup = state.Problem{}
+		w.Backup = reporting.Problem{}
 		w.ends(v1alpha1.RestorePhaseCompleted, after)
 	}
 	// No agent can begin without it. So the cluster is given back what it had, once that has lasted.

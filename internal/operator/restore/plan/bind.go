@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 // bindVolumes has new volumes provisioned where the members can run, and reports whether that is still in progress.
@@ -29,7 +29,7 @@ func (o Observation) bindVolumes(d *Decision) bool {
 			return false
 		}
 		if len(d.Actions) > 0 {
-			o.Recorded.ProgressedAt, d.Report.ProgressedAt = state.TimeTo(o.Now), state.TimeTo(o.Now) // The time limit starts again for the Fill agents.
+			o.Recorded.ProgressedAt, d.Report.ProgressedAt = reporting.TimeTo(o.Now), reporting.TimeTo(o.Now) // The time limit starts again for the Fill agents.
 		}
 	}
 	if o.stalled() {

@@ -6,19 +6,19 @@ import (
 	"testing"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 // bind schedules a Bind agent, which binds the PVCs of its member.
 func (w *world) bind(key AgentKey) {
 	member := w.Recorded.Members[key.Index]
 	if slices.Contains(w.unschedulable, member) {
-		w.Agents[key] = state.Job{Exists: true, Message: "cannot be scheduled"}
+		w.Agents[key] = reporting.Job{Exists: true, Message: "cannot be scheduled"}
 		return
 	}
 	claim := w.Claims[member]
 	claim.Unbound = false
-	w.Agents[key], w.Claims[member] = state.Job{Exists: true, Running: true}, claim
+	w.Agents[key], w.Claims[member] = reporting.Job{Exists: true, Running: true}, claim
 }
 
 // While an autoscaler adds a node in the third zone, the other two zones must stay occupied.

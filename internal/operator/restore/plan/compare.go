@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 // etcdCompares is how long it takes at most until etcd has compared its members after it has compacted, and the status of the EtcdCluster says so if they differ:
@@ -29,7 +29,7 @@ func (o Observation) start(d *Decision) {
 			says = isPaused
 		}
 		waits := strings.TrimSuffix("Waiting for the cluster to be available: "+says, ": ")
-		if !o.hadNoData() && o.lastsFor(state.TimeOf(o.Recorded.ProgressedAt)) >= idleLimit {
+		if !o.hadNoData() && o.lastsFor(reporting.TimeOf(o.Recorded.ProgressedAt)) >= idleLimit {
 			waits += "; to return to the previous data, set spec.completion to RollBack"
 		}
 		o.report(d, v1alpha1.RestorePhaseStarting, v1alpha1.ReasonRestoring, waits)
@@ -41,7 +41,7 @@ func (o Observation) start(d *Decision) {
 		d.RequeueAfter = stepInterval
 		return
 	}
-	d.Report.AvailableAt = state.TimeTo(o.Now)
+	d.Report.AvailableAt = reporting.TimeTo(o.Now)
 	o.report(d, v1alpha1.RestorePhaseComparing, v1alpha1.ReasonRestoring, "The cluster is available; verifying the restored data")
 	d.RequeueAfter = immediately
 }
@@ -70,7 +70,7 @@ func (o Observation) compare(d *Decision) {
 		d.Report.Verdict = cmp.Or(agent.Message, "the cluster's data differs from the restored data")
 		o.differs(d)
 	case agent.Ended && o.Completion == ConfirmNow:
-		d.Report.NotCompared = state.Brief(agent.Message)
+		d.Report.NotCompared = reporting.Brief(agent.Message)
 		o.report(d, v1alpha1.RestorePhaseConfirming, v1alpha1.ReasonRestored, "Confirmed without verification: "+agent.Message)
 	case agent.Ended && (agent.Failed && agent.Compacted || o.Recorded.NotCompared != ""): // The pod that said so may be gone, if a sidecar kept it from ending.
 		o.comesTooLate(d, agent)
@@ -87,10 +87,10 @@ func (o Observation) compare(d *Decision) {
 // comesTooLate decides about a cluster that has compacted what was to be compared: a kube-apiserver has it do so every five minutes, and a large cluster takes
 // longer to read. Each volume was read through when it was filled, and all had the same. That is enough if the members run with this data and agree, which
 // etcd itself finds out after it has compacted. Until then, and if they do not, the way back stays open.
-func (o Observation) comesTooLate(d *Decision, agent state.Job) {
+func (o Observation) comesTooLate(d *Decision, agent reporting.Job) {
 	const late = "The cluster is available, but the restored data can no longer be verified: "
 	why := cmp.Or(o.Recorded.NotCompared, agent.Message)
-	d.Report.NotCompared = state.Brief(why)
+	d.Report.NotCompared = reporting.Brief(why)
 	switch c := o.Cluster; {
 	case o.Completion == Manual && !o.Deleting:
 		o.report(d, v1alpha1.RestorePhaseComparing, v1alpha1.ReasonRestoreBlocked, late+why+"; check the data, then run kubectl etcd restore confirm or rollback")
@@ -143,7 +143,7 @@ func (o Observation) content() string {
 		late = "; the data was not verified: " + r.NotCompared
 	}
 	if o.Survivor != nil && len(r.Members) == 1 {
-		return fmt.Sprintf("Recovered %[2]s from %[3]s (last revision %[4]d), now at revision %[1]d; %[5]s%[6]s", r.Revision, state.Keys(r.Keys), r.Members[0], r.LastRevision, r.Loss, late)
+		return fmt.Sprintf("Recovered %[2]s from %[3]s (last revision %[4]d), now at revision %[1]d; %[5]s%[6]s", r.Revision, reporting.Keys(r.Keys), r.Members[0], r.LastRevision, r.Loss, late)
 	}
-	return r.withLoss(fmt.Sprintf("Restored %s at revision %d%s%s%s", state.Keys(r.Keys), r.Revision, o.together(), o.lostNote(), late))
+	return r.withLoss(fmt.Sprintf("Restored %s at revision %d%s%s%s", reporting.Keys(r.Keys), r.Revision, o.together(), o.lostNote(), late))
 }

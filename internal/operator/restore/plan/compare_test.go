@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -45,7 +45,7 @@ func compacted(w *world) *world {
 	for w.Recorded.Phase != v1alpha1.RestorePhaseComparing {
 		w.step()
 	}
-	w.Agents[AgentKey{Compare, 0}] = state.Job{Exists: true, Ended: true, Failed: true, Result: task.Result{Compacted: true}, SaidAt: w.Now.Add(-time.Hour), Message: "revision 42 has been compacted"}
+	w.Agents[AgentKey{Compare, 0}] = reporting.Job{Exists: true, Ended: true, Failed: true, Result: task.Result{Compacted: true}, SaidAt: w.Now.Add(-time.Hour), Message: "revision 42 has been compacted"}
 	return w
 }
 

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 // awaitCompletion waits until the earlier data of the cluster may be deleted.
@@ -28,15 +28,15 @@ func (o Observation) awaitCompletion(d *Decision) {
 // to its size and blocks the next restore. So the restore completes after confirmLimit even if some data is left.
 func (o Observation) confirm(d *Decision) {
 	done, trouble := o.onEachVolume(d, Confirm)
-	switch began := state.TimeOf(o.Recorded.ProgressedAt); {
+	switch began := reporting.TimeOf(o.Recorded.ProgressedAt); {
 	case done:
-		d.Report.CompletedAt = state.TimeTo(o.Now)
+		d.Report.CompletedAt = reporting.TimeTo(o.Now)
 		o.finish(d, v1alpha1.RestorePhaseCompleted, v1alpha1.ReasonCompleted, o.content())
 	case !began.IsZero() && o.lastsFor(began) >= confirmLimit:
 		left := o.withRefusal(strings.TrimSuffix(fmt.Sprintf("the previous data could not be deleted from %s, and uses disk space until you replace the member; %s",
 			strings.Join(o.unconfirmed(), ", "), trouble), "; "))
-		d.Actions, d.Report.CompletedAt = nil, state.TimeTo(o.Now)
-		d.Events = append(d.Events, state.Event{Warning: true, Reason: v1alpha1.ReasonCompleted, Message: left})
+		d.Actions, d.Report.CompletedAt = nil, reporting.TimeTo(o.Now)
+		d.Events = append(d.Events, reporting.Event{Warning: true, Reason: v1alpha1.ReasonCompleted, Message: left})
 		o.finish(d, v1alpha1.RestorePhaseCompleted, v1alpha1.ReasonCompleted, o.content()+"; "+left)
 	default:
 		d.RequeueAfter = stepInterval // Ephemeral containers are not watched.

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 // When to look again. Jobs and the ends of their pods, the cluster and its StatefulSets are watched.
@@ -29,8 +29,8 @@ func Decide(o Observation) Decision {
 	o.progress(&d.Report)
 	o.setReadiness(&d.Report)
 	if before := o.Recorded.Condition(); before.Reason != d.Report.Condition().Reason || before.Status != d.Report.Condition().Status || o.Recorded.Phase != d.Report.Phase {
-		d.Events = append(d.Events, state.Event{
-			Warning: slices.Contains([]state.Reason{v1alpha1.ReasonRefused, v1alpha1.ReasonRestoreFailed, v1alpha1.ReasonRestoreBlocked, v1alpha1.ReasonRollingBack},
+		d.Events = append(d.Events, reporting.Event{
+			Warning: slices.Contains([]reporting.Reason{v1alpha1.ReasonRefused, v1alpha1.ReasonRestoreFailed, v1alpha1.ReasonRestoreBlocked, v1alpha1.ReasonRollingBack},
 				d.Report.Condition().Reason),
 			Reason: d.Report.Condition().Reason, Message: d.Report.Condition().Message,
 		})
@@ -41,10 +41,10 @@ func Decide(o Observation) Decision {
 // setReadiness sets the conditions for deployment tools.
 func (o Observation) setReadiness(r *Report) {
 	ready, stalled := r.Condition(), false
-	ready.Status = state.False
+	ready.Status = reporting.False
 	switch {
 	case r.Phase == v1alpha1.RestorePhaseCompleted, r.Phase == v1alpha1.RestorePhaseRolledBack && o.Completion == RollBackNow:
-		ready.Status = state.True
+		ready.Status = reporting.True
 	case r.Phase.Finished(), ready.Reason == v1alpha1.ReasonRestoreBlocked, ready.Reason == v1alpha1.ReasonRestoreFailed && o.Completion != ConfirmNow:
 		stalled = true
 	}
@@ -173,18 +173,18 @@ func (o Observation) advance(d *Decision) {
 }
 
 // finish ends the restore. The next round cleans up.
-func (o Observation) finish(d *Decision, phase v1alpha1.RestorePhase, reason state.Reason, message string) {
+func (o Observation) finish(d *Decision, phase v1alpha1.RestorePhase, reason reporting.Reason, message string) {
 	o.report(d, phase, reason, message)
 	d.RequeueAfter = immediately
 }
 
 // report sets the phase and the condition that users see.
-func (o Observation) report(d *Decision, phase v1alpha1.RestorePhase, reason state.Reason, message string) {
-	status := state.False
+func (o Observation) report(d *Decision, phase v1alpha1.RestorePhase, reason reporting.Reason, message string) {
+	status := reporting.False
 	if slices.Contains([]v1alpha1.RestorePhase{v1alpha1.RestorePhaseRestored, v1alpha1.RestorePhaseConfirming, v1alpha1.RestorePhaseCompleted}, phase) {
-		status = state.True
+		status = reporting.True
 	}
 	d.Report.Phase = phase
-	c := state.Condition{Type: v1alpha1.ConditionComplete, Status: status, Reason: reason, Message: message}
-	d.Report.Conditions = state.WithCondition(d.Report.Conditions, state.Following(c, o.Recorded.Condition(), o.Now))
+	c := reporting.Condition{Type: v1alpha1.ConditionComplete, Status: status, Reason: reason, Message: message}
+	d.Report.Conditions = reporting.WithCondition(d.Report.Conditions, reporting.Following(c, o.Recorded.Condition(), o.Now))
 }

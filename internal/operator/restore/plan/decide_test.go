@@ -9,6 +9,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
@@ -169,7 +170,7 @@ func TestABackupThatIsWrongAfterAll(t *testing.T) {
 		for w.Recorded.Phase != v1alpha1.RestorePhaseFilling {
 			w.step()
 		}
-		w.Refused, w.BackupDiffers = state.Problem{Reason: v1alpha1.ReasonRefused, Message: verdict}, verdict
+		w.Refused, w.BackupDiffers = reporting.Problem{Reason: v1alpha1.ReasonRefused, Message: verdict}, verdict
 		if completion == Manual {
 			w.ends(v1alpha1.RestorePhaseComparing, after, verdict+" — set spec.completion to RollBack, or to Confirm to keep the data")
 			w.Completion = ConfirmNow
@@ -267,28 +268,28 @@ func TestMembersThatCameToOneNode(t *testing.T) {
 // How much was read is that of all agents of the phase. It stays while none is heard, and goes with the phase.
 func TestHowFarItIs(t *testing.T) {
 	check, fill := AgentKey{Kind: Check}, func(i int) AgentKey { return AgentKey{Fill, i} }
-	runs := func(read int64) state.Job {
-		return state.Job{Exists: true, Progress: task.Progress{Read: read, Total: 100}}
+	runs := func(read int64) reporting.Job {
+		return reporting.Job{Exists: true, Progress: task.Progress{Read: read, Total: 100}}
 	}
-	silent, done := state.Job{Exists: true}, state.Job{Exists: true, Ended: true, Result: task.Result{Filled: &task.Filled{ClusterID: after}}}
+	silent, done := reporting.Job{Exists: true}, reporting.Job{Exists: true, Ended: true, Result: task.Result{Filled: &task.Filled{ClusterID: after}}}
 	for name, c := range map[string]struct {
 		phase       v1alpha1.RestorePhase
-		agents      map[AgentKey]state.Job
+		agents      map[AgentKey]reporting.Job
 		read, total int64
 	}{
-		"checking":             {v1alpha1.RestorePhaseChecking, map[AgentKey]state.Job{check: runs(30)}, 30, 300},
-		"not heard":            {v1alpha1.RestorePhaseChecking, map[AgentKey]state.Job{check: silent}, 7, 300},
-		"filling":              {v1alpha1.RestorePhaseFilling, map[AgentKey]state.Job{check: done, fill(0): runs(30), fill(1): runs(50), fill(2): silent}, 80, 300},
-		"one is filled":        {v1alpha1.RestorePhaseFilling, map[AgentKey]state.Job{fill(0): done, fill(1): runs(50), fill(2): runs(60)}, 210, 300},
-		"one has failed":       {v1alpha1.RestorePhaseFilling, map[AgentKey]state.Job{fill(0): {Exists: true, Ended: true, Failed: true}, fill(1): runs(50)}, 0, 0},
-		"nothing is read then": {v1alpha1.RestorePhaseStarting, map[AgentKey]state.Job{fill(0): runs(30)}, 0, 0},
-		"a phase ends": {v1alpha1.RestorePhaseChecking, map[AgentKey]state.Job{
+		"checking":             {v1alpha1.RestorePhaseChecking, map[AgentKey]reporting.Job{check: runs(30)}, 30, 300},
+		"not heard":            {v1alpha1.RestorePhaseChecking, map[AgentKey]reporting.Job{check: silent}, 7, 300},
+		"filling":              {v1alpha1.RestorePhaseFilling, map[AgentKey]reporting.Job{check: done, fill(0): runs(30), fill(1): runs(50), fill(2): silent}, 80, 300},
+		"one is filled":        {v1alpha1.RestorePhaseFilling, map[AgentKey]reporting.Job{fill(0): done, fill(1): runs(50), fill(2): runs(60)}, 210, 300},
+		"one has failed":       {v1alpha1.RestorePhaseFilling, map[AgentKey]reporting.Job{fill(0): {Exists: true, Ended: true, Failed: true}, fill(1): runs(50)}, 0, 0},
+		"nothing is read then": {v1alpha1.RestorePhaseStarting, map[AgentKey]reporting.Job{fill(0): runs(30)}, 0, 0},
+		"a phase ends": {v1alpha1.RestorePhaseChecking, map[AgentKey]reporting.Job{
 			check: {Exists: true, Ended: true, Result: task.Result{Checked: &task.Checked{}}}, {Check, 1}: {Exists: true, Ended: true, Result: task.Result{Checked: &task.Checked{}}}, {Check, 2}: {Exists: true, Ended: true, Result: task.Result{Checked: &task.Checked{}}},
 		}, 0, 0},
 	} {
 		w := newWorld(t, nil)
 		w.HasFinalizer, w.Recorded.Phase, w.Recorded.Members = true, c.phase, w.Cluster.Members
-		w.Recorded.Progress = &v1alpha1.RestoreProgress{Read: *state.InBytes(7), Total: *state.InBytes(300)}
+		w.Recorded.Progress = &v1alpha1.RestoreProgress{Read: *reporting.InBytes(7), Total: *reporting.InBytes(300)}
 		w.Cluster.StoppedFor, w.Cluster.Stopped, w.Recorded.EarlierClusterID, w.Agents = w.Name, true, before, c.agents
 		for member := range w.Claims {
 			w.Claims[member] = Claim{ClusterID: state.Unsettled}
@@ -316,7 +317,7 @@ func TestAgentsThatAreMadeAgain(t *testing.T) {
 	w.settleCluster()
 	done := w.Agents[AgentKey{Fill, 2}]
 	done.Outdated = true
-	w.Agents = map[AgentKey]state.Job{
+	w.Agents = map[AgentKey]reporting.Job{
 		{Fill, 0}: {Exists: true, Outdated: true, Message: "cannot be scheduled"}, {Fill, 1}: {Exists: true, Outdated: true, Running: true}, {Fill, 2}: done,
 	}
 	if removal := w.onlyAction(); removal != (RemoveAgent{AgentKey{Fill, 0}}) {
@@ -332,7 +333,7 @@ func TestMembersBeginWithTheSameBase(t *testing.T) {
 		w.Cluster.StoppedFor, w.Cluster.Stopped, w.Recorded.EarlierClusterID = w.Name, true, before
 		for i, member := range w.Cluster.Members {
 			w.Claims[member] = Claim{ClusterID: state.Unsettled}
-			w.Agents[AgentKey{Fill, i}] = state.Job{Exists: true, Ended: true, Result: task.Result{Filled: &task.Filled{ClusterID: after, Content: task.Content{Revision: 42, Keys: 7, Digest: "d"}, Base: "base-2"}}}
+			w.Agents[AgentKey{Fill, i}] = reporting.Job{Exists: true, Ended: true, Result: task.Result{Filled: &task.Filled{ClusterID: after, Content: task.Content{Revision: 42, Keys: 7, Digest: "d"}, Base: "base-2"}}}
 		}
 		w.Agents[AgentKey{Fill, 1}].Filled.Base = other
 		if r := Decide(w.Observation).Report; r.Phase != phase {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
@@ -46,7 +47,7 @@ func (o Observation) fill(d *Decision) {
 		o.rollBack(d, fmt.Sprintf("the volumes were restored with different data: %+v", filled))
 		return
 	}
-	if left := namesLast - o.lastsFor(state.TimeOf(o.Recorded.ForgottenAt)); !o.Recorded.ForgottenAt.IsZero() && left > 0 {
+	if left := namesLast - o.lastsFor(reporting.TimeOf(o.Recorded.ForgottenAt)); !o.Recorded.ForgottenAt.IsZero() && left > 0 {
 		o.report(d, v1alpha1.RestorePhaseFilling, v1alpha1.ReasonRestoring, fmt.Sprintf("The members will start at %s, when DNS caches no longer let the excluded members find each other", moment(o.Now.Add(left))))
 		d.RequeueAfter = min(left, waitingInterval)
 		return

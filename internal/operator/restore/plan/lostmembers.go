@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -39,7 +40,7 @@ func (o Observation) loseMembers(d *Decision, members []string) bool {
 
 func (o Observation) recordLost(d *Decision, members []string) {
 	d.Report.LostMembers, d.RequeueAfter = slices.Concat(o.Recorded.LostMembers, members), immediately
-	d.Events = append(d.Events, state.Event{Warning: true, Reason: v1alpha1.ReasonMemberLost, Message: lostMessage(members)})
+	d.Events = append(d.Events, reporting.Event{Warning: true, Reason: v1alpha1.ReasonMemberLost, Message: lostMessage(members)})
 }
 
 // keepsMajority reports whether a majority of the voters remains without the lost members. It assumes that all learners are among the rest.

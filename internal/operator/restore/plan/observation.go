@@ -6,7 +6,7 @@ import (
 	"cmp"
 	"time"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 // Kind is a kind of agents.
@@ -65,8 +65,8 @@ type Observation struct {
 	// Unasked is why nobody has asked to have what the cluster has replaced by this restore; empty if somebody has.
 	Unasked string
 	// Backup is why the backup cannot be restored: not now, or with Refused never.
-	Backup  state.Problem
-	Refused state.Problem
+	Backup  reporting.Problem
+	Refused reporting.Problem
 	// BackupDiffers is why the backup is known by now not to be what its cluster had: its trial may end long after the restore has begun.
 	BackupDiffers string
 	// Reach compares what is restored with what the members still have after a quorum loss.
@@ -76,14 +76,14 @@ type Observation struct {
 	// OneNodeClaim is the claim of the backup's store if only one node at a time can mount it, and several volumes are to be made; else it is empty.
 	OneNodeClaim string
 	// BlockedBy is another EtcdRestore into the same cluster, which comes first.
-	BlockedBy state.Problem
+	BlockedBy reporting.Problem
 	// Safety is the safety backup.
 	Safety Safety
 	// Discarded is the backup before a rollback. It has no name if there is no store for it.
 	Discarded Safety
 	// Claims are those of the members, by member.
 	Claims map[string]Claim
-	Agents map[AgentKey]state.Job
+	Agents map[AgentKey]reporting.Job
 	// Preflight is why the pods that are needed after the members stop could not start, see [Observation.NeedsPreflight].
 	Preflight string
 	// Refusal is what the API server said when it refused the last step, as for a quota; empty if it did not.

@@ -8,7 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 // If a restore makes no progress for so long, it is rolled back, so that the cluster serves again.
@@ -34,7 +34,7 @@ func (o Observation) progress(r *Report) {
 	case v1alpha1.RestorePhaseFilling:
 	case v1alpha1.RestorePhaseStarting, v1alpha1.RestorePhaseRollingBack, v1alpha1.RestorePhaseConfirming: // Their time limits count from the start of the phase.
 		if r.Progress = nil; r.Phase != o.Recorded.Phase || r.ProgressedAt.IsZero() {
-			r.ProgressedAt = state.TimeTo(o.Now)
+			r.ProgressedAt = reporting.TimeTo(o.Now)
 		}
 		return
 	default:
@@ -43,12 +43,12 @@ func (o Observation) progress(r *Report) {
 		case !r.waitsWhileServed():
 			r.ProgressedAt = nil
 		case r.Phase != o.Recorded.Phase, r.ProgressedAt.IsZero():
-			r.ProgressedAt = state.TimeTo(o.Now)
+			r.ProgressedAt = reporting.TimeTo(o.Now)
 		}
 		return
 	}
 	if r.Phase != o.Recorded.Phase {
-		r.Progress, r.ProgressedAt = nil, state.TimeTo(o.Now)
+		r.Progress, r.ProgressedAt = nil, reporting.TimeTo(o.Now)
 	}
 	var read, each, done int64
 	for key, agent := range o.Agents {
@@ -61,10 +61,10 @@ func (o Observation) progress(r *Report) {
 		}
 	}
 	if agents*each > 0 { // Else none is asked now, or none answers.
-		r.Progress = &v1alpha1.RestoreProgress{Read: *resource.NewQuantity(read+done*each, resource.BinarySI), Total: *state.InBytes(agents * each)}
+		r.Progress = &v1alpha1.RestoreProgress{Read: *resource.NewQuantity(read+done*each, resource.BinarySI), Total: *reporting.InBytes(agents * each)}
 	}
 	if r.bytesRead() != o.Recorded.bytesRead() || r.ProgressedAt.IsZero() {
-		r.ProgressedAt = state.TimeTo(o.Now)
+		r.ProgressedAt = reporting.TimeTo(o.Now)
 	}
 }
 
@@ -101,8 +101,8 @@ func (r *Report) correctTimes(now time.Time) {
 		return
 	}
 	for _, at := range []**metav1.Time{&r.StoppedAt, &r.ProgressedAt, &r.ForgottenAt} {
-		if state.TimeOf(*at).After(now) {
-			*at = state.TimeTo(now)
+		if reporting.TimeOf(*at).After(now) {
+			*at = reporting.TimeTo(now)
 		}
 	}
 }
@@ -115,7 +115,7 @@ func (o Observation) lastsFor(since time.Time) time.Duration {
 
 // idleSince is since when nothing has come of what the agents of a kind do: none has begun, ended or read anything.
 func (o Observation) idleSince(kind Kind) time.Time {
-	since := state.TimeOf(o.Recorded.ProgressedAt)
+	since := reporting.TimeOf(o.Recorded.ProgressedAt)
 	if since.IsZero() {
 		return o.Now
 	}
@@ -145,7 +145,7 @@ func (o Observation) stalled() bool {
 }
 
 // restoring is the reason to report while agents of a kind are waited for: whether a person has to help them.
-func (o Observation) restoring(kind Kind) state.Reason {
+func (o Observation) restoring(kind Kind) reporting.Reason {
 	if o.Now.Sub(o.idleSince(kind)) < BlockedAfter {
 		return v1alpha1.ReasonRestoring
 	}

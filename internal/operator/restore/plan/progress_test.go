@@ -7,12 +7,12 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // stuck is a world in which agents of a kind do not get on, as they are.
-func stuck(t *testing.T, phase v1alpha1.RestorePhase, kind Kind, as state.Job) *world {
+func stuck(t *testing.T, phase v1alpha1.RestorePhase, kind Kind, as reporting.Job) *world {
 	t.Helper()
 	w := newWorld(t, nil)
 	for w.Recorded.Phase != phase {
@@ -44,18 +44,18 @@ func (w *world) decides(span time.Duration) (waited time.Duration) {
 // A cluster that is stopped does not wait for ever for what its volumes are to have.
 func TestFillingThatDoesNotGetOn(t *testing.T) {
 	for name, c := range map[string]struct {
-		as    state.Job
+		as    reporting.Job
 		after time.Duration
 	}{
-		"no pod":         {state.Job{Message: "exceeded quota"}, idleLimit},
-		"it reads not":   {state.Job{Running: true, Progress: task.Progress{Read: 10, Total: 100}}, idleLimit},
-		"it has read":    {state.Job{Running: true, Progress: task.Progress{Read: 100, Total: 100}}, silenceLimit},
-		"it tells not":   {state.Job{Running: true}, silenceLimit},
-		"some are ready": {state.Job{Ended: true, Result: task.Result{Filled: &task.Filled{ClusterID: after}}}, idleLimit},
+		"no pod":         {reporting.Job{Message: "exceeded quota"}, idleLimit},
+		"it reads not":   {reporting.Job{Running: true, Progress: task.Progress{Read: 10, Total: 100}}, idleLimit},
+		"it has read":    {reporting.Job{Running: true, Progress: task.Progress{Read: 100, Total: 100}}, silenceLimit},
+		"it tells not":   {reporting.Job{Running: true}, silenceLimit},
+		"some are ready": {reporting.Job{Ended: true, Result: task.Result{Filled: &task.Filled{ClusterID: after}}}, idleLimit},
 	} {
 		w := stuck(t, v1alpha1.RestorePhaseFilling, Fill, c.as)
 		if c.as.Ended {
-			w.Agents[AgentKey{Fill, 1}] = state.Job{Exists: true, Message: "cannot be scheduled"}
+			w.Agents[AgentKey{Fill, 1}] = reporting.Job{Exists: true, Message: "cannot be scheduled"}
 			w.Agents[AgentKey{Fill, 2}] = w.Agents[AgentKey{Fill, 1}]
 		}
 		waited := w.decides(2 * time.Hour)
@@ -68,9 +68,9 @@ func TestFillingThatDoesNotGetOn(t *testing.T) {
 		w.ends(v1alpha1.RestorePhaseRolledBack, before, "made no progress for "+c.after.String())
 	}
 	// As long as something is read, and if there is nothing to go back to, it goes on.
-	w := stuck(t, v1alpha1.RestorePhaseFilling, Fill, state.Job{Running: true, Progress: task.Progress{Total: 100}})
+	w := stuck(t, v1alpha1.RestorePhaseFilling, Fill, reporting.Job{Running: true, Progress: task.Progress{Total: 100}})
 	for n := range int64(50) {
-		w.Agents[AgentKey{Fill, 0}] = state.Job{Exists: true, Running: true, Progress: task.Progress{Read: n, Total: 100}}
+		w.Agents[AgentKey{Fill, 0}] = reporting.Job{Exists: true, Running: true, Progress: task.Progress{Read: n, Total: 100}}
 		w.decides(5 * time.Minute)
 	}
 	if w.Recorded.Phase != v1alpha1.RestorePhaseFilling {
@@ -81,7 +81,7 @@ func TestFillingThatDoesNotGetOn(t *testing.T) {
 		w.step()
 	}
 	for i, member := range w.Cluster.Members {
-		w.Claims[member], w.Agents[AgentKey{Fill, i}] = Claim{}, state.Job{Exists: true, Message: "exceeded quota"}
+		w.Claims[member], w.Agents[AgentKey{Fill, i}] = Claim{}, reporting.Job{Exists: true, Message: "exceeded quota"}
 	}
 	if w.decides(3 * time.Hour); w.Recorded.Phase != v1alpha1.RestorePhaseFilling || w.Recorded.Condition().Reason != v1alpha1.ReasonRestoreBlocked {
 		t.Errorf("%+v", w.Recorded)
@@ -121,7 +121,7 @@ func TestClocksThatDiffer(t *testing.T) {
 		},
 	}
 	for clock, set := range back {
-		w := stuck(t, v1alpha1.RestorePhaseFilling, Fill, state.Job{Running: true, Progress: task.Progress{Read: 10, Total: 100}})
+		w := stuck(t, v1alpha1.RestorePhaseFilling, Fill, reporting.Job{Running: true, Progress: task.Progress{Read: 10, Total: 100}})
 		w.decideNow()
 		set(w)
 		if waited := w.decides(2 * time.Hour); w.Recorded.Phase != v1alpha1.RestorePhaseRollingBack || waited > idleLimit+time.Minute {
@@ -153,7 +153,7 @@ func TestAnOperatorThatWasAway(t *testing.T) {
 		w.Now = w.Now.Add(5 * time.Hour)
 		w.WatchedSince = w.Now
 	}
-	w := stuck(t, v1alpha1.RestorePhaseFilling, Fill, state.Job{Running: true, Progress: task.Progress{Read: 10, Total: 100}})
+	w := stuck(t, v1alpha1.RestorePhaseFilling, Fill, reporting.Job{Running: true, Progress: task.Progress{Read: 10, Total: 100}})
 	w.decideNow()
 	away(w)
 	if waited := w.decides(2 * time.Hour); w.Recorded.Phase != v1alpha1.RestorePhaseRollingBack || waited < idleLimit || waited > idleLimit+time.Minute {
@@ -200,7 +200,7 @@ func TestAnAgentOnALostNode(t *testing.T) {
 			w.step()
 		}
 		w.dead = map[AgentKey]string{key: "node-1"}
-		w.Agents[key] = state.Job{Exists: true, LostOn: "node-1"}
+		w.Agents[key] = reporting.Job{Exists: true, LostOn: "node-1"}
 		w.ends(v1alpha1.RestorePhaseCompleted, after)
 	}
 }
@@ -225,7 +225,7 @@ func TestARollBackThatIsHeldUp(t *testing.T) {
 func TestMembersThatDoNotStart(t *testing.T) {
 	for advice, earlier := range map[string]string{"set spec.completion to RollBack": before, "": ""} {
 		o := Observation{Name: "undo", HasFinalizer: true, Now: time.Unix(1_800_000_000, 0), Cluster: Cluster{Exists: true, Restored: after, PinnedFor: "undo", Message: "no quorum"}}
-		o.Recorded = Report{Phase: v1alpha1.RestorePhaseStarting, EarlierClusterID: earlier, ClusterID: after, ProgressedAt: state.TimeTo(o.Now)}
+		o.Recorded = Report{Phase: v1alpha1.RestorePhaseStarting, EarlierClusterID: earlier, ClusterID: after, ProgressedAt: reporting.TimeTo(o.Now)}
 		for _, told := range []bool{false, true} {
 			d := Decide(o)
 			if said := d.Report.Condition().Message; !strings.Contains(said, "no quorum") || strings.Contains(said, "RollBack") != (told && advice != "") {
@@ -252,10 +252,10 @@ func TestAMemberThatIsReplacedDuringTheCheck(t *testing.T) {
 
 // A restore that could not begin for long does not surprise those who use the cluster. One that serves nobody waits on.
 func TestACheckThatDoesNotGetOn(t *testing.T) {
-	w := stuck(t, v1alpha1.RestorePhaseChecking, Check, state.Job{Message: "exceeded quota"})
+	w := stuck(t, v1alpha1.RestorePhaseChecking, Check, reporting.Job{Message: "exceeded quota"})
 	w.decides(2 * silenceLimit)
 	w.ends(v1alpha1.RestorePhaseFailed, before, "Timed out after 1h0m0s before stopping any member; no data was changed. Fix", "exceeded quota")
-	w = stuck(t, v1alpha1.RestorePhaseChecking, Check, state.Job{Message: "exceeded quota"})
+	w = stuck(t, v1alpha1.RestorePhaseChecking, Check, reporting.Job{Message: "exceeded quota"})
 	w.Cluster.Available, w.Cluster.QuorumLost = false, true
 	if w.decides(2 * silenceLimit); w.Recorded.Phase != v1alpha1.RestorePhaseChecking {
 		t.Errorf("%+v", w.Recorded)
@@ -273,7 +273,7 @@ func TestAStopThatWaits(t *testing.T) {
 		"a policy refuses to hold it": {v1alpha1.RestorePhaseStopping, func(w *world) { w.Refusal = "denied by a policy" }},
 		"the store lacks its Secret":  {v1alpha1.RestorePhaseBackingUp, func(w *world) { w.Safety.Exists, w.Safety.Waits = true, true }},
 		"the backup lacks a Secret": {v1alpha1.RestorePhaseBackingUp, func(w *world) {
-			w.Backup = state.Problem{Reason: v1alpha1.ReasonWaiting, Message: "Secret s3 does not exist"}
+			w.Backup = reporting.Problem{Reason: v1alpha1.ReasonWaiting, Message: "Secret s3 does not exist"}
 		}},
 	} {
 		begins := func() *world {
@@ -291,38 +291,38 @@ func TestAStopThatWaits(t *testing.T) {
 		w.ends(v1alpha1.RestorePhaseFailed, before, "Timed out after 1h0m0s before stopping any member; no data was changed. Fix")
 		w = begins()
 		w.decides(silenceLimit - time.Minute)
-		w.Cluster.Paused, w.Places, w.Refusal, w.Safety, w.Backup = false, nil, "", Safety{Name: "undo-safety"}, state.Problem{}
+		w.Cluster.Paused, w.Places, w.Refusal, w.Safety, w.Backup = false, nil, "", Safety{Name: "undo-safety"}, reporting.Problem{}
 		w.ends(v1alpha1.RestorePhaseCompleted, after)
 	}
 }
 
 // A problem that would keep one volume from being filled shows before any member stops.
 func TestACheckOnEachNode(t *testing.T) {
-	w := stuck(t, v1alpha1.RestorePhaseChecking, Check, state.Job{Ended: true, Result: task.Result{Checked: &task.Checked{Target: 7}}})
-	w.Agents[AgentKey{Check, 2}] = state.Job{Exists: true, Message: "pod undo-check-2-x cannot be scheduled"}
+	w := stuck(t, v1alpha1.RestorePhaseChecking, Check, reporting.Job{Ended: true, Result: task.Result{Checked: &task.Checked{Target: 7}}})
+	w.Agents[AgentKey{Check, 2}] = reporting.Job{Exists: true, Message: "pod undo-check-2-x cannot be scheduled"}
 	if w.decides(silenceLimit - time.Minute); w.Recorded.Phase != v1alpha1.RestorePhaseChecking || w.Recorded.Condition().Reason != v1alpha1.ReasonRestoreBlocked || !strings.Contains(w.Recorded.Condition().Message, "cannot be scheduled") {
 		t.Errorf("%+v", w.Recorded)
 	}
 	// All are given what all can have.
-	w.Agents[AgentKey{Check, 2}] = state.Job{Exists: true, Ended: true, Result: task.Result{Checked: &task.Checked{Target: 5}}}
+	w.Agents[AgentKey{Check, 2}] = reporting.Job{Exists: true, Ended: true, Result: task.Result{Checked: &task.Checked{Target: 5}}}
 	w.ends(v1alpha1.RestorePhaseCompleted, after)
 	if w.Recorded.TargetRevision != 5 {
 		t.Errorf("%+v", w.Recorded)
 	}
 	// One has looked before anything was archived that the others have found.
-	w = stuck(t, v1alpha1.RestorePhaseChecking, Check, state.Job{Ended: true, Result: task.Result{Checked: &task.Checked{Target: 7}}})
-	w.Agents[AgentKey{Check, 0}] = state.Job{Exists: true, Ended: true, Result: task.Result{Checked: &task.Checked{}}}
+	w = stuck(t, v1alpha1.RestorePhaseChecking, Check, reporting.Job{Ended: true, Result: task.Result{Checked: &task.Checked{Target: 7}}})
+	w.Agents[AgentKey{Check, 0}] = reporting.Job{Exists: true, Ended: true, Result: task.Result{Checked: &task.Checked{}}}
 	if w.ends(v1alpha1.RestorePhaseCompleted, after); w.Recorded.TargetRevision != 7 {
 		t.Errorf("%+v", w.Recorded)
 	}
-	w = stuck(t, v1alpha1.RestorePhaseChecking, Check, state.Job{Ended: true, Result: task.Result{Checked: &task.Checked{}}})
-	w.Agents[AgentKey{Check, 1}] = state.Job{Exists: true, Ended: true, Failed: true, Message: "there is no room"}
+	w = stuck(t, v1alpha1.RestorePhaseChecking, Check, reporting.Job{Ended: true, Result: task.Result{Checked: &task.Checked{}}})
+	w.Agents[AgentKey{Check, 1}] = reporting.Job{Exists: true, Ended: true, Failed: true, Message: "there is no room"}
 	w.ends(v1alpha1.RestorePhaseFailed, before, "No data was changed: there is no room (demo-1)")
 	if w.Cluster.StoppedFor != "" || !w.running {
 		t.Errorf("%+v", w.Cluster)
 	}
 	// A member that has joined meanwhile is looked at as well.
-	w = stuck(t, v1alpha1.RestorePhaseChecking, Check, state.Job{Ended: true, Result: task.Result{Checked: &task.Checked{}}})
+	w = stuck(t, v1alpha1.RestorePhaseChecking, Check, reporting.Job{Ended: true, Result: task.Result{Checked: &task.Checked{}}})
 	w.Cluster.Members = append(w.Cluster.Members, "demo-3")
 	w.volumes["demo-3"], w.Claims["demo-3"] = before, Claim{ClusterID: before}
 	for w.Recorded.Phase == v1alpha1.RestorePhaseChecking {
@@ -335,10 +335,10 @@ func TestACheckOnEachNode(t *testing.T) {
 }
 
 func TestFill_AcceptsMembersThatStoppedAtDifferentRevisions(t *testing.T) {
-	w := stuck(t, v1alpha1.RestorePhaseFilling, Fill, state.Job{Running: true})
+	w := stuck(t, v1alpha1.RestorePhaseFilling, Fill, reporting.Job{Running: true})
 	for i := range w.Recorded.Members {
 		result := task.Result{Filled: &task.Filled{ClusterID: after, Earlier: int64(40 + i)}}
-		w.Agents[AgentKey{Fill, i}] = state.Job{Exists: true, Ended: true, Result: result}
+		w.Agents[AgentKey{Fill, i}] = reporting.Job{Exists: true, Ended: true, Result: result}
 	}
 	if r := Decide(w.Observation).Report; r.Verdict != "" || r.EarlierRevision != 0 {
 		t.Errorf("phase %s, verdict %q, earlier revision %d", r.Phase, r.Verdict, r.EarlierRevision)

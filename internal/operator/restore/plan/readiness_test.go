@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/kstatus"
 )
 
@@ -12,7 +12,7 @@ import (
 func TestReadiness(t *testing.T) {
 	for name, c := range map[string]struct {
 		phase      v1alpha1.RestorePhase
-		reason     state.Reason
+		reason     reporting.Reason
 		completion Completion
 		want       string
 	}{
@@ -30,16 +30,16 @@ func TestReadiness(t *testing.T) {
 		"failed":                   {v1alpha1.RestorePhaseFailed, v1alpha1.ReasonRestoreFailed, Automatic, kstatus.Failed},
 	} {
 		o := Observation{Completion: c.completion}
-		r := Report{Phase: c.phase, Conditions: []state.Condition{{Type: v1alpha1.ConditionComplete, Reason: c.reason, Message: "why"}}}
+		r := Report{Phase: c.phase, Conditions: []reporting.Condition{{Type: v1alpha1.ConditionComplete, Reason: c.reason, Message: "why"}}}
 		o.setReadiness(&r)
-		said := state.ReadinessOf(r.Conditions)
+		said := reporting.ReadinessOf(r.Conditions)
 		if got := kstatus.Of(1, 1, said); got != c.want || said[0].Reason != c.reason || said[0].Message != "why" {
 			t.Errorf("%s: %s, want %s: %+v", name, got, c.want, said)
 		}
 	}
 	w := newWorld(t, nil)
 	w.ends(v1alpha1.RestorePhaseCompleted, after)
-	if got := kstatus.Of(w.Generation, w.Recorded.ObservedGeneration, state.ReadinessOf(w.Recorded.Conditions)); got != kstatus.Current {
-		t.Errorf("a restore has ended well, and is %s: %+v", got, state.ReadinessOf(w.Recorded.Conditions))
+	if got := kstatus.Of(w.Generation, w.Recorded.ObservedGeneration, reporting.ReadinessOf(w.Recorded.Conditions)); got != kstatus.Current {
+		t.Errorf("a restore has ended well, and is %s: %+v", got, reporting.ReadinessOf(w.Recorded.Conditions))
 	}
 }

@@ -6,21 +6,21 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 // Report is the status of an EtcdRestore.
 type Report v1alpha1.EtcdRestoreStatus
 
 // Condition returns the Complete condition, from which the others follow.
-func (r Report) Condition() state.Condition {
-	return state.FindCondition(r.Conditions, v1alpha1.ConditionComplete)
+func (r Report) Condition() reporting.Condition {
+	return reporting.FindCondition(r.Conditions, v1alpha1.ConditionComplete)
 }
 
 // SetReadiness completes the conditions with those for deployment tools.
-func (r *Report) SetReadiness(now time.Time, ready state.Condition, stalled bool) {
-	complete := state.OnlyConditions(r.Conditions, v1alpha1.ConditionComplete)
-	r.Conditions = state.ForGeneration(r.ObservedGeneration, complete, state.Readiness(r.Conditions, now, ready, stalled))
+func (r *Report) SetReadiness(now time.Time, ready reporting.Condition, stalled bool) {
+	complete := reporting.OnlyConditions(r.Conditions, v1alpha1.ConditionComplete)
+	r.Conditions = reporting.ForGeneration(r.ObservedGeneration, complete, reporting.Readiness(r.Conditions, now, ready, stalled))
 }
 
 // judged puts the verdict before a message.

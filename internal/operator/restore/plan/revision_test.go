@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 // Whatever is restored, and rolled back, one after the other, a cluster never serves revisions that its clients have seen before with other
@@ -31,7 +31,7 @@ func TestRevisionsOnlyRise(t *testing.T) {
 				}
 				ends[w.Recorded.Phase]++
 				// The next one is of the same backup.
-				w.Recorded, w.Agents, w.HasFinalizer, w.frozen, w.Completion = Report{}, map[AgentKey]state.Job{}, false, false, Manual
+				w.Recorded, w.Agents, w.HasFinalizer, w.frozen, w.Completion = Report{}, map[AgentKey]reporting.Job{}, false, false, Manual
 				w.Name, w.Safety = fmt.Sprint("undo-", n), Safety{Name: "safety"}
 				for member := range w.volumes {
 					w.volumes[member], w.Claims[member] = before, Claim{ClusterID: before}

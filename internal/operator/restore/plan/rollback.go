@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -19,7 +20,7 @@ func (o Observation) rollBack(d *Decision, why string) {
 	}
 	d.RequeueAfter = stepInterval
 	reason := v1alpha1.ReasonRollingBack
-	if o.Cluster.StoppedFor == o.Name && o.lastsFor(state.TimeOf(o.Recorded.ProgressedAt)) >= rollBackLimit {
+	if o.Cluster.StoppedFor == o.Name && o.lastsFor(reporting.TimeOf(o.Recorded.ProgressedAt)) >= rollBackLimit {
 		reason = v1alpha1.ReasonRestoreBlocked // No member runs, and the EtcdCluster tells of that only if somebody has to help.
 	}
 	say := func(message string) {
@@ -31,7 +32,7 @@ func (o Observation) rollBack(d *Decision, why string) {
 	}
 	switch {
 	case o.Cluster.Restored == o.Recorded.EarlierClusterID && o.Cluster.StoppedFor != o.Name && !o.holdsOther():
-		d.Report.CompletedAt = state.TimeTo(o.Now)
+		d.Report.CompletedAt = reporting.TimeTo(o.Now)
 		o.finish(d, v1alpha1.RestorePhaseRolledBack, v1alpha1.ReasonRolledBack, o.Recorded.judged("rolled back to the previous data"+o.writtenSince()+o.notRaised()+o.lostNote()))
 		return
 	case !o.untouched() && o.loseMembers(d, o.lostWhileRollingBack()):
@@ -73,7 +74,7 @@ func (o Observation) rollBack(d *Decision, why string) {
 func (o Observation) awaitsDiscardedBackup(d *Decision) bool {
 	s := o.Discarded
 	optional := !o.SafetyWanted || !o.Deleting && o.Completion != RollBackNow
-	stuck := s.Failed || s.Foreign || s.Waits || o.Refusal != "" || o.lastsFor(state.TimeOf(o.Recorded.ProgressedAt)) >= rollBackLimit
+	stuck := s.Failed || s.Foreign || s.Waits || o.Refusal != "" || o.lastsFor(reporting.TimeOf(o.Recorded.ProgressedAt)) >= rollBackLimit
 	if s.Name == "" || s.Complete && !s.Foreign || !o.runsRestored() || !o.Cluster.Serves || stuck && optional {
 		return false
 	}
@@ -124,9 +125,9 @@ func (o Observation) writtenSince() string {
 		return ""
 	}
 	if s := o.Discarded; s.Complete && !s.Foreign {
-		return fmt.Sprintf("; writes after %s are lost, except for those in EtcdBackup %s", moment(state.TimeOf(o.Recorded.StoppedAt)), s.Name)
+		return fmt.Sprintf("; writes after %s are lost, except for those in EtcdBackup %s", moment(reporting.TimeOf(o.Recorded.StoppedAt)), s.Name)
 	}
-	return fmt.Sprintf("; writes after %s are lost", moment(state.TimeOf(o.Recorded.StoppedAt)))
+	return fmt.Sprintf("; writes after %s are lost", moment(reporting.TimeOf(o.Recorded.StoppedAt)))
 }
 
 // beginRollBack records why the cluster is given back its earlier data.

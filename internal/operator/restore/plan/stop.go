@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 // stop has the members stop, and waits until it is certain that none of them runs. No volume is touched before.
@@ -20,12 +20,12 @@ func (o Observation) stop(d *Decision) {
 	case c.Stopped:
 		o.recordCluster(&d.Report)
 		if o.mayBeBack(d.Report.LeftBehind) {
-			d.Report.ForgottenAt = state.TimeTo(o.Now)
+			d.Report.ForgottenAt = reporting.TimeTo(o.Now)
 		}
 		o.report(d, v1alpha1.RestorePhaseFilling, v1alpha1.ReasonRestoring, "Restoring the volumes")
 		d.RequeueAfter = immediately
 	case o.loseMembers(d, o.lostWhileStopping()):
-	case !o.Recorded.StoppedAt.IsZero() && o.lastsFor(state.TimeOf(o.Recorded.StoppedAt)) >= idleLimit:
+	case !o.Recorded.StoppedAt.IsZero() && o.lastsFor(reporting.TimeOf(o.Recorded.StoppedAt)) >= idleLimit:
 		o.rollBack(d, fmt.Sprintf("the members did not stop within %s: %s", idleLimit, o.whoRuns()))
 	default:
 		o.abandonPods(d)
@@ -57,7 +57,7 @@ func (o Observation) stopCluster(d *Decision) {
 		return
 	}
 	d.Actions = append(d.Actions, StopCluster{Freeze: c.Serves})
-	d.Report.StoppedAt = state.TimeTo(o.Now)
+	d.Report.StoppedAt = reporting.TimeTo(o.Now)
 	o.recordCluster(&d.Report)
 	o.report(d, v1alpha1.RestorePhaseStopping, v1alpha1.ReasonRestoring, o.awaitedStop())
 }
@@ -82,7 +82,7 @@ func (o Observation) stopAgain(d *Decision) {
 	case c.StoppedFor == "":
 		d.Actions = append(d.Actions, StopCluster{})
 		// There is as much time as before to stop them, and to fill the volumes.
-		d.Report.StoppedAt, d.Report.ProgressedAt = state.TimeTo(o.Now), nil
+		d.Report.StoppedAt, d.Report.ProgressedAt = reporting.TimeTo(o.Now), nil
 	case c.StoppedFor != o.Name:
 		reason, message = v1alpha1.ReasonWaiting, fmt.Sprintf("Waiting for EtcdRestore %s, which has stopped the cluster", c.StoppedFor)
 	case o.stalled():

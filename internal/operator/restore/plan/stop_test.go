@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -47,7 +47,7 @@ func TestFillingThatIsInterrupted(t *testing.T) {
 			for !w.Agents[AgentKey{Fill, 0}].Ended {
 				w.step()
 			}
-			w.Agents[AgentKey{Fill, 1}], w.Agents[AgentKey{Fill, 2}] = state.Job{Exists: true, Running: true}, state.Job{Exists: true, Running: true}
+			w.Agents[AgentKey{Fill, 1}], w.Agents[AgentKey{Fill, 2}] = reporting.Job{Exists: true, Running: true}, reporting.Job{Exists: true, Running: true}
 			w.Now = w.Now.Add(2 * idleLimit)
 			raised := w.Recorded.RaisedTo
 			interrupt(&w.Cluster)
@@ -62,7 +62,7 @@ func TestFillingThatIsInterrupted(t *testing.T) {
 
 // Members that do not stop keep a restore from filling volumes for a while only, also if they ran once more in between.
 func TestMembersThatDoNotStopAgain(t *testing.T) {
-	w := stuck(t, v1alpha1.RestorePhaseFilling, Fill, state.Job{Running: true, Progress: task.Progress{Read: 10, Total: 100}})
+	w := stuck(t, v1alpha1.RestorePhaseFilling, Fill, reporting.Job{Running: true, Progress: task.Progress{Read: 10, Total: 100}})
 	w.Cluster.StoppedFor, w.Cluster.Stopped = "", false
 	w.decideNow()
 	if waited := w.decides(2 * time.Hour); w.Recorded.Phase != v1alpha1.RestorePhaseRollingBack || waited < idleLimit || waited > idleLimit+time.Minute {
@@ -91,7 +91,7 @@ func TestAClusterThatIsPausedMeanwhile(t *testing.T) {
 	} {
 		o := Observation{Name: "undo", HasFinalizer: true, Now: time.Unix(1_800_000_000, 0), Cluster: cluster}
 		o.Cluster.Exists, o.Cluster.Paused, o.Cluster.Message = true, true, "3 of 3 members serve"
-		o.Recorded = Report{Phase: phase, EarlierClusterID: before, ClusterID: after, StoppedAt: state.TimeTo(o.Now)}
+		o.Recorded = Report{Phase: phase, EarlierClusterID: before, ClusterID: after, StoppedAt: reporting.TimeTo(o.Now)}
 		if said := Decide(o).Report.Condition().Message; !strings.Contains(said, "spec.paused of the EtcdCluster is true: set it to false") {
 			t.Errorf("%s: %s", phase, said)
 		}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
@@ -136,11 +137,11 @@ func (o Observation) choose(d *Decision, found []Survivor) {
 	r.Survivors, r.Members, r.LeftBehind, r.Loss = nil, []string{best.Member}, others, o.loss(best, found)
 	for _, s := range found {
 		r.Survivors = append(r.Survivors, v1alpha1.SurvivorStatus{
-			Name: s.Member, Revision: s.Revision, Beyond: int64(s.Beyond), Problem: state.Brief(cmp.Or(s.DatabaseDamage, s.LogDamage)),
+			Name: s.Member, Revision: s.Revision, Beyond: int64(s.Beyond), Problem: reporting.Brief(cmp.Or(s.DatabaseDamage, s.LogDamage)),
 			LastTerm: int64(s.LastTerm), LastIndex: int64(s.LastIndex), //nolint:gosec // Far below 2^63.
 		})
 	}
-	r.ProgressedAt = state.TimeTo(o.Now)
+	r.ProgressedAt = reporting.TimeTo(o.Now)
 	o.report(d, v1alpha1.RestorePhaseFilling, v1alpha1.ReasonRestoring, why)
 	d.RequeueAfter = immediately
 }

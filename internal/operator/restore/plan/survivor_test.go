@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
@@ -188,7 +189,7 @@ func TestASurvivorThatCannotBeLookedAt(t *testing.T) {
 		w.step()
 	}
 	w.settleCluster()
-	w.Agents[AgentKey{Examine, 0}], w.Agents[AgentKey{Examine, 1}] = state.Job{Exists: true, Ended: true, Result: task.Result{Survivor: &task.Survivor{ClusterID: before}}}, state.Job{Exists: true, Message: "cannot be scheduled"}
+	w.Agents[AgentKey{Examine, 0}], w.Agents[AgentKey{Examine, 1}] = reporting.Job{Exists: true, Ended: true, Result: task.Result{Survivor: &task.Survivor{ClusterID: before}}}, reporting.Job{Exists: true, Message: "cannot be scheduled"}
 	if waited := w.decides(time.Hour); w.Recorded.Phase != v1alpha1.RestorePhaseRollingBack || waited < idleLimit || !strings.Contains(w.Recorded.Verdict, "demo-1; cannot be scheduled; to continue without them, list them in spec.leaveBehind") {
 		t.Errorf("after %s: %+v", waited, w.Recorded)
 	}
@@ -198,7 +199,7 @@ func TestASurvivorThatCannotBeLookedAt(t *testing.T) {
 		w.step()
 	}
 	w.settleCluster()
-	w.Agents[AgentKey{Examine, 0}], w.Agents[AgentKey{Examine, 1}] = state.Job{Exists: true, Ended: true, Result: task.Result{Survivor: &task.Survivor{ClusterID: before}}}, state.Job{Exists: true, Ended: true, Failed: true, Message: "input/output error"}
+	w.Agents[AgentKey{Examine, 0}], w.Agents[AgentKey{Examine, 1}] = reporting.Job{Exists: true, Ended: true, Result: task.Result{Survivor: &task.Survivor{ClusterID: before}}}, reporting.Job{Exists: true, Ended: true, Failed: true, Message: "input/output error"}
 	if waited := w.decides(time.Hour); w.Recorded.Phase != v1alpha1.RestorePhaseRollingBack || waited < idleLimit || !strings.Contains(w.Recorded.Verdict, "the data of demo-1 cannot be read: input/output error") ||
 		!strings.Contains(strings.Join(w.messages, "\n"), "input/output error; to continue without a member, list it in spec.leaveBehind") {
 		t.Errorf("after %s: %+v", waited, w.Recorded)
@@ -521,7 +522,7 @@ func TestABackupThatIsNotNeededAnyMore(t *testing.T) {
 			t.Errorf("%s: %+v, %v", says, d.Report, d.Actions)
 		}
 		// The restore ends as soon as the majority is back. It does not wait for its backup, which it needs no more.
-		w.Backup = state.Problem{Reason: v1alpha1.ReasonWaiting, Message: "its store is gone"}
+		w.Backup = reporting.Problem{Reason: v1alpha1.ReasonWaiting, Message: "its store is gone"}
 		if without := Decide(w.Observation); d.Report.Phase == v1alpha1.RestorePhaseFailed && without.Report.Phase != v1alpha1.RestorePhaseFailed || len(without.Actions) > 0 {
 			t.Errorf("%s, and there is no backup: %+v, %v", says, without.Report, without.Actions)
 		}

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -26,6 +26,6 @@ func TestTheVerdictStays(t *testing.T) {
 	for w.Recorded.Phase != v1alpha1.RestorePhaseComparing || !w.Agents[AgentKey{Kind: Compare}].Ended {
 		w.step()
 	}
-	w.Agents[AgentKey{Kind: Compare}] = state.Job{Exists: true, Ended: true, Failed: true, Result: task.Result{Differs: true}}
+	w.Agents[AgentKey{Kind: Compare}] = reporting.Job{Exists: true, Ended: true, Failed: true, Result: task.Result{Differs: true}}
 	w.ends(v1alpha1.RestorePhaseComparing, after, "the cluster's data differs from the restored data — all members are stopped. To restore the volumes again")
 }

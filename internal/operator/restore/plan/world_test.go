@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
@@ -59,7 +60,7 @@ func newWorld(t *testing.T, change func(*Observation)) *world {
 		Now: time.Date(2026, 3, 1, 3, 15, 0, 0, time.UTC), Name: "undo", Generation: 1, Completion: Automatic, CheckWanted: true, SafetyWanted: true,
 		Cluster:   Cluster{Exists: true, ClusterID: before, Members: []string{"demo-0", "demo-1", "demo-2"}, Serves: true, Available: true},
 		TrialTook: 14 * time.Second,
-		Claims:    map[string]Claim{}, Agents: map[AgentKey]state.Job{}, Safety: Safety{Name: "undo-safety"},
+		Claims:    map[string]Claim{}, Agents: map[AgentKey]reporting.Job{}, Safety: Safety{Name: "undo-safety"},
 	}}
 	if change != nil {
 		change(&w.Observation)
@@ -208,13 +209,13 @@ func (w *world) do(action Action) {
 		if a.Kind == Fill && (w.Claims[a.Member].Unbound || w.Agents[AgentKey{Bind, a.Index}].Exists) {
 			w.Errorf("the Fill agent of %s starts before its volume is bound and unmounted", a.Member)
 		}
-		w.Agents[a.AgentKey] = state.Job{Exists: true}
+		w.Agents[a.AgentKey] = reporting.Job{Exists: true}
 	case AbandonAgent:
 		delete(w.dead, a.AgentKey)
 		delete(w.Agents, a.AgentKey)
 	case RemoveAgent:
 		if node := w.dead[a.AgentKey]; node != "" {
-			w.Agents[a.AgentKey] = state.Job{Exists: true, Terminating: true, LostOn: node}
+			w.Agents[a.AgentKey] = reporting.Job{Exists: true, Terminating: true, LostOn: node}
 			return
 		}
 		delete(w.Agents, a.AgentKey)
@@ -293,7 +294,7 @@ func (w *world) settle() {
 		return fmt.Sprintf("%+v %+v %+v", w.Recorded, w.Agents, cluster)
 	}
 	for range 100 {
-		seen, waits := all(), w.Now.Before(state.TimeOf(w.Recorded.ForgottenAt).Add(namesLast))
+		seen, waits := all(), w.Now.Before(reporting.TimeOf(w.Recorded.ForgottenAt).Add(namesLast))
 		d := w.step()
 		if w.gone || !waits && len(d.Actions) == 0 && seen == all() {
 			return

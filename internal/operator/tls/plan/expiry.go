@@ -5,16 +5,17 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
 const unpause = "Set spec.paused to false"
 
 // ExpiredProblem reports an expired certificate with its Secret and the remedy.
-func ExpiredProblem(v *state.View, plane state.Plane) state.Problem {
+func ExpiredProblem(v *state.View, plane state.Plane) reporting.Problem {
 	e := plane.Expired
 	if e.IsZero() {
-		return state.Problem{}
+		return reporting.Problem{}
 	}
 	kind, remedy := "certificate", e.Remedy
 	if e.IsCA {
@@ -33,16 +34,16 @@ func ExpiredProblem(v *state.View, plane state.Plane) state.Problem {
 	default:
 		remedy = "Issuing new certificates"
 	}
-	return state.Problem{Reason: v1alpha1.ReasonCertificateExpired, Message: fmt.Sprintf(
+	return reporting.Problem{Reason: v1alpha1.ReasonCertificateExpired, Message: fmt.Sprintf(
 		"%s TLS: the %s in Secret %s expired at %s. %s", plane.Name, kind, e.Secret, human.Time(e.At), remedy)}
 }
 
 // NotYetValidProblem reports a certificate in use that is not valid yet by the operator's clock.
-func NotYetValidProblem(plane state.Plane) state.Problem {
+func NotYetValidProblem(plane state.Plane) reporting.Problem {
 	if plane.ValidFrom.IsZero() {
-		return state.Problem{}
+		return reporting.Problem{}
 	}
-	return state.Problem{Reason: v1alpha1.ReasonCertificateNotYetValid, Message: fmt.Sprintf(
+	return reporting.Problem{Reason: v1alpha1.ReasonCertificateNotYetValid, Message: fmt.Sprintf(
 		"%s TLS: the certificates are not valid before %s. Check the clocks of the operator and of the CA's issuer",
 		plane.Name, human.Time(plane.ValidFrom))}
 }

@@ -9,15 +9,16 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/operation"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
 // Writes returns the next step for client TLS and for peer TLS, if there is one, and describes the last of them.
-func Writes(v *state.View) (writes []WriteCertificates, doing state.Problem) {
+func Writes(v *state.View) (writes []WriteCertificates, doing reporting.Problem) {
 	for _, plane := range v.Planes {
 		if change, why := NextChange(v, plane); change != "" {
 			writes = append(writes, WriteCertificates{Plane: plane.Name, Version: plane.Version, Change: change})
-			doing = state.Problem{Reason: v1alpha1.ReasonChangingCertificates, Message: fmt.Sprintf("%s certificates: %s", plane.Name, why)}
+			doing = reporting.Problem{Reason: v1alpha1.ReasonChangingCertificates, Message: fmt.Sprintf("%s certificates: %s", plane.Name, why)}
 		}
 	}
 	return writes, doing

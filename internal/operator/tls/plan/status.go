@@ -7,42 +7,43 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
 // LostProblem says what a person has to do: running members trust an authority whose key is gone, and would refuse a certificate of another
 // one. All of them have to stop first.
-func LostProblem(plane state.Plane) state.Problem {
+func LostProblem(plane state.Plane) reporting.Problem {
 	if plane.LostSecrets == "" {
 		return plane.Problem
 	}
-	return state.Problem{Reason: v1alpha1.ReasonCertificatesLost, Message: fmt.Sprintf("%s certificates: %s. Running members keep serving, but cannot restart: restore the Secrets, or set spec.size to 0 and back to start all members with new certificates", plane.Name, plane.LostSecrets)}
+	return reporting.Problem{Reason: v1alpha1.ReasonCertificatesLost, Message: fmt.Sprintf("%s certificates: %s. Running members keep serving, but cannot restart: restore the Secrets, or set spec.size to 0 and back to start all members with new certificates", plane.Name, plane.LostSecrets)}
 }
 
 // RotationProgress says what the change of an authority waits for.
-func RotationProgress(v *state.View) state.Problem {
+func RotationProgress(v *state.View) reporting.Problem {
 	for _, plane := range v.Planes {
 		switch {
 		case !plane.HasNext && plane.Trust != state.TrustHasOld:
 		case v.Now.Before(clientDeadline(v, plane)) && v.AllTrustCAs():
-			return state.Problem{Reason: v1alpha1.ReasonChangingCertificates, Message: fmt.Sprintf("%s certificates: rotating the CA; clients have until %s to reload their certificates (spec.security.tls.certificates.overlap)", plane.Name, clientDeadline(v, plane).UTC().Format(time.RFC3339))}
+			return reporting.Problem{Reason: v1alpha1.ReasonChangingCertificates, Message: fmt.Sprintf("%s certificates: rotating the CA; clients have until %s to reload their certificates (spec.security.tls.certificates.overlap)", plane.Name, clientDeadline(v, plane).UTC().Format(time.RFC3339))}
 		case plane.HasNext && v.Now.Before(plane.NextValidFrom):
-			return state.Problem{Reason: v1alpha1.ReasonChangingCertificates, Message: fmt.Sprintf("%s certificates: rotating the CA; the new CA is not valid before %s", plane.Name, human.Time(plane.NextValidFrom))}
+			return reporting.Problem{Reason: v1alpha1.ReasonChangingCertificates, Message: fmt.Sprintf("%s certificates: rotating the CA; the new CA is not valid before %s", plane.Name, human.Time(plane.NextValidFrom))}
 		case plane.HasNext || !v.AllTrustCAs():
-			return state.Problem{Reason: v1alpha1.ReasonChangingCertificates, Message: fmt.Sprintf("%s certificates: rotating the CA; waiting for all members to restart", plane.Name)}
+			return reporting.Problem{Reason: v1alpha1.ReasonChangingCertificates, Message: fmt.Sprintf("%s certificates: rotating the CA; waiting for all members to restart", plane.Name)}
 		default:
-			return state.Problem{Reason: v1alpha1.ReasonChangingCertificates, Message: fmt.Sprintf("%s certificates: rotating the CA; waiting for all members to present their new certificate", plane.Name)}
+			return reporting.Problem{Reason: v1alpha1.ReasonChangingCertificates, Message: fmt.Sprintf("%s certificates: rotating the CA; waiting for all members to present their new certificate", plane.Name)}
 		}
 	}
-	return state.Problem{}
+	return reporting.Problem{}
 }
 
 // Condition says until when the certificates are valid. A source that gives no new ones matters least: the present ones may be good for months.
-func Condition(v *state.View) state.Condition {
-	c := state.Condition{Type: v1alpha1.ConditionCertificatesValid, Status: state.True, Reason: v1alpha1.ReasonValid}
-	worsen := func(reason state.Reason) {
-		if c.Status == state.True || c.Reason == v1alpha1.ReasonCertificateSourceNotReady {
-			c.Status, c.Reason = state.False, reason
+func Condition(v *state.View) reporting.Condition {
+	c := reporting.Condition{Type: v1alpha1.ConditionCertificatesValid, Status: reporting.True, Reason: v1alpha1.ReasonValid}
+	worsen := func(reason reporting.Reason) {
+		if c.Status == reporting.True || c.Reason == v1alpha1.ReasonCertificateSourceNotReady {
+			c.Status, c.Reason = reporting.False, reason
 		}
 	}
 	var until []string
@@ -52,11 +53,11 @@ func Condition(v *state.View) state.Condition {
 			text = fmt.Sprintf("%s: valid until %s (Secret %s)", plane.Name, human.Time(plane.Expires), plane.FirstToExpire)
 		}
 		if expired := ExpiredProblem(v, plane); !expired.IsZero() {
-			c.Status, c.Reason, text = state.False, expired.Reason, expired.Message
+			c.Status, c.Reason, text = reporting.False, expired.Reason, expired.Message
 		}
 		until = append(until, text)
 		if lost := LostProblem(plane); !lost.IsZero() {
-			c.Status, c.Reason, until = state.False, lost.Reason, []string{lost.Message}
+			c.Status, c.Reason, until = reporting.False, lost.Reason, []string{lost.Message}
 			continue
 		}
 		if !plane.ValidFrom.IsZero() {

@@ -14,6 +14,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/crontab"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/schedule"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -46,7 +47,7 @@ type Observation struct {
 	// Blocked is why none may begin now; empty if one may.
 	Blocked string
 	// NameProblem is an object that has the name of the drill's EtcdCluster: another cluster's, or one that is left of an earlier drill.
-	NameProblem state.Problem
+	NameProblem reporting.Problem
 	// Backup is the one that has the latest of what the cluster has, or leads to it; empty if there is none. Size is that of its data, in bytes.
 	Backup string
 	Size   int64
@@ -54,7 +55,7 @@ type Observation struct {
 	Drill *Drill
 	// Recorded and Condition are the status that was last written.
 	Recorded  v1alpha1.BackupStatus
-	Condition state.Condition
+	Condition reporting.Condition
 }
 
 // Drill is an EtcdCluster that a backup is restored into.
@@ -93,8 +94,8 @@ type Decision struct {
 	// End is whether the EtcdCluster of the drill is to be deleted.
 	End       bool
 	Status    v1alpha1.BackupStatus
-	Condition state.Condition
-	Events    []state.Event
+	Condition reporting.Condition
+	Events    []reporting.Event
 	// Next is when the schedule comes round again. If that is past, something is in the way.
 	Next time.Time
 	// Overdue is until when a drill has to have succeeded: that of the second run after the last one that has, and its time.
@@ -129,7 +130,7 @@ func Decide(o Observation) (Decision, error) {
 	d.Status, d.Condition = o.Recorded, o.Condition
 	d.Status.DrillWaitsFor = ""
 	if d.Condition.Type == "" {
-		d.Condition = state.Condition{Type: v1alpha1.ConditionDrilled, Status: state.Unknown, Reason: v1alpha1.ReasonDrillPending,
+		d.Condition = reporting.Condition{Type: v1alpha1.ConditionDrilled, Status: reporting.Unknown, Reason: v1alpha1.ReasonDrillPending,
 			Message: "No drill has finished yet", LastTransitionTime: metav1.NewTime(o.Now)}
 	}
 	if parsed != nil && !o.Spec.Suspended {
@@ -151,9 +152,9 @@ func Decide(o Observation) (Decision, error) {
 // checkDrill looks whether a drill runs, has succeeded or has failed.
 func (o Observation) checkDrill(d *Decision) {
 	seen := o.Drill
-	run := v1alpha1.DrillStatus{Outcome: Running, ScheduledAt: state.TimeTo(seen.Scheduled), Backup: seen.Backup}
+	run := v1alpha1.DrillStatus{Outcome: Running, ScheduledAt: reporting.TimeTo(seen.Scheduled), Backup: seen.Backup}
 	last := o.Recorded.Drill
-	known := last != nil && state.TimeOf(last.ScheduledAt).Equal(seen.Scheduled)
+	known := last != nil && reporting.TimeOf(last.ScheduledAt).Equal(seen.Scheduled)
 	d.RequeueAfter = running
 	// While no operator runs, a drill does not get on.
 	switch age := min(o.Now.Sub(seen.Started), o.Now.Sub(o.WatchedSince)); {
@@ -161,9 +162,9 @@ func (o Observation) checkDrill(d *Decision) {
 		d.End = !seen.Terminating
 	case seen.Completed && seen.Available:
 		took := max(seen.Compared.Sub(seen.Started), 0)
-		d.Status.DrillSucceededAt, d.Status.DrillTook, d.Status.DrillRevision = state.TimeTo(o.Now), &metav1.Duration{Duration: took}, seen.Revision
+		d.Status.DrillSucceededAt, d.Status.DrillTook, d.Status.DrillRevision = reporting.TimeTo(o.Now), &metav1.Duration{Duration: took}, seen.Revision
 		o.recordEnd(d, run, Succeeded, fmt.Sprintf("Restored EtcdBackup %s into a temporary cluster in %s, and verified %s at revision %d",
-			run.Backup, took.Round(time.Second), state.Keys(seen.Keys), seen.Revision))
+			run.Backup, took.Round(time.Second), reporting.Keys(seen.Keys), seen.Revision))
 		d.End = !seen.Terminating
 	case seen.Failed:
 		o.recordEnd(d, run, Failed, fmt.Sprintf("Failed to restore EtcdBackup %s: %s", run.Backup, seen.Message))
@@ -184,20 +185,20 @@ func (o Observation) checkDrill(d *Decision) {
 
 // recordEnd records the end of a drill.
 func (o Observation) recordEnd(d *Decision, run v1alpha1.DrillStatus, outcome v1alpha1.DrillOutcome, message string) {
-	run.Outcome, run.EndedAt = outcome, state.TimeTo(o.Now)
+	run.Outcome, run.EndedAt = outcome, reporting.TimeTo(o.Now)
 	d.Status.Drill = &run
-	status, reason := state.False, v1alpha1.ReasonDrillFailed
+	status, reason := reporting.False, v1alpha1.ReasonDrillFailed
 	if outcome == Succeeded {
-		status, reason = state.True, v1alpha1.ReasonDrillSucceeded
+		status, reason = reporting.True, v1alpha1.ReasonDrillSucceeded
 	}
-	d.Condition = state.Following(state.Condition{Type: v1alpha1.ConditionDrilled, Status: status, Reason: reason, Message: message}, o.Condition, o.Now)
+	d.Condition = reporting.Following(reporting.Condition{Type: v1alpha1.ConditionDrilled, Status: status, Reason: reason, Message: message}, o.Condition, o.Now)
 	d.addEvent(outcome != Succeeded, reason, message)
 }
 
 // begin begins one that is due, if nothing is in the way. Of all that were missed it is one.
 func (o Observation) begin(d *Decision, parsed cron.Schedule) {
 	due, last := crontab.Latest(parsed, o.Now), o.Since
-	if run := state.TimeOf(ptr.Deref(o.Recorded.Drill, v1alpha1.DrillStatus{}).ScheduledAt); run.After(last) && !schedule.IsToCome(run, o.Now) {
+	if run := reporting.TimeOf(ptr.Deref(o.Recorded.Drill, v1alpha1.DrillStatus{}).ScheduledAt); run.After(last) && !schedule.IsToCome(run, o.Now) {
 		last = run
 	}
 	if !due.After(last) {
@@ -206,7 +207,7 @@ func (o Observation) begin(d *Decision, parsed cron.Schedule) {
 		}
 		return
 	}
-	waits := state.Problem{Reason: v1alpha1.ReasonDrillWaiting}
+	waits := reporting.Problem{Reason: v1alpha1.ReasonDrillWaiting}
 	switch {
 	case !o.NameProblem.IsZero():
 		waits = o.NameProblem
@@ -231,7 +232,7 @@ func (o Observation) overdue(d *Decision, parsed cron.Schedule) {
 		return
 	}
 	last := o.Since
-	if good := state.TimeOf(d.Status.DrillSucceededAt); good.After(last) && !schedule.IsToCome(good, o.Now) {
+	if good := reporting.TimeOf(d.Status.DrillSucceededAt); good.After(last) && !schedule.IsToCome(good, o.Now) {
 		last = good
 	}
 	second := parsed.Next(parsed.Next(last))
@@ -244,6 +245,6 @@ func (o Observation) overdue(d *Decision, parsed cron.Schedule) {
 	}
 }
 
-func (d *Decision) addEvent(warning bool, reason state.Reason, message string) {
-	d.Events = append(d.Events, state.Event{Warning: warning, Reason: reason, Message: message})
+func (d *Decision) addEvent(warning bool, reason reporting.Reason, message string) {
+	d.Events = append(d.Events, reporting.Event{Warning: warning, Reason: reason, Message: message})
 }

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 func at(text string) time.Time {
@@ -31,7 +31,7 @@ func observed(changes ...func(*Observation)) Observation {
 
 // ended is a drill of a night that has come to its end.
 func ended(night string, outcome v1alpha1.DrillOutcome) *v1alpha1.DrillStatus {
-	return &v1alpha1.DrillStatus{Outcome: outcome, ScheduledAt: state.TimeTo(at(night + " 03:00")), EndedAt: state.TimeTo(at(night + " 03:05"))}
+	return &v1alpha1.DrillStatus{Outcome: outcome, ScheduledAt: reporting.TimeTo(at(night + " 03:00")), EndedAt: reporting.TimeTo(at(night + " 03:05"))}
 }
 
 func decide(t *testing.T, o Observation) Decision {
@@ -44,13 +44,13 @@ func decide(t *testing.T, o Observation) Decision {
 }
 
 func TestWhenADrillBegins(t *testing.T) {
-	taken := state.Problem{Reason: v1alpha1.ReasonNameTaken, Message: "it is another's"}
+	taken := reporting.Problem{Reason: v1alpha1.ReasonNameTaken, Message: "it is another's"}
 	for name, c := range map[string]struct {
 		change func(*Observation)
 		begins bool
 		waits  string
 		next   string
-		event  state.Reason
+		event  reporting.Reason
 	}{
 		"due":                       {change: func(*Observation) {}, begins: true, next: "2026-03-03 03:00"},
 		"not yet":                   {change: func(o *Observation) { o.Now = at("2026-03-02 02:59") }, next: "2026-03-02 03:00"},
@@ -97,7 +97,7 @@ func TestDrillOutcomes(t *testing.T) {
 	})
 	last := func(outcome v1alpha1.DrillOutcome) func(*Observation) {
 		return func(o *Observation) {
-			o.Recorded.Drill = &v1alpha1.DrillStatus{Outcome: outcome, ScheduledAt: state.TimeTo(at("2026-03-02 03:00")), Backup: "demo-260302-0100"}
+			o.Recorded.Drill = &v1alpha1.DrillStatus{Outcome: outcome, ScheduledAt: reporting.TimeTo(at("2026-03-02 03:00")), Backup: "demo-260302-0100"}
 		}
 	}
 	for name, c := range map[string]struct {
@@ -105,7 +105,7 @@ func TestDrillOutcomes(t *testing.T) {
 		outcome v1alpha1.DrillOutcome
 		says    string
 		end     bool
-		event   state.Reason
+		event   reporting.Reason
 	}{
 		"it was made":           {[]func(*Observation){drill(func(*Drill) {})}, Running, "into EtcdCluster demo-drill", false, v1alpha1.ReasonDrillBegun},
 		"it runs":               {[]func(*Observation){drill(func(*Drill) {}), last(Running)}, Running, "", false, ""},
@@ -150,14 +150,14 @@ func TestDrillCondition(t *testing.T) {
 	o := observed()
 	o.Spec.Suspended = true
 	d := decide(t, o)
-	if c := d.Condition; c.Type != v1alpha1.ConditionDrilled || c.Status != state.Unknown || c.Reason != v1alpha1.ReasonDrillPending {
+	if c := d.Condition; c.Type != v1alpha1.ConditionDrilled || c.Status != reporting.Unknown || c.Reason != v1alpha1.ReasonDrillPending {
 		t.Errorf("before the first it is %+v", c)
 	}
 	o = observed(func(o *Observation) {
 		o.Drill = &Drill{Scheduled: at("2026-03-02 03:00"), Started: at("2026-03-02 11:00"), Completed: true, Available: true, Compared: at("2026-03-02 11:01")}
 	})
 	good := decide(t, o)
-	if good.Condition.Status != state.True || good.Status.DrillSucceededAt == nil || good.Status.DrillTook.Duration != time.Minute || !good.Condition.LastTransitionTime.Time.Equal(o.Now) {
+	if good.Condition.Status != reporting.True || good.Status.DrillSucceededAt == nil || good.Status.DrillTook.Duration != time.Minute || !good.Condition.LastTransitionTime.Time.Equal(o.Now) {
 		t.Errorf("after a success it is %+v", good)
 	}
 	o.Recorded, o.Condition, o.Now = good.Status, good.Condition, at("2026-03-03 12:00")
@@ -168,7 +168,7 @@ func TestDrillCondition(t *testing.T) {
 	}
 	o.Recorded, o.Condition, o.Drill.Failed, o.Drill.Message = running.Status, running.Condition, true, "no"
 	bad := decide(t, o)
-	if bad.Condition.Status != state.False || !bad.Status.DrillSucceededAt.Equal(good.Status.DrillSucceededAt) || bad.Status.Drill.Outcome != Failed || !bad.Condition.LastTransitionTime.Time.Equal(o.Now) {
+	if bad.Condition.Status != reporting.False || !bad.Status.DrillSucceededAt.Equal(good.Status.DrillSucceededAt) || bad.Status.Drill.Outcome != Failed || !bad.Condition.LastTransitionTime.Time.Equal(o.Now) {
 		t.Errorf("after a failure it is %+v", bad)
 	}
 	o.Recorded, o.Condition, o.Now = bad.Status, bad.Condition, at("2026-03-04 12:00")
@@ -199,9 +199,9 @@ func TestWhenDrillsAreOverdue(t *testing.T) {
 		want   string
 	}{
 		"none yet":           {func(*Observation) {}, "2026-03-03 07:00"},
-		"one was good":       {func(o *Observation) { o.Recorded.DrillSucceededAt = state.TimeTo(at("2026-03-02 03:05")) }, "2026-03-04 07:00"},
+		"one was good":       {func(o *Observation) { o.Recorded.DrillSucceededAt = reporting.TimeTo(at("2026-03-02 03:05")) }, "2026-03-04 07:00"},
 		"one has failed":     {func(o *Observation) { o.Recorded.Drill = ended("2026-03-02", Failed) }, "2026-03-03 07:00"},
-		"of another cluster": {func(o *Observation) { o.Recorded.DrillSucceededAt = state.TimeTo(at("2026-02-02 03:05")) }, "2026-03-03 07:00"},
+		"of another cluster": {func(o *Observation) { o.Recorded.DrillSucceededAt = reporting.TimeTo(at("2026-02-02 03:05")) }, "2026-03-03 07:00"},
 		"suspended":          {func(o *Observation) { o.Spec.Suspended = true }, ""},
 		"one runs, of an old cluster": {func(o *Observation) {
 			o.Since, o.Drill = at("2025-03-01 12:00"), &Drill{Scheduled: at("2026-03-02 03:00"), Started: at("2026-03-02 12:00")}

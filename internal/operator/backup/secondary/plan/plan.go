@@ -8,7 +8,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 // The copier is queried less often while it is ready, because each answer changes the status.
@@ -32,13 +32,13 @@ type Observation struct {
 	Problem  string
 	// CompleteUntil is zero until the first pass has finished.
 	CompleteUntil time.Time
-	Recorded      state.Condition
+	Recorded      reporting.Condition
 }
 
 // Decision is what to do about a copier. A zero condition is removed.
 type Decision struct {
 	Apply, Delete bool
-	Condition     state.Condition
+	Condition     reporting.Condition
 	RequeueAfter  time.Duration
 }
 
@@ -53,27 +53,27 @@ func Decide(o Observation) Decision {
 	case o.Problem != "":
 		d.Condition = o.Failing(o.Problem)
 	case o.Ready && !o.CompleteUntil.IsZero():
-		d.Condition, d.RequeueAfter = condition(state.True, v1alpha1.ReasonCopyUpToDate, "The secondary store has all backups and archived changes"), queryWhenReady
+		d.Condition, d.RequeueAfter = condition(reporting.True, v1alpha1.ReasonCopyUpToDate, "The secondary store has all backups and archived changes"), queryWhenReady
 	case o.Answered && !o.CompleteUntil.IsZero():
-		d.Condition = condition(state.False, v1alpha1.ReasonCopying, "Catching up; the copy is complete until "+human.Time(o.CompleteUntil))
+		d.Condition = condition(reporting.False, v1alpha1.ReasonCopying, "Catching up; the copy is complete until "+human.Time(o.CompleteUntil))
 	case o.Answered:
-		d.Condition = condition(state.False, v1alpha1.ReasonCopying, "Copying the existing backups to the secondary store")
-	case o.Recorded.Reason == v1alpha1.ReasonCopyFailing || o.Recorded.Status == state.False && o.Now.Sub(o.Recorded.LastTransitionTime.Time) >= gracePeriod:
+		d.Condition = condition(reporting.False, v1alpha1.ReasonCopying, "Copying the existing backups to the secondary store")
+	case o.Recorded.Reason == v1alpha1.ReasonCopyFailing || o.Recorded.Status == reporting.False && o.Now.Sub(o.Recorded.LastTransitionTime.Time) >= gracePeriod:
 		d.Condition = o.Failing(cmp.Or(o.PodProblem, "the copier does not respond; check the logs of its pod"))
 	default:
-		d.Condition = condition(state.False, v1alpha1.ReasonCopying, "Starting the copier")
+		d.Condition = condition(reporting.False, v1alpha1.ReasonCopying, "Starting the copier")
 	}
 	return d
 }
 
 // Failing returns the condition of a copier that cannot do its work.
-func (o Observation) Failing(cause string) state.Condition {
+func (o Observation) Failing(cause string) reporting.Condition {
 	if o.CompleteUntil.IsZero() {
-		return condition(state.False, v1alpha1.ReasonCopyFailing, "The secondary store has no complete copy: "+cause)
+		return condition(reporting.False, v1alpha1.ReasonCopyFailing, "The secondary store has no complete copy: "+cause)
 	}
-	return condition(state.False, v1alpha1.ReasonCopyFailing, fmt.Sprintf("The copy is complete only until %s: %s", human.Time(o.CompleteUntil), cause))
+	return condition(reporting.False, v1alpha1.ReasonCopyFailing, fmt.Sprintf("The copy is complete only until %s: %s", human.Time(o.CompleteUntil), cause))
 }
 
-func condition(status state.ConditionStatus, reason state.Reason, message string) state.Condition {
-	return state.Condition{Type: v1alpha1.ConditionCopied, Status: status, Reason: reason, Message: state.Brief(message)}
+func condition(status reporting.ConditionStatus, reason reporting.Reason, message string) reporting.Condition {
+	return reporting.Condition{Type: v1alpha1.ConditionCopied, Status: status, Reason: reason, Message: reporting.Brief(message)}
 }

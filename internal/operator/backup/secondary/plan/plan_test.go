@@ -10,12 +10,12 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/secondary/plan"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 func TestDecide(t *testing.T) {
 	now := time.Date(2030, 1, 1, 12, 0, 0, 0, time.UTC)
-	starting := state.Condition{Status: state.False, Reason: v1alpha1.ReasonCopying, LastTransitionTime: metav1.NewTime(now.Add(-2 * time.Minute))}
+	starting := reporting.Condition{Status: reporting.False, Reason: v1alpha1.ReasonCopying, LastTransitionTime: metav1.NewTime(now.Add(-2 * time.Minute))}
 	for want, o := range map[string]plan.Observation{
 		"apply False Copying: Starting":                                               {},
 		"apply False Copying: Copying the existing":                                   {Answered: true, Recorded: starting},

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -28,14 +28,14 @@ type Observation struct {
 	Rejected string
 	// ClusterID is etcd's current ID of the cluster.
 	ClusterID     string
-	Restore, Undo state.Job
+	Restore, Undo reporting.Job
 	Recorded      restoreplan.Report
 }
 
 // Decision is the next step of a restore of keys.
 type Decision struct {
 	Report        restoreplan.Report
-	Events        []state.Event
+	Events        []reporting.Event
 	Restore, Undo JobStep
 	RequeueAfter  time.Duration
 }
@@ -66,7 +66,7 @@ func Decide(o Observation) Decision {
 	case o.Waiting != "":
 		o.report(&d, v1alpha1.RestorePhasePending, v1alpha1.ReasonWaiting, o.Waiting)
 	default:
-		d.Report.ClusterID, d.Report.StartedAt = o.ClusterID, state.TimeTo(o.Now)
+		d.Report.ClusterID, d.Report.StartedAt = o.ClusterID, reporting.TimeTo(o.Now)
 		o.write(&d)
 	}
 	if !d.Report.Phase.Finished() {
@@ -74,11 +74,11 @@ func Decide(o Observation) Decision {
 	}
 	ready := d.Report.Condition()
 	if d.Report.Phase == v1alpha1.RestorePhaseRolledBack {
-		ready.Status = state.True
+		ready.Status = reporting.True
 	}
 	trouble := ready.Reason == v1alpha1.ReasonRefused || ready.Reason == v1alpha1.ReasonRestoreFailed || ready.Reason == v1alpha1.ReasonRestoreBlocked
 	d.Report.SetReadiness(o.Now, ready, trouble)
-	d.Events = state.EventIfNew(d.Report.Condition(), o.Recorded.Condition(), trouble)
+	d.Events = reporting.EventIfNew(d.Report.Condition(), o.Recorded.Condition(), trouble)
 	return d
 }
 
@@ -116,7 +116,7 @@ func (o Observation) rollBack(d *Decision) {
 }
 
 // run starts an agent, or reports on the one that runs.
-func (o Observation) run(d *Decision, agent state.Job, phase v1alpha1.RestorePhase, reason state.Reason, message string) (step JobStep) {
+func (o Observation) run(d *Decision, agent reporting.Job, phase v1alpha1.RestorePhase, reason reporting.Reason, message string) (step JobStep) {
 	problem := agent.Message
 	switch {
 	case agent.Foreign:
@@ -130,7 +130,7 @@ func (o Observation) run(d *Decision, agent state.Job, phase v1alpha1.RestorePha
 		step = cleanUpKeys(agent)
 	}
 	if problem != "" {
-		if message += ": " + problem; o.Now.Sub(state.TimeOf(d.Report.StartedAt)) >= restoreplan.BlockedAfter {
+		if message += ": " + problem; o.Now.Sub(reporting.TimeOf(d.Report.StartedAt)) >= restoreplan.BlockedAfter {
 			reason = v1alpha1.ReasonRestoreBlocked
 		}
 	}
@@ -138,22 +138,22 @@ func (o Observation) run(d *Decision, agent state.Job, phase v1alpha1.RestorePha
 	return step
 }
 
-func cleanUpKeys(job state.Job) JobStep {
+func cleanUpKeys(job reporting.Job) JobStep {
 	if job.IsRemovable() {
 		return DeleteJob
 	}
 	return KeepJob
 }
 
-func (o Observation) report(d *Decision, phase v1alpha1.RestorePhase, reason state.Reason, message string) {
-	c := state.Condition{Type: v1alpha1.ConditionComplete, Status: state.False, Reason: reason, Message: state.Brief(message)}
+func (o Observation) report(d *Decision, phase v1alpha1.RestorePhase, reason reporting.Reason, message string) {
+	c := reporting.Condition{Type: v1alpha1.ConditionComplete, Status: reporting.False, Reason: reason, Message: reporting.Brief(message)}
 	if phase == v1alpha1.RestorePhaseCompleted {
-		c.Status = state.True
+		c.Status = reporting.True
 	}
-	d.Report.Conditions = state.WithCondition(d.Report.Conditions, state.Following(c, o.Recorded.Condition(), o.Now))
+	d.Report.Conditions = reporting.WithCondition(d.Report.Conditions, reporting.Following(c, o.Recorded.Condition(), o.Now))
 	d.Report.Phase, d.Report.CompletedAt = phase, nil
 	if phase.Finished() {
-		d.Report.CompletedAt = state.TimeTo(o.Now)
+		d.Report.CompletedAt = reporting.TimeTo(o.Now)
 	}
 }
 

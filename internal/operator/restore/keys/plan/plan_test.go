@@ -6,9 +6,9 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/keys/plan"
 	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -16,12 +16,12 @@ func TestDecide(t *testing.T) {
 	type observation = plan.Observation
 	now := time.Date(2030, 1, 1, 12, 0, 0, 0, time.UTC)
 	in := func(phase v1alpha1.RestorePhase) restoreplan.Report {
-		return restoreplan.Report{Phase: phase, ClusterID: "c1", StartedAt: state.TimeTo(now.Add(-time.Hour))}
+		return restoreplan.Report{Phase: phase, ClusterID: "c1", StartedAt: reporting.TimeTo(now.Add(-time.Hour))}
 	}
-	running := state.Job{Exists: true, Running: true}
-	stopping := state.Job{Exists: true, Terminating: true}
-	failed := state.Job{Exists: true, Ended: true, Failed: true, Message: "no space"}
-	done := state.Job{Exists: true, Ended: true, Result: task.Result{Keys: &task.KeyOutcome{Created: 2, Conflicts: 1}}}
+	running := reporting.Job{Exists: true, Running: true}
+	stopping := reporting.Job{Exists: true, Terminating: true}
+	failed := reporting.Job{Exists: true, Ended: true, Failed: true, Message: "no space"}
+	done := reporting.Job{Exists: true, Ended: true, Result: task.Result{Keys: &task.KeyOutcome{Created: 2, Conflicts: 1}}}
 	for name, test := range map[string]struct {
 		observation
 		want string
@@ -46,8 +46,8 @@ func TestDecide(t *testing.T) {
 	} {
 		test.Now, test.ClusterID = now, "c1"
 		d, steps, readiness := plan.Decide(test.observation), []string{"keep", "start", "delete"}, ""
-		for _, c := range state.ReadinessOf(d.Report.Conditions) {
-			if c.Status == state.True {
+		for _, c := range reporting.ReadinessOf(d.Report.Conditions) {
+			if c.Status == reporting.True {
 				readiness = c.Type
 			}
 		}

@@ -1,4 +1,5 @@
-package state
+// Package reporting has what every controller reports: conditions, events, problems and the state of a Job. It does no I/O.
+package reporting
 
 import (
 	"slices"
