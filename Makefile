@@ -7,7 +7,7 @@ MAKEFLAGS += --no-print-directory
 VERSION ?= $(shell sed -n 's/^appVersion: *//p' charts/etcd-operator/Chart.yaml)
 IMAGE ?= ghcr.io/etcd-k8s-operator/etcd-operator:$(VERSION)
 # Programs built from hack/ come before those of the machine.
-export PATH := $(CURDIR)/build/bin:$(PATH)
+export PATH := $(CURDIR)/build/bin:$(PATH):/usr/local/go/bin
 
 GO_PACKAGES := ./api/... ./cmd/... ./examples/... ./internal/... ./test/...
 TEST_TAGS := integration e2e bench
@@ -250,11 +250,11 @@ kind-delete: ## Delete the kind cluster.
 
 .PHONY: install
 install: ## Install the chart into the cluster of the current kubeconfig.
-	@hack/build.sh local:helm
+	@command -v helm >/dev/null || hack/build.sh local:helm
 	helm upgrade --install etcd-operator charts/etcd-operator \
 		--namespace etcd-operator-system --create-namespace --set image.tag=$(VERSION) --wait
 
 .PHONY: uninstall
 uninstall: ## Remove the chart from the cluster of the current kubeconfig; clusters and CRDs are kept.
-	@hack/build.sh local:helm
+	@command -v helm >/dev/null || hack/build.sh local:helm
 	helm uninstall etcd-operator --namespace etcd-operator-system --ignore-not-found --wait

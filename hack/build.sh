@@ -19,6 +19,15 @@ source "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 version=${VERSION:-$(sed -n 's/^appVersion: *//p' "$root/charts/etcd-operator/Chart.yaml")}
 mkdir -p "$cache" "$bin"
 
+# The Dockerfile says what the tag is for.
+operator=(-tags grpcnotrace -ldflags "-s -w -X main.version=$version" ./cmd/...)
+require_go
+# The rest of this script needs bash 4 and GNU tools, which macOS lacks.
+if [[ $* == operator && (${BASH_VERSINFO[0]} -lt 4 || $(uname -s) != Linux) ]]; then
+  exec go build -C "$root" -o "$bin/" "${operator[@]}"
+fi
+require_bash
+
 # Kubernetes is compiled without inlining: that takes a fifth less time, and its API server does the same work in the same processor time.
 kubernetes=(-gcflags="k8s.io/kubernetes/...=-dwarf=false -l")
 
@@ -171,7 +180,6 @@ build_own() {
   done
 }
 
-require_go
 use_huge_pages
 # These are indexed by argument.
 declare -A cached=() missing_names=() missing_packages=()
@@ -200,8 +208,7 @@ wait
 started=$SECONDS
 for argument in "$@"; do
   case $argument in
-    # The Dockerfile says what the tag is for.
-    operator) build_own operator "$root" -tags grpcnotrace -ldflags "-s -w -X main.version=$version" ./cmd/... ;;
+    operator) build_own operator "$root" "${operator[@]}" ;;
     validator) build_own validator "$root/test/validator" -ldflags "-s -w" . ;;
     *) build_module "$argument" ;;
   esac

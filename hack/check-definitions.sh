@@ -9,6 +9,7 @@ set -euo pipefail
 
 # shellcheck source=hack/lib.sh
 source "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
+require_bash
 
 code=$root/hack/definitions
 chart=$root/charts/etcd-operator

@@ -60,8 +60,11 @@ cluster_require() {
   fi
   [[ $(uname -s) == Linux ]] || die "the local cluster needs Linux, this is $(uname -s); use kind: make kind-create deploy-test"
   command -v apt-get >/dev/null || die "the local cluster installs Debian packages, but apt-get is missing; use kind: make kind-create deploy-test"
-  [[ $EUID == 0 ]] || die "the local cluster makes network namespaces and mounts and so needs root; run as root, or use kind: make kind-create deploy-test"
   require_go
+  [[ $EUID != 0 ]] || return 0
+  require_commands "sudo=the local cluster needs root; run as root, or use kind: make kind-create deploy-test"
+  say "Installing packages and starting or stopping the local cluster need root, so these steps use sudo. All others run as $(id -un)"
+  sudo true || die "sudo failed; run as root, or use kind: make kind-create deploy-test"
 }
 
 cluster_is_up() {
@@ -80,7 +83,7 @@ cluster_build() {
   fi
   local log packages
   log=$(mktemp)
-  "$root/hack/local/install-packages.sh" >"$log" 2>&1 &
+  as_root "$root/hack/local/install-packages.sh" >"$log" 2>&1 &
   packages=$!
   local modules=("${ETCD_MINORS[@]/#/etcd/}" operator ${OBJECT_STORE:+versitygw})
   if [[ $KUBERNETES_FROM != source ]] && use_conda_kubernetes; then
@@ -114,8 +117,9 @@ cluster_up() {
   case $PROVIDER in
     local)
       timed "local Kubernetes, $((3 + ${FAULT_NODES:-0})) nodes" \
-        "$bin/local-cluster" up --kubernetes-bin "$kubernetes_bin" ${FAULT_NODES:+--nodes $((3 + FAULT_NODES))} ${IP_FAMILY:+--ip-family "$IP_FAMILY"} \
+        as_root "$bin/local-cluster" up --kubernetes-bin "$kubernetes_bin" ${FAULT_NODES:+--nodes $((3 + FAULT_NODES))} ${IP_FAMILY:+--ip-family "$IP_FAMILY"} \
         ${DNS_CACHE_SECONDS:+--dns-cache-seconds "$DNS_CACHE_SECONDS"}
+      [[ $EUID == 0 ]] || as_root chown "$EUID" "$KUBECONFIG"
       echo "    Kubernetes $(kubectl get node node-1 --output 'jsonpath={.status.nodeInfo.kubeletVersion}')"
       if [[ ${FAULT_NODES:-} ]]; then
         local nodes
@@ -140,7 +144,7 @@ cluster_up() {
 
 cluster_down() {
   case $PROVIDER in
-    local) "$bin/local-cluster" down ;;
+    local) as_root "$bin/local-cluster" down ;;
     kind) kind delete cluster --name "$KIND_CLUSTER" ;;
   esac
 }
@@ -184,7 +188,7 @@ load_images() {
   case $PROVIDER in
     local)
       timed "images" image_archives
-      timed "images to the nodes" "$bin/local-cluster" load "$images"/*.tar
+      timed "images to the nodes" as_root "$bin/local-cluster" load "$images"/*.tar
       ;;
     kind)
       # `docker save`, by which kind loads images, leaves the provenance out but not its mention, and the nodes refuse the image then.

@@ -6,7 +6,8 @@ bin=$root/build/bin
 results=$root/build/results
 # shellcheck disable=SC2034 # Used by the scripts that build or install binaries.
 cache=${ETCD_OPERATOR_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/etcd-k8s-operator}
-export PATH=$bin:$PATH
+# sudo resets PATH, so Go's default location is added.
+export PATH=$bin:$PATH:/usr/local/go/bin
 
 # All builds and tests compile in the same way, so that they share what is compiled. Without what only debuggers read, compilers need
 # an eighth of the time less.
@@ -62,6 +63,28 @@ at_exit() {
   trap 'status=$?; for command in "${at_exit[@]}"; do eval "$command"; done; exit $status' EXIT
 }
 at_exit=()
+
+# In another user's clone, Git refuses to tell root the revision, and that user could not write to root's files in build/.
+# Files with several links belong to root's package cache.
+if [[ $EUID == 0 && ! -O $root ]]; then
+  [[ $GOFLAGS == *-buildvcs=* ]] || GOFLAGS+=" -buildvcs=false"
+  # shellcheck disable=SC2016 # It is expanded at the exit.
+  at_exit 'find "$root/build" -user 0 \( -type d -o -links 1 \) -exec chown --no-dereference --reference="$root" {} + 2>/dev/null || true'
+fi
+
+# as_root COMMAND...: runs a command as root, and prints it first if that needs sudo.
+as_root() {
+  if [[ $EUID == 0 ]]; then
+    "$@"
+  else
+    echo "    sudo $*" >&2
+    sudo "$@"
+  fi
+}
+
+require_bash() {
+  ((BASH_VERSINFO[0] >= 4)) || die "this target needs bash 4 or newer, but PATH has $BASH_VERSION; on macOS, run: brew install bash coreutils"
+}
 
 require_go() {
   command -v go >/dev/null || die "Go is not installed or not in PATH; install Go 1.26 or newer"

@@ -4,6 +4,7 @@ set -euo pipefail
 
 # shellcheck source=hack/lib.sh
 source "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
+require_bash
 
 base=${LINT_BASE:-3669cea}
 

@@ -69,6 +69,7 @@ kubectl get etcdclusters --namespace default
 echo
 kubectl get pods --namespace default --output wide
 
+[[ $PROVIDER != local ]] || say "These nodes cannot pull images, and have only the operator and etcd $etcd_version"
 delete_cluster="make local-down"
 [[ $PROVIDER == kind ]] && delete_cluster="make kind-delete"
 cat <<TEXT

@@ -9,6 +9,7 @@ set -euo pipefail
 
 # shellcheck source=hack/lib.sh
 source "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
+require_bash
 
 integration_shards=6
 mapfile -t all < <(echo sim && seq -f 'integration-%g' "$integration_shards" && echo e2e)

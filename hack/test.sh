@@ -10,6 +10,7 @@ set -euo pipefail
 
 # shellcheck source=hack/cluster.sh
 source "$(dirname "${BASH_SOURCE[0]}")/cluster.sh"
+require_bash
 
 read -r -a flags <<<"${GOTESTFLAGS:-}"
 # The race detector needs cgo. Third-party binaries are still built without it.

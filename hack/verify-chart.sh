@@ -6,6 +6,7 @@ set -euo pipefail
 
 # shellcheck source=hack/lib.sh
 source "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
+require_bash
 
 chart=$root/charts/etcd-operator
 work=$(mktemp -d)

@@ -26,6 +26,7 @@ finish() {
   fi
 }
 
+[[ $PROVIDER != local || $EUID == 0 ]] || die "tests on the local cluster enter its network namespaces; run them as root"
 cluster_require
 use_huge_pages
 cluster_build
