@@ -93,14 +93,18 @@ jobs:
           path: build/release
 
   unit:
-    name: Unit tests and simulation
+    name: Unit tests and simulation (Go ${{ matrix.go }})
     runs-on: ubuntu-24.04
     timeout-minutes: 40
+    strategy:
+      fail-fast: false
+      matrix:
+        go: [1.26.x, 1.27.x]
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
         with:
-          go-version: ${{ env.GO }}
+          go-version: ${{ matrix.go }}
       - run: make test-unit
         env:
           GOTESTFLAGS: -race
@@ -108,7 +112,7 @@ jobs:
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         if: always()
         with:
-          name: results-unit
+          name: results-unit-${{ matrix.go }}
           path: build/results
 
   integration:
