@@ -32,7 +32,7 @@ type target struct {
 
 func (t *target) flags(command *cobra.Command) {
 	command.Flags().Int64Var(&t.revision, "revision", 0, "Revision to restore from the continuous archive")
-	command.Flags().StringVar(&t.moment, "point-in-time", "", "Point in time to restore from the continuous archive, such as '10m ago', 14:05 or 2026-03-01T10:15:30Z")
+	command.Flags().StringVar(&t.moment, "at", "", "Point in time to restore from the continuous archive, such as '10m ago', 14:05 or 2026-03-01T10:15:30Z")
 	command.Flags().BoolVar(&t.latest, "latest", false, "Restore the last change in the continuous archive")
 }
 
@@ -41,11 +41,11 @@ func (t *target) parse(command *cobra.Command) (err error) {
 	if command.Flags().Changed("revision") && t.revision < 1 {
 		return fmt.Errorf("--revision is %d: revisions start at 1", t.revision)
 	}
-	if !command.Flags().Changed("point-in-time") {
+	if !command.Flags().Changed("at") {
 		return nil
 	}
-	if t.at, err = parseTime("point-in-time", t.moment, time.Now()); err == nil {
-		fmt.Fprintln(command.ErrOrStderr(), "--point-in-time is "+describeTime(t.at))
+	if t.at, err = parseTime("at", t.moment, time.Now()); err == nil {
+		fmt.Fprintln(command.ErrOrStderr(), "--at is "+describeTime(t.at))
 	}
 	return err
 }
@@ -89,7 +89,7 @@ func (t *target) check(archived []task.FoundArchive) error {
 	}
 	switch {
 	case last < 0:
-		return errors.New("the store of this backup has no continuous archive: restore a backup with --from alone")
+		return errors.New("the store of this backup has no continuous archive: restore a backup with --backup alone")
 	case t.latest && archived[last].Missing > 0:
 		return fmt.Errorf("the archive has a gap before its last change: restore up to the gap with --revision %d", archived[last].Last)
 	case t.latest, slices.ContainsFunc(archived, has):

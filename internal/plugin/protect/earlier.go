@@ -54,7 +54,7 @@ func (f *earlierFlags) run(command *cobra.Command, access *cli.Access, args []st
 			return choose(ctx, k, cluster, lifecycle.IgnoreStore)
 		case i < 0:
 			return fmt.Errorf("EtcdCluster %s/%s reports no earlier cluster %q: see kubectl etcd status. To restore another backup, "+
-				"use kubectl etcd backups adopt and kubectl etcd restore --from", cluster.Namespace, cluster.Name, uid)
+				"use kubectl etcd backups adopt and kubectl etcd restore --backup", cluster.Namespace, cluster.Name, uid)
 		case f.dismissed != "":
 			return dismiss(ctx, k, cluster, uid, timeout, out)
 		case earlier[i].Backup == "":

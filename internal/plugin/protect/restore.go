@@ -41,17 +41,17 @@ func restoreCommand(access *cli.Access) *cobra.Command {
 		return restore(ctx, k, cluster, &flags, out)
 	})
 	command := &cobra.Command{
-		Use:   "restore CLUSTER [KIND/NAME] --from BACKUP | --point-in-time TIME | --revision REVISION | --latest | --survivor",
+		Use:   "restore CLUSTER [KIND/NAME] --backup BACKUP | --at TIME | --revision REVISION | --latest | --survivor",
 		Short: "Restore a backup or a point in time, or recover from quorum loss",
 		Long: "Create an EtcdRestore. The operator takes a safety backup, stops the members and restores an EtcdBackup onto their volumes. The cluster is unavailable meanwhile. " +
 			"Writes after the backup are discarded. With --manual, the previous data is kept until you run restore confirm or restore rollback.\n\n" +
-			"With a continuous archive, you can restore a point in time, a revision or the last change instead. --from then only selects the archive, and defaults to the cluster's own.\n\n" +
+			"With a continuous archive, you can restore a point in time, a revision or the last change instead. --backup then only selects the archive, and defaults to the cluster's own.\n\n" +
 			"With --prefix or --key, only those keys are restored, and the cluster stays available. By default, only missing keys are written.\n\n" +
 			"With KIND/NAME, one Kubernetes object gets its earlier content back, by default from before its last change. The cluster stays available.\n\n" +
 			"With --survivor, a cluster that has lost its quorum recovers from the member with the most recent WAL. Writes that only the other members had are lost.",
-		Example: "  kubectl etcd restore demo --from before-the-upgrade --manual --wait\n" +
-			"  kubectl etcd restore demo --point-in-time 2026-03-01T10:15:30Z --manual --wait\n" +
-			"  kubectl etcd restore demo --prefix /app/ --point-in-time '10m ago' --wait\n" +
+		Example: "  kubectl etcd restore demo --backup before-the-upgrade --manual --wait\n" +
+			"  kubectl etcd restore demo --at 2026-03-01T10:15:30Z --manual --wait\n" +
+			"  kubectl etcd restore demo --prefix /app/ --at '10m ago' --wait\n" +
 			"  kubectl etcd restore demo configmap/settings --in shop --wait\n" +
 			"  kubectl etcd restore demo --survivor --manual --wait",
 		Args:              cobra.RangeArgs(1, 2),
@@ -61,13 +61,13 @@ func restoreCommand(access *cli.Access) *cobra.Command {
 				return err
 			}
 			if flags.keys.spec.Object == nil {
-				command.MarkFlagsOneRequired("from", "point-in-time", "revision", "latest", "survivor")
+				command.MarkFlagsOneRequired("backup", "at", "revision", "latest", "survivor")
 			}
 			return errors.Join(flags.keys.check(), flags.target.parse(command))
 		},
 		RunE: func(command *cobra.Command, args []string) error { return run(command, args[:1]) },
 	}
-	command.Flags().StringVar(&flags.from, "from", "", "EtcdBackup to restore")
+	command.Flags().StringVar(&flags.from, "backup", "", "EtcdBackup to restore")
 	flags.target.flags(command)
 	command.Flags().BoolVar(&flags.survivor, "survivor", false, "Recover from quorum loss with the data of a surviving member")
 	command.Flags().StringVar(&flags.member, "member", "", "Surviving member to recover from. Defaults to the one with the most recent WAL")
@@ -78,12 +78,13 @@ func restoreCommand(access *cli.Access) *cobra.Command {
 	command.Flags().DurationVar(&flags.timeout, "timeout", time.Hour, "Maximum time to wait")
 	flags.keys.flags(command)
 	flags.confirmation.flag(command)
-	command.MarkFlagsMutuallyExclusive("point-in-time", "revision", "latest", "survivor")
-	command.MarkFlagsMutuallyExclusive("from", "survivor")
-	command.MarkFlagsMutuallyExclusive("from", "member")
+	acceptAliases(command, restoreAliases)
+	command.MarkFlagsMutuallyExclusive("at", "revision", "latest", "survivor")
+	command.MarkFlagsMutuallyExclusive("backup", "survivor")
+	command.MarkFlagsMutuallyExclusive("backup", "member")
 	command.MarkFlagsMutuallyExclusive("skip-safety-backup", "survivor")
-	command.MarkFlagsMutuallyExclusive("point-in-time", "revision", "latest", "member")
-	if err := command.RegisterFlagCompletionFunc("from", cli.CompleteBackup(access)); err != nil {
+	command.MarkFlagsMutuallyExclusive("at", "revision", "latest", "member")
+	if err := command.RegisterFlagCompletionFunc("backup", cli.CompleteBackup(access)); err != nil {
 		panic(err) // It was defined above.
 	}
 	command.AddCommand(confirmCommand(access), rollbackCommand(access))
@@ -94,7 +95,7 @@ func restore(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdCluster, 
 	restore := &v1alpha1.EtcdRestore{ObjectMeta: named(cluster, flags.name)}
 	restore.Spec.ClusterRef.Name = cluster.Name
 	if !flags.survivor && flags.from == "" && !flags.target.given() { // As with --latest=false.
-		return errors.New("specify what to restore with --from, --point-in-time, --revision, --latest or --survivor")
+		return errors.New("specify what to restore with --backup, --at, --revision, --latest or --survivor")
 	}
 	available := cli.Condition(cluster.Status.Conditions, v1alpha1.ConditionAvailable).Status == metav1.ConditionTrue
 	if flags.target.latest && flags.from == "" && available && len(lifecycle.Of(cluster).Recovery().Earlier) > 0 {
@@ -164,14 +165,14 @@ func backupToRestore(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdC
 			return newest, nil
 		}
 		if cluster.Spec.Backup == nil {
-			return nil, fmt.Errorf("EtcdCluster %s/%s has no spec.backup to locate its archive: pass an EtcdBackup from the same store with --from", cluster.Namespace, cluster.Name)
+			return nil, fmt.Errorf("EtcdCluster %s/%s has no spec.backup to locate its archive: pass an EtcdBackup from the same store with --backup", cluster.Namespace, cluster.Name)
 		}
 		return catalog.OwnArchive(catalog.Live(cluster), jobs.Agents{}).EtcdBackup, nil
 	}
 	backup := &v1alpha1.EtcdBackup{}
 	err := k.Get(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: name}, backup)
 	if apierrors.IsNotFound(err) {
-		return nil, fmt.Errorf("EtcdBackup %s/%s in --from does not exist: list backups with kubectl get etcdbackups, or adopt one from a store with kubectl etcd backups adopt",
+		return nil, fmt.Errorf("EtcdBackup %s/%s in --backup does not exist: list backups with kubectl get etcdbackups, or adopt one from a store with kubectl etcd backups adopt",
 			cluster.Namespace, name)
 	}
 	return backup, err

@@ -34,7 +34,7 @@ func TestRestore(t *testing.T) {
 		t.Errorf("%+v, %v", made.Spec, err)
 	}
 	for arguments, want := range map[string]string{
-		"restore demo":                        "at least one of the flags in the group [from point-in-time revision latest survivor] is required",
+		"restore demo":                        "at least one of the flags in the group [backup at revision latest survivor] is required",
 		"restore demo --from gone":            "EtcdBackup default/gone in --from does not exist",
 		"restore demo --from etcdbackup/gone": "EtcdBackup default/gone in --from does not exist",
 		"restore lost --from good":            "kubectl etcd status lost --namespace default for recovery options",

@@ -48,20 +48,21 @@ func undeleteCommand(access *cli.Access) *cobra.Command {
 		},
 	}
 	selected.where.flags(command)
+	acceptAliases(command, restoreAliases)
 	command.Flags().StringVar(&selected.release, "helm-release", "", "Helm release that was uninstalled from the namespace in --in")
 	command.Flags().StringVar(&selected.burst, "burst", "", "Undo the deletions that began in these revisions, as kubectl etcd history --deleted prints them")
 	command.Flags().StringVar(&selected.since, "since", "", "Undo the deletions from this time on, such as '10m ago'. --in limits them to a namespace")
 	command.Flags().StringVar(&selected.until, "until", "", "With --since: undo only the deletions up to this time")
 	command.Flags().StringSliceVar(&selected.intended, "intended", nil, "Pending deletions that a restored controller may finish, as a refusal names them")
 	command.Flags().BoolVar(&flags.keys.spec.DryRun, "dry-run", false, "List what would return and what cannot, and change nothing")
-	command.Flags().StringVar(&flags.target.moment, "point-in-time", "", "Time at which the object still existed, such as '10m ago'")
+	command.Flags().StringVar(&flags.target.moment, "at", "", "Time at which the object still existed, such as '10m ago'")
 	command.Flags().Int64Var(&flags.target.revision, "revision", 0, "Revision at which the object still existed")
-	command.Flags().StringVar(&flags.from, "from", "", "EtcdBackup in which the object still existed")
+	command.Flags().StringVar(&flags.from, "backup", "", "EtcdBackup in which the object still existed")
 	nameFlag(command, &flags.name, "Name of the EtcdRestore. Defaults to the cluster's name with a random suffix")
 	command.Flags().BoolVar(&flags.wait, "wait", true, "Wait until the objects are restored and verified")
 	command.Flags().DurationVar(&flags.timeout, "timeout", time.Hour, "Maximum time to wait")
-	command.MarkFlagsMutuallyExclusive("point-in-time", "revision", "burst", "since")
-	command.MarkFlagsMutuallyExclusive("from", "burst", "since")
+	command.MarkFlagsMutuallyExclusive("at", "revision", "burst", "since")
+	command.MarkFlagsMutuallyExclusive("backup", "burst", "since")
 	return command
 }
 
