@@ -31,6 +31,13 @@ start_registry() {
 
 operator() { helm upgrade --install etcd-operator "$@" --namespace "$NAMESPACE" --create-namespace --hide-notes --wait --timeout 3m; }
 
+# roll_back TAG CHART...: the command of docs/installation.md.
+roll_back() {
+  operator "${@:2}" --reset-then-reuse-values --set-string "image.tag=$1,image.digest="
+  [[ $(kubectl --namespace "$NAMESPACE" get deployment etcd-operator --output jsonpath='{..containers[0].image}') == "$repository:$1" ]] ||
+    die "the operator does not run $1"
+}
+
 pods() {
   kubectl get pods --selector etcd.etcd.io/member --output jsonpath='{range .items[*]}{.metadata.name} {.metadata.uid} {.status.containerStatuses[0].restartCount}{"\n"}{end}'
 }
@@ -98,7 +105,7 @@ create new '{storage: {size: 1Gi}, services: {memberAddresses: PodNames}, healin
 before=$(pods)
 
 say "roll back the image only"
-operator "${published[@]}" --set-string "image.tag=$previous"
+roll_back "$previous" "${published[@]}"
 undisturbed
 echo "    spec.healing.slowMembers is '$(kubectl get etcdcluster new --output jsonpath='{.spec.healing.slowMembers}')'"
 
@@ -123,5 +130,6 @@ kubectl delete --filename install.yaml --selector app.kubernetes.io/part-of=etcd
 before=$(pods)
 make -C "$root" deploy IMAGE="$repository:dev" HELM_FLAGS="--hide-notes --take-ownership --force-conflicts"
 ./kubectl-etcd version
+roll_back "$previous" "$chart" --force-conflicts
 diff <(echo "$before") <(pods) || die "etcd pods have restarted"
 say "the rehearsal has passed"

@@ -101,7 +101,7 @@ const (
 	ReasonFinalBackupSkipped = "FinalBackupSkipped"
 	// Event only: a member was defragmented. The message shows the space released.
 	ReasonDefragmented = "Defragmented"
-	// Event only: users or roles are changing, so etcd rejects all earlier JWTs. See docs/reference/guarantees.md#revoked-tokens.
+	// Event only: users or roles are changing, so etcd rejects all earlier JWTs. See docs/reference/members.md#revoked-tokens.
 	ReasonTokensRevoked = "TokensRevoked"
 	// Event only: pods have started with a client certificate that may expire within two weeks, or whose CA is being rotated.
 	// Restart the ones that do not reload it.
@@ -185,7 +185,7 @@ const (
 	ReasonVolumePending = "VolumePending"
 	// A volume cannot be attached to the member's node. The message has the driver's error. If the disk was deleted, replace the member.
 	ReasonVolumeAttachFailed = "VolumeAttachFailed"
-	// A volume cannot be expanded. The message has the driver's error: see docs/reference/guarantees.md#volume-expansion.
+	// A volume cannot be expanded. The message has the driver's error: see docs/reference/members.md#volume-expansion.
 	ReasonVolumeExpansionFailed = "VolumeExpansionFailed"
 	// A ResourceQuota rejects the pod. Increase the quota, set the requests and limits that it requires
 	// (docs/configuration.md#pods), or create a quota for the pod's priority class (docs/production.md).
@@ -292,12 +292,12 @@ const (
 	ReasonRestored = "Restored"
 	// The test restore did not match the cluster's data. Do not rely on this backup.
 	ReasonContentDiffers = "ContentDiffers"
-	// The backup is no longer in the store: take a new one. If the data returns, the operator verifies it again. See docs/reference/guarantees.md#missing-backups.
+	// The backup is no longer in the store: take a new one. If the data returns, the operator verifies it again. See docs/reference/backups.md#missing-backups.
 	ReasonDataMissing = "DataMissing"
 	// Event only: the operator could not check whether the backup is still in the store. It retries in five minutes.
 	ReasonStoreCheckFailed = "StoreCheckFailed"
 	// The backup was taken from a member whose data was later found to have diverged. Prefer another backup. See
-	// docs/reference/guarantees.md#doubtful-backups.
+	// docs/reference/backups.md#doubtful-backups.
 	ReasonMemberWasWrong = "MemberWasWrong"
 	// The test restore could not run, so the backup is unverified. The message has the cause. The operator retries when you change
 	// the spec, such as `agent`.

@@ -56,6 +56,9 @@ nav:
       - reference/metrics.md
       - reference/annotations.md
       - reference/guarantees.md
+      - reference/members.md
+      - reference/backups.md
+      - reference/restores.md
       - reference/operations.md
       - reference/migration.md
       - reference/deployment.md

@@ -3,10 +3,13 @@
 package bench
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"encoding/json"
 	"fmt"
+	"maps"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -24,8 +27,8 @@ import (
 
 const deletedKeys, archivedChanges = 10_000, 1_000_000
 
-// slowestUndo is the target for a restore, as a multiple of [writePlainly].
-const slowestUndo = 1.5
+// The targets are multiples of [writePlainly] for a restore from etcd's history, and of [undoManually] for one from the store.
+const slowestUndo, slowestStoredUndo = 1.5, 1.0
 
 // TestBenchUndo finds and restores a deleted prefix in a database of 1 GB, whose archive has a million changes after its base backup. The cluster's
 // history is compacted, so everything is read from the store.
@@ -64,13 +67,11 @@ func TestBenchUndo(t *testing.T) {
 	restored := time.Now()
 	stop()
 	concurrent := <-written
-	plain := writePlainly(t, etcd)
+	plain, manual := writePlainly(t, etcd), undoManually(t, store, etcd)
 	recent := restoreFromHistory(k, etcd)
 	worst := workload.Finish().Worst()
-	for source, took := range map[string]time.Duration{"the store": restored.Sub(searched), "etcd's history": recent} {
-		if ratio := took.Seconds() / plain.Seconds(); ratio > slowestUndo {
-			t.Errorf("the restore from %s took %.2f times as long as writing the keys; the target is %.1f", source, ratio, slowestUndo)
-		}
+	if stored, ratio := restored.Sub(searched).Seconds()/manual.Seconds(), recent.Seconds()/plain.Seconds(); stored > slowestStoredUndo || ratio > slowestUndo {
+		t.Errorf("the ratios are %.2f from the store and %.2f from etcd's history; the targets are %.1f and %.1f", stored, ratio, slowestStoredUndo, slowestUndo)
 	}
 	all, err := etcd.Get(t.Context(), "/app/", clientv3.WithPrefix())
 	if err != nil || all.Count != deletedKeys {
@@ -87,7 +88,7 @@ func TestBenchUndo(t *testing.T) {
 	}
 	figures := []Figure{
 		{Name: "history.seconds", Value: searched.Sub(began).Seconds(), Unit: "s"},
-		Against("restore.seconds", restored.Sub(searched).Seconds(), plain.Seconds(), "s"),
+		Against("restore.seconds", restored.Sub(searched).Seconds(), manual.Seconds(), "s"),
 		Against("restore.recent.seconds", recent.Seconds(), plain.Seconds(), "s"),
 		{Name: "concurrent", Value: float64(len(concurrent)), Unit: "writes"},
 		{Name: "overwritten", Value: float64(overwritten), Unit: "writes"},
@@ -95,7 +96,7 @@ func TestBenchUndo(t *testing.T) {
 		{Name: "history.memory.mib", Value: peakMemory("query"), Unit: "MiB"},
 		{Name: "restore.memory.mib", Value: peakMemory("run"), Unit: "MiB"},
 	}
-	t.Logf("writing the keys with 16 clients took %.1f s", plain.Seconds())
+	t.Logf("writing the keys with 16 clients took %.1f s, and the manual undo %.1f s", plain.Seconds(), manual.Seconds())
 	t.Run("namespace", func(t *testing.T) { figures = append(figures, undeleteNamespace(k.For(t), etcd)...) })
 	for _, figure := range figures {
 		t.Logf("%-18s %10.3f %s", figure.Name, figure.Value, figure.Unit)
@@ -116,6 +117,34 @@ func writePlainly(t *testing.T, etcd *clientv3.Client) time.Duration {
 			value := make([]byte, 1000)
 			_, _ = rand.Read(value[:500])
 			_, err := etcd.Put(t.Context(), fmt.Sprintf("/baseline/%05d", i), string(value))
+			return err
+		})
+	}
+	if err := writes.Wait(); err != nil {
+		t.Fatal(err)
+	}
+	return time.Since(began)
+}
+
+// undoManually restores the base backup into a temporary etcd, and copies the keys from there with 16 clients. Unlike the
+// operator, it ignores the changes that were archived after that backup.
+func undoManually(t *testing.T, store *live.ObjectStore, etcd *clientv3.Client) time.Duration {
+	t.Helper()
+	sizes, directory := store.Objects("undo"), filepath.Join(t.TempDir(), "data")
+	base := slices.MaxFunc(slices.Collect(maps.Keys(sizes)), func(a, b string) int { return cmp.Compare(sizes[a], sizes[b]) })
+	began := time.Now()
+	restoreWithEtcdutl(t, store, "undo/"+strings.TrimPrefix(base, "undo/"), directory)
+	temporary, stop := startEtcd(t, directory)
+	defer stop()
+	found, err := temporary.Get(t.Context(), "/app/", clientv3.WithPrefix())
+	if err != nil || found.Count != deletedKeys {
+		t.Fatalf("the backup does not have the %d keys: %v", deletedKeys, err)
+	}
+	var writes errgroup.Group
+	writes.SetLimit(16)
+	for _, kv := range found.Kvs {
+		writes.Go(func() error {
+			_, err := etcd.Put(t.Context(), "/manual"+string(kv.Key), string(kv.Value))
 			return err
 		})
 	}

@@ -17,7 +17,7 @@ import (
 // action describes itself as disruptive.
 func TestStepsReference(t *testing.T) {
 	var files []string
-	for _, feature := range []string{"cluster", "tls", "auth"} {
+	for _, feature := range []string{"cluster", "tls", "auth", "migration"} {
 		found, err := filepath.Glob(root + "/internal/operator/" + feature + "/plan/*.go")
 		if err != nil || len(found) == 0 {
 			t.Fatalf("internal/operator/%s/plan has no code: %v", feature, err)

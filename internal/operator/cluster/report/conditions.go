@@ -129,7 +129,9 @@ func degraded(v *state.View, p plan.Plan) reporting.Condition {
 		return before
 	}
 	if len(why) == 0 {
-		return reporting.Condition{Type: v1alpha1.ConditionDegraded, Status: reporting.False, Reason: v1alpha1.ReasonAllMembersHealthy, Message: noProblems(v) + unusedVolumesHint(v)}
+		return reporting.Condition{
+			Type: v1alpha1.ConditionDegraded, Status: reporting.False, Reason: v1alpha1.ReasonAllMembersHealthy, Message: noProblems(v) + unusedVolumesHint(v),
+		}
 	}
 	c.Message = strings.Join(why, "; ") + suspendedHealing(v, p)
 	return c
@@ -214,7 +216,8 @@ func postponedMessage(v *state.View, p plan.Plan) string {
 
 // planned is whether a member is away because the rollout restarts it, and all others serve.
 func planned(v *state.View, p plan.Plan, m *state.MemberView) bool {
-	rolling := slices.Contains([]reporting.Reason{v1alpha1.ReasonRollingOut, v1alpha1.ReasonMovingLeader, v1alpha1.ReasonDowngrading, v1alpha1.ReasonDefragmenting}, p.Progress.Reason)
+	rolling := slices.Contains([]reporting.Reason{v1alpha1.ReasonRollingOut, v1alpha1.ReasonMovingLeader, v1alpha1.ReasonDowngrading, v1alpha1.ReasonDefragmenting},
+		p.Progress.Reason)
 	away := 0
 	for _, other := range v.ClusterMembers {
 		if !other.Healthy {
