@@ -39,16 +39,19 @@ type RecoveryStatus struct {
 
 	// Hash identifies the inputs of that check.
 	// +optional
+	// +kubebuilder:validation:MaxLength=64
 	Hash string `json:"hash,omitempty"`
 }
 
 // StoredData is the newest data of one EtcdCluster in a store.
 type StoredData struct {
 	// UID of that EtcdCluster.
+	// +kubebuilder:validation:MaxLength=1024
 	UID string `json:"uid"`
 
 	// Backup is the name of its latest backup in the store.
 	// +optional
+	// +kubebuilder:validation:MaxLength=1024
 	Backup string `json:"backup,omitempty"`
 
 	// Keys in that backup.

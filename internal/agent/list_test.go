@@ -55,7 +55,7 @@ func TestAStoreIsListed(t *testing.T) {
 	if len(all) != 5 || all[4].End == nil || all[4].End.Count != 4 {
 		t.Fatalf("it is %+v", all)
 	}
-	base, archived, odd, found := all[0].Backup, all[1].Archive, all[2].Backup, all[3].Backup
+	base, odd, found, archived := all[0].Backup, all[1].Backup, all[2].Backup, all[3].Archive
 	if base == nil || !strings.HasPrefix(base.Path, owner.Folder()+"/base-") || base.Problem != "" {
 		t.Errorf("the base is %+v", base)
 	}

@@ -15,6 +15,7 @@ var (
 	helpSection   = regexp.MustCompile(`(?m)^([A-Z][\w ]+):\n((?:  .*\n)+)`)
 	otherSections = []string{"Aliases", "Examples", "Flags", "Global Flags"}
 	flagLine      = regexp.MustCompile(`(?m)^ +(?:(-\w), )?(--[\w-]+)`)
+	flagAlias     = regexp.MustCompile(`\(alias:\s+(--[\w-]+)\)`)
 )
 
 // readCommands builds the operator and the plugin, and adds the commands and flags that their help lists.
@@ -49,6 +50,9 @@ func (s Surface) addCommand(directory string, command []string) error {
 		if len(match[1]) > 0 {
 			s[fmt.Sprintf("flag %s %s", name, match[1])] = string(match[2])
 		}
+	}
+	for _, match := range flagAlias.FindAllSubmatch(help, -1) {
+		s[fmt.Sprintf("flag %s %s", name, match[1])] = ""
 	}
 	_, sections, _ := strings.Cut(string(help), "Usage:")
 	for _, section := range helpSection.FindAllStringSubmatch(sections, -1) {

@@ -145,7 +145,7 @@ func (w *World) misfit(c *Cluster, claim *Claim) string {
 // fit compares a volume with what is wanted, as the reader does.
 func (w *World) fit(c *Cluster, claim *Claim, o *state.Volume) {
 	o.Mismatch, o.Expandable, o.Growing = w.misfit(c, claim), !w.NoGrowth, claim.Growing
-	o.Size, o.WantedSize = gibibyte*int64(1+claim.Storage.Size), gibibyte*int64(1+c.Storage.Size)
+	o.Size, o.WantedSize = gibibyte*int64(2+claim.Storage.Size), gibibyte*int64(2+c.Storage.Size)
 }
 
 // expand is the executor's request for a larger volume.

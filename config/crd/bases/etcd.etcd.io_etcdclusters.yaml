@@ -5743,6 +5743,7 @@ spec:
                         archived:
                           type: boolean
                         backup:
+                          maxLength: 1024
                           type: string
                         compaction:
                           enum:
@@ -5764,6 +5765,7 @@ spec:
                           - Simple
                           type: string
                         uid:
+                          maxLength: 1024
                           type: string
                       required:
                       - uid
@@ -5772,6 +5774,7 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   hash:
+                    maxLength: 64
                     type: string
                   initialData:
                     enum:
@@ -5783,6 +5786,7 @@ spec:
                       archived:
                         type: boolean
                       backup:
+                        maxLength: 1024
                         type: string
                       compaction:
                         enum:
@@ -5804,6 +5808,7 @@ spec:
                         - Simple
                         type: string
                       uid:
+                        maxLength: 1024
                         type: string
                     required:
                     - uid

@@ -111,10 +111,38 @@ func TestLifetime_ApplicationsAlwaysHaveAYearByDefault(t *testing.T) {
 	if _, lists := clientpods.ReadClientSecret(i.EtcdCluster, i.found.Secrets["demo-client-tls"], i.now); lists {
 		t.Error("pods are listed, although no certificate expires soon")
 	}
-	i.Spec.Security.TLS.Client.Source = &v1alpha1.ClientCertificateSource{CertManager: &v1alpha1.CertManagerSource{}}
-	spec, _ := certificates.Requests(i.Cluster, state.PlaneClient, certificates.ForApplications(i.Cluster))[0].Object["spec"].(map[string]any)
-	if spec["duration"] != (455*day).String() || spec["renewBefore"] != (395*day).String() {
-		t.Errorf("the request to cert-manager is %v", spec)
+}
+
+func TestLifetime_CertManagerKeepsALongOneOnlyWhileItsCAAllows(t *testing.T) {
+	for name, test := range map[string]struct{ ca, issued, want time.Duration }{
+		"no certificate yet":         {3650 * day, 0, 90 * day},
+		"a short certificate":        {3650 * day, 90 * day, 90 * day},
+		"a long certificate":         {3650 * day, 455 * day, 455 * day},
+		"a long one, and a short CA": {500 * day, 455 * day, 90 * day},
+	} {
+		i := newIssuer(t, certificates.DefaultDuration)
+		i.Spec.Security.TLS.Client.Source = &v1alpha1.ClientCertificateSource{CertManager: &v1alpha1.CertManagerSource{}}
+		ca, err := pki.NewAuthority("issuer", noon, test.ca)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if test.issued > 0 {
+			pair, err := ca.Issue(pki.Request{CommonName: "client", Life: test.issued}, ca.Bundle[0].NotBefore)
+			if err != nil {
+				t.Fatal(err)
+			}
+			i.found.Secrets["demo-client-tls-issued"] = &corev1.Secret{
+				Data: map[string][]byte{naming.KeyCertificate: pair.Certificate, naming.KeyAuthority: ca.Bundle.PEM()},
+			}
+		}
+		durations := map[any]any{}
+		for _, request := range i.examine().Apply {
+			spec, _ := request.Object["spec"].(map[string]any)
+			durations[spec["secretName"]] = spec["duration"]
+		}
+		if durations["demo-client-tls-issued"] != test.want.String() {
+			t.Errorf("%s: the requested durations are %v, want %s", name, durations, test.want)
+		}
 	}
 }
 

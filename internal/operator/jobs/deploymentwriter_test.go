@@ -35,7 +35,7 @@ func TestTheArchiver(t *testing.T) {
 	}
 	apply("etcd-operator:1", nil)
 	apply("etcd-operator:1", live)
-	if want := []string{"apply demo-archiver"}; !slices.Equal(s.Writes, want) {
+	if want := []string{"create demo-archiver-dry-run", "apply demo-archiver"}; !slices.Equal(s.Writes, want) {
 		t.Errorf("the writes are %v, expected are %v", s.Writes, want)
 	}
 	apply("etcd-operator:2", live)

@@ -64,7 +64,8 @@ func readerOf(t *testing.T, objects ...client.Object) *Reader {
 			t.Fatal(err)
 		}
 	}
-	server := fake.NewClientBuilder().WithScheme(scheme).WithObjects(objects...).Build()
+	server := fake.NewClientBuilder().WithScheme(scheme).WithObjects(objects...).
+		WithIndex(&batchv1.Job{}, "metadata.name", func(job client.Object) []string { return []string{job.GetName()} }).Build()
 	return &Reader{Reader: &kube.Reader{Cache: server, Live: server, Now: time.Now}}
 }
 

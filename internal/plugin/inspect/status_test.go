@@ -69,7 +69,7 @@ Runbook:              https://github.com/etcd-k8s-operator/etcd-k8s-operator/blo
 Healthy members:      1/2
 Version:              3.6.18
 Endpoint:             https://demo-client.default.svc:2379
-Database:             3Mi of a 8Gi quota (0%)
+Database:             3Mi of a 4179Mi quota (0%)
 Last backup:          newer, 130m ago, not verified
 Restorable:           verified backups since ` + oldest + `
 Data at risk (RPO):   at most 3h1m (from EtcdBackup good)

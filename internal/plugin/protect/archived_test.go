@@ -86,7 +86,7 @@ func TestRestoreOfAMoment(t *testing.T) {
 		"--latest --member demo-1":                      "none of the others can be",
 		"--latest=false":                                "specify what to restore",
 		"--survivor=false":                              "specify what to restore",
-		"--from gone --latest":                          "EtcdBackup default/gone in --from does not exist",
+		"--from gone --latest":                          "EtcdBackup default/gone in --backup does not exist",
 		"--from new --point-in-time 2026-03-01T03:14Z ": "2026-03-01T03:14:00Z is not archived",
 	} {
 		if _, err := run(t, k, "restore demo "+arguments); err == nil || !strings.Contains(err.Error(), want) {

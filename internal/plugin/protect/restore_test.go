@@ -35,8 +35,8 @@ func TestRestore(t *testing.T) {
 	}
 	for arguments, want := range map[string]string{
 		"restore demo":                        "at least one of the flags in the group [backup at revision latest survivor] is required",
-		"restore demo --from gone":            "EtcdBackup default/gone in --from does not exist",
-		"restore demo --from etcdbackup/gone": "EtcdBackup default/gone in --from does not exist",
+		"restore demo --from gone":            "EtcdBackup default/gone in --backup does not exist",
+		"restore demo --from etcdbackup/gone": "EtcdBackup default/gone in --backup does not exist",
 		"restore lost --from good":            "kubectl etcd status lost --namespace default for recovery options",
 	} {
 		if _, err := run(t, k, arguments); err == nil || !strings.Contains(err.Error(), want) {

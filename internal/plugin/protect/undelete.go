@@ -48,7 +48,6 @@ func undeleteCommand(access *cli.Access) *cobra.Command {
 		},
 	}
 	selected.where.flags(command)
-	acceptAliases(command, restoreAliases)
 	command.Flags().StringVar(&selected.release, "helm-release", "", "Helm release that was uninstalled from the namespace in --in")
 	command.Flags().StringVar(&selected.burst, "burst", "", "Undo the deletions that began in these revisions, as kubectl etcd history --deleted prints them")
 	command.Flags().StringVar(&selected.since, "since", "", "Undo the deletions from this time on, such as '10m ago'. --in limits them to a namespace")
@@ -61,6 +60,7 @@ func undeleteCommand(access *cli.Access) *cobra.Command {
 	nameFlag(command, &flags.name, "Name of the EtcdRestore. Defaults to the cluster's name with a random suffix")
 	command.Flags().BoolVar(&flags.wait, "wait", true, "Wait until the objects are restored and verified")
 	command.Flags().DurationVar(&flags.timeout, "timeout", time.Hour, "Maximum time to wait")
+	acceptAliases(command, restoreAliases)
 	command.MarkFlagsMutuallyExclusive("at", "revision", "burst", "since")
 	command.MarkFlagsMutuallyExclusive("backup", "burst", "since")
 	return command

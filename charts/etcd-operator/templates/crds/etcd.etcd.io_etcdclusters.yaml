@@ -5748,6 +5748,7 @@ spec:
                         archived:
                           type: boolean
                         backup:
+                          maxLength: 1024
                           type: string
                         compaction:
                           enum:
@@ -5769,6 +5770,7 @@ spec:
                           - Simple
                           type: string
                         uid:
+                          maxLength: 1024
                           type: string
                       required:
                       - uid
@@ -5777,6 +5779,7 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   hash:
+                    maxLength: 64
                     type: string
                   initialData:
                     enum:
@@ -5788,6 +5791,7 @@ spec:
                       archived:
                         type: boolean
                       backup:
+                        maxLength: 1024
                         type: string
                       compaction:
                         enum:
@@ -5809,6 +5813,7 @@ spec:
                         - Simple
                         type: string
                       uid:
+                        maxLength: 1024
                         type: string
                     required:
                     - uid

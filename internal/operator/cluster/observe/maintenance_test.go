@@ -23,7 +23,7 @@ func TestMaintenance(t *testing.T) {
 			c.Spec.Maintenance.Defragmentation = &v1alpha1.DefragmentationSpec{FreePercent: 30, Window: &v1alpha1.MaintenanceWindow{Schedule: schedule, TimeZone: zone, Duration: hours(open)}}
 		}
 	}
-	const quota = 1 << 30 / 5 * 4
+	const quota = 318 << 20
 	for name, test := range map[string]struct {
 		change func(*v1alpha1.EtcdCluster)
 		want   state.Maintenance
@@ -56,7 +56,7 @@ func TestMaintenance(t *testing.T) {
 	} {
 		s := readertest.NewSituation()
 		test.change(s.Cluster)
-		test.want.Quota = quota
+		test.want.Quota, test.want.Volumes.Data, test.want.HasBackups = quota, gib, s.Cluster.Spec.Backup != nil
 		if got := s.Observe(t).Cluster.Spec.Maintenance; got != test.want {
 			t.Errorf("%s: %+v, want %+v", name, got, test.want)
 		}
@@ -87,7 +87,7 @@ func TestQuotaOfPods(t *testing.T) {
 	pod := s.Pod("demo-0")
 	pod.Spec.Containers[0].EnvFrom = []corev1.EnvFromSource{{ConfigMapRef: &corev1.ConfigMapEnvSource{LocalObjectReference: corev1.LocalObjectReference{Name: settings.Name}}}}
 	pod.Annotations[naming.AnnotationDefragments] = "1"
-	if got := s.Add(others, settings, pod).Member(t, "demo-0").Pod; got.Quota != 1<<30/5*4 || !got.Defragments {
+	if got := s.Add(others, settings, pod).Member(t, "demo-0").Pod; got.Quota != 318<<20 || !got.Defragments {
 		t.Errorf("%+v", got)
 	}
 }

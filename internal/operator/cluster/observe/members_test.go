@@ -81,7 +81,8 @@ func TestVolumesGrowUnderMembersOfAnEarlierRelease(t *testing.T) {
 	for name, prepare := range map[string]func(s *readertest.Situation, set *appsv1.StatefulSet){
 		"by the settings": func(s *readertest.Situation, set *appsv1.StatefulSet) {
 			then, settings := s.Render(), &corev1.ConfigMap{}
-			then.VolumeSize = 512 << 20
+			then.EtcdCluster = then.DeepCopy()
+			then.Spec.Config = map[string]v1alpha1.ConfigValue{"quota-backend-bytes": "429496728"} // The default of that release for 512Mi.
 			readertest.Applied(t, then.Objects()[0], settings)
 			set.Spec.VolumeClaimTemplates = nil
 			s.Add(settings)

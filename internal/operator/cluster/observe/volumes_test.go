@@ -380,7 +380,7 @@ func TestVolumeOfTheLog(t *testing.T) {
 
 // TestAutoGrow: by half whenever the database has filled the part of the quota, and never back.
 func TestAutoGrow(t *testing.T) {
-	const threshold = 687194765 // 80 % of four fifths of 1 GiB
+	const threshold = 266757735 // 80% of 318 MiB, the quota for 1 GiB
 	for name, test := range map[string]struct {
 		has              string
 		limit            string
@@ -392,7 +392,7 @@ func TestAutoGrow(t *testing.T) {
 		"only up to the limit":              {"1Gi", "1200Mi", threshold, 1200 << 20},
 		"nothing is left up to the limit":   {"1Gi", "1Gi", threshold, gib},
 		"it has grown, and that is enough":  {"1536Mi", "9Gi", threshold, gib / 2 * 3},
-		"the next step":                     {"1536Mi", "9Gi", threshold*3/2 + 5, gib / 4 * 9},
+		"the next step":                     {"1536Mi", "9Gi", threshold * 2, gib / 4 * 9},
 		"the limit was lowered":             {"3Gi", "2Gi", 9 * gib, 3 * gib},
 		"the database has become small":     {"3Gi", "9Gi", 0, 3 * gib},
 		"it is smaller than is asked for":   {"512Mi", "9Gi", 0, gib},
