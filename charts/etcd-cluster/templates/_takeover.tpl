@@ -24,7 +24,9 @@ They are in an annotation of the cluster, so a failed upgrade changes either bot
 {{- $_ := set $object "spec" (omit .spec "migration") }}
 {{- /* An upgrade with Helm 3 writes nothing to a custom resource that it adopts, and later only the difference between its manifests. */}}
 {{- if or $recorded $root.Release.IsInstall (not (hasPrefix "v3" $root.Capabilities.HelmVersion.Version)) }}
-{{- include "etcd-cluster.applyChanges" (list $object.spec ($recorded | default $record | fromJson) $wanted) }}
+{{- $applied := $recorded | default $record | fromJson }}
+{{- include "etcd-cluster.checkOwnership" (list .metadata (omit $applied "version") $wanted) }}
+{{- include "etcd-cluster.applyChanges" (list $object.spec $applied $wanted) }}
 {{- $_ := mergeOverwrite $object.spec $always $root.Values.spec }}
 {{- else if not $kept }}
 {{- fail (printf "Helm 3 would delete EtcdCluster %s in a rollback. First run: kubectl annotate etcdcluster %s --namespace %s helm.sh/resource-policy=keep" $name $name $namespace) }}

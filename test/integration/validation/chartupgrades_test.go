@@ -6,6 +6,7 @@ import (
 	"maps"
 	"math/rand/v2"
 	"os"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -39,12 +40,20 @@ func (r chartRelease) run(program string, args ...string) (string, error) {
 	return ask(r.T, newName(), program, append(args, "--namespace", r.namespace)...) // The input defeats the cache.
 }
 
+// upgrade installs or upgrades the release, and follows the advice about field ownership.
 func (r chartRelease) upgrade(chosen []int, more ...string) (string, error) {
 	args := []string{"upgrade", "demo", clusterChart, "--install", "--take-ownership", "--force-conflicts", "--history-max=0", "--set", r.fixed}
 	for i, choice := range chartChoices {
 		args = append(args, "--set="+choice.options[chosen[i]][0])
 	}
-	return r.run("helm", append(args, more...)...)
+	output, err := r.run("helm", append(args, more...)...)
+	advice := regexp.MustCompile(`upgrade again: kubectl (.*) '(.*)'`).FindStringSubmatch(output)
+	if advice == nil {
+		return output, err
+	}
+	kubectl(r.T, append(strings.Fields(advice[1]), advice[2])...)
+	again, err := r.run("helm", append(args, more...)...)
+	return output + again, err
 }
 
 func (r chartRelease) expect(chosen []int) {
@@ -126,4 +135,21 @@ func TestClusterChart_DoesNotOpenAnEarlierRelease(t *testing.T) {
 		t.Fatal(err, output)
 	}
 	r.expect(open)
+}
+
+func TestClusterChart_RemovesWhatTheCreatorOfTheClusterOwnsToo(t *testing.T) {
+	r := chartRelease{t, newName(), "existingCluster=demo"}
+	kubectl(t, "create", "namespace", r.namespace)
+	apply(t, `{apiVersion: etcd.etcd.io/v1alpha1, kind: EtcdCluster, metadata: {name: demo, namespace: `+r.namespace+`},
+		spec: {size: 1, storage: {size: 1Gi}, config: {auto-compaction-retention: 1h}, security: {tls: {client: {mode: Disabled}}},
+		podTemplate: {metadata: {labels: {team: a}}, spec: {tolerations: [{key: a}], env: [{name: TZ, value: UTC}]}}}}`)
+	with, without := []int{0, 0, 0, 0, 1, 0, 0}, []int{0, 0, 0, 1, 0, 1, 0}
+	if output, err := r.upgrade(with, "--set", "extraEnvVars[0].name=TZ,extraEnvVars[0].value=UTC"); err != nil {
+		t.Fatal(err, output)
+	}
+	const fields = `spec.config.auto-compaction-retention, spec.podTemplate.metadata.labels.team, spec.podTemplate.spec.env[{"name":"TZ"}], spec.podTemplate.spec.tolerations,`
+	if output, err := r.upgrade(without); err != nil || !strings.Contains(output, "cannot remove "+fields) {
+		t.Fatal(err, output)
+	}
+	r.expect(without)
 }
