@@ -45,7 +45,7 @@ var (
 		{regexp.MustCompile(`lag_target_seconds$`), 10, 10},
 		{regexp.MustCompile(`_lag_`), 0, 1000},
 		{regexp.MustCompile(`_restoring$`), 0, 0}, // It explains why a cluster is down.
-		{regexp.MustCompile(`_failing$|_problem$|_failed$|_open$|_unreached_peers$|_paused$|_rollout$|_unconfirmed$`), 0, 1},
+		{regexp.MustCompile(`_failing$|_problem$|_failed$|_open$|_unreached_peers$|_paused$|_rollout$|_unconfirmed$|_earlier_data$`), 0, 1},
 	}
 	// troubles are counters that stand still while all is well. Others grow.
 	troubles = regexp.MustCompile(`(failures|changes|errors|breaks|incidents|losses)_total$`)
@@ -62,7 +62,7 @@ func serve(t *testing.T, clusters []string) *operator {
 	}
 	o := &operator{labels: map[string][]string{
 		"namespace": {"default"}, "cluster": clusters, "health": {"healthy", "unhealthy"},
-		"type": {"Available", "CertificatesValid", "Degraded", "MembersSpread", "Progressing"}, "status": {"True", "False"},
+		"type": {"Available", "CertificatesValid", "Degraded", "MembersSpread", "Progressing", "RestoreFits"}, "status": {"True", "False"},
 		"class":    {"certificates", "configuration", "data", "disk", "network", "node", "process", "time", "volume"},
 		"severity": {"critical", "warning"}, "phase": {"Active"},
 	}}

@@ -324,7 +324,7 @@ func TestDeathDuringDeletion(t *testing.T) {
 
 // TestScalingTakesFewWrites: in etcd a member is added and promoted, or removed; in Kubernetes it has a StatefulSet that is made,
 // sealed once its claim is marked, the claim, and the pod, which is sealed, too; the disruption budget follows the number of voters.
-// Draining a member takes one write to its pod and two to the client Service.
+// Each new member raises the next ordinal that the existing PVCs record. Draining a member takes one write to its pod and two to the client Service.
 func TestScalingTakesFewWrites(t *testing.T) {
 	t.Parallel()
 	s := newScene(t)
@@ -335,7 +335,7 @@ func TestScalingTakesFewWrites(t *testing.T) {
 	for _, to := range []struct {
 		size   int32
 		writes int
-	}{{3, 16}, {1, 12 + 2*3}} {
+	}{{3, 16 + 3}, {1, 12 + 2*3}} {
 		before := len(w.all())
 		s.change(size(to.size))
 		s.tidy(longPatience)

@@ -186,7 +186,7 @@ func (s *scene) checkWarningsAtCreation(p *person) {
 		"Service taken-client exists but does not belong to this cluster: delete or rename it, or choose another name for the cluster",
 		"Secret gone in spec.podTemplate.spec.env does not exist: create it",
 		"ConfigMap lost in spec.podTemplate.spec.volumes does not exist: create it",
-		"the password of user a is missing: Secret nowhere does not exist",
+		"the password of user a is missing: Secret nowhere does not exist; create it with the key password",
 		"peer certificates: Secret given does not exist",
 	}
 	if err != nil || !slices.Equal(got, want) {

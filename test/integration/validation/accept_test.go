@@ -138,7 +138,7 @@ storage:
 security:
   secretTemplate: {names: [a-root], labels: {team: shop}, annotations: {example.com/reflect: "true"}}
   tls:
-    client: {mode: Permissive, dnsNames: [etcd.example.com, "*.example.com", localhost], ipAddresses: [192.0.2.7, "2001:db8::1"], source: {certManager: {issuerRef: {name: team, kind: ClusterIssuer, group: cert-manager.io}}}}
+    client: {mode: Permissive, clientCertificates: Required, dnsNames: [etcd.example.com, "*.example.com", localhost], ipAddresses: [192.0.2.7, "2001:db8::1"], source: {certManager: {issuerRef: {name: team, kind: ClusterIssuer, group: cert-manager.io}}}}
     peer: {mode: Required, source: {secrets: {member: {name: given}}}}
     certificates: {duration: 1h, authorityDuration: 1h, overlap: 10m}
   auth:
@@ -297,6 +297,7 @@ backup:
   verification: {mode: Sampled, every: 10}
   retention: {keepLast: 3, keepWithin: 72h, keepDaily: 7, keepWeekly: 4, keepMonthly: 12}
   drill: {schedule: 30 4 * * SUN, timeZone: Europe/Berlin}
+  initialData: Latest
   continuous: {flushInterval: 1s, segmentSize: 64Mi, keepFor: 87600h, baseEvery: 10m}
   secondary: {store: {volume: {claimName: copies}}, keepFor: 8760h, intervalSeconds: 900}
 maintenance:

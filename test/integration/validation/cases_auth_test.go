@@ -28,6 +28,10 @@ func many(count int, format string) string {
 
 // authRefusals are about users and roles.
 var authRefusals = []refusal{
+	{
+		name: "neither a password nor a certificate", spec: "security: {tls: {client: {clientCertificates: Disabled}}, auth: {mode: Enabled, users: [{name: app}]}}",
+		want: []string{"needs a passwordSecret, because spec.security.tls.client.clientCertificates is Disabled"},
+	},
 	{name: "an unknown mode", spec: "security: {auth: {mode: Required}}", want: []string{"spec.security.auth.mode", `"Required"`, `"Disabled", "Enabled"`}},
 	{name: "a mode as a switch", spec: "security: {auth: {mode: true}}", want: []string{"spec.security.auth.mode"}},
 	{name: "an unknown token type", spec: auth("tokens: {type: jwt}"), want: []string{"spec.security.auth.tokens.type", `"JWT", "Simple"`}},

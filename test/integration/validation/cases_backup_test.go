@@ -112,6 +112,7 @@ var backupRefusals = []refusal{
 	{name: "the latest data afterwards", from: "bootstrap: {backupRef: {name: a}}", status: "clusterID: c1", spec: "bootstrap: {backupRef: {name: a}, latest: true}", want: []string{"spec.bootstrap cannot be changed once the cluster has its data"}},
 	{name: "data at a moment no more", from: "bootstrap: {backupRef: {name: a}, pointInTime: '2026-03-01T10:15:30.500000Z'}", status: "clusterID: c1", spec: "bootstrap: {backupRef: {name: a}}", want: []string{"spec.bootstrap cannot be changed once the cluster has its data"}},
 	{name: "other data", from: "bootstrap: {backupRef: {name: a}}", status: "clusterID: c1", spec: "bootstrap: {backupRef: {name: b}}", want: []string{"spec.bootstrap cannot be changed once the cluster has its data"}},
-	{name: "data afterwards", from: "{}", spec: "bootstrap: {backupRef: {name: b}}", want: []string{"spec.bootstrap cannot be added or removed"}},
-	{name: "data taken back", from: "bootstrap: {backupRef: {name: a}}", spec: "{}", want: []string{"spec.bootstrap cannot be added or removed"}},
+	{name: "data afterwards", from: "{}", spec: "bootstrap: {backupRef: {name: b}}", want: []string{"spec.bootstrap cannot be added"}},
+	{name: "data taken back", from: "bootstrap: {backupRef: {name: a}}", spec: "{}", want: []string{"spec.bootstrap cannot be removed until the cluster has its data"}},
+	{name: "the latest data in memory", spec: "storage: {medium: Memory}\n" + backed("initialData: Latest"), want: []string{"initialData Latest needs spec.storage.medium Disk"}},
 }

@@ -36,7 +36,7 @@ var etcdRestoreRefusals = []refusal{
 	{name: "another moment", from: restoreOf("pointInTime: '2026-03-01T10:15:30.500000Z'"), spec: restoreOf("pointInTime: '2026-03-01T10:15:30.500001Z'"), want: []string{"revision, pointInTime and latest cannot be changed"}},
 	{name: "a moment for a revision", from: restoreOf("revision: 7"), spec: restoreOf("pointInTime: '2026-03-01T10:15:30.500000Z'"), want: []string{"revision, pointInTime and latest cannot be changed"}},
 	{name: "another bump", from: restoreOf(""), spec: restoreOf("bumpRevision: 0"), want: []string{"bumpRevision cannot be changed: create another EtcdRestore"}},
-	{name: "no safety afterwards", from: restoreOf(""), spec: restoreOf("safetyBackup: Skip"), want: []string{"safetyBackup cannot be changed: create another EtcdRestore"}},
+	{name: "no safety afterwards", from: restoreOf(""), spec: restoreOf("safetyBackup: Skip"), want: []string{"safetyBackup cannot be changed, except"}},
 
 	// To what.
 	{name: "the latest afterwards", from: restoreOf(""), spec: restoreOf("latest: true"), want: []string{"revision, pointInTime and latest cannot be changed"}},
