@@ -119,7 +119,7 @@ type EtcdRestoreSpec struct {
 	BumpRevision *int64 `json:"bumpRevision,omitempty"`
 
 	// SafetyBackup controls the backup that is taken before the restore: Required, or Skip, for example if the cluster has no
-	// quorum.
+	// quorum. A rollback first backs up the data that it discards. With Skip, it proceeds if that fails.
 	// +kubebuilder:default=Required
 	// +optional
 	SafetyBackup SafetyBackupMode `json:"safetyBackup,omitempty"`

@@ -34,7 +34,7 @@ var creations = []struct {
 		spec.Storage.WAL = &v1alpha1.WALStorage{Size: &size}
 	}},
 	{name: "in memory", size: 3, claims: 0, change: func(spec *v1alpha1.EtcdClusterSpec) {
-		size := resource.MustParse("256Mi")
+		size := resource.MustParse("512Mi")
 		spec.Storage = v1alpha1.StorageSpec{Medium: v1alpha1.StorageMediumMemory, Size: &size}
 	}},
 	{name: "with settings", size: 3, claims: 3, change: func(spec *v1alpha1.EtcdClusterSpec) {

@@ -23,6 +23,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/seed"
 )
 
@@ -279,7 +280,7 @@ func (s *scene) restoreEnded(name string, phase v1alpha1.RestorePhase, safeties 
 	}
 	made := 0
 	for i := range backups.Items {
-		if backups.Items[i].Annotations[naming.AnnotationSafetyFor] == string(restore.UID) {
+		if backups.Items[i].Annotations[naming.AnnotationSafetyFor] == string(restore.UID) && !strings.HasSuffix(backups.Items[i].Name, task.DiscardedSuffix) {
 			made++
 		}
 	}

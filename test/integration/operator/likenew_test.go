@@ -25,7 +25,7 @@ var memberName = regexp.MustCompile(`\bdemo-([0-9]+)\b`)
 // historyLine is a line of JSON with an annotation that tells how an object came about.
 var historyLine = regexp.MustCompile(`(?m)^ *"(` + strings.Join([]string{
 	naming.AnnotationInitialCluster, naming.AnnotationBootstrapMembers, naming.AnnotationFoundedBy, v1alpha1.AnnotationReplaceMembers,
-	naming.AnnotationStorageHash, naming.AnnotationAskedSize, naming.AnnotationAskedClass, naming.AnnotationExpandedTo,
+	naming.AnnotationStorageHash, naming.AnnotationAskedSize, naming.AnnotationAskedClass, naming.AnnotationExpandedTo, naming.AnnotationRecord,
 }, "|") + `)":.*\n`)
 
 // likeNew is the snapshot of the scene without its history: members are called by their rank, and who founded the cluster,

@@ -156,6 +156,8 @@ func (w *world) do(action Action) {
 		w.HasFinalizer, w.gone = false, w.Deleting
 	case BackUp:
 		w.Safety.Exists, w.Safety.Complete = true, true
+	case BackUpDiscarded:
+		w.Discarded.Exists = true
 	case StopCluster:
 		w.Cluster.StoppedFor, w.Cluster.PinnedFor, w.frozen = w.Name, w.Name, w.frozen || a.Freeze
 	case CommitRestore:
