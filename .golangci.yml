@@ -214,6 +214,9 @@ linters:
       - path-except: ^internal/operator/(.*/plan|state|cluster/(report|decision)|backup/schedule)/
         linters: [forbidigo]
         text: time\.Now
+      # Existing backups are encrypted to X25519 keys.
+      - linters: [staticcheck]
+        text: "SA1019: filippo.io/age.*not post-quantum"
       # What a program prints on its way out.
       - path: ^cmd/
         linters: [forbidigo]

@@ -16,7 +16,7 @@ import (
 const root = "../.."
 
 var (
-	codeBlocks = regexp.MustCompile("(?ms)^ *```.*?^ *```$")
+	codeBlocks = regexp.MustCompile("(?ms)^ *```.*?\n *```$")
 	codeSpans  = regexp.MustCompile("`[^`\n]*`")
 	headings   = regexp.MustCompile(`(?m)^#+ +(.+)$`)
 	links      = regexp.MustCompile(`(?m)\]\(([^)\s]+)\)|^\[[^\]]+\]: +(\S+)$`)

@@ -97,7 +97,7 @@ func awaitArchived(k *live.Kubernetes, store *live.ObjectStore, until time.Time)
 	segment := regexp.MustCompile(`/segments/.*?(\d{8}T\d{6})`)
 	k.Eventually("the writes are archived", patience, func(context.Context) error {
 		for name := range store.Objects("loss") {
-			if match := segment.FindStringSubmatch(name); match != nil && match[1] > until.UTC().Format("20060102T150405") {
+			if match := segment.FindStringSubmatch(name); len(match) > 1 && match[1] > until.UTC().Format("20060102T150405") {
 				return nil
 			}
 		}

@@ -572,7 +572,7 @@ spec:
                 default: Required
                 description: |-
                   SafetyBackup controls the backup that is taken before the restore: Required, or Skip, for example if the cluster has no
-                  quorum.
+                  quorum. A rollback first backs up the data that it discards. With Skip, it proceeds if that fails.
                 enum:
                 - Required
                 - Skip

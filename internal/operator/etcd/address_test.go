@@ -25,7 +25,7 @@ func teamTLS(t *testing.T, name string) *tls.Config {
 	t.Helper()
 	ca, _ := pki.NewAuthority(name, time.Now(), 24*time.Hour)
 	pair, _ := ca.Issue(pki.Request{CommonName: "root", DNSNames: []string{"localhost"}, Server: true, Life: time.Hour}, time.Now())
-	trusted, _ := pki.ParseBundle(ca.Pair.Certificate)
+	trusted, _ := pki.ParseBundle(ca.Certificate)
 	own, err := tls.X509KeyPair(pair.Certificate, pair.Key)
 	if err != nil {
 		t.Fatal(err)

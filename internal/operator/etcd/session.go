@@ -208,7 +208,7 @@ const (
 // What members say of those whom they do not let in. Some versions of etcd say it in other words to gRPC than to its client.
 const (
 	noUserText       = "user name is empty"
-	invalidTokenText = "invalid auth token"
+	invalidTokenText = "invalid auth token" //nolint:gosec // An error message.
 	oldRevisionText  = "revision of auth store is old"
 	deniedText       = "permission denied"
 	loginFailedText  = "authentication failed"

@@ -144,7 +144,7 @@ func reportLeader(namespace, cluster, before, now string) {
 func Size(namespace, cluster string, wanted int32, report state.Report) {
 	if wanted == 0 && report.Phase != v1alpha1.PhaseRestoring &&
 		!slices.ContainsFunc(report.Conditions, func(c reporting.Condition) bool { return c.Reason == v1alpha1.ReasonHibernated }) {
-		wanted = int32(report.MemberCount) //nolint:gosec // At most 32 members.
+		wanted = report.MemberCount
 	}
 	size.set(namespace, cluster, valueOf(float64(wanted)))
 }

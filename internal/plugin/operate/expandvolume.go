@@ -38,7 +38,7 @@ func (e expansion) move(ctx context.Context, original *corev1.PersistentVolumeCl
 		Namespace: e.Namespace, Name: original.Name + copySuffix, Annotations: map[string]string{annotationCopyOf: string(manifest)},
 	}}
 	live := &corev1.PersistentVolumeClaim{}
-	if err := e.Get(ctx, client.ObjectKeyFromObject(original), live); client.IgnoreNotFound(err) != nil {
+	if err := client.IgnoreNotFound(e.Get(ctx, client.ObjectKeyFromObject(original), live)); err != nil {
 		return err
 	}
 	if live.UID == original.UID {

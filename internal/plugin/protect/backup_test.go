@@ -61,7 +61,7 @@ func TestBackupWaits(t *testing.T) {
 						if backup, is := into.(*v1alpha1.EtcdBackup); is {
 							backup.Status.Phase = v1alpha1.BackupPhaseRunning
 							if looks++; looks > 1 {
-								backup.Status.Phase = v1alpha1.BackupPhase(end.phase)
+								backup.Status.Phase = end.phase
 							}
 							backup.Status.Conditions = []metav1.Condition{
 								{Type: v1alpha1.ConditionComplete, Message: "of the copy"}, {Type: v1alpha1.ConditionVerified, Status: end.verified, Message: "of the trial"},

@@ -137,14 +137,8 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 		return Observed{}, err
 	}
 	observed.Cluster.FrozenFor = restores.FrozenFor(ctx, cluster, observed.Etcd)
-	next := target(c, recorded, held, observed.Etcd)
-	next.BlocksClients = auth.BlocksClients(c, held.Objects, observed.Auth.Enforced || refused(observed.Etcd))
-	observed.Auth.BlocksClients, observed.Auth.OutdatedService = next.BlocksClients, auth.OutdatedService(next, held.Objects)
-	observed.Desired, observed.Cluster.Spec = next, spec(cluster, next, memberNames(recorded, observed.Etcd))
-	observed.Cluster.Spec.DeferredChanges, observed.Cluster.Spec.Maintenance = deferred, maintenance(cluster, next, now)
-	observed.Desired.CompactsByDefault = compactsByDefault(c, observed.Cluster.Spec.Maintenance, recorded.History().Compaction, held.Objects)
-	observed.Cluster.CompactsByDefault = observed.Desired.CompactsByDefault
-	observed.Cluster.Spec.MaxLearners = maxLearners(held.Objects, next)
+	next := setDesired(&observed, c, cluster, held, now)
+	observed.Cluster.Spec.DeferredChanges = deferred
 	observed.Planes, observed.ClientSecrets = r.tls(c).CheckNewestInUse(ctx, next, held.planes, observed.Endpoints), certificates.ClientSecrets(held.planes)
 	if observed.Members, err = r.members(ctx, next, held.Objects, observed.Etcd, observed.WatchedSince); err != nil {
 		return Observed{}, err
@@ -174,6 +168,20 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 		return Observed{}, err
 	}
 	return observed, nil
+}
+
+// setDesired adds the spec that the members should run next, and returns the cluster with it.
+func setDesired(observed *Observed, c resources.Cluster, cluster *v1alpha1.EtcdCluster, held inKubernetes, now time.Time) resources.Cluster {
+	recorded := observed.Cluster.Recorded
+	next := target(c, recorded, held, observed.Etcd)
+	next.BlocksClients = auth.BlocksClients(c, held.Objects, observed.Auth.Enforced || refused(observed.Etcd))
+	observed.Auth.BlocksClients, observed.Auth.OutdatedService = next.BlocksClients, auth.OutdatedService(next, held.Objects)
+	observed.Desired, observed.Cluster.Spec = next, spec(cluster, next, memberNames(recorded, observed.Etcd))
+	observed.Cluster.Spec.Maintenance = maintenance(cluster, next, now)
+	observed.Desired.CompactsByDefault = compactsByDefault(c, observed.Cluster.Spec.Maintenance, recorded.History().Compaction, held.Objects)
+	observed.Cluster.CompactsByDefault = observed.Desired.CompactsByDefault
+	observed.Cluster.Spec.MaxLearners = maxLearners(held.Objects, next)
+	return next
 }
 
 // queryDetails adds the results of queries that are only needed in some situations.

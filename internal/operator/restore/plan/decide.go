@@ -54,9 +54,6 @@ func (o Observation) setReadiness(r *Report) {
 // decide looks at what ends a restore whatever its phase is: the cluster is gone, somebody asks for a roll-back, or deletes the EtcdRestore.
 func (o Observation) decide(d *Decision) {
 	phase := o.Recorded.Phase
-	// From here on members are stopped, or the data is another than before.
-	begun := phase == v1alpha1.RestorePhaseStopping && o.toldToStop() || slices.Contains([]v1alpha1.RestorePhase{v1alpha1.RestorePhaseFilling,
-		v1alpha1.RestorePhaseStarting, v1alpha1.RestorePhaseComparing, v1alpha1.RestorePhaseRestored}, phase)
 	switch {
 	case phase.Finished():
 		o.cleanUp(d)
@@ -65,16 +62,16 @@ func (o Observation) decide(d *Decision) {
 	case o.clusterReplaced() && phase != v1alpha1.RestorePhasePending:
 		// The restore has done nothing to this one: there is nothing to go on with, nor to roll back.
 		o.finish(d, v1alpha1.RestorePhaseFailed, v1alpha1.ReasonRestoreFailed, "The EtcdCluster was recreated: create another EtcdRestore for it")
-	case begun && (o.Deleting && !o.goesOn() || o.Completion == RollBackNow):
+	case o.hasBegun() && o.rollbackRequested():
 		why := "spec.completion is RollBack"
 		if o.Deleting {
 			why = "the EtcdRestore is being deleted"
 		}
 		o.rollBack(d, why)
-	case o.Deleting && !begun && phase != v1alpha1.RestorePhaseConfirming && phase != v1alpha1.RestorePhaseRollingBack:
+	case o.Deleting && !o.hasBegun() && phase != v1alpha1.RestorePhaseConfirming && phase != v1alpha1.RestorePhaseRollingBack:
 		// Nothing was touched.
 		d.Actions = append(d.Actions, RemoveFinalizer{})
-	case o.Completion == RollBackNow && (phase == v1alpha1.RestorePhaseChecking || phase == v1alpha1.RestorePhaseBackingUp || phase == v1alpha1.RestorePhaseStopping && !begun):
+	case o.Completion == RollBackNow && o.isPreparing():
 		o.finish(d, v1alpha1.RestorePhaseFailed, v1alpha1.ReasonRefused, "No data was changed: spec.completion was set to RollBack before the restore started")
 	case !o.HasFinalizer:
 		d.Actions, d.RequeueAfter = append(d.Actions, AddFinalizer{}), immediately
@@ -87,12 +84,28 @@ func (o Observation) decide(d *Decision) {
 	}
 }
 
+// isPreparing reports whether the restore has started, but has not stopped the members yet.
+func (o Observation) isPreparing() bool {
+	phase := o.Recorded.Phase
+	return phase == v1alpha1.RestorePhaseChecking || phase == v1alpha1.RestorePhaseBackingUp || phase == v1alpha1.RestorePhaseStopping && !o.toldToStop()
+}
+
+// hasBegun reports whether there is something to roll back: stopped members or restored data.
+func (o Observation) hasBegun() bool {
+	return o.Recorded.Phase == v1alpha1.RestorePhaseStopping && o.toldToStop() || slices.Contains([]v1alpha1.RestorePhase{v1alpha1.RestorePhaseFilling,
+		v1alpha1.RestorePhaseStarting, v1alpha1.RestorePhaseComparing, v1alpha1.RestorePhaseRestored}, o.Recorded.Phase)
+}
+
+func (o Observation) rollbackRequested() bool {
+	return o.Deleting && !o.goesOn() || o.Completion == RollBackNow
+}
+
 // lacksBackup is whether the backup can no longer be restored that could be when the restore began. As long as the cluster serves, it goes on to do so: a
 // trial may have shown meanwhile that the backup is not what the cluster had, or somebody has deleted it. Once the members are told to stop, see [Observation.fillEach].
 func (o Observation) lacksBackup(d *Decision) bool {
 	phase := o.Recorded.Phase
-	switch serves := phase == v1alpha1.RestorePhaseChecking || phase == v1alpha1.RestorePhaseBackingUp || phase == v1alpha1.RestorePhaseStopping && !o.toldToStop(); {
-	case !serves || o.Survivor != nil:
+	switch {
+	case !o.isPreparing() || o.Survivor != nil:
 		return false
 	case phase == v1alpha1.RestorePhaseStopping && o.majorityIsBack() != "":
 		return false // It is over in any case: see [Observation.stopCluster].
@@ -169,6 +182,7 @@ func (o Observation) advance(d *Decision) {
 		o.confirm(d)
 	case v1alpha1.RestorePhaseRollingBack:
 		o.rollBack(d, "")
+	default: // The other phases are final, or belong to a restore of keys.
 	}
 }
 
