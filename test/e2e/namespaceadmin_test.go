@@ -58,6 +58,8 @@ func followRunbook(k *live.Kubernetes, directory, command string) {
 		command = strings.Replace(command, "ID", fmt.Sprintf("%x", foreign.Member.ID), 1)
 	case strings.Contains(command, "member remove ID"):
 		command = strings.Replace(command, "ID", fmt.Sprintf("%x", k.MustMembers(k.EtcdOf("demo", "demo-1"))["demo-0"]), 1)
+	case strings.Contains(command, "etcd expand"):
+		command += " 2>&1 | grep 'has a quorum'" // The specs for small volumes run it without one.
 	case strings.HasSuffix(command, "--previous"):
 		command += " 2>&1 | grep 'previous terminated container'"
 	}
