@@ -22,9 +22,9 @@ const (
 	AnnotationSkipPreflight = "etcd.etcd.io/skip-preflight"
 	// On an `EtcdBackup`: any value except `false` exempts the backup from retention (docs/backup.md).
 	AnnotationKeep = "etcd.etcd.io/keep"
-	// On an `EtcdCluster`: the UIDs of earlier clusters whose data in the store is not wanted, separated by commas. `kubectl etcd recover --dismiss` sets it.
+	// On an `EtcdCluster`: the UIDs of earlier clusters whose data in the store is not wanted, separated by commas. The plugin sets it.
 	AnnotationDismiss = "etcd.etcd.io/dismiss"
-	// On an `EtcdCluster` that waits for its initial data: its own UID, a slash, and the UID of the cluster to continue or `none`. `kubectl etcd recover` sets it.
+	// On an `EtcdCluster` that waits for its initial data: its own UID, a slash, and the UID of the cluster to continue or `none`. The plugin sets it.
 	AnnotationContinue = "etcd.etcd.io/continue"
 )
 

@@ -49,7 +49,7 @@ func (f fileSystem) resize(ctx context.Context, size int64) error {
 	} else if err != nil {
 		return err
 	}
-	usable := int64(stats.Blocks-stats.Bfree+stats.Bavail) << 12 //nolint:gosec // Blocks of 4 KiB, up to imageSize.
+	usable := int64(stats.Blocks-stats.Bfree+stats.Bavail) << 12 // Blocks of 4 KiB.
 	ballast, length := filepath.Join(f.mount(), "ballast"), fmt.Sprint(max(1, usable-size/100*93))
 	return errors.Join(run(ctx, "truncate", "--size", length, ballast), run(ctx, "fallocate", "--length", length, ballast))
 }
