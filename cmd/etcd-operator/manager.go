@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	goruntime "runtime"
+	"runtime/debug"
 	"strings"
 	"time"
 	_ "time/tzdata"
@@ -95,6 +96,9 @@ func (f *managerFlags) run(ctx context.Context) error {
 	// A fifth of the container's limit is left for the binary and the kernel. An explicit GOMEMLIMIT takes precedence.
 	if _, err := memlimit.Set(memlimit.WithRatio(0.8)); err != nil {
 		ctrl.Log.Info("GOMEMLIMIT is not set, because the container's memory limit is unknown", "cause", err.Error())
+	}
+	if os.Getenv("GOGC") == "" {
+		debug.SetGCPercent(50) // Most of the heap is the cache, and Go's default would allow as much garbage again.
 	}
 	if f.profiles == "0" {
 		goruntime.MemProfileRate = 0 // What Go notes for profiles takes some megabytes.

@@ -45,6 +45,7 @@ func TestBenchScaleBackups(t *testing.T) {
 		cpu[count], err = processorTime(f.operator.command.Process.Pid)
 		f.must(err)
 		peak, name := f.memory().peak/(1<<20), fmt.Sprint("backups.", count)
+		f.must(profile("heap", name, 0))
 		f.figure(name+".cpu", cpu[count].Seconds(), "s")
 		f.figure(name+".peak", peak, "MiB")
 		f.figure(name+".other.start", delay.Seconds(), "s")

@@ -14,7 +14,9 @@ import (
 const failuresKept = 3
 
 func newestFirst(backups []Backup) []Backup {
-	return slices.SortedStableFunc(slices.Values(backups), func(a, b Backup) int { return b.Scheduled.Compare(a.Scheduled) })
+	sorted := slices.Clone(backups)
+	slices.SortStableFunc(sorted, func(a, b Backup) int { return b.Scheduled.Compare(a.Scheduled) })
+	return sorted
 }
 
 // earlierPeriod is how long the backups of an earlier EtcdCluster of the name count by themselves, too. Then one of them has no need of a rule.
@@ -28,7 +30,7 @@ func (o Observation) surplus() (names []string) {
 	for _, name := range o.surplusAmong() {
 		ofAll[name] = true
 	}
-	clusters := map[string][]Backup{}
+	clusters := map[string][]Backup{o.UID: make([]Backup, 0, len(o.Backups))}
 	for _, b := range o.Backups {
 		uid := cmp.Or(b.Cluster, o.UID)
 		clusters[uid] = append(clusters[uid], b)
@@ -108,6 +110,7 @@ func (o Observation) surplusAmong() (names []string) {
 // splitByOutcome tells backups that can be restored from those that cannot, the newest first. Those that are being made, or deleted, are neither.
 // One that is complete, and waits to be tried out, is not bad.
 func (o Observation) splitByOutcome() (good, bad []Backup) {
+	good = make([]Backup, 0, len(o.Backups))
 	for _, b := range newestFirst(o.Backups) {
 		switch {
 		case b.Deleting:
