@@ -92,7 +92,7 @@ func newWalk(t *testing.T, seed int) *walk {
 
 // fixedQuota sets what otherwise follows the size of volumes, at the next restart after they have grown.
 func fixedQuota(spec *v1alpha1.EtcdClusterSpec) {
-	spec.Config = map[string]v1alpha1.ConfigValue{"quota-backend-bytes": "536870912"}
+	spec.Config = map[string]v1alpha1.ConfigValue{"quota-backend-bytes": "536870912", "max-wals": "2", "snapshot-count": "500"}
 }
 
 func draw[T any](r *rand.Rand, values ...T) T { return values[r.IntN(len(values))] }

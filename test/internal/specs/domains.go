@@ -62,7 +62,7 @@ const (
 )
 
 // quota of its own: the default follows the size of the volumes, at the next restart after they have grown.
-const quota = `quota-backend-bytes: "536870912"`
+const quota = `quota-backend-bytes: "536870912", max-wals: "2", snapshot-count: "500"`
 
 // term is a term of an affinity that concerns no pod here.
 const term = `topologyKey: kubernetes.io/hostname, namespaces: [default], matchLabelKeys: [app.kubernetes.io/name], mismatchLabelKeys: [app.kubernetes.io/instance],
@@ -87,11 +87,11 @@ var domains = map[string]choices{
 	"spec.size":       these("1", "2", "3", "3", "5").butNot("there would be no pods", "0"),
 	"spec.version":    these("3.5.37", "3.6.14", "3.6.15", "3.6.18", "3.7.5", "3.5.4").butNot("there is no such image", "3.6.100"),
 	"spec.repository": these("gcr.io/etcd-development/etcd", "mirror.example.com/etcd", "mirror.example.com/etcd:v3").butNot("there is no such image", "registry.invalid/nothing"),
-	"spec.config": these("{"+quota+"}", "{"+quota+", max-txn-ops: '64'}", "{"+quota+", max-txn-ops: '256', snapshot-count: '500'}",
+	"spec.config": these("{"+quota+"}", "{"+quota+", max-txn-ops: '64'}", "{"+quota+", max-txn-ops: '256'}",
 		"{"+quota+", auto-compaction-mode: periodic, auto-compaction-retention: 1h}", "{"+quota+", heartbeat-interval: '50', election-timeout: '600'}",
 		"{"+quota+", experimental-corrupt-check-time: 1h}", "{"+quota+", corrupt-check-time: 1h, max-learners: '1'}",
 		"{"+quota+", feature-gates: StopGRPCServiceOnDefrag=true}", "{"+quota+", log-level: warn, metrics: extensive, pre-vote: 'false'}",
-		"{quota-backend-bytes: '99999999999999'}", "{"+quota+", name: me}", "{"+quota+", no-such-flag: x}",
+		"{quota-backend-bytes: '99999999999999', max-wals: '2', snapshot-count: '500'}", "{"+quota+", name: me}", "{"+quota+", no-such-flag: x}",
 		"{"+quota+", tls-min-version: TLS1.3, tls-max-version: TLS1.2}"),
 	"spec.storage.storageClassName":     these("standard", OtherClass).butNot("there is no such class", "nothing"),
 	"spec.storage.wal.storageClassName": these("standard", OtherClass).butNot("there is no such class", "nothing"),
