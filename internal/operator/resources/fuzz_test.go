@@ -12,6 +12,7 @@ func FuzzMemberOf(f *testing.F) {
 	c := resourcetest.Plain()
 	f.Add(c.PeerURL("demo-0"))
 	f.Add("https://demo-12-0.demo-peer.default.svc.example.org:2380")
+	f.Add("https://demo-0.default.svc:2380")
 	f.Add("http://10.9.8.7:2380")
 	f.Add("http://demo--1-0.demo-peer.default.svc:2380")
 	f.Fuzz(func(t *testing.T, url string) {
@@ -19,7 +20,8 @@ func FuzzMemberOf(f *testing.F) {
 		if member == "" {
 			return
 		}
-		if _, ours := c.Names().Ordinal(member); !ours || c.Names().MemberOf(c.PeerURL(member)) != member || !strings.Contains(url, member+"-0.demo-peer.default.svc") {
+		named := strings.Contains(url, member+"-0.demo-peer.default.svc") || strings.Contains(url, member+".default.svc")
+		if _, ours := c.Names().Ordinal(member); !ours || c.Names().MemberOf(c.PeerURL(member)) != member || !named {
 			t.Errorf("%q is taken for that of %q", url, member)
 		}
 	})
