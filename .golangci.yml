@@ -80,6 +80,7 @@ linters:
             github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject,
             github.com/etcd-k8s-operator/etcd-k8s-operator/internal/lineage,
             github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task,
+            github.com/etcd-k8s-operator/etcd-k8s-operator/internal/timeutil,
             github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli,
             github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/preview,
             github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/catalog,

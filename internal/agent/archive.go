@@ -23,6 +23,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/timeutil"
 )
 
 const (
@@ -108,10 +109,7 @@ func (r archiver) saveSpec(ctx context.Context) {
 			return
 		}
 		log.Print("etcd-agent: ", err)
-		select {
-		case <-ctx.Done():
-		case <-time.After(retryAfter):
-		}
+		_ = timeutil.Sleep(ctx, retryAfter)
 	}
 }
 

@@ -13,9 +13,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
-func linkDirectory(c task.Cluster) string {
-	return path.Join(c.Namespace, c.Name, c.UID, task.LinkDirectory) + "/"
-}
+func linkDirectory(c task.Cluster) string { return path.Join(c.Path(), task.LinkDirectory) + "/" }
 
 // writeLink stores a link, unless the same one exists.
 func writeLink(ctx context.Context, s objectstore.Store, link task.Link) error {

@@ -6,7 +6,6 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"path"
 	"regexp"
 	"slices"
 	"strings"
@@ -85,9 +84,6 @@ func (c *Cluster) addBackup(b task.FoundBackup) {
 	c.revisions[b.Stored.ClusterID] = max(c.revisions[b.Stored.ClusterID], b.Stored.Revision)
 	c.hadKeys = c.hadKeys || b.Stored.Keys > 0
 }
-
-// Path returns its directory in the store.
-func (c *Cluster) Path() string { return path.Join(c.Namespace, c.Name, c.UID) }
 
 // Restorable reports whether it has a usable backup.
 func (c *Cluster) Restorable() bool { return c.Backup.Path != "" }

@@ -19,6 +19,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/timeutil"
 )
 
 // How far certificates reach back. If they were valid only from when they are made, a clock that is ahead where they are made, or one that
@@ -122,8 +124,8 @@ func (a Authority) Issue(r Request, now time.Time) (Pair, error) {
 		template.ExtKeyUsage = append(template.ExtKeyUsage, x509.ExtKeyUsageServerAuth)
 	}
 	authority := a.Bundle[0]
-	template.NotBefore = later(authority.NotBefore, now.Add(-maxBackdate))
-	if template.NotAfter = later(authority.NotBefore, now).Add(r.Life + r.Reserve); template.NotAfter.After(authority.NotAfter) {
+	template.NotBefore = timeutil.Later(authority.NotBefore, now.Add(-maxBackdate))
+	if template.NotAfter = timeutil.Later(authority.NotBefore, now).Add(r.Life + r.Reserve); template.NotAfter.After(authority.NotAfter) {
 		template.NotAfter = authority.NotAfter
 	}
 	pair, err := sign(template, &a)
@@ -131,13 +133,6 @@ func (a Authority) Issue(r Request, now time.Time) (Pair, error) {
 		return Pair{}, fmt.Errorf("signing a certificate for %q: %w", r.CommonName, err)
 	}
 	return pair, nil
-}
-
-func later(a, b time.Time) time.Time {
-	if a.After(b) {
-		return a
-	}
-	return b
 }
 
 func sign(template *x509.Certificate, by *Authority) (Pair, error) {

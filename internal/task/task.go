@@ -5,6 +5,7 @@ package task
 
 import (
 	"encoding/json"
+	"path"
 	"regexp"
 	"strings"
 	"time"
@@ -132,6 +133,9 @@ type Cluster struct {
 	Name      string `json:"name"`
 	UID       string `json:"uid"`
 }
+
+// Path returns the cluster's directory in a store.
+func (c Cluster) Path() string { return path.Join(c.Namespace, c.Name, c.UID) }
 
 // AtPath is whose backup is at a path in the store, which is <namespace>/<cluster>/<UID>/<backup>, and what it is called. Parts that are missing are empty.
 func AtPath(path string) (cluster Cluster, backup string) {

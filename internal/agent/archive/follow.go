@@ -19,6 +19,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/timeutil"
 )
 
 // Options say what is archived and how.
@@ -192,7 +193,7 @@ func (a *Archiver) Follow(ctx context.Context) {
 		if time.Since(began) > retryLimit {
 			backoff = newBackoff()
 		}
-		sleep(ctx, backoff.Step())
+		_ = timeutil.Sleep(ctx, backoff.Step())
 	}
 }
 
@@ -409,12 +410,4 @@ func (a *Archiver) peek(ctx context.Context, seg segment) (header, error) {
 
 func newBackoff() wait.Backoff {
 	return wait.Backoff{Duration: retryFirst, Factor: 2, Cap: retryLimit, Steps: math.MaxInt}
-}
-
-// sleep returns after the delay, or earlier if the context is canceled.
-func sleep(ctx context.Context, delay time.Duration) {
-	select {
-	case <-time.After(delay):
-	case <-ctx.Done():
-	}
 }

@@ -12,6 +12,7 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/timeutil"
 )
 
 const (
@@ -125,7 +126,7 @@ func (r *run) upload(ctx context.Context, b *batch) uploaded {
 		if out.err == nil || ctx.Err() != nil {
 			return out
 		}
-		sleep(ctx, backoff.Step())
+		_ = timeutil.Sleep(ctx, backoff.Step())
 	}
 }
 

@@ -42,7 +42,7 @@ type recordHeader struct {
 }
 
 func (r Restore) record() record {
-	directory := path.Join(r.Target.Namespace, r.Target.Name, r.Target.UID, recordDirectory, r.ID)
+	directory := path.Join(r.Target.Path(), recordDirectory, r.ID)
 	return record{store: r.Sources.Store, directory: directory, recipients: r.Recipients, identities: r.Sources.Identities}
 }
 

@@ -14,6 +14,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/writeback"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/timeutil"
 )
 
 // Restore restores keys into a running cluster, or undoes that. Both can be repeated after a crash.
@@ -87,7 +88,7 @@ func (r Restore) planKeys(ctx context.Context) (writeback.Plan, error) {
 		return plan, err
 	}
 	_, dependents := writeback.StagesOf(plan.Steps).Dependents()
-	return plan, past.Pause(ctx, r.Pace.Collecting(len(dependents)))
+	return plan, timeutil.Sleep(ctx, r.Pace.Collecting(len(dependents)))
 }
 
 // Undo reverts the writes of the restore, also of one that was interrupted. A key that has changed since is a conflict.

@@ -10,6 +10,7 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/timeutil"
 )
 
 // CutOverOptions say how long it is waited.
@@ -99,7 +100,7 @@ func waitUntilQuiet(ctx context.Context, source, target *clientv3.Client, o CutO
 		if time.Now().After(deadline) {
 			return 0, fmt.Errorf("after %s: %w", o.Limit, problem)
 		}
-		pause(ctx, o.PollEvery)
+		_ = timeutil.Sleep(ctx, o.PollEvery)
 		if ctx.Err() != nil {
 			return 0, errors.Join(ctx.Err(), problem)
 		}

@@ -13,6 +13,8 @@ import (
 	"go.etcd.io/etcd/api/v3/mvccpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	clientv3 "go.etcd.io/etcd/client/v3"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/timeutil"
 )
 
 const (
@@ -130,7 +132,7 @@ func (k *keeper) until(id int64) time.Time {
 // awaitEnd waits until a lease may have expired, or the context ends.
 func (k *keeper) awaitEnd(ctx context.Context, id int64) {
 	for k.alive(id, time.Now()) && ctx.Err() == nil {
-		pause(ctx, time.Until(k.until(id)))
+		_ = timeutil.Sleep(ctx, time.Until(k.until(id)))
 	}
 }
 

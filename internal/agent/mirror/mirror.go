@@ -12,6 +12,8 @@ import (
 	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/timeutil"
 )
 
 // Options say how it is mirrored.
@@ -160,17 +162,8 @@ func (m *Mirror) Run(ctx context.Context) error {
 		if m.Status().Transactions > before {
 			wait = retryFirst
 		}
-		pause(ctx, wait)
+		_ = timeutil.Sleep(ctx, wait)
 		wait = min(2*wait, retryLimit)
-	}
-}
-
-func pause(ctx context.Context, wait time.Duration) {
-	timer := time.NewTimer(wait)
-	defer timer.Stop()
-	select {
-	case <-timer.C:
-	case <-ctx.Done():
 	}
 }
 

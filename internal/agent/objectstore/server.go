@@ -22,6 +22,8 @@ import (
 	"github.com/minio/minio-go/v7"
 	"github.com/minio/minio-go/v7/pkg/credentials"
 	"golang.org/x/oauth2"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/timeutil"
 )
 
 // limits say how long requests may take. Tests shorten them.
@@ -151,12 +153,7 @@ func (f *failures) pause(ctx context.Context, err error) error {
 	if errors.As(err, &refused) {
 		wait = max(wait, min(refused.pause, limits.longestPause))
 	}
-	select {
-	case <-time.After(wait):
-		return nil
-	case <-ctx.Done():
-		return ctx.Err()
-	}
+	return timeutil.Sleep(ctx, wait)
 }
 
 // isRetryable tells whether another attempt may do better.

@@ -21,6 +21,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/subprocess"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/timeutil"
 )
 
 // Fields of etcd's InternalRaftRequest (api/etcdserverpb/raft_internal.proto).
@@ -136,11 +137,7 @@ func (s Settings) apply(ctx context.Context, folder string, last uint64, wait ti
 			if appliedBy(ctx, metrics) < last {
 				continue
 			}
-			select {
-			case <-ctx.Done():
-			case <-time.After(wait):
-			}
-			return ctx.Err()
+			return timeutil.Sleep(ctx, wait)
 		}
 	}
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/stream"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/timeutil"
 )
 
 // shortestSample is for how long writes are counted at least.
@@ -68,10 +69,7 @@ func (m *Measurement) ReadMember(ctx context.Context, client *clientv3.Client, s
 	if err := m.Read(ctx, database); err != nil {
 		return err
 	}
-	select {
-	case <-ctx.Done():
-	case <-time.After(time.Until(began.Add(shortestSample))):
-	}
+	_ = timeutil.Sleep(ctx, time.Until(began.Add(shortestSample)))
 	stop()
 	if running.Wait(); interrupted == nil {
 		m.SampleSeconds = time.Since(began).Seconds()

@@ -109,14 +109,11 @@ func (r *Reconciler) Watch(b *builder.Builder, from reconcile.Sources) {
 // concernsBackups lets nothing pass but changes of an EtcdCluster for which all its backups are looked at. When the operator starts, it does that anyway: to
 // list them once more for each cluster would take long.
 func concernsBackups() predicate.Predicate {
-	return predicate.Funcs{
-		CreateFunc: func(event.CreateEvent) bool { return false }, DeleteFunc: func(event.DeleteEvent) bool { return false },
-		UpdateFunc: func(e event.UpdateEvent) bool {
-			before, is := e.ObjectOld.(*v1alpha1.EtcdCluster)
-			now, are := e.ObjectNew.(*v1alpha1.EtcdCluster)
-			return is && are && (foundWrongData(before, now) || changedAgents(before, now))
-		},
-	}
+	p := reconcile.OnUpdate(func(before, now *v1alpha1.EtcdCluster) bool {
+		return foundWrongData(before, now) || changedAgents(before, now)
+	})
+	p.CreateFunc, p.DeleteFunc = func(event.CreateEvent) bool { return false }, func(event.DeleteEvent) bool { return false }
+	return p
 }
 
 // changedAgents is whether the agents of a cluster's backups are to run otherwise, or reach the store otherwise, so that trials that have failed are repeated.

@@ -7,7 +7,6 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
@@ -122,22 +121,14 @@ func (r *ScheduleReconciler) deletions(made []v1alpha1.EtcdBackup, d schedule.De
 // Watch implements [reconcile.Controller].
 func (r *ScheduleReconciler) Watch(b *builder.Builder, _ reconcile.Sources) {
 	// When a backup has ended, the next one may begin, and older ones may go. When one does not get on, people are told.
-	changed := predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
-		before, is := e.ObjectOld.(*v1alpha1.EtcdBackup)
-		now, are := e.ObjectNew.(*v1alpha1.EtcdBackup)
-		return is && are && ObserveScheduled(before) != ObserveScheduled(now)
-	}}
+	changed := reconcile.OnUpdate(func(before, now *v1alpha1.EtcdBackup) bool { return ObserveScheduled(before) != ObserveScheduled(now) })
 	// A new schedule waits for its cluster to be available.
 	awaited := predicate.NewPredicateFuncs(func(object client.Object) bool {
 		c, is := object.(*v1alpha1.EtcdCluster)
 		return is && c.Spec.Backup != nil && c.Spec.Backup.Schedule != "" && reporting.ClusterCondition(c, v1alpha1.ConditionBackedUp).Reason == "" &&
 			reporting.ClusterCondition(c, v1alpha1.ConditionAvailable).Status == reporting.True
 	})
-	stopsOrReturns := predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
-		before, is := e.ObjectOld.(*v1alpha1.EtcdCluster)
-		now, are := e.ObjectNew.(*v1alpha1.EtcdCluster)
-		return is && are && downtime(before) != downtime(now)
-	}}
+	stopsOrReturns := reconcile.OnUpdate(func(before, now *v1alpha1.EtcdCluster) bool { return downtime(before) != downtime(now) })
 	b.For(&v1alpha1.EtcdCluster{}, builder.WithPredicates(predicate.Or(predicate.GenerationChangedPredicate{}, awaited, stopsOrReturns))).
 		Watches(&v1alpha1.EtcdBackup{}, handler.EnqueueRequestsFromMapFunc(reconcile.ByLabel(v1alpha1.LabelScheduledFor)), builder.WithPredicates(changed))
 }

@@ -9,9 +9,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
-	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/catalog"
@@ -77,13 +75,8 @@ func (r *SummaryReconciler) Plan(ctx context.Context, name client.ObjectKey) (*r
 
 // Watch implements [reconcile.Controller].
 func (*SummaryReconciler) Watch(b *builder.Builder, _ reconcile.Sources) {
-	otherData := predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
-		before, is := e.ObjectOld.(*v1alpha1.EtcdCluster)
-		now, are := e.ObjectNew.(*v1alpha1.EtcdCluster)
-		return is && are && before.Status.ClusterID != now.Status.ClusterID
-	}}
-	changed := predicate.Or(predicate.GenerationChangedPredicate{}, predicate.AnnotationChangedPredicate{}, otherData)
-	b.For(&v1alpha1.EtcdCluster{}, builder.WithPredicates(changed)).
+	otherData := reconcile.OnUpdate(func(before, now *v1alpha1.EtcdCluster) bool { return before.Status.ClusterID != now.Status.ClusterID })
+	b.For(&v1alpha1.EtcdCluster{}, builder.WithPredicates(reconcile.EditedOr(otherData))).
 		Watches(&v1alpha1.EtcdBackup{}, handler.EnqueueRequestsFromMapFunc(func(_ context.Context, object client.Object) []ctrl.Request {
 			backup, _ := object.(*v1alpha1.EtcdBackup)
 			return []ctrl.Request{{NamespacedName: client.ObjectKey{Namespace: backup.Namespace, Name: backup.Spec.ClusterRef.Name}}}

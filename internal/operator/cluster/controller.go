@@ -148,8 +148,7 @@ func (r *Reconciler) Notify(name client.ObjectKey) {
 // Watch implements [reconcile.Controller].
 func (r *Reconciler) Watch(b *builder.Builder, _ reconcile.Sources) {
 	// The operator's own status writes trigger nothing.
-	changed := predicate.Or(predicate.GenerationChangedPredicate{}, predicate.AnnotationChangedPredicate{}, predicate.LabelChangedPredicate{}, reconcile.DeletionChanged(),
-		reconcile.RecoveryChanged())
+	changed := reconcile.EditedOr(predicate.LabelChangedPredicate{}, reconcile.DeletionChanged(), reconcile.RecoveryChanged())
 	known := predicate.Funcs{CreateFunc: func(event.CreateEvent) bool { return false }}
 	b.For(&v1alpha1.EtcdCluster{}, builder.WithPredicates(changed, known)).WatchesRawSource(&r.members)
 	for _, kind := range kube.OwnedKinds {

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/timeutil"
 )
 
 const (
@@ -27,10 +29,8 @@ func (p *Pool) Followers(ctx context.Context, leader Endpoint) ([]string, error)
 	last := first
 	unconfirmed := func(id string) bool { return first.SendFailures[id] > 0 && last.Heard[id] == first.Heard[id] }
 	for deadline := time.Now().Add(followerTimeout); slices.ContainsFunc(last.Peers, unconfirmed) && time.Now().Before(deadline); {
-		select {
-		case <-ctx.Done():
+		if timeutil.Sleep(ctx, followerPollInterval) != nil {
 			return nil, fmt.Errorf("reading the metrics of %s: %w", URL(leader.Address), ctx.Err())
-		case <-time.After(followerPollInterval):
 		}
 		if last, err = p.Metrics(ctx, leader); err != nil {
 			return nil, err

@@ -14,6 +14,8 @@ import (
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"google.golang.org/grpc"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/timeutil"
 )
 
 // Login is how the operator makes itself known to members that do not know it by a certificate: it asks for a token by a password.
@@ -171,10 +173,8 @@ func (p *Pool) loggedIn(ctx context.Context, address string, call func() error) 
 		if wait > longestWait {
 			return p.withOwnToken(ctx, s, address, call, err)
 		}
-		select {
-		case <-ctx.Done():
+		if timeutil.Sleep(ctx, wait) != nil {
 			return err
-		case <-time.After(wait):
 		}
 	}
 }

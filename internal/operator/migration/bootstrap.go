@@ -102,8 +102,7 @@ func (BootstrapReconciler) Watch(b *builder.Builder, _ reconcile.Sources) {
 		CreateFunc: func(event.CreateEvent) bool { return false }, UpdateFunc: func(event.UpdateEvent) bool { return false },
 		GenericFunc: func(event.GenericEvent) bool { return false },
 	})
-	changed := predicate.Or(predicate.GenerationChangedPredicate{}, predicate.AnnotationChangedPredicate{}, reconcile.RecoveryChanged())
-	b.For(&v1alpha1.EtcdCluster{}, builder.WithPredicates(changed)).
+	b.For(&v1alpha1.EtcdCluster{}, builder.WithPredicates(reconcile.EditedOr(reconcile.RecoveryChanged()))).
 		Owns(&v1alpha1.EtcdBackup{}, builder.MatchEveryOwner, deletions).
 		Owns(&v1alpha1.EtcdRestore{}, builder.MatchEveryOwner, deletions)
 }

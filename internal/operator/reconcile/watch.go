@@ -39,6 +39,20 @@ func ByLabel(label string) handler.MapFunc {
 	}
 }
 
+// OnUpdate passes the updates for which matters returns true, and all other events.
+func OnUpdate[T client.Object](matters func(before, now T) bool) predicate.Funcs {
+	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
+		before, is := e.ObjectOld.(T)
+		now, are := e.ObjectNew.(T)
+		return is && are && matters(before, now)
+	}}
+}
+
+// EditedOr passes changes of the spec or the annotations, and whatever one of the other predicates passes.
+func EditedOr(others ...predicate.Predicate) predicate.Predicate {
+	return predicate.Or(append(others, predicate.GenerationChangedPredicate{}, predicate.AnnotationChangedPredicate{})...)
+}
+
 // DeletionChanged lets the beginning of a deletion pass: it changes no generation if the object has finalizers.
 func DeletionChanged() predicate.Predicate {
 	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
@@ -48,20 +62,17 @@ func DeletionChanged() predicate.Predicate {
 
 // RecoveryChanged passes the result of a store check for a cluster that has no data yet.
 func RecoveryChanged() predicate.Predicate {
-	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
-		before, is := e.ObjectOld.(*v1alpha1.EtcdCluster)
-		now, are := e.ObjectNew.(*v1alpha1.EtcdCluster)
-		return is && are && now.Status.ClusterID == "" && !equality.Semantic.DeepEqual(before.Status.Recovery, now.Status.Recovery)
-	}}
+	return OnUpdate(func(before, now *v1alpha1.EtcdCluster) bool {
+		return now.Status.ClusterID == "" && !equality.Semantic.DeepEqual(before.Status.Recovery, now.Status.Recovery)
+	})
 }
 
 // FinalizerChanges are the changes that matter of objects which our finalizer holds: of the spec, the beginning of the deletion, and that somebody has taken the
 // finalizer away, as kubectl replace does. Without it, a deletion would leave half done what they stand for.
 func FinalizerChanges() predicate.Predicate {
 	held := func(object client.Object) bool { return controllerutil.ContainsFinalizer(object, naming.Finalizer) }
-	return predicate.Or(predicate.GenerationChangedPredicate{}, DeletionChanged(), predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
-		return held(e.ObjectOld) && !held(e.ObjectNew)
-	}})
+	released := OnUpdate(func(before, now client.Object) bool { return held(before) && !held(now) })
+	return predicate.Or(predicate.GenerationChangedPredicate{}, DeletionChanged(), released)
 }
 
 // Notifier starts rounds when members begin or end to serve.

@@ -10,8 +10,6 @@ import (
 	"k8s.io/client-go/util/flowcontrol"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/event"
-	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
@@ -105,11 +103,8 @@ func isRunning(cluster *v1alpha1.EtcdCluster) bool {
 
 // Watch implements [reconcile.Controller].
 func (*Reconciler) Watch(b *builder.Builder, from reconcile.Sources) {
-	progressed := predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
-		before, is := e.ObjectOld.(*v1alpha1.EtcdCluster)
-		now, are := e.ObjectNew.(*v1alpha1.EtcdCluster)
-		return is && are && (isRunning(before) != isRunning(now) || lifecycle.Of(now).AwaitsStore())
-	}}
-	changed := predicate.Or(predicate.GenerationChangedPredicate{}, predicate.AnnotationChangedPredicate{}, progressed)
-	b.For(&v1alpha1.EtcdCluster{}, builder.WithPredicates(changed)).Owns(&batchv1.Job{}).WatchesRawSource(jobs.AgentsEnd(from))
+	progressed := reconcile.OnUpdate(func(before, now *v1alpha1.EtcdCluster) bool {
+		return isRunning(before) != isRunning(now) || lifecycle.Of(now).AwaitsStore()
+	})
+	b.For(&v1alpha1.EtcdCluster{}, builder.WithPredicates(reconcile.EditedOr(progressed))).Owns(&batchv1.Job{}).WatchesRawSource(jobs.AgentsEnd(from))
 }

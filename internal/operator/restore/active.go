@@ -119,7 +119,8 @@ func (r *Reader) DeferredChanges(ctx context.Context, cluster *v1alpha1.EtcdClus
 		// changing it.
 		cannot[0] = fmt.Sprintf("the cluster has %d of %d members until the restore finishes", has, wanted)
 	}
-	why := restoreplan.NotOver(name, cluster.Name, restore.Status.Phase)
+	restore.Name, restore.Spec.ClusterRef.Name = name, cluster.Name // It may have been deleted.
+	why := restoreplan.NotOver(restore)
 	return reporting.Problem{Reason: v1alpha1.ReasonRestoreInFlight, Message: strings.Join(cannot, ", ") + ": " + why}, pinned, nil
 }
 

@@ -168,7 +168,7 @@ func (r *Reader) blockedBy(ctx context.Context, restore *v1alpha1.EtcdRestore) (
 		if found == nil {
 			return reporting.Problem{}, err
 		}
-		return reporting.Problem{Reason: v1alpha1.ReasonWaiting, Message: NotOver(found)}, nil
+		return reporting.Problem{Reason: v1alpha1.ReasonWaiting, Message: restoreplan.NotOver(found)}, nil
 	}
 	// The cache is enough to keep waiting. Only the restore that is next in line queries the API server.
 	cluster := restore.Spec.ClusterRef.Name
@@ -185,11 +185,6 @@ func before(a, b *v1alpha1.EtcdRestore) bool {
 		return a.Name < b.Name
 	}
 	return other.IsZero() || made.Before(&other)
-}
-
-// NotOver says that an EtcdRestore is not over, and what to do about it.
-func NotOver(r *v1alpha1.EtcdRestore) string {
-	return restoreplan.NotOver(r.Name, r.Spec.ClusterRef.Name, r.Status.Phase)
 }
 
 // UnfinishedRestores are the EtcdRestores that replace the data of a cluster and are not over, by their names.

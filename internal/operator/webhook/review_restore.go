@@ -26,7 +26,7 @@ func (w Webhook) reviewPinned(ctx context.Context, before, wanted *v1alpha1.Etcd
 	r.fail(err)
 	for i := range unfinished {
 		if phase := unfinished[i].Status.Phase; restoreplan.Begun(phase) && phase != v1alpha1.RestorePhaseConfirming {
-			r.refuse(changes[0] + ": " + restorectrl.NotOver(&unfinished[i]))
+			r.refuse(changes[0] + ": " + restoreplan.NotOver(&unfinished[i]))
 		}
 	}
 }
@@ -48,7 +48,7 @@ func (w Webhook) reviewNotes(ctx context.Context, before, wanted *v1alpha1.EtcdC
 			r.refuse(fmt.Sprintf("metadata.annotations[%s] %s", annotation, refusal))
 		default:
 			if by := w.unfinished(ctx, wanted, restore, r); by != nil {
-				r.refuse(fmt.Sprintf("metadata.annotations[%s] can only be removed by the operator: %s", annotation, restorectrl.NotOver(by)))
+				r.refuse(fmt.Sprintf("metadata.annotations[%s] can only be removed by the operator: %s", annotation, restoreplan.NotOver(by)))
 			}
 		}
 	}
@@ -92,7 +92,7 @@ func (w Webhook) reviewDeletion(ctx context.Context, cluster *v1alpha1.EtcdClust
 	case err != nil:
 		r.fail(client.IgnoreNotFound(err))
 	case namespace.DeletionTimestamp.IsZero():
-		r.refuse(fmt.Sprintf("EtcdCluster %s cannot be deleted while its retained volumes may contain a mix of old and restored data: %s", cluster.Name, restorectrl.NotOver(by)))
+		r.refuse(fmt.Sprintf("EtcdCluster %s cannot be deleted while its retained volumes may contain a mix of old and restored data: %s", cluster.Name, restoreplan.NotOver(by)))
 	}
 	return r
 }
@@ -105,7 +105,7 @@ func (w Webhook) reviewRestore(ctx context.Context, wanted *v1alpha1.EtcdRestore
 	r.fail(err)
 	for i := range unfinished {
 		if unfinished[i].Name != wanted.Name && operation.During(operation.Restore, restorectrl.OperationOf(wanted)) == operation.Refused {
-			r.refuse(restorectrl.NotOver(&unfinished[i]))
+			r.refuse(restoreplan.NotOver(&unfinished[i]))
 		}
 	}
 	return r

@@ -13,6 +13,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/timeutil"
 )
 
 // JobTTL is how long the Job of a plugin stays that was killed before it removed it.
@@ -60,10 +62,8 @@ func (k *Client) PodOf(ctx context.Context, job *batchv1.Job, far func(*corev1.C
 			told[doing] = true
 			fmt.Fprintf(cmp.Or(k.Notes, io.Discard), "waiting for Job %s/%s: %s\n", job.Namespace, job.Name, doing)
 		}
-		select {
-		case <-ctx.Done():
+		if timeutil.Sleep(ctx, PodPollInterval) != nil {
 			return nil, nil, fmt.Errorf("the Job %s/%s did not finish: %w; %s", job.Namespace, job.Name, context.Cause(ctx), doing)
-		case <-time.After(PodPollInterval):
 		}
 	}
 }

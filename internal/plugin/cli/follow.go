@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/errtext"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/timeutil"
 )
 
 // PollInterval is the time between two looks at an object that is waited for.
@@ -33,7 +34,7 @@ type Step struct {
 
 // Follow looks at an object until the operator is done with it, and prints each step.
 func (k *Client) Follow(ctx context.Context, object client.Object, name string, timeout time.Duration, to io.Writer, look func() Step) error {
-	ctx, cancel := context.WithTimeoutCause(ctx, timeout, fmt.Errorf("timed out after %s (--timeout)", timeout))
+	ctx, cancel := WithTimeout(ctx, timeout)
 	defer cancel()
 	var last Step
 	for {
@@ -56,10 +57,13 @@ func (k *Client) Follow(ctx context.Context, object client.Object, name string, 
 			return nil
 		}
 		last = now
-		select {
-		case <-ctx.Done():
+		if timeutil.Sleep(ctx, PollInterval) != nil {
 			return fmt.Errorf("%s has not finished and continues in the background: %w", name, context.Cause(ctx))
-		case <-time.After(PollInterval):
 		}
 	}
+}
+
+// WithTimeout applies the value of --timeout.
+func WithTimeout(ctx context.Context, timeout time.Duration) (context.Context, context.CancelFunc) {
+	return context.WithTimeoutCause(ctx, timeout, fmt.Errorf("timed out after %s (--timeout)", timeout))
 }

@@ -22,6 +22,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/timeutil"
 )
 
 func compactCommand(access *cli.Access) *cobra.Command {
@@ -41,7 +42,7 @@ func compactCommand(access *cli.Access) *cobra.Command {
 			if why := cmp.Or(needsHistory(cluster), restoreNeedsHistory(ctx, k, cluster)); why != "" && !force {
 				return fmt.Errorf("cannot compact EtcdCluster %s/%s: %s, or use --force", cluster.Namespace, cluster.Name, why)
 			}
-			ctx, cancel := context.WithTimeoutCause(ctx, timeout, fmt.Errorf("timed out after %s (--timeout)", timeout))
+			ctx, cancel := cli.WithTimeout(ctx, timeout)
 			defer cancel()
 			session, err := openSession(ctx, k, cluster, "")
 			if err != nil {
@@ -121,11 +122,9 @@ func awaitArchive(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdClus
 		if !announced {
 			fmt.Fprintf(out, "waiting for the continuous archive to reach revision %d\n", revision)
 		}
-		select {
-		case <-ctx.Done():
+		if timeutil.Sleep(ctx, cli.PollInterval) != nil {
 			return fmt.Errorf("cannot compact EtcdCluster %s/%s: its continuous archive has not reached revision %d: %w; --force skips this check",
 				cluster.Namespace, cluster.Name, revision, context.Cause(ctx))
-		case <-time.After(cli.PollInterval):
 		}
 	}
 }

@@ -32,7 +32,7 @@ func adoptCommand(access *cli.Access) *cobra.Command {
 		Example: "  kubectl etcd backups adopt default/demo/1b4e28ba-2fa1-11d2-883f-0016d3cca427/demo-260301-0315-0d8f7a6b5c4d --name last --store store.yaml --wait\n  kubectl etcd backups adopt old/snapshot.db.gz --etcd-version 3.5.21 --name old --store store.yaml --wait",
 		Args:    cobra.ExactArgs(1),
 		RunE: func(command *cobra.Command, args []string) error {
-			ctx, cancel := context.WithTimeoutCause(command.Context(), from.timeout, fmt.Errorf("timed out after %s (--timeout)", from.timeout))
+			ctx, cancel := cli.WithTimeout(command.Context(), from.timeout)
 			defer cancel()
 			k, err := access.Connect()
 			if err != nil {

@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"strings"
-	"time"
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -19,6 +18,7 @@ import (
 	operatorkube "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/timeutil"
 )
 
 // temporaryJob builds the Job of an agent that runs once for a command, and has no owner.
@@ -70,10 +70,8 @@ func readFound(ctx context.Context, k *cli.Client, pod *corev1.Pod) ([]task.Foun
 		if err == nil || try == logTries {
 			return found, err
 		}
-		select {
-		case <-ctx.Done():
+		if timeutil.Sleep(ctx, cli.PodPollInterval) != nil {
 			return nil, err
-		case <-time.After(cli.PodPollInterval):
 		}
 	}
 }

@@ -129,7 +129,7 @@ func archived(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdCluster,
 	of, _ := task.AtPath(backup.Status.Path)
 	prefix := backup.Status.Path
 	if backup.Name == catalog.OwnArchiveName {
-		prefix = path.Join(of.Namespace, of.Name, of.UID, "base-")
+		prefix = path.Join(of.Path(), "base-")
 	}
 	found, err := runAgent(ctx, k, built.EtcdBackup, task.Task{Name: prefix})
 	if err == nil && len(found) == 0 {

@@ -110,7 +110,7 @@ func listCommand(access *cli.Access) *cobra.Command {
 		Example: "  kubectl etcd backups list --cluster demo\n  kubectl etcd backups list --store store.yaml --prefix default/demo/",
 		Args:    cobra.NoArgs,
 		RunE: func(command *cobra.Command, _ []string) error {
-			ctx, cancel := context.WithTimeoutCause(command.Context(), from.timeout, fmt.Errorf("timed out after %s (--timeout)", from.timeout))
+			ctx, cancel := cli.WithTimeout(command.Context(), from.timeout)
 			defer cancel()
 			k, err := access.Connect()
 			if err != nil {

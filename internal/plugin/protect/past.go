@@ -177,7 +177,7 @@ func (p *pastFlags) run(command *cobra.Command, access *cli.Access, args []strin
 	if err != nil {
 		return err
 	}
-	ctx, cancel := context.WithTimeoutCause(command.Context(), p.store.timeout, fmt.Errorf("timed out after %s (--timeout)", p.store.timeout))
+	ctx, cancel := cli.WithTimeout(command.Context(), p.store.timeout)
 	defer cancel()
 	k, err := access.Connect()
 	if err != nil {

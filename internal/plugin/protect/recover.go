@@ -45,7 +45,7 @@ func recoverCommand(access *cli.Access) *cobra.Command {
 			if flags.store.file == "" {
 				return flags.earlier.run(command, access, args, flags.store.timeout)
 			}
-			ctx, cancel := context.WithTimeoutCause(command.Context(), flags.store.timeout, fmt.Errorf("timed out after %s (--timeout)", flags.store.timeout))
+			ctx, cancel := cli.WithTimeout(command.Context(), flags.store.timeout)
 			defer cancel()
 			k, err := access.Connect()
 			if err != nil {

@@ -146,7 +146,7 @@ func previewRollback(ctx context.Context, k *cli.Client, restore *v1alpha1.EtcdR
 
 // previewKeys lists every key, which the status of a dry run has no space for.
 func previewKeys(ctx context.Context, k *cli.Client, agent jobs.Agent, kind task.QueryKind, timeout time.Duration, out io.Writer) error {
-	ctx, cancel := context.WithTimeoutCause(ctx, timeout, fmt.Errorf("timed out after %s (--timeout)", timeout))
+	ctx, cancel := cli.WithTimeout(ctx, timeout)
 	defer cancel()
 	query, operation := task.Query{Kind: kind}, "restore"
 	if kind == task.PreviewRollback {

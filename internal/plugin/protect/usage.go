@@ -54,7 +54,7 @@ func usageCommand(access *cli.Access) *cobra.Command {
 }
 
 func (f *usageFlags) run(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdCluster, out, notes io.Writer) error {
-	ctx, cancel := context.WithTimeoutCause(ctx, f.timeout, fmt.Errorf("timed out after %s (--timeout)", f.timeout))
+	ctx, cancel := cli.WithTimeout(ctx, f.timeout)
 	defer cancel()
 	query := task.Query{Kind: task.MeasureUsage, Selector: task.Selector{Prefixes: []string{f.prefix}}.Unescaped(), Depth: f.depth}
 	c := catalog.Live(cluster)

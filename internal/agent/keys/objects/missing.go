@@ -12,6 +12,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/writeback"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/timeutil"
 )
 
 // shortly is how long before a selected deletion others are reported.
@@ -106,7 +107,7 @@ func (u *undeletion) missing(deletions []*deletion, namespaces map[string]bool, 
 // end returns a time that is not earlier than the last step of the selected deletions.
 func (u *undeletion) end() (end time.Time) {
 	for _, d := range withEffects(u.roots...) {
-		if end = past.Later(end, d.changed.Latest); u.objects[d.path].terminating {
+		if end = timeutil.Later(end, d.changed.Latest); u.objects[d.path].terminating {
 			return time.Now()
 		}
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/writeback"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/timeutil"
 )
 
 // dropBlocked leaves out the members that cannot return, and then those that depend on them.
@@ -171,7 +172,7 @@ func (u *undeletion) start() (start time.Time) {
 	}
 	for _, d := range u.all {
 		if d.Object != nil {
-			start = past.Later(start, d.LastWritten())
+			start = timeutil.Later(start, d.LastWritten())
 		}
 	}
 	return start

@@ -14,6 +14,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/writeback"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/timeutil"
 )
 
 // undeletion compares the selected objects with the present.
@@ -173,7 +174,7 @@ func (u *undeletion) inMember(key kubeobject.Key) bool {
 // lastChange returns a time by which the selected deletions had made their last step, or zero if that is unknown.
 func (u *undeletion) lastChange() (last time.Time) {
 	for _, m := range u.members {
-		last = past.Later(last, m.deletion.changed.Latest)
+		last = timeutil.Later(last, m.deletion.changed.Latest)
 	}
 	return last
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/timeutil"
 )
 
 // clockResolution is the interval in which every kube-apiserver renews its Lease, plus the precision of its timestamps.
@@ -66,21 +67,13 @@ func (c *Clock) PeriodOf(revision int64, recorded task.Change) Period {
 	p := Period{recorded.After, cmp.Or(recorded.Before, c.now)}
 	next, _ := slices.BinarySearchFunc(c.ticks, revision+1, func(t tick, revision int64) int { return cmp.Compare(t.revision, revision) })
 	if next > 0 {
-		p.Earliest = Later(p.Earliest, c.ticks[next-1].at)
+		p.Earliest = timeutil.Later(p.Earliest, c.ticks[next-1].at)
 	}
 	if next < len(c.ticks) && c.ticks[next].at.After(p.Earliest) && c.ticks[next].at.Before(p.Latest) {
 		p.Latest = c.ticks[next].at.Add(time.Second)
-		p.Earliest = Later(p.Earliest, p.Latest.Add(-clockResolution))
+		p.Earliest = timeutil.Later(p.Earliest, p.Latest.Add(-clockResolution))
 	}
 	return p
-}
-
-// Later returns the later of two times.
-func Later(a, b time.Time) time.Time {
-	if a.After(b) {
-		return a
-	}
-	return b
 }
 
 // BurstGap is the longest pause within a burst. It is longer than [clockResolution].

@@ -19,6 +19,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/timeutil"
 )
 
 // ErrUnavailable reports that no source has the requested point in the history.
@@ -235,7 +236,7 @@ func (s Sources) awaitArchive(ctx context.Context, at time.Time) (revision int64
 		if passed && current == last.Last {
 			return current, nil
 		}
-		if err := Pause(ctx, time.Second); err != nil {
+		if err := timeutil.Sleep(ctx, time.Second); err != nil {
 			return 0, err
 		}
 	}
@@ -317,14 +318,4 @@ func (s Sources) fromLive(ctx context.Context, scope Scope, revision int64) (sta
 	return state, ScanLive(ctx, s.Live, scope, revision, func(kv *mvccpb.KeyValue) {
 		state.Keys[string(kv.Key)] = ValueOf(kv, kv.ModRevision)
 	})
-}
-
-// Pause sleeps, unless the context ends first.
-func Pause(ctx context.Context, duration time.Duration) error {
-	select {
-	case <-ctx.Done():
-		return ctx.Err()
-	case <-time.After(duration):
-		return nil
-	}
 }

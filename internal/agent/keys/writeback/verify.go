@@ -11,6 +11,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/past"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/timeutil"
 )
 
 // ErrVanished reports Kubernetes objects that were deleted again right after their restore.
@@ -32,7 +33,7 @@ func (r Writer) Verify(ctx context.Context, plan *Plan, revisions []int64) error
 	if len(written) == 0 {
 		return nil
 	}
-	if err := past.Pause(ctx, r.Pace.Verify); err != nil {
+	if err := timeutil.Sleep(ctx, r.Pace.Verify); err != nil {
 		return err
 	}
 	gone := make([]bool, len(plan.Steps))

@@ -14,6 +14,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/past"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/timeutil"
 )
 
 // Pace is how long a restore of Kubernetes objects waits for the controllers, which it cannot observe. The zero value does not wait.
@@ -37,7 +38,7 @@ func (p Pace) Collecting(requests int) time.Duration {
 
 // AwaitControllers waits until the controllers have processed a deletion whose last step was at a time, or now if that is zero.
 func (p Pace) AwaitControllers(ctx context.Context, requests int, deleted time.Time) error {
-	return past.Pause(ctx, time.Until(cmp.Or(deleted, time.Now()).Add(max(p.Collecting(requests), p.Settle))))
+	return timeutil.Sleep(ctx, time.Until(cmp.Or(deleted, time.Now()).Add(max(p.Collecting(requests), p.Settle))))
 }
 
 // Writer writes the steps of a plan to a cluster.
@@ -98,7 +99,7 @@ func (r Writer) WriteInStages(ctx context.Context, steps []Step, resumed bool) (
 
 func (w *stagedWriter) pause(ctx context.Context, duration time.Duration) {
 	if w.err == nil {
-		w.err = past.Pause(ctx, duration)
+		w.err = timeutil.Sleep(ctx, duration)
 	}
 }
 

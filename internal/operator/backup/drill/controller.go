@@ -10,7 +10,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
-	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/errtext"
@@ -105,8 +104,7 @@ func hasDrills(ctx context.Context, r *reconcile.Frame, name client.ObjectKey, c
 // Watch implements [reconcile.Controller].
 func (Reconciler) Watch(b *builder.Builder, _ reconcile.Sources) {
 	ofDrill := handler.EnqueueRequestsFromMapFunc(reconcile.ByLabel(v1alpha1.LabelDrillOf))
-	changed := predicate.Or(predicate.GenerationChangedPredicate{}, predicate.AnnotationChangedPredicate{}, reconcile.DeletionChanged())
-	b.For(&v1alpha1.EtcdCluster{}, builder.WithPredicates(changed)).
+	b.For(&v1alpha1.EtcdCluster{}, builder.WithPredicates(reconcile.EditedOr(reconcile.DeletionChanged()))).
 		Watches(&v1alpha1.EtcdCluster{}, ofDrill).
 		Watches(&v1alpha1.EtcdRestore{}, ofDrill)
 }

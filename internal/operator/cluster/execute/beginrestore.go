@@ -44,7 +44,7 @@ func (w *Executor) beginRestore(ctx context.Context, o observe.Observed, step pl
 		return err
 	}
 	if len(unfinished) > 0 {
-		return &kube.StaleError{What: restore.NotOver(&unfinished[0])}
+		return &kube.StaleError{What: restoreplan.NotOver(&unfinished[0])}
 	}
 	outOfReach, err := w.checkNobodyServes(ctx, o, fresh, c, step)
 	if err != nil {

@@ -8,8 +8,6 @@ import (
 	"strconv"
 	"strings"
 
-	corev1 "k8s.io/api/core/v1"
-
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/inventory"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
@@ -32,7 +30,7 @@ func (r *Reader) endpoints(c resources.Cluster, held inKubernetes) []etcd.Endpoi
 		endpoint := etcd.Endpoint{
 			Member:  inventory.MemberOf(pod),
 			Address: etcd.Address(string(c.UID), "http://"+net.JoinHostPort(pod.Status.PodIP, strconv.Itoa(naming.ClientPort))),
-			Host:    hostOf(held.Objects, pod.Spec),
+			Host:    resources.AllowedHost(settingsOf(held.Objects, pod.Spec)),
 		}
 		if resources.TalksTLS(pod.Spec) && credentials != nil {
 			endpoint.Address = "https" + strings.TrimPrefix(endpoint.Address, "http")
@@ -45,17 +43,6 @@ func (r *Reader) endpoints(c resources.Cluster, held inKubernetes) []etcd.Endpoi
 	}
 	slices.SortFunc(reachable, func(a, b etcd.Endpoint) int { return strings.Compare(a.Member, b.Member) })
 	return reachable
-}
-
-// hostOf is what plain HTTP requests to a pod's etcd have to name, by the settings that it runs with.
-func hostOf(h inventory.Objects, pod corev1.PodSpec) string {
-	names := inventory.ConfigsOf(pod)
-	for i := range h.Configs {
-		if host := resources.AllowedHost(&h.Configs[i]); host != "" && slices.Contains(names, h.Configs[i].Name) {
-			return host
-		}
-	}
-	return ""
 }
 
 // authAddress is the address of the member that is asked for users and roles: a voter that serves, and a follower if there is one, since

@@ -8,12 +8,10 @@ import (
 	"strings"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/inventory"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
@@ -61,14 +59,6 @@ func removesHistory(retention string) bool {
 	}
 	period, err := time.ParseDuration(retention)
 	return err == nil && period > 0
-}
-
-// etcdCompacts is whether etcd removes history by itself by the settings that a pod runs with.
-func etcdCompacts(h inventory.Objects, pod corev1.PodSpec) bool {
-	names := inventory.ConfigsOf(pod)
-	return slices.ContainsFunc(h.Configs, func(c corev1.ConfigMap) bool {
-		return slices.Contains(names, c.Name) && removesHistory(resources.RetentionOf(&c))
-	})
 }
 
 // measuredKeys are the keys that take most, as they were at a moment.

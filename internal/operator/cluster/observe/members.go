@@ -45,7 +45,7 @@ func (r *Reader) members(ctx context.Context, c resources.Cluster, held inventor
 		if err != nil {
 			return nil, err
 		}
-		observed.EtcdCompacts = etcdCompacts(held, workload.Spec.Template.Spec)
+		observed.EtcdCompacts = removesHistory(resources.RetentionOf(settingsOf(held, workload.Spec.Template.Spec)))
 		observed.Revision = observeRevision(c, held, workload.Spec.Template.Spec)
 		observed.MemberHash, _ = current(observed.MemberHash, workload.Spec.Template.Annotations[naming.AnnotationRestartHash])
 		member(workload.Name).Workload = observed

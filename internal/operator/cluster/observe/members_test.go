@@ -298,7 +298,7 @@ func TestHosts(t *testing.T) {
 	for name, allowed := range map[string]string{"demo-0": "", "demo-1": "*", "demo-2": "etcd.example.com,other", "demo-3": "other,*"} {
 		config := &corev1.ConfigMap{}
 		readertest.Applied(t, s.Render().Objects()[0], config)
-		config.Name, config.Data = "settings-of-"+name, map[string]string{"ETCD_HOST_WHITELIST": allowed}
+		config.Name, config.Data["ETCD_HOST_WHITELIST"] = "settings-of-"+name, allowed
 		pod := s.Pod(name)
 		pod.Spec.Containers[0].EnvFrom = []corev1.EnvFromSource{{ConfigMapRef: &corev1.ConfigMapEnvSource{LocalObjectReference: corev1.LocalObjectReference{Name: config.Name}}}}
 		s.Add(pod, config)

@@ -110,11 +110,8 @@ func IsForeign(live client.Object, c resources.Cluster) bool {
 // staleConfigs are the configurations that neither the spec nor any member refers to.
 func staleConfigs(c resources.Cluster, held inventory.Objects) []state.StaleConfig {
 	used := []string{c.Settings().ConfigMap(), c.TLS().TrustConfigMap()}
-	for i := range held.Workloads {
-		used = append(used, inventory.ConfigsOf(held.Workloads[i].Spec.Template.Spec)...)
-	}
-	for i := range held.Pods {
-		used = append(used, inventory.ConfigsOf(held.Pods[i].Spec)...)
+	for _, pod := range held.PodSpecs(c) {
+		used = append(used, inventory.ConfigsOf(pod)...)
 	}
 	var stale []state.StaleConfig
 	for i := range held.Configs {
@@ -128,16 +125,9 @@ func staleConfigs(c resources.Cluster, held inventory.Objects) []state.StaleConf
 
 // maxLearners is how many members may join at the same time by the settings of all that run or start next, see [resources.LearnersOf].
 func maxLearners(h inventory.Objects, c resources.Cluster) int {
-	var used []string
-	for i := range h.Pods {
-		used = append(used, inventory.ConfigsOf(h.Pods[i].Spec)...)
-	}
-	for i := range h.Workloads {
-		used = append(used, inventory.ConfigsOf(h.Workloads[i].Spec.Template.Spec)...)
-	}
 	most := c.Settings().MaxLearners()
-	for i := range h.Configs {
-		if config := &h.Configs[i]; slices.Contains(used, config.Name) && resources.QuotaOf(config) > 0 { // Else it says whom members trust.
+	for _, pod := range h.PodSpecs(c) {
+		if config := settingsOf(h, pod); config.Name != "" {
 			most = min(most, resources.LearnersOf(config))
 		}
 	}

@@ -36,11 +36,8 @@ func minQuota(c resources.Cluster, recorded state.Report, held inventory.Objects
 		return quota
 	}
 	var previous int64
-	for i := range held.Workloads {
-		previous = max(previous, resources.QuotaOf(settingsOf(held, held.Workloads[i].Spec.Template.Spec)))
-	}
-	for i := range held.Pods {
-		previous = max(previous, resources.QuotaOf(settingsOf(held, held.Pods[i].Spec)))
+	for _, pod := range held.PodSpecs(c) {
+		previous = max(previous, resources.QuotaOf(settingsOf(held, pod)))
 	}
 	if previous == 0 && restored == 0 && slices.ContainsFunc(held.Claims, func(pvc corev1.PersistentVolumeClaim) bool {
 		return pvc.Annotations[naming.AnnotationClusterID] != "" && pvc.Annotations[naming.AnnotationRemoved] == "" && pvc.DeletionTimestamp == nil

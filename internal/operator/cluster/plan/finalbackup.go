@@ -9,6 +9,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/timeutil"
 )
 
 // How long hibernation waits for its backup.
@@ -48,7 +49,7 @@ func FinalBackupCondition(v *state.View) reporting.Condition {
 	}
 	var waited time.Duration
 	if requested {
-		waited = v.Now.Sub(latest(before.LastTransitionTime.Time, v.WatchedSince)).Abs()
+		waited = v.Now.Sub(timeutil.Later(before.LastTransitionTime.Time, v.WatchedSince)).Abs()
 	}
 	c := reporting.Condition{Type: v1alpha1.ConditionBackedUpForHibernation}
 	if v.FinalBackup.Stored {

@@ -9,6 +9,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/timeutil"
 )
 
 // QuorumLossGracePeriod is for how long the majority has to be lost at least, and this operator has to watch, before anything is done about it. Kubernetes
@@ -77,7 +78,7 @@ func watchedLossSince(v *state.View) time.Time {
 			since = v.WatchedSince
 		}
 	}
-	return latest(since, v.WatchedSince)
+	return timeutil.Later(since, v.WatchedSince)
 }
 
 // fates sums up what is known of all members after a majority was lost.
@@ -107,7 +108,7 @@ func sumUpFates(v *state.View, since time.Time) (f fates, unknown Blocker) {
 			f.silentSince = m.Node.Since
 		case of == fateGone && m.Node.Gone && !m.Node.OutOfService && !hasLostVolume(m):
 			// Its machine may join again, as after an upgrade. Kubernetes has made this pod after the node was deleted.
-			f.noNodeUntil = latest(f.noNodeUntil, latest(m.Pod.Created, v.WatchedSince).Add(v.Cluster.Spec.UnhealthyAfter))
+			f.noNodeUntil = timeutil.Later(f.noNodeUntil, timeutil.Later(m.Pod.Created, v.WatchedSince).Add(v.Cluster.Spec.UnhealthyAfter))
 		}
 		if of == fateDown && GoneForGood(v, m) != "" {
 			f.doubtful = append(f.doubtful, m.Name)
@@ -143,7 +144,7 @@ func givesUpMajority(v *state.View) (at time.Time, leaveBehind []string, waits B
 	case len(f.names[fateMoves]) > 0:
 		return at, nil, Blocker{Reason: PodsRescheduling, Members: f.names[fateMoves]}
 	case hopeless && len(silent) == 0:
-		return latest(at.Add(QuorumLossGracePeriod), f.noNodeUntil), nil, Blocker{}
+		return timeutil.Later(at.Add(QuorumLossGracePeriod), f.noNodeUntil), nil, Blocker{}
 	case after == 0 && hopeless:
 		return at, nil, Blocker{Reason: NodesUnreachable, Members: silent}
 	case after == 0 && len(f.doubtful) > 0:
@@ -153,7 +154,7 @@ func givesUpMajority(v *state.View) (at time.Time, leaveBehind []string, waits B
 	case !hopeless && f.votes[fateAnswers] == 0 && !reachesOne(v):
 		return at, nil, Blocker{Reason: OperatorMayBeCutOff}
 	}
-	return latest(f.silentSince.Add(after), f.noNodeUntil), silent, Blocker{}
+	return timeutil.Later(f.silentSince.Add(after), f.noNodeUntil), silent, Blocker{}
 }
 
 // reachesOne is whether a member takes connections whose node answers. Of the others that proves nothing: where there is a service mesh, its proxy beside the
@@ -166,7 +167,7 @@ func reachesOne(v *state.View) bool {
 // has data, may only lack its disk: what was restored to it would be gone as soon as that is back. After an EtcdRestore that was rolled back it takes members a
 // moment to find out what they lack, and longer if their volumes have to be attached first.
 func givesUpVolumes(v *state.View, at time.Time) (from time.Time, waits Blocker) {
-	from = latest(at, attemptedRestore(v, state.FromSurvivor).RolledBackAt.Add(QuorumLossGracePeriod))
+	from = timeutil.Later(at, attemptedRestore(v, state.FromSurvivor).RolledBackAt.Add(QuorumLossGracePeriod))
 	var empty, start []string
 	for _, m := range v.ClusterMembers {
 		switch reason := m.Problem.Reason; {
@@ -181,18 +182,11 @@ func givesUpVolumes(v *state.View, at time.Time) (from time.Time, waits Blocker)
 	case len(empty)+len(start) == 0:
 		return from, Blocker{}
 	case after > 0:
-		return latest(from, watchedLossSince(v).Add(after)), Blocker{}
+		return timeutil.Later(from, watchedLossSince(v).Add(after)), Blocker{}
 	case len(empty) == 0:
 		return from, Blocker{Reason: MembersNotStarted, Members: start}
 	}
 	return from, Blocker{Reason: VolumesMayBeUnmounted, Members: empty}
-}
-
-func latest(a, b time.Time) time.Time {
-	if a.After(b) {
-		return a
-	}
-	return b
 }
 
 // takenBackWithin is how long before a loss a restore may have been rolled back to be its cause: the cluster has again what it had, which is no majority.

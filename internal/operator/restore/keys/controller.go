@@ -134,7 +134,7 @@ func (r Reconciler) keysTarget(ctx context.Context, o *observedKeys) (waiting st
 	case err != nil:
 		return "", err
 	case !decision.Proceeds() && len(others) > 0:
-		return restoreplan.NotOver(others[0].Name, name.Name, others[0].Status.Phase), nil
+		return restoreplan.NotOver(&others[0]), nil
 	case o.cluster.Lifecycle().Mirrors():
 		return fmt.Sprintf("EtcdCluster %s mirrors another etcd and accepts no writes until it has cut over", name.Name), nil
 	case !decision.Proceeds():

@@ -189,7 +189,9 @@ func TestNotOver(t *testing.T) {
 		v1alpha1.RestorePhaseRestored:    "EtcdRestore undo of EtcdCluster demo is in progress (Restored): run kubectl etcd restore confirm undo, or rollback",
 		v1alpha1.RestorePhaseRollingBack: "EtcdRestore undo of EtcdCluster demo is in progress (RollingBack): wait for it",
 	} {
-		if got := NotOver("undo", "demo", phase); got != want {
+		restore := &v1alpha1.EtcdRestore{}
+		restore.Name, restore.Spec.ClusterRef.Name, restore.Status.Phase = "undo", "demo", phase
+		if got := NotOver(restore); got != want {
 			t.Errorf("%q: %s", phase, got)
 		}
 	}

@@ -37,7 +37,8 @@ func Begun(phase v1alpha1.RestorePhase) bool {
 }
 
 // NotOver says that an EtcdRestore into a cluster is in the way, and what to do about it.
-func NotOver(name, cluster string, phase v1alpha1.RestorePhase) string {
+func NotOver(restore *v1alpha1.EtcdRestore) string {
+	name, cluster, phase := restore.Name, restore.Spec.ClusterRef.Name, restore.Status.Phase
 	var todo string
 	switch phase {
 	case v1alpha1.RestorePhaseRestored:
