@@ -63,11 +63,19 @@ func (p *printed) Write(text []byte) (int, error) {
 	return written, err
 }
 
+// IsTerminal reports whether a command's input or output is a terminal.
+func IsTerminal(stream any) bool {
+	switch stream := stream.(type) {
+	case escaping:
+		return IsTerminal(stream.raw)
+	case *printed:
+		return IsTerminal(stream.to)
+	}
+	file, is := stream.(*os.File)
+	return is && term.IsTerminal(int(file.Fd()))
+}
+
 // HasColor reports whether the output is a terminal, and the user has not opted out (https://no-color.org).
 func HasColor(out io.Writer) bool {
-	if wrapped, is := Raw(out).(*printed); is {
-		out = wrapped.to
-	}
-	file, is := out.(*os.File)
-	return is && term.IsTerminal(int(file.Fd())) && os.Getenv("NO_COLOR") == "" && os.Getenv("TERM") != "dumb"
+	return IsTerminal(out) && os.Getenv("NO_COLOR") == "" && os.Getenv("TERM") != "dumb"
 }

@@ -44,7 +44,7 @@ func shellCommand(access *cli.Access) *cobra.Command {
 					}
 					return session.run(ctx, asked, with)
 				}
-				return session.prompt(ctx, cluster.Name, with, isTerminal(with.In))
+				return session.prompt(ctx, cluster.Name, with, cli.IsTerminal(with.In))
 			})(command, args)
 		},
 	}
@@ -127,12 +127,6 @@ func (s *session) prompt(ctx context.Context, cluster string, with cli.Streams, 
 	return context.Cause(ctx)
 }
 
-// isTerminal is whether a person types what is read.
-func isTerminal(in io.Reader) bool {
-	file, is := in.(*os.File)
-	return is && term.IsTerminal(int(file.Fd()))
-}
-
 // interruptible runs a command that ends if somebody presses Ctrl-C.
 func (s *session) interruptible(ctx context.Context, args []string, with cli.Streams) error {
 	running, stop := signal.NotifyContext(ctx, os.Interrupt)
@@ -148,7 +142,7 @@ func (s *session) interruptible(ctx context.Context, args []string, with cli.Str
 // lines reads what is typed, with a history and a prompt if a person types it.
 func lines(with cli.Streams, prompt string) func() (string, error) {
 	file, _ := with.In.(*os.File)
-	if !isTerminal(with.In) {
+	if !cli.IsTerminal(with.In) {
 		scanner := bufio.NewScanner(with.In)
 		return func() (string, error) {
 			if scanner.Scan() {

@@ -4,12 +4,12 @@ import (
 	"bufio"
 	"errors"
 	"fmt"
-	"os"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
 )
 
 // confirmation asks the user before a command replaces all data of a cluster. Without a terminal, it asks nothing.
@@ -24,8 +24,8 @@ func (c *confirmation) flag(command *cobra.Command) {
 }
 
 func (c *confirmation) ask(preview string) error {
-	in, is := c.command.InOrStdin().(*os.File)
-	if c.yes || !is || !isTerminal(in) {
+	in := c.command.InOrStdin()
+	if c.yes || !cli.IsTerminal(in) {
 		return nil
 	}
 	fmt.Fprint(c.command.ErrOrStderr(), preview, "Continue? [y/N] ")

@@ -91,7 +91,7 @@ func (f *usageFlags) run(ctx context.Context, k *cli.Client, cluster *v1alpha1.E
 	if f.format != "" {
 		return f.format.Print(out, result.usage)
 	}
-	return printUsage(out, result.usage, isTerminal(out))
+	return printUsage(out, result.usage, cli.IsTerminal(out))
 }
 
 func completedBackup(ctx context.Context, k *cli.Client, name string) (*v1alpha1.EtcdBackup, error) {

@@ -4,24 +4,15 @@ import (
 	"cmp"
 	"fmt"
 	"io"
-	"os"
 	"strings"
 	"text/tabwriter"
 
-	"golang.org/x/term"
-
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // The table shows this many prefixes at the first level, and below each of them.
 const shownPrefixes, shownBelow, barWidth = 15, 3, 20
-
-func isTerminal(out io.Writer) bool {
-	file, is := cli.Raw(out).(*os.File)
-	return is && term.IsTerminal(int(file.Fd()))
-}
 
 type usagePrinter struct {
 	io.Writer
