@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -168,7 +169,9 @@ func printKeyExamples(out io.Writer, done *v1alpha1.KeyRestoreStatus) {
 	for _, example := range done.Examples {
 		fmt.Fprintln(out, "  "+escape([]byte(example)))
 	}
-	if more := done.Created + done.Overwritten + done.Deleted + done.Conflicts + done.Leased - int64(len(done.Examples)); more > 0 {
+	// An example that was cut after its prefix stands for any number of keys.
+	cut := slices.ContainsFunc(done.Examples, func(example string) bool { return strings.HasSuffix(example, "…") })
+	if more := done.Created + done.Overwritten + done.Deleted + done.Conflicts + done.Leased - int64(len(done.Examples)); more > 0 && !cut {
 		fmt.Fprintf(out, "  and %d more\n", more)
 	}
 	if done.Conflicts+done.Leased > 0 {
