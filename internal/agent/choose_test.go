@@ -19,12 +19,14 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
 )
 
 // fakeMember says how it is, and answers a linearizable read only if it does not lag.
 type fakeMember struct {
 	etcdserverpb.UnimplementedKVServer
 	etcdserverpb.UnimplementedMaintenanceServer
+	etcdserverpb.UnimplementedClusterServer
 	id, leader uint64
 	lags       bool
 	alarms     []string
@@ -41,6 +43,10 @@ func (m *fakeMember) Range(context.Context, *etcdserverpb.RangeRequest) (*etcdse
 	return &etcdserverpb.RangeResponse{Header: &etcdserverpb.ResponseHeader{}}, nil
 }
 
+func (m *fakeMember) MemberList(context.Context, *etcdserverpb.MemberListRequest) (*etcdserverpb.MemberListResponse, error) {
+	return &etcdserverpb.MemberListResponse{Members: []*etcdserverpb.Member{{ID: m.id, Name: "follower"}, {ID: m.leader, Name: "leader"}}}, nil
+}
+
 func (m *fakeMember) serve(t *testing.T, name string) task.Member {
 	t.Helper()
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
@@ -50,6 +56,7 @@ func (m *fakeMember) serve(t *testing.T, name string) task.Member {
 	server := grpc.NewServer()
 	etcdserverpb.RegisterKVServer(server, m)
 	etcdserverpb.RegisterMaintenanceServer(server, m)
+	etcdserverpb.RegisterClusterServer(server, m)
 	go func() { _ = server.Serve(listener) }()
 	t.Cleanup(server.Stop)
 	return task.Member{Name: name, URL: "http://" + listener.Addr().String()}
@@ -69,6 +76,22 @@ func TestWhoIsAskedForASnapshot(t *testing.T) {
 		}
 		if client != nil {
 			_ = client.Close()
+		}
+	}
+}
+
+func TestConnectLeader_ReturnsOnlyAUsableLeader(t *testing.T) {
+	follower := (&fakeMember{id: 2, leader: 1}).serve(t, "follower")
+	leader := (&fakeMember{id: 1, leader: 1}).serve(t, "leader")
+	steppedDown := (&fakeMember{id: 1}).serve(t, "leader")
+	via := etcdtest.Connect(t, follower.URL)
+	for other, want := range map[task.Member]string{leader: leader.URL, steppedDown: "", {Name: "another"}: ""} {
+		got := ""
+		if client := (etcdAccess{members: []task.Member{follower, other}}).connectLeader(t.Context(), via); client != nil {
+			got, _ = client.Endpoints()[0], client.Close()
+		}
+		if got != want {
+			t.Errorf("with %v: connected to %q, want %q", other, got, want)
 		}
 	}
 }

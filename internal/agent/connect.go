@@ -10,9 +10,11 @@ import (
 	"net"
 	"net/url"
 	"os"
+	"slices"
 	"strings"
 	"time"
 
+	"go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.uber.org/zap"
@@ -78,6 +80,24 @@ func (p etcdAccess) connectAll(ctx context.Context) (*clientv3.Client, error) {
 		return nil, fmt.Errorf("connecting to the members of %s: %w", p.name, err)
 	}
 	return client, nil
+}
+
+// connectLeader returns a client of the leader that another member reports, or nil if that leader is unreachable.
+func (p etcdAccess) connectLeader(ctx context.Context, via *clientv3.Client) *clientv3.Client {
+	limited, cancel := context.WithTimeout(ctx, answerLimit)
+	defer cancel()
+	status, errStatus := via.Status(limited, via.Endpoints()[0])
+	list, err := via.MemberList(limited)
+	if errStatus != nil || err != nil {
+		return nil
+	}
+	for _, member := range p.members {
+		if slices.ContainsFunc(list.Members, func(m *etcdserverpb.Member) bool { return m.ID == status.Leader && m.Name == member.Name }) {
+			leader, _ := p.ask(ctx, member)
+			return leader.client
+		}
+	}
+	return nil
 }
 
 // connect is a client of some of its members.

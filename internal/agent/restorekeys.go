@@ -28,6 +28,9 @@ func (a Agent) restoreKeys(ctx context.Context, t task.Task) (task.Result, error
 	}
 	defer func() { _ = sources.Live.Close() }()
 	restore := keyRestore(t, sources)
+	if restore.Leader = a.members(t).connectLeader(ctx, sources.Live); restore.Leader != nil {
+		defer func() { _ = restore.Leader.Close() }()
+	}
 	run := restore.Run
 	if t.Kind == task.UndoKeys {
 		run = restore.Undo

@@ -67,7 +67,9 @@ func TestBenchUndo(t *testing.T) {
 	restored := time.Now()
 	stop()
 	concurrent := <-written
-	plain, manual := writePlainly(t, etcd), undoManually(t, store, etcd)
+	// The baselines use all members in turn. With one connection to the Service, they would depend on whether it reaches the leader.
+	members := []*clientv3.Client{k.EtcdOf("demo", "demo-0"), k.EtcdOf("demo", "demo-1"), k.EtcdOf("demo", "demo-2")}
+	plain, manual := writePlainly(t, members), undoManually(t, store, members)
 	recent := restoreFromHistory(k, etcd)
 	worst := workload.Finish().Worst()
 	if stored, ratio := restored.Sub(searched).Seconds()/manual.Seconds(), recent.Seconds()/plain.Seconds(); stored > slowestStoredUndo || ratio > slowestUndo {
@@ -107,7 +109,7 @@ func TestBenchUndo(t *testing.T) {
 }
 
 // writePlainly is the baseline: 16 clients write as many keys as the restore, of the same size.
-func writePlainly(t *testing.T, etcd *clientv3.Client) time.Duration {
+func writePlainly(t *testing.T, members []*clientv3.Client) time.Duration {
 	t.Helper()
 	var writes errgroup.Group
 	writes.SetLimit(16)
@@ -116,7 +118,7 @@ func writePlainly(t *testing.T, etcd *clientv3.Client) time.Duration {
 		writes.Go(func() error {
 			value := make([]byte, 1000)
 			_, _ = rand.Read(value[:500])
-			_, err := etcd.Put(t.Context(), fmt.Sprintf("/baseline/%05d", i), string(value))
+			_, err := members[i%len(members)].Put(t.Context(), fmt.Sprintf("/baseline/%05d", i), string(value))
 			return err
 		})
 	}
@@ -128,7 +130,7 @@ func writePlainly(t *testing.T, etcd *clientv3.Client) time.Duration {
 
 // undoManually restores the base backup into a temporary etcd, and copies the keys from there with 16 clients. Unlike the
 // operator, it ignores the changes that were archived after that backup.
-func undoManually(t *testing.T, store *live.ObjectStore, etcd *clientv3.Client) time.Duration {
+func undoManually(t *testing.T, store *live.ObjectStore, members []*clientv3.Client) time.Duration {
 	t.Helper()
 	sizes, directory := store.Objects("undo"), filepath.Join(t.TempDir(), "data")
 	base := slices.MaxFunc(slices.Collect(maps.Keys(sizes)), func(a, b string) int { return cmp.Compare(sizes[a], sizes[b]) })
@@ -142,9 +144,9 @@ func undoManually(t *testing.T, store *live.ObjectStore, etcd *clientv3.Client) 
 	}
 	var writes errgroup.Group
 	writes.SetLimit(16)
-	for _, kv := range found.Kvs {
+	for i, kv := range found.Kvs {
 		writes.Go(func() error {
-			_, err := etcd.Put(t.Context(), "/manual"+string(kv.Key), string(kv.Value))
+			_, err := members[i%len(members)].Put(t.Context(), "/manual"+string(kv.Key), string(kv.Value))
 			return err
 		})
 	}

@@ -3,6 +3,7 @@
 package keys
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -23,15 +24,19 @@ type Restore struct {
 	// Etcd is a client of the target. Sources.Live is the same client, or nil if the past is that of another cluster.
 	Etcd    *clientv3.Client
 	Sources past.Sources
+	// Leader, if set, receives the writes, which a follower would have to forward.
+	Leader *clientv3.Client
 	// Recipients are the age public keys for the undo record.
 	Recipients []string
 	Pace       writeback.Pace
 }
 
-func (r Restore) writer() writeback.Writer { return writeback.Writer{Etcd: r.Etcd, Pace: r.Pace} }
+func (r Restore) writer() writeback.Writer {
+	return writeback.Writer{Etcd: cmp.Or(r.Leader, r.Etcd), Pace: r.Pace}
+}
 
 func (r Restore) planner() objects.Planner {
-	return objects.Planner{KeyRestore: r.KeyRestore, Writer: r.writer(), Sources: objects.Reader{Sources: r.Sources}}
+	return objects.Planner{KeyRestore: r.KeyRestore, Writer: writeback.Writer{Etcd: r.Etcd, Pace: r.Pace}, Sources: objects.Reader{Sources: r.Sources}}
 }
 
 // Run writes the keys. A repeated run continues with the stored plan, so that each write stays conditional on the revision that was first compared.
@@ -103,7 +108,7 @@ func (r Restore) Undo(ctx context.Context) (task.KeyOutcome, error) {
 	if err != nil {
 		return task.KeyOutcome{}, err
 	}
-	revisions, err := writeback.Write(ctx, r.Etcd, undo.Steps, true)
+	revisions, err := writeback.Write(ctx, r.writer().Etcd, undo.Steps, true)
 	if err != nil {
 		return task.KeyOutcome{}, err
 	}

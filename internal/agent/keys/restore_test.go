@@ -165,6 +165,18 @@ func TestRestore_NeverOverwritesAConcurrentWrite(t *testing.T) {
 	f.expect("a=client b=client c=later e=client")
 }
 
+func TestRestore_WritesThroughTheLeader(t *testing.T) {
+	f := newFixture(t, "3.6")
+	f.write("gone=1")
+	f.mark()
+	f.write("gone")
+	f.Leader, f.Etcd.KV = f.member.Client, crashingKV{f.Etcd.KV, &atomic.Int64{}}
+	f.run(f.Restore.Run, "create gone")
+	f.expect("gone=1")
+	f.run(f.Undo, "delete gone")
+	f.expect("")
+}
+
 // crashingKV fails all transactions after a number of them. The first of these is applied, but its response is lost.
 type crashingKV struct {
 	clientv3.KV
