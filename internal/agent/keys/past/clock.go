@@ -12,7 +12,7 @@ import (
 // clockResolution is the interval in which every kube-apiserver renews its Lease, plus the precision of its timestamps.
 const clockResolution = 11 * time.Second
 
-// Period limits when a revision was written. Both limits are equal if the archive has the time, and earliest is zero if nothing is known.
+// Period limits when a revision was written. Both limits are equal if the archive has the time, and Earliest is zero if nothing is known.
 type Period struct{ Earliest, Latest time.Time }
 
 // Estimated reports whether the time is not known exactly.

@@ -13,7 +13,7 @@ import (
 
 // Stages is the order in which a restore writes its steps, each given by its index. See docs/architecture/backup.md for the reasons.
 type Stages struct {
-	// Passive are objects on which no controller acts, in batches. active are the others, dependents before their owners.
+	// Passive are objects on which no controller acts, in batches. Active are the others, dependents before their owners.
 	Passive, Active [][]int
 	// Encrypted are objects whose owners cannot be read, in the order of their creation.
 	Encrypted []int

@@ -58,7 +58,7 @@ type stagedWriter struct {
 	err       error
 }
 
-// WriteInStages is like [write], and keeps Kubernetes controllers from deleting or replacing the restored objects. Each is written without its
+// WriteInStages is like [Write], and keeps Kubernetes controllers from deleting or replacing the restored objects. Each is written without its
 // owner references, which are added once the garbage collector knows the object and its owners.
 func (r Writer) WriteInStages(ctx context.Context, steps []Step, resumed bool) ([]int64, error) {
 	w := &stagedWriter{Stages: StagesOf(steps), etcd: r.Etcd, pace: r.Pace, steps: steps, resumed: resumed, revisions: make([]int64, len(steps))}
