@@ -179,8 +179,10 @@ var _ = Describe("A backup", Label("backup"), func() {
 
 	// The reason is told, also after an agent was killed, and all comes to its end when the store is back.
 	It("waits for a store that is away, also after its agent was killed", func() {
-		b := beginBackups(1)
-		b.store.Leave()
+		k := live.Connect(GinkgoTB())
+		k.MustCreate(k.Cluster("demo", 1))
+		b := backups{k, k.StartUnreachableObjectStore(resource.MustParse("64Mi"))}
+		k.WaitSettled("demo", patience)
 		for _, name := range []string{"waits", "killed"} {
 			b.MustBackUp(name, "demo", b.store.Bucket(name))
 		}
@@ -199,7 +201,7 @@ var _ = Describe("A backup", Label("backup"), func() {
 		})
 		waiting := b.WaitBackup("waits", "Complete", "AgentRuns", patience, "the last attempt failed", string(b.store.Bucket("").S3.Endpoint))
 		GinkgoWriter.Printf("while the store is away: %s\n", live.Summary(waiting.Status.Conditions))
-		b.store.Return()
+		b.store.Expose()
 		for _, name := range []string{"waits", "killed"} {
 			b.object(name, b.verified(name))
 			b.WaitNoAgents(name, patience)

@@ -52,12 +52,26 @@ type ObjectStore struct {
 // StartObjectStore starts a server whose objects may take so much, until the test ends.
 func (k *Kubernetes) StartObjectStore(capacity resource.Quantity) *ObjectStore {
 	k.T.Helper()
+	return k.startObjectStore(capacity, storeName)
+}
+
+// StartUnreachableObjectStore starts a server that only the test can reach until [ObjectStore.Expose]. Its Service never has
+// an endpoint, because a pod can start before kube-proxy has removed one.
+func (k *Kubernetes) StartUnreachableObjectStore(capacity resource.Quantity) *ObjectStore {
+	k.T.Helper()
+	return k.startObjectStore(capacity, "nowhere")
+}
+
+func (k *Kubernetes) startObjectStore(capacity resource.Quantity, selected string) *ObjectStore {
+	k.T.Helper()
 	s := &ObjectStore{kubernetes: k}
 	s.certify()
 	s.Share(k)
 	s.server = storeServer(capacity)
 	k.MustCreate(s.server.pod(k.Namespace))
-	k.MustCreate(s.server.service(k.Namespace))
+	service := s.server.service(k.Namespace)
+	service.Spec.Selector["app"] = selected
+	k.MustCreate(service)
 	k.waitServes(s.server)
 	s.connect()
 	if err := s.MakeBucket(context.Background(), storeBucket, minio.MakeBucketOptions{Region: storeRegion}); err != nil {
@@ -154,22 +168,16 @@ func (s *ObjectStore) connect() {
 	s.Client = client
 }
 
-// Leave has nobody but the test reach the server, until it Returns.
-func (s *ObjectStore) Leave() { s.lead("nowhere") }
-
-// Return lets the server be reached again.
-func (s *ObjectStore) Return() { s.lead(storeName) }
-
-// lead makes the Service lead to the pods of an app.
-func (s *ObjectStore) lead(app string) {
+// Expose makes the server reachable through its Service.
+func (s *ObjectStore) Expose() {
 	k := s.kubernetes
 	k.T.Helper()
-	k.Eventually("the Service "+storeName+" leads to "+app, time.Minute, func(ctx context.Context) error {
+	k.Eventually("the Service "+storeName+" selects its pod", time.Minute, func(ctx context.Context) error {
 		service := &corev1.Service{}
 		if err := k.Get(ctx, key(k.Namespace, storeName), service); err != nil {
 			return err
 		}
-		service.Spec.Selector = map[string]string{"app": app}
+		service.Spec.Selector = map[string]string{"app": storeName}
 		return k.Update(ctx, service)
 	})
 }
