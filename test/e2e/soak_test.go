@@ -162,9 +162,18 @@ func (s *soak) runBatch() {
 	}
 }
 
-// check waits until the cluster has settled, and verifies it and its clients.
+// check waits until the cluster has settled, and verifies it and its clients. After a failure, it keeps the members' logs.
 func (c *soakedCluster) check() {
 	GinkgoHelper()
+	passed := false
+	defer func() {
+		defer c.logs.Close()
+		if !passed {
+			directory, err := c.logs.Save("soak-logs-" + c.name)
+			Expect(err).NotTo(HaveOccurred())
+			fmt.Println("The logs of the members are in", directory)
+		}
+	}()
 	c.settled(int(*c.WaitSettled("demo", soakPatience).Spec.Size))
 	c.checkApplication()
 	result := c.workload.Stop()
@@ -174,6 +183,7 @@ func (c *soakedCluster) check() {
 	c.workload.Finish()
 	c.checkOutages(result.Outages)
 	c.workload.Disconnect()
+	passed = true
 }
 
 type operatorUsage struct{ started, goroutines, megabytes float64 }

@@ -59,10 +59,9 @@ func (c *soakedCluster) recordFault(member, node string) (ended func()) {
 	return func() { f.To = time.Now() }
 }
 
-// checkOutages fails if no client could write for longer than the faults explain, and then keeps the members' logs.
+// checkOutages fails if no client could write for longer than the faults explain.
 func (c *soakedCluster) checkOutages(outages []history.Period) {
 	GinkgoHelper()
-	defer c.logs.Close()
 	var explained []history.Period
 	for i, f := range c.faults {
 		explained = append(explained, history.Period{From: f.From.Add(-time.Second), To: f.From.Add(electionTime)})
@@ -81,9 +80,6 @@ func (c *soakedCluster) checkOutages(outages []history.Period) {
 		}
 	}
 	if len(unexplained) > 0 {
-		directory, err := c.logs.Save("soak-logs-" + c.name)
-		Expect(err).NotTo(HaveOccurred())
-		Fail(fmt.Sprintf("%s accepted no writes for %v, but its faults explain only %v; the logs of its members are in %s",
-			c.name, unexplained, explained, directory))
+		Fail(fmt.Sprintf("%s accepted no writes for %v, but its faults explain only %v", c.name, unexplained, explained))
 	}
 }
