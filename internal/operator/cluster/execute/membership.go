@@ -34,14 +34,21 @@ func (w *Executor) addMember(ctx context.Context, o observe.Observed, step plan.
 	if err := w.prepareMemberService(ctx, o.Desired, step.Member); err != nil {
 		return err
 	}
-	return w.callMember(o, step.Via, func(address string) error {
+	add := func(address string) error {
 		if step.EndDowngrade {
 			if err := w.Etcd.CancelDowngrade(ctx, address); err != nil {
 				return err
 			}
 		}
 		return w.Etcd.AddLearner(ctx, address, o.Desired.PeerURL(step.Member))
-	})
+	}
+	err := w.callMember(o, step.Via, add)
+	for _, follower := range step.Fallbacks {
+		if kube.IsPostponed(err) && w.callMember(o, follower, add) == nil {
+			return nil
+		}
+	}
+	return err
 }
 
 // prepareMemberService creates the Service of a new member and leaves adding the member to the next reconcile. The other members look up its name

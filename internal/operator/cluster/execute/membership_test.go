@@ -59,6 +59,30 @@ func TestCallsToEtcd(t *testing.T) {
 	}
 }
 
+func TestAddMember_TriesFallbacksOnlyAfterARefusal(t *testing.T) {
+	const followerAddress = "http://10.0.0.2:2379"
+	add := addThree
+	add.Fallbacks = []string{"demo-1"}
+	for name, test := range map[string]struct {
+		addsAt         string
+		refused, added bool
+		calls          int
+	}{
+		"the leader accepts": {leaderAddress, true, true, 1},
+		"a follower accepts": {followerAddress, true, true, 2},
+		"both refuse":        {"", true, false, 2},
+		"the leader fails":   {followerAddress, false, false, 1},
+	} {
+		l := executortest.Three()
+		l.Err, l.Refused = executortest.ErrBroken, test.refused
+		l.AddsAt = test.addsAt
+		_, err := executortest.NewServer(t).Do(l, add)
+		if (err == nil) != test.added || kube.IsPostponed(err) != (test.refused && !test.added) || len(l.Asked) != test.calls {
+			t.Errorf("%s: %v after %v", name, err, l.Asked)
+		}
+	}
+}
+
 // TestAskedMemberIsGone: who was to be asked does not run any more.
 func TestAskedMemberIsGone(t *testing.T) {
 	for _, action := range []state.Action{

@@ -176,6 +176,8 @@ type AddMember struct {
 	// Via is the member to ask, the leader: etcd checks by the connections of the member that is asked whether a quorum would
 	// survive. The same holds for the other changes of the membership.
 	Via string
+	// Fallbacks are the members to try if the leader refuses.
+	Fallbacks []string
 	// ExpectedIDs are the IDs of the member list that was decided on.
 	ExpectedIDs []string
 	// EndDowngrade: a downgrade that is enabled is canceled first. As long as it is enabled, a new member does not start; and as long

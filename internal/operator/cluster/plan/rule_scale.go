@@ -2,6 +2,7 @@ package plan
 
 import (
 	"slices"
+	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
@@ -85,8 +86,25 @@ func scaleOut(v *state.View, p *Plan, exchanging bool) {
 	default:
 		name := newName(v)
 		p.Progress.Next = name
-		p.Actions = append(p.Actions, AddMember{Member: name, Via: v.Leader().Name, ExpectedIDs: v.ListedIDs(), EndDowngrade: mayBeDowngrading(v)})
+		p.Actions = append(p.Actions, AddMember{
+			Member: name, Via: v.Leader().Name, Fallbacks: addFallbacks(v), ExpectedIDs: v.ListedIDs(), EndDowngrade: mayBeDowngrading(v),
+		})
 	}
+}
+
+// addFallbacks returns the healthy followers once the leader has refused a learner for a while. A dial that times out after
+// the streams are up leaves a peer inactive until it reconnects (rafthttp/pipeline.go), and each member checks only its own view.
+func addFallbacks(v *state.View) (followers []string) {
+	const after = 30 * time.Second
+	if f := v.Failure; f.Step != (AddMember{}).Describe().Step || f.PostponedSince.IsZero() || v.Now.Sub(f.PostponedSince) < after {
+		return nil
+	}
+	for _, m := range v.ClusterMembers {
+		if m != v.Leader() && isVoter(m) && m.Healthy {
+			followers = append(followers, m.Name)
+		}
+	}
+	return followers
 }
 
 // hasStarted is whether a voter has ever run, and a learner runs. etcd lists a learner as started later, see isCaughtUpLearner.
