@@ -99,11 +99,19 @@ func newestThat(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup, match
 		if !ours || replaced || !canBeRestored(b) {
 			continue
 		}
-		if (newest == nil || newest.Status.CompletedAt.Before(b.Status.CompletedAt)) && matches(b) {
+		if (newest == nil || CompletedLater(b, newest)) && matches(b) {
 			newest = b
 		}
 	}
 	return newest
+}
+
+// CompletedLater reports whether a is newer than b. Both must be completed. Timestamps have whole seconds, so the revision breaks a tie.
+// The name comes last, because the names of scheduled backups sort by time.
+func CompletedLater(a, b *v1alpha1.EtcdBackup) bool {
+	return cmp.Or(
+		a.Status.CompletedAt.Compare(b.Status.CompletedAt.Time), cmp.Compare(a.Status.Revision, b.Status.Revision), cmp.Compare(a.Name, b.Name),
+	) > 0
 }
 
 func canBeRestored(b *v1alpha1.EtcdBackup) bool {

@@ -97,3 +97,27 @@ func TestLatestBackup(t *testing.T) {
 		}
 	}
 }
+
+func TestLatestBackup_OrdersBackupsOfTheSameSecond(t *testing.T) {
+	cluster := &v1alpha1.EtcdCluster{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "demo"}}
+	cluster.Status.ClusterID = "c1"
+	backup := func(name string, revision int64) v1alpha1.EtcdBackup {
+		b := v1alpha1.EtcdBackup{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name}}
+		b.Spec.ClusterRef.Name = "demo"
+		b.Status = v1alpha1.EtcdBackupStatus{
+			CompletedAt: &metav1.Time{Time: time.Date(2030, 1, 2, 0, 0, 0, 0, time.UTC)}, ClusterID: "c1", Revision: revision,
+			Conditions: []metav1.Condition{{Type: v1alpha1.ConditionComplete, Status: metav1.ConditionTrue}},
+		}
+		return b
+	}
+	for _, test := range []struct{ older, newer v1alpha1.EtcdBackup }{
+		{backup("nightly", 7), backup("manual", 8)},
+		{backup("demo-300101-2359", 7), backup("demo-300102-0000", 7)},
+	} {
+		for _, list := range [][]v1alpha1.EtcdBackup{{test.older, test.newer}, {test.newer, test.older}} {
+			if got := catalog.LatestBackup(cluster, list).Name; got != test.newer.Name {
+				t.Errorf("with %s listed first: got %s, want %s", list[0].Name, got, test.newer.Name)
+			}
+		}
+	}
+}

@@ -256,7 +256,7 @@ func (p *pastFlags) agentOfDeleted(ctx context.Context, k *cli.Client, name stri
 	var latest *v1alpha1.EtcdBackup
 	for i := range backups.Items {
 		b := &backups.Items[i]
-		if b.Spec.ClusterRef.Name == name && b.Status.CompletedAt != nil && (latest == nil || latest.Status.CompletedAt.Before(b.Status.CompletedAt)) {
+		if b.Spec.ClusterRef.Name == name && b.Status.CompletedAt != nil && (latest == nil || catalog.CompletedLater(b, latest)) {
 			latest = b
 		}
 	}
