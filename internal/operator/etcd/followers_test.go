@@ -46,6 +46,18 @@ func TestFollowers_OmitsOnlyPeersThatAreProvenDisconnected(t *testing.T) {
 	}
 }
 
+func TestFollowers_IncludesAWorkingPeerThatTheGaugeOmits(t *testing.T) {
+	t.Parallel()
+	leader := serveMetrics(t, func(request int64) string {
+		growing := uint64(request)
+		return peerMetrics("working", 0, growing, 1) + peerMetrics("one-way", 0, growing, growing) + peerMetrics("removed", 0, 7, 3)
+	})
+	got, err := newPool(t).Followers(t.Context(), leader)
+	if want := []string{"working"}; err != nil || !slices.Equal(got, want) {
+		t.Errorf("got %v, %v; want %v", got, err, want)
+	}
+}
+
 // TestFollowers_OmitsAKilledMemberThatTheGaugeStillCounts uses the counters of a real leader. The gauge is forged, because only a race inflates it.
 func TestFollowers_OmitsAKilledMemberThatTheGaugeStillCounts(t *testing.T) {
 	for _, minor := range minors {
