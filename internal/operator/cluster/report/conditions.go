@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	authplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/auth/plan"
@@ -125,15 +126,17 @@ func degraded(v *state.View, p plan.Plan) reporting.Condition {
 	for _, problem := range slices.Concat(certificateProblems(v, p), passedLimits(v)) {
 		add(problem)
 	}
-	if before, _ := v.Cluster.Recorded.Condition(v1alpha1.ConditionDegraded); len(why) == 0 && tooEarly(v, before) {
+	if len(why) == 0 {
+		add(stalledMembershipChange(v, p))
+	}
+	if len(why) > 0 {
+		c.Message = strings.Join(why, "; ") + suspendedHealing(v, p)
+		return c
+	}
+	if before, _ := v.Cluster.Recorded.Condition(v1alpha1.ConditionDegraded); tooEarly(v, before) {
 		return before
 	}
-	if len(why) == 0 {
-		return reporting.Condition{
-			Type: v1alpha1.ConditionDegraded, Status: reporting.False, Reason: v1alpha1.ReasonAllMembersHealthy, Message: noProblems(v) + unusedVolumesHint(v),
-		}
-	}
-	c.Message = strings.Join(why, "; ") + suspendedHealing(v, p)
+	c.Status, c.Reason, c.Message = reporting.False, v1alpha1.ReasonAllMembersHealthy, noProblems(v)+unusedVolumesHint(v)
 	return c
 }
 
@@ -198,6 +201,19 @@ func failedStep(v *state.View, p plan.Plan) reporting.Problem {
 		}
 	}
 	return reporting.Problem{}
+}
+
+// stalledMembershipChange reports that adding or removing a member has been refused for much longer than the usual five seconds.
+func stalledMembershipChange(v *state.View, p plan.Plan) reporting.Problem {
+	f, steps := v.Failure, []string{plan.AddMember{}.Describe().Step, plan.RemoveMember{}.Describe().Step}
+	if !slices.Contains(steps, f.Step) || !retriesFailure(v, p) || f.PostponedSince.IsZero() || v.Now.Sub(f.PostponedSince) < 2*time.Minute {
+		return reporting.Problem{}
+	}
+	message := fmt.Sprintf("step %s has been refused for over 2 minutes: %s", f.Step, f.Problem.Message)
+	if strings.Contains(message, "unhealthy cluster") { // The leader may count a working peer as inactive.
+		message += ". Run: kubectl etcd move-leader " + v.Cluster.Name
+	}
+	return reporting.Problem{Reason: v1alpha1.ReasonStepFailed, Message: message}
 }
 
 // retriesFailure is whether what failed last is to be tried again.
