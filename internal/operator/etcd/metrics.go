@@ -25,6 +25,8 @@ type Metrics struct {
 	// Probed is how often it has looked whether it can open connections to other members, by their IDs: every 30 seconds, and every five while it
 	// cannot. It does so in two ways at a time (server/etcdserver/api/rafthttp/probing_status.go).
 	Probed map[string]uint64
+	// ProbeSeconds is the sum of the round-trip times behind Probed. A failing prober repeats its last value, which is 0 if it has never succeeded.
+	ProbeSeconds map[string]float64
 	// Log and Database are how long writes to its disk took.
 	Log, Database state.Durations
 	Disk          DiskMetrics
@@ -70,7 +72,7 @@ func (p *Pool) Metrics(ctx context.Context, endpoint Endpoint) (Metrics, error) 
 	if answer.StatusCode != http.StatusOK {
 		return Metrics{}, fmt.Errorf("reading the metrics of %s: %s", address, answer.Status)
 	}
-	metrics := Metrics{Peers: []string{}, Heard: map[string]uint64{}, SendFailures: map[string]uint64{}, Probed: map[string]uint64{}}
+	metrics := Metrics{Peers: []string{}, Heard: map[string]uint64{}, SendFailures: map[string]uint64{}, Probed: map[string]uint64{}, ProbeSeconds: map[string]float64{}}
 	if at, err := http.ParseTime(answer.Header.Get("Date")); err == nil {
 		// It has said so after it was asked and before it was heard, in whole seconds.
 		metrics.ClockAheadMin, metrics.ClockAheadMax = time.Until(at), at.Add(time.Second).Sub(asked)
@@ -113,6 +115,8 @@ func (m *Metrics) add(line string) {
 		m.SendFailures[which] = count()
 	case "etcd_network_peer_round_trip_time_seconds_count":
 		m.Probed[which] = count()
+	case "etcd_network_peer_round_trip_time_seconds_sum":
+		m.ProbeSeconds[which], _ = strconv.ParseFloat(value, 64)
 	case "etcd_disk_wal_fsync_duration_seconds_bucket":
 		m.Log = append(m.Log, state.DurationCount{AtMost: seconds(which), Count: count()})
 	case "etcd_disk_backend_commit_duration_seconds_bucket":

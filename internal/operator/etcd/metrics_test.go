@@ -53,6 +53,31 @@ func TestPeers(t *testing.T) {
 	}
 }
 
+func TestMetrics_ProbesOfAPeerThatNeverRespondedTakeNoTime(t *testing.T) {
+	t.Parallel()
+	for _, minor := range minors {
+		t.Run(minor, func(t *testing.T) {
+			t.Parallel()
+			c, pool := newCluster(t, minor, 3), newPool(t)
+			c.start(c.members[0], state.StartBootstrap)
+			c.start(c.members[1], state.StartBootstrap)
+			var metrics etcd.Metrics
+			var running string
+			c.await(pool, "both peers are probed, and the running one has a round-trip time", func(e state.Etcd) bool {
+				var err error
+				metrics, err = pool.Metrics(t.Context(), c.endpoints()[0])
+				running = e.Statuses[1].ID
+				return err == nil && len(metrics.Probed) == 2 && metrics.ProbeSeconds[running] > 0
+			})
+			for id, seconds := range metrics.ProbeSeconds {
+				if id != running && seconds != 0 {
+					t.Errorf("the probes of the stopped member took %g s", seconds)
+				}
+			}
+		})
+	}
+}
+
 // TestMetricsOverTLS: a member that talks TLS tells its metrics by the connection by which it is asked how it is.
 func TestMetricsOverTLS(t *testing.T) {
 	for _, minor := range minors {

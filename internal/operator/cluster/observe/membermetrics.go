@@ -153,14 +153,15 @@ func (s *metricsState) add(read map[string]etcd.Metrics) {
 		} else if before >= 0 && now.at.Sub(m.recent[before].at) <= heardLately {
 			r.Hears = grown(m.recent[before].Heard, now.Heard, 0)
 		}
-		m.recent = append(m.recent, metricsAt{etcd.Metrics{Heard: now.Heard, Probed: now.Probed}, now.at}) // The rest would take memory for nothing.
+		// The other metrics are dropped to save memory.
+		m.recent = append(m.recent, metricsAt{etcd.Metrics{Heard: now.Heard, Probed: now.Probed, ProbeSeconds: now.ProbeSeconds}, now.at})
 		for len(m.recent) > 1 && now.at.Sub(m.recent[1].at) >= probesTell {
 			m.recent = m.recent[1:]
 		}
 		unreached, certain := m.unreached()
 		s.suspicious = s.suspicious || len(unreached) > 0
 		if certain {
-			r.Unreached = unreached
+			r.Unreached = slices.DeleteFunc(unreached, m.lostFirstProbe)
 		}
 		r.Log, r.Database = m.countWrites(now)
 		s.readings = append(s.readings, r)
@@ -175,6 +176,7 @@ func (s *metricsState) add(read map[string]etcd.Metrics) {
 const (
 	probesTell = 20 * time.Second
 	probeEvery = 30 * time.Second
+	probeRetry = 5 * time.Second
 )
 
 // unreached are the IDs of the members that a member does not reach. It is not certain of those that it did not reach for a part of a long
@@ -187,6 +189,23 @@ func (m *memberMetrics) unreached() (ids []string, certain bool) {
 	}
 	ids = grown(first.Probed, last.Probed, 2*uint64(watched/probeEvery+1))
 	return ids, len(ids) == 0 || watched < 2*probeEvery
+}
+
+// lostFirstProbe reports whether one prober of a peer has never succeeded while the other one works. That is no partition: the snapshot prober
+// has no timeout, and waits for a lost probe until TCP gives up after about 15 minutes. It takes frequent readings to see this.
+func (m *memberMetrics) lostFirstProbe(id string) bool {
+	neverSucceeded := false
+	for i, now := range m.recent[1:] {
+		before := m.recent[i]
+		neverSucceeded = neverSucceeded || now.Probed[id] > before.Probed[id] && now.ProbeSeconds[id] == before.ProbeSeconds[id]
+	}
+	first, last := m.recent[0], m.recent[len(m.recent)-1]
+	watched, failures := last.at.Sub(first.at), last.Probed[id]-first.Probed[id]
+	if last.ProbeSeconds[id] > first.ProbeSeconds[id] {
+		failures-- // The working prober has reported too.
+	}
+	failingProbers := float64(failures) * probeRetry.Seconds() / watched.Seconds()
+	return neverSucceeded && failingProbers < 1.5
 }
 
 // grown are the names of the counts that have grown by more than some number, in their order. One that is lower began anew.

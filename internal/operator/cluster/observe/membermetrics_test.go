@@ -118,7 +118,7 @@ func TestWhomAMemberDoesNotReach(t *testing.T) {
 		{-time.Hour, 22, nil},
 		{5 * time.Minute, 42, []string{}},
 	} {
-		l.Etcd.Readings["demo-2"] = etcd.Metrics{Probed: map[string]uint64{"a": 7, "b": step.probed}}
+		l.Etcd.Readings["demo-2"] = etcd.Metrics{Probed: map[string]uint64{"a": 7, "b": step.probed}, ProbeSeconds: map[string]float64{"b": float64(step.probed) / 1000}}
 		e, read := l.after(t, step.passed)
 		if got := e.Readings[2]; len(read) != 3 || !reflect.DeepEqual(got.Unreached, step.want) {
 			t.Errorf("step %d: %#v, want %#v; read %v", n, got.Unreached, step.want, read)
@@ -191,5 +191,40 @@ func TestForgetsClusters(t *testing.T) {
 	l.Cluster.UID = "uid-1"
 	if _, read := l.after(t, time.Second); len(read) != 3 {
 		t.Errorf("what %v had said was remembered of an earlier cluster", read)
+	}
+}
+
+func TestUnreached_DistinguishesALostFirstProbeFromAPartition(t *testing.T) {
+	// Each prober is given by the seconds between its observations. An untimed one has never succeeded.
+	for name, test := range map[string]struct {
+		timed, untimed []uint64
+		partitioned    bool
+	}{
+		"healthy":                        {timed: []uint64{30, 30}},
+		"lost first probe":               {timed: []uint64{30}, untimed: []uint64{5}},
+		"partition":                      {timed: []uint64{5, 30}, partitioned: true},
+		"partition since the start":      {untimed: []uint64{5, 5}, partitioned: true},
+		"partition after the lost probe": {timed: []uint64{5}, untimed: []uint64{5}, partitioned: true},
+	} {
+		for _, interval := range []uint64{5, 6, 7, 15} {
+			l := newLooks(t)
+			l.Etcd.Answer.Statuses[1].LeaderID = "" // Every observation reads the metrics.
+			for elapsed := uint64(0); elapsed < 120; elapsed += interval {
+				count := func(periods []uint64) (sum uint64) {
+					for _, period := range periods {
+						sum += elapsed / period
+					}
+					return sum
+				}
+				l.Etcd.Readings["demo-2"] = etcd.Metrics{
+					Probed:       map[string]uint64{"b": count(test.timed) + count(test.untimed)},
+					ProbeSeconds: map[string]float64{"b": 0.00005 * float64(count(test.timed))},
+				}
+				e, _ := l.after(t, time.Duration(interval)*time.Second)
+				if got := e.Readings[2].Unreached; elapsed >= 20 && slices.Contains(got, "b") != test.partitioned {
+					t.Errorf("%s, read every %d s: unreached after %d s: %v", name, interval, elapsed, got)
+				}
+			}
+		}
 	}
 }
