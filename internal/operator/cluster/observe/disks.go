@@ -33,6 +33,8 @@ type diskTracker struct {
 	lastSlow time.Time
 	// stuckSince is the last reading at which the member had made progress, while it makes none.
 	stuckSince time.Time
+	// readyProcess is the start time of the member's last process that was seen ready.
+	readyProcess time.Time
 }
 
 type slowStreak struct {
@@ -88,6 +90,15 @@ func (all diskTrackers) add(read map[string]etcd.Metrics, now time.Time, exclude
 	}
 }
 
+// recordReady remembers which processes have finished starting. A restarted member can stall before its first reading.
+func (all diskTrackers) recordReady(members []state.Member) {
+	for _, m := range members {
+		if t := all[m.Name]; t != nil && m.Pod.Ready {
+			t.readyProcess = m.Pod.RunningSince
+		}
+	}
+}
+
 // findHung marks a slow disk as stalled if its member has stopped responding to both the operator and its kubelet. A stall
 // can block etcd while it holds a lock that its metrics need, so there may be no reading that shows it.
 func (all diskTrackers) findHung(o state.Observation) {
@@ -96,8 +107,8 @@ func (all diskTrackers) findHung(o state.Observation) {
 		if t == nil || t.State != state.DiskSlow || o.Now.Sub(t.readAt) < stalledAfter || !o.Etcd.List.Known {
 			continue
 		}
-		sameProcess := m.Pod.Running && !m.Pod.Deleting && m.Pod.RunningSince.Before(t.readAt)
-		if sameProcess && !m.Pod.Ready && !m.Node.Gone && !responds(o.Etcd, m.Name) {
+		started := m.Pod.RunningSince.Before(t.readAt) || m.Pod.RunningSince.Equal(t.readyProcess)
+		if started && m.Pod.Running && !m.Pod.Deleting && !m.Pod.Ready && !m.Node.Gone && !responds(o.Etcd, m.Name) {
 			t.State, t.Latency, t.Progresses, t.lastSlow = state.DiskStalled, stalledAfter, false, o.Now
 		}
 	}

@@ -26,3 +26,20 @@ func TestFindHung_NeedsTheKubeletsEvidence(t *testing.T) {
 		}
 	}
 }
+
+func TestFindHung_DetectsAStallBeforeTheFirstReadingAfterARestart(t *testing.T) {
+	for wasReady, want := range map[bool]state.DiskState{true: state.DiskStalled, false: state.DiskSlow} {
+		lastReading := time.Unix(1000, 0)
+		disk := &diskTracker{Disk: state.Disk{State: state.DiskSlow}, readAt: lastReading}
+		known := &metricsState{readAt: lastReading, disks: diskTrackers{"demo-0": disk}}
+		observed := &Observed{}
+		observed.Now, observed.Etcd.List.Known = lastReading.Add(4*time.Second), true
+		observed.Members = []state.Member{{Name: "demo-0", Pod: state.Pod{Running: true, Ready: wasReady, RunningSince: lastReading.Add(time.Second)}}}
+		(&Reader{}).readMetrics(t.Context(), known, observed)
+
+		observed.Now, observed.Members[0].Pod.Ready = lastReading.Add(20*time.Second), false
+		if known.disks.findHung(observed.Observation); disk.State != want {
+			t.Errorf("the new process was ready: %t; got %v, want %v", wasReady, disk.State, want)
+		}
+	}
+}

@@ -47,6 +47,7 @@ type metricsAt struct {
 
 // readMetrics adds what the members' metrics say. The first look at a cluster reads them, too.
 func (r *Reader) readMetrics(ctx context.Context, known *metricsState, observed *Observed) {
+	known.disks.recordReady(observed.Members)
 	if known.isDue(observed.Observation) && len(observed.Endpoints) > 0 {
 		r.readAll(ctx, known, observed)
 	}
