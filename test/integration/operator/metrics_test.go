@@ -73,7 +73,8 @@ func TestMetrics(t *testing.T) {
 		{"etcd_operator_steps_total", []string{"step", "ApplyObject"}, 7, 7},
 		{"etcd_operator_steps_total", []string{"step", "ApplyMember"}, 6, 6},
 		{"etcd_operator_steps_total", []string{"step", "SealPod"}, 3, 3},
-		{"etcd_operator_steps_total", []string{"step", "MarkVolumes"}, 3, 3},
+		// A PVC can be marked in up to three steps, as its owner, the cluster ID and the version become known.
+		{"etcd_operator_steps_total", []string{"step", "MarkVolumes"}, 3, 15},
 		{"etcd_operator_steps_total", []string{"step", "RestartMember"}, 0, 0},
 		{"etcd_operator_step_failures_total", nil, 0, 0},
 	} {
