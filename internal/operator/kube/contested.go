@@ -70,7 +70,7 @@ func (w *Writer) mayApplyAgain(applied *unstructured.Unstructured, live client.O
 
 // PatchIfChanged is like [Writer.Patch], but skips an empty patch, and backs off if another client keeps reverting it.
 func (w *Writer) PatchIfChanged(ctx context.Context, live, changed client.Object) error {
-	patch, err := client.MergeFrom(live).Data(changed)
+	patch, err := MergeFrom(live).Data(changed)
 	if err != nil || string(patch) == "{}" {
 		return err
 	}

@@ -49,7 +49,7 @@ func (w *Writer) Patch(ctx context.Context, before, changed client.Object, optio
 	if _, isSecret := changed.(*corev1.Secret); isSecret {
 		err = w.Client.Update(ctx, changed, client.FieldOwner(naming.FieldManager))
 	} else {
-		patch := client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})
+		patch := MergeFrom(before, client.MergeFromWithOptimisticLock{})
 		err = w.Client.Patch(ctx, changed, patch, append(options, client.FieldOwner(naming.FieldManager))...)
 	}
 	if err != nil {

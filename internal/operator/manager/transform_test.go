@@ -2,6 +2,7 @@ package manager
 
 import (
 	"encoding/json"
+	"maps"
 	"strings"
 	"testing"
 
@@ -10,8 +11,11 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kinds"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 )
 
@@ -38,6 +42,32 @@ func TestCache_DropsBulkThatTheOperatorDidNotWrite(t *testing.T) {
 		text, err := json.Marshal(cached)
 		if err != nil || len(text) > len(bulk) != kept || !strings.Contains(string(text), object.GetName()) {
 			t.Errorf("%T %s takes %d bytes, want its content kept: %v (%v)", object, object.GetName(), len(text), kept, err)
+		}
+	}
+}
+
+func TestCache_PatchesKeepWhatWasDropped(t *testing.T) {
+	metadata := func(name string) metav1.ObjectMeta {
+		return metav1.ObjectMeta{
+			Namespace: "default", Name: name, Labels: map[string]string{v1alpha1.LabelCluster: "db", "team": "a"},
+			Annotations: map[string]string{"example.com/bulk": strings.Repeat("x", 5000), v1alpha1.AnnotationRestore: "r"},
+		}
+	}
+	for _, object := range []client.Object{
+		&v1alpha1.EtcdCluster{ObjectMeta: metadata("db")}, &v1alpha1.EtcdRestore{ObjectMeta: metadata("r")}, &corev1.Pod{ObjectMeta: metadata("db-0-0")},
+		&corev1.ConfigMap{ObjectMeta: metadata("export"), Data: map[string]string{"a": strings.Repeat("x", 5000)}},
+	} {
+		server := fake.NewClientBuilder().WithScheme(kinds.Scheme()).WithObjects(object).Build()
+		trimmed, _ := trimForCache(object)
+		cached := trimmed.(client.Object)
+		changed := cached.DeepCopyObject().(client.Object)
+		delete(changed.GetAnnotations(), v1alpha1.AnnotationRestore)
+		delete(changed.GetLabels(), v1alpha1.LabelCluster)
+		if err := (&kube.Writer{Client: server}).Patch(t.Context(), cached, changed); err != nil {
+			t.Fatal(err)
+		}
+		if changed.GetAnnotations()["example.com/bulk"] == "" || !maps.Equal(changed.GetLabels(), map[string]string{"team": "a"}) {
+			t.Errorf("%T has %d annotations and the labels %v", object, len(changed.GetAnnotations()), changed.GetLabels())
 		}
 	}
 }

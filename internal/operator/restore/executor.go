@@ -259,7 +259,7 @@ func (w *Executor) setDefaultContainer(ctx context.Context, name client.ObjectKe
 	if w.Live.Get(ctx, name, pod) == nil && pod.Annotations[annotation] == "" {
 		changed := pod.DeepCopy()
 		metav1.SetMetaDataAnnotation(&changed.ObjectMeta, annotation, naming.ContainerName)
-		_ = w.Client.Patch(ctx, changed, client.MergeFrom(pod), client.FieldOwner(naming.FieldManager))
+		_ = w.Client.Patch(ctx, changed, kube.MergeFrom(pod), client.FieldOwner(naming.FieldManager))
 	}
 }
 

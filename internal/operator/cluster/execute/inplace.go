@@ -54,7 +54,7 @@ func (w *Executor) resizeMember(ctx context.Context, c resources.Cluster, step p
 			return err
 		}
 		resized = withResources(pod, c.Resources())
-		patch := client.MergeFromWithOptions(pod, client.MergeFromWithOptimisticLock{})
+		patch := kube.MergeFrom(pod, client.MergeFromWithOptimisticLock{})
 		err := w.Client.SubResource("resize").Patch(ctx, resized, patch, client.FieldOwner(naming.FieldManager))
 		switch {
 		case apierrors.IsInvalid(err), apierrors.IsNotFound(err), apierrors.IsMethodNotSupported(err),

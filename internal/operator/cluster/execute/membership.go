@@ -194,7 +194,7 @@ func (w *Executor) admitClients(ctx context.Context, c resources.Cluster, member
 	if err := w.Live.Get(ctx, client.ObjectKey{Namespace: c.Namespace, Name: naming.PodName(member)}, pod); err != nil {
 		return fmt.Errorf("reading pod %s/%s: %w", c.Namespace, naming.PodName(member), err)
 	}
-	if err := w.Client.Patch(ctx, resources.AdmitClients(pod), client.MergeFrom(pod), client.FieldOwner(naming.FieldManager)); err != nil {
+	if err := w.Client.Patch(ctx, resources.AdmitClients(pod), kube.MergeFrom(pod), client.FieldOwner(naming.FieldManager)); err != nil {
 		return fmt.Errorf("adding pod %s/%s to the client Service: %w", c.Namespace, pod.Name, err)
 	}
 	return nil

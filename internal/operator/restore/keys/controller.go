@@ -75,7 +75,7 @@ func (r Reconciler) stepKeysJob(ctx context.Context, o observedKeys, status v1al
 		// A copy of the object, such as one that Velero restores without its status, must not write the keys again.
 		if restore.Annotations[naming.AnnotationBegan] == "" {
 			metav1.SetMetaDataAnnotation(&restore.ObjectMeta, naming.AnnotationBegan, string(restore.UID))
-			if err := r.Client.Patch(ctx, restore, client.MergeFrom(o.restore), client.FieldOwner(naming.FieldManager)); err != nil {
+			if err := r.Client.Patch(ctx, restore, kube.MergeFrom(o.restore), client.FieldOwner(naming.FieldManager)); err != nil {
 				return fmt.Errorf("annotating EtcdRestore %s/%s: %w", restore.Namespace, restore.Name, err)
 			}
 		}
