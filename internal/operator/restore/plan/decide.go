@@ -48,7 +48,13 @@ func (o Observation) setReadiness(r *Report) {
 	case r.Phase.Finished(), ready.Reason == v1alpha1.ReasonRestoreBlocked, ready.Reason == v1alpha1.ReasonRestoreFailed && o.Completion != ConfirmNow:
 		stalled = true
 	}
+	before := reporting.FindCondition(r.Conditions, v1alpha1.ConditionReady)
 	r.SetReadiness(o.Now, ready, stalled)
+	if r.Phase == v1alpha1.RestorePhaseRestored && o.Completion == Manual {
+		// Scripts wait for Ready before they confirm. Deployment tools read Reconciling first, and keep waiting.
+		ready.Type, ready.Status, ready.ObservedGeneration = v1alpha1.ConditionReady, reporting.True, r.ObservedGeneration
+		r.Conditions = reporting.WithCondition(r.Conditions, reporting.Following(ready, before, o.Now))
+	}
 }
 
 // decide looks at what ends a restore whatever its phase is: the cluster is gone, somebody asks for a roll-back, or deletes the EtcdRestore.
