@@ -37,10 +37,7 @@
 {{- $tls := dict "client" (dict "mode" (ternary "Required" "Disabled" $values.auth.client.secureTransport)) }}
 {{- $annotations := dict }}
 {{- if and $values.auth.client.secureTransport (eq (toString $values.auth.client.enableAuthentication) "false") }}
-{{- /* Earlier versions of this chart ignored the value, so it opens a cluster only if it has been true before. */}}
-{{- $live := lookup "etcd.etcd.io/v1alpha1" "EtcdCluster" .Release.Namespace (include "etcd-cluster.name" .) }}
-{{- $client := dig "spec" "security" "tls" "client" dict $live }}
-{{- if or (ne (get $client "mode") "Required") (eq (get $client "clientCertificates") "Disabled") (dig "metadata" "annotations" "etcd-cluster/client-certificates" "" $live) }}
+{{- if include "etcd-cluster.dropsClientCertificates" . }}
 {{- $_ := set $tls.client "clientCertificates" "Disabled" }}
 {{- end }}
 {{- else if $values.auth.client.secureTransport }}
