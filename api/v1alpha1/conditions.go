@@ -8,7 +8,7 @@ const (
 	// `True`: the object matches its spec and is available. `False`: the reason and the message explain why not. `Unknown`: the
 	// operator gets no response.
 	ConditionReady = "Ready"
-	// `True`: work is in progress or pending. Absent otherwise.
+	// `True`: work is in progress or pending, such as the confirmation of a manual restore that is `Ready`. Absent otherwise.
 	ConditionReconciling = "Reconciling"
 	// `True`: manual intervention is required. Absent otherwise.
 	ConditionStalled = "Stalled"

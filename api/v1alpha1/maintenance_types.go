@@ -129,6 +129,14 @@ type MaintenanceStatus struct {
 	// +optional
 	Quota *resource.Quantity `json:"quota,omitempty"`
 
+	// Sizing is the rule for the default quota and WAL settings. A cluster keeps the rule that it was created with.
+	// +optional
+	Sizing SizingRule `json:"sizing,omitempty"`
+
+	// MinQuota is the default quota that the cluster keeps if its rule gives less, as after the restore of a large database.
+	// +optional
+	MinQuota *resource.Quantity `json:"minQuota,omitempty"`
+
 	// Sizes are earlier sizes of the largest database, used to estimate its growth.
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=2
@@ -141,6 +149,16 @@ type MaintenanceStatus struct {
 	// +optional
 	LargestPrefixes []KeyPrefix `json:"largestPrefixes,omitempty"`
 }
+
+// SizingRule derives etcd's default quota and WAL settings from the size of a volume.
+type SizingRule string
+
+const (
+	// SizingBudget leaves space for the WAL and for a second copy of the database.
+	SizingBudget SizingRule = "Budget"
+	// SizingLegacy allows a database of 80% of the volume, with etcd's WAL settings.
+	SizingLegacy SizingRule = "Legacy"
+)
 
 // DatabaseSize is one measurement of a database's size.
 type DatabaseSize struct {

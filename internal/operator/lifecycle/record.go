@@ -25,6 +25,8 @@ type Record struct {
 	Compaction  v1alpha1.CompactionMode   `json:"compaction,omitempty"`
 	NextOrdinal int32                     `json:"nextOrdinal,omitempty"`
 	Quota       int64                     `json:"quota,omitempty"`
+	Sizing      v1alpha1.SizingRule       `json:"sizing,omitempty"`
+	MinQuota    int64                     `json:"minQuota,omitempty"`
 }
 
 func recordOn(pvc *corev1.PersistentVolumeClaim) (record Record) {
@@ -43,7 +45,10 @@ func (c Cluster) RecordFor(pvc *corev1.PersistentVolumeClaim) string {
 	}
 	if c.Status.ClusterID != "" || pvc.Annotations[naming.AnnotationFoundedBy] == string(c.UID) {
 		record.Compaction, record.NextOrdinal = cmp.Or(c.compaction(), record.Compaction), max(c.Status.NextOrdinal, record.NextOrdinal)
-		record.Quota = cmp.Or(reporting.ValueOf(state.Report(c.Status).History().Quota), record.Quota)
+		status := state.Report(c.Status).History()
+		if record.Quota = cmp.Or(reporting.ValueOf(status.Quota), record.Quota); status.Sizing != "" {
+			record.Sizing, record.MinQuota = status.Sizing, reporting.ValueOf(status.MinQuota)
+		}
 	}
 	text, _ := json.Marshal(record) //nolint:errchkjson // It has only strings and numbers.
 	return strings.TrimPrefix(string(text), "{}")
@@ -63,15 +68,19 @@ func (c Cluster) Remembered(pvcs []corev1.PersistentVolumeClaim) (record Record)
 		record.Compaction, record.TokenType = source.Compaction, source.TokenType
 	}
 	for i := range pvcs {
-		pvc := &pvcs[i]
-		owner := pvc.Annotations[naming.AnnotationOwnerUID]
-		leaving := pvc.DeletionTimestamp != nil || owner != string(c.UID) && slices.ContainsFunc(pvc.OwnerReferences,
-			func(reference metav1.OwnerReference) bool { return string(reference.UID) == owner })
-		if found := recordOn(pvc); !leaving && pvc.Annotations[naming.AnnotationRemoved] == "" && found.NextOrdinal > record.NextOrdinal {
+		if found := recordOn(&pvcs[i]); c.Keeps(&pvcs[i]) && found.NextOrdinal > record.NextOrdinal {
 			record = found
 		}
 	}
 	return record
+}
+
+// Keeps reports whether a PVC stays with the cluster: it is neither a removed member's, nor being deleted with an earlier EtcdCluster.
+func (c Cluster) Keeps(pvc *corev1.PersistentVolumeClaim) bool {
+	owner := pvc.Annotations[naming.AnnotationOwnerUID]
+	leaving := pvc.DeletionTimestamp != nil || owner != string(c.UID) && slices.ContainsFunc(pvc.OwnerReferences,
+		func(reference metav1.OwnerReference) bool { return string(reference.UID) == owner })
+	return !leaving && pvc.Annotations[naming.AnnotationRemoved] == ""
 }
 
 // Recall adds to a status what it has lost with an earlier EtcdCluster.

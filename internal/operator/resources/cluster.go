@@ -1,6 +1,8 @@
 package resources
 
 import (
+	"cmp"
+
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/lifecycle"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
@@ -18,7 +20,9 @@ type Cluster struct {
 	IDs PodIDs
 	// VolumeSize is that of the smallest data volume there is, in bytes; 0 if there is none yet.
 	VolumeSize int64
-	// MinQuota keeps the default quota above a database that has outgrown the budget of its volume.
+	// Sizing overrides the rule in the status.
+	Sizing v1alpha1.SizingRule
+	// MinQuota is the lower bound of the default quota.
 	MinQuota int64
 	// Database is the size of the largest database that a member reports, in bytes; 0 if none does.
 	Database int64
@@ -62,7 +66,8 @@ func (c Cluster) Lifecycle() lifecycle.Cluster { return lifecycle.Of(c.EtcdClust
 
 // Settings returns the configuration of etcd.
 func (c Cluster) Settings() Settings {
-	return Settings{Cluster: c.Names(), VolumeSize: c.VolumeSize, MinQuota: c.MinQuota, TokenKey: c.TokenKey}
+	legacy := cmp.Or(c.Sizing, state.Report(c.Status).History().Sizing) == v1alpha1.SizingLegacy
+	return Settings{Cluster: c.Names(), VolumeSize: c.VolumeSize, Legacy: legacy, MinQuota: c.MinQuota, TokenKey: c.TokenKey}
 }
 
 // TLS returns the TLS configuration of the members.

@@ -38,7 +38,7 @@ func (c Settings) earlierQuotas(made Made) []string {
 	}
 	size := c.Spec.Storage.Size.Value()
 	for _, volume := range append([]int64{0}, made.Volumes...) {
-		quotas = append(quotas, fmt.Sprint(earlierQuota(min(size, cmp.Or(volume, size)))))
+		quotas = append(quotas, fmt.Sprint(sizing.LegacyQuota(min(size, cmp.Or(volume, size)))))
 	}
 	slices.Sort(quotas)
 	return slices.Compact(quotas)
@@ -71,14 +71,39 @@ func (c Settings) BudgetFor(size int64) sizing.Budget {
 	return sizing.For(volumes)
 }
 
-// defaultQuota is the quota of the budget, or more for data that has already outgrown it.
-func (c Settings) defaultQuota() int64 {
-	budget := c.Budget()
-	return max(budget.Quota(), min(c.MinQuota, earlierQuota(max(budget.Data, c.VolumeSize))))
+// VolumeBudget is like [Settings.Budget], but counts a volume that is larger than the spec says.
+func (c Settings) VolumeBudget() sizing.Budget {
+	return c.BudgetFor(max(c.Budget().Data, c.VolumeSize))
 }
 
-// earlierQuota is the default quota of releases up to d875e75f.
-func earlierQuota(volume int64) int64 { return min(volume/5*4, sizing.MaxQuota) }
+// QuotaConfigured reports whether spec.config sets the quota.
+func (c Settings) QuotaConfigured() bool { return c.Spec.Config[quotaFlag] != "" }
+
+// DefaultQuota is the quota unless spec.config sets one.
+func (c Settings) DefaultQuota() int64 {
+	if c.Legacy {
+		return max(c.MinQuota, min(sizing.LegacyQuota(c.Budget().Data), c.VolumeBudget().QuotaLimit()))
+	}
+	return max(c.MinQuota, c.Budget().Quota())
+}
+
+// sizingFlags returns the defaults that depend on the volume. A legacy cluster gets the WAL settings of the budget only if its
+// volume cannot hold its quota, so that the quota falls as little as possible.
+func (c Settings) sizingFlags() map[string]string {
+	flags, budget := map[string]string{quotaFlag: fmt.Sprint(c.DefaultQuota())}, c.Budget()
+	switch {
+	case !c.Legacy, !c.QuotaConfigured() && c.VolumeBudget().QuotaLimit() < sizing.LegacyQuota(budget.Data):
+		flags["max-wals"], flags["snapshot-count"] = fmt.Sprint(budget.MaxWALs), fmt.Sprint(budget.SnapshotCount)
+	case c.Minor() == "3.6":
+		flags["snapshot-count"] = fmt.Sprint(sizing.MaxSnapshotCount)
+	}
+	return flags
+}
+
+// BoundsWAL reports whether these settings have both flags that the budget sets for the WAL.
+func BoundsWAL(settings *corev1.ConfigMap) bool {
+	return settings.Data[variableOf("max-wals")] != "" && settings.Data[variableOf("snapshot-count")] != ""
+}
 
 // CurrentQuota is the quota in the status, or else the one that members start with.
 func (c Settings) CurrentQuota() int64 {

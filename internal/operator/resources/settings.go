@@ -18,6 +18,7 @@ import (
 type Settings struct {
 	naming.Cluster
 	VolumeSize int64
+	Legacy     bool
 	MinQuota   int64
 	TokenKey   string
 }
@@ -39,10 +40,7 @@ func (c Settings) configMapWith(settings map[string]string) *corev1.ConfigMap {
 
 // settings are those of spec.config, and the operator's defaults for those that it leaves out.
 func (c Settings) settings() map[string]string {
-	budget := c.Budget()
-	flags := map[string]string{
-		quotaFlag: fmt.Sprint(c.defaultQuota()), "max-wals": fmt.Sprint(budget.MaxWALs), "snapshot-count": fmt.Sprint(budget.SnapshotCount),
-	}
+	flags := c.sizingFlags()
 	gates := c.corruptionGates()
 	if c.Minor() == "3.5" {
 		flags["experimental-initial-corrupt-check"] = "true"

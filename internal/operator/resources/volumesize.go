@@ -14,14 +14,25 @@ func (c Settings) GrownSize(wanted *resource.Quantity, has, database int64) *res
 		return wanted
 	}
 	size := max(wanted.Value(), has)
-	budget := c.BudgetFor(size)
-	// A quota above the budget, as from an earlier release, counts as far as the volume can hold it with etcd's default WAL.
-	full := sizing.For(sizing.Volumes{Data: size, WAL: budget.WAL, WALFiles: sizing.DefaultWALFiles}).Full
-	space := max(budget.Capacity(), min(max(c.LargestDatabase(), c.CurrentQuota()), full, size/5*4))
-	if limit := auto.Limit.Value(); size < limit && database*100 >= space*int64(auto.ThresholdPercent) {
+	if limit := auto.Limit.Value(); size < limit && database >= c.growsAt(size, int64(auto.ThresholdPercent)) {
 		size = min(size/2*3, limit)
 	}
 	return resource.NewQuantity(size, resource.BinarySI)
+}
+
+// growsAt returns the size of the database at which autoGrow expands a volume.
+func (c Settings) growsAt(size, percent int64) int64 {
+	share := func(space int64) int64 { return (space*percent + 99) / 100 }
+	budget := c.BudgetFor(size)
+	// Running members may still have etcd's default WAL.
+	full := sizing.For(sizing.Volumes{Data: size, WAL: budget.WAL, WALFiles: sizing.DefaultWALFiles}).Full
+	switch {
+	case !c.Legacy:
+		return share(max(budget.Capacity(), min(max(c.LargestDatabase(), c.CurrentQuota()), full, size/5*4)))
+	case share(size/5*4) < full:
+		return share(size / 5 * 4)
+	}
+	return max(share(budget.Capacity()), full/10*9)
 }
 
 // newVolumeSize is the size of the data volume of a new member. It copies the database, so that its volume is as large as those of the others if these are

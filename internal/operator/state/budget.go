@@ -40,7 +40,7 @@ func VolumeTooSmall(budget sizing.Budget) reporting.Problem {
 func (v *View) markLargerQuotas() {
 	for _, m := range v.ClusterMembers {
 		larger := m.Workload.WALFiles > 0 && m.Pod.Quota > 0 && m.Pod.Quota < m.Workload.Quota
-		if larger && !v.Cluster.Spec.InMemory && m.Status.DBSize*100 >= m.Pod.Quota*90 {
+		if larger && v.Cluster.Spec.Sizing != v1alpha1.SizingLegacy && !v.Cluster.Spec.InMemory && m.Status.DBSize*100 >= m.Pod.Quota*90 {
 			m.Pod.MemberHash, m.Pod.RestartHash = "", ""
 		}
 	}

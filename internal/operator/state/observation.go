@@ -179,6 +179,9 @@ type Spec struct {
 	Paused bool
 	// Maintenance keeps databases small.
 	Maintenance Maintenance
+	// Sizing and MinQuota are what the status keeps about the default quota.
+	Sizing   v1alpha1.SizingRule
+	MinQuota int64
 	// ClientService is the name of the client Service.
 	ClientService string
 	// Endpoints and Selector are reported as they are.

@@ -6,6 +6,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/sizing"
 )
 
 // RolloutPolicy decides when voluntary changes may restart or replace members. With the zero value, they never wait.
@@ -25,7 +26,9 @@ type RolloutPolicy struct {
 // IsOutOfSpace reports whether a database has reached its quota, or is about to.
 func (v *View) IsOutOfSpace() bool {
 	space, _ := v.Cluster.Recorded.Condition(v1alpha1.ConditionSpaceAvailable)
-	return v.RaisedAlarm() == AlarmNoSpace || space.Status == reporting.False
+	// The smallest volumes have this reason even with an empty database.
+	permanent := space.Reason == v1alpha1.ReasonVolumeTooSmall && sizing.For(v.Cluster.Spec.Maintenance.Volumes).TooSmall()
+	return v.RaisedAlarm() == AlarmNoSpace || space.Status == reporting.False && !permanent
 }
 
 // isBetweenMinors reports whether a change of the minor version has to finish. etcd supports mixed minors only during an upgrade, and no member can

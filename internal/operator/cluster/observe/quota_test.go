@@ -1,49 +1,120 @@
-package observe
+package observe_test
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
-	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/inventory"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/resourcetest"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/readertest"
 )
 
-func TestMinQuota_KeepsTheQuotaAboveExistingData(t *testing.T) {
-	c := resourcetest.Plain()
-	c.Spec.Storage.Size = resourcetest.Quantity("1Gi")
-	earlier := inventory.Objects{
-		Workloads: []appsv1.StatefulSet{*c.StatefulSet(resources.Member{Name: "demo-0"})},
-		Configs: []corev1.ConfigMap{{
-			ObjectMeta: metav1.ObjectMeta{Name: c.Settings().ConfigMap()}, Data: map[string]string{"ETCD_QUOTA_BACKEND_BYTES": "858993456"},
-		}},
+// sized is a member with data. All sizes are in MiB.
+type sized struct {
+	volume string
+	// quota is in the member's settings. Without it, there is only a PVC.
+	quota              int64
+	legacy, pinned     bool
+	database, restored int64
+	record             string
+	status             v1alpha1.MaintenanceStatus
+}
+
+func (m sized) situation(t *testing.T) *readertest.Situation {
+	s := readertest.NewSituation(readertest.Class("fixed", false))
+	s.Cluster.Spec.Storage.Size, s.Cluster.Status.Maintenance = new(resource.MustParse(m.volume)), &m.status
+	s.Cluster.Annotations = map[string]string{naming.AnnotationRestoredSize: fmt.Sprint(m.restored << 20)}
+	if m.pinned {
+		s.Cluster.Annotations[v1alpha1.AnnotationRestore] = "undo"
 	}
-	retained := func(record string) inventory.Objects {
-		annotations := map[string]string{naming.AnnotationClusterID: "c1", naming.AnnotationRecord: record}
-		return inventory.Objects{Claims: []corev1.PersistentVolumeClaim{{ObjectMeta: metav1.ObjectMeta{Annotations: annotations}}}}
+	pvc := s.Claim("demo-0")
+	pvc.Spec.StorageClassName, pvc.Annotations[naming.AnnotationClusterID], pvc.Annotations[naming.AnnotationRecord] = new("fixed"), "c1", m.record
+	if m.quota == 0 {
+		return s.Add(pvc)
 	}
+	s.Cluster.Status.ClusterID = "c1"
+	s.Etcd.Answer.Statuses = []state.MemberStatus{{Member: "demo-0", Answered: true, ClusterID: "c1", DBSize: m.database << 20}}
+	settings := &corev1.ConfigMap{}
+	readertest.Applied(t, s.Render().Objects()[0], settings)
+	if settings.Data["ETCD_QUOTA_BACKEND_BYTES"] = fmt.Sprint(m.quota << 20); m.legacy {
+		delete(settings.Data, "ETCD_MAX_WALS")
+	}
+	return s.Add(pvc, settings, s.Workload(t, "demo-0"))
+}
+
+func TestQuota_IsKeptAndFitsTheData(t *testing.T) {
+	budget := v1alpha1.MaintenanceStatus{Sizing: v1alpha1.SizingBudget, Quota: reporting.InBytes(1)}
+	legacy := v1alpha1.MaintenanceStatus{Sizing: v1alpha1.SizingLegacy}
 	for name, test := range map[string]struct {
-		held                     inventory.Objects
-		database, restored, want int64
+		sized
+		want int64
 	}{
-		"new":                           {want: 318},
-		"earlier release, little data":  {held: earlier, database: 100, want: 318},
-		"earlier release, much data":    {held: earlier, database: 300, want: 819},
-		"earlier release, size unknown": {held: earlier, want: 819},
-		"PVCs of an earlier release":    {held: retained(""), want: 819},
-		"PVCs of this release":          {held: retained(`{"nextOrdinal":1,"quota":333447168}`), want: 318},
-		"small backup":                  {held: retained(""), restored: 10, want: 318},
-		"large backup":                  {held: retained(""), restored: 400, want: 500},
+		"legacy":                          {sized{volume: "10Gi", quota: 8192, legacy: true, database: 3100}, 8192},
+		"legacy, expanded":                {sized{volume: "8Gi", quota: 4096, legacy: true, database: 10}, 6553},
+		"legacy, small restore":           {sized{volume: "10Gi", quota: 8192, legacy: true, database: 1024, restored: 1024}, 8192},
+		"legacy, quota removed from spec": {sized{volume: "10Gi", quota: 1024, database: 10, status: legacy}, 8192},
+		"legacy, small volume":            {sized{volume: "1Gi", quota: 819, legacy: true, database: 230}, 668},
+		"legacy, tiny volume":             {sized{volume: "256Mi", quota: 204, legacy: true, database: 30}, 42},
+		"legacy, size is not enforced":    {sized{volume: "1Gi", quota: 819, legacy: true, database: 700}, 819},
+		"legacy, size unknown":            {sized{volume: "1Gi", quota: 819, legacy: true}, 819},
+		"legacy, lowered and filling":     {sized{volume: "1Gi", quota: 668, database: 660, status: legacy}, 668},
+		"legacy PVC":                      {sized{volume: "1Gi"}, 819},
+		"PVC with a quota":                {sized{volume: "1Gi", record: `{"nextOrdinal":1,"quota":333447168}`}, 318},
+		"PVC with a rule":                 {sized{volume: "10Gi", record: `{"nextOrdinal":1,"quota":1000,"sizing":"Legacy"}`}, 8192},
+		"PVC after an old restore":        {sized{volume: "10Gi", restored: 10, record: `{"nextOrdinal":1,"quota":8589934592}`}, 8192},
+		"PVC after the first reconcile":   {sized{volume: "10Gi", status: v1alpha1.MaintenanceStatus{Sizing: v1alpha1.SizingBudget}}, 8192},
+		"above the budget before upgrade": {sized{volume: "10Gi", quota: 6400, database: 10}, 6400},
+		"quota removed from spec":         {sized{volume: "10Gi", quota: 6400, database: 10, status: budget}, 4179},
+		"quota removed, large data":       {sized{volume: "10Gi", quota: 6400, database: 5120, status: budget}, 6400},
+		"stopped for a rollback":          {sized{volume: "10Gi", quota: 6400, database: 1024, pinned: true, status: budget}, 6400},
+		"full":                            {sized{volume: "10Gi", quota: 4179, database: 4190, status: budget}, 4179},
+		"far above its quota":             {sized{volume: "10Gi", quota: 4179, database: 5120, status: budget}, 7680},
+		"small backup":                    {sized{volume: "1Gi", restored: 10}, 318},
+		"large backup":                    {sized{volume: "1Gi", restored: 400}, 600},
+		"backup limited by the volume":    {sized{volume: "1Gi", restored: 500}, 668},
+		"backup above 8 GiB":              {sized{volume: "100Gi", restored: 9000}, 13500},
 	} {
-		c.Database, c.Annotations = test.database<<20, map[string]string{naming.AnnotationRestoredSize: fmt.Sprint(test.restored << 20)}
-		if c.MinQuota = minQuota(c, state.Report{}, test.held); c.Settings().LargestDatabase()>>20 != test.want {
-			t.Errorf("%s: the quota is %d MiB, want %d", name, c.Settings().LargestDatabase()>>20, test.want)
+		if got := test.situation(t).Observe(t).Cluster.Spec.Maintenance.Quota >> 20; got != test.want {
+			t.Errorf("%s: the quota is %d MiB, want %d", name, got, test.want)
+		}
+	}
+}
+
+func TestQuota_AnnouncesThatItWillFall(t *testing.T) {
+	s := sized{volume: "1Gi", quota: 819, legacy: true, database: 230}.situation(t)
+	s.Cluster.Status.Members = []v1alpha1.MemberStatus{{Name: "demo-0", Role: state.RoleLeader, Healthy: true}}
+	pod := s.Pod("demo-0")
+	pod.Spec = s.Workload(t, "demo-0").Spec.Template.Spec
+	report := decision.Decide(s.Add(pod).Observe(t).Observation).Report
+	space, _ := report.Condition(v1alpha1.ConditionSpaceAvailable)
+	if !strings.Contains(space.Message, "will fall to 668 MiB") || report.Maintenance.Sizing != v1alpha1.SizingLegacy {
+		t.Errorf("the rule is %q, and the message %q", report.Maintenance.Sizing, space.Message)
+	}
+}
+
+func TestAutoGrow_StartsEarlierOnlyIfTheVolumeWouldBeFull(t *testing.T) {
+	for _, test := range []struct {
+		sized
+		grows bool
+	}{
+		{sized{volume: "20Gi", quota: 8192, legacy: true, database: 8000}, false},
+		{sized{volume: "10Gi", quota: 8192, legacy: true, database: 6500}, false},
+		{sized{volume: "10Gi", quota: 8192, legacy: true, database: 6600}, true},
+		{sized{volume: "1Gi", quota: 819, legacy: true, database: 400}, false},
+		{sized{volume: "1Gi", quota: 819, legacy: true, database: 450}, true},
+		{sized{volume: "10Gi", quota: 4179, database: 3400}, true},
+	} {
+		s := test.situation(t)
+		s.Cluster.Spec.Storage.AutoGrow = &v1alpha1.AutoGrowSpec{Limit: resource.MustParse("50Gi"), ThresholdPercent: 80}
+		if volume := s.Member(t, "demo-0").Volumes[0]; (volume.WantedSize > volume.Size) != test.grows {
+			t.Errorf("%+v: the volume should have %d MiB", test, volume.WantedSize>>20)
 		}
 	}
 }

@@ -174,10 +174,12 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 func setDesired(observed *Observed, c resources.Cluster, cluster *v1alpha1.EtcdCluster, held inKubernetes, now time.Time) resources.Cluster {
 	recorded := observed.Cluster.Recorded
 	next := target(c, recorded, held, observed.Etcd)
+	minQuota := setSizing(&next, recorded, held.Objects)
 	next.BlocksClients = auth.BlocksClients(c, held.Objects, observed.Auth.Enforced || refused(observed.Etcd))
 	observed.Auth.BlocksClients, observed.Auth.OutdatedService = next.BlocksClients, auth.OutdatedService(next, held.Objects)
 	observed.Desired, observed.Cluster.Spec = next, spec(cluster, next, memberNames(recorded, observed.Etcd))
 	observed.Cluster.Spec.Maintenance = maintenance(cluster, next, now)
+	observed.Cluster.Spec.Sizing, observed.Cluster.Spec.MinQuota = next.Sizing, minQuota
 	observed.Desired.CompactsByDefault = compactsByDefault(c, observed.Cluster.Spec.Maintenance, recorded.History().Compaction, held.Objects)
 	observed.Cluster.CompactsByDefault = observed.Desired.CompactsByDefault
 	observed.Cluster.Spec.MaxLearners = maxLearners(held.Objects, next)

@@ -28,7 +28,6 @@ func target(c resources.Cluster, recorded state.Report, held inKubernetes, etcd 
 		MemberServices:  memberServices(c, recorded, held.Objects, etcd.List),
 		MemberPodsApart: !c.SelectsAsOthers() && !slices.ContainsFunc(held.Workloads, func(w appsv1.StatefulSet) bool { return resources.IsCalledAsOthers(&w) }),
 	}
-	next.MinQuota = minQuota(next, recorded, held.Objects)
 	next.Trust, next.TokenKey = tls.Trust(next, held.planes), held.auth.TokenKey
 	if version := plan.NextVersion(c.Spec.Version, runningVersions(c, recorded, held.Objects, etcd)); version != c.Spec.Version {
 		next.EtcdCluster = c.DeepCopy()

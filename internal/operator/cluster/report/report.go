@@ -122,6 +122,7 @@ func reportSpace(v *state.View, p plan.Plan, r *state.Report) {
 	if maintenance.Quota = old.History().Quota; plan.Quota(v) > 0 {
 		maintenance.Quota = reporting.InBytes(plan.Quota(v))
 	}
+	maintenance.Sizing, maintenance.MinQuota = v.Cluster.Spec.Sizing, reporting.InBytes(v.Cluster.Spec.MinQuota)
 	r.Maintenance = reporting.Optional(maintenance)
 }
 

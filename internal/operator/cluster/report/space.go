@@ -33,12 +33,14 @@ func spaceAvailable(v *state.View, p plan.Plan, largest []v1alpha1.KeyPrefix) re
 	before, _ := v.Cluster.Recorded.Condition(v1alpha1.ConditionSpaceAvailable)
 	m, percent := fullest(v)
 	if small := volumeProblem(v); !small.IsZero() && v.RaisedAlarm() != state.AlarmNoSpace && percent < fillingFrom {
-		return reporting.Condition{Type: v1alpha1.ConditionSpaceAvailable, Status: reporting.False, Reason: small.Reason, Message: small.Message}
+		return reporting.Condition{Type: v1alpha1.ConditionSpaceAvailable, Status: reporting.False, Reason: small.Reason, Message: small.Message + lowerQuotaNotice(v)}
 	}
 	if m == nil {
 		return before
 	}
-	return quotaCondition(v, p, before, largest)
+	c := quotaCondition(v, p, before, largest)
+	c.Message = strings.TrimSuffix(c.Message, lowerQuotaNotice(v)) + lowerQuotaNotice(v)
+	return c
 }
 
 // quotaCondition compares the fullest database with its quota.

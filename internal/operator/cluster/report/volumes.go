@@ -29,6 +29,18 @@ func volumeProblem(v *state.View) reporting.Problem {
 	return reporting.Problem{}
 }
 
+// lowerQuotaNotice announces that the next restart lowers a quota that the volume cannot hold. It continues a message, or is empty.
+func lowerQuotaNotice(v *state.View) string {
+	spec := v.Cluster.Spec.Maintenance
+	for _, m := range v.ClusterMembers {
+		if budget, known := state.BudgetOf(m); known && !spec.QuotaConfigured && spec.Quota > 0 && m.Pod.Quota > max(spec.Quota, budget.Full) {
+			return fmt.Sprintf("; the volumes cannot hold the quota of %d MiB, so it will fall to %d MiB at the next restart. To keep it, %s",
+				m.Pod.Quota>>20, spec.Quota>>20, state.SizeAdvice(budget, m.Pod.Quota/4*3))
+		}
+	}
+	return ""
+}
+
 // restoreFits returns the condition RestoreFits if a backup of the current data would not fit beside that data.
 func restoreFits(v *state.View) reporting.Condition {
 	if !v.Cluster.Spec.Maintenance.HasBackups || v.Cluster.Spec.InMemory {
