@@ -64,7 +64,7 @@ run() {
       build_azurite && hack/build.sh local:helm etcd/3.5 etcd/3.6 etcd/3.7 versitygw fake-gcs-server validator &&
         # The first six take longest. Last in the order of their names, one of them would run on while nothing else is left.
         covered unit "./internal/operator/etcd ./internal/operator/cluster/observe ./internal/agent/mirror ./internal/agent/archive ./internal/agent/snapshot ./internal/agent
-          ./api/... ./internal/... ./cmd/... ./test/compatibility ./test/docs ./test/fixture/... ./test/e2e/...
+          ./api/... ./internal/... ./cmd/... ./test/upgrade ./test/compatibility ./test/docs ./test/fixture/... ./test/e2e/...
           ./test/internal/history ./test/internal/live ./test/internal/specs ./test/internal/summary" \
           -p 5 -parallel 3 # Many wait for a real etcd most of the time: two packages at once, as many as there are processors, take two thirds longer.
       ;;

@@ -65,9 +65,9 @@ func copyOf(ctx context.Context, live client.Reader, cluster *v1alpha1.EtcdClust
 		}
 	}
 	k := &kubernetes{live: live, deleted: map[string]bool{}}
-	k.Client = fake.NewClientBuilder().WithScheme(scheme).WithObjects(objects...).WithInterceptorFuncs(interceptor.Funcs{
+	k.Client = withReadCache(fake.NewClientBuilder().WithScheme(scheme).WithObjects(objects...).WithInterceptorFuncs(interceptor.Funcs{
 		Get: k.get, List: k.list, Create: k.create, Delete: k.delete, SubResourceCreate: k.createIn,
-	}).Build()
+	}).Build())
 	return k, nil
 }
 

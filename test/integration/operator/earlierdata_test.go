@@ -6,8 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 )
 
@@ -35,12 +33,6 @@ func TestEarlierData_IsReportedAndAnsweredOnce(t *testing.T) {
 	store := s.store()
 	withStore := func(spec *v1alpha1.EtcdClusterSpec) { spec.Backup = &v1alpha1.BackupSpec{Store: store} }
 	latest := func(spec *v1alpha1.EtcdClusterSpec) { spec.Backup.InitialData = v1alpha1.InitialDataLatest }
-	backUp := func(value string) {
-		s.settled()
-		s.put("key", value)
-		s.backup(value, func(spec *v1alpha1.EtcdBackupSpec) { spec.Verification = v1alpha1.VerifyNever })
-		s.becomes(value, "Completed", "Complete", metav1.ConditionTrue)
-	}
 	s.create(s.demo(1, withStore, latest, func(spec *v1alpha1.EtcdClusterSpec) {
 		spec.Backup.Store = v1alpha1.BackupStore{Volume: &v1alpha1.VolumeStore{ClaimName: "missing"}}
 	}))
@@ -48,16 +40,16 @@ func TestEarlierData_IsReportedAndAnsweredOnce(t *testing.T) {
 	s.followAdvice(v1alpha1.ReasonStoreUnusable, "--ignore-store")
 	s.settled()
 	s.change(withStore)
-	backUp("real")
+	s.backUpValue("real")
 
 	first := s.recreate(withStore)
-	backUp("accident")
+	s.backUpValue("accident")
 	second := s.recreate(withStore)
 	s.followAdvice(v1alpha1.ReasonEarlierDataFound, "--dismiss "+second)
 	s.followAdvice(v1alpha1.ReasonEarlierDataFound, "--continue "+first)
 	s.holds("key", "real")
 	s.says("DataContinued", v1alpha1.ReasonNoEarlierData)
-	backUp("continued")
+	s.backUpValue("continued")
 
 	s.says("DataContinued", v1alpha1.ReasonContinued, s.recreate(withStore, latest))
 	s.settled()

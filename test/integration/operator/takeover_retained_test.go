@@ -41,4 +41,11 @@ func (s *scene) checkRetained(release string) {
 	s.upgradeOperator()
 	s.running(1, longLivedTLS, authOn, retainPVCs)
 	s.holds("written/then", "by "+release)
+	want := int64(318)
+	if release == "d875e75f" {
+		want = 819
+	}
+	if quota := s.cluster().Status.Maintenance.Quota; quota.Value()>>20 != want {
+		s.Errorf("the quota is %s, and was %d MiB", quota, want)
+	}
 }

@@ -54,6 +54,8 @@ var samples = []sample{
 	{"canceled", "canceled-deletion.tar.gz", (*scene).prepareCanceledDeletion, (*scene).checkCanceledDeletion},
 	{"retained", "retained.tar.gz", (*scene).prepareRetained, (*scene).checkRetained},
 	{"helm", "helm-release.tar.gz", (*scene).prepareHelmRelease, (*scene).checkHelmRelease},
+	{"recovered", "recovered.tar.gz", (*scene).prepareRecovered, (*scene).checkRecovered},
+	{"passwords", "without-client-certificates.tar.gz", (*scene).prepareWithoutCertificates, (*scene).checkWithoutCertificates},
 }
 
 func (s sample) namespace(release string) string {
@@ -74,7 +76,9 @@ func TestTakeover(t *testing.T) {
 		for _, file := range recorded {
 			release := filepath.Base(filepath.Dir(file))
 			t.Run(release+"/"+strings.TrimSuffix(sample.file, ".tar.gz"), func(t *testing.T) {
-				if release == "2e3798b6" && sample.name != "release" && !fullSweep() {
+				unchanged := release == "2e3798b6" && sample.name != "release" ||
+					release == "3a66b2fa" && !slices.Contains([]string{"retained", "helm", "recovered", "passwords"}, sample.name)
+				if unchanged && !fullSweep() {
 					t.Skip("d875e75f has the same sample; SWEEP=full runs this one")
 				}
 				t.Parallel()

@@ -119,3 +119,20 @@ func (n *Node) Places(value any) []string {
 	}
 	return found
 }
+
+// Default adds the defaults of the schema to a value of this node, as the API server does.
+func (n *Node) Default(value any) {
+	for _, child := range n.children {
+		switch value := value.(type) {
+		case []any:
+			for _, item := range value {
+				child.Default(item)
+			}
+		case map[string]any:
+			if _, set := value[child.name()]; !set && child.schema.Default != nil {
+				value[child.name()] = choice{text: string(child.schema.Default.Raw)}.value().Value
+			}
+			child.Default(value[child.name()])
+		}
+	}
+}

@@ -1,0 +1,92 @@
+package upgrade
+
+import (
+	"errors"
+	"math/rand/v2"
+	"os"
+	"os/exec"
+	"strings"
+	"sync"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/yaml"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/repository"
+)
+
+// chartCase is a set of values, and what a release rendered for it.
+type chartCase struct {
+	Values   []string
+	Rendered facts
+}
+
+// chartValues has the alternatives from which values are drawn. It includes values of Bitnami's chart that releases have ignored.
+var chartValues = [][]string{
+	{"replicaCount=1", "replicaCount=5"},
+	{"nameOverride=kv", "fullnameOverride=store", "existingCluster=old"},
+	{"version=3.5.37", "image.tag=3.5.21"},
+	{"auth.rbac.create=false", "auth.rbac.create=false,auth.rbac.enabled=true"},
+	{"auth.rbac.rootPassword=12345678", "auth.rbac.existingSecret=root", "auth.rbac.existingSecret=root,auth.rbac.existingSecretPasswordKey=key"},
+	{
+		"auth.client.secureTransport=true", "auth.client.secureTransport=true,auth.client.enableAuthentication=false",
+		"auth.client.secureTransport=true,auth.client.enableAuthentication=true", "auth.client.enableAuthentication=false",
+	},
+	{"auth.peer.secureTransport=false", "auth.peer.secureTransport=true"},
+	{"persistence.size=20Gi", "persistence.enabled=false", "persistence.storageClass=fast", "global.storageClass=slow", "persistence.labels.tier=1"},
+	{"service.type=LoadBalancer", "service.type=NodePort", "service.annotations.a=b"},
+	{"pdb.create=false", "priorityClassName=high"},
+	{"autoCompactionMode=revision,autoCompactionRetention=1000", "autoCompactionRetention=1h"},
+	{"extraEnvVars[0].name=ETCD_QUOTA_BACKEND_BYTES,extraEnvVars[0].value=4294967296", "extraEnvVars[0].name=TZ,extraEnvVars[0].value=UTC"},
+	{"commonLabels.team=a", "podLabels.team=b", "podAnnotations.scrape=true"},
+	{"resources.limits.memory=1Gi", "resources.requests.cpu=1", "resources.requests.cpu=250m"},
+	{"nodeSelector.disk=ssd", "tolerations[0].key=etcd,tolerations[0].operator=Exists"},
+	{"global.imageRegistry=mirror.example.com", "global.imagePullSecrets[0]=registry"},
+	{"spec.deletionProtection=Enabled", "spec.backup.schedule=@hourly,spec.backup.store.s3.bucket=backups"},
+	{"livenessProbe.enabled=true", "metrics.enabled=true", "podAntiAffinityPreset=soft", "logLevel=debug", "auth.token.enabled=false"},
+}
+
+func generateValues(random *rand.Rand, count int) (cases []*chartCase) {
+	for range count {
+		c := &chartCase{}
+		for _, options := range chartValues {
+			if random.IntN(2) == 0 {
+				c.Values = append(c.Values, options[random.IntN(len(options))])
+			}
+		}
+		cases = append(cases, c)
+	}
+	return cases
+}
+
+// renderings has a function for each set of values that runs Helm once.
+var renderings sync.Map
+
+// render runs helm template on the chart of this checkout, as Argo CD does.
+func (c *chartCase) render() facts {
+	values := strings.Join(append([]string{"requireOperator=false"}, c.Values...), ",")
+	once, _ := renderings.LoadOrStore(values, sync.OnceValue(func() facts { return render(values) }))
+	return once.(func() facts)()
+}
+
+func render(values string) facts {
+	helm := exec.Command(must(repository.Program("helm")), "template", "shop", "../../charts/etcd-cluster", "--set", values)
+	helm.Env = []string{"KUBECONFIG=" + os.DevNull}
+	output, err := helm.Output()
+	if failed, is := errors.AsType[*exec.ExitError](err); is {
+		return facts{refusal: string(failed.Stderr)}
+	}
+	check(err)
+	f := facts{}
+	for _, document := range strings.Split(string(output), "---\n")[1:] {
+		object := &unstructured.Unstructured{}
+		check(yaml.Unmarshal([]byte(document), object))
+		if object.GetAnnotations()["etcd-cluster/generated"] != "" {
+			object.Object["data"] = "random"
+		}
+		f.add(object.GetKind(), object.Object)
+	}
+	return f
+}
+
+// refusal is the only fact about values that the chart rejects.
+const refusal = "refusal"
