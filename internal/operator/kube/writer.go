@@ -17,6 +17,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
 // Create makes an object. One of its name that exists is left as it is.
@@ -123,4 +124,13 @@ func (w *Writer) SetFinalizer(ctx context.Context, object client.Object, wanted 
 		backup.Spec.DeletionPolicy = v1alpha1.BackupRetain
 	}
 	return w.Patch(ctx, before, object)
+}
+
+// BlockClients sets or removes the annotation that keeps clients away from a mirrored cluster, unless the EtcdCluster has changed since it was read.
+func (w *Writer) BlockClients(ctx context.Context, c resources.Cluster, block bool) error {
+	before := c.DeepCopy()
+	if delete(c.Annotations, v1alpha1.AnnotationMirrors); block {
+		metav1.SetMetaDataAnnotation(&c.ObjectMeta, v1alpha1.AnnotationMirrors, "true")
+	}
+	return w.Patch(ctx, before, c.EtcdCluster)
 }

@@ -30,6 +30,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/observe"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/initialdata"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration"
@@ -37,7 +38,6 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/notification"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/notification/notify"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/recovery"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore"
 )
@@ -94,8 +94,8 @@ func Add(mgr ctrl.Manager, options Options) error {
 		w.add("backuprepeat", &backup.RepeatReconciler{ScheduleReconciler: backup.ScheduleReconciler{Frame: w.frame()}}, &v1alpha1.EtcdBackupList{}),
 		w.add("copier", &secondary.Reconciler{Frame: w.frame(), Agents: w.Agents}, &v1alpha1.EtcdClusterList{}),
 		w.add("etcdrestore", restore.NewReconciler(w.frame(), w.Agents, pool, observe.Endpoints), &v1alpha1.EtcdRestoreList{}),
-		w.add("recovery", recovery.NewReconciler(w.frame(), w.Agents), &v1alpha1.EtcdClusterList{}),
-		w.add("bootstrap", migration.BootstrapReconciler{Frame: w.frame()}, &v1alpha1.EtcdClusterList{}),
+		w.add("recovery", initialdata.NewReconciler(w.frame(), w.Agents), &v1alpha1.EtcdClusterList{}),
+		w.add("bootstrap", initialdata.BootstrapReconciler{Frame: w.frame()}, &v1alpha1.EtcdClusterList{}),
 		w.add("archiver", archiver.NewReconciler(w.frame(), w.Agents), &v1alpha1.EtcdClusterList{}),
 		w.add("mirror", &migration.MirrorReconciler{Frame: w.frame(), Agents: w.Agents}, &v1alpha1.EtcdClusterList{}),
 		w.add("drill", drill.Reconciler{Frame: w.frame()}, &v1alpha1.EtcdClusterList{}),

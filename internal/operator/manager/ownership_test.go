@@ -14,6 +14,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/archiver"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/drill"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/initialdata"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration"
@@ -51,7 +52,7 @@ func TestNoLoopWorksForAnotherOperator(t *testing.T) {
 	giveTo(s, "others")
 	for name, c := range map[string]reconcile.Controller{
 		"backups": backup.NewReconciler(s.Frame, agents), "schedules": &backup.ScheduleReconciler{Frame: s.Frame},
-		"restores": restore.NewReconciler(s.Frame, agents, nil, nil), "bootstraps": migration.BootstrapReconciler{Frame: s.Frame},
+		"restores": restore.NewReconciler(s.Frame, agents, nil, nil), "bootstraps": initialdata.BootstrapReconciler{Frame: s.Frame},
 		"archivers": archiver.NewReconciler(s.Frame, agents), "mirrors": &migration.MirrorReconciler{Frame: s.Frame}, "drills": drill.Reconciler{Frame: s.Frame},
 		"notifications": &notification.Reconciler{Frame: s.Frame}, "pods of agents": jobs.PodReconciler{Frame: s.Frame},
 	} {

@@ -14,7 +14,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/observe"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/initialdata"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
 	restorectrl "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore"
@@ -49,7 +49,7 @@ func TestARestoreThatIsRefused(t *testing.T) {
 	refused := apierrors.NewForbidden(schema.GroupResource{Group: "batch", Resource: "jobs"}, "demo-bootstrap-fill-0", errors.New("exceeded quota: small"))
 	s.FailOn("create", "demo-bootstrap-fill-0", refused)
 	loop, clusters := restorectrl.NewReconciler(s.Frame, controllertest.Agents, s.Etcd, observe.Endpoints), s.NewClusterController()
-	if err := runs(s, migration.BootstrapReconciler{Frame: s.Frame}, "demo"); err != nil || !s.Has("demo-bootstrap", restore) {
+	if err := runs(s, initialdata.BootstrapReconciler{Frame: s.Frame}, "demo"); err != nil || !s.Has("demo-bootstrap", restore) {
 		t.Fatalf("there is no EtcdRestore: %v", err)
 	}
 	refusals := 0
@@ -100,7 +100,7 @@ func TestARestoreThatIsRefused(t *testing.T) {
 func TestAnEtcdRestoreThatIsRefused(t *testing.T) {
 	s := beginning(t)
 	s.RefuseRestores = apierrors.NewForbidden(schema.GroupResource{Group: "etcd.etcd.io", Resource: "etcdrestores"}, "demo-bootstrap", errors.New("a policy denied it"))
-	if err := runs(s, migration.BootstrapReconciler{Frame: s.Frame}, "demo"); !apierrors.IsForbidden(err) {
+	if err := runs(s, initialdata.BootstrapReconciler{Frame: s.Frame}, "demo"); !apierrors.IsForbidden(err) {
 		t.Errorf("it is %v", err)
 	}
 	if told := s.Told(); !strings.Contains(told, "Warning StepFailed") || !strings.Contains(told, "a policy denied it") {
@@ -116,7 +116,7 @@ func TestABootstrapThatIsChangedAtTheLastMoment(t *testing.T) {
 		"other changes":  func(b *v1alpha1.BootstrapSpec) { b.Latest = true },
 	} {
 		s := beginning(t)
-		if err := runs(s, migration.BootstrapReconciler{Frame: s.Frame}, "demo"); err != nil {
+		if err := runs(s, initialdata.BootstrapReconciler{Frame: s.Frame}, "demo"); err != nil {
 			t.Fatal(err)
 		}
 		restore := &v1alpha1.EtcdRestore{}
@@ -143,7 +143,7 @@ func TestABootstrapThatIsChangedAtTheLastMoment(t *testing.T) {
 		if id := s.Cluster().Status.ClusterID; (id == "c2") != begins {
 			t.Errorf("%s: the cluster is said to be %q", name, id)
 		}
-		if err := runs(s, migration.BootstrapReconciler{Frame: s.Frame}, "demo"); err != nil {
+		if err := runs(s, initialdata.BootstrapReconciler{Frame: s.Frame}, "demo"); err != nil {
 			t.Fatal(err)
 		}
 		if s.Has("demo-bootstrap", restore) != begins {

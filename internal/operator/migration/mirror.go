@@ -1,3 +1,4 @@
+// Package migration moves an external etcd into a cluster: by joining it, or through a mirror until the cut-over.
 package migration
 
 import (

@@ -7,17 +7,14 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration/plan"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
 func (r *MirrorReconciler) execute(ctx context.Context, o *observedMirror, action plan.Action) error {
 	switch action {
 	case plan.AdmitClients:
-		return blockClients(ctx, r.Writer, o.cluster, false)
+		return r.Writer.BlockClients(ctx, o.cluster, false)
 	case plan.StopMirror:
 		return r.Writer.DeleteExactly(ctx, "Deployment", o.live, o.live.UID, client.PropagationPolicy(metav1.DeletePropagationForeground))
 	case plan.AbandonMirror:
@@ -31,13 +28,4 @@ func (r *MirrorReconciler) execute(ctx context.Context, o *observedMirror, actio
 	default:
 		return fmt.Errorf("unknown mirror action %s", action)
 	}
-}
-
-// blockClients sets or removes the annotation that keeps clients away from a mirrored cluster, unless the EtcdCluster has changed since it was read.
-func blockClients(ctx context.Context, w *kube.Writer, c resources.Cluster, block bool) error {
-	before := c.DeepCopy()
-	if delete(c.Annotations, v1alpha1.AnnotationMirrors); block {
-		metav1.SetMetaDataAnnotation(&c.ObjectMeta, v1alpha1.AnnotationMirrors, "true")
-	}
-	return w.Patch(ctx, before, c.EtcdCluster)
 }

@@ -21,13 +21,13 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/certificates"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/initialdata"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/inventory"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/lifecycle"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/recovery"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore"
@@ -118,7 +118,7 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 	observed.Cluster = state.Cluster{
 		Namespace: cluster.Namespace, Name: cluster.Name, UID: string(cluster.UID),
 		Generation: cluster.Generation, Made: cluster.CreationTimestamp.Time, Deleting: !cluster.DeletionTimestamp.IsZero(), Recorded: recorded,
-		Restored: c.Lifecycle().RestoredClusterID(), DefersOnlyReplacements: onlyReplacements, StoreCheck: recovery.Awaited(cluster),
+		Restored: c.Lifecycle().RestoredClusterID(), DefersOnlyReplacements: onlyReplacements, StoreCheck: initialdata.Awaited(cluster),
 	}
 	if observed.Cluster.Deleting {
 		mem.hashing.stop()

@@ -1,18 +1,13 @@
+// Package plan decides the steps of a migration, and when a mirror is cut over. It does no I/O.
 package plan
 
-// Action is one step of a bootstrap or a mirror.
+// Action is one step of a mirror.
 type Action string
 
 // The actions.
 const (
-	// BlockClients sets the annotation that keeps clients away from a mirrored cluster, and AdmitClients removes it.
-	BlockClients Action = "BlockClients"
+	// AdmitClients removes the annotation that keeps clients away from a mirrored cluster.
 	AdmitClients Action = "AdmitClients"
-
-	CreateBackup  Action = "CreateBackup"
-	DeleteBackup  Action = "DeleteBackup"
-	CreateRestore Action = "CreateRestore"
-	DeleteRestore Action = "DeleteRestore"
 
 	// StopMirror deletes the Deployment after its pods, because a late write could overwrite a client's. AbandonMirror does not wait for them.
 	StopMirror    Action = "StopMirror"

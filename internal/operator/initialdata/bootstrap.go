@@ -1,5 +1,4 @@
-// Package migration brings data into a new cluster: from a backup or an external etcd, and through a mirror of that etcd until the cut-over.
-package migration
+package initialdata
 
 import (
 	"context"
@@ -12,9 +11,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/initialdata/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/inventory"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
@@ -81,7 +80,7 @@ func (r BootstrapReconciler) read(ctx context.Context, c resources.Cluster, name
 func (r BootstrapReconciler) execute(ctx context.Context, o *observedBootstrap, action plan.Action) error {
 	switch action {
 	case plan.BlockClients, plan.AdmitClients:
-		return blockClients(ctx, r.Writer, o.cluster, action == plan.BlockClients)
+		return r.Writer.BlockClients(ctx, o.cluster, action == plan.BlockClients)
 	case plan.CreateBackup:
 		return r.Create(o.cluster.EtcdCluster, firstBackup(o.cluster))(ctx)
 	case plan.CreateRestore:

@@ -1,4 +1,4 @@
-package migration_test
+package initialdata_test
 
 import (
 	"slices"
@@ -10,7 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/initialdata"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
@@ -23,7 +23,7 @@ func importing(t *testing.T, objects ...client.Object) *controllertest.Situation
 	cluster := controllertest.Demo()
 	cluster.Spec.Bootstrap = &v1alpha1.BootstrapSpec{Source: &v1alpha1.ExternalEtcd{Endpoints: []v1alpha1.EtcdEndpoint{"http://old:2379"}}, Mirror: v1alpha1.MirrorFollow}
 	s := controllertest.NewSituation(t, append(objects, cluster)...)
-	s.Controller = migration.BootstrapReconciler{Frame: s.Frame}
+	s.Controller = initialdata.BootstrapReconciler{Frame: s.Frame}
 	return s
 }
 

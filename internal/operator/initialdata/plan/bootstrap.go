@@ -1,5 +1,3 @@
-// Package plan decides how a new cluster gets its first data from a backup or an external etcd, and when a mirror of that etcd is cut over.
-// It does no I/O.
 package plan
 
 import (

@@ -1,6 +1,6 @@
-// Package recovery checks a cluster's store for the data of earlier clusters with its name. It reports that data, and chooses
+// Package initialdata checks a cluster's store for the data of earlier clusters with its name. It reports that data, and chooses
 // the initial data for spec.backup.initialData. The bootstrap controller restores it.
-package recovery
+package initialdata
 
 import (
 	"cmp"
@@ -12,12 +12,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/initialdata/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/lifecycle"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/metrics"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/recovery/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 

@@ -1,4 +1,4 @@
-package migration
+package initialdata
 
 import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
