@@ -184,6 +184,11 @@ type ArchiveStatus struct {
 	// +optional
 	ClusterID string `json:"clusterID,omitempty"`
 
+	// Store identifies the store that has the archive.
+	// +kubebuilder:validation:MaxLength=64
+	// +optional
+	Store string `json:"store,omitempty"`
+
 	// Revision is the last revision in the store.
 	// +optional
 	Revision int64 `json:"revision,omitempty"`

@@ -22,9 +22,11 @@ const (
 	AnnotationSkipPreflight = "etcd.etcd.io/skip-preflight"
 	// On an `EtcdBackup`: any value except `false` exempts the backup from retention (docs/backup.md).
 	AnnotationKeep = "etcd.etcd.io/keep"
-	// On an `EtcdCluster`: the UIDs of earlier clusters whose data in the store is not wanted, separated by commas. The plugin sets it.
+	// On an `EtcdCluster`: the UIDs of earlier clusters whose data in the store is not wanted, separated by commas. `UID@SECONDS` covers only the
+	// data up to that Unix time. The plugin sets it.
 	AnnotationDismiss = "etcd.etcd.io/dismiss"
-	// On an `EtcdCluster` that waits for its initial data: its own UID, a slash, and the UID of the cluster to continue or `none`. The plugin sets it.
+	// On an `EtcdCluster` that waits for its initial data: its own UID, a slash, and the UID of the cluster to continue or `none`. The plugin
+	// sets it, and appends a hash of the data that was offered.
 	AnnotationContinue = "etcd.etcd.io/continue"
 )
 

@@ -396,11 +396,12 @@ const (
 	ReasonContinued = "Continued"
 	// The cluster runs on existing PVCs, so `spec.bootstrap` was not used.
 	ReasonBootstrapNotUsed = "BootstrapNotUsed"
-	// The store has data that the cluster does not continue. The message has the commands that restore or dismiss it.
+	// The store has data that the cluster does not continue. The message has the commands that restore or dismiss it, and says if a copy
+	// has run at the same time.
 	ReasonEarlierDataFound = "EarlierDataFound"
 	// The earlier cluster has recently written to its archive. A new cluster waits until that has stopped.
 	ReasonEarlierClusterActive = "EarlierClusterActive"
-	// The store, its newest data or the private key cannot be used. The operator retries.
+	// The store, its newest data or the private key cannot be used, or the store has not recorded a restore. The operator retries.
 	ReasonStoreUnusable = "StoreUnusable"
 )
 
@@ -426,7 +427,7 @@ const (
 
 // Reasons of BackedUp.
 const (
-	// No scheduled backup has finished yet.
+	// The store has no scheduled backup of the current data yet.
 	ReasonBackupPending = "BackupPending"
 	// The last scheduled backup is stored.
 	ReasonBackupStored = "BackupStored"

@@ -41,6 +41,16 @@ type RecoveryStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	Hash string `json:"hash,omitempty"`
+
+	// Timeline identifies the store and the data that it has recorded as current.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	Timeline string `json:"timeline,omitempty"`
+
+	// Digest identifies the cluster's records in the store.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	Digest string `json:"digest,omitempty"`
 }
 
 // StoredData is the newest data of one EtcdCluster in a store.
@@ -53,6 +63,19 @@ type StoredData struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	Backup string `json:"backup,omitempty"`
+
+	// Directory is the UID of the EtcdCluster that took the backup, if that is another one.
+	// +optional
+	// +kubebuilder:validation:MaxLength=1024
+	Directory string `json:"directory,omitempty"`
+
+	// PointInTime is set instead of the revision if the cluster was restored to it.
+	// +optional
+	PointInTime *metav1.MicroTime `json:"pointInTime,omitempty"`
+
+	// Concurrent is true if this cluster and a copy of it have run at the same time.
+	// +optional
+	Concurrent bool `json:"concurrent,omitempty"`
 
 	// Keys in that backup.
 	// +optional

@@ -14,6 +14,7 @@ import (
 	"runtime/debug"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
@@ -41,6 +42,8 @@ type archiver struct {
 	follow  *archive.Archiver
 	metrics *archiverMetrics
 	gaps    *gapFinder
+	// client is nil until the archiver has connected.
+	client *atomic.Pointer[clientv3.Client]
 }
 
 // archive stores all changes of a cluster until the context ends, or what was mounted for it has changed: then the pod's container
@@ -54,17 +57,18 @@ func (a Agent) archive(ctx context.Context, s objectstore.Store, t task.Task) er
 	if err != nil {
 		return err
 	}
-	var client *clientv3.Client
+	var client atomic.Pointer[clientv3.Client]
 	defer func() {
-		if client != nil {
-			_ = client.Close()
+		if connected := client.Load(); connected != nil {
+			_ = connected.Close()
 		}
 	}()
-	connect := func() (_ *clientv3.Client, err error) {
-		client, err = a.members(t).connectAll(ctx)
-		return client, err
+	connect := func() (*clientv3.Client, error) {
+		connected, err := a.members(t).connectAll(ctx)
+		client.Store(connected)
+		return connected, err
 	}
-	r := archiver{agent: a, task: t, store: s, gaps: &gapFinder{keepFor: t.Archive.KeepFor}}
+	r := archiver{agent: a, task: t, store: s, client: &client, gaps: &gapFinder{keepFor: t.Archive.KeepFor}}
 	r.follow, err = archive.New(connect, s, archive.Options{
 		Cluster: cluster(t), Recipients: t.Recipients, Operator: t.OperatorVersion, Base: r.base, Reach: r.reach,
 		FlushEvery: t.Archive.FlushInterval, FlushBytes: t.Archive.SegmentSize, BaseAge: t.Archive.BaseEvery,
@@ -90,6 +94,7 @@ func (r archiver) run(ctx context.Context, mounted []byte) error {
 	defer working.Wait()
 	working.Go(func() { r.follow.Follow(ctx) })
 	working.Go(func() { r.probeStore(ctx) })
+	working.Go(func() { r.followUsers(ctx) })
 	working.Go(func() { r.saveSpec(ctx) })
 	working.Go(func() {
 		r.tendStore(ctx)
@@ -170,7 +175,7 @@ func (r archiver) base(ctx context.Context) (snapshot.Manifest, error) {
 	defer func() { _ = client.Close() }()
 	return snapshot.Take(ctx, r.store, snapshot.Request{
 		Name: fmt.Sprintf("base-%019d", time.Now().UnixNano()), Cluster: cluster(r.task), Member: member.Name, Endpoint: member.URL, Client: client,
-		Recipients: r.task.Recipients, Operator: r.task.OperatorVersion, Spec: r.task.Spec,
+		Recipients: r.task.Recipients, Operator: r.task.OperatorVersion, Spec: r.task.Spec, AuthRevision: authRevision(ctx, client),
 	})
 }
 

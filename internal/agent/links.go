@@ -2,49 +2,83 @@ package agent
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
+	"io"
 	"path"
+	"strings"
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/lineage"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
+// The names of a cluster's timeline records and of the notices that other clusters leave for it. All other objects in its
+// link directory are links.
+const timelinePrefix, noticePrefix = "timeline-", "notice-"
+
 func linkDirectory(c task.Cluster) string { return path.Join(c.Path(), task.LinkDirectory) + "/" }
 
-// writeLink stores a link, unless the same one exists.
-func writeLink(ctx context.Context, s objectstore.Store, link task.Link) error {
-	name := fmt.Sprintf("%s.revision-%d.json", link.Earlier.UID, link.Revision)
-	if link.Dismissed {
-		name = link.Earlier.UID + ".dismissed.json"
+// writeRecords adds records to a cluster's directory, which has the given objects.
+func writeRecords(ctx context.Context, s objectstore.Store, own task.Cluster, has []objectstore.Object, r lineage.Records) error {
+	var err error
+	put := func(c task.Cluster, name string, record any) {
+		content, errJSON := json.Marshal(record)
+		if err = cmp.Or(err, errJSON); err == nil {
+			err = s.Put(ctx, linkDirectory(c)+name+".json", bytes.NewReader(content))
+		}
 	}
-	link.At = time.Now()
-	content, err := json.Marshal(link)
-	if err == nil {
-		err = s.Put(ctx, linkDirectory(link.Cluster)+name, bytes.NewReader(content))
+	// The notices come first, because a retry repeats only what is missing from the cluster's own directory.
+	for _, other := range r.Notify {
+		put(other, fmt.Sprint(noticePrefix, own.UID, "-", time.Now().UnixNano()), struct{}{})
 	}
-	if errors.Is(err, objectstore.ErrExists) {
-		return nil
+	if r.Timeline != nil {
+		last := 0
+		for _, object := range has {
+			_, _ = fmt.Sscanf(path.Base(object.Name), timelinePrefix+"%d", &last) // Other names do not match.
+		}
+		put(own, fmt.Sprintf("%s%06d", timelinePrefix, last+1), r.Timeline)
+	}
+	for i, link := range r.Links {
+		put(own, fmt.Sprintf("%s.%d", link.Earlier.UID, time.Now().UnixNano()+int64(i)), link)
 	}
 	return err
 }
 
-// readLinks returns the links of a cluster. It skips a damaged one, so that the user is asked again.
-func readLinks(ctx context.Context, s objectstore.Store, c task.Cluster) (links []task.Found, err error) {
+// readRecords returns the links and timeline records of a cluster. It skips a damaged link, so that the user is asked again.
+func readRecords(ctx context.Context, s objectstore.Store, c task.Cluster) (records []task.Found, err error) {
 	objects, err := s.List(ctx, linkDirectory(c))
 	for _, object := range objects {
-		body, err := s.Get(ctx, object.Name, 0)
-		if err != nil {
-			return nil, err
+		name := path.Base(object.Name)
+		if strings.HasPrefix(name, noticePrefix) {
+			continue
 		}
 		var link task.Link
-		if json.NewDecoder(body).Decode(&link) == nil && link.Cluster == c {
-			links = append(links, task.Found{Link: &link})
+		timeline := task.Timeline{Of: c, Modified: object.Modified}
+		switch content, err := readObject(ctx, s, object.Name); {
+		case err != nil:
+			timeline.Problem = err.Error()
+		case !strings.HasPrefix(name, timelinePrefix):
+			if json.Unmarshal(content, &link) == nil && link.Cluster == c {
+				records = append(records, task.Found{Link: &link})
+			}
+			continue
+		case json.Unmarshal(content, &timeline) != nil || timeline.Format != task.TimelineFormat || timeline.Of != c:
+			timeline = task.Timeline{Of: c, Problem: object.Name + " is damaged, or was written by a later release"}
 		}
-		_ = body.Close()
+		records = append(records, task.Found{Timeline: &timeline})
 	}
-	return links, err
+	return records, cmp.Or(err, ctx.Err())
+}
+
+func readObject(ctx context.Context, s objectstore.Store, name string) ([]byte, error) {
+	body, err := s.Get(ctx, name, 0)
+	if err != nil {
+		return nil, err
+	}
+	defer body.Close()
+	return io.ReadAll(io.LimitReader(body, 1<<20))
 }

@@ -1,9 +1,11 @@
 package agent
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
+	"path"
 	"slices"
 	"strings"
 
@@ -54,9 +56,10 @@ func (l listing) describe(ctx context.Context, details bool) (all []task.Found, 
 	if err != nil {
 		return nil, err
 	}
-	latest := latestWithSpec(backups, details)
+	latest, ids := latestWithSpec(backups, details), map[string]string{}
 	for _, b := range backups {
 		m := b.Manifest
+		ids[b.Path] = m.Cluster.EtcdID
 		described := &task.FoundBackup{Path: b.Path, Stored: describe(m), Modified: b.Modified, Imported: len(m.Spec) == 0 && !task.IsBase(m.Name)}
 		if latest[m.Cluster.Folder()].Name == m.Name {
 			described.Spec = m.Spec
@@ -70,7 +73,7 @@ func (l listing) describe(ctx context.Context, details bool) (all []task.Found, 
 	for _, object := range l.objects {
 		if owner, directory := task.AtPath(object.Name); directory != "" && !seen[owner] {
 			seen[owner] = true
-			found, err := l.describeCluster(ctx, owner, details)
+			found, err := l.describeCluster(ctx, owner, ids, details)
 			if err != nil {
 				return nil, err
 			}
@@ -80,12 +83,17 @@ func (l listing) describe(ctx context.Context, details bool) (all []task.Found, 
 	return all, nil
 }
 
-func (l listing) describeCluster(ctx context.Context, owner task.Cluster, details bool) (all []task.Found, err error) {
+// describeCluster returns everything but the backups of a cluster. ids has the etcd cluster ID of each backup.
+func (l listing) describeCluster(ctx context.Context, owner task.Cluster, ids map[string]string, details bool) (all []task.Found, err error) {
 	c := cluster(task.Task{Cluster: owner})
 	ranges, err := archive.Stretches(ctx, l, c)
 	for _, r := range ranges {
+		id := ""
+		for _, base := range r.Bases {
+			id = cmp.Or(id, ids[path.Join(owner.Path(), base)])
+		}
 		all = append(all, task.Found{Archive: &task.FoundArchive{
-			Cluster: owner, First: r.First, Last: r.Last, From: r.From, Until: r.Until, Missing: r.Missing,
+			Cluster: owner, First: r.First, Last: r.Last, From: r.From, Until: r.Until, Missing: r.Missing, ClusterID: id,
 		}})
 	}
 	if err != nil || !details {
@@ -95,7 +103,7 @@ func (l listing) describeCluster(ctx context.Context, owner task.Cluster, detail
 	if spec != nil {
 		all = append(all, task.Found{Spec: &task.FoundSpec{Cluster: owner, Stored: stored, Spec: spec}})
 	}
-	links, errLinks := readLinks(ctx, l, owner)
+	links, errLinks := readRecords(ctx, l, owner)
 	return append(all, links...), errors.Join(err, errLinks)
 }
 

@@ -3,7 +3,8 @@ package agent
 import (
 	"cmp"
 	"context"
-	"encoding/json"
+	"crypto/sha256"
+	"encoding/hex"
 	"errors"
 	"fmt"
 	"io"
@@ -26,59 +27,84 @@ const reachTimeout = 20 * time.Second
 // survey finds the data of earlier clusters with the task's namespace and name. The Job does not retry, so that the
 // operator can report a failure at once.
 func (a Agent) survey(ctx context.Context, s objectstore.Store, t task.Task) (task.Result, error) {
-	found, err := a.earlierData(ctx, s, t)
+	result, err := a.earlierData(ctx, s, t)
 	if err != nil {
 		return task.Result{}, &FinalError{Err: err}
 	}
-	return task.Result{Survey: &task.SurveyResult{Earlier: found}}, nil
+	return task.Result{Survey: &result}, nil
 }
 
-func (a Agent) earlierData(ctx context.Context, s objectstore.Store, t task.Task) (earlier []task.EarlierData, err error) {
+func (a Agent) earlierData(ctx context.Context, s objectstore.Store, t task.Task) (result task.SurveyResult, err error) {
+	own, err := listRecords(ctx, s, t.Cluster)
+	if err != nil {
+		return result, err
+	}
+	result.Digest = digestOf(own)
+	if result.Unchanged = result.Digest == t.Survey.Digest; result.Unchanged {
+		return result, nil
+	}
 	found, err := listEarlier(ctx, s, t.Cluster)
 	if err != nil {
-		return nil, err
+		return result, err
 	}
-	for _, link := range t.Survey.Links {
-		if err := writeLink(ctx, s, link); err != nil {
-			return nil, err
-		}
-		found = append(found, task.Found{Link: &link})
+	records := lineage.MissingRecords(found, t.Cluster, *t.Survey, time.Now())
+	if err := writeRecords(ctx, s, t.Cluster, own, records); err != nil {
+		return result, err
 	}
-	heads := lineage.Heads(lineage.Clusters(found), t.Cluster, t.Survey.ClusterID)
-	if len(heads) == 0 && t.Secondary != nil {
-		return nil, a.checkSecondaryIsEmpty(ctx, t, found)
+	found = append(found, records.Found()...)
+	earlier := lineage.Earlier(found, t.Cluster, *t.Survey, time.Now())
+	if t.Secondary != nil && !slices.ContainsFunc(earlier, func(data task.EarlierData) bool { return data.Backup != "" }) {
+		err = a.checkSecondaryIsEmpty(ctx, t, found)
 	}
-	for _, head := range heads[:min(len(heads), task.MaxEarlier)] {
-		data := summarize(head)
-		if t.Survey.ClusterID == "" && head.Restorable() {
-			if err := a.checkReadable(ctx, s, t, head); err != nil {
+	for _, data := range earlier[:min(len(earlier), task.MaxEarlier)] {
+		if t.Survey.ClusterID == "" && data.Backup != "" {
+			if err := a.checkReadable(ctx, s, t, data); err != nil {
 				data.Problem, data.Incomplete = err.Error(), false
 			}
 		}
 		data.Problem = human.Shorten(data.Problem, 400)
-		earlier = append(earlier, data)
+		result.Earlier = append(result.Earlier, data)
 	}
-	return earlier, nil
+	return result, err
+}
+
+// listRecords lists the link directory of a cluster. It is the first request of a survey.
+func listRecords(ctx context.Context, s objectstore.Store, own task.Cluster) ([]objectstore.Object, error) {
+	ctx, cancel := context.WithTimeout(ctx, reachTimeout)
+	defer cancel()
+	return s.List(ctx, linkDirectory(own))
+}
+
+// digestOf identifies a cluster's records. It changes once more when a notice is no longer new, because the records that a
+// notice announces are written after it.
+func digestOf(objects []objectstore.Object) string {
+	digest := sha256.New()
+	for _, object := range objects {
+		fmt.Fprintln(digest, object.Name, time.Since(object.Modified) < 10*time.Minute)
+	}
+	return hex.EncodeToString(digest.Sum(nil)[:8])
 }
 
 // listEarlier describes all clusters with the name of one. It reads no manifest if there is no other cluster.
 func listEarlier(ctx context.Context, s objectstore.Store, own task.Cluster) ([]task.Found, error) {
-	limited, cancel := context.WithTimeout(ctx, reachTimeout)
-	defer cancel()
-	if _, err := s.List(limited, linkDirectory(own)); err != nil {
-		return nil, err
-	}
 	prefix := path.Join(own.Namespace, own.Name) + "/"
 	objects, err := s.List(ctx, prefix)
-	if err != nil || !slices.ContainsFunc(objects, func(o objectstore.Object) bool { return !strings.HasPrefix(o.Name, prefix+own.UID+"/") }) {
+	if err != nil {
 		return nil, err
 	}
-	return listing{s, prefix, objects}.describe(ctx, true)
+	listed := listing{s, prefix, objects}
+	if !slices.ContainsFunc(objects, func(o objectstore.Object) bool { return !strings.HasPrefix(o.Name, prefix+own.UID+"/") }) {
+		return readRecords(ctx, listed, own)
+	}
+	return listed.describe(ctx, true)
 }
 
 // checkSecondaryIsEmpty fails if only the secondary store has data, as it does after the primary bucket was replaced.
 func (a Agent) checkSecondaryIsEmpty(ctx context.Context, t task.Task, inPrimary []task.Found) error {
 	s, err := Agent{Root: filepath.Join(a.Root, task.SecondaryRoot)}.store(t.Secondary.Store)
+	if err == nil {
+		_, err = listRecords(ctx, s, t.Cluster)
+	}
 	if err != nil {
 		return fmt.Errorf("the secondary store: %w", err)
 	}
@@ -86,34 +112,15 @@ func (a Agent) checkSecondaryIsEmpty(ctx context.Context, t task.Task, inPrimary
 	if err != nil {
 		return fmt.Errorf("the secondary store: %w", err)
 	}
-	if heads := lineage.Heads(lineage.Clusters(append(found, inPrimary...)), t.Cluster, ""); len(heads) > 0 {
+	if heads := lineage.Heads(lineage.Clusters(append(found, inPrimary...)), t.Cluster, ""); len(heads) > 0 && heads[0].Restorable() {
 		return fmt.Errorf("only the secondary store has the data of cluster %s: swap spec.backup.store and secondary.store", heads[0].UID)
 	}
 	return nil
 }
 
-func summarize(c *lineage.Cluster) task.EarlierData {
-	var spec struct {
-		Maintenance struct{ Compaction struct{ Mode string } }
-		Security    struct {
-			Auth struct{ Tokens struct{ Type string } }
-		}
-	}
-	_ = json.Unmarshal(c.Spec().Spec, &spec) // Without a spec, the defaults for a new cluster apply.
-	data := task.EarlierData{
-		UID: c.UID, Keys: c.Backup.Stored.Keys, Revision: c.Revision(), Archived: c.Archived(), Time: c.Time(),
-		Compaction: spec.Maintenance.Compaction.Mode, TokenType: spec.Security.Auth.Tokens.Type,
-		Problem: c.Problem(), Incomplete: c.Problem() != "" && c.Restorable(),
-	}
-	if _, data.Backup = task.AtPath(c.Backup.Path); c.Archive != nil {
-		data.ArchiveIdle = new(time.Since(c.Archive.Until))
-	}
-	return data
-}
-
 // checkReadable checks the version of a cluster's latest backup, and decrypts its first bytes.
-func (a Agent) checkReadable(ctx context.Context, s objectstore.Store, t task.Task, c *lineage.Cluster) error {
-	t.Cluster, t.Name = task.AtPath(c.Backup.Path)
+func (a Agent) checkReadable(ctx context.Context, s objectstore.Store, t task.Task, data task.EarlierData) error {
+	t.Cluster.UID, t.Name = cmp.Or(data.Directory, data.UID), data.Backup
 	m, err := snapshot.Load(ctx, s, cluster(t), t.Name)
 	identities, errKey := a.identities(t)
 	if err := cmp.Or(err, errKey); err != nil {
@@ -121,9 +128,11 @@ func (a Agent) checkReadable(ctx context.Context, s objectstore.Store, t task.Ta
 	}
 	closed, to := io.Pipe()
 	_ = closed.Close()
+	var differs *snapshot.DiffersError
 	switch err := snapshot.Read(ctx, s, m, identities, to); {
 	case errors.Is(err, snapshot.ErrIdentity):
 		return fmt.Errorf("%w; put it into the Secret in spec.backup.encryption.identitySecret", err)
+	case errors.As(err, &differs): // The restore fails, and the previous backup is then offered.
 	case !errors.Is(err, io.ErrClosedPipe):
 		return err
 	}

@@ -53,7 +53,7 @@ func TestHeads(t *testing.T) {
 		"restored without the archive":    {store{a, archive, b, restored(10)}, "", "b@900 a@12"},
 		"lost before its first backup":    {store{a, restored(10)}, "", "a@10"},
 		"backed up only before a restore": {store{a, backup("b", "9", 2, 3, 1), restored(10)}, "", "b@3 a@10"},
-		"dismissed":                       {store{a, dismissed("b", "a")}, "", ""},
+		"dismissed":                       {store{a, dismissed("b", "a")}, "", "a@10"},
 		"dismissed by each other":         {store{a, b, dismissed("b", "a"), dismissed("a", "b")}, "", "b@900"},
 		"an archive without a base":       {store{archive}, "", "a@12!"},
 		"an unreadable backup":            {store{a, later(func(b *task.FoundBackup) { b.Problem = "denied" })}, "", "a@10!"},

@@ -7,10 +7,11 @@ import (
 
 // Found is one thing of what a store has. All but one of its fields are left out.
 type Found struct {
-	Backup  *FoundBackup  `json:"backup,omitempty"`
-	Archive *FoundArchive `json:"archive,omitempty"`
-	Spec    *FoundSpec    `json:"spec,omitempty"`
-	Link    *Link         `json:"link,omitempty"`
+	Backup   *FoundBackup  `json:"backup,omitempty"`
+	Archive  *FoundArchive `json:"archive,omitempty"`
+	Spec     *FoundSpec    `json:"spec,omitempty"`
+	Link     *Link         `json:"link,omitempty"`
+	Timeline *Timeline     `json:"timeline,omitempty"`
 	// End says that nothing follows.
 	End *FoundEnd `json:"end,omitempty"`
 }
@@ -49,6 +50,8 @@ type FoundArchive struct {
 	Last    int64     `json:"last"`
 	From    time.Time `json:"from"`
 	Until   time.Time `json:"until"`
+	// ClusterID is the etcd cluster whose changes it has. It is empty if no base can be read.
+	ClusterID string `json:"clusterID,omitempty"`
 	// Missing is how many revisions after that are not archived, before it goes on.
 	Missing int64 `json:"missing,omitempty"`
 }

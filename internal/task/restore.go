@@ -53,6 +53,8 @@ type Declared struct {
 type Origin struct {
 	// ClusterIDs are etcd's IDs of the cluster since it was given the data: the present one first, then those that it had before it went on with a survivor.
 	ClusterIDs []string `json:"clusterIDs"`
+	// Until has the last revision that the survivor had of each of those earlier IDs. Later revisions were replaced.
+	Until map[string]int64 `json:"until,omitempty"`
 	// Backup is the EtcdBackup that it was given, and Path where that is in the store; empty if nobody knows of any.
 	Backup string `json:"backup,omitempty"`
 	Path   string `json:"path,omitempty"`

@@ -4,7 +4,7 @@ import (
 	"time"
 )
 
-// LinkDirectory is the directory of a cluster in the store that has its [Link]s as JSON.
+// LinkDirectory is the directory of a cluster in the store that has its [Link]s and [Timeline]s as JSON.
 const LinkDirectory = "earlier"
 
 // DiscardedSuffix ends the name of the EtcdBackup with the data that a rollback discards.
@@ -21,6 +21,29 @@ type Link struct {
 	At        time.Time `json:"at,omitzero"`
 }
 
+// TimelineFormat is the format of the timeline records that this release reads and writes.
+const TimelineFormat = 1
+
+// Timeline records which of a cluster's stored data is current. The last record counts.
+type Timeline struct {
+	Format int `json:"format,omitempty"`
+	// Of has another JSON name than [Link.Cluster], so that earlier releases do not read the record as a link.
+	Of Cluster `json:"of,omitzero"`
+	// Origin has the etcd cluster IDs of the current data. The data of all other IDs was replaced.
+	Origin Origin `json:"origin,omitzero"`
+	// Restored is the revision of the last restore. It tells the record after a rollback from the one before that restore.
+	Restored int64 `json:"restored,omitempty"`
+	// Required reports that the cluster has data even if this store has none of it, as after a restore or a change of the store.
+	Required bool `json:"required,omitempty"`
+	// Bad has the paths of backups that are known to be corrupt, or to have the data of a diverged member.
+	Bad []string `json:"bad,omitempty"`
+	// At is a time at which the cluster existed.
+	At time.Time `json:"at,omitzero"`
+	// Modified is the store's time of the record, and Problem why a record cannot be read. Both are set only in a listing.
+	Modified time.Time `json:"modified,omitzero"`
+	Problem  string    `json:"problem,omitempty"`
+}
+
 // SurveyInput describes the cluster for which the store is surveyed.
 type SurveyInput struct {
 	// ClusterID is etcd's ID of its data. It is empty while the cluster waits for its initial data.
@@ -28,6 +51,12 @@ type SurveyInput struct {
 	// Version is its etcd version, which must be able to open the data.
 	Version string `json:"version,omitempty"`
 	Links   []Link `json:"links,omitempty"`
+	// Timeline is what the store should record.
+	Timeline Timeline `json:"timeline,omitzero"`
+	// Failed is data whose restore has failed. Only older data of that cluster is reported.
+	Failed Origin `json:"failed,omitzero"`
+	// Digest is from the last result. If the cluster's records still have it, the survey reads nothing else.
+	Digest string `json:"digest,omitempty"`
 }
 
 // MaxEarlier is the number of clusters that fit into a [SurveyResult].
@@ -36,6 +65,9 @@ const MaxEarlier = 4
 // SurveyResult lists the data that no cluster continues, newest first.
 type SurveyResult struct {
 	Earlier []EarlierData `json:"earlier,omitempty"`
+	// Digest identifies the cluster's records. Unchanged reports that it is the digest of the input, so Earlier is not set.
+	Digest    string `json:"digest,omitempty"`
+	Unchanged bool   `json:"unchanged,omitempty"`
 }
 
 // EarlierData is the newest data of a cluster in the store.
@@ -46,6 +78,13 @@ type EarlierData struct {
 	Revision int64     `json:"revision,omitempty"`
 	Archived bool      `json:"archived,omitempty"`
 	Time     time.Time `json:"time"`
+	// Directory has the backup, if it is another cluster's. Moment is the point in time to restore from the archive, if any.
+	Directory string    `json:"directory,omitempty"`
+	Moment    time.Time `json:"moment,omitzero"`
+	// Concurrent reports that it ran after another cluster had continued or dismissed it, or that it is that other cluster.
+	Concurrent bool `json:"concurrent,omitempty"`
+	// DismissedBy is the UID of a cluster that has dismissed it, but has no data to take its place.
+	DismissedBy string `json:"dismissedBy,omitempty"`
 	// ArchiveIdle is the time since its archiver last wrote, or nil without an archive.
 	ArchiveIdle *time.Duration `json:"archiveIdle,omitempty"`
 	// Compaction and TokenType are from its stored spec.

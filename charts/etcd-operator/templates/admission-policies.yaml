@@ -76,6 +76,38 @@ spec:
     parameterNotFoundAction: Allow
   validationActions: [Deny]
 ---
+{{- if and .Values.crds.install .Values.crds.keep }}
+# Deleting a CRD deletes its objects without admission. A policy for a CRD cannot read EtcdClusters, so it refuses for all of them.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: {{ include "etcd-operator.clusterName" . }}-crd-protection
+  labels:
+    {{- include "etcd-operator.labels" . | nindent 4 }}
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+      - apiGroups: [apiextensions.k8s.io]
+        apiVersions: ["*"]
+        operations: [DELETE]
+        resources: [customresourcedefinitions]
+        resourceNames: [etcdclusters.etcd.etcd.io, etcdbackups.etcd.etcd.io, etcdrestores.etcd.etcd.io]
+  validations:
+    - expression: "false"
+      message: deleting this CRD would delete all its objects, even with spec.deletionProtection; uninstall the etcd operator first
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: {{ include "etcd-operator.clusterName" . }}-crd-protection
+  labels:
+    {{- include "etcd-operator.labels" . | nindent 4 }}
+spec:
+  policyName: {{ include "etcd-operator.clusterName" . }}-crd-protection
+  validationActions: [Deny]
+---
+{{- end }}
 # The clients of a cluster whose Service name is taken would write to the other cluster.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -337,7 +369,7 @@ spec:
         'etcd.etcd.io/skip-preflight', 'etcd.etcd.io/wrong-data']
     - name: forTheOperator
       expression: >-
-        ['etcd.etcd.io/begins-with', 'etcd.etcd.io/mirrors', 'etcd.etcd.io/restore', 'etcd.etcd.io/restore-rests-on', 'etcd.etcd.io/restored-cluster-id',
+        ['etcd.etcd.io/auth-revision', 'etcd.etcd.io/begins-with', 'etcd.etcd.io/mirrors', 'etcd.etcd.io/restore', 'etcd.etcd.io/restore-rests-on', 'etcd.etcd.io/restored-cluster-id',
         'etcd.etcd.io/restored-from', 'etcd.etcd.io/restored-revision', 'etcd.etcd.io/restored-size', 'etcd.etcd.io/safety-for', 'etcd.etcd.io/scheduled-at']
     - name: unknown
       expression: >-

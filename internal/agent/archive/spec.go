@@ -42,9 +42,11 @@ func LastSpec(ctx context.Context, s objectstore.Store, c snapshot.Cluster) (jso
 		if err != nil {
 			continue
 		}
-		if spec, err := get(ctx, s, object.Name, object.Size); err != nil || json.Valid(spec) {
-			return spec, stored, err
+		if spec, err := get(ctx, s, object.Name, object.Size); err != nil {
+			break // The backups have a spec too, and are newer than one that a lifecycle rule has archived.
+		} else if json.Valid(spec) {
+			return spec, stored, nil
 		}
 	}
-	return nil, time.Time{}, nil
+	return nil, time.Time{}, ctx.Err()
 }

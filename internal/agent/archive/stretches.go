@@ -16,6 +16,8 @@ type Stretch struct {
 	From, Until time.Time
 	// Missing is how many revisions are missing after it, before others are archived.
 	Missing int64
+	// Bases are the names of its base backups.
+	Bases []string
 }
 
 // String says from where to where it reaches, and what is missing after it.
@@ -41,7 +43,7 @@ func stretchesOf(all []history) (stretches []Stretch) {
 				stretches = append(stretches, Stretch{First: b.lastRevision, From: b.ended})
 			}
 			s := &stretches[len(stretches)-1]
-			s.Last, s.Until, s.Missing = c.last, c.until, 0
+			s.Last, s.Until, s.Missing, s.Bases = c.last, c.until, 0, append(s.Bases, b.backup)
 			if c.next != 0 {
 				s.Missing = c.next - c.last - 1
 			}

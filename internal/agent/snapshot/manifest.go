@@ -50,6 +50,8 @@ type Manifest struct {
 	PeakMemory int64 `json:"peakMemory,omitempty"`
 	// Spec is that of the EtcdCluster, by which it can be made again.
 	Spec json.RawMessage `json:"spec,omitempty"`
+	// AuthRevision is etcd's revision of users and roles before the snapshot. Only base backups have it.
+	AuthRevision uint64 `json:"authRevision,omitempty"`
 }
 
 // Cluster is whose data it is.

@@ -43,6 +43,8 @@ type ArchiveAnswer struct {
 	Counts time.Duration
 
 	at time.Time
+	// store is that of the pod that has responded, which may be older than the spec.
+	store string
 	// version is that of its Deployment, which changes when another pod takes its place.
 	version string
 	// quorumLost reports whether the cluster had lost its quorum at that time.
@@ -71,7 +73,7 @@ func (r *Reader) ArchiveOf(ctx context.Context, c resources.Cluster, live *appsv
 		if pod := &pods[i]; !now.Known && !jobs.HasSuccessor(pod) && pod.Status.PodIP != "" {
 			said, err := r.Archived(ctx, pod.Status.PodIP)
 			if now.Problem = said.Problem; err == nil {
-				now.Archived, now.Known, now.Counts = said, true, archiverAsked
+				now.Archived, now.Known, now.Counts, now.store = said, true, archiverAsked, pod.Annotations[naming.AnnotationStore]
 			}
 		}
 	}
@@ -95,14 +97,14 @@ func (a ArchiveAnswer) Status(cluster *v1alpha1.EtcdCluster) *v1alpha1.ArchiveSt
 		return recorded
 	}
 	next := &v1alpha1.ArchiveStatus{
-		ClusterID: a.EtcdID, Revision: a.Revision,
+		ClusterID: a.EtcdID, Revision: a.Revision, Store: a.store,
 		CompleteUntil: new(metav1.NewTime(a.Until).Rfc3339Copy()), ObservedAt: new(metav1.NewTime(a.at).Rfc3339Copy()),
 	}
 	if end := a.gap().Until; !end.IsZero() {
 		next.LastGapEnd = new(metav1.NewTime(end).Rfc3339Copy())
 	}
 	same := recorded != nil && recorded.ClusterID == next.ClusterID && recorded.Revision == next.Revision && recorded.CompleteUntil.Equal(next.CompleteUntil) &&
-		recorded.LastGapEnd.Equal(next.LastGapEnd)
+		recorded.LastGapEnd.Equal(next.LastGapEnd) && recorded.Store == next.Store
 	if same && (!a.quorumLost || catalog.ObservedSinceQuorumLoss(cluster)) {
 		return recorded
 	}

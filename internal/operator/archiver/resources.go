@@ -4,6 +4,7 @@ import (
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
@@ -35,5 +36,9 @@ func Deployment(c resources.Cluster, agents jobs.Agents) (*appsv1.Deployment, er
 		agent.Task.Recipients = spec.Encryption.Recipients
 	}
 	agent.Task.Spec = c.Lifecycle().StoredSpec()
-	return jobs.Deployment(c, agent, naming.ArchiverApp)
+	deployment, err := jobs.Deployment(c, agent, naming.ArchiverApp)
+	if err == nil {
+		metav1.SetMetaDataAnnotation(&deployment.Spec.Template.ObjectMeta, naming.AnnotationStore, jobs.StoreID(&spec.Store))
+	}
+	return deployment, err
 }

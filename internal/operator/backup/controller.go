@@ -62,6 +62,9 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 		return &reconcile.Result{}, err
 	}
 	observed, err := r.Reader.Observe(ctx, backup)
+	if err == nil {
+		observed.CRDTerminating, err = r.crdTerminating(ctx, observed)
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/catalog"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 )
 
 // ScheduledBackup is the EtcdBackup of a cluster for a time of its schedule. It does not belong to the EtcdCluster, which it outlives.
@@ -16,7 +17,7 @@ func ScheduledBackup(cluster *v1alpha1.EtcdCluster, name string, at time.Time, v
 		ObjectMeta: metav1.ObjectMeta{
 			Namespace: cluster.Namespace, Name: name,
 			Labels:      map[string]string{v1alpha1.LabelScheduledFor: cluster.Name},
-			Annotations: map[string]string{catalog.AnnotationScheduledAt: human.Time(at)},
+			Annotations: map[string]string{catalog.AnnotationScheduledAt: human.Time(at), naming.AnnotationAuthRevision: authRevision(cluster)},
 		},
 		Spec: v1alpha1.EtcdBackupSpec{ClusterRef: v1alpha1.ClusterReference{Name: cluster.Name}, Verification: v1alpha1.VerifyAlways},
 	}

@@ -44,9 +44,11 @@ func (r *ScheduleReconciler) Plan(ctx context.Context, name client.ObjectKey) (*
 		return nil, err
 	}
 	observed := ObserveSchedule(cluster, made, r.Reader.Now())
-	if err := r.markUsed(ctx, cluster, made, observed.Backups); err != nil {
+	restores, err := r.markUsed(ctx, cluster, made, observed.Backups)
+	if err != nil {
 		return nil, err
 	}
+	markOutdated(&observed, cluster, made, restores)
 	decision, err := schedule.Decide(observed)
 	result := backedUp(cluster, decision.Condition)
 	if err != nil {
@@ -68,15 +70,16 @@ func backedUp(cluster *v1alpha1.EtcdCluster, c reporting.Condition) *reconcile.R
 }
 
 // markUsed marks the backups that a restore reads, or is about to read, and the one with the latest of what the cluster has: after a restore that is the one
-// whose data the cluster was given, until there is one of what it has written since.
-func (r *ScheduleReconciler) markUsed(ctx context.Context, cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup, seen []schedule.Backup) error {
+// whose data the cluster was given, until there is one of what it has written since. It returns the restores of the namespace.
+func (r *ScheduleReconciler) markUsed(ctx context.Context, cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup,
+	seen []schedule.Backup) ([]v1alpha1.EtcdRestore, error) {
 	used, namespace := map[string]bool{}, cluster.Namespace
 	if latest := catalog.LatestBackup(cluster, made); latest != nil {
 		used[latest.Name] = true
 	}
 	var all v1alpha1.EtcdRestoreList
 	if err := r.Reader.Live.List(ctx, &all, client.InNamespace(namespace)); err != nil {
-		return fmt.Errorf("listing the EtcdRestores of %s: %w", namespace, err)
+		return nil, fmt.Errorf("listing the EtcdRestores of %s: %w", namespace, err)
 	}
 	for i := range all.Items {
 		if restore := &all.Items[i]; !restore.Status.Phase.Finished() {
@@ -85,7 +88,7 @@ func (r *ScheduleReconciler) markUsed(ctx context.Context, cluster *v1alpha1.Etc
 	}
 	var clusters v1alpha1.EtcdClusterList
 	if err := r.Client.List(ctx, &clusters, client.InNamespace(namespace)); err != nil {
-		return fmt.Errorf("listing the EtcdClusters of %s: %w", namespace, err)
+		return nil, fmt.Errorf("listing the EtcdClusters of %s: %w", namespace, err)
 	}
 	for i := range clusters.Items {
 		if c := (resources.Cluster{EtcdCluster: &clusters.Items[i]}); c.Spec.Bootstrap != nil && c.Status.ClusterID == "" {
@@ -95,7 +98,7 @@ func (r *ScheduleReconciler) markUsed(ctx context.Context, cluster *v1alpha1.Etc
 	for i := range seen {
 		seen[i].Used = used[seen[i].Name]
 	}
-	return nil
+	return all.Items, nil
 }
 
 // scheduleSteps make the backup that is due, and delete those that are not kept.
@@ -129,6 +132,7 @@ func (r *ScheduleReconciler) Watch(b *builder.Builder, _ reconcile.Sources) {
 			reporting.ClusterCondition(c, v1alpha1.ConditionAvailable).Status == reporting.True
 	})
 	stopsOrReturns := reconcile.OnUpdate(func(before, now *v1alpha1.EtcdCluster) bool { return downtime(before) != downtime(now) })
-	b.For(&v1alpha1.EtcdCluster{}, builder.WithPredicates(predicate.Or(predicate.GenerationChangedPredicate{}, awaited, stopsOrReturns))).
+	b.For(&v1alpha1.EtcdCluster{}, builder.WithPredicates(predicate.Or(predicate.GenerationChangedPredicate{}, awaited, stopsOrReturns, reconcile.OnUpdate(outdatesBackups)))).
+		Watches(&v1alpha1.EtcdRestore{}, handler.EnqueueRequestsFromMapFunc(clusterOfRewrite)).
 		Watches(&v1alpha1.EtcdBackup{}, handler.EnqueueRequestsFromMapFunc(reconcile.ByLabel(v1alpha1.LabelScheduledFor)), builder.WithPredicates(changed))
 }

@@ -27,7 +27,7 @@ func ObserveSchedule(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup, 
 		},
 	}
 	reported := meta.FindStatusCondition(cluster.Status.Conditions, v1alpha1.ConditionBackedUp)
-	o.New, o.Available = reported == nil || reported.Reason == v1alpha1.ReasonScheduleInvalid, meta.IsStatusConditionTrue(cluster.Status.Conditions, v1alpha1.ConditionAvailable)
+	o.New, o.Available = reported == nil || reported.Reason == v1alpha1.ReasonScheduleInvalid, canBackUp(cluster)
 	if within := spec.Retention.KeepWithin; within != nil {
 		o.Spec.Retention.Within = within.Duration
 	}

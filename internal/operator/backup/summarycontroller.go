@@ -6,6 +6,7 @@ import (
 	"sync"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/equality"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -14,6 +15,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/catalog"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/lifecycle"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/metrics"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
 )
@@ -52,12 +54,13 @@ func (r *SummaryReconciler) Plan(ctx context.Context, name client.ObjectKey) (*r
 	if err != nil {
 		return nil, err
 	}
-	metrics.AllBackups(name.Namespace, name.Name, all)
 	cluster := &v1alpha1.EtcdCluster{}
 	if found, err := r.ReadOwn(ctx, r.Reader.Cache, name, cluster); !found {
+		metrics.AllBackups(name.Namespace, name.Name, all, nil)
 		r.points.Delete(name)
 		return &reconcile.Result{}, err
 	}
+	metrics.AllBackups(name.Namespace, name.Name, all, cluster)
 	before, points := r.recoveryPoints(name), recoveryPoints{names: catalog.RecoveryPoints(cluster, all)}
 	for i := range all {
 		if c := catalog.Conditions(&all[i]).Verified; c.Reason == v1alpha1.ReasonDataMissing && c.LastTransitionTime.After(points.lastLoss) {
@@ -75,7 +78,10 @@ func (r *SummaryReconciler) Plan(ctx context.Context, name client.ObjectKey) (*r
 
 // Watch implements [reconcile.Controller].
 func (*SummaryReconciler) Watch(b *builder.Builder, _ reconcile.Sources) {
-	otherData := reconcile.OnUpdate(func(before, now *v1alpha1.EtcdCluster) bool { return before.Status.ClusterID != now.Status.ClusterID })
+	otherData := reconcile.OnUpdate(func(before, now *v1alpha1.EtcdCluster) bool {
+		return before.Status.ClusterID != now.Status.ClusterID || !equality.Semantic.DeepEqual(before.Status.Archive, now.Status.Archive) ||
+			lifecycle.Of(before).Recovery().Timeline != lifecycle.Of(now).Recovery().Timeline
+	})
 	b.For(&v1alpha1.EtcdCluster{}, builder.WithPredicates(reconcile.EditedOr(otherData))).
 		Watches(&v1alpha1.EtcdBackup{}, handler.EnqueueRequestsFromMapFunc(func(_ context.Context, object client.Object) []ctrl.Request {
 			backup, _ := object.(*v1alpha1.EtcdBackup)

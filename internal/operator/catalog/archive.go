@@ -1,6 +1,9 @@
 package catalog
 
-import "github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+import (
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
+)
 
 // ObservedSinceQuorumLoss reports whether status.archive was confirmed after the quorum was lost. An older value is only a lower bound.
 func ObservedSinceQuorumLoss(cluster *v1alpha1.EtcdCluster) bool {
@@ -12,6 +15,9 @@ func ObservedSinceQuorumLoss(cluster *v1alpha1.EtcdCluster) bool {
 func ArchiveProgress(cluster *v1alpha1.EtcdCluster) *v1alpha1.ArchiveStatus {
 	progress := cluster.Status.Archive
 	if progress == nil || progress.CompleteUntil == nil || progress.ClusterID != cluster.Status.ClusterID {
+		return nil
+	}
+	if spec := cluster.Spec.Backup; spec != nil && progress.Store != "" && progress.Store != jobs.StoreID(&spec.Store) {
 		return nil
 	}
 	return progress

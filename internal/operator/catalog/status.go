@@ -69,8 +69,10 @@ func RecoveryPoints(cluster *v1alpha1.EtcdCluster, all []v1alpha1.EtcdBackup) (n
 		return nil
 	}
 	for _, candidates := range [][]v1alpha1.EtcdBackup{all, TriedBackups(cluster, all)} {
-		if b := LatestBackup(cluster, candidates); b != nil && !slices.Contains(names, b.Name) {
-			names = append(names, b.Name)
+		for _, b := range []*v1alpha1.EtcdBackup{LatestBackup(cluster, candidates), BackupAfterLoss(cluster, candidates)} {
+			if b != nil && !slices.Contains(names, b.Name) {
+				names = append(names, b.Name)
+			}
 		}
 	}
 	return names
@@ -108,10 +110,12 @@ func newestThat(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup, match
 
 // CompletedLater reports whether a is newer than b. Both must be completed. Timestamps have whole seconds, so the revision breaks a tie.
 // The name comes last, because the names of scheduled backups sort by time.
-func CompletedLater(a, b *v1alpha1.EtcdBackup) bool {
+func CompletedLater(a, b *v1alpha1.EtcdBackup) bool { return compareCompletion(a, b) > 0 }
+
+func compareCompletion(a, b *v1alpha1.EtcdBackup) int {
 	return cmp.Or(
 		a.Status.CompletedAt.Compare(b.Status.CompletedAt.Time), cmp.Compare(a.Status.Revision, b.Status.Revision), cmp.Compare(a.Name, b.Name),
-	) > 0
+	)
 }
 
 func canBeRestored(b *v1alpha1.EtcdBackup) bool {

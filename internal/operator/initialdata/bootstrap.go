@@ -62,7 +62,8 @@ func (r BootstrapReconciler) observe(ctx context.Context, c resources.Cluster) (
 		if o.Backup, err = r.read(ctx, c, c.Lifecycle().BootstrapBackup(), &o.backup); err != nil {
 			return o, err
 		}
-		o.Backup.Outdated = !equality.Semantic.DeepEqual(o.backup.Spec.Source, spec.Source)
+		o.Backup.Outdated = !equality.Semantic.DeepEqual(o.backup.Spec.Source, spec.Source) ||
+			spec.Source == nil && !equality.Semantic.DeepEqual(o.backup.Spec.Store, firstBackup(c).Spec.Store)
 	}
 	o.Restore, err = r.read(ctx, c, naming.BootstrapRestore(c.Name), &o.restore)
 	o.Restore.Outdated, o.Restore.Failed = !beginsAlike(&o.restore, firstRestore(c)), o.restore.Status.Phase == v1alpha1.RestorePhaseFailed

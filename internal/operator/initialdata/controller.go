@@ -7,11 +7,15 @@ import (
 	"context"
 
 	batchv1 "k8s.io/api/batch/v1"
+	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/util/flowcontrol"
+	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/catalog"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/initialdata/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/lifecycle"
@@ -30,11 +34,16 @@ type Reconciler struct {
 	agents jobs.Agents
 	// checks limits the Jobs for running clusters, because an operator upgrade makes all of them due.
 	checks flowcontrol.PassiveRateLimiter
+	// periodic limits the periodic checks to 20 a minute, so those of a large fleet are less frequent.
+	periodic flowcontrol.PassiveRateLimiter
 }
 
 // NewReconciler returns the controller.
 func NewReconciler(frame *reconcile.Frame, agents jobs.Agents) *Reconciler {
-	return &Reconciler{Frame: frame, agents: agents, checks: flowcontrol.NewTokenBucketPassiveRateLimiter(1, 20)}
+	return &Reconciler{
+		Frame: frame, agents: agents,
+		checks: flowcontrol.NewTokenBucketPassiveRateLimiter(1, 20), periodic: flowcontrol.NewTokenBucketPassiveRateLimiter(1.0/3, 20),
+	}
 }
 
 // Awaited returns the state of the check that a new cluster waits for. It is zero if the cluster waits for none.
@@ -57,7 +66,12 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 	metrics.EarlierData(name.Namespace, name.Name, len(c.Lifecycle().Recovery().Earlier))
 	// The cluster controller reports this phase only if the cluster has no volumes to start from.
 	waiting := c.Lifecycle().AwaitsStore() && cluster.Status.Phase == v1alpha1.PhaseRestoring
-	if !waiting && !isRunning(cluster) || cluster.Spec.Paused || c.Lifecycle().IsStopped() {
+	_, failure, err := r.failedRestore(ctx, c)
+	if err != nil {
+		return nil, err
+	}
+	failed := failure != "" && c.Lifecycle().Recovery().Source != nil
+	if !waiting && !failed && !isRunning(cluster) || cluster.Spec.Paused || c.Lifecycle().IsStopped() {
 		return &reconcile.Result{}, nil
 	}
 	o, agent, err := r.observe(ctx, c, waiting)
@@ -69,6 +83,8 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 	switch {
 	case d.DeleteJob: // The agent only reads and adds objects, so the next Job need not wait for its pod.
 		result.Steps = []reconcile.Step{func(ctx context.Context) error { return jobs.Abandon(ctx, r.Writer, o.Job) }}
+	case d.StartJob && o.IsPeriodic() && !r.periodic.TryAccept():
+		result.RequeueAfter = wait.Jitter(plan.RunningInterval/2, 2)
 	case d.StartJob && (waiting || r.checks.TryAccept()):
 		result.Steps = []reconcile.Step{func(ctx context.Context) error {
 			err := jobs.Start(ctx, r.Writer, agent)
@@ -95,9 +111,11 @@ func report(cluster *v1alpha1.EtcdCluster, o plan.Observation, d plan.Decision) 
 	return result
 }
 
-// isRunning reports whether a cluster serves data that no restore can roll back.
+// isRunning reports whether a cluster serves, and its initial data has been verified.
 func isRunning(cluster *v1alpha1.EtcdCluster) bool {
-	return cluster.Status.ClusterID != "" && lifecycle.Of(cluster).PinnedFor() == "" &&
+	life := lifecycle.Of(cluster)
+	return cluster.Status.ClusterID != "" && (life.PinnedFor() == "" || life.RestoredInPlace()) &&
+		cmp.Or(life.RestoredClusterID(), cluster.Status.ClusterID) == cluster.Status.ClusterID &&
 		reporting.ClusterCondition(cluster, v1alpha1.ConditionAvailable).Status == reporting.True
 }
 
@@ -106,5 +124,13 @@ func (*Reconciler) Watch(b *builder.Builder, from reconcile.Sources) {
 	progressed := reconcile.OnUpdate(func(before, now *v1alpha1.EtcdCluster) bool {
 		return isRunning(before) != isRunning(now) || lifecycle.Of(now).AwaitsStore()
 	})
+	failed := reconcile.OnUpdate(func(_, now *v1alpha1.EtcdRestore) bool { return now.Status.Phase == v1alpha1.RestorePhaseFailed })
+	b.Owns(&v1alpha1.EtcdRestore{}, builder.MatchEveryOwner, builder.WithPredicates(failed))
+	b.Watches(&v1alpha1.EtcdBackup{}, handler.EnqueueRequestsFromMapFunc(func(_ context.Context, object client.Object) []ctrl.Request {
+		if backup, is := object.(*v1alpha1.EtcdBackup); is && catalog.IsBad(backup) {
+			return []ctrl.Request{{NamespacedName: client.ObjectKey{Namespace: backup.Namespace, Name: backup.Spec.ClusterRef.Name}}}
+		}
+		return nil
+	}))
 	b.For(&v1alpha1.EtcdCluster{}, builder.WithPredicates(reconcile.EditedOr(progressed))).Owns(&batchv1.Job{}).WatchesRawSource(jobs.AgentsEnd(from))
 }

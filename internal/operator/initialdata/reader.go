@@ -22,17 +22,22 @@ import (
 
 func (r *Reconciler) observe(ctx context.Context, c resources.Cluster, waiting bool) (o plan.Observation, agent jobs.Agent, err error) {
 	life := c.Lifecycle()
+	failed, failure, err := r.failedRestore(ctx, c)
+	if err != nil {
+		return o, agent, err
+	}
 	o = plan.Observation{
-		Now: r.Reader.Now(), Created: c.CreationTimestamp.Time, Namespace: c.Namespace, Name: c.Name, Waiting: waiting,
-		Choice: life.Choice(), IgnoreStore: life.Choice() == lifecycle.IgnoreStore,
+		Now: r.Reader.Now(), Created: c.CreationTimestamp.Time, Namespace: c.Namespace, Name: c.Name, UID: string(c.UID), Waiting: waiting,
+		Choice: life.Choice(failed), IgnoreStore: life.Choice(failed) == lifecycle.IgnoreStore, Failure: failure, Bootstrap: life.Bootstrap(),
+		Timeline: catalog.TimelineID(c.EtcdCluster), Unrecorded: catalog.Unrecorded(c.EtcdCluster),
 		Recorded: life.Recovery(), Condition: reporting.ClusterCondition(c.EtcdCluster, v1alpha1.ConditionDataContinued),
 	}
 	bootstrap, err := r.bootstrapOrigin(ctx, c)
 	if err != nil {
 		return o, agent, err
 	}
-	from, _ := task.AtPath(bootstrap.Path)
-	o.BootstrapFrom = from.UID
+	from, name := task.AtPath(bootstrap.Path)
+	o.BootstrapFrom, o.BootstrapBackup = from.UID, name
 	if c.Spec.Bootstrap != nil && !waiting && life.RestoredClusterID() == "" {
 		pvcs, err := inventory.Claims(ctx, r.Reader.Cache, c)
 		if o.BootstrapUnused = life.HasEarlierClaims(pvcs); err != nil {
@@ -40,12 +45,15 @@ func (r *Reconciler) observe(ctx context.Context, c resources.Cluster, waiting b
 		}
 	}
 	if c.Spec.Backup != nil {
-		links, err := r.links(ctx, c, bootstrap)
+		backups, err := catalog.CachedBackups(ctx, r.Client, c.EtcdCluster)
 		if err != nil {
 			return o, agent, err
 		}
-		agent = surveyAgent(c, r.agents, links, waiting)
+		input := SurveyInput(c.EtcdCluster, backups, bootstrap)
+		input.Failed = failed
+		agent = surveyAgent(c, r.agents, &input, waiting)
 		o.Hash = naming.Hash([]any{agent.Store, agent.Secondary, agent.Spec, agent.IdentitySecrets, agent.Task.Survey, o.Choice, o.BootstrapUnused})
+		input.Digest, o.HasSecondary = o.KnownDigest(), c.Spec.Backup.Secondary != nil
 		o.FlushInterval = ptr.Deref(c.Spec.Backup.Continuous, v1alpha1.ContinuousBackup{}).FlushInterval.Duration
 	}
 	wait, needed := o.NextCheck()
@@ -80,38 +88,37 @@ func (r *Reconciler) bootstrapOrigin(ctx context.Context, c resources.Cluster) (
 		_, err = kube.Read(ctx, r.Client, client.ObjectKey{Namespace: c.Namespace, Name: origin.Backup}, backup)
 	}
 	origin.Path = cmp.Or(backup.Status.Path, backup.Spec.Path)
+	if origin.Moment.IsZero() {
+		origin.Revision = cmp.Or(origin.Revision, backup.Status.Revision)
+	}
 	return origin, err
 }
 
-// links returns what the store must record: the clusters whose data this one was given, and the dismissed ones.
-func (r *Reconciler) links(ctx context.Context, c resources.Cluster, bootstrap task.Origin) (links []task.Link, err error) {
-	own := task.Cluster{Namespace: c.Namespace, Name: c.Name, UID: string(c.UID)}
-	for _, uid := range c.Lifecycle().Dismissed() {
-		links = append(links, task.Link{Cluster: own, Earlier: task.Cluster{Namespace: c.Namespace, Name: c.Name, UID: uid}, Dismissed: true})
+// failedRestore returns the data from the store that the cluster could not restore, and the cause. Both are zero otherwise.
+func (r *Reconciler) failedRestore(ctx context.Context, c resources.Cluster) (failed task.Origin, cause string, err error) {
+	life, restore, backup := c.Lifecycle(), &v1alpha1.EtcdRestore{}, &v1alpha1.EtcdBackup{}
+	if c.Status.ClusterID != "" || life.RestoredClusterID() != "" || c.Spec.Backup == nil {
+		return failed, "", nil
 	}
-	for _, origin := range []task.Origin{bootstrap, catalog.Origin(c.EtcdCluster)} {
-		earlier, _ := task.AtPath(origin.Path)
-		if origin.Path == "" || earlier == own || len(origin.ClusterIDs) == 0 {
-			continue
-		}
-		if origin.Revision == 0 && origin.Moment.IsZero() {
-			backup := &v1alpha1.EtcdBackup{}
-			if _, err := kube.Read(ctx, r.Client, client.ObjectKey{Namespace: c.Namespace, Name: origin.Backup}, backup); err != nil {
-				return nil, err
-			}
-			origin.Revision = backup.Status.Revision
-		}
-		links = append(links, task.Link{Cluster: own, Earlier: earlier, Revision: origin.Revision, ClusterID: origin.ClusterIDs[0]})
+	_, err = kube.Read(ctx, r.Client, client.ObjectKey{Namespace: c.Namespace, Name: naming.BootstrapRestore(c.Name)}, restore)
+	if restore.Status.Phase != v1alpha1.RestorePhaseFailed || !resources.OwnedBy(restore, c.UID) || restore.DeletionTimestamp != nil ||
+		life.Recovery().Source != nil && !beginsAlike(restore, firstRestore(c)) {
+		return failed, "", err
 	}
-	return links, nil
+	_, err = kube.Read(ctx, r.Client, client.ObjectKey{Namespace: c.Namespace, Name: restore.Spec.BackupRef.Name}, backup)
+	if !jobs.SameStore(backup.Spec.Store, &c.Spec.Backup.Store) {
+		return failed, "", err
+	}
+	failed = task.Origin{Path: backup.Spec.Path, Revision: restore.Spec.Revision, Moment: ptr.Deref(restore.Spec.PointInTime, v1alpha1.Moment{}).Time}
+	return failed, reporting.Brief(reporting.FindCondition(restore.Status.Conditions, v1alpha1.ConditionComplete).Message), nil
 }
 
 func jobName(c resources.Cluster) string { return c.Name + "-survey" }
 
-func surveyAgent(c resources.Cluster, agents jobs.Agents, links []task.Link, waiting bool) jobs.Agent {
+func surveyAgent(c resources.Cluster, agents jobs.Agents, input *task.SurveyInput, waiting bool) jobs.Agent {
 	agent, spec := jobs.ClusterAgent(c, agents, jobName(c)), c.Spec.Backup
 	agent.Task.Members, agent.TLSSecret, agent.LoginSecret = nil, "", "" // It never connects to etcd.
-	agent.Store, agent.Task.Kind, agent.Task.Survey = spec.Store, task.Survey, &task.SurveyInput{ClusterID: c.Status.ClusterID, Links: links}
+	agent.Store, agent.Task.Kind, agent.Task.Survey = spec.Store, task.Survey, input
 	if !waiting {
 		return agent
 	}

@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -83,7 +84,16 @@ var placeFields = []string{"bucket", "account", "container", "prefix", "claimNam
 // SameStore is whether two stores are certainly one, whatever the Secrets, the region and so on by which it is reached. Two servers may each have a bucket of
 // the name.
 func SameStore(a, b *v1alpha1.BackupStore) bool {
-	return alike(a, b, func(field string) bool { return field == "endpoint" || slices.Contains(placeFields, field) })
+	return alike(a, b, identifiesStore)
+}
+
+func identifiesStore(field string) bool {
+	return field == "endpoint" || slices.Contains(placeFields, field)
+}
+
+// StoreID returns a hash that is equal for the [SameStore].
+func StoreID(store *v1alpha1.BackupStore) string {
+	return naming.Hash(fieldsOf(store, identifiesStore))
 }
 
 // SamePlace is whether two stores may have the same objects: a bucket can be reached at several endpoints.

@@ -1,8 +1,12 @@
 package lifecycle
 
 import (
+	"cmp"
+	"fmt"
 	"path"
+	"strconv"
 	"strings"
+	"time"
 	"unicode"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -10,6 +14,8 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // Recovery returns status.recovery, which is empty if it is unset.
@@ -25,10 +31,24 @@ func (c Cluster) Bootstrap() *v1alpha1.BootstrapSpec {
 		return c.Spec.Bootstrap
 	}
 	bootstrap := &v1alpha1.BootstrapSpec{BackupRef: &v1alpha1.BackupReference{Name: c.EarlierBackup(*source).Name}}
-	if source.Archived {
-		bootstrap.Revision = source.Revision
-	}
+	bootstrap.Revision, bootstrap.PointInTime = Target(*source)
 	return bootstrap
+}
+
+// Target returns the revision or the point in time that restores stored data from an archive. Both are zero for a backup.
+func Target(data v1alpha1.StoredData) (int64, *v1alpha1.Moment) {
+	switch {
+	case data.PointInTime != nil:
+		return 0, v1alpha1.NewMoment(data.PointInTime.Time)
+	case data.Archived:
+		return data.Revision, nil
+	}
+	return 0, nil
+}
+
+// RestoredInPlace reports whether a restore, a rollback or a recovery from a survivor has replaced the cluster's data.
+func (c Cluster) RestoredInPlace() bool {
+	return c.Annotations[naming.AnnotationOrigin] != "" || c.RestoredClusterID() != "" && c.Annotations[naming.AnnotationBeginsWith] == ""
 }
 
 // AwaitsStore reports whether the cluster must not start, unless it has volumes, before its store has been checked.
@@ -42,7 +62,7 @@ func (c Cluster) MayContinue() bool { return c.Spec.Backup != nil || c.Spec.Boot
 
 // EarlierBackup returns the EtcdBackup that adopts the latest backup of an earlier cluster. Deleting it keeps the data.
 func (c Cluster) EarlierBackup(data v1alpha1.StoredData) *v1alpha1.EtcdBackup {
-	location := path.Join(c.Namespace, c.Name, data.UID, data.Backup)
+	location := path.Join(c.Namespace, c.Name, cmp.Or(data.Directory, data.UID), data.Backup)
 	backup := &v1alpha1.EtcdBackup{
 		ObjectMeta: metav1.ObjectMeta{Namespace: c.Namespace, Name: c.Name + "-" + naming.Hash(location+string(c.UID))},
 		Spec:       v1alpha1.EtcdBackupSpec{ClusterRef: v1alpha1.ClusterReference{Name: c.Name}, Path: location, DeletionPolicy: v1alpha1.BackupRetain},
@@ -58,16 +78,52 @@ const IgnoreStore = "none"
 
 // Choice returns the UID of the cluster that the user wants to continue, [IgnoreStore], or "". The annotation names the
 // cluster's own UID, so that a copy of it in Git does not decide the next recovery.
-func (c Cluster) Choice() string {
-	if uid, choice, _ := strings.Cut(c.Annotations[v1alpha1.AnnotationContinue], "/"); uid == string(c.UID) {
-		return choice
+// The choice of data whose restore has failed does not count.
+func (c Cluster) Choice(failed task.Origin) string {
+	parts := strings.Split(c.Annotations[v1alpha1.AnnotationContinue]+"//", "/")
+	if parts[0] != string(c.UID) || parts[2] == naming.Hash([]any{failed.Path, failed.Revision}) {
+		return ""
 	}
-	return ""
+	return parts[1]
 }
 
-// Dismissed returns the UIDs of the earlier clusters whose data the user does not want.
-func (c Cluster) Dismissed() []string {
-	return strings.FieldsFunc(c.Annotations[v1alpha1.AnnotationDismiss], func(r rune) bool {
-		return r != '-' && !unicode.IsLetter(r) && !unicode.IsDigit(r)
-	})
+// Choose annotates a waiting cluster to continue some data, or none. Everything else that the status lists is dismissed, and so
+// is any newer data of the chosen cluster that cannot be restored.
+func (c Cluster) Choose(data *v1alpha1.StoredData) {
+	choice := IgnoreStore
+	if data != nil {
+		revision, _ := Target(*data)
+		choice = data.UID + "/" + naming.Hash([]any{c.EarlierBackup(*data).Spec.Path, revision})
+		for _, listed := range c.Recovery().Earlier {
+			c.Dismiss(listed.UID, listed.Time.Time)
+		}
+	}
+	metav1.SetMetaDataAnnotation(&c.ObjectMeta, v1alpha1.AnnotationContinue, string(c.UID)+"/"+choice)
+}
+
+// Dismiss annotates the cluster to dismiss what another one has stored up to a time, or up to the last check of the store.
+func (c Cluster) Dismiss(uid string, until time.Time) {
+	seconds := max(until.Unix(), reporting.TimeOf(c.Recovery().CheckedAt).Unix()) + 1
+	value := fmt.Sprintf("%s,%s@%d", c.Annotations[v1alpha1.AnnotationDismiss], uid, seconds)
+	metav1.SetMetaDataAnnotation(&c.ObjectMeta, v1alpha1.AnnotationDismiss, strings.TrimPrefix(value, ","))
+}
+
+// InStore returns the identity of a cluster with this one's name in a store.
+func (c Cluster) InStore(uid string) task.Cluster {
+	return task.Cluster{Namespace: c.Namespace, Name: c.Name, UID: uid}
+}
+
+// Dismissals returns a link for each earlier cluster whose data the user does not want.
+func (c Cluster) Dismissals() (links []task.Link) {
+	for _, entry := range strings.FieldsFunc(c.Annotations[v1alpha1.AnnotationDismiss], func(r rune) bool {
+		return r != '-' && r != '@' && !unicode.IsLetter(r) && !unicode.IsDigit(r)
+	}) {
+		uid, until, _ := strings.Cut(entry, "@")
+		link := task.Link{Cluster: c.InStore(string(c.UID)), Earlier: c.InStore(uid), Dismissed: true}
+		if seconds, err := strconv.ParseInt(until, 10, 36); err == nil {
+			link.At = time.Unix(seconds, 0).UTC()
+		}
+		links = append(links, link)
+	}
+	return links
 }

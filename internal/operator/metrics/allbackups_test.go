@@ -25,12 +25,12 @@ func TestBackups_CountUnscheduledOnes(t *testing.T) {
 		}
 		all = append(all, backup)
 	}
-	metrics.AllBackups("default", "demo", all)
+	metrics.AllBackups("default", "demo", all, nil)
 	expect(t, count, map[string]float64{"scheduled Completed": 1, "other Completed": 2})
 	expect(t, last, map[string]float64{"": 200})
-	metrics.AllBackups("default", "demo", slices.DeleteFunc(all, func(b v1alpha1.EtcdBackup) bool { return b.Name == "manual" }))
+	metrics.AllBackups("default", "demo", slices.DeleteFunc(all, func(b v1alpha1.EtcdBackup) bool { return b.Name == "manual" }), nil)
 	expect(t, last, map[string]float64{"": 100})
-	metrics.AllBackups("default", "demo", nil)
+	metrics.AllBackups("default", "demo", nil, nil)
 	expect(t, count, nil)
 	expect(t, last, nil)
 }

@@ -10,6 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/catalog"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
@@ -100,7 +101,7 @@ func Backups(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup, next Sch
 func notableBackups(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup) (newest, completed, verified *v1alpha1.EtcdBackup, unproven bool) {
 	for i := range made {
 		b := &made[i]
-		if of, _ := task.AtPath(b.Status.Path); of.UID != "" && b.Spec.Source == nil && of.UID != string(cluster.UID) {
+		if of, _ := task.AtPath(b.Status.Path); of.UID != "" && b.Spec.Source == nil && of.UID != string(cluster.UID) || !catalog.InOwnStore(cluster, b) {
 			continue
 		}
 		complete := meta.IsStatusConditionTrue(b.Status.Conditions, v1alpha1.ConditionComplete)
@@ -117,7 +118,7 @@ func notableBackups(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup) (
 		if !complete || at == nil {
 			continue
 		}
-		if completed == nil || completed.Status.CompletedAt.Before(at) {
+		if completed == nil || catalog.CompletedLater(b, completed) {
 			completed = b
 		}
 		unproven = unproven || b.Spec.Verification != v1alpha1.VerifyNever

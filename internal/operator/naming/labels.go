@@ -57,6 +57,10 @@ const (
 	// AnnotationRestoredRevision is, on an EtcdCluster, the highest revision that a restore has given it. After a roll-back its members may have lower ones,
 	// and clients may have seen this one and later ones.
 	AnnotationRestoredRevision = "etcd.etcd.io/restored-revision"
+	// AnnotationStore identifies, on the pod of an archiver, the store that it writes to.
+	AnnotationStore = "etcd.etcd.io/store"
+	// AnnotationAuthRevision is, on a scheduled EtcdBackup, etcd's revision of users and roles when the EtcdBackup was created.
+	AnnotationAuthRevision = "etcd.etcd.io/auth-revision"
 	// AnnotationRestoredSize is, on an EtcdCluster, the size in bytes of the database that was restored last.
 	AnnotationRestoredSize = "etcd.etcd.io/restored-size"
 	// AnnotationBeginsWith is, on the EtcdRestore that brings an EtcdCluster its first data, and with these on the EtcdCluster, for which spec.bootstrap that

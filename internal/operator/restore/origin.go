@@ -3,6 +3,7 @@ package restore
 import (
 	"cmp"
 	"encoding/json"
+	"maps"
 	"slices"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
@@ -61,6 +62,11 @@ func (r Target) NoteOrigin(notes map[string]string) error {
 	switch {
 	case r.Spec.Survivor != nil:
 		given = catalog.OriginOf(notes, r.Status.EarlierClusterID) // It goes on with what it had.
+		if last := r.Status.LastRevision; last > 0 {
+			until := map[string]int64{r.Status.EarlierClusterID: last}
+			maps.Copy(until, given.Until)
+			given.Until = until
+		}
 	case r.Spec.Latest && r.Status.TargetRevision == 0:
 		given = r.origin() // Nothing was archived since, so that it was given the same once more.
 		given.ClusterIDs = nil

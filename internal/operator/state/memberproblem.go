@@ -124,5 +124,5 @@ func (v *View) DueWithoutNode(m *MemberView) time.Time {
 
 // LoginRefusedMessage describes a member that rejects the operator's login.
 func LoginRefusedMessage(m *MemberView) string {
-	return fmt.Sprintf("member %s rejects the operator's login: %s. Put the root password into the Secret in spec.security.auth.rootSecret", m.Name, m.Status.Error)
+	return fmt.Sprintf("member %s rejects the operator's login: %s. Put the root password into the Secret in spec.security.auth.rootSecret; restored data has the one from the time of the backup", m.Name, m.Status.Error)
 }

@@ -18,6 +18,8 @@ type recovery struct {
 	// Point is the moment whose data can be restored for certain, and From what it is restored from.
 	Point *metav1.Time `json:"point,omitempty"`
 	From  string       `json:"from,omitempty"`
+	// Caveat continues the printed RPO.
+	Caveat string `json:"-"`
 	// HibernatedAt is when a hibernated cluster stopped accepting writes.
 	HibernatedAt *metav1.Time `json:"hibernatedAt,omitempty"`
 	// Took is how long the last drill took to restore a backup, and MeasuredAt when that was.
@@ -27,17 +29,22 @@ type recovery struct {
 
 // recoveryOf reads it from what the operator has written. Only a backup that was restored counts, on trial or in earnest, and what the archiver has reported as stored.
 func recoveryOf(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup, now time.Time) recovery {
-	var known recovery
-	tried := catalog.TriedBackups(cluster, made)
-	if latest := catalog.LatestBackup(cluster, tried); latest != nil {
-		known.Point, known.From = latest.Status.CompletedAt, "EtcdBackup "+latest.Name
-	}
-	progress := catalog.ArchiveProgress(cluster)
-	if progress != nil && (known.Point == nil || known.Point.Before(progress.CompleteUntil)) {
-		known.Point, known.From = progress.CompleteUntil, "the continuous archive"
-		if catalog.BesideArchive(cluster, tried) == nil {
+	point, backup := catalog.RecoveryPoint(cluster, made)
+	known := recovery{Point: point}
+	switch {
+	case backup != nil:
+		known.From = "EtcdBackup " + backup.Name
+	case point != nil:
+		known.From = "the continuous archive"
+		if catalog.BesideArchive(cluster, catalog.TriedBackups(cluster, made)) == nil {
 			known.From += "; no backup in its store is verified"
 		}
+	}
+	switch {
+	case point == nil && catalog.Unrecorded(cluster) && cluster.Status.Recovery != nil:
+		known.Caveat = "; the store has not recorded the last restore, so a loss would return the replaced data"
+	case len(lifecycle.Of(cluster).Recovery().Earlier) > 0:
+		known.Caveat = "; a recovery would ask which cluster to continue"
 	}
 	if lifecycle.Of(cluster).Mirrors() { // Clients write there.
 		known.Point, known.From = &metav1.Time{Time: now}, "the mirrored etcd"

@@ -119,7 +119,7 @@ func (p statusPrinter) cluster(s *summary) error {
 		row("Next backup", human.Time(s.NextBackup.Time))
 	}
 	row("Restorable", s.restorable())
-	row("Data at risk (RPO)", s.Recovery.loss(p.now))
+	row("Data at risk (RPO)", s.Recovery.loss(p.now)+s.Recovery.Caveat)
 	row("Restore time (RTO)", s.Recovery.outage(p.now))
 	p.members(out, s)
 	p.conditions(out, s)

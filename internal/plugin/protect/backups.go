@@ -19,6 +19,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/lineage"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/catalog"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
@@ -116,7 +117,7 @@ func listCommand(access *cli.Access) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			found, store, err := list(ctx, k, &from, prefix)
+			found, store, err := list(ctx, k, &from, task.Task{Name: prefix, ListSpecs: format == ""})
 			if err != nil {
 				return err
 			}
@@ -137,12 +138,12 @@ func listCommand(access *cli.Access) *cobra.Command {
 }
 
 // list has an agent list a store, and is what that is.
-func list(ctx context.Context, k *cli.Client, from *storeFlags, prefix string) ([]task.Found, *v1alpha1.BackupStore, error) {
+func list(ctx context.Context, k *cli.Client, from *storeFlags, wanted task.Task) ([]task.Found, *v1alpha1.BackupStore, error) {
 	backup, err := from.backup(ctx, k, "list")
 	if err != nil {
 		return nil, nil, err
 	}
-	found, err := runAgent(ctx, k, backup, task.Task{Name: prefix})
+	found, err := runAgent(ctx, k, backup, wanted)
 	return found, backup.Spec.Store, err
 }
 
@@ -216,11 +217,14 @@ func printFound(to io.Writer, all []task.Found, known map[string]string) error {
 		fmt.Fprintln(out)
 	}
 	table("ARCHIVE\tFROM REVISION\tTO\tFROM\tUNTIL\tTHEN MISSING", archives)
-	if len(all) == 0 {
+	if len(rows)+len(archives)+len(problems) == 0 {
 		fmt.Fprintln(out, "No backups found.")
 	}
 	if err := out.Flush(); err != nil {
 		return err
+	}
+	for _, c := range lineage.Obsolete(lineage.Clusters(all)) {
+		problems = append(problems, fmt.Sprintf("A later cluster continues %s/, which is never pruned. You can delete that directory in the store.", c.Path()))
 	}
 	for _, problem := range problems {
 		if _, err := fmt.Fprintln(to, problem); err != nil {

@@ -7,11 +7,9 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
@@ -51,52 +49,52 @@ func (f *earlierFlags) run(command *cobra.Command, access *cli.Access, args []st
 			return fmt.Errorf("EtcdCluster %s/%s is not waiting for its store", cluster.Namespace, cluster.Name)
 		case f.ignoreStore:
 			fmt.Fprintf(out, "Starting etcdcluster/%s without data from the store\n", cluster.Name)
-			return choose(ctx, k, cluster, lifecycle.IgnoreStore)
+			return choose(ctx, k, cluster, nil)
 		case i < 0:
 			return fmt.Errorf("EtcdCluster %s/%s reports no earlier cluster %q: see kubectl etcd status. To restore another backup, "+
 				"use kubectl etcd backups adopt and kubectl etcd restore --backup", cluster.Namespace, cluster.Name, uid)
 		case f.dismissed != "":
-			return dismiss(ctx, k, cluster, uid, timeout, out)
+			return dismiss(ctx, k, cluster, earlier[i], timeout, out)
 		case earlier[i].Backup == "":
 			return fmt.Errorf("cluster %s has no usable backup: see kubectl etcd backups list --cluster %s", uid, cluster.Name)
 		case !life.AwaitsStore():
 			return f.restoreInPlace(ctx, k, cluster, earlier[i], timeout, out)
 		}
-		if err := choose(ctx, k, cluster, uid); err != nil {
+		if err := choose(ctx, k, cluster, &earlier[i]); err != nil {
 			return err
 		}
 		return followRecovery(ctx, k, cluster, timeout, out)
 	})(command, args)
 }
 
-// choose tells a waiting cluster what to start with. Choosing one earlier cluster dismisses the others.
-func choose(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdCluster, choice string) error {
+// choose tells a waiting cluster what to start with; nil ignores the store.
+func choose(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdCluster, data *v1alpha1.StoredData) error {
 	before := cluster.DeepCopy()
-	metav1.SetMetaDataAnnotation(&cluster.ObjectMeta, v1alpha1.AnnotationContinue, string(cluster.UID)+"/"+choice)
-	for _, data := range lifecycle.Of(cluster).Recovery().Earlier {
-		if choice != lifecycle.IgnoreStore && data.UID != choice {
-			addDismissed(cluster, data.UID)
-		}
-	}
+	lifecycle.Of(cluster).Choose(data)
 	return k.Patch(ctx, cluster, client.MergeFrom(before))
 }
 
-func addDismissed(cluster *v1alpha1.EtcdCluster, uid string) {
-	metav1.SetMetaDataAnnotation(&cluster.ObjectMeta, v1alpha1.AnnotationDismiss, strings.Join(append(lifecycle.Of(cluster).Dismissed(), uid), ","))
-}
-
 // dismiss waits until the store has recorded the answer.
-func dismiss(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdCluster, uid string, timeout time.Duration, out io.Writer) error {
-	before := cluster.DeepCopy()
-	addDismissed(cluster, uid)
+func dismiss(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdCluster, data v1alpha1.StoredData, timeout time.Duration, out io.Writer) error {
+	before, life := cluster.DeepCopy(), lifecycle.Of(cluster)
+	if life.AwaitsStore() && len(life.Recovery().Earlier) == 1 && cluster.Spec.Bootstrap == nil {
+		life.Choose(nil) // The user has dismissed the last candidate of this very cluster.
+	}
+	life.Dismiss(data.UID, data.Time.Time)
 	if err := k.Patch(ctx, cluster, client.MergeFrom(before)); err != nil {
 		return err
 	}
+	checked := life.Recovery().Hash
 	return k.Follow(ctx, cluster, "etcdcluster/"+cluster.Name, timeout, out, func() cli.Step {
-		if slices.ContainsFunc(lifecycle.Of(cluster).Recovery().Earlier, func(data v1alpha1.StoredData) bool { return data.UID == uid }) {
-			return cli.Step{Doing: "recording the answer in the store"}
+		status := life.Recovery()
+		switch i := slices.IndexFunc(status.Earlier, func(listed v1alpha1.StoredData) bool { return listed.UID == data.UID }); {
+		case i < 0:
+			return cli.Step{Doing: "dismissed " + data.UID + "; its data stays in the store", Done: true}
+		case status.Hash != checked && status.Earlier[i].Concurrent &&
+			cli.Condition(cluster.Status.Conditions, v1alpha1.ConditionDataContinued).Reason == v1alpha1.ReasonEarlierDataFound:
+			return cli.Step{Doing: "cluster " + data.UID + " has been running since the last check: delete it or give it another prefix, and run this command again", Failed: true}
 		}
-		return cli.Step{Doing: "dismissed " + uid + "; its data stays in the store", Done: true}
+		return cli.Step{Doing: "recording the answer in the store"}
 	})
 }
 
@@ -104,9 +102,7 @@ func (f *earlierFlags) restoreInPlace(ctx context.Context, k *cli.Client, cluste
 	timeout time.Duration, out io.Writer) error {
 	backup, restore := lifecycle.Of(cluster).EarlierBackup(data), &v1alpha1.EtcdRestore{ObjectMeta: named(cluster, "")}
 	restore.Spec.ClusterRef.Name, restore.Spec.BackupRef.Name = cluster.Name, backup.Name
-	if data.Archived {
-		restore.Spec.Revision = data.Revision
-	}
+	restore.Spec.Revision, restore.Spec.PointInTime = lifecycle.Target(data)
 	if err := f.confirmation.ask(previewRestore(restore, "the data of cluster "+data.UID+" from "+human.Time(data.Time.Time))); err != nil {
 		return err
 	}

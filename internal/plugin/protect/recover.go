@@ -121,7 +121,7 @@ func applyRecovered(ctx context.Context, k *cli.Client, recovered recoveredClust
 	}
 	fmt.Fprintf(out, "etcdbackup/%s created\netcdcluster/%s created\n", backup.Name, cluster.Name)
 	// spec.bootstrap has the user's choice, and the store in the spec may be lost.
-	if err := choose(ctx, k, cluster, lifecycle.IgnoreStore); err != nil {
+	if err := choose(ctx, k, cluster, nil); err != nil {
 		return err
 	}
 	return followRecovery(ctx, k, cluster, flags.store.timeout, out)

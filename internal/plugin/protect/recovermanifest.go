@@ -20,6 +20,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/lineage"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/lifecycle"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
@@ -33,6 +34,9 @@ type storedCluster struct {
 }
 
 func (s storedCluster) describe() string {
+	if !s.Moment.IsZero() {
+		return human.Time(s.Moment) + ", from the archive"
+	}
 	source := "the archive"
 	if !s.Archived() {
 		source = "the backup " + path.Base(s.Backup.Path)
@@ -53,8 +57,11 @@ func (s storedCluster) origin() string {
 	case spec.Bootstrap != nil || spec.Migration != nil || len(s.Spec().Spec) == 0:
 		origin = "origin not recorded"
 	}
-	if slices.ContainsFunc(s.all, func(other *lineage.Cluster) bool { return other.Dismisses(s.Cluster) }) {
+	if slices.ContainsFunc(s.all, func(other *lineage.Cluster) bool { return other.Dismisses(s.Cluster) && !other.Continues(s.Cluster) }) {
 		origin += ", dismissed"
+	}
+	if s.Replaced {
+		origin += "; " + s.Problem()
 	}
 	return origin
 }
@@ -76,17 +83,23 @@ func chooseCluster(all []storedCluster, wanted string) (storedCluster, error) {
 		return !slices.Contains([]string{"", s.Name, s.Namespace + "/" + s.Name, s.Path()}, strings.TrimSuffix(wanted, "/"))
 	})
 	problem := fmt.Sprintf("the store has %d matching clusters, newest first; pass one of these as the argument:", len(matches))
-	if len(matches) > 1 {
+	if len(matches) == 1 && matches[0].Path() == strings.TrimSuffix(wanted, "/") {
+		return matches[0], nil
+	}
+	if len(matches) > 0 {
 		heads := slices.DeleteFunc(lineage.Heads(all[0].all, task.Cluster{}, ""), func(head *lineage.Cluster) bool {
 			return !slices.ContainsFunc(matches, func(s storedCluster) bool { return s.Namespace == head.Namespace && s.Name == head.Name })
 		})
-		if len(heads) == 1 && heads[0].Restorable() && !heads[0].Empty() {
+		if len(heads) == 0 && len(matches) == 1 {
+			return matches[0], nil
+		}
+		if len(heads) == 1 && heads[0].Restorable() && !heads[0].Replaced && (len(matches) == 1 || !heads[0].Empty()) {
 			return storedCluster{heads[0], all[0].all}, nil
 		}
 	}
 	switch {
 	case len(matches) == 1:
-		return matches[0], nil
+		problem = "the store may not have the latest data of this cluster; to use what it has, pass this as the argument:"
 	case len(all) == 0:
 		problem = "the store has no usable backup: check its bucket and prefix, and see kubectl etcd backups list"
 	case len(matches) == 0:
@@ -131,7 +144,9 @@ func (s storedCluster) manifest(located *v1alpha1.EtcdBackup, name, identity str
 	r.backup.TypeMeta, r.backup.Name = metav1.TypeMeta{APIVersion: v1alpha1.GroupVersion.String(), Kind: "EtcdBackup"}, name+"-recovered"
 	r.backup.Spec.ClusterRef.Name, r.backup.Spec.Path = name, s.Backup.Path
 	spec.Bootstrap = &v1alpha1.BootstrapSpec{BackupRef: &v1alpha1.BackupReference{Name: r.backup.Name}}
-	if s.Archived() {
+	if !s.Moment.IsZero() {
+		spec.Bootstrap.PointInTime = v1alpha1.NewMoment(s.Moment)
+	} else if s.Archived() {
 		// A revision, unlike latest, is what the user has seen, and does not move while the original cluster still writes.
 		spec.Bootstrap.Revision = s.Revision()
 	}
@@ -149,15 +164,11 @@ func (s storedCluster) manifest(located *v1alpha1.EtcdBackup, name, identity str
 // The clusters that the user has passed over now must not, so they are dismissed.
 func (r *recoveredCluster) continueLatest(chosen storedCluster) {
 	r.cluster.Spec.Backup.InitialData = v1alpha1.InitialDataLatest
-	var dismissed []string
 	for _, head := range lineage.Heads(chosen.all, task.Cluster{}, "") {
 		if head != chosen.Cluster && head.Namespace == r.cluster.Namespace && head.Name == r.cluster.Name {
-			dismissed = append(dismissed, head.UID)
+			lifecycle.Of(r.cluster).Dismiss(head.UID, head.Alive)
 			r.notes = append(r.notes, fmt.Sprintf("Does not use %s (%s). It stays in the store", head.Path(), storedCluster{Cluster: head}.describe()))
 		}
-	}
-	if len(dismissed) > 0 {
-		r.cluster.Annotations = map[string]string{v1alpha1.AnnotationDismiss: strings.Join(dismissed, ",")}
 	}
 }
 

@@ -3,10 +3,12 @@
 package operator
 
 import (
+	"path/filepath"
 	"strings"
 	"testing"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/catalog"
 )
 
 // recreate deletes the cluster, and creates another one with its name. It returns the UID of the deleted one.
@@ -70,4 +72,32 @@ func TestRecreatedCluster_RemembersUsersAndDefaults(t *testing.T) {
 	if status := s.cluster().Status; status.Auth.TokenType != v1alpha1.AuthTokenSimple || status.Maintenance.Compaction != v1alpha1.CompactionPeriodic {
 		t.Errorf("the token type is %s and the compaction %s, want Simple and Periodic", status.Auth.TokenType, status.Maintenance.Compaction)
 	}
+}
+
+func TestTotalLoss_ReturnsRestoredDataAndOffersTheBackupBeforeADamagedOne(t *testing.T) {
+	t.Parallel()
+	s := newScene(t)
+	s.operate()
+	s.store()
+	s.create(s.demo(1, continuesLatest))
+	s.backUpValue("good")
+	s.put("key", "corrupt")
+	s.restore("undo", "good")
+	s.restoreIs("undo", "Completed")
+	s.eventually("the store has recorded the restore", patience, func() error {
+		if c := s.cluster(); catalog.Origin(c).Backup == "" || catalog.Unrecorded(c) {
+			return unmet(summary(c))
+		}
+		return nil
+	})
+	s.says("DataContinued", v1alpha1.ReasonContinued, s.recreate(continuesLatest))
+	s.settled()
+	s.holds("key", "good")
+
+	s.backUpValue("intact")
+	s.backUpValue("damaged")
+	files, _ := filepath.Glob(filepath.Join(s.storeDirectory(), "etcd/backups/*/demo/*/damaged-*/snapshot*"))
+	s.writeFile(files[0], "damaged")
+	s.followAdvice(v1alpha1.ReasonStoreUnusable, "--continue "+s.recreate(continuesLatest))
+	s.holds("key", "intact")
 }

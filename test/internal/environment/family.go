@@ -57,6 +57,10 @@ func checkFamily() error {
 
 // WithoutIPv4 are the variables of a test binary that another one starts, with a cluster of its own that has no IPv4.
 func WithoutIPv4(own []string) []string {
-	others := slices.DeleteFunc(slices.Clone(own), func(variable string) bool { return strings.HasPrefix(variable, isolatedVariable+"=") })
-	return append(others, familyVariable+"=ipv6")
+	return append(Separate(own), familyVariable+"=ipv6")
+}
+
+// Separate returns the variables for a child process that starts an environment of its own.
+func Separate(own []string) []string {
+	return slices.DeleteFunc(slices.Clone(own), func(variable string) bool { return strings.HasPrefix(variable, isolatedVariable+"=") })
 }

@@ -5240,6 +5240,9 @@ spec:
                   revision:
                     format: int64
                     type: integer
+                  store:
+                    maxLength: 64
+                    type: string
                 type: object
               auth:
                 description: Auth is the state of authentication. It is set while
@@ -5536,6 +5539,12 @@ spec:
                     - type: string
                     pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,2}))?$
                     x-kubernetes-int-or-string: true
+                  minQuota:
+                    anyOf:
+                    - type: integer
+                    - type: string
+                    pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,2}))?$
+                    x-kubernetes-int-or-string: true
                   nextRevision:
                     format: int64
                     type: integer
@@ -5567,6 +5576,8 @@ spec:
                     maxItems: 2
                     type: array
                     x-kubernetes-list-type: atomic
+                  sizing:
+                    type: string
                 type: object
               measuredAt:
                 description: |-
@@ -5742,6 +5753,9 @@ spec:
                   checkedAt:
                     format: date-time
                     type: string
+                  digest:
+                    maxLength: 64
+                    type: string
                   earlier:
                     items:
                       properties:
@@ -5755,9 +5769,17 @@ spec:
                           - Periodic
                           - Disabled
                           type: string
+                        concurrent:
+                          type: boolean
+                        directory:
+                          maxLength: 1024
+                          type: string
                         keys:
                           format: int64
                           type: integer
+                        pointInTime:
+                          format: date-time
+                          type: string
                         revision:
                           format: int64
                           type: integer
@@ -5798,9 +5820,17 @@ spec:
                         - Periodic
                         - Disabled
                         type: string
+                      concurrent:
+                        type: boolean
+                      directory:
+                        maxLength: 1024
+                        type: string
                       keys:
                         format: int64
                         type: integer
+                      pointInTime:
+                        format: date-time
+                        type: string
                       revision:
                         format: int64
                         type: integer
@@ -5818,6 +5848,9 @@ spec:
                     required:
                     - uid
                     type: object
+                  timeline:
+                    maxLength: 64
+                    type: string
                 type: object
               rollout:
                 description: Rollout is the pending or running change. It is only

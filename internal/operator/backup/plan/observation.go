@@ -46,6 +46,8 @@ type Observation struct {
 	Path string
 	// Doubt is why it may have wrong data although it is what its member had; empty if nothing says so.
 	Doubt string
+	// CRDTerminating reports that the EtcdBackup may only be deleted because a CRD is.
+	CRDTerminating bool
 	// RecoveryPoint reports whether the recovery of its cluster relies on this backup, so that it is probed periodically.
 	RecoveryPoint bool
 	// FleetSize is the number of clusters that the operator manages.

@@ -28,6 +28,9 @@ func (o Observation) remove(d *Decision) {
 	case o.NamespaceTerminating:
 		o.sayDeleting(d, v1alpha1.ReasonDataStays, "No agent can start in a terminating namespace, so the data is kept at "+o.Recorded.Path)
 		d.Actions = append(d.Actions, RemoveFinalizer{})
+	case o.CRDTerminating:
+		o.sayDeleting(d, v1alpha1.ReasonDataStays, "The operator's CRDs are being deleted, so the data is kept at "+o.Recorded.Path)
+		d.Actions = append(d.Actions, RemoveFinalizer{})
 	default:
 		o.removeData(d)
 	}

@@ -17,6 +17,8 @@ func (o Observation) condition() reporting.Condition {
 		switch {
 		case b.Failed, b.VerificationFailed:
 			return say(reporting.False, v1alpha1.ReasonBackupFailed, said)
+		case b.Complete && (b.Outdated == OtherStore || b.Outdated == Replaced):
+			return say(reporting.Unknown, v1alpha1.ReasonBackupPending, fmt.Sprintf("The store has no scheduled backup of the current data yet: EtcdBackup %s %s", b.Name, b.Outdated))
 		case b.Complete && !b.Trouble.IsZero():
 			return say(reporting.True, v1alpha1.ReasonBackupNotTried, said)
 		case b.Complete:

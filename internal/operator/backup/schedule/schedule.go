@@ -54,6 +54,8 @@ type Backup struct {
 	Trouble reporting.Problem
 	// AwaitsCluster reports whether it is pending, so that it needs running members to start.
 	AwaitsCluster bool
+	// Outdated is why a total loss would not bring the cluster back from it as it is now, or empty.
+	Outdated Cause
 }
 
 // Observation is all that a decision is made from.
@@ -137,6 +139,9 @@ func Decide(o Observation) (Decision, error) {
 		d.RequeueAfter = whileRunning
 	case !d.Next.IsZero():
 		d.RequeueAfter = max(d.Next.Sub(o.Now), time.Second)
+	}
+	if outdated := o.outdated(); d.Create == nil && outdated != "" && !running && o.Available {
+		d.Create, d.RequeueAfter = &NewBackup{Name: successorName(o.Cluster, outdated), Scheduled: o.Now, Verify: o.Spec.VerifyEvery > 0}, whileRunning
 	}
 	if d.Create == nil && o.needsFirst() {
 		// The condition is written only once the first backup exists. Its absence survives a restart, and tells a new schedule from one that an

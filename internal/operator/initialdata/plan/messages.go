@@ -1,7 +1,9 @@
 package plan
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -10,6 +12,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 func condition(status reporting.ConditionStatus, reason reporting.Reason, message string) reporting.Condition {
@@ -21,6 +24,9 @@ func (o Observation) command(flags string) string {
 }
 
 func describeData(data v1alpha1.StoredData) string {
+	if data.PointInTime != nil {
+		return "the archived data of " + human.Time(data.PointInTime.Time)
+	}
 	if data.Archived {
 		return fmt.Sprintf("archived revision %d of %s", data.Revision, human.Time(data.Time.Time))
 	}
@@ -39,8 +45,14 @@ func (o Observation) describeRunning(earlier []v1alpha1.StoredData) reporting.Co
 	case len(earlier) > 0:
 		lines := []string{"The store has data of an earlier cluster that this one does not continue"}
 		for _, data := range earlier {
-			lines = append(lines, "To replace the current data with "+describeData(data)+", run: "+o.command("--continue "+data.UID),
-				"If it is not wanted, run: "+o.command("--dismiss "+data.UID))
+			if data.Concurrent {
+				lines[0] = "An original and its copy have both been running with this store, so a recovery will ask which one is meant. " +
+					"Delete the copy or give it another prefix, and then dismiss it in the original"
+			}
+			if data.Backup != "" {
+				lines = append(lines, "To replace the current data with "+describeData(data)+", run: "+o.command("--continue "+data.UID))
+			}
+			lines = append(lines, "If cluster "+data.UID+" is not wanted, run: "+o.command("--dismiss "+data.UID))
 		}
 		if o.BootstrapUnused {
 			lines = append(lines, unused)
@@ -49,7 +61,11 @@ func (o Observation) describeRunning(earlier []v1alpha1.StoredData) reporting.Co
 	case o.BootstrapUnused:
 		return condition(reporting.True, v1alpha1.ReasonBootstrapNotUsed, unused+". Remove it, or restore its backup with kubectl etcd restore")
 	case o.Recorded.Source != nil:
-		return describeSource(*o.Recorded.Source, o.Created)
+		source := *o.Recorded.Source
+		c := describeSource(source, o.Created)
+		c.Message += fmt.Sprintf(". Its data is never pruned: once this cluster has a verified backup, you can delete %s/%s/%s/ in the store",
+			o.Namespace, o.Name, cmp.Or(source.Directory, source.UID))
+		return c
 	case o.Hash == "":
 		return reporting.Condition{}
 	}
@@ -57,21 +73,44 @@ func (o Observation) describeRunning(earlier []v1alpha1.StoredData) reporting.Co
 }
 
 func (o Observation) describeFailure(cause string) reporting.Condition {
+	if o.Unrecorded {
+		return condition(reporting.False, v1alpha1.ReasonStoreUnusable, "The store has not recorded the last restore, so a total loss would return the replaced data: "+cause)
+	}
 	if !o.Waiting {
 		return condition(reporting.Unknown, v1alpha1.ReasonStoreUnusable, "Cannot check the store for data to continue: "+cause)
 	}
 	return condition(reporting.False, v1alpha1.ReasonStoreUnusable,
-		"Waiting for the data in the store: "+cause+"\nFix the cause. To start without that data instead, run: "+o.command("--ignore-store"))
+		"Waiting for the data in the store: "+cause+o.alternatives()+"\nFix the cause. To start without that data instead, run: "+o.command("--ignore-store"))
+}
+
+// alternatives returns the lines with other ways to the newest data.
+func (o Observation) alternatives() (lines string) {
+	if o.Failure != "" {
+		lines += fmt.Sprintf("\nTo retry, run: kubectl delete etcdrestore %s-bootstrap --namespace %s", o.Name, o.Namespace)
+	}
+	if o.HasSecondary {
+		lines += "\nTo use the copy in the secondary store, swap spec.backup.store and spec.backup.secondary.store"
+	}
+	return lines
 }
 
 func (o Observation) describeDoubt(reason reporting.Reason, doubt string, data v1alpha1.StoredData) reporting.Condition {
 	return condition(reporting.False, reason, doubt+"\nTo start with "+describeData(data)+", run: "+o.command("--continue "+data.UID))
 }
 
-func (o Observation) describeChoices(earlier []v1alpha1.StoredData) reporting.Condition {
+func (o Observation) describeChoices(found []task.EarlierData, earlier []v1alpha1.StoredData) reporting.Condition {
 	lines := []string{"The store has data of several earlier clusters that do not continue one another"}
-	for _, data := range earlier {
-		lines = append(lines, "To start with "+describeData(data)+", run: "+o.command("--continue "+data.UID))
+	for i, data := range earlier {
+		if data.Concurrent {
+			lines[0] = "An original and its copy have both been running with this store: choose the one to continue"
+		}
+		if problem := found[i].Problem; problem != "" {
+			lines = append(lines, "Cluster "+data.UID+": "+problem)
+		}
+		if data.Backup != "" {
+			lines = append(lines, "To start with "+describeData(data)+", run: "+o.command("--continue "+data.UID))
+		}
 	}
+	lines = slices.Insert(lines, 1, "To start without their data, run: "+o.command("--ignore-store"))
 	return condition(reporting.False, v1alpha1.ReasonEarlierDataFound, strings.Join(lines, "\n"))
 }

@@ -16,8 +16,8 @@ import (
 )
 
 const (
-	// The store is checked again after these times: for a waiting cluster, after a failure, and while it has earlier data.
-	waitingInterval, failedInterval, foundInterval = 10 * time.Second, 5 * time.Minute, time.Hour
+	// The store is checked again after these times: for a waiting cluster, and for a running one.
+	waitingInterval, RunningInterval = 10 * time.Second, 5 * time.Minute
 	// jobTimeout is when a Job that has not started is replaced.
 	jobTimeout = 5 * time.Minute
 	// archiverSilence is the time after which an archiver counts as stopped. An idle one writes once a minute.
@@ -26,15 +26,23 @@ const (
 
 // Observation is the state of a cluster that runs, or waits for its initial data.
 type Observation struct {
-	Now, Created    time.Time
-	Namespace, Name string
+	Now, Created         time.Time
+	Namespace, Name, UID string
 	// Waiting reports that the result decides the initial data.
 	Waiting bool
 	// Choice is the UID of the cluster that the user wants to continue, and IgnoreStore reports that the user wants none.
 	Choice      string
 	IgnoreStore bool
-	// BootstrapFrom is the UID of the cluster whose backup spec.bootstrap names.
-	BootstrapFrom string
+	// Bootstrap is spec.bootstrap, or nil. BootstrapFrom is the UID of the cluster whose backup it names, and BootstrapBackup is
+	// that backup's name in the store.
+	Bootstrap                      *v1alpha1.BootstrapSpec
+	BootstrapFrom, BootstrapBackup string
+	// Failure is the message of the EtcdRestore that could not restore the data from the store.
+	Failure      string
+	HasSecondary bool
+	// Timeline identifies what the Job records, and Unrecorded reports that the store still has replaced data as current.
+	Timeline   string
+	Unrecorded bool
 	// BootstrapUnused reports that existing PVCs took precedence over spec.bootstrap.
 	BootstrapUnused bool
 	FlushInterval   time.Duration
@@ -57,7 +65,7 @@ type Decision struct {
 
 // NextCheck returns the time until the store must be checked again, and whether it must at all.
 func (o Observation) NextCheck() (wait time.Duration, needed bool) {
-	interval := foundInterval
+	interval := RunningInterval
 	switch {
 	case o.Hash != o.Recorded.Hash:
 		return 0, o.Hash != ""
@@ -66,11 +74,24 @@ func (o Observation) NextCheck() (wait time.Duration, needed bool) {
 	case o.Waiting:
 		interval = min(max(o.Now.Sub(o.Condition.LastTransitionTime.Time)/10, waitingInterval), time.Minute)
 	case o.Condition.Reason == v1alpha1.ReasonStoreUnusable:
-		interval = min(max(o.Now.Sub(o.Condition.LastTransitionTime.Time)/2, waitingInterval), failedInterval)
-	case len(o.Recorded.Earlier) == 0:
+		interval = min(max(o.Now.Sub(o.Condition.LastTransitionTime.Time)/2, waitingInterval), RunningInterval)
+	case o.Hash == "":
 		return 0, false
 	}
 	return interval - o.Now.Sub(reporting.TimeOf(o.Recorded.CheckedAt)).Abs(), true
+}
+
+// IsPeriodic reports whether the next check only looks for signs of other clusters, because nothing else has changed.
+func (o Observation) IsPeriodic() bool {
+	return !o.Waiting && o.Hash == o.Recorded.Hash && o.Condition.Reason != v1alpha1.ReasonStoreUnusable
+}
+
+// KnownDigest returns the digest with which the Job may skip the rest of the store. Earlier data is listed again once an hour.
+func (o Observation) KnownDigest() string {
+	if !o.IsPeriodic() || len(o.Recorded.Earlier) > 0 && o.Now.UTC().Hour() != reporting.TimeOf(o.Recorded.CheckedAt).UTC().Hour() {
+		return ""
+	}
+	return o.Recorded.Digest
 }
 
 // Decide plans the next step.
@@ -78,7 +99,11 @@ func Decide(o Observation) Decision {
 	d := Decision{Status: o.Recorded, Condition: o.Condition, DeleteJob: o.Job.IsRemovable() || o.Job.IsStranded(), RequeueAfter: waitingInterval}
 	wait, needed := o.NextCheck()
 	switch {
+	case o.Failure != "" && o.Recorded.Source != nil:
+		d.Status = v1alpha1.RecoveryStatus{}
+		d.Condition = condition(reporting.Unknown, v1alpha1.ReasonCheckingStore, "Checking the store for older data, because the restore failed: "+o.Failure)
 	case o.Hash == "":
+		d.Status.Timeline, d.Status.Digest = "", ""
 		d.Status.Earlier, d.Status.Hash, d.Status.CheckedAt = nil, "", nil
 		d.Condition, d.RequeueAfter = o.describeRunning(nil), 0
 	case o.Waiting && o.IgnoreStore:
@@ -101,12 +126,15 @@ func Decide(o Observation) Decision {
 
 func (o Observation) readJob(d *Decision) {
 	switch age := o.Now.Sub(o.Job.Since); {
+	case o.Job.Survey != nil && o.Job.Survey.Unchanged:
+		d.Status.CheckedAt = reporting.TimeTo(o.Now)
 	case o.Job.Survey != nil:
+		d.Status.Timeline, d.Status.Digest = o.Timeline, o.Job.Survey.Digest
 		o.conclude(d, o.Job.Survey.Earlier)
 	case o.Job.Ended, !o.Job.Running && age > jobTimeout:
 		o.fail(d, cmp.Or(o.Job.Message, "the agent returned no result"))
 	default:
-		if d.DeleteJob = o.Job.IsStranded(); o.Waiting && o.Job.Message != "" && age > waitingInterval {
+		if d.DeleteJob = o.Job.IsStranded(); (o.Waiting || o.Unrecorded) && o.Job.Message != "" && age > waitingInterval {
 			d.Condition = o.describeFailure(o.Job.Message)
 		}
 	}
@@ -114,6 +142,10 @@ func (o Observation) readJob(d *Decision) {
 
 // fail records a check without a result. Earlier data that is already known stays in the condition of a running cluster.
 func (o Observation) fail(d *Decision, cause string) {
+	if o.IsPeriodic() {
+		d.Status.CheckedAt = reporting.TimeTo(o.Now) // The backups and the archive report an outage of the store.
+		return
+	}
 	d.Status.Hash, d.Status.CheckedAt, d.Condition = o.Hash, reporting.TimeTo(o.Now), o.describeFailure(cause)
 	if known := o.Recorded.Earlier; !o.Waiting && len(known) > 0 {
 		d.Condition.Status, d.Condition.Message = reporting.False, o.describeRunning(known).Message+"\n"+d.Condition.Message
@@ -123,7 +155,12 @@ func (o Observation) fail(d *Decision, cause string) {
 func (o Observation) conclude(d *Decision, found []task.EarlierData) {
 	d.Status.Hash, d.Status.CheckedAt, d.Status.Earlier = o.Hash, reporting.TimeTo(o.Now), nil
 	for _, data := range found {
+		var moment *metav1.MicroTime
+		if !data.Moment.IsZero() {
+			moment = &metav1.MicroTime{Time: data.Moment}
+		}
 		d.Status.Earlier = append(d.Status.Earlier, v1alpha1.StoredData{
+			Directory: data.Directory, PointInTime: moment, Concurrent: data.Concurrent,
 			UID: data.UID, Backup: data.Backup, Keys: data.Keys, Revision: data.Revision, Archived: data.Archived,
 			Time:       metav1.NewTime(data.Time.Truncate(time.Second)),
 			Compaction: v1alpha1.CompactionMode(data.Compaction), TokenType: v1alpha1.AuthTokenType(data.TokenType),
@@ -140,22 +177,55 @@ func (o Observation) conclude(d *Decision, found []task.EarlierData) {
 func (o Observation) chooseInitialData(d *Decision, found []task.EarlierData) {
 	i := slices.IndexFunc(found, func(data task.EarlierData) bool { return data.UID == o.Choice })
 	chosen := i >= 0
-	if !chosen && (len(found) == 0 || len(found) == 1 && found[0].UID == o.BootstrapFrom) {
+	switch {
+	case chosen:
+	case len(found) == 0 && o.Failure != "":
+		d.Condition = o.describeFailure(o.Failure)
+		return
+	case !slices.ContainsFunc(found, o.rivalsBootstrap):
 		d.Status.InitialData, d.Status.Earlier, d.Condition = v1alpha1.InitialDataEmpty, nil, o.describeRunning(nil)
 		return
+	case len(found) > 1:
+		d.Condition = o.describeChoices(found, d.Status.Earlier)
+		return
 	}
-	switch data, stored := found[max(i, 0)], d.Status.Earlier[max(i, 0)]; {
-	case !chosen && len(found) > 1:
-		d.Condition = o.describeChoices(d.Status.Earlier)
+	data, stored := found[max(i, 0)], d.Status.Earlier[max(i, 0)]
+	switch reason, doubt := o.doubt(data); {
 	case data.Problem != "" && !data.Incomplete:
-		d.Condition = o.describeFailure(data.Problem)
-	case !chosen && data.Incomplete:
-		d.Condition = o.describeDoubt(v1alpha1.ReasonStoreUnusable, "The newest data cannot be restored: "+data.Problem, stored)
-	case !chosen && data.ArchiveIdle != nil && *data.ArchiveIdle < archiverSilence+o.FlushInterval:
-		d.Condition = o.describeDoubt(v1alpha1.ReasonEarlierClusterActive, fmt.Sprintf(
-			"The earlier cluster may still be running; waiting until it has not written to its archive for %s", archiverSilence+o.FlushInterval), stored)
+		d.Condition = o.describeFailure(cmp.Or(o.Failure, data.Problem))
+	case !chosen && doubt != "":
+		d.Condition = o.describeDoubt(reason, doubt, stored)
 	default:
 		d.Status.InitialData, d.Status.Source, d.Status.Earlier = v1alpha1.InitialDataLatest, &stored, nil
 		d.Condition = describeSource(stored, o.Created)
 	}
+}
+
+// rivalsBootstrap reports whether stored data is neither what spec.bootstrap restores, nor dismissed in its favor.
+func (o Observation) rivalsBootstrap(data task.EarlierData) bool {
+	b := o.Bootstrap
+	if b == nil {
+		return true
+	}
+	same := b.Revision == 0 && b.PointInTime == nil && !b.Latest && o.BootstrapBackup == data.Backup
+	if data.Archived {
+		same = b.Revision > 0 && b.Revision == data.Revision
+	}
+	return (data.UID != o.BootstrapFrom || !same) && (data.DismissedBy == "" || data.DismissedBy != o.UID)
+}
+
+// doubt returns why the user has to confirm the only candidate, or "".
+func (o Observation) doubt(data task.EarlierData) (reporting.Reason, string) {
+	switch silence := archiverSilence + o.FlushInterval; {
+	case o.Failure != "" || data.Incomplete:
+		return v1alpha1.ReasonStoreUnusable, "The newest data cannot be restored: " + cmp.Or(o.Failure, data.Problem) + o.alternatives()
+	case data.DismissedBy != "":
+		return v1alpha1.ReasonEarlierDataFound, fmt.Sprintf("Cluster %s dismissed this data, but has stored none to take its place\nTo start without it, run: %s",
+			data.DismissedBy, o.command("--ignore-store"))
+	case data.UID == o.BootstrapFrom && !o.Bootstrap.Latest:
+		return v1alpha1.ReasonEarlierDataFound, "spec.bootstrap does not name the latest data in the store\nTo use it anyway, run: " + o.command("--ignore-store")
+	case data.ArchiveIdle != nil && *data.ArchiveIdle < silence:
+		return v1alpha1.ReasonEarlierClusterActive, fmt.Sprintf("The earlier cluster may still be running; waiting until it has not written to its archive for %s", silence)
+	}
+	return "", ""
 }

@@ -16,7 +16,7 @@ func TestDecide_InitialData(t *testing.T) {
 	found := func(earlier ...task.EarlierData) reporting.Job {
 		return reporting.Job{Exists: true, Ended: true, Result: task.Result{Survey: &task.SurveyResult{Earlier: earlier}}}
 	}
-	a, b := task.EarlierData{UID: "a", ArchiveIdle: new(time.Hour)}, task.EarlierData{UID: "b"}
+	a, b := task.EarlierData{UID: "a", ArchiveIdle: new(time.Hour)}, task.EarlierData{UID: "b", Backup: "new"}
 	active, locked := task.EarlierData{UID: "a", ArchiveIdle: new(time.Minute)}, task.EarlierData{UID: "a", Problem: "wrong key"}
 	incomplete, outdated := task.EarlierData{UID: "a", Problem: "a gap", Incomplete: true}, found()
 	outdated.Outdated = true
@@ -25,23 +25,30 @@ func TestDecide_InitialData(t *testing.T) {
 		// want is the decision and its source, and advice the end of the message.
 		want, advice string
 	}{
-		"an empty store":            {Observation{Job: found()}, "Empty", ""},
-		"another store was empty":   {Observation{Job: outdated}, "", ""},
-		"one cluster":               {Observation{Job: found(a)}, "Latest a", "created"},
-		"a missing Secret":          {Observation{Problem: "no Secret"}, "", "--ignore-store"},
-		"a lost result":             {Observation{Job: reporting.Job{Exists: true, Ended: true}}, "", "--ignore-store"},
-		"the store is ignored":      {Observation{Problem: "no Secret", IgnoreStore: true}, "Empty", ""},
-		"a wrong key":               {Observation{Job: found(locked), Choice: "a"}, "", "--ignore-store"},
-		"unreadable newer data":     {Observation{Job: found(incomplete)}, "", "--continue a"},
-		"older data is accepted":    {Observation{Job: found(incomplete), Choice: "a"}, "Latest a", ""},
-		"an active archiver":        {Observation{Job: found(active)}, "", "--continue a"},
-		"an active one is chosen":   {Observation{Job: found(active), Choice: "a"}, "Latest a", ""},
-		"several clusters":          {Observation{Job: found(a, b)}, "", "--continue b"},
-		"one of several is chosen":  {Observation{Job: found(a, b), Choice: "b"}, "Latest b", ""},
-		"bootstrap names that one":  {Observation{Job: found(a), BootstrapFrom: "a"}, "Empty", ""},
-		"newer data than bootstrap": {Observation{Job: found(b), BootstrapFrom: "a"}, "Latest b", ""},
+		"an empty store":             {Observation{Job: found()}, "Empty", ""},
+		"another store was empty":    {Observation{Job: outdated}, "", ""},
+		"one cluster":                {Observation{Job: found(a)}, "Latest a", "created"},
+		"a missing Secret":           {Observation{Problem: "no Secret"}, "", "--ignore-store"},
+		"a lost result":              {Observation{Job: reporting.Job{Exists: true, Ended: true}}, "", "--ignore-store"},
+		"the store is ignored":       {Observation{Problem: "no Secret", IgnoreStore: true}, "Empty", ""},
+		"a wrong key":                {Observation{Job: found(locked), Choice: "a"}, "", "--ignore-store"},
+		"unreadable newer data":      {Observation{Job: found(incomplete)}, "", "--continue a"},
+		"older data is accepted":     {Observation{Job: found(incomplete), Choice: "a"}, "Latest a", ""},
+		"an active archiver":         {Observation{Job: found(active)}, "", "--continue a"},
+		"an active one is chosen":    {Observation{Job: found(active), Choice: "a"}, "Latest a", ""},
+		"several clusters":           {Observation{Job: found(a, b)}, "", "--continue b"},
+		"one of several is chosen":   {Observation{Job: found(a, b), Choice: "b"}, "Latest b", ""},
+		"bootstrap names that one":   {Observation{Job: found(a), BootstrapFrom: "a"}, "Empty", ""},
+		"bootstrap names older data": {Observation{Job: found(b), BootstrapFrom: "b", BootstrapBackup: "old"}, "", "--continue b"},
+		"a failed restore":           {Observation{Job: found(b), Failure: "damaged"}, "", "--continue b"},
+		"nothing older is left":      {Observation{Job: found(), Failure: "damaged"}, "", "--ignore-store"},
+		"dismissed by a copy":        {Observation{Job: found(task.EarlierData{UID: "a", DismissedBy: "c"})}, "", "--continue a"},
+		"newer data than bootstrap":  {Observation{Job: found(b), BootstrapFrom: "a"}, "Latest b", ""},
 	} {
 		test.o.Waiting, test.o.Hash = true, "inputs"
+		if test.o.BootstrapFrom != "" {
+			test.o.Bootstrap = &v1alpha1.BootstrapSpec{}
+		}
 		d := Decide(test.o)
 		got := strings.TrimSpace(string(d.Status.InitialData) + " " + ptr.Deref(d.Status.Source, v1alpha1.StoredData{}).UID)
 		if got != test.want || !strings.HasSuffix(d.Condition.Message, test.advice) {

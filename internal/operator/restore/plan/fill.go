@@ -1,6 +1,7 @@
 package plan
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -55,6 +56,7 @@ func (o Observation) fill(d *Decision) {
 	d.Report.ClusterID, d.Report.Revision, d.Report.Keys, d.Report.Digest = filled[0].ClusterID, filled[0].Content.Revision, filled[0].Content.Keys, filled[0].Content.Digest
 	d.Report.LastRevision = filled[0].Last
 	d.Report.EarlierRevision = o.earlierRevision()
+	d.Report.Loss = cmp.Or(d.Report.Loss, o.Safety.unsaved(d.Report.EarlierRevision))
 	o.report(d, v1alpha1.RestorePhaseStarting, v1alpha1.ReasonRestoring, "Starting the members")
 	d.RequeueAfter = immediately
 }

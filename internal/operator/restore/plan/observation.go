@@ -156,6 +156,9 @@ type Safety struct {
 	Waits         bool
 	Foreign       bool
 	Name, Message string
+	// Revision is the revision of the backup, and Archived reports that the archive has the later ones.
+	Revision int64
+	Archived bool
 }
 
 // Claim is the state of a member's claims.

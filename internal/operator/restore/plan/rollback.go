@@ -15,6 +15,9 @@ import (
 // rollBack gives the cluster back its earlier data. Why becomes the verdict when that begins.
 func (o Observation) rollBack(d *Decision, why string) {
 	if o.Recorded.Phase != v1alpha1.RestorePhaseRollingBack {
+		if o.Recorded.SafetyBackup != "" {
+			d.Report.Loss = "" // The writes after the safety backup return.
+		}
 		o.beginRollBack(d, why)
 		return
 	}

@@ -1,0 +1,53 @@
+package agent
+
+import (
+	"cmp"
+	"context"
+	"log"
+	"time"
+
+	clientv3 "go.etcd.io/etcd/client/v3"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/timeutil"
+)
+
+// authRevision returns etcd's revision of users and roles, or 0 if it is unknown.
+func authRevision(ctx context.Context, client *clientv3.Client) uint64 {
+	ctx, cancel := context.WithTimeout(ctx, answerLimit)
+	defer cancel()
+	status, err := client.AuthStatus(ctx)
+	if err != nil {
+		return 0
+	}
+	return status.AuthRevision
+}
+
+// followUsers requests a new base when users, roles or passwords have changed, because a watch does not report them. It waits
+// until they are the same in two checks, and a minute between requests.
+func (r archiver) followUsers(ctx context.Context) {
+	var stored, previous uint64
+	var requested time.Time
+	for r.task.Login && timeutil.Sleep(ctx, min(2*r.task.Archive.FlushInterval, 10*time.Second)) == nil {
+		client, name := r.client.Load(), r.follow.Status().Base
+		if client == nil || name == "" {
+			continue
+		}
+		current := authRevision(ctx, client)
+		stable := current != 0 && current == previous
+		if previous = current; !stable || current == stored || time.Since(requested) < time.Minute {
+			continue
+		}
+		base, err := snapshot.Load(ctx, r.store, cluster(r.task), name)
+		if err != nil {
+			continue
+		}
+		// Earlier releases did not record the revision.
+		if cmp.Or(base.AuthRevision, stored, current) != current {
+			log.Print("etcd-agent: users or roles have changed, taking a new base backup")
+			requested = time.Now()
+			r.follow.RenewBase()
+		}
+		stored = current
+	}
+}
