@@ -77,6 +77,7 @@ linters:
             github.com/etcd-k8s-operator/etcd-k8s-operator/internal/errtext,
             github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human,
             github.com/etcd-k8s-operator/etcd-k8s-operator/internal/incident,
+            github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl,
             github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject,
             github.com/etcd-k8s-operator/etcd-k8s-operator/internal/lineage,
             github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task,

@@ -61,7 +61,7 @@ run() {
   case $1 in
     unit)
       other_stores
-      build_azurite && hack/build.sh local:helm etcd/3.5 etcd/3.6 etcd/3.7 versitygw fake-gcs-server validator &&
+      build_azurite && hack/build.sh local:helm,kubectl etcd/3.5 etcd/3.6 etcd/3.7 versitygw fake-gcs-server validator &&
         # The first six take longest. Last in the order of their names, one of them would run on while nothing else is left.
         covered unit "./internal/operator/etcd ./internal/operator/cluster/observe ./internal/agent/mirror ./internal/agent/archive ./internal/agent/snapshot ./internal/agent
           ./api/... ./internal/... ./cmd/... ./test/upgrade ./test/compatibility ./test/docs ./test/fixture/... ./test/e2e/...

@@ -15,6 +15,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/writeback"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/errtext"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -148,7 +149,7 @@ func latestCluster(ctx context.Context, sources past.Sources) (snapshot.Cluster,
 		}
 	}
 	if err == nil && latest.Name == "" {
-		err = fmt.Errorf("%s has no backup of the cluster %s; see kubectl etcd backups list", sources.Store, name)
+		err = fmt.Errorf("%s has no backup of the cluster %s; see %s", sources.Store, name, kubectl.Help("backups list"))
 	}
 	return latest.Cluster, err
 }

@@ -24,7 +24,7 @@ spec:
         c.type == 'Migrated' && c.reason in ['JoiningSource', 'AwaitingConfirmation', 'RemovingSource', 'Aborting'])
       messageExpression: >-
         'EtcdCluster ' + oldObject.metadata.namespace + '/' + oldObject.metadata.name + ' cannot be deleted while its members are part of another etcd: ' +
-        'finish the migration, or run kubectl etcd migrate abort ' + oldObject.metadata.name
+        'finish the migration, or run kubectl etcd migrate abort ' + oldObject.metadata.name + ' --namespace ' + request.namespace
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
@@ -124,7 +124,7 @@ spec:
     - expression: "!(variables.joined && variables.source && variables.disrupts) || namespaceObject.status.phase == 'Terminating'"
       messageExpression: >-
         request.kind.kind + ' ' + request.name + ' is being migrated to EtcdCluster ' + params.metadata.name +
-        ': first run kubectl etcd migrate confirm ' + params.metadata.name + ' --wait, or migrate abort'
+        ': first run kubectl etcd migrate confirm ' + params.metadata.name + ' --namespace ' + request.namespace + ' --wait, or abort the migration'
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

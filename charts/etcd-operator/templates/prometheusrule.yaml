@@ -304,7 +304,7 @@ spec:
             severity: warning
           annotations:
             summary: The volumes of an etcd cluster are too small for a restore
-            description: {{ `'A restore in place may not fit on the volumes of {{ $labels.namespace }}/{{ $labels.cluster }}. kubectl etcd status shows the size that they need.'` }}
+            description: {{ `'A restore in place may not fit on the volumes of {{ $labels.namespace }}/{{ $labels.cluster }}. For the size that they need, run: kubectl etcd status {{ $labels.cluster }} --namespace {{ $labels.namespace }}'` }}
             runbook_url: {{ $runbook }}#etcdrestoredoesnotfit
         - alert: EtcdEarlierDataFound
           expr: max by (namespace, cluster) (etcd_operator_cluster_earlier_data) > 0
@@ -313,7 +313,7 @@ spec:
             severity: warning
           annotations:
             summary: An etcd cluster does not continue the data in its store
-            description: {{ `'The store of {{ $labels.namespace }}/{{ $labels.cluster }} has data of an earlier cluster with this name. kubectl etcd status shows the commands that restore or dismiss it.'` }}
+            description: {{ `'The store of {{ $labels.namespace }}/{{ $labels.cluster }} has data of an earlier cluster with this name. For the commands that restore or dismiss it, run: kubectl etcd status {{ $labels.cluster }} --namespace {{ $labels.namespace }}'` }}
             runbook_url: {{ $runbook }}#etcdearlierdatafound
         - alert: EtcdRestoreUnconfirmed
           expr: max by (namespace, cluster, restore) (etcd_operator_restore_unconfirmed) == 1
@@ -322,7 +322,7 @@ spec:
             severity: warning
           annotations:
             summary: A restore of an etcd cluster is waiting for confirmation
-            description: {{ `'EtcdRestore {{ $labels.namespace }}/{{ $labels.restore }} has been unconfirmed for 2 days. Meanwhile {{ $labels.cluster }} also keeps its previous data, and changes to its size, version, storage, TLS and users are deferred. Check the data, then run kubectl etcd restore confirm or kubectl etcd restore rollback.'` }}
+            description: {{ `'EtcdRestore {{ $labels.namespace }}/{{ $labels.restore }} has been unconfirmed for 2 days. Meanwhile {{ $labels.cluster }} also keeps its previous data, and changes to its size, version, storage, TLS and users are deferred. Check the data, then run kubectl etcd restore confirm {{ $labels.restore }} --namespace {{ $labels.namespace }}, or kubectl etcd restore rollback {{ $labels.restore }} --namespace {{ $labels.namespace }}'` }}
             runbook_url: {{ $runbook }}#etcdrestoreunconfirmed
         {{- if and .Values.webhook.enabled (not .Values.webhook.certManager.certificate) }}
         - alert: EtcdOperatorWebhookCertificateExpiring

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
@@ -49,7 +50,7 @@ func ClusterProblem(backup *v1alpha1.EtcdBackup, c resources.Cluster) reporting.
 	}
 	if c.Lifecycle().Migrating() {
 		return reporting.Problem{Reason: v1alpha1.ReasonClusterUnavailable, Message: fmt.Sprintf(
-			"EtcdCluster %s is being migrated, and has no voter of its own yet: the backup will start at the latest after kubectl etcd migrate confirm %s", name, c.Name)}
+			"EtcdCluster %s is being migrated, and has no voter of its own yet: the backup will start at the latest after %s", name, kubectl.For(c).ConfirmMigration())}
 	}
 	return reporting.Problem{Reason: v1alpha1.ReasonClusterUnavailable, Message: fmt.Sprintf("EtcdCluster %s has no healthy voter: the backup will start when it has one", name)}
 }

@@ -12,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/certificates"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/clientpods"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
@@ -189,7 +190,7 @@ func TestOutdatedClients_AreNamedAtEachStageOfARotation(t *testing.T) {
 }
 
 func TestDescribeOutdated_FitsAnEvent(t *testing.T) {
-	message := clientpods.DescribeOutdated(strings.Repeat("c", 40), slices.Repeat([]clientpods.OutdatedClient{{Pod: "shop"}}, 500))
+	message := clientpods.DescribeOutdated(kubectl.Cluster(strings.Repeat("n", 63), strings.Repeat("c", 40)), slices.Repeat([]clientpods.OutdatedClient{{Pod: "shop"}}, 500))
 	if len(message) > 1024 || !strings.Contains(message, "kubectl etcd status") {
 		t.Errorf("%d bytes: %s", len(message), message)
 	}

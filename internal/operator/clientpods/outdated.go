@@ -11,6 +11,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 )
 
@@ -87,13 +88,13 @@ func (c OutdatedClient) String() string {
 const RestartAdvice = "Restart these pods only if they do not reload their client certificate and CA:"
 
 // DescribeOutdated returns the message of an event, which can have 1,024 bytes.
-func DescribeOutdated(cluster string, clients []OutdatedClient) string {
-	const limit = 800
+func DescribeOutdated(cluster kubectl.ClusterCommands, clients []OutdatedClient) string {
+	const limit = 720
 	var named []string
 	length := 0
 	for i, client := range clients {
 		if length += len(client.String()) + len(", "); length > limit {
-			named = append(named, fmt.Sprintf("and %d more. Run: kubectl etcd status %s", len(clients)-i, cluster))
+			named = append(named, fmt.Sprintf("and %d more. Run: %s", len(clients)-i, cluster.Status()))
 			break
 		}
 		named = append(named, client.String())

@@ -8,6 +8,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/clientpods"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/observe"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
@@ -38,6 +39,6 @@ func (r *Reconciler) warnOfOutdatedClients(ctx context.Context, last *clientChec
 		log.FromContext(ctx).Error(err, "cannot check the certificates of client pods")
 	} else if len(outdated) > 0 {
 		r.Events.Eventf(cluster, nil, corev1.EventTypeWarning, v1alpha1.ReasonClientCertificateOutdated, "CheckClients", "%s",
-			clientpods.DescribeOutdated(cluster.Name, outdated))
+			clientpods.DescribeOutdated(kubectl.For(cluster), outdated))
 	}
 }

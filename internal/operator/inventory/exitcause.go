@@ -8,6 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
@@ -47,7 +48,7 @@ func whyEnded(pod *corev1.Pod, reason reporting.Reason, ended *corev1.ContainerS
 		return "it exceeded its memory limit"
 	}
 	if ended.ExitCode == killed {
-		return fmt.Sprintf("it was killed after a failed liveness probe or under node memory pressure. Run: kubectl describe pod --namespace %s %s", pod.Namespace, pod.Name)
+		return "it was killed after a failed liveness probe or under node memory pressure. Run: " + kubectl.Namespace(pod.Namespace).DescribePod(pod.Name)
 	}
 	said := complaint(ended.Message)
 	for _, one := range otherCauses {
@@ -56,7 +57,7 @@ func whyEnded(pod *corev1.Pod, reason reporting.Reason, ended *corev1.ContainerS
 		}
 	}
 	if said == "" {
-		return fmt.Sprintf("the termination message has no cause. Run: kubectl logs --namespace %s %s --previous", pod.Namespace, pod.Name)
+		return "the termination message has no cause. Run: " + kubectl.Namespace(pod.Namespace).PreviousLogs(pod.Name)
 	}
 	return fmt.Sprintf("last log line: %q", kube.Shorten(said))
 }

@@ -8,6 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
@@ -137,7 +138,8 @@ func initProblem(pod *corev1.Pod) reporting.Problem {
 		ended := cmp.Or(status.State.Terminated, status.LastTerminationState.Terminated)
 		if status.State.Running == nil && ended != nil && ended.ExitCode != 0 {
 			return reporting.Problem{Reason: v1alpha1.ReasonContainerConfigError, Message: fmt.Sprintf(
-				"pod %s: container %s exited with code %d, so etcd cannot start. Run: kubectl logs %[1]s --container %[2]s", pod.Name, status.Name, ended.ExitCode)}
+				"pod %s: container %s exited with code %d, so etcd cannot start. Run: %s",
+				pod.Name, status.Name, ended.ExitCode, kubectl.Namespace(pod.Namespace).Logs(pod.Name, status.Name))}
 		}
 	}
 	return reporting.Problem{}

@@ -8,6 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
@@ -22,7 +23,7 @@ func (r *Reader) MissingForMember(ctx context.Context, c resources.Cluster, pod 
 		}
 		for _, problem := range r.Missing(ctx, c.Namespace, []Reference{reference}) {
 			if !inSpec {
-				problem.Message += ", or start the pending update with kubectl etcd start-maintenance " + c.Name
+				problem.Message += ", or start the pending update with " + kubectl.For(c).StartMaintenance()
 			}
 			return problem
 		}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
@@ -32,7 +33,7 @@ const helmReleaseName = "meta.helm.sh/release-name"
 // ReleaseNotice replaces the name of the Helm release on an object of a replaced source. Helm quotes it when it refuses to
 // install that object again, and its own message would only suggest taking ownership.
 func ReleaseNotice(cluster string) string {
-	return "EtcdCluster " + cluster + " has replaced this etcd: disable the etcd chart with the values that kubectl etcd migrate printed, " +
+	return "EtcdCluster " + cluster + " has replaced this etcd: disable the etcd chart with the values that " + kubectl.Plugin + " migrate printed, " +
 		"and do not pass --take-ownership for it"
 }
 

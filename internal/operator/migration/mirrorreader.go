@@ -10,6 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration/plan"
@@ -27,7 +28,8 @@ type observedMirror struct {
 
 func (r *MirrorReconciler) observe(ctx context.Context, c resources.Cluster) (o *observedMirror, err error) {
 	o = &observedMirror{cluster: c, Mirror: plan.Mirror{
-		Now: r.Reader.Now(), Mirrors: c.Lifecycle().Mirrors(), Wanted: WantsMirror(c), CutOverDone: c.Lifecycle().HasCutOver(), Deleting: !c.DeletionTimestamp.IsZero(),
+		Namespace: kubectl.Namespace(c.Namespace),
+		Now:       r.Reader.Now(), Mirrors: c.Lifecycle().Mirrors(), Wanted: WantsMirror(c), CutOverDone: c.Lifecycle().HasCutOver(), Deleting: !c.DeletionTimestamp.IsZero(),
 		HasAgentImage: r.Agents.Image != "", PendingRestore: c.Lifecycle().PinnedFor(), MaxLag: task.MirrorLag,
 		Deployment: plan.Deployment{Name: MirrorName(c.Name)}, Service: plan.Service{Name: c.Names().ClientService()},
 		Recorded: reporting.ClusterCondition(c.EtcdCluster, v1alpha1.ConditionMirrored),

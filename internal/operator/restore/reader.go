@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
@@ -64,7 +65,7 @@ func (r *Reader) Observe(ctx context.Context, restore *v1alpha1.EtcdRestore) (Ob
 	observed := Observed{}
 	observed.Observation = restoreplan.Observation{
 		Now: now, WatchedSince: r.WatchedSince(restore.Namespace, now, time.Now()),
-		Name: restore.Name, Generation: restore.Generation, Deleting: !restore.DeletionTimestamp.IsZero(),
+		Namespace: kubectl.Namespace(restore.Namespace), Name: restore.Name, Generation: restore.Generation, Deleting: !restore.DeletionTimestamp.IsZero(),
 		HasFinalizer: controllerutil.ContainsFinalizer(restore, naming.Finalizer),
 		Completion:   restoreplan.Completion(restore.Spec.Completion), SafetyWanted: restore.Spec.SafetyBackup != v1alpha1.SafetySkip,
 		Claims: map[string]restoreplan.Claim{}, Agents: map[restoreplan.AgentKey]reporting.Job{}, Recorded: Recorded(restore),

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
@@ -107,7 +108,7 @@ func (v *View) podProblem(m *MemberView) reporting.Problem {
 	}
 	problem := m.Pod.Problem
 	if problem.Reason == v1alpha1.ReasonVolumeAttachFailed {
-		problem.Message += fmt.Sprintf(". If the disk is lost, run: kubectl etcd replace %s %s", v.Cluster.Name, m.Name)
+		problem.Message += ". If the disk is lost, run: " + v.Commands().Replace(m.Name)
 	}
 	return problem
 }
@@ -125,4 +126,9 @@ func (v *View) DueWithoutNode(m *MemberView) time.Time {
 // LoginRefusedMessage describes a member that rejects the operator's login.
 func LoginRefusedMessage(m *MemberView) string {
 	return fmt.Sprintf("member %s rejects the operator's login: %s. Put the root password into the Secret in spec.security.auth.rootSecret; restored data has the one from the time of the backup", m.Name, m.Status.Error)
+}
+
+// Commands returns the commands that messages about the cluster can advise.
+func (v *View) Commands() kubectl.ClusterCommands {
+	return kubectl.Cluster(v.Cluster.Namespace, v.Cluster.Name)
 }

@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 )
 
@@ -102,13 +103,13 @@ func (k *Client) ClusterNames(ctx context.Context) ([]string, error) {
 
 // ErrorLacks says that a cluster has nothing of what a command needs, and how to find out why.
 func ErrorLacks(cluster *v1alpha1.EtcdCluster, what string) error {
-	return fmt.Errorf("EtcdCluster %s/%s has %s; see kubectl etcd status %s --namespace %s", cluster.Namespace, cluster.Name, what, cluster.Name, cluster.Namespace)
+	return fmt.Errorf("EtcdCluster %s/%s has %s; see %s", cluster.Namespace, cluster.Name, what, kubectl.For(cluster).Status())
 }
 
 // ErrorHibernated says that a command needs members that run, and how to start them.
 func ErrorHibernated(cluster *v1alpha1.EtcdCluster, why string) error {
-	return fmt.Errorf("EtcdCluster %s/%s is hibernated (spec.size is 0), so %s. Run: kubectl etcd wake %s --namespace %s",
-		cluster.Namespace, cluster.Name, why, cluster.Name, cluster.Namespace)
+	return fmt.Errorf("EtcdCluster %s/%s is hibernated (spec.size is 0), so %s. Run: %s",
+		cluster.Namespace, cluster.Name, why, kubectl.For(cluster).Wake())
 }
 
 // MembersOf returns the names of the members in a cluster's status.

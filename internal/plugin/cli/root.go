@@ -1,6 +1,10 @@
 package cli
 
-import "github.com/spf13/cobra"
+import (
+	"github.com/spf13/cobra"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
+)
 
 // Group is a section of kubectl etcd --help.
 type Group struct {
@@ -16,7 +20,7 @@ func NewRoot(access *Access, groups ...Group) *cobra.Command {
 		Version:       access.Version,
 		SilenceUsage:  true,
 		SilenceErrors: true,
-		Annotations:   map[string]string{cobra.CommandDisplayNameAnnotation: "kubectl etcd"},
+		Annotations:   map[string]string{cobra.CommandDisplayNameAnnotation: kubectl.Plugin},
 		Args:          OnlyCommands,
 		RunE:          func(command *cobra.Command, _ []string) error { return command.Help() },
 	}

@@ -24,6 +24,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
 )
@@ -246,7 +247,7 @@ func (r *report) summaries(ctx context.Context) error {
 	if err != nil {
 		r.lacks("the status", err)
 	}
-	versions := fmt.Sprintf("kubectl etcd %s\nwritten at %s\n", r.version, human.Time(time.Now()))
+	versions := fmt.Sprintf("%s %s\nwritten at %s\n", kubectl.Plugin, r.version, human.Time(time.Now()))
 	if server, err := r.Clientset.Discovery().ServerVersion(); err != nil {
 		r.lacks("the version of Kubernetes", err)
 	} else {

@@ -17,6 +17,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/incident"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/clientpods"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
 )
@@ -206,7 +207,7 @@ func (s *summary) restorable() string {
 		parts = append(parts, "verified backups since "+human.Time(s.OldestBackup.Time))
 	}
 	if s.Archive != nil && s.Archive.CompleteUntil != nil {
-		parts = append(parts, fmt.Sprintf("archive until %s (ranges: kubectl etcd backups list --cluster %s)", human.Time(s.Archive.CompleteUntil.Time), s.Name))
+		parts = append(parts, fmt.Sprintf("archive until %s (ranges: %s)", human.Time(s.Archive.CompleteUntil.Time), kubectl.Cluster(s.Namespace, s.Name).ListBackups()))
 	}
 	if meta.IsStatusConditionFalse(s.Conditions, v1alpha1.ConditionRestoreFits) && len(parts) > 0 {
 		parts = slices.Insert(parts, 0, "NOT in place, because a restore does not fit on the volumes")

@@ -67,7 +67,7 @@ func tryOut(ctx context.Context, k *cli.Client, object *unstructured.Unstructure
 		object.SetNamespace(k.Namespace)
 	}
 	if k.NamespaceGiven && object.GetNamespace() != k.Namespace {
-		return change{}, fmt.Errorf("EtcdCluster %s has metadata.namespace %s, but --namespace is %s: kubectl apply rejects that, so remove one of them",
+		return change{}, fmt.Errorf("EtcdCluster %s has metadata.namespace %s, but --namespace is %s: it cannot be applied like that, so remove one of them",
 			object.GetName(), object.GetNamespace(), k.Namespace)
 	}
 	live := &unstructured.Unstructured{}

@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
@@ -122,13 +123,7 @@ func inspectSource(ctx context.Context, k *cli.Client, options Options) (*Plan, 
 }
 
 func (f *migrateFlags) commandLine(namespace string) string {
-	line := fmt.Sprintf("kubectl etcd migrate statefulset/%s --namespace %s", f.StatefulSet, namespace)
-	for _, flag := range [][2]string{{"name", f.Name}, {"root-secret", f.RootSecret}, {"ca-secret", f.CASecret}} {
-		if flag[1] != "" {
-			line += fmt.Sprintf(" --%s %s", flag[0], flag[1])
-		}
-	}
-	return line
+	return kubectl.Namespace(namespace).Migrate(f.StatefulSet, f.Name, f.RootSecret, f.CASecret)
 }
 
 // createAll creates objects in their order, and overwrites none.

@@ -17,6 +17,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
@@ -27,8 +28,8 @@ func (r *removal) removalStep() string {
 	flux := client.ObjectKey{Namespace: r.set.Labels[fluxNamespace], Name: r.set.Labels[fluxName]}
 	switch {
 	case name == "":
-		return fmt.Sprintf("Remove StatefulSet %[1]s and its Services from your manifests, and run: kubectl delete statefulset %[1]s --namespace %s",
-			r.set.Name, r.set.Namespace)
+		return fmt.Sprintf("Remove StatefulSet %s and its Services from your manifests, and run: %s",
+			r.set.Name, kubectl.Namespace(r.set.Namespace).Delete("statefulset", r.set.Name))
 	case r.chart == "":
 		return fmt.Sprintf("Uninstall Helm release %s. If etcd is a sub-chart, disable it instead, and set the application's external etcd to %s", name, r.clientURL())
 	case r.sharesChart:

@@ -7,6 +7,8 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 )
 
 // Manifest returns the objects that start the migration. They contain no secret values.
@@ -46,10 +48,9 @@ func (p *Plan) steps(command string) (steps []string) {
 		}
 		secrets = fmt.Sprintf(" It needs the Secrets %s, which --apply-secrets creates.", strings.Join(names, ", "))
 	}
-	cluster := p.Cluster.Name + " --namespace " + p.Cluster.Namespace
 	steps = append(steps,
 		"Apply this manifest, with spec.backup.store if you want a backup first."+secrets+" Or run: "+command+" --apply",
-		"Until you confirm, migrate abort restores the source. To confirm, run: kubectl etcd migrate confirm "+cluster+" --wait",
+		"Until you confirm, migrate abort restores the source. To confirm, run: "+kubectl.For(p.Cluster).ConfirmMigration(),
 	)
 	return append(steps, p.LastSteps...)
 }

@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration"
 )
 
@@ -177,7 +178,7 @@ func (r *removal) steps(pods []string) []string {
 		}
 	}
 	if len(pvcs) > 0 {
-		steps = append(steps, fmt.Sprintf("When you no longer need the old data, run: kubectl delete pvc %s --namespace %s", strings.Join(pvcs, " "), r.set.Namespace))
+		steps = append(steps, "When you no longer need the old data, run: "+kubectl.Namespace(r.set.Namespace).Delete("pvc", pvcs...))
 	}
 	return steps
 }

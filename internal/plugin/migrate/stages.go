@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
@@ -67,7 +68,7 @@ func setStage(cluster *v1alpha1.EtcdCluster, stage v1alpha1.MigrationStage) erro
 	case spec.Stage == v1alpha1.MigrationConfirm:
 		return fmt.Errorf("the migration of EtcdCluster %s/%s is confirmed, and can no longer be aborted", cluster.Namespace, cluster.Name)
 	case stage == v1alpha1.MigrationConfirm && !slices.Contains(joined, reason):
-		return fmt.Errorf("EtcdCluster %s/%s has not joined its source; see kubectl etcd status %[2]s --namespace %[1]s", cluster.Namespace, cluster.Name)
+		return fmt.Errorf("EtcdCluster %s/%s has not joined its source; see %s", cluster.Namespace, cluster.Name, kubectl.For(cluster).Status())
 	}
 	if stage == v1alpha1.MigrationConfirm && cluster.Annotations[helmReleaseName] == "" {
 		setKey(&cluster.Annotations, helmPolicy, "keep") // A release that takes the cluster over must not delete it.
@@ -97,8 +98,9 @@ func (c *stageChange) abort(ctx context.Context) error {
 		return nil
 	}
 	c.finishRelease(ctx, false)
-	fmt.Fprintf(c.out, "To clean up, run: kubectl delete etcdcluster %[1]s --namespace %[2]s && kubectl delete secret,networkpolicy --selector %[3]s=%[1]s --namespace %[2]s\n",
-		c.cluster.Name, c.Namespace, labelCreatedFor)
+	namespace := kubectl.Namespace(c.Namespace)
+	fmt.Fprintf(c.out, "To clean up, run: %s && %s\n",
+		namespace.Delete("etcdcluster", c.cluster.Name), namespace.DeleteSelected("secret,networkpolicy", labelCreatedFor+"="+c.cluster.Name))
 	return nil
 }
 

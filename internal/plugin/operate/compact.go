@@ -19,6 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
@@ -66,7 +67,7 @@ func compactCommand(access *cli.Access) *cobra.Command {
 			} else if err != nil {
 				return err
 			}
-			fmt.Fprintf(out, "etcdcluster/%s compacted to revision %d; the database file keeps its size until you run kubectl etcd defrag\n", cluster.Name, revision)
+			fmt.Fprintf(out, "etcdcluster/%s compacted to revision %d; the database file keeps its size until you run %s\n", cluster.Name, revision, kubectl.For(cluster).Defrag())
 			return nil
 		}),
 	}
@@ -103,7 +104,7 @@ func restoreNeedsHistory(ctx context.Context, k *cli.Client, cluster *v1alpha1.E
 		if !slices.ContainsFunc(backups.Items, func(b v1alpha1.EtcdBackup) bool {
 			return b.Spec.ClusterRef.Name == cluster.Name && b.Status.CompletedAt != nil && !b.CreationTimestamp.Before(&r.CreationTimestamp)
 		}) {
-			return fmt.Sprintf("its history may be the only copy of the keys that EtcdRestore %s has not restored; first run kubectl etcd backup %s --wait", r.Name, cluster.Name)
+			return fmt.Sprintf("its history may be the only copy of the keys that EtcdRestore %s has not restored; first run %s", r.Name, kubectl.For(cluster).Backup())
 		}
 	}
 	return ""

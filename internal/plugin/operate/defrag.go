@@ -12,6 +12,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
 )
 
@@ -40,8 +41,8 @@ func defragCommand(access *cli.Access) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			fmt.Fprintf(out, "etcdcluster/%s defragmentation requested; follow it with kubectl etcd status %s --namespace %s\n",
-				cluster.Name, cluster.Name, cluster.Namespace)
+			fmt.Fprintf(out, "etcdcluster/%s defragmentation requested; follow it with %s\n",
+				cluster.Name, kubectl.For(cluster).Status())
 			return waits.ForCluster(ctx, k, cluster, out, func(cluster *v1alpha1.EtcdCluster) string {
 				for i := range cluster.Status.Members {
 					if m := &cluster.Status.Members[i]; m.DefragmentedFor != request {

@@ -12,6 +12,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
 )
 
@@ -34,8 +35,8 @@ func replaceCommand(access *cli.Access) *cobra.Command {
 				if err := replace(ctx, k, cluster.Name, member); err != nil {
 					return err
 				}
-				fmt.Fprintf(out, "etcdcluster/%s: %s will be replaced. To cancel, run: kubectl annotate etcdcluster %s --namespace %s %s-\n",
-					cluster.Name, member, cluster.Name, k.Namespace, v1alpha1.AnnotationReplaceMembers)
+				fmt.Fprintf(out, "etcdcluster/%s: %s will be replaced. To cancel, run: %s\n",
+					cluster.Name, member, kubectl.For(cluster).RemoveAnnotation(v1alpha1.AnnotationReplaceMembers))
 				return waits.ForCluster(ctx, k, cluster, out, func(cluster *v1alpha1.EtcdCluster) string {
 					if slices.Contains(cli.MembersOf(cluster), member) {
 						return "member " + member + " has not been removed yet"

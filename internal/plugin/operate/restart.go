@@ -11,6 +11,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
 )
 
@@ -42,8 +43,8 @@ func restartCommand(access *cli.Access) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			fmt.Fprintf(out, "etcdcluster/%s rolling restart requested; follow it with kubectl etcd status %s --namespace %s\n",
-				cluster.Name, cluster.Name, cluster.Namespace)
+			fmt.Fprintf(out, "etcdcluster/%s rolling restart requested; follow it with %s\n",
+				cluster.Name, kubectl.For(cluster).Status())
 			return waits.ForCluster(ctx, k, cluster, out, nil)
 		}),
 	}

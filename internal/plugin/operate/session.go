@@ -16,6 +16,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	operatorkube "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
@@ -62,10 +63,10 @@ func openSession(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdClust
 	}
 	switch {
 	case found == "":
-		return nil, fmt.Errorf("EtcdCluster %s/%s has no running member; see kubectl etcd status %s --namespace %s", cluster.Namespace, cluster.Name, cluster.Name, cluster.Namespace)
+		return nil, fmt.Errorf("EtcdCluster %s/%s has no running member; see %s", cluster.Namespace, cluster.Name, kubectl.For(cluster).Status())
 	case member != "" && found != member:
-		return nil, fmt.Errorf("member %s of EtcdCluster %s/%s is not running; see kubectl etcd status %s --namespace %s",
-			member, cluster.Namespace, cluster.Name, cluster.Name, cluster.Namespace)
+		return nil, fmt.Errorf("member %s of EtcdCluster %s/%s is not running; see %s",
+			member, cluster.Namespace, cluster.Name, kubectl.For(cluster).Status())
 	}
 	if auth := cluster.Status.Auth; auth != nil && auth.Mode == v1alpha1.AuthEnabled {
 		return openAsRoot(ctx, k, cluster, member, pods)

@@ -16,6 +16,7 @@ import (
 	"golang.org/x/term"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
 )
 
@@ -49,7 +50,7 @@ func shellCommand(access *cli.Access) *cobra.Command {
 		},
 	}
 	command.SetFlagErrorFunc(func(command *cobra.Command, err error) error {
-		return cli.WrongFlagOr(command, err, "put etcdctl's arguments after --, as in kubectl etcd shell demo -- get --prefix /")
+		return cli.WrongFlagOr(command, err, "put etcdctl's arguments after --; see "+kubectl.Help("shell"))
 	})
 	command.Flags().StringVar(&member, "member", "", "Member to connect to. Defaults to the leader")
 	if err := command.RegisterFlagCompletionFunc("member", cli.CompleteMemberFlag(access)); err != nil {

@@ -23,6 +23,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	authplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/auth/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/execute"
@@ -84,7 +85,7 @@ func Play(ctx context.Context, live client.Client, before, cluster *v1alpha1.Etc
 	}
 	if lifecycle.Of(cluster).Migrating() {
 		return nil, fmt.Errorf("EtcdCluster %s has a migration that has not completed, which cannot be previewed; %s",
-			cluster.Name, strings.Join(append(delays, "see kubectl etcd migrate --help"), "; "))
+			cluster.Name, strings.Join(append(delays, "see "+kubectl.Help("migrate")), "; "))
 	}
 	p, err := begin(ctx, live, before, cluster)
 	if err != nil {

@@ -8,6 +8,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
 )
 
@@ -32,7 +33,7 @@ func completionCommand(access *cli.Access, verb, short string, completion v1alph
 			}
 			ctx, out, restore := command.Context(), command.OutOrStdout(), &v1alpha1.EtcdRestore{}
 			if err := k.Get(ctx, client.ObjectKey{Namespace: k.Namespace, Name: cli.NameOf("etcdrestore", args[0])}, restore); err != nil {
-				return fmt.Errorf("%w; list the restores with kubectl get etcdrestores --namespace %s", err, k.Namespace)
+				return fmt.Errorf("%w; list the restores with %s", err, kubectl.Namespace(k.Namespace).List("etcdrestores"))
 			}
 			name, before := "etcdrestore/"+restore.Name, restore.DeepCopy()
 			// A restore of keys can still be undone after it has ended.

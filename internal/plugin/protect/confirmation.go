@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
 )
 
@@ -56,5 +57,5 @@ func previewRestore(restore *v1alpha1.EtcdRestore, source string) string {
 	default:
 		text += "Later writes are discarded, after a safety backup.\n"
 	}
-	return text + "To restore only some keys while the cluster stays available, use kubectl etcd restore with --prefix or --key.\n"
+	return text + "To restore only some keys while the cluster stays available, see --prefix and --key in " + kubectl.Help("restore") + "\n"
 }

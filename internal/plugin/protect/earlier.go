@@ -14,6 +14,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/lifecycle"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
 )
@@ -51,12 +52,12 @@ func (f *earlierFlags) run(command *cobra.Command, access *cli.Access, args []st
 			fmt.Fprintf(out, "Starting etcdcluster/%s without data from the store\n", cluster.Name)
 			return choose(ctx, k, cluster, nil)
 		case i < 0:
-			return fmt.Errorf("EtcdCluster %s/%s reports no earlier cluster %q: see kubectl etcd status. To restore another backup, "+
-				"use kubectl etcd backups adopt and kubectl etcd restore --backup", cluster.Namespace, cluster.Name, uid)
+			return fmt.Errorf("EtcdCluster %s/%s reports no earlier cluster %q: see %s. To restore another backup, see %s",
+				cluster.Namespace, cluster.Name, uid, kubectl.For(cluster).Status(), kubectl.Help("backups adopt"))
 		case f.dismissed != "":
 			return dismiss(ctx, k, cluster, earlier[i], timeout, out)
 		case earlier[i].Backup == "":
-			return fmt.Errorf("cluster %s has no usable backup: see kubectl etcd backups list --cluster %s", uid, cluster.Name)
+			return fmt.Errorf("cluster %s has no usable backup: see %s", uid, kubectl.For(cluster).ListBackups())
 		case !life.AwaitsStore():
 			return f.restoreInPlace(ctx, k, cluster, earlier[i], timeout, out)
 		}

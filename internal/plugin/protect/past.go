@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/catalog"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
@@ -150,7 +151,7 @@ func (p *pastFlags) parseKey(command *cobra.Command, args []string) ([]string, e
 		selector.Keys, args = args[len(args)-1:], args[:len(args)-1]
 	}
 	if selector := p.query.Selector; len(selector.Keys)+len(selector.Prefixes) == 0 || slices.Contains(selector.Keys, "") {
-		return nil, fmt.Errorf("specify a key or --prefix; see kubectl etcd %s --help", command.Name())
+		return nil, fmt.Errorf("specify a key or --prefix; see %s", kubectl.Help(command.Name()))
 	}
 	return args, p.parseObject()
 }

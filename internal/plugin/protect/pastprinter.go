@@ -14,6 +14,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -102,9 +103,9 @@ func (a answer) printNothing(to io.Writer, query task.Query) error {
 	}
 	switch single := len(query.Selector.Prefixes) == 0; {
 	case query.Kind == task.Get && single && query.Object != nil:
-		return fmt.Errorf("%s did not exist %s; check --in, and see kubectl etcd history", escape([]byte(query.Object.String())), point)
+		return fmt.Errorf("%s did not exist %s; check --in, and see %s", escape([]byte(query.Object.String())), point, kubectl.Help("history"))
 	case query.Kind == task.Get && single:
-		return fmt.Errorf("the key %s did not exist %s; see kubectl etcd history", task.EscapeKey(query.Selector.Keys[0]), point)
+		return fmt.Errorf("the key %s did not exist %s; see %s", task.EscapeKey(query.Selector.Keys[0]), point, kubectl.Help("history"))
 	case query.Kind == task.Get:
 		text = "No such key existed " + point + "."
 	case query.Kind == task.Diff && len(a.gaps) > 0:

@@ -18,6 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/lifecycle"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
@@ -97,8 +98,8 @@ func applyRecovered(ctx context.Context, k *cli.Client, recovered recoveredClust
 	cluster, backup := recovered.cluster, recovered.backup
 	if err := k.Create(ctx, cluster.DeepCopy(), client.DryRunAll); apierrors.IsAlreadyExists(err) {
 		from, _ := task.AtPath(backup.Spec.Path)
-		return fmt.Errorf("EtcdCluster %[1]s/%[2]s already exists: choose another name with --name, or replace its data with: "+
-			"kubectl etcd recover %[2]s --namespace %[1]s --continue %[3]s", cluster.Namespace, cluster.Name, from.UID)
+		return fmt.Errorf("EtcdCluster %s/%s already exists: choose another name with --name, or replace its data with: %s",
+			cluster.Namespace, cluster.Name, kubectl.For(cluster).Continue(from.UID))
 	} else if err != nil {
 		return err
 	}
@@ -143,7 +144,7 @@ func checkNoPVCs(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdClust
 		return nil
 	}
 	return fmt.Errorf("the cluster would start from existing PVCs instead of the backup. Choose another name with --name, "+
-		"or if their data is not needed, run: kubectl delete pvc --namespace %s %s", cluster.Namespace, strings.Join(names, " "))
+		"or if their data is not needed, run: %s", kubectl.Namespace(cluster.Namespace).Delete("pvc", names...))
 }
 
 // followRecovery waits until a new cluster is ready with restored data.

@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/catalog"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/lifecycle"
@@ -106,8 +107,8 @@ func restore(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdCluster, 
 		restore.Spec.SafetyBackup = v1alpha1.SafetySkip
 	} else if !flags.survivor && cli.Condition(cluster.Status.Conditions, v1alpha1.ConditionAvailable).Reason == v1alpha1.ReasonQuorumLost {
 		// The EtcdRestore would wait for its safety backup, and replace the data once people have brought the members back.
-		return fmt.Errorf("EtcdCluster %s/%s has no quorum, so no safety backup can be taken; see kubectl etcd status %s --namespace %s for recovery options",
-			cluster.Namespace, cluster.Name, cluster.Name, cluster.Namespace)
+		return fmt.Errorf("EtcdCluster %s/%s has no quorum, so no safety backup can be taken; see %s for recovery options",
+			cluster.Namespace, cluster.Name, kubectl.For(cluster).Status())
 	}
 	source := "the data of a surviving member"
 	if flags.survivor {
@@ -172,8 +173,8 @@ func backupToRestore(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdC
 	backup := &v1alpha1.EtcdBackup{}
 	err := k.Get(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: name}, backup)
 	if apierrors.IsNotFound(err) {
-		return nil, fmt.Errorf("EtcdBackup %s/%s in --backup does not exist: list backups with kubectl get etcdbackups, or adopt one from a store with kubectl etcd backups adopt",
-			cluster.Namespace, name)
+		return nil, fmt.Errorf("EtcdBackup %s/%s in --backup does not exist: list backups with %s, or see %s",
+			cluster.Namespace, name, kubectl.Namespace(cluster.Namespace).List("etcdbackups"), kubectl.Help("backups adopt"))
 	}
 	return backup, err
 }

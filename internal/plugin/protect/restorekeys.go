@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/catalog"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
@@ -115,7 +116,7 @@ func restoreKeys(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdClust
 		}
 		printKeyExamples(out, restore.Status.KeyRestore)
 	}
-	fmt.Fprintf(out, "To undo: kubectl etcd restore rollback %s --namespace %s\n", restore.Name, restore.Namespace)
+	fmt.Fprintf(out, "To undo: %s\n", kubectl.Namespace(restore.Namespace).RollBackRestore(restore.Name))
 	return nil
 }
 

@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
 )
 
@@ -75,8 +76,7 @@ func (f *undeleteFlags) parse(command *cobra.Command, names []string, spec *v1al
 		return err
 	}
 	if len(names) == 0 && f.release+f.burst+f.since == "" {
-		return errors.New("specify what to undelete, as in kubectl etcd undelete CLUSTER KIND/NAME, or with --helm-release, --burst or --since; " +
-			"kubectl etcd history CLUSTER --deleted lists recent deletions")
+		return errors.New("specify what to undelete as KIND/NAME, or with --helm-release, --burst or --since; see " + kubectl.Help("undelete"))
 	}
 	deleted := &v1alpha1.DeletedObjects{HelmRelease: f.release, Namespace: f.where.namespace, EtcdPrefix: f.where.prefix, Intended: f.intended}
 	for _, name := range names {
@@ -92,7 +92,7 @@ func (f *undeleteFlags) parse(command *cobra.Command, names []string, spec *v1al
 		deleted.LastRevision, _ = strconv.ParseInt(parts[2], 10, 64)
 	}
 	if command.Flags().Changed("burst") && (deleted.FirstRevision == 0 || deleted.LastRevision < deleted.FirstRevision) {
-		return fmt.Errorf("--burst %q is not a range of revisions such as 516-530; kubectl etcd history --deleted prints it", f.burst)
+		return fmt.Errorf("--burst %q is not a range of revisions such as 516-530; see %s", f.burst, kubectl.Help("undelete"))
 	}
 	spec.Deleted = deleted
 	return f.parsePeriod(command, deleted)

@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/catalog"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
@@ -97,7 +98,7 @@ func (f *usageFlags) run(ctx context.Context, k *cli.Client, cluster *v1alpha1.E
 func completedBackup(ctx context.Context, k *cli.Client, name string) (*v1alpha1.EtcdBackup, error) {
 	backup := &v1alpha1.EtcdBackup{}
 	if err := k.Get(ctx, client.ObjectKey{Namespace: k.Namespace, Name: cli.NameOf("etcdbackup", name)}, backup); err != nil {
-		return nil, fmt.Errorf("%w; list backups with kubectl get etcdbackups", err)
+		return nil, fmt.Errorf("%w; list backups with %s", err, kubectl.Namespace(k.Namespace).List("etcdbackups"))
 	}
 	if backup.Status.CompletedAt == nil || backup.Status.Path == "" {
 		return nil, fmt.Errorf("EtcdBackup %s/%s is not complete; choose another one", backup.Namespace, backup.Name)

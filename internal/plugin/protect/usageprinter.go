@@ -8,6 +8,7 @@ import (
 	"text/tabwriter"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -35,9 +36,9 @@ func printUsage(to io.Writer, usage *task.Usage, bars bool) error {
 	p.prefixes(&p.Total, "", shownPrefixes)
 	p.row("total", &p.Total)
 	p.lists()
-	fmt.Fprintf(p, "\nCompaction would remove %s of history (kubectl etcd compact).\n", human.Size(p.Total.HistoryBytes))
+	fmt.Fprintf(p, "\nCompaction would remove %s of history (%s).\n", human.Size(p.Total.HistoryBytes), kubectl.Help("compact"))
 	if p.FreeBytes != nil {
-		fmt.Fprintf(p, "Defragmentation would give back %s of free pages now, and the history's pages after a compaction (kubectl etcd defrag).\n", human.Size(*p.FreeBytes))
+		fmt.Fprintf(p, "Defragmentation would give back %s of free pages now, and the history's pages after a compaction (%s).\n", human.Size(*p.FreeBytes), kubectl.Help("defrag"))
 	}
 	return out.Flush()
 }

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/past"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
@@ -75,7 +75,7 @@ func (s Reader) Bursts(ctx context.Context, selected task.Deleted) (past.Answer,
 	if err != nil {
 		return past.Answer{}, err
 	}
-	answer, advice := past.Answer{Notes: log.notes}, commands{s.Cluster.Namespace, s.Cluster.Name, log.controlPlane}
+	answer, advice := past.Answer{Notes: log.notes}, commandsFor(s.Cluster.Namespace, s.Cluster.Name, log.controlPlane)
 	for _, unknown := range log.gaps {
 		if gap := unknown.Gap(); gap.Until.IsZero() || gap.Until.After(selected.Since) {
 			answer.Gaps = append(answer.Gaps, gap)
@@ -84,7 +84,7 @@ func (s Reader) Bursts(ctx context.Context, selected task.Deleted) (past.Answer,
 	for _, b := range log.bursts(selected.Namespace) {
 		if slices.ContainsFunc(withEffects(b...), func(d *deletion) bool { return d.isIn(selected) }) {
 			summary := log.summarize(b, selected.Namespace)
-			summary.Undo = advice.format("undelete", b.arguments(selected.Namespace), selected.Namespace)
+			summary.Undo = advice.Undelete(b.arguments(selected.Namespace), selected.Namespace)
 			answer.Bursts = append(answer.Bursts, summary)
 		}
 	}
@@ -112,20 +112,13 @@ func (l *deletionLog) summarize(b burst, namespace string) task.Burst {
 	return summary
 }
 
-// commands formats the plugin's commands for the control plane in an EtcdCluster.
-type commands struct {
-	namespace, cluster string
-	plane              controlPlane
-}
+// commands builds the plugin's commands for the control plane in an EtcdCluster.
+type commands struct{ kubectl.ControlPlane }
 
-// format returns a command. in is the namespace in the control plane, or empty.
-func (c commands) format(verb, arguments, in string) string {
-	command := fmt.Sprintf("kubectl etcd %s %s %s", verb, c.cluster, arguments)
-	if in != "" {
-		command += " --in " + human.ShellQuote(in)
+func commandsFor(namespace, cluster string, plane controlPlane) commands {
+	c := kubectl.ControlPlane{Cluster: kubectl.Cluster(namespace, cluster)}
+	if plane != kubeobject.DefaultPrefix {
+		c.Prefix = plane.flag()
 	}
-	if c.plane != kubeobject.DefaultPrefix {
-		command += " --etcd-prefix " + human.ShellQuote(c.plane.flag())
-	}
-	return command + " -n " + c.namespace
+	return commands{c}
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/past"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/writeback"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/timeutil"
@@ -18,7 +19,7 @@ import (
 // shortly is how long before a selected deletion others are reported.
 const shortly = 2 * time.Minute
 
-const barePodAdvice = "has no controller that recreates it; print it with kubectl etcd get, and create it again"
+var barePodAdvice = "has no controller that recreates it; print it and create it again: see " + kubectl.Help("get")
 
 // explainConflicts reports the members whose names other objects have taken, and how to get their data back.
 func (u *undeletion) explainConflicts(ctx context.Context, r Planner, conflicts []member) error {
@@ -57,7 +58,7 @@ func (u *undeletion) explainVolume(claim member, live stored) {
 		keep = fmt.Sprintf(" set the reclaim policy of persistentvolume/%s to Retain, which keeps the data written since,", current)
 	}
 	u.warn(claim.stored, "step 1: suspend what creates it, stop its pods,"+keep+" and delete the new PVC")
-	u.warn(claim.stored, "step 2: "+u.advice.format("undelete", "pvc/"+claim.key.Name+" "+u.pointOf(claim.deletion), claim.key.Namespace))
+	u.warn(claim.stored, "step 2: "+u.advice.Undelete("pvc/"+claim.key.Name+" "+u.pointOf(claim.deletion), claim.key.Namespace))
 }
 
 // nameOthers reports the objects that were deleted with the selected ones, or shortly before, and do not return.
@@ -83,7 +84,7 @@ func (u *undeletion) nameOthers() {
 		same := slices.ContainsFunc(b, func(d *deletion) bool { return roots[d] })
 		if names := u.missing(withEffects(b...), namespaces, same); len(names) > 0 {
 			u.plan.Warnings = append(u.plan.Warnings, fmt.Sprintf("also deleted at %s, and not restored unless you run %q: %s",
-				b[0].when, u.advice.format("undelete", b.arguments(""), ""), strings.Join(names, ", ")))
+				b[0].when, u.advice.Undelete(b.arguments(""), ""), strings.Join(names, ", ")))
 		}
 	}
 	for _, d := range u.all {

@@ -13,6 +13,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/past"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/writeback"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/timeutil"
 )
@@ -76,7 +77,7 @@ func (u *undeletion) obstacle(s stored, alive map[types.UID]bool) string {
 	live := u.objects[s.path]
 	for _, address := range addressesOf(s.Object) {
 		if other := u.addresses[address]; other != "" && !live.exists() {
-			return fmt.Sprintf("Service %s has its %s now; print it with kubectl etcd get, and create it without that", other, address)
+			return fmt.Sprintf("Service %s has its %s now; print it and create it without that: see %s", other, address, kubectl.Help("get"))
 		}
 	}
 	for _, path := range u.containersOf(s.key) {
@@ -150,8 +151,8 @@ func (u *undeletion) checkCleanups() error {
 			writeback.ErrRefused, listed(names, 3), human.Time(since), strings.Join(names[:min(len(names), 3)], ","))
 	case volume != "":
 		return fmt.Errorf("%w: a restored controller could delete the data of persistentvolume/%[2]s, which has lost its PVC. "+
-			"If that is intended, add --intended persistentvolumes/%[2]s. To keep the data, run in that control plane: "+
-			`kubectl patch persistentvolume %[2]s --patch '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'`, writeback.ErrRefused, volume)
+			"If that is intended, add --intended persistentvolumes/%[2]s. To keep the data, run in that control plane: %[3]s",
+			writeback.ErrRefused, volume, kubectl.RetainVolume(volume))
 	}
 	return nil
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/past"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/writeback"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
@@ -49,10 +50,10 @@ func (r Planner) planRevert(ctx context.Context, q request, live stored) (writeb
 	}
 	was, plan := q.parse(live.path, state.Keys[live.path]), writeback.Plan{Source: state.Source + change}
 	if !was.exists() {
-		return writeback.Plan{}, fmt.Errorf("%w: %s did not exist at %s; see kubectl etcd history", past.ErrUnavailable, live, state.Source)
+		return writeback.Plan{}, fmt.Errorf("%w: %s did not exist at %s; see %s", past.ErrUnavailable, live, state.Source, kubectl.Help("history"))
 	}
 	if problem := revertProblem(live, was); problem != "" {
-		return writeback.Plan{}, fmt.Errorf("%w: %s %s; print it with kubectl etcd get --revision %d, and apply what you need with kubectl", writeback.ErrRefused, live, problem, state.Revision)
+		return writeback.Plan{}, fmt.Errorf("%w: %s %s; print it with --revision %d, and apply what you need: see %s", writeback.ErrRefused, live, problem, state.Revision, kubectl.Help("get"))
 	}
 	step, err := revertStep(live, was)
 	plan.Steps = []writeback.Step{step}
@@ -105,7 +106,7 @@ func (s Reader) lastOverwrite(ctx context.Context, live stored) (task.Change, er
 
 // revert returns the command that gives an object its content at a point, or from before its last change.
 func (c commands) revert(s stored, point string) string {
-	return c.format("restore", strings.TrimSpace(human.ShellQuote(s.key.Resource()+"/"+s.key.Name)+" "+point), s.key.Namespace)
+	return c.Revert(strings.TrimSpace(human.ShellQuote(s.key.Resource()+"/"+s.key.Name)+" "+point), s.key.Namespace)
 }
 
 // InverseOf is like [Step.inverse], but a controller may have updated the status of an overwritten Kubernetes object.

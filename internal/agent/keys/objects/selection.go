@@ -13,6 +13,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/past"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/writeback"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
@@ -136,7 +137,7 @@ func (r Planner) selectInHistory(ctx context.Context, q request, now present) (s
 		}
 	}
 	return nil, fmt.Errorf("%w: the history has no deletion of %s; check its name and --in, or specify a time or a backup in which it existed. To list recent deletions, run: %s",
-		past.ErrUnavailable, missing.name, r.commands(q).format("history", "--deleted", q.Namespace))
+		past.ErrUnavailable, missing.name, r.commands(q).ListDeletions(q.Namespace))
 }
 
 // windowFor returns the part of the history that has the period, and the deletions of the targets since a time. It reports whether it has found all.
@@ -255,7 +256,7 @@ func (r Planner) selectAt(ctx context.Context, q request, now present, point tas
 		})
 		switch {
 		case len(found) == 0:
-			return nil, fmt.Errorf("%w: %s did not exist at %s; check its name and namespace, and see kubectl etcd history", past.ErrUnavailable, t.name, state.Source)
+			return nil, fmt.Errorf("%w: %s did not exist at %s; check its name and namespace, and see %s", past.ErrUnavailable, t.name, state.Source, kubectl.Help("history"))
 		case t.release.name != "":
 		case len(found) > 1:
 			return nil, fmt.Errorf("%w: %s matches the keys %s and %s; add the API group to the kind", writeback.ErrRefused, t.name, found[0].path, found[1].path)

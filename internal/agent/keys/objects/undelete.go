@@ -12,6 +12,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/past"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/writeback"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/timeutil"
@@ -38,7 +39,7 @@ type member struct {
 }
 
 func (r Planner) commands(q request) commands {
-	return commands{r.Target.Namespace, r.Target.Name, q.controlPlane}
+	return commandsFor(r.Target.Namespace, r.Target.Name, q.controlPlane)
 }
 
 // planUndelete plans the restore of deleted Kubernetes objects. It first waits until their deletion has ended, or is stuck.
@@ -110,7 +111,7 @@ func (r Planner) selectDeleted(ctx context.Context, q request, now present) (*se
 	case len(s.roots) == 0 && incomplete:
 		return nil, fmt.Errorf("%w: the history of that period is incomplete, because %s; name the objects, and specify a backup with --from", past.ErrUnavailable, gap.Gap().Cause)
 	case len(s.roots) == 0:
-		return nil, fmt.Errorf("%w: nothing was deleted in that period; to list recent deletions, run: %s", past.ErrUnavailable, r.commands(q).format("history", "--deleted", q.Namespace))
+		return nil, fmt.Errorf("%w: nothing was deleted in that period; to list recent deletions, run: %s", past.ErrUnavailable, r.commands(q).ListDeletions(q.Namespace))
 	case incomplete && !q.HasPeriod() && len(s.roots) == 1:
 		before, err := r.selectAt(ctx, q, now, task.Point{Revision: s.roots[0].root().began - 1})
 		if err == nil {
@@ -133,7 +134,7 @@ func (s *selection) checkLatest(advice commands) error {
 		for _, b := range slices.Backward(s.bursts(root.key.Name)) {
 			if b[0].began > root.returned && s.summarize(b, "").Missing > 0 {
 				return fmt.Errorf("%w: %s exists. To undo the deletion of objects in it at %s, run: %s. To undo its own deletion at %s, add --revision %d",
-					writeback.ErrRefused, root, b[0].when, advice.format("undelete", b.arguments(root.key.Name), root.key.Name), root.when, root.root().began-1)
+					writeback.ErrRefused, root, b[0].when, advice.Undelete(b.arguments(root.key.Name), root.key.Name), root.when, root.root().began-1)
 			}
 		}
 	}
@@ -265,7 +266,7 @@ func (u *undeletion) checkNamed() error {
 }
 
 func errTransient(name string) error {
-	return fmt.Errorf("%w: %s is not restored, because its controller or its node manages it; print it with kubectl etcd get, and create it again", writeback.ErrRefused, name)
+	return fmt.Errorf("%w: %s is not restored, because its controller or its node manages it; print it and create it again: see %s", writeback.ErrRefused, name, kubectl.Help("get"))
 }
 
 // compare decides about one member, except for what it depends on. It reports false if another object has its name.

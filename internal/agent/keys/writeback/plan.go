@@ -13,6 +13,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/past"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -140,7 +141,7 @@ func (p Plan) Outcome() task.KeyOutcome {
 		outcome.Warnings, complete = append(outcome.Warnings, human.Shorten(warning, warningLength)), complete && len(warning) <= warningLength
 	}
 	if !complete {
-		outcome.Warnings = append(outcome.Warnings, "this list is shortened; kubectl etcd restore rollback NAME --dry-run prints all warnings, and changes nothing")
+		outcome.Warnings = append(outcome.Warnings, "this list is shortened; a rollback with --dry-run prints all warnings, and changes nothing: see "+kubectl.Help("restore rollback"))
 	}
 	return outcome
 }

@@ -20,7 +20,7 @@ func undecidedData(v *state.View) reporting.Problem {
 		return reporting.Problem{}
 	}
 	message := fmt.Sprintf("members have inconsistent data and no majority agrees: %s. No healthy member will be restarted, removed or added until you name the members with wrong data. Run: %s",
-		v.Data.Who, annotateCommand(v, v1alpha1.AnnotationWrongData, "MEMBER"))
+		v.Data.Who, v.Commands().Annotate(v1alpha1.AnnotationWrongData, "MEMBER"))
 	for _, m := range v.ClusterMembers {
 		if m.Problem.Reason == v1alpha1.ReasonDataDiffers {
 			message += fmt.Sprintf(`. Member %s cannot start for the same reason and may have the correct data: see docs/troubleshooting.md#data-differs`, m.Name)

@@ -98,7 +98,7 @@ func joinSource(v *state.View, p *Plan) {
 		p.Progress.Waiting = blockers
 	case !confirmed:
 		p.Migration = v1alpha1.ReasonAwaitingConfirmation
-		p.Progress = Progress{Reason: v1alpha1.ReasonMigrating, Activity: AwaitingConfirmation, Count: v.SourceVoters(), Total: v.Voters(), Name: v.Cluster.Name}
+		p.Progress = Progress{Reason: v1alpha1.ReasonMigrating, Activity: AwaitingConfirmation, Count: v.SourceVoters(), Total: v.Voters(), Cause: v.Commands().ConfirmMigration()}
 	default:
 		finishMigration(v, p)
 	}

@@ -52,13 +52,7 @@ func UnconfirmedRemovalProblem(v *state.View) reporting.Problem {
 	return reporting.Problem{Reason: v1alpha1.ReasonRemovalUnconfirmed, Message: fmt.Sprintf(
 		"etcd dropped %s from its member list without a majority, as force-new-cluster does; acknowledged writes may be missing. No data was deleted. "+
 			"See docs/troubleshooting.md#members-were-dropped, or accept the loss: %s",
-		state.Enumerate(names), annotateCommand(v, v1alpha1.AnnotationReplaceMembers, strings.Join(names, ",")))}
-}
-
-// annotateCommand returns the command that sets an annotation of the cluster. Flux would remove it without the field manager.
-func annotateCommand(v *state.View, name, value string) string {
-	return fmt.Sprintf("kubectl --namespace %s annotate --field-manager etcd-admin --overwrite etcdcluster %s %s=%s",
-		v.Cluster.Namespace, v.Cluster.Name, name, value)
+		state.Enumerate(names), v.Commands().Annotate(v1alpha1.AnnotationReplaceMembers, strings.Join(names, ",")))}
 }
 
 // droppedVoters returns the former voters that etcd no longer lists, if the listed voters are not a majority of both groups together. It relies on

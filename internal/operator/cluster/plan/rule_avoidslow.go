@@ -82,7 +82,7 @@ func slowOthers(v *state.View, m *state.MemberView) (blockers []Blocker) {
 	}
 	for _, other := range v.ClusterMembers {
 		if other != m && other.Disk.State == state.DiskSlow && m.Disk.State != state.DiskSlow {
-			blockers = append(blockers, Blocker{Reason: MemberSlow, Member: other.Name, Other: v.Cluster.Name})
+			blockers = append(blockers, Blocker{Reason: MemberSlow, Member: other.Name, Cause: v.Commands().Replace(other.Name)})
 		}
 	}
 	return blockers

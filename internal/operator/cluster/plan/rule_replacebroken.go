@@ -123,7 +123,7 @@ func hasOtherData(m *state.MemberView) bool {
 // tellReplacement adds to the problem of a member when it is replaced for that, as long as this has to last first.
 func tellReplacement(v *state.View, m *state.MemberView) {
 	if mayHaveDamagedData(v, m) {
-		m.Problem.Message += fmt.Sprintf(". If its data is damaged, run: kubectl etcd replace %s %s", v.Cluster.Name, m.Name)
+		m.Problem.Message += ". If its data is damaged, run: " + v.Commands().Replace(m.Name)
 	}
 	failing, without := v.FailingFor(m), !m.Status.Answered || hasOtherData(m)
 	if m.Listed == nil || !without || v.Cluster.Spec.Size == 0 || dataIsLost(v, m, failing) || !dataIsLost(v, m, incident.CorruptGracePeriod) || !removalBlockedBy(v, m).IsZero() {

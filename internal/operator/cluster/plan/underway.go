@@ -108,7 +108,7 @@ func ExpansionStuck(v *state.View, m *state.MemberView, volume state.Volume) str
 	case e.FileSystemPendingSince.IsZero(), !m.Pod.Running, waited < state.OnlineResizeGracePeriod:
 		return "" // After a restart, the PVC keeps the earlier error until the kubelet has resized the file system.
 	case m.Pod.Created.Before(e.FileSystemPendingSince):
-		return fmt.Sprintf("its file system is resized only after a restart (kubectl etcd restart %s)", v.Cluster.Name)
+		return fmt.Sprintf("its file system is resized only after a restart (%s)", v.Commands().Restart())
 	}
 	return "its file system was not resized although the pod has restarted"
 }

@@ -44,7 +44,7 @@ var blockerMessages = map[plan.BlockerReason]string{
 	plan.BackupRunning:     "EtcdBackup {other} is running",
 	plan.StorageTooNew:     "the storage version of member {member} is still {storageVersion}",
 
-	plan.MemberSlow: "the disk of member {member} is slow, so all writes would wait for it. Fix the disk, run kubectl etcd replace {other} {member}, " +
+	plan.MemberSlow: "the disk of member {member} is slow, so all writes would wait for it. Fix the disk, run {cause}, " +
 		"or set spec.healing.slowMembers to Report to continue regardless",
 
 	plan.PodUnready:          "the pod of member {member} is not ready",

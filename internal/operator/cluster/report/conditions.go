@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	authplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/auth/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
@@ -154,8 +155,8 @@ func unusedVolumesHint(v *state.View) string {
 	if len(v.UnusedVolumes) == 0 {
 		return ""
 	}
-	return fmt.Sprintf(" with the members, but scaling a StatefulSet has left unused PVCs. Run: kubectl --namespace %s delete pvc %s",
-		v.Cluster.Namespace, strings.Join(v.UnusedVolumes[:min(len(v.UnusedVolumes), mostNamed)], " "))
+	return " with the members, but scaling a StatefulSet has left unused PVCs. Run: " +
+		kubectl.Namespace(v.Cluster.Namespace).Delete("pvc", v.UnusedVolumes[:min(len(v.UnusedVolumes), mostNamed)]...)
 }
 
 // certificateProblems returns what keeps the TLS settings of the spec from taking effect while members run with the certificates that they have.
@@ -211,7 +212,7 @@ func stalledMembershipChange(v *state.View, p plan.Plan) reporting.Problem {
 	}
 	message := fmt.Sprintf("step %s has been refused for over 2 minutes: %s", f.Step, f.Problem.Message)
 	if strings.Contains(message, "unhealthy cluster") { // The leader may count a working peer as inactive.
-		message += ". Run: kubectl etcd move-leader " + v.Cluster.Name
+		message += ". Run: " + v.Commands().MoveLeader()
 	}
 	return reporting.Problem{Reason: v1alpha1.ReasonStepFailed, Message: message}
 }
@@ -260,8 +261,8 @@ func expansionFailure(v *state.View) reporting.Problem {
 	for _, m := range v.ClusterMembers {
 		for _, volume := range m.Volumes {
 			if cause := plan.ExpansionStuck(v, m, volume); cause != "" {
-				return reporting.Problem{Reason: v1alpha1.ReasonVolumeExpansionFailed, Message: fmt.Sprintf("PVC %s cannot be expanded to %d MiB: %s. Fix the cause, or run: kubectl etcd replace %s %s",
-					volume.Name, volume.Size>>20, cause, v.Cluster.Name, m.Name)}
+				return reporting.Problem{Reason: v1alpha1.ReasonVolumeExpansionFailed, Message: fmt.Sprintf("PVC %s cannot be expanded to %d MiB: %s. Fix the cause, or run: %s",
+					volume.Name, volume.Size>>20, cause, v.Commands().Replace(m.Name))}
 			}
 		}
 	}

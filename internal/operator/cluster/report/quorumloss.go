@@ -8,6 +8,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
@@ -118,21 +119,20 @@ func quorumLostMessage(v *state.View) string {
 // waysOut are what a person can do, the way that loses least first.
 func waysOut(v *state.View, lost lostMajority) []string {
 	var ways []string
-	kubectl := "kubectl --namespace " + v.Cluster.Namespace
+	namespace := kubectl.Namespace(v.Cluster.Namespace)
 	missing := lost.needed - len(lost.left)
 	if missing > 0 && missing <= len(lost.back) && !plan.OutOfReach(v).IsZero() {
 		return []string{"To recover without data loss, revert nodeSelector and affinity in spec.podTemplate.spec. The Degraded condition lists the inaccessible volumes"}
 	}
 	switch {
 	case missing <= 0:
-		ways = append(ways, fmt.Sprintf("Enough members are running, but they cannot elect a leader. Check their logs for network errors: %s logs --selector %s --tail=20", kubectl, v.Cluster.Spec.Selector))
+		ways = append(ways, "Enough members are running, but they cannot elect a leader. Check their logs for network errors: "+namespace.RecentLogs(v.Cluster.Spec.Selector))
 	case slices.ContainsFunc(v.ClusterMembers, func(m *state.MemberView) bool { return m.Problem.Reason == v1alpha1.ReasonDiskFull }):
-		ways = append(ways, fmt.Sprintf("To recover without data loss, increase the size of the volumes. If they cannot be expanded, then run: kubectl etcd expand %s --namespace %s",
-			v.Cluster.Name, v.Cluster.Namespace))
+		ways = append(ways, "To recover without data loss, increase the size of the volumes. If they cannot be expanded, then run: "+v.Commands().Expand())
 	case v.Waking() && lost.starting:
 		return []string{"The operator is starting the members. No action is needed"}
 	case missing <= len(lost.back):
-		ways = append(ways, fmt.Sprintf("To recover without data loss, bring back %d of the members that may recover. To see what blocks them: %s describe pods --selector %s", missing, kubectl, v.Cluster.Spec.Selector))
+		ways = append(ways, fmt.Sprintf("To recover without data loss, bring back %d of the members that may recover. To see what blocks them: %s", missing, namespace.DescribePods(v.Cluster.Spec.Selector)))
 	}
 	// Members that have not served for this long are not about to start.
 	stuck := len(lost.back) > 0 && !v.Cluster.Recorded.QuorumLostSince.IsZero() && v.Now.Sub(plan.LossBegan(v)) > state.StartGracePeriod
@@ -171,12 +171,7 @@ func survivorWay(v *state.View, lost lostMajority) []string {
 	default:
 		known = fmt.Sprintf(" (%s is at revision %d)", member, revision)
 	}
-	return []string{fmt.Sprintf("To recover from the survivor with the most recent WAL%s, and lose only writes that no remaining member has: %s", known, restoreCommand(v, "--survivor"))}
-}
-
-// restoreCommand returns the plugin command that restores the cluster from a source, and keeps the previous data until the user confirms.
-func restoreCommand(v *state.View, source string) string {
-	return fmt.Sprintf("kubectl etcd restore %s --namespace %s %s --manual --wait", v.Cluster.Name, v.Cluster.Namespace, source)
+	return []string{fmt.Sprintf("To recover from the survivor with the most recent WAL%s, and lose only writes that no remaining member has: %s", known, v.Commands().RestoreSurvivor())}
 }
 
 // restoreWay describes what the newest backup or the archive contains, what restoring it loses, and how to restore it.
@@ -186,15 +181,15 @@ func restoreWay(v *state.View, lost lostMajority) []string {
 	case !s.Known:
 		return nil
 	case s.Backup == "" && s.Archived:
-		restore := restoreCommand(v, "--latest --skip-safety-backup")
+		restore := v.Commands().RestoreArchive()
 		return []string{fmt.Sprintf("To restore the continuous archive (%s), and lose all later writes: %s", archiveExtent(s), restore)}
 	case s.Backup == "":
 		return []string{"This cluster has no EtcdBackup that can be restored" + replaced(s.Given) + "."}
 	}
-	latest, from, final := "", fmt.Sprintf("EtcdBackup %s from %s", s.Backup, human.Time(s.BackupAt)), true
+	restore, from, final := v.Commands().RestoreBackup(s.Backup), fmt.Sprintf("EtcdBackup %s from %s", s.Backup, human.Time(s.BackupAt)), true
 	switch {
 	case s.ArchiveReaches(s.BackupRevision, s.BackupAt):
-		latest, from, final = " --latest", fmt.Sprintf("the continuous archive (%s)", archiveExtent(s)), s.ArchiveFinal
+		restore, from, final = v.Commands().RestoreBackupAndArchive(s.Backup), fmt.Sprintf("the continuous archive (%s)", archiveExtent(s)), s.ArchiveFinal
 	case !s.Verified:
 		from += ", which is not verified"
 	}
@@ -202,7 +197,6 @@ func restoreWay(v *state.View, lost lostMajority) []string {
 	if member, revision := bestSurvivor(v, lost); final && storedRevision(s) > 0 && revision > storedRevision(s) {
 		loses = fmt.Sprintf(", including revisions %d to %d that %s still has", storedRevision(s)+1, revision, member)
 	}
-	restore := restoreCommand(v, "--from "+s.Backup+latest+" --skip-safety-backup")
 	return []string{fmt.Sprintf("To restore %s, and lose all later writes%s: %s", from, loses, restore)}
 }
 

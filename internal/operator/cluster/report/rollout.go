@@ -45,5 +45,5 @@ func pendingMessage(v *state.View, p plan.Pending) string {
 	case v.Rollout.OpensAt.IsZero():
 		until = "spec.maintenance.window is corrected"
 	}
-	return fmt.Sprintf("%s is pending until %s. To start it now, run: kubectl etcd start-maintenance %s", change, until, v.Cluster.Name)
+	return fmt.Sprintf("%s is pending until %s. To start it now, run: %s", change, until, v.Commands().StartMaintenance())
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/advisory"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
@@ -107,7 +108,8 @@ func howToGetSpace(v *state.View, m *state.MemberView) string {
 	free, quota := m.Status.DBSize-m.Status.DBSizeInUse, v.Cluster.Spec.Maintenance.Quota
 	switch restore := v.Cluster.Spec.PinnedFor; {
 	case free >= m.Status.DBSize/3 && restore != "":
-		return fmt.Sprintf("it is mostly free pages, but defragmentation has to wait for EtcdRestore %[1]s. When it is Restored, run: kubectl etcd restore confirm %[1]s", restore)
+		return fmt.Sprintf("it is mostly free pages, but defragmentation has to wait for EtcdRestore %s. When it is Restored, run: %s",
+			restore, kubectl.Namespace(v.Cluster.Namespace).ConfirmRestore(restore))
 	case free >= m.Status.DBSize/3 && v.Cluster.Spec.InMemory && strings.Contains(advisory.Warning(m.Status.Version), "etcdctl defrag"):
 		return "it is mostly free pages, but etcdctl defrag is unsafe with this version: update spec.version first"
 	case free >= m.Status.DBSize/3 && v.Cluster.Spec.InMemory:
@@ -115,16 +117,16 @@ func howToGetSpace(v *state.View, m *state.MemberView) string {
 	case free >= m.Status.DBSize/3 && plan.LacksRoom(v, m):
 		return "it is mostly free pages, but the volume lacks free space to defragment: increase spec.storage.size"
 	case free >= m.Status.DBSize/3:
-		return "it is mostly free pages: run kubectl etcd defrag, or set spec.maintenance.defragmentation"
+		return "it is mostly free pages: set spec.maintenance.defragmentation, or run " + v.Commands().Defrag()
 	case quota > m.Pod.Quota:
-		return fmt.Sprintf("members get a quota of %d MiB at their next restart: run kubectl etcd restart %s", quota>>20, v.Cluster.Name)
+		return fmt.Sprintf("members get a quota of %d MiB at their next restart: run %s", quota>>20, v.Commands().Restart())
 	}
 	budget := sizing.For(v.Cluster.Spec.Maintenance.Volumes)
 	more := state.SizeAdvice(budget, m.Pod.Quota)
 	if v.Cluster.Spec.Maintenance.QuotaConfigured || m.Pod.Quota >= sizing.MaxQuota {
 		more = "increase quota-backend-bytes in spec.config"
 	}
-	return fmt.Sprintf("%s, or find unneeded keys with kubectl etcd usage %s, delete them, and run kubectl etcd compact and defrag", more, v.Cluster.Name)
+	return fmt.Sprintf("%s, or find unneeded keys with %s, delete them, and run %s && %s", more, v.Commands().Usage(), v.Commands().Compact(), v.Commands().Defrag())
 }
 
 func nameLargest(largest []v1alpha1.KeyPrefix) string {

@@ -60,8 +60,8 @@ func majorityIn(v *state.View, voters []string, reason reporting.Reason, kind st
 		domain := domainOf(v.Placement.Members[voter])
 		together := slices.DeleteFunc(slices.Clone(voters), func(name string) bool { return domainOf(v.Placement.Members[name]) != domain })
 		if domain != "" && len(together) >= state.Quorum(len(voters)) {
-			message := fmt.Sprintf("%s %s has %d of %d members (%s), so its failure loses the quorum. To move one, run: kubectl etcd replace %s %s",
-				kind, domain, len(together), len(voters), state.Enumerate(together), v.Cluster.Name, together[len(together)-1])
+			message := fmt.Sprintf("%s %s has %d of %d members (%s), so its failure loses the quorum. To move one, run: %s",
+				kind, domain, len(together), len(voters), state.Enumerate(together), v.Commands().Replace(together[len(together)-1]))
 			return reporting.Condition{Type: v1alpha1.ConditionMembersSpread, Status: reporting.False, Reason: reason, Message: message}, true
 		}
 	}

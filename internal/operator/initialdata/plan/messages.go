@@ -11,6 +11,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
@@ -19,9 +20,7 @@ func condition(status reporting.ConditionStatus, reason reporting.Reason, messag
 	return reporting.Condition{Type: v1alpha1.ConditionDataContinued, Status: status, Reason: reason, Message: message}
 }
 
-func (o Observation) command(flags string) string {
-	return fmt.Sprintf("kubectl etcd recover %s --namespace %s %s", o.Name, o.Namespace, flags)
-}
+func (o Observation) commands() kubectl.ClusterCommands { return kubectl.Cluster(o.Namespace, o.Name) }
 
 func describeData(data v1alpha1.StoredData) string {
 	if data.PointInTime != nil {
@@ -50,16 +49,16 @@ func (o Observation) describeRunning(earlier []v1alpha1.StoredData) reporting.Co
 					"Delete the copy or give it another prefix, and then dismiss it in the original"
 			}
 			if data.Backup != "" {
-				lines = append(lines, "To replace the current data with "+describeData(data)+", run: "+o.command("--continue "+data.UID))
+				lines = append(lines, "To replace the current data with "+describeData(data)+", run: "+o.commands().Continue(data.UID))
 			}
-			lines = append(lines, "If cluster "+data.UID+" is not wanted, run: "+o.command("--dismiss "+data.UID))
+			lines = append(lines, "If cluster "+data.UID+" is not wanted, run: "+o.commands().Dismiss(data.UID))
 		}
 		if o.BootstrapUnused {
 			lines = append(lines, unused)
 		}
 		return condition(reporting.False, v1alpha1.ReasonEarlierDataFound, strings.Join(lines, "\n"))
 	case o.BootstrapUnused:
-		return condition(reporting.True, v1alpha1.ReasonBootstrapNotUsed, unused+". Remove it, or restore its backup with kubectl etcd restore")
+		return condition(reporting.True, v1alpha1.ReasonBootstrapNotUsed, unused+". Remove it, or restore its backup: see "+kubectl.Help("restore"))
 	case o.Recorded.Source != nil:
 		source := *o.Recorded.Source
 		c := describeSource(source, o.Created)
@@ -80,13 +79,13 @@ func (o Observation) describeFailure(cause string) reporting.Condition {
 		return condition(reporting.Unknown, v1alpha1.ReasonStoreUnusable, "Cannot check the store for data to continue: "+cause)
 	}
 	return condition(reporting.False, v1alpha1.ReasonStoreUnusable,
-		"Waiting for the data in the store: "+cause+o.alternatives()+"\nFix the cause. To start without that data instead, run: "+o.command("--ignore-store"))
+		"Waiting for the data in the store: "+cause+o.alternatives()+"\nFix the cause. To start without that data instead, run: "+o.commands().IgnoreStore())
 }
 
 // alternatives returns the lines with other ways to the newest data.
 func (o Observation) alternatives() (lines string) {
 	if o.Failure != "" {
-		lines += fmt.Sprintf("\nTo retry, run: kubectl delete etcdrestore %s-bootstrap --namespace %s", o.Name, o.Namespace)
+		lines += "\nTo retry, run: " + kubectl.Namespace(o.Namespace).Delete("etcdrestore", o.Name+"-bootstrap")
 	}
 	if o.HasSecondary {
 		lines += "\nTo use the copy in the secondary store, swap spec.backup.store and spec.backup.secondary.store"
@@ -95,7 +94,7 @@ func (o Observation) alternatives() (lines string) {
 }
 
 func (o Observation) describeDoubt(reason reporting.Reason, doubt string, data v1alpha1.StoredData) reporting.Condition {
-	return condition(reporting.False, reason, doubt+"\nTo start with "+describeData(data)+", run: "+o.command("--continue "+data.UID))
+	return condition(reporting.False, reason, doubt+"\nTo start with "+describeData(data)+", run: "+o.commands().Continue(data.UID))
 }
 
 func (o Observation) describeChoices(found []task.EarlierData, earlier []v1alpha1.StoredData) reporting.Condition {
@@ -108,9 +107,9 @@ func (o Observation) describeChoices(found []task.EarlierData, earlier []v1alpha
 			lines = append(lines, "Cluster "+data.UID+": "+problem)
 		}
 		if data.Backup != "" {
-			lines = append(lines, "To start with "+describeData(data)+", run: "+o.command("--continue "+data.UID))
+			lines = append(lines, "To start with "+describeData(data)+", run: "+o.commands().Continue(data.UID))
 		}
 	}
-	lines = slices.Insert(lines, 1, "To start without their data, run: "+o.command("--ignore-store"))
+	lines = slices.Insert(lines, 1, "To start without their data, run: "+o.commands().IgnoreStore())
 	return condition(reporting.False, v1alpha1.ReasonEarlierDataFound, strings.Join(lines, "\n"))
 }

@@ -221,9 +221,9 @@ func (o Observation) doubt(data task.EarlierData) (reporting.Reason, string) {
 		return v1alpha1.ReasonStoreUnusable, "The newest data cannot be restored: " + cmp.Or(o.Failure, data.Problem) + o.alternatives()
 	case data.DismissedBy != "":
 		return v1alpha1.ReasonEarlierDataFound, fmt.Sprintf("Cluster %s dismissed this data, but has stored none to take its place\nTo start without it, run: %s",
-			data.DismissedBy, o.command("--ignore-store"))
+			data.DismissedBy, o.commands().IgnoreStore())
 	case data.UID == o.BootstrapFrom && !o.Bootstrap.Latest:
-		return v1alpha1.ReasonEarlierDataFound, "spec.bootstrap does not name the latest data in the store\nTo use it anyway, run: " + o.command("--ignore-store")
+		return v1alpha1.ReasonEarlierDataFound, "spec.bootstrap does not name the latest data in the store\nTo use it anyway, run: " + o.commands().IgnoreStore()
 	case data.ArchiveIdle != nil && *data.ArchiveIdle < silence:
 		return v1alpha1.ReasonEarlierClusterActive, fmt.Sprintf("The earlier cluster may still be running; waiting until it has not written to its archive for %s", silence)
 	}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
@@ -19,7 +20,8 @@ const (
 
 // Mirror is the state of a cluster's mirror.
 type Mirror struct {
-	Now time.Time
+	Now       time.Time
+	Namespace kubectl.Namespace
 	// Mirrors reports whether the cluster mirrors its source, and Wanted whether the Deployment should run now.
 	Mirrors, Wanted bool
 	// Annotated reports whether the annotation that keeps clients away is set.
@@ -148,7 +150,7 @@ func (o Mirror) health() MirrorDecision {
 	switch ready := o.Deployment.Ready; {
 	case ready && o.PendingRestore != "" && o.CutOverRequested:
 		return o.report(v1alpha1.ReasonCuttingOver, fmt.Sprintf(
-			"the cut-over is waiting for EtcdRestore %[1]s. When it is Restored, run: kubectl etcd restore confirm %[1]s", o.PendingRestore), 0)
+			"the cut-over is waiting for EtcdRestore %s. When it is Restored, run: %s", o.PendingRestore, o.Namespace.ConfirmRestore(o.PendingRestore)), 0)
 	case ready && o.PendingRestore != "":
 		return o.report(v1alpha1.ReasonWaitingForRestore, fmt.Sprintf(
 			"not ready for cut-over until EtcdRestore %s has completed: keep the clients of the source running; the mirror lags by at most %s", o.PendingRestore, o.MaxLag), 0)

@@ -10,6 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/catalog"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/inventory"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
@@ -99,7 +100,7 @@ func (o observedKeys) agent(restore *v1alpha1.EtcdRestore, undo bool) jobs.Agent
 
 func (r Reconciler) observeKeys(ctx context.Context, restore *v1alpha1.EtcdRestore, recorded restoreplan.Report) (o observedKeys, err error) {
 	o = observedKeys{restore: restore, Observation: plan.Observation{
-		Now: r.Reader.Now(), Name: restore.Name, Generation: restore.Generation, Recorded: recorded,
+		Now: r.Reader.Now(), Namespace: kubectl.Namespace(restore.Namespace), Name: restore.Name, Generation: restore.Generation, Recorded: recorded,
 		DryRun: restore.Spec.Keys.DryRun, RollBack: restore.Spec.Completion == v1alpha1.CompleteByRollBack || restore.Status.Phase == v1alpha1.RestorePhaseRollingBack,
 	}}
 	if !o.Recorded.Phase.Finished() || o.RollBack {

@@ -93,9 +93,9 @@ func (o Observation) comesTooLate(d *Decision, agent reporting.Job) {
 	d.Report.NotCompared = reporting.Brief(why)
 	switch c := o.Cluster; {
 	case o.Completion == Manual && !o.Deleting:
-		o.report(d, v1alpha1.RestorePhaseComparing, v1alpha1.ReasonRestoreBlocked, late+why+"; check the data, then run kubectl etcd restore confirm or rollback")
+		o.report(d, v1alpha1.RestorePhaseComparing, v1alpha1.ReasonRestoreBlocked, late+why+"; check the data, then "+confirmOrRollBack(o.Namespace, o.Name))
 	case !c.Available || c.DataDiffers || c.ClusterID != o.Recorded.ClusterID:
-		o.report(d, v1alpha1.RestorePhaseComparing, v1alpha1.ReasonRestoreBlocked, late+why+"; waiting for all members to agree: "+c.Message+"; or check the data, then run kubectl etcd restore confirm or rollback")
+		o.report(d, v1alpha1.RestorePhaseComparing, v1alpha1.ReasonRestoreBlocked, late+why+"; waiting for all members to agree: "+c.Message+"; or check the data, then "+confirmOrRollBack(o.Namespace, o.Name))
 	case len(o.Recorded.Members) > 1 && (agent.SaidAt.IsZero() || o.lastsFor(agent.SaidAt) < etcdCompares):
 		o.report(d, v1alpha1.RestorePhaseComparing, v1alpha1.ReasonRestoring, late+why+"; waiting for etcd's consistency check")
 	default:

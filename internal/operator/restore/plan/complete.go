@@ -17,7 +17,7 @@ func (o Observation) awaitCompletion(d *Decision) {
 		if len(o.Recorded.LeftBehind) > 0 {
 			kept += ", and no member will be added"
 		}
-		o.report(d, v1alpha1.RestorePhaseRestored, v1alpha1.ReasonRestored, o.content()+kept+": run kubectl etcd restore confirm or rollback")
+		o.report(d, v1alpha1.RestorePhaseRestored, v1alpha1.ReasonRestored, o.content()+kept+": "+confirmOrRollBack(o.Namespace, o.Name))
 		return
 	}
 	o.report(d, v1alpha1.RestorePhaseConfirming, v1alpha1.ReasonRestored, o.content()+"; the previous data is deleted")

@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"time"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
@@ -39,6 +40,7 @@ type Observation struct {
 	Now time.Time
 	// WatchedSince is since when this operator has looked at restores, by a clock that did not jump; zero if that is not known.
 	WatchedSince time.Time
+	Namespace    kubectl.Namespace
 	Name         string
 	Generation   int64
 	Deleting     bool

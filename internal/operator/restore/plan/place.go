@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -78,8 +79,8 @@ func (o Observation) silentMembers() string {
 		}
 	}
 	return fmt.Sprintf("members may still be running on unreachable nodes: %s. Recover the nodes, or add nodes that can access their volumes. "+
-		"If a machine is off, run: kubectl taint node %s node.kubernetes.io/out-of-service=nodeshutdown:NoExecute. To continue without a member regardless, list it in spec.leaveBehind",
-		strings.Join(who, ", "), node) + mistyped
+		"If a machine is off, run: %s. To continue without a member regardless, list it in spec.leaveBehind",
+		strings.Join(who, ", "), kubectl.MarkOutOfService(node)) + mistyped
 }
 
 // doomedData says whose data would be lost for good if the members stopped, and what to do about that; empty if it can be done without. Of several survivors

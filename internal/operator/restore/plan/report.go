@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
@@ -42,11 +43,15 @@ func NotOver(restore *v1alpha1.EtcdRestore) string {
 	var todo string
 	switch phase {
 	case v1alpha1.RestorePhaseRestored:
-		todo = "run kubectl etcd restore confirm " + name + ", or rollback"
+		todo = confirmOrRollBack(kubectl.Namespace(restore.Namespace), name)
 	case v1alpha1.RestorePhaseConfirming, v1alpha1.RestorePhaseRollingBack:
 		todo = "wait for it" // Its deletion waits for the same.
 	default:
 		todo = "wait for it, or delete it"
 	}
 	return fmt.Sprintf("EtcdRestore %s of EtcdCluster %s is in progress (%s): %s", name, cluster, cmp.Or(phase, v1alpha1.RestorePhasePending), todo)
+}
+
+func confirmOrRollBack(namespace kubectl.Namespace, restore string) string {
+	return "run " + namespace.ConfirmRestore(restore) + ", or " + namespace.RollBackRestore(restore)
 }

@@ -87,7 +87,7 @@ func (o Observation) awaitsDiscardedBackup(d *Decision) bool {
 	reason, message := v1alpha1.ReasonRollingBack, "backing up the current data as EtcdBackup "+s.Name
 	if stuck {
 		reason = v1alpha1.ReasonRestoreBlocked
-		message += ": " + s.Message + ". Delete it to retry, or run: kubectl etcd restore rollback " + o.Name + " --skip-safety-backup"
+		message += ": " + s.Message + ". Delete it to retry, or run: " + o.Namespace.RollBackWithoutBackup(o.Name)
 	}
 	o.report(d, v1alpha1.RestorePhaseRollingBack, reason, o.Recorded.judged(message))
 	return true

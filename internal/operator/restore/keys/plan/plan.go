@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
@@ -18,6 +19,7 @@ const keysRecheck = 10 * time.Second
 // Observation is the state of an EtcdRestore with spec.keys.
 type Observation struct {
 	Now        time.Time
+	Namespace  kubectl.Namespace
 	Name       string
 	Generation int64
 	// RollBack reports that the user wants the restore undone, or that undoing it has started.
@@ -91,7 +93,7 @@ func (o Observation) write(d *Decision) {
 		d.Report.KeyRestore = (*v1alpha1.KeyRestoreStatus)(agent.Keys)
 		o.report(d, v1alpha1.RestorePhaseCompleted, v1alpha1.ReasonCompleted, "Restored keys: "+describeKeys(agent.Keys))
 	case agent.Ended:
-		o.report(d, v1alpha1.RestorePhaseFailed, v1alpha1.ReasonRestoreFailed, fmt.Sprintf("%s. To undo any keys that were written, run: kubectl etcd restore rollback %s", agent.Message, o.Name))
+		o.report(d, v1alpha1.RestorePhaseFailed, v1alpha1.ReasonRestoreFailed, fmt.Sprintf("%s. To undo any keys that were written, run: %s", agent.Message, o.Namespace.RollBackRestore(o.Name)))
 	default:
 		d.Restore = o.run(d, agent, v1alpha1.RestorePhaseWriting, v1alpha1.ReasonRestoring, "Restoring keys while the cluster stays available")
 	}

@@ -1,0 +1,72 @@
+package kubectl
+
+import (
+	"strconv"
+	"strings"
+)
+
+// Namespace builds the commands for the objects in a namespace.
+type Namespace string
+
+func (n Namespace) command(arguments string, flags ...string) string {
+	return strings.Join(append([]string{"kubectl", arguments, "--namespace", string(n)}, flags...), " ")
+}
+
+// List lists the objects of a kind.
+func (n Namespace) List(kind string) string { return n.command("get " + kind) }
+
+// Delete deletes objects by name.
+func (n Namespace) Delete(kind string, names ...string) string {
+	return n.command("delete " + kind + " " + strings.Join(names, " "))
+}
+
+// DeleteSelected deletes objects by label.
+func (n Namespace) DeleteSelected(kinds, selector string) string {
+	return n.command("delete " + kinds + " --selector " + selector)
+}
+
+// DescribePod shows the events of a pod.
+func (n Namespace) DescribePod(pod string) string { return n.command("describe pod " + pod) }
+
+// DescribePods shows the events of the selected pods.
+func (n Namespace) DescribePods(selector string) string {
+	return n.command("describe pods --selector " + selector)
+}
+
+// Logs shows the log of a container.
+func (n Namespace) Logs(pod, container string) string {
+	return n.command("logs "+pod, "--container", container)
+}
+
+// PreviousLogs shows the log of the container that has exited.
+func (n Namespace) PreviousLogs(pod string) string { return n.command("logs "+pod, "--previous") }
+
+// RecentLogs shows the last log lines of the selected pods.
+func (n Namespace) RecentLogs(selector string) string {
+	return n.command("logs --selector "+selector, "--tail=20")
+}
+
+// Annotate sets an annotation. Flux would remove it without the field manager.
+func (c ClusterCommands) Annotate(key, value string) string {
+	return c.in.command("annotate --field-manager etcd-admin --overwrite etcdcluster "+c.name, key+"="+value)
+}
+
+// RemoveAnnotation removes an annotation.
+func (c ClusterCommands) RemoveAnnotation(key string) string {
+	return c.in.command("annotate etcdcluster "+c.name, key+"-")
+}
+
+// Scale sets the number of members.
+func (c ClusterCommands) Scale(size int32) string {
+	return c.in.command("scale etcdcluster "+c.name, "--replicas", strconv.Itoa(int(size)))
+}
+
+// MarkOutOfService tells Kubernetes that a node is shut down.
+func MarkOutOfService(node string) string {
+	return "kubectl taint node " + node + " node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"
+}
+
+// RetainVolume keeps the data of a PersistentVolume after its PVC is deleted.
+func RetainVolume(volume string) string {
+	return "kubectl patch persistentvolume " + volume + ` --patch '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'`
+}
