@@ -73,6 +73,7 @@ linters:
           allow: [$gostd, filippo.io, github.com/pmezard/go-difflib, github.com/spf13, go.etcd.io/etcd/api, golang.org, k8s.io, sigs.k8s.io,
             github.com/etcd-k8s-operator/etcd-k8s-operator/api,
             github.com/etcd-k8s-operator/etcd-k8s-operator/internal/advisory,
+            github.com/etcd-k8s-operator/etcd-k8s-operator/internal/condition,
             github.com/etcd-k8s-operator/etcd-k8s-operator/internal/crontab,
             github.com/etcd-k8s-operator/etcd-k8s-operator/internal/errtext,
             github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human,

@@ -131,12 +131,23 @@ func recordMetrics(cluster *v1alpha1.EtcdCluster, observed observe.Observed, rec
 	}
 	namespace, name := cluster.Namespace, cluster.Name
 	metrics.Certificates(namespace, name, observed.Planes)
+	if !metrics.HasConditions(namespace, name) {
+		metrics.OtherConditions(cluster) // From now on, publishConditions follows them.
+	}
 	metrics.Report(namespace, name, recorded, decided.Report)
 	metrics.Size(namespace, name, ptr.Deref(cluster.Spec.Size, 1), decided.Report) // The CRD has a default.
 	metrics.Restoring(namespace, name, decided.Report.IsPlanned(observed.Now))
 	metrics.Paused(namespace, name, cluster.Spec.Paused)
 	metrics.Rollout(namespace, name, ptr.Deref(decided.Report.Rollout, v1alpha1.RolloutStatus{}))
 	metrics.Cuts(namespace, name, observed.Etcd.Readings, decided.Cuts)
+}
+
+// publishConditions updates the metric when another controller changes a condition, which triggers no reconcile. It filters no event.
+func publishConditions(update event.UpdateEvent) bool {
+	if cluster, is := update.ObjectNew.(*v1alpha1.EtcdCluster); is && metrics.HasConditions(cluster.Namespace, cluster.Name) {
+		metrics.OtherConditions(cluster)
+	}
+	return true
 }
 
 // Notify triggers a reconcile for a change that Kubernetes does not report, such as a member that has lost its leader.
@@ -150,7 +161,7 @@ func (r *Reconciler) Watch(b *builder.Builder, _ reconcile.Sources) {
 	// The operator's own status writes trigger nothing.
 	changed := reconcile.EditedOr(predicate.LabelChangedPredicate{}, reconcile.DeletionChanged(), reconcile.RecoveryChanged())
 	known := predicate.Funcs{CreateFunc: func(event.CreateEvent) bool { return false }}
-	b.For(&v1alpha1.EtcdCluster{}, builder.WithPredicates(changed, known)).WatchesRawSource(&r.members)
+	b.For(&v1alpha1.EtcdCluster{}, builder.WithPredicates(predicate.Funcs{UpdateFunc: publishConditions}, changed, known)).WatchesRawSource(&r.members)
 	for _, kind := range kube.OwnedKinds {
 		if kind.Label == v1alpha1.LabelCluster {
 			b.Watches(kind.Object, handler.EnqueueRequestsFromMapFunc(r.owner))

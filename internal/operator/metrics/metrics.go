@@ -84,7 +84,7 @@ func register(all []*series) {
 // Report publishes what was reported of a cluster, and what has changed since the last report.
 func Report(namespace, cluster string, before, report state.Report) {
 	count := map[[2]string]float64{}
-	var counted, stated, sizes, revisions, seconds, disks, faults []value
+	var counted, sizes, revisions, seconds, disks, faults []value
 	if known, use := advisory.Faults(report.Version); len(known) > 0 {
 		faults = append(faults, valueOf(float64(len(known)), report.Version, use))
 	}
@@ -110,16 +110,7 @@ func Report(namespace, cluster string, before, report state.Report) {
 		}
 	}
 	members.set(namespace, cluster, counted...)
-	for _, c := range report.Conditions {
-		for _, status := range []reporting.ConditionStatus{reporting.True, reporting.False, reporting.Unknown} {
-			value := 0.0
-			if c.Status == status {
-				value = 1
-			}
-			stated = append(stated, valueOf(value, c.Type, string(status)))
-		}
-	}
-	conditions.set(namespace, cluster, stated...)
+	setConditions(namespace, cluster, report.Conditions, true)
 	reportIncidents(namespace, cluster, report)
 	reportLeader(namespace, cluster, before.Leader, report.Leader)
 }

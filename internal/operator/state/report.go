@@ -1,12 +1,14 @@
 package state
 
 import (
+	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/utils/ptr"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/condition"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
@@ -18,11 +20,8 @@ type Report v1alpha1.EtcdClusterStatus
 func ReportOf(cluster *v1alpha1.EtcdCluster) Report {
 	r := Report(cluster.Status)
 	r.Backup, r.Archive, r.Secondary, r.Recovery, r.Notifications = nil, nil, nil, nil, nil
-	r.Conditions = append(reporting.OnlyConditions(r.Conditions,
-		v1alpha1.ConditionAvailable, v1alpha1.ConditionProgressing, v1alpha1.ConditionDegraded, v1alpha1.ConditionCertificatesValid,
-		v1alpha1.ConditionAuthReady, v1alpha1.ConditionSpaceAvailable, v1alpha1.ConditionRestoreFits, v1alpha1.ConditionMembersSpread,
-		v1alpha1.ConditionMigrated, v1alpha1.ConditionBackedUpForHibernation, v1alpha1.ConditionVersionRecommended,
-	), reporting.ReadinessOf(r.Conditions)...)
+	own := slices.DeleteFunc(reporting.WithoutReadiness(r.Conditions), func(c reporting.Condition) bool { return condition.Of(c.Type).Owner != condition.Cluster })
+	r.Conditions = slices.Concat(own, reporting.ReadinessOf(r.Conditions))
 	return r
 }
 

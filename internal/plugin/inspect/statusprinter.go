@@ -15,20 +15,13 @@ import (
 	"k8s.io/apimachinery/pkg/util/duration"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/condition"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/incident"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/clientpods"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
 )
-
-// conditionOrder is the order in which conditions are printed. Unknown ones follow.
-var conditionOrder = []string{
-	v1alpha1.ConditionAvailable, v1alpha1.ConditionDegraded, v1alpha1.ConditionCertificatesValid, v1alpha1.ConditionAuthReady,
-	v1alpha1.ConditionSpaceAvailable, v1alpha1.ConditionRestoreFits, v1alpha1.ConditionMembersSpread, v1alpha1.ConditionVersionRecommended, v1alpha1.ConditionMigrated,
-	v1alpha1.ConditionBackedUp, v1alpha1.ConditionBackedUpForHibernation, v1alpha1.ConditionArchived, v1alpha1.ConditionCopied,
-	v1alpha1.ConditionDataContinued, v1alpha1.ConditionMirrored, v1alpha1.ConditionDrilled, v1alpha1.ConditionNotified,
-}
 
 // ANSI colors. They have the same length, so that they keep a column aligned.
 const (
@@ -160,7 +153,7 @@ func (p statusPrinter) conditions(out io.Writer, s *summary) {
 		color := red
 		if c.Status == metav1.ConditionUnknown {
 			color = yellow
-		} else if (c.Status == metav1.ConditionTrue) != (c.Type == v1alpha1.ConditionDegraded) {
+		} else if c.Status == condition.Of(c.Type).Good {
 			color = green
 		}
 		fmt.Fprintf(out, "%s\t%s\t%s\n", c.Type, p.paint(color, string(c.Status)), strings.ReplaceAll(indent(c.Message), "\n\t", "\n\t"+p.paint(plain, "")+"\t"))
@@ -170,15 +163,9 @@ func (p statusPrinter) conditions(out io.Writer, s *summary) {
 // shownConditions omits Progressing, which is the activity, and the conditions that summarize the others for deployment tools.
 func (s *summary) shownConditions() []metav1.Condition {
 	shown := slices.DeleteFunc(slices.Clone(s.Conditions), func(c metav1.Condition) bool {
-		return slices.Contains([]string{v1alpha1.ConditionProgressing, v1alpha1.ConditionReady, v1alpha1.ConditionReconciling, v1alpha1.ConditionStalled}, c.Type)
+		return condition.Of(c.Type).Good == ""
 	})
-	rank := func(c metav1.Condition) int {
-		if i := slices.Index(conditionOrder, c.Type); i >= 0 {
-			return i
-		}
-		return len(conditionOrder)
-	}
-	slices.SortStableFunc(shown, func(a, b metav1.Condition) int { return rank(a) - rank(b) })
+	slices.SortStableFunc(shown, func(a, b metav1.Condition) int { return condition.Order(a.Type) - condition.Order(b.Type) })
 	return shown
 }
 
@@ -188,7 +175,7 @@ func (s *summary) problems() string {
 	var reasons []string
 	for _, c := range s.shownConditions() {
 		_, trouble := incident.TroubleOf(c.Reason)
-		bad := c.Status == metav1.ConditionFalse && c.Type != v1alpha1.ConditionDegraded && c.Type != v1alpha1.ConditionAvailable && c.Type != v1alpha1.ConditionMirrored
+		bad := condition.IsProblem(c) && c.Reason != v1alpha1.ReasonCreating
 		if (trouble || bad) && !slices.Contains(reasons, c.Reason) {
 			reasons = append(reasons, c.Reason)
 		}
@@ -218,11 +205,9 @@ func (s *summary) restorable() string {
 // trouble is the worst that the conditions tell of; the first of those that are equally bad. Members that do not answer may only do so since their certificates
 // are lost.
 func (s *summary) trouble() (worst incident.Trouble, found bool) {
-	for _, kind := range conditionOrder {
-		if c := meta.FindStatusCondition(s.Conditions, kind); c != nil {
-			if trouble, is := incident.TroubleOf(c.Reason); is && (!found || !worst.Severity.AtLeast(trouble.Severity)) {
-				worst, found = trouble, true
-			}
+	for _, c := range s.shownConditions() {
+		if trouble, is := incident.TroubleOf(c.Reason); is && (!found || !worst.Severity.AtLeast(trouble.Severity)) {
+			worst, found = trouble, true
 		}
 	}
 	return worst, found

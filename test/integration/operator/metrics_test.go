@@ -3,10 +3,14 @@
 package operator
 
 import (
+	"errors"
 	"fmt"
 	"testing"
 
+	"k8s.io/apimachinery/pkg/api/meta"
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 )
 
 // metric is the sum of a metric's values for the cluster, of those with the given labels (name, value, ...).
@@ -88,6 +92,21 @@ func TestMetrics(t *testing.T) {
 	if size := s.metric("etcd_operator_db_size_bytes", "member", "demo-1"); size <= 0 {
 		t.Errorf("the database of a member has a size of %v", size)
 	}
+	s.change(func(spec *v1alpha1.EtcdClusterSpec) {
+		spec.Backup = &v1alpha1.BackupSpec{Schedule: "@yearly", Store: v1alpha1.BackupStore{Volume: &v1alpha1.VolumeStore{ClaimName: "missing"}}}
+	})
+	s.eventually("the metric has the conditions of all controllers", patience, func() error {
+		conditions := s.cluster().Status.Conditions
+		if meta.FindStatusCondition(conditions, v1alpha1.ConditionBackedUp) == nil {
+			return errors.New("the status lacks BackedUp")
+		}
+		for _, c := range conditions {
+			if s.metric("etcd_operator_cluster_condition", "type", c.Type, "status", string(c.Status)) != 1 {
+				return fmt.Errorf("it lacks %s=%s", c.Type, c.Status)
+			}
+		}
+		return nil
+	})
 	s.delete(cluster)
 	s.gone(cluster)
 	s.eventually("the metrics of a cluster that is gone are forgotten", patience, func() error {

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/condition"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/report"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/requeue"
@@ -72,7 +73,6 @@ func Checked(o state.Observation, check func(state.Successor) string) Decision {
 func hasProblem(r state.Report) bool {
 	return slices.ContainsFunc(reporting.WithoutReadiness(r.Conditions), func(c reporting.Condition) bool {
 		// These may last, and are measured every few minutes only.
-		return report.IsBad(c) && c.Type != v1alpha1.ConditionMembersSpread && c.Type != v1alpha1.ConditionBackedUpForHibernation && !report.IsWarning(c.Reason) &&
-			c.Type != v1alpha1.ConditionVersionRecommended && c.Type != v1alpha1.ConditionRestoreFits && c.Reason != v1alpha1.ReasonOpenToAllClients
+		return condition.IsProblem(c) && !condition.Of(c.Type).Lasting && !report.IsWarning(c.Reason) && c.Reason != v1alpha1.ReasonOpenToAllClients
 	})
 }

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/condition"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
-	authplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/auth/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
@@ -39,10 +39,10 @@ func conditionEvents(old, now state.Report) []reporting.Event {
 		}
 		message := reporting.Brief(c.Message)
 		if twin := slices.IndexFunc(events, func(e reporting.Event) bool { return e.Reason == c.Reason && e.Message == message }); twin >= 0 {
-			events[twin].Warning = events[twin].Warning || IsBad(c)
+			events[twin].Warning = events[twin].Warning || condition.IsProblem(c)
 			continue
 		}
-		events = append(events, reporting.Event{Warning: IsBad(c), Reason: c.Reason, Message: message})
+		events = append(events, reporting.Event{Warning: condition.IsProblem(c), Reason: c.Reason, Message: message})
 	}
 	return events
 }
@@ -85,24 +85,11 @@ func incidentEvents(old, now state.Report, told []reporting.Event) []reporting.E
 // why a cluster is or is not available may change without an event.
 func deservesEvent(c reporting.Condition, old state.Report) bool {
 	before, known := old.Condition(c.Type)
-	if !known && c.Type != v1alpha1.ConditionProgressing && (c.Type == v1alpha1.ConditionAvailable || !IsBad(c)) {
+	if !known && c.Type != v1alpha1.ConditionProgressing && (c.Type == v1alpha1.ConditionAvailable || !condition.IsProblem(c)) {
 		return false
 	}
 	return before.Status != c.Status || before.Reason != c.Reason && c.Type != v1alpha1.ConditionAvailable
 }
-
-// IsBad is whether a condition is something to warn of.
-func IsBad(c reporting.Condition) bool {
-	return c.Type == v1alpha1.ConditionDegraded && c.Status == reporting.True ||
-		(c.Type == v1alpha1.ConditionCertificatesValid || c.Type == v1alpha1.ConditionSpaceAvailable || c.Type == v1alpha1.ConditionMembersSpread) && c.Status == reporting.False ||
-		c.Reason == v1alpha1.ReasonFinalBackupSkipped || c.Reason == v1alpha1.ReasonKnownFaults || c.Reason == v1alpha1.ReasonNoSpaceToRestore ||
-		c.Type == v1alpha1.ConditionAuthReady && (c.Status == reporting.False && !authplan.IsAuthProgress(c.Reason) || c.Reason == v1alpha1.ReasonPasswordEndsInNewline) ||
-		c.Type == v1alpha1.ConditionAvailable && c.Status != reporting.True && !slices.Contains(plannedDowntime, c.Reason)
-}
-
-// plannedDowntime are the reasons for which a cluster is unavailable on purpose.
-var plannedDowntime = []reporting.Reason{v1alpha1.ReasonHibernated, v1alpha1.ReasonRestoring, v1alpha1.ReasonMigrating, v1alpha1.ReasonWakingUp, v1alpha1.ReasonRollingOut,
-	v1alpha1.ReasonAwaitingAuth}
 
 // recoveries tells of the members that have become healthy. For those that have become unhealthy there is a condition.
 func recoveries(old, now state.Report) []reporting.Event {

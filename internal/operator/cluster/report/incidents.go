@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/condition"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/incident"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
@@ -30,7 +31,7 @@ func sightings(r state.Report, at time.Time) []sighting {
 		}
 	}
 	for _, c := range r.Conditions {
-		if _, is := incident.TroubleOf(c.Reason); !is || !IsBad(c) || c.Type == v1alpha1.ConditionAvailable && startsMembers(r, c, at) {
+		if _, is := incident.TroubleOf(c.Reason); !is || !condition.IsProblem(c) || c.Type == v1alpha1.ConditionAvailable && startsMembers(r, c, at) {
 			continue
 		}
 		if r.Phase == v1alpha1.PhaseHibernated && c.Type != v1alpha1.ConditionDegraded {
