@@ -135,7 +135,7 @@ func (w *World) carryOut(s *State, a Late, p *Pass) bool {
 	case Promote:
 		return w.promote(s, a, p)
 	case Remove:
-		stays := s.Voters.has(m) && s.serves(m) && s.answering(m) < int(a.IfItServes)
+		stays := s.Voters.has(m) && (s.serves(m) || s.Nodes[m].Hangs) && s.answering(m) < int(a.IfItServes)
 		return (blind || a.Expect == s.list() && s.answering(m) >= int(a.Needs) && !stays) && w.remove(s, m, p)
 	case DeleteSet:
 		return (blind || a.Same && !s.list().has(m)) && s.Live.Members[m].Workload.Exists && w.deleteSet(s, m, p)

@@ -15,7 +15,8 @@ func calm(w *World, s *State, p *Pass) {
 	setClockRight(w, s, 0, p)
 	s.Live.Cluster.WindowClosed = false
 	for m := range s.members() {
-		s.Nodes[m].Unreachable, s.Nodes[m].Cut, s.Nodes[m].DownByUs, s.Nodes[m].Disk = false, false, false, 0
+		hangs := s.Nodes[m].Hangs && s.Live.Cluster.Replace.has(m) // The requested replacement has to end it.
+		s.Nodes[m].Hangs, s.Nodes[m].Unreachable, s.Nodes[m].Cut, s.Nodes[m].DownByUs, s.Nodes[m].Disk = hangs, hangs, hangs, false, 0
 	}
 	s.Faults, s.Edits = 0, 0
 }

@@ -196,13 +196,13 @@ func nodeBack(_ *World, s *State, m int, _ *Pass) bool {
 }
 
 func reachAgain(_ *World, s *State, m int, _ *Pass) bool {
-	could := s.Nodes[m].Unreachable
-	s.Nodes[m].Unreachable = false
+	could := s.Nodes[m].Unreachable && !s.Nodes[m].Hangs
+	s.Nodes[m].Unreachable = s.Nodes[m].Hangs
 	return could
 }
 
 func rejoin(_ *World, s *State, m int, _ *Pass) bool {
-	could := s.Nodes[m].Cut && s.Nodes[m].Disk != state.DiskStalled
+	could := s.Nodes[m].Cut && s.Nodes[m].Disk != state.DiskStalled && !s.Nodes[m].Hangs
 	s.Nodes[m].Cut = s.Nodes[m].Cut && !could
 	return could
 }

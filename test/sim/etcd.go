@@ -165,7 +165,7 @@ func endRemoved(_ *World, s *State, m int, _ *Pass) bool {
 func (w *World) addMember(s *State, m int) bool {
 	voters := s.Voters.size()
 	switch {
-	case s.Leader == 0, s.Learners.size() >= max(w.MaxLearners, 1), voters > 1 && s.serving() < quorum(voters+1), s.list().has(m):
+	case s.Leader == 0, s.Learners.size() >= max(w.MaxLearners, 1), voters > 1 && s.serving()+s.hanging() < quorum(voters+1), s.list().has(m):
 		return false
 	}
 	s.Learners |= 1 << m

@@ -57,6 +57,8 @@ const (
 	Space
 	// Disks that are slow or stalled.
 	Disks
+	// Hangs: a member runs and is connected, but never serves.
+	Hangs
 
 	// Basics is everything that concerns a cluster whose members stay the same.
 	Basics = Crashes | Losses | Deletions | Networks | Caches | Cuts | Quotas | Specs | Storage | Remaking
@@ -77,6 +79,7 @@ var faults = []Step{
 	{Name: "the operator cannot reach any more", Topic: Networks, Each: true, Do: loseReach},
 	{Name: "the operator is cut off from all members", Topic: Networks, Do: cutOff},
 	{Name: "cut off from the other members is", Topic: Networks, Each: true, Do: partition},
+	{Name: "etcd hangs on", Topic: Hangs, Each: true, Do: hang},
 	{Name: "the node is gone of", Topic: Networks, Each: true, Do: loseNode},
 	{Name: "only the kubelet is gone of the node of", Topic: Kubelets, Each: true, Do: loseKubelet},
 	{Name: "clients write faster than it can follow to", Topic: Networks, Each: true, Do: fallBehind},
@@ -210,6 +213,24 @@ func partition(_ *World, s *State, m int, _ *Pass) bool {
 	could := s.serves(m) && s.list().size() > 1
 	s.Nodes[m].Cut = s.Nodes[m].Cut || could
 	return could
+}
+
+func hang(w *World, s *State, m int, p *Pass) bool {
+	could := s.Voters.has(m) && partition(w, s, m, p)
+	if could {
+		s.Nodes[m].Hangs, s.Nodes[m].Unreachable = true, true
+	}
+	return could
+}
+
+// hanging counts the voters that hang.
+func (s *State) hanging() (count int) {
+	for m := range s.members() {
+		if s.Nodes[m].Hangs && s.Voters.has(m) {
+			count++
+		}
+	}
+	return count
 }
 
 func loseNode(_ *World, s *State, m int, _ *Pass) bool {

@@ -14,6 +14,8 @@ var healers = []mutant{
 	{"replaces by name who misses a question", KeepsCopies, changing(3, 1, 1, Networks|Replacing), impatient, true},
 	{"replaces by name who is silent, whatever the leader says", KeepsCopies, changing(3, 1, 1, Networks|Replacing), deaf, true},
 	{"removes one of two voters since it is silent", KeepsCopies, changing(3, 2, 0, Losses|Networks), removesOneOfTwo, false},
+	{"adds no member next to one that hangs", Delivers, changing(3, 1, 1, Hangs|Replacing), waitsForHanging, false},
+	{"does not say why a replacement waits", Explains, changing(3, 0, 2, Specs|Replacing), hidesRequests, false},
 }
 
 // deaf operators do not ask the leader whom it is connected with.
@@ -51,4 +53,19 @@ func removesOneOfTwo(o state.Observation) decision.Decision {
 		return instead(d, remove(o, silent))
 	}
 	return d
+}
+
+func waitsForHanging(o state.Observation) decision.Decision {
+	d := decision.Decide(o)
+	if len(o.Etcd.Connected.IDs) > 0 {
+		d.Actions = nil
+	}
+	return d
+}
+
+func hidesRequests(o state.Observation) decision.Decision {
+	if o.Cluster.Spec.Paused {
+		o.Cluster.Spec.Replace = nil
+	}
+	return decision.Decide(o)
 }

@@ -254,6 +254,8 @@ type Node struct {
 	Unreachable bool
 	// Cut members run and answer, but cannot reach the other members.
 	Cut bool
+	// Hangs reports that it is Unreachable and Cut until its process ends, although the leader is connected to it.
+	Hangs bool
 	// Disk is whether its disk is slow or stalled. A stalled member is also Cut, but does not notice.
 	Disk state.DiskState
 	// WasSlow reports whether the status names a pod for this incident of its disk.

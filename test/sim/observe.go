@@ -60,7 +60,7 @@ func (w *World) view(s *State, unready bool) State {
 		case !samePod || !s.runs(m) || node.Unreachable || !s.reaches(m) || seen.Pod.Deleting && seen.Node == Present:
 			// One that is stopping is left alone, until it was to have stopped.
 			v.Nodes[m].Unreachable = true
-			v.Nodes[m].Lives = s.Leader != 0 && s.serves(m)
+			v.Nodes[m].Lives = s.Leader != 0 && (s.serves(m) || node.Hangs)
 		default:
 			seen.Claim.Data, seen.Claim.Old = s.Live.Members[m].Claim.Data, s.Live.Members[m].Claim.Old
 			seen.Claim.Stored, seen.Claim.Harm = s.Live.Members[m].Claim.Stored, s.Live.Members[m].Claim.Harm

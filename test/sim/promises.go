@@ -60,6 +60,8 @@ const (
 	OneDisruption Promise = "one disruption a decision"
 	// HandsOff: nothing is done to a cluster that is paused or on its way out.
 	HandsOff Promise = "hands off"
+	// Explains: while no step is taken for a requested replacement, defragmentation or restart, the status says why.
+	Explains Promise = "a request starts, or the status says what it waits for"
 	// Settles: without faults the operator comes to a state in which it writes nothing any more.
 	Settles Promise = "settles"
 	// Delivers: that state is as the spec asks, as far as the data is there.
@@ -130,7 +132,7 @@ func checkDecision(o state.Observation, d decision.Decision) []Broken {
 			return []Broken{{OneDisruption, action.Describe().Step + " is not the last action"}}
 		}
 	}
-	return nil
+	return checkRequests(o, d)
 }
 
 // checkState checks what has to hold in every state.

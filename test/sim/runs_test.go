@@ -64,6 +64,9 @@ var runs = []run{
 	{"3-kubelets-networks", changing(3, 2, 1, Kubelets|Networks|Sizes, 1, 3), 30_000},
 	{"3-kubelets-specs", changing(3, 2, 1, Kubelets|Specs|Storage|Crashes|Caches), 30_000},
 	{"5-kubelets", changing(5, 3, 0, Kubelets|Losses), 30_000},
+	// Clusters with a member that hangs.
+	{"3-hangs", changing(3, 1, 2, Hangs|Replacing|Specs), 10_000},
+	{"5-hangs", changing(5, 1, 1, Hangs|Replacing), 5_000},
 	// Clusters with slow and stalled disks.
 	{"3-disks", changing(3, 2, 1, Disks|Crashes|Specs), 30_000},
 	{"3-disks-networks", changing(3, 2, 1, Disks|Networks|Losses|Sizes, 1, 3), 30_000},

@@ -82,7 +82,7 @@ func (w *World) settle(s *State) {
 	for m := range s.members() {
 		node, member := &s.Nodes[m], &s.Live.Members[m]
 		if !s.runs(m) {
-			node.Unreachable, node.Cut, node.Disk = false, false, 0
+			node.Unreachable, node.Cut, node.Hangs, node.Disk = false, false, false, 0
 		}
 		node.Lives = node.Lives && s.runs(m)
 		if writes && s.list().has(m) && !s.serves(m) && s.hasData(m) {

@@ -158,3 +158,16 @@ func departing(v *state.View, joining *state.MemberView) []string {
 	slices.SortFunc(names, state.CompareNames)
 	return names
 }
+
+// hangsAndMustLeave reports whether a voter that has to be replaced is connected to the leader, but does not serve. It may still
+// hold a copy of the data, so its replacement is added first.
+func hangsAndMustLeave(v *state.View, m *state.MemberView) bool {
+	return v.MustLeave(m) && isVoter(m) && !m.Serves && v.UnhealthyFor(m) >= silentGracePeriod && (Answers(m) || v.TakesPart(m))
+}
+
+// withoutHanging omits the blockers that only the replacement of a hanging member can resolve.
+func withoutHanging(v *state.View, blockers []Blocker) []Blocker {
+	return slices.DeleteFunc(slices.Clone(blockers), func(b Blocker) bool {
+		return b.Reason == MemberUnhealthy && hangsAndMustLeave(v, v.ByName[b.Member])
+	})
+}

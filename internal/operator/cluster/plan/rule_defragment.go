@@ -95,14 +95,14 @@ func defragmentationDue(v *state.View, m *state.MemberView) string {
 	if !m.Serves || m.Listed == nil || m.Listed.Learner || m.Pod.Defragments || spec.InMemory || v.Waits(operation.Defragmentation) != "" || doubtsData(v) {
 		return ""
 	}
-	if asksToDefragment(v, m) {
+	if AsksToDefragment(v, m) {
 		return "requested by the annotation etcd.etcd.io/defragment"
 	}
 	return worthDefragmenting(v, m)
 }
 
-// asksToDefragment is whether a person wants a member to defragment its database, and it has not tried since.
-func asksToDefragment(v *state.View, m *state.MemberView) bool {
+// AsksToDefragment is whether a person wants a member to defragment its database, and it has not tried since.
+func AsksToDefragment(v *state.View, m *state.MemberView) bool {
 	request := v.Cluster.Spec.Maintenance.Request
 	before, known := v.Cluster.Recorded.Member(m.Name)
 	return known && request != "" && request != before.DefragmentedFor
@@ -143,7 +143,7 @@ func stillCompacts(v *state.View, m *state.MemberView) bool {
 // LacksRoom is whether there is no room for the copy that etcd makes of a database to defragment it. If that is not certain it is tried: etcd leaves everything
 // as it was if the disk is full. It is tried again once the volume has grown, if a person asks for it, and a day later: other files may be gone by then.
 func LacksRoom(v *state.View, m *state.MemberView) bool {
-	return volumeTooSmall(m) || !asksToDefragment(v, m) && hadNoRoom(v, m)
+	return volumeTooSmall(m) || !AsksToDefragment(v, m) && hadNoRoom(v, m)
 }
 
 // hadNoRoom is whether a member could not defragment its database within the last day, on a volume of the size that it still has.

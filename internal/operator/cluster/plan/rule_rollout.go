@@ -109,7 +109,7 @@ func nextOutdated(v *state.View, p *Plan, pending []*state.MemberView, step func
 		next = pending[i]
 	}
 	if p.Progress.Waiting = waitsForOthers(v, next); len(p.Progress.Waiting) > 0 {
-		return !p.Progress.WaitsForSlowDisk() // A later rule may replace the slow member.
+		return !p.Progress.WaitsForSlowDisk() && len(withoutHanging(v, p.Progress.Waiting)) > 0 // A later rule may replace that member.
 	}
 	if p.Progress.Waiting = restartBlockedBy(v, next).list(); len(p.Progress.Waiting) > 0 || preflightBlocksUpdate(v, p, next) {
 		return false

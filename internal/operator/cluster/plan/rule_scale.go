@@ -65,7 +65,10 @@ func scaleOut(v *state.View, p *Plan, exchanging bool) {
 	voters, serving := v.Voters(), v.ServingVoters()
 	if hasUnheardVoter(v) {
 		serving = state.Quorum(voters)
+	} else if slices.ContainsFunc(v.ClusterMembers, func(m *state.MemberView) bool { return hangsAndMustLeave(v, m) }) {
+		serving++ // etcd counts it as connected, and its replacement joins without a vote.
 	}
+	waiting := withoutHanging(v, waitsFor(v))
 	refused := versionRefused(v)
 	switch {
 	case v.Leader() == nil:
@@ -81,8 +84,8 @@ func scaleOut(v *state.View, p *Plan, exchanging bool) {
 	case v.Data.Undecided:
 		// It would copy the leader's data, and then vote for it.
 		p.Progress.Waiting = []Blocker{{Reason: DataUndecided}}
-	case exchanging && len(waitsFor(v)) > 0:
-		p.Progress.Waiting = waitsFor(v)
+	case exchanging && len(waiting) > 0:
+		p.Progress.Waiting = waiting
 	default:
 		name := newName(v)
 		p.Progress.Next = name

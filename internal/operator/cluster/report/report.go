@@ -65,6 +65,7 @@ func Build(v *state.View, p plan.Plan) state.Report {
 	case degradation.Status == reporting.True:
 		progress.Message = "No change is in progress; see the Degraded condition"
 	}
+	progress.Message += waitingRequests(v, p, degradation.Status == reporting.True)
 	r.QuorumLostSince = reporting.TimeTo(quorumLostSince(v, p, availability))
 	r.SetCondition(availability, old, v.Now)
 	r.SetCondition(progress, old, v.Now)
