@@ -366,7 +366,7 @@ spec:
       expression: >-
         request.resource.resource == 'etcdbackups' ? ['etcd.etcd.io/keep']
         : ['etcd.etcd.io/defragment', 'etcd.etcd.io/maintenance-until', 'etcd.etcd.io/replace-members', 'etcd.etcd.io/rotate-authorities',
-        'etcd.etcd.io/skip-preflight', 'etcd.etcd.io/wrong-data']
+        'etcd.etcd.io/skip-preflight', 'etcd.etcd.io/wrong-data', 'etcd.etcd.io/continue', 'etcd.etcd.io/dismiss']
     - name: forTheOperator
       expression: >-
         ['etcd.etcd.io/auth-revision', 'etcd.etcd.io/begins-with', 'etcd.etcd.io/mirrors', 'etcd.etcd.io/restore', 'etcd.etcd.io/restore-rests-on', 'etcd.etcd.io/restored-cluster-id',

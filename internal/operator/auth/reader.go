@@ -279,7 +279,8 @@ func (r *Reader) Query(ctx context.Context, recorded state.Report, a *State, add
 		return auth
 	}
 	question := etcd.AuthQuestion{Passwords: a.Passwords, Proven: a.proven, ProvenAt: a.provenAt}
-	if state.AuthSettled(recorded.Auth, auth.Wanted, auth.Hash) {
+	// A change that was undone leaves etcd as it was, but the condition still describes that change.
+	if ready, _ := recorded.Condition(v1alpha1.ConditionAuthReady); ready.Status != reporting.False && state.AuthSettled(recorded.Auth, auth.Wanted, auth.Hash) {
 		question.UpToDateRevision = uint64(max(recorded.Auth.Revision, 0))
 		if r.Now().Sub(a.askedAt).Abs() < askAuthEvery {
 			return auth

@@ -78,6 +78,12 @@ func TestTLS_SwitchesBetweenCertificatesAndPasswordsWithoutOpening(t *testing.T)
 	s.restoreIs("back", "Completed")
 	s.holds("key", "value")
 
+	// A change that is undone halfway leaves no trace in the conditions.
+	choose("", v1alpha1.AuthDisabled)
+	s.says("AuthReady", v1alpha1.ReasonChangingAuth)
+	choose(v1alpha1.ClientCertificatesDisabled, v1alpha1.AuthEnabled)
+	s.secures("authentication is enabled")
+
 	choose("", v1alpha1.AuthDisabled)
 	s.eventually("authentication is disabled", 2*patience, s.isAuthOff)
 	stop()

@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -105,9 +106,9 @@ func TestAnnotations(t *testing.T) {
 		t.Errorf("of a backup's annotation on a cluster it is said: %s", said)
 	}
 	for _, known := range []string{
-		annotate(cluster, v1alpha1.AnnotationReplaceMembers, v1alpha1.AnnotationWrongData, v1alpha1.AnnotationRotateAuthorities, v1alpha1.AnnotationDefragment,
-			v1alpha1.AnnotationMirrors, v1alpha1.AnnotationRestore, v1alpha1.AnnotationPinnedSpec, naming.AnnotationRestoredClusterID, naming.AnnotationBeginsWith,
-			v1alpha1.AnnotationMaintenanceUntil, naming.AnnotationOrigin, naming.AnnotationRestoredRevision, catalog.AnnotationScheduledAt),
+		annotate(cluster, clusterAnnotations(t)...),
+		annotate(cluster, naming.AnnotationRestoredClusterID, naming.AnnotationBeginsWith, naming.AnnotationRestoredSize,
+			naming.AnnotationOrigin, naming.AnnotationRestoredRevision, catalog.AnnotationScheduledAt),
 		annotate(backup, v1alpha1.AnnotationKeep, naming.AnnotationSafetyFor, catalog.AnnotationScheduledAt),
 	} {
 		if strings.Contains(known, "Warning") {
@@ -205,4 +206,22 @@ func TestVersionWarnings(t *testing.T) {
 			t.Errorf("%s: got %q, want %q", version, got, want)
 		}
 	}
+}
+
+// clusterAnnotations returns the annotations that the API declares for an EtcdCluster.
+func clusterAnnotations(t *testing.T) (names []string) {
+	t.Helper()
+	files, _ := filepath.Glob("../../../api/v1alpha1/*.go")
+	for _, file := range files {
+		source, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, match := range regexp.MustCompile(`\sAnnotation\w+ += "(.+)"`).FindAllStringSubmatch(string(source), -1) {
+			if match[1] != v1alpha1.AnnotationKeep {
+				names = append(names, match[1])
+			}
+		}
+	}
+	return names
 }
