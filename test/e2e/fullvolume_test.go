@@ -148,7 +148,17 @@ var _ = Describe("A cluster on small volumes", Label("storage"), func() {
 		})
 		Expect(f.write(2000, 2000, 0)).NotTo(Succeed())
 		f.WaitCondition("demo", "Available", v1alpha1.ReasonQuorumLost, patience, "kubectl etcd expand demo")
-		f.Change("demo", func(s *v1alpha1.EtcdClusterSpec) { s.Storage.Size = new(resource.MustParse("2Gi")) })
+		f.Change("demo", func(s *v1alpha1.EtcdClusterSpec) {
+			s.Storage.Size, s.Storage.StorageClassName = new(resource.MustParse("3Gi")), new("missing")
+		})
+		Expect(f.Plugin("expand demo --dry-run")).To(ContainSubstring("two spare volumes"))
+		Eventually(func() string {
+			output, _ := f.TryShell("timeout 5 kubectl etcd expand demo --namespace " + f.Namespace + "; kubectl etcd status demo --namespace " + f.Namespace)
+			return output
+		}, patience).Should(ContainSubstring("is being moved through PVC"))
+		f.Change("demo", func(s *v1alpha1.EtcdClusterSpec) {
+			s.Storage.Size, s.Storage.StorageClassName = new(resource.MustParse("2Gi")), &f.Namespace
+		})
 		_, _ = f.TryShell("timeout 8 kubectl etcd expand demo --namespace " + f.Namespace) // An interruption.
 		f.Plugin("expand demo")
 		f.expectAllWrites()

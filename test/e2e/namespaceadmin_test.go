@@ -51,7 +51,7 @@ func followRunbook(k *live.Kubernetes, directory, command string) {
 	switch {
 	case strings.Contains(command, "FILE"):
 		// Like kubectl apply, the plan rejects an outdated resource version, and the operator may write the status at any time.
-		k.Shell("kubectl get etcdcluster demo --output yaml | sed '/^  resourceVersion:/d' > " + directory + "/FILE")
+		k.Shell("kubectl get etcdcluster demo --namespace " + k.Namespace + " --output yaml | sed '/^  resourceVersion:/d' > " + directory + "/FILE")
 	case strings.HasSuffix(command, "member remove ID"):
 		foreign, err := k.EtcdOf("demo", "demo-1").MemberAddAsLearner(context.Background(), []string{"https://foreign.invalid:2380"})
 		Expect(err).NotTo(HaveOccurred())
@@ -63,7 +63,11 @@ func followRunbook(k *live.Kubernetes, directory, command string) {
 	case strings.HasSuffix(command, "--previous"):
 		command += " 2>&1 | grep 'previous terminated container'"
 	}
-	k.Shell("cd " + directory + " && " + command)
+	// The runbooks tell the reader to add the namespace. Commands from messages must have it already.
+	if !strings.HasPrefix(command, "kubectl etcd ") {
+		command = strings.Replace(command, "kubectl ", "kubectl --namespace "+k.Namespace+" ", 1)
+	}
+	k.Shell("cd " + directory + " && " + strings.Replace(command, "kubectl etcd ", "kubectl etcd --namespace "+k.Namespace+" ", 1))
 }
 
 // recoverAsAdvised runs the command for a recovery from a survivor that the status gives.
@@ -74,7 +78,8 @@ func recoverAsAdvised(k *live.Kubernetes) {
 	Expect(err).NotTo(HaveOccurred())
 	message := meta.FindStatusCondition(cluster.Status.Conditions, "Available").Message
 	restore, _, _ := strings.Cut(k.Shell(regexp.MustCompile(`kubectl etcd restore .*--survivor.*`).FindString(message)), " ")
-	k.Plugin("restore confirm " + restore + " --wait")
+	status := k.Shell("kubectl get " + restore + " --namespace " + k.Namespace + " --output json")
+	k.Shell(regexp.MustCompile(`kubectl etcd restore confirm [^,]*`).FindString(status) + " --wait")
 }
 
 var _ = Describe("The admin of a namespace", Label("admin"), func() {
@@ -93,6 +98,7 @@ var _ = Describe("The admin of a namespace", Label("admin"), func() {
 		const selector = " --selector etcd.etcd.io/cluster=demo"
 		k.Shell("kubectl describe pods" + selector + " && kubectl logs --tail=20" + selector + " && kubectl get etcdbackups && kubectl delete pvc unused --ignore-not-found")
 
+		k.Shell("kubectl config set-context --current --namespace elsewhere")
 		commands := runbookCommands()
 		for _, command := range commands {
 			if !startsChange.MatchString(command) {

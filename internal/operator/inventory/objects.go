@@ -30,7 +30,7 @@ type Objects struct {
 	PeerService, ClientService *corev1.Service
 	// Aliases are the Services that have the alias label.
 	Aliases []corev1.Service
-	// UnusedClaims are the names of the PVCs of further replicas.
+	// UnusedClaims are the names of the PVCs of further replicas, and of temporary copies.
 	UnusedClaims []string
 }
 

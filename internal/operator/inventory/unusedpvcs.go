@@ -19,7 +19,7 @@ func labeledClaims(ctx context.Context, reader client.Reader, c resources.Cluste
 	var found corev1.PersistentVolumeClaimList
 	err = ListOurs(ctx, reader, c, "PVCs", &found)
 	for i := range found.Items {
-		if claim := &found.Items[i]; claim.DeletionTimestamp == nil && isOfFurtherReplica(claim) {
+		if claim := &found.Items[i]; claim.DeletionTimestamp == nil && (isOfFurtherReplica(claim) || strings.HasSuffix(claim.Name, naming.CopySuffix)) {
 			unused = append(unused, claim.Name)
 		}
 	}
@@ -34,4 +34,17 @@ func isOfFurtherReplica(claim *corev1.PersistentVolumeClaim) bool {
 		n, err := strconv.Atoi(ordinal)
 		return is && err == nil && n > 0
 	})
+}
+
+// SplitUnused separates the temporary PVCs of kubectl etcd expand, by member, from the PVCs that can be deleted.
+func SplitUnused(c resources.Cluster, names []string) (copies map[string]string, unused []string) {
+	for _, name := range names {
+		original, isCopy := strings.CutSuffix(name, naming.CopySuffix)
+		if member, ours := c.Names().MemberOfClaim(original); isCopy && ours {
+			copies = naming.Overlay(copies, map[string]string{member: name})
+		} else if !isCopy {
+			unused = append(unused, name)
+		}
+	}
+	return copies, unused
 }

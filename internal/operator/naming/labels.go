@@ -174,3 +174,6 @@ func OtherCluster(object metav1.Object, cluster string) string {
 	}
 	return ""
 }
+
+// CopySuffix ends the name of the temporary PVC through which kubectl etcd expand moves the data of a member's PVC.
+const CopySuffix = "-copy"

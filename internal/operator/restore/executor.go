@@ -60,6 +60,8 @@ func (w *Executor) doRestore(ctx context.Context, o Observed, action restoreplan
 		return w.resumeCluster(ctx, o, step)
 	case restoreplan.MakeClaims:
 		return w.makeClaims(ctx, o, step.Member)
+	case restoreplan.DeleteOutdatedPVCs:
+		return w.deleteOutdatedPVCs(ctx, o, step.Member)
 	case restoreplan.MarkClaims:
 		return w.noteOnClaims(ctx, o, step.Member, func(claim *corev1.PersistentVolumeClaim) { o.Target.Mark(claim, step.ClusterID) })
 	case restoreplan.LeaveClaims:
@@ -83,7 +85,7 @@ func (w *Executor) doRestore(ctx context.Context, o Observed, action restoreplan
 func changesCluster(action restoreplan.Action) bool {
 	switch action.(type) {
 	case restoreplan.StopCluster, restoreplan.ResumeCluster, restoreplan.CommitRestore, restoreplan.MakeClaims, restoreplan.MarkClaims, restoreplan.StartAgent,
-		restoreplan.LeaveClaims, restoreplan.TakeBackClaims, restoreplan.AbandonPod:
+		restoreplan.LeaveClaims, restoreplan.TakeBackClaims, restoreplan.AbandonPod, restoreplan.DeleteOutdatedPVCs:
 		return true
 	}
 	return false

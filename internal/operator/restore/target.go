@@ -238,5 +238,5 @@ func (r *Reader) claimsToRestore(ctx context.Context, built Target, observed *Ob
 	known.LeftBehind = known.LeftBehind && !known.Missing
 	known.LeftInPart = left && !known.LeftBehind && !known.Missing
 	built.NewVolumes[member], observed.Claims[member] = known.Missing || known.Unbound, known
-	return nil
+	return r.markOutdatedPVCs(ctx, built.Cluster, observed, member)
 }

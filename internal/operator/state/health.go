@@ -12,6 +12,9 @@ import (
 func (v *View) assessHealth(m *MemberView) {
 	m.Problem = v.stallProblem(m, v.memberProblem(m))
 	m.Healthy = m.Problem.IsZero()
+	if pvc := v.VolumeCopies[m.Name]; pvc != "" && !m.Healthy && !m.Status.Answered {
+		m.Problem.Message = "the data of member " + m.Name + " is being moved through PVC " + pvc + ", which must be kept"
+	}
 	m.Serves = m.Healthy || m.Problem.Reason == v1alpha1.ReasonAlarmRaised && !v.IsCorrupt(m)
 	m.Starting = IsStartupReason(m.Problem.Reason) && (v.Waking() || !m.Marked() && !v.everAnswered(m.Name) && !v.overdue(m.Name))
 	s := m.Status
@@ -62,7 +65,12 @@ func (v *View) wakes() bool {
 	before, _ := v.Cluster.Recorded.Condition(v1alpha1.ConditionProgressing)
 	available, _ := v.Cluster.Recorded.Condition(v1alpha1.ConditionAvailable) // Progressing does not show the hibernation of a paused cluster.
 	stopped := before.Reason == v1alpha1.ReasonHibernated || before.Reason == v1alpha1.ReasonRestoring || available.Reason == v1alpha1.ReasonHibernated
-	return v.Cluster.Spec.Size > 0 && v.ClusterID != "" && stopped
+	return v.Cluster.Spec.Size > 0 && v.ClusterID != "" && (stopped || v.isRecreated())
+}
+
+// isRecreated reports whether a new EtcdCluster has just found the PVCs of an earlier one, and has not started a member yet.
+func (v *View) isRecreated() bool {
+	return v.Cluster.Recorded.ClusterID == "" && !v.Etcd.List.Known && !slices.ContainsFunc(v.Members, func(m Member) bool { return m.Workload.Exists() })
 }
 
 // Returns is whether members come back after the cluster could not serve for long: it wakes, or it has a majority again that was lost for longer than the node

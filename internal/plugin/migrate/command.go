@@ -16,7 +16,6 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
 )
 
@@ -84,12 +83,12 @@ func migrate(ctx context.Context, k *cli.Client, flags *migrateFlags, out io.Wri
 		objects = append(objects, secret)
 	}
 	if flags.applySecrets {
-		return createAll(ctx, k, objects, out)
+		return applyAll(ctx, k, plan.Cluster.Name, objects, out)
 	}
 	for _, finding := range plan.Findings {
 		fmt.Fprintln(out, "Note:", finding)
 	}
-	if err := createAll(ctx, k, append(objects, plan.Manifest()...), out); err != nil {
+	if err := applyAll(ctx, k, plan.Cluster.Name, append(objects, plan.Manifest()...), out); err != nil {
 		return err
 	}
 	if err := plan.removal.editRevisions(ctx, k, plan.removal.hold); err != nil {
@@ -124,22 +123,6 @@ func inspectSource(ctx context.Context, k *cli.Client, options Options) (*Plan, 
 
 func (f *migrateFlags) commandLine(namespace string) string {
 	return kubectl.Namespace(namespace).Migrate(f.StatefulSet, f.Name, f.RootSecret, f.CASecret)
-}
-
-// createAll creates objects in their order, and overwrites none.
-func createAll(ctx context.Context, k *cli.Client, objects []client.Object, out io.Writer) error {
-	for _, object := range objects {
-		name := strings.ToLower(naming.KindOf(object)) + "/" + object.GetName()
-		switch err := k.Create(ctx, object); {
-		case apierrors.IsAlreadyExists(err):
-			fmt.Fprintln(out, name, "already exists, and was not changed")
-		case err != nil:
-			return fmt.Errorf("creating %s: %w", name, err)
-		default:
-			fmt.Fprintln(out, name, "created")
-		}
-	}
-	return nil
 }
 
 // blockedFor is how long a migration may be blocked before waiting for it fails. A source member may be restarting.

@@ -18,26 +18,37 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/lifecycle"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
 )
 
 // A temporary PVC has the name of a member's PVC with copySuffix, and that PVC's manifest in the annotation.
-const copySuffix, annotationCopyOf = "-copy", "etcd.etcd.io/copy-of"
+const copySuffix, annotationCopyOf = naming.CopySuffix, "etcd.etcd.io/copy-of"
 
 func expandCommand(access *cli.Access) *cobra.Command {
-	return &cobra.Command{
+	var flags expandFlags
+	command := &cobra.Command{
 		Use:   "expand CLUSTER",
 		Short: "Move the members of an unavailable cluster from full volumes to larger ones",
 		Long: "Recreate the PVCs that are smaller than the spec says, with their data. Use it if full volumes have cost the quorum and their " +
 			"StorageClass cannot expand them. With a quorum, the operator replaces such members instead.\n\n" +
-			"The command pauses the cluster, copies each volume through a temporary PVC, and resumes the cluster. If it is interrupted, run it again.",
+			"The command pauses the cluster, copies each volume through a temporary PVC, and resumes the cluster. " +
+			"It needs two spare volumes for each PVC. If it is interrupted, run it again: it follows the current spec.",
 		Example:           "  kubectl etcd expand demo",
 		Args:              cobra.ExactArgs(1),
 		ValidArgsFunction: cli.CompleteCluster(access),
-		RunE:              cli.OnCluster(access, expand),
+		RunE:              cli.OnCluster(access, flags.expand),
 	}
+	flags.confirmation.Flag(command)
+	command.Flags().BoolVar(&flags.dryRun, "dry-run", false, "Only print which PVCs would be moved")
+	return command
+}
+
+type expandFlags struct {
+	confirmation cli.Confirmation
+	dryRun       bool
 }
 
 // expansion moves the volumes of one cluster.
@@ -47,7 +58,7 @@ type expansion struct {
 	image   string
 }
 
-func expand(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdCluster, out io.Writer) error {
+func (f *expandFlags) expand(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdCluster, out io.Writer) error {
 	e := expansion{Client: k, cluster: cluster}
 	small, err := e.smallPVCs(ctx)
 	if err == nil {
@@ -56,20 +67,48 @@ func expand(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdCluster, o
 	if err == nil {
 		e.image, err = k.AgentImage(ctx)
 	}
-	if err == nil {
-		err = e.setPaused(ctx, true)
-	}
 	if err != nil {
+		return err
+	}
+	if e.preview(out, small); f.dryRun {
+		return nil
+	}
+	if err := f.confirmation.Ask(""); err != nil {
+		return err
+	}
+	if err := e.setPaused(ctx, true); err != nil {
 		return err
 	}
 	for _, name := range slices.Sorted(maps.Keys(small)) {
 		fmt.Fprintf(out, "Moving PVC %s to a volume of %s\n", name, e.sizeOf(name))
 		if err := e.move(ctx, small[name]); err != nil {
-			return fmt.Errorf("moving PVC %s: %w. The cluster stays paused, and no data is lost: keep PVC %s, and run the command again", name, err, name+copySuffix)
+			return fmt.Errorf("moving PVC %s: %w. The cluster stays paused, and no data is lost: keep PVC %s, provide a volume or correct spec.storage, and run: %s",
+				name, err, name+copySuffix, kubectl.For(cluster).Expand())
 		}
 	}
 	fmt.Fprintf(out, "Resuming EtcdCluster %s/%s\n", cluster.Namespace, cluster.Name)
 	return e.setPaused(ctx, false)
+}
+
+func (e expansion) preview(out io.Writer, small map[string]*corev1.PersistentVolumeClaim) {
+	for _, name := range slices.Sorted(maps.Keys(small)) {
+		fmt.Fprintf(out, "PVC %s (%s) will be copied to %s, deleted, and recreated with %s.\n", name, small[name].Status.Capacity.Storage(), name+copySuffix, e.sizeOf(name))
+	}
+	if len(small) > 0 {
+		fmt.Fprintf(out, "Each needs two spare volumes of the new size that its node can use, %d in total. The cluster stays down until all are moved.\n", 2*len(small))
+	}
+}
+
+// isSmall compares the capacity, because a volume can be larger than its request, and an expansion can have failed.
+func (e expansion) isSmall(pvc *corev1.PersistentVolumeClaim) bool {
+	return pvc.Spec.VolumeName != "" && pvc.Status.Capacity.Storage().Cmp(*e.sizeOf(pvc.Name)) < 0
+}
+
+func (e expansion) classOf(pvc string) *string {
+	if wal := e.cluster.Spec.Storage.WAL; wal != nil && strings.HasPrefix(pvc, naming.WALVolume+"-") {
+		return wal.StorageClassName
+	}
+	return e.cluster.Spec.Storage.StorageClassName
 }
 
 func (e expansion) sizeOf(pvc string) *resource.Quantity {
@@ -90,7 +129,7 @@ func (e expansion) smallPVCs(ctx context.Context) (map[string]*corev1.Persistent
 		pvc, original := &all.Items[i], &corev1.PersistentVolumeClaim{}
 		if json.Unmarshal([]byte(pvc.Annotations[annotationCopyOf]), original) == nil && original.Name+copySuffix == pvc.Name {
 			pvc, original.Namespace = original, e.Namespace
-		} else if small[pvc.Name] != nil || pvc.DeletionTimestamp != nil || pvc.Spec.Resources.Requests.Storage().Cmp(*e.sizeOf(pvc.Name)) >= 0 {
+		} else if small[pvc.Name] != nil || pvc.DeletionTimestamp != nil || !e.isSmall(pvc) {
 			continue
 		}
 		if pvc.Labels[v1alpha1.LabelCluster] == e.cluster.Name && pvc.Annotations[naming.AnnotationClusterID] == e.cluster.Status.ClusterID &&

@@ -36,12 +36,16 @@ func (e expansion) move(ctx context.Context, original *corev1.PersistentVolumeCl
 	}
 	temporary := &corev1.PersistentVolumeClaim{Spec: *larger.Spec.DeepCopy(), ObjectMeta: metav1.ObjectMeta{
 		Namespace: e.Namespace, Name: original.Name + copySuffix, Annotations: map[string]string{annotationCopyOf: string(manifest)},
+		Labels: naming.Of(e.cluster).Selector(), // The operator reports it in the status.
 	}}
 	live := &corev1.PersistentVolumeClaim{}
 	if err := client.IgnoreNotFound(e.Get(ctx, client.ObjectKeyFromObject(original), live)); err != nil {
 		return err
 	}
 	if live.UID == original.UID {
+		if live.DeletionTimestamp == nil && !e.isSmall(live) { // The user has reverted the size.
+			return cmp.Or(e.removeJob(ctx, set), client.IgnoreNotFound(e.Delete(ctx, temporary)))
+		}
 		if err := e.evacuate(ctx, set, live, temporary); err != nil {
 			return err
 		}
@@ -90,12 +94,16 @@ func (e expansion) enlarged(original *corev1.PersistentVolumeClaim) *corev1.Pers
 	size := e.sizeOf(original.Name)
 	annotations := naming.Overlay(maps.Clone(original.Annotations), map[string]string{naming.AnnotationAskedSize: size.String()})
 	maps.DeleteFunc(annotations, func(key, _ string) bool { return strings.Contains(key, ".kubernetes.io/") })
+	class := original.Spec.StorageClassName
+	if wanted := e.classOf(original.Name); wanted != nil && *wanted != annotations[naming.AnnotationAskedClass] {
+		class, annotations[naming.AnnotationAskedClass] = wanted, *wanted
+	}
 	return &corev1.PersistentVolumeClaim{
 		ObjectMeta: metav1.ObjectMeta{
 			Namespace: e.Namespace, Name: original.Name, Labels: original.Labels, Annotations: annotations, OwnerReferences: original.OwnerReferences,
 		},
 		Spec: corev1.PersistentVolumeClaimSpec{
-			AccessModes: original.Spec.AccessModes, StorageClassName: original.Spec.StorageClassName,
+			AccessModes: original.Spec.AccessModes, StorageClassName: class,
 			VolumeAttributesClassName: original.Spec.VolumeAttributesClassName,
 			Resources:                 corev1.VolumeResourceRequirements{Requests: corev1.ResourceList{corev1.ResourceStorage: *size}},
 		},
@@ -121,14 +129,13 @@ func (e expansion) copyVolume(ctx context.Context, set *appsv1.StatefulSet, verb
 		pod.Volumes = append(pod.Volumes, corev1.Volume{Name: name, VolumeSource: source})
 	}
 	job := &batchv1.Job{
-		ObjectMeta: metav1.ObjectMeta{Namespace: e.Namespace, Name: set.Name + "-expand"},
+		ObjectMeta: metav1.ObjectMeta{Namespace: e.Namespace, Name: set.Name + jobSuffix},
 		Spec:       batchv1.JobSpec{BackoffLimit: new(int32(0)), Template: corev1.PodTemplateSpec{Spec: pod}},
 	}
-	removeJob := func() error {
-		err := e.Delete(ctx, job.DeepCopy(), client.PropagationPolicy(metav1.DeletePropagationForeground))
-		return cmp.Or(client.IgnoreNotFound(err), e.awaitDeletion(ctx, job.Name, &batchv1.Job{}))
+	if err := e.removeJob(ctx, set); err != nil {
+		return err
 	}
-	if err := errors.Join(removeJob(), client.IgnoreAlreadyExists(e.Create(ctx, to))); err != nil {
+	if err := e.createPVC(ctx, to); err != nil {
 		return err
 	}
 	if err := e.CreateJob(ctx, job); err != nil {
@@ -138,5 +145,31 @@ func (e expansion) copyVolume(ctx context.Context, set *appsv1.StatefulSet, verb
 	if err == nil && container.State.Terminated.ExitCode != 0 {
 		err = fmt.Errorf("the copy failed with exit code %d: %s", container.State.Terminated.ExitCode, container.State.Terminated.Message)
 	}
-	return cmp.Or(err, removeJob())
+	return cmp.Or(err, e.removeJob(ctx, set))
+}
+
+const jobSuffix = "-expand"
+
+func (e expansion) removeJob(ctx context.Context, set *appsv1.StatefulSet) error {
+	job := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: e.Namespace, Name: set.Name + jobSuffix}}
+	err := e.Delete(ctx, job, client.PropagationPolicy(metav1.DeletePropagationForeground))
+	return cmp.Or(client.IgnoreNotFound(err), e.awaitDeletion(ctx, job.Name, &batchv1.Job{}))
+}
+
+// createPVC replaces the PVC of an earlier run if that is still unbound, because the spec may have been corrected since.
+func (e expansion) createPVC(ctx context.Context, pvc *corev1.PersistentVolumeClaim) error {
+	live := &corev1.PersistentVolumeClaim{}
+	switch err := e.Get(ctx, client.ObjectKeyFromObject(pvc), live); {
+	case apierrors.IsNotFound(err):
+		return e.Create(ctx, pvc)
+	case err != nil, live.Spec.VolumeName != "":
+		return err
+	}
+	if err := e.Delete(ctx, live, client.Preconditions{UID: &live.UID, ResourceVersion: &live.ResourceVersion}); err != nil {
+		return err
+	}
+	if err := e.awaitDeletion(ctx, live.Name, live); err != nil {
+		return err
+	}
+	return e.Create(ctx, pvc)
 }

@@ -23,14 +23,14 @@ import (
 type earlierFlags struct {
 	continued, dismissed string
 	ignoreStore          bool
-	confirmation         confirmation
+	confirmation         cli.Confirmation
 }
 
 func (f *earlierFlags) flags(command *cobra.Command) {
 	command.Flags().StringVar(&f.continued, "continue", "", "UID of the earlier cluster to continue. It replaces the data of a running cluster")
 	command.Flags().StringVar(&f.dismissed, "dismiss", "", "UID of an earlier cluster whose data is not wanted. The data stays in the store")
 	command.Flags().BoolVar(&f.ignoreStore, "ignore-store", false, "Start a waiting cluster without data from the store")
-	f.confirmation.flag(command)
+	f.confirmation.Flag(command)
 	command.MarkFlagsOneRequired("store", "continue", "dismiss", "ignore-store")
 	for _, other := range []string{"store", "name", "identity-secret", "identity-file"} {
 		command.MarkFlagsMutuallyExclusive(other, "continue", "dismiss", "ignore-store")
@@ -104,7 +104,7 @@ func (f *earlierFlags) restoreInPlace(ctx context.Context, k *cli.Client, cluste
 	backup, restore := lifecycle.Of(cluster).EarlierBackup(data), &v1alpha1.EtcdRestore{ObjectMeta: named(cluster, "")}
 	restore.Spec.ClusterRef.Name, restore.Spec.BackupRef.Name = cluster.Name, backup.Name
 	restore.Spec.Revision, restore.Spec.PointInTime = lifecycle.Target(data)
-	if err := f.confirmation.ask(previewRestore(restore, "the data of cluster "+data.UID+" from "+human.Time(data.Time.Time))); err != nil {
+	if err := f.confirmation.Ask(previewRestore(restore, "the data of cluster "+data.UID+" from "+human.Time(data.Time.Time))); err != nil {
 		return err
 	}
 	if err := client.IgnoreAlreadyExists(createAdopted(ctx, k, backup)); err != nil {

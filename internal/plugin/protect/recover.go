@@ -96,14 +96,8 @@ func recoverCluster(ctx context.Context, k *cli.Client, wanted string, flags *re
 // applyRecovered creates nothing unless the cluster would be accepted and its backup can be decrypted.
 func applyRecovered(ctx context.Context, k *cli.Client, recovered recoveredCluster, flags *recoverFlags, out io.Writer) error {
 	cluster, backup := recovered.cluster, recovered.backup
-	if err := k.Create(ctx, cluster.DeepCopy(), client.DryRunAll); apierrors.IsAlreadyExists(err) {
-		from, _ := task.AtPath(backup.Spec.Path)
-		return fmt.Errorf("EtcdCluster %s/%s already exists: choose another name with --name, or replace its data with: %s",
-			cluster.Namespace, cluster.Name, kubectl.For(cluster).Continue(from.UID))
-	} else if err != nil {
-		return err
-	}
-	if err := checkNoPVCs(ctx, k, cluster); err != nil {
+	unfinished, err := checkTarget(ctx, k, recovered)
+	if err != nil {
 		return err
 	}
 	if encryption := backup.Spec.Encryption; encryption != nil {
@@ -111,16 +105,19 @@ func applyRecovered(ctx context.Context, k *cli.Client, recovered recoveredClust
 			return err
 		}
 	}
-	if err := createAdopted(ctx, k, backup); err != nil {
-		existing := &v1alpha1.EtcdBackup{}
-		if k.Get(ctx, client.ObjectKeyFromObject(backup), existing) != nil || existing.Spec.Path != backup.Spec.Path {
-			return err
-		}
-	}
-	if err := k.Create(ctx, cluster); err != nil {
+	if err := adoptRecovered(ctx, k, recovered); err != nil {
 		return err
 	}
-	fmt.Fprintf(out, "etcdbackup/%s created\netcdcluster/%s created\n", backup.Name, cluster.Name)
+	verb := "created"
+	if unfinished == nil {
+		err = k.Create(ctx, cluster)
+	} else {
+		verb, err = "configured", correctRecovery(ctx, k, unfinished, cluster)
+	}
+	if err != nil {
+		return err
+	}
+	fmt.Fprintf(out, "etcdbackup/%s created\netcdcluster/%s %s\n", backup.Name, cluster.Name, verb)
 	// spec.bootstrap has the user's choice, and the store in the spec may be lost.
 	if err := choose(ctx, k, cluster, nil); err != nil {
 		return err
@@ -149,13 +146,15 @@ func checkNoPVCs(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdClust
 
 // followRecovery waits until a new cluster is ready with restored data.
 func followRecovery(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdCluster, timeout time.Duration, out io.Writer) error {
+	started := time.Now()
 	return k.Follow(ctx, cluster, "etcdcluster/"+cluster.Name, timeout, out, func() cli.Step {
 		ready, stalled := cli.Condition(cluster.Status.Conditions, v1alpha1.ConditionReady), cli.Condition(cluster.Status.Conditions, v1alpha1.ConditionStalled)
 		if cluster.Status.ClusterID != "" && lifecycle.Of(cluster).RestoredClusterID() == "" {
 			return cli.Step{Doing: "nothing was restored, because the cluster has started from existing PVCs", Failed: true}
 		}
 		// The status may be from before the user's choice.
-		answered := stalled.Reason == v1alpha1.ReasonEarlierDataFound || stalled.Reason == v1alpha1.ReasonStoreUnusable
+		answered := stalled.Reason == v1alpha1.ReasonEarlierDataFound || stalled.Reason == v1alpha1.ReasonStoreUnusable ||
+			cluster.Generation > 1 && time.Since(started) < 15*time.Second // Or from before a correction.
 		return cli.Step{
 			Doing: cmp.Or(ready.Message, "waiting for the operator"), Failed: stalled.Status == metav1.ConditionTrue && !answered,
 			Done: ready.Status == metav1.ConditionTrue && lifecycle.Of(cluster).PinnedFor() == "",

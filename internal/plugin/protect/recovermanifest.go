@@ -142,7 +142,7 @@ func (s storedCluster) manifest(located *v1alpha1.EtcdBackup, name, identity str
 		spec.Size = nil
 	}
 	r.backup = located.DeepCopy()
-	r.backup.TypeMeta, r.backup.Name = metav1.TypeMeta{APIVersion: v1alpha1.GroupVersion.String(), Kind: "EtcdBackup"}, name+"-recovered"
+	r.backup.TypeMeta, r.backup.Name = metav1.TypeMeta{APIVersion: v1alpha1.GroupVersion.String(), Kind: "EtcdBackup"}, name+recoveredSuffix
 	r.backup.Spec.ClusterRef.Name, r.backup.Spec.Path = name, s.Backup.Path
 	spec.Bootstrap = &v1alpha1.BootstrapSpec{BackupRef: &v1alpha1.BackupReference{Name: r.backup.Name}}
 	if !s.Moment.IsZero() {

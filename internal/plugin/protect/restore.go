@@ -29,7 +29,7 @@ type restoreFlags struct {
 	member       string
 	manual, wait bool
 	skipSafety   bool
-	confirmation confirmation
+	confirmation cli.Confirmation
 	timeout      time.Duration
 }
 
@@ -78,7 +78,7 @@ func restoreCommand(access *cli.Access) *cobra.Command {
 	command.Flags().BoolVar(&flags.wait, "wait", false, "Wait until the data is restored")
 	command.Flags().DurationVar(&flags.timeout, "timeout", time.Hour, "Maximum time to wait")
 	flags.keys.flags(command)
-	flags.confirmation.flag(command)
+	flags.confirmation.Flag(command)
 	acceptAliases(command, restoreAliases)
 	command.MarkFlagsMutuallyExclusive("at", "revision", "latest", "survivor")
 	command.MarkFlagsMutuallyExclusive("backup", "survivor")
@@ -137,7 +137,7 @@ func createRestore(ctx context.Context, k *cli.Client, restore *v1alpha1.EtcdRes
 		fmt.Fprint(out, "Dry run; nothing is changed. ", preview)
 		return k.Create(ctx, restore, client.DryRunAll)
 	}
-	if err := flags.confirmation.ask(preview); err != nil {
+	if err := flags.confirmation.Ask(preview); err != nil {
 		return err
 	}
 	if err := k.Create(ctx, restore); err != nil {

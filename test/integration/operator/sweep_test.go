@@ -213,6 +213,9 @@ func (w sweep) run(t *testing.T, faults []fault, every int) {
 			s.operate()
 			l.finish()
 			t.Logf("%d writes went wrong", struck)
+			if struck == 0 {
+				t.Errorf("no fault has struck: no stage has reached write %d", 1+lane*every)
+			}
 		})
 	}
 }

@@ -123,6 +123,9 @@ func (w *walk) step(step int) {
 		if w.turn(knob, change.Value) != nil {
 			continue
 		}
+		if w.undoHalfway(step, knob, before) {
+			return
+		}
 		if _, already := w.passing[knob]; change.Passing == "" {
 			delete(w.passing, knob)
 		} else if !already {
@@ -133,6 +136,16 @@ func (w *walk) step(step int) {
 		return
 	}
 	w.Fatal("of 20 changes not one was accepted")
+}
+
+// undoHalfway reverts every third change while the operator works on it, and reports whether it did.
+func (w *walk) undoHalfway(step int, knob *specs.Node, before any) bool {
+	if step%3 != 1 || before == nil && specs.Kept[knob.Path] != "" {
+		return false
+	}
+	w.pause(step)
+	w.Logf("%s is reverted from %v to %v", knob.Path, knob.Get(w.spec()), before)
+	return w.turn(knob, before) == nil
 }
 
 // pause is a moment, of whatever length, between two steps.

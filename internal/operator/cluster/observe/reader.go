@@ -161,7 +161,8 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 	mem.timeProblems(observed.Members, now, steady)
 	mem.timeDrains(observed.Members, time.Now())
 	observed.Placement = r.placement(ctx, next, held.Pods)
-	observed.StaleConfigs, observed.UnusedVolumes = staleConfigs(next, held.Objects), held.UnusedClaims
+	observed.StaleConfigs = staleConfigs(next, held.Objects)
+	observed.VolumeCopies, observed.UnusedVolumes = inventory.SplitUnused(next, held.UnusedClaims)
 	mem.revisions.measureLag(&observed.Etcd, time.Now())
 	r.queryDetails(ctx, &observed)
 	if err := r.readBackups(ctx, cluster, next, &observed); err != nil {

@@ -84,6 +84,9 @@ func isHeardOf(v *state.View, m *state.MemberView) bool {
 // GoneForGood says why a member cannot come back with its data: that is gone or bad, or can only be reached from a node that does not exist.
 // It is empty if the member can.
 func GoneForGood(v *state.View, m *state.MemberView) string {
+	if v.VolumeCopies[m.Name] != "" {
+		return ""
+	}
 	if hasUnusableData(m) {
 		return m.Problem.Message
 	}

@@ -34,7 +34,10 @@ func quorumAvailable(v *state.View, r state.Report, p plan.Plan) reporting.Condi
 		c.Reason, c.Message = v1alpha1.ReasonAlarmRaised, fmt.Sprintf("etcd rejects writes because of the %s alarm; see the condition %s", v.RaisedAlarm(), toldBy[v.RaisedAlarm()])
 	case v.Etcd.List.Known && ready:
 		c.Status, c.Reason = reporting.True, v1alpha1.ReasonQuorumServes
-		c.Message = fmt.Sprintf("%d of %d voters are healthy", int(r.ReadyMembers)+v.ServingSourceVoters(), v.Voters())
+		healthy := int(r.ReadyMembers) + v.ServingSourceVoters()
+		if c.Message = fmt.Sprintf("%d of %d voters are healthy", healthy, v.Voters()); healthy < state.Quorum(v.Voters()) {
+			c.Message = fmt.Sprintf("etcd has a quorum, but only %d of %d voters have passed the operator's health check", healthy, v.Voters())
+		}
 	case v.Etcd.List.Known:
 		c.Reason, c.Message = v1alpha1.ReasonNoReadyMember, "etcd has a quorum, but no pod is ready, so the client Service has no endpoints"
 	case v.MayServe():

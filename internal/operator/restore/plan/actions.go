@@ -46,6 +46,9 @@ type CommitRestore struct{}
 // MakeClaims makes the claims of a member that do not exist.
 type MakeClaims struct{ Member string }
 
+// DeleteOutdatedPVCs deletes the PVCs of a member that has never run, so that they are created again for the current spec.
+type DeleteOutdatedPVCs struct{ Member string }
+
 // MarkClaims notes on a member's claims whose data they hold; [state.Unsettled] says that nobody knows.
 type MarkClaims struct{ Member, ClusterID string }
 
@@ -70,17 +73,18 @@ type RemoveAgent struct{ AgentKey }
 // AbandonAgent deletes a Job, and does not wait for its pod: nobody knows whether that runs. It is for agents that change nothing.
 type AbandonAgent struct{ AgentKey }
 
-func (AddFinalizer) action()    {}
-func (RemoveFinalizer) action() {}
-func (BackUp) action()          {}
-func (StopCluster) action()     {}
-func (ResumeCluster) action()   {}
-func (CommitRestore) action()   {}
-func (MakeClaims) action()      {}
-func (MarkClaims) action()      {}
-func (AbandonPod) action()      {}
-func (LeaveClaims) action()     {}
-func (TakeBackClaims) action()  {}
-func (StartAgent) action()      {}
-func (RemoveAgent) action()     {}
-func (AbandonAgent) action()    {}
+func (AddFinalizer) action()       {}
+func (RemoveFinalizer) action()    {}
+func (BackUp) action()             {}
+func (StopCluster) action()        {}
+func (ResumeCluster) action()      {}
+func (CommitRestore) action()      {}
+func (DeleteOutdatedPVCs) action() {}
+func (MakeClaims) action()         {}
+func (MarkClaims) action()         {}
+func (AbandonPod) action()         {}
+func (LeaveClaims) action()        {}
+func (TakeBackClaims) action()     {}
+func (StartAgent) action()         {}
+func (RemoveAgent) action()        {}
+func (AbandonAgent) action()       {}

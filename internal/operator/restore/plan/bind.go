@@ -74,3 +74,20 @@ func (o Observation) boundArePlaced(unbound []string) bool {
 		return !slices.Contains(unbound, member) && !o.isUnreachable(member) && !agent.Running && agent.Message == ""
 	})) == 0
 }
+
+// replaceOutdatedPVCs follows a corrected spec.storage, and reports whether that is still in progress. The agents are removed
+// first, because they mount the PVCs.
+func (o Observation) replaceOutdatedPVCs(d *Decision) bool {
+	outdated := o.membersWhere(func(_ int, member string) bool { return o.Claims[member].Outdated })
+	if len(outdated) == 0 {
+		return false
+	}
+	if binding, filling := o.removeAgents(d, Bind), o.removeAgents(d, Fill); !binding && !filling {
+		for _, member := range outdated {
+			d.Actions = append(d.Actions, DeleteOutdatedPVCs{member})
+		}
+	}
+	d.Report.ProgressedAt, d.RequeueAfter = reporting.TimeTo(o.Now), stepInterval
+	o.report(d, v1alpha1.RestorePhaseFilling, v1alpha1.ReasonRestoring, "Recreating the PVCs of "+strings.Join(outdated, ", ")+", because spec.storage has changed")
+	return true
+}

@@ -29,7 +29,7 @@ func (o Observation) fill(d *Decision) {
 		d.RequeueAfter = immediately
 		return
 	}
-	if o.bindVolumes(d) || o.loseMembers(d, o.lostWhileFilling()) {
+	if o.replaceOutdatedPVCs(d) || o.bindVolumes(d) || o.loseMembers(d, o.lostWhileFilling()) {
 		return
 	}
 	filled, lacks, failed := o.fillEach(d)

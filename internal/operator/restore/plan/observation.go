@@ -170,6 +170,8 @@ type Claim struct {
 	Missing, Terminating bool
 	// Unbound reports whether one of them has no volume yet.
 	Unbound bool
+	// Outdated reports that they were created for the initial data with another spec.storage, and are unbound or too small.
+	Outdated bool
 	// ClusterID is the mark that all of them bear; empty if they differ.
 	ClusterID string
 	// LeftBehind is whether they say that their member never runs on them again, and LeftInPart whether only one of them does: an operator was stopped

@@ -174,6 +174,8 @@ func (w *world) do(action Action) {
 		if a.ClusterID == state.Unsettled {
 			w.Cluster.AwaitsFirstData, w.Cluster.ClusterID = true, ""
 		}
+	case DeleteOutdatedPVCs:
+		w.Claims[a.Member] = Claim{Missing: true}
 	case MakeClaims:
 		w.Claims[a.Member] = Claim{Unbound: w.Cluster.RequiresPlacement}
 		w.volumes[a.Member] = ""

@@ -1,0 +1,23 @@
+package protect
+
+import (
+	"fmt"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
+)
+
+// previewRestore describes the effect of restoring a whole cluster.
+func previewRestore(restore *v1alpha1.EtcdRestore, source string) string {
+	spec := restore.Spec
+	text := fmt.Sprintf("This stops EtcdCluster %s/%s and replaces ALL its keys with %s.\n", restore.Namespace, spec.ClusterRef.Name, source)
+	switch {
+	case spec.Survivor != nil:
+		return text + "Writes that only the other members had are lost.\n"
+	case spec.SafetyBackup == v1alpha1.SafetySkip:
+		text += "Later writes are discarded, without a safety backup.\n"
+	default:
+		text += "Later writes are discarded, after a safety backup.\n"
+	}
+	return text + "To restore only some keys while the cluster stays available, see --prefix and --key in " + kubectl.Help("restore") + "\n"
+}
