@@ -61,6 +61,11 @@ func (c ClusterCommands) Scale(size int32) string {
 	return c.in.command("scale etcdcluster "+c.name, "--replicas", strconv.Itoa(int(size)))
 }
 
+// Recreate deletes the EtcdCluster, and creates it again with the same spec, labels and annotations.
+func (c ClusterCommands) Recreate() string {
+	return c.in.command("get etcdcluster "+c.name, "--output yaml") + " | " + c.in.command("replace --force --cascade=foreground --filename -")
+}
+
 // MarkOutOfService tells Kubernetes that a node is shut down.
 func MarkOutOfService(node string) string {
 	return "kubectl taint node " + node + " node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"

@@ -22,6 +22,9 @@ import (
 
 // parseAdvice checks a command with the plugin's command tree, or with kubectl for a built-in one.
 func parseAdvice(line string) error {
+	if first, rest, piped := strings.Cut(line, " | "); piped {
+		return errors.Join(parseAdvice(first), parseAdvice(rest))
+	}
 	words := strings.Fields(line)
 	if !strings.Contains(line, " --namespace shop") && !strings.Contains(line, " -n shop") {
 		return errors.New("it lacks the namespace")

@@ -30,6 +30,7 @@ func ObservePod(pod *corev1.Pod) state.Pod {
 		Proxy:       peerProxy(pod),
 		MemorySize:  resources.MemorySizeOf(pod),
 	}
+	observed.MemoryLimit = resources.MemoryLimitOf(pod)
 	observed.Start, observed.StartFixed = resources.PodStart(pod)
 	cause, excluded := pod.Annotations[naming.AnnotationExcluded]
 	observed.Draining = cause == naming.ExcludedForRemoval

@@ -24,3 +24,13 @@ func MemorySizeOf(pod *corev1.Pod) int64 {
 	}
 	return 0
 }
+
+// MemoryLimitOf returns the memory limit of a pod's etcd if its data is in memory, and otherwise 0.
+func MemoryLimitOf(pod *corev1.Pod) int64 {
+	for i := range pod.Spec.Containers {
+		if container := &pod.Spec.Containers[i]; container.Name == naming.ContainerName && MemorySizeOf(pod) > 0 {
+			return container.Resources.Limits.Memory().Value()
+		}
+	}
+	return 0
+}

@@ -45,3 +45,22 @@ func (v *View) markLargerQuotas() {
 		}
 	}
 }
+
+// MemoryTooSmall warns of an in-memory member whose files and process can exceed its memory limit.
+func (v *View) MemoryTooSmall() reporting.Problem {
+	const process, step = 128 << 20, 512 << 20
+	for _, m := range v.ClusterMembers {
+		if m.Pod.MemoryLimit == 0 {
+			continue
+		}
+		budget, _ := BudgetOf(m)
+		recorded, _ := v.Cluster.Recorded.Member(m.Name)
+		// etcd also keeps its recent entries and its index on the heap.
+		if needed := budget.Log + process + 2*cmp.Or(m.Status.DBSize, reporting.ValueOf(recorded.DBSize)); needed > m.Pod.MemoryLimit {
+			return reporting.Problem{Reason: v1alpha1.ReasonVolumeTooSmall, Message: fmt.Sprintf(
+				"The in-memory data of member %s counts against its memory limit of %d MiB, so etcd can be OOMKilled; "+
+					"increase spec.podTemplate.spec.resources.limits.memory to at least %dMi", m.Name, m.Pod.MemoryLimit>>20, (needed/step+1)*step>>20)}
+		}
+	}
+	return reporting.Problem{}
+}

@@ -348,6 +348,8 @@ type Pod struct {
 	Revision
 	// MemorySize is the size of its data volume in bytes if that is in memory, and 0 otherwise.
 	MemorySize int64
+	// MemoryLimit is the memory limit of etcd if that volume counts against it, and 0 otherwise.
+	MemoryLimit int64
 	// Problem is why it does not run.
 	Problem reporting.Problem
 	// ProblemSince is when the operator first saw it with a problem for this reason since it was last ready; zero if that is not known.

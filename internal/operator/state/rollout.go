@@ -26,8 +26,8 @@ type RolloutPolicy struct {
 // IsOutOfSpace reports whether a database has reached its quota, or is about to.
 func (v *View) IsOutOfSpace() bool {
 	space, _ := v.Cluster.Recorded.Condition(v1alpha1.ConditionSpaceAvailable)
-	// The smallest volumes have this reason even with an empty database.
-	permanent := space.Reason == v1alpha1.ReasonVolumeTooSmall && sizing.For(v.Cluster.Spec.Maintenance.Volumes).TooSmall()
+	// The smallest volumes and memory limits have this reason even with an empty database.
+	permanent := space.Reason == v1alpha1.ReasonVolumeTooSmall && (sizing.For(v.Cluster.Spec.Maintenance.Volumes).TooSmall() || !v.MemoryTooSmall().IsZero())
 	return v.RaisedAlarm() == AlarmNoSpace || space.Status == reporting.False && !permanent
 }
 

@@ -238,5 +238,7 @@ func suffersDataLoss(v *state.View, m *state.MemberView) bool {
 
 // resizable is whether all that is asked of a running pod is other CPU and memory.
 func resizable(v *state.View, m *state.MemberView) bool {
-	return m.Pod.Running && !m.Pod.ResizeRefused && m.Pod.RestartHash == v.Cluster.Spec.RestartHash
+	// A new pod would lose in-memory data, so a crashing one gets its higher limit in place.
+	crashes := v.Cluster.Spec.InMemory && m.Pod.Restarts > 0 && !m.Pod.Deleting
+	return (m.Pod.Running || crashes) && !m.Pod.ResizeRefused && m.Pod.RestartHash == v.Cluster.Spec.RestartHash
 }

@@ -139,8 +139,11 @@ func waysOut(v *state.View, lost lostMajority) []string {
 	}
 	// Members that have not served for this long are not about to start.
 	stuck := len(lost.back) > 0 && !v.Cluster.Recorded.QuorumLostSince.IsZero() && v.Now.Sub(plan.LossBegan(v)) > state.StartGracePeriod
-	if missing <= lost.misconfigured || lost.starting && !stuck || v.Cluster.Spec.InMemory {
+	if missing <= lost.misconfigured || lost.starting && !stuck {
 		return ways
+	}
+	if v.Cluster.Spec.InMemory {
+		return append(ways, "To recreate this in-memory cluster empty, with new certificates and generated passwords: "+v.Commands().Recreate())
 	}
 	restore, survivor := restoreWay(v, lost), survivorWay(v, lost)
 	// The survivor wins a tie, since its WAL may have entries that it has not applied. So does a member whose revision is unknown.

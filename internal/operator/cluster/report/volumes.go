@@ -26,7 +26,7 @@ func volumeProblem(v *state.View) reporting.Problem {
 				m.Name, budget.Full>>20, m.Pod.Quota>>20, state.SizeAdvice(budget, max(database, budget.Full)))}
 		}
 	}
-	return reporting.Problem{}
+	return v.MemoryTooSmall()
 }
 
 // lowerQuotaNotice announces that the next restart lowers a quota that the volume cannot hold. It continues a message, or is empty.
