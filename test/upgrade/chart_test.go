@@ -55,7 +55,7 @@ func generateValues(random *rand.Rand, count int) (cases []*chartCase) {
 		}
 		cases = append(cases, c)
 	}
-	return cases
+	return append(cases, &chartCase{Values: append([]string{"service.type=LoadBalancer,auth.peer.secureTransport=true"}, formerlyIgnored...)})
 }
 
 // renderings has a function for each set of values that runs Helm once.

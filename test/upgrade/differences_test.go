@@ -1,6 +1,8 @@
 package upgrade
 
 import (
+	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -25,6 +27,30 @@ var differences = []difference{
 	{"d875e75f", "ConfigMap/.*", sets("existingCluster"), "that annotation replaces the ConfigMap"},
 	{"d875e75f", "Secret/.*|.*/rootSecret/.*", sets("enableAuthentication"), "since 3a66b2fa, this value alone generates no password"},
 	{both, refusal, refuses("auth.client.enableAuthentication"), "false could remove mutual TLS"},
+	{both, refusal, refusesFormerlyIgnored, "these values decide about access, authentication, data or placement"},
+	{both, refusal, refuses("existingCluster"), "service.type had no effect on an existing cluster"},
+}
+
+// formerlyIgnored are the values that both releases ignored, and that the chart rejects.
+var formerlyIgnored = strings.Fields(`
+	service.loadBalancerSourceRanges[0]=192.0.2.0/24 service.loadBalancerClass=a service.loadBalancerIP=192.0.2.1 service.enabled=false
+	service.nodePorts.client=31379 service.nodePorts.clientPort=31379 service.externalTrafficPolicy=Local service.clusterIP=None
+	service.externalIPs[0]=192.0.2.1 service.extraPorts[0].port=1 service.sessionAffinity=ClientIP containerPorts.client=4001
+	networkPolicy.allowExternal=false networkPolicy.allowExternalEgress=false extraDeploy[0].kind=Secret
+	auth.rbac.enabled=false auth.token.enabled=false auth.token.type=simple auth.token.ttl=1m auth.token.signMethod=ES256
+	auth.token.privateKey.existingSecret=a auth.peer.existingSecret=a client.secureTransport=true
+	persistence.existingClaim=a persistence.selector.matchLabels.a=b persistence.accessModes[0]=ReadWriteMany persistence.accessMode=ReadWriteMany
+	extraVolumeClaimTemplates[0].metadata.name=a persistentVolumeClaimRetentionPolicy.enabled=true statefulset.replicaCount=5
+	configFileConfigMap=a command[0]=a args[0]=a extraEnvVarsCM=a extraEnvVarsSecret=a envVarsConfigMap=a diagnosticMode.enabled=true
+	initContainers[0].name=a sidecars[0].name=a extraVolumes[0].name=a extraVolumeMounts[0].name=a
+	podAntiAffinityPreset=hard podAffinityPreset=soft nodeAffinityPreset.type=hard schedulerName=a runtimeClassName=a namespaceOverride=a`)
+
+// refusesFormerlyIgnored reports whether the error names each of these values that the case sets.
+func refusesFormerlyIgnored(c change) bool {
+	set := slices.DeleteFunc(slices.Clone(formerlyIgnored), func(value string) bool { return !strings.Contains(","+c.values, ","+value) })
+	return len(set) > 0 && !slices.ContainsFunc(set, func(value string) bool {
+		return !strings.Contains(c.is, "- "+regexp.MustCompile(`\[|=|\.matchLabels`).Split(value, 2)[0]+":")
+	})
 }
 
 func isAdded(c change) bool { return c.was == "" }

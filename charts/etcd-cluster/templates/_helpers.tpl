@@ -43,13 +43,14 @@ this chart ignores, expects that Secret even if it sets no password.
 {{- end }}
 {{- end }}
 
-{{/* The Services of Bitnami's chart that the EtcdCluster does not have anyway, as JSON. */}}
+{{/* The Services of Bitnami's chart that the EtcdCluster does not have anyway, as JSON. The arguments are the root context and the aliases to keep. */}}
 {{- define "etcd-cluster.aliases" -}}
+{{- with first . }}
 {{- $fullname := include "etcd-cluster.fullname" . }}
 {{- $aliases := dict }}
 {{- if .Values.existingCluster }}
 {{- $_ := set $aliases $fullname (dict "name" $fullname) }}
-{{- range dig "spec" "services" "aliases" list (lookup "etcd.etcd.io/v1alpha1" "EtcdCluster" .Release.Namespace .Values.existingCluster) }}
+{{- range last $ }}
 {{- $_ := set $aliases .name . }}
 {{- end }}
 {{- end }}
@@ -63,6 +64,7 @@ this chart ignores, expects that Secret even if it sets no password.
 {{- $sorted := list }}
 {{- range $aliases }}{{ $sorted = append $sorted . }}{{ end }}
 {{- toJson $sorted }}
+{{- end }}
 {{- end }}
 
 {{/* A map as JSON, with all values as strings: YAML reads `version: 2` as a number. */}}
@@ -89,5 +91,7 @@ this chart ignores, expects that Secret even if it sets no password.
 
 {{- define "etcd-cluster.labels" -}}
 {{- $own := dict "app.kubernetes.io/name" "etcd" "app.kubernetes.io/instance" .Release.Name "app.kubernetes.io/managed-by" .Release.Service }}
-{{- toYaml (merge $own (include "etcd-cluster.strings" .Values.commonLabels | fromJson)) }}
+{{- $values := pick .Values "commonLabels" }}
+{{- include "etcd-cluster.renderValue" (list . $values "commonLabels") }}
+{{- toYaml (merge $own (include "etcd-cluster.strings" $values.commonLabels | fromJson)) }}
 {{- end }}

@@ -1,10 +1,11 @@
-{{- include "etcd-cluster.checkValues" . }}
 {{- include "etcd-cluster.checkOperator" . }}
 {{- include "etcd-cluster.checkExistingData" . }}
-{{- $values := .Values }}
+{{- $values := toJson .Values | fromJson }}
+{{- include "etcd-cluster.renderValues" (list . $values) }}
 {{- $global := $values.global | default dict }}
 
 {{- $config := dict }}
+{{- $origins := dict "auto-compaction-mode" "autoCompactionMode" "auto-compaction-retention" "autoCompactionRetention" }}
 {{- $env := list }}
 {{- include "etcd-cluster.setUnlessEmpty" (list $config (dict "auto-compaction-mode" $values.autoCompactionMode "auto-compaction-retention" $values.autoCompactionRetention)) }}
 {{- range $values.extraEnvVars }}
@@ -13,7 +14,8 @@
 {{- else if .valueFrom }}
 {{- fail (printf "extraEnvVars: %s needs a literal value, because it becomes an etcd flag in spec.config" .name) }}
 {{- else }}
-{{- $_ := set $config (trimPrefix "ETCD_" .name | lower | replace "_" "-") .value }}
+{{- $flag := trimPrefix "ETCD_" .name | lower | replace "_" "-" }}
+{{- $_ := list (set $config $flag .value) (set $origins $flag (print "extraEnvVars: " .name)) }}
 {{- end }}
 {{- end }}
 
@@ -36,9 +38,13 @@
 {{- end }}
 {{- $tls := dict "client" (dict "mode" (ternary "Required" "Disabled" $values.auth.client.secureTransport)) }}
 {{- $annotations := dict }}
+{{- /* What the values ask for, but an earlier version of this chart has not applied. */}}
+{{- $withheld := dict }}
 {{- if and $values.auth.client.secureTransport (eq (toString $values.auth.client.enableAuthentication) "false") }}
 {{- if include "etcd-cluster.dropsClientCertificates" . }}
 {{- $_ := set $tls.client "clientCertificates" "Disabled" }}
+{{- else if ne (toString ((($values.spec.security).tls).client).mode) "Disabled" }}
+{{- $withheld = dict "security" (dict "tls" (dict "client" (dict "clientCertificates" "Disabled"))) }}
 {{- end }}
 {{- else if $values.auth.client.secureTransport }}
 {{- $_ := set $annotations "etcd-cluster/client-certificates" "chosen" }}
@@ -66,7 +72,7 @@
 {{- include "etcd-cluster.setUnlessEmpty" (list $service (dict "annotations" (include "etcd-cluster.strings" $values.service.annotations | fromJson))) }}
 {{- /* The name of a client Service cannot be changed, so an existing cluster keeps the chart's Service as an alias. */}}
 {{- $services := ternary (dict "client" $service) dict (empty $values.existingCluster) }}
-{{- include "etcd-cluster.setUnlessEmpty" (list $services (dict "aliases" (include "etcd-cluster.aliases" . | fromJsonArray))) }}
+{{- include "etcd-cluster.setUnlessEmpty" (list $services (dict "aliases" (include "etcd-cluster.aliases" (list . list) | fromJsonArray))) }}
 
 {{- $spec := dict
   "size" (int $values.replicaCount) "storage" $storage "security" (dict "auth" $auth "tls" $tls) "services" $services
@@ -77,9 +83,14 @@
   "repository" (and $global.imageRegistry (printf "%s/etcd-development/etcd" (trimSuffix "/" (toString $global.imageRegistry))))
   "config" (include "etcd-cluster.strings" $config | fromJson)
   "commonLabels" (include "etcd-cluster.strings" $values.commonLabels | fromJson))) }}
-{{- $object := dict "spec" (mergeOverwrite $spec $values.spec) "annotations" $annotations }}
+{{- $object := dict "spec" (mergeOverwrite $spec $values.spec) "annotations" $annotations "withheld" $withheld }}
 {{- if $values.existingCluster }}
 {{- include "etcd-cluster.takeOver" (list $object .) }}
+{{- end }}
+{{- include "etcd-cluster.checkValues" (list . $object.spec) }}
+{{- include "etcd-cluster.checkSelectors" (list . $object.spec) }}
+{{- range $flag, $value := $object.spec.config }}
+{{- if hasKey $config $flag }}{{ include "etcd-cluster.checkFlag" (list $ (get $origins $flag) $flag $value) }}{{ end }}
 {{- end }}
 apiVersion: etcd.etcd.io/v1alpha1
 kind: EtcdCluster

@@ -4,8 +4,8 @@
 {{- $name := include "etcd-cluster.name" . }}
 {{- if and (not $given) (not $stored) (lookup "v1" "Secret" .Release.Namespace (printf "%s-operator-auth" $name)) }}
 {{- fail (printf "EtcdCluster %s has data with a root password that a generated one would replace: set auth.rbac.rootPassword or auth.rbac.existingSecret. If the data is gone, delete Secret %s-operator-auth" $name $name) }}
-{{- else if and (not $given) (not $stored) .Values.spec.bootstrap }}
-{{- fail "the data in spec.bootstrap may have a root password that a generated one would replace: set auth.rbac.rootPassword or auth.rbac.existingSecret" }}
+{{- else if and (not $given) (not $stored) (include "etcd-cluster.restoresData" .) }}
+{{- fail "the data from spec.bootstrap or spec.backup.initialData may have a root password that a generated one would replace: set auth.rbac.rootPassword or auth.rbac.existingSecret" }}
 {{- end }}
 apiVersion: v1
 kind: Secret

@@ -1,0 +1,43 @@
+{{/* Renders the templates in a copy of the values, as Bitnami's chart does. The arguments are the root context and that copy. */}}
+{{- define "etcd-cluster.renderValues" -}}
+{{- $root := first . }}
+{{- $values := last . }}
+{{- range list "commonLabels" "podLabels" "nodeSelector" "tolerations" "affinity" "topologySpreadConstraints" }}
+{{- include "etcd-cluster.renderValue" (list $root $values .) }}
+{{- end }}
+{{- include "etcd-cluster.renderValue" (list $root $values.persistence "labels") }}
+{{- $_ := set $values.auth.rbac "existingSecret" (tpl ($values.auth.rbac.existingSecret | default "" | toString) $root) }}
+{{- /* Kubernetes accepts any text in these, so a running cluster may have the template itself. Templates of other tools stay as they are. */}}
+{{- range list
+  (list $values "podAnnotations" "podTemplate.metadata.annotations") (list $values "extraEnvVars" "podTemplate.spec.env")
+  (list $values.service "annotations" "services.client.annotations") (list $values.persistence "annotations" "storage.annotations") }}
+{{- $value := get (first .) (index . 1) }}
+{{- $template := regexFind `\{\{[^}]*(\.Values|\.Release|\.Chart|include |template )[^}]*}}` (toJson $value) }}
+{{- if kindIs "string" $value }}
+{{- include "etcd-cluster.renderValue" (list $root (first .) (index . 1)) }}
+{{- else if $template }}
+{{- $live := lookup "etcd.etcd.io/v1alpha1" "EtcdCluster" $root.Release.Namespace (include "etcd-cluster.name" $root) }}
+{{- if not (or $live (lookup "v1" "PersistentVolumeClaim" $root.Release.Namespace "")) }}
+{{- fail (printf "%s has the template %s, and the chart cannot tell whether rendering it would change a running cluster: set the final text in spec.%s instead" (index . 1) $template (last .)) }}
+{{- else if not (contains $template (toJson $live.spec)) }}
+{{- include "etcd-cluster.renderValue" (list $root (first .) (index . 1)) }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- /* The CRD accepts a fraction only as a string. */}}
+{{- range $quantities := pick ($values.resources | default dict) "limits" "requests" }}
+{{- range $name, $quantity := $quantities }}
+{{- if contains "." (toJson $quantity) }}{{ $_ := set $quantities $name (toString $quantity) }}{{ end }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{/* Renders a map or a list, which may also be given as YAML in a string. The arguments are the root context, a map and the key in it. */}}
+{{- define "etcd-cluster.renderValue" -}}
+{{- $value := get (index . 1) (last .) }}
+{{- if or (kindIs "string" $value) (contains "{{" (toJson $value)) }}
+{{- $parsed := print "value:" (tpl (ternary $value (toYaml $value) (kindIs "string" $value)) (first .) | nindent 2) | fromYaml }}
+{{- if or $parsed.Error (kindIs "string" $parsed.value) }}{{ fail (printf "%s must be a map or a list, or its YAML: %v" (last .) $parsed) }}{{ end }}
+{{- $_ := set (index . 1) (last .) $parsed.value }}
+{{- end }}
+{{- end }}
