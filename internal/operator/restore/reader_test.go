@@ -73,7 +73,7 @@ func TestARestoreIsObserved(t *testing.T) {
 	s.Cluster.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionAvailable, Status: metav1.ConditionTrue, Message: "all is well\nand a way out"}}
 	o := s.Restore(t, readertest.ARestore(func(r *v1alpha1.EtcdRestore) { r.Finalizers = []string{naming.Finalizer} }))
 	want := restoreplan.Observation{
-		Now: readertest.Now, WatchedSince: readertest.Now.Truncate(time.Second), Namespace: readertest.Namespace, Name: "undo", Generation: 3, HasFinalizer: true, Completion: restoreplan.Automatic, CheckWanted: true, SafetyWanted: true,
+		Now: readertest.Now, WatchedSince: readertest.Now.Truncate(time.Second), Namespace: "default", Name: "undo", Generation: 3, HasFinalizer: true, Completion: restoreplan.Automatic, CheckWanted: true, SafetyWanted: true,
 		Cluster: restoreplan.Cluster{
 			Exists: true, UID: "uid-1", StoppedFor: "other", Restored: "c0", ClusterID: "c1", Members: []string{"demo-0"}, Serves: true, Available: true, Stopped: true,
 			Message: "all is well", NewName: "demo-1", Revision: 70,
