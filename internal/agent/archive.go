@@ -185,13 +185,15 @@ func (r archiver) tendStore(ctx context.Context) {
 	var prune time.Time
 	follows := false
 	for ctx.Err() == nil {
+		cached := r
+		cached.store = newListCache(r.store, r.task.Cluster)
 		if now := time.Now(); !now.Before(prune) {
-			prune = now.Add(r.pruneAndTell(ctx, now))
+			prune = now.Add(cached.pruneAndTell(ctx, now))
 		}
 		wait := time.Until(prune)
 		// Before it follows the cluster, the archiver may be about to begin another history for such a gap.
 		if follows {
-			again, open := r.lookForGap(ctx)
+			again, open := cached.lookForGap(ctx)
 			if open {
 				log.Print("etcd-agent: the store lost archived changes, restarting with a new base backup")
 				return

@@ -73,7 +73,7 @@ func copyLoop(ctx context.Context, copier *secondary.Copier, interval time.Durat
 		if err == nil {
 			next.Until, err = started, copier.Remove(ctx, expired)
 		}
-		if err == nil && started.Sub(tidied) > pruneEvery {
+		if err == nil && started.Sub(tidied) > secondary.CompareEvery {
 			tidied, err = started, tidy(ctx, copier.Secondary, copier.Cluster, started)
 		}
 		if ctx.Err() != nil {

@@ -18,6 +18,11 @@ import (
 // list tells all backups whose paths begin with the name of the task, and how far the archives of their clusters reach.
 func (a Agent) list(ctx context.Context, s objectstore.Store, t task.Task) error {
 	objects, err := s.List(ctx, t.Name)
+	// A bucket policy may allow only one namespace.
+	if own := t.Cluster.Namespace + "/"; errors.Is(err, objectstore.ErrDenied) && own != "/" && strings.HasPrefix(own, t.Name) {
+		t.Name = own
+		objects, err = s.List(ctx, t.Name)
+	}
 	if err != nil {
 		return err
 	}

@@ -196,3 +196,8 @@ func (h history) chain(b base) chain {
 
 // Contains reports whether an object belongs to the archive of a cluster.
 func Contains(c snapshot.Cluster, object string) bool { return strings.HasPrefix(object, root(c)+"/") }
+
+// IsSegment reports whether an object is a segment of a cluster's archive. The names in one directory grow with their revisions.
+func IsSegment(c snapshot.Cluster, object string) bool {
+	return Contains(c, object) && path.Base(path.Dir(object)) == segmentsName
+}

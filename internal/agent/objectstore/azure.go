@@ -186,12 +186,19 @@ func azureObject(name string, size *int64, modified *time.Time) (Object, error) 
 
 // List implements Store.
 func (a *Azure) List(ctx context.Context, prefix string) ([]Object, error) {
+	return listAll(ctx, a, prefix)
+}
+
+// Walk implements Walker.
+func (a *Azure) Walk(ctx context.Context, prefix, from string, visit func(Object) bool) error {
 	root := a.options.Prefix
 	if root != "" {
 		root += "/"
 	}
 	options := &container.ListBlobsFlatOptions{Prefix: new(root + prefix)}
-	var all []Object
+	if from != "" {
+		options.StartFrom = new(root + from)
+	}
 	for {
 		var page container.ListBlobsFlatResponse
 		err := a.do(ctx, func(c *container.Client) (err error) {
@@ -199,30 +206,28 @@ func (a *Azure) List(ctx context.Context, prefix string) ([]Object, error) {
 			return err
 		})
 		if err != nil {
-			return nil, a.failed("listing", prefix, err)
+			return a.failed("listing", prefix, err)
 		}
 		for _, item := range cmp.Or(page.Segment, &container.BlobFlatListSegment{}).BlobItems {
 			if item.Name == nil || item.Properties == nil {
-				return nil, a.failed("listing", prefix, errors.New("the server returned a blob without a name or properties"))
+				return a.failed("listing", prefix, errors.New("the server returned a blob without a name or properties"))
 			}
 			if kind := item.Properties.ResourceType; kind != nil && *kind == "directory" {
 				continue // An account with a hierarchical namespace lists its directories too.
 			}
 			object, err := azureObject(strings.TrimPrefix(*item.Name, root), item.Properties.ContentLength, item.Properties.LastModified)
 			if err != nil {
-				return nil, a.failed("listing", prefix, err)
+				return a.failed("listing", prefix, err)
 			}
-			if checkName(object.Name) == nil {
-				all = append(all, object)
+			if checkName(object.Name) == nil && !visit(object) {
+				return nil
 			}
 		}
 		if options.Marker = page.NextMarker; options.Marker == nil || *options.Marker == "" {
 			break
 		}
 	}
-	// The order of the server's is not the same for all kinds of accounts.
-	slices.SortFunc(all, func(a, b Object) int { return cmp.Compare(a.Name, b.Name) })
-	return all, nil
+	return nil
 }
 
 // Delete implements Store. An object that a policy of immutability protects stays.

@@ -145,7 +145,7 @@ func (g *GCS) Stat(ctx context.Context, name string) (Object, error) {
 	if err := checkName(name); err != nil {
 		return Object{}, err
 	}
-	stored, err := gcsCall(ctx, g, g.objects.Get(g.options.Bucket, g.key(name)).Fields("name,size,updated").Context(ctx).Do)
+	stored, err := gcsCall(ctx, g, g.objects.Get(g.options.Bucket, g.key(name)).Fields("name,size,timeCreated,updated").Context(ctx).Do)
 	if err != nil {
 		return Object{}, g.failed("looking for", name, g.notFound(ctx, err))
 	}
@@ -155,37 +155,45 @@ func (g *GCS) Stat(ctx context.Context, name string) (Object, error) {
 
 func gcsObject(name string, stored *storage.Object) (object Object, err error) {
 	object = Object{Name: name, Size: int64(stored.Size)} //nolint:gosec // Objects are at most 5 TiB.
-	if stored.Updated != "" {
-		object.Modified, err = time.Parse(time.RFC3339, stored.Updated)
+	// A change of the storage class also sets updated, which would restart the retention.
+	if created := cmp.Or(stored.TimeCreated, stored.Updated); created != "" {
+		object.Modified, err = time.Parse(time.RFC3339, created)
 	}
 	return object, err
 }
 
 // List implements Store.
 func (g *GCS) List(ctx context.Context, prefix string) ([]Object, error) {
+	return listAll(ctx, g, prefix)
+}
+
+// Walk implements Walker.
+func (g *GCS) Walk(ctx context.Context, prefix, from string, visit func(Object) bool) error {
 	root := g.options.Prefix
 	if root != "" {
 		root += "/"
 	}
-	call := g.objects.List(g.options.Bucket).Prefix(root + prefix).Fields("nextPageToken,items(name,size,updated)").Context(ctx)
-	var all []Object
+	call := g.objects.List(g.options.Bucket).Prefix(root + prefix).Fields("nextPageToken,items(name,size,timeCreated,updated)").Context(ctx)
+	if from != "" {
+		call.StartOffset(root + from)
+	}
 	for {
 		page, err := gcsCall(ctx, g, call.Do)
 		if err != nil {
 			// A bucket that is not there is no empty list.
-			return nil, fmt.Errorf("listing %q in %s: %w", prefix, g, err)
+			return fmt.Errorf("listing %q in %s: %w", prefix, g, err)
 		}
 		for _, item := range page.Items {
 			object, err := gcsObject(strings.TrimPrefix(item.Name, root), item)
 			if err != nil {
-				return nil, g.failed("listing", prefix, err)
+				return g.failed("listing", prefix, err)
 			}
-			if checkName(object.Name) == nil {
-				all = append(all, object)
+			if checkName(object.Name) == nil && !visit(object) {
+				return nil
 			}
 		}
 		if page.NextPageToken == "" {
-			return all, nil
+			return nil
 		}
 		call.PageToken(page.NextPageToken)
 	}

@@ -270,13 +270,16 @@ func TestGCSListOfSeveralPages(t *testing.T) {
 	t.Parallel()
 	server := serverOf(t, func(w http.ResponseWriter, r *http.Request) {
 		if r.URL.Query().Get("pageToken") == "" {
-			_, _ = io.WriteString(w, `{"nextPageToken": "more", "items": [{"name": "some/prefix/a", "size": "1", "updated": "2026-01-02T03:04:05Z"}]}`)
+			_, _ = io.WriteString(w, `{"nextPageToken": "more", "items": [{"name": "some/prefix/a", "size": "1", "timeCreated": "2026-01-02T03:04:05Z", "updated": "2027-01-02T03:04:05Z"}]}`)
 			return
 		}
-		_, _ = io.WriteString(w, `{"items": [{"name": "some/prefix/b", "size": "2", "updated": "2026-01-02T03:04:05Z"}]}`)
+		_, _ = io.WriteString(w, `{"items": [{"name": "some/prefix/b", "size": "2", "timeCreated": "2026-01-02T03:04:05Z", "updated": "2027-01-02T03:04:05Z"}]}`)
 	})
 	if names := list(t, newGCS(t, task.GCS{Endpoint: server}, nil), ""); strings.Join(names, " ") != "a b" {
 		t.Errorf("listed: %v", names)
+	}
+	if all, err := newGCS(t, task.GCS{Endpoint: server}, nil).List(t.Context(), ""); err != nil || all[0].Modified.Year() != 2026 {
+		t.Errorf("objects must have the time of their creation: %v, %v", all, err)
 	}
 }
 

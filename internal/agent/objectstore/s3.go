@@ -8,7 +8,6 @@ import (
 	"io"
 	"net/http"
 	"path"
-	"slices"
 	"strings"
 	"sync/atomic"
 	"time"
@@ -31,6 +30,8 @@ type S3 struct {
 	secure bool
 	// wantsMD5 is whether the server has asked for MD5 checksums, and lacksConditions whether it has refused to write under a condition.
 	wantsMD5, lacksConditions atomic.Bool
+	// deniesMissing reports that the server answers 403 for an object that does not exist.
+	deniesMissing atomic.Bool
 }
 
 // NewS3 prepares access to a bucket. Nothing is asked of the server yet.
@@ -92,7 +93,7 @@ func (s *S3) key(name string) string { return path.Join(s.options.Prefix, name) 
 // Put implements Store. The server makes the object visible when it has all parts, under the condition that the name is
 // free. The parts of an upload that failed are removed.
 func (s *S3) Put(ctx context.Context, name string, from io.Reader) error {
-	return s.failed("writing", name, putNew(ctx, s, name, from, func(from *content) error { return s.write(ctx, name, from) }))
+	return s.failed("writing", name, putNew(ctx, beforeUpload{s}, name, from, func(from *content) error { return s.write(ctx, name, from) }))
 }
 
 // Get implements Store.
@@ -118,7 +119,7 @@ func (s *S3) Get(ctx context.Context, name string, offset int64) (io.ReadCloser,
 		}
 	}
 	if err != nil {
-		return nil, s.failed("reading", name, err)
+		return nil, s.failed("reading", name, s.unlessMissing(ctx, name, err))
 	}
 	return body, nil
 }
@@ -130,7 +131,7 @@ func (s *S3) Stat(ctx context.Context, name string) (Object, error) {
 	}
 	info, err := s.head(ctx, name)
 	if err != nil {
-		return Object{}, s.failed("looking for", name, err)
+		return Object{}, s.failed("looking for", name, s.unlessMissing(ctx, name, err))
 	}
 	return Object{Name: name, Size: info.Size, Modified: info.LastModified}, nil
 }
@@ -146,29 +147,32 @@ func (s *S3) head(ctx context.Context, name string) (info minio.ObjectInfo, err 
 
 // List implements Store.
 func (s *S3) List(ctx context.Context, prefix string) ([]Object, error) {
+	return listAll(ctx, s, prefix)
+}
+
+// Walk implements Walker.
+func (s *S3) Walk(ctx context.Context, prefix, from string, visit func(Object) bool) error {
 	root := s.options.Prefix
 	if root != "" {
 		root += "/"
 	}
-	var all []Object
+	options := minio.ListObjectsOptions{Prefix: root + prefix, Recursive: true}
+	if from != "" {
+		options.StartAfter = root + from
+	}
 	err := s.server.do(ctx, func() error {
-		all = nil
-		for info := range s.core.ListObjectsIter(ctx, s.options.Bucket, minio.ListObjectsOptions{Prefix: root + prefix, Recursive: true}) {
+		for info := range s.core.ListObjectsIter(ctx, s.options.Bucket, options) {
 			if info.Err != nil {
 				return info.Err
 			}
-			if name := strings.TrimPrefix(info.Key, root); checkName(name) == nil {
-				all = append(all, Object{Name: name, Size: info.Size, Modified: info.LastModified})
+			if name := strings.TrimPrefix(info.Key, root); checkName(name) == nil && !visit(Object{Name: name, Size: info.Size, Modified: info.LastModified}) {
+				return nil
 			}
 		}
 		// The library ends quietly when it is told to stop: that is no list.
 		return ctx.Err()
 	})
-	if err != nil {
-		return nil, s.failed("listing", prefix, err)
-	}
-	slices.SortFunc(all, func(a, b Object) int { return cmp.Compare(a.Name, b.Name) }) // Some servers do not.
-	return all, nil
+	return s.failed("listing", prefix, err)
 }
 
 // Delete implements Store. A bucket that has versions, as Amazon wants them for object lock, hides the object and keeps it as an earlier version.

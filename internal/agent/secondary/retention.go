@@ -24,6 +24,8 @@ type union struct {
 	objects   map[string]located
 	// dropped are the objects that retention does not keep, in an order in which they can be deleted.
 	dropped []located
+	// originals are the objects of the primary store.
+	originals []objectstore.Object
 }
 
 // located is an object, and whether the secondary store has it. Its time is that of the primary store, if it is there.
@@ -45,6 +47,7 @@ func listBoth(ctx context.Context, primary, secondary objectstore.Store, c snaps
 	if err != nil {
 		return nil, fmt.Errorf("listing the primary store: %w", err)
 	}
+	u.originals = originals
 	for _, object := range originals {
 		u.objects[object.Name] = located{Object: object, copied: u.objects[object.Name].copied}
 	}
@@ -95,7 +98,7 @@ func (u *union) plan(ctx context.Context, c snapshot.Cluster, keepFor time.Durat
 	for _, name := range slices.Sorted(maps.Keys(u.objects)) {
 		if _, is := backupOf(name); is {
 			manifests = append(manifests, u.objects[name])
-		} else if archive.Contains(c, name) || path.Dir(name) == path.Join(c.Folder(), task.LinkDirectory) {
+		} else if isCopiedAlone(c, name) {
 			archived = append(archived, u.objects[name])
 		}
 	}
@@ -139,4 +142,9 @@ func (u *union) uncopied(manifests, archived []located) (missing []objectstore.O
 		}
 	}
 	return missing
+}
+
+// isCopiedAlone reports whether an object is copied although it is no part of a backup.
+func isCopiedAlone(c snapshot.Cluster, name string) bool {
+	return archive.Contains(c, name) || path.Dir(name) == path.Join(c.Folder(), task.LinkDirectory)
 }

@@ -31,10 +31,15 @@ type Copier struct {
 
 	// distinct is set once the two stores are known not to be the same.
 	distinct bool
+	// cursor is nil if the next pass has to compare both stores completely.
+	cursor *cursor
 }
 
 // Sync copies what the secondary store lacks. It returns the objects that have expired there, which the caller passes to [Copier.Remove].
 func (c *Copier) Sync(ctx context.Context, now time.Time) (expired []string, err error) {
+	if done, err := c.copyNew(ctx, now); done {
+		return nil, err
+	}
 	both, err := listBoth(ctx, c.Primary, c.Secondary, c.Cluster)
 	if err != nil {
 		return nil, err
@@ -43,23 +48,33 @@ func (c *Copier) Sync(ctx context.Context, now time.Time) (expired []string, err
 	if err != nil {
 		return nil, err
 	}
-	var failures []error
-	var lost error
-	for _, object := range missing {
-		switch err := c.copyObject(ctx, both, object); {
-		case err == nil, errors.Is(err, objectstore.ErrNotFound): // The primary store may have deleted an object since it was listed.
-		case errors.Is(err, errSnapshotLost):
-			lost = cmp.Or(lost, err)
-		default:
-			if failures = append(failures, fmt.Errorf("copying %q: %w", object.Name, err)); len(failures) == maxFailures {
-				return nil, failures[0]
-			}
-		}
-	}
-	if failure := cmp.Or(append(failures, lost)...); failure != nil {
-		return nil, failure // What has expired may be all that the secondary store has.
+	left, err := c.copyAll(ctx, both, missing)
+	c.cursor = newCursor(c.Cluster, both, left, now)
+	if err != nil {
+		return nil, err // What has expired may be all that the secondary store has.
 	}
 	return expired, nil
+}
+
+// copyAll copies objects, and returns those that are left after a failure.
+func (c *Copier) copyAll(ctx context.Context, both *union, missing []objectstore.Object) (left []objectstore.Object, err error) {
+	var failures []error
+	var lost error
+	for i, object := range missing {
+		switch err := c.copyObject(ctx, both, object); {
+		case err == nil:
+			both.objects[object.Name] = located{Object: object, copied: true}
+		case errors.Is(err, objectstore.ErrNotFound): // The primary store may have deleted an object since it was listed.
+		case errors.Is(err, errSnapshotLost):
+			lost, left = cmp.Or(lost, err), append(left, object)
+		default:
+			if failures = append(failures, fmt.Errorf("copying %q: %w", object.Name, err)); len(failures) == maxFailures {
+				return append(left, missing[i:]...), failures[0]
+			}
+			left = append(left, object)
+		}
+	}
+	return left, cmp.Or(append(failures, lost)...)
 }
 
 var errSnapshotLost = errors.New("its snapshot is in neither store")

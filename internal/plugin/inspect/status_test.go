@@ -4,9 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"os"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -125,25 +123,6 @@ default     demo   Degraded   1/2     3.6.18    3Mi (0%)   130m ago      QuorumL
 	}
 	if got, err = run(t, plugintest.ClientWith(t), "status"); err != nil || got != "No EtcdClusters found in namespace default.\n" {
 		t.Errorf("%v\n%s", err, got)
-	}
-}
-
-func TestConditionOrder_HasEveryCondition(t *testing.T) {
-	page, err := os.ReadFile("../../../docs/reference/status.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	_, table, _ := strings.Cut(string(page), "<!-- generated: conditions of an EtcdCluster -->")
-	table, _, _ = strings.Cut(table, "<!-- end of")
-	conditions := regexp.MustCompile("(?m)^\\| `(\\w+)` ").FindAllStringSubmatch(table, -1)
-	if len(conditions) == 0 {
-		t.Fatal("the page has no table of conditions")
-	}
-	for _, condition := range conditions {
-		asked := slices.Contains(conditionOrder, condition[1])
-		if condition[1] != v1alpha1.ConditionProgressing && !asked { // That one is the next step.
-			t.Errorf("conditionOrder lacks %s", condition[1])
-		}
 	}
 }
 

@@ -40,7 +40,7 @@ func temporaryJob(ctx context.Context, k *cli.Client, name string, agent jobs.Ag
 
 // runAgent has an agent list the store of a backup, and is what it has found.
 func runAgent(ctx context.Context, k *cli.Client, backup *v1alpha1.EtcdBackup, list task.Task) ([]task.Found, error) {
-	list.Kind = task.List
+	list.Kind, list.Cluster.Namespace = task.List, cmp.Or(list.Cluster.Namespace, k.Namespace)
 	name := "etcd-list-" + strings.ToLower(rand.Text()[:8])
 	job, err := temporaryJob(ctx, k, name, jobs.Agent{Store: *backup.Spec.Store, Spec: ptr.Deref(backup.Spec.Agent, v1alpha1.AgentSpec{}), Task: list})
 	if err != nil {

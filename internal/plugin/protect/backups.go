@@ -107,7 +107,7 @@ func listCommand(access *cli.Access) *cobra.Command {
 		Use:   "list (--cluster NAME | --store FILE)",
 		Short: "List the backups and archives in a store",
 		Long: "List the backups of all clusters in a store, newest first, and the ranges that continuous archives cover. A temporary pod in the namespace reads the store " +
-			"with the store's Secrets. Nothing in the store is changed.",
+			"with the store's Secrets. If its policy forbids listing everything, only this namespace is listed. Nothing in the store is changed.",
 		Example: "  kubectl etcd backups list --cluster demo\n  kubectl etcd backups list --store store.yaml --prefix default/demo/",
 		Args:    cobra.NoArgs,
 		RunE: func(command *cobra.Command, _ []string) error {

@@ -69,7 +69,11 @@ func recoverCluster(ctx context.Context, k *cli.Client, wanted string, flags *re
 	if err != nil {
 		return err
 	}
-	found, err := runAgent(ctx, k, located, task.Task{ListSpecs: true})
+	listing := task.Task{ListSpecs: true}
+	if namespace, _, qualified := strings.Cut(wanted, "/"); qualified {
+		listing.Cluster.Namespace = namespace
+	}
+	found, err := runAgent(ctx, k, located, listing)
 	if err != nil {
 		return err
 	}

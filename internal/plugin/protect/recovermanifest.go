@@ -102,7 +102,7 @@ func chooseCluster(all []storedCluster, wanted string) (storedCluster, error) {
 	case len(matches) == 1:
 		problem = "the store may not have the latest data of this cluster; to use what it has, pass this as the argument:"
 	case len(all) == 0:
-		problem = "the store has no usable backup: check its bucket and prefix, and see " + kubectl.Help("backups list")
+		problem = "the store has no usable backup: check its bucket and prefix, pass NAMESPACE/NAME if its policy is for another namespace, and see " + kubectl.Help("backups list")
 	case len(matches) == 0:
 		problem, matches = fmt.Sprintf("the store has no cluster %q; it has:", wanted), all
 	}

@@ -1,0 +1,28 @@
+package objectstore
+
+import (
+	"cmp"
+	"context"
+	"slices"
+)
+
+// Walker is a store that can list a part of its objects, which saves requests.
+type Walker interface {
+	// Walk visits the objects with a prefix in the server's order, until visit returns false. It starts at or after the name in
+	// from, unless that is empty or the server does not support it.
+	Walk(ctx context.Context, prefix, from string, visit func(Object) bool) error
+}
+
+// listAll implements [Store.List].
+func listAll(ctx context.Context, w Walker, prefix string) (all []Object, err error) {
+	err = w.Walk(ctx, prefix, "", func(object Object) bool {
+		all = append(all, object)
+		return true
+	})
+	if err != nil {
+		return nil, err
+	}
+	// Some servers do not sort, and a retry can repeat objects.
+	slices.SortFunc(all, func(a, b Object) int { return cmp.Compare(a.Name, b.Name) })
+	return slices.CompactFunc(all, func(a, b Object) bool { return a.Name == b.Name }), nil
+}

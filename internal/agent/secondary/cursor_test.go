@@ -1,0 +1,63 @@
+package secondary
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"testing"
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/storetest"
+)
+
+// startsAtBeginning is a server that ignores where a listing should start.
+type startsAtBeginning struct{ objectstore.Store }
+
+func (s startsAtBeginning) Walk(ctx context.Context, prefix, _ string, visit func(objectstore.Object) bool) error {
+	return s.Store.(objectstore.Walker).Walk(ctx, prefix, "", visit)
+}
+
+func TestSync_ListsOnlyNewSegments(t *testing.T) {
+	c, now := snapshot.Cluster{Namespace: "default", Name: "demo", UID: "uid"}, time.Now()
+	segment := func(year, revision int) string {
+		return fmt.Sprintf("%s/archive/%d0101T000000.000000000Z/segments/%020d-%020[3]d-20990101T000000.000000000Z", c.Folder(), year, revision)
+	}
+	for _, count := range []int{1500, 15000} {
+		originals, primary := storetest.StartMeter(t)
+		copies, secondary := storetest.StartMeter(t)
+		for revision := 1; revision <= count; revision++ {
+			originals.Add(segment(2026, revision), nil, now.Add(time.Duration(revision)))
+			copies.Add(segment(2026, revision), nil, now)
+		}
+		copier := &Copier{Primary: primary, Secondary: secondary, Cluster: c, KeepFor: 720 * time.Hour}
+		pass := func(after time.Duration, wanted ...string) (listings int) {
+			t.Helper()
+			_, err := copier.Sync(t.Context(), now.Add(after))
+			for _, name := range wanted {
+				_, missing := secondary.Stat(t.Context(), name)
+				err = errors.Join(err, missing)
+			}
+			if err != nil {
+				t.Fatal(err)
+			}
+			return originals.TakeUsage()["LIST"].Requests + copies.TakeUsage()["LIST"].Requests
+		}
+		pass(0)
+		for _, name := range []string{segment(2026, count+2), segment(2026, count+1), segment(2027, 1), segment(2025, 1), c.Folder() + "/earlier/link.json"} {
+			originals.Add(name, []byte("new"), now)
+			if listings := pass(time.Minute, name); listings != 2 {
+				t.Errorf("with %d segments, copying %s took %d listings", count, name, listings)
+			}
+		}
+		copier.Primary = startsAtBeginning{primary}
+		originals.Add(segment(2026, count+3), []byte("new"), now)
+		pass(time.Minute, segment(2026, count+3))
+
+		_ = secondary.Delete(t.Context(), segment(2026, count))
+		pass(time.Minute, segment(2026, count))
+		_ = secondary.Delete(t.Context(), segment(2026, 7))
+		pass(time.Minute+CompareEvery, segment(2026, 7))
+	}
+}
