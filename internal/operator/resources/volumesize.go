@@ -14,8 +14,9 @@ func (c Settings) GrownSize(wanted *resource.Quantity, has, database int64) *res
 		return wanted
 	}
 	size := max(wanted.Value(), has)
-	if limit := auto.Limit.Value(); size < limit && database >= c.growsAt(size, int64(auto.ThresholdPercent)) {
-		size = min(size/2*3, limit)
+	// A volume can be larger than its request.
+	if limit, capacity := auto.Limit.Value(), max(size, c.VolumeSize); capacity < limit && database >= c.growsAt(capacity, int64(auto.ThresholdPercent)) {
+		size = min(capacity/2*3, limit)
 	}
 	return resource.NewQuantity(size, resource.BinarySI)
 }

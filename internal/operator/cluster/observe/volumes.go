@@ -135,10 +135,10 @@ func (r *Reader) compareVolume(ctx context.Context, c resources.Cluster, claim *
 		v.Mismatch = fmt.Sprintf("PVC %s has StorageClass %s, but the spec requests %s", claim.Name, has, *class)
 	case v.WantedSize < v.Size:
 		v.Mismatch = fmt.Sprintf("PVC %s has %s, but the spec requests only %s", claim.Name, claim.Spec.Resources.Requests.Storage(), wanted)
-	case v.WantedSize > v.Size && has == "" && v.Capacity >= v.WantedSize:
-		v.WantedSize = v.Size // Kubernetes chose a larger volume than the claim asks for. No such claim can ask for more.
 	case v.WantedSize > v.Size:
-		if v.Expandable, err = r.expandable(ctx, has); !v.Expandable {
+		if v.Expandable, err = r.expandable(ctx, has); !v.Expandable && v.Capacity >= v.WantedSize {
+			v.WantedSize = v.Size // A static volume can be larger than its request.
+		} else if !v.Expandable {
 			v.Mismatch = fmt.Sprintf("PVC %s has %s, the spec requests %s, and %s", claim.Name, claim.Spec.Resources.Requests.Storage(), wanted, whyNotExpandable(has))
 		}
 	}
