@@ -26,6 +26,7 @@ var differences = []difference{
 	{"d875e75f", "EtcdCluster/metadata/annotations/etcd-cluster/.*", isAdded, "the chart records its values on the cluster"},
 	{"d875e75f", "ConfigMap/.*", sets("existingCluster"), "that annotation replaces the ConfigMap"},
 	{"d875e75f", "Secret/.*|.*/rootSecret/.*", sets("enableAuthentication"), "since 3a66b2fa, this value alone generates no password"},
+	{both, "Service/.*/selector/app.kubernetes.io/.*", isRecreated, "new Services select the same pods with unique selectors"},
 	{both, refusal, refuses("auth.client.enableAuthentication"), "false could remove mutual TLS"},
 	{both, refusal, refusesFormerlyIgnored, "these values decide about access, authentication, data or placement"},
 	{both, refusal, refuses("existingCluster"), "service.type had no effect on an existing cluster"},
@@ -54,6 +55,8 @@ func refusesFormerlyIgnored(c change) bool {
 }
 
 func isAdded(c change) bool { return c.was == "" }
+
+func isRecreated(c change) bool { return isAdded(c) && c.started && c.cluster.Event == recreation }
 
 func sets(value string) func(change) bool {
 	return func(c change) bool { return strings.Contains(c.values, value) }

@@ -22,6 +22,7 @@ func ApplyDeployment(ctx context.Context, w *kube.Writer, c resources.Cluster, w
 	wanted = wanted.DeepCopy()
 	wanted.Spec.Template.Spec.SecurityContext = ids.Security(nil)
 	if live != nil && DeploymentRefusal(live) == "" {
+		resources.KeepMeshLabel(&wanted.Spec.Template, &live.Spec.Template)
 		limited := wanted.DeepCopy()
 		kube.KeepRequiredLimits(&limited.Spec.Template, &live.Spec.Template)
 		if isApplied(live, wanted) || isApplied(live, limited) {
@@ -32,6 +33,7 @@ func ApplyDeployment(ctx context.Context, w *kube.Writer, c resources.Cluster, w
 	if live != nil && isApplied(live, wanted) {
 		return nil
 	}
+	kube.KeepOutOfMesh(ctx, w.Client, c.Namespace, &wanted.Spec.Template) // Only now, so that the label alone restarts no pod.
 	return w.Apply(ctx, c, wanted)
 }
 

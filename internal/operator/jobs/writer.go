@@ -24,6 +24,7 @@ func Prepare(ctx context.Context, w *kube.Writer, agent Agent) (job *batchv1.Job
 		return nil, err
 	}
 	metav1.SetMetaDataAnnotation(&job.ObjectMeta, naming.AnnotationAgentHash, hash)
+	kube.KeepOutOfMesh(ctx, w.Client, job.Namespace, &job.Spec.Template)
 	kube.AddRequiredLimits(ctx, w.Client, job, &job.Spec.Template, agent.MemberLimits)
 	return job, nil
 }

@@ -72,7 +72,7 @@ func asAlias(c resources.Cluster, alias v1alpha1.ServiceAlias, live *corev1.Serv
 	port := corev1.ServicePort{Name: "client", Port: cmp.Or(alias.Port, naming.ClientPort), Protocol: corev1.ProtocolTCP}
 	switch {
 	case len(alias.Hostnames) == 0:
-		service.Spec.Selector, service.Spec.PublishNotReadyAddresses = c.ClientSelector(), false
+		service.Spec.Selector, service.Spec.PublishNotReadyAddresses = c.AliasSelector(alias.Name), false
 	case keepSelector && live.UID != "":
 		return service
 	default:

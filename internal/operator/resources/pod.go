@@ -43,6 +43,9 @@ func (c Cluster) podTemplate(member Member) corev1.PodTemplateSpec {
 		Spec:       avoidingNode(ignoringMembers(c.podSpec(member), member.Departing), member.AvoidedNode),
 	}
 	c.SetPodMetadata(&template)
+	if !c.InMesh {
+		KeepOutOfMesh(&template)
+	}
 	return template
 }
 

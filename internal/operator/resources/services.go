@@ -25,7 +25,7 @@ func (c Cluster) peerService() *corev1.Service {
 			Type:                     corev1.ServiceTypeClusterIP,
 			ClusterIP:                corev1.ClusterIPNone,
 			PublishNotReadyAddresses: true,
-			Selector:                 c.Names().Selector(),
+			Selector:                 c.withDistinct(c.Names().Selector(), naming.LabelInstance),
 			Ports: []corev1.ServicePort{
 				servicePort("client", naming.ClientPort), servicePort("peer", naming.PeerPort), servicePort("plain-peer", PlainPeerPort),
 				servicePort("metrics", naming.MetricsPort),
@@ -34,6 +34,9 @@ func (c Cluster) peerService() *corev1.Service {
 	}
 	if c.CompactsByDefault {
 		service.Annotations = map[string]string{naming.AnnotationDefaultCompaction: string(v1alpha1.CompactionPeriodic)}
+	}
+	if c.DistinctLabels != nil {
+		metav1.SetMetaDataAnnotation(&service.ObjectMeta, annotationUniqueSelectors, "true")
 	}
 	if c.Operator.Image != "" {
 		metav1.SetMetaDataAnnotation(&service.ObjectMeta, naming.AnnotationAgentImage, c.Operator.Image)

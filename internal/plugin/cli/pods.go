@@ -57,6 +57,7 @@ func (k *Client) CreateJob(ctx context.Context, job *batchv1.Job) error {
 			k.Pods.SetResources(&containers[i].Resources)
 		}
 	}
+	kube.KeepOutOfMesh(ctx, k, job.Namespace, template)
 	kube.AddRequiredLimits(ctx, k, job, template, nil)
 	return k.Create(ctx, job)
 }

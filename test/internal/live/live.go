@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"maps"
 	"os"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -86,7 +87,7 @@ func (k *Kubernetes) makeNamespace() {
 	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{
 		Name:         k.Namespace,
 		GenerateName: "etcd-test-",
-		Labels:       map[string]string{"pod-security.kubernetes.io/enforce": "restricted"},
+		Labels:       map[string]string{"pod-security.kubernetes.io/enforce": "restricted", policyName: strconv.FormatBool(Strict)},
 	}}
 	if err := k.Create(context.Background(), namespace); err != nil {
 		k.T.Fatalf("making a namespace for the test: %v", err)

@@ -21,7 +21,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kinds"
 )
 
-// Strict gives each test's namespace a LimitRange and a ResourceQuota, and limits the test to the role admin there. The benchmarks leave it
+// Strict gives each test's namespace a LimitRange, a ResourceQuota and a policy for selectors, and limits the test to the role admin there. The benchmarks leave it
 // off, because limits would change what they measure.
 var Strict = false
 
@@ -46,6 +46,7 @@ func (k *Kubernetes) restrict() {
 		ObjectMeta: name, RoleRef: rbacv1.RoleRef{Kind: "ClusterRole", Name: "admin"},
 		Subjects: []rbacv1.Subject{{Kind: rbacv1.UserKind, Name: namespaceAdmin}},
 	})
+	k.requireUniqueSelectors()
 	k.SetDefaultLimits(CPUAndMemory("2", "1Gi"))
 	quota := &corev1.ResourceQuota{ObjectMeta: name, Spec: corev1.ResourceQuotaSpec{Hard: corev1.ResourceList{
 		corev1.ResourceRequestsCPU: resource.MustParse("8"), corev1.ResourceRequestsMemory: resource.MustParse("16Gi"),
