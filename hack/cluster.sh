@@ -70,7 +70,7 @@ cluster_require() {
 cluster_is_up() {
   case $PROVIDER in
     local) [[ -x $bin/local-cluster ]] && "$bin/local-cluster" status >/dev/null 2>&1 ;;
-    kind) kind get clusters 2>/dev/null | grep -qx "$KIND_CLUSTER" ;;
+    kind) grep -qxF "$KIND_CLUSTER" <<<"$(kind get clusters 2>/dev/null)" ;;
   esac
 }
 

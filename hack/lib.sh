@@ -90,7 +90,7 @@ require_go() {
   command -v go >/dev/null || die "Go is not installed or not in PATH; install Go 1.26 or newer"
   local version
   version=$(cd "$root" && go env GOVERSION)
-  [[ $(printf '%s\n' go1.26 "$version" | sort -V | head -n1) == go1.26 ]] ||
+  [[ $(printf '%s\n' go1.26 "$version" | sort -V | sed -n 1p) == go1.26 ]] ||
     die "Go is $version at $(command -v go); install Go 1.26 or newer"
 }
 

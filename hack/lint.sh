@@ -31,6 +31,11 @@ done
 
 say "shellcheck and helm lint"
 find hack .ci \( -name '*.sh' -o -path .ci/run \) -print0 | xargs -0 shellcheck --external-sources
+# Under pipefail, a reader that exits early makes its pipeline fail at random.
+if grep -rnE --include='*.sh' --include=run '[^|]\| *(grep( -[a-zA-Z]+)* (-[a-zA-Z]*[qm]|--quiet)|head( -n ?[0-9]| -[0-9]|$))' hack .ci; then
+  die "these pipelines can fail with SIGPIPE: read the output into a variable first"
+fi
+
 hack/build.sh local:helm
 helm lint --strict charts/etcd-operator
 helm lint --strict charts/etcd-cluster --set requireOperator=false

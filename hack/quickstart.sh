@@ -23,9 +23,9 @@ etcdctl() { kubectl exec --namespace default etcdctl -- /usr/local/bin/etcdctl "
 
 create_cluster() {
   kubectl apply --filename "$sample"
-  kubectl wait --namespace default --for=condition=Available --timeout 3m etcdcluster/demo || {
+  kubectl wait --namespace default --for=condition=Ready --timeout 3m etcdcluster/demo || {
     diagnose >&2
-    die "the cluster demo did not become Available within 3 minutes; its conditions above say why"
+    die "the cluster demo did not become Ready within 3 minutes; its conditions above say why"
   }
 }
 

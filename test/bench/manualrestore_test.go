@@ -32,7 +32,8 @@ func etcdBinary(t testing.TB, name string) string {
 // restoreWithEtcdutl downloads a snapshot, decompresses it, and restores it into a data directory.
 func restoreWithEtcdutl(t testing.TB, store *live.ObjectStore, object, directory string) {
 	t.Helper()
-	if err := store.FGetObject(t.Context(), store.Bucket("").S3.Bucket, object, directory+".db.zst", minio.GetObjectOptions{}); err != nil {
+	bucket, key := store.Locate(object)
+	if err := store.FGetObject(t.Context(), bucket, key, directory+".db.zst", minio.GetObjectOptions{}); err != nil {
 		t.Fatal(err)
 	}
 	for _, command := range [][]string{

@@ -45,7 +45,7 @@ func beginBackups(size int32) backups {
 }
 
 var _ = Describe("A backup", Label("backup"), func() {
-	It("is made while clients write, and disturbs them little", Serial, func() {
+	It("is made while clients write, and disturbs them little", localOnly, Serial, func() {
 		b := beginBackups(3)
 		workload := b.StartWorkload("demo", history.Options{})
 		leader := b.Leader(workload.Client())

@@ -207,7 +207,7 @@ func (c *controlPlane) restore(name, backup string) {
 }
 
 var _ = Describe("A cluster that a kube-apiserver uses", Label("controlplane"), func() {
-	It("keeps what is acknowledged, and leaves nobody with stale objects", longest, func() {
+	It("keeps what is acknowledged, and leaves nobody with stale objects", localOnly, longest, func() {
 		k := live.Connect(GinkgoTB())
 		b := backups{k, k.StartObjectStore(resource.MustParse("64Mi"))}
 		cluster := k.Cluster("demo", 3)

@@ -16,7 +16,7 @@ import (
 )
 
 var _ = Describe("A member with a bad disk", Label("disks"), func() {
-	It("loses the leadership and its clients when it is slow, and is replaced when it stalls", longest, func() {
+	It("loses the leadership and its clients when it is slow, and is replaced when it stalls", localOnly, longest, func() {
 		k := live.Connect(GinkgoTB())
 		k.RequireLocal("slowing a disk down")
 		cluster := k.Cluster("demo", 3)

@@ -23,7 +23,7 @@ import (
 const staleDNSGap = 8 * time.Second
 
 var _ = Describe("A cluster behind a DNS cache", Label("life"), func() {
-	DescribeTable("keeps its quorum when pods are evicted as fast as the PDB allows", long,
+	DescribeTable("keeps its quorum when pods are evicted as fast as the PDB allows", localOnly, long,
 		func(addresses v1alpha1.MemberAddresses, services int) {
 			l := &life{Kubernetes: live.Connect(GinkgoTB())}
 			cluster := l.Cluster("demo", 3)

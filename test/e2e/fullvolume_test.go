@@ -94,7 +94,7 @@ func withMinor(wanted string) func(*live.Kubernetes, *v1alpha1.EtcdClusterSpec) 
 }
 
 var _ = Describe("A cluster on small volumes", Label("storage"), func() {
-	DescribeTable("warns, reaches its quota, and accepts writes again after an expansion", func(minor string) {
+	DescribeTable("warns, reaches its quota, and accepts writes again after an expansion", localOnly, func(minor string) {
 		f := beginFilling(1, withMinor(minor))
 		f.fillToQuota(1000)
 		f.WaitCondition("demo", "SpaceAvailable", v1alpha1.ReasonDatabaseFull, patience, "increase spec.storage.size to at least 1Gi")
@@ -102,7 +102,7 @@ var _ = Describe("A cluster on small volumes", Label("storage"), func() {
 		f.expectAllWrites()
 	}, Entry("3.5", sweep, "3.5"), Entry("3.6", "3.6"), Entry("3.7", sweep, "3.7"))
 
-	DescribeTable("survives overwrites of more than its volume, with the documented remedy", sweep, func(minor string) {
+	DescribeTable("survives overwrites of more than its volume, with the documented remedy", localOnly, sweep, func(minor string) {
 		f := beginFilling(1, func(k *live.Kubernetes, s *v1alpha1.EtcdClusterSpec) {
 			withMinor(minor)(k, s)
 			s.Maintenance.Compaction.Mode = v1alpha1.CompactionDisabled
@@ -118,7 +118,7 @@ var _ = Describe("A cluster on small volumes", Label("storage"), func() {
 		}
 	}, Entry("3.5", "3.5"), Entry("3.6", "3.6"), Entry("3.7", "3.7"))
 
-	It("restores a backup in place at its quota", sweep, func() {
+	It("restores a backup in place at its quota", localOnly, sweep, func() {
 		f := beginFilling(1, func(k *live.Kubernetes, s *v1alpha1.EtcdClusterSpec) {
 			s.Backup = &v1alpha1.BackupSpec{Store: *k.StartObjectStore(resource.MustParse("64Mi")).Bucket("full")}
 		})
@@ -128,7 +128,7 @@ var _ = Describe("A cluster on small volumes", Label("storage"), func() {
 		f.expectAllWrites()
 	})
 
-	It("keeps accepting writes with autoGrow", sweep, func() {
+	It("keeps accepting writes with autoGrow", localOnly, sweep, func() {
 		f := beginFilling(3, func(_ *live.Kubernetes, s *v1alpha1.EtcdClusterSpec) {
 			s.Storage.AutoGrow = &v1alpha1.AutoGrowSpec{Limit: resource.MustParse("2Gi")}
 		})
@@ -139,7 +139,7 @@ var _ = Describe("A cluster on small volumes", Label("storage"), func() {
 		f.expectNoCrash()
 	})
 
-	DescribeTable("recovers as advised if all are full and cannot be expanded", sweep, func(size int32, minor string) {
+	DescribeTable("recovers as advised if all are full and cannot be expanded", localOnly, sweep, func(size int32, minor string) {
 		f := beginFilling(size, func(k *live.Kubernetes, s *v1alpha1.EtcdClusterSpec) {
 			withMinor(minor)(k, s)
 			makeStorageClass(k, k.Namespace)

@@ -137,7 +137,7 @@ func (r *helmRelease) goBack(chart, values, back string) {
 	Expect(r.fingerprint()).To(Equal(before))
 }
 
-var _ = DescribeTable("A Helm release can go back from each stage of its migration", Label("helm"), func(binary string, flux bool) {
+var _ = DescribeTable("A Helm release can go back from each stage of its migration", localOnly, Label("helm"), func(binary string, flux bool) {
 	k := live.Connect(GinkgoTB())
 	k.RequireLocal("the image of the stand-in")
 	if _, err := k.TryShell(binary + " version"); err != nil {

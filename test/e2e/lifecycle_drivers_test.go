@@ -28,7 +28,7 @@ func onDriver(class string) func(*v1alpha1.EtcdClusterSpec) {
 }
 
 var _ = Describe("A cluster on CSI volumes", Label("storage"), func() {
-	DescribeTable("finishes an offline expansion", func(class string, size, everMembers int) {
+	DescribeTable("finishes an offline expansion", localOnly, func(class string, size, everMembers int) {
 		l := beginLife(int32(size), onDriver(class))
 		l.Change("demo", func(s *v1alpha1.EtcdClusterSpec) { s.Storage.Size = new(resource.MustParse("2Gi")) })
 		l.grown("2Gi")
@@ -39,7 +39,7 @@ var _ = Describe("A cluster on CSI volumes", Label("storage"), func() {
 		Entry("by replacing members if the disk has to be detached", "expand-detached", 1, 2),
 	)
 
-	It("replaces its leader on request, and places the new member in the same zone", func() {
+	It("replaces its leader on request, and places the new member in the same zone", localOnly, func() {
 		l := beginLife(3, func(s *v1alpha1.EtcdClusterSpec) {
 			onDriver("single-mount")(s)
 			s.PodTemplate.Spec.TopologySpreadConstraints = []corev1.TopologySpreadConstraint{
@@ -55,7 +55,7 @@ var _ = Describe("A cluster on CSI volumes", Label("storage"), func() {
 		l.WaitCondition("demo", "MembersSpread", "WellSpread", patience, "No node or zone")
 	})
 
-	It("reports a disk that cannot be attached", func(ctx context.Context) {
+	It("reports a disk that cannot be attached", localOnly, func(ctx context.Context) {
 		k := live.Connect(GinkgoTB())
 		cluster := k.Cluster("demo", 1)
 		onDriver("zonal")(&cluster.Spec)

@@ -27,7 +27,7 @@ func inNamespace(name string) client.ListOption { return client.InNamespace(name
 
 var _ = Describe("A cluster in use", Label("faults"), func() {
 	// The leader loses its volume in controlplane_test.go.
-	It("replaces a follower that has lost its volume", sweep, func() {
+	It("replaces a follower that has lost its volume", localOnly, sweep, func() {
 		l := beginLife(3, nil)
 		member, id := l.member(false)
 		l.LoseVolume(member)
@@ -35,7 +35,7 @@ var _ = Describe("A cluster in use", Label("faults"), func() {
 		l.finish(3)
 	})
 
-	It("replaces a member whose log is corrupt", long, func() {
+	It("replaces a member whose log is corrupt", localOnly, long, func() {
 		l := beginLife(3, nil)
 		l.RequireLocal("corrupting a disk")
 		member, id := l.member(false)
@@ -47,7 +47,7 @@ var _ = Describe("A cluster in use", Label("faults"), func() {
 
 	// A value that changes on one disk is found when the member starts (InitialCorruptCheck), or by the leader after a
 	// compaction (CompactHashCheck), which raises the alarm CORRUPT; until that is disarmed etcd refuses all requests.
-	DescribeTable("replaces a member with a corrupt database", func(found func(*life, string)) {
+	DescribeTable("replaces a member with a corrupt database", localOnly, func(found func(*life, string)) {
 		l := beginLife(3, func(s *v1alpha1.EtcdClusterSpec) {
 			s.Config = map[string]v1alpha1.ConfigValue{"compact-hash-check-time": "5s"}
 		})

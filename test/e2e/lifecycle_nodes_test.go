@@ -38,9 +38,9 @@ func onNodesThatFail(s *v1alpha1.EtcdClusterSpec) {
 }
 
 var _ = Describe("A cluster in use", Label("faults"), whileNodesFail(), func() {
-	It("moves to other nodes when all of its nodes are drained", Label("drain"), replaceAllNodes)
+	It("moves to other nodes when all of its nodes are drained", localOnly, Label("drain"), replaceAllNodes)
 
-	It("replaces a member whose node is dead", func() {
+	It("replaces a member whose node is dead", localOnly, func() {
 		l := beginLife(3, onNodesThatFail)
 		l.RequireLocal("stopping a node")
 		l.Change("demo", func(s *v1alpha1.EtcdClusterSpec) {
@@ -57,7 +57,7 @@ var _ = Describe("A cluster in use", Label("faults"), whileNodesFail(), func() {
 
 	// Two of three nodes are cut off from everything, and a person tells Kubernetes that their machines are off. But they are not: when they are back,
 	// their members still run, and are a majority of the cluster that was. The new cluster gets nothing of them, and its clients see nothing of them.
-	It("goes on with the data of one member, whatever becomes of the other two", func() {
+	It("goes on with the data of one member, whatever becomes of the other two", localOnly, func() {
 		k := live.Connect(GinkgoTB())
 		k.RequireLocal("cutting off nodes")
 		cluster := k.Cluster("demo", 3)

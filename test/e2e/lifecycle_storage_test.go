@@ -89,7 +89,7 @@ func (l *life) exchanged(as func(context.Context) error) {
 
 var _ = Describe("A cluster in use", Label("storage"), func() {
 	// The database fills more than half of the quota, so that the volumes grow by half, and then no more.
-	It("expands its volumes by itself when they fill up", sweep, func() {
+	It("expands its volumes by itself when they fill up", localOnly, sweep, func() {
 		l := beginLife(3, func(s *v1alpha1.EtcdClusterSpec) {
 			size := resource.MustParse("512Mi")
 			s.Storage.Size = &size
@@ -108,7 +108,7 @@ var _ = Describe("A cluster in use", Label("storage"), func() {
 		l.untouched(pods)
 	})
 
-	It("moves to another storage class", sweep, long, func() {
+	It("moves to another storage class", localOnly, sweep, long, func() {
 		l := beginLife(3, nil)
 		other := "other-" + l.Namespace
 		makeStorageClass(l.Kubernetes, other)
@@ -125,7 +125,7 @@ var _ = Describe("A cluster in use", Label("storage"), func() {
 		l.finish(3)
 	})
 
-	It("moves its log to volumes of their own", sweep, long, func() {
+	It("moves its log to volumes of their own", localOnly, sweep, long, func() {
 		l := beginLife(3, nil)
 		size := resource.MustParse("512Mi")
 		l.Change("demo", func(s *v1alpha1.EtcdClusterSpec) { s.Storage.WAL = &v1alpha1.WALStorage{Size: &size} })
@@ -140,7 +140,7 @@ var _ = Describe("A cluster in use", Label("storage"), func() {
 	})
 
 	// A volume of a node cannot follow its member to another zone, so that the members are exchanged.
-	It("moves to another zone", long, func() {
+	It("moves to another zone", localOnly, long, func() {
 		l := beginLife(3, nil)
 		var nodes corev1.NodeList
 		Expect(l.List(context.Background(), &nodes)).To(Succeed())
@@ -162,7 +162,7 @@ var _ = Describe("A cluster in use", Label("storage"), func() {
 	})
 
 	// A member in memory has nothing left once its pod is gone.
-	It("replaces a member that was in memory and has lost its pod", func() {
+	It("replaces a member that was in memory and has lost its pod", localOnly, func() {
 		l := beginLife(3, func(s *v1alpha1.EtcdClusterSpec) {
 			size := resource.MustParse("256Mi")
 			s.Storage.Medium, s.Storage.Size = v1alpha1.StorageMediumMemory, &size

@@ -121,7 +121,7 @@ func (l *life) compact() {
 }
 
 var _ = Describe("A cluster in use", Label("life"), func() {
-	It("is scaled out to three members, and in to one", Label("quick"), long, func() {
+	It("is scaled out to three members, and in to one", localOnly, Label("quick"), long, func() {
 		l := beginLife(1, nil)
 		for _, size := range []int32{3, 1} {
 			l.Change("demo", func(s *v1alpha1.EtcdClusterSpec) { s.Size = &size })
@@ -143,7 +143,7 @@ var _ = Describe("A cluster in use", Label("life"), func() {
 	})
 
 	// The member that does not run goes first, whatever its number.
-	It("loses the member that does not run when it is scaled in", sweep, func() {
+	It("loses the member that does not run when it is scaled in", localOnly, sweep, func() {
 		l := beginLife(5, nil)
 		member, _ := l.member(false)
 		Expect(live.CorruptLog(l.DataFolder(member))).To(Succeed())
@@ -155,7 +155,7 @@ var _ = Describe("A cluster in use", Label("life"), func() {
 		Expect(l.ids).To(HaveLen(5), "no member may be new")
 	})
 
-	It("stays reachable at its first endpoints after all members are replaced", func() {
+	It("stays reachable at its first endpoints after all members are replaced", localOnly, func() {
 		k := live.Connect(GinkgoTB())
 		k.RequireLocal("cluster DNS")
 		k.MustCreate(k.Cluster("demo", 1))
@@ -175,7 +175,7 @@ var _ = Describe("A cluster in use", Label("life"), func() {
 		k.WaitWrites(etcd, patience)
 	})
 
-	It("gets other resources, larger volumes and a new certificate without a restart, and hibernates", Label("storage", "tls"), long, func() {
+	It("gets other resources, larger volumes and a new certificate without a restart, and hibernates", localOnly, Label("storage", "tls"), long, func() {
 		requests := func(cpu, memory string) *corev1.ResourceRequirements {
 			return &corev1.ResourceRequirements{Requests: corev1.ResourceList{corev1.ResourceCPU: resource.MustParse(cpu), corev1.ResourceMemory: resource.MustParse(memory)}}
 		}
@@ -228,7 +228,7 @@ var _ = Describe("A cluster in use", Label("life"), func() {
 	})
 
 	// Between two members a roll can be held for as long as anybody wants.
-	It("can be paused between the restarts of two members", sweep, func() {
+	It("can be paused between the restarts of two members", localOnly, sweep, func() {
 		l := beginLife(3, nil)
 		before := l.Pods("demo")
 		l.Change("demo", func(s *v1alpha1.EtcdClusterSpec) {
@@ -264,7 +264,7 @@ var _ = Describe("A cluster in use", Label("life"), func() {
 
 	// The operator ends with a member half joined, and the cluster is deleted before another one is there. No test runs beside one without
 	// an operator.
-	It("is scaled across a killed operator, serves without one, and leaves nothing when it is deleted with a member half joined", Serial, func() {
+	It("is scaled across a killed operator, serves without one, and leaves nothing when it is deleted with a member half joined", localOnly, Serial, func() {
 		l := beginLife(1, nil)
 		l.startScalingOut(3)
 		l.KillOperator()

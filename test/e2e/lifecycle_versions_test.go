@@ -60,7 +60,7 @@ func (l *life) wantStorageVersion(minor string) {
 }
 
 var _ = Describe("A cluster in use", Label("versions"), func() {
-	It("is upgraded by one minor version, and downgraded again", long, func() {
+	It("is upgraded by one minor version, and downgraded again", localOnly, long, func() {
 		l := beginLifeAt("3.6.18", "3.7.5")
 		l.walk("3.7.5")
 		l.compact()
@@ -70,7 +70,7 @@ var _ = Describe("A cluster in use", Label("versions"), func() {
 	})
 
 	// Going back before the cluster version has moved: one member runs the new minor when the spec is put back.
-	It("goes back to its version in the middle of an upgrade", sweep, func() {
+	It("goes back to its version in the middle of an upgrade", localOnly, sweep, func() {
 		l := beginLifeAt("3.6.18", "3.7.5")
 		l.Change("demo", func(s *v1alpha1.EtcdClusterSpec) { s.Version = "3.7.5" })
 		l.Eventually("one member runs 3.7", 2*patience, func(ctx context.Context) error {

@@ -97,7 +97,7 @@ func waitForStandIn(k *live.Kubernetes) live.Addresses {
 }
 
 var _ = Describe("A migration by joining", Label("migration"), func() {
-	It("is aborted, repeated and confirmed for a plain StatefulSet, whose addresses outlive it", longest, func() {
+	It("is aborted, repeated and confirmed for a plain StatefulSet, whose addresses outlive it", localOnly, longest, func() {
 		k := live.Connect(GinkgoTB())
 		m := beginMigration(k, source.Name, k.StartSource(source.StatefulSet{Namespace: k.Namespace, Version: live.EtcdVersion(), Replicas: 3}))
 		members, set := k.MustMembers(m.Client()), &appsv1.StatefulSet{}
@@ -125,7 +125,7 @@ var _ = Describe("A migration by joining", Label("migration"), func() {
 		m.finish()
 	})
 
-	It("keeps the clients of a source with TLS and passwords", sweep, func() {
+	It("keeps the clients of a source with TLS and passwords", localOnly, sweep, func() {
 		k := live.Connect(GinkgoTB())
 		at := k.StartSource(source.StatefulSet{
 			Namespace: k.Namespace, Version: live.EtcdVersion(), Replicas: 1, CA: source.NewCA(GinkgoTB()), NoClientCertificates: true,
@@ -144,7 +144,7 @@ var _ = Describe("A migration by joining", Label("migration"), func() {
 	})
 
 	// Its clients would lose their leases if other specs took the CPU.
-	It("replaces a Helm release with Bitnami's hooks and JWTs", Serial, sweep, func() {
+	It("replaces a Helm release with Bitnami's hooks and JWTs", localOnly, Serial, sweep, func() {
 		k := live.Connect(GinkgoTB())
 		k.RequireLocal("the image of the stand-in")
 		release := fmt.Sprintf("shop %s --namespace %s --set image=%s,rootPassword=secret", standInChart, k.Namespace, os.Getenv("STANDIN_IMAGE"))
@@ -171,7 +171,7 @@ var _ = Describe("A migration by joining", Label("migration"), func() {
 		m.finish()
 	})
 
-	It("moves a kube-apiserver's etcd with TLS and authentication, after a backup", longest, func() {
+	It("moves a kube-apiserver's etcd with TLS and authentication, after a backup", localOnly, longest, func() {
 		k := live.Connect(GinkgoTB())
 		b := backups{k, k.StartObjectStore(resource.MustParse("64Mi"))}
 		at := k.StartSource(source.StatefulSet{Namespace: k.Namespace, Version: live.EtcdVersion(), Replicas: 3, CA: source.NewCA(GinkgoTB())})

@@ -107,7 +107,7 @@ func (m *mistakes) undoOverwrite() {
 	m.expectUndone()
 }
 
-var _ = DescribeTable("A mistake in a control plane is undone", Label("undo"), func(encrypted bool) {
+var _ = DescribeTable("A mistake in a control plane is undone", localOnly, Label("undo"), func(encrypted bool) {
 	k := live.Connect(GinkgoTB())
 	store, provider := k.StartObjectStore(resource.MustParse("128Mi")), live.EncryptedSecrets()
 	cluster := k.Cluster("demo", 1)

@@ -83,7 +83,7 @@ func recoverAsAdvised(k *live.Kubernetes) {
 }
 
 var _ = Describe("The admin of a namespace", Label("admin"), func() {
-	It("can follow the runbooks and the advice in messages", longest, func() {
+	It("can follow the runbooks and the advice in messages", localOnly, longest, func() {
 		k, directory := live.Connect(GinkgoTB()), GinkgoT().TempDir()
 		k.RequireLocal("connecting to one member")
 		b := backups{k, k.StartObjectStore(resource.MustParse("64Mi"))}

@@ -42,7 +42,7 @@ func (b backups) everything(etcd *clientv3.Client, options ...clientv3.OpOption)
 var _ = Describe("A backed up cluster", Label("restore"), func() {
 	// A cluster is backed up by schedule and continuously under load, and a bad client deletes everything. It is given back what it
 	// had one second before; and where nobody knows of it, a new cluster begins with all that the store has.
-	It("is given back what a client has deleted, and is made again from the store alone", long, func() {
+	It("is given back what a client has deleted, and is made again from the store alone", localOnly, long, func() {
 		k := live.Connect(GinkgoTB())
 		b := backups{k, k.StartObjectStore(resource.MustParse("128Mi"))}
 		cluster := k.Cluster("demo", 3)

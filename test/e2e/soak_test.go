@@ -32,7 +32,7 @@ const soakPatience = 10 * time.Minute
 var soakLoad = history.Options{Pause: 100 * time.Millisecond, Heartbeat: 100 * time.Millisecond}
 
 var _ = Describe("Two clusters in use", Label("soak"), Serial, func() {
-	It("lose nothing under random operations and faults", func() {
+	It("lose nothing under random operations and faults", localOnly, func() {
 		if os.Getenv("SOAK_MINUTES") == "" {
 			Skip("make soak runs it")
 		}

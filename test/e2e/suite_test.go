@@ -6,6 +6,7 @@
 package e2e
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -31,6 +32,16 @@ const (
 
 // sweep marks a slow variant of another spec or of an integration test. Only make test-sweeps runs it.
 var sweep = Label("sweep")
+
+// localOnly marks a spec that reaches into the nodes. On kind, it is skipped before it creates anything.
+var localOnly = Label("local")
+
+var _ = BeforeEach(func() {
+	live.MayRequireLocal = slices.Contains(CurrentSpecReport().Labels(), localOnly[0])
+	if live.MayRequireLocal && live.OnKind() {
+		Skip("it needs the local cluster")
+	}
+})
 
 func TestEndToEnd(t *testing.T) {
 	live.ShortestPause = 400 * time.Millisecond // Polling would take a good part of the API server's CPU time.

@@ -11,7 +11,7 @@ import (
 
 var _ = Describe("A cluster in use", Label("tls"), func() {
 	// The clients write all the time, and reload the ready-made certificate.
-	It("replaces its own CAs with cert-manager's, and changes back", sweep, long, func() {
+	It("replaces its own CAs with cert-manager's, and changes back", localOnly, sweep, long, func() {
 		l := beginLife(3, atOnce)
 		rotate := func(change func(*v1alpha1.EtcdClusterSpec)) {
 			before := l.authorities()

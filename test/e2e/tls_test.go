@@ -26,7 +26,7 @@ func atOnce(spec *v1alpha1.EtcdClusterSpec) {
 
 var _ = Describe("A cluster in use", Label("tls"), func() {
 	// Members talk TLS to each other from then on, and clients that have changed meanwhile to them.
-	It("turns TLS on", sweep, long, func() {
+	It("turns TLS on", localOnly, sweep, long, func() {
 		l := beginLife(3, modesOfTLS(v1alpha1.ClientTLSDisabled, v1alpha1.PeerTLSDisabled))
 		l.Change("demo", modesOfTLS(v1alpha1.ClientTLSPermissive, v1alpha1.PeerTLSRequired))
 		GinkgoWriter.Printf("while it was turned on: %s\n", l.finish(3))

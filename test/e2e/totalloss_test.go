@@ -36,7 +36,7 @@ func savedSecret(from *live.Kubernetes, name, namespace string) *corev1.Secret {
 }
 
 var _ = Describe("After the loss of its namespace, a cluster", Label("restore", "controlplane"), func() {
-	It("returns twice from the unchanged manifest", func(ctx context.Context) {
+	It("returns twice from the unchanged manifest", localOnly, func(ctx context.Context) {
 		k, outside := live.Connect(GinkgoTB()), live.Connect(GinkgoTB())
 		k.RequireLocal("a kube-apiserver")
 		store := outside.StartObjectStore(resource.MustParse("128Mi"))

@@ -89,15 +89,15 @@ var _ = Describe("An archived cluster under a kube-apiserver", Label("undo"), fu
 			}
 			return nil
 		})
-		Expect(other.Plugin("recover --store " + storeFile + live.ImageFlag())).To(And(ContainSubstring("from the archive"), ContainSubstring("kind: EtcdCluster")))
-		other.Plugin(fmt.Sprintf("recover --store %s --identity-file %s --apply", storeFile, keyFile) + live.ImageFlag())
+		Expect(other.Plugin("recover " + k.Namespace + "/demo --store " + storeFile + live.ImageFlag())).To(And(ContainSubstring("from the archive"), ContainSubstring("kind: EtcdCluster")))
+		other.Plugin(fmt.Sprintf("recover %s/demo --store %s --identity-file %s --apply", k.Namespace, storeFile, keyFile) + live.ImageFlag())
 		there := backups{other, b.store}
 		Expect(there.everything(there.client("demo"))).To(HaveKeyWithValue("last", "of all"), guarantee.Marker+"the last archived write is lost")
 	})
 })
 
 var _ = Describe("A control plane with a controller manager", Label("undo"), func() {
-	It("gets a deleted namespace and a deleted Deployment back with their UIDs", long, func() {
+	It("gets a deleted namespace and a deleted Deployment back with their UIDs", localOnly, long, func() {
 		k := live.Connect(GinkgoTB())
 		b := backups{k, k.StartObjectStore(resource.MustParse("128Mi"))}
 		cluster := k.Cluster("demo", 1)
@@ -154,8 +154,8 @@ var _ = Describe("A backed up cluster with passwords", Label("undo"), sweep, fun
 		Expect(err).NotTo(HaveOccurred())
 		storeFile := filepath.Join(GinkgoT().TempDir(), "store.yaml")
 		Expect(os.WriteFile(storeFile, store, 0o600)).To(Succeed())
-		Expect(other.Plugin("recover --store " + storeFile + live.ImageFlag())).To(ContainSubstring("in the key password, the type kubernetes.io/basic-auth, and the label etcd.etcd.io/cluster=demo"))
-		other.Plugin("recover --apply --store " + storeFile + live.ImageFlag())
+		Expect(other.Plugin("recover " + k.Namespace + "/demo --store " + storeFile + live.ImageFlag())).To(ContainSubstring("in the key password, the type kubernetes.io/basic-auth, and the label etcd.etcd.io/cluster=demo"))
+		other.Plugin("recover " + k.Namespace + "/demo --apply --store " + storeFile + live.ImageFlag())
 		other.WaitCondition("demo", "AuthReady", "AuthEnabled", patience)
 		Expect(other.Plugin("get demo answer")).To(ContainSubstring("42"))
 	})

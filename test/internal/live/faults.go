@@ -15,9 +15,15 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
+// MayRequireLocal is false during a spec that is expected to run on kind.
+var MayRequireLocal = true
+
 // RequireLocal skips a test that reaches into nodes from the machine that runs it.
 func (k *Kubernetes) RequireLocal(what string) {
 	k.T.Helper()
+	if !MayRequireLocal {
+		k.T.Fatalf("%s needs the local cluster: add localOnly to this spec", what)
+	}
 	if OnKind() {
 		k.T.Skipf("%s from outside needs the local cluster; this is kind", what)
 	}

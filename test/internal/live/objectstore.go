@@ -12,6 +12,7 @@ import (
 	"net/http"
 	"os"
 	"strconv"
+	"sync"
 	"time"
 
 	"github.com/minio/minio-go/v7"
@@ -30,7 +31,6 @@ import (
 const (
 	storeName   = "store"
 	storePort   = 7070
-	storeBucket = "backups"
 	storeRegion = "us-east-1"
 	// StoreCredentials is the Secret with the credentials, and StoreCA the one with whom to trust.
 	StoreCredentials = "store-credentials"
@@ -47,6 +47,9 @@ type ObjectStore struct {
 	secrets    []corev1.Secret
 	authority  pki.Authority
 	server     *server
+	// mutex guards buckets, and the namespaces that their policies allow.
+	mutex               sync.Mutex
+	buckets, namespaces []string
 }
 
 // StartObjectStore starts a server whose objects may take so much, until the test ends.
@@ -74,9 +77,6 @@ func (k *Kubernetes) startObjectStore(capacity resource.Quantity, selected strin
 	k.MustCreate(service)
 	k.waitServes(s.server)
 	s.connect()
-	if err := s.MakeBucket(context.Background(), storeBucket, minio.MakeBucketOptions{Region: storeRegion}); err != nil {
-		k.T.Fatalf("making the bucket %s: %v", storeBucket, err)
-	}
 	return s
 }
 
@@ -93,12 +93,14 @@ func (s *ObjectStore) certify() {
 		k.T.Fatal(err)
 	}
 	s.authority = authority
+	password := rand.Text()
 	k.MustCreate(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: k.Namespace, Name: storeName}, Data: map[string][]byte{
 		naming.KeyCertificate: server.Certificate, naming.KeyPrivate: server.Key,
+		"users.json": fmt.Appendf(nil, `{"accessAccounts": {%q: {"access": %[1]q, "secret": %q, "role": "user"}}}`, storeUser, password),
 	}})
 	s.secrets = []corev1.Secret{
 		{ObjectMeta: metav1.ObjectMeta{Name: StoreCredentials}, Data: map[string][]byte{
-			"access-key-id": []byte("tests"), "secret-access-key": []byte(rand.Text()),
+			"access-key-id": []byte(storeUser), "secret-access-key": []byte(password),
 		}},
 		{ObjectMeta: metav1.ObjectMeta{Name: StoreCA}, Data: map[string][]byte{naming.KeyAuthority: authority.Certificate}},
 	}
@@ -116,9 +118,9 @@ func storeServer(capacity resource.Quantity) *server {
 		args: []string{
 			"/usr/local/bin/versitygw", "--port", ":" + strconv.Itoa(storePort), "--region", storeRegion, "--health", "/health", "--quiet",
 			"--cert", certificate + "/" + naming.KeyCertificate, "--key", certificate + "/" + naming.KeyPrivate,
-			"posix", "--sidecar", metadata, objects,
+			"--iam-dir", certificate, "posix", "--sidecar", metadata, objects,
 		},
-		env: []corev1.EnvVar{fromSecret("ROOT_ACCESS_KEY", "access-key-id"), fromSecret("ROOT_SECRET_KEY", "secret-access-key")},
+		env: []corev1.EnvVar{{Name: "ROOT_ACCESS_KEY", Value: storeOwner}, fromSecret("ROOT_SECRET_KEY", "secret-access-key")},
 		files: map[string]corev1.VolumeSource{
 			// Kubernetes makes a file system in memory as large as its limit: it can be full.
 			objects:     {EmptyDir: &corev1.EmptyDirVolumeSource{Medium: corev1.StorageMediumMemory, SizeLimit: &capacity}},
@@ -136,12 +138,14 @@ func (s *ObjectStore) Share(k *Kubernetes) {
 		secret.Namespace = k.Namespace
 		k.MustCreate(secret)
 	}
+	s.allow(k.Namespace)
 }
 
-// Bucket is the store as users describe it, with a prefix of its own.
-func (s *ObjectStore) Bucket(prefix string) *v1alpha1.BackupStore {
+// Bucket is the store as users describe it, without a prefix. Each name has a bucket with the manual's policy. The other
+// methods take that name as the first element of a path.
+func (s *ObjectStore) Bucket(name string) *v1alpha1.BackupStore {
 	return &v1alpha1.BackupStore{S3: &v1alpha1.S3Store{
-		Endpoint: v1alpha1.StoreEndpoint("https://" + s.address()), Bucket: storeBucket, Prefix: v1alpha1.StorePath(prefix), Region: storeRegion, PathStyle: true,
+		Endpoint: v1alpha1.StoreEndpoint("https://" + s.address()), Bucket: s.bucket(name), Region: storeRegion, PathStyle: true,
 		CredentialsSecret: &v1alpha1.SecretName{Name: StoreCredentials}, CASecret: &v1alpha1.SecretName{Name: StoreCA},
 	}}
 }
@@ -155,7 +159,7 @@ func (s *ObjectStore) connect() {
 	k.T.Helper()
 	user := s.secrets[0].Data
 	client, err := minio.New(s.address(), &minio.Options{
-		Creds:  credentials.NewStaticV4(string(user["access-key-id"]), string(user["secret-access-key"]), ""),
+		Creds:  credentials.NewStaticV4(storeOwner, string(user["secret-access-key"]), ""),
 		Secure: true, Region: storeRegion, BucketLookup: minio.BucketLookupPath, MaxRetries: 1,
 		Transport: &http.Transport{
 			TLSClientConfig: &tls.Config{RootCAs: s.authority.Bundle.Pool(), MinVersion: tls.VersionTLS12},
@@ -197,17 +201,17 @@ func (s *ObjectStore) Objects(prefix string) map[string]int64 {
 	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 	defer cancel()
 	found := map[string]int64{}
-	for object := range s.ListObjects(ctx, storeBucket, minio.ListObjectsOptions{Prefix: prefix + "/", Recursive: true}) {
+	for object := range s.ListObjects(ctx, s.bucket(prefix), minio.ListObjectsOptions{Recursive: true}) {
 		if object.Err != nil {
 			s.kubernetes.T.Fatalf("listing the objects below %s: %v", prefix, object.Err)
 		}
-		found[object.Key] = object.Size
+		found[prefix+"/"+object.Key] = object.Size
 	}
-	for upload := range s.ListIncompleteUploads(ctx, storeBucket, prefix+"/", true) {
+	for upload := range s.ListIncompleteUploads(ctx, s.bucket(prefix), "", true) {
 		if upload.Err != nil {
 			s.kubernetes.T.Fatalf("listing the uploads below %s: %v", prefix, upload.Err)
 		}
-		found[upload.Key+" (unfinished)"] = upload.Size
+		found[prefix+"/"+upload.Key+" (unfinished)"] = upload.Size
 	}
 	return found
 }
@@ -217,7 +221,8 @@ func (s *ObjectStore) Read(object string) []byte {
 	s.kubernetes.T.Helper()
 	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 	defer cancel()
-	body, err := s.GetObject(ctx, storeBucket, object, minio.GetObjectOptions{})
+	bucket, key := s.Locate(object)
+	body, err := s.GetObject(ctx, bucket, key, minio.GetObjectOptions{})
 	if err != nil {
 		s.kubernetes.T.Fatal(err)
 	}
@@ -232,7 +237,8 @@ func (s *ObjectStore) Read(object string) []byte {
 // Remove removes an object.
 func (s *ObjectStore) Remove(object string) {
 	s.kubernetes.T.Helper()
-	if err := s.RemoveObject(context.Background(), storeBucket, object, minio.RemoveObjectOptions{}); err != nil {
+	bucket, key := s.Locate(object)
+	if err := s.RemoveObject(context.Background(), bucket, key, minio.RemoveObjectOptions{}); err != nil {
 		s.kubernetes.T.Fatalf("removing %s: %v", object, err)
 	}
 }
@@ -240,7 +246,8 @@ func (s *ObjectStore) Remove(object string) {
 func (s *ObjectStore) put(ctx context.Context, object string, content []byte) error {
 	ctx, cancel := context.WithTimeout(ctx, time.Minute)
 	defer cancel()
-	_, err := s.PutObject(ctx, storeBucket, object, bytes.NewReader(content), int64(len(content)), minio.PutObjectOptions{DisableMultipart: true})
+	bucket, key := s.Locate(object)
+	_, err := s.PutObject(ctx, bucket, key, bytes.NewReader(content), int64(len(content)), minio.PutObjectOptions{DisableMultipart: true})
 	return err
 }
 

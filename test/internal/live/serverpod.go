@@ -49,7 +49,9 @@ func (s *server) pod(namespace string) *corev1.Pod {
 					Path: s.health, Port: intstr.FromInt32(s.port), Scheme: corev1.URISchemeHTTPS,
 				}}},
 				SecurityContext: &corev1.SecurityContext{
-					AllowPrivilegeEscalation: ptr.To(false), Capabilities: &corev1.Capabilities{Drop: []corev1.Capability{"ALL"}},
+					AllowPrivilegeEscalation: ptr.To(false),
+					// The kube-apiserver binary has this file capability, and cannot be executed without it.
+					Capabilities: &corev1.Capabilities{Drop: []corev1.Capability{"ALL"}, Add: []corev1.Capability{"NET_BIND_SERVICE"}},
 				},
 			}},
 		},

@@ -221,7 +221,7 @@ func fileHeader(name string, mode int64, content []byte) *tar.Header {
 
 func writeEntry(archive *tar.Writer, header *tar.Header, content []byte) error {
 	// One fixed moment for all files makes the archive reproducible.
-	header.ModTime, header.Format = time.Unix(0, 0), tar.FormatUSTAR
+	header.ModTime, header.Format = time.Unix(0, 0), tar.FormatPAX
 	if err := archive.WriteHeader(header); err != nil {
 		return err
 	}

@@ -14,6 +14,9 @@ type layer struct {
 	folders map[string]int64
 }
 
+// netBindService is cap_net_bind_service=ep as an extended attribute. The published kube-apiserver image has it.
+const netBindService = "\x01\x00\x00\x02\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00"
+
 type entry struct {
 	mode    int64
 	content []byte
@@ -50,7 +53,11 @@ func (l *layer) tar() ([]byte, error) {
 	}
 	for _, name := range sortedKeys(l.files) {
 		file := l.files[name]
-		if err := writeEntry(archive, fileHeader(name, file.mode, file.content), file.content); err != nil {
+		header := fileHeader(name, file.mode, file.content)
+		if path.Base(name) == "kube-apiserver" {
+			header.PAXRecords = map[string]string{"SCHILY.xattr.security.capability": netBindService}
+		}
+		if err := writeEntry(archive, header, file.content); err != nil {
 			return nil, err
 		}
 	}
