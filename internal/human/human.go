@@ -2,6 +2,7 @@
 package human
 
 import (
+	"regexp"
 	"strconv"
 	"strings"
 	"time"
@@ -24,5 +25,8 @@ func Shorten(text string, length int) string {
 	if len(text) <= length {
 		return text
 	}
-	return strings.ToValidUTF8(text[:length], "") + "…"
+	return unfinishedCommand.ReplaceAllString(strings.ToValidUTF8(text[:length], ""), "") + "…"
 }
+
+// unfinishedCommand matches a command at the end of a truncated text. It is dropped, because it may lack its namespace.
+var unfinishedCommand = regexp.MustCompile(`kubectl(\s[^\s]*[^\s.,;)])*\s?$`)

@@ -3,6 +3,8 @@ package reporting
 import (
 	"fmt"
 	"strings"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
 )
 
 // Event is something that a person would want to know.
@@ -32,7 +34,7 @@ func Keys(number int64) string {
 func FirstLine(message string, most int) string {
 	message, _, _ = strings.Cut(message, "\n")
 	if len(message) > most {
-		message = strings.ToValidUTF8(message[:most-len("…")], "") + "…"
+		message = human.Shorten(message, most-len("…"))
 	}
 	return message
 }

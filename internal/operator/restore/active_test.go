@@ -28,13 +28,13 @@ func TestDeferredChanges(t *testing.T) {
 		"something that it does not rest on": {func(s *readertest.Situation) { s.Cluster.Spec.PodTemplate.Spec.PriorityClassName = "high" }, ""},
 		"another size and version": {func(s *readertest.Situation) {
 			s.Cluster.Spec.Size, s.Cluster.Spec.Version = new(int32(1)), "3.7.5"
-		}, "spec.size cannot be changed from 3 to 1, spec.version cannot be changed from 3.6.18 to 3.7.5: EtcdRestore undo of EtcdCluster demo is in progress (Restored): run kubectl etcd restore confirm undo, or rollback"},
+		}, "spec.size cannot be changed from 3 to 1, spec.version cannot be changed from 3.6.18 to 3.7.5: EtcdRestore undo of EtcdCluster demo is in progress (Restored): run kubectl etcd restore confirm undo --namespace default, or kubectl etcd restore rollback undo --namespace default"},
 		"the members that the restore has left behind": {func(s *readertest.Situation) {
 			s.Cluster.Spec.Size = new(int32(5))
 			s.Objects[len(s.Objects)-1].(*v1alpha1.EtcdRestore).Status.LeftBehind = []string{"demo-3", "demo-4"}
-		}, "the cluster has 3 of 5 members until the restore finishes: EtcdRestore undo of EtcdCluster demo is in progress (Restored): run kubectl etcd restore confirm undo, or rollback"},
+		}, "the cluster has 3 of 5 members until the restore finishes: EtcdRestore undo of EtcdCluster demo is in progress (Restored): run kubectl etcd restore confirm undo --namespace default, or kubectl etcd restore rollback undo --namespace default"},
 		"users": {func(s *readertest.Situation) { s.Cluster.Spec.Security.Auth.Mode = v1alpha1.AuthEnabled },
-			"spec.security.auth cannot be changed: EtcdRestore undo of EtcdCluster demo is in progress (Restored): run kubectl etcd restore confirm undo, or rollback"},
+			"spec.security.auth cannot be changed: EtcdRestore undo of EtcdCluster demo is in progress (Restored): run kubectl etcd restore confirm undo --namespace default, or kubectl etcd restore rollback undo --namespace default"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := readertest.NewSituation()

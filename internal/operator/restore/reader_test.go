@@ -46,7 +46,7 @@ func TestOrderOfRestores(t *testing.T) {
 		"made after, and has begun":     {"Pending", readertest.RestoreMade("other", "demo", 20, "BackingUp"), ahead + "(BackingUp): wait for it, or delete it"},
 		"made in the same second":       {"", readertest.RestoreMade("other", "demo", 10, ""), ahead + "(Pending): wait for it, or delete it"},
 		"made in the same second, late": {"", readertest.RestoreMade("zero", "demo", 10, ""), ""},
-		"not confirmed":                 {"", readertest.RestoreMade("other", "demo", 0, "Restored"), ahead + "(Restored): run kubectl etcd restore confirm other, or rollback"},
+		"not confirmed":                 {"", readertest.RestoreMade("other", "demo", 0, "Restored"), ahead + "(Restored): run kubectl etcd restore confirm other --namespace default, or kubectl etcd restore rollback other --namespace default"},
 		"over":                          {"", readertest.RestoreMade("other", "demo", 0, "RolledBack"), ""},
 		"of another cluster":            {"", readertest.RestoreMade("other", "another", 0, "Filling"), ""},
 		"has begun itself":              {"Stopping", readertest.RestoreMade("other", "demo", 0, "BackingUp"), ""},

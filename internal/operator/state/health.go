@@ -68,9 +68,10 @@ func (v *View) wakes() bool {
 	return v.Cluster.Spec.Size > 0 && v.ClusterID != "" && (stopped || v.isRecreated())
 }
 
-// isRecreated reports whether a new EtcdCluster has just found the PVCs of an earlier one, and has not started a member yet.
+// isRecreated reports whether a new EtcdCluster has just found enough PVCs of an earlier one for a quorum, and has not started a member yet.
 func (v *View) isRecreated() bool {
-	return v.Cluster.Recorded.ClusterID == "" && !v.Etcd.List.Known && !slices.ContainsFunc(v.Members, func(m Member) bool { return m.Workload.Exists() })
+	return v.Cluster.Recorded.ClusterID == "" && !v.Etcd.List.Known && len(v.Members) >= Quorum(min(v.Cluster.Spec.Size, len(v.Founders))) &&
+		!slices.ContainsFunc(v.Members, func(m Member) bool { return m.Workload.Exists() })
 }
 
 // Returns is whether members come back after the cluster could not serve for long: it wakes, or it has a majority again that was lost for longer than the node

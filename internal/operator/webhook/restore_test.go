@@ -90,7 +90,7 @@ func TestTheSpecAmidARestore(t *testing.T) {
 		"before it is seen": {"", grow, ""},
 		"until it is held":  {"BackingUp", grow, size + "EtcdRestore undo of EtcdCluster demo is in progress (BackingUp): wait for it, or delete it"},
 		"until it is confirmed": {
-			"Restored", grow, size + "EtcdRestore undo of EtcdCluster demo is in progress (Restored): run kubectl etcd restore confirm undo, or rollback",
+			"Restored", grow, size + "EtcdRestore undo of EtcdCluster demo is in progress (Restored): run kubectl etcd restore confirm undo --namespace default, or kubectl etcd restore rollback undo --namespace default",
 		},
 		"on the way back":          {"RollingBack", grow, size + "EtcdRestore undo of EtcdCluster demo is in progress (RollingBack): wait for it"},
 		"once it is confirmed":     {"Confirming", grow, ""},
@@ -205,7 +205,7 @@ func TestSecondRestores(t *testing.T) {
 	for phase, refused := range map[v1alpha1.RestorePhase]string{
 		"":           "EtcdRestore first of EtcdCluster demo is in progress (Pending): wait for it, or delete it",
 		"Stopping":   "EtcdRestore first of EtcdCluster demo is in progress (Stopping): wait for it, or delete it",
-		"Restored":   "EtcdRestore first of EtcdCluster demo is in progress (Restored): run kubectl etcd restore confirm first, or rollback",
+		"Restored":   "EtcdRestore first of EtcdCluster demo is in progress (Restored): run kubectl etcd restore confirm first --namespace default, or kubectl etcd restore rollback first --namespace default",
 		"Confirming": "EtcdRestore first of EtcdCluster demo is in progress (Confirming): wait for it",
 		"Completed":  "", "RolledBack": "", "Failed": "",
 	} {
@@ -243,7 +243,7 @@ func TestRestoresThatCannotBeRead(t *testing.T) {
 func TestWhoMayChangeThePinnedSpec(t *testing.T) {
 	const pinned = "etcd.etcd.io/restore-rests-on"
 	for phase, refused := range map[v1alpha1.RestorePhase]string{
-		"Restored":  "metadata.annotations[" + pinned + "] can only be removed by the operator: EtcdRestore undo of EtcdCluster demo is in progress (Restored): run kubectl etcd restore confirm undo, or rollback",
+		"Restored":  "metadata.annotations[" + pinned + "] can only be removed by the operator: EtcdRestore undo of EtcdCluster demo is in progress (Restored): run kubectl etcd restore confirm undo --namespace default, or kubectl etcd restore rollback undo --namespace default",
 		"Completed": "",
 	} {
 		before := restored(pinned, `{"restore":"undo"}`)

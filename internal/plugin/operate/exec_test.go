@@ -265,7 +265,7 @@ func TestShell(t *testing.T) {
 		"shell demo --member demo-1 -- get a":    "member demo-1 of EtcdCluster default/demo is not running; see",
 		"shell empty -- get a":                   "EtcdCluster default/empty has no running member; see",
 		"shell demo --member demo-1 --mebmer x ": "did you mean --member?",
-		"shell demo get --prefix /":              "put etcdctl's arguments after --, as in kubectl etcd shell demo -- get --prefix /",
+		"shell demo get --prefix /":              "put etcdctl's arguments after --; see kubectl etcd shell --help",
 		"shell demo --member demo-2-0 -- get a":  "demo-2-0 etcd: /usr/local/bin/etcdctl get a",
 	} {
 		p.ran = nil

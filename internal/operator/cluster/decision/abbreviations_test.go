@@ -27,6 +27,7 @@ var abbreviations = []struct {
 	{regexp.MustCompile(`Rolling update: (\d+) of (\d+) members left to update`), `[$1/$2 left]`},
 	{regexp.MustCompile(`Scaling from (\d+) to (\d+) members`), `[size $1 to $2]`},
 	{regexp.MustCompile(`Creating (\d+) members`), `[create $1]`},
+	{regexp.MustCompile(`Starting (\d+) members`), `[start $1]`},
 	{regexp.MustCompile(`Downgrading to (\d+\.\d+)`), `[downgrade $1]`},
 	{regexp.MustCompile(`Deleting the objects of removed member ([\w-]+)`), `[clean up $1]`},
 	{regexp.MustCompile(`Transferring leadership from ([\w-]+) to ([\w-]+)`), `[leader $1 to $2]`},

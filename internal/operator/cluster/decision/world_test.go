@@ -269,6 +269,8 @@ func (w *world) tellCluster(words []string) {
 			c.Spec.SlowMembers = v1alpha1.SlowMembersPolicy(value)
 		case "deleting":
 			c.Deleting = true
+		case "expanding":
+			w.VolumeCopies = map[string]string{value: "data-" + value + "-0-copy"}
 		case "in-memory":
 			c.Spec.InMemory = true
 		case "memory-size":

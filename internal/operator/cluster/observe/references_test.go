@@ -20,7 +20,7 @@ func TestAPodThatWaitsForWhatItNames(t *testing.T) {
 		"its volume": {waiting("ContainerCreating", ""), "extra", "pod demo-0-0: " + volume},
 		"a volume of its revision": {
 			waiting("ContainerCreating", ""), "pruned", "pod demo-0-0: Secret gone in the member's current pod template does not exist: create it, " +
-				"or start the pending update with kubectl etcd start-maintenance demo",
+				"or start the pending update with kubectl etcd start-maintenance demo --namespace default",
 		},
 		"a volume of ours":        {waiting("ContainerCreating", ""), "server-tls", ""},
 		"its variable":            {waiting("CreateContainerConfigError", `secret "lost" not found`), "", "pod demo-0-0: " + variable},

@@ -186,11 +186,11 @@ func TestNotOver(t *testing.T) {
 	for phase, want := range map[v1alpha1.RestorePhase]string{
 		"":                               "EtcdRestore undo of EtcdCluster demo is in progress (Pending): wait for it, or delete it",
 		v1alpha1.RestorePhaseFilling:     "EtcdRestore undo of EtcdCluster demo is in progress (Filling): wait for it, or delete it",
-		v1alpha1.RestorePhaseRestored:    "EtcdRestore undo of EtcdCluster demo is in progress (Restored): run kubectl etcd restore confirm undo, or rollback",
+		v1alpha1.RestorePhaseRestored:    "EtcdRestore undo of EtcdCluster demo is in progress (Restored): run kubectl etcd restore confirm undo --namespace default, or kubectl etcd restore rollback undo --namespace default",
 		v1alpha1.RestorePhaseRollingBack: "EtcdRestore undo of EtcdCluster demo is in progress (RollingBack): wait for it",
 	} {
 		restore := &v1alpha1.EtcdRestore{}
-		restore.Name, restore.Spec.ClusterRef.Name, restore.Status.Phase = "undo", "demo", phase
+		restore.Namespace, restore.Name, restore.Spec.ClusterRef.Name, restore.Status.Phase = "default", "undo", "demo", phase
 		if got := NotOver(restore); got != want {
 			t.Errorf("%q: %s", phase, got)
 		}

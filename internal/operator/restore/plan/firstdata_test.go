@@ -2,6 +2,7 @@ package plan
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
@@ -114,4 +115,16 @@ func TestADeletionWhileANewClusterRuns(t *testing.T) {
 	}
 	w.Deleting = true
 	w.ends(v1alpha1.RestorePhaseFailed, "")
+}
+
+func TestInitialData_RecreatesOutdatedPVCs(t *testing.T) {
+	w := newCluster(t)
+	w.Claims["demo-1"] = Claim{Unbound: true, Outdated: true}
+	deleted := false
+	for range 5 {
+		deleted = slices.Contains(w.step().Actions, Action(DeleteOutdatedPVCs{"demo-1"})) || deleted
+	}
+	if w.ends(v1alpha1.RestorePhaseCompleted, after); !deleted {
+		t.Error("the PVC was not deleted")
+	}
 }
