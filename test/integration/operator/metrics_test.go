@@ -77,8 +77,9 @@ func TestMetrics(t *testing.T) {
 		{"etcd_operator_steps_total", []string{"step", "ApplyObject"}, 7, 7},
 		{"etcd_operator_steps_total", []string{"step", "ApplyMember"}, 6, 6},
 		{"etcd_operator_steps_total", []string{"step", "SealPod"}, 3, 3},
-		// A PVC can be marked in up to three steps, as its owner, the cluster ID and the version become known.
-		{"etcd_operator_steps_total", []string{"step", "MarkVolumes"}, 3, 15},
+		// A PVC can be marked in up to three steps, as its owner, the cluster ID and the version become known. Its copy of the
+		// status follows one reconcile later, which adds two: one for the next ordinal and the sizing, and one for the quota.
+		{"etcd_operator_steps_total", []string{"step", "MarkVolumes"}, 3, 12},
 		{"etcd_operator_steps_total", []string{"step", "RestartMember"}, 0, 0},
 		{"etcd_operator_step_failures_total", nil, 0, 0},
 	} {
@@ -89,6 +90,7 @@ func TestMetrics(t *testing.T) {
 			return nil
 		})
 	}
+	t.Log("MarkVolumes steps:", s.metric("etcd_operator_steps_total", "step", "MarkVolumes"))
 	if size := s.metric("etcd_operator_db_size_bytes", "member", "demo-1"); size <= 0 {
 		t.Errorf("the database of a member has a size of %v", size)
 	}

@@ -313,11 +313,13 @@ func TestDeathDuringDeletion(t *testing.T) {
 				o.stop()
 				w := death.strike(n)
 				first := s.operateWith(operatorOptions{writes: w})
-				s.delete(cluster)
+				s.change(size(3)) // The deletion itself needs no write, so it interrupts a change.
 				select {
 				case <-w.died:
-				case <-time.After(3 * time.Second):
+				case <-time.After(patience):
+					t.Fatal("the fault has not struck")
 				}
+				s.delete(cluster)
 				first.stop()
 				s.nothingLeft()
 			})

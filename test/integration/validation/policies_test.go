@@ -225,3 +225,15 @@ func clusterAnnotations(t *testing.T) (names []string) {
 	}
 	return names
 }
+
+func TestPolicies_RefuseToDeleteTheCRDs(t *testing.T) {
+	defer installPolicies(t)()
+	for deadline := time.Now().Add(time.Minute); ; time.Sleep(200 * time.Millisecond) {
+		output, _ := ask(t, newName(), "kubectl", "delete", "--dry-run=server", "--filename", "config/crd/bases")
+		if strings.Count(output, "even with spec.deletionProtection") == 3 {
+			return
+		} else if time.Now().After(deadline) {
+			t.Fatal(output)
+		}
+	}
+}
