@@ -21,6 +21,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/catalog"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/lifecycle"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
@@ -90,6 +91,7 @@ func (r *Reader) Observe(ctx context.Context, backup *v1alpha1.EtcdBackup) (Obse
 			return Observed{}, err
 		}
 	}
+	observed.Recovering = cluster.Status.ReadyMembers == 0 && lifecycle.Of(cluster).VerifiesAfterStart(backup, observed.Now)
 	observed.Replaced, observed.StoreLeft = isReplaced(built), built.HasLeftStore()
 	observed.ClusterProblem, observed.Doubt = catalog.ClusterProblem(backup, built.Cluster), doubt(backup, built.Cluster)
 	if observed.StoreProblem = notShared; notShared.IsZero() {

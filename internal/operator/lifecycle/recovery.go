@@ -127,3 +127,11 @@ func (c Cluster) Dismissals() (links []task.Link) {
 	}
 	return links
 }
+
+// VerifiesAfterStart reports whether a backup is the one that spec.backup.initialData has just chosen. Its verification would
+// compete with the restore for CPU and disks, so it runs when the members are ready, and before the restore completes.
+func (c Cluster) VerifiesAfterStart(backup *v1alpha1.EtcdBackup, now time.Time) bool {
+	const longestWait = 10 * time.Minute
+	return c.EtcdCluster != nil && c.Recovery().Source != nil && c.BootstrapBackup() == backup.Name &&
+		now.Sub(backup.CreationTimestamp.Time).Abs() < longestWait
+}

@@ -53,6 +53,7 @@ func (r *Reader) checkBackup(ctx context.Context, built *Target, observed *Obser
 	backup := built.Backup.EtcdBackup
 	name, recorded := backup.Name, catalog.Conditions(backup)
 	complete, verified := recorded.Complete, recorded.Verified
+	observed.BackupVerifying = backup.Status.Phase == v1alpha1.BackupPhaseVerifying && built.Cluster.Lifecycle().VerifiesAfterStart(backup, observed.Now)
 	refuse := func(format string, values ...any) {
 		observed.Refused = reporting.Problem{Reason: v1alpha1.ReasonRefused, Message: fmt.Sprintf("EtcdBackup %s ", name) + fmt.Sprintf(format, values...)}
 	}

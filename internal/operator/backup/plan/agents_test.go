@@ -233,3 +233,14 @@ func TestSharedDataStays(t *testing.T) {
 		t.Errorf("gone %v, started %v, told %v", w.gone, w.started, w.events)
 	}
 }
+
+func TestVerification_WaitsForARecovery(t *testing.T) {
+	w := taken(t, func(o *Observation) { o.Recovering = true })
+	if w.settle(t); w.started[task.Verify] != 0 {
+		t.Errorf("started %v during the recovery", w.started)
+	}
+	w.Recovering = false
+	if w.settle(t); w.started[task.Verify] != 1 {
+		t.Errorf("started %v after the recovery", w.started)
+	}
+}

@@ -38,6 +38,8 @@ type Observation struct {
 	Size int64
 	// OtherTrial is whether another backup of the cluster is being tried out.
 	OtherTrial bool
+	// Recovering reports that clients wait for a cluster that is being recovered from this backup.
+	Recovering bool
 	// NoSlot reports whether the operator limits simultaneous backups, and this one has no slot.
 	NoSlot bool
 	// Verify is whether it is to be tried out, and KeepData whether its data outlives the object.

@@ -118,6 +118,13 @@ func (o Observation) runTrial(d *Decision, agent reporting.Job) {
 			d.Report.setCondition(o.Now, v1alpha1.ConditionVerified, reporting.Unknown, o.StoreProblem)
 			return
 		}
+		// If the restore has failed, the verification shows whether the backup is damaged.
+		if o.Recovering && o.SuspectSince.IsZero() {
+			d.Report.setCondition(o.Now, v1alpha1.ConditionVerified, reporting.Unknown,
+				reporting.Problem{Reason: v1alpha1.ReasonAgentRuns, Message: "The verification will start when the recovered cluster is available"})
+			d.RequeueAfter = 2 * time.Second
+			return
+		}
 		doing = o.starting(v1alpha1.ConditionVerified, "Starting the verification agent")
 		d.Actions = append(d.Actions, StartAgent{task.Verify})
 	}

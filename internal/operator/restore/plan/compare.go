@@ -57,6 +57,9 @@ func (o Observation) compare(d *Decision) {
 		return
 	}
 	switch agent := o.Agents[key]; {
+	case o.BackupVerifying && agent.Ended && !agent.Failed:
+		d.RequeueAfter = stepInterval
+		o.report(d, v1alpha1.RestorePhaseComparing, v1alpha1.ReasonRestoring, "The cluster is available; waiting for the verification of its backup")
 	case agent.Foreign:
 		o.report(d, v1alpha1.RestorePhaseComparing, v1alpha1.ReasonWaiting, nameTaken(o.Name, key))
 	case !agent.Exists:

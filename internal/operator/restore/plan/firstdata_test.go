@@ -128,3 +128,11 @@ func TestInitialData_RecreatesOutdatedPVCs(t *testing.T) {
 		t.Error("the PVC was not deleted")
 	}
 }
+
+func TestInitialData_WaitsForTheDeferredVerification(t *testing.T) {
+	w := newCluster(t)
+	w.BackupVerifying = true
+	w.ends(v1alpha1.RestorePhaseComparing, after, "waiting for the verification")
+	w.BackupVerifying = false
+	w.ends(v1alpha1.RestorePhaseCompleted, after)
+}

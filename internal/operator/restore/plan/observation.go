@@ -71,6 +71,8 @@ type Observation struct {
 	Refused reporting.Problem
 	// BackupDiffers is why the backup is known by now not to be what its cluster had: its trial may end long after the restore has begun.
 	BackupDiffers string
+	// BackupVerifying reports that this verification was deferred for the restore, which therefore waits for its result.
+	BackupVerifying bool
 	// Reach compares what is restored with what the members still have after a quorum loss.
 	Reach Reach
 	// TrialTook is how long the trial of the backup took, if there was one: about what it takes to fill a volume.
