@@ -16,7 +16,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/secondary"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/storetest"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/storemeter"
 )
 
 // pricePerThousand has the list prices of S3 Standard in us-east-1, in dollars (https://aws.amazon.com/s3/pricing/).
@@ -32,11 +32,11 @@ type simulatedDay struct {
 	*testing.B
 	task         task.Task
 	member       *etcdtest.Member
-	meters       [2]*storetest.Meter
+	meters       [2]*storemeter.Meter
 	stores       [2]objectstore.Store
 	began        time.Time
 	base, latest string
-	usage        map[string]storetest.Usage
+	usage        map[string]storemeter.Usage
 }
 
 // charge attributes the requests since the last call to an agent.
@@ -48,7 +48,7 @@ func (d *simulatedDay) charge(agent string, errs ...error) {
 	for _, meter := range d.meters {
 		for kind, used := range meter.TakeUsage() {
 			sum := d.usage[agent+" "+kind]
-			d.usage[agent+" "+kind] = storetest.Usage{Requests: sum.Requests + used.Requests, Bytes: sum.Bytes + used.Bytes}
+			d.usage[agent+" "+kind] = storemeter.Usage{Requests: sum.Requests + used.Requests, Bytes: sum.Bytes + used.Bytes}
 		}
 	}
 }
@@ -115,11 +115,11 @@ func (d *simulatedDay) run(from time.Duration) {
 func BenchmarkStoreRequests(b *testing.B) {
 	const history = 31 * oneDay
 	d := &simulatedDay{
-		B: b, member: etcdtest.Run(b, "3.6", etcdtest.Settings{}), began: time.Now().UTC().Add(-history), usage: map[string]storetest.Usage{},
+		B: b, member: etcdtest.Run(b, "3.6", etcdtest.Settings{}), began: time.Now().UTC().Add(-history), usage: map[string]storemeter.Usage{},
 		task: task.Task{Cluster: task.Cluster{Namespace: "etcd-prod", Name: "prod", UID: strings.Repeat("a", 36)}, Archive: &task.Archiving{KeepFor: 7 * oneDay}},
 	}
 	for i := range d.stores {
-		d.meters[i], d.stores[i] = storetest.StartMeter(b)
+		d.meters[i], d.stores[i] = storemeter.Start(b)
 	}
 	content := make([]byte, 2000)
 	for i, kept := range []time.Duration{8 * oneDay, history} {

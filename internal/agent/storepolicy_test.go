@@ -16,6 +16,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/loopback"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/storemeter"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/storetest"
 )
 
@@ -26,7 +27,7 @@ func TestAgents_WorkWithTheDocumentedPolicy(t *testing.T) {
 			return task.S3{Endpoint: server.URL, Region: storetest.Region, Bucket: storetest.Bucket, PathStyle: true}, server.LogInWithPolicy(t)
 		},
 		"like Ceph": func(t *testing.T) (task.S3, credentials.Value) {
-			server, _ := storetest.StartMeter(t)
+			server, _ := storemeter.Start(t)
 			server.DeniesMissing = true
 			return server.Options, credentials.Value{AccessKeyID: storetest.AccessKey, SecretAccessKey: storetest.SecretKey}
 		},

@@ -9,7 +9,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/storetest"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/storemeter"
 )
 
 // startsAtBeginning is a server that ignores where a listing should start.
@@ -25,8 +25,8 @@ func TestSync_ListsOnlyNewSegments(t *testing.T) {
 		return fmt.Sprintf("%s/archive/%d0101T000000.000000000Z/segments/%020d-%020[3]d-20990101T000000.000000000Z", c.Folder(), year, revision)
 	}
 	for _, count := range []int{1500, 15000} {
-		originals, primary := storetest.StartMeter(t)
-		copies, secondary := storetest.StartMeter(t)
+		originals, primary := storemeter.Start(t)
+		copies, secondary := storemeter.Start(t)
 		for revision := 1; revision <= count; revision++ {
 			originals.Add(segment(2026, revision), nil, now.Add(time.Duration(revision)))
 			copies.Add(segment(2026, revision), nil, now)

@@ -14,7 +14,7 @@ import (
 // Gatekeeper's K8sUniqueServiceSelector require that.
 const annotationUniqueSelectors = "etcd.etcd.io/unique-selectors"
 
-// DistinctLabelsOf returns [Cluster.DistinctLabels]. Existing Services keep their selectors. A label that a pod lacks is omitted,
+// DistinctLabelsOf returns [Cluster.DistinctLabels]. Existing Services keep their selectors. A label that a scheduled pod lacks is omitted,
 // so that no Service loses an endpoint.
 func (c Cluster) DistinctLabelsOf(peer, client *corev1.Service, pods []corev1.Pod) map[string]string {
 	if peer != nil && client != nil && peer.Annotations[annotationUniqueSelectors] == "" && peer.Spec.Selector[naming.LabelInstance] == "" {
@@ -25,7 +25,7 @@ func (c Cluster) DistinctLabelsOf(peer, client *corev1.Service, pods []corev1.Po
 		labels[naming.LabelApp] = naming.AppMember
 	}
 	maps.DeleteFunc(labels, func(key, value string) bool {
-		return slices.ContainsFunc(pods, func(pod corev1.Pod) bool { return pod.Labels[key] != value })
+		return slices.ContainsFunc(pods, func(pod corev1.Pod) bool { return pod.Spec.NodeName != "" && pod.Labels[key] != value })
 	})
 	return labels
 }

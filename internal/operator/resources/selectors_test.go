@@ -15,7 +15,7 @@ import (
 func TestSelectors_AreUniqueAndSelectEveryMember(t *testing.T) {
 	c := resources.Cluster{EtcdCluster: readertest.NewSituation().Cluster, MemberPodsApart: true}
 	c.Spec.Services.Aliases = []v1alpha1.ServiceAlias{{Name: "headless", Hostnames: []string{"a"}}, {Name: "first"}, {Name: "second"}}
-	pod := corev1.Pod{ObjectMeta: c.StatefulSet(resources.Member{Name: "demo-0"}).Spec.Template.ObjectMeta}
+	pod := corev1.Pod{ObjectMeta: c.StatefulSet(resources.Member{Name: "demo-0"}).Spec.Template.ObjectMeta, Spec: corev1.PodSpec{NodeName: "a"}}
 	for _, step := range []struct {
 		live     *corev1.Service
 		instance string
