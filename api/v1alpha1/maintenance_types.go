@@ -130,6 +130,7 @@ type MaintenanceStatus struct {
 	Quota *resource.Quantity `json:"quota,omitempty"`
 
 	// Sizing is the rule for the default quota and WAL settings. A cluster keeps the rule that it was created with.
+	// +kubebuilder:validation:MaxLength=32
 	// +optional
 	Sizing SizingRule `json:"sizing,omitempty"`
 

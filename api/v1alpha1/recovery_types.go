@@ -71,7 +71,7 @@ type StoredData struct {
 
 	// PointInTime is set instead of the revision if the cluster was restored to it.
 	// +optional
-	PointInTime *metav1.MicroTime `json:"pointInTime,omitempty"`
+	PointInTime *Moment `json:"pointInTime,omitempty"`
 
 	// Concurrent is true if this cluster and a copy of it have run at the same time.
 	// +optional

@@ -2906,7 +2906,8 @@ func (in *StoredData) DeepCopyInto(out *StoredData) {
 	*out = *in
 	if in.PointInTime != nil {
 		in, out := &in.PointInTime, &out.PointInTime
-		*out = (*in).DeepCopy()
+		*out = new(Moment)
+		(*in).DeepCopyInto(*out)
 	}
 	in.Time.DeepCopyInto(&out.Time)
 }

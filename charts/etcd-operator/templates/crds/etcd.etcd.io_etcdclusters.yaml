@@ -5577,6 +5577,7 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   sizing:
+                    maxLength: 32
                     type: string
                 type: object
               measuredAt:

@@ -155,9 +155,9 @@ func (o Observation) fail(d *Decision, cause string) {
 func (o Observation) conclude(d *Decision, found []task.EarlierData) {
 	d.Status.Hash, d.Status.CheckedAt, d.Status.Earlier = o.Hash, reporting.TimeTo(o.Now), nil
 	for _, data := range found {
-		var moment *metav1.MicroTime
+		var moment *v1alpha1.Moment
 		if !data.Moment.IsZero() {
-			moment = &metav1.MicroTime{Time: data.Moment}
+			moment = v1alpha1.NewMoment(data.Moment)
 		}
 		d.Status.Earlier = append(d.Status.Earlier, v1alpha1.StoredData{
 			Directory: data.Directory, PointInTime: moment, Concurrent: data.Concurrent,
