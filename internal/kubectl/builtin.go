@@ -12,6 +12,16 @@ func (n Namespace) command(arguments string, flags ...string) string {
 	return strings.Join(append([]string{"kubectl", arguments, "--namespace", string(n)}, flags...), " ")
 }
 
+// leading puts the namespace first, for commands whose last arguments are long.
+func (n Namespace) leading(arguments ...string) string {
+	return "kubectl --namespace " + string(n) + " " + strings.Join(arguments, " ")
+}
+
+// DeletePVCs deletes PVCs by name.
+func (n Namespace) DeletePVCs(names ...string) string {
+	return n.leading("delete pvc", strings.Join(names, " "))
+}
+
 // List lists the objects of a kind.
 func (n Namespace) List(kind string) string { return n.command("get " + kind) }
 
@@ -26,11 +36,11 @@ func (n Namespace) DeleteSelected(kinds, selector string) string {
 }
 
 // DescribePod shows the events of a pod.
-func (n Namespace) DescribePod(pod string) string { return n.command("describe pod " + pod) }
+func (n Namespace) DescribePod(pod string) string { return n.command("describe pod", pod) }
 
 // DescribePods shows the events of the selected pods.
 func (n Namespace) DescribePods(selector string) string {
-	return n.command("describe pods --selector " + selector)
+	return n.leading("describe pods --selector", selector)
 }
 
 // Logs shows the log of a container.
@@ -39,16 +49,16 @@ func (n Namespace) Logs(pod, container string) string {
 }
 
 // PreviousLogs shows the log of the container that has exited.
-func (n Namespace) PreviousLogs(pod string) string { return n.command("logs "+pod, "--previous") }
+func (n Namespace) PreviousLogs(pod string) string { return n.command("logs", pod, "--previous") }
 
 // RecentLogs shows the last log lines of the selected pods.
 func (n Namespace) RecentLogs(selector string) string {
-	return n.command("logs --selector "+selector, "--tail=20")
+	return n.leading("logs --selector "+selector, "--tail=20")
 }
 
 // Annotate sets an annotation. Flux would remove it without the field manager.
 func (c ClusterCommands) Annotate(key, value string) string {
-	return c.in.command("annotate --field-manager etcd-admin --overwrite etcdcluster "+c.name, key+"="+value)
+	return c.in.leading("annotate --field-manager etcd-admin --overwrite etcdcluster "+c.name, key+"="+value)
 }
 
 // RemoveAnnotation removes an annotation.
@@ -66,7 +76,7 @@ func (c ClusterCommands) Recreate() string {
 	return c.in.command("get etcdcluster "+c.name, "--output yaml") + " | " + c.in.command("replace --force --cascade=foreground --filename -")
 }
 
-// MarkOutOfService tells Kubernetes that a node is shut down.
+// MarkOutOfService marks a node as shut down.
 func MarkOutOfService(node string) string {
 	return "kubectl taint node " + node + " node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"
 }

@@ -25,7 +25,7 @@ func wakeCommand(access *cli.Access) *cobra.Command {
 		ValidArgsFunction: cli.CompleteCluster(access),
 		RunE: cli.OnCluster(access, func(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdCluster, out io.Writer) error {
 			if now := ptr.Deref(cluster.Spec.Size, 1); now != 0 && size != 0 && size != now {
-				return fmt.Errorf("EtcdCluster %s/%s is not hibernated: its spec.size is %d. To change it, run: %s", cluster.Namespace, cluster.Name, now, kubectl.For(cluster).Scale(size))
+				return fmt.Errorf("EtcdCluster %s/%s is not hibernated: its spec.size is %d; to change it, run: %s", cluster.Namespace, cluster.Name, now, kubectl.For(cluster).Scale(size))
 			} else if now != 0 {
 				fmt.Fprintf(out, "etcdcluster/%s is not hibernated: its spec.size is %d\n", cluster.Name, now) // Its members may not serve yet.
 				return waits.ForCluster(ctx, k, cluster, out, nil)

@@ -149,8 +149,9 @@ func createRestore(ctx context.Context, k *cli.Client, restore *v1alpha1.EtcdRes
 		err = k.Follow(ctx, restore, "etcdrestore/"+restore.Name, flags.timeout, out, func() cli.Step { return stepOfRestore(restore) })
 	}
 	if err == nil && flags.manual {
-		fmt.Fprintf(out, "Check the data, then keep it or return to the previous data:\n"+
-			"  kubectl etcd restore confirm %[1]s --namespace %[2]s\n  kubectl etcd restore rollback %[1]s --namespace %[2]s\n", restore.Name, restore.Namespace)
+		namespace := kubectl.Namespace(restore.Namespace)
+		fmt.Fprintf(out, "Check the data, then keep it or return to the previous data:\n  %s\n  %s\n",
+			namespace.ConfirmRestore(restore.Name), namespace.RollBackRestore(restore.Name))
 	}
 	return err
 }

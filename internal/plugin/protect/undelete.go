@@ -76,7 +76,7 @@ func (f *undeleteFlags) parse(command *cobra.Command, names []string, spec *v1al
 		return err
 	}
 	if len(names) == 0 && f.release+f.burst+f.since == "" {
-		return errors.New("specify what to undelete as KIND/NAME, or with --helm-release, --burst or --since; see " + kubectl.Help("undelete"))
+		return errors.New("specify what to undelete, as in undelete CLUSTER KIND/NAME, or with --helm-release, --burst or --since; see " + kubectl.Help("undelete"))
 	}
 	deleted := &v1alpha1.DeletedObjects{HelmRelease: f.release, Namespace: f.where.namespace, EtcdPrefix: f.where.prefix, Intended: f.intended}
 	for _, name := range names {

@@ -2,7 +2,7 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations:
-    etcd.etcd.io/applied-hash: 442441265e
+    etcd.etcd.io/applied-hash: dc2c020ae6
   labels:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: etcd-operator
@@ -30,6 +30,8 @@ spec:
     type: RollingUpdate
   template:
     metadata:
+      annotations:
+        etcd.etcd.io/store: 51423d0a23
       labels:
         app.kubernetes.io/instance: demo
         app.kubernetes.io/managed-by: etcd-operator

@@ -101,7 +101,7 @@ func defragmentationDue(v *state.View, m *state.MemberView) string {
 	return worthDefragmenting(v, m)
 }
 
-// AsksToDefragment is whether a person wants a member to defragment its database, and it has not tried since.
+// AsksToDefragment reports whether a person wants a member to defragment its database, and it has not tried since.
 func AsksToDefragment(v *state.View, m *state.MemberView) bool {
 	request := v.Cluster.Spec.Maintenance.Request
 	before, known := v.Cluster.Recorded.Member(m.Name)

@@ -159,7 +159,7 @@ func unusedVolumesHint(v *state.View) string {
 		return ""
 	}
 	return " with the members, but scaling a StatefulSet has left unused PVCs. Run: " +
-		kubectl.Namespace(v.Cluster.Namespace).Delete("pvc", v.UnusedVolumes[:min(len(v.UnusedVolumes), mostNamed)]...)
+		kubectl.Namespace(v.Cluster.Namespace).DeletePVCs(v.UnusedVolumes[:min(len(v.UnusedVolumes), mostNamed)]...)
 }
 
 // certificateProblems returns what keeps the TLS settings of the spec from taking effect while members run with the certificates that they have.

@@ -33,7 +33,7 @@ func openRequests(v *state.View) (open []request) {
 	return open
 }
 
-// waitingRequests says what each open request waits for, and what the user can do.
+// waitingRequests describes what each open request waits for, and what the user can do.
 func waitingRequests(v *state.View, p plan.Plan, degraded bool) (message string) {
 	for _, r := range openRequests(v) {
 		started := slices.Contains(r.steps, p.Progress.Reason)

@@ -160,7 +160,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    etcd.etcd.io/applied-hash: 4db861f8f6
+    etcd.etcd.io/applied-hash: 949bf43384
     etcd.etcd.io/initial-cluster: demo-0,demo-1,demo-2
     etcd.etcd.io/member-hash: 61c375bd89
     etcd.etcd.io/start: bootstrap
@@ -202,6 +202,7 @@ spec:
         app.kubernetes.io/name: etcd
         etcd.etcd.io/cluster: demo
         etcd.etcd.io/member: demo-0
+        istio.io/dataplane-mode: none
     spec:
       affinity:
         podAntiAffinity:

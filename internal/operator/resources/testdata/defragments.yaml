@@ -136,7 +136,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    etcd.etcd.io/applied-hash: d7dd4f6e26
+    etcd.etcd.io/applied-hash: 4ce12d965a
     etcd.etcd.io/defragment-at-start: "1"
     etcd.etcd.io/member-hash: 6c404ad1da
     etcd.etcd.io/start: sealed
@@ -179,6 +179,7 @@ spec:
         app.kubernetes.io/name: etcd
         etcd.etcd.io/cluster: demo
         etcd.etcd.io/member: demo-0
+        istio.io/dataplane-mode: none
     spec:
       affinity:
         podAntiAffinity:

@@ -219,7 +219,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    etcd.etcd.io/applied-hash: 4044ee9a2a
+    etcd.etcd.io/applied-hash: 72650c3c54
     etcd.etcd.io/member-hash: 227683ae23
     etcd.etcd.io/start: sealed
     etcd.etcd.io/storage-hash: b877b514bf
@@ -261,6 +261,7 @@ spec:
         app.kubernetes.io/name: etcd
         etcd.etcd.io/cluster: demo
         etcd.etcd.io/member: demo-1
+        istio.io/dataplane-mode: none
         team: storage
     spec:
       affinity:

@@ -160,7 +160,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    etcd.etcd.io/applied-hash: 49cef22e95
+    etcd.etcd.io/applied-hash: 5b910bff7c
     etcd.etcd.io/member-hash: 8b074ae635
     etcd.etcd.io/start: sealed
     etcd.etcd.io/storage-hash: 287706429f
@@ -202,6 +202,7 @@ spec:
         app.kubernetes.io/name: etcd
         etcd.etcd.io/cluster: demo
         etcd.etcd.io/member: demo-0
+        istio.io/dataplane-mode: none
     spec:
       affinity:
         podAntiAffinity:

@@ -136,7 +136,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    etcd.etcd.io/applied-hash: 2293337de3
+    etcd.etcd.io/applied-hash: aa0ce45ad5
     etcd.etcd.io/initial-cluster: demo-1,demo-7
     etcd.etcd.io/member-hash: 6c404ad1da
     etcd.etcd.io/start: join
@@ -178,6 +178,7 @@ spec:
         app.kubernetes.io/name: etcd
         etcd.etcd.io/cluster: demo
         etcd.etcd.io/member: demo-7
+        istio.io/dataplane-mode: none
     spec:
       affinity:
         podAntiAffinity:

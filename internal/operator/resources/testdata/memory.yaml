@@ -111,7 +111,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    etcd.etcd.io/applied-hash: d4a954c01f
+    etcd.etcd.io/applied-hash: 96595a3a77
     etcd.etcd.io/initial-cluster: demo-0
     etcd.etcd.io/member-hash: 6f600c8a45
     etcd.etcd.io/start: bootstrap
@@ -153,6 +153,7 @@ spec:
         app.kubernetes.io/name: etcd
         etcd.etcd.io/cluster: demo
         etcd.etcd.io/member: demo-0
+        istio.io/dataplane-mode: none
     spec:
       affinity:
         podAntiAffinity:

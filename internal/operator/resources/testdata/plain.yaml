@@ -136,7 +136,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    etcd.etcd.io/applied-hash: 4f1ba49016
+    etcd.etcd.io/applied-hash: 217145832e
     etcd.etcd.io/initial-cluster: demo-0,demo-1,demo-2
     etcd.etcd.io/member-hash: 6c404ad1da
     etcd.etcd.io/start: bootstrap
@@ -178,6 +178,7 @@ spec:
         app.kubernetes.io/name: etcd
         etcd.etcd.io/cluster: demo
         etcd.etcd.io/member: demo-0
+        istio.io/dataplane-mode: none
     spec:
       affinity:
         podAntiAffinity:

@@ -136,7 +136,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    etcd.etcd.io/applied-hash: f40100c28f
+    etcd.etcd.io/applied-hash: 25604b399b
     etcd.etcd.io/member-hash: 6c404ad1da
     etcd.etcd.io/retry: "7"
     etcd.etcd.io/start: sealed
@@ -178,6 +178,7 @@ spec:
         app.kubernetes.io/name: etcd
         etcd.etcd.io/cluster: demo
         etcd.etcd.io/member: demo-0
+        istio.io/dataplane-mode: none
     spec:
       affinity:
         podAntiAffinity:

@@ -160,7 +160,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    etcd.etcd.io/applied-hash: a2fb887245
+    etcd.etcd.io/applied-hash: f346e6d8e0
     etcd.etcd.io/initial-cluster: demo-0,demo-3
     etcd.etcd.io/member-hash: 6800d9ee00
     etcd.etcd.io/start: join
@@ -202,6 +202,7 @@ spec:
         app.kubernetes.io/name: etcd
         etcd.etcd.io/cluster: demo
         etcd.etcd.io/member: demo-3
+        istio.io/dataplane-mode: none
     spec:
       affinity:
         podAntiAffinity:

@@ -136,7 +136,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    etcd.etcd.io/applied-hash: 12be315c7b
+    etcd.etcd.io/applied-hash: fa387f239a
     etcd.etcd.io/member-hash: fc08979ce3
     etcd.etcd.io/start: sealed
     etcd.etcd.io/storage-hash: 287706429f
@@ -177,6 +177,7 @@ spec:
         app.kubernetes.io/name: etcd
         etcd.etcd.io/cluster: demo
         etcd.etcd.io/member: demo-0
+        istio.io/dataplane-mode: none
     spec:
       affinity:
         podAntiAffinity:
