@@ -15,6 +15,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/secondary"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/storemeter"
 )
@@ -63,7 +64,7 @@ func (d *simulatedDay) backUp(store int, age time.Duration) {
 	ctx, s := d.Context(), d.stores[store]
 	take := func(name string) error {
 		m, err := snapshot.Take(ctx, s, snapshot.Request{Name: name, Cluster: cluster(d.task), Member: "prod-0", Endpoint: d.member.Endpoint, Client: d.member.Client})
-		return cmp.Or(err, snapshot.Read(ctx, s, m, nil, io.Discard))
+		return cmp.Or(err, snapshot.Read(ctx, s, m, "", io.Discard))
 	}
 	d.meters[store].SetTime(d.began.Add(age))
 	if age%oneDay == 0 {
