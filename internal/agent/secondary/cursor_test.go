@@ -28,7 +28,7 @@ func TestSync_ListsOnlyNewSegments(t *testing.T) {
 		originals, primary := storemeter.Start(t)
 		copies, secondary := storemeter.Start(t)
 		for revision := 1; revision <= count; revision++ {
-			originals.Add(segment(2026, revision), nil, now.Add(time.Duration(revision)))
+			originals.Add(segment(2026, revision), nil, now.Add(time.Duration(revision)*time.Millisecond))
 			copies.Add(segment(2026, revision), nil, now)
 		}
 		copier := &Copier{Primary: primary, Secondary: secondary, Cluster: c, KeepFor: 720 * time.Hour}
