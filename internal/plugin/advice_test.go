@@ -83,7 +83,7 @@ func TestAdvice_InAlertsAndPolicies(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, match := range command.FindAllStringSubmatch(name.ReplaceAllString(namespace.ReplaceAllString(string(content), "shop"), "name"), -1) {
-			if match[1] == "" {
+			if match[1] == "" || strings.HasPrefix(match[1], "kubectl apply or patch") { // A comment, or the names of two commands.
 				continue
 			}
 			found++

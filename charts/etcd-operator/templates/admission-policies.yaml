@@ -331,7 +331,7 @@ spec:
         object.metadata.?annotations[?note].hasValue() || !oldObject.metadata.?annotations[?note].hasValue())
       messageExpression: >-
         'EtcdCluster ' + object.metadata.namespace + '/' + object.metadata.name + ' is mirroring another etcd, and replacing it would remove its annotations: ' +
-        'clients could connect before it has all data; apply or patch the object instead of replacing it'
+        'clients could connect before it has all data; use kubectl apply or patch instead of replace'
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
