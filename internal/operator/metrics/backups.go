@@ -101,7 +101,10 @@ func Backups(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup, next Sch
 func notableBackups(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup) (newest, completed, verified *v1alpha1.EtcdBackup, unproven bool) {
 	for i := range made {
 		b := &made[i]
-		if of, _ := task.AtPath(b.Status.Path); of.UID != "" && b.Spec.Source == nil && of.UID != string(cluster.UID) || !catalog.InOwnStore(cluster, b) {
+		if of, _ := task.AtPath(b.Status.Path); of.UID != "" && b.Spec.Source == nil && of.UID != string(cluster.UID) {
+			continue
+		}
+		if repeated := b.Spec.Repeat != nil || b.Labels[v1alpha1.LabelRepeats] != ""; !repeated && !catalog.InOwnStore(cluster, b) {
 			continue
 		}
 		complete := meta.IsStatusConditionTrue(b.Status.Conditions, v1alpha1.ConditionComplete)
