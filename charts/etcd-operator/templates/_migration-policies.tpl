@@ -250,7 +250,9 @@ spec:
     - expression: >-
         object.spec.?selector == oldObject.spec.?selector || !has(object.spec.selector) && object.spec.clusterIP == 'None' ||
         object.spec.?selector.orValue({}).exists(key, key.startsWith('etcd.etcd.io/')) &&
-        object.spec.selector.all(key, key.startsWith('etcd.etcd.io/') || key == 'app.kubernetes.io/managed-by')
+        object.spec.selector.all(key, key.startsWith('etcd.etcd.io/') || key == 'app.kubernetes.io/managed-by' ||
+        key == 'app.kubernetes.io/name' && object.spec.selector[key] == 'etcd-member' ||
+        key == 'app.kubernetes.io/instance' && object.spec.selector[?key] == object.spec.selector[?'etcd.etcd.io/cluster'])
       messageExpression: >-
         'the selector of Service ' + object.metadata.name + ' cannot be changed: it is in spec.services.aliases of an EtcdCluster. ' +
         'Remove the Service from its Helm release or from Git'
