@@ -9,6 +9,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/catalog"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/lifecycle"
 )
 
 // recreate deletes the cluster, and creates another one with its name. It returns the UID of the deleted one.
@@ -84,16 +85,18 @@ func TestTotalLoss_ReturnsRestoredDataAndOffersTheBackupBeforeADamagedOne(t *tes
 	s.put("key", "corrupt")
 	s.restore("undo", "good")
 	s.restoreIs("undo", "Completed")
-	s.eventually("the store has recorded the restore", patience, func() error {
-		if c := s.cluster(); catalog.Origin(c).Backup == "" || catalog.Unrecorded(c) {
+	recorded := func() error {
+		if c := s.cluster(); catalog.Origin(c).Backup == "" || lifecycle.Of(c).Recovery().Timeline != catalog.TimelineID(c) {
 			return unmet(summary(c))
 		}
 		return nil
-	})
+	}
+	s.eventually("the store has recorded the restore", patience, recorded)
 	s.says("DataContinued", v1alpha1.ReasonContinued, s.recreate(continuesLatest))
 	s.settled()
 	s.holds("key", "good")
 
+	s.eventually("the store has recorded the recovery", patience, recorded)
 	s.backUpValue("intact")
 	s.backUpValue("damaged")
 	files, _ := filepath.Glob(filepath.Join(s.storeDirectory(), "etcd/backups/*/demo/*/damaged-*/snapshot*"))
