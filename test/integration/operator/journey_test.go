@@ -6,6 +6,7 @@ import (
 	"context"
 	"fmt"
 	"io/fs"
+	"maps"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
@@ -356,6 +357,8 @@ func (s *scene) nothingOnTheWay() error {
 		}
 		delete(stored, location)
 	}
+	// The records of restores stay, because a recovery needs them.
+	maps.DeleteFunc(stored, func(directory string, _ []string) bool { return filepath.Base(directory) == task.LinkDirectory })
 	if len(stored) > 0 {
 		return fmt.Errorf("of no EtcdBackup are %q", stored)
 	}

@@ -90,7 +90,6 @@ func TestMetrics(t *testing.T) {
 			return nil
 		})
 	}
-	t.Log("MarkVolumes steps:", s.metric("etcd_operator_steps_total", "step", "MarkVolumes"))
 	if size := s.metric("etcd_operator_db_size_bytes", "member", "demo-1"); size <= 0 {
 		t.Errorf("the database of a member has a size of %v", size)
 	}
