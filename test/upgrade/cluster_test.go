@@ -70,7 +70,7 @@ func newCluster(uid types.UID, manifest json.RawMessage) *v1alpha1.EtcdCluster {
 const restart, wakeUp, recreation = "restart", "wake-up", "recreation"
 
 // reconcile runs the operator on stored objects, with a change of the spec.
-func reconcile(stored objects, hour time.Duration, change func(*v1alpha1.EtcdClusterSpec)) (objects, *preview.Preview) {
+func reconcile(stored objects, hour int, change func(*v1alpha1.EtcdClusterSpec)) (objects, *preview.Preview) {
 	before := stored.cluster()
 	before.Spec = withDefaults(before.Spec)
 	cluster := before.DeepCopy()

@@ -99,10 +99,10 @@ func (s *server) List(_ context.Context, list client.ObjectList, _ ...client.Lis
 func (*server) Create(context.Context, client.Object, ...client.CreateOption) error { return nil }
 
 // simulate runs the operator until it has nothing left to do. etcd starts with the members and the data in the status of before.
-func (o objects) simulate(before, cluster *v1alpha1.EtcdCluster, hour time.Duration) (objects, *preview.Preview) {
+func (o objects) simulate(before, cluster *v1alpha1.EtcdCluster, hour int) (objects, *preview.Preview) {
 	ctx, live := context.Background(), &server{stored: o}
 	live.read.Store("EtcdCluster/"+key.Name, reflect.TypeFor[v1alpha1.EtcdCluster]())
-	result, simulated, err := preview.Simulate(ctx, live, before, cluster, epoch.Add(hour*time.Hour))
+	result, simulated, err := preview.Simulate(ctx, live, before, cluster, epoch.Add(time.Duration(hour)*time.Hour))
 	check(err)
 	after := maps.Clone(o)
 	for id, kind := range live.read.Range {

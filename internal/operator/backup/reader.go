@@ -91,7 +91,7 @@ func (r *Reader) Observe(ctx context.Context, backup *v1alpha1.EtcdBackup) (Obse
 			return Observed{}, err
 		}
 	}
-	observed.Recovering = cluster.Status.ReadyMembers == 0 && lifecycle.Of(cluster).VerifiesAfterStart(backup, observed.Now)
+	observed.Recovering = isRecovering(cluster, backup, observed.Now)
 	observed.Replaced, observed.StoreLeft = isReplaced(built), built.HasLeftStore()
 	observed.ClusterProblem, observed.Doubt = catalog.ClusterProblem(backup, built.Cluster), doubt(backup, built.Cluster)
 	if observed.StoreProblem = notShared; notShared.IsZero() {
@@ -175,6 +175,10 @@ func (r *Reader) takeTurn(cluster client.ObjectKey, backup types.UID) bool {
 	}
 	r.turns[cluster] = trialTurn{backup, now}
 	return true
+}
+
+func isRecovering(cluster *v1alpha1.EtcdCluster, backup *v1alpha1.EtcdBackup, now time.Time) bool {
+	return cluster.Status.ReadyMembers == 0 && lifecycle.Of(cluster).VerifiesAfterStart(backup, now)
 }
 
 // backupSize is how large the data is, as far as that is known, in bytes.

@@ -78,6 +78,10 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 	if err != nil {
 		return nil, err
 	}
+	return r.resultOf(cluster, o, agent), nil
+}
+
+func (r *Reconciler) resultOf(cluster *v1alpha1.EtcdCluster, o plan.Observation, agent jobs.Agent) *reconcile.Result {
 	d := plan.Decide(o)
 	result := report(cluster, o, d)
 	switch {
@@ -85,7 +89,7 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 		result.Steps = []reconcile.Step{func(ctx context.Context) error { return jobs.Abandon(ctx, r.Writer, o.Job) }}
 	case d.StartJob && o.IsPeriodic() && !r.periodic.TryAccept():
 		result.RequeueAfter = wait.Jitter(plan.RunningInterval/2, 2)
-	case d.StartJob && (waiting || r.checks.TryAccept()):
+	case d.StartJob && (o.Waiting || r.checks.TryAccept()):
 		result.Steps = []reconcile.Step{func(ctx context.Context) error {
 			err := jobs.Start(ctx, r.Writer, agent)
 			if o.Problem = reconcile.Refusal(err); o.Problem == "" {
@@ -94,7 +98,7 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 			return r.Report(ctx, report(cluster, o, plan.Decide(o)))
 		}}
 	}
-	return result, nil
+	return result
 }
 
 func report(cluster *v1alpha1.EtcdCluster, o plan.Observation, d plan.Decision) *reconcile.Result {

@@ -101,10 +101,7 @@ func Backups(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup, next Sch
 func notableBackups(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup) (newest, completed, verified *v1alpha1.EtcdBackup, unproven bool) {
 	for i := range made {
 		b := &made[i]
-		if of, _ := task.AtPath(b.Status.Path); of.UID != "" && b.Spec.Source == nil && of.UID != string(cluster.UID) {
-			continue
-		}
-		if repeated := b.Spec.Repeat != nil || b.Labels[v1alpha1.LabelRepeats] != ""; !repeated && !catalog.InOwnStore(cluster, b) {
+		if !countsFor(cluster, b) {
 			continue
 		}
 		complete := meta.IsStatusConditionTrue(b.Status.Conditions, v1alpha1.ConditionComplete)
@@ -158,4 +155,11 @@ func ForgetRestore(namespace, name string) {
 	for _, gauge := range []*prometheus.GaugeVec{restoreFailed, restoreUnconfirmed} {
 		gauge.DeletePartialMatch(prometheus.Labels{"namespace": namespace, "restore": name})
 	}
+}
+
+// countsFor reports whether a backup is of this cluster, and in its current store. Repeated backups have a store of their own.
+func countsFor(cluster *v1alpha1.EtcdCluster, b *v1alpha1.EtcdBackup) bool {
+	of, _ := task.AtPath(b.Status.Path)
+	repeated := b.Spec.Repeat != nil || b.Labels[v1alpha1.LabelRepeats] != ""
+	return (of.UID == "" || b.Spec.Source != nil || of.UID == string(cluster.UID)) && (repeated || catalog.InOwnStore(cluster, b))
 }

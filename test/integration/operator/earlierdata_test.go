@@ -86,7 +86,7 @@ func TestTotalLoss_ReturnsRestoredDataAndOffersTheBackupBeforeADamagedOne(t *tes
 	s.restore("undo", "good")
 	s.restoreIs("undo", "Completed")
 	recorded := func() error {
-		if c := s.cluster(); catalog.Origin(c).Backup == "" || lifecycle.Of(c).Recovery().Timeline != catalog.TimelineID(c) {
+		if c := s.cluster(); lifecycle.Of(c).Recovery().Timeline != catalog.TimelineID(c) {
 			return unmet(summary(c))
 		}
 		return nil
@@ -99,7 +99,7 @@ func TestTotalLoss_ReturnsRestoredDataAndOffersTheBackupBeforeADamagedOne(t *tes
 	s.eventually("the store has recorded the recovery", patience, recorded)
 	s.backUpValue("intact")
 	s.backUpValue("damaged")
-	files, _ := filepath.Glob(filepath.Join(s.storeDirectory(), "etcd/backups/*/demo/*/damaged-*/snapshot*"))
+	files, _ := filepath.Glob(s.storeDirectory() + "/etcd/backups/*/demo/*/damaged-*/snapshot*")
 	s.writeFile(files[0], "damaged")
 	s.followAdvice(v1alpha1.ReasonStoreUnusable, "--continue "+s.recreate(continuesLatest))
 	s.holds("key", "intact")

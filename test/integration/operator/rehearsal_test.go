@@ -31,7 +31,8 @@ func newSite(t *testing.T) (*scene, *skewed, string) {
 	s, clock := newSceneIn(t, "rehearsed"), &skewed{}
 	s.operateWith(operatorOptions{now: clock.now})
 	s.store()
-	return s, clock, s.storeDirectory()
+	directory := s.storeDirectory()
+	return s, clock, directory
 }
 
 func (s *scene) storeDirectory() string {

@@ -16,8 +16,10 @@ import (
 )
 
 const (
-	// The store is checked again after these times: for a waiting cluster, and for a running one.
-	waitingInterval, RunningInterval = 10 * time.Second, 5 * time.Minute
+	// RunningInterval is the time between two checks of the store for a running cluster.
+	RunningInterval = 5 * time.Minute
+	// waitingInterval is the shortest time between two checks for a cluster that waits.
+	waitingInterval = 10 * time.Second
 	// jobTimeout is when a Job that has not started is replaced.
 	jobTimeout = 5 * time.Minute
 	// archiverSilence is the time after which an archiver counts as stopped. An idle one writes once a minute.

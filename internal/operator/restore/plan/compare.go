@@ -57,7 +57,7 @@ func (o Observation) compare(d *Decision) {
 		return
 	}
 	switch agent := o.Agents[key]; {
-	case o.BackupVerifying && agent.Ended && !agent.Failed:
+	case o.awaitsVerification(agent):
 		d.RequeueAfter = stepInterval
 		o.report(d, v1alpha1.RestorePhaseComparing, v1alpha1.ReasonRestoring, "The cluster is available; waiting for the verification of its backup")
 	case agent.Foreign:
@@ -149,4 +149,9 @@ func (o Observation) content() string {
 		return fmt.Sprintf("Recovered %[2]s from %[3]s (last revision %[4]d), now at revision %[1]d; %[5]s%[6]s", r.Revision, reporting.Keys(r.Keys), r.Members[0], r.LastRevision, r.Loss, late)
 	}
 	return r.withLoss(fmt.Sprintf("Restored %s at revision %d%s%s%s", reporting.Keys(r.Keys), r.Revision, o.together(), o.lostNote(), late))
+}
+
+// awaitsVerification reports whether only the deferred verification of the backup is left.
+func (o Observation) awaitsVerification(comparison reporting.Job) bool {
+	return o.BackupVerifying && comparison.Ended && !comparison.Failed
 }
