@@ -27,6 +27,7 @@ var differences = []difference{
 	{"d875e75f", "ConfigMap/.*", sets("existingCluster"), "that annotation replaces the ConfigMap"},
 	{"d875e75f", "Secret/.*|.*/rootSecret/.*", sets("enableAuthentication"), "since 3a66b2fa, this value alone generates no password"},
 	{both, "Service/.*/selector/app.kubernetes.io/.*", isRecreated, "new Services select the same pods with unique selectors"},
+	{both, "template/.*", isRewritten, "a pod template that autoGrow writes anyway gets the label that keeps it out of Istio's ambient mode"},
 	{both, refusal, refuses("auth.client.enableAuthentication"), "false could remove mutual TLS"},
 	{both, refusal, refusesFormerlyIgnored, "these values decide about access, authentication, data or placement"},
 	{both, refusal, refuses("existingCluster"), "service.type had no effect on an existing cluster"},
@@ -58,6 +59,11 @@ func isAdded(c change) bool { return c.was == "" }
 
 func isRecreated(c change) bool { return isAdded(c) && c.started && c.cluster.Event == recreation }
 
+// isRewritten reports whether the release also changed the volumes of the recorded cluster.
+func isRewritten(c change) bool { return c.cluster.Before["step/ExpandVolumes"] != "" || addsMember(c) }
+
+func addsMember(c change) bool { return c.cluster.Before["step/AddMember"] != "" }
+
 func sets(value string) func(change) bool {
 	return func(c change) bool { return strings.Contains(c.values, value) }
 }
@@ -82,7 +88,7 @@ func cannotHoldQuota(c change) bool {
 	return usable < size/5*4
 }
 
-func startsOnSmallVolume(c change) bool { return c.started && cannotHoldQuota(c) }
+func startsOnSmallVolume(c change) bool { return (c.started || addsMember(c)) && cannotHoldQuota(c) }
 
 func fallsToVolume(c change) bool {
 	_, usable := volumeOf(c)

@@ -21,7 +21,7 @@ func TestReportOf_ClassifiesEveryField(t *testing.T) {
 		"MeasuredAt", "Selector", "Conditions",
 	}
 	cluster := &v1alpha1.EtcdCluster{}
-	randfill.NewWithSeed(1).NilChance(0).Fill(&cluster.Status)
+	randfill.NewWithSeed(1).NilChance(0).Funcs(func(m **v1alpha1.Moment, _ randfill.Continue) { *m = &v1alpha1.Moment{} }).Fill(&cluster.Status)
 	cluster.Status.Conditions = []reporting.Condition{{Type: v1alpha1.ConditionAvailable}}
 	status := reflect.ValueOf(cluster.Status)
 	for field, value := range reflect.ValueOf(state.ReportOf(cluster)).Fields() {
