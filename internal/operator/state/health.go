@@ -16,7 +16,7 @@ func (v *View) assessHealth(m *MemberView) {
 		m.Problem.Message = "the data of member " + m.Name + " is being moved through PVC " + pvc + ", which must be kept"
 	}
 	m.Serves = m.Healthy || m.Problem.Reason == v1alpha1.ReasonAlarmRaised && !v.IsCorrupt(m)
-	m.Starting = IsStartupReason(m.Problem.Reason) && (v.Waking() || !m.Marked() && !v.everAnswered(m.Name) && !v.overdue(m.Name))
+	m.Starting = IsStartupReason(m.Problem.Reason) && (v.Waking() && !v.hangsAtStart(m) || !m.Marked() && !v.everAnswered(m.Name) && !v.overdue(m.Name))
 	s := m.Status
 	if !s.Answered || v.ClusterID != "" && s.ClusterID != v.ClusterID {
 		return
@@ -53,6 +53,13 @@ func (e Etcd) Promotable(l ListedMember) bool {
 
 // StartGracePeriod is how long a first start may take without a known problem before that is one.
 const StartGracePeriod = 5 * time.Minute
+
+// hangsAtStart reports whether a member has loaded its data, and has had a minute to join the quorum.
+func (v *View) hangsAtStart(m *MemberView) bool {
+	available, _ := v.Cluster.Recorded.Condition(v1alpha1.ConditionAvailable)
+	return m.Pod.Running && m.Pod.Started && available.Status == reporting.True &&
+		min(v.Now.Sub(available.LastTransitionTime.Time), v.Now.Sub(m.Pod.RunningSince)) >= time.Minute
+}
 
 // overdue is whether a member has been reported as unhealthy for longer than a first start takes.
 func (v *View) overdue(name string) bool {
