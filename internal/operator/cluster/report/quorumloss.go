@@ -143,7 +143,7 @@ func waysOut(v *state.View, lost lostMajority) []string {
 		return ways
 	}
 	if v.Cluster.Spec.InMemory {
-		return append(ways, "To recreate this in-memory cluster empty, with new certificates and generated passwords: "+v.Commands().Recreate())
+		return append(ways, "To recreate this in-memory cluster empty, with new certificates and generated passwords (Helm 4 then needs --force-conflicts): "+v.Commands().Recreate())
 	}
 	restore, survivor := restoreWay(v, lost), survivorWay(v, lost)
 	// The survivor wins a tie, since its WAL may have entries that it has not applied. So does a member whose revision is unknown.
