@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 	"strings"
@@ -12,15 +13,20 @@ import (
 
 	"github.com/minio/minio-go/v7/pkg/credentials"
 	clientv3 "go.etcd.io/etcd/client/v3"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/protect"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/loopback"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/plugintest"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/storemeter"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/storetest"
 )
 
-func TestAgents_WorkWithTheDocumentedPolicy(t *testing.T) {
+func TestAgentsAndCommands_WorkWithTheDocumentedPolicy(t *testing.T) {
 	for name, start := range map[string]func(*testing.T) (task.S3, credentials.Value){
 		"MinIO": func(t *testing.T) (task.S3, credentials.Value) {
 			server := storetest.StartServer(t, "minio")
@@ -47,7 +53,7 @@ func TestAgents_WorkWithTheDocumentedPolicy(t *testing.T) {
 	}
 }
 
-// runEveryTask runs the tasks that the operator and the plugin's commands give to agents with a store.
+// runEveryTask runs the tasks that the operator gives to agents with a store, and the plugin's commands between them.
 func runEveryTask(t *testing.T, a *archiver, client *clientv3.Client) {
 	for _, directory := range []string{task.Scratch, task.Data, filepath.Dir(task.Etcd)} {
 		if err := os.MkdirAll(filepath.Join(a.Root, directory), 0o750); err != nil {
@@ -57,6 +63,7 @@ func runEveryTask(t *testing.T, a *archiver, client *clientv3.Client) {
 	if err := os.Symlink(etcdtest.Programs(t, "3.6"), filepath.Join(a.Root, task.Etcd)); err != nil {
 		t.Fatal(err)
 	}
+	a.task.Spec = json.RawMessage(`{"size":1}`)
 	a.start(t)
 	a.stored(t, put(t, client, "before the backup"))
 	order := a.task
@@ -72,6 +79,10 @@ func runEveryTask(t *testing.T, a *archiver, client *clientv3.Client) {
 	}
 	order.Name, order.Survey = "nightly", &task.SurveyInput{Version: "3.6.18", ClusterID: "1"}
 	run(task.Backup, task.Inspect, task.Probe, task.Verify, task.Survey)
+	const configMap = "/registry/configmaps/shop/a"
+	do(t, client, clientv3.OpPut("/registry/namespaces/shop", `{"apiVersion":"v1","kind":"Namespace","metadata":{"name":"shop"}}`))
+	do(t, client, clientv3.OpPut(configMap, `{"apiVersion":"v1","kind":"ConfigMap","metadata":{"namespace":"shop","name":"a"}}`))
+	do(t, client, clientv3.OpDelete(configMap))
 	written, err := client.Put(t.Context(), "/app/a", "1")
 	if err != nil {
 		t.Fatal(err)
@@ -79,9 +90,7 @@ func runEveryTask(t *testing.T, a *archiver, client *clientv3.Client) {
 	point := task.Point{Revision: written.Header.Revision}
 	do(t, client, clientv3.OpDelete("/app/a"))
 	a.stored(t, point.Revision+1)
-	if changes, text := a.query(t, task.Query{Kind: task.Get, Selector: appKeys, From: point}, clusterIsGone); summarize(changes) != "/app/a=1" {
-		t.Errorf("the query returns %v: %s", changes, text)
-	}
+	runEveryCommand(t, a, point.Revision)
 	order.Restore = &task.Restore{ID: "r", Member: "demo-0", InitialCluster: map[string]string{"demo-0": "http://127.0.0.1:1"}, Revision: point.Revision}
 	run(task.Check, task.Fill)
 	if run(task.Delete, task.Probe).Missing == "" {
@@ -100,4 +109,56 @@ func runEveryTask(t *testing.T, a *archiver, client *clientv3.Client) {
 		_, body := copier.ask(task.CopiedPath)
 		return json.Unmarshal([]byte(body), &copied) == nil && !copied.Until.IsZero()
 	})
+}
+
+// runEveryCommand runs the plugin's commands that start an agent with a store. The others leave that to the operator.
+func runEveryCommand(t *testing.T, a *archiver, revision int64) {
+	s3 := a.task.Store.S3
+	store := v1alpha1.BackupStore{S3: &v1alpha1.S3Store{
+		Endpoint: v1alpha1.StoreEndpoint(s3.Endpoint), Region: s3.Region, Bucket: s3.Bucket, PathStyle: true, CredentialsSecret: &v1alpha1.SecretName{Name: "s3"},
+	}}
+	file, err := json.Marshal(store)
+	if err != nil {
+		t.Fatal(err)
+	}
+	cluster := plugintest.Serving()
+	cluster.UID, cluster.Spec.Backup = types.UID(owner.UID), &v1alpha1.BackupSpec{Store: store, Continuous: &v1alpha1.ContinuousBackup{}}
+	cluster.Spec.Security.TLS.Client.Mode = v1alpha1.ClientTLSDisabled
+	k := plugintest.ClientWith(t, cluster, &v1alpha1.EtcdBackup{
+		ObjectMeta: metav1.ObjectMeta{Namespace: owner.Namespace, Name: "nightly"}, Spec: v1alpha1.EtcdBackupSpec{Store: &store},
+		Status: v1alpha1.EtcdBackupStatus{Path: owner.Folder() + "/nightly", CompletedAt: new(metav1.Now())},
+	})
+	plugintest.ServeAgents(t, k, func(order task.Task, in io.Reader, out io.Writer) {
+		var err error
+		pod := a.Agent
+		if pod.Output = out; len(order.Members) > 0 {
+			order.Members = a.task.Members
+		}
+		if in != nil {
+			err = pod.Query(t.Context(), order, in)
+		} else {
+			_, err = pod.Do(t.Context(), order)
+		}
+		if err != nil {
+			t.Errorf("%s: %v", order.Kind, err)
+		}
+	})
+	placeholders := strings.NewReplacer("FILE", plugintest.SavedAs(t, string(file), false), "REVISION", fmt.Sprint(revision))
+	for command, want := range map[string]string{
+		"backups list --cluster demo":                                           "nightly",
+		"backups list --store FILE":                                             "nightly",
+		"recover --store FILE":                                                  "kind: EtcdCluster",
+		"recover demo --store FILE":                                             "kind: EtcdCluster",
+		"history demo /app/a --store FILE":                                      "delete",
+		"get demo --prefix /app/ --revision REVISION --store FILE":              "/app/a",
+		"diff demo --prefix /app/ --from-revision REVISION --store FILE":        "/app/a",
+		"usage demo --since nightly":                                            "GROWTH",
+		"restore demo --prefix /app/ --revision REVISION --dry-run":             "/app/a",
+		"undelete demo configmap/a --in shop --etcd-prefix /registry --dry-run": "create configmaps/a",
+	} {
+		out, err := plugintest.Run(t, k, strings.Fields(placeholders.Replace(command)+" --image agent"), protect.Group)
+		if err != nil || !strings.Contains(out, want) {
+			t.Errorf("%s: got %v and %q, want %q", command, err, out, want)
+		}
+	}
 }
