@@ -132,7 +132,8 @@ func sessionJob(cluster *v1alpha1.EtcdCluster, member string) *batchv1.Job {
 	agent := ptr.Deref(ptr.Deref(cluster.Spec.Backup, v1alpha1.BackupSpec{}).Agent, v1alpha1.AgentSpec{})
 	container := corev1.Container{
 		Name: "etcdctl", Image: built.Image(), ImagePullPolicy: cluster.Spec.PodTemplate.Spec.ImagePullPolicy, Stdin: true,
-		Command: []string{etcdctlProgram, "watch", "--interactive"}, // It waits for what to watch, which nobody tells it.
+		// It idles, waiting for input. If its login timed out on a busy member, the container would end and kill the user's command.
+		Command: []string{etcdctlProgram, "watch", "--interactive", "--dial-timeout=1m"},
 		Env: []corev1.EnvVar{
 			{Name: "ETCDCTL_ENDPOINTS", Value: strings.Join(endpoints, ",")},
 			{Name: "ETCDCTL_USER", Value: "root"},
