@@ -17,10 +17,11 @@ import (
 
 // list tells all backups whose paths begin with the name of the task, and how far the archives of their clusters reach.
 func (a Agent) list(ctx context.Context, s objectstore.Store, t task.Task) error {
+	var only string
 	objects, err := s.List(ctx, t.Name)
 	// A bucket policy may allow only one namespace.
 	if own := t.Cluster.Namespace + "/"; errors.Is(err, objectstore.ErrDenied) && own != "/" && strings.HasPrefix(own, t.Name) {
-		t.Name = own
+		t.Name, only = own, own
 		objects, err = s.List(ctx, t.Name)
 	}
 	if err != nil {
@@ -36,7 +37,7 @@ func (a Agent) list(ctx context.Context, s objectstore.Store, t task.Task) error
 			return err
 		}
 	}
-	return out.Encode(task.Found{End: &task.FoundEnd{Count: len(all)}})
+	return out.Encode(task.Found{End: &task.FoundEnd{Count: len(all), Only: only}})
 }
 
 // listing is a store whose objects under a prefix have been listed. An archive can have too many to list them twice.

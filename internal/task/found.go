@@ -20,6 +20,8 @@ type Found struct {
 type FoundEnd struct {
 	// Count is how much was found.
 	Count int `json:"count"`
+	// Only is the prefix that was listed instead, because the store denied the requested one.
+	Only string `json:"only,omitempty"`
 }
 
 // FoundBackup is a backup. With a problem it cannot be used, and little is known of it.

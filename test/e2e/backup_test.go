@@ -80,6 +80,7 @@ var _ = Describe("A backup", Label("backup"), func() {
 		other := live.Connect(b.T)
 		b.store.Share(other)
 		there := backups{other, b.store}
+		Expect(there.plugin(store, "list", live.ImageFlag())).To(ContainSubstring("Listed only " + other.Namespace + "/"))
 		there.lists(store, before.Path, "-")
 		Expect(there.plugin(store, "adopt", before.Path, "--name", "adopted", "--wait")).To(ContainSubstring("Verified by a test restore in"))
 		adopted := there.verified("adopted")
@@ -270,7 +271,7 @@ func (b backups) plugin(store *v1alpha1.BackupStore, args ...string) string {
 // lists has the plugin list what is in a store, which has to be one backup, and known as something.
 func (b backups) lists(store *v1alpha1.BackupStore, path, known string) {
 	GinkgoHelper()
-	lines := strings.Split(strings.TrimSpace(b.plugin(store, "list", live.ImageFlag(), "2>/dev/null")), "\n")
+	lines := strings.Split(strings.TrimSpace(b.plugin(store, "list --prefix", filepath.Dir(path), live.ImageFlag(), "2>/dev/null")), "\n")
 	Expect(lines).To(HaveLen(2), "a headline and one backup are wanted")
 	Expect(strings.TrimSpace(lines[1])).To(And(HavePrefix(path+" "), HaveSuffix(" "+known)))
 	b.Eventually("the agent that has listed is removed", patience, func(ctx context.Context) error {

@@ -113,7 +113,7 @@ var _ = Describe("The manual's rehearsal", Label("restore"), func() {
 		store := k.StartObjectStore(resource.MustParse("128Mi"))
 		k.MustCreate(k.Cluster("demo", 1))
 		k.WaitSettled("demo", patience)
-		k.Plugin("shell demo -- put key production")
+		k.Shell("kubectl etcd shell demo -- put key production")
 		k.MustBackUp("last", "demo", store.Bucket("production"), func(spec *v1alpha1.EtcdBackupSpec) { spec.Verification = v1alpha1.VerifyNever })
 		location := k.WaitBackup("last", "Complete", "Stored", patience).Status.Path
 		before := store.Objects("production")
@@ -128,7 +128,7 @@ var _ = Describe("The manual's rehearsal", Label("restore"), func() {
 		elsewhere.MustCreate(backup)
 		elsewhere.MustCreate(cluster)
 		elsewhere.WaitSettled("rehearsal", patience)
-		Expect(elsewhere.Plugin("shell rehearsal -- get key")).To(ContainSubstring("production"))
+		Expect(elsewhere.Shell("kubectl etcd shell rehearsal -- get key")).To(ContainSubstring("production"))
 		elsewhere.DeleteAndWait(cluster, patience)
 		elsewhere.DeleteAndWait(backup, patience)
 		Expect(store.Objects("production")).To(Equal(before))

@@ -1,11 +1,14 @@
 package protect
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"crypto/rand"
+	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"strings"
 
 	batchv1 "k8s.io/api/batch/v1"
@@ -80,6 +83,12 @@ func readLog(ctx context.Context, k *cli.Client, pod *corev1.Pod) ([]task.Found,
 	lines, err := k.Clientset.CoreV1().Pods(k.Namespace).GetLogs(pod.Name, &corev1.PodLogOptions{Container: jobs.AgentContainer}).DoRaw(ctx)
 	if err != nil {
 		return nil, fmt.Errorf("reading the log of pod %s/%s: %w", pod.Namespace, pod.Name, cli.OrCause(ctx, err))
+	}
+	for line := range bytes.Lines(lines) {
+		var found task.Found
+		if json.Unmarshal(line, &found) == nil && found.End != nil && found.End.Only != "" {
+			fmt.Fprintf(cmp.Or(k.Notes, io.Discard), "Listed only %s, because the store denies listing more\n", escape([]byte(found.End.Only)))
+		}
 	}
 	return parseFound(lines)
 }
