@@ -37,7 +37,10 @@ func (k *Kubernetes) DelayDisk(member string, by time.Duration) (end func()) {
 	}
 	ctx, stop := context.WithCancel(context.Background())
 	trace := func(pid int) {
-		tracer := exec.CommandContext(ctx, "strace", "-f", "-qq", "-o", "/dev/null", "-e", "trace=fdatasync",
+		// The member stops at every system call. On a saturated machine, both processes must preempt others when they wake
+		// up, or its metrics would time out too.
+		_ = exec.CommandContext(ctx, "chrt", "--other", "--all-tasks", "--pid", "0", strconv.Itoa(pid)).Run()
+		tracer := exec.CommandContext(ctx, "chrt", "--other", "0", "nice", "-n", "-20", "strace", "-f", "-qq", "-o", "/dev/null", "-e", "trace=fdatasync",
 			"-e", fmt.Sprintf("inject=fdatasync:delay_exit=%d", by.Microseconds()), "-p", strconv.Itoa(pid))
 		// strace detaches on SIGTERM, but hangs if the member has begun to exit. It is killed then.
 		tracer.Cancel, tracer.WaitDelay = func() error { return tracer.Process.Signal(syscall.SIGTERM) }, 3*time.Second
