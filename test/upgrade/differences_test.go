@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	corev1 "k8s.io/api/core/v1"
 )
 
 // difference allows the facts that match a path to differ from some releases.
@@ -75,9 +77,9 @@ func refuses(value string) func(change) bool {
 // volumeOf returns the size of a data volume, and what the file system and a WAL with etcd's defaults leave of it.
 func volumeOf(c change) (size, usable int64) {
 	size = c.cluster.Settled.cluster().Spec.Storage.Size.Value()
-	for path, value := range c.cluster.Before {
-		if strings.HasPrefix(path, "volume/data-") {
-			size = must(strconv.ParseInt(value, 10, 64))
+	for _, pvc := range all[corev1.PersistentVolumeClaim](c.cluster.Settled) {
+		if strings.HasPrefix(pvc.Name, "data-") {
+			size = pvc.Spec.Resources.Requests.Storage().Value()
 		}
 	}
 	return size, size/10*9 - 7*64<<20

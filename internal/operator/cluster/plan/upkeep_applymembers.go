@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -43,7 +42,7 @@ func applyMembers(v *state.View) []state.Action {
 func templateIsStale(v *state.View, m *state.MemberView) bool {
 	spec, w := v.Cluster.Spec, m.Workload
 	expanded := w.Exists() && w.Quota > 0 && w.Quota < spec.Maintenance.Quota && !spec.Maintenance.QuotaConfigured && !spec.InMemory
-	return w.MemberHash == spec.MemberHash && (w.State == state.Drifted || expanded && w.WALFiles > 0 && spec.Sizing != v1alpha1.SizingLegacy)
+	return w.MemberHash == spec.MemberHash && (w.State == state.Drifted || expanded && v.QuotaFollowsVolume(w.Revision))
 }
 
 // RevertMember removes the fields that other clients have added to the StatefulSet of a member that waits for a rolling update.
