@@ -86,7 +86,8 @@ func TestTotalLoss_ReturnsRestoredDataAndOffersTheBackupBeforeADamagedOne(t *tes
 	s.restore("undo", "good")
 	s.restoreIs("undo", "Completed")
 	recorded := func() error {
-		if c := s.cluster(); lifecycle.Of(c).Recovery().Timeline != catalog.TimelineID(c) {
+		// The cluster gets the origin of its data when the restore releases it, which is after the restore has completed.
+		if c := s.cluster(); lifecycle.Of(c).PinnedFor() != "" || lifecycle.Of(c).Recovery().Timeline != catalog.TimelineID(c) {
 			return unmet(summary(c))
 		}
 		return nil

@@ -15,6 +15,10 @@ func continuesLatest(spec *v1alpha1.EtcdClusterSpec) {
 // backUpValue writes a value, and takes a backup of that name.
 func (s *scene) backUpValue(value string) {
 	s.Helper()
+	// The cluster does not start before an agent has checked its store.
+	if _, err := buildOperator(); err != nil {
+		s.Fatal(err)
+	}
 	s.settled()
 	s.put("key", value)
 	s.backup(value, func(spec *v1alpha1.EtcdBackupSpec) { spec.Verification = v1alpha1.VerifyNever })
