@@ -79,7 +79,7 @@ func TestMetrics(t *testing.T) {
 		{"etcd_operator_steps_total", []string{"step", "SealPod"}, 3, 3},
 		// A PVC can be marked in up to three steps, as its owner, the cluster ID and the version become known. Its copy of the
 		// status follows one reconcile later, which adds two: one for the next ordinal and the sizing, and one for the quota.
-		{"etcd_operator_steps_total", []string{"step", "MarkVolumes"}, 3, 12},
+		{"etcd_operator_steps_total", []string{"step", "MarkVolumes"}, 3, 15},
 		{"etcd_operator_steps_total", []string{"step", "RestartMember"}, 0, 0},
 		{"etcd_operator_step_failures_total", nil, 0, 0},
 	} {
