@@ -150,7 +150,7 @@ func runEveryCommand(t *testing.T, a *archiver, revision int64) {
 		"recover --store FILE":                                                  "kind: EtcdCluster",
 		"recover demo --store FILE":                                             "kind: EtcdCluster",
 		"history demo /app/a --store FILE":                                      "delete",
-		"get demo --prefix /app/ --revision REVISION --store FILE":              "/app/a",
+		"get demo --prefix /app/ --revision REVISION --store FILE":              "/app/a\n1\n",
 		"diff demo --prefix /app/ --from-revision REVISION --store FILE":        "/app/a",
 		"usage demo --since nightly":                                            "GROWTH",
 		"restore demo --prefix /app/ --revision REVISION --dry-run":             "/app/a",
