@@ -181,7 +181,7 @@ vet: ## Run go vet, with each build tag.
 
 .PHONY: vet-darwin
 vet-darwin: ## Check that the code and the tests of make test compile for macOS.
-	source hack/lib.sh && GOOS=darwin GOGC=off GOMEMLIMIT=1GiB go vet ./...
+	source hack/lib.sh && go run ./hack/typecheck darwin ./...
 
 .PHONY: lint
 lint: ## Lint new Go code, the shell scripts and the chart.
