@@ -16,13 +16,15 @@ chart=$root/charts/etcd-operator
 
 # checker MINOR: the path of the program for this version. It is built first if the cache does not have it.
 checker() {
-  local file=${files[$1]} key program
+  local file=${files[$1]} key program flags=()
   key=$({ go version; cat "$code"/*.go "$file" "${file%.mod}.sum"; } | sha256sum | cut -c1-16)
   program=$cache/definitions-$1-$key
   if [[ ! -x $program ]]; then
     echo "==> building the check for Kubernetes $1" >&2
     mkdir -p "$cache"
-    (cd "$code" && go build -modfile="$file" -ldflags "-s -w" -o "$program.$$" .) || return 1
+    # Nothing else uses an older version's libraries, and optimizing them takes far longer than the check.
+    [[ $file == */go.mod ]] || flags=(-gcflags="k8s.io/...=-dwarf=false -N -l")
+    (cd "$code" && GOGC=off GOMEMLIMIT=800MiB go build "${flags[@]}" -modfile="$file" -ldflags "-s -w" -o "$program.$$" .) || return 1
     mv "$program.$$" "$program"
   fi
   echo "$program"

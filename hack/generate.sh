@@ -37,7 +37,7 @@ generate() {
   crd-ref-docs --source-path=api --config=hack/crd-ref-docs.yaml --renderer=markdown \
     --templates-dir=hack/api-docs --output-path=docs/reference/api.md --log-level=ERROR
   helm-docs --chart-search-root=charts --sort-values-order=file --log-level=warning
-  go test ./internal/agent ./test/docs ./internal/operator/metrics -run 'Reference$' -args -update
+  go test -vet=off ./internal/agent ./test/docs ./internal/operator/metrics -run 'Reference$' -args -update
 }
 
 generated() {

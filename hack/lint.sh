@@ -26,7 +26,7 @@ failed=0
 for module in "${!packages[@]}"; do
   say "golangci-lint in $module"
   read -r -a directories <<<"${packages[$module]}"
-  (cd "$module" && golangci-lint run --timeout 0 --new-from-rev "$base" "${directories[@]}") || failed=1
+  (cd "$module" && GOGC=300 golangci-lint run --timeout 0 --new-from-rev "$base" "${directories[@]}") || failed=1
 done
 
 say "shellcheck and helm lint"

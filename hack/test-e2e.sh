@@ -36,6 +36,6 @@ if losetup --find >/dev/null 2>&1; then export SIZED_VOLUMES=${SIZED_VOLUMES:-1}
 tail -f --pid=$$ "$progress" &
 # The quick specs need neither more nodes nor more images.
 [[ $* == --label-filter=quick ]] || export FAULT_NODES=3 CONTROL_PLANE=1 STANDIN=1 ETCD_MINORS="${SWEEP:+3.5 }3.6 3.7"
-OBJECT_STORE=1 exec hack/with-cluster.sh ginkgo --tags e2e --procs 4 --randomize-all --seed "$TEST_SEED" --flake-attempts 2 \
+OBJECT_STORE=1 exec hack/with-cluster.sh ginkgo --tags e2e --vet off --procs 4 --randomize-all --seed "$TEST_SEED" --flake-attempts 2 \
   --timeout 90m --poll-progress-after 10m --poll-progress-interval 5m --succinct --no-color --silence-skips --fail-on-empty \
   --output-dir build/results --junit-report e2e-junit.xml --label-filter "$filter" "$@" ./test/e2e

@@ -20,12 +20,13 @@ measured=./api/...,./internal/...,./cmd/...
 
 # go_test KIND PACKAGES ARGUMENT...: plain `go test` output on the screen, events for the summary in build/test. A failed test runs
 # once more with the same seed, if there are few. The summary lists it as flaky, or fails the run if it had violated a guarantee.
+# go vet is left to the linter and to make vet, because it would analyze every dependency first.
 go_test() {
   local kind=$1 packages=$2
   shift 2
   CGO_ENABLED=$cgo gotestsum --format standard-quiet --jsonfile "build/test/$kind.jsonl" \
     --rerun-fails=1 --rerun-fails-max-failures=5 --packages "$packages" -- \
-    -timeout "${TEST_TIMEOUT:-60m}" "${flags[@]}" "$@"
+    -vet=off -toolexec "env GOGC=off GOMEMLIMIT=800MiB" -timeout "${TEST_TIMEOUT:-60m}" "${flags[@]}" "$@"
 }
 
 # covered KIND PACKAGES ARGUMENT...: the same; leaves coverage data in build/coverage/KIND if "coverage" was asked for.
@@ -70,7 +71,7 @@ run() {
       ;;
     sim) go_test sim ./test/sim/... ${SIM_SHORT:+-short} ;;
     integration)
-      hack/build.sh local etcd/3.5 etcd/3.6 etcd/3.7 cert-manager flux mixin && go test -C hack/image . &&
+      hack/build.sh local etcd/3.5 etcd/3.6 etcd/3.7 cert-manager flux mixin && go test -C hack/image -vet=off . &&
         covered integration "./test/integration/... ./test/internal/environment/..." -tags integration
       ;;
     e2e) hack/test-e2e.sh "${flags[@]}" ;;
