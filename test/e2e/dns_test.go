@@ -62,6 +62,6 @@ var _ = Describe("A cluster behind a DNS cache", Label("life"), func() {
 			}
 		},
 		Entry("with member Services", v1alpha1.MemberAddressesServices, 3),
-		Entry("with the DNS names of its pods", v1alpha1.MemberAddressesPodNames, 0),
+		Entry("with the DNS names of its pods", sweep, v1alpha1.MemberAddressesPodNames, 0),
 	)
 })

@@ -97,7 +97,7 @@ func waitForStandIn(k *live.Kubernetes) live.Addresses {
 }
 
 var _ = Describe("A migration by joining", Label("migration"), func() {
-	It("is aborted, repeated and confirmed for a plain StatefulSet, whose addresses outlive it", localOnly, longest, func() {
+	It("is aborted, repeated and confirmed for a plain StatefulSet, whose addresses outlive it", localOnly, sweep, longest, func() {
 		k := live.Connect(GinkgoTB())
 		m := beginMigration(k, source.Name, k.StartSource(source.StatefulSet{Namespace: k.Namespace, Version: live.EtcdVersion(), Replicas: 3}))
 		members, set := k.MustMembers(m.Client()), &appsv1.StatefulSet{}

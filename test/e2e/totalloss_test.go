@@ -36,7 +36,7 @@ func savedSecret(from *live.Kubernetes, name, namespace string) *corev1.Secret {
 }
 
 var _ = Describe("After the loss of its namespace, a cluster", Label("restore", "controlplane"), func() {
-	It("returns twice from the unchanged manifest", localOnly, func(ctx context.Context) {
+	It("returns twice from the unchanged manifest", localOnly, longest, func(ctx context.Context) {
 		k, outside := live.Connect(GinkgoTB()), live.Connect(GinkgoTB())
 		k.RequireLocal("a kube-apiserver")
 		store := outside.StartObjectStore(resource.MustParse("128Mi"))
@@ -108,7 +108,7 @@ func awaitArchived(k *live.Kubernetes, store *live.ObjectStore, until time.Time)
 }
 
 var _ = Describe("The manual's rehearsal", Label("restore"), func() {
-	It("writes nothing to production's store", func(ctx context.Context) {
+	It("writes nothing to production's store", sweep, func(ctx context.Context) {
 		k, elsewhere := live.Connect(GinkgoTB()), live.Connect(GinkgoTB())
 		store := k.StartObjectStore(resource.MustParse("128Mi"))
 		k.MustCreate(k.Cluster("demo", 1))

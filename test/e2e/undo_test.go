@@ -97,7 +97,7 @@ var _ = Describe("An archived cluster under a kube-apiserver", Label("undo"), fu
 })
 
 var _ = Describe("A control plane with a controller manager", Label("undo"), func() {
-	It("gets a deleted namespace and a deleted Deployment back with their UIDs", localOnly, long, func() {
+	It("gets a deleted namespace and a deleted Deployment back with their UIDs", localOnly, sweep, long, func() {
 		k := live.Connect(GinkgoTB())
 		b := backups{k, k.StartObjectStore(resource.MustParse("128Mi"))}
 		cluster := k.Cluster("demo", 1)

@@ -72,7 +72,7 @@ func TestABackupIsDeletedInEachPhase(t *testing.T) {
 // A restore that is deleted leaves the cluster as it was before, up to the moment when it is confirmed, and as restored from then on.
 func TestARestoreIsDeletedInEachPhase(t *testing.T) {
 	t.Parallel()
-	for _, c := range []struct {
+	for i, c := range []struct {
 		phase     string
 		completes bool
 	}{
@@ -89,6 +89,9 @@ func TestARestoreIsDeletedInEachPhase(t *testing.T) {
 		{"Confirming", true},
 		{"Completed", true},
 	} {
+		if !sampled(t, i, 2) {
+			continue
+		}
 		t.Run("in "+c.phase, func(t *testing.T) {
 			t.Parallel()
 			s := newScene(t)

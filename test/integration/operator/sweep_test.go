@@ -15,6 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/seed"
 )
 
 // fault is how the n-th write, or call that changes etcd, goes wrong.
@@ -74,7 +75,7 @@ type sweep struct {
 	login *login
 	// stages are made one after another, and lead back to the beginning.
 	stages []stage
-	// lanes is how many clusters share the writes between them, each in a scene of its own.
+	// lanes is how many clusters share the writes between them, each in a scene of its own. Unless SWEEP is full, one of them runs.
 	lanes int
 	// every is how many writes are gone on by unless SWEEP is full; 0 means one.
 	every int
@@ -148,7 +149,7 @@ var sweeps = []sweep{
 	}},
 }
 
-// TestDeathAtEveryStep ends the operator at its n-th write, calls that change etcd among them, for every second n: before or after
+// TestDeathAtEveryStep ends the operator at its n-th write, calls that change etcd among them, for a sample of n: before or after
 // it was made, in turn; with SWEEP=full for every n, both, and at reports too. Another operator takes over, and in the end all is as in a new cluster, with no
 // acknowledged write lost.
 func TestDeathAtEveryStep(t *testing.T) {
@@ -184,6 +185,9 @@ func (w sweep) run(t *testing.T, faults []fault, every int) {
 	}
 	likes := w.likes(t)
 	for lane := range w.lanes {
+		if !sampled(t, lane, w.lanes) {
+			continue
+		}
 		t.Run(fmt.Sprintf("lane %d", lane), func(t *testing.T) {
 			t.Parallel()
 			s := newScene(t)
@@ -294,6 +298,12 @@ func skipUnlessSweep(t *testing.T) {
 
 // taken is whether the n-th of many cases alike is part of a default run, which takes one of so many.
 func taken(n, oneOf int) bool { return fullSweep() || n%oneOf == 0 }
+
+// sampled is like [taken], but the seed selects the cases, so that successive CI runs cover all of them.
+func sampled(t *testing.T, n, oneOf int) bool {
+	t.Helper()
+	return taken(n+seed.Random(t).IntN(oneOf), oneOf)
+}
 
 // isReport is whether a write is one of the status. These come between the others, and an operator that dies there might as
 // well have died after the last or before the next.
