@@ -56,7 +56,8 @@ func (c *Cluster) Up(ctx context.Context, wanted Wanted) error {
 		}
 	}
 	if found && c.usable(known) {
-		err := c.resume(ctx, known)
+		previous := *c // It gets the old cluster's binaries, whose checkout may have been deleted.
+		err := previous.resume(ctx, known)
 		if err == nil {
 			c.say("Kubernetes is up and was reused (%.1f s); kubeconfig: %s", time.Since(started).Seconds(), c.Kubeconfig())
 			return nil
