@@ -13,6 +13,7 @@ import (
 	"reflect"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 
 	"filippo.io/age"
@@ -90,12 +91,14 @@ func TestABackupOfABusyCluster(t *testing.T) {
 	m.live(t, rand.New(rand.NewPCG(3, 4)), 100)
 	ctx, stop := context.WithCancel(t.Context())
 	var writers sync.WaitGroup
+	// A backup fails by design if its own revision is compacted, so compactions stay below it.
+	var compactable atomic.Int64
 	for w := range 4 {
 		writers.Go(func() {
 			for n := 0; ctx.Err() == nil; n++ {
 				put, err := m.Put(ctx, fmt.Sprintf("busy-%d-%d", w, n%100), strings.Repeat("x", 100))
 				if err == nil && n%50 == 49 {
-					_, _ = m.Compact(ctx, put.Header.Revision-100)
+					_, _ = m.Compact(ctx, min(put.Header.Revision-100, compactable.Load()))
 				}
 			}
 		})
@@ -103,6 +106,11 @@ func TestABackupOfABusyCluster(t *testing.T) {
 	var made []snapshot.Manifest
 	moved := false
 	for n := range 5 {
+		current, err := m.Get(ctx, "busy")
+		if err != nil {
+			t.Fatal(err)
+		}
+		compactable.Store(current.Header.Revision - 1)
 		b := take(t, s, m.request(fmt.Sprint(n)))
 		made, moved = append(made, b), moved || b.State.LastRevision > b.State.Revision
 	}
