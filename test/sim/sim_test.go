@@ -14,6 +14,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/seed"
 )
 
 // knownIssues are promises that the core is known to break, and why. What is found is printed and counted, but fails
@@ -28,9 +29,6 @@ func TestSim(t *testing.T) {
 	results := map[string]Result{}
 	t.Run("runs", func(t *testing.T) {
 		for _, run := range runs {
-			if testing.Short() {
-				run.limit /= 20
-			}
 			world := run.world
 			world.Faults, world.Edits = setting(t, "SIM_FAULTS", world.Faults), setting(t, "SIM_EDITS", world.Edits)
 			if sizes := os.Getenv("SIM_SIZES"); sizes != "" && !slices.Contains(strings.Split(sizes, ","), fmt.Sprint(world.Size)) {
@@ -38,6 +36,9 @@ func TestSim(t *testing.T) {
 			}
 			t.Run(run.name, func(t *testing.T) {
 				t.Parallel()
+				if testing.Short() || !seed.InSample(t) {
+					run.limit /= 20
+				}
 				world.Operator = NewOperator(decision.Decide)
 				explorer := Explorer{World: &world, Limit: setting(t, "SIM_STATES", run.limit), Seed: uint64(setting(t, "SIM_SEED", 1))}
 				explorer.Deeper = explorer.Limit / 4

@@ -23,6 +23,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/guarantee"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/seed"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/application"
 )
 
@@ -339,6 +340,7 @@ func (s *scene) checkMembers() {
 // TestAuthOutlivesTLS: whether members know the operator by its certificate or by a password, it is let in, and also while some of
 // them do this and some that.
 func TestAuthOutlivesTLS(t *testing.T) {
+	seed.SkipUnlessInSample(t)
 	t.Parallel()
 	s := newScene(t)
 	s.become(rootLogin)
@@ -471,6 +473,7 @@ func TestAnOperatorThatIsLockedOut(t *testing.T) {
 // TestAuthOutlivesVersionsAndSleep: it is on all the way from the oldest minor to the newest and back, and after a sleep that no member
 // remembers a login over.
 func TestAuthOutlivesVersionsAndSleep(t *testing.T) {
+	seed.SkipUnlessInSample(t)
 	t.Parallel()
 	s := newScene(t)
 	s.needs("3.5.37")

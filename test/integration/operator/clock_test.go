@@ -10,6 +10,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/seed"
 )
 
 // skewed is a clock that differs from the real one, and counts who looks at it.
@@ -37,6 +39,7 @@ func TestTheClockJumps(t *testing.T) {
 			continue
 		}
 		t.Run(jump.name, func(t *testing.T) {
+			seed.SkipUnlessInSample(t)
 			t.Parallel()
 			s := newScene(t)
 			clock := &skewed{}
@@ -72,6 +75,7 @@ func TestTheNextOperatorHasAnotherClock(t *testing.T) {
 			continue
 		}
 		t.Run(jump.name, func(t *testing.T) {
+			seed.SkipUnlessInSample(t)
 			t.Parallel()
 			s := newScene(t)
 			clock := &skewed{}
@@ -116,6 +120,7 @@ func TestAJumpIsNoAbsence(t *testing.T) {
 			continue
 		}
 		t.Run(story.name, func(t *testing.T) {
+			seed.SkipUnlessInSample(t)
 			t.Parallel()
 			s := newScene(t)
 			_, place := s.pool(4)

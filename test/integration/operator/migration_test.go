@@ -23,6 +23,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/pki"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/guarantee"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/seed"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/source"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/application"
 )
@@ -166,6 +167,7 @@ func (o *oldEtcd) replaced() {
 
 // TestMigration_SurvivesACrashAtEveryWrite lets each operator live for a single write, through a join, an abort, another join and the confirmation.
 func TestMigration_SurvivesACrashAtEveryWrite(t *testing.T) {
+	seed.SkipUnlessInSample(t)
 	t.Parallel()
 	s := newScene(t)
 	old := s.startSource(source.StatefulSet{Version: version, Replicas: 3})

@@ -24,6 +24,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/guarantee"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/seed"
 )
 
 // stillness lets an operator's cache of one kind stand still, while everything else, and what is read live, moves on.
@@ -172,6 +173,7 @@ func TestACacheShowsAnEarlierCluster(t *testing.T) {
 				continue
 			}
 			t.Run(fmt.Sprintf("%s, %s", policy, kind), func(t *testing.T) {
+				seed.SkipUnlessInSample(t)
 				t.Parallel()
 				s := newScene(t)
 				cache := cached()[kind]

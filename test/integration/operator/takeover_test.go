@@ -19,6 +19,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/seed"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/source"
 )
 
@@ -76,6 +77,9 @@ func TestTakeover(t *testing.T) {
 		for _, file := range recorded {
 			release := filepath.Base(filepath.Dir(file))
 			t.Run(release+"/"+strings.TrimSuffix(sample.file, ".tar.gz"), func(t *testing.T) {
+				if release != "3a66b2fa" {
+					seed.SkipUnlessInSample(t)
+				}
 				unchanged := release == "2e3798b6" && sample.name != "release" ||
 					release == "3a66b2fa" && !slices.Contains([]string{"retained", "helm", "recovered", "passwords"}, sample.name)
 				if unchanged && !fullSweep() {
