@@ -36,7 +36,7 @@ func undisturbed(t *testing.T, size int32) (end map[string]string, count int) {
 	return s.snapshot(), len(w.all())
 }
 
-// TestCrashAtWritesOfTheCreation ends the operator at its n-th write, for every sixth n: before the write was made, or
+// TestCrashAtWritesOfTheCreation ends the operator at its n-th write, for every second n: before the write was made, or
 // after it was made but before the operator knew, in turn; with SWEEP=full for every n, and both. Each time a new operator takes over, and in the end all is as if
 // nothing had happened.
 func TestCrashAtWritesOfTheCreation(t *testing.T) {
@@ -81,7 +81,7 @@ func TestCrashAtWritesOfARollingChange(t *testing.T) {
 	t.Parallel()
 	every := sweepEvery(t, 15)
 	for i, applied := range []bool{false, true} {
-		if every > 1 && !sampled(t, i, 2) {
+		if !sampled(t, i, 2) {
 			continue
 		}
 		t.Run(fmt.Sprintf("applied %v", applied), func(t *testing.T) {

@@ -114,7 +114,7 @@ const stillFor = 4 * time.Second
 
 // TestACacheStandsStill: the cache of one kind is behind, from the moment before a change until some time after it. In the end
 // all is as in a new cluster. zookeeper-operator#314 and cassandra-operator#407 deleted the volume of a new member by an old
-// spec, cassandra-operator#398 missed what was there for a moment only. By default half of the kinds meet some of the changes, with SWEEP=full all.
+// spec, cassandra-operator#398 missed what was there for a moment only. By default each kind meets some of the changes, with SWEEP=full all.
 func TestACacheStandsStill(t *testing.T) {
 	t.Parallel()
 	last := settings("91")

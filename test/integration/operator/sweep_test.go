@@ -75,7 +75,7 @@ type sweep struct {
 	login *login
 	// stages are made one after another, and lead back to the beginning.
 	stages []stage
-	// lanes is how many clusters share the writes between them, each in a scene of its own. Unless SWEEP is full, one of them runs.
+	// lanes is how many clusters share the writes between them, each in a scene of its own. With TEST_SAMPLE, one of them runs.
 	lanes int
 	// every is how many writes are gone on by unless SWEEP is full; 0 means one.
 	every int
@@ -149,7 +149,7 @@ var sweeps = []sweep{
 	}},
 }
 
-// TestDeathAtEveryStep ends the operator at its n-th write, calls that change etcd among them, for a sample of n: before or after
+// TestDeathAtEveryStep ends the operator at its n-th write, calls that change etcd among them, for every second n: before or after
 // it was made, in turn; with SWEEP=full for every n, both, and at reports too. Another operator takes over, and in the end all is as in a new cluster, with no
 // acknowledged write lost.
 func TestDeathAtEveryStep(t *testing.T) {
@@ -299,10 +299,10 @@ func skipUnlessSweep(t *testing.T) {
 // taken is whether the n-th of many cases alike is part of a default run, which takes one of so many.
 func taken(n, oneOf int) bool { return fullSweep() || n%oneOf == 0 }
 
-// sampled is like [taken], but the seed selects the cases, so that successive CI runs cover all of them.
+// sampled is like [seed.InSample], but selects an even share of a table, so that some of its cases always run.
 func sampled(t *testing.T, n, oneOf int) bool {
 	t.Helper()
-	return taken(n+seed.Random(t).IntN(oneOf), oneOf)
+	return os.Getenv(seed.SampleVariable) == "" || taken(n+seed.Random(t).IntN(oneOf), oneOf)
 }
 
 // isReport is whether a write is one of the status. These come between the others, and an operator that dies there might as
