@@ -75,13 +75,13 @@ func outdatedCause(cluster *v1alpha1.EtcdCluster, b *v1alpha1.EtcdBackup) schedu
 		return schedule.Replaced
 	case !slices.Equal(recipients(b.Status.Encryption), recipients(cluster.Spec.Backup.Encryption)):
 		return schedule.OtherRecipients
-	case recorded && authRevision(cluster) != "" && users != authRevision(cluster):
-		return schedule.OtherUsers
 	case len(now.Members) > 0 && !slices.ContainsFunc(now.Members, func(m v1alpha1.MemberStatus) bool { return !isOlderMinor(m.Version, b.Status.Version) }):
 		return schedule.NewerVersion
 	case catalog.Conditions(b).Verified.Reason == v1alpha1.ReasonMemberWasWrong &&
 		!slices.ContainsFunc(now.Members, func(m v1alpha1.MemberStatus) bool { return m.Name == b.Status.Member }):
 		return schedule.Diverged
+	case recorded && authRevision(cluster) != "" && users != authRevision(cluster):
+		return schedule.OtherUsers // It comes last, because its successor may have to wait.
 	}
 	return ""
 }

@@ -117,31 +117,26 @@ func Decide(o Observation) (Decision, error) {
 		return o.adjustForDowntime(Decision{Condition: o.condition()}), nil
 	}
 	d := Decision{Delete: o.nextToDelete(), Overdue: o.overdue(parsed), Condition: o.condition()}
-	last := o.Since
-	for _, b := range o.Backups {
-		if b.Scheduled.After(last) {
-			last = b.Scheduled
-		}
-	}
 	running := slices.ContainsFunc(all, func(b Backup) bool { return !b.Complete && !b.Failed && !b.Deleting })
-	due := crontab.Latest(parsed, o.Now)
-	if !due.After(last) && o.triesAgain(due, last) {
-		due = o.Now.Truncate(time.Minute)
+	run, regular := crontab.Latest(parsed, o.Now), o.without(isUnscheduled)
+	due, missed := run, run.After(regular.last()) && !o.hasUnscheduledSince(run)
+	if !run.After(regular.last()) && regular.triesAgain(run) {
+		due, missed = o.Now.Truncate(time.Minute), true
 	}
 	d.Next = parsed.Next(o.Now)
-	switch missed := due.After(last); {
+	switch {
 	case missed && running:
 		// One after the other: two would only slow each other down.
 		d.Next, d.RequeueAfter = due, whileRunning
 	case missed:
 		// The new EtcdBackup starts the next round. If somebody else's has its name, none is made, and to try again at once would not help.
-		d.Create = &NewBackup{Name: Name(o.Cluster, due), Scheduled: due, Verify: o.verifies()}
+		d.Create = &NewBackup{Name: Name(o.Cluster, due), Scheduled: due, Verify: regular.verifies()}
 		d.RequeueAfter = whileRunning
 	case !d.Next.IsZero():
 		d.RequeueAfter = max(d.Next.Sub(o.Now), time.Second)
 	}
-	if outdated := o.outdated(); d.Create == nil && outdated != "" && !running && o.Available {
-		d.Create, d.RequeueAfter = &NewBackup{Name: successorName(o.Cluster, outdated), Scheduled: o.Now, Verify: o.Spec.VerifyEvery > 0}, whileRunning
+	if d.Create == nil && !running && o.Available {
+		o.addSuccessor(&d, run)
 	}
 	if d.Create == nil && o.needsFirst() {
 		// The condition is written only once the first backup exists. Its absence survives a restart, and tells a new schedule from one that an
@@ -158,13 +153,24 @@ func (o Observation) needsFirst() bool {
 	return o.New && !slices.ContainsFunc(o.Backups, func(b Backup) bool { return b.Cluster == o.UID || b.Cluster == "" && !b.Made.Before(o.Since) })
 }
 
+// last returns the time of the newest backup, or when the cluster was created if that is later.
+func (o Observation) last() time.Time {
+	last := o.Since
+	for _, b := range o.Backups {
+		if b.Scheduled.After(last) {
+			last = b.Scheduled
+		}
+	}
+	return last
+}
+
 // firstRest is after what time a run that has brought nothing good is made up for. Its agents have tried for long by then.
 const firstRest = time.Hour
 
 // triesAgain is whether another backup is made for the last run: the one that there is has failed, or is not what the cluster had. It is made after one hour, four
 // and sixteen, since a store may be gone for good, and each failure stays for people to see.
-func (o Observation) triesAgain(due, last time.Time) bool {
-	newest := newestFirst(o.Backups)
+func (o Observation) triesAgain(due time.Time) bool {
+	newest, last := newestFirst(o.Backups), o.last()
 	if len(newest) == 0 || !newest[0].Scheduled.Equal(last) || newest[0].Deleting || !newest[0].Failed && !newest[0].VerificationFailed {
 		return false
 	}
