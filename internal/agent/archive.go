@@ -44,6 +44,8 @@ type archiver struct {
 	gaps    *gapFinder
 	// client is nil until the archiver has connected.
 	client *atomic.Pointer[clientv3.Client]
+	// usersChanged is when a change of users last requested a base, in Unix seconds.
+	usersChanged *atomic.Int64
 }
 
 // archive stores all changes of a cluster until the context ends, or what was mounted for it has changed: then the pod's container
@@ -69,6 +71,7 @@ func (a Agent) archive(ctx context.Context, s objectstore.Store, t task.Task) er
 		return connected, err
 	}
 	r := archiver{agent: a, task: t, store: s, client: &client, gaps: &gapFinder{keepFor: t.Archive.KeepFor}}
+	r.usersChanged = &atomic.Int64{}
 	r.follow, err = archive.New(connect, s, archive.Options{
 		Cluster: cluster(t), Recipients: t.Recipients, Operator: t.OperatorVersion, Base: r.base, Reach: r.reach,
 		FlushEvery: t.Archive.FlushInterval, FlushBytes: t.Archive.SegmentSize, BaseAge: t.Archive.BaseEvery,
@@ -176,6 +179,7 @@ func (r archiver) base(ctx context.Context) (snapshot.Manifest, error) {
 	return snapshot.Take(ctx, r.store, snapshot.Request{
 		Name: fmt.Sprintf("base-%019d", time.Now().UnixNano()), Cluster: cluster(r.task), Member: member.Name, Endpoint: member.URL, Client: client,
 		Recipients: r.task.Recipients, Operator: r.task.OperatorVersion, Spec: r.task.Spec, AuthRevision: authRevision(ctx, client),
+		ForUsers: withinUsersInterval(time.Unix(r.usersChanged.Load(), 0)),
 	})
 }
 

@@ -52,6 +52,8 @@ type Manifest struct {
 	Spec json.RawMessage `json:"spec,omitempty"`
 	// AuthRevision is etcd's revision of users and roles before the snapshot. Only base backups have it.
 	AuthRevision uint64 `json:"authRevision,omitempty"`
+	// ForUsers reports that this is a base backup that was taken because users or roles had changed.
+	ForUsers bool `json:"forUsers,omitempty"`
 }
 
 // Cluster is whose data it is.

@@ -36,8 +36,9 @@ type Request struct {
 	Operator string
 	// Spec is that of the EtcdCluster, to be kept with the backup.
 	Spec json.RawMessage
-	// AuthRevision is kept in the manifest.
+	// AuthRevision and ForUsers are kept in the manifest.
 	AuthRevision uint64
+	ForUsers     bool
 	// Limit is how long it may take; [MaxDuration] if it is 0, and never longer.
 	Limit time.Duration
 }
@@ -60,7 +61,7 @@ var ErrBegun = errors.New("it is incomplete")
 // database. An error leaves no backup; with [ErrBegun], a whole object may be left behind that no manifest refers to.
 func Take(ctx context.Context, s objectstore.Store, r Request) (Manifest, error) {
 	m := Manifest{Format: Format, Name: r.Name, Begun: time.Now().UTC(), Operator: r.Operator, Cluster: r.Cluster, Member: Member{Name: r.Member}, Spec: r.Spec}
-	m.AuthRevision = r.AuthRevision
+	m.AuthRevision, m.ForUsers = r.AuthRevision, r.ForUsers
 	// Whatever goes wrong, the stream of the member ends.
 	ctx, cancel := context.WithTimeoutCause(ctx, r.limit(), fmt.Errorf("%w: the limit is %s", errLate, r.limit()))
 	defer cancel()
