@@ -154,7 +154,23 @@ type EtcdClusterStatus struct {
 	// +kubebuilder:validation:MaxLength=1024
 	// +optional
 	Selector string `json:"selector,omitempty"`
+
+	// AmbientMesh is Excluded if the operator keeps the cluster's pods out of Istio's ambient mesh, or Inherited if their
+	// namespace decides.
+	// +kubebuilder:validation:MaxLength=32
+	// +optional
+	AmbientMesh MeshMode `json:"ambientMesh,omitempty"`
 }
+
+// MeshMode is how the pods of a cluster relate to Istio's ambient mesh.
+type MeshMode string
+
+const (
+	// MeshExcluded labels pods with istio.io/dataplane-mode=none, unless the spec sets that label.
+	MeshExcluded MeshMode = "Excluded"
+	// MeshInherited adds no label, so pods are in the mesh if their namespace is.
+	MeshInherited MeshMode = "Inherited"
+)
 
 // MemberStatus is the observed state of one member.
 type MemberStatus struct {

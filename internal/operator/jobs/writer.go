@@ -24,7 +24,9 @@ func Prepare(ctx context.Context, w *kube.Writer, agent Agent) (job *batchv1.Job
 		return nil, err
 	}
 	metav1.SetMetaDataAnnotation(&job.ObjectMeta, naming.AnnotationAgentHash, hash)
-	kube.KeepOutOfMesh(ctx, w.Client, job.Namespace, &job.Spec.Template)
+	if agent.Task.Source == nil { // An external etcd may be in the mesh, and accept no client outside it.
+		kube.KeepOutOfMesh(ctx, w.Client, job.Namespace, &job.Spec.Template)
+	}
 	kube.AddRequiredLimits(ctx, w.Client, job, &job.Spec.Template, agent.MemberLimits)
 	return job, nil
 }

@@ -27,6 +27,8 @@ type Record struct {
 	Quota       int64                     `json:"quota,omitempty"`
 	Sizing      v1alpha1.SizingRule       `json:"sizing,omitempty"`
 	MinQuota    int64                     `json:"minQuota,omitempty"`
+	// InheritsMesh reports that status.ambientMesh was Inherited.
+	InheritsMesh bool `json:"inheritsMesh,omitempty"`
 }
 
 func recordOn(pvc *corev1.PersistentVolumeClaim) (record Record) {
@@ -49,6 +51,9 @@ func (c Cluster) RecordFor(pvc *corev1.PersistentVolumeClaim) string {
 		if record.Quota = cmp.Or(reporting.ValueOf(status.Quota), record.Quota); status.Sizing != "" {
 			record.Sizing, record.MinQuota = status.Sizing, reporting.ValueOf(status.MinQuota)
 		}
+	}
+	if mode := c.Status.AmbientMesh; mode != "" {
+		record.InheritsMesh = mode == v1alpha1.MeshInherited
 	}
 	text, _ := json.Marshal(record) //nolint:errchkjson // It has only strings and numbers.
 	return strings.TrimPrefix(string(text), "{}")
@@ -73,6 +78,16 @@ func (c Cluster) Remembered(pvcs []corev1.PersistentVolumeClaim) (record Record)
 		}
 	}
 	return record
+}
+
+// InheritedMesh reports whether the pods that ran on these PVCs had no label that kept them out of Istio's ambient mesh.
+// The releases that did not record the sizing did not set that label either.
+func (c Cluster) InheritedMesh(pvcs []corev1.PersistentVolumeClaim) bool {
+	return slices.ContainsFunc(pvcs, func(pvc corev1.PersistentVolumeClaim) bool {
+		record, owner := recordOn(&pvc), pvc.Annotations[naming.AnnotationOwnerUID]
+		earlier := owner != "" && owner != string(c.UID) && pvc.Annotations[naming.AnnotationClusterID] != ""
+		return c.Keeps(&pvc) && (record.InheritsMesh || earlier && record.Sizing == "")
+	})
 }
 
 // Keeps reports whether a PVC stays with the cluster: it is neither a removed member's, nor being deleted with an earlier EtcdCluster.

@@ -51,7 +51,7 @@ func (r *Reader) statefulSet(ctx context.Context, c resources.Cluster) (seen sta
 	if err := r.Live.List(ctx, &pods, client.InNamespace(c.Namespace), client.MatchingLabels(live.Spec.Selector.MatchLabels)); err != nil {
 		return seen, nil, fmt.Errorf("listing the pods of StatefulSet %s/%s: %w", c.Namespace, live.Name, err)
 	}
-	podIPs = map[string]string{}
+	podIPs, seen.InMesh = map[string]string{}, resources.AnyInMesh(pods.Items)
 	for i := range pods.Items {
 		pod := &pods.Items[i]
 		podIPs[pod.Name+"."+live.Spec.ServiceName] = pod.Status.PodIP

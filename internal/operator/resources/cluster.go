@@ -36,7 +36,7 @@ type Cluster struct {
 	// behind: clients would write to two databases. In clusters whose pods are called so already they stay that way, since people may select them by it, too,
 	// and so does the spec of a cluster that was written for an earlier release, see [Cluster.SelectsAsOthers].
 	MemberPodsApart bool
-	// InMesh reports that the members already work in Istio's ambient mesh.
+	// InMesh reports that the pods get no label that keeps them out of Istio's ambient mesh.
 	InMesh bool
 	// DistinctLabels are the labels of all member pods that give each Service a selector of its own. It is nil for older clusters.
 	DistinctLabels map[string]string

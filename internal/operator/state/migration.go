@@ -44,6 +44,8 @@ type SourceStatefulSet struct {
 	Controller string
 	// Locked reports whether it has the label that marks it as replaced by this cluster.
 	Locked bool
+	// InMesh reports whether its pods are in Istio's ambient mesh.
+	InMesh bool
 	// Pods are the pods that it should have, in the order of their ordinals. Stopping are the pods that are terminating, or that it has been scaled below.
 	Pods, Stopping []string
 }

@@ -184,6 +184,8 @@ type Spec struct {
 	// Sizing and MinQuota are what the status keeps about the default quota.
 	Sizing   v1alpha1.SizingRule
 	MinQuota int64
+	// AmbientMesh is the value for status.ambientMesh.
+	AmbientMesh v1alpha1.MeshMode
 	// ClientService is the name of the client Service.
 	ClientService string
 	// Endpoints and Selector are reported as they are.

@@ -176,11 +176,14 @@ func setDesired(observed *Observed, c resources.Cluster, cluster *v1alpha1.EtcdC
 	recorded := observed.Cluster.Recorded
 	next := target(c, recorded, held, observed.Etcd)
 	minQuota := setSizing(&next, recorded, held.Objects)
+	mesh := meshMode(c, held.Objects, observed.Migration.StatefulSet)
+	next.InMesh = mesh == v1alpha1.MeshInherited
 	next.BlocksClients = auth.BlocksClients(c, held.Objects, observed.Auth.Enforced || refused(observed.Etcd))
 	observed.Auth.BlocksClients, observed.Auth.OutdatedService = next.BlocksClients, auth.OutdatedService(next, held.Objects)
 	observed.Desired, observed.Cluster.Spec = next, spec(cluster, next, memberNames(recorded, observed.Etcd))
 	observed.Cluster.Spec.Maintenance = maintenance(cluster, next, now)
 	observed.Cluster.Spec.Sizing, observed.Cluster.Spec.MinQuota = next.Sizing, minQuota
+	observed.Cluster.Spec.AmbientMesh = mesh
 	observed.Desired.CompactsByDefault = compactsByDefault(c, observed.Cluster.Spec.Maintenance, recorded.History().Compaction, held.Objects)
 	observed.Cluster.CompactsByDefault = observed.Desired.CompactsByDefault
 	observed.Cluster.Spec.MaxLearners = maxLearners(held.Objects, next)

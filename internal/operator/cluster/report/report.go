@@ -29,6 +29,7 @@ func Build(v *state.View, p plan.Plan) state.Report {
 		BootstrapMembers:   old.BootstrapMembers,
 		Endpoints:          v.Cluster.Spec.Endpoints,
 		Selector:           v.Cluster.Spec.Selector,
+		AmbientMesh:        v.Cluster.Spec.AmbientMesh,
 		MemberCount:        int32(len(v.Etcd.List.Members)), //nolint:gosec // At most 32 members.
 		MeasuredAt:         reporting.TimeTo(v.Now),
 		Rollout:            rolloutReport(v, p),
