@@ -5221,6 +5221,12 @@ spec:
                 x-kubernetes-list-map-keys:
                 - name
                 x-kubernetes-list-type: map
+              ambientMesh:
+                description: |-
+                  AmbientMesh is Excluded if the operator keeps the cluster's pods out of Istio's ambient mesh, or Inherited if their
+                  namespace decides.
+                maxLength: 32
+                type: string
               archive:
                 description: Archive is how far the continuous archive is known to
                   reach.
