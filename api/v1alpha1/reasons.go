@@ -294,7 +294,7 @@ const (
 	ReasonContentDiffers = "ContentDiffers"
 	// The backup is no longer in the store: take a new one. If the data returns, the operator verifies it again. See docs/reference/backups.md#missing-backups.
 	ReasonDataMissing = "DataMissing"
-	// Event only: the operator could not check whether the backup is still in the store. It retries in five minutes.
+	// Event only: the operator could not check whether the backup is still in the store. It retries within an hour.
 	ReasonStoreCheckFailed = "StoreCheckFailed"
 	// The backup was taken from a member whose data was later found to have diverged. Prefer another backup. See
 	// docs/reference/backups.md#doubtful-backups.

@@ -88,7 +88,7 @@ func (r *Reconciler) resultOf(cluster *v1alpha1.EtcdCluster, o plan.Observation,
 	case d.DeleteJob: // The agent only reads and adds objects, so the next Job need not wait for its pod.
 		result.Steps = []reconcile.Step{func(ctx context.Context) error { return jobs.Abandon(ctx, r.Writer, o.Job) }}
 	case d.StartJob && o.IsPeriodic() && !r.periodic.TryAccept():
-		result.RequeueAfter = wait.Jitter(plan.RunningInterval/2, 2)
+		result.RequeueAfter = wait.Jitter(plan.ShortInterval/2, 2)
 	case d.StartJob && (o.Waiting || r.checks.TryAccept()):
 		result.Steps = []reconcile.Step{func(ctx context.Context) error {
 			err := jobs.Start(ctx, r.Writer, agent)

@@ -55,6 +55,8 @@ func (r *Reconciler) observe(ctx context.Context, c resources.Cluster, waiting b
 		o.Hash = naming.Hash([]any{agent.Store, agent.Secondary, agent.Spec, agent.IdentitySecrets, agent.Task.Survey, o.Choice, o.BootstrapUnused})
 		input.Digest, o.HasSecondary = o.KnownDigest(), c.Spec.Backup.Secondary != nil
 		o.FlushInterval = ptr.Deref(c.Spec.Backup.Continuous, v1alpha1.ContinuousBackup{}).FlushInterval.Duration
+		o.MustNoticeCopies = c.Spec.Backup.InitialData == v1alpha1.InitialDataLatest &&
+			reporting.ClusterCondition(c.EtcdCluster, v1alpha1.ConditionArchived).Status != reporting.True
 	}
 	wait, needed := o.NextCheck()
 	due := needed && wait <= 0

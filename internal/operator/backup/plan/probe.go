@@ -10,10 +10,12 @@ import (
 )
 
 const (
-	// probeInterval is the time between two probes of a recovery point, and the timeout of a probe.
-	probeInterval = 5 * time.Minute
-	// probeIntervalPerCluster stretches the interval in a fleet of more than 100 clusters, so that about 20 probes start per minute, up to maxFleetInterval.
-	probeIntervalPerCluster, maxFleetInterval = 3 * time.Second, time.Hour
+	// probeInterval is the time between two probes of a recovery point.
+	probeInterval = time.Hour
+	// probeTimeout limits a probe. It is also the shortest time until one is retried.
+	probeTimeout = 5 * time.Minute
+	// retryPerCluster delays the retries in a fleet of more than 100 clusters, so that about 20 probes start per minute.
+	retryPerCluster = 3 * time.Second
 	// maxProbeInterval limits the backoff for a missing backup, which is probed in case the store was only mounted or configured wrongly.
 	maxProbeInterval = 24 * time.Hour
 )
@@ -35,7 +37,7 @@ func (o Observation) probe(d *Decision) {
 		d.requeueWithin(whileWaiting)
 	case !agent.Exists:
 		o.startProbe(d, o.StoreProblem)
-	case agent.Ended || o.Now.Sub(agent.Since).Abs() >= probeInterval:
+	case agent.Ended || o.Now.Sub(agent.Since).Abs() >= probeTimeout:
 		o.concludeProbe(d, agent)
 		d.Actions = append(d.Actions, RemoveAgent{task.Probe})
 		d.requeueWithin(whileWaiting)
@@ -52,8 +54,8 @@ func (o Observation) startProbe(d *Decision, problem reporting.Problem) {
 	case wait > 0:
 		d.requeueWithin(wait)
 	case !problem.IsZero():
-		d.Report, d.Events = d.Report.probeFailed(o.Now, problem.Message)
-		d.requeueWithin(probeInterval)
+		o.retryProbe(d, problem.Message)
+		d.requeueWithin(o.retryInterval())
 	default:
 		d.Actions = append(d.Actions, StartAgent{task.Probe})
 		d.requeueWithin(whileRunning)
@@ -70,10 +72,10 @@ func (o Observation) nextProbe(r Report) (wait time.Duration, wanted bool) {
 	if last.IsZero() {
 		last = verified.LastTransitionTime.Time
 	}
-	interval := min(max(time.Duration(o.FleetSize)*probeIntervalPerCluster, probeInterval), maxFleetInterval)
+	interval := probeInterval
 	switch {
 	case r.Missing():
-		interval = min(max(last.Sub(verified.LastTransitionTime.Time), interval), maxProbeInterval)
+		interval = min(max(last.Sub(verified.LastTransitionTime.Time), o.retryInterval()), maxProbeInterval)
 	case !o.SuspectSince.Before(last) && !o.SuspectSince.After(o.Now):
 		return 0, true
 	case !o.RecoveryPoint:
@@ -90,11 +92,25 @@ func (o Observation) concludeProbe(d *Decision, agent reporting.Job) {
 	case agent.Missing != "":
 		o.conclude(d, reporting.False, v1alpha1.ReasonDataMissing, "The backup is no longer in the store: "+agent.Missing)
 	case !agent.Present:
-		d.Report, d.Events = d.Report.probeFailed(o.Now, cmp.Or(agent.Message, "the agent returned no result"))
+		o.retryProbe(d, cmp.Or(agent.Message, "the agent returned no result"))
 	case d.Report.Missing():
 		d.Report.Phase = v1alpha1.BackupPhaseVerifying
 		d.Report.setCondition(o.Now, v1alpha1.ConditionVerified, reporting.Unknown, reporting.Problem{Reason: v1alpha1.ReasonAgentRuns, Message: "The backup is in the store again"})
 	}
+}
+
+func (o Observation) retryInterval() time.Duration {
+	return min(max(time.Duration(o.FleetSize)*retryPerCluster, probeTimeout), probeInterval)
+}
+
+// retryProbe records an inconclusive probe. For a recovery point, it sets the time back so that the next probe is due sooner,
+// but not to before a suspected loss, which would start it immediately.
+func (o Observation) retryProbe(d *Decision, cause string) {
+	at := o.Now.Add(o.retryInterval() - probeInterval).Truncate(time.Second)
+	if !o.RecoveryPoint || d.Report.Missing() || !at.After(o.SuspectSince) {
+		at = o.Now
+	}
+	d.Report, d.Events = d.Report.probeFailed(at, cause)
 }
 
 // probeFailed records an inconclusive probe. It changes no condition, because an unreachable store says nothing about the backup.

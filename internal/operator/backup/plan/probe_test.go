@@ -41,13 +41,36 @@ func (w *world) probeEnds(agent reporting.Job) {
 	w.step()
 }
 
-func TestProbe_IsLessFrequentInALargeFleet(t *testing.T) {
+func TestProbe_StartsOneJobAnHour(t *testing.T) {
+	w := verifiedBackup(t)
+	w.RecoveryPoint = true
+	for end := w.Now.Add(24 * time.Hour); w.Now.Before(end) && w.probedAfter() >= 0; {
+		w.probeEnds(reporting.Job{Result: task.Result{Present: true}})
+	}
+	if jobs := w.started[task.Probe]; jobs != 24 {
+		t.Errorf("%d Jobs in a day, want 24", jobs)
+	}
+}
+
+func TestProbe_IsRetriedLaterInALargeFleet(t *testing.T) {
 	for clusters, want := range map[int]time.Duration{100: 5 * time.Minute, 1000: 50 * time.Minute, 5000: time.Hour} {
 		w := verifiedBackup(t)
 		w.RecoveryPoint, w.FleetSize = true, clusters
+		w.probedAfter()
+		w.probeEnds(reporting.Job{Failed: true, Message: "access is denied"})
 		if after := w.probedAfter(); after != want {
 			t.Errorf("with %d clusters, the backup is probed after %s, want %s", clusters, after, want)
 		}
+	}
+}
+
+func TestProbe_DoesNotLoopAfterASuspectedLoss(t *testing.T) {
+	w := verifiedBackup(t)
+	w.RecoveryPoint, w.SuspectSince = true, w.Now
+	w.probedAfter()
+	w.probeEnds(reporting.Job{Failed: true, Message: "access is denied"})
+	if after := w.probedAfter(); after < probeTimeout {
+		t.Errorf("probed again after %s", after)
 	}
 }
 
@@ -73,7 +96,7 @@ func TestProbe_MarksAMissingBackupUntilItReturns(t *testing.T) {
 	w.RecoveryPoint = true
 	for _, result := range []reporting.Job{{Result: task.Result{Present: true}}, {Result: task.Result{Missing: "object not found"}}} {
 		w.is(t, v1alpha1.BackupPhaseCompleted, reporting.True, reporting.True)
-		if after := w.probedAfter(); after != 5*time.Minute {
+		if after := w.probedAfter(); after != time.Hour {
 			t.Fatalf("probed after %s", after)
 		}
 		w.probeEnds(result)
@@ -113,7 +136,7 @@ func TestProbe_KeepsTheVerdictIfInconclusive(t *testing.T) {
 			w.probedAfter()
 			w.ends(task.Probe, reporting.Job{Failed: true, Message: "access is denied"})
 		},
-		"the pod is pending": func(w *world) { w.probedAfter(); w.Now = w.Now.Add(probeInterval) },
+		"the pod is pending": func(w *world) { w.probedAfter(); w.Now = w.Now.Add(probeTimeout) },
 		"the Secret is gone": func(w *world) {
 			w.Now, w.StoreProblem = w.Now.Add(probeInterval), reporting.Problem{Reason: "StoreMissing", Message: "no Secret"}
 		},

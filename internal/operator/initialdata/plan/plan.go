@@ -16,8 +16,10 @@ import (
 )
 
 const (
-	// RunningInterval is the time between two checks of the store for a running cluster.
-	RunningInterval = 5 * time.Minute
+	// runningInterval is the time between two checks of the store for a running cluster.
+	runningInterval = time.Hour
+	// ShortInterval replaces it after a failed check, and for a cluster with [Observation.MustNoticeCopies].
+	ShortInterval = 5 * time.Minute
 	// waitingInterval is the shortest time between two checks for a cluster that waits.
 	waitingInterval = 10 * time.Second
 	// jobTimeout is when a Job that has not started is replaced.
@@ -48,6 +50,9 @@ type Observation struct {
 	// BootstrapUnused reports that existing PVCs took precedence over spec.bootstrap.
 	BootstrapUnused bool
 	FlushInterval   time.Duration
+	// MustNoticeCopies reports that a recovery is automatic, and that no archive shows the cluster to be alive. Until it has
+	// checked the store, a copy of it passes for its successor.
+	MustNoticeCopies bool
 	// Hash identifies the inputs of a check. It is empty without a store.
 	Hash string
 	// Problem is why no Job can start.
@@ -65,9 +70,16 @@ type Decision struct {
 	RequeueAfter        time.Duration
 }
 
+func (o Observation) periodicInterval() time.Duration {
+	if o.MustNoticeCopies {
+		return ShortInterval
+	}
+	return runningInterval
+}
+
 // NextCheck returns the time until the store must be checked again, and whether it must at all.
 func (o Observation) NextCheck() (wait time.Duration, needed bool) {
-	interval := RunningInterval
+	interval := o.periodicInterval()
 	switch {
 	case o.Hash != o.Recorded.Hash:
 		return 0, o.Hash != ""
@@ -76,7 +88,7 @@ func (o Observation) NextCheck() (wait time.Duration, needed bool) {
 	case o.Waiting:
 		interval = min(max(o.Now.Sub(o.Condition.LastTransitionTime.Time)/10, waitingInterval), time.Minute)
 	case o.Condition.Reason == v1alpha1.ReasonStoreUnusable:
-		interval = min(max(o.Now.Sub(o.Condition.LastTransitionTime.Time)/2, waitingInterval), RunningInterval)
+		interval = min(max(o.Now.Sub(o.Condition.LastTransitionTime.Time)/2, waitingInterval), ShortInterval)
 	case o.Hash == "":
 		return 0, false
 	}
@@ -90,7 +102,8 @@ func (o Observation) IsPeriodic() bool {
 
 // KnownDigest returns the digest with which the Job may skip the rest of the store. Earlier data is listed again once an hour.
 func (o Observation) KnownDigest() string {
-	if !o.IsPeriodic() || len(o.Recorded.Earlier) > 0 && o.Now.UTC().Hour() != reporting.TimeOf(o.Recorded.CheckedAt).UTC().Hour() {
+	sameHour := o.Now.Truncate(time.Hour).Equal(reporting.TimeOf(o.Recorded.CheckedAt).Truncate(time.Hour))
+	if !o.IsPeriodic() || len(o.Recorded.Earlier) > 0 && !sameHour {
 		return ""
 	}
 	return o.Recorded.Digest
@@ -145,7 +158,8 @@ func (o Observation) readJob(d *Decision) {
 // fail records a check without a result. Earlier data that is already known stays in the condition of a running cluster.
 func (o Observation) fail(d *Decision, cause string) {
 	if o.IsPeriodic() {
-		d.Status.CheckedAt = reporting.TimeTo(o.Now) // The backups and the archive report an outage of the store.
+		// The backups and the archive report an outage of the store. The time is set back so that the retry is due sooner.
+		d.Status.CheckedAt = reporting.TimeTo(o.Now.Add(ShortInterval - o.periodicInterval()))
 		return
 	}
 	d.Status.Hash, d.Status.CheckedAt, d.Condition = o.Hash, reporting.TimeTo(o.Now), o.describeFailure(cause)

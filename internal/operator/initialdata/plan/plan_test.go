@@ -12,6 +12,36 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
+func TestDecide_JobsOfADay(t *testing.T) {
+	unchanged := task.Result{Survey: &task.SurveyResult{Unchanged: true}}
+	for name, test := range map[string]struct {
+		o      Observation
+		result task.Result
+		want   int
+	}{
+		"a settled cluster":             {Observation{}, unchanged, 24},
+		"one that must notice copies":   {Observation{MustNoticeCopies: true}, unchanged, 288},
+		"a store that fails each check": {Observation{}, task.Result{}, 288},
+	} {
+		o, jobs := test.o, 0
+		o.Now, o.Hash, o.Recorded.Hash = time.Unix(1.8e9, 0), "inputs", "inputs"
+		for end := o.Now.Add(24 * time.Hour); o.Now.Before(end); {
+			d := Decide(o)
+			switch o.Recorded, o.Condition = d.Status, d.Condition; {
+			case d.StartJob:
+				o.Job, jobs = reporting.Job{Exists: true, Ended: true, Result: test.result}, jobs+1
+			case d.DeleteJob:
+				o.Job = reporting.Job{}
+			default:
+				o.Now = o.Now.Add(d.RequeueAfter)
+			}
+		}
+		if jobs != test.want {
+			t.Errorf("%s: %d Jobs, want %d", name, jobs, test.want)
+		}
+	}
+}
+
 func TestDecide_InitialData(t *testing.T) {
 	found := func(earlier ...task.EarlierData) reporting.Job {
 		return reporting.Job{Exists: true, Ended: true, Result: task.Result{Survey: &task.SurveyResult{Earlier: earlier}}}

@@ -1,0 +1,59 @@
+package initialdata_test
+
+import (
+	"testing"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/initialdata"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/controllertest"
+)
+
+func withStore(initial v1alpha1.InitialData) *v1alpha1.EtcdCluster {
+	cluster := controllertest.Demo()
+	cluster.Spec.Backup = &v1alpha1.BackupSpec{InitialData: initial, Store: v1alpha1.BackupStore{Volume: &v1alpha1.VolumeStore{ClaimName: "backups"}}}
+	return cluster
+}
+
+func reconcileTimes(t *testing.T, s *controllertest.Situation, times int) (requeueAfter time.Duration) {
+	t.Helper()
+	for range times {
+		result, err := s.Reconcile()
+		if requeueAfter = result.RequeueAfter; err != nil {
+			t.Fatal(err)
+		}
+	}
+	return requeueAfter
+}
+
+func TestPeriodicCheck_IsFrequentOnlyIfACopyCouldWinUnnoticed(t *testing.T) {
+	for name, test := range map[string]struct {
+		initial  v1alpha1.InitialData
+		archived metav1.ConditionStatus
+		frequent bool
+	}{
+		"no automatic recovery": {"", metav1.ConditionFalse, false},
+		"a working archive":     {v1alpha1.InitialDataLatest, metav1.ConditionTrue, false},
+		"no working archive":    {v1alpha1.InitialDataLatest, metav1.ConditionFalse, true},
+	} {
+		cluster := withStore(test.initial)
+		cluster.Status.ClusterID = "c1"
+		cluster.Status.Conditions = []metav1.Condition{
+			{Type: v1alpha1.ConditionAvailable, Status: metav1.ConditionTrue}, {Type: v1alpha1.ConditionArchived, Status: test.archived},
+		}
+		s := controllertest.NewSituation(t, cluster)
+		s.Controller = initialdata.NewReconciler(s.Frame, controllertest.Agents)
+		// The first check fails for the missing PVC, and records its inputs. Without that condition, the cluster is settled.
+		reconcileTimes(t, s, 1)
+		settled := s.Cluster()
+		settled.Status.Conditions = cluster.Status.Conditions
+		if err := s.Status().Update(t.Context(), settled); err != nil {
+			t.Fatal(err)
+		}
+		if after := reconcileTimes(t, s, 1); (after == 5*time.Minute) != test.frequent {
+			t.Errorf("%s: the next reconcile is after %s", name, after)
+		}
+	}
+}
