@@ -2,9 +2,14 @@ package lineage
 
 import (
 	"slices"
+	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
+
+// retiredAfter is how long a cluster must store data after the last sign of life of an idle original, before it counts as the
+// successor and not as a copy. An original that still runs renews its sign of life in half that time.
+const retiredAfter = 24 * time.Hour
 
 func (c *Cluster) hasNameOf(other *Cluster) bool {
 	return c.Namespace == other.Namespace && c.Name == other.Name
@@ -28,27 +33,42 @@ func (c *Cluster) Continues(earlier *Cluster) bool {
 	}
 	return slices.ContainsFunc(c.Links, func(l task.Link) bool {
 		storedSince := c.revisions[l.ClusterID] > 0 || c.Backup.Stored.Began.After(l.At)
-		return restored(l, earlier) && storedSince
+		return c.restored(l, earlier) && storedSince
 	})
 }
 
-func restored(l task.Link, earlier *Cluster) bool {
-	return (l.Earlier == earlier.Cluster || l.Earlier == earlier.Owner()) && !l.Dismissed && l.Revision >= earlier.Revision() && covers(l, earlier)
+func (c *Cluster) restored(l task.Link, earlier *Cluster) bool {
+	return (l.Earlier == earlier.Cluster || l.Earlier == earlier.Owner()) && !l.Dismissed && l.Revision >= earlier.Revision() && c.covers(l, earlier)
 }
 
-// covers reports whether a cluster has given no sign of life since a link.
-func covers(l task.Link, earlier *Cluster) bool { return l.At.IsZero() || !earlier.Alive.After(l.At) }
+// covers reports whether a link of c still applies: the earlier cluster has given no sign of life since, or it was retired
+// without another write.
+func (c *Cluster) covers(l task.Link, earlier *Cluster) bool {
+	retired := earlier.idleSince(l) && c.stored.Sub(earlier.Alive) > retiredAfter
+	return l.At.IsZero() || !earlier.Alive.After(l.At) || retired
+}
+
+// idleSince reports whether c is known to have the same revision as when it was continued or dismissed.
+func (c *Cluster) idleSince(l task.Link) bool {
+	revision := l.Revision
+	for _, b := range c.backups {
+		if l.Dismissed && !b.Stored.Ended.After(l.At) {
+			revision = max(revision, b.Stored.Revision)
+		}
+	}
+	return revision > 0 && revision == c.Revision() && c.Problem() == ""
+}
 
 // Dismisses reports whether the user has told c that the data of an earlier cluster is not wanted, and that cluster has not run since.
 func (c *Cluster) Dismisses(earlier *Cluster) bool {
-	return slices.ContainsFunc(c.Links, func(l task.Link) bool { return l.Earlier == earlier.Cluster && l.Dismissed && covers(l, earlier) })
+	return slices.ContainsFunc(c.Links, func(l task.Link) bool { return l.Earlier == earlier.Cluster && l.Dismissed && c.covers(l, earlier) })
 }
 
-// outlived reports whether c was alive after the other cluster last continued or dismissed it.
+// outlived reports whether the other cluster has continued or dismissed c, but none of those links still applies.
 func (c *Cluster) outlived(other *Cluster) (outlived bool) {
 	for _, l := range other.Links {
 		if l.Earlier == c.Cluster && c.hasNameOf(other) {
-			if covers(l, c) {
+			if other.covers(l, c) {
 				return false
 			}
 			outlived = true
@@ -71,7 +91,7 @@ func (c *Cluster) supersedes(earlier *Cluster) bool {
 
 // answered reports whether a cluster has no reason to ask about another, because it has that data or its user has dismissed it.
 func (c *Cluster) answered(other *Cluster, clusterID string) bool {
-	has := clusterID != "" && other.clusterID() == clusterID || slices.ContainsFunc(c.Links, func(l task.Link) bool { return restored(l, other) })
+	has := clusterID != "" && other.clusterID() == clusterID || slices.ContainsFunc(c.Links, func(l task.Link) bool { return c.restored(l, other) })
 	return c.Dismisses(other) || has && !c.concurrent(other)
 }
 

@@ -25,6 +25,59 @@ func backup(uid, id string, at int, revision, keys int64, changes ...func(*task.
 	return task.Found{Backup: b}
 }
 
+// Cluster b has continued or dismissed a at 3:00, and a has given another sign of life at 5:00.
+func TestHeads_OriginalThatWasAliveAfterALink(t *testing.T) {
+	type store = []task.Found
+	archive := func(last int64) task.Found {
+		return task.Found{Archive: &task.FoundArchive{Cluster: cluster("a"), ClusterID: "1", First: 1, Last: last, Until: hour(5)}}
+	}
+	record := func(at int, ids ...string) task.Found {
+		return task.Found{Timeline: &task.Timeline{Of: cluster("a"), At: hour(at), Origin: task.Origin{ClusterIDs: ids}}}
+	}
+	idle, muchLater := backup("a", "1", 5, 10, 5), backup("b", "2", 30, 900, 6)
+	unreadable := backup("a", "1", 6, 0, 0, func(b *task.FoundBackup) { b.Problem = "denied" })
+	for name, test := range map[string]struct {
+		store store
+		rival bool
+	}{
+		"a backup of the same revision":  {store{idle, muchLater}, false},
+		"an archive heartbeat":           {store{archive(10), muchLater}, false},
+		"a timeline record":              {store{record(5, "1"), muchLater}, false},
+		"a backed up write":              {store{backup("a", "1", 5, 11, 5), muchLater}, true},
+		"an archived write":              {store{archive(11), muchLater}, true},
+		"a backup that may have a write": {store{idle, unreadable, muchLater}, true},
+		"a restore without a backup":     {store{record(5, "7"), muchLater}, true},
+		"a rehearsal that has ended":     {store{record(5, "1"), backup("b", "2", 4, 900, 6)}, true},
+		"a rehearsal that still runs":    {store{record(5, "1"), backup("b", "2", 28, 900, 6)}, true},
+		"an original that still runs":    {store{record(5, "1"), record(29, "1"), muchLater}, true},
+	} {
+		for _, link := range []task.Link{{Revision: 10, ClusterID: "2"}, {Dismissed: true}} {
+			link.Cluster, link.Earlier, link.At = cluster("b"), cluster("a"), hour(3)
+			all := lineage.Clusters(append(store{backup("a", "1", 1, 10, 5), {Link: &link}}, test.store...))
+			warns, asks := len(lineage.Heads(all, cluster("b"), "2")) > 0, len(lineage.Heads(all, cluster("new"), "")) > 1
+			if warns != test.rival || asks != test.rival {
+				t.Errorf("%s, dismissed %t: b warns %t, a recovery asks %t; want %t", name, link.Dismissed, warns, asks, test.rival)
+			}
+		}
+	}
+}
+
+func TestMissingRecords_IdleOriginalNeverSeemsRetired(t *testing.T) {
+	link := task.Link{Cluster: cluster("b"), Earlier: cluster("a"), Revision: 10, ClusterID: "2", At: hour(3)}
+	store, records := []task.Found{backup("a", "1", 1, 10, 5), {Link: &link}}, 0
+	in := task.SurveyInput{ClusterID: "1", Timeline: task.Timeline{Origin: task.Origin{ClusterIDs: []string{"1"}}}}
+	for at := 4; at < 4+7*24; at++ {
+		added := lineage.MissingRecords(store, cluster("a"), in, hour(at)).Found()
+		store, records = append(append(store, added...), backup("b", "2", at, 900, 6)), records+len(added)
+		if heads := lineage.Heads(lineage.Clusters(store), cluster("new"), ""); len(heads) != 2 {
+			t.Fatalf("after %d hours, a recovery chooses the copy without asking", at)
+		}
+	}
+	if records > 2*7 {
+		t.Errorf("the original has written %d records in a week", records)
+	}
+}
+
 func TestHeads(t *testing.T) {
 	type store = []task.Found
 	restored := func(revision int64) task.Found {

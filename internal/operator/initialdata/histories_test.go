@@ -299,6 +299,9 @@ func TestTotalLoss_ReturnsCurrentDataWithinTheRPOOrAsks(t *testing.T) {
 		h.production, _ = h.create("bucket0", v1alpha1.InitialDataLatest)
 		h.production.write()
 		for range random.IntN(16) {
+			if random.IntN(6) == 0 {
+				h.now = h.now.Add(25 * time.Hour) // Long enough for an idle cluster to seem retired.
+			}
 			switch event := random.IntN(12); {
 			case event == 0:
 				h.copy, _ = h.create(h.production.bucket(), []v1alpha1.InitialData{"", v1alpha1.InitialDataLatest}[random.IntN(2)])
