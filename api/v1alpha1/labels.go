@@ -26,7 +26,7 @@ const (
 	// data up to that Unix time. The plugin sets it.
 	AnnotationDismiss = "etcd.etcd.io/dismiss"
 	// On an `EtcdCluster` that waits for its initial data: its own UID, a slash, and the UID of the cluster to continue or `none`. The plugin
-	// sets it, and appends a hash of the data that was offered.
+	// sets it, and may append a hash of the data that was offered. The choice ends when the restore of that data fails.
 	AnnotationContinue = "etcd.etcd.io/continue"
 )
 

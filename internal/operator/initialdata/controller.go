@@ -85,6 +85,10 @@ func (r *Reconciler) resultOf(cluster *v1alpha1.EtcdCluster, o plan.Observation,
 	d := plan.Decide(o)
 	result := report(cluster, o, d)
 	switch {
+	case d.RemoveChoice:
+		changed := cluster.DeepCopy()
+		delete(changed.Annotations, v1alpha1.AnnotationContinue)
+		result.Steps = []reconcile.Step{func(ctx context.Context) error { return r.Writer.Patch(ctx, cluster, changed) }}
 	case d.DeleteJob: // The agent only reads and adds objects, so the next Job need not wait for its pod.
 		result.Steps = []reconcile.Step{func(ctx context.Context) error { return jobs.Abandon(ctx, r.Writer, o.Job) }}
 	case d.StartJob && o.IsPeriodic() && !r.periodic.TryAccept():

@@ -8,6 +8,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/initialdata"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/lifecycle"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/controllertest"
 )
 
@@ -26,6 +27,31 @@ func reconcileTimes(t *testing.T, s *controllertest.Situation, times int) (reque
 		}
 	}
 	return requeueAfter
+}
+
+// The plugin of an earlier release names only a cluster, which also matches the backups before the damaged one.
+func TestFailedRestore_EndsAChoiceWithoutAHash(t *testing.T) {
+	cluster := withStore(v1alpha1.InitialDataLatest)
+	cluster.Annotations = map[string]string{v1alpha1.AnnotationContinue: string(cluster.UID) + "/aaaa"}
+	cluster.Status.Phase = v1alpha1.PhaseRestoring
+	cluster.Status.Recovery = &v1alpha1.RecoveryStatus{InitialData: v1alpha1.InitialDataLatest, Source: &v1alpha1.StoredData{UID: "aaaa", Backup: "damaged"}}
+	s, restore := controllertest.NewSituation(t, cluster), &v1alpha1.EtcdRestore{}
+	s.Controller = initialdata.BootstrapReconciler{Frame: s.Frame}
+	if reconcileTimes(t, s, 2); !s.Has("demo-bootstrap", restore) {
+		t.Fatal("the restore has not started")
+	}
+	restore.Status.Phase = v1alpha1.RestorePhaseFailed
+	restore.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionComplete, Status: metav1.ConditionFalse, Message: "the backup is damaged"}}
+	if err := s.Status().Update(t.Context(), restore); err != nil {
+		t.Fatal(err)
+	}
+	s.Controller = initialdata.NewReconciler(s.Frame, controllertest.Agents)
+	if reconcileTimes(t, s, 1); s.Cluster().Annotations[v1alpha1.AnnotationContinue] != "" || lifecycle.Of(s.Cluster()).AwaitsStore() {
+		t.Fatalf("the choice must be removed before older data is looked for: %v, %+v", s.Cluster().Annotations, s.Cluster().Status.Recovery)
+	}
+	if reconcileTimes(t, s, 1); s.Condition(v1alpha1.ConditionDataContinued) == "" {
+		t.Error("the store is not checked for older data")
+	}
 }
 
 func TestPeriodicCheck_IsFrequentOnlyIfACopyCouldWinUnnoticed(t *testing.T) {

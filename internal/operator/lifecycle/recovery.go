@@ -78,7 +78,7 @@ const IgnoreStore = "none"
 
 // Choice returns the UID of the cluster that the user wants to continue, [IgnoreStore], or "". The annotation names the
 // cluster's own UID, so that a copy of it in Git does not decide the next recovery.
-// The choice of data whose restore has failed does not count.
+// If it also has a hash of the data, it does not count once the restore of that data has failed.
 func (c Cluster) Choice(failed task.Origin) string {
 	parts := strings.Split(c.Annotations[v1alpha1.AnnotationContinue]+"//", "/")
 	if parts[0] != string(c.UID) || parts[2] == naming.Hash([]any{failed.Path, failed.Revision}) {
@@ -87,15 +87,20 @@ func (c Cluster) Choice(failed task.Origin) string {
 	return parts[1]
 }
 
-// Choose annotates a waiting cluster to continue some data, or none. Everything else that the status lists is dismissed, and so
-// is any newer data of the chosen cluster that cannot be restored.
+// Choose annotates a waiting cluster to continue some data, or none, and dismisses the other clusters that the status lists.
+// The operator may be of an earlier release, which would start the cluster empty if the chosen one were dismissed too.
 func (c Cluster) Choose(data *v1alpha1.StoredData) {
 	choice := IgnoreStore
 	if data != nil {
-		revision, _ := Target(*data)
-		choice = data.UID + "/" + naming.Hash([]any{c.EarlierBackup(*data).Spec.Path, revision})
+		choice = data.UID
+		// An operator that reports no digest would read the hash as a part of the UID.
+		if revision, _ := Target(*data); c.Recovery().Digest != "" {
+			choice += "/" + naming.Hash([]any{c.EarlierBackup(*data).Spec.Path, revision})
+		}
 		for _, listed := range c.Recovery().Earlier {
-			c.Dismiss(listed.UID, listed.Time.Time)
+			if listed.UID != data.UID {
+				c.Dismiss(listed.UID, listed.Time.Time)
+			}
 		}
 	}
 	metav1.SetMetaDataAnnotation(&c.ObjectMeta, v1alpha1.AnnotationContinue, string(c.UID)+"/"+choice)
@@ -124,6 +129,11 @@ func (c Cluster) Dismissals() (links []task.Link) {
 			link.At = time.Unix(seconds, 0).UTC()
 		}
 		links = append(links, link)
+	}
+	// A user who has chosen some data has also given up what that cluster had stored later, but could not be restored.
+	if source := c.Recovery().Source; source != nil && source.UID == c.Choice(task.Origin{}) {
+		until := time.Unix(max(source.Time.Unix(), c.CreationTimestamp.Unix())+1, 0).UTC()
+		links = append(links, task.Link{Cluster: c.InStore(string(c.UID)), Earlier: c.InStore(source.UID), Dismissed: true, At: until})
 	}
 	return links
 }

@@ -67,7 +67,9 @@ type Decision struct {
 	Status              v1alpha1.RecoveryStatus
 	Condition           reporting.Condition
 	StartJob, DeleteJob bool
-	RequeueAfter        time.Duration
+	// RemoveChoice deletes the annotation with the user's choice.
+	RemoveChoice bool
+	RequeueAfter time.Duration
 }
 
 func (o Observation) periodicInterval() time.Duration {
@@ -114,6 +116,8 @@ func Decide(o Observation) Decision {
 	d := Decision{Status: o.Recorded, Condition: o.Condition, DeleteJob: o.Job.IsRemovable() || o.Job.IsStranded(), RequeueAfter: waitingInterval}
 	wait, needed := o.NextCheck()
 	switch {
+	case o.Failure != "" && o.Recorded.Source != nil && o.Choice != "":
+		d.RemoveChoice = true // It would also select the older data, which the user has not been offered yet.
 	case o.Failure != "" && o.Recorded.Source != nil:
 		d.Status = v1alpha1.RecoveryStatus{}
 		d.Condition = condition(reporting.Unknown, v1alpha1.ReasonCheckingStore, "Checking the store for older data, because the restore failed: "+o.Failure)
