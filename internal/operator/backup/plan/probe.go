@@ -12,9 +12,9 @@ import (
 const (
 	// probeInterval is the time between two probes of a recovery point.
 	probeInterval = time.Hour
-	// probeTimeout limits a probe. It is also the shortest time until one is retried.
+	// probeTimeout limits a probe. It is also the shortest time until a missing backup is probed again.
 	probeTimeout = 5 * time.Minute
-	// retryPerCluster delays the retries in a fleet of more than 100 clusters, so that about 20 probes start per minute.
+	// retryPerCluster stretches that time in a fleet of more than 100 clusters, so that about 20 probes start per minute.
 	retryPerCluster = 3 * time.Second
 	// maxProbeInterval limits the backoff for a missing backup, which is probed in case the store was only mounted or configured wrongly.
 	maxProbeInterval = 24 * time.Hour
@@ -54,8 +54,8 @@ func (o Observation) startProbe(d *Decision, problem reporting.Problem) {
 	case wait > 0:
 		d.requeueWithin(wait)
 	case !problem.IsZero():
-		o.retryProbe(d, problem.Message)
-		d.requeueWithin(o.retryInterval())
+		d.Report, d.Events = d.Report.probeFailed(o.Now, problem.Message)
+		d.requeueWithin(probeTimeout)
 	default:
 		d.Actions = append(d.Actions, StartAgent{task.Probe})
 		d.requeueWithin(whileRunning)
@@ -92,7 +92,7 @@ func (o Observation) concludeProbe(d *Decision, agent reporting.Job) {
 	case agent.Missing != "":
 		o.conclude(d, reporting.False, v1alpha1.ReasonDataMissing, "The backup is no longer in the store: "+agent.Missing)
 	case !agent.Present:
-		o.retryProbe(d, cmp.Or(agent.Message, "the agent returned no result"))
+		d.Report, d.Events = d.Report.probeFailed(o.Now, cmp.Or(agent.Message, "the agent returned no result"))
 	case d.Report.Missing():
 		d.Report.Phase = v1alpha1.BackupPhaseVerifying
 		d.Report.setCondition(o.Now, v1alpha1.ConditionVerified, reporting.Unknown, reporting.Problem{Reason: v1alpha1.ReasonAgentRuns, Message: "The backup is in the store again"})
@@ -101,16 +101,6 @@ func (o Observation) concludeProbe(d *Decision, agent reporting.Job) {
 
 func (o Observation) retryInterval() time.Duration {
 	return min(max(time.Duration(o.FleetSize)*retryPerCluster, probeTimeout), probeInterval)
-}
-
-// retryProbe records an inconclusive probe. For a recovery point, it sets the time back so that the next probe is due sooner,
-// but not to before a suspected loss, which would start it immediately.
-func (o Observation) retryProbe(d *Decision, cause string) {
-	at := o.Now.Add(o.retryInterval() - probeInterval).Truncate(time.Second)
-	if !o.RecoveryPoint || d.Report.Missing() || !at.After(o.SuspectSince) {
-		at = o.Now
-	}
-	d.Report, d.Events = d.Report.probeFailed(at, cause)
 }
 
 // probeFailed records an inconclusive probe. It changes no condition, because an unreachable store says nothing about the backup.

@@ -52,25 +52,15 @@ func TestProbe_StartsOneJobAnHour(t *testing.T) {
 	}
 }
 
-func TestProbe_IsRetriedLaterInALargeFleet(t *testing.T) {
+func TestProbe_OfAMissingBackupIsLessFrequentInALargeFleet(t *testing.T) {
 	for clusters, want := range map[int]time.Duration{100: 5 * time.Minute, 1000: 50 * time.Minute, 5000: time.Hour} {
 		w := verifiedBackup(t)
 		w.RecoveryPoint, w.FleetSize = true, clusters
 		w.probedAfter()
-		w.probeEnds(reporting.Job{Failed: true, Message: "access is denied"})
+		w.probeEnds(reporting.Job{Result: task.Result{Missing: "object not found"}})
 		if after := w.probedAfter(); after != want {
 			t.Errorf("with %d clusters, the backup is probed after %s, want %s", clusters, after, want)
 		}
-	}
-}
-
-func TestProbe_DoesNotLoopAfterASuspectedLoss(t *testing.T) {
-	w := verifiedBackup(t)
-	w.RecoveryPoint, w.SuspectSince = true, w.Now
-	w.probedAfter()
-	w.probeEnds(reporting.Job{Failed: true, Message: "access is denied"})
-	if after := w.probedAfter(); after < probeTimeout {
-		t.Errorf("probed again after %s", after)
 	}
 }
 

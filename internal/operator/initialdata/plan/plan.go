@@ -18,7 +18,7 @@ import (
 const (
 	// runningInterval is the time between two checks of the store for a running cluster.
 	runningInterval = time.Hour
-	// ShortInterval replaces it after a failed check, and for a cluster with [Observation.MustNoticeCopies].
+	// ShortInterval replaces it while the status reports an unusable store, and for a cluster with [Observation.MustNoticeCopies].
 	ShortInterval = 5 * time.Minute
 	// waitingInterval is the shortest time between two checks for a cluster that waits.
 	waitingInterval = 10 * time.Second
@@ -72,16 +72,9 @@ type Decision struct {
 	RequeueAfter time.Duration
 }
 
-func (o Observation) periodicInterval() time.Duration {
-	if o.MustNoticeCopies {
-		return ShortInterval
-	}
-	return runningInterval
-}
-
 // NextCheck returns the time until the store must be checked again, and whether it must at all.
 func (o Observation) NextCheck() (wait time.Duration, needed bool) {
-	interval := o.periodicInterval()
+	interval := runningInterval
 	switch {
 	case o.Hash != o.Recorded.Hash:
 		return 0, o.Hash != ""
@@ -93,6 +86,8 @@ func (o Observation) NextCheck() (wait time.Duration, needed bool) {
 		interval = min(max(o.Now.Sub(o.Condition.LastTransitionTime.Time)/2, waitingInterval), ShortInterval)
 	case o.Hash == "":
 		return 0, false
+	case o.MustNoticeCopies:
+		interval = ShortInterval
 	}
 	return interval - o.Now.Sub(reporting.TimeOf(o.Recorded.CheckedAt)).Abs(), true
 }
@@ -162,8 +157,7 @@ func (o Observation) readJob(d *Decision) {
 // fail records a check without a result. Earlier data that is already known stays in the condition of a running cluster.
 func (o Observation) fail(d *Decision, cause string) {
 	if o.IsPeriodic() {
-		// The backups and the archive report an outage of the store. The time is set back so that the retry is due sooner.
-		d.Status.CheckedAt = reporting.TimeTo(o.Now.Add(ShortInterval - o.periodicInterval()))
+		d.Status.CheckedAt = reporting.TimeTo(o.Now) // The backups and the archive report an outage of the store.
 		return
 	}
 	d.Status.Hash, d.Status.CheckedAt, d.Condition = o.Hash, reporting.TimeTo(o.Now), o.describeFailure(cause)

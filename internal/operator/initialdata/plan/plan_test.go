@@ -21,7 +21,7 @@ func TestDecide_JobsOfADay(t *testing.T) {
 	}{
 		"a settled cluster":             {Observation{}, unchanged, 24},
 		"one that must notice copies":   {Observation{MustNoticeCopies: true}, unchanged, 288},
-		"a store that fails each check": {Observation{}, task.Result{}, 288},
+		"a store that fails each check": {Observation{}, task.Result{}, 24},
 	} {
 		o, jobs := test.o, 0
 		o.Now, o.Hash, o.Recorded.Hash = time.Unix(1.8e9, 0), "inputs", "inputs"
