@@ -14,7 +14,7 @@ var (
 	backupCount = newGauges("etcd_operator_backups",
 		"EtcdBackups of a cluster, by origin (scheduled, other) and phase.", "origin", "phase")
 	lastBackupCompleted = newGauges("etcd_operator_backup_last_completed_timestamp_seconds",
-		"Completion time of a cluster's latest backup, scheduled or not. Only a backup that a total loss would bring back counts.")
+		"Completion time of a cluster's latest backup, scheduled or not. Backups that failed verification or are being deleted do not count.")
 	lastBackupSize = newGauges("etcd_operator_backup_last_stored_bytes", "Stored size of that backup.")
 	recoveryPoint  = newGauges("etcd_operator_recovery_point_timestamp_seconds",
 		"Time before which a total loss would lose no write, by verified backups and the archive. Absent if all data is at risk.")
@@ -44,10 +44,6 @@ func AllBackups(namespace, cluster string, all []v1alpha1.EtcdBackup, live *v1al
 	var point *metav1.Time
 	if live != nil {
 		point, _ = catalog.RecoveryPoint(live, all)
-		latest = nil
-		if backup := catalog.BackupAfterLoss(live, all); backup != nil && backup.Status.StoredSize != nil {
-			latest = &backup.Status
-		}
 	}
 	recoveryPoint.setIf(point != nil, namespace, cluster, func() float64 { return float64(point.Unix()) })
 	var values []value

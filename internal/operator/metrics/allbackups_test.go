@@ -35,6 +35,30 @@ func TestBackups_CountUnscheduledOnes(t *testing.T) {
 	expect(t, last, nil)
 }
 
+func TestBackups_CountInEveryStore(t *testing.T) {
+	cluster := scheduled(v1alpha1.VerifyAlways)
+	backup := made(100, v1alpha1.BackupPhaseCompleted, metav1.ConditionTrue)
+	backup.Status.StoredSize = new(resource.MustParse("1Ki"))
+	backup.Status.Store = &v1alpha1.BackupStore{S3: &v1alpha1.S3Store{Bucket: "other"}}
+	metrics.AllBackups("default", "demo", []v1alpha1.EtcdBackup{backup}, cluster)
+	defer metrics.AllBackups("default", "demo", nil, nil)
+	expect(t, "etcd_operator_backup_last_completed_timestamp_seconds", map[string]float64{"": 100})
+	expect(t, "etcd_operator_backup_last_stored_bytes", map[string]float64{"": 1024})
+	expect(t, "etcd_operator_recovery_point_timestamp_seconds", nil)
+
+	unverified := made(200, v1alpha1.BackupPhaseCompleted, metav1.ConditionUnknown)
+	metrics.Backups(cluster, []v1alpha1.EtcdBackup{backup}, metrics.Schedule{})
+	defer metrics.ForgetBackups("default", "demo")
+	for name, want := range map[string]float64{
+		"completed_timestamp_seconds": 100, "stored_bytes": 1024, "verified_timestamp_seconds": 110, "verification_seconds": 3,
+	} {
+		expect(t, "etcd_operator_scheduled_backup_last_"+name, map[string]float64{"": want})
+	}
+	// A verification in the former store does not postpone the alert for the current one.
+	metrics.Backups(cluster, []v1alpha1.EtcdBackup{backup, unverified}, metrics.Schedule{})
+	expect(t, "etcd_operator_scheduled_backup_unverified_since_timestamp_seconds", map[string]float64{"": 50})
+}
+
 func TestRollout_HasOnlyItsCurrentPhase(t *testing.T) {
 	for _, phase := range []v1alpha1.RolloutPhase{v1alpha1.RolloutQueued, v1alpha1.RolloutActive} {
 		metrics.Rollout("default", "demo", v1alpha1.RolloutStatus{Phase: phase})

@@ -67,7 +67,7 @@ type Schedule struct{ Next, Overdue time.Time }
 
 // Backups publishes what has become of the scheduled backups of a cluster, and what comes next.
 func Backups(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup, next Schedule) {
-	newest, completed, verified, unproven := notableBackups(cluster, made)
+	_, completed, verified, _ := notableBackups(cluster, made)
 	set := func(gauge *series, known bool, number func() float64) {
 		gauge.setIf(known, cluster.Namespace, cluster.Name, number)
 	}
@@ -76,6 +76,10 @@ func Backups(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup, next Sch
 	set(backupCompleted, completed != nil, func() float64 { return float64(completed.Status.CompletedAt.Unix()) })
 	set(backupSize, completed != nil && completed.Status.StoredSize != nil, func() float64 { return float64(completed.Status.StoredSize.Value()) })
 	set(backupVerified, verified != nil, func() float64 { return float64(verified.Status.VerifiedAt.Unix()) })
+	set(backupTrial, verified != nil && verified.Status.VerificationTook != nil, func() float64 { return verified.Status.VerificationTook.Seconds() })
+	// The gauges above must not vanish when the store changes. The remaining ones alert about the current store.
+	current := slices.DeleteFunc(slices.Clone(made), func(b v1alpha1.EtcdBackup) bool { return inFormerStore(cluster, &b) })
+	newest, completed, verified, unproven := notableBackups(cluster, current)
 	spec := cluster.Spec.Backup
 	// The next one may come in a month, or never while the schedule is suspended. Until then there is nothing to be tried out.
 	proven := completed != nil && meta.IsStatusConditionTrue(completed.Status.Conditions, v1alpha1.ConditionVerified)
@@ -87,7 +91,6 @@ func Backups(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup, next Sch
 		// The first backup does not tell: retention has removed it long before anybody is to be called.
 		return float64(cluster.CreationTimestamp.Unix())
 	})
-	set(backupTrial, verified != nil && verified.Status.VerificationTook != nil, func() float64 { return verified.Status.VerificationTook.Seconds() })
 	set(backupFailing, true, func() float64 {
 		if newest != nil && (newest.Status.Phase == v1alpha1.BackupPhaseFailed || meta.IsStatusConditionFalse(newest.Status.Conditions, v1alpha1.ConditionVerified)) {
 			return 1
@@ -101,7 +104,7 @@ func Backups(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup, next Sch
 func notableBackups(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup) (newest, completed, verified *v1alpha1.EtcdBackup, unproven bool) {
 	for i := range made {
 		b := &made[i]
-		if !countsFor(cluster, b) {
+		if of, _ := task.AtPath(b.Status.Path); of.UID != "" && b.Spec.Source == nil && of.UID != string(cluster.UID) {
 			continue
 		}
 		complete := meta.IsStatusConditionTrue(b.Status.Conditions, v1alpha1.ConditionComplete)
@@ -157,9 +160,7 @@ func ForgetRestore(namespace, name string) {
 	}
 }
 
-// countsFor reports whether a backup is of this cluster, and in its current store. Repeated backups have a store of their own.
-func countsFor(cluster *v1alpha1.EtcdCluster, b *v1alpha1.EtcdBackup) bool {
-	of, _ := task.AtPath(b.Status.Path)
-	repeated := b.Spec.Repeat != nil || b.Labels[v1alpha1.LabelRepeats] != ""
-	return (of.UID == "" || b.Spec.Source != nil || of.UID == string(cluster.UID)) && (repeated || catalog.InOwnStore(cluster, b))
+// inFormerStore reports whether a backup is in a store that the cluster no longer uses. Repeated backups have their own.
+func inFormerStore(cluster *v1alpha1.EtcdCluster, b *v1alpha1.EtcdBackup) bool {
+	return b.Spec.Repeat == nil && b.Labels[v1alpha1.LabelRepeats] == "" && !catalog.InOwnStore(cluster, b)
 }
