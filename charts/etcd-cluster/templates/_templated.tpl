@@ -9,16 +9,17 @@
 {{- $_ := set $values.auth.rbac "existingSecret" (tpl ($values.auth.rbac.existingSecret | default "" | toString) $root) }}
 {{- /* Kubernetes accepts any text in these, so a running cluster may have the template itself. Templates of other tools stay as they are. */}}
 {{- range list
-  (list $values "podAnnotations" "podTemplate.metadata.annotations") (list $values "extraEnvVars" "podTemplate.spec.env")
-  (list $values.service "annotations" "services.client.annotations") (list $values.persistence "annotations" "storage.annotations") }}
+  (list $values "podAnnotations" "podTemplate.metadata.annotations") (list $values "extraEnvVars" "podTemplate.spec.env and spec.config")
+  (list $values.service "annotations" (and (not $values.existingCluster) "services.client.annotations"))
+  (list $values.persistence "annotations" (and $values.persistence.enabled "storage.annotations")) }}
 {{- $value := get (first .) (index . 1) }}
 {{- $template := regexFind `\{\{[^}]*(\.Values|\.Release|\.Chart|include |template )[^}]*}}` (toJson $value) }}
 {{- if kindIs "string" $value }}
 {{- include "etcd-cluster.renderValue" (list $root (first .) (index . 1)) }}
-{{- else if $template }}
+{{- else if and $template (last .) }}
 {{- $live := lookup "etcd.etcd.io/v1alpha1" "EtcdCluster" $root.Release.Namespace (include "etcd-cluster.name" $root) }}
 {{- if not (or $live (lookup "v1" "PersistentVolumeClaim" $root.Release.Namespace "")) }}
-{{- fail (printf "%s has the template %s, and the chart cannot tell whether rendering it would change a running cluster: set the final text in spec.%s instead" (index . 1) $template (last .)) }}
+{{- fail (printf "%s has the template %s, and the chart cannot tell whether rendering it would change a running cluster: replace it with the final text, which restarts running members if it changes their pods. To change nothing, remove that entry and copy spec.%s from the EtcdCluster into the values" (index . 1) $template (last .)) }}
 {{- else if not (contains $template (toJson $live.spec)) }}
 {{- include "etcd-cluster.renderValue" (list $root (first .) (index . 1)) }}
 {{- end }}

@@ -83,12 +83,13 @@
   "repository" (and $global.imageRegistry (printf "%s/etcd-development/etcd" (trimSuffix "/" (toString $global.imageRegistry))))
   "config" (include "etcd-cluster.strings" $config | fromJson)
   "commonLabels" (include "etcd-cluster.strings" $values.commonLabels | fromJson))) }}
+{{- $placement := pick $values "affinity" "topologySpreadConstraints" | toJson }}
 {{- $object := dict "spec" (mergeOverwrite $spec $values.spec) "annotations" $annotations "withheld" $withheld }}
 {{- if $values.existingCluster }}
 {{- include "etcd-cluster.takeOver" (list $object .) }}
 {{- end }}
 {{- include "etcd-cluster.checkValues" (list . $object.spec) }}
-{{- include "etcd-cluster.checkSelectors" (list . $object.spec) }}
+{{- include "etcd-cluster.checkSelectors" (list . $object.spec $placement) }}
 {{- range $flag, $value := $object.spec.config }}
 {{- if hasKey $config $flag }}{{ include "etcd-cluster.checkFlag" (list $ (get $origins $flag) $flag $value) }}{{ end }}
 {{- end }}
