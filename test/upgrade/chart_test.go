@@ -43,6 +43,28 @@ var chartValues = [][]string{
 	{"global.imageRegistry=mirror.example.com", "global.imagePullSecrets[0]=registry"},
 	{"spec.deletionProtection=Enabled", "spec.backup.schedule=@hourly,spec.backup.store.s3.bucket=backups"},
 	{"livenessProbe.enabled=true", "metrics.enabled=true", "podAntiAffinityPreset=soft", "logLevel=debug", "auth.token.enabled=false"},
+	placementValues,
+}
+
+// Prefixes and selectors from which placement rules are built.
+const (
+	antiAffinity = "affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0]."
+	preference   = "affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution[0]."
+	spread       = "topologySpreadConstraints[0]."
+	byAppName    = `labelSelector.matchLabels.app\.kubernetes\.io/name=etcd`
+	byRelease    = `labelSelector.matchLabels.app\.kubernetes\.io/instance=shop`
+	byCluster    = `labelSelector.matchLabels.etcd\.etcd\.io/cluster=shop-etcd`
+	byOperator   = `labelSelector.matchLabels.app\.kubernetes\.io/managed-by=etcd-operator`
+)
+
+// placementValues are rules that select the members, except for the one with byRelease.
+var placementValues = []string{
+	antiAffinity + "topologyKey=zone," + antiAffinity + byAppName,
+	antiAffinity + "topologyKey=zone," + antiAffinity + byCluster,
+	antiAffinity + "topologyKey=zone," + antiAffinity + byRelease,
+	preference + "weight=1," + preference + "podAffinityTerm.topologyKey=zone," + preference + "podAffinityTerm." + byAppName,
+	spread + "topologyKey=zone," + spread + "maxSkew=1," + spread + byAppName,
+	spread + "topologyKey=zone," + spread + "maxSkew=1," + spread + byOperator,
 }
 
 func generateValues(random *rand.Rand, count int) (cases []*chartCase) {
@@ -54,6 +76,9 @@ func generateValues(random *rand.Rand, count int) (cases []*chartCase) {
 			}
 		}
 		cases = append(cases, c)
+	}
+	for _, rule := range placementValues {
+		cases = append(cases, &chartCase{Values: []string{rule}})
 	}
 	return append(cases, &chartCase{Values: append([]string{"service.type=LoadBalancer,auth.peer.secureTransport=true"}, formerlyIgnored...)})
 }
@@ -68,16 +93,25 @@ func (c *chartCase) render() facts {
 	return once.(func() facts)()
 }
 
-func render(values string) facts {
-	helm := exec.Command(must(repository.Program("helm")), "template", "shop", "../../charts/etcd-cluster", "--set", values)
+// helmTemplate returns the documents of the release shop, or Helm's error.
+func helmTemplate(flags ...string) (documents []string, refused string) {
+	helm := exec.Command(must(repository.Program("helm")), append([]string{"template", "shop", "../../charts/etcd-cluster"}, flags...)...)
 	helm.Env = []string{"KUBECONFIG=" + os.DevNull}
 	output, err := helm.Output()
 	if failed, is := errors.AsType[*exec.ExitError](err); is {
-		return facts{refusal: string(failed.Stderr)}
+		return nil, string(failed.Stderr)
 	}
 	check(err)
+	return strings.Split(string(output), "---\n")[1:], ""
+}
+
+func render(values string) facts {
+	documents, refused := helmTemplate("--set", values)
+	if refused != "" {
+		return facts{refusal: refused}
+	}
 	f := facts{}
-	for _, document := range strings.Split(string(output), "---\n")[1:] {
+	for _, document := range documents {
 		object := &unstructured.Unstructured{}
 		check(yaml.Unmarshal([]byte(document), object))
 		if object.GetAnnotations()["etcd-cluster/generated"] != "" {

@@ -1,11 +1,14 @@
 package upgrade
 
 import (
+	"cmp"
 	"encoding/json"
+	"maps"
 	"sync"
 	"time"
 
-	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -28,7 +31,10 @@ type clusterCase struct {
 	Manifest json.RawMessage
 	Database int64
 	Event    string
-	// Settled has the objects of the running cluster. Stopped has them after a hibernation or deletion.
+	// Ambient reports that the namespace is in Istio's ambient mesh.
+	Ambient bool
+	// Settled has the objects of the running cluster. Stopped has them after the release stopped it for the event, and is nil if
+	// the cluster still runs at the upgrade.
 	Settled, Stopped objects
 	// Before and After describe the cluster before and after the event.
 	Before, After facts
@@ -67,7 +73,7 @@ func newCluster(uid types.UID, manifest json.RawMessage) *v1alpha1.EtcdCluster {
 }
 
 // The events after which members start with newly generated settings.
-const restart, wakeUp, recreation = "restart", "wake-up", "recreation"
+const restart, wakeUp, recreation, restore = "restart", "wake-up", "recreation", "restore"
 
 // reconcile runs the operator on stored objects, with a change of the spec.
 func reconcile(stored objects, hour int, change func(*v1alpha1.EtcdClusterSpec)) (objects, *preview.Preview) {
@@ -81,7 +87,55 @@ func reconcile(stored objects, hour int, change func(*v1alpha1.EtcdClusterSpec))
 	return stored.simulate(before, cluster, hour)
 }
 
-// prepare creates the cluster, fills its database, and stops it if the event needs that. It reports whether the cluster settles.
+// annotate runs the operator on stored objects, with a change of the cluster's annotations.
+func annotate(stored objects, hour int, change func(annotations map[string]string)) (objects, *preview.Preview) {
+	cluster := stored.cluster()
+	cluster.Spec = withDefaults(cluster.Spec)
+	if cluster.Annotations == nil {
+		cluster.Annotations = map[string]string{}
+	}
+	change(cluster.Annotations)
+	before := cluster.DeepCopy()
+	before.Status.ClusterID = cmp.Or(cluster.Annotations[naming.AnnotationRestoredClusterID], before.Status.ClusterID)
+	return stored.simulate(before, cluster, hour)
+}
+
+// finishRestore changes a stopped cluster as the restore controller does once the volumes have the new data.
+func finishRestore(stopped objects, hour int) (objects, *preview.Preview) {
+	const id = "decaf"
+	restored := maps.Clone(stopped)
+	for _, pvc := range all[corev1.PersistentVolumeClaim](stopped) {
+		if pvc.Annotations[naming.AnnotationClusterID] != "" && pvc.Annotations[naming.AnnotationRemoved] == "" {
+			pvc.Annotations[naming.AnnotationClusterID] = id
+			restored["PersistentVolumeClaim/"+pvc.Name] = must(json.Marshal(pvc))
+		}
+	}
+	restored, result := annotate(restored, hour, func(annotations map[string]string) {
+		annotations[naming.AnnotationRestoredClusterID] = id
+		delete(annotations, v1alpha1.AnnotationRestore)
+	})
+	// A simulation lists the Services as they were at its start, and with passwords the operator waits to see them changed.
+	for i := 1; i <= 2 && !meta.IsStatusConditionTrue(restored.cluster().Status.Conditions, v1alpha1.ConditionReady); i++ {
+		restored, result = reconcile(restored, hour+i, nil)
+	}
+	return restored, result
+}
+
+const labelDataplaneMode, annotationRedirection = "istio.io/dataplane-mode", "ambient.istio.io/redirection"
+
+// enroll annotates the pods in an ambient namespace as Istio's CNI agent does, except for those that opt out.
+func (c *clusterCase) enroll(o objects) objects {
+	enrolled := maps.Clone(o)
+	for _, pod := range all[corev1.Pod](o) {
+		if c.Ambient && pod.Labels[labelDataplaneMode] != "none" {
+			metav1.SetMetaDataAnnotation(&pod.ObjectMeta, annotationRedirection, "enabled")
+			enrolled["Pod/"+pod.Name] = must(json.Marshal(pod))
+		}
+	}
+	return enrolled
+}
+
+// prepare creates the cluster and fills its database. It reports whether the cluster settles.
 func (c *clusterCase) prepare() bool {
 	created, result := objects{}.simulate(nil, newCluster("first", c.Manifest), 0)
 	if !result.Settled || !result.Serves {
@@ -92,38 +146,51 @@ func (c *clusterCase) prepare() bool {
 		size := resource.NewQuantity(c.Database, resource.BinarySI)
 		cluster.Status.Members[i].DBSize, cluster.Status.Members[i].DBSizeInUse = size, size
 	}
-	c.Settled, result = created.simulate(cluster, cluster, 1)
+	settled, result := c.enroll(created).simulate(cluster, cluster, 1)
+	c.Settled = c.enroll(settled)
+	return result.Settled
+}
+
+// stop returns the objects of a running cluster after the first half of the event.
+func (c *clusterCase) stop(running objects, hour int) objects {
+	stopped := running
 	switch c.Event {
 	case wakeUp:
-		c.Stopped, _ = reconcile(c.Settled, 2, func(spec *v1alpha1.EtcdClusterSpec) { spec.Size = new(int32(0)) })
+		stopped, _ = reconcile(running, hour, func(spec *v1alpha1.EtcdClusterSpec) { spec.Size = new(int32(0)) })
 	case recreation:
-		c.Stopped = c.Settled.withoutCluster()
+		stopped = running.withoutCluster()
+	case restore:
+		stopped, _ = annotate(running, hour, func(annotations map[string]string) { annotations[v1alpha1.AnnotationRestore] = "undo" })
 	}
-	return result.Settled
+	return stopped
 }
 
 // run starts the operator of this checkout on the recorded objects.
 func (c *clusterCase) run() (before, after facts) {
 	settled, result := reconcile(c.Settled, 3, nil)
+	settled = c.enroll(settled)
 	before = settled.describe(result)
 	for _, step := range result.Steps {
 		if !step.Detail {
 			before["step/"+step.Name] = step.Text
 		}
 	}
-	for _, set := range all[appsv1.StatefulSet](settled) {
-		before["template/"+set.Name] = naming.Hash(set.Spec.Template)
+	running, stopped := c.Settled.cluster(), c.Stopped
+	if stopped == nil {
+		running, stopped = settled.cluster(), c.stop(settled, 4)
 	}
 	var started objects
-	switch running := c.Settled.cluster(); c.Event {
+	switch c.Event {
 	case restart:
-		started, result = reconcile(settled, 4, func(spec *v1alpha1.EtcdClusterSpec) {
+		started, result = reconcile(settled, 5, func(spec *v1alpha1.EtcdClusterSpec) {
 			spec.PodTemplate.Metadata.Annotations = map[string]v1alpha1.AnnotationValue{"example.com/restarted": "now"}
 		})
 	case wakeUp:
-		started, result = reconcile(c.Stopped, 4, func(spec *v1alpha1.EtcdClusterSpec) { spec.Size = running.Spec.Size })
+		started, result = reconcile(stopped, 5, func(spec *v1alpha1.EtcdClusterSpec) { spec.Size = running.Spec.Size })
 	case recreation:
-		started, result = c.Stopped.simulate(running, newCluster("second", c.Manifest), 4)
+		started, result = stopped.simulate(running, newCluster("second", c.Manifest), 5)
+	case restore:
+		started, result = finishRestore(stopped, 5)
 	}
-	return before, started.describe(result)
+	return before, c.enroll(started).describe(result)
 }

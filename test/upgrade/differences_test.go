@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"testing"
 
 	corev1 "k8s.io/api/core/v1"
 )
@@ -20,19 +21,44 @@ const both = "d875e75f 3a66b2fa"
 
 // differences lists every intended difference from a release. Each needs a row in the upgrade notes if users have to act.
 var differences = []difference{
-	{"d875e75f", ".*", fillsVolumeBeforeGrowth, "autoGrow starts earlier if the WAL and the database would fill the volume first"},
+	{"d875e75f", "volume/data-.*|step/ExpandVolumes", growsEarlier, "autoGrow starts before the WAL and the database fill the volume"},
+	{
+		"d875e75f", "step/((Add|Apply|Promote|Restart|Remove|Delete)Member|MoveLeader|DeleteVolumes)", growsEarlier,
+		"it replaces a member whose volume cannot be expanded",
+	},
+	{"d875e75f", `Service/demo-\d/.*`, growsAfterRecreation, "a simulation does not list the Service that it created for the replaced member"},
 	{"d875e75f", "setting/.*/ETCD_QUOTA_BACKEND_BYTES", fallsToVolume, "a quota that the volume cannot hold falls at the next start"},
 	{"d875e75f", "setting/.*/ETCD_(MAX_WALS|SNAPSHOT_COUNT)", startsOnSmallVolume, "its WAL is bounded, so that the quota falls less"},
+	{
+		"d875e75f", "template/[^/]+/spec/containers/etcd/(envFrom/0/configMapRef/name|livenessProbe/failureThreshold)", startsOnSmallVolume,
+		"the name of the ConfigMap and the liveness probe follow from these settings",
+	},
 	{"d875e75f", "condition/SpaceAvailable", cannotHoldQuota, "the status warns of such a volume"},
 	{"d875e75f", "condition/RestoreFits", isAdded, "the status warns if a restore would not fit"},
 	{"d875e75f", "EtcdCluster/metadata/annotations/etcd-cluster/.*", isAdded, "the chart records its values on the cluster"},
 	{"d875e75f", "ConfigMap/.*", sets("existingCluster"), "that annotation replaces the ConfigMap"},
 	{"d875e75f", "Secret/.*|.*/rootSecret/.*", sets("enableAuthentication"), "since 3a66b2fa, this value alone generates no password"},
 	{both, "Service/.*/selector/app.kubernetes.io/.*", isRecreated, "new Services select the same pods with unique selectors"},
-	{both, "template/.*", isRewritten, "a pod template that autoGrow writes anyway gets the label that keeps it out of Istio's ambient mode"},
+	{both, "template/[^/]+/metadata/labels/" + labelDataplaneMode, staysOutOfMesh, "pods outside Istio's ambient mesh get the label that keeps them out"},
 	{both, refusal, refuses("auth.client.enableAuthentication"), "false could remove mutual TLS"},
 	{both, refusal, refusesFormerlyIgnored, "these values decide about access, authentication, data or placement"},
 	{both, refusal, refuses("existingCluster"), "service.type had no effect on an existing cluster"},
+	{both, refusal, refusesSelector, "a rule for the pods of Bitnami's chart selects no member"},
+	{"3c9436c4", refusal, acceptsSelector, "these rules select the members"},
+}
+
+func TestDifferences_NameTheirFacts(t *testing.T) {
+	unrelated := strings.Fields(`x x/x settled available mesh/demo-0-0 condition/x setting/demo-0-0/x Service/demo/x EtcdCluster/spec/x
+		template/demo-0/spec/x template/demo-0/spec/containers/etcd/x template/demo-0/metadata/labels/x template/demo-0/metadata/annotations/x`)
+	for _, d := range differences {
+		if i := slices.IndexFunc(unrelated, d.matches); i >= 0 {
+			t.Errorf("the path %s also waives %s; name the facts that differ because %s", d.path, unrelated[i], d.reason)
+		}
+	}
+}
+
+func (d difference) matches(path string) bool {
+	return must(regexp.MatchString("^("+d.path+")$", path))
 }
 
 // formerlyIgnored are the values that both releases ignored, and that the chart rejects.
@@ -64,7 +90,20 @@ func isRecreated(c change) bool { return isAdded(c) && c.started && c.cluster.Ev
 // isRewritten reports whether the release also changed the volumes of the recorded cluster.
 func isRewritten(c change) bool { return c.cluster.Before["step/ExpandVolumes"] != "" || addsMember(c) }
 
-func addsMember(c change) bool { return c.cluster.Before["step/AddMember"] != "" }
+// staysOutOfMesh reports whether a template that is written anyway gets the label, in a namespace outside the mesh.
+func staysOutOfMesh(c change) bool {
+	return isAdded(c) && c.is == "none" && !c.cluster.Ambient && (c.started || isRewritten(c))
+}
+
+func refusesSelector(c change) bool {
+	return sets(byRelease)(c) && strings.Contains(c.is, "selects no member")
+}
+
+func acceptsSelector(c change) bool {
+	return !sets(byRelease)(c) && strings.Contains(c.was, "selects no member")
+}
+
+func addsMember(c change) bool { return c.cluster.Before["step/AddMember"] != "" || growsEarlier(c) }
 
 func sets(value string) func(change) bool {
 	return func(c change) bool { return strings.Contains(c.values, value) }
@@ -98,8 +137,11 @@ func fallsToVolume(c change) bool {
 	return startsOnSmallVolume(c) && quota >= max(usable, c.cluster.Database)
 }
 
-func fillsVolumeBeforeGrowth(c change) bool {
-	if c.cluster == nil || c.cluster.Settled.cluster().Spec.Storage.AutoGrow == nil {
+func growsAfterRecreation(c change) bool { return isRecreated(c) && growsEarlier(c) }
+
+// growsEarlier reports whether autoGrow acts on a cluster that the release left as it was.
+func growsEarlier(c change) bool {
+	if c.release != "d875e75f" || c.cluster == nil || c.cluster.Settled.cluster().Spec.Storage.AutoGrow == nil {
 		return false
 	}
 	_, usable := volumeOf(c)

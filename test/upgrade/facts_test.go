@@ -3,11 +3,13 @@ package upgrade
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"path"
 	"slices"
 	"strconv"
 	"strings"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/pki"
@@ -20,12 +22,54 @@ type facts map[string]string
 // add adds one fact for each field of a decoded JSON value.
 func (f facts) add(path string, value any) {
 	fields, nested := value.(map[string]any)
-	if !nested {
+	if !nested || len(fields) == 0 && strings.HasPrefix(path, "template/") {
 		f[path] = fmt.Sprint(value)
 	}
 	for name, field := range fields {
 		f.add(path+"/"+name, field)
 	}
+}
+
+// byName replaces each list of named objects in a decoded JSON value with a map, so that each of their fields is a fact. The
+// order is a fact too.
+func byName(value any) any {
+	switch value := value.(type) {
+	case map[string]any:
+		for name, field := range value {
+			value[name] = byName(field)
+		}
+	case []any:
+		named := map[string]any{}
+		for i, item := range value {
+			fields, nested := item.(map[string]any)
+			if !nested {
+				return value
+			}
+			name, _ := fields["name"].(string)
+			if name == "" || named[name] != nil {
+				name = strconv.Itoa(i)
+			}
+			fields["index"] = i
+			named[name] = byName(fields)
+		}
+		return named
+	}
+	return value
+}
+
+// withoutMemberNames names the members by their order, so that a member can be compared with its replacement.
+func (f facts) withoutMemberNames() facts {
+	var pairs []string
+	for _, fact := range slices.Sorted(maps.Keys(f)) {
+		if pod, found := strings.CutPrefix(fact, "image/"); found {
+			pairs = append(pairs, strings.TrimSuffix(pod, "-0"), fmt.Sprintf("member%d", len(pairs)/2))
+		}
+	}
+	renamed, names := facts{}, strings.NewReplacer(pairs...)
+	for fact, value := range f {
+		renamed[names.Replace(fact)] = names.Replace(value)
+	}
+	return renamed
 }
 
 func (o objects) describe(result *preview.Preview) facts {
@@ -34,10 +78,14 @@ func (o objects) describe(result *preview.Preview) facts {
 		etcd := pod.Spec.Containers[0]
 		f.add("setting/"+pod.Name, convert[map[string]any](o["ConfigMap/"+etcd.EnvFrom[0].ConfigMapRef.Name])["data"])
 		f["image/"+pod.Name] = etcd.Image
+		f["mesh/"+pod.Name] = pod.Annotations[annotationRedirection]
 		for _, argument := range etcd.Args {
 			flag, value, _ := strings.Cut(argument, "=")
 			f["setting/"+pod.Name+"/"+flag] = cmp.Or(value, "true")
 		}
+	}
+	for _, set := range all[appsv1.StatefulSet](o) {
+		f.add("template/"+set.Name, byName(convert[any](set.Spec.Template)))
 	}
 	for _, pvc := range all[corev1.PersistentVolumeClaim](o) {
 		f["volume/"+pvc.Name] = fmt.Sprint(pvc.Spec.Resources.Requests.Storage().Value())

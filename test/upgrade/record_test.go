@@ -29,11 +29,17 @@ func TestRecord(t *testing.T) {
 		cluster := resources.Cluster{EtcdCluster: newCluster("", manifest)}
 		storage := cluster.Spec.Storage
 		space := min(cluster.Settings().LargestDatabase(), storage.Size.Value()/5*4)
-		c := &clusterCase{Manifest: manifest, Database: space / 100 * (1 + random.Int64N(95)), Event: []string{restart, wakeUp, recreation}[random.IntN(3)]}
+		c := &clusterCase{
+			Manifest: manifest, Database: space / 100 * (1 + random.Int64N(95)),
+			Event: []string{restart, wakeUp, recreation, restore}[random.IntN(4)], Ambient: random.IntN(4) == 0,
+		}
 		if storage.Medium == v1alpha1.StorageMediumMemory || c.Event == recreation && storage.Retention.WhenDeleted == v1alpha1.RetentionDelete {
 			c.Event = restart
 		}
 		if len(recorded.Clusters) < clusterCases && c.prepare() {
+			if c.Event != restart && random.IntN(2) == 0 {
+				c.Stopped = c.stop(c.Settled, 2)
+			}
 			if c.Before, c.After = c.run(); c.After["settled"] != "true" {
 				t.Logf("this cluster does not settle after a %s: %s: %v", c.Event, manifest, c.After)
 			}

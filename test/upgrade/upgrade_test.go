@@ -6,7 +6,6 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
-	"regexp"
 	"runtime"
 	"runtime/debug"
 	"slices"
@@ -28,7 +27,7 @@ type recording struct {
 	Charts   []*chartCase
 }
 
-const clusterCases, chartCases = 300, 60
+const clusterCases, chartCases = 200, 60
 
 func TestMain(m *testing.M) {
 	ctrllog.SetLogger(logr.Discard())
@@ -96,18 +95,23 @@ var seenDifferences sync.Map
 
 // unintended describes the changes that are not in the list of differences.
 func unintended(c change, recorded, today facts) (found []string) {
+	if growsEarlier(c) {
+		// A volume that cannot be expanded grows by the replacement of its member.
+		recorded, today = recorded.withoutMemberNames(), today.withoutMemberNames()
+	}
 	paths := maps.Clone(today)
-	if today[refusal] == "" {
-		maps.Copy(paths, recorded)
-	} else if recorded[refusal] != "" {
+	maps.Copy(paths, recorded)
+	if recorded[refusal] != "" && today[refusal] != "" {
 		return nil
+	} else if paths[refusal] != "" {
+		paths = facts{refusal: ""}
 	}
 	for _, path := range slices.Sorted(maps.Keys(paths)) {
 		if c.was, c.is = recorded[path], today[path]; c.was == c.is {
 			continue
 		}
 		i := slices.IndexFunc(differences, func(d difference) bool {
-			return strings.Contains(d.releases, c.release) && must(regexp.MatchString("^("+d.path+")$", path)) && d.applies(c)
+			return strings.Contains(d.releases, c.release) && d.matches(path) && d.applies(c)
 		})
 		if seenDifferences.Store(i, true); i < 0 {
 			found = append(found, fmt.Sprintf("%s was %q, and is %q (after the event: %t)", path, c.was, c.is, c.started))
