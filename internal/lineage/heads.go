@@ -8,7 +8,7 @@ import (
 )
 
 // retiredAfter is how long a cluster must store data after the last sign of life of an idle original, before it counts as the
-// successor and not as a copy. An original that still runs renews its sign of life in half that time.
+// successor and not as a copy.
 const retiredAfter = 24 * time.Hour
 
 func (c *Cluster) hasNameOf(other *Cluster) bool {
@@ -42,9 +42,10 @@ func (c *Cluster) restored(l task.Link, earlier *Cluster) bool {
 }
 
 // covers reports whether a link of c still applies: the earlier cluster has given no sign of life since, or it was retired
-// without another write.
+// without another write. An original that has noticed a copy has warned its user, who must then choose.
 func (c *Cluster) covers(l task.Link, earlier *Cluster) bool {
-	retired := earlier.idleSince(l) && c.stored.Sub(earlier.Alive) > retiredAfter
+	noticed := slices.ContainsFunc(earlier.timelines, func(t task.Timeline) bool { return t.At.After(l.At) })
+	retired := !noticed && earlier.idleSince(l) && c.stored.Sub(earlier.Alive) > retiredAfter
 	return l.At.IsZero() || !earlier.Alive.After(l.At) || retired
 }
 

@@ -42,14 +42,14 @@ func TestHeads_OriginalThatWasAliveAfterALink(t *testing.T) {
 	}{
 		"a backup of the same revision":  {store{idle, muchLater}, false},
 		"an archive heartbeat":           {store{archive(10), muchLater}, false},
-		"a timeline record":              {store{record(5, "1"), muchLater}, false},
+		"it has noticed the copy":        {store{record(5, "1"), muchLater}, true},
 		"a backed up write":              {store{backup("a", "1", 5, 11, 5), muchLater}, true},
 		"an archived write":              {store{archive(11), muchLater}, true},
 		"a backup that may have a write": {store{idle, unreadable, muchLater}, true},
 		"a restore without a backup":     {store{record(5, "7"), muchLater}, true},
-		"a rehearsal that has ended":     {store{record(5, "1"), backup("b", "2", 4, 900, 6)}, true},
-		"a rehearsal that still runs":    {store{record(5, "1"), backup("b", "2", 28, 900, 6)}, true},
-		"an original that still runs":    {store{record(5, "1"), record(29, "1"), muchLater}, true},
+		"a rehearsal that has ended":     {store{idle, backup("b", "2", 4, 900, 6)}, true},
+		"a rehearsal that still runs":    {store{idle, backup("b", "2", 28, 900, 6)}, true},
+		"an original that still runs":    {store{idle, backup("a", "1", 29, 10, 5), muchLater}, true},
 	} {
 		for _, link := range []task.Link{{Revision: 10, ClusterID: "2"}, {Dismissed: true}} {
 			link.Cluster, link.Earlier, link.At = cluster("b"), cluster("a"), hour(3)
@@ -59,22 +59,6 @@ func TestHeads_OriginalThatWasAliveAfterALink(t *testing.T) {
 				t.Errorf("%s, dismissed %t: b warns %t, a recovery asks %t; want %t", name, link.Dismissed, warns, asks, test.rival)
 			}
 		}
-	}
-}
-
-func TestMissingRecords_IdleOriginalNeverSeemsRetired(t *testing.T) {
-	link := task.Link{Cluster: cluster("b"), Earlier: cluster("a"), Revision: 10, ClusterID: "2", At: hour(3)}
-	store, records := []task.Found{backup("a", "1", 1, 10, 5), {Link: &link}}, 0
-	in := task.SurveyInput{ClusterID: "1", Timeline: task.Timeline{Origin: task.Origin{ClusterIDs: []string{"1"}}}}
-	for at := 4; at < 4+7*24; at++ {
-		added := lineage.MissingRecords(store, cluster("a"), in, hour(at)).Found()
-		store, records = append(append(store, added...), backup("b", "2", at, 900, 6)), records+len(added)
-		if heads := lineage.Heads(lineage.Clusters(store), cluster("new"), ""); len(heads) != 2 {
-			t.Fatalf("after %d hours, a recovery chooses the copy without asking", at)
-		}
-	}
-	if records > 2*7 {
-		t.Errorf("the original has written %d records in a week", records)
 	}
 }
 

@@ -40,11 +40,10 @@ func MissingRecords(found []task.Found, own task.Cluster, in task.SurveyInput, n
 	r.Links = c.missingLinks(all, in, now)
 	for _, other := range all {
 		notify := slices.ContainsFunc(r.Links, func(l task.Link) bool { return l.Earlier == other.Cluster })
-		seemsRetired := other.stored.Sub(c.Alive) > retiredAfter/2
 		for _, l := range other.Links {
-			// The record is the sign of life, so it must be later than the link and the data, whatever the two clocks say.
-			if l.Earlier == own && in.ClusterID != "" && (!last.At.After(l.At) || seemsRetired) {
-				wanted.At, notify = later(wanted.At, later(l.At, other.stored).Add(time.Millisecond)), true
+			// The record is the sign of life, so it must be later than the link, whatever the two clocks say.
+			if l.Earlier == own && in.ClusterID != "" && !last.At.After(l.At) {
+				wanted.At, notify = later(wanted.At, l.At.Add(time.Millisecond)), true
 			}
 		}
 		if notify {
