@@ -57,6 +57,7 @@ var samples = []sample{
 	{"helm", "helm-release.tar.gz", (*scene).prepareHelmRelease, (*scene).checkHelmRelease},
 	{"recovered", "recovered.tar.gz", (*scene).prepareRecovered, (*scene).checkRecovered},
 	{"passwords", "without-client-certificates.tar.gz", (*scene).prepareWithoutCertificates, (*scene).checkWithoutCertificates},
+	{"history", "restored-history.tar.gz", (*scene).prepareRestoredHistory, (*scene).checkRestoredHistory},
 }
 
 func (s sample) namespace(release string) string {
@@ -77,11 +78,12 @@ func TestTakeover(t *testing.T) {
 		for _, file := range recorded {
 			release := filepath.Base(filepath.Dir(file))
 			t.Run(release+"/"+strings.TrimSuffix(sample.file, ".tar.gz"), func(t *testing.T) {
-				if release != "3a66b2fa" {
+				if release != "3a66b2fa" && release != "3c9436c4" {
 					seed.SkipUnlessInSample(t)
 				}
 				unchanged := release == "2e3798b6" && sample.name != "release" ||
-					release == "3a66b2fa" && !slices.Contains([]string{"retained", "helm", "recovered", "passwords"}, sample.name)
+					release == "3a66b2fa" && !slices.Contains([]string{"retained", "helm", "recovered", "passwords"}, sample.name) ||
+					release == "3c9436c4" && sample.name != "history"
 				if unchanged && !fullSweep() {
 					t.Skip("d875e75f has the same sample; SWEEP=full runs this one")
 				}
