@@ -28,7 +28,7 @@ func pluginMetadata(t *testing.T) (keys []string) {
 	t.Helper()
 	parse := func(directories ...string) (all []*ast.File) {
 		for _, directory := range directories {
-			files, err := parseSource(filepath.Join("../..", directory))
+			files, err := parseSource(filepath.Join("..", "..", directory))
 			if all = append(all, files...); err != nil {
 				t.Fatal(err)
 			}
