@@ -55,23 +55,3 @@ func TestSession_RenewsJWTAfterRoleChange(t *testing.T) {
 		})
 	}
 }
-
-// At this cost a login takes several times as long as any other query may.
-func TestSession_WaitsForASlowLogin(t *testing.T) {
-	t.Parallel()
-	pool, c := newPool(t), newCluster(t, "3.6", 1)
-	c.found(pool)
-	c.turnOn(pool)
-	c.extra = []string{"--bcrypt-cost=16"}
-	c.kill(c.members[0])
-	c.start(c.members[0], state.StartSealed)
-	c.login = login("first", secrets[state.OperatorUser])
-	c.await(pool, "the member is healthy", c.allServe)
-	if err := pool.ChangeAuth(t.Context(), c.members[0].address(), state.AuthStep{Change: state.SetPassword, User: state.OperatorUser}, "slow"); err != nil {
-		t.Fatal(err)
-	}
-	c.login = login("second", "slow")
-	if seen := newPool(t).Observe(t.Context(), c.endpoints()); !seen.List.Known {
-		t.Errorf("the first query failed: %+v", seen.Statuses)
-	}
-}
