@@ -2,9 +2,14 @@ package manager
 
 import (
 	"context"
+	"io"
+	"net"
 	"net/http"
+	"os"
 	"reflect"
+	"runtime"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -115,11 +120,38 @@ func TestNews(t *testing.T) {
 }
 
 func TestEverythingIsClosed(t *testing.T) {
-	pool := etcd.NewPool()
+	listener, err := net.ListenTCP("tcp", &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1)})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer func() { _ = listener.Close() }()
+	watches := func() int {
+		stacks := make([]byte, 1<<22)
+		return strings.Count(string(stacks[:runtime.Stack(stacks, true)]), "etcd.(*Watcher).follow(")
+	}
+	pool, before, address := etcd.NewPool(), watches(), "http://"+listener.Addr().String()
+	watcher := etcd.NewWatcher(pool, func(string) {})
+	watcher.Watch("default/demo", []etcd.Endpoint{{Member: "demo-0", Address: address}})
+	_ = listener.SetDeadline(time.Now().Add(time.Minute))
+	connection, err := listener.Accept()
+	if err != nil || watches() != before+1 {
+		t.Fatalf("the member is not watched: %v", err)
+	}
+	defer func() { _ = connection.Close() }()
 	ctx, cancel := context.WithCancel(context.Background())
 	cancel()
-	if err := (closer{etcd.NewWatcher(pool, func(string) {}), pool}).Start(ctx); err != nil {
+	if err := (closer{watcher, pool}).Start(ctx); err != nil {
 		t.Error(err)
+	}
+	if left := watches() - before; left != 0 {
+		t.Errorf("%d watches are still running", left)
+	}
+	_ = connection.SetDeadline(time.Now().Add(time.Minute))
+	if _, err := io.Copy(io.Discard, connection); os.IsTimeout(err) {
+		t.Error("the connection is still open")
+	}
+	if err := pool.Compact(t.Context(), address, 1); err == nil || !strings.Contains(err.Error(), "is stopping") {
+		t.Errorf("a request through the closed pool returned %v", err)
 	}
 }
 
