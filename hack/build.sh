@@ -8,7 +8,7 @@
 #   ldflags   how they are linked
 #   links     other names of a program: PROGRAM NAME..., one program a line
 #   folders   folders of other modules that come with them: MODULE FOLDER NAME, one a line
-# The result is cached by content (the module's files and the Go version) outside the checkout, so that a second clone builds nothing
+# The result is cached by content (the module's files except Markdown, and the Go version) outside the checkout, so that a second clone builds nothing
 # again. Set ETCD_OPERATOR_CACHE to move the cache. Files in build/bin are replaced only if they change, because Go discards the cached
 # result of a test when a file that it used has a new modification time.
 set -euo pipefail
@@ -122,7 +122,7 @@ build_npm() {
 # cached MODULE: the folder in the cache that has its programs, or will have them.
 cached() {
   local key
-  key=$({ go version; (cd "$root/hack/$1" && find . -type f -print0 | sort -z | xargs -0 sha256sum); } | sha256sum | cut -c1-16)
+  key=$({ go version; (cd "$root/hack/$1" && find . -type f ! -name '*.md' -print0 | sort -z | xargs -0 sha256sum); } | sha256sum | cut -c1-16)
   echo "$cache/${1//\//-}-$key"
 }
 

@@ -26,7 +26,7 @@ func (s Surface) readCommands(checkout string) error {
 	}
 	defer func() { _ = os.RemoveAll(directory) }()
 	for _, binary := range []string{"etcd-operator", "kubectl-etcd"} {
-		build := exec.Command("go", "build", "-ldflags=-s -w", "-o", directory, "./cmd/"+binary)
+		build := exec.Command("go", "build", "-tags=grpcnotrace", "-ldflags=-s -w", "-o", directory, "./cmd/"+binary)
 		build.Dir = checkout
 		if output, err := build.CombinedOutput(); err != nil {
 			return fmt.Errorf("building %s: %w: %s", binary, err, output)
