@@ -36,7 +36,11 @@ local-down: ## Remove the local Kubernetes, also after an unclean stop.
 
 .PHONY: test
 test: ## Run every test that needs neither root nor a cluster.
-	@SIM_SHORT=$(if $(CI),,1) hack/test.sh unit definitions sim
+	@TEST_SET=$${TEST_SET:-short} hack/test.sh unit definitions sim
+
+.PHONY: test-rest
+test-rest: ## Run the tests that .ci/run leaves out, which test/rest.txt lists (needs root).
+	@TEST_SET=rest hack/test.sh integration e2e sim
 
 .PHONY: test-all
 test-all: ## Run these, the integration and end-to-end tests, and check the coverage (needs root).
@@ -59,7 +63,7 @@ test-definitions: ## Validate the chart's CRDs with the oldest and the newest su
 	@hack/test.sh definitions
 
 .PHONY: test-sweeps
-test-sweeps: ## Run the simulator with more states, every fault at every write, and all slow variants (hours; SHARD=e2e: one part).
+test-sweeps: ## Run the simulator with more states, every fault at every write, and the tests that only sweeps run (hours; SHARD=e2e: one part).
 	@hack/sweeps.sh $(SHARD)
 
 SOAK_MINUTES ?= 60

@@ -94,10 +94,10 @@ require_go() {
     die "Go is $version at $(command -v go); install Go 1.26 or newer"
 }
 
-# choose_seed exports the seed of this run, unless it is set, and prints it once. It is random in CI and in the sweeps. Otherwise it
-# is the default of test/fixture/seed, so that Go can reuse the results of unchanged packages.
+# choose_seed exports the seed of this run, unless it is set, and prints it once. It is random in the sweeps. Otherwise it is the
+# default of test/fixture/seed, so that a failure repeats and Go can reuse the results of unchanged packages.
 choose_seed() {
-  [[ -z ${CI:-}${SWEEP:-} ]] || TEST_SEED=${TEST_SEED:-$((RANDOM * 32768 + RANDOM))}
+  [[ -z ${SWEEP:-} ]] || TEST_SEED=${TEST_SEED:-$((RANDOM * 32768 + RANDOM))}
   export TEST_SEED=${TEST_SEED:-1}
   [[ $TEST_SEED =~ ^(0|[1-9][0-9]{0,8}|[1-3][0-9]{9})$ ]] || die "TEST_SEED is '$TEST_SEED'; set it to a number below 4000000000, or unset it"
   [[ ${SEED_PRINTED:-} ]] || say "TEST_SEED=$TEST_SEED reproduces the random choices of this run"

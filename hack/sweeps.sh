@@ -31,6 +31,7 @@ tests_of() {
 
 cd "$root"
 export SWEEP=full
+unset TEST_SET
 choose_seed
 export SIM_STATES=500000 CRASH_SWEEP_EVERY=1 TEST_TIMEOUT=12h SIM_SEED=$TEST_SEED WALK_SEED=$TEST_SEED
 failed=()

@@ -7,6 +7,8 @@ set -euo pipefail
 
 # shellcheck source=hack/lib.sh
 source "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
+# shellcheck source=hack/sets.sh
+source "$root/hack/sets.sh"
 
 cd "$root"
 require_go
@@ -25,6 +27,7 @@ fi
 # Slow variants run only with SWEEP=full, or if a --label-filter argument replaces this one.
 filter='!sweep'
 [[ ${SWEEP:-} != full ]] || filter=
+mapfile -t selected < <(set_flag e2e)
 progress=build/test/e2e-progress.txt
 mkdir -p build/test
 : >"$progress"
@@ -38,4 +41,4 @@ tail -f --pid=$$ "$progress" &
 [[ $* == --label-filter=quick ]] || export FAULT_NODES=3 CONTROL_PLANE=1 STANDIN=1 ETCD_MINORS="${SWEEP:+3.5 }3.6 3.7"
 OBJECT_STORE=1 exec hack/with-cluster.sh ginkgo --tags e2e --vet off --procs 4 --randomize-all --seed "$TEST_SEED" --flake-attempts 2 \
   --timeout 90m --poll-progress-after 10m --poll-progress-interval 5m --succinct --no-color --silence-skips --fail-on-empty \
-  --output-dir build/results --junit-report e2e-junit.xml --label-filter "$filter" "$@" ./test/e2e
+  --output-dir build/results --junit-report e2e-junit.xml --label-filter "$filter" "${selected[@]}" "$@" ./test/e2e

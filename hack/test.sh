@@ -5,11 +5,13 @@
 #
 # "coverage" checks the merged coverage of the last unit and integration tests that collected it: those of the same run, or of one
 # with COVERAGE=1. One kind failing does not keep the others from running. GOTESTFLAGS are added to every `go test`, e.g. GOTESTFLAGS=-race;
-# TEST_TIMEOUT is how long each may take, 60m if left out. SIM_SHORT=1 shortens the simulator's runs.
+# TEST_TIMEOUT is how long each may take, 60m if left out. TEST_SET selects a set of tests; see sets.sh.
 set -euo pipefail
 
 # shellcheck source=hack/cluster.sh
 source "$(dirname "${BASH_SOURCE[0]}")/cluster.sh"
+# shellcheck source=hack/sets.sh
+source "$root/hack/sets.sh"
 require_bash
 
 read -r -a flags <<<"${GOTESTFLAGS:-}"
@@ -22,11 +24,13 @@ measured=./api/...,./internal/...,./cmd/...
 # once more with the same seed, if there are few. The summary lists it as flaky, or fails the run if it had violated a guarantee.
 # go vet is left to the linter and to make vet, because it would analyze every dependency first.
 go_test() {
-  local kind=$1 packages=$2
+  local kind=$1 packages=$2 selected
   shift 2
+  mapfile -t selected < <(set_flag "$kind")
+  [[ $kind != sim || ${TEST_SET:-} != short ]] || selected+=(-short)
   CGO_ENABLED=$cgo gotestsum --format standard-quiet --jsonfile "build/test/$kind.jsonl" \
     --rerun-fails=1 --rerun-fails-max-failures=5 --packages "$packages" -- \
-    -vet=off -toolexec "env GOGC=off GOMEMLIMIT=800MiB" -timeout "${TEST_TIMEOUT:-60m}" "${flags[@]}" "$@"
+    -vet=off -toolexec "env GOGC=off GOMEMLIMIT=800MiB" -timeout "${TEST_TIMEOUT:-60m}" "${selected[@]}" "${flags[@]}" "$@"
 }
 
 # covered KIND PACKAGES ARGUMENT...: the same; leaves coverage data in build/coverage/KIND if "coverage" was asked for.
@@ -69,7 +73,7 @@ run() {
           ./test/internal/history ./test/internal/live ./test/internal/specs ./test/internal/summary" \
           -p 5 -parallel 3 # Many wait for a real etcd most of the time: two packages at once, as many as there are processors, take two thirds longer.
       ;;
-    sim) go_test sim ./test/sim/... ${SIM_SHORT:+-short} ;;
+    sim) go_test sim ./test/sim/... ;;
     integration)
       hack/build.sh local etcd/3.5 etcd/3.6 etcd/3.7 cert-manager flux mixin && go test -C hack/image -vet=off . &&
         covered integration "./test/integration/... ./test/internal/environment/..." -tags integration
@@ -113,12 +117,12 @@ took() {
 simulate_beside() {
   local started=$SECONDS outcome=ok
   chrt --idle --pid 0 "$BASHPID" # It gives way at once: some tests measure.
-  (run sim) >build/test/sim.txt 2>&1 || outcome=FAILED
+  (run sim && check_rest sim) >build/test/sim.txt 2>&1 || outcome=FAILED
   echo "$((SECONDS - started)) $outcome" >build/test/sim.outcome
 }
 
 summary=() figures=() failed=0 beside=
-if [[ " $* " == *" unit "*"sim "* ]]; then
+if [[ $# -gt 1 && ${*: -1} == sim ]]; then
   set -m # In a process group of its own it can be ended with all that it has started.
   simulate_beside &
   set +m
@@ -135,7 +139,7 @@ for kind in "$@"; do
     continue
   fi
   started=$SECONDS outcome=ok
-  run "$kind" || outcome=FAILED
+  run "$kind" && check_rest "$kind" || outcome=FAILED
   took "$kind" $((SECONDS - started)) "$outcome"
 done
 

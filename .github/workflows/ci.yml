@@ -109,6 +109,8 @@ jobs:
         env:
           GOTESTFLAGS: -race
       - run: make test-sim test-definitions
+        env:
+          TEST_SET: gate
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         if: always()
         with:
@@ -132,7 +134,7 @@ jobs:
       - name: Prometheus, Alertmanager and strace, for the monitoring tests
         run: sudo apt-get update -q && sudo apt-get install -q --yes --no-install-recommends prometheus prometheus-alertmanager strace
       - name: Tests and chart, as root because they create network namespaces
-        run: sudo env "PATH=$PATH" "ETCD_OPERATOR_CACHE=$ETCD_OPERATOR_CACHE" CI=true GOFLAGS=-buildvcs=false make coverage verify-chart
+        run: sudo env "PATH=$PATH" "ETCD_OPERATOR_CACHE=$ETCD_OPERATOR_CACHE" CI=true TEST_SET=gate GOFLAGS=-buildvcs=false make coverage verify-chart
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         if: always()
         with:
@@ -157,11 +159,35 @@ jobs:
           key: programs-${{ runner.os }}-${{ hashFiles('hack/build.sh', 'go.mod', 'hack/**/go.mod', 'hack/**/go.sum') }}
           restore-keys: programs-${{ runner.os }}-
       - name: Tests, as root because they create network namespaces
-        run: sudo env "PATH=$PATH" "ETCD_OPERATOR_CACHE=$ETCD_OPERATOR_CACHE" CI=true GOFLAGS=-buildvcs=false make test-e2e
+        run: sudo env "PATH=$PATH" "ETCD_OPERATOR_CACHE=$ETCD_OPERATOR_CACHE" CI=true TEST_SET=gate GOFLAGS=-buildvcs=false make test-e2e
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         if: always()
         with:
           name: results-e2e-local
+          path: build/results
+
+  rest:
+    name: Tests outside the gate
+    runs-on: ubuntu-24.04
+    timeout-minutes: 75
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+      - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
+        with:
+          go-version: ${{ env.GO }}
+      - uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+        with:
+          path: .cache/programs
+          key: programs-${{ runner.os }}-${{ hashFiles('hack/build.sh', 'go.mod', 'hack/**/go.mod', 'hack/**/go.sum') }}
+          restore-keys: programs-${{ runner.os }}-
+      - name: Prometheus, Alertmanager and strace, for the monitoring tests
+        run: sudo apt-get update -q && sudo apt-get install -q --yes --no-install-recommends prometheus prometheus-alertmanager strace
+      - name: Tests, as root because they create network namespaces
+        run: sudo env "PATH=$PATH" "ETCD_OPERATOR_CACHE=$ETCD_OPERATOR_CACHE" CI=true GOFLAGS=-buildvcs=false make test-rest
+      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        if: always()
+        with:
+          name: results-rest
           path: build/results
 
   e2e:

@@ -41,6 +41,7 @@ jobs:
         target: [test-sweeps]
         include:
           - {shard: soak, target: soak}
+          - {shard: unit, target: test-unit}
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
@@ -58,7 +59,7 @@ jobs:
         env:
           TARGET: ${{ matrix.target }}
           SHARD: ${{ matrix.shard }}
-        run: sudo env "PATH=$PATH" "ETCD_OPERATOR_CACHE=$ETCD_OPERATOR_CACHE" "TEST_SEED=$TEST_SEED" GOFLAGS=-buildvcs=false make "$TARGET" "SHARD=$SHARD"
+        run: sudo env "PATH=$PATH" "ETCD_OPERATOR_CACHE=$ETCD_OPERATOR_CACHE" "TEST_SEED=${TEST_SEED:-$((RANDOM * 32768 + RANDOM))}" GOFLAGS=-buildvcs=false make "$TARGET" "SHARD=$SHARD"
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         if: always()
         with:

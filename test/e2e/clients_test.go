@@ -15,7 +15,7 @@ import (
 )
 
 var _ = Describe("An application", Label("clients"), func() {
-	It("with the Python gRPC client keeps its leases when its member is replaced", sampled, localOnly, func() {
+	It("with the Python gRPC client keeps its leases when its member is replaced", localOnly, func() {
 		k := live.Connect(GinkgoTB())
 		k.RequireLocal("running a client against Services")
 		if !clients.HasPythonGRPC() {

@@ -76,7 +76,7 @@ var _ = Describe("A new cluster", Label("create"), func() {
 		waitNothingLeft(k, "demo")
 	})
 
-	// TestAnIdleClusterIsNotWrittenTo checks this in every run, with simulated nodes.
+	// TestIdleClusters_AreNotWrittenTo checks this with simulated nodes.
 	It("is not written to while it is idle", Serial, sweep, func() {
 		k := live.Connect(GinkgoTB())
 		k.MustCreate(k.Cluster("demo", 3))

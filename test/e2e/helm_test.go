@@ -192,7 +192,7 @@ var _ = DescribeTable("A Helm release can go back from each stage of its migrati
 	r.goBack(replaced, existing, takeOver)
 	k.WaitSettled("demo", patience)
 },
-	Entry("with Helm 4, stored in another namespace", sampled, longest, "helm", true),
+	Entry("with Helm 4, stored in another namespace", longest, "helm", true),
 	Entry("with Helm 4", sweep, "helm", false),
 	Entry("with Helm 3, stored in another namespace", sweep, helm3, true),
 	Entry("with Helm 3", sweep, helm3, false),

@@ -19,7 +19,7 @@ import (
 )
 
 var _ = Describe("A new cluster", Label("import"), func() {
-	It("mirrors another one that is written to, and takes its place with the same revisions", sampled, localOnly, long, func() {
+	It("mirrors another one that is written to, and takes its place with the same revisions", localOnly, long, func() {
 		k := live.Connect(GinkgoTB())
 		b := backups{k, k.StartObjectStore(resource.MustParse("64Mi"))}
 		k.MustCreate(k.Cluster("old", 1))

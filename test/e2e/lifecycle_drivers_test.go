@@ -28,7 +28,7 @@ func onDriver(class string) func(*v1alpha1.EtcdClusterSpec) {
 }
 
 var _ = Describe("A cluster on CSI volumes", Label("storage"), func() {
-	DescribeTable("finishes an offline expansion", sampled, localOnly, func(class string, size, everMembers int) {
+	DescribeTable("finishes an offline expansion", localOnly, func(class string, size, everMembers int) {
 		l := beginLife(int32(size), onDriver(class))
 		l.Change("demo", func(s *v1alpha1.EtcdClusterSpec) { s.Storage.Size = new(resource.MustParse("2Gi")) })
 		l.grown("2Gi")

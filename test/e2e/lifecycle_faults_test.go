@@ -35,7 +35,7 @@ var _ = Describe("A cluster in use", Label("faults"), func() {
 		l.finish(3)
 	})
 
-	It("replaces a member whose log is corrupt", sampled, localOnly, long, func() {
+	It("replaces a member whose log is corrupt", localOnly, long, func() {
 		l := beginLife(3, nil)
 		l.RequireLocal("corrupting a disk")
 		member, id := l.member(false)

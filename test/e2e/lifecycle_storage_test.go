@@ -140,7 +140,7 @@ var _ = Describe("A cluster in use", Label("storage"), func() {
 	})
 
 	// A volume of a node cannot follow its member to another zone, so that the members are exchanged.
-	It("moves to another zone", sampled, localOnly, long, func() {
+	It("moves to another zone", localOnly, long, func() {
 		l := beginLife(3, nil)
 		var nodes corev1.NodeList
 		Expect(l.List(context.Background(), &nodes)).To(Succeed())
@@ -162,7 +162,7 @@ var _ = Describe("A cluster in use", Label("storage"), func() {
 	})
 
 	// A member in memory has nothing left once its pod is gone.
-	It("replaces a member that was in memory and has lost its pod", sampled, localOnly, func() {
+	It("replaces a member that was in memory and has lost its pod", localOnly, func() {
 		l := beginLife(3, func(s *v1alpha1.EtcdClusterSpec) {
 			size := resource.MustParse("256Mi")
 			s.Storage.Medium, s.Storage.Size = v1alpha1.StorageMediumMemory, &size

@@ -155,7 +155,7 @@ var _ = Describe("A cluster in use", Label("life"), func() {
 		Expect(l.ids).To(HaveLen(5), "no member may be new")
 	})
 
-	It("stays reachable at its first endpoints after all members are replaced", sampled, localOnly, func() {
+	It("stays reachable at its first endpoints after all members are replaced", localOnly, func() {
 		k := live.Connect(GinkgoTB())
 		k.RequireLocal("cluster DNS")
 		k.MustCreate(k.Cluster("demo", 1))

@@ -129,6 +129,6 @@ var _ = DescribeTable("A mistake in a control plane is undone", localOnly, Label
 	By("an overwritten Secret")
 	m.undoOverwrite()
 },
-	Entry("with Secrets encrypted at rest, from etcd's own history", sampled, long, true),
+	Entry("with Secrets encrypted at rest, from etcd's own history", long, true),
 	Entry("from the archive", long, sweep, false),
 )

@@ -45,7 +45,7 @@ func startPatroni(k *live.Kubernetes, cluster *v1alpha1.EtcdCluster) *live.Patro
 }
 
 var _ = Describe("Patroni with PostgreSQL", Label("auth"), func() {
-	It("keeps its primary through a rolling update and a replacement, and recovers after a restore", sampled, localOnly, longest, func() {
+	It("keeps its primary through a rolling update and a replacement, and recovers after a restore", localOnly, longest, func() {
 		k := live.Connect(GinkgoTB())
 		k.RequirePatroni()
 		b := backups{k, k.StartObjectStore(resource.MustParse("128Mi"))}

@@ -15,7 +15,6 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/e2e/results"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/guarantee"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/seed"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/live"
 )
 
@@ -33,15 +32,6 @@ const (
 
 // sweep marks a slow variant of another spec or of an integration test. Only make test-sweeps runs it.
 var sweep = Label("sweep")
-
-// sampled marks a slow spec that runs only for some seeds if TEST_SAMPLE is set.
-var sampled = Label("sampled")
-
-var _ = BeforeEach(func() {
-	if slices.Contains(CurrentSpecReport().Labels(), sampled[0]) {
-		seed.SkipUnlessInSample(GinkgoTB())
-	}
-})
 
 // localOnly marks a spec that reaches into the nodes. On kind, it is skipped before it creates anything.
 var localOnly = Label("local")

@@ -24,7 +24,7 @@ import (
 )
 
 var _ = Describe("An archived cluster under a kube-apiserver", Label("undo"), func() {
-	It("gets a deleted object back online, and is recovered from its secondary store alone", sampled, long, func() {
+	It("gets a deleted object back online, and is recovered from its secondary store alone", long, func() {
 		k, ctx := live.Connect(GinkgoTB()), context.Background()
 		b := backups{k, k.StartObjectStore(resource.MustParse("128Mi"))}
 		key, err := age.GenerateX25519Identity()

@@ -10,7 +10,6 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/seed"
 )
 
 // mutant is an operator with one mistake. The simulator has to find it, as the promise that it breaks.
@@ -75,7 +74,6 @@ func TestMutants(t *testing.T) {
 	}
 	for _, mutant := range slices.Concat(mutants, healers, changers, movers, resizers, certifiers, holders, rescuers) {
 		t.Run(strings.ReplaceAll(mutant.name, " ", "-"), func(t *testing.T) {
-			seed.SkipUnlessInSample(t)
 			t.Parallel()
 			mutant.world.Operator = NewOperator(mutant.decide)
 			mutant.world.Operator.Blind = mutant.blind

@@ -14,7 +14,6 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/seed"
 )
 
 // knownIssues are promises that the core is known to break, and why. What is found is printed and counted, but fails
@@ -36,7 +35,7 @@ func TestSim(t *testing.T) {
 			}
 			t.Run(run.name, func(t *testing.T) {
 				t.Parallel()
-				if testing.Short() || !seed.InSample(t) {
+				if testing.Short() {
 					run.limit /= 20
 				}
 				world.Operator = NewOperator(decision.Decide)

@@ -23,7 +23,6 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/guarantee"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/seed"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/application"
 )
 
@@ -340,7 +339,6 @@ func (s *scene) checkMembers() {
 // TestAuthOutlivesTLS: whether members know the operator by its certificate or by a password, it is let in, and also while some of
 // them do this and some that.
 func TestAuthOutlivesTLS(t *testing.T) {
-	seed.SkipUnlessInSample(t)
 	t.Parallel()
 	s := newScene(t)
 	s.become(rootLogin)
@@ -358,39 +356,6 @@ func TestAuthOutlivesTLS(t *testing.T) {
 		w.finish()
 	}
 	s.checkUsers(false)
-}
-
-// TestAuthIsAskedSeldom: a settled cluster is not written to, and its raft log grows by the question whether something was changed by
-// hand alone.
-func TestAuthIsAskedSeldom(t *testing.T) {
-	t.Parallel()
-	s := newScene(t)
-	s.become(rootLogin)
-	o := s.operate()
-	s.running(3, authOn)
-	s.secures("it is turned on")
-	s.sealed()
-	time.Sleep(12 * time.Second)
-	for range 3 {
-		writes, _ := s.requests(o.agent)
-		// Each member that is asked for its index is asked by someone who logs in, which goes through the log too.
-		term, before := s.raft()
-		time.Sleep(20 * time.Second)
-		termAfter, after := s.raft()
-		if term != termAfter {
-			continue
-		}
-		if writesAfter, _ := s.requests(o.agent); len(writesAfter) != len(writes) {
-			t.Errorf("the operator wrote while there was nothing to do: %v", writesAfter[len(writes):])
-		}
-		for member, index := range after {
-			if grown := index - before[member]; grown > 5 {
-				t.Errorf("the raft log of %s grew by %d", member, grown)
-			}
-		}
-		return
-	}
-	t.Error("there were elections all the time")
 }
 
 // TestAuthOfKeptVolumes: who deletes a cluster whose volumes stay, and makes it again, has the passwords still; also without asking
@@ -473,7 +438,6 @@ func TestAnOperatorThatIsLockedOut(t *testing.T) {
 // TestAuthOutlivesVersionsAndSleep: it is on all the way from the oldest minor to the newest and back, and after a sleep that no member
 // remembers a login over.
 func TestAuthOutlivesVersionsAndSleep(t *testing.T) {
-	seed.SkipUnlessInSample(t)
 	t.Parallel()
 	s := newScene(t)
 	s.needs("3.5.37")

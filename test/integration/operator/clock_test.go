@@ -10,8 +10,6 @@ import (
 	"syscall"
 	"testing"
 	"time"
-
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/seed"
 )
 
 // skewed is a clock that differs from the real one, and counts who looks at it.
@@ -39,7 +37,6 @@ func TestTheClockJumps(t *testing.T) {
 			continue
 		}
 		t.Run(jump.name, func(t *testing.T) {
-			seed.SkipUnlessInSample(t)
 			t.Parallel()
 			s := newScene(t)
 			clock := &skewed{}
@@ -75,7 +72,6 @@ func TestTheNextOperatorHasAnotherClock(t *testing.T) {
 			continue
 		}
 		t.Run(jump.name, func(t *testing.T) {
-			seed.SkipUnlessInSample(t)
 			t.Parallel()
 			s := newScene(t)
 			clock := &skewed{}
@@ -120,7 +116,6 @@ func TestAJumpIsNoAbsence(t *testing.T) {
 			continue
 		}
 		t.Run(story.name, func(t *testing.T) {
-			seed.SkipUnlessInSample(t)
 			t.Parallel()
 			s := newScene(t)
 			_, place := s.pool(4)

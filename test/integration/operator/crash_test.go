@@ -9,6 +9,10 @@ import (
 	"testing"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/guarantee"
 )
 
@@ -45,7 +49,7 @@ func TestCrashAtWritesOfTheCreation(t *testing.T) {
 	t.Logf("the creation takes %d writes", count)
 	for n := 1; n <= count; n++ {
 		for _, applied := range []bool{false, true} {
-			if !taken(n-1, 2) || !sampled(t, n/2, 3) || applied != (n%4 == 3) && !fullSweep() {
+			if !taken(n-1, 2) || applied != (n%4 == 3) && !fullSweep() {
 				continue
 			}
 			t.Run(fmt.Sprintf("write %d, applied %v", n, applied), func(t *testing.T) {
@@ -55,12 +59,7 @@ func TestCrashAtWritesOfTheCreation(t *testing.T) {
 				w := crash(n, applied)
 				first := s.operateWith(operatorOptions{writes: w})
 				s.create(s.demo(3))
-				select {
-				case <-w.died:
-				case <-time.After(8 * time.Second):
-					// The number of reports differs a little from run to run.
-					t.Logf("there were only %d writes", len(w.all()))
-				}
+				s.awaitFaultInCreation(w)
 				first.stop()
 				s.operate()
 				s.settled()
@@ -75,15 +74,33 @@ func TestCrashAtWritesOfTheCreation(t *testing.T) {
 	}
 }
 
+// awaitFaultInCreation fails unless a fault strikes. The number of status updates differs between runs, so the creation can end
+// before that write. The client Service is then deleted, and the fault strikes while the operator recreates it.
+func (s *scene) awaitFaultInCreation(w *writes) {
+	s.Helper()
+	for deadline := time.Now().Add(patience); time.Now().Before(deadline); {
+		select {
+		case <-w.died:
+			return
+		case <-time.After(2 * time.Second):
+		}
+		if isSettled(s.cluster()) == nil {
+			s.Logf("the creation has ended after %d writes", len(w.all()))
+			service := &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: s.namespace, Name: "demo-client"}}
+			if err := client.IgnoreNotFound(env.Client.Delete(s.Context(), service)); err != nil {
+				s.Fatal(err)
+			}
+		}
+	}
+	s.Fatalf("the fault has not struck; the writes are %q", w.all())
+}
+
 // TestCrashAtWritesOfARollingChange does the same with a change of the settings, under a constant writer. One cluster
 // serves all crash points.
 func TestCrashAtWritesOfARollingChange(t *testing.T) {
 	t.Parallel()
 	every := sweepEvery(t, 15)
-	for i, applied := range []bool{false, true} {
-		if !sampled(t, i, 2) {
-			continue
-		}
+	for _, applied := range []bool{false, true} {
 		t.Run(fmt.Sprintf("applied %v", applied), func(t *testing.T) {
 			t.Parallel()
 			s := newScene(t)
@@ -119,7 +136,9 @@ func TestCrashAtWritesOfARollingChange(t *testing.T) {
 				}
 				crashes++
 			}
-			t.Logf("%d crashes", crashes)
+			if t.Logf("%d crashes", crashes); crashes == 0 {
+				t.Errorf("no fault has struck: the rolling update has not reached write %d", start)
+			}
 			w.finish()
 			s.checkOneCluster()
 		})
@@ -183,6 +202,9 @@ func (s *scene) singleWrites(limit int) (lives int) {
 		}
 		o.stop()
 		if idle {
+			if lives == 1 {
+				s.Fatal("no fault has struck: the first operator had nothing to write")
+			}
 			return lives
 		}
 	}

@@ -14,7 +14,6 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/inventory"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/seed"
 )
 
 // TestAVolumeIsEmptiedBeneathItsPod: a member loses what it has acknowledged while its pod stays, as by a reboot of its node,
@@ -32,7 +31,6 @@ func TestAVolumeIsEmptiedBeneathItsPod(t *testing.T) {
 		"one that joined in memory": {true, []func(*v1alpha1.EtcdClusterSpec){inMemory}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			seed.SkipUnlessInSample(t)
 			t.Parallel()
 			s := newScene(t)
 			s.operate()

@@ -10,14 +10,12 @@ import (
 	"testing"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/subprocess"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/seed"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/environment"
 )
 
 // TestWithoutIPv4 runs two tests once more where there is no IPv4: a cluster with TLS is backed up, and one loses a member. Their cluster is that of another
 // process.
 func TestWithoutIPv4(t *testing.T) {
-	seed.SkipUnlessInSample(t)
 	t.Parallel()
 	// It finds the operator built, and so does not write the program anew that pods of other tests run.
 	if _, err := buildOperator(); err != nil {

@@ -22,7 +22,6 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/seed"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/environment"
 )
 
@@ -56,7 +55,6 @@ func TestKilledMidPromotion(t *testing.T) {
 		"the leader, after":   {3, 5, true, true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			seed.SkipUnlessInSample(t)
 			t.Parallel()
 			s := newScene(t)
 			w := &writes{}

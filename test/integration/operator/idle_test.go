@@ -4,7 +4,6 @@ package operator
 
 import (
 	"fmt"
-	"maps"
 	"testing"
 	"time"
 )
@@ -28,35 +27,53 @@ func TestCreationTakesFewWrites(t *testing.T) {
 	}
 }
 
-func TestAnIdleClusterIsNotWrittenTo(t *testing.T) {
+// TestIdleClusters_AreNotWrittenTo watches a cluster with authentication and one without it at the same time.
+func TestIdleClusters_AreNotWrittenTo(t *testing.T) {
 	t.Parallel()
-	const quiet = 20 * time.Second
-	s := newScene(t)
-	o := s.operate()
-	s.running(3)
-	s.sealed()
+	open, closed := newScene(t), newScene(t)
+	closed.become(rootLogin)
+	ofOpen, ofClosed := open.operate(), closed.operate()
+	open.running(3)
+	closed.running(3, authOn)
+	closed.secures("it is turned on")
+	open.sealed()
+	closed.sealed()
 	// What follows from the creation comes to rest first: etcd writes its cluster version a few seconds after it has
 	// started, and the recorder of events tries again after 10 s.
 	time.Sleep(12 * time.Second)
+	var openChecked, closedChecked bool
 	for range 3 {
-		writes, events := s.requests(o.agent)
-		term, before := s.raft()
-		time.Sleep(quiet)
-		termAfter, after := s.raft()
-		if term != termAfter {
-			t.Logf("there was an election, from term %d to %d: not a quiet time", term, termAfter)
-			continue
+		// With authentication, logins and the operator's check for manual changes go through the raft log.
+		checkOpen, checkClosed := open.watchIdle(ofOpen, 0), closed.watchIdle(ofClosed, 5)
+		time.Sleep(20 * time.Second)
+		if openChecked, closedChecked = checkOpen() || openChecked, checkClosed() || closedChecked; openChecked && closedChecked {
+			return
 		}
-		writesAfter, eventsAfter := s.requests(o.agent)
-		if len(writesAfter) != len(writes) || len(eventsAfter) != len(events) {
-			t.Errorf("the operator wrote while there was nothing to do: %v %v", writesAfter[len(writes):], eventsAfter[len(events):])
-		}
-		if !maps.Equal(before, after) {
-			t.Errorf("the raft log grew from %v to %v while there was nothing to do", before, after)
-		}
-		return
 	}
 	t.Error("there were elections all the time")
+}
+
+// watchIdle returns a check that the operator has written nothing since, and that the raft log has at most so many more entries.
+// The check returns false if an election has made that meaningless.
+func (s *scene) watchIdle(o *operator, entries uint64) (check func() bool) {
+	writes, events := s.requests(o.agent)
+	term, before := s.raft()
+	return func() bool {
+		termAfter, after := s.raft()
+		if term != termAfter {
+			s.Logf("there was an election, from term %d to %d", term, termAfter)
+			return false
+		}
+		if writesAfter, eventsAfter := s.requests(o.agent); len(writesAfter) != len(writes) || len(eventsAfter) != len(events) {
+			s.Errorf("the operator wrote while there was nothing to do: %v %v", writesAfter[len(writes):], eventsAfter[len(events):])
+		}
+		for member, index := range after {
+			if grown := index - before[member]; grown > entries {
+				s.Errorf("the raft log of %s grew by %d while there was nothing to do", member, grown)
+			}
+		}
+		return true
+	}
 }
 
 // raft is the term, and the index of each member.

@@ -20,7 +20,6 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/seed"
 )
 
 // stopsIn lets an operator work until it is about to write something in a phase, and ends it there.
@@ -73,7 +72,7 @@ func TestABackupIsDeletedInEachPhase(t *testing.T) {
 // A restore that is deleted leaves the cluster as it was before, up to the moment when it is confirmed, and as restored from then on.
 func TestARestoreIsDeletedInEachPhase(t *testing.T) {
 	t.Parallel()
-	for i, c := range []struct {
+	for _, c := range []struct {
 		phase     string
 		completes bool
 	}{
@@ -90,9 +89,6 @@ func TestARestoreIsDeletedInEachPhase(t *testing.T) {
 		{"Confirming", true},
 		{"Completed", true},
 	} {
-		if !sampled(t, i, 2) {
-			continue
-		}
 		t.Run("in "+c.phase, func(t *testing.T) {
 			t.Parallel()
 			s := newScene(t)
@@ -133,7 +129,6 @@ func TestARestoreIsDeletedInEachPhase(t *testing.T) {
 // A cluster that waits for its first data gets it from another EtcdRestore when the one that was made for it is deleted, on volumes which
 // have what that one has left; none of that stays.
 func TestABootstrapRestoreIsDeleted(t *testing.T) {
-	seed.SkipUnlessInSample(t)
 	t.Parallel()
 	s := newScene(t)
 	o := s.operate()
@@ -337,7 +332,6 @@ func TestJobsOfSomebodyElse(t *testing.T) {
 // Two backups at once do not get in each other's way. One that is asked for during a restore waits, says for what, and has what the
 // cluster has after it; a second restore waits as well.
 func TestBackupsAndRestoresAtOnce(t *testing.T) {
-	seed.SkipUnlessInSample(t)
 	t.Parallel()
 	s := newScene(t)
 	o := s.operate()

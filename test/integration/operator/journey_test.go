@@ -34,7 +34,7 @@ type journey struct {
 	name string
 	// size is that of the cluster.
 	size int32
-	// lanes is how many clusters share the deaths between them, each in a scene of its own. With TEST_SAMPLE, one of them runs.
+	// lanes is how many clusters share the deaths between them, each in a scene of its own.
 	lanes int
 	// phases are those in which the operator dies, and how often in each of them unless SWEEP is full.
 	phases []leg
@@ -142,9 +142,6 @@ func TestDeathOnTheWay(t *testing.T) {
 			t.Parallel()
 			deaths := journey.deaths(seed.Random(t))
 			for lane := range journey.lanes {
-				if !sampled(t, lane, journey.lanes) {
-					continue
-				}
 				t.Run(fmt.Sprintf("lane %d", lane), func(t *testing.T) {
 					t.Parallel()
 					s := newScene(t)

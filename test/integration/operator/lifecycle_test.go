@@ -50,7 +50,9 @@ func TestScaleOutIsTakenBack(t *testing.T) {
 	l.finish()
 }
 
-func TestHibernateAndWake(t *testing.T) {
+// TestWakingWithoutNodes changes the spec of a hibernated cluster to nodes that cannot access its volumes. The same members wake
+// up with their current revision.
+func TestWakingWithoutNodes(t *testing.T) {
 	t.Parallel()
 	s := newScene(t)
 	l := s.live(3)
@@ -63,31 +65,13 @@ func TestHibernateAndWake(t *testing.T) {
 		}
 		return nil
 	})
+	s.says("Available", "Hibernated")
 	if claims := s.claims(); len(claims) != 3 {
 		t.Fatalf("there are %d claims", len(claims))
 	}
 	if count := s.cluster().Status.MemberCount; count != 3 {
 		t.Errorf("the status says that it has %d members, and kubectl etcd would wake as many", count)
 	}
-	s.change(size(3))
-	l.finish()
-	s.holds("key", "value")
-	for i, m := range s.cluster().Status.Members {
-		if m.ID != before[i].ID || m.Name != before[i].Name {
-			t.Errorf("member %s (%s) was %s (%s)", m.Name, m.ID, before[i].Name, before[i].ID)
-		}
-	}
-}
-
-// TestWakingWithoutNodes changes the spec of a hibernated cluster to nodes that cannot access its volumes. The members wake
-// up with their current revision.
-func TestWakingWithoutNodes(t *testing.T) {
-	t.Parallel()
-	s := newScene(t)
-	l := s.live(3)
-	s.put("key", "value")
-	s.change(size(0))
-	s.says("Available", "Hibernated")
 	s.change(affinity("none"))
 	s.change(size(3))
 	s.availableWith(3)
@@ -95,6 +79,11 @@ func TestWakingWithoutNodes(t *testing.T) {
 	s.change(func(spec *v1alpha1.EtcdClusterSpec) { spec.PodTemplate.Spec.Affinity = nil })
 	l.finish()
 	s.holds("key", "value")
+	for i, m := range s.cluster().Status.Members {
+		if m.ID != before[i].ID || m.Name != before[i].Name {
+			t.Errorf("member %s (%s) was %s (%s)", m.Name, m.ID, before[i].Name, before[i].ID)
+		}
+	}
 }
 
 func TestALostVolumeIsReplaced(t *testing.T) { replacesLeader(t, (*scene).loseVolume) }
@@ -173,27 +162,6 @@ func TestASmallerVolume(t *testing.T) {
 
 func volumeSize(text string) func(*v1alpha1.EtcdClusterSpec) {
 	return func(spec *v1alpha1.EtcdClusterSpec) { spec.Storage.Size = ptr.To(resource.MustParse(text)) }
-}
-
-func TestVolumesGrowInPlace(t *testing.T) {
-	t.Parallel()
-	s := newScene(t)
-	h := s.follow()
-	l := s.live(3)
-	s.change(volumeSize("2Gi"))
-	want := resource.MustParse("2Gi")
-	s.eventually("the volumes have grown", patience, func() error {
-		for _, claim := range s.claims() {
-			if has := claim.Status.Capacity[corev1.ResourceStorage]; has.Cmp(want) != 0 {
-				return fmt.Errorf("claim %s has %s", claim.Name, &has)
-			}
-		}
-		return nil
-	})
-	l.finish()
-	if err := h.once(); err != nil {
-		t.Error(err)
-	}
 }
 
 func TestVolumesThatCannotGrowAreExchanged(t *testing.T) {

@@ -23,7 +23,6 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/pki"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/guarantee"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/seed"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/source"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/application"
 )
@@ -167,7 +166,6 @@ func (o *oldEtcd) replaced() {
 
 // TestMigration_SurvivesACrashAtEveryWrite lets each operator live for a single write, through a join, an abort, another join and the confirmation.
 func TestMigration_SurvivesACrashAtEveryWrite(t *testing.T) {
-	seed.SkipUnlessInSample(t)
 	t.Parallel()
 	s := newScene(t)
 	old := s.startSource(source.StatefulSet{Version: version, Replicas: 3})
@@ -206,6 +204,7 @@ func (s *scene) singleWritesUntil(reason string) (lives int) {
 		migrated := meta.FindStatusCondition(s.cluster().Status.Conditions, "Migrated")
 		return migrated != nil && migrated.Reason == reason
 	}
+	struck := false
 	for deadline := time.Now().Add(3 * longPatience); !arrived(); lives++ {
 		if time.Now().After(deadline) {
 			s.Fatalf("after %d operators: %s", lives, summary(s.cluster()))
@@ -214,9 +213,13 @@ func (s *scene) singleWritesUntil(reason string) (lives int) {
 		o := s.operateWith(operatorOptions{writes: w})
 		select {
 		case <-w.died:
+			struck = true
 		case <-time.After(10 * time.Second):
 		}
 		o.stop()
+	}
+	if !struck {
+		s.Fatalf("no fault has struck before the reason %s", reason)
 	}
 	return lives
 }

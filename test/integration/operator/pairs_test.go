@@ -17,7 +17,6 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/operation"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/seed"
 )
 
 // pairStage is how far an operation has come when another one stops all members.
@@ -37,7 +36,6 @@ func TestPairs_AllMembersStop(t *testing.T) {
 	for _, stop := range stoppers {
 		run := func(name string, at pairStage, requests ...pairRequest) {
 			t.Run(fmt.Sprintf("%s/%s/%s", stop.operation, name, at), func(t *testing.T) {
-				seed.SkipUnlessInSample(t)
 				t.Parallel()
 				newScene(t).crossWith(stop, at, requests)
 			})

@@ -37,14 +37,10 @@ func TestRefusedWrites(t *testing.T) {
 				t.Run(fmt.Sprintf("write %d", n), func(t *testing.T) {
 					s := newScene(t)
 					h := s.follow()
-					w := &writes{before: func(write int) error {
-						if write == n {
-							return refusal
-						}
-						return nil
-					}}
+					w := fault{err: refusal}.strike(n)
 					s.operateWith(operatorOptions{writes: w})
 					s.running(1)
+					s.awaitFaultInCreation(w)
 					s.sealed()
 					s.ends(end)
 					if err := h.once(); err != nil {
@@ -82,6 +78,9 @@ func TestEveryOtherWriteIsRefused(t *testing.T) {
 	}
 	steps := slices.DeleteFunc(w.all(), isReport)
 	t.Logf("%d writes were tried, %d of them steps, %d refused; without refusals %d are enough", len(w.all()), len(steps), refused.Load(), usual)
+	if refused.Load() == 0 {
+		t.Error("no fault has struck")
+	}
 	// How many reports there are depends on how much is seen on the way, and so on how fast the machine is.
 	if len(steps) > 4*usual {
 		t.Errorf("%d steps were tried, expected are up to %d: %q", len(steps), 4*usual, steps)

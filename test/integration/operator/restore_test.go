@@ -21,7 +21,6 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/guarantee"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/seed"
 )
 
 // restore makes an EtcdRestore of the cluster from a backup.
@@ -123,7 +122,6 @@ func TestRestoreInPlace(t *testing.T) {
 
 // A node dies before its member's volume is restored. The other two members start without it, and the operator replaces it.
 func TestRestore_ContinuesAfterNodeLoss(t *testing.T) {
-	seed.SkipUnlessInSample(t)
 	t.Parallel()
 	s := newScene(t)
 	store := s.store()
@@ -185,7 +183,6 @@ func TestARestoreThatIsReplaced(t *testing.T) {
 // A client that watches, as a kube-apiserver does for its cache, finds out each time when the same backup is restored again and again: what it has
 // seen is compacted.
 func TestTheSameBackupTwice(t *testing.T) {
-	seed.SkipUnlessInSample(t)
 	t.Parallel()
 	s := newScene(t)
 	s.operate()
@@ -216,7 +213,6 @@ func (s *scene) forgets(key string, revision int64) {
 // Without the webhook, what a restore rests on stays as it is until the restore is over, and the conditions say so. A member that is replaced
 // meanwhile leaves its volume, so that the cluster can be given back what it had. Then the spec is carried out.
 func TestChangesBeforeARestoreIsOver(t *testing.T) {
-	seed.SkipUnlessInSample(t)
 	t.Parallel()
 	s := newScene(t)
 	s.operate()
@@ -451,7 +447,6 @@ func TestRestoreToARevisionAndAMoment(t *testing.T) {
 // A cluster is set back to an earlier revision, and nothing is archived since. Its latest is what it was given, and not what that has replaced. The archiver is
 // turned off, or it would have another base within seconds.
 func TestTheLatestAfterARestore(t *testing.T) {
-	seed.SkipUnlessInSample(t)
 	t.Parallel()
 	s := newScene(t)
 	s.operate()

@@ -22,7 +22,6 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/pki"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/guarantee"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/seed"
 )
 
 // company makes certificates for the members of a scene, and knows nothing of the operator.
@@ -150,7 +149,6 @@ func (s *scene) authorityOf(plane string) []byte {
 // TestCertificatesOfOnesOwn: under writes, the source changes from the operator's own authorities to Secrets, their authority
 // changes, one is spoiled, and the source changes back. The application follows in the time that it is given.
 func TestCertificatesOfOnesOwn(t *testing.T) {
-	seed.SkipUnlessInSample(t)
 	t.Parallel()
 	s := newScene(t)
 	s.operate()
@@ -304,7 +302,6 @@ func (s *scene) uses(name string, authority pki.Authority) {
 // TestCertificatesFromCertManager: under writes, the source changes from the operator's own authorities to cert-manager, a certificate
 // is renewed, the authority of an Issuer changes, and the source changes back.
 func TestCertificatesFromCertManager(t *testing.T) {
-	seed.SkipUnlessInSample(t)
 	t.Parallel()
 	s := newScene(t)
 	s.certManager()
@@ -413,7 +410,6 @@ func TestAClusterWaitsForCertManager(t *testing.T) {
 // TestAnAuthorityOfOnesOwnGrowsOld: under writes, members come to trust an authority that someone puts into the Secret, it signs, and
 // when two thirds of its life are over the operator changes to one of its own making.
 func TestAnAuthorityOfOnesOwnGrowsOld(t *testing.T) {
-	seed.SkipUnlessInSample(t)
 	t.Parallel()
 	s := newScene(t)
 	clock := &skewed{}

@@ -24,7 +24,6 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/guarantee"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/seed"
 )
 
 // stillness lets an operator's cache of one kind stand still, while everything else, and what is read live, moves on.
@@ -120,9 +119,6 @@ func TestACacheStandsStill(t *testing.T) {
 	last := settings("91")
 	like := fresh(t, 3, last)
 	for i, kind := range slices.Sorted(maps.Keys(cached())) {
-		if !sampled(t, i, 2) {
-			continue
-		}
 		t.Run(kind, func(t *testing.T) {
 			t.Parallel()
 			s := newScene(t)
@@ -173,7 +169,6 @@ func TestACacheShowsAnEarlierCluster(t *testing.T) {
 				continue
 			}
 			t.Run(fmt.Sprintf("%s, %s", policy, kind), func(t *testing.T) {
-				seed.SkipUnlessInSample(t)
 				t.Parallel()
 				s := newScene(t)
 				cache := cached()[kind]

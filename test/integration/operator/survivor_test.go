@@ -18,7 +18,6 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/seed"
 )
 
 // fromSurvivor has a restore go on with the data of a member.
@@ -232,7 +231,6 @@ func TestABackupThatIsRestoredByItself(t *testing.T) {
 // Two of three members are only cut off. Nothing is done before a person says that they are to be left behind. When they are back, they have no leader, and
 // their nodes stop them.
 func TestMembersThatComeBackAfterASurvivor(t *testing.T) {
-	seed.SkipUnlessInSample(t)
 	t.Parallel()
 	s := newScene(t)
 	s.spread(3)
@@ -295,7 +293,6 @@ func TestMembersThatComeBackAfterASurvivor(t *testing.T) {
 
 // Two of three members have lost their volumes. A backup is restored to the third one's, and the cluster grows to its size again.
 func TestABackupWithoutTheVolumesOfTwo(t *testing.T) {
-	seed.SkipUnlessInSample(t)
 	t.Parallel()
 	s := newScene(t)
 	store := s.store()

@@ -15,7 +15,6 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/seed"
 )
 
 // fault is how the n-th write, or call that changes etcd, goes wrong.
@@ -75,7 +74,7 @@ type sweep struct {
 	login *login
 	// stages are made one after another, and lead back to the beginning.
 	stages []stage
-	// lanes is how many clusters share the writes between them, each in a scene of its own. With TEST_SAMPLE, one of them runs.
+	// lanes is how many clusters share the writes between them, each in a scene of its own.
 	lanes int
 	// every is how many writes are gone on by unless SWEEP is full; 0 means one.
 	every int
@@ -185,9 +184,6 @@ func (w sweep) run(t *testing.T, faults []fault, every int) {
 	}
 	likes := w.likes(t)
 	for lane := range w.lanes {
-		if !sampled(t, lane, w.lanes) {
-			continue
-		}
 		t.Run(fmt.Sprintf("lane %d", lane), func(t *testing.T) {
 			t.Parallel()
 			s := newScene(t)
@@ -298,12 +294,6 @@ func skipUnlessSweep(t *testing.T) {
 
 // taken is whether the n-th of many cases alike is part of a default run, which takes one of so many.
 func taken(n, oneOf int) bool { return fullSweep() || n%oneOf == 0 }
-
-// sampled is like [seed.InSample], but selects an even share of a table, so that some of its cases always run.
-func sampled(t *testing.T, n, oneOf int) bool {
-	t.Helper()
-	return os.Getenv(seed.SampleVariable) == "" || taken(n+seed.Random(t).IntN(oneOf), oneOf)
-}
 
 // isReport is whether a write is one of the status. These come between the others, and an operator that dies there might as
 // well have died after the last or before the next.

@@ -19,7 +19,6 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/seed"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/source"
 )
 
@@ -78,13 +77,7 @@ func TestTakeover(t *testing.T) {
 		for _, file := range recorded {
 			release := filepath.Base(filepath.Dir(file))
 			t.Run(release+"/"+strings.TrimSuffix(sample.file, ".tar.gz"), func(t *testing.T) {
-				if release != "3a66b2fa" && release != "3c9436c4" {
-					seed.SkipUnlessInSample(t)
-				}
-				unchanged := release == "2e3798b6" && sample.name != "release" ||
-					release == "3a66b2fa" && !slices.Contains([]string{"retained", "helm", "recovered", "passwords"}, sample.name) ||
-					release == "3c9436c4" && sample.name != "history"
-				if unchanged && !fullSweep() {
+				if release == "2e3798b6" && sample.name != "release" && !fullSweep() {
 					t.Skip("d875e75f has the same sample; SWEEP=full runs this one")
 				}
 				t.Parallel()

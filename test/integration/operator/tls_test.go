@@ -27,7 +27,6 @@ import (
 	operatortls "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/tls"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/pki"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/guarantee"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/seed"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/application"
 )
 
@@ -301,7 +300,6 @@ func (s *scene) rotate(value string) {
 // TestTLSOutlivesItsSecretsAndItsCluster: Secrets that someone deletes are made again, a cluster sleeps and wakes, also if all of them
 // are gone, and one that is made again with the volumes of the last comes back with its data and other authorities.
 func TestTLSOutlivesItsSecretsAndItsCluster(t *testing.T) {
-	seed.SkipUnlessInSample(t)
 	t.Parallel()
 	s := newScene(t)
 	s.operate()
@@ -386,7 +384,6 @@ func TestVolumesAreTakenOverByOneThatTalksOtherwise(t *testing.T) {
 
 // TestTLSIsTurnedOnAndOff: on a cluster that is written to all the time, clients change while both is possible.
 func TestTLSIsTurnedOnAndOff(t *testing.T) {
-	seed.SkipUnlessInSample(t)
 	t.Parallel()
 	s := newScene(t)
 	s.operate()

@@ -24,7 +24,6 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/seed"
 )
 
 // unsetByExample sets the fields for which package specs draws no values. No value may be the default, or a field that stays would go unnoticed.
@@ -45,7 +44,6 @@ backup:
 // TestUnsetFields_LeaveNoTrace sets and unsets every optional field, and compares the objects with those of a new cluster. The API server defaults and
 // copies some fields, which server-side apply then does not remove. The test applies the objects itself, with the members stopped.
 func TestUnsetFields_LeaveNoTrace(t *testing.T) {
-	seed.SkipUnlessInSample(t)
 	t.Parallel()
 	s := newScene(t)
 	base := s.demo(0, fixedQuota, func(spec *v1alpha1.EtcdClusterSpec) {

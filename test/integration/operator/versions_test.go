@@ -8,7 +8,6 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/guarantee"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/seed"
 )
 
 func etcdVersion(version string) func(*v1alpha1.EtcdClusterSpec) {
@@ -48,7 +47,6 @@ func (s *scene) someRuns(version string) {
 
 // TestVersionWalks upgrades a cluster across two minor versions and downgrades it again, each with one change of spec.version.
 func TestVersionWalks(t *testing.T) {
-	seed.SkipUnlessInSample(t)
 	t.Parallel()
 	s := newScene(t)
 	l := s.live(3, etcdVersion("3.5.37"))

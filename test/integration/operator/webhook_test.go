@@ -28,7 +28,6 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/pki"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/seed"
 )
 
 // webhookSecret is the Secret, and the Service, of the webhook of an installation.
@@ -239,7 +238,6 @@ func (s *scene) checkReviewedChanges(p *person, class string) {
 // TestTheWebhookAmidARestore: one restore at a time; what it rests on stays as it is, and so does what it notes. All of it is free again
 // once it is over. What an EtcdRestore names need not be there.
 func TestTheWebhookAmidARestore(t *testing.T) {
-	seed.SkipUnlessInSample(t)
 	t.Parallel()
 	s := newScene(t)
 	i := s.install("webhook.enabled=true")

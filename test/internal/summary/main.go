@@ -15,7 +15,7 @@ import (
 const tooManyFlaky = 4
 
 // longestList is how many of the slowest tests are listed.
-const longestList = 20
+const longestList = 30
 
 func main() {
 	if len(os.Args) != 2 {
