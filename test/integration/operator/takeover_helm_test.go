@@ -37,6 +37,7 @@ func (s *scene) prepareHelmRelease(release string) {
 // checkHelmRelease upgrades that release with today's chart: first with the same values, and then with a changed one.
 func (s *scene) checkHelmRelease(release string) {
 	want := s.cluster().Spec
+	_, knowsTakeover := s.cluster().Annotations["etcd-cluster/takeover"]
 	s.takeOver(func() {
 		s.upgradeRelease("pdb.create=false")
 		if diff := cmp.Diff(want, s.settled().Spec); diff != "" {
@@ -44,7 +45,9 @@ func (s *scene) checkHelmRelease(release string) {
 		}
 	})
 	s.upgradeRelease("pdb.create=true")
-	want.PodDisruptionBudget.Mode = "Enabled"
+	if want.PodDisruptionBudget.Mode = "Enabled"; knowsTakeover {
+		want.PodDisruptionBudget.Mode = "" // The value is the same as at the takeover, so the cluster's setting of that time returns.
+	}
 	if diff := cmp.Diff(want, s.settled().Spec); diff != "" {
 		s.Errorf("the spec differs from the values:\n%s", diff)
 	}
