@@ -85,8 +85,11 @@ func (r *results) add(suite string, e event) {
 		t = &test{suite: suite, name: e.Test}
 		r.tests[key] = t
 		r.order = append(r.order, t)
-		if parent := strings.LastIndex(e.Test, "/"); parent > 0 {
-			r.parents[suite+" "+e.Test[:parent]] = true
+		// The name of a subtest can contain slashes.
+		for i, character := range e.Test {
+			if character == '/' {
+				r.parents[suite+" "+e.Test[:i]] = true
+			}
 		}
 	}
 	switch e.Action {

@@ -22,7 +22,7 @@ func TestSummary(t *testing.T) {
 {"Action":"start","Package":"p"}
 {"Action":"output","Package":"p","Test":"TestA","Output":"it was late\n"}
 {"Action":"fail","Package":"p","Test":"TestA","Elapsed":1}
-{"Action":"pass","Package":"p","Test":"TestB/one","Elapsed":7.5}
+{"Action":"pass","Package":"p","Test":"TestB/one/two","Elapsed":7.5}
 {"Action":"pass","Package":"p","Test":"TestB","Elapsed":8}
 {"Action":"fail","Package":"p"}
 {"Action":"output","Package":"p","Test":"TestA","Output":"in time\n"}
@@ -35,7 +35,7 @@ func TestSummary(t *testing.T) {
 		t.Error("one flaky test fails the run")
 	}
 	want := `The slowest tests:
-   7.5 s  unit: TestB/one
+   7.5 s  unit: TestB/one/two
    3.0 s  e2e: A cluster serves
    2.0 s  unit: TestA
    0.0 s  e2e: A cluster sleeps
