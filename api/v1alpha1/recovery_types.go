@@ -81,7 +81,7 @@ type StoredData struct {
 	// +optional
 	Keys int64 `json:"keys,omitempty"`
 
-	// Revision of the data.
+	// Revision of the data, or -1 if pointInTime is set.
 	// +optional
 	Revision int64 `json:"revision,omitempty"`
 

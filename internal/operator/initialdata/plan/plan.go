@@ -171,7 +171,8 @@ func (o Observation) conclude(d *Decision, found []task.EarlierData) {
 	for _, data := range found {
 		var moment *v1alpha1.Moment
 		if !data.Moment.IsZero() {
-			moment = v1alpha1.NewMoment(data.Moment)
+			// A plugin that does not know pointInTime would restore the backup alone. The API server rejects this revision.
+			moment, data.Revision = v1alpha1.NewMoment(data.Moment), -1
 		}
 		d.Status.Earlier = append(d.Status.Earlier, v1alpha1.StoredData{
 			Directory: data.Directory, PointInTime: moment, Concurrent: data.Concurrent,

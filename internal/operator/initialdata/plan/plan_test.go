@@ -42,6 +42,16 @@ func TestDecide_JobsOfADay(t *testing.T) {
 	}
 }
 
+// The plugin of 3a66b2fa copies the revision of archived data into an EtcdRestore, where 0 means the backup alone.
+func TestDecide_OffersAPointInTimeWithoutAValidRevision(t *testing.T) {
+	at := time.Unix(1.8e9, 0)
+	survey := &task.SurveyResult{Earlier: []task.EarlierData{{UID: "a", Backup: "base", Archived: true, Moment: at}}}
+	d := Decide(Observation{Hash: "inputs", Job: reporting.Job{Exists: true, Ended: true, Result: task.Result{Survey: survey}}})
+	if data := d.Status.Earlier[0]; data.Revision >= 0 || data.PointInTime == nil || !data.PointInTime.Time.Equal(at) {
+		t.Errorf("the status offers %+v", data)
+	}
+}
+
 func TestDecide_InitialData(t *testing.T) {
 	found := func(earlier ...task.EarlierData) reporting.Job {
 		return reporting.Job{Exists: true, Ended: true, Result: task.Result{Survey: &task.SurveyResult{Earlier: earlier}}}
