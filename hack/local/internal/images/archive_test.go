@@ -1,10 +1,13 @@
 package images
 
 import (
+	"archive/tar"
 	"bytes"
+	"errors"
 	"os"
 	"path/filepath"
 	"testing"
+	"testing/fstest"
 )
 
 func TestArchiveIsReproducibleAndNamed(t *testing.T) {
@@ -34,6 +37,20 @@ func TestArchiveIsReproducibleAndNamed(t *testing.T) {
 	}
 	if digest := contents["docker.io/example/thing:v1"]; len(contents) != 1 || len(digest) != len("sha256:")+64 {
 		t.Errorf("the archive holds %v; want docker.io/example/thing:v1 with a digest", contents)
+	}
+}
+
+func TestContents_ReadsEachFormOfTheConfigName(t *testing.T) {
+	for _, config := range []string{"blobs/sha256/ab12", "ab12.json", "sha256:ab12"} {
+		var archive bytes.Buffer
+		writer, file := tar.NewWriter(&archive), filepath.Join(t.TempDir(), "image.tar")
+		files := fstest.MapFS{"manifest.json": {Data: []byte(`[{"Config":"` + config + `","RepoTags":["localhost/app:v1"]}]`)}}
+		if err := errors.Join(writer.AddFS(files), writer.Close(), os.WriteFile(file, archive.Bytes(), 0o600)); err != nil {
+			t.Fatal(err)
+		}
+		if contents, err := Contents(file); err != nil || contents["localhost/app:v1"] != "sha256:ab12" {
+			t.Errorf("%s: got %v, %v; want the digest sha256:ab12", config, contents, err)
+		}
 	}
 }
 

@@ -30,8 +30,8 @@ func Contents(archive string) (map[string]string, error) {
 	}
 	contents := map[string]string{}
 	for _, entry := range entries {
-		// Either blobs/sha256/HEX or HEX.json.
-		digest := "sha256:" + strings.TrimSuffix(path.Base(entry.Config), ".json")
+		// The name is blobs/sha256/HEX, HEX.json or sha256:HEX, depending on the tool that wrote the archive.
+		digest := "sha256:" + strings.TrimPrefix(strings.TrimSuffix(path.Base(entry.Config), ".json"), "sha256:")
 		for _, name := range entry.RepoTags {
 			contents[FullName(name)] = digest
 		}
