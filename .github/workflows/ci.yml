@@ -95,7 +95,7 @@ jobs:
   unit:
     name: Unit tests and simulation (Go ${{ matrix.go }})
     runs-on: ubuntu-24.04
-    timeout-minutes: 40
+    timeout-minutes: 75 # With -race, the unit tests alone took 44 minutes on two busy cores.
     strategy:
       fail-fast: false
       matrix:
