@@ -247,10 +247,8 @@ func ReadAuthSecret(ctx context.Context, live client.Reader, c resources.Cluster
 		return nil, reporting.Problem{}, err
 	case c.IsOfEarlier(secret):
 		return nil, reporting.Problem{Reason: v1alpha1.ReasonCleaningUp, Message: fmt.Sprintf("waiting for Secret %s of an earlier cluster with this name to be deleted", name)}, nil
-	case naming.OtherCluster(secret, c.Name) != "":
+	case naming.OtherCluster(secret, c.Name) != "", owner != nil && owner.UID != c.UID, owner == nil && secret.Labels[v1alpha1.LabelCluster] != c.Name:
 		return nil, reporting.NameTaken("Secret", name, naming.OtherCluster(secret, c.Name)), nil
-	case owner != nil && owner.UID != c.UID, owner == nil && secret.Labels[v1alpha1.LabelCluster] != c.Name:
-		return nil, reporting.Problem{Reason: v1alpha1.ReasonNameTaken, Message: fmt.Sprintf("Secret %s exists but does not belong to this cluster; choose another name for the cluster, or delete the Secret if nothing else uses it", name)}, nil
 	}
 	return secret, reporting.Problem{}, nil
 }

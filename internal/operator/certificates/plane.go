@@ -189,15 +189,12 @@ func (p *Plane) take(secret *corev1.Secret) *corev1.Secret {
 		if !p.Usage.Any {
 			return nil
 		}
-	case naming.OtherCluster(secret, p.cluster.Name) != "" && !p.Usage.Any:
-		p.Problem = reporting.NameTaken("Secret", secret.Name, naming.OtherCluster(secret, p.cluster.Name))
-		return nil
 	case p.Usage.Any:
 		p.Problem = reporting.Problem{Reason: v1alpha1.ReasonNameTaken, Message: fmt.Sprintf(
 			"Secret %s does not belong to this cluster, but running members may need it; to have it adopted, remove its owner and label it %s",
 			secret.Name, labels.Set(p.cluster.Names().KeptLabels()))}
 	default:
-		p.Problem = reporting.Problem{Reason: v1alpha1.ReasonNameTaken, Message: fmt.Sprintf("Secret %s exists but does not belong to this cluster; choose another name for the cluster, or delete the Secret if nothing else uses it", secret.Name)}
+		p.Problem = reporting.NameTaken("Secret", secret.Name, naming.OtherCluster(secret, p.cluster.Name))
 		return nil // It counts only for members that run with it.
 	}
 	return secret

@@ -236,7 +236,7 @@ func TestNameTaken(t *testing.T) {
 			t.Error("without an error there is no back-off")
 		}
 	}
-	want := "True NameTaken: StatefulSet demo-0 exists but does not belong to this cluster: delete or rename it, or choose another name for the cluster"
+	want := "True NameTaken: StatefulSet demo-0 exists but does not belong to this cluster; choose another name for the cluster, or delete the StatefulSet if nothing else uses it"
 	if got := s.Condition(v1alpha1.ConditionDegraded); got != want {
 		t.Errorf("got  %s\nwant %s", got, want)
 	}

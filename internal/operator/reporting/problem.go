@@ -21,5 +21,6 @@ func NameTaken(kind, name, otherCluster string) Problem {
 	if otherCluster != "" {
 		return Problem{v1alpha1.ReasonNameTaken, fmt.Sprintf("%s %s belongs to EtcdCluster %s: choose another name for this cluster", kind, name, otherCluster)}
 	}
-	return Problem{v1alpha1.ReasonNameTaken, fmt.Sprintf("%s %s exists but does not belong to this cluster: delete or rename it, or choose another name for the cluster", kind, name)}
+	return Problem{v1alpha1.ReasonNameTaken, fmt.Sprintf(
+		"%s %s exists but does not belong to this cluster; choose another name for the cluster, or delete the %s if nothing else uses it", kind, name, kind)}
 }

@@ -226,7 +226,7 @@ func TestWarnings(t *testing.T) {
 		"names that are taken": {[]client.Object{
 			class("fast", true),
 			&corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "demo-client"}},
-		}, true, func(*v1alpha1.EtcdClusterSpec) {}, []string{"Service demo-client exists but does not belong to this cluster: delete or rename it, or choose another name for the cluster"}},
+		}, true, func(*v1alpha1.EtcdClusterSpec) {}, []string{"Service demo-client exists but does not belong to this cluster; choose another name for the cluster, or delete the Service if nothing else uses it"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			cluster, change, objects := demo(), test.change, test.objects

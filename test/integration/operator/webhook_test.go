@@ -183,7 +183,7 @@ func (s *scene) checkWarningsAtCreation(p *person) {
 		}}
 	}))
 	want := []string{
-		"Service taken-client exists but does not belong to this cluster: delete or rename it, or choose another name for the cluster",
+		"Service taken-client exists but does not belong to this cluster; choose another name for the cluster, or delete the Service if nothing else uses it",
 		"Secret gone in spec.podTemplate.spec.env does not exist: create it",
 		"ConfigMap lost in spec.podTemplate.spec.volumes does not exist: create it",
 		"the password of user a is missing: Secret nowhere does not exist; create it with the key password",

@@ -270,7 +270,7 @@ func (r *Reader) RecordedVolumes(ctx context.Context, c resources.Cluster, recor
 }
 
 func isCluster(owner metav1.OwnerReference) bool {
-	return owner.Kind == "EtcdCluster" && owner.APIVersion == v1alpha1.GroupVersion.String()
+	return naming.RefersTo(&owner, "EtcdCluster")
 }
 
 func whyNotExpandable(class string) string {

@@ -114,7 +114,7 @@ func quorumLostMessage(v *state.View) string {
 		lines = append(lines, recoveryMessage(v.Cluster.Spec.QuorumLoss, r))
 	}
 	if len(v.VolumeCopies) > 0 {
-		return strings.Join(lines, "\n") + "\nTo recover without data loss, provide two spare volumes for each member, and finish the move: " + v.Commands().Expand()
+		return strings.Join(lines, "\n") + "\nTo recover without data loss, provide two spare volumes for each PVC, and finish the move: " + v.Commands().Expand()
 	}
 	return strings.Join(append(lines, waysOut(v, lost)...), "\n")
 }
