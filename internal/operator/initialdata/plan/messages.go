@@ -62,15 +62,20 @@ func (o Observation) describeRunning(earlier []v1alpha1.StoredData) reporting.Co
 	case o.BootstrapUnused:
 		return condition(reporting.True, v1alpha1.ReasonBootstrapNotUsed, unused+". Remove it, or restore its backup: see "+kubectl.Help("restore"))
 	case o.Recorded.Source != nil:
-		c := describeSource(*o.Recorded.Source, o.Created)
-		if _, cause, unread := strings.Cut(o.Condition.Message, secondaryNotRead); unread {
-			c.Message += secondaryNotRead + cause
-		}
-		return c
+		return describeSource(*o.Recorded.Source, o.Created)
 	case o.Hash == "":
 		return reporting.Condition{}
 	}
 	return condition(reporting.True, v1alpha1.ReasonNoEarlierData, "The store has no other data for this cluster to continue")
+}
+
+// keepSecondaryWarning copies the warning about the secondary store from the previous message, which is its only record.
+func (o Observation) keepSecondaryWarning(d *Decision) {
+	_, cause, warned := strings.Cut(o.Condition.Message, secondaryNotRead)
+	if warned && o.Recorded.Source != nil && d.Status.Source != nil && !strings.Contains(d.Condition.Message, secondaryNotRead) {
+		cause, _, _ = strings.Cut(cause, "\n")
+		d.Condition.Message = withFirstLine(d.Condition.Message, secondaryNotRead+cause)
+	}
 }
 
 func (o Observation) describeFailure(cause string) reporting.Condition {

@@ -135,6 +135,7 @@ func Decide(o Observation) Decision {
 	default:
 		o.readJob(&d)
 	}
+	o.keepSecondaryWarning(&d)
 	return d
 }
 

@@ -102,12 +102,22 @@ func TestDecide_InitialData(t *testing.T) {
 
 func TestDecide_KeepsSayingThatTheSecondaryStoreWasNotRead(t *testing.T) {
 	survey := &task.SurveyResult{Earlier: []task.EarlierData{{UID: "a", Backup: "last"}}, SecondaryError: "connection refused"}
-	o := Observation{Waiting: true, Hash: "waiting", Job: reporting.Job{Exists: true, Ended: true, Result: task.Result{Survey: survey}}}
-	started := Decide(o)
-	o.Waiting, o.Hash, o.Recorded, o.Condition, o.Job.Survey = false, "running", started.Status, started.Condition, &task.SurveyResult{}
-	for _, d := range []Decision{started, Decide(o)} {
-		if d.Status.Source == nil || !strings.HasSuffix(d.Condition.Message, "may have newer data: connection refused") {
-			t.Errorf("the source is %v, and the message %q", d.Status.Source, d.Condition.Message)
+	o := Observation{Waiting: true, Job: reporting.Job{Exists: true, Ended: true}}
+	for _, check := range []struct {
+		survey *task.SurveyResult
+		reason reporting.Reason
+	}{
+		{survey, v1alpha1.ReasonContinued},
+		{&task.SurveyResult{}, v1alpha1.ReasonContinued},
+		{nil, v1alpha1.ReasonStoreUnusable},
+		{&task.SurveyResult{Earlier: []task.EarlierData{{UID: "b", Backup: "other"}}}, v1alpha1.ReasonEarlierDataFound},
+		{&task.SurveyResult{}, v1alpha1.ReasonContinued},
+	} {
+		o.Hash, o.Job.Survey = o.Hash+"x", check.survey
+		d := Decide(o)
+		if d.Status.Source == nil || d.Condition.Reason != check.reason || strings.Count(d.Condition.Message+"\n", "may have newer data: connection refused\n") != 1 {
+			t.Errorf("the source is %v, and the condition %+v; want %s with the warning", d.Status.Source, d.Condition, check.reason)
 		}
+		o.Waiting, o.Recorded, o.Condition = false, d.Status, d.Condition
 	}
 }
