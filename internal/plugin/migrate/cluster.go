@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -31,6 +33,9 @@ var copiedSettings = []string{
 	"auth-token-ttl", "auto-compaction-mode", "auto-compaction-retention", "election-timeout", "heartbeat-interval", "max-request-bytes", "max-txn-ops",
 	"quota-backend-bytes", "snapshot-count",
 }
+
+// certificateFilter matches the flags with which etcd rejects some of the certificates that its CA has signed.
+var certificateFilter = regexp.MustCompile(`(crl-file|allowed-cn|allowed-hostname)$`)
 
 // longestPrefix leaves room for a suffix in the 40 characters of a cluster's name.
 const longestPrefix = 30
@@ -76,8 +81,18 @@ func (s *source) newCluster(ctx context.Context) error {
 	if cluster.Spec.Config["auto-compaction-retention"] == "" {
 		s.note("No automatic compaction was copied from the source. After the migration the operator keeps one hour; see spec.maintenance.compaction.")
 	}
+	s.noteCertificateFilters()
 	s.plan.Cluster = cluster
 	return nil
+}
+
+func (s *source) noteCertificateFilters() {
+	for _, flag := range slices.Sorted(maps.Keys(s.settings)) {
+		if value := s.settings[flag]; certificateFilter.MatchString(flag) && value != "" && value != "[]" {
+			s.note("The source's %s is not supported: the new members accept every certificate from the source's CA, even one that the source rejects. "+
+				"To avoid that, migrate with a mirror, which lets the new cluster have its own CA.", flag)
+		}
+	}
 }
 
 func setKey[V any](values *map[string]V, key string, value V) {

@@ -143,6 +143,13 @@ quota-backend-bytes: 500000000
 client-transport-security: {cert-file: /certs/tls.crt, key-file: /certs/tls.key, trusted-ca-file: /certs/ca.crt}
 peer-transport-security: {cert-file: /certs/tls.crt, key-file: /certs/tls.key, trusted-ca-file: /certs/ca.crt}`),
 			want: "quota-backend-bytes: \"500000000\"|name: old-cluster-peer-issuer|https://old-0.old", wantNot: "max-txn-ops"},
+		"a certificate revocation list": {tls: true, change: func(s *situation) {
+			s.container().Args = append(s.container().Args, "--client-crl-file=/certs/crl", "--peer-cert-allowed-cn=etcd")
+		}, want: "client-crl-file is not supported|peer-cert-allowed-cn is not supported"},
+		"allowed names in a configuration file": {
+			change: configFile("peer-transport-security: {allowed-cn: [etcd], allowed-hostname: []}\nclient-transport-security: {allowed-hostname: null}"),
+			want:   "allowed-cn is not supported", wantNot: "allowed-hostname",
+		},
 		"auto-TLS in a configuration file": {change: configFile("peer-transport-security: {auto-tls: true}"), want: "error: |auto-TLS"},
 		"a configuration file in the image": {
 			change: func(s *situation) { s.container().Args = []string{"--config-file", "/etc/etcd.yaml"} }, want: "error: |/etc/etcd.yaml is not mounted",

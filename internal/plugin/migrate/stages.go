@@ -44,14 +44,15 @@ func stageCommand(access *cli.Access, stage v1alpha1.MigrationStage, run func(*s
 		Args:              cobra.ExactArgs(1),
 		ValidArgsFunction: cli.CompleteCluster(access),
 		RunE: cli.OnCluster(access, func(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdCluster, out io.Writer) error {
+			change := &stageChange{k, cluster, waits, out}
 			if cluster.Spec.Migration == nil && stage == v1alpha1.MigrationConfirm && isMigrated(cluster) {
-				fmt.Fprintf(out, "etcdcluster/%s: the migration has completed\n", cluster.Name)
+				change.confirmCompleted(ctx)
 				return nil
 			}
 			if err := setStage(cluster.DeepCopy(), stage); err != nil {
 				return err
 			}
-			return run(&stageChange{k, cluster, waits, out}, ctx)
+			return run(change, ctx)
 		}),
 	}
 	waits.Flags(command)
@@ -138,6 +139,15 @@ func (c *stageChange) confirm(ctx context.Context) error {
 	return nil
 }
 
+// confirmCompleted handles a cluster whose spec.migration is already removed. Its interim policy may still exist, and would
+// keep admitting clients that are later removed from the cluster's own policy.
+func (c *stageChange) confirmCompleted(ctx context.Context) {
+	fmt.Fprintf(c.out, "etcdcluster/%s: the migration has completed\n", c.cluster.Name)
+	if c.waits.Enabled && c.cluster.Spec.Security.NetworkPolicy.Mode == v1alpha1.NetworkPolicyEnabled {
+		c.cleanUp(ctx, false)
+	}
+}
+
 // warnOfNetworkChanges checks the NetworkPolicies again. They may have changed, or the manifest was written by hand.
 func (c *stageChange) warnOfNetworkChanges(ctx context.Context) {
 	n, err := readNetwork(ctx, c.Client.Client, c.cluster, nil)
@@ -218,7 +228,8 @@ func (c *stageChange) sourcePods() (pods []string) {
 func (c *stageChange) cleanUp(ctx context.Context, sourceExists bool) {
 	name := c.cluster.Name
 	if isTracked(c.cluster) {
-		fmt.Fprintln(c.out, "Note: after the source, remove spec.migration and the NetworkPolicies with -migration in their names from Git.")
+		fmt.Fprintf(c.out, "Note: when the source is gone, remove spec.migration from Git, and the NetworkPolicies %s and %s if you have them. "+
+			"Until then, they also admit clients that you remove from spec.security.networkPolicy.\n", name+sourcePolicySuffix, name+interimPolicySuffix)
 		return
 	}
 	if err := c.awaitOwnPolicy(ctx); err != nil {
@@ -237,6 +248,9 @@ func (c *stageChange) cleanUp(ctx context.Context, sourceExists bool) {
 		if err != nil {
 			fmt.Fprintf(c.out, "Warning: cannot clean up: %v\n", err)
 		}
+	}
+	if c.cluster.Spec.Migration == nil {
+		return
 	}
 	if installed, _ := hasPolicies(ctx, c.Client.Client); sourceExists && !installed {
 		fmt.Fprintln(c.out, "Note: spec.migration stays, and keeps the source at 0 replicas. Repeat this command after you have removed the source.")
