@@ -304,11 +304,15 @@ rejected:
       replicaCount: {{ include "etcd-cluster.advice.size" .value }}
   - values: [configuration, command, args]
     advice: set `spec.config`
-    note: The edit copies only the flags in the chart's etcd-flags.yaml.
+    note: >-
+      The edit copies only the flags in the chart's etcd-flags.yaml.
+      It drops all TLS flags, so set `auth.client.secureTransport`, `auth.client.enableAuthentication` and `auth.peer.secureTransport` to keep mutual TLS.
     edit: &flags '{{ include "etcd-cluster.advice.flags" . }}'
   - values: [existingConfigmap, configFileConfigMap, extraEnvVarsCM, envVarsConfigMap]
     advice: set `spec.config` or `extraEnvVars`
-    note: The edit copies only the flags in the chart's etcd-flags.yaml, and only if Helm can read the ConfigMap.
+    note: >-
+      The edit copies only the flags in the chart's etcd-flags.yaml, and only if Helm can read the ConfigMap.
+      It drops all TLS flags, so set `auth.client.secureTransport`, `auth.client.enableAuthentication` and `auth.peer.secureTransport` to keep mutual TLS.
     edit: *flags
   - {values: [extraEnvVarsSecret], advice: "list the variables in `extraEnvVars`", note: The edit only removes the value.}
   - {values: [diagnosticMode.enabled], allowed: [false], set: spec.paused, note: The operator then neither creates nor changes members.}

@@ -64,6 +64,7 @@ would change the running clusters of earlier releases. The arguments are the roo
 {{- end }}
 {{- /* These settings must not excuse a second, unrestricted load balancer. */}}
 {{- if ne (last $types) "ClusterIP" }}{{ $current = pick $current "service.port" "service.ports.client" }}{{ end }}
+{{- $migratedLoadBalancer := and $current (eq (last $types) "ClusterIP") (eq (dig "spec" "type" "" $alias) "LoadBalancer") }}
 {{- $problems := list }}
 {{- $edit := dict }}
 {{- $objects := list }}
@@ -75,7 +76,13 @@ would change the running clusters of earlier releases. The arguments are the roo
 {{- range .allowed }}{{ $allowed = append $allowed (toJson . | trimAll `"`) }}{{ end }}
 {{- range $path := .values }}
 {{- $json := include "etcd-cluster.valueAt" (list $values $path) }}
-{{- if not (has (trimAll `"` $json) (append $allowed (get $current $path | toJson | trimAll `"`))) }}
+{{- if has (trimAll `"` $json) (append $allowed (get $current $path | toJson | trimAll `"`)) }}
+{{- else if and $migratedLoadBalancer (has $path (list "service.loadBalancerSourceRanges" "service.externalTrafficPolicy")) }}
+{{- /* The edit would create a second load balancer, and leave the one that clients use unchanged. */}}
+{{- $patch := printf `{"spec":{%q:%s}}` (trimPrefix "service." $path) $json | replace "'" `\u0027` }}
+{{- $command := printf "kubectl patch service %s --namespace %s --type merge --patch '%s'" $fullname $root.Release.Namespace $patch }}
+{{- $problems = append $problems (printf "%s%s: the chart does not manage the migrated load balancer. First run: %s" $prefix $path $command) }}
+{{- else }}
 {{- $advice := printf "`%s`: %s instead. %s" $path ($row.advice | default (printf "set `%s`" $row.set)) ($row.note | default "") }}
 {{- $advice = replace "MEMBERS" (printf "*.%s-peer.%s.svc.%s" $name $root.Release.Namespace ($values.clusterDomain | default "cluster.local")) $advice }}
 {{- $problems = append $problems (regexReplaceAll "`(.*?)`" (trim $advice) (print $prefix "${1}")) }}

@@ -3,6 +3,7 @@
 package validation
 
 import (
+	"regexp"
 	"strconv"
 	"strings"
 	"testing"
@@ -37,6 +38,32 @@ func TestClusterChart_AppliesOnlyChangedValuesToAnExistingCluster(t *testing.T) 
 		}
 	}
 	kubectl(t, "get", "secret/shop-etcd", "--namespace", namespace)
+}
+
+func TestClusterChart_ExplainsHowToRestrictAMigratedCluster(t *testing.T) {
+	namespace := newName()
+	kubectl(t, "create", "namespace", namespace)
+	apply(t, `{apiVersion: etcd.etcd.io/v1alpha1, kind: EtcdCluster, metadata: {name: demo, namespace: `+namespace+`},
+		spec: {services: {aliases: [{name: shop-etcd}]}, security: {networkPolicy: {mode: Enabled}}}}`)
+	apply(t, `{apiVersion: v1, kind: Service, metadata: {name: shop-etcd, namespace: `+namespace+`, labels: {etcd.etcd.io/cluster: demo}},
+		spec: {type: LoadBalancer, loadBalancerSourceRanges: [192.0.2.0/24], ports: [{port: 2379}]}}`)
+	install := strings.Fields("install shop " + clusterChart + " --take-ownership --force-conflicts --namespace " + namespace +
+		" --set existingCluster=demo,service.type=LoadBalancer,service.loadBalancerSourceRanges={192.0.2.0/28},networkPolicy.allowExternal=false")
+
+	rejection, _ := ask(t, "before the patch", "helm", install...)
+	command := regexp.MustCompile(`First run: kubectl (patch service .*) '(.*)'`).FindStringSubmatch(rejection)
+	if command == nil || strings.Contains(rejection, "Merge this edit") {
+		t.Fatalf("want a command that changes the existing load balancer, and no edit: %s", rejection)
+	}
+	kubectl(t, append(strings.Fields(command[1]), command[2])...)
+	if notes, err := ask(t, "after the patch", "helm", install...); err != nil || !strings.Contains(notes, "WARNING: networkPolicy does not decide") {
+		t.Fatalf("want an installation with a warning about networkPolicy, got %v: %s", err, notes)
+	}
+	got, err := ask(t, "", "kubectl", "get", "service/shop-etcd", "etcdcluster/demo", "--namespace", namespace,
+		"--output", "jsonpath={.items[0].spec.loadBalancerSourceRanges} {.items[1].spec.services.client.type}")
+	if want := `["192.0.2.0/28"] ClusterIP`; got != want {
+		t.Errorf("got %s, want %s: %v", got, want, err)
+	}
 }
 
 func TestClusterChart_GeneratesNoPasswordForExistingData(t *testing.T) {
