@@ -53,9 +53,15 @@ func followRunbook(k *live.Kubernetes, directory, command string) {
 		// Like kubectl apply, the plan rejects an outdated resource version, and the operator may write the status at any time.
 		k.Shell("kubectl get etcdcluster demo --namespace " + k.Namespace + " --output yaml | sed '/^  resourceVersion:/d' > " + directory + "/FILE")
 	case strings.HasSuffix(command, "member remove ID"):
-		foreign, err := k.EtcdOf("demo", "demo-1").MemberAddAsLearner(context.Background(), []string{"https://foreign.invalid:2380"})
-		Expect(err).NotTo(HaveOccurred())
-		command = strings.Replace(command, "ID", fmt.Sprintf("%x", foreign.Member.ID), 1)
+		// etcd reports "unhealthy cluster" until the member has been connected to its peers for five seconds.
+		member := k.EtcdOf("demo", "demo-1")
+		k.Eventually("a foreign learner is added", patience, func(ctx context.Context) error {
+			foreign, err := member.MemberAddAsLearner(ctx, []string{"https://foreign.invalid:2380"})
+			if err == nil {
+				command = strings.Replace(command, "ID", fmt.Sprintf("%x", foreign.Member.ID), 1)
+			}
+			return err
+		})
 	case strings.Contains(command, "member remove ID"):
 		command = strings.Replace(command, "ID", fmt.Sprintf("%x", k.MustMembers(k.EtcdOf("demo", "demo-1"))["demo-0"]), 1)
 	case strings.Contains(command, "etcd expand"):
