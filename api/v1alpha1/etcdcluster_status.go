@@ -246,6 +246,11 @@ type MemberStatus struct {
 	// +optional
 	DefragmentedFor string `json:"defragmentedFor,omitempty"`
 
+	// DefragmentationError is why the last defragmentation did not shrink the member's database file.
+	// +kubebuilder:validation:MaxLength=1024
+	// +optional
+	DefragmentationError string `json:"defragmentationError,omitempty"`
+
 	// SlowPodUID is the pod that served clients when the member's disk became slow. Only that pod is restarted to move them.
 	// +kubebuilder:validation:MaxLength=64
 	// +optional

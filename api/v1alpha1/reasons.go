@@ -217,7 +217,7 @@ const (
 	ReasonNoSpaceToRestore = "NoSpaceToRestore"
 	// The volume has no space for the copy of the database that defragmentation needs. Increase `storage.size`.
 	ReasonNoRoomToDefragment = "NoRoomToDefragment"
-	// Event only: a member could not be defragmented, and keeps running. Its volume is probably full.
+	// Event only: a defragmentation did not shrink the database of a member, which keeps running. The message has the cause.
 	ReasonDefragmentationFailed = "DefragmentationFailed"
 	// A maintenance window, or the annotation `etcd.etcd.io/maintenance-until`, is invalid. Correct it.
 	ReasonWindowInvalid = "WindowInvalid"

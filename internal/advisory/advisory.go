@@ -53,6 +53,16 @@ func Warning(version string) string {
 	return fmt.Sprintf("etcd %s has known faults: %s. Set spec.version to %s", version, strings.Join(faults, "; "), use)
 }
 
+// SafeDefragmentPatch returns the first patch in which etcd's Defragment call is safe, or "" if it is safe in this version.
+func SafeDefragmentPatch(version string) string {
+	for _, fault := range known.Faults {
+		if strings.HasPrefix(fault.Text, "etcdctl defrag ") {
+			return laterPatch(fault.FixedIn, version)
+		}
+	}
+	return ""
+}
+
 // laterPatch returns the candidate that is a later patch of the same minor version.
 func laterPatch(candidates []string, version string) string {
 	minor, patch := split(version)

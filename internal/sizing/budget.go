@@ -100,3 +100,8 @@ func (b Budget) SizeFor(database int64) int64 {
 // ForRestore returns the free space that restoring a database needs: the data, a tenth for growth until the previous data
 // is deleted, and a new WAL.
 func ForRestore(database int64) int64 { return database + database/10 + NewWAL }
+
+// DefragmentRate is the lowest expected rate at which etcd defragments a database, in bytes per second. The slowest measured rate, on a busy
+// machine, was 38 MiB/s, and others report 270 (https://github.com/etcd-io/etcd/issues/20952). At this rate, etcd's default quota of 2 GiB takes the
+// 80 s that kubeadm's liveness probe allows. A longer tolerance would only delay the restart of a member that hangs.
+const DefragmentRate = 25 << 20

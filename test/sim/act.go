@@ -188,6 +188,8 @@ func (w *World) act(s *State, seen Cluster, action state.Action, p *Pass) bool {
 		return s.exclude(a.Member, a.PodUID, true, p)
 	case plan.IncludeMember:
 		return s.exclude(a.Member, a.PodUID, false, p)
+	case plan.DefragmentMember:
+		return s.callDefragment(a, p)
 	case plan.EndDefragmentation:
 		m := memberOf(a.Member)
 		pod := &s.Live.Members[m].Pod

@@ -49,7 +49,7 @@ func (s *State) exclude(member, podUID string, excluded bool, p *Pass) bool {
 	if node := &s.Nodes[m]; excluded && node.Disk == state.DiskSlow && !node.WasSlow {
 		node.WasSlow, pod.SlowClients = true, true
 	}
-	if pod.Excluded, pod.Draining = excluded, false; excluded && fast < s.quorum() {
+	if pod.Excluded, pod.Draining, pod.ToDefragment = excluded, false, false; excluded && fast < s.quorum() {
 		p.broke(KeepsQuorum, "%s is taken out of the client Service, while only %d members are fast", member, fast)
 	}
 	return true

@@ -203,6 +203,8 @@ func (w *World) checkMember(s *State, m int, p *Pass) {
 		p.broke(Delivers, "%s never defragments its database", memberName(m))
 	case member.Pod.Template.Defragments || member.Workload.Want.Defragments:
 		p.broke(Delivers, "%s would defragment its database again", memberName(m))
+	case member.Pod.ToDefragment:
+		p.broke(Delivers, "%s does not return to the client Service", memberName(m))
 	case cluster.Replace.has(m):
 		p.broke(Delivers, "%s is not replaced", memberName(m))
 	}

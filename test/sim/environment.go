@@ -49,6 +49,7 @@ var environment = []Step{
 	{Name: "the operator reaches again", Each: true, Fair: true, Do: reachAgain},
 	{Name: "the network heals around", Each: true, Fair: true, Do: rejoin},
 	{Name: "the disk recovers of", Each: true, Fair: true, Topic: Disks, Do: recoverDisk},
+	{Name: "the Defragment call ends on", Each: true, Fair: true, Topic: Space, Do: endDefragmentCall},
 	{Name: "the operator's cache catches up", Fair: true, Do: refresh},
 	{Name: "the quota is raised", Fair: true, Do: raiseQuota},
 	{Name: "the late step arrives", Fair: true, Do: arrive},

@@ -38,7 +38,9 @@ func start(w *World, s *State, m int, p *Pass) bool {
 		claim.Old = s.Formed == claim.Data && s.Leader != 0
 		s.copied(m)
 	}
-	claim.Wasteful = claim.Wasteful && !pod.Template.Defragments
+	if pod.Blocked = false; pod.Template.Defragments {
+		claim.Wasteful = w.Busy && s.Leader != 0 && s.Live.Members[s.Leader-1].Claim.Wasteful
+	}
 	if claim.Log == Covered {
 		claim.Log = NewLog
 	}

@@ -104,6 +104,8 @@ type Pod struct {
 	// Draining reports whether it is out of the client Service for its removal. SlowClients reports whether the status names it as
 	// the pod that served clients when its disk became slow.
 	Draining, SlowClients bool
+	// ToDefragment reports that it is draining for a Defragment call, and Blocked that the call is running.
+	ToDefragment, Blocked bool
 	// Orphan is whether its StatefulSet is gone: it will be collected.
 	Orphan bool
 	// Ready is what a stale cache holds of the kubelet's report; what is live is worked out.
@@ -344,6 +346,8 @@ type World struct {
 	NoResize, NoGrowth bool
 	// Defragments is whether the operator is to have databases defragmented of which much is free.
 	Defragments bool
+	// Busy clusters send the leader's file to each member that restarts to defragment.
+	Busy bool
 	// Incarnations is how often the EtcdCluster can be made under its name.
 	Incarnations uint8
 	// Minor is the version at first, and Minors are those that the user may ask for; without, versions are not modeled.

@@ -51,6 +51,8 @@ var mutants = []mutant{
 	{"rolls on while a new template does not run", Contained, formed(5, 0, 1), rollsOn, true},
 	{"takes a process that was killed for one that never runs", Contained, changing(3, 1, 1, Specs|Crashes), impatient, false},
 	{"has all members defragment at once", KeepsQuorum, defragmenting(changing(3, 1, 0, Space)), defragmentsAll, true},
+	{"calls Defragment without draining the member", SparesClients, busy(changing(3, 1, 0, Space)), skipsDrain, false},
+	{"does not return a defragmented member to the client Service", Delivers, busy(changing(3, 1, 0, Space)), without(isA[plan.IncludeMember]), false},
 	{"has members defragment at every start", Delivers, defragmenting(changing(3, 1, 0, Space)), without(isA[plan.EndDefragmentation]), false},
 }
 

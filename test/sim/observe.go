@@ -30,7 +30,8 @@ func (w *World) visible(s *State) Kube {
 		made := member.Pod.Template
 		member.Pod.Template = Template{MemberSpec: made.MemberSpec, Start: made.Start, Defragments: made.Defragments}
 		member.Pod.Orphan, member.Pod.Shows = false, 0
-		member.Pod.Ready = s.Leader != 0 && s.serves(m) && s.Voters.has(m)
+		member.Pod.Ready = s.Leader != 0 && s.serves(m) && s.Voters.has(m) && !member.Pod.Blocked
+		member.Pod.Blocked = false
 	}
 	return seen
 }
@@ -57,7 +58,7 @@ func (w *World) view(s *State, unready bool) State {
 		}
 		switch samePod := !s.Stale || node.Same&SamePod != 0; {
 		case seen.Pod.Phase != Running:
-		case !samePod || !s.runs(m) || node.Unreachable || !s.reaches(m) || seen.Pod.Deleting && seen.Node == Present:
+		case !samePod || !s.runs(m) || node.Unreachable || s.Live.Members[m].Pod.Blocked || !s.reaches(m) || seen.Pod.Deleting && seen.Node == Present:
 			// One that is stopping is left alone, until it was to have stopped.
 			v.Nodes[m].Unreachable = true
 			v.Nodes[m].Lives = s.Leader != 0 && (s.serves(m) || node.Hangs)
@@ -309,6 +310,7 @@ func observePod(member *Member, id string) state.Pod {
 		Exists: true, UID: id, Deleting: pod.Deleting, MemberHash: hashOf(noted), RestartHash: hashOf(noted.restarts()),
 		Running: pod.Phase == Running, Started: pod.Phase == Running, Ready: pod.Ready, Start: pod.Template.Start,
 		Defragments: pod.Template.Defragments, Excluded: pod.Excluded, Draining: pod.Draining, DrainingFor: time.Minute,
+		DrainedToDefragment: pod.ToDefragment,
 	}
 	switch pod.Phase {
 	case Failing:

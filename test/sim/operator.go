@@ -205,7 +205,7 @@ func (w *World) operate(s *State, cut Cut, p *Pass) bool {
 	cluster = w.resting(cluster)
 	v := w.decide(s, cut.Unready)
 	reports := v.record != cluster.Status
-	never := v.disruptive == nil || isRecreate(v.disruptive) || s.Late.Kind != NotLate
+	never := v.disruptive == nil || isRecreate(v.disruptive) || isDefragment(v.disruptive) || s.Late.Kind != NotLate
 	if cut.Early && cut.After >= writes(v, reports) || cut.Late && never || cut.LateFounding && s.Late.Kind != NotLate {
 		return false
 	}

@@ -52,6 +52,8 @@ const (
 	AddsFirst Promise = "an exchange adds first"
 	// DrainsFirst: a healthy voter leaves the client Service before it is removed.
 	DrainsFirst Promise = "a healthy member is drained before its removal"
+	// SparesClients: a Defragment call blocks only a follower that is out of the client Service, and only one at a time.
+	SparesClients Promise = "a Defragment call blocks no client"
 	// PromotesReady: only a sealed learner that has caught up is made a voter.
 	PromotesReady Promise = "only learners that are ready become voters"
 	// NoOscillation: without faults no member is added that is removed again.

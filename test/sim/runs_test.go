@@ -88,6 +88,7 @@ var runs = []run{
 	{"3-defragments", defragmenting(changing(3, 3, 1, Space|Crashes|Cuts|Specs)), 30_000},
 	{"3-defragments-stale", defragmenting(changing(3, 2, 1, Space|Caches|Networks|Losses)), 30_000},
 	{"3-defragments-scale", defragmenting(changing(3, 2, 2, Space|Sizes|Resources, 0, 1, 3)), 30_000},
+	{"3-defragments-busy", busy(changing(3, 2, 1, Space|Crashes|Cuts|Caches|Specs|Sizes, 1, 3)), 30_000},
 	// Clusters that talk TLS, whose authority changes.
 	{"1-created-tls", secured(World{Size: 1, Faults: 2, Edits: 1, Incarnations: 1, TLS: true, Topics: Certs | Cuts}), 30_000},
 	{"3-created-tls", secured(World{Size: 3, Faults: 1, Edits: 2, Incarnations: 1, TLS: true, Topics: Certs | Cuts}), 30_000},
@@ -222,5 +223,11 @@ func rigid(w World) World {
 // growing is a world in which two learners can join at a time.
 func growing(w World) World {
 	w.MaxLearners = 2
+	return w
+}
+
+// busy is a world in which a snapshot undoes the defragmentation of each member that restarts.
+func busy(w World) World {
+	w.Defragments, w.Busy = true, true
 	return w
 }

@@ -2,14 +2,14 @@ package sim
 
 import "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
 
-// drain takes a pod out of the client Service before its member is removed.
+// drain takes a pod out of the client Service before its member is removed or defragmented.
 func (s *State) drain(a plan.DrainMember) bool {
 	m := memberOf(a.Member)
 	pod := &s.Live.Members[m].Pod
 	if !pod.Exists || a.PodUID != uid("pod", m, true) {
 		return false
 	}
-	pod.Excluded, pod.Draining = false, true
+	pod.Excluded, pod.Draining, pod.ToDefragment = false, true, a.ToDefragment
 	return true
 }
 

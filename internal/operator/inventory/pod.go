@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"strings"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -33,7 +34,8 @@ func ObservePod(pod *corev1.Pod) state.Pod {
 	observed.MemoryLimit = resources.MemoryLimitOf(pod)
 	observed.Start, observed.StartFixed = resources.PodStart(pod)
 	cause, excluded := pod.Annotations[naming.AnnotationExcluded]
-	observed.Draining = cause == naming.ExcludedForRemoval
+	observed.DrainedToDefragment, observed.LivenessTolerance = cause == naming.ExcludedForDefragmentation, livenessTolerance(pod)
+	observed.Draining = cause == naming.ExcludedForRemoval || observed.DrainedToDefragment
 	observed.Excluded = excluded && !observed.Draining
 	observed.Node, observed.Unselectable = pod.Spec.NodeName, !excluded && pod.Labels[naming.LabelManagedBy] != naming.ManagedBy
 	_, observed.Defragments = pod.Annotations[naming.AnnotationDefragments]
@@ -56,6 +58,15 @@ func ObservePod(pod *corev1.Pod) state.Pod {
 		}
 	}
 	return observed
+}
+
+func livenessTolerance(pod *corev1.Pod) time.Duration {
+	for i := range pod.Spec.Containers {
+		if container := &pod.Spec.Containers[i]; container.Name == naming.ContainerName && container.LivenessProbe != nil {
+			return time.Duration(container.LivenessProbe.PeriodSeconds) * time.Duration(container.LivenessProbe.FailureThreshold) * time.Second
+		}
+	}
+	return 0
 }
 
 // resizing says what a change of a pod's CPU and memory waits for; empty if the node puts it off or can never carry it out, which is told

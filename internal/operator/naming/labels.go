@@ -136,8 +136,9 @@ const Removed = "true"
 
 // Values of [AnnotationExcluded].
 const (
-	ExcludedForDisk    = "true"
-	ExcludedForRemoval = "removal"
+	ExcludedForDisk            = "true"
+	ExcludedForRemoval         = "removal"
+	ExcludedForDefragmentation = "defragmentation"
 )
 
 // Values of AnnotationKept.

@@ -14,6 +14,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/sizing"
 )
 
 func (c Cluster) podTemplate(member Member) corev1.PodTemplateSpec {
@@ -149,14 +150,9 @@ func (c Cluster) setProbes(container *corev1.Container) {
 	const period = 5
 	want := c.Spec.PodTemplate.Spec.Probes
 	container.StartupProbe = probe("/livez", want.Startup, 1, 2, 1800)
-	container.LivenessProbe = probe("/livez", want.Liveness, period, period, int32(max(6, c.Settings().LargestDatabase()/defragmentRate/period))) //nolint:gosec // At most 64 TiB.
+	container.LivenessProbe = probe("/livez", want.Liveness, period, period, int32(max(6, c.Settings().LargestDatabase()/sizing.DefragmentRate/period))) //nolint:gosec // At most 64 TiB.
 	container.ReadinessProbe = probe("/readyz", want.Readiness, 1, 2, 3)
 }
-
-// defragmentRate is how much of a database etcd defragments in a second, in bytes, at the least. The slowest that was seen, on a busy machine,
-// was 38 MiB, and others tell of 270 (https://github.com/etcd-io/etcd/issues/20952). With it a database of etcd's own default quota, 2 GiB,
-// has the 80 s that kubeadm gives to any. More would only be time for which a member that hangs is missing.
-const defragmentRate = 25 << 20
 
 func probe(path string, want v1alpha1.ProbeTiming, period, timeout, failures int32) *corev1.Probe {
 	return &corev1.Probe{

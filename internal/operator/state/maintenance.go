@@ -36,3 +36,25 @@ type Maintenance struct {
 	// HasBackups reports whether the cluster has a store or a backup.
 	HasBackups bool
 }
+
+// DefragmentCall is a call of etcd's Defragment API, which runs in the background.
+type DefragmentCall struct {
+	// PodUID is the pod that was called, and SizeBefore the size of its database file at that time.
+	PodUID     string
+	SizeBefore int64
+	Running    bool
+	Error      string
+}
+
+// DefragmentCallOf returns the last call to the current pod of a member, and reports whether there was one.
+func (o *Observation) DefragmentCallOf(m Member) (DefragmentCall, bool) {
+	if !m.Pod.Exists || m.Pod.UID != o.DefragmentCall.PodUID {
+		return DefragmentCall{}, false
+	}
+	return o.DefragmentCall, true
+}
+
+// HasFreePages reports whether a database file is clearly larger than a defragmentation would leave it.
+func (s MemberStatus) HasFreePages() bool {
+	return s.DBSize-s.DBSizeInUse > max(s.DBSizeInUse/10, 1<<20)
+}

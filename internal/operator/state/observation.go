@@ -42,6 +42,8 @@ type Observation struct {
 	Etcd Etcd
 	// Compared is whether the voters hold the same data, see [ComparesData].
 	Compared Comparison
+	// DefragmentCall is the last Defragment call of this operator.
+	DefragmentCall DefragmentCall
 	// Auth is about etcd's users and roles.
 	Auth Auth
 	// Backup is the EtcdBackup that is being made; empty if none is. It is looked up only if that decides something, see [AsksBackups].
@@ -347,10 +349,14 @@ type Pod struct {
 	Node string
 	// Excluded reports that it is out of the client Service because of its disk. An Unselectable pod would leave the Service with an excluded one.
 	Excluded, Unselectable bool
-	// Draining reports that it is out of the client Service because its member will be removed. DrainingFor is how long
-	// this operator has observed that.
-	Draining    bool
-	DrainingFor time.Duration
+	// Draining reports that it is out of the client Service because its member will be removed or, with DrainedToDefragment,
+	// defragmented. DrainingFor is how long this operator has observed that.
+	Draining, DrainedToDefragment bool
+	DrainingFor                   time.Duration
+	// LivenessTolerance is how long etcd may be blocked before the kubelet kills it. It is 0 without a liveness probe.
+	LivenessTolerance time.Duration
+	// LoadDuration is how long etcd ran before it passed its startup probe. It is 0 if the operator did not watch the start.
+	LoadDuration time.Duration
 	// Restarts is how often the kubelet has started its etcd again.
 	Restarts int
 	// Defragments is whether its etcd defragments the database whenever it starts.

@@ -1,7 +1,9 @@
 package operate
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"time"
@@ -22,7 +24,8 @@ func defragCommand(access *cli.Access) *cobra.Command {
 		Use:   "defrag CLUSTER",
 		Short: "Defragment the databases of all members",
 		Long: "Return free pages in the databases to the file system, by setting the annotation " + v1alpha1.AnnotationDefragment + ". " +
-			"The members restart one at a time and defragment at startup. The cluster stays available unless it has a single member.",
+			"The members restart one at a time and defragment at startup. The cluster stays available unless it has a single member. " +
+			"With --wait, the command fails if a database has not shrunk.",
 		Example:           "  kubectl etcd defrag demo",
 		Args:              cobra.ExactArgs(1),
 		ValidArgsFunction: cli.CompleteCluster(access),
@@ -43,16 +46,27 @@ func defragCommand(access *cli.Access) *cobra.Command {
 			}
 			fmt.Fprintf(out, "etcdcluster/%s defragmentation requested; follow it with %s\n",
 				cluster.Name, kubectl.For(cluster).Status())
-			return waits.ForCluster(ctx, k, cluster, out, func(cluster *v1alpha1.EtcdCluster) string {
-				for i := range cluster.Status.Members {
-					if m := &cluster.Status.Members[i]; m.DefragmentedFor != request {
-						return "member " + m.Name + " is not defragmented yet"
-					}
-				}
-				return ""
-			})
+			return awaitDefragmentation(ctx, k, cluster, request, &waits, out)
 		}),
 	}
 	waits.Flags(command)
 	return command
+}
+
+// awaitDefragmentation waits for a request if --wait is set, and returns the cause for each member whose database has not shrunk.
+func awaitDefragmentation(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdCluster, request string, waits *cli.Waiting, out io.Writer) error {
+	var failures []error
+	err := waits.ForCluster(ctx, k, cluster, out, func(cluster *v1alpha1.EtcdCluster) (left string) {
+		failures = nil
+		for i := range cluster.Status.Members {
+			switch m := &cluster.Status.Members[i]; {
+			case m.DefragmentedFor != request:
+				left = cmp.Or(left, "member "+m.Name+" is not defragmented yet")
+			case m.DefragmentationError != "":
+				failures = append(failures, fmt.Errorf("the database of member %s has not shrunk: %s", m.Name, m.DefragmentationError))
+			}
+		}
+		return left
+	})
+	return errors.Join(append(failures, err)...)
 }

@@ -380,6 +380,9 @@ func (m *members) Statuses(ctx context.Context, endpoints []etcd.Endpoint) []sta
 // Compact implements act.Etcd.
 func (m *members) Compact(context.Context, string, int64) error { return nil }
 
+// Defragment implements execute.EtcdAdmin. A simulated member has shrunk its file when it starts.
+func (m *members) Defragment(context.Context, string, time.Duration) error { return nil }
+
 // LargestPrefixes implements observe.Etcd.
 func (m *members) LargestPrefixes(context.Context, string) ([]v1alpha1.KeyPrefix, error) {
 	return nil, nil

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"sync"
+	"time"
 
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -172,6 +173,10 @@ func (e etcdWrites) EnableDowngrade(ctx context.Context, address, target string)
 
 func (e etcdWrites) CancelDowngrade(ctx context.Context, address string) error {
 	return e.do(ctx, "cancel the downgrade", func(ctx context.Context) error { return e.EtcdAdmin.CancelDowngrade(ctx, address) })
+}
+
+func (e etcdWrites) Defragment(ctx context.Context, address string, timeout time.Duration) error {
+	return e.do(ctx, "defragment", func(ctx context.Context) error { return e.EtcdAdmin.Defragment(ctx, address, timeout) })
 }
 
 func (e etcdWrites) FlushLog(ctx context.Context, address string, entries int) error {

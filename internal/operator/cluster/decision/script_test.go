@@ -201,6 +201,8 @@ func (w *world) describe(action state.Action) string {
 		}
 	case plan.DrainMember:
 		text += " " + step.Member
+	case plan.DefragmentMember:
+		text += fmt.Sprintf(" %s (%s) drained=%t", step.Member, step.PodUID, step.Drained)
 	case plan.ExcludeMember:
 		text += " " + step.Member
 	case plan.IncludeMember:

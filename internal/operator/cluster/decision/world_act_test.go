@@ -66,10 +66,13 @@ func (w *world) actOnMember(action state.Action) bool {
 	case plan.ExcludeMember:
 		w.member(step.Member).Pod.Excluded = true
 	case plan.IncludeMember:
-		w.member(step.Member).Pod.Excluded, w.member(step.Member).Pod.Draining = false, false
+		pod := &w.member(step.Member).Pod
+		pod.Excluded, pod.Draining, pod.DrainedToDefragment = false, false, false
 	case plan.DrainMember:
 		pod := &w.member(step.Member).Pod
-		pod.Excluded, pod.Draining, pod.DrainingFor = false, true, 0
+		pod.Excluded, pod.Draining, pod.DrainingFor, pod.DrainedToDefragment = false, true, 0, step.ToDefragment
+	case plan.DefragmentMember:
+		w.DefragmentCall = state.DefragmentCall{PodUID: step.PodUID, SizeBefore: step.Size, Running: true}
 	case plan.SealPod:
 		w.member(step.Member).Pod.Start = state.StartSealed
 	case plan.EndDefragmentation:

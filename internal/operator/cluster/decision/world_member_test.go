@@ -173,6 +173,12 @@ func (w *world) tellPod(m *state.Member, word string) {
 		m.Pod.Start = state.StartSealed
 	case "drained":
 		m.Pod.DrainingFor = w.DrainDelay
+	case "drained-for":
+		m.Pod.DrainingFor = time.Duration(number(value)) * time.Second
+	case "liveness":
+		m.Pod.LivenessTolerance = time.Duration(number(value)) * time.Second
+	case "loaded-for":
+		m.Pod.LoadDuration = time.Duration(number(value)) * time.Second
 	case "unsealed":
 		m.Pod.Start = state.StartBootstrap
 	case "mutated":

@@ -182,6 +182,10 @@ func (w *world) tell(line string) {
 		w.tellObject(subject, strings.Fields(rest))
 	case "status":
 		w.Cluster.Recorded = state.Report{}
+	case "call-ended": // The rest of the line is its error.
+		w.DefragmentCall.Running, w.DefragmentCall.Error = false, rest
+	case "call-forgotten":
+		w.DefragmentCall = state.DefragmentCall{}
 	case "after":
 		passed, err := time.ParseDuration(rest)
 		must(err)

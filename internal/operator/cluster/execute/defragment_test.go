@@ -52,3 +52,17 @@ func TestEndDefragmentation(t *testing.T) {
 		}
 	}
 }
+
+func TestDefragmentMember_RefusesAPodThatHasChanged(t *testing.T) {
+	step := plan.DefragmentMember{Member: "demo-0", PodUID: "pod-of-demo-0", Drained: true}
+	for name, annotations := range map[string]map[string]string{
+		"it is in the client Service": {naming.AnnotationDefragments: "1"},
+		"its defragmentation is over": {naming.AnnotationExcluded: naming.ExcludedForDefragmentation},
+	} {
+		pod, members := executortest.Pod("demo-0"), executortest.Three()
+		pod.Annotations = annotations
+		if _, err := executortest.NewServer(t, pod).Do(members, step); !executortest.IsStale(err) || len(members.Asked) > 0 {
+			t.Errorf("%s: %v, calls %q", name, err, members.Asked)
+		}
+	}
+}

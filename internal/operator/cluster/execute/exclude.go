@@ -16,6 +16,9 @@ func (w *Executor) routeClients(ctx context.Context, c resources.Cluster, action
 	case plan.ExcludeMember:
 		return w.setExcluded(ctx, c, step.Member, step.PodUID, naming.ExcludedForDisk)
 	case plan.DrainMember:
+		if step.ToDefragment {
+			return w.setExcluded(ctx, c, step.Member, step.PodUID, naming.ExcludedForDefragmentation)
+		}
 		return w.setExcluded(ctx, c, step.Member, step.PodUID, naming.ExcludedForRemoval)
 	case plan.IncludeMember:
 		return w.setExcluded(ctx, c, step.Member, step.PodUID, "")

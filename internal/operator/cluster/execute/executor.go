@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/auth"
 	authplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/auth/plan"
@@ -34,6 +35,7 @@ type EtcdAdmin interface {
 	MovePeerURL(ctx context.Context, address, id, peerURL string) error
 	Disarm(ctx context.Context, address, id, alarm string) error
 	Compact(ctx context.Context, address string, revision int64) error
+	Defragment(ctx context.Context, address string, timeout time.Duration) error
 	EnableDowngrade(ctx context.Context, address, target string) error
 	CancelDowngrade(ctx context.Context, address string) error
 	FlushLog(ctx context.Context, address string, entries int) error
@@ -170,6 +172,8 @@ func (w *Executor) doInEtcd(ctx context.Context, o observe.Observed, action stat
 		return w.movePeerURL(ctx, o, step)
 	case plan.Compact:
 		return w.callMember(o, step.Via, func(address string) error { return w.Etcd.Compact(ctx, address, step.Revision) })
+	case plan.DefragmentMember:
+		return w.defragmentMember(ctx, o, step)
 	case plan.DisarmAlarm:
 		return w.disarm(ctx, o, step)
 	case migrationplan.StopSourceMember:

@@ -104,7 +104,7 @@ func (all diskTrackers) recordReady(members []state.Member) {
 func (all diskTrackers) findHung(o state.Observation) {
 	for _, m := range o.Members {
 		t := all[m.Name]
-		if t == nil || t.State != state.DiskSlow || o.Now.Sub(t.readAt) < stalledAfter || !o.Etcd.List.Known {
+		if t == nil || t.State != state.DiskSlow || o.Now.Sub(t.readAt) < stalledAfter || !o.Etcd.List.Known || isDefragmenting(&o, m) {
 			continue
 		}
 		started := m.Pod.RunningSince.Before(t.readAt) || m.Pod.RunningSince.Equal(t.readyProcess)

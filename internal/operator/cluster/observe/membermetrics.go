@@ -107,7 +107,7 @@ func (r *Reader) readAll(ctx context.Context, known *metricsState, observed *Obs
 			metrics, err := r.Etcd.Metrics(ctx, endpoint)
 			mutex.Lock()
 			defer mutex.Unlock()
-			if metrics.Disk.Busy = metrics.Disk.Busy || observed.Hashing.running(); err == nil {
+			if metrics.Disk.Busy = metrics.Disk.Busy || observed.Hashing.running() || isDefragmenting(&observed.Observation, member); err == nil {
 				read[endpoint.Member] = metrics
 			} else if !answers {
 				known.retryAt = observed.Now.Add(time.Minute) // Each attempt may wait for its timeout.

@@ -29,6 +29,7 @@ type memory struct {
 	objects       map[types.UID]comparedObject
 	largestKeys   measuredKeys
 	hashing       Hashing
+	defragmenter  Defragmenter
 	// connectedStarts identifies the member processes that were last seen connected to each other.
 	connectedStarts string
 	// labeledSecrets identifies the spec and the Secrets for which the common labels were last found up to date.
@@ -42,6 +43,8 @@ type memory struct {
 	drainingSince map[string]time.Time
 	// loadedAt is when each member was first observed to have passed its startup probe, or zero until it has.
 	loadedAt map[string]time.Time
+	// loads are the starts of the pods that defragment, by UID.
+	loads map[string]loadTime
 }
 
 // memory returns the memory of a cluster. It drops that of an earlier cluster with the same name.

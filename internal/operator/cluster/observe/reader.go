@@ -101,6 +101,8 @@ type Observed struct {
 	ClientSecrets []*corev1.Secret
 	// Hashing compares the data of the members in the background.
 	Hashing *Hashing
+	// Defragmenter runs Defragment calls in the background.
+	Defragmenter *Defragmenter
 }
 
 // Observe reads one cluster: first what Kubernetes has, then what etcd says. A StatefulSet is made after its member is in etcd's list. So if
@@ -113,7 +115,8 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 		return Observed{}, err
 	}
 	c, recorded, now, steady := r.Cluster(cluster), lastReport(cluster), r.Now(), time.Now()
-	observed := Observed{Desired: c, Hashing: &mem.hashing}
+	observed := Observed{Desired: c, Hashing: &mem.hashing, Defragmenter: &mem.defragmenter}
+	observed.DefragmentCall = mem.defragmenter.Last() // It is read first, so that no size is older than the end of the call.
 	observed.Now, observed.WatchedSince = now.Truncate(time.Second), r.WatchedSince(cluster.Namespace, now, steady)
 	observed.Cluster = state.Cluster{
 		Namespace: cluster.Namespace, Name: cluster.Name, UID: string(cluster.UID),
@@ -160,6 +163,7 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 	observed.Objects = slices.Concat(observed.Objects, orphans(next, held), r.outdatedMetadata(ctx, next, held))
 	mem.timeProblems(observed.Members, now, steady)
 	mem.timeStarts(observed.Members, observed.Now)
+	mem.timeLoads(observed.Members, steady)
 	mem.timeDrains(observed.Members, time.Now())
 	observed.Placement = r.placement(ctx, next, held.Pods)
 	observed.StaleConfigs = staleConfigs(next, held.Objects)

@@ -58,6 +58,7 @@ const (
 	MemberUnhealthy   BlockerReason = "MemberUnhealthy"
 	PodStopping       BlockerReason = "PodStopping"
 	MemberLagging     BlockerReason = "MemberLagging"
+	MemberReturning   BlockerReason = "MemberReturning"
 	MemberSlow        BlockerReason = "MemberSlow"
 	LearnerUnhealthy  BlockerReason = "LearnerUnhealthy"
 	LearnerLagging    BlockerReason = "LearnerLagging"

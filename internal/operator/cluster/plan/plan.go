@@ -38,7 +38,7 @@ type Plan struct {
 	Unchecked state.Successor
 	// gated reports that a gate has stopped the other rules.
 	gated bool
-	// draining is the member that is kept out of the client Services for its removal.
+	// draining is the member that is kept out of the client Services for its removal or its defragmentation.
 	draining string
 }
 
@@ -156,6 +156,7 @@ func applyMemberRules(v *state.View, p *Plan) bool {
 		promote,          // Make a learner that has caught up a voter.
 		leaveSlowLeader,  // Transfer the leadership from a member with a slow disk.
 		restartSlow,      // Restart a member with a slow disk once, so that its open connections move to other members.
+		defragmentOnline, // Shrink the file of a member that has restarted to defragment, and received the leader's file.
 		awaitImage,       // Give no other member an image that is of another minor than it is said to be.
 		prepareDowngrade, // Tell etcd of a downgrade before any member goes back.
 		leaveServices,    // Switch peer URLs to the DNS names of the pods before an external CA issues the peer certificate.

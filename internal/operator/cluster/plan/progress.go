@@ -114,6 +114,7 @@ const (
 const (
 	Defragmenting        Activity = "Defragmenting"
 	DefragmentingMember  Activity = "DefragmentingMember"
+	DefragmentingOnline  Activity = "DefragmentingOnline"
 	ClearingStaleAlarm   Activity = "ClearingStaleAlarm"
 	ClearingCorruptAlarm Activity = "ClearingCorruptAlarm"
 	ClearingSpaceAlarm   Activity = "ClearingSpaceAlarm"

@@ -72,7 +72,7 @@ func dataCheckDue(o state.Observation) bool {
 func AsksBackups(o state.Observation) bool {
 	v := state.NewView(o)
 	return slices.ContainsFunc(v.ClusterMembers, func(m *state.MemberView) bool {
-		return defragmentationDue(v, m) != "" || m.Disk.State == state.DiskSlow && (m.Leads || !m.Pod.Excluded) || hasSlowClients(v, m)
+		return defragmentationDue(v, m) != "" || m.Pod.Defragments || m.Disk.State == state.DiskSlow && (m.Leads || !m.Pod.Excluded) || hasSlowClients(v, m)
 	})
 }
 

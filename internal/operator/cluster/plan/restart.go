@@ -88,6 +88,10 @@ func moveLeader(v *state.View, p *Plan, from *state.MemberView) {
 		p.Progress.Waiting = []Blocker{{Reason: NoLeaderCandidate, Member: from.Name}}
 		return
 	}
+	moveLeaderTo(p, from, to)
+}
+
+func moveLeaderTo(p *Plan, from, to *state.MemberView) {
 	p.Progress = Progress{Reason: v1alpha1.ReasonMovingLeader, Activity: MovingLeader, Member: from.Name, Name: to.Name}
 	p.Actions = append(p.Actions, MoveLeader{From: from.Name, FromID: from.Status.ID, To: to.Name, ToID: to.Listed.ID})
 }

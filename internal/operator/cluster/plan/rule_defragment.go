@@ -25,6 +25,9 @@ const (
 func defragment(v *state.View, p *Plan) bool {
 	if m := defragmenting(v); m != nil {
 		p.Progress = Progress{Reason: v1alpha1.ReasonDefragmenting, Activity: DefragmentingMember, Member: m.Name, Waiting: unhealthy(m).list()}
+		if m.Pod.DrainedToDefragment {
+			p.Progress.Activity = DefragmentingOnline
+		}
 		return true
 	}
 	if problem := v.Cluster.Spec.Maintenance.WindowProblem; p.Blocked.IsZero() {
@@ -46,9 +49,11 @@ func defragment(v *state.View, p *Plan) bool {
 	if p.Progress.Waiting = waiting; len(waiting) > 0 {
 		return true
 	}
-	switch {
+	switch shrunk := shrunkOnline(v); {
 	case preflightBlocks(v, p, next, false):
 		return false
+	case shrunk != nil:
+		moveLeaderTo(p, v.Leader(), shrunk)
 	case next.Leads && !alone(v):
 		moveLeader(v, p, next)
 	case next.Workload.Defragments && next.Workload.Observed && next.Pod.Exists && !next.Pod.Deleting:
@@ -82,6 +87,14 @@ func nextToDefragment(v *state.View, p *Plan) (next *state.MemberView, why strin
 func defragmenting(v *state.View) *state.MemberView {
 	for _, m := range v.ClusterMembers {
 		if m.Pod.Defragments && !m.Serves && !FailedToDefragment(m) {
+			return m
+		}
+	}
+	// A member with an alarm has been unhealthy for too long to count as restarting.
+	before, _ := v.Cluster.Recorded.Condition(v1alpha1.ConditionProgressing)
+	for _, m := range v.ClusterMembers {
+		if before.Reason == v1alpha1.ReasonDefragmenting && v.RaisedAlarm() == state.AlarmNoSpace && m.Workload.Defragments &&
+			(m.Pod.Deleting || !m.Pod.Exists) && state.IsStartupReason(m.Problem.Reason) {
 			return m
 		}
 	}
@@ -191,7 +204,7 @@ func FailedToDefragment(m *state.MemberView) bool {
 func endDefragmentations(v *state.View) []state.Action {
 	var actions []state.Action
 	for _, m := range v.ClusterMembers {
-		if m.Pod.Defragments && !m.Pod.Deleting && (m.Serves || FailedToDefragment(m)) {
+		if ended, _ := DefragmentationResult(v, m); ended && !m.Pod.Deleting {
 			actions = append(actions, EndDefragmentation{Member: m.Name, PodUID: m.Pod.UID})
 		}
 	}

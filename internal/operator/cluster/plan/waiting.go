@@ -60,6 +60,9 @@ func waitsForOthers(v *state.View, next *state.MemberView) []Blocker {
 		if m != next && m.Pod.Resizing != "" && !m.Outdated(v.Cluster.Spec.MemberHash) && len(blockers) == 0 {
 			blockers = []Blocker{{Reason: ResizeInProgress, Member: m.Name, Cause: m.Pod.Resizing}}
 		}
+		if m != next && m.Pod.DrainedToDefragment && len(blockers) == 0 {
+			blockers = []Blocker{{Reason: MemberReturning, Member: m.Name}}
+		}
 	}
 	return blockers
 }

@@ -66,6 +66,9 @@ func Build(v *state.View, p plan.Plan) state.Report {
 	case degradation.Status == reporting.True:
 		progress.Message = "No change is in progress; see the Degraded condition"
 	}
+	if failure := defragmentationFailure(r.Members); failure != "" && progress.Reason == v1alpha1.ReasonSettled {
+		progress.Message += "; " + failure
+	}
 	progress.Message += waitingRequests(v, p, degradation.Status == reporting.True)
 	r.QuorumLostSince = reporting.TimeTo(quorumLostSince(v, p, availability))
 	r.SetCondition(availability, old, v.Now)
@@ -133,7 +136,7 @@ func memberReport(v *state.View, p plan.Plan, m *state.MemberView) v1alpha1.Memb
 	old, known := v.Cluster.Recorded.Member(m.Name)
 	r := v1alpha1.MemberStatus{
 		Name: m.Name, ID: old.ID, Version: old.Version, Role: roleOf(v, m, old.Role), Healthy: m.Healthy, HealthySince: reporting.TimeTo(v.Now), Message: m.Problem.Message,
-		DefragmentedAt: old.DefragmentedAt, DefragmentedFor: old.DefragmentedFor, NoRoomIn: old.NoRoomIn,
+		DefragmentedAt: old.DefragmentedAt, DefragmentedFor: old.DefragmentedFor, NoRoomIn: old.NoRoomIn, DefragmentationError: old.DefragmentationError,
 		SlowPodUID: plan.SlowPodUID(v, m), Restarts: int32(m.Pod.Restarts), //nolint:gosec // Kubernetes counts them in an int32.
 	}
 	if fails(v, p, m) {

@@ -35,6 +35,7 @@ func openRequests(v *state.View) (open []request) {
 
 // waitingRequests describes what each open request waits for, and what the user can do.
 func waitingRequests(v *state.View, p plan.Plan, degraded bool) (message string) {
+	degraded = degraded && !onlyFull(v, p)
 	for _, r := range openRequests(v) {
 		started := slices.Contains(r.steps, p.Progress.Reason)
 		if started && (!degraded || len(p.Progress.Waiting) == 0 && p.Blocked.IsZero()) {
@@ -43,6 +44,14 @@ func waitingRequests(v *state.View, p plan.Plan, degraded bool) (message string)
 		message += fmt.Sprintf(". The requested %s %s", r.name, obstacle(v, r, degraded))
 	}
 	return message
+}
+
+// onlyFull reports whether nothing is wrong except for the NOSPACE alarm, which delays no request, and a member that the operator is starting.
+func onlyFull(v *state.View, p plan.Plan) bool {
+	return v.RaisedAlarm() == state.AlarmNoSpace && p.Blocked.IsZero() && !slices.ContainsFunc(v.ClusterMembers, func(m *state.MemberView) bool {
+		restarts := state.IsStartupReason(m.Problem.Reason) && p.Progress.Reason == v1alpha1.ReasonDefragmenting && p.Progress.Member == m.Name
+		return !m.Serves && !m.Starting && !restarts
+	})
 }
 
 func obstacle(v *state.View, r request, degraded bool) string {

@@ -106,16 +106,18 @@ func lacksSize(v *state.View) bool {
 // howToGetSpace is what helps most.
 func howToGetSpace(v *state.View, m *state.MemberView) string {
 	free, quota := m.Status.DBSize-m.Status.DBSizeInUse, v.Cluster.Spec.Maintenance.Quota
-	switch restore := v.Cluster.Spec.PinnedFor; {
+	switch restore, failure := v.Cluster.Spec.PinnedFor, defragmentationFailure(v.Cluster.Recorded.Members); {
 	case free >= m.Status.DBSize/3 && restore != "":
 		return fmt.Sprintf("it is mostly free pages, but defragmentation has to wait for EtcdRestore %s. When it is Restored, run: %s",
 			restore, kubectl.Namespace(v.Cluster.Namespace).ConfirmRestore(restore))
-	case free >= m.Status.DBSize/3 && v.Cluster.Spec.InMemory && strings.Contains(advisory.Warning(m.Status.Version), "etcdctl defrag"):
+	case free >= m.Status.DBSize/3 && v.Cluster.Spec.InMemory && advisory.SafeDefragmentPatch(m.Status.Version) != "":
 		return "it is mostly free pages, but etcdctl defrag is unsafe with this version: update spec.version first"
 	case free >= m.Status.DBSize/3 && v.Cluster.Spec.InMemory:
 		return "it is mostly free pages, but in-memory members cannot restart to defragment: run etcdctl defrag in one pod at a time"
 	case free >= m.Status.DBSize/3 && plan.LacksRoom(v, m):
 		return "it is mostly free pages, but the volume lacks free space to defragment: increase spec.storage.size"
+	case free >= m.Status.DBSize/3 && failure != "":
+		return "it is mostly free pages, but " + failure
 	case free >= m.Status.DBSize/3:
 		return "it is mostly free pages: set spec.maintenance.defragmentation, or run " + v.Commands().Defrag()
 	case quota > m.Pod.Quota:
