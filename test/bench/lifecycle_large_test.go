@@ -56,10 +56,7 @@ var largeOperations = []operation{
 // TestBenchLargeLifecycle measures what clients notice of operations on a database of DATABASE_GB gigabytes, which is evicted from the page
 // cache before each one.
 func TestBenchLargeLifecycle(t *testing.T) {
-	gigabytes, err := strconv.Atoi(os.Getenv("DATABASE_GB"))
-	if err != nil || gigabytes < 1 || gigabytes > 7 {
-		t.Fatalf("DATABASE_GB is %q, want a whole number from 1 to 7", os.Getenv("DATABASE_GB"))
-	}
+	gigabytes := databaseGigabytes(t)
 	k := live.Connect(t)
 	b := &largeBench{stage: &stage{Kubernetes: k, name: "large"}, gigabytes: gigabytes}
 	k.MustCreate(b.cluster(b.name, 1))
@@ -87,6 +84,15 @@ func TestBenchLargeLifecycle(t *testing.T) {
 	}
 }
 
+func databaseGigabytes(t *testing.T) int {
+	t.Helper()
+	gigabytes, err := strconv.Atoi(os.Getenv("DATABASE_GB"))
+	if err != nil || gigabytes < 1 || gigabytes > 7 {
+		t.Fatalf("DATABASE_GB is %q, want a whole number from 1 to 7", os.Getenv("DATABASE_GB"))
+	}
+	return gigabytes
+}
+
 func scaleToThree(s *stage) {
 	s.Change(s.name, func(spec *v1alpha1.EtcdClusterSpec) { spec.Size = new(int32(3)) })
 }
@@ -104,22 +110,31 @@ func (b *largeBench) cluster(name string, size int32) *v1alpha1.EtcdCluster {
 	return cluster
 }
 
-// fill writes the keys. A third of each value is random.
+// fill writes all keys.
 func (b *largeBench) fill() {
+	if err := b.writeKeys(0, b.gigabytes*keysPerGB); err != nil {
+		b.T.Fatal(err)
+	}
+}
+
+func largeKey(index int) string { return fmt.Sprintf("/data/%09d", index) }
+
+// writeKeys writes the keys with an index in [from, to). A third of each value is random.
+func (b *largeBench) writeKeys(from, to int) error {
 	const keysPerTxn = 125
 	etcd, err := b.Etcd(b.T.Context(), b.name+"-client")
 	if err != nil {
-		b.T.Fatal(err)
+		return err
 	}
 	defer func() { _ = etcd.Close() }()
 	writers, ctx := errgroup.WithContext(b.T.Context())
 	writers.SetLimit(4)
-	for first := 0; first < b.gigabytes*keysPerGB; first += keysPerTxn {
+	for first := from; first < to && ctx.Err() == nil; first += keysPerTxn {
 		writers.Go(func() (err error) {
 			puts, value := make([]clientv3.Op, keysPerTxn), make([]byte, largeValue)
 			for i := range puts {
 				_, _ = rand.Read(value[:largeValue/3]) // It never fails.
-				puts[i] = clientv3.OpPut(fmt.Sprintf("/data/%09d", first+i), string(value))
+				puts[i] = clientv3.OpPut(largeKey(first+i), string(value))
 			}
 			for range 5 { // A write can time out while etcd maps the larger file.
 				if _, err = etcd.Txn(ctx).Then(puts...).Commit(); err == nil {
@@ -129,9 +144,7 @@ func (b *largeBench) fill() {
 			return err
 		})
 	}
-	if err := writers.Wait(); err != nil {
-		b.T.Fatal(err)
-	}
+	return writers.Wait()
 }
 
 // start evicts the databases, and starts the clients.
@@ -148,16 +161,7 @@ func (b *largeBench) measure(o operation) {
 	before := b.WaitSettled(b.name, largeLimit)
 	b.start(b.stage, false)
 	defer b.workload.Disconnect()
-	var degraded []string
-	stop := b.every(250*time.Millisecond, func(ctx context.Context) {
-		if now, err := b.GetCluster(ctx, b.name); err == nil && meta.IsStatusConditionTrue(now.Status.Conditions, v1alpha1.ConditionDegraded) {
-			c := meta.FindStatusCondition(now.Status.Conditions, v1alpha1.ConditionDegraded)
-			if !slices.Contains(degraded, c.Reason) {
-				b.T.Logf("Degraded: %s", c.Message)
-				degraded = append(degraded, c.Reason)
-			}
-		}
-	})
+	stopDegraded := b.watchDegraded()
 	var seen *timeline
 	if wantsTimeline() {
 		seen = startTimeline(b.Kubernetes, b.name)
@@ -167,7 +171,8 @@ func (b *largeBench) measure(o operation) {
 	after := b.WaitSettled(b.name, largeLimit)
 	took := time.Since(began)
 	time.Sleep(leadOut)
-	if stop(); seen != nil {
+	degraded := stopDegraded()
+	if seen != nil {
 		fmt.Printf("\n%s:\n%s", o.name, seen.finish())
 	}
 	result := b.workload.Stop()
@@ -186,6 +191,24 @@ func (b *largeBench) measure(o operation) {
 		Figure{Name: name + ".duration", Value: took.Seconds(), Unit: "s"},
 		Figure{Name: name + ".longest-gap", Value: max(service, members).Seconds(), Unit: "s"},
 		Figure{Name: name + ".incidents", Value: float64(incidents), Unit: "count"})
+}
+
+// watchDegraded collects the reasons of the condition Degraded until it is stopped.
+func (b *largeBench) watchDegraded() (stop func() []string) {
+	var degraded []string
+	stopPolling := b.every(250*time.Millisecond, func(ctx context.Context) {
+		if now, err := b.GetCluster(ctx, b.name); err == nil && meta.IsStatusConditionTrue(now.Status.Conditions, v1alpha1.ConditionDegraded) {
+			c := meta.FindStatusCondition(now.Status.Conditions, v1alpha1.ConditionDegraded)
+			if !slices.Contains(degraded, c.Reason) {
+				b.T.Logf("Degraded: %s", c.Message)
+				degraded = append(degraded, c.Reason)
+			}
+		}
+	})
+	return func() []string {
+		stopPolling()
+		return degraded
+	}
 }
 
 func countIncidents(cluster *v1alpha1.EtcdCluster) (count int32) {

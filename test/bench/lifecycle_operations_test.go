@@ -158,8 +158,14 @@ func claimsOf(ctx context.Context, k *live.Kubernetes, part string) ([]corev1.Pe
 // member is a member that leads, or one that does not, and its ID.
 func (s *stage) member(leads bool) (name string, id uint64) {
 	s.T.Helper()
-	leader := s.Leader(s.etcd())
-	members := s.MustMembers(s.etcd())
+	return s.memberByRole(s.etcd(), leads)
+}
+
+// memberByRole returns the leader or the first follower.
+func (s *stage) memberByRole(etcd *clientv3.Client, leads bool) (name string, id uint64) {
+	s.T.Helper()
+	leader := s.Leader(etcd)
+	members := s.MustMembers(etcd)
 	for _, name := range slices.Sorted(maps.Keys(members)) {
 		if (name == leader) == leads {
 			return name, members[name]

@@ -60,7 +60,7 @@ func (k *Kubernetes) StartWorkloadAt(cluster string, endpoints []string, options
 	}
 	w := &Workload{kubernetes: k}
 	for _, name := range []string{ByService, ByMembers} {
-		config := clientv3.Config{DialTimeout: 5 * time.Second, DialKeepAliveTime: 10 * time.Second, DialKeepAliveTimeout: 2 * time.Second, PermitWithoutStream: true}
+		config := applicationConfig()
 		if name == ByMembers {
 			config.Endpoints = endpoints
 		}
@@ -88,6 +88,11 @@ func (k *Kubernetes) StartWorkloadAt(cluster string, endpoints []string, options
 		return clientv3.New(config)
 	})
 	return w
+}
+
+// applicationConfig is the configuration of a typical client: etcd's defaults and a keepalive.
+func applicationConfig() clientv3.Config {
+	return clientv3.Config{DialTimeout: 5 * time.Second, DialKeepAliveTime: 10 * time.Second, DialKeepAliveTimeout: 2 * time.Second, PermitWithoutStream: true}
 }
 
 // memberConfig is the configuration of a client that stays with one member. It reconnects quickly, to observe the member right after a restart.
