@@ -166,6 +166,8 @@ const (
 	ReasonContainerConfigError = "ContainerConfigError"
 	// etcd keeps exiting. The message has its last log lines. Common causes are a setting in `spec.config` and too little memory.
 	ReasonCrashLooping = "CrashLooping"
+	// A member keeps receiving snapshots without catching up. Pause or reduce writes until it has. See docs/troubleshooting.md#a-member-keeps-receiving-snapshots.
+	ReasonSnapshotsRepeat = "SnapshotsRepeat"
 	// A member's disk is much slower than the others', or slow enough to cause leader elections. See docs/troubleshooting.md#a-disk-is-slow.
 	ReasonSlowDisk = "SlowDisk"
 	// A member's disk completes no writes. The member is replaced after `healing.memberUnhealthyAfter`. See docs/troubleshooting.md#a-disk-is-slow.

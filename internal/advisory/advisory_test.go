@@ -27,6 +27,14 @@ func TestFaults(t *testing.T) {
 	}
 }
 
+func TestSafeDefragmentPatch(t *testing.T) {
+	for version, want := range map[string]string{"3.5.22": "3.5.23", "3.5.23": "", "3.6.4-custom.1": "3.6.5", "3.6.5": "", "3.7.0": ""} {
+		if got := advisory.SafeDefragmentPatch(version); got != want {
+			t.Errorf("%s: got %q, want %q", version, got, want)
+		}
+	}
+}
+
 // TestLatest_IsTheDefaultAndIsTested fails if a new patch is added to the advisories only.
 func TestLatest_IsTheDefaultAndIsTested(t *testing.T) {
 	want := map[string]string{}

@@ -30,6 +30,7 @@ type Metrics struct {
 	// Log and Database are how long writes to its disk took.
 	Log, Database state.Durations
 	Disk          DiskMetrics
+	Process       ProcessMetrics
 	// ClockAheadMin and ClockAheadMax are by how much its clock is ahead of this process's.
 	ClockAheadMin, ClockAheadMax time.Duration
 }
@@ -98,6 +99,7 @@ func (m *Metrics) add(line string) {
 	m.Disk.add(name, value)
 	// The last label tells which one it is.
 	which := labels[strings.LastIndex(labels, `"`)+1:]
+	m.Process.add(name, which, value)
 	count := func() uint64 {
 		number, _ := strconv.ParseFloat(value, 64)
 		return uint64(number)

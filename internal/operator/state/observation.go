@@ -449,6 +449,10 @@ type Etcd struct {
 	Readings []Reading
 	// Disks compare the disks of the voters.
 	Disks []Disk
+	// Rehashing are the followers that have just hashed their whole database, because they lack the hash of the leader's last compaction.
+	Rehashing []string
+	// Snapshots counts the snapshots for each member ID since all members were last in sync.
+	Snapshots map[string]uint64
 	// Disconnected are the pairs of voters that have not connected since one of them started.
 	Disconnected []Cut
 	// PeersError is why no voter has reported its connections. All pairs then count as disconnected.

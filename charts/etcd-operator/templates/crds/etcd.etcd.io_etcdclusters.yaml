@@ -5617,6 +5617,9 @@ spec:
                       - type: string
                       pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,2}))?$
                       x-kubernetes-int-or-string: true
+                    defragmentationError:
+                      maxLength: 1024
+                      type: string
                     defragmentedAt:
                       format: date-time
                       type: string

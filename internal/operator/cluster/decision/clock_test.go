@@ -138,6 +138,7 @@ func TestDefragmentedInAdvance(t *testing.T) {
 		w.Cluster.Recorded.Members[i].DefragmentedAt = reporting.TimeTo(w.Now.Add(72 * time.Hour))
 	}
 	w.member("demo-1").Pod.Defragments = true
+	w.tell("answer demo-1 size=100")
 	if noted := reporting.TimeOf(decision.Decide(w.observe()).Report.Members[1].DefragmentedAt); !noted.Equal(w.Now) {
 		t.Errorf("it is noted at %v that demo-1 has defragmented its database, and it is %v", noted, w.Now)
 	}

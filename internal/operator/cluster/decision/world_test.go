@@ -184,6 +184,11 @@ func (w *world) tell(line string) {
 		w.Cluster.Recorded = state.Report{}
 	case "call-ended": // The rest of the line is its error.
 		w.DefragmentCall.Running, w.DefragmentCall.Error = false, rest
+	case "rehashing":
+		w.Etcd.Rehashing = strings.Fields(rest)
+	case "snapshots":
+		member, count, _ := strings.Cut(rest, " ")
+		w.Etcd.Snapshots = map[string]uint64{memberID(member): uint64(number(count))}
 	case "call-forgotten":
 		w.DefragmentCall = state.DefragmentCall{}
 	case "after":

@@ -25,6 +25,7 @@ type metricsState struct {
 	suspicious bool
 	members    map[string]*memberMetrics
 	disks      diskTrackers
+	repeated   repetitions
 	// applied is the sum of the members' applied indexes at the last reading.
 	applied uint64
 	// retryAt is when to read the metrics of an unresponsive member again, after that has failed.
@@ -52,6 +53,10 @@ func (r *Reader) readMetrics(ctx context.Context, known *metricsState, observed 
 		r.readAll(ctx, known, observed)
 	}
 	observed.Etcd.Readings, observed.Etcd.Doubtful, observed.Etcd.Disks = known.readings, known.suspicious, known.disks.disks()
+	if observed.Etcd.Agrees() {
+		known.repeated.snapshots = nil
+	}
+	observed.Etcd.Rehashing, observed.Etcd.Snapshots = known.repeated.rehashing, known.repeated.snapshots
 }
 
 func (s *metricsState) isDue(o state.Observation) bool {
@@ -60,7 +65,7 @@ func (s *metricsState) isDue(o state.Observation) bool {
 	switch {
 	case s.suspicious || !o.Etcd.Agrees() || state.Etcd{Disks: disks}.HasSuspectDisk():
 		every = requeue.Metrics.Min
-	case sumApplied(o.Etcd) != s.applied || slices.ContainsFunc(disks, func(d state.Disk) bool { return d.State != state.DiskNormal }):
+	case sumApplied(o.Etcd) != s.applied || s.repeated.mayRehash || slices.ContainsFunc(disks, func(d state.Disk) bool { return d.State != state.DiskNormal }):
 		every = requeue.Metrics.For(o.FleetSize)
 	}
 	age := o.Now.Sub(s.readAt)
@@ -81,7 +86,8 @@ func (r *Reader) DisksUnchanged(ctx context.Context, cluster *v1alpha1.EtcdClust
 	observed.Now, observed.FleetSize, observed.Etcd.Statuses = r.Now().Truncate(time.Second), r.memories.Len(), statuses
 	before := known.disks.disks()
 	r.readMetrics(ctx, known, observed)
-	return !known.suspicious && slices.EqualFunc(before, observed.Etcd.Disks, func(a, b state.Disk) bool { return a.State == b.State && a.Latency == b.Latency })
+	return !known.suspicious && len(observed.Etcd.Rehashing) == 0 &&
+		slices.EqualFunc(before, observed.Etcd.Disks, func(a, b state.Disk) bool { return a.State == b.State && a.Latency == b.Latency })
 }
 
 // readAll reads the metrics of all members at once. Those that cannot be read are left out: nothing is known of them.
@@ -122,6 +128,7 @@ func (r *Reader) readAll(ctx context.Context, known *metricsState, observed *Obs
 	known.disks.findHung(observed.Observation)
 	maps.DeleteFunc(read, func(member string, _ etcd.Metrics) bool { return !responds(observed.Etcd, member) })
 	known.add(read)
+	known.repeated.add(read, &observed.Observation)
 }
 
 // slowPods reports whether a pod is out of the client Service, and counts the ready pods whose disks are stalled.

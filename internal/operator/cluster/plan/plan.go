@@ -164,6 +164,7 @@ func applyMemberRules(v *state.View, p *Plan) bool {
 		movePeers,        // Have etcd list the URLs at which members reach each other once TLS is turned on or off.
 		scale,            // Add or remove a member until there are as many as the spec asks for.
 		defragment,       // Have members give back to the disk what is free in their databases.
+		stopRehashing,    // Transfer the leadership to a follower that hashes its whole database every minute.
 	} {
 		if rule(v, p) {
 			return true

@@ -115,6 +115,7 @@ const (
 	Defragmenting        Activity = "Defragmenting"
 	DefragmentingMember  Activity = "DefragmentingMember"
 	DefragmentingOnline  Activity = "DefragmentingOnline"
+	StoppingRehashing    Activity = "StoppingRehashing"
 	ClearingStaleAlarm   Activity = "ClearingStaleAlarm"
 	ClearingCorruptAlarm Activity = "ClearingCorruptAlarm"
 	ClearingSpaceAlarm   Activity = "ClearingSpaceAlarm"

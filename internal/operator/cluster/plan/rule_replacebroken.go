@@ -137,7 +137,7 @@ func tellReplacement(v *state.View, m *state.MemberView) {
 func mayHaveDamagedData(v *state.View, m *state.MemberView) bool {
 	hangs := m.Pod.Running && !m.Loading() && !m.Pod.Ready && !m.Pod.Defragments && state.IsStartupReason(m.Problem.Reason)
 	return isVoter(m) && (hangs || m.Problem.Reason == v1alpha1.ReasonCrashLooping) && v.UnhealthyFor(m) >= restartGracePeriod+v.LoadTime(m.Pod) &&
-		v.Now.Sub(m.Pod.LoadedAt) >= restartGracePeriod && provenSettings(v, m) && !v.MustLeave(m)
+		v.Now.Sub(m.Pod.LoadedAt) >= restartGracePeriod && provenSettings(v, m) && !v.MustLeave(m) && !v.RepeatsSnapshots(m)
 }
 
 // provenLost is whether the volume is certain to be another one: Kubernetes has lost it, or etcd finds nothing on one whose

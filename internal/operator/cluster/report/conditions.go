@@ -98,6 +98,7 @@ func degraded(v *state.View, p plan.Plan) reporting.Condition {
 	}
 	add(failedStep(v, p))
 	add(partitionProblem(v))
+	add(repeatedSnapshots(v))
 	for _, m := range v.ClusterMembers {
 		if !ails(v, p, m) || cutOff(v, m) {
 			continue

@@ -61,6 +61,7 @@ var activityMessages = map[plan.Activity]string{
 	plan.Defragmenting:        "Defragmenting, {count} of {total} members left: {cause}",
 	plan.DefragmentingMember:  "Defragmenting member {member} before it starts serving",
 	plan.DefragmentingOnline:  "Defragmenting member {member} online, because it received a large file after its restart",
+	plan.StoppingRehashing:    "Transferring leadership from {member} to {name}, which as a follower hashes its whole database every minute until the next compaction",
 	plan.ClearingStaleAlarm:   "Clearing alarm {name} of removed member {member}",
 	plan.ClearingCorruptAlarm: "Clearing alarm CORRUPT: all members have the same data",
 	plan.ClearingSpaceAlarm:   "Clearing alarm {name} of member {member}: all databases are below the quota again",

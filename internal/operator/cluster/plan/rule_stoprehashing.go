@@ -1,0 +1,26 @@
+package plan
+
+import (
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+)
+
+// stopRehashing transfers the leadership to a follower that hashes its whole database every minute. etcd keeps the hash of a compaction only in
+// memory, and a leader requests it until all members have responded with the same one (CompactHashCheck in server/etcdserver/corrupt.go). A member
+// that has restarted since never does. As the leader, it has no hash to compare until the next compaction.
+//
+// Another compaction would end the requests too, but would discard history that the retention or the archive still needs.
+func stopRehashing(v *state.View, p *Plan) bool {
+	leader := v.Leader()
+	if len(v.Etcd.Rehashing) == 0 || leader == nil || len(waitsForNodes(v)) > 0 || doubtsData(v) {
+		return false
+	}
+	for _, name := range v.Etcd.Rehashing {
+		if m := v.ByName[name]; m != nil && m != leader && isVoter(m) && m.Disk.State < state.DiskRecovering && !m.Node.Draining {
+			moveLeaderTo(p, leader, m)
+			p.Progress = Progress{Reason: v1alpha1.ReasonMovingLeader, Activity: StoppingRehashing, Member: leader.Name, Name: m.Name}
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,36 @@
+package etcd
+
+import "strconv"
+
+// ProcessMetrics count the work on the whole database that a member has done since its process started.
+type ProcessMetrics struct {
+	// StartTime is when the process started, in seconds since 1970.
+	StartTime float64
+	Leads     bool
+	// Compactions counts the completed compactions, and FullHashes the hashes that had to read the whole database.
+	Compactions, FullHashes uint64
+	// SnapshotsSent counts the snapshots that it has sent, by the ID of the receiver.
+	SnapshotsSent map[string]uint64
+}
+
+func (m *ProcessMetrics) add(name, label, text string) {
+	value := func() float64 {
+		number, _ := strconv.ParseFloat(text, 64)
+		return number
+	}
+	switch name {
+	case "process_start_time_seconds":
+		m.StartTime = value()
+	case "etcd_server_is_leader":
+		m.Leads = value() > 0
+	case "etcd_debugging_mvcc_db_compaction_total_duration_milliseconds_count":
+		m.Compactions = uint64(value())
+	case "etcd_mvcc_hash_rev_duration_seconds_count":
+		m.FullHashes = uint64(value())
+	case "etcd_network_snapshot_send_success":
+		if m.SnapshotsSent == nil {
+			m.SnapshotsSent = map[string]uint64{}
+		}
+		m.SnapshotsSent[label] = uint64(value())
+	}
+}
