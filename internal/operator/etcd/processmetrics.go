@@ -4,9 +4,7 @@ import "strconv"
 
 // ProcessMetrics count the work on the whole database that a member has done since its process started.
 type ProcessMetrics struct {
-	// StartTime is when the process started, in seconds since 1970.
-	StartTime float64
-	Leads     bool
+	Leads bool
 	// Compactions counts the completed compactions, and FullHashes the hashes that had to read the whole database.
 	Compactions, FullHashes uint64
 	// SnapshotsSent counts the snapshots that it has sent, by the ID of the receiver.
@@ -19,8 +17,6 @@ func (m *ProcessMetrics) add(name, label, text string) {
 		return number
 	}
 	switch name {
-	case "process_start_time_seconds":
-		m.StartTime = value()
 	case "etcd_server_is_leader":
 		m.Leads = value() > 0
 	case "etcd_debugging_mvcc_db_compaction_total_duration_milliseconds_count":

@@ -449,8 +449,9 @@ type Etcd struct {
 	Readings []Reading
 	// Disks compare the disks of the voters.
 	Disks []Disk
-	// Rehashing are the followers that have just hashed their whole database, because they lack the hash of the leader's last compaction.
-	Rehashing []string
+	// Rehashing is a follower that has just hashed its whole database, because it lacks the hash of the leader's last compaction. Of several, it is the
+	// one that started last.
+	Rehashing string
 	// Snapshots counts the snapshots for each member ID since all members were last in sync.
 	Snapshots map[string]uint64
 	// Disconnected are the pairs of voters that have not connected since one of them started.

@@ -29,7 +29,7 @@ func TestBusyCluster_DefragmentationShrinksEveryFile(t *testing.T) {
 			s := newScene(t)
 			s.needs(etcd)
 			s.operate()
-			s.runningWithShortLog(etcd, 20)
+			s.runningWithShortLog(etcd, 12)
 			w, stop := s.write(), s.keepBusy()
 			s.kubectlEtcd("defrag", "demo", "--wait", "--timeout", longPatience.String())
 			s.expectSmallFiles("demo-0", "demo-1", "demo-2")
@@ -91,7 +91,9 @@ func TestBusyCluster_MemberReturnsAfterOperatorCrashAndWithdrawnRequest(t *testi
 			<-proceed
 		}
 	}}})
-	s.runningWithShortLog(version, 20)
+	s.runningWithShortLog(version, 12, func(spec *v1alpha1.EtcdClusterSpec) {
+		spec.PodTemplate.Spec.Probes.Liveness.FailureThreshold = 65 // That is the default for a quota of 8 GiB.
+	})
 	w := s.write()
 	s.keepBusy()
 	s.annotate(v1alpha1.AnnotationDefragment, "now")
@@ -112,8 +114,9 @@ func TestBusyCluster_MemberReturnsAfterOperatorCrashAndWithdrawnRequest(t *testi
 	if slices.Sort(others); len(others) != 2 {
 		t.Fatalf("the pods in the client Service are %v, want two", others)
 	}
-	stream, err := s.connect(s.endpoint(member)).SnapshotWithVersion(s.Context())
-	if err != nil {
+	streaming, endStream := context.WithCancel(s.Context())
+	defer endStream()
+	if _, err := s.connect(s.endpoint(member)).SnapshotWithVersion(streaming); err != nil {
 		t.Fatal(err)
 	}
 	close(proceed)
@@ -129,9 +132,7 @@ func TestBusyCluster_MemberReturnsAfterOperatorCrashAndWithdrawnRequest(t *testi
 	s.operate()
 	time.Sleep(15 * time.Second) // A member that applies nothing for 10 seconds would count as stalled.
 	s.clientServiceSelects(others...)
-	if err := stream.Snapshot.Close(); err != nil {
-		t.Fatal(err)
-	}
+	endStream()
 
 	s.clientServiceSelects("demo-0-0", "demo-1-0", "demo-2-0")
 	cluster := s.settled()
@@ -144,16 +145,16 @@ func TestBusyCluster_MemberReturnsAfterOperatorCrashAndWithdrawnRequest(t *testi
 }
 
 // runningWithShortLog creates a cluster with a quota of 32 MiB, and overwrites a key with so many megabytes, which it then compacts.
-func (s *scene) runningWithShortLog(etcd string, megabytes int) {
+func (s *scene) runningWithShortLog(etcd string, megabytes int, changes ...func(*v1alpha1.EtcdClusterSpec)) {
 	s.Helper()
 	catchUp := "snapshot-catchup-entries"
 	if strings.HasPrefix(etcd, "3.5.") {
 		catchUp = "experimental-" + catchUp
 	}
-	s.running(3, etcdVersion(etcd), func(spec *v1alpha1.EtcdClusterSpec) {
+	s.running(3, append(changes, etcdVersion(etcd), func(spec *v1alpha1.EtcdClusterSpec) {
 		spec.Config = map[string]v1alpha1.ConfigValue{catchUp: "10", "snapshot-count": "10", "quota-backend-bytes": "33554432"}
 		spec.Maintenance.Compaction.Mode = v1alpha1.CompactionDisabled
-	})
+	})...)
 	s.sealed()
 	connection, value, revision := s.connect(), strings.Repeat("x", 1_000_000), int64(0)
 	for range megabytes {
@@ -197,7 +198,7 @@ func (s *scene) keepBusy() (stop func()) {
 func (s *scene) expectSmallFiles(members ...string) {
 	s.Helper()
 	for _, member := range members {
-		if status := s.member(member); status.DbSize > 10<<20 {
+		if status := s.member(member); status.DbSize > 8<<20 {
 			s.Errorf("the file of %s has %d MiB, of which %d are in use", member, status.DbSize>>20, status.DbSizeInUse>>20)
 		}
 	}

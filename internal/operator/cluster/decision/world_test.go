@@ -185,7 +185,7 @@ func (w *world) tell(line string) {
 	case "call-ended": // The rest of the line is its error.
 		w.DefragmentCall.Running, w.DefragmentCall.Error = false, rest
 	case "rehashing":
-		w.Etcd.Rehashing = strings.Fields(rest)
+		w.Etcd.Rehashing = rest
 	case "snapshots":
 		member, count, _ := strings.Cut(rest, " ")
 		w.Etcd.Snapshots = map[string]uint64{memberID(member): uint64(number(count))}

@@ -41,10 +41,11 @@ func (d *Defragmenter) Last() state.DefragmentCall {
 	return state.DefragmentCall{}
 }
 
-// loadTime is when a pod was first observed to load its database, and how long it has been doing so.
+// loadTime is when a container was first observed to load its database, and how long it has been doing so.
 type loadTime struct {
-	since time.Time
-	took  time.Duration
+	since    time.Time
+	took     time.Duration
+	restarts int
 }
 
 // timeLoads measures how long the pods that defragment at startup take for that, by a clock that does not jump. A Defragment call on the
@@ -57,8 +58,8 @@ func (mem *memory) timeLoads(members []state.Member, steady time.Time) {
 			continue
 		}
 		load, watched := mem.loads[pod.UID]
-		if !watched {
-			load.since = steady
+		if !watched || load.restarts != pod.Restarts {
+			load = loadTime{since: steady, restarts: pod.Restarts}
 		}
 		if !pod.Started {
 			load.took = steady.Sub(load.since)

@@ -49,6 +49,7 @@ type metricsAt struct {
 // readMetrics adds what the members' metrics say. The first look at a cluster reads them, too.
 func (r *Reader) readMetrics(ctx context.Context, known *metricsState, observed *Observed) {
 	known.disks.recordReady(observed.Members)
+	known.repeated.recordStarts(observed.Members)
 	if known.isDue(observed.Observation) && len(observed.Endpoints) > 0 {
 		r.readAll(ctx, known, observed)
 	}
@@ -86,7 +87,7 @@ func (r *Reader) DisksUnchanged(ctx context.Context, cluster *v1alpha1.EtcdClust
 	observed.Now, observed.FleetSize, observed.Etcd.Statuses = r.Now().Truncate(time.Second), r.memories.Len(), statuses
 	before := known.disks.disks()
 	r.readMetrics(ctx, known, observed)
-	return !known.suspicious && len(observed.Etcd.Rehashing) == 0 &&
+	return !known.suspicious && observed.Etcd.Rehashing == "" &&
 		slices.EqualFunc(before, observed.Etcd.Disks, func(a, b state.Disk) bool { return a.State == b.State && a.Latency == b.Latency })
 }
 
@@ -128,7 +129,7 @@ func (r *Reader) readAll(ctx context.Context, known *metricsState, observed *Obs
 	known.disks.findHung(observed.Observation)
 	maps.DeleteFunc(read, func(member string, _ etcd.Metrics) bool { return !responds(observed.Etcd, member) })
 	known.add(read)
-	known.repeated.add(read, &observed.Observation)
+	known.repeated.add(read, observed.Etcd.IsLarge())
 }
 
 // slowPods reports whether a pod is out of the client Service, and counts the ready pods whose disks are stalled.

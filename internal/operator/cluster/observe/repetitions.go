@@ -3,6 +3,7 @@ package observe
 import (
 	"maps"
 	"slices"
+	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
@@ -10,78 +11,99 @@ import (
 
 // repetitions finds the work on the whole database that etcd repeats without making progress.
 type repetitions struct {
-	// last are the previous metrics of each member.
-	last map[string]etcd.ProcessMetrics
-	// mayRehash reports that a follower may lack the hash of the leader's last compaction. rehashing are the followers that have therefore hashed
-	// their database since the previous reading.
+	// last is the previous reading of each member.
+	last       map[string]process
+	containers map[string]container
+	// mayRehash reports that a follower may lack the hash of the leader's last compaction. rehashing is a follower that has therefore hashed
+	// its database since the previous reading.
 	mayRehash bool
-	rehashing []string
+	rehashing string
 	// snapshots counts the snapshots for each member ID since all members were last in sync.
 	snapshots map[string]uint64
 }
 
-// add compares a reading of the members' metrics with the previous one.
-func (r *repetitions) add(read map[string]etcd.Metrics, o *state.Observation) {
-	r.findRehashing(read, o)
-	if r.last == nil {
-		r.last = map[string]etcd.ProcessMetrics{}
+// process is a reading of a member's metrics, with its container.
+type process struct {
+	etcd.ProcessMetrics
+	container
+}
+
+type container struct {
+	started         time.Time
+	initialCheckOff bool
+}
+
+// recordStarts remembers the members' containers, because an idle cluster is observed without them.
+func (r *repetitions) recordStarts(members []state.Member) {
+	if len(members) == 0 {
+		return
 	}
-	for name := range read {
-		now := read[name].Process
-		if before, known := r.last[name]; known && before.StartTime == now.StartTime {
-			r.countSnapshots(before, now)
-		}
-		r.last[name] = now
-	}
-	if len(o.Members) > 0 { // An idle cluster is observed without them.
-		maps.DeleteFunc(r.last, func(name string, _ etcd.ProcessMetrics) bool {
-			return !slices.ContainsFunc(o.Members, func(m state.Member) bool { return m.Name == name })
-		})
+	r.containers = map[string]container{}
+	for i := range members {
+		r.containers[members[i].Name] = container{members[i].Pod.RunningSince, members[i].Pod.InitialCheckOff}
 	}
 }
 
-func (r *repetitions) countSnapshots(before, now etcd.ProcessMetrics) {
-	for id, sent := range now.SnapshotsSent {
-		if sent > before.SnapshotsSent[id] {
-			r.snapshots = maps.Clone(r.snapshots) // Earlier observations share it.
-			if r.snapshots == nil {
-				r.snapshots = map[string]uint64{}
-			}
-			r.snapshots[id] += sent - before.SnapshotsSent[id]
+// add compares a reading of the members' metrics with the previous one.
+func (r *repetitions) add(read map[string]etcd.Metrics, large bool) {
+	now := map[string]process{}
+	for name := range read {
+		now[name] = process{read[name].Process, r.containers[name]}
+		if before, known := r.last[name]; known && before.started.Equal(now[name].started) {
+			r.countSnapshots(before.SnapshotsSent, now[name].SnapshotsSent)
+		}
+	}
+	if r.mayRehash, r.rehashing = false, ""; large {
+		r.findRehashing(now)
+	}
+	for name, before := range r.last { // A member that is restarting has no reading.
+		_, isRead := now[name]
+		if _, exists := r.containers[name]; exists && !isRead {
+			now[name] = before
+		}
+	}
+	r.last = now
+}
+
+func (r *repetitions) countSnapshots(before, now map[string]uint64) {
+	for id, sent := range now {
+		if sent > before[id] {
+			counts := map[string]uint64{}
+			maps.Copy(counts, r.snapshots) // Earlier observations share that map.
+			counts[id] += sent - before[id]
+			r.snapshots = counts
 		}
 	}
 }
 
 // findRehashing looks for followers that have started after the leader's last compaction, or during it. Other checks that hash the database, such
 // as etcd's initial one, involve the leader too.
-func (r *repetitions) findRehashing(read map[string]etcd.Metrics, o *state.Observation) {
-	r.mayRehash, r.rehashing = false, nil
-	for leader := range read {
-		leads := read[leader].Process
-		if !leads.Leads || leads.Compactions == 0 || !o.Etcd.IsLarge() {
+func (r *repetitions) findRehashing(now map[string]process) {
+	for name, leader := range now {
+		if !leader.Leads || leader.Compactions == 0 {
 			continue
 		}
-		for _, name := range slices.Sorted(maps.Keys(read)) {
-			follower := read[name].Process
-			if follower.StartTime <= leads.StartTime || follower.Compactions > 1 {
+		leaderHashed := leader.FullHashes != r.last[name].FullHashes
+		for _, member := range slices.Sorted(maps.Keys(now)) {
+			follower := now[member]
+			if !follower.started.After(leader.started) || follower.Compactions > 1 {
 				continue
 			}
-			if r.mayRehash = true; r.hasHashed(name, follower, o) && leads.FullHashes == r.last[leader].FullHashes {
-				r.rehashing = append(r.rehashing, name)
+			if r.mayRehash = true; !leaderHashed && r.hasHashed(member, follower) && follower.started.After(now[r.rehashing].started) {
+				r.rehashing = member
 			}
 		}
 	}
 }
 
 // hasHashed reports whether a member has hashed its database since the previous reading, apart from its initial corruption check.
-func (r *repetitions) hasHashed(name string, now etcd.ProcessMetrics, o *state.Observation) bool {
-	before, known := r.last[name]
-	switch {
+func (r *repetitions) hasHashed(member string, now process) bool {
+	switch before, known := r.last[member]; {
 	case !known:
 		return false
-	case before.StartTime == now.StartTime:
+	case before.started.Equal(now.started):
 		return now.FullHashes > before.FullHashes
-	case slices.ContainsFunc(o.Members, func(m state.Member) bool { return m.Name == name && m.Pod.InitialCheckOff }):
+	case now.initialCheckOff:
 		return now.FullHashes > 0
 	}
 	return now.FullHashes > 1

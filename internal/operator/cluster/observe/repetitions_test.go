@@ -1,56 +1,79 @@
 package observe
 
 import (
-	"slices"
 	"testing"
+	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
-func readingOf(leader, follower etcd.ProcessMetrics) map[string]etcd.Metrics {
-	leader.Leads = true
-	return map[string]etcd.Metrics{"leader": {Process: leader}, "follower": {Process: follower}}
+func processOf(started int64, compactions, hashes uint64) process {
+	return process{ProcessMetrics: etcd.ProcessMetrics{Compactions: compactions, FullHashes: hashes}, container: container{started: time.Unix(started, 0)}}
+}
+
+// read adds a reading of the members a, b and so on, of which a is the leader.
+func (r *repetitions) read(size int64, processes ...process) {
+	var members []state.Member
+	metrics := map[string]etcd.Metrics{}
+	for i, p := range processes {
+		m := state.Member{Name: string(rune('a' + i))}
+		m.Pod.RunningSince, m.Pod.InitialCheckOff, p.Leads = p.started, p.initialCheckOff, i == 0
+		members, metrics[m.Name] = append(members, m), etcd.Metrics{Process: p.ProcessMetrics}
+	}
+	r.recordStarts(members)
+	r.recordStarts(nil) // The reading may come while the cluster is idle.
+	r.add(metrics, state.Etcd{Statuses: []state.MemberStatus{{DBSize: size}}}.IsLarge())
 }
 
 func TestRepetitions_FindsRehashing(t *testing.T) {
-	type process = etcd.ProcessMetrics
-	leader, restarted := process{StartTime: 10, Compactions: 3}, process{StartTime: 20}
+	leader, old, restarted, hashed := processOf(10, 3, 0), processOf(5, 3, 0), processOf(20, 0, 0), processOf(20, 0, 1)
+	unchecked := hashed
+	unchecked.initialCheckOff = true
 	for name, test := range map[string]struct {
 		before, leader, follower process
-		small, checkOff, want    bool
+		size                     int64
+		want                     string
 	}{
-		"restarted after the compaction":     {before: restarted, leader: leader, follower: process{StartTime: 20, FullHashes: 1}, want: true},
-		"restarted during the compaction":    {before: restarted, leader: leader, follower: process{StartTime: 20, Compactions: 1, FullHashes: 1}, want: true},
-		"hashed before its first reading":    {before: process{StartTime: 5}, leader: leader, follower: process{StartTime: 20, FullHashes: 1}, checkOff: true, want: true},
-		"only its initial check":             {before: process{StartTime: 5}, leader: leader, follower: process{StartTime: 20, FullHashes: 1}},
-		"the leader has compared it already": {before: restarted, leader: leader, follower: restarted},
-		"the leader has hashed too":          {before: restarted, leader: process{StartTime: 10, Compactions: 3, FullHashes: 1}, follower: process{StartTime: 20, FullHashes: 1}},
-		"the leader has not compacted":       {before: restarted, leader: process{StartTime: 10}, follower: process{StartTime: 20, FullHashes: 1}},
-		"older than the leader":              {before: process{StartTime: 5}, leader: leader, follower: process{StartTime: 5, FullHashes: 1}},
-		"a small database":                   {before: restarted, leader: leader, follower: process{StartTime: 20, FullHashes: 1}, small: true},
+		"restarted after the compaction":     {restarted, leader, hashed, 1 << 30, "b"},
+		"restarted during the compaction":    {restarted, leader, processOf(20, 1, 1), 1 << 30, "b"},
+		"hashed before its first reading":    {old, leader, unchecked, 1 << 30, "b"},
+		"only its initial check":             {old, leader, hashed, 1 << 30, ""},
+		"the leader has compared it already": {restarted, leader, restarted, 1 << 30, ""},
+		"the leader has hashed too":          {restarted, processOf(10, 3, 1), hashed, 1 << 30, ""},
+		"the leader has not compacted":       {restarted, processOf(10, 0, 0), hashed, 1 << 30, ""},
+		"older than the leader":              {old, leader, processOf(5, 1, 1), 1 << 30, ""},
+		"a small database":                   {restarted, leader, hashed, 1 << 20, ""},
 	} {
-		o := &state.Observation{Members: []state.Member{{Name: "leader"}, {Name: "follower"}}}
-		if o.Members[1].Pod.InitialCheckOff = test.checkOff; !test.small {
-			o.Etcd.Statuses = []state.MemberStatus{{DBSize: 1 << 30}}
-		}
 		var r repetitions
-		r.add(readingOf(leader, test.before), o)
-		if r.add(readingOf(test.leader, test.follower), o); slices.Equal(r.rehashing, []string{"follower"}) != test.want {
-			t.Errorf("%s: got %q, want the follower: %t", name, r.rehashing, test.want)
+		r.read(test.size, leader, test.before)
+		if r.read(test.size, test.leader, test.follower); r.rehashing != test.want {
+			t.Errorf("%s: got %q, want %q", name, r.rehashing, test.want)
 		}
+	}
+}
+
+// The result lasts until the next reading, so two followers would pass the leadership back and forth.
+func TestRepetitions_NamesOnlyTheFollowerThatStartedLast(t *testing.T) {
+	var r repetitions
+	for hashes := range uint64(2) {
+		r.read(1<<30, processOf(10, 1, 0), processOf(20, 0, hashes), processOf(40, 0, hashes), processOf(30, 0, hashes))
+	}
+	if r.rehashing != "c" {
+		t.Errorf("got %q, want c", r.rehashing)
 	}
 }
 
 func TestRepetitions_CountsOnlyNewSnapshots(t *testing.T) {
 	var r repetitions
 	for i, step := range []struct {
-		start      float64
+		started    int64
 		sent, want uint64
 	}{{10, 5, 0}, {10, 6, 1}, {10, 8, 3}, {20, 0, 3}, {20, 1, 4}} {
-		r.add(readingOf(etcd.ProcessMetrics{StartTime: step.start, SnapshotsSent: map[string]uint64{"a": step.sent}}, etcd.ProcessMetrics{}), &state.Observation{})
-		if r.snapshots["a"] != step.want {
-			t.Errorf("reading %d: got %d snapshots, want %d", i, r.snapshots["a"], step.want)
+		leader := processOf(step.started, 0, 0)
+		leader.SnapshotsSent = map[string]uint64{"id": step.sent}
+		if r.read(0, leader); r.snapshots["id"] != step.want {
+			t.Errorf("reading %d: got %d snapshots, want %d", i, r.snapshots["id"], step.want)
 		}
 	}
 }

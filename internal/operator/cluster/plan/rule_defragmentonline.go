@@ -105,13 +105,25 @@ func DefragmentationResult(v *state.View, m *state.MemberView) (ended bool, fail
 		return true, call.Error
 	case called:
 		return true, "its file has grown again since the Defragment call. Retry with fewer writes: " + v.Commands().Defrag()
-	case !v.Etcd.List.Known:
+	case !v.Etcd.List.Known, v.Leader() == nil:
 		return false, ""
+	case !m.Pod.DrainedToDefragment && freedSinceRestart(v, m):
+		return true, ""
 	}
 	if obstacle := callObstacle(v, m); obstacle != "" {
 		return true, "it probably received the leader's file after its restart, and " + obstacle
 	}
 	return false, ""
+}
+
+// freedSinceRestart reports whether the free pages of a member are from a recent compaction: its file is clearly not the leader's, or the leader
+// has just been defragmented too.
+func freedSinceRestart(v *state.View, m *state.MemberView) bool {
+	leader := v.Leader()
+	recorded, _ := v.Cluster.Recorded.Member(leader.Name)
+	recently := v.Now.Sub(reporting.TimeOf(recorded.DefragmentedAt)).Abs() < time.Hour
+	shrunk := recently && recorded.DefragmentationError == "" && recorded.DefragmentedFor == v.Cluster.Spec.Maintenance.Request && defragmentationDue(v, leader) == ""
+	return m.Status.DBSize < leader.Status.DBSize/10*9 || shrunk && m.Status.DBSize < leader.Status.DBSize/10*11
 }
 
 // DefragmentationRecorded reports whether the status has the result for the current pod of a member. A clock that was ahead may have recorded a

@@ -1,7 +1,6 @@
 package plan
 
 import (
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -11,16 +10,11 @@ import (
 //
 // Another compaction would end the requests too, but would discard history that the retention or the archive still needs.
 func stopRehashing(v *state.View, p *Plan) bool {
-	leader := v.Leader()
-	if len(v.Etcd.Rehashing) == 0 || leader == nil || len(waitsForNodes(v)) > 0 || doubtsData(v) {
+	leader, m := v.Leader(), v.ByName[v.Etcd.Rehashing]
+	if m == nil || leader == nil || m == leader || !isVoter(m) || m.Disk.State >= state.DiskRecovering || m.Node.Draining || len(waitsForNodes(v)) > 0 || doubtsData(v) {
 		return false
 	}
-	for _, name := range v.Etcd.Rehashing {
-		if m := v.ByName[name]; m != nil && m != leader && isVoter(m) && m.Disk.State < state.DiskRecovering && !m.Node.Draining {
-			moveLeaderTo(p, leader, m)
-			p.Progress = Progress{Reason: v1alpha1.ReasonMovingLeader, Activity: StoppingRehashing, Member: leader.Name, Name: m.Name}
-			return true
-		}
-	}
-	return false
+	moveLeaderTo(p, leader, m)
+	p.Progress.Activity = StoppingRehashing
+	return true
 }
