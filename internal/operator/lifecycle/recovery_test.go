@@ -97,6 +97,7 @@ func TestChoice_ReadsThePluginOfEachRelease(t *testing.T) {
 	for release, annotations := range map[string]map[string]string{
 		"3a66b2fa": {"etcd.etcd.io/continue": "own/aaaa", "etcd.etcd.io/dismiss": "cccc"},
 		"3c9436c4": {"etcd.etcd.io/continue": "own/aaaa/fde4f86b58", "etcd.etcd.io/dismiss": "aaaa@1800000001,cccc@1800000001"},
+		"228b8023": {"etcd.etcd.io/continue": "own/aaaa/fde4f86b58", "etcd.etcd.io/dismiss": "cccc@1800000001"},
 	} {
 		cluster, _ := waitingCluster("digest")
 		cluster.Annotations = annotations

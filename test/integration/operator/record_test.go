@@ -28,14 +28,18 @@ import (
 // storeNamespace is the namespace of the clusters in every store.tar.gz.
 const storeNamespace = "ceo"
 
+// The files that are not samples. The secondary store and the keys are recorded together with storeFile.
+const storeFile, objectsFile = "store.tar.gz", "objects.yaml"
+
 // TestRecord records the samples and the stores of another release, which runs with its own operator, agent, chart and CRDs.
-// See docs/development/releases.md.
+// RECORD_ONLY limits it to the files that it lists. See docs/development/releases.md.
 func TestRecord(t *testing.T) {
 	checkout := os.Getenv("RECORD")
 	if checkout == "" {
 		t.Skip("RECORD names no checkout of another release")
 	}
-	release := filepath.Base(checkout)
+	release, files := filepath.Base(checkout), filesToRecord(t)
+	selected := slices.DeleteFunc(slices.Clone(samples), func(s sample) bool { return !slices.Contains(files, s.file) })
 	directory, err := filepath.Abs(filepath.Join(releases, release))
 	if err != nil {
 		t.Fatal(err)
@@ -52,19 +56,41 @@ func TestRecord(t *testing.T) {
 		i.stop()
 		return s
 	}
-	stores := run(storeNamespace, func(s *scene) { s.fillStores(directory) })
-	stores.packStore(storeOfRecordings, filepath.Join(directory, "store.tar.gz"))
-	stores.packStore(secondaryOfRecordings, filepath.Join(directory, "secondary.tar.gz"))
-	for _, sample := range samples {
+	if slices.Contains(files, storeFile) {
+		stores := run(storeNamespace, func(s *scene) { s.fillStores(directory) })
+		stores.packStore(storeOfRecordings, filepath.Join(directory, storeFile))
+		stores.packStore(secondaryOfRecordings, filepath.Join(directory, "secondary.tar.gz"))
+	}
+	for _, sample := range selected {
 		run(sample.namespace(release), func(s *scene) { sample.prepare(s, release) })
 	}
-	stores.writeObjects(filepath.Join(directory, "objects.yaml"))
+	if slices.Contains(files, objectsFile) {
+		newScene(t).writeObjects(filepath.Join(directory, objectsFile))
+	}
 	// Recording stops all nodes, so it comes last.
-	for _, sample := range samples {
+	for _, sample := range selected {
 		if err := env.Record(t.Context(), sample.namespace(release), filepath.Join(directory, sample.file)); err != nil {
 			t.Fatal(err)
 		}
 	}
+}
+
+// filesToRecord returns the files that RECORD_ONLY lists, or all files if it is unset.
+func filesToRecord(t *testing.T) []string {
+	t.Helper()
+	all, listed := []string{storeFile, objectsFile}, strings.Fields(os.Getenv("RECORD_ONLY"))
+	for _, sample := range samples {
+		all = append(all, sample.file)
+	}
+	for _, file := range listed {
+		if !slices.Contains(all, file) {
+			t.Fatalf("RECORD_ONLY lists the unknown file %s; choose from %v", file, all)
+		}
+	}
+	if len(listed) == 0 {
+		return all
+	}
+	return listed
 }
 
 // longLivedTLS enables TLS with certificates that are still valid whenever the recording is replayed.

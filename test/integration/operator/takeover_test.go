@@ -57,6 +57,7 @@ var samples = []sample{
 	{"recovered", "recovered.tar.gz", (*scene).prepareRecovered, (*scene).checkRecovered},
 	{"passwords", "without-client-certificates.tar.gz", (*scene).prepareWithoutCertificates, (*scene).checkWithoutCertificates},
 	{"history", "restored-history.tar.gz", (*scene).prepareRestoredHistory, (*scene).checkRestoredHistory},
+	{"large", "large-database.tar.gz", (*scene).prepareLargeDatabase, (*scene).checkLargeDatabase},
 }
 
 func (s sample) namespace(release string) string {

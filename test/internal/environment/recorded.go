@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"os/exec"
 	"path"
@@ -75,10 +76,29 @@ func (e *Environment) Record(ctx context.Context, namespace, file string) error 
 	arguments := []string{"--create", "--gzip", "--sparse", "--hole-detection=raw", "--exclude=*.tmp", "--file=" + file, "--directory=" + e.folder, "objects.json"}
 	for _, object := range all {
 		if claim := (&unstructured.Unstructured{Object: object}); claim.GetKind() == "PersistentVolumeClaim" {
-			arguments = append(arguments, filepath.Join("volumes", string(claim.GetUID())))
+			volume := filepath.Join("volumes", string(claim.GetUID()))
+			if err := makeSparse(ctx, filepath.Join(e.folder, volume)); err != nil {
+				return err
+			}
+			arguments = append(arguments, volume)
 		}
 	}
 	return tar(ctx, arguments...)
+}
+
+// makeSparse turns the zeros in the files of a directory into holes, because tar looks for holes only in files that already
+// have one. Even compressed, each preallocated WAL file would take 60 kB.
+func makeSparse(ctx context.Context, directory string) error {
+	return filepath.WalkDir(directory, func(file string, entry fs.DirEntry, err error) error {
+		if err != nil || !entry.Type().IsRegular() {
+			return err
+		}
+		sparse := file + ".sparse"
+		if output, err := exec.CommandContext(ctx, "cp", "--archive", "--sparse=always", file, sparse).CombinedOutput(); err != nil {
+			return fmt.Errorf("make %s sparse: %w: %s", file, err, output)
+		}
+		return os.Rename(sparse, file)
+	})
 }
 
 // belongs is whether an object is to be recorded with a namespace: it is in it, and nobody makes it by himself, or it is named for it.
