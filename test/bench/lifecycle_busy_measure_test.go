@@ -125,6 +125,9 @@ func (b *busyBench) record(name string, r *busyRun) {
 	for _, message := range slices.Sorted(maps.Keys(r.writes.Errors)) {
 		b.T.Logf("%d writes failed: %s", r.writes.Errors[message], message)
 	}
+	if r.writes.Failed > 0 {
+		b.T.Logf("failed writes by second of the load: %v", r.writes.FailedBySecond)
+	}
 	line := fmt.Sprintf("| %s | %.0f s | %s | %d | %d (%.2f %%) | %d ms | %d | %s | %s | %s | %d | %s |\n", name, r.took.Seconds(), accepted, r.writes.Sent,
 		r.writes.Failed, r.writes.FailedPercent(), r.writes.P99.Milliseconds(), r.snapshots, r.before, r.after, strings.Join(r.degraded, ", "), r.incidents, met)
 	b.T.Log(line)

@@ -30,11 +30,13 @@ type Load struct {
 	cancel  context.CancelFunc
 	running sync.WaitGroup
 
-	mutex         sync.Mutex
-	keys          map[string]loadKey
-	latencies     []time.Duration
-	failures      map[string]int
-	acceptedSince time.Time
+	mutex          sync.Mutex
+	keys           map[string]loadKey
+	latencies      []time.Duration
+	failures       map[string]int
+	began          time.Time
+	failedBySecond map[int]int
+	acceptedSince  time.Time
 }
 
 // loadKey is the lower bound of a key's version and modification revision, given the acknowledged writes.
@@ -47,6 +49,8 @@ type LoadResult struct {
 	P99 time.Duration
 	// Errors counts the failed writes by error message.
 	Errors map[string]int
+	// FailedBySecond counts them by the second of the load in which they were due.
+	FailedBySecond map[int]int
 }
 
 // FailedPercent is the percentage of the writes that failed.
@@ -58,13 +62,14 @@ func (k *Kubernetes) StartLoad(cluster string, rate int) *Load {
 	k.T.Helper()
 	k.RequireLocal("a client that outlives pods")
 	ctx, cancel := context.WithCancel(context.Background())
-	l := &Load{cancel: cancel, failures: map[string]int{}}
+	l := &Load{cancel: cancel, failures: map[string]int{}, failedBySecond: map[int]int{}}
 	k.T.Cleanup(l.Close)
 	l.connect(k, cluster)
 	k.Eventually("reading the keys of the load", time.Minute, func(ctx context.Context) (err error) {
 		l.keys, err = l.readKeys(ctx)
 		return err
 	})
+	l.began = time.Now()
 	l.running.Go(func() { l.send(ctx, rate) })
 	return l
 }
@@ -101,9 +106,9 @@ func (l *Load) connect(k *Kubernetes, cluster string) {
 
 // send starts each batch when it is due, and catches up if this process was delayed.
 func (l *Load) send(ctx context.Context, rate int) {
-	value, began, sent := strings.Repeat("x", loadValueSize), time.Now(), 0
+	value, sent := strings.Repeat("x", loadValueSize), 0
 	for elapsed := loadInterval; ; elapsed += loadInterval {
-		due := began.Add(elapsed)
+		due := l.began.Add(elapsed)
 		if time.Sleep(time.Until(due)); ctx.Err() != nil {
 			return
 		}
@@ -124,6 +129,7 @@ func (l *Load) write(etcd *clientv3.Client, key, value string, due time.Time) {
 	l.latencies = append(l.latencies, ended.Sub(due))
 	if err != nil {
 		l.failures[err.Error()]++
+		l.failedBySecond[int(due.Sub(l.began).Seconds())]++
 		if errors.Is(err, rpctypes.ErrNoSpace) {
 			l.acceptedSince = time.Time{}
 		}
@@ -147,7 +153,7 @@ func (l *Load) AcceptedSince() time.Time {
 func (l *Load) Stop() LoadResult {
 	l.cancel()
 	l.running.Wait()
-	result := LoadResult{Sent: len(l.latencies), Errors: l.failures}
+	result := LoadResult{Sent: len(l.latencies), Errors: l.failures, FailedBySecond: l.failedBySecond}
 	for _, count := range l.failures {
 		result.Failed += count
 	}
