@@ -97,11 +97,11 @@ bench-create: ## Time the creation of a cluster, compared with a hand-written St
 	@hack/with-cluster.sh go test -tags bench ./test/bench -run TestBenchCreate -v -count 1 -timeout 30m
 
 .PHONY: bench-lifecycle
-bench-lifecycle: ## Time every operation on a running cluster, or OPERATION=volume_lost, and its effect on clients (BENCH_ROUNDS=1; DATABASE_GB=2 for a large database; add WRITE_RATE=1000 for writes per second, with ETCD_MINOR=3.6 and NOSPACE_LIMIT=8m).
+bench-lifecycle: ## Time every operation on a running cluster, or OPERATION=volume_lost, and its effect on clients (BENCH_ROUNDS=1; DATABASE_GB=2 for a large database; add WRITE_RATE=1000 for writes per second, with ETCD_MINOR=3.6, NOSPACE_LIMIT=8m and CLIENT_TLS=off).
 ifdef WRITE_RATE
 	@[[ -n "$(DATABASE_GB)" ]] || { echo "error: WRITE_RATE needs a database size; add DATABASE_GB=1" >&2; exit 1; }
 	@[[ "$(ETCD_MINOR)" =~ ^(3\.[567])?$$ ]] || { echo "error: ETCD_MINOR is '$(ETCD_MINOR)'; it must be 3.5, 3.6 or 3.7" >&2; exit 1; }
-	@ETCD_MINORS=$(or $(ETCD_MINOR),3.6) hack/with-cluster.sh go test -tags bench ./test/bench \
+	@HUGE_PAGES=unchanged ETCD_MINORS=$(or $(ETCD_MINOR),3.6) hack/with-cluster.sh go test -tags bench ./test/bench \
 		-run 'TestBenchBusyLifecycle$(if $(OPERATION),/$(OPERATION))' -v -count 1 -timeout 120m
 else
 	@ETCD_MINORS="$(if $(DATABASE_GB),,3.5 3.6.14 )3.6 3.7" $(if $(DATABASE_GB),OBJECT_STORE=1) hack/with-cluster.sh go test -tags bench ./test/bench \

@@ -5,7 +5,7 @@
 #
 # KUBECONFIG, PROVIDER, FAULT_NODES and the names of the images, such as ETCD_IMAGE, are set for the command. A cluster that was up
 # before stays up; one that was started here is removed at the end unless KEEP=1. When the command fails, what could
-# explain it is left in build/results/diagnostics.txt.
+# explain it is left in build/results/diagnostics.txt. The command runs with transparent huge pages unless HUGE_PAGES=unchanged.
 set -euo pipefail
 
 # shellcheck source=hack/cluster.sh
@@ -28,7 +28,7 @@ finish() {
 
 [[ $PROVIDER != local || $EUID == 0 ]] || die "tests on the local cluster enter its network namespaces; run them as root"
 cluster_require
-use_huge_pages
+[[ ${HUGE_PAGES:-} == unchanged ]] || use_huge_pages
 cluster_build
 [[ $PROVIDER != local ]] || "$root/hack/build.sh" validator
 cluster_is_up || was_up=no

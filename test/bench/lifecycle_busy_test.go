@@ -52,7 +52,8 @@ var busyOperations = []busyOperation{
 }
 
 // TestBenchBusyLifecycle measures operations on a database of DATABASE_GB gigabytes while clients send WRITE_RATE writes per second. ETCD_MINOR selects
-// the etcd version, and NOSPACE_LIMIT the time within which a full database must accept writes again. The databases stay in the page cache.
+// the etcd version, and NOSPACE_LIMIT the time within which a full database must accept writes again. CLIENT_TLS=off saves CPU on a small machine.
+// The databases are not evicted from the page cache.
 func TestBenchBusyLifecycle(t *testing.T) {
 	gigabytes := databaseGigabytes(t)
 	rate, err := strconv.Atoi(os.Getenv("WRITE_RATE"))
@@ -113,6 +114,9 @@ func (b *busyBench) create(name string, configure func(*v1alpha1.EtcdClusterSpec
 	b.name = name
 	cluster := b.cluster(name, 1)
 	cluster.Spec.Version = b.version
+	if os.Getenv("CLIENT_TLS") == "off" {
+		cluster.Spec.Security.TLS.Client.Mode = v1alpha1.ClientTLSDisabled
+	}
 	configure(&cluster.Spec)
 	b.MustCreate(cluster)
 	b.WaitSettled(name, operationLimit)

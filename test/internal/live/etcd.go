@@ -79,7 +79,7 @@ func (k *Kubernetes) etcd(ctx context.Context, service string, config clientv3.C
 		// With credentials etcd's client talks TLS to whatever has no scheme.
 		config.Endpoints = []string{net.JoinHostPort(found.Spec.ClusterIP, "2379")}
 	}
-	config.DialOptions = append(config.DialOptions, grpc.WithContextDialer(dialLocalCluster))
+	config.DialOptions = append([]grpc.DialOption{grpc.WithContextDialer(dialLocalCluster)}, config.DialOptions...) // The last dialer counts.
 	return clientv3.New(config)
 }
 

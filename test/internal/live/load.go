@@ -1,9 +1,14 @@
+//go:build linux
+
 package live
 
 import (
 	"context"
 	"errors"
 	"fmt"
+	"net"
+	"os"
+	"runtime"
 	"slices"
 	"strings"
 	"sync"
@@ -11,6 +16,8 @@ import (
 
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	clientv3 "go.etcd.io/etcd/client/v3"
+	"golang.org/x/sys/unix"
+	"google.golang.org/grpc"
 )
 
 const (
@@ -18,8 +25,8 @@ const (
 	loadPrefix, loadKeys, loadValueSize = "/load/", 10_000, 200
 	// loadTimeout is the deadline of each write.
 	loadTimeout = 2 * time.Second
-	// loadInterval is the time between two batches of writes. Evenly spaced writes would each need their own fsync on every member.
-	loadInterval = 20 * time.Millisecond
+	// loadInterval is the time between two batches of writes. Smaller batches cost more CPU, which the members share with the load here.
+	loadInterval = 100 * time.Millisecond
 	// loadClientsPerMember is the number of clients that are connected to each member at the start.
 	loadClientsPerMember = 2
 )
@@ -81,7 +88,9 @@ func (l *Load) connect(k *Kubernetes, cluster string) {
 	k.Eventually("the Service leads to every member of "+cluster, time.Minute, func(ctx context.Context) error {
 		ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
 		defer cancel()
-		etcd, err := k.etcd(ctx, cluster+"-client", applicationConfig())
+		config := applicationConfig()
+		config.DialOptions = []grpc.DialOption{grpc.WithContextDialer(dialFromControlPlane)}
+		etcd, err := k.etcd(ctx, cluster+"-client", config)
 		if err != nil {
 			return err
 		}
@@ -102,6 +111,24 @@ func (l *Load) connect(k *Kubernetes, cluster string) {
 		}
 		return nil
 	})
+}
+
+// dialFromControlPlane connects from inside the local cluster. Its proxy would use a tenth of a CPU for 1,000 writes per second.
+func dialFromControlPlane(ctx context.Context, address string) (connection net.Conn, err error) {
+	namespace, err := os.Open("/run/netns/" + controlPlaneNetwork)
+	if err != nil {
+		return nil, err
+	}
+	defer namespace.Close()
+	var dialing sync.WaitGroup
+	dialing.Go(func() {
+		runtime.LockOSThread() // The thread ends with this goroutine, so nothing else runs in the namespace.
+		if err = unix.Setns(int(namespace.Fd()), unix.CLONE_NEWNET); err == nil {
+			connection, err = (&net.Dialer{}).DialContext(ctx, "tcp", address)
+		}
+	})
+	dialing.Wait()
+	return connection, err
 }
 
 // send starts each batch when it is due, and catches up if this process was delayed.
