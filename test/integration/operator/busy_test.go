@@ -15,6 +15,7 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 )
 
@@ -23,13 +24,13 @@ import (
 
 func TestBusyCluster_DefragmentationShrinksEveryFile(t *testing.T) {
 	t.Parallel()
-	for _, etcd := range []string{"3.5.37", version, "3.7.5"} {
-		t.Run(etcd[:3], func(t *testing.T) {
+	for _, patch := range []string{"3.5.37", version, "3.7.5"} {
+		t.Run(patch[:3], func(t *testing.T) {
 			t.Parallel()
 			s := newScene(t)
-			s.needs(etcd)
+			s.needs(patch)
 			s.operate()
-			s.runningWithShortLog(etcd, 12)
+			s.runningWithShortLog(patch, 12)
 			w, stop := s.write(), s.keepBusy()
 			s.kubectlEtcd("defrag", "demo", "--wait", "--timeout", longPatience.String())
 			s.expectSmallFiles("demo-0", "demo-1", "demo-2")
@@ -114,6 +115,8 @@ func TestBusyCluster_MemberReturnsAfterOperatorCrashAndWithdrawnRequest(t *testi
 	if slices.Sort(others); len(others) != 2 {
 		t.Fatalf("the pods in the client Service are %v, want two", others)
 	}
+	id := etcd.ID(s.member(member).Header.MemberId)
+	s.expectProcessMetrics("the leader has counted its snapshot", func(m etcd.ProcessMetrics) bool { return m.SnapshotsSent[id] > 0 }, s.cluster().Status.Leader)
 	streaming, endStream := context.WithCancel(s.Context())
 	defer endStream()
 	if _, err := s.connect(s.endpoint(member)).SnapshotWithVersion(streaming); err != nil {
@@ -145,13 +148,13 @@ func TestBusyCluster_MemberReturnsAfterOperatorCrashAndWithdrawnRequest(t *testi
 }
 
 // runningWithShortLog creates a cluster with a quota of 32 MiB, and overwrites a key with so many megabytes, which it then compacts.
-func (s *scene) runningWithShortLog(etcd string, megabytes int, changes ...func(*v1alpha1.EtcdClusterSpec)) {
+func (s *scene) runningWithShortLog(patch string, megabytes int, changes ...func(*v1alpha1.EtcdClusterSpec)) {
 	s.Helper()
 	catchUp := "snapshot-catchup-entries"
-	if strings.HasPrefix(etcd, "3.5.") {
+	if strings.HasPrefix(patch, "3.5.") {
 		catchUp = "experimental-" + catchUp
 	}
-	s.running(3, append(changes, etcdVersion(etcd), func(spec *v1alpha1.EtcdClusterSpec) {
+	s.running(3, append(changes, etcdVersion(patch), func(spec *v1alpha1.EtcdClusterSpec) {
 		spec.Config = map[string]v1alpha1.ConfigValue{catchUp: "10", "snapshot-count": "10", "quota-backend-bytes": "33554432"}
 		spec.Maintenance.Compaction.Mode = v1alpha1.CompactionDisabled
 	})...)

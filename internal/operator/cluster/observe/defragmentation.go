@@ -72,7 +72,7 @@ func (mem *memory) timeLoads(members []state.Member, steady time.Time) {
 	mem.loads = loads
 }
 
-// isDefragmenting reports whether a Defragment call may be blocking a member. That says nothing about its disk.
+// isDefragmenting reports whether a Defragment call may be blocking a member. Its disk then only looks slow.
 func isDefragmenting(o *state.Observation, m state.Member) bool {
 	call, _ := o.DefragmentCallOf(m)
 	return m.Pod.DrainedToDefragment || call.Running
