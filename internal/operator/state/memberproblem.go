@@ -75,6 +75,13 @@ func (v *View) absenceProblem(m *MemberView) reporting.Problem {
 		return reporting.Problem{Reason: v1alpha1.ReasonMemberDown, Message: fmt.Sprintf("the pod of member %s is starting", m.Name)}
 	case m.Loading():
 		return reporting.Problem{Reason: v1alpha1.ReasonMemberDown, Message: fmt.Sprintf("member %s is starting: etcd is loading its database", m.Name)}
+	}
+	return v.unresponsiveProblem(m)
+}
+
+// unresponsiveProblem returns why a member does not respond although its etcd has started.
+func (v *View) unresponsiveProblem(m *MemberView) reporting.Problem {
+	switch {
 	case m.Pod.DrainedToDefragment:
 		return reporting.Problem{Reason: v1alpha1.ReasonNotAnswering, Message: fmt.Sprintf("member %s does not respond while it defragments its database", m.Name)}
 	case m.Status.Refused:

@@ -16,6 +16,14 @@ type podProblemOf struct {
 	reason reporting.Reason
 }
 
+// timePods adds the durations that Kubernetes does not record. now and steady are the start of the observation.
+func (mem *memory) timePods(o *state.Observation, now, steady time.Time) {
+	mem.timeProblems(o.Members, now, steady)
+	mem.timeStarts(o.Members, o.Now)
+	mem.timeLoads(o.Members, steady)
+	mem.timeDrains(o.Members, time.Now())
+}
+
 // timeProblems works out since when pods have had their problems. Between two tries of a container there may seem to be none, or another one, so that
 // only a pod that is ready has got over them. Kubernetes says since when a node is gone. If that is yet to come, another clock has written it, or this one was set
 // back: then it is since the operator first saw it. steady is the same moment as now, by a clock that does not jump.

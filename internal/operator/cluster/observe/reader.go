@@ -161,10 +161,7 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 		return Observed{}, err
 	}
 	observed.Objects = slices.Concat(observed.Objects, orphans(next, held), r.outdatedMetadata(ctx, next, held))
-	mem.timeProblems(observed.Members, now, steady)
-	mem.timeStarts(observed.Members, observed.Now)
-	mem.timeLoads(observed.Members, steady)
-	mem.timeDrains(observed.Members, time.Now())
+	mem.timePods(&observed.Observation, now, steady)
 	observed.Placement = r.placement(ctx, next, held.Pods)
 	observed.StaleConfigs = staleConfigs(next, held.Objects)
 	observed.VolumeCopies, observed.UnusedVolumes = inventory.SplitUnused(next, held.UnusedClaims)

@@ -48,9 +48,6 @@ func scale(v *state.View, p *Plan) bool {
 // take longer, even if their pods are made one after the other: each waits until it can resolve the other's name, so that both go on at one
 // moment (ValidateClusterAndAssignIDs in server/etcdserver/api/membership/cluster.go). Then each asks the other one for its version, which
 // cannot answer yet, for seven seconds (getVersion in server/etcdserver/cluster_util.go).
-//
-// With a large database, one learner joins at a time. After a membership change, a learner acknowledges nothing until it has applied its snapshot
-// (server/etcdserver/raft.go), and the leader then sends another one.
 func scaleOut(v *state.View, p *Plan, exchanging bool) {
 	learners := 0
 	for _, m := range v.ClusterMembers {
@@ -60,7 +57,7 @@ func scaleOut(v *state.View, p *Plan, exchanging bool) {
 		if m.Listed.Learner {
 			learners++
 		}
-		if m.WrongMember || !hasStarted(m) || m.Listed.Learner && v.Etcd.IsLarge() {
+		if delaysNextLearner(v, m) {
 			p.Progress.Also = new(joinProgress(m))
 			return
 		}
@@ -96,6 +93,14 @@ func scaleOut(v *state.View, p *Plan, exchanging bool) {
 			Member: name, Via: v.Leader().Name, Fallbacks: addFallbacks(v), ExpectedIDs: v.ListedIDs(), EndDowngrade: mayBeDowngrading(v),
 		})
 	}
+}
+
+// delaysNextLearner reports whether a listed member has to finish joining before another one is added.
+//
+// With a large database, one learner joins at a time. After a membership change, a learner acknowledges nothing until it has applied its snapshot
+// (server/etcdserver/raft.go), and the leader then sends another one.
+func delaysNextLearner(v *state.View, m *state.MemberView) bool {
+	return m.WrongMember || !hasStarted(m) || m.Listed.Learner && v.Etcd.IsLarge()
 }
 
 // addFallbacks returns the healthy followers once the leader has refused a learner for a while. A dial that times out after

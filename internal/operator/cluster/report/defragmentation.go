@@ -61,3 +61,11 @@ func defragmentationFailure(members []v1alpha1.MemberStatus) string {
 	}
 	return ""
 }
+
+// defragmentationNotice returns what a failed defragmentation adds to the Progressing condition of a settled cluster.
+func defragmentationNotice(progress reporting.Condition, members []v1alpha1.MemberStatus) string {
+	if failure := defragmentationFailure(members); failure != "" && progress.Reason == v1alpha1.ReasonSettled {
+		return "; " + failure
+	}
+	return ""
+}

@@ -66,10 +66,7 @@ func Build(v *state.View, p plan.Plan) state.Report {
 	case degradation.Status == reporting.True:
 		progress.Message = "No change is in progress; see the Degraded condition"
 	}
-	if failure := defragmentationFailure(r.Members); failure != "" && progress.Reason == v1alpha1.ReasonSettled {
-		progress.Message += "; " + failure
-	}
-	progress.Message += waitingRequests(v, p, degradation.Status == reporting.True)
+	progress.Message += defragmentationNotice(progress, r.Members) + waitingRequests(v, p, degradation.Status == reporting.True)
 	r.QuorumLostSince = reporting.TimeTo(quorumLostSince(v, p, availability))
 	r.SetCondition(availability, old, v.Now)
 	r.SetCondition(progress, old, v.Now)
