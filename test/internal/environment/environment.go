@@ -263,16 +263,17 @@ func (e *Environment) MakeNamespace(t testing.TB, name string) {
 		t.Fatalf("create the namespace %s: %v", name, err)
 	}
 	t.Cleanup(func() {
+		// The pods stop first, because one that starts creates its log.
+		ctx, cancel := context.WithTimeout(context.Background(), 30*time.Second)
+		defer cancel()
+		if err := e.EmptyNamespace(ctx, name); err != nil {
+			t.Errorf("clean up: %v", err)
+		}
 		if t.Failed() {
 			e.markFailed()
 			t.Logf("the pods' logs are in %s", filepath.Join(e.logs, name))
 		} else if err := os.RemoveAll(filepath.Join(e.logs, name)); err != nil {
 			t.Errorf("remove the logs of %s: %v", name, err)
-		}
-		ctx, cancel := context.WithTimeout(context.Background(), 30*time.Second)
-		defer cancel()
-		if err := e.EmptyNamespace(ctx, name); err != nil {
-			t.Errorf("clean up: %v", err)
 		}
 	})
 }
