@@ -13,6 +13,7 @@ import (
 	"path/filepath"
 	"runtime/debug"
 	"slices"
+	"strconv"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -23,6 +24,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/stream"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/timeutil"
 )
@@ -75,6 +77,7 @@ func (a Agent) archive(ctx context.Context, s objectstore.Store, t task.Task) er
 	r.follow, err = archive.New(connect, s, archive.Options{
 		Cluster: cluster(t), Recipients: t.Recipients, Operator: t.OperatorVersion, Base: r.base, Reach: r.reach,
 		FlushEvery: t.Archive.FlushInterval, FlushBytes: t.Archive.SegmentSize, BaseAge: t.Archive.BaseEvery,
+		Snapshots: stream.Snapshots{Connect: r.connectMember, Space: a.scratchSpace()},
 	})
 	if err != nil {
 		return &FinalError{Err: err}
@@ -163,11 +166,23 @@ func (a Agent) mounted() ([]byte, error) {
 
 // reach says why no member can be reached.
 func (r archiver) reach(ctx context.Context) error {
-	_, client, err := r.agent.members(r.task).choose(ctx)
+	client, err := r.connectMember(ctx)
 	if err == nil {
 		err = client.Close()
 	}
 	return err
+}
+
+// connectMember returns a client of the member that is best suited for a snapshot.
+func (r archiver) connectMember(ctx context.Context) (*clientv3.Client, error) {
+	_, client, err := r.agent.members(r.task).choose(ctx)
+	return client, err
+}
+
+// scratchSpace returns the archiver's emptyDir volume.
+func (a Agent) scratchSpace() snapshot.Space {
+	limit, _ := strconv.ParseInt(os.Getenv(task.ScratchLimitVariable), 10, 64)
+	return snapshot.Space{Directory: a.path(task.Scratch), Limit: limit}
 }
 
 // base makes a backup that recoveries can begin with.

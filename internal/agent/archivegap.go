@@ -62,6 +62,12 @@ func (g *gapFinder) answer(status func() archive.Status) http.HandlerFunc {
 			return
 		}
 		said := task.Archived{EtcdID: now.EtcdID, Revision: now.Revision, Until: now.Current, GapFrom: found.From, GapUntil: found.Until, Problem: problem}
+		if now.Revision > 0 {
+			said.Backlog = max(0, now.ClusterRevision-now.Revision)
+		}
+		if now.NoSnapshot != nil {
+			said.NoSnapshot = errtext.Line(now.NoSnapshot)
+		}
 		if broken := now.Broken; broken != nil && !found.From.IsZero() {
 			said.Why = broken.Error()
 		}

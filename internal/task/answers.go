@@ -25,6 +25,9 @@ type Archived struct {
 	EtcdID   string    `json:"etcdID,omitempty"`
 	Revision int64     `json:"revision,omitempty"`
 	Until    time.Time `json:"until,omitzero"`
+	// Backlog is how many later revisions the cluster has. NoSnapshot is why a watch has to read a large backlog.
+	Backlog    int64  `json:"backlog,omitempty"`
+	NoSnapshot string `json:"noSnapshot,omitempty"`
 	// GapFrom and GapUntil are when the last gap began and ended; zero if there is none.
 	GapFrom  time.Time `json:"gapFrom,omitzero"`
 	GapUntil time.Time `json:"gapUntil,omitzero"`

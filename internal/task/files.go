@@ -40,3 +40,6 @@ const (
 	KeyIdentity = "identity.txt"
 	KeyToken    = "token"
 )
+
+// ScratchLimitVariable is the environment variable with an archiver's limit for ephemeral storage, in bytes.
+const ScratchLimitVariable = "ETCD_AGENT_SCRATCH_LIMIT"

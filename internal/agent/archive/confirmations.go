@@ -65,6 +65,7 @@ func (r *run) takeAnswer(a answer) error {
 	}
 	r.answers = append(r.answers, a)
 	r.resolveAnswers()
+	r.checkBacklog(a)
 	return nil
 }
 

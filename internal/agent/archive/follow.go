@@ -19,6 +19,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/stream"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/timeutil"
 )
 
@@ -43,6 +44,9 @@ type Options struct {
 	// A new base is made when the segments since the last one have BaseBytes, or when it is as old as BaseAge and there are any.
 	BaseBytes int64
 	BaseAge   time.Duration
+	// Snapshots is the source for a large backlog. Without scratch space, a watch reads it, and has to reduce it within each GainWithin.
+	Snapshots  stream.Snapshots
+	GainWithin time.Duration
 }
 
 func (o Options) withDefaults() Options {
@@ -51,6 +55,7 @@ func (o Options) withDefaults() Options {
 	o.BaseAge = cmp.Or(o.BaseAge, 24*time.Hour)
 	o.FlushBytes = cmp.Or(o.FlushBytes, 8<<20)
 	o.BaseBytes = cmp.Or(o.BaseBytes, 4<<30)
+	o.GainWithin = cmp.Or(o.GainWithin, 2*time.Minute)
 	return o
 }
 
@@ -64,6 +69,9 @@ type Status struct {
 	// on the store. With an archiver that keeps up, it is never much longer ago than FlushEvery, also if there is nothing new.
 	Revision int64
 	Current  time.Time
+	// ClusterRevision is the last revision that the cluster has reported. NoSnapshot is why a watch is reading a large backlog, if one is.
+	ClusterRevision int64
+	NoSnapshot      error
 	// Flushed is when the last segment was stored; Segments and Bytes count what was stored since the archiver began.
 	Flushed  time.Time
 	Segments int
@@ -84,11 +92,13 @@ var (
 	ErrDiverged = errors.New("the cluster's data has diverged from the archive")
 	// ErrGap says that etcd has left out revisions.
 	ErrGap = errors.New("the cluster skipped revisions")
+	// ErrBacklog reports a backlog that neither a snapshot nor a watch can read.
+	ErrBacklog = errors.New("the archiver could not catch up with a watch")
 )
 
 // broken is whether a history cannot be continued.
 func broken(err error) bool {
-	return errors.Is(err, ErrCompacted) || errors.Is(err, ErrDiverged) || errors.Is(err, ErrGap)
+	return errors.Is(err, ErrCompacted) || errors.Is(err, ErrDiverged) || errors.Is(err, ErrGap) || errors.Is(err, ErrBacklog)
 }
 
 const (

@@ -135,16 +135,19 @@ func volume(t testing.TB) (objectstore.Store, string) {
 // helper is what an archiver of its own process is told, to be killed at any time.
 type helper struct{ Folder, Endpoint string }
 
+// slowStoreVariable makes that process write small segments slowly, and names its scratch directory.
+const slowStoreVariable = "SLOW_ARCHIVER_SCRATCH"
+
 const helperVariable = "ARCHIVER_OF_TEST"
 
-func (h helper) start(t *testing.T) *exec.Cmd {
+func (h helper) start(t *testing.T, environment ...string) *exec.Cmd {
 	t.Helper()
 	told, err := json.Marshal(h)
 	if err != nil {
 		t.Fatal(err)
 	}
 	process := exec.Command(os.Args[0], "-test.run=^TestMain$")
-	process.Env = append(os.Environ(), helperVariable+"="+string(told))
+	process.Env = append(append(os.Environ(), environment...), helperVariable+"="+string(told))
 	process.SysProcAttr = subprocess.KillWithParent()
 	process.Stderr = os.Stderr
 	if err := process.Start(); err != nil {
@@ -170,7 +173,12 @@ func TestMain(m *testing.M) {
 	if err != nil {
 		panic(err)
 	}
-	a, err := archive.New(func() (*clientv3.Client, error) { return c, nil }, s, (&member{&etcdtest.Member{Client: c, Endpoint: h.Endpoint}}).options(s))
+	source := &member{&etcdtest.Member{Client: c, Endpoint: h.Endpoint}}
+	o, store := source.options(s), objectstore.Store(s)
+	if scratch := os.Getenv(slowStoreVariable); scratch != "" {
+		o.Snapshots, o.FlushBytes, store = source.snapshots(scratch), 1, &gatedStore{Store: s, delay: 200 * time.Millisecond}
+	}
+	a, err := archive.New(func() (*clientv3.Client, error) { return c, nil }, store, o)
 	if err != nil {
 		panic(err)
 	}

@@ -32,6 +32,7 @@ type run struct {
 	uploader
 	baseScheduler
 	confirmations
+	backlogTracker
 
 	work     context.Context //nolint:containedctx // That of all that the loop starts.
 	storing  context.Context //nolint:containedctx // As above; it goes on a little longer.
@@ -57,14 +58,19 @@ func (r *run) run(ctx context.Context) error {
 	r.tick(time.Now())
 	for {
 		var messages <-chan stream.Message
-		if r.stream != nil && !r.full() {
+		var reopen <-chan time.Time
+		switch {
+		case r.full():
+		case r.stream != nil:
 			messages = r.stream.Messages
+		default:
+			reopen = r.reopen
 		}
 		var err error
 		select {
 		case <-ctx.Done():
 			err = ctx.Err()
-		case <-r.reopen:
+		case <-reopen:
 			r.open()
 		case m := <-messages:
 			err = r.take(m)

@@ -106,9 +106,14 @@ func (r *run) upload(ctx context.Context, b *batch) uploaded {
 		return out
 	}
 	out.size = int64(len(head) + len(content))
+	// A store's client may retry for minutes before it returns an error.
+	slow := time.AfterFunc(stallLimit, func() {
+		r.a.setProblem(problemStoring, fmt.Errorf("%s has not accepted an upload for %s", r.a.store, stallLimit))
+	})
 	backoff := newBackoff()
 	for {
 		out.err = r.a.store.Put(ctx, out.object, io.MultiReader(bytes.NewReader(head), bytes.NewReader(content)))
+		slow.Stop()
 		if errors.Is(out.err, objectstore.ErrExists) {
 			// The answer to an earlier try may have been lost.
 			existing, err := r.a.store.Stat(ctx, out.object)

@@ -22,6 +22,10 @@ type pending struct {
 
 // take adds what came over the stream. An error says that the history cannot be continued.
 func (r *run) take(m stream.Message) error {
+	if errors.Is(m.Err, stream.ErrBacklogRead) {
+		r.reopenSoon()
+		return nil
+	}
 	if m.Err != nil {
 		r.reopenLater(m.Err)
 		return nil //nolint:nilerr // It is told by the status, and tried again.
@@ -37,6 +41,9 @@ func (r *run) take(m stream.Message) error {
 	if w.Canceled {
 		r.reopenLater(errors.New("etcd canceled the watch: " + w.CancelReason))
 		return nil
+	}
+	if err := r.noteSource(m); err != nil {
+		return err
 	}
 	for _, e := range w.Events {
 		if err := r.event(e, m.Received); err != nil {
@@ -123,7 +130,11 @@ func (r *run) complete(received time.Time) error {
 			clear(r.seen)
 		}
 		r.seen[id] = true
-		r.batch.leases = append(r.batch.leases, id)
+		if ttl, known := r.leaseTTLs[id]; !known {
+			r.batch.leases = append(r.batch.leases, id)
+		} else if err := r.batch.writer.lease(id, ttl); err != nil {
+			return err
+		}
 	}
 	return r.batch.add(p, received)
 }
@@ -158,7 +169,8 @@ func (r *run) open() {
 	// Whatever follows a base directly is taken for its continuation.
 	r.verified = r.position.shape == ""
 	r.opened, r.lastMessage = time.Now(), time.Now()
-	r.stream = stream.Open(r.work, &r.starting, r.a.client, r.position.revision)
+	r.watching, r.noSnapshot = false, nil
+	r.stream = stream.CatchUp(r.work, &r.starting, r.a.client, r.position.revision, r.a.options.Snapshots)
 }
 
 // reopenLater has the stream opened again after a while.

@@ -2,6 +2,7 @@ package snapshot
 
 import (
 	"context"
+	"encoding/binary"
 	"errors"
 	"fmt"
 	"io"
@@ -45,28 +46,30 @@ func CopyBackup(ctx context.Context, s objectstore.Store, m Manifest, identities
 
 // CopyMember downloads a snapshot of the member that a client is connected to.
 func CopyMember(ctx context.Context, client *clientv3.Client, directory string) (*Copy, error) {
-	return newCopy("the snapshot", directory, func(file *os.File) error {
-		ctx, cancel := context.WithCancel(ctx)
-		defer cancel()
-		content, err := openSnapshot(ctx, client)
-		if err == nil {
-			_, err = io.Copy(file, content)
-		}
-		return err
-	})
+	return newCopy("the snapshot", directory, func(file *os.File) error { return downloadSnapshot(ctx, client, file) })
+}
+
+func downloadSnapshot(ctx context.Context, client *clientv3.Client, to io.Writer) error {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	content, err := openSnapshot(ctx, client)
+	if err == nil {
+		_, err = io.Copy(to, content)
+	}
+	return err
 }
 
 func newCopy(name, directory string, download func(*os.File) error) (*Copy, error) {
-	file, err := os.CreateTemp(directory, "backup-")
+	file, err := TempFile(directory)
 	if err != nil {
 		return nil, fmt.Errorf("creating a temporary file for %s: %w", name, err)
 	}
-	defer func() { _ = os.Remove(file.Name()) }()
-	if err := errors.Join(download(file), file.Close()); err != nil {
-		return nil, err
+	if err := download(file); err != nil {
+		return nil, errors.Join(err, file.Close())
 	}
 	c := &Copy{name: name}
-	if c.db, err = bbolt.Open(file.Name(), 0o600, &bbolt.Options{ReadOnly: true, Timeout: time.Second}); err != nil {
+	opened := func(string, int, os.FileMode) (*os.File, error) { return file, nil }
+	if c.db, err = bbolt.Open(file.Name(), 0o600, &bbolt.Options{ReadOnly: true, Timeout: time.Second, OpenFile: opened}); err != nil {
 		return nil, fmt.Errorf("%s is not an etcd database: %w", name, err)
 	}
 	ReadAround(c.db)
@@ -91,14 +94,37 @@ func (c *Copy) Close() error { return c.db.Close() }
 
 // Rows visits the rows in the order of their revisions, or the newest first.
 func (c *Copy) Rows(ctx context.Context, newestFirst bool, visit func(Row)) error {
+	if newestFirst {
+		return c.scan(ctx, (*bbolt.Cursor).Last, (*bbolt.Cursor).Prev, visit)
+	}
+	return c.RowsFrom(ctx, 0, visit)
+}
+
+// RowsFrom visits the rows of a revision and of all later ones, in order.
+func (c *Copy) RowsFrom(ctx context.Context, revision int64, visit func(Row)) error {
+	seek := func(rows *bbolt.Cursor) (name, row []byte) { return rows.Seek(RowName(revision, 0, false)) }
+	return c.scan(ctx, seek, (*bbolt.Cursor).Next, visit)
+}
+
+// LeaseTTL returns the TTL with which a lease was granted, or 0 if it has ended.
+func (c *Copy) LeaseTTL(id int64) (ttl int64) {
+	_ = c.db.View(func(tx *bbolt.Tx) error {
+		if leases := tx.Bucket(LeaseBucket); leases != nil {
+			// etcd's message leasepb.Lease has the TTL in field 2, where a key has its CreateRevision.
+			var fields mvccpb.KeyValue
+			_ = ReadRow(leases.Get(binary.BigEndian.AppendUint64(nil, uint64(id))), &fields) //nolint:gosec // etcd converts it in the same way.
+			ttl = fields.CreateRevision
+		}
+		return nil
+	})
+	return ttl
+}
+
+func (c *Copy) scan(ctx context.Context, first, next func(*bbolt.Cursor) (name, row []byte), visit func(Row)) error {
 	return c.db.View(func(tx *bbolt.Tx) error {
 		var kv mvccpb.KeyValue
 		rows, scanned := tx.Bucket(KeyBucket).Cursor(), 0
-		first, next := rows.First, rows.Next
-		if newestFirst {
-			first, next = rows.Last, rows.Prev
-		}
-		for name, row := first(); name != nil; name, row = next() {
+		for name, row := first(rows); name != nil; name, row = next(rows) {
 			if err := ReadRow(row, &kv); err != nil {
 				return fmt.Errorf("the row %x of %s is not a key: %w", name, c.name, err)
 			}

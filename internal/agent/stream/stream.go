@@ -19,6 +19,11 @@ type Message struct {
 	Response *etcdserverpb.WatchResponse
 	Received time.Time
 	Err      error
+	// FromSnapshot is set while a backlog is read from a snapshot. LeaseTTLs then has the leases of the events, with 0 for those that have ended.
+	FromSnapshot bool
+	LeaseTTLs    map[int64]int64
+	// NoSnapshot is why a watch reads more than [MaxBacklog] revisions.
+	NoSnapshot error
 }
 
 // Stream is a watch of all keys. It is etcd's own and not that of the client's library, which keeps in memory whatever is
@@ -31,12 +36,15 @@ type Stream struct {
 
 // Open begins a stream at a revision. It ends with the context or when it is closed; what it has started is added to the group.
 func Open(ctx context.Context, starting *sync.WaitGroup, client *clientv3.Client, from int64) *Stream {
+	return start(ctx, starting, func(ctx context.Context, s *Stream) error { return s.receive(ctx, client, from, nil) })
+}
+
+func start(ctx context.Context, starting *sync.WaitGroup, read func(context.Context, *Stream) error) *Stream {
 	ctx, cancel := context.WithCancel(clientv3.WithRequireLeader(ctx))
 	s := &Stream{Messages: make(chan Message), cancel: cancel}
 	starting.Go(func() {
 		defer cancel()
-		err := s.receive(ctx, client, from)
-		s.send(ctx, Message{Err: err})
+		s.send(ctx, Message{Err: read(ctx, s)})
 	})
 	return s
 }
@@ -53,7 +61,7 @@ func (s *Stream) send(ctx context.Context, m Message) bool {
 	}
 }
 
-func (s *Stream) receive(ctx context.Context, client *clientv3.Client, from int64) error {
+func (s *Stream) receive(ctx context.Context, client *clientv3.Client, from int64, noSnapshot error) error {
 	wire, err := etcdserverpb.NewWatchClient(client.ActiveConnection()).Watch(ctx, grpc.MaxCallRecvMsgSize(responseLimit))
 	if err != nil {
 		return err
@@ -68,7 +76,7 @@ func (s *Stream) receive(ctx context.Context, client *clientv3.Client, from int6
 		if err != nil {
 			return err
 		}
-		if !s.send(ctx, Message{Response: response, Received: time.Now()}) {
+		if !s.send(ctx, Message{Response: response, Received: time.Now(), NoSnapshot: noSnapshot}) {
 			return ctx.Err()
 		}
 	}

@@ -411,3 +411,52 @@ func TestArchived_NamesTheErrorOfARunningArchiver(t *testing.T) {
 		t.Errorf("the event is %q", told)
 	}
 }
+
+func TestArchived_ReportsTheBacklogWhileCatchingUp(t *testing.T) {
+	a := newArchiving(t)
+	a.look()
+	a.is(0)
+	a.look()
+	// While no pod responds, the Deployment does not show when one starts.
+	a.reconciler.Reader.Archived = func(context.Context, string) (task.Archived, error) { return task.Archived{}, controllertest.ErrBroken }
+	for range 5 {
+		a.now = a.now.Add(3 * time.Minute)
+		if again := a.look(); again > 10*time.Second {
+			t.Fatalf("the next query is after %s", again)
+		}
+	}
+	said := task.Archived{Revision: 7, Until: a.now.Add(-15 * time.Minute), Backlog: 900_000, Problem: "the store is down"}
+	a.answers(&said)
+	for _, step := range []struct{ problem, noSnapshot, want string }{
+		{"the store is down", "", "; the store is down"},
+		{"", "", "Catching up: the archive is 15m20s and 900000 revisions behind the cluster"},
+		{"", "the disk is full", "reading them with a watch, which slows a member: the disk is full"},
+	} {
+		said.Problem, said.NoSnapshot, a.now = step.problem, step.noSnapshot, a.now.Add(10*time.Second)
+		again := a.look()
+		if got := a.Condition("Archived"); !strings.HasPrefix(got, "False ArchiverNotReady") || !strings.HasSuffix(got, step.want) || again != 5*time.Second {
+			t.Errorf("got %q and a query after %s, want %q after 5s", got, again, step.want)
+		}
+	}
+}
+
+func TestArchiver_ConfirmsTheRevisionOfTheNextCompaction(t *testing.T) {
+	a := newArchiving(t)
+	a.look()
+	a.is(1)
+	said := task.Archived{EtcdID: "c1", Revision: 7, Until: a.now}
+	a.answers(&said)
+	a.look()
+	cluster := a.Cluster()
+	cluster.Status.Maintenance = &v1alpha1.MaintenanceStatus{Compaction: v1alpha1.CompactionPeriodic, NextRevision: 50}
+	if err := a.Status().Update(t.Context(), cluster); err != nil {
+		t.Fatal(err)
+	}
+	if again := a.look(); again != 5*time.Second {
+		t.Errorf("before the revision is archived, the next query is after %s", again)
+	}
+	said.Revision, a.now = 50, a.now.Add(5*time.Second)
+	if again := a.look(); again != 5*time.Minute || a.Cluster().Status.Archive.Revision != 50 {
+		t.Errorf("status.archive is %+v, and the next query is after %s", a.Cluster().Status.Archive, again)
+	}
+}

@@ -35,6 +35,9 @@ const (
 	firstArchiverTry = 5 * time.Second
 )
 
+// largeBacklog is the number of revisions from which an archiver that is not ready is queried often.
+const largeBacklog = 1000
+
 // ArchiveAnswer is what an archiver has said of its archive, if it has answered.
 type ArchiveAnswer struct {
 	task.Archived
@@ -58,6 +61,9 @@ func (r *Reader) ArchiveOf(ctx context.Context, c resources.Cluster, live *appsv
 	last := mem.answer
 	quorumLost := c.Status.QuorumLostSince != nil
 	ok := !last.at.IsZero() && last.version == live.ResourceVersion && last.quorumLost == quorumLost
+	if last.delaysCompaction(c, live) {
+		last.Counts = firstArchiverTry
+	}
 	if ok && r.Now().Sub(last.at).Abs() < last.Counts || r.Archived == nil {
 		return last, nil
 	}
@@ -77,14 +83,32 @@ func (r *Reader) ArchiveOf(ctx context.Context, c resources.Cluster, live *appsv
 			}
 		}
 	}
-	if now.Known && live.Status.ReadyReplicas == 0 {
-		now.Counts = plan.GracePeriod // Its error may come after retries.
-	}
-	if quorumLost && now.Known || now.Missing != "" {
-		now.Counts = firstArchiverTry // The recovery options depend on the answer, and an upload in progress may change it.
-	}
+	now.Counts = now.validFor(c, live)
 	mem.answer = now
 	return now, nil
+}
+
+// validFor shortens the time until the next query if the answer may change soon.
+func (a ArchiveAnswer) validFor(c resources.Cluster, live *appsv1.Deployment) time.Duration {
+	switch {
+	case a.quorumLost && a.Known || a.Missing != "":
+		return firstArchiverTry // The recovery options depend on the answer, and an upload in progress may change it.
+	case a.delaysCompaction(c, live):
+		return firstArchiverTry
+	case live.Status.ReadyReplicas > 0:
+		return a.Counts
+	case a.Backlog >= largeBacklog:
+		return firstArchiverTry // It may catch up within seconds after an outage.
+	case !a.Known && a.Problem == "":
+		return min(a.Counts, 2*firstArchiverTry) // The Deployment does not change when a pod starts and begins to catch up.
+	}
+	return min(a.Counts, plan.GracePeriod) // Its error may come after retries.
+}
+
+// delaysCompaction reports whether an archiver that keeps up has yet to confirm the revision of the next compaction.
+func (a ArchiveAnswer) delaysCompaction(c resources.Cluster, live *appsv1.Deployment) bool {
+	history := c.Status.Maintenance
+	return a.Known && live.Status.ReadyReplicas > 0 && history != nil && history.Compaction == v1alpha1.CompactionPeriodic && history.NextRevision > a.Revision
 }
 
 // Status returns status.archive of a cluster after this answer. An archiver that does not answer leaves the recorded progress in place.

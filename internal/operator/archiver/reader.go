@@ -1,7 +1,6 @@
 package archiver
 
 import (
-	"cmp"
 	"context"
 	"time"
 
@@ -79,9 +78,13 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 		return o, err
 	}
 	o.Archive = plan.Archive{Known: o.Answer.Known, NextQuery: o.Answer.Counts, Missing: o.Answer.Missing, Gap: o.Answer.gap()}
+	if o.Answer.Problem == "" {
+		o.Archive.Backlog = plan.Backlog{Revisions: o.Answer.Backlog, Time: max(0, o.Answer.at.Sub(o.Answer.Until)), NoSnapshot: o.Answer.NoSnapshot}
+	}
 	if o.LaggingFor >= plan.GracePeriod {
-		o.Problem, err = jobs.DeploymentProblem(ctx, r.Reader, c, naming.ArchiverApp)
-		o.Problem = cmp.Or(reporting.Brief(o.Answer.Problem), o.Problem)
+		if o.Problem = reporting.Brief(o.Answer.Problem); o.Problem == "" {
+			o.Problem, err = jobs.DeploymentProblem(ctx, r.Reader, c, naming.ArchiverApp)
+		}
 	}
 	return o, err
 }

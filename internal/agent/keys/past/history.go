@@ -219,17 +219,13 @@ func (h *HistoryReader) fill(ctx context.Context, hole Hole, liveID string) (err
 	return nil
 }
 
-// readLive reads the end of a hole, and returns the last revision that is compacted. etcd loads all changes since the start of a watch into
-// memory, so the archive is preferred where both have them.
+// readLive reads the end of a hole, and returns the last revision that is compacted.
 func (h *HistoryReader) readLive(ctx context.Context, hole Hole) (compacted int64, err error) {
-	first := hole.First
-	for _, r := range rangesOf(h.Query.Selector) {
-		first, err = watchLive(ctx, h.Live, r, first, hole.Last, func(row snapshot.Row) {
-			h.add(hole.etcdID, row, task.Change{After: hole.after, Before: hole.Before})
-		})
-		if err != nil {
-			return 0, err
-		}
+	first, err := h.liveRows(ctx, h.Query.Selector, hole.First, hole.Last, func(row snapshot.Row) {
+		h.add(hole.etcdID, row, task.Change{After: hole.after, Before: hole.Before})
+	})
+	if err != nil {
+		return 0, err
 	}
 	if first <= hole.Last {
 		h.Notes = append(h.Notes, fmt.Sprintf("Read revisions %d to %d from the live cluster, which does not record times", first, hole.Last))

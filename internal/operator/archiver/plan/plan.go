@@ -47,6 +47,23 @@ type Archive struct {
 	// Missing is the data that the store lacks, if the archive cannot be restored.
 	Missing string
 	Gap     Gap
+	Backlog Backlog
+}
+
+// Backlog is how far an archiver without errors is behind the cluster. It has no revisions if that is unknown.
+type Backlog struct {
+	Revisions int64
+	Time      time.Duration
+	// NoSnapshot is why the archiver has to read it with a watch, which is slow.
+	NoSnapshot string
+}
+
+func (b Backlog) message() string {
+	message := fmt.Sprintf("Catching up: the archive is %s and %d revisions behind the cluster", b.Time.Round(time.Second), b.Revisions)
+	if b.NoSnapshot != "" {
+		message += "; reading them with a watch, which slows a member: " + b.NoSnapshot
+	}
+	return reporting.Brief(message)
 }
 
 // Gap is the most recent period that cannot be restored. It is zero if there is none.
@@ -115,6 +132,8 @@ func (o Observation) lagging() (d Decision) {
 	switch {
 	case o.Deployment.Refusal != "":
 		return o.report(v1alpha1.ReasonArchiverNotReady, fmt.Sprintf("changes are not being archived: Deployment %s cannot create a pod: %s", o.Deployment.Name, o.Deployment.Refusal))
+	case o.Archive.Backlog.Revisions > 0 && (o.LaggingFor >= GracePeriod || o.Recorded.Reason == v1alpha1.ReasonArchiverNotReady):
+		return o.report(v1alpha1.ReasonArchiverNotReady, o.Archive.Backlog.message())
 	case o.LaggingFor >= GracePeriod:
 		return o.report(v1alpha1.ReasonArchiverNotReady, fmt.Sprintf("changes may not be archived: Deployment %s has had no ready pod for %s; %s",
 			o.Deployment.Name, GracePeriod, cmp.Or(o.Problem, "check the logs of its pod")))

@@ -1,0 +1,67 @@
+package archive
+
+import (
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/stream"
+)
+
+// backlogTracker is the part of a run that keeps its watch from lagging so far that it slows the member.
+type backlogTracker struct {
+	// watching is set once the stream is known to be a watch that started with a small backlog.
+	watching bool
+	// leaseTTLs are those of the last message.
+	leaseTTLs map[int64]int64
+	// noSnapshot is why a watch reads a large backlog. That backlog was lastBacklog at measuredAt; losing is set if it has not shrunk.
+	noSnapshot  error
+	lastBacklog int64
+	measuredAt  time.Time
+	losing      bool
+}
+
+// noteSource records how a message was read. It ends the history if a watch has not gained and there is still no space for a snapshot.
+func (r *run) noteSource(m stream.Message) error {
+	if r.losing && errors.Is(m.NoSnapshot, snapshot.ErrNoScratch) {
+		return fmt.Errorf("%w: %w", ErrBacklog, m.NoSnapshot)
+	}
+	if r.noSnapshot == nil {
+		r.measuredAt = time.Time{}
+	}
+	r.watching, r.noSnapshot, r.leaseTTLs, r.losing = !m.FromSnapshot && m.NoSnapshot == nil, m.NoSnapshot, m.LeaseTTLs, false
+	return nil
+}
+
+// checkBacklog replaces a watch that lags too far behind the cluster's revision.
+func (r *run) checkBacklog(a answer) {
+	backlog := a.revision - r.position.revision
+	if backlog <= stream.MaxBacklog && r.noSnapshot != nil {
+		r.noSnapshot = nil
+		r.reopenSoon() // A later backlog gets another attempt at a snapshot.
+	}
+	r.a.note(func(s *Status) { s.ClusterRevision, s.NoSnapshot = a.revision, r.noSnapshot })
+	switch {
+	case r.stream == nil || backlog <= stream.MaxBacklog:
+	case r.watching:
+		r.reopenSoon()
+	case r.noSnapshot == nil:
+	case r.measuredAt.IsZero() || r.full():
+		// While the store is the bottleneck, the backlog says nothing about the watch.
+		r.measuredAt, r.lastBacklog = a.at, backlog
+	case a.at.Sub(r.measuredAt) >= r.a.options.GainWithin:
+		if r.losing = backlog >= r.lastBacklog; r.losing {
+			r.reopenSoon() // There may be space for a snapshot by now.
+		}
+		r.measuredAt, r.lastBacklog = a.at, backlog
+	}
+}
+
+// reopenSoon replaces the stream as soon as the run can take more revisions.
+func (r *run) reopenSoon() {
+	if r.stream != nil {
+		r.stream.Close()
+		r.stream, r.pending, r.reopen = nil, pending{}, time.After(0)
+	}
+}
