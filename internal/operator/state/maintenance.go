@@ -19,6 +19,8 @@ type Maintenance struct {
 	// ArchiveBehind is whether a continuous archive may lack changes for long, ArchiveLag for how long one that keeps up may lack them.
 	ArchiveBehind bool
 	ArchiveLag    time.Duration
+	// ArchivedRevision is the last revision of the cluster's current data that the archiver has confirmed; 0 if there is none.
+	ArchivedRevision int64
 	// FreePercent is how much of a database has to be free for the operator to have it defragmented by itself; 0 if it is not to do that.
 	FreePercent int
 	// HasWindow is whether that is done in a window only, and WindowOpen whether it may begin now.

@@ -360,6 +360,8 @@ func (w *world) tellMaintenance(words []string) {
 			lag, err := time.ParseDuration(value)
 			must(err)
 			spec.ArchiveLag, spec.ArchiveBehind = lag, false
+		case "archived-revision":
+			spec.ArchivedRevision = int64(number(value))
 		case "archive-behind":
 			spec.ArchiveBehind = true
 		case "free-percent":

@@ -38,6 +38,9 @@ func maintenance(cluster *v1alpha1.EtcdCluster, next resources.Cluster, now time
 	if b := cluster.Spec.Backup; b != nil && b.Continuous != nil {
 		m.ArchiveBehind = !meta.IsStatusConditionTrue(cluster.Status.Conditions, v1alpha1.ConditionArchived)
 		m.ArchiveLag = task.MostLagIntervals*b.Continuous.FlushInterval.Duration + archiverNoticed
+		if archive := cluster.Status.Archive; archive != nil && archive.ClusterID == cluster.Status.ClusterID {
+			m.ArchivedRevision = archive.Revision
+		}
 	}
 	general := readWindow(cluster, "spec.maintenance.window", spec.Window, now)
 	if policy := spec.Defragmentation; policy != nil {

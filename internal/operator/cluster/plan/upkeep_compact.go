@@ -100,7 +100,16 @@ func keepsHistory(v *state.View) bool {
 		return !isAlmostFull(v)
 	}
 	// An earlier operator may have written what the status says of the archive, and another clock the time of the mark.
-	return !v.WatchedSince.IsZero() && v.Now.Sub(v.WatchedSince) < spec.Maintenance.ArchiveLag
+	return !v.WatchedSince.IsZero() && v.Now.Sub(v.WatchedSince) < archiveLag(v)
+}
+
+// archiveLag returns how old the marked revision must be to count as archived. It is 0 once the archiver has confirmed that revision.
+func archiveLag(v *state.View) time.Duration {
+	spec, marked, leader := v.Cluster.Spec.Maintenance, v.Cluster.Recorded.History().NextRevision, v.Leader()
+	if marked > 0 && marked <= spec.ArchivedRevision && leader != nil && spec.ArchivedRevision <= leader.Status.Revision {
+		return 0
+	}
+	return spec.ArchiveLag
 }
 
 // isAlmostFull is whether etcd refuses writes, or is about to. A full database is worse than a gap in the archive, which may be behind for days if its store fails.
@@ -122,7 +131,7 @@ func retention(v *state.View, least, inUse int64) time.Duration {
 	case filling, v.RaisedAlarm() == state.AlarmNoSpace:
 		keep = min(keep, shortestRetention)
 	}
-	return max(keep, spec.ArchiveLag)
+	return max(keep, archiveLag(v))
 }
 
 // historyFills is whether half of the quota is in use, and history has come to a tenth of it since there was least.
