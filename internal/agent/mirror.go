@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"log"
+	"net/http"
 	"sync"
 	"time"
 
@@ -28,6 +29,7 @@ func (a Agent) mirror(ctx context.Context, t task.Task) error {
 	}
 	r := &mirrorRunner{agent: a, task: t}
 	r.metrics = newMirrorMetrics(t, r.status)
+	r.metrics.answers = map[string]http.HandlerFunc{task.MirroredPath: r.rates.answer}
 	stop, err := r.metrics.serve(ctx, a.Listen, r.ready)
 	if err != nil {
 		return err
@@ -84,6 +86,7 @@ type mirrorRunner struct {
 	task    task.Task
 	metrics *statusServer[mirror.Status]
 	last    mirror.Status
+	rates   mirrorRates
 
 	mutex sync.Mutex
 	// mirror is nil until both are connected to; connecting is the error of the last try.
@@ -152,6 +155,7 @@ func (r *mirrorRunner) update() {
 		log.Printf("etcd-agent: caught up with the source at revision %d", now.Revision)
 	}
 	r.metrics.setProblem(now.Err)
+	r.rates.observe(time.Now(), now)
 }
 
 // ready is why the mirror does not keep up, if it does not.

@@ -97,7 +97,7 @@ func Add(mgr ctrl.Manager, options Options) error {
 		w.add("recovery", initialdata.NewReconciler(w.frame(), w.Agents), &v1alpha1.EtcdClusterList{}),
 		w.add("bootstrap", initialdata.BootstrapReconciler{Frame: w.frame()}, &v1alpha1.EtcdClusterList{}),
 		w.add("archiver", archiver.NewReconciler(w.frame(), w.Agents), &v1alpha1.EtcdClusterList{}),
-		w.add("mirror", &migration.MirrorReconciler{Frame: w.frame(), Agents: w.Agents}, &v1alpha1.EtcdClusterList{}),
+		w.add("mirror", &migration.MirrorReconciler{Frame: w.frame(), Agents: w.Agents, Mirrored: migration.QueryMirror}, &v1alpha1.EtcdClusterList{}),
 		w.add("drill", drill.Reconciler{Frame: w.frame()}, &v1alpha1.EtcdClusterList{}),
 		w.add("notifications", &notification.Reconciler{Frame: w.frame(), Send: sender.Send, Version: w.Agents.Version}, &v1alpha1.EtcdClusterList{}),
 		w.add("agentpod", jobs.PodReconciler{Frame: w.frame()}, &corev1.PodList{}),

@@ -16,6 +16,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // mirrorFieldManager writes the condition Mirrored.
@@ -25,6 +26,8 @@ const mirrorFieldManager = naming.FieldManager + "-mirror"
 type MirrorReconciler struct {
 	*reconcile.Frame
 	Agents jobs.Agents
+	// Mirrored, if set, queries a mirror. See [QueryMirror].
+	Mirrored func(ctx context.Context, address string) (task.Mirrored, error)
 }
 
 // Plan implements [reconcile.Controller].

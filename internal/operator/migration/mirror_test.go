@@ -452,3 +452,23 @@ func TestAMirrorOnALostNode(t *testing.T) {
 		t.Error("clients are let in")
 	}
 }
+
+func TestMirror_ReportsThatItCannotKeepUp(t *testing.T) {
+	m := newMirroring(t)
+	m.look()
+	deployment := &appsv1.Deployment{}
+	if !m.has("demo-mirror", deployment) {
+		t.Fatal("the mirror has no Deployment")
+	}
+	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "x", Labels: deployment.Spec.Template.Labels}, Status: corev1.PodStatus{PodIP: "10.0.0.7"}}
+	if err := m.Create(t.Context(), pod); err != nil {
+		t.Fatal(err)
+	}
+	progress := task.Mirrored{Backlog: 18000, SourceRate: 1000, Rate: 400}
+	m.reconciler.Mirrored = func(context.Context, string) (task.Mirrored, error) { return progress, nil }
+	m.look()
+	m.says("NotFollowing", "cannot keep up", "1000 revisions per second and the mirror 400", "18000 revisions behind", "Reduce the source's writes")
+	progress.SourceRate = 100
+	m.look()
+	m.says("NotFollowing", "it is catching up, and is 18000 revisions behind")
+}

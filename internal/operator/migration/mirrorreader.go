@@ -73,7 +73,21 @@ func (r *MirrorReconciler) readPods(ctx context.Context, o *observedMirror) erro
 	if mirror.Problem = jobs.DeploymentRefusal(o.live); mirror.Problem == "" && !o.Verified() {
 		mirror.Problem, err = jobs.DeploymentProblem(ctx, r.Reader, c, MirrorApp)
 	}
+	for i := range pods {
+		if pod := &pods[i]; r.Mirrored != nil && !mirror.Ready && !jobs.HasSuccessor(pod) && pod.Status.PodIP != "" {
+			// A mirror that does not respond is only reported as lagging.
+			progress, _ := r.Mirrored(ctx, pod.Status.PodIP)
+			mirror.Backlog, mirror.SourceRate, mirror.Rate = progress.Backlog, progress.SourceRate, progress.Rate
+		}
+	}
 	return err
+}
+
+// QueryMirror returns the progress of the mirror in the pod with an address.
+func QueryMirror(ctx context.Context, address string) (progress task.Mirrored, err error) {
+	const responseLimit = 1 << 10
+	err = jobs.AskAgent(ctx, address, task.MirroredPath, responseLimit, &progress)
+	return progress, err
 }
 
 func (r *MirrorReconciler) readService(ctx context.Context, o *observedMirror) error {

@@ -48,6 +48,8 @@ type Deployment struct {
 	MayWrite bool
 	// Problem is why it is not ready. LostPod describes a pod that is overdue to stop on an unreachable node.
 	Problem, LostPod string
+	// Backlog is how many revisions a lagging mirror is behind, if that is known. SourceRate and Rate are the revisions per second on both sides.
+	Backlog, SourceRate, Rate int64
 }
 
 // Service is the client Service.
@@ -159,10 +161,22 @@ func (o Mirror) health() MirrorDecision {
 			"ready for cut-over, the mirror lags by at most %s: stop the clients of the source, then set spec.bootstrap.mirror to CutOver", o.MaxLag), 0)
 	}
 	message := fmt.Sprintf("the mirror in Deployment %s is lagging behind spec.bootstrap.source", o.Deployment.Name)
-	if problem := cmp.Or(o.Deployment.Problem, o.Deployment.LostPod); problem != "" {
+	if problem := cmp.Or(o.Deployment.Problem, o.Deployment.LostPod, o.Deployment.progress()); problem != "" {
 		message += ": " + problem
 	}
 	return o.report(v1alpha1.ReasonNotFollowing, message, mirrorRetry)
+}
+
+// progress describes whether a lagging mirror gains on its source. It is empty if that is unknown.
+func (d Deployment) progress() string {
+	switch {
+	case d.Backlog <= 0 || d.Rate <= 0:
+		return ""
+	case d.Rate > d.SourceRate:
+		return fmt.Sprintf("it is catching up, and is %d revisions behind", d.Backlog)
+	}
+	return fmt.Sprintf("it cannot keep up, because the source writes %d revisions per second and the mirror %d. It is %d revisions behind, and its watch "+
+		"increasingly slows the source. Reduce the source's writes, or delete this EtcdCluster and migrate by joining or with a snapshot", d.SourceRate, d.Rate, d.Backlog)
 }
 
 // cutOver runs the Job that waits until the cluster has all data of the source.
