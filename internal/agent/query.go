@@ -58,6 +58,7 @@ func (a Agent) query(ctx context.Context, t task.Task, query task.Query) (past.A
 	if err != nil {
 		return past.Answer{}, err
 	}
+	defer sources.LiveCopy.Close()
 	if t.Cluster.UID == "" {
 		if sources.Cluster, err = latestCluster(ctx, sources); err != nil {
 			return past.Answer{}, err
@@ -127,7 +128,7 @@ func preview(plan writeback.Plan) past.Answer {
 
 // storedSources opens the store of a task, if it has one.
 func (a Agent) storedSources(t task.Task) (sources past.Sources, err error) {
-	sources = past.Sources{Cluster: cluster(t), Scratch: a.path(task.Scratch)}
+	sources = past.Sources{Cluster: cluster(t), Scratch: a.path(task.Scratch), LiveCopy: &past.LiveCopy{}}
 	if t.Store == (task.Store{Login: t.Store.Login}) {
 		return sources, nil
 	}

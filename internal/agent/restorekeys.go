@@ -20,6 +20,7 @@ func (a Agent) restoreKeys(ctx context.Context, t task.Task) (task.Result, error
 	if err != nil {
 		return task.Result{}, err
 	}
+	defer sources.LiveCopy.Close()
 	if t.Keys == nil || sources.Store == nil {
 		return task.Result{}, &FinalError{Err: errNoRestore}
 	}

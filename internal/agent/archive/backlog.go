@@ -9,17 +9,21 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/stream"
 )
 
+// gainSamples is how often the backlog is measured within Options.GainWithin, so that the end of a burst of writes counts as a gain.
+const gainSamples = 10
+
 // backlogTracker is the part of a run that keeps its watch from lagging so far that it slows the member.
 type backlogTracker struct {
 	// watching is set once the stream is known to be a watch that started with a small backlog.
 	watching bool
-	// leaseTTLs are those of the last message.
+	// leaseTTLs are the TTLs that came with the last message.
 	leaseTTLs map[int64]int64
-	// noSnapshot is why a watch reads a large backlog. That backlog was lastBacklog at measuredAt; losing is set if it has not shrunk.
-	noSnapshot  error
-	lastBacklog int64
-	measuredAt  time.Time
-	losing      bool
+	// noSnapshot is why a watch reads a large backlog. That backlog was lastBacklog at measuredAt, and last shrank at gainedAt.
+	noSnapshot           error
+	lastBacklog          int64
+	measuredAt, gainedAt time.Time
+	// losing is set when the watch has not gained for Options.GainWithin.
+	losing bool
 }
 
 // noteSource records how a message was read. It ends the history if a watch has not gained and there is still no space for a snapshot.
@@ -48,10 +52,13 @@ func (r *run) checkBacklog(a answer) {
 		r.reopenSoon()
 	case r.noSnapshot == nil:
 	case r.measuredAt.IsZero() || r.full():
-		// While the store is the bottleneck, the backlog says nothing about the watch.
-		r.measuredAt, r.lastBacklog = a.at, backlog
-	case a.at.Sub(r.measuredAt) >= r.a.options.GainWithin:
-		if r.losing = backlog >= r.lastBacklog; r.losing {
+		// While the store is the bottleneck, a growing backlog is not the fault of the watch.
+		r.measuredAt, r.gainedAt, r.lastBacklog = a.at, a.at, backlog
+	case a.at.Sub(r.measuredAt) >= r.a.options.GainWithin/gainSamples:
+		if backlog < r.lastBacklog {
+			r.gainedAt = a.at
+		}
+		if r.losing = a.at.Sub(r.gainedAt) >= r.a.options.GainWithin; r.losing {
 			r.reopenSoon() // There may be space for a snapshot by now.
 		}
 		r.measuredAt, r.lastBacklog = a.at, backlog

@@ -44,7 +44,7 @@ type Options struct {
 	// A new base is made when the segments since the last one have BaseBytes, or when it is as old as BaseAge and there are any.
 	BaseBytes int64
 	BaseAge   time.Duration
-	// Snapshots is the source for a large backlog. Without scratch space, a watch reads it, and has to reduce it within each GainWithin.
+	// Snapshots is the source for a large backlog. Without scratch space, a watch reads it, until it has not gained for GainWithin.
 	Snapshots  stream.Snapshots
 	GainWithin time.Duration
 }
@@ -55,7 +55,7 @@ func (o Options) withDefaults() Options {
 	o.BaseAge = cmp.Or(o.BaseAge, 24*time.Hour)
 	o.FlushBytes = cmp.Or(o.FlushBytes, 8<<20)
 	o.BaseBytes = cmp.Or(o.BaseBytes, 4<<30)
-	o.GainWithin = cmp.Or(o.GainWithin, 2*time.Minute)
+	o.GainWithin = cmp.Or(o.GainWithin, 5*time.Minute)
 	return o
 }
 

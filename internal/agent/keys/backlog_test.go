@@ -4,10 +4,12 @@ import (
 	"errors"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/past"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/stream"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
@@ -43,7 +45,15 @@ func TestHistory_ReadsALargeBacklogFromASnapshot(t *testing.T) {
 		t.Errorf("with a large backlog, got %q and watched=%t, want %q from a snapshot", got, watched, want)
 	}
 
+	// Later reads use the same snapshot, so they need no scratch space. A watch supplies the newer revisions.
+	f.Sources.LiveCopy = &past.LiveCopy{}
+	history()
 	f.Sources.Scratch = filepath.Join(f.Sources.Scratch, "missing")
+	f.write("b=newer")
+	if got, _ := history(); len(got) != len(want)+1 || !strings.HasSuffix(got[len(want)-1], "b=newer") {
+		t.Errorf("with an earlier snapshot, got %q, want one change more than %q", got, want)
+	}
+	f.Sources.LiveCopy.Close()
 	if _, err := f.Sources.History(t.Context(), task.Query{Selector: f.Selector}); !errors.Is(err, snapshot.ErrNoScratch) {
 		t.Errorf("without scratch space, got the error %v", err)
 	}
@@ -51,8 +61,8 @@ func TestHistory_ReadsALargeBacklogFromASnapshot(t *testing.T) {
 	_, err = f.member.Compact(t.Context(), f.member.Revision(t)-10)
 	f.check(err)
 	f.write("c=4")
-	if got, watched := history(); len(got) != 2 || !watched {
-		t.Errorf("after a compaction, got %q and watched=%t, want one change and a gap from a watch", got, watched)
+	if got, watched := history(); len(got) != 3 || !watched {
+		t.Errorf("after a compaction, got %q and watched=%t, want two changes and a gap from a watch", got, watched)
 	}
 }
 

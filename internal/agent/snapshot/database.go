@@ -2,7 +2,6 @@ package snapshot
 
 import (
 	"fmt"
-	"os"
 	"path/filepath"
 	"time"
 
@@ -35,7 +34,8 @@ func databaseOf(data string) string { return filepath.Join(data, "member", "snap
 // ReadAround is for who reads a whole database: Linux then reads what stands around each page, too. bbolt asks it not to, since mostly few pages are looked
 // up, and so each 4 KiB would be waited for: for 0.7 GB that takes 7 s rather than 1 s. If Linux refuses, it only takes longer.
 func ReadAround(db *bbolt.DB) {
-	if file, err := os.Stat(db.Path()); err == nil {
-		_, _, _ = unix.Syscall(unix.SYS_MADVISE, db.Info().Data, uintptr(file.Size()), unix.MADV_NORMAL) //nolint:gosec // No size is negative.
-	}
+	_ = db.View(func(tx *bbolt.Tx) error {
+		_, _, _ = unix.Syscall(unix.SYS_MADVISE, db.Info().Data, uintptr(tx.Size()), unix.MADV_NORMAL) //nolint:gosec // No size is negative.
+		return nil
+	})
 }

@@ -20,7 +20,7 @@ func TestReadAround(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		_, ours, found := strings.Cut(string(memory), db.Path()+"\n")
+		_, ours, found := strings.Cut(string(memory), db.Path())
 		flags := regexp.MustCompile(`VmFlags:.*`).FindString(ours)
 		if !found || flags == "" {
 			t.Fatalf("%s is not in the memory of the program: %s", db.Path(), memory)
@@ -29,6 +29,10 @@ func TestReadAround(t *testing.T) {
 	}
 	if !readsAlone() {
 		t.Fatal("bbolt does not ask for random reading: ReadAround is not needed any more")
+	}
+	// A temporary copy has no name.
+	if err := os.Remove(db.Path()); err != nil {
+		t.Fatal(err)
 	}
 	if ReadAround(db); readsAlone() {
 		t.Error("after ReadAround, each page is read alone")

@@ -83,13 +83,13 @@ func (r *Reader) ArchiveOf(ctx context.Context, c resources.Cluster, live *appsv
 			}
 		}
 	}
-	now.Counts = now.validFor(c, live)
+	now.Counts = now.validFor(c, live, mem.laggingFor(now.at, live.Status.ReadyReplicas > 0))
 	mem.answer = now
 	return now, nil
 }
 
 // validFor shortens the time until the next query if the answer may change soon.
-func (a ArchiveAnswer) validFor(c resources.Cluster, live *appsv1.Deployment) time.Duration {
+func (a ArchiveAnswer) validFor(c resources.Cluster, live *appsv1.Deployment, laggingFor time.Duration) time.Duration {
 	switch {
 	case a.quorumLost && a.Known || a.Missing != "":
 		return firstArchiverTry // The recovery options depend on the answer, and an upload in progress may change it.
@@ -100,7 +100,8 @@ func (a ArchiveAnswer) validFor(c resources.Cluster, live *appsv1.Deployment) ti
 	case a.Backlog >= largeBacklog:
 		return firstArchiverTry // It may catch up within seconds after an outage.
 	case !a.Known && a.Problem == "":
-		return min(a.Counts, 2*firstArchiverTry) // The Deployment does not change when a pod starts and begins to catch up.
+		// The Deployment does not change when a pod starts and begins to catch up. That takes longer after a longer outage.
+		return min(a.Counts, max(2*firstArchiverTry, laggingFor/100))
 	}
 	return min(a.Counts, plan.GracePeriod) // Its error may come after retries.
 }

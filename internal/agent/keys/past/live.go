@@ -13,7 +13,6 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/stream"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
@@ -90,45 +89,6 @@ func ScanLive(ctx context.Context, etcd *clientv3.Client, scope Scope, revision 
 		}
 	}
 	return nil
-}
-
-// liveRows visits at least the selected changes in the revisions first to last. It returns the first revision that was not compacted.
-func (s Sources) liveRows(ctx context.Context, selector task.Selector, first, last int64, visit func(snapshot.Row)) (int64, error) {
-	needsSnapshot, err := stream.NeedsSnapshot(ctx, s.Live, first, last)
-	if err != nil {
-		return 0, fmt.Errorf("reading from the cluster: %w", err)
-	}
-	if needsSnapshot {
-		return s.snapshotRows(ctx, first, last, visit)
-	}
-	for _, r := range rangesOf(selector) {
-		if first, err = watchLive(ctx, s.Live, r, first, last, visit); err != nil {
-			return 0, err
-		}
-	}
-	return first, nil
-}
-
-// snapshotRows is like liveRows, but reads a snapshot of the member. It does not fall back to a watch, which could stall that member.
-func (s Sources) snapshotRows(ctx context.Context, first, last int64, visit func(snapshot.Row)) (int64, error) {
-	downloading, cancel := context.WithCancel(ctx)
-	defer cancel()
-	stalled := time.AfterFunc(2*RequestTimeout, cancel)
-	defer stalled.Stop()
-	database, err := snapshot.Space{Directory: s.Scratch}.CopyMember(downloading, s.Live, func() { stalled.Reset(2 * RequestTimeout) })
-	if errors.Is(err, snapshot.ErrNoScratch) {
-		err = fmt.Errorf("%w; free up space, or choose another node with spec.backup.agent.nodeSelector", err)
-	}
-	if err != nil {
-		return 0, fmt.Errorf("reading the cluster's history from a snapshot: %w", err)
-	}
-	defer func() { _ = database.Close() }()
-	first = max(first, database.Compacted)
-	return first, database.RowsFrom(ctx, first, func(row snapshot.Row) {
-		if row.Revision <= last {
-			visit(row)
-		}
-	})
 }
 
 // watchLive visits the changes of a range in the revisions first to last. It returns the first revision that was not compacted.
