@@ -108,6 +108,11 @@ else
 		-run 'TestBench$(if $(DATABASE_GB),Large)Lifecycle$(if $(OPERATION),/$(OPERATION))' -v -count 1 -timeout 120m
 endif
 
+.PHONY: bench-catchup
+bench-catchup: ## Measure readers of a busy cluster's history, or OPERATION=watch, leases, mirror, history, outage, store_outage or archiver_outage (WRITE_RATE=1000; OUTAGE=15m; REVISIONS=1000000).
+	@HUGE_PAGES=unchanged OBJECT_STORE=1 hack/with-cluster.sh go test -tags bench ./test/bench \
+		-run 'TestBenchCatchUp$(if $(OPERATION),/$(OPERATION))' -v -count 1 -parallel 2 -timeout 120m
+
 .PHONY: bench-clients
 bench-clients: ## Measure what operations cost clients in Go, Python and Node.js, a kube-apiserver, Patroni, Vault and Traefik (OPERATION=planned/replacement).
 	@hack/bench-clients.sh "$(OPERATION)"

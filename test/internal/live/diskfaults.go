@@ -65,7 +65,23 @@ func (k *Kubernetes) DelayDisk(member string, by time.Duration) (end func()) {
 // FreezeEtcd stops the process of a member.
 func (k *Kubernetes) FreezeEtcd(member string) (end func()) {
 	k.T.Helper()
-	pid := k.etcdProcess(member)
+	return k.freeze(k.etcdProcess(member))
+}
+
+// Freeze stops the process of the object store, which keeps its objects.
+func (s *ObjectStore) Freeze() (end func()) {
+	k := s.kubernetes
+	k.T.Helper()
+	k.RequireLocal("finding a process")
+	found := k.PodProcesses(storeName, "versitygw")
+	if len(found) != 1 {
+		k.T.Fatalf("the processes of the object store are %v, want one", found)
+	}
+	return k.freeze(found[0])
+}
+
+func (k *Kubernetes) freeze(pid int) (end func()) {
+	k.T.Helper()
 	if err := syscall.Kill(pid, syscall.SIGSTOP); err != nil {
 		k.T.Fatal(err)
 	}

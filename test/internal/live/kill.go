@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"syscall"
@@ -55,15 +56,25 @@ func (k *Kubernetes) etcdProcesses(member string) (found []int) {
 	return found
 }
 
-// allEtcdProcesses returns the etcd processes of all pods in the test's namespace, which is the first DNS search domain of each.
-func (k *Kubernetes) allEtcdProcesses() (found []int) {
+func (k *Kubernetes) allEtcdProcesses() []int { return k.processes("etcd") }
+
+// PodProcesses returns the processes of a binary in one pod of the test's namespace. The kubelet writes the pod's name to its hosts file.
+func (k *Kubernetes) PodProcesses(pod, binary string) []int {
+	return slices.DeleteFunc(k.processes(binary), func(pid int) bool {
+		hosts, _ := os.ReadFile(fmt.Sprintf("/proc/%d/root/etc/hosts", pid))
+		return !slices.Contains(strings.Fields(string(hosts)), pod)
+	})
+}
+
+// processes returns the processes of a binary in all pods of the test's namespace, which is the first DNS search domain of each.
+func (k *Kubernetes) processes(binary string) (found []int) {
 	entries, _ := os.ReadDir("/proc")
 	for _, entry := range entries {
 		pid, err := strconv.Atoi(entry.Name())
 		if err != nil {
 			continue
 		}
-		if command, _ := os.ReadFile(fmt.Sprintf("/proc/%d/comm", pid)); string(command) != "etcd\n" {
+		if command, _ := os.ReadFile(fmt.Sprintf("/proc/%d/comm", pid)); string(command) != binary+"\n" {
 			continue
 		}
 		if resolver, _ := os.ReadFile(fmt.Sprintf("/proc/%d/root/etc/resolv.conf", pid)); bytes.Contains(resolver, []byte("search "+k.Namespace+".svc")) {

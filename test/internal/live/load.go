@@ -18,6 +18,7 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"golang.org/x/sys/unix"
 	"google.golang.org/grpc"
+	corev1 "k8s.io/api/core/v1"
 )
 
 const (
@@ -111,6 +112,25 @@ func (l *Load) connect(k *Kubernetes, cluster string) {
 		}
 		return nil
 	})
+}
+
+// DirectEtcd returns a client of a cluster's Service, or of one member if member is not empty. Like a Load, it bypasses the local cluster's proxy.
+func (k *Kubernetes) DirectEtcd(cluster, member string) *clientv3.Client {
+	k.T.Helper()
+	config := clientv3.Config{DialOptions: []grpc.DialOption{grpc.WithContextDialer(dialFromControlPlane)}}
+	if member != "" {
+		pod := &corev1.Pod{}
+		if err := k.Get(k.T.Context(), key(k.Namespace, member+"-0"), pod); err != nil {
+			k.T.Fatal(err)
+		}
+		config.Endpoints = []string{net.JoinHostPort(pod.Status.PodIP, "2379")}
+	}
+	etcd, err := k.etcd(k.T.Context(), cluster+"-client", config)
+	if err != nil {
+		k.T.Fatal(err)
+	}
+	k.T.Cleanup(func() { _ = etcd.Close() })
+	return etcd
 }
 
 // dialFromControlPlane connects from inside the local cluster. Its proxy would use a tenth of a CPU for 1,000 writes per second.

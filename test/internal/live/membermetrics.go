@@ -17,6 +17,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 var metricsClient = &http.Client{Timeout: 2 * time.Second, Transport: &http.Transport{
@@ -36,7 +37,7 @@ func (k *Kubernetes) MemberMetrics(ctx context.Context, cluster string, names ..
 		if member == "" {
 			continue
 		}
-		if metrics, failure := scrapeMetrics(ctx, pod.Status.PodIP, names); failure != nil {
+		if metrics, failure := scrapeMetrics(ctx, pod.Status.PodIP, naming.MetricsPort, names); failure != nil {
 			err = errors.Join(err, fmt.Errorf("scraping member %s: %w", member, failure))
 		} else {
 			members[member] = metrics
@@ -45,11 +46,34 @@ func (k *Kubernetes) MemberMetrics(ctx context.Context, cluster string, names ..
 	return members, err
 }
 
-func scrapeMetrics(ctx context.Context, ip string, names []string) (map[string]float64, error) {
+// AgentPod returns the running pod of the agent Deployment with an app label, such as [naming.ArchiverApp].
+func (k *Kubernetes) AgentPod(ctx context.Context, app string) (*corev1.Pod, error) {
+	var pods corev1.PodList
+	if err := k.List(ctx, &pods, client.InNamespace(k.Namespace), client.MatchingLabels{naming.LabelApp: app}); err != nil {
+		return nil, err
+	}
+	for i := range pods.Items {
+		if pod := &pods.Items[i]; pod.Status.Phase == corev1.PodRunning && pod.DeletionTimestamp == nil {
+			return pod, nil
+		}
+	}
+	return nil, fmt.Errorf("no pod of %s is running", app)
+}
+
+// AgentMetrics scrapes the pod that [Kubernetes.AgentPod] returns.
+func (k *Kubernetes) AgentMetrics(ctx context.Context, app string, names ...string) (map[string]float64, error) {
+	pod, err := k.AgentPod(ctx, app)
+	if err != nil {
+		return nil, err
+	}
+	return scrapeMetrics(ctx, pod.Status.PodIP, task.Port, names)
+}
+
+func scrapeMetrics(ctx context.Context, ip string, port int, names []string) (map[string]float64, error) {
 	if ip == "" {
 		return nil, errors.New("its pod has no IP address")
 	}
-	request, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+net.JoinHostPort(ip, strconv.Itoa(naming.MetricsPort))+"/metrics", http.NoBody)
+	request, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+net.JoinHostPort(ip, strconv.Itoa(port))+"/metrics", http.NoBody)
 	if err != nil {
 		return nil, err
 	}
