@@ -10,6 +10,7 @@ import (
 	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
+	"golang.org/x/sync/errgroup"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/timeutil"
@@ -18,6 +19,8 @@ import (
 const (
 	// leaseLimit is how long the cluster may take to tell of the leases of a segment.
 	leaseLimit = 5 * time.Second
+	// leaseQueries is how many leases are queried at once. Each query waits for the leader to apply its pending writes.
+	leaseQueries = 32
 	// mostBehind is how far an archiver is behind at most if what it receives counts as made at that moment, beside two looks at the cluster.
 	mostBehind = time.Minute
 )
@@ -137,18 +140,25 @@ func (r *run) upload(ctx context.Context, b *batch) uploaded {
 
 // writeLeases asks for the TTL of the leases that were first seen in a segment. The TTL of a lease that is gone by now is 0.
 func (r *run) writeLeases(ctx context.Context, b *batch) (unknown []int64, err error) {
+	if b.empty() {
+		return b.leases, nil // The next upload deletes this segment.
+	}
 	ctx, cancel := context.WithTimeout(ctx, leaseLimit)
 	defer cancel()
+	leases := make([]*clientv3.LeaseTimeToLiveResponse, len(b.leases))
+	var queries errgroup.Group
+	queries.SetLimit(leaseQueries)
+	for n := 0; n < len(b.leases) && ctx.Err() == nil; n++ {
+		queries.Go(func() (err error) {
+			leases[n], err = r.a.client.TimeToLive(ctx, clientv3.LeaseID(b.leases[n]))
+			return err
+		})
+	}
+	_ = queries.Wait() // The next segment retries the queries that failed.
 	for n, id := range b.leases {
-		lease, err := r.a.client.TimeToLive(ctx, clientv3.LeaseID(id))
-		if err != nil {
+		if leases[n] == nil {
 			unknown = append(unknown, id)
-			if ctx.Err() != nil {
-				return append(unknown, b.leases[n+1:]...), nil
-			}
-			continue
-		}
-		if err := b.writer.lease(id, lease.GrantedTTL); err != nil {
+		} else if err := b.writer.lease(id, leases[n].GrantedTTL); err != nil {
 			return nil, err
 		}
 	}
@@ -201,7 +211,8 @@ func (r *run) uploaded(u uploaded) error {
 	if u.err != nil {
 		return u.err
 	}
-	r.unknown = u.unknown
+	r.unknown = append(r.unknown, u.unknown...)
+	r.unknown = r.unknown[max(0, len(r.unknown)-maxLeases):]
 	if r.idle != "" {
 		// The new mark says the same. The old one does no harm if it stays.
 		_ = r.a.store.Delete(r.storing, r.idle)
