@@ -60,10 +60,16 @@ func downloadSnapshot(ctx context.Context, client *clientv3.Client, to io.Writer
 }
 
 func newCopy(name, directory string, download func(*os.File) error) (*Copy, error) {
-	file, err := TempFile(directory)
+	file, err := os.CreateTemp(directory, "backup-")
 	if err != nil {
 		return nil, fmt.Errorf("creating a temporary file for %s: %w", name, err)
 	}
+	defer func() { _ = os.Remove(file.Name()) }()
+	return openCopy(name, file, download)
+}
+
+// openCopy fills a file and opens it as a database. The copy owns the file, which needs no name.
+func openCopy(name string, file *os.File, download func(*os.File) error) (_ *Copy, err error) {
 	if err := download(file); err != nil {
 		return nil, errors.Join(err, file.Close())
 	}

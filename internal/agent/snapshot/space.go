@@ -72,7 +72,11 @@ func (s Space) CopyMember(ctx context.Context, client *clientv3.Client, progress
 	if _, err := s.Remaining(status.DbSize); err != nil {
 		return nil, err
 	}
-	return newCopy("the snapshot", s.Directory, func(file *os.File) error { return downloadSnapshot(ctx, client, scratchWriter{file, progress}) })
+	file, err := TempFile(s.Directory)
+	if err != nil {
+		return nil, err
+	}
+	return openCopy("the snapshot", file, func(file *os.File) error { return downloadSnapshot(ctx, client, scratchWriter{file, progress}) })
 }
 
 type scratchWriter struct {
