@@ -29,14 +29,23 @@ func (b *catchUpBench) measureHistory() {
 		}
 		b.writeRevisions(revisions)
 	})
-	backup, _, _ := b.timeCommand("backup.", rate, "backup "+b.name+" --wait")
+	b.measureLoadAlone(rate)
 	history, members, output := b.timeCommand("history.", rate, "history "+b.name+" --prefix /load/01 --since '10s ago'")
+	backup, _, _ := b.timeCommand("backup.", rate, "backup "+b.name+" --wait")
 	changes := strings.Count(output, "/load/01")
 	b.figure("changes", float64(changes), "count")
 	b.figure("ratio", history.Seconds()/backup.Seconds(), "ratio")
 	b.requireTarget(changes > 0, "history printed no changes")
 	b.requireTarget(history.Seconds() <= slowestHistory*backup.Seconds(), "history took more than %g times as long as a backup", slowestHistory)
 	b.requireTarget(highest(members.lag, "") < snapshotLag, "a member lagged by %.0f entries", highest(members.lag, ""))
+}
+
+// measureLoadAlone shows whether the machine sustains the load without any command.
+func (b *catchUpBench) measureLoadAlone(rate int) {
+	load, stopSampling := b.StartLoad(b.name, rate), b.sampleMembers(500*time.Millisecond)
+	time.Sleep(steadyLoad)
+	b.recordMembers("baseline.", stopSampling())
+	b.recordWrites("baseline.", load)
 }
 
 // timeCommand runs a command of the plugin under load.
