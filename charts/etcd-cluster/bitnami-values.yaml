@@ -10,24 +10,56 @@ applied: [global, enabled, nameOverride, fullnameOverride, existingCluster, repl
   commonLabels, podLabels, podAnnotations, resources, nodeSelector, tolerations, affinity, topologySpreadConstraints,
   priorityClassName, spec, requireOperator]
 
+# The notes print "because" for the values that are set. Values in backticks get the sub-chart's prefix.
 ignored:
-  - because: The operator runs etcd's own image, with its own probes and a restricted security context.
-    values: [image, kubeVersion, usePasswordFiles, logLevel, debug, maxProcs, resourcesPreset, livenessProbe, readinessProbe,
-      startupProbe, customLivenessProbe, customReadinessProbe, customStartupProbe, podSecurityContext, containerSecurityContext,
-      securityContext, volumePermissions, serviceAccount, automountServiceAccountToken, shareProcessNamespace, hostAliases,
-      terminationGracePeriodSeconds, global.security, global.compatibility]
-  - because: The operator manages membership, rolling updates, disruptions and defragmentation.
-    values: [initialClusterToken, initialClusterState, removeMemberOnContainerTermination, lifecycleHooks, preUpgradeJob,
-      updateStrategy, podManagementPolicy, statefulset, defrag, pdb.enabled, pdb.minAvailable, pdb.maxUnavailable]
-  - because: The operator issues and mounts the keys, and members verify each other's certificates.
+  - because: The operator runs etcd's own image. Set `version`, and for another registry `spec.repository` and `spec.podTemplate.spec.imagePullSecrets`.
+    values: [image]
+  - because: etcd logs at the level info. Set `spec.config.log-level`.
+    values: [logLevel, debug]
+  - because: Set GOMAXPROCS in `extraEnvVars`.
+    values: [maxProcs]
+  - because: There are no presets. Set `resources`.
+    values: [resourcesPreset]
+  - because: The operator defines the probes. Set their timing in `spec.podTemplate.spec.probes`.
+    values: [livenessProbe, readinessProbe, startupProbe, customLivenessProbe, customReadinessProbe, customStartupProbe]
+  - because: Members run as a non-root user, by default 65532, with a restricted security context. Set the user and fsGroup in `spec.podTemplate.spec.securityContext`.
+    values: [podSecurityContext, containerSecurityContext, securityContext, global.compatibility]
+  - because: No init container changes the owner of a volume. If a volume ignores fsGroup, run chown on it, or set `spec.podTemplate.spec.securityContext.runAsUser`.
+    values: [volumePermissions]
+  - because: The chart creates no ServiceAccount, and members mount no token. Name your own in `spec.podTemplate.spec.serviceAccountName`.
+    values: [serviceAccount, automountServiceAccountToken]
+  - because: Members have 30 seconds to stop. Set `spec.podTemplate.spec.terminationGracePeriodSeconds`.
+    values: [terminationGracePeriodSeconds]
+  - because: An EtcdCluster has no equivalent.
+    values: [kubeVersion, usePasswordFiles, shareProcessNamespace, hostAliases, lifecycleHooks, global.security]
+  - because: The operator manages membership and rolling updates. To limit when members restart, set `spec.maintenance.window`.
+    values: [initialClusterToken, initialClusterState, removeMemberOnContainerTermination, preUpgradeJob, updateStrategy, podManagementPolicy, statefulset]
+  - because: Automatic defragmentation is off by default. To enable it, set `spec.maintenance.defragmentation.freePercent`, for example to 50.
+    values: [defrag]
+  - because: The operator sizes the PodDisruptionBudget to protect the quorum. To disable it, set `pdb.create` to false.
+    values: [pdb.enabled, pdb.minAvailable, pdb.maxUnavailable]
+  - because: With TLS, the operator issues and mounts the certificates. To use your own, set `spec.security.tls.client.source` or `spec.security.tls.peer.source`.
     values: [auth.client.certFilename, auth.client.certKeyFilename, auth.client.caFilename, auth.peer.certFilename,
-      auth.peer.certKeyFilename, auth.peer.caFilename, auth.peer.useAutoTLS, auth.peer.enableAuthentication, auth.token.privateKey.filename]
-  - because: Clients do not use these ports and names. The operator's chart sets up monitoring.
-    values: [metrics, containerPorts, service.ports, service.peerPort, service.nodePorts, service.clientPortNameOverride,
-      service.peerPortNameOverride, service.metricsPortNameOverride, service.headless, commonAnnotations]
-  - because: They only matter together with a rejected value.
-    values: [networkPolicy, nodeAffinityPreset, persistentVolumeClaimRetentionPolicy, service.sessionAffinityConfig, startFromSnapshot,
-      disasterRecovery, diagnosticMode]
+      auth.peer.certKeyFilename, auth.peer.caFilename]
+  - because: Members verify each other's certificates unless `auth.peer.secureTransport` is false.
+    values: [auth.peer.useAutoTLS, auth.peer.enableAuthentication]
+  - because: To sign tokens with your own key, set `spec.security.auth.tokens.signingKey`.
+    values: [auth.token.privateKey.filename]
+  - because: Members serve metrics on port 2381, but no PodMonitor exists by default. Set metrics.podMonitor.enabled in the operator's chart.
+    values: [metrics]
+  - because: The ports and their names are fixed. For another client port or Service, set `spec.services.aliases`.
+    values: [containerPorts, service.ports, service.peerPort, service.nodePorts, service.clientPortNameOverride,
+      service.peerPortNameOverride, service.metricsPortNameOverride, service.headless]
+  - because: Set `podAnnotations`, `service.annotations` or `persistence.annotations`.
+    values: [commonAnnotations]
+  - because: No NetworkPolicy exists by default. Set `spec.security.networkPolicy.mode` to Enabled.
+    values: [networkPolicy]
+  - because: By default, PVCs outlive the cluster, but the PVC of a removed member is deleted. Set `spec.storage.retention`.
+    values: [persistentVolumeClaimRetentionPolicy]
+  - because: No backups are taken by default. Set `spec.backup`, and `spec.bootstrap` to start from a backup.
+    values: [startFromSnapshot, disasterRecovery]
+  - because: They only matter together with a rejected value, whose error names the replacement.
+    values: [nodeAffinityPreset, service.sessionAffinityConfig, diagnosticMode]
   - because: Only the parent chart reads them.
     values: [name, prefix, timeout, auth.tls, localpvScConfig, persistence.reclaimPolicy]
 

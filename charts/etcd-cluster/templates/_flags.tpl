@@ -60,14 +60,21 @@ the root context, the spec, the flags from the values, and the rendered extraEnv
 {{- end }}
 {{- if hasKey ($root.Values.spec.config | default dict) $flag }}{{ $origin = print "spec.config." $flag }}{{ end }}
 {{- if not (hasPrefix "extraEnvVars" $origin) }}{{ $_ := set $edit $origin $fixed }}{{ end }}
-{{- if $pattern }}
-{{- $problems = append $problems (printf "%s%s is %s, but must match %s. The edit %s it" $prefix $origin (toJson $given) $pattern (ternary "removes" "converts" (empty $fixed))) }}
+{{- if $fixed }}
+{{- $problems = append $problems (printf "%s%s is %s, but must match %s: set it to %q" $prefix $origin (toJson $given) $pattern $fixed) }}
+{{- else if $pattern }}
+{{- /* A value that is not even of the flag's type may be a misplaced credential. */}}
+{{- $problems = append $problems (printf "%s%s must match %s: correct its value, or remove it" $prefix $origin $pattern) }}
 {{- else if eq $flag "root-password" }}
 {{- $problems = append $problems (printf "%s%s is not an etcd flag: remove it, and set %sauth.rbac.rootPassword to its value" $prefix $origin $prefix) }}
 {{- else }}
 {{- $problems = append $problems (printf "%s%s is not an etcd flag that can be set: remove it. The chart's etcd-flags.yaml lists the supported flags" $prefix $origin) }}
 {{- end }}
 {{- end }}
+{{- end }}
+{{- if and $edit.extraEnvVars (include "etcd-cluster.envMayHaveCredential" (list $root $env)) }}
+{{- $_ := unset $edit "extraEnvVars" }}
+{{- $problems = append $problems (printf "Change %sextraEnvVars yourself. The list is not printed, because it may contain credentials" $prefix) }}
 {{- end }}
 {{- with $problems }}{{ include "etcd-cluster.reject" (list $root $edit (join "\n" .)) }}{{ end }}
 {{- end }}

@@ -13,7 +13,8 @@
   (list $values.service "annotations" "service." (and (not $values.existingCluster) "services.client.annotations"))
   (list $values.persistence "annotations" "persistence." (and $values.persistence.enabled "storage.annotations")) }}
 {{- $value := get (first .) (index . 1) }}
-{{- $template := regexFind `\{\{[^}]*(\.Values|\.Release|\.Chart|include |template )[^}]*}}` (toJson $value) }}
+{{- $pattern := `\{\{[^}]*(\.Values|\.Release|\.Chart|include |template )[^}]*}}` }}
+{{- $template := regexFind $pattern (toJson $value) }}
 {{- if kindIs "string" $value }}
 {{- include "etcd-cluster.renderValue" (list $root (first .) (index . 1)) }}
 {{- else if and $template (last .) }}
@@ -21,11 +22,17 @@
 {{- if not (or $live (lookup "v1" "PersistentVolumeClaim" $root.Release.Namespace "")) }}
 {{- $prefix := include "etcd-cluster.prefix" $root }}
 {{- $path := print (index . 2) (index . 1) }}
-{{- $edit := dict }}
-{{- if not (include "etcd-cluster.hasUnknownTemplate" $value) }}
-{{- include "etcd-cluster.renderValue" (list $root (set $edit $path $value) $path) }}
+{{- /* Only entries that consist of the release's names are printed. Any other text, before or after rendering, may be a credential. */}}
+{{- $onlyNames := `^([-./:]|\{\{[- ]*(\$?\.(Release|Chart)\.\w+|(include|template) "common\.names\.(fullname|name)" [.$])[- ]*}})+$` }}
+{{- $names := list }}
+{{- $entries := dict }}
+{{- range $key, $entry := $value }}
+{{- if regexMatch $pattern (toJson (list $key $entry)) }}
+{{- $names = append $names (ternary (dig "name" $key (ternary $entry dict (kindIs "map" $entry))) $key (kindIs "slice" $value)) }}
+{{- if and (kindIs "map" $value) (regexMatch $onlyNames (toString $entry)) }}{{ $_ := set $entries $key (tpl $entry $root) }}{{ end }}
 {{- end }}
-{{- include "etcd-cluster.reject" (list $root $edit (printf "%s%s has the template %s, and the chart cannot tell whether rendering it would change a running cluster: replace it with the final text, which restarts running members if it changes their pods. To change nothing, remove that entry and copy spec.%s from the EtcdCluster into %sspec in the values" $prefix $path $template (last .) $prefix)) }}
+{{- end }}
+{{- include "etcd-cluster.reject" (list $root (ternary dict (dict $path $entries) (empty $entries)) (printf "%s%s has a template in %s, and the chart cannot tell whether rendering it would change a running cluster: replace it with the final text, which restarts running members if it changes their pods. To change nothing, remove that entry and copy spec.%s from the EtcdCluster into %sspec in the values" $prefix $path (join " and " $names) (last .) $prefix)) }}
 {{- else if not (contains $template (toJson $live.spec)) }}
 {{- include "etcd-cluster.renderValue" (list $root (first .) (index . 1)) }}
 {{- end }}
@@ -43,8 +50,8 @@
 {{- define "etcd-cluster.renderValue" -}}
 {{- $value := get (index . 1) (last .) }}
 {{- if or (kindIs "string" $value) (contains "{{" (toJson $value)) }}
-{{- $parsed := print "value:" (tpl (ternary $value (toYaml $value) (kindIs "string" $value)) (first .) | nindent 2) | fromYaml }}
-{{- if or $parsed.Error (kindIs "string" $parsed.value) }}{{ fail (printf "%s%s must be a map or a list, or its YAML: %v" (include "etcd-cluster.prefix" (first .)) (last .) $parsed) }}{{ end }}
+{{- $parsed := print "value:" (include "etcd-cluster.tpl" (list (first .) (ternary $value (toYaml $value) (kindIs "string" $value)) (last .)) | nindent 2) | fromYaml }}
+{{- if or $parsed.Error (kindIs "string" $parsed.value) }}{{ fail (printf "%s%s must be a map or a list, or its YAML%s" (include "etcd-cluster.prefix" (first .)) (last .) (ternary "" ": check its indentation and quotes" (empty $parsed.Error))) }}{{ end }}
 {{- $_ := set (index . 1) (last .) $parsed.value }}
 {{- end }}
 {{- end }}

@@ -90,20 +90,27 @@ would change the running clusters of earlier releases. The arguments are the roo
 {{- /* Bitnami's chart renders templates in these values, but this chart does not render them in spec. */}}
 {{- if not (and (or $row.edit $row.set) (contains "{{" $json)) }}
 {{- else if and (kindIs "slice" $context.value) (include "etcd-cluster.hasUnknownTemplate" $context.value) }}
-{{- $problems = append $problems (print $prefix $path ": replace its templates in the edit with their final text.") }}
-{{- else if kindIs "string" $context.value }}{{ $_ := set $context "value" (tpl $context.value $root) }}
+{{- $problems = append $problems (print $prefix $path ": replace its templates with their final text, also in the edit.") }}
+{{- else if kindIs "string" $context.value }}{{ $_ := set $context "value" (include "etcd-cluster.tpl" (list $root $context.value $path)) }}
 {{- else }}{{ include "etcd-cluster.renderValue" (list $root $context "value") }}
 {{- end }}
 {{- range list $root (dict "path" $path "set" $row.set "spec" $spec "features" $features "name" $name "fullname" $fullname) }}
 {{- range $key, $field := . }}{{ $_ := set $context $key $field }}{{ end }}
 {{- end }}
 {{- $changes := tpl ($row.edit | default "{{ if .set }}{{ .set }}: {{ toJson .value }}{{ end }}") $context | fromYaml }}
+{{- $object := and $row.object (tpl $row.object $context | fromYaml) }}
+{{- if include "etcd-cluster.mayHaveCredential" (list $changes $object) }}
+{{- /* The value is not reset either, so the chart rejects it until the user has moved it. */}}
+{{- $also := ternary (printf " together with %sservice.annotations" $prefix) "" (hasPrefix "service." $path) }}
+{{- $problems = append $problems (printf "%s%s: move it yourself%s, then remove it. No edit is printed for it, because that may contain credentials." $prefix $path $also) }}
+{{- else }}
 {{- if not (hasKey $changes (toString $row.set)) }}
 {{- $_ := set $edit $path (ternary list (last ($row.allowed | default (list ""))) (kindIs "slice" $context.value)) }}
 {{- end }}
 {{- range $key, $value := $changes }}{{ $_ := set $edit $key $value }}{{ end }}
-{{- with and $row.object (tpl $row.object $context | fromYaml) }}
+{{- with $object }}
 {{- $objects = append $objects (merge . (dict "metadata" (dict "namespace" $root.Release.Namespace)) | toYaml) }}
+{{- end }}
 {{- end }}
 {{- end }}
 {{- end }}

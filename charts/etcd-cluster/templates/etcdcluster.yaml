@@ -15,9 +15,17 @@
 {{- $source := .valueFrom.configMapKeyRef }}
 {{- $literal := and $source (dig "data" $source.key "" (lookup "v1" "ConfigMap" $.Release.Namespace $source.name)) }}
 {{- if $literal }}{{ $edited = append $edited (dict "name" .name "value" $literal) }}{{ end }}
-{{- include "etcd-cluster.reject" (list $ (dict "extraEnvVars" $edited)
-  (printf "%sextraEnvVars: %s needs a literal value, because it becomes an etcd flag in spec.config. The edit %s"
-    (include "etcd-cluster.prefix" $) .name (ternary "only removes it" "copies it from the ConfigMap" (empty $literal)))) }}
+{{- $edit := dict "extraEnvVars" $edited }}
+{{- $advice := ternary "The edit only removes it" "The edit copies it from the ConfigMap" (empty $literal) }}
+{{- if include "etcd-cluster.envMayHaveCredential" (list $ $edited) }}
+{{- $edit = dict }}
+{{- $advice = "Replace valueFrom with value in that entry, or remove the entry" }}
+{{- end }}
+{{- $prefix := include "etcd-cluster.prefix" $ }}
+{{- if eq .name "ETCD_ROOT_PASSWORD" }}
+{{- fail (printf "%[1]sextraEnvVars: %[2]s is not an etcd flag: remove it, and name a Secret with the password in %[1]sauth.rbac.existingSecret and %[1]sauth.rbac.existingSecretPasswordKey" $prefix .name) }}
+{{- end }}
+{{- include "etcd-cluster.reject" (list $ $edit (printf "%sextraEnvVars: %s needs a literal value, because it becomes an etcd flag in spec.config. %s" $prefix .name $advice)) }}
 {{- else }}
 {{- $_ := set $config (include "etcd-cluster.flagName" .name) .value }}
 {{- end }}

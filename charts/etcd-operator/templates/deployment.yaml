@@ -7,10 +7,10 @@
 {{- end }}
 {{- $registry := include "etcd-operator.imageRegistry" . }}
 {{- if not (regexMatch "^([a-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?(:[0-9]{1,5})?(/[a-z0-9]+([._-]+[a-z0-9]+)*)*)?$" $registry) }}
-{{- fail (printf "imageRegistry is %q: write the registry with its port and path, if it has them, and without https://, e.g. registry.example.com:5000/mirror" $registry) }}
+{{- fail (printf "imageRegistry is %q: write the registry with its port and path, if it has them, and without https:// or credentials, e.g. registry.example.com:5000/mirror" (regexReplaceAll "(?s).*@" $registry "***@")) }}
 {{- end }}
 {{- if not (regexMatch "^([^/@]+/)*[^/:@]+(:[^/:@]+)?(@[^/:@]+:[^/:@]+)?$" (include "etcd-operator.image" .)) }}
-{{- fail (printf "image.repository is %q: write its tag into image.tag, its digest into image.digest, and leave out https://" .Values.image.repository) }}
+{{- fail (printf "image.repository is %q: write its tag into image.tag, its digest into image.digest, and leave out https:// and credentials" (regexReplaceAll "(?s).*@" .Values.image.repository "***@")) }}
 {{- end }}
 apiVersion: apps/v1
 kind: Deployment

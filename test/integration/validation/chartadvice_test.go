@@ -76,10 +76,10 @@ var adviceCases = []struct {
 		want: "config:{log-level:warn,max-txn-ops:256,max-wals:7,pre-vote:true,quota-backend-bytes:4294967296,snapshot-count:5000}", lookup: true,
 	},
 	{
-		values: `initContainers: [{name: a, image: a, args: ["it's", "$(A)", "100%"]}], extraVolumes: [{name: v, secret: {secretName: '{{ .Release.Name }}'}}],
+		values: `initContainers: [{name: a, image: "it's$(A)100%"}], extraVolumes: [{name: v, secret: {secretName: '{{ .Release.Name }}'}}],
 			sidecars: [{name: b, image: b, ports: [{containerPort: 1}], volumeMounts: [{name: v, mountPath: /b}, {name: data, mountPath: /d}]}],
 			extraVolumeMounts: [{name: v, mountPath: /v}]`,
-		want: "initContainers:[{args:[it's,$(A),100%] sidecars:[{image:b mountPath:/b mountPath:/v secretName:shop}",
+		want: "initContainers:[{image:it's$(A)100% sidecars:[{image:b mountPath:/b mountPath:/v secretName:shop}",
 	},
 	{
 		values: "podAntiAffinityPreset: hard, podAffinityPreset: soft, nodeAffinityPreset: {type: hard, key: rack, values: [1]}",
@@ -192,10 +192,11 @@ auth:
   token: {type: simple, signMethod: ES256, privateKey: {existingSecret: a}}
 spec: {security: {auth: {tokens: {type: Simple}}}}
 persistence: {enabled: false}
+defrag: {enabled: true}
 persistentVolumeClaimRetentionPolicy: {enabled: true}
 extraEnvVars: [{name: ETCD_ENABLE_PPROF, value: "true"}, {name: ETCD_ENABLE_V2, value: "false"}]`
 	output, err := ask(t, values, "helm", "install", "shop", clusterChart, "--namespace", newName(), "--create-namespace", "--values=-")
-	for _, want := range []string{"profiling stays off", "ETCD_ENABLE_V2", "etcdclusters.etcd.etcd.io/shop-etcd"} {
+	for _, want := range []string{"profiling stays off", "ETCD_ENABLE_V2", "set spec.maintenance.defragmentation", "etcdclusters.etcd.etcd.io/shop-etcd"} {
 		if err != nil || !strings.Contains(output, want) {
 			t.Errorf("want %q in the notes, got %v: %s", want, err, output)
 		}
