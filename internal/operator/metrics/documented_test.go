@@ -130,3 +130,27 @@ func TestDashboards_SetTheirOwnColors(t *testing.T) {
 		}
 	}
 }
+
+// The metrics of scheduled backups omit manual ones, so a panel must not seem to cover all backups.
+func TestDashboards_SayWhenOnlyScheduledBackupsCount(t *testing.T) {
+	for _, name := range []string{"etcd-cluster", "etcd-clusters"} {
+		var dashboard struct {
+			Panels []struct {
+				Title, Description string
+				Targets            []struct{ Expr, LegendFormat string }
+			}
+		}
+		if err := json.Unmarshal([]byte(read(t, "charts/etcd-operator/dashboards/"+name+".json")), &dashboard); err != nil {
+			t.Fatal(err)
+		}
+		for _, panel := range dashboard.Panels {
+			for _, target := range panel.Targets {
+				for _, text := range []string{panel.Title, panel.Description, target.LegendFormat} {
+					if strings.Contains(target.Expr, "_scheduled_backup_") && text != "" && !strings.Contains(strings.ToLower(text), "scheduled") {
+						t.Errorf("%s: %q does not say that only scheduled backups count", name, text)
+					}
+				}
+			}
+		}
+	}
+}
