@@ -252,6 +252,15 @@ func TestUndelete_Refuses(t *testing.T) {
 	f.expectObjects(deleted)
 }
 
+func TestLocate_NamesTheFlagsForPlainKeys(t *testing.T) {
+	f := newFixture(t, "3.6")
+	f.write("config=blue")
+	_, err := objects.Reader{Sources: f.Sources}.Locate(t.Context(), task.Object{Kind: "app", Name: "config"})
+	if err == nil || !strings.Contains(err.Error(), "restore with --key or --prefix") {
+		t.Errorf("without a control plane: %v", err)
+	}
+}
+
 func TestUndelete_ResumesAfterACrashAtEveryWrite(t *testing.T) {
 	f := newShop(t, "ns", "shop")
 	f.crashAtEveryWrite(f.deleteShop, 10)

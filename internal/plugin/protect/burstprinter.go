@@ -21,6 +21,7 @@ func (a answer) printBursts(to io.Writer) error {
 		fmt.Fprintln(out, "The history is incomplete: no deletion is recorded, but there may have been some in a gap.")
 	default:
 		fmt.Fprintln(out, "No deletions found, except for those that controllers perform routinely. For a longer period, use --since.")
+		fmt.Fprintln(out, "--deleted lists only Kubernetes objects. For plain keys, use --prefix instead.")
 	}
 	for _, b := range a.bursts {
 		deleted := strings.Join(b.Deleted[:min(shown, len(b.Deleted))], ", ")

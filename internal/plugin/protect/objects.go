@@ -34,10 +34,14 @@ func (f *objectFlags) flags(command *cobra.Command) {
 
 func (f *objectFlags) given() bool { return f.namespace != "" || f.prefix != "" }
 
-func (f *objectFlags) parse(argument string) (*task.Object, error) {
+// plainKeyAdvice follows an error of undelete or restore that a user gets for a plain key.
+const plainKeyAdvice = "For plain keys, use restore with --key or --prefix, and --at or --revision"
+
+// parse returns the object in an argument. If the argument is none, the error ends with the advice.
+func (f *objectFlags) parse(argument, advice string) (*task.Object, error) {
 	parts := kindAndName.FindStringSubmatch(argument)
 	if parts == nil {
-		return nil, fmt.Errorf("%q is not a Kubernetes object: write KIND/NAME, such as namespace/shop or deployment/web", argument)
+		return nil, fmt.Errorf("%q is not a Kubernetes object: write KIND/NAME, such as namespace/shop or deployment/web. %s", argument, advice)
 	}
 	if strings.Contains(f.namespace, "/") {
 		return nil, errors.New("--in must be the name of a namespace")
@@ -46,7 +50,11 @@ func (f *objectFlags) parse(argument string) (*task.Object, error) {
 }
 
 func (f *objectFlags) parseForSpec(argument string) (*v1alpha1.KubernetesObject, error) {
-	object, err := f.parse(argument)
+	advice := plainKeyAdvice
+	if f.given() {
+		advice += ", without --in and --etcd-prefix"
+	}
+	object, err := f.parse(argument, advice)
 	if err != nil {
 		return nil, err
 	}

@@ -41,7 +41,6 @@ func historyCommand(access *cli.Access) *cobra.Command {
 	p.pointFlags(command, &p.query.To, "until", "", "List only changes up to this time")
 	command.Flags().BoolVar(&p.query.Values, "values", false, "Include the values, or the diffs of Kubernetes objects")
 	command.Flags().BoolVar(&p.deleted, "deleted", false, "List the deletions of Kubernetes objects. --in limits them to a namespace")
-	command.MarkFlagsMutuallyExclusive("deleted", "prefix")
 	command.MarkFlagsMutuallyExclusive("deleted", "values")
 	return command
 }
@@ -144,6 +143,8 @@ func (p *pastFlags) parse(command *cobra.Command, args []string, now time.Time) 
 func (p *pastFlags) parseKey(command *cobra.Command, args []string) ([]string, error) {
 	if p.deleted && len(args) == 2 {
 		return nil, fmt.Errorf("--deleted lists all deletions; for the changes of %s, omit it", escape([]byte(args[1])))
+	} else if p.deleted && len(p.query.Selector.Prefixes) > 0 {
+		return nil, errors.New("--deleted lists only Kubernetes objects; for plain keys, use --prefix without --deleted")
 	} else if p.deleted {
 		return args, nil
 	}
@@ -161,7 +162,7 @@ func (p *pastFlags) parseKey(command *cobra.Command, args []string) ([]string, e
 func (p *pastFlags) parseObject() error {
 	selector := &p.query.Selector
 	key := strings.Join(selector.Keys, "")
-	object, err := p.where.parse(key)
+	object, err := p.where.parse(key, "For a plain key or --prefix, omit --in and --etcd-prefix")
 	*selector = selector.Unescaped()
 	if p.where.given() {
 		p.query.Object, selector.Keys = object, nil

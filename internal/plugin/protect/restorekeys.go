@@ -48,7 +48,7 @@ func (f *keyFlags) given() bool {
 }
 
 // parseObject selects the Kubernetes object in the arguments after the cluster, or in --key if a flag says where it is.
-func (f *keyFlags) parseObject(command *cobra.Command, names []string) (err error) {
+func (f *keyFlags) parseObject(command *cobra.Command, names []string) error {
 	if len(names) == 0 && len(f.spec.Names) == 1 && f.where.given() {
 		names, f.spec.Names = f.spec.Names, nil
 	}
@@ -57,9 +57,13 @@ func (f *keyFlags) parseObject(command *cobra.Command, names []string) (err erro
 			escape([]byte(f.spec.Names[i])))
 	}
 	if len(names) == 0 && f.where.given() {
-		return errors.New("--in and --etcd-prefix require a Kubernetes object: write KIND/NAME after the cluster")
+		return errors.New("--in and --etcd-prefix require a Kubernetes object: write KIND/NAME after the cluster, or omit them to use --key or --prefix")
 	} else if len(names) == 0 {
 		return nil
+	}
+	object, err := f.where.parseForSpec(names[0])
+	if err != nil {
+		return err
 	}
 	for _, flag := range []string{"latest", "survivor", "member", "manual", "skip-safety-backup", "delete-newer", "leases"} {
 		if command.Flags().Changed(flag) {
@@ -69,9 +73,8 @@ func (f *keyFlags) parseObject(command *cobra.Command, names []string) (err erro
 	if f.given() {
 		return errors.New("restore either a Kubernetes object, or --key and --prefix")
 	}
-	f.spec.Object, err = f.where.parseForSpec(names[0])
-	f.overwrite = true
-	return err
+	f.spec.Object, f.overwrite = object, true
+	return nil
 }
 
 // check refuses options without keys: the whole cluster would be restored instead.
@@ -103,7 +106,12 @@ func restoreKeys(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdClust
 		return err
 	}
 	if restore.Spec.Keys.DryRun {
-		return previewKeys(ctx, k, source.KeyRestoreAgent(restore, catalog.Live(cluster)), task.Preview, flags.timeout, out)
+		changes, err := previewKeys(ctx, k, source.KeyRestoreAgent(restore, catalog.Live(cluster)), task.Preview, flags.timeout, out)
+		has := func(kind task.ChangeKind) bool {
+			return slices.ContainsFunc(changes, func(c task.Change) bool { return c.Kind == kind })
+		}
+		printSkipAdvice(out, restore, has(task.Conflict), has(task.Leased))
+		return err
 	}
 	// An API server with an older CRD must not drop spec.keys.
 	if err := k.Create(ctx, restore, client.FieldValidation("Strict")); err != nil {
@@ -115,6 +123,9 @@ func restoreKeys(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdClust
 			return err
 		}
 		printKeyExamples(out, restore.Status.KeyRestore)
+		if done := restore.Status.KeyRestore; done != nil {
+			printSkipAdvice(out, restore, done.Conflicts > 0, done.Leased > 0)
+		}
 	}
 	fmt.Fprintf(out, "To undo: %s\n", kubectl.Namespace(restore.Namespace).RollBackRestore(restore.Name))
 	return nil
@@ -143,11 +154,12 @@ func previewRollback(ctx context.Context, k *cli.Client, restore *v1alpha1.EtcdR
 	if err != nil {
 		return err
 	}
-	return previewKeys(ctx, k, source.KeyRollbackAgent(restore, catalog.Live(cluster)), task.PreviewRollback, timeout, out)
+	_, err = previewKeys(ctx, k, source.KeyRollbackAgent(restore, catalog.Live(cluster)), task.PreviewRollback, timeout, out)
+	return err
 }
 
 // previewKeys lists every key, which the status of a dry run has no space for.
-func previewKeys(ctx context.Context, k *cli.Client, agent jobs.Agent, kind task.QueryKind, timeout time.Duration, out io.Writer) error {
+func previewKeys(ctx context.Context, k *cli.Client, agent jobs.Agent, kind task.QueryKind, timeout time.Duration, out io.Writer) ([]task.Change, error) {
 	ctx, cancel := cli.WithTimeout(ctx, timeout)
 	defer cancel()
 	query, operation := task.Query{Kind: kind}, "restore"
@@ -156,11 +168,33 @@ func previewKeys(ctx context.Context, k *cli.Client, agent jobs.Agent, kind task
 	}
 	result, err := runQuery(ctx, k, agent, query)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	result.notes = append(result.notes, "Dry run; a "+operation+" would do the following. It skips the keys marked conflict or leased")
 	result.printNotes(out)
-	return result.print(out, query)
+	return result.changes, result.print(out, query)
+}
+
+// printSkipAdvice names the flags that restore the skipped keys. They do not apply to Kubernetes objects, which have warnings instead.
+func printSkipAdvice(out io.Writer, restore *v1alpha1.EtcdRestore, conflicts, leased bool) {
+	keys := restore.Spec.Keys
+	if len(keys.Names)+len(keys.Prefixes) == 0 {
+		return
+	}
+	repeat := "repeat the command with"
+	if restore.GenerateName == "" && !keys.DryRun {
+		repeat += " another --name and"
+	}
+	if conflicts && (keys.Mode == v1alpha1.RestoreOverwrite || keys.Mode == v1alpha1.RestoreExact) {
+		fmt.Fprintf(out, "A client wrote the conflicting keys during the restore. To overwrite them, stop it and %s the same flags\n", repeat)
+	} else if conflicts {
+		fmt.Fprintf(out, "To overwrite the keys that have another value, %s --overwrite\n", repeat)
+	}
+	if leased && keys.Leases == v1alpha1.LeasesReattach {
+		fmt.Fprintf(out, "To restore the keys whose lease has expired, %s --leases Detach\n", repeat)
+	} else if leased {
+		fmt.Fprintf(out, "To restore the keys that have a lease, %s --leases Reattach or --leases Detach\n", repeat)
+	}
 }
 
 func printKeyExamples(out io.Writer, done *v1alpha1.KeyRestoreStatus) {

@@ -6,10 +6,12 @@ import (
 	"fmt"
 	"io"
 	"regexp"
+	"slices"
 	"strconv"
 	"time"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
@@ -36,7 +38,8 @@ func undeleteCommand(access *cli.Access) *cobra.Command {
 			"contents and their PersistentVolumes. A deletion that is stuck is canceled. Pods, Events, Leases and EndpointSlices are left to their controllers, " +
 			"and other existing objects are never changed.\n\n" +
 			"kubectl etcd history --deleted lists recent deletions with the command for each. Write KIND/NAMESPACE/NAME for an object outside of --in.\n\n" +
-			"By default, the objects return as they were just before the deletion began. The command creates an EtcdRestore, which kubectl etcd restore rollback reverts.",
+			"By default, the objects return as they were just before the deletion began. The command creates an EtcdRestore, which kubectl etcd restore rollback reverts.\n\n" +
+			plainKeyAdvice + ".",
 		Example: "  kubectl etcd undelete demo namespace/shop --dry-run\n  kubectl etcd undelete demo deployment/web service/web --in shop\n" +
 			"  kubectl etcd undelete demo --helm-release web --in shop\n  kubectl etcd undelete demo --since '10m ago' --in shop",
 		Args:              cobra.MinimumNArgs(1),
@@ -62,9 +65,19 @@ func undeleteCommand(access *cli.Access) *cobra.Command {
 	command.Flags().BoolVar(&flags.wait, "wait", true, "Wait until the objects are restored and verified")
 	command.Flags().DurationVar(&flags.timeout, "timeout", time.Hour, "Maximum time to wait")
 	acceptAliases(command, restoreAliases)
+	command.SetFlagErrorFunc(wrongUndeleteFlag)
 	command.MarkFlagsMutuallyExclusive("at", "revision", "burst", "since")
 	command.MarkFlagsMutuallyExclusive("backup", "burst", "since")
 	return command
+}
+
+// wrongUndeleteFlag refers to restore for the flags that only it has.
+func wrongUndeleteFlag(command *cobra.Command, err error) error {
+	var unknown *pflag.NotExistError
+	if errors.As(err, &unknown) && slices.Contains([]string{"key", "prefix", "overwrite", "leases"}, unknown.GetSpecifiedName()) {
+		return fmt.Errorf("%w: undelete restores only deleted Kubernetes objects. %s", err, plainKeyAdvice)
+	}
+	return cli.WrongFlagOr(command, err, "see "+command.CommandPath()+" --help")
 }
 
 var burstRevisions = regexp.MustCompile(`^([1-9][0-9]{0,17})-([1-9][0-9]{0,17})$`)
@@ -76,7 +89,8 @@ func (f *undeleteFlags) parse(command *cobra.Command, names []string, spec *v1al
 		return err
 	}
 	if len(names) == 0 && f.release+f.burst+f.since == "" {
-		return errors.New("specify what to undelete, as in undelete CLUSTER KIND/NAME, or with --helm-release, --burst or --since; see " + kubectl.Help("undelete"))
+		return errors.New("specify what to undelete, as in undelete CLUSTER KIND/NAME, or with --helm-release, --burst or --since; see " +
+			kubectl.Help("undelete") + ". " + plainKeyAdvice)
 	}
 	deleted := &v1alpha1.DeletedObjects{HelmRelease: f.release, Namespace: f.where.namespace, EtcdPrefix: f.where.prefix, Intended: f.intended}
 	for _, name := range names {

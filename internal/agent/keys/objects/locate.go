@@ -62,7 +62,8 @@ func (s Reader) etcdPrefix(ctx context.Context, specified string) (string, error
 	}
 	switch len(prefixes) {
 	case 0:
-		return "", fmt.Errorf("%w: the cluster has no namespace kube-system; specify the --etcd-prefix of the kube-apiserver", ErrNoControlPlane)
+		return "", fmt.Errorf("%w: the cluster has no namespace kube-system; specify the --etcd-prefix of the kube-apiserver. "+
+			"For plain keys, use history with a key or --prefix, and restore with --key or --prefix", ErrNoControlPlane)
 	case 1:
 		return prefixes[0], nil
 	}
