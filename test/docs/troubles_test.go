@@ -20,3 +20,19 @@ func TestTroublesReference(t *testing.T) {
 	}
 	reference.Check(t, "docs/reference/status.md", "failures by their reason", rows)
 }
+
+// An incident links to the section of its class, which therefore has to cover its reason.
+func TestIncidentsPage_CoversEachReasonInItsClass(t *testing.T) {
+	sections := map[string]string{}
+	for section := range strings.SplitSeq(read(t, "docs/incidents.md"), "\n### ") {
+		heading, text, _ := strings.Cut(section, "\n")
+		sections[strings.ToLower(heading)] = text
+	}
+	for _, reasons := range constantTables(t, "api/v1alpha1/reasons.go") {
+		for _, reason := range reasons {
+			if trouble, is := incident.TroubleOf(strings.Trim(reason[0], "`")); is && !strings.Contains(sections[string(trouble.Class)], reason[0]) {
+				t.Errorf("the section %s of docs/incidents.md lacks %s", trouble.Class, reason[0])
+			}
+		}
+	}
+}
