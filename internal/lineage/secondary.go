@@ -34,7 +34,11 @@ func CheckSecondary(earlier []task.EarlierData, primary, secondary []task.Found,
 // newerThan reports whether a cluster in one store is more recent than a cluster in the other store, which may be the same. A copy that lags is not.
 func (c *Cluster) newerThan(other *Cluster) bool {
 	if c.Cluster == other.Cluster && c.clusterID() == other.clusterID() {
-		return c.stored.After(other.stored)
+		// A later backup of the same revision has nothing more, unless it was taken for another version or another key.
+		a, b := c.Backup.Stored, other.Backup.Stored
+		equivalent := a.Version == b.Version && slices.Equal(a.Recipients, b.Recipients) && other.Restorable() && other.Problem() == ""
+		hasAll := equivalent && c.Revision() > 0 && c.Revision() <= other.Revision()
+		return !hasAll && c.stored.After(other.stored)
 	}
 	return c.Alive.After(other.Alive)
 }
