@@ -64,6 +64,16 @@ tests:
         eval_time: 26h
         exp_samples:
           - {labels: 'ALERTS{alertname="EtcdBackupUnverified", alertstate="firing", severity="warning", namespace="a", cluster="demo"}', value: 1}
+  - name: an unusable private key alerts within an hour
+    interval: 1m
+    input_series:
+      - {series: 'etcd_operator_cluster_condition{namespace="a", cluster="demo", type="Decryptable", status="False"}', values: "1x30"}
+      - {series: 'etcd_operator_cluster_condition{namespace="b", cluster="demo", type="Decryptable", status="False"}', values: "1x5 0x25"}
+    promql_expr_test:
+      - expr: ALERTS{alertname="EtcdBackupKeyUnusable", alertstate="firing"}
+        eval_time: 20m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="EtcdBackupKeyUnusable", alertstate="firing", severity="critical", namespace="a", cluster="demo"}', value: 1}
   - name: an archiver may lag for a while, as far as its own target allows
     interval: 1m
     input_series:

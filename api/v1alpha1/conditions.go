@@ -58,6 +58,9 @@ const (
 	// `True`: the last scheduled backup is stored. `False`: it failed or cannot start. `Unknown`: none has finished yet. Present
 	// only with `spec.backup.schedule`, and on an EtcdBackup with `spec.repeat`. See docs/backup.md.
 	ConditionBackedUp = "BackedUp"
+	// `True`: the Secret in `spec.backup.encryption.identitySecret` has a private key for the recipients. `False`: backups cannot be restored with
+	// it. Present only with that field. It does not affect `Ready`. See docs/backup.md#encryption.
+	ConditionDecryptable = "Decryptable"
 	// `True`: the last drill restored its backup. `False`: it failed. `Unknown`: none has finished yet. See docs/backup.md#drills.
 	ConditionDrilled = "Drilled"
 	// `True`: the last notification was delivered. `False`: delivery failed and will be retried. Present only with

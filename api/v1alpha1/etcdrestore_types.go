@@ -351,6 +351,10 @@ type EtcdRestoreStatus struct {
 	// +optional
 	DropsRemovedUsers bool `json:"dropsRemovedUsers,omitempty"`
 
+	// AuthDisabled reports that the backup required authentication, and the restore turned it off because the cluster's spec does not enable it.
+	// +optional
+	AuthDisabled bool `json:"authDisabled,omitempty"`
+
 	// EarlierRevision is the last revision of the previous data, if all members stopped at the same one. A rollback can bump the
 	// revision only in that case.
 	// +optional

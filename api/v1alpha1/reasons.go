@@ -249,8 +249,8 @@ const (
 	// An object that the cluster needs already exists and has another owner. Use another cluster name, or delete the object if it
 	// is unused.
 	ReasonNameTaken = "NameTaken"
-	// PVCs of an earlier cluster with this name, or copies of another cluster's PVCs, already exist. Delete them and their data to
-	// start empty, or restore their original labels and annotations.
+	// PVCs of an earlier cluster with this name, of another etcd with this cluster's Service name, or copies of another cluster's PVCs
+	// already exist. The message names the way to their data, and the way to start empty.
 	ReasonDataVolumesExist = "DataVolumesExist"
 	// etcd cannot move directly from the running version to `version`. Set the version in the message.
 	ReasonVersionHopRefused = "VersionHopRefused"
@@ -333,6 +333,8 @@ const (
 
 // Reasons of an EtcdRestore.
 const (
+	// Event only: the restored data required authentication, but the cluster serves it without. Set `spec.security.auth.mode` to `Enabled`.
+	ReasonRestoredWithoutAuth = "RestoredWithoutAuth"
 	// The restore is waiting. The message says for what.
 	ReasonWaiting = "Waiting"
 	// The restore was rejected, and no data was changed. Fix the cause in the message, and create another EtcdRestore.
@@ -441,6 +443,14 @@ const (
 	ReasonBackupBlocked = "BackupBlocked"
 	// `spec.backup.schedule` or `spec.backup.timeZone` is invalid. Correct it.
 	ReasonScheduleInvalid = "ScheduleInvalid"
+)
+
+// Reasons of Decryptable.
+const (
+	// The private key matches one of the recipients.
+	ReasonKeyMatches = "KeyMatches"
+	// The Secret is missing, or has no private key for any recipient. Correct the Secret or `spec.backup.encryption`.
+	ReasonKeyUnusable = "KeyUnusable"
 )
 
 // Reasons of Drilled.

@@ -87,7 +87,8 @@ func (a Agent) fill(ctx context.Context, s objectstore.Store, t task.Task) (task
 	if t.Restore != nil {
 		target.Declared = t.Restore.Declared
 	}
-	earlier, frozen, baseName := int64(0), false, ""
+	earlier, frozen, baseName, authDisabled := int64(0), false, "", false
+	target.AuthDisabled = func() { authDisabled = true }
 	err := a.withRestoreSource(ctx, s, t, func(from *restoreSource) (err error) {
 		defer a.reportProgress(ctx, from.store.read.Load, from.size())()
 		if from.since != nil {
@@ -125,7 +126,7 @@ func (a Agent) fill(ctx context.Context, s objectstore.Store, t task.Task) (task
 			"the volume had revision %d, but the restored data has only %d, so clients would keep stale data: the operator's clock is behind; correct it and create another EtcdRestore",
 			earlier, content.Revision)}
 	}
-	filled := &task.Filled{ClusterID: target.EtcdID(), Content: content, Base: baseName}
+	filled := &task.Filled{ClusterID: target.EtcdID(), Content: content, Base: baseName, AuthDisabled: authDisabled}
 	if database, err := os.Stat(filepath.Join(target.Data, "member", "snap", "db")); err == nil {
 		filled.Size = database.Size()
 	}

@@ -17,6 +17,7 @@ type Owner string
 const (
 	Cluster      Owner = "cluster"
 	Schedule     Owner = "schedule"
+	BackupKey    Owner = "backupkey"
 	Archiver     Owner = "archiver"
 	Secondary    Owner = "secondary"
 	InitialData  Owner = "initialdata"
@@ -63,6 +64,7 @@ var Table = []Row{
 		Type: v1alpha1.ConditionBackedUpForHibernation, Owner: Cluster, Good: yes, Stepwise: true, Lasting: true,
 		Problems: []string{v1alpha1.ReasonFinalBackupSkipped},
 	},
+	{Type: v1alpha1.ConditionDecryptable, Owner: BackupKey, Good: yes},
 	{Type: v1alpha1.ConditionArchived, Owner: Archiver, Good: yes},
 	{Type: v1alpha1.ConditionCopied, Owner: Secondary, Good: yes},
 	{Type: v1alpha1.ConditionDataContinued, Owner: InitialData, Good: yes},

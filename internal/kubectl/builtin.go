@@ -31,6 +31,11 @@ func (n Namespace) DeletePVCs(names ...string) string {
 	return n.leading("delete pvc", strings.Join(names, " "))
 }
 
+// AnnotatePVCs sets an annotation, given as KEY=VALUE, on PVCs.
+func (n Namespace) AnnotatePVCs(annotation string, names ...string) string {
+	return n.leading("annotate pvc", strings.Join(names, " "), annotation)
+}
+
 // List lists the objects of a kind.
 func (n Namespace) List(kind string) string { return n.command("get " + kind) }
 

@@ -78,6 +78,11 @@ func (c ClusterCommands) ListBackups() string {
 	return c.in.command("etcd backups list --cluster " + c.name)
 }
 
+// AdoptBackup creates an EtcdBackup for a path in the cluster's store.
+func (c ClusterCommands) AdoptBackup(path string) string {
+	return c.in.command("etcd backups adopt "+path+" --cluster "+c.name, "--name NEW-NAME --wait")
+}
+
 // Replace requests the replacement of a member.
 func (c ClusterCommands) Replace(member string) string {
 	return c.in.command("etcd replace " + c.name + " " + member)

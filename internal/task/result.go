@@ -75,11 +75,13 @@ type Filled struct {
 	Base string `json:"base,omitempty"`
 	// Size is the size of the restored database in bytes. It may differ between members.
 	Size int64 `json:"size,omitempty"`
+	// AuthDisabled reports that the data required authentication, and the agent turned that off. An agent that finds the volume restored omits it.
+	AuthDisabled bool `json:"authDisabled,omitempty"`
 }
 
 // HasSameData reports whether two volumes were restored with the same data. What they had before may differ.
 func (f Filled) HasSameData(other Filled) bool {
-	f.Earlier, f.Size = other.Earlier, other.Size
+	f.Earlier, f.Size, f.AuthDisabled = other.Earlier, other.Size, other.AuthDisabled
 	return f == other
 }
 

@@ -272,6 +272,15 @@ spec:
             summary: Backups of an etcd cluster are not being verified
             description: {{ `'No scheduled backup of {{ $labels.namespace }}/{{ $labels.cluster }} has passed a test restore for {{ $value | humanizeDuration }}. Check the Verified condition of the newest backups. Common causes are a missing private key, too little disk space, and an image that cannot be pulled.'` }}
             runbook_url: {{ $runbook }}#etcdbackupunverified
+        - alert: EtcdBackupKeyUnusable
+          expr: max by (namespace, cluster) (etcd_operator_cluster_condition{type="Decryptable", status="False"}) == 1
+          for: 15m
+          labels:
+            severity: critical
+          annotations:
+            summary: The backups of an etcd cluster cannot be decrypted
+            description: {{ `'The Secret in spec.backup.encryption.identitySecret of {{ $labels.namespace }}/{{ $labels.cluster }} has no usable private key, so a restore would fail. The Decryptable condition has the cause.'` }}
+            runbook_url: {{ $runbook }}#etcdbackupkeyunusable
         - alert: EtcdDrillFailed
           expr: max by (namespace, cluster) (etcd_operator_drill_failing) == 1 unless on (namespace, cluster) etcd_operator_cluster_size == 0
           labels:

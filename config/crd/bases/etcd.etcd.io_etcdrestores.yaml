@@ -638,6 +638,11 @@ spec:
 
               Until the operator writes it, observedGeneration is -1, so that deployment tools wait.
             properties:
+              authDisabled:
+                description: AuthDisabled reports that the backup required authentication,
+                  and the restore turned it off because the cluster's spec does not
+                  enable it.
+                type: boolean
               availableAt:
                 description: AvailableAt is when the cluster became available again.
                 format: date-time

@@ -43,6 +43,8 @@ type Target struct {
 	RaiseTo      int64
 	// DisableAuth turns authentication off in what is restored, for a cluster that is to ask nobody.
 	DisableAuth bool
+	// AuthDisabled, if set, is called if the data had authentication enabled until then.
+	AuthDisabled func()
 	// Declared, if set, are the users and roles in the current spec. Those removed from the spec since the backup are not restored.
 	Declared *task.Declared
 	// Etcdutl is the program of the minor that the cluster will have.
@@ -169,7 +171,7 @@ func (t Target) fill(ctx context.Context, from Source) error {
 		}
 	}
 	t.progress(StageRestore, 0, from.Size)
-	restoration := restoration{etcdutl: t.Etcdutl, arguments: t.arguments(), bump: t.bump, disableAuth: t.DisableAuth}
+	restoration := restoration{etcdutl: t.Etcdutl, arguments: t.arguments(), bump: t.bump, disableAuth: t.DisableAuth, authDisabled: t.AuthDisabled}
 	if err := restoration.run(ctx, database, t.dataFolders()[0].staged); err != nil {
 		return fmt.Errorf("etcdutl cannot restore %s: %w", from.Name, err)
 	}

@@ -22,8 +22,9 @@ type restoration struct {
 	arguments []string
 	// bump, if there is one, tells by how much the revision is raised, given the last one that there is.
 	bump func(last int64) uint64
-	// disableAuth turns authentication off.
-	disableAuth bool
+	// disableAuth turns authentication off. If it was on, authDisabled is called, unless that is nil.
+	disableAuth  bool
+	authDisabled func()
 }
 
 // MakeData makes a data directory of a database, which becomes part of it. The arguments are those of etcdutl snapshot restore that say whose it is.
@@ -86,6 +87,9 @@ func (r restoration) strip(database, skeleton string) (revision int64, err error
 		}
 		// It is one value, in a bucket that the hash of the key space does not cover (server/storage/schema/auth.go).
 		if auth := to.Bucket([]byte("auth")); auth != nil && r.disableAuth {
+			if r.authDisabled != nil && bytes.Equal(auth.Get([]byte("authEnabled")), []byte{1}) {
+				r.authDisabled()
+			}
 			return auth.Put([]byte("authEnabled"), []byte{0})
 		}
 		return nil

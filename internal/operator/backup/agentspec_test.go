@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"reflect"
+	"slices"
 	"testing"
 	"unicode/utf8"
 
@@ -58,7 +59,7 @@ func TestTheAgentSection(t *testing.T) {
 		if want := []corev1.LocalObjectReference{{Name: "registry"}, {Name: "mirror"}}; !reflect.DeepEqual(pod.Spec.ImagePullSecrets, want) {
 			t.Errorf("%s pulls with %v", name, pod.Spec.ImagePullSecrets)
 		}
-		env := pod.Spec.Containers[0].Env
+		env := slices.DeleteFunc(pod.Spec.Containers[0].Env, func(v corev1.EnvVar) bool { return v.Name == task.ScratchLimitVariable })
 		if len(env) != 3 || env[1].ValueFrom.SecretKeyRef.Name != "proxy" || env[1].ValueFrom.SecretKeyRef.Key != "url" || env[2].Value != ".svc" {
 			t.Errorf("%s has the variables %+v", name, env[1:])
 		}

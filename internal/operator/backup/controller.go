@@ -113,7 +113,7 @@ func (r *Reconciler) Watch(b *builder.Builder, from reconcile.Sources) {
 // list them once more for each cluster would take long.
 func concernsBackups() predicate.Predicate {
 	p := reconcile.OnUpdate(func(before, now *v1alpha1.EtcdCluster) bool {
-		return foundWrongData(before, now) || changedAgents(before, now)
+		return foundWrongData(before, now) || changedAgents(before, now) || catalog.KeyUnusable(before) && !catalog.KeyUnusable(now)
 	})
 	p.CreateFunc, p.DeleteFunc = func(event.CreateEvent) bool { return false }, func(event.DeleteEvent) bool { return false }
 	return p

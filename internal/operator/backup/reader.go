@@ -82,7 +82,7 @@ func (r *Reader) Observe(ctx context.Context, backup *v1alpha1.EtcdBackup) (Obse
 			return Observed{}, err
 		}
 		if job.Exists {
-			job.Outdated = isOutdated(built, kind, job.Hash)
+			job.Outdated = isOutdated(built, kind, job.Hash) || kind == task.Verify && keyCorrectedSince(cluster, job.Since, observed.Now)
 			observed.Agents[kind] = job
 		}
 	}
@@ -92,7 +92,7 @@ func (r *Reader) Observe(ctx context.Context, backup *v1alpha1.EtcdBackup) (Obse
 		}
 	}
 	observed.Recovering = isRecovering(cluster, backup, observed.Now)
-	observed.Replaced, observed.StoreLeft = isReplaced(built), built.HasLeftStore()
+	observed.Replaced, observed.StoreLeft, observed.MovedStoreAdvice = isReplaced(built), built.HasLeftStore(), built.MovedStoreAdvice()
 	observed.ClusterProblem, observed.Doubt = catalog.ClusterProblem(backup, built.Cluster), doubt(backup, built.Cluster)
 	if observed.StoreProblem = notShared; notShared.IsZero() {
 		var keys []string
@@ -133,6 +133,12 @@ func isReplaced(b catalog.Backup) bool {
 func isOutdated(b catalog.Backup, kind task.Kind, hash string) bool {
 	gone := kind == task.Backup && b.HasCluster() && b.Cluster.EtcdCluster == nil
 	return hash != "" && !gone && hash != b.Agent(kind).Hash()
+}
+
+// keyCorrectedSince reports whether the cluster's private key has become usable after an agent's Job was created.
+func keyCorrectedSince(cluster *v1alpha1.EtcdCluster, created, now time.Time) bool {
+	c := reporting.ClusterCondition(cluster, v1alpha1.ConditionDecryptable)
+	return c.Status == reporting.True && c.LastTransitionTime.After(created) && !c.LastTransitionTime.After(now)
 }
 
 // trialTurn is whose trial of a cluster's backups was last let begin anew, and when.

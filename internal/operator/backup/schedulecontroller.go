@@ -49,13 +49,17 @@ func (r *ScheduleReconciler) Plan(ctx context.Context, name client.ObjectKey) (*
 		return nil, err
 	}
 	markOutdated(&observed, cluster, made, restores)
+	failed := r.markCorrected(ctx, &observed, cluster, made)
 	decision, err := schedule.Decide(observed)
 	result := backedUp(cluster, decision.Condition)
 	if err != nil {
 		return result, nil //nolint:nilerr // People are told. The next change of the spec starts another round.
 	}
 	metrics.Backups(cluster, made, metrics.Schedule{Next: decision.Next, Overdue: decision.Overdue})
-	result.Steps, result.RequeueAfter = r.scheduleSteps(cluster, made, decision), decision.RequeueAfter
+	result.Steps, result.RequeueAfter = r.scheduleSteps(ctx, cluster, made, decision), decision.RequeueAfter
+	if failed && result.RequeueAfter > correctionPoll {
+		result.RequeueAfter = correctionPoll
+	}
 	return result, nil
 }
 
@@ -102,9 +106,13 @@ func (r *ScheduleReconciler) markUsed(ctx context.Context, cluster *v1alpha1.Etc
 }
 
 // scheduleSteps make the backup that is due, and delete those that are not kept.
-func (r *ScheduleReconciler) scheduleSteps(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup, d schedule.Decision) (steps []reconcile.Step) {
+func (r *ScheduleReconciler) scheduleSteps(ctx context.Context, cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup, d schedule.Decision) (steps []reconcile.Step) {
 	if d.Create != nil {
-		steps = append(steps, r.Create(cluster, ScheduledBackup(cluster, d.Create.Name, d.Create.Scheduled, d.Create.Verify)))
+		backup := ScheduledBackup(cluster, d.Create.Name, d.Create.Scheduled, d.Create.Verify)
+		if settings, err := r.storeSettings(ctx, cluster); err == nil { // Without them, only the time triggers a retry.
+			backup.Annotations[naming.AnnotationStoreSettings] = settings
+		}
+		steps = append(steps, r.Create(cluster, backup))
 	}
 	return append(steps, r.deletions(made, d)...)
 }

@@ -80,7 +80,7 @@ func (r *SummaryReconciler) Plan(ctx context.Context, name client.ObjectKey) (*r
 func (*SummaryReconciler) Watch(b *builder.Builder, _ reconcile.Sources) {
 	otherData := reconcile.OnUpdate(func(before, now *v1alpha1.EtcdCluster) bool {
 		return before.Status.ClusterID != now.Status.ClusterID || !equality.Semantic.DeepEqual(before.Status.Archive, now.Status.Archive) ||
-			lifecycle.Of(before).Recovery().Timeline != lifecycle.Of(now).Recovery().Timeline
+			lifecycle.Of(before).Recovery().Timeline != lifecycle.Of(now).Recovery().Timeline || catalog.KeyUnusable(before) != catalog.KeyUnusable(now)
 	})
 	b.For(&v1alpha1.EtcdCluster{}, builder.WithPredicates(reconcile.EditedOr(otherData))).
 		Watches(&v1alpha1.EtcdBackup{}, handler.EnqueueRequestsFromMapFunc(func(_ context.Context, object client.Object) []ctrl.Request {

@@ -95,6 +95,16 @@ func StoreProblem(ctx context.Context, r *kube.Reader, b Backup, keys []string) 
 	return identityProblem(ctx, r, b, keys)
 }
 
+// MovedStoreAdvice returns the way to a stored backup whose cluster now uses another store, to append to a message. It is empty for other backups.
+// The operator does not try the new store, because another server may have a bucket with the same name.
+func (b Backup) MovedStoreAdvice() string {
+	if b.EtcdBackup == nil || !b.IsStored() || !b.HasLeftStore() {
+		return ""
+	}
+	return fmt.Sprintf("; EtcdBackup %s refers to the cluster's earlier store. If its data is in the current store, create another EtcdBackup for it: %s",
+		b.Name, kubectl.For(b.Cluster).AdoptBackup(b.Status.Path))
+}
+
 // identityProblem says that there is none of the Secrets that may have the private key.
 func identityProblem(ctx context.Context, r *kube.Reader, b Backup, keys []string) reporting.Problem {
 	var needs []kube.Reference

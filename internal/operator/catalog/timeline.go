@@ -4,6 +4,7 @@ import (
 	"reflect"
 	"slices"
 
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
@@ -97,6 +98,9 @@ func takenSinceRestore(cluster *v1alpha1.EtcdCluster, b *v1alpha1.EtcdBackup) bo
 // RecoveryPoint returns the time before which no write would be lost in a total loss, or nil. It counts only verified backups and
 // confirmed archive data. backup is nil if the time is the archive's.
 func RecoveryPoint(cluster *v1alpha1.EtcdCluster, backups []v1alpha1.EtcdBackup) (point *metav1.Time, backup *v1alpha1.EtcdBackup) {
+	if KeyUnusable(cluster) {
+		return nil, nil
+	}
 	if backup = BackupAfterLoss(cluster, TriedBackups(cluster, backups)); backup != nil && predatesDowngrade(cluster, backup) {
 		backup = nil
 	}
@@ -113,6 +117,26 @@ func RecoveryPoint(cluster *v1alpha1.EtcdCluster, backups []v1alpha1.EtcdBackup)
 		return progress.CompleteUntil, nil
 	}
 	return point, backup
+}
+
+// KeyUnusable reports whether the cluster's identitySecret is known not to decrypt its backups.
+func KeyUnusable(cluster *v1alpha1.EtcdCluster) bool {
+	return meta.IsStatusConditionFalse(cluster.Status.Conditions, v1alpha1.ConditionDecryptable)
+}
+
+// WhyNoRecoveryPoint explains why [RecoveryPoint] returns nil.
+func WhyNoRecoveryPoint(cluster *v1alpha1.EtcdCluster, backups []v1alpha1.EtcdBackup) string {
+	switch newest := NewestBackup(cluster, TriedBackups(cluster, backups)); {
+	case KeyUnusable(cluster):
+		return "the private key in spec.backup.encryption.identitySecret is unusable"
+	case newest == nil:
+		return "there is no verified backup"
+	case !InOwnStore(cluster, newest):
+		return "the current store has no verified backup"
+	case predatesDowngrade(cluster, newest):
+		return "there is no verified backup since the downgrade"
+	}
+	return "there is no verified backup since the last restore or rollback"
 }
 
 // predatesDowngrade reports whether a backup is of a later minor version than both the spec and the members have. etcd 3.5 opens the data of 3.6.

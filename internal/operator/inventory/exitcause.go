@@ -53,13 +53,23 @@ func whyEnded(pod *corev1.Pod, reason reporting.Reason, ended *corev1.ContainerS
 	said := complaint(ended.Message)
 	for _, one := range otherCauses {
 		if strings.Contains(said, one.part) {
-			return one.cause
+			return one.cause + ownershipAdvice(pod, one.part)
 		}
 	}
 	if said == "" {
 		return "the termination message has no cause. Run: " + kubectl.Namespace(pod.Namespace).PreviousLogs(pod.Name)
 	}
 	return fmt.Sprintf("last log line: %q", kube.Shorten(said))
+}
+
+// ownershipAdvice names the user that needs access to a volume, if the error is about permissions.
+func ownershipAdvice(pod *corev1.Pod, complaint string) string {
+	security := pod.Spec.SecurityContext
+	if complaint != "permission denied" && complaint != "operation not permitted" || security == nil || security.RunAsUser == nil {
+		return ""
+	}
+	return fmt.Sprintf(". etcd runs as user %[1]d, and fsGroup has no effect on some volumes, such as hostPath and NFS: run chown -R %[1]d on the volume's directory, "+
+		"or set its owner in spec.podTemplate.spec.securityContext.runAsUser", *security.RunAsUser)
 }
 
 var (

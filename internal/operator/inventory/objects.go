@@ -32,6 +32,8 @@ type Objects struct {
 	Aliases []corev1.Service
 	// UnusedClaims are the names of the PVCs of further replicas, and of temporary copies.
 	UnusedClaims []string
+	// PredecessorClaims are the names of the PVCs of a StatefulSet that had one of the cluster's Service names. They are read only before the bootstrap.
+	PredecessorClaims []string
 }
 
 // ReadObjects lists a cluster's StatefulSets, pods and PVCs.
@@ -71,7 +73,7 @@ func ReadObjects(ctx context.Context, r *kube.Reader, c resources.Cluster) (Obje
 	held.PeerService, held.ClientService = peer, clients
 	if c.Status.ClusterID == "" && len(held.Workloads) < int(*c.Spec.Size) {
 		// A cluster may be founded next, beside whatever the cache does not show.
-		held.Claims, err = NamedClaims(ctx, r.Live, c)
+		held.Claims, held.PredecessorClaims, err = claimsByName(ctx, r.Live, c)
 	} else {
 		held.Claims, held.UnusedClaims, err = labeledClaims(ctx, r.Cache, c)
 	}
@@ -116,14 +118,23 @@ func HaveData(pvcs []corev1.PersistentVolumeClaim) bool {
 // NamedClaims are all claims that members of a cluster would use, by their names alone. Some may lack the labels by which the cache
 // selects, e.g. since they were restored without them. They are used all the same, with the data that is on them.
 func NamedClaims(ctx context.Context, live client.Reader, c resources.Cluster) ([]corev1.PersistentVolumeClaim, error) {
+	ofMembers, _, err := claimsByName(ctx, live, c)
+	return ofMembers, err
+}
+
+func claimsByName(ctx context.Context, live client.Reader, c resources.Cluster) (ofMembers []corev1.PersistentVolumeClaim, ofPredecessor []string, err error) {
 	var list corev1.PersistentVolumeClaimList
 	if err := live.List(ctx, &list, client.InNamespace(c.Namespace)); err != nil {
-		return nil, fmt.Errorf("listing the PVCs in namespace %s: %w", c.Namespace, err)
+		return nil, nil, fmt.Errorf("listing the PVCs in namespace %s: %w", c.Namespace, err)
 	}
-	return slices.DeleteFunc(list.Items, func(p corev1.PersistentVolumeClaim) bool {
-		_, ours := c.Names().MemberOfClaim(p.Name)
-		return !ours
-	}), nil
+	for i := range list.Items {
+		if _, ours := c.Names().MemberOfClaim(list.Items[i].Name); ours {
+			ofMembers = append(ofMembers, list.Items[i])
+		} else if isPredecessorClaim(c, &list.Items[i]) {
+			ofPredecessor = append(ofPredecessor, list.Items[i].Name)
+		}
+	}
+	return ofMembers, ofPredecessor, nil
 }
 
 func isMember(c resources.Cluster, name string) bool {

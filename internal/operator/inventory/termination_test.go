@@ -226,3 +226,11 @@ func TestWhyEnded(t *testing.T) {
 		t.Logf("%s: %s", test.name, got)
 	}
 }
+
+func TestWhyEnded_NamesTheUserThatLacksPermission(t *testing.T) {
+	pod := &corev1.Pod{Spec: corev1.PodSpec{SecurityContext: &corev1.PodSecurityContext{RunAsUser: new(int64(1001))}}}
+	got := whyEnded(pod, "", &corev1.ContainerStateTerminated{Message: "mkdir /var/lib/etcd/data: permission denied"})
+	if !strings.Contains(got, "chown -R 1001") || !strings.Contains(got, "fsGroup") {
+		t.Errorf("got %q", got)
+	}
+}

@@ -24,6 +24,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/archiver"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/drill"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/key"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/secondary"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/execute"
@@ -92,6 +93,7 @@ func Add(mgr ctrl.Manager, options Options) error {
 		w.add("backupsummary", &backups.Reader.Summaries, &v1alpha1.EtcdClusterList{}),
 		w.add("backupschedule", &backup.ScheduleReconciler{Frame: w.frame()}, &v1alpha1.EtcdClusterList{}),
 		w.add("backuprepeat", &backup.RepeatReconciler{ScheduleReconciler: backup.ScheduleReconciler{Frame: w.frame()}}, &v1alpha1.EtcdBackupList{}),
+		w.add("backupkey", key.Reconciler{Frame: w.frame()}, &v1alpha1.EtcdClusterList{}),
 		w.add("copier", &secondary.Reconciler{Frame: w.frame(), Agents: w.Agents}, &v1alpha1.EtcdClusterList{}),
 		w.add("etcdrestore", restore.NewReconciler(w.frame(), w.Agents, pool, observe.Endpoints), &v1alpha1.EtcdRestoreList{}),
 		w.add("recovery", initialdata.NewReconciler(w.frame(), w.Agents), &v1alpha1.EtcdClusterList{}),

@@ -14,6 +14,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/archiver"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/drill"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/key"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/initialdata"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
@@ -54,7 +55,7 @@ func TestNoLoopWorksForAnotherOperator(t *testing.T) {
 		"backups": backup.NewReconciler(s.Frame, agents), "schedules": &backup.ScheduleReconciler{Frame: s.Frame},
 		"restores": restore.NewReconciler(s.Frame, agents, nil, nil), "bootstraps": initialdata.BootstrapReconciler{Frame: s.Frame},
 		"archivers": archiver.NewReconciler(s.Frame, agents), "mirrors": &migration.MirrorReconciler{Frame: s.Frame}, "drills": drill.Reconciler{Frame: s.Frame},
-		"notifications": &notification.Reconciler{Frame: s.Frame}, "pods of agents": jobs.PodReconciler{Frame: s.Frame},
+		"notifications": &notification.Reconciler{Frame: s.Frame}, "pods of agents": jobs.PodReconciler{Frame: s.Frame}, "backup keys": key.Reconciler{Frame: s.Frame},
 	} {
 		reader := &recordingReader{Client: s}
 		s.Controller, s.Frame.Client, s.Frame.Reader.Live = c, reader, reader

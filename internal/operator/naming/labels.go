@@ -61,6 +61,8 @@ const (
 	AnnotationStore = "etcd.etcd.io/store"
 	// AnnotationAuthRevision is, on a scheduled EtcdBackup, etcd's revision of users and roles when the EtcdBackup was created.
 	AnnotationAuthRevision = "etcd.etcd.io/auth-revision"
+	// AnnotationStoreSettings is, on a scheduled EtcdBackup, a hash of the backup settings and the versions of the store's Secrets when it was created.
+	AnnotationStoreSettings = "etcd.etcd.io/store-settings"
 	// AnnotationRestoredSize is, on an EtcdCluster, the size in bytes of the database that was restored last.
 	AnnotationRestoredSize = "etcd.etcd.io/restored-size"
 	// AnnotationBeginsWith is, on the EtcdRestore that brings an EtcdCluster its first data, and with these on the EtcdCluster, for which spec.bootstrap that

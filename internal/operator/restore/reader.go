@@ -67,7 +67,7 @@ func (r *Reader) Observe(ctx context.Context, restore *v1alpha1.EtcdRestore) (Ob
 		Now: now, WatchedSince: r.WatchedSince(restore.Namespace, now, time.Now()),
 		Namespace: kubectl.Namespace(restore.Namespace), Name: restore.Name, Generation: restore.Generation, Deleting: !restore.DeletionTimestamp.IsZero(),
 		HasFinalizer: controllerutil.ContainsFinalizer(restore, naming.Finalizer),
-		Completion:   restoreplan.Completion(restore.Spec.Completion), SafetyWanted: restore.Spec.SafetyBackup != v1alpha1.SafetySkip,
+		Completion:   restoreplan.Completion(restore.Spec.Completion), SafetyWanted: restore.Spec.SafetyBackup != v1alpha1.SafetySkip, Drill: naming.IsDrill(restore),
 		Claims: map[string]restoreplan.Claim{}, Agents: map[restoreplan.AgentKey]reporting.Job{}, Recorded: Recorded(restore),
 	}
 	// Of the cluster its name is enough to know members by those of their pods.

@@ -80,7 +80,10 @@ func (r *Reader) checkBackup(ctx context.Context, built *Target, observed *Obser
 	case built.Spec.Latest && archiveHasMoved(built.Backup):
 		refuse("is not in the store that the cluster's continuous archive now uses: choose a backup from that store, or set pointInTime")
 	default:
-		observed.Backup = catalog.StoreProblem(ctx, r.Reader, built.Backup, built.Identities())
+		observed.MovedStoreAdvice = built.Backup.MovedStoreAdvice()
+		if observed.Backup = catalog.StoreProblem(ctx, r.Reader, built.Backup, built.Identities()); !observed.Backup.IsZero() {
+			observed.Backup.Message += observed.MovedStoreAdvice
+		}
 	}
 }
 

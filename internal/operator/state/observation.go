@@ -24,6 +24,8 @@ type Observation struct {
 	StaleConfigs []StaleConfig
 	// UnusedVolumes are the names of the PVCs that were created when a member's StatefulSet was scaled beyond one replica.
 	UnusedVolumes []string
+	// PredecessorVolumes are the PVCs of a StatefulSet that had one of the cluster's Service names. They are read only before the bootstrap.
+	PredecessorVolumes []string
 	// VolumeCopies are the temporary PVCs of an unfinished kubectl etcd expand, by member.
 	VolumeCopies map[string]string
 	// Members is every member that Kubernetes has anything of, in the order of their ordinals.

@@ -1,11 +1,13 @@
 package inspect
 
 import (
+	"context"
 	"fmt"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/duration"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/catalog"
@@ -20,6 +22,8 @@ type recovery struct {
 	From  string       `json:"from,omitempty"`
 	// Caveat continues the printed RPO.
 	Caveat string `json:"-"`
+	// Cause is why there is no Point.
+	Cause string `json:"cause,omitempty"`
 	// HibernatedAt is when a hibernated cluster stopped accepting writes.
 	HibernatedAt *metav1.Time `json:"hibernatedAt,omitempty"`
 	// Took is how long the last drill took to restore a backup, and MeasuredAt when that was.
@@ -39,6 +43,8 @@ func recoveryOf(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup, now t
 		if catalog.BesideArchive(cluster, catalog.TriedBackups(cluster, made)) == nil {
 			known.From += "; no backup in its store is verified"
 		}
+	default:
+		known.Cause = catalog.WhyNoRecoveryPoint(cluster, made)
 	}
 	switch {
 	case point == nil && catalog.Unrecorded(cluster) && cluster.Status.Recovery != nil:
@@ -47,7 +53,7 @@ func recoveryOf(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup, now t
 		known.Caveat = "; a recovery would ask which cluster to continue"
 	}
 	if lifecycle.Of(cluster).Mirrors() { // Clients write there.
-		known.Point, known.From = &metav1.Time{Time: now}, "the mirrored etcd"
+		known.Point, known.From, known.Cause = &metav1.Time{Time: now}, "the mirrored etcd", ""
 	}
 	if available := cli.Condition(cluster.Status.Conditions, v1alpha1.ConditionAvailable); available.Reason == v1alpha1.ReasonHibernated {
 		known.HibernatedAt = &available.LastTransitionTime
@@ -58,10 +64,25 @@ func recoveryOf(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup, now t
 	return known
 }
 
+// unconfirmedRestore returns the name of the EtcdRestore that waits to be confirmed or rolled back, if the user may read it.
+func unconfirmedRestore(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdCluster) string {
+	name, restore := lifecycle.Of(cluster).PinnedFor(), &v1alpha1.EtcdRestore{}
+	if name == "" || k.Get(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: name}, restore) != nil {
+		return ""
+	}
+	reason := cli.Condition(restore.Status.Conditions, v1alpha1.ConditionComplete).Reason
+	undecided := reason == v1alpha1.ReasonRestoreBlocked || reason == v1alpha1.ReasonRestoreFailed
+	phase := restore.Status.Phase
+	if restore.Spec.Completion == v1alpha1.CompleteManually && phase == v1alpha1.RestorePhaseRestored || phase == v1alpha1.RestorePhaseComparing && undecided {
+		return name
+	}
+	return ""
+}
+
 // loss says what would be lost.
 func (r *recovery) loss(now time.Time) string {
 	if r.Point == nil {
-		return "all data: there is no verified backup"
+		return "all data: " + r.Cause
 	}
 	if r.HibernatedAt != nil {
 		return fmt.Sprintf("at most the last %s before hibernation (from %s)", duration.HumanDuration(max(r.HibernatedAt.Sub(r.Point.Time), 0)), r.From)

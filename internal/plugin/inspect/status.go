@@ -47,6 +47,8 @@ type summary struct {
 	Placement map[string]placement `json:"placement,omitempty"`
 	// OutdatedClients are the pods that may need a restart, as far as the user may read pods and the client Secrets. It is set only if one cluster is named.
 	OutdatedClients []clientpods.OutdatedClient `json:"outdatedClients,omitempty"`
+	// UnconfirmedRestore is the EtcdRestore that waits for the user's confirmation. It is set only if one cluster is named.
+	UnconfirmedRestore string `json:"unconfirmedRestore,omitempty"`
 	// OldestBackup and Archive bound what can be restored. NextBackup is the next scheduled one.
 	OldestBackup *metav1.Time            `json:"oldestBackup,omitempty"`
 	Archive      *v1alpha1.ArchiveStatus `json:"archive,omitempty"`
@@ -172,6 +174,7 @@ func summaries(ctx context.Context, k *cli.Client, names []string, selector stri
 	if len(names) > 0 {
 		all[0].Placement = placements(ctx, k, &clusters.Items[0])
 		all[0].OutdatedClients = outdatedClients(ctx, k, naming.Of(&clusters.Items[0]))
+		all[0].UnconfirmedRestore = unconfirmedRestore(ctx, k, &clusters.Items[0])
 	}
 	return all, nil
 }
@@ -221,11 +224,11 @@ func nextBackup(spec *v1alpha1.BackupSpec, now time.Time) *metav1.Time {
 	return &metav1.Time{Time: parsed.Next(now)}
 }
 
-// oldestBackup returns the completion time of the oldest verified backup.
+// oldestBackup returns the completion time of the oldest verified backup in the cluster's store.
 func oldestBackup(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup) (oldest *metav1.Time) {
 	verified := catalog.TriedBackups(cluster, made)
 	for i := range verified {
-		if own := catalog.LatestBackup(cluster, verified[i:i+1]); own != nil && (oldest == nil || own.Status.CompletedAt.Before(oldest)) {
+		if own := catalog.LatestBackup(cluster, verified[i:i+1]); own != nil && catalog.InOwnStore(cluster, own) && (oldest == nil || own.Status.CompletedAt.Before(oldest)) {
 			oldest = own.Status.CompletedAt
 		}
 	}

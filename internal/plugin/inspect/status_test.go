@@ -160,7 +160,7 @@ func TestRecovery(t *testing.T) {
 	}
 	// A revision was restored since. No backup has just that, but the archive goes on.
 	cluster.Status.ClusterID, cluster.Annotations = "c2", map[string]string{naming.AnnotationOrigin: `{"clusterIDs":["c2"],"backup":"b","path":"default/demo/uid-1/b","revision":7}`}
-	for id, want := range map[string]string{"c2": "at most 40s (from the continuous archive)", "c1": "all data: there is no verified backup"} {
+	for id, want := range map[string]string{"c2": "at most 40s (from the continuous archive)", "c1": "all data: there is no verified backup since the last restore or rollback"} {
 		cluster.Status.Archive.ClusterID = id
 		if known := recoveryOf(cluster, []v1alpha1.EtcdBackup{tried}, now); known.loss(now) != want {
 			t.Errorf("since a restore: %s, want %s", known.loss(now), want)

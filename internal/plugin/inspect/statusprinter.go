@@ -100,6 +100,11 @@ func (p statusPrinter) cluster(s *summary) error {
 		row("Warning", "the operator has not processed the current spec; check that it is running")
 	}
 	row("Activity", s.NextStep)
+	if name := s.UnconfirmedRestore; name != "" {
+		commands := kubectl.Namespace(s.Namespace)
+		row("Restore", fmt.Sprintf("EtcdRestore %s is waiting for confirmation, and blocks changes of the spec and other restores\nTo keep its data, run: %s\nTo undo it, run: %s",
+			name, commands.ConfirmRestore(name), commands.RollBackRestore(name)))
+	}
 	row("Problems", s.problems())
 	if trouble, is := s.trouble(); is {
 		row("Runbook", incident.Page(p.version, trouble.Class))
@@ -199,6 +204,9 @@ func (s *summary) restorable() string {
 	}
 	if meta.IsStatusConditionFalse(s.Conditions, v1alpha1.ConditionRestoreFits) && len(parts) > 0 {
 		parts = slices.Insert(parts, 0, "NOT in place, because a restore does not fit on the volumes")
+	}
+	if meta.IsStatusConditionFalse(s.Conditions, v1alpha1.ConditionDecryptable) && len(parts) > 0 {
+		parts = slices.Insert(parts, 0, "NOT with the configured private key")
 	}
 	return strings.Join(parts, "; ")
 }

@@ -116,6 +116,7 @@ func listCommand(access *cli.Access) *cobra.Command {
 			if err != nil {
 				return err
 			}
+			began := time.Now()
 			found, store, err := list(ctx, k, &from, task.Task{Name: prefix, ListSpecs: format == ""})
 			if err != nil {
 				return err
@@ -128,6 +129,9 @@ func listCommand(access *cli.Access) *cobra.Command {
 				return err
 			}
 			if err := printFound(command.OutOrStdout(), found, known); err != nil {
+				return err
+			}
+			if err := printUnmatched(ctx, k, command.OutOrStdout(), listing{found, store, from.cluster, prefix, began}); err != nil {
 				return err
 			}
 			var clusters v1alpha1.EtcdClusterList

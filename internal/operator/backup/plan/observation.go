@@ -62,6 +62,8 @@ type Observation struct {
 	Replaced bool
 	// StoreLeft is whether its cluster has moved to another store since it was begun.
 	StoreLeft bool
+	// MovedStoreAdvice is appended to messages that concern the earlier store.
+	MovedStoreAdvice string
 	// ClusterProblem is why it cannot be taken from the cluster now, and StoreProblem why the store cannot be used.
 	ClusterProblem, StoreProblem reporting.Problem
 	Agents                       map[task.Kind]reporting.Job

@@ -58,7 +58,7 @@ func (o Observation) endWork(d *Decision) (working bool) {
 
 // removeData has an agent remove the data from the store.
 func (o Observation) removeData(d *Decision) {
-	agent, advice := o.Agents[task.Delete], "; to keep the data in the store, set spec.deletionPolicy to Retain"
+	agent, advice := o.Agents[task.Delete], "; to keep the data in the store, set spec.deletionPolicy to Retain"+o.MovedStoreAdvice
 	say := func(p reporting.Problem) {
 		if p.Reason == v1alpha1.ReasonAgentRuns {
 			p.Reason = v1alpha1.ReasonDeleting

@@ -17,6 +17,7 @@ const (
 	NewerVersion    Cause = "was taken before a downgrade"
 	OtherUsers      Cause = "was taken before users or passwords changed"
 	Diverged        Cause = "was taken from a member whose data had diverged"
+	Corrected       Cause = "failed before the store or its settings were corrected"
 )
 
 // usersInterval is the shortest time between an unscheduled backup and one that a change of users starts.

@@ -117,7 +117,8 @@ func Decide(o Observation) (Decision, error) {
 		return o.adjustForDowntime(Decision{Condition: o.condition()}), nil
 	}
 	d := Decision{Delete: o.nextToDelete(), Overdue: o.overdue(parsed), Condition: o.condition()}
-	running := slices.ContainsFunc(all, func(b Backup) bool { return !b.Complete && !b.Failed && !b.Deleting })
+	// A backup to an earlier store may retry for half an hour, if that store was a typo.
+	running := slices.ContainsFunc(all, func(b Backup) bool { return !b.Complete && !b.Failed && !b.Deleting && b.Outdated != OtherStore })
 	run, regular := crontab.Latest(parsed, o.Now), o.without(isUnscheduled)
 	due, missed := run, run.After(regular.last()) && !o.hasUnscheduledSince(run)
 	if !run.After(regular.last()) && regular.triesAgain(run) {
@@ -174,7 +175,15 @@ func (o Observation) triesAgain(due time.Time) bool {
 	if len(newest) == 0 || !newest[0].Scheduled.Equal(last) || newest[0].Deleting || !newest[0].Failed && !newest[0].VerificationFailed {
 		return false
 	}
-	return o.Now.Sub(last) >= max(firstRest, 3*last.Sub(due))
+	// The intervals count from the first failure. A first or an unscheduled backup can be days later than the last run.
+	first := last
+	for _, b := range newest {
+		if b.Scheduled.Before(due) || !b.Failed && !b.VerificationFailed {
+			break
+		}
+		first = b.Scheduled
+	}
+	return o.Now.Sub(last) >= max(firstRest, 3*last.Sub(first))
 }
 
 // overdue is when the second run after the last good backup is due, or after the cluster was made if there is none.

@@ -280,6 +280,8 @@ func (w *world) tellCluster(words []string) {
 			c.Spec.SlowMembers = v1alpha1.SlowMembersPolicy(value)
 		case "deleting":
 			c.Deleting = true
+		case "predecessor":
+			w.PredecessorVolumes = strings.FieldsFunc(value, func(r rune) bool { return r == ',' })
 		case "expanding":
 			w.VolumeCopies = map[string]string{value: "data-" + value + "-0-copy"}
 		case "in-memory":

@@ -39,7 +39,7 @@ func (r *Reader) claimProblem(ctx context.Context, claim *corev1.PersistentVolum
 		field = walClassField
 	}
 	if problem := r.classMissing(ctx, field, claim.Spec.StorageClassName); !problem.IsZero() {
-		problem.Message = fmt.Sprintf("PVC %s is not bound: %s", claim.Name, problem.Message)
+		problem.Message = fmt.Sprintf("PVC %s is not bound: %s; without a provisioner, create a PersistentVolume for it", claim.Name, problem.Message)
 		return problem
 	}
 	if said := r.Warnings(ctx, claim.Namespace, string(claim.UID), "ProvisioningFailed", kube.WarningsLast); len(said) > 0 {

@@ -113,13 +113,13 @@ func TestWhyAClaimHasNoVolume(t *testing.T) {
 			new("fsat"), []client.Object{readertest.Class("fast", true), readertest.Class("slow", false)}, v1alpha1.ReasonStorageClassMissing,
 			`PVC data-demo-0-0 is not bound: StorageClass fsat does not exist: create it, or set spec.storage.storageClassName to one of: fast, slow`,
 		},
-		"there is no class at all": {
+		; without a provisioner, create a PersistentVolume for it"there is no class at all": {
 			new("fsat"), nil, v1alpha1.ReasonStorageClassMissing,
 			`PVC data-demo-0-0 is not bound: StorageClass fsat does not exist: create it, or set spec.storage.storageClassName to one of: (none exist)`,
 		},
-		"no default": {
+		; without a provisioner, create a PersistentVolume for it"no default": {
 			nil, []client.Object{readertest.Class("slow", false)}, v1alpha1.ReasonStorageClassMissing,
-			"PVC data-demo-0-0 is not bound: there is no default StorageClass: set spec.storage.storageClassName to one of: slow",
+			"PVC data-demo-0-0 is not bound: there is no default StorageClass: set spec.storage.storageClassName to one of: slow; without a provisioner, create a PersistentVolume for it",
 		},
 		"provisioner fails":                                  {new("fast"), []client.Object{readertest.Class("fast", true), event}, v1alpha1.ReasonVolumePending, "PVC data-demo-0-0 is not bound: disk quota reached"},
 		"it waits for its pod":                               {new("fast"), []client.Object{readertest.Class("fast", true)}, "", ""},

@@ -163,7 +163,7 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 	observed.Objects = slices.Concat(observed.Objects, orphans(next, held), r.outdatedMetadata(ctx, next, held))
 	mem.timePods(&observed.Observation, now, steady)
 	observed.Placement = r.placement(ctx, next, held.Pods)
-	observed.StaleConfigs = staleConfigs(next, held.Objects)
+	observed.StaleConfigs, observed.PredecessorVolumes = staleConfigs(next, held.Objects), held.PredecessorClaims
 	observed.VolumeCopies, observed.UnusedVolumes = inventory.SplitUnused(next, held.UnusedClaims)
 	mem.revisions.measureLag(&observed.Etcd, time.Now())
 	r.queryDetails(ctx, &observed)

@@ -5,8 +5,15 @@ import (
 	"strings"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+)
+
+const (
+	manual = "https://github.com/etcd-k8s-operator/etcd-k8s-operator/blob/main/docs/"
+	// retainedDataAdvice names the way to the data before the way that deletes it.
+	retainedDataAdvice = "To recover their data, see " + manual + "disaster-recovery.md#recover-from-retained-volumes. To start empty, rename the cluster, or delete them and their data"
 )
 
 // earlierVolumes keeps a cluster from being founded if volumes of an earlier one of its name exist: new members would run on old data. If
@@ -45,9 +52,9 @@ func earlierVolumes(v *state.View) (Plan, bool) {
 	case len(leaving) > 0:
 		return Plan{Progress: Progress{Reason: v1alpha1.ReasonCleaningUp, Activity: AwaitingOldPVCs, Name: strings.Join(leaving, ", ")}}, true
 	case len(unlabeled) > 0:
-		return Plan{Blocked: reporting.Problem{Reason: v1alpha1.ReasonDataVolumesExist, Message: fmt.Sprintf("PVCs %s have the names of this cluster's PVCs but not its labels, and may contain data: restore their labels and annotations to use the data, delete them to start empty, or rename the cluster", strings.Join(unlabeled, ", "))}}, true
+		return Plan{Blocked: reporting.Problem{Reason: v1alpha1.ReasonDataVolumesExist, Message: fmt.Sprintf("PVCs %s have the names of this cluster's PVCs but not its labels, and may contain data. %s", strings.Join(unlabeled, ", "), retainedDataAdvice)}}, true
 	case len(data) > 0:
-		return Plan{Blocked: reporting.Problem{Reason: v1alpha1.ReasonDataVolumesExist, Message: fmt.Sprintf("PVCs %s belong to an earlier cluster named %s, but their annotations do not identify a single etcd cluster: delete them to start empty, or rename the cluster", strings.Join(data, ", "), v.Cluster.Name)}}, true
+		return Plan{Blocked: reporting.Problem{Reason: v1alpha1.ReasonDataVolumesExist, Message: fmt.Sprintf("PVCs %s belong to an earlier cluster named %s, but their annotations do not identify a single etcd cluster. %s", strings.Join(data, ", "), v.Cluster.Name, retainedDataAdvice)}}, true
 	case len(unused.Actions) > 0:
 		unused.Progress = Progress{Reason: v1alpha1.ReasonCleaningUp, Activity: DeletingUnboundPVCs}
 		return unused, true
@@ -57,7 +64,7 @@ func earlierVolumes(v *state.View) (Plan, bool) {
 
 // copiedVolumes tells of claims with a copy of the data of another cluster, which exists.
 func copiedVolumes(v *state.View) reporting.Problem {
-	var copies []string
+	var copies, running []string
 	of := ""
 	for _, m := range v.Members {
 		for _, volume := range m.Volumes {
@@ -65,9 +72,18 @@ func copiedVolumes(v *state.View) reporting.Problem {
 				copies, of = append(copies, volume.Name), volume.CopyOf
 			}
 		}
+		if m.Pod.Exists || m.Workload.State != state.Missing {
+			running = append(running, m.Name)
+		}
 	}
 	if len(copies) == 0 {
 		return reporting.Problem{}
 	}
-	return reporting.Problem{Reason: v1alpha1.ReasonDataVolumesExist, Message: fmt.Sprintf("PVCs %s are copies from EtcdCluster %s, and members started on them would interfere with that cluster: delete them to start empty, or recreate this cluster with a backup in spec.bootstrap", strings.Join(copies, ", "), of)}
+	message := fmt.Sprintf("PVCs %s are copies from EtcdCluster %s, and members started on them would interfere with that cluster", strings.Join(copies, ", "), of)
+	if len(running) > 0 {
+		message += ". Stop the copied members now: " + kubectl.Namespace(v.Cluster.Namespace).Delete("statefulsets", running...)
+	}
+	return reporting.Problem{
+		Reason: v1alpha1.ReasonDataVolumesExist, Message: message + ". Delete the copied PVCs to start empty, or recreate this cluster with a backup in spec.bootstrap",
+	}
 }

@@ -135,7 +135,7 @@ func tellReplacement(v *state.View, m *state.MemberView) {
 // mayHaveDamagedData reports whether a voter keeps crashing, or runs and never serves, although others serve with the same
 // settings. That proves nothing about its data, so the user decides.
 func mayHaveDamagedData(v *state.View, m *state.MemberView) bool {
-	hangs := m.Pod.Running && !m.Loading() && !m.Pod.Ready && !m.Pod.Defragments && state.IsStartupReason(m.Problem.Reason)
+	hangs := m.Pod.Running && !m.Pod.Ready && !m.Pod.Defragments && state.IsStartupReason(m.Problem.Reason)
 	return isVoter(m) && (hangs || m.Problem.Reason == v1alpha1.ReasonCrashLooping) && v.UnhealthyFor(m) >= restartGracePeriod+v.LoadTime(m.Pod) &&
 		v.Now.Sub(m.Pod.LoadedAt) >= restartGracePeriod && provenSettings(v, m) && !v.MustLeave(m) && !v.RepeatsSnapshots(m)
 }

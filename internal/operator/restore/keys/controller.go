@@ -169,6 +169,9 @@ func (r Reconciler) keysSource(ctx context.Context, o *observedKeys) (waiting st
 	} else if o.cluster.Spec.Backup == nil {
 		return fmt.Sprintf("EtcdCluster %s has no store for the undo record: set its spec.backup.store", o.cluster.Name), nil
 	}
-	o.source = source
-	return catalog.StoreProblem(ctx, r.Reader, source, source.Identities(o.cluster)).Message, nil
+	o.source, o.MovedStoreAdvice = source, source.MovedStoreAdvice()
+	if problem := catalog.StoreProblem(ctx, r.Reader, source, source.Identities(o.cluster)); !problem.IsZero() {
+		return problem.Message + o.MovedStoreAdvice, nil
+	}
+	return "", nil
 }

@@ -193,7 +193,9 @@ func (o Observation) backUp(d *Decision) {
 	d.RequeueAfter = waitingInterval
 	switch s := o.Safety; {
 	case s.Foreign:
-		o.finish(d, v1alpha1.RestorePhaseFailed, v1alpha1.ReasonRefused, fmt.Sprintf("EtcdBackup %s exists and does not belong to this restore: delete it, or rename the restore", s.Name))
+		o.finish(d, v1alpha1.RestorePhaseFailed, v1alpha1.ReasonRefused, fmt.Sprintf(
+			"No data was changed: EtcdBackup %s exists, so an EtcdRestore with this name has already run. Repeating it discards all writes since then. "+
+				"If a GitOps tool recreated it, remove it from Git. To restore again on purpose, use another name", s.Name))
 	case !s.Exists:
 		o.report(d, v1alpha1.RestorePhaseBackingUp, v1alpha1.ReasonRestoring, "Taking a safety backup")
 		d.Report.SafetyBackup = s.Name

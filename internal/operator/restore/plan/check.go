@@ -35,7 +35,7 @@ func (o Observation) check(d *Decision) {
 			lacks = append(lacks, fmt.Sprintf("restarting the agent because node %s is unreachable", agent.LostOn))
 		case agent.Ended && agent.Failed:
 			d.Actions = nil
-			o.finish(d, v1alpha1.RestorePhaseFailed, v1alpha1.ReasonRefused, strings.TrimSuffix("No data was changed: "+agent.Message+" ("+member+")", " ()"))
+			o.finish(d, v1alpha1.RestorePhaseFailed, v1alpha1.ReasonRefused, strings.TrimSuffix("No data was changed: "+agent.Message+" ("+member+")", " ()")+o.MovedStoreAdvice)
 			return
 		case !agent.Exists:
 			d.Actions = append(d.Actions, StartAgent{key, member})
@@ -59,7 +59,8 @@ func (o Observation) check(d *Decision) {
 	}
 	lacks = slices.DeleteFunc(lacks, func(trouble string) bool { return trouble == "" })
 	slices.Sort(lacks)
-	o.report(d, v1alpha1.RestorePhaseChecking, o.restoring(Check), strings.TrimSuffix("Checking the data to restore"+o.estimate()+": "+strings.Join(slices.Compact(lacks), "; "), ": "))
+	message := strings.TrimSuffix("Checking the data to restore"+o.estimate()+": "+strings.Join(slices.Compact(lacks), "; "), ": ")
+	o.report(d, v1alpha1.RestorePhaseChecking, o.restoring(Check), message+o.MovedStoreAdvice)
 }
 
 // checkedFor are the members for whom there is an agent that checks: one for nobody in particular if there are no volumes yet.

@@ -145,6 +145,9 @@ func (o Observation) content() string {
 	if r.NotCompared != "" {
 		late = "; the data was not verified: " + r.NotCompared
 	}
+	if r.AuthDisabled {
+		late += "; " + authDisabled
+	}
 	if o.Survivor != nil && len(r.Members) == 1 {
 		return fmt.Sprintf("Recovered %[2]s from %[3]s (last revision %[4]d), now at revision %[1]d; %[5]s%[6]s", r.Revision, reporting.Keys(r.Keys), r.Members[0], r.LastRevision, r.Loss, late)
 	}

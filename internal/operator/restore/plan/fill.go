@@ -13,6 +13,10 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
+// authDisabled describes a restore of protected data into a cluster without authentication.
+const authDisabled = "authentication was turned off, because the EtcdCluster does not enable it. To require the backup's passwords again, " +
+	"set spec.security.auth.mode to Enabled, with its root password in rootSecret"
+
 // fill has agents fill all volumes at the same time. Members may start only when all volumes, except those of lost members, have the same data.
 func (o Observation) fill(d *Decision) {
 	d.RequeueAfter = waitingInterval
@@ -55,6 +59,9 @@ func (o Observation) fill(d *Decision) {
 	}
 	d.Report.ClusterID, d.Report.Revision, d.Report.Keys, d.Report.Digest = filled[0].ClusterID, filled[0].Content.Revision, filled[0].Content.Keys, filled[0].Content.Digest
 	d.Report.LastRevision = filled[0].Last
+	if d.Report.AuthDisabled = !o.Drill && slices.ContainsFunc(filled, func(f task.Filled) bool { return f.AuthDisabled }); d.Report.AuthDisabled {
+		d.Events = append(d.Events, reporting.Event{Warning: true, Reason: v1alpha1.ReasonRestoredWithoutAuth, Message: "The restored data is open to all clients: " + authDisabled})
+	}
 	d.Report.EarlierRevision = o.earlierRevision()
 	d.Report.Loss = cmp.Or(d.Report.Loss, o.Safety.unsaved(d.Report.EarlierRevision))
 	o.report(d, v1alpha1.RestorePhaseStarting, v1alpha1.ReasonRestoring, "Starting the members")

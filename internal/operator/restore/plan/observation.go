@@ -69,6 +69,10 @@ type Observation struct {
 	// Backup is why the backup cannot be restored: not now, or with Refused never.
 	Backup  reporting.Problem
 	Refused reporting.Problem
+	// MovedStoreAdvice is appended to messages about reading a backup in the cluster's earlier store.
+	MovedStoreAdvice string
+	// Drill reports whether the restore belongs to a drill, whose cluster has no clients.
+	Drill bool
 	// BackupDiffers is why the backup is known by now not to be what its cluster had: its trial may end long after the restore has begun.
 	BackupDiffers string
 	// BackupVerifying reports that this verification was deferred for the restore, which therefore waits for its result.

@@ -17,6 +17,9 @@ import (
 // never happen is checked after each step.
 type world struct {
 	*testing.T
+	// protected is set if the backup requires authentication. warnings are the reasons of the Warning events.
+	protected bool
+	warnings  []string
 	Observation
 	// volumes is what each member's volume holds, and aside what was moved aside there: IDs of etcd clusters.
 	volumes, aside map[string]string
@@ -83,6 +86,11 @@ func (w *world) step() Decision {
 	w.Helper()
 	w.settleCluster()
 	d := Decide(w.Observation)
+	for _, event := range d.Events {
+		if event.Warning {
+			w.warnings = append(w.warnings, event.Reason)
+		}
+	}
 	w.Now = w.Now.Add(max(d.RequeueAfter, time.Second))
 	if d.Report.Phase != w.Recorded.Phase {
 		w.phases = append(w.phases, string(d.Report.Phase))
@@ -263,7 +271,7 @@ func (w *world) work() {
 			if w.revision != filled {
 				w.set, w.revision = w.revision, filled
 			}
-			agent.Filled = &task.Filled{ClusterID: after, Content: task.Content{Revision: filled, Keys: 7, Digest: "d"}}
+			agent.Filled = &task.Filled{ClusterID: after, Content: task.Content{Revision: filled, Keys: 7, Digest: "d"}, AuthDisabled: w.protected}
 			if w.Survivor != nil {
 				agent.Filled.Last = 41
 			}

@@ -18,10 +18,12 @@ const keysRecheck = 10 * time.Second
 
 // Observation is the state of an EtcdRestore with spec.keys.
 type Observation struct {
-	Now        time.Time
-	Namespace  kubectl.Namespace
-	Name       string
-	Generation int64
+	// MovedStoreAdvice is appended to messages about reading a backup in the cluster's earlier store.
+	MovedStoreAdvice string
+	Now              time.Time
+	Namespace        kubectl.Namespace
+	Name             string
+	Generation       int64
 	// RollBack reports that the user wants the restore undone, or that undoing it has started.
 	DryRun, RollBack bool
 	// Refused is why the restore can never start, and Waiting why no agent can start now.
@@ -136,7 +138,7 @@ func (o Observation) run(d *Decision, agent reporting.Job, phase v1alpha1.Restor
 			reason = v1alpha1.ReasonRestoreBlocked
 		}
 	}
-	o.report(d, phase, reason, message)
+	o.report(d, phase, reason, message+o.MovedStoreAdvice)
 	return step
 }
 
