@@ -19,7 +19,7 @@ import (
 const (
 	// leaseLimit is how long the cluster may take to tell of the leases of a segment.
 	leaseLimit = 5 * time.Second
-	// leaseQueries is how many leases are queried at once. Each query waits for the leader to apply its pending writes.
+	// leaseQueries is how many leases are queried in parallel. Each query waits for the leader to apply its pending writes.
 	leaseQueries = 32
 	// mostBehind is how far an archiver is behind at most if what it receives counts as made at that moment, beside two looks at the cluster.
 	mostBehind = time.Minute

@@ -20,7 +20,7 @@ func predecessor(v *state.View) (Plan, bool) {
 	}
 	return Plan{Blocked: reporting.Problem{Reason: v1alpha1.ReasonDataVolumesExist, Message: fmt.Sprintf(
 		"PVCs %s may have the data of the etcd whose Service name this cluster takes, so its clients would get an empty database. Do not delete or prune them. "+
-			"To keep the data, bring that etcd back and migrate it, or import its file: see %smigration.md. To start empty, run: %s",
+			"To keep the data, bring that etcd back and migrate it, or import its file: see %smigration.md#if-the-old-chart-was-already-replaced. To start empty, run: %s",
 		strings.Join(v.PredecessorVolumes, ", "), manual, kubectl.Namespace(v.Cluster.Namespace).AnnotatePVCs(v1alpha1.AnnotationDismiss+"=true", v.PredecessorVolumes...),
 	)}}, true
 }
