@@ -2,6 +2,7 @@ package lineage
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -31,13 +32,17 @@ func CheckSecondary(earlier []task.EarlierData, primary, secondary []task.Found,
 	return nil
 }
 
+// mayFollowUsers matches the paths of the backups that a change of users starts: unscheduled ones, and the archiver's. That change has no revision.
+var mayFollowUsers = regexp.MustCompile(`(-u[0-9a-f]{10}-[0-9a-f]+|/base-\d+)$`)
+
 // newerThan reports whether a cluster in one store is more recent than a cluster in the other store, which may be the same. A copy that lags is not.
 func (c *Cluster) newerThan(other *Cluster) bool {
 	if c.Cluster == other.Cluster && c.clusterID() == other.clusterID() {
-		// A later backup of the same revision has nothing more, unless it was taken for another version or another key.
+		// A later backup of the same revision has nothing more, unless it was taken for another version, another key or other users.
 		a, b := c.Backup.Stored, other.Backup.Stored
+		forUsers := slices.ContainsFunc(c.backups, func(f task.FoundBackup) bool { return f.Stored.Ended.After(b.Ended) && mayFollowUsers.MatchString(f.Path) })
 		equivalent := a.Version == b.Version && slices.Equal(a.Recipients, b.Recipients) && other.Restorable() && other.Problem() == ""
-		hasAll := equivalent && c.Revision() > 0 && c.Revision() <= other.Revision()
+		hasAll := equivalent && !forUsers && c.Revision() > 0 && c.Revision() <= other.Revision()
 		return !hasAll && c.stored.After(other.stored)
 	}
 	return c.Alive.After(other.Alive)

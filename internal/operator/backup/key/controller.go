@@ -65,7 +65,7 @@ func (r Reconciler) problem(ctx context.Context, cluster *v1alpha1.EtcdCluster, 
 	where := fmt.Sprintf("Secret %s in %s.identitySecret", encryption.IdentitySecret.Name, field)
 	secret, err := r.Reader.Secret(ctx, resources.Cluster{EtcdCluster: cluster}, encryption.IdentitySecret.Name)
 	if secret == nil {
-		return where + " does not exist. Create it, or correct the name", err
+		return where + " does not exist. Create it, or remove that field if you keep the key outside Kubernetes", err
 	}
 	content, exists := secret.Data[task.KeyIdentity]
 	if !exists {

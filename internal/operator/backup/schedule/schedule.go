@@ -58,6 +58,8 @@ type Backup struct {
 	Outdated Cause
 }
 
+func (b Backup) isFailure() bool { return b.Failed || b.VerificationFailed }
+
 // Observation is all that a decision is made from.
 type Observation struct {
 	Now time.Time
@@ -121,7 +123,7 @@ func Decide(o Observation) (Decision, error) {
 	running := slices.ContainsFunc(all, func(b Backup) bool { return !b.Complete && !b.Failed && !b.Deleting && b.Outdated != OtherStore })
 	run, regular := crontab.Latest(parsed, o.Now), o.without(isUnscheduled)
 	due, missed := run, run.After(regular.last()) && !o.hasUnscheduledSince(run)
-	if !run.After(regular.last()) && regular.triesAgain(run) {
+	if !run.After(regular.last()) && regular.triesAgain(run) && o.lastOwn().isFailure() {
 		due, missed = o.Now.Truncate(time.Minute), true
 	}
 	d.Next = parsed.Next(o.Now)
@@ -178,7 +180,7 @@ func (o Observation) triesAgain(due time.Time) bool {
 	// The intervals count from the first failure. A first or an unscheduled backup can be days later than the last run.
 	first := last
 	for _, b := range newest {
-		if b.Scheduled.Before(due) || !b.Failed && !b.VerificationFailed {
+		if b.Scheduled.Before(due) || !b.isFailure() {
 			break
 		}
 		first = b.Scheduled

@@ -2,6 +2,7 @@ package plan
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
@@ -72,7 +73,7 @@ func copiedVolumes(v *state.View) reporting.Problem {
 				copies, of = append(copies, volume.Name), volume.CopyOf
 			}
 		}
-		if m.Pod.Exists || m.Workload.State != state.Missing {
+		if m.Workload.State != state.Missing && slices.ContainsFunc(m.Volumes, func(volume state.Volume) bool { return volume.CopyOf != "" }) {
 			running = append(running, m.Name)
 		}
 	}

@@ -4,8 +4,10 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 func TestRestore_WarnsIfItDisablesAuthentication(t *testing.T) {
@@ -20,11 +22,13 @@ func TestRestore_WarnsIfItDisablesAuthentication(t *testing.T) {
 	}
 }
 
-func TestRestore_NamesTheWayToAMovedStore(t *testing.T) {
-	w := newWorld(t, nil)
+func TestRestore_NamesTheWayToAMovedStoreIfItReadsNothing(t *testing.T) {
+	w := stuck(t, v1alpha1.RestorePhaseChecking, Check, reporting.Job{Exists: true, Running: true})
 	w.MovedStoreAdvice = "; adopt it"
-	w.ends(v1alpha1.RestorePhaseCompleted, after, "7 keys")
-	if !w.said(v1alpha1.RestorePhaseChecking, "Checking the data to restore (verifying the backup took 14s): starting an agent; adopt it") || strings.Contains(w.Recorded.Condition().Message, "adopt") {
-		t.Errorf("got the messages %v", w.messages)
+	for _, want := range []bool{false, true} {
+		if got := Decide(w.Observation).Report.Condition().Message; strings.Contains(got, "adopt it") != want {
+			t.Errorf("got %q, want advice: %t", got, want)
+		}
+		w.Now = w.Now.Add(time.Minute)
 	}
 }

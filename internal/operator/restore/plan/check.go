@@ -4,8 +4,10 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 // check has an agent on the node of each member read all that is to be restored, and check that it can fit on its volume. It runs as the agent will
@@ -60,7 +62,16 @@ func (o Observation) check(d *Decision) {
 	lacks = slices.DeleteFunc(lacks, func(trouble string) bool { return trouble == "" })
 	slices.Sort(lacks)
 	message := strings.TrimSuffix("Checking the data to restore"+o.estimate()+": "+strings.Join(slices.Compact(lacks), "; "), ": ")
-	o.report(d, v1alpha1.RestorePhaseChecking, o.restoring(Check), message+o.MovedStoreAdvice)
+	o.report(d, v1alpha1.RestorePhaseChecking, o.restoring(Check), message+o.adviceIfUnread())
+}
+
+// adviceIfUnread returns the advice about a moved store if nothing was read from it for a while. An agent retries for minutes before it reports an error.
+func (o Observation) adviceIfUnread() string {
+	const patience = 30 * time.Second
+	if p := o.Recorded.Progress; p != nil && !p.Read.IsZero() || o.Now.Sub(reporting.TimeOf(o.Recorded.StartedAt)) < patience {
+		return ""
+	}
+	return o.MovedStoreAdvice
 }
 
 // checkedFor are the members for whom there is an agent that checks: one for nobody in particular if there are no volumes yet.

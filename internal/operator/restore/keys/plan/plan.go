@@ -138,7 +138,10 @@ func (o Observation) run(d *Decision, agent reporting.Job, phase v1alpha1.Restor
 			reason = v1alpha1.ReasonRestoreBlocked
 		}
 	}
-	o.report(d, phase, reason, message+o.MovedStoreAdvice)
+	if o.Now.Sub(reporting.TimeOf(d.Report.StartedAt)) >= restoreplan.BlockedAfter { // An agent retries for minutes before it reports an error.
+		message += o.MovedStoreAdvice
+	}
+	o.report(d, phase, reason, message)
 	return step
 }
 
