@@ -34,7 +34,7 @@ func (a Agent) copy(ctx context.Context, primary objectstore.Store, t task.Task)
 	}
 	to, err := Agent{Root: filepath.Join(a.Root, task.SecondaryRoot)}.store(t.Secondary.Store)
 	if err != nil {
-		return fmt.Errorf("the secondary store: %w", err)
+		return fmt.Errorf("%s: %w", secondaryField, err)
 	}
 	var progress atomic.Pointer[task.Copied]
 	progress.Store(&task.Copied{})
@@ -58,9 +58,11 @@ func (a Agent) copy(ctx context.Context, primary objectstore.Store, t task.Task)
 	var copying sync.WaitGroup
 	defer copying.Wait()
 	defer cancel()
-	copying.Go(func() {
-		copyLoop(ctx, &secondary.Copier{Primary: primary, Secondary: to, Cluster: cluster(t), KeepFor: t.Secondary.KeepFor}, t.Secondary.Interval, &progress, server.setProblem)
-	})
+	copier := &secondary.Copier{
+		Primary: withField(primary, primaryField, t.Store), Secondary: withField(to, secondaryField, t.Secondary.Store),
+		Cluster: cluster(t), KeepFor: t.Secondary.KeepFor,
+	}
+	copying.Go(func() { copyLoop(ctx, copier, t.Secondary.Interval, &progress, server.setProblem) })
 	a.untilFilesChange(ctx, mounted, func() {})
 	return nil
 }

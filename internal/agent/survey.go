@@ -105,6 +105,7 @@ func (a Agent) checkSecondary(ctx context.Context, t task.Task, earlier []task.E
 	var found []task.Found
 	s, err := Agent{Root: filepath.Join(a.Root, task.SecondaryRoot)}.store(t.Secondary.Store)
 	if err == nil {
+		s = withField(s, secondaryField, t.Secondary.Store)
 		_, err = listRecords(ctx, s, t.Cluster)
 	}
 	if err == nil {

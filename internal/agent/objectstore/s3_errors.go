@@ -36,8 +36,22 @@ func (s *S3) failed(doing, name string, err error) error {
 		err = fmt.Errorf("%w: if the server uses TLS, endpoint must start with https://", err)
 	case s.wantsPathStyle(answer.Code, err):
 		err = fmt.Errorf("the server does not support virtual-hosted bucket names: set pathStyle to true, as most servers other than Amazon's require, and check that the bucket exists (%w)", err)
+	default:
+		err = withFieldToCheck(answer.Code, err)
 	}
 	return fmt.Errorf("%s %q in %s: %w", doing, name, s, err)
+}
+
+// withFieldToCheck names the field of the store in which a typo causes the error.
+func withFieldToCheck(code string, err error) error {
+	var network *net.OpError
+	switch {
+	case code == minio.NoSuchBucket:
+		return fmt.Errorf("create the bucket, or correct s3.bucket (%w)", err)
+	case errors.As(err, &network) && network.Op == "dial":
+		return fmt.Errorf("the server is unreachable: check s3.endpoint and the network (%w)", err)
+	}
+	return err
 }
 
 // wantsPathStyle is whether a request has most likely failed since the bucket stood in the host's name: nobody knows that name, the server's certificate is not

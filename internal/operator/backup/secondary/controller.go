@@ -4,6 +4,7 @@ package secondary
 import (
 	"cmp"
 	"context"
+	"slices"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -14,6 +15,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/secondary/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/metrics"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
@@ -109,13 +111,32 @@ func (r *Reconciler) observe(ctx context.Context, c resources.Cluster, live *app
 	if live == nil {
 		return o, nil
 	}
-	if err := r.query(ctx, c, &o); err != nil || o.Answered {
-		o.Ready = live.Status.ReadyReplicas > 0
+	if err := r.query(ctx, c, &o); err != nil {
 		return o, err
+	}
+	if o.Ready = o.Answered && live.Status.ReadyReplicas > 0; !o.Ready {
+		o.Problem = cmp.Or(r.missingSecret(ctx, c), o.Problem)
+	}
+	if o.Answered {
+		return o, nil
 	}
 	o.PodProblem, err = jobs.DeploymentProblem(ctx, r.Reader, c, app)
 	o.PodProblem = cmp.Or(jobs.DeploymentRefusal(live), o.PodProblem)
 	return o, err
+}
+
+// missingSecret reports a Secret of the secondary store that does not exist or lacks a key. The copier only knows the paths of its files.
+func (r *Reconciler) missingSecret(ctx context.Context, c resources.Cluster) string {
+	store := jobs.StoreOf(c.Spec.Backup.Secondary.Store)
+	field := "spec.backup.secondary." + store.Field
+	secrets := slices.DeleteFunc([]kube.Reference{
+		{Field: field + ".credentialsSecret", Kind: "Secret", Name: store.Credentials, Keys: store.Described.CredentialsKeys()},
+		{Field: field + ".caSecret", Kind: "Secret", Name: store.CA, Keys: []string{task.KeyCA}},
+	}, func(secret kube.Reference) bool { return secret.Name == "" })
+	if missing := r.Reader.Missing(ctx, c.Namespace, secrets); len(missing) > 0 {
+		return missing[0].Message
+	}
+	return ""
 }
 
 // query asks the copier for its progress. A pod that still copies to a previous store is ignored.
