@@ -83,10 +83,8 @@ test-e2e-conda-forge: ## Run the quick end-to-end tests on the quickstart's Kube
 
 FUZZ_SECONDS ?= 20
 .PHONY: fuzz
-fuzz: ## Fuzz the parsers, each for FUZZ_SECONDS=20.
-	@for target in pki:FuzzParseBundle pki:FuzzAccepts operator/resources:FuzzMemberOf operator/inventory:FuzzDataProblem; do \
-		go test ./internal/$${target%:*} -run '^$$' -fuzz "^$${target#*:}$$" -fuzztime $(FUZZ_SECONDS)s; \
-	done
+fuzz: ## Run every fuzz test, each for FUZZ_SECONDS=20.
+	@hack/fuzz.sh $(FUZZ_SECONDS)
 
 .PHONY: coverage
 coverage: ## Measure the merged coverage of unit and integration tests; fails under 80 %.

@@ -8,7 +8,7 @@
 #   ldflags   how they are linked
 #   links     other names of a program: PROGRAM NAME..., one program a line
 #   folders   folders of other modules that come with them: MODULE FOLDER NAME, one a line
-# The result is cached by content (the module's files except Markdown, and the Go version) outside the checkout, so that a second clone builds nothing
+# The result is cached by content (the module's files except Markdown and tests, and the Go version) outside the checkout, so that a second clone builds nothing
 # again. Set ETCD_OPERATOR_CACHE to move the cache. Files in build/bin are replaced only if they change, because Go discards the cached
 # result of a test when a file that it used has a new modification time.
 set -euo pipefail
@@ -69,7 +69,7 @@ compile() {
     if [[ $line == "status "* ]]; then
       status=${line#status }
     elif [[ -z ${weights[$line]:-} ]]; then
-      [[ $line =~ ^[a-zA-Z0-9./_~-]+$ ]] || echo "$line" # A package that was not counted, or else a message.
+      [[ $line =~ ^[a-zA-Z0-9./_~-]+$ ]] || echo "$line" >&2 # A package that was not counted, or else a message.
     else
       done=$((done + weights[$line])) left=$((left - weights[$line]))
       unset "weights[$line]"
@@ -122,7 +122,7 @@ build_npm() {
 # cached MODULE: the folder in the cache that has its programs, or will have them.
 cached() {
   local key
-  key=$({ go version; (cd "$root/hack/$1" && find . -type f ! -name '*.md' -print0 | sort -z | xargs -0 sha256sum); } | sha256sum | cut -c1-16)
+  key=$({ go version; (cd "$root/hack/$1" && find . -type f ! -name '*.md' ! -name '*_test.go' -print0 | sort -z | xargs -0 sha256sum); } | sha256sum | cut -c1-16)
   echo "$cache/${1//\//-}-$key"
 }
 

@@ -78,7 +78,7 @@ cluster_is_up() {
 # are installed meanwhile.
 cluster_build() {
   if [[ $PROVIDER == kind ]]; then
-    timed "kubectl etcd" go build -C "$root" -ldflags "-X main.version=$version" -o "$bin/" ./cmd/kubectl-etcd
+    timed "kubectl etcd" quiet_downloads go build -C "$root" -ldflags "-X main.version=$version" -o "$bin/" ./cmd/kubectl-etcd
     return
   fi
   local log packages
@@ -88,9 +88,9 @@ cluster_build() {
   local modules=("${ETCD_MINORS[@]/#/etcd/}" operator ${OBJECT_STORE:+versitygw})
   if [[ $KUBERNETES_FROM != source ]] && use_conda_kubernetes; then
     timed "binaries: etcd, the operator, the local cluster" \
-      "$root/hack/build.sh" "local:coredns,local-cluster,pause${CONTROL_PLANE:+,kubernetes}" "${modules[@]}"
+      quiet_downloads "$root/hack/build.sh" "local:coredns,local-cluster,pause${CONTROL_PLANE:+,kubernetes}" "${modules[@]}"
   else
-    timed "binaries: Kubernetes, etcd, the operator" "$root/hack/build.sh" local "${modules[@]}"
+    timed "binaries: Kubernetes, etcd, the operator" quiet_downloads "$root/hack/build.sh" local "${modules[@]}"
   fi
   timed "Debian packages" wait "$packages" || { cat "$log" >&2; exit 1; }
   cat "$log"
@@ -176,7 +176,7 @@ operator_archive() {
   if [[ -f $file && $(cat "$file.key" 2>/dev/null) == "$key" ]]; then return; fi
   mkdir -p "$images"
   rm -f "$file.key"
-  ARCHIVE=$file BINARIES=$bin "$root/hack/push-image.sh" "$operator_image"
+  ARCHIVE=$file BINARIES=$bin quiet_downloads "$root/hack/push-image.sh" "$operator_image"
   echo "$key" >"$file.key"
 }
 

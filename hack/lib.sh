@@ -94,6 +94,26 @@ require_go() {
     die "Go is $version at $(command -v go); install Go 1.26 or newer"
 }
 
+# packages_with_tests prints the directory of each package of the main module that has tests without a build tag.
+packages_with_tests() {
+  go list -C "$root" -find -f '{{if or .TestGoFiles .XTestGoFiles}}.{{slice .Dir (len .Module.Dir)}}{{end}}' ./...
+}
+
+# quiet_downloads COMMAND...: runs a command, and replaces Go's line for each downloaded module with a single line. All other output is kept.
+quiet_downloads() {
+  local line told=
+  {
+    "$@" 2>&1 >&3 3>&- | while IFS= read -r line || [[ $line ]]; do
+      if [[ $line != "go: downloading "* ]]; then
+        printf '%s\n' "$line"
+      elif [[ -z $told ]]; then
+        echo "    downloading Go modules"
+        told=yes
+      fi
+    done >&2
+  } 3>&1
+}
+
 # choose_seed exports the seed of this run, unless it is set, and prints it once. It is random in the sweeps. Otherwise it is the
 # default of test/fixture/seed, so that a failure repeats and Go can reuse the results of unchanged packages.
 choose_seed() {

@@ -62,20 +62,29 @@ build_azurite() {
   fi
 }
 
+# test_other_modules runs the tests of the nested Go modules. Some of them create network namespaces.
+test_other_modules() {
+  local file failed=0
+  while read -r file; do
+    [[ -z $(find "${file%/*}" -name '*_test.go') ]] || go test -C "${file%/*}" -vet=off -count=1 ./... </dev/null || failed=1
+  done < <(find hack test -name go.mod | sort)
+  return $failed
+}
+
 run() {
+  local packages
   case $1 in
     unit)
       other_stores
-      build_azurite && hack/build.sh local:helm,kubectl etcd/3.5 etcd/3.6 etcd/3.7 versitygw fake-gcs-server validator &&
+      packages=$(packages_with_tests | grep -Ev '^\./test/sim(/|$)') && build_azurite && hack/build.sh local:helm,kubectl etcd/3.5 etcd/3.6 etcd/3.7 versitygw fake-gcs-server validator &&
         # The first six take longest. Last in the order of their names, one of them would run on while nothing else is left.
         covered unit "./internal/operator/etcd ./internal/operator/cluster/observe ./internal/agent/mirror ./internal/agent/archive ./internal/agent/snapshot ./internal/agent
-          ./api/... ./internal/... ./cmd/... ./test/upgrade ./test/compatibility ./test/docs ./test/fixture/... ./test/e2e/...
-          ./test/internal/history ./test/internal/live ./test/internal/specs ./test/internal/summary" \
+          $packages" \
           -p 5 -parallel 3 # Many wait for a real etcd most of the time: two packages at once, as many as there are processors, take two thirds longer.
       ;;
     sim) go_test sim ./test/sim/... ;;
     integration)
-      hack/build.sh local etcd/3.5 etcd/3.6 etcd/3.7 cert-manager flux mixin operator && go test -C hack/image -vet=off -count=1 . &&
+      hack/build.sh local etcd/3.5 etcd/3.6 etcd/3.7 cert-manager flux mixin operator && test_other_modules &&
         covered integration "./test/integration/... ./test/internal/environment/..." -tags integration
       ;;
     e2e) hack/test-e2e.sh "${flags[@]}" ;;

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 	"testing/fstest"
 )
@@ -19,8 +20,11 @@ func TestArchiveIsReproducibleAndNamed(t *testing.T) {
 	spec := Spec{Name: "example/thing:v1", Entrypoint: []string{"/usr/local/bin/thing"}, User: "65532:65532", Binaries: map[string]string{"/usr/local/bin/thing": program}}
 	var written [][]byte
 	for _, name := range []string{"a.tar", "b.tar"} {
-		if err := Write(spec, filepath.Join(directory, name)); err != nil {
-			t.Skipf("the test program is not static here: %v", err)
+		switch err := Write(spec, filepath.Join(directory, name)); {
+		case err != nil && strings.Contains(err.Error(), "is not static"):
+			t.Skip(err)
+		case err != nil:
+			t.Fatal(err)
 		}
 		content, err := os.ReadFile(filepath.Join(directory, name))
 		if err != nil {
