@@ -276,7 +276,7 @@ type EtcdRestoreStatus struct {
 	// +optional
 	NoSurvivor bool `json:"noSurvivor,omitempty"`
 
-	// Loss describes the writes that a recovery from quorum loss discards, as far as they are known.
+	// Loss describes the known writes that are missing after a restore or a recovery from quorum loss, such as those after the safety backup.
 	// +kubebuilder:validation:MaxLength=4096
 	// +optional
 	Loss string `json:"loss,omitempty"`

@@ -338,13 +338,13 @@ rejected:
     advice: set `spec.config`
     note: >-
       The edit copies only the flags in the chart's etcd-flags.yaml.
-      It drops all TLS flags, so set `auth.client.secureTransport`, `auth.client.enableAuthentication` and `auth.peer.secureTransport` to keep mutual TLS.
+      It drops the flags for certificates, so set `auth.client.secureTransport`, `auth.client.enableAuthentication` and `auth.peer.secureTransport` to keep mutual TLS.
     edit: &flags '{{ include "etcd-cluster.advice.flags" . }}'
   - values: [existingConfigmap, configFileConfigMap, extraEnvVarsCM, envVarsConfigMap]
     advice: set `spec.config` or `extraEnvVars`
     note: >-
       The edit copies only the flags in the chart's etcd-flags.yaml, and only if Helm can read the ConfigMap.
-      It drops all TLS flags, so set `auth.client.secureTransport`, `auth.client.enableAuthentication` and `auth.peer.secureTransport` to keep mutual TLS.
+      It drops the flags for certificates, so set `auth.client.secureTransport`, `auth.client.enableAuthentication` and `auth.peer.secureTransport` to keep mutual TLS.
     edit: *flags
   - {values: [extraEnvVarsSecret], advice: "list the variables in `extraEnvVars`", note: The edit only removes the value.}
   - {values: [diagnosticMode.enabled], allowed: [false], set: spec.paused, note: The operator then neither creates nor changes members.}

@@ -805,8 +805,9 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               loss:
-                description: Loss describes the writes that a recovery from quorum
-                  loss discards, as far as they are known.
+                description: Loss describes the known writes that are missing after
+                  a restore or a recovery from quorum loss, such as those after the
+                  safety backup.
                 maxLength: 4096
                 type: string
               lostMembers:

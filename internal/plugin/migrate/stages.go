@@ -228,7 +228,11 @@ func (c *stageChange) sourcePods() (pods []string) {
 func (c *stageChange) cleanUp(ctx context.Context, sourceExists bool) {
 	name := c.cluster.Name
 	if isTracked(c.cluster) {
-		fmt.Fprintf(c.out, "Note: when the source is gone, remove spec.migration from Git, and the NetworkPolicies %s and %s if you have them. "+
+		what := "spec.migration from Git, and the NetworkPolicies %s and %s"
+		if c.cluster.Spec.Migration == nil {
+			what = "the NetworkPolicies %s and %s from Git"
+		}
+		fmt.Fprintf(c.out, "Note: when the source is gone, remove "+what+" if you have them. "+
 			"Until then, they also admit clients that you remove from spec.security.networkPolicy.\n", name+sourcePolicySuffix, name+interimPolicySuffix)
 		return
 	}

@@ -24,6 +24,18 @@ func TestCleanUp_NamesTheTemporaryPoliciesUnderGitOps(t *testing.T) {
 	}
 }
 
+func TestCleanUp_NamesSpecMigrationOnlyWhileItExists(t *testing.T) {
+	for _, migration := range []*v1alpha1.MigrationSpec{{}, nil} {
+		var out strings.Builder
+		cluster := &v1alpha1.EtcdCluster{ObjectMeta: metav1.ObjectMeta{Name: "db", Annotations: map[string]string{"argocd.argoproj.io/tracking-id": "shop"}}}
+		cluster.Spec.Migration = migration
+		(&stageChange{cluster: cluster, out: &out}).cleanUp(t.Context(), false)
+		if strings.Contains(out.String(), "spec.migration") != (migration != nil) || !strings.Contains(out.String(), "db-migration-members") {
+			t.Errorf("with spec.migration %v, got %q", migration, out.String())
+		}
+	}
+}
+
 func TestConfirmCompleted_DeletesTheInterimPolicyOnlyIfItIsReplaced(t *testing.T) {
 	for mode, remaining := range map[v1alpha1.NetworkPolicyMode]int{v1alpha1.NetworkPolicyEnabled: 2, v1alpha1.NetworkPolicyDisabled: 3} {
 		cluster, builder := &v1alpha1.EtcdCluster{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "db"}}, fake.NewClientBuilder()
