@@ -40,7 +40,9 @@ func (c *Cluster) newerThan(other *Cluster) bool {
 	if c.Cluster == other.Cluster && c.clusterID() == other.clusterID() {
 		// A later backup of the same revision has nothing more, unless it was taken for another version, another key or other users.
 		a, b := c.Backup.Stored, other.Backup.Stored
-		forUsers := slices.ContainsFunc(c.backups, func(f task.FoundBackup) bool { return f.Stored.Ended.After(b.Ended) && mayFollowUsers.MatchString(f.Path) })
+		forUsers := slices.ContainsFunc(c.backups, func(f task.FoundBackup) bool {
+			return f.Stored.Ended.After(b.Ended) && mayFollowUsers.MatchString(f.Path)
+		})
 		equivalent := a.Version == b.Version && slices.Equal(a.Recipients, b.Recipients) && other.Restorable() && other.Problem() == ""
 		hasAll := equivalent && !forUsers && c.Revision() > 0 && c.Revision() <= other.Revision()
 		return !hasAll && c.stored.After(other.stored)

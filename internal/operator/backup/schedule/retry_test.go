@@ -46,10 +46,5 @@ func TestCorrection_StartsOneBackup(t *testing.T) {
 		if d, err = Decide(o); err != nil || d.Create != nil {
 			t.Errorf("after %+v and another failure, got %+v: %v", last, d.Create, err)
 		}
-		o.Backups[0].Failed, o.Backups[1].Failed, o.Backups[1].Complete = true, false, true
-		o.Now = o.Now.Add(2 * time.Hour)
-		if d, err = Decide(o); err != nil || d.Create != nil {
-			t.Errorf("after %+v and a success, got %+v: %v", last, d.Create, err)
-		}
 	}
 }

@@ -123,7 +123,7 @@ func Decide(o Observation) (Decision, error) {
 	running := slices.ContainsFunc(all, func(b Backup) bool { return !b.Complete && !b.Failed && !b.Deleting && b.Outdated != OtherStore })
 	run, regular := crontab.Latest(parsed, o.Now), o.without(isUnscheduled)
 	due, missed := run, run.After(regular.last()) && !o.hasUnscheduledSince(run)
-	if !run.After(regular.last()) && regular.triesAgain(run) && o.lastOwn().isFailure() {
+	if !run.After(regular.last()) && regular.triesAgain(run) {
 		due, missed = o.Now.Truncate(time.Minute), true
 	}
 	d.Next = parsed.Next(o.Now)

@@ -111,13 +111,13 @@ func TestWhyAClaimHasNoVolume(t *testing.T) {
 	}{
 		"class missing": {
 			new("fsat"), []client.Object{readertest.Class("fast", true), readertest.Class("slow", false)}, v1alpha1.ReasonStorageClassMissing,
-			`PVC data-demo-0-0 is not bound: StorageClass fsat does not exist: create it, or set spec.storage.storageClassName to one of: fast, slow`,
+			`PVC data-demo-0-0 is not bound: StorageClass fsat does not exist: create it, or set spec.storage.storageClassName to one of: fast, slow; without a provisioner, create a PersistentVolume for it`,
 		},
-		; without a provisioner, create a PersistentVolume for it"there is no class at all": {
+		"there is no class at all": {
 			new("fsat"), nil, v1alpha1.ReasonStorageClassMissing,
-			`PVC data-demo-0-0 is not bound: StorageClass fsat does not exist: create it, or set spec.storage.storageClassName to one of: (none exist)`,
+			`PVC data-demo-0-0 is not bound: StorageClass fsat does not exist: create it, or set spec.storage.storageClassName to one of: (none exist); without a provisioner, create a PersistentVolume for it`,
 		},
-		; without a provisioner, create a PersistentVolume for it"no default": {
+		"no default": {
 			nil, []client.Object{readertest.Class("slow", false)}, v1alpha1.ReasonStorageClassMissing,
 			"PVC data-demo-0-0 is not bound: there is no default StorageClass: set spec.storage.storageClassName to one of: slow; without a provisioner, create a PersistentVolume for it",
 		},
