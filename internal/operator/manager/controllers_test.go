@@ -196,8 +196,8 @@ func TestAdd(t *testing.T) {
 	if err := Add(added, Options{Domain: "cluster.local", Concurrency: 1}); err != nil {
 		t.Error(err)
 	}
-	if controllers := added.reconcilers(); len(controllers) != 14 {
-		t.Errorf("added %d controllers, want 14", len(controllers))
+	if controllers := added.reconcilers(); len(controllers) != 15 {
+		t.Errorf("added %d controllers, want 15", len(controllers))
 	}
 	if err := Add(mgr, Options{}); err == nil {
 		t.Error("two of them would work on the same clusters")
