@@ -2,6 +2,7 @@ package agent
 
 import (
 	"encoding/json"
+	"log"
 	"net/http"
 	"sync"
 	"time"
@@ -44,5 +45,7 @@ func (m *mirrorRates) answer(w http.ResponseWriter, _ *http.Request) {
 	m.mutex.Lock()
 	measured := m.measured
 	m.mutex.Unlock()
-	_ = json.NewEncoder(w).Encode(measured)
+	if err := json.NewEncoder(w).Encode(measured); err != nil {
+		log.Print("etcd-agent: ", err)
+	}
 }

@@ -82,7 +82,7 @@ func (r *Reader) Observe(ctx context.Context, backup *v1alpha1.EtcdBackup) (Obse
 			return Observed{}, err
 		}
 		if job.Exists {
-			job.Outdated = isOutdated(built, kind, job.Hash) || kind == task.Verify && keyCorrectedSince(cluster, job.Since, observed.Now)
+			job.Outdated = isOutdated(built, kind, job.Hash) || predatesKey(cluster, kind, job.Since, observed.Now)
 			observed.Agents[kind] = job
 		}
 	}
@@ -95,11 +95,7 @@ func (r *Reader) Observe(ctx context.Context, backup *v1alpha1.EtcdBackup) (Obse
 	observed.Replaced, observed.StoreLeft, observed.MovedStoreAdvice = isReplaced(built), built.HasLeftStore(), built.MovedStoreAdvice()
 	observed.ClusterProblem, observed.Doubt = catalog.ClusterProblem(backup, built.Cluster), doubt(backup, built.Cluster)
 	if observed.StoreProblem = notShared; notShared.IsZero() {
-		var keys []string
-		if backup.Status.Encryption != nil && !observed.Deleting { // Nobody needs one to make a backup, or to delete it.
-			keys = built.Identities(resources.Cluster{})
-		}
-		observed.StoreProblem = catalog.StoreProblem(ctx, r.Reader, built, keys)
+		observed.StoreProblem = catalog.StoreProblem(ctx, r.Reader, built, neededKeys(built))
 	}
 	if r.Agents.Image == "" {
 		observed.StoreProblem = reporting.Problem{Reason: v1alpha1.ReasonNoAgentImage, Message: "the agent image is not configured: start the operator with --agent-image"}
@@ -135,10 +131,18 @@ func isOutdated(b catalog.Backup, kind task.Kind, hash string) bool {
 	return hash != "" && !gone && hash != b.Agent(kind).Hash()
 }
 
-// keyCorrectedSince reports whether the cluster's private key has become usable after an agent's Job was created.
-func keyCorrectedSince(cluster *v1alpha1.EtcdCluster, created, now time.Time) bool {
+// neededKeys returns the private keys that a backup's agents need. Creating or deleting a backup needs none.
+func neededKeys(b catalog.Backup) []string {
+	if b.Status.Encryption == nil || !b.DeletionTimestamp.IsZero() {
+		return nil
+	}
+	return b.Identities(resources.Cluster{})
+}
+
+// predatesKey reports whether the Job of a verification was created before the cluster's private key became usable.
+func predatesKey(cluster *v1alpha1.EtcdCluster, kind task.Kind, created, now time.Time) bool {
 	c := reporting.ClusterCondition(cluster, v1alpha1.ConditionDecryptable)
-	return c.Status == reporting.True && c.LastTransitionTime.After(created) && !c.LastTransitionTime.After(now)
+	return kind == task.Verify && c.Status == reporting.True && c.LastTransitionTime.After(created) && !c.LastTransitionTime.After(now)
 }
 
 // trialTurn is whose trial of a cluster's backups was last let begin anew, and when.

@@ -141,11 +141,12 @@ func (p *pastFlags) parse(command *cobra.Command, args []string, now time.Time) 
 
 // parseKey selects the key or the object in the arguments, and returns the others.
 func (p *pastFlags) parseKey(command *cobra.Command, args []string) ([]string, error) {
-	if p.deleted && len(args) == 2 {
+	switch {
+	case p.deleted && len(args) == 2:
 		return nil, fmt.Errorf("--deleted lists all deletions; for the changes of %s, omit it", escape([]byte(args[1])))
-	} else if p.deleted && len(p.query.Selector.Prefixes) > 0 {
+	case p.deleted && len(p.query.Selector.Prefixes) > 0:
 		return nil, errors.New("--deleted lists only Kubernetes objects; for plain keys, use --prefix without --deleted")
-	} else if p.deleted {
+	case p.deleted:
 		return args, nil
 	}
 	if selector := &p.query.Selector; len(args) == 2 || len(args) == 1 && len(selector.Prefixes) == 0 {
