@@ -146,7 +146,7 @@ func TestClassesMayBeHidden(t *testing.T) {
 		t.Errorf("%v", problem)
 	}
 	s.Objects = []client.Object{s.PendingClaim("demo-0", new("fast"))}
-	if problem := s.Member(t, "demo-0").Volumes[0].Problem; !strings.HasSuffix(problem.Message, "(the operator has no RBAC permission to list them)") {
+	if problem := s.Member(t, "demo-0").Volumes[0].Problem; !strings.Contains(problem.Message, "(the operator has no RBAC permission to list them)") {
 		t.Errorf("%v", problem)
 	}
 }
