@@ -11,7 +11,7 @@ source "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 cd "$root"
 require_go
 
-packages=$(packages_with_tests)
+packages=$(packages_with_tests .)
 failed=()
 for package in $packages; do
   while read -r _ name; do

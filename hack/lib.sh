@@ -94,9 +94,9 @@ require_go() {
     die "Go is $version at $(command -v go); install Go 1.26 or newer"
 }
 
-# packages_with_tests prints the directory of each package of the main module that has tests without a build tag.
+# packages_with_tests MODULE: prints the directory of each package of a Go module that has tests without a build tag.
 packages_with_tests() {
-  go list -C "$root" -find -f '{{if or .TestGoFiles .XTestGoFiles}}.{{slice .Dir (len .Module.Dir)}}{{end}}' ./...
+  go list -C "$1" -find -f '{{if or .TestGoFiles .XTestGoFiles}}.{{slice .Dir (len .Module.Dir)}}{{end}}' ./...
 }
 
 # quiet_downloads COMMAND...: runs a command, and replaces Go's line for each downloaded module with a single line. All other output is kept.

@@ -62,12 +62,14 @@ build_azurite() {
   fi
 }
 
-# test_other_modules runs the tests of the nested Go modules. Some of them create network namespaces.
+# test_other_modules runs the tests of the nested Go modules. Some of them create network namespaces. Packages without tests are left out,
+# because go test would compile them, and one imports all of Kubernetes.
 test_other_modules() {
-  local file failed=0
-  while read -r file; do
-    [[ -z $(find "${file%/*}" -name '*_test.go') ]] || go test -C "${file%/*}" -vet=off -count=1 ./... </dev/null || failed=1
-  done < <(find hack test -name go.mod | sort)
+  local module packages failed=0
+  while read -r module; do
+    [[ -n $(find "$module" -name '*_test.go') ]] || continue
+    packages=$(packages_with_tests "$module") && xargs go test -C "$module" -vet=off -count=1 <<<"$packages" || failed=1
+  done < <(find hack test -name go.mod -printf '%h\n' | sort)
   return $failed
 }
 
@@ -76,7 +78,7 @@ run() {
   case $1 in
     unit)
       other_stores
-      packages=$(packages_with_tests | grep -Ev '^\./test/sim(/|$)') && build_azurite && hack/build.sh local:helm,kubectl etcd/3.5 etcd/3.6 etcd/3.7 versitygw fake-gcs-server validator &&
+      packages=$(packages_with_tests . | grep -Ev '^\./test/sim(/|$)') && build_azurite && hack/build.sh local:helm,kubectl etcd/3.5 etcd/3.6 etcd/3.7 versitygw fake-gcs-server validator &&
         # The first six take longest. Last in the order of their names, one of them would run on while nothing else is left.
         covered unit "./internal/operator/etcd ./internal/operator/cluster/observe ./internal/agent/mirror ./internal/agent/archive ./internal/agent/snapshot ./internal/agent
           $packages" \
