@@ -62,7 +62,7 @@ func serve(t *testing.T, clusters []string) *operator {
 	}
 	o := &operator{labels: map[string][]string{
 		"namespace": {"default"}, "cluster": clusters, "health": {"healthy", "unhealthy"},
-		"type": {"Available", "CertificatesValid", "Degraded", "MembersSpread", "Progressing", "RestoreFits"}, "status": {"True", "False"},
+		"type": {"Available", "CertificatesValid", "Decryptable", "Degraded", "MembersSpread", "Progressing", "RestoreFits"}, "status": {"True", "False"},
 		"class":    {"certificates", "configuration", "data", "disk", "network", "node", "process", "time", "volume"},
 		"severity": {"critical", "warning"}, "phase": {"Active"},
 	}}
