@@ -16,7 +16,8 @@ failed=()
 for package in $packages; do
   while read -r _ name; do
     say "$name in $package"
-    go test -vet=off "$package" -run '^$' -fuzz "^$name\$" -fuzztime "$1s" </dev/null || failed+=("$name")
+    # By default, Go spends up to a minute on minimizing each input that reaches new code, which leaves little time for fuzzing.
+    go test -vet=off "$package" -run '^$' -fuzz "^$name\$" -fuzztime "$1s" -fuzzminimizetime 100x </dev/null || failed+=("$name")
   done < <(grep -Eho '^func Fuzz[[:alnum:]_]*' "$package"/*_test.go)
 done
 [[ ${#failed[@]} == 0 ]] || die "these fuzz tests failed: ${failed[*]}"
