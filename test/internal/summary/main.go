@@ -42,7 +42,7 @@ func main() {
 // tell writes the summary, and reports whether the run may pass despite the failures that retries have hidden.
 func (r *results) tell(to io.Writer) bool {
 	var passed, failed int
-	var flaky, violations, leaves []*test
+	var flaky, failures, violations, leaves []*test
 	for _, t := range r.order {
 		switch t.outcome {
 		case pass:
@@ -53,12 +53,16 @@ func (r *results) tell(to io.Writer) bool {
 		if t.violated {
 			violations = append(violations, t)
 		}
-		if r.parents[t.suite+" "+t.name] {
-			continue // Its subtests say more.
+		subtestFailed, isParent := r.parents[t.suite+" "+t.name]
+		if !isParent {
+			leaves = append(leaves, t)
 		}
-		leaves = append(leaves, t)
-		if t.failures > 0 && t.outcome == pass {
+		switch {
+		case subtestFailed: // That subtest is listed instead.
+		case t.failures > 0 && t.outcome == pass:
 			flaky = append(flaky, t)
+		case t.outcome == fail && !t.violated:
+			failures = append(failures, t)
 		}
 	}
 	slices.SortStableFunc(leaves, func(a, b *test) int { return int(b.elapsed*1000) - int(a.elapsed*1000) })
@@ -69,10 +73,8 @@ func (r *results) tell(to io.Writer) bool {
 	for _, t := range flaky {
 		_, _ = fmt.Fprintf(to, "\nFlaky, it failed %d times before it passed: %s: %s\n%s\n", t.failures, t.suite, t.name, strings.TrimSpace(t.firstOutput))
 	}
-	for _, t := range leaves {
-		if t.outcome == fail && !t.violated {
-			_, _ = fmt.Fprintf(to, "\nFailed: %s: %s\n%.1500s\n", t.suite, t.name, strings.TrimSpace(t.firstOutput))
-		}
+	for _, t := range failures {
+		_, _ = fmt.Fprintf(to, "\nFailed: %s: %s\n%.1500s\n", t.suite, t.name, strings.TrimSpace(t.firstOutput))
 	}
 	for _, t := range violations {
 		_, _ = fmt.Fprintf(to, "\nA violated guarantee fails the run, even if the retry passed: %s: %s\n%.4000s\n", t.suite, t.name, strings.TrimSpace(t.firstOutput))

@@ -43,7 +43,7 @@ type test struct {
 type results struct {
 	tests map[string]*test
 	order []*test
-	// parents are the tests that have subtests.
+	// parents has the tests with subtests, and whether any of those has failed.
 	parents map[string]bool
 }
 
@@ -85,11 +85,12 @@ func (r *results) add(suite string, e event) {
 		t = &test{suite: suite, name: e.Test}
 		r.tests[key] = t
 		r.order = append(r.order, t)
-		// The name of a subtest can contain slashes.
-		for i, character := range e.Test {
-			if character == '/' {
-				r.parents[suite+" "+e.Test[:i]] = true
-			}
+	}
+	// The name of a subtest can contain slashes.
+	for i, character := range e.Test {
+		if character == '/' {
+			parent := suite + " " + e.Test[:i]
+			r.parents[parent] = r.parents[parent] || e.Action == fail
 		}
 	}
 	switch e.Action {

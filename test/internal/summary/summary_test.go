@@ -81,3 +81,27 @@ func TestSummary_FailsOnAViolationDespiteTheRetry(t *testing.T) {
 		}
 	}
 }
+
+func TestSummary_ListsTheTestInWhichAFailureOccurred(t *testing.T) {
+	for name, c := range map[string]struct {
+		subtest, retry, want string
+	}{
+		"flaky parent":   {pass, pass, "passed: unit: TestA\n\n\n1 flaky\n"},
+		"flaky subtest":  {fail, pass, "passed: unit: TestA/b\n\n\n1 flaky\n"},
+		"failed parent":  {pass, fail, "Failed: unit: TestA\n\n\n0 flaky\n"},
+		"failed subtest": {fail, fail, "Failed: unit: TestA/b\n\n\n0 flaky\n"},
+	} {
+		r := newResults()
+		r.add("unit", event{Test: "TestA/b", Action: c.subtest})
+		r.add("unit", event{Test: "TestA", Action: fail})
+		if c.subtest == fail {
+			r.add("unit", event{Test: "TestA/b", Action: c.retry})
+		}
+		r.add("unit", event{Test: "TestA", Action: c.retry})
+		var summary strings.Builder
+		r.tell(&summary)
+		if !strings.Contains(summary.String(), c.want) {
+			t.Errorf("%s: got:\n%s\nwant %q", name, summary.String(), c.want)
+		}
+	}
+}
