@@ -48,6 +48,9 @@ var _ = Describe("A cluster in use", Label("faults"), whileNodesFail(), func() {
 		})
 		l.settled(3)
 		member, node := l.MemberAwayFromOperator("demo")
+		for name, pod := range l.Pods("demo") {
+			Expect(name == member+"-0" || pod.Spec.NodeName != node).To(BeTrue(), "%s shares the node %s with member %s", name, node, member)
+		}
 		id := l.MustMembers(l.workload.Client())[member]
 		mend := l.FailNode("stop", node)
 		l.WaitReplaced("demo", l.workload.Client(), member, id, 6*patience)

@@ -3,6 +3,7 @@ package live
 import (
 	"context"
 	"encoding/binary"
+	"errors"
 	"fmt"
 	"os"
 	"os/exec"
@@ -89,6 +90,7 @@ func (k *Kubernetes) Node(action, node string) {
 func (k *Kubernetes) FailNode(action, node string) (mend func()) {
 	k.T.Helper()
 	mended, back := false, map[string]string{"stop": "start", "disconnect": "connect", "isolate": "connect"}[action]
+	var restartedAfter time.Time
 	mend = func() {
 		if mended {
 			return
@@ -100,17 +102,31 @@ func (k *Kubernetes) FailNode(action, node string) (mend func()) {
 			if err := k.Get(ctx, key("", node), found); err != nil {
 				return err
 			}
-			for _, c := range found.Status.Conditions {
-				if c.Type == corev1.NodeReady && c.Status == corev1.ConditionTrue {
-					return nil
-				}
-			}
-			return fmt.Errorf("it is not")
+			return nodeIsBack(found, restartedAfter)
 		})
 	}
 	k.T.Cleanup(mend)
 	k.Node(action, node)
+	if action == "stop" {
+		restartedAfter = time.Now().Truncate(time.Second)
+	}
 	return mend
+}
+
+// nodeIsBack returns an error until pods can be scheduled onto a node again. Otherwise, the next test could get two members on one node.
+// A status from before restartedAfter does not count: Ready outlasts a short outage, and a kubelet may report NotReady when it starts.
+func nodeIsBack(node *corev1.Node, restartedAfter time.Time) error {
+	for _, taint := range node.Spec.Taints {
+		if taint.Key == corev1.TaintNodeNotReady || taint.Key == corev1.TaintNodeUnreachable {
+			return fmt.Errorf("it has the taint %s", taint.ToString())
+		}
+	}
+	for _, c := range node.Status.Conditions {
+		if c.Type == corev1.NodeReady && c.Status == corev1.ConditionTrue && !c.LastHeartbeatTime.Time.Before(restartedAfter) {
+			return nil
+		}
+	}
+	return errors.New("its kubelet has not reported Ready")
 }
 
 // MemberAwayFromOperator is a member of the cluster on a node that no pod of the operator runs on, and that node.

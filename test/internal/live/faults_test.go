@@ -12,6 +12,8 @@ import (
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.uber.org/zap"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/subprocess"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
@@ -123,4 +125,29 @@ func TestEtcdReadsACorruptDatabase(t *testing.T) {
 		}
 		return err
 	})
+}
+
+func TestNodeIsBack_NeedsACurrentStatusAndNoTaint(t *testing.T) {
+	stopped := time.Date(2027, 1, 2, 12, 0, 0, 0, time.UTC)
+	for name, c := range map[string]struct {
+		ready     corev1.ConditionStatus
+		heartbeat time.Duration
+		taint     string
+		back      bool
+	}{
+		"ready":                       {corev1.ConditionTrue, time.Minute, "fails", true},
+		"ready before it was stopped": {corev1.ConditionTrue, -time.Second, "fails", false},
+		"not ready":                   {corev1.ConditionFalse, time.Minute, "fails", false},
+		"tainted as not ready":        {corev1.ConditionTrue, time.Minute, corev1.TaintNodeNotReady, false},
+		"tainted as unreachable":      {corev1.ConditionTrue, time.Minute, corev1.TaintNodeUnreachable, false},
+	} {
+		ready := corev1.NodeCondition{Type: corev1.NodeReady, Status: c.ready, LastHeartbeatTime: metav1.NewTime(stopped.Add(c.heartbeat))}
+		node := &corev1.Node{
+			Spec:   corev1.NodeSpec{Taints: []corev1.Taint{{Key: c.taint, Effect: corev1.TaintEffectNoSchedule}}},
+			Status: corev1.NodeStatus{Conditions: []corev1.NodeCondition{ready}},
+		}
+		if err := nodeIsBack(node, stopped); (err == nil) != c.back {
+			t.Errorf("%s: got %v, want back=%t", name, err, c.back)
+		}
+	}
 }
