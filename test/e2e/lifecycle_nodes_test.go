@@ -26,7 +26,7 @@ func whileNodesFail() []any {
 	if os.Getenv("FAULT_NODES") == "" {
 		return []any{Serial}
 	}
-	return []any{Ordered, ContinueOnFailure, long}
+	return []any{Ordered, ContinueOnFailure, longest}
 }
 
 // onNodesThatFail has a cluster run on the nodes that hack/with-cluster.sh keeps free for this.

@@ -171,7 +171,7 @@ var _ = Describe("A migration by joining", Label("migration"), func() {
 		m.finish()
 	})
 
-	It("moves a kube-apiserver's etcd with TLS and authentication, after a backup", localOnly, longest, func() {
+	It("moves a kube-apiserver's etcd with TLS and authentication, after a backup", localOnly, long, func() {
 		k := live.Connect(GinkgoTB())
 		b := backups{k, k.StartObjectStore(resource.MustParse("64Mi"))}
 		at := k.StartSource(source.StatefulSet{Namespace: k.Namespace, Version: live.EtcdVersion(), Replicas: 3, CA: source.NewCA(GinkgoTB())})
