@@ -135,8 +135,8 @@ func TestVolumeAfterACrash(t *testing.T) {
 	put(t, v, "a", "b")
 }
 
+// This test is not parallel: a process that another test forks holds all open files until its exec, and so keeps the space of a deleted one.
 func TestVolumeThatIsFull(t *testing.T) {
-	t.Parallel()
 	folder := storetest.SmallFileSystem(t, "1m")
 	v, err := objectstore.NewVolume(folder)
 	if err != nil {
