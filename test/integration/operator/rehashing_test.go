@@ -43,14 +43,15 @@ func TestLargeDatabase_RestartedLeaderStopsHashing(t *testing.T) {
 			s.expectProcessMetrics("all members have compacted", func(m etcd.ProcessMetrics) bool { return m.Compactions > 0 }, s.members()...)
 			time.Sleep(3 * time.Second) // The leader compares that compaction.
 
-			s.delete(s.pods()[leader+"-0"])
-			s.tells("MoveLeader")
-			s.settled()
+			// A leader that stops gracefully may still send its hash to its successor, which then never requests it again.
+			s.kill(leader)()
+			// No MoveLeader event is required: on a stalled machine, the restarted member can win an election first.
 			var hashes uint64
 			s.expectProcessMetrics(leader+" has hashed and is the leader", func(m etcd.ProcessMetrics) bool {
 				hashes = m.FullHashes
 				return m.Leads && hashes > 0
 			}, leader)
+			s.settled()
 			time.Sleep(7 * time.Second)
 			// One request of the previous leader may still have been running.
 			s.expectProcessMetrics(leader+" has stopped hashing", func(m etcd.ProcessMetrics) bool { return m.FullHashes <= hashes+1 }, leader)
