@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"filippo.io/age"
@@ -22,6 +23,29 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/guarantee"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/live"
 )
+
+// archivedAt waits until the archive has exactly these changes of a key, and returns the time of the last one.
+func archivedAt(k *live.Kubernetes, key string, changes ...string) (last time.Time) {
+	GinkgoHelper()
+	k.Eventually(fmt.Sprintf("the history has the times of %v", changes), patience, func(context.Context) error {
+		var history struct {
+			Items []struct {
+				Change string
+				Time   time.Time
+			}
+		}
+		Expect(json.Unmarshal([]byte(k.Shell(fmt.Sprintf("kubectl etcd history %s -o json -n %s 2>/dev/null", key, k.Namespace))), &history)).To(Succeed())
+		var found []string
+		for _, item := range history.Items {
+			found, last = append(found, item.Change), item.Time
+		}
+		if !slices.Equal(found, changes) || last.IsZero() {
+			return fmt.Errorf("it is %+v", history)
+		}
+		return nil
+	})
+	return last
+}
 
 var _ = Describe("An archived cluster under a kube-apiserver", Label("undo"), func() {
 	It("gets a deleted object back online, and is recovered from its secondary store alone", long, func() {
@@ -46,21 +70,9 @@ var _ = Describe("An archived cluster under a kube-apiserver", Label("undo"), fu
 		const path = "/registry/configmaps/default/precious"
 		precious := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "precious"}, Data: map[string]string{"answer": "42"}}
 		Expect(c.api.Create(ctx, precious)).To(Succeed())
+		archivedAt(k, path, "create") // Changes that the archiver receives together have the same time.
 		Expect(c.api.Delete(ctx, precious)).To(Succeed())
-		var history struct {
-			Items []struct {
-				Change string
-				Time   time.Time
-			}
-		}
-		k.Eventually("the history has the time of the deletion", patience, func(context.Context) error {
-			Expect(json.Unmarshal([]byte(k.Shell(fmt.Sprintf("kubectl etcd history %s -o json -n %s 2>/dev/null", path, k.Namespace))), &history)).To(Succeed())
-			if len(history.Items) != 2 || history.Items[1].Change != "delete" || history.Items[1].Time.IsZero() {
-				return fmt.Errorf("it is %+v", history)
-			}
-			return nil
-		})
-		before := history.Items[1].Time.Add(-time.Microsecond).Format(time.RFC3339Nano)
+		before := archivedAt(k, path, "create", "delete").Add(-time.Microsecond).Format(time.RFC3339Nano)
 		Expect(k.Plugin("history demo " + path + " --since '10m ago'")).To(ContainSubstring("--since is "))
 		Expect(k.Plugin("diff demo --prefix /registry/configmaps/default/p --from " + before)).To(And(ContainSubstring("delete "+path), ContainSubstring(`-  answer: "42"`)))
 		restore := "restore demo --key " + path + " --point-in-time " + before
