@@ -95,9 +95,6 @@ func (b *catchUpBench) create(initialSize int32, configure func(*v1alpha1.EtcdCl
 	b.MustCreate(cluster)
 	b.WaitSettled(b.name, operationLimit)
 	fill()
-	// In an idle cluster, a learner that has received a snapshot can fail to start with "etcdserver: too many requests".
-	etcd := b.DirectEtcd(b.name, b.name+"-0")
-	defer b.every(time.Second, func(ctx context.Context) { _, _ = etcd.Put(ctx, "joining", "") })()
 	scaleToThree(b.stage)
 	b.WaitSettled(b.name, operationLimit)
 	b.T.Logf("creating the cluster took %s", time.Since(began).Round(time.Second))

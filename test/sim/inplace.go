@@ -19,6 +19,10 @@ const (
 	Resizing
 )
 
+func (r PodResources) isBelow(other PodResources) bool {
+	return r != other && (r == Starving || other == More)
+}
+
 // Resize is how far the change of a pod's CPU and memory in place has come.
 type Resize uint8
 

@@ -288,6 +288,7 @@ func (w *World) observeMember(v *State, m int, want string) state.Member {
 	if member.Pod.Exists {
 		o.Pod = observePod(member, uid("pod", m, same&SamePod != 0))
 		observeResize(&member.Pod, want, &o.Pod)
+		o.Pod.Undersized = member.Pod.Template.Resources.isBelow(v.Live.Cluster.Resources)
 	}
 	if member.Claim.Exists {
 		o.Volumes = []state.Volume{w.observeClaim(&v.Live.Cluster, &member.Claim, uid("claim", m, same&SameClaim != 0))}

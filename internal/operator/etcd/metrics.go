@@ -31,6 +31,8 @@ type Metrics struct {
 	Log, Database state.Durations
 	Disk          DiskMetrics
 	Process       ProcessMetrics
+	// SlowWatchers is the current number of watches that are catching up, or whose clients are slow.
+	SlowWatchers uint64
 	// ClockAheadMin and ClockAheadMax are by how much its clock is ahead of this process's.
 	ClockAheadMin, ClockAheadMax time.Duration
 }
@@ -112,6 +114,10 @@ func (m *Metrics) add(line string) {
 	case "etcd_network_peer_received_bytes_total":
 		if which != "0" { // These keep connections open, and do not say whose they are.
 			m.Heard[which] = count()
+		}
+	case "etcd_debugging_mvcc_slow_watcher_total":
+		if !strings.HasPrefix(value, "-") { // After a snapshot, etcd decrements it for watches that it has not counted.
+			m.SlowWatchers = count()
 		}
 	case "etcd_network_peer_sent_failures_total":
 		m.SendFailures[which] = count()

@@ -28,6 +28,7 @@ func ObservePod(pod *corev1.Pod) state.Pod {
 		RestartHash: pod.Annotations[naming.AnnotationRestartHash],
 		Problem:     PodProblem(pod),
 		Resizing:    resizing(pod),
+		Zone:        pod.Labels[corev1.LabelTopologyZone],
 		Proxy:       peerProxy(pod),
 		MemorySize:  resources.MemorySizeOf(pod),
 	}

@@ -1,6 +1,8 @@
 package inventory
 
 import (
+	"slices"
+
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
@@ -32,4 +34,26 @@ func agrees(requested, wanted corev1.ResourceList) bool {
 		}
 	}
 	return true
+}
+
+// Undersized reports whether the wanted resources raise a request or a limit of a pod's etcd, and lower none. A new limit
+// lowers. Values that only the pod has are ignored, because the API server or a LimitRange may have added them.
+func Undersized(pod *corev1.Pod, wanted corev1.ResourceRequirements) bool {
+	i := slices.IndexFunc(pod.Spec.Containers, func(c corev1.Container) bool { return c.Name == naming.ContainerName })
+	if i < 0 {
+		return false
+	}
+	has := pod.Spec.Containers[i].Resources
+	var changes []int
+	for name, want := range wanted.Requests {
+		changes = append(changes, want.Cmp(has.Requests[name]))
+	}
+	for name, want := range wanted.Limits {
+		limit, limited := has.Limits[name]
+		if !limited {
+			return false
+		}
+		changes = append(changes, want.Cmp(limit))
+	}
+	return slices.Contains(changes, 1) && !slices.Contains(changes, -1)
 }

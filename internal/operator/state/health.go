@@ -12,6 +12,9 @@ import (
 func (v *View) assessHealth(m *MemberView) {
 	m.Problem = v.stallProblem(m, v.memberProblem(m))
 	m.Healthy = m.Problem.IsZero()
+	if reason := m.Problem.Reason; reason == v1alpha1.ReasonNotAnswering || reason == v1alpha1.ReasonMemberUnhealthy || m.Stalled() {
+		m.Problem.Message = v.WithSlowWatchers(m, m.Problem.Message)
+	}
 	if pvc := v.VolumeCopies[m.Name]; pvc != "" && !m.Healthy && !m.Status.Answered {
 		m.Problem.Message = "the data of member " + m.Name + " is being moved through PVC " + pvc + ", which must be kept"
 	}

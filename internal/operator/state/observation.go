@@ -36,7 +36,7 @@ type Observation struct {
 	FleetSize int
 	// DrainDelay is how long a healthy member is out of the client Services before it is removed. If it is 0, none is drained.
 	DrainDelay time.Duration
-	// Placement is where the members run. It is for the report only.
+	// Placement is where the members run.
 	Placement Placement
 	// Planes are the planes that talk TLS, or are to.
 	Planes []Plane
@@ -331,6 +331,8 @@ type Pod struct {
 	StartFixed bool
 	// ResizeRefused is whether Kubernetes refused, or cannot fulfill, the last change of its CPU and memory in place.
 	ResizeRefused bool
+	// Undersized reports whether the spec raises one of its requests or limits, lowers none, and needs no restart.
+	Undersized bool
 	// Resizing is what its last change of CPU and memory in place waits for; empty if there is none. One that the node puts off
 	// until it has more is not waited for.
 	Resizing string
@@ -349,6 +351,8 @@ type Pod struct {
 	Ready bool
 	// Node is the node that it is bound to.
 	Node string
+	// Zone is the zone label that Kubernetes copies from the node to the pod, by default from version 1.35.
+	Zone string
 	// Excluded reports that it is out of the client Service because of its disk. An Unselectable pod would leave the Service with an excluded one.
 	Excluded, Unselectable bool
 	// Draining reports that it is out of the client Service because its member will be removed or, with DrainedToDefragment,
@@ -445,6 +449,8 @@ func (v Volume) WillBeDeleted(clusterUID string) bool {
 type Etcd struct {
 	List     MemberList
 	Statuses []MemberStatus
+	// IdleFor is how long the operator has observed no new raft entry.
+	IdleFor time.Duration
 	// Connected are the members with which the leader is connected. It is asked only if its answer decides something, see [AsksLeader].
 	Connected Connected
 	// Readings are what the members' metrics said when they were last read.
@@ -454,6 +460,8 @@ type Etcd struct {
 	// Rehashing is a follower that has just hashed its whole database, because it lacks the hash of the leader's last compaction. Of several, it is the
 	// one that started last.
 	Rehashing string
+	// SlowWatchers are the names of the members that have recently had slow watchers.
+	SlowWatchers []string
 	// Snapshots counts the snapshots for each member ID since all members were last in sync.
 	Snapshots map[string]uint64
 	// Disconnected are the pairs of voters that have not connected since one of them started.

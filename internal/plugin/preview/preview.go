@@ -111,6 +111,8 @@ type play struct {
 	executor *execute.Executor
 	found    *Preview
 	checks   preflights
+	// locations are where the members ran before the change.
+	locations map[string]state.Location
 	// started is when the change was made, acted when the operator has last done something.
 	started, acted time.Time
 	// last are the steps of the last round, and tries is how often they were tried.
@@ -128,9 +130,10 @@ func begin(ctx context.Context, live client.Client, before, wanted *v1alpha1.Etc
 	}
 	p := &play{
 		world: w, found: &Preview{Assumed: w.etcd.absent(), Served: w.etcd.serves()}, started: started, acted: started,
-		reader:   &observe.Reader{Reader: &kube.Reader{Cache: w.kubernetes, Live: w.kubernetes, Domain: w.etcd.names.Domain, Now: w.moment}, Etcd: w.etcd, Served: w.served},
-		executor: &execute.Executor{Writer: &kube.Writer{Client: w.kubernetes, Live: w.kubernetes}, Etcd: w.etcd},
-		checks:   preflights{live: live, results: map[state.Successor]string{}},
+		reader:    &observe.Reader{Reader: &kube.Reader{Cache: w.kubernetes, Live: w.kubernetes, Domain: w.etcd.names.Domain, Now: w.moment}, Etcd: w.etcd, Served: w.served},
+		executor:  &execute.Executor{Writer: &kube.Writer{Client: w.kubernetes, Live: w.kubernetes}, Etcd: w.etcd},
+		checks:    preflights{live: live, results: map[state.Successor]string{}},
+		locations: map[string]state.Location{},
 	}
 	peers := &corev1.Service{}
 	if w.Get(ctx, client.ObjectKey{Namespace: wanted.Namespace, Name: naming.Of(wanted).PeerService()}, peers) == nil {
@@ -186,6 +189,8 @@ func (p *play) round(ctx context.Context) (over bool, err error) {
 	for i := range observed.Members {
 		observed.Members[i].Pod.ProblemSince = time.Time{}
 	}
+	observed.Etcd.IdleFor = 0 // The raft log is not simulated.
+	p.keepLocations(&observed.Observation)
 	observed.FinalBackup.Stored = true                // Backups are not simulated.
 	observed.Cluster.StoreCheck = reporting.Problem{} // The plan of a new cluster assumes an empty store.
 	decision := p.decide(observed.Observation, func(next state.Successor) string { return p.checks.result(ctx, observed.Desired, next) })

@@ -320,6 +320,8 @@ func (w *world) describeChange(action state.Action) string {
 			text += " if all agree"
 		}
 		return text
+	case plan.AppendRaftEntry:
+		return fmt.Sprintf(" for %s via %s", step.Member, step.Via)
 	case plan.Compact:
 		return fmt.Sprintf(" %d via %s", step.Revision, step.Via)
 	case plan.EndDefragmentation:

@@ -60,7 +60,7 @@ func (w *world) actOnMember(action state.Action) bool {
 		w.tellPod(m, "starting")
 	case plan.ResizeMember:
 		m := w.member(step.Member)
-		m.Pod.MemberHash, m.Pod.RestartHash = w.Cluster.Spec.MemberHash, w.Cluster.Spec.RestartHash
+		m.Pod.MemberHash, m.Pod.RestartHash, m.Pod.Undersized = w.Cluster.Spec.MemberHash, w.Cluster.Spec.RestartHash, false
 	case plan.RevertMember:
 		w.member(step.Member).Workload.HasAdditions = false
 	case plan.ExcludeMember:
@@ -192,7 +192,7 @@ func (w *world) actOnEtcd(action state.Action) bool {
 		w.downgrade = step.Target
 	case plan.CancelDowngrade:
 		w.downgrade = ""
-	case plan.Compact:
+	case plan.Compact, plan.AppendRaftEntry:
 	case plan.DisarmAlarm:
 		w.alarms = slices.DeleteFunc(w.alarms, func(a alarm) bool { return a.id() == step.ID && a.kind == step.Alarm })
 	default:

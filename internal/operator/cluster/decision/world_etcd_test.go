@@ -61,6 +61,7 @@ func (w *world) observe() state.Observation {
 	o := w.Observation
 	o.Members = slices.Clone(w.Members)
 	o.Etcd = state.Etcd{Disconnected: w.disconnected, PeersError: w.Etcd.PeersError, Rehashing: w.Etcd.Rehashing, Snapshots: w.Etcd.Snapshots}
+	o.Etcd.IdleFor, o.Etcd.SlowWatchers = w.Etcd.IdleFor, w.Etcd.SlowWatchers
 	for i, m := range o.Members {
 		o.Members[i].Workload.Quota = w.quotaOf(m.Workload.MemberHash)
 		if !m.Pod.Running {

@@ -185,6 +185,8 @@ func (w *world) tellPod(m *state.Member, word string) {
 		m.Pod.Mutated = true
 	case "fixed":
 		m.Pod.StartFixed = true
+	case "undersized":
+		m.Pod.Undersized = true
 	case "resize-refused":
 		m.Pod.ResizeRefused = true
 	case "resizing":

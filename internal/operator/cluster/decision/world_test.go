@@ -184,6 +184,10 @@ func (w *world) tell(line string) {
 		w.Cluster.Recorded = state.Report{}
 	case "call-ended": // The rest of the line is its error.
 		w.DefragmentCall.Running, w.DefragmentCall.Error = false, rest
+	case "idle-seconds":
+		w.Etcd.IdleFor = time.Duration(number(rest)) * time.Second
+	case "slow-watchers":
+		w.Etcd.SlowWatchers = strings.Fields(rest)
 	case "rehashing":
 		w.Etcd.Rehashing = rest
 	case "snapshots":

@@ -172,6 +172,8 @@ func (w *Executor) doInEtcd(ctx context.Context, o observe.Observed, action stat
 		return w.movePeerURL(ctx, o, step)
 	case plan.Compact:
 		return w.callMember(o, step.Via, func(address string) error { return w.Etcd.Compact(ctx, address, step.Revision) })
+	case plan.AppendRaftEntry:
+		return w.appendRaftEntry(ctx, o, step)
 	case plan.DefragmentMember:
 		return w.defragmentMember(ctx, o, step)
 	case plan.DisarmAlarm:

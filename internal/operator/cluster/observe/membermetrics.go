@@ -26,6 +26,7 @@ type metricsState struct {
 	members    map[string]*memberMetrics
 	disks      diskTrackers
 	repeated   repetitions
+	watchers   slowWatchers
 	// applied is the sum of the members' applied indexes at the last reading.
 	applied uint64
 	// retryAt is when to read the metrics of an unresponsive member again, after that has failed.
@@ -58,6 +59,7 @@ func (r *Reader) readMetrics(ctx context.Context, known *metricsState, observed 
 		known.repeated.snapshots = nil
 	}
 	observed.Etcd.Rehashing, observed.Etcd.Snapshots = known.repeated.rehashing, known.repeated.snapshots
+	observed.Etcd.SlowWatchers = known.watchers.members(observed.Observation)
 }
 
 func (s *metricsState) isDue(o state.Observation) bool {
@@ -105,9 +107,9 @@ func (r *Reader) readAll(ctx context.Context, known *metricsState, observed *Obs
 		if recorded, _ := observed.Cluster.Recorded.Member(member.Name); member.Pod.Excluded || recorded.SlowPodUID != "" {
 			excluded = append(excluded, member.Name)
 		}
-		// A member whose disk stalls cannot report its status, but still serves its metrics.
+		// A member that is blocked by its disk or its watchers cannot report its status, but still serves its metrics.
 		answers := responds(observed.Etcd, endpoint.Member)
-		if !answers && (!retries || member.Node.Gone || !observed.Etcd.List.Known || known.disks[endpoint.Member] == nil) {
+		if !answers && (!retries || member.Node.Gone || !mayListen(observed.Etcd, endpoint.Member) || known.disks[endpoint.Member] == nil) {
 			continue
 		}
 		reading.Go(func() {
@@ -123,13 +125,23 @@ func (r *Reader) readAll(ctx context.Context, known *metricsState, observed *Obs
 	}
 	reading.Wait()
 	if known.readAt, known.applied = observed.Now, sumApplied(observed.Etcd); known.disks == nil {
-		known.disks = diskTrackers{}
+		known.disks, known.watchers = diskTrackers{}, slowWatchers{}
+	}
+	known.watchers.add(read, observed.Now)
+	unresponsive := func(member string, _ etcd.Metrics) bool { return !responds(observed.Etcd, member) }
+	if !observed.Etcd.List.Known { // Without a quorum, the lack of progress is no evidence about a disk.
+		maps.DeleteFunc(read, unresponsive)
 	}
 	known.disks.add(read, observed.Now, excluded)
 	known.disks.findHung(observed.Observation)
-	maps.DeleteFunc(read, func(member string, _ etcd.Metrics) bool { return !responds(observed.Etcd, member) })
+	maps.DeleteFunc(read, unresponsive)
 	known.add(read)
 	known.repeated.add(read, observed.Etcd.IsLarge())
+}
+
+// mayListen reports whether an unresponsive member may accept connections. That is only tested without a member list.
+func mayListen(e state.Etcd, member string) bool {
+	return e.List.Known || slices.ContainsFunc(e.Statuses, func(s state.MemberStatus) bool { return s.Member == member && s.Listens })
 }
 
 // slowPods reports whether a pod is out of the client Service, and counts the ready pods whose disks are stalled.

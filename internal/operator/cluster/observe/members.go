@@ -75,6 +75,7 @@ func (r *Reader) members(ctx context.Context, c resources.Cluster, held inventor
 			m.Pod.MemberHash = ""
 		}
 		m.Pod.ResizeRefused = infeasible || pod.Annotations[naming.AnnotationResizeRefused] == wantedHash
+		m.Pod.Undersized = m.Pod.RestartHash == wantedRestart && inventory.Undersized(pod, c.Resources())
 		m.Node = inventory.Node(ctx, r.Reader, r.memory(c.EtcdCluster).topology, pod, held.Claims)
 	}
 	for i := range held.Claims {

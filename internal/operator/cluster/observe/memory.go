@@ -37,6 +37,7 @@ type memory struct {
 
 	// These are histories, from which the reader derives lag, network partitions and the age of problems.
 	revisions revisionTimes
+	lastEntry lastEntry
 	metrics   metricsState
 	problems  map[podProblemOf]time.Time
 	// drainingSince is when each pod, by UID, was first observed to be draining.

@@ -28,7 +28,7 @@ const (
 	nodePageSize    = 250
 )
 
-// nodeList caches the nodes for the condition MembersSpread. Nodes are not always watched, and no action depends on this list.
+// nodeList caches the nodes for the condition MembersSpread and the order of a scale-in. Nodes are not always watched.
 type nodeList struct {
 	mutex    sync.Mutex
 	listedAt time.Time

@@ -29,6 +29,8 @@ func updateWaits(v *state.View, m *state.MemberView) reporting.Reason {
 	switch {
 	case needsRepair(v, m):
 		return ""
+	case resizeMayRestoreQuorum(v, m) && v.ResizesWait() == v1alpha1.ReasonWaitingForSlot:
+		return "" // Only a healthy cluster gets a slot.
 	case resizable(v, m):
 		return v.ResizesWait()
 	}

@@ -61,6 +61,9 @@ func For(v *state.View) Plan {
 		p.Blocked = v.Cluster.Spec.DeferredChanges
 	}
 	p.Rollout = rolloutPhase(v, p)
+	if p.FixedPhase == "" {
+		appendRaftEntry(v, &p)
+	}
 	return p
 }
 

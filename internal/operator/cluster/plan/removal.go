@@ -93,8 +93,7 @@ func removeMember(v *state.View, p *Plan, m *state.MemberView) {
 	})
 }
 
-// scaleIn removes a member: one that has not joined yet, else one that does not serve or is about to stop, else one that is to be exchanged or
-// whose claim was deleted, else the youngest that does not lead. It says whether that is done, or has to wait.
+// scaleIn takes the next step to remove a member. It returns false if the removal has to wait.
 func scaleIn(v *state.View, p *Plan, exchanges []Replacement) bool {
 	next := nextToRemove(v, exchanges)
 	p.Progress.Next = next.Name
@@ -103,35 +102,6 @@ func scaleIn(v *state.View, p *Plan, exchanges []Replacement) bool {
 	}
 	removeMember(v, p, next)
 	return true
-}
-
-func nextToRemove(v *state.View, exchanges []Replacement) *state.MemberView {
-	var chosen *state.MemberView
-	best := -1
-	for _, m := range v.ClusterMembers {
-		if m.Listed == nil {
-			continue
-		}
-		rank := 1
-		switch {
-		case !m.Listed.Started:
-			rank = 6
-		case m.Listed.Learner:
-			rank = 5
-		case !m.Serves && !v.TakesPart(m):
-			rank = 4
-		case !m.Serves, !m.CaughtUp && !m.Leads, m.Pod.Overdue, m.Leaves():
-			rank = 3
-		case losesVolume(m), m.Disk.State == state.DiskSlow, slices.ContainsFunc(exchanges, func(e Replacement) bool { return e.member == m }):
-			rank = 2
-		case m.Leads:
-			rank = 0
-		}
-		if rank >= best {
-			chosen, best = m, rank
-		}
-	}
-	return chosen
 }
 
 // servesYet says how it is known that a voter serves that is to be removed for not serving; nothing if it does not serve.

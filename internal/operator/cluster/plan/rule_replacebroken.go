@@ -125,6 +125,9 @@ func tellReplacement(v *state.View, m *state.MemberView) {
 	if mayHaveDamagedData(v, m) {
 		m.Problem.Message += ". If its data is damaged, run: " + v.Commands().Replace(m.Name)
 	}
+	if learnerHangs(v, m) {
+		m.Problem.Message += ". It should have joined by now. To start over with a new member, run: " + v.Commands().Replace(m.Name)
+	}
 	failing, without := v.FailingFor(m), !m.Status.Answered || hasOtherData(m)
 	if m.Listed == nil || !without || v.Cluster.Spec.Size == 0 || dataIsLost(v, m, failing) || !dataIsLost(v, m, incident.CorruptGracePeriod) || !removalBlockedBy(v, m).IsZero() {
 		return
@@ -138,6 +141,14 @@ func mayHaveDamagedData(v *state.View, m *state.MemberView) bool {
 	hangs := m.Pod.Running && !m.Pod.Ready && !m.Pod.Defragments && state.IsStartupReason(m.Problem.Reason)
 	return isVoter(m) && (hangs || m.Problem.Reason == v1alpha1.ReasonCrashLooping) && v.UnhealthyFor(m) >= restartGracePeriod+v.LoadTime(m.Pod) &&
 		v.Now.Sub(m.Pod.LoadedAt) >= restartGracePeriod && provenSettings(v, m) && !v.MustLeave(m) && !v.RepeatsSnapshots(m)
+}
+
+// learnerHangs reports whether a learner has been running for longer than its load time, and is still not healthy. It
+// may only have a slow network, so the user decides.
+func learnerHangs(v *state.View, m *state.MemberView) bool {
+	waited := min(v.UnhealthyFor(m), v.Now.Sub(m.Pod.ListeningSince()))
+	return m.Listed != nil && m.Listed.Learner && m.Pod.Running && !m.Pod.Deleting && state.IsStartupReason(m.Problem.Reason) &&
+		waited >= restartGracePeriod+v.LoadTime(m.Pod) && !v.MustLeave(m) && !v.RepeatsSnapshots(m)
 }
 
 // provenLost is whether the volume is certain to be another one: Kubernetes has lost it, or etcd finds nothing on one whose

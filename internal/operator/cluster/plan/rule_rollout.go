@@ -45,7 +45,7 @@ func rollOut(v *state.View, p *Plan) bool {
 		Reason: v1alpha1.ReasonRollingOut, Activity: RollingUpdate, Count: len(pending), Total: len(v.ClusterMembers),
 		Version: v.Cluster.Spec.Version, FinalVersion: v.Cluster.Spec.FinalVersion, Remount: slices.ContainsFunc(v.ClusterMembers, v.NeedsRemount),
 	}
-	return nextOutdated(v, p, pending, bringUpToDate)
+	return resizeWithoutQuorum(v, p, pending) || nextOutdated(v, p, pending, bringUpToDate)
 }
 
 // outdatedMembers returns the members that a rolling update has yet to restart or resize.

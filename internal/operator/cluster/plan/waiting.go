@@ -16,7 +16,7 @@ func waitsFor(v *state.View) (blockers []Blocker) {
 		case m.Leaves():
 			blockers = append(blockers, Blocker{Reason: PodStopping, Member: m.Name})
 		case !m.CaughtUp:
-			blockers = append(blockers, Blocker{Reason: MemberLagging, Member: m.Name})
+			blockers = append(blockers, Blocker{Reason: MemberLagging, Member: m.Name, Cause: v.WithSlowWatchers(m, "")})
 		case m.Listed != nil && m.Listed.Learner:
 			blockers = append(blockers, joinBlocker(m))
 		}

@@ -30,7 +30,7 @@ var blockerMessages = map[plan.BlockerReason]string{
 
 	plan.MemberUnhealthy:   "{cause}",
 	plan.PodStopping:       "the pod of member {member} is terminating",
-	plan.MemberLagging:     "member {member} is catching up",
+	plan.MemberLagging:     "member {member} is catching up{cause}",
 	plan.MemberReturning:   "member {member} is returning to the client Service",
 	plan.LearnerUnhealthy:  "member {member} is joining: {cause}",
 	plan.LearnerLagging:    "member {member} is joining and catching up",

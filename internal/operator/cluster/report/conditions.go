@@ -42,7 +42,7 @@ func quorumAvailable(v *state.View, r state.Report, p plan.Plan) reporting.Condi
 		c.Reason, c.Message = v1alpha1.ReasonNoReadyMember, "etcd has a quorum, but no pod is ready, so the client Service has no endpoints"
 	case v.MayServe():
 		c.Status, c.Reason = reporting.Unknown, v1alpha1.ReasonNotAnswering
-		c.Message = withPartition(v, "enough pods are ready for a quorum, but the operator cannot reach them")
+		c.Message = withPartition(v, unresponsiveQuorum(v))
 	default:
 		cause := plannedStart(v, p)
 		if cause.IsZero() {
@@ -51,6 +51,15 @@ func quorumAvailable(v *state.View, r state.Report, p plan.Plan) reporting.Condi
 		c.Reason, c.Message = cause.Reason, cause.Message
 	}
 	return c
+}
+
+// unresponsiveQuorum describes a cluster whose pods are ready, although the operator cannot read its member list.
+func unresponsiveQuorum(v *state.View) string {
+	if slow := v.Etcd.SlowWatchers; len(slow) > 0 {
+		return fmt.Sprintf("enough pods are ready for a quorum, but etcd does not respond in time; slow watchers may be blocking %s: %s",
+			state.Enumerate(slow), state.SlowWatchersAdvice)
+	}
+	return "enough pods are ready for a quorum, but the operator cannot reach them"
 }
 
 // asleep is whether no member runs since none is to. Members serve on with size 0 while they cannot be stopped, or the cluster is paused.

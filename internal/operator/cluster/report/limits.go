@@ -24,7 +24,7 @@ func passedLimits(v *state.View) []reporting.Problem {
 	var problems []reporting.Problem
 	for _, m := range v.ClusterMembers {
 		if reportsSlow(v, m) {
-			problems = append(problems, reporting.Problem{Reason: v1alpha1.ReasonSlowDisk, Message: slowMessage(m)})
+			problems = append(problems, reporting.Problem{Reason: v1alpha1.ReasonSlowDisk, Message: v.WithSlowWatchers(m, slowMessage(m))})
 		}
 	}
 	return slices.DeleteFunc(append(problems, slowDisks(v), clockDiffers(v)), reporting.Problem.IsZero)

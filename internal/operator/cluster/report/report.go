@@ -141,7 +141,7 @@ func memberReport(v *state.View, p plan.Plan, m *state.MemberView) v1alpha1.Memb
 	}
 	switch {
 	case reportsSlow(v, m):
-		r.Reason, r.Message = v1alpha1.ReasonSlowDisk, slowMessage(m)
+		r.Reason, r.Message = v1alpha1.ReasonSlowDisk, v.WithSlowWatchers(m, slowMessage(m))
 	case m.Starting:
 		r.Message = "starting for the first time"
 	case cutOff(v, m):

@@ -63,7 +63,7 @@ func interval(v *state.View, p plan.Plan) time.Duration {
 
 // idleInterval returns the time until the next reconcile while no change is in progress.
 func idleInterval(v *state.View) time.Duration {
-	if v.Etcd.HasSuspectDisk() {
+	if v.Etcd.HasSuspectDisk() || plan.AwaitsRaftEntry(v) != nil {
 		return blocked
 	}
 	next := settled
