@@ -7,7 +7,7 @@ export PROVIDER=local
 # shellcheck source=hack/cluster.sh
 source "$(dirname "${BASH_SOURCE[0]}")/cluster.sh"
 
-previous=${PREVIOUS:-228b8023}
+previous=${PREVIOUS:-3c907147}
 registry=127.0.0.1:5000
 repository=$registry/rehearsal/etcd-operator
 work=$(mktemp -d)

@@ -58,6 +58,8 @@ var samples = []sample{
 	{"passwords", "without-client-certificates.tar.gz", (*scene).prepareWithoutCertificates, (*scene).checkWithoutCertificates},
 	{"history", "restored-history.tar.gz", (*scene).prepareRestoredHistory, (*scene).checkRestoredHistory},
 	{"large", "large-database.tar.gz", (*scene).prepareLargeDatabase, (*scene).checkLargeDatabase},
+	{"retry", "failed-backup.tar.gz", (*scene).prepareFailedBackup, (*scene).checkFailedBackup},
+	{"defrag", "failed-defragmentation.tar.gz", (*scene).prepareFailedDefragmentation, (*scene).checkFailedDefragmentation},
 }
 
 func (s sample) namespace(release string) string {
