@@ -1,6 +1,7 @@
 package observe
 
 import (
+	"slices"
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
@@ -13,10 +14,10 @@ type lastEntry struct {
 }
 
 // idleFor returns how long that index has been unchanged. steady is the time of a monotonic clock.
-func (l *lastEntry) idleFor(etcd state.Etcd, steady time.Time) time.Duration {
+func (l *lastEntry) idleFor(o state.Observation, steady time.Time) time.Duration {
 	var index uint64
-	for _, s := range etcd.Statuses {
-		if s.ClusterID == etcd.List.ClusterID {
+	for _, s := range slices.Concat(o.Etcd.Statuses, o.Migration.Statuses) {
+		if s.ClusterID == o.Etcd.List.ClusterID {
 			index = max(index, s.RaftApplied)
 		}
 	}

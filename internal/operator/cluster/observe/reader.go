@@ -166,7 +166,7 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 	observed.StaleConfigs, observed.PredecessorVolumes = staleConfigs(next, held.Objects), held.PredecessorClaims
 	observed.VolumeCopies, observed.UnusedVolumes = inventory.SplitUnused(next, held.UnusedClaims)
 	mem.revisions.measureLag(&observed.Etcd, time.Now())
-	observed.Etcd.IdleFor = mem.lastEntry.idleFor(observed.Etcd, steady)
+	observed.Etcd.IdleFor = mem.lastEntry.idleFor(observed.Observation, steady)
 	r.queryDetails(ctx, &observed)
 	if err := r.readBackups(ctx, cluster, next, &observed); err != nil {
 		return Observed{}, err

@@ -33,6 +33,5 @@ func resizeWithoutQuorum(v *state.View, p *Plan, pending []*state.MemberView) bo
 	unproven := slices.ContainsFunc(v.ClusterMembers, func(m *state.MemberView) bool {
 		return hasTemplate(m) && !m.Node.Gone && (!isRunning(m) || m.Pod.ResizeRefused || m.Pod.Resizing != "")
 	})
-	next := candidates[0]
-	return !unproven && !rejects(v, p, state.Successor{Member: next.Name, FromSpec: true, AnyNode: true}) && bringUpToDate(v, p, next)
+	return !unproven && !keepsRevision(v, p, candidates[0]) && bringUpToDate(v, p, candidates[0])
 }

@@ -78,7 +78,7 @@ func scaleOut(v *state.View, p *Plan, exchanging bool) {
 	case !mayGoBack(v) && !joinsAtCurrentRevision(v):
 		p.Progress.Waiting = []Blocker{{Reason: DowngradeNotEnabled}}
 	case learners >= max(v.Cluster.Spec.MaxLearners, 1):
-		p.Progress.Waiting = []Blocker{{Reason: TooManyLearners}}
+		p.Progress.Waiting = append([]Blocker{{Reason: TooManyLearners}}, hangingLearners(v)...)
 	case serving < state.Quorum(voters+1) && voters > 1:
 		p.Progress.Waiting = append([]Blocker{{Reason: TooFewVoters, Count: serving, Total: voters}}, unhealthyVoters(v)...)
 	case v.Data.Undecided:

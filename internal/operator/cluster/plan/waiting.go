@@ -77,6 +77,15 @@ func unhealthyVoters(v *state.View) (blockers []Blocker) {
 	return blockers
 }
 
+func hangingLearners(v *state.View) (blockers []Blocker) {
+	for _, m := range v.ClusterMembers {
+		if LearnerHangs(v, m) {
+			blockers = append(blockers, unhealthy(m))
+		}
+	}
+	return blockers
+}
+
 func unhealthy(m *state.MemberView) Blocker {
 	return Blocker{Reason: MemberUnhealthy, Member: m.Name, Cause: m.Problem.Message}
 }
