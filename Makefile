@@ -95,9 +95,9 @@ bench-create: ## Time the creation of a cluster, compared with a hand-written St
 	@hack/with-cluster.sh go test -tags bench ./test/bench -run TestBenchCreate -v -count 1 -timeout 30m
 
 .PHONY: bench-lifecycle
-bench-lifecycle: ## Time every operation on a running cluster, or OPERATION=volume_lost, and its effect on clients (BENCH_ROUNDS=1; DATABASE_GB=2 for a large database; add WRITE_RATE=1000 for writes per second, with ETCD_MINOR=3.6, NOSPACE_LIMIT=8m and CLIENT_TLS=off; or WATCHES=5000 for watches and leases).
+bench-lifecycle: ## Time every operation on a running cluster, or OPERATION=volume_lost, and its effect on clients (BENCH_ROUNDS=1; DATABASE_GB=2 for a large database; add WRITE_RATE=1000 for writes per second, with ETCD_MINOR=3.6, NOSPACE_LIMIT=8m and CLIENT_TLS=off; or WATCHES=5000 for many watches, with LEASES=2000).
 ifdef WATCHES
-	@HUGE_PAGES=unchanged ETCD_MINORS="3.6 3.7" OBJECT_STORE=1 hack/with-cluster.sh go test -tags bench ./test/bench \
+	@ETCD_MINORS="3.6 3.7" OBJECT_STORE=1 hack/with-cluster.sh go test -tags bench ./test/bench \
 		-run 'TestBenchWatchedLifecycle$(if $(OPERATION),/$(OPERATION))' -v -count 1 -timeout 120m
 else ifdef WRITE_RATE
 	@[[ -n "$(DATABASE_GB)" ]] || { echo "error: WRITE_RATE needs a database size; add DATABASE_GB=1" >&2; exit 1; }

@@ -78,7 +78,7 @@ func (b *catchUpBench) figure(name string, value float64, unit string) {
 }
 
 // setting returns the positive number in an environment variable, or a default if it is unset.
-func (b *catchUpBench) setting(variable string, unset int) int {
+func (b *largeBench) setting(variable string, unset int) int {
 	number, err := strconv.Atoi(cmp.Or(os.Getenv(variable), strconv.Itoa(unset)))
 	if err != nil || number < 1 {
 		b.T.Fatalf("%s is %q, want a positive number", variable, os.Getenv(variable))

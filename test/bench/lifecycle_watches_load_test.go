@@ -14,11 +14,13 @@ import (
 
 	"go.etcd.io/etcd/api/v3/mvccpb"
 	clientv3 "go.etcd.io/etcd/client/v3"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/timeutil"
 )
 
 const (
 	watchConnections               = 24
-	watchLeases, watchLeaseTTL     = 2000, 15
+	watchLeaseTTL                  = 15
 	watchWriteRate, watchValueSize = 200, 4000
 )
 
@@ -70,9 +72,6 @@ func (l *watchLoad) start(ctx context.Context) {
 	for i := range l.versions {
 		l.running.Go(func() { l.follow(ctx, i) })
 	}
-	for i := range watchLeases {
-		l.running.Go(func() { l.holdLease(ctx, i) })
-	}
 	l.running.Go(func() { l.write(ctx) })
 }
 
@@ -92,9 +91,10 @@ func (l *watchLoad) follow(ctx context.Context, index int) {
 	})
 }
 
+// holdLease spreads the grants over time. Otherwise they would delay the renewals, and each lost lease would cause more.
 func (l *watchLoad) holdLease(ctx context.Context, index int) {
 	client := l.clients[index%len(l.clients)]
-	for time.Sleep(mathrand.N(watchLeaseTTL * time.Second / 3)); ctx.Err() == nil; time.Sleep(time.Second) {
+	for timeutil.Sleep(ctx, mathrand.N(2*watchLeaseTTL*time.Second)) == nil {
 		lease, err := client.Grant(ctx, watchLeaseTTL)
 		if err != nil {
 			continue
@@ -122,7 +122,7 @@ func (l *watchLoad) write(ctx context.Context) {
 			l.running.Go(func() {
 				attempt, cancel := context.WithTimeout(ctx, 2*time.Second)
 				defer cancel()
-				if _, err := l.clients[mathrand.N(len(l.clients))].Put(attempt, watchedKey(mathrand.N(len(l.versions)*9/10)), watchedValue()); err != nil {
+				if _, err := l.clients[mathrand.N(len(l.clients))].Put(attempt, watchedKey(mathrand.N(len(l.versions)-len(l.versions)/10)), watchedValue()); err != nil {
 					l.failed.Add(1)
 				}
 				l.writes.Add(1)

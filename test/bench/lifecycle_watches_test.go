@@ -7,6 +7,9 @@ import (
 	"fmt"
 	"os"
 	"regexp"
+	"runtime"
+	"runtime/debug"
+	"slices"
 	"strconv"
 	"strings"
 	"sync/atomic"
@@ -14,7 +17,9 @@ import (
 	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
+	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/api/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/yaml"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
@@ -35,21 +40,20 @@ type watchBench struct {
 	progress bool
 }
 
-// TestBenchWatchedLifecycle measures a rolling update and an upgrade while clients have WATCHES watches. The cluster has
-// client TLS, a continuous archive, and the spec.config of the production example.
+// TestBenchWatchedLifecycle measures a rolling update and an upgrade while clients have WATCHES watches and LEASES leases.
+// The cluster has client TLS, a continuous archive, and the spec.config of the production example.
 func TestBenchWatchedLifecycle(t *testing.T) {
-	watches, err := strconv.Atoi(os.Getenv("WATCHES"))
-	if err != nil || watches < 10 {
-		t.Fatalf("WATCHES is %q, want a number of at least 10", os.Getenv("WATCHES"))
-	}
+	// The clients share the CPUs with the members.
+	defer debug.SetGCPercent(debug.SetGCPercent(800))
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
 	results := &largeBench{}
 	for _, clients := range []string{"with_progress", "without_progress"} {
 		t.Run(clients, func(t *testing.T) {
 			results.stage = &stage{Kubernetes: live.Connect(t), name: "watched"}
 			b := &watchBench{largeBench: results, clients: clients, progress: clients == "with_progress"}
 			b.createCluster()
-			b.startLoad(watches)
-			b.writeHistory()
+			b.startLoad(b.setting("WATCHES", 5000), b.setting("LEASES", 2000))
+			b.measureChange("no change", nil)
 			b.measureChange("rolling update", func(spec *v1alpha1.EtcdClusterSpec) { spec.Config["max-txn-ops"] = "256" })
 			next := versionOfMinor(b.Kubernetes, "3.7")
 			b.measureChange("minor upgrade", func(spec *v1alpha1.EtcdClusterSpec) { spec.Version = next })
@@ -81,7 +85,7 @@ func (b *watchBench) createCluster() {
 	b.WaitSettled(b.name, operationLimit)
 }
 
-func (b *watchBench) startLoad(watches int) {
+func (b *watchBench) startLoad(watches, leases int) {
 	b.load = &watchLoad{versions: make([]atomic.Int64, watches)}
 	for range watchConnections {
 		client := b.DirectEtcd(b.name, "")
@@ -92,27 +96,38 @@ func (b *watchBench) startLoad(watches int) {
 	}
 	b.load.start(b.T.Context())
 	b.T.Cleanup(b.load.running.Wait)
-	b.Eventually("all watches and leases have started", time.Minute, func(context.Context) error {
-		if lists, leases := b.load.lists.Load(), b.load.leases.Load(); lists < int64(watches) || leases < watchLeases {
-			return fmt.Errorf("%d watches and %d leases have", lists, leases)
+	b.awaitCount("watches", &b.load.lists, watches)
+	b.writeHistory()
+	// The leases start last, because that burst of writes could delay their renewals.
+	for i := range leases {
+		b.load.running.Go(func() { b.load.holdLease(b.T.Context(), i) })
+	}
+	b.awaitCount("leases", &b.load.leases, leases)
+}
+
+func (b *watchBench) awaitCount(what string, started *atomic.Int64, want int) {
+	b.Eventually("all "+what+" have started", time.Minute, func(context.Context) error {
+		if got := started.Load(); got < int64(want) {
+			return fmt.Errorf("%d of %d have", got, want)
 		}
 		return nil
 	})
+	b.T.Logf("%d %s have started; %d of %d writes have failed so far", want, what, b.load.failed.Load(), b.load.writes.Load())
 }
 
 // writeHistory writes as much as five minutes of the load, after the quiet watches have started.
 func (b *watchBench) writeHistory() {
+	ctx, cancel := context.WithTimeout(b.T.Context(), operationLimit)
+	defer cancel()
 	puts := make([]clientv3.Op, 125)
 	for range watchHistoryBytes / watchValueSize / len(puts) {
 		for i := range puts {
 			puts[i] = clientv3.OpPut(fmt.Sprint("/history/", i), watchedValue())
 		}
-		b.Eventually("writing history", time.Minute, func(ctx context.Context) error {
-			_, err := b.load.clients[0].Txn(ctx).Then(puts...).Commit()
-			return err
-		})
+		if _, err := b.load.clients[0].Txn(ctx).Then(puts...).Commit(); err != nil {
+			b.T.Fatalf("writing the history: %v", err)
+		}
 	}
-	time.Sleep(10 * time.Second)
 }
 
 // awaitWatches waits until every watch has seen the current version of its key, so that a lost last event is noticed.
@@ -133,14 +148,39 @@ func (b *watchBench) awaitWatches() {
 	})
 }
 
+// awaitSettled returns the reasons that Degraded has had meanwhile. It polls slowly, to leave the CPUs to the members.
+func (b *watchBench) awaitSettled() (reasons []string) {
+	var logged string
+	if !waitUntil(operationLimit, func() bool {
+		cluster, err := b.GetCluster(b.T.Context(), b.name)
+		if err != nil || cluster.Status.ObservedGeneration != cluster.Generation {
+			return false
+		}
+		conditions := cluster.Status.Conditions
+		if c := meta.FindStatusCondition(conditions, v1alpha1.ConditionDegraded); c.Status == metav1.ConditionTrue && c.Message != logged {
+			b.T.Logf("Degraded: %s", c.Message)
+			reasons, logged = append(reasons, c.Reason), c.Message
+		}
+		return meta.IsStatusConditionFalse(conditions, v1alpha1.ConditionProgressing) && cluster.Status.ReadyMembers == *cluster.Spec.Size
+	}) {
+		b.T.Errorf("the cluster has not settled within %s", operationLimit)
+	}
+	slices.Sort(reasons)
+	return slices.Compact(reasons)
+}
+
 func (b *watchBench) measureChange(operation string, change func(*v1alpha1.EtcdClusterSpec)) {
 	l := b.load
 	for _, counter := range []*atomic.Int64{&l.writes, &l.failed, &l.lostLeases, &l.missedEvents, &l.lists} {
 		counter.Store(0)
 	}
-	began, stopDegraded := time.Now(), b.watchDegraded()
-	b.Change(b.name, change)
-	b.WaitSettled(b.name, largeLimit)
+	began := time.Now()
+	if change == nil {
+		time.Sleep(10 * time.Second)
+	} else {
+		b.Change(b.name, change)
+	}
+	degraded := b.awaitSettled()
 	took := time.Since(began)
 	b.awaitWatches()
 	time.Sleep(leadOut)
@@ -153,9 +193,9 @@ func (b *watchBench) measureChange(operation string, change func(*v1alpha1.EtcdC
 		Figure{Name: prefix + ".leases-lost", Value: float64(leases), Unit: "count"},
 		Figure{Name: prefix + ".events-missed", Value: float64(events), Unit: "count"})
 	line := fmt.Sprintf("| %s | %s | %.0f s | %d | %d (%.2f %%) | %d | %d | %d | %s |\n",
-		b.clients, operation, took.Seconds(), writes, failed, percent, leases, events, l.lists.Load(), strings.Join(stopDegraded(), ", "))
+		b.clients, operation, took.Seconds(), writes, failed, percent, leases, events, l.lists.Load(), strings.Join(degraded, ", "))
 	b.T.Log(line)
 	if b.table += line; b.progress && (percent > maxFailedWithWatches || leases+events > 0) {
-		b.T.Errorf("the %s missed the target of no lost lease or event, and at most %g %% failed writes", operation, maxFailedWithWatches)
+		b.T.Errorf("%s: missed the target of no lost lease or event, and at most %g %% failed writes", operation, maxFailedWithWatches)
 	}
 }
