@@ -20,6 +20,9 @@ func (s memberSet) count() int { return bits.OnesCount(uint(s)) }
 
 // spread returns the numbers of zones and nodes that the members cover, and then how evenly they do so. Higher is better.
 func (s memberSet) spread(locations []state.Location) []int {
+	if s.count() == 1 {
+		return nil
+	}
 	zones, nodes, zonePairs, nodePairs := map[string]int{}, map[string]int{}, 0, 0
 	for n, l := range locations {
 		if s.has(n) {

@@ -43,6 +43,9 @@ func removalUrgency(v *state.View, m *state.MemberView, exchanges []Replacement)
 // redundancy returns a sort key: whether the other members cover as many zones without a member, whether they cover as
 // many nodes, and how many of them share its zone and its node. The counts keep a majority out of one zone or node.
 func redundancy(v *state.View, m *state.MemberView) []int {
+	if v.Cluster.Spec.Size == 1 {
+		return nil // A single member has no spread.
+	}
 	here, inZone, onNode := v.LocationOf(m.Member), 0, 0
 	for _, other := range v.ClusterMembers {
 		if there := v.LocationOf(other.Member); other != m && other.Listed != nil {
