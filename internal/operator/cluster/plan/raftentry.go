@@ -42,7 +42,7 @@ func AwaitsRaftEntry(v *state.View) *state.MemberView {
 	}
 	for _, m := range v.ClusterMembers {
 		lags := v.AnswersForUs(m) && Answers(m) && !m.CaughtUp
-		hangs := !m.Status.Answered && m.Pod.Running && !m.Pod.Deleting && !m.Node.Gone && leader.Status.RaftApplied > maxApplyGap
+		hangs := !m.Status.Answered && isRunning(m) && leader.Status.RaftApplied > maxApplyGap
 		if m.Listed != nil && (lags || hangs) {
 			return m
 		}
