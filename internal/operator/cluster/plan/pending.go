@@ -29,8 +29,6 @@ func updateWaits(v *state.View, m *state.MemberView) reporting.Reason {
 	switch {
 	case needsRepair(v, m):
 		return ""
-	case resizeMayRestoreQuorum(v, m) && !v.MayServe() && v.ResizesWait() == v1alpha1.ReasonWaitingForSlot:
-		return "" // Only a healthy cluster gets a slot.
 	case resizable(v, m):
 		return v.ResizesWait()
 	}
