@@ -25,6 +25,9 @@ func (v *View) LoadTime(pod Pod) time.Duration {
 		return 0
 	}
 	size, earlier := reporting.ValueOf(v.Cluster.Recorded.DBSize), v.Cluster.Recorded.History().Sizes
+	for _, source := range v.Migration.Statuses { // The first learner of a migration receives the source's database.
+		size = max(size, source.DBSize)
+	}
 	switch {
 	case size > 0: // It is unknown while no member responds.
 	case v.Cluster.Spec.SizeClass == v1alpha1.SizeClassLarge:
