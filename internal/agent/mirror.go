@@ -154,6 +154,9 @@ func (r *mirrorRunner) update() {
 	if before.Current.IsZero() && !now.Current.IsZero() {
 		log.Printf("etcd-agent: caught up with the source at revision %d", now.Revision)
 	}
+	if before.Warning == nil && now.Warning != nil {
+		log.Print("etcd-agent: ", now.Warning)
+	}
 	r.metrics.setProblem(now.Err)
 	r.rates.observe(time.Now(), now)
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/mirror"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/errtext"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -18,6 +19,7 @@ const mirrorRatePeriod = 30 * time.Second
 type mirrorRates struct {
 	mutex    sync.Mutex
 	measured task.Mirrored
+	warning  string
 	// start is the status at the beginning of the current period.
 	start   mirror.Status
 	startAt time.Time
@@ -26,6 +28,9 @@ type mirrorRates struct {
 func (m *mirrorRates) observe(now time.Time, status mirror.Status) {
 	m.mutex.Lock()
 	defer m.mutex.Unlock()
+	if m.warning = ""; status.Warning != nil {
+		m.warning = errtext.Line(status.Warning)
+	}
 	switch elapsed := now.Sub(m.startAt); {
 	case m.start.Revision == 0 || status.Lag(now) <= task.MirrorLag:
 		m.measured = task.Mirrored{}
@@ -44,6 +49,7 @@ func (m *mirrorRates) observe(now time.Time, status mirror.Status) {
 func (m *mirrorRates) answer(w http.ResponseWriter, _ *http.Request) {
 	m.mutex.Lock()
 	measured := m.measured
+	measured.Warning = m.warning
 	m.mutex.Unlock()
 	if err := json.NewEncoder(w).Encode(measured); err != nil {
 		log.Print("etcd-agent: ", err)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"log"
+	"runtime/debug"
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys"
@@ -16,6 +17,7 @@ import (
 
 // restoreKeys restores keys into the running cluster, or undoes that.
 func (a Agent) restoreKeys(ctx context.Context, t task.Task) (task.Result, error) {
+	defer debug.SetGCPercent(debug.SetGCPercent(gcPercent)) // The plan of a large prefix stays in memory.
 	sources, err := a.storedSources(t)
 	if err != nil {
 		return task.Result{}, err

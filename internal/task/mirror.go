@@ -15,4 +15,6 @@ type Mirrored struct {
 	// SourceRate and Rate are the revisions per second that the source and the mirror have recently written.
 	SourceRate int64 `json:"sourceRate,omitempty"`
 	Rate       int64 `json:"rate,omitempty"`
+	// Warning is set if its watch endangers the source.
+	Warning string `json:"warning,omitempty"`
 }

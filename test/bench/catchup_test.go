@@ -34,6 +34,9 @@ func TestBenchCatchUp(t *testing.T) {
 	run("leases", (*catchUpBench).measureLeases)
 	run("mirror", (*catchUpBench).measureMirror)
 	run("history", (*catchUpBench).measureHistory)
+	run("values", (*catchUpBench).measureValues)
+	run("deletion", (*catchUpBench).measureDeletions)
+	run("undo", (*catchUpBench).measureUndo)
 	// The outages run in parallel, after the other operations. The second one starts later, so that they do not end at the same time.
 	var offset time.Duration
 	for _, o := range outages {

@@ -14,11 +14,11 @@ const gainSamples = 10
 
 // backlogTracker is the part of a run that keeps its watch from lagging so far that it slows the member.
 type backlogTracker struct {
-	// watching is set once the stream is known to be a watch that started with a small backlog.
-	watching bool
+	// allowed is how many revisions the stream may lag, or 0 if it is not a watch.
+	allowed int64
 	// leaseTTLs are the TTLs that came with the last message.
 	leaseTTLs map[int64]int64
-	// noSnapshot is why a watch reads a large backlog. That backlog was lastBacklog at measuredAt, and last shrank at gainedAt.
+	// noSnapshot is why no snapshot has a large backlog. That backlog was lastBacklog at measuredAt, and last shrank at gainedAt.
 	noSnapshot           error
 	lastBacklog          int64
 	measuredAt, gainedAt time.Time
@@ -34,21 +34,29 @@ func (r *run) noteSource(m stream.Message) error {
 	if r.noSnapshot == nil {
 		r.measuredAt = time.Time{}
 	}
-	r.watching, r.noSnapshot, r.leaseTTLs, r.losing = !m.FromSnapshot && m.NoSnapshot == nil, m.NoSnapshot, m.LeaseTTLs, false
+	r.allowed, r.noSnapshot, r.leaseTTLs, r.losing = m.Allowed, m.NoSnapshot, m.LeaseTTLs, false
 	return nil
+}
+
+// waitingProblem describes a backlog that needs a snapshot, and has none yet.
+func waitingProblem(cause error) error {
+	if errors.Is(cause, snapshot.ErrNoScratch) {
+		return fmt.Errorf("waiting to catch up: %w; free up space on the node, or change spec.backup.agent", cause)
+	}
+	return fmt.Errorf("waiting to catch up from a snapshot: %w", cause)
 }
 
 // checkBacklog replaces a watch that lags too far behind the cluster's revision.
 func (r *run) checkBacklog(a answer) {
 	backlog := a.revision - r.position.revision
-	if backlog <= stream.MaxBacklog && r.noSnapshot != nil {
+	if r.noSnapshot != nil && backlog <= stream.MaxBacklog && r.confirmed.After(r.opened) {
 		r.noSnapshot = nil
 		r.reopenSoon() // A later backlog gets another attempt at a snapshot.
 	}
 	r.a.note(func(s *Status) { s.ClusterRevision, s.NoSnapshot = a.revision, r.noSnapshot })
 	switch {
-	case r.stream == nil || backlog <= stream.MaxBacklog:
-	case r.watching:
+	case r.stream == nil:
+	case r.allowed > 0 && backlog > r.allowed:
 		r.reopenSoon()
 	case r.noSnapshot == nil:
 	case r.measuredAt.IsZero() || r.full():

@@ -44,7 +44,7 @@ type Options struct {
 	// A new base is made when the segments since the last one have BaseBytes, or when it is as old as BaseAge and there are any.
 	BaseBytes int64
 	BaseAge   time.Duration
-	// Snapshots is the source for a large backlog. Without scratch space, a watch reads it, until it has not gained for GainWithin.
+	// Snapshots is the source for a large backlog. Without scratch space, the history ends if the archiver has not gained for GainWithin.
 	Snapshots  stream.Snapshots
 	GainWithin time.Duration
 }
@@ -69,7 +69,7 @@ type Status struct {
 	// on the store. With an archiver that keeps up, it is never much longer ago than FlushEvery, also if there is nothing new.
 	Revision int64
 	Current  time.Time
-	// ClusterRevision is the last revision that the cluster has reported. NoSnapshot is why a watch is reading a large backlog, if one is.
+	// ClusterRevision is the last revision that the cluster has reported. NoSnapshot is why a large backlog is not read from a snapshot.
 	ClusterRevision int64
 	NoSnapshot      error
 	// Flushed is when the last segment was stored; Segments and Bytes count what was stored since the archiver began.
@@ -93,7 +93,7 @@ var (
 	// ErrGap says that etcd has left out revisions.
 	ErrGap = errors.New("the cluster skipped revisions")
 	// ErrBacklog reports a backlog that neither a snapshot nor a watch can read.
-	ErrBacklog = errors.New("the archiver could not catch up with a watch")
+	ErrBacklog = errors.New("the archiver could not catch up")
 )
 
 // broken is whether a history cannot be continued.

@@ -22,7 +22,7 @@ type pending struct {
 
 // take adds what came over the stream. An error says that the history cannot be continued.
 func (r *run) take(m stream.Message) error {
-	if errors.Is(m.Err, stream.ErrBacklogRead) {
+	if errors.Is(m.Err, stream.ErrReopen) {
 		r.reopenSoon()
 		return nil
 	}
@@ -42,8 +42,15 @@ func (r *run) take(m stream.Message) error {
 		r.reopenLater(errors.New("etcd canceled the watch: " + w.CancelReason))
 		return nil
 	}
+	if m.Measuring {
+		return nil
+	}
 	if err := r.noteSource(m); err != nil {
 		return err
+	}
+	if errors.Is(m.NoSnapshot, stream.ErrUnsafeWatch) {
+		r.setProblem(problemWatching, waitingProblem(m.NoSnapshot))
+		return nil
 	}
 	for _, e := range w.Events {
 		if err := r.event(e, m.Received); err != nil {
@@ -169,7 +176,7 @@ func (r *run) open() {
 	// Whatever follows a base directly is taken for its continuation.
 	r.verified = r.position.shape == ""
 	r.opened, r.lastMessage = time.Now(), time.Now()
-	r.watching, r.noSnapshot = false, nil
+	r.allowed, r.noSnapshot = 0, nil
 	r.stream = stream.CatchUp(r.work, &r.starting, r.a.client, r.position.revision, r.a.options.Snapshots)
 }
 

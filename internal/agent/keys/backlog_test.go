@@ -1,12 +1,14 @@
 package keys_test
 
 import (
+	"context"
 	"errors"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 
+	"go.etcd.io/etcd/api/v3/mvccpb"
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/past"
@@ -54,8 +56,8 @@ func TestHistory_ReadsALargeBacklogFromASnapshot(t *testing.T) {
 		t.Errorf("with an earlier snapshot, got %q, want one change more than %q", got, want)
 	}
 	f.Sources.LiveCopy.Close()
-	if _, err := f.Sources.History(t.Context(), task.Query{Selector: f.Selector}); !errors.Is(err, snapshot.ErrNoScratch) {
-		t.Errorf("without scratch space, got the error %v", err)
+	if got, watched := history(); len(got) != len(want)+1 || !watched {
+		t.Errorf("without scratch space, got %q and watched=%t, want one change more than %q from a watch", got, watched, want)
 	}
 	// Compacted revisions cost nothing, so they need no snapshot.
 	_, err = f.member.Compact(t.Context(), f.member.Revision(t)-10)
@@ -77,4 +79,70 @@ func TestUndelete_ReadsALargeBacklogFromASnapshot(t *testing.T) {
 		t.Errorf("watches have received %d events", events)
 	}
 	f.expectObjects(want, "web-1-a", "of-pod")
+}
+
+func TestHistory_WatchesLargeValuesOnlyIfTheyAreNotSelected(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t, "3.6")
+	f.Sources.Store, f.Sources.Scratch = nil, t.TempDir()
+	f.write("a=1 a")
+	etcdtest.AddValues(t, f.member.Client, "/large/", 140, 500_000)
+	large := task.Query{Selector: task.Selector{Keys: []string{"/app/b"}, Prefixes: []string{"/large/"}}}
+	if answer, err := f.Sources.History(t.Context(), large); err != nil || len(answer.Changes) != 140 {
+		t.Errorf("from a snapshot, got %d changes, want 140: %v", len(answer.Changes), err)
+	}
+	if events := f.member.WatchEvents(t); events > 40 {
+		t.Errorf("watches have received %d events", events)
+	}
+
+	f.Sources.Scratch = filepath.Join(f.Sources.Scratch, "missing")
+	if _, err := f.Sources.History(t.Context(), large); !errors.Is(err, snapshot.ErrNoScratch) || !errors.Is(err, stream.ErrUnsafeWatch) {
+		t.Errorf("without scratch space, got the error %v", err)
+	}
+	if answer, err := f.Sources.History(t.Context(), task.Query{Selector: f.Selector}); err != nil || len(answer.Changes) != 2 {
+		t.Errorf("without scratch space, got %d changes of other keys, want 2: %v", len(answer.Changes), err)
+	}
+}
+
+func TestUndelete_WatchesSmallValuesWithoutScratchSpace(t *testing.T) {
+	t.Parallel()
+	f := newShop(t, "namespace", "shop")
+	f.Sources.Scratch = filepath.Join(t.TempDir(), "missing")
+	want := f.objects()
+	f.deleteShop()
+	etcdtest.AddRevisions(t, f.member.Client, stream.MaxBacklog+10)
+	f.outcome(f.Restore.Run)
+	f.expectObjects(want, "web-1-a", "of-pod")
+}
+
+// pageMeter records the most keys that one request has returned.
+type pageMeter struct {
+	clientv3.KV
+	largest int
+}
+
+func (m *pageMeter) Get(ctx context.Context, key string, options ...clientv3.OpOption) (*clientv3.GetResponse, error) {
+	page, err := m.KV.Get(ctx, key, options...)
+	if err == nil {
+		m.largest = max(m.largest, len(page.Kvs))
+	}
+	return page, err
+}
+
+// The member loads all values of a page, and the next values may be large whatever the earlier ones were.
+func TestScanLive_ReadsEveryKeyInSmallPages(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t, "3.6")
+	for _, prefix := range []string{"/a", "/app/", "/app/z/deep/", "/app0"} {
+		etcdtest.AddKeys(t, f.member.Client, prefix, 3000)
+	}
+	meter := &pageMeter{KV: f.Etcd.KV}
+	f.Etcd.KV = meter
+	var found []string
+	f.check(past.ScanLive(t.Context(), f.Etcd, past.Scope{Selector: f.Selector, KeysOnly: true}, f.member.Revision(t), func(kv *mvccpb.KeyValue) {
+		found = append(found, string(kv.Key))
+	}))
+	if len(found) != 6000 || len(slices.Compact(found)) != 6000 || !slices.IsSorted(found) || meter.largest > 64 {
+		t.Errorf("got %d of 6000 keys, in pages of up to %d", len(found), meter.largest)
+	}
 }

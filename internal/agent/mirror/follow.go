@@ -42,7 +42,7 @@ type answer struct {
 
 // follow mirrors from where the target is, until an error or the end of the context.
 func (m *Mirror) follow(ctx context.Context) error {
-	position, err := m.begin(ctx)
+	position, backlog, err := m.begin(ctx)
 	if err != nil {
 		return err
 	}
@@ -57,7 +57,7 @@ func (m *Mirror) follow(ctx context.Context) error {
 	})
 	s := &session{Mirror: m, position: position, asked: make(chan answer, 1), lastMessage: time.Now()}
 	// From the position itself: so the next revision cannot have been compacted.
-	source := stream.Open(ctx, &working, m.source, position)
+	source := backlog.Open(ctx, &working, position)
 	poll := time.NewTicker(m.options.PollEvery)
 	defer poll.Stop()
 	s.ask(ctx, &working)
@@ -80,35 +80,39 @@ func (m *Mirror) follow(ctx context.Context) error {
 }
 
 // begin sees to it that nobody else writes to the target, and that it continues the source. It is the target's revision.
-func (m *Mirror) begin(ctx context.Context) (int64, error) {
+func (m *Mirror) begin(ctx context.Context) (int64, *stream.Backlog, error) {
 	if err := m.lock(ctx); err != nil {
-		return 0, err
+		return 0, nil, err
 	}
 	// The target first: it cannot have what the source does not have later.
 	target, err := ask(ctx, m.target)
 	if err != nil {
-		return 0, fmt.Errorf("querying the revision of the target: %w", err)
+		return 0, nil, fmt.Errorf("querying the revision of the target: %w", err)
 	}
 	source, err := ask(ctx, m.source)
 	if err != nil {
-		return 0, fmt.Errorf("querying the revision of the source: %w", err)
+		return 0, nil, fmt.Errorf("querying the revision of the source: %w", err)
 	}
 	switch {
 	case source.id == target.id:
-		return 0, fmt.Errorf("%w: both have the etcd cluster ID %x, so they are the same cluster", ErrDiverged, source.id)
+		return 0, nil, fmt.Errorf("%w: both have the etcd cluster ID %x, so they are the same cluster", ErrDiverged, source.id)
 	case m.sourceID != 0 && m.sourceID != source.id:
-		return 0, fmt.Errorf("%w: the source's etcd cluster ID is %x instead of %x", ErrDiverged, source.id, m.sourceID)
+		return 0, nil, fmt.Errorf("%w: the source's etcd cluster ID is %x instead of %x", ErrDiverged, source.id, m.sourceID)
 	case source.revision < target.revision:
-		return 0, fmt.Errorf("%w: the target is at revision %d, but the source only at %d", ErrDiverged, target.revision, source.revision)
+		return 0, nil, fmt.Errorf("%w: the target is at revision %d, but the source only at %d", ErrDiverged, target.revision, source.revision)
 	}
 	m.sourceID = source.id
-	if err := m.sameHistory(ctx, target.revision); err != nil {
-		return 0, err
+	backlog, err := m.checkBacklog(ctx, target.revision)
+	if err != nil {
+		return 0, nil, err
+	}
+	if err := m.sameHistory(ctx, backlog, target.revision); err != nil {
+		return 0, nil, err
 	}
 	m.note(func(s *Status) {
 		s.Revision, s.SourceRevision = target.revision, max(s.SourceRevision, source.revision)
 	})
-	return target.revision, nil
+	return target.revision, backlog, nil
 }
 
 // take repeats what came over the stream.
@@ -211,7 +215,7 @@ func (s *session) resolveAnswers() {
 	}
 	current := s.answers[done-1].at
 	s.answers = s.answers[done:]
-	s.note(func(status *Status) { status.Current = current })
+	s.note(func(status *Status) { status.Current, status.Warning = current, nil })
 }
 
 // checkTarget does what is done now and then: it sees whether somebody else has written to the target, and repeats what has no revision.

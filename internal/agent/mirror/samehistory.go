@@ -60,11 +60,15 @@ var errFound = errors.New("it is seen")
 
 // revisionAt is what a revision did. There may be nothing of it: not all revisions have events, and a compaction may remove them.
 func revisionAt(ctx context.Context, client *clientv3.Client, revision int64) ([]*mvccpb.Event, error) {
+	return firstRevisionOf(ctx, stream.Unmeasured(client), revision)
+}
+
+func firstRevisionOf(ctx context.Context, backlog *stream.Backlog, revision int64) ([]*mvccpb.Event, error) {
 	ctx, cancel := context.WithTimeout(ctx, eventLimit)
 	var working sync.WaitGroup
 	defer working.Wait()
 	defer cancel()
-	s := stream.Open(ctx, &working, client, revision)
+	s := backlog.Open(ctx, &working, revision)
 	var g revisionCollector
 	var found []*mvccpb.Event
 	for {
@@ -102,11 +106,11 @@ func sameEvents(a, b []*mvccpb.Event) bool {
 
 // sameHistory is whether the target continues the source: their last common revision did the same. If that cannot be said, all keys are
 // compared.
-func (m *Mirror) sameHistory(ctx context.Context, revision int64) error {
+func (m *Mirror) sameHistory(ctx context.Context, backlog *stream.Backlog, revision int64) error {
 	var source, target []*mvccpb.Event
 	var sourceErr, targetErr error
 	var asking sync.WaitGroup
-	asking.Go(func() { source, sourceErr = revisionAt(ctx, m.source, revision) })
+	asking.Go(func() { source, sourceErr = firstRevisionOf(ctx, backlog, revision) })
 	asking.Go(func() { target, targetErr = revisionAt(ctx, m.target, revision) })
 	asking.Wait()
 	var compacted compactedError

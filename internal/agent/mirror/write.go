@@ -30,19 +30,28 @@ type transaction struct {
 	size int
 }
 
+// maxKeyByKey is the largest revision that is first tried with one operation for each change. A mass deletion would need too much memory.
+const maxKeyByKey = 10_000
+
 // write makes a revision on the target with one transaction.
 func (m *Mirror) write(ctx context.Context, events []*mvccpb.Event) error {
-	t := keyByKey(events)
-	refused, err := m.commit(ctx, t, events)
-	if refused == nil {
+	var t transaction
+	var refused, err error
+	if len(events) <= maxKeyByKey {
+		t = keyByKey(events)
+		if refused, err = m.commit(ctx, t, events); refused == nil {
+			return err
+		}
+	}
+	// It may have been the end of a lease, or a deletion of many keys.
+	if revoked, err := m.revokeFor(ctx, events); revoked || err != nil {
 		return err
 	}
-	// It may have been a deletion of many keys.
 	together, err := m.withRangeDeletes(ctx, events)
 	if err != nil {
 		return err
 	}
-	if len(together.ops) < len(t.ops) {
+	if refused == nil || len(together.ops) < len(t.ops) {
 		if refused, err = m.commit(ctx, together, events); refused == nil {
 			return err
 		}

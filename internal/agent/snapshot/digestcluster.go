@@ -45,15 +45,11 @@ func (s smallAnswers) Range(ctx context.Context, r *etcdserverpb.RangeRequest, o
 	return s.KVClient.Range(ctx, r, append(options, grpc.MaxCallRecvMsgSize(largestPage))...)
 }
 
-// digestPages gets all keys, page by page. With each page, etcd up to 3.6 counts how many keys there are from its beginning to the end of the range
-// that is asked for. So that this does not grow with the square of their number, a range is about as long as the page before needed.
+// digestPages gets all keys, page by page.
 func digestPages(revision int64, get func(from, end string, limit int64) (*clientv3.GetResponse, error)) (task.Content, error) {
-	const first, beyondAll = "\x00", "\x00"
-	d, limit := newDigest(), int64(pageOfKeys)
-	from, common, span := first, 0, 256
-	for {
-		end := rangeEnd(from, common, span)
-		page, err := get(from, end, limit)
+	d, limit := newDigest(), int64(FirstPageKeys)
+	for pages := NewPages("\x00", "\x00"); ; {
+		page, err := get(pages.From, pages.End(), limit)
 		if status.Code(err) == codes.ResourceExhausted && limit > 1 {
 			limit = max(1, limit/8)
 			continue
@@ -69,44 +65,8 @@ func digestPages(revision int64, get func(from, end string, limit int64) (*clien
 		if size > 0 {
 			limit = min(pageOfKeys, max(1, int64(pageSize*len(page.Kvs)/size)))
 		}
-		switch {
-		case page.More:
-			last := string(page.Kvs[len(page.Kvs)-1].Key)
-			common = commonPrefix(from, last)
-			span = 2 * (1 + byteAt(last, common) - byteAt(from, common))
-			from = last + "\x00"
-		case end == beyondAll:
+		if !pages.Advance(page) {
 			return d.content(revision), nil
-		case len(end) == common+1: // There were few, and more may follow with this prefix.
-			from, span = end, 2*span
-		default:
-			from, common, span = end, len(end)-1, 1
 		}
 	}
-}
-
-// rangeEnd is where the keys end that have the first bytes of a key in common, and whose next byte is less than a span further.
-func rangeEnd(from string, common, span int) string {
-	next := byteAt(from, common) + span
-	if next > 255 {
-		return clientv3.GetPrefixRangeEnd(from[:common])
-	}
-	return from[:common] + string([]byte{byte(next)}) //nolint:gosec // It is none above 255.
-}
-
-// byteAt is a byte of a key, which comes before all others if it is that short.
-func byteAt(key string, at int) int {
-	if at < len(key) {
-		return int(key[at])
-	}
-	return 0
-}
-
-// commonPrefix is how many bytes two keys begin with that are the same.
-func commonPrefix(a, b string) int {
-	n := 0
-	for n < min(len(a), len(b)) && a[n] == b[n] {
-		n++
-	}
-	return n
 }

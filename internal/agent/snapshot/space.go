@@ -1,12 +1,11 @@
 package snapshot
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"os"
-	"syscall"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 )
@@ -14,12 +13,8 @@ import (
 // ErrNoScratch reports that an agent cannot keep a snapshot on its node's disk.
 var ErrNoScratch = errors.New("no scratch space for a snapshot")
 
-const (
-	// evictionPercent is the share of a node's disk that must stay free. Below it, the kubelet evicts pods by default, which may be members.
-	evictionPercent = 15
-	// logBytes is the part of a pod's ephemeral storage that its logs may need.
-	logBytes = 64 << 20
-)
+// logBytes is the part of a pod's ephemeral storage that its logs may need.
+const logBytes = 64 << 20
 
 // Space is a scratch directory on a node's disk.
 type Space struct {
@@ -28,30 +23,45 @@ type Space struct {
 	Limit int64
 }
 
-// TempFile creates a file without a name, so that a process that is killed leaves nothing behind.
-func TempFile(directory string) (*os.File, error) {
-	file, err := os.CreateTemp(directory, "backup-")
-	if err == nil {
-		if err = os.Remove(file.Name()); err == nil {
-			return file, nil
-		}
-		_ = file.Close()
-	}
-	return nil, fmt.Errorf("%w: %w", ErrNoScratch, err)
+// ScratchFile is a file without a name, so that a process that is killed leaves nothing behind.
+type ScratchFile struct {
+	io.Writer
+	file *os.File
 }
+
+// Create creates a file. A write fails with [ErrNoScratch] as soon as it, or the rest of the expected size, no longer fits.
+func (s Space) Create(expected int64) (*ScratchFile, error) {
+	free, capacity, err := diskSpace(s.Directory)
+	if err != nil {
+		return nil, err
+	}
+	file, err := os.CreateTemp(s.Directory, "backup-")
+	if err != nil {
+		return nil, fmt.Errorf("%w: %w", ErrNoScratch, err)
+	}
+	if err := os.Remove(file.Name()); err != nil {
+		return nil, fmt.Errorf("%w: %w", ErrNoScratch, errors.Join(err, file.Close()))
+	}
+	return &ScratchFile{&diskGuard{to: file, free: freeIn(s.Directory), floor: free - spare(free, capacity), expected: expected}, file}, nil
+}
+
+// ReadAt implements [io.ReaderAt].
+func (f *ScratchFile) ReadAt(p []byte, offset int64) (int, error) { return f.file.ReadAt(p, offset) }
+
+// Close deletes the file.
+func (f *ScratchFile) Close() error { return f.file.Close() }
 
 // Remaining returns how many bytes may still be written after a file of the given size. It fails with [ErrNoScratch] if that file does not fit.
 func (s Space) Remaining(size int64) (int64, error) {
-	var disk syscall.Statfs_t
-	if err := syscall.Statfs(cmp.Or(s.Directory, os.TempDir()), &disk); err != nil {
-		return 0, fmt.Errorf("%w: %s: %w", ErrNoScratch, s.Directory, err)
+	free, capacity, err := diskSpace(s.Directory)
+	if err != nil {
+		return 0, err
 	}
-	return s.remaining(size, int64(disk.Bavail*uint64(disk.Bsize)), int64(disk.Blocks*uint64(disk.Bsize))) //nolint:gosec // No disk is that large.
+	return s.remaining(size, free, capacity)
 }
 
 func (s Space) remaining(size, free, capacity int64) (int64, error) {
-	// A node with less free space has a lower threshold, or it would not run this pod. A small share of the rest does no harm there.
-	usable := max(free-capacity/100*evictionPercent, free/20)
+	usable := spare(free, capacity)
 	switch {
 	case s.Limit > 0 && size > s.Limit-logBytes:
 		return 0, fmt.Errorf("%w: the database has %d MiB, and the agent's ephemeral-storage limit is %d MiB", ErrNoScratch, size>>20, s.Limit>>20)
@@ -72,23 +82,19 @@ func (s Space) CopyMember(ctx context.Context, client *clientv3.Client, progress
 	if _, err := s.Remaining(status.DbSize); err != nil {
 		return nil, err
 	}
-	file, err := TempFile(s.Directory)
+	file, err := s.Create(status.DbSize)
 	if err != nil {
 		return nil, err
 	}
-	return openCopy("the snapshot", file, func(file *os.File) error { return downloadSnapshot(ctx, client, scratchWriter{file, progress}) })
+	return openCopy("the snapshot", file.file, func(*os.File) error { return downloadSnapshot(ctx, client, progressWriter{file, progress}) })
 }
 
-type scratchWriter struct {
-	file     *os.File
+type progressWriter struct {
+	to       io.Writer
 	progress func()
 }
 
-func (w scratchWriter) Write(p []byte) (int, error) {
+func (w progressWriter) Write(p []byte) (int, error) {
 	w.progress()
-	n, err := w.file.Write(p)
-	if err != nil {
-		return n, fmt.Errorf("%w: %w", ErrNoScratch, err)
-	}
-	return n, nil
+	return w.to.Write(p)
 }

@@ -118,7 +118,7 @@ func fetchSnapshot(ctx context.Context, s objectstore.Store, name, to string) (w
 		return false, err
 	}
 	defer func() { err = errors.Join(err, file.Close()) }()
-	target := &sink{to: &careful{to: file, what: importing}, left: 1 << 62}
+	target := &sink{to: guardNode(&careful{to: file, what: importing}, filepath.Dir(to)), left: 1 << 62}
 	snapshot := newVerifyingReader(plain)
 	_, err = io.Copy(target, snapshot)
 	switch copied := snapshot.size%512 == 0 && snapshot.size > 0; {

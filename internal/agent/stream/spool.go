@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"sync"
 	"sync/atomic"
 
@@ -21,15 +20,15 @@ import (
 // spool records a watch in a temporary file, so that the watch never lags. It stops recording at its size limit or at any error, which loses nothing:
 // the reader opens a new stream where the spool ends.
 type spool struct {
-	file *os.File
+	file *snapshot.ScratchFile
 	// size is the length of the complete responses in the file.
 	size    atomic.Int64
 	stop    context.CancelFunc
 	running sync.WaitGroup
 }
 
-func startSpool(ctx context.Context, client *clientv3.Client, from int64, directory string, limit int64) (*spool, error) {
-	file, err := snapshot.TempFile(directory)
+func startSpool(ctx context.Context, client *clientv3.Client, from int64, space snapshot.Space, limit int64) (*spool, error) {
+	file, err := space.Create(0)
 	if err != nil {
 		return nil, err
 	}
@@ -66,7 +65,7 @@ func (s *spool) record(response *etcdserverpb.WatchResponse, limit int64) bool {
 
 // replay passes the responses to send until it has caught up with the watch, or send returns false.
 func (s *spool) replay(send func(*etcdserverpb.WatchResponse) bool) error {
-	reader, decoder := bufio.NewReader(bytes.NewReader(nil)), protodelim.UnmarshalOptions{MaxSize: responseLimit}
+	reader, decoder := bufio.NewReader(bytes.NewReader(nil)), protodelim.UnmarshalOptions{MaxSize: fragmentLimit}
 	for offset := int64(0); ; {
 		response := &etcdserverpb.WatchResponse{}
 		switch err := decoder.UnmarshalFrom(reader, response); {

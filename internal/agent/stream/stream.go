@@ -2,17 +2,14 @@
 package stream
 
 import (
+	"cmp"
 	"context"
 	"sync"
 	"time"
 
 	"go.etcd.io/etcd/api/v3/etcdserverpb"
 	clientv3 "go.etcd.io/etcd/client/v3"
-	"google.golang.org/grpc"
 )
-
-// responseLimit is more than what etcd ever sends at once: it refuses requests, and splits responses, that are far smaller.
-const responseLimit = 512 << 20
 
 // Message is what came over a stream and when, or why it ended.
 type Message struct {
@@ -22,8 +19,12 @@ type Message struct {
 	// FromSnapshot is set while a backlog is read from a snapshot. LeaseTTLs then has the leases of the events, with 0 for those that have ended.
 	FromSnapshot bool
 	LeaseTTLs    map[int64]int64
-	// NoSnapshot is why a watch reads more than [MaxBacklog] revisions.
+	// NoSnapshot is why a large backlog is not read from a snapshot. With [ErrUnsafeWatch], no watch reads it either.
 	NoSnapshot error
+	// Allowed is how many revisions the watch of [CatchUp] may lag before the reader should open a new stream, or 0.
+	Allowed int64
+	// Measuring marks a message that only shows that the stream has not stalled.
+	Measuring bool
 }
 
 // Stream is a watch of all keys. It is etcd's own and not that of the client's library, which keeps in memory whatever is
@@ -36,7 +37,16 @@ type Stream struct {
 
 // Open begins a stream at a revision. It ends with the context or when it is closed; what it has started is added to the group.
 func Open(ctx context.Context, starting *sync.WaitGroup, client *clientv3.Client, from int64) *Stream {
-	return start(ctx, starting, func(ctx context.Context, s *Stream) error { return s.receive(ctx, client, from, nil) })
+	return Unmeasured(client).Open(ctx, starting, from)
+}
+
+// Open is like the function [Open], and uses what was measured to spare the member's memory.
+func (b *Backlog) Open(ctx context.Context, starting *sync.WaitGroup, from int64) *Stream {
+	return start(ctx, starting, func(ctx context.Context, s *Stream) error {
+		return b.watch(ctx, from, func(response *etcdserverpb.WatchResponse) bool {
+			return s.send(ctx, Message{Response: response, Received: time.Now()})
+		})
+	})
 }
 
 func start(ctx context.Context, starting *sync.WaitGroup, read func(context.Context, *Stream) error) *Stream {
@@ -61,23 +71,34 @@ func (s *Stream) send(ctx context.Context, m Message) bool {
 	}
 }
 
-func (s *Stream) receive(ctx context.Context, client *clientv3.Client, from int64, noSnapshot error) error {
-	wire, err := etcdserverpb.NewWatchClient(client.ActiveConnection()).Watch(ctx, grpc.MaxCallRecvMsgSize(responseLimit))
-	if err != nil {
-		return err
+// offer sends a message only if the reader is waiting for one.
+func (s *Stream) offer(m Message) bool {
+	select {
+	case s.Messages <- m:
+		return true
+	default:
+		return false
 	}
-	all := []byte{0}
-	create := &etcdserverpb.WatchCreateRequest{Key: all, RangeEnd: all, StartRevision: from, Fragment: true}
-	if err := wire.Send(&etcdserverpb.WatchRequest{RequestUnion: &etcdserverpb.WatchRequest_CreateRequest{CreateRequest: create}}); err != nil {
-		return err
+}
+
+// watch passes all changes from a revision to visit. It requests fragments only after etcd has sent a response that is too large.
+func (b *Backlog) watch(ctx context.Context, from int64, visit func(*etcdserverpb.WatchResponse) bool) error {
+	r := request{client: b.client, keys: AllKeys, from: from, fragment: b.largeValues}
+	err := r.receive(ctx, func(response *etcdserverpb.WatchResponse) bool {
+		from = max(from, lastRevision(response)+1)
+		return visit(response)
+	})
+	if isTooLarge(err) && !r.fragment {
+		r.from, r.fragment = from, true
+		err = r.receive(ctx, visit)
 	}
-	for {
-		response, err := wire.Recv()
-		if err != nil {
-			return err
-		}
-		if !s.send(ctx, Message{Response: response, Received: time.Now(), NoSnapshot: noSnapshot}) {
-			return ctx.Err()
-		}
+	return cmp.Or(err, ctx.Err())
+}
+
+// lastRevision returns the revision of a response's last event, or 0.
+func lastRevision(response *etcdserverpb.WatchResponse) int64 {
+	if n := len(response.Events); n > 0 {
+		return response.Events[n-1].Kv.ModRevision
 	}
+	return 0
 }

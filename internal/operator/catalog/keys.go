@@ -18,6 +18,10 @@ import (
 // OwnArchiveName is the name of the [OwnArchive], which no EtcdBackup can have.
 const OwnArchiveName = "(continuous archive)"
 
+// The number of keys below a prefix is unknown in advance, so the memory request of its restore assumes a database of small keys.
+// The upper limit keeps the restore of a few keys in a large database schedulable.
+const smallestKey, maxRequestedKeys = 100, 500_000
+
 // Live returns what agents need to know about a cluster, for callers that have only its EtcdCluster. With nil, agents read only from the store.
 func Live(cluster *v1alpha1.EtcdCluster) resources.Cluster {
 	if cluster == nil {
@@ -59,6 +63,9 @@ func (b Backup) KeyRestoreAgent(restore *v1alpha1.EtcdRestore, target resources.
 			Overwrite: keys.Mode == v1alpha1.RestoreOverwrite || keys.Mode == v1alpha1.RestoreExact, DeleteNewer: keys.Mode == v1alpha1.RestoreExact,
 			Leases: string(keys.Leases),
 		},
+	}
+	if len(keys.Prefixes) > 0 {
+		agent.Keys = min(agent.Database.Value()/smallestKey, maxRequestedKeys)
 	}
 	if o := keys.Object; o != nil {
 		agent.Task.Keys.Object = new(taskObject(*o))

@@ -56,7 +56,7 @@ type Agent struct {
 	IdentitySecrets []string
 	// SourceTLSSecret and SourceLoginSecret are for an etcd outside; empty without.
 	SourceTLSSecret, SourceLoginSecret string
-	// Keys is how many keys the etcd has that it starts.
+	// Keys is how many keys it holds in memory, or the etcd that it starts.
 	Keys int64
 	// Database is the size of the database that it keeps in its emptyDir volume; nil if there is none, or the size is unknown.
 	Database *resource.Quantity

@@ -471,4 +471,7 @@ func TestMirror_ReportsThatItCannotKeepUp(t *testing.T) {
 	progress.SourceRate = 100
 	m.look()
 	m.says("NotFollowing", "it is catching up, and is 18000 revisions behind")
+	progress.Warning = "a watch could exhaust the member's memory"
+	m.look()
+	m.says("NotFollowing", "the mirror endangers spec.bootstrap.source: a watch could exhaust", "delete this EtcdCluster", "it is catching up")
 }

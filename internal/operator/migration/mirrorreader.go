@@ -77,7 +77,7 @@ func (r *MirrorReconciler) readPods(ctx context.Context, o *observedMirror) erro
 		if pod := &pods[i]; r.Mirrored != nil && !mirror.Ready && !jobs.HasSuccessor(pod) && pod.Status.PodIP != "" {
 			// A mirror that does not respond is only reported as lagging.
 			progress, _ := r.Mirrored(ctx, pod.Status.PodIP)
-			mirror.Backlog, mirror.SourceRate, mirror.Rate = progress.Backlog, progress.SourceRate, progress.Rate
+			mirror.Backlog, mirror.SourceRate, mirror.Rate, mirror.Warning = progress.Backlog, progress.SourceRate, progress.Rate, progress.Warning
 		}
 	}
 	return err

@@ -1,6 +1,7 @@
 package past
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -28,12 +29,29 @@ func (c *LiveCopy) Close() {
 
 // liveRows visits at least the selected changes in the revisions first to last. It returns the first revision that was not compacted.
 func (s Sources) liveRows(ctx context.Context, selector task.Selector, first, last int64, visit func(snapshot.Row)) (int64, error) {
-	needsSnapshot, err := stream.NeedsSnapshot(ctx, s.Live, first, last)
+	backlog, err := stream.BacklogOf(ctx, s.Live, first, last)
+	if err != nil {
+		return 0, fmt.Errorf("reading from the cluster: %w", err)
+	}
+	needsSnapshot, err := backlog.NeedsSnapshot(ctx)
 	if err != nil {
 		return 0, fmt.Errorf("reading from the cluster: %w", err)
 	}
 	if needsSnapshot {
-		return s.snapshotRows(ctx, selector, first, last, visit)
+		if s.LiveCopy == nil {
+			s.LiveCopy = &LiveCopy{}
+			defer s.LiveCopy.Close()
+		}
+		err := s.copyLive(ctx, first, last)
+		if err == nil {
+			return s.snapshotRows(ctx, selector, first, last, visit)
+		}
+		if !errors.Is(err, snapshot.ErrNoScratch) {
+			return 0, fmt.Errorf("reading the cluster's history from a snapshot: %w", err)
+		}
+		if unsafe := backlog.CheckWatch(ctx, covering(rangesOf(selector))); unsafe != nil {
+			return 0, fmt.Errorf("reading the cluster's history: %w; %w. Select fewer keys, free up space, or choose another node with spec.backup.agent.nodeSelector", err, unsafe)
+		}
 	}
 	for _, r := range rangesOf(selector) {
 		if first, err = watchLive(ctx, s.Live, r, first, last, visit); err != nil {
@@ -43,17 +61,22 @@ func (s Sources) liveRows(ctx context.Context, selector task.Selector, first, la
 	return first, nil
 }
 
-// snapshotRows is like liveRows, but starts with a snapshot of the member.
-func (s Sources) snapshotRows(ctx context.Context, selector task.Selector, first, last int64, visit func(snapshot.Row)) (int64, error) {
-	if s.LiveCopy == nil {
-		s.LiveCopy = &LiveCopy{}
-		defer s.LiveCopy.Close()
-	}
-	if s.LiveCopy.revision < first {
-		if err := s.copyLive(ctx, last); err != nil {
-			return 0, fmt.Errorf("reading the cluster's history from a snapshot: %w", err)
+// covering returns one range that contains all others.
+func covering(ranges []keyRange) (all stream.Range) {
+	for i, r := range ranges {
+		end := cmp.Or(r.end, r.start+"\x00")
+		if i == 0 || r.start < all.Start {
+			all.Start = r.start
+		}
+		if all.End != stream.AllKeys.End && (end > all.End || end == stream.AllKeys.End) {
+			all.End = end
 		}
 	}
+	return all
+}
+
+// snapshotRows is like liveRows, but starts with the snapshot of the member.
+func (s Sources) snapshotRows(ctx context.Context, selector task.Selector, first, last int64, visit func(snapshot.Row)) (int64, error) {
 	first, copied := max(first, s.LiveCopy.database.Compacted), min(last, s.LiveCopy.revision)
 	err := s.LiveCopy.database.RowsFrom(ctx, first, func(row snapshot.Row) {
 		if row.Revision <= copied {
@@ -70,19 +93,19 @@ func (s Sources) snapshotRows(ctx context.Context, selector task.Selector, first
 	return first, err
 }
 
-// copyLive downloads a snapshot of a member that has a revision. There is no fallback to a watch, which could stall that member.
-func (s Sources) copyLive(ctx context.Context, revision int64) error {
+// copyLive downloads a snapshot of a member that has the revision last, unless an earlier one has the revision first.
+func (s Sources) copyLive(ctx context.Context, first, last int64) error {
+	if s.LiveCopy.revision >= first {
+		return nil
+	}
 	s.LiveCopy.Close()
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	stalled := time.AfterFunc(2*RequestTimeout, cancel)
 	defer stalled.Stop()
 	database, err := snapshot.Space{Directory: s.Scratch}.CopyMember(ctx, s.Live, func() { stalled.Reset(2 * RequestTimeout) })
-	if errors.Is(err, snapshot.ErrNoScratch) {
-		return fmt.Errorf("%w; free up space, or choose another node with spec.backup.agent.nodeSelector", err)
-	}
 	if err == nil {
-		*s.LiveCopy = LiveCopy{database, revision}
+		*s.LiveCopy = LiveCopy{database, last}
 	}
 	return err
 }

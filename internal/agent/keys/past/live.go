@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"strconv"
-	"strings"
 	"time"
 
 	"go.etcd.io/etcd/api/v3/mvccpb"
@@ -20,8 +19,9 @@ import (
 const (
 	// RequestTimeout limits each request. Without a limit, etcd's client waits forever for an unreachable member.
 	RequestTimeout = 30 * time.Second
-	// A range is read in pages of about pageBytes, and of at most pageKeys.
-	pageBytes, pageKeys = 4 << 20, 2000
+	// A range is read in pages of about pageBytes, and of at most pageKeys. The member loads the values of a whole page, even if
+	// only the keys are requested, and small values may be followed by large ones.
+	pageBytes, pageKeys = 4 << 20, 64
 	// progressInterval is how often a watch is asked whether it has caught up.
 	progressInterval = 100 * time.Millisecond
 )
@@ -62,28 +62,34 @@ func rangesOf(selector task.Selector) (ranges []keyRange) {
 
 // ScanLive visits the keys of a scope at a revision, or with 0 as they are when each is read.
 func ScanLive(ctx context.Context, etcd *clientv3.Client, scope Scope, revision int64, visit func(*mvccpb.KeyValue)) error {
-	const firstLimit = 8
+	var consistency []clientv3.OpOption
 	for _, r := range rangesOf(scope.Selector) {
-		for limit, more := firstLimit, true; more; {
-			options := []clientv3.OpOption{clientv3.WithRange(r.end), clientv3.WithRev(revision), clientv3.WithLimit(int64(limit))}
+		pages := snapshot.NewPages(r.start, r.end)
+		for limit, more := snapshot.FirstPageKeys, true; more; {
+			options := append([]clientv3.OpOption{clientv3.WithRange(pages.End()), clientv3.WithRev(revision), clientv3.WithLimit(int64(limit))}, consistency...)
 			if scope.KeysOnly {
 				options = append(options, clientv3.WithKeysOnly())
 			}
-			page, err := Get(ctx, etcd, r.start, options...)
+			page, err := Get(ctx, etcd, pages.From, options...)
 			if err != nil {
 				return err
 			}
-			size := 1
+			if revision > 0 {
+				consistency = []clientv3.OpOption{clientv3.WithSerializable()} // The member has that revision now.
+			}
+			size, last := 0, ""
 			for _, kv := range page.Kvs {
 				if scope.keeps(kv) {
 					visit(kv)
 				}
-				size, r.start = size+len(kv.Key)+len(kv.Value), string(kv.Key)+"\x00"
+				size, last = size+len(kv.Key)+len(kv.Value), string(kv.Key)
 			}
-			limit, more = min(max(1, len(page.Kvs)*pageBytes/size), 4*limit, pageKeys), page.More
-			if more && scope.Skip != nil {
-				if next := scope.Skip(strings.TrimSuffix(r.start, "\x00")); next > r.start {
-					r.start, limit = next, firstLimit
+			if more = pages.Advance(page); size == 0 {
+				continue
+			}
+			if limit = min(max(1, len(page.Kvs)*pageBytes/size), 4*limit, pageKeys); more && scope.Skip != nil {
+				if next := scope.Skip(last); next > pages.From {
+					pages, limit = snapshot.NewPages(next, r.end), snapshot.FirstPageKeys
 				}
 			}
 		}

@@ -76,6 +76,7 @@ func Compare(ctx context.Context, etcd *clientv3.Client, selector task.Selector,
 	if err != nil {
 		return Plan{}, err
 	}
+	plan.Steps = slices.Grow(plan.Steps, len(earlier.Keys))
 	for key, was := range earlier.Keys {
 		plan.Steps = append(plan.Steps, newStep(task.Create, &mvccpb.KeyValue{Key: []byte(key)}, was, policy))
 	}

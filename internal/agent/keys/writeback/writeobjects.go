@@ -47,6 +47,9 @@ type Writer struct {
 	Pace Pace
 }
 
+// maxBatch limits how many steps are copied for one write.
+const maxBatch = 10_000
+
 // stagedWriter writes the steps of a plan in their stages. After an error it does nothing more.
 type stagedWriter struct {
 	Stages
@@ -84,7 +87,9 @@ func (r Writer) WriteInStages(ctx context.Context, steps []Step, resumed bool) (
 	for _, i := range w.Encrypted {
 		w.write(ctx, []int{i})
 	}
-	w.write(ctx, w.others)
+	for batch := range slices.Chunk(w.others, maxBatch) {
+		w.write(ctx, batch)
+	}
 	if len(ofOthers) > 0 {
 		w.pause(ctx, 2*r.Pace.Observe)
 		w.attach(ctx, ofOthers)

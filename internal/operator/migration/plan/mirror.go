@@ -3,6 +3,7 @@ package plan
 import (
 	"cmp"
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
@@ -50,6 +51,8 @@ type Deployment struct {
 	Problem, LostPod string
 	// Backlog is how many revisions a lagging mirror is behind, if that is known. SourceRate and Rate are the revisions per second on both sides.
 	Backlog, SourceRate, Rate int64
+	// Warning is set if the mirror's watch endangers the source.
+	Warning string
 }
 
 // Service is the client Service.
@@ -160,9 +163,25 @@ func (o Mirror) health() MirrorDecision {
 		return o.report(v1alpha1.ReasonFollowing, fmt.Sprintf(
 			"ready for cut-over, the mirror lags by at most %s: stop the clients of the source, then set spec.bootstrap.mirror to CutOver", o.MaxLag), 0)
 	}
+	if o.Deployment.Warning != "" {
+		return o.warn()
+	}
 	message := fmt.Sprintf("the mirror in Deployment %s is lagging behind spec.bootstrap.source", o.Deployment.Name)
 	if problem := cmp.Or(o.Deployment.Problem, o.Deployment.LostPod, o.Deployment.progress()); problem != "" {
 		message += ": " + problem
+	}
+	return o.report(v1alpha1.ReasonNotFollowing, message, mirrorRetry)
+}
+
+// warn reports that the mirror endangers its source. The reason is usually not new by then, so the event depends on the message.
+func (o Mirror) warn() MirrorDecision {
+	const prefix = "the mirror endangers spec.bootstrap.source: "
+	if !strings.HasPrefix(o.Recorded.Message, prefix) {
+		o.Recorded.Reason = ""
+	}
+	message := prefix + o.Deployment.Warning + ". Unless the source has enough free memory, delete this EtcdCluster and migrate by joining or with a snapshot"
+	if progress := o.Deployment.progress(); progress != "" {
+		message += "; " + progress
 	}
 	return o.report(v1alpha1.ReasonNotFollowing, message, mirrorRetry)
 }
@@ -176,7 +195,7 @@ func (d Deployment) progress() string {
 		return fmt.Sprintf("it is catching up, and is %d revisions behind", d.Backlog)
 	}
 	return fmt.Sprintf("it cannot keep up, because the source writes %d revisions per second and the mirror %d. It is %d revisions behind, and its watch "+
-		"increasingly slows the source. Reduce the source's writes, or delete this EtcdCluster and migrate by joining or with a snapshot", d.SourceRate, d.Rate, d.Backlog)
+		"increasingly slows the source and uses its memory. Reduce the source's writes, or delete this EtcdCluster and migrate by joining or with a snapshot", d.SourceRate, d.Rate, d.Backlog)
 }
 
 // cutOver runs the Job that waits until the cluster has all data of the source.

@@ -1,0 +1,116 @@
+package archive_test
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	clientv3 "go.etcd.io/etcd/client/v3"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/archive"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/stream"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
+)
+
+// These values have 64 MB, in a fifth of the revisions that a watch may read.
+const largeValues, largeValueSize = 4000, 16_000
+
+func TestLargeValues_AreReadFromASnapshot(t *testing.T) {
+	t.Parallel()
+	s, _ := volume(t)
+	m := newMember(t, "3.6")
+	o := m.options(s)
+	o.Snapshots = m.snapshots(t.TempDir())
+	a, stop := follow(t, m.Client, s, o)
+	m.put(t, a, 1)
+	stop()
+	etcdtest.AddValues(t, m.Client, "/large/", largeValues, largeValueSize)
+	a, stop = follow(t, m.Client, s, o)
+	m.archived(t, a)
+	stop()
+	// The measurement reads the newest values several times.
+	if events := m.WatchEvents(t); events >= largeValues || a.Status().Broken != nil {
+		t.Errorf("watches have received %d events, and the status is %+v", events, a.Status())
+	}
+	restored, _ := m.recovered(t, s, "3.6", archive.Target{}, "")
+	restored.same(t, m.state(t))
+}
+
+func TestLargeValues_WaitForScratchSpace(t *testing.T) {
+	t.Parallel()
+	for _, name := range []string{"that is freed", "in vain"} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			s, _ := volume(t)
+			m, scratch := newMember(t, "3.6"), filepath.Join(t.TempDir(), "missing")
+			o := m.options(s)
+			o.Snapshots = m.snapshots(scratch)
+			a, stop := follow(t, m.Client, s, o)
+			m.put(t, a, 1)
+			stop()
+			etcdtest.AddValues(t, m.Client, "/large/", 140, 500_000)
+			if name == "in vain" {
+				o.GainWithin = o.FlushEvery
+				a, _ = follow(t, m.Client, s, o)
+				until(t, a, "it starts a new history", func(s archive.Status) bool { return errors.Is(s.Broken, archive.ErrBacklog) })
+				return
+			}
+			a, _ = follow(t, m.Client, s, o)
+			status := until(t, a, "it refuses the watch", func(s archive.Status) bool { return errors.Is(s.Err, stream.ErrUnsafeWatch) })
+			if !errors.Is(status.Err, snapshot.ErrNoScratch) || !strings.Contains(status.Err.Error(), "free up space") {
+				t.Errorf("got the error %v", status.Err)
+			}
+			if err := os.Mkdir(scratch, 0o700); err != nil {
+				t.Fatal(err)
+			}
+			m.archived(t, a)
+			if status := a.Status(); status.Broken != nil || status.Err != nil || len(historiesOf(t, s)) != 1 {
+				t.Errorf("got the status %+v, want no gap and no error", status)
+			}
+		})
+	}
+}
+
+// etcd 3.7 would need over 30 s to split this revision into fragments.
+func TestMassDeletion_IsArchived(t *testing.T) {
+	t.Parallel()
+	const keys = 100_000
+	for minor, byLease := range map[string]bool{"3.5": true, "3.7": false} {
+		t.Run(minor, func(t *testing.T) {
+			t.Parallel()
+			s, _ := volume(t)
+			m := newMember(t, minor)
+			o := m.options(s)
+			o.Snapshots = m.snapshots(t.TempDir())
+			a, stop := follow(t, m.Client, s, o)
+			m.put(t, a, 1)
+			lease, err := m.Grant(t.Context(), 3600)
+			if err != nil {
+				t.Fatal(err)
+			}
+			etcdtest.AddKeys(t, m.Client, "/app/items/", keys, clientv3.WithLease(lease.ID))
+			m.archived(t, a)
+			before := m.Revision(t)
+			if byLease {
+				_, err = m.Revoke(t.Context(), lease.ID)
+			} else {
+				_, err = m.Delete(t.Context(), "/app/items/", clientv3.WithPrefix())
+			}
+			if err != nil {
+				t.Fatal(err)
+			}
+			m.put(t, a, 1)
+			stop()
+			for revision, want := range map[int64]int64{before: keys, before + 1: 0} {
+				restored, _ := m.recovered(t, s, minor, archive.Target{Revision: revision}, "")
+				if got, err := restored.Get(t.Context(), "/app/items/", clientv3.WithPrefix(), clientv3.WithCountOnly()); err != nil || got.Count != want {
+					t.Errorf("at revision %d, got %v, want %d keys: %v", revision, got, want, err)
+				}
+				restored.Kill()
+			}
+		})
+	}
+}
