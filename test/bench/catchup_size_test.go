@@ -112,7 +112,9 @@ func (b *catchUpBench) measureValues() {
 		})
 	}
 	first := b.waitCaughtUp(etcd)
-	last := b.writeValues(etcd, count, size)
+	var last int64
+	write := func() { last = b.writeValues(etcd, count, size) }
+	b.measureReader("writes-alone", "", write)
 	plugin("history", "history "+b.name+" --prefix /load/000")
 	plugin("diff", fmt.Sprintf("diff %s --prefix /load/ --from-revision %d", b.name, first))
 	plugin("key-restore", fmt.Sprintf("restore %s --prefix /load/ --revision %d --wait", b.name, last))
@@ -127,7 +129,7 @@ func (b *catchUpBench) measureValues() {
 			b.startArchive()
 		}
 		end := outage.begin(b, store)
-		last = b.writeValues(etcd, count, size)
+		b.measureReader(outage.name+".writes", "", write)
 		reader(outage.name, func() {
 			end()
 			b.awaitArchived(last)

@@ -16,7 +16,7 @@ func (m *Mirror) checkBacklog(ctx context.Context, from int64) (*stream.Backlog,
 	if err != nil {
 		return stream.Unmeasured(m.source), ctx.Err()
 	}
-	if unsafe := backlog.CheckWatch(ctx, stream.AllKeys); errors.Is(unsafe, stream.ErrUnsafeWatch) {
+	if unsafe := backlog.CheckWatchQuickly(ctx); errors.Is(unsafe, stream.ErrUnsafeWatch) {
 		opens := m.options.Now().Add(m.options.WarnFor).UTC()
 		m.note(func(s *Status) {
 			s.Warning = fmt.Errorf("%w, starting at %s", unsafe, opens.Format("15:04:05 MST"))

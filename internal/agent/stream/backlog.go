@@ -101,12 +101,12 @@ func (b *Backlog) NeedsSnapshot(ctx context.Context) (bool, error) {
 		return b.revisions > MaxBacklog, nil
 	}
 	limit := min(max(b.database/bytesPerRevision, minRevisions), maxRevisions)
-	if b.allowed = max(limit, MaxBacklog); b.revisions > limit {
+	if b.allowed = maxRevisions; b.revisions > limit { // The backlog grows during the measurement.
 		return true, nil
 	}
 	// An unnecessary snapshot does no harm, so a large sample is extrapolated instead of being completed.
 	costly := func(s sample) bool { return s.bytes > cheapBytes/4 && s.estimate(b) > cheapBytes }
-	s, err := b.measure(ctx, AllKeys, costly)
+	s, err := b.measure(ctx, AllKeys, minStep, costly)
 	if errors.Is(err, ErrUnsafeWatch) {
 		return true, nil
 	}
@@ -115,11 +115,18 @@ func (b *Backlog) NeedsSnapshot(ctx context.Context) (bool, error) {
 
 // CheckWatch returns [ErrUnsafeWatch] if a watch of some keys would endanger the member. It is for readers without a snapshot.
 func (b *Backlog) CheckWatch(ctx context.Context, keys Range) error {
+	return b.check(ctx, keys, max(b.revisions/maxSteps, minStep))
+}
+
+// CheckWatchQuickly is like [Backlog.CheckWatch], for a reader that will watch all keys in any case. It costs about as much as that watch.
+func (b *Backlog) CheckWatchQuickly(ctx context.Context) error { return b.check(ctx, AllKeys, maxStep) }
+
+func (b *Backlog) check(ctx context.Context, keys Range, step int64) error {
 	limit, size := max(safeBytes, b.database/safeShare), b.inUse+b.revisions*rowBytes
 	if size > limit {
 		// The member has already held each single revision in memory, and a mass deletion must remain readable.
 		sizeOf := func(s sample) int64 { return s.bytes - s.largest + (b.revisions-s.revisions)*rowBytes }
-		s, err := b.measure(ctx, keys, func(s sample) bool { return sizeOf(s) > limit })
+		s, err := b.measure(ctx, keys, step, func(s sample) bool { return sizeOf(s) > limit })
 		if size = sizeOf(s); err != nil {
 			return err
 		}

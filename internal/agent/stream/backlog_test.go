@@ -80,6 +80,16 @@ func TestBacklog_OfSmallWritesDoesNotCostALargeDownload(t *testing.T) {
 	}
 }
 
+// In the smallest steps, this measurement would exceed its timeout.
+func TestBacklog_OfManySmallWritesIsSafeInADatabaseOfMediumSize(t *testing.T) {
+	t.Parallel()
+	m := newMember(t, "3.6")
+	etcdtest.AddRevisions(t, m.Client, 40_000)
+	if _, unsafe := decide(t, m, 2, 100<<20); unsafe {
+		t.Error("the watch was refused")
+	}
+}
+
 func TestBacklog_WithAMassDeletionRemainsReadableWithoutASnapshot(t *testing.T) {
 	t.Parallel()
 	m := newMember(t, "3.6")

@@ -24,8 +24,6 @@ const (
 	snapshotAttempts = 3
 	// spaceRetry is the shortest time between two attempts while a stream waits for scratch space.
 	spaceRetry = 2 * time.Second
-	// maxBlocked is how long a reader may hold up a watch. etcd loads all that is written meanwhile as soon as the reader continues.
-	maxBlocked = 2 * time.Second
 )
 
 // Snapshots is where a stream gets a snapshot, and where it keeps it.
@@ -69,7 +67,7 @@ func CatchUp(ctx context.Context, starting *sync.WaitGroup, client *clientv3.Cli
 			delay := time.Second
 			if unsafe != nil {
 				s.send(ctx, Message{Response: &etcdserverpb.WatchResponse{Header: b.header}, Received: time.Now(), NoSnapshot: fmt.Errorf("%w; %w", cause, unsafe)})
-				delay = wait.Jitter(spaceRetry, 2) // Agents that compete for a disk must not retry in step.
+				delay = wait.Jitter(spaceRetry*time.Duration(min(attempt, 4)), 2) // Agents that compete for a disk must not retry in step.
 			}
 			if err := timeutil.Sleep(ctx, delay); err != nil {
 				return err
@@ -88,21 +86,19 @@ func (s *Stream) backlog(ctx context.Context, client *clientv3.Client, from int6
 	return b, err
 }
 
-// follow sends the responses of a watch. It closes the watch when the reader has held it up for maxBlocked more than it has waited for it.
+// follow sends the responses of a watch, and closes it when the reader holds it up for too long.
 func (s *Stream) follow(ctx context.Context, b *Backlog, from int64, noSnapshot error) error {
 	watching, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	blocked, sent := time.Duration(0), time.Now()
+	var pressure backpressure
 	err := b.watch(watching, from, func(response *etcdserverpb.WatchResponse) bool {
 		received := time.Now()
-		blocked = max(blocked-received.Sub(sent), 0)
 		// Each stream completes at least one new revision, however large that is.
-		if last := lastRevision(response); last == 0 || last > from+1 {
-			defer time.AfterFunc(maxBlocked-blocked, func() { stop(ErrReopen) }).Stop()
+		if limit, last := pressure.received(received, response), lastRevision(response); last == 0 || last > from+1 {
+			defer time.AfterFunc(limit, func() { stop(ErrReopen) }).Stop()
 		}
 		more := s.send(ctx, Message{Response: response, Received: received, NoSnapshot: noSnapshot, Allowed: b.allowed})
-		sent = time.Now()
-		blocked += sent.Sub(received)
+		pressure.delivered(time.Now())
 		return more
 	})
 	return cmp.Or(context.Cause(watching), err)

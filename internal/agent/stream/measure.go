@@ -19,7 +19,8 @@ const (
 	// The steps grow to one revision for each bytesPerStep of the database, because a larger database has more memory.
 	// etcd sends at most maxStep revisions at once.
 	bytesPerStep, minStep, maxStep = 4 << 20, 64, 1000
-	measureTimeout                 = time.Minute
+	// Each step takes at least 100 ms. A reader without a snapshot takes larger steps if it would need more than maxSteps.
+	maxSteps, measureTimeout = 150, time.Minute
 
 	// rowBytes is the member's memory for each change that it scans, and eventBytes its memory for each one that it sends,
 	// without the key and the value.
@@ -42,11 +43,11 @@ func (s sample) estimate(b *Backlog) int64 {
 	return s.bytes * (b.revisions + max(s.head-b.header.Revision, 0)) / max(s.revisions, 1)
 }
 
-// measure samples the backlog until it has seen all of it, or enough returns true.
-func (b *Backlog) measure(ctx context.Context, keys Range, enough func(sample) bool) (s sample, err error) {
+// measure samples the backlog until it has seen all of it, or enough returns true. Its steps grow to at least allowedStep.
+func (b *Backlog) measure(ctx context.Context, keys Range, allowedStep int64, enough func(sample) bool) (s sample, err error) {
 	limited, cancel := context.WithTimeout(clientv3.WithRequireLeader(ctx), measureTimeout)
 	defer cancel()
-	largestStep := min(max(b.database/bytesPerStep, minStep), maxStep)
+	largestStep := min(max(b.database/bytesPerStep, allowedStep), maxStep)
 	for s.revisions < b.revisions && !enough(s) {
 		step, last := min(max(s.revisions/2, firstStep), largestStep, b.revisions-s.revisions), b.header.Revision-s.revisions
 		err := s.add(limited, request{client: b.client, keys: keys, from: last - step + 1, fragment: b.largeValues}, last)

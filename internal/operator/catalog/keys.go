@@ -65,7 +65,7 @@ func (b Backup) KeyRestoreAgent(restore *v1alpha1.EtcdRestore, target resources.
 		},
 	}
 	if len(keys.Prefixes) > 0 {
-		agent.Keys = min(agent.Database.Value()/smallestKey, maxRequestedKeys)
+		agent.Keys, agent.KeysEstimated = min(agent.Database.Value()/smallestKey, maxRequestedKeys), true
 	}
 	if o := keys.Object; o != nil {
 		agent.Task.Keys.Object = new(taskObject(*o))

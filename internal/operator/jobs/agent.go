@@ -58,6 +58,8 @@ type Agent struct {
 	SourceTLSSecret, SourceLoginSecret string
 	// Keys is how many keys it holds in memory, or the etcd that it starts.
 	Keys int64
+	// KeysEstimated reports that Keys is only an upper bound. Their memory is not requested if the namespace would reject that.
+	KeysEstimated bool
 	// Database is the size of the database that it keeps in its emptyDir volume; nil if there is none, or the size is unknown.
 	Database *resource.Quantity
 	// MemberLimits are the limits of a member whose data it works on. It gets them if its namespace requires limits.

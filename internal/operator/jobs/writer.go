@@ -20,6 +20,17 @@ func Prepare(ctx context.Context, w *kube.Writer, agent Agent) (job *batchv1.Job
 	if agent.IDs, err = w.PodIDs(ctx, agent.Namespace); err != nil {
 		return nil, err
 	}
+	if job, err = prepare(ctx, w, agent, hash); err != nil || !agent.KeysEstimated {
+		return job, err
+	}
+	if _, err := kube.DryRunPod(ctx, w.Client, kube.PodFor(job, &job.Spec.Template)); apierrors.IsForbidden(err) {
+		agent.Keys = 0
+		return prepare(ctx, w, agent, hash)
+	}
+	return job, nil
+}
+
+func prepare(ctx context.Context, w *kube.Writer, agent Agent, hash string) (job *batchv1.Job, err error) {
 	if job, err = agent.Job(); err != nil {
 		return nil, err
 	}

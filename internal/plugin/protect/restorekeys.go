@@ -160,6 +160,7 @@ func previewRollback(ctx context.Context, k *cli.Client, restore *v1alpha1.EtcdR
 
 // previewKeys lists every key, which the status of a dry run has no space for.
 func previewKeys(ctx context.Context, k *cli.Client, agent jobs.Agent, kind task.QueryKind, timeout time.Duration, out io.Writer) ([]task.Change, error) {
+	agent.Keys = 0 // The estimate could keep the pod from starting. The user can set --requests.
 	ctx, cancel := cli.WithTimeout(ctx, timeout)
 	defer cancel()
 	query, operation := task.Query{Kind: kind}, "restore"

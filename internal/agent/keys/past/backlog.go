@@ -46,11 +46,12 @@ func (s Sources) liveRows(ctx context.Context, selector task.Selector, first, la
 		if err == nil {
 			return s.snapshotRows(ctx, selector, first, last, visit)
 		}
-		if !errors.Is(err, snapshot.ErrNoScratch) {
-			return 0, fmt.Errorf("reading the cluster's history from a snapshot: %w", err)
-		}
-		if unsafe := backlog.CheckWatch(ctx, covering(rangesOf(selector))); unsafe != nil {
+		switch unsafe := backlog.CheckWatch(ctx, covering(rangesOf(selector))); {
+		case unsafe == nil:
+		case errors.Is(err, snapshot.ErrNoScratch):
 			return 0, fmt.Errorf("reading the cluster's history: %w; %w. Select fewer keys, free up space, or choose another node with spec.backup.agent.nodeSelector", err, unsafe)
+		default:
+			return 0, fmt.Errorf("reading the cluster's history from a snapshot: %w; %w", err, unsafe)
 		}
 	}
 	for _, r := range rangesOf(selector) {
