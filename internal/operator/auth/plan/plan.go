@@ -204,8 +204,12 @@ func (a *Plan) summary(auth state.Auth) string {
 	return message
 }
 
-// describeSteps names the first steps.
+// describeSteps names a few steps. Removals come first, because they may be unintended and lock out a client.
 func describeSteps(steps []state.AuthStep) string {
+	removals := []state.AuthChange{state.RevokePermission, state.RevokeRole, state.RemoveRole, state.RemoveUser}
+	steps = slices.SortedStableFunc(slices.Values(steps), func(a, b state.AuthStep) int {
+		return slices.Index(removals, b.Change) - slices.Index(removals, a.Change)
+	})
 	var texts []string
 	for _, step := range steps[:min(len(steps), 5)] {
 		texts = append(texts, step.String())
