@@ -27,6 +27,8 @@ func hibernateCommand(access *cli.Access) *cobra.Command {
 				fmt.Fprintf(out, "etcdcluster/%s is already hibernated\n", cluster.Name) // Its members may not have stopped yet.
 			} else if err := resize(ctx, k, cluster.Name, 0); err != nil {
 				return err
+			} else if cluster.Spec.Paused {
+				fmt.Fprintf(out, "etcdcluster/%s has size 0, but its members keep running while it is paused\n", cluster.Name)
 			} else {
 				fmt.Fprintf(out, "etcdcluster/%s is hibernating: stopping its members\n", cluster.Name)
 			}

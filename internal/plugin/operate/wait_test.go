@@ -150,7 +150,7 @@ func TestPausedClusters(t *testing.T) {
 		t.Errorf("%s, %v", said, err)
 	}
 	for _, command := range []string{"restart demo --wait", "hibernate demo --wait --timeout 1500ms"} { // The second one also waits for the pods to stop.
-		if said, err := run(t, k, command); err == nil || err.Error() != "etcdcluster/demo: "+paused {
+		if said, err := run(t, k, command); err == nil || err.Error() != "etcdcluster/demo: "+paused || strings.Contains(said, "stopping its members") {
 			t.Errorf("%s: %s, %v", command, said, err)
 		}
 	}

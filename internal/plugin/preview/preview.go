@@ -135,6 +135,7 @@ func begin(ctx context.Context, live client.Client, before, wanted *v1alpha1.Etc
 		checks:    preflights{live: live, results: map[state.Successor]string{}},
 		locations: map[string]state.Location{},
 	}
+	p.reader.DrainDelay = plan.ServiceDelay
 	peers := &corev1.Service{}
 	if w.Get(ctx, client.ObjectKey{Namespace: wanted.Namespace, Name: naming.Of(wanted).PeerService()}, peers) == nil {
 		p.reader.Operator.Image = peers.Annotations[naming.AnnotationAgentImage]
@@ -188,6 +189,7 @@ func (p *play) round(ctx context.Context) (over bool, err error) {
 	observed.Cluster.Spec.DrainProblem = reporting.Problem{} // The user's RBAC permissions are not the operator's.
 	for i := range observed.Members {
 		observed.Members[i].Pod.ProblemSince = time.Time{}
+		observed.Members[i].Pod.DrainingFor = p.moment().Sub(p.acted) // The reader measures it in real time.
 	}
 	observed.Etcd.IdleFor = 0 // The raft log is not simulated.
 	p.keepLocations(&observed.Observation)

@@ -118,9 +118,11 @@ AddMember: Added member demo-4 as a learner
 ApplyMember: Started member demo-4
 PromoteMember: Promoted member demo-3 to a voter
 PromoteMember: Promoted member demo-4 to a voter`},
-		"fewer members": {change: func(s *spec) { s.Size = new(int32(1)) }, want: `RemoveMember: Removed member demo-2 from the cluster
+		"fewer members": {change: func(s *spec) { s.Size = new(int32(1)) }, want: `DrainMember: Took member demo-2 out of the client Service before its removal
+RemoveMember: Removed member demo-2 from the cluster
 DeleteMember: Deleted the StatefulSet of removed member demo-2
 DeleteVolumes: Deleted the PVCs of removed member demo-2
+DrainMember: Took member demo-1 out of the client Service before its removal
 RemoveMember: Removed member demo-1 from the cluster
 DeleteMember: Deleted the StatefulSet of removed member demo-1
 DeleteVolumes: Deleted the PVCs of removed member demo-1`},
