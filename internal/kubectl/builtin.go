@@ -31,6 +31,12 @@ func (n Namespace) DeletePVCs(names ...string) string {
 	return n.leading("delete pvc", strings.Join(names, " "))
 }
 
+// RetainVolumes keeps the PVs of the PVCs with a selector from being deleted with them.
+func (n Namespace) RetainVolumes(selector string) string {
+	volumes := n.leading("get pvc", "--selector "+selector+" --output jsonpath='{.items[*].spec.volumeName}'")
+	return "kubectl patch pv $(" + volumes + `) --field-manager etcd-admin --patch '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'`
+}
+
 // AnnotatePVCs sets an annotation, given as KEY=VALUE, on PVCs.
 func (n Namespace) AnnotatePVCs(annotation string, names ...string) string {
 	return n.leading("annotate pvc", strings.Join(names, " "), annotation)

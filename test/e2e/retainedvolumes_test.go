@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"regexp"
 	"strings"
+	"time"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
@@ -121,5 +122,30 @@ var _ = Describe("A cluster whose namespace was deleted", Label("restore"), func
 		Expect(after.Status.ClusterID).To(Equal(before.Status.ClusterID))
 		Expect(after.Status.Maintenance.Compaction).To(Equal(before.Status.Maintenance.Compaction))
 		Expect(after.Status.Members).To(ConsistOf(HaveField("Name", "demo-0"), HaveField("Name", "demo-2"), HaveField("Name", "demo-3")))
+	})
+})
+
+var _ = Describe("A cluster whose PVCs and Secrets were deleted", Label("restore"), func() {
+	It("keeps its data with the steps in its status", localOnly, longest, func() {
+		r := &retainedVolumes{live.Connect(GinkgoTB())}
+		DeferCleanup(func() { r.setReclaimPolicy(corev1.PersistentVolumeReclaimDelete) })
+		manifest := r.Cluster("demo", 3)
+		r.MustCreate(manifest.DeepCopy())
+		r.WaitSettled("demo", 2*patience)
+		r.Shell("kubectl etcd shell demo -- put /shop/last before-the-mistake")
+		r.asClusterAdmin("kubectl delete persistentvolumeclaims,secrets --selector etcd.etcd.io/cluster=demo --wait=false")
+
+		By("following the status")
+		var advice []string
+		Eventually(func() []string {
+			advice = regexp.MustCompile(`(?s)first keep their volumes: ([^\n]*).*#recover-from-retained-volumes`).FindStringSubmatch(r.Plugin("status demo"))
+			return advice
+		}).WithTimeout(patience).WithPolling(3 * time.Second).ShouldNot(BeEmpty())
+		r.asClusterAdmin(advice[1])
+		r.asClusterAdmin("kubectl delete etcdcluster demo && kubectl wait --for=delete pvc --selector etcd.etcd.io/cluster=demo --timeout=3m")
+		r.run("### Restart the members", fmt.Sprintf("members=%q", strings.Join(r.bind(), " ")))
+		r.MustCreate(manifest.DeepCopy())
+		r.WaitSettled("demo", 3*patience)
+		Expect(r.Shell("kubectl etcd shell demo -- get /shop/last")).To(ContainSubstring("before-the-mistake"), guarantee.Marker+"the data is lost")
 	})
 })

@@ -108,6 +108,27 @@ func TestNothingWithoutCertificates(t *testing.T) {
 	}
 }
 
+// Neither a hibernation nor a replacement is possible in this state, also after the user has tried the first.
+func TestLostSecretsAndDeletedPVCs_AdviseKeepingTheVolumesFirst(t *testing.T) {
+	for _, size := range []string{"cluster size=3", "cluster size=0"} {
+		w := newWorld()
+		for _, line := range []string{"member demo-0..2 settled", "etcd leader=demo-0", "volume demo-0..2 leaving", size} {
+			w.tell(line)
+		}
+		o := w.observe()
+		o.Planes = []state.Plane{{Name: state.PlanePeer, LostSecrets: "the CA is lost"}}
+		report := decision.Decide(o).Report
+		for _, c := range report.Conditions {
+			if strings.Contains(c.Message, "spec.size to 0") {
+				t.Errorf("%s: %s advises a hibernation: %s", size, c.Type, c.Message)
+			}
+		}
+		if degraded, _ := report.Condition(v1alpha1.ConditionDegraded); !strings.Contains(degraded.Message, "first keep their volumes: kubectl patch pv") {
+			t.Errorf("%s: got %s", size, degraded.Message)
+		}
+	}
+}
+
 // TestClientsAreGivenTime: as long as is asked for, by a clock that has not jumped; but not until one that was ahead is overtaken.
 func TestClientsAreGivenTime(t *testing.T) {
 	const overlap = 3 * time.Hour

@@ -24,7 +24,7 @@ func certificates(v *state.View) (Plan, bool) {
 		case plane.EarlierLeaving:
 			return Plan{Progress: Progress{Reason: v1alpha1.ReasonCleaningUp, Activity: AwaitingOldCertificates}}, true
 		case plane.LostSecrets != "":
-			return Plan{Blocked: tlsplan.LostProblem(plane)}, true
+			return Plan{Blocked: tlsplan.LostProblem(v, plane)}, true
 		case !plane.Problem.IsZero() && needed:
 			return Plan{Blocked: plane.Problem}, true
 		case change == "" && !plane.Source.IsZero() && plane.Trust == state.TrustMissing:

@@ -2,6 +2,7 @@ package plan
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -13,9 +14,13 @@ import (
 
 // LostProblem says what a person has to do: running members trust an authority whose key is gone, and would refuse a certificate of another
 // one. All of them have to stop first.
-func LostProblem(plane state.Plane) reporting.Problem {
+func LostProblem(v *state.View, plane state.Plane) reporting.Problem {
 	if plane.LostSecrets == "" {
 		return plane.Problem
+	}
+	if slices.ContainsFunc(v.ClusterMembers, (*state.MemberView).LosesVolume) {
+		return reporting.Problem{Reason: v1alpha1.ReasonCertificatesLost, Message: fmt.Sprintf(
+			"%s certificates: %s. Running members keep serving, but cannot restart, hibernate or be replaced without these Secrets", plane.Name, plane.LostSecrets)}
 	}
 	return reporting.Problem{Reason: v1alpha1.ReasonCertificatesLost, Message: fmt.Sprintf("%s certificates: %s. Running members keep serving, but cannot restart: restore the Secrets, or set spec.size to 0 and back to start all members with new certificates", plane.Name, plane.LostSecrets)}
 }
@@ -56,7 +61,7 @@ func Condition(v *state.View) reporting.Condition {
 			c.Status, c.Reason, text = reporting.False, expired.Reason, expired.Message
 		}
 		until = append(until, text)
-		if lost := LostProblem(plane); !lost.IsZero() {
+		if lost := LostProblem(v, plane); !lost.IsZero() {
 			c.Status, c.Reason, until = reporting.False, lost.Reason, []string{lost.Message}
 			continue
 		}
