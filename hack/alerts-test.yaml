@@ -549,6 +549,20 @@ tests:
         exp_samples:
           - {labels: 'ALERTS{alertname="EtcdMemberDiskProblem", alertstate="firing", severity="warning", class="disk", namespace="a", cluster="demo", member="demo-1", reason="DiskStalled"}', value: 1}
       - {expr: 'ALERTS{alertname="EtcdMemberDiskProblem", alertstate="firing"}', eval_time: 5m, exp_samples: []}
+  - name: one OOM kill, and a second one of the same or of another member
+    interval: 1m
+    input_series:
+      - {series: 'etcd_operator_member_oom_kill_timestamp_seconds{namespace="a", cluster="same", member="same-0"}', values: "10x4 300x4 stale"}
+      - {series: 'etcd_operator_member_oom_kill_timestamp_seconds{namespace="a", cluster="other", member="other-0"}', values: "10x9 stale"}
+      - {series: 'etcd_operator_member_oom_kill_timestamp_seconds{namespace="a", cluster="other", member="other-1"}', values: "_x5 300x4 stale"}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertname="EtcdMemberOOMKilled"}', eval_time: 4m, exp_samples: []}
+      - expr: ALERTS{alertname="EtcdMemberOOMKilled", alertstate="firing"}
+        eval_time: 7m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="EtcdMemberOOMKilled", alertstate="firing", severity="warning", namespace="a", cluster="same"}', value: 1}
+          - {labels: 'ALERTS{alertname="EtcdMemberOOMKilled", alertstate="firing", severity="warning", namespace="a", cluster="other"}', value: 1}
+      - {expr: 'ALERTS{alertname="EtcdMemberOOMKilled"}', eval_time: 80m, exp_samples: []}
   - name: earlier data, until it is dismissed
     interval: 1m
     input_series:

@@ -64,6 +64,15 @@ spec:
             summary: The disk of an etcd member is slow or stalled
             description: {{ `'Member {{ $labels.member }} of {{ $labels.namespace }}/{{ $labels.cluster }} reports {{ $labels.reason }}. The Degraded condition of the EtcdCluster has the latencies.'` }}
             runbook_url: {{ $runbook }}#etcdmemberdiskproblem
+        - alert: EtcdMemberOOMKilled
+          # Each value of a member's series is one kill. The member is back too soon for the other alerts.
+          expr: sum by (namespace, cluster) (max by (namespace, cluster, member) (changes(etcd_operator_member_oom_kill_timestamp_seconds[1h])) + 1) > 1
+          labels:
+            severity: warning
+          annotations:
+            summary: etcd members are repeatedly OOMKilled
+            description: {{ `'Members of {{ $labels.namespace }}/{{ $labels.cluster }} have run out of memory {{ $value }} times. Raise spec.podTemplate.spec.resources.limits.memory of the EtcdCluster.'` }}
+            runbook_url: {{ $runbook }}#etcdmemberoomkilled
         - alert: EtcdClusterUnavailable
           # One that hibernates, or is given other data, is as somebody wants it to be.
           expr: max by (namespace, cluster) (etcd_operator_cluster_condition{type="Available", status="False"}) == 1 unless on (namespace, cluster) (etcd_operator_cluster_size == 0 or etcd_operator_cluster_restoring == 1)

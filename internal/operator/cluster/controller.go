@@ -139,6 +139,7 @@ func recordMetrics(cluster *v1alpha1.EtcdCluster, observed observe.Observed, rec
 	metrics.Restoring(namespace, name, decided.Report.IsPlanned(observed.Now))
 	metrics.Paused(namespace, name, cluster.Spec.Paused)
 	metrics.Rollout(namespace, name, ptr.Deref(decided.Report.Rollout, v1alpha1.RolloutStatus{}))
+	metrics.OOMKills(namespace, name, observed.Members, observed.Now)
 	metrics.Cuts(namespace, name, observed.Etcd.Readings, decided.Cuts)
 }
 

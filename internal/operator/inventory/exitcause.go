@@ -45,7 +45,7 @@ func whyEnded(pod *corev1.Pod, reason reporting.Reason, ended *corev1.ContainerS
 		return cause
 	}
 	if ended.Reason == "OOMKilled" {
-		return "it exceeded its memory limit"
+		return "it exceeded its memory limit: raise spec.podTemplate.spec.resources.limits.memory"
 	}
 	if ended.ExitCode == killed {
 		return "it was killed after a failed liveness probe or under node memory pressure. Run: " + kubectl.Namespace(pod.Namespace).DescribePod(pod.Name)

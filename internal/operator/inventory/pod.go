@@ -32,7 +32,7 @@ func ObservePod(pod *corev1.Pod) state.Pod {
 		Proxy:       peerProxy(pod),
 		MemorySize:  resources.MemorySizeOf(pod),
 	}
-	observed.MemoryLimit = resources.MemoryLimitOf(pod)
+	observed.MemoryLimit, observed.CPULimit, observed.OOMKilledAt = resources.MemoryLimitOf(pod), cpuLimit(pod), kube.OOMKilledAt(pod)
 	observed.Start, observed.StartFixed = resources.PodStart(pod)
 	cause, excluded := pod.Annotations[naming.AnnotationExcluded]
 	observed.DrainedToDefragment, observed.LivenessTolerance = cause == naming.ExcludedForDefragmentation, livenessTolerance(pod)

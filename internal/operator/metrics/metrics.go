@@ -4,6 +4,7 @@ package metrics
 import (
 	"slices"
 	"sync"
+	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
@@ -41,6 +42,9 @@ var (
 	diskProblem = newGauges("etcd_operator_member_disk_problem",
 		"1 while the disk of a member is slower than the others' (reason SlowDisk) or stalled (DiskStalled). Absent otherwise.", "member", "reason")
 
+	oomKills = newGauges("etcd_operator_member_oom_kill_timestamp_seconds",
+		"Time at which a member was last OOMKilled. Absent an hour later, and when its pod is replaced.", "member")
+
 	versionFaults = newGauges("etcd_operator_cluster_version_faults",
 		"Number of known data and security faults of the lowest etcd version that a cluster runs, with the patch to use. Absent if there are none.", "version", "recommended")
 
@@ -71,6 +75,7 @@ var (
 var ofClusters = []*series{
 	members, conditions, size, restoring, rollout, leaderChanges, dbSize, unreached, lagRevisions, lagSeconds,
 	certificateExpiry, archiverReady, mirrorFollows, notificationsArrive, steps, stepFailures, incidents, openIncidents, paused, diskProblem, versionFaults,
+	oomKills,
 }
 
 func init() { register(ofClusters) }
@@ -170,6 +175,17 @@ func Cuts(namespace, cluster string, readings []state.Reading, cuts []state.Cut)
 		all = append(all, valueOf(count, r.Member))
 	}
 	unreached.set(namespace, cluster, all...)
+}
+
+// OOMKills publishes when members were killed for lack of memory within the last hour.
+func OOMKills(namespace, cluster string, members []state.Member, now time.Time) {
+	var all []value
+	for i := range members {
+		if at := members[i].Pod.OOMKilledAt; now.Sub(at) < time.Hour {
+			all = append(all, valueOf(float64(at.Unix()), members[i].Name))
+		}
+	}
+	oomKills.set(namespace, cluster, all...)
 }
 
 // Certificates publishes when certificates expire.

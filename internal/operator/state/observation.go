@@ -372,6 +372,10 @@ type Pod struct {
 	MemorySize int64
 	// MemoryLimit is the memory limit of etcd if that volume counts against it, and 0 otherwise.
 	MemoryLimit int64
+	// CPULimit is the CPU limit of etcd, or empty.
+	CPULimit string
+	// OOMKilledAt is when etcd last terminated, if it was killed for lack of memory.
+	OOMKilledAt time.Time
 	// Problem is why it does not run.
 	Problem reporting.Problem
 	// ProblemSince is when the operator first saw it with a problem for this reason since it was last ready; zero if that is not known.

@@ -45,6 +45,8 @@ type summary struct {
 	Endpoint string `json:"endpoint,omitempty"`
 	// Placement is where each member runs, as far as the user may read pods and nodes. It is set only if one cluster is named.
 	Placement map[string]placement `json:"placement,omitempty"`
+	// OOMKills are the members that have run out of memory within a day, as far as the user may read pods. It is set only if one cluster is named.
+	OOMKills []oomKill `json:"oomKills,omitempty"`
 	// OutdatedClients are the pods that may need a restart, as far as the user may read pods and the client Secrets. It is set only if one cluster is named.
 	OutdatedClients []clientpods.OutdatedClient `json:"outdatedClients,omitempty"`
 	// UnconfirmedRestore is the EtcdRestore that waits for the user's confirmation. It is set only if one cluster is named.
@@ -172,7 +174,8 @@ func summaries(ctx context.Context, k *cli.Client, names []string, selector stri
 		all = append(all, summarize(&clusters.Items[i], of[clusters.Items[i].Namespace]))
 	}
 	if len(names) > 0 {
-		all[0].Placement = placements(ctx, k, &clusters.Items[0])
+		pods, _ := k.MemberPods(ctx, &clusters.Items[0]) // The user may not be allowed to read them.
+		all[0].Placement, all[0].OOMKills = placements(ctx, k, pods), recentOOMKills(pods, time.Now())
 		all[0].OutdatedClients = outdatedClients(ctx, k, naming.Of(&clusters.Items[0]))
 		all[0].UnconfirmedRestore = unconfirmedRestore(ctx, k, &clusters.Items[0])
 	}
@@ -199,8 +202,7 @@ func outdatedClients(ctx context.Context, k *cli.Client, c naming.Cluster) []cli
 }
 
 // placements reads where the members run. It omits what the user may not read.
-func placements(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdCluster) map[string]placement {
-	pods, _ := k.MemberPods(ctx, cluster)
+func placements(ctx context.Context, k *cli.Client, pods []corev1.Pod) map[string]placement {
 	found := map[string]placement{}
 	for i := range pods {
 		node, name := &corev1.Node{}, pods[i].Spec.NodeName

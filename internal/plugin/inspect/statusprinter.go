@@ -109,6 +109,7 @@ func (p statusPrinter) cluster(s *summary) error {
 	if trouble, is := s.trouble(); is {
 		row("Runbook", incident.Page(p.version, trouble.Class))
 	}
+	row("Memory", describeOOMKills(s.OOMKills))
 	row("Healthy members", s.Ready)
 	row("Version", s.Version)
 	row("Endpoint", s.Endpoint)
@@ -185,6 +186,9 @@ func (s *summary) problems() string {
 		if (trouble || bad) && !slices.Contains(reasons, c.Reason) {
 			reasons = append(reasons, c.Reason)
 		}
+	}
+	if len(s.OOMKills) > 0 {
+		reasons = append(reasons, "OOMKilled")
 	}
 	var healthy, size int
 	if _, err := fmt.Sscanf(s.Ready, "%d/%d", &healthy, &size); err == nil && healthy < size && len(reasons) == 0 {

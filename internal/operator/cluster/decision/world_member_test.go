@@ -185,6 +185,8 @@ func (w *world) tellPod(m *state.Member, word string) {
 		m.Pod.Mutated = true
 	case "fixed":
 		m.Pod.StartFixed = true
+	case "cpu-limited":
+		m.Pod.CPULimit = "100m"
 	case "undersized":
 		m.Pod.Undersized = true
 	case "resize-refused":

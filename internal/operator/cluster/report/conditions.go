@@ -42,7 +42,7 @@ func quorumAvailable(v *state.View, r state.Report, p plan.Plan) reporting.Condi
 		c.Reason, c.Message = v1alpha1.ReasonNoReadyMember, "etcd has a quorum, but no pod is ready, so the client Service has no endpoints"
 	case v.MayServe():
 		c.Status, c.Reason = reporting.Unknown, v1alpha1.ReasonNotAnswering
-		c.Message = withPartition(v, unresponsiveQuorum(v))
+		c.Message = withPartition(v, unresponsiveQuorum(v)) + cpuLimitHint(v)
 	default:
 		cause := plannedStart(v, p)
 		if cause.IsZero() {
@@ -146,6 +146,9 @@ func degraded(v *state.View, p plan.Plan) reporting.Condition {
 	}
 	if len(why) > 0 {
 		c.Message = strings.Join(why, "; ") + suspendedHealing(v, p)
+		if c.Reason == v1alpha1.ReasonPeersCutOff || c.Reason == v1alpha1.ReasonNotAnswering || c.Reason == v1alpha1.ReasonMemberUnhealthy {
+			c.Message += cpuLimitHint(v)
+		}
 		return c
 	}
 	if before, _ := v.Cluster.Recorded.Condition(v1alpha1.ConditionDegraded); tooEarly(v, before) {
@@ -157,6 +160,9 @@ func degraded(v *state.View, p plan.Plan) reporting.Condition {
 
 // noProblems does not deny what another condition reports.
 func noProblems(v *state.View) string {
+	if len(v.UnusedVolumes) == 0 && !v.Etcd.List.Known && slices.ContainsFunc(v.ClusterMembers, func(m *state.MemberView) bool { return m.Status.Answered }) {
+		return "No member reports a problem of its own; see the Available condition for the quorum"
+	}
 	if _, percent := fullest(v); len(v.UnusedVolumes) == 0 && percent >= fillingUntil {
 		return "All members are healthy; see the SpaceAvailable condition for the size of their databases"
 	}

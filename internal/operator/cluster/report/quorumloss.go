@@ -109,7 +109,7 @@ func quorumLostMessage(v *state.View) string {
 	if len(lost.gone) > 0 {
 		first += ". Permanently lost: " + strings.Join(lost.gone, "; ")
 	}
-	lines := []string{first}
+	lines := []string{first + cpuLimitHint(v)}
 	if r := plan.QuorumRecovery(v); r.Restore != nil || !r.Blocker.IsZero() {
 		lines = append(lines, recoveryMessage(v.Cluster.Spec.QuorumLoss, r))
 	}
@@ -139,7 +139,7 @@ func waysOut(v *state.View, lost lostMajority) []string {
 		return []string{fmt.Sprintf("Wait until etcd has loaded the database of %s, which can take minutes. To see its progress: %s",
 			state.Enumerate(loading), namespace.RecentLogs(v.Cluster.Spec.Selector))}
 	case missing <= 0:
-		ways = append(ways, "Enough members are running, but they cannot elect a leader. Check their logs for network errors: "+namespace.RecentLogs(v.Cluster.Spec.Selector))
+		ways = append(ways, "Enough members are running, but they cannot elect a leader. Check their logs for network errors and timeouts: "+namespace.RecentLogs(v.Cluster.Spec.Selector))
 	case slices.ContainsFunc(v.ClusterMembers, func(m *state.MemberView) bool { return m.Problem.Reason == v1alpha1.ReasonDiskFull }):
 		ways = append(ways, "To recover without data loss, increase the size of the volumes. If they cannot be expanded, then run: "+v.Commands().Expand())
 	case v.Waking() && lost.starting:
