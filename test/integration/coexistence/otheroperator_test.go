@@ -109,7 +109,7 @@ func TestOtherOperator_IsLeftAlone(t *testing.T) {
 	for _, line := range []string{demo.Annotate("a", "b"), demo.RemoveAnnotation("a"), demo.Scale(5), demo.SetConfig("max-txn-ops", "256")} {
 		must(line)
 	}
-	deletion := regexp.MustCompile("kubectl delete (--\\S+ )*etcd[^`#\n]*")
+	deletion := regexp.MustCompile("kubectl delete (--\\S+ )*etcd[^`#&\n]*")
 	for _, pattern := range []string{"/*.md", "/docs/*.md", "/docs/reference/*.md", "/charts/*/README.md", "/hack/quickstart.sh"} {
 		pages, _ := filepath.Glob(root + pattern)
 		for _, page := range pages {
