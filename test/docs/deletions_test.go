@@ -35,19 +35,22 @@ func TestDeletions_DependOnTheClusterDeletion(t *testing.T) {
 
 func TestDeletions_RecognizesUnguardedCommands(t *testing.T) {
 	const cluster = "kubectl delete etcdclusters.etcd.etcd.io demo"
-	for block, want := range map[string]int{
-		cluster + " &&\nkubectl delete pvc a && # data\nkubectl delete secret/b":  0,
-		cluster + "\nkubectl delete pod etcdctl":                                  0,
-		cluster + "\nkubectl delete persistentvolumeclaims,secrets --all":         1,
-		cluster + " && kubectl delete pvc a\nkubectl -n shop delete \\\nsecret b": 1,
-		cluster + "; kubectl delete pvc a":                                        1,
-		cluster + " || true && kubectl delete pvc a":                              1,
-		"kubectl delete etcdbackup a && " + cluster:                               1,
-		"kubectl delete etcdclusters,etcdbackups --all":                           1,
-		"kubectl delete pvc a":                                                    1,
+	for _, c := range []struct {
+		block string
+		want  int
+	}{
+		{cluster + " &&\nkubectl delete pvc a && # data\nkubectl delete secret/b", 0},
+		{cluster + "\nkubectl delete pod etcdctl", 0},
+		{cluster + "\nkubectl delete persistentvolumeclaims,secrets --all", 1},
+		{cluster + " && kubectl delete pvc a\nkubectl -n shop delete \\\nsecret b", 1},
+		{cluster + "; kubectl delete pvc a", 1},
+		{cluster + " || true && kubectl delete pvc a", 1},
+		{"kubectl delete etcdbackup a && " + cluster, 1},
+		{"kubectl delete etcdclusters,etcdbackups --all", 1},
+		{"kubectl delete pvc a", 1},
 	} {
-		if got := unguardedDeletions(block); len(got) != want {
-			t.Errorf("%q: got %q, want %d commands", block, got, want)
+		if got := unguardedDeletions(c.block); len(got) != c.want {
+			t.Errorf("%q: got %q, want %d commands", c.block, got, c.want)
 		}
 	}
 }
