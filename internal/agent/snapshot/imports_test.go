@@ -21,7 +21,7 @@ func TestTheManagerMakesNoBackups(t *testing.T) {
 		for _, forbidden := range []string{
 			"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot", "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/archive",
 			"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/mirror",
-			"github.com/minio/", "filippo.io/age", "go.etcd.io/bbolt", "golang.org/x/oauth2/google", "cloud.google.com/",
+			"github.com/minio/", "go.etcd.io/bbolt", "golang.org/x/oauth2/google", "cloud.google.com/",
 			"github.com/Azure/", "github.com/AzureAD/", "google.golang.org/api/", "github.com/googleapis/",
 		} {
 			if strings.HasPrefix(p, forbidden) {

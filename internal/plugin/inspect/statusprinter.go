@@ -187,12 +187,12 @@ func (s *summary) problems() string {
 			reasons = append(reasons, c.Reason)
 		}
 	}
-	if len(s.OOMKills) > 0 {
-		reasons = append(reasons, "OOMKilled")
-	}
 	var healthy, size int
 	if _, err := fmt.Sscanf(s.Ready, "%d/%d", &healthy, &size); err == nil && healthy < size && len(reasons) == 0 {
-		return fmt.Sprintf("only %d of %d members are healthy", healthy, size)
+		reasons = append(reasons, fmt.Sprintf("only %d of %d members are healthy", healthy, size))
+	}
+	if len(s.OOMKills) > 0 {
+		reasons = append(reasons, "OOMKilled")
 	}
 	return cmp.Or(strings.Join(reasons, ", "), "none")
 }
