@@ -77,8 +77,9 @@ func (g *diskGuard) Write(p []byte) (written int, err error) {
 		if err != nil {
 			return written, err
 		}
-		if free-max(g.expected, guardBytes) < g.floor+guardMargin {
-			return written, fmt.Errorf("%w: the node's disk has %d MiB free, and the kubelet may evict pods below %d MiB%s", ErrNoScratch, free>>20, g.floor>>20, g.advice)
+		if needed := max(g.expected, guardBytes) + guardMargin; free-needed < g.floor {
+			return written, fmt.Errorf("%w: at least %d MiB more are needed, the node's disk has %d MiB free, and the kubelet may evict pods below %d MiB%s",
+				ErrNoScratch, needed>>20, free>>20, g.floor>>20, g.advice)
 		}
 		n, err := g.to.Write(chunk)
 		if written, g.expected = written+n, g.expected-int64(n); err != nil {
