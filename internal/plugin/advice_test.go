@@ -28,6 +28,10 @@ func parseAdvice(line string) error {
 	if first, rest, piped := strings.Cut(line, " | "); piped {
 		return errors.Join(parseAdvice(first), parseAdvice(rest))
 	}
+	if before, rest, nested := strings.Cut(line, "$("); nested { // The outer command is for cluster-scoped objects.
+		inner, after, _ := strings.Cut(rest, ")")
+		return errors.Join(parseAdvice(inner), parseAdvice(before+"name -n shop"+after))
+	}
 	words := strings.Fields(line)
 	if !strings.Contains(line, " --namespace shop") && !strings.Contains(line, " -n shop") {
 		return errors.New("it lacks the namespace")
