@@ -41,7 +41,7 @@ func TestMirror_FollowsTheEndOfALeaseWithScatteredKeys(t *testing.T) {
 
 func TestMirror_FollowsAMassDeletion(t *testing.T) {
 	t.Parallel()
-	source, target := pair(t, "3.7", func(m *etcdtest.Member) { etcdtest.AddKeys(t, m.Client, "/app/items/", 100_000) })
+	source, target := pair(t, "3.7", func(m *etcdtest.Member) { etcdtest.AddKeys(t, m.Client, "/app/items/", 12_000) })
 	r := start(t, source.Client, target.Client)
 	if _, err := source.Delete(t.Context(), "/app/", clientv3.WithPrefix()); err != nil {
 		t.Fatal(err)

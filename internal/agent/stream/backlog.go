@@ -115,7 +115,7 @@ func (b *Backlog) NeedsSnapshot(ctx context.Context) (bool, error) {
 
 // CheckWatch returns [ErrUnsafeWatch] if a watch of some keys would endanger the member. It is for readers without a snapshot.
 func (b *Backlog) CheckWatch(ctx context.Context, keys Range) error {
-	return b.check(ctx, keys, max(b.revisions/maxSteps, minStep))
+	return b.check(ctx, keys, b.stepWithoutSnapshot())
 }
 
 // CheckWatchQuickly is like [Backlog.CheckWatch], for a reader that will watch all keys in any case. It costs about as much as that watch.

@@ -80,13 +80,16 @@ func TestBacklog_OfSmallWritesDoesNotCostALargeDownload(t *testing.T) {
 	}
 }
 
-// In the smallest steps, this measurement would exceed its timeout.
-func TestBacklog_OfManySmallWritesIsSafeInADatabaseOfMediumSize(t *testing.T) {
-	t.Parallel()
-	m := newMember(t, "3.6")
-	etcdtest.AddRevisions(t, m.Client, 40_000)
-	if _, unsafe := decide(t, m, 2, 100<<20); unsafe {
-		t.Error("the watch was refused")
+// Each step takes 100 ms at least. A measurement that times out refuses a harmless watch.
+func TestBacklog_OfManySmallWritesIsMeasuredInTime(t *testing.T) {
+	for _, revisions := range []int64{5000, 40_000, 120_000} {
+		b, took := &Backlog{revisions: revisions, database: 100 << 20}, time.Duration(0)
+		for measured := int64(0); measured < revisions; measured += b.nextStep(measured, b.stepWithoutSnapshot()) {
+			took += 100 * time.Millisecond
+		}
+		if took > measureTimeout/3 {
+			t.Errorf("%d revisions take at least %s", revisions, took)
+		}
 	}
 }
 

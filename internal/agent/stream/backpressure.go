@@ -13,6 +13,8 @@ const maxBlocked, blockedBytes = 2 * time.Second, 8 << 20
 
 // backpressure tracks by how much a reader is slower than its watch.
 type backpressure struct {
+	// backlogEnd is the last revision that was written before the watch. Those arrive faster than clients write.
+	backlogEnd int64
 	// blocked is the time that the watch has waited for the reader, less the time that the reader has waited for the watch.
 	blocked time.Duration
 	// rate is the bytes of values per second, averaged over about a second.
@@ -24,7 +26,9 @@ type backpressure struct {
 func (p *backpressure) received(now time.Time, response *etcdserverpb.WatchResponse) time.Duration {
 	p.rate *= math.Exp(-now.Sub(p.receivedAt).Seconds())
 	for _, event := range response.Events {
-		p.rate += float64(len(event.Kv.Value))
+		if event.Kv.ModRevision > p.backlogEnd {
+			p.rate += float64(len(event.Kv.Value))
+		}
 	}
 	p.blocked, p.receivedAt = max(p.blocked-now.Sub(p.deliveredAt), 0), now
 	return time.Duration(min(float64(maxBlocked), float64(time.Second)*blockedBytes/max(p.rate, 1))) - p.blocked

@@ -20,7 +20,7 @@ func TestBackpressure_AllowsLessTimeForMoreBytesAndForASlowReader(t *testing.T) 
 	} {
 		var pressure backpressure
 		var limit time.Duration
-		response := &etcdserverpb.WatchResponse{Events: []*mvccpb.Event{{Kv: &mvccpb.KeyValue{Value: make([]byte, c.size)}}}}
+		response := &etcdserverpb.WatchResponse{Events: []*mvccpb.Event{{Kv: &mvccpb.KeyValue{ModRevision: 1, Value: make([]byte, c.size)}}}}
 		for now, n := time.Now(), 0; n < 500; now, n = now.Add(10*time.Millisecond), n+1 {
 			limit = pressure.received(now, response)
 			pressure.delivered(now.Add(c.blocks))

@@ -28,7 +28,7 @@ const (
 
 // Snapshots is where a stream gets a snapshot, and where it keeps it.
 type Snapshots struct {
-	// Connect returns a new client of one member that has all acknowledged writes.
+	// Connect returns a new client of one member that has all acknowledged writes. If it is nil, every backlog is watched.
 	Connect func(context.Context) (*clientv3.Client, error)
 	snapshot.Space
 }
@@ -45,7 +45,7 @@ func CatchUp(ctx context.Context, starting *sync.WaitGroup, client *clientv3.Cli
 		if err != nil {
 			return err
 		}
-		if !needed {
+		if !needed || source.Connect == nil {
 			return s.follow(ctx, b, from, nil)
 		}
 		var unsafe error
@@ -90,7 +90,7 @@ func (s *Stream) backlog(ctx context.Context, client *clientv3.Client, from int6
 func (s *Stream) follow(ctx context.Context, b *Backlog, from int64, noSnapshot error) error {
 	watching, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	var pressure backpressure
+	pressure := backpressure{backlogEnd: b.header.Revision}
 	err := b.watch(watching, from, func(response *etcdserverpb.WatchResponse) bool {
 		received := time.Now()
 		// Each stream completes at least one new revision, however large that is.

@@ -15,7 +15,7 @@ import (
 // up to the present. A backlog is therefore measured backwards, with watches that each start a small step earlier.
 const (
 	// firstStep is how many revisions of unknown size any member can load.
-	firstStep = 32
+	firstStep = 16
 	// The steps grow to one revision for each bytesPerStep of the database, because a larger database has more memory.
 	// etcd sends at most maxStep revisions at once.
 	bytesPerStep, minStep, maxStep = 4 << 20, 64, 1000
@@ -47,9 +47,8 @@ func (s sample) estimate(b *Backlog) int64 {
 func (b *Backlog) measure(ctx context.Context, keys Range, allowedStep int64, enough func(sample) bool) (s sample, err error) {
 	limited, cancel := context.WithTimeout(clientv3.WithRequireLeader(ctx), measureTimeout)
 	defer cancel()
-	largestStep := min(max(b.database/bytesPerStep, allowedStep), maxStep)
 	for s.revisions < b.revisions && !enough(s) {
-		step, last := min(max(s.revisions/2, firstStep), largestStep, b.revisions-s.revisions), b.header.Revision-s.revisions
+		step, last := b.nextStep(s.revisions, allowedStep), b.header.Revision-s.revisions
 		err := s.add(limited, request{client: b.client, keys: keys, from: last - step + 1, fragment: b.largeValues}, last)
 		b.largeValues = isTooLarge(err) || s.bytes-s.revisions*rowBytes > s.events*largeEvent
 		switch deadline, _ := limited.Deadline(); {
@@ -67,6 +66,14 @@ func (b *Backlog) measure(ctx context.Context, keys Range, allowedStep int64, en
 	}
 	return s, nil
 }
+
+// nextStep returns how many revisions to add to those that are measured.
+func (b *Backlog) nextStep(measured, allowedStep int64) int64 {
+	return min(max(measured/2, firstStep), max(b.database/bytesPerStep, allowedStep), maxStep, b.revisions-measured)
+}
+
+// stepWithoutSnapshot returns the step with which a measurement ends in time.
+func (b *Backlog) stepWithoutSnapshot() int64 { return max(b.revisions/maxSteps, minStep) }
 
 var errCompacted = errors.New("the revisions were compacted meanwhile")
 

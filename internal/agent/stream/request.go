@@ -1,9 +1,13 @@
 package stream
 
 import (
+	"cmp"
 	"context"
+	"encoding/binary"
 	"errors"
 	"fmt"
+	"io"
+	"slices"
 	"time"
 
 	"go.etcd.io/etcd/api/v3/etcdserverpb"
@@ -72,10 +76,11 @@ func (r request) receive(ctx context.Context, visit func(*etcdserverpb.WatchResp
 			}
 		}()
 	}
+	var encoded mem.Reader
+	defer func() { _ = encoded.Close() }()
 	for more := true; more && err == nil; {
-		var encoded []byte
 		if err = wire.RecvMsg(&encoded); err == nil {
-			more, err = split(encoded, visit)
+			more, err = split(&encoded, visit)
 		}
 	}
 	return err
@@ -85,41 +90,55 @@ func (r request) receive(ctx context.Context, visit func(*etcdserverpb.WatchResp
 func isTooLarge(err error) bool { return status.Code(err) == codes.ResourceExhausted }
 
 // split decodes a response piece by piece. The events are its last field, so the first piece has all other fields.
-func split(encoded []byte, visit func(*etcdserverpb.WatchResponse) bool) (more bool, err error) {
+func split(encoded *mem.Reader, visit func(*etcdserverpb.WatchResponse) bool) (more bool, err error) {
 	var header *etcdserverpb.ResponseHeader
 	var fragment bool
+	var fields []byte
 	for {
-		size := 0
-		for size < min(len(encoded), pieceBytes) {
-			_, _, n := protowire.ConsumeField(encoded[size:])
-			if n < 0 {
-				return false, fmt.Errorf("decoding a watch response: %w", protowire.ParseError(n))
-			}
-			size += n
+		for fields = fields[:0]; err == nil && encoded.Remaining() > 0 && len(fields) < pieceBytes; {
+			fields, err = appendField(fields, encoded)
 		}
 		piece := &etcdserverpb.WatchResponse{}
-		if err := proto.Unmarshal(encoded[:size], piece); err != nil {
+		if err := cmp.Or(err, proto.Unmarshal(fields, piece)); err != nil {
 			return false, fmt.Errorf("decoding a watch response: %w", err)
 		}
-		if encoded = encoded[size:]; header == nil {
+		if header == nil {
 			header, fragment = piece.Header, piece.Fragment
 		}
-		piece.Header, piece.Fragment = header, fragment || len(encoded) > 0
-		if more = visit(piece); !more || len(encoded) == 0 {
+		piece.Header, piece.Fragment = header, fragment || encoded.Remaining() > 0
+		if more = visit(piece); !more || encoded.Remaining() == 0 {
 			return more, nil
 		}
 	}
 }
 
-// rawCodec receives messages without decoding them.
+// appendField copies the next field of a message. All fields of a watch response are numbers, or have a length.
+func appendField(to []byte, from *mem.Reader) ([]byte, error) {
+	tag, tagErr := binary.ReadUvarint(from)
+	value, valueErr := binary.ReadUvarint(from)
+	to = binary.AppendUvarint(binary.AppendUvarint(to, tag), value)
+	field, kind := protowire.DecodeTag(tag)
+	if err := cmp.Or(tagErr, valueErr); err != nil || kind == protowire.VarintType {
+		return to, err
+	}
+	size := int(min(value, fragmentLimit))
+	if kind != protowire.BytesType || size > from.Remaining() {
+		return to, fmt.Errorf("field %d is invalid", field)
+	}
+	to = slices.Grow(to, size)
+	_, err := io.ReadFull(from, to[len(to):len(to)+size])
+	return to[:len(to)+size], err
+}
+
+// rawCodec leaves messages in the buffers in which they have arrived.
 type rawCodec struct{ encoding.CodecV2 }
 
 // Unmarshal implements [encoding.CodecV2].
 func (rawCodec) Unmarshal(data mem.BufferSlice, to any) error {
-	encoded, ok := to.(*[]byte)
+	encoded, ok := to.(*mem.Reader)
 	if !ok {
-		return errors.New("a watch response needs a byte slice")
+		return errors.New("a watch response needs a reader")
 	}
-	*encoded = data.Materialize()
+	encoded.Reset(data)
 	return nil
 }

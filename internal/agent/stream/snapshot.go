@@ -3,7 +3,6 @@ package stream
 import (
 	"bytes"
 	"context"
-	"errors"
 	"fmt"
 	"time"
 
@@ -42,9 +41,6 @@ type snapshotReader struct {
 }
 
 func (b *snapshotReader) download(ctx context.Context, source Snapshots) (err error) {
-	if source.Connect == nil {
-		return errors.New("no member was configured for snapshots")
-	}
 	if b.member, err = source.Connect(ctx); err != nil {
 		return err
 	}
