@@ -91,6 +91,7 @@ func Play(ctx context.Context, live client.Client, before, cluster *v1alpha1.Etc
 	if err != nil {
 		return nil, err
 	}
+	p.reader.DrainDelay = plan.ServiceDelay
 	p.found.Assumed = append(p.found.Assumed, delays...)
 	err = p.run(ctx)
 	if progress := meta.FindStatusCondition(cluster.Status.Conditions, v1alpha1.ConditionProgressing); progress != nil && progress.Reason == v1alpha1.ReasonWaitingForSlot {
@@ -135,7 +136,6 @@ func begin(ctx context.Context, live client.Client, before, wanted *v1alpha1.Etc
 		checks:    preflights{live: live, results: map[state.Successor]string{}},
 		locations: map[string]state.Location{},
 	}
-	p.reader.DrainDelay = plan.ServiceDelay
 	peers := &corev1.Service{}
 	if w.Get(ctx, client.ObjectKey{Namespace: wanted.Namespace, Name: naming.Of(wanted).PeerService()}, peers) == nil {
 		p.reader.Operator.Image = peers.Annotations[naming.AnnotationAgentImage]
