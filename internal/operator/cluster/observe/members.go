@@ -74,8 +74,8 @@ func (r *Reader) members(ctx context.Context, c resources.Cluster, held inventor
 		if infeasible {
 			m.Pod.MemberHash = ""
 		}
-		m.Pod.ResizeRefused = infeasible || pod.Annotations[naming.AnnotationResizeRefused] == wantedHash
-		m.Pod.Undersized = m.Pod.RestartHash == wantedRestart && inventory.Undersized(pod, c.Resources())
+		m.Pod.ResizeRefused, m.Pod.Undersized = infeasible || pod.Annotations[naming.AnnotationResizeRefused] == wantedHash,
+			m.Pod.RestartHash == wantedRestart && inventory.Undersized(pod, c.Resources())
 		m.Node = inventory.Node(ctx, r.Reader, r.memory(c.EtcdCluster).topology, pod, held.Claims)
 	}
 	for i := range held.Claims {

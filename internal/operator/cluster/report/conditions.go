@@ -145,10 +145,7 @@ func degraded(v *state.View, p plan.Plan) reporting.Condition {
 		add(stalledMembershipChange(v, p))
 	}
 	if len(why) > 0 {
-		c.Message = strings.Join(why, "; ") + suspendedHealing(v, p)
-		if c.Reason == v1alpha1.ReasonPeersCutOff || c.Reason == v1alpha1.ReasonNotAnswering || c.Reason == v1alpha1.ReasonMemberUnhealthy {
-			c.Message += cpuLimitHint(v)
-		}
+		c.Message = strings.Join(why, "; ") + suspendedHealing(v, p) + cpuLimitHintFor(v, c.Reason)
 		return c
 	}
 	if before, _ := v.Cluster.Recorded.Condition(v1alpha1.ConditionDegraded); tooEarly(v, before) {

@@ -3,6 +3,8 @@ package report
 import (
 	"fmt"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -14,6 +16,14 @@ func cpuLimitHint(v *state.View) string {
 		if suspect && m.Pod.CPULimit != "" && m.Pod.Running && !m.Pod.Deleting && !m.Node.Gone && !m.Loading() {
 			return fmt.Sprintf(". A CPU limit of %s may be throttling etcd: if so, raise spec.podTemplate.spec.resources.limits.cpu", m.Pod.CPULimit)
 		}
+	}
+	return ""
+}
+
+// cpuLimitHintFor returns the hint for those reasons of Degraded that throttling can cause.
+func cpuLimitHintFor(v *state.View, reason reporting.Reason) string {
+	if reason == v1alpha1.ReasonPeersCutOff || reason == v1alpha1.ReasonNotAnswering || reason == v1alpha1.ReasonMemberUnhealthy {
+		return cpuLimitHint(v)
 	}
 	return ""
 }
