@@ -143,7 +143,7 @@ func plan(ctx context.Context, k *cli.Client, change change, version string) (pl
 		return planned{}, err
 	}
 	for _, step := range found.Steps {
-		plan.Steps = append(plan.Steps, plannedStep{After: metav1.Duration{Duration: step.After}, Step: step.Name, Text: step.Text, Detail: step.Detail})
+		plan.Steps = append(plan.Steps, plannedStep{After: metav1.Duration{Duration: step.After.Round(time.Second)}, Step: step.Name, Text: step.Text, Detail: step.Detail})
 		switch step.Name {
 		case "RestartMember":
 			plan.Restarts++
