@@ -1,15 +1,20 @@
 package initialdata_test
 
 import (
+	"errors"
 	"testing"
 	"time"
 
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/initialdata"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/lifecycle"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/controllertest"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/readertest"
 )
 
 func withStore(initial v1alpha1.InitialData) *v1alpha1.EtcdCluster {
@@ -81,5 +86,44 @@ func TestPeriodicCheck_IsFrequentOnlyIfACopyCouldWinUnnoticed(t *testing.T) {
 		if after := reconcileTimes(t, s, 1); (after == 5*time.Minute) != test.frequent {
 			t.Errorf("%s: the next reconcile is after %s", name, after)
 		}
+	}
+}
+
+// A Job that was created before a change has not recorded that change in the store.
+func TestCheck_IsRepeatedIfTheClusterChangedMeanwhile(t *testing.T) {
+	waiting := v1alpha1.EtcdClusterStatus{Phase: v1alpha1.PhaseRestoring}
+	running := v1alpha1.EtcdClusterStatus{ClusterID: "c1", Conditions: []metav1.Condition{{Type: v1alpha1.ConditionAvailable, Status: metav1.ConditionTrue}}}
+	for name, test := range map[string]struct {
+		before      v1alpha1.EtcdClusterStatus
+		annotations map[string]string
+		repeated    bool
+	}{
+		"no change":   {before: running},
+		"has started": {before: waiting, repeated: true},
+		"a restore":   {before: running, annotations: map[string]string{naming.AnnotationRestoredRevision: "42"}, repeated: true},
+		"a dismissal": {before: running, annotations: map[string]string{v1alpha1.AnnotationDismiss: "aaaa"}, repeated: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			cluster, job := withStore(v1alpha1.InitialDataLatest), &batchv1.Job{}
+			cluster.Status = test.before
+			s := controllertest.NewSituation(t, cluster, &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Namespace: cluster.Namespace, Name: "backups"}})
+			s.Controller = initialdata.NewReconciler(s.Frame, controllertest.Agents)
+			if reconcileTimes(t, s, 1); !s.Has("demo-survey", job) {
+				t.Fatalf("the check has not started: %s", s.Condition(v1alpha1.ConditionDataContinued))
+			}
+			cluster = s.Cluster()
+			cluster.Annotations = test.annotations
+			errUpdate := s.Update(t.Context(), cluster)
+			cluster.Status = running
+			finished := readertest.PodOf(job, "finished", 0, 0, `{"survey":{"digest":"d"}}`)
+			if err := errors.Join(errUpdate, s.Status().Update(t.Context(), cluster), s.Create(t.Context(), finished)); err != nil {
+				t.Fatal(err)
+			}
+			reconcileTimes(t, s, 2)
+			recorded, exists := lifecycle.Of(s.Cluster()).Recovery().Timeline != "", s.Has("demo-survey", job)
+			if recorded == test.repeated || exists != test.repeated {
+				t.Errorf("the status has the timeline as recorded: %t; a Job exists: %t", recorded, exists)
+			}
+		})
 	}
 }

@@ -53,6 +53,7 @@ func (r *Reconciler) observe(ctx context.Context, c resources.Cluster, waiting b
 		input.Failed = failed
 		agent = surveyAgent(c, r.agents, &input, waiting)
 		o.Hash = naming.Hash([]any{agent.Store, agent.Secondary, agent.Spec, agent.IdentitySecrets, agent.Task.Survey, o.Choice, o.BootstrapUnused})
+		agent.Inputs = o.Hash // The status records the current inputs as checked, so the result must be for these.
 		input.Digest, o.HasSecondary = o.KnownDigest(), c.Spec.Backup.Secondary != nil
 		o.FlushInterval = ptr.Deref(c.Spec.Backup.Continuous, v1alpha1.ContinuousBackup{}).FlushInterval.Duration
 		o.MustNoticeCopies = c.Spec.Backup.InitialData == v1alpha1.InitialDataLatest &&

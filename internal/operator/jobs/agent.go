@@ -66,6 +66,8 @@ type Agent struct {
 	MemberLimits corev1.ResourceList
 	// Volumes are those of a member that it works on; nil without.
 	Volumes *MemberVolumes
+	// Inputs identifies the task, for an agent whose result is valid only as long as the task is unchanged.
+	Inputs string
 }
 
 // MemberVolumes are the volumes of a member, and what a pod has to be like that works on them.
@@ -114,8 +116,8 @@ func (a Agent) template(order string) corev1.PodTemplateSpec {
 	return corev1.PodTemplateSpec{ObjectMeta: metav1.ObjectMeta{Labels: a.labels("etcd-agent"), Annotations: naming.Plain(a.Spec.Annotations)}, Spec: a.pod(order)}
 }
 
-// Hash stands for the pod that is asked for, whatever its task. If it is not that of a Job, the spec has changed since.
-func (a Agent) Hash() string { return naming.Hash(a.template("")) }
+// Hash identifies the pod without its task, and the Inputs. A Job with another hash is outdated.
+func (a Agent) Hash() string { return naming.Hash(a.template("")) + a.Inputs }
 
 // taskJSON is the task as the agent is told it.
 func (a Agent) taskJSON() (string, error) {
