@@ -18,7 +18,7 @@ type backlogTracker struct {
 	allowed int64
 	// leaseTTLs are the TTLs that came with the last message.
 	leaseTTLs map[int64]int64
-	// noSnapshot is why no snapshot has a large backlog. That backlog was lastBacklog at measuredAt, and last shrank at gainedAt.
+	// noSnapshot is why a large backlog is not read from a snapshot. That backlog was lastBacklog at measuredAt, and last shrank at gainedAt.
 	noSnapshot           error
 	lastBacklog          int64
 	measuredAt, gainedAt time.Time

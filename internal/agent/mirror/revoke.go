@@ -36,7 +36,7 @@ func (m *Mirror) revokeFor(ctx context.Context, events []*mvccpb.Event) (bool, e
 		return false, fmt.Errorf("revoking lease %x on the target: %w", id, err)
 	}
 	if m.leases.drop(id); done.Header.Revision != revision {
-		return true, fmt.Errorf("%w: revision %d of the source became %d on the target, so another client is writing to it", ErrDiverged, revision, done.Header.Revision)
+		return true, writtenByOthers(revision, done.Header.Revision)
 	}
 	return true, nil
 }

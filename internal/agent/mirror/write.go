@@ -106,7 +106,7 @@ func (m *Mirror) commit(ctx context.Context, t transaction, events []*mvccpb.Eve
 		return nil, fmt.Errorf("%w: the target is at revision %d, and its keys differ from the source's before %d",
 			ErrDiverged, done.Header.Revision, revision)
 	case done.Header.Revision != revision:
-		return nil, fmt.Errorf("%w: revision %d of the source became %d on the target, so another client is writing to it", ErrDiverged, revision, done.Header.Revision)
+		return nil, writtenByOthers(revision, done.Header.Revision)
 	}
 	for i, want := range t.deletes {
 		if want < 0 {
@@ -274,4 +274,9 @@ func (m *Mirror) hasOnlyKeys(ctx context.Context, first, last []byte, keys int64
 		return false, fmt.Errorf("counting the keys of the target: %w", err)
 	}
 	return got.Count == keys, nil
+}
+
+// writtenByOthers returns the error for a write that got another revision on the target than on the source.
+func writtenByOthers(source, target int64) error {
+	return fmt.Errorf("%w: revision %d of the source became %d on the target, so another client is writing to it", ErrDiverged, source, target)
 }

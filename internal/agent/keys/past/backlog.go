@@ -63,11 +63,11 @@ func (s Sources) liveRows(ctx context.Context, selector task.Selector, first, la
 }
 
 // covering returns one range that contains all others.
-func covering(ranges []keyRange) (all stream.Range) {
+func covering(ranges []stream.Range) (all stream.Range) {
 	for i, r := range ranges {
-		end := cmp.Or(r.end, r.start+"\x00")
-		if i == 0 || r.start < all.Start {
-			all.Start = r.start
+		end := cmp.Or(r.End, r.Start+"\x00")
+		if i == 0 || r.Start < all.Start {
+			all.Start = r.Start
 		}
 		if all.End != stream.AllKeys.End && (end > all.End || end == stream.AllKeys.End) {
 			all.End = end

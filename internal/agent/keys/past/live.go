@@ -12,6 +12,7 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/stream"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
@@ -46,16 +47,13 @@ func Position(ctx context.Context, etcd *clientv3.Client) (id string, revision i
 	return strconv.FormatUint(response.Header.ClusterId, 16), response.Header.Revision, nil
 }
 
-// keyRange is a range as etcd takes it. Without an end it is a single key.
-type keyRange struct{ start, end string }
-
-func rangesOf(selector task.Selector) (ranges []keyRange) {
+func rangesOf(selector task.Selector) (ranges []stream.Range) {
 	selector = selector.Disjoint()
 	for _, key := range selector.Keys {
-		ranges = append(ranges, keyRange{start: key})
+		ranges = append(ranges, stream.Range{Start: key})
 	}
 	for _, prefix := range selector.Prefixes {
-		ranges = append(ranges, keyRange{start: max(prefix, "\x00"), end: clientv3.GetPrefixRangeEnd(prefix)})
+		ranges = append(ranges, stream.Range{Start: max(prefix, "\x00"), End: clientv3.GetPrefixRangeEnd(prefix)})
 	}
 	return ranges
 }
@@ -64,7 +62,7 @@ func rangesOf(selector task.Selector) (ranges []keyRange) {
 func ScanLive(ctx context.Context, etcd *clientv3.Client, scope Scope, revision int64, visit func(*mvccpb.KeyValue)) error {
 	var consistency []clientv3.OpOption
 	for _, r := range rangesOf(scope.Selector) {
-		pages := snapshot.NewPages(r.start, r.end)
+		pages := snapshot.NewPages(r.Start, r.End)
 		for limit, more := snapshot.FirstPageKeys, true; more; {
 			options := append([]clientv3.OpOption{clientv3.WithRange(pages.End()), clientv3.WithRev(revision), clientv3.WithLimit(int64(limit))}, consistency...)
 			if scope.KeysOnly {
@@ -89,7 +87,7 @@ func ScanLive(ctx context.Context, etcd *clientv3.Client, scope Scope, revision 
 			}
 			if limit = min(max(1, len(page.Kvs)*pageBytes/size), 4*limit, pageKeys); more && scope.Skip != nil {
 				if next := scope.Skip(last); next > pages.From {
-					pages, limit = snapshot.NewPages(next, r.end), snapshot.FirstPageKeys
+					pages, limit = snapshot.NewPages(next, r.End), snapshot.FirstPageKeys
 				}
 			}
 		}
@@ -98,12 +96,12 @@ func ScanLive(ctx context.Context, etcd *clientv3.Client, scope Scope, revision 
 }
 
 // watchLive visits the changes of a range in the revisions first to last. It returns the first revision that was not compacted.
-func watchLive(ctx context.Context, etcd *clientv3.Client, r keyRange, first, last int64, visit func(snapshot.Row)) (int64, error) {
+func watchLive(ctx context.Context, etcd *clientv3.Client, r stream.Range, first, last int64, visit func(snapshot.Row)) (int64, error) {
 	ctx, cancel := context.WithCancel(clientv3.WithRequireLeader(ctx))
 	defer cancel()
 	watcher := clientv3.NewWatcher(etcd)
 	defer func() { _ = watcher.Close() }()
-	responses, ask := watcher.Watch(ctx, r.start, clientv3.WithRange(r.end), clientv3.WithRev(first)), time.NewTicker(progressInterval)
+	responses, ask := watcher.Watch(ctx, r.Start, clientv3.WithRange(r.End), clientv3.WithRev(first)), time.NewTicker(progressInterval)
 	defer ask.Stop()
 	for heard := time.Now(); time.Since(heard) < 2*RequestTimeout; {
 		select {

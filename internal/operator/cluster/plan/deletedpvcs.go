@@ -11,13 +11,11 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
-func losesVolume(m *state.MemberView) bool { return m.LosesVolume() }
-
 // DeletedClaims tells of the members that lose their data as soon as they stop, for whatever reason that is, and how to have others take their place before.
 func DeletedClaims(v *state.View) reporting.Problem {
 	var members []string
 	for _, m := range v.ClusterMembers {
-		if losesVolume(m) {
+		if m.LosesVolume() {
 			members = append(members, m.Name)
 		}
 	}

@@ -159,7 +159,7 @@ func restartRefusal(v *state.View, m *state.MemberView) string {
 	switch {
 	case v.Cluster.Spec.InMemory:
 		return "its data is in memory and would be lost. Recreate the cluster"
-	case losesVolume(m):
+	case m.LosesVolume():
 		return "its PVC is being deleted. Replace the member"
 	case v.Cluster.Spec.Size == 0:
 		return "the cluster is to be stopped"

@@ -34,7 +34,7 @@ func removalUrgency(v *state.View, m *state.MemberView, exchanges []Replacement)
 		return 3
 	case !m.Serves, !m.CaughtUp && !m.Leads, m.Pod.Overdue, m.Leaves():
 		return 2
-	case losesVolume(m), m.Disk.State == state.DiskSlow, slices.ContainsFunc(exchanges, func(e Replacement) bool { return e.member == m }):
+	case m.LosesVolume(), m.Disk.State == state.DiskSlow, slices.ContainsFunc(exchanges, func(e Replacement) bool { return e.member == m }):
 		return 1
 	}
 	return 0

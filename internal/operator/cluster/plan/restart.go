@@ -13,7 +13,7 @@ import (
 // would go with its pod is restarted only if the others are a quorum: nobody else may have what it has.
 func mayRestart(v *state.View, m *state.MemberView) bool {
 	switch {
-	case losesVolume(m) && !v.KeepsQuorum(m.Name):
+	case m.LosesVolume() && !v.KeepsQuorum(m.Name):
 		return false
 	case !m.Pod.Exists || !m.Pod.Running:
 		return true
@@ -30,7 +30,7 @@ func restartBlockedBy(v *state.View, m *state.MemberView) Blocker {
 	switch {
 	case mayRestart(v, m):
 		return Blocker{}
-	case losesVolume(m):
+	case m.LosesVolume():
 		return Blocker{Reason: RestartLosesData, Member: m.Name}
 	}
 	return Blocker{Reason: RestartLosesQuorum, Member: m.Name}
@@ -59,7 +59,7 @@ func noneReady(v *state.View) bool {
 
 // restartMember is the action, with the conditions that have to hold still when it is carried out.
 func restartMember(v *state.View, m *state.MemberView) RestartMember {
-	restart := RestartMember{Member: m.Name, PodUID: m.Pod.UID, OnlyIfDown: !m.Pod.Running, LosesVolume: losesVolume(m)}
+	restart := RestartMember{Member: m.Name, PodUID: m.Pod.UID, OnlyIfDown: !m.Pod.Running, LosesVolume: m.LosesVolume()}
 	switch {
 	case restart.OnlyIfDown:
 	case m.Listed != nil && m.Listed.Learner:

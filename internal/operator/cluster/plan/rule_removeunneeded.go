@@ -40,7 +40,7 @@ func stuckLearner(v *state.View) *state.MemberView {
 	for _, m := range v.ClusterMembers {
 		away := (m.Marked() || waitsForOtherStorage(m, v.Cluster.Spec.StorageHash)) && m.Pod.Problem.Reason == v1alpha1.ReasonUnschedulable && outOfReach(m)
 		fixed := v.Cluster.Spec.InMemory && m.Pod.StartFixed && m.Pod.Start != state.StartSealed
-		if m.Listed != nil && m.Listed.Learner && (fixed || away || m.Pod.Overdue || losesVolume(m)) {
+		if m.Listed != nil && m.Listed.Learner && (fixed || away || m.Pod.Overdue || m.LosesVolume()) {
 			return m
 		}
 	}

@@ -37,7 +37,7 @@ func hasSlowClients(v *state.View, m *state.MemberView) bool {
 func canSpare(v *state.View, m *state.MemberView) bool {
 	_, fastQuorum := avoidedFrom(v)
 	othersWait := slices.ContainsFunc(waitsForNodes(v), func(b Blocker) bool { return b.Member != m.Name || b.Reason != MemberLagging })
-	keepsData := !v.Cluster.Spec.InMemory && !losesVolume(m) && !doubtsData(v)
+	keepsData := !v.Cluster.Spec.InMemory && !m.LosesVolume() && !doubtsData(v)
 	keepsRevision := m.Workload.Exists() && m.Workload.Observed && m.Workload.MemberHash == m.Pod.MemberHash
 	// An eviction can be refused for long, and must not delay a change of the members.
 	scales := v.Voters() != v.Cluster.Spec.Size || len(Replacements(v)) > 0

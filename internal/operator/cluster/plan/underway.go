@@ -74,7 +74,7 @@ func lacksMember(v *state.View) bool {
 // anyStarting is whether a member has yet to run for the first time, or to be sealed after that. One whose claim was deleted before is never sealed.
 func anyStarting(v *state.View) bool {
 	return slices.ContainsFunc(v.ClusterMembers, func(m *state.MemberView) bool {
-		unsealed := m.Workload.Start != state.StartSealed && !losesVolume(m)
+		unsealed := m.Workload.Start != state.StartSealed && !m.LosesVolume()
 		return m.Starting || m.Workload.Exists() && (unsealed || m.Workload.Stopped) || sealsPod(v, m)
 	})
 }
