@@ -84,8 +84,13 @@ func recoverAsAdvised(k *live.Kubernetes) {
 	Expect(err).NotTo(HaveOccurred())
 	message := meta.FindStatusCondition(cluster.Status.Conditions, "Available").Message
 	restore, _, _ := strings.Cut(k.Shell(regexp.MustCompile(`kubectl etcd restore .*--survivor.*`).FindString(message)), " ")
-	status := k.Shell("kubectl get " + restore + " --namespace " + k.Namespace + " --output json")
-	k.Shell(regexp.MustCompile(`kubectl etcd restore confirm [^,]*`).FindString(status) + " --wait")
+	// The message names the command one reconcile after the phase has changed.
+	var confirm string
+	Eventually(func() string {
+		confirm = regexp.MustCompile(`kubectl etcd restore confirm [^,]*`).FindString(k.Shell("kubectl get " + restore + " --namespace " + k.Namespace + " --output json"))
+		return confirm
+	}, patience, "1s").ShouldNot(BeEmpty())
+	k.Shell(confirm + " --wait")
 }
 
 var _ = Describe("The admin of a namespace", Label("admin"), func() {

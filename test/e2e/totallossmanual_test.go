@@ -82,11 +82,19 @@ func (l *totalLoss) createSecrets() {
 	}
 }
 
+// disableProtection waits for the admission policy too, because the API server evaluates it with a cached EtcdCluster.
+func (l *totalLoss) disableProtection() {
+	l.Change("prod", func(spec *v1alpha1.EtcdClusterSpec) { spec.DeletionProtection = "" })
+	l.Eventually("the namespace may be deleted", patience, func(ctx context.Context) error {
+		return l.AsClusterAdmin().Delete(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: l.Namespace}}, client.DryRunAll)
+	})
+}
+
 // lose deletes the namespace after a last write has been archived, and creates the Secrets that were kept outside.
 func (l *totalLoss) lose(value string) {
 	l.Shell("kubectl etcd shell prod -- put /shop/key " + value)
 	awaitArchived(l.Kubernetes, l.store, time.Now().Add(time.Second))
-	l.Change("prod", func(spec *v1alpha1.EtcdClusterSpec) { spec.DeletionProtection = "" })
+	l.disableProtection()
 	l.Kubernetes = l.LoseNamespace()
 	l.createSecrets()
 	l.Shell("kubectl apply --namespace " + l.Namespace + " -f " + filepath.Join(l.directory, "prod-secrets.json"))
@@ -138,6 +146,6 @@ var _ = Describe("The manual's production example", Label("restore"), func() {
 		l.lose("before-the-second-loss")
 		l.run("### Without the manifest")
 		l.expectProtected(ctx, "prod", "before-the-second-loss")
-		l.Change("prod", func(spec *v1alpha1.EtcdClusterSpec) { spec.DeletionProtection = "" })
+		l.disableProtection()
 	})
 })
