@@ -132,6 +132,7 @@ var _ = Describe("The manual's production example", Label("restore"), func() {
 		l := newTotalLoss()
 		l.createSecrets()
 		l.MustCreate(l.manifest.DeepCopy())
+		defer l.disableProtection() // Otherwise a failure would leave the cluster running beside the remaining specs.
 		l.WaitSettled("prod", 2*patience)
 		l.Shell("kubectl etcd shell prod --namespace " + l.Namespace + " -- put /shop/key backed-up")
 		l.Plugin("backup prod --name last --wait")
@@ -146,6 +147,5 @@ var _ = Describe("The manual's production example", Label("restore"), func() {
 		l.lose("before-the-second-loss")
 		l.run("### Without the manifest")
 		l.expectProtected(ctx, "prod", "before-the-second-loss")
-		l.disableProtection()
 	})
 })
