@@ -337,6 +337,27 @@ func TestWords(t *testing.T) {
 	}
 }
 
+// startJobPods gives each created Job a running pod. The returned Job is set to the last one that was created.
+func startJobPods(k *cli.Client) *batchv1.Job {
+	created := &batchv1.Job{}
+	k.Client = interceptor.NewClient(k.Client.(client.WithWatch), interceptor.Funcs{
+		Create: func(ctx context.Context, under client.WithWatch, object client.Object, options ...client.CreateOption) error {
+			job, is := object.(*batchv1.Job)
+			if !is {
+				return under.Create(ctx, object, options...)
+			}
+			job.DeepCopyInto(created)
+			pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "of-job", Labels: map[string]string{batchv1.JobNameLabel: job.Name}}}
+			pod.Status.ContainerStatuses = []corev1.ContainerStatus{{Name: "etcdctl", State: corev1.ContainerState{Running: &corev1.ContainerStateRunning{}}}}
+			if err := under.Create(ctx, pod); err != nil {
+				return err
+			}
+			return under.Create(ctx, job, options...)
+		},
+	})
+	return created
+}
+
 // If users have to log in, etcdctl runs in a pod that gets root's password from its Secret: no command has it, and no object that the plugin makes.
 func TestShellLogsIn(t *testing.T) {
 	demo := plugintest.Serving()
@@ -348,25 +369,10 @@ func TestShellLogsIn(t *testing.T) {
 	member := plugintest.PodOf("demo-0", "a")
 	member.Spec.Containers = []corev1.Container{{Name: "etcd", Image: "mirror.example.com/etcd:v3.6.18"}, {Name: "proxy", Image: "proxy"}}
 	k := plugintest.ClientWith(t, demo, member)
-	p := serveExec(t, k, map[string]string{"get": "a value"})
-	var made *batchv1.Job
-	k.Client = interceptor.NewClient(k.Client.(client.WithWatch), interceptor.Funcs{
-		Create: func(ctx context.Context, under client.WithWatch, object client.Object, options ...client.CreateOption) error {
-			job, is := object.(*batchv1.Job)
-			if !is {
-				return under.Create(ctx, object, options...)
-			}
-			made = job.DeepCopy()
-			pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "of-job", Labels: map[string]string{batchv1.JobNameLabel: job.Name}}}
-			pod.Status.ContainerStatuses = []corev1.ContainerStatus{{Name: "etcdctl", State: corev1.ContainerState{Running: &corev1.ContainerStateRunning{}}}}
-			if err := under.Create(ctx, pod); err != nil {
-				return err
-			}
-			return under.Create(ctx, job, options...)
-		},
-	})
+	p := serveExec(t, k, map[string]string{loginTimeoutFlag + " get": "a value"})
+	made := startJobPods(k)
 	said, err := run(t, k, "shell demo -- get a")
-	if err != nil || said != "a value" || len(p.ran) != 1 || p.ran[0] != "of-job etcdctl: /usr/local/bin/etcdctl get a" {
+	if err != nil || said != "a value" || len(p.ran) != 1 || p.ran[0] != "of-job etcdctl: /usr/local/bin/etcdctl "+loginTimeoutFlag+" get a" {
 		t.Fatalf("%s, %v, %q", said, err, p.ran)
 	}
 	if image := made.Spec.Template.Spec.Containers[0].Image; image != "mirror.example.com/etcd:v3.6.18" {

@@ -32,10 +32,16 @@ const (
 	sessionStart   = 2 * time.Minute
 )
 
+// loginTimeoutFlag replaces etcdctl's default of 2 s, because bcrypt can take longer to check a password on a busy node. It is also how long
+// a command waits for an unreachable member. It is no environment variable, because etcdctl would then reject the user's own --dial-timeout.
+const loginTimeoutFlag = "--dial-timeout=15s"
+
 // session is a pod in which etcdctl finds the cluster, and is allowed to do everything.
 type session struct {
 	*cli.Client
 	pod, container string
+	// flags precede the arguments of each command, which can override them.
+	flags []string
 	// close removes the pod if it was made for the session.
 	close func()
 }
@@ -76,7 +82,7 @@ func openSession(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdClust
 
 // run runs etcdctl.
 func (s *session) run(ctx context.Context, args []string, with cli.Streams) error {
-	return s.Exec(ctx, s.pod, s.container, append([]string{etcdctlProgram}, args...), with)
+	return s.Exec(ctx, s.pod, s.container, slices.Concat([]string{etcdctlProgram}, s.flags, args), with)
 }
 
 // openAsRoot makes a pod for a session. pods are those of the members.
@@ -113,7 +119,7 @@ func openAsRoot(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdCluste
 		remove()
 		return nil, err
 	}
-	return &session{Client: k, pod: pod.Name, container: container.Name, close: remove}, nil
+	return &session{Client: k, pod: pod.Name, container: container.Name, flags: []string{loginTimeoutFlag}, close: remove}, nil
 }
 
 // endpointsOf returns the client URL of a member, or of all members if it is empty.
