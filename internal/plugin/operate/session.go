@@ -32,16 +32,22 @@ const (
 	sessionStart   = 2 * time.Minute
 )
 
-// loginTimeoutFlag replaces etcdctl's default of 2 s, because bcrypt can take longer to check a password on a busy node. It is also how long
-// a command waits for an unreachable member. It is no environment variable, because etcdctl would then reject the user's own --dial-timeout.
-const loginTimeoutFlag = "--dial-timeout=15s"
+// These flags allow for slow logins: on a busy node, bcrypt can take several seconds to check a password. They come
+// first, so that later flags override them. With an environment variable, etcdctl would reject the user's own flag.
+const (
+	// loginTimeoutFlag replaces the default of 2 s. It is also how long a command waits for an unreachable member.
+	loginTimeoutFlag = "--dial-timeout=15s"
+	// commandTimeoutFlag replaces the default of 5 s, within which some commands, such as move-leader, log in again.
+	// The user's commands do not get it, because it would also limit snapshot save, which has no default timeout.
+	commandTimeoutFlag = "--command-timeout=45s"
+)
 
 // session is a pod in which etcdctl finds the cluster, and is allowed to do everything.
 type session struct {
 	*cli.Client
 	pod, container string
-	// flags precede the arguments of each command, which can override them.
-	flags []string
+	// logsIn reports whether each command logs in with root's password.
+	logsIn bool
 	// close removes the pod if it was made for the session.
 	close func()
 }
@@ -82,7 +88,15 @@ func openSession(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdClust
 
 // run runs etcdctl.
 func (s *session) run(ctx context.Context, args []string, with cli.Streams) error {
-	return s.Exec(ctx, s.pod, s.container, slices.Concat([]string{etcdctlProgram}, s.flags, args), with)
+	return s.Exec(ctx, s.pod, s.container, append([]string{etcdctlProgram}, s.withLoginFlag(loginTimeoutFlag, args)...), with)
+}
+
+// withLoginFlag prepends a flag to the arguments if the session logs in.
+func (s *session) withLoginFlag(flag string, args []string) []string {
+	if !s.logsIn {
+		return args
+	}
+	return append([]string{flag}, args...)
 }
 
 // openAsRoot makes a pod for a session. pods are those of the members.
@@ -119,7 +133,7 @@ func openAsRoot(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdCluste
 		remove()
 		return nil, err
 	}
-	return &session{Client: k, pod: pod.Name, container: container.Name, flags: []string{loginTimeoutFlag}, close: remove}, nil
+	return &session{Client: k, pod: pod.Name, container: container.Name, logsIn: true, close: remove}, nil
 }
 
 // endpointsOf returns the client URL of a member, or of all members if it is empty.
@@ -181,7 +195,7 @@ func sessionJob(cluster *v1alpha1.EtcdCluster, member string) *batchv1.Job {
 // ask runs etcdctl, and is what it prints.
 func (s *session) ask(ctx context.Context, args ...string) (string, error) {
 	var out, problems bytes.Buffer
-	err := s.run(ctx, args, cli.Streams{Out: &out, Err: &problems})
+	err := s.run(ctx, s.withLoginFlag(commandTimeoutFlag, args), cli.Streams{Out: &out, Err: &problems})
 	if cli.ExitCode(err) > 0 {
 		return "", fmt.Errorf("etcdctl %s in pod %s/%s: %s", args[0], s.Namespace, s.pod, cmp.Or(problemOf(problems.String()), err.Error()))
 	}
