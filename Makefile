@@ -110,7 +110,7 @@ else
 endif
 
 .PHONY: bench-catchup
-bench-catchup: ## Measure readers of a busy cluster's history, or OPERATION=watch, leases, mirror, history, values, deletion, undo, outage, store_outage or archiver_outage (WRITE_RATE=1000; OUTAGE=15m; REVISIONS=1000000; VALUE_SIZE=16000; KEYS=500000; ETCD_MINOR=3.6).
+bench-catchup: ## Measure readers of a busy cluster's history, or OPERATION=watch, leases, mirror, history, one_key, values, deletion, mixed, undo, outage, store_outage or archiver_outage (WRITE_RATE=1000; OUTAGE=15m; REVISIONS=1000000; VALUE_SIZE=16000; KEYS=500000; ETCD_MINOR=3.6).
 	@HUGE_PAGES=unchanged ETCD_MINORS="$(sort 3.6 $(ETCD_MINOR))" OBJECT_STORE=1 hack/with-cluster.sh go test -tags bench ./test/bench \
 		-run 'TestBenchCatchUp$(if $(OPERATION),/$(OPERATION))' -v -count 1 -parallel 2 -timeout 120m
 

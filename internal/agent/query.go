@@ -128,7 +128,7 @@ func preview(plan writeback.Plan) past.Answer {
 
 // storedSources opens the store of a task, if it has one.
 func (a Agent) storedSources(t task.Task) (sources past.Sources, err error) {
-	sources = past.Sources{Cluster: cluster(t), Scratch: a.path(task.Scratch), LiveCopy: &past.LiveCopy{}}
+	sources = past.Sources{Cluster: cluster(t), Scratch: a.path(task.Scratch), Memory: t.Memory, LiveCopy: &past.LiveCopy{}}
 	if t.Store == (task.Store{Login: t.Store.Login}) {
 		return sources, nil
 	}

@@ -13,6 +13,8 @@ import (
 
 	"github.com/minio/minio-go/v7/pkg/credentials"
 	clientv3 "go.etcd.io/etcd/client/v3"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
@@ -124,6 +126,7 @@ func runEveryCommand(t *testing.T, a *archiver, revision int64) {
 	cluster := plugintest.Serving()
 	cluster.UID, cluster.Spec.Backup = types.UID(owner.UID), &v1alpha1.BackupSpec{Store: store, Continuous: &v1alpha1.ContinuousBackup{}}
 	cluster.Spec.Security.TLS.Client.Mode = v1alpha1.ClientTLSDisabled
+	cluster.Spec.PodTemplate.Spec.Resources = &corev1.ResourceRequirements{Limits: corev1.ResourceList{corev1.ResourceMemory: resource.MustParse("1Gi")}}
 	k := plugintest.ClientWith(t, cluster, &v1alpha1.EtcdBackup{
 		ObjectMeta: metav1.ObjectMeta{Namespace: owner.Namespace, Name: "nightly"}, Spec: v1alpha1.EtcdBackupSpec{Store: &store},
 		Status: v1alpha1.EtcdBackupStatus{Path: owner.Folder() + "/nightly", CompletedAt: new(metav1.Now())},
@@ -132,7 +135,9 @@ func runEveryCommand(t *testing.T, a *archiver, revision int64) {
 		var err error
 		pod := a.Agent
 		if pod.Output = out; len(order.Members) > 0 {
-			order.Members = a.task.Members
+			if order.Members = a.task.Members; order.Memory.Limit != 1<<30 {
+				t.Errorf("the agent of a command got the memory %+v", order.Memory)
+			}
 		}
 		if in != nil {
 			err = pod.Query(t.Context(), order, in)

@@ -74,6 +74,8 @@ type Task struct {
 	Name    string  `json:"name"`
 	// Members can be asked for a snapshot.
 	Members []Member `json:"members,omitempty"`
+	// Memory is the members' memory. Older operators and plugins leave it unset.
+	Memory Memory `json:"memory,omitzero"`
 	// Doubtful is whether they can be although etcd says that they hold different data: a backup from before a restore is to have what is there.
 	Doubtful bool `json:"doubtful,omitempty"`
 	// Source is an etcd outside: it is backed up instead of members, or mirrored by them.
@@ -101,6 +103,14 @@ type Task struct {
 	Survey *SurveyInput `json:"survey,omitempty"`
 	// ListSpecs includes the stored spec with the latest backup of each cluster in a list.
 	ListSpecs bool `json:"listSpecs,omitempty"`
+}
+
+// Memory determines how much history a member can load for a watch. The sizes are in bytes.
+type Memory struct {
+	// Limit is the lowest memory limit of the members, or 0 if they have none.
+	Limit int64 `json:"limit,omitempty"`
+	// Quota is set for etcd 3.5, which does not report its quota.
+	Quota int64 `json:"quota,omitempty"`
 }
 
 // Secondary is a store that holds a copy of a cluster's backups and archive. Its files are mounted below [SecondaryRoot].

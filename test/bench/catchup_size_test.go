@@ -155,10 +155,10 @@ func (b *catchUpBench) writeValues(etcd *clientv3.Client, count, size int) int64
 	return b.waitCaughtUp(etcd)
 }
 
-// deleteKeys writes KEYS keys, waits until they are archived, and returns a function that deletes them in one revision.
-func (b *catchUpBench) deleteKeys(etcd *clientv3.Client, byLease bool) (keys int, remove func() (revision int64)) {
+// deleteKeys writes KEYS keys, or a default number, waits until they are archived, and returns a function that deletes them in one revision.
+func (b *catchUpBench) deleteKeys(etcd *clientv3.Client, unset int, byLease bool) (keys int, remove func() (revision int64)) {
 	var lease clientv3.LeaseID
-	if keys = b.setting("KEYS", 500_000); byLease {
+	if keys = b.setting("KEYS", unset); byLease {
 		granted, err := etcd.Grant(b.T.Context(), 3600)
 		if err != nil {
 			b.T.Fatal(err)
@@ -198,7 +198,7 @@ func (b *catchUpBench) measureDeletions() {
 	b.startArchive()
 	defer b.sampleArchiver()()
 	for _, name := range []string{"range", "lease", "range-busy", "lease-busy"} {
-		_, remove := b.deleteKeys(etcd, strings.HasPrefix(name, "lease"))
+		_, remove := b.deleteKeys(etcd, 500_000, strings.HasPrefix(name, "lease"))
 		stopLoad := func() {}
 		if strings.HasSuffix(name, "busy") {
 			load := b.StartLoad(b.name, b.setting("WRITE_RATE", 200))
@@ -214,7 +214,7 @@ func (b *catchUpBench) measureDeletions() {
 func (b *catchUpBench) measureUndo() {
 	_, etcd := b.createSingle(func(*v1alpha1.EtcdClusterSpec) {})
 	b.startArchive()
-	keys, remove := b.deleteKeys(etcd, false)
+	keys, remove := b.deleteKeys(etcd, 500_000, false)
 	deleted := remove()
 	b.awaitArchived(deleted)
 	if _, err := etcd.Compact(b.T.Context(), deleted, clientv3.WithCompactPhysical()); err != nil {

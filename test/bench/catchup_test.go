@@ -36,6 +36,8 @@ func TestBenchCatchUp(t *testing.T) {
 	run("history", (*catchUpBench).measureHistory)
 	run("values", (*catchUpBench).measureValues)
 	run("deletion", (*catchUpBench).measureDeletions)
+	run("mixed", (*catchUpBench).measureMixed)
+	run("one_key", (*catchUpBench).measureOneKey)
 	run("undo", (*catchUpBench).measureUndo)
 	// The outages run in parallel, after the other operations. The second one starts later, so that they do not end at the same time.
 	var offset time.Duration

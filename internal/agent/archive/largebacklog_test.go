@@ -1,10 +1,12 @@
 package archive_test
 
 import (
+	"context"
 	"errors"
 	"os"
 	"path/filepath"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
@@ -31,7 +33,6 @@ func TestLargeValues_AreReadFromASnapshot(t *testing.T) {
 	a, stop = follow(t, m.Client, s, o)
 	m.archived(t, a)
 	stop()
-	// The measurement reads the newest values several times.
 	if events := m.WatchEvents(t); events >= largeValues || a.Status().Broken != nil {
 		t.Errorf("watches have received %d events, and the status is %+v", events, a.Status())
 	}
@@ -48,10 +49,12 @@ func TestLargeValues_WaitForScratchSpace(t *testing.T) {
 			m, scratch := newMember(t, "3.6"), filepath.Join(t.TempDir(), "missing")
 			o := m.options(s)
 			o.Snapshots = m.snapshots(scratch)
+			o.Snapshots.Memory.Limit = 384 << 20
 			a, stop := follow(t, m.Client, s, o)
 			m.put(t, a, 1)
 			stop()
 			etcdtest.AddValues(t, m.Client, "/large/", 140, 500_000)
+			m.AwaitSize(t, 70_000_000)
 			if name == "in vain" {
 				o.GainWithin = o.FlushEvery
 				a, _ = follow(t, m.Client, s, o)
@@ -74,6 +77,53 @@ func TestLargeValues_WaitForScratchSpace(t *testing.T) {
 	}
 }
 
+func TestBurst_IsArchivedWithoutScratchSpaceIfTheMemberHasTheMemory(t *testing.T) {
+	t.Parallel()
+	s, _ := volume(t)
+	m := newMember(t, "3.6")
+	o := m.options(s)
+	o.Snapshots = m.snapshots(filepath.Join(t.TempDir(), "missing"))
+	o.Snapshots.Memory.Limit = 8 << 30
+	a, stop := follow(t, m.Client, s, o)
+	m.put(t, a, 1)
+	stop()
+	etcdtest.AddValues(t, m.Client, "/large/", 1000, 100_000)
+	a, stop = follow(t, m.Client, s, o)
+	m.archived(t, a)
+	if stop(); a.Status().Broken != nil || len(historiesOf(t, s)) != 1 {
+		t.Fatalf("the archive has a gap: %+v", a.Status())
+	}
+	restored, _ := m.recovered(t, s, "3.6", archive.Target{}, "")
+	restored.same(t, m.state(t))
+}
+
+// The watch starts because the member has the memory, and a snapshot takes over after its second response.
+func TestCostlyWatch_ContinuesFromASnapshot(t *testing.T) {
+	t.Parallel()
+	s, _ := volume(t)
+	m := newMember(t, "3.6")
+	o := m.options(s)
+	o.Snapshots = m.snapshots(t.TempDir())
+	o.Snapshots.Memory.Limit = 8 << 30
+	connect, downloads := o.Snapshots.Connect, &atomic.Int32{}
+	o.Snapshots.Connect = func(ctx context.Context) (*clientv3.Client, error) {
+		downloads.Add(1)
+		return connect(ctx)
+	}
+	o.FlushBytes = 64 << 20 // The reader must not hold up the watch, which would end it for another reason.
+	a, stop := follow(t, m.Client, s, o)
+	m.put(t, a, 1)
+	stop()
+	etcdtest.AddValues(t, m.Client, "/large/", 2500, 20_000)
+	a, stop = follow(t, m.Client, s, o)
+	m.archived(t, a)
+	if stop(); a.Status().Broken != nil || downloads.Load() != 1 {
+		t.Errorf("got %d downloads, and the status %+v", downloads.Load(), a.Status())
+	}
+	restored, _ := m.recovered(t, s, "3.6", archive.Target{}, "")
+	restored.same(t, m.state(t))
+}
+
 // etcd 3.7 would need over 30 s to split the deletion of 100,000 keys into fragments.
 func TestMassDeletion_IsArchived(t *testing.T) {
 	t.Parallel()
@@ -92,6 +142,16 @@ func TestMassDeletion_IsArchived(t *testing.T) {
 			}
 			etcdtest.AddKeys(t, m.Client, "/app/items/", keys, clientv3.WithLease(lease.ID))
 			m.archived(t, a)
+			if minor == "3.7" { // A restart among large values must not change how later revisions are read.
+				stop()
+				etcdtest.AddValues(t, m.Client, "/large/", 80, 500_000)
+				a, stop = follow(t, m.Client, s, o)
+				m.archived(t, a)
+				stop()
+				etcdtest.AddValues(t, m.Client, "/large/", 40, 8000)
+				a, stop = follow(t, m.Client, s, o)
+				m.archived(t, a)
+			}
 			before := m.Revision(t)
 			if minor == "3.5" {
 				_, err = m.Revoke(t.Context(), lease.ID)

@@ -31,7 +31,9 @@ func (r *run) take(m stream.Message) error {
 		return nil //nolint:nilerr // It is told by the status, and tried again.
 	}
 	w := m.Response
-	r.lastMessage = m.Received
+	if r.lastMessage = m.Received; w == nil {
+		return nil
+	}
 	if id := fmt.Sprintf("%x", w.Header.GetClusterId()); id != r.cluster.EtcdID {
 		return fmt.Errorf("%w: its etcd cluster ID is %s instead of %s", ErrDiverged, id, r.cluster.EtcdID)
 	}
@@ -42,13 +44,10 @@ func (r *run) take(m stream.Message) error {
 		r.reopenLater(errors.New("etcd canceled the watch: " + w.CancelReason))
 		return nil
 	}
-	if m.Measuring {
-		return nil
-	}
 	if err := r.noteSource(m); err != nil {
 		return err
 	}
-	if errors.Is(m.NoSnapshot, stream.ErrUnsafeWatch) {
+	if m.NoSnapshot != nil && m.Allowed == 0 {
 		r.setProblem(problemWatching, waitingProblem(m.NoSnapshot))
 		return nil
 	}

@@ -87,11 +87,13 @@ func TestHistory_WatchesLargeValuesOnlyIfTheyAreNotSelected(t *testing.T) {
 	f.Sources.Store, f.Sources.Scratch = nil, t.TempDir()
 	f.write("a=1 a")
 	etcdtest.AddValues(t, f.member.Client, "/large/", 140, 500_000)
+	f.member.AwaitSize(t, 70_000_000)
+	f.Sources.Memory.Limit = 384 << 20
 	large := task.Query{Selector: task.Selector{Keys: []string{"/app/b"}, Prefixes: []string{"/large/"}}}
 	if answer, err := f.Sources.History(t.Context(), large); err != nil || len(answer.Changes) != 140 {
 		t.Errorf("from a snapshot, got %d changes, want 140: %v", len(answer.Changes), err)
 	}
-	if events := f.member.WatchEvents(t); events > 70 {
+	if events := f.member.WatchEvents(t); events > 48+96 { // The measurement takes two steps of 48.
 		t.Errorf("watches have received %d events", events)
 	}
 
@@ -101,6 +103,26 @@ func TestHistory_WatchesLargeValuesOnlyIfTheyAreNotSelected(t *testing.T) {
 	}
 	if answer, err := f.Sources.History(t.Context(), task.Query{Selector: f.Selector}); err != nil || len(answer.Changes) != 2 {
 		t.Errorf("without scratch space, got %d changes of other keys, want 2: %v", len(answer.Changes), err)
+	}
+}
+
+func TestHistory_LogsInOnceIfTheMemberHasTheMemory(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t, "3.6")
+	f.write("a=1 b=2 a c=3")
+	etcdtest.AddValues(t, f.member.Client, "/large/", 140, 500_000)
+	etcdtest.AddRevisions(t, f.member.Client, 2000)
+	root, logins := f.member.EnableAuth(t)
+	sources := past.Sources{Live: root, Scratch: t.TempDir(), Memory: task.Memory{Limit: 8 << 30}}
+	answer, err := sources.History(t.Context(), task.Query{Selector: task.Selector{Keys: []string{"/app/a", "/app/c", "/app/d"}}})
+	if err != nil || len(answer.Changes) != 3 || logins.Load() != 1 {
+		t.Errorf("got %d changes after %d logins, want 3 after one: %v", len(answer.Changes), logins.Load(), err)
+	}
+	// The response is too large for the agent, so it comes from a snapshot, or in fragments.
+	for _, sources.Scratch = range []string{t.TempDir(), filepath.Join(t.TempDir(), "missing")} {
+		if answer, err := sources.History(t.Context(), task.Query{Selector: task.Selector{Prefixes: []string{"/large/"}}}); err != nil || len(answer.Changes) != 140 {
+			t.Errorf("got %d changes, want 140: %v", len(answer.Changes), err)
+		}
 	}
 }
 

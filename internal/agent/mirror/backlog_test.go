@@ -1,7 +1,7 @@
 package mirror_test
 
 import (
-	"context"
+	"cmp"
 	"errors"
 	"fmt"
 	"testing"
@@ -50,26 +50,47 @@ func TestMirror_FollowsAMassDeletion(t *testing.T) {
 	same(t, source, target)
 }
 
-func TestMirror_WarnsBeforeItWatchesALargeBacklog(t *testing.T) {
+func TestMirror_KeepsALeaseWhoseKeysWereDeleted(t *testing.T) {
 	t.Parallel()
 	source, target := pair(t, "3.6", nil)
-	first := put(t, source, "first", "1")
+	r := startWith(t, source.Client, target.Client, mirror.Options{LeasesEvery: time.Hour}) // It would grant the lease again.
+	lease, err := source.Grant(t.Context(), 600)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, keys := range []int{150, 10_001} {
+		etcdtest.AddKeys(t, source.Client, "/services/", keys, clientv3.WithLease(lease.ID))
+		r.reaches(t, source.DeletePrefix(t, "/services/"))
+		if got, err := target.TimeToLive(t.Context(), lease.ID); err != nil || got.TTL <= 0 {
+			t.Fatalf("after the deletion of %d keys, the target lacks the lease: %v", keys, err)
+		}
+	}
+	same(t, source, target)
+}
+
+func TestMirror_WarnsOfALargeBacklogAndWatchesAtOnce(t *testing.T) {
+	t.Parallel()
+	source, target := pair(t, "3.6", nil)
 	etcdtest.AddValues(t, source.Client, "/large/", 140, 500_000)
-	run := func(warnFor time.Duration) *running {
-		ctx, cancel := context.WithCancel(t.Context())
-		options := quick
-		options.WarnFor = warnFor
-		r := &running{Mirror: mirror.New(source.Client, target.Client, options), ended: make(chan error, 1), end: cancel}
-		go func() { r.ended <- r.Run(ctx) }()
-		return r
+	source.AwaitSize(t, 70_000_000)
+	catchUp := func() error {
+		r := startWith(t, source.Client, target.Client, quick)
+		defer r.stop(t)
+		var warning error
+		eventually(t, "the mirror catches up", func() bool {
+			status := r.Status()
+			warning = cmp.Or(warning, status.Warning)
+			return status.Revision == source.Revision(t) && status.Warning == nil
+		})
+		return warning
 	}
-	r := run(time.Hour)
-	eventually(t, "the mirror warns", func() bool { return errors.Is(r.Status().Warning, stream.ErrUnsafeWatch) })
-	if r.stop(t); target.Revision(t) >= first {
-		t.Errorf("the target has revision %d already", target.Revision(t))
+	if warning := catchUp(); !errors.Is(warning, stream.ErrUnsafeWatch) {
+		t.Errorf("got the warning %v", warning)
 	}
-	r = run(time.Millisecond)
-	r.reaches(t, source.Revision(t))
-	eventually(t, "the warning ends", func() bool { return r.Status().Warning == nil })
+	target.AwaitSize(t, 70_000_000)
+	etcdtest.AddRevisions(t, source.Client, 500)
+	if warning := catchUp(); warning != nil {
+		t.Errorf("a small backlog in a large database got the warning %v", warning)
+	}
 	same(t, source, target)
 }

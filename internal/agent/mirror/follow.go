@@ -12,6 +12,7 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/stream"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // maxAnswers bounds what is remembered.
@@ -42,7 +43,7 @@ type answer struct {
 
 // follow mirrors from where the target is, until an error or the end of the context.
 func (m *Mirror) follow(ctx context.Context) error {
-	position, backlog, err := m.begin(ctx)
+	position, err := m.begin(ctx)
 	if err != nil {
 		return err
 	}
@@ -57,7 +58,7 @@ func (m *Mirror) follow(ctx context.Context) error {
 	})
 	s := &session{Mirror: m, position: position, asked: make(chan answer, 1), lastMessage: time.Now()}
 	// From the position itself: so the next revision cannot have been compacted.
-	source := backlog.Open(ctx, &working, position)
+	source := stream.Open(ctx, &working, m.source, position)
 	poll := time.NewTicker(m.options.PollEvery)
 	defer poll.Stop()
 	s.ask(ctx, &working)
@@ -80,39 +81,40 @@ func (m *Mirror) follow(ctx context.Context) error {
 }
 
 // begin sees to it that nobody else writes to the target, and that it continues the source. It is the target's revision.
-func (m *Mirror) begin(ctx context.Context) (int64, *stream.Backlog, error) {
+func (m *Mirror) begin(ctx context.Context) (int64, error) {
 	if err := m.lock(ctx); err != nil {
-		return 0, nil, err
+		return 0, err
 	}
 	// The target first: it cannot have what the source does not have later.
 	target, err := ask(ctx, m.target)
 	if err != nil {
-		return 0, nil, fmt.Errorf("querying the revision of the target: %w", err)
+		return 0, fmt.Errorf("querying the revision of the target: %w", err)
 	}
 	source, err := ask(ctx, m.source)
 	if err != nil {
-		return 0, nil, fmt.Errorf("querying the revision of the source: %w", err)
+		return 0, fmt.Errorf("querying the revision of the source: %w", err)
 	}
 	switch {
 	case source.id == target.id:
-		return 0, nil, fmt.Errorf("%w: both have the etcd cluster ID %x, so they are the same cluster", ErrDiverged, source.id)
+		return 0, fmt.Errorf("%w: both have the etcd cluster ID %x, so they are the same cluster", ErrDiverged, source.id)
 	case m.sourceID != 0 && m.sourceID != source.id:
-		return 0, nil, fmt.Errorf("%w: the source's etcd cluster ID is %x instead of %x", ErrDiverged, source.id, m.sourceID)
+		return 0, fmt.Errorf("%w: the source's etcd cluster ID is %x instead of %x", ErrDiverged, source.id, m.sourceID)
 	case source.revision < target.revision:
-		return 0, nil, fmt.Errorf("%w: the target is at revision %d, but the source only at %d", ErrDiverged, target.revision, source.revision)
+		return 0, fmt.Errorf("%w: the target is at revision %d, but the source only at %d", ErrDiverged, target.revision, source.revision)
 	}
 	m.sourceID = source.id
-	backlog, err := m.checkBacklog(ctx, target.revision)
-	if err != nil {
-		return 0, nil, err
+	// Only the user knows the source's memory, so a large backlog is not refused.
+	if backlog, err := stream.BacklogOf(ctx, m.source, task.Memory{}, target.revision, target.revision); err == nil {
+		warning := backlog.CheckGrowth(ctx, m.target)
+		m.note(func(s *Status) { s.Warning = warning })
 	}
-	if err := m.sameHistory(ctx, backlog, target.revision); err != nil {
-		return 0, nil, err
+	if err := m.sameHistory(ctx, target.revision); err != nil {
+		return 0, err
 	}
 	m.note(func(s *Status) {
 		s.Revision, s.SourceRevision = target.revision, max(s.SourceRevision, source.revision)
 	})
-	return target.revision, backlog, nil
+	return target.revision, nil
 }
 
 // take repeats what came over the stream.

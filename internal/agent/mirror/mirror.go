@@ -23,8 +23,6 @@ type Options struct {
 	// PollEvery is how often both are asked for their revision, LeasesEvery how often their leases are compared, and CompactEvery
 	// how often it is looked whether the source was compacted.
 	PollEvery, LeasesEvery, CompactEvery time.Duration
-	// WarnFor is how long a warning is reported before the mirror opens a watch that endangers the source.
-	WarnFor time.Duration
 	// Now is the clock by which the lag is told.
 	Now func() time.Time
 }
@@ -33,7 +31,6 @@ func (o Options) withDefaults() Options {
 	o.PollEvery = cmp.Or(o.PollEvery, time.Second)
 	o.LeasesEvery = cmp.Or(o.LeasesEvery, 5*time.Second)
 	o.CompactEvery = cmp.Or(o.CompactEvery, 10*time.Second)
-	o.WarnFor = cmp.Or(o.WarnFor, 30*time.Second)
 	if o.Now == nil {
 		o.Now = time.Now
 	}

@@ -24,8 +24,13 @@ var quick = mirror.Options{Cluster: "default/demo", PollEvery: 50 * time.Millise
 // start runs a mirror until it is stopped or the test ends.
 func start(t testing.TB, source, target *clientv3.Client) *running {
 	t.Helper()
+	return startWith(t, source, target, quick)
+}
+
+func startWith(t testing.TB, source, target *clientv3.Client, options mirror.Options) *running {
+	t.Helper()
 	ctx, cancel := context.WithCancel(context.Background())
-	r := &running{Mirror: mirror.New(source, target, quick), ended: make(chan error, 1), end: cancel}
+	r := &running{Mirror: mirror.New(source, target, options), ended: make(chan error, 1), end: cancel}
 	go func() { r.ended <- r.Run(ctx) }()
 	t.Cleanup(cancel)
 	return r

@@ -10,8 +10,8 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 )
 
-// revokeFor revokes a lease on the target if a revision deletes exactly its keys, and reports whether it has. Those keys may lie
-// between others, and a transaction cannot have an operation for each. A repeated revocation changes nothing, so it needs no guard.
+// revokeFor revokes a lease on the target if it has ended on the source and a revision deletes exactly its keys, and reports whether it has.
+// Those keys may lie between others, and a transaction cannot have an operation for each. A repeated revocation changes nothing, so it needs no guard.
 func (m *Mirror) revokeFor(ctx context.Context, events []*mvccpb.Event) (bool, error) {
 	ctx, cancel := context.WithTimeout(ctx, answerLimit)
 	defer cancel()
@@ -20,6 +20,9 @@ func (m *Mirror) revokeFor(ctx context.Context, events []*mvccpb.Event) (bool, e
 		return false, err
 	}
 	id, revision := first.Kvs[0].Lease, events[0].Kv.ModRevision
+	if ttl, err := grantedTTL(ctx, m.source, id); err != nil || ttl > 0 {
+		return false, err
+	}
 	lease, err := m.target.TimeToLive(ctx, clientv3.LeaseID(id), clientv3.WithAttachedKeys())
 	if err != nil {
 		return false, fmt.Errorf("querying the keys of lease %x on the target: %w", id, err)

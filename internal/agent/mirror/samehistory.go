@@ -55,49 +55,33 @@ func (e compactedError) Error() string {
 	return fmt.Sprintf("it is compacted at revision %d", e.revision)
 }
 
-// errFound ends a watch that has seen what it was for.
-var errFound = errors.New("it is seen")
-
 // revisionAt is what a revision did. There may be nothing of it: not all revisions have events, and a compaction may remove them.
 func revisionAt(ctx context.Context, client *clientv3.Client, revision int64) ([]*mvccpb.Event, error) {
-	return firstRevisionOf(ctx, stream.Unmeasured(client), revision)
-}
-
-func firstRevisionOf(ctx context.Context, backlog *stream.Backlog, revision int64) ([]*mvccpb.Event, error) {
 	ctx, cancel := context.WithTimeout(ctx, eventLimit)
-	var working sync.WaitGroup
-	defer working.Wait()
 	defer cancel()
-	s := backlog.Open(ctx, &working, revision)
-	var g revisionCollector
-	var found []*mvccpb.Event
-	for {
-		select {
-		case <-ctx.Done():
-			// Nothing was sent in time: there is nothing.
-			return nil, nil
-		case m := <-s.Messages:
-			switch {
-			case m.Err != nil && (ctx.Err() != nil || status.Code(m.Err) == codes.DeadlineExceeded): // The server may notice first.
-				return nil, nil
-			case m.Err != nil:
-				return nil, m.Err
-			case m.Response.CompactRevision > 0:
-				return nil, compactedError{m.Response.CompactRevision}
-			case m.Response.Canceled:
-				return nil, errors.New("etcd canceled the watch: " + m.Response.CancelReason)
+	var events []*mvccpb.Event
+	var last *etcdserverpb.WatchResponse
+	err := (&stream.Watch{Client: client, Keys: stream.AllKeys, From: revision}).Run(ctx, func(response *etcdserverpb.WatchResponse) bool {
+		last = response
+		for _, event := range response.Events {
+			if event.Kv.ModRevision > revision {
+				return false
 			}
-			// It is no error but that it is seen.
-			if err := g.take(m.Response, func(events []*mvccpb.Event) error {
-				if events[0].Kv.ModRevision == revision {
-					found = events
-				}
-				return errFound
-			}); err != nil {
-				return found, nil
-			}
+			events = append(events, event)
 		}
+		return !response.Canceled && (response.Fragment || len(events) == 0)
+	})
+	switch {
+	case err != nil && (ctx.Err() != nil || status.Code(err) == codes.DeadlineExceeded): // The server may notice first.
+		return nil, nil // Nothing was sent in time, so the revision has no events.
+	case err != nil:
+		return nil, err
+	case last.CompactRevision > 0:
+		return nil, compactedError{last.CompactRevision}
+	case last.Canceled:
+		return nil, errors.New("etcd canceled the watch: " + last.CancelReason)
 	}
+	return events, nil
 }
 
 func sameEvents(a, b []*mvccpb.Event) bool {
@@ -106,11 +90,11 @@ func sameEvents(a, b []*mvccpb.Event) bool {
 
 // sameHistory is whether the target continues the source: their last common revision did the same. If that cannot be said, all keys are
 // compared.
-func (m *Mirror) sameHistory(ctx context.Context, backlog *stream.Backlog, revision int64) error {
+func (m *Mirror) sameHistory(ctx context.Context, revision int64) error {
 	var source, target []*mvccpb.Event
 	var sourceErr, targetErr error
 	var asking sync.WaitGroup
-	asking.Go(func() { source, sourceErr = firstRevisionOf(ctx, backlog, revision) })
+	asking.Go(func() { source, sourceErr = revisionAt(ctx, m.source, revision) })
 	asking.Go(func() { target, targetErr = revisionAt(ctx, m.target, revision) })
 	asking.Wait()
 	var compacted compactedError

@@ -10,15 +10,15 @@ import (
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/sizing"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 const (
-	// pageOfKeys is how many keys are asked for at once, or fewer if they are large: pageSize is how many bytes an answer is to have.
-	pageOfKeys = 500
-	pageSize   = 4 << 20
+	// pageKeys is the ceiling for a page.
+	pageKeys = 500
 	// largestPage is the largest answer that is taken, unless it has a single key. No one knows how large keys are before they are read.
-	largestPage = 4 * pageSize
+	largestPage = 4 * sizing.PageBytes
 )
 
 // DigestCluster tells what a cluster serves at a revision.
@@ -47,9 +47,9 @@ func (s smallAnswers) Range(ctx context.Context, r *etcdserverpb.RangeRequest, o
 
 // digestPages gets all keys, page by page.
 func digestPages(revision int64, get func(from, end string, limit int64) (*clientv3.GetResponse, error)) (task.Content, error) {
-	d, limit := newDigest(), int64(FirstPageKeys)
+	d, limit := newDigest(), sizing.FirstPageKeys
 	for pages := NewPages("\x00", "\x00"); ; {
-		page, err := get(pages.From, pages.End(), limit)
+		page, err := get(pages.From, pages.End(), int64(limit))
 		if status.Code(err) == codes.ResourceExhausted && limit > 1 {
 			limit = max(1, limit/8)
 			continue
@@ -62,9 +62,7 @@ func digestPages(revision int64, get func(from, end string, limit int64) (*clien
 			d.add(kv)
 			size += len(kv.Key) + len(kv.Value)
 		}
-		if size > 0 {
-			limit = min(pageOfKeys, max(1, int64(pageSize*len(page.Kvs)/size)))
-		}
+		limit = sizing.NextPageKeys(limit, len(page.Kvs), size, pageKeys)
 		if !pages.Advance(page) {
 			return d.content(revision), nil
 		}

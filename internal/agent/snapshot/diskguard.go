@@ -20,7 +20,7 @@ const guardBytes, guardMargin = 64 << 10, 1 << 20
 func diskSpace(directory string) (free, capacity int64, err error) {
 	var disk syscall.Statfs_t
 	if err := syscall.Statfs(cmp.Or(directory, os.TempDir()), &disk); err != nil {
-		return 0, 0, fmt.Errorf("%w: %s: %w", ErrNoScratch, directory, err)
+		return 0, 0, fmt.Errorf("reading the free space of %s: %w", directory, err)
 	}
 	return int64(disk.Bavail * uint64(disk.Bsize)), int64(disk.Blocks * uint64(disk.Bsize)), nil //nolint:gosec // No disk is that large.
 }
@@ -32,23 +32,8 @@ func freeIn(directory string) func() (int64, error) {
 	}
 }
 
-// threshold returns the first of some shares of a disk that is still free, in bytes.
-func threshold(free, capacity int64, percents ...int64) int64 {
-	for _, percent := range percents {
-		if bytes := capacity / 100 * percent; free >= bytes {
-			return bytes
-		}
-	}
-	return 0
-}
-
-// spare returns how much an agent may write that could also do without a snapshot.
-func spare(free, capacity int64) int64 {
-	if floor := threshold(free, capacity, imagePercent); floor > 0 {
-		return free - floor
-	}
-	return min(free-threshold(free, capacity, nodePercent, lowestPercent), free/20)
-}
+// spare returns how much an agent may write that could also do without a snapshot. It never falls as the free space grows.
+func spare(free, capacity int64) int64 { return max(free-capacity/100*imagePercent, free/20) }
 
 // diskGuard fails a write that would leave less than floor bytes free. If agents compete for a disk, the one with the most
 // left to write fails first, which leaves the space to the others.
@@ -62,23 +47,25 @@ type diskGuard struct {
 	advice string
 }
 
-// guardNode guards the writes of an agent that cannot work without its copy of a database.
-func guardNode(to io.Writer, directory string) io.Writer {
+// guardNode guards the writes of an agent that cannot work without its copy of a database. It leaves at least reserve bytes free.
+func guardNode(to io.Writer, directory string, reserve int64) io.Writer {
 	free, capacity, _ := diskSpace(directory) // The first write returns the error.
-	return &diskGuard{
-		to: to, free: freeIn(directory), floor: threshold(free, capacity, nodePercent, lowestPercent),
-		advice: ": free up space, or choose another node with the agent's nodeSelector",
+	for _, percent := range []int64{nodePercent, lowestPercent} {
+		if threshold := capacity / 100 * percent; free >= threshold {
+			reserve = max(reserve, threshold)
+		}
 	}
+	return &diskGuard{to: to, free: freeIn(directory), floor: reserve, advice: ": free up space, or choose another node with the agent's nodeSelector"}
 }
 
 func (g *diskGuard) Write(p []byte) (written int, err error) {
 	for chunk := range slices.Chunk(p, guardBytes) {
 		free, err := g.free()
 		if err != nil {
-			return written, err
+			return written, fmt.Errorf("%w: %w", ErrNoScratch, err)
 		}
 		if needed := max(g.expected, guardBytes) + guardMargin; free-needed < g.floor {
-			return written, fmt.Errorf("%w: at least %d MiB more are needed, the node's disk has %d MiB free, and the kubelet may evict pods below %d MiB%s",
+			return written, fmt.Errorf("%w: at least %d MiB more are needed, the node's disk has %d MiB free, and %d MiB must stay free%s",
 				ErrNoScratch, needed>>20, free>>20, g.floor>>20, g.advice)
 		}
 		n, err := g.to.Write(chunk)

@@ -247,7 +247,7 @@ func (t Target) checkSpace(database int64) error {
 		if p.live == t.Data {
 			needed = sizing.ForRestore(data)
 		}
-		free, err := freeSpace(folder)
+		free, _, err := diskSpace(folder)
 		if err != nil {
 			return err
 		}
@@ -257,15 +257,6 @@ func (t Target) checkSpace(database int64) error {
 		}
 	}
 	return nil
-}
-
-// freeSpace is how many bytes can be written into a folder.
-func freeSpace(folder string) (int64, error) {
-	var volume syscall.Statfs_t
-	if err := syscall.Statfs(folder, &volume); err != nil {
-		return 0, fmt.Errorf("the free space of %s: %w", folder, err)
-	}
-	return int64(volume.Bavail * uint64(volume.Bsize)), nil //nolint:gosec // No volume is that large.
 }
 
 // EtcdID is what etcd will call the cluster, in hexadecimal. It is computed as etcd does: IDs of members are of their peer URLs and

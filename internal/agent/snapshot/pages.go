@@ -2,19 +2,19 @@ package snapshot
 
 import clientv3 "go.etcd.io/etcd/client/v3"
 
-// FirstPageKeys is how many keys are requested while their size is unknown.
-const FirstPageKeys = 8
-
-// beyondAll is the end of a range without an end.
+// beyondAll is the range end that etcd interprets as "no upper limit".
 const beyondAll = "\x00"
 
-// Pages divides a range of keys into requests. For each page, etcd up to 3.6 counts all keys up to the end of the requested range.
-// Each request therefore covers about as much as the previous page needed, so that the cost does not grow quadratically.
+// Pages divides a range of keys into requests. For each request, etcd up to 3.6 counts all keys up to the end of the requested range,
+// so a scan that always requests the whole remainder takes quadratic time. Pages instead requests a range that is about twice as
+// wide as the previous page.
 type Pages struct {
 	// From is the first key of the next request.
 	From string
 
-	end          string
+	// end is the end of the whole range.
+	end string
+	// The next request covers the keys that share the first common bytes of From, and span values of the byte after those.
 	common, span int
 }
 
@@ -39,24 +39,24 @@ func (p *Pages) Advance(page *clientv3.GetResponse) bool {
 		p.From = last + "\x00"
 	case end == p.end:
 		return false
-	case len(end) == p.common+1: // The page had few keys, and more may follow with this prefix.
+	case len(end) == p.common+1: // The request was too narrow to fill a page, so the next one is wider.
 		p.From, p.span = end, 2*p.span
-	default:
+	default: // No key with this prefix is left, so the scan continues with a shorter prefix.
 		p.From, p.common, p.span = end, len(end)-1, 1
 	}
 	return true
 }
 
-// rangeEnd is where the keys end that have the first bytes of a key in common, and whose next byte is less than a span further.
+// rangeEnd returns the end of the range that starts at from, shares its first common bytes, and covers span values of the next byte.
 func rangeEnd(from string, common, span int) string {
 	next := byteAt(from, common) + span
 	if next > 255 {
 		return clientv3.GetPrefixRangeEnd(from[:common])
 	}
-	return from[:common] + string([]byte{byte(next)}) //nolint:gosec // It is none above 255.
+	return from[:common] + string([]byte{byte(next)}) //nolint:gosec // next is at most 255.
 }
 
-// byteAt is a byte of a key, which comes before all others if it is that short.
+// byteAt returns the byte of a key at an index, or 0 if the key is shorter.
 func byteAt(key string, at int) int {
 	if at < len(key) {
 		return int(key[at])
@@ -64,7 +64,7 @@ func byteAt(key string, at int) int {
 	return 0
 }
 
-// commonPrefix is how many bytes two keys begin with that are the same.
+// commonPrefix returns the length of the longest common prefix of two keys.
 func commonPrefix(a, b string) int {
 	n := 0
 	for n < min(len(a), len(b)) && a[n] == b[n] {

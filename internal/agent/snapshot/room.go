@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"path/filepath"
 	"strings"
 
 	"github.com/klauspost/compress/zstd"
@@ -18,7 +17,7 @@ import (
 
 // checkNode refuses a scratch folder that has no room for an etcd with so much data. Members may be on the same disk: it must not get full.
 func checkNode(folder, what string, data int64) error {
-	free, err := freeSpace(folder)
+	free, _, err := diskSpace(folder)
 	if err != nil {
 		return err
 	}
@@ -82,24 +81,4 @@ func piece(ctx context.Context, s objectstore.Store, name string, offset, length
 	content := make([]byte, length)
 	_, err = io.ReadFull(body, content)
 	return content, errors.Join(err, body.Close())
-}
-
-// careful writes to a file, and stops before its disk is full.
-type careful struct {
-	to   *os.File
-	what string
-	left int64
-}
-
-// lookEach is how much is written between two looks at the disk.
-const lookEach = 8 << 20
-
-func (c *careful) Write(p []byte) (int, error) {
-	if c.left -= int64(len(p)); c.left < 0 {
-		c.left = lookEach
-		if err := checkNode(filepath.Dir(c.to.Name()), c.what, lookEach); err != nil {
-			return 0, err
-		}
-	}
-	return c.to.Write(p)
 }

@@ -47,7 +47,8 @@ func TestAnImportWithoutRoom(t *testing.T) {
 		put(t, folder, name, c.content)
 		_, err := snapshot.TakeFile(t.Context(), s, snapshot.File{Name: name, Version: "3.6.18"}, snapshot.Request{Name: "a", Cluster: owner}, snapshot.Scratch{Folder: scratch})
 		// Another node may have room.
-		if err == nil || errors.Is(err, snapshot.ErrFile) || !strings.Contains(err.Error(), "MiB free, but the import of the file needs ") {
+		want := map[bool]string{false: "MiB free, but the import of the file needs ", true: "and 128 MiB must stay free: free up space"}[c.written]
+		if err == nil || errors.Is(err, snapshot.ErrFile) || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v", name, err)
 		}
 		there, err := os.ReadDir(scratch)

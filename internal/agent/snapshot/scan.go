@@ -42,13 +42,13 @@ type Copy struct {
 // CopyBackup downloads a backup to a directory.
 func CopyBackup(ctx context.Context, s objectstore.Store, m Manifest, identities, directory string) (*Copy, error) {
 	return newCopy(fmt.Sprintf("the backup %q", m.Name), directory, func(file *os.File) error {
-		return Read(ctx, s, m, identities, guardNode(file, directory))
+		return Read(ctx, s, m, identities, guardNode(file, directory, 0))
 	})
 }
 
 // CopyMember downloads a snapshot of the member that a client is connected to.
 func CopyMember(ctx context.Context, client *clientv3.Client, directory string) (*Copy, error) {
-	return newCopy("the snapshot", directory, func(file *os.File) error { return downloadSnapshot(ctx, client, guardNode(file, directory)) })
+	return newCopy("the snapshot", directory, func(file *os.File) error { return downloadSnapshot(ctx, client, guardNode(file, directory, 0)) })
 }
 
 func downloadSnapshot(ctx context.Context, client *clientv3.Client, to io.Writer) error {

@@ -29,7 +29,7 @@ func (s *sentPieces) RecvMsg(to any) error {
 		data, rest = append(data, mem.SliceBuffer(rest[:size])), rest[size:]
 	}
 	s.messages = s.messages[1:]
-	return pieceCodec{}.Unmarshal(data, to)
+	return rawCodec{}.Unmarshal(data, to)
 }
 
 // A snapshot is read as it was sent, however the network cuts it, and whatever else is in the messages.

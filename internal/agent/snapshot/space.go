@@ -31,10 +31,7 @@ type ScratchFile struct {
 
 // Create creates a file. A write fails with [ErrNoScratch] as soon as it, or the rest of the expected size, no longer fits.
 func (s Space) Create(expected int64) (*ScratchFile, error) {
-	free, capacity, err := diskSpace(s.Directory)
-	if err != nil {
-		return nil, err
-	}
+	free, capacity, _ := diskSpace(s.Directory) // Creating the file fails too.
 	file, err := os.CreateTemp(s.Directory, "backup-")
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrNoScratch, err)
@@ -55,7 +52,7 @@ func (f *ScratchFile) Close() error { return f.file.Close() }
 func (s Space) Remaining(size int64) (int64, error) {
 	free, capacity, err := diskSpace(s.Directory)
 	if err != nil {
-		return 0, err
+		return 0, fmt.Errorf("%w: %w", ErrNoScratch, err)
 	}
 	return s.remaining(size, free, capacity)
 }

@@ -19,6 +19,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/loopback"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/sizing"
 )
 
 // File is a snapshot that etcdctl or etcdutl has written, or a copy of a member's database.
@@ -118,7 +119,7 @@ func fetchSnapshot(ctx context.Context, s objectstore.Store, name, to string) (w
 		return false, err
 	}
 	defer func() { err = errors.Join(err, file.Close()) }()
-	target := &sink{to: guardNode(&careful{to: file, what: importing}, filepath.Dir(to)), left: 1 << 62}
+	target := &sink{to: guardNode(file, filepath.Dir(to), sizing.NewWAL), left: 1 << 62}
 	snapshot := newVerifyingReader(plain)
 	_, err = io.Copy(target, snapshot)
 	switch copied := snapshot.size%512 == 0 && snapshot.size > 0; {

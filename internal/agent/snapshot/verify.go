@@ -90,7 +90,7 @@ func restore(ctx context.Context, s objectstore.Store, m Manifest, identities st
 	if err != nil {
 		return err
 	}
-	if err := errors.Join(Read(ctx, s, m, identities, guardNode(file, scratch.Folder)), file.Close()); err != nil {
+	if err := errors.Join(Read(ctx, s, m, identities, guardNode(file, scratch.Folder, 0)), file.Close()); err != nil {
 		return err
 	}
 	restoration := restoration{

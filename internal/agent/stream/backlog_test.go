@@ -1,13 +1,17 @@
 package stream
 
 import (
+	"context"
 	"errors"
+	"math"
+	"strings"
 	"sync"
 	"testing"
 	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
 )
 
@@ -18,92 +22,129 @@ func newMember(t *testing.T, minor string) *etcdtest.Member {
 	return m
 }
 
-// decide applies the rule to the revisions from first. A database size above 0 replaces the real one.
-func decide(t *testing.T, m *etcdtest.Member, first, database int64) (needsSnapshot, unsafe bool) {
+func backlogOf(t *testing.T, client *clientv3.Client, memory task.Memory, first int64) *Backlog {
 	t.Helper()
-	b, err := BacklogOf(t.Context(), m.Client, first, m.Revision(t))
+	b, err := BacklogOf(t.Context(), client, memory, first, math.MaxInt64)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if database > 0 {
-		b.database, b.inUse = database, database
-	}
-	if needsSnapshot, err = b.NeedsSnapshot(t.Context()); err != nil {
-		t.Fatal(err)
-	}
-	if err = b.CheckWatch(t.Context(), AllKeys); err != nil && !errors.Is(err, ErrUnsafeWatch) {
-		t.Fatal(err)
-	}
-	return needsSnapshot, err != nil
+	return b
 }
 
-func TestBacklog_CountsTheBytesOfItsOwnRevisions(t *testing.T) {
+// decide applies the rule to a backlog.
+func decide(t *testing.T, b *Backlog) (needsSnapshot, unsafe bool) {
+	t.Helper()
+	err := b.CheckWatch(t.Context(), AllKeys)
+	if err != nil && !errors.Is(err, ErrUnsafeWatch) {
+		t.Fatal(err)
+	}
+	return b.NeedsSnapshot(t.Context()), err != nil
+}
+
+func TestBacklog_FollowsTheMembersMemory(t *testing.T) {
 	t.Parallel()
 	for _, minor := range []string{"3.5", "3.6", "3.7"} {
 		t.Run(minor, func(t *testing.T) {
 			t.Parallel()
 			m := newMember(t, minor)
 			etcdtest.AddValues(t, m.Client, "/large/", 140, 500_000)
-			etcdtest.AddRevisions(t, m.Client, 300)
+			etcdtest.AddRevisions(t, m.Client, 200)
+			m.AwaitSize(t, 70_000_000)
+			root, logins := m.EnableAuth(t)
 			const firstLarge, firstSmall = 2, 142
+			// Each of the two decisions may log in once. A response above 32 MiB needs a second stream, which has fragments.
+			tight := task.Memory{Limit: 400 << 20}
 			for name, c := range map[string]struct {
+				memory                task.Memory
 				first                 int64
+				logins                int32
 				needsSnapshot, unsafe bool
 			}{
-				"small values after large ones": {first: firstSmall},
-				"20 MB before small values":     {first: firstSmall - 40},
-				"40 MB before small values":     {first: firstSmall - 80, needsSnapshot: true},
-				"70 MB before small values":     {first: firstLarge, needsSnapshot: true, unsafe: true},
+				"small values after large ones": {memory: tight, first: firstSmall, logins: 2},
+				"20 MB before small values":     {memory: tight, first: firstSmall - 40, logins: 2},
+				"40 MB before small values":     {memory: tight, first: firstSmall - 80, logins: 3, needsSnapshot: true},
+				"70 MB before small values":     {memory: tight, first: firstLarge, logins: 3, needsSnapshot: true, unsafe: true},
+				"few revisions":                 {memory: tight, first: firstSmall + 160},
+				"a harmless database":           {memory: task.Memory{Limit: 8 << 30}, first: firstLarge},
+				"more steps than a snapshot":    {memory: task.Memory{Limit: 128 << 20}, first: firstSmall, logins: 1, needsSnapshot: true},
+				"no limit":                      {memory: task.Memory{Quota: 2 << 30}, first: firstLarge, logins: 1, needsSnapshot: true},
 			} {
-				if needsSnapshot, unsafe := decide(t, m, c.first, 0); needsSnapshot != c.needsSnapshot || unsafe != c.unsafe {
-					t.Errorf("%s: got needsSnapshot=%t and unsafe=%t", name, needsSnapshot, unsafe)
+				logins.Store(0)
+				needsSnapshot, unsafe := decide(t, backlogOf(t, root, c.memory, c.first))
+				if needsSnapshot != c.needsSnapshot || unsafe != c.unsafe || logins.Load() != c.logins {
+					t.Errorf("%s: got needsSnapshot=%t and unsafe=%t after %d logins", name, needsSnapshot, unsafe, logins.Load())
 				}
 			}
-			if _, err := m.Compact(t.Context(), firstSmall); err != nil {
+			// Only etcd 3.5 does not report its quota to the agent of an older operator.
+			if needsSnapshot, unsafe := decide(t, backlogOf(t, root, task.Memory{}, firstLarge)); !needsSnapshot || unsafe != (minor == "3.5") {
+				t.Errorf("without the memory, got needsSnapshot=%t and unsafe=%t", needsSnapshot, unsafe)
+			}
+			if _, err := root.Compact(t.Context(), firstSmall); err != nil {
 				t.Fatal(err)
 			}
-			if needsSnapshot, unsafe := decide(t, m, firstLarge, 0); needsSnapshot || unsafe {
+			if needsSnapshot, unsafe := decide(t, backlogOf(t, root, tight, firstLarge)); needsSnapshot || unsafe {
 				t.Errorf("after a compaction, got needsSnapshot=%t and unsafe=%t", needsSnapshot, unsafe)
 			}
 		})
 	}
 }
 
-func TestBacklog_OfSmallWritesDoesNotCostALargeDownload(t *testing.T) {
+func TestBacklog_DecidesWithoutTheMemberIfItCan(t *testing.T) {
 	t.Parallel()
-	m := newMember(t, "3.6")
-	etcdtest.AddRevisions(t, m.Client, MaxBacklog+1000)
-	for database, want := range map[int64]bool{0: true, 8 << 30: false} {
-		if needsSnapshot, unsafe := decide(t, m, 2, database); needsSnapshot != want || unsafe {
-			t.Errorf("with a database of %d bytes, got needsSnapshot=%t and unsafe=%t", database, needsSnapshot, unsafe)
+	for name, c := range map[string]struct {
+		limit, database, revisions int64
+		needsSnapshot              bool
+	}{
+		"the production example":          {limit: 8 << 30, database: 650 << 20, revisions: 15_000},
+		"too many revisions":              {limit: 8 << 30, database: 650 << 20, revisions: MaxBacklog + 1, needsSnapshot: true},
+		"a limit that equals the quota":   {limit: 2 << 30, database: 650 << 20, revisions: 15_000, needsSnapshot: true},
+		"a short outage of much data":     {limit: 8 << 30, database: 6 << 30, revisions: 1000},
+		"a limit that is almost used up":  {limit: 1, database: 8 << 20, revisions: 1000},
+		"an older operator and much data": {database: 650 << 20, revisions: 15_000, needsSnapshot: true},
+	} {
+		b := &Backlog{memory: task.Memory{Limit: c.limit, Quota: 8 << 30}, database: c.database, inUse: c.database, revisions: c.revisions}
+		if got := b.NeedsSnapshot(t.Context()); got != c.needsSnapshot {
+			t.Errorf("%s: got needsSnapshot=%t", name, got)
 		}
 	}
 }
 
-// Each step takes 100 ms at least. A measurement that times out refuses a harmless watch.
-func TestBacklog_OfManySmallWritesIsMeasuredInTime(t *testing.T) {
-	for _, revisions := range []int64{5000, 40_000, 120_000} {
-		b, took := &Backlog{revisions: revisions, database: 100 << 20}, time.Duration(0)
-		for measured := int64(0); measured < revisions; measured += b.nextStep(measured, b.stepWithoutSnapshot()) {
-			took += 100 * time.Millisecond
+func TestBacklog_ThatCannotBeMeasuredIsNotCalledUnsafe(t *testing.T) {
+	t.Parallel()
+	m := newMember(t, "3.6")
+	etcdtest.AddRevisions(t, m.Client, 100)
+	b := backlogOf(t, m.Client, task.Memory{Limit: 128 << 20}, 2)
+	b.inUse = 1 << 30
+	interrupted, interrupt := context.WithCancel(t.Context())
+	defer interrupt()
+	b.progress = interrupt
+	tooLong := *b
+	tooLong.revisions = 1_000_000
+	for _, err := range []error{b.CheckWatch(interrupted, AllKeys), tooLong.CheckWatch(t.Context(), AllKeys)} {
+		if err == nil || errors.Is(err, ErrUnsafeWatch) || !strings.Contains(err.Error(), "is unknown") {
+			t.Errorf("got the error %v", err)
 		}
-		if took > measureTimeout/3 {
-			t.Errorf("%d revisions take at least %s", revisions, took)
-		}
+	}
+}
+
+func TestBacklog_IsMeasuredAcrossAResponseAboveTheLimit(t *testing.T) {
+	t.Parallel()
+	m := newMember(t, "3.7")
+	etcdtest.AddValues(t, m.Client, "/large/", 900, 100_000)
+	b := backlogOf(t, m.Client, task.Memory{}, 2)
+	size, err := b.measure(t.Context(), Watch{Keys: AllKeys}, 400<<20, 400<<20, maxSteps)
+	if err != nil || size < 89_000_000 || size > 91_000_000 {
+		t.Errorf("got %d bytes, want about 90 MB: %v", size, err)
 	}
 }
 
 func TestBacklog_WithAMassDeletionRemainsReadableWithoutASnapshot(t *testing.T) {
 	t.Parallel()
 	m := newMember(t, "3.6")
-	prefix := "/" + string(make([]byte, 10_000))
-	etcdtest.AddKeys(t, m.Client, prefix, 5500)
-	deleted, err := m.Delete(t.Context(), "/", clientv3.WithPrefix())
-	if err != nil {
-		t.Fatal(err)
-	}
-	etcdtest.AddRevisions(t, m.Client, 40)
-	if needsSnapshot, unsafe := decide(t, m, deleted.Header.Revision, 0); !needsSnapshot || unsafe {
+	etcdtest.AddKeys(t, m.Client, "/"+string(make([]byte, 10_000)), 5500)
+	deleted := m.DeletePrefix(t, "/")
+	etcdtest.AddRevisions(t, m.Client, 60)
+	if needsSnapshot, unsafe := decide(t, backlogOf(t, m.Client, task.Memory{Limit: 320 << 20}, deleted)); !needsSnapshot || unsafe {
 		t.Errorf("got needsSnapshot=%t and unsafe=%t", needsSnapshot, unsafe)
 	}
 }
@@ -111,7 +152,7 @@ func TestBacklog_WithAMassDeletionRemainsReadableWithoutASnapshot(t *testing.T) 
 func TestOpen_ReadsAResponseAboveTheLimitInFragments(t *testing.T) {
 	t.Parallel()
 	m := newMember(t, "3.6")
-	const count = responseLimit/500_000 + 5
+	const count = cheapBytes/500_000 + 5
 	etcdtest.AddValues(t, m.Client, "/large/", count, 500_000)
 	var running sync.WaitGroup
 	t.Cleanup(running.Wait)

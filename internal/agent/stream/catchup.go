@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/timeutil"
 )
 
@@ -31,42 +32,45 @@ type Snapshots struct {
 	// Connect returns a new client of one member that has all acknowledged writes. If it is nil, every backlog is watched.
 	Connect func(context.Context) (*clientv3.Client, error)
 	snapshot.Space
+	// Memory is the members' memory, which decides whether a snapshot is needed.
+	Memory task.Memory
 }
 
 // CatchUp is like [Open], but reads a large backlog from a snapshot. If it gets no snapshot, it watches if that is safe, and
 // otherwise keeps trying. Its messages then have the cause. It ends with [ErrReopen] after a snapshot, and if its reader is too slow.
 func CatchUp(ctx context.Context, starting *sync.WaitGroup, client *clientv3.Client, from int64, source Snapshots) *Stream {
 	return start(ctx, starting, func(ctx context.Context, s *Stream) error {
-		b, err := s.backlog(ctx, client, from)
+		watch := &Watch{Client: client, Keys: AllKeys, From: from, CheapOnly: source.Connect != nil}
+		b, err := s.backlog(ctx, watch, source.Memory)
 		if err != nil {
 			return err
 		}
-		needed, err := b.NeedsSnapshot(ctx)
-		if err != nil {
-			return err
+		if !watch.CheapOnly || !b.NeedsSnapshot(ctx) {
+			if err := s.follow(ctx, b, watch, nil); !errors.Is(err, ErrCostly) {
+				return err
+			}
 		}
-		if !needed || source.Connect == nil {
-			return s.follow(ctx, b, from, nil)
-		}
-		var unsafe error
+		watch.CheapOnly = false
+		var refusal error
 		for attempt := 1; ; attempt++ {
-			downloaded, cause := s.readSnapshot(ctx, source, from)
+			// A compaction at the first revision would go unnoticed, so that is one which the reader already has.
+			downloaded, cause := s.readSnapshot(ctx, source, max(from, watch.From-1))
 			if downloaded {
 				return cause
 			}
-			if unsafe == nil && (attempt == snapshotAttempts || errors.Is(cause, snapshot.ErrNoScratch)) {
-				if b, err = s.backlog(ctx, client, from); err != nil {
+			delay := time.Second
+			if attempt >= snapshotAttempts || errors.Is(cause, snapshot.ErrNoScratch) {
+				previous := b.revisions
+				if b, err = s.backlog(ctx, watch, source.Memory); err != nil {
 					return err
 				}
-				if unsafe = b.CheckWatch(ctx, AllKeys); unsafe == nil {
-					return s.follow(ctx, b, from, cause)
-				} else if !errors.Is(unsafe, ErrUnsafeWatch) {
-					return unsafe
+				// A backlog that is too large stays so until it is compacted.
+				if !errors.Is(refusal, ErrUnsafeWatch) || b.revisions < previous {
+					if refusal = b.CheckWatch(ctx, AllKeys); refusal == nil {
+						return s.follow(ctx, b, watch, cause)
+					}
 				}
-			}
-			delay := time.Second
-			if unsafe != nil {
-				s.send(ctx, Message{Response: &etcdserverpb.WatchResponse{Header: b.header}, Received: time.Now(), NoSnapshot: fmt.Errorf("%w; %w", cause, unsafe)})
+				s.send(ctx, Message{Response: &etcdserverpb.WatchResponse{Header: b.header}, Received: time.Now(), NoSnapshot: fmt.Errorf("%w; %w", cause, refusal)})
 				delay = wait.Jitter(spaceRetry*time.Duration(min(attempt, 4)), 2) // Agents that compete for a disk must not retry in step.
 			}
 			if err := timeutil.Sleep(ctx, delay); err != nil {
@@ -76,22 +80,20 @@ func CatchUp(ctx context.Context, starting *sync.WaitGroup, client *clientv3.Cli
 	})
 }
 
-func (s *Stream) backlog(ctx context.Context, client *clientv3.Client, from int64) (*Backlog, error) {
-	b, err := BacklogOf(ctx, client, from, from)
+func (s *Stream) backlog(ctx context.Context, watch *Watch, memory task.Memory) (*Backlog, error) {
+	b, err := BacklogOf(ctx, watch.Client, memory, watch.From, watch.From)
 	if err == nil {
-		b.progress = func() {
-			s.offer(Message{Response: &etcdserverpb.WatchResponse{Header: b.header}, Received: time.Now(), Measuring: true})
-		}
+		b.progress = func() { s.offer(messageOf(nil)) }
 	}
 	return b, err
 }
 
 // follow sends the responses of a watch, and closes it when the reader holds it up for too long.
-func (s *Stream) follow(ctx context.Context, b *Backlog, from int64, noSnapshot error) error {
+func (s *Stream) follow(ctx context.Context, b *Backlog, watch *Watch, noSnapshot error) error {
 	watching, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	pressure := backpressure{backlogEnd: b.header.Revision}
-	err := b.watch(watching, from, func(response *etcdserverpb.WatchResponse) bool {
+	pressure, from := backpressure{backlogEnd: b.header.Revision}, watch.From
+	err := watch.Run(watching, func(response *etcdserverpb.WatchResponse) bool {
 		received := time.Now()
 		// Each stream completes at least one new revision, however large that is.
 		if limit, last := pressure.received(received, response), lastRevision(response); last == 0 || last > from+1 {

@@ -63,21 +63,17 @@ func (b *snapshotReader) download(ctx context.Context, source Snapshots) (err er
 			return
 		}
 		// This shows the reader that the stream has not stalled. It must not wait, because the member holds a transaction open.
-		if b.stream.offer(b.message(&etcdserverpb.WatchResponse{Header: b.header})) {
+		if b.stream.offer(messageOf(&etcdserverpb.WatchResponse{Header: b.header})) {
 			reported = time.Now()
 		}
 	})
 	return err
 }
 
-func (b *snapshotReader) message(response *etcdserverpb.WatchResponse) Message {
-	return Message{Response: response, Received: time.Now(), FromSnapshot: true}
-}
-
 // send sends what a watch from a revision would have sent.
 func (b *snapshotReader) send(ctx context.Context, from int64) error {
 	if from < b.copy.Compacted {
-		b.stream.send(ctx, b.message(&etcdserverpb.WatchResponse{Header: b.header, Canceled: true, CompactRevision: b.copy.Compacted}))
+		b.stream.send(ctx, messageOf(&etcdserverpb.WatchResponse{Header: b.header, Canceled: true, CompactRevision: b.copy.Compacted}))
 		return ErrReopen
 	}
 	var events []*mvccpb.Event
@@ -96,7 +92,7 @@ func (b *snapshotReader) send(ctx context.Context, from int64) error {
 		return err
 	}
 	b.sendEvents(ctx, events, false)
-	if err := b.later.replay(func(response *etcdserverpb.WatchResponse) bool { return b.stream.send(ctx, b.message(response)) }); err != nil {
+	if err := b.later.replay(func(response *etcdserverpb.WatchResponse) bool { return b.stream.send(ctx, messageOf(response)) }); err != nil {
 		return err
 	}
 	return ErrReopen
@@ -110,7 +106,7 @@ func (b *snapshotReader) sendEvents(ctx context.Context, events []*mvccpb.Event,
 			ttls[e.Kv.Lease] = b.copy.LeaseTTL(e.Kv.Lease)
 		}
 	}
-	m := b.message(&etcdserverpb.WatchResponse{Header: b.header, Events: events, Fragment: fragment})
+	m := messageOf(&etcdserverpb.WatchResponse{Header: b.header, Events: events, Fragment: fragment})
 	m.LeaseTTLs = ttls
 	b.stream.send(ctx, m)
 }

@@ -34,19 +34,11 @@ func startSpool(ctx context.Context, client *clientv3.Client, from int64, space 
 	}
 	s := &spool{file: file}
 	ctx, s.stop = context.WithCancel(ctx)
-	watch := Open(ctx, &s.running, client, from)
+	watch := Watch{Client: client, Keys: AllKeys, From: from}
 	s.running.Go(func() {
-		defer watch.Close()
-		for {
-			select {
-			case <-ctx.Done():
-				return
-			case m := <-watch.Messages:
-				if m.Err != nil || m.Response.Canceled || !s.record(m.Response, limit) {
-					return
-				}
-			}
-		}
+		_ = watch.Run(ctx, func(response *etcdserverpb.WatchResponse) bool {
+			return !response.Canceled && s.record(response, limit)
+		})
 	})
 	return s, nil
 }
@@ -65,7 +57,7 @@ func (s *spool) record(response *etcdserverpb.WatchResponse, limit int64) bool {
 
 // replay passes the responses to send until it has caught up with the watch, or send returns false.
 func (s *spool) replay(send func(*etcdserverpb.WatchResponse) bool) error {
-	reader, decoder := bufio.NewReader(bytes.NewReader(nil)), protodelim.UnmarshalOptions{MaxSize: fragmentLimit}
+	reader, decoder := bufio.NewReader(bytes.NewReader(nil)), protodelim.UnmarshalOptions{MaxSize: -1}
 	for offset := int64(0); ; {
 		response := &etcdserverpb.WatchResponse{}
 		switch err := decoder.UnmarshalFrom(reader, response); {

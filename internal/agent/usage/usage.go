@@ -11,6 +11,7 @@ import (
 	"sync"
 	"time"
 
+	"go.etcd.io/etcd/api/v3/etcdserverpb"
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
@@ -56,12 +57,12 @@ func (m *Measurement) ReadMember(ctx context.Context, client *clientv3.Client, s
 		return fmt.Errorf("reading the size of the database: %w", err)
 	}
 	var running sync.WaitGroup
-	var interrupted error
+	var interrupted bool
 	watching, stop := context.WithCancel(ctx)
 	defer running.Wait()
 	defer stop()
-	began, writes := time.Now(), stream.Open(watching, &running, client, status.Header.Revision+1)
-	running.Go(func() { interrupted = m.countWrites(watching, writes) })
+	began := time.Now()
+	running.Go(func() { interrupted = m.countWrites(watching, client, status.Header.Revision+1) })
 	database, err := snapshot.CopyMember(ctx, client, scratch)
 	if err != nil {
 		return fmt.Errorf("reading a snapshot: %w", err)
@@ -71,30 +72,26 @@ func (m *Measurement) ReadMember(ctx context.Context, client *clientv3.Client, s
 	}
 	_ = timeutil.Sleep(ctx, time.Until(began.Add(shortestSample)))
 	stop()
-	if running.Wait(); interrupted == nil {
+	if running.Wait(); !interrupted {
 		m.SampleSeconds = time.Since(began).Seconds()
 	}
 	m.FileBytes, m.FreeBytes = status.DbSize, new(status.DbSize-status.DbSizeInUse)
 	return ctx.Err()
 }
 
-func (m *Measurement) countWrites(ctx context.Context, writes *stream.Stream) error {
+// countWrites counts changes until the context ends, and reports whether the watch has ended earlier.
+func (m *Measurement) countWrites(ctx context.Context, client *clientv3.Client, from int64) (interrupted bool) {
 	m.written = newDirectories()
-	for selector := m.selector(); ; {
-		select {
-		case <-ctx.Done():
-			return nil
-		case message := <-writes.Messages:
-			if message.Err != nil && ctx.Err() == nil || message.Response.GetCanceled() {
-				return errors.New("the watch has ended")
-			}
-			for _, event := range message.Response.GetEvents() {
-				if selector.Matches(event.Kv.Key) {
-					m.written.of(event.Kv.Key).writes++
-				}
+	selector, watch := m.selector(), stream.Watch{Client: client, Keys: stream.AllKeys, From: from}
+	_ = watch.Run(ctx, func(response *etcdserverpb.WatchResponse) bool {
+		for _, event := range response.Events {
+			if selector.Matches(event.Kv.Key) {
+				m.written.of(event.Kv.Key).writes++
 			}
 		}
-	}
+		return !response.Canceled
+	})
+	return ctx.Err() == nil
 }
 
 // Result arranges the figures. It also returns to how many parts the prefixes were cut because there were too many, or -1.

@@ -96,6 +96,17 @@ func (a *archiving) change(change func(*v1alpha1.EtcdCluster)) {
 	}
 }
 
+func TestArchiver_GetsTheMembersMemory(t *testing.T) {
+	a := newArchiving(t)
+	a.change(func(c *v1alpha1.EtcdCluster) {
+		c.Spec.PodTemplate.Spec.Resources = &corev1.ResourceRequirements{Limits: corev1.ResourceList{corev1.ResourceMemory: resource.MustParse("1Gi")}}
+	})
+	a.look()
+	if order := a.deployment().Spec.Template.Spec.Containers[0].Env[0].Value; !strings.Contains(order, `"memory":{"limit":1073741824}`) {
+		t.Errorf("got the task %s", order)
+	}
+}
+
 // People are told when an archiver has not kept up for a minute, and when it does again, once each.
 func TestArchiverIsReported(t *testing.T) {
 	a := newArchiving(t)

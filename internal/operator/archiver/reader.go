@@ -71,6 +71,9 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 	if o.Deployment.Terminating || !o.HasAgentImage {
 		return o, nil
 	}
+	if o.Cluster.Memory, err = jobs.MemberMemory(ctx, r.Cache, c); err != nil {
+		return o, err
+	}
 	if o.LaggingFor = r.memories.Of(name).laggingFor(r.Now(), o.Deployment.Ready); live == nil {
 		return o, nil
 	}

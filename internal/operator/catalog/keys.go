@@ -47,7 +47,7 @@ func (b Backup) KeysAgent(live resources.Cluster) jobs.Agent {
 		jobs.AddMemberAccess(live, &agent)
 		agent.PullSecrets = live.Spec.PodTemplate.Spec.ImagePullSecrets
 		agent.Database = cmp.Or(agent.Database, resource.NewQuantity(DatabaseSize(live), resource.BinarySI))
-		agent.AgentOf = live.Name
+		agent.AgentOf, agent.Task.Memory = live.Name, live.Memory
 	}
 	return agent
 }

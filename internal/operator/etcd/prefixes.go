@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/sizing"
 )
 
 const (
@@ -21,9 +22,8 @@ const (
 	minPrefixKeys = 10
 	// otherKeys stands for the keys without such a prefix.
 	otherKeys = "(other keys)"
-	// The keys are read in pages of about pageBytes and at most pageKeys, for measureFor at most. The member holds a page in memory twice.
-	firstPageKeys, pageKeys, pageBytes = 8, 1000, 4 << 20
-	measureFor                         = 10 * time.Second
+	// The keys are read in pages of at most pageKeys, for measureFor at most.
+	pageKeys, measureFor = 1000, 10 * time.Second
 )
 
 // directories matches the first one and two directories of a key, as far as their names are lowercase words. Every viewer
@@ -35,17 +35,17 @@ var directories = regexp.MustCompile(`^(/?(?:k8s|[a-z._-]){1,20}[/:|])(?:(?:k8s|
 func (p *Pool) LargestPrefixes(ctx context.Context, address string) ([]v1alpha1.KeyPrefix, error) {
 	found := prefixSizes{}
 	err := p.call(ctx, address, "finding the largest key prefixes", measureFor, func(ctx context.Context, c *clientv3.Client) error {
-		for from, revision, limit, more := "\x00", int64(0), firstPageKeys, true; more; {
+		for from, revision, limit, more := "\x00", int64(0), sizing.FirstPageKeys, true; more; {
 			page, err := c.Get(ctx, from, clientv3.WithFromKey(), clientv3.WithLimit(int64(limit)), clientv3.WithRev(revision), clientv3.WithSerializable())
 			if err != nil {
 				return err
 			}
-			size := 1
+			size := 0
 			for _, kv := range page.Kvs {
 				found.add(cmp.Or(string(directories.Find(kv.Key)), otherKeys), 1, int64(len(kv.Key)+len(kv.Value)))
 				from, size = string(kv.Key)+"\x00", size+len(kv.Key)+len(kv.Value)
 			}
-			limit = min(max(1, len(page.Kvs)*pageBytes/size), 2*limit, pageKeys)
+			limit = sizing.NextPageKeys(limit, len(page.Kvs), size, pageKeys)
 			revision, more = cmp.Or(revision, page.Header.Revision), page.More
 		}
 		return nil

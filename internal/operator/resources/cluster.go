@@ -7,6 +7,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/lifecycle"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // Cluster is an EtcdCluster with all other inputs from which its objects are built. The reader creates it once in each reconcile.
@@ -28,6 +29,8 @@ type Cluster struct {
 	SkipsInitialCheck bool
 	// Database is the size of the largest database that a member reports, in bytes; 0 if none does.
 	Database int64
+	// Memory is the members' memory, for agents that read their history. Only the controllers of those agents set it.
+	Memory task.Memory
 	// Voters is the number of voters that the disruption budget protects.
 	Voters int
 	// PeersBoth is whether members are on their way from plain TCP between each other to TLS, or back, and so listen to both.

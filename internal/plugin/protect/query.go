@@ -12,7 +12,10 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/catalog"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
@@ -30,7 +33,15 @@ type answer struct {
 
 // runQuery runs a query in a temporary pod. Like kubectl etcd shell, it needs pods/exec, and no key or value reaches a log.
 func runQuery(ctx context.Context, k *cli.Client, agent jobs.Agent, query task.Query) (result answer, err error) {
-	agent.Task.Kind = task.Serve
+	if agent.Task.Kind = task.Serve; len(agent.Task.Members) > 0 {
+		cluster := &v1alpha1.EtcdCluster{}
+		if err = k.Get(ctx, client.ObjectKey{Namespace: k.Namespace, Name: agent.AgentOf}, cluster); err == nil {
+			agent.Task.Memory, err = jobs.MemberMemory(ctx, k, catalog.Live(cluster))
+		}
+		if err != nil {
+			return result, err
+		}
+	}
 	job, err := temporaryJob(ctx, k, "etcd-query-"+strings.ToLower(rand.Text()[:8]), agent)
 	if err != nil {
 		return result, err

@@ -88,12 +88,17 @@ func scrapeMetrics(ctx context.Context, ip string, port int, names []string) (ma
 	metrics, lines := map[string]float64{}, bufio.NewScanner(response.Body)
 	for lines.Scan() {
 		line := lines.Text()
-		if end := strings.IndexAny(line, "{ "); end > 0 && slices.Contains(names, line[:end]) {
+		// A name can end with its first labels.
+		selects := func(name string) bool {
+			rest, found := strings.CutPrefix(line, name)
+			return found && strings.IndexAny(rest, "{ ,") == 0
+		}
+		if i := slices.IndexFunc(names, selects); i >= 0 {
 			value, err := strconv.ParseFloat(line[strings.LastIndexByte(line, ' ')+1:], 64)
 			if err != nil {
 				return nil, err
 			}
-			metrics[line[:end]] += value
+			metrics[names[i]] += value
 		}
 	}
 	return metrics, lines.Err()

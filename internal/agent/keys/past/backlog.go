@@ -29,33 +29,37 @@ func (c *LiveCopy) Close() {
 
 // liveRows visits at least the selected changes in the revisions first to last. It returns the first revision that was not compacted.
 func (s Sources) liveRows(ctx context.Context, selector task.Selector, first, last int64, visit func(snapshot.Row)) (int64, error) {
-	backlog, err := stream.BacklogOf(ctx, s.Live, first, last)
+	if s.LiveCopy == nil {
+		s.LiveCopy = &LiveCopy{}
+		defer s.LiveCopy.Close()
+	}
+	if s.LiveCopy.database != nil && s.LiveCopy.revision >= first {
+		return s.snapshotRows(ctx, selector, first, last, visit)
+	}
+	backlog, err := stream.BacklogOf(ctx, s.Live, s.Memory, first, last)
 	if err != nil {
 		return 0, fmt.Errorf("reading from the cluster: %w", err)
 	}
-	needsSnapshot, err := backlog.NeedsSnapshot(ctx)
-	if err != nil {
-		return 0, fmt.Errorf("reading from the cluster: %w", err)
-	}
-	if needsSnapshot {
-		if s.LiveCopy == nil {
-			s.LiveCopy = &LiveCopy{}
-			defer s.LiveCopy.Close()
-		}
-		err := s.copyLive(ctx, first, last)
-		if err == nil {
-			return s.snapshotRows(ctx, selector, first, last, visit)
-		}
-		switch unsafe := backlog.CheckWatch(ctx, covering(rangesOf(selector))); {
-		case unsafe == nil:
-		case errors.Is(err, snapshot.ErrNoScratch):
-			return 0, fmt.Errorf("reading the cluster's history: %w; %w. Select fewer keys, free up space, or choose another node with spec.backup.agent.nodeSelector", err, unsafe)
-		default:
-			return 0, fmt.Errorf("reading the cluster's history from a snapshot: %w; %w", err, unsafe)
+	ranges := rangesOf(selector)
+	if !backlog.NeedsSnapshot(ctx) {
+		// Each watch costs a login and a scan of the backlog, so there is only one.
+		retained, err := watchLive(ctx, stream.Watch{Client: s.Live, Keys: covering(ranges), From: first, CheapOnly: true}, last, visit)
+		if !errors.Is(err, stream.ErrCostly) {
+			return retained, err
 		}
 	}
-	for _, r := range rangesOf(selector) {
-		if first, err = watchLive(ctx, s.Live, r, first, last, visit); err != nil {
+	if err = s.copyLive(ctx, last); err == nil {
+		return s.snapshotRows(ctx, selector, first, last, visit)
+	}
+	switch refusal := backlog.CheckWatch(ctx, covering(ranges)); {
+	case refusal == nil:
+	case errors.Is(err, snapshot.ErrNoScratch):
+		return 0, fmt.Errorf("reading the cluster's history: %w; %w. Select fewer keys, free up space, or choose another node with spec.backup.agent.nodeSelector", err, refusal)
+	default:
+		return 0, fmt.Errorf("reading the cluster's history from a snapshot: %w; %w", err, refusal)
+	}
+	for _, r := range ranges {
+		if first, err = watchLive(ctx, stream.Watch{Client: s.Live, Keys: r, From: first}, last, visit); err != nil {
 			return 0, err
 		}
 	}
@@ -94,11 +98,8 @@ func (s Sources) snapshotRows(ctx context.Context, selector task.Selector, first
 	return first, err
 }
 
-// copyLive downloads a snapshot of a member that has the revision last, unless an earlier one has the revision first.
-func (s Sources) copyLive(ctx context.Context, first, last int64) error {
-	if s.LiveCopy.revision >= first {
-		return nil
-	}
+// copyLive downloads a snapshot of a member that has the revision last.
+func (s Sources) copyLive(ctx context.Context, last int64) error {
 	s.LiveCopy.Close()
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()

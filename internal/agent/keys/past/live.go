@@ -2,29 +2,29 @@ package past
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"strconv"
 	"time"
 
+	"go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/mvccpb"
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/stream"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/sizing"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 const (
 	// RequestTimeout limits each request. Without a limit, etcd's client waits forever for an unreachable member.
 	RequestTimeout = 30 * time.Second
-	// A range is read in pages of about pageBytes, and of at most pageKeys. The member loads the values of a whole page, even if
-	// only the keys are requested, and small values may be followed by large ones.
-	pageBytes, pageKeys = 4 << 20, 64
-	// progressInterval is how often a watch is asked whether it has caught up.
-	progressInterval = 100 * time.Millisecond
+	// pageKeys is the ceiling for a page. The member loads its values even if only the keys are requested.
+	pageKeys = 64
 )
 
 // Get reads keys with a timeout.
@@ -63,7 +63,7 @@ func ScanLive(ctx context.Context, etcd *clientv3.Client, scope Scope, revision 
 	var consistency []clientv3.OpOption
 	for _, r := range rangesOf(scope.Selector) {
 		pages := snapshot.NewPages(r.Start, r.End)
-		for limit, more := snapshot.FirstPageKeys, true; more; {
+		for limit, more := sizing.FirstPageKeys, true; more; {
 			options := append([]clientv3.OpOption{clientv3.WithRange(pages.End()), clientv3.WithRev(revision), clientv3.WithLimit(int64(limit))}, consistency...)
 			if scope.KeysOnly {
 				options = append(options, clientv3.WithKeysOnly())
@@ -85,9 +85,9 @@ func ScanLive(ctx context.Context, etcd *clientv3.Client, scope Scope, revision 
 			if more = pages.Advance(page); size == 0 {
 				continue
 			}
-			if limit = min(max(1, len(page.Kvs)*pageBytes/size), 4*limit, pageKeys); more && scope.Skip != nil {
+			if limit = sizing.NextPageKeys(limit, len(page.Kvs), size, pageKeys); more && scope.Skip != nil {
 				if next := scope.Skip(last); next > pages.From {
-					pages, limit = snapshot.NewPages(next, r.End), snapshot.FirstPageKeys
+					pages, limit = snapshot.NewPages(next, r.End), sizing.FirstPageKeys
 				}
 			}
 		}
@@ -95,43 +95,37 @@ func ScanLive(ctx context.Context, etcd *clientv3.Client, scope Scope, revision 
 	return nil
 }
 
-// watchLive visits the changes of a range in the revisions first to last. It returns the first revision that was not compacted.
-func watchLive(ctx context.Context, etcd *clientv3.Client, r stream.Range, first, last int64, visit func(snapshot.Row)) (int64, error) {
-	ctx, cancel := context.WithCancel(clientv3.WithRequireLeader(ctx))
-	defer cancel()
-	watcher := clientv3.NewWatcher(etcd)
-	defer func() { _ = watcher.Close() }()
-	responses, ask := watcher.Watch(ctx, r.Start, clientv3.WithRange(r.End), clientv3.WithRev(first)), time.NewTicker(progressInterval)
-	defer ask.Stop()
-	for heard := time.Now(); time.Since(heard) < 2*RequestTimeout; {
-		select {
-		case <-ask.C:
-			if err := watcher.RequestProgress(ctx); err != nil {
-				return 0, fmt.Errorf("watching the cluster: %w", err)
-			}
-		case response, open := <-responses:
-			switch {
-			case response.CompactRevision > last:
-				return response.CompactRevision, nil
-			case response.CompactRevision > first:
-				return watchLive(ctx, etcd, r, response.CompactRevision, last, visit)
-			case !open || response.Err() != nil:
-				return 0, fmt.Errorf("the watch of the cluster ended: %w", errors.Join(response.Err(), ctx.Err()))
-			}
-			heard = time.Now()
-			done := response.IsProgressNotify() && response.Header.Revision >= last
-			for _, event := range response.Events {
-				if event.Kv.ModRevision <= last {
-					visit(snapshot.Row{Revision: event.Kv.ModRevision, Deleted: event.Type == mvccpb.Event_DELETE, KV: event.Kv})
-				}
-				done = done || event.Kv.ModRevision >= last
-			}
-			if done {
-				return first, nil
+// watchLive visits the changes of a watch up to the revision last. It returns the first revision that was not compacted.
+func watchLive(ctx context.Context, watch stream.Watch, last int64, visit func(snapshot.Row)) (int64, error) {
+	watching, cancel := context.WithCancelCause(ctx)
+	defer cancel(nil)
+	stalled := time.AfterFunc(2*RequestTimeout, func() { cancel(fmt.Errorf("no response for %s", 2*RequestTimeout)) })
+	defer stalled.Stop()
+	first, final := watch.From, &etcdserverpb.WatchResponse{}
+	watch.Progress = true
+	err := watch.Run(watching, func(response *etcdserverpb.WatchResponse) bool {
+		stalled.Reset(2 * RequestTimeout)
+		reached := response.Header.GetRevision() // A progress notification has no events.
+		for _, event := range response.Events {
+			if reached = event.Kv.ModRevision; reached <= last {
+				visit(snapshot.Row{Revision: reached, Deleted: event.Type == mvccpb.Event_DELETE, KV: event.Kv})
 			}
 		}
+		final = response
+		return !response.Canceled && (response.Created || response.Fragment || reached < last)
+	})
+	switch {
+	case err != nil:
+		return 0, fmt.Errorf("watching the cluster: %w", cmp.Or(context.Cause(watching), err))
+	case final.CompactRevision > last:
+		return final.CompactRevision, nil
+	case final.CompactRevision > first:
+		watch.From = final.CompactRevision
+		return watchLive(ctx, watch, last, visit)
+	case final.Canceled:
+		return 0, errors.New("etcd canceled the watch of the cluster: " + final.CancelReason)
 	}
-	return 0, fmt.Errorf("the watch of the cluster got no response for %s", 2*RequestTimeout)
+	return first, nil
 }
 
 // SameObject compares the UIDs of two parsed values. An encrypted object is the same if its key was not deleted in between, or if a restore

@@ -33,6 +33,8 @@ type Sources struct {
 	Cluster snapshot.Cluster
 	// Identities are age private keys, and Scratch is a directory with space for one database.
 	Identities, Scratch string
+	// Memory is the memory of the live cluster's members.
+	Memory task.Memory
 	// LiveCopy, if set, keeps a snapshot of the live cluster between reads.
 	LiveCopy *LiveCopy
 	// Approximate allows the nearest earlier data to stand in for a time that is not archived.

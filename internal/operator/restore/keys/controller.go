@@ -146,6 +146,9 @@ func (r Reconciler) keysTarget(ctx context.Context, o *observedKeys) (waiting st
 	if o.cluster.VolumeSize, err = inventory.LargestVolume(ctx, r.Reader, o.cluster); err != nil {
 		return "", err
 	}
+	if o.cluster.Memory, err = jobs.MemberMemory(ctx, r.Reader.Cache, o.cluster); err != nil {
+		return "", err
+	}
 	return r.keysSource(ctx, o)
 }
 

@@ -1,0 +1,41 @@
+package jobs
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
+)
+
+// MemberMemory returns the memory of a cluster's smallest member. Pods can have less than the spec says, during a rollout or by a LimitRange.
+func MemberMemory(ctx context.Context, reader client.Reader, c resources.Cluster) (memory task.Memory, err error) {
+	var pods corev1.PodList
+	if err := reader.List(ctx, &pods, client.InNamespace(c.Namespace), client.MatchingLabels(c.Names().Selector())); err != nil {
+		return memory, fmt.Errorf("listing the pods of %s/%s: %w", c.Namespace, c.Name, err)
+	}
+	add := func(container string, has *corev1.ResourceRequirements) {
+		if container == naming.ContainerName && has != nil && !has.Limits.Memory().IsZero() {
+			limit := max(has.Limits.Memory().Value()-c.MemorySize(), 1)
+			memory.Limit = min(cmp.Or(memory.Limit, limit), limit)
+		}
+	}
+	add(naming.ContainerName, c.Spec.PodTemplate.Spec.Resources)
+	for _, pod := range pods.Items {
+		for _, container := range pod.Spec.Containers {
+			add(container.Name, &container.Resources)
+		}
+		for _, status := range pod.Status.ContainerStatuses { // A resize may be pending.
+			add(status.Name, status.Resources)
+		}
+	}
+	if settings := c.Settings(); settings.Minor() == "3.5" {
+		memory.Quota = settings.CurrentQuota()
+	}
+	return memory, nil
+}
