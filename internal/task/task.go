@@ -109,7 +109,7 @@ type Task struct {
 type Memory struct {
 	// Limit is the lowest memory limit of the members, or 0 if they have none.
 	Limit int64 `json:"limit,omitempty"`
-	// Quota is set for etcd 3.5, which does not report its quota.
+	// Quota is their quota if they have no limit.
 	Quota int64 `json:"quota,omitempty"`
 }
 

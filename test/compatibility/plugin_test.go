@@ -19,7 +19,10 @@ var unsupportedByPlugin = []string{"ad5d0df", "3669cea", "8d2ed195", "2e3798b6",
 
 // guarded has the keys of the additions that the plugin never sends to an earlier release, or only after it has checked that the
 // release knows them. An earlier CRD prunes an unknown field, and an earlier operator or agent ignores it, both without an error.
-var guarded = map[string]bool{}
+var guarded = map[string]bool{
+	// An earlier agent ignores the members' memory, and reads a backlog by its own limits.
+	"task.memory.limit": true, "task.memory.quota": true,
+}
 
 const unguarded = "%s is unknown to %s: make sure that no command of the plugin relies on it there, and add it to guarded"
 

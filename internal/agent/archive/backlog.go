@@ -38,12 +38,17 @@ func (r *run) noteSource(m stream.Message) error {
 	return nil
 }
 
-// waitingProblem describes a backlog that needs a snapshot, and has none yet.
-func waitingProblem(cause error) error {
-	if errors.Is(cause, snapshot.ErrNoScratch) {
-		return fmt.Errorf("waiting to catch up: %w; free up space on the node, or change spec.backup.agent", cause)
+// wait records a message without a response, and reports why its backlog cannot be read yet.
+func (r *run) wait(m stream.Message) error {
+	switch {
+	case m.NoSnapshot == nil:
+		return nil
+	case errors.Is(m.NoSnapshot, snapshot.ErrNoScratch):
+		r.setProblem(problemWatching, fmt.Errorf("waiting to catch up: %w; free up space on the node, or change spec.backup.agent", m.NoSnapshot))
+	default:
+		r.setProblem(problemWatching, fmt.Errorf("waiting to catch up from a snapshot: %w", m.NoSnapshot))
 	}
-	return fmt.Errorf("waiting to catch up from a snapshot: %w", cause)
+	return r.noteSource(m)
 }
 
 // checkBacklog replaces a watch that lags too far behind the cluster's revision.

@@ -32,7 +32,7 @@ func (r *run) take(m stream.Message) error {
 	}
 	w := m.Response
 	if r.lastMessage = m.Received; w == nil {
-		return nil
+		return r.wait(m)
 	}
 	if id := fmt.Sprintf("%x", w.Header.GetClusterId()); id != r.cluster.EtcdID {
 		return fmt.Errorf("%w: its etcd cluster ID is %s instead of %s", ErrDiverged, id, r.cluster.EtcdID)
@@ -46,10 +46,6 @@ func (r *run) take(m stream.Message) error {
 	}
 	if err := r.noteSource(m); err != nil {
 		return err
-	}
-	if m.NoSnapshot != nil && m.Allowed == 0 {
-		r.setProblem(problemWatching, waitingProblem(m.NoSnapshot))
-		return nil
 	}
 	for _, e := range w.Events {
 		if err := r.event(e, m.Received); err != nil {

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"go.etcd.io/etcd/api/v3/etcdserverpb"
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/mirror"
@@ -39,6 +40,30 @@ func TestMirror_FollowsTheEndOfALeaseWithScatteredKeys(t *testing.T) {
 	}
 }
 
+func TestMirror_FollowsTheEndOfALeaseWhoseIDWasGrantedAgain(t *testing.T) {
+	t.Parallel()
+	source, target := pair(t, "3.6", nil)
+	grant := func() {
+		if _, err := clientv3.RetryLeaseClient(source.Client).LeaseGrant(t.Context(), &etcdserverpb.LeaseGrantRequest{ID: 7, TTL: 600}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	grant()
+	for n := range 150 {
+		put(t, source, fmt.Sprintf("key-%03d-a", n), "1", clientv3.WithLease(7))
+		put(t, source, fmt.Sprintf("key-%03d-b", n), "1")
+	}
+	if _, err := source.Revoke(t.Context(), 7); err != nil {
+		t.Fatal(err)
+	}
+	grant()
+	startWith(t, source.Client, target.Client, mirror.Options{PollEvery: time.Hour}).reaches(t, source.Revision(t))
+	if got, err := target.TimeToLive(t.Context(), 7); err != nil || got.TTL <= 0 {
+		t.Errorf("the target lacks the new lease: %v", err)
+	}
+	same(t, source, target)
+}
+
 func TestMirror_FollowsAMassDeletion(t *testing.T) {
 	t.Parallel()
 	source, target := pair(t, "3.7", func(m *etcdtest.Member) { etcdtest.AddKeys(t, m.Client, "/app/items/", 12_000) })
@@ -53,7 +78,7 @@ func TestMirror_FollowsAMassDeletion(t *testing.T) {
 func TestMirror_KeepsALeaseWhoseKeysWereDeleted(t *testing.T) {
 	t.Parallel()
 	source, target := pair(t, "3.6", nil)
-	r := startWith(t, source.Client, target.Client, mirror.Options{LeasesEvery: time.Hour}) // It would grant the lease again.
+	r := startWith(t, source.Client, target.Client, mirror.Options{PollEvery: time.Hour}) // A poll would grant the lease again.
 	lease, err := source.Grant(t.Context(), 600)
 	if err != nil {
 		t.Fatal(err)
@@ -84,8 +109,9 @@ func TestMirror_WarnsOfALargeBacklogAndWatchesAtOnce(t *testing.T) {
 		})
 		return warning
 	}
-	if warning := catchUp(); !errors.Is(warning, stream.ErrUnsafeWatch) {
-		t.Errorf("got the warning %v", warning)
+	// The source sends the backlog twice: to compare the histories, and to mirror it. A rejected response would double that.
+	if warning := catchUp(); !errors.Is(warning, stream.ErrUnsafeWatch) || source.WatchEvents(t) > 2*140 {
+		t.Errorf("got the warning %v, and %d events", warning, source.WatchEvents(t))
 	}
 	target.AwaitSize(t, 70_000_000)
 	etcdtest.AddRevisions(t, source.Client, 500)

@@ -58,7 +58,7 @@ func (m *Mirror) follow(ctx context.Context) error {
 	})
 	s := &session{Mirror: m, position: position, asked: make(chan answer, 1), lastMessage: time.Now()}
 	// From the position itself: so the next revision cannot have been compacted.
-	source := stream.Open(ctx, &working, m.source, position)
+	source := stream.Open(ctx, &working, m.source, position, m.mode)
 	poll := time.NewTicker(m.options.PollEvery)
 	defer poll.Stop()
 	s.ask(ctx, &working)
@@ -106,6 +106,9 @@ func (m *Mirror) begin(ctx context.Context) (int64, error) {
 	// Only the user knows the source's memory, so a large backlog is not refused.
 	if backlog, err := stream.BacklogOf(ctx, m.source, task.Memory{}, target.revision, target.revision); err == nil {
 		warning := backlog.CheckGrowth(ctx, m.target)
+		if m.mode = stream.Limited; warning != nil {
+			m.mode = stream.Fragmented // The source would encode a large response in vain.
+		}
 		m.note(func(s *Status) { s.Warning = warning })
 	}
 	if err := m.sameHistory(ctx, target.revision); err != nil {

@@ -13,6 +13,7 @@ import (
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/stream"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/timeutil"
 )
 
@@ -103,6 +104,7 @@ type Mirror struct {
 	// sourceID is etcd's ID of the source, once it is known. compact is where the source was compacted last.
 	sourceID uint64
 	compact  int64
+	mode     stream.Mode
 
 	mutex    sync.Mutex
 	status   Status

@@ -10,9 +10,10 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 )
 
-// revokeFor revokes a lease on the target if it has ended on the source and a revision deletes exactly its keys, and reports whether it has.
-// Those keys may lie between others, and a transaction cannot have an operation for each. A repeated revocation changes nothing, so it needs no guard.
-func (m *Mirror) revokeFor(ctx context.Context, events []*mvccpb.Event) (bool, error) {
+// revokeFor revokes a lease on the target if a revision deletes exactly its keys, and reports whether it has. Those keys may lie
+// between others, and a transaction cannot have an operation for each. A repeated revocation changes nothing, so it needs no guard.
+// If the source has a lease with that ID, it is replaced only as a last resort, since the ID may have been granted again.
+func (m *Mirror) revokeFor(ctx context.Context, events []*mvccpb.Event, lastResort bool) (bool, error) {
 	ctx, cancel := context.WithTimeout(ctx, answerLimit)
 	defer cancel()
 	first, err := m.target.Get(ctx, string(events[0].Kv.Key))
@@ -20,7 +21,8 @@ func (m *Mirror) revokeFor(ctx context.Context, events []*mvccpb.Event) (bool, e
 		return false, err
 	}
 	id, revision := first.Kvs[0].Lease, events[0].Kv.ModRevision
-	if ttl, err := grantedTTL(ctx, m.source, id); err != nil || ttl > 0 {
+	ttl, err := grantedTTL(ctx, m.source, id)
+	if err != nil || ttl > 0 && !lastResort {
 		return false, err
 	}
 	lease, err := m.target.TimeToLive(ctx, clientv3.LeaseID(id), clientv3.WithAttachedKeys())
@@ -41,5 +43,8 @@ func (m *Mirror) revokeFor(ctx context.Context, events []*mvccpb.Event) (bool, e
 	if m.leases.drop(id); done.Header.Revision != revision {
 		return true, writtenByOthers(revision, done.Header.Revision)
 	}
-	return true, nil
+	if ttl > 0 {
+		err = m.grant(ctx, id, ttl)
+	}
+	return true, err
 }

@@ -44,7 +44,7 @@ func (m *Mirror) write(ctx context.Context, events []*mvccpb.Event) error {
 		}
 	}
 	// It may have been the end of a lease, or a deletion of many keys.
-	if revoked, err := m.revokeFor(ctx, events); revoked || err != nil {
+	if revoked, err := m.revokeFor(ctx, events, false); revoked || err != nil {
 		return err
 	}
 	together, err := m.withRangeDeletes(ctx, events)
@@ -56,6 +56,9 @@ func (m *Mirror) write(ctx context.Context, events []*mvccpb.Event) error {
 			return err
 		}
 		t = together
+	}
+	if revoked, err := m.revokeFor(ctx, events, true); revoked || err != nil {
+		return err
 	}
 	return refusal(refused, m.options.Cluster, len(events), t)
 }

@@ -22,7 +22,7 @@ func init() {
 	experimental.SetDefaultBufferPool(pool)
 }
 
-// RawMessages makes a stream receive into a [mem.Reader], which leaves each message in the buffers in which it has arrived.
+// RawMessages is the option for receiving into a [mem.Reader], which leaves each message in the buffers in which it has arrived.
 func RawMessages() grpc.CallOption {
 	return grpc.ForceCodecV2(rawCodec{encoding.GetCodecV2(proto.Name)})
 }

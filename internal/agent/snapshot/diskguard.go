@@ -33,7 +33,9 @@ func freeIn(directory string) func() (int64, error) {
 }
 
 // spare returns how much an agent may write that could also do without a snapshot. It never falls as the free space grows.
-func spare(free, capacity int64) int64 { return max(free-capacity/100*imagePercent, free/20) }
+func spare(free, capacity int64) int64 {
+	return max(free-capacity/100*imagePercent, min(free-capacity/100*nodePercent, free/20), 0)
+}
 
 // diskGuard fails a write that would leave less than floor bytes free. If agents compete for a disk, the one with the most
 // left to write fails first, which leaves the space to the others.

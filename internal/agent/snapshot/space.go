@@ -70,28 +70,20 @@ func (s Space) remaining(size, free, capacity int64) (int64, error) {
 	return usable - size, nil
 }
 
-// CopyMember downloads a snapshot of the member that a client is connected to, if it fits. It calls progress whenever data has arrived.
-func (s Space) CopyMember(ctx context.Context, client *clientv3.Client, progress func()) (*Copy, error) {
-	status, err := client.Status(ctx, client.Endpoints()[0])
-	if err != nil {
-		return nil, fmt.Errorf("reading the size of the database: %w", err)
-	}
-	if _, err := s.Remaining(status.DbSize); err != nil {
-		return nil, err
-	}
-	file, err := s.Create(status.DbSize)
+// CopyMember downloads a snapshot of about size bytes, unless the disk cannot spare them. It calls progress whenever data has arrived.
+func (s Space) CopyMember(ctx context.Context, client *clientv3.Client, size int64, progress func()) (*Copy, error) {
+	file, err := s.Create(size)
 	if err != nil {
 		return nil, err
 	}
-	return openCopy("the snapshot", file.file, func(*os.File) error { return downloadSnapshot(ctx, client, progressWriter{file, progress}) })
+	return openCopy("the snapshot", file.file, func(*os.File) error {
+		return downloadSnapshot(ctx, client, io.MultiWriter(progressWriter(progress), file))
+	})
 }
 
-type progressWriter struct {
-	to       io.Writer
-	progress func()
-}
+type progressWriter func()
 
-func (w progressWriter) Write(p []byte) (int, error) {
-	w.progress()
-	return w.to.Write(p)
+func (progress progressWriter) Write(p []byte) (int, error) {
+	progress()
+	return len(p), nil
 }

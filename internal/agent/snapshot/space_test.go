@@ -13,6 +13,7 @@ func TestSpace_StaysWithinTheLimitAndAboveTheEvictionThreshold(t *testing.T) {
 		"above the limit":                 {limit: 1024 * mib, size: 1000 * mib, free: 50_000 * mib, want: -1},
 		"it would cause evictions":        {size: 2000 * mib, free: 16_000 * mib, want: -1},
 		"just above the threshold":        {size: 800 * mib, free: 15_500 * mib, want: -1},
+		"just above a lower threshold":    {size: 200 * mib, free: 10_100 * mib, want: -1},
 		"a small database on a full disk": {size: 100 * mib, free: 12_000 * mib, want: 500 * mib},
 	} {
 		got, err := Space{Limit: c.limit}.remaining(c.size, c.free, disk)

@@ -22,6 +22,8 @@ const (
 	MaxBacklog, cheapBytes = 20_000, 32 << 20
 	// A backlog may take 1/memoryShare of the member's memory. Without a known limit, a member has minMemory at least.
 	memoryShare, minMemory = 8, 384 << 20
+	// An older operator or plugin may not have passed a limit that exists, so the quota then counts only up to maxReportedQuota.
+	maxReportedQuota = 1 << 30
 	// A revision of unknown size counts as revisionBytes. Any member can load minRevisions of them.
 	revisionBytes, minRevisions = 1 << 20, 16
 	// rowBytes is the member's memory for each revision that it scans, in addition to the changes that it sends.
@@ -40,11 +42,10 @@ var ErrUnsafeWatch = errors.New("a watch could exhaust the member's memory")
 type Backlog struct {
 	client *clientv3.Client
 	memory task.Memory
-	// header has the revision at which the backlog ends.
-	header    *etcdserverpb.ResponseHeader
-	revisions int64
-	// database is the size of the member's file, and inUse the part of it that has data.
-	database, inUse int64
+	// head is the last of its revisions.
+	head, revisions int64
+	// Database is the size of the member's file, and inUse the part of it that has data.
+	Database, inUse int64
 	// progress is called after each step of a measurement.
 	progress func()
 	// allowed is how many revisions the watch may lag before the decision is outdated.
@@ -60,8 +61,8 @@ func BacklogOf(ctx context.Context, client *clientv3.Client, memory task.Memory,
 	if err != nil {
 		return nil, fmt.Errorf("querying the current revision: %w", err)
 	}
-	b, head := &Backlog{client: client, memory: memory, header: now.Header, progress: func() {}, allowed: MaxBacklog}, now.Header.Revision
-	if first, last = max(first, 1), min(last, head-minRevisions); first > last {
+	b := &Backlog{client: client, memory: memory, head: now.Header.Revision, progress: func() {}, allowed: MaxBacklog}
+	if first, last = max(first, 1), min(last, b.head-minRevisions); first > last {
 		return b, nil
 	}
 	if first, err = firstRetained(ctx, client, first, last); err != nil || first > last {
@@ -71,13 +72,15 @@ func BacklogOf(ctx context.Context, client *clientv3.Client, memory task.Memory,
 	if err != nil {
 		return nil, fmt.Errorf("querying the size of the database: %w", err)
 	}
-	b.revisions, b.database, b.inUse = head-first+1, status.DbSize, status.DbSizeInUse
-	b.memory.Quota = cmp.Or(status.DbSizeQuota, memory.Quota)
+	b.revisions, b.Database, b.inUse = b.head-first+1, status.DbSize, status.DbSizeInUse
+	b.memory.Quota = cmp.Or(memory.Quota, min(status.DbSizeQuota, maxReportedQuota))
 	return b, nil
 }
 
 // statusOf queries any member. client.Status would need an endpoint, which may be down.
 func statusOf(ctx context.Context, client *clientv3.Client) (*etcdserverpb.StatusResponse, error) {
+	ctx, cancel := context.WithTimeout(ctx, queryTimeout)
+	defer cancel()
 	return etcdserverpb.NewMaintenanceClient(client.ActiveConnection()).Status(ctx, &etcdserverpb.StatusRequest{})
 }
 
@@ -106,7 +109,7 @@ func (b *Backlog) bound() int64 {
 
 // budget returns how large a backlog the member can afford. If its limit is unknown, it has at least the assumed memory.
 func (b *Backlog) budget(assumed int64) int64 {
-	return max(cmp.Or(b.memory.Limit, max(assumed, b.database, minMemory))/memoryShare, minRevisions*revisionBytes)
+	return max(cmp.Or(b.memory.Limit, max(assumed, b.Database, minMemory))/memoryShare, minRevisions*revisionBytes)
 }
 
 // NeedsSnapshot reports whether a reader that can get a snapshot should read that instead of a watch.
@@ -116,7 +119,7 @@ func (b *Backlog) NeedsSnapshot(ctx context.Context) bool {
 		return b.revisions > MaxBacklog
 	}
 	limit := min(budget, cheapBytes)
-	size, err := b.measure(ctx, Watch{Keys: AllKeys, CheapOnly: true}, budget, limit, max(b.database/stepBytes, minSteps))
+	size, err := b.measure(ctx, Watch{Keys: AllKeys, CheapOnly: true}, budget, limit, max(b.Database/stepBytes, minSteps))
 	return err != nil || size > limit
 }
 
@@ -137,12 +140,9 @@ func (b *Backlog) CheckWatch(ctx context.Context, keys Range) (err error) {
 
 // CheckGrowth returns [ErrUnsafeWatch] if the database exceeds a copy from before the backlog by more than the budget.
 func (b *Backlog) CheckGrowth(ctx context.Context, before *clientv3.Client) error {
-	if budget := b.budget(0); b.bound() > budget {
-		ctx, cancel := context.WithTimeout(ctx, queryTimeout)
-		defer cancel()
-		if status, err := statusOf(ctx, before); err == nil && b.inUse-status.DbSizeInUse > budget {
-			return b.unsafe(budget)
-		}
+	budget := b.budget(0)
+	if status, err := statusOf(ctx, before); err == nil && min(b.bound(), b.inUse-status.DbSizeInUse) > budget {
+		return b.unsafe(budget)
 	}
 	return nil
 }

@@ -79,6 +79,9 @@ func TestBacklog_FollowsTheMembersMemory(t *testing.T) {
 			if needsSnapshot, unsafe := decide(t, backlogOf(t, root, task.Memory{}, firstLarge)); !needsSnapshot || unsafe != (minor == "3.5") {
 				t.Errorf("without the memory, got needsSnapshot=%t and unsafe=%t", needsSnapshot, unsafe)
 			}
+			if b := backlogOf(t, root, task.Memory{}, firstLarge); b.budget(b.memory.Quota) > 128<<20 {
+				t.Errorf("without the memory, the budget is %d MiB", b.budget(b.memory.Quota)>>20)
+			}
 			if _, err := root.Compact(t.Context(), firstSmall); err != nil {
 				t.Fatal(err)
 			}
@@ -102,7 +105,7 @@ func TestBacklog_DecidesWithoutTheMemberIfItCan(t *testing.T) {
 		"a limit that is almost used up":  {limit: 1, database: 8 << 20, revisions: 1000},
 		"an older operator and much data": {database: 650 << 20, revisions: 15_000, needsSnapshot: true},
 	} {
-		b := &Backlog{memory: task.Memory{Limit: c.limit, Quota: 8 << 30}, database: c.database, inUse: c.database, revisions: c.revisions}
+		b := &Backlog{memory: task.Memory{Limit: c.limit, Quota: 8 << 30}, Database: c.database, inUse: c.database, revisions: c.revisions}
 		if got := b.NeedsSnapshot(t.Context()); got != c.needsSnapshot {
 			t.Errorf("%s: got needsSnapshot=%t", name, got)
 		}
@@ -124,6 +127,17 @@ func TestBacklog_ThatCannotBeMeasuredIsNotCalledUnsafe(t *testing.T) {
 		if err == nil || errors.Is(err, ErrUnsafeWatch) || !strings.Contains(err.Error(), "is unknown") {
 			t.Errorf("got the error %v", err)
 		}
+	}
+}
+
+func TestBacklog_ThatIsLongIsMeasuredInLargerSteps(t *testing.T) {
+	t.Parallel()
+	m := newMember(t, "3.6")
+	etcdtest.AddRevisions(t, m.Client, 1000)
+	b, steps := backlogOf(t, m.Client, task.Memory{}, 2), 1
+	b.progress = func() { steps++ }
+	if size, err := b.measure(t.Context(), Watch{Keys: Range{Start: "/filler/7"}}, 16<<20, 16<<20, 5); err != nil || steps != 5 || size > 110_000 {
+		t.Errorf("got %d bytes after %d steps: %v", size, steps, err)
 	}
 }
 

@@ -20,12 +20,8 @@ import (
 // ErrReopen ends a stream whose reader should open another one to continue.
 var ErrReopen = errors.New("the stream has to be opened again")
 
-const (
-	// snapshotAttempts is how often a download is attempted before a watch reads the backlog.
-	snapshotAttempts = 3
-	// spaceRetry is the shortest time between two attempts while a stream waits for scratch space.
-	spaceRetry = 2 * time.Second
-)
+// snapshotAttempts is how often a download is attempted before a watch reads the backlog.
+const snapshotAttempts = 3
 
 // Snapshots is where a stream gets a snapshot, and where it keeps it.
 type Snapshots struct {
@@ -41,11 +37,12 @@ type Snapshots struct {
 func CatchUp(ctx context.Context, starting *sync.WaitGroup, client *clientv3.Client, from int64, source Snapshots) *Stream {
 	return start(ctx, starting, func(ctx context.Context, s *Stream) error {
 		watch := &Watch{Client: client, Keys: AllKeys, From: from, CheapOnly: source.Connect != nil}
-		b, err := s.backlog(ctx, watch, source.Memory)
+		b, err := BacklogOf(ctx, client, source.Memory, from, from)
 		if err != nil {
 			return err
 		}
-		if !watch.CheapOnly || !b.NeedsSnapshot(ctx) {
+		progress := func() { s.offer(messageOf(nil)) }
+		if b.progress = progress; !watch.CheapOnly || !b.NeedsSnapshot(ctx) {
 			if err := s.follow(ctx, b, watch, nil); !errors.Is(err, ErrCostly) {
 				return err
 			}
@@ -58,41 +55,32 @@ func CatchUp(ctx context.Context, starting *sync.WaitGroup, client *clientv3.Cli
 			if downloaded {
 				return cause
 			}
-			delay := time.Second
 			if attempt >= snapshotAttempts || errors.Is(cause, snapshot.ErrNoScratch) {
 				previous := b.revisions
-				if b, err = s.backlog(ctx, watch, source.Memory); err != nil {
+				if b, err = BacklogOf(ctx, client, source.Memory, watch.From, watch.From); err != nil {
 					return err
 				}
 				// A backlog that is too large stays so until it is compacted.
-				if !errors.Is(refusal, ErrUnsafeWatch) || b.revisions < previous {
+				if b.progress = progress; !errors.Is(refusal, ErrUnsafeWatch) || b.revisions < previous {
 					if refusal = b.CheckWatch(ctx, AllKeys); refusal == nil {
 						return s.follow(ctx, b, watch, cause)
 					}
 				}
-				s.send(ctx, Message{Response: &etcdserverpb.WatchResponse{Header: b.header}, Received: time.Now(), NoSnapshot: fmt.Errorf("%w; %w", cause, refusal)})
-				delay = wait.Jitter(spaceRetry*time.Duration(min(attempt, 4)), 2) // Agents that compete for a disk must not retry in step.
+				s.send(ctx, Message{Received: time.Now(), NoSnapshot: fmt.Errorf("%w; %w", cause, refusal)})
 			}
-			if err := timeutil.Sleep(ctx, delay); err != nil {
+			// Agents that compete for a disk must not retry in step.
+			if err := timeutil.Sleep(ctx, wait.Jitter(time.Second<<min(attempt-1, 3), 2)); err != nil {
 				return err
 			}
 		}
 	})
 }
 
-func (s *Stream) backlog(ctx context.Context, watch *Watch, memory task.Memory) (*Backlog, error) {
-	b, err := BacklogOf(ctx, watch.Client, memory, watch.From, watch.From)
-	if err == nil {
-		b.progress = func() { s.offer(messageOf(nil)) }
-	}
-	return b, err
-}
-
 // follow sends the responses of a watch, and closes it when the reader holds it up for too long.
 func (s *Stream) follow(ctx context.Context, b *Backlog, watch *Watch, noSnapshot error) error {
 	watching, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	pressure, from := backpressure{backlogEnd: b.header.Revision}, watch.From
+	pressure, from := backpressure{backlogEnd: b.head}, watch.From
 	err := watch.Run(watching, func(response *etcdserverpb.WatchResponse) bool {
 		received := time.Now()
 		// Each stream completes at least one new revision, however large that is.

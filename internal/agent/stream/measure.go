@@ -21,13 +21,16 @@ const (
 // measure returns the size of the backlog, or of a part of it that exceeds limit. A watch reveals that size, but only after the member has
 // loaded all revisions up to the present. Each watch therefore starts one step before the previous one, and a step fits the budget.
 func (b *Backlog) measure(ctx context.Context, w Watch, budget, limit, steps int64) (size int64, err error) {
-	step := min(budget/revisionBytes, batchRevisions)
-	if b.revisions > step*steps {
-		return 0, fmt.Errorf("at most %d can be measured with the member's memory", step*steps)
+	step := budget / revisionBytes
+	if !w.CheapOnly { // There is no alternative, so a long backlog gets larger steps.
+		step = max(step, b.revisions/steps+1)
+	}
+	if step = min(step, batchRevisions); b.revisions > step*steps {
+		return 0, fmt.Errorf("at most %d can be measured", step*steps)
 	}
 	ctx, cancel := context.WithTimeout(ctx, measureTimeout)
 	defer cancel()
-	first, last := b.header.Revision-b.revisions+1, b.header.Revision
+	first, last := b.head-b.revisions+1, b.head
 	w.Client, w.From, w.Progress, size = b.client, max(last-step+1, first), true, b.revisions*rowBytes
 	var id, revision, current, largest int64
 	var canceling bool

@@ -58,7 +58,7 @@ func (b *snapshotReader) download(ctx context.Context, source Snapshots) (err er
 		return err
 	}
 	var reported time.Time
-	b.copy, err = source.CopyMember(ctx, b.member, func() {
+	b.copy, err = source.CopyMember(ctx, b.member, status.DbSize, func() {
 		if time.Since(reported) < time.Second {
 			return
 		}

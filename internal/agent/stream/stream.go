@@ -2,6 +2,7 @@
 package stream
 
 import (
+	"cmp"
 	"context"
 	"sync"
 	"time"
@@ -12,7 +13,7 @@ import (
 
 // Message is what came over a stream and when, or why it ended.
 type Message struct {
-	// Response is nil in a message that only shows that a measurement has not stalled.
+	// Response is nil while a backlog is measured, and, with NoSnapshot, while no watch may read it.
 	Response *etcdserverpb.WatchResponse
 	Received time.Time
 	Err      error
@@ -35,12 +36,12 @@ type Stream struct {
 	cancel   context.CancelFunc
 }
 
-// Open begins a stream at a revision. It ends with the context or when it is closed; what it has started is added to the group.
-func Open(ctx context.Context, starting *sync.WaitGroup, client *clientv3.Client, from int64) *Stream {
+// Open starts a stream at a revision, in the normal mode unless another is given. It ends with the context or when it is closed, and its
+// goroutine is added to the group.
+func Open(ctx context.Context, starting *sync.WaitGroup, client *clientv3.Client, from int64, mode ...Mode) *Stream {
 	return start(ctx, starting, func(ctx context.Context, s *Stream) error {
-		return (&Watch{Client: client, Keys: AllKeys, From: from}).Run(ctx, func(response *etcdserverpb.WatchResponse) bool {
-			return s.send(ctx, messageOf(response))
-		})
+		watch := Watch{Client: client, Keys: AllKeys, From: from, Mode: cmp.Or(mode...)}
+		return watch.Run(ctx, func(response *etcdserverpb.WatchResponse) bool { return s.send(ctx, messageOf(response)) })
 	})
 }
 

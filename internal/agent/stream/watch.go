@@ -38,15 +38,15 @@ var ErrCostly = errors.New("the backlog is too large for a cheap watch")
 
 var errStalled = errors.New("etcd is too slow at splitting a response")
 
-// mode is how a watch receives large responses.
-type mode int
+// Mode is how a watch receives large responses.
+type Mode int
 
 const (
-	// limited accepts responses up to cheapBytes, which bounds the agent's memory.
-	limited mode = iota
-	// fragmented makes etcd split them. Its time for that is quadratic in the events of a fragment (sendFragments in
+	// Limited accepts responses up to cheapBytes, which bounds the agent's memory.
+	Limited Mode = iota
+	// Fragmented makes etcd split them. Its time for that is quadratic in the events of a fragment (sendFragments in
 	// server/etcdserver/api/v3rpc/watch.go), so it needs minutes for a mass deletion.
-	fragmented
+	Fragmented
 	// unlimited accepts any response.
 	unlimited
 )
@@ -67,8 +67,9 @@ type Watch struct {
 	Progress bool
 	// CheapOnly is for a reader that can get a snapshot. The watch then ends with [ErrCostly] if it lags by more than cheapBytes.
 	CheapOnly bool
+	// Mode is how the next stream receives large responses.
+	Mode Mode
 
-	mode mode
 	send func(*etcdserverpb.WatchRequest)
 }
 
@@ -92,14 +93,14 @@ func (w *Watch) Run(ctx context.Context, visit func(*etcdserverpb.WatchResponse)
 			if w.From, seen = w.From+1, 0; w.From > response.Header.Revision {
 				lagging = 0
 			}
-			reopen = lagging == 0 && w.mode != limited || lagging > cheapBytes && w.CheapOnly
+			reopen = lagging == 0 && w.Mode != Limited || lagging > cheapBytes && w.CheapOnly
 			return !reopen
 		})
 		switch {
 		case w.CheapOnly && (reopen || isTooLarge(err)):
 			return ErrCostly
 		case reopen:
-			w.mode = limited
+			w.Mode = Limited
 		case !w.changeMode(err):
 			return cmp.Or(err, ctx.Err())
 		}
@@ -108,8 +109,8 @@ func (w *Watch) Run(ctx context.Context, visit func(*etcdserverpb.WatchResponse)
 
 // changeMode reports whether another mode avoids the error that has ended a stream, and selects that mode.
 func (w *Watch) changeMode(err error) bool {
-	if errors.Is(err, errStalled) || isTooLarge(err) && w.mode == limited && !w.CheapOnly {
-		w.mode++
+	if errors.Is(err, errStalled) || isTooLarge(err) && w.Mode == Limited && !w.CheapOnly {
+		w.Mode++
 		return true
 	}
 	return false
@@ -122,7 +123,7 @@ func (w *Watch) receive(ctx context.Context, visit func(*etcdserverpb.WatchRespo
 	ctx, cancel := context.WithCancel(clientv3.WithRequireLeader(ctx))
 	defer cancel()
 	limit := cheapBytes
-	if w.mode != limited {
+	if w.Mode != Limited {
 		limit = math.MaxInt32
 	}
 	wire, err := etcdserverpb.NewWatchClient(w.Client.ActiveConnection()).Watch(ctx, grpc.MaxCallRecvMsgSize(limit), snapshot.RawMessages())
@@ -147,7 +148,7 @@ func (w *Watch) receive(ctx context.Context, visit func(*etcdserverpb.WatchRespo
 	defer func() { _ = encoded.Close() }()
 	for more := true; more && err == nil; {
 		stop := func() bool { return true }
-		if w.mode == fragmented {
+		if w.Mode == Fragmented {
 			stop = time.AfterFunc(fragmentTimeout, cancel).Stop
 		}
 		if err = wire.RecvMsg(&encoded); !stop() {
@@ -161,7 +162,7 @@ func (w *Watch) receive(ctx context.Context, visit func(*etcdserverpb.WatchRespo
 
 // create starts a watch on the stream.
 func (w *Watch) create() {
-	create := &etcdserverpb.WatchCreateRequest{Key: []byte(w.Keys.Start), RangeEnd: []byte(w.Keys.End), StartRevision: w.From, Fragment: w.mode == fragmented}
+	create := &etcdserverpb.WatchCreateRequest{Key: []byte(w.Keys.Start), RangeEnd: []byte(w.Keys.End), StartRevision: w.From, Fragment: w.Mode == Fragmented}
 	w.send(&etcdserverpb.WatchRequest{RequestUnion: &etcdserverpb.WatchRequest_CreateRequest{CreateRequest: create}})
 }
 

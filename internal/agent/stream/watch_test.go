@@ -30,8 +30,8 @@ func TestWatch_ReadsAMassDeletionAmongLargeValuesExactlyOnce(t *testing.T) {
 		}
 		return watch.From <= head
 	})
-	if err != nil || events != keys+values+10 || watch.mode != limited || streams != 4 {
-		t.Errorf("got %d events from %d streams, and ended in mode %d: %v", events, streams, watch.mode, err)
+	if err != nil || events != keys+values+10 || watch.Mode != Limited || streams != 4 {
+		t.Errorf("got %d events from %d streams, and ended in mode %d: %v", events, streams, watch.Mode, err)
 	}
 }
 

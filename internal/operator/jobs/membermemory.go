@@ -13,7 +13,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
-// MemberMemory returns the memory of a cluster's smallest member. Pods can have less than the spec says, during a rollout or by a LimitRange.
+// MemberMemory returns the memory of a cluster's smallest member. Pods can have a lower limit than the spec, during a rollout or from a LimitRange.
 func MemberMemory(ctx context.Context, reader client.Reader, c resources.Cluster) (memory task.Memory, err error) {
 	var pods corev1.PodList
 	if err := reader.List(ctx, &pods, client.InNamespace(c.Namespace), client.MatchingLabels(c.Names().Selector())); err != nil {
@@ -34,8 +34,8 @@ func MemberMemory(ctx context.Context, reader client.Reader, c resources.Cluster
 			add(status.Name, status.Resources)
 		}
 	}
-	if settings := c.Settings(); settings.Minor() == "3.5" {
-		memory.Quota = settings.CurrentQuota()
+	if memory.Limit == 0 {
+		memory.Quota = c.Settings().CurrentQuota()
 	}
 	return memory, nil
 }

@@ -22,23 +22,18 @@ func TestMemberMemory_IsTheLowestLimitThatAMemberCanHave(t *testing.T) {
 	}
 	for name, c := range map[string]struct {
 		spec, pod, running, inMemory int64
-		version                      string
 		want                         task.Memory
 	}{
-		"no limit":               {},
+		"no limit":               {want: task.Memory{Quota: 2 * gib}},
 		"a LimitRange":           {pod: gib, want: task.Memory{Limit: gib}},
 		"a pending rollout":      {spec: 8 * gib, pod: gib, want: task.Memory{Limit: gib}},
 		"a pending resize":       {spec: 8 * gib, pod: 8 * gib, running: gib, want: task.Memory{Limit: gib}},
 		"a limit that will fall": {spec: gib, pod: 8 * gib, want: task.Memory{Limit: gib}},
 		"in-memory storage":      {spec: 3 * gib, inMemory: 2 * gib, want: task.Memory{Limit: gib}},
-		"etcd 3.5":               {version: "3.5.37", want: task.Memory{Quota: 2 * gib}},
 	} {
 		cluster := resources.Cluster{EtcdCluster: controllertest.Demo()}
 		cluster.Spec.PodTemplate.Spec.Resources = limit(c.spec)
 		cluster.Spec.Config = map[string]v1alpha1.ConfigValue{"quota-backend-bytes": "2147483648"}
-		if c.version != "" {
-			cluster.Spec.Version = c.version
-		}
 		if c.inMemory > 0 {
 			cluster.Spec.Storage.Medium, cluster.Spec.Storage.Size = v1alpha1.StorageMediumMemory, resource.NewQuantity(c.inMemory, resource.BinarySI)
 		}

@@ -48,7 +48,7 @@ func (s Sources) liveRows(ctx context.Context, selector task.Selector, first, la
 			return retained, err
 		}
 	}
-	if err = s.copyLive(ctx, last); err == nil {
+	if err = s.copyLive(ctx, backlog.Database, last); err == nil {
 		return s.snapshotRows(ctx, selector, first, last, visit)
 	}
 	switch refusal := backlog.CheckWatch(ctx, covering(ranges)); {
@@ -99,13 +99,13 @@ func (s Sources) snapshotRows(ctx context.Context, selector task.Selector, first
 }
 
 // copyLive downloads a snapshot of a member that has the revision last.
-func (s Sources) copyLive(ctx context.Context, last int64) error {
+func (s Sources) copyLive(ctx context.Context, size, last int64) error {
 	s.LiveCopy.Close()
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	stalled := time.AfterFunc(2*RequestTimeout, cancel)
 	defer stalled.Stop()
-	database, err := snapshot.Space{Directory: s.Scratch}.CopyMember(ctx, s.Live, func() { stalled.Reset(2 * RequestTimeout) })
+	database, err := snapshot.Space{Directory: s.Scratch}.CopyMember(ctx, s.Live, size, func() { stalled.Reset(2 * RequestTimeout) })
 	if err == nil {
 		*s.LiveCopy = LiveCopy{database, last}
 	}
