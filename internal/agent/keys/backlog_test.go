@@ -93,7 +93,7 @@ func TestHistory_WatchesLargeValuesOnlyIfTheyAreNotSelected(t *testing.T) {
 	if answer, err := f.Sources.History(t.Context(), large); err != nil || len(answer.Changes) != 140 {
 		t.Errorf("from a snapshot, got %d changes, want 140: %v", len(answer.Changes), err)
 	}
-	if events := f.member.WatchEvents(t); events > 48+96 { // The measurement takes two steps of 48.
+	if events := f.member.WatchEvents(t); events > 70 {
 		t.Errorf("watches have received %d events", events)
 	}
 

@@ -62,7 +62,9 @@ func digestPages(revision int64, get func(from, end string, limit int64) (*clien
 			d.add(kv)
 			size += len(kv.Key) + len(kv.Value)
 		}
-		limit = sizing.NextPageKeys(limit, len(page.Kvs), size, pageKeys)
+		if size > 0 {
+			limit = sizing.NextPageKeys(len(page.Kvs), size, pageKeys)
+		}
 		if !pages.Advance(page) {
 			return d.content(revision), nil
 		}

@@ -30,10 +30,9 @@ const (
 	rowBytes = 100
 	// A step of a measurement takes as long as stepBytes of a snapshot.
 	stepBytes, minSteps, maxSteps = 16 << 20, 8, 600
+	// queryTimeout limits the requests that count a backlog.
+	queryTimeout = 30 * time.Second
 )
-
-// queryTimeout limits the requests that count a backlog.
-const queryTimeout = 30 * time.Second
 
 // ErrUnsafeWatch reports a backlog that is known to be too large for a watch.
 var ErrUnsafeWatch = errors.New("a watch could exhaust the member's memory")

@@ -136,8 +136,18 @@ func TestBacklog_ThatIsLongIsMeasuredInLargerSteps(t *testing.T) {
 	etcdtest.AddRevisions(t, m.Client, 1000)
 	b, steps := backlogOf(t, m.Client, task.Memory{}, 2), 1
 	b.progress = func() { steps++ }
-	if size, err := b.measure(t.Context(), Watch{Keys: Range{Start: "/filler/7"}}, 16<<20, 16<<20, 5); err != nil || steps != 5 || size > 110_000 {
+	if size, err := b.measure(t.Context(), Watch{Keys: Range{Start: "/filler/7"}}, 16<<20, 16<<20, 5); err != nil || steps != 6 || size > 110_000 {
 		t.Errorf("got %d bytes after %d steps: %v", size, steps, err)
+	}
+}
+
+func TestBacklog_OfLargeValuesNeedsASnapshotAfterOneSmallStep(t *testing.T) {
+	t.Parallel()
+	m := newMember(t, "3.6")
+	etcdtest.AddValues(t, m.Client, "/large/", 140, 500_000)
+	m.AwaitSize(t, 70_000_000)
+	if needed := backlogOf(t, m.Client, task.Memory{Limit: 512 << 20}, 2).NeedsSnapshot(t.Context()); !needed || m.WatchEvents(t) != minRevisions {
+		t.Errorf("got needsSnapshot=%t after %d events", needed, m.WatchEvents(t))
 	}
 }
 

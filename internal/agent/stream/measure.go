@@ -31,7 +31,7 @@ func (b *Backlog) measure(ctx context.Context, w Watch, budget, limit, steps int
 	ctx, cancel := context.WithTimeout(ctx, measureTimeout)
 	defer cancel()
 	first, last := b.head-b.revisions+1, b.head
-	w.Client, w.From, w.Progress, size = b.client, max(last-step+1, first), true, b.revisions*rowBytes
+	w.Client, w.From, w.Progress, size = b.client, max(last-minRevisions+1, first), true, b.revisions*rowBytes
 	var id, revision, current, largest int64
 	var canceling bool
 	visit := func(response *etcdserverpb.WatchResponse) bool {
@@ -43,7 +43,9 @@ func (b *Backlog) measure(ctx context.Context, w Watch, budget, limit, steps int
 		case response.Created:
 			id, canceling = response.WatchId, false
 		case response.Canceled:
-			if last, w.From = w.From-1, max(w.From-step, first); last >= first {
+			if last, w.From = w.From-1, max(w.From-step, first); w.CheapOnly && size > limit/8 && size/(b.head-last)*b.revisions > limit {
+				err = ErrCostly // An unnecessary snapshot does less harm than further steps through large values.
+			} else if last >= first {
 				b.progress()
 				w.create()
 			}

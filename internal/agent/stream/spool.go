@@ -34,7 +34,7 @@ func startSpool(ctx context.Context, client *clientv3.Client, from int64, space 
 	}
 	s := &spool{file: file}
 	ctx, s.stop = context.WithCancel(ctx)
-	watch := Watch{Client: client, Keys: AllKeys, From: from}
+	watch := Watch{Client: client, Keys: AllKeys, From: from, CheapOnly: true}
 	s.running.Go(func() {
 		_ = watch.Run(ctx, func(response *etcdserverpb.WatchResponse) bool {
 			return !response.Canceled && s.record(response, limit)

@@ -45,7 +45,7 @@ func (p *Pool) LargestPrefixes(ctx context.Context, address string) ([]v1alpha1.
 				found.add(cmp.Or(string(directories.Find(kv.Key)), otherKeys), 1, int64(len(kv.Key)+len(kv.Value)))
 				from, size = string(kv.Key)+"\x00", size+len(kv.Key)+len(kv.Value)
 			}
-			limit = sizing.NextPageKeys(limit, len(page.Kvs), size, min(2*limit, pageKeys))
+			limit = sizing.NextPageKeys(len(page.Kvs), size, min(2*limit, pageKeys))
 			revision, more = cmp.Or(revision, page.Header.Revision), page.More
 		}
 		return nil

@@ -85,7 +85,7 @@ func ScanLive(ctx context.Context, etcd *clientv3.Client, scope Scope, revision 
 			if more = pages.Advance(page); size == 0 {
 				continue
 			}
-			if limit = sizing.NextPageKeys(limit, len(page.Kvs), size, min(4*limit, pageKeys)); more && scope.Skip != nil {
+			if limit = sizing.NextPageKeys(len(page.Kvs), size, min(4*limit, pageKeys)); more && scope.Skip != nil {
 				if next := scope.Skip(last); next > pages.From {
 					pages, limit = snapshot.NewPages(next, r.End), sizing.FirstPageKeys
 				}
