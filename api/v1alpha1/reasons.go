@@ -134,9 +134,9 @@ const (
 	// A member is being replaced because the annotation `etcd.etcd.io/replace-members` lists it.
 	ReasonReplacementAsked = "ReplacementAsked"
 	// A member lost its volume. The operator replaces it if the other members have a quorum. In a single-member cluster, restore
-	// the volume.
+	// the volume, or import its database file.
 	ReasonVolumeLost = "VolumeLost"
-	// A member's volume is empty although the member had data. See `VolumeLost`.
+	// etcd found no WAL on a member's volume, although the member had data. See `VolumeLost`.
 	ReasonVolumeEmpty = "VolumeEmpty"
 	// A member's data is corrupt. See `VolumeLost`.
 	ReasonDataCorrupt = "DataCorrupt"
@@ -204,6 +204,9 @@ const (
 	// A member's peer URL was changed with `etcdctl member update`, so new members cannot join. Revert it with the command in the
 	// message.
 	ReasonPeerURLChanged = "PeerURLChanged"
+	// The database does not fit in `quota-backend-bytes` of `spec.config`, so members keep a larger quota. It does not affect `Ready`.
+	// See docs/storage.md#quota.
+	ReasonQuotaTooSmall = "QuotaTooSmall"
 	// Voters were dropped from etcd's member list without a majority, and writes may be missing. Their PVCs are kept: see
 	// docs/troubleshooting.md#members-were-dropped.
 	ReasonRemovalUnconfirmed = "RemovalUnconfirmed"

@@ -123,6 +123,7 @@ var troubles = map[string]Trouble{
 	v1alpha1.ReasonMemberRemoved:        {Class: ClassConfiguration, Severity: SeverityWarning, Remedy: "deletes the member's objects and adds a new member"},
 	v1alpha1.ReasonForeignMember:        {Class: ClassConfiguration, Severity: SeverityWarning},
 	v1alpha1.ReasonPeerURLChanged:       {Class: ClassConfiguration, Severity: SeverityWarning},
+	v1alpha1.ReasonQuotaTooSmall:        {Class: ClassConfiguration, Severity: SeverityWarning, Remedy: "applies the quota when the database fits"},
 	v1alpha1.ReasonImagePullFailed:      {Class: ClassConfiguration, Severity: SeverityWarning},
 	v1alpha1.ReasonImageVersionDiffers:  {Class: ClassConfiguration, Severity: SeverityWarning},
 	v1alpha1.ReasonContainerConfigError: {Class: ClassConfiguration, Severity: SeverityWarning},

@@ -9,7 +9,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -35,7 +37,7 @@ func MemberMemory(ctx context.Context, reader client.Reader, c resources.Cluster
 		}
 	}
 	if memory.Limit == 0 {
-		memory.Quota = c.Settings().CurrentQuota()
+		memory.Quota = reporting.ValueOf(state.Report(c.Status).History().Quota)
 	}
 	return memory, nil
 }

@@ -33,7 +33,7 @@ func TestMemberMemory_IsTheLowestLimitThatAMemberCanHave(t *testing.T) {
 	} {
 		cluster := resources.Cluster{EtcdCluster: controllertest.Demo()}
 		cluster.Spec.PodTemplate.Spec.Resources = limit(c.spec)
-		cluster.Spec.Config = map[string]v1alpha1.ConfigValue{"quota-backend-bytes": "2147483648"}
+		cluster.Status.Maintenance = &v1alpha1.MaintenanceStatus{Quota: resource.NewQuantity(2*gib, resource.BinarySI)}
 		if c.inMemory > 0 {
 			cluster.Spec.Storage.Medium, cluster.Spec.Storage.Size = v1alpha1.StorageMediumMemory, resource.NewQuantity(c.inMemory, resource.BinarySI)
 		}

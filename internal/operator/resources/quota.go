@@ -6,8 +6,11 @@ import (
 	"slices"
 	"strconv"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/sizing"
@@ -78,6 +81,24 @@ func (c Settings) VolumeBudget() sizing.Budget {
 
 // QuotaConfigured reports whether spec.config sets the quota.
 func (c Settings) QuotaConfigured() bool { return c.Spec.Config[quotaFlag] != "" }
+
+// ConfiguredQuota returns the quota in spec.config, or 0.
+func (c Settings) ConfiguredQuota() int64 {
+	return QuotaOf(&corev1.ConfigMap{Data: map[string]string{quotaVariable: string(c.Spec.Config[quotaFlag])}})
+}
+
+// KeepingQuota returns a copy of a cluster that has the members' quota instead of the one in spec.config. If they got it as the
+// default, it stays a default, because a value in spec.config would change their hash and restart them.
+func (c Cluster) KeepingQuota(quota int64, members []appsv1.StatefulSet) Cluster {
+	c.EtcdCluster, c.MinQuota = c.DeepCopy(), max(c.MinQuota, quota)
+	delete(c.Spec.Config, quotaFlag)
+	if hash := c.RestartHash(); !slices.ContainsFunc(members, func(set appsv1.StatefulSet) bool {
+		return set.Spec.Template.Annotations[naming.AnnotationRestartHash] == hash
+	}) {
+		c.Spec.Config[quotaFlag] = v1alpha1.ConfigValue(strconv.FormatInt(quota, 10))
+	}
+	return c
+}
 
 // DefaultQuota is the quota unless spec.config sets one.
 func (c Settings) DefaultQuota() int64 {

@@ -33,6 +33,8 @@ type Maintenance struct {
 	Quota int64
 	// QuotaConfigured reports that spec.config sets the quota, which then does not grow with the volume.
 	QuotaConfigured bool
+	// DeferredQuota is set while Quota replaces the one in spec.config.
+	DeferredQuota DeferredQuota
 	// Volumes are the sizes from which the default quota follows.
 	Volumes sizing.Volumes
 	// HasBackups reports whether the cluster has a store or a backup.

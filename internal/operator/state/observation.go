@@ -374,6 +374,8 @@ type Pod struct {
 	MemoryLimit int64
 	// CPULimit is the CPU limit of etcd, or empty.
 	CPULimit string
+	// CPUFields and MemoryFields name the fields of the spec that give it more.
+	CPUFields, MemoryFields string
 	// OOMKilledAt is when etcd last terminated, if it was killed for lack of memory.
 	OOMKilledAt time.Time
 	// Problem is why it does not run.

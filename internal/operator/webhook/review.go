@@ -16,6 +16,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/crontab"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/auth"
 	authplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/auth/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/drill"
@@ -135,6 +136,10 @@ func (w Webhook) reviewChange(ctx context.Context, before *v1alpha1.EtcdCluster,
 	recorded := state.ReportOf(c.EtcdCluster)
 	if before.Spec.Version != c.Spec.Version {
 		r.refuse(plan.VersionRefused(c.Spec.Version, versions(recorded)).Message)
+	}
+	quota := state.DeferredQuota{Configured: c.Settings().ConfiguredQuota(), Kept: reporting.ValueOf(recorded.History().Quota), Database: reporting.ValueOf(recorded.DBSize)}
+	if quota.Configured < quota.Kept {
+		r.warn(quota.Problem(kubectl.For(before)))
 	}
 	if before.Spec.Security.Auth.Mode != c.Spec.Security.Auth.Mode && c.WantsAuth() {
 		r.warn(auth.ShutsOut(c))

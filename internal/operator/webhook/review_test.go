@@ -101,7 +101,7 @@ func TestRefusals(t *testing.T) {
 		}, `spec.backup.drill.timeZone "Mars" is unknown: use a time zone name such as Europe/Berlin`},
 		"drills in memory": {nil, func(spec *v1alpha1.EtcdClusterSpec) {
 			spec.Storage.Medium, spec.Backup = v1alpha1.StorageMediumMemory, &v1alpha1.BackupSpec{Drill: &v1alpha1.BackupDrill{Schedule: "@daily"}}
-		}, "spec.backup.drill requires spec.storage.medium Disk, because a backup is restored onto volumes before the members start: remove the field"},
+		}, "spec.backup.drill requires spec.storage.medium Disk, because a backup is restored onto volumes before the members start: remove the field, and test restores manually"},
 		"backups by no schedule": {nil, func(spec *v1alpha1.EtcdClusterSpec) {
 			spec.Backup = &v1alpha1.BackupSpec{Schedule: "@daily", TimeZone: "Mars"}
 		}, `spec.backup.timeZone "Mars" is unknown: use a time zone name such as Europe/Berlin`},
@@ -246,6 +246,20 @@ func TestWarnings(t *testing.T) {
 }
 
 // TestAReviewThatCannotRead refuses nothing, warns of nothing and says in the log why.
+func TestReview_WarnsOfAQuotaThatTheDatabaseDoesNotFitIn(t *testing.T) {
+	for quota, warns := range map[v1alpha1.ConfigValue]bool{"20971520": true, "52428800": false} {
+		cluster := demo("3.6.18")
+		cluster.Status.DBSize, cluster.Status.Maintenance = new(resource.MustParse("30Mi")), &v1alpha1.MaintenanceStatus{Quota: new(resource.MustParse("100Mi"))}
+		answer, _ := reviewed(t, interceptor.Funcs{}, cluster, func(spec *v1alpha1.EtcdClusterSpec) {
+			spec.Config = map[string]v1alpha1.ConfigValue{"quota-backend-bytes": quota}
+		}, class("fast", true))
+		check(t, answer, "")
+		if strings.Contains(strings.Join(answer.Warnings, " "), "is 20 MiB, but the database has 30 MiB") != warns || !warns && len(answer.Warnings) > 0 {
+			t.Errorf("with a quota of %s, got %q", quota, answer.Warnings)
+		}
+	}
+}
+
 func TestAReviewThatCannotRead(t *testing.T) {
 	broken := errors.New("the API server is away")
 	for name, change := range map[string]func(*v1alpha1.EtcdClusterSpec){

@@ -130,9 +130,43 @@ func setSizing(c *resources.Cluster, recorded state.Report, held inventory.Objec
 	// A quota falls only if the database is known to be well below the new one. Not every driver enforces the size of a volume.
 	switch {
 	case d.database == 0, d.database > limit/10*9:
-		c.MinQuota = max(kept, min(d.quota, max(volume.Full, sizing.LegacyQuota(volume.Data))))
+		c.MinQuota = max(kept, min(d.quota, largestQuota(volume)))
 	case d.database > c.Settings().DefaultQuota()/4*3:
 		c.MinQuota = max(kept, min(d.quota, limit))
 	}
 	return kept
+}
+
+// largestQuota is the most that the operator gives a database that is too large for its volume.
+func largestQuota(volume sizing.Budget) int64 {
+	return max(volume.Full, sizing.LegacyQuota(volume.Data))
+}
+
+// deferQuota replaces a configured quota that the data may not fit in, as [setSizing] does for the default. The previous value also
+// keeps the members' hash, so they restart for the new quota only when the database fits.
+func deferQuota(c *resources.Cluster, recorded state.Report, held inventory.Objects, etcd state.Etcd) state.DeferredQuota {
+	life := c.Lifecycle()
+	d := state.DeferredQuota{Configured: c.Settings().ConfiguredQuota(), Database: c.Database}
+	if d.Configured == 0 {
+		return state.DeferredQuota{}
+	}
+	d.Kept = observeDataSize(*c, recorded, held, life.Remembered(held.Claims)).quota
+	for _, m := range recorded.Members { // An unreachable member may be the only one that was not defragmented.
+		if !slices.ContainsFunc(etcd.Statuses, func(s state.MemberStatus) bool { return s.Member == m.Name && s.Answered }) {
+			d.Database = max(d.Database, reporting.ValueOf(m.DBSize))
+		}
+	}
+	d.Database = cmp.Or(d.Database, reporting.ValueOf(recorded.DBSize))
+	mayChange := d.Database == 0 || life.PinnedFor() != "" || life.StoppedFor() != ""
+	if d.Database == 0 && len(recorded.History().Sizes) == 0 {
+		// No member has run on restored data yet. It did not grow under the previous quota, so it may need more.
+		if d.Database = life.RestoredSize(); !state.FitsQuota(d.Database, max(d.Kept, d.Configured)) {
+			d.Kept = max(d.Kept, min(d.Database/2*3>>20<<20, largestQuota(c.Settings().VolumeBudget())))
+		}
+	}
+	if d.Kept <= d.Configured || !mayChange && state.FitsQuota(d.Database, d.Configured) {
+		return state.DeferredQuota{}
+	}
+	*c = c.KeepingQuota(d.Kept, held.Workloads)
+	return d
 }

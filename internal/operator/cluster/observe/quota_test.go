@@ -22,6 +22,7 @@ type sized struct {
 	// quota is in the member's settings. Without it, there is only a PVC.
 	quota              int64
 	legacy, pinned     bool
+	config             map[string]v1alpha1.ConfigValue
 	database, restored int64
 	record             string
 	status             v1alpha1.MaintenanceStatus
@@ -31,7 +32,7 @@ func (m sized) situation(t *testing.T) *readertest.Situation {
 	s := readertest.NewSituation(readertest.Class("fixed", false))
 	s.Cluster.Spec.Storage.Size, s.Cluster.Status.Maintenance = new(resource.MustParse(m.volume)), &m.status
 	s.Cluster.Annotations = map[string]string{naming.AnnotationRestoredSize: fmt.Sprint(m.restored << 20)}
-	if m.pinned {
+	if s.Cluster.Spec.Config = m.config; m.pinned {
 		s.Cluster.Annotations[v1alpha1.AnnotationRestore] = "undo"
 	}
 	pvc := s.Claim("demo-0")
@@ -82,6 +83,34 @@ func TestQuota_IsKeptAndFitsTheData(t *testing.T) {
 		"backup above 8 GiB":              {sized{volume: "100Gi", restored: 9000}, 13500},
 	} {
 		if got := test.situation(t).Observe(t).Cluster.Spec.Maintenance.Quota >> 20; got != test.want {
+			t.Errorf("%s: the quota is %d MiB, want %d", name, got, test.want)
+		}
+	}
+}
+
+func TestQuota_InTheSpecIsDeferredUnlessTheDataIsKnownToFit(t *testing.T) {
+	ran := v1alpha1.MaintenanceStatus{Sizing: v1alpha1.SizingBudget, Sizes: []v1alpha1.DatabaseSize{{}}}
+	for name, test := range map[string]struct {
+		sized
+		unreachable, want int64
+	}{
+		"it fits":                           {sized: sized{quota: 1000, database: 100, status: ran}, want: 500},
+		"an unreachable member is larger":   {sized: sized{quota: 1000, database: 100, status: ran}, unreachable: 600, want: 1000},
+		"the size is unknown":               {sized: sized{quota: 1000, status: ran}, want: 1000},
+		"retained PVCs":                     {sized: sized{record: `{"nextOrdinal":1,"quota":1048576000,"sizing":"Budget"}`}, want: 1000},
+		"a restore may be rolled back":      {sized: sized{quota: 1000, database: 100, pinned: true, status: ran}, want: 1000},
+		"a rollback has not started yet":    {sized: sized{quota: 1000, restored: 100}, want: 1000},
+		"a restore within the old quota":    {sized: sized{quota: 1000, restored: 600}, want: 1000},
+		"a restore above every quota":       {sized: sized{quota: 500, restored: 600}, want: 900},
+		"a restore that fills the volume":   {sized: sized{quota: 500, restored: 7000}, want: 8776},
+		"a restore that fits":               {sized: sized{quota: 500, restored: 100}, want: 500},
+		"far above its quota at an upgrade": {sized: sized{quota: 500, database: 900, restored: 900, status: ran}, want: 500},
+	} {
+		test.volume, test.config = "10Gi", map[string]v1alpha1.ConfigValue{"quota-backend-bytes": v1alpha1.ConfigValue(fmt.Sprint(test.quota << 20))}
+		s := test.situation(t)
+		s.Cluster.Spec.Config = map[string]v1alpha1.ConfigValue{"quota-backend-bytes": "524288000"}
+		s.Cluster.Status.Members = []v1alpha1.MemberStatus{{Name: "demo-1", DBSize: reporting.InBytes(test.unreachable << 20)}}
+		if got := s.Observe(t).Cluster.Spec.Maintenance.Quota >> 20; got != test.want {
 			t.Errorf("%s: the quota is %d MiB, want %d", name, got, test.want)
 		}
 	}

@@ -179,6 +179,7 @@ func setDesired(observed *Observed, c resources.Cluster, cluster *v1alpha1.EtcdC
 	recorded := observed.Cluster.Recorded
 	next := target(c, recorded, held, observed.Etcd)
 	minQuota := setSizing(&next, recorded, held.Objects)
+	deferredQuota := deferQuota(&next, recorded, held.Objects, observed.Etcd)
 	class := sizeClass(next, recorded, held.Objects)
 	next.SkipsInitialCheck = skipsInitialCheck(next, class, recorded.History())
 	mesh := meshMode(c, held.Objects, observed.Migration.StatefulSet)
@@ -187,6 +188,7 @@ func setDesired(observed *Observed, c resources.Cluster, cluster *v1alpha1.EtcdC
 	observed.Auth.BlocksClients, observed.Auth.OutdatedService = next.BlocksClients, auth.OutdatedService(next, held.Objects)
 	observed.Desired, observed.Cluster.Spec = next, spec(cluster, next, memberNames(recorded, observed.Etcd))
 	observed.Cluster.Spec.Maintenance = maintenance(cluster, next, now)
+	observed.Cluster.Spec.Maintenance.DeferredQuota = deferredQuota
 	observed.Cluster.Spec.Sizing, observed.Cluster.Spec.MinQuota = next.Sizing, minQuota
 	observed.Cluster.Spec.SizeClass, observed.Cluster.Spec.InitialCheckOff = class, next.Settings().InitialCheckOff()
 	observed.Cluster.Spec.AmbientMesh = mesh

@@ -131,6 +131,8 @@ func applyMember(v *state.View, m *state.MemberView) ApplyMember {
 	if source := revisionOf(v, m); source != nil {
 		if apply.Revision = source.Name; source != m {
 			apply.Urgent = urgentFor(v, source.Workload.Revision)
+		} else {
+			apply.Urgent.Quota = outgrewQuota(v, m.Workload.Revision)
 		}
 	}
 	if m.Workload.Exists() && !v.Cluster.Spec.InMemory && !m.Marked() {

@@ -8,9 +8,15 @@ import (
 // urgentFor returns the urgent changes that a revision lacks.
 func urgentFor(v *state.View, r state.Revision) state.Urgent {
 	return state.Urgent{
-		Quota:     r.Quota > 0 && r.Quota < v.Cluster.Spec.Maintenance.Quota && v.IsOutOfSpace(),
+		Quota:     r.Quota > 0 && r.Quota < v.Cluster.Spec.Maintenance.Quota && v.IsOutOfSpace() || outgrewQuota(v, r),
 		ClientTLS: r.OtherClientTLS,
 	}
+}
+
+// outgrewQuota reports whether a revision lacks the quota that replaces the configured one, and needs it. Restored data can be that large.
+func outgrewQuota(v *state.View, r state.Revision) bool {
+	spec := v.Cluster.Spec.Maintenance
+	return r.Quota < spec.Quota && spec.DeferredQuota.Exceeds(r.Quota)
 }
 
 // urgentCause returns why a member has to restart although its update waits. It is empty if it does not.

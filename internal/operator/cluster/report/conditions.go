@@ -144,6 +144,7 @@ func degraded(v *state.View, p plan.Plan) reporting.Condition {
 	if len(why) == 0 {
 		add(stalledMembershipChange(v, p))
 	}
+	add(deferredQuota(v, p))
 	if len(why) > 0 {
 		c.Message = strings.Join(why, "; ") + suspendedHealing(v, p) + cpuLimitHintFor(v, c.Reason)
 		return c

@@ -80,6 +80,14 @@ func quotaCondition(v *state.View, p plan.Plan, before reporting.Condition, larg
 	return c
 }
 
+// deferredQuota reports a configured quota that members do not get. It stays out of a planned stop, which would then count as an outage.
+func deferredQuota(v *state.View, p plan.Plan) reporting.Problem {
+	if !v.Etcd.List.Known || p.FixedPhase == v1alpha1.PhaseRestoring || p.Progress.Reason == v1alpha1.ReasonWakingUp {
+		return reporting.Problem{}
+	}
+	return v.Cluster.Spec.Maintenance.DeferredQuota.Problem(v.Commands())
+}
+
 // fullest is the member whose database is nearest to its quota, with the percentage of that; nil if none is known.
 func fullest(v *state.View) (fullest *state.MemberView, percent int) {
 	for _, m := range v.ClusterMembers {
