@@ -10,5 +10,5 @@ metadata:
 spec:
   clusterRef:
     name: demo
-  survivor: {}
+  survivor: {acceptDamage: false}
   completion: Manual

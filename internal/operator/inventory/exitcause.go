@@ -17,7 +17,7 @@ import (
 var dataCauses = map[reporting.Reason]string{
 	v1alpha1.ReasonMemberRemoved: "the member was removed from the cluster",
 	v1alpha1.ReasonDataDiffers:   "its data is inconsistent with another member's",
-	v1alpha1.ReasonVolumeEmpty:   "its volume is empty",
+	v1alpha1.ReasonVolumeEmpty:   "it found no WAL on its volume",
 	v1alpha1.ReasonDataCorrupt:   "the data on its volume is corrupt",
 }
 
@@ -45,7 +45,7 @@ func whyEnded(pod *corev1.Pod, reason reporting.Reason, ended *corev1.ContainerS
 		return cause
 	}
 	if ended.Reason == "OOMKilled" {
-		return "it exceeded its memory limit: raise spec.podTemplate.spec.resources.limits.memory"
+		return "it ran out of memory: raise " + kube.ResourceFields(pod, corev1.ResourceMemory)
 	}
 	if ended.ExitCode == killed {
 		return "it was killed after a failed liveness probe or under node memory pressure. Run: " + kubectl.Namespace(pod.Namespace).DescribePod(pod.Name)

@@ -33,6 +33,7 @@ func ObservePod(pod *corev1.Pod) state.Pod {
 		MemorySize:  resources.MemorySizeOf(pod),
 	}
 	observed.MemoryLimit, observed.CPULimit, observed.OOMKilledAt = resources.MemoryLimitOf(pod), cpuLimit(pod), kube.OOMKilledAt(pod)
+	observed.CPUFields, observed.MemoryFields = kube.ResourceFields(pod, corev1.ResourceCPU), kube.ResourceFields(pod, corev1.ResourceMemory)
 	observed.Start, observed.StartFixed = resources.PodStart(pod)
 	cause, excluded := pod.Annotations[naming.AnnotationExcluded]
 	observed.DrainedToDefragment, observed.LivenessTolerance = cause == naming.ExcludedForDefragmentation, livenessTolerance(pod)

@@ -66,7 +66,7 @@ func (v *View) MemoryTooSmall() reporting.Problem {
 		if needed := budget.Log + process + 2*cmp.Or(m.Status.DBSize, reporting.ValueOf(recorded.DBSize)); needed > m.Pod.MemoryLimit {
 			return reporting.Problem{Reason: v1alpha1.ReasonVolumeTooSmall, Message: fmt.Sprintf(
 				"The in-memory data of member %s counts against its memory limit of %d MiB, so etcd can be OOMKilled; "+
-					"increase spec.podTemplate.spec.resources.limits.memory to at least %dMi", m.Name, m.Pod.MemoryLimit>>20, (needed/step+1)*step>>20)}
+					"increase %s to at least %dMi", m.Name, m.Pod.MemoryLimit>>20, m.Pod.MemoryFields, (needed/step+1)*step>>20)}
 		}
 	}
 	return reporting.Problem{}

@@ -20,6 +20,9 @@ func (v *View) memberProblem(m *MemberView) reporting.Problem {
 	return v.statusProblem(m)
 }
 
+// ImportGuide is the section of the manual that recovers the data of a member without a WAL.
+const ImportGuide = "docs/disaster-recovery.md#import-one-database-file"
+
 // proxyGracePeriod is how long a member may take to find a leader before its proxy is reported.
 const proxyGracePeriod = 30 * time.Second
 
@@ -105,15 +108,15 @@ func (v *View) nodeProblem(m *MemberView) reporting.Problem {
 }
 
 // podProblem says why the pod of a member does not run. The reader has found the reason, such as a full disk. But if nothing is
-// recorded on the claim of a sealed member, or etcd itself finds nothing on the volume, that is another volume, and the member's data is lost.
+// recorded on the claim of a sealed member, or etcd finds no WAL, the member cannot rejoin. Its database file may still be intact.
 func (v *View) podProblem(m *MemberView) reporting.Problem {
 	// A member in memory has no claim that could say anything, and its data outlives the process.
 	unsaid := m.Pod.Problem.Reason == v1alpha1.ReasonCrashLooping && !m.Marked() && len(m.Volumes) > 0
 	empty := m.Pod.Problem.Reason == v1alpha1.ReasonVolumeEmpty || unsaid
 	if empty && m.Workload.Start == StartSealed {
-		message := fmt.Sprintf("the volume of member %s is empty, so its data is lost", m.Name)
+		message := fmt.Sprintf("etcd found no WAL on the volume of member %s", m.Name)
 		if unsaid {
-			message += " (" + m.Pod.Problem.Message + ")"
+			message = fmt.Sprintf("a PVC of member %s has no record of its data (%s)", m.Name, m.Pod.Problem.Message)
 		}
 		return reporting.Problem{Reason: v1alpha1.ReasonVolumeLost, Message: message}
 	}

@@ -20,12 +20,14 @@ const oomKillShownFor = 24 * time.Hour
 type oomKill struct {
 	Member string      `json:"member"`
 	Time   metav1.Time `json:"time"`
+	// fields are the fields of the spec that give the member more memory.
+	fields string
 }
 
 func recentOOMKills(pods []corev1.Pod, now time.Time) (kills []oomKill) {
 	for i := range pods {
 		if at := kube.OOMKilledAt(&pods[i]); now.Sub(at) < oomKillShownFor {
-			kills = append(kills, oomKill{pods[i].Labels[v1alpha1.LabelMember], metav1.NewTime(at)})
+			kills = append(kills, oomKill{pods[i].Labels[v1alpha1.LabelMember], metav1.NewTime(at), kube.ResourceFields(&pods[i], corev1.ResourceMemory)})
 		}
 	}
 	return kills
@@ -39,5 +41,5 @@ func describeOOMKills(kills []oomKill) string {
 	for _, kill := range kills {
 		lines = append(lines, fmt.Sprintf("Member %s was OOMKilled at %s", kill.Member, human.Time(kill.Time.Time)))
 	}
-	return strings.Join(lines, "\n") + "\nUnless you have done so since, raise spec.podTemplate.spec.resources.limits.memory"
+	return strings.Join(lines, "\n") + "\nUnless you have done so since, raise " + kills[0].fields
 }

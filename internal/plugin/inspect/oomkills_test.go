@@ -21,7 +21,7 @@ func TestStatus_ShowsARecentOOMKillOfAHealthyMember(t *testing.T) {
 		pod, ended := plugintest.PodOf("demo-0", "a"), &corev1.ContainerStateTerminated{Reason: c.reason, FinishedAt: metav1.NewTime(time.Now().Add(-c.ago))}
 		pod.Status.ContainerStatuses = []corev1.ContainerStatus{{Name: "etcd", LastTerminationState: corev1.ContainerState{Terminated: ended}}}
 		output, err := run(t, plugintest.ClientWith(t, plugintest.ClusterOf("demo", 1), pod), "status demo")
-		named := strings.Contains(output, "Member demo-0 was OOMKilled") && strings.Contains(output, "resources.limits.memory")
+		named := strings.Contains(output, "Member demo-0 was OOMKilled") && strings.Contains(output, "resources.requests.memory") // It has no limit.
 		if err != nil || named != c.shown || regexp.MustCompile(`Problems:.*OOMKilled`).MatchString(output) != c.shown {
 			t.Errorf("%+v: got %s, %v", c, output, err)
 		}

@@ -186,7 +186,7 @@ func (w *world) tellPod(m *state.Member, word string) {
 	case "fixed":
 		m.Pod.StartFixed = true
 	case "cpu-limited":
-		m.Pod.CPULimit = "100m"
+		m.Pod.CPULimit, m.Pod.CPUFields = "100m", "spec.podTemplate.spec.resources.limits.cpu"
 	case "undersized":
 		m.Pod.Undersized = true
 	case "resize-refused":

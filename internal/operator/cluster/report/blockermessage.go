@@ -71,7 +71,7 @@ var blockerMessages = map[plan.BlockerReason]string{
 	plan.OperatorMayBeCutOff:   "all members are unreachable, so the operator itself may be partitioned from them",
 	plan.MembersLoading:        "the quorum returns when {members} can serve after loading the database",
 	plan.MembersNotStarted:     "{members} has not started yet, so the state of its data is unknown" + noDeadline,
-	plan.VolumesMayBeUnmounted: "the volume of {members} is empty although its PVC records data, so its disk may not be mounted" + noDeadline,
+	plan.VolumesMayBeUnmounted: "etcd found no WAL on the volume of {members} although its PVC records data, so its disk may not be mounted" + noDeadline,
 
 	plan.RestoreRunning:     "is waiting for EtcdRestore {other} to finish",
 	plan.RestoreUnconfirmed: "is waiting for EtcdRestore {other} to be confirmed or rolled back",
@@ -79,9 +79,9 @@ var blockerMessages = map[plan.BlockerReason]string{
 	plan.RestoreRolledBack:  "will not act: EtcdRestore {other} was rolled back at {at}. Delete it to retry",
 	plan.RecoveryFailed:     "will not act: EtcdRestore {other} failed ({cause}). Delete it to retry",
 	plan.VolumesOutOfReach:  "will not act while spec.podTemplate.spec selects nodes that cannot access the volumes. Revert that change to recover the members",
-	plan.NoSurvivor:         "will not act: no member has readable data",
+	plan.NoSurvivor:         "will not act: no member has a readable database and WAL",
 	plan.ArchiveUnknown:     "will not act: the end of the continuous archive is not known yet",
-	plan.NoVerifiedBackup:   "will not act: no member has readable data, and no EtcdBackup is verified",
+	plan.NoVerifiedBackup:   "will not act: no member has a readable database and WAL, and no EtcdBackup is verified",
 }
 
 const noDeadline = "; set spec.healing.quorumLossAfter to limit the wait"

@@ -14,7 +14,17 @@ func cpuLimitHint(v *state.View) string {
 	for _, m := range v.ClusterMembers {
 		suspect := !m.Healthy || !v.Etcd.List.Known || v.Partition.Text != ""
 		if suspect && m.Pod.CPULimit != "" && m.Pod.Running && !m.Pod.Deleting && !m.Node.Gone && !m.Loading() {
-			return fmt.Sprintf(". A CPU limit of %s may be throttling etcd: if so, raise spec.podTemplate.spec.resources.limits.cpu", m.Pod.CPULimit)
+			return fmt.Sprintf(". A CPU limit of %s may be throttling etcd: if so, raise %s", m.Pod.CPULimit, m.Pod.CPUFields) + refusedResize(v)
+		}
+	}
+	return ""
+}
+
+// refusedResize explains why a higher limit has not taken effect.
+func refusedResize(v *state.View) string {
+	for _, m := range v.ClusterMembers {
+		if m.Pod.ResizeRefused {
+			return fmt.Sprintf(". Kubernetes has rejected the resize of member %s, which must fit its node and keep its QoS class", m.Name)
 		}
 	}
 	return ""

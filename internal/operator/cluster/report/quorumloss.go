@@ -109,7 +109,7 @@ func quorumLostMessage(v *state.View) string {
 	if len(lost.gone) > 0 {
 		first += ". Permanently lost: " + strings.Join(lost.gone, "; ")
 	}
-	lines := []string{first + cpuLimitHint(v)}
+	lines := append([]string{first + cpuLimitHint(v)}, importWay(v, lost)...)
 	if r := plan.QuorumRecovery(v); r.Restore != nil || !r.Blocker.IsZero() {
 		lines = append(lines, recoveryMessage(v.Cluster.Spec.QuorumLoss, r))
 	}
@@ -161,6 +161,24 @@ func waysOut(v *state.View, lost lostMajority) []string {
 		return slices.Concat(ways, restore, survivor)
 	}
 	return slices.Concat(ways, survivor, restore)
+}
+
+// importWay names the data PVCs of members that cannot start without their WAL, if no member runs. Every restore deletes their database files.
+func importWay(v *state.View, lost lostMajority) []string {
+	var pvcs []string
+	for _, m := range v.ClusterMembers {
+		hasData := func(volume state.Volume) bool {
+			return !volume.OnlyLog && volume.ClusterID != "" && !volume.Deleting && !volume.Removed && volume.Problem.IsZero()
+		}
+		lacksWAL := m.Problem.Reason == v1alpha1.ReasonVolumeLost || m.Problem.Reason == v1alpha1.ReasonVolumeEmpty
+		if i := slices.IndexFunc(m.Volumes, hasData); i >= 0 && lacksWAL && !v.LeftBehind(m) {
+			pvcs = append(pvcs, m.Volumes[i].Name)
+		}
+	}
+	if len(lost.left) > 0 || len(pvcs) == 0 {
+		return nil
+	}
+	return []string{fmt.Sprintf("The database file on PVC %s may be intact. Import it before a restore deletes it: see %s", state.Enumerate(pvcs), state.ImportGuide)}
 }
 
 // bestSurvivor returns the responding member with the highest revision, or "" if none responds.

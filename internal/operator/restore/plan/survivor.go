@@ -37,6 +37,8 @@ func Best(survivors []Survivor, cluster string) (best Survivor, reason string) {
 		switch {
 		case s.DatabaseDamage != "":
 			others = append(others, fmt.Sprintf("%s cannot be used: %s", s.Member, s.DatabaseDamage))
+		case s.ClusterID != cluster && s.LogDamage != "": // Only the WAL has the cluster ID.
+			others = append(others, fmt.Sprintf("%s cannot be used: %s, but its database file is readable", s.Member, s.LogDamage))
 		case s.ClusterID != cluster:
 			others = append(others, fmt.Sprintf("%s cannot be used: it has the data of cluster %s instead of %s", s.Member, s.ClusterID, cluster))
 		default:
@@ -124,7 +126,12 @@ func (o Observation) choose(d *Decision, found []Survivor) {
 	switch {
 	case best.Member == "":
 		d.Report.NoSurvivor = !slices.ContainsFunc(found, func(s Survivor) bool { return s.DatabaseDamage == "" })
-		o.rollBack(d, why+"; restore a backup")
+		if slices.ContainsFunc(found, func(s Survivor) bool { return s.DatabaseDamage == "" && s.LogDamage != "" }) {
+			why += "; import that file before a restore deletes it (" + state.ImportGuide + "), or"
+		} else {
+			why += ";"
+		}
+		o.rollBack(d, why+" restore a backup")
 		return
 	case best.LogDamage != "" && !o.Survivor.AcceptDamage:
 		o.rollBack(d, why+"; to accept losing the entries after the corruption, create another EtcdRestore with spec.survivor.acceptDamage: true. Otherwise restore a backup, or choose another survivor")

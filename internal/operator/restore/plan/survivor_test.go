@@ -32,6 +32,7 @@ func TestBest(t *testing.T) {
 		{[]Survivor{b, cut}, "f", "f has the most recent WAL, which ends at entry 90 of term 5; the WAL of b ends at entry 80 of term 5; the WAL of f is usable only up to the corruption: a bit is wrong"},
 		{[]Survivor{torn, b}, "b", "b has the most recent WAL, which ends at entry 80 of term 5; the WAL of g ends at the same entry; the WAL of g is usable only up to the corruption: a bit is wrong"},
 		{[]Survivor{broken}, "", "no survivor can be used; e cannot be used: db is gone"},
+		{[]Survivor{{"h", task.Survivor{ClusterID: "0", LogDamage: "there is no WAL"}}}, "", "no survivor can be used; h cannot be used: there is no WAL, but its database file is readable"},
 		{nil, "", "no survivor can be used"},
 	} {
 		if best, reason := Best(row.survivors, "c"); best.Member != row.best || reason != row.reason {
