@@ -105,6 +105,9 @@ func answer(ctx context.Context, sources past.Sources, t task.Task, query task.Q
 	case task.Preview:
 		plan, err := keyRestore(t, sources).Plan(ctx)
 		plan.Notes = append([]string{fmt.Sprintf("Read %s; %d keys are unchanged", plan.Source, plan.Unchanged)}, plan.Notes...)
+		if len(plan.Steps) == 0 && plan.Unchanged == 0 {
+			plan.Warnings = append(plan.Warnings, task.NoMatch)
+		}
 		return preview(plan), err
 	case task.PreviewRollback:
 		plan, err := keyRestore(t, sources).PlanUndo(ctx)

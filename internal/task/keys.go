@@ -105,6 +105,14 @@ type Reply struct {
 	End     bool   `json:"end,omitempty"`
 }
 
+// NoMatch is the warning for a restore of keys whose selection is empty.
+const NoMatch = "no key matched at that point in time, so nothing is restored; check the keys or prefixes, and the time"
+
+// Matched reports whether a restore has selected any key.
+func (o KeyOutcome) Matched() bool {
+	return o.Created+o.Overwritten+o.Deleted+o.Unchanged+o.Conflicts+o.Leased > 0
+}
+
 // Gap is a period whose changes are unknown. A zero time is no limit.
 type Gap struct {
 	From  time.Time `json:"from,omitzero"`

@@ -125,6 +125,11 @@ func plan(ctx context.Context, s objectstore.Store, c snapshot.Cluster, t Target
 			break // An older history is not what is asked for.
 		}
 	}
+	if !t.IsLast() && len(lost)+len(damaged) == 0 && misdated+laterVersion == "" {
+		if err := inEarlierArchive(ctx, s, c, t); err != nil {
+			return Recovery{}, err
+		}
+	}
 	return Recovery{}, unrecoverable(available(all)+misdated+laterVersion, lost, damaged)
 }
 

@@ -14,6 +14,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/catalog"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/lifecycle"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
@@ -110,7 +111,12 @@ func checkArchive(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdClus
 		fmt.Fprintf(out, "cannot check the archive from here; the operator will check it before changing anything: %v\n", err)
 		return nil
 	}
-	return wanted.check(archived)
+	life := lifecycle.Of(cluster)
+	source, own := life.Recovery().Source, strings.HasPrefix(backup.Status.Path, path.Join(cluster.Namespace, cluster.Name, string(cluster.UID)))
+	if err = wanted.check(archived); err != nil && source != nil && own && !wanted.latest {
+		return fmt.Errorf("%w. For the archive of the earlier cluster, which this one has recovered, add: --backup %s", err, life.EarlierBackup(*source).Name)
+	}
+	return err
 }
 
 // archived is what is archived of the cluster that a backup was made of.

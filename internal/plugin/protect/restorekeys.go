@@ -124,6 +124,10 @@ func restoreKeys(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdClust
 		}
 		printKeyExamples(out, restore.Status.KeyRestore)
 		if done := restore.Status.KeyRestore; done != nil {
+			if !task.KeyOutcome(*done).Matched() {
+				fmt.Fprintln(out, "Warning: "+task.NoMatch)
+				return nil
+			}
 			printSkipAdvice(out, restore, done.Conflicts > 0, done.Leased > 0)
 		}
 	}

@@ -91,6 +91,9 @@ func (o Observation) write(d *Decision) {
 	case agent.Keys != nil && !agent.Failed && o.DryRun:
 		d.Report.KeyRestore = (*v1alpha1.KeyRestoreStatus)(agent.Keys)
 		o.report(d, v1alpha1.RestorePhaseCompleted, v1alpha1.ReasonCompleted, "Dry run, no keys were changed. Result: "+describeKeys(agent.Keys))
+	case agent.Keys != nil && !agent.Failed && !agent.Keys.Matched():
+		d.Report.KeyRestore = (*v1alpha1.KeyRestoreStatus)(agent.Keys)
+		o.report(d, v1alpha1.RestorePhaseCompleted, v1alpha1.ReasonCompleted, "No keys were changed: "+describeKeys(agent.Keys))
 	case agent.Keys != nil && !agent.Failed:
 		d.Report.KeyRestore = (*v1alpha1.KeyRestoreStatus)(agent.Keys)
 		o.report(d, v1alpha1.RestorePhaseCompleted, v1alpha1.ReasonCompleted, "Restored keys: "+describeKeys(agent.Keys))
