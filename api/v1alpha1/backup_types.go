@@ -31,7 +31,7 @@ type BackupSpec struct {
 	// +optional
 	TimeZone TimeZone `json:"timeZone,omitempty"`
 
-	// Suspend stops scheduled backups, retention and drills.
+	// Suspend stops retention, and scheduled backups and drills.
 	// +optional
 	Suspend bool `json:"suspend,omitempty"`
 

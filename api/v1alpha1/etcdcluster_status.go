@@ -322,6 +322,11 @@ type BackupStatus struct {
 	// +optional
 	Drill *DrillStatus `json:"drill,omitempty"`
 
+	// DrillRequest is the value of the annotation etcd.etcd.io/drill that the operator has observed.
+	// +kubebuilder:validation:MaxLength=64
+	// +optional
+	DrillRequest string `json:"drillRequest,omitempty"`
+
 	// DrillWaitsFor is why a drill that is due has not started.
 	// +kubebuilder:validation:MaxLength=32768
 	// +optional
@@ -357,6 +362,11 @@ type DrillStatus struct {
 	// +kubebuilder:validation:MaxLength=63
 	// +optional
 	Backup string `json:"backup,omitempty"`
+
+	// Request is the value that the annotation etcd.etcd.io/drill had when it started.
+	// +kubebuilder:validation:MaxLength=64
+	// +optional
+	Request string `json:"request,omitempty"`
 
 	// ScheduledAt is when it was due.
 	// +optional

@@ -22,6 +22,8 @@ var unsupportedByPlugin = []string{"ad5d0df", "3669cea", "8d2ed195", "2e3798b6",
 var guarded = map[string]bool{
 	// An earlier agent ignores the members' memory, and reads a backlog by its own limits.
 	"task.memory.limit": true, "task.memory.quota": true,
+	// drill --wait fails if the operator does not record the request, and an earlier admission policy warns of the annotation.
+	"metadata etcd.etcd.io/drill": true,
 }
 
 const unguarded = "%s is unknown to %s: make sure that no command of the plugin relies on it there, and add it to guarded"

@@ -365,7 +365,7 @@ spec:
     - name: forPeople
       expression: >-
         request.resource.resource == 'etcdbackups' ? ['etcd.etcd.io/keep']
-        : ['etcd.etcd.io/defragment', 'etcd.etcd.io/maintenance-until', 'etcd.etcd.io/replace-members', 'etcd.etcd.io/rotate-authorities',
+        : ['etcd.etcd.io/defragment', 'etcd.etcd.io/drill', 'etcd.etcd.io/maintenance-until', 'etcd.etcd.io/replace-members', 'etcd.etcd.io/rotate-authorities',
         'etcd.etcd.io/skip-preflight', 'etcd.etcd.io/wrong-data', 'etcd.etcd.io/continue', 'etcd.etcd.io/dismiss']
     - name: forTheOperator
       expression: >-

@@ -9,6 +9,6 @@ import (
 
 // Group has the commands of this package.
 var Group = cli.Group{Title: "Back up and restore", Commands: []func(*cli.Access) *cobra.Command{
-	backupCommand, backupsCommand, cli.RunsAgents(restoreCommand), cli.RunsAgents(historyCommand), cli.RunsAgents(getCommand), cli.RunsAgents(diffCommand),
+	backupCommand, backupsCommand, drillCommand, cli.RunsAgents(restoreCommand), cli.RunsAgents(historyCommand), cli.RunsAgents(getCommand), cli.RunsAgents(diffCommand),
 	cli.RunsAgents(undeleteCommand), cli.RunsAgents(recoverCommand), cli.RunsAgents(usageCommand),
 }}

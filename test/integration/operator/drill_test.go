@@ -184,3 +184,24 @@ func TestDrills(t *testing.T) {
 	})
 	s.settled()
 }
+
+func TestDrill_RunsOnceForEachRequestWithoutASchedule(t *testing.T) {
+	t.Parallel()
+	s := newScene(t)
+	s.operate()
+	store := s.store()
+	s.create(s.demo(1, func(spec *v1alpha1.EtcdClusterSpec) { spec.Backup = &v1alpha1.BackupSpec{Store: store} }))
+	s.settled()
+	s.put("key", "value")
+	s.backup("newest")
+	s.becomes("newest", "Completed", "Complete", metav1.ConditionTrue)
+	output := s.kubectlEtcd("drill", "demo", "--wait", "--timeout", longPatience.String())
+	if !strings.Contains(output, "Restored EtcdBackup newest") || !strings.Contains(output, "Restore time (RTO): ") {
+		t.Errorf("the command printed:\n%s", output)
+	}
+	done := s.drillIs(v1alpha1.DrillOutcome(drillplan.Succeeded), "1 key")
+	s.noDrill()
+	if now := s.cluster().Status.Backup; now.DrillWaitsFor != "" || !now.Drill.ScheduledAt.Equal(done.Drill.ScheduledAt) {
+		t.Errorf("another drill is due: %+v", now)
+	}
+}

@@ -1036,7 +1036,8 @@ spec:
                         set one of them'
                       rule: '[has(self.s3),has(self.gcs),has(self.azure),has(self.volume)].filter(given,given).size()==1'
                   suspend:
-                    description: Suspend stops scheduled backups, retention and drills.
+                    description: Suspend stops retention, and scheduled backups and
+                      drills.
                     type: boolean
                   timeZone:
                     description: TimeZone of the schedule, such as Europe/Berlin.
@@ -5316,10 +5317,16 @@ spec:
                         - Succeeded
                         - Failed
                         type: string
+                      request:
+                        maxLength: 64
+                        type: string
                       scheduledAt:
                         format: date-time
                         type: string
                     type: object
+                  drillRequest:
+                    maxLength: 64
+                    type: string
                   drillRevision:
                     format: int64
                     type: integer

@@ -90,7 +90,7 @@ func hasDrills(ctx context.Context, r *reconcile.Frame, name client.ObjectKey, c
 		return false, nil // The garbage collector deletes the drill with its owner.
 	}
 	recorded := recordedStatus(cached)
-	if wanted := cached.Spec.Backup != nil && cached.Spec.Backup.Drill != nil; !wanted && recorded.Backup == nil && len(recorded.Conditions) == 0 {
+	if wanted := cached.Spec.Backup != nil && cached.Spec.Backup.Drill != nil || requestOf(cached) != ""; !wanted && recorded.Backup == nil && len(recorded.Conditions) == 0 {
 		drill := &v1alpha1.EtcdCluster{}
 		_, err := kube.Read(ctx, r.Client, client.ObjectKey{Namespace: name.Namespace, Name: naming.DrillName(name.Name)}, drill)
 		if err != nil || drill.Labels[v1alpha1.LabelDrillOf] != name.Name {

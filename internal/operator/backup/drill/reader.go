@@ -3,6 +3,7 @@ package drill
 import (
 	"context"
 	"fmt"
+	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -37,20 +38,21 @@ type Observed struct {
 	Volume int64
 }
 
-// longestDrilled is how long the name of a cluster with drills may be: the name of the drill's EtcdCluster is longer.
-const longestDrilled = 34
+// longestRequest is how much of the annotation's value the status can hold.
+const longestRequest = 64
 
-// DrillRefused is why there can be no drills of a cluster; empty if there can be, or none are wanted.
+// DrillRefused returns why a cluster cannot have the drills that it schedules, or "".
 func DrillRefused(c *v1alpha1.EtcdCluster) string {
-	switch b := c.Spec.Backup; {
-	case b == nil || b.Drill == nil:
-	case len(c.Name) > longestDrilled:
-		return fmt.Sprintf("spec.backup.drill requires a metadata.name of at most %d characters, but %s has %d, because the drill's EtcdCluster is named %s: remove the field, and test restores manually",
-			longestDrilled, c.Name, len(c.Name), naming.DrillName("<name>"))
-	case c.Spec.Storage.Medium == v1alpha1.StorageMediumMemory:
-		return "spec.backup.drill requires spec.storage.medium Disk, because a backup is restored onto volumes before the members start: remove the field"
+	if b, lacks := c.Spec.Backup, catalog.DrillRequirement(c); b != nil && b.Drill != nil && lacks != "" {
+		return "spec.backup.drill requires " + lacks + ": remove the field, and test restores manually"
 	}
 	return ""
+}
+
+// requestOf returns the value of the annotation that requests a drill.
+func requestOf(c *v1alpha1.EtcdCluster) string {
+	request := c.Annotations[v1alpha1.AnnotationDrill]
+	return strings.ToValidUTF8(request[:min(len(request), longestRequest)], "")
 }
 
 // Observe reads everything about the drills of a cluster. The object is to be read live: a drill that was begun already must not be
@@ -61,13 +63,13 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 	observed := Observed{Source: built, Observation: drillplan.Observation{
 		Now: now, WatchedSince: r.WatchedSince(cluster.Namespace, now, time.Now()),
 		Cluster: cluster.Name, Name: naming.DrillName(cluster.Name), Since: cluster.CreationTimestamp.Time,
-		Size: catalog.DatabaseSize(built), Blocked: drillsBlockedBy(built),
+		Size: catalog.DatabaseSize(built), Blocked: drillsBlockedBy(built), Request: requestOf(cluster),
 		Recorded: ptr.Deref(cluster.Status.Backup, v1alpha1.BackupStatus{}), Condition: reporting.ClusterCondition(cluster, v1alpha1.ConditionDrilled),
 	}}
 	if b := cluster.Spec.Backup; b != nil && b.Drill != nil {
 		observed.Spec = &drillplan.Spec{Schedule: b.Drill.Schedule, TimeZone: b.Drill.TimeZone, Suspended: b.Suspend}
 	}
-	if err := r.drill(ctx, built, &observed); err != nil || observed.Live != nil || observed.Spec == nil {
+	if err := r.drill(ctx, built, &observed); err != nil || observed.Live != nil || cluster.Spec.Backup == nil || observed.Spec == nil && observed.Request == "" {
 		return observed, err
 	}
 	if err := r.leftOfDrill(ctx, built, &observed); err != nil {
@@ -81,11 +83,7 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 	if err != nil {
 		return observed, err
 	}
-	latest := catalog.LatestBackup(cluster, made)
-	if cluster.Spec.Backup.Continuous != nil {
-		latest = catalog.BesideArchive(cluster, made) // The drill restores the last change of the archive.
-	}
-	if latest != nil {
+	if latest := catalog.DrillBackup(cluster, made); latest != nil {
 		observed.Backup = latest.Name
 	}
 	return observed, nil
@@ -93,10 +91,12 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 
 // drillsBlockedBy is why no drill of a cluster may begin; empty if one may.
 func drillsBlockedBy(c resources.Cluster) string {
-	refused := DrillRefused(c.EtcdCluster)
+	refused, lacks := DrillRefused(c.EtcdCluster), catalog.DrillRequirement(c.EtcdCluster)
 	switch {
 	case refused != "":
 		return refused
+	case lacks != "":
+		return "a drill requires " + lacks
 	case c.Spec.Paused:
 		return "spec.paused is true: set it to false"
 	case c.Lifecycle().StoppedFor() != "":
@@ -132,7 +132,7 @@ func (r *Reader) drill(ctx context.Context, c resources.Cluster, observed *Obser
 		scheduled = live.CreationTimestamp.Time
 	}
 	observed.Drill = &drillplan.Drill{
-		Scheduled: scheduled, Started: live.CreationTimestamp.Time, Terminating: !live.DeletionTimestamp.IsZero(),
+		Request: requestOf(live), Scheduled: scheduled, Started: live.CreationTimestamp.Time, Terminating: !live.DeletionTimestamp.IsZero(),
 		Available: meta.IsStatusConditionTrue(live.Status.Conditions, v1alpha1.ConditionAvailable), Backup: lifecycle.Of(live).BootstrapBackup(),
 	}
 	if available := meta.FindStatusCondition(live.Status.Conditions, v1alpha1.ConditionAvailable); available != nil {

@@ -38,6 +38,9 @@ func Cluster(c resources.Cluster, scheduled time.Time, backup string, volume int
 			Security: drillSecurity(c, of.Security),
 		},
 	}
+	if request := requestOf(c.EtcdCluster); request != "" {
+		drill.Annotations[v1alpha1.AnnotationDrill] = request
+	}
 	if naming.SameMinor(drill.Spec.Version, of.Version) {
 		drill.Spec.Image = of.Image
 	}

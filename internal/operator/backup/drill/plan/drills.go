@@ -42,8 +42,10 @@ type Observation struct {
 	Cluster, Name string
 	// Since is when the cluster was made: there is nothing to be caught up from before.
 	Since time.Time
-	// Spec is nil if there are to be no drills.
+	// Spec is nil if no drills are scheduled.
 	Spec *Spec
+	// Request is the value of the annotation that requests a drill, or empty.
+	Request string
 	// Blocked is why none may begin now; empty if one may.
 	Blocked string
 	// NameProblem is an object that has the name of the drill's EtcdCluster: another cluster's, or one that is left of an earlier drill.
@@ -61,7 +63,8 @@ type Observation struct {
 // Drill is an EtcdCluster that a backup is restored into.
 type Drill struct {
 	Scheduled, Started time.Time
-	Backup             string
+	// Request is the cluster's request at the start of the drill.
+	Backup, Request string
 	// Terminating is whether it is being deleted.
 	Terminating bool
 	// Available is whether it serves.
@@ -114,20 +117,24 @@ const (
 // twice.
 func Decide(o Observation) (Decision, error) {
 	d := Decision{}
-	if o.Spec == nil {
-		// Without spec.backup.drill the status says nothing about drills.
+	if o.Spec == nil && o.Request == "" {
+		// Without a schedule or a request, the status has nothing about drills.
 		d.End = o.Drill != nil && !o.Drill.Terminating
 		return d, nil
 	}
-	parsed, err := crontab.Parse(Field, o.Spec.Schedule, o.Spec.TimeZone)
-	if err != nil && o.Drill == nil {
-		d.Status, d.Condition = o.Recorded, o.Condition // One that runs goes on.
+	d.Status, d.Condition = o.Recorded, o.Condition
+	d.Status.DrillRequest = o.Request
+	var parsed cron.Schedule
+	var err error
+	if o.Spec != nil {
+		parsed, err = crontab.Parse(Field, o.Spec.Schedule, o.Spec.TimeZone)
+	}
+	if err != nil && o.Drill == nil && !o.isRequested() { // A running drill continues.
 		if d.Status.DrillWaitsFor = err.Error(); d.Status.DrillWaitsFor != o.Recorded.DrillWaitsFor {
 			d.addEvent(true, v1alpha1.ReasonScheduleInvalid, err.Error())
 		}
 		return d, err
 	}
-	d.Status, d.Condition = o.Recorded, o.Condition
 	d.Status.DrillWaitsFor = ""
 	if d.Condition.Type == "" {
 		d.Condition = reporting.Condition{Type: v1alpha1.ConditionDrilled, Status: reporting.Unknown, Reason: v1alpha1.ReasonDrillPending,
@@ -142,19 +149,26 @@ func Decide(o Observation) (Decision, error) {
 	case last != nil && last.Outcome == Running:
 		o.recordEnd(&d, *last, Failed, fmt.Sprintf("EtcdCluster %s was deleted before the drill finished", o.Name))
 		d.RequeueAfter = soon
-	case !o.Spec.Suspended:
+	case o.isRequested():
+		o.start(&d, o.Now.Truncate(time.Second))
+	case parsed != nil && !o.Spec.Suspended:
 		o.begin(&d, parsed)
 	}
 	o.overdue(&d, parsed)
 	return d, nil
 }
 
+// isRequested reports whether no drill has started since the last request.
+func (o Observation) isRequested() bool {
+	return o.Request != "" && o.Request != ptr.Deref(o.Recorded.Drill, v1alpha1.DrillStatus{}).Request
+}
+
 // checkDrill looks whether a drill runs, has succeeded or has failed.
 func (o Observation) checkDrill(d *Decision) {
 	seen := o.Drill
-	run := v1alpha1.DrillStatus{Outcome: Running, ScheduledAt: reporting.TimeTo(seen.Scheduled), Backup: seen.Backup}
+	run := v1alpha1.DrillStatus{Outcome: Running, ScheduledAt: reporting.TimeTo(seen.Scheduled), Backup: seen.Backup, Request: seen.Request}
 	last := o.Recorded.Drill
-	known := last != nil && reporting.TimeOf(last.ScheduledAt).Equal(seen.Scheduled)
+	known := last != nil && reporting.TimeOf(last.ScheduledAt).Equal(seen.Scheduled) && last.Request == seen.Request
 	d.RequeueAfter = running
 	// While no operator runs, a drill does not get on.
 	switch age := min(o.Now.Sub(seen.Started), o.Now.Sub(o.WatchedSince)); {
@@ -207,6 +221,13 @@ func (o Observation) begin(d *Decision, parsed cron.Schedule) {
 		}
 		return
 	}
+	if o.start(d, due); d.Begin == nil {
+		d.Next = due
+	}
+}
+
+// start starts a drill that is due, or records why it has to wait.
+func (o Observation) start(d *Decision, due time.Time) {
 	waits := reporting.Problem{Reason: v1alpha1.ReasonDrillWaiting}
 	switch {
 	case !o.NameProblem.IsZero():
@@ -220,7 +241,7 @@ func (o Observation) begin(d *Decision, parsed cron.Schedule) {
 		d.Begin, d.RequeueAfter, d.Status.DrillWaitsFor = &Begin{Scheduled: due, Backup: o.Backup}, soon, o.Recorded.DrillWaitsFor
 		return
 	}
-	d.Status.DrillWaitsFor, d.Next, d.RequeueAfter = waits.Message, due, waiting
+	d.Status.DrillWaitsFor, d.RequeueAfter = waits.Message, waiting
 	if waits.Message != o.Recorded.DrillWaitsFor {
 		d.addEvent(waits.Reason == v1alpha1.ReasonNameTaken, waits.Reason, "A drill is due but waiting: "+waits.Message)
 	}
