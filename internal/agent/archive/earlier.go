@@ -16,6 +16,9 @@ import (
 // inEarlierArchive returns an error that leads to the archive of an earlier cluster with this name, if one that the cluster is linked to has
 // the target. It only improves another error, so it returns nil if the store cannot be read.
 func inEarlierArchive(ctx context.Context, s objectstore.Store, c snapshot.Cluster, t Target) error {
+	if t.IsLast() {
+		return nil
+	}
 	links, _ := s.List(ctx, path.Join(c.Folder(), task.LinkDirectory)+"/")
 	checked := map[string]bool{}
 	for _, link := range links {

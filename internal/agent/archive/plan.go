@@ -73,7 +73,7 @@ func Plan(ctx context.Context, s objectstore.Store, c snapshot.Cluster, t Target
 }
 
 func plan(ctx context.Context, s objectstore.Store, c snapshot.Cluster, t Target, check func(context.Context, objectstore.Store, snapshot.Manifest) error) (Recovery, error) {
-	if t.Revision < 0 || t.Revision != 0 && !t.Time.IsZero() {
+	if !t.isValid() {
 		return Recovery{}, errors.New("specify either a revision of at least 1 or a point in time")
 	}
 	all, err := list(ctx, s, c)
@@ -125,13 +125,14 @@ func plan(ctx context.Context, s objectstore.Store, c snapshot.Cluster, t Target
 			break // An older history is not what is asked for.
 		}
 	}
-	if !t.IsLast() && len(lost)+len(damaged) == 0 && misdated+laterVersion == "" {
-		if err := inEarlierArchive(ctx, s, c, t); err != nil {
-			return Recovery{}, err
-		}
+	err = unrecoverable(available(all)+misdated+laterVersion, lost, damaged)
+	if len(lost)+len(damaged)+len(misdated+laterVersion) == 0 {
+		err = cmp.Or(inEarlierArchive(ctx, s, c, t), err)
 	}
-	return Recovery{}, unrecoverable(available(all)+misdated+laterVersion, lost, damaged)
+	return Recovery{}, err
 }
+
+func (t Target) isValid() bool { return t.Revision == 0 || t.Revision > 0 && t.Time.IsZero() }
 
 // unrecoverable is the error for a target that no base backup leads to.
 func unrecoverable(covered string, lost, damaged []string) error {

@@ -25,7 +25,7 @@ import (
 )
 
 const (
-	// pieceBytes is how much of a response is decoded at once. A decoded deletion is about eight times as large.
+	// pieceBytes is how much of a response is decoded in one step. A decoded deletion is about eight times as large.
 	pieceBytes = 64 << 10
 	// fragmentTimeout is how long etcd may take for one fragment.
 	fragmentTimeout = 5 * time.Second
@@ -110,7 +110,7 @@ func (w *Watch) Run(ctx context.Context, visit func(*etcdserverpb.WatchResponse)
 // changeMode reports whether another mode avoids the error that has ended a stream, and selects that mode.
 func (w *Watch) changeMode(err error) bool {
 	if errors.Is(err, errStalled) || isTooLarge(err) && w.Mode == Limited && !w.CheapOnly {
-		w.Mode++
+		w.Mode = min(w.Mode+1, unlimited)
 		return true
 	}
 	return false

@@ -108,7 +108,7 @@ func (v *View) nodeProblem(m *MemberView) reporting.Problem {
 }
 
 // podProblem says why the pod of a member does not run. The reader has found the reason, such as a full disk. But if nothing is
-// recorded on the claim of a sealed member, or etcd finds no WAL, the member cannot rejoin. Its database file may still be intact.
+// recorded on the PVC of a sealed member, or etcd finds no WAL, the member cannot rejoin. Its database file may still be intact.
 func (v *View) podProblem(m *MemberView) reporting.Problem {
 	// A member in memory has no claim that could say anything, and its data outlives the process.
 	unsaid := m.Pod.Problem.Reason == v1alpha1.ReasonCrashLooping && !m.Marked() && len(m.Volumes) > 0
