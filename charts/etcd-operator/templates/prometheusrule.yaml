@@ -296,7 +296,7 @@ spec:
             severity: critical
           annotations:
             summary: A restore drill of an etcd cluster has failed
-            description: {{ `'The last drill of {{ $labels.namespace }}/{{ $labels.cluster }} failed, so a real restore would probably fail too. Fix the cause in the Drilled condition of the EtcdCluster. The alert resolves with the next successful drill (kubectl etcd drill), or when neither spec.backup.drill nor the annotation etcd.etcd.io/drill is set.'` }}
+            description: {{ `'The last drill of {{ $labels.namespace }}/{{ $labels.cluster }} failed, so a real restore would probably fail too. Fix the cause in the Drilled condition of the EtcdCluster. The alert resolves with the next successful drill, or when neither spec.backup.drill nor the annotation etcd.etcd.io/drill is set.'` }}
             runbook_url: {{ $runbook }}#etcddrillfailed
         - alert: EtcdDrillOverdue
           expr: time() > max by (namespace, cluster) (etcd_operator_drill_overdue_timestamp_seconds) unless on (namespace, cluster) etcd_operator_cluster_size == 0

@@ -43,6 +43,7 @@ func TestMember(t *testing.T) {
 	}
 	if want := (state.Pod{
 		Exists: true, UID: "pod-of-demo-0", MemberHash: "h", Start: state.StartSealed, Running: true, Ready: true, Revision: state.Revision{TrustsCAs: true},
+		CPUFields: "spec.podTemplate.spec.resources.requests.cpu", MemoryFields: "spec.podTemplate.spec.resources.requests.memory",
 	}); got.Pod != want {
 		t.Errorf("pod %+v", got.Pod)
 	}
