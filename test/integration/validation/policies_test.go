@@ -93,7 +93,7 @@ func TestAnnotations(t *testing.T) {
 		}
 		return kubectl(t, arguments...)
 	}
-	const warning = "an EtcdCluster has no annotation etcd.etcd.io/replace-member, so it has no effect; supported annotations: etcd.etcd.io/defragment, " +
+	const warning = "an EtcdCluster has no annotation etcd.etcd.io/replace-member, so it has no effect; supported annotations: etcd.etcd.io/defragment, etcd.etcd.io/drill, " +
 		"etcd.etcd.io/maintenance-until, etcd.etcd.io/replace-members, etcd.etcd.io/rotate-authorities, etcd.etcd.io/skip-preflight, " +
 		"etcd.etcd.io/wrong-data"
 	said := ""
