@@ -8,10 +8,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -37,7 +36,8 @@ func MemberMemory(ctx context.Context, reader client.Reader, c resources.Cluster
 		}
 	}
 	if memory.Limit == 0 {
-		memory.Quota = reporting.ValueOf(state.Report(c.Status).History().Quota)
+		c.Sizing = v1alpha1.SizingBudget // Only the spec counts: a restore resets the status, and each change restarts the archiver.
+		memory.Quota = c.Settings().LargestDatabase()
 	}
 	return memory, nil
 }

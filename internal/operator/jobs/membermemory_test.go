@@ -33,7 +33,7 @@ func TestMemberMemory_IsTheLowestLimitThatAMemberCanHave(t *testing.T) {
 	} {
 		cluster := resources.Cluster{EtcdCluster: controllertest.Demo()}
 		cluster.Spec.PodTemplate.Spec.Resources = limit(c.spec)
-		cluster.Status.Maintenance = &v1alpha1.MaintenanceStatus{Quota: resource.NewQuantity(2*gib, resource.BinarySI)}
+		cluster.Spec.Config = map[string]v1alpha1.ConfigValue{"quota-backend-bytes": "2147483648"}
 		if c.inMemory > 0 {
 			cluster.Spec.Storage.Medium, cluster.Spec.Storage.Size = v1alpha1.StorageMediumMemory, resource.NewQuantity(c.inMemory, resource.BinarySI)
 		}
@@ -45,5 +45,17 @@ func TestMemberMemory_IsTheLowestLimitThatAMemberCanHave(t *testing.T) {
 		if got, err := jobs.MemberMemory(t.Context(), api, cluster); err != nil || got != c.want {
 			t.Errorf("%s: got %+v, want %+v: %v", name, got, c.want, err)
 		}
+	}
+}
+
+// A change would restart the archiver.
+func TestMemberMemory_IsUnchangedWhenARestoreClearsTheQuotaInTheStatus(t *testing.T) {
+	c := resources.Cluster{EtcdCluster: controllertest.Demo()}
+	api := controllertest.NewSituation(t, c.EtcdCluster)
+	cleared, errCleared := jobs.MemberMemory(t.Context(), api, c)
+	c.Status.Maintenance = &v1alpha1.MaintenanceStatus{Sizing: v1alpha1.SizingLegacy, Quota: resource.NewQuantity(8<<30, resource.BinarySI)}
+	recorded, errRecorded := jobs.MemberMemory(t.Context(), api, c)
+	if cleared != recorded || cleared.Quota == 0 || errCleared != nil || errRecorded != nil {
+		t.Errorf("the task's memory changes from %+v to %+v: %v, %v", recorded, cleared, errCleared, errRecorded)
 	}
 }
