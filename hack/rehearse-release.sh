@@ -69,6 +69,11 @@ remove_all() {
   kubectl delete etcdclusters --all --cascade=foreground
   kubectl delete persistentvolumeclaims --selector etcd.etcd.io/cluster
   helm uninstall etcd-operator --namespace "$NAMESPACE" --wait
+  # The API server enforces a deleted admission policy until it reloads its policies, once a second.
+  for _ in {1..30}; do
+    kubectl delete customresourcedefinitions etcdclusters.etcd.etcd.io --dry-run=server &>/dev/null && break
+    sleep 1
+  done
   kubectl delete customresourcedefinitions etcdclusters.etcd.etcd.io etcdrestores.etcd.etcd.io etcdbackups.etcd.etcd.io
 }
 
