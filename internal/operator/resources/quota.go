@@ -52,7 +52,7 @@ func (c Settings) LargestDatabase() int64 {
 	if quota, err := strconv.ParseInt(c.settings()[quotaVariable], 10, 64); err == nil && quota > 0 {
 		return quota
 	}
-	return max(c.Spec.Storage.Size.Value(), c.VolumeSize)
+	return max(reporting.ValueOf(c.Spec.Storage.Size), c.VolumeSize)
 }
 
 // Budget divides the smallest data volume. A volume that is larger than the spec says counts only with autoGrow.
