@@ -281,7 +281,7 @@ func compactedAt(ctx context.Context, client *clientv3.Client, after int64) (int
 	if !errors.Is(err, rpctypes.ErrCompacted) {
 		return 0, err
 	}
-	_, err = revisionAt(ctx, client, after)
+	_, err = revisionAt(ctx, client, after, stream.Limited)
 	var compacted compactedError
 	if errors.As(err, &compacted) {
 		return compacted.revision, nil

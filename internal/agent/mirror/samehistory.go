@@ -1,7 +1,6 @@
 package mirror
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -57,12 +56,12 @@ func (e compactedError) Error() string {
 }
 
 // revisionAt is what a revision did. There may be nothing of it: not all revisions have events, and a compaction may remove them.
-func revisionAt(ctx context.Context, client *clientv3.Client, revision int64, mode ...stream.Mode) ([]*mvccpb.Event, error) {
+func revisionAt(ctx context.Context, client *clientv3.Client, revision int64, mode stream.Mode) ([]*mvccpb.Event, error) {
 	ctx, cancel := context.WithTimeout(ctx, eventLimit)
 	defer cancel()
 	var events []*mvccpb.Event
 	var last *etcdserverpb.WatchResponse
-	err := (&stream.Watch{Client: client, Keys: stream.AllKeys, From: revision, Mode: cmp.Or(mode...)}).Run(ctx, func(response *etcdserverpb.WatchResponse) bool {
+	err := (&stream.Watch{Client: client, Keys: stream.AllKeys, From: revision, Mode: mode}).Run(ctx, func(response *etcdserverpb.WatchResponse) bool {
 		last = response
 		for _, event := range response.Events {
 			if event.Kv.ModRevision > revision {
@@ -96,7 +95,7 @@ func (m *Mirror) sameHistory(ctx context.Context, revision int64) error {
 	var sourceErr, targetErr error
 	var asking sync.WaitGroup
 	asking.Go(func() { source, sourceErr = revisionAt(ctx, m.source, revision, m.mode) })
-	asking.Go(func() { target, targetErr = revisionAt(ctx, m.target, revision) })
+	asking.Go(func() { target, targetErr = revisionAt(ctx, m.target, revision, stream.Limited) })
 	asking.Wait()
 	var compacted compactedError
 	if errors.As(sourceErr, &compacted) {

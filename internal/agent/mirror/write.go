@@ -13,6 +13,8 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/stream"
 )
 
 // transaction is a revision as it is written to the target. Its guards hold right before that revision, and not after it: so it is
@@ -125,7 +127,7 @@ func (m *Mirror) commit(ctx context.Context, t transaction, events []*mvccpb.Eve
 // checkWritten is for a revision that the target has: it was written by an earlier try, or by another mirror.
 func (m *Mirror) checkWritten(ctx context.Context, events []*mvccpb.Event) error {
 	revision := events[0].Kv.ModRevision
-	written, err := revisionAt(ctx, m.target, revision)
+	written, err := revisionAt(ctx, m.target, revision, stream.Limited)
 	if err != nil {
 		return fmt.Errorf("reading this revision from the target: %w", err)
 	}

@@ -13,6 +13,7 @@ import (
 	"go.etcd.io/etcd/api/v3/mvccpb"
 	clientv3 "go.etcd.io/etcd/client/v3"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/stream"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
 )
 
@@ -123,7 +124,7 @@ func TestARevisionIsWrittenOnce(t *testing.T) {
 		if err := write(); err != nil {
 			t.Fatal(err)
 		}
-		events, err := revisionAt(ctx, source.Client, last+int64(n)+1)
+		events, err := revisionAt(ctx, source.Client, last+int64(n)+1, stream.Limited)
 		if err != nil || len(events) == 0 {
 			t.Fatalf("%d events: %v", len(events), err)
 		}
