@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"net/http"
+	"runtime/debug"
 	"testing"
 	"time"
 
@@ -43,6 +44,7 @@ func TestMemoryIsBounded(t *testing.T) {
 	}
 	proxy.Tell(func(*http.Request) storetest.Fault { return storetest.Fault{Delay: 50 * time.Millisecond} })
 	o.FlushEvery, o.BaseBytes = time.Second, 1<<40
+	defer debug.SetGCPercent(debug.SetGCPercent(50)) // As in etcd-agent. The peak includes garbage, so it depends on this setting.
 	most := heap.Peak(func() {
 		began := time.Now()
 		a, stop := follow(t, m.Client, s, o)
