@@ -113,9 +113,12 @@ func (b *Backlog) budget(assumed int64) int64 {
 
 // NeedsSnapshot reports whether a reader that can get a snapshot should read that instead of a watch.
 func (b *Backlog) NeedsSnapshot(ctx context.Context) bool {
+	if b.revisions > MaxBacklog {
+		return true
+	}
 	budget := b.budget(0)
-	if b.revisions > MaxBacklog || b.bound() <= budget {
-		return b.revisions > MaxBacklog
+	if b.bound() <= budget {
+		return false
 	}
 	limit := min(budget, cheapBytes)
 	size, err := b.measure(ctx, Watch{Keys: AllKeys, CheapOnly: true}, budget, limit, max(b.Database/stepBytes, minSteps))

@@ -36,7 +36,7 @@ type Stream struct {
 	cancel   context.CancelFunc
 }
 
-// Open starts a stream at a revision, in the normal mode unless another is given. It ends with the context or when it is closed, and its
+// Open starts a stream at a revision, in the mode [Limited] unless another is given. It ends with the context or when it is closed, and its
 // goroutine is added to the group.
 func Open(ctx context.Context, starting *sync.WaitGroup, client *clientv3.Client, from int64, mode ...Mode) *Stream {
 	return start(ctx, starting, func(ctx context.Context, s *Stream) error {

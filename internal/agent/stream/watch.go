@@ -73,7 +73,7 @@ type Watch struct {
 	send func(*etcdserverpb.WatchRequest)
 }
 
-// Run passes the responses to visit, in small pieces, until that returns false. It leaves the normal mode only until it has caught up.
+// Run passes the responses to visit, in small pieces, until that returns false. It leaves [Limited] only until it has caught up.
 func (w *Watch) Run(ctx context.Context, visit func(*etcdserverpb.WatchResponse) bool) error {
 	var seen, lagging int // The events of revision From that were visited, and the bytes since the watch was last current.
 	for {
