@@ -22,6 +22,9 @@ const (
 	MaxBacklog, cheapBytes = 20_000, 32 << 20
 	// A backlog may take 1/memoryShare of the member's memory. Without a known limit, a member has minMemory at least.
 	memoryShare, minMemory = 8, 384 << 20
+	// A watch adds up to four times its backlog to the member's heap. A reader that can get a snapshot therefore keeps half of the
+	// budget in reserve, up to maxReserve.
+	maxReserve = 256 << 20
 	// An older operator or plugin may not have passed a limit that exists, so the quota then counts only up to maxReportedQuota.
 	maxReportedQuota = 1 << 30
 	// A revision of unknown size counts as revisionBytes. Any member can load minRevisions of them.
@@ -117,10 +120,10 @@ func (b *Backlog) NeedsSnapshot(ctx context.Context) bool {
 		return true
 	}
 	budget := b.budget(0)
-	if b.bound() <= budget {
+	limit := min(budget, cheapBytes)
+	if b.bound() <= max(limit, budget/2, budget-maxReserve) {
 		return false
 	}
-	limit := min(budget, cheapBytes)
 	size, err := b.measure(ctx, Watch{Keys: AllKeys, CheapOnly: true}, budget, limit, max(b.Database/stepBytes, minSteps))
 	return err != nil || size > limit
 }

@@ -64,7 +64,7 @@ func TestBacklog_FollowsTheMembersMemory(t *testing.T) {
 				"20 MB before small values":     {memory: tight, first: firstSmall - 40, logins: 2},
 				"40 MB before small values":     {memory: tight, first: firstSmall - 80, logins: 3, needsSnapshot: true},
 				"70 MB before small values":     {memory: tight, first: firstLarge, logins: 3, needsSnapshot: true, unsafe: true},
-				"few revisions":                 {memory: tight, first: firstSmall + 160},
+				"few revisions":                 {memory: tight, first: firstSmall + 170},
 				"a harmless database":           {memory: task.Memory{Limit: 8 << 30}, first: firstLarge},
 				"more steps than a snapshot":    {memory: task.Memory{Limit: 128 << 20}, first: firstSmall, logins: 1, needsSnapshot: true},
 				"no limit":                      {memory: task.Memory{Quota: 2 << 30}, first: firstLarge, logins: 1, needsSnapshot: true},
@@ -101,7 +101,9 @@ func TestBacklog_DecidesWithoutTheMemberIfItCan(t *testing.T) {
 		"the production example":          {limit: 8 << 30, database: 650 << 20, revisions: 15_000},
 		"too many revisions":              {limit: 8 << 30, database: 650 << 20, revisions: MaxBacklog + 1, needsSnapshot: true},
 		"a limit that equals the quota":   {limit: 2 << 30, database: 650 << 20, revisions: 15_000, needsSnapshot: true},
-		"a short outage of much data":     {limit: 8 << 30, database: 6 << 30, revisions: 1000},
+		"a short outage of much data":     {limit: 8 << 30, database: 6 << 30, revisions: 750},
+		"a database within the reserve":   {limit: 1 << 30, database: 100 << 20, revisions: 15_000, needsSnapshot: true},
+		"a database below the reserve":    {limit: 1 << 30, database: 60 << 20, revisions: 15_000},
 		"a limit that is almost used up":  {limit: 1, database: 8 << 20, revisions: 1000},
 		"an older operator and much data": {database: 650 << 20, revisions: 15_000, needsSnapshot: true},
 	} {
@@ -146,8 +148,12 @@ func TestBacklog_OfLargeValuesNeedsASnapshotAfterOneSmallStep(t *testing.T) {
 	m := newMember(t, "3.6")
 	etcdtest.AddValues(t, m.Client, "/large/", 140, 500_000)
 	m.AwaitSize(t, 70_000_000)
-	if needed := backlogOf(t, m.Client, task.Memory{Limit: 512 << 20}, 2).NeedsSnapshot(t.Context()); !needed || m.WatchEvents(t) != minRevisions {
-		t.Errorf("got needsSnapshot=%t after %d events", needed, m.WatchEvents(t))
+	// The backlog fits the budget of the higher limit, but a watch would take a third of that limit.
+	for i, limit := range []int64{512 << 20, 768 << 20} {
+		needed := backlogOf(t, m.Client, task.Memory{Limit: limit}, 2).NeedsSnapshot(t.Context())
+		if events := m.WatchEvents(t); !needed || events != (i+1)*minRevisions {
+			t.Errorf("with %d MiB, got needsSnapshot=%t after %d events in total", limit>>20, needed, events)
+		}
 	}
 }
 
