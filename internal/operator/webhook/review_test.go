@@ -245,7 +245,6 @@ func TestWarnings(t *testing.T) {
 	}
 }
 
-// TestAReviewThatCannotRead refuses nothing, warns of nothing and says in the log why.
 func TestReview_WarnsOfAQuotaThatTheDatabaseDoesNotFitIn(t *testing.T) {
 	for quota, warns := range map[v1alpha1.ConfigValue]bool{"20971520": true, "52428800": false} {
 		cluster := demo("3.6.18")
@@ -260,6 +259,7 @@ func TestReview_WarnsOfAQuotaThatTheDatabaseDoesNotFitIn(t *testing.T) {
 	}
 }
 
+// TestAReviewThatCannotRead refuses nothing, warns of nothing and says in the log why.
 func TestAReviewThatCannotRead(t *testing.T) {
 	broken := errors.New("the API server is away")
 	for name, change := range map[string]func(*v1alpha1.EtcdClusterSpec){
