@@ -76,7 +76,14 @@ func (f *filling) expectNoCrash() {
 
 func (f *filling) fillToQuota(keys int) {
 	GinkgoHelper()
-	Expect(f.write(330, keys, 0)).To(Succeed())
+	// No fixed number of writes is safe: how much of the file is free pages depends on how etcd batches them.
+	quota := f.WaitSettled("demo", patience).Status.Maintenance.Quota.Value()
+	for size := int64(0); size < quota*82/100; {
+		Expect(f.write(4, keys, 10*time.Millisecond)).To(Succeed())
+		status, err := f.etcd.Status(context.Background(), f.etcd.Endpoints()[0])
+		Expect(err).NotTo(HaveOccurred())
+		size = status.DbSize
+	}
 	f.WaitCondition("demo", "SpaceAvailable", v1alpha1.ReasonDatabaseFilling, patience)
 	Expect(f.write(400, keys, 10*time.Millisecond)).To(MatchError(rpctypes.ErrNoSpace))
 	f.expectNoCrash()
