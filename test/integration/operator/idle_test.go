@@ -8,10 +8,10 @@ import (
 	"time"
 )
 
-// writesToCreate is how many writes the creation of three members may take: the status as it advances, five supporting objects, six
-// Secrets of certificates, and per member its StatefulSet, its claim's mark, its seal and that of its pod. These are about 29; some
-// are made twice if the cache lags behind them.
-const writesToCreate = 39
+// writesToCreate is how many writes the creation of three members may take. It needs about 33: six for the status, nine for supporting
+// objects, six for Secrets, and for each member two for its StatefulSet, one for its PVC and one for its pod. The other ten allow for
+// writes that are repeated while the cache lags.
+const writesToCreate = 33 + 10
 
 func TestCreationTakesFewWrites(t *testing.T) {
 	t.Parallel()
