@@ -236,6 +236,7 @@ func TestTwoOperatorsAtOnce(t *testing.T) {
 	t.Parallel()
 	end, _ := undisturbed(t, 3)
 	s := newScene(t)
+	s.stability.AllowRestarts(2, "both operators can report the deletion of the same pod, for each of two changes")
 	h := s.follow()
 	for range 2 {
 		s.operate()

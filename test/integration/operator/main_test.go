@@ -18,6 +18,7 @@ import (
 	ctrllog "sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/environment"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/stability"
 )
 
 // atOnce is how many tests run at the same time: they wait more than they compute.
@@ -25,6 +26,9 @@ const atOnce = "9"
 
 // env is the cluster that all tests of the package share.
 var env *environment.Environment
+
+// restartWatcher records the restarts and pod templates of all tests.
+var restartWatcher *stability.Watcher
 
 func TestMain(m *testing.M) {
 	environment.Isolate()
@@ -69,6 +73,10 @@ func run(m *testing.M) (code int) {
 	watching, stop := context.WithCancel(context.Background())
 	defer stop()
 	if err := changed.watch(watching, env.Config); err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		return 1
+	}
+	if restartWatcher, err = stability.Watch(watching, env.Config, ""); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		return 1
 	}

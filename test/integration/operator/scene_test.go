@@ -22,6 +22,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/stability"
 )
 
 // patience is how long anything may take on a slow machine under load.
@@ -39,6 +40,8 @@ type scene struct {
 	login *login
 	// certificate is the Secret with that of an application; empty means the ready-made one.
 	certificate string
+	// stability fails the test if the operator restarts members without a cause. Declare exceptions on it.
+	stability *stability.Check
 }
 
 func newScene(t *testing.T) *scene {
@@ -54,6 +57,7 @@ func newSceneIn(t *testing.T, namespace string) *scene {
 			s.explain()
 		}
 	})
+	s.stability = restartWatcher.Check(t, namespace)
 	return s
 }
 

@@ -322,6 +322,8 @@ func (s *scene) overtaken(n int, held, next stage, like map[string]string) bool 
 	if !struck {
 		return false
 	}
+	s.stability.AllowRestarts(1, "the held write can be the deletion of a pod that is already gone")
+	s.stability.AllowEarlierTemplates(2, "the held write can be an earlier template, which is then corrected")
 	second := s.operate()
 	defer second.stop()
 	s.eventually(held.name+", by the second operator", overtakePatience, func() error { return held.done(s) })

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/specs"
 )
 
@@ -39,7 +40,7 @@ func setting(t *testing.T, name string, otherwise int) int {
 func TestRandomWalks(t *testing.T) {
 	t.Parallel()
 	first, steps := setting(t, "WALK_SEED", 0), setting(t, "WALK_STEPS", 6)
-	for seed := first; seed < first+setting(t, "WALKS", 1); seed++ {
+	for seed := first; seed < first+setting(t, "WALKS", 2); seed++ {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			t.Parallel()
 			w := newWalk(t, seed)
@@ -86,8 +87,29 @@ func newWalk(t *testing.T, seed int) *walk {
 			w.knobs = append(w.knobs, knob, knob)
 		}
 	}
-	w.life = s.live(draw[int32](w.random, 1, 3, 3), fixedQuota)
+	w.life = s.live([]int32{3, 1, 3}[seed%3], fixedQuota)
+	etcdtest.AddValues(t, s.connect(), "/large/", 32, walkDatabase/32)
 	return w
+}
+
+// walkDatabase is the size of the data that a walk starts with.
+const walkDatabase = 16 << 20
+
+// drawChange returns a knob and a new value. One in four is a quota around the size of the database.
+func (w *walk) drawChange() (*specs.Node, specs.Value, bool) {
+	if w.random.IntN(4) > 0 {
+		knob := w.knobs[w.random.IntN(len(w.knobs))]
+		change, ok := knob.Change(w.random, w.spec(), false)
+		return knob, change, ok
+	}
+	knob := w.knobs[slices.IndexFunc(w.knobs, func(knob *specs.Node) bool { return knob.Path == "spec.config" })]
+	config, percent := knob.Get(w.spec()).(map[string]any), draw(w.random, 50, 100, 125, 200, 300)
+	config["quota-backend-bytes"] = strconv.Itoa(walkDatabase * percent / 100)
+	change := specs.Value{Value: config}
+	if percent < 200 {
+		change.Passing = "the database fills that quota"
+	}
+	return knob, change, true
 }
 
 // fixedQuota sets what otherwise follows the size of volumes, at the next restart after they have grown.
@@ -107,7 +129,7 @@ func (w *walk) step(step int) {
 		return
 	}
 	for range 20 {
-		knob := w.knobs[w.random.IntN(len(w.knobs))]
+		knob, change, ok := w.drawChange()
 		if w.random.IntN(8) == 0 {
 			wrong := knob.Wrong(w.random)
 			if err := w.turn(knob, wrong); err == nil {
@@ -115,7 +137,6 @@ func (w *walk) step(step int) {
 			}
 			continue
 		}
-		change, ok := knob.Change(w.random, w.spec(), false)
 		if !ok || (change.Value == nil && specs.Kept[knob.Path] != "") {
 			continue
 		}

@@ -29,6 +29,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kinds"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/stability"
 )
 
 // OperatorNamespace is where hack/cluster.sh installs the operator.
@@ -44,6 +45,8 @@ type Kubernetes struct {
 	T      testing.TB
 	// Namespace is the test's own; it enforces the "restricted" pod security standard.
 	Namespace string
+	// Stability fails the test if the operator restarts members without a cause. It is set in a strict namespace.
+	Stability *stability.Check
 
 	// clusterAdmin and kubeconfig are set in a strict namespace.
 	clusterAdmin *Kubernetes
@@ -53,14 +56,27 @@ type Kubernetes struct {
 // Connect connects to the running cluster and makes a namespace for the test, which goes when the test ends.
 func Connect(t testing.TB) *Kubernetes {
 	t.Helper()
-	return connectTo(t, "")
+	k := connectTo(t, "")
+	if Strict {
+		ctx, stop := context.WithCancel(context.Background())
+		t.Cleanup(stop)
+		watcher, err := stability.Watch(ctx, k.clusterAdmin.Config, k.Namespace)
+		if err != nil {
+			t.Fatal(err)
+		}
+		k.Stability = watcher.Check(t, k.Namespace)
+		k.clusterAdmin.Stability = k.Stability
+	}
+	return k
 }
 
 // LoseNamespace deletes the namespace, and returns a client for a new one with the same name.
 func (k *Kubernetes) LoseNamespace() *Kubernetes {
 	k.T.Helper()
 	k.AsClusterAdmin().DeleteAndWait(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: k.Namespace}}, 3*time.Minute)
-	return connectTo(k.T, k.Namespace)
+	next := connectTo(k.T, k.Namespace)
+	next.Stability = k.Stability
+	return next
 }
 
 func connectTo(t testing.TB, namespace string) *Kubernetes {
