@@ -238,7 +238,7 @@ release: ## Build the files of a release in build/release: install.yaml, the cha
 	@hack/release.sh
 
 .PHONY: rehearse-release
-rehearse-release: ## Publish a release to a registry on loopback, then install it, upgrade to it and roll it back on the local cluster (needs root).
+rehearse-release: ## Publish a release to a registry on loopback, then upgrade to it and install it on the local cluster (needs root).
 	@hack/rehearse-release.sh
 
 .PHONY: olm-bundle

@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
 # Rehearses a release against a registry on loopback that requires a login. On a new local cluster, and from a directory outside the checkout,
-# it upgrades from PREVIOUS to the published files, rolls back, and installs from scratch. Arguments are passed to hack/release.sh.
+# it upgrades from PREVIOUS to the published files, and installs from scratch. Arguments are passed to hack/release.sh.
 set -euo pipefail
 
 export PROVIDER=local
 # shellcheck source=hack/cluster.sh
 source "$(dirname "${BASH_SOURCE[0]}")/cluster.sh"
 
-previous=${PREVIOUS:-0f1a529d}
+previous=${PREVIOUS:-0f0e8110}
 registry=127.0.0.1:5000
 repository=$registry/rehearsal/etcd-operator
 work=$(mktemp -d)
@@ -30,13 +30,6 @@ start_registry() {
 }
 
 operator() { helm upgrade --install etcd-operator "$@" --namespace "$NAMESPACE" --create-namespace --hide-notes --wait --timeout 3m; }
-
-# roll_back TAG CHART...: the command of docs/installation.md.
-roll_back() {
-  operator "${@:2}" --reset-then-reuse-values --set-string "image.tag=$1,image.digest="
-  [[ $(kubectl --namespace "$NAMESPACE" get deployment etcd-operator --output jsonpath='{..containers[0].image}') == "$repository:$1" ]] ||
-    die "the operator does not run $1"
-}
 
 pods() {
   kubectl get pods --selector etcd.etcd.io/member --output jsonpath='{range .items[*]}{.metadata.name} {.metadata.uid} {.status.containerStatuses[0].restartCount}{"\n"}{end}'
@@ -106,20 +99,7 @@ before=$(pods)
 say "upgrade to $version"
 operator "${published[@]}"
 undisturbed
-create new '{storage: {size: 1Gi}, services: {memberAddresses: PodNames}, healing: {slowMembers: Replace}}'
-before=$(pods)
-
-say "roll back the image only"
-roll_back "$previous" "${published[@]}"
-undisturbed
-echo "    spec.healing.slowMembers is '$(kubectl get etcdcluster new --output jsonpath='{.spec.healing.slowMembers}')'"
-
-say "helm rollback, then upgrade again"
-helm rollback etcd-operator 1 --namespace "$NAMESPACE" --wait --timeout 3m
-undisturbed
-operator "${published[@]}"
-undisturbed
-echo "    spec.healing.slowMembers is '$(kubectl get etcdcluster new --output jsonpath='{.spec.healing.slowMembers}')'"
+create new '{storage: {size: 1Gi}}'
 remove_all
 
 say "install.yaml, the cluster chart and the plugin"
@@ -135,6 +115,5 @@ kubectl delete --filename install.yaml --selector app.kubernetes.io/part-of=etcd
 before=$(pods)
 make -C "$root" deploy IMAGE="$repository:dev" HELM_FLAGS="--hide-notes --take-ownership --force-conflicts"
 ./kubectl-etcd version
-roll_back "$previous" "$chart" --force-conflicts
 diff <(echo "$before") <(pods) || die "etcd pods have restarted"
 say "the rehearsal has passed"

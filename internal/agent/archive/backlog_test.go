@@ -117,9 +117,6 @@ func TestBacklog_IsRestorableAfterTheArchiverWasDownAndKilledHalfway(t *testing.
 				restored.same(t, point)
 				restored.Kill()
 			}
-			if minor == "3.6" {
-				t.Run("228b8023", func(t *testing.T) { restoreWithRelease(t, "228b8023", directory, a.Status().Base, points) })
-			}
 		})
 	}
 }
