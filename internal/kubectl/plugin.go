@@ -111,12 +111,12 @@ func (c ClusterCommands) RestoreArchive() string { return c.restore("--latest --
 
 // RestoreBackup recovers from a quorum loss with a backup.
 func (c ClusterCommands) RestoreBackup(backup string) string {
-	return c.restore("--from", backup, "--skip-safety-backup")
+	return c.restore("--backup", backup, "--skip-safety-backup")
 }
 
 // RestoreBackupAndArchive recovers from a quorum loss with a backup and the changes after it.
 func (c ClusterCommands) RestoreBackupAndArchive(backup string) string {
-	return c.restore("--from", backup, "--latest --skip-safety-backup")
+	return c.restore("--backup", backup, "--latest --skip-safety-backup")
 }
 
 // ConfirmRestore deletes the data from before an EtcdRestore.

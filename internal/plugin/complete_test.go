@@ -16,7 +16,7 @@ func TestCompletion(t *testing.T) {
 		"replace|":               "demo\nmain\n:4",
 		"move-leader|demo|":      "demo-0\ndemo-1\ndemo-2\ndemo-3\ndemo-4\n:4",
 		"shell|demo|--member|":   "demo-0\ndemo-1\ndemo-2\ndemo-3\ndemo-4\n:4",
-		"restore|demo|--from|":   "before\n:4",
+		"restore|demo|--backup|": "before\n:4",
 		"status|--output|":       "json\nyaml\n:4",
 		"move-leader|demo|a|":    ":4",
 		"move-leader|nowhere|":   ":1",

@@ -2,6 +2,7 @@ package plugin
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
@@ -13,18 +14,9 @@ import (
 
 // TestImpersonation runs commands against a server that records the impersonated user of each request and refuses it.
 func TestImpersonation(t *testing.T) {
-	for arguments, want := range map[string]struct {
-		user  string
-		warns bool
-	}{
-		"status demo --as jane":                          {user: "jane"},
-		"status demo --as-user jane":                     {user: "jane"},
-		"backup demo --name b --as-user jane":            {user: "jane"},
-		"backup demo --as b":                             {warns: true},
-		"restore demo --from b --as undo":                {warns: true},
-		"backups adopt a/b/c/d --cluster demo --as b":    {warns: true},
-		"backups list --cluster demo --as jane":          {user: "jane"},
-		"restore demo --from b --as undo --as-user jane": {user: "jane", warns: true},
+	for _, arguments := range []string{
+		"status demo --as jane", "status demo --as-user jane", "backup demo --name b --as jane",
+		"restore demo --backup b --as jane", "backups adopt a/b/c/d --cluster demo --name b --as jane",
 	} {
 		users := make(chan string, 100)
 		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -46,19 +38,45 @@ func TestImpersonation(t *testing.T) {
 			t.Errorf("%s sent no request: %v", arguments, err)
 		}
 		for user := range users {
-			if user != want.user {
-				t.Errorf("%s impersonates %q, want %q", arguments, user, want.user)
+			if user != "jane" {
+				t.Errorf("%s impersonates %q, want jane", arguments, user)
 			}
-		}
-		if warns := strings.Contains(output.String(), "--as-user"); warns != want.warns {
-			t.Errorf("%s printed %q, want a warning: %t", arguments, output.String(), want.warns)
 		}
 	}
 }
 
-func TestNameFlag_RefusesAsBesideName(t *testing.T) {
-	if _, err := run(t, nil, "backup demo --name b --as jane"); err == nil || !strings.Contains(err.Error(), "[name as]") {
-		t.Errorf("got %v, want an error that names both flags", err)
+func TestCommands_WarnOfAnotherMinorVersion(t *testing.T) {
+	responses := map[string]string{
+		"/api":    `{"versions": ["v1"]}`,
+		"/apis":   `{}`,
+		"/api/v1": `{"groupVersion": "v1", "resources": [{"name": "services", "kind": "Service", "namespaced": true}]}`,
+		"/api/v1/namespaces/default/services": `{"apiVersion": "v1", "kind": "ServiceList",
+			"items": [{"metadata": {"annotations": {"etcd.etcd.io/agent-image": "operator:v0.1.0"}}}]}`,
+	}
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		w.Header().Set("Content-Type", "application/json")
+		if responses[r.URL.Path] == "" {
+			w.WriteHeader(http.StatusForbidden)
+		}
+		fmt.Fprint(w, responses[r.URL.Path])
+	}))
+	defer server.Close()
+	defer func(original *os.File) { os.Stderr = original }(os.Stderr)
+	for version, want := range map[string]int{"v0.1.2": 0, "v0.2.0": 1} {
+		stderr, err := os.Create(filepath.Join(t.TempDir(), "stderr"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		os.Stderr = stderr
+		root := Command(version)
+		root.SetOut(&bytes.Buffer{})
+		root.SetArgs([]string{"version", "--kubeconfig", os.DevNull, "--server", server.URL, "--namespace", "default"})
+		if err := errors.Join(root.ExecuteContext(t.Context()), stderr.Close()); err != nil {
+			t.Fatal(err)
+		}
+		if printed, err := os.ReadFile(stderr.Name()); err != nil || bytes.Count(printed, []byte("Warning:")) != want {
+			t.Errorf("plugin %s printed %q, want %d warnings: %v", version, printed, want, err)
+		}
 	}
 }
 
@@ -83,7 +101,7 @@ func TestRefusedCommands(t *testing.T) {
 		"backups list --store " + file:           `must have the format of an EtcdCluster's spec.backup.store`,
 		"backups list --store nowhere":           "no such file",
 		"backups adopt --name a --cluster b":     "usage: kubectl etcd backups adopt PATH",
-		"backups adopt a/b/c/d --cluster b":      "[name as] is required",
+		"backups adopt a/b/c/d --cluster b":      "[name] is required",
 		"backups list --cluster a --context b":   `context "b" does not exist`,
 		"backups list --cluster a --timeout 10s": "connection refused",
 		"backups list extra --cluster a":         "usage: kubectl etcd backups list",

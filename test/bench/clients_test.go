@@ -96,7 +96,7 @@ func (b *clientBench) plannedOperations() {
 	b.operation("restore", resumed, func(b *clientBench) {
 		b.MustBackUp("earlier", "demo", store.Bucket("clients"))
 		b.WaitBackup("earlier", "Complete", "Stored", clientPatience)
-	}, func(b *clientBench) { b.Plugin("restore demo --from earlier --skip-safety-backup --wait") })
+	}, func(b *clientBench) { b.Plugin("restore demo --backup earlier --skip-safety-backup --wait") })
 }
 
 func (b *clientBench) migration() {

@@ -63,7 +63,7 @@ func TestBenchUndo(t *testing.T) {
 	ctx, stop := context.WithCancel(t.Context())
 	written := make(chan []string, 1)
 	go func() { written <- writeConcurrently(ctx, etcd) }()
-	k.Plugin("restore demo --prefix /app/ --wait --point-in-time " + deletion.Add(-time.Microsecond).Format(time.RFC3339Nano))
+	k.Plugin("restore demo --prefix /app/ --wait --at " + deletion.Add(-time.Microsecond).Format(time.RFC3339Nano))
 	restored := time.Now()
 	stop()
 	concurrent := <-written

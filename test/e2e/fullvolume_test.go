@@ -131,7 +131,7 @@ var _ = Describe("A cluster on small volumes", Label("storage"), func() {
 		})
 		f.fillToQuota(1000)
 		f.MustBackUp("full", "demo", nil)
-		f.Plugin("restore demo --from full --wait")
+		f.Plugin("restore demo --backup full --wait")
 		f.expectAllWrites()
 	})
 

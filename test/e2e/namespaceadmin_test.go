@@ -154,7 +154,7 @@ var _ = Describe("The admin of a namespace", Label("admin"), func() {
 		k.Plugin("backup demo --name good --wait")
 		k.Shell("kubectl etcd shell demo -- put answer 43")
 		k.SetDefaultLimits(live.CPUAndMemory("1", "200Mi"))
-		k.Plugin("restore demo --from good --wait")
+		k.Plugin("restore demo --backup good --wait")
 		Expect(k.Plugin("get demo answer")).To(ContainSubstring("answer\n42"))
 		Eventually(func() []corev1.EphemeralContainer { return k.Pods("demo")["demo-0-0"].Spec.EphemeralContainers }, patience, "1s").ShouldNot(BeEmpty())
 		Expect(k.Shell("kubectl exec demo-0-0 -- /usr/local/bin/etcdctl version")).NotTo(ContainSubstring("Defaulted container"))

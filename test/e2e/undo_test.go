@@ -75,7 +75,7 @@ var _ = Describe("An archived cluster under a kube-apiserver", Label("undo"), fu
 		before := archivedAt(k, path, "create", "delete").Add(-time.Microsecond).Format(time.RFC3339Nano)
 		Expect(k.Plugin("history demo " + path + " --since '10m ago'")).To(ContainSubstring("--since is "))
 		Expect(k.Plugin("diff demo --prefix /registry/configmaps/default/p --from " + before)).To(And(ContainSubstring("delete "+path), ContainSubstring(`-  answer: "42"`)))
-		restore := "restore demo --key " + path + " --point-in-time " + before
+		restore := "restore demo --key " + path + " --at " + before
 		Expect(k.Plugin(restore + " --dry-run")).To(ContainSubstring("create " + path))
 		pods := k.Pods("demo")
 		Expect(k.Plugin(restore + " --name undo --wait")).To(ContainSubstring("1 created"))

@@ -8,9 +8,7 @@ The arguments are the dict of etcd-cluster.takeOver, the cluster's metadata and 
 {{- $root := last . }}
 {{- $current := get $object.annotations "etcd-cluster/applied-values" }}
 {{- $kept := eq (dig "annotations" "helm.sh/resource-policy" "" $live) "keep" }}
-{{- $owned := eq (dig "annotations" "meta.helm.sh/release-name" "" $live) $root.Release.Name }}
-{{- /* Earlier versions of this chart neither kept the cluster nor recorded the values, and had applied all of them. */}}
-{{- $recorded := dig "data" "spec" (ternary "{}" "" (and $owned (not $kept))) (lookup "v1" "ConfigMap" $live.namespace (printf "%s-chart-values" $live.name)) }}
+{{- $recorded := dig "data" "spec" "" (lookup "v1" "ConfigMap" $live.namespace (printf "%s-chart-values" $live.name)) }}
 {{- if not $root.Release.IsInstall }}{{ $recorded = dig "annotations" "etcd-cluster/applied-values" $recorded $live }}{{ end }}
 {{- /* An upgrade with Helm 3 writes nothing to a custom resource that it adopts, and later only the difference between its manifests. */}}
 {{- if or $recorded $root.Release.IsInstall (not (hasPrefix "v3" $root.Capabilities.HelmVersion.Version)) }}

@@ -38,36 +38,7 @@
 {{- end }}
 {{- end }}
 
-{{/* Not empty if the release certainly creates a new cluster. Without an API server, as under Argo CD, lookup returns not even an empty list. */}}
-{{- define "etcd-cluster.isNew" -}}
-{{- $name := include "etcd-cluster.name" . }}
-{{- $pvcs := lookup "v1" "PersistentVolumeClaim" .Release.Namespace "" }}
-{{- $new := and $pvcs .Release.IsInstall (not (lookup "etcd.etcd.io/v1alpha1" "EtcdCluster" .Release.Namespace $name)) }}
-{{- range $pvcs.items }}
-{{- if eq (dig "metadata" "labels" "etcd.etcd.io/cluster" "" .) $name }}{{ $new = false }}{{ end }}
-{{- end }}
-{{- if and $new (not (include "etcd-cluster.restoresData" .)) }}true{{ end }}
-{{- end }}
-
 {{/* Not empty if a new cluster may start with existing data. */}}
 {{- define "etcd-cluster.restoresData" -}}
 {{- if or .Values.spec.bootstrap (eq (toString (.Values.spec.backup).initialData) "Latest") }}true{{ end }}
-{{- end }}
-
-{{/*
-Not empty if auth.client.enableAuthentication=false applies. Earlier versions of this chart ignored the value, so it opens a
-cluster only if it has been true before.
-*/}}
-{{- define "etcd-cluster.dropsClientCertificates" -}}
-{{- $explicit := ((.Values.spec.security).tls).client | default dict }}
-{{- $live := lookup "etcd.etcd.io/v1alpha1" "EtcdCluster" .Release.Namespace (include "etcd-cluster.name" .) }}
-{{- $client := dig "spec" "security" "tls" "client" dict $live }}
-{{- if or $explicit.clientCertificates (eq (get $explicit "mode") "Disabled") }}
-{{- else if $live }}
-{{- if or (has "Disabled" (list $client.mode $client.clientCertificates)) (dig "metadata" "annotations" "etcd-cluster/client-certificates" "" $live) }}true{{ end }}
-{{- else if include "etcd-cluster.isNew" . }}true
-{{- else }}
-{{- include "etcd-cluster.reject" (list . (dict "spec.security.tls.client.clientCertificates" "Disabled")
-  (printf "%[1]sauth.client.enableAuthentication is false, but the chart cannot tell whether this cluster has required client certificates so far. Set %[1]sspec.security.tls.client.clientCertificates to Required to keep mutual TLS, or to Disabled to accept clients without a certificate, as the edit does" (include "etcd-cluster.prefix" .))) }}
-{{- end }}
 {{- end }}

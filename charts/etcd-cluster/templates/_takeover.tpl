@@ -20,10 +20,10 @@ the takeover. The state is in an annotation of the cluster, so a failed upgrade 
 {{- if $state }}
 {{- include "etcd-cluster.applyChanges" (list $base $state.spec $state.base true) }}
 {{- else }}
-{{- $state = dict "values" (merge (fromJson .) $object.withheld) "spec" (mergeOverwrite $base $password | deepCopy) }}
+{{- $state = dict "values" (fromJson .) "spec" (mergeOverwrite $base $password | deepCopy) }}
 {{- end }}
 {{- $spec := deepCopy $base }}
-{{- include "etcd-cluster.applyChanges" (list $spec $state.values (merge $wanted $object.withheld (pick $state.values "version")) false) }}
+{{- include "etcd-cluster.applyChanges" (list $spec $state.values (merge $wanted (pick $state.values "version")) false) }}
 {{- $aliases := include "etcd-cluster.aliases" (list $root (dig "services" "aliases" list $base)) | fromJsonArray }}
 {{- $_ := set $object "spec" (mergeOverwrite $spec $password (dict "services" (dict "aliases" $aliases)) $root.Values.spec) }}
 {{- include "etcd-cluster.checkOwnership" (list $live.metadata (merge $state.spec (deepCopy $base)) $spec) }}

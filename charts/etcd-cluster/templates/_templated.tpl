@@ -7,35 +7,12 @@
 {{- end }}
 {{- include "etcd-cluster.renderValue" (list $root $values.persistence "labels") }}
 {{- $_ := set $values.auth.rbac "existingSecret" (tpl ($values.auth.rbac.existingSecret | default "" | toString) $root) }}
-{{- /* Kubernetes accepts any text in these, so a running cluster may have the template itself. Templates of other tools stay as they are. */}}
-{{- range list
-  (list $values "podAnnotations" "" "podTemplate.metadata.annotations") (list $values "extraEnvVars" "" "podTemplate.spec.env and spec.config")
-  (list $values.service "annotations" "service." (and (not $values.existingCluster) "services.client.annotations"))
-  (list $values.persistence "annotations" "persistence." (and $values.persistence.enabled "storage.annotations")) }}
+{{- /* Kubernetes accepts any text in these, so templates of other tools stay as they are. The last item is whether the value is used. */}}
+{{- range list (list $values "podAnnotations" true) (list $values "extraEnvVars" true)
+  (list $values.service "annotations" (not $values.existingCluster)) (list $values.persistence "annotations" $values.persistence.enabled) }}
 {{- $value := get (first .) (index . 1) }}
-{{- $pattern := `\{\{[^}]*(\.Values|\.Release|\.Chart|include |template )[^}]*}}` }}
-{{- $template := regexFind $pattern (toJson $value) }}
-{{- if kindIs "string" $value }}
+{{- if or (kindIs "string" $value) (and (last .) (regexMatch `\{\{[^}]*(\.Values|\.Release|\.Chart|include |template )[^}]*}}` (toJson $value))) }}
 {{- include "etcd-cluster.renderValue" (list $root (first .) (index . 1)) }}
-{{- else if and $template (last .) }}
-{{- $live := lookup "etcd.etcd.io/v1alpha1" "EtcdCluster" $root.Release.Namespace (include "etcd-cluster.name" $root) }}
-{{- if not (or $live (lookup "v1" "PersistentVolumeClaim" $root.Release.Namespace "")) }}
-{{- $prefix := include "etcd-cluster.prefix" $root }}
-{{- $path := print (index . 2) (index . 1) }}
-{{- /* Only entries that consist of the release's names are printed. Any other text, before or after rendering, may be a credential. */}}
-{{- $onlyNames := `^([-./:]|\{\{[- ]*(\$?\.(Release|Chart)\.\w+|(include|template) "common\.names\.(fullname|name)" [.$])[- ]*}})+$` }}
-{{- $names := list }}
-{{- $entries := dict }}
-{{- range $key, $entry := $value }}
-{{- if regexMatch $pattern (toJson (list $key $entry)) }}
-{{- $names = append $names (ternary (dig "name" $key (ternary $entry dict (kindIs "map" $entry))) $key (kindIs "slice" $value)) }}
-{{- if and (kindIs "map" $value) (regexMatch $onlyNames (toString $entry)) }}{{ $_ := set $entries $key (tpl $entry $root) }}{{ end }}
-{{- end }}
-{{- end }}
-{{- include "etcd-cluster.reject" (list $root (ternary dict (dict $path $entries) (empty $entries)) (printf "%s%s has a template in %s, and the chart cannot tell whether rendering it would change a running cluster: replace it with the final text, which restarts running members if it changes their pods. To change nothing, remove that entry and copy spec.%s from the EtcdCluster into %sspec in the values" $prefix $path (join " and " $names) (last .) $prefix)) }}
-{{- else if not (contains $template (toJson $live.spec)) }}
-{{- include "etcd-cluster.renderValue" (list $root (first .) (index . 1)) }}
-{{- end }}
 {{- end }}
 {{- end }}
 {{- /* The CRD accepts a fraction only as a string. */}}

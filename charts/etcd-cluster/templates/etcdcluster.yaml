@@ -49,17 +49,9 @@
 {{- $_ := set $auth "rootSecret" (dict "name" (include "etcd-cluster.fullname" .) "key" "etcd-root-password") }}
 {{- end }}
 {{- $tls := dict "client" (dict "mode" (ternary "Required" "Disabled" $values.auth.client.secureTransport)) }}
-{{- $annotations := dict }}
-{{- /* What the values ask for, but an earlier version of this chart has not applied. */}}
-{{- $withheld := dict }}
-{{- if and $values.auth.client.secureTransport (eq (toString $values.auth.client.enableAuthentication) "false") }}
-{{- if include "etcd-cluster.dropsClientCertificates" . }}
+{{- if and $values.auth.client.secureTransport (eq (toString $values.auth.client.enableAuthentication) "false")
+  (ne (toString ((($values.spec.security).tls).client).mode) "Disabled") }}
 {{- $_ := set $tls.client "clientCertificates" "Disabled" }}
-{{- else if ne (toString ((($values.spec.security).tls).client).mode) "Disabled" }}
-{{- $withheld = dict "security" (dict "tls" (dict "client" (dict "clientCertificates" "Disabled"))) }}
-{{- end }}
-{{- else if $values.auth.client.secureTransport }}
-{{- $_ := set $annotations "etcd-cluster/client-certificates" "chosen" }}
 {{- end }}
 {{- $peerTLS := toString ($values.auth.peer).secureTransport }}
 {{- if or (has $peerTLS (list "true" "false")) (not $values.existingCluster) }}
@@ -96,7 +88,7 @@
   "config" (include "etcd-cluster.strings" $config | fromJson)
   "commonLabels" (include "etcd-cluster.strings" $values.commonLabels | fromJson))) }}
 {{- $placement := pick $values "affinity" "topologySpreadConstraints" | toJson }}
-{{- $object := dict "spec" (mergeOverwrite $spec $values.spec) "annotations" $annotations "withheld" $withheld }}
+{{- $object := dict "spec" (mergeOverwrite $spec $values.spec) "annotations" dict }}
 {{- if $values.existingCluster }}
 {{- include "etcd-cluster.takeOver" (list $object .) }}
 {{- end }}

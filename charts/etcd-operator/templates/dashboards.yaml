@@ -1,5 +1,4 @@
-{{- /* "helm upgrade --reuse-values" brings the values of an earlier chart, which may have none of these. */}}
-{{- if (.Values.metrics.dashboards).enabled }}
+{{- if .Values.metrics.dashboards.enabled }}
 {{- range $path, $content := .Files.Glob "dashboards/*.json" }}
 ---
 apiVersion: v1

@@ -1,5 +1,4 @@
-{{- /* "helm upgrade --reuse-values" brings the values of an earlier chart, which may have none of these. */}}
-{{- if (.Values.metrics.podMonitor).enabled }}
+{{- if .Values.metrics.podMonitor.enabled }}
 {{- $fullname := include "etcd-operator.fullname" . }}
 {{- range list "members" "agents" }}
 ---

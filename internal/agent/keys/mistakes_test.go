@@ -140,7 +140,7 @@ func TestUndelete_CancelsADeletionWithoutHistory(t *testing.T) {
 	f.tick(0)
 	_, err := f.member.Compact(t.Context(), f.member.Revision(t))
 	f.check(err)
-	if warnings := f.outcome(f.Restore.Run).Warnings; len(warnings) == 0 || !strings.Contains(warnings[0], "--from BACKUP") {
+	if warnings := f.outcome(f.Restore.Run).Warnings; len(warnings) == 0 || !strings.Contains(warnings[0], "--backup BACKUP") {
 		t.Errorf("the warnings are %q", warnings)
 	}
 	for _, key := range []string{ledger, "namespaces/shop"} {

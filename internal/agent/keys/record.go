@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io"
 	"path"
-	"slices"
 	"strings"
 	"time"
 
@@ -81,11 +80,7 @@ func (r record) encode(to io.Writer, plan writeback.Plan) (err error) {
 		return err
 	}
 	values := json.NewEncoder(compressed)
-	header := recordHeader{Format: 1, Plan: plan, Count: len(plan.Steps)}
-	if slices.ContainsFunc(plan.Steps, func(step writeback.Step) bool { return step.Terminating }) {
-		header.Format = recordFormat // An earlier operator would take such a step for an ordinary update.
-	}
-	err = values.Encode(header)
+	err = values.Encode(recordHeader{Format: recordFormat, Plan: plan, Count: len(plan.Steps)})
 	for i := 0; i < len(plan.Steps) && err == nil; i++ {
 		err = values.Encode(plan.Steps[i])
 	}

@@ -52,21 +52,6 @@ func TestTheFinalizerOfABackup(t *testing.T) {
 	}
 }
 
-// A backup of another namespace says itself that its data stays, since earlier operators do not know spec.from.
-func TestDataOfAnotherNamespaceStaysWithEarlierOperators(t *testing.T) {
-	for want, from := range map[v1alpha1.BackupDeletionPolicy]*v1alpha1.SharedBackup{v1alpha1.BackupRetain: {Namespace: "prod", Name: "nightly"}, "": nil} {
-		backup, now := executortest.ABackup(), &v1alpha1.EtcdBackup{}
-		backup.Spec.From = from
-		s := executortest.NewServer(t, backup)
-		if err := s.Backup(t, nil, backupplan.AddFinalizer{}); err != nil {
-			t.Fatal(err)
-		}
-		if s.Read(t, "nightly", now); now.Spec.DeletionPolicy != want {
-			t.Errorf("from %v: spec.deletionPolicy is %q, expected is %q", from, now.Spec.DeletionPolicy, want)
-		}
-	}
-}
-
 // An agent is started for an object that is there; for one that is going only to remove its data.
 func TestStartOfABackupsAgents(t *testing.T) {
 	going := executortest.ABackup()

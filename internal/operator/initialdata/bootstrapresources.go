@@ -9,15 +9,9 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
-// beginsAlike is whether two EtcdRestores were made for the same spec.bootstrap. People may change everything else in them. Earlier operators have not
-// noted for which one they made it.
+// beginsAlike reports whether two EtcdRestores were created for the same spec.bootstrap. Users may edit the rest.
 func beginsAlike(live, wanted *v1alpha1.EtcdRestore) bool {
-	if noted := live.Annotations[naming.AnnotationBeginsWith]; noted != "" {
-		return noted == wanted.Annotations[naming.AnnotationBeginsWith]
-	}
-	a, b := live.Spec, wanted.Spec
-	return a.BackupRef == b.BackupRef && a.Revision == b.Revision && a.PointInTime.Equal(b.PointInTime) && a.Latest == b.Latest &&
-		ptr.Deref(a.BumpRevision, 0) == ptr.Deref(b.BumpRevision, 0)
+	return live.Annotations[naming.AnnotationBeginsWith] == wanted.Annotations[naming.AnnotationBeginsWith]
 }
 
 // firstBackup is the EtcdBackup of the external etcd, or of the earlier cluster in the store.

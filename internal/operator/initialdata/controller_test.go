@@ -34,7 +34,7 @@ func reconcileTimes(t *testing.T, s *controllertest.Situation, times int) (reque
 	return requeueAfter
 }
 
-// The plugin of an earlier release names only a cluster, which also matches the backups before the damaged one.
+// A choice without a hash names only a cluster, which also matches the backups before the damaged one.
 func TestFailedRestore_EndsAChoiceWithoutAHash(t *testing.T) {
 	cluster := withStore(v1alpha1.InitialDataLatest)
 	cluster.Annotations = map[string]string{v1alpha1.AnnotationContinue: string(cluster.UID) + "/aaaa"}

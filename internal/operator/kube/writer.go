@@ -119,10 +119,6 @@ func (w *Writer) SetFinalizer(ctx context.Context, object client.Object, wanted 
 	if restore, is := object.(*v1alpha1.EtcdRestore); is && wanted && restore.Annotations[naming.AnnotationBegan] == "" {
 		metav1.SetMetaDataAnnotation(&restore.ObjectMeta, naming.AnnotationBegan, string(restore.UID))
 	}
-	if backup, is := object.(*v1alpha1.EtcdBackup); is && wanted && backup.Spec.From != nil {
-		// An earlier operator, to which somebody may go back, does not know spec.from: it would remove the data of the other namespace.
-		backup.Spec.DeletionPolicy = v1alpha1.BackupRetain
-	}
 	return w.Patch(ctx, before, object)
 }
 

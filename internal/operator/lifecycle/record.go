@@ -83,12 +83,9 @@ func (c Cluster) Remembered(pvcs []corev1.PersistentVolumeClaim) (record Record)
 }
 
 // InheritedMesh reports whether the pods that ran on these PVCs had no label that kept them out of Istio's ambient mesh.
-// The releases that did not record the sizing did not set that label either.
 func (c Cluster) InheritedMesh(pvcs []corev1.PersistentVolumeClaim) bool {
 	return slices.ContainsFunc(pvcs, func(pvc corev1.PersistentVolumeClaim) bool {
-		record, owner := recordOn(&pvc), pvc.Annotations[naming.AnnotationOwnerUID]
-		earlier := owner != "" && owner != string(c.UID) && pvc.Annotations[naming.AnnotationClusterID] != ""
-		return c.Keeps(&pvc) && (record.InheritsMesh || earlier && record.Sizing == "")
+		return c.Keeps(&pvc) && recordOn(&pvc).InheritsMesh
 	})
 }
 

@@ -88,15 +88,11 @@ func (c Cluster) Choice(failed task.Origin) string {
 }
 
 // Choose annotates a waiting cluster to continue some data, or none, and dismisses the other clusters that the status lists.
-// The operator may be of an earlier release, which would start the cluster empty if the chosen one were dismissed too.
 func (c Cluster) Choose(data *v1alpha1.StoredData) {
 	choice := IgnoreStore
 	if data != nil {
-		choice = data.UID
-		// An operator that reports no digest would read the hash as a part of the UID.
-		if revision, _ := Target(*data); c.Recovery().Digest != "" {
-			choice += "/" + naming.Hash([]any{c.EarlierBackup(*data).Spec.Path, revision})
-		}
+		revision, _ := Target(*data)
+		choice = data.UID + "/" + naming.Hash([]any{c.EarlierBackup(*data).Spec.Path, revision})
 		for _, listed := range c.Recovery().Earlier {
 			if listed.UID != data.UID {
 				c.Dismiss(listed.UID, listed.Time.Time)

@@ -43,7 +43,7 @@ type Cluster struct {
 	MemberPodsApart bool
 	// InMesh reports that the pods get no label that keeps them out of Istio's ambient mesh.
 	InMesh bool
-	// DistinctLabels are the labels of all member pods that give each Service a selector of its own. It is nil for older clusters.
+	// DistinctLabels are the labels of all member pods that give each Service a selector of its own.
 	DistinctLabels map[string]string
 	// MemberServices are the Services of single members.
 	MemberServices MemberServices

@@ -10,16 +10,9 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 )
 
-// annotationUniqueSelectors is on the peer Service of a cluster whose Services have different selectors. Policies such as
-// Gatekeeper's K8sUniqueServiceSelector require that.
-const annotationUniqueSelectors = "etcd.etcd.io/unique-selectors"
-
-// DistinctLabelsOf returns [Cluster.DistinctLabels]. Existing Services keep their selectors. A label that a scheduled pod lacks is omitted,
-// so that no Service loses an endpoint.
-func (c Cluster) DistinctLabelsOf(peer, client *corev1.Service, pods []corev1.Pod) map[string]string {
-	if peer != nil && client != nil && peer.Annotations[annotationUniqueSelectors] == "" && peer.Spec.Selector[naming.LabelInstance] == "" {
-		return nil
-	}
+// DistinctLabelsOf returns [Cluster.DistinctLabels]. Policies such as Gatekeeper's K8sUniqueServiceSelector need them.
+// A label that a scheduled pod lacks is omitted, so that no Service loses an endpoint.
+func (c Cluster) DistinctLabelsOf(pods []corev1.Pod) map[string]string {
 	labels := map[string]string{naming.LabelInstance: c.Name}
 	if c.MemberPodsApart {
 		labels[naming.LabelApp] = naming.AppMember

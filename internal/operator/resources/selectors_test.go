@@ -17,12 +17,11 @@ func TestSelectors_AreUniqueAndSelectEveryMember(t *testing.T) {
 	c.Spec.Services.Aliases = []v1alpha1.ServiceAlias{{Name: "headless", Hostnames: []string{"a"}}, {Name: "first"}, {Name: "second"}}
 	pod := corev1.Pod{ObjectMeta: c.StatefulSet(resources.Member{Name: "demo-0"}).Spec.Template.ObjectMeta, Spec: corev1.PodSpec{NodeName: "a"}}
 	for _, step := range []struct {
-		live     *corev1.Service
 		instance string
 		distinct int
-	}{{nil, "demo", 4}, {&corev1.Service{}, "demo", 1}, {nil, "set-by-a-policy", 2}} {
+	}{{"demo", 4}, {"set-by-a-policy", 2}} {
 		pod.Labels[naming.LabelInstance] = step.instance
-		c.DistinctLabels = c.DistinctLabelsOf(step.live, step.live, []corev1.Pod{pod})
+		c.DistinctLabels = c.DistinctLabelsOf([]corev1.Pod{pod})
 		selectors, seen := []labels.Set{c.AliasSelector("first"), c.AliasSelector("second")}, map[string]bool{}
 		for _, object := range c.Objects() {
 			if service, is := object.(*corev1.Service); is && service.Spec.Selector[v1alpha1.LabelMember] == "" {

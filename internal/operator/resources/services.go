@@ -35,9 +35,6 @@ func (c Cluster) peerService() *corev1.Service {
 	if c.CompactsByDefault {
 		service.Annotations = map[string]string{naming.AnnotationDefaultCompaction: string(v1alpha1.CompactionPeriodic)}
 	}
-	if c.DistinctLabels != nil {
-		metav1.SetMetaDataAnnotation(&service.ObjectMeta, annotationUniqueSelectors, "true")
-	}
 	if c.Operator.Image != "" {
 		metav1.SetMetaDataAnnotation(&service.ObjectMeta, naming.AnnotationAgentImage, c.Operator.Image)
 	}

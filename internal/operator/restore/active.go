@@ -36,7 +36,7 @@ func (r *Reader) ActiveRestore(ctx context.Context, c resources.Cluster) (state.
 	if exists, err := kube.Read(ctx, r.Cache, client.ObjectKey{Namespace: c.Namespace, Name: name}, restore); !exists {
 		return state.ActiveRestore{}, err
 	}
-	said := Recorded(restore)
+	said := restoreplan.Report(restore.Status)
 	active := state.ActiveRestore{
 		Name: name, Message: said.Condition().Message, Failed: said.Phase == v1alpha1.RestorePhaseFailed,
 		Blocked: slices.Contains([]reporting.Reason{v1alpha1.ReasonRestoreBlocked, v1alpha1.ReasonRestoreFailed}, said.Condition().Reason),
@@ -77,7 +77,7 @@ func (r *Reader) FrozenFor(ctx context.Context, cluster *v1alpha1.EtcdCluster, s
 		if etcd.ID(task.FreezeMark(string(restore.UID))) != raisedFor[0] {
 			continue
 		}
-		if said := Recorded(restore); !said.Phase.Finished() || r.Now().Sub(reporting.TimeOf(said.CompletedAt)).Abs() < thawsWithin {
+		if said := restoreplan.Report(restore.Status); !said.Phase.Finished() || r.Now().Sub(reporting.TimeOf(said.CompletedAt)).Abs() < thawsWithin {
 			return restore.Name
 		}
 	}
@@ -139,7 +139,7 @@ func (r *Reader) RestoresInto(ctx context.Context, cluster *v1alpha1.EtcdCluster
 		if restore.Spec.Keys != nil {
 			continue
 		}
-		said := Recorded(restore)
+		said := restoreplan.Report(restore.Status)
 		one := state.RestoreSeen{
 			Name: restore.Name, Made: restore.CreationTimestamp.Time, Over: said.Phase.Finished(), NoSurvivor: said.NoSurvivor, Message: reporting.Brief(said.Condition().Message),
 		}

@@ -53,7 +53,7 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 	}
 	if restore.Spec.Keys != nil {
 		keyRestores := keys.Reconciler{Frame: r.Frame, Agents: r.Reader.Agents, UnfinishedRestores: r.Reader.UnfinishedRestores}
-		return keyRestores.Plan(ctx, restore, Recorded(restore), r.refusals.Of(name))
+		return keyRestores.Plan(ctx, restore, restoreplan.Report(restore.Status), r.refusals.Of(name))
 	}
 	observed, err := r.Reader.Observe(ctx, restore)
 	if err != nil {

@@ -68,7 +68,7 @@ func (r *Reader) Observe(ctx context.Context, restore *v1alpha1.EtcdRestore) (Ob
 		Namespace: kubectl.Namespace(restore.Namespace), Name: restore.Name, Generation: restore.Generation, Deleting: !restore.DeletionTimestamp.IsZero(),
 		HasFinalizer: controllerutil.ContainsFinalizer(restore, naming.Finalizer),
 		Completion:   restoreplan.Completion(restore.Spec.Completion), SafetyWanted: restore.Spec.SafetyBackup != v1alpha1.SafetySkip, Drill: naming.IsDrill(restore),
-		Claims: map[string]restoreplan.Claim{}, Agents: map[restoreplan.AgentKey]reporting.Job{}, Recorded: Recorded(restore),
+		Claims: map[string]restoreplan.Claim{}, Agents: map[restoreplan.AgentKey]reporting.Job{}, Recorded: restoreplan.Report(restore.Status),
 	}
 	// Of the cluster its name is enough to know members by those of their pods.
 	of := resources.Cluster{EtcdCluster: &v1alpha1.EtcdCluster{ObjectMeta: metav1.ObjectMeta{Name: restore.Spec.ClusterRef.Name}}}

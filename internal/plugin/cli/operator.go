@@ -1,10 +1,13 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -33,7 +36,7 @@ func (k *Client) AgentImage(ctx context.Context) (string, error) {
 	if err == nil {
 		return operator.Spec.Template.Spec.Containers[0].Image, nil
 	}
-	if image := k.imageInNamespace(ctx); image != "" {
+	if image := k.imageInNamespace(ctx, 0); image != "" {
 		return image, nil
 	}
 	return "", fmt.Errorf("finding the operator's image for namespace %s: %w; pass it with --image", k.Namespace, err)
@@ -81,19 +84,50 @@ func (k *Client) operatorNamespace(ctx context.Context) (string, error) {
 	return "", errNoOperator
 }
 
-// imageInNamespace finds the operator's image on a peer Service. Earlier operators reveal it only by an archiver or a mirror.
-func (k *Client) imageInNamespace(ctx context.Context) string {
+// imageInNamespace finds the operator's image on a peer Service, among the first limit Services. 0 means all.
+func (k *Client) imageInNamespace(ctx context.Context, limit client.Limit) string {
 	var services corev1.ServiceList
-	if k.List(ctx, &services, client.InNamespace(k.Namespace), client.HasLabels{v1alpha1.LabelCluster}) == nil {
+	if k.List(ctx, &services, client.InNamespace(k.Namespace), client.HasLabels{v1alpha1.LabelCluster}, limit) == nil {
 		for i := range services.Items {
 			if image := services.Items[i].Annotations[naming.AnnotationAgentImage]; image != "" {
 				return image
 			}
 		}
 	}
-	var agents appsv1.DeploymentList
-	if k.List(ctx, &agents, client.InNamespace(k.Namespace), client.HasLabels{v1alpha1.LabelAgentOf}) != nil || len(agents.Items) == 0 {
-		return ""
+	return ""
+}
+
+// minorVersion matches the minor version in a version such as v0.1.0, or in an image that has it as its tag.
+var minorVersion = regexp.MustCompile(`(?:^|:)v?(\d+\.\d+)\.\d+[^/]*$`)
+
+func minorOf(version string) string {
+	if match := minorVersion.FindStringSubmatch(version); match != nil {
+		return match[1]
 	}
-	return agents.Items[0].Spec.Template.Spec.Containers[0].Image
+	return ""
+}
+
+// WarnOfVersionSkew prints a warning if the operator has another minor version than the plugin, and nothing if either
+// version is unknown. Usually one request shows that they are the same.
+func (k *Client) WarnOfVersionSkew(ctx context.Context, pluginVersion string) {
+	const someServices = 30 // Enough to include a peer Service.
+	ctx, cancel := context.WithTimeout(ctx, time.Second)
+	defer cancel()
+	plugin := minorOf(pluginVersion)
+	if plugin == "" {
+		return
+	}
+	operator := minorOf(k.imageInNamespace(ctx, someServices))
+	if operator == plugin {
+		return
+	}
+	// The Service of a paused cluster may be outdated, and an image with a digest has no tag.
+	if found, err := k.Operator(ctx); err == nil {
+		image := found.Spec.Template.Spec.Containers[0].Image
+		operator = cmp.Or(minorOf(image), minorOf(found.Labels["app.kubernetes.io/version"]))
+	}
+	if operator != "" && operator != plugin {
+		fmt.Fprintf(k.Notes, "Warning: the plugin has version %s and the operator %s, so commands may not work as documented. "+
+			"Install the plugin of the operator's release.\n", plugin, operator)
+	}
 }

@@ -65,12 +65,12 @@ func adoptCommand(access *cli.Access) *cobra.Command {
 		},
 	}
 	from.flags(command)
-	nameFlag(command, &name, "Name of the EtcdBackup")
+	command.Flags().StringVar(&name, "name", "", "Name of the EtcdBackup")
 	command.Flags().StringVar(&version, "etcd-version", "", "Version of the etcd that wrote the snapshot file, such as 3.5.21")
 	command.Flags().StringVar(&identity, "identity-secret", "", "Secret with the age private key in identity.txt, if the backup is encrypted")
 	command.Flags().StringSliceVar(&recipients, "recipients", nil, "The age public keys of the backup. Defaults to the public keys of --identity-secret")
 	command.Flags().BoolVar(&wait, "wait", false, "Wait until the backup is verified")
-	command.MarkFlagsOneRequired("name", "as")
+	command.MarkFlagsOneRequired("name")
 	return command
 }
 

@@ -76,18 +76,18 @@ func TestRestoreOfAMoment(t *testing.T) {
 	k := archivedCluster(t, true)
 	const reach = "from 2026-03-01T03:15:00Z (revision 40) to 2026-03-01T04:15:00Z (revision 99)"
 	for arguments, want := range map[string]string{
-		"--revision 7": "revision 7 is not archived. The archive can be restored " + reach,
-		"--point-in-time 2026-03-01T05:15:30+01:00": "2026-03-01T04:15:30Z is not archived. The archive can be restored " + reach,
-		"--revision 0":                                  "--revision is 0: revisions start at 1",
-		"--point-in-time yesterday":                     `--at "yesterday" is not a time`,
-		"--point-in-time=":                              `--at "" is not a time`,
-		"--latest --revision 50":                        "none of the others can be",
-		"--latest --survivor":                           "none of the others can be",
-		"--latest --member demo-1":                      "none of the others can be",
-		"--latest=false":                                "specify what to restore",
-		"--survivor=false":                              "specify what to restore",
-		"--from gone --latest":                          "EtcdBackup default/gone in --backup does not exist",
-		"--from new --point-in-time 2026-03-01T03:14Z ": "2026-03-01T03:14:00Z is not archived",
+		"--revision 7":                         "revision 7 is not archived. The archive can be restored " + reach,
+		"--at 2026-03-01T05:15:30+01:00":       "2026-03-01T04:15:30Z is not archived. The archive can be restored " + reach,
+		"--revision 0":                         "--revision is 0: revisions start at 1",
+		"--at yesterday":                       `--at "yesterday" is not a time`,
+		"--at=":                                `--at "" is not a time`,
+		"--latest --revision 50":               "none of the others can be",
+		"--latest --survivor":                  "none of the others can be",
+		"--latest --member demo-1":             "none of the others can be",
+		"--latest=false":                       "specify what to restore",
+		"--survivor=false":                     "specify what to restore",
+		"--backup gone --latest":               "EtcdBackup default/gone in --backup does not exist",
+		"--backup new --at 2026-03-01T03:14Z ": "2026-03-01T03:14:00Z is not archived",
 	} {
 		if _, err := run(t, k, "restore demo "+arguments); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v, want %s", arguments, err, want)
@@ -99,7 +99,7 @@ func TestRestoreOfAMoment(t *testing.T) {
 	}
 	moment := at.Add(30*time.Minute + 500*time.Millisecond)
 	for arguments, want := range map[string]v1alpha1.EtcdRestoreSpec{
-		"--revision 99": {Revision: 99}, "--latest": {Latest: true}, "--point-in-time 2026-03-01T04:45:00.5+01:00": {PointInTime: v1alpha1.NewMoment(moment)},
+		"--revision 99": {Revision: 99}, "--latest": {Latest: true}, "--at 2026-03-01T04:45:00.5+01:00": {PointInTime: v1alpha1.NewMoment(moment)},
 	} {
 		for _, mayList := range []bool{true, false} {
 			k := archivedCluster(t, mayList)

@@ -45,7 +45,7 @@ func backupCommand(access *cli.Access) *cobra.Command {
 			return k.Follow(ctx, backup, "etcdbackup/"+backup.Name, timeout, out, func() cli.Step { return stepOfBackup(backup) })
 		}),
 	}
-	nameFlag(command, &name, "Name of the EtcdBackup. Defaults to the cluster's name with a random suffix")
+	command.Flags().StringVar(&name, "name", "", "Name of the EtcdBackup. Defaults to the cluster's name with a random suffix")
 	command.Flags().BoolVar(&wait, "wait", false, "Wait until the backup is stored and verified")
 	command.Flags().DurationVar(&timeout, "timeout", time.Hour, "Maximum time to wait")
 	return command
@@ -80,16 +80,4 @@ func describePhase[Phase ~string](phase Phase, message string) string {
 		return cmp.Or(string(phase), "waiting for the operator")
 	}
 	return string(phase) + ", " + message
-}
-
-// nameFlag adds --name to a command that creates an object. In these commands --as has always been that name, so it does not impersonate.
-func nameFlag(command *cobra.Command, name *string, usage string) {
-	flags := command.Flags()
-	flags.StringVar(name, "name", "", usage)
-	flags.StringVar(name, "as", "", usage)
-	if err := flags.MarkDeprecated("as", "use --name. In this command it sets the name and does not impersonate; to impersonate, use --as-user"); err != nil {
-		panic(err) // The flag is defined above.
-	}
-	flags.Lookup("as").Hidden = false // The help has to say that it differs from the --as of other commands.
-	command.MarkFlagsMutuallyExclusive("name", "as")
 }

@@ -11,7 +11,6 @@ import (
 	"testing/synctest"
 	"time"
 
-	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -177,15 +176,13 @@ func TestWaitingForATrial(t *testing.T) {
 	})
 }
 
-// TestImageOfAgents: who may only look into one namespace finds the operator's image there, if changes are archived.
+// TestImageOfAgents: who may only look into one namespace finds the operator's image on a peer Service.
 func TestImageOfAgents(t *testing.T) {
-	deployment := func(name, image string, labels map[string]string) *appsv1.Deployment {
-		made := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name, Labels: labels}}
-		made.Spec.Template.Spec.Containers = []corev1.Container{{Image: image}}
-		return made
-	}
-	archiver := deployment("demo-archiver", "operator:v1", map[string]string{v1alpha1.LabelAgentOf: "demo"})
-	for want, k := range map[string]*cli.Client{"operator:v1": plugintest.ClientWith(t, deployment("web", "web", nil), archiver), "": plugintest.ClientWith(t)} {
+	peers := &corev1.Service{ObjectMeta: metav1.ObjectMeta{
+		Namespace: "default", Name: "demo-peers", Labels: map[string]string{v1alpha1.LabelCluster: "demo"},
+		Annotations: map[string]string{"etcd.etcd.io/agent-image": "operator:v1"},
+	}}
+	for want, k := range map[string]*cli.Client{"operator:v1": plugintest.ClientWith(t, peers), "": plugintest.ClientWith(t)} {
 		k.Client = interceptor.NewClient(k.Client.(client.WithWatch), interceptor.Funcs{
 			List: func(ctx context.Context, under client.WithWatch, list client.ObjectList, options ...client.ListOption) error {
 				if (&client.ListOptions{}).ApplyOptions(options).Namespace == "" {

@@ -96,7 +96,7 @@ func awaitDrill(ctx context.Context, k *cli.Client, name string, timeout time.Du
 			return cli.Step{Doing: "waiting for the operator"}
 		}
 		return cli.Step{Failed: true, Doing: fmt.Sprintf(
-			"the operator has not noticed the request within %s. Check that it is running, and upgrade it if it is older than the plugin: an older one only runs the drills in spec.backup.drill", acknowledgeWithin)}
+			"the operator has not noticed the request within %s. Check that it is running", acknowledgeWithin)}
 	})
 }
 

@@ -50,9 +50,9 @@ func TestDrill_WaitsForItsOwnResult(t *testing.T) {
 		status  metav1.ConditionStatus
 		want    string
 	}{
-		"a success":         {"Succeeded", metav1.ConditionTrue, "its result. Restore time (RTO): 42s"},
-		"a failure":         {"Failed", metav1.ConditionFalse, "the drill has failed. its result"},
-		"an older operator": {want: "has not noticed the request within 1m0s"},
+		"a success":   {"Succeeded", metav1.ConditionTrue, "its result. Restore time (RTO): 42s"},
+		"a failure":   {"Failed", metav1.ConditionFalse, "the drill has failed. its result"},
+		"no operator": {want: "has not noticed the request within 1m0s"},
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			k := drillable(t, "demo", func(*v1alpha1.EtcdClusterSpec) {})

@@ -102,7 +102,7 @@ func TestPast_RefusesBadArguments(t *testing.T) {
 // An empty prefix selects all keys. It must never be taken for a restore that stops the cluster.
 func TestRestoreKeys_CreatesAnEtcdRestore(t *testing.T) {
 	k := archivedCluster(t, true)
-	if output, err := run(t, k, "restore demo --prefix= --key a,b --from new --delete-newer --leases Detach --name undo"); err != nil {
+	if output, err := run(t, k, "restore demo --prefix= --key a,b --backup new --delete-newer --leases Detach --name undo"); err != nil {
 		t.Fatal(output, err)
 	}
 	created := &v1alpha1.EtcdRestore{}
@@ -124,7 +124,7 @@ func TestRestoreKeys_KeepsBinaryKeysAndObjects(t *testing.T) {
 		"restore demo --key cm/a --in shop":                                       `"keys":{"object":{"kind":"cm","name":"a","namespace":"shop"}`,
 	} {
 		k, created := archivedCluster(t, true), &v1alpha1.EtcdRestore{}
-		output, err := run(t, k, arguments+" --from new --name undo")
+		output, err := run(t, k, arguments+" --backup new --name undo")
 		if err == nil {
 			err = k.Get(t.Context(), client.ObjectKey{Namespace: "default", Name: "undo"}, created)
 		}

@@ -16,7 +16,7 @@ func TestRestore(t *testing.T) {
 	lost := plugintest.ClusterOf("lost", 3)
 	lost.Status.Conditions = []metav1.Condition{{Type: "Available", Status: "False", Reason: "QuorumLost"}}
 	k := plugintest.ClientWith(t, plugintest.ClusterOf("demo", 3), lost, &v1alpha1.EtcdBackup{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "good"}})
-	said, err := run(t, k, "restore demo --from good --name undo --manual")
+	said, err := run(t, k, "restore demo --backup good --name undo --manual")
 	if err != nil || !strings.Contains(said, "etcdrestore/undo created\n") || !strings.Contains(said, "kubectl etcd restore confirm undo --namespace default") {
 		t.Errorf("%s, %v", said, err)
 	}
@@ -34,10 +34,10 @@ func TestRestore(t *testing.T) {
 		t.Errorf("%+v, %v", made.Spec, err)
 	}
 	for arguments, want := range map[string]string{
-		"restore demo":                        "at least one of the flags in the group [backup at revision latest survivor] is required",
-		"restore demo --from gone":            "EtcdBackup default/gone in --backup does not exist",
-		"restore demo --from etcdbackup/gone": "EtcdBackup default/gone in --backup does not exist",
-		"restore lost --from good":            "kubectl etcd status lost --namespace default for recovery options",
+		"restore demo":                          "at least one of the flags in the group [backup at revision latest survivor] is required",
+		"restore demo --backup gone":            "EtcdBackup default/gone in --backup does not exist",
+		"restore demo --backup etcdbackup/gone": "EtcdBackup default/gone in --backup does not exist",
+		"restore lost --backup good":            "kubectl etcd status lost --namespace default for recovery options",
 	} {
 		if _, err := run(t, k, arguments); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v, want %s", arguments, err, want)
@@ -49,7 +49,7 @@ func TestRestore_SkipsTheSafetyBackupWithoutQuorum(t *testing.T) {
 	lost := plugintest.ClusterOf("lost", 3)
 	lost.Status.Conditions = []metav1.Condition{{Type: "Available", Status: "False", Reason: "QuorumLost"}}
 	k := plugintest.ClientWith(t, lost, &v1alpha1.EtcdBackup{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "good"}})
-	if output, err := run(t, k, "restore lost --from good --skip-safety-backup --name rescue"); err != nil {
+	if output, err := run(t, k, "restore lost --backup good --skip-safety-backup --name rescue"); err != nil {
 		t.Fatalf("%s, %v", output, err)
 	}
 	created := &v1alpha1.EtcdRestore{}

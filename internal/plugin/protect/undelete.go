@@ -61,10 +61,9 @@ func undeleteCommand(access *cli.Access) *cobra.Command {
 	command.Flags().StringVar(&flags.target.moment, "at", "", "Time at which the object still existed, such as '10m ago'")
 	command.Flags().Int64Var(&flags.target.revision, "revision", 0, "Revision at which the object still existed")
 	command.Flags().StringVar(&flags.from, "backup", "", "EtcdBackup in which the object still existed")
-	nameFlag(command, &flags.name, "Name of the EtcdRestore. Defaults to the cluster's name with a random suffix")
+	command.Flags().StringVar(&flags.name, "name", "", "Name of the EtcdRestore. Defaults to the cluster's name with a random suffix")
 	command.Flags().BoolVar(&flags.wait, "wait", true, "Wait until the objects are restored and verified")
 	command.Flags().DurationVar(&flags.timeout, "timeout", time.Hour, "Maximum time to wait")
-	acceptAliases(command, restoreAliases)
 	command.SetFlagErrorFunc(wrongUndeleteFlag)
 	command.MarkFlagsMutuallyExclusive("at", "revision", "burst", "since")
 	command.MarkFlagsMutuallyExclusive("backup", "burst", "since")
@@ -82,7 +81,7 @@ func wrongUndeleteFlag(command *cobra.Command, err error) error {
 
 var burstRevisions = regexp.MustCompile(`^([1-9][0-9]{0,17})-([1-9][0-9]{0,17})$`)
 
-// parse sets spec.keys.object for a single name, which earlier operators understand too, and otherwise spec.keys.deleted.
+// parse sets spec.keys.object for a single name, and otherwise spec.keys.deleted.
 func (f *undeleteFlags) parse(command *cobra.Command, names []string, spec *v1alpha1.KeyRestoreSpec) (err error) {
 	if len(names) == 1 && f.release+f.burst+f.since+f.until == "" && len(f.intended) == 0 {
 		spec.Object, err = f.where.parseForSpec(names[0])

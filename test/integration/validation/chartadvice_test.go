@@ -99,8 +99,6 @@ var adviceCases = []struct {
 		want:   "config:{auto-compaction-retention:48h,quota-backend-bytes:2147483648} env:[{name:TZ,value:UTC}]",
 	},
 	{values: "extraEnvVars: [{name: ETCD_MAX_TXN_OPS, valueFrom: {configMapKeyRef: {name: env, key: ETCD_MAX_TXN_OPS}}}]", want: "max-txn-ops:256", lookup: true},
-	{values: "service: {annotations: {a: '{{ .Release.Name }}'}}", want: "annotations:{a:shop}"},
-	{values: "auth: {client: {secureTransport: true, enableAuthentication: false}}", want: "clientCertificates:Disabled"},
 	{values: "image: {tag: a}, spec: {bootstrap: {backupRef: {name: a}}}", want: "name:shop-etcd-password"},
 	{
 		values: "topologySpreadConstraints: [{topologyKey: zone, maxSkew: 1, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: etcd}}}]",

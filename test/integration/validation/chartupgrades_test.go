@@ -117,26 +117,6 @@ func TestClusterChart_MatchesItsValuesAfterEachSuccess(t *testing.T) {
 	}
 }
 
-func TestClusterChart_DoesNotOpenAnEarlierRelease(t *testing.T) {
-	r := chartRelease{t, newName(), "fullnameOverride=demo"}
-	kubectl(t, "create", "namespace", r.namespace)
-	mutual, open := []int{0, 0, 0, 0, 0, 0, 1}, []int{0, 0, 0, 0, 0, 0, 2}
-	if output, err := r.upgrade(mutual); err != nil {
-		t.Fatal(err, output)
-	}
-	kubectl(t, "annotate", "etcdcluster/demo", "--namespace", r.namespace, "etcd-cluster/client-certificates-")
-	for range 2 {
-		if output, err := r.upgrade(open); !strings.Contains(output, "Clients still need a certificate") {
-			t.Fatal(err, output)
-		}
-		r.expect(mutual)
-	}
-	if output, err := r.upgrade(open, "--set", "spec.security.tls.client.clientCertificates=Disabled"); err != nil {
-		t.Fatal(err, output)
-	}
-	r.expect(open)
-}
-
 func TestClusterChart_RemovesWhatTheCreatorOfTheClusterOwnsToo(t *testing.T) {
 	r := chartRelease{t, newName(), "existingCluster=demo"}
 	kubectl(t, "create", "namespace", r.namespace)

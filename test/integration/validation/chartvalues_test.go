@@ -43,3 +43,19 @@ func TestClusterChart_AppliesOrRejectsBitnamisValues(t *testing.T) {
 		}
 	}
 }
+
+// Argo CD renders the chart without an API server.
+func TestClusterChart_AppliesValuesWithoutLookup(t *testing.T) {
+	const open = "auth: {client: {secureTransport: true, enableAuthentication: false}}\n"
+	for _, c := range []struct{ values, want string }{
+		{"service: {annotations: {a: '{{ .Release.Name }}'}}", "a: shop"},
+		{"extraEnvVars: [{name: A, value: '{{ .Release.Name }}'}]", "value: shop"},
+		{open, "clientCertificates: Disabled"},
+		{open + "spec: {security: {tls: {client: {clientCertificates: Required}}}}", "clientCertificates: Required"},
+	} {
+		output, err := ask(t, c.values, "helm", "template", "shop", clusterChart, "--set=requireOperator=false", "--values=-")
+		if err != nil || !strings.Contains(output, c.want) {
+			t.Errorf("%s: want %q, got %v: %s", c.values, c.want, err, output)
+		}
+	}
+}

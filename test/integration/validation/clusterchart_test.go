@@ -140,7 +140,7 @@ podTemplate.spec.imagePullSecrets: [{name: registry}]
 func TestClusterChart_Errors(t *testing.T) {
 	namespace := newName()
 	kubectl(t, "create", "namespace", namespace)
-	for name, labels := range map[string]map[string]string{"data-old-etcd-0": nil, "data-kept-etcd-0-0": {v1alpha1.LabelCluster: "kept-etcd"}, "data-etcd-1-0": {v1alpha1.LabelCluster: "etcd"}} {
+	for name, labels := range map[string]map[string]string{"data-old-etcd-0": nil, "data-etcd-1-0": {v1alpha1.LabelCluster: "etcd"}} {
 		if err := api().Create(t.Context(), &corev1.PersistentVolumeClaim{
 			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name, Labels: labels},
 			Spec: corev1.PersistentVolumeClaimSpec{
@@ -151,7 +151,7 @@ func TestClusterChart_Errors(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	const open, choose = "auth.client.secureTransport=true,auth.client.enableAuthentication=false", "Set spec.security.tls.client.clientCertificates"
+	const open = "auth.client.secureTransport=true,auth.client.enableAuthentication=false"
 	for name, test := range map[string]struct{ command, values, want string }{
 		"the operator is missing":    {"template new", "", "the etcd operator is not installed"},
 		"no cluster to check":        {"template new", "requireOperator=false", ""},
@@ -163,10 +163,7 @@ func TestClusterChart_Errors(t *testing.T) {
 		"another etcd has data":      {"install old", "", "the new cluster would be empty"},
 		"its data is imported":       {"install old --dry-run=server", "spec.bootstrap.backupRef.name=import", ""},
 		"open and new":               {"install open", open, ""},
-		"open on retained PVCs":      {"install kept", open, choose},
-		"open with restored data":    {"install restored", open + ",spec.bootstrap.backupRef.name=b", choose},
-		"open without a cluster":     {"template new", open + ",requireOperator=false", choose},
-		"open explicitly":            {"template new", open + ",requireOperator=false,spec.security.tls.client.clientCertificates=Disabled", ""},
+		"open without a cluster":     {"template new", open + ",requireOperator=false", ""},
 		"a long name":                {"install long", "fullnameOverride=" + strings.Repeat("a", 60), ""},
 		"data in memory, with TLS":   {"install cache", "persistence.enabled=false,auth.client.secureTransport=true", ""},
 	} {

@@ -195,7 +195,7 @@ func (s *selection) chooseTargets(q request, now present, lastAttempt bool) (mis
 			d = &deletion{stored: now.objects[t.paths[terminating]].stored, began: now.objects[t.paths[terminating]].Revision}
 			d.when = past.Period{Earliest: d.DeletionRequested(), Latest: d.DeletionRequested()}
 			s.warnings = append(s.warnings, fmt.Sprintf("the history does not reach back to the deletion of %s, so only objects that still exist are kept. "+
-				"For the others, repeat the command with --from BACKUP", d))
+				"For the others, repeat the command with --backup BACKUP", d))
 		}
 		s.roots, s.named = append(s.roots, d), append(s.named, d)
 	}

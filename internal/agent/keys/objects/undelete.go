@@ -109,7 +109,7 @@ func (r Planner) selectDeleted(ctx context.Context, q request, now present) (*se
 	gap, incomplete := s.firstGap(q)
 	switch {
 	case len(s.roots) == 0 && incomplete:
-		return nil, fmt.Errorf("%w: the history of that period is incomplete, because %s; name the objects, and specify a backup with --from", past.ErrUnavailable, gap.Gap().Cause)
+		return nil, fmt.Errorf("%w: the history of that period is incomplete, because %s; name the objects, and specify a backup with --backup", past.ErrUnavailable, gap.Gap().Cause)
 	case len(s.roots) == 0:
 		return nil, fmt.Errorf("%w: nothing was deleted in that period; to list recent deletions, run: %s", past.ErrUnavailable, r.commands(q).ListDeletions(q.Namespace))
 	case incomplete && !q.HasPeriod() && len(s.roots) == 1:
@@ -315,7 +315,7 @@ func (u *undeletion) stepFor(ctx context.Context, r Planner, m member) (step wri
 // pointOf returns the flag that selects the state before a deletion.
 func (u *undeletion) pointOf(d *deletion) string {
 	if u.state != nil && strings.Contains(u.state.Source, " from the backup ") {
-		return "--from BACKUP"
+		return "--backup BACKUP"
 	}
 	return fmt.Sprint("--revision ", d.root().began-1)
 }

@@ -147,8 +147,7 @@ func (o Observation) lagging() (d Decision) {
 // following reports an archiver that keeps up, and the last gap of its archive.
 func (o Observation) following() Decision {
 	gap, hadGap := o.Archive.Gap, o.Recorded.Reason == v1alpha1.ReasonArchiveHasGap
-	// An earlier release did not record the end of the gap.
-	sameGap := gap.Until.Truncate(time.Second).Equal(o.RecordedGapEnd) || o.RecordedGapEnd.IsZero() && gap.Cause == ""
+	sameGap := gap.Until.Truncate(time.Second).Equal(o.RecordedGapEnd)
 	switch {
 	case hadGap && (!o.Archive.Known || !gap.Until.IsZero() && sameGap):
 		return o.report(v1alpha1.ReasonArchiveHasGap, o.Recorded.Message) // It has the cause, which a restarted archiver does not know.

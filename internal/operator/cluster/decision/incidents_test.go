@@ -237,22 +237,6 @@ func TestNoWritesBeforeAMemberIsReplaced(t *testing.T) {
 	}
 }
 
-// TestRestartsOfEarlier: an earlier release of the operator did not record how often a process had started again.
-func TestRestartsOfEarlier(t *testing.T) {
-	w := newWorld()
-	for _, line := range []string{"member demo-0..2 settled", "etcd leader=demo-0", "pod demo-1 ready restarts=7"} {
-		w.tell(line)
-	}
-	w.Cluster.Recorded = decision.Decide(w.observe()).Report
-	for i := range w.Cluster.Recorded.Members {
-		w.Cluster.Recorded.Members[i].Restarts = 0
-	}
-	w.tell("answer demo-1 silent")
-	if i := decision.Decide(w.observe()).Report.Incidents; len(i) != 1 || i[0].Reason != v1alpha1.ReasonNotAnswering || i[0].Restarts != 0 {
-		t.Errorf("%+v", i)
-	}
-}
-
 // TestWhatAFlappingMemberHasIsTold: people are told once it is known why a member keeps failing, though not each time that it does.
 func TestWhatAFlappingMemberHasIsTold(t *testing.T) {
 	look := history(t)

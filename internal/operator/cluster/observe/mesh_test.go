@@ -70,7 +70,7 @@ func TestMeshMode_NeverChangesUnasked(t *testing.T) {
 		"stopped with the label":          {held: meshStopped("none")},
 		"recreated from the mesh":         {held: meshPVC("earlier", `{"sizing":"Budget","inheritsMesh":true}`), want: in},
 		"recreated from outside the mesh": {held: meshPVC("earlier", `{"sizing":"Budget"}`)},
-		"recreated from before the label": {held: meshPVC("earlier", `{"nextOrdinal":3}`), want: in},
+		"recreated from before the label": {held: meshPVC("earlier", `{"nextOrdinal":3}`)},
 	} {
 		cluster := &v1alpha1.EtcdCluster{ObjectMeta: meshMeta("", nil)}
 		cluster.UID, cluster.Status.AmbientMesh = "uid", test.recorded

@@ -21,7 +21,7 @@ import (
 func TestObjects(t *testing.T) {
 	s := readertest.NewSituation()
 	s.Cluster.Status.ClusterID = "c1" // A new cluster would also get member Services.
-	wanted := s.Render().Objects()
+	wanted := s.Observe(t).Desired.Objects()
 	config, peer, clients, budget := &corev1.ConfigMap{}, &corev1.Service{}, &corev1.Service{}, &policyv1.PodDisruptionBudget{}
 	for i, live := range []client.Object{config, peer, clients, budget} {
 		readertest.Applied(t, wanted[i], live)

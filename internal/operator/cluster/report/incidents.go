@@ -186,11 +186,8 @@ func countRestarts(all []v1alpha1.Incident, old, now state.Report, at time.Time)
 		if !known || n < 0 || m.Restarts <= before.Restarts {
 			continue
 		}
-		i, more := &all[n], m.Restarts-before.Restarts
-		if more > 1 && reporting.TimeOf(i.StartedAt).Equal(at) {
-			continue // They came before it, and were not recorded: earlier releases did not.
-		}
-		if i.Restarts += more; state.IsStartupReason(i.Reason) {
+		i := &all[n]
+		if i.Restarts += m.Restarts - before.Restarts; state.IsStartupReason(i.Reason) {
 			// It may have been seen only as a member that does not answer.
 			i.Reason, i.Message = v1alpha1.ReasonMemberDown, fmt.Sprintf("the etcd process of member %s exited and was restarted by Kubernetes", m.Name)
 		}

@@ -1,6 +1,7 @@
 package notify
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"hash/fnv"
@@ -102,11 +103,7 @@ func (s Subject) alerts(group []notificationplan.Alert, now time.Time) (all []al
 }
 
 func (s Subject) alert(from notificationplan.Alert) alert {
-	i, labels := from.Incident, from.Labels
-	legacy := labels == notificationplan.Labels{}
-	if legacy {
-		labels = notificationplan.LabelsOf(i)
-	}
+	i, labels := from.Incident, cmp.Or(from.Labels, notificationplan.LabelsOf(from.Incident))
 	labeled, _ := incident.TroubleOf(labels.Reason)
 	current, _ := incident.TroubleOf(i.Reason)
 	a := alert{
@@ -122,10 +119,6 @@ func (s Subject) alert(from notificationplan.Alert) alert {
 	if !state.Lasts(i) {
 		a.Status, a.EndsAt = resolved, reporting.TimeOf(i.EndedAt)
 	}
-	if legacy { // An earlier release fired it, and the receiver knows it by that release's fingerprint.
-		a.Fingerprint = hash(s.UID + "/" + strconv.Itoa(int(i.Number)))
-		return a
-	}
 	a.Labels["incident"] = strconv.Itoa(int(i.Number)) // Two incidents with the same reason and members are two alerts.
 	a.Fingerprint = fingerprint(a.Labels)
 	return a
@@ -137,10 +130,6 @@ func fingerprint(labels map[string]string) string {
 	for _, name := range slices.Sorted(maps.Keys(labels)) {
 		text += name + "\xff" + labels[name] + "\xff"
 	}
-	return hash(text)
-}
-
-func hash(text string) string {
 	sum := fnv.New64a()
 	_, _ = sum.Write([]byte(text))
 	return fmt.Sprintf("%016x", sum.Sum64())

@@ -74,9 +74,10 @@ func alertsOf(incidents ...v1alpha1.Incident) (all []notificationplan.Alert) {
 }
 
 // A receiver can only resolve an alert from before an operator upgrade if it keeps its identity.
-func TestAlertmanager_KeepsTheIdentityOfLegacyAlerts(t *testing.T) {
-	if a := subject.alert(notificationplan.Alert{Incident: lost}); a.Fingerprint != "a05c004658d38df5" || a.Labels["incident"] != "" || a.Labels["members"] != "demo-1" {
-		t.Errorf("%+v", a)
+func TestAlertmanager_LabelsAnAlertWithoutRecordedLabels(t *testing.T) {
+	want := subject.alert(notificationplan.Alert{Incident: lost, Labels: notificationplan.LabelsOf(lost)})
+	if diff := cmp.Diff(want, subject.alert(notificationplan.Alert{Incident: lost})); diff != "" {
+		t.Error(diff)
 	}
 }
 
