@@ -74,7 +74,7 @@ type Task struct {
 	Name    string  `json:"name"`
 	// Members can be asked for a snapshot.
 	Members []Member `json:"members,omitempty"`
-	// Memory is the members' memory. Older operators and plugins leave it unset.
+	// Memory is the members' memory.
 	Memory Memory `json:"memory,omitzero"`
 	// Doubtful is whether they can be although etcd says that they hold different data: a backup from before a restore is to have what is there.
 	Doubtful bool `json:"doubtful,omitempty"`

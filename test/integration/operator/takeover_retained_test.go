@@ -77,9 +77,7 @@ func (s *scene) checkRetained(release string) {
 	}
 	class, label := v1alpha1.SizeClassSmall, ""
 	switch release {
-	case "d875e75f", "3a66b2fa":
-		class = ""
-	case "3c9436c4": // Its sample is outside the mesh.
+	case "d875e75f", "3a66b2fa", "3c9436c4": // Their PVCs do not record that the pods were in the mesh.
 		class, label = "", "none"
 	}
 	if got := s.cluster().Status.Maintenance.SizeClass; got != class {
