@@ -47,7 +47,7 @@ func (s *scene) checkFailedDefragmentation(release string) {
 	if failed < 0 {
 		s.Fatalf("no recorded member has a defragmentationError: %+v", recorded)
 	}
-	s.takeOver(func() { s.settled() })
+	s.takeOver(release, func() { s.settled() })
 	s.says(v1alpha1.ConditionProgressing, v1alpha1.ReasonSettled, recorded[failed].Name, recorded[failed].DefragmentationError)
 	s.kubectlEtcd("defrag", "demo", "--wait", "--timeout", longPatience.String())
 	if members := s.settled().Status.Members; slices.ContainsFunc(members, hasFailed) {

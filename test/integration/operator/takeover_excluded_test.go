@@ -32,7 +32,7 @@ func (s *scene) prepareExcludedMember(release string) {
 
 // checkExcludedMember checks that the member stays out of the client Service until its disk has been fast for long enough.
 func (s *scene) checkExcludedMember(release string) {
-	clock := s.takeOver(func() {})
+	clock := s.takeOver(release, func() {})
 	s.clientServiceSelects("demo-0-0", "demo-1-0")
 	before := s.pods()
 	clock.jump(state.DiskRecovery)

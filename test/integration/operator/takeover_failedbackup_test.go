@@ -41,11 +41,11 @@ func (s *scene) prepareFailedBackup(string) {
 }
 
 // checkFailedBackup checks that the backup is retried once the settings differ from its recorded hash, and not before.
-func (s *scene) checkFailedBackup(string) {
+func (s *scene) checkFailedBackup(release string) {
 	failed := s.expectBackupCount(1)[0]
 	// Every failed backup is retried after an hour, so the schedule may only run with the clock set to the recording's time.
 	s.change(func(spec *v1alpha1.EtcdClusterSpec) { spec.Backup.Suspend = true })
-	clock := s.takeOver(func() { s.settled() })
+	clock := s.takeOver(release, func() { s.settled() })
 	clock.jump(time.Until(failed.CreationTimestamp.Add(time.Minute)))
 	s.change(func(spec *v1alpha1.EtcdClusterSpec) { spec.Backup.Suspend = false })
 	s.settled()

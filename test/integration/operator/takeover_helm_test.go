@@ -38,7 +38,7 @@ func (s *scene) prepareHelmRelease(release string) {
 func (s *scene) checkHelmRelease(release string) {
 	want := s.cluster().Spec
 	_, knowsTakeover := s.cluster().Annotations["etcd-cluster/takeover"]
-	s.takeOver(func() {
+	s.takeOver(release, func() {
 		s.upgradeRelease("pdb.create=false")
 		if diff := cmp.Diff(want, s.settled().Spec); diff != "" {
 			s.Errorf("the same values changed the spec:\n%s", diff)

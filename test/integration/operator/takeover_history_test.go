@@ -64,9 +64,9 @@ func (s *scene) prepareRestoredHistory(string) {
 
 // checkRestoredHistory checks that the members stay out of the mesh, that another unscheduled backup deletes no scheduled one,
 // and that a recovery without the unscheduled backups returns the restored data, not the replaced data of the newest backup.
-func (s *scene) checkRestoredHistory(string) {
+func (s *scene) checkRestoredHistory(release string) {
 	before, _ := s.scheduleHas(1)
-	s.takeOver(func() { s.settled() })
+	s.takeOver(release, func() { s.settled() })
 	if mode := s.cluster().Status.AmbientMesh; mode != v1alpha1.MeshExcluded {
 		s.Errorf("status.ambientMesh is %q for pods that have the label", mode)
 	}

@@ -38,7 +38,7 @@ func (s *scene) prepareLargeDatabase(release string) {
 // checkLargeDatabase checks that the cluster keeps its size class, that pods which still have the initial corruption check are
 // not restarted for that, and that the next rolling update removes it from them.
 func (s *scene) checkLargeDatabase(release string) {
-	s.takeOver(func() { s.settled() })
+	s.takeOver(release, func() { s.settled() })
 	if class := state.Report(s.cluster().Status).History().SizeClass; class != v1alpha1.SizeClassLarge {
 		s.Fatalf("status.maintenance.sizeClass is %q, want Large", class)
 	}

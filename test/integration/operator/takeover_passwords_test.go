@@ -18,9 +18,9 @@ func (s *scene) prepareWithoutCertificates(string) {
 }
 
 // checkWithoutCertificates checks that a password is still sufficient and still required.
-func (s *scene) checkWithoutCertificates(string) {
+func (s *scene) checkWithoutCertificates(release string) {
 	s.login = rootLogin
-	s.takeOver(func() { s.secures("authentication is enabled") })
+	s.takeOver(release, func() { s.secures("authentication is enabled") })
 	endpoint := s.cluster().Status.Endpoints[1]
 	s.eventually("a password suffices", patience, func() error { return s.readWithoutCertificate(endpoint, *rootLogin) })
 	if s.readWithoutCertificate(endpoint, login{}) == nil {

@@ -50,7 +50,7 @@ func (s *scene) checkRecovered(release string) {
 	if release != "3a66b2fa" && release != "3c9436c4" { // Their clusters do not inherit links.
 		s.deleteContinuedCluster()
 	}
-	s.takeOver(func() { s.settled() })
+	s.takeOver(release, func() { s.settled() })
 	s.says("DataContinued", v1alpha1.ReasonContinued)
 	// Some samples were recorded before the restore completed, and so before this link was written.
 	s.expectLinkTo(s.cluster().Status.Recovery.Source.UID)

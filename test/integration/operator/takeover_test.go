@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -60,6 +61,9 @@ var samples = []sample{
 	{"large", "large-database.tar.gz", (*scene).prepareLargeDatabase, (*scene).checkLargeDatabase},
 	{"retry", "failed-backup.tar.gz", (*scene).prepareFailedBackup, (*scene).checkFailedBackup},
 	{"defrag", "failed-defragmentation.tar.gz", (*scene).prepareFailedDefragmentation, (*scene).checkFailedDefragmentation},
+	{"drill", "requested-drill.tar.gz", (*scene).prepareRequestedDrill, (*scene).checkRequestedDrill},
+	{"quota", "kept-configured-quota.tar.gz", (*scene).prepareKeptConfiguredQuota, (*scene).checkKeptQuota},
+	{"default", "kept-default-quota.tar.gz", (*scene).prepareKeptDefaultQuota, (*scene).checkKeptQuota},
 }
 
 func (s sample) namespace(release string) string {
@@ -99,9 +103,14 @@ func TestTakeover(t *testing.T) {
 var restarts = regexp.MustCompile(
 	`^(delete|create|deletecollection) pods\b|^patch pods \S+ resize$|^(create|update|delete) statefulsets\b`)
 
-// takeOver starts the operator on a replayed cluster, calls await, and checks that no member has restarted and no pod template has changed.
-// It returns the operator's clock.
-func (s *scene) takeOver(await func()) *skewed {
+// mayRestartOnce lists the builds whose members may restart once. A later build has recorded each of their samples
+// again. The samples of the other builds also stand for the last release, whose members must not restart.
+var mayRestartOnce = []string{"ad5d0df", "3669cea", "8d2ed195", "2e3798b6", "d875e75f", "3a66b2fa"}
+
+// takeOver starts the operator on a replayed cluster and calls await. It checks that the members keep their IDs and PVCs,
+// that their quota holds the database, and that none has restarted, except for [mayRestartOnce]. It returns the
+// operator's clock.
+func (s *scene) takeOver(release string, await func()) *skewed {
 	s.Helper()
 	s.eventually("all members are ready, as they were before the operator was upgraded", patience, func() error {
 		if ready := s.readyPods(); len(ready) != len(s.workloads()) || len(ready) == 0 {
@@ -109,7 +118,7 @@ func (s *scene) takeOver(await func()) *skewed {
 		}
 		return nil
 	})
-	lives, templates := s.readyPods(), s.templates()
+	lives, templates, identities := s.readyPods(), s.templates(), s.identities()
 	s.markStatusStale()
 	o, clock := s.upgradeOperator()
 	s.eventually("the operator reports all members as ready", patience, func() error {
@@ -120,25 +129,90 @@ func (s *scene) takeOver(await func()) *skewed {
 	})
 	await()
 	s.sealed()
-	// What an operator does late is seen, too.
-	time.Sleep(5 * time.Second)
+	s.awaitStableMembers(len(lives))
+	if diff := cmp.Diff(identities, s.identities()); diff != "" {
+		s.Errorf("member IDs or PVCs have changed; - before, + after the upgrade of the operator:\n%s", diff)
+	}
+	s.expectQuotasAboveDatabase()
+	writes, _ := s.requests(o.agent)
+	s.Logf("to take the cluster over, the operator wrote %v", writes)
+	if len(writes) == 0 {
+		s.Error("the audit log does not show what the operator wrote")
+	}
+	if slices.Contains(mayRestartOnce, release) {
+		s.expectAtMostOneRestart(o)
+		return clock
+	}
 	if diff := cmp.Diff(lives, s.readyPods()); diff != "" {
 		s.Errorf("members have restarted; - before, + after the upgrade of the operator:\n%s", diff)
 	}
 	if diff := cmp.Diff(templates, s.templates()); diff != "" {
 		s.Errorf("templates of pods have changed; - before, + after the upgrade of the operator:\n%s", diff)
 	}
-	writes, _ := s.requests(o.agent)
-	s.Logf("to take the cluster over, the operator wrote %v", writes)
 	for _, write := range writes {
 		if restarts.MatchString(write) {
 			s.Errorf("the operator asked for: %s", write)
 		}
 	}
-	if len(writes) == 0 {
-		s.Error("the audit log does not show what the operator wrote")
-	}
 	return clock
+}
+
+// awaitStableMembers waits until this many members have stayed ready for five seconds, so that a late restart is seen too.
+func (s *scene) awaitStableMembers(count int) {
+	s.Helper()
+	s.eventually("the members stay ready", 2*patience, func() error {
+		before := s.readyPods()
+		time.Sleep(5 * time.Second)
+		if after := s.readyPods(); len(after) != count || !maps.Equal(before, after) {
+			return fmt.Errorf("the ready pods were %v, and are %v", before, after)
+		}
+		return nil
+	})
+}
+
+// expectAtMostOneRestart checks that the operator has deleted no member's pod twice.
+func (s *scene) expectAtMostOneRestart(o *operator) {
+	s.Helper()
+	deletions := map[string]int{}
+	for _, r := range s.audited(`"userAgent":"` + o.agent + `"`) {
+		if r.Stage == "ResponseComplete" && r.Verb == "delete" && r.ObjectRef.Resource == "pods" && r.ResponseStatus.Code < 300 {
+			deletions[r.ObjectRef.Name]++
+		}
+	}
+	for name := range s.pods() {
+		if deletions[name] > 1 {
+			s.Errorf("the operator has restarted %s %d times, want at most once", name, deletions[name])
+		}
+	}
+}
+
+// identities returns the ID of each member, and the UID of each of the members' PVCs.
+func (s *scene) identities() map[string]string {
+	s.Helper()
+	identities := map[string]string{}
+	for _, member := range s.cluster().Status.Members {
+		identities["member "+member.Name] = member.ID
+	}
+	for _, pvc := range s.claims() {
+		identities["PVC "+pvc.Name] = string(pvc.UID)
+	}
+	return identities
+}
+
+// expectQuotasAboveDatabase checks the quota that each member gets at its next start.
+func (s *scene) expectQuotasAboveDatabase() {
+	s.Helper()
+	database := s.cluster().Status.DBSize
+	if database == nil {
+		s.Fatal("the status has no size of the database")
+	}
+	for name, template := range s.templates() {
+		settings := &corev1.ConfigMap{}
+		s.get(template.Spec.Containers[0].EnvFrom[0].ConfigMapRef.Name, settings)
+		if quota, _ := strconv.ParseInt(settings.Data["ETCD_QUOTA_BACKEND_BYTES"], 10, 64); quota < database.Value() {
+			s.Errorf("%s gets a quota of %d bytes for a database of %s", name, quota, database)
+		}
+	}
 }
 
 // upgradeOperator starts today's operator in the namespace of the release's operator. Since 3669cea, the chart records that namespace.
@@ -164,7 +238,7 @@ func (s *scene) markStatusStale() {
 // checkCluster checks the TLS, users, backups and archive of a cluster. A change of the spec then reaches all members, and nothing is lost.
 func (s *scene) checkCluster(release string) {
 	s.login = rootLogin
-	s.takeOver(func() {
+	s.takeOver(release, func() {
 		s.runsTodaysAgent("demo-archiver")
 		s.keepsUp()
 		s.secures("the cluster is settled, with its users")
@@ -233,9 +307,9 @@ func (s *scene) checkUndoRecord() {
 }
 
 // checkMigrated checks that a completed migration stays completed, and that the cluster can still be changed.
-func (s *scene) checkMigrated(string) {
+func (s *scene) checkMigrated(release string) {
 	id := s.cluster().Status.ClusterID
-	s.takeOver(func() { s.settled() })
+	s.takeOver(release, func() { s.settled() })
 	s.says("Migrated", "Migrated")
 	old := &oldEtcd{StatefulSet: source.StatefulSet{Replicas: 1}, scene: s, clusterID: id}
 	old.replaced()
@@ -250,7 +324,7 @@ func (s *scene) checkMigrated(string) {
 
 // checkPendingRollout checks that a change of the pod template still waits for the maintenance window, and starts once it may.
 func (s *scene) checkPendingRollout(release string) {
-	s.takeOver(func() {})
+	s.takeOver(release, func() {})
 	s.waitsForWindow(3)
 	s.change(func(spec *v1alpha1.EtcdClusterSpec) { spec.Maintenance.Window = nil })
 	s.podsAreAnnotated()
@@ -259,8 +333,8 @@ func (s *scene) checkPendingRollout(release string) {
 }
 
 // checkUnconfirmedRestore checks that the restore still defers a change of the size, and can be rolled back.
-func (s *scene) checkUnconfirmedRestore(string) {
-	s.takeOver(func() {})
+func (s *scene) checkUnconfirmedRestore(release string) {
+	s.takeOver(release, func() {})
 	s.says("Progressing", "RestoreInFlight", "spec.size")
 	s.rollsBack()
 	if members := s.settled().Status.Members; len(members) != 1 {
@@ -270,8 +344,8 @@ func (s *scene) checkUnconfirmedRestore(string) {
 }
 
 // checkRestoreWithPendingDowngrade rolls back a restore that has pinned spec.version, although the members run a newer one.
-func (s *scene) checkRestoreWithPendingDowngrade(string) {
-	s.takeOver(func() {})
+func (s *scene) checkRestoreWithPendingDowngrade(release string) {
+	s.takeOver(release, func() {})
 	s.rollsBack()
 	s.says("Progressing", "WaitingForWindow")
 	if running := s.member("demo-0").Version; running != version {

@@ -56,8 +56,8 @@ func createAndDeleteShop(t *testing.T, api kubernetes.Interface) {
 }
 
 // checkUndelete rolls back the undelete of the release, which removes its objects and no others.
-func (s *scene) checkUndelete(string) {
-	s.takeOver(func() { s.keepsUp() })
+func (s *scene) checkUndelete(release string) {
+	s.takeOver(release, func() { s.keepsUp() })
 	connection := s.connect()
 	mustExist := func(keys ...string) {
 		for _, key := range keys {
@@ -104,8 +104,8 @@ func (s *scene) prepareCanceledDeletion(string) {
 }
 
 // checkCanceledDeletion rolls that undelete back. The record says that the object must not become terminating again.
-func (s *scene) checkCanceledDeletion(string) {
-	s.takeOver(func() {})
+func (s *scene) checkCanceledDeletion(release string) {
+	s.takeOver(release, func() {})
 	before, err := s.connect().Get(s.Context(), terminatingKey)
 	if err != nil || before.Count != 1 {
 		s.Fatalf("reading %s: %v, %v", terminatingKey, before, err)
