@@ -180,7 +180,7 @@ verify-generated: ## Fail if anything generated is out of date.
 	@hack/generate.sh --verify
 
 .PHONY: verify-api
-verify-api: ## Fail if a change in api/ breaks Go programs that were written for a release.
+verify-api: ## Fail if a change in api/ breaks Go programs that were written for the last release.
 	@hack/apidiff.sh
 
 .PHONY: docs

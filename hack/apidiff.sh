@@ -1,6 +1,5 @@
 #!/usr/bin/env bash
-# Fails if a change in api/ breaks Go programs that were written for a release in test/releases. hack/apidiff-accepted.txt lists the
-# changes that a release has already shipped.
+# Fails if a change in api/ breaks Go programs that were written for the last release, unless test/releases/breaks.txt announces it.
 set -euo pipefail
 
 # shellcheck source=hack/lib.sh
@@ -12,20 +11,19 @@ hack/build.sh tools/codegen
 work=$(mktemp -d)
 at_exit "rm -rf $work"
 
-failed=0
-for directory in test/releases/*/; do
-  release=$(basename "$directory")
-  git cat-file -e "$release^{commit}" 2>/dev/null || die "release $release is not in this clone; run: git fetch --unshallow --tags"
-  # Today's dependencies are used for both sides, so that only changes of this project are reported.
-  mkdir "$work/$release"
-  git archive "$release" api | tar -x -C "$work/$release"
-  cp go.mod go.sum "$work/$release"
-  (cd "$work/$release" && apidiff -w ../api.export ./api/v1alpha1)
-  changes=$(apidiff -incompatible "$work/api.export" ./api/v1alpha1 | sed "s/^- /$release /")
-  if [[ $changes ]] && grep --invert-match --fixed-strings --line-regexp --file hack/apidiff-accepted.txt <<<"$changes"; then
-    failed=1
-  else
-    echo "api/v1alpha1 is compatible with $release"
-  fi
-done
-((failed == 0)) || die "the changes above break Go programs; add a new name next to the old one instead"
+# Only the last release has this file.
+release=$(basename "$(dirname test/releases/*/interface.txt)")
+git cat-file -e "$release^{commit}" 2>/dev/null || die "release $release is not in this clone; run: git fetch --unshallow --tags"
+# Today's dependencies are used for both sides, so that only changes of this project are reported.
+git archive "$release" api | tar -x -C "$work"
+cp go.mod go.sum "$work"
+(cd "$work" && apidiff -w api.export ./api/v1alpha1)
+apidiff -incompatible "$work/api.export" ./api/v1alpha1 | sed 's/^- //' >"$work/changes"
+sed -nE 's/^api (.*)/^(\1)/p' test/releases/breaks.txt >"$work/announced"
+
+while read -r pattern; do
+  grep --quiet --extended-regexp "$pattern" "$work/changes" || die "no difference matches $pattern, so remove it from test/releases/breaks.txt"
+done <"$work/announced"
+! grep --invert-match --extended-regexp --file "$work/announced" "$work/changes" ||
+  die "the changes above break Go programs; add a new name next to the old one, or announce them in test/releases/breaks.txt"
+echo "api/v1alpha1 has no unannounced break since $release"

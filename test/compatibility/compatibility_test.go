@@ -4,11 +4,10 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
-	"regexp"
-	"slices"
 	"strings"
 	"testing"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/breaks"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/repository"
 )
 
@@ -16,11 +15,6 @@ const (
 	releases    = "../releases"
 	surfaceFile = "interface.txt"
 )
-
-// accepted matches the incompatible changes since a release that corrected a wrong result. docs/release-notes/upgrading.md explains each.
-var accepted = map[string]*regexp.Regexp{
-	"ad5d0df": regexp.MustCompile(`^column v1alpha1/EtcdBackup Message |^constraint \S+ pattern was tightened .*\[eE\]`),
-}
 
 // TestRecord records the public interface of the release that RECORD names, see docs/development/releases.md.
 func TestRecord(t *testing.T) {
@@ -43,34 +37,25 @@ func TestReleasedInterfacesAreKept(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	entries, err := os.ReadDir(releases)
+	files, _ := filepath.Glob(filepath.Join(releases, "*", surfaceFile))
+	if len(files) != 1 {
+		t.Fatalf("found %v, want the %s of the last release only", files, surfaceFile)
+	}
+	text, err := os.ReadFile(files[0])
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, entry := range entries {
-		if !entry.IsDir() {
-			continue
+	for _, kind := range []string{"field v1alpha1/", "field chart.", "column ", "reason ", "metadata ", "flag etcd-operator ", "flag kubectl-etcd ", "metric "} {
+		if !strings.Contains(string(text), "\n"+kind) {
+			t.Errorf("%s has no entry that begins with %q", surfaceFile, kind)
 		}
-		t.Run(entry.Name(), func(t *testing.T) {
-			text, err := os.ReadFile(filepath.Join(releases, entry.Name(), surfaceFile))
-			if err != nil {
-				t.Fatal(err)
-			}
-			for _, kind := range []string{"field v1alpha1/", "field chart.", "column ", "reason ", "metadata ", "flag etcd-operator ", "flag kubectl-etcd ", "metric "} {
-				if !strings.Contains(string(text), "\n"+kind) {
-					t.Errorf("%s has no entry that begins with %q", surfaceFile, kind)
-				}
-			}
-			released := Parse(string(text))
-			maps.DeleteFunc(released, func(key, _ string) bool { return strings.HasPrefix(key, "go ") }) // hack/apidiff.sh compares the Go API.
-			breaks := Breaks(released, current)
-			for _, key := range slices.Sorted(maps.Keys(breaks)) {
-				change := key + " " + breaks[key]
-				if allowed := accepted[entry.Name()]; allowed == nil || !allowed.MatchString(change) {
-					t.Error(change)
-				}
-			}
-		})
+	}
+	var changes []string
+	for key, change := range Breaks(Parse(string(text)), current) {
+		changes = append(changes, key+" "+change)
+	}
+	for _, problem := range breaks.Of(t, "interface").Problems(changes) {
+		t.Error(problem)
 	}
 }
 

@@ -67,6 +67,20 @@ var placementValues = []string{
 	spread + "topologyKey=zone," + spread + "maxSkew=1," + spread + byOperator,
 }
 
+// formerlyIgnored are the values that earlier builds ignored, and that the chart rejects.
+var formerlyIgnored = strings.Fields(`
+	service.loadBalancerSourceRanges[0]=192.0.2.0/24 service.loadBalancerClass=a service.loadBalancerIP=192.0.2.1 service.enabled=false
+	service.nodePorts.client=31379 service.nodePorts.clientPort=31379 service.externalTrafficPolicy=Local service.clusterIP=None
+	service.externalIPs[0]=192.0.2.1 service.extraPorts[0].port=1 service.sessionAffinity=ClientIP containerPorts.client=4001
+	networkPolicy.allowExternal=false networkPolicy.allowExternalEgress=false extraDeploy[0].kind=Secret
+	auth.rbac.enabled=false auth.token.enabled=false auth.token.type=simple auth.token.ttl=1m auth.token.signMethod=ES256
+	auth.token.privateKey.existingSecret=a auth.peer.existingSecret=a client.secureTransport=true
+	persistence.existingClaim=a persistence.selector.matchLabels.a=b persistence.accessModes[0]=ReadWriteMany persistence.accessMode=ReadWriteMany
+	extraVolumeClaimTemplates[0].metadata.name=a persistentVolumeClaimRetentionPolicy.enabled=true statefulset.replicaCount=5
+	configFileConfigMap=a command[0]=a args[0]=a extraEnvVarsCM=a extraEnvVarsSecret=a envVarsConfigMap=a diagnosticMode.enabled=true
+	initContainers[0].name=a sidecars[0].name=a extraVolumes[0].name=a extraVolumeMounts[0].name=a
+	podAntiAffinityPreset=hard podAffinityPreset=soft nodeAffinityPreset.type=hard schedulerName=a runtimeClassName=a namespaceOverride=a`)
+
 func generateValues(random *rand.Rand, count int) (cases []*chartCase) {
 	for range count {
 		c := &chartCase{}

@@ -3,7 +3,6 @@ package upgrade
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"path"
 	"slices"
 	"strconv"
@@ -55,21 +54,6 @@ func byName(value any) any {
 		return named
 	}
 	return value
-}
-
-// withoutMemberNames names the members by their order, so that a member can be compared with its replacement.
-func (f facts) withoutMemberNames() facts {
-	var pairs []string
-	for _, fact := range slices.Sorted(maps.Keys(f)) {
-		if pod, found := strings.CutPrefix(fact, "image/"); found {
-			pairs = append(pairs, strings.TrimSuffix(pod, "-0"), fmt.Sprintf("member%d", len(pairs)/2))
-		}
-	}
-	renamed, names := facts{}, strings.NewReplacer(pairs...)
-	for fact, value := range f {
-		renamed[names.Replace(fact)] = names.Replace(value)
-	}
-	return renamed
 }
 
 func (o objects) describe(result *preview.Preview) facts {

@@ -10,7 +10,6 @@ import (
 	"runtime/debug"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
 
 	"github.com/go-logr/logr"
@@ -18,6 +17,7 @@ import (
 	"golang.org/x/sync/errgroup"
 	ctrllog "sigs.k8s.io/controller-runtime/pkg/log"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/breaks"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/repository"
 )
 
@@ -38,67 +38,39 @@ func TestMain(m *testing.M) {
 func TestUpgrade_ChangesOnlyWhatIsIntended(t *testing.T) {
 	repository.DependOn(t, "charts/etcd-cluster")
 	files := must(filepath.Glob("../releases/*/generated.json.zst"))
-	if len(files) < 2 {
-		t.Fatalf("only these releases are recorded: %v", files)
+	if len(files) != 1 {
+		t.Fatalf("found %v, want the recording of the last release only", files)
 	}
-	for _, file := range files {
-		var recorded recording
-		check(json.Unmarshal(must(must(zstd.NewReader(nil)).DecodeAll(must(os.ReadFile(file)), nil)), &recorded))
-		release := filepath.Base(filepath.Dir(file))
-		t.Run(release, func(t *testing.T) {
-			if len(recorded.Clusters) < clusterCases || len(recorded.Charts) < chartCases {
-				t.Fatalf("the recording has only %d clusters and %d sets of values", len(recorded.Clusters), len(recorded.Charts))
-			}
-			var group errgroup.Group
-			group.SetLimit(runtime.GOMAXPROCS(0))
-			for i, c := range recorded.Clusters {
-				group.Go(func() error {
-					before, after := c.run()
-					found := slices.Concat(unintended(change{release: release, cluster: c}, c.Before, before),
-						unintended(change{release: release, cluster: c, started: true}, c.After, after))
-					if len(found) > 0 {
-						t.Errorf("cluster %d, with %d MiB and a %s: %s\n%s", i, c.Database>>20, c.Event, c.Manifest, strings.Join(found, "\n"))
-					}
-					return nil
-				})
-			}
-			for _, c := range recorded.Charts {
-				group.Go(func() error {
-					if found := unintended(change{release: release, values: strings.Join(c.Values, ",")}, c.Rendered, c.render()); len(found) > 0 {
-						t.Errorf("the values %s:\n%s", c.Values, strings.Join(found, "\n"))
-					}
-					return nil
-				})
-			}
-			check(group.Wait())
+	var recorded recording
+	check(json.Unmarshal(must(must(zstd.NewReader(nil)).DecodeAll(must(os.ReadFile(files[0])), nil)), &recorded))
+	if len(recorded.Clusters) < clusterCases || len(recorded.Charts) < chartCases {
+		t.Fatalf("the recording has only %d clusters and %d sets of values", len(recorded.Clusters), len(recorded.Charts))
+	}
+	ofClusters, ofCharts := make([][]string, len(recorded.Clusters)), make([][]string, len(recorded.Charts))
+	var group errgroup.Group
+	group.SetLimit(runtime.GOMAXPROCS(0))
+	for i, c := range recorded.Clusters {
+		group.Go(func() error {
+			before, after := c.run()
+			which := fmt.Sprintf(" a %s of cluster %d, with %d MiB: %s", c.Event, i, c.Database>>20, c.Manifest)
+			ofClusters[i] = append(differences(c.Before, before, "before"+which), differences(c.After, after, "after"+which)...)
+			return nil
 		})
 	}
-	for i, d := range differences {
-		if _, seen := seenDifferences.Load(i); !seen {
-			t.Errorf("no case has this difference, so remove it from the list: %s", d.reason)
-		}
+	for i, c := range recorded.Charts {
+		group.Go(func() error {
+			ofCharts[i] = differences(c.Rendered, c.render(), "with the values "+strings.Join(c.Values, ","))
+			return nil
+		})
+	}
+	check(group.Wait())
+	for _, problem := range breaks.Of(t, "upgrade").Problems(slices.Concat(append(ofClusters, ofCharts...)...)) {
+		t.Error(problem)
 	}
 }
 
-// change is one fact that differs from a release.
-type change struct {
-	release string
-	// A case has either a cluster or the chart's values.
-	cluster *clusterCase
-	values  string
-	// started reports that the event has happened.
-	started bool
-	was, is string
-}
-
-var seenDifferences sync.Map
-
-// unintended describes the changes that are not in the list of differences.
-func unintended(c change, recorded, today facts) (found []string) {
-	if growsEarlier(c) {
-		// A volume that cannot be expanded grows by the replacement of its member.
-		recorded, today = recorded.withoutMemberNames(), today.withoutMemberNames()
-	}
+// differences describes each fact that differs from the recording, followed by the case in which it does.
+func differences(recorded, today facts, where string) (found []string) {
 	paths := maps.Clone(today)
 	maps.Copy(paths, recorded)
 	if recorded[refusal] != "" && today[refusal] != "" {
@@ -106,16 +78,25 @@ func unintended(c change, recorded, today facts) (found []string) {
 	} else if paths[refusal] != "" {
 		paths = facts{refusal: ""}
 	}
-	for _, path := range slices.Sorted(maps.Keys(paths)) {
-		if c.was, c.is = recorded[path], today[path]; c.was == c.is {
-			continue
-		}
-		i := slices.IndexFunc(differences, func(d difference) bool {
-			return strings.Contains(d.releases, c.release) && d.matches(path) && d.applies(c)
-		})
-		if seenDifferences.Store(i, true); i < 0 {
-			found = append(found, fmt.Sprintf("%s was %q, and is %q (after the event: %t)", path, c.was, c.is, c.started))
+	for path := range paths {
+		if was, is := recorded[path], today[path]; was != is {
+			found = append(found, fmt.Sprintf("%s was %q, and is %q (%s)", path, was, is, where))
 		}
 	}
 	return found
+}
+
+func TestAnnouncedDifferences_NameTheirFacts(t *testing.T) {
+	unrelated := facts{}
+	for _, path := range strings.Fields(`x x/x settled available mesh/demo-0-0 condition/x setting/demo-0-0/x Service/demo/x
+		EtcdCluster/spec/x template/demo-0/spec/x template/demo-0/spec/containers/etcd/x template/demo-0/metadata/labels/x
+		template/demo-0/metadata/annotations/x`) {
+		unrelated[path] = "x"
+	}
+	found := differences(unrelated, facts{}, "after a restart")
+	for _, pattern := range breaks.Of(t, "upgrade") {
+		if i := slices.IndexFunc(found, pattern.MatchString); i >= 0 {
+			t.Errorf("%s also accepts that %s; name the facts that differ", pattern, found[i])
+		}
+	}
 }

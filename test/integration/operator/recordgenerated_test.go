@@ -80,7 +80,8 @@ func TestRecordGenerated(t *testing.T) {
 	file := filepath.Join(root, "build", "specs.json")
 	s.writeFile(file, string(content))
 	record := exec.CommandContext(t.Context(), "sh", "-ec", `cd ../../..
-		cp -r --parents test/upgrade test/internal/specs internal/plugin/preview/simulate.go "$RECORD"
+		rm -r "$RECORD/test/upgrade"
+		cp -r --parents test/upgrade test/fixture/breaks test/internal/specs internal/plugin/preview/simulate.go "$RECORD"
 		RECORD_TO=$PWD/test/releases/${RECORD##*/}/generated.json.zst go test -C "$RECORD" ./test/upgrade -run TestRecord -count 1 -timeout 0 -v`)
 	record.Env, record.Stdout, record.Stderr = append(os.Environ(), "RECORD_SPECS="+file), os.Stdout, os.Stderr
 	if err := record.Run(); err != nil {

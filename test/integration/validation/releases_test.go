@@ -100,7 +100,7 @@ func missing(path string, had, has any) (lost []string) {
 	return lost
 }
 
-// TestValuesOfEarlierReleases: the chart takes all values of earlier releases, also if `helm upgrade --reuse-values` leaves out the defaults
+// TestValuesOfEarlierReleases: the chart takes all values of the last release, also if `helm upgrade --reuse-values` leaves out the defaults
 // of those that have come since.
 func TestValuesOfEarlierReleases(t *testing.T) {
 	chart := filepath.Join(root, "charts", "etcd-operator")
