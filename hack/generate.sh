@@ -14,8 +14,8 @@ source "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 chart_flags() {
   awk 'BEGIN {
     print "# Generated from hack/crd/flags.txt: the etcd flags that can be set, with a pattern for their values."
-    pattern["number"] = pattern["quota-backend-bytes"] = "^[0-9]+$"
-    pattern["positive"] = "^0*[1-9][0-9]*$"
+    pattern["number"] = pattern["quota-backend-bytes"] = "^(0|[1-9][0-9]*)$"
+    pattern["positive"] = "^[1-9][0-9]*$"
     pattern["duration"] = "^(0|([0-9.]+(ns|us|ms|s|m|h))+)$"
     pattern["bool"] = "^(true|false)$"
     pattern["text"] = ".+"

@@ -213,7 +213,7 @@ type MemberStatus struct {
 	// +optional
 	Restarts int32 `json:"restarts,omitempty"`
 
-	// DBSize is the size of the member's database file, rounded up.
+	// DBSize is the last known size of the member's database file, rounded up.
 	// +optional
 	DBSize *resource.Quantity `json:"dbSize,omitempty"`
 

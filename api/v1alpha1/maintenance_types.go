@@ -129,7 +129,7 @@ type MaintenanceStatus struct {
 	// +optional
 	Quota *resource.Quantity `json:"quota,omitempty"`
 
-	// Sizing is the rule for the default quota and WAL settings. A cluster keeps the rule that it was created with.
+	// Sizing is the rule for the default quota and WAL settings.
 	// +kubebuilder:validation:MaxLength=32
 	// +optional
 	Sizing SizingRule `json:"sizing,omitempty"`
@@ -139,7 +139,7 @@ type MaintenanceStatus struct {
 	MinQuota *resource.Quantity `json:"minQuota,omitempty"`
 
 	// SizeClass is Small, or Large if a database file exceeds 128 MiB. Members of a Large cluster skip etcd's initial corruption check,
-	// provided that their data is compared at each compaction. It is unset for older clusters, which keep the check.
+	// provided that their data is compared at each compaction.
 	// +kubebuilder:validation:MaxLength=32
 	// +optional
 	SizeClass SizeClass `json:"sizeClass,omitempty"`
@@ -160,12 +160,8 @@ type MaintenanceStatus struct {
 // SizingRule derives etcd's default quota and WAL settings from the size of a volume.
 type SizingRule string
 
-const (
-	// SizingBudget leaves space for the WAL and for a second copy of the database.
-	SizingBudget SizingRule = "Budget"
-	// SizingLegacy allows a database of 80% of the volume, with etcd's WAL settings.
-	SizingLegacy SizingRule = "Legacy"
-)
+// SizingBudget leaves space for the WAL and for a second copy of the database.
+const SizingBudget SizingRule = "Budget"
 
 // SizeClass reports whether members can hash their database without a noticeable pause.
 type SizeClass string

@@ -37,7 +37,8 @@ var valueChecks = []struct {
 	kinds               []string
 	condition, expected string
 }{
-	{[]string{"number", "positive"}, "self[k].matches('^[0-9]{1,9}$')", "a whole number of at most 9 digits, e.g. 10000"},
+	// etcd reads a number with a leading zero as octal.
+	{[]string{"number", "positive"}, "self[k].matches('^(0|[1-9][0-9]{0,8})$')", "a whole number of at most 9 digits, without a leading zero, e.g. 10000"},
 	{
 		[]string{"duration"}, "self[k].matches('^(0|([0-9]{1,9}([.][0-9]{1,9})?(ns|us|ms|s|m|h)){1,4})$')",
 		"a duration with a unit (ms, s, m, h), e.g. 500ms or 1h30m",

@@ -68,11 +68,16 @@ func (b Budget) Capacity() int64 { return max(b.Database, b.Data/6) >> 20 << 20 
 // Quota is the default of quota-backend-bytes.
 func (b Budget) Quota() int64 { return min(b.Capacity(), MaxQuota) }
 
-// LegacyQuota is the default quota of clusters that were created before the budget existed.
-func LegacyQuota(volume int64) int64 { return min(volume/5*4, MaxQuota) }
+// UnrecordedQuota is the quota of data on a volume that has no record of one. No build has given such a volume a larger default.
+func UnrecordedQuota(volume int64) int64 { return min(volume/5*4, MaxQuota) }
 
 // QuotaLimit is the largest default quota for a cluster that needs more than [Budget.Quota]. It leaves no space for a second copy.
-func (b Budget) QuotaLimit() int64 { return max(b.Quota(), min(LegacyQuota(b.Data), b.Full>>20<<20)) }
+func (b Budget) QuotaLimit() int64 {
+	return max(b.Quota(), min(UnrecordedQuota(b.Data), b.Full>>20<<20))
+}
+
+// ceiling is the most that a database gets if it is too large for its volume. Not every driver enforces the size of a volume.
+func (b Budget) ceiling() int64 { return max(b.Full, UnrecordedQuota(b.Data)) }
 
 // TooSmall reports whether the WAL can fill the volume while the database is almost empty.
 func (b Budget) TooSmall() bool { return b.WAL == 0 && b.Data < MinVolume || b.Full == 0 }

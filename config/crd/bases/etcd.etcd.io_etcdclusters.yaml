@@ -1295,8 +1295,9 @@ spec:
                 - message: spec.config[quota-backend-bytes] must be a whole number
                     of bytes, e.g. 8589934592
                   messageExpression: '''spec.config[quota-backend-bytes] is %s, must
-                    be a whole number of bytes of at most 15 digits, e.g. 8589934592''.format([self[''quota-backend-bytes'']])'
-                  rule: '!(''quota-backend-bytes'' in self)||self[''quota-backend-bytes''].matches(''^[0-9]{1,15}$'')'
+                    be a whole number of bytes of at most 15 digits, without a leading
+                    zero, e.g. 8589934592''.format([self[''quota-backend-bytes'']])'
+                  rule: '!(''quota-backend-bytes'' in self)||self[''quota-backend-bytes''].matches(''^(0|[1-9][0-9]{0,14})$'')'
                 - message: spec.config[feature-gates] must be Gate=true or Gate=false,
                     separated by commas
                   messageExpression: '''spec.config[feature-gates] is %s, must be
@@ -1342,13 +1343,13 @@ spec:
                     a path, separated by commas, e.g. https://app.example.com:443
                   rule: '!(''cors'' in self)||self[''cors''].matches(''^([*]|https?://[^,/
                     ]+:[0-9]{1,5}(,https?://[^,/ ]+:[0-9]{1,5})*)$'')'
-                - message: 'spec.config: a whole number of at most 9 digits, e.g.
-                    10000'
+                - message: 'spec.config: a whole number of at most 9 digits, without
+                    a leading zero, e.g. 10000'
                   messageExpression: '''spec.config: %s must be a whole number of
-                    at most 9 digits, e.g. 10000''.format([[''auth-token-ttl'',''backend-batch-limit'',''bcrypt-cost'',''bootstrap-defrag-threshold-megabytes'',''compaction-batch-limit'',''distributed-tracing-sampling-rate'',''election-timeout'',''experimental-bootstrap-defrag-threshold-megabytes'',''experimental-compaction-batch-limit'',''experimental-distributed-tracing-sampling-rate'',''experimental-snapshot-catchup-entries'',''heartbeat-interval'',''max-concurrent-streams'',''max-learners'',''max-request-bytes'',''max-snapshots'',''max-txn-ops'',''max-wals'',''snapshot-catchup-entries'',''snapshot-count''].filter(k,k
-                    in self&&!(self[k].matches(''^[0-9]{1,9}$''))).map(k,k+''=''+self[k])])'
+                    at most 9 digits, without a leading zero, e.g. 10000''.format([[''auth-token-ttl'',''backend-batch-limit'',''bcrypt-cost'',''bootstrap-defrag-threshold-megabytes'',''compaction-batch-limit'',''distributed-tracing-sampling-rate'',''election-timeout'',''experimental-bootstrap-defrag-threshold-megabytes'',''experimental-compaction-batch-limit'',''experimental-distributed-tracing-sampling-rate'',''experimental-snapshot-catchup-entries'',''heartbeat-interval'',''max-concurrent-streams'',''max-learners'',''max-request-bytes'',''max-snapshots'',''max-txn-ops'',''max-wals'',''snapshot-catchup-entries'',''snapshot-count''].filter(k,k
+                    in self&&!(self[k].matches(''^(0|[1-9][0-9]{0,8})$''))).map(k,k+''=''+self[k])])'
                   rule: '[''auth-token-ttl'',''backend-batch-limit'',''bcrypt-cost'',''bootstrap-defrag-threshold-megabytes'',''compaction-batch-limit'',''distributed-tracing-sampling-rate'',''election-timeout'',''experimental-bootstrap-defrag-threshold-megabytes'',''experimental-compaction-batch-limit'',''experimental-distributed-tracing-sampling-rate'',''experimental-snapshot-catchup-entries'',''heartbeat-interval'',''max-concurrent-streams'',''max-learners'',''max-request-bytes'',''max-snapshots'',''max-txn-ops'',''max-wals'',''snapshot-catchup-entries'',''snapshot-count''].all(k,!(k
-                    in self)||self[k].matches(''^[0-9]{1,9}$''))'
+                    in self)||self[k].matches(''^(0|[1-9][0-9]{0,8})$''))'
                 - message: 'spec.config: a duration with a unit (ms, s, m, h), e.g.
                     500ms or 1h30m'
                   messageExpression: '''spec.config: %s must be a duration with a

@@ -8,7 +8,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
@@ -36,7 +35,6 @@ func MemberMemory(ctx context.Context, reader client.Reader, c resources.Cluster
 		}
 	}
 	if memory.Limit == 0 {
-		c.Sizing = v1alpha1.SizingBudget // Only the spec counts: a restore resets the status, and each change restarts the archiver.
 		memory.Quota = c.Settings().LargestDatabase()
 	}
 	return memory, nil

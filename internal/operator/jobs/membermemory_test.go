@@ -53,7 +53,7 @@ func TestMemberMemory_IsUnchangedWhenARestoreClearsTheQuotaInTheStatus(t *testin
 	c := resources.Cluster{EtcdCluster: controllertest.Demo()}
 	api := controllertest.NewSituation(t, c.EtcdCluster)
 	cleared, errCleared := jobs.MemberMemory(t.Context(), api, c)
-	c.Status.Maintenance = &v1alpha1.MaintenanceStatus{Sizing: v1alpha1.SizingLegacy, Quota: resource.NewQuantity(8<<30, resource.BinarySI)}
+	c.Status.Maintenance = &v1alpha1.MaintenanceStatus{Quota: resource.NewQuantity(8<<30, resource.BinarySI)}
 	recorded, errRecorded := jobs.MemberMemory(t.Context(), api, c)
 	if cleared != recorded || cleared.Quota == 0 || errCleared != nil || errRecorded != nil {
 		t.Errorf("the task's memory changes from %+v to %+v: %v, %v", recorded, cleared, errCleared, errRecorded)

@@ -1,8 +1,6 @@
 package resources
 
 import (
-	"cmp"
-
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/lifecycle"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
@@ -21,13 +19,11 @@ type Cluster struct {
 	IDs PodIDs
 	// VolumeSize is that of the smallest data volume there is, in bytes; 0 if there is none yet.
 	VolumeSize int64
-	// Sizing overrides the rule in the status.
-	Sizing v1alpha1.SizingRule
-	// MinQuota is the lower bound of the default quota.
-	MinQuota int64
+	// Quota replaces the default quota for the size of the volumes, unless it is 0.
+	Quota int64
 	// SkipsInitialCheck reports whether etcd's initial corruption check is off unless spec.config enables it.
 	SkipsInitialCheck bool
-	// Database is the size of the largest database that a member reports, in bytes; 0 if none does.
+	// Database is the size of the largest database that a member has reported, in bytes; 0 if none has.
 	Database int64
 	// Memory is the members' memory, for agents that read their history. Only the controllers of those agents set it.
 	Memory task.Memory
@@ -75,10 +71,7 @@ func (c Cluster) Lifecycle() lifecycle.Cluster { return lifecycle.Of(c.EtcdClust
 
 // Settings returns the configuration of etcd.
 func (c Cluster) Settings() Settings {
-	legacy := cmp.Or(c.Sizing, state.Report(c.Status).History().Sizing) == v1alpha1.SizingLegacy
-	return Settings{
-		Cluster: c.Names(), VolumeSize: c.VolumeSize, Legacy: legacy, MinQuota: c.MinQuota, TokenKey: c.TokenKey, SkipsInitialCheck: c.SkipsInitialCheck,
-	}
+	return Settings{Cluster: c.Names(), VolumeSize: c.VolumeSize, Quota: c.Quota, TokenKey: c.TokenKey, SkipsInitialCheck: c.SkipsInitialCheck}
 }
 
 // TLS returns the TLS configuration of the members.

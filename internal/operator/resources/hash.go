@@ -14,43 +14,17 @@ const defaultGracePeriod = 30
 // It covers neither what the operator itself puts into a pod, nor fields that have their default: a newer
 // operator, or a new field with a default, rolls nothing. Nor does it cover etcd's quota, which follows the volumes: members get it when they are
 // rolled for something else.
-func (c Cluster) MemberHash() string { return c.podHash(c.Spec.PodTemplate.Spec, "") }
+func (c Cluster) MemberHash() string { return c.podHash(c.Spec.PodTemplate.Spec) }
 
 // RestartHash is the same without what a running pod can be given, as CPU and memory, or has no use for, as what its image was pulled
 // with: no pod restarts for that.
 func (c Cluster) RestartHash() string {
 	pod := c.Spec.PodTemplate.Spec
 	pod.Resources, pod.ImagePullPolicy, pod.ImagePullSecrets, pod.SchedulerName = nil, "", nil, ""
-	return c.podHash(pod, "")
+	return c.podHash(pod)
 }
 
-// Made is what there is of the time when members were made: the sizes of volumes, in bytes, and the settings that pods have.
-type Made struct {
-	Volumes  []int64
-	Settings []map[string]string
-}
-
-// CurrentHashes turns the hashes that a member was made with into those of this release, if they stand for what is asked for now. In those of
-// earlier releases was etcd's quota if the volumes grew by themselves, and how images are pulled was in that of restarts, too.
-func (c Cluster) CurrentHashes(member, restart string, made Made) (memberNow, restartNow string) {
-	if member == c.MemberHash() && restart == c.RestartHash() {
-		return member, restart
-	}
-	memberNow, restartNow = member, restart
-	whole, running := c.Spec.PodTemplate.Spec, c.Spec.PodTemplate.Spec
-	running.Resources = nil
-	for _, quota := range c.Settings().earlierQuotas(made) {
-		if member == c.podHash(whole, quota) {
-			memberNow = c.MemberHash()
-		}
-		if restart == c.podHash(running, quota) {
-			restartNow = c.RestartHash()
-		}
-	}
-	return memberNow, restartNow
-}
-
-func (c Cluster) podHash(pod v1alpha1.PodSpec, quota string) string {
+func (c Cluster) podHash(pod v1alpha1.PodSpec) string {
 	if pod.ImagePullPolicy == corev1.PullIfNotPresent {
 		pod.ImagePullPolicy = ""
 	}
@@ -66,11 +40,10 @@ func (c Cluster) podHash(pod v1alpha1.PodSpec, quota string) string {
 		Config   map[string]v1alpha1.ConfigValue `json:"config,omitempty"`
 		Metadata v1alpha1.PodMetadata            `json:"metadata"`
 		Pod      v1alpha1.PodSpec                `json:"pod"`
-		Quota    string                          `json:"quota,omitempty"`
 		TLS      string                          `json:"tls,omitempty"`
 		Minor    string                          `json:"minor,omitempty"`
 		TokenKey string                          `json:"tokenKey,omitempty"`
-	}{c.Names().Image(), c.Spec.Config, c.Spec.PodTemplate.Metadata, pod, quota, c.TLS().tlsHash(), minor, c.TokenKey})
+	}{c.Names().Image(), c.Spec.Config, c.Spec.PodTemplate.Metadata, pod, c.TLS().tlsHash(), minor, c.TokenKey})
 }
 
 // StorageHash stands for everything that the user asked of a member's volumes.

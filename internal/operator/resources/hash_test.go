@@ -128,37 +128,6 @@ func TestHashWithoutTheQuota(t *testing.T) {
 	}
 }
 
-// TestHashesOfEarlierReleases: members that an earlier release has made are not restarted for what it noted otherwise.
-func TestHashesOfEarlierReleases(t *testing.T) {
-	grows := resourcetest.Plain()
-	grows.Spec.Storage.AutoGrow = &v1alpha1.AutoGrowSpec{Limit: resource.MustParse("50Gi"), ThresholdPercent: 80}
-	larger, all := grows, resourcetest.Everything()
-	larger.EtcdCluster = grows.DeepCopy()
-	larger.Spec.Storage.Size = resourcetest.Quantity("20Gi")
-	sizes := func(volumes ...int64) resources.Made { return resources.Made{Volumes: volumes} }
-	settings := resources.Made{Volumes: []int64{20 << 30}, Settings: []map[string]string{{"ca.crt": "x"}, {"ETCD_QUOTA_BACKEND_BYTES": "4294967296"}}}
-	for name, test := range map[string]struct {
-		c               resources.Cluster
-		member, restart string
-		made            resources.Made
-		known           bool
-	}{
-		"as now":                               {resourcetest.Plain(), resourcetest.Plain().MemberHash(), resourcetest.Plain().RestartHash(), sizes(), true},
-		"autoGrow, before there were volumes":  {grows, "76a81ae59d", "76a81ae59d", sizes(), true},
-		"autoGrow, on smaller volumes":         {grows, "6fa36f4e36", "6fa36f4e36", sizes(10<<30, 5<<30), true},
-		"autoGrow was taken away since":        {resourcetest.Plain(), "6fa36f4e36", "6fa36f4e36", sizes(5 << 30), true},
-		"the volumes have grown since":         {larger, "6fa36f4e36", "6fa36f4e36", settings, true},
-		"that, and nothing tells the quota":    {larger, "6fa36f4e36", "6fa36f4e36", sizes(20 << 30), false},
-		"with a way to pull images":            {all, all.MemberHash(), "89a2f2267e", sizes(), true},
-		"another wish, and volumes of its own": {all, "6fa36f4e36", "6fa36f4e36", sizes(5 << 30), false},
-	} {
-		member, restart := test.c.CurrentHashes(test.member, test.restart, test.made)
-		if known := member == test.c.MemberHash() && restart == test.c.RestartHash(); known != test.known {
-			t.Errorf("%s: %s and %s became %s and %s", name, test.member, test.restart, member, restart)
-		}
-	}
-}
-
 // TestHashOfSpellings: two spellings of one amount are the same amount.
 func TestHashOfSpellings(t *testing.T) {
 	one, other := resourcetest.Plain(), resourcetest.Plain()

@@ -2,7 +2,6 @@ package resources
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -51,18 +50,14 @@ func (c Settings) RestartWarning() string {
 	history, gates := state.Report(c.Status).History(), string(c.Spec.Config["feature-gates"])
 	large := slices.ContainsFunc(c.Status.Members, func(m v1alpha1.MemberStatus) bool { return reporting.ValueOf(m.DBSizeInUse) > task.MostHashed })
 	configured := c.Spec.Config[initialCheckFlag] != "" || strings.Contains(gates, initialCheckGate)
-	compared := c.ComparedAtCompactions(history.Compaction)
-	if !large || len(c.Status.Members) < 2 || configured || compared && history.SizeClass != "" {
+	if !large || len(c.Status.Members) < 2 || configured || c.ComparedAtCompactions(history.Compaction) {
 		return ""
 	}
 	flag, value := "feature-gates", strings.TrimPrefix(gates+","+initialCheckGate+"=false", ",")
 	if c.Minor() == "3.5" {
 		flag, value = initialCheckFlag, "false"
 	}
-	caveat := ""
-	if !compared {
-		caveat = " Without that check, inconsistent data is found only if a client compacts the cluster and CompactHashCheck is on."
-	}
-	return fmt.Sprintf("each restart of a member pauses clients while the other members hash the large database for etcd's initial corruption check.%s "+
-		"To turn the check off with a rolling update, run: %s", caveat, kubectl.For(c.EtcdCluster).SetConfig(flag, value))
+	return "each restart of a member pauses clients while the other members hash the large database for etcd's initial corruption check. " +
+		"Without that check, inconsistent data is found only if a client compacts the cluster and CompactHashCheck is on. " +
+		"To turn the check off with a rolling update, run: " + kubectl.For(c.EtcdCluster).SetConfig(flag, value)
 }

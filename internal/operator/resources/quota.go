@@ -22,37 +22,23 @@ const (
 	quotaVariable = "ETCD_QUOTA_BACKEND_BYTES"
 )
 
-// QuotaOf is etcd's quota by these settings, in bytes. etcd takes 0 for its default of 2 GiB.
-func QuotaOf(settings *corev1.ConfigMap) int64 {
-	const usual = 2 << 30
-	quota, err := strconv.ParseInt(settings.Data[quotaVariable], 10, 64)
+// ParseQuota returns the quota in bytes that etcd reads from a value of quota-backend-bytes, or 0 if the value is unset or
+// invalid. To etcd, 0 means its default of 2 GiB, and a leading zero means octal.
+func ParseQuota(value string) int64 {
+	const etcdDefault = 2 << 30
+	quota, err := strconv.ParseInt(value, 0, 64)
 	if err != nil {
 		return 0
 	}
-	return cmp.Or(quota, usual)
+	return cmp.Or(quota, etcdDefault)
 }
 
-// earlierQuotas are those that members may have been made with, and none. The volumes may have grown since, and so may their size in the
-// spec: what a pod had then is in its settings, unless the user has set another quota there. The operator's quota followed the smallest of the volumes.
-func (c Settings) earlierQuotas(made Made) []string {
-	quotas := []string{""}
-	for _, settings := range made.Settings {
-		quotas = append(quotas, settings[quotaVariable])
-	}
-	size := c.Spec.Storage.Size.Value()
-	for _, volume := range append([]int64{0}, made.Volumes...) {
-		quotas = append(quotas, fmt.Sprint(sizing.LegacyQuota(min(size, cmp.Or(volume, size)))))
-	}
-	slices.Sort(quotas)
-	return slices.Compact(quotas)
-}
+// QuotaOf returns the quota in these settings, or 0.
+func QuotaOf(settings *corev1.ConfigMap) int64 { return ParseQuota(settings.Data[quotaVariable]) }
 
-// LargestDatabase is what the database of a member can grow to, in bytes: etcd's quota, or the whole volume if that is none.
+// LargestDatabase returns the quota that members start with.
 func (c Settings) LargestDatabase() int64 {
-	if quota, err := strconv.ParseInt(c.settings()[quotaVariable], 10, 64); err == nil && quota > 0 {
-		return quota
-	}
-	return max(reporting.ValueOf(c.Spec.Storage.Size), c.VolumeSize)
+	return cmp.Or(c.ConfiguredQuota(), c.Quota, c.Budget().Quota())
 }
 
 // Budget divides the smallest data volume. A volume that is larger than the spec says counts only with autoGrow.
@@ -79,18 +65,13 @@ func (c Settings) VolumeBudget() sizing.Budget {
 	return c.BudgetFor(max(c.Budget().Data, c.VolumeSize))
 }
 
-// QuotaConfigured reports whether spec.config sets the quota.
-func (c Settings) QuotaConfigured() bool { return c.Spec.Config[quotaFlag] != "" }
-
 // ConfiguredQuota returns the quota in spec.config, or 0.
-func (c Settings) ConfiguredQuota() int64 {
-	return QuotaOf(&corev1.ConfigMap{Data: map[string]string{quotaVariable: string(c.Spec.Config[quotaFlag])}})
-}
+func (c Settings) ConfiguredQuota() int64 { return ParseQuota(string(c.Spec.Config[quotaFlag])) }
 
 // KeepingQuota returns a copy of a cluster that has the members' quota instead of the one in spec.config. If they got it as the
 // default, it stays a default, because a value in spec.config would change their hash and restart them.
 func (c Cluster) KeepingQuota(quota int64, members []appsv1.StatefulSet) Cluster {
-	c.EtcdCluster, c.MinQuota = c.DeepCopy(), max(c.MinQuota, quota)
+	c.EtcdCluster, c.Quota = c.DeepCopy(), quota
 	delete(c.Spec.Config, quotaFlag)
 	if hash := c.RestartHash(); !slices.ContainsFunc(members, func(set appsv1.StatefulSet) bool {
 		return set.Spec.Template.Annotations[naming.AnnotationRestartHash] == hash
@@ -100,30 +81,12 @@ func (c Cluster) KeepingQuota(quota int64, members []appsv1.StatefulSet) Cluster
 	return c
 }
 
-// DefaultQuota is the quota unless spec.config sets one.
-func (c Settings) DefaultQuota() int64 {
-	if c.Legacy {
-		return max(c.MinQuota, min(sizing.LegacyQuota(c.Budget().Data), c.VolumeBudget().QuotaLimit()))
-	}
-	return max(c.MinQuota, c.Budget().Quota())
-}
-
-// sizingFlags returns the defaults that depend on the volume. A legacy cluster gets the WAL settings of the budget only if its
-// volume cannot hold its quota, so that the quota falls as little as possible.
+// sizingFlags returns the defaults that depend on the volume.
 func (c Settings) sizingFlags() map[string]string {
-	flags, budget := map[string]string{quotaFlag: fmt.Sprint(c.DefaultQuota())}, c.Budget()
-	switch {
-	case !c.Legacy, !c.QuotaConfigured() && c.VolumeBudget().QuotaLimit() < sizing.LegacyQuota(budget.Data):
-		flags["max-wals"], flags["snapshot-count"] = fmt.Sprint(budget.MaxWALs), fmt.Sprint(budget.SnapshotCount)
-	case c.Minor() == "3.6":
-		flags["snapshot-count"] = fmt.Sprint(sizing.MaxSnapshotCount)
+	budget := c.Budget()
+	return map[string]string{
+		quotaFlag: fmt.Sprint(c.LargestDatabase()), "max-wals": fmt.Sprint(budget.MaxWALs), "snapshot-count": fmt.Sprint(budget.SnapshotCount),
 	}
-	return flags
-}
-
-// BoundsWAL reports whether these settings have both flags that the budget sets for the WAL.
-func BoundsWAL(settings *corev1.ConfigMap) bool {
-	return settings.Data[variableOf("max-wals")] != "" && settings.Data[variableOf("snapshot-count")] != ""
 }
 
 // CurrentQuota is the quota in the status, or else the one that members start with.

@@ -19,8 +19,7 @@ import (
 type Settings struct {
 	naming.Cluster
 	VolumeSize int64
-	Legacy     bool
-	MinQuota   int64
+	Quota      int64
 	TokenKey   string
 
 	SkipsInitialCheck bool

@@ -23,17 +23,11 @@ func (c Settings) GrownSize(wanted *resource.Quantity, has, database int64) *res
 
 // growsAt returns the size of the database at which autoGrow expands a volume.
 func (c Settings) growsAt(size, percent int64) int64 {
-	share := func(space int64) int64 { return (space*percent + 99) / 100 }
 	budget := c.BudgetFor(size)
 	// Running members may still have etcd's default WAL.
 	full := sizing.For(sizing.Volumes{Data: size, WAL: budget.WAL, WALFiles: sizing.DefaultWALFiles}).Full
-	switch {
-	case !c.Legacy:
-		return share(max(budget.Capacity(), min(max(c.LargestDatabase(), c.CurrentQuota()), full, size/5*4)))
-	case share(size/5*4) < full:
-		return share(size / 5 * 4)
-	}
-	return max(share(budget.Capacity()), full/10*9)
+	space := max(budget.Capacity(), min(max(c.LargestDatabase(), c.CurrentQuota()), full, size/5*4))
+	return (space*percent + 99) / 100
 }
 
 // newVolumeSize is the size of the data volume of a new member. It copies the database, so that its volume is as large as those of the others if these are

@@ -36,18 +36,11 @@ func VolumeTooSmall(budget sizing.Budget) reporting.Problem {
 		"A volume of %d MiB is too small: the WAL alone takes up to %d MiB, and etcd crashes on a full volume; %s", budget.Data>>20, budget.Log>>20, SizeAdvice(budget, 0))}
 }
 
-// QuotaFollowsVolume reports whether a revision gets a larger quota after an expansion. In a legacy cluster, that is only one
-// whose quota was lowered for a small volume, which shows in a max-wals that is not from the spec.
-func (v *View) QuotaFollowsVolume(r Revision) bool {
-	return r.WALFiles > 0 && (v.Cluster.Spec.Sizing != v1alpha1.SizingLegacy || v.Cluster.Spec.Maintenance.Volumes.WALFiles == 0)
-}
-
 // markLargerQuotas treats a pod as outdated if its database is almost full and its next pod gets a larger quota.
 func (v *View) markLargerQuotas() {
 	for _, m := range v.ClusterMembers {
-		follows := v.QuotaFollowsVolume(m.Workload.Revision) || v.QuotaFollowsVolume(m.Pod.Revision)
 		larger := m.Pod.Quota > 0 && m.Pod.Quota < m.Workload.Quota
-		if follows && larger && !v.Cluster.Spec.InMemory && m.Status.DBSize*100 >= m.Pod.Quota*90 {
+		if larger && !v.Cluster.Spec.InMemory && m.Status.DBSize*100 >= m.Pod.Quota*90 {
 			m.Pod.MemberHash, m.Pod.RestartHash = "", ""
 		}
 	}

@@ -185,8 +185,7 @@ type Spec struct {
 	Paused bool
 	// Maintenance keeps databases small.
 	Maintenance Maintenance
-	// Sizing and MinQuota are what the status keeps about the default quota.
-	Sizing   v1alpha1.SizingRule
+	// MinQuota is the value for status.maintenance.minQuota.
 	MinQuota int64
 	// SizeClass is the value for status.maintenance.sizeClass.
 	SizeClass v1alpha1.SizeClass

@@ -6,6 +6,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/sizing"
 )
 
 // DeferredQuota is a quota in spec.config that members do not get yet. The sizes are in bytes.
@@ -16,12 +17,9 @@ type DeferredQuota struct {
 	Database int64
 }
 
-// FitsQuota reports whether a database is below 90% of a quota, which is also where the operator clears a NOSPACE alarm.
-func FitsQuota(database, quota int64) bool { return database*10 < quota*9 }
-
 // Exceeds reports whether a quota is deferred, and the database does not fit in another one either.
 func (d DeferredQuota) Exceeds(quota int64) bool {
-	return d.Configured > 0 && quota > 0 && !FitsQuota(d.Database, quota)
+	return d.Configured > 0 && quota > 0 && !sizing.FitsQuota(d.Database, quota)
 }
 
 // Problem gives both sizes and the ways out, if the database is known not to fit.

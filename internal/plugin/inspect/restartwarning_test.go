@@ -20,12 +20,11 @@ func TestStatusAndPlan_WarnThatRestartsPauseClients(t *testing.T) {
 		maintenance           v1alpha1.MaintenanceStatus
 		want                  string
 	}{
-		"older cluster":    {"3.6.18", "", "2Gi", v1alpha1.MaintenanceStatus{Compaction: periodic}, `check. To turn`},
 		"other gates":      {"3.7.5", "LeaseCheckpoint=true", "2Gi", v1alpha1.MaintenanceStatus{}, `"LeaseCheckpoint=true,InitialCorruptCheck=false"`},
 		"3.5":              {"3.5.37", "", "129Mi", v1alpha1.MaintenanceStatus{}, `"experimental-initial-corrupt-check":"false"`},
 		"not compacted":    {"3.6.18", "", "2Gi", v1alpha1.MaintenanceStatus{SizeClass: v1alpha1.SizeClassLarge}, "only if a client compacts"},
 		"small":            {"3.6.18", "", "128Mi", v1alpha1.MaintenanceStatus{}, ""},
-		"new cluster":      {"3.6.18", "", "2Gi", v1alpha1.MaintenanceStatus{SizeClass: v1alpha1.SizeClassLarge, Compaction: periodic}, ""},
+		"compacted":        {"3.6.18", "", "2Gi", v1alpha1.MaintenanceStatus{SizeClass: v1alpha1.SizeClassLarge, Compaction: periodic}, ""},
 		"the user's check": {"3.6.18", "InitialCorruptCheck=true", "2Gi", v1alpha1.MaintenanceStatus{}, ""},
 	} {
 		demo, member := plugintest.ClusterOf("demo", 3), v1alpha1.MemberStatus{Name: "demo-0", DBSizeInUse: new(resource.MustParse(test.inUse))}

@@ -7,7 +7,6 @@ import (
 	"maps"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -74,7 +73,7 @@ func (s *source) newCluster(ctx context.Context) error {
 	if cluster.Spec.Config["auto-compaction-retention"] == "" {
 		delete(cluster.Spec.Config, "auto-compaction-mode")
 	}
-	if quota, err := strconv.ParseInt(s.settings["quota-backend-bytes"], 10, 64); err == nil && quota > cluster.Spec.Storage.Size.Value()/2 {
+	if resources.ParseQuota(string(cluster.Spec.Config["quota-backend-bytes"])) > cluster.Spec.Storage.Size.Value()/2 {
 		delete(cluster.Spec.Config, "quota-backend-bytes")
 		s.note("The source's quota-backend-bytes is more than half of its volume, so it is not copied. The operator derives the quota from spec.storage.size.")
 	}

@@ -53,8 +53,7 @@ func TestPlay_ALowerQuotaWaitsUntilTheDatabaseFits(t *testing.T) {
 		"a hibernation": {
 			{database: 600, change: size(0)},
 			{change: quota(500)},
-			{change: size(3), quota: 1000, replicas: 3},
-			{database: 600, change: size(3), quota: 1000, replicas: 3, deferred: true},
+			{change: size(3), quota: 1000, replicas: 3, deferred: true},
 		},
 		"a database that almost fits": {{database: 460, change: quota(500), quota: 1000, replicas: 3, deferred: true}},
 		"a database that fits":        {{database: 440, change: quota(500), quota: 500, replicas: 3, restarts: 3}},

@@ -39,6 +39,8 @@ var configValueRefusals = []refusal{
 	{name: "a gate without a value", spec: "config: {feature-gates: AllBeta}", want: []string{"spec.config[feature-gates]", "AllBeta", "Gate=true or Gate=false"}},
 
 	{name: "quota with a unit", spec: "config: {quota-backend-bytes: 8Gi}", want: []string{"spec.config[quota-backend-bytes]", "8Gi", "whole number of bytes"}},
+	{name: "an octal quota", spec: `config: {quota-backend-bytes: "01000000000"}`, want: []string{"spec.config[quota-backend-bytes]", "01000000000", "leading zero"}},
+	{name: "an octal number", spec: `config: {max-wals: "010"}`, want: []string{"max-wals", "leading zero"}},
 	{name: "quota switched off", spec: `config: {quota-backend-bytes: "-1"}`, want: []string{"spec.config[quota-backend-bytes]", "-1", "whole number of bytes"}},
 	{name: "quota beyond the volume", spec: `{storage: {size: 1Gi}, config: {quota-backend-bytes: "2147483648"}}`,
 		want: []string{"spec.config[quota-backend-bytes]", "2147483648", "spec.storage.size 1Gi", "must not be larger"}},

@@ -4,7 +4,6 @@ import (
 	"reflect"
 	"slices"
 	"strings"
-	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -28,8 +27,8 @@ func workloadEdits(live, wanted *appsv1.StatefulSet) (resources.Edits, error) {
 
 // hasRevertedEdits reports whether a pod was created from an edited template and has to be restarted: it has etcd settings that the template no
 // longer has, or a placement that keeps it from being scheduled. A pod of the newest revision never counts, because an admission policy would change
-// the next pod in the same way. An operator upgrade must restart nothing, so a pod from before watchedSince keeps all settings except force-new-cluster.
-func hasRevertedEdits(pod *corev1.Pod, set *appsv1.StatefulSet, watchedSince time.Time) bool {
+// the next pod in the same way.
+func hasRevertedEdits(pod *corev1.Pod, set *appsv1.StatefulSet) bool {
 	newest := set.Status.UpdateRevision
 	if newest == "" || pod.Labels[appsv1.ControllerRevisionHashLabelKey] == newest {
 		return false
@@ -40,10 +39,7 @@ func hasRevertedEdits(pod *corev1.Pod, set *appsv1.StatefulSet, watchedSince tim
 		return true
 	}
 	wanted := directSettings(template)
-	return slices.ContainsFunc(directSettings(&pod.Spec), func(setting string) bool {
-		losesWrites := strings.Contains(setting, "FORCE_NEW_CLUSTER") || strings.Contains(setting, "-force-new-cluster")
-		return !slices.Contains(wanted, setting) && (losesWrites || !pod.CreationTimestamp.Time.Before(watchedSince))
-	})
+	return slices.ContainsFunc(directSettings(&pod.Spec), func(setting string) bool { return !slices.Contains(wanted, setting) })
 }
 
 // directSettings returns the ETCD_* variables of a pod's etcd container, and its force-new-cluster flag. The operator passes its own settings

@@ -19,13 +19,9 @@ func TestPodFromEditedTemplate_IsOutdated(t *testing.T) {
 		revision string
 		outdated bool
 	}{
-		"an etcd variable":                                          {variable("ETCD_FORCE_NEW_CLUSTER"), "edited", true},
-		"an etcd variable from admission":                           {variable("ETCD_LOG_LEVEL"), "newest", false},
-		"a harmless etcd variable from before the operator started": {variable("ETCD_LOG_LEVEL"), "edited", false},
-		"a harmless etcd variable in a new pod": {func(pod *corev1.Pod) {
-			variable("ETCD_LOG_LEVEL")(pod)
-			pod.CreationTimestamp.Time = readertest.Now
-		}, "edited", true},
+		"an etcd variable":                      {variable("ETCD_FORCE_NEW_CLUSTER"), "edited", true},
+		"an etcd variable from admission":       {variable("ETCD_LOG_LEVEL"), "newest", false},
+		"a harmless etcd variable":              {variable("ETCD_LOG_LEVEL"), "edited", true},
 		"another variable":                      {variable("HTTP_PROXY"), "edited", false},
 		"the flag":                              {func(pod *corev1.Pod) { pod.Spec.Containers[0].Args = []string{"--force-new-cluster"} }, "edited", true},
 		"a node selector that a node satisfies": {selector, "edited", false},

@@ -31,7 +31,7 @@ func maintenance(cluster *v1alpha1.EtcdCluster, next resources.Cluster, now time
 		Compaction: spec.Compaction.Mode, Retention: spec.Compaction.Retention.Duration,
 		EtcdCompacts: resources.Compacts(string(config["auto-compaction-retention"])),
 		Request:      cluster.Annotations[v1alpha1.AnnotationDefragment], Quota: next.Settings().LargestDatabase(),
-		QuotaConfigured: next.Settings().QuotaConfigured(), Volumes: next.Settings().Budget().Volumes,
+		QuotaConfigured: next.Settings().ConfiguredQuota() > 0, Volumes: next.Settings().Budget().Volumes,
 		HasBackups: cluster.Spec.Backup != nil || cluster.Status.Backup != nil,
 	}
 	m.Request = strings.ToValidUTF8(m.Request[:min(len(m.Request), longestRequest)], "")

@@ -10,8 +10,6 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
@@ -23,7 +21,7 @@ import (
 )
 
 // members puts together everything that belongs to each member.
-func (r *Reader) members(ctx context.Context, c resources.Cluster, held inventory.Objects, etcd state.Etcd, watchedSince time.Time) ([]state.Member, error) {
+func (r *Reader) members(ctx context.Context, c resources.Cluster, held inventory.Objects) ([]state.Member, error) {
 	byName := map[string]*state.Member{}
 	member := func(name string) *state.Member {
 		if byName[name] == nil {
@@ -31,14 +29,7 @@ func (r *Reader) members(ctx context.Context, c resources.Cluster, held inventor
 		}
 		return byName[name]
 	}
-	made, unpulled := madeWith(held), unpulledOf(held.Pods)
-	wantedHash, wantedRestart := c.MemberHash(), c.RestartHash()
-	current := func(memberHash, restartHash string) (memberNow, restartNow string) {
-		if memberHash == wantedHash && restartHash == wantedRestart {
-			return memberHash, restartHash
-		}
-		return c.CurrentHashes(memberHash, restartHash, made)
-	}
+	unpulled, wantedHash, wantedRestart := unpulledOf(held.Pods), c.MemberHash(), c.RestartHash()
 	for i := range held.Workloads {
 		workload := &held.Workloads[i]
 		observed, err := r.workload(c, workload, unpulled[workload.Name])
@@ -47,7 +38,6 @@ func (r *Reader) members(ctx context.Context, c resources.Cluster, held inventor
 		}
 		observed.EtcdCompacts = resources.Compacts(resources.RetentionOf(settingsOf(held, workload.Spec.Template.Spec)))
 		observed.Revision = observeRevision(c, held, workload.Spec.Template.Spec)
-		observed.MemberHash, _ = current(observed.MemberHash, workload.Spec.Template.Annotations[naming.AnnotationRestartHash])
 		member(workload.Name).Workload = observed
 	}
 	placed := map[string]bool{} // whose pods were given their nodes by this very spec
@@ -59,9 +49,8 @@ func (r *Reader) members(ctx context.Context, c resources.Cluster, held inventor
 		newest := ""
 		if i := slices.IndexFunc(held.Workloads, func(w appsv1.StatefulSet) bool { return w.Name == inventory.MemberOf(pod) }); i >= 0 {
 			newest = held.Workloads[i].Status.UpdateRevision
-			compareTemplate(&m.Pod, pod, &held.Workloads[i], r.Now(), unreadySince(c, r.Now()), watchedSince)
+			compareTemplate(&m.Pod, pod, &held.Workloads[i], r.Now())
 		}
-		m.Pod.MemberHash, m.Pod.RestartHash = current(m.Pod.MemberHash, m.Pod.RestartHash)
 		placed[m.Name] = pod.Spec.NodeName != "" && m.Pod.MemberHash == wantedHash
 		if unpulled[m.Name] && newest != "" && pod.Labels[appsv1.ControllerRevisionHashLabelKey] != newest {
 			m.Pod.MemberHash = ""
@@ -81,7 +70,7 @@ func (r *Reader) members(ctx context.Context, c resources.Cluster, held inventor
 	for i := range held.Claims {
 		claim := &held.Claims[i]
 		name, _ := c.Names().MemberOfClaim(claim.Name)
-		volume, err := r.volume(ctx, c, claim, largestDatabase(etcd), placed[name])
+		volume, err := r.volume(ctx, c, claim, c.Database, placed[name])
 		if err != nil {
 			return nil, err
 		}
@@ -115,21 +104,9 @@ func unpulledOf(pods []corev1.Pod) map[string]bool {
 // annotationRestarted is when somebody has last told `kubectl rollout restart` to restart the pods of a StatefulSet.
 const annotationRestarted = "kubectl.kubernetes.io/restartedAt"
 
-// restartsWithin is for how long that counts. Earlier releases did nothing about it, and an upgrade of the operator must not restart members for what
-// somebody tried long ago.
-const restartsWithin = 24 * time.Hour
-
-// unreadySince returns since when the cluster has not been Ready, or now if it is. A requested restart does not expire while it is pending.
-func unreadySince(c resources.Cluster, now time.Time) time.Time {
-	if ready := meta.FindStatusCondition(c.Status.Conditions, v1alpha1.ConditionReady); ready != nil && ready.Status != metav1.ConditionTrue {
-		return ready.LastTransitionTime.Time
-	}
-	return now
-}
-
 // compareTemplate finds out what the annotations of a pod do not say. An admission policy may have removed them: then the pod has what the template of its
 // StatefulSet asks for, if it was made from that. And it is outdated if somebody has asked for a restart since it was made.
-func compareTemplate(observed *state.Pod, pod *corev1.Pod, workload *appsv1.StatefulSet, now, pendingSince, watchedSince time.Time) {
+func compareTemplate(observed *state.Pod, pod *corev1.Pod, workload *appsv1.StatefulSet, now time.Time) {
 	template, revision := workload.Spec.Template.Annotations, workload.Status.UpdateRevision
 	newest := revision != "" && pod.Labels[appsv1.ControllerRevisionHashLabelKey] == revision
 	observed.Mutated = newest && (observed.MemberHash == "" || !slices.Equal(directSettings(&pod.Spec), directSettings(&workload.Spec.Template.Spec)))
@@ -140,8 +117,8 @@ func compareTemplate(observed *state.Pod, pod *corev1.Pod, workload *appsv1.Stat
 	asked, err := time.Parse(time.RFC3339, wish)
 	// The time alone does not tell: it is by the clock of who asked, and one that is ahead would have the new pod restarted as well.
 	fulfilled := newest || pod.Annotations[annotationRestarted] == wish || !pod.CreationTimestamp.Time.Before(asked)
-	observed.Edited = hasRevertedEdits(pod, workload, watchedSince)
-	if err == nil && !fulfilled && !asked.After(now) && pendingSince.Sub(asked) < restartsWithin || observed.Edited {
+	observed.Edited = hasRevertedEdits(pod, workload)
+	if err == nil && !fulfilled && !asked.After(now) || observed.Edited {
 		observed.MemberHash, observed.RestartHash = "", ""
 	}
 }
@@ -188,23 +165,6 @@ func (r *Reader) workload(c resources.Cluster, live *appsv1.StatefulSet, unpulle
 func lacksNamespaceIDs(c resources.Cluster, live, wanted *appsv1.StatefulSet) bool {
 	has := ptr.Deref(live.Spec.Template.Spec.SecurityContext, corev1.PodSecurityContext{})
 	return c.IDs.User != 0 && !ptr.Equal(has.RunAsUser, wanted.Spec.Template.Spec.SecurityContext.RunAsUser)
-}
-
-// madeWith are the settings and the sizes of volumes with which members may have been made.
-func madeWith(held inventory.Objects) resources.Made {
-	var made resources.Made
-	for i := range held.Configs {
-		made.Settings = append(made.Settings, held.Configs[i].Data)
-	}
-	for i := range held.Claims {
-		made.Volumes = append(made.Volumes, held.Claims[i].Status.Capacity.Storage().Value())
-	}
-	for i := range held.Workloads {
-		for _, template := range held.Workloads[i].Spec.VolumeClaimTemplates {
-			made.Volumes = append(made.Volumes, template.Spec.Resources.Requests.Storage().Value())
-		}
-	}
-	return made
 }
 
 // observeRevision compares a pod or a pod template with the parts of the spec that can be urgent.

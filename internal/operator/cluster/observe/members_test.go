@@ -11,7 +11,6 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
@@ -50,61 +49,6 @@ func TestMember(t *testing.T) {
 	want := state.Volume{Name: "data-demo-0-0", UID: "claim-of-demo-0", Bound: true, OwnerUID: "uid-1", ClusterID: "c1", Retained: true, WantRetained: true, Size: 1 << 30, WantedSize: 1 << 30, Capacity: 1 << 30}
 	if len(got.Volumes) != 1 || !reflect.DeepEqual(got.Volumes[0], want) {
 		t.Errorf("volumes %+v", got.Volumes)
-	}
-}
-
-// versionOfEarlierRelease is the etcd version with which the earlier hashes were recorded.
-const versionOfEarlierRelease = "3.6.16"
-
-// TestMembersOfAnEarlierRelease: with autoGrow its hashes had etcd's quota in them, by the smallest claim that there was. A new operator
-// restarts nobody for that.
-func TestMembersOfAnEarlierRelease(t *testing.T) {
-	const before = "2cf300c0c8"
-	s := readertest.NewSituation()
-	s.Cluster.Spec.Version = versionOfEarlierRelease
-	s.Cluster.Spec.Storage.AutoGrow = &v1alpha1.AutoGrowSpec{Limit: resource.MustParse("9Gi"), ThresholdPercent: 80}
-	set, pod, kept := s.Workload(t, "demo-0"), s.Pod("demo-0"), expanded(s.Claim("demo-1"), "512Mi")
-	set.Annotations[naming.AnnotationMemberHash] = before
-	set.Annotations[naming.AnnotationAppliedHash] = "of before"
-	pod.Annotations[naming.AnnotationMemberHash], pod.Annotations[naming.AnnotationRestartHash] = before, before
-	kept.Annotations[naming.AnnotationRemoved] = naming.Removed
-	got := s.Add(set, pod, s.Claim("demo-0"), kept).Observe(t)
-	m, want := got.Members[0], got.Cluster.Spec
-	if m.Workload.State != state.Current || m.Workload.MemberHash != want.MemberHash || m.Pod.MemberHash != want.MemberHash || m.Pod.RestartHash != want.RestartHash {
-		t.Errorf("%+v, %+v; wanted are %s and %s", m.Workload, m.Pod, want.MemberHash, want.RestartHash)
-	}
-}
-
-// TestVolumesGrowUnderMembersOfAnEarlierRelease: what size they had is to be seen from the settings of the pods, and from the template of the
-// claims. Nobody is restarted since a volume has grown.
-func TestVolumesGrowUnderMembersOfAnEarlierRelease(t *testing.T) {
-	const before = "2cf300c0c8"
-	for name, prepare := range map[string]func(s *readertest.Situation, set *appsv1.StatefulSet){
-		"by the settings": func(s *readertest.Situation, set *appsv1.StatefulSet) {
-			then, settings := s.Render(), &corev1.ConfigMap{}
-			then.EtcdCluster = then.DeepCopy()
-			then.Spec.Config = map[string]v1alpha1.ConfigValue{"quota-backend-bytes": "429496728"} // The default of that release for 512Mi.
-			readertest.Applied(t, then.Objects()[0], settings)
-			set.Spec.VolumeClaimTemplates = nil
-			s.Add(settings)
-		},
-		"by the template": func(_ *readertest.Situation, set *appsv1.StatefulSet) {
-			expanded(&set.Spec.VolumeClaimTemplates[0], "512Mi")
-		},
-	} {
-		s := readertest.NewSituation()
-		s.Cluster.Spec.Version = versionOfEarlierRelease
-		set, pod := s.Workload(t, "demo-0"), s.Pod("demo-0")
-		set.Annotations[naming.AnnotationMemberHash] = before
-		pod.Annotations[naming.AnnotationMemberHash], pod.Annotations[naming.AnnotationRestartHash] = before, before
-		prepare(s, set)
-		s.Cluster.Spec.Storage.Size = new(resource.MustParse("20Gi"))
-		s.Cluster.Spec.Storage.AutoGrow = &v1alpha1.AutoGrowSpec{Limit: resource.MustParse("50Gi"), ThresholdPercent: 80}
-		got := s.Add(set, pod, s.Claim("demo-0")).Observe(t)
-		m, want := got.Members[0], got.Cluster.Spec
-		if m.Workload.MemberHash != want.MemberHash || m.Pod.MemberHash != want.MemberHash || m.Pod.RestartHash != want.RestartHash {
-			t.Errorf("%s: %+v, %+v; wanted are %s and %s", name, m.Workload, m.Pod, want.MemberHash, want.RestartHash)
-		}
 	}
 }
 
@@ -412,7 +356,6 @@ func TestWhatAPodDoesNotSay(t *testing.T) {
 		stripped  bool
 		revision  string
 		days      int
-		pending   bool
 		outdated  bool
 	}{
 		"as it was made":                             {},
@@ -425,17 +368,12 @@ func TestWhatAPodDoesNotSay(t *testing.T) {
 		"to be restarted, by a clock ahead":          {restarted: at(1)},
 		"to be restarted, without annotations":       {restarted: at(-1), stripped: true, revision: "r1", outdated: true},
 		"to be restarted at no time":                 {restarted: "now"},
-		"to be restarted, long before this release":  {restarted: at(-25 * 60), days: 2},
-		"pending for more than a day":                {restarted: at(-25 * 60), days: 2, pending: true, outdated: true},
+		"pending for more than a day":                {restarted: at(-25 * 60), days: 2, outdated: true},
 	} {
 		s := readertest.NewSituation()
 		set, pod := s.Workload(t, "demo-0"), s.Pod("demo-0")
 		set.Status.UpdateRevision = "r2"
 		pod.Annotations, pod.CreationTimestamp = maps.Clone(set.Spec.Template.Annotations), metav1.NewTime(readertest.Now.Add(-10*time.Minute).AddDate(0, 0, -test.days))
-		if test.pending {
-			since := metav1.NewTime(readertest.Now.Add(-25 * time.Hour))
-			s.Cluster.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionReady, Status: metav1.ConditionFalse, LastTransitionTime: since}}
-		}
 		if test.stripped {
 			pod.Annotations, pod.Labels[appsv1.ControllerRevisionHashLabelKey] = nil, test.revision
 		}

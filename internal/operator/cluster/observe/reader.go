@@ -143,7 +143,7 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 	next := setDesired(&observed, c, cluster, held, now)
 	observed.Cluster.Spec.DeferredChanges = deferred
 	observed.Planes, observed.ClientSecrets = r.tls(c).CheckNewestInUse(ctx, next, held.planes, observed.Endpoints), certificates.ClientSecrets(held.planes)
-	if observed.Members, err = r.members(ctx, next, held.Objects, observed.Etcd, observed.WatchedSince); err != nil {
+	if observed.Members, err = r.members(ctx, next, held.Objects); err != nil {
 		return Observed{}, err
 	}
 	observed.Rollout, observed.FleetSize, observed.DrainDelay = r.rolloutPolicy(next, held.Pods, now), r.memories.Len(), r.DrainDelay
@@ -178,8 +178,7 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 func setDesired(observed *Observed, c resources.Cluster, cluster *v1alpha1.EtcdCluster, held inKubernetes, now time.Time) resources.Cluster {
 	recorded := observed.Cluster.Recorded
 	next := target(c, recorded, held, observed.Etcd)
-	minQuota := setSizing(&next, recorded, held.Objects)
-	deferredQuota := deferQuota(&next, recorded, held.Objects, observed.Etcd)
+	minQuota, deferredQuota := setQuota(&next, recorded, held.Objects, observed.Etcd)
 	class := sizeClass(next, recorded, held.Objects)
 	next.SkipsInitialCheck = skipsInitialCheck(next, class, recorded.History())
 	mesh := meshMode(c, held.Objects, observed.Migration.StatefulSet)
@@ -188,8 +187,7 @@ func setDesired(observed *Observed, c resources.Cluster, cluster *v1alpha1.EtcdC
 	observed.Auth.BlocksClients, observed.Auth.OutdatedService = next.BlocksClients, auth.OutdatedService(next, held.Objects)
 	observed.Desired, observed.Cluster.Spec = next, spec(cluster, next, memberNames(recorded, observed.Etcd))
 	observed.Cluster.Spec.Maintenance = maintenance(cluster, next, now)
-	observed.Cluster.Spec.Maintenance.DeferredQuota = deferredQuota
-	observed.Cluster.Spec.Sizing, observed.Cluster.Spec.MinQuota = next.Sizing, minQuota
+	observed.Cluster.Spec.Maintenance.DeferredQuota, observed.Cluster.Spec.MinQuota = deferredQuota, minQuota
 	observed.Cluster.Spec.SizeClass, observed.Cluster.Spec.InitialCheckOff = class, next.Settings().InitialCheckOff()
 	observed.Cluster.Spec.AmbientMesh = mesh
 	observed.Desired.CompactsByDefault = compactsByDefault(c, observed.Cluster.Spec.Maintenance, recorded.History().Compaction, held.Objects)

@@ -11,27 +11,20 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
-// sizeClass returns the value for status.maintenance.sizeClass. It is empty for data that an earlier release has created. It follows the
-// size of the file, which shrinks only in a defragmentation, so that it does not change with every compaction.
+// sizeClass returns the value for status.maintenance.sizeClass. It follows the size of the file, which shrinks only in a
+// defragmentation, so that it does not change with every compaction.
 func sizeClass(c resources.Cluster, recorded state.Report, held inventory.Objects) v1alpha1.SizeClass {
-	life := c.Lifecycle()
-	record := life.Remembered(held.Claims)
-	class := cmp.Or(state.Report(c.Status).History().SizeClass, record.SizeClass)
+	life, size := c.Lifecycle(), max(c.Database, reporting.ValueOf(recorded.DBSize))
+	status, record := state.Report(c.Status).History().SizeClass, life.Remembered(held.Claims).SizeClass
 	switch {
-	case !observeDataSize(c, recorded, held, record).exists:
-		class = v1alpha1.SizeClassSmall
-	case c.Status.ClusterID == "" && life.HasEarlierClaims(held.Claims): // They can appear after the first reconcile.
-		class = record.SizeClass
-	}
-	size := max(c.Database, reporting.ValueOf(recorded.DBSize))
-	switch {
-	case class == "":
 	case size > task.MostHashed, size == 0 && len(recorded.History().Sizes) == 0 && life.RestoredSize() > task.MostHashed:
 		return v1alpha1.SizeClassLarge
 	case size > 0:
 		return v1alpha1.SizeClassSmall
+	case c.Status.ClusterID == "": // PVCs can appear after the first reconcile.
+		return cmp.Or(record, v1alpha1.SizeClassSmall)
 	}
-	return class
+	return cmp.Or(status, record, v1alpha1.SizeClassSmall)
 }
 
 // skipsInitialCheck reports whether the database is too large to hash when a member starts, and the next compaction compares the data instead.

@@ -8,7 +8,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/readertest"
 )
 
-func TestInitialCheck_IsOffOnlyInLargeNewClustersThatAreCompared(t *testing.T) {
+func TestInitialCheck_IsOffOnlyInLargeClustersThatAreCompared(t *testing.T) {
 	type config = map[string]v1alpha1.ConfigValue
 	const small, large, periodic = v1alpha1.SizeClassSmall, v1alpha1.SizeClassLarge, v1alpha1.CompactionPeriodic
 	status := func(class v1alpha1.SizeClass, mode v1alpha1.CompactionMode) v1alpha1.MaintenanceStatus {
@@ -33,11 +33,11 @@ func TestInitialCheck_IsOffOnlyInLargeNewClustersThatAreCompared(t *testing.T) {
 		"defragmented":             {sized: sized{quota: 4179, database: 10, status: status(large, periodic)}, class: small},
 		"size unknown":             {sized: sized{quota: 4179, status: status(large, periodic)}, class: large, off: true},
 		"large backup":             {sized: sized{quota: 4179, restored: 2000, status: status(small, periodic)}, class: large, off: true},
-		"older cluster":            {sized: sized{quota: 4179, database: 2000, status: status("", periodic)}},
-		"older cluster, restored":  {sized: sized{quota: 4179, restored: 2000, status: status("", periodic)}},
-		"older cluster, gate":      {sized: sized{quota: 4179}, config: config{"feature-gates": "InitialCorruptCheck=false"}, off: true},
-		"older PVC":                {sized: sized{record: `{"nextOrdinal":1,"compaction":"Periodic"}`}},
-		"older PVC appears late":   {sized: sized{record: `{"nextOrdinal":1}`, status: status(small, periodic)}},
+		"older cluster":            {sized: sized{quota: 4179, database: 2000, status: status("", periodic)}, class: large, off: true},
+		"gate off in the spec":     {sized: sized{quota: 4179}, config: config{"feature-gates": "InitialCorruptCheck=false"}, class: small, off: true},
+		"older PVC":                {sized: sized{record: `{"nextOrdinal":1,"compaction":"Periodic"}`}, class: small},
+		"large PVC appears late":   {sized: sized{record: `{"nextOrdinal":1,"sizeClass":"Large"}`, status: status(small, periodic)}, class: large, off: true},
+		"the largest is down":      {sized: sized{quota: 4179, database: 100, unreachable: 129, status: status(large, periodic)}, class: large, off: true},
 		"large PVC":                {sized: sized{record: `{"nextOrdinal":1,"compaction":"Periodic","sizeClass":"Large"}`}, class: large, off: true},
 		"no compaction":            {sized: uncompacted, class: large},
 		"etcd compacts":            {sized: uncompacted, config: config{"auto-compaction-retention": "1h"}, class: large, off: true},

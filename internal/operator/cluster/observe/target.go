@@ -22,7 +22,7 @@ import (
 func target(c resources.Cluster, recorded state.Report, held inKubernetes, etcd state.Etcd) resources.Cluster {
 	next := resources.Cluster{
 		EtcdCluster: c.EtcdCluster, Domain: c.Domain, Operator: c.Operator, IDs: held.ids,
-		VolumeSize: smallestVolume(c, recorded.ClusterID, held.Claims), Database: largestDatabase(etcd),
+		VolumeSize: smallestVolume(c, recorded.ClusterID, held.Claims), Database: largestDatabase(recorded, etcd),
 		Voters:    voters(int(*c.Spec.Size), recorded, etcd),
 		PeersBoth: tls.PeersBoth(c, held.Objects, etcd.List), PeerURLs: peerURLs(held.Workloads, etcd.List),
 		MemberServices:  memberServices(c, recorded, held.Objects, etcd.List),

@@ -199,11 +199,16 @@ func notedSize(claim *corev1.PersistentVolumeClaim) *resource.Quantity {
 	return &asked
 }
 
-// largestDatabase is the size of the largest database that a member reports, in bytes.
-func largestDatabase(etcd state.Etcd) int64 {
-	var largest int64
+// largestDatabase returns the size of the largest database in bytes. An unreachable member counts with its last known size,
+// so that a restart changes no decision that depends on the size.
+func largestDatabase(recorded state.Report, etcd state.Etcd) (largest int64) {
 	for _, s := range etcd.Statuses {
 		largest = max(largest, s.DBSize)
+	}
+	for _, m := range recorded.Members {
+		if !slices.ContainsFunc(etcd.Statuses, func(s state.MemberStatus) bool { return s.Member == m.Name && s.Answered }) {
+			largest = max(largest, reporting.ValueOf(m.DBSize))
+		}
 	}
 	return largest
 }
@@ -246,10 +251,7 @@ func (r *Reader) RecordedVolumes(ctx context.Context, c resources.Cluster, recor
 	if err != nil {
 		return nil, err
 	}
-	var database int64
-	for _, m := range recorded.Members {
-		database = max(database, reporting.ValueOf(m.DBSize))
-	}
+	database := largestDatabase(recorded, state.Etcd{})
 	volumes := map[string][]state.Volume{}
 	for _, m := range recorded.Members {
 		member := state.Member{Name: m.Name}

@@ -51,13 +51,12 @@ func hasInitialCheck(v *state.View, m *state.MemberView) bool {
 }
 
 // templateIsStale reports whether a StatefulSet at the spec's revision has drifted, or lacks the settings for expanded volumes or for
-// the size of the database. One from an earlier release waits for a rolling update, so that an operator upgrade restarts no member.
+// the size of the database.
 func templateIsStale(v *state.View, m *state.MemberView) bool {
 	spec, w := v.Cluster.Spec, m.Workload
 	expanded := w.Exists() && w.Quota > 0 && w.Quota < spec.Maintenance.Quota && !spec.Maintenance.QuotaConfigured && !spec.InMemory
-	otherCheck := w.Exists() && w.Quota > 0 && spec.SizeClass != "" && w.InitialCheckOff != spec.InitialCheckOff &&
-		(!m.Pod.Mutated || m.Pod.Deleting)
-	return w.MemberHash == spec.MemberHash && (w.State == state.Drifted || otherCheck || expanded && v.QuotaFollowsVolume(w.Revision))
+	otherCheck := w.Exists() && w.Quota > 0 && w.InitialCheckOff != spec.InitialCheckOff && (!m.Pod.Mutated || m.Pod.Deleting)
+	return w.MemberHash == spec.MemberHash && (w.State == state.Drifted || otherCheck || expanded)
 }
 
 // RevertMember removes the fields that other clients have added to the StatefulSet of a member that waits for a rolling update.

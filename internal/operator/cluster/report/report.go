@@ -124,7 +124,7 @@ func reportSpace(v *state.View, p plan.Plan, r *state.Report) {
 	if maintenance.Quota = old.History().Quota; plan.Quota(v) > 0 {
 		maintenance.Quota = reporting.InBytes(plan.Quota(v))
 	}
-	maintenance.Sizing, maintenance.MinQuota = v.Cluster.Spec.Sizing, reporting.InBytes(v.Cluster.Spec.MinQuota)
+	maintenance.Sizing, maintenance.MinQuota = v1alpha1.SizingBudget, reporting.InBytes(v.Cluster.Spec.MinQuota)
 	maintenance.SizeClass = v.Cluster.Spec.SizeClass
 	r.Maintenance = reporting.Optional(maintenance)
 }
@@ -134,7 +134,7 @@ func memberReport(v *state.View, p plan.Plan, m *state.MemberView) v1alpha1.Memb
 	r := v1alpha1.MemberStatus{
 		Name: m.Name, ID: old.ID, Version: old.Version, Role: roleOf(v, m, old.Role), Healthy: m.Healthy, HealthySince: reporting.TimeTo(v.Now), Message: m.Problem.Message,
 		DefragmentedAt: old.DefragmentedAt, DefragmentedFor: old.DefragmentedFor, NoRoomIn: old.NoRoomIn, DefragmentationError: old.DefragmentationError,
-		SlowPodUID: plan.SlowPodUID(v, m), Restarts: int32(m.Pod.Restarts), //nolint:gosec // Kubernetes counts them in an int32.
+		DBSize: old.DBSize, SlowPodUID: plan.SlowPodUID(v, m), Restarts: int32(m.Pod.Restarts), //nolint:gosec // Kubernetes counts them in an int32.
 	}
 	if fails(v, p, m) {
 		r.Reason = m.Problem.Reason
