@@ -3,6 +3,7 @@ package archiver_test
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -96,14 +97,17 @@ func (a *archiving) change(change func(*v1alpha1.EtcdCluster)) {
 	}
 }
 
-func TestArchiver_GetsTheMembersMemory(t *testing.T) {
+// Each change of the task restarts the archiver.
+func TestArchiver_GetsAMemoryLimitThatASmallResizeDoesNotChange(t *testing.T) {
 	a := newArchiving(t)
-	a.change(func(c *v1alpha1.EtcdCluster) {
-		c.Spec.PodTemplate.Spec.Resources = &corev1.ResourceRequirements{Limits: corev1.ResourceList{corev1.ResourceMemory: resource.MustParse("1Gi")}}
-	})
-	a.look()
-	if order := a.deployment().Spec.Template.Spec.Containers[0].Env[0].Value; !strings.Contains(order, `"memory":{"limit":1073741824}`) {
-		t.Errorf("got the task %s", order)
+	for limit, mib := range map[string]int{"400Mi": 384, "480Mi": 384, "512Mi": 384, "700Mi": 384, "383Mi": 192, "3Gi": 3072, "8Gi": 6144} {
+		a.change(func(c *v1alpha1.EtcdCluster) {
+			c.Spec.PodTemplate.Spec.Resources = &corev1.ResourceRequirements{Limits: corev1.ResourceList{corev1.ResourceMemory: resource.MustParse(limit)}}
+		})
+		a.look()
+		if order := a.deployment().Spec.Template.Spec.Containers[0].Env[0].Value; !strings.Contains(order, fmt.Sprintf(`"memory":{"limit":%d}`, mib<<20)) {
+			t.Errorf("with %s, got the task %s", limit, order)
+		}
 	}
 }
 

@@ -40,7 +40,7 @@ func Deployment(c resources.Cluster, agents jobs.Agents) (*appsv1.Deployment, er
 	if spec.Encryption != nil {
 		agent.Task.Recipients = spec.Encryption.Recipients
 	}
-	agent.Task.Spec, agent.Task.Memory = c.Lifecycle().StoredSpec(), c.Memory
+	agent.Task.Spec, agent.Task.Memory = c.Lifecycle().StoredSpec(), jobs.RoundMemory(c.Memory)
 	deployment, err := jobs.Deployment(c, agent, naming.ArchiverApp)
 	if err != nil {
 		return nil, err

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"math/bits"
 
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -38,4 +39,13 @@ func MemberMemory(ctx context.Context, reader client.Reader, c resources.Cluster
 		memory.Quota = c.Settings().LargestDatabase()
 	}
 	return memory, nil
+}
+
+// RoundMemory rounds the limit down to 192 MiB, 384 MiB, 768 MiB and so on, for an agent that each change would restart.
+// Most limits are powers of two, which lie between these values, so a small resize in either direction changes nothing.
+func RoundMemory(memory task.Memory) task.Memory {
+	if third := memory.Limit / 3; third > 0 {
+		memory.Limit = 3 << (bits.Len64(uint64(third)) - 1)
+	}
+	return memory
 }

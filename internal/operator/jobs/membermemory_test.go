@@ -59,3 +59,12 @@ func TestMemberMemory_IsUnchangedWhenARestoreClearsTheQuotaInTheStatus(t *testin
 		t.Errorf("the task's memory changes from %+v to %+v: %v, %v", recorded, cleared, errCleared, errRecorded)
 	}
 }
+
+// A limit of 0 would mean that the members have none.
+func TestRoundMemory_NeverRaisesALimitAndKeepsOverHalfOfIt(t *testing.T) {
+	for limit := int64(1); limit < 1<<42; limit += limit/7 + 1 {
+		if got := jobs.RoundMemory(task.Memory{Limit: limit}).Limit; got > limit || 2*got <= limit {
+			t.Errorf("rounded %d to %d", limit, got)
+		}
+	}
+}
