@@ -40,12 +40,9 @@ func (r *run) noteSource(m stream.Message) error {
 
 // wait records a message without a response, and reports why its backlog cannot be read yet.
 func (r *run) wait(m stream.Message) error {
-	switch {
-	case m.NoSnapshot == nil:
-		return nil
-	case errors.Is(m.NoSnapshot, snapshot.ErrNoScratch):
+	if errors.Is(m.NoSnapshot, snapshot.ErrNoScratch) {
 		r.setProblem(problemWatching, fmt.Errorf("waiting to catch up: %w; free up space on the node, or change spec.backup.agent", m.NoSnapshot))
-	default:
+	} else {
 		r.setProblem(problemWatching, fmt.Errorf("waiting to catch up from a snapshot: %w", m.NoSnapshot))
 	}
 	return r.noteSource(m)
@@ -83,5 +80,6 @@ func (r *run) reopenSoon() {
 	if r.stream != nil {
 		r.stream.Close()
 		r.stream, r.pending, r.reopen = nil, pending{}, time.After(0)
+		r.intact = r.verified && r.position.shape != ""
 	}
 }

@@ -51,6 +51,7 @@ func (r *run) takeAnswer(a answer) error {
 	r.setProblem(problemAsking, a.err)
 	switch {
 	case a.err != nil:
+		r.intact = false
 		return nil //nolint:nilerr // It is told by the status, and asked again.
 	case a.cluster != r.cluster.EtcdID:
 		return fmt.Errorf("%w: its etcd cluster ID is %s instead of %s", ErrDiverged, a.cluster, r.cluster.EtcdID)

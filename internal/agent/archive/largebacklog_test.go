@@ -8,6 +8,7 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 
@@ -66,6 +67,11 @@ func TestLargeValues_WaitForScratchSpace(t *testing.T) {
 			if !errors.Is(status.Err, snapshot.ErrNoScratch) || !strings.Contains(status.Err.Error(), "free up space") {
 				t.Errorf("got the error %v", status.Err)
 			}
+			// Each of the two decisions measures one small step, and further attempts measure nothing.
+			time.Sleep(4 * time.Second)
+			if events := m.WatchEvents(t); events > 40 {
+				t.Errorf("watches have received %d events", events)
+			}
 			if err := os.Mkdir(scratch, 0o700); err != nil {
 				t.Fatal(err)
 			}
@@ -97,31 +103,67 @@ func TestBurst_IsArchivedWithoutScratchSpaceIfTheMemberHasTheMemory(t *testing.T
 	restored.same(t, m.state(t))
 }
 
-// The watch starts because the member has the memory, and a snapshot takes over after its second response.
-func TestCostlyWatch_ContinuesFromASnapshot(t *testing.T) {
+// countAttempts counts how often an archiver tries to download a snapshot.
+func countAttempts(o *archive.Options) *atomic.Int32 {
+	connect, attempts := o.Snapshots.Connect, &atomic.Int32{}
+	o.Snapshots.Connect = func(ctx context.Context) (*clientv3.Client, error) {
+		attempts.Add(1)
+		return connect(ctx)
+	}
+	return attempts
+}
+
+func TestLargeValues_AreNotWatchedFirstIfTheMemberHasTheMemory(t *testing.T) {
 	t.Parallel()
 	s, _ := volume(t)
 	m := newMember(t, "3.6")
 	o := m.options(s)
-	o.Snapshots = m.snapshots(t.TempDir())
 	o.Snapshots.Memory.Limit = 8 << 30
-	connect, downloads := o.Snapshots.Connect, &atomic.Int32{}
-	o.Snapshots.Connect = func(ctx context.Context) (*clientv3.Client, error) {
-		downloads.Add(1)
-		return connect(ctx)
-	}
-	o.FlushBytes = 64 << 20 // The reader must not hold up the watch, which would end it for another reason.
+	downloads := countAttempts(&o)
 	a, stop := follow(t, m.Client, s, o)
 	m.put(t, a, 1)
 	stop()
-	etcdtest.AddValues(t, m.Client, "/large/", 2500, 20_000)
+	etcdtest.AddValues(t, m.Client, "/large/", 600, 100_000)
 	a, stop = follow(t, m.Client, s, o)
 	m.archived(t, a)
-	if stop(); a.Status().Broken != nil || downloads.Load() != 1 {
-		t.Errorf("got %d downloads, and the status %+v", downloads.Load(), a.Status())
+	if stop(); a.Status().Broken != nil || downloads.Load() != 1 || m.WatchEvents(t) > 200 {
+		t.Errorf("got %d downloads, %d events from watches, and the status %+v", downloads.Load(), m.WatchEvents(t), a.Status())
 	}
 	restored, _ := m.recovered(t, s, "3.6", archive.Target{}, "")
 	restored.same(t, m.state(t))
+}
+
+// The deletion has 36 MB, which is too large for a cheap watch.
+func TestMassDeletion_AsTheLastWriteIsReadOnce(t *testing.T) {
+	t.Parallel()
+	for name, scratch := range map[string]string{"from a snapshot": "", "without scratch space": "missing"} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			s, _ := volume(t)
+			m := newMember(t, "3.6")
+			o := m.options(s)
+			o.Snapshots = m.snapshots(filepath.Join(t.TempDir(), scratch))
+			o.Snapshots.Memory.Limit = 8 << 30
+			attempts := countAttempts(&o)
+			a, stop := follow(t, m.Client, s, o)
+			m.put(t, a, 1)
+			etcdtest.AddKeys(t, m.Client, "/many/"+strings.Repeat("k", 10_000), 3600)
+			m.archived(t, a)
+			m.DeletePrefix(t, "/many/")
+			m.archived(t, a)
+			tried, events, idle := attempts.Load(), m.WatchEvents(t), time.Now().Add(4*time.Second)
+			until(t, a, "it stays current", func(s archive.Status) bool { return s.Current.After(idle) })
+			if tried == 0 || attempts.Load() != tried || m.WatchEvents(t) != events {
+				t.Errorf("after %d attempts at a snapshot, got %d more and %d events while idle", tried, attempts.Load()-tried, m.WatchEvents(t)-events)
+			}
+			m.put(t, a, 1)
+			if stop(); a.Status().Broken != nil {
+				t.Fatalf("the archive has a gap: %+v", a.Status())
+			}
+			restored, _ := m.recovered(t, s, "3.6", archive.Target{}, "")
+			restored.same(t, m.state(t))
+		})
+	}
 }
 
 // etcd 3.7 would need over 30 s to split the deletion of 100,000 keys into fragments.

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"net/http"
+	"path/filepath"
 	"runtime/debug"
 	"testing"
 	"time"
@@ -45,6 +46,8 @@ func TestMemoryIsBounded(t *testing.T) {
 	proxy.Tell(func(*http.Request) storetest.Fault { return storetest.Fault{Delay: 50 * time.Millisecond} })
 	o.FlushEvery, o.BaseBytes = time.Second, 1<<40
 	defer debug.SetGCPercent(debug.SetGCPercent(50)) // As in etcd-agent. The peak includes garbage, so it depends on this setting.
+	// Without scratch space, a watch reads the backlog.
+	o.Snapshots.Directory, o.Snapshots.Memory.Limit = filepath.Join(t.TempDir(), "missing"), 8<<30
 	most := heap.Peak(func() {
 		began := time.Now()
 		a, stop := follow(t, m.Client, s, o)

@@ -42,6 +42,7 @@ func (m *member) request(c *clientv3.Client, name string, recipients []string) s
 func (m *member) options(s objectstore.Store, recipients ...string) archive.Options {
 	return archive.Options{
 		Cluster: owner, Recipients: recipients, Operator: "test", FlushEvery: 50 * time.Millisecond, IdleEvery: 200 * time.Millisecond,
+		Snapshots: m.snapshots(os.TempDir()),
 		Base: func(ctx context.Context) (snapshot.Manifest, error) {
 			return snapshot.Take(ctx, s, m.request(m.Client, fmt.Sprintf("base-%d", time.Now().UnixNano()), recipients))
 		},

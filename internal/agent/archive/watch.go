@@ -151,8 +151,10 @@ type receiver struct {
 	// position is the last revision that was received completely. Until it is verified on a new stream, that stream may be from another cluster.
 	position position
 	verified bool
-	pending  pending
-	scratch  []byte
+	// intact is set if the last stream had verified the position, and the cluster has not failed since.
+	intact  bool
+	pending pending
+	scratch []byte
 	// seen are the leases whose TTL is stored, or about to be.
 	seen map[int64]bool
 }
@@ -165,14 +167,20 @@ type position struct {
 	received time.Time
 }
 
-// open begins to watch at the position itself, by which it is seen whether the cluster's data continues it.
+// open begins to watch at the position itself, by which it is seen whether the cluster's data continues it. An archive that is
+// current continues after it instead, unless the last stream has failed: that revision may be too large for a watch.
 func (r *run) open() {
-	r.reopen, r.pending = nil, pending{}
-	// Whatever follows a base directly is taken for its continuation.
-	r.verified = r.position.shape == ""
+	from := r.position.revision
+	if r.intact && r.a.Status().ClusterRevision <= from {
+		from++
+	} else {
+		// Whatever follows a base directly is taken for its continuation.
+		r.verified = r.position.shape == ""
+	}
+	r.reopen, r.pending, r.intact = nil, pending{}, false
 	r.opened, r.lastMessage = time.Now(), time.Now()
 	r.allowed, r.noSnapshot = 0, nil
-	r.stream = stream.CatchUp(r.work, &r.starting, r.a.client, r.position.revision, r.a.options.Snapshots)
+	r.stream = stream.CatchUp(r.work, &r.starting, r.a.client, r.position.revision, from, r.a.options.Snapshots)
 }
 
 // reopenLater has the stream opened again after a while.

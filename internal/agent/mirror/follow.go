@@ -104,7 +104,7 @@ func (m *Mirror) begin(ctx context.Context) (int64, error) {
 	}
 	m.sourceID = source.id
 	// Only the user knows the source's memory, so a large backlog is not refused.
-	if backlog, err := stream.BacklogOf(ctx, m.source, task.Memory{}, target.revision, target.revision); err == nil {
+	if backlog, err := stream.BacklogOf(ctx, m.source, task.Memory{}, target.revision); err == nil {
 		warning := backlog.CheckGrowth(ctx, m.target)
 		if m.mode = stream.Limited; warning != nil {
 			m.mode = stream.Fragmented // The source would encode a large response in vain.

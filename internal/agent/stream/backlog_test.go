@@ -3,12 +3,11 @@ package stream
 import (
 	"context"
 	"errors"
-	"math"
-	"strings"
 	"sync"
 	"testing"
 	"time"
 
+	"go.etcd.io/etcd/api/v3/etcdserverpb"
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
@@ -24,21 +23,29 @@ func newMember(t *testing.T, minor string) *etcdtest.Member {
 
 func backlogOf(t *testing.T, client *clientv3.Client, memory task.Memory, first int64) *Backlog {
 	t.Helper()
-	b, err := BacklogOf(t.Context(), client, memory, first, math.MaxInt64)
+	b, err := BacklogOf(t.Context(), client, memory, first)
 	if err != nil {
 		t.Fatal(err)
 	}
 	return b
 }
 
+// lastRevision returns the revision of a response's last event, or 0.
+func lastRevision(response *etcdserverpb.WatchResponse) int64 {
+	if n := len(response.Events); n > 0 {
+		return response.Events[n-1].Kv.ModRevision
+	}
+	return 0
+}
+
 // decide applies the rule to a backlog.
 func decide(t *testing.T, b *Backlog) (needsSnapshot, unsafe bool) {
 	t.Helper()
-	err := b.CheckWatch(t.Context(), AllKeys)
+	err := b.checkWatch(t.Context(), AllKeys)
 	if err != nil && !errors.Is(err, ErrUnsafeWatch) {
 		t.Fatal(err)
 	}
-	return b.NeedsSnapshot(t.Context()), err != nil
+	return !b.isCheap(t.Context(), AllKeys), err != nil
 }
 
 func TestBacklog_FollowsTheMembersMemory(t *testing.T) {
@@ -52,7 +59,7 @@ func TestBacklog_FollowsTheMembersMemory(t *testing.T) {
 			m.AwaitSize(t, 70_000_000)
 			root, logins := m.EnableAuth(t)
 			const firstLarge, firstSmall = 2, 142
-			// Each of the two decisions may log in once. A response above 32 MiB needs a second stream, which has fragments.
+			// Each of the two decisions may log in once.
 			tight := task.Memory{Limit: 400 << 20}
 			for name, c := range map[string]struct {
 				memory                task.Memory
@@ -62,11 +69,11 @@ func TestBacklog_FollowsTheMembersMemory(t *testing.T) {
 			}{
 				"small values after large ones": {memory: tight, first: firstSmall, logins: 2},
 				"20 MB before small values":     {memory: tight, first: firstSmall - 40, logins: 2},
-				"40 MB before small values":     {memory: tight, first: firstSmall - 80, logins: 3, needsSnapshot: true},
-				"70 MB before small values":     {memory: tight, first: firstLarge, logins: 3, needsSnapshot: true, unsafe: true},
+				"40 MB before small values":     {memory: tight, first: firstSmall - 80, logins: 2, needsSnapshot: true, unsafe: true},
+				"70 MB before small values":     {memory: tight, first: firstLarge, logins: 2, needsSnapshot: true, unsafe: true},
 				"few revisions":                 {memory: tight, first: firstSmall + 170},
-				"a harmless database":           {memory: task.Memory{Limit: 8 << 30}, first: firstLarge},
-				"more steps than a snapshot":    {memory: task.Memory{Limit: 128 << 20}, first: firstSmall, logins: 1, needsSnapshot: true},
+				"much memory":                   {memory: task.Memory{Limit: 8 << 30}, first: firstLarge, logins: 1, needsSnapshot: true},
+				"more steps than a snapshot":    {memory: task.Memory{Limit: 128 << 20}, first: firstSmall, needsSnapshot: true, unsafe: true},
 				"no limit":                      {memory: task.Memory{Quota: 2 << 30}, first: firstLarge, logins: 1, needsSnapshot: true},
 			} {
 				logins.Store(0)
@@ -74,13 +81,6 @@ func TestBacklog_FollowsTheMembersMemory(t *testing.T) {
 				if needsSnapshot != c.needsSnapshot || unsafe != c.unsafe || logins.Load() != c.logins {
 					t.Errorf("%s: got needsSnapshot=%t and unsafe=%t after %d logins", name, needsSnapshot, unsafe, logins.Load())
 				}
-			}
-			// Only etcd 3.5 does not report its quota to the agent of an older operator.
-			if needsSnapshot, unsafe := decide(t, backlogOf(t, root, task.Memory{}, firstLarge)); !needsSnapshot || unsafe != (minor == "3.5") {
-				t.Errorf("without the memory, got needsSnapshot=%t and unsafe=%t", needsSnapshot, unsafe)
-			}
-			if b := backlogOf(t, root, task.Memory{}, firstLarge); b.budget(b.memory.Quota) > 128<<20 {
-				t.Errorf("without the memory, the budget is %d MiB", b.budget(b.memory.Quota)>>20)
 			}
 			if _, err := root.Compact(t.Context(), firstSmall); err != nil {
 				t.Fatal(err)
@@ -92,54 +92,39 @@ func TestBacklog_FollowsTheMembersMemory(t *testing.T) {
 	}
 }
 
-func TestBacklog_DecidesWithoutTheMemberIfItCan(t *testing.T) {
+func TestBacklog_OfOneKeyIsDecidedWithoutTheMember(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct {
 		limit, database, revisions int64
 		needsSnapshot              bool
 	}{
-		"the production example":          {limit: 8 << 30, database: 650 << 20, revisions: 15_000},
-		"too many revisions":              {limit: 8 << 30, database: 650 << 20, revisions: MaxBacklog + 1, needsSnapshot: true},
-		"a limit that equals the quota":   {limit: 2 << 30, database: 650 << 20, revisions: 15_000, needsSnapshot: true},
-		"a short outage of much data":     {limit: 8 << 30, database: 6 << 30, revisions: 750},
-		"a database within the reserve":   {limit: 1 << 30, database: 100 << 20, revisions: 15_000, needsSnapshot: true},
-		"a database below the reserve":    {limit: 1 << 30, database: 60 << 20, revisions: 15_000},
-		"a limit that is almost used up":  {limit: 1, database: 8 << 20, revisions: 1000},
-		"an older operator and much data": {database: 650 << 20, revisions: 15_000, needsSnapshot: true},
+		"the production example":         {limit: 8 << 30, database: 650 << 20, revisions: 15_000},
+		"too many revisions":             {limit: 8 << 30, database: 650 << 20, revisions: MaxBacklog + 1, needsSnapshot: true},
+		"a limit that equals the quota":  {limit: 2 << 30, database: 650 << 20, revisions: 15_000, needsSnapshot: true},
+		"a short outage of much data":    {limit: 8 << 30, database: 6 << 30, revisions: 750},
+		"a database within the reserve":  {limit: 1 << 30, database: 100 << 20, revisions: 15_000, needsSnapshot: true},
+		"a database below the reserve":   {limit: 1 << 30, database: 60 << 20, revisions: 15_000},
+		"a limit that is almost used up": {limit: 1, database: 8 << 20, revisions: 1000},
+		"no limit and much data":         {database: 650 << 20, revisions: 15_000, needsSnapshot: true},
 	} {
-		b := &Backlog{memory: task.Memory{Limit: c.limit, Quota: 8 << 30}, Database: c.database, inUse: c.database, revisions: c.revisions}
-		if got := b.NeedsSnapshot(t.Context()); got != c.needsSnapshot {
+		b := &Backlog{memory: task.Memory{Limit: c.limit, Quota: 8 << 30}, database: c.database, inUse: c.database, revisions: c.revisions}
+		if got := !b.isCheap(t.Context(), Range{Start: "/one"}); got != c.needsSnapshot {
 			t.Errorf("%s: got needsSnapshot=%t", name, got)
 		}
 	}
 }
 
-func TestBacklog_ThatCannotBeMeasuredIsNotCalledUnsafe(t *testing.T) {
+// The archiver would never try a watch again.
+func TestBacklog_WhoseMeasurementIsInterruptedIsNotCalledUnsafe(t *testing.T) {
 	t.Parallel()
 	m := newMember(t, "3.6")
 	etcdtest.AddRevisions(t, m.Client, 100)
 	b := backlogOf(t, m.Client, task.Memory{Limit: 128 << 20}, 2)
 	b.inUse = 1 << 30
 	interrupted, interrupt := context.WithCancel(t.Context())
-	defer interrupt()
-	b.progress = interrupt
-	tooLong := *b
-	tooLong.revisions = 1_000_000
-	for _, err := range []error{b.CheckWatch(interrupted, AllKeys), tooLong.CheckWatch(t.Context(), AllKeys)} {
-		if err == nil || errors.Is(err, ErrUnsafeWatch) || !strings.Contains(err.Error(), "is unknown") {
-			t.Errorf("got the error %v", err)
-		}
-	}
-}
-
-func TestBacklog_ThatIsLongIsMeasuredInLargerSteps(t *testing.T) {
-	t.Parallel()
-	m := newMember(t, "3.6")
-	etcdtest.AddRevisions(t, m.Client, 1000)
-	b, steps := backlogOf(t, m.Client, task.Memory{}, 2), 1
-	b.progress = func() { steps++ }
-	if size, err := b.measure(t.Context(), Watch{Keys: Range{Start: "/filler/7"}}, 16<<20, 16<<20, 5); err != nil || steps != 6 || size > 110_000 {
-		t.Errorf("got %d bytes after %d steps: %v", size, steps, err)
+	interrupt()
+	if err := b.checkWatch(interrupted, AllKeys); !errors.Is(err, context.Canceled) {
+		t.Errorf("got the error %v", err)
 	}
 }
 
@@ -150,32 +135,21 @@ func TestBacklog_OfLargeValuesNeedsASnapshotAfterOneSmallStep(t *testing.T) {
 	m.AwaitSize(t, 70_000_000)
 	// The backlog fits the budget of the higher limit, but a watch would take a third of that limit.
 	for i, limit := range []int64{512 << 20, 768 << 20} {
-		needed := backlogOf(t, m.Client, task.Memory{Limit: limit}, 2).NeedsSnapshot(t.Context())
+		needed := !backlogOf(t, m.Client, task.Memory{Limit: limit}, 2).isCheap(t.Context(), AllKeys)
 		if events := m.WatchEvents(t); !needed || events != (i+1)*minRevisions {
 			t.Errorf("with %d MiB, got needsSnapshot=%t after %d events in total", limit>>20, needed, events)
 		}
 	}
 }
 
-func TestBacklog_IsMeasuredAcrossAResponseAboveTheLimit(t *testing.T) {
-	t.Parallel()
-	m := newMember(t, "3.7")
-	etcdtest.AddValues(t, m.Client, "/large/", 900, 100_000)
-	b := backlogOf(t, m.Client, task.Memory{}, 2)
-	size, err := b.measure(t.Context(), Watch{Keys: AllKeys}, 400<<20, 400<<20, maxSteps)
-	if err != nil || size < 89_000_000 || size > 91_000_000 {
-		t.Errorf("got %d bytes, want about 90 MB: %v", size, err)
-	}
-}
-
-func TestBacklog_WithAMassDeletionRemainsReadableWithoutASnapshot(t *testing.T) {
+func TestBacklog_WithAMassDeletionIsReadableWithoutASnapshotIfItsBoundFits(t *testing.T) {
 	t.Parallel()
 	m := newMember(t, "3.6")
 	etcdtest.AddKeys(t, m.Client, "/"+string(make([]byte, 10_000)), 5500)
 	deleted := m.DeletePrefix(t, "/")
-	etcdtest.AddRevisions(t, m.Client, 60)
-	if needsSnapshot, unsafe := decide(t, backlogOf(t, m.Client, task.Memory{Limit: 320 << 20}, deleted)); !needsSnapshot || unsafe {
-		t.Errorf("got needsSnapshot=%t and unsafe=%t", needsSnapshot, unsafe)
+	etcdtest.AddRevisions(t, m.Client, 35)
+	if unsafe := backlogOf(t, m.Client, task.Memory{Limit: 320 << 20}, deleted).checkWatch(t.Context(), AllKeys); unsafe != nil {
+		t.Error(unsafe)
 	}
 }
 
@@ -186,7 +160,7 @@ func TestOpen_ReadsAResponseAboveTheLimitInFragments(t *testing.T) {
 	etcdtest.AddValues(t, m.Client, "/large/", count, 500_000)
 	var running sync.WaitGroup
 	t.Cleanup(running.Wait)
-	s := Open(t.Context(), &running, m.Client, 2)
+	s := Open(t.Context(), &running, m.Client, 2, Limited)
 	for next := int64(2); next < count+2; {
 		message := <-s.Messages
 		if message.Err != nil {
@@ -207,7 +181,7 @@ func TestCatchUp_ClosesTheWatchOfAReaderThatHasStopped(t *testing.T) {
 	m := newMember(t, "3.6")
 	var running sync.WaitGroup
 	t.Cleanup(running.Wait)
-	s := CatchUp(t.Context(), &running, m.Client, 2, Snapshots{})
+	s := CatchUp(t.Context(), &running, m.Client, 2, 2, Snapshots{})
 	if created := <-s.Messages; !created.Response.GetCreated() {
 		t.Fatalf("got the first message %+v", created)
 	}

@@ -25,54 +25,40 @@ const snapshotAttempts = 3
 
 // Snapshots is where a stream gets a snapshot, and where it keeps it.
 type Snapshots struct {
-	// Connect returns a new client of one member that has all acknowledged writes. If it is nil, every backlog is watched.
+	// Connect returns a new client of one member that has all acknowledged writes.
 	Connect func(context.Context) (*clientv3.Client, error)
 	snapshot.Space
 	// Memory is the members' memory, which decides whether a snapshot is needed.
 	Memory task.Memory
 }
 
-// CatchUp is like [Open], but reads a large backlog from a snapshot. If it gets no snapshot, it watches if that is safe, and
-// otherwise keeps trying. Its messages then have the cause. It ends with [ErrReopen] after a snapshot, and if its reader is too slow.
-func CatchUp(ctx context.Context, starting *sync.WaitGroup, client *clientv3.Client, from int64, source Snapshots) *Stream {
+// CatchUp is like [Open], but lets [Read] choose the source. The reader has the revision position, and from is that or
+// the next one. If there is neither a snapshot nor a safe watch, it keeps trying to download one, and its messages have
+// the cause. It ends with [ErrReopen] after a snapshot, and if its reader is too slow.
+func CatchUp(ctx context.Context, starting *sync.WaitGroup, client *clientv3.Client, position, from int64, source Snapshots) *Stream {
 	return start(ctx, starting, func(ctx context.Context, s *Stream) error {
-		watch := &Watch{Client: client, Keys: AllKeys, From: from, CheapOnly: source.Connect != nil}
-		b, err := BacklogOf(ctx, client, source.Memory, from, from)
-		if err != nil {
-			return err
-		}
-		progress := func() { s.offer(messageOf(nil)) }
-		if b.progress = progress; !watch.CheapOnly || !b.NeedsSnapshot(ctx) {
-			if err := s.follow(ctx, b, watch, nil); !errors.Is(err, ErrCostly) {
-				return err
+		watch, attempts := &Watch{Client: client, Keys: AllKeys, From: from}, 0
+		follow := func(b *Backlog, noSnapshot error) error { return s.follow(ctx, b, watch, noSnapshot) }
+		download := func(int64) (downloaded bool, err error) {
+			// Agents that compete for a disk must not retry in step.
+			for attempts == 0 || timeutil.Sleep(ctx, wait.Jitter(time.Second<<min(attempts-1, 3), 2)) == nil {
+				// A compaction at the first revision would go unnoticed, so that is one which the reader already has.
+				downloaded, err = s.readSnapshot(ctx, source, max(position, watch.From-1))
+				if attempts++; downloaded || attempts >= snapshotAttempts || errors.Is(err, snapshot.ErrNoScratch) {
+					return downloaded, err
+				}
 			}
+			return false, ctx.Err()
 		}
-		watch.CheapOnly = false
-		var refusal error
-		for attempt := 1; ; attempt++ {
-			// A compaction at the first revision would go unnoticed, so that is one which the reader already has.
-			downloaded, cause := s.readSnapshot(ctx, source, max(from, watch.From-1))
+		err := Read(ctx, watch, source.Memory, follow, download)
+		for errors.Is(err, ErrUnsafeWatch) && s.send(ctx, Message{Received: time.Now(), NoSnapshot: err}) {
+			downloaded, cause := download(0)
 			if downloaded {
 				return cause
 			}
-			if attempt >= snapshotAttempts || errors.Is(cause, snapshot.ErrNoScratch) {
-				previous := b.revisions
-				if b, err = BacklogOf(ctx, client, source.Memory, watch.From, watch.From); err != nil {
-					return err
-				}
-				// A backlog that is too large stays so until it is compacted.
-				if b.progress = progress; !errors.Is(refusal, ErrUnsafeWatch) || b.revisions < previous {
-					if refusal = b.CheckWatch(ctx, AllKeys); refusal == nil {
-						return s.follow(ctx, b, watch, cause)
-					}
-				}
-				s.send(ctx, Message{Received: time.Now(), NoSnapshot: fmt.Errorf("%w; %w", cause, refusal)})
-			}
-			// Agents that compete for a disk must not retry in step.
-			if err := timeutil.Sleep(ctx, wait.Jitter(time.Second<<min(attempt-1, 3), 2)); err != nil {
-				return err
-			}
+			err = fmt.Errorf("%w; %w", cause, ErrUnsafeWatch)
 		}
+		return err
 	})
 }
 
@@ -84,7 +70,7 @@ func (s *Stream) follow(ctx context.Context, b *Backlog, watch *Watch, noSnapsho
 	err := watch.Run(watching, func(response *etcdserverpb.WatchResponse) bool {
 		received := time.Now()
 		// Each stream completes at least one new revision, however large that is.
-		if limit, last := pressure.received(received, response), lastRevision(response); last == 0 || last > from+1 {
+		if limit := pressure.received(received, response); len(response.Events) == 0 || watch.From > from+1 {
 			defer time.AfterFunc(limit, func() { stop(ErrReopen) }).Stop()
 		}
 		more := s.send(ctx, Message{Response: response, Received: received, NoSnapshot: noSnapshot, Allowed: b.allowed})

@@ -2,12 +2,10 @@ package stream
 
 import (
 	"bufio"
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
 	"io"
-	"sync"
 	"sync/atomic"
 
 	"go.etcd.io/etcd/api/v3/etcdserverpb"
@@ -17,67 +15,38 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
 )
 
-// spool records a watch in a temporary file, so that the watch never lags. It stops recording at its size limit or at any error, which loses nothing:
+// spool records a watch in a temporary file, so that the watch never lags. It stops recording once it has reached its size limit or at any error, which loses nothing:
 // the reader opens a new stream where the spool ends.
 type spool struct {
 	file *snapshot.ScratchFile
 	// size is the length of the complete responses in the file.
-	size    atomic.Int64
-	stop    context.CancelFunc
-	running sync.WaitGroup
+	size atomic.Int64
 }
 
-func startSpool(ctx context.Context, client *clientv3.Client, from int64, space snapshot.Space, limit int64) (*spool, error) {
-	file, err := space.Create(0)
-	if err != nil {
-		return nil, err
-	}
-	s := &spool{file: file}
-	ctx, s.stop = context.WithCancel(ctx)
+// record returns when the context ends, or when it has stopped recording.
+func (s *spool) record(ctx context.Context, client *clientv3.Client, from, limit int64) {
 	watch := Watch{Client: client, Keys: AllKeys, From: from, CheapOnly: true}
-	s.running.Go(func() {
-		_ = watch.Run(ctx, func(response *etcdserverpb.WatchResponse) bool {
-			return !response.Canceled && s.record(response, limit)
-		})
+	_ = watch.Run(ctx, func(response *etcdserverpb.WatchResponse) bool {
+		if response.Canceled {
+			return false
+		}
+		n, err := protodelim.MarshalTo(s.file, response)
+		return err == nil && s.size.Add(int64(n)) < limit
 	})
-	return s, nil
 }
 
-func (s *spool) record(response *etcdserverpb.WatchResponse, limit int64) bool {
-	var encoded bytes.Buffer
-	if _, err := protodelim.MarshalTo(&encoded, response); err != nil || s.size.Load()+int64(encoded.Len()) > limit {
-		return false
-	}
-	if _, err := s.file.Write(encoded.Bytes()); err != nil {
-		return false
-	}
-	s.size.Add(int64(encoded.Len()))
-	return true
-}
-
-// replay passes the responses to send until it has caught up with the watch, or send returns false.
-func (s *spool) replay(send func(*etcdserverpb.WatchResponse) bool) error {
-	reader, decoder := bufio.NewReader(bytes.NewReader(nil)), protodelim.UnmarshalOptions{MaxSize: -1}
-	for offset := int64(0); ; {
-		response := &etcdserverpb.WatchResponse{}
-		switch err := decoder.UnmarshalFrom(reader, response); {
-		case errors.Is(err, io.EOF):
-			size := s.size.Load()
-			if offset == size {
-				return nil
+// replay sends the responses until it has caught up with the watch.
+func (s *spool) replay(ctx context.Context, to *Stream) error {
+	for offset, size := int64(0), s.size.Load(); offset < size; offset, size = size, s.size.Load() {
+		for reader := bufio.NewReader(io.NewSectionReader(s.file, offset, size-offset)); ctx.Err() == nil; {
+			response := &etcdserverpb.WatchResponse{}
+			if err := (protodelim.UnmarshalOptions{MaxSize: -1}).UnmarshalFrom(reader, response); errors.Is(err, io.EOF) {
+				break
+			} else if err != nil {
+				return fmt.Errorf("reading the revisions after the snapshot: %w", err)
 			}
-			reader.Reset(io.NewSectionReader(s.file, offset, size-offset))
-			offset = size
-		case err != nil:
-			return fmt.Errorf("reading the revisions after the snapshot: %w", err)
-		case !send(response):
-			return nil
+			to.send(ctx, messageOf(response))
 		}
 	}
-}
-
-func (s *spool) close() {
-	s.stop()
-	s.running.Wait()
-	_ = s.file.Close()
+	return ctx.Err()
 }

@@ -2,7 +2,6 @@
 package stream
 
 import (
-	"cmp"
 	"context"
 	"sync"
 	"time"
@@ -13,7 +12,7 @@ import (
 
 // Message is what came over a stream and when, or why it ended.
 type Message struct {
-	// Response is nil while a backlog is measured, and, with NoSnapshot, while no watch may read it.
+	// Response is nil, with NoSnapshot, while no watch may read the backlog.
 	Response *etcdserverpb.WatchResponse
 	Received time.Time
 	Err      error
@@ -36,11 +35,10 @@ type Stream struct {
 	cancel   context.CancelFunc
 }
 
-// Open starts a stream at a revision, in the mode [Limited] unless another is given. It ends with the context or when it is closed, and its
-// goroutine is added to the group.
-func Open(ctx context.Context, starting *sync.WaitGroup, client *clientv3.Client, from int64, mode ...Mode) *Stream {
+// Open starts a stream at a revision. It ends with the context or when it is closed, and its goroutine is added to the group.
+func Open(ctx context.Context, starting *sync.WaitGroup, client *clientv3.Client, from int64, mode Mode) *Stream {
 	return start(ctx, starting, func(ctx context.Context, s *Stream) error {
-		watch := Watch{Client: client, Keys: AllKeys, From: from, Mode: cmp.Or(mode...)}
+		watch := Watch{Client: client, Keys: AllKeys, From: from, Mode: mode}
 		return watch.Run(ctx, func(response *etcdserverpb.WatchResponse) bool { return s.send(ctx, messageOf(response)) })
 	})
 }
@@ -65,22 +63,4 @@ func (s *Stream) send(ctx context.Context, m Message) bool {
 	case <-ctx.Done():
 		return false
 	}
-}
-
-// offer sends a message only if the reader is waiting for one.
-func (s *Stream) offer(m Message) bool {
-	select {
-	case s.Messages <- m:
-		return true
-	default:
-		return false
-	}
-}
-
-// lastRevision returns the revision of a response's last event, or 0.
-func lastRevision(response *etcdserverpb.WatchResponse) int64 {
-	if n := len(response.Events); n > 0 {
-		return response.Events[n-1].Kv.ModRevision
-	}
-	return 0
 }

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"go.etcd.io/etcd/api/v3/etcdserverpb"
+	"go.etcd.io/etcd/api/v3/mvccpb"
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
@@ -85,7 +86,7 @@ func (w *Watch) Run(ctx context.Context, visit func(*etcdserverpb.WatchResponse)
 				if event.Kv.ModRevision > w.From {
 					w.From, seen = event.Kv.ModRevision, 0
 				}
-				seen, lagging = seen+1, lagging+len(event.Kv.Key)+len(event.Kv.Value)+eventBytes
+				seen, lagging = seen+1, lagging+sizeOf(event)
 			}
 			if more := visit(response); !more || response.Fragment || len(response.Events) == 0 {
 				return more
@@ -101,20 +102,16 @@ func (w *Watch) Run(ctx context.Context, visit func(*etcdserverpb.WatchResponse)
 			return ErrCostly
 		case reopen:
 			w.Mode = Limited
-		case !w.changeMode(err):
+		case errors.Is(err, errStalled), isTooLarge(err) && w.Mode == Limited:
+			w.Mode = min(w.Mode+1, unlimited)
+		default:
 			return cmp.Or(err, ctx.Err())
 		}
 	}
 }
 
-// changeMode reports whether another mode avoids the error that has ended a stream, and selects that mode.
-func (w *Watch) changeMode(err error) bool {
-	if errors.Is(err, errStalled) || isTooLarge(err) && w.Mode == Limited && !w.CheapOnly {
-		w.Mode = min(w.Mode+1, unlimited)
-		return true
-	}
-	return false
-}
+// sizeOf returns the member's memory for sending an event.
+func sizeOf(event *mvccpb.Event) int { return len(event.Kv.Key) + len(event.Kv.Value) + eventBytes }
 
 func isTooLarge(err error) bool { return status.Code(err) == codes.ResourceExhausted }
 

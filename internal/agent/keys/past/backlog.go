@@ -36,34 +36,29 @@ func (s Sources) liveRows(ctx context.Context, selector task.Selector, first, la
 	if s.LiveCopy.database != nil && s.LiveCopy.revision >= first {
 		return s.snapshotRows(ctx, selector, first, last, visit)
 	}
-	backlog, err := stream.BacklogOf(ctx, s.Live, s.Memory, first, last)
-	if err != nil {
-		return 0, fmt.Errorf("reading from the cluster: %w", err)
-	}
-	ranges := rangesOf(selector)
-	if !backlog.NeedsSnapshot(ctx) {
-		// Each watch costs a login and a scan of the backlog, so there is only one.
-		retained, err := watchLive(ctx, stream.Watch{Client: s.Live, Keys: covering(ranges), From: first, CheapOnly: true}, last, visit)
-		if !errors.Is(err, stream.ErrCostly) {
-			return retained, err
-		}
-	}
-	if err = s.copyLive(ctx, backlog.Database, last); err == nil {
-		return s.snapshotRows(ctx, selector, first, last, visit)
-	}
-	switch refusal := backlog.CheckWatch(ctx, covering(ranges)); {
-	case refusal == nil:
+	// Each watch costs a login and a scan of the backlog, so there is only one.
+	watch := stream.Watch{Client: s.Live, Keys: covering(rangesOf(selector)), From: first}
+	var retained int64
+	var copied bool
+	err := stream.Read(ctx, &watch, s.Memory, func(*stream.Backlog, error) (err error) {
+		retained, err = watchLive(ctx, watch, last, visit)
+		return err
+	}, func(size int64) (bool, error) {
+		err := s.copyLive(ctx, size, last)
+		copied = err == nil
+		return copied, err
+	})
+	switch {
 	case errors.Is(err, snapshot.ErrNoScratch):
-		return 0, fmt.Errorf("reading the cluster's history: %w; %w. Select fewer keys, free up space, or choose another node with spec.backup.agent.nodeSelector", err, refusal)
-	default:
-		return 0, fmt.Errorf("reading the cluster's history from a snapshot: %w; %w", err, refusal)
+		return 0, fmt.Errorf("reading the cluster's history: %w. Select fewer keys, free up space, or choose another node with spec.backup.agent.nodeSelector", err)
+	case err != nil:
+		return 0, fmt.Errorf("reading the cluster's history: %w", err)
+	case copied:
+		return s.snapshotRows(ctx, selector, first, last, visit)
+	case retained > first && retained <= last:
+		return s.liveRows(ctx, selector, retained, last, visit)
 	}
-	for _, r := range ranges {
-		if first, err = watchLive(ctx, stream.Watch{Client: s.Live, Keys: r, From: first}, last, visit); err != nil {
-			return 0, err
-		}
-	}
-	return first, nil
+	return retained, nil
 }
 
 // covering returns one range that contains all others.

@@ -95,7 +95,8 @@ func ScanLive(ctx context.Context, etcd *clientv3.Client, scope Scope, revision 
 	return nil
 }
 
-// watchLive visits the changes of a watch up to the revision last. It returns the first revision that was not compacted.
+// watchLive visits the changes of a watch up to the revision last. It returns the first revision that was not compacted,
+// and ends early if that is not where it began.
 func watchLive(ctx context.Context, watch stream.Watch, last int64, visit func(snapshot.Row)) (int64, error) {
 	watching, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
@@ -117,11 +118,8 @@ func watchLive(ctx context.Context, watch stream.Watch, last int64, visit func(s
 	switch {
 	case err != nil:
 		return 0, fmt.Errorf("watching the cluster: %w", cmp.Or(context.Cause(watching), err))
-	case final.CompactRevision > last:
-		return final.CompactRevision, nil
 	case final.CompactRevision > first:
-		watch.From = final.CompactRevision
-		return watchLive(ctx, watch, last, visit)
+		return final.CompactRevision, nil
 	case final.Canceled:
 		return 0, errors.New("etcd canceled the watch of the cluster: " + final.CancelReason)
 	}
