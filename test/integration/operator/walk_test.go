@@ -103,7 +103,7 @@ func (w *walk) drawChange() (*specs.Node, specs.Value, bool) {
 		return knob, change, ok
 	}
 	knob := w.knobs[slices.IndexFunc(w.knobs, func(knob *specs.Node) bool { return knob.Path == "spec.config" })]
-	config, percent := knob.Get(w.spec()).(map[string]any), draw(w.random, 50, 100, 125, 200, 300)
+	config, percent := knob.Get(w.spec()).(map[string]any), draw(w.random, 200, 50, 100, 125, 300)
 	config["quota-backend-bytes"] = strconv.Itoa(walkDatabase * percent / 100)
 	change := specs.Value{Value: config}
 	if percent < 200 {

@@ -77,7 +77,10 @@ func Watch(ctx context.Context, config *rest.Config, namespace string) (*Watcher
 
 // observe records an update of an object. before is nil for a new object.
 func (w *Watcher) observe(before, after any) {
-	object := after.(client.Object)
+	object, ok := after.(client.Object)
+	if !ok {
+		return
+	}
 	version, _ := strconv.ParseUint(object.GetResourceVersion(), 10, 64)
 	records := recordsOf(before, after)
 	w.mutex.Lock()
@@ -105,7 +108,7 @@ func (w *Watcher) Check(t testing.TB, namespace string) *Check {
 			time.Sleep(watchLag / 50)
 		}
 		if len(findings) > 0 {
-			t.Errorf("the operator did not leave the members in namespace %s alone:\n%s", namespace, strings.Join(findings, "\n"))
+			t.Errorf("members in namespace %s are unstable:\n%s", namespace, strings.Join(findings, "\n"))
 		}
 		w.mutex.Lock()
 		defer w.mutex.Unlock()
