@@ -96,16 +96,13 @@ func TestClusterChart_RefusesOnlySelectorsThatMissTheMembers(t *testing.T) {
 	}
 }
 
-func TestClusterChart_AdvisesHowToKeepATemplate(t *testing.T) {
-	const entry = "{a: '{{ .Release.Name }}'}"
-	if _, refused := renderYAML("podAnnotations: " + entry); !strings.Contains(refused, "copy spec.podTemplate.metadata.annotations") {
-		t.Errorf("the error lacks the advice that restarts no member: %s", refused)
-	}
+func TestClusterChart_RendersNoTemplateInSpecOrUnusedValues(t *testing.T) {
+	const entry, broken = "{a: '{{ .Release.Name }}'}", "{a: '{{ .Release.Name | missing }}'}"
 	documents, refused := renderYAML("spec: {podTemplate: {metadata: {annotations: " + entry + "}}}")
 	if !strings.Contains(strings.Join(documents, ""), "{{ .Release.Name }}") {
-		t.Errorf("following the advice does not keep the text: %s%s", refused, documents)
+		t.Errorf("the chart has rendered a template in spec: %s%s", refused, documents)
 	}
-	unused := "existingCluster: old, service: {annotations: " + entry + "}, persistence: {enabled: false, annotations: " + entry + "}"
+	unused := "existingCluster: old, service: {annotations: " + broken + "}, persistence: {enabled: false, annotations: " + broken + "}"
 	if _, refused := renderYAML(unused); refused != "" {
 		t.Errorf("the chart refuses a template in annotations that it does not apply: %s", refused)
 	}
