@@ -62,7 +62,7 @@ func (s *scene) prepareRetained(release string) {
 }
 
 // checkRetained recreates the cluster, and reads its data with the certificate that the release issued. The manifest has no
-// mesh label, so the quota, the size class and the mesh mode can only come from the PVC.
+// mesh label, so the quota and the mesh mode can only come from the PVC.
 func (s *scene) checkRetained(release string) {
 	s.login, s.certificate = rootLogin, savedCertificate
 	s.upgradeOperator()
@@ -75,13 +75,13 @@ func (s *scene) checkRetained(release string) {
 	if quota := s.cluster().Status.Maintenance.Quota; quota.Value()>>20 != want {
 		s.Errorf("the quota is %s, and was %d MiB", quota, want)
 	}
-	class, label := v1alpha1.SizeClassSmall, ""
+	label := ""
 	switch release {
 	case "d875e75f", "3a66b2fa", "3c9436c4": // Their PVCs do not record that the pods were in the mesh.
-		class, label = "", "none"
+		label = "none"
 	}
-	if got := s.cluster().Status.Maintenance.SizeClass; got != class {
-		s.Errorf("status.maintenance.sizeClass is %q, want %q", got, class)
+	if got := s.cluster().Status.Maintenance.SizeClass; got != v1alpha1.SizeClassSmall {
+		s.Errorf("status.maintenance.sizeClass is %q", got)
 	}
 	if got := s.pods()["demo-0-0"].Labels["istio.io/dataplane-mode"]; got != label {
 		s.Errorf("the pod has the data plane mode %q, want %q", got, label)
