@@ -8,7 +8,8 @@ import (
 	"time"
 
 	bolt "go.etcd.io/bbolt"
-	"google.golang.org/protobuf/encoding/protowire"
+	"go.etcd.io/etcd/server/v3/lease/leasepb"
+	"google.golang.org/protobuf/proto"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
@@ -278,7 +279,8 @@ func (d *database) finish() error {
 			case ttl <= 0:
 				ttl = goneLeaseTTL
 			}
-			if err := leases.Put(name, encodeLease(id, ttl)); err != nil {
+			lease, _ := proto.Marshal(&leasepb.Lease{ID: id, TTL: ttl}) // Numbers can always be encoded.
+			if err := leases.Put(name, lease); err != nil {
 				return err
 			}
 		}
@@ -292,12 +294,4 @@ func (d *database) close() error {
 		_ = d.tx.Rollback()
 	}
 	return d.bolt.Close()
-}
-
-// encodeLease is etcd's message leasepb.Lease.
-func encodeLease(id, ttl int64) []byte {
-	out := protowire.AppendTag(nil, 1, protowire.VarintType)
-	out = protowire.AppendVarint(out, uint64(id)) //nolint:gosec // As protobuf does.
-	out = protowire.AppendTag(out, 2, protowire.VarintType)
-	return protowire.AppendVarint(out, uint64(ttl)) //nolint:gosec // As above.
 }

@@ -195,7 +195,7 @@ func TestLeases(t *testing.T) {
 			return nil
 		})
 	})
-	want := map[int64]string{-5: string(encodeLease(-5, 100)), 1: string(encodeLease(1, 60)), 2: string(encodeLease(2, 3600))}
+	want := map[int64]string{-5: "\x08\xfb\xff\xff\xff\xff\xff\xff\xff\xff\x01\x10\x64", 1: "\x08\x01\x10\x3c", 2: "\x08\x02\x10\x90\x1c"}
 	if err != nil || !maps.Equal(got, want) {
 		t.Errorf("the leases are %v, and not %v, %v", got, want, err)
 	}

@@ -12,7 +12,9 @@ import (
 	"go.etcd.io/bbolt"
 	"go.etcd.io/etcd/api/v3/mvccpb"
 	clientv3 "go.etcd.io/etcd/client/v3"
+	"go.etcd.io/etcd/server/v3/lease/leasepb"
 	"golang.org/x/sys/unix"
+	"google.golang.org/protobuf/proto"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
 )
@@ -115,17 +117,15 @@ func (c *Copy) RowsFrom(ctx context.Context, revision int64, visit func(Row)) er
 }
 
 // LeaseTTL returns the TTL with which a lease was granted, or 0 if it has ended.
-func (c *Copy) LeaseTTL(id int64) (ttl int64) {
+func (c *Copy) LeaseTTL(id int64) int64 {
+	var lease leasepb.Lease
 	_ = c.db.View(func(tx *bbolt.Tx) error {
 		if leases := tx.Bucket(LeaseBucket); leases != nil {
-			// etcd's message leasepb.Lease has the TTL in field 2, where a key has its CreateRevision.
-			var fields mvccpb.KeyValue
-			_ = ReadRow(leases.Get(binary.BigEndian.AppendUint64(nil, uint64(id))), &fields) //nolint:gosec // etcd converts it in the same way.
-			ttl = fields.CreateRevision
+			return proto.Unmarshal(leases.Get(binary.BigEndian.AppendUint64(nil, uint64(id))), &lease) //nolint:gosec // etcd converts it in the same way.
 		}
 		return nil
 	})
-	return ttl
+	return lease.GetTTL()
 }
 
 func (c *Copy) scan(ctx context.Context, first, next func(*bbolt.Cursor) (name, row []byte), visit func(Row)) error {

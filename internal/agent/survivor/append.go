@@ -8,7 +8,9 @@ import (
 	"io"
 	"os"
 
-	"google.golang.org/protobuf/encoding/protowire"
+	"go.etcd.io/etcd/server/v3/storage/wal/walpb"
+	"go.etcd.io/raft/v3/raftpb"
+	"google.golang.org/protobuf/proto"
 )
 
 // appendCommitted writes changes of data at the end of a log that no etcd has open, all of them as committed. It tells the index of the last one.
@@ -29,9 +31,9 @@ func appendCommitted(folder string, changes [][]byte) (last uint64, err error) {
 	last = log.last.Index
 	for _, change := range changes {
 		last++
-		w.writeEntry(entry{position: position{Term: log.last.Term, Index: last}, data: change})
+		w.write(entryRecord, &raftpb.Entry{Type: raftpb.EntryNormal.Enum(), Term: &log.last.Term, Index: &last, Data: change})
 	}
-	w.writeState(log.term, 0, last)
+	w.write(stateRecord, &raftpb.HardState{Term: &log.term, Vote: new(uint64(0)), Commit: &last})
 	return last, w.to.Flush()
 }
 
@@ -41,9 +43,10 @@ type recordWriter struct {
 	crc uint32
 }
 
-func (w *recordWriter) write(kind uint64, data []byte) {
+func (w *recordWriter) write(kind int64, message proto.Message) {
+	data := marshal(message)
 	w.crc = crc32.Update(w.crc, castagnoli, data)
-	record := appendBytes(appendNumber(appendNumber(nil, 1, kind), 2, uint64(w.crc)), 3, data)
+	record := marshal(&walpb.Record{Type: &kind, Crc: &w.crc, Data: data})
 	frame := uint64(len(record))
 	if padding := (8 - len(record)%8) % 8; padding > 0 {
 		frame |= uint64(0x80|padding) << 56 //nolint:gosec // It is below 8.
@@ -53,15 +56,8 @@ func (w *recordWriter) write(kind uint64, data []byte) {
 	_, _ = w.to.Write(record)
 }
 
-func (w *recordWriter) writeEntry(e entry) {
-	w.write(entryRecord, appendBytes(appendNumber(appendNumber(appendNumber(nil, 1, e.kind), 2, e.Term), 3, e.Index), 4, e.data))
-}
-
-func (w *recordWriter) writeState(term, vote, commit uint64) {
-	w.write(stateRecord, appendNumber(appendNumber(appendNumber(nil, 1, term), 2, vote), 3, commit))
-}
-
-// appendNumber adds a field to a message.
-func appendNumber(message []byte, field protowire.Number, value uint64) []byte {
-	return protowire.AppendVarint(protowire.AppendTag(message, field, protowire.VarintType), value)
+// marshal encodes a message of raft or the WAL. That cannot fail, because they have no strings and no required fields.
+func marshal(message proto.Message) []byte {
+	encoded, _ := proto.Marshal(message)
+	return encoded
 }

@@ -14,7 +14,7 @@ import (
 
 	"go.etcd.io/bbolt"
 	bbolterrors "go.etcd.io/bbolt/errors"
-	"google.golang.org/protobuf/encoding/protowire"
+	"go.etcd.io/etcd/api/v3/mvccpb"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
 )
@@ -94,7 +94,7 @@ func Inspect(data, wal string) (State, error) {
 	}
 	next := log.last.Index + 1
 	if len(log.beyond) > 0 {
-		next = log.beyond[0].Index
+		next = log.beyond[0].GetIndex()
 	}
 	if content.damage == "" && next > content.applied.Index+1 {
 		content.damage = fmt.Sprintf("%s ends at entry %d, but the WAL continues at %d", database, content.applied.Index, next)
@@ -198,6 +198,7 @@ func (c *contentOf) read(tx *bbolt.Tx) (err error) {
 // checkRows refuses rows that are not in order, and keys that are none.
 func checkRows(name []byte, bucket *bbolt.Bucket) error {
 	var previous []byte
+	var kv mvccpb.KeyValue
 	rows := bucket.Cursor()
 	for row, value := rows.First(); row != nil; row, value = rows.Next() {
 		if previous != nil && bytes.Compare(previous, row) >= 0 {
@@ -210,7 +211,7 @@ func checkRows(name []byte, bucket *bbolt.Bucket) error {
 		if len(row) < 17 {
 			return fmt.Errorf("the row %x is not a revision", row)
 		}
-		if err := parse(value, func(protowire.Number, uint64, []byte) {}); err != nil {
+		if err := snapshot.ReadRow(value, &kv); err != nil {
 			return fmt.Errorf("the row %x is not a key: %w", row, err)
 		}
 	}

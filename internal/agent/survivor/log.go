@@ -11,7 +11,10 @@ import (
 	"path/filepath"
 	"slices"
 
-	"google.golang.org/protobuf/encoding/protowire"
+	"go.etcd.io/etcd/api/v3/etcdserverpb"
+	"go.etcd.io/etcd/server/v3/storage/wal/walpb"
+	"go.etcd.io/raft/v3/raftpb"
+	"google.golang.org/protobuf/proto"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
 )
@@ -36,13 +39,6 @@ var (
 // position is that of an entry in a raft log.
 type position struct{ Term, Index uint64 }
 
-// entry is a change of the cluster. Kind is 0 for those of data.
-type entry struct {
-	position
-	kind uint64
-	data []byte
-}
-
 // raftLog is what a folder of etcd's log has.
 type raftLog struct {
 	cluster, member uint64
@@ -52,7 +48,7 @@ type raftLog struct {
 	// vote is the member that it voted for in that term.
 	vote uint64
 	// beyond are the entries after a given index.
-	beyond []entry
+	beyond []*raftpb.Entry
 	// torn is whether the last record was not written in full, and damage what is wrong before the end.
 	torn   bool
 	damage string
@@ -140,7 +136,7 @@ func (l *raftLog) readFile(path string, after uint64) error {
 }
 
 // next reads a record, and its length in the file. Like etcd it tells a record that was not written in full from one that was changed.
-func (l *raftLog) next(from io.Reader, size int64) (kind uint64, data []byte, length int64, err error) {
+func (l *raftLog) next(from io.Reader, size int64) (kind int64, data []byte, length int64, err error) {
 	var frame [8]byte
 	switch _, err := io.ReadFull(from, frame[:]); {
 	case errors.Is(err, io.ErrUnexpectedEOF):
@@ -164,9 +160,9 @@ func (l *raftLog) next(from io.Reader, size int64) (kind uint64, data []byte, le
 	if _, err := io.ReadFull(from, content); err != nil {
 		return 0, nil, 0, err
 	}
-	numbers, values, err := fieldsOf(content[:record])
-	kind, data = numbers[1], values[3]
-	sum := uint32(numbers[2]) //nolint:gosec // It is one.
+	var decoded walpb.Record
+	err = proto.Unmarshal(content[:record], &decoded)
+	kind, data, sum := decoded.GetType(), decoded.GetData(), decoded.GetCrc()
 	if err == nil && kind == crcRecord {
 		// A file begins with the checksum of those before.
 		if l.end.crc != 0 && l.end.crc != sum {
@@ -199,18 +195,32 @@ func isTorn(content []byte, offset int64) bool {
 }
 
 // add takes in a record.
-func (l *raftLog) add(kind uint64, data []byte, after uint64) error {
-	numbers, values, err := fieldsOf(data)
-	if err != nil {
-		return damaged("a record is invalid: %w", err)
-	}
+func (l *raftLog) add(kind int64, data []byte, after uint64) error {
+	var message proto.Message
 	switch kind {
 	case metadataRecord:
-		l.member, l.cluster = numbers[1], numbers[2]
+		message = &etcdserverpb.Metadata{}
 	case stateRecord:
-		l.term, l.vote, l.commit = numbers[1], numbers[2], numbers[3]
+		message = &raftpb.HardState{}
 	case snapshotRecord:
-		l.snapshot = position{Term: numbers[2], Index: numbers[1]}
+		message = &walpb.Snapshot{}
+	case entryRecord:
+		message = &raftpb.Entry{}
+	case crcRecord:
+		return nil
+	default:
+		return fmt.Errorf("%s has a record of the unknown type %d: %w", l.end.path, kind, snapshot.ErrUnknownVersion)
+	}
+	if err := proto.Unmarshal(data, message); err != nil {
+		return damaged("a record is invalid: %w", err)
+	}
+	switch m := message.(type) {
+	case *etcdserverpb.Metadata:
+		l.member, l.cluster = m.GetNodeID(), m.GetClusterID()
+	case *raftpb.HardState:
+		l.term, l.vote, l.commit = m.GetTerm(), m.GetVote(), m.GetCommit()
+	case *walpb.Snapshot:
+		l.snapshot = position{Term: m.GetTerm(), Index: m.GetIndex()}
 		switch {
 		case l.last.Index < l.snapshot.Index, l.last.Term != 0 && l.last.Term < l.snapshot.Term:
 			// It came from the leader, to a member that was far behind, in place of all that its log had. What differed there was never committed.
@@ -218,63 +228,23 @@ func (l *raftLog) add(kind uint64, data []byte, after uint64) error {
 		case l.last.Index == l.snapshot.Index:
 			l.last = l.snapshot
 		}
-	case entryRecord:
-		e := entry{position{Term: numbers[2], Index: numbers[3]}, numbers[1], values[4]}
-		if e.Index > l.last.Index+1 {
-			return damaged("entries %d to %d are missing", l.last.Index+1, e.Index-1)
+	case *raftpb.Entry:
+		if m.GetIndex() > l.last.Index+1 {
+			return damaged("entries %d to %d are missing", l.last.Index+1, m.GetIndex()-1)
 		}
 		// Another leader may have replaced entries that were not committed.
-		l.cut(e.Index)
-		if e.Index > after {
-			l.beyond = append(l.beyond, e)
+		l.cut(m.GetIndex())
+		if m.GetIndex() > after {
+			l.beyond = append(l.beyond, m)
 		}
-		l.last = e.position
-	case crcRecord:
-	default:
-		return fmt.Errorf("%s has a record of the unknown type %d: %w", l.end.path, kind, snapshot.ErrUnknownVersion)
+		l.last = position{Term: m.GetTerm(), Index: m.GetIndex()}
 	}
 	return nil
 }
 
 // cut removes the entries from an index on.
 func (l *raftLog) cut(from uint64) {
-	for len(l.beyond) > 0 && l.beyond[len(l.beyond)-1].Index >= from {
+	for len(l.beyond) > 0 && l.beyond[len(l.beyond)-1].GetIndex() >= from {
 		l.beyond = l.beyond[:len(l.beyond)-1]
 	}
-}
-
-// fieldsOf are the fields of a message that are numbers, and those that are bytes.
-func fieldsOf(message []byte) (numbers map[protowire.Number]uint64, values map[protowire.Number][]byte, err error) {
-	numbers, values = map[protowire.Number]uint64{}, map[protowire.Number][]byte{}
-	err = parse(message, func(field protowire.Number, number uint64, value []byte) {
-		numbers[field], values[field] = number, value
-	})
-	return numbers, values, err
-}
-
-// parse tells of the fields of a message that are numbers or bytes.
-func parse(message []byte, tell func(field protowire.Number, number uint64, value []byte)) error {
-	for len(message) > 0 {
-		field, kind, n := protowire.ConsumeTag(message)
-		if n < 0 {
-			return protowire.ParseError(n)
-		}
-		message = message[n:]
-		var number uint64
-		var value []byte
-		switch kind {
-		case protowire.VarintType:
-			number, n = protowire.ConsumeVarint(message)
-		case protowire.BytesType:
-			value, n = protowire.ConsumeBytes(message)
-		default:
-			n = protowire.ConsumeFieldValue(field, kind, message)
-		}
-		if n < 0 {
-			return protowire.ParseError(n)
-		}
-		message = message[n:]
-		tell(field, number, value)
-	}
-	return nil
 }

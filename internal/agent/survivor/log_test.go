@@ -3,12 +3,15 @@ package survivor
 import (
 	"fmt"
 	"testing"
+
+	"go.etcd.io/etcd/server/v3/storage/wal/walpb"
+	"go.etcd.io/raft/v3/raftpb"
 )
 
 // Later records of a log may replace earlier ones.
 func TestTheOrderOfRecords(t *testing.T) {
 	type record struct {
-		kind uint64
+		kind int64
 		position
 	}
 	entries := func(term, from, to uint64) (all []record) {
@@ -36,9 +39,9 @@ func TestTheOrderOfRecords(t *testing.T) {
 			var err error
 			for _, records := range c.records {
 				for _, r := range records {
-					data := appendNumber(appendNumber(nil, 1, r.Index), 2, r.Term)
+					data := marshal(&walpb.Snapshot{Index: &r.Index, Term: &r.Term})
 					if r.kind == entryRecord {
-						data = appendNumber(appendNumber(appendNumber(nil, 1, 0), 2, r.Term), 3, r.Index)
+						data = marshal(&raftpb.Entry{Index: &r.Index, Term: &r.Term})
 					}
 					if err == nil {
 						err = log.add(r.kind, data, 5)
@@ -47,7 +50,7 @@ func TestTheOrderOfRecords(t *testing.T) {
 			}
 			var beyond []position
 			for _, e := range log.beyond {
-				beyond = append(beyond, e.position)
+				beyond = append(beyond, position{e.GetTerm(), e.GetIndex()})
 			}
 			got := fmt.Sprint(log.last, beyond)
 			if err != nil {

@@ -14,7 +14,11 @@ import (
 	"time"
 
 	"go.etcd.io/bbolt"
-	"google.golang.org/protobuf/encoding/protowire"
+	"go.etcd.io/etcd/api/v3/etcdserverpb"
+	"go.etcd.io/etcd/server/v3/etcdserver/api/snap/snappb"
+	"go.etcd.io/etcd/server/v3/storage/wal/walpb"
+	"go.etcd.io/raft/v3/raftpb"
+	"google.golang.org/protobuf/proto"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
 )
@@ -86,22 +90,23 @@ func shiftIndexes(tx *bbolt.Tx, snapDir, walDir string, floor uint64) (bool, err
 	if err != nil {
 		return false, err
 	}
-	log, err := readLog(walDir, snapshot.Index)
+	index := snapshot.GetMetadata().GetIndex()
+	log, err := readLog(walDir, index)
 	if err != nil {
 		return false, err
 	}
 	if log.damage != "" {
 		return false, nil // etcd cannot start on this WAL. An error would keep the other members down, too.
 	}
-	if len(log.beyond) > 0 && log.beyond[0].Index != snapshot.Index+1 || log.snapshot.Index > snapshot.Index {
-		return false, fmt.Errorf("the WAL in %s does not continue the snapshot at index %d", walDir, snapshot.Index)
+	if len(log.beyond) > 0 && log.beyond[0].GetIndex() != index+1 || log.snapshot.Index > index {
+		return false, fmt.Errorf("the WAL in %s does not continue the snapshot at index %d", walDir, index)
 	}
 	offset := floor - previous
-	snapshot.Index += offset
-	if err := snapshot.write(snapDir); err != nil {
+	snapshot.Metadata.Index = new(index + offset)
+	if err := writeSnapshot(snapDir, snapshot); err != nil {
 		return false, err
 	}
-	if err := stageWAL(walDir, log, snapshot, offset); err != nil {
+	if err := stageWAL(walDir, log, snapshot.GetMetadata(), offset); err != nil {
 		return false, err
 	}
 	return true, errors.Join(
@@ -115,62 +120,51 @@ func uint64Of(value []byte) uint64 {
 	return binary.BigEndian.Uint64(value)
 }
 
-// raftSnapshot is the content of a .snap file (raftpb.Snapshot).
-type raftSnapshot struct {
-	position
-	data, confState []byte
-}
-
 // newestSnapshot reads the newest intact snapshot that the database has applied.
-func newestSnapshot(snapDir string, applied uint64) (raftSnapshot, error) {
+func newestSnapshot(snapDir string, applied uint64) (*raftpb.Snapshot, error) {
 	files, err := filepath.Glob(filepath.Join(snapDir, "*.snap"))
 	if err != nil {
-		return raftSnapshot{}, err
+		return nil, err
 	}
 	for _, path := range slices.Backward(files) {
 		content, err := os.ReadFile(path)
 		if err != nil {
-			return raftSnapshot{}, err
+			return nil, err
 		}
-		if snapshot, intact := parseSnapshot(content); intact && snapshot.Index <= applied {
+		file, snapshot := &snappb.Snapshot{}, &raftpb.Snapshot{}
+		intact := proto.Unmarshal(content, file) == nil && file.GetCrc() == crc32.Checksum(file.GetData(), castagnoli) &&
+			proto.Unmarshal(file.GetData(), snapshot) == nil
+		if index := snapshot.GetMetadata().GetIndex(); intact && index > 0 && index <= applied {
 			return snapshot, nil
 		}
 	}
-	return raftSnapshot{}, fmt.Errorf("%s has no snapshot up to index %d", snapDir, applied)
+	return nil, fmt.Errorf("%s has no snapshot up to index %d", snapDir, applied)
 }
 
-func parseSnapshot(content []byte) (snapshot raftSnapshot, intact bool) {
-	checksum, file, fileErr := fieldsOf(content)
-	_, parts, partsErr := fieldsOf(file[2])
-	numbers, metadata, metadataErr := fieldsOf(parts[2])
-	snapshot = raftSnapshot{position{Term: numbers[3], Index: numbers[2]}, parts[1], metadata[1]}
-	return snapshot, errors.Join(fileErr, partsErr, metadataErr) == nil && snapshot.Index > 0 && checksum[1] == uint64(crc32.Checksum(file[2], castagnoli))
-}
-
-// write stores the snapshot. etcd ignores it until a WAL refers to it.
-func (s raftSnapshot) write(snapDir string) error {
-	metadata := appendNumber(appendNumber(appendBytes(nil, 1, s.confState), 2, s.Index), 3, s.Term)
-	content := appendBytes(appendBytes(nil, 1, s.data), 2, metadata)
-	return writeSynced(filepath.Join(snapDir, fmt.Sprintf("%016x-%016x.snap", s.Term, s.Index)), func(to *bufio.Writer) {
-		_, _ = to.Write(appendBytes(appendNumber(nil, 1, uint64(crc32.Checksum(content, castagnoli))), 2, content)) // Flush returns the error.
+// writeSnapshot stores a snapshot. etcd ignores it until a WAL refers to it.
+func writeSnapshot(snapDir string, snapshot *raftpb.Snapshot) error {
+	at, data := snapshot.GetMetadata(), marshal(snapshot)
+	return writeSynced(filepath.Join(snapDir, fmt.Sprintf("%016x-%016x.snap", at.GetTerm(), at.GetIndex())), func(to *bufio.Writer) {
+		_, _ = to.Write(marshal(&snappb.Snapshot{Crc: new(crc32.Checksum(data, castagnoli)), Data: data})) // Flush returns the error.
 	})
 }
 
 // stageWAL writes one WAL file with the already shifted snapshot, and the entries after it and the hard state shifted by offset.
-func stageWAL(walDir string, log *raftLog, snapshot raftSnapshot, offset uint64) error {
+func stageWAL(walDir string, log *raftLog, snapshot *raftpb.SnapshotMetadata, offset uint64) error {
 	if err := removeAll(filepath.Join(walDir, "*"+stagedSuffix)); err != nil {
 		return err
 	}
-	return writeSynced(filepath.Join(walDir, fmt.Sprintf("%016x-%016x.wal%s", 0, snapshot.Index, stagedSuffix)), func(to *bufio.Writer) {
+	index := snapshot.GetIndex()
+	return writeSynced(filepath.Join(walDir, fmt.Sprintf("%016x-%016x.wal%s", 0, index, stagedSuffix)), func(to *bufio.Writer) {
 		w := recordWriter{to: to}
 		w.write(crcRecord, nil)
-		w.write(metadataRecord, appendNumber(appendNumber(nil, 1, log.member), 2, log.cluster))
-		w.write(snapshotRecord, appendBytes(appendNumber(appendNumber(nil, 1, snapshot.Index), 2, snapshot.Term), 3, snapshot.confState))
+		w.write(metadataRecord, &etcdserverpb.Metadata{NodeID: &log.member, ClusterID: &log.cluster})
+		w.write(snapshotRecord, &walpb.Snapshot{Index: &index, Term: snapshot.Term, ConfState: snapshot.GetConfState()})
 		for _, e := range log.beyond {
-			e.Index += offset
-			w.writeEntry(e)
+			e.Index = new(e.GetIndex() + offset)
+			w.write(entryRecord, e)
 		}
-		w.writeState(log.term, log.vote, max(log.commit+offset, snapshot.Index))
+		w.write(stateRecord, &raftpb.HardState{Term: &log.term, Vote: &log.vote, Commit: new(max(log.commit+offset, index))})
 	})
 }
 
@@ -206,8 +200,4 @@ func writeSynced(path string, write func(*bufio.Writer)) error {
 	to := bufio.NewWriterSize(file, 1<<20)
 	write(to)
 	return errors.Join(to.Flush(), file.Sync(), file.Close(), snapshot.SyncPath(filepath.Dir(path)))
-}
-
-func appendBytes(message []byte, field protowire.Number, value []byte) []byte {
-	return protowire.AppendBytes(protowire.AppendTag(message, field, protowire.BytesType), value)
 }

@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"go.etcd.io/etcd/api/v3/etcdserverpb"
+	"go.etcd.io/raft/v3/raftpb"
 	"google.golang.org/protobuf/encoding/protowire"
 	"google.golang.org/protobuf/proto"
 
@@ -33,17 +34,26 @@ const (
 )
 
 // changesOf are the changes of data among entries.
-func changesOf(entries []entry) (changes [][]byte) {
+func changesOf(entries []*raftpb.Entry) (changes [][]byte) {
 	for _, e := range entries {
-		ofData := e.kind == 0 && len(e.data) > 0
-		err := parse(e.data, func(field protowire.Number, _ uint64, _ []byte) {
-			ofData = ofData && field != oldRequest && field < firstOfCluster
-		})
-		if ofData && err == nil {
-			changes = append(changes, e.data)
+		if e.GetType() == raftpb.EntryNormal && changesData(e.GetData()) {
+			changes = append(changes, e.GetData())
 		}
 	}
 	return changes
+}
+
+// changesData reads only the field numbers of a request. The generated type lacks oldRequest, and rejects strings that
+// are not UTF-8, which etcd 3.5 and 3.6 accept.
+func changesData(request []byte) bool {
+	for rest := request; len(rest) > 0; {
+		field, _, length := protowire.ConsumeField(rest)
+		if length < 0 || field == oldRequest || field >= firstOfCluster {
+			return false
+		}
+		rest = rest[length:]
+	}
+	return len(request) > 0
 }
 
 // replay has etcd itself apply changes to a database, as a member of a cluster of two whose other member does not exist.

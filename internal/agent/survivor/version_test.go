@@ -62,7 +62,7 @@ func writeDatabase(t *testing.T, path string, marker [3]string) []byte {
 func TestReadLog_RefusesUnknownRecordType(t *testing.T) {
 	var content bytes.Buffer
 	w, directory := recordWriter{to: bufio.NewWriter(&content)}, t.TempDir()
-	w.write(snapshotRecord+1, appendNumber(nil, 1, 1))
+	w.write(snapshotRecord+1, nil)
 	if err := errors.Join(w.to.Flush(), os.WriteFile(filepath.Join(directory, "0000000000000000-0000000000000000.wal"), content.Bytes(), 0o600)); err != nil {
 		t.Fatal(err)
 	}
