@@ -1,17 +1,9 @@
 package snapshot
 
 import (
-	"context"
-	"encoding/binary"
-	"errors"
 	"fmt"
-	"io"
 	"os"
-	"strings"
 
-	"github.com/klauspost/compress/zstd"
-
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/sizing"
 )
 
@@ -43,42 +35,4 @@ func CheckTarget(m Manifest, t Target, free int64) error {
 			free>>20, needed>>20, data>>20, sizing.NewWAL>>20, ErrNoRoom)
 	}
 	return nil
-}
-
-// unpackedSize is how long a file is at least, once it is unpacked.
-func unpackedSize(ctx context.Context, s objectstore.Store, name string) (int64, error) {
-	file, err := s.Stat(ctx, name)
-	if err != nil {
-		return 0, err
-	}
-	begins, err := piece(ctx, s, name, 0, min(file.Size, zstd.HeaderMaxSize))
-	if err != nil {
-		return 0, err
-	}
-	switch {
-	case strings.HasPrefix(string(begins), gzipMagic) && file.Size > 4:
-		// The length of its last part, without what is above 4 GiB (https://www.rfc-editor.org/rfc/rfc1952).
-		ends, err := piece(ctx, s, name, file.Size-4, 4)
-		if err != nil {
-			return 0, err
-		}
-		return max(file.Size, int64(binary.LittleEndian.Uint32(ends))), nil
-	case strings.HasPrefix(string(begins), zstdMagic):
-		var header zstd.Header
-		if header.Decode(begins) == nil && header.HasFCS && header.FrameContentSize < 1<<62 {
-			return max(file.Size, int64(header.FrameContentSize)), nil
-		}
-	}
-	return file.Size, nil
-}
-
-// piece reads some bytes of an object.
-func piece(ctx context.Context, s objectstore.Store, name string, offset, length int64) ([]byte, error) {
-	body, err := s.Get(ctx, name, offset)
-	if err != nil {
-		return nil, err
-	}
-	content := make([]byte, length)
-	_, err = io.ReadFull(body, content)
-	return content, errors.Join(err, body.Close())
 }

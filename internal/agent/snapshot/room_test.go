@@ -1,14 +1,11 @@
 package snapshot_test
 
 import (
-	"bytes"
 	"errors"
 	"os"
 	"strings"
 	"syscall"
 	"testing"
-
-	"github.com/klauspost/compress/zstd"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/storetest"
@@ -24,35 +21,20 @@ func TestATrialWithoutRoom(t *testing.T) {
 	}
 }
 
-// An import looks for room before it downloads anything, as far as the file says how much it needs. It never fills the disk, on which members may be.
+// An import never fills the disk, on which members may be.
 func TestAnImportWithoutRoom(t *testing.T) {
 	scratch := storetest.SmallFileSystem(t, "160m")
 	s, folder := volume(t)
 	content := make([]byte, 48<<20)
-	var streamed bytes.Buffer
-	to, err := zstd.NewWriter(&streamed)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if _, err := to.Write(content); err != nil || to.Close() != nil {
-		t.Fatal(err)
-	}
-	for name, c := range map[string]struct {
-		content []byte
-		written bool
-	}{
-		"plain.db": {content, false}, "a.db.gz": {gzipped(t, content), false}, "a.db.zst": {zstandard(t, content), false},
-		"does-not-say.zst": {streamed.Bytes(), true},
-	} {
-		put(t, folder, name, c.content)
+	for name, file := range map[string][]byte{"plain.db": content, "a.db.gz": gzipped(t, content), "a.db.zst": zstandard(t, content)} {
+		put(t, folder, name, file)
 		_, err := snapshot.TakeFile(t.Context(), s, snapshot.File{Name: name, Version: "3.6.18"}, snapshot.Request{Name: "a", Cluster: owner}, snapshot.Scratch{Folder: scratch})
 		// Another node may have room.
-		want := map[bool]string{false: "MiB free, but the import of the file needs ", true: "and 128 MiB must stay free: free up space"}[c.written]
-		if err == nil || errors.Is(err, snapshot.ErrFile) || !strings.Contains(err.Error(), want) {
+		if err == nil || errors.Is(err, snapshot.ErrFile) || !strings.Contains(err.Error(), "and 128 MiB must stay free: free up space") {
 			t.Errorf("%s: %v", name, err)
 		}
 		there, err := os.ReadDir(scratch)
-		if err != nil || (len(there) > 0) != c.written {
+		if err != nil {
 			t.Errorf("%s: there are %v, %v", name, there, err)
 		}
 		var disk syscall.Statfs_t

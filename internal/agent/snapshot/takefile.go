@@ -40,12 +40,6 @@ func TakeFile(ctx context.Context, s objectstore.Store, from File, r Request, sc
 	failed := func(err error) (Manifest, error) {
 		return Manifest{}, fmt.Errorf("the file %q in %s: %w", from.Name, s, err)
 	}
-	// One that is not there, or cannot be read, is told of below.
-	if size, err := unpackedSize(ctx, s, from.Name); err == nil {
-		if err := checkNode(scratch.Folder, importing, size); err != nil {
-			return failed(err)
-		}
-	}
 	database := filepath.Join(scratch.Folder, "database")
 	whole, err := fetchSnapshot(ctx, s, from.Name, database)
 	if err != nil {
@@ -137,9 +131,6 @@ func fetchSnapshot(ctx context.Context, s objectstore.Store, name, to string) (w
 
 // checksumSize is how long etcd's checksum at the end of a snapshot is.
 const checksumSize = 32
-
-// importing is what needs room on the disk of a node.
-const importing = "the import of the file"
 
 // checkDatabase refuses what is no database of etcd, or was made of another version than is said. If it is not known to be whole, it is looked through.
 func checkDatabase(file, version string, whole bool) error {
