@@ -10,19 +10,18 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	yamlutil "k8s.io/apimachinery/pkg/util/yaml"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // ReadFile reads a file in UTF-8 or UTF-16. The name "-" is the standard input.
-func ReadFile(name string, stdin io.Reader) ([]byte, error) {
+func ReadFile(name string, stdin io.Reader) (content []byte, err error) {
 	if name == "-" {
-		return io.ReadAll(AsUTF8(stdin))
+		content, err = io.ReadAll(stdin)
+	} else {
+		content, err = os.ReadFile(name)
 	}
-	file, err := os.Open(name)
-	if err != nil {
-		return nil, err
-	}
-	defer file.Close()
-	return io.ReadAll(AsUTF8(file))
+	return task.AsUTF8(content), err
 }
 
 // ReadDocuments reads the YAML or JSON documents of a file as kubectl does. It skips empty documents, and replaces a List with its items.

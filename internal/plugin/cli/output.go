@@ -8,8 +8,6 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
-	"golang.org/x/text/encoding/unicode"
-	"golang.org/x/text/transform"
 	"sigs.k8s.io/yaml"
 )
 
@@ -72,9 +70,4 @@ func Count(number int, what string) string {
 		what += "s"
 	}
 	return fmt.Sprintf("%d %s", number, what)
-}
-
-// AsUTF8 decodes a file as kubectl does: a byte order mark selects UTF-16, which PowerShell writes.
-func AsUTF8(in io.Reader) io.Reader {
-	return transform.NewReader(in, unicode.BOMOverride(unicode.UTF8.NewDecoder()))
 }

@@ -14,10 +14,8 @@ import (
 	"github.com/spf13/cobra"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/validation"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/yaml"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/lifecycle"
@@ -160,19 +158,20 @@ func (to *connection) instructions(c naming.Cluster) string {
 
 // applyAll applies the manifests after a dry run, so that a missing namespace or permission changes nothing.
 func applyAll(ctx context.Context, k *cli.Client, manifests string, out io.Writer) error {
+	objects, err := cli.ReadDocuments("-", strings.NewReader(manifests))
+	if err != nil {
+		return err
+	}
 	for _, dryRun := range []bool{true, false} {
-		for _, manifest := range strings.Split(manifests, "---\n")[1:] {
-			object, options := &unstructured.Unstructured{}, []client.ApplyOption{client.FieldOwner(cli.FieldManager)}
-			if err := yaml.Unmarshal([]byte(manifest), object); err != nil {
-				return err
-			}
+		for _, object := range objects {
+			options := []client.ApplyOption{client.FieldOwner(cli.FieldManager)}
 			if dryRun && object.GetKind() == "RoleBinding" {
 				continue // The API server authorizes it by its Role, which does not exist yet.
 			} else if dryRun {
 				options = append(options, client.DryRunAll)
 			}
 			name := fmt.Sprintf("%s %s/%s", object.GetKind(), object.GetNamespace(), object.GetName())
-			if err := k.Apply(ctx, client.ApplyConfigurationFromUnstructured(object), options...); err != nil {
+			if err := k.Apply(ctx, client.ApplyConfigurationFromUnstructured(object.DeepCopy()), options...); err != nil {
 				return fmt.Errorf("applying %s: %w; omit --apply to print the objects, or pass --secret-name if the name is in use", name, err)
 			}
 			if !dryRun {
