@@ -4,9 +4,9 @@ package advisory
 import (
 	_ "embed"
 	"fmt"
-	"strconv"
 	"strings"
 
+	"github.com/Masterminds/semver/v3"
 	"sigs.k8s.io/yaml"
 )
 
@@ -63,21 +63,18 @@ func SafeDefragmentPatch(version string) string {
 	return ""
 }
 
-// laterPatch returns the candidate that is a later patch of the same minor version.
+// laterPatch returns the candidate that is a later patch of the same minor version. It ignores a suffix, with which
+// distributions mark their builds.
 func laterPatch(candidates []string, version string) string {
-	minor, patch := split(version)
+	version, _, _ = strings.Cut(version, "-")
+	runs, err := semver.StrictNewVersion(version)
+	if err != nil {
+		return ""
+	}
 	for _, candidate := range candidates {
-		if otherMinor, otherPatch := split(candidate); otherMinor == minor && otherPatch > patch {
+		if c := semver.MustParse(candidate); c.Major() == runs.Major() && c.Minor() == runs.Minor() && c.Patch() > runs.Patch() {
 			return candidate
 		}
 	}
 	return ""
-}
-
-// split ignores a suffix, with which distributions mark their builds.
-func split(version string) (minor string, patch int) {
-	version, _, _ = strings.Cut(version, "-")
-	dot := strings.LastIndex(version, ".")
-	patch, _ = strconv.Atoi(version[dot+1:])
-	return version[:max(dot, 0)], patch
 }

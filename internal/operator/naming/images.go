@@ -1,6 +1,10 @@
 package naming
 
-import "strings"
+import (
+	"strings"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+)
 
 // EtcdRepository is where etcd's images are unless something says otherwise.
 const EtcdRepository = "gcr.io/etcd-development/etcd"
@@ -26,12 +30,7 @@ func Mirrored(registry, image string) string {
 }
 
 // SameMinor is whether two versions are of one minor.
-func SameMinor(a, b string) bool { return minorOf(a) == minorOf(b) }
+func SameMinor(a, b string) bool { return state.MinorOf(a) == state.MinorOf(b) }
 
 // Minor returns the minor version of etcd in the spec, such as 3.6.
-func (c Cluster) Minor() string { return minorOf(c.Spec.Version) }
-
-func minorOf(version string) string {
-	parts := strings.SplitN(version, ".", 3)
-	return strings.Join(parts[:min(2, len(parts))], ".")
-}
+func (c Cluster) Minor() string { return state.MinorOf(c.Spec.Version) }

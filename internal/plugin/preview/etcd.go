@@ -183,9 +183,8 @@ func (m *members) minors() (lowest, highest string) {
 	if len(versions) == 0 {
 		return "", ""
 	}
-	slices.SortFunc(versions, (*semver.Version).Compare)
-	minor := func(v *semver.Version) string { return fmt.Sprintf("%d.%d", v.Major(), v.Minor()) }
-	return minor(versions[0]), minor(versions[len(versions)-1])
+	low, high := state.Extremes(versions)
+	return state.MinorOf(low.String()), state.MinorOf(high.String())
 }
 
 func (m *members) isAbsent(name string) bool {
