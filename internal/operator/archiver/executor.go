@@ -26,8 +26,7 @@ func (r *Reconciler) execute(o Observed, d plan.Decision) *reconcile.Result {
 	if !d.ApplyDeployment {
 		return result
 	}
-	apply := r.Reader.Agents.ApplyStep(r.Writer, o.Cluster, Deployment, o.Live)
-	return jobs.ApplyAndReport(r.Frame, result, apply, func(cause string) *reconcile.Result {
+	return r.Reader.Agents.ApplyAndReport(r.Frame, o.Cluster, Deployment, o.Live, result, func(cause string) *reconcile.Result {
 		return conditionResult(cluster, plan.Refused(o.Observation, cause))
 	})
 }

@@ -56,22 +56,16 @@ func RemoveDeployment(ctx context.Context, w *kube.Writer, live *appsv1.Deployme
 // DeploymentBuilder returns the desired Deployment of an archiver, a copier or a mirror.
 type DeploymentBuilder func(resources.Cluster, Agents) (*appsv1.Deployment, error)
 
-// ApplyStep returns a step that builds and applies a Deployment.
-func (a Agents) ApplyStep(w *kube.Writer, c resources.Cluster, build DeploymentBuilder, live *appsv1.Deployment) reconcile.Step {
-	return func(ctx context.Context) error {
-		wanted, err := build(c, a)
-		if err != nil {
-			return err
-		}
-		return ApplyDeployment(ctx, w, c, wanted, live)
-	}
-}
-
-// ApplyAndReport has the Deployment of an archiver or a mirror be as it is to, and then reports what was seen of it, or why it cannot be so. Only one of the two is
-// reported: each change of the status starts another round, and the two would replace each other for ever.
-func ApplyAndReport(r *reconcile.Frame, seen *reconcile.Result, apply reconcile.Step, refused func(why string) *reconcile.Result) *reconcile.Result {
+// ApplyAndReport builds and applies an agent's Deployment, and then reports what was seen of it, or why it was refused.
+// Only one of the two is reported: each status change starts another reconcile, so they would replace each other forever.
+func (a Agents) ApplyAndReport(r *reconcile.Frame, c resources.Cluster, build DeploymentBuilder, live *appsv1.Deployment,
+	seen *reconcile.Result, refused func(why string) *reconcile.Result,
+) *reconcile.Result {
 	first := func(ctx context.Context) error {
-		err := apply(ctx)
+		wanted, err := build(c, a)
+		if err == nil {
+			err = ApplyDeployment(ctx, r.Writer, c, wanted, live)
+		}
 		if why := reconcile.Refusal(err); why != "" {
 			seen = refused(why)
 		}

@@ -59,8 +59,7 @@ func (r *MirrorReconciler) Plan(ctx context.Context, name client.ObjectKey) (*re
 	if !d.ApplyDeployment {
 		return result, nil
 	}
-	apply := r.Agents.ApplyStep(r.Writer, o.cluster, MirrorDeployment, o.live)
-	return jobs.ApplyAndReport(r.Frame, result, apply, func(cause string) *reconcile.Result {
+	return r.Agents.ApplyAndReport(r.Frame, o.cluster, MirrorDeployment, o.live, result, func(cause string) *reconcile.Result {
 		return conditionResult(cluster, plan.MirrorRefused(o.Mirror, cause))
 	}), nil
 }

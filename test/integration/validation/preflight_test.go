@@ -244,8 +244,12 @@ func TestApplyDeployment_AddsRequiredLimits(t *testing.T) {
 	addManifest(t, c.Namespace, fmt.Sprintf(quotaManifest, "limits.cpu: 9", "limits.cpu: 0"))
 	awaitResult(t, "cpu 1", func() string {
 		live := &appsv1.Deployment{}
-		err := errors.Join(
-			jobs.Agents{Image: "any"}.ApplyStep(&kube.Writer{Client: api(), Live: api()}, c, archiver.Deployment, nil)(t.Context()),
+		wanted, err := archiver.Deployment(c, jobs.Agents{Image: "any"})
+		if err != nil {
+			t.Fatal(err)
+		}
+		err = errors.Join(
+			jobs.ApplyDeployment(t.Context(), &kube.Writer{Client: api(), Live: api()}, c, wanted, nil),
 			api().Get(t.Context(), client.ObjectKey{Namespace: c.Namespace, Name: "demo-archiver"}, live))
 		if err != nil {
 			return err.Error()

@@ -73,8 +73,7 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 	if !d.Apply {
 		return result, nil
 	}
-	apply := r.Agents.ApplyStep(r.Writer, c, deployment, live)
-	return jobs.ApplyAndReport(r.Frame, result, apply, func(cause string) *reconcile.Result {
+	return r.Agents.ApplyAndReport(r.Frame, c, deployment, live, result, func(cause string) *reconcile.Result {
 		return report(cluster, o.Failing("cannot apply the copier's Deployment: "+cause))
 	}), nil
 }
