@@ -59,6 +59,7 @@ func TestUnsetFields_LeaveNoTrace(t *testing.T) {
 	s.applyStopped(base)
 	fresh := s.appliedObjects()
 	setAndUnset := func(what string, changed *v1alpha1.EtcdCluster) {
+		s.stability.AllowEarlierTemplates(1, "the test itself applies and removes "+what)
 		s.applyStopped(changed)
 		s.applyStopped(base)
 		now := s.appliedObjects()
