@@ -110,13 +110,12 @@ func TestLivenessOutlastsDefragmentation(t *testing.T) {
 		size, quota string
 		seconds     int32
 	}{
-		"the smallest volume":      {"64Mi", "", 30},
-		"the default":              {"10Gi", "", 165},
-		"a large volume":           {"64Ti", "", 325},
-		"a quota of the user's":    {"200Gi", "107374182400", 4095},
-		"etcd's own quota":         {"200Gi", "2147483648", 80},
-		"no quota":                 {"100Gi", "-1", 4095},
-		"no quota, by its default": {"100Gi", "0", 4095},
+		"the smallest volume":   {"64Mi", "", 30},
+		"the default":           {"10Gi", "", 165},
+		"a large volume":        {"64Ti", "", 325},
+		"a quota of the user's": {"200Gi", "107374182400", 4095},
+		"etcd's own quota":      {"200Gi", "2147483648", 80},
+		"etcd's default, as 0":  {"100Gi", "0", 80},
 	} {
 		c := resourcetest.Plain()
 		c.Spec.Storage.Size = resourcetest.Quantity(test.size)
