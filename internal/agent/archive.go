@@ -127,14 +127,7 @@ func (r archiver) saveSpec(ctx context.Context) {
 
 // untilFilesChange looks around until the context ends, or what was mounted has changed.
 func (a Agent) untilFilesChange(ctx context.Context, mounted []byte, around func()) {
-	look := time.NewTicker(lookEvery)
-	defer look.Stop()
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case <-look.C:
-		}
+	for timeutil.Sleep(ctx, lookEvery) == nil {
 		around()
 		// Files are exchanged one after the other: what cannot be read now can be read soon.
 		if now, err := a.mounted(); err == nil && !bytes.Equal(now, mounted) {

@@ -9,6 +9,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/timeutil"
 )
 
 // An archiver probes its store every probeFlushes flush intervals, and at least every maxProbeInterval.
@@ -30,15 +31,8 @@ func probe(ctx context.Context, s objectstore.Store, t task.Task) (task.Result, 
 
 // probeStore checks periodically that the archive is still in the store, until the context ends.
 func (r archiver) probeStore(ctx context.Context) {
-	ticker := time.NewTicker(min(probeFlushes*r.task.Archive.FlushInterval, maxProbeInterval))
-	defer ticker.Stop()
 	reported := ""
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case <-ticker.C:
-		}
+	for timeutil.Sleep(ctx, min(probeFlushes*r.task.Archive.FlushInterval, maxProbeInterval)) == nil {
 		base := r.follow.Status().Base
 		if err := r.follow.Probe(ctx); err != nil && base != reported {
 			reported = base

@@ -1,7 +1,6 @@
 package etcd
 
 import (
-	"strconv"
 	"time"
 )
 
@@ -44,11 +43,7 @@ func (m DiskMetrics) ResetSince(before DiskMetrics) bool {
 	return m.Fsyncs.Count < before.Fsyncs.Count || m.Applied < before.Applied
 }
 
-func (m *DiskMetrics) add(name, text string) {
-	value := func() float64 {
-		number, _ := strconv.ParseFloat(text, 64)
-		return number
-	}
+func (m *DiskMetrics) add(name string, value func() float64) {
 	switch name {
 	case "etcd_disk_wal_fsync_duration_seconds_count":
 		m.Fsyncs.Count = uint64(value())

@@ -94,18 +94,19 @@ func (p *Pool) Metrics(ctx context.Context, endpoint Endpoint) (Metrics, error) 
 // (https://prometheus.io/docs/instrumenting/exposition_formats/).
 func (m *Metrics) add(line string) {
 	name, rest, labeled := strings.Cut(line, "{")
-	labels, value, _ := strings.Cut(rest, `"} `)
+	labels, text, _ := strings.Cut(rest, `"} `)
 	if !labeled {
-		name, value, _ = strings.Cut(line, " ")
+		name, text, _ = strings.Cut(line, " ")
 	}
+	value := func() float64 {
+		number, _ := strconv.ParseFloat(text, 64)
+		return number
+	}
+	count := func() uint64 { return uint64(value()) }
 	m.Disk.add(name, value)
 	// The last label tells which one it is.
 	which := labels[strings.LastIndex(labels, `"`)+1:]
 	m.Process.add(name, which, value)
-	count := func() uint64 {
-		number, _ := strconv.ParseFloat(value, 64)
-		return uint64(number)
-	}
 	switch name {
 	case "etcd_network_active_peers":
 		if count() > 0 {
@@ -116,7 +117,7 @@ func (m *Metrics) add(line string) {
 			m.Heard[which] = count()
 		}
 	case "etcd_debugging_mvcc_slow_watcher_total":
-		if !strings.HasPrefix(value, "-") { // After a snapshot, etcd decrements it for watches that it has not counted.
+		if !strings.HasPrefix(text, "-") { // After a snapshot, etcd decrements it for watches that it has not counted.
 			m.SlowWatchers = count()
 		}
 	case "etcd_network_peer_sent_failures_total":
@@ -124,7 +125,7 @@ func (m *Metrics) add(line string) {
 	case "etcd_network_peer_round_trip_time_seconds_count":
 		m.Probed[which] = count()
 	case "etcd_network_peer_round_trip_time_seconds_sum":
-		m.ProbeSeconds[which], _ = strconv.ParseFloat(value, 64)
+		m.ProbeSeconds[which] = value()
 	case "etcd_disk_wal_fsync_duration_seconds_bucket":
 		m.Log = append(m.Log, state.DurationCount{AtMost: seconds(which), Count: count()})
 	case "etcd_disk_backend_commit_duration_seconds_bucket":

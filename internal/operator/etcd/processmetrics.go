@@ -1,7 +1,5 @@
 package etcd
 
-import "strconv"
-
 // ProcessMetrics count the work on the whole database that a member has done since its process started.
 type ProcessMetrics struct {
 	Leads bool
@@ -11,11 +9,7 @@ type ProcessMetrics struct {
 	SnapshotsSent map[string]uint64
 }
 
-func (m *ProcessMetrics) add(name, label, text string) {
-	value := func() float64 {
-		number, _ := strconv.ParseFloat(text, 64)
-		return number
-	}
+func (m *ProcessMetrics) add(name, label string, value func() float64) {
 	switch name {
 	case "etcd_server_is_leader":
 		m.Leads = value() > 0

@@ -24,16 +24,12 @@ func (v *View) LoadTime(pod Pod) time.Duration {
 	if !pod.Running {
 		return 0
 	}
-	size, earlier := reporting.ValueOf(v.Cluster.Recorded.DBSize), v.Cluster.Recorded.History().Sizes
+	size := reporting.ValueOf(v.Cluster.Recorded.DBSize)
 	for _, source := range v.Migration.Statuses { // The first learner of a migration receives the source's database.
 		size = max(size, source.DBSize)
 	}
-	switch {
-	case size > 0: // It is unknown while no member responds.
-	case v.Cluster.Spec.SizeClass == v1alpha1.SizeClassLarge:
+	if size == 0 && v.Cluster.Spec.SizeClass == v1alpha1.SizeClassLarge { // No member has run on restored or retained data yet.
 		size = v.Cluster.Spec.Maintenance.Quota
-	case len(earlier) > 0:
-		size = earlier[len(earlier)-1].DBSize.Value()
 	}
 	return time.Duration(size/loadRate) * time.Second
 }

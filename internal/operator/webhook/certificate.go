@@ -24,6 +24,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/metrics"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/pki"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/timeutil"
 )
 
 const (
@@ -77,7 +78,7 @@ func (*CertificateKeeper) NeedLeaderElection() bool { return false }
 // Start implements manager.Runnable.
 func (k *CertificateKeeper) Start(ctx context.Context) error {
 	log := ctrl.Log.WithName("webhook")
-	for {
+	for ctx.Err() == nil {
 		wait := pollInterval
 		stepped, err := k.Step(ctx)
 		switch {
@@ -86,12 +87,9 @@ func (k *CertificateKeeper) Start(ctx context.Context) error {
 		case err != nil && ctx.Err() == nil:
 			log.Error(err, "failed to reconcile the webhook's certificate")
 		}
-		select {
-		case <-ctx.Done():
-			return nil
-		case <-time.After(wait):
-		}
+		_ = timeutil.Sleep(ctx, wait)
 	}
+	return nil
 }
 
 // Step takes the next step, if one is due, and tells whether there was one. It reads the configuration before the Secret, and writes each

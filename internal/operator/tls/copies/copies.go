@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/timeutil"
 )
 
 // AnnotationCopyOf is, on a Secret, the Secret that it is a copy of, as NAMESPACE/NAME.
@@ -32,7 +33,7 @@ type Copy struct {
 
 // Run keeps the copy as the original is, until that fails or the context ends. Who starts it again tries again.
 func (c Copy) Run(ctx context.Context) error {
-	for {
+	for ctx.Err() == nil {
 		changed, err := c.Update(ctx)
 		if err != nil && ctx.Err() == nil {
 			return err
@@ -40,12 +41,9 @@ func (c Copy) Run(ctx context.Context) error {
 		if changed {
 			ctrl.Log.Info("the copy is up to date", "from", c.From, "to", c.To)
 		}
-		select {
-		case <-ctx.Done():
-			return nil
-		case <-time.After(interval):
-		}
+		_ = timeutil.Sleep(ctx, interval)
 	}
+	return nil
 }
 
 // Update makes the copy what the original is by now, and says whether it was another one.
