@@ -34,6 +34,9 @@ type QuotaFacts struct {
 // Decide returns the quota for the members' next pods, and the next value of Min. docs/storage.md has the rule as a table.
 func (f QuotaFacts) Decide() (quota, minQuota int64) {
 	limit := f.Actual.QuotaLimit()
+	if f.Shrinks && f.Database > 0 && f.Requested.Holds(f.Database) {
+		limit = f.Requested.QuotaLimit()
+	}
 	minQuota = min(f.Min, limit)
 	standard := max(f.Requested.Quota(), minQuota)
 
@@ -51,13 +54,15 @@ func (f QuotaFacts) Decide() (quota, minQuota int64) {
 		kept = max(kept, min(grown, f.Actual.ceiling()))
 	}
 
-	// Nobody has asked for the default, so it must leave more space, unless the volume allows no more.
+	// The user has not chosen the default, so it must leave more space, unless the volume allows no more.
 	fits := FitsQuota(f.Database, wanted) && (f.Configured > 0 || wanted == limit || f.Database <= wanted/4*3)
-	if kept <= wanted || f.mayFall(wanted, fits) {
-		return wanted, minQuota
-	}
 	capped := max(wanted, f.Requested.Full>>20<<20, f.Requested.Capacity())
-	if f.Shrinks && kept > f.Requested.ceiling() && f.mayFall(capped, f.Requested.Holds(f.Database)) {
+	switch {
+	case kept <= wanted, f.mayFall(wanted, fits):
+		return wanted, minQuota
+	case f.Configured == 0 && f.mayFall(limit, FitsQuota(f.Database, limit)):
+		return min(kept, limit), minQuota
+	case f.Shrinks && kept > f.Requested.ceiling() && f.mayFall(capped, f.Requested.Holds(f.Database)):
 		return min(kept, capped), minQuota
 	}
 	return kept, minQuota

@@ -116,7 +116,7 @@ func (b *Backlog) isCheap(ctx context.Context, keys Range) bool {
 	if b.bound() <= min(budget, cheapBytes) || keys != AllKeys && b.bound() <= max(budget/2, budget-maxReserve) {
 		return true
 	}
-	_, err := b.measure(ctx, AllKeys, budget)
+	_, err := b.measure(ctx, AllKeys, budget, minSteps)
 	return err == nil
 }
 
@@ -124,7 +124,7 @@ func (b *Backlog) isCheap(ctx context.Context, keys Range) bool {
 func (b *Backlog) checkWatch(ctx context.Context, keys Range) (err error) {
 	size, budget := b.bound(), b.budget(b.memory.Quota)
 	if size > budget {
-		size, err = b.measure(ctx, keys, budget)
+		size, err = b.measure(ctx, keys, budget, stepsWithoutSnapshot)
 	}
 	if errors.Is(err, ErrCostly) {
 		return b.unsafe(budget)

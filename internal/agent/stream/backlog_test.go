@@ -73,7 +73,7 @@ func TestBacklog_FollowsTheMembersMemory(t *testing.T) {
 				"70 MB before small values":     {memory: tight, first: firstLarge, logins: 2, needsSnapshot: true, unsafe: true},
 				"few revisions":                 {memory: tight, first: firstSmall + 170},
 				"much memory":                   {memory: task.Memory{Limit: 8 << 30}, first: firstLarge, logins: 1, needsSnapshot: true},
-				"more steps than a snapshot":    {memory: task.Memory{Limit: 128 << 20}, first: firstSmall, needsSnapshot: true, unsafe: true},
+				"more steps than a snapshot":    {memory: task.Memory{Limit: 128 << 20}, first: firstSmall, logins: 1, needsSnapshot: true},
 				"no limit":                      {memory: task.Memory{Quota: 2 << 30}, first: firstLarge, logins: 1, needsSnapshot: true},
 			} {
 				logins.Store(0)

@@ -13,18 +13,18 @@ const (
 	batchRevisions = 1000
 	// eventBytes is the member's memory for each change that it sends, without the key and the value.
 	eventBytes = 200
-	// A step of a measurement takes as long as stepBytes of a snapshot.
-	stepBytes, minSteps = 16 << 20, 8
-	// measureTimeout is well below the time after which the archiver replaces a silent stream.
+	// A step takes as long as stepBytes of a snapshot. Without a snapshot, as many steps are allowed as fit the timeout.
+	stepBytes, minSteps, stepsWithoutSnapshot = 16 << 20, 8, 80
+	// measureTimeout is well below the time after which the archiver replaces an idle stream.
 	measureTimeout = 10 * time.Second
 )
 
 // measure returns the size of the backlog, or [ErrCostly] if that is too large or too costly to measure. A watch reveals
 // the size, but only after the member has loaded all revisions up to the present. Each watch therefore starts one step
 // before the previous one. Steps start small, and always fit the budget.
-func (b *Backlog) measure(ctx context.Context, keys Range, budget int64) (int64, error) {
+func (b *Backlog) measure(ctx context.Context, keys Range, budget, steps int64) (int64, error) {
 	step, limit := min(budget/revisionBytes, batchRevisions), min(budget, cheapBytes)
-	if b.revisions > step*max(b.database/stepBytes, minSteps) {
+	if b.revisions > step*max(b.database/stepBytes, steps) {
 		return 0, ErrCostly
 	}
 	ctx, cancel := context.WithTimeoutCause(ctx, measureTimeout, ErrCostly)

@@ -83,6 +83,7 @@ func TestQuota_IsKeptAndFitsTheData(t *testing.T) {
 		"quota removed from spec":         {sized{volume: "10Gi", quota: 6400, database: 10, status: budget}, 4179},
 		"quota removed, large data":       {sized{volume: "10Gi", quota: 6400, database: 5120, status: budget}, 6400},
 		"quota removed, a voter is down":  {sized{volume: "10Gi", quota: 6400, database: 10, unreachable: 10, status: budget}, 6400},
+		"quota removed, small volume":     {sized{volume: "512Mi", quota: 500, database: 90, status: budget}, 210},
 		"stopped for a rollback":          {sized{volume: "10Gi", quota: 6400, database: 1024, pinned: true, status: budget}, 6400},
 		"full":                            {sized{volume: "10Gi", quota: 4179, database: 4190, status: budget}, 4179},
 		"far above its quota":             {sized{volume: "10Gi", quota: 4179, database: 5120, status: budget}, 7680},
@@ -173,6 +174,15 @@ func TestQuota_ThatIsKeptFitsASmallerVolume(t *testing.T) {
 		if got := s.Observe(t).Cluster.Spec.Maintenance; got.Quota != test.want<<20 || got.DeferredQuota.Kept != got.Quota {
 			t.Errorf("%s: the quota is %d MiB, want %d: %+v", name, got.Quota>>20, test.want, got.DeferredQuota)
 		}
+	}
+}
+
+func TestQuota_ThatWasRaisedForARestoreFitsASmallerVolume(t *testing.T) {
+	status := v1alpha1.MaintenanceStatus{Sizing: v1alpha1.SizingBudget, MinQuota: reporting.InBytes(6000 << 20)}
+	s := sized{volume: "1Gi", quota: 6000, database: 25, status: status}.situation(t)
+	expanded(s.Objects[len(s.Objects)-3].(*corev1.PersistentVolumeClaim), "10Gi")
+	if got := s.Observe(t).Cluster.Spec.Maintenance.Quota >> 20; got != 668 {
+		t.Errorf("the quota is %d MiB", got)
 	}
 }
 
