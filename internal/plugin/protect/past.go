@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -68,7 +69,13 @@ func diffCommand(access *cli.Access) *cobra.Command {
 	p.pointFlags(command, &p.query.From, "from", "from-revision", "Earlier point")
 	p.pointFlags(command, &p.query.To, "to", "to-revision", "Later point, by default the present")
 	command.MarkFlagsOneRequired("from", "from-revision")
-	acceptAliases(command, map[string]string{"at": "from"})
+	command.Flags().Lookup("from").Usage += " (alias: --at)"
+	command.Flags().SetNormalizeFunc(func(_ *pflag.FlagSet, name string) pflag.NormalizedName {
+		if name == "at" {
+			return "from"
+		}
+		return pflag.NormalizedName(name)
+	})
 	return command
 }
 
