@@ -33,10 +33,7 @@ type QuotaFacts struct {
 
 // Decide returns the quota for the members' next pods, and the next value of Min. docs/storage.md has the rule as a table.
 func (f QuotaFacts) Decide() (quota, minQuota int64) {
-	limit := f.Actual.QuotaLimit()
-	if f.Shrinks && f.Database > 0 && f.Requested.Holds(f.Database) {
-		limit = f.Requested.QuotaLimit()
-	}
+	limit := f.limit()
 	minQuota = min(f.Min, limit)
 	standard := max(f.Requested.Quota(), minQuota)
 
@@ -66,6 +63,14 @@ func (f QuotaFacts) Decide() (quota, minQuota int64) {
 		return min(kept, capped), minQuota
 	}
 	return kept, minQuota
+}
+
+// limit returns the largest default quota for the volumes that the members will have.
+func (f QuotaFacts) limit() int64 {
+	if f.Shrinks && f.Database > 0 && f.Requested.Holds(f.Database) {
+		return f.Requested.QuotaLimit()
+	}
+	return f.Actual.QuotaLimit()
 }
 
 // mayFall reports whether members get a lower quota. The first one gets it only if every voter is known to fit. The

@@ -64,7 +64,7 @@ func TestUpgrade_ChangesOnlyWhatIsIntended(t *testing.T) {
 		})
 	}
 	check(group.Wait())
-	for _, problem := range breaks.Of(t, "upgrade").Problems(slices.Concat(append(ofClusters, ofCharts...)...)) {
+	for _, problem := range breaks.Of(t, "upgrade").Problems(slices.Concat(slices.Concat(ofClusters, ofCharts)...)) {
 		t.Error(problem)
 	}
 }

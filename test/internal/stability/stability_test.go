@@ -115,6 +115,7 @@ func watch(t *testing.T, steps string) *Watcher {
 	return w
 }
 
+//nolint:dupword // Each word of a case is a step.
 func TestFindings(t *testing.T) {
 	const defragmentation = "defragment=on restart defragment=off "
 	for name, test := range map[string]struct {
