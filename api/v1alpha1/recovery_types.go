@@ -23,7 +23,7 @@ type RecoveryStatus struct {
 	// +optional
 	InitialData InitialData `json:"initialData,omitempty"`
 
-	// Source is the data that the cluster continues, if initialData is Latest.
+	// Source is the data that the cluster continues, if initialData is Latest and spec.bootstrap does not name that data.
 	// +optional
 	Source *StoredData `json:"source,omitempty"`
 

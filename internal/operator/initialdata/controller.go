@@ -64,8 +64,9 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 	}
 	c := r.Reader.Cluster(cluster)
 	metrics.EarlierData(name.Namespace, name.Name, len(c.Lifecycle().Recovery().Earlier))
-	// The cluster controller reports this phase only if the cluster has no volumes to start from.
-	waiting := c.Lifecycle().AwaitsStore() && cluster.Status.Phase == v1alpha1.PhaseRestoring
+	// The cluster controller reports this phase or this reason only if the cluster has no volumes to start from.
+	waiting := c.Lifecycle().AwaitsStore() && (cluster.Status.Phase == v1alpha1.PhaseRestoring ||
+		reporting.ClusterCondition(cluster, v1alpha1.ConditionProgressing).Reason == v1alpha1.ReasonCheckingStore)
 	_, failure, err := r.failedRestore(ctx, c)
 	if err != nil {
 		return nil, err

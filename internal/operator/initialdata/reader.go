@@ -30,7 +30,8 @@ func (r *Reconciler) observe(ctx context.Context, c resources.Cluster, waiting b
 		Now: r.Reader.Now(), Created: c.CreationTimestamp.Time, Namespace: c.Namespace, Name: c.Name, UID: string(c.UID), Waiting: waiting,
 		Choice: life.Choice(failed), IgnoreStore: life.Choice(failed) == lifecycle.IgnoreStore, Failure: failure, Bootstrap: life.Bootstrap(),
 		Timeline: catalog.TimelineID(c.EtcdCluster), Unrecorded: catalog.Unrecorded(c.EtcdCluster),
-		Recorded: life.Recovery(), Condition: reporting.ClusterCondition(c.EtcdCluster, v1alpha1.ConditionDataContinued),
+		NeedsChoice: waiting && life.LeavesDataToUser(),
+		Recorded:    life.Recovery(), Condition: reporting.ClusterCondition(c.EtcdCluster, v1alpha1.ConditionDataContinued),
 	}
 	bootstrap, err := r.bootstrapOrigin(ctx, c)
 	if err != nil {
@@ -52,7 +53,13 @@ func (r *Reconciler) observe(ctx context.Context, c resources.Cluster, waiting b
 		input := SurveyInput(c.EtcdCluster, backups, bootstrap)
 		input.Failed = failed
 		agent = surveyAgent(c, r.agents, &input, waiting)
+		if o.NeedsChoice && r.missingIdentity(ctx, c, agent) != "" {
+			agent.IdentitySecrets = nil // An empty store needs no key, and the agent reports data that it cannot decrypt.
+		}
 		o.Hash = naming.Hash([]any{agent.Store, agent.Secondary, agent.Spec, agent.IdentitySecrets, agent.Task.Survey, o.Choice, o.BootstrapUnused})
+		if o.NeedsChoice {
+			o.Hash = naming.Hash([]any{o.Hash, o.NeedsChoice}) // Setting Latest starts another check at once.
+		}
 		agent.Inputs = o.Hash // The status records the current inputs as checked, so the result must be for these.
 		input.Digest, o.HasSecondary = o.KnownDigest(), c.Spec.Backup.Secondary != nil
 		o.FlushInterval = ptr.Deref(c.Spec.Backup.Continuous, v1alpha1.ContinuousBackup{}).FlushInterval.Duration
@@ -64,13 +71,19 @@ func (r *Reconciler) observe(ctx context.Context, c resources.Cluster, waiting b
 	o.Job, err = jobs.Read(ctx, r.Reader, client.ObjectKey{Namespace: c.Namespace, Name: jobName(c)}, c.UID, due && waiting)
 	if due {
 		o.Job.Outdated = o.Job.Exists && o.Job.Hash != agent.Hash()
-		o.Problem = catalog.StoreProblem(ctx, r.Reader, catalog.OwnArchive(c, r.agents), nil).Message
-		for _, name := range agent.IdentitySecrets {
-			key := kube.Reference{Field: "spec.backup.encryption.identitySecret", Kind: "Secret", Name: name, Keys: []string{task.KeyIdentity}}
-			o.Problem = cmp.Or(o.Problem, cmp.Or(r.Reader.Missing(ctx, c.Namespace, []kube.Reference{key})...).Message)
-		}
+		store := catalog.StoreProblem(ctx, r.Reader, catalog.OwnArchive(c, r.agents), nil)
+		o.Problem = cmp.Or(store.Message, r.missingIdentity(ctx, c, agent))
 	}
 	return o, agent, err
+}
+
+// missingIdentity describes the first private key of an agent that does not exist, or returns "".
+func (r *Reconciler) missingIdentity(ctx context.Context, c resources.Cluster, agent jobs.Agent) (problem string) {
+	for _, name := range agent.IdentitySecrets {
+		key := kube.Reference{Field: "spec.backup.encryption.identitySecret", Kind: "Secret", Name: name, Keys: []string{task.KeyIdentity}}
+		problem = cmp.Or(problem, cmp.Or(r.Reader.Missing(ctx, c.Namespace, []kube.Reference{key})...).Message)
+	}
+	return problem
 }
 
 // bootstrapOrigin returns the data that the cluster is bootstrapped from, as far as its EtcdBackup and EtcdRestore still exist.

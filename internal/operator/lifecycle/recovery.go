@@ -53,8 +53,20 @@ func (c Cluster) RestoredInPlace() bool {
 
 // AwaitsStore reports whether the cluster must not start, unless it has volumes, before its store has been checked.
 func (c Cluster) AwaitsStore() bool {
-	wanted := c.Spec.Backup != nil && c.Spec.Backup.InitialData == v1alpha1.InitialDataLatest && c.Spec.Migration == nil
+	latest := c.Spec.Backup != nil && c.Spec.Backup.InitialData == v1alpha1.InitialDataLatest
+	wanted := (latest || c.LeavesDataToUser()) && c.Spec.Migration == nil
 	return wanted && c.Status.ClusterID == "" && c.RestoredClusterID() == "" && c.Recovery().InitialData == ""
+}
+
+// LeavesDataToUser reports whether only the user can decide about earlier data in the store, because
+// spec.backup.initialData is unset.
+func (c Cluster) LeavesDataToUser() bool {
+	return c.Spec.Backup != nil && c.Spec.Backup.InitialData == "" && !c.IsDisposable()
+}
+
+// IsDisposable reports whether the cluster is a drill or in memory, and so does not look for its earlier data.
+func (c Cluster) IsDisposable() bool {
+	return naming.IsDrill(c) || c.Spec.Storage.Medium == v1alpha1.StorageMediumMemory
 }
 
 // MayContinue reports whether the cluster may get the data of an earlier one from a store, now or by a later restore.

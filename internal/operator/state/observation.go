@@ -118,6 +118,8 @@ type Cluster struct {
 	Restored string
 	// StoreCheck is the progress or the result of the store check, while that has to decide the initial data.
 	StoreCheck reporting.Problem
+	// ExpectsEmptyStore reports that the spec names no initial data, so the store check is not part of a restore.
+	ExpectsEmptyStore bool
 	// ActiveRestore is the EtcdRestore that it waits for, if it does.
 	ActiveRestore ActiveRestore
 	// FrozenFor is the EtcdRestore that has had etcd refuse writes by the alarm CORRUPT for no member, so that all members stop with the same keys. It is empty if

@@ -25,6 +25,10 @@ import (
 // store makes a claim whose volume every node reaches, and is the store on it.
 func (s *scene) store() v1alpha1.BackupStore {
 	s.Helper()
+	// A new cluster does not start before an agent has checked its store.
+	if _, err := buildOperator(); err != nil {
+		s.Fatal(err)
+	}
 	class, immediate := s.namespace+"-shared", storagev1.VolumeBindingImmediate
 	s.make(&storagev1.StorageClass{ObjectMeta: metav1.ObjectMeta{Name: class}, Provisioner: environment.Provisioner, VolumeBindingMode: &immediate})
 	s.create(&corev1.PersistentVolumeClaim{

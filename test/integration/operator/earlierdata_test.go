@@ -45,9 +45,9 @@ func TestEarlierData_IsReportedAndAnsweredOnce(t *testing.T) {
 	s.change(withStore)
 	s.backUpValue("real")
 
-	first := s.recreate(withStore)
+	first := s.recreate(withStore, startsEmpty)
 	s.backUpValue("accident")
-	second := s.recreate(withStore)
+	second := s.recreate(withStore, startsEmpty)
 	s.followAdvice(v1alpha1.ReasonEarlierDataFound, "--dismiss "+second)
 	s.followAdvice(v1alpha1.ReasonEarlierDataFound, "--continue "+first)
 	s.holds("key", "real")

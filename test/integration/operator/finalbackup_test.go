@@ -66,6 +66,7 @@ func TestHibernation_ReportsABrokenStoreAndLeavesNoPendingBackup(t *testing.T) {
 	s.operate()
 	s.running(1, func(spec *v1alpha1.EtcdClusterSpec) {
 		spec.Backup = &v1alpha1.BackupSpec{Store: v1alpha1.BackupStore{Volume: &v1alpha1.VolumeStore{ClaimName: "missing"}}, Schedule: "@daily"}
+		spec.Backup.InitialData = v1alpha1.InitialDataEmpty
 	})
 	s.change(size(0))
 	s.says("BackedUpForHibernation", "BackingUp", "missing")

@@ -16,6 +16,8 @@ func continuesLatest(spec *v1alpha1.EtcdClusterSpec) {
 	spec.Backup = &v1alpha1.BackupSpec{Store: storeOfRecordings, InitialData: v1alpha1.InitialDataLatest}
 }
 
+func startsEmpty(spec *v1alpha1.EtcdClusterSpec) { spec.Backup.InitialData = v1alpha1.InitialDataEmpty }
+
 // backUpValue writes a value, and takes a backup of that name.
 func (s *scene) backUpValue(value string) {
 	s.Helper()
@@ -35,7 +37,7 @@ func (s *scene) prepareRecovered(string) {
 	withStore := func(spec *v1alpha1.EtcdClusterSpec) { spec.Backup = &v1alpha1.BackupSpec{Store: store} }
 	s.create(s.demo(1, withStore))
 	s.backUpValue("dismissed")
-	dismissed := s.recreate(withStore)
+	dismissed := s.recreate(withStore, startsEmpty)
 	s.followAdvice(v1alpha1.ReasonEarlierDataFound, "--dismiss "+dismissed)
 	s.says("DataContinued", v1alpha1.ReasonNoEarlierData)
 	s.backUpValue("continued")

@@ -122,6 +122,7 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 		Namespace: cluster.Namespace, Name: cluster.Name, UID: string(cluster.UID),
 		Generation: cluster.Generation, Made: cluster.CreationTimestamp.Time, Deleting: !cluster.DeletionTimestamp.IsZero(), Recorded: recorded,
 		Restored: c.Lifecycle().RestoredClusterID(), DefersOnlyReplacements: onlyReplacements, StoreCheck: initialdata.Awaited(cluster),
+		ExpectsEmptyStore: c.Lifecycle().LeavesDataToUser() && cluster.Spec.Bootstrap == nil,
 	}
 	if observed.Cluster.Deleting {
 		mem.hashing.stop()

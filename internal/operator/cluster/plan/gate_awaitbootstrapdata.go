@@ -27,6 +27,12 @@ func awaitBootstrapData(v *state.View) (Plan, bool) {
 		if _, needsUser := incident.TroubleOf(check.Reason); needsUser {
 			p.Blocked = check
 		}
+		if v.Cluster.ExpectsEmptyStore {
+			p.FixedPhase, p.Progress.Reason = v1alpha1.PhaseCreating, v1alpha1.ReasonCheckingStore
+			if !p.Blocked.IsZero() {
+				p.FixedPhase = v1alpha1.PhasePending
+			}
+		}
 	}
 	return p, true
 }

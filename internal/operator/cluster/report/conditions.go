@@ -76,7 +76,7 @@ var toldBy = map[string]string{state.AlarmNoSpace: v1alpha1.ConditionSpaceAvaila
 func progressing(v *state.View, p plan.Plan) reporting.Condition {
 	message := ProgressMessage(p.Progress) + postponedMessage(v, p)
 	switch {
-	case p.FixedPhase != "":
+	case p.FixedPhase != "" && p.FixedPhase != v1alpha1.PhaseCreating:
 		return reporting.Condition{Type: v1alpha1.ConditionProgressing, Status: reporting.False, Reason: p.Progress.Reason, Message: message}
 	case p.Migration == v1alpha1.ReasonAborted:
 		return reporting.Condition{Type: v1alpha1.ConditionProgressing, Status: reporting.False, Reason: p.Migration, Message: migrationMessages[p.Migration]}

@@ -23,7 +23,8 @@ func readiness(v *state.View, r state.Report, p plan.Plan) []reporting.Condition
 	switch {
 	case progress.Reason == v1alpha1.ReasonDeleting:
 	case degraded.Status == reporting.True && !IsWarning(degraded.Reason):
-		stalled = needsPerson(available, progress, degraded) && degradedFor >= incident.StalledAfter
+		stalled = needsPerson(available, progress, degraded) && degradedFor >= incident.StalledAfter ||
+			awaitsDecision(v, degraded)
 		if progress.Status == reporting.True && !stalled {
 			break
 		}
@@ -46,6 +47,11 @@ func readiness(v *state.View, r state.Report, p plan.Plan) []reporting.Condition
 		ready = available
 	}
 	return reporting.Readiness(v.Cluster.Recorded.Conditions, v.Now, ready, stalled)
+}
+
+// awaitsDecision reports whether a new cluster has found earlier data, which only the user can decide about.
+func awaitsDecision(v *state.View, degraded reporting.Condition) bool {
+	return v.ClusterID == "" && degraded.Reason == v1alpha1.ReasonEarlierDataFound
 }
 
 // slowDiskStalls reports whether a change that waits for a slow disk needs the user.

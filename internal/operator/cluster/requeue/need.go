@@ -46,6 +46,8 @@ func interval(v *state.View, p plan.Plan) time.Duration {
 		return 0
 	case p.FixedPhase != "" && len(p.Actions) > 0:
 		return busy
+	case p.Progress.Reason == v1alpha1.ReasonCheckingStore:
+		return blocked
 	case p.FixedPhase != "":
 		return settled
 	case !p.Blocked.IsZero() && p.Progress.IsZero(), p.Blocked.Reason == v1alpha1.ReasonRestartBlocked && len(p.Actions) == 0:

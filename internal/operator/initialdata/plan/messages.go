@@ -18,6 +18,9 @@ import (
 // secondaryNotRead starts the part of a message that stays for as long as the cluster reports its source.
 const secondaryNotRead = ". The secondary store was not read, and may have newer data: "
 
+// emptyInGit is the declarative form of --ignore-store.
+const emptyInGit = "\nIn Git, set spec.backup.initialData to Empty to start without data from the store"
+
 func condition(status reporting.ConditionStatus, reason reporting.Reason, message string) reporting.Condition {
 	return reporting.Condition{Type: v1alpha1.ConditionDataContinued, Status: status, Reason: reason, Message: message}
 }
@@ -86,7 +89,8 @@ func (o Observation) describeFailure(cause string) reporting.Condition {
 		return condition(reporting.Unknown, v1alpha1.ReasonStoreUnusable, "Cannot check the store for data to continue: "+cause)
 	}
 	return condition(reporting.False, v1alpha1.ReasonStoreUnusable,
-		"Waiting for the data in the store: "+cause+o.alternatives()+"\nFix the cause. To start without that data instead, run: "+o.commands().IgnoreStore())
+		"Waiting for the data in the store: "+cause+o.alternatives()+emptyInGit+
+			"\nFix the cause. To start without that data instead, run: "+o.commands().IgnoreStore())
 }
 
 // alternatives returns the lines with other ways to the newest data.
@@ -98,6 +102,16 @@ func (o Observation) alternatives() (lines string) {
 		lines += "\nTo use the copy in the secondary store, swap spec.backup.store and spec.backup.secondary.store"
 	}
 	return lines
+}
+
+// describeUnset explains the wait of a cluster without spec.backup.initialData.
+func (o Observation) describeUnset(active bool) string {
+	found := "The store has data of an earlier cluster with this name"
+	if active {
+		found += ", which may still be running"
+	}
+	return found + "\nIn Git, set spec.backup.initialData to Latest to start with that data, or to Empty to start without it" +
+		"\nTo start without it, run: " + o.commands().IgnoreStore()
 }
 
 func (o Observation) describeDoubt(reason reporting.Reason, doubt string, data v1alpha1.StoredData) reporting.Condition {
@@ -117,6 +131,7 @@ func (o Observation) describeChoices(found []task.EarlierData, earlier []v1alpha
 			lines = append(lines, "To start with "+describeData(data)+", run: "+o.commands().Continue(data.UID))
 		}
 	}
+	lines[0] += emptyInGit + ", or to Latest with the unwanted UIDs in the annotation " + v1alpha1.AnnotationDismiss
 	lines = slices.Insert(lines, 1, "To start without their data, run: "+o.commands().IgnoreStore())
 	return condition(reporting.False, v1alpha1.ReasonEarlierDataFound, strings.Join(lines, "\n"))
 }

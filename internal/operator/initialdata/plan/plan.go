@@ -22,6 +22,8 @@ const (
 	ShortInterval = 5 * time.Minute
 	// waitingInterval is the shortest time between two checks for a cluster that waits.
 	waitingInterval = 10 * time.Second
+	// earlyInterval replaces it for earlyPeriod if the store is unusable: its Secret may be applied just after the cluster.
+	earlyInterval, earlyPeriod = 2 * time.Second, 20 * time.Second
 	// jobTimeout is when a Job that has not started is replaced.
 	jobTimeout = 5 * time.Minute
 	// archiverSilence is the time after which an archiver counts as stopped. An idle one writes once a minute.
@@ -34,6 +36,8 @@ type Observation struct {
 	Namespace, Name, UID string
 	// Waiting reports that the result decides the initial data.
 	Waiting bool
+	// NeedsChoice reports that spec.backup.initialData is unset, so data from the store is used only if the user chooses it.
+	NeedsChoice bool
 	// Choice is the UID of the cluster that the user wants to continue, and IgnoreStore reports that the user wants none.
 	Choice      string
 	IgnoreStore bool
@@ -80,6 +84,8 @@ func (o Observation) NextCheck() (wait time.Duration, needed bool) {
 		return 0, o.Hash != ""
 	case o.Waiting && o.Condition.Reason == v1alpha1.ReasonEarlierClusterActive:
 		interval = waitingInterval
+	case o.Waiting && o.Condition.Reason == v1alpha1.ReasonStoreUnusable && o.Now.Sub(o.Created).Abs() < earlyPeriod:
+		interval = earlyInterval
 	case o.Waiting:
 		interval = min(max(o.Now.Sub(o.Condition.LastTransitionTime.Time)/10, waitingInterval), time.Minute)
 	case o.Condition.Reason == v1alpha1.ReasonStoreUnusable:
@@ -203,6 +209,9 @@ func (o Observation) chooseInitialData(d *Decision, found []task.EarlierData) {
 		return
 	case !slices.ContainsFunc(found, o.rivalsBootstrap):
 		d.Status.InitialData, d.Status.Earlier, d.Condition = v1alpha1.InitialDataEmpty, nil, o.describeRunning(nil)
+		if len(found) > 0 && !o.NeedsChoice {
+			d.Status.InitialData = v1alpha1.InitialDataLatest // spec.bootstrap names it.
+		}
 		return
 	case len(found) > 1:
 		d.Condition = o.describeChoices(found, d.Status.Earlier)
@@ -235,15 +244,21 @@ func (o Observation) rivalsBootstrap(data task.EarlierData) bool {
 
 // doubt returns why the user has to confirm the only candidate, or "".
 func (o Observation) doubt(data task.EarlierData) (reporting.Reason, string) {
-	switch silence := archiverSilence + o.FlushInterval; {
+	silence := archiverSilence + o.FlushInterval
+	switch active := data.ArchiveIdle != nil && *data.ArchiveIdle < silence; {
 	case o.Failure != "" || data.Incomplete:
 		return v1alpha1.ReasonStoreUnusable, "The newest data cannot be restored: " + cmp.Or(o.Failure, data.Problem) + o.alternatives()
 	case data.DismissedBy != "":
 		return v1alpha1.ReasonEarlierDataFound, fmt.Sprintf("Cluster %s dismissed this data, but has stored none to take its place\nTo start without it, run: %s",
 			data.DismissedBy, o.commands().IgnoreStore())
 	case data.UID == o.BootstrapFrom && !o.Bootstrap.Latest:
-		return v1alpha1.ReasonEarlierDataFound, "spec.bootstrap does not name the latest data in the store\nTo use it anyway, run: " + o.commands().IgnoreStore()
-	case data.ArchiveIdle != nil && *data.ArchiveIdle < silence:
+		return v1alpha1.ReasonEarlierDataFound, "spec.bootstrap does not name the latest data in the store" +
+			"\nIn Git, set spec.backup.initialData to Empty to use it anyway, " +
+			"or recreate the cluster with Latest and without spec.bootstrap" +
+			"\nTo use it anyway, run: " + o.commands().IgnoreStore()
+	case o.NeedsChoice:
+		return v1alpha1.ReasonEarlierDataFound, o.describeUnset(active)
+	case active:
 		return v1alpha1.ReasonEarlierClusterActive, fmt.Sprintf("The earlier cluster may still be running; waiting until it has not written to its archive for %s", silence)
 	}
 	return "", ""

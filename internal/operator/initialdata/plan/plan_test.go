@@ -78,11 +78,16 @@ func TestDecide_InitialData(t *testing.T) {
 		"an active one is chosen":    {Observation{Job: found(active), Choice: "a"}, "Latest a", ""},
 		"several clusters":           {Observation{Job: found(a, b)}, "", "--continue b"},
 		"one of several is chosen":   {Observation{Job: found(a, b), Choice: "b"}, "Latest b", ""},
-		"bootstrap names that one":   {Observation{Job: found(a), BootstrapFrom: "a"}, "Empty", ""},
+		"bootstrap names that one":   {Observation{Job: found(a), BootstrapFrom: "a"}, "Latest", ""},
 		"bootstrap names older data": {Observation{Job: found(b), BootstrapFrom: "b", BootstrapBackup: "old"}, "", "--continue b"},
 		"a failed restore":           {Observation{Job: found(b), Failure: "damaged"}, "", "--continue b"},
 		"nothing older is left":      {Observation{Job: found(), Failure: "damaged"}, "", "--ignore-store"},
 		"dismissed by a copy":        {Observation{Job: found(task.EarlierData{UID: "a", DismissedBy: "c"})}, "", "--continue a"},
+		"unset, an empty store":      {Observation{NeedsChoice: true, Job: found()}, "Empty", ""},
+		"unset, one cluster":         {Observation{NeedsChoice: true, Job: found(a)}, "", "--continue a"},
+		"unset, and chosen":          {Observation{NeedsChoice: true, Job: found(a), Choice: "a"}, "Latest a", ""},
+		"unset, and in bootstrap":    {Observation{NeedsChoice: true, Job: found(a), BootstrapFrom: "a"}, "Empty", ""},
+		"unset, an old bootstrap":    {Observation{NeedsChoice: true, Job: found(b), BootstrapFrom: "a"}, "", "--continue b"},
 		"newer data than bootstrap":  {Observation{Job: found(b), BootstrapFrom: "a"}, "Latest b", ""},
 	} {
 		test.o.Waiting, test.o.Hash = true, "inputs"
