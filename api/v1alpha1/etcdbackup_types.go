@@ -113,8 +113,9 @@ type EtcdBackupSpec struct {
 	// +optional
 	Verification VerificationMode `json:"verification,omitempty"`
 
-	// DeletionPolicy is what happens to the stored data when the EtcdBackup is deleted: Delete or Retain. Defaults to Delete, or to
-	// Retain if path is set.
+	// DeletionPolicy is what happens to the stored data when the EtcdBackup is deleted: Delete or Retain. If it is
+	// unset, the data is retained, unless the backup is incomplete, or a schedule created it and it has no annotation
+	// etcd.etcd.io/keep.
 	// +optional
 	DeletionPolicy BackupDeletionPolicy `json:"deletionPolicy,omitempty"`
 

@@ -22,6 +22,8 @@ func TestCompletion(t *testing.T) {
 		"move-leader|nowhere|":   ":1",
 		"shell|--member|":        ":4",
 		"replace|demo|demo-1|x|": ":4",
+
+		"backups|delete|--cluster=demo|": "before\n:4",
 	} {
 		if got, err := plugintest.Run(t, k, append([]string{"__complete"}, strings.Split(typed, "|")...), groups...); err != nil || !strings.HasPrefix(got, want) {
 			t.Errorf("%s: %q, %v, want %q", typed, got, err, want)

@@ -28,6 +28,8 @@ const (
 	Verify Kind = "Verify"
 	// Delete removes a backup from the store.
 	Delete Kind = "Delete"
+	// DeleteNamed removes the backups of a [BackupDeletion] from the store.
+	DeleteNamed Kind = "DeleteNamed"
 	// List writes what the store has to the standard output: a [Found] on each line, and at last one with the end.
 	List Kind = "List"
 	// Survey records a cluster's [Link]s, and finds the data of earlier clusters with its name.
@@ -103,6 +105,16 @@ type Task struct {
 	Survey *SurveyInput `json:"survey,omitempty"`
 	// ListSpecs includes the stored spec with the latest backup of each cluster in a list.
 	ListSpecs bool `json:"listSpecs,omitempty"`
+	// Deletion names the backups to delete.
+	Deletion *BackupDeletion `json:"deletion,omitempty"`
+}
+
+// BackupDeletion names backups that a user wants to delete. The agent checks all of them before it deletes any.
+type BackupDeletion struct {
+	// Paths maps the path of each backup to whether it must be in the store.
+	Paths map[string]bool `json:"paths"`
+	// DryRun only checks the paths.
+	DryRun bool `json:"dryRun,omitempty"`
 }
 
 // Memory determines how much history a member can load for a watch. The sizes are in bytes.

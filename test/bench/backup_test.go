@@ -145,7 +145,7 @@ func (b *backupBench) backUpOnce(name string, remove bool) times {
 // complete makes a backup.
 func (b *backupBench) complete(name string, changes ...func(*v1alpha1.EtcdBackupSpec)) snapshot.Manifest {
 	b.T.Helper()
-	b.MustBackUp(name, "demo", b.store.Bucket(name), changes...)
+	b.MustBackUp(name, "demo", b.store.Bucket(name), append(changes, live.DeletesData)...)
 	return b.store.Manifest(name, b.WaitBackup(name, "Complete", "Stored", backupLimit).Status.Path)
 }
 

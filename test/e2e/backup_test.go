@@ -153,7 +153,7 @@ var _ = Describe("A backup", Label("backup"), func() {
 		// The EtcdBackup says nothing of the store itself.
 		cluster.Spec.Backup = &v1alpha1.BackupSpec{Store: store}
 		b.MustCreate(cluster)
-		b.MustBackUp("plain", "plain", nil)
+		b.MustBackUp("plain", "plain", nil, live.DeletesData)
 		b.WaitBackup("plain", "Complete", "ClusterUnavailable", patience, "EtcdCluster plain has no healthy voter")
 		made := b.verified("plain")
 		b.DeleteAndWait(made, patience)

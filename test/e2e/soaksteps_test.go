@@ -124,7 +124,7 @@ var soakOperations = []soakStep{
 		return "all members"
 	}},
 	{"back up", func(b *batch) string {
-		c, backup := b.soakedCluster, b.MustBackUp("soak-"+b.unique(), "demo", nil)
+		c, backup := b.soakedCluster, b.MustBackUp("soak-"+b.unique(), "demo", nil, live.DeletesData)
 		b.results = append(b.results, func() { b.soak.awaitBackup(c, backup) })
 		return "as " + backup.Name
 	}},

@@ -294,8 +294,9 @@ spec:
                 type: object
               deletionPolicy:
                 description: |-
-                  DeletionPolicy is what happens to the stored data when the EtcdBackup is deleted: Delete or Retain. Defaults to Delete, or to
-                  Retain if path is set.
+                  DeletionPolicy is what happens to the stored data when the EtcdBackup is deleted: Delete or Retain. If it is
+                  unset, the data is retained, unless the backup is incomplete, or a schedule created it and it has no annotation
+                  etcd.etcd.io/keep.
                 enum:
                 - Delete
                 - Retain

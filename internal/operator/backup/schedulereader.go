@@ -50,12 +50,6 @@ func downtime(cluster *v1alpha1.EtcdCluster) schedule.Downtime {
 	return d
 }
 
-// kept is whether a person wants to keep a backup. Only false says that they do not: who has written yes or True would lose it otherwise.
-func kept(b *v1alpha1.EtcdBackup) bool {
-	said, is := b.Annotations[v1alpha1.AnnotationKeep]
-	return is && !strings.EqualFold(strings.TrimSpace(said), "false")
-}
-
 // ObserveScheduled is what a schedule has to know of a backup that it has made.
 func ObserveScheduled(b *v1alpha1.EtcdBackup) schedule.Backup {
 	recorded := Recorded(b)
@@ -71,7 +65,8 @@ func ObserveScheduled(b *v1alpha1.EtcdBackup) schedule.Backup {
 		Name: b.Name, Scheduled: scheduled, Made: b.CreationTimestamp.Time, Complete: recorded.Condition(v1alpha1.ConditionComplete).Status == reporting.True,
 		Failed: recorded.Phase == v1alpha1.BackupPhaseFailed, VerifyAsked: b.Spec.Verification != v1alpha1.VerifyNever,
 		Verified: verified.Status == reporting.True, VerificationFailed: verified.Status == reporting.False,
-		Kept: kept(b), Deleting: !b.DeletionTimestamp.IsZero(), Stuck: recorded.Condition(v1alpha1.ConditionComplete).Reason == v1alpha1.ReasonDeletionFailed,
+		Kept: catalog.ExemptFromRetention(b), Deleting: !b.DeletionTimestamp.IsZero(),
+		Stuck:   recorded.Condition(v1alpha1.ConditionComplete).Reason == v1alpha1.ReasonDeletionFailed,
 		Trouble: recorded.Trouble(), AwaitsCluster: recorded.Phase == v1alpha1.BackupPhasePending,
 		Doubtful: verified.Reason == v1alpha1.ReasonMemberWasWrong, Missing: recorded.Missing(),
 	}

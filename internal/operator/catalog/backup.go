@@ -136,9 +136,25 @@ func (b Backup) AgentSpec() v1alpha1.AgentSpec {
 // IsStored is whether it is in the store.
 func (b Backup) IsStored() bool { return b.Status.CompletedAt != nil }
 
-// Keep is whether its data stays when the object is deleted.
+// Keep reports whether the data stays in the store when the object is deleted. Without a policy, the operator deletes only
+// incomplete uploads, and the backups that retention may delete at any time.
 func (b Backup) Keep() bool {
-	return b.Spec.From != nil || b.Spec.DeletionPolicy == v1alpha1.BackupRetain || b.Spec.DeletionPolicy == "" && b.Spec.Path != ""
+	switch {
+	case b.Spec.From != nil:
+		return true
+	case b.Spec.DeletionPolicy != "":
+		return b.Spec.DeletionPolicy == v1alpha1.BackupRetain
+	case b.IsAdopted():
+		return true
+	}
+	scheduled := b.Labels[v1alpha1.LabelScheduledFor] != "" || b.Labels[v1alpha1.LabelRepeats] != ""
+	return b.IsStored() && (!scheduled || ExemptFromRetention(b.EtcdBackup))
+}
+
+// ExemptFromRetention reports whether the user wants to keep a backup. Every value but false counts, so that yes does too.
+func ExemptFromRetention(b *v1alpha1.EtcdBackup) bool {
+	value, set := b.Annotations[v1alpha1.AnnotationKeep]
+	return set && !strings.EqualFold(strings.TrimSpace(value), "false")
 }
 
 // IsAdopted is whether it was in the store before.

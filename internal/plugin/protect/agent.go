@@ -44,15 +44,30 @@ func temporaryJob(ctx context.Context, k *cli.Client, name string, agent jobs.Ag
 // runAgent has an agent list the store of a backup, and is what it has found.
 func runAgent(ctx context.Context, k *cli.Client, backup *v1alpha1.EtcdBackup, list task.Task) ([]task.Found, error) {
 	list.Kind, list.Cluster.Namespace = task.List, cmp.Or(list.Cluster.Namespace, k.Namespace)
-	name := "etcd-list-" + strings.ToLower(rand.Text()[:8])
-	job, err := temporaryJob(ctx, k, name, jobs.Agent{Store: *backup.Spec.Store, Spec: ptr.Deref(backup.Spec.Agent, v1alpha1.AgentSpec{}), Task: list})
+	job, err := startAgent(ctx, k, "etcd-list-", backup, list)
 	if err != nil {
 		return nil, err
 	}
-	if err := k.CreateJob(ctx, job); err != nil {
+	defer k.DeleteJob(ctx, job)
+	pod, err := awaitAgent(ctx, k, job)
+	if err != nil {
 		return nil, err
 	}
-	defer k.DeleteJob(ctx, job)
+	return readFound(ctx, k, pod)
+}
+
+// startAgent creates a Job that runs a task on the store of a backup. The caller deletes it.
+func startAgent(ctx context.Context, k *cli.Client, prefix string, backup *v1alpha1.EtcdBackup, t task.Task) (*batchv1.Job, error) {
+	agent := jobs.Agent{Store: *backup.Spec.Store, Spec: ptr.Deref(backup.Spec.Agent, v1alpha1.AgentSpec{}), Task: t}
+	job, err := temporaryJob(ctx, k, prefix+strings.ToLower(rand.Text()[:8]), agent)
+	if err != nil {
+		return nil, err
+	}
+	return job, k.CreateJob(ctx, job)
+}
+
+// awaitAgent returns the pod of a Job once its agent has succeeded.
+func awaitAgent(ctx context.Context, k *cli.Client, job *batchv1.Job) (*corev1.Pod, error) {
 	pod, agent, err := k.PodOf(ctx, job, func(s *corev1.ContainerStatus) bool { return s.State.Terminated != nil })
 	if err != nil {
 		return nil, err
@@ -60,7 +75,7 @@ func runAgent(ctx context.Context, k *cli.Client, backup *v1alpha1.EtcdBackup, l
 	if state := agent.State.Terminated; state.ExitCode != 0 {
 		return nil, errors.New(cmp.Or(task.Decode(state.Message).Problem, state.Reason))
 	}
-	return readFound(ctx, k, pod)
+	return pod, nil
 }
 
 // logTries limits how often a log is read until it is complete.

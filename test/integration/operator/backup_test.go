@@ -58,6 +58,8 @@ func (s *scene) backup(name string, changes ...func(*v1alpha1.EtcdBackupSpec)) *
 	return backup
 }
 
+func deletesData(spec *v1alpha1.EtcdBackupSpec) { spec.DeletionPolicy = v1alpha1.BackupDelete }
+
 // becomes waits until a backup has a phase, and a condition with all the words.
 func (s *scene) becomes(name string, phase v1alpha1.BackupPhase, condition string, status metav1.ConditionStatus, words ...string) *v1alpha1.EtcdBackup {
 	s.Helper()
@@ -102,7 +104,7 @@ func TestBackup(t *testing.T) {
 	for i := range 20 {
 		s.put(fmt.Sprint("key-", i), strings.Repeat("x", 100))
 	}
-	s.backup("first")
+	s.backup("first", deletesData)
 	made := s.becomes("first", "Completed", "Verified", metav1.ConditionTrue, "match the cluster")
 	status := s.member("demo-0")
 	if made.Status.Revision != status.Header.Revision || made.Status.Keys != 20 || made.Status.ClusterID != fmt.Sprintf("%x", status.Header.ClusterId) {

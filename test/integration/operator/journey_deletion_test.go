@@ -35,7 +35,7 @@ func (s *scene) stopsIn(phase string, of func() string, begin func()) {
 	}
 }
 
-// A backup that is deleted, whatever it is about, goes with all that it has brought into the store.
+// A backup with the policy Delete that is deleted, whatever it is about, goes with all that it has brought into the store.
 func TestABackupIsDeletedInEachPhase(t *testing.T) {
 	t.Parallel()
 	s := newScene(t)
@@ -47,7 +47,7 @@ func TestABackupIsDeletedInEachPhase(t *testing.T) {
 	for _, phase := range []string{"", "Pending", "Running", "Completed", "Verifying"} {
 		name := "deleted-" + strings.ToLower(phase) + "-"
 		name = strings.TrimRight(name, "-")
-		s.stopsIn(phase, func() string { return journeys[0].phase(s, name) }, func() { s.backup(name) })
+		s.stopsIn(phase, func() string { return journeys[0].phase(s, name) }, func() { s.backup(name, deletesData) })
 		backup := &v1alpha1.EtcdBackup{}
 		s.get(name, backup)
 		s.delete(backup)
@@ -294,7 +294,7 @@ func TestJobsOfSomebodyElse(t *testing.T) {
 		s.seeded(1)
 		taken := func(kind string) string { return "Job late-" + kind + " exists and does not belong to this backup" }
 		makes, tries, deletes := s.foreignJob("late-backup"), s.foreignJob("late-verify"), s.foreignJob("late-delete")
-		backup := s.backup("late")
+		backup := s.backup("late", deletesData)
 		s.becomes("late", "Pending", "Complete", metav1.ConditionFalse, taken("backup"))
 		s.leaves(makes)
 		s.becomes("late", "Completed", "Verified", metav1.ConditionUnknown, taken("verify"))

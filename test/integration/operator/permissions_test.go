@@ -377,7 +377,7 @@ func (s *scene) backUp(k secrets) {
 		ObjectMeta: metav1.ObjectMeta{Namespace: s.namespace, Name: "identity"}, StringData: map[string]string{"identity.txt": key.String()},
 	})
 	store := s.store()
-	made := s.backup("kept", func(spec *v1alpha1.EtcdBackupSpec) {
+	made := s.backup("kept", deletesData, func(spec *v1alpha1.EtcdBackupSpec) {
 		spec.Store = &store
 		spec.Encryption = &v1alpha1.BackupEncryption{
 			Recipients: []string{key.Recipient().String()}, IdentitySecret: &v1alpha1.SecretName{Name: "identity"},

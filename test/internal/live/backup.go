@@ -30,6 +30,9 @@ func (k *Kubernetes) MustBackUp(name, cluster string, store *v1alpha1.BackupStor
 	return backup
 }
 
+// DeletesData makes the deletion of an EtcdBackup delete its data.
+func DeletesData(spec *v1alpha1.EtcdBackupSpec) { spec.DeletionPolicy = v1alpha1.BackupDelete }
+
 // WaitBackup waits until a condition of an EtcdBackup has the reason, and a message with all the words.
 func (k *Kubernetes) WaitBackup(name, kind, reason string, timeout time.Duration, words ...string) *v1alpha1.EtcdBackup {
 	k.T.Helper()
