@@ -123,6 +123,13 @@ type EtcdClusterStatus struct {
 	// +optional
 	Recovery *RecoveryStatus `json:"recovery,omitempty"`
 
+	// Restores are the names of the last EtcdRestores that have started. Another one with such a name waits for an approval.
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=200
+	// +kubebuilder:validation:items:MaxLength=253
+	// +optional
+	Restores []string `json:"restores,omitempty"`
+
 	// Secondary is the progress of the secondary store.
 	// +optional
 	Secondary *SecondaryStatus `json:"secondary,omitempty"`

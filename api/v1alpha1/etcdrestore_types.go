@@ -53,7 +53,7 @@ type EtcdRestoreList struct {
 // DefaultBumpRevision is the default of spec.bumpRevision. It also applies to clusters that bootstrap from a backup.
 const DefaultBumpRevision = 1_000_000_000
 
-// EtcdRestoreSpec is the desired restore. Only completion, agent and leaveBehind can be changed.
+// EtcdRestoreSpec is the desired restore. Only completion, approvedUID, agent and leaveBehind can be changed.
 //
 // +kubebuilder:validation:XValidation:rule="has(self.backupRef) ? !has(self.survivor) : has(self.survivor) || has(self.keys) || has(self.revision) || has(self.pointInTime) || has(self.latest) && self.latest",message="set exactly one of backupRef and survivor, or restore the cluster's own archive with revision, pointInTime or latest"
 // +kubebuilder:validation:XValidation:rule="!has(self.keys) || !has(self.backupRef) && !has(self.survivor) && !has(self.leaveBehind) && !(has(self.latest) && self.latest)",message="keys cannot be combined with backupRef, survivor, leaveBehind or latest: to read a backup, set keys.backupRef"
@@ -129,6 +129,12 @@ type EtcdRestoreSpec struct {
 	// +kubebuilder:default=Automatic
 	// +optional
 	Completion RestoreCompletion `json:"completion,omitempty"`
+
+	// ApprovedUID starts a restore that waits with the reason AwaitingApproval, because a tool may have recreated it. Set it to
+	// this object's metadata.uid.
+	// +kubebuilder:validation:MaxLength=64
+	// +optional
+	ApprovedUID string `json:"approvedUID,omitempty"`
 
 	// Agent configures the restore pods. Defaults to the cluster's spec.backup.agent.
 	// +optional

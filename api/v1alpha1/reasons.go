@@ -340,6 +340,9 @@ const (
 	ReasonRestoredWithoutAuth = "RestoredWithoutAuth"
 	// The restore is waiting. The message says for what.
 	ReasonWaiting = "Waiting"
+	// The restore has not started, because a tool may have recreated it. Delete it, or set `spec.approvedUID`. See
+	// docs/gitops.md#restores.
+	ReasonAwaitingApproval = "AwaitingApproval"
 	// The restore was rejected, and no data was changed. Fix the cause in the message, and create another EtcdRestore.
 	ReasonRefused = "Refused"
 	// Event only: the restore continues without a member whose node or volume is unreachable. The operator replaces the member.

@@ -1478,6 +1478,11 @@ func (in *EtcdClusterStatus) DeepCopyInto(out *EtcdClusterStatus) {
 		*out = new(RecoveryStatus)
 		(*in).DeepCopyInto(*out)
 	}
+	if in.Restores != nil {
+		in, out := &in.Restores, &out.Restores
+		*out = make([]string, len(*in))
+		copy(*out, *in)
+	}
 	if in.Secondary != nil {
 		in, out := &in.Secondary, &out.Secondary
 		*out = new(SecondaryStatus)

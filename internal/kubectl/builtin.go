@@ -60,6 +60,11 @@ func (n Namespace) Patch(patchType, patch string, objects ...string) string {
 	return n.leading("patch", strings.Join(objects, " "), "--type", patchType, "--patch", human.ShellQuote(patch))
 }
 
+// ApproveRestore starts an EtcdRestore that waits because it may be a repetition.
+func (n Namespace) ApproveRestore(name, uid string) string {
+	return n.leading("patch "+Restores+" "+name, "--field-manager etcd-admin --type merge", `--patch '{"spec":{"approvedUID":"`+uid+`"}}'`)
+}
+
 // DeleteOnly deletes an object, given as resource/name, and keeps the objects that it owns.
 func (n Namespace) DeleteOnly(object string) string {
 	return n.leading("delete", object, "--cascade=orphan")

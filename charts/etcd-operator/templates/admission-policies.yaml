@@ -18,11 +18,22 @@ spec:
     {{- with include "etcd-operator.watched" . }}
     {{- . | nindent 4 }}
     {{- end }}
+  variables:
+    - name: restore
+      expression: oldObject.metadata.?annotations[?'etcd.etcd.io/restore'].orValue('')
   validations:
     - expression: "!has(oldObject.spec.deletionProtection) || oldObject.spec.deletionProtection != 'Enabled'"
       messageExpression: >-
         'EtcdCluster ' + oldObject.metadata.namespace + '/' + oldObject.metadata.name +
         ' cannot be deleted: spec.deletionProtection is Enabled; set it to Disabled first'
+    # While a restore has stopped the members, some volumes have the restored data and others the previous data. No cluster could start on them.
+    - expression: >-
+        variables.restore == '' ||
+        oldObject.spec.?storage.?retention.?whenDeleted.orValue('') == 'Delete' || namespaceObject.status.phase == 'Terminating'
+      messageExpression: >-
+        'EtcdCluster ' + oldObject.metadata.name + ' cannot be deleted while EtcdRestore ' + variables.restore +
+        ' has stopped it, because its volumes could not be used again. To delete them too, set spec.storage.retention.whenDeleted to Delete. ' +
+        'Otherwise wait for the restore, or run: kubectl etcd restore rollback ' + variables.restore + ' --namespace ' + request.namespace + ' --wait'
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
@@ -442,8 +453,7 @@ spec:
   policyName: {{ include "etcd-operator.clusterName" . }}-versions
   validationActions: [Warn]
 ---
-{{- if .Values.admissionPolicies.restrictRestores }}
-# RBAC cannot tell a restore of keys from one that replaces all data.
+# RBAC cannot tell an approval from other updates, nor a restore of keys from one that replaces all data.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -474,6 +484,7 @@ spec:
     - name: requirement
       expression: "' of EtcdCluster ' + object.spec.clusterRef.name + ' requires the permission to create etcdclusters/restore; '"
   validations:
+    {{- if .Values.admissionPolicies.restrictRestores }}
     - expression: has(object.spec.keys) || variables.permitted
       reason: Forbidden
       messageExpression: "'replacing the data' + variables.requirement + 'to restore only some keys, set spec.keys'"
@@ -484,6 +495,10 @@ spec:
     - expression: "!has(object.spec.agent) && (oldObject == null || !has(oldObject.spec.agent)) || variables.permitted"
       reason: Forbidden
       messageExpression: "'configuring the pod for a restore' + variables.requirement + 'remove spec.agent'"
+    {{- end }}
+    - expression: "oldObject == null || object.spec.?approvedUID == oldObject.spec.?approvedUID || authorizer.requestResource.check('create').allowed()"
+      reason: Forbidden
+      message: setting spec.approvedUID requires the permission to create EtcdRestores
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
@@ -495,6 +510,5 @@ spec:
   policyName: {{ include "etcd-operator.clusterName" . }}-restores
   validationActions: [Deny]
 ---
-{{- end }}
 {{- include "etcd-operator.migrationPolicies" . }}
 {{- end }}

@@ -43,7 +43,7 @@ webhooks:
     rules:
       - apiGroups: [etcd.etcd.io]
         apiVersions: [v1alpha1]
-        operations: [CREATE, UPDATE, DELETE]
+        operations: [CREATE, UPDATE]
         resources: [etcdclusters]
         scope: Namespaced
       - apiGroups: [etcd.etcd.io]

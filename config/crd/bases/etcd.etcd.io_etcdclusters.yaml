@@ -5868,6 +5868,15 @@ spec:
                     maxLength: 64
                     type: string
                 type: object
+              restores:
+                description: Restores are the names of the last EtcdRestores that
+                  have started. Another one with such a name waits for an approval.
+                items:
+                  maxLength: 253
+                  type: string
+                maxItems: 200
+                type: array
+                x-kubernetes-list-type: atomic
               rollout:
                 description: Rollout is the pending or running change. It is only
                   set with a maintenance window or a rollout limit.

@@ -270,6 +270,12 @@ spec:
                         in ['','Exists','Equal'])&&(!has(t.effect)||t.effect in ['','NoSchedule','PreferNoSchedule','NoExecute'])&&(has(t.operator)&&t.operator=='Exists'
                         ? (!has(t.value)||t.value==''):(has(t.key)&&t.key!=''))&&(!has(t.tolerationSeconds)||(has(t.effect)&&t.effect=='NoExecute')))
                 type: object
+              approvedUID:
+                description: |-
+                  ApprovedUID starts a restore that waits with the reason AwaitingApproval, because a tool may have recreated it. Set it to
+                  this object's metadata.uid.
+                maxLength: 64
+                type: string
               backupRef:
                 description: |-
                   BackupRef is the EtcdBackup to restore, which can be of any cluster. To restore a backup that is only in a store, first adopt

@@ -116,9 +116,6 @@ func (w *Writer) SetFinalizer(ctx context.Context, object client.Object, wanted 
 	if !changed(object, naming.Finalizer) {
 		return nil
 	}
-	if restore, is := object.(*v1alpha1.EtcdRestore); is && wanted && restore.Annotations[naming.AnnotationBegan] == "" {
-		metav1.SetMetaDataAnnotation(&restore.ObjectMeta, naming.AnnotationBegan, string(restore.UID))
-	}
 	return w.Patch(ctx, before, object)
 }
 

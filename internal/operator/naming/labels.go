@@ -75,8 +75,6 @@ const (
 	// AnnotationOutOfReach is on an EtcdRestore that the operator has made by itself, since the majority was lost: the members whose volumes nobody could
 	// reach then, such as `demo-1,demo-2`. If they are back, or a majority serves, nothing is restored.
 	AnnotationOutOfReach = "etcd.etcd.io/out-of-reach"
-	// AnnotationBegan is, on an EtcdRestore, the UID that it had when it began. A copy that a tool makes of it has another one.
-	AnnotationBegan = "etcd.etcd.io/began-as"
 	// AnnotationSafetyFor is, on an EtcdBackup, the UID of the EtcdRestore before which it is made.
 	AnnotationSafetyFor = "etcd.etcd.io/safety-for"
 	// AnnotationSince is when the CAs in a CA Secret last changed. During a CA rotation, a Secret for applications has the time of

@@ -4,6 +4,7 @@ package restore
 
 import (
 	"context"
+	"slices"
 
 	batchv1 "k8s.io/api/batch/v1"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -51,15 +52,37 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 		metrics.ForgetRestore(name.Namespace, name.Name)
 		return &reconcile.Result{}, nil
 	}
-	if restore.Spec.Keys != nil {
-		keyRestores := keys.Reconciler{Frame: r.Frame, Agents: r.Reader.Agents, UnfinishedRestores: r.Reader.UnfinishedRestores}
-		return keyRestores.Plan(ctx, restore, restoreplan.Report(restore.Status), r.refusals.Of(name))
+	if result, err := r.holdRepeat(ctx, restore); result != nil || err != nil {
+		return result, err
 	}
+	plan := r.planWhole
+	if restore.Spec.Keys != nil {
+		plan = r.planKeys
+	}
+	result, err := plan(ctx, restore, r.refusals.Of(name))
+	if err != nil {
+		return nil, err
+	}
+	status, _ := result.Status.(*v1alpha1.EtcdRestoreStatus)        // Both plans return one.
+	if status.StartedAt != nil && restore.Status.StartedAt == nil { // The plan has read a later state of the cluster.
+		if held, err := r.holdRepeat(ctx, restore); held != nil || err != nil {
+			return held, err
+		}
+	}
+	result.Steps = slices.Insert(result.Steps, 0, r.recordStart(restore, status))
+	return result, nil
+}
+
+func (r *Reconciler) planKeys(ctx context.Context, restore *v1alpha1.EtcdRestore, refusal *string) (*reconcile.Result, error) {
+	keyRestores := keys.Reconciler{Frame: r.Frame, Agents: r.Reader.Agents, UnfinishedRestores: r.Reader.UnfinishedRestores}
+	return keyRestores.Plan(ctx, restore, restoreplan.Report(restore.Status), refusal)
+}
+
+func (r *Reconciler) planWhole(ctx context.Context, restore *v1alpha1.EtcdRestore, refusal *string) (*reconcile.Result, error) {
 	observed, err := r.Reader.Observe(ctx, restore)
 	if err != nil {
 		return nil, err
 	}
-	refusal := r.refusals.Of(name)
 	observed.Refusal = *refusal
 	decision := restoreplan.Decide(observed.Observation)
 	if observed.NeedsPreflight(decision) {

@@ -46,7 +46,7 @@ func (w *Executor) doRestore(ctx context.Context, o Observed, action restoreplan
 	case restoreplan.RemoveFinalizer:
 		return w.SetFinalizer(ctx, o.Target.EtcdRestore, false)
 	case restoreplan.BackUp:
-		return w.makeSafetyBackup(ctx, o, o.Target.SafetyBackup())
+		return w.makeSafetyBackup(ctx, o, o.Safety.Name)
 	case restoreplan.BackUpDiscarded:
 		return w.makeSafetyBackup(ctx, o, o.Discarded.Name)
 	case restoreplan.StopCluster:

@@ -70,23 +70,6 @@ func TestALateStepOfARestore(t *testing.T) {
 	}
 }
 
-// An EtcdRestore says under which UID it has begun. A copy of it goes on to say that of the first one, by which it is known.
-func TestARestoreNotesThatItHasBegun(t *testing.T) {
-	for noted, want := range map[string]string{"": "r1", "r0": "r0"} {
-		restore, now := executortest.ARestore(), &v1alpha1.EtcdRestore{}
-		if noted != "" {
-			restore.Annotations = map[string]string{naming.AnnotationBegan: noted}
-		}
-		s := executortest.NewServer(t, restore)
-		if err := s.Restore(s.ObserveRestore(t), restoreplan.AddFinalizer{}); err != nil {
-			t.Fatal(err)
-		}
-		if s.Read(t, "undo", now); now.Annotations[naming.AnnotationBegan] != want || len(now.Finalizers) != 1 {
-			t.Errorf("it says %v, with the finalizers %v; want %s", now.Annotations, now.Finalizers, want)
-		}
-	}
-}
-
 // A Job is removed by its UID: what has taken its name is left alone.
 func TestRemovalOfAgents(t *testing.T) {
 	job := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "nightly-backup", UID: "job-1"}}
@@ -249,7 +232,9 @@ func TestTheSafetyBackup(t *testing.T) {
 		}
 		s := executortest.NewServer(t, executortest.ARestore(), cluster)
 		for range 2 { // Once is enough.
-			if err := s.Restore(s.ObserveRestore(t), restoreplan.BackUp{}); err != nil {
+			observed := s.ObserveRestore(t)
+			observed.Safety.Name = observed.Target.SafetyBackup()
+			if err := s.Restore(observed, restoreplan.BackUp{}); err != nil {
 				t.Fatal(err)
 			}
 		}

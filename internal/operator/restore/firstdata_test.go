@@ -78,22 +78,17 @@ func TestAwaitsFirstData(t *testing.T) {
 // TestWhoAskedForARestore: tools put EtcdRestores back that were over, without their status. None of them replaces what the cluster has written since, least of all the
 // one that brought its first data: it makes no safety backup.
 func TestWhoAskedForARestore(t *testing.T) {
-	began := func(uid string) map[string]string { return map[string]string{naming.AnnotationBegan: uid} }
 	for name, test := range map[string]struct {
 		restore, id string
-		notes       map[string]string
 		want        string
 	}{
-		"a person makes one":                        {"undo", "c1", nil, ""},
-		"it has begun":                              {"undo", "c1", began("r1"), ""},
-		"it was put back":                           {"undo", "c1", began("r0"), "it is a copy of an EtcdRestore that has already started: to restore again, create it without the annotation etcd.etcd.io/began-as"},
-		"it brings the first data":                  {"demo-bootstrap", "", nil, ""},
-		"it was put back, and there is nothing yet": {"demo-bootstrap", "", began("r0"), ""},
-		"it comes to a cluster with data":           {"demo-bootstrap", "c1", nil, "it was created to bootstrap the EtcdCluster, which now has data: to replace that data, create an EtcdRestore with another name"},
+		"a person makes one":              {"undo", "c1", ""},
+		"it brings the first data":        {"demo-bootstrap", "", ""},
+		"it comes to a cluster with data": {"demo-bootstrap", "c1", "it was created to bootstrap the EtcdCluster, which now has data: to replace that data, create an EtcdRestore with another name"},
 	} {
 		s := readertest.BackedUp().Add(readertest.AGoodBackup())
 		s.Cluster.Status.ClusterID, s.Cluster.Spec.Bootstrap = test.id, &v1alpha1.BootstrapSpec{BackupRef: &v1alpha1.BackupReference{Name: "nightly"}}
-		seen := s.Restore(t, readertest.ARestore(func(r *v1alpha1.EtcdRestore) { r.Name, r.Annotations = test.restore, test.notes }))
+		seen := s.Restore(t, readertest.ARestore(func(r *v1alpha1.EtcdRestore) { r.Name = test.restore }))
 		if seen.Unasked != test.want {
 			t.Errorf("%s: %q", name, seen.Unasked)
 		}

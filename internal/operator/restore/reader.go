@@ -122,17 +122,14 @@ func (r *Reader) Observe(ctx context.Context, restore *v1alpha1.EtcdRestore) (Ob
 }
 
 // unasked is why nobody has asked to have what a cluster has replaced by a restore that has not begun; empty if somebody has, or if there is nothing to be replaced.
-// Tools such as Velero put EtcdRestores back that were over, without the status that says so. And the one that is to bring a new cluster its first data makes no
-// safety backup: volumes of an earlier cluster may have been found meanwhile.
+// The one that is to bring a new cluster its first data makes no safety backup: volumes of an earlier cluster may have been found meanwhile.
 func unasked(r Target, c restoreplan.Cluster) string {
-	switch began := r.Annotations[naming.AnnotationBegan]; {
+	switch {
 	case !c.Exists || c.AwaitsFirstData:
 	case r.Cluster.Lifecycle().Migrating() && !lostQuorumAfterConfirmation(r.Cluster) && operation.During(operation.Migration, OperationOf(r.EtcdRestore)) == operation.Refused:
 		return "the EtcdCluster is being migrated, and its source would keep the previous data: confirm the migration and wait until it has completed"
 	case r.Cluster.Lifecycle().Bootstrap() != nil && r.Name == naming.BootstrapRestore(r.Cluster.Name):
 		return "it was created to bootstrap the EtcdCluster, which now has data: to replace that data, create an EtcdRestore with another name"
-	case began != "" && began != string(r.UID):
-		return fmt.Sprintf("it is a copy of an EtcdRestore that has already started: to restore again, create it without the annotation %s", naming.AnnotationBegan)
 	}
 	return ""
 }
@@ -160,8 +157,7 @@ func (r *Reader) blockedBy(ctx context.Context, restore *v1alpha1.EtcdRestore) (
 		var found *v1alpha1.EtcdRestore
 		for i := range others {
 			other := &others[i]
-			blocks := other.Name != restore.Name && other.Spec.Keys == nil && !other.Status.Phase.Finished() &&
-				(restoreplan.Begun(other.Status.Phase) || before(other, restore))
+			blocks := other.Name != restore.Name && isUnfinished(other) && (restoreplan.Begun(other.Status.Phase) || before(other, restore))
 			if blocks && (found == nil || other.Name < found.Name) {
 				found = other
 			}
@@ -177,6 +173,11 @@ func (r *Reader) blockedBy(ctx context.Context, restore *v1alpha1.EtcdRestore) (
 		return waits, err
 	}
 	return first(r.UnfinishedRestores(ctx, restore.Namespace, cluster))
+}
+
+// isUnfinished reports whether an EtcdRestore is replacing all data of its cluster, or will do so without further action.
+func isUnfinished(restore *v1alpha1.EtcdRestore) bool {
+	return restore.Spec.Keys == nil && !restore.Status.Phase.Finished() && !restoreplan.AwaitsApproval(restore)
 }
 
 // before is whether an EtcdRestore was made before another one. One that is still to be made has no time.
@@ -195,7 +196,7 @@ func (r *Reader) UnfinishedRestores(ctx context.Context, namespace, cluster stri
 		return nil, fmt.Errorf("listing the EtcdRestores of namespace %s: %w", namespace, err)
 	}
 	for i := range all.Items {
-		if restore := &all.Items[i]; restore.Spec.ClusterRef.Name == cluster && restore.Spec.Keys == nil && !restore.Status.Phase.Finished() {
+		if restore := &all.Items[i]; restore.Spec.ClusterRef.Name == cluster && isUnfinished(restore) {
 			unfinished = append(unfinished, *restore)
 		}
 	}

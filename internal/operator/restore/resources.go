@@ -54,6 +54,11 @@ func (r Target) SafetyBackup() string {
 	return cmp.Or(r.Status.SafetyBackup, name+"-safety")
 }
 
+// uniqueName returns a name for an EtcdBackup that outlives the EtcdRestore, whose name may be used again.
+func (r Target) uniqueName(suffix string) string {
+	return r.Name[:min(len(r.Name), 30)] + "-" + naming.Hash(r.UID) + suffix
+}
+
 // PinnedSpec is the part of the cluster's spec that the restore pins.
 func (r Target) PinnedSpec() lifecycle.PinnedSpec {
 	pinned := PinnedSpecOf(r.Name, &r.Cluster.Spec)

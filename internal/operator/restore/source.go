@@ -181,13 +181,16 @@ func startsWithData(version, made string) bool {
 func (r *Reader) safety(ctx context.Context, built Target, observed *Observed) error {
 	hasStore := built.Cluster.Spec.Backup != nil || built.Backup.EtcdBackup != nil
 	if hasStore && built.Status.Phase == v1alpha1.RestorePhaseRollingBack {
-		// It outlives the EtcdRestore, whose name may be used again.
-		name := built.Name[:min(len(built.Name), 30)] + "-" + naming.Hash(built.UID) + task.DiscardedSuffix
-		if err := r.readSafety(ctx, built, name, &observed.Discarded); err != nil {
+		if err := r.readSafety(ctx, built, built.uniqueName(task.DiscardedSuffix), &observed.Discarded); err != nil {
 			return err
 		}
 	}
-	return r.readSafety(ctx, built, built.SafetyBackup(), &observed.Safety)
+	err := r.readSafety(ctx, built, built.SafetyBackup(), &observed.Safety)
+	if observed.Safety.Foreign && built.Status.SafetyBackup == "" && restoreplan.IsApproved(built.EtcdRestore) {
+		observed.Safety = restoreplan.Safety{} // An earlier EtcdRestore with this name has left that backup.
+		return r.readSafety(ctx, built, built.uniqueName("-safety"), &observed.Safety)
+	}
+	return err
 }
 
 func (r *Reader) readSafety(ctx context.Context, built Target, name string, s *restoreplan.Safety) error {

@@ -19,7 +19,7 @@ type Report v1alpha1.EtcdClusterStatus
 // ReportOf returns the status of an EtcdCluster without the fields and conditions of other controllers.
 func ReportOf(cluster *v1alpha1.EtcdCluster) Report {
 	r := Report(cluster.Status)
-	r.Backup, r.Archive, r.Secondary, r.Recovery, r.Notifications = nil, nil, nil, nil, nil
+	r.Backup, r.Archive, r.Secondary, r.Recovery, r.Restores, r.Notifications = nil, nil, nil, nil, nil, nil
 	own := slices.DeleteFunc(reporting.WithoutReadiness(r.Conditions), func(c reporting.Condition) bool { return condition.Of(c.Type).Owner != condition.Cluster })
 	r.Conditions = slices.Concat(own, reporting.ReadinessOf(r.Conditions))
 	return r

@@ -14,7 +14,7 @@ import (
 
 // A field of another controller that ReportOf keeps would differ from every new report, and cause a write at each reconcile.
 func TestReportOf_ClassifiesEveryField(t *testing.T) {
-	others := []string{"Backup", "Archive", "Secondary", "Notifications", "Recovery"}
+	others := []string{"Backup", "Archive", "Secondary", "Notifications", "Recovery", "Restores"}
 	own := []string{
 		"ObservedGeneration", "Phase", "ClusterID", "BootstrapMembers", "NextOrdinal", "Version", "Leader", "MemberCount", "ReadyMembers",
 		"QuorumLostSince", "Ready", "Endpoints", "Aliases", "DBSize", "Members", "DataCheck", "Auth", "Incidents", "Rollout", "Maintenance",

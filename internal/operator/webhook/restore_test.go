@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"strings"
 	"testing"
 	"time"
 
@@ -166,36 +165,6 @@ func TestNotesOfRestores(t *testing.T) {
 			if answer := w.Clusters().Handle(t.Context(), asked); !answer.Allowed {
 				t.Errorf("nobody knows who the operator is, and somebody is told %q", answer.Result.Message)
 			}
-		})
-	}
-}
-
-// TestDeletionsAmidARestore: volumes that stay must not be left with the data of two clusters.
-func TestDeletionsAmidARestore(t *testing.T) {
-	const refused = "EtcdCluster demo cannot be deleted while its retained volumes may contain a mix of old and restored data: EtcdRestore undo of EtcdCluster demo is in progress (Filling): wait for it, or delete it"
-	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "default"}}
-	leaving := namespace.DeepCopy()
-	leaving.DeletionTimestamp, leaving.Finalizers = &metav1.Time{Time: time.Now()}, []string{"kubernetes"}
-	forgotten := restored(heldBy, "undo")
-	forgotten.Spec.Storage.Retention.WhenDeleted = v1alpha1.RetentionDelete
-	for name, test := range map[string]struct {
-		cluster   *v1alpha1.EtcdCluster
-		phase     v1alpha1.RestorePhase
-		namespace *corev1.Namespace
-		refused   string
-	}{
-		"held":                         {restored(heldBy, "undo"), "Filling", namespace, refused},
-		"not held":                     {restored(), "Comparing", namespace, ""},
-		"held by one that is over":     {restored(heldBy, "undo"), "Failed", namespace, ""},
-		"held by one that is gone":     {restored(heldBy, "gone"), "Filling", namespace, ""},
-		"with its volumes":             {forgotten, "Filling", namespace, ""},
-		"with its namespace":           {restored(heldBy, "undo"), "Filling", leaving, ""},
-		"in what is no namespace":      {restored(heldBy, "undo"), "Filling", &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "other"}}, ""},
-		"while members come to a stop": {restored(heldBy, "undo"), "Stopping", namespace, strings.Replace(refused, "Filling", "Stopping", 1)},
-	} {
-		t.Run(name, func(t *testing.T) {
-			w := reviewer(t, interceptor.Funcs{}, restore("undo", test.phase), test.namespace)
-			check(t, w.Clusters().Handle(t.Context(), request(t, test.cluster, nil)), test.refused)
 		})
 	}
 }

@@ -4,9 +4,7 @@ import (
 	"context"
 	"fmt"
 
-	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/lifecycle"
@@ -73,28 +71,6 @@ func (w Webhook) unfinished(ctx context.Context, cluster *v1alpha1.EtcdCluster, 
 		}
 	}
 	return nil
-}
-
-// reviewDeletion looks at the deletion of an EtcdCluster that is stopped for a restore. Some of its volumes may have the new data and others
-// the earlier. If they outlive it, the next EtcdCluster of its name would begin with a mixture. They do not outlive their namespace.
-func (w Webhook) reviewDeletion(ctx context.Context, cluster *v1alpha1.EtcdCluster) *review {
-	r := &review{}
-	restore := lifecycle.Of(cluster).StoppedFor()
-	if restore == "" || cluster.Spec.Storage.Retention.WhenDeleted == v1alpha1.RetentionDelete {
-		return r
-	}
-	by := w.unfinished(ctx, cluster, restore, r)
-	if by == nil {
-		return r
-	}
-	namespace := &corev1.Namespace{}
-	switch err := w.Reader.Live.Get(ctx, client.ObjectKey{Name: cluster.Namespace}, namespace); {
-	case err != nil:
-		r.fail(client.IgnoreNotFound(err))
-	case namespace.DeletionTimestamp.IsZero():
-		r.refuse(fmt.Sprintf("EtcdCluster %s cannot be deleted while its retained volumes may contain a mix of old and restored data: %s", cluster.Name, restoreplan.NotOver(by)))
-	}
-	return r
 }
 
 // reviewRestore looks at an EtcdRestore that is to be made. The objects that it names need not be there: it waits for them, and its condition

@@ -153,8 +153,8 @@ func (c clusterValidator) ValidateUpdate(ctx context.Context, before, wanted *v1
 }
 
 // ValidateDelete implements admission.Validator.
-func (c clusterValidator) ValidateDelete(ctx context.Context, cluster *v1alpha1.EtcdCluster) (admission.Warnings, error) {
-	return c.reviewDeletion(ctx, cluster).answer(ctx)
+func (clusterValidator) ValidateDelete(context.Context, *v1alpha1.EtcdCluster) (admission.Warnings, error) {
+	return nil, nil
 }
 
 // review looks at notes and spec. People who set a label or apply the same again are told nothing.

@@ -110,7 +110,7 @@ func (f *earlierFlags) restoreInPlace(ctx context.Context, k *cli.Client, cluste
 	if err := client.IgnoreAlreadyExists(createAdopted(ctx, k, backup)); err != nil {
 		return err
 	}
-	if err := k.Create(ctx, restore); err != nil {
+	if err := createApproved(ctx, k, restore); err != nil {
 		return err
 	}
 	return k.Follow(ctx, restore, "etcdrestore/"+restore.Name, timeout, out, func() cli.Step { return stepOfRestore(restore) })

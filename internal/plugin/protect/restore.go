@@ -139,7 +139,7 @@ func createRestore(ctx context.Context, k *cli.Client, restore *v1alpha1.EtcdRes
 	if err := flags.confirmation.Ask(preview); err != nil {
 		return err
 	}
-	if err := k.Create(ctx, restore); err != nil {
+	if err := createApproved(ctx, k, restore); err != nil {
 		return err
 	}
 	fmt.Fprintf(out, "etcdrestore/%s created\n", restore.Name)
@@ -153,6 +153,20 @@ func createRestore(ctx context.Context, k *cli.Client, restore *v1alpha1.EtcdRes
 			namespace.ConfirmRestore(restore.Name), namespace.RollBackRestore(restore.Name))
 	}
 	return err
+}
+
+// createApproved creates an EtcdRestore and approves it, because a command is never an accidental repetition.
+func createApproved(ctx context.Context, k *cli.Client, restore *v1alpha1.EtcdRestore) error {
+	// An API server with an older CRD must not drop a field, such as spec.keys.
+	if err := k.Create(ctx, restore, client.FieldValidation("Strict")); err != nil {
+		return err
+	}
+	created := restore.DeepCopy()
+	restore.Spec.ApprovedUID = string(restore.UID)
+	if err := k.Patch(ctx, restore, client.MergeFrom(created)); err != nil {
+		fmt.Fprintf(k.Notes, "Warning: could not approve etcdrestore/%s, so it waits if it looks like a repetition: %v\n", restore.Name, err)
+	}
+	return nil
 }
 
 // backupToRestore reads a backup; if none is named, the newest by which the archive is found. It refuses one that does not exist.

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
@@ -113,8 +112,7 @@ func restoreKeys(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdClust
 		printSkipAdvice(out, restore, has(task.Conflict), has(task.Leased))
 		return err
 	}
-	// An API server with an older CRD must not drop spec.keys.
-	if err := k.Create(ctx, restore, client.FieldValidation("Strict")); err != nil {
+	if err := createApproved(ctx, k, restore); err != nil {
 		return err
 	}
 	fmt.Fprintf(out, "etcdrestore/%s created\n", restore.Name)

@@ -69,7 +69,7 @@ func TestABackupIsDeletedInEachPhase(t *testing.T) {
 	s.eventually("the backup that nobody deleted is there", patience, s.nothingOnTheWay)
 }
 
-// A restore that is deleted leaves the cluster as it was before, up to the moment when it is confirmed, and as restored from then on.
+// A restore that is deleted leaves the cluster as it was before, until the restored data serves, and as restored from then on.
 func TestARestoreIsDeletedInEachPhase(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
@@ -83,8 +83,8 @@ func TestARestoreIsDeletedInEachPhase(t *testing.T) {
 		{"Stopping", false},
 		{"Filling", false},
 		{"Starting", false},
-		{"Comparing", false},
-		{"Restored", false},
+		{"Comparing", true},
+		{"Restored", true},
 		{"RollingBack", false},
 		{"Confirming", true},
 		{"Completed", true},

@@ -371,7 +371,7 @@ func (s *scene) checkAmidARestore(p *person) {
 		"data that is claimed": {func() error {
 			return s.rewritten(p, func(c *v1alpha1.EtcdCluster) { c.Annotations[naming.AnnotationRestoredClusterID] = "aaaa" })
 		}, `cannot be changed from "" to "aaaa"`},
-		"a deletion":       {func() error { return p.Delete(s.Context(), s.cluster()) }, "EtcdCluster demo cannot be deleted while its retained volumes may contain a mix of old and restored data: " + inFlight},
+		"a deletion":       {func() error { return p.Delete(s.Context(), s.cluster()) }, "EtcdCluster demo cannot be deleted while EtcdRestore undo has stopped it"},
 		"a second restore": {func() error { return p.Create(s.Context(), s.undo("second", "good")) }, inFlight},
 		"a hold from the beginning": {func() error {
 			held := s.named("held")

@@ -185,6 +185,61 @@ func TestRestrictedRestores(t *testing.T) {
 	}
 }
 
+func TestPolicies_RefuseToDeleteAClusterThatARestoreHasStopped(t *testing.T) {
+	defer installPolicies(t)()
+	kubectl(t, "create", "namespace", "restoring")
+	remove := func(spec, restore string) error {
+		cluster := object(t, newName(), spec)
+		cluster.SetNamespace("restoring")
+		cluster.SetAnnotations(map[string]string{v1alpha1.AnnotationRestore: restore})
+		if err := api().Create(t.Context(), cluster); err != nil {
+			t.Fatal(err)
+		}
+		return api().Delete(t.Context(), cluster)
+	}
+	var err error
+	for deadline := time.Now().Add(time.Minute); err == nil || !strings.Contains(err.Error(), "restore rollback undo"); time.Sleep(200 * time.Millisecond) {
+		if err = remove("{}", "undo"); time.Now().After(deadline) {
+			t.Fatalf("the answer is %v", err)
+		}
+	}
+	if err := errors.Join(remove("{}", ""), remove("{storage: {retention: {whenDeleted: Delete}}}", "undo")); err != nil {
+		t.Error(err)
+	}
+	kubectl(t, "delete", "namespace", "restoring", "--wait=false")
+	for deadline := time.Now().Add(time.Minute); err != nil; time.Sleep(200 * time.Millisecond) {
+		if err = api().DeleteAllOf(t.Context(), object(t, "all", "{}"), client.InNamespace("restoring")); time.Now().After(deadline) {
+			t.Fatalf("the namespace cannot be emptied: %v", err)
+		}
+	}
+}
+
+func TestPolicies_ApproveARestoreOnlyWithThePermissionToCreateIt(t *testing.T) {
+	defer installPolicies(t)()
+	restore := objectOf(t, "EtcdRestore", newName(), "{clusterRef: {name: demo}, latest: true}")
+	if err := create(t, restore); err != nil {
+		t.Fatal(err)
+	}
+	kubectl(t, "create", "clusterrole", "pruner", "--verb", "get,patch,delete", "--resource", "etcdrestores")
+	kubectl(t, "create", "clusterrolebinding", "pruner", "--clusterrole", "pruner", "--user", "pruner")
+	config := rest.CopyConfig(server.Config)
+	config.Impersonate.UserName = "pruner"
+	pruner, err := client.New(config, client.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	approve := client.RawPatch(types.MergePatchType, []byte(`{"spec": {"approvedUID": "`+string(restore.GetUID())+`"}}`))
+	for deadline := time.Now().Add(time.Minute); err == nil || !strings.Contains(err.Error(), "spec.approvedUID requires"); time.Sleep(200 * time.Millisecond) {
+		if err = pruner.Patch(t.Context(), restore.DeepCopy(), approve, client.DryRunAll); time.Now().After(deadline) {
+			t.Fatalf("the answer is %v", err)
+		}
+	}
+	label := client.RawPatch(types.MergePatchType, []byte(`{"metadata": {"labels": {"a": "b"}}}`))
+	if err := errors.Join(pruner.Patch(t.Context(), restore, label), api().Patch(t.Context(), restore, approve)); err != nil {
+		t.Error(err)
+	}
+}
+
 func TestVersionWarnings(t *testing.T) {
 	defer installPolicies(t)()
 	apply := func(version string) string {

@@ -16,7 +16,6 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/metrics"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/operation"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
@@ -73,13 +72,6 @@ func (r Reconciler) stepKeysJob(ctx context.Context, o observedKeys, status v1al
 	case plan.DeleteJob:
 		return jobs.Remove(ctx, r.Writer, job)
 	case plan.StartJob:
-		// A copy of the object, such as one that Velero restores without its status, must not write the keys again.
-		if restore.Annotations[naming.AnnotationBegan] == "" {
-			metav1.SetMetaDataAnnotation(&restore.ObjectMeta, naming.AnnotationBegan, string(restore.UID))
-			if err := r.Client.Patch(ctx, restore, kube.MergeFrom(o.restore), client.FieldOwner(naming.FieldManager)); err != nil {
-				return fmt.Errorf("annotating EtcdRestore %s/%s: %w", restore.Namespace, restore.Name, err)
-			}
-		}
 		restore.Status = status
 		return jobs.Start(ctx, r.Writer, o.agent(restore, undo))
 	default:
@@ -107,9 +99,6 @@ func (r Reconciler) observeKeys(ctx context.Context, restore *v1alpha1.EtcdResto
 		if o.Waiting, err = r.keysTarget(ctx, &o); err != nil {
 			return o, err
 		}
-	}
-	if began := restore.Annotations[naming.AnnotationBegan]; began != "" && began != string(restore.UID) {
-		o.Refused = "it is a copy of an EtcdRestore that has already started; to restore again, create it without the annotation " + naming.AnnotationBegan
 	}
 	read := func(undo bool) (reporting.Job, error) {
 		j, err := jobs.Read(ctx, r.Reader, client.ObjectKey{Namespace: restore.Namespace, Name: plan.JobName(restore.Name, undo)}, restore.UID, true)

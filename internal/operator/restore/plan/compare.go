@@ -95,7 +95,7 @@ func (o Observation) comesTooLate(d *Decision, agent reporting.Job) {
 	why := cmp.Or(o.Recorded.NotCompared, agent.Message)
 	d.Report.NotCompared = reporting.Brief(why)
 	switch c := o.Cluster; {
-	case o.Completion == Manual && !o.Deleting:
+	case o.Completion == Manual:
 		o.report(d, v1alpha1.RestorePhaseComparing, v1alpha1.ReasonRestoreBlocked, late+why+"; check the data, then "+confirmOrRollBack(o.Namespace, o.Name))
 	case !c.Available || c.DataDiffers || c.ClusterID != o.Recorded.ClusterID:
 		o.report(d, v1alpha1.RestorePhaseComparing, v1alpha1.ReasonRestoreBlocked, late+why+"; waiting for all members to agree: "+c.Message+"; or check the data, then "+confirmOrRollBack(o.Namespace, o.Name))

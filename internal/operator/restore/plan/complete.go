@@ -11,7 +11,7 @@ import (
 
 // awaitCompletion waits until the earlier data of the cluster may be deleted.
 func (o Observation) awaitCompletion(d *Decision) {
-	if o.Completion == Manual && !o.Deleting {
+	if o.Completion == Manual {
 		o.keepNotes(d)
 		kept := "; the previous data is kept"
 		if len(o.Recorded.LeftBehind) > 0 {

@@ -2,6 +2,7 @@ package plan
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
@@ -22,6 +23,7 @@ func Decide(o Observation) Decision {
 	d := &Decision{Report: o.Recorded}
 	d.Report.ObservedGeneration = o.Generation
 	o.decide(d)
+	o.reportDeletion(d)
 	o.tellRefusal(d)
 	o.giveUp(d)
 	o.releaseVolumes(d)
@@ -38,6 +40,19 @@ func Decide(o Observation) Decision {
 	return *d
 }
 
+// reportDeletion explains why a deleted EtcdRestore still exists.
+func (o Observation) reportDeletion(d *Decision) {
+	const notice = "The deletion waits, because the restored data is in use. "
+	c, commands := d.Report.Condition(), confirmOrRollBack(o.Namespace, o.Name)
+	if !o.Deleting || !o.hasBegun() || !o.goesOn() || d.Report.Phase != o.Recorded.Phase || strings.HasPrefix(c.Message, notice) {
+		return
+	}
+	if c.Message = notice + c.Message; !strings.Contains(c.Message, commands) {
+		c.Message += "; to decide now, " + commands
+	}
+	d.Report.Conditions = reporting.WithCondition(d.Report.Conditions, c)
+}
+
 // setReadiness sets the conditions for deployment tools.
 func (o Observation) setReadiness(r *Report) {
 	ready, stalled := r.Condition(), false
@@ -47,6 +62,8 @@ func (o Observation) setReadiness(r *Report) {
 		ready.Status = reporting.True
 	case r.Phase.Finished(), ready.Reason == v1alpha1.ReasonRestoreBlocked, ready.Reason == v1alpha1.ReasonRestoreFailed && o.Completion != ConfirmNow:
 		stalled = true
+	case r.Phase == v1alpha1.RestorePhaseRestored:
+		stalled = o.Deleting && o.Completion == Manual
 	}
 	before := reporting.FindCondition(r.Conditions, v1alpha1.ConditionReady)
 	r.SetReadiness(o.Now, ready, stalled)
@@ -139,13 +156,13 @@ func (o Observation) toldToStop() bool {
 	return !o.Recorded.StoppedAt.IsZero() || o.Cluster.StoppedFor == o.Name
 }
 
-// goesOn is whether the restore goes on to its end although its EtcdRestore is deleted: the cluster runs with its first data, or with that of a survivor.
-// Clients may have written, and before there were no data, or no majority that served them. A deletion does not say that this may be lost.
+// goesOn reports whether a restore ignores its deletion. Once the cluster runs with the restored data, clients may have written
+// to it, and a deletion does not show that the user accepts losing those writes, or the previous data.
 func (o Observation) goesOn() bool {
 	if o.hadNoData() {
 		return !o.Cluster.AwaitsFirstData && o.Cluster.StoppedFor != o.Name
 	}
-	return o.Survivor != nil && o.runsRestored()
+	return o.runsRestored()
 }
 
 // RanRestored is whether the cluster was let run with the restored data. If somebody has taken the note of that away from the EtcdCluster, or put an earlier one

@@ -44,6 +44,8 @@ func NotOver(restore *v1alpha1.EtcdRestore) string {
 	switch phase {
 	case v1alpha1.RestorePhaseRestored:
 		todo = confirmOrRollBack(kubectl.Namespace(restore.Namespace), name)
+	case v1alpha1.RestorePhaseStarting, v1alpha1.RestorePhaseComparing:
+		todo = "wait for it, or run " + kubectl.Namespace(restore.Namespace).RollBackRestore(name)
 	case v1alpha1.RestorePhaseConfirming, v1alpha1.RestorePhaseRollingBack:
 		todo = "wait for it" // Its deletion waits for the same.
 	default:

@@ -5,9 +5,10 @@ import (
 	"testing"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
-// It can be rolled back, by the spec or by deleting it, at each of its steps until it is confirmed, and always ends with one or the other.
+// It can be rolled back, by the spec at each of its steps until it is confirmed. A deletion does that only until the restored data serves.
 func TestRollBackAtEveryStep(t *testing.T) {
 	for _, how := range []string{"by the spec", "by deletion"} {
 		for n := range 30 {
@@ -17,7 +18,10 @@ func TestRollBackAtEveryStep(t *testing.T) {
 			}
 			phase := w.Recorded.Phase
 			if how == "by deletion" {
-				w.Deleting = true
+				if w.Deleting = true; w.Cluster.Restored == after && w.Cluster.StoppedFor == "" {
+					w.awaitsDecision()
+					w.Completion = RollBackNow
+				}
 			} else {
 				w.Completion = RollBackNow
 			}
@@ -30,6 +34,28 @@ func TestRollBackAtEveryStep(t *testing.T) {
 			if !w.running || w.Cluster.ClusterID != before || how == "by deletion" && !w.gone {
 				t.Errorf("%s after %d steps, in %s: %+v, gone %v", how, n, phase, w.Cluster, w.gone)
 			}
+		}
+	}
+}
+
+// awaitsDecision checks that a deleted EtcdRestore leaves the restored data in place, and names both commands.
+func (w *world) awaitsDecision() {
+	w.Helper()
+	w.ends(v1alpha1.RestorePhaseRestored, after, "The deletion waits", confirmOrRollBack(w.Namespace, w.Name))
+	if stalled := reporting.FindCondition(w.Recorded.Conditions, v1alpha1.ConditionStalled); w.gone || !w.running || stalled.Type == "" {
+		w.Errorf("the EtcdRestore is gone: %t, members run: %t, conditions: %+v", w.gone, w.running, w.Recorded.Conditions)
+	}
+}
+
+func TestDeletion_LetsAnAutomaticRestoreCompleteOnceItsDataServes(t *testing.T) {
+	for _, phase := range []v1alpha1.RestorePhase{v1alpha1.RestorePhaseStarting, v1alpha1.RestorePhaseComparing} {
+		w := newWorld(t, nil)
+		for w.Recorded.Phase != phase || w.Cluster.StoppedFor != "" {
+			w.step()
+		}
+		w.Deleting = true
+		if w.ends(v1alpha1.RestorePhaseCompleted, after); !w.gone {
+			t.Errorf("in %s, the EtcdRestore stays", phase)
 		}
 	}
 }

@@ -394,6 +394,8 @@ func TestADeletionWhileASurvivorServes(t *testing.T) {
 			w.step()
 		}
 		w.Deleting = true
+		w.awaitsDecision()
+		w.Completion = ConfirmNow
 		w.ends(v1alpha1.RestorePhaseCompleted, after)
 		if !w.running || !w.gone || !w.Claims["demo-1"].LeftBehind {
 			t.Errorf("in %s: it runs: %v, gone %v, %+v", phase, w.running, w.gone, w.Claims)
