@@ -99,7 +99,7 @@ func (d *deletion) remove(ctx context.Context, targets []deletionTarget) error {
 		objects = append(objects, target.objects...)
 	}
 	for _, object := range objects {
-		if err := d.k.Delete(ctx, object, client.Preconditions{UID: &object.UID}); client.IgnoreNotFound(err) != nil {
+		if err := client.IgnoreNotFound(d.k.Delete(ctx, object, client.Preconditions{UID: &object.UID})); err != nil {
 			return fmt.Errorf("deleting EtcdBackup %s: %w", object.Name, err)
 		}
 	}
