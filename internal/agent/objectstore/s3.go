@@ -7,12 +7,14 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"net/url"
 	"path"
 	"strings"
 	"sync/atomic"
 	"time"
 
 	"github.com/minio/minio-go/v7"
+	"github.com/minio/minio-go/v7/pkg/credentials"
 	"github.com/minio/minio-go/v7/pkg/encrypt"
 	"github.com/minio/minio-go/v7/pkg/s3utils"
 
@@ -22,10 +24,15 @@ import (
 
 // S3 keeps objects in a bucket of a server that speaks S3.
 type S3 struct {
-	server     *server
-	core       minio.Core
-	options    task.S3
-	encryption encrypt.ServerSide
+	server      *server
+	core        minio.Core
+	options     task.S3
+	encryption  encrypt.ServerSide
+	credentials *credentials.Credentials
+	// pathStyle reports whether requests have the bucket in their path.
+	pathStyle bool
+	// endpointChecked reports that checkEndpoint has passed.
+	endpointChecked atomic.Bool
 	// secure is whether the server is reached by TLS.
 	secure bool
 	// wantsMD5 is whether the server has asked for MD5 checksums, and lacksConditions whether it has refused to write under a condition.
@@ -66,22 +73,29 @@ func NewS3(o task.S3, access Access) (*S3, error) {
 	}
 	// An endpoint of Amazon's is in the one region that its name has.
 	s.options.Region = cmp.Or(s3utils.GetRegionFromURL(*endpoint), o.Region)
+	s.credentials = s3Credentials(access.CredentialsFolder, identify)
 	lookup := minio.BucketLookupDNS
-	if o.PathStyle || s.secure && strings.Contains(o.Bucket, ".") {
-		// A certificate for *.s3.example.com is good for no name with one more dot.
+	// A certificate for *.s3.example.com is good for no name with one more dot.
+	if s.pathStyle = o.PathStyle || s.secure && strings.Contains(o.Bucket, "."); s.pathStyle {
 		lookup = minio.BucketLookupPath
 	}
+	if s.core, err = s.newClient(endpoint, lookup); err != nil {
+		return nil, fmt.Errorf("the S3 store at %s: %w", o.Endpoint, err)
+	}
+	return s, nil
+}
+
+func (s *S3) newClient(endpoint *url.URL, lookup minio.BucketLookupType) (minio.Core, error) {
 	client, err := minio.New(endpoint.Host, &minio.Options{
-		Creds: s3Credentials(access.CredentialsFolder, identify), Secure: s.secure, Transport: s.server, Region: s.options.Region, BucketLookup: lookup,
+		Creds: s.credentials, Secure: s.secure, Transport: s.server, Region: s.options.Region, BucketLookup: lookup,
 		MaxRetries: 1, // They are ours.
 	})
 	if err != nil {
-		return nil, fmt.Errorf("the S3 store at %s: %w", o.Endpoint, err)
+		return minio.Core{}, err
 	}
 	// Unless it is told otherwise, the library takes another endpoint of Amazon's than the one that was given.
 	client.SetS3EnableDualstack(strings.Contains(endpoint.Host, ".dualstack."))
-	s.core = minio.Core{Client: client}
-	return s, nil
+	return minio.Core{Client: client}, nil
 }
 
 func (s *S3) String() string {
@@ -93,6 +107,9 @@ func (s *S3) key(name string) string { return path.Join(s.options.Prefix, name) 
 // Put implements Store. The server makes the object visible when it has all parts, under the condition that the name is
 // free. The parts of an upload that failed are removed.
 func (s *S3) Put(ctx context.Context, name string, from io.Reader) error {
+	if err := s.checkEndpoint(ctx, name); err != nil {
+		return s.failed("writing", name, err)
+	}
 	return s.failed("writing", name, putNew(ctx, beforeUpload{s}, name, from, func(from *content) error { return s.write(ctx, name, from) }))
 }
 
@@ -100,6 +117,9 @@ func (s *S3) Put(ctx context.Context, name string, from io.Reader) error {
 func (s *S3) Get(ctx context.Context, name string, offset int64) (io.ReadCloser, error) {
 	if err := checkName(name); err != nil {
 		return nil, err
+	}
+	if err := s.checkEndpointToRead(ctx, name); err != nil {
+		return nil, s.failed("reading", name, err)
 	}
 	var options minio.GetObjectOptions
 	if offset > 0 {
@@ -129,6 +149,9 @@ func (s *S3) Stat(ctx context.Context, name string) (Object, error) {
 	if err := checkName(name); err != nil {
 		return Object{}, err
 	}
+	if err := s.checkEndpointToRead(ctx, name); err != nil {
+		return Object{}, s.failed("looking for", name, err)
+	}
 	info, err := s.head(ctx, name)
 	if err != nil {
 		return Object{}, s.failed("looking for", name, s.unlessMissing(ctx, name, err))
@@ -152,10 +175,10 @@ func (s *S3) List(ctx context.Context, prefix string) ([]Object, error) {
 
 // Walk implements Walker.
 func (s *S3) Walk(ctx context.Context, prefix, from string, visit func(Object) bool) error {
-	root := s.options.Prefix
-	if root != "" {
-		root += "/"
+	if err := s.checkEndpoint(ctx, prefix); err != nil {
+		return s.failed("listing", prefix, err)
 	}
+	root := s.listPrefix("")
 	options := minio.ListObjectsOptions{Prefix: root + prefix, Recursive: true}
 	if from != "" {
 		options.StartAfter = root + from

@@ -21,6 +21,8 @@ func (s *S3) failed(doing, name string, err error) error {
 	var answer minio.ErrorResponse
 	_ = errors.As(err, &answer)
 	switch {
+	case errors.As(err, new(endpointError)):
+		return err // It is the same for every object, and must not be cut off in a status message.
 	case errors.Is(err, ErrRetained):
 	case answer.Code == minio.NoSuchKey:
 		err = ErrNotFound
@@ -34,6 +36,9 @@ func (s *S3) failed(doing, name string, err error) error {
 		err = fmt.Errorf("%w (%w)", ErrDenied, err)
 	case answer.StatusCode == http.StatusBadRequest && !s.secure:
 		err = fmt.Errorf("%w: if the server uses TLS, endpoint must start with https://", err)
+	case s.wantsPathStyle(answer.Code, err) && s.withoutBucket() != nil:
+		err = fmt.Errorf("if s3.endpoint is the bucket's own URL, set it to %s; if it is the server's, set pathStyle to true (%w)",
+			s.withoutBucket(), err)
 	case s.wantsPathStyle(answer.Code, err):
 		err = fmt.Errorf("the server does not support virtual-hosted bucket names: set pathStyle to true, as most servers other than Amazon's require, and check that the bucket exists (%w)", err)
 	default:
