@@ -162,6 +162,17 @@ func TestDataProblemOfLongMessages(t *testing.T) {
 	}
 }
 
+// Kubernetes keeps the last 2048 bytes of a log, and the path of the data directory has the namespace twice.
+func TestDataProblem_IsFoundWithTheLongestDataPath(t *testing.T) {
+	namespace := strings.Repeat("n", 63)
+	for _, test := range recordedTexts {
+		text := strings.ReplaceAll(test.text, "/var/lib/etcd/", "/var/lib/etcd-only-in-"+namespace+"/"+namespace+"/")
+		if got := dataProblem(text[max(0, len(text)-2048):]); got != test.reason {
+			t.Errorf("%s: got %q, want %q", test.name, got, test.reason)
+		}
+	}
+}
+
 // TestDataProblemBesideOthers: an error of the operating system may be the cause of all else.
 func TestDataProblemBesideOthers(t *testing.T) {
 	for _, cause := range notTheData {

@@ -80,7 +80,7 @@ func (c Cluster) container(member Member) corev1.Container {
 		ImagePullPolicy: want.ImagePullPolicy,
 		Command:         []string{"/usr/local/bin/etcd"},
 		Args:            c.args(member),
-		Env:             slices.Concat(want.Env, startVariables(), c.etcdctlVariables()),
+		Env:             slices.Concat(want.Env, startVariables(), c.etcdctlVariables(), namespaceVariables()),
 		EnvFrom: []corev1.EnvFromSource{{ConfigMapRef: &corev1.ConfigMapEnvSource{
 			LocalObjectReference: corev1.LocalObjectReference{Name: c.Settings().ConfigMap()},
 		}}},
@@ -90,7 +90,7 @@ func (c Cluster) container(member Member) corev1.Container {
 			{Name: "plain-peer", ContainerPort: PlainPeerPort, Protocol: corev1.ProtocolTCP},
 			{Name: "metrics", ContainerPort: naming.MetricsPort, Protocol: corev1.ProtocolTCP},
 		},
-		VolumeMounts:             append([]corev1.VolumeMount{{Name: naming.DataVolume, MountPath: dataMount}}, c.extraMounts()...),
+		VolumeMounts:             append(c.dataMounts(), c.extraMounts()...),
 		TerminationMessagePolicy: corev1.TerminationMessageFallbackToLogsOnError,
 		SecurityContext: &corev1.SecurityContext{
 			AllowPrivilegeEscalation: ptr.To(false),

@@ -156,7 +156,8 @@ func adoptPodSpec(pod *corev1.PodSpec, built corev1.PodSpec) {
 	etcd, own := etcdContainer(pod), etcdContainer(&built)
 	etcd.Command, etcd.Args, etcd.Env = own.Command, own.Args, own.Env
 	etcd.VolumeMounts = replaceOwn(etcd.VolumeMounts, own.VolumeMounts, func(mount corev1.VolumeMount) bool {
-		return mount.MountPath == dataMount || mount.MountPath == walMount || strings.HasPrefix(mount.MountPath, tlsMount+"/")
+		return mount.MountPath == dataMount || mount.MountPath == walMount ||
+			strings.HasPrefix(mount.MountPath, guardPrefix) || strings.HasPrefix(mount.MountPath, tlsMount+"/")
 	})
 	pod.Volumes = replaceOwn(pod.Volumes, built.Volumes, func(volume corev1.Volume) bool {
 		return slices.Contains([]string{naming.DataVolume, TrustVolume, serverVolume, peerVolume}, volume.Name)
@@ -172,6 +173,9 @@ func replaceOwn[T any](kept, built []T, isOwn func(T) bool) []T {
 
 // isOwnVariable reports whether the operator has added a variable to the etcd container.
 func isOwnVariable(variable corev1.EnvVar) bool {
+	if variable.Name == namespaceVariable {
+		return true
+	}
 	if from := variable.ValueFrom; from != nil && from.FieldRef != nil {
 		return slices.ContainsFunc([]string{naming.AnnotationInitialURLs, naming.AnnotationInitialState, naming.AnnotationDefragments}, func(key string) bool {
 			return strings.Contains(from.FieldRef.FieldPath, "'"+key+"'")

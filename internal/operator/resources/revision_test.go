@@ -164,3 +164,17 @@ func TestDelays_NameTheFieldAndTheOperationInProgress(t *testing.T) {
 		t.Errorf("got:\n%s\nwant:\n%s", got, want)
 	}
 }
+
+func TestStatefulSetAt_AddsTheNamespaceGuardToAnOlderTemplate(t *testing.T) {
+	ran := resourcetest.Everything()
+	old := revisionOf(ran, sealedZero)
+	etcd := &old.Spec.Template.Spec.Containers[0]
+	etcd.Args[1], etcd.Env, etcd.VolumeMounts = "--data-dir=/var/lib/etcd/data", etcd.Env[:len(etcd.Env)-1], slices.Delete(etcd.VolumeMounts, 1, 2)
+	if resources.HasNamespaceGuard(old.Spec.Template.Spec) {
+		t.Fatal("the older template counts as guarded")
+	}
+	got, _ := edited(ran, changeAllButTLS).StatefulSetAt(old, sealedZero)
+	if diff := templateDiff(ran.StatefulSet(sealedZero), got); diff != "" || !resources.HasNamespaceGuard(got.Spec.Template.Spec) {
+		t.Errorf("want the earlier revision with the guard; - want, + got:\n%s", diff)
+	}
+}

@@ -157,7 +157,7 @@ func (c Cluster) args(member Member) []string {
 	name := member.Name
 	args := []string{
 		"--name=" + name,
-		"--data-dir=" + dataMount + "/data",
+		"--data-dir=" + c.guardedPath(reference(namespaceVariable)) + "/data",
 		"--listen-peer-urls=" + c.TLS().listenPeers(),
 		"--listen-client-urls=" + c.TLS().listenClients(),
 		fmt.Sprintf("--listen-metrics-urls=http://0.0.0.0:%d", naming.MetricsPort),

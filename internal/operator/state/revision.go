@@ -17,6 +17,8 @@ type Revision struct {
 	IgnoresClientCertificates bool
 	// InitialCheckOff reports whether etcd starts without comparing its data with its peers.
 	InitialCheckOff bool
+	// LacksNamespaceGuard reports whether a copy of the pod could start in another namespace.
+	LacksNamespaceGuard bool
 }
 
 // AllTrustCAs reports whether every member runs with the current trust bundle, even if other changes are pending.

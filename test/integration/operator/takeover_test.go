@@ -20,6 +20,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/source"
 )
 
@@ -402,11 +403,18 @@ func (s *scene) readyPods() map[string]string {
 	return lives
 }
 
-// templates are those of the members' pods.
+// templates returns the members' pod templates without the namespace guard, which an upgrade adds for their next pods.
 func (s *scene) templates() map[string]corev1.PodTemplateSpec {
 	s.Helper()
 	templates := map[string]corev1.PodTemplateSpec{}
 	for _, set := range s.workloads() {
+		if etcd := &set.Spec.Template.Spec.Containers[0]; resources.HasNamespaceGuard(set.Spec.Template.Spec) {
+			etcd.Args[1] = "--data-dir=/var/lib/etcd/data"
+			etcd.Env = slices.DeleteFunc(etcd.Env, func(v corev1.EnvVar) bool { return v.Name == "ETCDMEMBER_NAMESPACE" })
+			etcd.VolumeMounts = slices.DeleteFunc(etcd.VolumeMounts, func(m corev1.VolumeMount) bool {
+				return strings.HasPrefix(m.MountPath, "/var/lib/etcd-only-in-")
+			})
+		}
 		templates[set.Name] = set.Spec.Template
 	}
 	return templates

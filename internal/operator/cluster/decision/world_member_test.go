@@ -128,6 +128,8 @@ func (w *world) tellWorkload(m *state.Member, word string) {
 		m.Workload.EtcdCompacts = value != "false"
 	case "initial-check":
 		m.Workload.InitialCheckOff = value == "off"
+	case "unguarded":
+		m.Workload.LacksNamespaceGuard = true
 	case "unsettled":
 		m.Workload.Observed = false
 	case "settled":

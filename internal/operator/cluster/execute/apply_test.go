@@ -122,7 +122,7 @@ func TestLogStaysWhereItIs(t *testing.T) {
 		t.Fatal(err)
 	}
 	etcd := live.Spec.Template.Spec.Containers[0]
-	if !slices.Contains(etcd.Args, "--wal-dir=/var/lib/etcd-wal/wal") || len(etcd.VolumeMounts) != 2 || len(live.Spec.VolumeClaimTemplates) != 2 {
+	if !slices.Contains(etcd.Args, "--wal-dir=/var/lib/etcd-wal/wal") || len(etcd.VolumeMounts) != 3 || len(live.Spec.VolumeClaimTemplates) != 2 {
 		t.Errorf("%v, %v", etcd.Args, etcd.VolumeMounts)
 	}
 }

@@ -177,5 +177,6 @@ func observeRevision(c resources.Cluster, held inventory.Objects, pod corev1.Pod
 			resources.IgnoresClientCertificates(pod) != c.TLS().IgnoresClientCertificates(),
 		IgnoresClientCertificates: resources.IgnoresClientCertificates(pod),
 		InitialCheckOff:           resources.InitialCheckOff(settingsOf(held, pod)),
+		LacksNamespaceGuard:       !resources.HasNamespaceGuard(pod),
 	}
 }

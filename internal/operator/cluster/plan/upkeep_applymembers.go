@@ -50,13 +50,14 @@ func hasInitialCheck(v *state.View, m *state.MemberView) bool {
 	return !v.Cluster.Spec.InitialCheckOff
 }
 
-// templateIsStale reports whether a StatefulSet at the spec's revision has drifted, or lacks the settings for expanded volumes or for
-// the size of the database.
+// templateIsStale reports whether a StatefulSet at the spec's revision has drifted, or lacks the namespace guard or the settings for
+// expanded volumes or for the size of the database.
 func templateIsStale(v *state.View, m *state.MemberView) bool {
 	spec, w := v.Cluster.Spec, m.Workload
 	expanded := w.Exists() && w.Quota > 0 && w.Quota < spec.Maintenance.Quota && !spec.Maintenance.QuotaConfigured && !spec.InMemory
-	otherCheck := w.Exists() && w.Quota > 0 && w.InitialCheckOff != spec.InitialCheckOff && (!m.Pod.Mutated || m.Pod.Deleting)
-	return w.MemberHash == spec.MemberHash && (w.State == state.Drifted || otherCheck || expanded)
+	otherCheck := w.Exists() && w.Quota > 0 && w.InitialCheckOff != spec.InitialCheckOff
+	forNextPod := (otherCheck || w.LacksNamespaceGuard) && (!m.Pod.Mutated || m.Pod.Deleting)
+	return w.MemberHash == spec.MemberHash && (w.State == state.Drifted || forNextPod || expanded)
 }
 
 // RevertMember removes the fields that other clients have added to the StatefulSet of a member that waits for a rolling update.

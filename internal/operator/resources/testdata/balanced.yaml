@@ -150,7 +150,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    etcd.etcd.io/applied-hash: 0ddfa17aa9
+    etcd.etcd.io/applied-hash: 0bbef05a4d
     etcd.etcd.io/member-hash: 6c404ad1da
     etcd.etcd.io/start: sealed
     etcd.etcd.io/storage-hash: 287706429f
@@ -206,7 +206,7 @@ spec:
       containers:
       - args:
         - --name=demo-0
-        - --data-dir=/var/lib/etcd/data
+        - --data-dir=/var/lib/etcd-only-in-default/$(ETCDMEMBER_NAMESPACE)/data
         - --listen-peer-urls=http://0.0.0.0:2382
         - --listen-client-urls=http://0.0.0.0:2379
         - --listen-metrics-urls=http://0.0.0.0:2381
@@ -226,6 +226,10 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.annotations['etcd.etcd.io/initial-cluster-state']
+        - name: ETCDMEMBER_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         envFrom:
         - configMapRef:
             name: demo-config-f9d3e147f0
@@ -288,6 +292,8 @@ spec:
         terminationMessagePolicy: FallbackToLogsOnError
         volumeMounts:
         - mountPath: /var/lib/etcd
+          name: data
+        - mountPath: /var/lib/etcd-only-in-default/default
           name: data
       enableServiceLinks: false
       securityContext:

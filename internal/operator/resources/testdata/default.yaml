@@ -160,7 +160,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    etcd.etcd.io/applied-hash: 949bf43384
+    etcd.etcd.io/applied-hash: 8be1380f95
     etcd.etcd.io/initial-cluster: demo-0,demo-1,demo-2
     etcd.etcd.io/member-hash: 61c375bd89
     etcd.etcd.io/start: bootstrap
@@ -217,7 +217,7 @@ spec:
       containers:
       - args:
         - --name=demo-0
-        - --data-dir=/var/lib/etcd/data
+        - --data-dir=/var/lib/etcd-only-in-default/$(ETCDMEMBER_NAMESPACE)/data
         - --listen-peer-urls=https://0.0.0.0:2380
         - --listen-client-urls=https://0.0.0.0:2379
         - --listen-metrics-urls=http://0.0.0.0:2381
@@ -252,6 +252,10 @@ spec:
           value: /var/lib/etcd-tls/server-tls/tls.crt
         - name: ETCDCTL_KEY
           value: /var/lib/etcd-tls/server-tls/tls.key
+        - name: ETCDMEMBER_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         envFrom:
         - configMapRef:
             name: demo-config-f9d3e147f0
@@ -314,6 +318,8 @@ spec:
         terminationMessagePolicy: FallbackToLogsOnError
         volumeMounts:
         - mountPath: /var/lib/etcd
+          name: data
+        - mountPath: /var/lib/etcd-only-in-default/default
           name: data
         - mountPath: /var/lib/etcd-tls/trust
           name: trust

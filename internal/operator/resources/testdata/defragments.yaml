@@ -136,7 +136,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    etcd.etcd.io/applied-hash: 4ce12d965a
+    etcd.etcd.io/applied-hash: "8639647e73"
     etcd.etcd.io/defragment-at-start: "1"
     etcd.etcd.io/member-hash: 6c404ad1da
     etcd.etcd.io/start: sealed
@@ -194,7 +194,7 @@ spec:
       containers:
       - args:
         - --name=demo-0
-        - --data-dir=/var/lib/etcd/data
+        - --data-dir=/var/lib/etcd-only-in-default/$(ETCDMEMBER_NAMESPACE)/data
         - --listen-peer-urls=http://0.0.0.0:2382
         - --listen-client-urls=http://0.0.0.0:2379
         - --listen-metrics-urls=http://0.0.0.0:2381
@@ -214,6 +214,10 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.annotations['etcd.etcd.io/initial-cluster-state']
+        - name: ETCDMEMBER_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         - name: ETCD_BOOTSTRAP_DEFRAG_THRESHOLD_MEGABYTES
           valueFrom:
             fieldRef:
@@ -280,6 +284,8 @@ spec:
         terminationMessagePolicy: FallbackToLogsOnError
         volumeMounts:
         - mountPath: /var/lib/etcd
+          name: data
+        - mountPath: /var/lib/etcd-only-in-default/default
           name: data
       enableServiceLinks: false
       securityContext:

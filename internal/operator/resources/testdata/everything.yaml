@@ -219,7 +219,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    etcd.etcd.io/applied-hash: 72650c3c54
+    etcd.etcd.io/applied-hash: 990fb0a9fa
     etcd.etcd.io/member-hash: 227683ae23
     etcd.etcd.io/start: sealed
     etcd.etcd.io/storage-hash: b877b514bf
@@ -277,7 +277,7 @@ spec:
       containers:
       - args:
         - --name=demo-1
-        - --data-dir=/var/lib/etcd/data
+        - --data-dir=/var/lib/etcd-only-in-default/$(ETCDMEMBER_NAMESPACE)/data
         - --listen-peer-urls=http://0.0.0.0:2382
         - --listen-client-urls=http://0.0.0.0:2379
         - --listen-metrics-urls=http://0.0.0.0:2381
@@ -304,6 +304,10 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.annotations['etcd.etcd.io/initial-cluster-state']
+        - name: ETCDMEMBER_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         envFrom:
         - configMapRef:
             name: demo-config-e413c8ce4c
@@ -369,6 +373,8 @@ spec:
         terminationMessagePolicy: FallbackToLogsOnError
         volumeMounts:
         - mountPath: /var/lib/etcd
+          name: data
+        - mountPath: /var/lib/etcd-only-in-default/default
           name: data
         - mountPath: /var/lib/etcd-wal
           name: wal

@@ -160,7 +160,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    etcd.etcd.io/applied-hash: 5b910bff7c
+    etcd.etcd.io/applied-hash: 02344cb698
     etcd.etcd.io/member-hash: 8b074ae635
     etcd.etcd.io/start: sealed
     etcd.etcd.io/storage-hash: 287706429f
@@ -217,7 +217,7 @@ spec:
       containers:
       - args:
         - --name=demo-0
-        - --data-dir=/var/lib/etcd/data
+        - --data-dir=/var/lib/etcd-only-in-default/$(ETCDMEMBER_NAMESPACE)/data
         - --listen-peer-urls=https://0.0.0.0:2380
         - --listen-client-urls=https://0.0.0.0:2379
         - --listen-metrics-urls=http://0.0.0.0:2381
@@ -253,6 +253,10 @@ spec:
           value: /var/lib/etcd-tls/server-tls/tls.crt
         - name: ETCDCTL_KEY
           value: /var/lib/etcd-tls/server-tls/tls.key
+        - name: ETCDMEMBER_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         envFrom:
         - configMapRef:
             name: demo-config-d3e247291a
@@ -315,6 +319,8 @@ spec:
         terminationMessagePolicy: FallbackToLogsOnError
         volumeMounts:
         - mountPath: /var/lib/etcd
+          name: data
+        - mountPath: /var/lib/etcd-only-in-default/default
           name: data
         - mountPath: /var/lib/etcd-tls/trust
           name: trust

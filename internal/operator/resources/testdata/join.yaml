@@ -136,7 +136,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    etcd.etcd.io/applied-hash: aa0ce45ad5
+    etcd.etcd.io/applied-hash: f00a5c2f0a
     etcd.etcd.io/initial-cluster: demo-1,demo-7
     etcd.etcd.io/member-hash: 6c404ad1da
     etcd.etcd.io/start: join
@@ -193,7 +193,7 @@ spec:
       containers:
       - args:
         - --name=demo-7
-        - --data-dir=/var/lib/etcd/data
+        - --data-dir=/var/lib/etcd-only-in-default/$(ETCDMEMBER_NAMESPACE)/data
         - --listen-peer-urls=http://0.0.0.0:2382
         - --listen-client-urls=http://0.0.0.0:2379
         - --listen-metrics-urls=http://0.0.0.0:2381
@@ -213,6 +213,10 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.annotations['etcd.etcd.io/initial-cluster-state']
+        - name: ETCDMEMBER_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         envFrom:
         - configMapRef:
             name: demo-config-f9d3e147f0
@@ -275,6 +279,8 @@ spec:
         terminationMessagePolicy: FallbackToLogsOnError
         volumeMounts:
         - mountPath: /var/lib/etcd
+          name: data
+        - mountPath: /var/lib/etcd-only-in-default/default
           name: data
       enableServiceLinks: false
       securityContext:

@@ -136,7 +136,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    etcd.etcd.io/applied-hash: 217145832e
+    etcd.etcd.io/applied-hash: f8512f2782
     etcd.etcd.io/initial-cluster: demo-0,demo-1,demo-2
     etcd.etcd.io/member-hash: 6c404ad1da
     etcd.etcd.io/start: bootstrap
@@ -193,7 +193,7 @@ spec:
       containers:
       - args:
         - --name=demo-0
-        - --data-dir=/var/lib/etcd/data
+        - --data-dir=/var/lib/etcd-only-in-default/$(ETCDMEMBER_NAMESPACE)/data
         - --listen-peer-urls=http://0.0.0.0:2382
         - --listen-client-urls=http://0.0.0.0:2379
         - --listen-metrics-urls=http://0.0.0.0:2381
@@ -213,6 +213,10 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.annotations['etcd.etcd.io/initial-cluster-state']
+        - name: ETCDMEMBER_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         envFrom:
         - configMapRef:
             name: demo-config-f9d3e147f0
@@ -275,6 +279,8 @@ spec:
         terminationMessagePolicy: FallbackToLogsOnError
         volumeMounts:
         - mountPath: /var/lib/etcd
+          name: data
+        - mountPath: /var/lib/etcd-only-in-default/default
           name: data
       enableServiceLinks: false
       securityContext:

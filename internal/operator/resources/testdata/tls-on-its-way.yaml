@@ -160,7 +160,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    etcd.etcd.io/applied-hash: f346e6d8e0
+    etcd.etcd.io/applied-hash: af3ddd0b8d
     etcd.etcd.io/initial-cluster: demo-0,demo-3
     etcd.etcd.io/member-hash: 6800d9ee00
     etcd.etcd.io/start: join
@@ -217,7 +217,7 @@ spec:
       containers:
       - args:
         - --name=demo-3
-        - --data-dir=/var/lib/etcd/data
+        - --data-dir=/var/lib/etcd-only-in-default/$(ETCDMEMBER_NAMESPACE)/data
         - --listen-peer-urls=http://0.0.0.0:2382,https://0.0.0.0:2380
         - --listen-client-urls=http://0.0.0.0:2379,https://0.0.0.0:2379
         - --listen-metrics-urls=http://0.0.0.0:2381
@@ -252,6 +252,10 @@ spec:
           value: /var/lib/etcd-tls/server-tls/tls.crt
         - name: ETCDCTL_KEY
           value: /var/lib/etcd-tls/server-tls/tls.key
+        - name: ETCDMEMBER_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         envFrom:
         - configMapRef:
             name: demo-config-b3ff9ea71d
@@ -314,6 +318,8 @@ spec:
         terminationMessagePolicy: FallbackToLogsOnError
         volumeMounts:
         - mountPath: /var/lib/etcd
+          name: data
+        - mountPath: /var/lib/etcd-only-in-default/default
           name: data
         - mountPath: /var/lib/etcd-tls/trust
           name: trust

@@ -136,7 +136,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    etcd.etcd.io/applied-hash: fa387f239a
+    etcd.etcd.io/applied-hash: eecda472cb
     etcd.etcd.io/member-hash: fc08979ce3
     etcd.etcd.io/start: sealed
     etcd.etcd.io/storage-hash: 287706429f
@@ -192,7 +192,7 @@ spec:
       containers:
       - args:
         - --name=demo-0
-        - --data-dir=/var/lib/etcd/data
+        - --data-dir=/var/lib/etcd-only-in-default/$(ETCDMEMBER_NAMESPACE)/data
         - --listen-peer-urls=http://0.0.0.0:2382
         - --listen-client-urls=http://0.0.0.0:2379
         - --listen-metrics-urls=http://0.0.0.0:2381
@@ -212,6 +212,10 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.annotations['etcd.etcd.io/initial-cluster-state']
+        - name: ETCDMEMBER_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         envFrom:
         - configMapRef:
             name: demo-config-c29bcb7446
@@ -274,6 +278,8 @@ spec:
         terminationMessagePolicy: FallbackToLogsOnError
         volumeMounts:
         - mountPath: /var/lib/etcd
+          name: data
+        - mountPath: /var/lib/etcd-only-in-default/default
           name: data
       enableServiceLinks: false
       securityContext:
