@@ -25,7 +25,8 @@ const (
 	// On an `EtcdBackup`: any value except `false` exempts the backup from retention (docs/backup.md).
 	AnnotationKeep = "etcd.etcd.io/keep"
 	// On an `EtcdCluster`: the UIDs of earlier clusters whose data in the store is not wanted, separated by commas. `UID@SECONDS` covers only the
-	// data up to that Unix time. The plugin sets it. On a PVC of another etcd: `true` lets a new cluster start empty under that etcd's Service name.
+	// data up to that Unix time. `pvc-UID` lets a new cluster start without the volume that has or had the PVC with that UID.
+	// The plugin sets it. On a PVC of another etcd: `true` lets a new cluster start empty under that etcd's Service name.
 	AnnotationDismiss = "etcd.etcd.io/dismiss"
 	// On an `EtcdCluster` that waits for its initial data: its own UID, a slash, and the UID of the cluster to continue or `none`. The plugin
 	// sets it, and may append a hash of the data that was offered. The choice ends when the restore of that data fails.

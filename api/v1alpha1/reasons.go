@@ -252,7 +252,7 @@ const (
 	// An object that the cluster needs already exists and has another owner. Use another cluster name, or delete the object if it
 	// is unused.
 	ReasonNameTaken = "NameTaken"
-	// PVCs of an earlier cluster with this name, of another etcd with this cluster's Service name, or copies of another cluster's PVCs
+	// PVCs or retained PVs of an earlier cluster with this name, of another etcd with this cluster's Service name, or copies of another cluster's PVCs
 	// already exist. The message names the way to their data, and the way to start empty.
 	ReasonDataVolumesExist = "DataVolumesExist"
 	// etcd cannot move directly from the running version to `version`. Set the version in the message.

@@ -37,11 +37,6 @@ func (n Namespace) RetainVolumes(selector string) string {
 	return "kubectl patch pv $(" + volumes + `) --field-manager etcd-admin --patch '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'`
 }
 
-// AnnotatePVCs sets an annotation, given as KEY=VALUE, on PVCs.
-func (n Namespace) AnnotatePVCs(annotation string, names ...string) string {
-	return n.leading("annotate pvc", strings.Join(names, " "), annotation)
-}
-
 // List lists the objects of a kind.
 func (n Namespace) List(kind string) string { return n.command("get " + kind) }
 

@@ -143,8 +143,9 @@ var _ = Describe("A cluster whose PVCs and Secrets were deleted", Label("restore
 		}).WithTimeout(patience).WithPolling(3 * time.Second).ShouldNot(BeEmpty())
 		r.asClusterAdmin(advice[1])
 		r.asClusterAdmin("kubectl delete etcdcluster demo && kubectl wait --for=delete pvc --selector etcd.etcd.io/cluster=demo --timeout=3m")
+		r.MustCreate(manifest.DeepCopy()) // As a GitOps tool would. It waits during the next steps.
+		r.Shell("kubectl wait --for=condition=Stalled etcdcluster/demo --timeout=2m")
 		r.run("### Restart the members", fmt.Sprintf("members=%q", strings.Join(r.bind(), " ")))
-		r.MustCreate(manifest.DeepCopy())
 		r.WaitSettled("demo", 3*patience)
 		Expect(r.Shell("kubectl etcd shell demo -- get /shop/last")).To(ContainSubstring("before-the-mistake"), guarantee.Marker+"the data is lost")
 	})

@@ -232,10 +232,10 @@ namespaceSelector:
 - apiGroups: [""]
   resources: [nodes]
   verbs: [list, watch]
-# See from which nodes a volume can be reached.
+# See from which nodes a volume can be reached, and find the retained volumes of a cluster that is created again.
 - apiGroups: [""]
   resources: [persistentvolumes]
-  verbs: [get]
+  verbs: [get, list]
 {{- end }}
 
 {{/* The operator's ServiceAccount as the one subject of a binding. */}}

@@ -139,6 +139,65 @@ spec:
     parameterNotFoundAction: Allow
   validationActions: [Deny]
 ---
+# A GitOps tool that has replaced another etcd's chart would prune the PVCs that the new cluster waits for.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: {{ $name }}-source-volumes
+  labels:
+    {{- include "etcd-operator.labels" . | nindent 4 }}
+spec:
+  failurePolicy: Ignore
+  paramKind:
+    apiVersion: etcd.etcd.io/v1alpha1
+    kind: EtcdCluster
+  matchConstraints:
+    resourceRules:
+      - {apiGroups: [""], apiVersions: [v1], operations: [DELETE], resources: [persistentvolumeclaims]}
+    objectSelector:
+      matchExpressions:
+        - {key: etcd.etcd.io/cluster, operator: DoesNotExist}
+    {{- with include "etcd-operator.watched" . }}
+    {{- . | nindent 4 }}
+    {{- end }}
+  variables:
+    - name: waits
+      expression: >-
+        params.?status.?clusterID.orValue('') == '' && !has(params.spec.migration) && !has(params.metadata.deletionTimestamp)
+    - name: services
+      expression: >-
+        [params.spec.?services.?client.?name.orValue('')] + params.spec.?services.?aliases.orValue([]).map(alias, alias.name)
+    - name: predecessor
+      expression: >-
+        oldObject.spec.?volumeName.orValue('') != '' &&
+        variables.services.exists(name, name != '' && oldObject.metadata.name.matches('-' + name + '-[0-9]+$'))
+    - name: id
+      expression: "'pvc-' + string(dyn(oldObject.metadata).uid)"
+    - name: dismissed
+      expression: >-
+        oldObject.metadata.?annotations[?'etcd.etcd.io/dismiss'].orValue('') == 'true' ||
+        params.metadata.?annotations[?'etcd.etcd.io/dismiss'].orValue('').contains(variables.id)
+  validations:
+    - expression: >-
+        !(variables.waits && variables.predecessor) || variables.dismissed || namespaceObject.status.phase == 'Terminating'
+      messageExpression: >-
+        'PVC ' + oldObject.metadata.name + ' may have the data of the etcd whose Service name EtcdCluster ' + params.metadata.name +
+        ' takes. Migrate that data first. If it is not wanted, add ' + variables.id + ' to the annotation etcd.etcd.io/dismiss of the EtcdCluster, ' +
+        'or run: kubectl etcd recover ' + params.metadata.name + ' --namespace ' + request.namespace + ' --dismiss ' + variables.id
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: {{ $name }}-source-volumes
+  labels:
+    {{- include "etcd-operator.labels" . | nindent 4 }}
+spec:
+  policyName: {{ $name }}-source-volumes
+  paramRef:
+    selector: {}
+    parameterNotFoundAction: Allow
+  validationActions: [Deny]
+---
 # A Helm upgrade or a GitOps sync would start the removed members again, with stale data.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy

@@ -393,7 +393,8 @@ spec:
                   initialData:
                     description: |-
                       InitialData is what the cluster starts with if it has no volumes. Latest continues from the newest backup or archived change
-                      that its namespace and name have in the store. Defaults to Empty.
+                      that its namespace and name have in the store. Empty does not use that data. If unset, the cluster waits for your decision
+                      when the store has such data or cannot be read.
                     enum:
                     - Empty
                     - Latest

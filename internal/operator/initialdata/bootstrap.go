@@ -2,7 +2,9 @@ package initialdata
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
@@ -19,6 +21,9 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
+// volumesInterval is the time between two searches while a cluster waits beside its retained PVs, which are not watched.
+const volumesInterval = 10 * time.Second
+
 // BootstrapReconciler creates the EtcdBackup and the EtcdRestore that give a cluster its first data.
 type BootstrapReconciler struct{ *reconcile.Frame }
 
@@ -34,6 +39,14 @@ func (r BootstrapReconciler) Plan(ctx context.Context, name client.ObjectKey) (*
 	o, err := r.observe(ctx, c)
 	if err != nil {
 		return nil, err
+	}
+	if !o.HasVolumes && !o.Restore.Exists {
+		// The cluster controller reports these volumes. The user may also have bound one again since the PVCs were read.
+		volumes, errFind := new(inventory.VolumeSearch).Find(ctx, r.Reader, c)
+		waits, errWaits := inventory.AwaitsFirstData(ctx, r.Reader, c)
+		if err := errors.Join(errFind, errWaits); err != nil || len(volumes) > 0 || !waits {
+			return &reconcile.Result{RequeueAfter: volumesInterval}, err
+		}
 	}
 	d := plan.DecideBootstrap(o.Bootstrap)
 	result := &reconcile.Result{Object: c.EtcdCluster, Events: d.Events, RequeueAfter: d.RequeueAfter}

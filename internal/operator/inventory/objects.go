@@ -32,8 +32,6 @@ type Objects struct {
 	Aliases []corev1.Service
 	// UnusedClaims are the names of the PVCs of further replicas, and of temporary copies.
 	UnusedClaims []string
-	// PredecessorClaims are the names of the PVCs of a StatefulSet that had one of the cluster's Service names. They are read only before the bootstrap.
-	PredecessorClaims []string
 }
 
 // ReadObjects lists a cluster's StatefulSets, pods and PVCs.
@@ -73,7 +71,7 @@ func ReadObjects(ctx context.Context, r *kube.Reader, c resources.Cluster) (Obje
 	held.PeerService, held.ClientService = peer, clients
 	if c.Status.ClusterID == "" && len(held.Workloads) < int(*c.Spec.Size) {
 		// A cluster may be founded next, beside whatever the cache does not show.
-		held.Claims, held.PredecessorClaims, err = claimsByName(ctx, r.Live, c)
+		held.Claims, err = NamedClaims(ctx, r.Live, c)
 	} else {
 		held.Claims, held.UnusedClaims, err = labeledClaims(ctx, r.Cache, c)
 	}
@@ -118,23 +116,17 @@ func HaveData(pvcs []corev1.PersistentVolumeClaim) bool {
 // NamedClaims are all claims that members of a cluster would use, by their names alone. Some may lack the labels by which the cache
 // selects, e.g. since they were restored without them. They are used all the same, with the data that is on them.
 func NamedClaims(ctx context.Context, live client.Reader, c resources.Cluster) ([]corev1.PersistentVolumeClaim, error) {
-	ofMembers, _, err := claimsByName(ctx, live, c)
-	return ofMembers, err
-}
-
-func claimsByName(ctx context.Context, live client.Reader, c resources.Cluster) (ofMembers []corev1.PersistentVolumeClaim, ofPredecessor []string, err error) {
+	var ofMembers []corev1.PersistentVolumeClaim
 	var list corev1.PersistentVolumeClaimList
 	if err := live.List(ctx, &list, client.InNamespace(c.Namespace)); err != nil {
-		return nil, nil, fmt.Errorf("listing the PVCs in namespace %s: %w", c.Namespace, err)
+		return nil, fmt.Errorf("listing the PVCs in namespace %s: %w", c.Namespace, err)
 	}
 	for i := range list.Items {
 		if _, ours := c.Names().MemberOfClaim(list.Items[i].Name); ours {
 			ofMembers = append(ofMembers, list.Items[i])
-		} else if isPredecessorClaim(c, &list.Items[i]) {
-			ofPredecessor = append(ofPredecessor, list.Items[i].Name)
 		}
 	}
-	return ofMembers, ofPredecessor, nil
+	return ofMembers, nil
 }
 
 func isMember(c resources.Cluster, name string) bool {

@@ -4,12 +4,14 @@ import (
 	"cmp"
 	"fmt"
 	"path"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
 	"unicode"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
@@ -126,11 +128,33 @@ func (c Cluster) InStore(uid string) task.Cluster {
 	return task.Cluster{Namespace: c.Namespace, Name: c.Name, UID: uid}
 }
 
+const volumePrefix = "pvc-"
+
+// VolumeID returns the ID that dismisses the volume of a PVC. It outlasts the PVC, and never matches later data.
+func VolumeID(pvc types.UID) string { return volumePrefix + string(pvc) }
+
+// IsVolumeID reports whether an ID is that of a volume, and not the UID of a cluster.
+func IsVolumeID(id string) bool { return strings.HasPrefix(id, volumePrefix) }
+
+// HasDismissed reports whether the user does not want the data of a volume.
+func (c Cluster) HasDismissed(id string) bool { return slices.Contains(c.dismissed(), id) }
+
+// DismissVolume annotates the cluster to start without the data of a volume.
+func (c Cluster) DismissVolume(id string) {
+	if !c.HasDismissed(id) {
+		metav1.SetMetaDataAnnotation(&c.ObjectMeta, v1alpha1.AnnotationDismiss, strings.Join(append(c.dismissed(), id), ","))
+	}
+}
+
+func (c Cluster) dismissed() []string {
+	return strings.FieldsFunc(c.Annotations[v1alpha1.AnnotationDismiss], func(r rune) bool {
+		return r != '-' && r != '@' && !unicode.IsLetter(r) && !unicode.IsDigit(r)
+	})
+}
+
 // Dismissals returns a link for each earlier cluster whose data the user does not want.
 func (c Cluster) Dismissals() (links []task.Link) {
-	for _, entry := range strings.FieldsFunc(c.Annotations[v1alpha1.AnnotationDismiss], func(r rune) bool {
-		return r != '-' && r != '@' && !unicode.IsLetter(r) && !unicode.IsDigit(r)
-	}) {
+	for _, entry := range slices.DeleteFunc(c.dismissed(), IsVolumeID) {
 		uid, until, _ := strings.Cut(entry, "@")
 		link := task.Link{Cluster: c.InStore(string(c.UID)), Earlier: c.InStore(uid), Dismissed: true}
 		if seconds, err := strconv.ParseInt(until, 10, 36); err == nil {

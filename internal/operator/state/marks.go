@@ -25,8 +25,12 @@ func (v *View) LeftBehind(m *MemberView) bool { return v.Cluster.Restored != "" 
 // markedClusterID is the cluster ID that all marked volumes agree on, or nothing.
 func (o Observation) markedClusterID() string {
 	id := ""
+	started := slices.ContainsFunc(o.Members, func(m Member) bool { return m.Workload.Exists() })
 	for _, m := range o.Members {
 		for _, volume := range m.Volumes {
+			if !started && volume.Unlabeled {
+				return "" // The user has bound retained PVs again, and has yet to identify this one.
+			}
 			if volume.ClusterID == "" || volume.Removed || volume.CopyOf != "" || volume.WillBeDeleted(o.Cluster.UID) {
 				continue
 			}

@@ -24,8 +24,8 @@ type Observation struct {
 	StaleConfigs []StaleConfig
 	// UnusedVolumes are the names of the PVCs that were created when a member's StatefulSet was scaled beyond one replica.
 	UnusedVolumes []string
-	// PredecessorVolumes are the PVCs of a StatefulSet that had one of the cluster's Service names. They are read only before the bootstrap.
-	PredecessorVolumes []string
+	// EarlierVolumes are read only before the bootstrap.
+	EarlierVolumes []EarlierVolume
 	// VolumeCopies are the temporary PVCs of an unfinished kubectl etcd expand, by member.
 	VolumeCopies map[string]string
 	// Members is every member that Kubernetes has anything of, in the order of their ordinals.
@@ -547,6 +547,16 @@ type MemberStatus struct {
 	DowngradeTarget string
 	// Errors are the member's own complaints, e.g. "etcdserver: no leader".
 	Errors []string
+}
+
+// EarlierVolume is a volume that a new cluster would not use, although it may have the data that its clients expect.
+type EarlierVolume struct {
+	// ID dismisses the volume.
+	ID string
+	// PVC is the name that its PVC has or had. PV is set if that PVC no longer exists.
+	PVC, PV string
+	// OfMember reports that it belonged to an earlier cluster with this name, and not to another etcd.
+	OfMember bool
 }
 
 // AwaitsData is whether the cluster waits for the data of a backup. The restore says in the EtcdCluster when all data is there, and no member

@@ -6,7 +6,9 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"regexp"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -28,7 +30,7 @@ type earlierFlags struct {
 
 func (f *earlierFlags) flags(command *cobra.Command) {
 	command.Flags().StringVar(&f.continued, "continue", "", "UID of the earlier cluster to continue. It replaces the data of a running cluster")
-	command.Flags().StringVar(&f.dismissed, "dismiss", "", "UID of an earlier cluster whose data is not wanted. The data stays in the store")
+	command.Flags().StringVar(&f.dismissed, "dismiss", "", "UID of an earlier cluster, or IDs of volumes separated by commas, whose data is not wanted. The data is kept")
 	command.Flags().BoolVar(&f.ignoreStore, "ignore-store", false, "Start a waiting cluster without data from the store")
 	f.confirmation.Flag(command)
 	command.MarkFlagsOneRequired("store", "continue", "dismiss", "ignore-store")
@@ -51,6 +53,8 @@ func (f *earlierFlags) run(command *cobra.Command, access *cli.Access, args []st
 		case f.ignoreStore:
 			fmt.Fprintf(out, "Starting etcdcluster/%s without data from the store\n", cluster.Name)
 			return choose(ctx, k, cluster, nil)
+		case lifecycle.IsVolumeID(f.dismissed):
+			return dismissVolumes(ctx, k, cluster, strings.Split(f.dismissed, ","), out)
 		case i < 0:
 			return fmt.Errorf("EtcdCluster %s/%s reports no earlier cluster %q: see %s. To restore another backup, see %s",
 				cluster.Namespace, cluster.Name, uid, kubectl.For(cluster).Status(), kubectl.Help("backups adopt"))
@@ -74,6 +78,24 @@ func choose(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdCluster, d
 	lifecycle.Of(cluster).Choose(data)
 	return k.Patch(ctx, cluster, client.MergeFrom(before))
 }
+
+// dismissVolumes lets a new cluster start without the data of some volumes.
+func dismissVolumes(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdCluster, ids []string, out io.Writer) error {
+	before := cluster.DeepCopy()
+	for _, id := range ids {
+		if !volumeID.MatchString(id) {
+			return fmt.Errorf("%q is not the ID of a volume: see %s", id, kubectl.For(cluster).Status())
+		}
+		lifecycle.Of(cluster).DismissVolume(id)
+	}
+	if err := k.Patch(ctx, cluster, client.MergeFrom(before)); err != nil {
+		return err
+	}
+	fmt.Fprintf(out, "Dismissed %s for etcdcluster/%s; no volume was deleted\n", strings.Join(ids, ", "), cluster.Name)
+	return nil
+}
+
+var volumeID = regexp.MustCompile(`^pvc-[0-9a-f-]{36}$`)
 
 // dismiss waits until the store has recorded the answer.
 func dismiss(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdCluster, data v1alpha1.StoredData, timeout time.Duration, out io.Writer) error {

@@ -285,7 +285,10 @@ func (w *world) tellCluster(words []string) {
 		case "deleting":
 			c.Deleting = true
 		case "predecessor":
-			w.PredecessorVolumes = strings.FieldsFunc(value, func(r rune) bool { return r == ',' })
+			w.EarlierVolumes = nil
+			for i, pvc := range strings.FieldsFunc(value, func(r rune) bool { return r == ',' }) {
+				w.EarlierVolumes = append(w.EarlierVolumes, state.EarlierVolume{ID: fmt.Sprint("pvc-", i), PVC: pvc})
+			}
 		case "expanding":
 			w.VolumeCopies = map[string]string{value: "data-" + value + "-0-copy"}
 		case "in-memory":

@@ -25,6 +25,7 @@ type memory struct {
 	tls           tls.Memory
 	auth          auth.Memory
 	topology      inventory.Topology
+	volumeSearch  inventory.VolumeSearch
 	templateSizes map[types.UID]*resource.Quantity
 	objects       map[types.UID]comparedObject
 	largestKeys   measuredKeys

@@ -128,6 +128,9 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 		mem.hashing.stop()
 		return observed, nil
 	}
+	if observed.EarlierVolumes, err = mem.volumeSearch.Find(ctx, r.Reader, c); err != nil {
+		return Observed{}, err
+	}
 	held, err := r.readKubernetes(ctx, c)
 	if err != nil {
 		return Observed{}, err
@@ -164,7 +167,7 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 	observed.Objects = slices.Concat(observed.Objects, orphans(next, held), r.outdatedMetadata(ctx, next, held))
 	mem.timePods(&observed.Observation, now, steady)
 	observed.Placement = r.placement(ctx, next, held.Pods)
-	observed.StaleConfigs, observed.PredecessorVolumes = staleConfigs(next, held.Objects), held.PredecessorClaims
+	observed.StaleConfigs = staleConfigs(next, held.Objects)
 	observed.VolumeCopies, observed.UnusedVolumes = inventory.SplitUnused(next, held.UnusedClaims)
 	mem.revisions.measureLag(&observed.Etcd, time.Now())
 	observed.Etcd.IdleFor = mem.lastEntry.idleFor(observed.Observation, steady)

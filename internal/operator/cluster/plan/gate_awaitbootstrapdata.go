@@ -1,6 +1,8 @@
 package plan
 
 import (
+	"strings"
+
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/incident"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
@@ -12,6 +14,9 @@ import (
 func awaitBootstrapData(v *state.View) (Plan, bool) {
 	if !v.AwaitsData() {
 		return Plan{}, false
+	}
+	if p, shut := predecessor(v); shut && v.Cluster.StoreCheck.IsZero() {
+		return p, true
 	}
 	written, shut := certificates(v)
 	if shut {
@@ -26,6 +31,10 @@ func awaitBootstrapData(v *state.View) (Plan, bool) {
 		p.Progress = delegated(reporting.Problem{Reason: v1alpha1.ReasonRestoring, Message: check.Message})
 		if _, needsUser := incident.TroubleOf(check.Reason); needsUser {
 			p.Blocked = check
+			if len(v.EarlierVolumes) > 0 { // They can have newer data than the store.
+				found, commands, _ := strings.Cut(check.Message, "\n")
+				p.Blocked.Message = found + "\n" + describeEarlierVolumes(v) + "\n" + commands
+			}
 		}
 		if v.Cluster.ExpectsEmptyStore {
 			p.FixedPhase, p.Progress.Reason = v1alpha1.PhaseCreating, v1alpha1.ReasonCheckingStore

@@ -51,7 +51,8 @@ func readiness(v *state.View, r state.Report, p plan.Plan) []reporting.Condition
 
 // awaitsDecision reports whether a new cluster has found earlier data, which only the user can decide about.
 func awaitsDecision(v *state.View, degraded reporting.Condition) bool {
-	return v.ClusterID == "" && degraded.Reason == v1alpha1.ReasonEarlierDataFound
+	volumes := degraded.Reason == v1alpha1.ReasonDataVolumesExist && len(v.EarlierVolumes) > 0
+	return v.ClusterID == "" && (volumes || degraded.Reason == v1alpha1.ReasonEarlierDataFound)
 }
 
 // slowDiskStalls reports whether a change that waits for a slow disk needs the user.
