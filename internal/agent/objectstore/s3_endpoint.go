@@ -20,7 +20,7 @@ import (
 // errNoListing is the result of a listing that the server has taken for the download of an object.
 var errNoListing = errors.New("the server cannot list the bucket")
 
-// endpointError says how to correct an endpoint that is the URL of a bucket.
+// endpointError describes how to correct an endpoint that is the URL of a bucket.
 type endpointError string
 
 func (e endpointError) Error() string { return string(e) }

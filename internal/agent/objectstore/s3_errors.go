@@ -22,7 +22,7 @@ func (s *S3) failed(doing, name string, err error) error {
 	_ = errors.As(err, &answer)
 	switch {
 	case errors.As(err, new(endpointError)):
-		return err // It is the same for every object, and must not be cut off in a status message.
+		return err // It is the same for every object, and must not be truncated in a status message.
 	case errors.Is(err, ErrRetained):
 	case answer.Code == minio.NoSuchKey:
 		err = ErrNotFound

@@ -21,7 +21,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
-// volumesInterval is the time between two searches while a cluster waits beside its retained PVs, which are not watched.
+// volumesInterval is the time between two searches while a cluster waits for a decision about its retained PVs, which are not watched.
 const volumesInterval = 10 * time.Second
 
 // BootstrapReconciler creates the EtcdBackup and the EtcdRestore that give a cluster its first data.

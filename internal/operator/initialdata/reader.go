@@ -58,7 +58,7 @@ func (r *Reconciler) observe(ctx context.Context, c resources.Cluster, waiting b
 		}
 		o.Hash = naming.Hash([]any{agent.Store, agent.Secondary, agent.Spec, agent.IdentitySecrets, agent.Task.Survey, o.Choice, o.BootstrapUnused})
 		if o.NeedsChoice {
-			o.Hash = naming.Hash([]any{o.Hash, o.NeedsChoice}) // Setting Latest starts another check at once.
+			o.Hash = naming.Hash([]any{o.Hash, o.NeedsChoice}) // Setting Latest starts another check immediately.
 		}
 		agent.Inputs = o.Hash // The status records the current inputs as checked, so the result must be for these.
 		input.Digest, o.HasSecondary = o.KnownDigest(), c.Spec.Backup.Secondary != nil

@@ -114,7 +114,7 @@ func isPredecessorName(c resources.Cluster, pvc string) bool {
 		slices.ContainsFunc(serviceNames(c), func(name string) bool { return strings.HasSuffix(withoutOrdinal(pvc), "-"+name) })
 }
 
-// ofOtherStatefulSet reports whether a PVC is that of a StatefulSet whose name only ends like one of the cluster's Services.
+// ofOtherStatefulSet reports whether a PVC belongs to a StatefulSet whose name only ends like one of the cluster's Services.
 func ofOtherStatefulSet(c resources.Cluster, pvc string, sets []appsv1.StatefulSet) bool {
 	_, ofMember := c.Names().MemberOfClaim(pvc)
 	return !ofMember && slices.ContainsFunc(sets, func(set appsv1.StatefulSet) bool {

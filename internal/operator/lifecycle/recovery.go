@@ -133,7 +133,7 @@ const volumePrefix = "pvc-"
 // VolumeID returns the ID that dismisses the volume of a PVC. It outlasts the PVC, and never matches later data.
 func VolumeID(pvc types.UID) string { return volumePrefix + string(pvc) }
 
-// IsVolumeID reports whether an ID is that of a volume, and not the UID of a cluster.
+// IsVolumeID reports whether an ID names a volume, and not a cluster.
 func IsVolumeID(id string) bool { return strings.HasPrefix(id, volumePrefix) }
 
 // HasDismissed reports whether the user does not want the data of a volume.

@@ -11,7 +11,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
-// predecessor keeps a new cluster from starting beside volumes with the data that its clients expect: those of another
+// predecessor keeps a new cluster from starting next to volumes with the data that its clients expect: the PVCs of another
 // etcd whose chart a GitOps tool has replaced, or its own retained PVs.
 func predecessor(v *state.View) (Plan, bool) {
 	started := slices.ContainsFunc(v.Members, func(m state.Member) bool { return m.Workload.Exists() })

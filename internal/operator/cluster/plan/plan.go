@@ -78,7 +78,7 @@ func applyRules(v *state.View) Plan {
 		earlierMembers,     // Wait until the members of an earlier cluster of this name are gone.
 		awaitBootstrapData, // Wait for the data of the backup with which the cluster begins.
 		earlierVolumes,     // Found no cluster over the data of an earlier one.
-		predecessor,        // Bootstrap no cluster beside its retained PVs, or beside the volumes of the etcd that it replaces.
+		predecessor,        // Bootstrap no cluster next to its retained PVs, or to the volumes of the etcd that it replaces.
 		hibernate,          // Stop all members if the size is 0, or while a restore replaces their data.
 		certificates,       // Wait for certificates without which no member can start.
 		tokenKey,           // Store the JWT signing key before the first member starts.
