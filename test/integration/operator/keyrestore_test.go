@@ -33,8 +33,10 @@ func (s *scene) restoreKeys(backup, key, value string) {
 	s.holds(key, value)
 	s.changeRestore("keys", v1alpha1.CompleteByRollBack)
 	s.restoreIs("keys", "RolledBack", "1 deleted")
-	s.create(&v1alpha1.EtcdRestore{ObjectMeta: metav1.ObjectMeta{Namespace: s.namespace, Name: "copy", Annotations: done.Annotations}, Spec: done.Spec})
-	s.restoreIs("copy", "Failed", "it is a copy")
+	s.delete(done)
+	s.gone(done)
+	s.restore("keys", "", keys)
+	s.restoreIs("keys", "Pending", "has already run")
 	s.lacks(key)
 }
 
