@@ -131,7 +131,7 @@ func (c *Cluster) Summary(all []*Cluster, now time.Time) task.EarlierData {
 	_ = json.Unmarshal(c.Spec().Spec, &spec) // Without a spec, the defaults for a new cluster apply.
 	data := task.EarlierData{
 		UID: c.UID, Keys: c.Backup.Stored.Keys, Revision: c.Revision(), Archived: c.Archived(), Time: cmp.Or(c.Time(), c.Alive), Moment: c.Moment,
-		Compaction: spec.Maintenance.Compaction.Mode, TokenType: spec.Security.Auth.Tokens.Type,
+		Compaction: spec.Maintenance.Compaction.Mode, TokenType: spec.Security.Auth.Tokens.Type, Imported: c.Backup.Imported && !c.Archived(),
 		Problem: c.Problem(), Incomplete: c.Problem() != "" && c.Restorable(), Concurrent: slices.ContainsFunc(all, c.concurrent),
 	}
 	if _, data.Backup = task.AtPath(c.Backup.Path); c.Owner() != c.Cluster {

@@ -83,6 +83,8 @@ type EarlierData struct {
 	// Directory has the backup, if it is another cluster's. Moment is the point in time to restore from the archive, if any.
 	Directory string    `json:"directory,omitempty"`
 	Moment    time.Time `json:"moment,omitzero"`
+	// Imported reports that it is the data of an external etcd, without any later writes.
+	Imported bool `json:"imported,omitempty"`
 	// Concurrent reports that it ran after another cluster had continued or dismissed it, or that it is that other cluster.
 	Concurrent bool `json:"concurrent,omitempty"`
 	// DismissedBy is the UID of a cluster that has dismissed it, but has no data to take its place.

@@ -17,6 +17,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/lifecycle"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // VolumeSearch finds volumes that may have the data which the clients of a new cluster expect.
@@ -31,7 +32,8 @@ type VolumeSearch struct {
 // Call it before reading the members' PVCs: a user who binds a PV again first creates the PVC, and then changes the PV.
 func (s *VolumeSearch) Find(ctx context.Context, r *kube.Reader, c resources.Cluster) ([]state.EarlierVolume, error) {
 	life := c.Lifecycle()
-	if c.Status.ClusterID != "" || life.RestoredClusterID() != "" || c.Spec.Migration != nil ||
+	confirmed := c.Spec.Bootstrap != nil && life.Choice(task.Origin{}) != "" // The plugin's recovery does that.
+	if c.Status.ClusterID != "" || life.RestoredClusterID() != "" || c.Spec.Migration != nil || confirmed ||
 		life.Recovery().InitialData == v1alpha1.InitialDataLatest {
 		return nil, nil
 	}

@@ -109,6 +109,11 @@ func TestVolumeSearch_AppliesToClusters(t *testing.T) {
 		"a drill":              {func(c cluster) { c.Labels = map[string]string{v1alpha1.LabelDrillOf: "a"} }, 0},
 		"dismissed":            {func(c cluster) { c.Lifecycle().DismissVolume("pvc-old") }, 0},
 		"another is dismissed": {func(c cluster) { c.Lifecycle().DismissVolume("pvc-older") }, 1},
+		"the store is ignored": {func(c cluster) { c.Lifecycle().Choose(nil) }, 1},
+		"a confirmed bootstrap": {func(c cluster) {
+			c.Spec.Bootstrap = &v1alpha1.BootstrapSpec{}
+			c.Lifecycle().Choose(nil)
+		}, 0},
 	} {
 		c := newVault()
 		test.change(c)

@@ -26,6 +26,8 @@ const (
 	maxRecorded = 200
 	// sameSync is how long after its cluster an EtcdRestore counts as applied together with it.
 	sameSync = 5 * time.Second
+	// lateSync replaces it for a revision of a cluster on earlier PVCs, because nothing records when a revision was written.
+	lateSync = time.Hour
 )
 
 func isDryRun(restore *v1alpha1.EtcdRestore) bool {
@@ -92,8 +94,10 @@ func (r *Reader) namesEarlierData(ctx context.Context, t Target) (bool, error) {
 		return true, nil
 	case t.Spec.PointInTime != nil:
 		return t.Spec.PointInTime.Time.Before(created), nil
+	case name == "" && life.Recovery().Source != nil:
+		return t.Spec.Revision != 0 && t.Spec.Revision <= life.Recovery().Source.Revision, nil
 	case name == "":
-		return false, nil // It reads the cluster's own history.
+		return t.Spec.Revision != 0 && continues && t.CreationTimestamp.Time.Before(created.Add(lateSync)), nil
 	}
 	// An EtcdBackup without data was lost with the earlier cluster, or is being taken again because it is in Git too.
 	backup := &v1alpha1.EtcdBackup{}

@@ -61,7 +61,7 @@ func (a *applied) reconcile(t *testing.T) (*restorectrl.Reader, *v1alpha1.EtcdRe
 func hasRun(a *applied) { a.cluster.Status.Restores = []string{"other", a.restore.Name} }
 
 func recovered(a *applied) {
-	a.cluster.Status.Recovery = &v1alpha1.RecoveryStatus{InitialData: v1alpha1.InitialDataLatest, Source: &v1alpha1.StoredData{UID: "earlier"}}
+	a.cluster.Status.Recovery = &v1alpha1.RecoveryStatus{InitialData: v1alpha1.InitialDataLatest, Source: &v1alpha1.StoredData{UID: "earlier", Revision: 7}}
 }
 
 func ofKeys(a *applied) {
@@ -77,6 +77,12 @@ func TestRestore_WaitsForAnApprovalOnlyIfItMayBeARepetition(t *testing.T) {
 	}
 	newBackup := func(a *applied) { a.backup.Status.CompletedAt.Time = readertest.Now.Add(-time.Minute) }
 	latest := func(a *applied) { a.restore.Spec.BackupRef.Name, a.restore.Spec.Latest = "", true }
+	revision := func(n int64) func(*applied) {
+		return func(a *applied) { a.restore.Spec.BackupRef.Name, a.restore.Spec.Revision = "", n }
+	}
+	after := func(d time.Duration) func(*applied) {
+		return func(a *applied) { a.restore.CreationTimestamp.Time = a.cluster.CreationTimestamp.Add(d) }
+	}
 	together := func(a *applied) { a.restore.CreationTimestamp = a.cluster.CreationTimestamp }
 	clone := func(a *applied) {
 		a.cluster.Spec.Bootstrap = &v1alpha1.BootstrapSpec{BackupRef: &a.restore.Spec.BackupRef}
@@ -120,6 +126,10 @@ func TestRestore_WaitsForAnApprovalOnlyIfItMayBeARepetition(t *testing.T) {
 		"recovered, its own archive":    {changes{recovered, latest}, false},
 		"recovered, in the same sync":   {changes{recovered, latest, together}, true},
 		"retained PVCs":                 {changes{retained}, true},
+		"retained PVCs, a revision":     {changes{retained, revision(7), after(time.Minute)}, true},
+		"that revision, a day later":    {changes{retained, revision(7), after(24 * time.Hour)}, false},
+		"recovered, an old revision":    {changes{recovered, revision(7)}, true},
+		"recovered, a new revision":     {changes{recovered, revision(8), after(time.Minute)}, false},
 		"waiting for earlier data":      {changes{waiting(v1alpha1.StoredData{UID: "earlier"})}, true},
 		"checking an empty store":       {changes{waiting(), together}, false},
 		"bootstrapped from its own":     {changes{clone}, true},

@@ -158,7 +158,8 @@ func followRecovery(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdCl
 		}
 		// The status may be from before the user's choice.
 		answered := stalled.Reason == v1alpha1.ReasonEarlierDataFound || stalled.Reason == v1alpha1.ReasonStoreUnusable ||
-			cluster.Generation > 1 && time.Since(started) < 15*time.Second // Or from before a correction.
+			(cluster.Generation > 1 || stalled.Reason == v1alpha1.ReasonDataVolumesExist) &&
+				time.Since(started) < 15*time.Second // Or from before a correction.
 		return cli.Step{
 			Doing: cmp.Or(ready.Message, "waiting for the operator"), Failed: stalled.Status == metav1.ConditionTrue && !answered,
 			Done: ready.Status == metav1.ConditionTrue && lifecycle.Of(cluster).PinnedFor() == "",

@@ -237,7 +237,7 @@ func (o Observation) rivalsBootstrap(data task.EarlierData) bool {
 	}
 	same := b.Revision == 0 && b.PointInTime == nil && !b.Latest && o.BootstrapBackup == data.Backup
 	if data.Archived {
-		same = b.Revision > 0 && b.Revision == data.Revision
+		same = b.Revision > 0 && b.Revision == data.Revision || b.Latest && o.NeedsChoice
 	}
 	return (data.UID != o.BootstrapFrom || !same) && (data.DismissedBy == "" || data.DismissedBy != o.UID)
 }
@@ -251,11 +251,16 @@ func (o Observation) doubt(data task.EarlierData) (reporting.Reason, string) {
 	case data.DismissedBy != "":
 		return v1alpha1.ReasonEarlierDataFound, fmt.Sprintf("Cluster %s dismissed this data, but has stored none to take its place\nTo start without it, run: %s",
 			data.DismissedBy, o.commands().IgnoreStore())
-	case data.UID == o.BootstrapFrom && !o.Bootstrap.Latest:
+	case data.UID == o.BootstrapFrom && (!o.Bootstrap.Latest || o.NeedsChoice):
 		return v1alpha1.ReasonEarlierDataFound, "spec.bootstrap does not name the latest data in the store" +
 			"\nIn Git, set spec.backup.initialData to Empty to use it anyway, " +
 			"or recreate the cluster with Latest and without spec.bootstrap" +
 			"\nTo use it anyway, run: " + o.commands().IgnoreStore()
+	case data.Imported && o.Bootstrap != nil && o.Bootstrap.Source != nil:
+		return v1alpha1.ReasonEarlierDataFound, "The store has only an earlier import, and spec.bootstrap.source may have newer data" +
+			"\nIn Git, set spec.backup.initialData to Empty to import again, " +
+			"or recreate the cluster with Latest and without spec.bootstrap" +
+			"\nTo import again, run: " + o.commands().IgnoreStore()
 	case o.NeedsChoice:
 		return v1alpha1.ReasonEarlierDataFound, o.describeUnset(active)
 	case active:

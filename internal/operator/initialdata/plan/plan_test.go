@@ -60,6 +60,8 @@ func TestDecide_InitialData(t *testing.T) {
 	active, locked := task.EarlierData{UID: "a", ArchiveIdle: new(time.Minute)}, task.EarlierData{UID: "a", Problem: "wrong key"}
 	incomplete, outdated := task.EarlierData{UID: "a", Problem: "a gap", Incomplete: true}, found()
 	outdated.Outdated = true
+	archived, imported := found(task.EarlierData{UID: "a", Archived: true}), found(task.EarlierData{UID: "a", Imported: true})
+	latest, source := &v1alpha1.BootstrapSpec{Latest: true}, &v1alpha1.BootstrapSpec{Source: &v1alpha1.ExternalEtcd{}}
 	for name, test := range map[string]struct {
 		o Observation
 		// want is the decision and its source, and advice the end of the message.
@@ -88,10 +90,14 @@ func TestDecide_InitialData(t *testing.T) {
 		"unset, and chosen":          {Observation{NeedsChoice: true, Job: found(a), Choice: "a"}, "Latest a", ""},
 		"unset, and in bootstrap":    {Observation{NeedsChoice: true, Job: found(a), BootstrapFrom: "a"}, "Empty", ""},
 		"unset, an old bootstrap":    {Observation{NeedsChoice: true, Job: found(b), BootstrapFrom: "a"}, "", "--continue b"},
+		"unset, bootstrap.latest":    {Observation{NeedsChoice: true, Job: archived, BootstrapFrom: "a", Bootstrap: latest}, "Empty", ""},
+		"an import and its source":   {Observation{Job: imported, Bootstrap: source}, "", "--continue a"},
+		"only an import":             {Observation{Job: imported}, "Latest a", ""},
+		"writes since the import":    {Observation{Job: archived, Bootstrap: source}, "Latest a", ""},
 		"newer data than bootstrap":  {Observation{Job: found(b), BootstrapFrom: "a"}, "Latest b", ""},
 	} {
 		test.o.Waiting, test.o.Hash = true, "inputs"
-		if test.o.BootstrapFrom != "" {
+		if test.o.BootstrapFrom != "" && test.o.Bootstrap == nil {
 			test.o.Bootstrap = &v1alpha1.BootstrapSpec{}
 		}
 		d := Decide(test.o)
