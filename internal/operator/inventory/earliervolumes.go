@@ -90,7 +90,10 @@ func undismissedVolumes(c resources.Cluster, pvs []corev1.PersistentVolume, pvcs
 	exists := map[types.UID]bool{}
 	for i := range pvcs {
 		pvc := &pvcs[i]
-		exists[pvc.UID] = true
+		// A member's PVC that is being deleted can be gone when the caller reads the PVCs.
+		_, ofMember := c.Names().MemberOfClaim(pvc.Name)
+		leaves := pvc.DeletionTimestamp != nil || len(pvc.OwnerReferences) > 0 && !resources.OwnedBy(pvc, c.UID)
+		exists[pvc.UID] = !ofMember || !leaves
 		if isPredecessorName(c, pvc.Name) && pvc.Spec.VolumeName != "" && pvc.Labels[v1alpha1.LabelCluster] == "" &&
 			pvc.Annotations[v1alpha1.AnnotationDismiss] != "true" {
 			found = append(found, state.EarlierVolume{ID: lifecycle.VolumeID(pvc.UID), PVC: pvc.Name})

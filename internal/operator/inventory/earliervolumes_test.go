@@ -69,6 +69,9 @@ func TestVolumeSearch_MatchesVolumes(t *testing.T) {
 			VolumeClaimTemplates: []corev1.PersistentVolumeClaim{{ObjectMeta: metav1.ObjectMeta{Name: "data"}}},
 		}}
 	}
+	deleted, ofEarlier := boundPVC(own, nil, nil), boundPVC(own, nil, nil)
+	deleted.DeletionTimestamp, deleted.Finalizers = new(metav1.Now()), []string{"kubernetes.io/pvc-protection"}
+	ofEarlier.OwnerReferences = []metav1.OwnerReference{{UID: "earlier"}}
 	later := metav1.NewTime(newVault().CreationTimestamp.Add(time.Minute))
 	for name, test := range map[string]struct {
 		objects objects
@@ -85,6 +88,8 @@ func TestVolumeSearch_MatchesVolumes(t *testing.T) {
 		"a predecessor's PV":       {objects{retainedPV(other)}, 1},
 		"a member's PV":            {objects{retainedPV(own)}, 1},
 		"a PV that is in use":      {objects{retainedPV(own), boundPVC(own, nil, nil)}, 0},
+		"its PVC is being deleted": {objects{retainedPV(own), deleted}, 1},
+		"its PVC's owner is gone":  {objects{retainedPV(own), ofEarlier}, 1},
 		"a reserved PV":            {objects{retainedPV(own, func(v *pv) { v.Spec.ClaimRef.UID = "" })}, 0},
 		"another namespace":        {objects{retainedPV(own, func(v *pv) { v.Spec.ClaimRef.Namespace = "a" })}, 0},
 		"a PV that is not kept":    {objects{retainedPV(own, func(v *pv) { v.Spec.PersistentVolumeReclaimPolicy = "Delete" })}, 0},
