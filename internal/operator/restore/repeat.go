@@ -104,6 +104,10 @@ func (r *Reader) namesEarlierData(ctx context.Context, t Target) (bool, error) {
 	if _, err := kube.Read(ctx, r.Live, client.ObjectKey{Namespace: t.Namespace, Name: name}, backup); backup.Status.CompletedAt == nil {
 		return err == nil, err
 	}
+	if source := life.Recovery().Source; source != nil && source.Backup == name ||
+		continues && backup.CreationTimestamp.Time.Before(created.Add(sameSync)) {
+		return true, nil // The sync has taken it again, before a later wave has applied the restore.
+	}
 	// A clone has no earlier cluster, so another backup of its original is an ordinary restore.
 	return backup.Status.CompletedAt.Time.Before(created) && (continues || backup.Spec.ClusterRef.Name == t.Cluster.Name), nil
 }

@@ -75,7 +75,12 @@ func TestRestore_WaitsForAnApprovalOnlyIfItMayBeARepetition(t *testing.T) {
 	at := func(ago time.Duration) func(*applied) {
 		return func(a *applied) { a.restore.Spec.PointInTime = v1alpha1.NewMoment(readertest.Now.Add(-ago)) }
 	}
-	newBackup := func(a *applied) { a.backup.Status.CompletedAt.Time = readertest.Now.Add(-time.Minute) }
+	newBackup := func(a *applied) {
+		a.backup.Status.CompletedAt.Time = readertest.Now.Add(-time.Minute)
+		a.backup.CreationTimestamp = *a.backup.Status.CompletedAt
+	}
+	synced := func(a *applied) { a.backup.CreationTimestamp = a.cluster.CreationTimestamp }
+	retaken := func(a *applied) { a.cluster.Status.Recovery.Source.Backup = a.backup.Name }
 	latest := func(a *applied) { a.restore.Spec.BackupRef.Name, a.restore.Spec.Latest = "", true }
 	revision := func(n int64) func(*applied) {
 		return func(a *applied) { a.restore.Spec.BackupRef.Name, a.restore.Spec.Revision = "", n }
@@ -119,6 +124,9 @@ func TestRestore_WaitsForAnApprovalOnlyIfItMayBeARepetition(t *testing.T) {
 		"recovered, an old backup":      {changes{recovered}, true},
 		"recovered, old keys":           {changes{recovered, ofKeys}, true},
 		"recovered, a new backup":       {changes{recovered, newBackup}, false},
+		"recovered, a synced backup":    {changes{recovered, newBackup, synced}, true},
+		"recovered, a reused name":      {changes{recovered, newBackup, retaken}, true},
+		"a clone, a synced backup":      {changes{clone, newBackup, synced}, false},
 		"recovered, a lost backup":      {changes{recovered, func(a *applied) { a.backup.Name = "other" }}, true},
 		"recovered, a pending backup":   {changes{recovered, func(a *applied) { a.backup.Status.CompletedAt = nil }}, true},
 		"recovered, an old time":        {changes{recovered, newBackup, at(2 * time.Hour)}, true},

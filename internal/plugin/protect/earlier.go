@@ -50,6 +50,9 @@ func (f *earlierFlags) run(command *cobra.Command, access *cli.Access, args []st
 		switch {
 		case f.ignoreStore && !life.AwaitsStore():
 			return fmt.Errorf("EtcdCluster %s/%s is not waiting for its store", cluster.Namespace, cluster.Name)
+		case f.ignoreStore && cluster.Spec.Bootstrap != nil:
+			fmt.Fprintf(out, "Starting etcdcluster/%s from spec.bootstrap\n", cluster.Name)
+			return choose(ctx, k, cluster, nil)
 		case f.ignoreStore:
 			fmt.Fprintf(out, "Starting etcdcluster/%s without data from the store\n", cluster.Name)
 			return choose(ctx, k, cluster, nil)

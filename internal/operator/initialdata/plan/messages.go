@@ -110,6 +110,9 @@ func (o Observation) describeUnset(active bool) string {
 	if active {
 		found += ", which may still be running"
 	}
+	if o.Bootstrap != nil {
+		found += ". Without that data, the cluster starts from spec.bootstrap"
+	}
 	return found + "\nIn Git, set spec.backup.initialData to Latest to start with that data, or to Empty to start without it" +
 		"\nTo start without it, run: " + o.commands().IgnoreStore()
 }

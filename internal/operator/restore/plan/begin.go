@@ -173,7 +173,7 @@ func (o Observation) dataObstacle() string {
 	case c.Restored != "" && c.Restored != c.ClusterID:
 		return "the status of the EtcdCluster does not reflect an earlier restore yet"
 	case c.ClusterID == "":
-		return "the EtcdCluster has not been bootstrapped: to start it from a backup, create it with spec.bootstrap"
+		return "the EtcdCluster has not been bootstrapped: see its status, which may ask for a decision. To start it from a backup, create it with spec.bootstrap"
 	case o.majorityMayServe() != "":
 		return o.majorityMayServe()
 	case o.silentMembers() != "":
