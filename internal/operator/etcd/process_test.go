@@ -87,7 +87,7 @@ func (c *cluster) rendered() resources.Cluster {
 func (c *cluster) arguments(m *member, start state.StartMode) []string {
 	rendered := c.rendered()
 	replacements := []string{
-		"/var/lib/etcd", m.folder,
+		"/var/lib/etcd-only-in-default/$(ETCDMEMBER_NAMESPACE)", m.folder,
 		fmt.Sprintf("0.0.0.0:%d", naming.ClientPort), fmt.Sprintf("127.0.0.1:%d", m.client),
 		fmt.Sprintf("0.0.0.0:%d", resources.PlainPeerPort), fmt.Sprintf("127.0.0.1:%d", m.peer),
 		fmt.Sprintf("0.0.0.0:%d", naming.MetricsPort), fmt.Sprintf("127.0.0.1:%d", m.metrics),
