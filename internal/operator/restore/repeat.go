@@ -99,6 +99,12 @@ func (r *Reader) namesEarlierData(ctx context.Context, t Target) (bool, error) {
 	case name == "":
 		return t.Spec.Revision != 0 && continues && t.CreationTimestamp.Time.Before(created.Add(lateSync)), nil
 	}
+	return r.isEarlierBackup(ctx, t, name, continues)
+}
+
+// isEarlierBackup reports whether an EtcdBackup is from before a cluster was created, or was taken again for the same manifest.
+func (r *Reader) isEarlierBackup(ctx context.Context, t Target, name string, continues bool) (bool, error) {
+	life, created := t.Cluster.Lifecycle(), t.Cluster.CreationTimestamp.Time
 	// An EtcdBackup without data was lost with the earlier cluster, or is being taken again because it is in Git too.
 	backup := &v1alpha1.EtcdBackup{}
 	if _, err := kube.Read(ctx, r.Live, client.ObjectKey{Namespace: t.Namespace, Name: name}, backup); backup.Status.CompletedAt == nil {

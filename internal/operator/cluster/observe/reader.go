@@ -135,8 +135,7 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 	if err != nil {
 		return Observed{}, err
 	}
-	recorded = c.Lifecycle().Recall(recorded, held.Claims)
-	observed.Cluster.Recorded = recorded
+	observed.Cluster.Recorded = c.Lifecycle().Recall(recorded, held.Claims)
 	if observed.Cluster.ActiveRestore, err = restores.ActiveRestore(ctx, c); err != nil {
 		return Observed{}, err
 	}
@@ -166,8 +165,7 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 	}
 	observed.Objects = slices.Concat(observed.Objects, orphans(next, held), r.outdatedMetadata(ctx, next, held))
 	mem.timePods(&observed.Observation, now, steady)
-	observed.Placement = r.placement(ctx, next, held.Pods)
-	observed.StaleConfigs = staleConfigs(next, held.Objects)
+	observed.Placement, observed.StaleConfigs = r.placement(ctx, next, held.Pods), staleConfigs(next, held.Objects)
 	observed.VolumeCopies, observed.UnusedVolumes = inventory.SplitUnused(next, held.UnusedClaims)
 	mem.revisions.measureLag(&observed.Etcd, time.Now())
 	observed.Etcd.IdleFor = mem.lastEntry.idleFor(observed.Observation, steady)

@@ -23,8 +23,7 @@ func readiness(v *state.View, r state.Report, p plan.Plan) []reporting.Condition
 	switch {
 	case progress.Reason == v1alpha1.ReasonDeleting:
 	case degraded.Status == reporting.True && !IsWarning(degraded.Reason):
-		stalled = needsPerson(available, progress, degraded) && degradedFor >= incident.StalledAfter ||
-			awaitsDecision(v, degraded)
+		stalled = stalls(v, degraded, needsPerson(available, progress, degraded), degradedFor)
 		if progress.Status == reporting.True && !stalled {
 			break
 		}
@@ -47,6 +46,11 @@ func readiness(v *state.View, r state.Report, p plan.Plan) []reporting.Condition
 		ready = available
 	}
 	return reporting.Readiness(v.Cluster.Recorded.Conditions, v.Now, ready, stalled)
+}
+
+// stalls reports whether a problem has needed the user for long enough.
+func stalls(v *state.View, degraded reporting.Condition, needsUser bool, degradedFor time.Duration) bool {
+	return needsUser && degradedFor >= incident.StalledAfter || awaitsDecision(v, degraded)
 }
 
 // awaitsDecision reports whether a new cluster has found earlier data, which only the user can decide about.
