@@ -23,7 +23,9 @@ func TestOpenShift_NeedsNoExtraGrant(t *testing.T) {
 	s.enforceRestrictedSCC(1000680000, 10000)
 	// An earlier operator has created the member with the default user, so its pod was rejected.
 	earlier := s.operate()
-	s.create(s.demo(1, continuous(s.store())))
+	s.create(s.demo(1, continuous(s.store()), func(spec *v1alpha1.EtcdClusterSpec) {
+		spec.Backup.InitialData = v1alpha1.InitialDataEmpty // Otherwise the check of the store would be rejected first.
+	}))
 	s.says("Degraded", "PodRefused", "security context constraint")
 	earlier.stop()
 
