@@ -24,6 +24,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/archive"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/keyscan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/guarantee"
@@ -183,7 +184,7 @@ func (a *archiver) ownBackups(t *testing.T) (names []string) {
 // comesBack recovers a revision as a restore does, and compares it with what the cluster had.
 func (a *archiver) comesBack(t *testing.T, client *clientv3.Client, revision int64) {
 	t.Helper()
-	want, err := snapshot.DigestCluster(t.Context(), client, revision)
+	want, err := keyscan.DigestCluster(t.Context(), client, revision)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -19,6 +19,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/survivor"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/keyscan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -340,7 +341,7 @@ func (a Agent) compare(ctx context.Context, t task.Task) (task.Result, error) {
 	}
 	defer func() { _ = client.Close() }()
 	want := *t.Restore.Expected
-	has, err := snapshot.DigestCluster(ctx, client, want.Revision)
+	has, err := keyscan.DigestCluster(ctx, client, want.Revision)
 	if errors.Is(err, rpctypes.ErrCompacted) {
 		return task.Result{}, &FinalError{Err: err, Compacted: true}
 	}

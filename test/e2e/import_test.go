@@ -12,7 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/keyscan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/guarantee"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/live"
@@ -71,7 +71,7 @@ func (b backups) digest(etcd *clientv3.Client) task.Content {
 	defer cancel()
 	now, err := etcd.Get(ctx, "x")
 	Expect(err).NotTo(HaveOccurred())
-	has, err := snapshot.DigestCluster(ctx, etcd, now.Header.Revision)
+	has, err := keyscan.DigestCluster(ctx, etcd, now.Header.Revision)
 	Expect(err).NotTo(HaveOccurred())
 	return has
 }

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/mirror"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/keyscan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/guarantee"
 )
@@ -31,7 +31,7 @@ func TestCutOver(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	want, err := snapshot.DigestCluster(t.Context(), source.Client, source.Revision(t))
+	want, err := keyscan.DigestCluster(t.Context(), source.Client, source.Revision(t))
 	if err != nil || got != want || got.Keys != 11 {
 		guarantee.Violated(t, "the cut-over says %+v, and the source has %+v: %v", got, want, err)
 	}

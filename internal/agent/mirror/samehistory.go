@@ -16,8 +16,8 @@ import (
 	"google.golang.org/grpc/status"
 	"google.golang.org/protobuf/proto"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/stream"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/keyscan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -125,8 +125,8 @@ func (m *Mirror) compare(ctx context.Context, revision int64) error {
 func digests(ctx context.Context, source, target *clientv3.Client, revision int64) (sourceContent, targetContent task.Content, err error) {
 	var sourceErr, targetErr error
 	var reading sync.WaitGroup
-	reading.Go(func() { sourceContent, sourceErr = snapshot.DigestCluster(ctx, source, revision) })
-	reading.Go(func() { targetContent, targetErr = snapshot.DigestCluster(ctx, target, revision) })
+	reading.Go(func() { sourceContent, sourceErr = keyscan.DigestCluster(ctx, source, revision) })
+	reading.Go(func() { targetContent, targetErr = keyscan.DigestCluster(ctx, target, revision) })
 	reading.Wait()
 	if sourceErr != nil {
 		sourceErr = fmt.Errorf("the source: %w", sourceErr)

@@ -22,6 +22,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/keyscan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/guarantee"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/storetest"
@@ -448,7 +449,7 @@ func TestDigestsOfFileAndClusterAgree(t *testing.T) {
 			for range 3 {
 				m := startMember(t, minor, data)
 				m.live(t, random, 300)
-				want, err := snapshot.DigestCluster(t.Context(), m.Client, m.Revision(t))
+				want, err := keyscan.DigestCluster(t.Context(), m.Client, m.Revision(t))
 				if err != nil {
 					t.Fatal(err)
 				}

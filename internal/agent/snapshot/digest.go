@@ -1,51 +1,16 @@
 package snapshot
 
 import (
-	"crypto/sha256"
-	"encoding/binary"
-	"encoding/hex"
 	"fmt"
-	"hash"
 	"hash/maphash"
 	"time"
 
 	"go.etcd.io/bbolt"
 	"go.etcd.io/etcd/api/v3/mvccpb"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/keyscan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
-
-// digest adds up hashes of keys.
-type digest struct {
-	keys int64
-	sum  [sha256.Size]byte
-	// hash and scratch are used again for each key: there may be millions.
-	hash    hash.Hash
-	scratch []byte
-}
-
-func newDigest() *digest { return &digest{hash: sha256.New()} }
-
-// add adds a key, with all that belongs to it.
-func (d *digest) add(kv *mvccpb.KeyValue) {
-	d.scratch = binary.BigEndian.AppendUint64(d.scratch[:0], uint64(len(kv.Key)))
-	d.scratch = append(d.scratch, kv.Key...)
-	for _, n := range [...]int64{kv.CreateRevision, kv.ModRevision, kv.Version, kv.Lease} {
-		d.scratch = binary.BigEndian.AppendUint64(d.scratch, uint64(n)) //nolint:gosec // Only the bits count.
-	}
-	d.hash.Reset()
-	_, _ = d.hash.Write(d.scratch)
-	_, _ = d.hash.Write(kv.Value)
-	d.scratch = d.hash.Sum(d.scratch[:0])
-	for i, b := range d.scratch {
-		d.sum[i] ^= b
-	}
-	d.keys++
-}
-
-func (d *digest) content(revision int64) task.Content {
-	return task.Content{Revision: revision, Keys: d.keys, Digest: hex.EncodeToString(d.sum[:])}
-}
 
 // DigestFile tells what is in etcd's database of a data directory, which no etcd may have open. Its memory grows with the keys that were changed since
 // etcd has last compacted: up to 50 bytes for each.
@@ -70,7 +35,7 @@ func DigestFile(data string) (task.Content, error) {
 
 // digestRows goes through the rows of the keys. They are in the order of revisions: the first that is met from the end is what became of a key.
 func digestRows(tx *bbolt.Tx) (task.Content, error) {
-	d, last := newDigest(), int64(0)
+	d, last := keyscan.NewDigest(), int64(0)
 	var compacted int64
 	if meta := tx.Bucket(metaBucket); meta != nil {
 		compacted = RevisionOf(meta.Get(finishedCompactKey))
@@ -98,8 +63,8 @@ func digestRows(tx *bbolt.Tx) (task.Content, error) {
 		}
 		// By a row without a key etcdutl raises the revision.
 		if !deleted && len(kv.Key) > 0 {
-			d.add(&kv)
+			d.Add(&kv)
 		}
 	}
-	return d.content(last), nil
+	return d.Content(last), nil
 }

@@ -23,6 +23,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/archive"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/keyscan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/guarantee"
 )
 
@@ -108,7 +109,7 @@ func (s *scene) archived(from objectstore.Store, c snapshot.Cluster, revision in
 // recovers brings a revision back from the store, and compares it with what the cluster had at it.
 func (s *scene) recovers(from objectstore.Store, plan archive.Recovery) {
 	s.Helper()
-	want, err := snapshot.DigestCluster(s.Context(), s.connect(), plan.Target.Revision)
+	want, err := keyscan.DigestCluster(s.Context(), s.connect(), plan.Target.Revision)
 	if err != nil {
 		s.Fatal(err)
 	}

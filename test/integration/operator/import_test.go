@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/keyscan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/guarantee"
 )
@@ -84,7 +84,7 @@ func (s *scene) digest(connection *clientv3.Client) task.Content {
 	if err != nil {
 		s.Fatal(err)
 	}
-	has, err := snapshot.DigestCluster(s.Context(), connection, now.Header.Revision)
+	has, err := keyscan.DigestCluster(s.Context(), connection, now.Header.Revision)
 	if err != nil {
 		s.Fatal(err)
 	}

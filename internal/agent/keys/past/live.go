@@ -15,17 +15,14 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/stream"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/keyscan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/sizing"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
-const (
-	// RequestTimeout limits each request. Without a limit, etcd's client waits forever for an unreachable member.
-	RequestTimeout = 30 * time.Second
-	// pageKeys is the ceiling for a page. The member loads its values even if only the keys are requested.
-	pageKeys = 64
-)
+// RequestTimeout limits each request. Without a limit, etcd's client waits forever for an unreachable member.
+const RequestTimeout = 30 * time.Second
 
 // Get reads keys with a timeout.
 func Get(ctx context.Context, etcd *clientv3.Client, key string, options ...clientv3.OpOption) (*clientv3.GetResponse, error) {
@@ -62,7 +59,7 @@ func rangesOf(selector task.Selector) (ranges []stream.Range) {
 func ScanLive(ctx context.Context, etcd *clientv3.Client, scope Scope, revision int64, visit func(*mvccpb.KeyValue)) error {
 	var consistency []clientv3.OpOption
 	for _, r := range rangesOf(scope.Selector) {
-		pages := snapshot.NewPages(r.Start, r.End)
+		pages := keyscan.NewPages(r.Start, r.End)
 		for limit, more := sizing.FirstPageKeys, true; more; {
 			options := append([]clientv3.OpOption{clientv3.WithRange(pages.End()), clientv3.WithRev(revision), clientv3.WithLimit(int64(limit))}, consistency...)
 			if scope.KeysOnly {
@@ -85,9 +82,9 @@ func ScanLive(ctx context.Context, etcd *clientv3.Client, scope Scope, revision 
 			if more = pages.Advance(page); size == 0 {
 				continue
 			}
-			if limit = sizing.NextPageKeys(len(page.Kvs), size, min(4*limit, pageKeys)); more && scope.Skip != nil {
+			if limit = sizing.NextPageKeys(len(page.Kvs), size, min(4*limit, keyscan.FewPageKeys)); more && scope.Skip != nil {
 				if next := scope.Skip(last); next > pages.From {
-					pages, limit = snapshot.NewPages(next, r.End), sizing.FirstPageKeys
+					pages, limit = keyscan.NewPages(next, r.End), sizing.FirstPageKeys
 				}
 			}
 		}

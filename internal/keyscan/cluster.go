@@ -1,4 +1,4 @@
-package snapshot
+package keyscan
 
 import (
 	"context"
@@ -17,20 +17,31 @@ import (
 const (
 	// pageKeys is the ceiling for a page.
 	pageKeys = 500
+	// FewPageKeys is the ceiling for a member that clients depend on. It loads all values of a page, and small values may be followed by large ones.
+	FewPageKeys = 64
 	// largestPage is the largest answer that is taken, unless it has a single key. No one knows how large keys are before they are read.
 	largestPage = 4 * sizing.PageBytes
 )
 
 // DigestCluster tells what a cluster serves at a revision.
 func DigestCluster(ctx context.Context, client *clientv3.Client, revision int64) (task.Content, error) {
+	return digestWith(ctx, client, revision, pageKeys)
+}
+
+// DigestMember returns the digest of a revision that the client's only member has reached. It needs no leader, and blocks no client.
+func DigestMember(ctx context.Context, client *clientv3.Client, revision int64) (task.Content, error) {
+	return digestWith(ctx, client, revision, FewPageKeys, clientv3.WithSerializable())
+}
+
+func digestWith(ctx context.Context, client *clientv3.Client, revision int64, ceiling int, options ...clientv3.OpOption) (task.Content, error) {
 	all := clientv3.RetryKVClient(client)
 	some := clientv3.NewKVFromKVClient(smallAnswers{all}, client)
-	found, err := digestPages(revision, func(from, end string, limit int64) (*clientv3.GetResponse, error) {
+	found, err := digestPages(revision, ceiling, func(from, end string, limit int64) (*clientv3.GetResponse, error) {
 		kv := some
 		if limit == 1 {
 			kv = client
 		}
-		return kv.Get(ctx, from, clientv3.WithRange(end), clientv3.WithRev(revision), clientv3.WithLimit(limit))
+		return kv.Get(ctx, from, append(options, clientv3.WithRange(end), clientv3.WithRev(revision), clientv3.WithLimit(limit))...)
 	})
 	if err != nil {
 		return task.Content{}, fmt.Errorf("the keys of the cluster at revision %d: %w", revision, err)
@@ -46,8 +57,8 @@ func (s smallAnswers) Range(ctx context.Context, r *etcdserverpb.RangeRequest, o
 }
 
 // digestPages gets all keys, page by page.
-func digestPages(revision int64, get func(from, end string, limit int64) (*clientv3.GetResponse, error)) (task.Content, error) {
-	d, limit := newDigest(), sizing.FirstPageKeys
+func digestPages(revision int64, ceiling int, get func(from, end string, limit int64) (*clientv3.GetResponse, error)) (task.Content, error) {
+	d, limit := NewDigest(), sizing.FirstPageKeys
 	for pages := NewPages("\x00", "\x00"); ; {
 		page, err := get(pages.From, pages.End(), int64(limit))
 		if status.Code(err) == codes.ResourceExhausted && limit > 1 {
@@ -59,14 +70,14 @@ func digestPages(revision int64, get func(from, end string, limit int64) (*clien
 		}
 		size := 0
 		for _, kv := range page.Kvs {
-			d.add(kv)
+			d.Add(kv)
 			size += len(kv.Key) + len(kv.Value)
 		}
 		if size > 0 {
-			limit = sizing.NextPageKeys(len(page.Kvs), size, pageKeys)
+			limit = sizing.NextPageKeys(len(page.Kvs), size, ceiling)
 		}
 		if !pages.Advance(page) {
-			return d.content(revision), nil
+			return d.Content(revision), nil
 		}
 	}
 }

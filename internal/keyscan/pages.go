@@ -1,4 +1,5 @@
-package snapshot
+// Package keyscan reads all keys of an etcd in pages, and computes their digest.
+package keyscan
 
 import clientv3 "go.etcd.io/etcd/client/v3"
 
