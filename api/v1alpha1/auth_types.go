@@ -20,7 +20,6 @@ const (
 type AuthSpec struct {
 	// Mode is Disabled (every client that can connect has full access) or Enabled. It can be changed on a running cluster.
 	// Disabling it removes the users and roles that the operator created.
-	// +kubebuilder:default=Disabled
 	// +optional
 	Mode AuthMode `json:"mode,omitempty"`
 

@@ -6,7 +6,6 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 type NetworkPolicySpec struct {
 	// Mode is Disabled or Enabled. Enabled creates a NetworkPolicy that allows only the members, the operator, its agents and the
 	// peers listed below.
-	// +kubebuilder:default=Disabled
 	// +optional
 	Mode NetworkPolicyMode `json:"mode,omitempty"`
 

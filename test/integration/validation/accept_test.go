@@ -27,8 +27,8 @@ repository: gcr.io/etcd-development/etcd
 storage: {medium: Disk, size: 10Gi, retention: {whenDeleted: Retain, whenScaled: Delete}}
 security:
   tls: {client: {mode: Required}, peer: {mode: Required}, certificates: {duration: 2160h1s, authorityDuration: 87600h, overlap: 1h}}
-  auth: {mode: Disabled}
-  networkPolicy: {mode: Disabled, clients: [{podSelector: {}}], metrics: [{podSelector: {}}]}
+  auth: {}
+  networkPolicy: {clients: [{podSelector: {}}], metrics: [{podSelector: {}}]}
 podTemplate: {metadata: {}, spec: {imagePullPolicy: IfNotPresent, terminationGracePeriodSeconds: 30}}
 deletionProtection: Disabled
 services: {client: {type: ClusterIP}}

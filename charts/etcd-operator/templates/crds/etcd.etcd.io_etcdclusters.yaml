@@ -3699,7 +3699,6 @@ spec:
                     description: Auth declares etcd's users and roles.
                     properties:
                       mode:
-                        default: Disabled
                         description: |-
                           Mode is Disabled (every client that can connect has full access) or Enabled. It can be changed on a running cluster.
                           Disabling it removes the users and roles that the operator created.
@@ -4298,7 +4297,6 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       mode:
-                        default: Disabled
                         description: |-
                           Mode is Disabled or Enabled. Enabled creates a NetworkPolicy that allows only the members, the operator, its agents and the
                           peers listed below.
@@ -4671,10 +4669,10 @@ spec:
                 - messageExpression: '''users: %s have no passwordSecret and authenticate
                     with certificates, which needs spec.security.tls.client.mode Permissive
                     or Required''.format([self.auth.users.filter(u,!has(u.passwordSecret)).map(u,u.name)])'
-                  rule: '!has(self.auth)||!has(self.auth.users)||self.auth.mode!=''Enabled''||self.tls.client.mode!=''Disabled''||self.auth.users.all(u,has(u.passwordSecret))'
+                  rule: '!has(self.auth.mode)||!has(self.auth.users)||self.auth.mode!=''Enabled''||self.tls.client.mode!=''Disabled''||self.auth.users.all(u,has(u.passwordSecret))'
                 - message: every user in spec.security.auth.users needs a passwordSecret,
                     because spec.security.tls.client.clientCertificates is Disabled
-                  rule: '!has(self.auth)||!has(self.auth.users)||self.auth.mode!=''Enabled''||!has(self.tls.client.clientCertificates)||self.tls.client.clientCertificates!=''Disabled''||self.auth.users.all(u,has(u.passwordSecret))'
+                  rule: '!has(self.auth.mode)||!has(self.auth.users)||self.auth.mode!=''Enabled''||!has(self.tls.client.clientCertificates)||self.tls.client.clientCertificates!=''Disabled''||self.auth.users.all(u,has(u.passwordSecret))'
               services:
                 default: {}
                 description: Services configures the client Service.
