@@ -298,7 +298,7 @@ type EtcdRestoreStatus struct {
 	// +optional
 	LeftBehind []string `json:"leftBehind,omitempty"`
 
-	// LostMembers became unreachable during the restore, which continued with the majority. The operator replaces them.
+	// LostMembers were unreachable, or unfrozen in a rollback, so the restore continued with the majority. The operator replaces them.
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
 	// +kubebuilder:validation:items:MaxLength=63
@@ -361,10 +361,16 @@ type EtcdRestoreStatus struct {
 	// +optional
 	AuthDisabled bool `json:"authDisabled,omitempty"`
 
-	// EarlierRevision is the last revision of the previous data, if all members stopped at the same one. A rollback can bump the
-	// revision only in that case.
+	// EarlierRevision is the revision at which the previous data was frozen. Without it, a rollback cannot bump the revision.
 	// +optional
 	EarlierRevision int64 `json:"earlierRevision,omitempty"`
+
+	// UnfrozenMembers did not stop at earlierRevision, for example because they were down. A rollback replaces them.
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=16
+	// +kubebuilder:validation:items:MaxLength=63
+	// +optional
+	UnfrozenMembers []string `json:"unfrozenMembers,omitempty"`
 
 	// Revision at which the restored cluster started.
 	// +optional

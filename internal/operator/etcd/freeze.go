@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 	"time"
 
 	"go.etcd.io/etcd/api/v3/etcdserverpb"
@@ -21,7 +22,7 @@ const freezeGracePeriod = 2 * time.Second
 
 // Freeze has a cluster change no key any more, until the alarm is disarmed: it raises CORRUPT for the ID of no member, which goes through the
 // raft log, so that all members stop at the same revision. As every alarm of a member that is not there it is disarmed by the operator once
-// the cluster runs without a restore. It waits for the members that are given, but not for long.
+// the cluster runs without a restore. It needs only a quorum, and briefly waits for the members that know a leader.
 //
 // Before, members of a young cluster are made to write their first snapshot, which etcd does after snapshotCount entries of the log: only with one
 // can their revisions be raised later (see backup.Target.EarlierRevision).
@@ -29,17 +30,21 @@ func Freeze(ctx context.Context, endpoints []Endpoint, mark uint64, snapshotCoun
 	pool := NewPool() // The members stop right after: no connection to them is to stay.
 	defer pool.Close()
 	pool.SetCredentials(endpoints)
+	var serving []Endpoint
 	lacks := 0
 	for _, s := range pool.Observe(ctx, endpoints).Statuses {
 		switch {
-		case !s.Answered:
-			return fmt.Errorf("member %s is unreachable", s.Member)
-		case len(s.AlarmIDs) > 0 && !slices.Contains(s.AlarmIDs, ID(mark)):
-			// etcd 3.5 forgets that there is no space when another alarm is disarmed, until it starts anew.
+		case !s.Answered || s.LeaderID == "":
+			continue
+		case preventsFreeze(s, mark):
 			return fmt.Errorf("member %s has raised an alarm", s.Member)
 		case s.RaftApplied <= math.MaxInt32:
 			lacks = max(lacks, snapshotCount+1-int(s.RaftApplied))
 		}
+		serving = append(serving, endpoints[slices.IndexFunc(endpoints, func(e Endpoint) bool { return e.Member == s.Member })])
+	}
+	if endpoints = serving; len(endpoints) == 0 {
+		return errors.New("no member knows a leader")
 	}
 	if lacks > 0 {
 		if err := pool.FlushLog(ctx, endpoints[0].Address, lacks); err != nil {
@@ -57,6 +62,17 @@ func Freeze(ctx context.Context, endpoints []Endpoint, mark uint64, snapshotCoun
 		return errors.New("not all members have applied the alarm that blocks writes")
 	}
 	return nil
+}
+
+// preventsFreeze reports whether a member has another alarm that rules a freeze out. With CORRUPT, the members' data may differ.
+// etcd 3.5 stops enforcing NOSPACE when the freeze is cleared, but enforces it again after a restart, so members would diverge.
+func preventsFreeze(s state.MemberStatus, mark uint64) bool {
+	if slices.Contains(s.AlarmIDs, ID(mark)) {
+		return false
+	}
+	return slices.ContainsFunc(s.ClusterAlarms, func(alarm string) bool {
+		return alarm != state.AlarmNoSpace || strings.HasPrefix(s.Version, "3.5.")
+	})
 }
 
 // Unfreeze takes that back.

@@ -106,8 +106,7 @@ func (w *Executor) checkNotChanged(ctx context.Context, o Observed) error {
 // stopCluster has the members stop, if that is asked for with the same keys. A cluster that cannot be held goes on, and is not to stay frozen.
 func (w *Executor) stopCluster(ctx context.Context, o Observed, freeze bool) error {
 	mark := task.FreezeMark(string(o.Target.UID))
-	// A member that is away does not hear that writes end, and may have other keys than the others.
-	freeze = freeze && len(o.Endpoints) == len(o.Cluster.Members)
+	freeze = freeze && len(o.Endpoints) > 0
 	hold := func(notes map[string]string) error {
 		notes[v1alpha1.AnnotationRestore] = o.Target.Name
 		return o.Target.PinnedSpec().Note(notes)

@@ -732,9 +732,8 @@ spec:
                 format: int32
                 type: integer
               earlierRevision:
-                description: |-
-                  EarlierRevision is the last revision of the previous data, if all members stopped at the same one. A rollback can bump the
-                  revision only in that case.
+                description: EarlierRevision is the revision at which the previous
+                  data was frozen. Without it, a rollback cannot bump the revision.
                 format: int64
                 type: integer
               forgottenAt:
@@ -822,8 +821,9 @@ spec:
                 maxLength: 4096
                 type: string
               lostMembers:
-                description: LostMembers became unreachable during the restore, which
-                  continued with the majority. The operator replaces them.
+                description: LostMembers were unreachable, or unfrozen in a rollback,
+                  so the restore continued with the majority. The operator replaces
+                  them.
                 items:
                   maxLength: 63
                   type: string
@@ -984,6 +984,15 @@ spec:
                   to when the restore started.
                 format: int64
                 type: integer
+              unfrozenMembers:
+                description: UnfrozenMembers did not stop at earlierRevision, for
+                  example because they were down. A rollback replaces them.
+                items:
+                  maxLength: 63
+                  type: string
+                maxItems: 16
+                type: array
+                x-kubernetes-list-type: atomic
               verdict:
                 description: Verdict is why the restore is rolled back, or how the
                   restored data differs from the backup.

@@ -16,7 +16,7 @@ func (o Observation) unseenIndex(raisedRevision int64) int64 {
 }
 
 // rollBackIndex is the raft index for the earlier data in a rollback, or 0 to leave it unchanged. It is needed if the restored cluster may
-// have issued tokens with a raised index, and possible only if all members take part and have a snapshot.
+// have issued tokens with a raised index, and possible only for members that were frozen and have a snapshot.
 func (o Observation) rollBackIndex() int64 {
 	if o.Recorded.RaftIndex == 0 || !o.served() || o.Recorded.EarlierRevision == 0 {
 		return 0

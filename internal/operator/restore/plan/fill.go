@@ -62,7 +62,7 @@ func (o Observation) fill(d *Decision) {
 	if d.Report.AuthDisabled = !o.Drill && slices.ContainsFunc(filled, func(f task.Filled) bool { return f.AuthDisabled }); d.Report.AuthDisabled {
 		d.Events = append(d.Events, reporting.Event{Warning: true, Reason: v1alpha1.ReasonRestoredWithoutAuth, Message: "The restored data is open to all clients: " + authDisabled})
 	}
-	d.Report.EarlierRevision = o.earlierRevision()
+	o.recordFreeze(&d.Report)
 	d.Report.Loss = cmp.Or(d.Report.Loss, o.Safety.unsaved(d.Report.EarlierRevision))
 	o.report(d, v1alpha1.RestorePhaseStarting, v1alpha1.ReasonRestoring, "Starting the members")
 	d.RequeueAfter = immediately

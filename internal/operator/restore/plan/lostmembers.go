@@ -40,7 +40,7 @@ func (o Observation) loseMembers(d *Decision, members []string) bool {
 
 func (o Observation) recordLost(d *Decision, members []string) {
 	d.Report.LostMembers, d.RequeueAfter = slices.Concat(o.Recorded.LostMembers, members), immediately
-	d.Events = append(d.Events, reporting.Event{Warning: true, Reason: v1alpha1.ReasonMemberLost, Message: lostMessage(members)})
+	d.Events = append(d.Events, reporting.Event{Warning: true, Reason: v1alpha1.ReasonMemberLost, Message: o.lostMessage(members)})
 }
 
 // keepsMajority reports whether a majority of the voters remains without the lost members. It assumes that all learners are among the rest.
@@ -129,8 +129,13 @@ func (o Observation) lostWhileRollingBack() []string {
 	return lost
 }
 
-func lostMessage(members []string) string {
-	return fmt.Sprintf("continued without %s (node or volume unreachable); the operator replaces lost members", strings.Join(members, ", "))
+func (o Observation) lostMessage(members []string) string {
+	cause := "node or volume unreachable"
+	unfrozen := func(member string) bool { return slices.Contains(o.Recorded.UnfrozenMembers, member) }
+	if o.Recorded.Phase == v1alpha1.RestorePhaseRollingBack && slices.ContainsFunc(members, unfrozen) {
+		cause = "down or lagging when the restore stopped the cluster, or unreachable"
+	}
+	return fmt.Sprintf("continued without %s (%s); the operator replaces lost members", strings.Join(members, ", "), cause)
 }
 
 // lostNote is appended to the outcome of a restore that has lost members.
@@ -138,5 +143,5 @@ func (o Observation) lostNote() string {
 	if len(o.Recorded.LostMembers) == 0 {
 		return ""
 	}
-	return "; " + lostMessage(o.Recorded.LostMembers)
+	return "; " + o.lostMessage(o.Recorded.LostMembers)
 }

@@ -133,7 +133,7 @@ func (o Observation) leaveBehind(d *Decision) (marked bool) {
 // member does not run, and counts as gone. One that an earlier roll-back has left behind has other data, and two of these would serve them.
 func (o Observation) takeBack(d *Decision) (marked bool) {
 	for _, member := range o.Recorded.LeftBehind {
-		if claim := o.Claims[member]; (claim.LeftBehind || claim.LeftInPart) && claim.ClusterID == o.Recorded.EarlierClusterID {
+		if claim := o.Claims[member]; (claim.LeftBehind || claim.LeftInPart) && claim.ClusterID == o.Recorded.EarlierClusterID && !o.isLost(member) {
 			d.Actions, marked = append(d.Actions, TakeBackClaims{member}), true
 		}
 	}

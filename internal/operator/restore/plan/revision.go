@@ -23,26 +23,39 @@ func (o Observation) unseenRevision() int64 {
 // served is whether clients may have seen the restored data.
 func (o Observation) served() bool { return o.Recorded.ClusterID != "" }
 
-// earlierRevision is the last revision that all members had when they stopped, if they were frozen by then; else 0. It is 0 as well if some are left behind:
-// no agent could raise theirs, and members would go on from different revisions.
-func (o Observation) earlierRevision() int64 {
-	if len(o.Recorded.LeftBehind) > 0 {
-		return 0
+// recordFreeze records the revision at which the previous data was frozen, and the members that did not stop there. It relies only on
+// what the agents have found on the volumes, so it does not matter when a member was down, or how often the freeze was attempted.
+func (o Observation) recordFreeze(r *Report) {
+	frozenAt := func(i int) int64 { return ptr.Deref(o.Agents[AgentKey{Fill, i}].Filled, task.Filled{}).Earlier }
+	r.EarlierRevision, r.UnfrozenMembers = 0, nil
+	for i := range r.Members {
+		r.EarlierRevision = max(r.EarlierRevision, frozenAt(i))
 	}
-	var earlier []int64
-	for i, member := range o.Recorded.Members {
-		if !o.isLost(member) { // It never runs again.
-			earlier = append(earlier, ptr.Deref(o.Agents[AgentKey{Fill, i}].Filled, task.Filled{}).Earlier)
-		}
+	if r.EarlierRevision > 0 {
+		lagging := o.membersWhere(func(i int, _ string) bool { return frozenAt(i) != r.EarlierRevision })
+		r.UnfrozenMembers = slices.Concat(lagging, r.LeftBehind) // No agent works on the volumes of those left behind.
 	}
-	if earlier = slices.Compact(earlier); len(earlier) != 1 {
-		return 0
+}
+
+// excludeUnfrozen keeps unfrozen members out of a rollback that bumps the revision, because they would continue from another one.
+// If the rest is no majority, it cancels the bump instead. It reports whether it has decided, which it does once, before any volume changes.
+func (o Observation) excludeUnfrozen(d *Decision) bool {
+	r := o.Recorded
+	unfrozen := slices.DeleteFunc(slices.Clone(r.UnfrozenMembers), o.isLost)
+	switch {
+	case len(unfrozen) == 0:
+		return false
+	case o.keepsMajority(slices.Concat(r.Members, r.LeftBehind), int(r.EarlierLearners), unfrozen):
+		o.recordLost(d, unfrozen)
+	default:
+		d.Report.EarlierRevision, d.Report.UnfrozenMembers, d.Report.RaisedTo, d.Report.RaftIndex = 0, nil, 0, 0
+		d.RequeueAfter = immediately
 	}
-	return earlier[0]
+	return true
 }
 
 // rollBackRevision is the revision that the earlier data is raised to when the cluster is given it back; 0 if it stays as it was. It can be
-// raised only if all members have stopped with the same keys: each member's data is raised on its own, and etcd counts on from there.
+// raised only for members that have stopped with the same keys: each member's data is raised on its own, and etcd counts on from there.
 func (o Observation) rollBackRevision() int64 {
 	if !o.served() || o.Recorded.EarlierRevision == 0 {
 		return 0

@@ -99,7 +99,7 @@ func (o Observation) rollBackVolumes(d *Decision, say func(string)) {
 		say(strings.TrimSuffix("waiting for the restore agents to exit; "+o.missedBack(), "; "))
 		return
 	}
-	if o.markDataUnconfirmed(d, o.Recorded.EarlierClusterID) {
+	if o.excludeUnfrozen(d) || o.markDataUnconfirmed(d, o.Recorded.EarlierClusterID) {
 		say("rolling back the volumes")
 		return
 	}

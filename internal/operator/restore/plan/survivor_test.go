@@ -436,17 +436,6 @@ func TestWhatIsLost(t *testing.T) {
 	}
 }
 
-// A member that is left behind keeps the revision that it had. If the others went back to a later one, each would go on from its own.
-func TestRevisionsStayIfAMemberIsLeftBehind(t *testing.T) {
-	for _, left := range [][]string{nil, {"demo-2"}} {
-		w := newWorld(t, func(o *Observation) { o.Completion, o.Bump, o.LeaveBehind = Manual, 1000, left })
-		w.ends(v1alpha1.RestorePhaseRestored, after)
-		if raised := w.rollBackRevision() > 0; raised != (left == nil) {
-			t.Errorf("without %v: it is raised: %v, %+v", left, raised, w.Recorded)
-		}
-	}
-}
-
 // As long as no member was told to stop, a restore ends without that.
 func TestARestoreThatHasStoppedNobody(t *testing.T) {
 	waits := map[string]func(*world){

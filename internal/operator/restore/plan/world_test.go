@@ -35,6 +35,8 @@ type world struct {
 	// only if revisions are to be raised.
 	revision, set, seen int64
 	frozen              bool
+	// lagging has the revision that the Fill agent reports for members that have missed the last freeze.
+	lagging map[string]int64
 	// noQuorum is whether no member serves before the cluster is given other data. Pods are those of members that do not stop by themselves, logs the last
 	// entries of members, and damage what is wrong with their data. Left is what is on the volumes of members that are left behind.
 	noQuorum bool
@@ -133,6 +135,9 @@ func (w *world) settleCluster() {
 		w.Errorf("what the restore rests on is carried out in %s", w.Recorded.Phase)
 	}
 	for member, data := range w.volumes {
+		if _, lags := w.lagging[member]; lags && data == before && w.served() && w.Recorded.RaisedTo > 0 {
+			w.Errorf("%s runs on its lagging data beside members whose revision was bumped", member)
+		}
 		if data != c.ClusterID {
 			w.Errorf("%s runs on the data of %s, the cluster is %s", member, data, c.ClusterID)
 		}
@@ -167,7 +172,7 @@ func (w *world) do(action Action) {
 	case BackUpDiscarded:
 		w.Discarded.Exists = true
 	case StopCluster:
-		w.Cluster.StoppedFor, w.Cluster.PinnedFor, w.frozen = w.Name, w.Name, w.frozen || a.Freeze
+		w.Cluster.StoppedFor, w.Cluster.PinnedFor, w.frozen = w.Name, w.Name, w.frozen || a.Freeze && !w.noQuorum
 	case CommitRestore:
 		if !w.Recorded.Phase.Finished() {
 			w.Errorf("the spec is carried out in %s", w.Recorded.Phase)
@@ -277,6 +282,9 @@ func (w *world) work() {
 			}
 			if w.frozen {
 				agent.Filled.Earlier = w.set
+			}
+			if revision, lags := w.lagging[member]; lags {
+				agent.Filled.Earlier = revision
 			}
 		case RollBack:
 			if old, moved := w.aside[member]; moved {
