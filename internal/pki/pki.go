@@ -91,8 +91,11 @@ func ParseAuthority(pair Pair) (Authority, error) {
 		return Authority{}, fmt.Errorf("not a certificate with its key: %w", err)
 	}
 	signer, is := key.PrivateKey.(crypto.Signer)
-	if !is || !key.Leaf.IsCA || key.Leaf.KeyUsage != 0 && key.Leaf.KeyUsage&x509.KeyUsageCertSign == 0 {
+	if !is || !key.Leaf.IsCA {
 		return Authority{}, fmt.Errorf("the certificate of %q is not a CA certificate", key.Leaf.Subject.CommonName)
+	}
+	if key.Leaf.KeyUsage != 0 && key.Leaf.KeyUsage&x509.KeyUsageCertSign == 0 {
+		return Authority{}, fmt.Errorf("the key usage of %q lacks keyCertSign", key.Leaf.Subject.CommonName)
 	}
 	return Authority{Pair: pair, Bundle: Bundle{key.Leaf}, signer: signer}, nil
 }

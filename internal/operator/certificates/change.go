@@ -71,6 +71,7 @@ func (p *Plane) newAuthority() (pki.Authority, error) {
 // signAllWith makes a CA the signing CA, and issues all certificates with it.
 func (p *Plane) signAllWith(ca pki.Authority) ([]Write, error) {
 	p.Authority, p.Next, p.Trusted = &ca, nil, p.Trusted.With(ca.Bundle...)
+	p.cannotIssue = nil
 	var all []string
 	for _, wanted := range p.wanted {
 		all = append(all, wanted.Secret)

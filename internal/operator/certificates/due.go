@@ -41,6 +41,7 @@ func (p *Plane) findAuthorityDue() {
 	}
 	request := p.cluster.Annotations[v1alpha1.AnnotationRotateAuthorities] // Removing it requests nothing.
 	switch {
+	case newest == nil && !p.Source.IsZero() && p.Trust != state.TrustMissing: // A refused CA is not overwritten.
 	case newest == nil:
 		p.AuthorityDue = "there is no CA"
 	case p.Trust == state.TrustMissing:
@@ -99,7 +100,7 @@ func (p *Plane) needsRenewal(wanted Certificate) bool {
 	if pair, offered := p.offer(wanted); offered {
 		return leaf == nil || !bytes.Equal(pair.Certificate, Pair(p.Secrets[wanted.Secret]).Certificate)
 	}
-	if p.Authority == nil || !p.Authority.CanSign() || !p.now.Before(p.Authority.Bundle[0].NotAfter) {
+	if p.Authority == nil || !p.Authority.CanSign() || p.cannotIssue != nil || !p.now.Before(p.Authority.Bundle[0].NotAfter) {
 		return false
 	}
 	return leaf == nil || p.Authority.NeedsRenewal(leaf, wanted.Request, p.now)

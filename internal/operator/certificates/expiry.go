@@ -28,10 +28,15 @@ func (p *Plane) hasExpired(wanted Certificate) bool {
 	return first != nil && p.now.After(first.NotAfter)
 }
 
-// findExpired records the most important expired certificate. The members' certificate comes first.
+// isInvalid reports whether the certificate in a Secret has expired or is unusable. Both need the same recovery.
+func (p *Plane) isInvalid(wanted Certificate) bool {
+	return p.hasExpired(wanted) || p.whyUnusable(wanted) != nil
+}
+
+// findExpired records the most important invalid certificate. The members' certificate comes first.
 func (p *Plane) findExpired() {
 	for _, wanted := range p.wanted {
-		if wanted.Optional || !p.hasExpired(wanted) {
+		if wanted.Optional || !p.isInvalid(wanted) {
 			continue
 		}
 		if p.Expired.IsZero() {
@@ -49,6 +54,9 @@ func (p *Plane) describeExpiry(wanted Certificate) state.Expiry {
 	e := state.Expiry{Secret: wanted.Secret, IsCA: first.IsCA, At: first.NotAfter}
 	if ca := p.Authority; ca != nil && ca.CanSign() && p.now.After(ca.Bundle[0].NotAfter) {
 		e.Secret, e.IsCA = p.cluster.Names().AuthoritySecret(p.Name), true
+	}
+	if err := p.whyUnusable(wanted); err != nil {
+		e = state.Expiry{Secret: wanted.Secret, At: first.NotBefore, Unusable: err.Error()}
 	}
 	given := p.cluster.TLS().GivenCA(p.Name)
 	switch {

@@ -92,6 +92,8 @@ type Plane struct {
 	trustedByAll pki.Bundle
 	// obsoleteCA is a retained Secret that is overwritten, because it belongs to no data or the spec names another source.
 	obsoleteCA *corev1.Secret
+	// cannotIssue is why new certificates from Authority would be rejected.
+	cannotIssue error
 }
 
 // SecretNames are the Secrets that decide about a plane: that of its authorities, those of its certificates, and those that the source
@@ -111,12 +113,6 @@ func Examine(c resources.Cluster, name state.PlaneName, found Found, now time.Ti
 		Secrets: map[string]*corev1.Secret{}, leaves: map[string]*x509.Certificate{}, cluster: c, now: now,
 		wanted: Certificates(c, name), source: readSource(c, name, found.Secrets, now),
 	}
-	if p.source != nil {
-		p.Source = p.source.problem
-		if AsksCertManager(c, name) {
-			p.Unissued = p.source.missing
-		}
-	}
 	p.AuthoritySecret = p.takeCA(found.Secrets[c.Names().AuthoritySecret(name)], found.Secrets[p.wanted[0].Secret])
 	p.Requested = wasRequested(p.AuthoritySecret)
 	for _, wanted := range p.wanted {
@@ -125,6 +121,13 @@ func Examine(c resources.Cluster, name state.PlaneName, found Found, now time.Ti
 		}
 	}
 	p.keepEarlierNames()
+	if p.source != nil {
+		p.source.refuseUnusableCA(c, name, p.wanted[0])
+		p.Source = p.source.problem
+		if AsksCertManager(c, name) {
+			p.Unissued = p.source.missing
+		}
+	}
 	p.readTrustedByAll(found.Trust)
 	p.readAuthorities()
 	p.dropUnusedCA()
@@ -256,6 +259,7 @@ func (p *Plane) readAuthorities() {
 	if p.Authority == nil {
 		p.Trusted = p.Trusted.With(p.trustedByAll...)
 	}
+	p.checkStoredCAs()
 	if p.HasNext = p.Next != nil; p.HasNext {
 		for _, c := range p.Next.Bundle {
 			if c.NotBefore.After(p.NextValidFrom) {
@@ -311,7 +315,7 @@ func (p *Plane) findLostSecrets() {
 	}
 	needed, expired := 0, false
 	for _, certificate := range p.wanted {
-		if !p.isEssential(certificate) || p.leaf(certificate) != nil && !p.hasExpired(certificate) {
+		if !p.isEssential(certificate) || p.leaf(certificate) != nil && !p.isInvalid(certificate) {
 			continue
 		}
 		p.CertificateMissing = true

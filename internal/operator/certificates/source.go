@@ -48,6 +48,7 @@ func SourceNames(c resources.Cluster, plane state.PlaneName) (names []string) {
 // SourceProblem is why the source of a plane's certificates does not give what is wanted. The Secrets are those of [SourceNames].
 func SourceProblem(c resources.Cluster, plane state.PlaneName, secrets map[string]*corev1.Secret, now time.Time) reporting.Problem {
 	if s := readSource(c, plane, secrets, now); s != nil {
+		s.refuseUnusableCA(c, plane, Certificates(c, plane)[0])
 		return s.problem
 	}
 	return reporting.Problem{}

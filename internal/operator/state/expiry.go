@@ -5,12 +5,14 @@ import (
 	"time"
 )
 
-// Expiry is a certificate in use that has expired.
+// Expiry is a certificate in use that has expired or is unusable.
 type Expiry struct {
 	// Secret contains the certificate. IsCA reports whether it is a CA certificate.
 	Secret string
 	IsCA   bool
 	At     time.Time
+	// Unusable is set if the constraints of its CA have never permitted the certificate. At is then its NotBefore.
+	Unusable string
 	// AffectsClients reports whether the server certificate or the shared client certificate has expired with it.
 	AffectsClients bool
 	// Remedy is what the user has to do. It is empty if the operator can issue a new certificate.

@@ -186,7 +186,7 @@ func RejectionProblem(v *state.View, plane state.Plane) reporting.Problem {
 		remedy = "Set spec.paused to false to restart them"
 	}
 	return reporting.Problem{Reason: v1alpha1.ReasonCertificateExpired, Message: fmt.Sprintf(
-		"%s TLS: the expired certificates were replaced, but some members do not trust the new CA yet (%s). %s",
+		"%s TLS: the invalid certificates were replaced, but some members do not trust the new CA yet (%s). %s",
 		plane.Name, state.Enumerate(names), remedy)}
 }
 

@@ -22,7 +22,7 @@ var activityMessages = map[plan.Activity]string{
 	plan.DeletingUnboundPVCs:     "Deleting the unbound PVCs of an earlier cluster",
 	plan.KeepingPVCs:             "Marking the PVCs of the removed members as kept",
 	plan.RotatingUrgently:        "Rotating the CA before it expires: {count} of {total} members left to restart",
-	plan.RecoveringFromExpiry:    "Recovering from expired certificates: {count} of {total} members left to restart",
+	plan.RecoveringFromExpiry:    "Recovering from invalid certificates: {count} of {total} members left to restart",
 
 	plan.CreatingMembers:    "Creating {count} members",
 	plan.StartingMembers:    "Starting {count} members",

@@ -34,6 +34,10 @@ func ExpiredProblem(v *state.View, plane state.Plane) reporting.Problem {
 	default:
 		remedy = "Issuing new certificates"
 	}
+	if e.Unusable != "" {
+		return reporting.Problem{Reason: v1alpha1.ReasonCertificateSourceNotReady, Message: fmt.Sprintf(
+			"%s TLS: the certificate in Secret %s is unusable: %s. %s", plane.Name, e.Secret, e.Unusable, remedy)}
+	}
 	return reporting.Problem{Reason: v1alpha1.ReasonCertificateExpired, Message: fmt.Sprintf(
 		"%s TLS: the %s in Secret %s expired at %s. %s", plane.Name, kind, e.Secret, human.Time(e.At), remedy)}
 }

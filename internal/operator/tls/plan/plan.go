@@ -65,7 +65,7 @@ func nextChange(v *state.View, plane state.Plane, mayRestart bool) (state.Certif
 		return state.MakeAuthority, "creating the CA"
 	case plane.CanReplaceCA && v.MemberClockIsBefore(plane.Expired.At): // The operator's clock may be wrong.
 	case plane.CanReplaceCA:
-		return state.ReplaceExpiredCA, "replacing the expired certificates with certificates from a new CA"
+		return state.ReplaceExpiredCA, "replacing the invalid certificates with certificates from a new CA"
 	case plane.AuthorityDue != "" && mayRestart && (!v.Migrating() || v.RotationIsUrgent(plane)): // The source may not trust another CA.
 		return state.MakeAuthority, "creating a new CA because " + plane.AuthorityDue
 	case plane.Trust == state.TrustLacksNext:
