@@ -24,7 +24,7 @@ type HealingSpec struct {
 	Limits HealingLimits `json:"limits,omitzero"`
 
 	// DataCheckInterval is how often the members' data is checked for consistency, in whole hours, such as 24h. 0s disables the
-	// check. etcd checks at every compaction; without compactions, the operator compares hashes if the database is at most 128 MiB.
+	// check. etcd checks at every compaction. The operator checks without compactions, and after each restart in a large cluster.
 	// +kubebuilder:default="24h"
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=16

@@ -13,12 +13,19 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
 )
 
 // BenchmarkHashes has a member hash its data, 1 GB in values of 2 kB if HASHED_MB says nothing else, and tells for how long a client's writes and
 // reads wait meanwhile.
-func BenchmarkHashes(b *testing.B) {
+func BenchmarkHashes(b *testing.B) { benchmarkChecksums(b, (*etcd.Pool).Hashes) }
+
+// BenchmarkDigests is BenchmarkHashes for the comparison of large members.
+func BenchmarkDigests(b *testing.B) { benchmarkChecksums(b, (*etcd.Pool).Digests) }
+
+func benchmarkChecksums(b *testing.B, checksums func(*etcd.Pool, context.Context, []etcd.Endpoint, int64) ([]state.DataHash, error)) {
+	b.Helper()
 	megabytes := 1000
 	if said := os.Getenv("HASHED_MB"); said != "" {
 		var err error
@@ -48,7 +55,7 @@ func BenchmarkHashes(b *testing.B) {
 				clients.Go(func() {
 					reads += longest(ctx, func() error { _, err := m.Get(b.Context(), "key"); return err })
 				})
-				if _, err := pool.Hashes(b.Context(), endpoints, put.Header.Revision); err != nil {
+				if _, err := checksums(pool, b.Context(), endpoints, put.Header.Revision); err != nil {
 					b.Error(err)
 				}
 				stop()

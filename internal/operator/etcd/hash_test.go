@@ -91,6 +91,10 @@ func TestHashes(t *testing.T) {
 			if groups := state.SameData(hashes); err != nil || len(groups) != 2 || len(groups[1]) != 1 || groups[1][0].Member != followers[1].name {
 				t.Errorf("%s was changed: %+v, %v", followers[1].name, hashes, err)
 			}
+			hashes, err = pool.Digests(ctx, c.endpoints(), revision)
+			if groups := state.SameData(hashes); err != nil || len(groups) != 2 || len(groups[1]) != 1 || groups[1][0].Member != followers[1].name {
+				t.Errorf("only the digest of %s should differ: %+v, %v", followers[1].name, hashes, err)
+			}
 		})
 	}
 }

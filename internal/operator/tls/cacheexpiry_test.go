@@ -35,6 +35,10 @@ func (silent) Hashes(context.Context, []etcd.Endpoint, int64) ([]state.DataHash,
 	return nil, nil
 }
 
+func (m silent) Digests(ctx context.Context, endpoints []etcd.Endpoint, revision int64) ([]state.DataHash, error) {
+	return m.Hashes(ctx, endpoints, revision)
+}
+
 func (silent) Compacted(context.Context, etcd.Endpoint, int64) (bool, error) { return false, nil }
 
 func (silent) Peers(context.Context, etcd.Endpoint) ([]string, error) { return nil, nil }

@@ -398,6 +398,11 @@ func (m *members) Hashes(_ context.Context, endpoints []etcd.Endpoint, revision 
 	return hashes, nil
 }
 
+// Digests implements observe.Etcd.
+func (m *members) Digests(ctx context.Context, endpoints []etcd.Endpoint, revision int64) ([]state.DataHash, error) {
+	return m.Hashes(ctx, endpoints, revision)
+}
+
 // Compacted implements observe.Etcd.
 func (m *members) Compacted(context.Context, etcd.Endpoint, int64) (bool, error) { return true, nil }
 

@@ -23,19 +23,19 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
-// TestLargeDatabase_FindsWrongDataAtTheNextCompaction lets a member start with wrong data, which etcd's initial corruption check would prevent.
-func TestLargeDatabase_FindsWrongDataAtTheNextCompaction(t *testing.T) {
+// TestLargeDatabase_FindsWrongDataAfterARestart lets a member start with wrong data, which etcd's initial corruption check would prevent.
+func TestLargeDatabase_FindsWrongDataAfterARestart(t *testing.T) {
 	t.Parallel()
 	alter := func(s *scene, member string) {
 		s.falsify(member, s.claimOf(member), "value-that-is-right", "value-that-is-wrong")
 	}
 	for name, test := range map[string]struct {
-		version, interval string
-		damage            func(s *scene, member string)
+		version string
+		damage  func(s *scene, member string)
 	}{
-		"altered in 3.5": {"3.5.37", "experimental-compact-hash-check-time", alter},
-		"stale in 3.6":   {version, "compact-hash-check-time", (*scene).loseWrites},
-		"altered in 3.7": {"3.7.5", "compact-hash-check-time", alter},
+		"altered in 3.5": {"3.5.37", alter},
+		"stale in 3.6":   {version, (*scene).loseWrites},
+		"altered in 3.7": {"3.7.5", alter},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -43,7 +43,7 @@ func TestLargeDatabase_FindsWrongDataAtTheNextCompaction(t *testing.T) {
 			s.needs(test.version)
 			s.operate()
 			l := s.inhabit(3, etcdVersion(test.version), func(spec *v1alpha1.EtcdClusterSpec) {
-				spec.Storage.Size, spec.Config = new(resource.MustParse("4Gi")), map[string]v1alpha1.ConfigValue{test.interval: "1s"}
+				spec.Storage.Size = new(resource.MustParse("4Gi"))
 			})
 			s.put("marker", "value-that-is-right")
 			s.expectInitialCheckOff(false)
@@ -64,7 +64,6 @@ func TestLargeDatabase_FindsWrongDataAtTheNextCompaction(t *testing.T) {
 				return s.readLocally(victim, "marker", "value-that-is-right")
 			})
 			test.damage(s, victim)
-			s.compactLikeTheOperator()
 			s.replaced(victim)
 			l.finish()
 			s.holds("marker", "value-that-is-right")
@@ -168,24 +167,4 @@ func dropRevisionsFrom(file, value string) error {
 		return err
 	}
 	return os.Rename(copied, file)
-}
-
-// compactLikeTheOperator compacts up to a revision that is no longer the newest one of any member.
-func (s *scene) compactLikeTheOperator() {
-	s.Helper()
-	var mark int64
-	for _, member := range s.members() {
-		mark = max(mark, s.member(member).Header.Revision)
-	}
-	for _, member := range s.members() {
-		s.eventually(member+" has passed the revision", patience, func() error {
-			if revision := s.member(member).Header.Revision; revision <= mark {
-				return fmt.Errorf("it is at %d of %d", revision, mark)
-			}
-			return nil
-		})
-	}
-	if _, err := s.connect().Compact(s.Context(), mark); err != nil {
-		s.Fatal(err)
-	}
 }

@@ -77,19 +77,16 @@ func (r *Reader) compareVoters(ctx context.Context, hashing *Hashing, observed O
 			return state.Comparison{}
 		}
 		defer r.comparing.Unlock()
-		if r.comparedByEtcd(ctx, observed, endpoints) {
+		if due.RestartedAt.IsZero() && r.comparedByEtcd(ctx, observed, endpoints) {
 			return state.Comparison{At: observed.Now, Revision: due.Revision, ByEtcd: true}
 		}
 		if backup, err := catalog.RunningBackup(ctx, r.Reader, observed.Desired); backup != "" || err != nil {
 			return state.Comparison{} // It reads a member's data, or may do so.
 		}
 	}
-	var made state.Comparison
 	began := time.Now()
-	if due.Cause != state.Regular || largestData(observed.Etcd) <= task.MostHashed {
-		made = r.compare(ctx, due, endpoints)
-		made.At = observed.Now
-	}
+	made := r.compare(ctx, due, endpoints, largestData(observed.Etcd) > task.MostHashed)
+	made.At = observed.Now
 	if ctx.Err() == nil { // Else the cluster is gone.
 		hashing.forPlan.Store(&comparison{observed.Etcd.List.ClusterID, due.Members, due.Cause, made, r.Now(), time.Since(began)})
 	}
@@ -105,9 +102,13 @@ func (r *Reader) comparedByEtcd(ctx context.Context, observed Observed, endpoint
 	return err == nil && compacted
 }
 
-// compare asks members for hashes, one after the other.
-func (r *Reader) compare(ctx context.Context, due plan.DueComparison, endpoints []etcd.Endpoint) state.Comparison {
-	hashes, err := r.Etcd.Hashes(ctx, endpoints, due.Revision)
+// compare gets a checksum from each member in turn. Only a sign of inconsistent data justifies blocking the clients of a large member.
+func (r *Reader) compare(ctx context.Context, due plan.DueComparison, endpoints []etcd.Endpoint, large bool) state.Comparison {
+	checksums := r.Etcd.Hashes
+	if large && due.Cause == state.Regular {
+		checksums = r.Etcd.Digests
+	}
+	hashes, err := checksums(ctx, endpoints, due.Revision)
 	if err != nil {
 		return state.Comparison{Revision: due.Revision, Error: err.Error()}
 	}
@@ -135,7 +136,7 @@ func (r *Reader) compareCompacted(ctx context.Context, endpoints []etcd.Endpoint
 // something says that the data differs. A member that has just hashed its data may have answered nobody meanwhile, and counts all the same.
 func (c comparison) answers(due plan.DueComparison, cluster string, now time.Time) bool {
 	lacks := func(member string) bool { return !slices.Contains(c.members, member) }
-	if c.cluster != cluster || slices.ContainsFunc(due.Members, lacks) || len(c.members) != len(due.Members) && now.Sub(c.at).Abs() >= alarmCounts {
+	if c.cluster != cluster || c.result.At.Before(due.RestartedAt) || slices.ContainsFunc(due.Members, lacks) || len(c.members) != len(due.Members) && now.Sub(c.at).Abs() >= alarmCounts {
 		return false
 	}
 	return c.cause == due.Cause || len(state.SameData(c.result.Hashes)) > 1

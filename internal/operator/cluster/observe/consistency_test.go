@@ -51,6 +51,11 @@ func (h *hashedData) Hashes(_ context.Context, endpoints []etcd.Endpoint, revisi
 	return hashes, nil
 }
 
+func (h *hashedData) Digests(ctx context.Context, endpoints []etcd.Endpoint, revision int64) ([]state.DataHash, error) {
+	h.asked = append(h.asked, "digests")
+	return h.Hashes(ctx, endpoints, revision)
+}
+
 func (h *hashedData) Compacted(_ context.Context, endpoint etcd.Endpoint, revision int64) (bool, error) {
 	h.asked = append(h.asked, fmt.Sprint("since ", revision))
 	return h.compacted, nil
@@ -116,7 +121,7 @@ func TestComparedData(t *testing.T) {
 			o.Desired.Spec.Config = map[string]v1alpha1.ConfigValue{"feature-gates": "CompactHashCheck=false"}
 		}, etcd: hashedData{compacted: true}, asked: []string{all}, later: []string{all}},
 		"a backup reads":                        {backup: true, asked: []string{since}, again: []string{since}, later: []string{since}, unknown: true},
-		"there is much":                         {change: large, asked: []string{since}, later: []string{since}, unknown: true},
+		"there is much":                         {change: large, asked: []string{since, "digests", all}, later: []string{since, "digests", all}},
 		"they cannot be compared":               {etcd: hashedData{err: errors.New("different compact revisions")}, asked: []string{since, all}, later: []string{since, all}},
 		"a person suspects":                     {change: func(o *Observed) { o.Cluster.Spec.WrongData = []string{"demo-1"} }, asked: []string{all}, later: []string{all}},
 		"an alarm is raised":                    {change: alarm, asked: []string{all}, again: []string{all}, later: []string{all}},
@@ -156,6 +161,38 @@ func TestComparedData(t *testing.T) {
 				t.Errorf("an hour later it asks %q", asked)
 			}
 		})
+	}
+}
+
+func TestRestartWithoutInitialCheck_IsComparedOnce(t *testing.T) {
+	now := time.Date(2030, 1, 1, 12, 0, 0, 0, time.UTC)
+	members, compared := hashedData{compacted: true}, now.Add(-time.Hour)
+	reader := Reader{Reader: &kube.Reader{Cache: fake.NewClientBuilder().WithScheme(kinds.Scheme()).Build(), Now: func() time.Time { return now }}, Etcd: &members}
+	digests := []string{"digests", "[demo-1 demo-2 demo-0] 100"}
+	for _, step := range []struct {
+		name           string
+		ago, interval  time.Duration
+		noInitialCheck bool
+		want           []string
+	}{
+		{"etcd has checked the member at its start", time.Second, 24 * time.Hour, false, nil},
+		{"the check is disabled", time.Second, 0, true, nil},
+		{"the node's clock is ahead", -time.Hour, 24 * time.Hour, true, nil},
+		{"a member has restarted", time.Second, 24 * time.Hour, true, digests},
+		{"it has been compared", time.Minute + time.Second, 24 * time.Hour, true, nil},
+		{"it has restarted again", time.Second, 24 * time.Hour, true, digests},
+	} {
+		now, members.asked = now.Add(time.Minute), nil
+		seen := settled(now)
+		seen.Cluster.Spec.DataCheckInterval, seen.Cluster.Recorded.DataCheck.ComparedAt = step.interval, reporting.TimeTo(compared)
+		seen.Members[1].Pod.RunningSince, seen.Members[1].Pod.InitialCheckOff = now.Add(-step.ago), step.noInitialCheck
+		seen.Etcd.Statuses[1].DBSizeInUse = task.MostHashed + 1
+		if got := reader.compared(t.Context(), seen); !got.At.IsZero() {
+			compared = got.At
+		}
+		if !slices.Equal(members.asked, step.want) {
+			t.Errorf("%s: got the requests %q, want %q", step.name, members.asked, step.want)
+		}
 	}
 }
 

@@ -52,6 +52,8 @@ type Etcd interface {
 	// Hashes are those of members' data at a revision, and Compacted is whether what the cluster had then has been compacted.
 	Hashes(ctx context.Context, endpoints []etcd.Endpoint, revision int64) ([]state.DataHash, error)
 	Compacted(ctx context.Context, endpoint etcd.Endpoint, revision int64) (bool, error)
+	// Digests returns a checksum of the keys that each member serves at a revision. Unlike Hashes, it blocks no client.
+	Digests(ctx context.Context, endpoints []etcd.Endpoint, revision int64) ([]state.DataHash, error)
 	// LargestPrefixes are the keys that take most.
 	LargestPrefixes(ctx context.Context, address string) ([]v1alpha1.KeyPrefix, error)
 }

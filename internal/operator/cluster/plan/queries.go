@@ -3,9 +3,11 @@ package plan
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/timeutil"
 )
 
 // DueComparison says whose data is to be compared before anything is decided.
@@ -15,23 +17,33 @@ type DueComparison struct {
 	// Revision is one that all of them have.
 	Revision int64
 	Cause    state.Cause
+	// RestartedAt is set if a regular comparison is due because of a restart. Nothing from before that time can replace the comparison.
+	RestartedAt time.Time
 }
 
 // ComparesData says whose data is to be compared. To hash it a member reads all of it, and serves nobody meanwhile. So that is done if
 // something says that data differs, and from time to time, while all members are well and nothing goes on. A change that cannot be made does not matter: it
 // may be in the way for months.
 func ComparesData(o state.Observation) DueComparison {
-	cause := o.SuspectsData()
-	if cause == state.Regular && !dataCheckDue(o) || !o.Etcd.List.Known || len(o.Etcd.List.Members) < 2 || o.Migrating() {
+	due := DueComparison{Cause: o.SuspectsData()}
+	regular := due.Cause == state.Regular
+	if regular {
+		due.RestartedAt = uncheckedRestart(o)
+	}
+	if regular && due.RestartedAt.IsZero() && !dataCheckDue(o) || !o.Etcd.List.Known || len(o.Etcd.List.Members) < 2 || o.Migrating() {
 		return DueComparison{}
 	}
 	v := state.NewView(o)
 	v.AllRefused = true // Nobody may ever delete the claim of a removed member.
 	p := applyRules(v)
-	if resting := p.isIdle() && len(waitsForNodes(v)) == 0; p.FixedPhase != "" || cause == state.Regular && !resting {
+	if resting := p.isIdle() && len(waitsForNodes(v)) == 0; p.FixedPhase != "" || regular && !resting {
 		return DueComparison{}
 	}
-	due := DueComparison{Cause: cause}
+	return withVoters(due, v)
+}
+
+// withVoters adds the voters that respond to a comparison. It returns no comparison if there are fewer than two.
+func withVoters(due DueComparison, v *state.View) DueComparison {
 	for _, m := range v.ClusterMembers {
 		if m.Listed == nil || m.Listed.Learner || m.WrongMember || !Answers(m) || m.Status.ClusterID != v.ClusterID {
 			continue
@@ -54,6 +66,18 @@ func rank(so bool) int {
 		return 1
 	}
 	return 0
+}
+
+// uncheckedRestart returns the last time at which a member started without etcd's initial corruption check, if the data has not been compared
+// since. It ignores a start in the future, which no comparison could cover.
+func uncheckedRestart(o state.Observation) (last time.Time) {
+	compared := reporting.TimeOf(o.Cluster.Recorded.Data().ComparedAt)
+	for _, m := range o.Members {
+		if started := m.Pod.RunningSince; o.Cluster.Spec.DataCheckInterval > 0 && m.Pod.InitialCheckOff && started.After(compared) && !started.After(o.Now) {
+			last = timeutil.Later(last, started)
+		}
+	}
+	return last
 }
 
 // dataCheckDue is whether it is time for the regular comparison.
