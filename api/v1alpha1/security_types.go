@@ -4,8 +4,8 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 // SecuritySpec configures TLS, authentication and the NetworkPolicy.
 //
-// +kubebuilder:validation:XValidation:rule=`!has(self.auth.mode) || !has(self.auth.users) || self.auth.mode != 'Enabled' || self.tls.client.mode != 'Disabled' || self.auth.users.all(u, has(u.passwordSecret))`,messageExpression=`'users: %s have no passwordSecret and authenticate with certificates, which needs spec.security.tls.client.mode Permissive or Required'.format([self.auth.users.filter(u, !has(u.passwordSecret)).map(u, u.name)])`
-// +kubebuilder:validation:XValidation:rule=`!has(self.auth.mode) || !has(self.auth.users) || self.auth.mode != 'Enabled' || !has(self.tls.client.clientCertificates) || self.tls.client.clientCertificates != 'Disabled' || self.auth.users.all(u, has(u.passwordSecret))`,message="every user in spec.security.auth.users needs a passwordSecret, because spec.security.tls.client.clientCertificates is Disabled"
+// +kubebuilder:validation:XValidation:rule=`!has(self.auth) || !has(self.auth.mode) || !has(self.auth.users) || self.auth.mode != 'Enabled' || self.tls.client.mode != 'Disabled' || self.auth.users.all(u, has(u.passwordSecret))`,messageExpression=`'users: %s have no passwordSecret and authenticate with certificates, which needs spec.security.tls.client.mode Permissive or Required'.format([self.auth.users.filter(u, !has(u.passwordSecret)).map(u, u.name)])`
+// +kubebuilder:validation:XValidation:rule=`!has(self.auth) || !has(self.auth.mode) || !has(self.auth.users) || self.auth.mode != 'Enabled' || !has(self.tls.client.clientCertificates) || self.tls.client.clientCertificates != 'Disabled' || self.auth.users.all(u, has(u.passwordSecret))`,message="every user in spec.security.auth.users needs a passwordSecret, because spec.security.tls.client.clientCertificates is Disabled"
 type SecuritySpec struct {
 	// TLS configures client TLS and peer TLS.
 	// +kubebuilder:default={}

@@ -4664,10 +4664,10 @@ spec:
                 - messageExpression: '''users: %s have no passwordSecret and authenticate
                     with certificates, which needs spec.security.tls.client.mode Permissive
                     or Required''.format([self.auth.users.filter(u,!has(u.passwordSecret)).map(u,u.name)])'
-                  rule: '!has(self.auth.mode)||!has(self.auth.users)||self.auth.mode!=''Enabled''||self.tls.client.mode!=''Disabled''||self.auth.users.all(u,has(u.passwordSecret))'
+                  rule: '!has(self.auth)||!has(self.auth.mode)||!has(self.auth.users)||self.auth.mode!=''Enabled''||self.tls.client.mode!=''Disabled''||self.auth.users.all(u,has(u.passwordSecret))'
                 - message: every user in spec.security.auth.users needs a passwordSecret,
                     because spec.security.tls.client.clientCertificates is Disabled
-                  rule: '!has(self.auth.mode)||!has(self.auth.users)||self.auth.mode!=''Enabled''||!has(self.tls.client.clientCertificates)||self.tls.client.clientCertificates!=''Disabled''||self.auth.users.all(u,has(u.passwordSecret))'
+                  rule: '!has(self.auth)||!has(self.auth.mode)||!has(self.auth.users)||self.auth.mode!=''Enabled''||!has(self.tls.client.clientCertificates)||self.tls.client.clientCertificates!=''Disabled''||self.auth.users.all(u,has(u.passwordSecret))'
               services:
                 default: {}
                 description: Services configures the client Service.
