@@ -385,6 +385,10 @@ type EtcdRestoreStatus struct {
 	// +optional
 	Digest string `json:"digest,omitempty"`
 
+	// DataTime is when the restored data was backed up, archived or imported. For a survivor, it is when the quorum was lost.
+	// +optional
+	DataTime *metav1.Time `json:"dataTime,omitempty"`
+
 	// StartedAt is when the restore started.
 	// +optional
 	StartedAt *metav1.Time `json:"startedAt,omitempty"`

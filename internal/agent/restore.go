@@ -90,9 +90,10 @@ func (a Agent) fill(ctx context.Context, s objectstore.Store, t task.Task) (task
 	}
 	earlier, frozen, baseName, authDisabled := int64(0), false, "", false
 	target.AuthDisabled = func() { authDisabled = true }
+	var dataTime time.Time
 	err := a.withRestoreSource(ctx, s, t, func(from *restoreSource) (err error) {
 		defer a.reportProgress(ctx, from.store.read.Load, from.size())()
-		if from.since != nil {
+		if dataTime = from.time(); from.since != nil {
 			// etcd would take all that was written since the base, and not be able to write any more if that is more than its quota.
 			from.since.WithoutHistory = true
 			baseName = from.base.Name
@@ -127,7 +128,7 @@ func (a Agent) fill(ctx context.Context, s objectstore.Store, t task.Task) (task
 			"the volume had revision %d, but the restored data has only %d, so clients would keep stale data: the operator's clock is behind; correct it and create another EtcdRestore",
 			earlier, content.Revision)}
 	}
-	filled := &task.Filled{ClusterID: target.EtcdID(), Content: content, Base: baseName, AuthDisabled: authDisabled}
+	filled := &task.Filled{ClusterID: target.EtcdID(), Content: content, Base: baseName, Time: dataTime, AuthDisabled: authDisabled}
 	if database, err := os.Stat(filepath.Join(target.Data, "member", "snap", "db")); err == nil {
 		filled.Size = database.Size()
 	}
@@ -162,6 +163,14 @@ type restoreSource struct {
 	identities string
 	// baseIsGood is whether the base was read through, and is what it ought to be.
 	baseIsGood bool
+}
+
+// time is when the data was backed up or archived.
+func (r restoreSource) time() time.Time {
+	if r.since == nil {
+		return r.base.Begun
+	}
+	return r.since.Time()
 }
 
 // size is how much that is.
@@ -264,7 +273,7 @@ func latest(ctx context.Context, s objectstore.Store, t task.Task, plan planner)
 	if err != nil {
 		return archive.Recovery{}, err
 	}
-	return recovery, checkRevision(recovery, plan)
+	return recovery, cmp.Or(checkNotSuperseded(ctx, s, t, recovery), checkRevision(recovery, plan))
 }
 
 // lastOf is the last that is archived of a cluster, by the IDs that etcd has had for it.

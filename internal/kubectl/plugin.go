@@ -119,6 +119,11 @@ func (c ClusterCommands) RestoreBackupAndArchive(backup string) string {
 	return c.restore("--backup", backup, "--latest --skip-safety-backup")
 }
 
+// AdoptBackup creates an EtcdBackup for a path in a store that no cluster of the namespace uses.
+func (n Namespace) AdoptBackup(path string) string {
+	return n.command("etcd backups adopt "+path+" --store STORE.yaml", "--name NEW-NAME --wait")
+}
+
 // ConfirmRestore deletes the data from before an EtcdRestore.
 func (n Namespace) ConfirmRestore(restore string) string {
 	return n.command("etcd restore confirm " + restore)

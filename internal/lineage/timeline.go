@@ -44,17 +44,22 @@ func (c *Cluster) clusterID() string {
 func (c *Cluster) resolve(all []*Cluster) {
 	t := c.timeline()
 	c.Data = c.newest("", 0)
-	// Two clocks must agree, or a safety backup could count as newer than the record of its restore.
-	b := c.Backup
-	outdated := b.Stored.Began.After(t.At) && !b.Modified.Before(t.Modified) && !b.Imported && b.Stored.ClusterID != c.clusterID()
-	if len(t.Origin.ClusterIDs) == 0 || outdated {
+	if c.isOutdated(t) {
 		return
 	}
 	if current := c.current(t, all); current.Restorable() {
 		c.Data = current
 	} else {
-		c.Replaced = t.Required || c.Restorable() && !b.Imported
+		c.Replaced = t.Required || c.Restorable() && !c.Backup.Imported
 	}
+}
+
+// isOutdated reports whether a timeline record is missing, or the cluster has stored other data since.
+func (c *Cluster) isOutdated(t task.Timeline) bool {
+	// Two clocks must agree, or a safety backup could count as newer than the record of its restore.
+	b := c.newest("", 0).Backup
+	storedSince := b.Stored.Began.After(t.At) && !b.Modified.Before(t.Modified) && !b.Imported && b.Stored.ClusterID != c.clusterID()
+	return len(t.Origin.ClusterIDs) == 0 || storedSince
 }
 
 func (c *Cluster) current(t task.Timeline, all []*Cluster) Data {

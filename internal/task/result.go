@@ -73,6 +73,8 @@ type Filled struct {
 	Last int64 `json:"last,omitempty"`
 	// Base is the backup to which changes from an archive were added.
 	Base string `json:"base,omitempty"`
+	// Time is when the data was backed up or archived.
+	Time time.Time `json:"time,omitzero"`
 	// Size is the size of the restored database in bytes. It may differ between members.
 	Size int64 `json:"size,omitempty"`
 	// AuthDisabled reports that the data required authentication, and the agent turned that off. An agent that finds the volume restored omits it.
@@ -82,6 +84,7 @@ type Filled struct {
 // HasSameData reports whether two volumes were restored with the same data. What they had before may differ.
 func (f Filled) HasSameData(other Filled) bool {
 	f.Earlier, f.Size, f.AuthDisabled = other.Earlier, other.Size, other.AuthDisabled
+	f.Time = other.Time // Two archivers may have stored the same revision.
 	return f == other
 }
 

@@ -55,6 +55,17 @@ type Recovery struct {
 	segments []segment
 }
 
+// Time returns the requested point in time, or else when the last segment ends. A revision was received up to one flush interval earlier.
+func (r Recovery) Time() time.Time {
+	switch {
+	case !r.Target.Time.IsZero():
+		return r.Target.Time
+	case len(r.segments) == 0:
+		return r.Base.Begun
+	}
+	return r.segments[len(r.segments)-1].until
+}
+
 // ErrUnrecoverable says that what is on the store does not reach the target.
 var ErrUnrecoverable = errors.New("it is not archived")
 

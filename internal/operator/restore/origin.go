@@ -33,6 +33,20 @@ func (r Target) origin() (from task.Origin) {
 	return from
 }
 
+// describeLatest tells an agent how to find the latest data. If the source's EtcdCluster does not exist here, only the store knows whether its
+// archive is still current. A drill and an automatic recovery skip that check, because nobody would correct them.
+func (r Target) describeLatest(t *task.Restore) {
+	t.Origin = r.origin()
+	_, automatic := r.Annotations[naming.AnnotationOutOfReach]
+	if r.Backup.EtcdBackup == nil || automatic || naming.IsDrill(r.EtcdRestore) {
+		return
+	}
+	source, of := r.Backup.Agent("").Task.Cluster.UID, r.Backup.Cluster.EtcdCluster
+	if source != string(r.Cluster.UID) && (of == nil || source != string(of.UID)) {
+		t.Into, t.First = task.Cluster{Namespace: r.Namespace, Name: r.Cluster.Name}, r.Status.EarlierClusterID == ""
+	}
+}
+
 // gaveOtherData is whether the cluster was given other data, and nobody can take that back. If not, it has what it had, or its first data.
 func (r Target) gaveOtherData() bool {
 	return r.Status.Phase == v1alpha1.RestorePhaseCompleted && r.Status.EarlierClusterID != ""

@@ -238,7 +238,7 @@ func (r Target) addStoreInputs(agent *jobs.Agent) {
 	agent.Task.Restore.Latest = r.Spec.Latest && agent.Task.Restore.Revision == 0
 	agent.Task.Restore.EtcdVersion = r.Version()
 	if agent.Task.Restore.Latest {
-		agent.Task.Restore.Origin = r.origin()
+		r.describeLatest(agent.Task.Restore)
 	}
 }
 

@@ -713,6 +713,11 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              dataTime:
+                description: DataTime is when the restored data was backed up, archived
+                  or imported. For a survivor, it is when the quorum was lost.
+                format: date-time
+                type: string
               digest:
                 description: Digest is a hash of all keys with their values, versions,
                   revisions and leases.

@@ -149,9 +149,19 @@ func (o Observation) content() string {
 		late += "; " + authDisabled
 	}
 	if o.Survivor != nil && len(r.Members) == 1 {
+		late = r.dated("; the data is from ") + late
 		return fmt.Sprintf("Recovered %[2]s from %[3]s (last revision %[4]d), now at revision %[1]d; %[5]s%[6]s", r.Revision, reporting.Keys(r.Keys), r.Members[0], r.LastRevision, r.Loss, late)
 	}
-	return r.withLoss(fmt.Sprintf("Restored %s at revision %d%s%s%s", reporting.Keys(r.Keys), r.Revision, o.together(), o.lostNote(), late))
+	restored := fmt.Sprintf("Restored %s at revision %d%s", reporting.Keys(r.Keys), r.Revision, r.dated(", backed up at "))
+	return r.withLoss(restored + o.together() + o.lostNote() + late)
+}
+
+// dated returns the time of the restored data after a prefix, or "" if it is unknown.
+func (r Report) dated(prefix string) string {
+	if r.DataTime == nil {
+		return ""
+	}
+	return prefix + moment(r.DataTime.Time)
 }
 
 // awaitsVerification reports whether only the deferred verification of the backup is left.

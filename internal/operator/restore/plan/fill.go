@@ -7,6 +7,8 @@ import (
 	"strings"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
@@ -58,7 +60,7 @@ func (o Observation) fill(d *Decision) {
 		return
 	}
 	d.Report.ClusterID, d.Report.Revision, d.Report.Keys, d.Report.Digest = filled[0].ClusterID, filled[0].Content.Revision, filled[0].Content.Keys, filled[0].Content.Digest
-	d.Report.LastRevision = filled[0].Last
+	d.Report.LastRevision, d.Report.DataTime = filled[0].Last, o.dataTime(filled[0])
 	if d.Report.AuthDisabled = !o.Drill && slices.ContainsFunc(filled, func(f task.Filled) bool { return f.AuthDisabled }); d.Report.AuthDisabled {
 		d.Events = append(d.Events, reporting.Event{Warning: true, Reason: v1alpha1.ReasonRestoredWithoutAuth, Message: "The restored data is open to all clients: " + authDisabled})
 	}
@@ -66,6 +68,18 @@ func (o Observation) fill(d *Decision) {
 	d.Report.Loss = cmp.Or(d.Report.Loss, o.Safety.unsaved(d.Report.EarlierRevision))
 	o.report(d, v1alpha1.RestorePhaseStarting, v1alpha1.ReasonRestoring, "Starting the members")
 	d.RequeueAfter = immediately
+}
+
+// dataTime returns the time of the restored data, or nil if it is unknown. A survivor's data ends when the quorum was lost.
+func (o Observation) dataTime(filled task.Filled) *metav1.Time {
+	at := filled.Time
+	if o.Survivor != nil {
+		at = o.Cluster.LostSince
+	}
+	if at.IsZero() {
+		return nil
+	}
+	return reporting.TimeTo(at)
 }
 
 // notFilled says that nothing has come of filling the volumes for too long.

@@ -29,6 +29,8 @@ type world struct {
 	differs          bool
 	phases, messages []string
 	gone             bool
+	// backedUp is the time of the data that Fill agents report.
+	backedUp time.Time
 	// target is what the check says.
 	target int64
 	// revision is that of what the volumes hold, set that of what was moved aside, and seen the highest that clients were served. They count
@@ -277,6 +279,7 @@ func (w *world) work() {
 				w.set, w.revision = w.revision, filled
 			}
 			agent.Filled = &task.Filled{ClusterID: after, Content: task.Content{Revision: filled, Keys: 7, Digest: "d"}, AuthDisabled: w.protected}
+			agent.Filled.Time = w.backedUp
 			if w.Survivor != nil {
 				agent.Filled.Last = 41
 			}
