@@ -48,8 +48,8 @@ func (o Observation) excludeUnfrozen(d *Decision) bool {
 	case o.keepsMajority(slices.Concat(r.Members, r.LeftBehind), int(r.EarlierLearners), unfrozen):
 		o.recordLost(d, unfrozen)
 	default:
-		d.Report.EarlierRevision, d.Report.UnfrozenMembers, d.Report.RaisedTo, d.Report.RaftIndex = 0, nil, 0, 0
-		d.RequeueAfter = immediately
+		d.Report.EarlierRevision, d.Report.UnfrozenMembers, o.Recorded.EarlierRevision = 0, nil, 0
+		o.beginRollBack(d, r.Verdict) // Without a frozen revision, it changes nothing in the previous data.
 	}
 	return true
 }
