@@ -22,6 +22,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration"
+	migrationplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
@@ -80,18 +81,29 @@ func (s *source) newCluster(ctx context.Context) error {
 	if cluster.Spec.Config["auto-compaction-retention"] == "" {
 		s.note("No automatic compaction was copied from the source. After the migration the operator keeps one hour; see spec.maintenance.compaction.")
 	}
-	s.noteCertificateFilters()
 	s.plan.Cluster = cluster
 	return nil
 }
 
-func (s *source) noteCertificateFilters() {
+// refuseCertificateFilters returns an error if the new members would accept certificates that the source rejects.
+func (s *source) refuseCertificateFilters() error {
+	var filters []string
 	for _, flag := range slices.Sorted(maps.Keys(s.settings)) {
-		if value := s.settings[flag]; certificateFilter.MatchString(flag) && value != "" && value != "[]" {
-			s.note("The source's %s is not supported: the new members accept every certificate from the source's CA, even one that the source rejects. "+
-				"To avoid that, migrate with a mirror, which lets the new cluster have its own CA.", flag)
+		certificate := "cert-file"
+		if strings.HasPrefix(flag, "peer-") {
+			certificate = "peer-cert-file"
+		}
+		value := s.settings[flag]
+		if certificateFilter.MatchString(flag) && value != "" && value != "[]" && s.settings[certificate] != "" {
+			filters = append(filters, flag)
 		}
 	}
+	if len(filters) == 0 {
+		return nil
+	}
+	return fmt.Errorf("the new members do not support its %s, so they would accept certificates that it rejects. "+
+		"To get a new CA, %s. To accept every certificate from its CA, remove these settings from the source first",
+		strings.Join(filters, ", "), migrationplan.UseMirror)
 }
 
 func setKey[V any](values *map[string]V, key string, value V) {

@@ -45,6 +45,12 @@ func (s *source) applyConfigFile(ctx context.Context) error {
 			file[prefix+key] = value
 		}
 	}
+	// The file has no key for revocation lists, but etcd also reads the names of its Go fields.
+	for flag, section := range map[string]any{"client-crl-file": file["ClientTLSInfo"], "peer-crl-file": file["PeerTLSInfo"]} {
+		if values, _ := section.(map[string]any); values["CRLFile"] != nil {
+			file[flag] = values["CRLFile"]
+		}
+	}
 	for flag, value := range file {
 		if value != nil {
 			s.settings[flag] = fmt.Sprint(value)

@@ -49,7 +49,7 @@ func (s *source) readCredentials(ctx context.Context) (access credentials, err e
 	if s.settings["cert-file"] == "" {
 		return access, nil
 	}
-	if s.settings["trusted-ca-file"] == "" {
+	if required, _ := strconv.ParseBool(s.settings["client-cert-auth"]); !required && s.settings["trusted-ca-file"] == "" {
 		tls.Client.ClientCertificates = v1alpha1.ClientCertificatesDisabled
 	}
 	tls.Client.Mode = v1alpha1.ClientTLSRequired

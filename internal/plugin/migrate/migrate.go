@@ -105,6 +105,9 @@ func (s *source) inspect(ctx context.Context) (err error) {
 	case s.settings["auto-tls"] == "true" && s.settings["cert-file"] == "":
 		return errors.New("it uses auto-TLS for clients, so no CA can verify it: give it certificates first, or import a snapshot (see docs/migration.md)")
 	}
+	if err := s.refuseCertificateFilters(); err != nil {
+		return err
+	}
 	if err := s.newCluster(ctx); err != nil {
 		return err
 	}

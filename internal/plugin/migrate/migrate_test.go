@@ -143,13 +143,25 @@ quota-backend-bytes: 500000000
 client-transport-security: {cert-file: /certs/tls.crt, key-file: /certs/tls.key, trusted-ca-file: /certs/ca.crt}
 peer-transport-security: {cert-file: /certs/tls.crt, key-file: /certs/tls.key, trusted-ca-file: /certs/ca.crt}`),
 			want: "quota-backend-bytes: \"500000000\"|name: old-cluster-peer-issuer|https://old-0.old", wantNot: "max-txn-ops"},
-		"a certificate revocation list": {tls: true, change: func(s *situation) {
-			s.container().Args = append(s.container().Args, "--client-crl-file=/certs/crl", "--peer-cert-allowed-cn=etcd")
-		}, want: "client-crl-file is not supported|peer-cert-allowed-cn is not supported"},
-		"allowed names in a configuration file": {
-			change: configFile("peer-transport-security: {allowed-cn: [etcd], allowed-hostname: []}\nclient-transport-security: {allowed-hostname: null}"),
-			want:   "allowed-cn is not supported", wantNot: "allowed-hostname",
+		"certificate filters in flags": {tls: true, change: func(s *situation) {
+			s.container().Args = append(s.container().Args, "--client-crl-file=/certs/crl", "--peer-cert-allowed-cn", "etcd")
+		}, want: "error: |client-crl-file, peer-cert-allowed-cn,|with a mirror|remove these settings"},
+		"certificate filters in variables": {tls: true, change: func(s *situation) {
+			s.container().Env = append(s.container().Env, corev1.EnvVar{Name: "ETCD_PEER_CRL_FILE", Value: "/certs/crl"},
+				corev1.EnvVar{Name: "ETCD_CLIENT_CERT_ALLOWED_HOSTNAME", Value: "web"}, corev1.EnvVar{Name: "ETCD_CLIENT_CRL_FILE"})
+		}, want: "error: |its client-cert-allowed-hostname, peer-crl-file,"},
+		"certificate filters in a configuration file": {
+			change: configFile("peer-transport-security: {cert-file: a, allowed-cn: [etcd], allowed-hostname: []}\n" +
+				"client-transport-security: {cert-file: a, allowed-hostname: null}\nClientTLSInfo: {CRLFile: /crl}"),
+			want: "error: |its client-crl-file, peer-allowed-cn,", wantNot: "allowed-hostname",
 		},
+		"certificate filters without TLS": {change: func(s *situation) {
+			s.container().Args = append(s.container().Args, "--client-crl-file=/certs/crl", "--peer-cert-allowed-cn=etcd")
+		}, want: "name: old-cluster", wantNot: "error: "},
+		"client certificates from the system's CAs": {tls: true, change: func(s *situation) {
+			s.container().Args = []string{"--cert-file=/certs/tls.crt", "--key-file=/certs/tls.key", "--client-cert-auth"}
+			s.peers = "http"
+		}, want: "mode: Required", wantNot: "error: |clientCertificates"},
 		"auto-TLS in a configuration file": {change: configFile("peer-transport-security: {auto-tls: true}"), want: "error: |auto-TLS"},
 		"a configuration file in the image": {
 			change: func(s *situation) { s.container().Args = []string{"--config-file", "/etc/etcd.yaml"} }, want: "error: |/etc/etcd.yaml is not mounted",
