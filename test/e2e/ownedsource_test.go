@@ -54,7 +54,7 @@ var _ = Describe("A migration by joining", Label("migration"), func() {
 		Expect(refuses(k, "kubectl etcd %s --apply --namespace %s", inspect, k.Namespace)).To(ContainSubstring("stop its operator"))
 		follow(steps, `"controller":false`)
 		k.Plugin(inspect + " --apply")
-		Expect(kubectl("get networkpolicy demo-migration-members --output yaml")).To(ContainSubstring("app: web"))
+		Expect(kubectl("get networkpolicy demo --output yaml")).To(And(ContainSubstring("app: web"), ContainSubstring("app: old")))
 		follow(k.Plugin("migrate abort demo --wait"), `"controller":true`)
 		Expect(owners()).To(Equal(before))
 

@@ -52,6 +52,10 @@ func (r *Reader) statefulSet(ctx context.Context, c resources.Cluster) (seen sta
 		return seen, nil, fmt.Errorf("listing the pods of StatefulSet %s/%s: %w", c.Namespace, live.Name, err)
 	}
 	podIPs, seen.InMesh = map[string]string{}, resources.AnyInMesh(pods.Items)
+	onHost := func(pod corev1.Pod) bool { return pod.Spec.HostNetwork }
+	if !live.Spec.Template.Spec.HostNetwork && !slices.ContainsFunc(pods.Items, onHost) {
+		seen.Selector = metav1.FormatLabelSelector(live.Spec.Selector)
+	}
 	for i := range pods.Items {
 		pod := &pods.Items[i]
 		podIPs[pod.Name+"."+live.Spec.ServiceName] = pod.Status.PodIP
@@ -61,6 +65,16 @@ func (r *Reader) statefulSet(ctx context.Context, c resources.Cluster) (seen sta
 		}
 	}
 	return seen, podIPs, nil
+}
+
+// SourcePods returns a selector that matches every member of the source, or nil if there is none.
+func SourcePods(set state.SourceStatefulSet, list state.MemberList) *metav1.LabelSelector {
+	outside := func(l state.ListedMember) bool { return l.Source != "" && !set.Owns(l.Source) }
+	selector, err := metav1.ParseToLabelSelector(set.Selector)
+	if err != nil || set.Selector == "" || slices.ContainsFunc(list.Members, outside) {
+		return nil
+	}
+	return selector
 }
 
 // StopSourceMember scales the source's StatefulSet down by one, unless its size has changed since the plan.

@@ -1,6 +1,8 @@
 package resources
 
 import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/lifecycle"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
@@ -39,6 +41,8 @@ type Cluster struct {
 	MemberPodsApart bool
 	// InMesh reports that the pods get no label that keeps them out of Istio's ambient mesh.
 	InMesh bool
+	// SourcePods selects all members of a migration's source. It is nil if no pod selector can.
+	SourcePods *metav1.LabelSelector
 	// DistinctLabels are the labels of all member pods that give each Service a selector of its own.
 	DistinctLabels map[string]string
 	// MemberServices are the Services of single members.

@@ -26,9 +26,9 @@ type Operator struct {
 	Image string
 }
 
-// isolated is whether a NetworkPolicy says who may connect. It would block the members of a migration's source.
+// isolated is whether a NetworkPolicy says who may connect.
 func (c Cluster) isolated() bool {
-	return c.Spec.Security.NetworkPolicy.Mode == v1alpha1.NetworkPolicyEnabled && !c.Lifecycle().Migrating()
+	return c.Spec.Security.NetworkPolicy.Mode == v1alpha1.NetworkPolicyEnabled
 }
 
 // networkPolicy lets members connect to each other, the operator to where it looks at certificates and talks to etcd, agents to where
@@ -50,6 +50,9 @@ func (c Cluster) networkPolicy() *networkingv1.NetworkPolicy {
 	agents := networkingv1.NetworkPolicyPeer{PodSelector: &metav1.LabelSelector{MatchLabels: map[string]string{v1alpha1.LabelAgentOf: c.Name}}}
 	rules = append(rules, admit(naming.ClientPort, c.Spec.Security.NetworkPolicy.Clients, append(always, agents)...)...)
 	rules = append(rules, admit(naming.MetricsPort, c.Spec.Security.NetworkPolicy.Metrics)...)
+	if c.Lifecycle().Migrating() {
+		rules = append(rules, c.admitSource(members))
+	}
 	return &networkingv1.NetworkPolicy{
 		TypeMeta:   metav1.TypeMeta{APIVersion: "networking.k8s.io/v1", Kind: "NetworkPolicy"},
 		ObjectMeta: c.Names().Meta(c.Name, c.Names().Labels()),
@@ -61,9 +64,14 @@ func (c Cluster) networkPolicy() *networkingv1.NetworkPolicy {
 	}
 }
 
-// IngressRules returns the rules that the cluster's NetworkPolicy has, or will have after its migration.
-func (c Cluster) IngressRules() []networkingv1.NetworkPolicyIngressRule {
-	return c.networkPolicy().Spec.Ingress
+// admitSource returns the rule for the members of a migration's source. If no selector identifies them, it opens the
+// peer ports: their addresses can change or be translated, and blocking them could cost the quorum.
+func (c Cluster) admitSource(members networkingv1.NetworkPolicyPeer) networkingv1.NetworkPolicyIngressRule {
+	if c.SourcePods == nil {
+		return networkingv1.NetworkPolicyIngressRule{Ports: append(policyPorts(naming.PeerPort), policyPorts(PlainPeerPort)...)}
+	}
+	// It has no ports, because members that share a service mesh with the source are reached through its tunnel.
+	return networkingv1.NetworkPolicyIngressRule{From: []networkingv1.NetworkPolicyPeer{{PodSelector: c.SourcePods}, members}}
 }
 
 // admit is the rule that lets peers connect to a port, beside those who always may. To Kubernetes a rule that names nobody lets

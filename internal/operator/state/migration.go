@@ -46,6 +46,8 @@ type SourceStatefulSet struct {
 	Locked bool
 	// InMesh reports whether its pods are in Istio's ambient mesh.
 	InMesh bool
+	// Selector is its label selector. It is empty if a pod uses the host's network, where selectors do not apply.
+	Selector string
 	// Pods are the pods that it should have, in the order of their ordinals. Stopping are the pods that are terminating, or that it has been scaled below.
 	Pods, Stopping []string
 }

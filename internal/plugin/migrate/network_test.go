@@ -34,7 +34,7 @@ func (s *situation) addPolicy(t *testing.T, namespace, name, spec string) {
 }
 
 func TestInspect_KeepsIngressLimits(t *testing.T) {
-	const onlyWeb, interim, permanent = "clients: [{WEB}], metrics: [{WEB}]", "old-cluster-migration-members", "old-cluster-ingress"
+	const onlyWeb, permanent = "clients: [{WEB}], metrics: [{WEB}]", "old-cluster-ingress"
 	for name, c := range map[string]struct {
 		// rules select the source, and shared the whole namespace.
 		rules, shared string
@@ -42,14 +42,14 @@ func TestInspect_KeepsIngressLimits(t *testing.T) {
 		// want is spec.security.networkPolicy, and policy is the printed policy that selects the new members.
 		want, policy, finding string
 	}{
-		"one application": {rules: "{from: [{WEB}]}", want: onlyWeb, policy: interim},
-		"no client":       {rules: "{from: [{OLD}], ports: [{port: 2380}]}", want: "clients: [], metrics: []", policy: interim},
+		"one application": {rules: "{from: [{WEB}]}", want: onlyWeb},
+		"no client":       {rules: "{from: [{OLD}], ports: [{port: 2380}]}", want: "clients: [], metrics: []"},
 		"open to all":     {rules: "{ports: [{port: 2379}, {port: 2380}]}"},
 		"only peers are limited": {
-			rules: "{ports: [{port: 2379}]}, {from: [{OLD}]}", want: "clients: [{anyone: {}}], metrics: [{anyone: {}}]", policy: interim,
+			rules: "{ports: [{port: 2379}]}, {from: [{OLD}]}", want: "clients: [{anyone: {}}], metrics: [{anyone: {}}]",
 		},
 		"a port range, and other ports": {
-			rules: "{from: [{WEB}], ports: [{port: 2000, endPort: 2379}]}, {ports: [{port: 2379, protocol: UDP}, {port: 80}]}", want: onlyWeb, policy: interim,
+			rules: "{from: [{WEB}], ports: [{port: 2000, endPort: 2379}]}, {ports: [{port: 2379, protocol: UDP}, {port: 80}]}", want: onlyWeb,
 		},
 		"a named port, and a metrics port": {
 			rules: "{from: [{WEB}], ports: [{port: grpc}]}, {from: [{ipBlock: {cidr: 192.0.2.0/24}}], ports: [{port: 9090}]}",
@@ -57,18 +57,23 @@ func TestInspect_KeepsIngressLimits(t *testing.T) {
 				s.container().Ports = []corev1.ContainerPort{{Name: "grpc", ContainerPort: 4001}}
 				s.container().Args = []string{"--listen-client-urls=http://0.0.0.0:4001", "--listen-metrics-urls=http://0.0.0.0:9090"}
 			},
-			want: "clients: [{WEB}], metrics: [{ipBlock: {cidr: 192.0.2.0/24}}]", policy: interim,
+			want: "clients: [{WEB}], metrics: [{ipBlock: {cidr: 192.0.2.0/24}}]",
 		},
 		"open in a closed namespace": {
-			rules: "{}", shared: "[]", want: "clients: [{anyone: {}}], metrics: [{anyone: {}}]", policy: interim, finding: "shared also isolates",
+			rules: "{}", shared: "[]", want: "clients: [{anyone: {}}], metrics: [{anyone: {}}]", finding: "shared also isolates",
 		},
 		"only a shared policy":             {shared: "[{from: [{podSelector: {}}]}]", finding: "shared also isolates"},
-		"a rule that still applies":        {rules: "{from: [{WEB}]}", shared: "[{from: [{namespaceSelector: {}}]}]", want: onlyWeb, policy: interim},
+		"a rule that still applies":        {rules: "{from: [{WEB}]}", shared: "[{from: [{namespaceSelector: {}}]}]", want: onlyWeb},
 		"an IP block that the CRD rejects": {rules: "{from: [{WEB}, {ipBlock: {cidr: 192.0.2.1/24}}]}", policy: permanent, finding: "cannot express"},
 		"a service mesh": {rules: "{from: [{WEB}]}, {ports: [{port: 15008}]}", policy: permanent, finding: "port: 15008", change: func(s *situation) {
 			pod, _ := s.objects[3].(*corev1.Pod)
 			pod.Annotations = map[string]string{"ambient.istio.io/redirection": "enabled"}
 			pod.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionTrue}}
+		}},
+		"an existing cluster with a policy": {rules: "{from: [{WEB}]}", want: "clients: [{NEW}]", change: func(s *situation) {
+			cluster := &v1alpha1.EtcdCluster{ObjectMeta: named("old-cluster")}
+			cluster.Spec.Security.NetworkPolicy = decode[v1alpha1.NetworkPolicySpec](t, "{mode: Enabled, clients: [{NEW}]}")
+			s.objects = append(s.objects, cluster)
 		}},
 		"an existing cluster": {rules: "{from: [{WEB}]}", finding: "open to every pod", change: func(s *situation) {
 			s.objects = append(s.objects, &v1alpha1.EtcdCluster{ObjectMeta: named("old-cluster")})

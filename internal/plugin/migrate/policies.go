@@ -25,7 +25,7 @@ import (
 const (
 	// sourcePolicySuffix is for the policy that admits the new members to the source.
 	sourcePolicySuffix = "-migration"
-	// interimPolicySuffix is for the policy that protects the new members until the cluster has its own.
+	// interimPolicySuffix is for a policy that a migration from an earlier release may have left. It is only deleted.
 	interimPolicySuffix = "-migration-members"
 	// permanentPolicySuffix is for a copy of rules that the cluster's own policy cannot express.
 	permanentPolicySuffix = "-ingress"
@@ -47,7 +47,8 @@ func (s *source) keepNetworkAccess(ctx context.Context) error {
 	}
 	s.openSource(n)
 	existing := &v1alpha1.EtcdCluster{}
-	if s.Get(ctx, client.ObjectKeyFromObject(cluster), existing) == nil && !n.hasPolicy(interimPolicySuffix) && !n.hasPolicy(permanentPolicySuffix) {
+	if s.Get(ctx, client.ObjectKeyFromObject(cluster), existing) == nil && !n.hasPolicy(permanentPolicySuffix) {
+		cluster.Spec.Security.NetworkPolicy = existing.Spec.Security.NetworkPolicy
 		s.plan.Findings = append(s.plan.Findings, n.lostLimit(existing)...) // A repeated run adds no policy to a cluster.
 	} else {
 		s.limitMembers(n)
@@ -137,20 +138,17 @@ func (s *source) limitMembers(n *network) {
 	}
 	clients, clientsFit := asPeers(clientRules)
 	metrics, metricsFit := asPeers(metricsRules)
-	members, agents, operator := s.ownPeers()
-	spec := networkingv1.NetworkPolicySpec{
-		PodSelector: *members.PodSelector, PolicyTypes: []networkingv1.PolicyType{networkingv1.PolicyTypeIngress},
-		Ingress: []networkingv1.NetworkPolicyIngressRule{{From: []networkingv1.NetworkPolicyPeer{{PodSelector: s.set.Spec.Selector}, operator}}},
-	}
 	if clientsFit && metricsFit && !s.mayBeInMesh(n) {
 		s.plan.Cluster.Spec.Security.NetworkPolicy = v1alpha1.NetworkPolicySpec{Mode: v1alpha1.NetworkPolicyEnabled, Clients: clients, Metrics: metrics}
-		// With the final rules, anything that they block shows before the confirmation.
-		spec.Ingress = append(spec.Ingress, resources.Cluster{EtcdCluster: s.plan.Cluster}.IngressRules()...)
-		s.note("spec.security.networkPolicy keeps the limits of NetworkPolicy %s for clients and metrics. NetworkPolicy %s applies them during the migration.",
-			policyNames(policies), s.addPolicy(interimPolicySuffix, spec))
+		s.note("spec.security.networkPolicy keeps the limits of NetworkPolicy %s for clients and metrics.", policyNames(policies))
 		return
 	}
-	spec.Ingress[0].From = append(spec.Ingress[0].From, members, agents)
+	members, agents, operator := s.ownPeers()
+	own := []networkingv1.NetworkPolicyPeer{{PodSelector: s.set.Spec.Selector}, operator, members, agents}
+	spec := networkingv1.NetworkPolicySpec{
+		PodSelector: *members.PodSelector, PolicyTypes: []networkingv1.PolicyType{networkingv1.PolicyTypeIngress},
+		Ingress: []networkingv1.NetworkPolicyIngressRule{{From: own}},
+	}
 	for _, policy := range policies {
 		if onlySource(policy) {
 			spec.Ingress = append(spec.Ingress, policy.Spec.Ingress...)

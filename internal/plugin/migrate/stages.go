@@ -160,8 +160,7 @@ func (c *stageChange) warnOfNetworkChanges(ctx context.Context) {
 	}
 }
 
-// awaitOwnPolicy waits for the NetworkPolicy that replaces the interim one. The operator creates it in its first
-// reconcile after the migration.
+// awaitOwnPolicy waits for the NetworkPolicy that replaces the interim one.
 func (c *stageChange) awaitOwnPolicy(ctx context.Context) error {
 	if c.cluster.Spec.Security.NetworkPolicy.Mode != v1alpha1.NetworkPolicyEnabled {
 		return nil

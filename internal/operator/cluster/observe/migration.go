@@ -17,6 +17,7 @@ func (r *Reader) readMigration(ctx context.Context, held inKubernetes, observed 
 	if observed.Aliases, err = r.migration().Aliases(ctx, c, held.Aliases); err != nil || !c.Lifecycle().Migrating() {
 		return err
 	}
+	observed.Desired.SourcePods = migration.SourcePods(observed.Migration.StatefulSet, observed.Etcd.List)
 	credentials := r.tls(c).Credentials(c, held.planes)
 	joiner := migration.Joiner{
 		Planes: held.planes, RootCertificate: credentials != nil && credentials.IsRoot && c.TLS().TalksTLS(state.PlaneClient), RootPassword: observed.Passwords[state.RootUser],
